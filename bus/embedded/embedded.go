@@ -67,7 +67,7 @@ type Server struct {
 	again  sync.Mutex // held while JetStream begins again
 }
 
-// Start starts a server. Its error names an address that is taken.
+// Start starts a server. If the address is in use, the error wraps syscall.EADDRINUSE.
 func Start(o Options) (*Server, error) {
 	s := &Server{secret: rand.Text(), dir: o.Dir, said: &logger{log: o.Log}}
 	c := &server.Options{
@@ -88,7 +88,7 @@ func Start(o Options) (*Server, error) {
 		if c.Port == 0 {
 			c.Port = server.RANDOM_PORT
 		}
-		// The server tells of an address that is taken in words alone: so it is tried first.
+		// The server opens its streams before it listens, so a used address is cheaper to find here.
 		l, err := net.Listen("tcp", o.Listen)
 		if err != nil {
 			return nil, err
@@ -97,19 +97,26 @@ func Start(o Options) (*Server, error) {
 			return nil, err
 		}
 	}
-	var err error
+	if err := s.start(c); err != nil {
+		return nil, err
+	}
+	return s, nil
+}
+
+// start runs the server and waits until it accepts connections.
+func (s *Server) start(c *server.Options) (err error) {
 	if s.server, err = server.NewServer(c); err != nil {
-		return nil, fmt.Errorf("start NATS: %w", err)
+		return fmt.Errorf("start NATS: %w", err)
 	}
 	s.server.SetLoggerV2(s.said, false, false, false)
 	s.server.Start()
 	for end := time.Now().Add(startPatience); !s.server.ReadyForConnections(startLook); {
 		if failure := s.said.failure(); failure != nil || time.Now().After(end) {
 			s.server.Shutdown()
-			return nil, errors.Join(errors.New("start NATS: the server is not accepting connections"), failure)
+			return errors.Join(errors.New("start NATS: the server is not accepting connections"), failure)
 		}
 	}
-	return s, nil
+	return nil
 }
 
 // Dial connects this process, over no network. Whoever publishes dials again after a fault: so

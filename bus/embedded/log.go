@@ -9,6 +9,7 @@ import (
 	"strings"
 	"sync"
 	"sync/atomic"
+	"syscall"
 )
 
 // logger takes what the server says. What it notices of its own life is of no interest
@@ -49,12 +50,21 @@ func (l *logger) Errorf(format string, v ...any) {
 	l.say(level, format, v)
 }
 
-// Fatalf takes what would end a process of the server's own.
+// Fatalf records an error that would stop a standalone server. An address that is in use keeps
+// its type and is not logged, because the caller of Start may try another port.
 func (l *logger) Fatalf(format string, v ...any) {
-	l.say(slog.LevelError, format, v)
+	failure := fmt.Errorf(format, v...)
+	for _, arg := range v {
+		if err, ok := arg.(error); ok && errors.Is(err, syscall.EADDRINUSE) {
+			failure = err
+		}
+	}
+	if !errors.Is(failure, syscall.EADDRINUSE) {
+		l.say(slog.LevelError, format, v)
+	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.fatal = errors.Join(l.fatal, fmt.Errorf(format, v...))
+	l.fatal = errors.Join(l.fatal, failure)
 }
 
 func (l *logger) failure() error {
