@@ -10,6 +10,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/access"
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
 )
 
 // caller is somebody of the matrix, by the token that says so.
@@ -28,6 +29,8 @@ var callers = []caller{
 	{"agent", "m1", "who"}, // whom the merchant does not have
 	{"auditor", "", "eve"},
 	{"auditor", "m1", "bob"},
+	{"finance", "", "fay"},
+	{"finance", "m1", "fred"},
 	{"processor", "", "sandbox"},
 	{"processor", "m1", "sandbox"},
 }
@@ -89,6 +92,8 @@ func (r *route) want(c caller, merchant string) int {
 	case !slices.Contains(r.roles, c.role):
 		return http.StatusForbidden
 	case !about && c.merchant != "" && access.Of(r.id).Scope == access.Whole:
+		return http.StatusForbidden
+	case c.merchant != "" && slices.Contains(access.Of(r.id).PlatformWide, domain.Role(c.role)):
 		return http.StatusForbidden
 	case about && merchant == "m9" && r.id != "put-merchant":
 		return http.StatusNotFound // put-merchant makes it

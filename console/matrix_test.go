@@ -53,7 +53,7 @@ func TestMatrix(t *testing.T) {
 	}
 	for _, token := range []client.Token{
 		"", "nonsense", "platform::market", "platform:m1:branch", "owner:m1:boss", "agent:m1:amy", "agent:m1:ned", "agent:m1:who",
-		"auditor::eve", "auditor:m1:bob", "processor::sandbox", "processor:m1:sandbox", "owner:m2:chief",
+		"auditor::eve", "auditor:m1:bob", "finance::fay", "finance:m1:fred", "processor::sandbox", "processor:m1:sandbox", "owner:m2:chief",
 	} {
 		b := s.browser()
 		known := strings.Count(string(token), ":") == 2

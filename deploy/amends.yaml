@@ -41,6 +41,7 @@ trace:
 #         amends-owner: owner
 #         amends-agent: agent
 #         amends-auditor: auditor
+#         amends-finance: finance
 #       # Single sign-on to the console, with its own OAuth client:
 #       client_id: amends-console
 #       title: Corner Shop

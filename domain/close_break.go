@@ -53,7 +53,7 @@ func (c CloseBreak) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if err := c.check(); err != nil {
 		return nil, err
 	}
-	if failures := m.only(meta, RolePlatform); failures != nil {
+	if failures := m.only(meta, RolePlatform, RoleFinance); failures != nil {
 		return refuse(c, "", failures...), nil
 	}
 	b, open := m.Breaks[c.Break]

@@ -105,7 +105,7 @@ func (c ImportStatement) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if err := c.check(m.Profile.Currency); err != nil {
 		return nil, err
 	}
-	if failures := m.only(meta, RolePlatform); failures != nil {
+	if failures := m.only(meta, RolePlatform, RoleFinance); failures != nil {
 		return refuse(c, "", failures...), nil
 	}
 	hash := c.hash()

@@ -20,6 +20,7 @@ const (
 	RoleSender    Role = "sender"    // the dispatcher that sends SMS
 	RoleClock     Role = "clock"     // expiry and daily statements
 	RoleAuditor   Role = "auditor"
+	RoleFinance   Role = "finance" // 財務: reads, exports and reconciles, but never pays
 )
 
 // Actor is who gave a command. Its text form is "role" or "role/id".

@@ -44,7 +44,7 @@ func TestEveryCell(t *testing.T) {
 			for _, merchant := range []string{"", "m1", "m2", "M1"} {
 				cells++
 				want := http.StatusForbidden
-				listed := slices.Contains(e.Roles, p.Role)
+				listed := slices.Contains(e.Roles, p.Role) && (p.Merchant == "" || !slices.Contains(e.PlatformWide, p.Role))
 				switch e.Scope {
 				case Open:
 					want = http.StatusOK

@@ -73,6 +73,9 @@ func (e Entry) Decide(p identity.Principal, as domain.Actor, merchant string) *D
 	if e.Scope == Whole && p.Merchant != "" {
 		return forbidden(string(domain.RuleRoleForbidden), "this operation covers all merchants, but the token is restricted to one")
 	}
+	if p.Merchant != "" && slices.Contains(e.PlatformWide, role) {
+		return forbidden(string(domain.RuleRoleForbidden), "role "+string(role)+" needs a token for all merchants to use this operation")
+	}
 	return nil
 }
 

@@ -51,6 +51,8 @@ type Entry struct {
 	Operation string // operationId in the OpenAPI document
 	Scope     Scope
 	Roles     []domain.Role
+	// PlatformWide are those of Roles that need a token for all merchants.
+	PlatformWide []domain.Role
 	// Permission is what an agent must hold in the merchant's stream, for reads.
 	Permission string
 	// Command is what the domain decides, for writes that give the ledger a

@@ -9,10 +9,11 @@ var (
 	auditor  = []domain.Role{domain.RoleAuditor}
 	both     = []domain.Role{domain.RoleOwner, domain.RolePlatform} // who decides about a merchant
 	spenders = []domain.Role{domain.RoleOwner, domain.RoleAgent}    // who pays
-	readers  = []domain.Role{domain.RoleOwner, domain.RoleAgent, domain.RolePlatform, domain.RoleAuditor}
-	keepers  = []domain.Role{domain.RoleOwner, domain.RolePlatform, domain.RoleAuditor} // who sees all of a merchant
-	watchers = []domain.Role{domain.RolePlatform, domain.RoleAuditor}                   // who sees all merchants
-	anybody  = []domain.Role{domain.RoleOwner, domain.RoleAgent, domain.RolePlatform, domain.RoleAuditor, domain.RoleProcessor}
+	readers  = []domain.Role{domain.RoleOwner, domain.RoleAgent, domain.RolePlatform, domain.RoleAuditor, domain.RoleFinance}
+	keepers  = []domain.Role{domain.RoleOwner, domain.RolePlatform, domain.RoleAuditor, domain.RoleFinance} // who sees all of a merchant
+	watchers = []domain.Role{domain.RolePlatform, domain.RoleAuditor, domain.RoleFinance}                   // who sees all merchants
+	anybody  = []domain.Role{domain.RoleOwner, domain.RoleAgent, domain.RolePlatform, domain.RoleAuditor, domain.RoleFinance, domain.RoleProcessor}
+	closers  = []domain.Role{domain.RolePlatform, domain.RoleFinance} // who closes the books
 	workers  = []domain.Role{domain.RoleProcessor}
 	nobody   = []domain.Role{} // who has the ledger's folder needs no token
 )
@@ -32,6 +33,14 @@ func plain(operation string, s Scope, roles []domain.Role, permission string) En
 // command is an entry of an operation that the domain decides.
 func command(operation string, s Scope, roles []domain.Role, name string, factor bool) Entry {
 	return Entry{Operation: operation, Scope: s, Roles: roles, Command: name, SecondFactor: factor}
+}
+
+// reconciling restricts the finance role of an entry to tokens for all merchants. A statement line
+// that says "returned" refills a wallet, and a closed break hides a difference, so a merchant's own
+// staff must be able to do neither.
+func reconciling(e Entry) Entry {
+	e.PlatformWide = []domain.Role{domain.RoleFinance}
+	return e
 }
 
 var entries = []Entry{
@@ -120,15 +129,15 @@ var entries = []Entry{
 	command("rail-callback", Whole, workers, "RecordPaid", not),
 
 	// What the rails' statements say.
-	command("import-statement", Merchant, platform, "ImportStatement", not),
+	reconciling(command("import-statement", Merchant, closers, "ImportStatement", not)),
 	plain("list-statements", Merchant, keepers, noRight),
-	plain("store-statement-chunk", Shared, platform, noRight),
-	plain("store-statement-file", Shared, platform, noRight),
+	reconciling(plain("store-statement-chunk", Shared, closers, noRight)),
+	reconciling(plain("store-statement-file", Shared, closers, noRight)),
 	plain("list-statement-files", Whole, watchers, noRight), // a file has the payouts of all merchants
 	plain("get-statement-chunk", Whole, watchers, noRight),
-	plain("seal-statements", Merchant, platform, noRight),
+	plain("seal-statements", Merchant, closers, noRight),
 	plain("list-breaks", Merchant, keepers, noRight),
-	command("close-break", Merchant, platform, "CloseBreak", not),
+	reconciling(command("close-break", Merchant, closers, "CloseBreak", not)),
 	plain("get-recovery", Whole, watchers, noRight),
 	plain("resume-ledger", Whole, platform, noRight),
 	plain("open-unassigned-break", Whole, platform, noRight),

@@ -17,6 +17,7 @@ import (
 const (
 	Platform = client.Token("platform::market")
 	Auditor  = client.Token("auditor::eve")
+	Finance  = client.Token("finance::fay")
 	Owner    = client.Token("owner:m1:boss")
 	Agent    = client.Token("agent:m1:amy")
 	Foreign  = client.Token("owner:m2:chief")

@@ -70,7 +70,7 @@ func (a *App) tokenIssue() *cobra.Command {
 			"checked on every request. Tokens for other roles are limited to one merchant if you pass --merchant.",
 	}
 	f := cmd.Flags()
-	f.StringVar(&role, "role", "", "`role`: platform, owner, agent, auditor or processor")
+	f.StringVar(&role, "role", "", "`role`: platform, owner, agent, auditor, finance or processor")
 	f.StringVar(&g.Subject, "subject", "", "account `id`: the owner's or agent's ID, or any name for other roles")
 	f.DurationVar(&g.TTL, "ttl", identity.DefaultTTL, "token lifetime as a `duration`, at most "+shortDuration(identity.MaxTTL))
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {

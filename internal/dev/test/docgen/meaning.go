@@ -245,8 +245,8 @@ var who = []struct {
 		{"CorrectRefund", "platform", ""},
 	}},
 	{"Statements", []asked{
-		{"ImportStatement", "platform", "Each part of a long statement has its own ID."},
-		{"CloseBreak", "platform", ""},
+		{"ImportStatement", "platform finance", "Each part of a long statement has its own ID."},
+		{"CloseBreak", "platform finance", ""},
 		{"SealStatement", "clock platform", ""},
 	}},
 	{"Disputes and audit", []asked{

@@ -1,0 +1,29 @@
+package access
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/amends-ledger/amends/api/identity"
+	"github.com/amends-ledger/amends/domain"
+)
+
+// The finance role submits no command except to reconcile, and a merchant's own finance staff none
+// at all: an invented statement would refill their wallet.
+func TestFinanceCommands(t *testing.T) {
+	for merchant, want := range map[string][]string{"": {"ImportStatement", "CloseBreak"}, "m1": nil} {
+		p := identity.Principal{Subject: "fay", Role: domain.RoleFinance, Merchant: merchant}
+		var got []string
+		for _, e := range Entries() {
+			if e.Command != "" && (e.Decide(p, domain.Actor{}, "m1") == nil || e.Decide(p, domain.Actor{}, "") == nil) {
+				got = append(got, e.Command)
+			}
+		}
+		if !slices.Equal(got, want) {
+			t.Errorf("finance of %q can submit %v, want %v", merchant, got, want)
+		}
+		if Of("request-payout").Decide(p, domain.Actor{Role: domain.RoleOwner}, "m1") == nil {
+			t.Errorf("finance of %q can act for an owner", merchant)
+		}
+	}
+}
