@@ -50,6 +50,17 @@ func (s *Server) merchantRoutes() {
 		OperationID: "invite-merchant", Method: http.MethodPut, Path: "/v1/merchants/{merchant}/invitation",
 		Summary: "Invite a merchant to open the service during rollout", Tags: []string{"merchants"}, Errors: commandErrors,
 	}, changingWhy(s, func(why string) domain.Command { return domain.InviteMerchant{Why: why} }))
+	register(s, huma.Operation{
+		OperationID: "suspend-merchant", Method: http.MethodPost, Path: "/v1/merchants/{merchant}/suspension",
+		Summary: "Suspend a merchant", Tags: []string{"merchants"}, Errors: commandErrors,
+		Description: "Refuses new payouts and holds back authorized ones until the merchant is reinstated or they expire. " +
+			"Cancels nothing, and does not affect payouts that are at a rail. The owner cannot lift the suspension.",
+	}, changingWhy(s, func(why string) domain.Command { return domain.SuspendMerchant{Why: why} }))
+	register(s, huma.Operation{
+		OperationID: "reinstate-merchant", Method: http.MethodPost, Path: "/v1/merchants/{merchant}/reinstatement",
+		Summary: "Lift the platform's suspension of a merchant", Tags: []string{"merchants"}, Errors: commandErrors,
+		Description: "The service resumes unless the owner has also suspended or closed it.",
+	}, changingWhy(s, func(why string) domain.Command { return domain.ReinstateMerchant{Why: why} }))
 	s.serviceRoutes()
 }
 
@@ -204,6 +215,7 @@ func merchantOf(m *domain.Merchant) types.Merchant {
 		Exemption: money(m.Exemption.Minor, currency), Available: money(m.Wallet.Available, currency), Held: money(m.Wallet.Held, currency),
 		Arrears: money(m.Arrears, currency), Owed: owed(m.Wallet.Owed, currency), OpenPayouts: m.OpenPayouts, Revision: m.Rev,
 	}
+	out.Service.SuspendedByPlatform, out.Service.SuspensionWhy = m.Suspension.Active, m.Suspension.Why
 	if m.Service == domain.ServiceIsNone {
 		out.Service.State = "none"
 	}

@@ -24,6 +24,13 @@ var repeatCases = map[string]func(w *world) write{
 		return write{asPlatform, m1, node{"name": "One"}, w.then(asPlatform, "PATCH", m1, node{"name": "Two", "wallet_open": false})}
 	},
 	"invite-merchant": func(*world) write { return write{asPlatform, m1 + "/invitation", nil, nil} },
+	"suspend-merchant": func(w *world) write {
+		return write{asPlatform, m1 + "/suspension", nil, w.then(asPlatform, "POST", m1+"/reinstatement", nil)}
+	},
+	"reinstate-merchant": func(w *world) write {
+		w.must(asPlatform, "POST", m1+"/suspension", nil)
+		return write{asPlatform, m1 + "/reinstatement", nil, w.then(asPlatform, "POST", m1+"/suspension", nil)}
+	},
 	"publish-policy": func(w *world) write {
 		const path = "/v1/policies/standard"
 		strict := domain.DefaultPolicy("CNY")

@@ -117,6 +117,16 @@ func (m Merchant) Invite(ctx context.Context, why string, opts ...Option) (Answe
 	return give[types.Changed](ctx, m.c, m.call("invite merchant", http.MethodPut, opts, fixed("/invitation")).json(types.Why{Why: why}))
 }
 
+// Suspend suspends the merchant as the platform. The owner cannot lift the suspension.
+func (m Merchant) Suspend(ctx context.Context, why string, opts ...Option) (Answer[types.Changed], error) {
+	return give[types.Changed](ctx, m.c, m.call("suspend merchant", http.MethodPost, opts, fixed("/suspension")).json(types.Why{Why: why}))
+}
+
+// Reinstate lifts the platform's suspension.
+func (m Merchant) Reinstate(ctx context.Context, why string, opts ...Option) (Answer[types.Changed], error) {
+	return give[types.Changed](ctx, m.c, m.call("reinstate merchant", http.MethodPost, opts, fixed("/reinstatement")).json(types.Why{Why: why}))
+}
+
 // Policy is the policy that the merchant's last decision was under; version 0 if there
 // was none yet.
 func (m Merchant) Policy(ctx context.Context, opts ...Option) (types.PolicyVersion, error) {

@@ -110,6 +110,8 @@ func merchant(ctx context.Context, t *testing.T, w *world, market *client.Client
 	name := "second"
 	last := took(m.Change(ctx, types.MerchantPatch{Name: &name}))(t)
 	took(m.Invite(ctx, "pilot"))(t)
+	equal(t, took(m.Suspend(ctx, "fake orders"))(t).Value.Events[0].Type, "MerchantSuspended")
+	equal(t, took(m.Reinstate(ctx, "cleared"))(t).Value.Events[0].Type, "MerchantReinstated")
 	of, err := m.Get(ctx)
 	must(t, err)
 	equal(t, of.Profile.Name+" "+of.Owner+" "+of.Service.State, "second chief none")

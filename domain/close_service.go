@@ -59,4 +59,6 @@ func (c CloseService) decide(m *Merchant, meta Meta) ([]Event, error) {
 
 func (ServiceClosed) spec() eventSpec { return eventSpec{"ServiceClosed", 1, ""} }
 
-func (e ServiceClosed) apply(m *Merchant, _ Meta) { m.Service = ServiceIsClosed }
+func (e ServiceClosed) apply(m *Merchant, _ Meta) {
+	m.Service, m.Suspension.Resume = ServiceIsClosed, false
+}

@@ -61,6 +61,7 @@ func wellFormed(t *testing.T) (*world, []given) {
 	return w, []given{
 		{UpdateMerchantProfile{changed}, byPlatform},
 		{InviteMerchant{"why"}, byPlatform},
+		{SuspendMerchant{"why"}, byPlatform},
 		{SuspendService{"why"}, byOwner},
 		{PublishPolicy{"p", Policy{Label: "l", AgreementVersion: "2", EligibleModes: []string{"a"}, ReasonLabels: map[string]string{"a": "b"}}}, byPlatform},
 		{AddAgent{Operator{"bob", Subject{Pseudonym: "ph-bob", Commitment: "c"}}}, byOwner},

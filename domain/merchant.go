@@ -18,6 +18,7 @@ type Merchant struct {
 	Invited    bool
 	Agreement  Agreement
 	Service    ServiceState
+	Suspension Suspension    `json:",omitzero"`
 	Adopted    PolicyAdopted // the policy in force here; Version 0 before the first
 	Exemption  Money         `json:",omitzero"` // owner's limit for payouts without SMS; zero is off
 

@@ -48,7 +48,7 @@ func (c OpenService) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if v := r.policy.AgreementVersion; c.Agreement == "" || v != "" && c.Agreement != v {
 		r.fail(Failure{Rule: RuleAgreementRequired, Name: v})
 	}
-	if m.Service == ServiceIsSuspended {
+	if m.Service == ServiceIsSuspended || m.Suspension.Active {
 		r.fail(m.serviceNotOpen())
 	}
 	if r.account != &m.Owner {

@@ -82,6 +82,8 @@ func TestShapes(t *testing.T) {
 		{OpenDispute{Why: long(501)}, "why: 500"},
 		{ResolveDispute{Outcome: DisputeUpheld, Why: long(501)}, "why: 500"},
 		{InviteMerchant{Why: long(501)}, "why: 500"},
+		{SuspendMerchant{Why: long(501)}, "why: 500"},
+		{ReinstateMerchant{Why: long(501)}, "why: 500"},
 		{RecordFailed{Code: "X", Why: long(501)}, "why: 500"},
 		{RecordUnknown{Why: long(501)}, "why: 500"},
 		{RecordReturned{Why: long(501)}, "why: 500"},

@@ -49,7 +49,7 @@ func checkAgreement(r *request) {
 
 func checkServiceOpen(r *request) {
 	if r.m.Service != ServiceIsOpen {
-		r.fail(Failure{Rule: RuleServiceNotOpen, Name: string(r.m.Service)})
+		r.fail(r.m.serviceNotOpen())
 	}
 }
 

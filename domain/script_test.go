@@ -79,7 +79,7 @@ var allCommands = func() (all []Command) {
 // defaultActor is who gives a command if the script does not say.
 func defaultActor(c Command) Actor {
 	switch c.(type) {
-	case RegisterMerchant, UpdateMerchantProfile, InviteMerchant, PublishPolicy, GoLive,
+	case RegisterMerchant, UpdateMerchantProfile, InviteMerchant, SuspendMerchant, ReinstateMerchant, PublishPolicy, GoLive,
 		StartRecovery, EndRecovery, OpenUnassignedBreak, CloseUnassignedBreak, AssignLostPayout, BookLostPayout,
 		CreditWallet, DebitWallet, ReverseTopUp, RecordArrears, ClearArrears, ObserveRefund, CorrectRefund, ImportStatement, CloseBreak:
 		return byPlatform

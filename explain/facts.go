@@ -105,6 +105,10 @@ func factsOfMerchant(e domain.Event) (f Facts) {
 		f.Name = e.Name
 	case domain.MerchantInvited:
 		f.Why = e.Why
+	case domain.MerchantSuspended:
+		f.Why = e.Why
+	case domain.MerchantReinstated:
+		f.Why = e.Why
 	case domain.PolicyPublished:
 		f.Name, f.Version = e.Name, strconv.Itoa(e.Version)
 	case domain.PolicyAdopted:

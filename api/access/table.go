@@ -62,6 +62,8 @@ var entries = []Entry{
 	command("put-merchant", Merchant, platform, "RegisterMerchant", not),
 	command("change-merchant", Merchant, platform, "UpdateMerchantProfile", not),
 	command("invite-merchant", Merchant, platform, "InviteMerchant", not),
+	command("suspend-merchant", Merchant, platform, "SuspendMerchant", not),
+	command("reinstate-merchant", Merchant, platform, "ReinstateMerchant", not),
 	plain("get-policy", Shared, anybody, noRight),
 	plain("list-policies", Whole, watchers, noRight),
 	plain("list-policy-versions", Whole, watchers, noRight),

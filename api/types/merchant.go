@@ -64,6 +64,9 @@ type Service struct {
 	Agreement string     `json:"agreement,omitempty" doc:"Accepted agreement version"`
 	AgreedBy  string     `json:"agreed_by,omitempty"`
 	AgreedAt  *time.Time `json:"agreed_at,omitempty"`
+
+	SuspendedByPlatform bool   `json:"suspended_by_platform,omitempty" doc:"Whether the platform has suspended the merchant. The owner cannot open or resume the service until it is reinstated"`
+	SuspensionWhy       string `json:"suspension_why,omitempty" doc:"Reason that the platform gave for the suspension"`
 }
 
 // ServiceOpen accepts the agreement and opens the service.

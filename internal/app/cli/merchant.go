@@ -14,7 +14,7 @@ import (
 
 func (a *app) merchantCommand() *cobra.Command {
 	return call.Group("merchant", "Manage merchants",
-		a.merchantRegister(), a.merchantList(), a.merchantShow(), a.merchantInvite(), a.merchantProfile())
+		a.merchantRegister(), a.merchantList(), a.merchantShow(), a.merchantInvite(), a.merchantProfile(), a.merchantSuspend(), a.merchantReinstate())
 }
 
 // nameMerchant lets a verb about a merchant take its id as its argument too.
@@ -81,16 +81,31 @@ func (a *app) merchantRegister() *cobra.Command {
 }
 
 func (a *app) merchantInvite() *cobra.Command {
+	return a.merchantDecision("invite", "Invite a merchant to open the service during a limited rollout", "InviteMerchant", client.Merchant.Invite)
+}
+
+func (a *app) merchantSuspend() *cobra.Command {
+	return a.merchantDecision("suspend", "Suspend a merchant's payouts; the owner cannot resume them", "SuspendMerchant", client.Merchant.Suspend)
+}
+
+func (a *app) merchantReinstate() *cobra.Command {
+	return a.merchantDecision("reinstate", "Reinstate a merchant that the platform has suspended", "ReinstateMerchant", client.Merchant.Reinstate)
+}
+
+// merchantDecision is a subcommand of the platform that takes a merchant and a reason.
+func (a *app) merchantDecision(
+	name, short, command string, send func(client.Merchant, context.Context, string, ...client.Option) (client.Answer[types.Changed], error),
+) *cobra.Command {
 	var why string
-	cmd := &cobra.Command{Use: "invite [ID]", Short: "Invite a merchant to open the service during a limited rollout", Args: cobra.MaximumNArgs(1)}
+	cmd := &cobra.Command{Use: name + " [ID]", Short: short, Args: cobra.MaximumNArgs(1)}
 	cmd.Flags().StringVar(&why, "why", "", "`reason` to record in the log")
 	d := a.Action(cmd, domain.RolePlatform)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if err := a.nameMerchant(args); err != nil {
 			return err
 		}
-		return d.Give(cmd.Context(), call.Changes("InviteMerchant", func(ctx context.Context, m client.Merchant, o ...client.Option) (client.Answer[types.Changed], error) {
-			return m.Invite(ctx, why, o...)
+		return d.Give(cmd.Context(), call.Changes(command, func(ctx context.Context, m client.Merchant, o ...client.Option) (client.Answer[types.Changed], error) {
+			return send(m, ctx, why, o...)
 		}))
 	}
 	return cmd

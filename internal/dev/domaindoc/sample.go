@@ -15,7 +15,7 @@ var SampleReset = time.Date(2011, 3, 27, 16, 0, 0, 0, time.UTC)
 var varying = map[domain.Rule][]string{
 	domain.RuleMerchantNotEligible:   {domain.ModeFBP, domain.EntityNaturalPerson},
 	domain.RuleAgreementRequired:     {"1"},
-	domain.RuleServiceNotOpen:        {"", string(domain.ServiceIsSuspended), string(domain.ServiceIsClosed)},
+	domain.RuleServiceNotOpen:        {"", string(domain.ServiceIsSuspended), string(domain.ServiceIsClosed), "suspended_by_platform"},
 	domain.RuleOwnerOnly:             {"agent/amy"},
 	domain.RulePermissionMissing:     {"view,export", "agent/amy"},
 	domain.RuleOrderMissing:          {"O-1001"},

@@ -294,7 +294,7 @@ func payoutIn(v any) string {
 // held names payouts that a command may let go on: those that wait for the end of arrears
 // or of a pause. It is asked before the command is given, since they are on their way at once.
 func (s *Session) held(ctx context.Context, name string) (payouts []string, err error) {
-	if name != "ClearArrears" && name != "ResumeService" {
+	if name != "ClearArrears" && name != "ResumeService" && name != "ReinstateMerchant" {
 		return nil, nil
 	}
 	page, err := s.ThisMerchant.PayoutsPage(ctx, client.PayoutFilter{Statuses: []string{string(domain.Authorized)}}, client.Page{Limit: maxHeld}, s.Fresh)

@@ -70,6 +70,8 @@ func (s *Session) next(ctx context.Context, ans *answer, p *Progress, events []d
 		}
 	case p.state == domain.Authorized && p.heldBack && s.owes():
 		add("wallet arrears show")
+	case p.state == domain.Authorized && p.heldBack && s.Profile != nil && s.Profile.Service.SuspendedByPlatform:
+		add("merchant reinstate")
 	case p.state == domain.Authorized && p.heldBack:
 		add("service resume")
 	default:

@@ -181,6 +181,8 @@ var who = []struct {
 		{"RegisterMerchant", "platform", ""},
 		{"UpdateMerchantProfile", "platform", ""},
 		{"InviteMerchant", "platform", ""},
+		{"SuspendMerchant", "platform", ""},
+		{"ReinstateMerchant", "platform", ""},
 		{"PublishPolicy", "platform", "It applies to the platform stream."},
 		{"GoLive", "platform", "It applies to the live stream."},
 	}},

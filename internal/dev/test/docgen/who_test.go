@@ -126,6 +126,8 @@ func plausible() map[string]domain.Command {
 		domain.RegisterMerchant{Profile: profile, Owner: domain.Operator{ID: "boss"}},
 		domain.UpdateMerchantProfile{Profile: profile},
 		domain.InviteMerchant{},
+		domain.SuspendMerchant{},
+		domain.ReinstateMerchant{},
 		domain.PublishPolicy{Name: "p"},
 		domain.OpenService{Agreement: "2"},
 		domain.SuspendService{},
