@@ -104,7 +104,7 @@ func (v *visit) quotaTyped() (types.QuotaPut, error) {
 			continue
 		}
 		if isZero(types.Money{Amount: text}) {
-			return q, v.wrong("quota.zero")
+			return q, v.wrongField(f.name, "quota.zero")
 		}
 		m, err := v.money(text)
 		if err != nil {
@@ -115,17 +115,17 @@ func (v *visit) quotaTyped() (types.QuotaPut, error) {
 	if text := strings.TrimSpace(v.PostFormValue("count")); text != "" {
 		n, err := strconv.Atoi(text)
 		if err != nil || n < 0 {
-			return q, v.wrong("agent.count.wrong", "text", text)
+			return q, v.wrongField("count", "agent.count.wrong", "text", text)
 		}
 		if n == 0 {
-			return q, v.wrong("quota.zero")
+			return q, v.wrongField("count", "quota.zero")
 		}
 		q.DailyCount = n
 	}
 	if q == (types.QuotaPut{}) {
 		return q, v.wrong("quota.empty")
 	}
-	return q, nil
+	return q, v.checkQuotaOrder(&q)
 }
 
 // actOnAgent does what the pressed button says, and tells where that leads.

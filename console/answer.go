@@ -143,9 +143,11 @@ type screenView struct {
 	Sandbox    *sandboxNotice
 	Shortfall  bool // the last funds check found one
 	Problem    *problemBox
+	Saved      string // confirms the form that led here
 	Content    any
 
 	submitted *submission     // to put back into its form; nil for none
+	invalid   *formErrors     // to show beside their fields; nil for none
 	about     client.Merchant // whose sandbox notice the page has; none: the ledger's
 }
 
@@ -191,7 +193,12 @@ func (v *visit) show(status int, name string, content any, err error) {
 	if err != nil {
 		s.Problem = v.problem(err)
 		v.keepKey(err)
+		if fields := v.fieldErrors(err); fields != nil {
+			_ = v.ParseForm() // an unreadable form has no values to look for
+			s.invalid = &formErrors{v.Method, v.Form, fields}
+		}
 	}
+	s.Saved = v.takeSaved()
 	if v.Method == http.MethodPost && name == v.page.name && (err != nil || v.wentBack()) {
 		s.submitted = &submission{v.address(), v.PostForm}
 	}
@@ -234,8 +241,8 @@ func (c *Console) write(w http.ResponseWriter, r *http.Request, status int, s *s
 	var b bytes.Buffer
 	err := c.screens[string(s.Lang)+"/"+s.Page].Execute(&b, s)
 	body := b.Bytes()
-	if err == nil && s.submitted != nil {
-		body, err = s.submitted.refill(body)
+	if err == nil && (s.submitted != nil || s.invalid != nil) {
+		body, err = s.restoreForm(body)
 	}
 	if err != nil {
 		c.o.Log.ErrorContext(r.Context(), "make a page of the console", "page", s.Page, "error", err)

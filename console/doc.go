@@ -25,7 +25,10 @@
 // error alone another page tells it. With a view and an error the page is shown, and above
 // it what is wrong: for a refusal every rule that failed, and what to try. So after a
 // command that was refused return the view, and the error as it came.
-// A mistake that no operation needs to be asked about is visit.wrong(text).
+// A mistake that no operation needs to be asked about is visit.wrongField(field, text), or
+// visit.wrong(text) if it is about no single field. Such an error, and one of the API that
+// names a field of the form, is shown beside that field. After visit.goTo the next page says
+// that the form was saved, with the message saved.PAGE.ACTION if there is one.
 //
 //   - visit.merchant and visit.api are the API as this person, visit.can(operation) tells
 //     whether a button makes sense, visit.about is what get-merchant says.
@@ -53,7 +56,8 @@
 // A template defines "content", whose dot is the view; the shell adds the heading and the
 // menu. These functions are for all: t "text" "place" value …, label "kind" code and head
 // "listing" key (the words of package explain: use them for states, reasons, roles and
-// columns), money, field, icon, asset, seg (a part of an address). And these parts:
+// columns), reason code label (the policy's label), money, field, icon, asset, seg (a part of
+// an address). And the parts of templates/parts*.html, such as:
 //
 //	{{template "form" .Form}}                        hidden fields of every form that is posted
 //	{{template "field" (field "name" (t "label") .Value "help" (t "…") "required" true)}}
@@ -61,6 +65,8 @@
 //	{{template "time" .PaidAt}}                      a *moment of visit.at
 //	{{template "empty" (t "…")}}                     nothing there, and what to do about it
 //	{{template "pager" .Pager}}                      a *pager of newPager
+//	{{template "tablehead" .Head}}                   count, sums and export: a *tableHead
+//	{{template "copy" .Number}}                      a button that copies a string
 //	{{template "steps" .Try}}                        words with links in them
 //
 // Styles are by element and a few classes: card, facts and figures (a dl of dt and dd in

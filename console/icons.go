@@ -14,7 +14,18 @@ var icons = map[string]string{
 	"service":  `<path d="M5 3h7l3 3v11H5zM8 11l1.5 1.5L12.5 9"/>`,
 	"account":  `<circle cx="10" cy="7" r="3"/><path d="M4 17c0-3.3 2.7-5.5 6-5.5s6 2.2 6 5.5"/>`,
 	"done":     `<circle cx="10" cy="10" r="7"/><path d="M6.5 10.2l2.3 2.3 4.7-4.9"/>`,
+	"home":     `<path d="M3 9.5L10 3.5l7 6M5 8.5V16h3.5v-4.5h3V16H15V8.5"/>`,
+	"search":   `<circle cx="9" cy="9" r="5"/><path d="M12.8 12.8L17 17"/>`,
+	"orders":   `<path d="M3.5 6.5L10 3l6.5 3.5v7L10 17l-6.5-3.5zM3.5 6.5L10 10l6.5-3.5M10 10v7"/>`,
+	"finance":  `<path d="M5 3h10v14H5zM7.5 6.5h5M7.5 10h1M11.5 10h1M7.5 13.5h1M11.5 13.5h1"/>`,
+	"setup":    `<path d="M5 17V3.5M5 4h10l-2 3 2 3H5"/>`,
+	"webhooks": `<path d="M8.5 11.5l3-3M9 6l1-1a3.5 3.5 0 015 5l-1 1M11 14l-1 1a3.5 3.5 0 01-5-5l1-1"/>`,
+	"tokens":   `<circle cx="7" cy="13" r="3"/><path d="M9.2 10.8L16 4M13.5 6.5l2 2"/>`,
+	"queues":   `<path d="M3 11l2-7h10l2 7v5H3zM3 11h4l1 2h4l1-2h4"/>`,
 	"more":     `<path d="M4 6h12M4 10h12M4 14h12"/>`,
+
+	"providers":     `<path d="M7 3v4M13 3v4M5 7h10v2.5a5 5 0 01-10 0zM10 14.5V17"/>`,
+	"notifications": `<path d="M4.5 14l1-2V8.5a4.5 4.5 0 019 0V12l1 2zM8.5 16.5h3"/>`,
 }
 
 // icon is a picture beside words that say the same, so that nobody has to be told of it.

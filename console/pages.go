@@ -17,6 +17,8 @@ type page struct {
 	// not use one has no menu entry for it, and is told what is missing.
 	needs []string
 	menu  bool
+	// settings puts its menu entry into the second group, behind the pages for daily work.
+	settings bool
 	// under is the page of the menu that this one belongs to, where its path does not say it.
 	under string
 	// does are the commands that people can give here in place of a command line, with
@@ -91,6 +93,8 @@ type entry struct {
 	Href  string
 	Count int
 	Here  bool
+	// Divider is set on the first entry of the settings.
+	Divider bool
 }
 
 // menuOnPhone is how many entries a phone's lower edge has room for; console.css hides the
@@ -98,7 +102,8 @@ type entry struct {
 const menuOnPhone = 4
 
 // menu lists the pages that the person may see.
-func (v *visit) menu() (all []entry) {
+func (v *visit) menu() []entry {
+	var work, settings []entry
 	for i := range v.c.pages {
 		p := &v.c.pages[i]
 		if !p.menu || !v.open(p) {
@@ -115,7 +120,12 @@ func (v *visit) menu() (all []entry) {
 			}
 			e.Count = n
 		}
-		all = append(all, e)
+		if p.settings {
+			e.Divider = settings == nil
+			settings = append(settings, e)
+		} else {
+			work = append(work, e)
+		}
 	}
-	return all
+	return append(work, settings...)
 }

@@ -44,7 +44,7 @@ var payPage = page{
 			view.earlierOf(err)
 			return view, err
 		}
-		return v.goTo(Root+"/pay/"+asked.Value.PayoutNo, asked.Position)
+		return v.goOn(Root+"/pay/"+asked.Value.PayoutNo, asked.Position)
 	},
 }
 
@@ -60,7 +60,7 @@ func (p *payView) confirmExempt(v *visit, q types.PayoutRequest) error {
 	}
 	payee := &types.Payout{Payee: answer.Payee, PayeeOrigin: answer.PayeeOrigin}
 	return v.confirm(confirmation{Action: "pay", Amount: &q.Money, Payout: payee, Facts: []keyValue{
-		v.fact("order_no", q.OrderNo), v.fact("customer_account", p.Order.Customer), v.entered("pay.payee", "payee"), v.fact("reason", v.label(explain.Reason, q.Reason)),
+		v.fact("order_no", q.OrderNo), v.fact("customer_account", p.Order.Customer), v.entered("pay.payee", "payee"), v.fact("reason", v.reason(q.Reason)),
 	}})
 }
 
@@ -73,7 +73,7 @@ type payView struct {
 	Placed  *moment
 
 	Amount, Reason, Payee, BuyerNote, InternalNote string
-	Reasons                                        []string
+	Reasons                                        []reasonOption
 	// Earlier is a payout that this one may repeat, and Again that this is meant.
 	Earlier string
 	Again   bool
@@ -134,33 +134,21 @@ func (p *payView) prepare(v *visit) error {
 	order, err := v.merchant.Order(ctx, p.OrderNo, v.fresh())
 	if err != nil {
 		if client.IsNotFound(err) {
-			return v.wrong("pay.unknown", "order", p.OrderNo)
+			return v.wrongField("order", "pay.unknown", "order", p.OrderNo)
 		}
 		return err
 	}
 	p.Order, p.Placed = &order, v.at(order.PlacedAt)
-	if p.Reasons, err = v.reasons(); err != nil {
+	reasons, err := v.allowedReasons()
+	if err != nil {
 		return err
 	}
-	p.Room, err = v.roomFor(types.PayoutRequest{OrderNo: p.OrderNo, Entry: p.Entry, Reason: p.Reasons[0]})
+	if len(reasons) == 0 {
+		return v.wrong("pay.noreason")
+	}
+	p.Reasons = v.reasonOptions(reasons)
+	p.Room, err = v.roomFor(types.PayoutRequest{OrderNo: p.OrderNo, Entry: p.Entry, Reason: reasons[0]})
 	return err
-}
-
-// reasons are those that the merchant's policy allows.
-func (v *visit) reasons() ([]string, error) {
-	policy, err := v.policy()
-	if err != nil {
-		return nil, err
-	}
-	all := policy.ReasonsAllowed
-	if len(all) == 0 { // any: those that people have words for
-		all = knownReasons
-	}
-	all = slices.DeleteFunc(slices.Clone(all), func(r string) bool { return slices.Contains(policy.ReasonsDenied, r) })
-	if len(all) == 0 {
-		return nil, v.wrong("pay.noreason")
-	}
-	return all, nil
 }
 
 // request is what the form asks for.
@@ -173,7 +161,7 @@ func (p *payView) request(v *visit) (types.PayoutRequest, error) {
 	}
 	var err error
 	if q.Money, err = v.money(p.Amount); err == nil && p.Reason == "" {
-		err = v.wrong("pay.reason.missing")
+		err = v.wrongField("reason", "pay.reason.missing")
 	}
 	return q, err
 }
@@ -186,14 +174,14 @@ func (v *visit) money(text string) (types.Money, error) {
 	var asTyped *cell.Habits
 	a, err := asTyped.Amount(cell.Cell{Text: text}, string(currency), scale)
 	if err != nil { // another currency is an error
-		return types.Money{}, v.wrong("pay.amount.wrong", "text", text)
+		return types.Money{}, v.wrongAmount(text, "pay.amount.wrong", "text", text)
 	}
 	m, err := domain.ParseMoney(a.Text, currency)
 	if err != nil {
-		return types.Money{}, v.wrong("pay.amount.wrong", "text", text)
+		return types.Money{}, v.wrongAmount(text, "pay.amount.wrong", "text", text)
 	}
 	if a.Negative || m.Minor <= 0 {
-		return types.Money{}, v.wrong("pay.amount.positive")
+		return types.Money{}, v.wrongAmount(text, "pay.amount.positive")
 	}
 	return types.Money{Amount: m.Amount(), Currency: string(currency)}, nil
 }

@@ -20,7 +20,7 @@ var paymentPage = page{
 	post: func(v *visit) (any, error) {
 		answer, err := v.actOnPayment(v.PathValue("payout"))
 		if err == nil {
-			return v.goTo(v.URL.Path, answer.Position)
+			return v.afterPayment(v.URL.Path, answer.Position)
 		}
 		view, failed := showPayment(v)
 		if failed != nil {
@@ -28,6 +28,15 @@ var paymentPage = page{
 		}
 		return view, err
 	},
+}
+
+// afterPayment ends a form of actOnPayment. An accepted code needs no confirmation, because the
+// page follows the payout from there.
+func (v *visit) afterPayment(to string, position int64) (any, error) {
+	if v.action() == "confirm" {
+		return v.goOn(to, position)
+	}
+	return v.goTo(to, position)
 }
 
 // actOnPayment does what the pressed button says.
@@ -38,7 +47,7 @@ func (v *visit) actOnPayment(no string) (client.Answer[types.PayoutReceipt], err
 	case "confirm":
 		code := strings.TrimSpace(v.PostFormValue("code"))
 		if code == "" {
-			return client.Answer[types.PayoutReceipt]{}, v.wrong("payment.code.missing")
+			return client.Answer[types.PayoutReceipt]{}, v.wrongField("code", "payment.code.missing")
 		}
 		if len(together) > 1 {
 			return m.ConfirmAll(ctx, together, code, key)

@@ -32,12 +32,15 @@ type ruleBox struct {
 }
 
 // mistake is something that a person typed and that no operation would take.
-type mistake struct{ text string }
+type mistake struct {
+	text  string
+	field *fieldError // nil if it is not about one field
+}
 
 func (m *mistake) Error() string { return m.text }
 
 // wrong is a mistake, by the name of its text.
-func (v *visit) wrong(name string, pairs ...any) error { return &mistake{v.say(name, pairs...)} }
+func (v *visit) wrong(name string, pairs ...any) error { return &mistake{text: v.say(name, pairs...)} }
 
 // problem puts an error into words.
 func (v *visit) problem(err error) *problemBox {
@@ -136,9 +139,6 @@ func (v *visit) rule(f *types.Failure) ruleBox {
 	up := func(s string) string { return capital(v.lang, amounts(s)) }
 	return ruleBox{up(explain.Title(v.lang, domain.Rule(f.Rule))), up(f.What), up(f.Why), v.advice(f)}
 }
-
-// RepeatsTitle reports whether the description starts with the title, which is then not shown.
-func (r ruleBox) RepeatsTitle() bool { return strings.HasPrefix(r.What, r.Title) }
 
 // lack is what somebody would need for a page, and who can give it.
 type lack struct {

@@ -33,7 +33,7 @@ func (v *visit) resolveDispute(no, outcome string) (int64, error) {
 	c := confirmation{Action: v.action(), Facts: []keyValue{v.entered("record.outcome.why", "why")}}
 	if text := strings.TrimSpace(v.PostFormValue("recovered")); text != "" {
 		if outcome != domain.DisputeUpheld {
-			return 0, v.wrong("record.recovered.dismissed")
+			return 0, v.wrongField("recovered", "record.recovered.dismissed")
 		}
 		amount, err := v.money(text)
 		if err != nil {

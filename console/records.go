@@ -24,7 +24,7 @@ const recordsShown = 50
 type recordsView struct {
 	Filter  recordFilter
 	Groups  []choice // of states, as links
-	Reasons []string
+	Reasons []reasonOption
 	Agents  []string
 	Rows    []recordRow
 	Pager   *pager
@@ -69,7 +69,11 @@ func showRecords(v *visit) (any, error) {
 		other.Status = g.states
 		view.Groups = append(view.Groups, choice{v.say("records.group." + g.name), v.URL.Path + other.query(), slices.Equal(f.Status, g.states)})
 	}
-	view.Reasons = withThe(f.Reason, "price_difference", "shipping", "activity", "goods_payment", "quality", "other")
+	reasons, err := v.allowedReasons()
+	if err != nil {
+		return nil, err
+	}
+	view.Reasons = v.reasonOptions(withThe(f.Reason, reasons...))
 	view.Mine = v.caller.Role == string(domain.RoleAgent)
 	if v.can("create-export") {
 		view.Form, view.Formats = v.newForm(), exportFormats

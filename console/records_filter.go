@@ -100,10 +100,10 @@ func (f *recordFilter) ask(v *visit) (client.PayoutFilter, error) {
 	}
 	var err error
 	if out.On.To, err = dayAfter(f.To); err != nil {
-		return out, v.wrong("records.day", "day", f.To)
+		return out, v.wrongField("to", "records.day", "day", f.To)
 	}
 	if _, err := dayAfter(f.From); err != nil {
-		return out, v.wrong("records.day", "day", f.From)
+		return out, v.wrongField("from", "records.day", "day", f.From)
 	}
 	for _, bound := range []struct {
 		text string

@@ -19,14 +19,26 @@ type submission struct {
 	values url.Values
 }
 
-// refill puts the submitted values back into their form in a rendered page and opens the
-// sections around that form. Working on the page, not in each template, means that no
-// field can be forgotten.
-func (s *submission) refill(page []byte) ([]byte, error) {
+// restoreForm returns a rendered page with the submitted values and their errors in its form.
+// Working on the page, not in each template, means that no field can be forgotten.
+func (s *screenView) restoreForm(page []byte) ([]byte, error) {
 	doc, err := html.Parse(bytes.NewReader(page))
 	if err != nil {
 		return nil, err
 	}
+	if s.submitted != nil {
+		s.submitted.refill(doc)
+	}
+	if s.invalid != nil {
+		s.invalid.place(doc)
+	}
+	var out bytes.Buffer
+	err = html.Render(&out, doc)
+	return out.Bytes(), err
+}
+
+// refill puts the submitted values back into their form and opens the sections around it.
+func (s *submission) refill(doc *html.Node) {
 	for n := range doc.Descendants() {
 		if n.DataAtom != atom.Form {
 			continue
@@ -38,9 +50,6 @@ func (s *submission) refill(page []byte) ([]byte, error) {
 			s.fill(n)
 		}
 	}
-	var out bytes.Buffer
-	err = html.Render(&out, doc)
-	return out.Bytes(), err
 }
 
 // isOf reports whether form is the one that was submitted.

@@ -9,7 +9,6 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/explain"
 )
 
 // reportPage is a month on one page, to look at and to print: what was there before and
@@ -97,7 +96,7 @@ func showReport(v *visit) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	view.Reasons = v.rows(reasons, func(code string) string { return v.label(explain.Reason, code) })
+	view.Reasons = v.rows(reasons, v.reason)
 	view.People = v.rows(people, v.who)
 	view.Days = v.rows(days, func(day string) string { return day })
 	slices.SortFunc(view.Days, func(a, b groupRow) int { return strings.Compare(a.Name, b.Name) })

@@ -34,13 +34,13 @@ func (c *Console) parse(files fs.FS) (map[string]screen, error) {
 		return nil, err
 	}
 	for _, lang := range explain.Langs() {
-		base, err := template.New("shell.html").Funcs(c.functions(lang)).Option("missingkey=error").ParseFS(files, "templates/shell.html", "templates/parts.html")
+		base, err := template.New("shell.html").Funcs(c.functions(lang)).Option("missingkey=error").ParseFS(files, "templates/shell.html", "templates/parts*.html")
 		if err != nil {
 			return nil, err
 		}
 		for _, name := range names {
 			page := strings.TrimSuffix(path.Base(name), ".html")
-			if page == "shell" || page == "parts" {
+			if page == "shell" || strings.HasPrefix(page, "parts") {
 				continue
 			}
 			t, err := base.Clone()
@@ -62,6 +62,7 @@ func (c *Console) functions(lang explain.Lang) template.FuncMap {
 		"label": func(kind, code string) string { return capital(lang, explain.Label(lang, explain.Kind(kind), code)) },
 		"head":  func(listing, key string) string { return explain.Header(lang, listing, key) },
 		"money": showMoney,
+		"rows":  pageHead,
 		"tone":  tone,
 		"icon":  icon,
 		"asset": func(name string) string { return c.assets.address[name] },
@@ -71,6 +72,9 @@ func (c *Console) functions(lang explain.Lang) template.FuncMap {
 		"actor": func(who string) string { return explain.Actor(lang, domain.ParseActor(who)) },
 		"state": func(service string) string { return strings.TrimPrefix(service, "none") },
 		"sign":  func(m *types.Money) string { return signOf(m) },
+		"reason": func(code, label string) string {
+			return capital(lang, explain.ReasonLabel(lang, code, label))
+		},
 		"roomHelp": func(r *room) string {
 			switch {
 			case r.Most == nil:

@@ -18,7 +18,7 @@ import (
 // servicePage opens the service: the owner reads the agreement, ticks it, and pays from then
 // on. It also suspends, resumes and closes.
 var servicePage = page{
-	name: "service", path: "/service", menu: true, needs: []string{"open-service", "get-agreement"},
+	name: "service", path: "/service", menu: true, settings: true, needs: []string{"open-service", "get-agreement"},
 	does: map[string]string{
 		"service open": "/service", "service status": "/service", "service resume": "/service", "merchant show": "/service",
 	},
@@ -43,7 +43,7 @@ func (v *visit) actOnService() (position int64, err error) {
 	switch v.action() {
 	case "open":
 		if v.PostFormValue("read") == "" {
-			return 0, v.wrong("service.tick")
+			return 0, v.wrongField("read", "service.tick")
 		}
 		done, err = m.AcceptAgreement(ctx, types.ServiceOpen{Agreement: v.PostFormValue("agreement"), TextHash: v.PostFormValue("text_hash")}, key)
 	case "suspend":

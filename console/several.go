@@ -123,7 +123,7 @@ func (s *severalView) judge(v *visit, t *tableRows) error {
 	var leave []string
 	for i, a := range answers {
 		row := newJudgedRow(&t.rows[i], a)
-		row.Line = t.lines[i]
+		row.Line, row.Reason = t.lines[i], v.reason(row.Reason)
 		if a.Problem != nil {
 			box := v.problem(a.Problem)
 			row.Status, row.Rules = "REFUSED", box.Rules
@@ -171,7 +171,7 @@ func (s *severalView) ask(v *visit, t *tableRows) (any, error) {
 	if err != nil {
 		return s, err
 	}
-	return v.goTo(Root+"/several/"+escape(asked.Key)+"?rows="+strconv.Itoa(len(rows)), everything)
+	return v.goOn(Root+"/several/"+escape(asked.Key)+"?rows="+strconv.Itoa(len(rows)), everything)
 }
 
 // confirmExemptRows asks for confirmation if any row would go out without an SMS code.
@@ -214,7 +214,7 @@ var batchPage = page{
 	post: func(v *visit) (any, error) {
 		answer, err := v.actOnPayment(v.PostFormValue("payout"))
 		if err == nil {
-			return v.goTo(v.address(), answer.Position)
+			return v.afterPayment(v.address(), answer.Position)
 		}
 		view, failed := showBatch(v)
 		if failed != nil {

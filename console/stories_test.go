@@ -128,8 +128,8 @@ func TestStoryApproval(t *testing.T) {
 	}
 }
 
-// A request that can't be is answered with every rule that is in its way and what to do
-// about each, and leaves what was typed.
+// An amount above several limits gets one line beside its field, about the limit that refuses
+// it, and the form keeps what was typed.
 func TestStoryRefused(t *testing.T) {
 	c := newChrome(t, newSite(t))
 	for _, l := range []look{{desk, "zh-Hans", true, true}, {phone, "en", false, false}} {
@@ -144,10 +144,9 @@ func TestStoryRefused(t *testing.T) {
 		b.await("the judgement", func() bool { return ask[bool](b, `!!document.querySelector('.judged.no')`) })
 		b.press(`button[value="ask"]`)
 		b.sound("story-refused")
-		if n := ask[int](b, `document.querySelectorAll('.problem .rules > li').length`); n < 2 {
-			t.Errorf("%d rules stand in its way", n)
+		if got := ask[[]string](b, `[...document.querySelectorAll('.problem, .field:has([name=amount]) .error')].map((e) => e.innerText)`); len(got) != 1 || !strings.Contains(got[0], "500.00") {
+			t.Errorf("the errors are %q, want one about the order's 500.00", got)
 		}
-		b.sees("500.00")
 		if got := ask[string](b, `document.querySelector('[name=amount]').value`); got != "1,234.50" {
 			t.Errorf("the form has %q", got)
 		}

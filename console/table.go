@@ -185,7 +185,7 @@ func (t *tableRows) add(v *visit, r *sheet.Row) {
 	}
 	t.lines = append(t.lines, t.line(r.Line))
 	t.rows = append(t.rows, types.BatchRequest{PayoutRequest: types.PayoutRequest{
-		Money: types.Money{Amount: m.Amount(), Currency: string(currency)}, OrderNo: order, Reason: reasonOf(r.Text("reason")), Entry: "batch",
+		Money: types.Money{Amount: m.Amount(), Currency: string(currency)}, OrderNo: order, Reason: v.typedReason(r.Text("reason")), Entry: "batch",
 		Customer: r.Text("customer"), Payee: r.Text("payee"), Earlier: r.Text("earlier"), External: r.Text("external"),
 		BuyerNote: r.Text("buyer_note"), RailNote: r.Text("rail_note"), InternalNote: r.Text("internal_note"),
 	}})

@@ -129,7 +129,7 @@ func (v *visit) closeTask() (int64, error) {
 	case "break":
 		resolution := v.PostFormValue("resolution")
 		if resolution == "" {
-			return 0, v.wrong("todo.resolution.missing")
+			return 0, v.wrongField("resolution", "todo.resolution.missing")
 		}
 		c.Facts = append(c.Facts, v.fact("resolution", v.label(explain.Resolution, resolution)))
 		err := v.confirm(c)

@@ -28,7 +28,7 @@ func errorsOn(t *testing.T, page shown) string {
 	t.Helper()
 	var b strings.Builder
 	for n := range readDocument(t, page).root.Descendants() {
-		if class := strings.Fields(attribute(n, "class")); slices.Contains(class, "problem") || slices.Contains(class, "mistakes") || slices.Contains(class, "no") {
+		if class := strings.Fields(attribute(n, "class")); slices.Contains(class, "problem") || slices.Contains(class, "mistakes") || slices.Contains(class, "error") || slices.Contains(class, "no") {
 			b.WriteString(textOf(n))
 		}
 	}

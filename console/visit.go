@@ -12,6 +12,7 @@ import (
 	"github.com/amends-ledger/amends/api/access"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/format/texts"
 	"github.com/amends-ledger/amends/internal/inprocess"
@@ -37,6 +38,8 @@ type visit struct {
 
 	tasks *types.Tasks // what waits, once it was asked for
 	form  *form        // that the answer has: see newForm
+
+	deciding *domain.Policy // see nextPolicy
 }
 
 // patience bounds what a page waits for the API: it is in the same process, and a person
@@ -155,8 +158,15 @@ func (v *visit) seen(position int64) {
 const everything = math.MaxInt64
 
 // goTo ends a form that was taken: the browser asks for an address of the console, which
-// may be reloaded as often as anybody likes. position is that of the command's answer.
+// may be reloaded as often as anybody likes, and confirms that the form was saved. position
+// is that of the command's answer.
 func (v *visit) goTo(to string, position int64) (any, error) {
+	v.noteSaved()
+	return v.goOn(to, position)
+}
+
+// goOn is goTo without the confirmation, for a page that shows the result itself.
+func (v *visit) goOn(to string, position int64) (any, error) {
 	v.seen(position)
 	return redirect(to), nil
 }

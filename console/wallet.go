@@ -72,8 +72,7 @@ func showWallet(v *visit) (any, error) {
 	}
 	filter := client.EntryFilter{On: client.Days{Month: view.Month}}
 	for _, k := range entryKinds {
-		q := v.URL.Query()
-		q.Del("cursor")
+		q := v.listQuery()
 		q.Set("kind", k.name)
 		if k.name == "" {
 			q.Del("kind")

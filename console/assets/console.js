@@ -41,6 +41,49 @@ document.querySelectorAll('form[data-judge]').forEach((form) => {
   });
 });
 
+// The clipboard API needs HTTPS or localhost, so other addresses copy a selection.
+const copyText = async (text) => {
+  if (navigator.clipboard) return navigator.clipboard.writeText(text);
+  const area = Object.assign(document.createElement('textarea'), { value: text, className: 'hidden' });
+  document.activeElement.after(area);
+  area.select();
+  const copied = document.execCommand('copy');
+  area.remove();
+  if (!copied) throw new Error('copy refused');
+};
+
+const addCopyButton = (place) => {
+  const { copyLabel, copiedLabel } = document.body.dataset;
+  place.innerHTML = '<button type="button"><svg class="icon" viewBox="0 0 20 20" aria-hidden="true"><path d="M7 7h9v10H7zM4 13V3h9"/></svg><span aria-live="polite"></span></button>';
+  const button = place.firstChild;
+  button.title = copyLabel;
+  button.addEventListener('click', () => copyText(place.dataset.copy).then(() => {
+    document.querySelectorAll('.copy [aria-live]').forEach((other) => { other.textContent = ''; });
+    button.lastChild.textContent = copiedLabel;
+  }, () => prompt(copyLabel, place.dataset.copy)));
+};
+
+// A button with data-wait is disabled for that many seconds, and shows how many are left.
+const countDown = (button) => {
+  const label = button.textContent, end = Date.now() + button.dataset.wait * 1000;
+  const tick = () => {
+    const left = Math.ceil((end - Date.now()) / 1000);
+    button.disabled = left > 0;
+    button.textContent = left > 0 ? `${label} (${Math.floor(left / 60)}:${String(left % 60).padStart(2, '0')})` : label;
+    if (left > 0 && button.isConnected) setTimeout(tick, 250);
+  };
+  tick();
+};
+
+// served is each live part as the server sent it, before enhance changed it.
+const served = new Map();
+document.querySelectorAll('[data-live]').forEach((part) => served.set(part.id, part.outerHTML));
+const enhance = (root) => {
+  root.querySelectorAll('[data-copy]').forEach(addCopyButton);
+  root.querySelectorAll('button[data-wait]').forEach(countDown);
+};
+enhance(document);
+
 // refresh puts the parts of a newer page marked data-live in the place of the old ones,
 // but for one that somebody is typing in.
 const refresh = async (position) => {
@@ -50,11 +93,13 @@ const refresh = async (position) => {
   const page = new DOMParser().parseFromString(await answer.text(), 'text/html');
   document.querySelectorAll('[data-live]').forEach((old) => {
     const now = page.getElementById(old.id);
-    if (!now || now.isEqualNode(old)) return;
+    if (!now || now.outerHTML === served.get(old.id)) return;
     const typing = old.contains(document.activeElement) && document.activeElement.matches('input, select, textarea');
     if (typing && now.querySelector('[name="' + CSS.escape(document.activeElement.name) + '"]')) return;
+    served.set(old.id, now.outerHTML);
     if (old.id !== 'menu') now.classList.add('fresh');
     old.replaceWith(now);
+    enhance(now);
   });
 };
 

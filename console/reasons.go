@@ -1,0 +1,76 @@
+package console
+
+import (
+	"encoding/json"
+	"maps"
+	"slices"
+
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/explain"
+)
+
+// nextPolicy is the policy that decides the merchant's next request: the latest version, which
+// the merchant adopts only with that request. It is fetched once for a page.
+func (v *visit) nextPolicy() (*domain.Policy, error) {
+	if v.deciding != nil {
+		return v.deciding, nil
+	}
+	var p domain.Policy
+	published, err := v.api.Policy(v.Context(), v.about.Profile.Policy)
+	if err == nil {
+		err = json.Unmarshal(published.Policy, &p)
+	}
+	if err != nil && !client.IsNotFound(err) { // a merchant may name a policy that is not published yet
+		return nil, err
+	}
+	v.deciding = &p
+	return v.deciding, nil
+}
+
+// reason is the label of a reason code under the merchant's policy.
+func (v *visit) reason(code string) string {
+	label := ""
+	if p, err := v.nextPolicy(); err == nil { // the catalog's label is better than no page
+		label = p.ReasonLabels[code]
+	}
+	return capital(v.lang, explain.ReasonLabel(v.lang, code, label))
+}
+
+// reasonOption is a reason in a form.
+type reasonOption struct{ Code, Label string }
+
+func (v *visit) reasonOptions(codes []string) (all []reasonOption) {
+	for _, code := range codes {
+		all = append(all, reasonOption{code, v.reason(code)})
+	}
+	return all
+}
+
+// allowedReasons are the codes that the merchant's policy accepts.
+func (v *visit) allowedReasons() ([]string, error) {
+	policy, err := v.nextPolicy()
+	if err != nil {
+		return nil, err
+	}
+	all := slices.Clone(policy.ReasonsAllowed)
+	if len(all) == 0 { // any: those that have a label
+		all = slices.Clone(knownReasons)
+		for _, code := range slices.Sorted(maps.Keys(policy.ReasonLabels)) {
+			all = withThe(code, all...)
+		}
+	}
+	return slices.DeleteFunc(all, func(r string) bool { return slices.Contains(policy.ReasonsDenied, r) }), nil
+}
+
+// typedReason is the code of a reason that a table names by code or by label.
+func (v *visit) typedReason(text string) string {
+	if p, err := v.nextPolicy(); err == nil {
+		for _, code := range slices.Sorted(maps.Keys(p.ReasonLabels)) {
+			if word := domain.FoldWord(text); word != "" && word == domain.FoldWord(p.ReasonLabels[code]) {
+				return code
+			}
+		}
+	}
+	return reasonOf(text)
+}
