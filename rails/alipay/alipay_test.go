@@ -128,7 +128,7 @@ func TestAnswers(t *testing.T) {
 	} {
 		for _, signed := range []bool{true, false} {
 			for call, want := range map[string]string{"pay": tt.pay, "query": tt.query} {
-				f.answer = func(method string) (string, bool) {
+				f.Answer = func(method string) (string, bool) {
 					if call == "pay" && method == "alipay.fund.trans.common.query" {
 						return refuse("40004", "ORDER_NOT_EXIST")
 					}
@@ -158,7 +158,7 @@ func TestAnswers(t *testing.T) {
 			}
 		}
 	}
-	f.answer = func(string) (string, bool) { return `{"code":"10000","out_biz_no":"P2","status":"SUCCESS"}`, true }
+	f.Answer = func(string) (string, bool) { return `{"code":"10000","out_biz_no":"P2","status":"SUCCESS"}`, true }
 	if got, err := r.Query(t.Context(), "P1"); meaning(got, err) != unknown {
 		t.Errorf("an answer about another transfer: %+v, %v", got, err)
 	}
@@ -178,7 +178,7 @@ func TestAmounts(t *testing.T) {
 		{`"trans_amount":"12.305"`, person, 0},
 		{`"trans_amount":"0.00"`, person, 0},
 	} {
-		f.answer = func(string) (string, bool) {
+		f.Answer = func(string) (string, bool) {
 			return `{"code":"10000","out_biz_no":"P1","order_id":"A1","status":"SUCCESS",` + tt.field + `}`, true
 		}
 		if got, err := r.Query(t.Context(), "P1"); meaning(got, err) != tt.want || got.Money.Minor != tt.minor {
@@ -191,7 +191,7 @@ func TestAmounts(t *testing.T) {
 func TestLook(t *testing.T) {
 	f, r := connect(t)
 	for code, look := range map[string]bool{"PAYER_BALANCE_NOT_ENOUGH": true, "PAYEE_ACCOUNT_STATUS_ERROR": false, "PAYMENT_TIME_EXPIRE": false} {
-		f.answer = func(string) (string, bool) {
+		f.Answer = func(string) (string, bool) {
 			return fmt.Sprintf(`{"code":"10000","out_biz_no":"P1","status":"FAIL","error_code":%q}`, code), true
 		}
 		if got, err := r.Query(t.Context(), "P1"); meaning(got, err) != failed || got.Look != look {
@@ -207,14 +207,14 @@ func TestRefusedRepeat(t *testing.T) {
 	if _, err := r.Pay(t.Context(), p); err != nil {
 		t.Fatal(err)
 	}
-	f.picky = true
+	f.Picky = true
 	if got, err := r.Pay(t.Context(), p); meaning(got, err) != person {
 		t.Errorf("the same again: %+v, %v", got, err)
 	}
 	if got, err := r.Query(t.Context(), "P1"); meaning(got, err) != paid {
 		t.Errorf("query: %+v, %v", got, err)
 	}
-	f.answer = func(method string) (string, bool) {
+	f.Answer = func(method string) (string, bool) {
 		if method == "alipay.fund.trans.common.query" {
 			return `{"code":"10000","out_biz_no":"P1","order_id":"A1","status":"SUCCESS"}`, true
 		}
@@ -276,7 +276,7 @@ func TestMessages(t *testing.T) {
 			"app_id": {tt.app}, "msg_method": {tt.method}, "biz_content": {tt.content}, "notify_id": {"n1"}, "utc_timestamp": {"1766000000000"},
 			"version": {"1.1"}, "charset": {"utf-8"}, "sign_type": {"RSA2"},
 		}
-		form.Set("sign", f.sign(text(form, "sign", "sign_type")))
+		form.Set("sign", f.Sign(text(form, "sign", "sign_type")))
 		got, err := r.Listen(t.Context(), http.Header{}, []byte(form.Encode()))
 		if got != tt.want || (err != nil) != tt.bad || errors.Is(err, rails.ErrForged) {
 			t.Errorf("%s: %+v, %v", tt.content, got, err)
@@ -298,7 +298,7 @@ func TestProbe(t *testing.T) {
 			t.Errorf("%+v", x)
 		}
 	}
-	f.answer = func(string) (string, bool) { return refuse("40006", "isv.insufficient-isv-permissions") }
+	f.Answer = func(string) (string, bool) { return refuse("40006", "isv.insufficient-isv-permissions") }
 	if x := r.Probe(t.Context())[0]; x.OK || !strings.Contains(x.Tell, "permissions") {
 		t.Errorf("%+v", x)
 	}

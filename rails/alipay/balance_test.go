@@ -12,7 +12,7 @@ func TestBalances(t *testing.T) {
 	}
 	refusal, _ := refuse("40006", "isv.insufficient-isv-permissions")
 	for _, response := range []string{refusal, `{"code":"10000","msg":"Success"}`} {
-		f.answer = func(string) (string, bool) { return response, true }
+		f.Answer = func(string) (string, bool) { return response, true }
 		if got, err := r.Balances(t.Context()); err == nil {
 			t.Errorf("%s: got %v, want an error", response, got)
 		}

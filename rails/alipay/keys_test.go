@@ -14,7 +14,7 @@ import (
 // root certificates, or Alipay refuses it.
 func TestPasted(t *testing.T) {
 	f, good := newFake(t)
-	der8, err := x509.MarshalPKCS8PrivateKey(f.ours)
+	der8, err := x509.MarshalPKCS8PrivateKey(f.Ours)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -58,11 +58,11 @@ func TestOwnKey(t *testing.T) {
 		}
 		return base64.StdEncoding.EncodeToString(der)
 	}
-	o := Options{Address: good.Address, App: app, Key: good.Key, Client: good.Client, PublicKey: public(&f.ours.PublicKey)}
+	o := Options{Address: good.Address, App: app, Key: good.Key, Client: good.Client, PublicKey: public(&f.Ours.PublicKey)}
 	if _, err := New(o); err == nil || !strings.Contains(err.Error(), "支付宝公钥") {
 		t.Errorf("the application's public key: %v", err)
 	}
-	o.PublicKey = public(&f.theirs.PublicKey)
+	o.PublicKey = public(&f.Theirs.PublicKey)
 	r, err := New(o)
 	if err != nil {
 		t.Fatal(err)

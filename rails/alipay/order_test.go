@@ -23,12 +23,12 @@ func TestRetrySendsOriginalOrder(t *testing.T) {
 	first := open(t, o)
 	p := payTo(1230, "alipay:"+user)
 	p.Settings, p.Reason = first.OrderSettings(), "补运费"
-	if _, err := first.Pay(t.Context(), p); err != nil || !strings.Contains(f.calls[0], `[{"info_type":"退款原因","info_content":"补运费"}]`) {
-		t.Fatalf("the reason is not reported: %v, %s", err, f.calls)
+	if _, err := first.Pay(t.Context(), p); err != nil || !strings.Contains(f.Calls[0], `[{"info_type":"退款原因","info_content":"补运费"}]`) {
+		t.Fatalf("the reason is not reported: %v, %s", err, f.Calls)
 	}
 	o.Scene, o.Title, o.Report = "业务结算", "sorry", []Report{{"结算款项名称", "差价"}}
-	if _, err := open(t, o).Pay(t.Context(), p); err != nil || f.calls[1] != f.calls[0] {
-		t.Errorf("retry: %v, %s", err, f.calls)
+	if _, err := open(t, o).Pay(t.Context(), p); err != nil || f.Calls[1] != f.Calls[0] {
+		t.Errorf("retry: %v, %s", err, f.Calls)
 	}
 }
 
@@ -39,8 +39,8 @@ func TestOrderWithoutRecordedSettings(t *testing.T) {
 	const want = `alipay.fund.trans.uni.transfer {"biz_scene":"DIRECT_TRANSFER","order_title":"商家赔付","out_biz_no":"P1",` +
 		`"payee_info":{"identity":"` + user + `","identity_type":"ALIPAY_USER_ID"},"product_code":"TRANS_ACCOUNT_NO_PWD","trans_amount":"12.30",` +
 		`"transfer_scene_name":"企业退款","transfer_scene_report_infos":[{"info_type":"退款原因","info_content":"破损"}]}`
-	if _, err := open(t, o).Pay(t.Context(), payTo(1230, "alipay:"+user)); err != nil || f.calls[0] != want {
-		t.Errorf("%v\n got %s\nwant %s", err, f.calls, want)
+	if _, err := open(t, o).Pay(t.Context(), payTo(1230, "alipay:"+user)); err != nil || f.Calls[0] != want {
+		t.Errorf("%v\n got %s\nwant %s", err, f.Calls, want)
 	}
 }
 
@@ -60,7 +60,7 @@ func TestWrongScene(t *testing.T) {
 		{"保险理赔", nil, "TRANSFER_SCENE_INFO_ADMIT_FAIL", true},
 	} {
 		f, o := newFake(t)
-		f.needsScene, o.Scene, o.Report = true, tt.scene, tt.report
+		f.NeedsScene, o.Scene, o.Report = true, tt.scene, tt.report
 		r := open(t, o)
 		if err := r.CheckSettings(); (err != nil) != tt.before {
 			t.Errorf("%q: CheckSettings: %v", tt.scene, err)
@@ -80,7 +80,7 @@ func TestRefusalsInWords(t *testing.T) {
 	if got, err := r.Pay(t.Context(), p); meaning(got, err) != failed || !strings.Contains(got.Why, "name") {
 		t.Errorf("a wrong name: %+v, %v", got, err)
 	}
-	f.answer = func(string) (string, bool) {
+	f.Answer = func(string) (string, bool) {
 		return `{"code":"40004","sub_code":"A_NEW_CODE","sub_msg":"新的原因：王小茶13900000077"}`, true
 	}
 	_, err := r.Pay(t.Context(), p)

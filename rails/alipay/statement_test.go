@@ -14,7 +14,7 @@ import (
 func TestBill(t *testing.T) {
 	f, r := connect(t)
 	day := time.Date(2026, 12, 21, 0, 0, 0, 0, rails.China)
-	f.answer = func(method string) (string, bool) {
+	f.Answer = func(method string) (string, bool) {
 		if method != "alipay.data.dataservice.bill.downloadurl.query" {
 			t.Errorf("it asks for %s", method)
 		}
@@ -23,8 +23,8 @@ func TestBill(t *testing.T) {
 	if name, file, err := r.Bill(t.Context(), day); err != nil || name != "alipay-2026-12-21.zip" || string(file) != "the file" {
 		t.Errorf("%s, %q, %v", name, file, err)
 	}
-	if !strings.Contains(f.calls[0], `"secure":"true"`) {
-		t.Errorf("no https link was requested: %s", f.calls[0])
+	if !strings.Contains(f.Calls[0], `"secure":"true"`) {
+		t.Errorf("no https link was requested: %s", f.Calls[0])
 	}
 	// Alipay says the same of a day without movements and of a statement that is not there yet.
 	today := time.Now().In(rails.China)
@@ -42,7 +42,7 @@ func TestBill(t *testing.T) {
 		{"TYPE_NOT_SUPPORTED", today, false, true},
 		{"isv.insufficient-isv-permissions", today.AddDate(0, 0, -3), false, true},
 	} {
-		f.answer = func(string) (string, bool) { return refuse("40004", tt.code) }
+		f.Answer = func(string) (string, bool) { return refuse("40004", tt.code) }
 		if _, _, err := r.Bill(t.Context(), tt.day); err == nil || errors.Is(err, rails.ErrNoBill) != tt.none || (rails.TroubleOf(err) != nil) != tt.trouble {
 			t.Errorf("%s of %s: %v", tt.code, tt.day.Format(time.DateOnly), err)
 		}

@@ -13,9 +13,9 @@ func TestBalances(t *testing.T) {
 		`{}`:                                              "[]",
 		``:                                                "[]",
 	} {
-		f.mu.Lock()
-		f.balance = response
-		f.mu.Unlock()
+		f.Mu.Lock()
+		f.Balance = response
+		f.Mu.Unlock()
 		if got, err := r.Balances(t.Context()); fmt.Sprint(got) != want || (err != nil) != (want == "[]") {
 			t.Errorf("%q: got %v, %v; want %s", response, got, err, want)
 		}

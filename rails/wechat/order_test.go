@@ -34,9 +34,9 @@ func TestRetrySendsOriginalOrder(t *testing.T) {
 	if got, err := restarted.Query(t.Context(), "P1"); meaning(got, err) != again || !got.Confirming {
 		t.Errorf("query without the package: %+v, %v", got, err)
 	}
-	f.now = f.now.Add(restarted.Remembers())
-	if got, err := restarted.Pay(t.Context(), p); err != nil || got != want || f.orders[1] != f.orders[0] {
-		t.Errorf("retry: %+v, %v; want %+v\n%s", got, err, want, f.orders)
+	f.Now = f.Now.Add(restarted.Remembers())
+	if got, err := restarted.Pay(t.Context(), p); err != nil || got != want || f.Orders[1] != f.Orders[0] {
+		t.Errorf("retry: %+v, %v; want %+v\n%s", got, err, want, f.Orders)
 	}
 }
 
@@ -60,8 +60,8 @@ func TestOrderBody(t *testing.T) {
 		if p.Reason = tt.reason; tt.recorded {
 			p.Settings = r.OrderSettings()
 		}
-		if _, err := r.Pay(t.Context(), p); err != nil || strings.TrimSpace(f.orders[0]) != tt.want {
-			t.Errorf("%s: %v\n got %s\nwant %s", name, err, f.orders, tt.want)
+		if _, err := r.Pay(t.Context(), p); err != nil || strings.TrimSpace(f.Orders[0]) != tt.want {
+			t.Errorf("%s: %v\n got %s\nwant %s", name, err, f.Orders, tt.want)
 		}
 	}
 }
@@ -83,7 +83,7 @@ func TestRejections(t *testing.T) {
 		if tt.change != nil {
 			tt.change(&o)
 		}
-		if got, err := open(t, o).Pay(t.Context(), tt.p); meaning(got, err) != tt.want || !strings.Contains(err.Error(), tt.words) || len(f.book) != 0 {
+		if got, err := open(t, o).Pay(t.Context(), tt.p); meaning(got, err) != tt.want || !strings.Contains(err.Error(), tt.words) || len(f.Book) != 0 {
 			t.Errorf("%s: %+v, %v; want %s", tt.words, got, err, tt.want)
 		}
 	}
@@ -95,7 +95,7 @@ func TestRejections(t *testing.T) {
 		{"wechat:" + openid, "NOT_ENOUGH", "资金不足", person},
 		{"wechat:" + openid, "A_NEW_CODE", "新的原因", person},
 	} {
-		f.answer = func(*http.Request) (int, string, bool) { return refuse(403, tt.code, tt.message+holder) }
+		f.Answer = func(*http.Request) (int, string, bool) { return refuse(403, tt.code, tt.message+holder) }
 		got, err := r.Pay(t.Context(), payTo(1230, tt.account+", "+holder))
 		if meaning(got, err) != tt.want || !strings.Contains(err.Error(), tt.message) || strings.Contains(err.Error(), holder) {
 			t.Errorf("%s %s: %+v, %v; want %s", tt.code, tt.message, got, err, tt.want)
@@ -106,7 +106,7 @@ func TestRejections(t *testing.T) {
 // The response to an order has no fail_reason.
 func TestFailedOrderIsExplained(t *testing.T) {
 	f, r := connect(t, false)
-	f.answer = func(request *http.Request) (int, string, bool) {
+	f.Answer = func(request *http.Request) (int, string, bool) {
 		if request.Method == http.MethodPost {
 			return 200, `{"out_bill_no":"P1","state":"FAIL"}`, true
 		}
@@ -137,7 +137,7 @@ func TestRecord(t *testing.T) {
 	if got := r.Describe(payTo(1230, "wechat:"+openid)); got != (rails.Record{Account: openid}) {
 		t.Errorf("without recorded settings, Describe assumes the current ones: %q, %q", got.Payer, got.Note)
 	}
-	f.answer = func(*http.Request) (int, string, bool) {
+	f.Answer = func(*http.Request) (int, string, bool) {
 		return 200, `{"out_bill_no":"P1","state":"SUCCESS","mch_id":"1","appid":"` + app + `","user_name":"b3RoZXIga2V5"}`, true
 	}
 	if got, err := r.Query(t.Context(), "P1"); err != nil || got.Record != (rails.Record{Payer: "1/" + app}) {

@@ -13,7 +13,7 @@ func TestRemark(t *testing.T) {
 		"补差价🎁": "补差价", "👨‍👩‍👧": "商家赔付", "🖊️": "商家赔付", " \n": "商家赔付", "一\n二": "一 二", "": "商家赔付", "sorry: 50% off": "sorry: 50% off",
 	} {
 		var sent order
-		f.answer = func(r *http.Request) (int, string, bool) {
+		f.Answer = func(r *http.Request) (int, string, bool) {
 			if err := json.NewDecoder(r.Body).Decode(&sent); err != nil {
 				t.Error(err)
 			}

@@ -22,7 +22,7 @@ func TestBill(t *testing.T) {
 	fmt.Fprint(pack, "记账时间,…")
 	pack.Close()
 	from, text := r.o.Address, "记账时间,…"
-	f.answer = func(ask *http.Request) (int, string, bool) {
+	f.Answer = func(ask *http.Request) (int, string, bool) {
 		if ask.URL.Path == "/billdownload/file" {
 			if ask.URL.RawQuery != "token=x&tartype=gzip" || ask.Header.Get("Content-Type") == "" {
 				t.Errorf("the file is asked for otherwise than WeChat said: %s %v", ask.URL, ask.Header)
@@ -45,11 +45,11 @@ func TestBill(t *testing.T) {
 	if _, _, err := r.Bill(t.Context(), day); err == nil {
 		t.Error("a file is fetched from somebody else")
 	}
-	f.answer = func(*http.Request) (int, string, bool) { return refuse(400, "NO_STATEMENT_EXIST", "no") }
+	f.Answer = func(*http.Request) (int, string, bool) { return refuse(400, "NO_STATEMENT_EXIST", "no") }
 	if _, _, err := r.Bill(t.Context(), day); !errors.Is(err, rails.ErrNoBill) {
 		t.Errorf("a day without movements: %v", err)
 	}
-	f.answer = func(*http.Request) (int, string, bool) { return refuse(400, "STATEMENT_CREATING", "账单生成中") }
+	f.Answer = func(*http.Request) (int, string, bool) { return refuse(400, "STATEMENT_CREATING", "账单生成中") }
 	if _, _, err := r.Bill(t.Context(), day); err == nil || errors.Is(err, rails.ErrNoBill) || rails.TroubleOf(err) != nil {
 		t.Errorf("a statement that is not ready: %v", err)
 	}

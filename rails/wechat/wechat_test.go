@@ -120,7 +120,7 @@ func TestStates(t *testing.T) {
 		{"success", "", person},
 	} {
 		answer := func(signed bool) {
-			f.answer = func(*http.Request) (int, string, bool) {
+			f.Answer = func(*http.Request) (int, string, bool) {
 				return 200, fmt.Sprintf(`{"out_bill_no":"P1","transfer_bill_no":"W1","state":%q,"fail_reason":%q}`, tt.state, tt.reason), signed
 			}
 		}
@@ -140,7 +140,7 @@ func TestStates(t *testing.T) {
 			t.Errorf("%s without a signature: %+v, %v", tt.state, got, err)
 		}
 	}
-	f.answer = func(*http.Request) (int, string, bool) { return 200, `{"out_bill_no":"P2","state":"SUCCESS"}`, true }
+	f.Answer = func(*http.Request) (int, string, bool) { return 200, `{"out_bill_no":"P2","state":"SUCCESS"}`, true }
 	if got, err := r.Query(t.Context(), "P1"); meaning(got, err) != unknown {
 		t.Errorf("an answer about another payment: %+v, %v", got, err)
 	}
@@ -172,7 +172,7 @@ func TestErrors(t *testing.T) {
 		{403, "USER_ERROR", person, person},
 		{500, "PARAM_ERROR", unknown, unknown},
 	} {
-		f.answer = func(*http.Request) (int, string, bool) {
+		f.Answer = func(*http.Request) (int, string, bool) {
 			status, body, _ := refuse(tt.status, tt.code, "about "+openid)
 			return status, body, false
 		}
@@ -200,7 +200,7 @@ func TestPublicKeyLeftOut(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	f.answer = func(*http.Request) (int, string, bool) { return 200, `{"out_bill_no":"P1","state":"SUCCESS"}`, true }
+	f.Answer = func(*http.Request) (int, string, bool) { return 200, `{"out_bill_no":"P1","state":"SUCCESS"}`, true }
 	if got, err := r.Query(t.Context(), "P1"); meaning(got, err) != person || rails.TroubleOf(err).Code != "WECHAT_KEY_UNKNOWN" {
 		t.Errorf("%+v, %v", got, err)
 	}
@@ -214,7 +214,7 @@ func TestConfirm(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := "https://shop.example/confirm?m=1900001109&p=pkg%2FP1%3D%3D&no=P1"
+	want := "https://shop.example/confirm?m=1900001109&p=pkg%2FP1%2B%3D%3D&no=P1"
 	if got, err := r.Pay(t.Context(), payTo(1230, "wechat:"+openid)); err != nil || got != (rails.Result{State: rails.Pending, Waits: want, Confirming: true}) {
 		t.Errorf("pay: %+v, %v", got, err)
 	}
@@ -240,7 +240,7 @@ func TestCancel(t *testing.T) {
 			t.Errorf("after the cancellation: %+v, %v; want %s", got, err, want)
 		}
 	}
-	f.book["P2"].state = "SUCCESS"
+	f.Book["P2"].State = "SUCCESS"
 	if err := r.Cancel(t.Context(), "P2"); err == nil {
 		t.Error("a confirmed transfer was cancelled")
 	}
@@ -251,7 +251,7 @@ func TestCancel(t *testing.T) {
 
 func TestNamesAndAuthorisations(t *testing.T) {
 	f, r := connect(t, true)
-	f.limit = 2000_00
+	f.Limit = 2000_00
 	for i, account := range []string{"wechat:" + openid + ", 李四", "wechat-auth:plfk2020042013"} {
 		p := payTo(200000, account)
 		p.Reference, p.Account.Name = fmt.Sprint("P", i), "李四"
@@ -259,13 +259,13 @@ func TestNamesAndAuthorisations(t *testing.T) {
 			t.Errorf("%s: %+v, %v", account, got, err)
 		}
 	}
-	if !slices.Equal(f.names, []string{"李四", "李四"}) {
-		t.Errorf("WeChat reads the names %v", f.names)
+	if !slices.Equal(f.Names, []string{"李四", "李四"}) {
+		t.Errorf("WeChat reads the names %v", f.Names)
 	}
 	few := payTo(29, "wechat:"+openid+", 李四") // WeChat refuses a name with it
 	few.Reference = "P9"
-	if _, err := r.Pay(t.Context(), few); err != nil || len(f.names) != 2 {
-		t.Errorf("0.29: %v, names %v", err, f.names)
+	if _, err := r.Pay(t.Context(), few); err != nil || len(f.Names) != 2 {
+		t.Errorf("0.29: %v, names %v", err, f.Names)
 	}
 }
 
@@ -300,7 +300,7 @@ func TestMessages(t *testing.T) {
 	send := func(event, content string, change func(http.Header)) (rails.Notice, error) {
 		body := fmt.Sprintf(`{"id":"1","event_type":%q,"resource":%s}`, event, seal(content, "mch_payment"))
 		header := http.Header{}
-		f.sign(header, body)
+		f.Sign(header, body)
 		if change != nil {
 			change(header)
 		}
@@ -407,12 +407,12 @@ func TestProbe(t *testing.T) {
 		t.Errorf("a title that the scene does not have: %s", bad)
 	}
 	r.o.Perception = ""
-	f.certs = true // it signs with a key that the rail does not have, and gives it no certificate
-	f.answer = func(*http.Request) (int, string, bool) { return refuse(404, "NOT_FOUND", "") }
+	f.Certs = true // it signs with a key that the rail does not have, and gives it no certificate
+	f.Answer = func(*http.Request) (int, string, bool) { return refuse(404, "NOT_FOUND", "") }
 	if bad := wrong(r); bad != "WeChat's key" {
 		t.Errorf("another key of WeChat's: %s", bad)
 	}
-	f.answer = func(*http.Request) (int, string, bool) { return refuse(401, "SIGN_ERROR", "") }
+	f.Answer = func(*http.Request) (int, string, bool) { return refuse(401, "SIGN_ERROR", "") }
 	if bad := wrong(r); !strings.HasPrefix(bad, "merchant's key") {
 		t.Errorf("another key of the merchant's: %s", bad)
 	}
