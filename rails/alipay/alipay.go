@@ -215,6 +215,9 @@ type answer struct {
 	Product     string  `json:"product_code"`     // in a callback
 	Scene       string  `json:"biz_scene"`        // in a callback
 
+	AuthUserID string `json:"user_id"` // of a web authorization
+	AuthOpenID string `json:"open_id"` // of a web authorization
+
 	Available decimal `json:"available_amount"`  // of a balance
 	Bill      string  `json:"bill_download_url"` // of a statement
 }

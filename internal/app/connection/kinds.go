@@ -68,7 +68,10 @@ var Kinds = []Kind{
 			{Name: "report", Meaning: "scene report, as 赔付原因=商品破损, fields separated by ;. Default: the payout's reason"},
 			{Name: "perception", Meaning: "title that customers see; in scene 1011 商家赔付 (default) or 退款"},
 			{Name: "remark", Meaning: "text that customers see if a payout has no note"},
+			{Name: "app_secret", Meaning: "AppSecret of the service account that appid names; lets customers claim and confirm on the claim page", Secret: true},
+			{Name: "domain_file", Meaning: "WeChat's domain verification file, as file:MP_verify_….txt; the claim pages serve it"},
 			{Name: "address", Meaning: "base URL of WeChat's API, for tests"},
+			{Name: "oauth_address", Meaning: "base URL of WeChat's web authorization and JS-SDK, for tests"},
 		},
 		open: func(name string, v Values, client *http.Client) (rails.Rail, error) {
 			o := wechat.Options{
@@ -95,7 +98,9 @@ var Kinds = []Kind{
 			{Name: "scene", Meaning: "transfer scene as declared in Alipay's console, usually 企业退款; some accounts are refused without one"},
 			{Name: "report", Meaning: "scene report, as 退款原因=商品破损, fields separated by ;. Default: the payout's reason"},
 			{Name: "title", Meaning: "text that customers see if a payout has no note"},
+			{Name: "oauth", Meaning: "on: the claim page identifies customers inside Alipay (auth_base); by default they enter login and name"},
 			{Name: "address", Meaning: "URL of Alipay's gateway, for its sandbox and tests"},
+			{Name: "oauth_address", Meaning: "base URL of Alipay's authorization page, for its sandbox and tests"},
 		},
 		open: func(name string, v Values, client *http.Client) (rails.Rail, error) {
 			o := alipay.Options{

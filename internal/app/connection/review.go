@@ -17,6 +17,9 @@ func (c *Connection) CheckRail() (warnings []string, err error) {
 	if err != nil {
 		return nil, err
 	}
+	if _, err := c.OpenOAuth(nil); err != nil {
+		return nil, err
+	}
 	return review(rail, "rail "+c.Name)
 }
 

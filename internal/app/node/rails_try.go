@@ -30,6 +30,9 @@ func (h Home) TryRails(ctx context.Context, name string, unknown []UnknownMercha
 		if prober, ok := rails.As[rails.Prober](rail); err == nil && ok {
 			found = append(found, prober.Probe(ctx)...)
 		}
+		if err == nil {
+			found = append(found, c.ProbeOAuth(ctx)...)
+		}
 		for _, text := range connection.Warnings(rail) {
 			found = append(found, rails.Finding{What: trialWarning, OK: true, Tell: text})
 		}

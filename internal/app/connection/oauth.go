@@ -1,0 +1,126 @@
+package connection
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"net/url"
+	"path/filepath"
+	"regexp"
+	"strings"
+
+	"github.com/amends-ledger/amends/internal/callout"
+	"github.com/amends-ledger/amends/internal/weixin"
+	"github.com/amends-ledger/amends/rails"
+	"github.com/amends-ledger/amends/rails/alipay"
+	"github.com/amends-ledger/amends/rails/wechat"
+)
+
+// OAuth identifies a customer who opens a page inside WeChat or Alipay, by an account that the rail
+// can pay.
+type OAuth struct {
+	Kind string // of the accounts: rails.KindWechat or rails.KindAlipay
+	// AuthorizeURL is where to send the browser. State has at most 100 letters and digits.
+	AuthorizeURL func(redirect, state string) string
+	// Identify takes the query with which the browser comes back. It works once.
+	Identify func(ctx context.Context, callback url.Values) (rails.Account, error)
+
+	// For WeChat only.
+	JSSDK                  *weixin.Client
+	Merchant               string // mchid
+	DomainFile, DomainText string // name and content of the domain verification file, if any
+}
+
+// OpenOAuth is nil for a rail that has none set up. Nobody is called. client is nil but for tests.
+func (c *Connection) OpenOAuth(client *http.Client) (*OAuth, error) {
+	_, v, err := c.values()
+	var o *OAuth
+	switch {
+	case err != nil:
+	case c.Kind == wechat.Name:
+		o, err = c.wechatOAuth(v, client)
+	case c.Kind == alipay.Name:
+		o, err = c.alipayOAuth(v, client)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("connect rail %s: %w", c.Name, err)
+	}
+	return o, nil
+}
+
+var domainFileName = regexp.MustCompile(`^MP_verify_[0-9A-Za-z]+\.txt$`)
+
+// maxDomainText keeps a mistaken setting from publishing a key. WeChat's file has 16 bytes.
+const maxDomainText = 64
+
+func (c *Connection) wechatOAuth(v Values, client *http.Client) (*OAuth, error) {
+	if v["app_secret"] == "" {
+		if v["domain_file"] != "" {
+			return nil, errors.New("domain_file needs app_secret")
+		}
+		return nil, nil
+	}
+	account, err := weixin.New(weixin.Options{App: strings.TrimSpace(v["appid"]), Secret: v["app_secret"], Address: v["oauth_address"], Client: client})
+	if err != nil {
+		return nil, fmt.Errorf("oauth_address: %w", err)
+	}
+	o := &OAuth{
+		Kind: rails.KindWechat, AuthorizeURL: account.AuthorizeURL, JSSDK: account, Merchant: strings.TrimSpace(v["mchid"]),
+		Identify: func(ctx context.Context, callback url.Values) (rails.Account, error) {
+			id, err := account.OpenID(ctx, callback.Get("code"))
+			return rails.Account{Kind: rails.KindWechat, ID: id}, err
+		},
+	}
+	if v["domain_file"] != "" {
+		path, isFile := strings.CutPrefix(c.Settings["domain_file"], fromFile)
+		o.DomainFile, o.DomainText = filepath.Base(path), v["domain_file"]
+		if !isFile || !domainFileName.MatchString(o.DomainFile) || len(o.DomainText) > maxDomainText {
+			return nil, errors.New("domain_file must be the file that WeChat issued, under its own name, such as file:/etc/amends/MP_verify_AbCd1234.txt")
+		}
+	}
+	return o, nil
+}
+
+// alipayOAuth builds the address itself: the library would choose that of Alipay's sandbox.
+func (c *Connection) alipayOAuth(v Values, client *http.Client) (*OAuth, error) {
+	switch v["oauth"] {
+	case "", "off":
+		return nil, nil
+	case "on":
+	default:
+		return nil, errors.New("oauth must be on or off")
+	}
+	base, err := callout.Address(cmp.Or(v["oauth_address"], "https://openauth.alipay.com"))
+	if err != nil {
+		return nil, fmt.Errorf("oauth_address: %w", err)
+	}
+	rail, err := KindOf(c.Kind).open(c.Name, v, client)
+	if err != nil {
+		return nil, err
+	}
+	return &OAuth{
+		Kind: rails.KindAlipay,
+		AuthorizeURL: func(redirect, state string) string {
+			query := url.Values{"app_id": {v["app_id"]}, "scope": {"auth_base"}, "redirect_uri": {redirect}, "state": {state}}
+			return base + "/oauth2/publicAppAuthorize.htm?" + query.Encode()
+		},
+		Identify: func(ctx context.Context, callback url.Values) (rails.Account, error) {
+			return rail.(*alipay.Rail).Identify(ctx, callback.Get("auth_code"))
+		},
+	}, nil
+}
+
+// ProbeOAuth tests what can be tested without a customer: the settings, and at WeChat the AppSecret
+// and the IP allowlist.
+func (c *Connection) ProbeOAuth(ctx context.Context) []rails.Finding {
+	o, err := c.OpenOAuth(nil)
+	if err == nil {
+		if o == nil || o.JSSDK == nil {
+			return nil
+		}
+		_, err = o.JSSDK.Sign(ctx, "")
+	}
+	return []rails.Finding{rails.Found("claim page", "", err)}
+}
