@@ -58,7 +58,7 @@ func (s *Server) resolvePayout(ctx context.Context, c *call, in *struct {
 	if rail != nil && in.Key != "" {
 		// Nothing is cancelled for a request that is invalid or was answered before.
 		if tried, err := s.dry(ctx, c, in.Key, command(domain.ProviderNotFound)); err == nil && !tried.Repeated {
-			is := askProvider(ctx, rail, no, b.Outcome == domain.LineFailed)
+			is := askProvider(ctx, rail, ordered.Reference, b.Outcome == domain.LineFailed)
 			if provider = cmp.Or(providerStates[is.State], provider); is.Returned { // the customer does not have the money
 				provider = domain.ProviderFailed
 			}
@@ -79,15 +79,16 @@ func (s *Server) resolvePayout(ctx context.Context, c *call, in *struct {
 // openOrder is the order of a payout that has no outcome, and its rail. The rail is nil for any other
 // payout, and where this server is not connected to the account that the payout was submitted from.
 func (s *Server) openOrder(ctx context.Context, c *call, no string) (rail rails.Rail, ordered rails.Payment, err error) {
-	atRail := false
+	reference := "" // of the transfer that is at a rail
 	err = s.o.Ledger.View(ctx, c.merchant, func(m *domain.Merchant) {
-		p := m.Payouts[no]
-		atRail = p != nil && (p.State == domain.Submitted || p.State == domain.Unknown)
+		if p := m.Payouts[no]; p != nil && (p.State == domain.Submitted || p.State == domain.Unknown) {
+			reference = p.Reference()
+		}
 	})
-	if err != nil || !atRail {
+	if err != nil || reference == "" {
 		return nil, ordered, err
 	}
-	given, _, err := s.handedOver(ctx, no)
+	given, _, err := s.handedOver(ctx, reference)
 	if err != nil {
 		return nil, ordered, err
 	}

@@ -105,7 +105,7 @@ func (s *Server) notice(w http.ResponseWriter, r *http.Request, rail rails.Rail,
 func (s *Server) told(ctx context.Context, c *call, rail rails.Rail, n rails.Notice, again func(rails.Listener) (rails.Notice, error)) error {
 	no := strings.ToUpper(n.Reference)
 	given, merchant, err := s.handedOver(ctx, no)
-	if errors.Is(err, errNoPayment) && !domain.IsPayoutNo(no) {
+	if payout, _ := domain.ParseReference(no); errors.Is(err, errNoPayment) && !domain.IsPayoutNo(payout) {
 		return nil // another program pays from the same account: there is no need to tell it again
 	}
 	if err == nil && given.Rail != "" && given.Rail != rail.Name() {

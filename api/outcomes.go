@@ -41,15 +41,24 @@ func (s *Server) outcomeRoutes() {
 }
 
 // reported is the command that records a provider's report.
-func reported(no, what string, n rails.Notice) domain.Command {
+func reported(reference, what string, n rails.Notice) domain.Command {
 	code := cmp.Or(n.Code, unspecified)
+	no, transfer := transferOf(reference)
 	switch what {
 	case domain.LinePaid:
-		return domain.RecordPaid{Payout: no, RailID: n.RailID, FundID: n.FundID}
+		return domain.RecordPaid{Payout: no, Transfer: transfer, RailID: n.RailID, FundID: n.FundID}
 	case domain.LineFailed:
-		return domain.RecordFailed{Payout: no, Code: code, Why: n.Why}
+		return domain.RecordFailed{Payout: no, Transfer: transfer, Code: code, Why: n.Why, Correctable: rails.Result{State: rails.Failed, Code: code}.Correctable()}
 	}
-	return domain.RecordReturned{Payout: no, RailID: n.RailID, Code: code}
+	return domain.RecordReturned{Payout: no, Transfer: transfer, RailID: n.RailID, Code: code}
+}
+
+// transferOf splits a reference into the Payout and Transfer fields of a report.
+func transferOf(reference string) (no string, transfer int) {
+	if no, transfer = domain.ParseReference(reference); transfer == 1 {
+		transfer = 0
+	}
+	return no, transfer
 }
 
 // ordered is the payment that a provider was given. It has no account for an erased customer, so
@@ -114,7 +123,8 @@ func (s *Server) railCallback(ctx context.Context, c *call, in *struct {
 	of := *c
 	of.merchant = merchant
 	if told != given.Money || !payee {
-		differs := domain.RecordMismatch{Payout: no, RailID: in.Body.RailID, Outcome: in.Body.Outcome}
+		differs := domain.RecordMismatch{RailID: in.Body.RailID, Outcome: in.Body.Outcome}
+		differs.Payout, differs.Transfer = transferOf(no)
 		if told != given.Money {
 			differs.Money = told
 		}
@@ -155,9 +165,10 @@ const unspecified = "UNSPECIFIED"
 // errNoPayment: a number is of no payout.
 var errNoPayment = errors.New("no such payment")
 
-// handedOver is what was handed to a rail under a payout's number, as the log has it,
+// handedOver is what was handed to a rail under a reference, as the log has it,
 // and whose payout it is. What was handed to none has no rail.
-func (s *Server) handedOver(ctx context.Context, no string) (out domain.PayoutSubmitted, merchant string, err error) {
+func (s *Server) handedOver(ctx context.Context, reference string) (out domain.PayoutSubmitted, merchant string, err error) {
+	no, transfer := domain.ParseReference(reference)
 	if err := s.waitForTail(ctx, records.Name); err != nil {
 		return out, "", err
 	}
@@ -165,7 +176,7 @@ func (s *Server) handedOver(ctx context.Context, no string) (out domain.PayoutSu
 	if err != nil {
 		return out, "", err
 	}
-	if len(page.Rows) == 0 || page.Rows[0].Status == string(domain.Refused) {
+	if len(page.Rows) == 0 || page.Rows[0].Status == string(domain.Refused) || transfer > 1 && page.Rows[0].Claim == "" && page.Rows[0].RailRef != reference {
 		return out, "", errNoPayment
 	}
 	merchant = page.Rows[0].Merchant
@@ -186,9 +197,11 @@ func (s *Server) handedOver(ctx context.Context, no string) (out domain.PayoutSu
 			}
 			switch e, err := domain.Decode(rec.Type, rec.Version, rec.Data); e := e.(type) {
 			case domain.PayoutSubmitted:
-				return e, merchant, nil
+				if e.Reference == reference {
+					return e, merchant, nil
+				}
 			case domain.PayoutRequested:
-				return domain.PayoutSubmitted{Payout: no, Reference: no, Money: e.Money, Payee: e.PaidTo(), Note: e.RailNote}, merchant, nil
+				return domain.PayoutSubmitted{Payout: no, Reference: reference, Money: e.Money, Payee: e.PaidTo(), Note: e.NoteOnRail()}, merchant, nil
 			default:
 				return out, "", cmp.Or(err, errNoPayment)
 			}

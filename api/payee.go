@@ -71,26 +71,11 @@ func (s *Server) orderedAccount(ctx context.Context, q *types.PayoutRequest, ord
 	return accountIdentity(text), err
 }
 
-// accountIdentity is what all spellings of one account share, without the holder's name; "" for
-// a text that is no account. It joins only spellings that reach the same account, because staff
-// may use any of them in place of the order's. Account IDs in the log are derived from it, so a
-// change gives accounts new IDs.
+// accountIdentity is rails.Account.Identity; "" for a text that is no account.
 func accountIdentity(text string) string {
 	a, err := rails.ParseAccount(text)
 	if err != nil {
 		return ""
 	}
-	id := a.ID
-	switch digits := strings.TrimPrefix(id, "+"); {
-	case a.Kind == rails.KindBank: // an IBAN has letters
-		id = strings.ToUpper(id)
-	case a.Kind != rails.KindAlipay:
-	case strings.Contains(id, "@"):
-		id = strings.ToLower(id)
-	case strings.Trim(digits, "0123456789") == "":
-		if id = digits; len(id) == len("8613800138000") { // a mobile number with China's code
-			id = strings.TrimPrefix(id, "86")
-		}
-	}
-	return a.Kind + ":" + id
+	return a.Identity()
 }

@@ -158,6 +158,10 @@ func (s *Server) payoutReceipt(ctx context.Context, lang explain.Lang, no string
 		case domain.PayoutAuthorized:
 			body.Status = string(domain.Authorized)
 			confirmed = append(confirmed, e.Payout)
+		case domain.ClaimOpened:
+			body.ExpiresAt = moment(e.ExpiresAt)
+		case domain.ClaimAccepted: // the approval of a claim
+			body.Status = string(domain.Authorized)
 		case domain.PayoutPaid: // the retry of a lost payout
 			body.Status = string(domain.Paid)
 		case domain.PayoutCancelled:

@@ -173,6 +173,9 @@ func (s *Server) recordRoutes() {
 		if err == nil && body.PayeeOrigin == string(domain.PayeeReplaced) {
 			body.OrderPayee, err = s.orderPayee(ctx, c.merchant, body.PayoutNo)
 		}
+		if err == nil && body.Claim != "" {
+			body.ClaimLink, err = s.linkState(ctx, c.merchant, body.PayoutNo)
+		}
 		if err == nil && body.Status == string(domain.Authorized) {
 			body.HeldBack, err = s.obstacles(ctx, c, body.PayoutNo)
 		}
@@ -190,7 +193,7 @@ func (s *Server) record(ctx context.Context, r *records.Record) (types.Payout, e
 	return types.Payout{
 		PayoutNo: r.Payout, Merchant: r.Merchant, Status: r.Status, FailureCode: r.FailureCode, Money: money(r.Amount, r.Currency),
 		Reason: r.Reason, ReasonLabel: r.ReasonLabel, OrderNo: r.OrderNo, Customer: customer,
-		Payee: payee, PayeeID: payeeID, PayeeOrigin: r.PayeeOrigin, Simulated: s.simulated(r.Rail),
+		Payee: payee, PayeeID: payeeID, PayeeOrigin: r.PayeeOrigin, Claim: r.Claim, Simulated: s.simulated(r.Rail),
 		RequestedAt: instant(r.RequestedAt), ConfirmedAt: instant(r.ConfirmedAt), PaidAt: instant(r.PaidAt),
 		RequestedBy: r.RequestedBy, Entry: r.Entry, ConfirmMethod: r.ConfirmMethod, Rail: r.Rail, RailRef: r.RailRef, External: r.External,
 		OrderTotal: optionalMoney(r.OrderTotal, r.Currency), OrderRefunded: optionalMoney(r.OrderRefunded, r.Currency),

@@ -64,7 +64,7 @@ func (s *Server) recoveryRoutes() {
 		OperationID: "book-lost-payout", Method: http.MethodPost, Path: "/v1/merchants/{merchant}/payouts/{payout}:book", Tags: tags, Errors: commandErrors,
 		Summary: "Book a payout that a restore lost",
 		Description: "Records the payout as paid without checking any rule; the wallet owes what it lacks. A payout number is booked once, and a retry of " +
-			"the lost request returns this booking. A payout that survived and was not yet submitted becomes paid.",
+			"the lost request returns this booking. A payout that survived and was not yet submitted becomes paid. For a transfer to a corrected account, give its reference (ending in R2 or R3) as the payout.",
 	}, func(ctx context.Context, c *call, in *struct {
 		OfPayout
 		Body types.LostPayout
@@ -76,8 +76,9 @@ func (s *Server) recoveryRoutes() {
 			return nil, err
 		}
 		requester := domain.ParseActor(cmp.Or(b.RequestedBy, string(domain.RolePlatform)))
+		no, transfer := transferOf(strings.ToUpper(in.Payout))
 		return s.bookLost(ctx, c, requester, domain.BookLostPayout{
-			Payout: strings.ToUpper(in.Payout), Money: paid, Rail: b.Rail, RailID: b.RailID, Evidence: b.Evidence, Reason: b.Reason, OrderNo: b.OrderNo,
+			Payout: no, Transfer: transfer, Money: paid, Rail: b.Rail, RailID: b.RailID, Evidence: b.Evidence, Reason: b.Reason, OrderNo: b.OrderNo,
 		})
 	})
 }

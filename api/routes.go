@@ -6,6 +6,7 @@ func (s *Server) routes() {
 	s.batchRoute()
 	s.batchStands()
 	s.recordRoutes()
+	s.claimLinkRoutes()
 	s.merchantRoutes()
 	s.agreementRoutes()
 	s.walletRoutes()

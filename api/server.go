@@ -115,6 +115,8 @@ type Options struct {
 	// Rail is a real rail by its name, nil if there is none: its provider's messages are read
 	// by it. Optional: none sends any.
 	Rail func(name string) rails.Rail
+	// ClaimURL derives the claim link with a number. Optional: claims are not enabled.
+	ClaimURL func(merchant, payout string, number int) string
 	// Texts reads what the provider of texts tells of them. Optional: it tells nothing.
 	Texts Texts
 	// Webhooks tell merchants' programs what happens. Optional: there are none.

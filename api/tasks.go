@@ -33,7 +33,7 @@ func (s *Server) taskRoutes() {
 	register(s, huma.Operation{
 		OperationID: "list-tasks", Method: http.MethodGet, Path: "/v1/merchants/{merchant}/tasks",
 		Summary: "List tasks that need attention", Tags: []string{"payouts"},
-		Description: "Includes pending approvals and verification codes, payments awaiting customer confirmation, unknown outcomes, recent failures, disputes, breaks, findings, a low balance and amounts owed. Agents see only their own payouts.",
+		Description: "Includes pending approvals and verification codes, payouts awaiting the customer's claim or confirmation, unknown outcomes, recent failures, disputes, breaks, findings, a low balance and amounts owed. Agents see only their own payouts.",
 	}, s.listTasks)
 }
 
@@ -95,6 +95,8 @@ func (t *tasks) ofState(m *domain.Merchant) {
 			one.Kind, one.Yours = "approval", t.may("approve-payout") && !t.own(p.By)
 		case p.State == domain.AwaitingSMS, p.State == domain.Requested:
 			one.Kind, one.Yours = "code", t.own(p.By) || t.role == domain.RoleOwner
+		case p.AwaitsClaim():
+			one.Kind = "claim"
 		case p.State == domain.Authorized && held:
 			one.Kind = "held_back"
 		case p.State == domain.Submitted && p.Confirming:
@@ -148,7 +150,7 @@ func (s *Server) tasksOfRecords(ctx context.Context, merchant string, t *tasks) 
 			one := types.Task{Kind: kind, PayoutNo: r.Payout, OrderNo: r.OrderNo, Money: &amount, By: r.RequestedBy, Detail: r.FailureCode, Since: instant(r.ChangedAt)}
 			if kind == "dispute" {
 				one.Yours = t.may("resolve-dispute")
-				if one.Until, err = s.answerBy(ctx, merchant, r.Payout); err != nil {
+				if one.Until, one.OpenedBy, err = s.answerBy(ctx, merchant, r.Payout); err != nil {
 					return err
 				}
 			}

@@ -35,6 +35,10 @@ func (s *Server) waiting(ctx context.Context, c *call, no string) (out *types.Wa
 			for _, f := range p.Excess {
 				out.Over = append(out.Over, failing(c.lang, f, about))
 			}
+		case domain.Authorized:
+			if p.AwaitsClaim() {
+				out = &types.Waiting{For: "claim", Until: moment(p.Deadline)}
+			}
 		case domain.Submitted, domain.Unknown:
 			if p.Confirming {
 				out = &types.Waiting{For: "customer", Link: p.Asked}
@@ -109,7 +113,7 @@ func (s *Server) obstacles(ctx context.Context, c *call, no string) (*[]types.Fa
 	var out []types.Failure
 	about := explain.Context{Merchant: c.merchant, Payout: no, Zone: s.zone(ctx, c.merchant)}
 	err := s.o.Ledger.View(ctx, c.merchant, func(m *domain.Merchant) {
-		if p := m.Payouts[no]; p == nil || p.State != domain.Authorized {
+		if p := m.Payouts[no]; p == nil || p.State != domain.Authorized || p.AwaitsClaim() {
 			return
 		}
 		for _, f := range m.HeldBackBy() {

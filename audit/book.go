@@ -52,6 +52,8 @@ type payout struct {
 	customer   uint64
 	payee      uint64 // of an account that the order does not name
 	at         time.Time
+	payeeAt    time.Time // when that account was named
+	claim      *claim    // nil unless it needs the customer's account
 	exempt     bool
 
 	over     []excess // limits that it was over when it was requested
@@ -102,7 +104,11 @@ func (b *book) take(c *Checker, s *step, body domain.Event) {
 		c.found.Payouts++
 		b.request(c, s, &v)
 	case domain.ApprovalRequested:
-		b.move(s, v.Payout, awaitingApproval, requested)
+		from := requested
+		if p := b.open[v.Payout]; p != nil && p.claim != nil && p.claim.rail != "" {
+			from = authorized
+		}
+		b.move(s, v.Payout, awaitingApproval, from)
 	case domain.PayoutApproved:
 		b.approve(s, v)
 	case domain.SMSChallengeIssued:
@@ -142,7 +148,9 @@ func (b *book) take(c *Checker, s *step, body domain.Event) {
 	case domain.StatementSealed:
 		b.compare(s, v)
 	default:
-		b.set(c, s, body)
+		if !b.takeClaim(c, s, body) {
+			b.set(c, s, body)
+		}
 		return
 	}
 	b.sums(s)
@@ -246,6 +254,9 @@ func (b *book) request(c *Checker, s *step, v *domain.PayoutRequested) {
 		minor: v.Money.Minor, day: v.Day, month: v.Month, at: s.meta.EffectiveAt, exempt: v.Confirm == domain.ConfirmExempt,
 		order: c.key(orderOf(&v.PayoutTerms)),
 	}
+	if p.payeeAt = p.at; v.Claim == domain.ClaimAccount {
+		p.claim = &claim{}
+	}
 	if s.meta.Actor.Role == domain.RoleAgent {
 		p.account = s.meta.Actor.ID
 	}
@@ -286,7 +297,9 @@ func (b *book) approve(s *step, v domain.PayoutApproved) {
 			s.fail(I4, "the approval of payout %s does not mention that it exceeds %v", v.Payout, over)
 		}
 	}
-	p.approved = true
+	if p.approved = true; p.claim != nil {
+		p.claim.needsApproval = false
+	}
 }
 
 func (b *book) challenge(s *step, v domain.SMSChallengeIssued) {
@@ -342,7 +355,10 @@ func (b *book) submit(c *Checker, s *step, v domain.PayoutSubmitted) {
 	if len(p.over) > 0 && !p.approved {
 		s.fail(I4, "payout %s exceeds %v and is submitted without approval", v.Payout, p.over)
 	}
-	if v.Reference != v.Payout || v.Money.Minor != p.minor || v.Money.Currency != b.currency {
+	if p.claim != nil {
+		p.claim.submitClaimed(s, v)
+	}
+	if v.Reference != p.reference(v.Payout) || v.Money.Minor != p.minor || v.Money.Currency != b.currency {
 		s.fail(I3, "payout %s of %s is submitted as %s of %v", v.Payout, b.money(p.minor), v.Reference, v.Money)
 	}
 	p.phase, p.rail = submitted, v.Rail

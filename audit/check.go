@@ -118,7 +118,7 @@ func (c *Checker) add(e *eventstore.Recorded) {
 // stamped tells whether it counts who did it, or when.
 func stamped(body domain.Event) bool {
 	switch body.(type) {
-	case domain.PayoutRequested, domain.AgentAdded, domain.PhoneChanged:
+	case domain.PayoutRequested, domain.AgentAdded, domain.PhoneChanged, domain.PayoutClaimed, domain.ClaimLinkShown:
 		return true
 	}
 	return false
@@ -183,7 +183,7 @@ func (c *Checker) finishRail(ctx context.Context, store eventstore.Store) error 
 	for _, b := range c.books {
 		for no, p := range b.open {
 			if p.phase >= submitted {
-				c.rail.unsettled(p.rail, no)
+				c.rail.unsettled(p.rail, p.reference(no))
 			}
 		}
 	}

@@ -15,7 +15,7 @@ type collected struct {
 	at          time.Time
 }
 
-func (p *payout) collected() collected { return collected{cmp.Or(p.customer, p.order), p.at} }
+func (p *payout) collected() collected { return collected{cmp.Or(p.customer, p.order), p.payeeAt} }
 
 // askPayee checks a request against the policy's rules on accounts.
 func (b *book) askPayee(c *Checker, s *step, p *payout, v *domain.PayoutRequested, over func(domain.Rule, string, bool)) {
@@ -35,24 +35,32 @@ func (b *book) askPayee(c *Checker, s *step, p *payout, v *domain.PayoutRequeste
 	if v.Account == nil {
 		return
 	}
+	also := ""
+	if v.Customer != nil {
+		also = v.Customer.Also
+	}
+	limit, others := b.policy.PayeeCustomersMax, b.countPayee(c, p, v.Account.ID, also)
+	over(domain.RulePayeeLimitExceeded, "payee_customers_max", limit > 0 && others >= limit)
+}
+
+// countPayee counts a payout for an account, and returns for how many other customers that has
+// collected. also lists the customer's other pseudonyms.
+func (b *book) countPayee(c *Checker, p *payout, account, also string) int {
 	window := time.Duration(cmp.Or(b.policy.PayeeCustomersDays, domain.DefaultPayeeCustomersDays)) * day24
-	b.payees.turn(p.at, window)
-	p.payee = c.key(v.Account.ID)
+	b.payees.turn(p.payeeAt, window)
+	p.payee = c.key(account)
 	all, _ := b.payees.get(p.payee)
-	all = slices.DeleteFunc(all, func(x collected) bool { return !x.at.After(p.at.Add(-window)) })
+	all = slices.DeleteFunc(all, func(x collected) bool { return !x.at.After(p.payeeAt.Add(-window)) })
 	others := map[uint64]bool{}
 	for _, x := range all {
 		others[x.beneficiary] = true
 	}
 	delete(others, p.collected().beneficiary)
-	if v.Customer != nil {
-		for also := range strings.FieldsSeq(v.Customer.Also) {
-			delete(others, c.key(also))
-		}
+	for pseudonym := range strings.FieldsSeq(also) {
+		delete(others, c.key(pseudonym))
 	}
-	limit := b.policy.PayeeCustomersMax
-	over(domain.RulePayeeLimitExceeded, "payee_customers_max", limit > 0 && len(others) >= limit)
 	b.payees.put(p.payee, append(all, p.collected()))
+	return len(others)
 }
 
 // unaskPayee undoes what askPayee counted.

@@ -1,7 +1,9 @@
 package audit
 
 import (
+	"bytes"
 	"context"
+	"encoding/json"
 	"fmt"
 	"iter"
 
@@ -121,13 +123,24 @@ func (c *closer) entry(reference string) *entry {
 
 var railTypes = []string{
 	domain.TypeName(domain.PayoutSubmitted{}), domain.TypeName(domain.PayoutPaid{}), domain.TypeName(domain.PayoutFailed{}),
+	domain.TypeName(domain.TransferRejected{}),
 }
 
 // add takes an event of railTypes.
 func (c *closer) add(e *eventstore.Recorded) error {
 	no, err := domain.PayoutOf(e.Data)
-	if err != nil || !c.check.sums.looksAt(c.check.sums.text(no)) {
+	if err != nil {
 		return nil // what can't be read is reported by the first reading
+	}
+	if bytes.Contains(e.Data, []byte(`"reference":"`+no+"R")) { // the transfer to a corrected account
+		var named struct {
+			Reference string `json:"reference"`
+		}
+		_ = json.Unmarshal(e.Data, &named)
+		no = named.Reference
+	}
+	if !c.check.sums.looksAt(c.check.sums.text(no)) {
+		return nil
 	}
 	body, err := domain.Decode(e.Type, e.Version, e.Data)
 	if err != nil {
@@ -148,6 +161,8 @@ func (c *closer) add(e *eventstore.Recorded) error {
 			x.unsent = v.Money
 			return nil
 		}
+	case domain.TransferRejected:
+		x.outcome = outcomeFailed
 	case domain.PayoutFailed:
 		x.outcome, x.evidence = outcomeFailed, v.Evidence != ""
 	}

@@ -1,6 +1,8 @@
 package audit
 
 import (
+	"cmp"
+
 	"github.com/amends-ledger/amends/domain"
 )
 
@@ -33,11 +35,15 @@ func (b *book) pay(c *Checker, s *step, v domain.PayoutPaid) {
 
 // settle hands a payment to the comparison with the rail's book.
 func (b *book) settle(c *Checker, p *payout, v *domain.PayoutPaid) {
-	if p.phase < submitted {
-		c.rail.unsettled(v.Rail, v.Payout)
+	reference := cmp.Or(v.Reference, v.Payout)
+	if p.phase < submitted || reference != p.reference(v.Payout) {
+		c.rail.unsettled(v.Rail, reference)
+		if p.phase >= submitted { // an earlier transfer was paid after all, and this one is still out
+			c.rail.unsettled(p.rail, p.reference(v.Payout))
+		}
 		return
 	}
-	c.rail.settled(p.rail, v.Payout, p.sent, outcomePaid, v.Evidence)
+	c.rail.settled(p.rail, reference, p.sent, outcomePaid, v.Evidence)
 }
 
 // payAfterAll books a payout that had ended unpaid: what was given back is taken
@@ -51,7 +57,7 @@ func (b *book) payAfterAll(c *Checker, s *step, v domain.PayoutPaid) {
 		if !b.ended.forgot {
 			s.fail(I3, "payout %s is recorded as paid after being %s, but never had that status", v.Payout, v.After)
 		}
-		c.rail.unsettled(v.Rail, v.Payout)
+		c.rail.unsettled(v.Rail, cmp.Or(v.Reference, v.Payout))
 		b.unsure = true // its order is forgotten too
 		b.settled.put(key, settled{minor: v.Money.Minor})
 		return
@@ -61,7 +67,7 @@ func (b *book) payAfterAll(c *Checker, s *step, v domain.PayoutPaid) {
 		s.fail(I1, "%v is posted for payout %s, which reserved %s", v.Money, v.Payout, b.money(p.minor))
 	}
 	if p.phase >= submitted {
-		c.rail.unfailed(p.rail, v.Payout, p.sent)
+		c.rail.unfailed(p.rail, p.reference(v.Payout), p.sent)
 	}
 	b.settle(c, p, &v)
 	b.reask(p)
@@ -76,7 +82,7 @@ func (b *book) fail(c *Checker, s *step, v domain.PayoutFailed) {
 	if p.phase < submitted {
 		s.fail(I6, "payout %s fails at a rail while %v", v.Payout, p.phase)
 	}
-	c.rail.settled(p.rail, v.Payout, p.sent, outcomeFailed, v.Evidence)
+	c.rail.settled(p.rail, p.reference(v.Payout), p.sent, outcomeFailed, v.Evidence)
 	b.release(c, s, v.Payout, p, v.Money)
 }
 

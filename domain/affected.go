@@ -10,6 +10,10 @@ func (m *Merchant) AppendAffected(keys []ColdKey, e Event) []ColdKey {
 	switch e := e.(type) {
 	case PayoutRequested:
 		return appendAffected(keys, e.Payout, e.orderNo(), e.customerOrZero().Pseudonym, e.countedAccount())
+	case PayoutClaimed:
+		return appendAffected(keys, e.Payout, "", e.Account.id())
+	case TransferRejected: // afterwards the payout does not lead to the account
+		return appendAffected(keys, e.Payout, "", e.AccountID)
 	case RefundObserved:
 		return append(appendAffected(keys, "", e.OrderNo), ColdKey{ColdBooking, bookedBy(e)})
 	case TopUpReversed:

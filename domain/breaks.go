@@ -56,6 +56,7 @@ type BreakOpened struct {
 type Break struct {
 	Kind, Payout string
 	Said         string `json:",omitempty"` // the line, where it names no payout of ours
+	Reference    string `json:",omitempty"` // of the transfer, where that is not the payout's current one
 }
 
 // BreakID is a pure function of the statement, or the payout that a rail reported,
@@ -102,8 +103,11 @@ func (e BreakOpened) apply(m *Merchant, meta Meta) {
 	if e.Payout == "" {
 		b.Said = e.Reference + " " + e.said()
 	}
-	m.Breaks[e.Break] = b
 	p := m.Payouts[e.Payout]
+	if p != nil && p.Claim != nil && e.Reference != p.Reference() {
+		b.Reference = e.Reference
+	}
+	m.Breaks[e.Break] = b
 	if p == nil {
 		return
 	}

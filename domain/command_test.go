@@ -31,7 +31,7 @@ func TestDeclarations(t *testing.T) {
 			t.Errorf("%T has a Subject, but its method person does not return what withLookup sets", c)
 		}
 	}
-	quoteReference := []string{"PayoutSubmitted", "DuplicateSuspected", "BreakOpened"} // and book none
+	quoteReference := []string{"PayoutSubmitted", "DuplicateSuspected", "BreakOpened", "PayoutClaimed", "TransferRejected", "PayoutPaid", "PayoutFailed"} // and book none
 	for name := range eventTypes {
 		e := exampleOf(t, name)
 		v := reflect.ValueOf(e)

@@ -148,6 +148,7 @@ func (c CompareSMS) decide(m *Merchant, meta Meta) ([]Event, error) {
 			events = append(events,
 				SMSConfirmed{Payout: q.No, Challenge: c.Challenge, Attempt: c.Attempt},
 				PayoutAuthorized{Payout: q.No, By: ConfirmBySMS})
+			events = m.appendClaim(events, q.No, q.claimKind(), r.at)
 		}
 		return events, nil
 	}

@@ -33,6 +33,9 @@ func (p *Payout) in(window string) CustomerPayout {
 	entry := CustomerPayout{Payout: p.No, Amount: p.Money.Minor, At: p.RequestedAt}
 	if window != p.Customer.Pseudonym {
 		entry.For = p.beneficiary()
+		if p.claimed() { // the account counts from its claim
+			entry.At = p.Claim.At
+		}
 	}
 	return entry
 }
@@ -112,8 +115,9 @@ func (c *Customer) add(p *Payout, key string) {
 func (c *Customer) addAgain(p *Payout, key string) {
 	c.Day.takeAgain(p.Day, p.Money.Minor)
 	c.Open++
-	at := sort.Search(len(c.Recent), func(i int) bool { return c.Recent[i].At.After(p.RequestedAt) })
-	c.Recent = slices.Insert(c.Recent, at, p.in(key))
+	entry := p.in(key)
+	at := sort.Search(len(c.Recent), func(i int) bool { return c.Recent[i].At.After(entry.At) })
+	c.Recent = slices.Insert(c.Recent, at, entry)
 }
 
 // remove undoes add.

@@ -86,13 +86,13 @@ func (c OpenDispute) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if !c.AnswerBy.IsZero() && !c.AnswerBy.After(meta.EffectiveAt) {
 		return nil, &Invalid{"answer_by", "must be in the future"}
 	}
-	p, failures := m.approvalOf(c.Payout, meta) // the same two may: owner and platform
+	p, failures := m.disputable(c.Payout, meta)
 	switch {
 	case failures != nil:
 		return refuse(c, c.Payout, failures...), nil
 	case p.State != Paid:
 		return refuse(c, c.Payout, p.wrongState()), nil
-	case p.Dispute != "":
+	case p.Dispute != "", meta.Actor.Role == RoleCustomer && p.Claim.Disputed:
 		return nil, nil
 	}
 	by := c.AnswerBy.UTC()
@@ -100,6 +100,15 @@ func (c OpenDispute) decide(m *Merchant, meta Meta) ([]Event, error) {
 		by = meta.EffectiveAt.Add(DisputeDays * day24).UTC()
 	}
 	return []Event{DisputeOpened{Dispute: DisputeID(p.No, p.Disputes+1), Payout: p.No, Why: c.Why, AnswerBy: by}}, nil
+}
+
+// disputable is the payout that the actor may dispute: the owner, the platform, or the customer
+// through the payout's link.
+func (m *Merchant) disputable(no string, meta Meta) (*Payout, []Failure) {
+	if p := m.Payouts[no]; p != nil && p.Claim != nil && meta.Actor.Role == RoleCustomer {
+		return p, nil
+	}
+	return m.approvalOf(no, meta)
 }
 
 func (c ResolveDispute) decide(m *Merchant, meta Meta) ([]Event, error) {
@@ -159,6 +168,9 @@ func (e DisputeResolved) spec() eventSpec { return eventSpec{"DisputeResolved", 
 func (e DisputeOpened) apply(m *Merchant, meta Meta) {
 	p := m.Payouts[e.Payout]
 	p.Disputes++
+	if meta.Actor.Role == RoleCustomer {
+		p.Claim.Disputed = true
+	}
 	p.Dispute, p.ChangedAt = e.Dispute, meta.EffectiveAt
 	m.idle(ColdPayout, p.No, &p.resident)
 }

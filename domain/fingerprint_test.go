@@ -19,6 +19,7 @@ var unfingerprinted = []string{
 	"ConfirmSMS.Orders", "CompareSMS.Orders", // likewise
 	"RequestPayout.Together",                                                  // how its code is asked for
 	"RecordPaid.Provider", "RecordFailed.Provider", "RecordReturned.Provider", // the provider may say something else by the next try
+	"RequestPayout.PayoutTerms.Claim", "ClaimPayout.Order.", "ClaimPayout.Account.Commitment", "RecordFailed.Correctable", // looked up or derived
 	"SealStatement.Head", "SealStatement.Position", // another one by the next try
 }
 

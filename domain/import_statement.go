@@ -86,7 +86,7 @@ func (ImportStatement) spec() spec { return spec{name: "ImportStatement", kind: 
 func (c ImportStatement) needsMore(m *Merchant) (keys []ColdKey) {
 	for i := range c.Lines {
 		if c.Lines[i].Outcome != LineFailed {
-			keys = m.appendMissing(keys, c.Lines[i].Reference)
+			keys = m.appendMissing(keys, payoutOfReference(c.Lines[i].Reference))
 		}
 	}
 	return keys
@@ -250,7 +250,7 @@ func (c ImportStatement) needs() []ColdKey {
 		}
 	}
 	for i := range c.Lines {
-		add(c.Lines[i].Reference)
+		add(payoutOfReference(c.Lines[i].Reference))
 	}
 	for _, no := range c.Expected {
 		add(no)

@@ -302,6 +302,12 @@ func TestAffected(t *testing.T) {
 				want = append(want, ColdKey{ColdPayout, no})
 			}
 		}
+		switch e := e.(type) {
+		case PayoutClaimed:
+			want = append(want, ColdKey{ColdCustomer, e.Account.ID})
+		case TransferRejected:
+			want = append(want, ColdKey{ColdCustomer, e.AccountID})
+		}
 		if e, ok := e.(TopUpReversed); ok {
 			want = append(want, ColdKey{ColdBooking, bookingID(bookedCredit, e.Reference)})
 		}

@@ -25,6 +25,7 @@ type BookLostPayout struct {
 	OrderNo  string      `json:"order_no,omitempty"`
 	Order    *OrderFacts `json:"order,omitempty"`
 	Customer *Subject    `json:"customer,omitempty"`
+	Transfer int         `json:"transfer,omitempty"` // same as in RecordPaid
 }
 
 // AssignLostPayout reserves the number of a lost payout for one merchant, so that the payment is
@@ -76,7 +77,7 @@ func (c BookLostPayout) terms() PayoutTerms {
 
 func (c BookLostPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 	terms := c.terms()
-	if err := cmp.Or(checkLost(c.Payout, c.Rail, c.RailID), terms.check(m), checkText("evidence", c.Evidence, MaxWhyChars)); err != nil {
+	if err := cmp.Or(checkLost(c.Payout, c.Rail, c.RailID), checkTransfer(c.Transfer), terms.check(m), checkText("evidence", c.Evidence, MaxWhyChars)); err != nil {
 		return nil, err
 	}
 	if c.Evidence == "" {
@@ -93,15 +94,20 @@ func (c BookLostPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 	}
 	terms.Entry = entryRecovery
 	policy := &m.Adopted.Policy
+	reference := TransferReference(c.Payout, c.Transfer)
+	paid := PayoutPaid{Payout: c.Payout, Money: c.Money, Rail: c.Rail, RailID: c.RailID, Evidence: c.Evidence, After: Requested}
+	if c.Transfer > 1 {
+		paid.Reference = reference
+	}
 	events := []Event{
 		PayoutRequested{
 			Payout: c.Payout, PayoutTerms: terms, Labels: Labels{policy.Label, policy.ReasonLabels[c.Reason]},
 			Day: meta.Day(meta.EffectiveAt), Month: meta.Month(meta.EffectiveAt), Confirm: ConfirmRecovered,
 		},
-		PayoutPaid{Payout: c.Payout, Money: c.Money, Rail: c.Rail, RailID: c.RailID, Evidence: c.Evidence, After: Requested},
+		paid,
 	}
 	line := BreakOpened{Kind: BreakMissingHere, Outcome: LinePaid, RailID: c.RailID, Theirs: c.Money}
-	said := c.Payout + " " + line.said()
+	said := reference + " " + line.said()
 	for id, b := range m.Breaks {
 		if b.Said == said { // a line opens one break, so the map's order does not matter
 			return append(events, BreakClosed{Break: id, Resolution: ResolvedOurError, Note: "booked as a lost payout"}), nil
@@ -118,6 +124,10 @@ func (c BookLostPayout) payKnown(m *Merchant, p *Payout) ([]Event, error) {
 	}
 	if !p.isAhead() {
 		return nil, nil
+	}
+	if n := p.otherTransfer(c.Transfer, ""); n > 0 {
+		paid, err := m.otherWentOut(p, p.State, n, c.Rail, c.RailID, c.Evidence)
+		return []Event{paid}, err
 	}
 	paid, err := m.wentOut(p, c.Rail, c.RailID, c.Evidence)
 	return []Event{paid}, err

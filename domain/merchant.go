@@ -197,6 +197,8 @@ type Payout struct {
 	Breaks int       `json:",omitempty"`
 	Said   *[]string `json:",omitempty"` // see Several: few have any, and all payouts are in memory
 
+	Claim *Claim `json:",omitempty"` // nil for a payout without a claim link
+
 	Disputes  int    // opened so far
 	Dispute   string // the open one
 	Recovered int64  // by disputes, minor units

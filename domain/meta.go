@@ -20,7 +20,8 @@ const (
 	RoleSender    Role = "sender"    // the dispatcher that sends SMS
 	RoleClock     Role = "clock"     // expiry and daily statements
 	RoleAuditor   Role = "auditor"
-	RoleFinance   Role = "finance" // 財務: reads, exports and reconciles, but never pays
+	RoleFinance   Role = "finance"  // 財務: reads, exports and reconciles, but never pays
+	RoleCustomer  Role = "customer" // whoever holds a payout's claim link
 )
 
 // Actor is who gave a command. Its text form is "role" or "role/id".
@@ -91,7 +92,8 @@ const crockford = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
 
 // PayoutNo is the payout number (打款單號) of the request with this command id:
 // "P" and 20 characters, 100 bits of the id. It is also the reference that every
-// rail is given, for every attempt: at most 32 alphanumerics, never a second one.
+// rail is given, for every attempt: at most 32 alphanumerics. Only a customer's
+// corrected account gets another one: see TransferReference.
 func PayoutNo(id uuid.UUID) string {
 	b := make([]byte, 1, 21)
 	b[0] = 'P'

@@ -29,6 +29,9 @@ func TestNeeds(t *testing.T) {
 		if no := v.FieldByName("Payout"); no.IsValid() && !strings.HasSuffix(CommandName(c), "PhoneSend") { // in the phone's stream
 			want = append(want, ColdKey{ColdPayout, no.String()})
 		}
+		if c, ok := filled.(ClaimPayout); ok {
+			want = append(want, ColdKey{ColdCustomer, c.Account.ID})
+		}
 		if c, ok := filled.(ImportStatement); ok {
 			want = append(want, ColdKey{ColdStatement, c.Statement}, ColdKey{ColdPayout, c.Lines[0].Reference}, ColdKey{ColdPayout, c.Expected[0]})
 		}

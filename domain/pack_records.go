@@ -33,6 +33,7 @@ func (b *Booking) isOpen() bool   { return false }
 var (
 	excessPacking    = packingOf(reflect.TypeFor[[]Failure]())
 	transfersPacking = packingOf(reflect.TypeFor[[]Transfer]())
+	claimPacking     = packingOf(reflect.TypeFor[Claim]())
 )
 
 func (p *Payout) pack(b []byte) []byte {
@@ -48,7 +49,10 @@ func (p *Payout) pack(b []byte) []byte {
 	if p.Excess != nil {
 		b = excessPacking.put(b, reflect.ValueOf(p.Excess))
 	}
-	b = packInts(b, packFlags(p.Confirming, p.Locked, p.Mismatched, p.Unconfirmed, p.Transfers != nil))
+	b = packInts(b, packFlags(p.Confirming, p.Locked, p.Mismatched, p.Unconfirmed, p.Transfers != nil, p.Claim != nil))
+	if p.Claim != nil {
+		b = claimPacking.put(b, reflect.ValueOf(p.Claim).Elem())
+	}
 	if p.Transfers != nil {
 		b = transfersPacking.put(b, reflect.ValueOf(p.Transfers).Elem())
 	}
@@ -81,8 +85,12 @@ func (p *Payout) unpack(r *unpacker) {
 	if excess {
 		excessPacking.get(r, reflect.ValueOf(&p.Excess).Elem())
 	}
-	var transfers bool
-	if r.flags(&p.Confirming, &p.Locked, &p.Mismatched, &p.Unconfirmed, &transfers); transfers {
+	var transfers, claim bool
+	if r.flags(&p.Confirming, &p.Locked, &p.Mismatched, &p.Unconfirmed, &transfers, &claim); claim {
+		p.Claim = new(Claim)
+		claimPacking.get(r, reflect.ValueOf(p.Claim).Elem())
+	}
+	if transfers {
 		p.Transfers = new([]Transfer)
 		transfersPacking.get(r, reflect.ValueOf(p.Transfers).Elem())
 	}

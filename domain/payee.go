@@ -24,6 +24,7 @@ const (
 	PayeeOfOrder  PayeeOrigin = "order"    // the order names this account
 	PayeeReplaced PayeeOrigin = "replaced" // the request named it, and the order names another
 	PayeeAdded    PayeeOrigin = "added"    // the request named it, and there is no order or it names none
+	PayeeClaimed  PayeeOrigin = "claimed"  // the customer supplied it, through a link that staff have not seen
 )
 
 // NotOnOrder reports whether the account came from the requester alone.
@@ -119,10 +120,12 @@ func (p *Payout) beneficiary() string { return cmp.Or(p.Customer.Pseudonym, p.Or
 
 // checkPayeeLimit limits the number of customers whose payouts one account receives.
 func checkPayeeLimit(r *request) {
-	limit := r.policy.PayeeCustomersMax
-	if limit == 0 {
-		return
+	if limit := r.policy.PayeeCustomersMax; limit > 0 {
+		r.limitCustomers(limit)
 	}
+}
+
+func (r *request) limitCustomers(limit int) {
 	if others := r.otherCustomers(); len(others) >= limit {
 		// There is room again when all but limit-1 of them have left the window.
 		r.fail(Failure{

@@ -11,7 +11,8 @@ type RecordPayeeAsked struct {
 	Payout string `json:"payout_no"`
 	// Link is the URL or QR code content that the payee uses to confirm. It is empty if the
 	// provider did not supply one.
-	Link string `json:"link"`
+	Link     string `json:"link"`
+	Transfer int    `json:"transfer,omitempty"` // same as in RecordPaid
 }
 
 // PayeeAsked records that the payee must confirm. The money stays on hold until the
@@ -39,6 +40,9 @@ func (c RecordPayeeAsked) decide(m *Merchant, meta Meta) ([]Event, error) {
 	p, failures := m.outcomeOf(c.Payout, meta)
 	if failures != nil {
 		return refuse(c, c.Payout, failures...), nil
+	}
+	if p.otherTransfer(c.Transfer, "") > 0 {
+		return nil, nil
 	}
 	asked := PayeeAsked{Payout: p.No, Rail: p.Rail, Link: cmp.Or(c.Link, p.Asked)}
 	switch p.State {

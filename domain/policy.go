@@ -51,6 +51,11 @@ type Policy struct {
 	PayeeCustomersMax  int    `json:"payee_customers_max,omitempty"`
 	PayeeCustomersDays int    `json:"payee_customers_days,omitempty"`
 
+	// ClaimLinksToStaff lets owners and agents see claim links. ExpireClaimHours is how long a
+	// customer has to claim.
+	ClaimLinksToStaff bool `json:"claim_links_to_staff,omitempty"`
+	ExpireClaimHours  int  `json:"expire_claim_hours,omitempty"`
+
 	// 小額免密: what the owner may set at most, and what an agent may use a day.
 	SMSExemptMax         *Money `json:"sms_exempt_max,omitempty"`
 	SMSExemptDailyCount  int    `json:"sms_exempt_daily_count,omitempty"`
@@ -88,4 +93,6 @@ const (
 	DefaultExpireAuthorizedHours = 72
 	DefaultReturnDays            = 180
 	DefaultPayeeCustomersDays    = 30
+	DefaultExpireClaimHours      = 7 * 24
+	DefaultClaimCustomersMax     = 3 // for claimed accounts, where the policy has no payee_customers_max
 )

@@ -107,6 +107,7 @@ func (p *Policy) validateNumbers() error {
 		{"expire_sms_minutes", p.ExpireSMSMinutes, 1, 7 * day},
 		{"expire_approval_hours", p.ExpireApprovalHours, 1, 24 * year},
 		{"expire_authorized_hours", p.ExpireAuthorizedHours, 1, 24 * year},
+		{"expire_claim_hours", p.ExpireClaimHours, 1, 24 * 90},
 		{"return_days", p.ReturnDays, 1, 10 * year},
 	} {
 		if n.value != 0 && (n.value < n.min || n.value > n.max) {

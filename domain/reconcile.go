@@ -55,7 +55,7 @@ func reconcile(m *Merchant, c *ImportStatement, hash string, meta Meta) ([]Event
 		if b.Kind == BreakDuplicateLine {
 			r.twice[b.Payout] = append(r.twice[b.Payout], id)
 		}
-		if p := m.Payouts[b.Payout]; (b.Kind == BreakStateDiffers || b.Kind == BreakNotReturned) && p != nil && p.State == Failed {
+		if p := m.Payouts[b.Payout]; (b.Kind == BreakStateDiffers || b.Kind == BreakNotReturned) && p != nil && p.State == Failed && b.Reference == "" {
 			r.away[b.Payout] = append(r.away[b.Payout], id)
 		}
 		if b.Said != "" {
@@ -77,11 +77,8 @@ func reconcile(m *Merchant, c *ImportStatement, hash string, meta Meta) ([]Event
 		}
 		of[l.Reference] = append(of[l.Reference], numbered{StatementLine: l, n: i + 1})
 	}
-	for _, reference := range references {
-		r.lined[reference] = true
-		if err := r.compare(r.payout(reference), of[reference]); err != nil {
-			return nil, err
-		}
+	if err := r.compareAll(references, of); err != nil {
+		return nil, err
 	}
 	for _, no := range c.Expected {
 		r.expect(no)
@@ -105,13 +102,46 @@ func reconcile(m *Merchant, c *ImportStatement, hash string, meta Meta) ([]Event
 // their amounts differ as well is it more.
 const maxStatementEvents = 1_000
 
-// payout is the one that a reference names on this rail. One that is not
-// submitted yet has no rail, and is found all the same.
-func (r *reconciliation) payout(no string) *Payout {
-	if p := r.m.Payouts[no]; p != nil && (p.Rail == "" || p.Rail == r.c.Rail) {
-		return p
+// compareAll compares the lines of each reference, those of payouts' current transfers first.
+func (r *reconciliation) compareAll(references []string, of map[string][]numbered) error {
+	var others []string
+	for _, reference := range references {
+		p, other := r.payout(reference)
+		if other > 0 {
+			others = append(others, reference)
+			continue
+		}
+		if p != nil {
+			r.lined[p.No] = true
+		}
+		if err := r.compare(p, of[reference]); err != nil {
+			return err
+		}
+	}
+	for _, reference := range others {
+		p, other := r.payout(reference)
+		if err := r.compareOther(p, other, of[reference]); err != nil {
+			return err
+		}
 	}
 	return nil
+}
+
+// payout is the one that a reference names on this rail. One that is not submitted yet has no
+// rail, and is found all the same. other is as otherTransfer returns it.
+func (r *reconciliation) payout(reference string) (p *Payout, other int) {
+	no, n := ParseReference(reference)
+	if p = r.m.Payouts[no]; p == nil || n > 1 && p.Claim == nil {
+		return nil, 0
+	}
+	rail := p.Rail
+	if other = p.otherTransfer(n, ""); other > 0 {
+		rail = p.Claim.submitted(other).Rail
+	}
+	if rail != "" && rail != r.c.Rail {
+		return nil, 0
+	}
+	return p, other
 }
 
 // add counts a line in the sums.
@@ -274,7 +304,7 @@ func (r *reconciliation) failed(p *Payout, lines []numbered) {
 			}
 			done = true
 			r.sum.Resolved++
-			r.events = append(r.events, PayoutFailed{Payout: p.No, Money: p.Money, Rail: p.Rail, Code: code, Evidence: evidenceOf(r.c.Statement)})
+			r.events = append(r.events, PayoutFailed{Payout: p.No, Money: p.Money, Rail: p.Rail, Code: code, Evidence: evidenceOf(r.c.Statement), Reference: p.laterReference()})
 			if l.Outcome == LineFailed && p.Statement != "" {
 				r.events = append(r.events, p.awaitReturn(r.at)...)
 			}
@@ -333,7 +363,7 @@ func (r *reconciliation) differ(kind string, p *Payout, l numbered) (opened bool
 func (r *reconciliation) breakOf(kind string, p *Payout, l *numbered) BreakOpened {
 	b := BreakOpened{Break: BreakID(r.c.Statement, r.sum.Breaks+1), Kind: kind, Statement: r.c.Statement, Rail: r.c.Rail}
 	if p != nil {
-		b.Payout, b.Reference, b.Ours, b.State = p.No, p.No, p.Money, p.State
+		b.Payout, b.Reference, b.Ours, b.State = p.No, p.Reference(), p.Money, p.State
 	}
 	if l != nil {
 		b.Line, b.Reference, b.RailID, b.Theirs, b.Outcome, b.SettledAt = l.n, l.Reference, l.RailID, l.Money, l.Outcome, l.SettledAt

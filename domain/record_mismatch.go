@@ -11,7 +11,8 @@ type RecordMismatch struct {
 	Money   Money  `json:"money,omitzero"` // the provider's amount, if it differs
 	// Fields are the comma-separated names of other fields that differ. Their values may be
 	// personal data and are not recorded.
-	Fields string `json:"fields,omitempty"`
+	Fields   string `json:"fields,omitempty"`
+	Transfer int    `json:"transfer,omitempty"` // same as in RecordPaid
 }
 
 func (c RecordMismatch) spec() spec {
@@ -33,7 +34,7 @@ func (c RecordMismatch) decide(m *Merchant, meta Meta) ([]Event, error) {
 	case c.Fields == "":
 		return nil, &Invalid{"fields", "must not be empty when the amount matches the payout"}
 	}
-	return m.mismatch(p, b), nil
+	return m.mismatch(p, p.otherTransfer(c.Transfer, ""), b), nil
 }
 
 func (c RecordMismatch) check() error {
@@ -41,6 +42,9 @@ func (c RecordMismatch) check() error {
 	case LinePaid, LineFailed, LineReturned, string(ProviderPending):
 	default:
 		return &Invalid{"outcome", "must be paid, failed, returned or pending"}
+	}
+	if err := checkTransfer(c.Transfer); err != nil {
+		return err
 	}
 	if err := checkOptionalID("rail", c.Rail, MaxIDBytes); err != nil {
 		return err
@@ -54,8 +58,12 @@ func (c RecordMismatch) check() error {
 	return checkPositive("money", c.Money, "")
 }
 
-// mismatch opens the break b, and puts a submitted payout before a person.
-func (m *Merchant) mismatch(p *Payout, b BreakOpened) []Event {
+// mismatch opens the break b, and puts a submitted payout before a person. other is as
+// otherTransfer returns it.
+func (m *Merchant) mismatch(p *Payout, other int, b BreakOpened) []Event {
+	if other > 0 {
+		return m.reportedOther(p, other, b)
+	}
 	events := m.reported(p, b)
 	if p.State == Submitted {
 		events = append(events, PayoutOutcomeUnknown{Payout: p.No, Rail: p.Rail, Why: "the provider's record differs from the order"})

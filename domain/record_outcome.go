@@ -23,6 +23,8 @@ type RecordPaid struct {
 	// Provider is the provider's current status, for a manual outcome. It is looked up for the
 	// caller and is not part of the request.
 	Provider ProviderState `json:"-"`
+	// Transfer is 2 or 3 if the report is about the transfer to a corrected account.
+	Transfer int `json:"transfer,omitempty"`
 }
 
 // RecordFailed reports the rail's confirmation that the money was not sent and will not
@@ -33,12 +35,17 @@ type RecordFailed struct {
 	Why      string        `json:"why,omitempty"`
 	Evidence string        `json:"evidence,omitempty"` // same as in RecordPaid
 	Provider ProviderState `json:"-"`                  // same as in RecordPaid
+	Transfer int           `json:"transfer,omitempty"` // same as in RecordPaid
+	// Correctable: the provider blames the payee's account, so a customer who claimed the payout may
+	// try another. It is derived from the report and is not part of the request.
+	Correctable bool `json:"-"`
 }
 
 // RecordUnknown reports that the rail did not respond. The hold is not released.
 type RecordUnknown struct {
-	Payout string `json:"payout_no"`
-	Why    string `json:"why,omitempty"`
+	Payout   string `json:"payout_no"`
+	Why      string `json:"why,omitempty"`
+	Transfer int    `json:"transfer,omitempty"` // same as in RecordPaid
 }
 
 // PayoutPaid records that the money was sent and deducts it from the wallet's hold.
@@ -52,6 +59,10 @@ type PayoutPaid struct {
 	// failed, had ended before submission, or was not yet confirmed.
 	After  PayoutState `json:"after,omitempty"`
 	FundID string      `json:"fund_id,omitempty"` // the provider's secondary ID, which it uses for receipts
+	// Reference is the reference of the transfer that was paid, if the payout has several.
+	Reference string `json:"reference,omitempty"`
+	// Payee is the pseudonym of that transfer's account, if the provider had rejected it before.
+	Payee string `json:"payee,omitempty"`
 }
 
 // Retakes tells whether the payout had ended without payment. What that gave back is
@@ -68,6 +79,8 @@ type PayoutFailed struct {
 	Evidence string `json:"evidence,omitempty"` // same as in PayoutPaid
 	// Provider is the status that the provider reported when the payout was failed manually.
 	Provider ProviderState `json:"provider,omitempty"`
+	// Reference is the reference of the transfer that failed, if the payout has several.
+	Reference string `json:"reference,omitempty"`
 }
 
 // PayoutOutcomeUnknown records that the outcome is unknown. The hold remains until there
@@ -89,6 +102,9 @@ func (c RecordUnknown) spec() spec {
 }
 
 func (c RecordPaid) decide(m *Merchant, meta Meta) ([]Event, error) {
+	if err := checkTransfer(c.Transfer); err != nil {
+		return nil, err
+	}
 	if err := checkOptionalID("rail_id", c.RailID, MaxReferenceBytes); err != nil {
 		return nil, err
 	}
@@ -116,7 +132,10 @@ func (c RecordPaid) decide(m *Merchant, meta Meta) ([]Event, error) {
 	case p.isAhead() && meta.Actor.Role == RolePlatform: // it may be the wrong one, and can be cancelled
 		return refuse(c, c.Payout, p.wrongState()), nil
 	case c.Money != (Money{}) && c.Money != p.Money:
-		return m.mismatch(p, BreakOpened{Kind: differenceOf(c.Money, p), Rail: c.Rail, RailID: c.RailID, Outcome: LinePaid, Theirs: c.Money}), nil
+		b := BreakOpened{Kind: differenceOf(c.Money, p), Rail: c.Rail, RailID: c.RailID, Outcome: LinePaid, Theirs: c.Money}
+		return m.mismatch(p, p.otherTransfer(c.Transfer, c.Evidence), b), nil
+	case p.otherTransfer(c.Transfer, c.Evidence) > 0:
+		return m.otherPaid(p, p.otherTransfer(c.Transfer, c.Evidence), &c)
 	case p.State == Paid || p.State == Returned:
 		if p.secondPayment(c.RailID, c.Evidence) {
 			return m.reported(p, BreakOpened{Kind: BreakDuplicateLine, RailID: c.RailID, Outcome: LinePaid}), nil
@@ -152,6 +171,10 @@ func (c RecordFailed) decide(m *Merchant, meta Meta) ([]Event, error) {
 	switch {
 	case failures != nil:
 		return refuse(c, c.Payout, failures...), nil
+	case c.Evidence == "" && p.otherTransfer(c.Transfer, "") > 0: // providers repeat their reports
+		return nil, nil
+	case p.atRail() && c.Correctable && c.Evidence == "" && p.correctable():
+		return m.rejectTransfer(p, c.Code, c.Why, meta.EffectiveAt), nil
 	case p.atRail():
 		return c.fail(m, p, meta.EffectiveAt), nil
 	case p.State == Failed:
@@ -166,7 +189,7 @@ func (c RecordFailed) decide(m *Merchant, meta Meta) ([]Event, error) {
 
 // fail ends a payout that is at its rail, and follows up on money that may still be away.
 func (c RecordFailed) fail(m *Merchant, p *Payout, at time.Time) []Event {
-	failed := PayoutFailed{Payout: p.No, Money: p.Money, Rail: p.Rail, Code: c.Code, Why: c.Why, Evidence: c.Evidence}
+	failed := PayoutFailed{Payout: p.No, Money: p.Money, Rail: p.Rail, Code: c.Code, Why: c.Why, Evidence: c.Evidence, Reference: p.laterReference()}
 	if c.Evidence != "" {
 		failed.Provider = cmp.Or(c.Provider, ProviderNoAnswer)
 	}
@@ -188,6 +211,9 @@ func (c RecordUnknown) decide(m *Merchant, meta Meta) ([]Event, error) {
 	p, failures := m.outcomeOf(c.Payout, meta)
 	if failures != nil {
 		return refuse(c, c.Payout, failures...), nil
+	}
+	if p.otherTransfer(c.Transfer, "") > 0 {
+		return nil, nil
 	}
 	switch p.State {
 	case Submitted:
@@ -231,6 +257,9 @@ func (e PayoutPaid) apply(m *Merchant, meta Meta) {
 	p := m.Payouts[e.Payout]
 	if e.Retakes() {
 		m.reopen(p)
+	}
+	if e.Reference != "" {
+		p.paidAs(e.Reference, e.Rail)
 	}
 	if p.Rail == "" {
 		p.Rail = e.Rail

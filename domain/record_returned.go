@@ -14,6 +14,7 @@ type RecordReturned struct {
 	Provider ProviderState `json:"-"`                  // same as in RecordPaid
 	// BankDate is the date on which the bank returned the money, such as 2026-03-02, if known.
 	BankDate string `json:"bank_date,omitempty"`
+	Transfer int    `json:"transfer,omitempty"` // same as in RecordPaid
 }
 
 // PayoutReturned records a return and credits the wallet. The amount is released from the
@@ -68,6 +69,8 @@ func (c RecordReturned) decide(m *Merchant, meta Meta) ([]Event, error) {
 		return refuse(c, c.Payout, failures...), nil
 	case p.isAhead() && meta.Actor.Role == RolePlatform:
 		return refuse(c, c.Payout, p.wrongState()), nil
+	case c.Evidence == "" && p.otherTransfer(c.Transfer, "") > 0: // it was never booked as paid
+		return nil, nil
 	case p.State == Returned:
 		return nil, nil
 	case p.Recovered > 0: // it can't come back twice

@@ -72,6 +72,8 @@ const (
 	RuleTopUpMissing         Rule = "TOP_UP_MISSING"
 	RuleTopUpReversed        Rule = "TOP_UP_REVERSED"
 	RuleReferenceBooked      Rule = "REFERENCE_BOOKED"
+	RuleClaimLinkMissing     Rule = "CLAIM_LINK_MISSING"
+	RuleClaimLinkForbidden   Rule = "CLAIM_LINK_FORBIDDEN" // the policy hides links from staff
 )
 
 // Units of a Failure that are not currency codes.

@@ -37,6 +37,9 @@ type PayoutTerms struct {
 	InternalNote string `json:"internal_note,omitempty"`
 	// External is the caller's own number for this request, e.g. a claim number.
 	External string `json:"external,omitempty"`
+	// Claim is what the payout's claim link is for: account or receipt. It is absent if there is no
+	// link. The ledger sets it; it is not part of the request.
+	Claim ClaimKind `json:"claim,omitempty"`
 }
 
 // Entries are the places where a payout can be asked for.
@@ -119,7 +122,7 @@ func (c RequestPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 		}}, nil
 	case r.exempt():
 		requested.Confirm = ConfirmExempt
-		return []Event{requested, PayoutAuthorized{Payout: no, By: ConfirmExempt}}, nil
+		return m.appendClaim([]Event{requested, PayoutAuthorized{Payout: no, By: ConfirmExempt}}, no, c.Claim, r.at), nil
 	}
 	requested.Confirm = ConfirmBySMS
 	if c.Together {
@@ -187,6 +190,9 @@ func (t *PayoutTerms) check(m *Merchant) error {
 	if err := t.Account.check(t); err != nil {
 		return err
 	}
+	if err := t.checkClaim(); err != nil {
+		return err
+	}
 	return t.Order.check(t)
 }
 
@@ -216,7 +222,7 @@ func (t *PayoutTerms) orderNo() string {
 func (e *PayoutRequested) payout() *Payout {
 	p := &Payout{
 		No: e.Payout, State: Requested,
-		Order: e.orderNo(), Reason: e.Reason, Money: e.Money, Note: e.RailNote,
+		Order: e.orderNo(), Reason: e.Reason, Money: e.Money, Note: e.NoteOnRail(),
 		Day: e.Day, Month: e.Month, Exempt: e.Confirm == ConfirmExempt, Challenge: noChallenge,
 	}
 	if e.Customer != nil {
@@ -227,6 +233,9 @@ func (e *PayoutRequested) payout() *Payout {
 	}
 	if a := e.Account; a != nil {
 		p.AccountID, p.NotOnOrder = a.ID, a.Origin.NotOnOrder()
+	}
+	if e.Claim != "" {
+		p.Claim = &Claim{Kind: e.Claim, Note: e.BuyerNote, Transfer: 1}
 	}
 	return p
 }

@@ -19,6 +19,7 @@ var allRules = [...]Rule{
 	RuleDisputeMissing, RuleFindingMissing, RuleStatementExists, RuleBreakMissing, RuleDayNotOver,
 	RuleTopUpMissing, RuleTopUpReversed,
 	RuleReferenceBooked,
+	RuleClaimLinkMissing, RuleClaimLinkForbidden,
 }
 
 // Rules lists every rule: those of RequestPayout in the order in which they are

@@ -194,6 +194,13 @@ func (s *script) set(v reflect.Value, name, text string, args *arguments) {
 			v.Set(reflect.Append(v, reflect.ValueOf(&OrderFacts{ID: f[0], Total: s.money(f[1]), Refunded: s.money(f[2]), State: f[3]})))
 		}
 		return
+	case **OrderFacts: // like one of those
+		f := strings.Split(text, ":")
+		assign(v, OrderFacts{ID: f[0], Total: s.money(f[1]), Refunded: s.money(f[2]), State: f[3]})
+		return
+	case **PayeeAccount: // its ID
+		assign(v, PayeeAccount{Pseudonym: "pa-" + text, ID: text})
+		return
 	case *[]RailWentLive: // wechat:m1 is a rail and its merchant
 		for item := range strings.SplitSeq(text, ",") {
 			rail, merchant, _ := strings.Cut(item, ":")
@@ -276,7 +283,8 @@ func (s *script) lines(text string, args *arguments) (out []StatementLine) {
 		}
 		l := StatementLine{Reference: f[0], Outcome: f[2], RailID: "r-" + f[0]}
 		if f[0] != "" && (f[0][0] < 'A' || f[0][0] > 'Z') {
-			l.Reference = s.number(f[0])
+			id, _, _ := strings.Cut(f[0], "R") // p1R2 is a later transfer of p1
+			l.Reference = s.number(id) + f[0][len(id):]
 		}
 		currency, amount := s.currency, f[1]
 		if amount != "" && amount[0] >= 'A' {

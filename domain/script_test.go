@@ -91,6 +91,8 @@ func defaultActor(c Command) Actor {
 		return byClock
 	case RaiseFinding, CloseFinding, RevealPersonalData, ErasePersonalData:
 		return byAuditor
+	case ClaimPayout:
+		return Actor{Role: RoleCustomer}
 	}
 	return byOwner
 }

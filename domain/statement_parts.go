@@ -22,7 +22,7 @@ func StatementParts(lines []StatementLine, expected []string) []StatementPart {
 		return p
 	}
 	for i := range lines {
-		p := of(lines[i].Reference)
+		p := of(payoutOfReference(lines[i].Reference))
 		p.Lines = append(p.Lines, i)
 	}
 	for _, no := range expected {

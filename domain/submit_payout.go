@@ -17,7 +17,8 @@ type SubmitPayout struct {
 }
 
 // PayoutSubmitted is stored durably before the rail is called. Reference is the payout
-// number and is the same for every attempt.
+// number and is the same for every attempt. After a customer has corrected the account, it ends
+// in R2 or R3.
 type PayoutSubmitted struct {
 	Payout    string `json:"payout_no"`
 	Rail      string `json:"rail"`
@@ -73,6 +74,9 @@ func (c SubmitPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if (p.State == Submitted || p.State == Unknown) && p.Rail == c.Rail {
 		return nil, nil
 	}
+	if p.needsAccount() && p.isAhead() && (p.State != Authorized || p.Claim.Rail != c.Rail) {
+		return nil, nil // ClaimAccepted will name the rail
+	}
 	if p.State != Authorized {
 		return refuse(c, c.Payout, p.wrongState()), nil
 	}
@@ -80,7 +84,7 @@ func (c SubmitPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 	switch {
 	case len(held) == 0:
 		submitted := PayoutSubmitted{
-			Payout: p.No, Rail: c.Rail, Reference: p.No, Money: p.Money, Payee: cmp.Or(p.Payee, p.Customer.Pseudonym), Note: p.Note, Source: c.Source,
+			Payout: p.No, Rail: c.Rail, Reference: p.Reference(), Money: p.Money, Payee: cmp.Or(p.Payee, p.Customer.Pseudonym), Note: p.Note, Source: c.Source,
 			Settings: c.Settings,
 		}
 		if c.Locks {
@@ -117,6 +121,9 @@ func (e PayoutSubmitted) apply(m *Merchant, meta Meta) {
 	p.Rail, p.HeldBack, p.Locked = e.Rail, false, e.Debit == debitOnOrder
 	p.change(Submitted, meta.EffectiveAt)
 	m.setDeadline(p, time.Time{})
+	if p.claimed() {
+		p.Claim.Submitted = append(p.Claim.Submitted, SubmittedTransfer{p.Claim.Transfer, p.Rail, p.Payee, p.Locked})
+	}
 }
 
 func (e PayoutHeldBack) apply(m *Merchant, meta Meta) {

@@ -63,7 +63,7 @@ func (p *Payout) told(b *BreakOpened) bool {
 // rail says so, where the payout was handed to none. Its order and customer must be in
 // memory (NeedsMore).
 func (m *Merchant) wentOut(p *Payout, rail, railID, evidence string) (PayoutPaid, error) {
-	paid := PayoutPaid{Payout: p.No, Money: p.Money, Rail: cmp.Or(p.Rail, rail), RailID: railID, Evidence: evidence}
+	paid := PayoutPaid{Payout: p.No, Money: p.Money, Rail: cmp.Or(p.Rail, rail), RailID: railID, Evidence: evidence, Reference: p.laterReference()}
 	if !p.atRail() {
 		paid.After = p.State
 	}
@@ -84,7 +84,7 @@ func (e *PayoutPaid) unexpected() string {
 // reported is the break that a report about a payout opens; none if the same report
 // has opened one, or if there are as many as can be open. b has what the report says.
 func (m *Merchant) reported(p *Payout, b BreakOpened) []Event {
-	b.Payout, b.Reference, b.Break = p.No, p.No, BreakID(p.No, p.Breaks+1)
+	b.Payout, b.Reference, b.Break = p.No, p.Reference(), BreakID(p.No, p.Breaks+1)
 	b.Rail, b.Ours, b.State = cmp.Or(p.Rail, b.Rail), p.Money, p.State
 	if p.told(&b) || len(m.Breaks) >= MaxOpenBreaks {
 		return nil

@@ -202,6 +202,9 @@ func appendPayoutRefused(b []byte, v *PayoutRefused, odd *bool) []byte {
 	if len(v.PayoutTerms.External) > 0 {
 		b = appendString(append(b, `,"external":`...), v.PayoutTerms.External)
 	}
+	if len(v.PayoutTerms.Claim) > 0 {
+		b = appendString(append(b, `,"claim":`...), string(v.PayoutTerms.Claim))
+	}
 	if len(v.Labels.Label) > 0 {
 		b = appendString(append(b, `,"label":`...), v.Labels.Label)
 	}
@@ -288,6 +291,9 @@ func (r *wireReader) readPayoutRefused(v *PayoutRefused) bool {
 	if r.lit(`,"external":`) && !readText(r, &v.PayoutTerms.External) {
 		return false
 	}
+	if r.lit(`,"claim":`) && !readText(r, &v.PayoutTerms.Claim) {
+		return false
+	}
 	if r.lit(`,"label":`) && !readText(r, &v.Labels.Label) {
 		return false
 	}
@@ -352,6 +358,9 @@ func appendPayoutRequested(b []byte, v *PayoutRequested, odd *bool) []byte {
 	}
 	if len(v.PayoutTerms.External) > 0 {
 		b = appendString(append(b, `,"external":`...), v.PayoutTerms.External)
+	}
+	if len(v.PayoutTerms.Claim) > 0 {
+		b = appendString(append(b, `,"claim":`...), string(v.PayoutTerms.Claim))
 	}
 	if len(v.Labels.Label) > 0 {
 		b = appendString(append(b, `,"label":`...), v.Labels.Label)
@@ -424,6 +433,9 @@ func (r *wireReader) readPayoutRequested(v *PayoutRequested) bool {
 		return false
 	}
 	if r.lit(`,"external":`) && !readText(r, &v.PayoutTerms.External) {
+		return false
+	}
+	if r.lit(`,"claim":`) && !readText(r, &v.PayoutTerms.Claim) {
 		return false
 	}
 	if r.lit(`,"label":`) && !readText(r, &v.Labels.Label) {
@@ -705,6 +717,12 @@ func appendPayoutPaid(b []byte, v *PayoutPaid, odd *bool) []byte {
 	if len(v.FundID) > 0 {
 		b = appendString(append(b, `,"fund_id":`...), v.FundID)
 	}
+	if len(v.Reference) > 0 {
+		b = appendString(append(b, `,"reference":`...), v.Reference)
+	}
+	if len(v.Payee) > 0 {
+		b = appendString(append(b, `,"payee":`...), v.Payee)
+	}
 	return append(b, '}')
 }
 
@@ -728,6 +746,12 @@ func (r *wireReader) readPayoutPaid(v *PayoutPaid) bool {
 		return false
 	}
 	if r.lit(`,"fund_id":`) && !readText(r, &v.FundID) {
+		return false
+	}
+	if r.lit(`,"reference":`) && !readText(r, &v.Reference) {
+		return false
+	}
+	if r.lit(`,"payee":`) && !readText(r, &v.Payee) {
 		return false
 	}
 	return r.lit(`}`)
@@ -974,13 +998,15 @@ var (
 		By     string
 	}(PayoutAuthorized{}) // changed? run: go generate ./domain
 	_ = struct {
-		Payout   string
-		Money    Money
-		Rail     string
-		RailID   string
-		Evidence string
-		After    PayoutState
-		FundID   string
+		Payout    string
+		Money     Money
+		Rail      string
+		RailID    string
+		Evidence  string
+		After     PayoutState
+		FundID    string
+		Reference string
+		Payee     string
 	}(PayoutPaid{}) // changed? run: go generate ./domain
 	_ = struct {
 		Payout   string
@@ -1023,6 +1049,7 @@ var (
 		RailNote     string
 		InternalNote string
 		External     string
+		Claim        ClaimKind
 	}(PayoutTerms{}) // changed? run: go generate ./domain
 	_ = struct {
 		Payout    string

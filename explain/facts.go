@@ -48,6 +48,20 @@ func FactsOf(e domain.Event, actor domain.Actor) Facts {
 		f.Money, f.Rail, f.Expires = e.Money, e.Rail, e.Due
 	case domain.ReturnNoted:
 		f.Money, f.Rail, f.RailID, f.Evidence = e.Money, e.Rail, e.RailID, e.Evidence
+	case domain.ClaimOpened:
+		f.Expires = e.ExpiresAt
+	case domain.PayoutClaimed:
+		f.Rail, f.Reference = e.Rail, e.Reference
+	case domain.ClaimAccepted:
+		f.Rail = e.Rail
+	case domain.TransferRejected:
+		f.Rail, f.Reference, f.Code, f.Why = e.Rail, e.Reference, e.Code, e.Why
+	case domain.ClaimLinkIssued:
+		f.Attempt, f.Why = e.Link, e.Why
+	case domain.ClaimLinkRevoked:
+		f.Attempt, f.Why = e.Link, e.Why
+	case domain.ClaimLinkShown:
+		f.Attempt = e.Link
 	case domain.DisputeOpened:
 		f.Dispute, f.Why = e.Dispute, e.Why
 	case domain.DisputeResolved:

@@ -107,6 +107,20 @@ func (l *Ledger) ordersOf(ctx context.Context, merchant string, c domain.Confirm
 	return facts, nil
 }
 
+// orderOfClaim looks up what is known now of the order of a payout that is being claimed.
+func (l *Ledger) orderOfClaim(ctx context.Context, merchant, payout string) (*domain.OrderFacts, error) {
+	order := ""
+	err := l.view(ctx, merchant, func(m *domain.Merchant) {
+		if p := m.Payouts[payout]; p != nil {
+			order = p.Order
+		}
+	})
+	if err != nil || order == "" {
+		return nil, err
+	}
+	return l.orders(ctx, merchant, order)
+}
+
 // join makes one receipt of the two steps.
 func join(first, second Receipt) Receipt {
 	first.Events = append(first.Events[:len(first.Events):len(first.Events)], second.Events...)

@@ -145,6 +145,13 @@ func (l *Ledger) hand(ctx context.Context, r Request, then func(*task)) (*task, 
 		c.Orders = domain.Several(now)
 		r.Command = c
 	}
+	if c, ok := r.Command.(domain.ClaimPayout); ok && l.orders != nil {
+		var err error
+		if c.Order, err = l.orderOfClaim(ctx, r.Merchant, c.Payout); err != nil {
+			return nil, err
+		}
+		r.Command = c
+	}
 	if err := l.checkZone(r.Command); err != nil {
 		return nil, err
 	}

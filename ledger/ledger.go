@@ -71,6 +71,10 @@ type Options struct {
 	// domain.Invalid. It is not asked about what was answered before. Default: all can be.
 	Payable func(ctx context.Context, merchant string, t *domain.PayoutTerms) error
 
+	// Claims says what a requested payout's claim link is for, "" for no link. Default: no payout
+	// has one.
+	Claims func(ctx context.Context, t *domain.PayoutTerms) (domain.ClaimKind, error)
+
 	Zones          func(name string) (*time.Location, error) // default time.LoadLocation
 	Loops          int                                       // default GOMAXPROCS
 	QueueLength    int                                       // per loop, default DefaultQueueLength

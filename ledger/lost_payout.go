@@ -39,7 +39,7 @@ func (l *Ledger) BookLostPayout(ctx context.Context, merchant string, requester 
 			return receipt, err
 		}
 	}
-	_, breaks := l.recovery.about(c.Payout)
+	_, breaks := l.recovery.about(domain.TransferReference(c.Payout, c.Transfer))
 	for _, b := range breaks {
 		if b.Outcome != domain.LinePaid || b.Rail != c.Rail || b.Theirs != c.Money && b.Theirs != (domain.Money{}) {
 			continue

@@ -6,16 +6,24 @@ import (
 	"github.com/amends-ledger/amends/domain"
 )
 
-// payable asks whether a payout could be paid at all, of requests for one.
+// payable asks whether a payout could be paid at all, of requests for one. It first gives the
+// request its kind of claim link, which is no part of the fingerprint.
 func (l *Ledger) payable(ctx context.Context, r *Request) error {
-	if l.o.Payable == nil {
+	if l.o.Payable == nil && l.o.Claims == nil {
 		return nil
 	}
 	c, ok := r.Command.(domain.RequestPayout)
 	if !ok || r.Merchant == "" {
 		return nil
 	}
-	err := l.o.Payable(ctx, r.Merchant, &c.PayoutTerms)
+	var err error
+	if l.o.Claims != nil {
+		c.Claim, err = l.o.Claims(ctx, &c.PayoutTerms)
+		r.Command = c
+	}
+	if err == nil && l.o.Payable != nil {
+		err = l.o.Payable(ctx, r.Merchant, &c.PayoutTerms)
+	}
 	if err == nil {
 		return nil
 	}

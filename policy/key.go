@@ -55,7 +55,7 @@ type Key struct {
 
 // Keys lists every key, in the order of documents.
 func Keys() []Key {
-	return slices.Concat(whoKeys, orderKeys, limitKeys, payeeKeys, exemptionKeys, smsKeys, timeKeys, wordKeys)
+	return slices.Concat(whoKeys, orderKeys, limitKeys, payeeKeys, claimKeys, exemptionKeys, smsKeys, timeKeys, wordKeys)
 }
 
 // Kind of the key's value.

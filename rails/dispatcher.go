@@ -40,6 +40,9 @@ type Options struct {
 	Mine func(stream string) bool
 	// Payees knows where money goes. nil: rails pay whoever a payment names.
 	Payees Payees
+	// Claimed returns the name of the rail that a payout's customer chose, "" for none. It is asked
+	// when a payout that was held back resumes. nil: such a payout resumes only on the merchant's rail.
+	Claimed func(ctx context.Context, merchant, payout string) (string, error)
 
 	Now         func() time.Time // default time.Now: see Forgetful
 	Workers     int              // payouts worked on at once; default follow.DefaultWorkers
@@ -96,7 +99,8 @@ var processor = domain.Actor{Role: domain.RoleProcessor}
 //     and pays only under the same reference, which a rail pays once.
 //
 // A payout that is held back waits, as a pointer into the log, for ArrearsCleared
-// or ServiceResumed of its merchant.
+// or ServiceResumed of its merchant. One that waits for its customer's account is no work
+// from ClaimOpened until ClaimAccepted, which names its rail.
 //
 // Handle does the work of one event and keeps nothing between calls, so it can
 // as well be called by workers behind a job queue. Begin is Handle without a wait.
@@ -193,10 +197,10 @@ func (d *Dispatcher) Begin(ctx context.Context, w follow.Work, answer func(follo
 	j := job{d: d, payout: w.Key, merchant: merchant, at: follow.AnsweredAt(meta.EffectiveAt, w.Event.RecordedAt)}
 	switch w.Event.Type {
 	case typeAuthorized:
-		j.submit(ctx, "submit:"+w.Key, w, answer)
+		j.submit(ctx, j.rail(), "submit:"+w.Key, w, answer)
 		return
-	case typeCleared, typeResumed:
-		j.submit(ctx, fmt.Sprintf("submit:%s:%d", w.Key, w.Event.Revision), w, answer)
+	case typeAccepted, typeCleared, typeResumed:
+		j.submitAfter(ctx, w, answer)
 		return
 	}
 	e, err := domain.Decode(w.Event.Type, w.Event.Version, w.Event.Data)
@@ -218,13 +222,13 @@ type job struct {
 	payout   string
 	merchant string
 	payee    string    // by pseudonym; known once the rail is asked
+	transfer int       // as in domain.RecordPaid; known once the rail is asked
 	at       time.Time // effective time of everything that answers the event, see follow.AnsweredAt
 }
 
 // submit asks the ledger for the right to call the rail, and calls it with the right that it has
 // just got. Else the log says what came of it, and the next event is the next work.
-func (j job) submit(ctx context.Context, key string, w follow.Work, answer func(follow.Answer, error)) {
-	rail := j.rail()
+func (j job) submit(ctx context.Context, rail Rail, key string, w follow.Work, answer func(follow.Answer, error)) {
 	if closed, ok := As[Closed](rail); ok {
 		j.tell(rail, Trouble{Code: codeClosed, Do: closed.Closed().Error()}, false)
 		answer(j.askAgain(w.Attempt), nil)

@@ -10,7 +10,8 @@ import (
 // and returns the command that records a difference. A field that either side leaves empty is not
 // compared.
 func Mismatch(r Rail, ordered Payment, reported Result) (c domain.RecordMismatch, differs bool) {
-	c = domain.RecordMismatch{Payout: ordered.Reference, RailID: clean(reported.RailID, maxRailIDBytes), Outcome: reported.State.String()}
+	payout, _ := domain.ParseReference(ordered.Reference)
+	c = domain.RecordMismatch{Payout: payout, Transfer: transferOf(ordered.Reference), RailID: clean(reported.RailID, maxRailIDBytes), Outcome: reported.State.String()}
 	if reported.Returned {
 		c.Outcome = domain.LineReturned
 	}

@@ -37,7 +37,7 @@ type Rail interface {
 // Payment is what a rail is asked to pay.
 type Payment struct {
 	// Reference is the payout number: at most 32 letters and digits, one for
-	// every attempt.
+	// every attempt. For an account that the customer has corrected, it ends in R2 or R3.
 	Reference string
 	Merchant  string // whose money it is
 	Money     domain.Money

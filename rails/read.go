@@ -16,12 +16,15 @@ var (
 	typeFailed     = domain.TypeName(domain.PayoutFailed{})
 	typeCancelled  = domain.TypeName(domain.PayoutCancelled{})
 	typeExpired    = domain.TypeName(domain.PayoutExpired{})
+	typeOpened     = domain.TypeName(domain.ClaimOpened{})
+	typeAccepted   = domain.TypeName(domain.ClaimAccepted{})
 	typeCleared    = domain.TypeName(domain.ArrearsCleared{})
 	typeResumed    = domain.TypeName(domain.ServiceResumed{})
 
 	// followed are the types that Read knows.
 	followed = []string{
 		typeAuthorized, typeHeldBack, typeSubmitted, typeAsked, typeUnknown, typePaid, typeFailed, typeCancelled, typeExpired, typeCleared, typeResumed,
+		typeOpened, typeAccepted,
 	}
 )
 
@@ -31,7 +34,7 @@ var (
 func (d *Dispatcher) Read(e *eventstore.Recorded) (follow.Change, error) {
 	var op follow.Op
 	switch e.Type {
-	case typeAuthorized, typeSubmitted:
+	case typeAuthorized, typeAccepted, typeSubmitted:
 		op = follow.Open
 	case typeAsked, typeUnknown:
 		payout, err := domain.PayoutOf(e.Data)
@@ -39,7 +42,7 @@ func (d *Dispatcher) Read(e *eventstore.Recorded) (follow.Change, error) {
 		return follow.Change{}, err
 	case typeHeldBack:
 		op = follow.Park
-	case typePaid, typeFailed, typeCancelled, typeExpired:
+	case typePaid, typeFailed, typeCancelled, typeExpired, typeOpened: // a claim is the next work
 		op = follow.Close
 	case typeCleared, typeResumed:
 		return follow.Change{Op: follow.Release}, nil

@@ -32,7 +32,7 @@ func (j job) settle(ctx context.Context, e domain.PayoutSubmitted, w follow.Work
 		answer(what.then, err)
 		return
 	}
-	j.do(ctx, "outcome:"+j.payout+":"+what.name, what.command, func(receipt ledger.Receipt, err error) {
+	j.do(ctx, "outcome:"+e.Reference+":"+what.name, what.command, func(receipt ledger.Receipt, err error) {
 		// What was recorded under the key before stands, also where a rail words the same
 		// outcome differently the second time.
 		if err != nil && !errors.Is(err, ledger.ErrKeyReused) {
@@ -56,7 +56,7 @@ type outcome struct {
 
 // ask has the rail pay, or report what it did, and says what to record of it.
 func (j job) ask(ctx context.Context, e domain.PayoutSubmitted, w follow.Work) (outcome, error) {
-	j.payee = e.Payee
+	j.payee, j.transfer = e.Payee, transferOf(e.Reference)
 	rail := j.d.rails[e.Rail]
 	if rail == nil {
 		rail = gone(e.Rail)
@@ -76,13 +76,13 @@ func (j job) ask(ctx context.Context, e domain.PayoutSubmitted, w follow.Work) (
 		} else {
 			j.d.o.Log.Warn("rail: payout outcome unknown", "payout", j.payout, "rail", rail.Name(), "attempt", w.Attempt, "error", err)
 		}
-		return outcome{j.daily("unknown", w), domain.RecordUnknown{Payout: j.payout, Why: clean(err.Error(), maxWhyBytes)}, j.askAgain(w.Attempt)}, nil
+		return outcome{j.daily("unknown", w), domain.RecordUnknown{Payout: j.payout, Transfer: j.transfer, Why: clean(err.Error(), maxWhyBytes)}, j.askAgain(w.Attempt)}, nil
 	case result.State == Paid && result.Returned:
-		return outcome{name: "returned", command: domain.RecordReturned{Payout: j.payout, RailID: clean(result.RailID, maxRailIDBytes)}}, nil
+		return outcome{name: "returned", command: domain.RecordReturned{Payout: j.payout, Transfer: j.transfer, RailID: clean(result.RailID, maxRailIDBytes)}}, nil
 	case result.State == Paid:
 		j.d.troubles.over(rail.Name())
 		return outcome{name: "paid", command: domain.RecordPaid{
-			Payout: j.payout, RailID: clean(result.RailID, maxRailIDBytes), FundID: clean(result.FundID, maxRailIDBytes),
+			Payout: j.payout, Transfer: j.transfer, RailID: clean(result.RailID, maxRailIDBytes), FundID: clean(result.FundID, maxRailIDBytes),
 		}}, nil
 	case result.State == Failed:
 		return outcome{name: "failed", command: j.failed(ctx, rail, result)}, nil
@@ -100,7 +100,7 @@ func (j job) failed(ctx context.Context, rail Rail, result Result) domain.Record
 	if result.Look {
 		j.tell(rail, Trouble{Code: code, Do: clean(result.Why+": other payouts will fail as well", maxWhyBytes)}, true)
 	}
-	return domain.RecordFailed{Payout: j.payout, Code: code, Why: clean(result.Why, maxWhyBytes)}
+	return domain.RecordFailed{Payout: j.payout, Transfer: j.transfer, Code: code, Why: clean(result.Why, maxWhyBytes), Correctable: result.Correctable()}
 }
 
 // pending records that a payee has to confirm, where that is what the transfer waits for.
@@ -114,7 +114,7 @@ func (j job) pending(rail Rail, result Result, w follow.Work) outcome {
 		link = ""
 	}
 	if confirming {
-		out.name, out.command = j.daily(keyOf("asked", link), w), domain.RecordPayeeAsked{Payout: j.payout, Link: link}
+		out.name, out.command = j.daily(keyOf("asked", link), w), domain.RecordPayeeAsked{Payout: j.payout, Transfer: j.transfer, Link: link}
 	}
 	return out
 }

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/amends-ledger/amends/bus"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/follow"
@@ -256,7 +255,7 @@ func (s *Sender) deliver(ctx context.Context, h *hook, j *job, which int, e *eve
 		d.Try = j.place.Aside[which].Tries + 1
 	}
 	var r result
-	body, err := bus.Encode(e)
+	body, err := s.encode(j.address, h.merchant, e)
 	if err != nil {
 		r = result{status: 500, err: err.Error()} // others go on
 	} else {

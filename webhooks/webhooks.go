@@ -104,6 +104,10 @@ type Options struct {
 	Log    *slog.Logger   // default none
 	// Client calls; default the guard's.
 	Client *http.Client
+	// ClaimURL derives the claim link with a number, and ClaimAddress is the only endpoint URL that
+	// receives links. Default: none does.
+	ClaimURL     func(merchant, payout string, number int) string
+	ClaimAddress string
 }
 
 // Sender keeps webhooks, and sends while it runs. Its methods may be called concurrently.

@@ -221,6 +221,7 @@ var without = map[string]string{
 	"CountPhoneSend": "the SMS dispatcher gives it", "UncountPhoneSend": "the SMS dispatcher gives it", "RecordSMSSent": "the SMS dispatcher gives it", "RecordSMSFailed": "the SMS dispatcher gives it",
 	"RecordSMSReceipt": "a provider tells it, signed and without a token",
 	"GoLive":           "a node gives it, when it has a real provider",
+	"ClaimPayout":      "the claim page gives it, for whoever has the link",
 	"SubmitPayout":     "the payout dispatcher gives it", "RecordUnknown": "the payout dispatcher gives it", "RecordPayeeAsked": "the payout dispatcher gives it",
 	"RecordMismatch": "the payout dispatcher and rail-callback give it",
 	"StartRecovery":  "a restore gives it", "EndRecovery": "the ledger gives it for resume-ledger",

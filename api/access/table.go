@@ -43,6 +43,9 @@ func reconciling(e Entry) Entry {
 	return e
 }
 
+// linkManagers can revoke and reissue claim links.
+var linkManagers = []domain.Role{domain.RolePlatform, domain.RoleOwner, domain.RoleAgent}
+
 var entries = []Entry{
 	// What machines ask before they know anything.
 	{Operation: "healthz", Scope: Open},
@@ -123,6 +126,10 @@ var entries = []Entry{
 	command("confirm-payouts", Merchant, spenders, "ConfirmSMS", not),
 	command("resend-payouts", Merchant, spenders, "ResendSMS", not),
 	command("cancel-payout", Merchant, spenders, "CancelPayout", not),
+	plain("get-claim-link", Merchant, platform, noRight),
+	command("show-claim-link", Merchant, spenders, "ShowClaimLink", not),
+	command("revoke-claim-link", Merchant, linkManagers, "RevokeClaimLink", not),
+	command("reissue-claim-link", Merchant, linkManagers, "ReissueClaimLink", not),
 	command("approve-payout", Merchant, both, "ApprovePayout", yes),
 	command("reject-payout", Merchant, both, "RejectPayout", not),
 	command("open-dispute", Merchant, both, "OpenDispute", not),

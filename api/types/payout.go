@@ -90,39 +90,41 @@ type Event struct {
 
 // Payout is a payout record.
 type Payout struct {
-	PayoutNo      string     `json:"payout_no"`
-	Merchant      string     `json:"merchant"`
-	Status        string     `json:"status"`
-	FailureCode   string     `json:"failure_code,omitempty"`
-	Money         Money      `json:"money"`
-	Reason        string     `json:"reason"`
-	ReasonLabel   string     `json:"reason_label,omitempty" doc:"Label of the reason at the time of the request"`
-	OrderNo       string     `json:"order_no,omitempty"`
-	Customer      string     `json:"customer_account,omitempty" doc:"Masked phone number"`
-	Payee         string     `json:"payee,omitempty" doc:"Masked payee account, or the word erased. Omitted if the customer account itself is paid" example:"bank:****9876, 王**"`
-	PayeeID       string     `json:"payee_id,omitempty" doc:"Stable ID of the payee account within a merchant, independent of the customer, formatting and holder name" example:"ac_7K9M4X1QRT8WY6ZJ"`
-	PayeeOrigin   string     `json:"payee_origin,omitempty" enum:"order,replaced,added" doc:"Source of the payee account. order: it matches the order. replaced: the order has a different account. added: there is no order, or the order has no account"`
-	OrderPayee    string     `json:"order_payee,omitempty" doc:"If payee_origin is replaced, the masked account that the order had when the payout was requested. Returned only by get-payout"`
-	RequestedAt   *time.Time `json:"requested_at,omitempty"`
-	ConfirmedAt   *time.Time `json:"confirmed_at,omitempty"`
-	PaidAt        *time.Time `json:"paid_at,omitempty"`
-	RequestedBy   string     `json:"requested_by"`
-	Entry         string     `json:"entry"`
-	ConfirmMethod string     `json:"confirm_method,omitempty"`
-	Rail          string     `json:"rail,omitempty"`
-	RailRef       string     `json:"rail_ref,omitempty"`
-	Simulated     bool       `json:"simulated,omitempty" doc:"Whether the payout went to the sandbox rail, so no money moved. Omitted while the whole ledger is a sandbox"`
-	External      string     `json:"external,omitempty"`
-	OrderTotal    *Money     `json:"order_total,omitempty"`
-	OrderRefunded *Money     `json:"order_refunded,omitempty"`
-	Revision      int64      `json:"revision"`
-	EventID       string     `json:"event_id"`
-	Position      int64      `json:"position"`
-	BuyerNote     string     `json:"buyer_note,omitempty" doc:"Note shown to the buyer"`
-	RailNote      string     `json:"rail_note,omitempty" doc:"Note shown on the transfer"`
-	InternalNote  string     `json:"internal_note,omitempty" doc:"Internal note"`
-	Waiting       *Waiting   `json:"waits_for,omitempty" doc:"Action required before the payout can be paid. Returned only by get-payout"`
-	HeldBack      *[]Failure `json:"held_back,omitempty" doc:"Why a confirmed payout has not been submitted to its rail. It resumes automatically when the cause is resolved. Returned only by get-payout" maxItems:"10"`
+	PayoutNo      string          `json:"payout_no"`
+	Merchant      string          `json:"merchant"`
+	Status        string          `json:"status"`
+	FailureCode   string          `json:"failure_code,omitempty"`
+	Money         Money           `json:"money"`
+	Reason        string          `json:"reason"`
+	ReasonLabel   string          `json:"reason_label,omitempty" doc:"Label of the reason at the time of the request"`
+	OrderNo       string          `json:"order_no,omitempty"`
+	Customer      string          `json:"customer_account,omitempty" doc:"Masked phone number"`
+	Payee         string          `json:"payee,omitempty" doc:"Masked payee account, or the word erased. Omitted if the customer account itself is paid" example:"bank:****9876, 王**"`
+	PayeeID       string          `json:"payee_id,omitempty" doc:"Stable ID of the payee account within a merchant, independent of the customer, formatting and holder name" example:"ac_7K9M4X1QRT8WY6ZJ"`
+	PayeeOrigin   string          `json:"payee_origin,omitempty" enum:"order,replaced,added,claimed" doc:"Source of the payee account. order: it matches the order. replaced: the order has a different account. added: there is no order, or the order has no account, or staff have seen the claim link. claimed: the customer supplied it"`
+	Claim         string          `json:"claim,omitempty" enum:"required,claimed,receipt" doc:"required: the customer has to supply an account, and an AUTHORIZED payout waits for that. claimed: they have. receipt: the account was known, and the link serves as the receipt. Omitted if the payout has no claim link"`
+	ClaimLink     *ClaimLinkState `json:"claim_link,omitempty" doc:"State of the claim link. Returned only by get-payout"`
+	OrderPayee    string          `json:"order_payee,omitempty" doc:"If payee_origin is replaced, the masked account that the order had when the payout was requested. Returned only by get-payout"`
+	RequestedAt   *time.Time      `json:"requested_at,omitempty"`
+	ConfirmedAt   *time.Time      `json:"confirmed_at,omitempty"`
+	PaidAt        *time.Time      `json:"paid_at,omitempty"`
+	RequestedBy   string          `json:"requested_by"`
+	Entry         string          `json:"entry"`
+	ConfirmMethod string          `json:"confirm_method,omitempty"`
+	Rail          string          `json:"rail,omitempty"`
+	RailRef       string          `json:"rail_ref,omitempty"`
+	Simulated     bool            `json:"simulated,omitempty" doc:"Whether the payout went to the sandbox rail, so no money moved. Omitted while the whole ledger is a sandbox"`
+	External      string          `json:"external,omitempty"`
+	OrderTotal    *Money          `json:"order_total,omitempty"`
+	OrderRefunded *Money          `json:"order_refunded,omitempty"`
+	Revision      int64           `json:"revision"`
+	EventID       string          `json:"event_id"`
+	Position      int64           `json:"position"`
+	BuyerNote     string          `json:"buyer_note,omitempty" doc:"Note shown to the buyer"`
+	RailNote      string          `json:"rail_note,omitempty" doc:"Note shown on the transfer"`
+	InternalNote  string          `json:"internal_note,omitempty" doc:"Internal note"`
+	Waiting       *Waiting        `json:"waits_for,omitempty" doc:"Action required before the payout can be paid. Returned only by get-payout"`
+	HeldBack      *[]Failure      `json:"held_back,omitempty" doc:"Why a confirmed payout has not been submitted to its rail. It resumes automatically when the cause is resolved. Returned only by get-payout" maxItems:"10"`
 }
 
 // PayeeErased stands in place of a masked account that was erased with its customer.
@@ -130,7 +132,7 @@ const PayeeErased = "erased"
 
 // Waiting is what a payout waits for.
 type Waiting struct {
-	For       string     `json:"for" enum:"code,approval,customer"`
+	For       string     `json:"for" enum:"code,approval,customer,claim" doc:"customer: the customer has to confirm the transfer. claim: the customer has to supply an account"`
 	Link      string     `json:"link,omitempty" doc:"URL or QR code content that the customer uses to confirm"`
 	Until     *time.Time `json:"until,omitempty" doc:"Time at which the payout expires"`
 	CodeUntil *time.Time `json:"code_until,omitempty" doc:"Time at which the verification code expires. Omitted if there is no valid code"`

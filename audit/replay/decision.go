@@ -47,6 +47,9 @@ func (t *Teller) decide(m *domain.Merchant, e domain.Event, meta domain.Meta) er
 	if p := &adopted.Policy; t.story.Payee != nil || p.PayeeNotOnOrder != "" || p.PayeeCustomersMax+p.PayeeCustomersDays > 0 {
 		t.story.Form = FormPayee
 	}
+	if p := &adopted.Policy; terms.Claim != "" || p.ClaimLinksToStaff || p.ExpireClaimHours > 0 {
+		t.story.Form = FormClaim
+	}
 	t.story.Decision = Decision{
 		At: meta.EffectiveAt.UTC(), By: meta.Actor.String(), Entry: terms.Entry, Outcome: outcome,
 		Policy: Policy{Name: adopted.Name, Version: adopted.Version, Limits: adopted.Policy},

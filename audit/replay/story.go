@@ -14,6 +14,9 @@ const Form = 1
 // tell it differently; the higher number makes that release say so and not reject the evidence.
 const FormPayee = 2
 
+// FormClaim is the form of a story that depends on claim links, for the same reason.
+const FormClaim = 3
+
 // Story is what happened to a payout, or to a request that was refused. Amounts are
 // decimal strings of Currency; people are pseudonyms.
 type Story struct {

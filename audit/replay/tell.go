@@ -138,6 +138,7 @@ func (t *Teller) Fold(m *domain.Merchant, since int64, rec *eventstore.Recorded)
 		Before: standing(m, t.payout, t.asked), Since: since,
 	}
 	domain.Apply(m, e, meta, rec.Revision)
+	t.followClaim(e)
 	step.After = standing(m, t.payout, t.asked)
 	if _, refused := e.(domain.PayoutRefused); refused {
 		step.After.State = domain.Refused
@@ -145,6 +146,21 @@ func (t *Teller) Fold(m *domain.Merchant, since int64, rec *eventstore.Recorded)
 	t.story.State = step.After.State
 	t.story.Steps = append(t.story.Steps, step)
 	return nil
+}
+
+// followClaim keeps the story's payee at the account that the customer supplied last, or at an
+// earlier one that turned out to be paid.
+func (t *Teller) followClaim(e domain.Event) {
+	switch e := e.(type) {
+	case domain.PayoutClaimed:
+		if t.story.Payee = nil; e.Account != nil {
+			t.story.Payee = &Payee{Pseudonym: e.Account.Pseudonym, Origin: e.Account.Origin}
+		}
+	case domain.PayoutPaid:
+		if e.Payee != "" && t.story.Payee != nil {
+			t.story.Payee.Pseudonym = e.Payee
+		}
+	}
 }
 
 // fold applies an event that is no step.

@@ -122,7 +122,8 @@ func (d *Dispatcher) Stats() follow.Stats {
 
 var (
 	returnAwaited = domain.TypeName(domain.ReturnAwaited{})
-	opening       = []string{domain.TypeName(domain.PayoutRequested{}), domain.TypeName(domain.PayoutAuthorized{}), returnAwaited}
+	claimOpened   = domain.TypeName(domain.ClaimOpened{}) // also after a submission, if the account was rejected
+	opening       = []string{domain.TypeName(domain.PayoutRequested{}), domain.TypeName(domain.PayoutAuthorized{}), returnAwaited, claimOpened}
 	closing       = []string{
 		domain.TypeName(domain.PayoutSubmitted{}), domain.TypeName(domain.PayoutCancelled{}), domain.TypeName(domain.PayoutRejected{}), domain.TypeName(domain.PayoutExpired{}),
 		domain.TypeName(domain.ReturnNoted{}),

@@ -123,7 +123,7 @@ func payoutOf(body domain.Event) string {
 	case domain.WalletDebited:
 		return b.Payout
 	}
-	return ""
+	return payoutOfClaim(body)
 }
 
 func (w *writer) apply(e *projections.Event) error {
@@ -199,7 +199,7 @@ func (w *writer) begin(e *projections.Event, no string, t *domain.PayoutTerms, r
 		r.Payee, r.PayeeOrigin = t.PaidTo(), string(origin)
 	}
 	r.RequestedAt, r.RequestedBy, r.Entry = projections.InstantOf(e.EffectiveAt), e.Actor.String(), t.Entry
-	r.External, r.Earlier = t.External, t.Earlier
+	r.External, r.Earlier, r.Claim = t.External, t.Earlier, claimsAtFirst[t.Claim]
 	r.BuyerNote, r.RailNote, r.InternalNote = t.BuyerNote, t.RailNote, t.InternalNote
 	r.from(e)
 	var err error
@@ -260,6 +260,12 @@ func (r *Record) change(e *projections.Event, calendar *projections.Calendar) (e
 			r.FailureCode, r.FailureWhy, r.HeldBack = "", "", ""
 			r.Rail, r.RailRef = b.Rail, b.Payout
 		}
+		if b.Reference != "" {
+			r.Rail, r.RailRef = b.Rail, b.Reference
+		}
+		if b.Payee != "" {
+			r.Payee = b.Payee
+		}
 		r.PaidDay, err = calendar.Day(e)
 	case domain.PayoutFailed:
 		r.end(domain.Failed, b.Code, b.Why)
@@ -282,6 +288,8 @@ func (r *Record) change(e *projections.Event, calendar *projections.Calendar) (e
 		}
 	case domain.WalletDebited:
 		r.Recovered -= b.Money.Minor
+	default:
+		r.changeClaim(b)
 	}
 	return err
 }

@@ -106,5 +106,5 @@ func DetailsOf(body domain.Event) Details {
 	case domain.DisputeResolved:
 		return Details{Dispute: b.Dispute, Outcome: b.Outcome, Recovered: b.Recovered, Why: b.Why}
 	}
-	return Details{}
+	return detailsOfClaim(body)
 }

@@ -12,7 +12,7 @@ import (
 const Name = "records"
 
 // version of the tables; another one is built anew.
-const version = 10
+const version = 11
 
 // View describes the view.
 func View() *projections.View {
@@ -24,6 +24,7 @@ func View() *projections.View {
 			"ApprovalRequested", "PayoutApproved", "PayoutRejected", "PayoutExpired",
 			"PayoutSubmitted", "PayoutPaid", "PayoutFailed", "PayoutOutcomeUnknown", "PayoutCancelled", "PayoutReturned",
 			"DisputeOpened", "DisputeResolved", "WalletDebited", "PayeeAsked", "ReturnAwaited", "ReturnNoted",
+			"ClaimOpened", "PayoutClaimed", "ClaimAccepted", "TransferRejected", "ClaimLinkIssued", "ClaimLinkRevoked", "ClaimLinkShown",
 		}),
 		Tables: []*projections.Schema{payouts, history, merchants},
 		New:    func() projections.Writer { return newWriter() },
@@ -49,6 +50,7 @@ type Record struct {
 	Customer      string // pseudonym
 	Payee         string // pseudonym of the account that is paid; empty where the customer is paid as such
 	PayeeOrigin   string // a domain.PayeeOrigin
+	Claim         string // required, claimed or receipt; empty without a claim link
 	Reason        string
 	Label         string // what a payout was called when it was requested; empty: no name was in force
 	ReasonLabel   string // what its reason was called then
@@ -149,8 +151,9 @@ var payouts = &projections.Schema{
 		{Name: "position", Type: projections.Integer},
 		{Name: "recorded_at", Type: projections.Moment, Nullable: true},
 		{Name: "utc_offset", Type: projections.Integer, Fixed: true},
-		{Name: "payee", Type: projections.Text, Fixed: true},
-		{Name: "payee_origin", Type: projections.Text, Fixed: true},
+		{Name: "payee", Type: projections.Text},
+		{Name: "payee_origin", Type: projections.Text},
+		{Name: "claim", Type: projections.Text},
 		{Name: "requested_day", Type: projections.Text, Fixed: true},
 		{Name: "paid_day", Type: projections.Text},
 		{Name: "returned_day", Type: projections.Text},
@@ -183,7 +186,7 @@ func (r *Record) fields() []any {
 		&r.RequestedAt, &r.ConfirmedAt, &r.SubmittedAt, &r.PaidAt, &r.ApprovedAt, &r.ReturnedAt, &r.ChangedAt,
 		&r.RequestedBy, &r.Entry, &r.ConfirmMethod, &r.Rail, &r.RailRef, &r.RailID, &r.Dispute, &r.Recovered,
 		&r.External, &r.Earlier, &r.BuyerNote, &r.RailNote, &r.InternalNote,
-		&r.Revision, &r.EventID, &r.Position, &r.RecordedAt, &r.UTCOffset, &r.Payee, &r.PayeeOrigin,
+		&r.Revision, &r.EventID, &r.Position, &r.RecordedAt, &r.UTCOffset, &r.Payee, &r.PayeeOrigin, &r.Claim,
 		&r.RequestedDay, &r.PaidDay, &r.ReturnedDay, &r.BankDate,
 	}
 }

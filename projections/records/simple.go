@@ -92,7 +92,7 @@ func story(events []projections.Event) (row projections.Row, steps []projections
 		"requested_by": first.Actor.String(), "entry": terms.Entry, "confirm_method": "",
 		"rail": "", "rail_ref": "", "rail_id": "", "external": terms.External, "earlier": terms.Earlier,
 		"buyer_note": terms.BuyerNote, "rail_note": terms.RailNote, "internal_note": terms.InternalNote,
-		"payee": "", "payee_origin": string(terms.PayeeOrigin()),
+		"payee": "", "payee_origin": string(terms.PayeeOrigin()), "claim": claimsAtFirst[terms.Claim],
 	}
 	if terms.PayeeOrigin() != "" {
 		row["payee"] = terms.PaidTo()
@@ -162,13 +162,17 @@ func effect(e projections.Event) projections.Row {
 	case domain.ReturnAwaited, domain.ReturnNoted: // shown in the history
 		return projections.Row{}
 	case domain.PayoutPaid:
+		row := projections.Row{"status": "PAID", "paid_at": at, "rail_id": b.RailID}
 		if b.After != "" {
-			return projections.Row{
-				"status": "PAID", "paid_at": at, "rail_id": b.RailID, "failure_code": "", "failure_why": "", "held_back": "",
-				"rail": b.Rail, "rail_ref": b.Payout,
-			}
+			maps.Copy(row, projections.Row{"failure_code": "", "failure_why": "", "held_back": "", "rail": b.Rail, "rail_ref": b.Payout})
 		}
-		return projections.Row{"status": "PAID", "paid_at": at, "rail_id": b.RailID}
+		if b.Reference != "" {
+			row["rail"], row["rail_ref"] = b.Rail, b.Reference
+		}
+		if b.Payee != "" {
+			row["payee"] = b.Payee
+		}
+		return row
 	case domain.PayoutFailed:
 		return projections.Row{"status": "FAILED", "failure_code": b.Code, "failure_why": b.Why, "held_back": ""}
 	case domain.PayoutCancelled:
@@ -190,5 +194,5 @@ func effect(e projections.Event) projections.Row {
 	case domain.WalletDebited:
 		return projections.Row{}
 	}
-	return nil
+	return effectOfClaim(e.Body)
 }

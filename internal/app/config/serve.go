@@ -40,6 +40,8 @@ var Serving = []Setting{
 	{"nats.ca", "", "AMENDS_NATS_CA", "", "PEM file with the CA certificates for nats.url; defaults to the system roots", nil},
 	{"nats.keep", "", "AMENDS_NATS_KEEP", "168h", "retention period of published events; 0s keeps them forever", atLeast(0)},
 	{"nats.megabytes", "", "AMENDS_NATS_MEGABYTES", "1024", "maximum disk space for published events; the oldest are deleted first", checkCount},
+	{"claims.url", "", "AMENDS_CLAIMS_URL", "", "public base URL of the claim pages, such as https://pay.shop.example; the same on all nodes. If set, every new payout gets a claim link, and one without an account waits for the customer's", checkClaimURL},
+	{"claims.webhook", "", "AMENDS_CLAIMS_WEBHOOK", "", "URL of the platform's webhook endpoint that delivers claim links. Only endpoints with this URL receive them, as the attribute claimurl of ClaimLinkIssued", nil},
 	{"webhooks.networks", "", "AMENDS_WEBHOOKS_NETWORKS", "", "comma-separated private networks that webhooks may also call, including over plain HTTP, such as 10.1.0.0/16. By default only public addresses are allowed", checkNetworks},
 	{"backup.to", "--backup-to", "AMENDS_BACKUP_TO", "", "destination of the continuous backup: a directory, or s3://BUCKET/PREFIX?endpoint=URL&region=REGION&credentials=FILE. The options default to the usual AWS environment variables", bucket.CheckAddress},
 	{"backup.interval", "", "AMENDS_BACKUP_INTERVAL", "2s", "how often the continuous backup uploads changes; a lost machine loses up to this much, plus the duration of an upload", atLeast(10 * time.Millisecond)},

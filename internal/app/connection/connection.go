@@ -31,6 +31,9 @@ type Connection struct {
 	Merchants []string
 	// Closed: it gets no new payouts, and finishes those that it has.
 	Closed bool
+	// ClaimsOnly: it pays only customers who choose it on the claim page, so a merchant can have it
+	// beside another rail.
+	ClaimsOnly bool
 	// Limits are what its provider takes of one process.
 	Limits workers.Limits
 	// Settings are those of its kind. file:PATH and env:NAME stand for what is there.
@@ -51,6 +54,7 @@ type Setting struct {
 const (
 	ofMerchants = "merchants"
 	isClosed    = "closed"
+	claimsOnly  = "claims_only"
 	atOnce      = "at_once"
 	perSecond   = "per_second"
 )
@@ -65,7 +69,7 @@ const (
 
 // Read reads the rails in a folder, by name; none if there is no such folder.
 func Read(folder string) ([]Connection, error) {
-	all, err := readFolder(folder, Kinds, ofMerchants, isClosed, atOnce, perSecond)
+	all, err := readFolder(folder, Kinds, ofMerchants, isClosed, claimsOnly, atOnce, perSecond)
 	if err != nil {
 		return nil, err
 	}
@@ -98,7 +102,7 @@ func readFolder(folder string, kinds []Kind, keys ...string) (all []Connection, 
 func agree(all []Connection) error {
 	whose := map[string]string{}
 	for _, c := range all {
-		if c.Closed {
+		if c.Closed || c.ClaimsOnly {
 			continue
 		}
 		of := c.Merchants
@@ -149,12 +153,14 @@ func parse(file string, data []byte, mistakes *yamlnode.Mistakes, kinds []Kind, 
 	for _, t := range m.List(ofMerchants) {
 		c.Merchants = append(c.Merchants, t.Value)
 	}
-	if t := m.Text(isClosed); t.Given() {
-		if t.Kind != yamlnode.Bool {
-			mistakes.Add(t.Place, "closed must be true or false")
+	flag := func(name string) bool {
+		t := m.Text(name)
+		if t.Given() && t.Kind != yamlnode.Bool {
+			mistakes.Add(t.Place, "%s must be true or false", name)
 		}
-		c.Closed = t.Value == "true"
+		return t.Value == "true"
 	}
+	c.Closed, c.ClaimsOnly = flag(isClosed), flag(claimsOnly)
 	limit := func(name string) (n int) {
 		if t := m.Text(name); t.Given() {
 			var err error
@@ -259,6 +265,9 @@ func (c *Connection) text() string {
 			quoted[i] = strconv.Quote(m)
 		}
 		fmt.Fprintf(&b, "merchants: [%s]\n", strings.Join(quoted, ", "))
+	}
+	if c.ClaimsOnly {
+		fmt.Fprintf(&b, "%s: true\n", claimsOnly)
 	}
 	if c.Limits.AtOnce > 0 {
 		fmt.Fprintf(&b, "at_once: %d\n", c.Limits.AtOnce)

@@ -168,11 +168,11 @@ func (w *backupWork) trim(copied string) error {
 		if err != nil {
 			return err
 		}
-		no, err := domain.PayoutOf(e.Data)
+		submitted, err := domain.Decode(e.Type, e.Version, e.Data)
 		if err != nil {
 			return err
 		}
-		later = append(later, no)
+		later = append(later, submitted.(domain.PayoutSubmitted).Reference)
 	}
 	if len(later) == 0 {
 		return nil

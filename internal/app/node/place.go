@@ -48,6 +48,8 @@ type Place struct {
 	Me         members.Member
 	// JoinFiles fetches the files that a cluster's nodes share, before any is read.
 	JoinFiles func(*Node, Secrets) error
+	// ClaimURL is the public base URL of claim links; "" disables claims.
+	ClaimURL string
 	// Notices is the directory of notification channels; "" for none.
 	Notices string
 	// Texting is the file that says what texts codes; "": the demo inbox.
@@ -116,6 +118,8 @@ type Options struct {
 	Serves bool                 // this is a service, whose start takes the ledger live with the providers that it has
 	Watch  *telemetry.Telemetry // nil: nobody asks
 	NoRail bool                 // tests: as if the process died before the payout dispatcher did anything
+
+	ClaimURL string // public base URL of claim links; "" disables claims
 }
 
 // Open opens the ledger in a folder, or begins one there.
@@ -162,7 +166,7 @@ func (h Home) Open(ctx context.Context, o Options) (*Node, error) {
 		Runner: runner,
 		Cursor: h.cursor, History: h.history(),
 		Clock: o.Clock, Confirmed: h.Confirmation,
-		NoRail: o.NoRail, Watch: o.Watch, Idle: o.Idle, Serves: o.Serves,
+		NoRail: o.NoRail, Watch: o.Watch, Idle: o.Idle, Serves: o.Serves, ClaimURL: o.ClaimURL,
 	}
 	if o.Idle {
 		p.Bank = nil

@@ -53,12 +53,12 @@ func connect(folder string) (c connected, err error) {
 		}
 		c.all = append(c.all, link{one, rail})
 		switch {
-		case one.Closed:
+		case one.Closed, one.ClaimsOnly:
 		case len(one.Merchants) == 0:
 			c.new = rail
 		}
 		for _, merchant := range one.Merchants {
-			if !one.Closed {
+			if !one.Closed && !one.ClaimsOnly {
 				c.own[merchant] = rail
 			}
 		}
@@ -127,7 +127,7 @@ func (m *Node) pay(o *rails.Options, watch *telemetry.Telemetry) {
 		o.Own[merchant] = seen(rail)
 	}
 	for _, l := range m.rails.all {
-		if l.Closed {
+		if l.Closed || l.ClaimsOnly {
 			o.Others = append(o.Others, seen(l.rail))
 		}
 	}
@@ -172,6 +172,9 @@ func (p payees) read(ctx context.Context, pseudonym string) (account rails.Accou
 func (m *Node) payable() func(context.Context, string, *domain.PayoutTerms) error {
 	accounts := payees{m.Vault}
 	return func(ctx context.Context, merchant string, t *domain.PayoutTerms) error {
+		if t.Claim == domain.ClaimAccount && len(m.offeredRails(merchant)) > 0 {
+			return nil // the account is checked when the customer supplies it
+		}
 		rail := m.rails.own[merchant]
 		if rail == nil {
 			rail = m.rails.new
@@ -192,7 +195,7 @@ func (m *Node) payable() func(context.Context, string, *domain.PayoutTerms) erro
 		if !ok {
 			return nil
 		}
-		p := rails.Payment{Merchant: merchant, Money: t.Money, Payee: t.PaidTo(), Note: t.RailNote}
+		p := rails.Payment{Merchant: merchant, Money: t.Money, Payee: t.PaidTo(), Note: t.NoteOnRail()}
 		var wrong error
 		if p.Payee != "" {
 			var err error
@@ -358,10 +361,16 @@ func (m *Node) CancelAtRail(ctx context.Context, no string) error {
 		if !ok {
 			continue
 		}
-		if is, err := rail.Query(ctx, no); err != nil || is.State != rails.Pending {
-			continue
+		for n := 1; n <= domain.MaxTransfers; n++ { // the customer may have corrected the account
+			reference := domain.TransferReference(no, n)
+			is, err := rail.Query(ctx, reference)
+			if err != nil {
+				break
+			}
+			if is.State == rails.Pending {
+				return canceller.Cancel(ctx, reference)
+			}
 		}
-		return canceller.Cancel(ctx, no)
 	}
 	return errors.New("payout " + no + " is not waiting at a rail for the customer's confirmation")
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/amends-ledger/amends/backfill"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore/follow"
+	"github.com/amends-ledger/amends/internal/app/claims"
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/funds"
 	"github.com/amends-ledger/amends/internal/app/members"
@@ -41,8 +42,9 @@ type Node struct {
 	Past   *ledger.Past // of merchants
 	Keys   *keyindex.Index
 	Vault  *vault.Vault
-	shared *pgsql.Shared // has the vault and what else nodes share; nil: the folder has it
-	Clock  func() error  // why nothing is decided: the machine's clock jumped
+	Claims *claims.Service // nil: claims are not enabled
+	shared *pgsql.Shared   // has the vault and what else nodes share; nil: the folder has it
+	Clock  func() error    // why nothing is decided: the machine's clock jumped
 	inbox  *inbox.Inbox
 	texter sms.Sender   // nil: the inbox
 	Book   sms.Codebook // of the codes that were texted
@@ -170,6 +172,7 @@ func OpenAt(ctx context.Context, p Place) (_ *Node, err error) {
 	if err := m.openBook(ctx, p); err != nil {
 		return nil, err
 	}
+	m.openClaims(p, s)
 	if p.Views != nil {
 		if err := m.openViews(p); err != nil {
 			return nil, err
@@ -216,7 +219,7 @@ func (m *Node) dispatch(p Place, codes *sms.Codes) {
 	texts := sms.Options{
 		Ledger: m.Ledger, Store: m.Store, Keeper: p.Cursor("sms"), Mine: m.Mine(), Sender: m.inbox, Codes: codes, Log: slog.Default(),
 	}
-	pays := rails.Options{Ledger: m.Ledger, Later: m.guardSubmit, Store: m.Store, Keeper: p.Cursor("rails"), Mine: m.Mine(), Log: slog.Default()}
+	pays := rails.Options{Ledger: m.Ledger, Later: m.guardSubmit, Claimed: m.claimedRail, Store: m.Store, Keeper: p.Cursor("rails"), Mine: m.Mine(), Log: slog.Default()}
 	if m.texter != nil {
 		texts.Sender = m.texter
 		_, texts.CountAll = m.texter.(sms.Listener)
@@ -272,6 +275,9 @@ func (m *Node) openLedger(ctx context.Context, p Place, fingerprint []byte, code
 	}
 	if m.Vault != nil {
 		o.Forgotten, o.Payable = m.Vault.Forgotten, m.payable()
+		if p.ClaimURL != "" {
+			o.Claims = m.claimKind
+		}
 	}
 	if p.Watch != nil {
 		o.Observer = p.Watch

@@ -185,6 +185,9 @@ func partsOf(m *node.Node, h node.Home, wall clock.Clock) api.Options {
 	o.StatementFiles, o.SyncFiles = h.StatementFiles(), m.SyncFiles
 	o.Readers = func(name string) follow.Keeper { return m.Cursor(h, name) }
 	o.Moves, o.Chart = h.Moves(m.Store), h.Path(node.ChartFile)
+	if m.Claims != nil {
+		o.ClaimURL = m.Claims.URL
+	}
 	if texts, ok := m.Texts(); ok {
 		o.Texts = texts
 	}

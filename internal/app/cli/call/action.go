@@ -203,6 +203,7 @@ const sameNumber = 20
 
 // FindPayout is the payout with a number, whosever it is; nil: there is none.
 func (s *Session) FindPayout(ctx context.Context, no string) (*types.Payout, error) {
+	no, _ = domain.ParseReference(no) // a statement may name the transfer to a corrected account
 	page, err := s.AllMerchants().PayoutsPage(ctx, client.PayoutFilter{Search: no}, client.Page{Limit: sameNumber}, s.Fresh)
 	for i := range page.Payouts {
 		if p := &page.Payouts[i]; p.PayoutNo == no && p.Merchant != "" {

@@ -239,6 +239,8 @@ func (s *Session) Seen(ctx context.Context, position int64) (credited bool, err 
 func (s *Session) stands(ans *answer, p *Progress) {
 	key, why := "now."+string(p.state), ""
 	switch {
+	case p.state == domain.Authorized && p.unclaimed:
+		key += ".claim"
 	case p.state == domain.Authorized && p.heldBack:
 		key += ".held"
 		why = s.holds()

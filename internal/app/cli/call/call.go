@@ -47,6 +47,14 @@ type Call struct {
 // counts less.
 func (c *Call) Given(flag string) bool { return slices.Contains(c.Flags, flag) }
 
+// ClaimURL is the setting that enables claims; "" if they are off.
+func (c *Call) ClaimURL() string {
+	if c.Settings == nil {
+		return ""
+	}
+	return c.Settings.Text("claims.url")
+}
+
 // Bounded applies --timeout.
 func (c *Call) Bounded(ctx context.Context) (context.Context, context.CancelFunc) {
 	if c.Timeout > 0 {
@@ -104,7 +112,7 @@ func (c *Call) Open(ctx context.Context) (*node.Node, error) {
 	if err != nil {
 		return nil, err
 	}
-	return node.Home(folder).Open(ctx, node.Options{Clock: c.Clock, Store: c.Engine(), Views: c.Views, Pours: c.Pours, NoRail: c.NoRail})
+	return node.Home(folder).Open(ctx, node.Options{Clock: c.Clock, Store: c.Engine(), Views: c.Views, Pours: c.Pours, NoRail: c.NoRail, ClaimURL: c.ClaimURL()})
 }
 
 // WallClock is this invocation's clock.

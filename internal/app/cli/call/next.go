@@ -68,6 +68,8 @@ func (s *Session) next(ctx context.Context, ans *answer, p *Progress, events []d
 		} else {
 			add("approve", p.no)
 		}
+	case p.unclaimed:
+		add("payouts link", p.no)
 	case p.state == domain.Authorized && p.heldBack && s.owes():
 		add("wallet arrears show")
 	case p.state == domain.Authorized && p.heldBack && s.Profile != nil && s.Profile.Service.SuspendedByPlatform:

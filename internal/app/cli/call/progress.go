@@ -58,6 +58,7 @@ type Progress struct {
 	shown                bool // in the demo inbox, and on no phone
 	retry, deadline      time.Time
 	heldBack             bool
+	unclaimed            bool            // it waits for the customer's account
 	over                 []types.Failure // limits that it may exceed once it is approved
 }
 
@@ -67,7 +68,7 @@ func progressOf(r *types.Payout, events []types.Event) (*Progress, error) {
 	p := &Progress{no: r.PayoutNo, Order: r.OrderNo, rail: r.Rail, state: domain.PayoutState(r.Status), by: domain.ParseActor(r.RequestedBy), Money: m}
 	p.payee, p.origin = r.Payee, domain.PayeeOrigin(r.PayeeOrigin)
 	if w := r.Waiting; w != nil {
-		p.Phone, p.over = w.Phone, w.Over
+		p.Phone, p.over, p.unclaimed = w.Phone, w.Over, w.For == "claim"
 		if w.Until != nil {
 			p.deadline = *w.Until
 		}
@@ -85,7 +86,7 @@ func progressOf(r *types.Payout, events []types.Event) (*Progress, error) {
 		case domain.PayoutHeldBack:
 			p.heldBack = true
 		case domain.PayoutSubmitted:
-			p.heldBack, p.rail = false, e.Rail
+			p.heldBack, p.rail, p.asked = false, e.Rail, ""
 		case domain.PayeeAsked:
 			p.asked = e.Link
 		}
@@ -98,6 +99,7 @@ func (s *Session) waits(p *Progress) string {
 	switch {
 	case p.state == domain.AwaitingSMS && !p.sent && !p.unsent && !p.locked:
 		return "waits.sms"
+	case p.unclaimed: // a customer may take days
 	case p.state == domain.Authorized && (!p.heldBack || s.holds() == ""): // nothing holds it back any more
 		return "waits.submission"
 	case p.state == domain.Submitted && p.asked == "": // a customer may take a day

@@ -64,15 +64,19 @@ func (b *batch) settled(ctx context.Context, rows []types.BatchRow, position int
 	defer cancel()
 	moving := []string{string(domain.Requested), string(domain.Authorized), string(domain.Submitted)}
 	_ = b.Poll(ctx, func() (bool, error) {
-		now = b.stands(ctx, rows, position)
-		return !slices.ContainsFunc(rows, func(r types.BatchRow) bool { return slices.Contains(moving, now[r.PayoutNo]) && r.Unsent == nil }), nil
+		var unclaimed map[string]bool
+		now, unclaimed = b.stands(ctx, rows, position)
+		return !slices.ContainsFunc(rows, func(r types.BatchRow) bool {
+			return slices.Contains(moving, now[r.PayoutNo]) && r.Unsent == nil && !unclaimed[r.PayoutNo]
+		}), nil
 	})
 	return now
 }
 
-// stands looks the rows' payouts up among the latest, page by page.
-func (b *batch) stands(ctx context.Context, rows []types.BatchRow, position int64) map[string]string {
-	wanted, now := map[string]bool{}, map[string]string{}
+// stands looks the rows' payouts up among the latest, page by page. unclaimed are those that
+// wait for their customers' accounts.
+func (b *batch) stands(ctx context.Context, rows []types.BatchRow, position int64) (now map[string]string, unclaimed map[string]bool) {
+	wanted, now, unclaimed := map[string]bool{}, map[string]string{}, map[string]bool{}
 	for _, r := range rows {
 		if r.Problem == nil {
 			wanted[r.PayoutNo] = true
@@ -85,10 +89,10 @@ func (b *batch) stands(ctx context.Context, rows []types.BatchRow, position int6
 			break
 		}
 		if seen++; wanted[p.PayoutNo] {
-			now[p.PayoutNo] = p.Status
+			now[p.PayoutNo], unclaimed[p.PayoutNo] = p.Status, p.Status == string(domain.Authorized) && p.Claim == types.ClaimRequired
 		}
 	}
-	return now
+	return now, unclaimed
 }
 
 // refreshCodes updates repeated rows that still wait for a code. Their stored answers describe

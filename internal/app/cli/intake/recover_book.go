@@ -25,12 +25,17 @@ var unsubmitted = []string{string(domain.Requested), string(domain.AwaitingSMS),
 func (r *recovery) bookPayments(ctx context.Context) error {
 	pending := map[[2]string][]domain.StatementLine{} // by merchant and rail
 	var known []*payment
-	for _, p := range r.payments {
+	// A payout's last transfer comes first: the provider failed the earlier ones.
+	payments := slices.SortedStableFunc(slices.Values(r.payments), func(a, b *payment) int { return transferOf(b.number) - transferOf(a.number) })
+	for _, p := range payments {
+		if err := r.catchUpAfterCorrection(ctx, p.number); err != nil {
+			return err
+		}
 		payout, err := r.s.FindPayout(ctx, p.number)
 		if err != nil {
 			return err
 		}
-		if payout != nil && payout.Rail != "" && payout.Rail != p.rail { // another rail pays from the same account
+		if payout != nil && payout.Rail != "" && payout.Rail != p.rail && payout.RailRef == p.number { // another rail pays from the same account
 			continue
 		}
 		merchant, agrees, err := r.bookPayment(ctx, p, payout)
@@ -57,6 +62,31 @@ func (r *recovery) bookPayments(ctx context.Context) error {
 	return nil
 }
 
+func isReturn(l domain.StatementLine) bool { return l.Outcome == domain.LineReturned }
+
+func transferOf(reference string) int {
+	_, n := domain.ParseReference(reference)
+	return n
+}
+
+// ownerOf is what the operator's files say of the payout that a reference belongs to.
+func (r *recovery) ownerOf(reference string) owner {
+	no, _ := domain.ParseReference(reference)
+	return r.owners[no]
+}
+
+// catchUpAfterCorrection makes the next query see a payout that this run has booked under a later
+// reference.
+func (r *recovery) catchUpAfterCorrection(ctx context.Context, reference string) error {
+	no, n := domain.ParseReference(reference)
+	for n++; n <= domain.MaxTransfers; n++ {
+		if r.booked[domain.TransferReference(no, n)] {
+			return r.catchUp(ctx)
+		}
+	}
+	return nil
+}
+
 // bookPayment returns the merchant that has the payout afterwards, if one does, and whether the payout's
 // state accounts for all of the lines.
 func (r *recovery) bookPayment(ctx context.Context, p *payment, payout *types.Payout) (merchant string, agrees bool, err error) {
@@ -72,7 +102,7 @@ func (r *recovery) bookPayment(ctx context.Context, p *payment, payout *types.Pa
 		paid.RailID = ""
 	}
 	onlyPaid := len(p.lines) == 1 && paid.Outcome == domain.LinePaid
-	o := r.owners[p.number]
+	o := r.ownerOf(p.number)
 	inLog := payout != nil && payout.Status != string(domain.Refused)
 	if inLog && payout.OrderNo == "" && o.orderNo != "" {
 		r.report.Check = append(r.report.Check, fmt.Sprintf("payout %s is booked without its order %s, which can be paid again", p.number, o.orderNo))
@@ -80,6 +110,12 @@ func (r *recovery) bookPayment(ctx context.Context, p *payment, payout *types.Pa
 	switch {
 	case inLog:
 		same := i >= 0 && payout.Money == wireMoney(paid.Money)
+		if payout.RailRef != "" && (payout.RailRef != p.number || slices.Contains(unsubmitted, payout.Status)) {
+			return payout.Merchant, false, nil // it has several transfers, which reconciliation tells apart
+		}
+		if payout.Claim == types.ClaimRequired && slices.Contains(unsubmitted, payout.Status) && len(p.lines) <= 2 && slices.ContainsFunc(p.lines, isReturn) {
+			return payout.Merchant, true, nil // the account was rejected, and the customer can still claim
+		}
 		if !same || !slices.Contains(unsubmitted, payout.Status) {
 			failed := i < 0 && (payout.Status == string(domain.Failed) || slices.Contains(unsubmitted, payout.Status))
 			return payout.Merchant, failed || same && onlyPaid && payout.Status == string(domain.Paid), nil
@@ -239,17 +275,15 @@ func (r *recovery) askRail(ctx context.Context, c connection.Connection, rail ra
 		if len(c.Merchants) > 0 && !slices.Contains(c.Merchants, p.Merchant) || r.booked[p.PayoutNo] {
 			continue
 		}
-		call, cancel := context.WithTimeout(ctx, rails.DefaultCallTimeout)
-		is, err := rail.Query(call, p.PayoutNo)
-		cancel()
+		reference, is, err := lastTransfer(ctx, rail, &p)
 		switch {
 		case err != nil: // the other queries would wait as long
 			r.unresolved("rail %s: cannot query payout %s: %s", c.Name, p.PayoutNo, rails.PlainText(err.Error()))
 			return ctx.Err()
-		case is.State == rails.Pending && p.Status != string(domain.Authorized): // an authorized one is submitted under the same reference
-			r.unresolved("payout %s is pending on rail %s, but its confirmation was lost: rerun when it has settled", p.PayoutNo, c.Name)
+		case is.State == rails.Pending && (p.Status != string(domain.Authorized) || p.Claim == types.ClaimRequired): // else it is submitted under the same reference
+			r.unresolved("payout %s is pending on rail %s, but its confirmation or claim was lost: rerun when it has settled", p.PayoutNo, c.Name)
 		case is.State == rails.Paid && !is.Returned:
-			paid := domain.StatementLine{Reference: p.PayoutNo, Money: is.Money, RailID: is.RailID}
+			paid := domain.StatementLine{Reference: reference, Money: is.Money, RailID: is.RailID}
 			if paid.Money == (domain.Money{}) {
 				if paid.Money, err = domain.ParseMoney(p.Money.Amount, domain.Currency(p.Money.Currency)); err != nil {
 					return err
@@ -265,6 +299,20 @@ func (r *recovery) askRail(ctx context.Context, c connection.Connection, rail ra
 		}
 	}
 	return nil
+}
+
+// lastTransfer queries a rail for the references that a payout can have, and returns the one that is
+// paid or pending, or else the last.
+func lastTransfer(ctx context.Context, rail rails.Rail, p *types.Payout) (reference string, is rails.Result, err error) {
+	ctx, cancel := context.WithTimeout(ctx, rails.DefaultCallTimeout)
+	defer cancel()
+	for n := 1; n == 1 || n <= domain.MaxTransfers && (p.Claim == types.ClaimRequired || p.Claim == types.ClaimClaimed); n++ {
+		reference = domain.TransferReference(p.PayoutNo, n)
+		if is, err = rail.Query(ctx, reference); err != nil || is.State == rails.Pending || is.State == rails.Paid && !is.Returned {
+			break
+		}
+	}
+	return reference, is, err
 }
 
 // unsubmitted lists those payouts as of now, including this run's changes.

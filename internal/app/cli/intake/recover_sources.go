@@ -225,7 +225,7 @@ func (r *recovery) readStatement(ctx context.Context, b *bill, name string) (err
 	index := r.index()
 	for _, row := range b.rows {
 		line := row.line(currency, zone)
-		if !domain.IsPayoutNo(line.Reference) || !r.inGap(line.SettledAt) {
+		if !isReference(line.Reference) || !r.inGap(line.SettledAt) {
 			continue
 		}
 		p := r.payment(index, b.rail, line.Reference, "statement "+filepath.Base(name))
@@ -280,7 +280,7 @@ func (r *recovery) readBreaks(ctx context.Context) error {
 	err := r.eachEvent(ctx, func(merchant string, e domain.Event, of *types.Event) {
 		switch e := e.(type) {
 		case domain.BreakOpened:
-			if e.Kind == domain.BreakMissingHere && e.Outcome != domain.LineFailed && domain.IsPayoutNo(e.Reference) {
+			if e.Kind == domain.BreakMissingHere && e.Outcome != domain.LineFailed && isReference(e.Reference) {
 				if e.SettledAt.IsZero() {
 					e.SettledAt = call.TimeOf(of.EffectiveAt)
 				}
@@ -296,7 +296,7 @@ func (r *recovery) readBreaks(ctx context.Context) error {
 	index := r.index()
 	for _, b := range all {
 		// Outside the gap, an unknown payment may be fraud or another ledger's: only an operator can claim it.
-		p, claimed := index[[2]string{b.Rail, b.Reference}], r.owners[b.Reference].merchant != ""
+		p, claimed := index[[2]string{b.Rail, b.Reference}], r.ownerOf(b.Reference).merchant != ""
 		if p == nil && (b.closed || !claimed && (r.state.Since == nil || !r.inGap(b.SettledAt))) {
 			continue
 		}

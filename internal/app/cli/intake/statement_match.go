@@ -46,13 +46,25 @@ func candidates(text string) (all []candidate) {
 			continue
 		}
 		no, gaps, end := readNumber(text, i)
-		if !domain.IsPayoutNo(no) || !endsNumber(text, end) {
+		if !domain.IsPayoutNo(no) {
+			continue
+		}
+		if longer := end + len("R2"); longer <= len(text) && isReference(no+strings.ToUpper(text[end:longer])) && endsNumber(text, longer) {
+			no += strings.ToUpper(text[end:longer])
+		} else if !endsNumber(text, end) {
 			continue
 		}
 		wrapped := (gaps == "\n" || gaps == "\r\n") && randomMix.MatchString(no)
 		all = append(all, candidate{no, gaps != "" && !wrapped || serialNumber.MatchString(no)})
 	}
 	return all
+}
+
+// isReference reports whether a text has the form of a payout number, or of the reference of a
+// transfer to a corrected account.
+func isReference(text string) bool {
+	no, _ := domain.ParseReference(text)
+	return domain.IsPayoutNo(no)
 }
 
 // readNumber reads as many letters and digits as a payout number has, and the gaps between them.

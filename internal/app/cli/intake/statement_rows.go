@@ -72,7 +72,7 @@ func routed(ctx context.Context, s *call.Session, b *bill) (map[string][]billRow
 				merchant = p.Merchant
 			}
 		}
-		if merchant == "" && !b.fetched() && !domain.IsPayoutNo(r.reference) { // probably a typing error
+		if merchant == "" && !b.fetched() && !isReference(r.reference) { // probably a typing error
 			r.wrong("reference", "no merchant has this payout: pass --merchant or add a merchant column")
 			continue
 		}

@@ -39,7 +39,7 @@ func (a *App) ServeCommand() *cobra.Command {
 // serving is what the settings say of the service.
 func (a *App) serving() server.Options {
 	return server.Options{
-		Open:   node.Options{Clock: a.Clock, Store: a.Engine(), Views: a.Views, NoRail: a.NoRail},
+		Open:   node.Options{Clock: a.Clock, Store: a.Engine(), Views: a.Views, NoRail: a.NoRail, ClaimURL: a.ClaimURL()},
 		Config: a.Settings, Version: a.Build().Version,
 		Listen: a.Settings.Text("serve.listen"), Cert: a.Settings.Text("serve.tls_cert"), Key: a.Settings.Text("serve.tls_key"),
 		Terminal: print.IsTerminal(a.In) || print.IsTerminal(a.Out) || print.IsTerminal(a.Err),

@@ -58,4 +58,4 @@ func (p *page) command(t domaindoc.Type, a asked) {
 }
 
 // everybody are all roles: of a command that nobody gives from outside.
-const everybody = "owner agent platform processor sender clock auditor finance"
+const everybody = "owner agent platform processor sender clock auditor finance customer"

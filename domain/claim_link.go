@@ -1,0 +1,168 @@
+package domain
+
+import "time"
+
+// A claim link is derived from a secret key, the merchant, the payout and the link's number.
+// Events carry only the number.
+
+// maxLinks limits the links of one payout, so that its history stays readable.
+const maxLinks = 20
+
+// ReissueClaimLink replaces a payout's claim link with a new one. The deadline does not change.
+type ReissueClaimLink struct {
+	Payout string `json:"payout_no"`
+	Why    string `json:"why,omitempty"`
+}
+
+// ClaimLinkIssued records that a payout has a new claim link. Earlier links stop working. The link
+// itself is never stored.
+type ClaimLinkIssued struct {
+	Payout string `json:"payout_no"`
+	Link   int    `json:"link_no"` // number of the link, from 1
+	Why    string `json:"why,omitempty"`
+}
+
+// RevokeClaimLink disables a payout's claim link. It does not undo a claim that was already made.
+type RevokeClaimLink struct {
+	Payout string `json:"payout_no"`
+	Why    string `json:"why,omitempty"`
+}
+
+// ClaimLinkRevoked records that a payout has no working link until one is reissued.
+type ClaimLinkRevoked struct {
+	Payout string `json:"payout_no"`
+	Link   int    `json:"link_no"` // number of the link
+	Why    string `json:"why,omitempty"`
+}
+
+// ShowClaimLink asks to show a payout's claim link to a member of the merchant's staff.
+type ShowClaimLink struct {
+	Payout string `json:"payout_no"`
+}
+
+// ClaimLinkShown records that staff have seen a link. An account that claims with it is treated as
+// if they had entered it.
+type ClaimLinkShown struct {
+	Payout string `json:"payout_no"`
+	Link   int    `json:"link_no"` // number of the link
+}
+
+// LinkWorks reports whether the payout's link with this number is valid at a time. After the
+// outcome at a rail it serves as the receipt for as long as the payout could be returned.
+func (m *Merchant) LinkWorks(p *Payout, link int, at time.Time) bool {
+	switch {
+	case !p.hasLink(link):
+		return false
+	case p.IsOpen():
+		return !p.AwaitsClaim() || at.Before(p.Deadline)
+	case p.State == Paid || p.State == Returned || p.State == Failed:
+		days, age := m.returnAge(p, at)
+		return age <= time.Duration(days)*day24
+	}
+	return false
+}
+
+// hasLink reports whether the link with this number is the payout's current one.
+func (p *Payout) hasLink(link int) bool {
+	return p.Claim != nil && link > 0 && link == p.Claim.Link && !p.Claim.Revoked
+}
+
+// linked is the payout whose link a command manages, or why the command is refused.
+func (m *Merchant) linked(no string, by Actor) (*Payout, []Failure) {
+	p, failures := m.payout(no)
+	switch {
+	case failures != nil:
+		return nil, failures
+	case by.Role != RolePlatform && !m.actsFor(by, p):
+		return nil, []Failure{{Rule: RulePermissionMissing, Name: by.String()}}
+	case p.Claim == nil || p.Claim.Link == 0:
+		return nil, []Failure{{Rule: RuleClaimLinkMissing}}
+	case !p.IsOpen() && p.State != Paid:
+		return nil, []Failure{p.wrongState()}
+	}
+	return p, nil
+}
+
+func (c ReissueClaimLink) spec() spec {
+	return spec{name: "ReissueClaimLink", kind: ordinary, payout: c.Payout}
+}
+
+func (c RevokeClaimLink) spec() spec {
+	return spec{name: "RevokeClaimLink", kind: ordinary, payout: c.Payout}
+}
+
+func (c ShowClaimLink) spec() spec {
+	return spec{name: "ShowClaimLink", kind: underPolicy, payout: c.Payout}
+}
+
+func (c ReissueClaimLink) decide(m *Merchant, meta Meta) ([]Event, error) {
+	if err := checkText("why", c.Why, MaxWhyChars); err != nil {
+		return nil, err
+	}
+	p, failures := m.linked(c.Payout, meta.Actor)
+	if failures != nil {
+		return refuse(c, c.Payout, failures...), nil
+	}
+	if p.Claim.Link >= maxLinks {
+		return nil, &Invalid{"payout_no", "has reached the limit of " + itoa(maxLinks) + " claim links"}
+	}
+	return []Event{ClaimLinkIssued{Payout: p.No, Link: p.Claim.Link + 1, Why: c.Why}}, nil
+}
+
+func (c RevokeClaimLink) decide(m *Merchant, meta Meta) ([]Event, error) {
+	if err := checkText("why", c.Why, MaxWhyChars); err != nil {
+		return nil, err
+	}
+	p, failures := m.linked(c.Payout, meta.Actor)
+	switch {
+	case failures != nil:
+		return refuse(c, c.Payout, failures...), nil
+	case p.Claim.Revoked:
+		return nil, nil
+	}
+	return []Event{ClaimLinkRevoked{Payout: p.No, Link: p.Claim.Link, Why: c.Why}}, nil
+}
+
+func (c ShowClaimLink) decide(m *Merchant, meta Meta) ([]Event, error) {
+	if failures := m.only(meta, RoleOwner, RoleAgent); failures != nil {
+		return refuse(c, c.Payout, failures...), nil
+	}
+	p, failures := m.linked(c.Payout, meta.Actor)
+	switch policy := &m.Adopted.Policy; {
+	case failures != nil:
+		return refuse(c, c.Payout, failures...), nil
+	case !policy.ClaimLinksToStaff:
+		return refuse(c, c.Payout, Failure{Rule: RuleClaimLinkForbidden}), nil
+	case p.needsAccount() && policy.PayeeNotOnOrder == PayeeForbid:
+		return refuse(c, c.Payout, Failure{Rule: RulePayeeNotOnOrder, Name: string(PayeeAdded)}), nil
+	case p.Claim.Revoked:
+		return refuse(c, c.Payout, Failure{Rule: RuleClaimLinkMissing}), nil
+	}
+	return []Event{ClaimLinkShown{Payout: p.No, Link: p.Claim.Link}}, nil
+}
+
+func (e ClaimLinkIssued) spec() eventSpec  { return eventSpec{"ClaimLinkIssued", 1, e.Payout} }
+func (e ClaimLinkRevoked) spec() eventSpec { return eventSpec{"ClaimLinkRevoked", 1, e.Payout} }
+func (e ClaimLinkShown) spec() eventSpec   { return eventSpec{"ClaimLinkShown", 1, e.Payout} }
+
+func (e ClaimLinkIssued) apply(m *Merchant, _ Meta) {
+	c := m.claimOf(e.Payout)
+	c.Link, c.Revoked, c.ShownTo = e.Link, false, ""
+}
+
+func (e ClaimLinkRevoked) apply(m *Merchant, _ Meta) { m.claimOf(e.Payout).Revoked = true }
+
+func (e ClaimLinkShown) apply(m *Merchant, meta Meta) {
+	if c := m.claimOf(e.Payout); c.ShownTo != RoleAgent {
+		c.ShownTo = meta.Actor.Role
+	}
+}
+
+// claimOf is the claim that an event is about to change. A paid payout may have been recalled for it.
+func (m *Merchant) claimOf(no string) *Claim {
+	p := m.Payouts[no]
+	if !p.IsOpen() {
+		m.idle(ColdPayout, p.No, &p.resident)
+	}
+	return p.Claim
+}

@@ -1,0 +1,160 @@
+package claims
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/rails"
+	"github.com/amends-ledger/amends/vault"
+)
+
+// Status is a payout's state as its customer sees it.
+type Status string
+
+// The statuses of a working link.
+const (
+	Open       Status = "open"       // the payout needs an account
+	InReview   Status = "in_review"  // the claim awaits the merchant's approval
+	Processing Status = "processing" // on its way, held back, or of unknown outcome
+	Confirm    Status = "confirm"    // the provider waits for the customer
+	Paid       Status = "paid"
+	Failed     Status = "failed" // failed or returned, for good
+)
+
+// Rail is a rail that the customer can choose.
+type Rail struct {
+	Name  string
+	Kinds []string // of the accounts that it pays; none if it needs no account
+}
+
+// View is what the holder of a link may know.
+type View struct {
+	Status           Status
+	Merchant, Payout string // IDs
+	Shop, Zone       string // the merchant's name and time zone
+	Money            domain.Money
+	Reason           string // code
+	ReasonLabel      string
+	Note             string // to the buyer
+
+	// Only while the status is Open.
+	ExpiresAt    time.Time
+	Rails        []Rail
+	Rejected     bool // the provider rejected the previous account
+	AttemptsLeft int
+
+	Rail                 string
+	AccountKind, Account string // the account is masked
+	Confirmation         string // what the provider needs to ask the customer; see rails.Result.Waits
+	PaidAt               time.Time
+	Reference            string // ours, as the provider has it
+	ProviderReference    string
+	CanDispute, Disputed bool
+}
+
+// found is a copy of the state behind a working link.
+type found struct {
+	link
+	payout      domain.Payout
+	profile     domain.Profile
+	reasonLabel string
+}
+
+func (f *found) disputed() bool { return f.payout.Claim.Disputed || f.payout.Dispute != "" }
+
+// find returns ErrNotFound unless the link works.
+func (s *Service) find(ctx context.Context, token string) (f *found, err error) {
+	l, ok := s.signer.verify(token)
+	if !ok {
+		return nil, ErrNotFound
+	}
+	// The log may have lost a claim or a revocation.
+	if state, err := s.o.Ledger.Recovery(ctx); err != nil || state.Active {
+		return nil, errors.Join(ErrUnavailable, err)
+	}
+	err = s.o.Ledger.ViewPayouts(ctx, l.merchant, []string{l.payout}, func(m *domain.Merchant) {
+		if p := m.Payouts[l.payout]; p != nil && m.LinkWorks(p, l.number, s.o.Clock.Now()) {
+			f = &found{link: l, payout: *p, profile: m.Profile, reasonLabel: m.Adopted.Policy.ReasonLabels[p.Reason]}
+			f.payout.Claim = new(*p.Claim)
+		}
+	})
+	if err != nil {
+		return nil, err
+	}
+	if f == nil {
+		return nil, ErrNotFound
+	}
+	if customer := f.payout.Customer.Pseudonym; customer != "" {
+		if erased, err := s.o.Vault.Forgotten(ctx, customer); err != nil {
+			return nil, err
+		} else if erased {
+			return nil, ErrNotFound
+		}
+	}
+	return f, nil
+}
+
+func statusOf(p *domain.Payout) Status {
+	switch {
+	case p.AwaitsClaim():
+		return Open
+	case p.State == domain.AwaitingApproval:
+		return InReview
+	case p.Confirming:
+		return Confirm
+	case p.IsOpen():
+		return Processing
+	case p.State == domain.Paid:
+		return Paid
+	}
+	return Failed
+}
+
+func (s *Service) describe(ctx context.Context, f *found) (View, error) {
+	p := &f.payout
+	v := View{
+		Status: statusOf(p), Merchant: f.merchant, Payout: p.No, Shop: f.profile.Name, Zone: f.profile.Zone,
+		Money: p.Money, Reason: p.Reason, ReasonLabel: f.reasonLabel, Note: p.Claim.Note,
+	}
+	if v.Status == Open {
+		v.ExpiresAt, v.Rejected, v.AttemptsLeft = p.Deadline, p.Claim.Transfer > 1, domain.MaxTransfers+1-p.Claim.Transfer
+		for _, r := range s.o.Offered(f.merchant) {
+			offer := Rail{Name: r.Name()}
+			if checker, ok := rails.As[rails.Checker](r); ok {
+				offer.Kinds = checker.Accounts()
+			}
+			v.Rails = append(v.Rails, offer)
+		}
+		return v, nil
+	}
+	if v.Rail, v.Confirmation, v.Disputed = p.Claim.Rail, p.Asked, f.disputed(); p.Rail != "" {
+		v.Rail, v.Reference = p.Rail, p.Reference()
+	}
+	if v.Status == Paid {
+		v.PaidAt, v.ProviderReference, v.CanDispute = p.ClosedAt, p.RailID, !v.Disputed
+	}
+	account, err := s.account(ctx, p)
+	if account != (rails.Account{}) {
+		v.AccountKind, v.Account = account.Kind, vault.Mask(vault.Payee, account.Text())
+	}
+	return v, err
+}
+
+// account is the account that a payout goes to; the zero value if it has none or that was erased.
+func (s *Service) account(ctx context.Context, p *domain.Payout) (rails.Account, error) {
+	pseudonym := p.Payee
+	if pseudonym == "" {
+		pseudonym = p.Customer.Pseudonym
+	}
+	if pseudonym == "" {
+		return rails.Account{}, nil
+	}
+	text, _, err := s.o.Vault.Reveal(ctx, pseudonym)
+	if errors.Is(err, vault.ErrErased) || errors.Is(err, vault.ErrUnknown) {
+		err = nil
+	}
+	account, _ := rails.ParseAccount(text) // a nickname is no account
+	return account, err
+}

@@ -1,0 +1,85 @@
+package node
+
+import (
+	"context"
+	"slices"
+
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/app/claims"
+	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/rails"
+)
+
+// openClaims starts the back end of claim links, if the operator has enabled them.
+func (m *Node) openClaims(p Place, s Secrets) {
+	if p.ClaimURL == "" || m.Vault == nil {
+		return
+	}
+	if p.Clock == nil {
+		p.Clock = clock.Real{}
+	}
+	m.Claims = claims.New(claims.Options{
+		URL: p.ClaimURL, Secret: s.SMS, Ledger: m.Ledger, Vault: m.Vault, Clock: p.Clock, Offered: m.offeredRails, Used: m.usedRails,
+	})
+}
+
+// claimKind is ledger.Options.Claims: a payout without an account waits for the customer's.
+func (m *Node) claimKind(ctx context.Context, t *domain.PayoutTerms) (domain.ClaimKind, error) {
+	switch {
+	case t.Entry == "backfill": // history was paid long ago
+		return "", nil
+	case t.PayeeOrigin() != "":
+		return domain.ClaimReceipt, nil
+	case t.PaidTo() == "":
+		return domain.ClaimAccount, nil
+	}
+	account, _, err := payees{m.Vault}.read(ctx, t.PaidTo())
+	if account != (rails.Account{}) {
+		return domain.ClaimReceipt, err
+	}
+	return domain.ClaimAccount, err
+}
+
+// offeredRails are the rails that a merchant's customers choose from. A merchant with a rail of its
+// own is never paid for by the default ones.
+func (m *Node) offeredRails(merchant string) (all []rails.Rail) {
+	own := slices.ContainsFunc(m.rails.all, func(l link) bool { return !l.Closed && slices.Contains(l.Merchants, merchant) })
+	for _, l := range m.rails.all {
+		_, missing := l.rail.(unconnected)
+		if !l.Closed && !missing && (slices.Contains(l.Merchants, merchant) || !own && len(l.Merchants) == 0) {
+			all = append(all, l.rail)
+		}
+	}
+	if len(m.realRails(merchant)) == 0 && m.demo != nil && m.live.sandboxBarred(merchant) == nil {
+		all = append(all, m.demo)
+	}
+	return all
+}
+
+// realRails are the real rails that pay or may have paid for a merchant.
+func (m *Node) realRails(merchant string) (all []rails.Rail) {
+	for _, l := range m.rails.all {
+		if len(l.Merchants) == 0 || slices.Contains(l.Merchants, merchant) {
+			all = append(all, l.rail)
+		}
+	}
+	return all
+}
+
+func (m *Node) usedRails(merchant string) []rails.Rail {
+	all := m.realRails(merchant)
+	if len(all) == 0 && m.demo != nil {
+		all = append(all, m.demo)
+	}
+	return all
+}
+
+// claimedRail is rails.Options.Claimed.
+func (m *Node) claimedRail(ctx context.Context, merchant, payout string) (rail string, err error) {
+	err = m.Ledger.View(ctx, merchant, func(state *domain.Merchant) {
+		if p := state.Payouts[payout]; p != nil && p.Claim != nil {
+			rail = p.Claim.Rail
+		}
+	})
+	return rail, err
+}

@@ -1,0 +1,83 @@
+package rails
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/eventstore/follow"
+)
+
+// Correctable reports whether a customer may try another account after this failure: the cause is
+// not the payer's, and nobody stopped the transfer on purpose.
+func (r Result) Correctable() bool {
+	return r.State == Failed && !r.Look && r.Code != codeForgotten && !strings.Contains(r.Code, "CANCEL")
+}
+
+// Identity is what all spellings of the account share, without the holder's name. It joins only
+// spellings that reach the same account, because staff may use any of them in place of the
+// order's. Account IDs in the log are derived from it, so a change gives accounts new IDs.
+func (a Account) Identity() string {
+	id := a.ID
+	switch number := strings.TrimPrefix(id, "+"); {
+	case a.Kind == KindBank: // an IBAN has letters
+		id = strings.ToUpper(id)
+	case a.Kind != KindAlipay:
+	case strings.Contains(id, "@"):
+		id = strings.ToLower(id)
+	case strings.Trim(number, digits) == "":
+		if id = number; len(id) == len("8613800138000") { // a mobile number with China's code
+			id = strings.TrimPrefix(id, "86")
+		}
+	}
+	return a.Kind + ":" + id
+}
+
+// transferOf is the Transfer field of a report about a reference.
+func transferOf(reference string) int {
+	if _, n := domain.ParseReference(reference); n > 1 {
+		return n
+	}
+	return 0
+}
+
+// submitAfter submits a payout in response to an event after its authorization: to the rail that
+// its customer chose, if there is one.
+func (j job) submitAfter(ctx context.Context, w follow.Work, answer func(follow.Answer, error)) {
+	key := fmt.Sprintf("submit:%s:%d", w.Key, w.Event.Revision)
+	if w.Event.Type == typeAccepted {
+		e, err := domain.Decode(w.Event.Type, w.Event.Version, w.Event.Data)
+		if err != nil {
+			answer(follow.Answer{}, err)
+			return
+		}
+		j.submitTo(ctx, e.(domain.ClaimAccepted).Rail, key, w, answer)
+		return
+	}
+	if j.d.o.Claimed == nil {
+		j.submitTo(ctx, "", key, w, answer)
+		return
+	}
+	go func() { // it waits for the ledger, and the caller must not
+		name, err := j.d.o.Claimed(ctx, j.merchant, j.payout)
+		if err != nil {
+			answer(follow.Answer{}, err)
+			return
+		}
+		j.submitTo(ctx, name, key, w, answer)
+	}()
+}
+
+// submitTo submits a payout to the named rail, or for "" to the merchant's.
+func (j job) submitTo(ctx context.Context, name, key string, w follow.Work, answer func(follow.Answer, error)) {
+	rail := j.rail()
+	if name != "" {
+		if rail = j.d.rails[name]; rail == nil { // the payout waits, and expires unless the rail comes back
+			j.tell(gone(name), *TroubleOf(gone(name).trouble()), false)
+			answer(j.askAgain(w.Attempt), nil)
+			return
+		}
+	}
+	j.submit(ctx, rail, key, w, answer)
+}

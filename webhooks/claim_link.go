@@ -1,0 +1,26 @@
+package webhooks
+
+import (
+	"encoding/json"
+
+	"github.com/amends-ledger/amends/bus"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/eventstore"
+)
+
+// encode returns the body of a delivery. A claim link is cash and owners can add endpoints, so only
+// the address that the operator has named gets it, as the CloudEvents attribute claimurl.
+func (s *Sender) encode(address, merchant string, e *eventstore.Recorded) ([]byte, error) {
+	body, err := bus.Encode(e)
+	if err != nil || s.o.ClaimURL == nil || address != s.o.ClaimAddress || e.Type != domain.TypeName(domain.ClaimLinkIssued{}) {
+		return body, err
+	}
+	event, err := domain.Decode(e.Type, e.Version, e.Data)
+	if err != nil {
+		return nil, err
+	}
+	issued := event.(domain.ClaimLinkIssued)
+	url, err := json.Marshal(s.o.ClaimURL(merchant, issued.Payout, issued.Link))
+	body = append(body[:len(body)-len("}")], `,"claimurl":`...)
+	return append(append(body, url...), '}'), err
+}
