@@ -22,6 +22,9 @@ func breaking(old, now node) []string {
 	for _, path := range slices.Sorted(maps.Keys(in(old, "paths"))) {
 		for _, method := range slices.Sorted(maps.Keys(in(old, "paths", path))) {
 			was, is := in(old, "paths", path, method), in(now, "paths", path, method)
+			if path == docsPath { // still served, and documented by the address that redirects to it
+				is = in(now, "paths", strings.TrimSuffix(path, "/"), method)
+			}
 			at := strings.ToUpper(method) + " " + path
 			if is == nil {
 				b.tell(at, "the operation is gone")
@@ -204,7 +207,7 @@ func (b *breaks) kind(at string, was, is node, request bool) {
 			break
 		}
 	}
-	if !reflect.DeepEqual(was["format"], is["format"]) {
+	if looser := request && is["format"] == nil; !looser && !reflect.DeepEqual(was["format"], is["format"]) {
 		b.tell(at, "its format was %v and is %v", was["format"], is["format"])
 	}
 	if !request {

@@ -4,9 +4,11 @@ import (
 	"context"
 	"errors"
 	"net/http"
+	"reflect"
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/danielgtaylor/huma/v2"
@@ -64,12 +66,14 @@ func register[I, O any](s *Server, op huma.Operation, handle func(context.Contex
 	op.BodyReadTimeout = -1 // it is there by then, see holdBody
 	op.Errors = append(op.Errors, http.StatusBadRequest, http.StatusUnauthorized, http.StatusForbidden, http.StatusNotFound,
 		http.StatusTooManyRequests, http.StatusServiceUnavailable, http.StatusInsufficientStorage)
+	lists := sync.OnceValue(func() []string { return listParameters(reflect.TypeFor[I]()) })
 	op.Middlewares = append(op.Middlewares, func(hc huma.Context, next func(huma.Context)) {
 		began := time.Now()
 		defer func() {
 			s.seconds.WithLabelValues(entry.Operation, strconv.Itoa(hc.Status())).Observe(time.Since(began).Seconds())
 		}()
 		r, w := humago.Unwrap(hc)
+		joinRepeated(r.URL, lists())
 		var hold func()
 		if op.Method != http.MethodGet {
 			hold = func() { s.holdBody(w, r, op.MaxBodyBytes) }

@@ -6,11 +6,13 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/amends-ledger/amends/api/access"
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
 )
 
 // schemaOf is a type's schema, by reference.
@@ -36,6 +38,7 @@ func (s *Server) describe() {
 		}
 	}
 	s.describeOpen(doc)
+	s.describeEvents(doc)
 }
 
 // operations are those of a path, by method.
@@ -72,12 +75,13 @@ func (s *Server) describeRoute(method, path string, op *huma.Operation) {
 		if p.Name == "Idempotency-Key" && slices.Contains(keyed, op.OperationID) {
 			p.Required = true // the ledger itself says so, with a problem of its own
 		}
-		if (p.Name == "from" || p.Name == "to") && p.Schema.Pattern == "" {
+		if (p.Name == "from" || p.Name == "to") && p.Schema.Pattern == "" && (p.Schema.MaxLength == nil || *p.Schema.MaxLength > len(time.DateOnly)) {
 			strict := *p.Schema // what programs should send; what is taken is checked by the handler
 			strict.Format = "date-time"
 			p.Schema = &strict
 		}
 	}
+	describeCaller(entry, op)
 	answers := []int{http.StatusInternalServerError}
 	if slices.ContainsFunc(op.Parameters, func(p *huma.Param) bool { return p.Name == "min_position" || p.Name == "after" }) {
 		answers = append(answers, http.StatusConflict) // a position behind the log's end
@@ -108,6 +112,23 @@ func (s *Server) describeRoute(method, path string, op *huma.Operation) {
 	}
 	for _, status := range answers {
 		op.Responses[strconv.Itoa(status)] = s.problemAnswer(status)
+	}
+}
+
+// describeCaller documents on whose behalf, and for which merchants, an operation can be called.
+func describeCaller(entry access.Entry, op *huma.Operation) {
+	if entry.Scope != access.Merchant {
+		return
+	}
+	if slices.Contains(entry.Roles, domain.RoleOwner) || slices.Contains(entry.Roles, domain.RoleAgent) {
+		op.Parameters = append(op.Parameters, header(actorHeader, "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. "+
+			"The request then has that account's role, permissions and limits. Required if x-roles does not include platform"))
+	}
+	if lists[entry.Operation] {
+		merchant := op.Parameters[slices.IndexFunc(op.Parameters, func(p *huma.Param) bool { return p.In == "path" && p.Name == "merchant" })]
+		schema := *merchant.Schema
+		schema.Description = "Merchant ID, or " + everyMerchant + " for all merchants if the token is not restricted to one"
+		merchant.Description, merchant.Schema = schema.Description, &schema
 	}
 }
 
@@ -168,7 +189,10 @@ func (s *Server) describeOpen(doc *huma.OpenAPI) {
 			"200": {Description: "OpenAPI 3.1", Content: map[string]*huma.MediaType{"application/openapi+json": {Schema: document}}},
 			"304": {Description: "Not modified"},
 		}},
-		{"docs", docsPath, "View the API reference as HTML", map[string]*huma.Response{"200": {Description: "An HTML page that loads no third-party resources", Content: text("text/html")}}},
+		{"docs", strings.TrimSuffix(docsPath, "/"), "View the API reference as HTML", map[string]*huma.Response{
+			"200": {Description: "An HTML page that loads no third-party resources", Content: text("text/html")},
+			"301": {Description: "Redirects to that page, at " + docsPath},
+		}},
 		{"verifier", verifierPath, "View the evidence verifier, which also works offline when saved", map[string]*huma.Response{"200": {Description: "A self-contained HTML page that makes no network requests", Content: text("text/html")}}},
 	} {
 		access.Of(o.id) // it panics if nobody has said who may

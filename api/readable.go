@@ -45,7 +45,7 @@ func named(r *http.Request, header string) bool {
 	return header == actorHeader || header == "Idempotency-Key" && owned(r.Context())
 }
 
-// readableQuery allows every parameter once: lists are separated by commas.
+// readableQuery allows every parameter once. joinRepeated has merged the values of lists.
 func readableQuery(raw string) *problem {
 	if raw == "" {
 		return nil
@@ -59,7 +59,7 @@ func readableQuery(raw string) *problem {
 		case !printable(name) || slices.ContainsFunc(values, func(v string) bool { return !printable(v) }):
 			return badRequest("query", "contains an invalid or non-printable character")
 		case len(values) > 1:
-			return badRequest("query."+name, "must appear only once; separate multiple values with commas")
+			return badRequest("query."+name, "takes one value, so it must appear only once")
 		}
 	}
 	return nil

@@ -127,6 +127,9 @@ type Options struct {
 	// Sandbox reports what is only simulated for a merchant, or in the whole ledger (""). Optional:
 	// nothing is.
 	Sandbox func(merchant string) types.Sandbox
+	// Simulated reports whether no node has or had a live rail or an SMS provider. Unlike Sandbox, it
+	// must be up to date. Optional: requesters are never shown their codes.
+	Simulated func(context.Context) (bool, error)
 	// Texted lists the codes that can still be used, of one merchant or of all (""), with
 	// pseudonyms for phones. Optional: there is no demo inbox.
 	Texted  func(ctx context.Context, merchant string) ([]types.Texted, error)
@@ -253,13 +256,14 @@ func config(version string) huma.Config {
 		OpenAPI: &huma.OpenAPI{
 			OpenAPI: "3.1.0",
 			Info: &huma.Info{
-				Title: "Amends", Version: version,
+				Title: "Amends", Version: version, License: &huma.License{Name: "Apache License 2.0", Identifier: "Apache-2.0"},
 				Description: "Amends is a ledger for small goodwill payouts. Writes return a Ledger-Position header; pass it as min_position to read your own writes. " +
 					"Requests that move money require an Idempotency-Key: a retry with the same key returns the original response, and keys never expire. " +
-					"A null field is treated as omitted, and a leading UTF-8 byte order mark is ignored. Clients must ignore unknown response fields.",
+					"A null field is treated as omitted, and a leading UTF-8 byte order mark is ignored. Clients must ignore unknown response fields. " +
+					"A query parameter that takes a list accepts comma-separated values, repetition (status=PAID&status=FAILED), or both.",
 			},
 			Components: &huma.Components{
-				Schemas: huma.NewMapRegistry("#/components/schemas/", huma.DefaultSchemaNamer),
+				Schemas: huma.NewMapRegistry(schemaPrefix, huma.DefaultSchemaNamer),
 				SecuritySchemes: map[string]*huma.SecurityScheme{
 					"token": {Type: "http", Scheme: "bearer", BearerFormat: "JWT"},
 				},

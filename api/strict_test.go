@@ -87,7 +87,7 @@ func TestStrictRequests(t *testing.T) {
 	w.open()
 	for path, location := range map[string]string{
 		"/v1/merchants/m1/payouts?limit=1&limit=2":             "query.limit",
-		"/v1/merchants/m1/payouts?status=PAID&status=PAID":     "query.status",
+		"/v1/merchants/m1/payouts?status=PAID&status=NONE":     "query.status",
 		"/v1/merchants/m1/payouts?agent=%00":                   "query",
 		"/v1/merchants/m1/payouts?agent=%ff":                   "query",
 		"/v1/merchants/m1/payouts?agent=%zz":                   "query",

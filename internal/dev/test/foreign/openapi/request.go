@@ -58,6 +58,9 @@ func (g *generator) attempt(base string, o operation, tokens map[string]string) 
 		if p["required"] != true && i != spoilt && !g.oneIn(3) || name == "follow" { // a feed without an end is another test's
 			continue
 		}
+		if name == "Amends-Actor" && i != spoilt { // it would replace the role that the response is judged by
+			continue
+		}
 		schema, _ := p["schema"].(node)
 		text := flat(g.value(name, schema))
 		if i == spoilt {

@@ -1,0 +1,159 @@
+package api
+
+import (
+	"encoding/json"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"github.com/amends-ledger/amends/api/access"
+	"github.com/amends-ledger/amends/api/identity"
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/bus"
+	"github.com/amends-ledger/amends/domain"
+)
+
+// violations lists why a value does not conform to a schema of the document.
+func violations(doc *huma.OpenAPI, schema *huma.Schema, value any) []error {
+	var decoded any
+	if err := json.Unmarshal(encoded(value), &decoded); err != nil {
+		return []error{err}
+	}
+	var result huma.ValidateResult
+	huma.Validate(doc.Components.Schemas, schema, huma.NewPathBuffer(nil, 0), huma.ModeReadFromServer, decoded, &result)
+	return result.Errors
+}
+
+// validatable is the served document, with the messages that huma needs to validate by its schemas.
+func validatable() *huma.OpenAPI {
+	doc := New(Options{}).OpenAPI()
+	for _, schema := range doc.Components.Schemas.Map() {
+		schema.PrecomputeMessages()
+	}
+	return doc
+}
+
+// These are Redocly's rules no-path-trailing-slash, no-invalid-schema-examples and info-license.
+func TestOpenAPILint(t *testing.T) {
+	doc := validatable()
+	if doc.Info.License == nil {
+		t.Error("the document names no license")
+	}
+	examples := 0
+	check := func(at string, schema *huma.Schema) {
+		for _, example := range schema.Examples {
+			examples++
+			if errs := violations(doc, schema, example); errs != nil {
+				t.Errorf("%s: example %v: %v", at, example, errs)
+			}
+		}
+	}
+	for path, item := range doc.Paths {
+		if strings.HasSuffix(path, "/") {
+			t.Errorf("%s has a trailing slash", path)
+		}
+		for _, op := range operations(item) {
+			for _, p := range op.Parameters {
+				check(op.OperationID+" "+p.Name, p.Schema)
+			}
+		}
+	}
+	for name, schema := range doc.Components.Schemas.Map() {
+		for field, property := range schema.Properties {
+			check(name+"."+field, property)
+		}
+	}
+	if examples == 0 {
+		t.Error("no example was checked")
+	}
+}
+
+func TestOpenAPIDescribesCallers(t *testing.T) {
+	var forAll []string
+	for _, item := range New(Options{}).OpenAPI().Paths {
+		for _, op := range operations(item) {
+			entry, has := access.Of(op.OperationID), false
+			for _, p := range op.Parameters {
+				has = has || p.Name == actorHeader
+				if p.Name == "merchant" && strings.Contains(p.Description, " "+everyMerchant+" ") {
+					forAll = append(forAll, op.OperationID)
+				}
+			}
+			platform, accepted := identity.Principal{Role: domain.RolePlatform}, false
+			for _, as := range []domain.Actor{{Role: domain.RoleOwner}, {Role: domain.RoleAgent, ID: "amy"}} {
+				accepted = accepted || entry.Scope == access.Merchant && entry.Decide(platform, as, "m1") == nil
+			}
+			if has != accepted {
+				t.Errorf("%s documents %s: %t, accepts it: %t", op.OperationID, actorHeader, has, accepted)
+			}
+		}
+	}
+	if slices.Sort(forAll); !slices.Equal(forAll, slices.Sorted(maps.Keys(lists))) {
+		t.Errorf("%s is documented for %v, and accepted by %v", everyMerchant, forAll, lists)
+	}
+}
+
+// Every stored example conforms to the variant of its type, as an event and as a webhook, and has
+// no field that the schema lacks.
+func TestOpenAPIEventPayloads(t *testing.T) {
+	doc := validatable()
+	schemas := doc.Components.Schemas
+	files, err := filepath.Glob(filepath.Join("..", "domain", "testdata", "events", "*.json"))
+	if err != nil || len(files) < len(domain.EventNames()) {
+		t.Fatal(len(files), err)
+	}
+	for _, file := range files {
+		var example struct {
+			Type    string
+			Version int
+			Data    map[string]any
+		}
+		text, err := os.ReadFile(file)
+		if err == nil {
+			err = json.Unmarshal(text, &example)
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		for envelope, typ := range map[string]string{"Event": example.Type, "WebhookEvent": bus.TypeOf(example.Type, example.Version)} {
+			variant := schemas.SchemaFromRef(schemas.Map()[envelope].Discriminator.Mapping[typ])
+			if variant == nil {
+				t.Fatalf("%s has no variant %s", envelope, typ)
+			}
+			if errs := violations(doc, variant, node{"type": typ, "data": example.Data}); errs != nil {
+				t.Errorf("%s as %s: %v", file, envelope, errs)
+			}
+			for field := range example.Data {
+				if schemas.SchemaFromRef(variant.Properties["data"].Ref).Properties[field] == nil {
+					t.Errorf("%s: field %s is not described", file, field)
+				}
+			}
+		}
+	}
+	if violations(doc, schemas.Map()["PayoutPaidData"], node{"payout_no": "p1", "money": node{"amount": 1, "currency": "CNY"}}) == nil {
+		t.Error("the schema accepts an amount that is a number")
+	}
+}
+
+func TestRepeatedQueryParameters(t *testing.T) {
+	w := newWorld(t)
+	w.open()
+	w.newPayout("o1", "1.00")
+	var last types.PayoutReceipt
+	w.want(w.must(asAgent, "POST", m1+"/payouts", w.payoutOf("o2", "2.00")), 201, &last)
+	for query, want := range map[string]int{
+		"reason=other&reason=shipping": 2, "reason=shipping&reason=other": 2, "reason=other,quality&reason=shipping": 2, "reason=other&reason=quality": 0,
+		"reason=other&reason=shipping&order_no=o2": 1,
+	} {
+		var page struct{ Payouts []node }
+		w.want(w.send(asOwner, "GET", m1+"/payouts?min_position="+number(last.Position)+"&"+query, nil), 200, &page)
+		if len(page.Payouts) != want {
+			t.Errorf("%s: %d payouts, want %d", query, len(page.Payouts), want)
+		}
+	}
+}
