@@ -27,6 +27,7 @@ type Upkeep struct {
 	// CancelAtRail asks a rail to take a payment back that its customer has not confirmed.
 	CancelAtRail func(ctx context.Context, payout string) error
 	DemoRail     DemoRail
+	Messaging    Messaging
 	// Copy makes a copy of the ledger as of one moment, in the ledger's own folder, and tells
 	// its name there.
 	Copy func(ctx context.Context, views bool) (string, error)

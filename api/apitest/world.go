@@ -185,6 +185,7 @@ func OpenCluster(ctx context.Context, servers int, db *pgsql.Shared, change func
 		},
 	}
 	o.Sandbox = func(string) types.Sandbox { return types.Sandbox{Payouts: types.SandboxAll, SMS: true} }
+	o.Simulated, o.Texted = func(context.Context) (bool, error) { return true, nil }, (&node.Node{Book: sms.Codebook{Store: log, Codes: codes}}).Texted
 	o.Upkeep.DemoRail = node.DemoRail{Bank: bank}
 	o.StatementFiles = filepath.Join(w.folder, "statements")
 	for i := range servers {

@@ -17,6 +17,7 @@ type writer struct {
 	calendar   *projections.Calendar
 	shops      *projections.Table[string, shop]
 	recoveries *projections.Table[string, recovery]
+	breaks     *projections.Table[breakKey, OpenBreak]
 }
 
 func newWriter() *writer {
@@ -30,11 +31,13 @@ func newWriter() *writer {
 		calendar:   projections.NewCalendar(merchants),
 		shops:      projections.NewTable(shops, (*shop).fields, shops.Key, byText),
 		recoveries: projections.NewTable(recoveries, (*recovery).fields, recoveries.Key, byText),
+		breaks: projections.NewTable(openBreaks, (*OpenBreak).fields, openBreaks.Key,
+			func(k breakKey) []any { return []any{k.merchant, k.id} }),
 	}
 }
 
 func (w *writer) Caches() []projections.Cache {
-	return []projections.Cache{w.balances, w.entries, w.holds, w.arrears, w.calendar, w.shops, w.recoveries}
+	return []projections.Cache{w.balances, w.entries, w.holds, w.arrears, w.calendar, w.shops, w.recoveries, w.breaks}
 }
 
 func (w *writer) Apply(tx *projections.Tx, events []projections.Event) error {
@@ -51,6 +54,9 @@ func (w *writer) Apply(tx *projections.Tx, events []projections.Event) error {
 		return err
 	}
 	if err := w.shops.Load(tx); err != nil {
+		return err
+	}
+	if err := w.breaks.Load(tx); err != nil {
 		return err
 	}
 	if err := w.recoveries.Load(tx); err != nil {
@@ -84,6 +90,10 @@ func (w *writer) want(e *projections.Event) {
 		w.shops.Want(e.Merchant)
 	case domain.MerchantProfileChanged, domain.ServiceOpened, domain.ServiceSuspended, domain.ServiceResumed, domain.ServiceClosed:
 		w.shops.Want(e.Merchant)
+	case domain.BreakOpened:
+		w.breaks.Want(breakKey{e.Merchant, b.Break})
+	case domain.BreakClosed:
+		w.breaks.Want(breakKey{e.Merchant, b.Break})
 	case domain.DisputeResolved:
 		w.recoveries.Want(e.Merchant)
 	case domain.WalletCredited:
@@ -139,6 +149,7 @@ func endOf(body domain.Event) (movement, bool) {
 func (w *writer) apply(e *projections.Event) error {
 	w.calendar.Observe(e)
 	w.observe(e)
+	w.applyBreak(e)
 	switch b := e.Body.(type) {
 	case domain.MerchantRegistered:
 		k := balanceKey{e.Merchant, string(b.Currency)}

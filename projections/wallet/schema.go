@@ -1,6 +1,6 @@
 // Package wallet is the view of merchants' money: a balance for each merchant
 // and currency, an entry for each movement of it, the holds of open payouts, and
-// arrears; and what lists of merchants say of each.
+// arrears; what lists of merchants say of each; and open breaks.
 //
 // For every balance, at every position: credited − debited = available + held +
 // paid − returned − owed, and the entries add up to it.
@@ -14,7 +14,7 @@ import (
 const Name = "wallet"
 
 // version of the tables; another one is built anew.
-const version = 9
+const version = 10
 
 // View describes the view.
 func View() *projections.View {
@@ -23,9 +23,9 @@ func View() *projections.View {
 		Types: []string{
 			"MerchantRegistered", "MerchantProfileChanged", "WalletCredited", "WalletDebited", "TopUpReversed", "ArrearsRecorded", "ArrearsCleared",
 			"PayoutRequested", "PayoutPaid", "PayoutFailed", "PayoutCancelled", "PayoutRejected", "PayoutExpired", "PayoutReturned",
-			"DisputeResolved", "ServiceOpened", "ServiceSuspended", "ServiceResumed", "ServiceClosed",
+			"DisputeResolved", "ServiceOpened", "ServiceSuspended", "ServiceResumed", "ServiceClosed", "BreakOpened", "BreakClosed",
 		},
-		Tables: []*projections.Schema{balances, entries, holds, arrears, merchants, shops, recoveries},
+		Tables: []*projections.Schema{balances, entries, holds, arrears, merchants, shops, recoveries, openBreaks},
 		New:    func() projections.Writer { return newWriter() },
 		Simple: func() projections.Evaluator { return newSimple() },
 	}

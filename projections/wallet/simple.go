@@ -1,6 +1,7 @@
 package wallet
 
 import (
+	"cmp"
 	"maps"
 
 	"github.com/amends-ledger/amends/domain"
@@ -17,6 +18,7 @@ type simple struct {
 	calendar  localday.Calendar
 	shops     map[string]projections.Row
 	recovered map[string]projections.Event // the latest dispute that recovered money, by merchant
+	breaks    map[[2]string]projections.Row
 }
 
 type simpleMove struct {
@@ -31,7 +33,10 @@ type simpleMove struct {
 }
 
 func newSimple() *simple {
-	return &simple{wallets: map[[2]string]projections.Event{}, shops: map[string]projections.Row{}, recovered: map[string]projections.Event{}}
+	return &simple{
+		wallets: map[[2]string]projections.Event{}, shops: map[string]projections.Row{}, recovered: map[string]projections.Event{},
+		breaks: map[[2]string]projections.Row{},
+	}
 }
 
 func (s *simple) Add(e projections.Event) {
@@ -54,6 +59,14 @@ func (s *simple) Add(e projections.Event) {
 	case domain.MerchantRegistered:
 		s.calendar.SetZone(e.Merchant, b.Zone, e.EffectiveAt)
 		s.wallets[[2]string{e.Merchant, string(b.Currency)}] = e
+	case domain.BreakOpened:
+		money := cmp.Or(b.Ours, b.Theirs)
+		s.breaks[[2]string{e.Merchant, b.Break}] = projections.Row{
+			"merchant": e.Merchant, "break_id": b.Break, "kind": b.Kind, "payout_no": b.Payout, "currency": string(money.Currency), "amount": money.Minor,
+			"opened_at": e.EffectiveAt.UnixNano(), "position": int64(e.Position),
+		}
+	case domain.BreakClosed:
+		delete(s.breaks, [2]string{e.Merchant, b.Break})
 	case domain.DisputeResolved:
 		if b.Recovered != nil {
 			s.recovered[e.Merchant] = e
@@ -183,6 +196,9 @@ func (s *simple) Rows() map[string][]projections.Row {
 	}
 	for _, r := range balances {
 		add("wallet_balances", r)
+	}
+	for _, r := range s.breaks {
+		add("wallet_open_breaks", r)
 	}
 	for _, r := range s.shops {
 		add("wallet_shops", r)

@@ -121,3 +121,13 @@ func (m *Node) Sandbox(merchant string) types.Sandbox {
 	}
 	return s
 }
+
+// Simulated reports whether the whole ledger is a sandbox, after catching up with other nodes and
+// with the settings files. A settings file that cannot be read may name a provider.
+func (m *Node) Simulated(ctx context.Context) (bool, error) {
+	if err := m.live.refresh(ctx); err != nil {
+		return false, err
+	}
+	_, unreadable := m.CompareSettings()
+	return unreadable == nil && m.Sandbox(everybody) == types.Sandbox{Payouts: types.SandboxAll, SMS: true}, nil
+}

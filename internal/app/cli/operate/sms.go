@@ -4,13 +4,10 @@ import (
 	"context"
 	"fmt"
 	"strings"
-	"time"
 
-	"github.com/google/uuid"
 	"github.com/spf13/cobra"
 
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
 	"github.com/amends-ledger/amends/internal/app/connection"
@@ -18,7 +15,6 @@ import (
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/format/person"
 	"github.com/amends-ledger/amends/internal/format/smscause"
-	"github.com/amends-ledger/amends/sms"
 )
 
 // SMSCommand connects what texts codes.
@@ -101,12 +97,9 @@ func (a *App) smsSettingsLost(ctx context.Context) error {
 	return nil
 }
 
-// trialCode is what a trial texts; it confirms nothing.
-const trialCode = "123456"
-
 func (a *App) smsTest() *cobra.Command {
 	return &cobra.Command{
-		Use: "test NUMBER", Short: "Send a test SMS with the dummy code " + trialCode, Args: cobra.ExactArgs(1),
+		Use: "test NUMBER", Short: "Send a test SMS with the dummy code " + connection.TestCode, Args: cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			file, err := a.texting()
 			if err != nil {
@@ -132,16 +125,9 @@ func (a *App) smsTest() *cobra.Command {
 			}
 			ctx, cancel := a.Bounded(cmd.Context())
 			defer cancel()
-			now := time.Now()
-			m := sms.Message{
-				Reference: "test-" + uuid.NewString(), To: args[0], E164: number, Code: trialCode, Merchant: "test", Count: 1,
-				// As long and irregular as real values, so that a template that rejects those fails here.
-				Payout: "P0123456789ABCDEFGHJK", Order: "260101-123456789012345",
-				Money: domain.Money{Minor: 128_50, Currency: "CNY"}, IssuedAt: now, ExpiresAt: now.Add(5 * time.Minute),
-			}
-			id, err := sender.Send(ctx, m)
+			id, err := connection.SendTestSMS(ctx, sender, args[0], number)
 			if err != nil {
-				return &problem.Problem{Exit: problem.ExitFault, Code: "NOT_SENT", Message: strings.TrimSpace(c.Kind + ": " + smscause.Explain(a.Words, sms.Redact(m, err.Error())))}
+				return &problem.Problem{Exit: problem.ExitFault, Code: "NOT_SENT", Message: strings.TrimSpace(c.Kind + ": " + smscause.Explain(a.Words, err.Error()))}
 			}
 			a.Note("%s", a.Words.Say("sms.accepted"))
 			_, err = fmt.Fprintf(a.Out, "%s %s %s\n", a.Painter(a.Out).Good("✓"), c.Kind, id)

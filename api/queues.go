@@ -1,0 +1,83 @@
+package api
+
+import (
+	"context"
+	"net/http"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/projections"
+	"github.com/amends-ledger/amends/projections/records"
+	"github.com/amends-ledger/amends/projections/wallet"
+)
+
+// payoutQueues select the payouts of each kind of task, and name the operation that completes it.
+var payoutQueues = map[string]struct {
+	filter    records.Filter
+	operation string
+}{
+	"approval": {records.Filter{Statuses: []string{string(domain.AwaitingApproval)}}, "approve-payout"},
+	"unknown":  {records.Filter{Statuses: []string{string(domain.Unknown)}}, "resolve-payout"},
+	"dispute":  {records.Filter{Disputed: true}, "resolve-dispute"},
+}
+
+func (s *Server) queueRoutes() {
+	register(s, huma.Operation{
+		OperationID: "list-queue", Method: http.MethodGet, Path: "/v1/tasks",
+		Summary: "List one kind of task across all merchants, newest first", Tags: []string{"payouts"},
+		Description: "Breaks that belong to no merchant are listed by GET /v1/recovery.",
+	}, func(ctx context.Context, c *call, in *struct {
+		Paged
+		Kind string `query:"kind" enum:"approval,unknown,break,dispute" default:"approval"`
+	},
+	) (*read[types.Queue], error) {
+		if err := s.wait(ctx, in.Fresh, records.Name, wallet.Name); err != nil {
+			return nil, err
+		}
+		list := s.payoutQueue
+		if in.Kind == "break" {
+			list = s.breakQueue
+		}
+		queue, err := list(ctx, &tasks{role: c.actor.Role}, in.Kind, in.page())
+		for i := 0; err == nil && i < len(queue.Tasks); i++ {
+			t := &queue.Tasks[i]
+			err = s.o.Ledger.View(ctx, t.Merchant, func(m *domain.Merchant) {
+				if t.MerchantName = m.Profile.Name; in.Kind == "approval" && m.Payouts[t.PayoutNo] != nil {
+					t.Until = moment(m.Payouts[t.PayoutNo].Deadline)
+				}
+			})
+		}
+		return &read[types.Queue]{Position: queue.Position, Body: queue}, err
+	})
+}
+
+func (s *Server) payoutQueue(ctx context.Context, caller *tasks, kind string, o projections.PageOptions) (types.Queue, error) {
+	q := payoutQueues[kind]
+	page, err := records.Find(ctx, s.o.Views, q.filter, o)
+	queue := types.Queue{Tasks: []types.QueuedTask{}, Paging: paging(page)}
+	for i := 0; err == nil && i < len(page.Rows); i++ {
+		r := &page.Rows[i]
+		amount := money(r.Amount, r.Currency)
+		task := types.Task{
+			Kind: kind, Yours: caller.may(q.operation), PayoutNo: r.Payout, OrderNo: r.OrderNo, Money: &amount, By: r.RequestedBy, Since: instant(r.ChangedAt),
+		}
+		if kind == "dispute" {
+			task.Until, err = s.answerBy(ctx, r.Merchant, r.Payout)
+		}
+		queue.Tasks = append(queue.Tasks, types.QueuedTask{Merchant: r.Merchant, Task: task})
+	}
+	return queue, err
+}
+
+func (s *Server) breakQueue(ctx context.Context, caller *tasks, kind string, o projections.PageOptions) (types.Queue, error) {
+	page, err := wallet.OpenBreaks(ctx, s.o.Views, o)
+	queue := types.Queue{Tasks: []types.QueuedTask{}, Paging: paging(page)}
+	for _, b := range page.Rows {
+		task := types.Task{Kind: kind, Yours: caller.may("close-break"), ID: b.ID, PayoutNo: b.Payout, Detail: b.Kind, Since: instant(b.OpenedAt)}
+		task.Money = optionalMoney(projections.Null{V: b.Amount, Valid: b.Currency != ""}, b.Currency)
+		queue.Tasks = append(queue.Tasks, types.QueuedTask{Merchant: b.Merchant, Task: task})
+	}
+	return queue, err
+}

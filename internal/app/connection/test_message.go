@@ -1,0 +1,31 @@
+package connection
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"github.com/google/uuid"
+
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/sms"
+)
+
+// TestCode is the code in a test SMS; it confirms nothing.
+const TestCode = "123456"
+
+// SendTestSMS sends TestCode to a number, given as typed and in E.164 form, and returns the
+// provider's message ID. The error contains neither the number nor the code.
+func SendTestSMS(ctx context.Context, sender sms.Sender, typed, e164 string) (id string, err error) {
+	now := time.Now()
+	m := sms.Message{
+		Reference: "test-" + uuid.NewString(), To: typed, E164: e164, Code: TestCode, Merchant: "test", Count: 1,
+		// As long and irregular as real values, so that a template that rejects those fails here.
+		Payout: "P0123456789ABCDEFGHJK", Order: "260101-123456789012345",
+		Money: domain.Money{Minor: 128_50, Currency: "CNY"}, IssuedAt: now, ExpiresAt: now.Add(5 * time.Minute),
+	}
+	if id, err = sender.Send(ctx, m); err != nil {
+		return "", errors.New(sms.Redact(m, err.Error()))
+	}
+	return id, nil
+}

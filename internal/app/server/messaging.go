@@ -1,0 +1,97 @@
+package server
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/app/connection"
+	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/notices"
+	"github.com/amends-ledger/amends/internal/format/person"
+	"github.com/amends-ledger/amends/internal/format/smscause"
+	"github.com/amends-ledger/amends/internal/format/texts"
+)
+
+// messaging implements api.Messaging. It reads the settings files on each call, so that new
+// settings can be tested before the restart that applies them.
+type messaging struct {
+	node *node.Node
+	home node.Home
+}
+
+func (m messaging) SMSProvider() types.SMSProvider {
+	unapplied, _ := m.node.CompareSettings() // ReadSender reports an invalid file below
+	status := types.SMSProvider{Simulated: m.node.Sandbox("").SMS}
+	for _, u := range unapplied {
+		if u.Rail == nil {
+			status.Trouble = u.What + ": " + u.Fix
+		}
+	}
+	for _, missing := range m.node.Missing() {
+		if missing.Rail == "" {
+			status.Trouble = missing.Error()
+		}
+	}
+	if c, err := connection.ReadSender(m.home.Texting()); err != nil {
+		status.Trouble = err.Error()
+	} else if c != nil {
+		status.Kind = c.Kind
+	}
+	return status
+}
+
+func (m messaging) TestSMS(ctx context.Context, phone string, lang explain.Lang) error {
+	number, err := person.Phone(phone, "")
+	if err != nil {
+		return err
+	}
+	c, err := connection.ReadSender(m.home.Texting())
+	if err != nil {
+		return err
+	}
+	if c == nil {
+		return errors.New("no SMS provider is configured")
+	}
+	sender, err := c.OpenSender(nil)
+	if err != nil {
+		return err
+	}
+	if _, err := connection.SendTestSMS(ctx, sender, phone, number); err != nil {
+		return errors.New(smscause.Explain(texts.In(string(lang)), err.Error()))
+	}
+	return nil
+}
+
+func (m messaging) Channels() (channels []types.NotificationChannel, err error) {
+	all, err := connection.ReadNotices(m.home.Notices())
+	for _, c := range all {
+		o, err := c.OpenNotices(nil)
+		channel := types.NotificationChannel{Name: c.Name, Kind: c.Kind, Topics: o.About, Merchants: c.Merchants, Closed: c.Closed}
+		if err != nil {
+			channel.Trouble = err.Error()
+		}
+		channels = append(channels, channel)
+	}
+	return channels, err
+}
+
+func (m messaging) TestChannel(ctx context.Context, name string) error {
+	all, err := connection.ReadNotices(m.home.Notices())
+	if err != nil {
+		return err
+	}
+	for _, c := range all {
+		if c.Name != name {
+			continue
+		}
+		o, err := c.OpenNotices(nil)
+		if err != nil {
+			return err
+		}
+		return o.Channel.Send(ctx, notices.Test(o.Language))
+	}
+	return fmt.Errorf("notification channel %s was removed", name)
+}
