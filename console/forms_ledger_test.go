@@ -41,6 +41,7 @@ type ledgerState struct {
 }
 
 var ledgerStates = []ledgerState{
+	{"suspended by the platform", (*formSite).suspendWithWebhook},
 	{"not opened", func(s *formSite) {
 		s.must(nil, s.Register(s.t.Context()))
 		s.must(s.platform().Credit(s.t.Context(), types.Movement{Money: apitest.CNY("100.00"), Reference: "bank-1"}))
@@ -94,7 +95,7 @@ func newFormSite(t *testing.T, state ledgerState) *formSite {
 	t.Helper()
 	s := &formSite{}
 	// The API cannot reach the rail, so no provider contradicts an outcome that is entered by hand.
-	s.site = newSiteWith(t, func(o *api.Options) { o.Upkeep.DemoRail = nil }, func(o *Options) { o.API = s.intercept(o.API) })
+	s.site = newSiteWith(t, func(o *api.Options) { o.Upkeep.DemoRail = nil; withProviders(o, &fakeMessaging{}) }, func(o *Options) { o.API = s.intercept(o.API) })
 	files, _ := markedTemplates(t)
 	for _, c := range s.consoles {
 		var err error

@@ -29,11 +29,15 @@ var (
 		"/pay/{payout} resend", "/several/{batch} resend", "/records/{payout} dispute", "/exports csv", "/exports xlsx",
 		"/team add", "/team exempt", "/team phone", "/team/{agent} grant", "/team/{agent} quota", "/team/{agent} enable", "/team/{agent} disable", "/team/{agent} phone",
 		"/service open", "/service suspend", "/service resume", "/platform/merchants/{id} profile",
+		"/webhooks add", "/webhooks/{webhook} test", "/webhooks/{webhook} resume", "/webhooks/{webhook} change",
+		"/platform/health test_rails", "/platform/health test_sms", "/platform/notifications test",
 	}
 	// withoutAmount buttons are confirmed, but are not about an amount.
 	withoutAmount = []string{
 		"/todo finding", "/todo break", "/team/{agent} delete_quota", "/team/{agent} remove", "/platform register", "/platform/merchants/{id} invite",
 		"/platform/policies publish", "/platform/policies/{policy} publish",
+		"/platform/policies/{policy} limits", "/platform/merchants/{id} suspend", "/platform/merchants/{id} reinstate",
+		"/webhooks/{webhook} rotate", "/webhooks/{webhook} remove", "/webhooks/{webhook} replay",
 	}
 	// previews change nothing, so Enter may pass them over.
 	previews = []string{"/pay check"}
@@ -68,6 +72,9 @@ func TestForms(t *testing.T) {
 		})
 	}
 	for button, way := range confirmed {
+		if strings.HasPrefix(button, "/webhooks/") { // they are not in the log, whose events confirmTwice counts: see TestWebhookPages
+			continue
+		}
 		t.Run("twice "+button, way.confirmTwice)
 	}
 	_, want := markedTemplates(t)

@@ -1,50 +1,81 @@
 package console
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
+	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
 )
 
-// healthPage tells whether the service works as it should: what pays, how far the lists are
-// behind the log, and what is not ready.
+// healthPage tells whether the service works as it should: the rails and the SMS provider, which
+// it can test, how far the lists are behind the log, and what is not ready.
 var healthPage = page{
-	name: "health", path: "/platform/health", needs: []string{"list-rails", "get-funds", "list-projections"},
-	does: map[string]string{"rails ls": "/platform/health", "funds show": "/platform/health", "projections ls": "/platform/health"},
-	get: func(v *visit) (any, error) {
-		ctx := v.Context()
-		view := &healthView{Tabs: v.platformTabs("health"), Book: v.URL.Query().Get("book") != ""}
-		ready, err := v.api.Ready(ctx)
-		if err != nil {
-			return nil, err
-		}
-		view.Ready = ready.Ready
-		for _, c := range ready.Checks {
-			if !c.OK {
-				view.Missing = append(view.Missing, c)
-			}
-		}
-		rails, err := v.api.Rails(ctx, view.Book)
-		if err != nil {
-			return nil, err
-		}
-		view.Rails = rails.Rails
-		if view.Funds, err = v.fundsRows(); err != nil {
-			return nil, err
-		}
-		views, err := v.api.Projections(ctx)
-		for _, p := range views.Views {
-			row := viewRow{View: p, Words: "health.view." + p.State, Tone: "wait", Behind: fmt.Sprintf("%.1f", p.LagSeconds)}
-			switch p.State {
-			case "live":
-				row.Tone = "good"
-			case "stopped":
-				row.Tone = "bad"
-			}
-			view.Views = append(view.Views, row)
-		}
-		return view, err
+	name: "health", path: "/platform/health", needs: []string{"list-rails", "get-funds", "list-projections", "get-sms-provider"},
+	does:    map[string]string{"rails ls": "/platform/health", "funds show": "/platform/health", "projections ls": "/platform/health"},
+	actions: []string{"test_rails", "test_sms"},
+	get:     func(v *visit) (any, error) { return showHealth(v, &healthView{}) },
+	post: func(v *visit) (any, error) {
+		results := &healthView{}
+		err := v.testProvider(results)
+		view, failed := showHealth(v, results)
+		return view, cmp.Or(err, failed)
 	},
+}
+
+// testProvider runs the test of the pressed button, and puts its result into the view.
+func (v *visit) testProvider(view *healthView) error {
+	if v.action() == "test_rails" {
+		tested, err := v.api.TestRails(v.Context(), "")
+		view.RailTests = tested.Trials
+		return err
+	}
+	tested, err := v.api.TestSMS(v.Context(), strings.TrimSpace(v.PostFormValue("phone")))
+	if err == nil {
+		view.SMSTest = &tested
+	}
+	return err
+}
+
+func showHealth(v *visit, view *healthView) (any, error) {
+	ctx := v.Context()
+	view.Form, view.Tabs, view.Book = v.newForm(), v.platformTabs("health"), v.URL.Query().Get("book") != ""
+	ready, err := v.api.Ready(ctx)
+	if err != nil {
+		return nil, err
+	}
+	view.Ready = ready.Ready
+	for _, c := range ready.Checks {
+		if !c.OK {
+			view.Missing = append(view.Missing, c)
+		}
+	}
+	rails, err := v.api.Rails(ctx, view.Book)
+	if err != nil {
+		return nil, err
+	}
+	view.Rails = rails.Rails
+	view.TestsRails = v.can("test-rails") && slices.ContainsFunc(view.Rails, func(r types.Rail) bool { return r.Kind != "" })
+	if view.SMS, err = v.api.SMSProvider(ctx); err != nil {
+		return nil, err
+	}
+	view.TestsSMS = v.can("test-sms-provider") && view.SMS.Kind != ""
+	if view.Funds, err = v.fundsRows(); err != nil {
+		return nil, err
+	}
+	views, err := v.api.Projections(ctx)
+	for _, p := range views.Views {
+		row := viewRow{View: p, Words: "health.view." + p.State, Tone: "wait", Behind: fmt.Sprintf("%.1f", p.LagSeconds)}
+		switch p.State {
+		case "live":
+			row.Tone = "good"
+		case "stopped":
+			row.Tone = "bad"
+		}
+		view.Views = append(view.Views, row)
+	}
+	return view, err
 }
 
 type healthView struct {
@@ -55,6 +86,12 @@ type healthView struct {
 	Funds   []fundsRow
 	Book    bool // the rails' own books are added up too
 	Views   []viewRow
+
+	Form                 *form
+	SMS                  types.SMSProvider
+	TestsRails, TestsSMS bool // there is a real provider, and the person may test it
+	RailTests            []types.RailTrial
+	SMSTest              *types.TestResult
 }
 
 // viewRow is a list's source, and how far it is behind.

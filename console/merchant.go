@@ -17,8 +17,9 @@ var merchantPage = page{
 	name: "merchant", path: "/platform/merchants/{id}", needs: []string{"list-merchants"},
 	does: map[string]string{
 		"merchant show": "/platform/merchants/{1}", "merchant invite": "/platform/merchants/{1}", "merchant profile": "/platform/merchants/{1}",
+		"merchant reinstate": "/platform/merchants/{1}",
 	},
-	actions: []string{"invite", "profile"},
+	actions: []string{"invite", "profile", "suspend", "reinstate"},
 	get:     func(v *visit) (any, error) { return showMerchant(v) },
 	post: func(v *visit) (any, error) {
 		position, err := v.actOnMerchant()
@@ -44,6 +45,7 @@ type merchantView struct {
 	Uncontrolled string     // see uncontrolled
 	Invites      bool       // buttons for who may
 	Changes      bool
+	Suspends     bool
 	Policies     []string
 	Links        []choice
 }
@@ -66,9 +68,9 @@ func showMerchant(v *visit) (*merchantView, error) {
 	v.turnTo(m)
 	view := &merchantView{
 		Merchant: m, Form: v.newForm(), Tabs: v.platformTabs("platform"), State: strings.TrimPrefix(m.Service.State, "none"), Owes: !isZero(m.Arrears), AgreedAt: v.at(m.Service.AgreedAt),
-		Invites: v.can("invite-merchant") && !m.Invited, Changes: v.can("put-merchant"),
+		Invites: v.can("invite-merchant") && !m.Invited, Changes: v.can("put-merchant"), Suspends: v.can("suspend-merchant"),
 	}
-	for _, p := range []*page{&walletPage, &recordsPage, &teamPage, &reportPage, &todoPage} {
+	for _, p := range []*page{&walletPage, &recordsPage, &teamPage, &reportPage, &todoPage, &webhooksPage} {
 		if v.open(p) {
 			view.Links = append(view.Links, choice{Name: v.say(p.name + ".title"), Href: Root + p.path + "?merchant=" + escape(m.ID)})
 		}
@@ -117,6 +119,16 @@ func (v *visit) actOnMerchant() (int64, error) {
 			return 0, err
 		}
 		answer, err := m.Invite(v.Context(), strings.TrimSpace(v.PostFormValue("why")), v.key(""))
+		return answer.Position, err
+	case "suspend", "reinstate":
+		send, suspends := m.Reinstate, v.action() == "suspend"
+		if suspends {
+			send = m.Suspend
+		}
+		if err := v.confirm(confirmation{Action: v.action(), Facts: []keyValue{v.fact("merchant", m.ID()), v.entered("payment.why", "why")}, Danger: suspends}); err != nil {
+			return 0, err
+		}
+		answer, err := send(v.Context(), strings.TrimSpace(v.PostFormValue("why")), v.key(""))
 		return answer.Position, err
 	case "profile":
 		answer, err := m.Put(v.Context(), types.MerchantPut{Profile: v.profileTyped()}, v.key(""))

@@ -96,6 +96,8 @@ type paymentView struct {
 	Cancel  bool
 	Several bool // the code is for more than this one
 	Linked  bool // what the customer confirms with is an address
+
+	SandboxCode string // of the simulated SMS
 }
 
 // stepDone is a part of the way to the customer.
@@ -157,6 +159,9 @@ func (v *visit) payment(no string) (*paymentView, error) {
 		view.Confirm = w.For == "code" && mine && v.can("confirm-payout")
 		view.Approve = w.For == "approval" && !own && v.can("approve-payout")
 		view.Several = len(w.Payouts) > 1
+		if view.Confirm && own {
+			view.SandboxCode = v.sandboxCode(p.PayoutNo)
+		}
 		if view.Several && view.Confirm {
 			if view.Total, err = v.totalWaiting(w.Payouts); err != nil {
 				return nil, err

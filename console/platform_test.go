@@ -92,7 +92,7 @@ func TestPolicies(t *testing.T) {
 func TestHealth(t *testing.T) {
 	s := newSite(t)
 	s.pay("o1", "12.30")
-	s.as(apitest.Platform).get("/console/platform/health").has(t, english("health.ready"), `<th scope="row">sandbox</th>`, english("health.rails.ok"), `<th scope="row">records</th>`, english("health.view.live"))
+	s.as(apitest.Platform).get("/console/platform/health").has(t, english("health.ready"), `<th scope="row">sandbox <`, english("health.rails.ok"), `<th scope="row">records</th>`, english("health.view.live"))
 }
 
 // In a demo the page for payouts names an order to try with.

@@ -29,9 +29,12 @@ var policiesPage = page{
 var policyPage = page{
 	name: "policy", path: "/platform/policies/{policy}", needs: []string{"list-policies", "list-policy-versions"},
 	does:    map[string]string{"policy show": "/platform/policies/{1}"},
-	actions: draftActions,
+	actions: append([]string{"limits"}, draftActions...),
 	get:     func(v *visit) (any, error) { return showPolicy(v, nil) },
 	post: func(v *visit) (any, error) {
+		if v.action() == "limits" {
+			return v.changeLimits()
+		}
 		return v.publish(func(d *draft) (any, error) { return showPolicy(v, d) })
 	},
 }
@@ -57,6 +60,7 @@ type policyView struct {
 	Is, Was      int // versions that are compared; Was is 0 where there is one alone
 	Changes      []policy.Change
 	Values       []keyValue // of Is
+	Limits       *limitsForm
 	Draft        *draft
 }
 
@@ -139,12 +143,13 @@ func showPolicy(v *visit, d *draft) (any, error) {
 		view.Was, view.Changes = all.Policies[was].Version, policy.Diff(string(v.lang), before, now)
 	}
 	view.Values = v.values(&now)
-	if d == nil && v.can("publish-policy") {
+	if v.can("publish-policy") {
 		latest, err := policyIn(&all.Policies[0])
 		if err != nil {
 			return nil, err
 		}
-		view.Draft = &draft{Form: v.newForm(), Text: string(policy.Format(view.Name, latest))}
+		view.Limits = v.limitsForm(&latest, false)
+		view.Draft = cmp.Or(d, &draft{Form: v.newForm(), Text: string(policy.Format(view.Name, latest))})
 	}
 	return view, nil
 }
@@ -230,8 +235,8 @@ func (v *visit) compareDraft(d *draft, p domain.Policy) error {
 	return err
 }
 
-func (v *visit) publishDraft(d *draft, p domain.Policy) (position int64, err error) {
-	if err := v.confirm(confirmation{Action: "publish", Facts: []keyValue{v.fact("policy", d.Name)}, Changes: d.Changes}); err != nil {
+func (v *visit) publishDraft(d *draft, p domain.Policy, facts ...keyValue) (position int64, err error) {
+	if err := v.confirm(confirmation{Action: "publish", Facts: append([]keyValue{v.fact("policy", d.Name)}, facts...), Changes: d.Changes}); err != nil {
 		return 0, err
 	}
 	written, err := json.Marshal(p)

@@ -11,6 +11,7 @@ import (
 type sandboxNotice struct {
 	Payouts string // name of the message about payouts; "" if they are real
 	SMS     bool
+	OnPage  bool   // the requester sees the code on the payout's page
 	Inbox   string // address of the demo's page with the codes; "" if only the command line has them
 }
 
@@ -22,12 +23,13 @@ func (c *Console) sandboxNotice(r *http.Request, about client.Merchant) *sandbox
 		c.o.Log.WarnContext(r.Context(), "console: cannot find out whether the ledger is on the sandbox", "error", err)
 		return nil
 	}
+	onPage := s.Payouts == types.SandboxAll
 	if s.Payouts == types.SandboxSome && about.ID() != "" {
 		if own, err := about.Sandbox(r.Context()); err == nil { // else what holds for the ledger is still true
 			s = own
 		}
 	}
-	n := sandboxNotice{SMS: s.SMS}
+	n := sandboxNotice{SMS: s.SMS, OnPage: onPage}
 	switch {
 	case s.Payouts == types.SandboxAll:
 		n.Payouts = "sandbox.payouts"
@@ -40,4 +42,13 @@ func (c *Console) sandboxNotice(r *http.Request, about client.Merchant) *sandbox
 		n.Inbox = c.o.Demo.Inbox
 	}
 	return &n
+}
+
+// sandboxCode is the code of a payout's simulated SMS, or "" if the API does not show it.
+func (v *visit) sandboxCode(payout string) string {
+	sms, err := v.merchant.SandboxCode(v.Context(), payout)
+	if err != nil && !client.IsNotFound(err) {
+		v.c.o.Log.WarnContext(v.Context(), "console: cannot get the simulated SMS", "error", err)
+	}
+	return sms.Code
 }

@@ -64,8 +64,8 @@ func TestSandboxNotice(t *testing.T) {
 		{
 			state{types.Sandbox{Payouts: all, SMS: true}, types.Sandbox{Payouts: all, SMS: true}},
 			explain.Langs(),
-			[]string{"sandbox.payouts", "sandbox.sms.command"},
-			[]string{"sandbox.payouts", "sandbox.sms.command"},
+			[]string{"sandbox.payouts", "sandbox.sms.shown"},
+			[]string{"sandbox.payouts", "sandbox.sms.shown"},
 		},
 		{
 			state{types.Sandbox{Payouts: none, SMS: true}, types.Sandbox{Payouts: none, SMS: true}},

@@ -73,7 +73,10 @@ func (v *visit) meet() error {
 	v.zone = time.UTC
 	id := v.caller.Merchant
 	if id == "" {
-		id = v.chosenMerchant()
+		if id, err = v.merchantOfPayout(); err != nil {
+			return err
+		}
+		id = cmp.Or(id, v.chosenMerchant())
 	} else if posted := v.postedMerchant(); posted != "" && posted != id { // a form from before another login
 		return v.wrong("problem.merchant", "merchant", posted)
 	}

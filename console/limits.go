@@ -1,0 +1,147 @@
+package console
+
+import (
+	"cmp"
+	"errors"
+	"strconv"
+	"strings"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/sheet/cell"
+)
+
+// limitsForm edits the main limits of a policy without YAML, in the template "limits".
+type limitsForm struct {
+	Form     *form
+	Currency string // to be chosen; "" where the policy has one
+	Fields   []limitField
+}
+
+type limitField struct{ Name, Value, Prefix, Mode string }
+
+// limit points at one of a policy's main limits; one of its pointers is set.
+type limit struct {
+	key     string
+	amount  **domain.Money
+	percent **domain.Percent
+	count   *int
+}
+
+func mainLimits(p *domain.Policy) []limit {
+	return []limit{
+		{key: "amount_max", amount: &p.AmountMax},
+		{key: "order_count_max", count: &p.OrderCountMax},
+		{key: "order_window_days", count: &p.OrderWindowDays},
+		{key: "approval_percent", percent: &p.ApprovalPercent},
+		{key: "approval_floor", amount: &p.ApprovalFloor},
+		{key: "customer_daily_amount", amount: &p.CustomerDailyAmount},
+		{key: "merchant_daily_amount", amount: &p.MerchantDailyAmount},
+	}
+}
+
+// currencyOf is the currency of a policy's amounts, or the default if it has none.
+func currencyOf(p *domain.Policy) domain.Currency {
+	none := &domain.Money{Currency: "CNY"}
+	return cmp.Or(p.AmountMin, p.AmountMax, p.ApprovalFloor, p.MerchantDailyAmount, p.CustomerDailyAmount, p.SMSExemptMax, p.SMSExemptDailyAmount, none).Currency
+}
+
+func (v *visit) limitsForm(p *domain.Policy, chooseCurrency bool) *limitsForm {
+	f, currency := &limitsForm{Form: v.newForm()}, string(currencyOf(p))
+	sign := signOf(&types.Money{Currency: currency})
+	if chooseCurrency {
+		f.Currency, sign = currency, ""
+	}
+	for _, l := range mainLimits(p) {
+		field := limitField{Name: l.key, Mode: "decimal"}
+		switch {
+		case l.amount != nil:
+			if field.Prefix = sign; *l.amount != nil {
+				field.Value = strings.TrimSuffix((*l.amount).Amount(), ".00") // also valid in a currency without decimals
+			}
+		case l.percent != nil:
+			if *l.percent != nil {
+				field.Value = (*l.percent).String()
+			}
+		default:
+			if field.Mode = "numeric"; *l.count != 0 {
+				field.Value = strconv.Itoa(*l.count)
+			}
+		}
+		f.Fields = append(f.Fields, field)
+	}
+	return f
+}
+
+// set parses a field of the form. An empty one removes the limit.
+func (l limit) set(text string, currency domain.Currency) (valid bool) {
+	switch {
+	case l.amount != nil:
+		if *l.amount = nil; text == "" {
+			return true
+		}
+		scale, _ := currency.Scale()
+		var asTyped *cell.Habits
+		a, err := asTyped.Amount(cell.Cell{Text: text}, string(currency), scale)
+		m, invalid := domain.ParseMoney(a.Text, currency)
+		*l.amount = &m
+		return err == nil && invalid == nil && !a.Negative && m.Minor > 0
+	case l.percent != nil:
+		if *l.percent = nil; text == "" {
+			return true
+		}
+		percent, err := domain.ParsePercent(strings.TrimSuffix(text, "%"))
+		*l.percent = &percent
+		return err == nil && percent > 0
+	}
+	n, err := strconv.Atoi(text)
+	*l.count = n
+	return text == "" || err == nil && n > 0
+}
+
+// publishLimits publishes p with the limits that were entered, after a confirmation of the changes.
+func (v *visit) publishLimits(name string, p domain.Policy, currency domain.Currency) (position int64, err error) {
+	var facts []keyValue
+	for _, l := range mainLimits(&p) {
+		text := strings.TrimSpace(v.PostFormValue(l.key))
+		if !l.set(text, currency) {
+			return 0, v.wrongField(l.key, "limits.wrong")
+		}
+		if l.amount != nil && *l.amount != nil {
+			text, _ = showMoney(minor((*l.amount).Minor, currency)) // it accepts a types.Money
+		}
+		facts = append(facts, keyValue{v.say("limits." + l.key), cmp.Or(text, v.say("quota.unlimited"))})
+	}
+	if p.ApprovalPercent == nil && p.ApprovalFloor != nil {
+		return 0, v.wrongField("approval_floor", "limits.floor.alone")
+	}
+	if invalid, ok := errors.AsType[*domain.Invalid](p.Validate()); ok {
+		return 0, v.wrongField(strings.Replace(invalid.Field, "amount_min", "amount_max", 1), "limits.range")
+	}
+	d := &draft{Name: name}
+	if err := v.compareDraft(d, p); err != nil {
+		return 0, err
+	}
+	if d.Against == 0 { // there is no earlier version to compare with
+		return v.publishDraft(d, p, facts...)
+	}
+	return v.publishDraft(d, p)
+}
+
+// changeLimits publishes the next version of the page's policy, in which only the main limits differ.
+func (v *visit) changeLimits() (any, error) {
+	latest, err := v.api.Policy(v.Context(), v.PathValue("policy"))
+	if err != nil {
+		return nil, err
+	}
+	p, err := policyIn(&latest)
+	if err != nil {
+		return nil, err
+	}
+	position, err := v.publishLimits(latest.Name, p, currencyOf(&p))
+	if err == nil {
+		return v.goTo(policiesPath+escape(latest.Name), position)
+	}
+	view, failed := showPolicy(v, nil)
+	return view, cmp.Or(err, failed)
+}
