@@ -239,7 +239,10 @@ func TestPostgresKill(t *testing.T) {
 func TestIncremental(t *testing.T) {
 	seen := map[string]int{}
 	for seed := range uint64(3) {
-		log, _ := story(t, seed, 3, 1000)
+		log, played := story(t, seed, 3, 1000)
+		if err := played.CloseBreaks(); err != nil {
+			t.Fatal(err)
+		}
 		t.Logf("seed %d: %d events", seed, log.Len())
 		projtest.Incremental(t, log, views(), projtest.SQLite, seed)
 		for typ, n := range log.Types() {
