@@ -27,7 +27,7 @@ type RecordFilter struct {
 	Agent      string    `query:"agent" maxLength:"128" doc:"Filter by the requesting agent"`
 	Order      string    `query:"order_no" maxLength:"128"`
 	External   string    `query:"external" maxLength:"128"`
-	Search     string    `query:"search" maxLength:"128" doc:"Search by payout number, order number or your external number"`
+	Search     string    `query:"search" maxLength:"128" doc:"Search by payout number, order number, customer account, provider reference or your external number"`
 	Customer   string    `query:"customer_account" maxLength:"256" doc:"Filter by customer account, in any equivalent format"`
 	Currency   string    `query:"currency" maxLength:"3" doc:"Filter by currency. Required with min_amount and max_amount"`
 	MinAmount  string    `query:"min_amount" maxLength:"17" doc:"Decimal amount, inclusive"`
@@ -47,7 +47,7 @@ var states = []domain.PayoutState{
 func (f *RecordFilter) filter(merchant string) (records.Filter, error) {
 	out := records.Filter{
 		Merchant: merchant, From: f.From, To: f.To, Reasons: f.Reason, FailureCodes: f.Failure, Agent: f.Agent, Order: f.Order,
-		External: f.External, Entries: f.Entry, Rail: f.Rail, Search: f.Search, Currency: f.Currency,
+		External: f.External, Entries: f.Entry, Rail: f.Rail, Search: strings.TrimSpace(f.Search), Currency: f.Currency,
 	}
 	for _, s := range f.Status {
 		s = strings.ToUpper(s)
@@ -85,6 +85,12 @@ func (s *Server) recordFilter(ctx context.Context, c *call, f *RecordFilter) (re
 	if err == nil {
 		out.After, err = s.filterPosition(ctx, resumerOf(c, "list-payouts"), f.MinChanged, f.AfterEvent)
 	}
+	if err == nil && out.Search != "" {
+		out.SearchCustomers, err = s.o.Vault.Known(ctx, vault.Customer, s.country(ctx, c, out.Search), out.Search)
+		if errors.Is(err, vault.ErrInvalid) { // then it is a number of another kind
+			err = nil
+		}
+	}
 	if err != nil || strings.TrimSpace(f.Customer) == "" {
 		return out, err
 	}
@@ -109,6 +115,7 @@ func (s *Server) recordRoutes() {
 		AsOf
 		During
 		RecordFilter
+		Totals bool `query:"totals" doc:"Also return the count and sums of all matching rows"`
 	},
 	) (*read[types.Payouts], error) {
 		filter, err := s.recordFilter(ctx, c, &in.RecordFilter)
@@ -141,6 +148,14 @@ func (s *Server) recordRoutes() {
 		}
 		out := &read[types.Payouts]{Position: int64(page.AsOf)}
 		out.Body.Paging, out.Body.Payouts = paging(page), make([]types.Payout, len(page.Rows))
+		if in.Totals {
+			out.Body.Totals, err = totalsOf(func(limit int, each func(string, string, int64)) error {
+				return records.Amounts(ctx, s.o.Views, filter, limit, each)
+			})
+			if err != nil {
+				return nil, err
+			}
+		}
 		for i, r := range page.Rows {
 			if out.Body.Payouts[i], err = s.record(ctx, &r); err != nil {
 				return nil, err
@@ -169,6 +184,9 @@ func (s *Server) recordRoutes() {
 		body, err := s.record(ctx, &page.Rows[0])
 		if err == nil {
 			body.Waiting, err = s.waiting(ctx, c, body.PayoutNo)
+		}
+		if w := body.Waiting; w != nil && w.For == "code" {
+			w.ResendAt = s.resendAt(ctx, c.merchant, body.PayoutNo, body.RequestedBy)
 		}
 		if err == nil && body.PayeeOrigin == string(domain.PayeeReplaced) {
 			body.OrderPayee, err = s.orderPayee(ctx, c.merchant, body.PayoutNo)

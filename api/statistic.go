@@ -53,6 +53,9 @@ func (s *Server) getStatistics(ctx context.Context, c *call, in *struct {
 		f.RequestedBy = "agent/" + in.Agent
 	}
 	rows, asOf, err := statistics.Sum(ctx, s.o.Views, f, in.By)
+	if err == nil {
+		rows, err = s.mergeOwner(ctx, f, rows)
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -114,6 +114,7 @@ func (s *Server) listEntries(ctx context.Context, c *call, in *struct {
 	Kind     []string `query:"kind" maxItems:"7" enum:"credit,debit,hold,release,pay,retake,return"`
 	Category []string `query:"category" maxItems:"9" enum:"top_up,reversal,withdrawal,paid,returned,recovered,recovery_reversal,hold,release"`
 	Payout   string   `query:"payout_no" maxLength:"64"`
+	Totals   bool     `query:"totals" doc:"Also return the count and sums of all matching rows"`
 	During
 },
 ) (*read[types.Entries], error) {
@@ -143,7 +144,12 @@ func (s *Server) listEntries(ctx context.Context, c *call, in *struct {
 			Day: e.Day, Category: e.Category, Rail: e.Rail, BankDate: e.BankDate,
 		}
 	}
-	return out, nil
+	if in.Totals {
+		out.Body.Totals, err = totalsOf(func(limit int, each func(string, string, int64)) error {
+			return wallet.Amounts(ctx, s.o.Views, filter, limit, each)
+		})
+	}
+	return out, err
 }
 
 func (s *Server) walletPeriod(ctx context.Context, c *call, in *struct {

@@ -96,13 +96,14 @@ type PayoutFilter struct {
 	Agent        string
 	OrderNo      string
 	External     string // your own number
-	Search       string // payout no., order no. or your own number
+	Search       string // payout no., order no., customer account, provider's reference or your own number
 	Customer     string // the customer's account, in any spelling
 	Currency     string // needed with amounts
 	MinAmount    string // decimal, included
 	MaxAmount    string
 	ChangedAfter int64  // changed behind this position
 	Rail         string // submitted to this rail
+	Totals       bool   // a page also has the count and sums of all pages
 }
 
 func (f PayoutFilter) set(q url.Values) {
@@ -119,6 +120,9 @@ func (f PayoutFilter) set(q url.Values) {
 		if value != "" {
 			q.Set(name, value)
 		}
+	}
+	if f.Totals {
+		q.Set("totals", "true")
 	}
 	if f.ChangedAfter > 0 {
 		q.Set("changed_after", strconv.FormatInt(f.ChangedAfter, 10))

@@ -29,11 +29,15 @@ type EntryFilter struct {
 	On       Days      // in place of From and To
 
 	Categories []string // top_up, reversal, withdrawal, paid, returned, recovered, recovery_reversal, hold or release
+	Totals     bool     // a page also has the count and sums of all pages
 }
 
 func (f EntryFilter) set(q url.Values) {
 	setList(q, "kind", f.Kinds)
 	setList(q, "category", f.Categories)
+	if f.Totals {
+		q.Set("totals", "true")
+	}
 	if f.PayoutNo != "" {
 		q.Set("payout_no", f.PayoutNo)
 	}

@@ -135,6 +135,20 @@ func (l *List[R]) Each(ctx context.Context, db *DB, w Where, each func(R) error)
 	return asOf, err
 }
 
+// First calls each for the first limit rows that w chooses, or all if there are fewer.
+func (l *List[R]) First(ctx context.Context, db *DB, w Where, limit int, each func(R)) error {
+	return db.Read(ctx, l.View, func(r *Reader) error {
+		w := l.found(r, w)
+		for row, err := range Select(r, l.Fields, l.query(w)+" LIMIT ?", append(w.Args, int64(limit))...) {
+			if err != nil {
+				return err
+			}
+			each(row)
+		}
+		return nil
+	})
+}
+
 // All yields the rows that w chooses, in the list's order.
 func (l *List[R]) All(r *Reader, w Where) iter.Seq2[R, error] {
 	w = l.found(r, w)

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"iter"
+	"slices"
 	"strings"
 	"time"
 
@@ -154,6 +155,25 @@ func (w *Where) Either(columns []string, value string, terms ...string) {
 	}
 	w.And("("+strings.Join(either, " OR ")+")", args...)
 	w.sought = append(w.sought, sought{columns, []string{value}})
+}
+
+// Any adds "one of the alternatives holds". Each has one Is or In and may have further terms;
+// one without terms is left out.
+func (w *Where) Any(alternatives ...Where) {
+	var terms []string
+	var args []any
+	var all sought // every value in every column: a superset of the rows, which the terms narrow
+	for _, a := range alternatives {
+		if len(a.terms) == 0 {
+			continue
+		}
+		terms, args = append(terms, "("+strings.Join(a.terms, " AND ")+")"), append(args, a.Args...)
+		all.columns, all.values = append(all.columns, a.sought[0].columns...), append(all.values, a.sought[0].values...)
+	}
+	slices.Sort(all.values)
+	all.values = slices.Compact(all.values)
+	w.And("("+strings.Join(terms, " OR ")+")", args...)
+	w.sought = append(w.sought, all)
 }
 
 // Besides is Is for a column by whose index the rows must not be looked up: another term

@@ -76,11 +76,14 @@ func (e *entries) add(s *Schema, rows [][]any) {
 	}
 	key, found := s.index(s.Key[0]), s.places(s.Found)
 	for _, row := range rows {
-		to := e.under(integerIn(row[key]))
+		var to *entry // most rows of a history have no word
 		for _, p := range found {
 			text := textIn(row[p])
 			if text == "" {
 				continue
+			}
+			if to == nil {
+				to = e.under(integerIn(row[key]))
 			}
 			before := len(to.words)
 			to.words = appendWord(to.words, s.Columns[p].Name, text)

@@ -20,7 +20,7 @@ type ExportRequest struct {
 	Agent       string     `json:"agent,omitempty" doc:"Filter payouts or quota usage by agent" maxLength:"128"`
 	FailureCode []string   `json:"failure_code,omitempty" doc:"Filter payouts by the first failed rule or the rail's failure code" maxItems:"50"`
 	OrderNo     string     `json:"order_no,omitempty" doc:"Filter for payouts exports" maxLength:"128"`
-	Search      string     `json:"search,omitempty" doc:"Search payouts by payout number, order number or your external number" maxLength:"128"`
+	Search      string     `json:"search,omitempty" doc:"Search payouts by payout number, order number, customer account, provider reference or your external number" maxLength:"128"`
 	Customer    string     `json:"customer_account,omitempty" doc:"Filter payouts by customer account, in any equivalent format" maxLength:"256"`
 	Currency    string     `json:"currency,omitempty" doc:"Filter by currency. Required with min_amount and max_amount" maxLength:"3"`
 	MinAmount   string     `json:"min_amount,omitempty" doc:"Filter payouts by decimal amount, inclusive" maxLength:"17"`

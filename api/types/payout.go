@@ -136,6 +136,7 @@ type Waiting struct {
 	Link      string     `json:"link,omitempty" doc:"URL or QR code content that the customer uses to confirm"`
 	Until     *time.Time `json:"until,omitempty" doc:"Time at which the payout expires"`
 	CodeUntil *time.Time `json:"code_until,omitempty" doc:"Time at which the verification code expires. Omitted if there is no valid code"`
+	ResendAt  *time.Time `json:"resend_at,omitempty" doc:"Earliest time at which a new code can be requested. Omitted if no wait applies"`
 	Digits    int        `json:"digits,omitempty" doc:"Number of digits in the verification code"`
 	Phone     string     `json:"phone,omitempty" doc:"Masked phone number that receives the verification code"`
 	Payouts   []string   `json:"payouts,omitempty" doc:"All payouts that share the verification code" maxItems:"200"`
@@ -148,6 +149,7 @@ type Waiting struct {
 // Payouts is a page of records.
 type Payouts struct {
 	Payouts []Payout `json:"payouts" maxItems:"1000"`
+	Totals  *Totals  `json:"totals,omitempty" doc:"Returned if the request sets totals"`
 	Paging
 }
 

@@ -97,6 +97,7 @@ type Entry struct {
 // Entries is a page of entries.
 type Entries struct {
 	Entries []Entry `json:"entries" maxItems:"1000"`
+	Totals  *Totals `json:"totals,omitempty" doc:"Returned if the request sets totals"`
 	Paging
 }
 

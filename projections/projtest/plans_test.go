@@ -41,8 +41,8 @@ var lookups = []struct {
 	{"a merchant's own number", "external", findRecords(records.Filter{Merchant: "m", External: "x"})},
 	{"a customer's payouts", "customer", findRecords(records.Filter{Merchant: "m", Customer: "cu"})},
 	{"an agent's payouts", "requested_by", findRecords(records.Filter{Merchant: "m", Agent: "amy"})},
-	{"what was searched for", "order_no external payout_no", findRecords(records.Filter{Merchant: "m", Search: "o"})},
-	{"what was searched for anywhere", "order_no external payout_no", findRecords(records.Filter{Search: "o"})},
+	{"what was searched for", "order_no external payout_no customer rail_id", findRecords(records.Filter{Merchant: "m", Search: "o", SearchCustomers: []string{"cu"}})},
+	{"what was searched for anywhere", "order_no external payout_no customer rail_id", findRecords(records.Filter{Search: "o", SearchCustomers: []string{"cu"}})},
 	{"a merchant's open payouts", "_p1", findRecords(records.Filter{Merchant: "m", Statuses: []string{"AWAITING_SMS", "UNKNOWN"}})},
 	{"all that wait for approval", "_p2", findRecords(records.Filter{Statuses: []string{"AWAITING_APPROVAL"}})},
 	{"a payout's story", "payout_no", func(ctx context.Context, db *projections.DB) error {
@@ -152,12 +152,12 @@ func TestLookupsHaveAnIndex(t *testing.T) {
 				if strings.HasPrefix(by, "_") {
 					return strings.Contains(plan, by)
 				}
-				worded := slices.Contains([]string{"payout_no", "order_no", "customer", "external"}, by) &&
+				worded := slices.Contains([]string{"payout_no", "order_no", "customer", "external", "rail_id"}, by) &&
 					strings.Contains(plan, "SCAN projection_words VIRTUAL TABLE") && !strings.Contains(plan, "(merchant=?)")
 				return worded || strings.Contains(plan, by+"=?") || strings.Contains(plan, by+">?")
 			},
 			func(plan string) bool {
-				return strings.Contains(strings.ReplaceAll(plan, "SCAN projection_words", ""), "SCAN ") && !strings.Contains(plan, "_p")
+				return strings.Contains(plan, "SCAN records_history") || strings.Contains(strings.ReplaceAll(plan, "SCAN projection_words", ""), "SCAN ") && !strings.Contains(plan, "_p")
 			})
 	})
 	t.Run("PostgreSQL", func(t *testing.T) {
@@ -178,7 +178,8 @@ func TestLookupsHaveAnIndex(t *testing.T) {
 		defer raw.Close()
 		raw.SetMaxOpenConns(1)
 		const movements = `INSERT INTO wallet_entries_g1 SELECT n, 'm', 'CNY', 'hold', 1, 1, 1, 'P' || n, '', n, n, n, 0, 0, '', 'hold', '', '' FROM generate_series(1, 20000) n`
-		for _, s := range []string{movements, "ANALYZE", "SET enable_seqscan = off"} { // tables without rows would rather be gone through
+		const steps = `INSERT INTO records_history_g1 SELECT n, n, 'PayoutPaid', 'PAID', '', n, n, n, '{}', 'R' || n FROM generate_series(1, 20000) n`
+		for _, s := range []string{movements, steps, "ANALYZE", "SET enable_seqscan = off"} { // tables without rows would rather be gone through
 			if _, err := raw.Exec(s); err != nil {
 				t.Fatal(err)
 			}

@@ -307,14 +307,15 @@ func marshal(into *string, v any) error {
 
 // step adds an event to the history of its record.
 func (w *writer) step(e *projections.Event, r *Record) error {
-	details, err := json.Marshal(DetailsOf(e.Body))
+	d := DetailsOf(e.Body)
+	details, err := json.Marshal(d)
 	if err != nil {
 		return fmt.Errorf("write the details of %s: %w", r.Payout, err)
 	}
 	w.history.Add(Step{
 		RequestedPosition: r.RequestedPosition, Position: int64(e.Position), Type: e.Type, Status: r.Status,
 		Actor: e.Actor.String(), EffectiveAt: projections.InstantOf(e.EffectiveAt),
-		RecordedAt: projections.InstantOf(e.RecordedAt), Revision: e.Revision, Details: string(details),
+		RecordedAt: projections.InstantOf(e.RecordedAt), Revision: e.Revision, Details: string(details), RailID: d.RailID,
 	})
 	return nil
 }

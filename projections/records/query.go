@@ -70,8 +70,10 @@ type Filter struct {
 	Payouts      []string `json:"payout_nos,omitempty"` // any of these
 	Order        string   `json:"order_no,omitempty"`
 	External     string   `json:"external,omitempty"`
-	// Search finds a payout no., an order no. or an external number.
-	Search string `json:"search,omitempty"`
+	// Search finds a payout no., an order no., an external number or a provider's reference,
+	// and the payouts of SearchCustomers: the pseudonyms of the customer that it names, if any.
+	Search          string   `json:"search,omitempty"`
+	SearchCustomers []string `json:"-"`
 	// After keeps records that changed behind a position, for what comes on top
 	// of an earlier look.
 	After eventstore.Position `json:"after,omitempty"`
@@ -85,6 +87,7 @@ func (f *Filter) During(s projections.Span) {
 	f.From, f.To, f.LocalFrom, f.LocalTo = s.From, s.To, s.LocalFrom, s.LocalTo
 }
 
+// where is the filter without its search: see condition.
 func (f Filter) where() projections.Where {
 	var w projections.Where
 	if f.Search == "" && len(f.Customers) == 0 && len(f.Payouts) == 0 && f.Order == "" && f.External == "" {
@@ -124,7 +127,6 @@ func (f Filter) where() projections.Where {
 		w.And(numbered)
 		w.Is("external", f.External)
 	}
-	w.Either([]string{"payout_no", "order_no", "external"}, f.Search, "", "", numbered+" AND external = ?")
 	if f.After > 0 {
 		w.And("position > ?", int64(f.After))
 	}
@@ -136,21 +138,33 @@ func (f Filter) where() projections.Where {
 
 // Find lists records by application time, the latest first.
 func Find(ctx context.Context, db *projections.DB, f Filter, o projections.PageOptions) (projections.Page[Record], error) {
-	return latest.Page(ctx, db, f.where(), o)
+	w, err := f.condition(ctx, db)
+	if err != nil {
+		return projections.Page[Record]{}, err
+	}
+	return latest.Page(ctx, db, w, o)
 }
 
 // Each calls each for every record that f chooses, in the order in which they
 // were requested in the log, all from one look at the view, and tells the
 // position that it was taken at. Records are streamed.
 func Each(ctx context.Context, db *projections.DB, f Filter, each func(Record) error) (eventstore.Position, error) {
-	return asLogged.Each(ctx, db, f.where(), each)
+	w, err := f.condition(ctx, db)
+	if err != nil {
+		return 0, err
+	}
+	return asLogged.Each(ctx, db, w, each)
 }
 
 // EachBrief is Each without what most lists leave out: names and reasons
 // of failures, times of approval and return, the rail's own number, disputes. It
 // reads twice as fast.
 func EachBrief(ctx context.Context, db *projections.DB, f Filter, each func(Record) error) (eventstore.Position, error) {
-	return brief.Each(ctx, db, f.where(), each)
+	w, err := f.condition(ctx, db)
+	if err != nil {
+		return 0, err
+	}
+	return brief.Each(ctx, db, w, each)
 }
 
 // Zone is the time zone of a merchant; "" for one that is not known.

@@ -102,6 +102,8 @@ const (
 	notPaid  = "status <> 'PAID'"
 	disputed = "dispute <> ''"
 	numbered = "external <> ''"
+
+	hasRailID = "rail_id <> ''"
 )
 
 var payouts = &projections.Schema{
@@ -205,6 +207,7 @@ type Step struct {
 	RecordedAt        projections.Instant
 	Revision          int64
 	Details           string // what the event says beyond the record, as a JSON object
+	RailID            string // the provider's reference of a payment or return
 }
 
 // history is kept in order of the log: a row is added behind all others, which is
@@ -222,13 +225,16 @@ var history = &projections.Schema{
 		{Name: "recorded_at", Type: projections.Moment, Nullable: true},
 		{Name: "revision", Type: projections.Integer},
 		{Name: "details", Type: projections.Text},
+		{Name: "rail_id", Type: projections.Text, Fixed: true},
 	},
 	Key:     []string{"position"},
+	Found:   []string{"rail_id"},
 	Indexes: [][]string{{"requested_position"}},
+	Partial: []projections.PartialIndex{{Columns: []string{"rail_id"}, Where: hasRailID}},
 }
 
 func (s *Step) fields() []any {
 	return []any{
-		&s.Position, &s.RequestedPosition, &s.Type, &s.Status, &s.Actor, &s.EffectiveAt, &s.RecordedAt, &s.Revision, &s.Details,
+		&s.Position, &s.RequestedPosition, &s.Type, &s.Status, &s.Actor, &s.EffectiveAt, &s.RecordedAt, &s.Revision, &s.Details, &s.RailID,
 	}
 }

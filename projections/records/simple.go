@@ -125,7 +125,7 @@ func story(events []projections.Event) (row projections.Row, steps []projections
 		steps = append(steps, projections.Row{
 			"requested_position": row["requested_position"], "position": int64(e.Position), "type": e.Type,
 			"status": row["status"], "actor": e.Actor.String(), "effective_at": e.EffectiveAt.UnixNano(),
-			"recorded_at": e.RecordedAt.UnixNano(), "revision": e.Revision, "details": string(details),
+			"recorded_at": e.RecordedAt.UnixNano(), "revision": e.Revision, "details": string(details), "rail_id": DetailsOf(e.Body).RailID,
 		})
 	}
 	row["recovered"] = recovered

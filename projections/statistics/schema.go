@@ -68,6 +68,15 @@ func (d Day) BookedNet() int64 {
 	return d.BookedPaid.Amount - d.BookedReturned.Amount - d.BookedRecovered.Amount
 }
 
+// Add adds the tallies of another row.
+func (d *Day) Add(other Day) {
+	into := d.outcomes()
+	for i, t := range other.outcomes() {
+		into[i].Count += t.Count
+		into[i].Amount += t.Amount
+	}
+}
+
 // outcomes are the tallies in the order of their columns.
 func (d *Day) outcomes() []*Tally {
 	return []*Tally{

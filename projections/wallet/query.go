@@ -82,6 +82,11 @@ func Entries(ctx context.Context, db *projections.DB, f EntryFilter, o projectio
 	return latestEntries.Page(ctx, db, f.where(), o)
 }
 
+// Amounts calls each for the first limit movements of Entries, or all if there are fewer.
+func Amounts(ctx context.Context, db *projections.DB, f EntryFilter, limit int, each func(kind, currency string, minor int64)) error {
+	return latestEntries.First(ctx, db, f.where(), limit, func(e Entry) { each(e.Kind, e.Currency, e.Amount) })
+}
+
 // EachEntry calls each for every movement in the order of the log, all from one look
 // at the view, and tells the position that it was taken at.
 func EachEntry(ctx context.Context, db *projections.DB, f EntryFilter, each func(Entry) error) (eventstore.Position, error) {

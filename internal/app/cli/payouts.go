@@ -42,7 +42,7 @@ type recordFilter struct {
 func (f *recordFilter) flags(cmd *cobra.Command) {
 	flags := cmd.Flags()
 	f.TimeFlags.Flags(cmd, "only requests made ")
-	flags.StringVar(&f.search, "search", "", "find by payout, order or external reference `number`")
+	flags.StringVar(&f.search, "search", "", "find by payout `number`, order number, customer account, provider reference or external reference")
 	flags.StringVar(&f.order, "order", "", "filter by order `number`")
 	flags.StringVar(&f.agent, "agent", "", "filter by requesting agent `id`")
 	flags.StringSliceVar(&f.statuses, "status", nil, "filter by `status`, such as PAID or REFUSED")

@@ -45,6 +45,7 @@ type Record struct {
 	PayeeID       string `json:"payee_id"`
 
 	simulated string // in tables: the status, marked as simulated; "" for any other payout
+	ownLabel  string // in tables: the reason's label, if the policy has its own wording
 }
 
 // RecordOf is a payout as scripts read it.
@@ -57,6 +58,10 @@ func RecordOf(c *call.Call, r *types.Payout) Record {
 	if r.Simulated && c.Format == print.AsTable {
 		simulated = c.Words.Say("named.simulated", "status", c.Label(explain.State, r.Status))
 	}
+	ownLabel := ""
+	if c.Format == print.AsTable && explain.ReasonLabel(c.Lang(), r.Reason, r.ReasonLabel) != explain.Label(c.Lang(), explain.Reason, r.Reason) {
+		ownLabel = r.ReasonLabel
+	}
 	return Record{
 		Payout: r.PayoutNo, Merchant: r.Merchant, Status: r.Status, FailureCode: r.FailureCode, Amount: r.Money.Amount, Currency: r.Money.Currency,
 		Reason: r.Reason, ReasonLabel: label, OrderNo: r.OrderNo, Customer: r.Customer, RequestedAt: print.MomentAt(r.RequestedAt), ConfirmedAt: print.MomentAt(r.ConfirmedAt),
@@ -64,7 +69,7 @@ func RecordOf(c *call.Call, r *types.Payout) Record {
 		External: r.External, OrderTotal: call.AmountAt(r.OrderTotal), OrderRefunded: call.AmountAt(r.OrderRefunded),
 		Revision: r.Revision, EventID: r.EventID, Position: r.Position,
 		BuyerNote: r.BuyerNote, RailNote: r.RailNote, InternalNote: r.InternalNote,
-		Payee: r.Payee, PayeeOrigin: r.PayeeOrigin, PayeeID: r.PayeeID, simulated: simulated,
+		Payee: r.Payee, PayeeOrigin: r.PayeeOrigin, PayeeID: r.PayeeID, simulated: simulated, ownLabel: ownLabel,
 	}
 }
 
@@ -103,7 +108,7 @@ var recordColumns = []print.Column{
 
 func (r Record) cells() []string {
 	return []string{
-		r.Payout, r.Merchant, cmp.Or(r.simulated, r.Status), r.FailureCode, r.Amount, r.Currency, r.Reason, r.OrderNo, r.Customer,
+		r.Payout, r.Merchant, cmp.Or(r.simulated, r.Status), r.FailureCode, r.Amount, r.Currency, cmp.Or(r.ownLabel, r.Reason), r.OrderNo, r.Customer,
 		r.RequestedAt, r.ConfirmedAt, r.PaidAt, r.RequestedBy, r.Entry, r.ConfirmMethod, r.Rail, r.RailRef, r.External,
 		r.OrderTotal, r.OrderRefunded, print.Number(r.Revision), r.EventID, print.Number(r.Position), r.ReasonLabel,
 		r.BuyerNote, r.RailNote, r.InternalNote, r.Payee, r.PayeeOrigin, r.PayeeID,

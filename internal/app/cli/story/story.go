@@ -187,7 +187,7 @@ func Tell(c *call.Call, w io.Writer, s Story) error {
 	}{
 		{print.Column{Key: "merchant", Title: "merchant"}, s.Merchant},
 		{print.Column{Key: "requested_by", Title: "requested by"}, who(c, s.RequestedBy)},
-		{print.Column{Key: "reason", Title: "reason", Kind: explain.Reason}, s.Reason},
+		{print.Column{Key: "reason", Title: "reason", Kind: explain.Reason}, cmp.Or(s.ownLabel, s.Reason)},
 		{print.Column{Key: "order_no", Title: "order no."}, s.OrderNo},
 		{print.Column{Key: "order_total", Title: "order total"}, s.OrderTotal},
 		{print.Column{Key: "customer_account", Title: "customer"}, s.Customer},
