@@ -143,6 +143,7 @@ type screenView struct {
 	Sandbox    *sandboxNotice
 	Shortfall  bool // the last funds check found one
 	Problem    *problemBox
+	Search     bool   // the shell has the search box
 	Saved      string // confirms the form that led here
 	Content    any
 
@@ -198,7 +199,7 @@ func (v *visit) show(status int, name string, content any, err error) {
 			s.invalid = &formErrors{v.Method, v.Form, fields}
 		}
 	}
-	s.Saved = v.takeSaved()
+	s.Saved, s.Search = v.takeSaved(), v.can("list-payouts")
 	if v.Method == http.MethodPost && name == v.page.name && (err != nil || v.wentBack()) {
 		s.submitted = &submission{v.address(), v.PostForm}
 	}

@@ -1,9 +1,13 @@
 package console
 
 import (
+	"maps"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/amends-ledger/amends/api/types"
 )
 
 // chart is a picture of figures that stand in a table beside it, drawn on a ground that is
@@ -40,46 +44,61 @@ const (
 	rowHeight  = 34.0
 )
 
-// dayChart has a bar for each day of a month.
-func (v *visit) dayChart(month time.Time, days []groupRow) *chart {
-	last := month.AddDate(0, 1, -1).Day()
-	paid := make([]groupRow, last+1)
-	most, best := int64(0), ""
-	var total int64
-	for _, d := range days {
-		at, err := time.Parse(time.DateOnly, d.Name)
-		if err != nil || at.Day() > last {
-			continue
-		}
-		paid[at.Day()] = d
-		total += d.minor
-		if d.minor > most {
-			most, best = d.minor, d.Name
+// dayChart has a bar for each of count days. paid has their minor units by date, and tick names
+// a day on the axis, or returns "".
+func (v *visit) dayChart(first time.Time, count int, currency string, paid map[string]int64, tick func(i int, day time.Time) string) *chart {
+	shown := func(minor int64) string {
+		text, _ := showMoney(sumIn(minor, currency)) // it accepts a Sum
+		return text
+	}
+	var total, most int64
+	best := ""
+	for _, date := range slices.Sorted(maps.Keys(paid)) {
+		if total += paid[date]; paid[date] > most {
+			most, best = paid[date], date
 		}
 	}
-	c := &chart{ID: "days", Title: v.say("report.days"), Height: 172}
-	c.Desc = v.say("report.days.desc", "total", v.shown(total), "day", best, "most", v.shown(most))
-	if most == 0 {
-		c.Desc = v.say("report.days.none")
-	}
+	c := &chart{ID: "days-" + currency, Title: v.say("report.days"), Height: 172}
+	c.Desc = v.say("report.days.desc", "total", shown(total), "day", best, "most", shown(most))
 	ceiling := roundUp(most)
+	if most == 0 {
+		c.Desc, ceiling = v.say("report.days.none"), emptyCeiling
+	}
 	for _, part := range []int64{0, 1, 2} {
 		y := floor - (floor-top)*float64(part)/2
 		c.Lines = append(c.Lines, line{left, y})
-		c.Words = append(c.Words, word{left - 6, y + 4, "end", short(v.shown(ceiling * part / 2))})
+		c.Words = append(c.Words, word{left - 6, y + 4, "end", short(shown(ceiling * part / 2))})
 	}
-	step := (chartWidth - left - aside) / float64(last)
-	for day := 1; day <= last; day++ {
-		x := left + step*float64(day-1)
-		if day == 1 || day%5 == 0 {
-			c.Words = append(c.Words, word{x + step/2, floor + 16, "middle", strconv.Itoa(day)})
+	step := (chartWidth - left - aside) / float64(count)
+	for i := range count {
+		x, day := left+step*float64(i), first.AddDate(0, 0, i)
+		if text := tick(i, day); text != "" {
+			c.Words = append(c.Words, word{x + step/2, floor + 16, "middle", text})
 		}
-		if d := paid[day]; d.minor > 0 {
-			height := max(1, (floor-top)*float64(d.minor)/float64(ceiling))
-			c.Bars = append(c.Bars, bar{x + step*0.12, floor - height, step * 0.76, height, d.Name + ": " + v.shown(d.minor)})
+		if date := day.Format(time.DateOnly); paid[date] > 0 {
+			height := max(1, (floor-top)*float64(paid[date])/float64(ceiling))
+			c.Bars = append(c.Bars, bar{x + step*0.12, floor - height, step * 0.76, height, date + ": " + shown(paid[date])})
 		}
 	}
 	return c
+}
+
+// emptyCeiling gives a chart without bars an axis of round amounts, in minor units.
+const emptyCeiling = 10_000
+
+// monthChart is the dayChart of a month.
+func (v *visit) monthChart(month time.Time, days []types.StatisticsGroup) *chart {
+	paid := map[string]int64{}
+	for _, g := range days {
+		paid[g.Group] = minorOf(g.Booked.Paid.Sum)
+	}
+	first := time.Date(month.Year(), month.Month(), 1, 0, 0, 0, 0, time.UTC)
+	return v.dayChart(first, first.AddDate(0, 1, -1).Day(), v.about.Profile.Currency, paid, func(_ int, day time.Time) string {
+		if day.Day() != 1 && day.Day()%5 != 0 {
+			return ""
+		}
+		return strconv.Itoa(day.Day())
+	})
 }
 
 // barsShown is how many bars there are one below the other: the table has all.
@@ -123,7 +142,7 @@ func roundUp(n int64) int64 {
 }
 
 // short is an amount without its noughts.
-func short(text string) string { return strings.TrimSuffix(strings.TrimSuffix(text, "0"), ".0") }
+func short(text string) string { return strings.TrimSuffix(text, ".00") }
 
 // clipped is a text that is not too long for its place.
 func clipped(text string, most int) string {

@@ -6,6 +6,7 @@ import (
 	"log/slog"
 	"net/http"
 	"strings"
+	"time"
 )
 
 // Root is where the console is, and everything of it below.
@@ -29,6 +30,8 @@ type Demo struct {
 	// Order is one of a merchant's that has had no payout, to try with; "" for none. It
 	// may be left out.
 	Order func(ctx context.Context, merchant string) string
+	// Sample is the merchant whose history is sample data; its home page says so.
+	Sample string
 	// Local tells whether a request may use the logins: the demo is for its own
 	// machine.
 	Local func(*http.Request) bool
@@ -50,6 +53,7 @@ type Console struct {
 	gates   []*gate
 	mux     *http.ServeMux
 	guard   *http.CrossOriginProtection
+	now     func() time.Time // tests set it, so that they do not depend on the time of day
 }
 
 // New makes a console.
@@ -60,7 +64,7 @@ func New(o Options) (*Console, error) {
 	if o.Log == nil {
 		o.Log = slog.Default()
 	}
-	c := &Console{o: o, pages: table(), mux: http.NewServeMux(), guard: http.NewCrossOriginProtection()}
+	c := &Console{o: o, pages: table(), mux: http.NewServeMux(), guard: http.NewCrossOriginProtection(), now: time.Now}
 	var err error
 	if c.gates, err = newGates(o.Providers); err != nil {
 		return nil, err

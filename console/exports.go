@@ -86,6 +86,7 @@ func makeExport(v *visit) (any, error) {
 		q, err = f.export(v, format)
 	default:
 		q = types.ExportRequest{What: what, Format: format, BOM: format == "csv", Language: string(v.lang), Month: v.PostFormValue("month")}
+		q.Kind = strings.Fields(v.PostFormValue("kind"))
 	}
 	if err != nil {
 		return nil, err

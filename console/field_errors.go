@@ -109,10 +109,10 @@ type formErrors struct {
 // place moves the messages from the box above a rendered page to their fields. The box stays
 // if one of them has no visible field.
 func (e *formErrors) place(doc *html.Node) {
-	var controls []*html.Node
+	var controls []*html.Node // of the page itself, not the search box beside it
 	var box *html.Node
 	for n := range doc.Descendants() {
-		if n.DataAtom == atom.Form && e.isSubmitted(n) {
+		if n.DataAtom == atom.Form && !hasClass(n, "find") && e.isSubmitted(n) {
 			controls = append(controls, visibleControls(n)...)
 		}
 		if box == nil && hasClass(n, "problem") {

@@ -39,6 +39,8 @@ type page struct {
 // table is all pages, in the order of the menu.
 func table() []page {
 	return []page{
+		homePage,
+		searchPage,
 		payPage,
 		todoPage,
 		recordsPage,
@@ -69,20 +71,15 @@ func table() []page {
 	}
 }
 
-// home leads to the first page that a person may see.
-var home = page{name: "home", get: func(v *visit) (any, error) {
+// home answers the console's root, and addresses that no page has.
+var home = page{name: "root", get: func(v *visit) (any, error) {
 	if v.URL.Path != Root && v.URL.Path != Root+"/" {
 		return nil, &types.Problem{Status: http.StatusNotFound, Code: "NOT_FOUND"}
 	}
 	if v.open(&servicePage) && v.merchant.ID() != "" && v.about.Service.State != "open" { // nothing else works before
 		return redirect(Root + servicePage.path), nil
 	}
-	for i := range v.c.pages {
-		if p := &v.c.pages[i]; p.menu && v.open(p) {
-			return redirect(Root + p.path), nil
-		}
-	}
-	return redirect(Root + accountPage.path), nil
+	return redirect(Root + homePage.path), nil
 }}
 
 // open tells whether all that a page needs is open to the person.

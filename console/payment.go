@@ -2,6 +2,7 @@ package console
 
 import (
 	"errors"
+	"math"
 	"slices"
 	"strings"
 
@@ -97,6 +98,10 @@ type paymentView struct {
 	Several bool // the code is for more than this one
 	Linked  bool // what the customer confirms with is an address
 
+	By       string        // the requester
+	History  *orderHistory // while it awaits approval
+	ResendIn int           // seconds until a new code can be requested
+
 	SandboxCode string // of the simulated SMS
 }
 
@@ -142,13 +147,21 @@ func (v *visit) payment(no string) (*paymentView, error) {
 	if err != nil {
 		return nil, err
 	}
-	view := &paymentView{Form: v.newForm(), Payout: p, Wait: p.Waiting, Total: p.Money}
+	view := &paymentView{Form: v.newForm(), Payout: p, Wait: p.Waiting, Total: p.Money, By: v.who(p.RequestedBy)}
 	if v.c.o.Demo != nil {
 		view.Inbox = v.c.o.Demo.Inbox
 	}
-	own := p.RequestedBy == v.caller.Role+"/"+v.caller.Subject
+	own := v.isCaller(p.RequestedBy)
 	if w := p.Waiting; w != nil {
 		view.Until, view.Ends = v.at(w.CodeUntil), v.at(w.Until)
+		if w.ResendAt != nil {
+			view.ResendIn = max(0, int(math.Ceil(w.ResendAt.Sub(v.c.now()).Seconds())))
+		}
+		if w.For == "approval" {
+			if view.History, err = v.orderHistory(&p); err != nil {
+				return nil, err
+			}
+		}
 		if w.Unsent != nil {
 			view.Retry = v.at(w.Unsent.RetryAt)
 		}

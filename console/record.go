@@ -33,6 +33,7 @@ type recordView struct {
 	Form          *form
 	Asked, PaidAt *moment
 	By            string
+	RailID        string // the provider's reference
 	Ended         string // why no money went out
 	Steps         []storyStep
 	Dispute       string  // the open one
@@ -86,6 +87,8 @@ func showRecord(v *visit) (any, error) {
 			if !e.AnswerBy.IsZero() {
 				view.Due = v.at(&e.AnswerBy)
 			}
+		case domain.PayoutPaid:
+			view.RailID = e.RailID
 		case domain.DisputeResolved:
 			view.Dispute = ""
 		}
@@ -96,7 +99,7 @@ func showRecord(v *visit) (any, error) {
 
 // next says what the person can do about it.
 func (r *recordView) next(v *visit) {
-	own := r.RequestedBy == v.caller.Role+"/"+v.caller.Subject
+	own := v.isCaller(r.RequestedBy)
 	mine := own || v.caller.Role == string(domain.RoleOwner)
 	switch domain.PayoutState(r.Status) {
 	case domain.AwaitingSMS:

@@ -28,9 +28,7 @@ type recordsView struct {
 	Agents  []string
 	Rows    []recordRow
 	Pager   *pager
-	Form    *form // of the export; nil for who may not have one
-	Formats []string
-	Mine    bool // the person is an agent, and may want to see what is theirs
+	Head    *tableHead
 }
 
 // recordRow is one payout.
@@ -38,6 +36,15 @@ type recordRow struct {
 	types.Payout
 	Asked *moment
 	By    string
+	Href  string
+	Shop  string // its merchant, in a list of several
+}
+
+func (v *visit) recordRows(payouts []types.Payout) (rows []recordRow) {
+	for _, p := range payouts {
+		rows = append(rows, recordRow{Payout: p, Asked: v.at(p.RequestedAt), By: v.who(p.RequestedBy), Href: Root + "/records/" + escape(p.PayoutNo)})
+	}
+	return rows
 }
 
 // recordColumns are the columns of the list, by the names that exports have.
@@ -74,10 +81,6 @@ func showRecords(v *visit) (any, error) {
 		return nil, err
 	}
 	view.Reasons = v.reasonOptions(withThe(f.Reason, reasons...))
-	view.Mine = v.caller.Role == string(domain.RoleAgent)
-	if v.can("create-export") {
-		view.Form, view.Formats = v.newForm(), exportFormats
-	}
 	if v.can("list-agents") {
 		agents, err := v.merchant.Agents(v.Context())
 		if err != nil {
@@ -91,19 +94,13 @@ func showRecords(v *visit) (any, error) {
 	if err != nil {
 		return view, err
 	}
+	asked.Totals = true
 	page, err := v.merchant.PayoutsPage(v.Context(), asked, client.Page{Limit: recordsShown, Cursor: v.FormValue("cursor")}, v.fresh())
 	if err != nil {
 		return view, err
 	}
-	if len(page.Payouts) == 0 && f.Search != "" && f.Customer == "" {
-		if to, err := v.asCustomer(f); to != "" || err != nil {
-			return redirect(to), err
-		}
-	}
-	view.Pager = v.newPager(page.Next)
-	for _, p := range page.Payouts {
-		view.Rows = append(view.Rows, recordRow{p, v.at(p.RequestedAt), v.who(p.RequestedBy)})
-	}
+	view.Rows, view.Pager, view.Head = v.recordRows(page.Payouts), v.newPager(page.Next), v.totalsHead(page.Totals, payoutSums())
+	view.Head.Export = v.exportForm("payouts", f.Fields()...)
 	return view, nil
 }
 
@@ -118,28 +115,25 @@ func withThe(one string, all ...string) []string {
 	return all
 }
 
-// asCustomer is where somebody is found whom the one field for all numbers names by their
-// account; "" if they had nothing.
-func (v *visit) asCustomer(f *recordFilter) (string, error) {
-	other := *f
-	other.Search, other.Customer = "", f.Search
-	asked, err := other.ask(v)
-	if err != nil {
-		return "", err
-	}
-	page, err := v.merchant.PayoutsPage(v.Context(), asked, client.Page{Limit: 1}, v.fresh())
-	if err != nil || len(page.Payouts) == 0 {
-		return "", err
-	}
-	return v.URL.Path + other.query(), nil
-}
-
 // who is an actor as "role/account" says it: the account, and the role alone where there is
 // none.
 func (v *visit) who(actor string) string {
-	role, id, _ := strings.Cut(actor, "/")
+	role, id, _ := strings.Cut(v.withOwnerID(actor), "/")
 	if id == "" {
 		return v.label("role", role)
 	}
 	return id
+}
+
+// withOwnerID completes an actor that names the merchant's owner by role alone, as the CLI does.
+func (v *visit) withOwnerID(actor string) string {
+	if actor == string(domain.RoleOwner) {
+		return domain.Actor{Role: domain.RoleOwner, ID: v.about.Owner}.String()
+	}
+	return actor
+}
+
+// isCaller reports whether an actor is the user.
+func (v *visit) isCaller(actor string) bool {
+	return v.withOwnerID(actor) == v.caller.Role+"/"+v.caller.Subject
 }

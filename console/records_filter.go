@@ -95,9 +95,6 @@ func (f *recordFilter) ask(v *visit) (client.PayoutFilter, error) {
 	if f.Reason != "" {
 		out.Reasons = []string{f.Reason}
 	}
-	if no := strings.ToUpper(f.Search); isPayoutNo(no) {
-		out.Search = no
-	}
 	var err error
 	if out.On.To, err = dayAfter(f.To); err != nil {
 		return out, v.wrongField("to", "records.day", "day", f.To)
@@ -128,11 +125,6 @@ func dayAfter(day string) (string, error) {
 	}
 	t, err := time.Parse(time.DateOnly, day)
 	return t.AddDate(0, 0, 1).Format(time.DateOnly), err
-}
-
-// isPayoutNo tells whether a text, in capitals, looks like the number of a payout.
-func isPayoutNo(text string) bool {
-	return len(text) == 21 && text[0] == 'P' && !strings.ContainsFunc(text, func(r rune) bool { return (r < '0' || r > '9') && (r < 'A' || r > 'Z') })
 }
 
 // export is the filter as exports take it: their times are moments.

@@ -100,7 +100,7 @@ func showReport(v *visit) (any, error) {
 	view.People = v.rows(people, v.who)
 	view.Days = v.rows(days, func(day string) string { return day })
 	slices.SortFunc(view.Days, func(a, b groupRow) int { return strings.Compare(a.Name, b.Name) })
-	view.DayChart = v.dayChart(month, view.Days)
+	view.DayChart = v.monthChart(month, days)
 	view.ReasonBars = v.barChart("report.reasons", view.Reasons)
 	view.PeopleBars = v.barChart("report.people", view.People)
 	return view, nil
@@ -183,7 +183,6 @@ func minorOf(s types.Sum) int64 {
 }
 
 // fromMinor is an amount in the merchant's currency.
-func (v *visit) fromMinor(minor int64) types.Sum {
-	c := domain.Currency(v.about.Profile.Currency)
-	return types.Sum{Amount: domain.Money{Minor: minor, Currency: c}.Amount(), Currency: string(c)}
-}
+func (v *visit) fromMinor(minor int64) types.Sum { return sumIn(minor, v.about.Profile.Currency) }
+
+func sumIn(n int64, currency string) types.Sum { return types.Sum(minor(n, domain.Currency(currency))) }

@@ -11,6 +11,9 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/amends-ledger/amends/api/apitest"
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/internal/inprocess"
 )
 
 // monthOf is the month of an instant in the merchant's zone.
@@ -74,6 +77,28 @@ func TestRoundUp(t *testing.T) {
 	for n, want := range map[int64]int64{0: 2, 1: 2, 2: 2, 3: 4, 7: 10, 11: 20, 3870: 4000, 5000: 6000, 100_001: 200_000} {
 		if got := roundUp(n); got != want {
 			t.Errorf("above %d: %d, not %d", n, got, want)
+		}
+	}
+}
+
+// The owner is one requester, whether a command names their ID or, as the CLI does, only their role.
+func TestStatisticsHaveOneOwner(t *testing.T) {
+	s := newSite(t)
+	ctx := t.Context()
+	s.ask(apitest.Owner, types.PayoutRequest{Money: apitest.CNY("1.00"), Reason: "other", OrderNo: "o1"})
+	local, err := client.New("http://localhost", client.Options{Tokens: apitest.Platform, Transport: &inprocess.Transport{Handler: s.Servers[0].Owned()}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	asked, err := local.Merchant("m1").RequestPayout(ctx, types.PayoutRequest{Money: apitest.CNY("2.00"), Reason: "other", OrderNo: "o2"}, client.As("owner"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	platform := s.As(apitest.Platform)
+	for _, scope := range []client.Merchant{platform.Merchant("m1"), platform.AllMerchants()} {
+		got, err := scope.Statistics(ctx, client.StatisticsFilter{By: "requested_by"}, client.MinPosition(asked.Position))
+		if err != nil || len(got.Groups) != 1 || got.Groups[0].Group != "owner/boss" || got.Groups[0].Accepted != (types.Tally{Count: 2, Sum: types.Sum(apitest.CNY("3.00"))}) {
+			t.Errorf("merchant %s: %+v, %v", scope.ID(), got.Groups, err)
 		}
 	}
 }

@@ -5,14 +5,14 @@ import (
 	"slices"
 
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
 )
 
-// room is how much can be asked for, by what the API says to a request that is too large
-// for every limit.
+// room is how much can be requested. It comes from dry runs, so its limits are those that the
+// decision uses.
 type room struct {
+	Least    *types.Money // nothing smaller is possible; nil: no minimum
 	Most     *types.Money // nothing larger is possible, even with approval
 	Freely   *types.Money // more needs an approval; nil: nothing does
 	Limits   []limitLeft
@@ -21,61 +21,124 @@ type room struct {
 
 // limitLeft is one limit.
 type limitLeft struct {
-	Name   string
-	Left   types.Money
-	Of     types.Money
-	Used   bool
-	Resets *moment
+	Name       string
+	Left       types.Money
+	Of         types.Money
+	Used       bool
+	Approvable bool // an approval lifts it
+
+	key string
 }
 
-// tooMuch is more than any limit allows, and less than overflows a sum.
+// tooMuch is more than any limit allows, and less than overflows a sum. It must never be shown.
 const tooMuch = "999999999"
 
-// roomFor asks for far too much: the refusal names every limit on amounts, with what is used
-// of it. What else stands in the way would of any amount.
+// roomFor requests far too much: the refusal names every limit on amounts, with what is used
+// of it. Any other failed rule would fail for every amount.
 func (v *visit) roomFor(q types.PayoutRequest) (*room, error) {
 	currency := domain.Currency(v.about.Profile.Currency)
-	q.Money = types.Money{Amount: tooMuch, Currency: string(currency)}
-	_, err := v.merchant.CheckPayout(v.Context(), q)
-	refused, ok := errors.AsType[*types.Problem](err)
-	if !ok || len(refused.Failures) == 0 {
-		return &room{}, err
-	}
-	policy, err := v.policy()
+	policy, err := v.nextPolicy()
 	if err != nil {
 		return nil, err
 	}
-	r := &room{}
-	other := *refused
-	other.Failures = nil
-	for _, f := range refused.Failures {
-		limit, used, amounts := figures(&f, currency)
-		left := minor(max(limit-used, 0), currency) // zero for a limit on the number of payouts
+	r, least := &room{}, int64(1)
+	if policy.AmountMin != nil {
+		least = max(least, policy.AmountMin.Minor)
+		smallest := minor(least, currency)
+		r.Least = &smallest
+	}
+	q.Money = types.Money{Amount: tooMuch, Currency: string(currency)}
+	refused, over, err := v.dryRun(q)
+	if err != nil {
+		return nil, err
+	}
+	var obstacles []ruleBox
+	for _, f := range refused {
+		limit, used, isAmount := figures(&f, currency)
 		switch {
 		case slices.Contains(policy.ApprovalRules, domain.Rule(f.Rule)):
-			r.Freely = lower(r.Freely, left, currency)
-		case amounts && limit > used:
-			r.Most = lower(r.Most, left, currency)
-		case f.Rule == string(domain.RuleDuplicateSuspected): // which depends on what is asked for
-			continue
+			r.add(v, &f, true)
+		case !isAmount || f.Asked == "":
+			obstacles = append(obstacles, v.rule(&f))
+		case limit-used < least:
+			obstacles = append(obstacles, v.exhausted(&f, minor(max(limit-used, 0), currency)))
 		default:
-			other.Failures = append(other.Failures, f)
-			continue
-		}
-		if amounts {
-			r.Limits = append(r.Limits, limitLeft{Name: v.limitName(&f), Left: left, Of: minor(limit, currency), Used: used > 0, Resets: v.at(f.ResetsAt)})
+			r.add(v, &f, false)
 		}
 	}
-	if len(other.Failures) > 0 {
-		return &room{Limits: r.Limits, Obstacle: v.problem(&other)}, nil
+	if len(obstacles) > 0 {
+		return &room{Obstacle: &problemBox{Title: v.say("pay.impossible"), Rules: obstacles}}, nil
 	}
-	if r.Most == nil {
-		return r, nil
+	if r.Most != nil { // the share of the order that needs approval is checked only for a request that is not refused
+		q.Money = *r.Most
+		if _, over, err = v.dryRun(q); err != nil {
+			return nil, err
+		}
 	}
-	if r.Freely != nil && !lessThan(*r.Freely, *r.Most, currency) {
+	for _, f := range over {
+		r.add(v, &f, true)
+	}
+	switch {
+	case r.Freely == nil:
+	case r.Most != nil && !lessThan(*r.Freely, *r.Most, currency):
 		r.Freely = nil
+	case minorOf(types.Sum(*r.Freely)) < least:
+		*r.Freely = minor(0, currency)
 	}
-	return r, v.freely(q, r, currency)
+	return r, nil
+}
+
+// dryRun returns the rules that refuse a request, or else the limits for which it needs approval.
+// A suspected duplicate is acknowledged, as the user can do, so that it hides no limit.
+func (v *visit) dryRun(q types.PayoutRequest) (refused, over []types.Failure, err error) {
+	answer, err := v.merchant.CheckPayout(v.Context(), q)
+	p, ok := errors.AsType[*types.Problem](err)
+	if !ok || len(p.Failures) == 0 {
+		for _, f := range excess(&answer) {
+			over = append(over, types.Failure{Rule: string(f.Rule), Name: f.Name, Unit: f.Unit, Limit: f.Limit, Used: f.Used})
+		}
+		return nil, over, err
+	}
+	for _, f := range p.Failures {
+		if f.Rule == string(domain.RuleDuplicateSuspected) && q.Earlier == "" && f.Earlier != "" {
+			q.Earlier = f.Earlier
+			return v.dryRun(q)
+		}
+	}
+	return p.Failures, nil, nil
+}
+
+// add lowers the room to a limit and lists it. A limit on anything but amounts leaves no room.
+func (r *room) add(v *visit, f *types.Failure, approvable bool) {
+	if f.Rule == string(domain.RuleDuplicateSuspected) { // it depends on the reason and the amount
+		return
+	}
+	currency := domain.Currency(v.about.Profile.Currency)
+	limit, used, isAmount := figures(f, currency)
+	left := minor(max(limit-used, 0), currency)
+	if approvable {
+		r.Freely = lower(r.Freely, left, currency)
+	} else {
+		r.Most = lower(r.Most, left, currency)
+	}
+	if isAmount && !slices.ContainsFunc(r.Limits, func(l limitLeft) bool { return l.key == f.Name }) {
+		r.Limits = append(r.Limits, limitLeft{Name: v.limitName(f), Left: left, Of: minor(limit, currency), Used: used > 0, Approvable: approvable, key: f.Name})
+	}
+}
+
+// exhausted describes a limit that leaves too little for any payout. The API's description
+// would quote the amount of the dry run.
+func (v *visit) exhausted(f *types.Failure, left types.Money) ruleBox {
+	box := ruleBox{What: v.say("pay.exhausted", "limit", v.limitName(f), "left", v.shown(minorOf(types.Sum(left))))}
+	switch resets := v.at(f.ResetsAt); {
+	case f.Rule == string(domain.RuleInsufficientBalance):
+		box.Try = []step{{Text: v.say("pay.exhausted.wallet")}}
+	case resets != nil:
+		box.Try = []step{{Text: v.say("pay.exhausted.until", "time", resets.Text)}}
+	case f.Rule == string(domain.RuleOrderAmountExceeded):
+		box.Try = []step{{Text: v.say("pay.exhausted.order")}}
+	}
+	return box
 }
 
 // lower is the smaller amount; a nil limit is unlimited.
@@ -84,25 +147,6 @@ func lower(limit *types.Money, m types.Money, currency domain.Currency) *types.M
 		return &m
 	}
 	return limit
-}
-
-// freely finds from which amount on an approval is needed, by asking for the most.
-func (v *visit) freely(q types.PayoutRequest, r *room, currency domain.Currency) error {
-	q.Money = *r.Most
-	answer, err := v.merchant.CheckPayout(v.Context(), q)
-	if client.IsRefusal(err) { // it is about something else than the amount, and told when it is asked for
-		return nil
-	}
-	if err != nil {
-		return err
-	}
-	for _, f := range excess(&answer) {
-		limit, used, ok := figures(&types.Failure{Limit: f.Limit, Used: f.Used, Unit: f.Unit}, currency)
-		if ok {
-			r.Freely = lower(r.Freely, minor(max(limit-used, 0), currency), currency)
-		}
-	}
-	return nil
 }
 
 // figures are the limit of a rule and what is used of it, where it limits amounts.

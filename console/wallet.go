@@ -39,9 +39,9 @@ type walletView struct {
 	Kind, Month              string
 	Entries                  []entryRow
 	Pager                    *pager
-	Exports                  []string // formats
-	Past                     bool     // the person may look at earlier times
-	Books                    bool     // the person may book money that came or went
+	Head                     *tableHead
+	Past                     bool // the person may look at earlier times
+	Books                    bool // the person may book money that came or went
 }
 
 // entryRow is a movement. Its sign is that of the money that can be paid out.
@@ -67,10 +67,7 @@ func showWallet(v *visit) (any, error) {
 		Form: v.newForm(), Available: about.Available, Held: about.Held, Arrears: about.Arrears, Owed: about.Owed, Owes: !isZero(about.Arrears), OpenPayouts: about.OpenPayouts,
 		Kind: v.URL.Query().Get("kind"), Month: strings.TrimSpace(v.URL.Query().Get("month")), Past: v.can("get-past"), Books: v.can("credit-wallet"),
 	}
-	if v.can("create-export") {
-		view.Exports = exportFormats
-	}
-	filter := client.EntryFilter{On: client.Days{Month: view.Month}}
+	filter := client.EntryFilter{On: client.Days{Month: view.Month}, Totals: true}
 	for _, k := range entryKinds {
 		q := v.listQuery()
 		q.Set("kind", k.name)
@@ -84,9 +81,12 @@ func showWallet(v *visit) (any, error) {
 	}
 	page, err := v.merchant.WalletEntriesPage(v.Context(), filter, client.Page{Limit: entriesShown, Cursor: v.URL.Query().Get("cursor")}, v.fresh())
 	if err != nil {
-		return nil, err
+		return view, err
 	}
 	view.Pager = v.newPager(page.Next)
+	// Holds and releases move no money in or out, so they have no sum.
+	view.Head = v.totalsHead(page.Totals, []sumOf{{"wallet.kind.in", entryKinds[1].kinds}, {"wallet.kind.out", entryKinds[2].kinds}})
+	view.Head.Export = v.exportForm("wallet", hidden{"month", view.Month}, hidden{"kind", strings.Join(filter.Kinds, " ")})
 	for _, e := range page.Entries {
 		row := entryRow{Entry: e, At: v.at(e.EffectiveAt)}
 		switch e.Kind {

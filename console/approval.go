@@ -1,0 +1,39 @@
+package console
+
+import (
+	"net/url"
+	"slices"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+)
+
+// orderHistory is what an approver should know about a payout's order.
+type orderHistory struct {
+	Order  *types.Order // nil if its details are not stored
+	Others []recordRow  // its other payouts and refused requests, newest first
+	All    string       // address of the full list, if Others is not all of it
+}
+
+// historyShown keeps the approval's buttons within reach on a phone.
+const historyShown = 5
+
+// orderHistory is nil for a payout without an order.
+func (v *visit) orderHistory(p *types.Payout) (*orderHistory, error) {
+	if p.OrderNo == "" {
+		return nil, nil
+	}
+	h := &orderHistory{}
+	order, err := v.merchant.Order(v.Context(), p.OrderNo, v.fresh())
+	if err == nil {
+		h.Order = &order
+	} else if !client.IsNotFound(err) {
+		return nil, err
+	}
+	page, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{OrderNo: p.OrderNo}, client.Page{Limit: historyShown + 1}, v.fresh())
+	if page.Next != "" {
+		h.All = Root + "/records?search=" + url.QueryEscape(p.OrderNo)
+	}
+	h.Others = v.recordRows(slices.DeleteFunc(page.Payouts, func(other types.Payout) bool { return other.PayoutNo == p.PayoutNo }))
+	return h, err
+}

@@ -1,0 +1,75 @@
+package console
+
+import (
+	"cmp"
+	"net/url"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+)
+
+// searchPage finds payouts and orders by one value: the API decides what kind of value it is.
+// A user who is bound to no merchant searches all of them.
+var searchPage = page{
+	name: "search", path: "/search", needs: []string{"get-caller"},
+	get: showSearch,
+}
+
+// maxQuery is the longest value that the API searches for.
+const maxQuery = 128
+
+type searchView struct {
+	Query   string
+	Allowed bool
+	Head    *tableHead
+	Payouts []recordRow
+	Pager   *pager
+
+	profiles map[string]types.MerchantProfile // of the merchants among the results
+}
+
+func showSearch(v *visit) (any, error) {
+	view := &searchView{Query: strings.TrimSpace(v.URL.Query().Get("q")), Allowed: v.can("list-payouts"), profiles: map[string]types.MerchantProfile{}}
+	if view.Query == "" || !view.Allowed {
+		return view, nil
+	}
+	if utf8.RuneCountInString(view.Query) > maxQuery {
+		return view, v.wrongField("q", "search.long", "n", maxQuery)
+	}
+	scope, everywhere := v.merchant, v.caller.Merchant == ""
+	if everywhere {
+		scope = v.api.AllMerchants()
+	}
+	found, err := scope.PayoutsPage(v.Context(), client.PayoutFilter{Search: view.Query, Totals: true}, client.Page{Limit: recordsShown, Cursor: v.URL.Query().Get("cursor")}, v.fresh())
+	if err != nil {
+		return view, err
+	}
+	view.Head, view.Pager, view.Payouts = v.totalsHead(found.Totals, payoutSums()), v.newPager(found.Next), v.recordRows(found.Payouts)
+	for i := range view.Payouts {
+		if row := &view.Payouts[i]; everywhere {
+			row.Href += "?merchant=" + url.QueryEscape(row.Merchant)
+			row.Shop, row.Asked = view.atMerchant(v, row.Merchant, row.RequestedAt)
+		}
+	}
+	if len(view.Payouts) == 1 && strings.EqualFold(view.Payouts[0].PayoutNo, view.Query) {
+		return redirect(view.Payouts[0].Href), nil
+	}
+	return view, nil
+}
+
+// atMerchant returns a merchant's name, and a time in its zone, as its own pages show it.
+func (s *searchView) atMerchant(v *visit, id string, t *time.Time) (string, *moment) {
+	profile, known := s.profiles[id]
+	if !known && id != "" {
+		m, _ := v.api.Merchant(id).Get(v.Context()) // without it the result has the ID and UTC
+		profile, s.profiles[id] = m.Profile, m.Profile
+	}
+	there := *v
+	if zone, err := time.LoadLocation(profile.Zone); err == nil {
+		there.zone = zone
+	}
+	return cmp.Or(profile.Name, id), there.at(t)
+}
