@@ -88,7 +88,7 @@ func WriteLogins(ctx context.Context, h node.Home, by clock.Clock) error {
 // order can be paid for next.
 func Pages(h node.Home, m *node.Node) *console.Demo {
 	demo := &console.Demo{
-		Inbox: InboxPath,
+		Inbox: InboxPath, Sample: Shop,
 		Local: func(r *http.Request) bool { return local(r.RemoteAddr) && localName(r.Host) },
 		Order: func(ctx context.Context, merchant string) string {
 			n, err := NextOrder(ctx, m)

@@ -36,6 +36,11 @@ const (
 // Stock makes the demo's shop, or what of it is not there yet, and says again that
 // its orders are of yesterday: an order that is too old gets no payout.
 func Stock(ctx context.Context, h node.Home, m *node.Node) error {
+	return stock(ctx, h, m, time.Time{})
+}
+
+// stock is Stock for a shop that opened at a time; zero is now.
+func stock(ctx context.Context, h node.Home, m *node.Node, opened time.Time) error {
 	phones, err := m.Vault.Issue(ctx, vault.Phone, "13800138000", "13900139001")
 	if err != nil {
 		return err
@@ -59,7 +64,7 @@ func Stock(ctx context.Context, h node.Home, m *node.Node) error {
 		{"quota", Shop, owner, domain.SuggestedQuota(Agent, currency)},
 		{"credit", Shop, platform, domain.CreditWallet{Money: domain.Money{Minor: 1_000_00, Currency: currency}, Reference: "demo-top-up"}},
 	} {
-		receipt, err := m.Ledger.Do(ctx, ledger.Request{Merchant: step.merchant, Key: "demo:" + step.key, Actor: step.actor, Command: step.command})
+		receipt, err := m.Ledger.Do(ctx, ledger.Request{Merchant: step.merchant, Key: "demo:" + step.key, Actor: step.actor, EffectiveAt: opened, Command: step.command})
 		if errors.Is(err, ledger.ErrKeyReused) { // an earlier release's demo made it in its own way
 			continue
 		}

@@ -40,7 +40,7 @@ func (a *App) DemoCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "demo", Short: "Create a demo ledger from real retail data and serve it", Args: cobra.NoArgs,
 		Long: "Create a demo ledger from a year of a UK retailer's real orders and credits, in the directory\n" + demo.Home + " (or --home), and show outcomes, wallets, quotas and one payout's history. The data is\n" +
-			"built in. In a terminal, the command then serves the ledger locally with a test shop and suggests\n" +
+			"built in. In a terminal, the command then serves the ledger locally with a sample shop and suggests\n" +
 			"commands to try. Rerunning it changes nothing. Payouts use the sandbox rail, so no real money moves.",
 	}
 	cmd.Flags().BoolVar(&serve, "serve", false, "serve the ledger afterwards (default true in a terminal)")
@@ -80,7 +80,7 @@ func (a *App) demo(ctx context.Context) error {
 		}); err != nil {
 			return err
 		}
-		return demo.Stock(ctx, h, m)
+		return demo.StockWithHistory(ctx, h, m)
 	})
 	if err != nil {
 		return err
@@ -134,7 +134,7 @@ func failuresOf(rec records.Record) []domain.Failure {
 func pickStory(ctx context.Context, s *call.Session, f records.Filter, fits func(records.Record) bool) (*story.Story, error) {
 	var found records.Record
 	if _, err := records.Each(ctx, s.Node.DB, f, func(rec records.Record) error {
-		if found.Payout == "" && fits(rec) {
+		if found.Payout == "" && rec.Merchant != demo.Shop && fits(rec) {
 			found = rec
 		}
 		return nil
@@ -158,6 +158,9 @@ func agentUses(ctx context.Context, db *projections.DB) ([]agentUse, error) {
 	for u, err := range days {
 		if err != nil {
 			return nil, err
+		}
+		if u.Merchant == demo.Shop { // the report is about the real data
+			continue
 		}
 		c := domain.Currency(u.Currency)
 		use := by[[2]string{u.Merchant, u.Account}]

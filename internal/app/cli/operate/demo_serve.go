@@ -66,6 +66,8 @@ func (a *App) tellService(h node.Home, address, wanted string, order int) {
 	say("\nThe commands above also work while the server is running.")
 	say("\n%s\n", paint.Bold("Or in a browser, signed in as an agent of the shop: pay the customer of "+demo.Order(order)))
 	say("  %s%s/demo?as=agent\n", address, console.Root)
+	say("%s\n", paint.Bold("Or as its owner: four weeks of sample history, an approval, a break and a dispute"))
+	say("  %s%s/demo?as=owner\n", address, console.Root)
 	say("Press Ctrl-C to stop.")
 }
 

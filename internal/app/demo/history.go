@@ -1,0 +1,199 @@
+package demo
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/ledger"
+	"github.com/amends-ledger/amends/rails/sandbox"
+	"github.com/amends-ledger/amends/vault"
+)
+
+const (
+	historyDays = 28
+	day         = 24 * time.Hour
+	// sampleAgent shares the sample payouts with Agent, so that reports have two requesters.
+	sampleAgent = "sample-ben"
+	sampleNote  = "Sample data"
+	// payTimeout limits the wait for the sandbox rail, which normally pays within milliseconds.
+	payTimeout = time.Minute
+)
+
+// StockWithHistory is Stock, and gives a new shop four weeks of sample payouts, a pending
+// approval, a break and a dispute. A shop that exists keeps the history that it has.
+func StockWithHistory(ctx context.Context, h node.Home, m *node.Node) error {
+	exists := false
+	if err := m.Ledger.View(ctx, Shop, func(shop *domain.Merchant) { exists = shop.Registered }); err != nil {
+		return err
+	}
+	if exists {
+		return Stock(ctx, h, m)
+	}
+	s := &sampler{m: m, now: time.Now().UTC().Truncate(time.Second)}
+	opened := s.now.Add(-(historyDays + 2) * day) // a phone needs a day before it is exempt from codes
+	if err := stock(ctx, h, m, opened); err != nil {
+		return err
+	}
+	if err := s.write(ctx, h, opened); err != nil {
+		return fmt.Errorf("create the demo shop's sample history: %w", err)
+	}
+	return nil
+}
+
+// sample is a made-up payout request.
+type sample struct {
+	at    time.Time // zero: now
+	agent string
+	terms domain.PayoutTerms
+}
+
+// sampler writes the sample history.
+type sampler struct {
+	m    *node.Node
+	now  time.Time
+	sent int // commands so far, for their keys
+}
+
+var (
+	samplePlatform = domain.Actor{Role: domain.RolePlatform, ID: "demo"}
+	sampleOwner    = domain.Actor{Role: domain.RoleOwner, ID: Owner}
+	// The lengths have no common factor, so that days and payouts differ without randomness.
+	samplesPerDay = []int{1, 2, 1, 3, 2, 0, 1, 2, 3}
+	sampleAmounts = []int64{8_00, 12_50, 5_00, 18_00, 6_80, 15_00, 9_90, 20_00, 3_50, 10_00, 14_20}
+	sampleReasons = []string{domain.ReasonShipping, domain.ReasonPriceDifference, domain.ReasonQuality, domain.ReasonShipping, domain.ReasonActivity}
+)
+
+func yuan(minor int64) domain.Money { return domain.Money{Minor: minor, Currency: currency} }
+
+func (s *sampler) write(ctx context.Context, h node.Home, opened time.Time) error {
+	all, err := s.placeOrders(ctx, h)
+	if err != nil {
+		return err
+	}
+	if err := s.prepare(ctx, opened); err != nil {
+		return err
+	}
+	paid, pending := all[:len(all)-1], all[len(all)-1]
+	numbers := make([]string, len(paid))
+	for i, one := range paid {
+		if numbers[i], err = s.request(ctx, one); err != nil {
+			return err
+		}
+		if err := s.awaitPayment(ctx); err != nil {
+			return err
+		}
+	}
+	disputed, differing := len(paid)-5, len(paid)-8
+	at := paid[differing].at
+	for _, step := range []struct {
+		actor   domain.Actor
+		command domain.Command
+	}{
+		{sampleOwner, domain.SetSMSExemption{Max: yuan(0)}}, // what people try themselves needs a code
+		{sampleOwner, domain.OpenDispute{Payout: numbers[disputed], Why: sampleNote + ": the customer expected a larger amount"}},
+		{samplePlatform, domain.ImportStatement{
+			Statement: "sample-statement", Rail: sandbox.Name, From: at, To: at.Add(time.Minute), Currency: currency,
+			Lines: []domain.StatementLine{{Reference: numbers[differing], Money: yuan(paid[differing].terms.Money.Minor + 1_00), Outcome: domain.LinePaid}},
+		}},
+	} {
+		if _, err := s.do(ctx, step.actor, time.Time{}, step.command); err != nil {
+			return err
+		}
+	}
+	_, err = s.request(ctx, pending)
+	return err
+}
+
+// placeOrders stores an order for each sample and returns the samples, oldest first. The last
+// one is above the agent's quota, on the order of the one before it.
+func (s *sampler) placeOrders(ctx context.Context, h node.Home) (all []sample, err error) {
+	var accounts []string
+	for ago := historyDays - 1; ago >= 0; ago-- {
+		for left := samplesPerDay[(ago+1)%len(samplesPerDay)]; left > 0; left-- {
+			n := len(all)
+			accounts = append(accounts, fmt.Sprintf("sample-%d@example.com", n+1))
+			all = append(all, sample{
+				at: s.now.Add(-time.Duration(ago)*day - time.Duration(left)*7*time.Minute), agent: []string{sampleAgent, Agent, sampleAgent}[n%3],
+				terms: domain.PayoutTerms{
+					Money: yuan(sampleAmounts[n%len(sampleAmounts)]), Reason: sampleReasons[n%len(sampleReasons)], Entry: "console",
+					OrderNo: fmt.Sprintf("sample-%03d", n+1), InternalNote: sampleNote,
+				},
+			})
+		}
+	}
+	customers, err := s.m.Vault.Issue(ctx, vault.Customer, accounts...)
+	if err != nil {
+		return nil, err
+	}
+	facts := make([]domain.OrderFacts, len(all))
+	for i := range all {
+		t := &all[i].terms
+		facts[i] = domain.OrderFacts{ID: t.OrderNo, State: "completed", Customer: customers[i].Pseudonym, PlacedAt: all[i].at.Add(-day), Total: yuan(99_00 + t.Money.Minor*10), Refunded: yuan(0)}
+		t.Order, t.Customer = &facts[i], &customers[i]
+	}
+	large := sample{agent: sampleAgent, terms: all[len(all)-1].terms}
+	large.terms.Money, large.terms.Reason, large.terms.InternalNote = yuan(68_00), domain.ReasonGoodsPayment, sampleNote+": one item arrived broken"
+	table, err := h.OpenOrders(ctx, s.m.Store)
+	if err != nil {
+		return nil, err
+	}
+	_, err = table.Put(ctx, Shop, facts...)
+	return append(all, large), errors.Join(err, table.Close())
+}
+
+// prepare adds the second agent and the money, and exempts the samples from SMS codes.
+func (s *sampler) prepare(ctx context.Context, at time.Time) error {
+	phones, err := s.m.Vault.Issue(ctx, vault.Phone, "13900139009")
+	if err != nil {
+		return err
+	}
+	for _, command := range []domain.Command{
+		domain.AddAgent{Agent: domain.Operator{ID: sampleAgent, Phone: phones[0]}},
+		domain.GrantPermissions{Agent: sampleAgent, Permissions: []string{domain.PermissionView, domain.PermissionInitiate, domain.PermissionExport}},
+		domain.SuggestedQuota(sampleAgent, currency),
+		domain.SetSMSExemption{Max: yuan(20_00)},
+	} {
+		if _, err := s.do(ctx, sampleOwner, at, command); err != nil {
+			return err
+		}
+	}
+	_, err = s.do(ctx, samplePlatform, at, domain.CreditWallet{Money: yuan(1_000_00), Reference: "sample-top-up"})
+	return err
+}
+
+func (s *sampler) request(ctx context.Context, one sample) (payout string, err error) {
+	receipt, err := s.do(ctx, domain.Actor{Role: domain.RoleAgent, ID: one.agent}, one.at, domain.RequestPayout{PayoutTerms: one.terms})
+	return receipt.Payout(), err
+}
+
+func (s *sampler) do(ctx context.Context, actor domain.Actor, at time.Time, command domain.Command) (ledger.Receipt, error) {
+	s.sent++
+	receipt, err := s.m.Ledger.Do(ctx, ledger.Request{Merchant: Shop, Key: fmt.Sprint("demo:sample:", s.sent), Actor: actor, EffectiveAt: at, Command: command})
+	if err == nil && receipt.Refusal() != nil {
+		err = receipt.Refusal()
+	}
+	return receipt, err
+}
+
+// awaitPayment waits until no payout is open, so that the wallet's entries are in order of time.
+func (s *sampler) awaitPayment(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, payTimeout)
+	defer cancel()
+	tick := time.NewTicker(time.Millisecond)
+	defer tick.Stop()
+	for {
+		open := false
+		if err := s.m.Ledger.View(ctx, Shop, func(shop *domain.Merchant) { open = shop.OpenPayouts > 0 }); err != nil || !open {
+			return err
+		}
+		select {
+		case <-tick.C:
+		case <-ctx.Done():
+			return fmt.Errorf("wait for the sandbox rail: %w", ctx.Err())
+		}
+	}
+}
