@@ -203,4 +203,31 @@ func (h *homeView) addQuota(v *visit) error {
 	return err
 }
 
-func (h *homeView) addQueues(v *visit) error { return nil }
+// queueCounted is how far a queue is counted; a longer one is shown as "50+".
+const queueCounted = 50
+
+// addQueues counts what waits across all merchants.
+func (h *homeView) addQueues(v *visit) error {
+	if !v.open(&queuesPage) {
+		return nil
+	}
+	for _, kind := range queueKinds {
+		found, err := v.api.Queue(v.Context(), kind, client.Page{Limit: queueCounted}, v.fresh())
+		if err != nil {
+			return err
+		}
+		task := v.taskRow(types.Task{Kind: kind})
+		row := attentionRow{What: task.What, Href: Root + queuesPage.path + "?kind=" + kind, Tone: task.Tone, Count: len(found.Tasks), More: found.Next != ""}
+		if kind == "break" {
+			unassigned, err := v.unassignedBreaks()
+			if err != nil {
+				return err
+			}
+			row.Count += len(unassigned)
+		}
+		if row.Count > 0 {
+			h.Attention = append(h.Attention, row)
+		}
+	}
+	return nil
+}
