@@ -85,7 +85,8 @@ func (f *ringFile) after(p Principal, now time.Time) time.Time {
 }
 
 func (c revokedFrom) covers(p Principal) bool {
-	return (c.Subject == "" || c.Subject == p.Subject) && (c.Merchant == "" || c.Merchant == p.Merchant)
+	role, subject := c.account()
+	return (role == "" || role == p.Role) && (subject == "" || subject == p.Subject) && (c.Merchant == "" || c.Merchant == p.Merchant)
 }
 
 // StepUp makes a short-lived token for a principal who has just proved a second

@@ -22,8 +22,8 @@ type Mapping struct {
 	// Role is the claim with one value or a list of them, default amends_role.
 	Role []string
 	// Roles says which role each value stands for. A value that is not here gives
-	// none, and a token whose values give two different roles is refused. A
-	// provider can give no role that is not here: this is required.
+	// none, and a token whose values give two different roles is refused, except by
+	// Verifier.VerifyLogin. A provider can give no role that is not here: this is required.
 	Roles map[string]domain.Role
 	// Merchant is the claim with the merchant's id, default amends_merchant.
 	Merchant []string
@@ -97,27 +97,34 @@ func (m Mapping) read(claims members) (p Principal, no *Refusal) {
 }
 
 func (m Mapping) role(claims members) (domain.Role, *Refusal) {
+	all, no := m.roles(claims)
+	switch {
+	case no != nil:
+		return "", no
+	case len(all) > 1:
+		return "", refuse(BadClaims, "token maps to two roles, %s and %s", all[0], all[1])
+	}
+	return all[0], nil
+}
+
+// roles returns the distinct roles that the claims map to: at least one.
+func (m Mapping) roles(claims members) ([]domain.Role, *Refusal) {
 	at, name, err := claims.at(m.Role)
 	var values []string
 	if err == nil {
 		values, err = at.texts(name)
 	}
 	if err != nil {
-		return "", refuse(BadClaims, "%v", err)
+		return nil, refuse(BadClaims, "%v", err)
 	}
-	var found domain.Role
+	var found []domain.Role
 	for _, v := range values {
-		role, ok := m.Roles[v]
-		if !ok {
-			continue
+		if role, ok := m.Roles[v]; ok && !slices.Contains(found, role) {
+			found = append(found, role)
 		}
-		if found != "" && found != role {
-			return "", refuse(BadClaims, "token maps to two roles, %s and %s", found, role)
-		}
-		found = role
 	}
-	if found == "" {
-		return "", refuse(BadClaims, "token maps to no Amends role")
+	if found == nil {
+		return nil, refuse(BadClaims, "token maps to no Amends role")
 	}
 	return found, nil
 }

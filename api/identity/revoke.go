@@ -23,14 +23,19 @@ func (r *Ring) change(ctx context.Context, change func(*ringFile) error) error {
 		}
 		return f.encode()
 	})
-	// Whatever happened: what is there now is what counts, in this process at once.
+	r.reload() // whatever happened, this process sees the stored state at once
+	return err
+}
+
+// reload reads the file, however recently it was read.
+func (r *Ring) reload() *ringState {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	raw, readErr := r.file.Read()
-	s := r.latest.Load().of(raw, readErr)
+	raw, err := r.file.Read()
+	s := r.latest.Load().of(raw, err)
 	s.looked = r.clock.Now()
 	r.latest.Store(s)
-	return err
+	return s
 }
 
 // RevokeToken voids one token by its id, also one of a provider, and tells whether
@@ -67,23 +72,7 @@ func (r *Ring) RevokeAll(ctx context.Context, subject, merchant string) error {
 	if subject == "" && merchant == "" {
 		return fmt.Errorf("revoke all: %w: specify a subject or a merchant", ErrGrant)
 	}
-	err := r.change(ctx, func(f *ringFile) (err error) {
-		cut := revokedFrom{subject, merchant, r.now()}
-		for _, t := range f.Tokens { // one that was issued in the second of an earlier revocation has the next one's time
-			if cut.covers(Principal{Subject: t.Subject, Merchant: t.Merchant}) && t.Issued.After(cut.UpTo) {
-				cut.UpTo = t.Issued
-			}
-		}
-		for _, c := range f.Cutoffs { // a clock that was set back must not shorten an earlier one
-			if c.Subject == subject && c.Merchant == merchant && c.UpTo.After(cut.UpTo) {
-				cut.UpTo = c.UpTo
-			}
-		}
-		f.Cutoffs = slices.DeleteFunc(f.Cutoffs, func(c revokedFrom) bool { return c.Subject == subject && c.Merchant == merchant })
-		f.Cutoffs, err = makeRoom(f.Cutoffs, maxListed, func(c revokedFrom) bool { return r.over(c.UpTo) })
-		f.Cutoffs = append(f.Cutoffs, cut)
-		return err
-	})
+	err := r.change(ctx, func(f *ringFile) error { return f.addCutoff(r, revokedFrom{subject, merchant, r.now()}) })
 	if err != nil {
 		return fmt.Errorf("revoke all tokens of subject %q, merchant %q: %w", subject, merchant, err)
 	}
@@ -94,7 +83,7 @@ func (r *Ring) RevokeAll(ctx context.Context, subject, merchant string) error {
 // a ring from a backup, which lacks later revocations.
 func (r *Ring) RevokeUpTo(ctx context.Context, t time.Time) error {
 	t = t.UTC().Truncate(time.Second)
-	if s := r.look(r.clock.Now()); r.over(t) || s.err == nil && !s.upTo[[2]string{}].Before(t) {
+	if s := r.look(r.clock.Now()); r.over(t) || s.err == nil && !s.upTo[cutoffKey{}].Before(t) {
 		return nil
 	}
 	err := r.change(ctx, func(f *ringFile) (err error) {

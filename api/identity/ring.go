@@ -77,7 +77,7 @@ type ringState struct {
 	file   *ringFile
 	keys   map[string]*ringPublic
 	ids    map[string]bool
-	upTo   map[[2]string]time.Time // by subject and merchant, either may be ""
+	upTo   map[cutoffKey]time.Time
 }
 
 type ringPublic struct {
@@ -168,7 +168,7 @@ func (s *ringState) of(raw []byte, err error) *ringState {
 	if err != nil {
 		return &ringState{err: fmt.Errorf("read key ring: %w", err)}
 	}
-	next := &ringState{raw: raw, file: f, keys: map[string]*ringPublic{}, ids: map[string]bool{}, upTo: map[[2]string]time.Time{}}
+	next := &ringState{raw: raw, file: f, keys: map[string]*ringPublic{}, ids: map[string]bool{}, upTo: map[cutoffKey]time.Time{}}
 	for _, k := range f.Keys {
 		next.keys[k.ID] = &ringPublic{
 			publicKey: publicKey{kid: k.ID, algs: []string{ringAlgorithm}, raw: ed25519.PublicKey(k.Public)},
@@ -182,7 +182,8 @@ func (s *ringState) of(raw []byte, err error) *ringState {
 		next.ids[id.ID] = true
 	}
 	for _, c := range f.Cutoffs {
-		who := [2]string{c.Subject, c.Merchant}
+		role, subject := c.account()
+		who := cutoffKey{role, subject, c.Merchant}
 		if c.UpTo.After(next.upTo[who]) {
 			next.upTo[who] = c.UpTo
 		}

@@ -89,9 +89,11 @@ func (r *Ring) revoked(now time.Time, p Principal) *Refusal {
 	if p.Method != MethodBuiltIn { // by another clock than the revocation
 		issued = issued.Add(-Leeway)
 	}
-	for _, who := range [...][2]string{{p.Subject, p.Merchant}, {p.Subject, ""}, {"", p.Merchant}, {}} {
+	for _, who := range [...]cutoffKey{
+		{p.Role, p.Subject, p.Merchant}, {p.Role, p.Subject, ""}, {"", p.Subject, p.Merchant}, {"", p.Subject, ""}, {"", "", p.Merchant}, {},
+	} {
 		if upTo, there := s.upTo[who]; there && !issued.After(upTo) {
-			return refuse(Revoked, "all tokens of subject %s, merchant %s issued up to %s", shown(who[0]), shown(who[1]), upTo.Format(time.RFC3339))
+			return refuse(Revoked, "all tokens of subject %s, merchant %s issued up to %s", shown(who.subject), shown(who.merchant), upTo.Format(time.RFC3339))
 		}
 	}
 	return nil

@@ -92,32 +92,44 @@ func (v *Verifier) Verify(ctx context.Context, token string) (Principal, error) 
 // Until the signature is found right, the token's own word is used for one thing:
 // to find the key that it must be signed with.
 func (v *Verifier) read(ctx context.Context, now time.Time, token string) (*verified, *Refusal) {
-	c, r := parse(token)
+	c, by, key, r := v.checkSignature(ctx, now, token)
 	if r != nil {
 		return nil, r
 	}
-	iss, err := c.claims.text("iss")
-	if err != nil {
-		return nil, refuse(Malformed, "claims: %v", err)
-	}
-	by := v.issuers[iss]
-	if by == nil {
-		return nil, refuse(UnknownIssuer, "issuer %s", shown(iss))
-	}
-	key, r := by.find(ctx, now, c.kid)
+	p, life, r := principalOf(by, c)
 	if r != nil {
-		return nil, r
-	}
-	if r := key.verify(c); r != nil {
-		return nil, r
-	}
-	p, life, r := by.read(c)
-	if r != nil {
-		return nil, r
-	}
-	p.Issuer, p.IssuedAt, p.ExpiresAt = iss, life.issued, life.expires
-	if r := checkPrincipal(p); r != nil {
 		return nil, r
 	}
 	return &verified{by: by, key: key, lifetime: life, principal: p}, nil
+}
+
+func (v *Verifier) checkSignature(ctx context.Context, now time.Time, token string) (*compact, issuer, *publicKey, *Refusal) {
+	c, r := parse(token)
+	if r != nil {
+		return nil, nil, nil, r
+	}
+	iss, err := c.claims.text("iss")
+	if err != nil {
+		return nil, nil, nil, refuse(Malformed, "claims: %v", err)
+	}
+	by := v.issuers[iss]
+	if by == nil {
+		return nil, nil, nil, refuse(UnknownIssuer, "issuer %s", shown(iss))
+	}
+	key, r := by.find(ctx, now, c.kid)
+	if r != nil {
+		return nil, nil, nil, r
+	}
+	return c, by, key, key.verify(c)
+}
+
+// principalOf reads the claims of a token whose signature is valid.
+func principalOf(by issuer, c *compact) (Principal, lifetime, *Refusal) {
+	p, life, r := by.read(c)
+	if r != nil {
+		return p, life, r
+	}
+	p.Issuer, _ = c.claims.text("iss") // checkSignature has read it
+	p.IssuedAt, p.ExpiresAt = life.issued, life.expires
+	return p, life, checkPrincipal(p)
 }
