@@ -31,10 +31,7 @@ func (s *Server) agentRoutes() {
 	register(s, huma.Operation{
 		OperationID: "add-agent", Method: http.MethodPost, Path: path, Summary: "Add an agent with no permissions",
 		Tags: []string{"agents"}, Errors: commandErrors,
-	}, changing(s, func(ctx context.Context, c *call, b *types.Operator) (domain.Command, error) {
-		phone, err := s.phone(ctx, c, "phone", &b.Phone)
-		return domain.AddAgent{Agent: domain.Operator{ID: b.ID, Phone: phone}}, err
-	}))
+	}, s.addAgent)
 	register(s, huma.Operation{
 		OperationID: "grant-permissions", Method: http.MethodPatch, Path: path + "/{agent}", Summary: "Set an agent's permissions",
 		Description: "An agent needs the view, initiate and export permissions to request a payout.", Tags: []string{"agents"}, Errors: commandErrors,
@@ -48,26 +45,14 @@ func (s *Server) agentRoutes() {
 	})
 	register(s, huma.Operation{
 		OperationID: "remove-agent", Method: http.MethodDelete, Path: path + "/{agent}", Summary: "Remove an agent",
-		Tags: []string{"agents"}, Errors: commandErrors,
-	}, func(ctx context.Context, c *call, in *struct {
-		OfAgent
-		Keyed
-	},
-	) (*written[types.Changed], error) {
-		return s.change(ctx, c, in.Key, domain.RemoveAgent{Agent: in.Agent})
-	})
+		Tags: []string{"agents"}, Errors: commandErrors, Description: "Also ends the agent's tokens, sessions, invitation and login.",
+	}, s.removeAgent)
 	register(s, huma.Operation{
 		OperationID: "change-phone", Method: http.MethodPut, Path: "/v1/merchants/{merchant}/phone",
 		Summary: "Change an account's phone number", Tags: []string{"agents"}, Errors: commandErrors,
-		Description: "Verification codes are sent to the new number. For the next 24 hours, every payout by this account requires SMS confirmation.",
-	}, changing(s, func(ctx context.Context, c *call, b *types.Phone) (domain.Command, error) {
-		phone, err := s.phone(ctx, c, "phone", &b.Phone)
-		whose := cmp.Or(b.Account, c.actor.ID)
-		if err == nil && whose == "" && c.actor.Role == domain.RoleOwner {
-			err = s.o.Ledger.View(ctx, c.merchant, func(m *domain.Merchant) { whose = m.Owner.ID })
-		}
-		return domain.ChangePhone{Account: whose, Phone: phone}, err
-	}))
+		Description: "Verification codes are sent to the new number. For the next 24 hours, every payout by this account requires SMS confirmation. " +
+			"All tokens and sessions of the account end, including the caller's own.",
+	}, s.changePhone)
 	s.quotaRoutes()
 }
 

@@ -38,6 +38,7 @@ type call struct {
 	zone      string // of a merchant that this call registers
 	epoch     string // of the positions that the caller sends; "" if it does not say
 	owned     bool   // the caller has the ledger's folder
+	remote    string // address of a caller without a token; "" for one on this machine
 }
 
 type callKey struct{}
@@ -60,6 +61,9 @@ const actorHeader = "Amends-Actor"
 func register[I, O any](s *Server, op huma.Operation, handle func(context.Context, *call, *I) (*O, error)) {
 	entry := access.Of(op.OperationID)
 	op.Security = []map[string][]string{{"token": {}}}
+	if entry.Scope == access.Open {
+		op.Security = []map[string][]string{}
+	}
 	if op.MaxBodyBytes == 0 {
 		op.MaxBodyBytes = maxBody
 	}
@@ -150,7 +154,7 @@ func (s *Server) enter(r *http.Request, entry access.Entry, merchant string, gat
 		}
 		hold()
 	}
-	gated = gated && s.o.Gate != nil && !own
+	gated = gated && s.o.Gate != nil && !own && entry.Scope != access.Open // logins have their own queue, and must not crowd out payouts
 	if gated && s.o.Gate.Enter(r.Context()) != nil {
 		return nil, overloaded()
 	}
@@ -177,6 +181,9 @@ func (c *call) leave() {
 
 // admit tells who calls and whether they may, before anything of the body is read.
 func (s *Server) admit(r *http.Request, entry access.Entry, merchant string) (*call, *problem) {
+	if entry.Scope == access.Open {
+		return s.admitAnonymous(r)
+	}
 	if owned(r.Context()) {
 		return s.admitOwner(r, entry, merchant)
 	}

@@ -29,15 +29,18 @@ func (s *Server) getCaller(ctx context.Context, c *call, _ *struct{}) (*bodyOf[t
 	out := types.Caller{
 		Role: string(p.Role), Subject: p.Subject, Merchant: p.Merchant, ExpiresAt: moment(p.ExpiresAt), SecondFactorAt: moment(p.SecondFactorAt), Position: int64(tail),
 	}
+	if err := s.describeSession(ctx, c, &out); err != nil {
+		return nil, err
+	}
 	if p.Merchant == "" {
-		out.Operations = open(c, nil)
+		out.Operations = s.configured(open(c, nil))
 		return &bodyOf[types.Caller]{out}, nil
 	}
 	err = s.o.Ledger.View(ctx, p.Merchant, func(m *domain.Merchant) {
 		if a := m.Agents[c.actor.ID]; p.Role == domain.RoleAgent && a != nil && !a.Removed {
 			out.Permissions = slices.Clone(a.Permissions)
 		}
-		out.Operations = open(c, m)
+		out.Operations = s.configured(open(c, m))
 	})
 	return &bodyOf[types.Caller]{out}, err
 }

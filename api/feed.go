@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"io"
 	"net/http"
 	"strconv"
@@ -15,11 +16,9 @@ import (
 	"github.com/danielgtaylor/huma/v2/adapters/humago"
 
 	"github.com/amends-ledger/amends/api/access"
-	"github.com/amends-ledger/amends/api/identity"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/epochs"
 	"github.com/amends-ledger/amends/vault"
 )
@@ -172,6 +171,9 @@ func (f *feed) run(hc huma.Context) {
 	defer end()
 	f.request = r
 	err := f.send(ctx)
+	if errors.Is(err, errFeedRevoked) && !f.follow {
+		panic(http.ErrAbortHandler) // a part must not look like the whole
+	}
 	if err != nil && ctx.Err() == nil && !errors.Is(err, errFeedEnds) {
 		// The status is long gone: the connection breaks, and the client comes back
 		// with the last position it has.
@@ -182,6 +184,9 @@ func (f *feed) run(hc huma.Context) {
 
 // errFeedEnds ends a subscription that has sent what was asked for.
 var errFeedEnds = errors.New("feed ends")
+
+// errFeedRevoked ends a feed whose token was revoked.
+var errFeedRevoked = fmt.Errorf("%w: the token was revoked", errFeedEnds)
 
 func (f *feed) send(ctx context.Context) error {
 	if !f.follow {
@@ -255,19 +260,6 @@ func (f *feed) sendPast(ctx context.Context) error {
 // with it and goes on from the files.
 const feedBuffer = 256
 
-// still tells whether the reader may go on: a token that was revoked, and an owner
-// who is none any more, see nothing further than a ping later.
-func (f *feed) still(ctx context.Context) bool {
-	s := f.server
-	if f.call.owned {
-		return true
-	}
-	if _, err := s.identify(ctx, f.request.Header); err != nil {
-		return identity.KindOf(err) == identity.Unavailable || errors.Is(err, clock.ErrJumped) // nobody's fault
-	}
-	return s.standing(ctx, f.entry, f.call) == nil
-}
-
 // connected lets the client see at once that it is connected. Compression holds the
 // headers back until there is something to compress.
 func (f *feed) connected() error {
@@ -301,6 +293,9 @@ const wholeLines = "amends-client"
 func (f *feed) event(rec *eventstore.Recorded) error {
 	if f.stream != "" && rec.Stream != f.stream {
 		return nil
+	}
+	if f.revoked() {
+		return errFeedRevoked
 	}
 	e, err := stored(rec)
 	if err != nil {

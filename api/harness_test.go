@@ -185,6 +185,7 @@ func openWorld(t testing.TB, several bool, change func(*Options)) *world {
 		NextSend: sender.NextSend, SendVerdict: sender.SendVerdict,
 		Version: "test", Log: slog.New(slog.NewJSONHandler(w.log, &slog.HandlerOptions{Level: slog.LevelDebug})),
 	}
+	w.addUsers(&o)
 	w.options = o
 	change(&o)
 	w.serve(o)

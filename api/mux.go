@@ -14,9 +14,9 @@ import (
 // verbs are the last part of paths such as /payouts/P1:confirm. http.ServeMux knows
 // no wildcard within a segment, so that the verb is a segment of its own there.
 var verbs = []string{
-	"approve", "batch", "book", "cancel", "check", "close", "confirm", "disable", "enable", "erase", "rebuild", "reject", "renew", "replay", "resend", "resolve", "resume", "reveal",
+	"accept", "approve", "batch", "book", "cancel", "check", "close", "confirm", "disable", "enable", "erase", "rebuild", "reject", "renew", "replay", "resend", "resolve", "resume", "reveal",
 	"reissue-link", "revoke-link", "show-link",
-	"settle", "step-up", "suspend", "test", "verify",
+	"settle", "step-up", "suspend", "switch", "test", "verify",
 }
 
 // verbMux is a ServeMux for paths with verbs.

@@ -216,6 +216,7 @@ func tags() (all []*huma.Tag) {
 		{"quotas", "Payout limits per agent."},
 		{"sms-exemption", "The amount up to which payouts skip SMS confirmation."},
 		{"second-factor", "Two-factor authentication (TOTP) for owners."},
+		{"users", "Logins, invitations, sessions and API tokens."},
 		{"webhooks", "Endpoints that receive a merchant's events."},
 		{"policies", "Versioned platform rules and limits."},
 		{"statements", "Reconciliation of rail statements, and the breaks it finds."},

@@ -51,6 +51,22 @@ var notRepeatable = map[string]string{
 	"order-rail-fault":          "it acts on the demo rail's book",
 	"clear-rail-faults":         "it acts on the demo rail's book",
 
+	// Logins and tokens are outside the log.
+	"log-in":                 "its token is shown once",
+	"check-invitation":       "it only reads",
+	"accept-invitation":      "a link works once",
+	"end-session":            "a session ends once",
+	"switch-role":            "it stores nothing",
+	"change-password":        "it needs the current password",
+	"invite-member":          "its link is shown once, and replaces the earlier one",
+	"invite-platform-member": "its link is shown once, and replaces the earlier one",
+	"reset-password":         "its link is shown once, and replaces the earlier one",
+	"remove-member":          "a role is removed once",
+	"remove-platform-member": "a role is removed once",
+	"assume-ownership":       "a login has a role once",
+	"issue-token":            "its token is shown once",
+	"revoke-token":           "a token is revoked once",
+
 	// The ledger derives the keys of these.
 	"resume-ledger":          "a recovery ends once",
 	"open-unassigned-break":  "a transaction opens one break",

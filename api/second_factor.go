@@ -43,11 +43,15 @@ func (s *Server) factorRoutes() {
 		if err != nil {
 			return nil, err
 		}
-		current := ""
-		if in.Body != nil {
-			current = in.Body.Current
+		body := cmp.Or(in.Body, &types.SecondFactorEnrol{})
+		state, err := s.o.Factors.State(ctx, who)
+		if err == nil && !state.Enrolled { // or anybody at an open session could enrol a device, and pass every check with it
+			err = s.verifyOwner(ctx, c, body.Verification)
 		}
-		e, err := s.o.Factors.Begin(ctx, who, current)
+		if err != nil {
+			return nil, err
+		}
+		e, err := s.o.Factors.Begin(ctx, who, body.Current)
 		if err != nil {
 			return nil, factorProblem(err, s.o.Clock.Now())
 		}

@@ -14,6 +14,7 @@ import (
 
 	"github.com/amends-ledger/amends/agreement"
 	"github.com/amends-ledger/amends/api/identity"
+	"github.com/amends-ledger/amends/api/internal/users"
 	"github.com/amends-ledger/amends/api/limit"
 	"github.com/amends-ledger/amends/api/totp"
 	"github.com/amends-ledger/amends/api/types"
@@ -66,6 +67,9 @@ type Options struct {
 	Vault       *vault.Vault
 	Orders      Orders
 	Tokens      Tokens
+	// Users opens the stores of logins, sessions and tokens, on first use. Optional: nobody logs in
+	// with a password, and removing an agent or changing a phone revokes no token.
+	Users func(context.Context) (UserStores, error)
 	// Factors are the owners' second factors, and StepUp makes the tokens that say
 	// that one was proved. Both are optional: without them no owner has one.
 	Factors *totp.Guard
@@ -176,6 +180,8 @@ type Server struct {
 	zones    *zoneCache
 	pre      *preconditions
 	body     time.Duration // in which a body has to arrive
+
+	directory lazyUsers
 }
 
 // New makes a server of its parts. It starts nothing, except that with a Cluster it takes on
@@ -285,6 +291,9 @@ func (s *Server) identify(ctx context.Context, h http.Header) (identity.Principa
 		return identity.Principal{}, err
 	}
 	p, err := s.o.Tokens.Verify(ctx, token)
+	if err == nil && users.IsSession(p) {
+		err = s.verifySession(ctx, p)
+	}
 	switch identity.KindOf(err) {
 	case identity.Expired, identity.NotYet, identity.FromFuture: // a good token may look like that by a wrong clock
 		if jumped := s.o.Jumped(); jumped != nil {

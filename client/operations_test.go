@@ -24,7 +24,7 @@ import (
 // covered are the tags of the OpenAPI document whose every operation is a method here.
 var covered = []string{
 	"payouts", "merchants", "service", "agents", "quotas", "policies", "sms-exemption", "wallet", "orders", "disputes", "events",
-	"exports", "statements", "audit", "rails", "second-factor", "statistics", "webhooks",
+	"exports", "statements", "audit", "rails", "second-factor", "statistics", "users", "webhooks",
 }
 
 // seen notes which operations of a server are called.
@@ -66,6 +66,7 @@ func TestOperations(t *testing.T) {
 	evidence(ctx, t, boss, as(auditor))
 	hooks(ctx, t, boss, market.Merchant("m1"))
 	factor(ctx, t, boss, as, market.Merchant("m1"))
+	logins(ctx, t, as)
 	lostPayouts(ctx, t, market)
 
 	document := w.server.OpenAPI()

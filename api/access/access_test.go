@@ -110,7 +110,7 @@ func TestDefaultIsDeny(t *testing.T) {
 			open = append(open, e.Operation)
 		}
 	}
-	if got := strings.Join(open, " "); got != "healthz readyz get-sandbox metrics openapi docs verifier" {
+	if got := strings.Join(open, " "); got != "healthz readyz get-sandbox metrics openapi docs verifier log-in check-invitation accept-invitation" {
 		t.Errorf("open without a token: %s", got)
 	}
 	defer func() {

@@ -46,6 +46,12 @@ func reconciling(e Entry) Entry {
 // linkManagers can revoke and reissue claim links.
 var linkManagers = []domain.Role{domain.RolePlatform, domain.RoleOwner, domain.RoleAgent}
 
+// managing is an entry that changes who can log in at a merchant. A platform token for one merchant
+// cannot act for its owner, so it must not be able to invite itself as one.
+func managing(operation string, roles []domain.Role, factor bool) Entry {
+	return Entry{Operation: operation, Scope: Merchant, Roles: roles, PlatformWide: platform, SecondFactor: factor}
+}
+
 var entries = []Entry{
 	// What machines ask before they know anything.
 	{Operation: "healthz", Scope: Open},
@@ -97,6 +103,26 @@ var entries = []Entry{
 	command("enable-quota", Merchant, owner, "EnableQuota", yes),
 	command("disable-quota", Merchant, owner, "DisableQuota", not),
 	command("remove-quota", Merchant, owner, "RemoveQuota", not),
+
+	// Logins and tokens.
+	{Operation: "log-in", Scope: Open},
+	{Operation: "check-invitation", Scope: Open},
+	{Operation: "accept-invitation", Scope: Open},
+	plain("list-sessions", Shared, anybody, noRight),
+	plain("end-session", Shared, anybody, noRight),
+	plain("switch-role", Shared, anybody, noRight),
+	plain("change-password", Shared, anybody, noRight),
+	plain("list-members", Merchant, both, noRight),
+	managing("invite-member", both, yes),
+	managing("remove-member", both, not),
+	managing("assume-ownership", platform, not),
+	plain("list-all-members", Whole, platform, noRight),
+	plain("invite-platform-member", Whole, platform, noRight),
+	plain("remove-platform-member", Whole, platform, noRight),
+	plain("reset-password", Whole, platform, noRight),
+	plain("list-tokens", Whole, platform, noRight),
+	plain("issue-token", Whole, platform, noRight),
+	plain("revoke-token", Whole, platform, noRight),
 
 	// The owner's second factor.
 	plain("get-second-factor", Merchant, owner, noRight),

@@ -6,15 +6,11 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
-	"strings"
 	"sync"
-	"time"
 
 	"github.com/amends-ledger/amends/api"
-	"github.com/amends-ledger/amends/api/identity"
 	"github.com/amends-ledger/amends/api/totp"
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/eventstore/segment"
@@ -51,23 +47,6 @@ type World struct {
 	inbox   *inbox.Inbox
 	folder  string
 	close   []func() error // in the opposite order
-}
-
-// tokens are callers by their token: "role:merchant:subject", and ":proved" behind it
-// where a second factor was.
-type tokens struct{}
-
-func (tokens) Verify(_ context.Context, token string) (identity.Principal, error) {
-	token, proved := strings.CutSuffix(token, ":proved")
-	part := strings.Split(token, ":")
-	if len(part) != 3 {
-		return identity.Principal{}, &identity.Refusal{Kind: identity.BadSignature}
-	}
-	p := identity.Principal{Role: domain.Role(part[0]), Merchant: part[1], Subject: part[2]}
-	if proved {
-		p.SecondFactorAt = time.Now()
-	}
-	return p, nil
 }
 
 // openViews has the views in memory, where a database ends at a gigabyte, or in a file where
@@ -175,10 +154,8 @@ func OpenCluster(ctx context.Context, servers int, db *pgsql.Shared, change func
 	w.later(past.Close)
 	o := api.Options{
 		Webhooks: hooks, Past: past,
-		Ledger: book, Store: log, Views: views, Runner: runner, Vault: persons, Orders: facts, Tokens: tokens{}, Version: "test", Log: quiet,
-		Factors: guard, Exports: filepath.Join(w.folder, "exports"), StepUp: func(p identity.Principal) (string, time.Time, error) {
-			return string(p.Role) + ":" + p.Merchant + ":" + p.Subject + ":proved", time.Now().Add(identity.StepUpTTL), nil
-		},
+		Ledger: book, Store: log, Views: views, Runner: runner, Vault: persons, Orders: facts, Version: "test", Log: quiet,
+		Factors: guard, Exports: filepath.Join(w.folder, "exports"),
 		Rails: func(context.Context, bool) ([]types.Rail, error) {
 			s := payer.Stats()
 			return []types.Rail{{Rail: sandbox.Name, OK: true, Open: s.Active, HeldBack: s.Parked}}, nil
@@ -188,6 +165,9 @@ func OpenCluster(ctx context.Context, servers int, db *pgsql.Shared, change func
 	o.Simulated, o.Texted = func(context.Context) (bool, error) { return true, nil }, (&node.Node{Book: sms.Codebook{Store: log, Codes: codes}}).Texted
 	o.Upkeep.DemoRail = node.DemoRail{Bank: bank}
 	o.StatementFiles = filepath.Join(w.folder, "statements")
+	if err := addUsers(ctx, fs, &o); err != nil {
+		return w, err
+	}
 	for i := range servers {
 		if i > 0 {
 			n, err := replica.Open(ctx, log, key, views, runner.Views())

@@ -12,4 +12,8 @@ type Caller struct {
 	SecondFactorAt *time.Time `json:"second_factor_at,omitempty" doc:"Time at which the owner verified a second factor, according to the token"`
 	Position       int64      `json:"as_of_position" doc:"Current end of the log. Follow events after this position to receive new ones"`
 	Operations     []string   `json:"operations" doc:"IDs of the operations that the caller can currently use. Business rules may still refuse a request" maxItems:"1000"`
+
+	Session string       `json:"session,omitempty" doc:"ID of the token's session, if it has one"`
+	User    string       `json:"user,omitempty" doc:"Login name, if the session was started with a password"`
+	Roles   []Membership `json:"roles,omitempty" doc:"Roles that the session can switch to" maxItems:"5000"`
 }

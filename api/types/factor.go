@@ -15,6 +15,8 @@ type SecondFactor struct {
 // SecondFactorEnrol asks for a secret.
 type SecondFactorEnrol struct {
 	Current string `json:"current_code,omitempty" doc:"A code from the existing second factor. Required to replace it" maxLength:"16" example:"123456"`
+
+	Verification *Verification `json:"verification,omitempty" doc:"Needed in a session, unless current_code replaces an existing second factor"`
 }
 
 // SecondFactorEnrolment is what the owner's app needs. It is shown once.

@@ -119,6 +119,8 @@ type Agents struct {
 type Phone struct {
 	Account string `json:"account,omitempty" doc:"Owner or agent ID. Defaults to the caller's account" maxLength:"128"`
 	Phone   string `json:"phone" doc:"Phone number with a country code, or in the national format of the merchant's country. Never stored in the event log in plaintext" minLength:"1" maxLength:"64" example:"+8613800138000"`
+
+	Verification *Verification `json:"verification,omitempty" doc:"Needed when an owner changes their own number in a session. With any other owner token, sending it requires a recent second factor"`
 }
 
 // QuotaPut sets an agent's quota, all of it, and enables it.

@@ -1,0 +1,123 @@
+package types
+
+import "time"
+
+// Membership is a role that an account has.
+type Membership struct {
+	Role     string `json:"role" example:"agent"`
+	Merchant string `json:"merchant,omitempty" doc:"Omitted for a role that covers all merchants"`
+	Account  string `json:"account" doc:"Account ID, as it appears in events" example:"amy"`
+}
+
+// Member is a role with the login that has it, or with a pending invitation, or both.
+type Member struct {
+	Membership
+	User         string     `json:"user,omitempty" doc:"Login name. Omitted until an invitation is accepted"`
+	InvitedUntil *time.Time `json:"invited_until,omitempty" doc:"Expiry of the pending invitation, if there is one"`
+}
+
+// Members is a list of members, by merchant, role and account.
+type Members struct {
+	Members []Member `json:"members" maxItems:"5000"`
+}
+
+// MemberInvite asks for an invitation link.
+type MemberInvite struct {
+	Role    string `json:"role" enum:"finance,agent,owner,auditor,platform"`
+	Account string `json:"account,omitempty" doc:"The agent's ID, or any ID for other roles. It appears in events, so it must not be personal data. Optional for an owner" maxLength:"128" example:"accounting"`
+}
+
+// Invitation is a single-use link that grants a role or resets a password.
+type Invitation struct {
+	Code      string      `json:"code,omitempty" doc:"The secret of the link. Returned only when the link is created"`
+	Path      string      `json:"path,omitempty" doc:"The link, relative to the console's origin. Returned only when the link is created"`
+	Grants    *Membership `json:"grants,omitempty" doc:"Omitted for a password reset"`
+	User      string      `json:"user,omitempty" doc:"The existing login whose password the link can set"`
+	SetUp     bool        `json:"set_up,omitempty" doc:"Whether the link creates the first administrator"`
+	ExpiresAt time.Time   `json:"expires_at"`
+}
+
+// InvitationCode identifies an invitation.
+type InvitationCode struct {
+	Code string `json:"code" maxLength:"64"`
+}
+
+// InvitationAccept uses up an invitation.
+type InvitationAccept struct {
+	Code     string `json:"code" maxLength:"64"`
+	Name     string `json:"name,omitempty" doc:"A new login name, or an existing one to add the role to. Ignored for a password reset" maxLength:"256"`
+	Password string `json:"password" doc:"A new password of at least 12 characters. For a login that has other roles, its current password" maxLength:"256"`
+	Device   string `json:"device,omitempty" doc:"Shown in the list of sessions" maxLength:"64"`
+}
+
+// Login starts a session, with a name and password or with an identity provider's token.
+type Login struct {
+	Name          string `json:"name,omitempty" maxLength:"256"`
+	Password      string `json:"password,omitempty" maxLength:"256"`
+	ProviderToken string `json:"provider_token,omitempty" doc:"A token of an identity provider, which may map to several roles" maxLength:"8192"`
+	Device        string `json:"device,omitempty" doc:"Shown in the list of sessions" maxLength:"64"`
+}
+
+// SessionToken is an access token for one of a session's roles.
+type SessionToken struct {
+	Token string `json:"token"`
+	Membership
+	Roles     []Membership `json:"roles" doc:"All roles that the session can switch to" maxItems:"5000"`
+	ExpiresAt time.Time    `json:"expires_at"`
+}
+
+// RoleSwitch selects another role of a session.
+type RoleSwitch struct {
+	Role     string `json:"role" maxLength:"32" example:"owner"`
+	Merchant string `json:"merchant,omitempty" maxLength:"128"`
+	Account  string `json:"account,omitempty" doc:"Needed only if the session has this role under several accounts" maxLength:"128"`
+}
+
+// Session is a login on one device.
+type Session struct {
+	ID        string    `json:"id"`
+	Current   bool      `json:"current,omitempty" doc:"Whether the caller's token belongs to this session"`
+	Device    string    `json:"device,omitempty"`
+	Address   string    `json:"address,omitempty" doc:"IP address from which the session was started"`
+	StartedAt time.Time `json:"started_at"`
+	ExpiresAt time.Time `json:"expires_at"`
+}
+
+// Sessions lists the caller's sessions, newest first.
+type Sessions struct {
+	Sessions []Session `json:"sessions" maxItems:"100"`
+}
+
+// PasswordChange replaces the caller's password.
+type PasswordChange struct {
+	Password    string `json:"password" doc:"The current password" maxLength:"256"`
+	NewPassword string `json:"new_password" doc:"At least 12 characters" maxLength:"256"`
+}
+
+// Verification proves that the caller is the owner in person, and not somebody who has found a
+// session open. A recent second factor, or a recent login at an identity provider, needs no password.
+type Verification struct {
+	Password string `json:"password,omitempty" maxLength:"256"`
+}
+
+// AccessTokenIssue asks for an API token.
+type AccessTokenIssue struct {
+	Role     string `json:"role" enum:"auditor,finance,platform,owner,agent,processor"`
+	Merchant string `json:"merchant,omitempty" doc:"Required for owners and agents. Restricts other roles to one merchant" maxLength:"128"`
+	Account  string `json:"account" doc:"The owner's or agent's ID, or any ID for other roles" minLength:"1" maxLength:"128" example:"back-office"`
+	Seconds  int64  `json:"ttl_seconds,omitempty" doc:"Lifetime. Defaults to 12 hours" minimum:"1" maximum:"7776000"`
+}
+
+// AccessToken is a token of the built-in issuer.
+type AccessToken struct {
+	ID    string `json:"id"`
+	Token string `json:"token,omitempty" doc:"Returned only when the token is issued"`
+	Membership
+	IssuedAt  time.Time `json:"issued_at"`
+	ExpiresAt time.Time `json:"expires_at"`
+}
+
+// AccessTokens lists the valid tokens, newest first.
+type AccessTokens struct {
+	Tokens []AccessToken `json:"tokens" maxItems:"10000"`
+}
