@@ -51,7 +51,10 @@ type Options struct {
 	// nobody may.
 	Worker func(ctx context.Context, token string) (until time.Time, err error)
 	Work   Work
-	Log    *slog.Logger
+	// Revoked reports whether the token of an open connection was revoked, which closes the
+	// connection. nil: a connection lasts until its token expires.
+	Revoked func(ctx context.Context, token string) bool
+	Log     *slog.Logger
 }
 
 // Work is what workers need: a stream whose messages they take, the beginning of the subjects
@@ -74,7 +77,7 @@ func Start(o Options) (*Server, error) {
 		ServerName: "amends", DontListen: o.Listen == "", JetStream: true, StoreDir: o.Dir, JetStreamMaxMemory: streamMemory,
 		NoSigs: true, DisableJetStreamBanner: true, MaxPayload: maxPayload, MaxConn: maxConnections,
 		TLSConfig: o.TLS, TLS: o.TLS != nil, TLSTimeout: startPatience.Seconds(),
-		CustomClientAuthentication: &door{Options: o, secret: s.secret},
+		CustomClientAuthentication: &door{Options: o, secret: s.secret, of: s},
 	}
 	if o.Listen != "" {
 		host, port, err := net.SplitHostPort(o.Listen)
@@ -178,6 +181,7 @@ func (s *Server) Close() error {
 type door struct {
 	Options
 	secret string
+	of     *Server
 }
 
 // askPatience bounds the check of a token: an identity provider's keys may have to be
@@ -213,6 +217,9 @@ func (d *door) Check(c server.ClientAuthentication) bool {
 		return false
 	}
 	c.RegisterUser(&server.User{Username: "consumer", Permissions: may, ConnectionDeadline: until})
+	if d.Revoked != nil {
+		go d.watch(c.GetID(), token)
+	}
 	return true
 }
 

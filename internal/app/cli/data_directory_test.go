@@ -141,6 +141,8 @@ func newFullLedger(t *testing.T) *fullLedger {
 	l.scan()
 
 	s := serveHome(t, h)
+	s.verb(0, "user", "invite", "owner")
+	s.ask("", http.MethodPost, "/v1/sessions", "", `{"name":"nobody","password":"wrong"}`)
 	s.verb(0, "webhooks", "add", fake+"/hook")
 	s.verb(0, "request", "--order", "x1", "--amount", "25", "--reason", "quality", "--idempotency-key", "pending")
 	l.pending = <-codes

@@ -71,6 +71,13 @@ var examples = map[string][]string{
 	"agent rm":     {"amends agent rm amy"},
 	"phone show":   {"amends phone show amy"},
 	"phone change": {"amends phone change 13900139002 --account amy"},
+	"user invite": {
+		"amends user invite platform admin --url https://amends.example.com",
+		"amends user invite agent amy --merchant shop1",
+	},
+	"user reset": {"amends user reset wang"},
+	"user ls":    {"amends user ls"},
+	"user rm":    {"amends user rm finance accounting"},
 	"quota set": {
 		"amends quota set amy --suggested",
 		"amends quota set amy --per-payout 20 --daily 100 --monthly none",

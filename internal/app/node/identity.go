@@ -59,7 +59,7 @@ func (h Home) storedRing(ctx context.Context, db *pgsql.Shared, c clock.Clock) (
 	if err != nil {
 		return nil, err
 	}
-	keeper, err := sharedRing(ctx, db, s.Vault)
+	keeper, err := sharedDocument(ctx, db, s.Vault, identityPart)
 	if err != nil {
 		return nil, err
 	}

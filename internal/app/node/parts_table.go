@@ -70,6 +70,11 @@ func (h Home) Parts() []Part {
 			Reset:  Reset{rel.FactorsFile(), "owners whose second factors were lost have none until they enrol again", h.resetFactors},
 			shared: true, migrate: (*migration).factors,
 		},
+		{
+			Name: usersFile, Class: SourceOfTruth, About: "console logins: password hashes, roles, invitations and sessions", Private: true, preserved: true,
+			Check: "users", Verify: verifyUsers, Repair: "restore users.json from a backup; or move it away and invite everybody again with amends user invite",
+			shared: true, migrate: (*migration).users,
+		},
 		{Name: positionsFolder + "/*.positions", Class: SourceOfTruth, About: "positions that events had before the log moved to another engine", preserved: true, replicated: true},
 		{
 			Name: rel.StatementFiles() + "/*", Class: SourceOfTruth, About: "the original files of statements, **unencrypted**", preserved: true, replicated: true,
@@ -118,6 +123,7 @@ func (h Home) Parts() []Part {
 		{Name: "nats", Class: Derived, About: "the streams of the embedded NATS server; its consumers start again without it"},
 
 		{Name: "exports", Class: Temporary, About: "exports of the running service"},
+		{Name: attemptsFile, Class: Temporary, About: "counts of failed logins", shared: true},
 		{Name: "logins", Class: Temporary, About: "tokens of `amends demo`"},
 		{Name: rel.ClockFile(), Class: Temporary, About: "the last `amends clock confirm`"},
 		{Name: lastBackupFile, Class: Temporary, About: "the last backup, for `amends doctor`"},

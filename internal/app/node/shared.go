@@ -227,7 +227,7 @@ func (m *migration) factors(ctx context.Context) error {
 }
 
 func (m *migration) identity(ctx context.Context) error {
-	ring, err := sharedRing(ctx, m.options.DB, m.options.Key)
+	ring, err := sharedDocument(ctx, m.options.DB, m.options.Key, identityPart)
 	if err != nil {
 		return err
 	}
@@ -286,13 +286,4 @@ func (h Home) noteShared(ctx context.Context, address string) error {
 	slog.Warn(SharedParts+" were migrated to the shared database; delete their old files once it has a backup, because erasure does not cover them",
 		"files", filepath.Join(string(h), MovedFolder))
 	return vfs.SyncDir(string(h))
-}
-
-// sharedRing is where the keys of tokens are, sealed with a key that the database does not have.
-func sharedRing(ctx context.Context, db *pgsql.Shared, key []byte) (*pgsql.Document, error) {
-	seal, err := pgsql.NewSeal(key, identityPart)
-	if err != nil {
-		return nil, err
-	}
-	return db.Document(ctx, identityPart, seal)
 }

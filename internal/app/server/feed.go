@@ -1,6 +1,7 @@
 package server
 
 import (
+	"context"
 	"crypto/tls"
 	"errors"
 	"fmt"
@@ -12,6 +13,7 @@ import (
 	"github.com/nats-io/nats.go"
 
 	"github.com/amends-ledger/amends/api"
+	"github.com/amends-ledger/amends/api/identity"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/bus"
 	"github.com/amends-ledger/amends/bus/embedded"
@@ -97,6 +99,10 @@ func (o *Options) embedNATS(s *Service, door *api.Server) (*embedded.Server, err
 	e := embedded.Options{
 		Dir: filepath.Join(string(s.Home), "nats"), Listen: o.Config.Text("nats.listen"), Reader: door.MayFollow, Stream: bus.Stream, Log: slog.Default(),
 		Worker: door.MayPay, Work: embedded.Work{Stream: workers.Jobs, Ask: workers.CallsPrefix, Inbox: workers.Inbox},
+		Revoked: func(ctx context.Context, token string) bool {
+			_, err := door.MayFollow(ctx, token)
+			return identity.KindOf(err) == identity.Revoked
+		},
 	}
 	// On this machine nobody can listen, and the certificate has another name than 127.0.0.1.
 	if host, _, err := net.SplitHostPort(e.Listen); o.Cert != "" && err == nil && !isLoopback(host) {

@@ -27,6 +27,15 @@ func Own(m *node.Node, h node.Home, table *orders.File, wall clock.Clock, versio
 	if table != nil {
 		o.Orders = table
 	}
+	if m.HasRing(h) {
+		o.Users = func(ctx context.Context) (api.UserStores, error) {
+			ring, err := m.OpenRing(ctx, h, wall)
+			if err != nil {
+				return api.UserStores{}, err
+			}
+			return m.OpenUsers(ctx, h, ring)
+		}
+	}
 	return api.New(o)
 }
 

@@ -129,6 +129,7 @@ func (o *Options) assemble(ctx context.Context, s *Service, p *parts) (http.Hand
 	}
 	parts.Witnesses = panel
 	parts.Orders, parts.Tokens, parts.Factors, parts.StepUp = s.Orders, tokens, guard, ring.StepUp
+	parts.Users = func(ctx context.Context) (api.UserStores, error) { return m.OpenUsers(ctx, h, ring) }
 	parts.Limits, parts.Gate, parts.Metrics, parts.Behind, parts.Webhooks = limit.New(o.Config.Rates()), gate, p.metrics, m.Behind, hooks
 	parts.Ready = func(ctx context.Context) []types.Check {
 		return slices.Concat(m.Ready(ctx), s.feedReady(), providersReady(ctx, providers))
@@ -146,6 +147,7 @@ func (o *Options) assemble(ctx context.Context, s *Service, p *parts) (http.Hand
 		return result, problem.Saying(err)
 	}
 	server := api.New(parts)
+	s.SetUpPath = server.SetUpPath
 	p.owned = p.watch.HTTP(server.Owned())
 	m.AtEnd("exports", server.Close)
 	o.feed(s, server)

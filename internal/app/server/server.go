@@ -66,6 +66,9 @@ type Service struct {
 	Address string // such as http://127.0.0.1:8787
 	Events  string // where consumers of events connect, such as nats://127.0.0.1:4222; "" if nowhere
 
+	// SetUpPath creates the link for the first administrator; see api.Server.SetUpPath.
+	SetUpPath func(context.Context) (string, error)
+
 	feedStopped func() error // nil without a feed
 }
 

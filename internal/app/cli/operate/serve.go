@@ -2,6 +2,7 @@ package operate
 
 import (
 	"context"
+	"log/slog"
 	"net/http"
 
 	"github.com/spf13/cobra"
@@ -22,6 +23,7 @@ func (a *App) ServeCommand() *cobra.Command {
 			"shutdown. SIGHUP and a closed log output do not stop the server; invalid configuration does, with\n" +
 			"exit code 78. While it runs, other amends commands from the same user with the same --home go\n" +
 			"through it.\n\n" +
+			"On an empty ledger it prints a single-use link that creates the first administrator.\n\n" +
 			"Requests need a token from amends token issue or an identity provider, except for /healthz, /readyz,\n" +
 			"/metrics, /openapi.json and /docs. Without TLS, the server listens only on loopback addresses. Run\n" +
 			"amends config reference for all settings.",
@@ -62,6 +64,12 @@ func (a *App) serving() server.Options {
 			everywhere := *a.Call // the surroundings may name a merchant, and --merchant would bind the token to it
 			everywhere.Merchant = ""
 			a.Note("  get a token    %s", everywhere.Hint("token", "issue", "--role", "platform", "--subject", "me"))
+			// The link is a secret, so it is printed for the operator and never logged.
+			if path, err := s.SetUpPath(ctx); err != nil {
+				slog.WarnContext(ctx, "serve: cannot create the set-up link; use amends user invite", "error", err)
+			} else if path != "" {
+				a.Note("  set up         %s%s", s.Address, path)
+			}
 			return nil
 		},
 	}

@@ -6,12 +6,15 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/amends-ledger/amends/api/identity"
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
@@ -67,7 +70,8 @@ func (a *App) tokenIssue() *cobra.Command {
 		Use: "issue", Short: "Issue an access token", Args: cobra.NoArgs,
 		Long: "Issue an access token and print it. The token is not stored; if you lose it, issue a new one. It\n" +
 			"carries a role and, for owners and agents, a merchant. An agent's permissions and quota are still\n" +
-			"checked on every request. Tokens for other roles are limited to one merchant if you pass --merchant.",
+			"checked on every request. Tokens for other roles are limited to one merchant if you pass --merchant.\n" +
+			"Removing an agent or changing a phone revokes that account's tokens.",
 	}
 	f := cmd.Flags()
 	f.StringVar(&role, "role", "", "`role`: platform, owner, agent, auditor, finance or processor")
@@ -94,6 +98,9 @@ func (a *App) tokenIssue() *cobra.Command {
 		if err != nil {
 			return err
 		}
+		if g.Role == domain.RoleAgent {
+			defer a.warnOfUnknownAgent(ctx, g)
+		}
 		if a.Format != print.AsTable {
 			return a.Facts(issuedToken{token, factsOfToken(issued, "live")})
 		}
@@ -103,6 +110,23 @@ func (a *App) tokenIssue() *cobra.Command {
 		return nil
 	}
 	return cmd
+}
+
+// agentLookupTimeout keeps token issue quick on a ledger that is busy or slow to open.
+const agentLookupTimeout = 5 * time.Second
+
+// warnOfUnknownAgent warns of a mistyped ID. It is no error, because scripts issue tokens before
+// they add the agent, and it is silent if the ledger cannot be read.
+func (a *App) warnOfUnknownAgent(ctx context.Context, g identity.Grant) {
+	ctx, cancel := context.WithTimeout(ctx, agentLookupTimeout)
+	defer cancel()
+	_ = a.Dial(ctx, call.Needs{}, func(ctx context.Context, s *call.Session) error {
+		all, err := s.Merchant(g.Merchant).Agents(ctx)
+		if (err == nil || client.IsNotFound(err)) && !slices.ContainsFunc(all.Agents, func(agent types.Agent) bool { return agent.ID == g.Subject }) {
+			a.Note("warning: there is no agent %s%s; check the ID, or add the agent and issue a new token", problem.OneLine(g.Subject), inMerchant(g.Merchant))
+		}
+		return nil
+	})
 }
 
 func inMerchant(merchant string) string {
