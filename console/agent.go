@@ -13,18 +13,18 @@ import (
 var agentPage = page{
 	name: "agent", path: "/team/{agent}", needs: []string{"list-agents", "get-quota"},
 	does:    map[string]string{"agent grant": "/team/{1}", "quota set": "/team/{1}", "quota enable": "/team/{1}"},
-	actions: []string{"grant", "quota", "enable", "disable", "delete_quota", "phone", "remove"},
-	get:     func(v *visit) (any, error) { return showAgent(v) },
+	actions: []string{"grant", "quota", "enable", "disable", "delete_quota", "phone", "remove", "invite"},
+	get:     showAgent,
 	post: func(v *visit) (any, error) {
-		to, position, err := v.actOnAgent(v.PathValue("agent"))
+		id := v.PathValue("agent")
+		if v.action() == "invite" {
+			return v.orShow(showAgent)(v.invite(types.Membership{Role: string(domain.RoleAgent), Merchant: v.merchant.ID(), Account: id}, v.URL.EscapedPath()))
+		}
+		to, position, err := v.actOnAgent(id)
 		if err == nil {
 			return v.goTo(to, position)
 		}
-		view, failed := showAgent(v)
-		if failed != nil {
-			return nil, err
-		}
-		return view, err
+		return v.orShow(showAgent)(nil, err)
 	},
 }
 
@@ -40,6 +40,7 @@ type agentView struct {
 	Rings     bool
 	Removes   bool
 	Records   string
+	Login     *staffLogins
 }
 
 // tick is a box that can be ticked.
@@ -65,6 +66,9 @@ func showAgent(v *visit) (any, error) {
 		agentRow: agentRow{Agent: a}, Form: v.newForm(), Since: v.at(a.PhoneSince), Suggested: v.suggestedQuota(), Grants: v.can("grant-permissions"), Sets: v.can("set-quota"),
 		Rings: v.can("change-phone") && v.caller.Role == string(domain.RoleOwner), Removes: v.can("remove-agent"),
 		Records: Root + "/records?agent=" + escape(a.ID),
+	}
+	if view.Login, err = v.staffLogins(domain.RoleAgent, id); err != nil {
+		return nil, err
 	}
 	for _, p := range allPermissions {
 		view.May = append(view.May, tick{p, slices.Contains(a.Permissions, p)})
@@ -157,7 +161,8 @@ func (v *visit) actOnAgent(id string) (to string, position int64, err error) {
 		answer, err := m.RemoveQuota(ctx, id, key)
 		return to, answer.Position, err
 	case "phone":
-		answer, err := m.ChangePhone(ctx, types.Phone{Account: id, Phone: v.PostFormValue("phone")}, key)
+		// The address could name the owner, whose phone is never changed without verification.
+		answer, err := m.ChangePhone(ctx, types.Phone{Account: id, Phone: v.PostFormValue("phone"), Verification: &types.Verification{}}, key)
 		return to, answer.Position, err
 	case "remove":
 		if err := v.confirm(deletion); err != nil {

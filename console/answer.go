@@ -133,6 +133,7 @@ type screenView struct {
 	Rest     bool   // the page is behind the menu's last entry on a phone
 	Who      string // account; "" for who is not logged in
 	Role     string
+	Switches bool // the login has other roles
 	Merchant string
 	Others   string // address where another merchant is chosen; "" for who has one
 	// Position is the log's end when the page was made, and MerchantID whose changes it
@@ -169,6 +170,7 @@ func (v *visit) show(status int, name string, content any, err error) {
 		Lang: v.lang, Langs: explain.Langs(), Page: name, Title: v.say(name + ".title"), Here: v.address(), Menu: v.menu(),
 		Who: v.caller.Subject, Role: v.caller.Role, Merchant: v.about.Profile.Name, Content: content, Shortfall: v.shortfall(),
 	}
+	s.Switches = len(v.caller.Roles) > 1
 	if s.Merchant == "" {
 		s.Merchant = v.merchant.ID()
 	}

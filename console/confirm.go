@@ -60,10 +60,10 @@ func (v *visit) digest(c *confirmation) string {
 type hidden struct{ Name, Value string }
 
 // carried lists the submitted fields for a page that submits them again. It never
-// includes the code of the second factor.
+// includes a password or the code of the second factor.
 func (v *visit) carried(except ...string) (fields []hidden) {
 	for _, name := range slices.Sorted(maps.Keys(v.PostForm)) {
-		if name == factorField || name == goOnField || slices.Contains(except, name) {
+		if name == factorField || name == goOnField || strings.HasSuffix(name, "password") || slices.Contains(except, name) {
 			continue
 		}
 		for _, value := range v.PostForm[name] {

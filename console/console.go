@@ -86,6 +86,7 @@ func (c *Console) routes() {
 	c.mux.HandleFunc("GET "+Root+"/login", c.showLogin)
 	c.mux.HandleFunc("GET "+Root+"/login/{provider}", c.toProvider)
 	c.mux.HandleFunc("GET "+Root+"/login/{provider}/back", c.fromProvider)
+	c.mux.HandleFunc("GET "+Root+joinPath, c.join)
 	c.mux.HandleFunc("GET "+Root+"/demo", c.demoLogin)
 	for i := range c.pages {
 		p := &c.pages[i]
@@ -100,7 +101,7 @@ func (c *Console) routes() {
 
 // postRoutes are all paths below Root that accept a form. TestForms must reach each one.
 func (c *Console) postRoutes() map[string]http.HandlerFunc {
-	all := map[string]http.HandlerFunc{"/language": c.chooseLanguage, "/login": c.logIn, "/logout": c.logOut, "/demo": c.demoLogin, "/step-up": c.stepUp}
+	all := map[string]http.HandlerFunc{"/language": c.chooseLanguage, "/login": c.logIn, "/logout": c.logOut, "/demo": c.demoLogin, "/step-up": c.stepUp, joinPath: c.join}
 	for i := range c.pages {
 		if p := &c.pages[i]; p.post != nil {
 			all[p.path] = func(w http.ResponseWriter, r *http.Request) { c.visit(w, r, p) }

@@ -29,6 +29,7 @@ type formSite struct {
 	refusal  atomic.Pointer[types.Problem] // nil lets commands through
 	payouts  []string                      // in the order of their creation
 	batches  []string                      // their addresses, to which no page links
+	sessions []client.Token                // of logins, to crawl as besides the usual callers
 }
 
 // refusal has the shape of a problem that names no rule, such as a provider's veto.
@@ -56,6 +57,7 @@ var ledgerStates = []ledgerState{
 		s.must(s.owner().SuspendService(s.t.Context(), "holiday"))
 	}},
 	{"busy", (*formSite).makeBusy},
+	{"logins", (*formSite).addLogins},
 	{"second factor", func(s *formSite) {
 		s.openShop()
 		s.refusal.Store(&types.Problem{Status: http.StatusForbidden, Code: secondFactorNeeded})
@@ -109,7 +111,8 @@ func newFormSite(t *testing.T, state ledgerState) *formSite {
 
 func (s *formSite) intercept(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if r.Method != http.MethodGet && r.URL.Query().Get("dry_run") != "true" && !strings.HasSuffix(r.URL.Path, ":check") {
+		enrols := strings.HasSuffix(r.URL.Path, "/second-factor") // changes nothing until its confirmation
+		if r.Method != http.MethodGet && !enrols && r.URL.Query().Get("dry_run") != "true" && !strings.HasSuffix(r.URL.Path, ":check") {
 			s.commands.Add(1)
 			if p := s.refusal.Load(); p != nil {
 				w.Header().Set("Content-Type", "application/problem+json")

@@ -28,6 +28,8 @@ var (
 		// These move no money and can be undone or repeated.
 		"/pay/{payout} resend", "/several/{batch} resend", "/records/{payout} dispute", "/exports csv", "/exports xlsx",
 		"/team add", "/team exempt", "/team phone", "/team/{agent} grant", "/team/{agent} quota", "/team/{agent} enable", "/team/{agent} disable", "/team/{agent} phone",
+		"/login ", "/logout ", "/join ", "/roles switch", "/account password", "/account confirm", "/account end", "/team invite", "/team/{agent} invite",
+		"/platform/people invite", "/platform/people renew", "/platform/people reset", "/platform/tokens issue",
 		"/service open", "/service suspend", "/service resume", "/platform/merchants/{id} profile",
 		"/webhooks add", "/webhooks/{webhook} test", "/webhooks/{webhook} resume", "/webhooks/{webhook} change",
 		"/platform/health test_rails", "/platform/health test_sms", "/platform/notifications test",
@@ -35,6 +37,7 @@ var (
 	// withoutAmount buttons are confirmed, but are not about an amount.
 	withoutAmount = []string{
 		"/todo finding", "/todo break", "/team/{agent} delete_quota", "/team/{agent} remove", "/platform register", "/platform/merchants/{id} invite",
+		"/team remove", "/platform/people remove", "/platform/tokens revoke",
 		"/platform/policies publish", "/platform/policies/{policy} publish",
 		"/platform/policies/{policy} limits", "/platform/merchants/{id} suspend", "/platform/merchants/{id} reinstate",
 		"/webhooks/{webhook} rotate", "/webhooks/{webhook} remove", "/webhooks/{webhook} replay",
@@ -65,7 +68,7 @@ func TestForms(t *testing.T) {
 		t.Run(state.name, func(t *testing.T) {
 			s := newFormSite(t, state)
 			console = s.consoles[0]
-			for _, as := range []client.Token{apitest.Owner, apitest.Agent, apitest.Platform, apitest.Auditor, ""} {
+			for _, as := range append([]client.Token{apitest.Owner, apitest.Agent, apitest.Platform, apitest.Auditor, ""}, s.sessions...) {
 				c := &crawler{t: t, s: s, state: state, as: as, reached: reached, confirmed: confirmed, checked: map[string]bool{}}
 				c.crawl()
 			}

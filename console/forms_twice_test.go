@@ -51,7 +51,12 @@ func (w trail) confirmTwice(t *testing.T) {
 				n++
 			}
 		}
-		return n
+		// Logins and tokens are outside the log. Removing one counts like an event.
+		members, err := s.As(apitest.Platform).Members(t.Context())
+		s.must(nil, err)
+		tokens, err := s.As(apitest.Platform).AccessTokens(t.Context())
+		s.must(nil, err)
+		return n - len(members.Members) - len(tokens.Tokens)
 	}
 	before := events()
 	first := b.confirmed(page.shown)

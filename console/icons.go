@@ -20,6 +20,7 @@ var icons = map[string]string{
 	"finance":  `<path d="M5 3h10v14H5zM7.5 6.5h5M7.5 10h1M11.5 10h1M7.5 13.5h1M11.5 13.5h1"/>`,
 	"setup":    `<path d="M5 17V3.5M5 4h10l-2 3 2 3H5"/>`,
 	"webhooks": `<path d="M8.5 11.5l3-3M9 6l1-1a3.5 3.5 0 015 5l-1 1M11 14l-1 1a3.5 3.5 0 01-5-5l1-1"/>`,
+	"people":   `<circle cx="10" cy="7" r="3"/><path d="M4 17c0-3.2 2.6-5 6-5s6 1.8 6 5"/>`,
 	"tokens":   `<circle cx="7" cy="13" r="3"/><path d="M9.2 10.8L16 4M13.5 6.5l2 2"/>`,
 	"queues":   `<path d="M3 11l2-7h10l2 7v5H3zM3 11h4l1 2h4l1-2h4"/>`,
 	"more":     `<path d="M4 6h12M4 10h12M4 14h12"/>`,

@@ -14,6 +14,8 @@ import (
 // loginView is what the page shows to who is not logged in.
 type loginView struct {
 	To        string // where they wanted to go
+	Name      string // as it was typed
+	Pasted    bool   // the attempt was with a token
 	Demo      []DemoLogin
 	Providers []*gate
 }
@@ -22,12 +24,12 @@ func (c *Console) showLogin(w http.ResponseWriter, r *http.Request) { c.login(w,
 
 // told are the reasons that an address of the login page may name: a login that went
 // through other pages ends there.
-var told = []string{"over", "late", "silent", "declined", "stranger", "long", "away"}
+var told = []string{"over", "late", "silent", "declined", "stranger", "long", "away", "phone"}
 
 // login shows the page, and why a try did not let somebody in.
 func (c *Console) login(w http.ResponseWriter, r *http.Request, why string) {
 	lang := languageOf(r)
-	view := &loginView{To: inside(r.FormValue("to")), Providers: c.gates}
+	view := &loginView{To: inside(r.FormValue("to")), Name: r.PostFormValue("name"), Pasted: r.PostForm.Has("token"), Providers: c.gates}
 	if c.demoFor(r) {
 		view.Demo = c.o.Demo.Logins
 	}
@@ -46,10 +48,13 @@ func (c *Console) login(w http.ResponseWriter, r *http.Request, why string) {
 	c.write(w, r, status, s)
 }
 
-// logIn takes a token that somebody pasted, with or without the header that it is sent
-// in.
+// logIn takes a name and password, or a pasted token with or without its header.
 func (c *Console) logIn(w http.ResponseWriter, r *http.Request) {
 	r.Body = http.MaxBytesReader(w, r.Body, maxForm)
+	if r.PostFormValue("name") != "" {
+		c.logInByPassword(w, r)
+		return
+	}
 	token := strings.TrimSpace(r.PostFormValue("token"))
 	for _, before := range []string{"Authorization:", "Bearer "} {
 		if len(token) > len(before) && strings.EqualFold(token[:len(before)], before) {
@@ -65,6 +70,7 @@ func (c *Console) enter(w http.ResponseWriter, r *http.Request, token, to string
 		c.login(w, r, why)
 		return
 	}
+	dropProvider(w, r)
 	http.Redirect(w, r, to, http.StatusSeeOther)
 }
 
@@ -94,16 +100,6 @@ func (c *Console) loginAgain(w http.ResponseWriter, r *http.Request, why, to str
 		q.Set("why", why)
 	}
 	http.Redirect(w, r, Root+"/login?"+q.Encode(), http.StatusSeeOther)
-}
-
-func (c *Console) logOut(w http.ResponseWriter, r *http.Request) {
-	keepToken(w, r, "", nil)
-	for _, name := range []string{merchantCookie, positionCookie} {
-		k := cookie(r, name, "")
-		k.MaxAge = -1
-		http.SetCookie(w, k)
-	}
-	http.Redirect(w, r, Root+"/login", http.StatusSeeOther)
 }
 
 // demoFor tells whether somebody may use the demo's logins.

@@ -59,6 +59,8 @@ func table() []page {
 		queuesPage,
 		policiesPage,
 		policyPage,
+		peoplePage,
+		tokensPage,
 		healthPage,
 		notificationsPage,
 		exportsPage,
@@ -67,6 +69,7 @@ func table() []page {
 		webhooksPage,
 		webhookPage,
 		accountPage,
+		rolesPage,
 		morePage,
 	}
 }

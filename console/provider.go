@@ -16,6 +16,8 @@ import (
 
 	"github.com/coreos/go-oidc/v3/oidc"
 	"golang.org/x/oauth2"
+
+	"github.com/amends-ledger/amends/api/types"
 )
 
 // Provider is an identity provider whose people log in with a click, by OpenID Connect's
@@ -94,10 +96,7 @@ func (g *gate) about(ctx context.Context) (*oidc.Provider, error) {
 // oauth is the flow for a person who is at an address of ours.
 func (g *gate) oauth(r *http.Request, document *oidc.Provider) (*oauth2.Config, error) {
 	o := &oauth2.Config{ClientID: g.ClientID, Endpoint: document.Endpoint(), Scopes: append([]string{oidc.ScopeOpenID}, g.Scopes...)}
-	o.RedirectURL = "http://" + r.Host + Root + "/login/" + g.Name + "/back"
-	if overTLS(r) {
-		o.RedirectURL = "https" + strings.TrimPrefix(o.RedirectURL, "http")
-	}
+	o.RedirectURL = originOf(r) + Root + "/login/" + g.Name + "/back"
 	if g.Secret != nil {
 		var err error
 		if o.ClientSecret, err = g.Secret(); err != nil {
@@ -211,15 +210,16 @@ func (c *Console) fromProvider(w http.ResponseWriter, r *http.Request) {
 		c.loginAgain(w, r, "silent", to)
 		return
 	}
-	why := ""
+	why, next := "", to
 	for _, token := range tokens {
-		if why = c.admit(w, r, token); why != "unknown" {
+		if next, why = c.admitFromProvider(w, r, token, to); why != "unknown" {
 			break
 		}
 	}
 	switch why {
 	case "":
-		http.Redirect(w, r, to, http.StatusSeeOther)
+		keepProvider(w, r, g, tokens[len(tokens)-1])
+		http.Redirect(w, r, next, http.StatusSeeOther)
 	case "unknown":
 		c.loginAgain(w, r, "stranger", to)
 	default:
@@ -227,8 +227,25 @@ func (c *Console) fromProvider(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// exchange gets the tokens for a code: those that may be one for the API. Most providers
-// make the access token one; where it says nothing to us, the identity token may do.
+// admitFromProvider exchanges a provider's token for a session, and returns the next page or why
+// there is none.
+func (c *Console) admitFromProvider(w http.ResponseWriter, r *http.Request, token, to string) (next, why string) {
+	api, _ := c.clientFor(r, "")
+	session, err := api.LogIn(r.Context(), types.Login{ProviderToken: token, Device: deviceOf(r)})
+	switch code := problemCode(err); {
+	case err == nil:
+		keepToken(w, r, session.Token, &session.ExpiresAt)
+		return afterLogin(session, to), ""
+	case code == "NOT_CONFIGURED": // the API has no sessions, and takes the token itself
+		return to, c.admit(w, r, token)
+	case code == "LOGIN_FAILED", code == "INVALID_REQUEST":
+		return to, "unknown"
+	}
+	return to, "away"
+}
+
+// exchange gets the tokens for a code that may be valid for the API: the access token if it is a
+// JWT, and last the ID token.
 func (g *gate) exchange(r *http.Request, h *handshake) ([]string, error) {
 	ctx := oidc.ClientContext(r.Context(), g.client)
 	document, err := g.about(ctx)

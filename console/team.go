@@ -15,19 +15,9 @@ import (
 var teamPage = page{
 	name: "team", path: "/team", menu: true, settings: true, needs: []string{"list-agents", "list-quotas"},
 	does:    map[string]string{"agent ls": "/team", "agent add": "/team", "sms-exempt set": "/team"},
-	actions: []string{"add", "exempt", "phone"},
+	actions: []string{"add", "exempt", "phone", "invite", "remove"},
 	get:     showTeam,
-	post: func(v *visit) (any, error) {
-		to, position, err := v.actOnTeam()
-		if err == nil {
-			return v.goTo(to, position)
-		}
-		view, failed := showTeam(v)
-		if failed != nil {
-			return nil, err
-		}
-		return view, err
-	},
+	post:    func(v *visit) (any, error) { return v.orShow(showTeam)(v.actOnTeam()) },
 }
 
 // agentsShown is how many agents are on a page.
@@ -44,7 +34,9 @@ type teamView struct {
 	Add       bool // buttons for who may
 	Exempts   bool
 	Rings     bool
+	Password  bool // the owner's phone is changed with the password
 	Suggested suggestedQuota
+	Finance   *staffLogins
 }
 
 // agentRow is an agent with the quota that it has.
@@ -109,6 +101,12 @@ func showTeam(v *visit) (any, error) {
 		Add: v.can("add-agent"), Exempts: v.can("set-sms-exemption"), Rings: v.can("change-phone") && v.caller.Role == string(domain.RoleOwner),
 		Suggested: v.suggestedQuota(),
 	}
+	if view.Finance, err = v.staffLogins(domain.RoleFinance, ""); err != nil {
+		return nil, err
+	}
+	if view.Password, err = v.verifiesByPassword(); err != nil {
+		return nil, err
+	}
 	after := v.URL.Query().Get("cursor")
 	first, _ := slices.BinarySearchFunc(list.Agents, after, func(a types.Agent, id string) int { return strings.Compare(a.ID, id+"\x00") })
 	shown := list.Agents[first:]
@@ -154,26 +152,31 @@ func (v *visit) quotasOf(agents []agentRow) error {
 // isZero tells whether there is no money in an amount.
 func isZero(m types.Money) bool { return strings.Trim(m.Amount, "0.") == "" }
 
-// actOnTeam does what the pressed button says, and tells where that leads.
-func (v *visit) actOnTeam() (to string, position int64, err error) {
-	m, ctx := v.merchant, v.Context()
+// actOnTeam does what the pressed button says.
+func (v *visit) actOnTeam() (_ any, err error) {
 	switch v.action() {
 	case "add":
-		return v.addAgent()
+		to, position, err := v.addAgent()
+		if err != nil {
+			return nil, err
+		}
+		return v.goTo(to, position)
 	case "exempt":
 		upTo := types.Money{Amount: "0", Currency: v.about.Profile.Currency}
 		if text := strings.TrimSpace(v.PostFormValue("upto")); strings.Trim(text, "0.") != "" {
 			if upTo, err = v.money(text); err != nil {
-				return "", 0, err
+				return nil, err
 			}
 		}
-		answer, err := m.SetSMSExemption(ctx, upTo, v.key(""))
-		return Root + "/team", answer.Position, err
+		answer, err := v.merchant.SetSMSExemption(v.Context(), upTo, v.key(""))
+		if err != nil {
+			return nil, err
+		}
+		return v.goTo(Root+"/team", answer.Position)
 	case "phone":
-		answer, err := m.ChangePhone(ctx, types.Phone{Phone: v.PostFormValue("phone")}, v.key(""))
-		return Root + "/team", answer.Position, err
+		return v.changeOwnPhone()
 	}
-	return "", 0, v.wrong("problem.action")
+	return v.actOnFinance()
 }
 
 // addAgent adds somebody, who can pay at once if that is wanted: each part has a key of its

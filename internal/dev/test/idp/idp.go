@@ -54,7 +54,7 @@ func New(t testing.TB, claims map[string]any) *Provider {
 	t.Cleanup(p.Close)
 	document := map[string]any{
 		"issuer": p.URL, "jwks_uri": p.URL + "/keys", "authorization_endpoint": p.URL + "/authorize", "token_endpoint": p.URL + "/token",
-		"id_token_signing_alg_values_supported": []string{"EdDSA"},
+		"id_token_signing_alg_values_supported": []string{"EdDSA"}, "end_session_endpoint": p.URL + "/logout",
 	}
 	keys := map[string]any{"keys": []any{map[string]string{
 		"kty": "OKP", "crv": "Ed25519", "kid": "k1", "alg": "EdDSA", "use": "sig", "x": base64.RawURLEncoding.EncodeToString(public),
@@ -63,6 +63,7 @@ func New(t testing.TB, claims map[string]any) *Provider {
 	mux.HandleFunc("GET /keys", func(w http.ResponseWriter, _ *http.Request) { answer(w, http.StatusOK, keys) })
 	mux.HandleFunc("GET /authorize", p.authorize)
 	mux.HandleFunc("POST /token", p.exchange)
+	mux.HandleFunc("GET /logout", p.logOut)
 	return p
 }
 
@@ -112,6 +113,22 @@ func (p *Provider) authorize(w http.ResponseWriter, r *http.Request) {
 	}
 	back.RawQuery = out.Encode()
 	http.Redirect(w, r, back.String(), http.StatusFound)
+}
+
+// logOut follows OpenID Connect RP-Initiated Logout 1.0: it redirects only for an ID token of its
+// own that was issued to the named client.
+func (p *Provider) logOut(w http.ResponseWriter, r *http.Request) {
+	q := r.URL.Query()
+	parts := append(strings.Split(q.Get("id_token_hint"), "."), "", "")
+	payload, _ := base64.RawURLEncoding.DecodeString(parts[1]) // what is malformed fails the signature check
+	signature, _ := base64.RawURLEncoding.DecodeString(parts[2])
+	var claims struct{ Aud string }
+	if !ed25519.Verify(p.key.Public().(ed25519.PublicKey), []byte(parts[0]+"."+parts[1]), signature) ||
+		json.Unmarshal(payload, &claims) != nil || claims.Aud != ClientID || q.Get("client_id") != ClientID {
+		http.Error(w, "invalid id_token_hint or client_id", http.StatusBadRequest)
+		return
+	}
+	http.Redirect(w, r, q.Get("post_logout_redirect_uri"), http.StatusFound)
 }
 
 // exchange gives tokens for a code, once, to who began the login.

@@ -1,0 +1,79 @@
+package console
+
+import (
+	"net/http"
+	"strconv"
+	"time"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+)
+
+const tokensPath = "/platform/tokens"
+
+// tokensPage issues and revokes the API tokens of programs.
+var tokensPage = page{
+	name: "tokens", path: tokensPath, menu: true, settings: true, needs: []string{"list-tokens", "issue-token"},
+	does:    map[string]string{"token ls": tokensPath, "token issue": tokensPath},
+	actions: []string{"issue", "revoke"},
+	get:     showTokens,
+	post:    func(v *visit) (any, error) { return v.orShow(showTokens)(v.actOnTokens()) },
+}
+
+type tokensView struct {
+	Form   *form
+	Tokens []tokenRow
+	Pager  *pager
+	Roles  []string
+	Days   []int // lifetimes to choose from
+}
+
+type tokenRow struct {
+	types.AccessToken
+	Value           string // see roleValue
+	Issued, Expires *moment
+}
+
+func showTokens(v *visit) (any, error) {
+	list, err := v.api.AccessTokens(v.Context())
+	if err != nil {
+		return nil, err
+	}
+	view := &tokensView{Form: v.newForm(), Days: []int{1, 7, 30, 90}}
+	for _, r := range []domain.Role{domain.RolePlatform, domain.RoleFinance, domain.RoleAuditor, domain.RoleOwner, domain.RoleAgent, domain.RoleProcessor} {
+		view.Roles = append(view.Roles, string(r))
+	}
+	list.Tokens, view.Pager = pageOf(v, list.Tokens)
+	for _, t := range list.Tokens {
+		view.Tokens = append(view.Tokens, tokenRow{t, roleValue(t.Membership), v.at(&t.IssuedAt), v.at(&t.ExpiresAt)})
+	}
+	return view, nil
+}
+
+func (v *visit) actOnTokens() (any, error) {
+	const back = Root + tokensPath
+	if v.action() == "revoke" {
+		id := v.PostFormValue("id")
+		facts := append([]keyValue{{v.say("tokens.id"), id}}, v.factsOf(roleIn(v.PostFormValue("member")))...)
+		if err := v.confirm(confirmation{Action: "revoke_token", Facts: facts, Danger: true}); err != nil {
+			return nil, err
+		}
+		if err := v.api.RevokeToken(v.Context(), id); err != nil {
+			return nil, err
+		}
+		return v.goTo(back, 0)
+	}
+	m := v.typedMembership()
+	if m.Merchant == "" && (m.Role == string(domain.RoleOwner) || m.Role == string(domain.RoleAgent)) {
+		return nil, v.wrongField("of", "people.merchant.needed")
+	}
+	days, _ := strconv.ParseUint(v.PostFormValue("days"), 10, 8) // anything else gets the default lifetime, or is rejected as too long
+	token, err := v.api.IssueToken(v.Context(), types.AccessTokenIssue{
+		Role: m.Role, Merchant: m.Merchant, Account: m.Account, Seconds: int64(days) * int64(24*time.Hour/time.Second),
+	})
+	if err != nil {
+		return nil, v.unknownMerchant(m.Merchant, err)
+	}
+	v.show(http.StatusOK, "secret", &secretView{Kind: "token", Secret: token.Token, Facts: v.factsOf(token.Membership), Expires: v.at(&token.ExpiresAt), Back: back}, nil)
+	return answered{}, nil
+}
