@@ -17,6 +17,7 @@ import (
 	"github.com/amends-ledger/amends/internal/format/sheet"
 	"github.com/amends-ledger/amends/internal/format/sheet/columns"
 	"github.com/amends-ledger/amends/internal/format/sheet/fault"
+	"github.com/amends-ledger/amends/internal/importer"
 )
 
 // maxBatchRows bounds a batch: a person can look through the answers, and one
@@ -32,22 +33,22 @@ var (
 	batchMay   = []string{"currency", "customer", "earlier", "external", "buyer_note", "rail_note", "internal_note"}
 )
 
-var batchForm = form{
-	about: columns.Payouts, most: maxBatchRows,
-	fields: []columns.Field{
-		field("order_no", columns.Reference, true),
-		field("amount", columns.Amount, true),
-		field("reason", columns.Text, true, "reason_label"),
-		field("currency", columns.Text, false),
-		field("customer", columns.Text, false, "customer_account"),
-		field("payee", columns.Text, false),
-		field("earlier", columns.Text, false),
-		field("external", columns.Text, false),
-		field("buyer_note", columns.Text, false),
-		field("rail_note", columns.Text, false),
-		field("internal_note", columns.Text, false),
-		field("payout_no", columns.Text, false),
-		field("status", columns.Text, false),
+var batchForm = importer.Form{
+	About: columns.Payouts, Most: maxBatchRows,
+	Fields: []columns.Field{
+		importer.Field("order_no", columns.Reference, true),
+		importer.Field("amount", columns.Amount, true),
+		importer.Field("reason", columns.Text, true, "reason_label"),
+		importer.Field("currency", columns.Text, false),
+		importer.Field("customer", columns.Text, false, "customer_account"),
+		importer.Field("payee", columns.Text, false),
+		importer.Field("earlier", columns.Text, false),
+		importer.Field("external", columns.Text, false),
+		importer.Field("buyer_note", columns.Text, false),
+		importer.Field("rail_note", columns.Text, false),
+		importer.Field("internal_note", columns.Text, false),
+		importer.Field("payout_no", columns.Text, false),
+		importer.Field("status", columns.Text, false),
 	},
 }
 
@@ -114,7 +115,7 @@ func (a *App) PayoutsImport() *cobra.Command {
 			return problem.Usage("--idempotency-key is not supported: a batch's keys are derived from its file")
 		}
 		in, err := a.take(args[0], batchForm, said)
-		defer func() { err = errors.Join(err, in.close()) }()
+		defer func() { err = errors.Join(asProblem(err), in.Close()) }()
 		if err != nil {
 			return err
 		}
@@ -124,11 +125,11 @@ func (a *App) PayoutsImport() *cobra.Command {
 }
 
 // sendBatch sends a file's rows if all of them can be read.
-func sendBatch(ctx context.Context, d *call.Action, in *table, again bool) error {
+func sendBatch(ctx context.Context, d *call.Action, in *importer.Table, again bool) error {
 	if _, err := d.Actor(); err != nil {
 		return err
 	}
-	rows, err := in.hold(false, nil)
+	rows, err := in.Hold(false, nil)
 	if err != nil {
 		return err
 	}
@@ -144,7 +145,7 @@ func sendBatch(ctx context.Context, d *call.Action, in *table, again bool) error
 		if err != nil {
 			return err
 		}
-		in.tellPassed()
+		printNotes(d.Call, in.Notes())
 		if d.Check {
 			if err := previewBeside(d.Call, in, s.Zone); err != nil {
 				return err
@@ -173,43 +174,40 @@ func sendBatch(ctx context.Context, d *call.Action, in *table, again bool) error
 }
 
 // requestsIn reads the rows; mistakes are all found first.
-func requestsIn(s *call.Session, in *table, rows []fileRow) ([]types.PayoutRequest, error) {
-	if in.mistakes.Count() == 0 && in.Passed.Hidden > 0 {
-		in.wrong(sheet.Mistake{Line: 1, Col: 1, Err: fault.New("file.hidden", "n", fmt.Sprint(in.Passed.Hidden))})
+func requestsIn(s *call.Session, in *importer.Table, rows []importer.Row) ([]types.PayoutRequest, error) {
+	if in.Mistakes.Count() == 0 && in.Passed.Hidden > 0 {
+		in.AddMistake(sheet.Mistake{Line: 1, Col: 1, Err: fault.New("file.hidden", "n", fmt.Sprint(in.Passed.Hidden))})
 	}
 	var asked []types.PayoutRequest
 	for _, row := range rows {
-		asked = append(asked, row.ask(s.Currency()))
+		asked = append(asked, requestOf(row, s.Currency()))
 	}
-	return asked, in.err("the batch file has errors; no payouts were requested")
+	return asked, in.Err("the batch file has errors; no payouts were requested")
 }
 
-// reasons are those that people have words for.
-var reasons = []string{"price_difference", "shipping", "activity", "goods_payment", "quality", "other"}
-
-// ask reads one row.
-func (r fileRow) ask(currency domain.Currency) types.PayoutRequest {
+// requestOf reads one row.
+func requestOf(r importer.Row, currency domain.Currency) types.PayoutRequest {
 	q := types.PayoutRequest{
-		OrderNo: r.reference("order_no"), Customer: r.line("customer"), Payee: r.payee(), Entry: batchEntry, Earlier: strings.ToUpper(r.line("earlier")), External: r.line("external"),
+		OrderNo: r.ID("order_no"), Customer: r.OneLine("customer"), Payee: r.Payee(), Entry: batchEntry, Earlier: strings.ToUpper(r.OneLine("earlier")), External: r.OneLine("external"),
 		BuyerNote: r.Text("buyer_note"), RailNote: r.Text("rail_note"), InternalNote: r.Text("internal_note"),
 	}
-	q.Reason, _ = coded(explain.Reason, r.line("reason"), reasons...)
+	q.Reason, _ = importer.Coded(explain.Reason, r.OneLine("reason"), importer.Reasons...)
 	if no := r.Text("payout_no"); no != "" && r.Text("status") != string(domain.Refused) && r.Text("status") != "FAULT" {
-		r.wrong("payout_no", "%s", r.of.call.Words.Say("batch.asked", "payout", no))
+		r.Errorf("payout_no", "%s", r.Say("batch.asked", "payout", no))
 	}
 	for _, field := range []string{"order_no", "reason"} {
 		if r.Text(field) == "" {
-			r.wrong(field, "%s is empty", field)
+			r.Errorf(field, "%s is empty", field)
 		}
 	}
-	if c := r.currency(currency, "amount"); c != currency {
+	if c := r.Currency(currency, "amount"); c != currency {
 		if _, ok := c.Scale(); ok {
-			r.wrong("currency", "%s, but the merchant's currency is %s", c, currency)
+			r.Errorf("currency", "%s, but the merchant's currency is %s", c, currency)
 		}
 	}
-	m, ok := r.money("amount", currency)
+	m, ok := r.Money("amount", currency)
 	if ok && m.Minor == 0 {
-		r.wrong("amount", "invalid amount %q: must be greater than zero", r.Text("amount"))
+		r.Errorf("amount", "invalid amount %q: must be greater than zero", r.Text("amount"))
 	}
 	if ok {
 		q.Money = types.Money{Amount: m.Amount(), Currency: string(currency)}
@@ -223,7 +221,7 @@ func (r fileRow) ask(currency domain.Currency) types.PayoutRequest {
 		{"internal_note", q.InternalNote, domain.MaxInternalNoteChars},
 	} {
 		if n := len([]rune(note.text)); n > note.most {
-			r.wrong(note.column, "%s has %d characters, at most %d are allowed", note.column, n, note.most)
+			r.Errorf(note.column, "%s has %d characters, at most %d are allowed", note.column, n, note.most)
 		}
 	}
 	return q

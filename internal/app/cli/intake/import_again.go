@@ -10,6 +10,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/importer"
 	"github.com/amends-ledger/amends/ledger"
 )
 
@@ -24,7 +25,7 @@ func askedFor(ctx context.Context, s *call.Session, key string) (types.Payout, b
 
 // batchKeyOf is the key that the rows of a file go by: that of the first release where it has
 // paid of them, else the one that outlives spreadsheets.
-func batchKeyOf(ctx context.Context, s *call.Session, in *table, rows []fileRow, asked []types.PayoutRequest) (string, error) {
+func batchKeyOf(ctx context.Context, s *call.Session, in *importer.Table, rows []importer.Row, asked []types.PayoutRequest) (string, error) {
 	key, first := batchKey(in, rows, asked), firstBatchKey(in, rows)
 	if first == "" || first == key {
 		return key, nil

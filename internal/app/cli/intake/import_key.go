@@ -1,9 +1,7 @@
 package intake
 
 import (
-	"bytes"
 	"crypto/sha256"
-	"encoding/csv"
 	"encoding/hex"
 	"fmt"
 	"slices"
@@ -12,12 +10,13 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/internal/format/sheet/cell"
+	"github.com/amends-ledger/amends/internal/importer"
 )
 
 // batchKey begins the keys of a batch's rows: a hash of what its file says. It is the same
 // for a file that a spreadsheet has saved again, which takes zeros off the beginning of
 // numbers and off the end of amounts, and writes dates in another way.
-func batchKey(in *table, rows []fileRow, asked []types.PayoutRequest) string {
+func batchKey(in *importer.Table, rows []importer.Row, asked []types.PayoutRequest) string {
 	names := in.Named()
 	all := [][]string{names}
 	for i, r := range rows {
@@ -25,7 +24,7 @@ func batchKey(in *table, rows []fileRow, asked []types.PayoutRequest) string {
 		for n, name := range names {
 			switch name {
 			case "amount":
-				cells[n] = shortAmount(asked[i].Money.Amount)
+				cells[n] = importer.ShortAmount(asked[i].Money.Amount)
 			case "reason":
 				cells[n] = asked[i].Reason
 			case "currency":
@@ -41,7 +40,7 @@ func batchKey(in *table, rows []fileRow, asked []types.PayoutRequest) string {
 
 // firstBatchKey is the key that the first release gave to the rows of the same file, "" for a
 // file that it did not take. Payouts that it paid are found by it.
-func firstBatchKey(in *table, rows []fileRow) string {
+func firstBatchKey(in *importer.Table, rows []importer.Row) string {
 	names := make([]string, 0, len(in.Header))
 	for _, c := range in.Header {
 		name := strings.ToLower(strings.TrimSpace(c.Text))
@@ -61,7 +60,7 @@ func firstBatchKey(in *table, rows []fileRow) string {
 				return ""
 			}
 			if cells[i] = strings.TrimSpace(r.Cells[i].Text); names[i] == "amount" {
-				cells[i] = shortAmount(cells[i])
+				cells[i] = importer.ShortAmount(cells[i])
 			}
 		}
 		all = append(all, cells)
@@ -70,28 +69,12 @@ func firstBatchKey(in *table, rows []fileRow) string {
 }
 
 func hashed(rows [][]string) string {
-	sum := sha256.Sum256(written(rows))
+	sum := sha256.Sum256(importer.Canonical(rows))
 	return "batch:" + hex.EncodeToString(sum[:])
-}
-
-// written is a table as text, always the same.
-func written(rows [][]string) []byte {
-	var b bytes.Buffer
-	out := csv.NewWriter(&b)
-	_ = out.WriteAll(rows) // b takes all
-	return b.Bytes()
 }
 
 // rowKey is the idempotency key of one row, from 1.
 func rowKey(batch string, row int) string { return fmt.Sprintf("%s:%d", batch, row) }
-
-// shortAmount is an amount as spreadsheets save it: 3 for 3.00.
-func shortAmount(s string) string {
-	if strings.Contains(s, ".") {
-		s = strings.TrimRight(strings.TrimRight(s, "0"), ".")
-	}
-	return s
-}
 
 // resaved is a text as it is after a spreadsheet has saved it, in whichever way.
 func resaved(s string) string {

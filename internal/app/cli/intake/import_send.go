@@ -12,6 +12,7 @@ import (
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/importer"
 	"github.com/amends-ledger/amends/ledger"
 )
 
@@ -21,7 +22,7 @@ type batch struct {
 	key   string // that those of the rows begin with
 	by    string // who asks; "" where the server knows it
 	who   []client.Option
-	rows  []fileRow
+	rows  []importer.Row
 	asked []types.BatchRequest
 }
 

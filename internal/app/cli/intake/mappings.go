@@ -17,6 +17,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/format/sheet/columns"
+	"github.com/amends-ledger/amends/internal/importer"
 )
 
 // mappingsFolder is where people's own mappings are kept: a file each, by name.
@@ -60,14 +61,14 @@ func readMapping(name string) (*columns.Layout, error) {
 }
 
 // mappingOf is what --columns says: a list of columns, the file of a mapping, or its name.
-func (a *App) mappingOf(said tableFlags, form form, kept []*columns.Layout) (*columns.Layout, error) {
+func (a *App) mappingOf(said tableFlags, form importer.Form, kept []*columns.Layout) (*columns.Layout, error) {
 	switch name := said.columns; {
 	case name == "" && said.keep != "":
 		return nil, problem.Usage("--keep requires --columns")
 	case name == "":
 		return nil, nil
 	case strings.Contains(name, "="):
-		l, err := columns.ParseFlag(name, form.fields)
+		l, err := columns.ParseFlag(name, form.Fields)
 		if err != nil {
 			return nil, problem.Usage("--columns: %v", err)
 		}
@@ -75,21 +76,21 @@ func (a *App) mappingOf(said tableFlags, form form, kept []*columns.Layout) (*co
 	case strings.HasSuffix(name, ".yaml") || strings.HasSuffix(name, ".yml"):
 		return readMapping(name)
 	default:
-		all := layoutsFor(form.about, kept)
+		all := importer.LayoutsFor(form.About, kept)
 		if i := slices.IndexFunc(all, func(l *columns.Layout) bool { return l.Name == name }); i >= 0 {
 			return all[i], nil
 		}
-		return nil, problem.Usage("--columns %s: no such mapping for %s; list mappings with amends mappings ls", name, form.about)
+		return nil, problem.Usage("--columns %s: no such mapping for %s; list mappings with amends mappings ls", name, form.About)
 	}
 }
 
 // keepMapping keeps what --columns says of a file that was read by it.
-func (a *App) keepMapping(name string, in *table) error {
+func (a *App) keepMapping(name string, in *importer.Table) error {
 	if name == "" || len(name) > domain.MaxIDBytes || strings.ContainsAny(name, `/\. `) {
 		return problem.Usage("invalid --keep %s: use letters, digits and hyphens", name)
 	}
-	l := *in.layout
-	l.Name, l.For = name, in.form.about
+	l := *in.Mapping
+	l.Name, l.For = name, in.Form.About
 	if l.Marks == nil { // all that was named tells these files from others
 		for _, headings := range l.Columns {
 			l.Marks = append(l.Marks, headings[0])
@@ -98,7 +99,7 @@ func (a *App) keepMapping(name string, in *table) error {
 	}
 	l.Columns = maps.Clone(l.Columns)
 	for _, field := range in.Named() { // a saved mapping reads only the columns that it lists
-		if len(l.Columns[field]) == 0 && (field != "outcome" || !in.isAccount()) {
+		if len(l.Columns[field]) == 0 && (field != "outcome" || !in.IsAccount()) {
 			l.Columns[field] = in.Headings(field)
 		}
 	}

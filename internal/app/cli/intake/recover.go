@@ -14,6 +14,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/importer"
 )
 
 const (
@@ -57,7 +58,7 @@ func (a *App) RecoverCommand() *cobra.Command {
 				if !s.Own {
 					return problem.Usage("recover needs the rails' settings: run it in a data directory, not through a context")
 				}
-				return (&recovery{a: a, s: s, o: o, owners: map[string]owner{}, booked: map[string]bool{}}).run(ctx)
+				return asProblem((&recovery{a: a, s: s, o: o, owners: map[string]owner{}, booked: map[string]bool{}}).run(ctx))
 			})
 		},
 	}
@@ -87,8 +88,8 @@ type recovery struct {
 	booked    map[string]bool // payout numbers of this run
 	report    recoveryReport
 
-	statements []*bill  // open until the run ends
-	tempDirs   []string // of the downloaded ones
+	statements []*importer.Statement // open until the run ends
+	tempDirs   []string              // of the downloaded ones
 }
 
 // run reads all input first, so that a bad file changes nothing.

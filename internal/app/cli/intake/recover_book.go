@@ -14,6 +14,7 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/connection"
+	"github.com/amends-ledger/amends/internal/importer"
 	"github.com/amends-ledger/amends/rails"
 )
 
@@ -109,7 +110,7 @@ func (r *recovery) bookPayment(ctx context.Context, p *payment, payout *types.Pa
 	}
 	switch {
 	case inLog:
-		same := i >= 0 && payout.Money == wireMoney(paid.Money)
+		same := i >= 0 && payout.Money == importer.WireMoney(paid.Money)
 		if payout.RailRef != "" && (payout.RailRef != p.number || slices.Contains(unsubmitted, payout.Status)) {
 			return payout.Merchant, false, nil // it has several transfers, which reconciliation tells apart
 		}
@@ -155,7 +156,7 @@ func (r *recovery) onlyMerchant(rail string) string {
 func (r *recovery) book(ctx context.Context, rail, evidence string, paid domain.StatementLine, o owner) (why string, err error) {
 	if !r.o.dryRun {
 		_, err = r.s.Merchant(o.merchant).BookLostPayout(ctx, paid.Reference, types.LostPayout{
-			Money: wireMoney(paid.Money), Rail: rail, RailID: paid.RailID, Evidence: evidence, OrderNo: o.orderNo, Reason: o.reason, RequestedBy: o.requestedBy,
+			Money: importer.WireMoney(paid.Money), Rail: rail, RailID: paid.RailID, Evidence: evidence, OrderNo: o.orderNo, Reason: o.reason, RequestedBy: o.requestedBy,
 		})
 	}
 	if why = rejection(err); why != "" {
@@ -174,7 +175,7 @@ func (r *recovery) leaveOpen(ctx context.Context, p *payment, paid domain.Statem
 		if r.o.dryRun || l.Outcome == domain.LineFailed || slices.ContainsFunc(p.breaks, func(b openBreak) bool { return b.outcome == l.Outcome }) {
 			continue
 		}
-		if _, err := r.s.OpenUnassignedBreak(ctx, types.UnassignedBreak{Rail: p.rail, Line: wireLine(l)}); err != nil {
+		if _, err := r.s.OpenUnassignedBreak(ctx, types.UnassignedBreak{Rail: p.rail, Line: importer.WireLine(l)}); err != nil {
 			return err
 		}
 	}
@@ -187,14 +188,14 @@ func (r *recovery) reconcile(ctx context.Context, merchant, rail string, lines [
 		return nil
 	}
 	for _, indexes := range domain.StatementParts(lines, nil) {
-		p := part{merchant: r.s.Merchant(merchant)}
+		p := importer.Part{Merchant: r.s.Merchant(merchant)}
 		p.Rail = rail
 		for _, i := range indexes.Lines {
 			at := cmp.Or(lines[i].SettledAt, r.a.Now())
-			if begin := dayOf(at, time.UTC, 0); p.From.IsZero() || begin.Before(p.From) {
+			if begin := importer.DayOf(at, time.UTC, 0); p.From.IsZero() || begin.Before(p.From) {
 				p.From = begin
 			}
-			if end := dayOf(at, time.UTC, 1); end.After(p.To) {
+			if end := importer.DayOf(at, time.UTC, 1); end.After(p.To) {
 				p.To = end
 			}
 			p.Lines = append(p.Lines, lines[i])
@@ -205,8 +206,8 @@ func (r *recovery) reconcile(ctx context.Context, merchant, rail string, lines [
 		}
 		sum := sha256.Sum256(content)
 		p.Statement = fmt.Sprintf("recovery-%x", sum[:8])
-		p.key, p.first = p.Statement, p.Statement
-		out, err := p.send(ctx, r.s, nil, false)
+		p.Key, p.FirstKey = p.Statement, p.Statement
+		out, err := p.Send(ctx, importSession(r.s), false)
 		if why := rejection(err); why != "" {
 			r.unresolved("rail %s: lines of merchant %s were not reconciled: %s", rail, merchant, why)
 			continue

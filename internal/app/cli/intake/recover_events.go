@@ -22,6 +22,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/offsite"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/importer"
 	"github.com/amends-ledger/amends/internal/storage/overlay"
 )
 
@@ -239,7 +240,7 @@ func (r *recovery) repeatEvents(ctx context.Context) error {
 		var send func() (client.Answer[types.Changed], error)
 		move := func(name string, of domain.CreditWallet, do func(context.Context, types.Movement, ...client.Option) (client.Answer[types.Changed], error)) {
 			action.Action, action.Subject, action.Money = name, of.Reference, of.Money.String()
-			movement := types.Movement{Money: wireMoney(of.Money), Reference: cmp.Or(of.Reference, noReference)}
+			movement := types.Movement{Money: importer.WireMoney(of.Money), Reference: cmp.Or(of.Reference, noReference)}
 			if movement.Reference == noReference { // only the original key and actor make the client's retry a repeat
 				if e.key == "" {
 					r.unresolved("%s: %s of %s (event %s) has no reference and was not applied: repeat it with its original idempotency key, "+
@@ -268,7 +269,7 @@ func (r *recovery) repeatEvents(ctx context.Context) error {
 		case domain.TopUpReversed:
 			action.Action, action.Subject, action.Money = actionReversed, event.Reference, event.TopUp.String()
 			send = func() (client.Answer[types.Changed], error) {
-				return m.ReverseTopUp(ctx, types.Reversal{Money: wireMoney(event.TopUp), Reference: event.Reference, Why: event.Why})
+				return m.ReverseTopUp(ctx, types.Reversal{Money: importer.WireMoney(event.TopUp), Reference: event.Reference, Why: event.Why})
 			}
 		case domain.PersonalDataErased:
 			action.Action, action.Subject = actionErased, event.Pseudonym

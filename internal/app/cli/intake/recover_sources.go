@@ -17,6 +17,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/format/sheet/columns"
+	"github.com/amends-ledger/amends/internal/importer"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/rails"
 )
@@ -61,15 +62,15 @@ func (r *recovery) payment(in paymentIndex, rail, number, evidence string) *paym
 	return p
 }
 
-var ownersForm = form{
-	about: "recovery", most: maxStatementRows,
-	fields: []columns.Field{
-		field("merchant", columns.Text, true),
-		field("payout_no", columns.Reference, false),
-		field("idempotency_key", columns.Text, false),
-		field("order_no", columns.Reference, false),
-		field("agent", columns.Text, false),
-		field("reason", columns.Text, false),
+var ownersForm = importer.Form{
+	About: "recovery", Most: importer.MaxStatementRows,
+	Fields: []columns.Field{
+		importer.Field("merchant", columns.Text, true),
+		importer.Field("payout_no", columns.Reference, false),
+		importer.Field("idempotency_key", columns.Text, false),
+		importer.Field("order_no", columns.Reference, false),
+		importer.Field("agent", columns.Text, false),
+		importer.Field("reason", columns.Text, false),
 	},
 }
 
@@ -79,16 +80,16 @@ func (r *recovery) readOwners(context.Context) (err error) {
 		return nil
 	}
 	file, err := r.a.take(r.o.payouts, ownersForm, tableFlags{})
-	defer func() { err = errors.Join(err, file.close()) }()
+	defer func() { err = errors.Join(err, file.Close()) }()
 	if err != nil {
 		return err
 	}
-	rows, err := file.hold(true, nil)
+	rows, err := file.Hold(true, nil)
 	if err != nil {
 		return err
 	}
 	for _, row := range rows {
-		o := owner{merchant: row.Text("merchant"), orderNo: row.reference("order_no"), reason: row.Text("reason")}
+		o := owner{merchant: row.Text("merchant"), orderNo: row.ID("order_no"), reason: row.Text("reason")}
 		if agent := row.Text("agent"); agent != "" {
 			o.requestedBy = domain.Actor{Role: domain.RoleAgent, ID: agent}.String()
 		}
@@ -98,15 +99,15 @@ func (r *recovery) readOwners(context.Context) (err error) {
 		}
 		switch earlier := r.owners[number].merchant; {
 		case !slices.Contains(r.merchants, o.merchant):
-			row.wrong("merchant", "merchant %q is not registered", o.merchant)
+			row.Errorf("merchant", "merchant %q is not registered", o.merchant)
 		case !domain.IsPayoutNo(number):
-			row.wrong("merchant", "the row needs a valid payout_no or an idempotency_key")
+			row.Errorf("merchant", "the row needs a valid payout_no or an idempotency_key")
 		case earlier != "" && earlier != o.merchant:
-			row.wrong("merchant", "payout %s belongs to merchant %s", number, earlier)
+			row.Errorf("merchant", "payout %s belongs to merchant %s", number, earlier)
 		}
 		r.owners[number] = o.or(r.owners[number])
 	}
-	return file.err("the file has errors; nothing was recovered")
+	return file.Err("the file has errors; nothing was recovered")
 }
 
 // readStatements reads the files of --statement, and downloads the gap's statements of the other rails.
@@ -121,7 +122,7 @@ func (r *recovery) readStatements(ctx context.Context) error {
 			return problem.NotFound("live rail "+rail+" not found", r.a.Hint("rails ls"))
 		}
 		given[rail] = true
-		if err := r.readStatement(ctx, &bill{rail: rail}, file); err != nil {
+		if err := r.readStatement(ctx, &importer.Statement{Rail: rail}, file); err != nil {
 			return err
 		}
 	}
@@ -172,7 +173,7 @@ func (r *recovery) download(ctx context.Context, c connection.Connection) error 
 	r.tempDirs = append(r.tempDirs, dir)
 	now := r.a.Now()
 	zone := biller.Ready(now).Location()
-	for begin := dayOf(r.state.Since.Add(-clockMargin), zone, 0); !begin.After(now) && r.inGap(dayOf(begin, zone, 1)); begin = dayOf(begin, zone, 1) {
+	for begin := importer.DayOf(r.state.Since.Add(-clockMargin), zone, 0); !begin.After(now) && r.inGap(importer.DayOf(begin, zone, 1)); begin = importer.DayOf(begin, zone, 1) {
 		y, m, d := begin.In(zone).Date()
 		day := time.Date(y, m, d, 0, 0, 0, 0, time.UTC)
 		name, content, err := biller.Bill(ctx, day)
@@ -190,7 +191,7 @@ func (r *recovery) download(ctx context.Context, c connection.Connection) error 
 		if err := os.WriteFile(name, content, 0o600); err != nil {
 			return err
 		}
-		if err := r.readStatement(ctx, &bill{rail: c.Name, begin: begin, end: dayOf(begin, zone, 1)}, name); err != nil {
+		if err := r.readStatement(ctx, &importer.Statement{Rail: c.Name, Begin: begin, End: importer.DayOf(begin, zone, 1)}, name); err != nil {
 			return err
 		}
 	}
@@ -198,41 +199,41 @@ func (r *recovery) download(ctx context.Context, c connection.Connection) error 
 }
 
 // readStatement collects the lines of a file that fall into the gap.
-func (r *recovery) readStatement(ctx context.Context, b *bill, name string) (err error) {
-	b.file, err = r.a.take(name, statementForm, tableFlags{})
+func (r *recovery) readStatement(ctx context.Context, b *importer.Statement, name string) (err error) {
+	b.File, err = r.a.take(name, importer.StatementForm, tableFlags{})
 	r.statements = append(r.statements, b)
-	defer func() { b.rows = nil }() // only the file and its totals are needed later
+	defer func() { b.Rows = nil }() // only the file and its totals are needed later
 	if err != nil {
 		return err
 	}
-	if err := b.read(); err != nil {
+	if err := b.Read(); err != nil {
 		return err
 	}
-	if b.isTradeBill() {
+	if b.IsTradeBill() {
 		return problem.Usage("%s is a trade bill, which lists no transfers: use the account's statement of funds", name)
 	}
-	if err := b.resolve(ctx, r.s); err != nil || len(b.rows) == 0 {
+	if err := b.Resolve(ctx, importSession(r.s)); err != nil || len(b.Rows) == 0 {
 		return err
 	}
 	merchant := r.a.Merchant
-	if c := r.connection(b.rail); c != nil && len(c.Merchants) > 0 && slices.Contains(r.merchants, c.Merchants[0]) {
+	if c := r.connection(b.Rail); c != nil && len(c.Merchants) > 0 && slices.Contains(r.merchants, c.Merchants[0]) {
 		merchant = c.Merchants[0]
 	}
-	currency, zone, err := b.rowDefaults(ctx, r.s, merchant)
+	currency, zone, err := b.RowDefaults(ctx, importSession(r.s), merchant)
 	if err != nil {
 		return err
 	}
 	index := r.index()
-	for _, row := range b.rows {
-		line := row.line(currency, zone)
-		if !isReference(line.Reference) || !r.inGap(line.SettledAt) {
+	for _, row := range b.Rows {
+		line := row.Parse(currency, zone)
+		if !importer.IsReference(line.Reference) || !r.inGap(line.SettledAt) {
 			continue
 		}
-		p := r.payment(index, b.rail, line.Reference, "statement "+filepath.Base(name))
+		p := r.payment(index, b.Rail, line.Reference, "statement "+filepath.Base(name))
 		p.merchant = cmp.Or(p.merchant, row.Text("merchant"))
 		p.add(line)
 	}
-	return b.file.err("the statement has errors; nothing was recovered")
+	return b.File.Err("the statement has errors; nothing was recovered")
 }
 
 // storeStatements stores the originals before anything is booked, so that no booking lacks its evidence.
@@ -241,7 +242,7 @@ func (r *recovery) storeStatements(ctx context.Context) error {
 		return nil
 	}
 	for _, b := range r.statements {
-		if err := b.storeOriginal(ctx, r.s, nil, nil); err != nil {
+		if err := b.StoreOriginal(ctx, importSession(r.s), nil); err != nil {
 			return err
 		}
 	}
@@ -251,7 +252,7 @@ func (r *recovery) storeStatements(ctx context.Context) error {
 // closeStatements closes the files, and deletes those that were downloaded.
 func (r *recovery) closeStatements() (err error) {
 	for _, b := range r.statements {
-		err = errors.Join(err, b.file.close())
+		err = errors.Join(err, b.File.Close())
 	}
 	for _, dir := range r.tempDirs {
 		err = errors.Join(err, os.RemoveAll(dir))
@@ -280,7 +281,7 @@ func (r *recovery) readBreaks(ctx context.Context) error {
 	err := r.eachEvent(ctx, func(merchant string, e domain.Event, of *types.Event) {
 		switch e := e.(type) {
 		case domain.BreakOpened:
-			if e.Kind == domain.BreakMissingHere && e.Outcome != domain.LineFailed && isReference(e.Reference) {
+			if e.Kind == domain.BreakMissingHere && e.Outcome != domain.LineFailed && importer.IsReference(e.Reference) {
 				if e.SettledAt.IsZero() {
 					e.SettledAt = call.TimeOf(of.EffectiveAt)
 				}

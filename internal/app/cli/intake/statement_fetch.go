@@ -13,6 +13,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/importer"
 	"github.com/amends-ledger/amends/rails"
 )
 
@@ -79,7 +80,7 @@ func (a *App) statementFetch() *cobra.Command {
 		if err := os.WriteFile(name, content, 0o600); err != nil {
 			return err
 		}
-		into := a.statementImport(&bill{begin: begin.UTC(), end: end.UTC()})
+		into := a.statementImport(&importer.Statement{Begin: begin.UTC(), End: end.UTC()})
 		into.SetContext(cmd.Context())
 		if err := into.Flags().Set("rail", rail); err != nil {
 			return err

@@ -4,9 +4,7 @@ import (
 	"context"
 	"errors"
 	"io"
-	"net/http"
 	"os"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strconv"
@@ -16,32 +14,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
 	"github.com/amends-ledger/amends/internal/app/problem"
 )
-
-// storeOriginal stores the file before its parts are imported, so that no statement lacks its evidence.
-func (b *bill) storeOriginal(ctx context.Context, s *call.Session, parts []part, who []client.Option) error {
-	about := types.StatementFileInfo{Name: strings.ToValidUTF8(filepath.Base(b.file.name), "?"), Rail: b.rail, Statements: []string{}, Totals: b.totals.list()}
-	for _, p := range parts {
-		if id := p.whole; !slices.Contains(about.Statements, id) {
-			about.Statements = append(about.Statements, id)
-		}
-	}
-	_, err := s.StoreStatementFile(ctx, about, b.file.Original(), who...)
-	if said, ok := errors.AsType[*client.Problem](err); ok && len(parts) > 0 && !s.Own {
-		switch {
-		case said.Status == http.StatusForbidden: // the ledger refuses the import too, and records that
-			return nil
-		case said.Code == "NO_ROUTE": // a server of an earlier release
-			s.Call.Note("%s", s.Call.Words.Say("bill.unstored"))
-			return nil
-		}
-	}
-	return err
-}
 
 // shortHash is how much of a file's SHA-256 a table shows, and statement download needs.
 const shortHash = 12

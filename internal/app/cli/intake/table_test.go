@@ -7,7 +7,6 @@ import (
 	"regexp"
 	"strings"
 	"testing"
-	"time"
 
 	"golang.org/x/text/encoding/simplifiedchinese"
 
@@ -17,10 +16,11 @@ import (
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
 	"github.com/amends-ledger/amends/internal/format/texts"
+	"github.com/amends-ledger/amends/internal/importer"
 )
 
 // taken reads a batch file with this content, and tells its mistakes.
-func taken(t *testing.T, content string, said tableFlags) (*table, []fileRow, []types.PayoutRequest, []string) {
+func taken(t *testing.T, content string, said tableFlags) (*importer.Table, []importer.Row, []types.PayoutRequest, []string) {
 	t.Helper()
 	dir := t.TempDir()
 	name := filepath.Join(dir, "b.csv")
@@ -30,23 +30,23 @@ func taken(t *testing.T, content string, said tableFlags) (*table, []fileRow, []
 	a := &App{Call: &call.Call{Printer: print.Printer{Err: io.Discard, Out: io.Discard, Env: func(string) string { return "" }, Words: texts.In("en")}, Home: dir}}
 	in, err := a.take(name, batchForm, said)
 	t.Cleanup(func() {
-		if err := in.close(); err != nil {
+		if err := in.Close(); err != nil {
 			t.Error(err)
 		}
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	rows, err := in.hold(false, nil)
+	rows, err := in.Hold(false, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
 	var asked []types.PayoutRequest
 	for _, r := range rows {
-		asked = append(asked, r.ask("CNY"))
+		asked = append(asked, requestOf(r, "CNY"))
 	}
 	var mistakes []string
-	for _, m := range in.mistakes.First {
+	for _, m := range in.Mistakes.First {
 		mistakes = append(mistakes, strings.TrimPrefix(m.String(), name+":"))
 	}
 	return in, rows, asked, mistakes
@@ -134,61 +134,6 @@ func TestOwnTables(t *testing.T) {
 		_, _, asked, mistakes := taken(t, strings.Join(header, ",")+"\nP1,REFUSED,9501,12.30,CNY,shipping,anna\n", tableFlags{})
 		if len(mistakes) > 0 || len(asked) != 1 || asked[0].OrderNo != "9501" || asked[0].Money.Amount != "12.30" || asked[0].Customer != "anna" {
 			t.Errorf("%s: %+v, mistakes %q", lang, asked, mistakes)
-		}
-	}
-}
-
-// TestStatementContent: a statement that was saved again is the same one.
-func TestStatementContent(t *testing.T) {
-	content := func(text string) string {
-		t.Helper()
-		name := filepath.Join(t.TempDir(), "s.csv")
-		if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
-			t.Fatal(err)
-		}
-		a := &App{Call: &call.Call{Printer: print.Printer{Err: io.Discard, Out: io.Discard, Env: func(string) string { return "" }, Words: texts.In("en")}, Home: t.TempDir()}}
-		file, err := a.take(name, statementForm, tableFlags{})
-		t.Cleanup(func() {
-			if err := file.close(); err != nil {
-				t.Error(err)
-			}
-		})
-		b := &bill{rail: "sandbox", file: file}
-		if err == nil {
-			err = b.read()
-		}
-		if err != nil {
-			t.Fatal(err)
-		}
-		return string(b.content())
-	}
-	want := content("reference,outcome,amount,currency,settled_at\nX-1,paid,1288.50,CNY,2026-12-01\nX-2,failed,3.00,CNY,2026-12-13 10:00\n")
-	for name, again := range map[string]string{
-		"another order of columns": "outcome,reference,settled_at,amount,currency\npaid,X-1,2026/12/1,1288.5,cny\nfailed,X-2,2026/12/13 10:00:00,3,cny\n",
-		"decimal commas":           "reference;outcome;amount;currency;settled_at\nX-1;paid;1.288,50;CNY;1.12.2026\nX-2;failed;3,00;CNY;13.12.2026 10:00\n",
-	} {
-		if got := content(again); got != want {
-			t.Errorf("%s: another statement\n%s\n%s", name, got, want)
-		}
-	}
-	if content("reference,outcome,amount,currency,settled_at\nX-1,paid,1288.50,CNY,2026-12-02\nX-2,failed,3.00,CNY,2026-12-13 10:00\n") == want {
-		t.Error("another day is the same statement")
-	}
-}
-
-// TestSlashedDate: a date with the year first is the day that it says, in the zone of
-// who reads it; any other with slashes could be two days.
-func TestSlashedDate(t *testing.T) {
-	zone := time.FixedZone("", 8*60*60)
-	if at, err := timeIn("2026/12/1", zone); err != nil || !at.Equal(time.Date(2026, 12, 1, 0, 0, 0, 0, zone)) {
-		t.Errorf("%v, %v", at, err)
-	}
-	if at, err := parseTime("2026/3/02"); err != nil || !at.Equal(time.Date(2026, 3, 2, 0, 0, 0, 0, time.UTC)) {
-		t.Errorf("%v, %v", at, err)
-	}
-	for _, text := range []string{"1/12/2026", "12/1/26", "2026/13/1"} {
-		if at, err := parseTime(text); err == nil {
-			t.Errorf("%s is %v", text, at)
 		}
 	}
 }

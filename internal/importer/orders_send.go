@@ -1,4 +1,4 @@
-package intake
+package importer
 
 import (
 	"context"
@@ -7,25 +7,33 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/internal/app/cli/call"
+	"github.com/amends-ledger/amends/client"
 )
 
-// storeOrders stores what check has looked through, some thousands at a time.
-func storeOrders(ctx context.Context, s *call.Session, r *orderRows) error {
-	var done importResult
+// Store stores the orders for a merchant, or for all, in batches. It calls progress with the number
+// stored after each batch but the last. After an error, storing the same file again is safe.
+func (r *Orders) Store(ctx context.Context, to client.Merchant, progress func(stored int)) (OrderResult, error) {
+	done := OrderResult{Unknown: []string{}}
 	var waiting []types.OrderPut
 	missing := r.missingFacts()
 	put := func() error {
-		stored, err := putOrders(ctx, s, waiting)
+		if len(waiting) == 0 {
+			return nil
+		}
+		stored, err := to.PutOrders(ctx, waiting)
 		done.add(stored)
 		waiting = waiting[:0]
 		return err
 	}
 	send := func(o types.OrderPut) error {
-		if waiting = append(waiting, o); len(waiting) < ordersAtOnce {
-			return nil
+		if len(waiting) == ordersAtOnce {
+			if err := put(); err != nil {
+				return err
+			}
+			progress(done.Rows)
 		}
-		return put()
+		waiting = append(waiting, o)
+		return nil
 	}
 	add := func(o fileOrder) error {
 		done.note(o, r.policies)
@@ -34,11 +42,7 @@ func storeOrders(ctx context.Context, s *call.Session, r *orderRows) error {
 		return send(request)
 	}
 	apart := map[string]*fileOrder{}
-	told, over := s.Call.Progress(r.in.Rows, "rows")
-	read := 0
 	err := r.each(func(o fileOrder) error {
-		read++
-		told(read)
 		if _, scattered := r.apart[o.ID]; !scattered {
 			return add(o)
 		}
@@ -49,13 +53,12 @@ func storeOrders(ctx context.Context, s *call.Session, r *orderRows) error {
 		}
 		return nil
 	})
-	over()
 	if err != nil {
-		return err
+		return done, err
 	}
 	for _, o := range apart {
 		if err := add(*o); err != nil {
-			return err
+			return done, err
 		}
 	}
 	for _, order := range slices.Sorted(maps.Keys(r.refunds)) { // placed before the file's period
@@ -64,25 +67,23 @@ func storeOrders(ctx context.Context, s *call.Session, r *orderRows) error {
 			OrderNo: order, OrderFacts: types.OrderFacts{Total: types.Money{Amount: "0", Currency: refunds[0].Money.Currency}},
 			Merge: &types.OrderMerge{Keep: append([]string{"total", "currency", "refunded", "state"}, plainFacts...), Refunds: refunds},
 		}); err != nil {
-			return err
+			return done, err
 		}
 	}
-	if err := put(); err != nil {
-		return err
-	}
-	return tellStored(s.Call, done)
+	err = put()
+	return done, err
 }
 
 // plainFacts are the facts of an order that come from one column of the same name.
 var plainFacts = []string{"customer", "payee", "placed_at", "completed_at", "version", "changed_at"}
 
 // missingFacts are the plain facts that the file has no column for.
-func (r *orderRows) missingFacts() []string {
+func (r *Orders) missingFacts() []string {
 	return slices.DeleteFunc(slices.Clone(plainFacts), r.in.Has)
 }
 
 // request updates what the file says of an order, and keeps the rest.
-func (r *orderRows) request(o fileOrder, missing []string) types.OrderPut {
+func (r *Orders) request(o fileOrder, missing []string) types.OrderPut {
 	merge := &types.OrderMerge{Keep: slices.Concat(missing, o.keep), TotalAfterRefunds: r.afterRefunds, Refunds: r.refunds[o.ID]}
 	put := types.OrderPut{OrderNo: o.ID, Merge: merge, OrderFacts: types.OrderFacts{
 		State: o.State, Customer: o.account, Payee: o.payee, Total: types.Money{Amount: o.Total.Amount(), Currency: string(o.Total.Currency)},
@@ -97,18 +98,6 @@ func (r *orderRows) request(o fileOrder, missing []string) types.OrderPut {
 		merge.Keep = append(merge.Keep, "refunded")
 	}
 	return put
-}
-
-// putOrders stores some orders. The accounts of their customers go into the vault alone.
-func putOrders(ctx context.Context, s *call.Session, put []types.OrderPut) (types.OrdersStored, error) {
-	if len(put) == 0 {
-		return types.OrdersStored{}, nil
-	}
-	whose := s.AllMerchants()
-	if s.Call.Merchant != "" {
-		whose = s.Merchant(s.Call.Merchant)
-	}
-	return whose.PutOrders(ctx, put)
 }
 
 // optionalTime is nil for none.

@@ -1,4 +1,4 @@
-package intake
+package importer
 
 import (
 	"fmt"
@@ -40,7 +40,7 @@ func saysNoRefund(text string) bool {
 
 // refunded is the refunded amount of a row, without a currency if the row gives none. A
 // successful refund without an amount is assumed to be the whole total: less could overpay.
-func (r fileRow) refunded(total domain.Money) (m domain.Money, assumed bool) {
+func (r Row) refunded(total domain.Money) (m domain.Money, assumed bool) {
 	amount, state := r.Text("refunded"), r.Text("refund_state")
 	switch {
 	case saysNoRefund(amount), amount != "" && slices.Contains(noRefund, domain.FoldWord(state)):
@@ -61,7 +61,7 @@ func (r fileRow) refunded(total domain.Money) (m domain.Money, assumed bool) {
 var refundItem = regexp.MustCompile(`(?:^|;)\s*(?:[a-z_]+:[^|;]*\|)*?amount:([^|;]*)`)
 
 // refundItems adds up a list of refunds.
-func (r fileRow) refundItems(currency domain.Currency) domain.Money {
+func (r Row) refundItems(currency domain.Currency) domain.Money {
 	list, sum := r.Text("refund_items"), domain.Money{Currency: currency}
 	items := refundItem.FindAllStringSubmatch(list, -1)
 	ok := len(items) > 0
@@ -75,26 +75,26 @@ func (r fileRow) refundItems(currency domain.Currency) domain.Money {
 		}
 	}
 	if !ok {
-		r.wrong("refund_items", "%s", r.of.call.Words.Say("order.refund_items", "text", strconv.Quote(list)))
+		r.Errorf("refund_items", "%s", r.of.Say("order.refund_items", "text", strconv.Quote(list)))
 	}
 	return sum
 }
 
 // refundRow reports whether a row is a refund of its order, and collects it in the first pass.
-func (r *orderRows) refundRow(row fileRow, order string, currency domain.Currency) bool {
+func (r *Orders) refundRow(row Row, order string, currency domain.Currency) bool {
 	scale, _ := currency.Scale()
 	if a, err := row.Amount("total", string(currency), scale); err != nil || !a.Negative {
 		return false
 	}
 	if !r.in.RefundRows() {
-		row.wrong("total", "%s", r.in.call.Words.Say("order.negative", "text", strconv.Quote(row.Text("total"))))
+		row.Errorf("total", "%s", r.in.Say("order.negative", "text", strconv.Quote(row.Text("total"))))
 		return true
 	}
 	if r.passes > 0 {
 		return true
 	}
 	if r.listed++; r.listed > maxRefundRows || len(r.refunds[order]) == maxOrderRefunds {
-		row.wrong("total", "%s", r.in.call.Words.Say("order.refund_rows", "file", maxRefundRows, "order", maxOrderRefunds))
+		row.Errorf("total", "%s", r.in.Say("order.refund_rows", "file", maxRefundRows, "order", maxOrderRefunds))
 		return true
 	}
 	m, _, _ := row.signed("total", currency)

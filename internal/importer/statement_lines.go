@@ -1,7 +1,8 @@
-package intake
+package importer
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -10,37 +11,37 @@ import (
 	"github.com/amends-ledger/amends/internal/format/sheet/fault"
 )
 
-// billRow is a row of a statement that is about a payout.
-type billRow struct {
-	fileRow
+// StatementRow is a row of a statement that is about a payout.
+type StatementRow struct {
+	Row
 	reference string
 	outcome   string
 	amount    string // the field that has it
 }
 
-// read finds the rows that are about payouts. Mistakes are all found first.
-func (b *bill) read() error {
-	if b.file.mistakes.Count() > 0 {
-		return b.file.err(noStatement)
+// Read finds the rows that are about payouts. Mistakes are all found first.
+func (b *Statement) Read() error {
+	if b.File.Mistakes.Count() > 0 {
+		return b.File.Err(noStatement)
 	}
 	read := b.readOutcomes
-	if b.file.isAccount() {
+	if b.File.IsAccount() {
 		read = b.readAccount
 	}
 	if err := read(); err != nil {
 		return err
 	}
 	b.checkTransactionIDs()
-	return b.file.err(noStatement)
+	return b.File.Err(noStatement)
 }
 
 // checkTransactionIDs rejects IDs that a spreadsheet has rounded, which no longer tell one payment
 // from another. Fetched files, camt and MT940 have not been through a spreadsheet.
-func (b *bill) checkTransactionIDs() {
-	if b.fetched() || b.file.Layout != nil && b.file.Layout.Name == "bank-statement" {
+func (b *Statement) checkTransactionIDs() {
+	if b.fetched() || b.File.Layout != nil && b.File.Layout.Name == "bank-statement" {
 		return
 	}
-	for _, r := range b.rows {
+	for _, r := range b.Rows {
 		if r.transactionID() != "" {
 			_, err := r.Reference("rail_id")
 			r.fault("rail_id", err)
@@ -49,11 +50,11 @@ func (b *bill) checkTransactionIDs() {
 }
 
 // readOutcomes reads a table of payouts and their outcomes.
-func (b *bill) readOutcomes() error {
-	rows, err := b.file.hold(b.fetched(), nil)
-	constant, negative := !slices.Contains(b.file.Named(), "outcome"), map[bool]bool{}
+func (b *Statement) readOutcomes() error {
+	rows, err := b.File.Hold(b.fetched(), nil)
+	constant, negative := !slices.Contains(b.File.Named(), "outcome"), map[bool]bool{}
 	for _, r := range rows {
-		line := billRow{fileRow: r, reference: r.ownReference(), outcome: r.outcome(), amount: "amount"}
+		line := StatementRow{Row: r, reference: r.ownReference(), outcome: r.outcome(), amount: "amount"}
 		if found := candidates(line.reference); len(found) == 1 {
 			line.reference = found[0].no
 		}
@@ -62,43 +63,43 @@ func (b *bill) readOutcomes() error {
 				r.fault("amount", fault.New("statement.signs"))
 			}
 		}
-		b.rows = append(b.rows, line)
+		b.Rows = append(b.Rows, line)
 	}
 	return err
 }
 
 // ownReference is what a row of our own layout names.
-func (r fileRow) ownReference() string {
+func (r Row) ownReference() string {
 	if r.Text("reference") == "" {
-		r.wrong("reference", "reference is empty")
+		r.fault("reference", fault.New("cell.empty", "field", "reference"))
 	}
-	return r.reference("reference")
+	return r.ID("reference")
 }
 
 // outcome is what a row of our own layout says became of a payout.
-func (r fileRow) outcome() string {
+func (r Row) outcome() string {
 	said := r.Text("outcome")
-	code, known := coded(explain.LineOutcome, said, domain.LinePaid, domain.LineFailed, domain.LineReturned)
+	code, known := Coded(explain.LineOutcome, said, domain.LinePaid, domain.LineFailed, domain.LineReturned)
 	if !known {
-		code, known = coded(explain.State, said, string(domain.Paid), string(domain.Failed), string(domain.Returned))
+		code, known = Coded(explain.State, said, string(domain.Paid), string(domain.Failed), string(domain.Returned))
 		code = strings.ToLower(code)
 	}
 	if !known {
-		r.wrong("outcome", "invalid outcome %q: use paid, failed or returned", said)
+		r.fault("outcome", fault.New("statement.outcome", "text", strconv.Quote(said)))
 	}
 	return code
 }
 
-// line reads the rest of a row; mistakes are noted.
-func (r billRow) line(currency domain.Currency, zone *time.Location) domain.StatementLine {
+// Parse reads the rest of a row; mistakes are noted.
+func (r StatementRow) Parse(currency domain.Currency, zone *time.Location) domain.StatementLine {
 	l := domain.StatementLine{Reference: r.reference, Outcome: r.outcome, RailID: r.transactionID(), Code: r.Text("code")}
 	var ok bool
-	if l.Money, _, ok = r.signed(r.amount, r.currency(currency, r.amount)); ok && l.Money.Minor == 0 {
-		r.wrong(r.amount, "invalid amount %q: must be greater than zero", r.Text(r.amount))
+	if l.Money, _, ok = r.signed(r.amount, r.Currency(currency, r.amount)); ok && l.Money.Minor == 0 {
+		r.fault(r.amount, fault.New("amount.zero", "text", strconv.Quote(r.Text(r.amount))))
 	}
 	for _, c := range []struct{ column, text string }{{"reference", l.Reference}, {"rail_id", l.RailID}, {"code", l.Code}} {
 		if len(c.text) > domain.MaxReferenceBytes {
-			r.wrong(c.column, "%s is longer than %d bytes", c.column, domain.MaxReferenceBytes)
+			r.tooLong(c.column)
 		}
 	}
 	l.SettledAt = r.moment("settled_at", zone)
@@ -106,7 +107,7 @@ func (r billRow) line(currency domain.Currency, zone *time.Location) domain.Stat
 }
 
 // bankDate is the date that the file shows, if the merchant's calendar has another.
-func (r billRow) bankDate(file, merchant *time.Location) string {
+func (r StatementRow) bankDate(file, merchant *time.Location) string {
 	at, wall, err := r.Time("settled_at", file)
 	if date := wall.Format(time.DateOnly); err == nil && date != at.In(merchant).Format(time.DateOnly) {
 		return date
@@ -116,12 +117,12 @@ func (r billRow) bankDate(file, merchant *time.Location) string {
 
 // content is what the file says of payouts: the same for one that was saved again, with its
 // columns in another order, or dates and amounts in another form.
-func (b *bill) content() []byte {
-	all := [][]string{{b.rail}}
-	for _, r := range b.rows {
+func (b *Statement) content() []byte {
+	all := [][]string{{b.Rail}}
+	for _, r := range b.Rows {
 		amount, settled := r.Text(r.amount), r.Text("settled_at")
 		if a, err := r.Amount(r.amount, "", 2); err == nil {
-			amount = shortAmount(a.Text)
+			amount = ShortAmount(a.Text)
 		}
 		if at, wall, err := r.Time("settled_at", time.UTC); err == nil {
 			settled = at.Format(time.RFC3339) + wall.Format("/"+time.DateTime)
@@ -130,22 +131,22 @@ func (b *bill) content() []byte {
 			r.reference, r.outcome, amount, r.Cell("currency").Currency(), r.Text("merchant"), r.Text("rail_id"), r.Text("code"), settled,
 		})
 	}
-	return written(all)
+	return Canonical(all)
 }
 
 // firstContent is what the first release took the same file for: statements that it imported
 // have their number and their key by it.
-func (b *bill) firstContent() []byte {
-	names := b.file.Named()
+func (b *Statement) firstContent() []byte {
+	names := b.File.Named()
 	all := [][]string{names}
-	for _, r := range b.rows {
+	for _, r := range b.Rows {
 		cells := make([]string, len(names))
 		for i, name := range names {
 			if cells[i] = r.Text(name); name == "amount" {
-				cells[i] = shortAmount(cells[i])
+				cells[i] = ShortAmount(cells[i])
 			}
 		}
 		all = append(all, cells)
 	}
-	return written(all)
+	return Canonical(all)
 }

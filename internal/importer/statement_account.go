@@ -1,4 +1,4 @@
-package intake
+package importer
 
 import (
 	"context"
@@ -8,15 +8,14 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/format/sheet"
 	"github.com/amends-ledger/amends/internal/format/sheet/bank"
 	"github.com/amends-ledger/amends/internal/format/sheet/fault"
 )
 
-// isAccount reports whether the file lists an account's transactions, and not payouts with their
+// IsAccount reports whether the file lists an account's transactions, and not payouts with their
 // outcomes. That depends on the mapped fields, not on where the mapping comes from.
-func (in *table) isAccount() bool {
+func (in *Table) IsAccount() bool {
 	l := in.Layout
 	if l == nil || len(l.Columns["outcome"]) > 0 {
 		return false
@@ -30,13 +29,13 @@ func (in *table) isAccount() bool {
 var providerLayout = regexp.MustCompile(`^(?:alipay|wechat|stripe|paypal)-`)
 
 // isBankStatement reports whether the file is an account statement with serial numbers of its own.
-func (b *bill) isBankStatement() bool {
-	return b.file.isAccount() && !providerLayout.MatchString(b.file.Layout.Name)
+func (b *Statement) isBankStatement() bool {
+	return b.File.IsAccount() && !providerLayout.MatchString(b.File.Layout.Name)
 }
 
-// isTradeBill reports whether the file lists only sales and their refunds.
-func (b *bill) isTradeBill() bool {
-	return b.file.Layout != nil && b.file.Layout.Fixed["kind"] == "trade"
+// IsTradeBill reports whether the file lists only sales and their refunds.
+func (b *Statement) IsTradeBill() bool {
+	return b.File.Layout != nil && b.File.Layout.Fixed["kind"] == "trade"
 }
 
 var (
@@ -47,26 +46,26 @@ var (
 )
 
 // readAccount finds the rows about payouts among an account's transactions, and adds up all rows.
-func (b *bill) readAccount() error {
-	if !b.file.Has("amount") && !b.file.Has("out") && !b.file.Has("in") {
-		b.file.wrong(sheet.Mistake{Line: b.file.Header[0].Line, Col: 1, Err: fault.New("statement.amount")})
+func (b *Statement) readAccount() error {
+	if !b.File.Has("amount") && !b.File.Has("out") && !b.File.Has("in") {
+		b.File.AddMistake(sheet.Mistake{Line: b.File.Header[0].Line, Col: 1, Err: fault.New("statement.amount")})
 		return nil
 	}
-	b.file.Lenient = true
-	signs, err := signsOf(b.file)
+	b.File.Lenient = true
+	signs, err := signsOf(b.File)
 	if err != nil {
 		return err
 	}
-	b.rows, b.unsure, b.totals = nil, map[string]bool{}, &totals{}
-	var lines []billRow
-	rows, err := b.file.hold(true, func(r fileRow) bool { // an account has days without transactions
+	b.Rows, b.unsure, b.totals = nil, map[string]bool{}, &totals{}
+	var lines []StatementRow
+	rows, err := b.File.Hold(true, func(r Row) bool { // an account has days without transactions
 		if r.Text("status") == bank.ClosingBalance {
 			b.totals.addClosingBalance(r)
 			return false
 		}
 		m := signs.movement(r)
 		b.totals.add(r, m)
-		if m.outcome == "" && m.err == nil || m.fee || b.isTradeBill() && m.outcome == domain.LineReturned {
+		if m.outcome == "" && m.err == nil || m.fee || b.IsTradeBill() && m.outcome == domain.LineReturned {
 			return false
 		}
 		no := b.payoutOf(r, m.outcome == domain.LineReturned)
@@ -74,19 +73,19 @@ func (b *bill) readAccount() error {
 			return false
 		}
 		r.fault(m.field, m.err)
-		lines = append(lines, billRow{reference: no, outcome: m.outcome, amount: m.field})
+		lines = append(lines, StatementRow{reference: no, outcome: m.outcome, amount: m.field})
 		return true
 	})
 	for i, r := range rows {
-		lines[i].fileRow = r
+		lines[i].Row = r
 	}
-	b.rows = b.withoutFees(lines[:len(rows)])
+	b.Rows = b.withoutFees(lines[:len(rows)])
 	return err
 }
 
 // withoutFees drops the fees that only their text identifies. Since a payout's note may mention a
 // fee too, such a row is a fee only if it cannot be the payment.
-func (b *bill) withoutFees(rows []billRow) (rest []billRow) {
+func (b *Statement) withoutFees(rows []StatementRow) (rest []StatementRow) {
 	type transfer struct{ payout, outcome string }
 	mentions, plain := make([]bool, len(rows)), map[transfer]bool{}
 	for i, r := range rows {
@@ -109,7 +108,7 @@ func (b *bill) withoutFees(rows []billRow) (rest []billRow) {
 
 // cannotBePayment compares a row that mentions a fee with the amount of its payout. A credit of
 // most of that amount is a return less charges, which must open a break.
-func (b *bill) cannotBePayment(r billRow) bool {
+func (b *Statement) cannotBePayment(r StatementRow) bool {
 	payout, known := b.known[r.reference]
 	scale, _ := payout.Currency.Scale()
 	a, err := r.Amount(r.amount, "", scale)
@@ -123,13 +122,13 @@ func (b *bill) cannotBePayment(r billRow) bool {
 	return err == nil && m != payout
 }
 
-// resolve reads the file again if the ledger has payouts whose rows could not be judged without it.
-func (b *bill) resolve(ctx context.Context, s *call.Session) error {
+// Resolve reads the file again if the ledger has payouts whose rows could not be judged without it.
+func (b *Statement) Resolve(ctx context.Context, s *Session) error {
 	if len(b.unsure) == 0 {
 		return nil
 	}
 	b.known = map[string]domain.Money{}
-	err := s.EachEvent(ctx, func(_ string, e domain.Event, _ *types.Event) error {
+	err := s.eachEvent(ctx, func(_ string, e domain.Event, _ *types.Event) error {
 		if p, ok := e.(domain.PayoutRequested); ok && b.unsure[p.Payout] {
 			b.known[p.Payout] = p.Money
 		}
@@ -138,12 +137,12 @@ func (b *bill) resolve(ctx context.Context, s *call.Session) error {
 	if err != nil || len(b.known) == 0 {
 		return err
 	}
-	return b.read()
+	return b.Read()
 }
 
 // transactionID is the provider's ID of a row, without the placeholders that banks write for
 // none: with one of those, two payments would count as one.
-func (r billRow) transactionID() string {
+func (r StatementRow) transactionID() string {
 	id := r.Text("rail_id")
 	if strings.Trim(id, "0/") == "" || strings.EqualFold(id, "NONREF") || strings.EqualFold(id, "NOTPROVIDED") {
 		return ""

@@ -1,4 +1,4 @@
-package intake
+package importer
 
 import (
 	"errors"
@@ -49,10 +49,10 @@ type signs struct {
 	positiveDebits bool
 }
 
-func signsOf(file *table) (s signs, err error) {
+func signsOf(file *Table) (s signs, err error) {
 	found := errors.New("found")
 	err = file.Each(func(row *sheet.Row) error {
-		r := fileRow{row, file}
+		r := Row{row, file}
 		field, direction := r.side()
 		if direction != "" && !slices.Contains(debitWords, direction) {
 			return nil
@@ -77,7 +77,7 @@ func signsOf(file *table) (s signs, err error) {
 }
 
 // side is the field with a row's amount, and the direction that its column or the row states.
-func (r fileRow) side() (field, direction string) {
+func (r Row) side() (field, direction string) {
 	switch {
 	case !r.blank("out"):
 		return "out", "out"
@@ -88,7 +88,7 @@ func (r fileRow) side() (field, direction string) {
 }
 
 // blank reports whether an amount is missing or zero.
-func (r fileRow) blank(field string) bool {
+func (r Row) blank(field string) bool {
 	if r.Text(field) == "" {
 		return true
 	}
@@ -99,7 +99,7 @@ func (r fileRow) blank(field string) bool {
 func isZero(a cell.Amount) bool { return strings.Trim(a.Text, "0.") == "" }
 
 // movement reads a row.
-func (s signs) movement(r fileRow) movement {
+func (s signs) movement(r Row) movement {
 	field, direction := r.side()
 	m := movement{field: field, fee: feeKind.MatchString(r.Text("kind"))}
 	if field == "in" && r.blank(field) {

@@ -1,4 +1,4 @@
-package intake
+package importer
 
 import (
 	"cmp"
@@ -11,7 +11,6 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/app/cli/print"
 	"github.com/amends-ledger/amends/internal/format/sheet/cell"
 )
 
@@ -37,7 +36,7 @@ type runningBalance struct {
 	at            time.Time
 }
 
-func (t *totals) of(r fileRow, a cell.Amount) *currencyTotals {
+func (t *totals) of(r Row, a cell.Amount) *currencyTotals {
 	currency := r.Cell("currency").Currency()
 	if _, known := domain.Currency(a.Currency).Scale(); known {
 		currency = a.Currency
@@ -66,11 +65,11 @@ func decimal(a cell.Amount) *big.Rat {
 }
 
 // isSummary reports whether a row has no date, like the bank's own totals below the transactions.
-func (r fileRow) isSummary() bool {
+func (r Row) isSummary() bool {
 	return r.Table.Has("settled_at") && !strings.ContainsFunc(r.Text("settled_at"), unicode.IsDigit)
 }
 
-func (t *totals) add(r fileRow, m movement) {
+func (t *totals) add(r Row, m movement) {
 	if r.isSummary() {
 		return
 	}
@@ -111,14 +110,14 @@ func (t *totals) add(r fileRow, m movement) {
 }
 
 // addFee counts a row that was added already as a fee.
-func (t *totals) addFee(r billRow) {
+func (t *totals) addFee(r StatementRow) {
 	a, _ := r.Amount(r.amount, "", 2)
 	a.Negative = r.outcome == domain.LineReturned
-	c := t.of(r.fileRow, a)
+	c := t.of(r.Row, a)
 	c.feeRows.Add(&c.feeRows, decimal(a))
 }
 
-func (t *totals) addClosingBalance(r fileRow) {
+func (t *totals) addClosingBalance(r Row) {
 	if a, err := r.Amount("balance_change", "", 2); err == nil {
 		c := t.of(r, a)
 		c.closing = new(big.Rat).Add(cmp.Or(c.closing, new(big.Rat)), decimal(a))
@@ -169,18 +168,21 @@ func (t *totals) list() []types.StatementTotals {
 }
 
 // otherRows counts the transactions that are not about payouts.
-func (b *bill) otherRows() int {
+func (b *Statement) otherRows() int {
 	if b.totals == nil {
-		return b.file.Rows - len(b.rows)
+		return b.File.Rows - len(b.Rows)
 	}
-	return b.totals.rows - len(b.rows)
+	return b.totals.rows - len(b.Rows)
 }
 
-// tellOther reports the rows that are not about payouts, and the account's totals.
-func (b *bill) tellOther() {
-	c := b.file.call
+// Totals returns the totals of an account statement, by currency.
+func (b *Statement) Totals() []types.StatementTotals { return b.totals.list() }
+
+// Notes describes what was skipped, and the account's totals.
+func (b *Statement) Notes() []string {
+	notes := b.File.Notes()
 	if n := b.otherRows(); n > 0 {
-		c.Note("%s", c.Words.Say("bill.other", "n", print.Number(int64(n))))
+		notes = append(notes, b.File.Say("bill.other", "n", n))
 	}
 	for _, t := range b.totals.list() {
 		money := func(amount string) string {
@@ -190,9 +192,10 @@ func (b *bill) tellOther() {
 		if t.ClosingBalance != "" {
 			key = "bill.totals_balance"
 		}
-		c.Note("%s", c.Words.Say(key, "debits", money(t.Debits), "credits", money(t.Credits), "fees", money(t.Fees), "balance", money(t.ClosingBalance)))
+		notes = append(notes, b.File.Say(key, "debits", money(t.Debits), "credits", money(t.Credits), "fees", money(t.Fees), "balance", money(t.ClosingBalance)))
 	}
 	if b.totals != nil && b.totals.unread > 0 {
-		c.Note("%s", c.Words.Say("bill.unread", "n", print.Number(int64(b.totals.unread))))
+		notes = append(notes, b.File.Say("bill.unread", "n", b.totals.unread))
 	}
+	return notes
 }

@@ -1,18 +1,13 @@
-package intake
+package importer
 
 import (
 	"fmt"
-	"io"
 	"os"
 	"path/filepath"
 	"testing"
 	"time"
 
 	"github.com/google/go-cmp/cmp"
-
-	"github.com/amends-ledger/amends/internal/app/cli/call"
-	"github.com/amends-ledger/amends/internal/app/cli/print"
-	"github.com/amends-ledger/amends/internal/format/texts"
 )
 
 func TestRefundsInFiles(t *testing.T) {
@@ -46,14 +41,13 @@ func TestRefundsInFiles(t *testing.T) {
 			if err := os.WriteFile(name, []byte(test.text), 0o600); err != nil {
 				t.Fatal(err)
 			}
-			a := &App{Call: &call.Call{Printer: print.Printer{Err: io.Discard, Out: io.Discard, Env: func(string) string { return "" }, Words: texts.In("en")}, Home: t.TempDir()}}
-			in, err := a.take(name, orderForm, tableFlags{})
-			defer in.close()
+			in, err := openFile(name, OrderForm)
+			defer in.Close()
 			if err != nil {
 				t.Fatal(err)
 			}
 			var got []string
-			r := &orderRows{in: in, zone: time.UTC, currency: "CNY", apart: map[string]int{}}
+			r := &Orders{in: in, Zone: time.UTC, Currency: "CNY", apart: map[string]int{}}
 			if err = r.check(); err == nil {
 				err = r.each(func(o fileOrder) error {
 					got = append(got, fmt.Sprint(o.ID, " ", o.Total.Minor, " ", o.Refunded.Minor))

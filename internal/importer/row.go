@@ -1,4 +1,4 @@
-package intake
+package importer
 
 import (
 	"strconv"
@@ -14,38 +14,45 @@ import (
 	"github.com/amends-ledger/amends/rails"
 )
 
-// fileRow is one row of a table that somebody handed in. What its cells say is read as the
+// Row is one row of a table that somebody handed in. What its cells say is read as the
 // ledger needs it; what can't be read is noted with the table.
-type fileRow struct {
+type Row struct {
 	*sheet.Row
-	of *table
+	of *Table
 }
 
-// wrong notes a mistake at a cell, or at the row if there is no such column.
-func (r fileRow) wrong(field, format string, args ...any) {
+// Errorf records a validation error at a cell, or at the row if there is no such column.
+func (r Row) Errorf(field, format string, args ...any) {
 	c := r.Cell(field)
-	r.of.mistakes.Add(yamlnode.Place{File: r.of.name, Line: c.Line, Col: c.Col, Column: r.Table.Heading(field)}, format, args...)
+	r.of.Mistakes.Add(yamlnode.Place{File: r.of.Name, Line: c.Line, Col: c.Col, Column: r.Table.Heading(field)}, format, args...)
 }
 
-func (r fileRow) fault(field string, err error) {
+// Say returns a message in the language of the import.
+func (r Row) Say(name string, pairs ...any) string { return r.of.Say(name, pairs...) }
+
+func (r Row) fault(field string, err error) {
 	if err != nil {
-		r.of.wrong(r.Wrong(field, err))
+		r.of.AddMistake(r.Wrong(field, err))
 	}
 }
 
-// reference is a number that names something.
-func (r fileRow) reference(field string) string {
+// ID reads an identifier, such as an order number.
+func (r Row) ID(field string) string {
 	said, err := r.Reference(field)
 	r.fault(field, err)
 	if len(said) > domain.MaxReferenceBytes {
-		r.wrong(field, "%s is longer than %d bytes", field, domain.MaxReferenceBytes)
+		r.tooLong(field)
 	}
 	return said
 }
 
-// line is a text of one line, such as a customer's account: one with a character that can't
+func (r Row) tooLong(field string) {
+	r.fault(field, fault.New("cell.long", "field", field, "most", strconv.Itoa(domain.MaxReferenceBytes)))
+}
+
+// OneLine is a text of one line, such as a customer's account: one with a character that can't
 // be seen would be another person's.
-func (r fileRow) line(field string) string {
+func (r Row) OneLine(field string) string {
 	said := r.Text(field)
 	if strings.ContainsFunc(said, unicode.IsControl) {
 		r.fault(field, fault.New("cell.control", "text", strconv.Quote(said)))
@@ -54,7 +61,7 @@ func (r fileRow) line(field string) string {
 }
 
 // signed is an amount, and whether it has a sign that says less than nothing.
-func (r fileRow) signed(field string, c domain.Currency) (m domain.Money, negative, ok bool) {
+func (r Row) signed(field string, c domain.Currency) (m domain.Money, negative, ok bool) {
 	scale, known := c.Scale()
 	if !known {
 		return m, false, false // which is told at the currency
@@ -63,7 +70,7 @@ func (r fileRow) signed(field string, c domain.Currency) (m domain.Money, negati
 	if err == nil {
 		m, err = domain.ParseMoney(a.Text, c)
 		if invalid, bad := err.(*domain.Invalid); bad {
-			r.wrong(field, "%s", invalid.Why)
+			r.fault(field, fault.New("amount.invalid", "why", invalid.Why))
 			return m, false, false
 		}
 	}
@@ -71,8 +78,8 @@ func (r fileRow) signed(field string, c domain.Currency) (m domain.Money, negati
 	return m, a.Negative, err == nil
 }
 
-// money is an amount that can't be less than zero.
-func (r fileRow) money(field string, c domain.Currency) (domain.Money, bool) {
+// Money is an amount that can't be less than zero.
+func (r Row) Money(field string, c domain.Currency) (domain.Money, bool) {
 	m, negative, ok := r.signed(field, c)
 	if negative {
 		r.fault(field, fault.New("amount.negative", "text", strconv.Quote(r.Text(field))))
@@ -80,8 +87,8 @@ func (r fileRow) money(field string, c domain.Currency) (domain.Money, bool) {
 	return m, ok && !negative
 }
 
-// currency is what the row says, else otherwise, else what the amount under field names.
-func (r fileRow) currency(otherwise domain.Currency, field string) domain.Currency {
+// Currency is what the row says, else otherwise, else what the amount under field names.
+func (r Row) Currency(otherwise domain.Currency, field string) domain.Currency {
 	if r.Text("currency") == "" {
 		if a, err := r.Amount(field, "", 2); err == nil && len(a.Currency) == 3 {
 			return domain.Currency(a.Currency)
@@ -90,18 +97,18 @@ func (r fileRow) currency(otherwise domain.Currency, field string) domain.Curren
 	}
 	c := domain.Currency(r.Cell("currency").Currency())
 	if _, ok := c.Scale(); !ok {
-		r.wrong("currency", "%q is not an ISO 4217 code, such as CNY", r.Text("currency"))
+		r.fault("currency", fault.New("cell.currency", "text", strconv.Quote(r.Text("currency"))))
 	}
 	return c
 }
 
 // namesCurrency reports whether a row of orders gives its currency, in a column or in its total.
-func (r fileRow) namesCurrency() bool {
-	return r.Text("currency") != "" || r.currency("", "total") != ""
+func (r Row) namesCurrency() bool {
+	return r.Text("currency") != "" || r.Currency("", "total") != ""
 }
 
 // moment is a time, zero where the row has none.
-func (r fileRow) moment(field string, zone *time.Location) time.Time {
+func (r Row) moment(field string, zone *time.Location) time.Time {
 	if r.Text(field) == "" {
 		return time.Time{}
 	}
@@ -110,9 +117,9 @@ func (r fileRow) moment(field string, zone *time.Location) time.Time {
 	return at
 }
 
-// coded is the code that people's word stands for, in any language and spelling; a word that
+// Coded is the code that people's word stands for, in any language and spelling; a word that
 // nobody knows is its own code.
-func coded(kind explain.Kind, said string, codes ...string) (code string, known bool) {
+func Coded(kind explain.Kind, said string, codes ...string) (code string, known bool) {
 	folded := domain.FoldWord(said)
 	for _, code := range codes {
 		if domain.FoldWord(code) == folded {
@@ -127,17 +134,20 @@ func coded(kind explain.Kind, said string, codes ...string) (code string, known 
 	return said, false
 }
 
-// payee reads the account that somebody is paid to. One that is none is better known with its
+// Payee reads the account that somebody is paid to. One that is none is better known with its
 // line than when it is sent.
-func (r fileRow) payee() string {
-	text := r.line("payee")
+func (r Row) Payee() string {
+	text := r.OneLine("payee")
 	if text == "" {
 		return ""
 	}
 	account, err := rails.ParseAccount(text)
 	if err != nil {
-		r.wrong("payee", "%v", err)
+		r.fault("payee", fault.New("cell.payee", "why", err.Error()))
 		return ""
 	}
 	return account.Text()
 }
+
+// Reasons are those that people have words for.
+var Reasons = []string{"price_difference", "shipping", "activity", "goods_payment", "quality", "other"}

@@ -1,4 +1,4 @@
-package intake
+package importer
 
 import (
 	"regexp"
@@ -49,7 +49,7 @@ func candidates(text string) (all []candidate) {
 		if !domain.IsPayoutNo(no) {
 			continue
 		}
-		if longer := end + len("R2"); longer <= len(text) && isReference(no+strings.ToUpper(text[end:longer])) && endsNumber(text, longer) {
+		if longer := end + len("R2"); longer <= len(text) && IsReference(no+strings.ToUpper(text[end:longer])) && endsNumber(text, longer) {
 			no += strings.ToUpper(text[end:longer])
 		} else if !endsNumber(text, end) {
 			continue
@@ -60,9 +60,9 @@ func candidates(text string) (all []candidate) {
 	return all
 }
 
-// isReference reports whether a text has the form of a payout number, or of the reference of a
+// IsReference reports whether a text has the form of a payout number, or of the reference of a
 // transfer to a corrected account.
-func isReference(text string) bool {
+func IsReference(text string) bool {
 	no, _ := domain.ParseReference(text)
 	return domain.IsPayoutNo(no)
 }
@@ -106,7 +106,7 @@ func isLower(c byte) bool { return 'a' <= c && c <= 'z' }
 func isAlphanumeric(c byte) bool { return '0' <= c && c <= '9' || 'A' <= c && c <= 'Z' || isLower(c) }
 
 // allText joins a row's cells, so that a number is found that continues in the next column.
-func (r fileRow) allText() string {
+func (r Row) allText() string {
 	var all strings.Builder
 	for _, c := range r.Cells {
 		all.WriteString(c.Text)
@@ -120,7 +120,7 @@ var saleKind = regexp.MustCompile(`(?i)^(?:交易|交易付款|在线支付|char
 
 // payoutOf is the number of the payout that a row of an account statement is about, "" if none.
 // Numbers for which that depends on the ledger are added to b.unsure.
-func (b *bill) payoutOf(r fileRow, incoming bool) string {
+func (b *Statement) payoutOf(r Row, incoming bool) string {
 	found := candidates(r.allText())
 	if len(found) > 1 { // the reference column goes first
 		found = append(candidates(r.Cell("reference").Text), found...)

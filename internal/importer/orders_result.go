@@ -1,21 +1,18 @@
-package intake
+package importer
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/app/cli/call"
-	"github.com/amends-ledger/amends/internal/app/cli/print"
 	"github.com/amends-ledger/amends/internal/format/person"
 )
 
-// importResult is what an import came to.
-type importResult struct {
+// OrderResult is what an import came to.
+type OrderResult struct {
 	Rows     int      `json:"rows"`
 	Replaced int      `json:"replaced"`
 	Older    int      `json:"older"`          // passed over: newer facts are known
@@ -30,7 +27,7 @@ type importResult struct {
 	firstAssumed, firstOver, firstUnknown, firstKept string // order numbers, as examples
 }
 
-func (r *importResult) add(u types.OrdersStored) {
+func (r *OrderResult) add(u types.OrdersStored) {
 	r.Rows += u.Added + u.Replaced + u.Older
 	r.Replaced += u.Replaced
 	r.Older += u.Older
@@ -40,7 +37,7 @@ func (r *importResult) add(u types.OrdersStored) {
 }
 
 // note counts what the user should know about an order.
-func (r *importResult) note(o fileOrder, policies []domain.Policy) {
+func (r *OrderResult) note(o fileOrder, policies []domain.Policy) {
 	r.state(o.State, policies)
 	if person.Masked(o.account) {
 		r.Masked++
@@ -54,7 +51,7 @@ func (r *importResult) note(o fileOrder, policies []domain.Policy) {
 const maxUnknown = 20
 
 // state notes the state of an order if one of the policies can't tell what it means.
-func (r *importResult) state(said string, policies []domain.Policy) {
+func (r *OrderResult) state(said string, policies []domain.Policy) {
 	if said == "" || len(r.Unknown) == maxUnknown || slices.Contains(r.Unknown, said) {
 		return
 	}
@@ -66,37 +63,29 @@ func (r *importResult) state(said string, policies []domain.Policy) {
 	}
 }
 
-// tellStored says what an import of orders came to.
-func tellStored(c *call.Call, r importResult) error {
-	if c.Format != print.AsTable {
-		if r.Unknown == nil {
-			r.Unknown = []string{}
-		}
-		return c.Object(r)
-	}
+// Warnings describes what the user should check after an import.
+func (r *OrderResult) Warnings(in *Table) (all []string) {
 	if len(r.Unknown) > 0 {
 		quoted := make([]string, len(r.Unknown))
 		for i, word := range r.Unknown {
 			quoted[i] = strconv.Quote(word)
 		}
-		c.Note("%s", c.Words.Say("orders.unknown", "states", strings.Join(quoted, ", ")))
+		all = append(all, in.Say("orders.unknown", "states", strings.Join(quoted, ", ")))
 	}
 	if r.Masked > 0 {
-		c.Note("%s", c.Words.Say("orders.masked", "n", r.Masked))
+		all = append(all, in.Say("orders.masked", "n", r.Masked))
 	}
 	if r.Assumed > 0 {
-		c.Note("%s", c.Words.Say("orders.assumed", "n", r.Assumed, "order", r.firstAssumed))
+		all = append(all, in.Say("orders.assumed", "n", r.Assumed, "order", r.firstAssumed))
 	}
 	if r.OverRefunded > 0 {
-		c.Note("%s", c.Words.Say("orders.over_refunded", "n", r.OverRefunded, "order", r.firstOver))
+		all = append(all, in.Say("orders.over_refunded", "n", r.OverRefunded, "order", r.firstOver))
 	}
 	if r.TotalKept > 0 {
-		c.Note("%s", c.Words.Say("orders.total_kept", "n", r.TotalKept, "order", r.firstKept, "heading", "退款金额"))
+		all = append(all, in.Say("orders.total_kept", "n", r.TotalKept, "order", r.firstKept, "heading", "退款金额"))
 	}
 	if r.UnknownOrders > 0 {
-		c.Note("%s", c.Words.Say("orders.refund_unknown", "n", r.UnknownOrders, "order", r.firstUnknown))
+		all = append(all, in.Say("orders.refund_unknown", "n", r.UnknownOrders, "order", r.firstUnknown))
 	}
-	_, err := fmt.Fprintf(c.Out, "%s %s\n", c.Painter(c.Out).Good("✓"),
-		c.Words.Say("orders.stored", "n", fmt.Sprint(r.Rows-r.Older), "replaced", print.Count(r.Replaced), "older", print.Count(r.Older)))
-	return err
+	return all
 }

@@ -1,4 +1,4 @@
-package intake
+package importer
 
 import (
 	"context"
@@ -14,24 +14,25 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/app/cli/call"
-	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/format/sheet/fault"
 )
 
-// part is what one ImportStatement takes of a file.
-type part struct {
+// Part is what one ImportStatement takes of a file.
+type Part struct {
 	domain.ImportStatement
-	merchant client.Merchant
-	whole    string // the number of the statement that it is a part of
-	key      string
-	first    string    // the key that the first release gave it
-	rows     []billRow // of its lines
+	Merchant client.Merchant
+	Key      string
+	FirstKey string // the key that the first release gave it
+
+	whole string // the number of the statement that it is a part of
+	zone  *time.Location
+	rows  []StatementRow // of its lines
 }
 
 // statementParts makes the commands of a statement: for each merchant, in parts
 // that the domain takes. All lines of a payout, and the payout that has none, are
 // in the same part.
-func statementParts(ctx context.Context, s *call.Session, b *bill) ([]part, error) {
+func statementParts(ctx context.Context, s *Session, b *Statement) ([]Part, error) {
 	byMerchant, err := routed(ctx, s, b)
 	if err != nil {
 		return nil, err
@@ -41,64 +42,66 @@ func statementParts(ctx context.Context, s *call.Session, b *bill) ([]part, erro
 		names = append(names, name)
 	}
 	slices.Sort(names)
-	var all []part
+	var all []Part
 	for _, name := range names {
-		if err := s.At(ctx, name); err != nil {
+		m, err := s.profile(ctx, name)
+		if err != nil {
 			return nil, err
 		}
-		mine, err := partsOf(ctx, s, b, byMerchant[name])
+		mine, err := partsOf(ctx, m, b, byMerchant[name])
 		if err != nil {
 			return nil, err
 		}
 		all = append(all, mine...)
 	}
-	if err := b.file.err(noStatement); err != nil {
+	if err := b.File.Err(noStatement); err != nil {
 		return nil, err
 	}
 	return all, nil
 }
 
-// partsOf reads the rows of the merchant that the session is at.
-func partsOf(ctx context.Context, s *call.Session, b *bill, rows []billRow) ([]part, error) {
-	currency := s.Currency()
-	zone, err := b.file.Zone(s.Zone)
+// partsOf reads the rows of one merchant.
+func partsOf(ctx context.Context, m merchant, b *Statement, rows []StatementRow) ([]Part, error) {
+	currency := m.currency
+	zone, err := b.File.Zone(m.zone)
 	if err != nil {
-		return nil, problem.Usage("%v", err)
+		return nil, zoneError(err)
 	}
-	whole := domain.ImportStatement{Rail: b.rail, Currency: currency, Account: b.isBankStatement()}
+	whole := domain.ImportStatement{Rail: b.Rail, Currency: currency, Account: b.isBankStatement()}
 	lines := make([]domain.StatementLine, len(rows))
 	for i, r := range rows {
-		lines[i] = r.line(currency, zone)
+		lines[i] = r.Parse(currency, zone)
 		if whole.Account || r.outcome == domain.LineReturned {
-			lines[i].BankDate = r.bankDate(zone, s.Zone)
+			lines[i].BankDate = r.bankDate(zone, m.zone)
 		}
 	}
-	if b.file.mistakes.Count() > 0 {
+	if b.File.Mistakes.Count() > 0 {
 		return nil, nil // which the caller tells
 	}
-	if whole.From, whole.To, err = b.period(lines, s.Zone); err != nil {
+	if whole.From, whole.To, err = b.period(lines, m.zone); err != nil {
 		return nil, err
 	}
-	id := b.id
+	id := b.ID
 	if id == "" {
-		if id, err = statementID(ctx, s, b, &whole); err != nil {
+		if id, err = statementID(ctx, m.Merchant, b, &whole); err != nil {
 			return nil, err
 		}
 	}
+	local := func(t time.Time) string { return t.In(m.zone).Format(time.RFC3339) }
 	for i, r := range rows {
 		if at := lines[i].SettledAt; !at.IsZero() && (at.Before(whole.From) || !at.Before(whole.To)) {
-			r.wrong("settled_at", "%s is outside the period from %s to %s", s.Local(at), s.Local(whole.From), s.Local(whole.To))
+			r.fault("settled_at", fault.New("statement.outside", "at", local(at), "from", local(whole.From), "to", local(whole.To)))
 		}
 	}
-	expected, err := paidBetween(ctx, s, b.rail, whole.From, whole.To)
+	expected, err := paidBetween(ctx, m.Merchant, b.Rail, whole.From, whole.To)
 	if err != nil {
 		return nil, err
 	}
 	parts := domain.StatementParts(lines, expected)
 	content, firstContent := b.content(), b.firstContent()
-	var all []part
+	var all []Part
 	for n, c := range parts {
-		p := part{ImportStatement: whole, merchant: s.ThisMerchant, whole: id}
+		p := Part{ImportStatement: whole, Merchant: m.Merchant, whole: id, zone: m.zone}
 		p.Statement, p.Expected = id, c.Expected
 		if len(parts) > 1 {
 			p.Statement += "/" + strconv.Itoa(n+1)
@@ -106,7 +109,7 @@ func partsOf(ctx context.Context, s *call.Session, b *bill, rows []billRow) ([]p
 		for _, i := range slices.Sorted(slices.Values(c.Lines)) { // as the file has them
 			p.Lines, p.rows = append(p.Lines, lines[i]), append(p.rows, rows[i])
 		}
-		p.key, p.first = statementKey(p.ImportStatement, content), statementKey(p.ImportStatement, firstContent)
+		p.Key, p.FirstKey = statementKey(p.ImportStatement, content), statementKey(p.ImportStatement, firstContent)
 		all = append(all, p)
 	}
 	return all, nil
@@ -116,19 +119,19 @@ func partsOf(ctx context.Context, s *call.Session, b *bill, rows []billRow) ([]p
 // without a payout, by its period. One that was imported before keeps the period that it had,
 // unless the flags say another: a file that the service fetched and somebody imports once more
 // is the same statement, whatever the merchant's days are.
-func statementID(ctx context.Context, s *call.Session, b *bill, whole *domain.ImportStatement) (string, error) {
+func statementID(ctx context.Context, m client.Merchant, b *Statement, whole *domain.ImportStatement) (string, error) {
 	number := func(content []byte) string {
 		sum := sha256.Sum256(content)
-		return b.rail + "-" + hex.EncodeToString(sum[:6])
+		return b.Rail + "-" + hex.EncodeToString(sum[:6])
 	}
-	if len(b.rows) == 0 {
+	if len(b.Rows) == 0 {
 		return number(fmt.Appendf(b.content(), "%d %d", whole.From.Unix(), whole.To.Unix())), nil
 	}
 	id, first := number(b.content()), number(b.firstContent()) // the first release has the latter
-	imported, err := s.ThisMerchant.Statements(ctx)
+	imported, err := m.Statements(ctx)
 	for _, known := range imported.Statements {
 		if was := strings.TrimSuffix(known.Statement, "/1"); was == first || was == id {
-			if b.from == "" {
+			if b.From == "" {
 				whole.From, whole.To = known.From.UTC(), known.To.UTC()
 			}
 			return was, nil
@@ -137,24 +140,24 @@ func statementID(ctx context.Context, s *call.Session, b *bill, whole *domain.Im
 	return id, err
 }
 
-// send hands a part in. One that the first release imported has its answer under the key that
+// Send submits a part. One that the first release imported has its answer under the key that
 // it had then.
-func (p *part) send(ctx context.Context, s *call.Session, who []client.Option, dry bool) (client.Answer[types.StatementResult], error) {
+func (p *Part) Send(ctx context.Context, s *Session, dry bool) (client.Answer[types.StatementResult], error) {
 	in := types.StatementImport{Statement: p.Statement, Rail: p.Rail, From: p.From, To: p.To, Lines: make([]types.StatementLine, len(p.Lines)), Expected: &p.Expected, Account: p.Account}
 	if p.Expected == nil {
 		in.Expected = &[]string{}
 	}
 	for i, l := range p.Lines {
-		in.Lines[i] = wireLine(l)
+		in.Lines[i] = WireLine(l)
 	}
 	if dry {
-		out, err := p.merchant.CheckStatement(ctx, in, who...)
+		out, err := p.Merchant.CheckStatement(ctx, in, s.As...)
 		return client.Answer[types.StatementResult]{Value: out}, err
 	}
-	out, err := p.merchant.ImportStatement(ctx, in, append(who, client.WithKey(p.key))...)
+	out, err := p.Merchant.ImportStatement(ctx, in, append(slices.Clip(s.As), client.WithKey(p.Key))...)
 	var said *client.Problem
 	if errors.As(err, &said) && len(said.Failures) > 0 && !said.Replayed && s.Own {
-		if then, err := p.merchant.ImportStatement(ctx, in, append(who, client.WithKey(p.first))...); err == nil && then.Replayed {
+		if then, err := p.Merchant.ImportStatement(ctx, in, append(slices.Clip(s.As), client.WithKey(p.FirstKey))...); err == nil && then.Replayed {
 			return then, nil
 		}
 	}
@@ -172,27 +175,27 @@ func statementKey(c domain.ImportStatement, content []byte) string {
 // period is what the flags say, else the day that was fetched, else the days that the lines are
 // settled on. A provider's day is not the merchant's: the payments of the rest of those are in
 // another statement.
-func (b *bill) period(lines []domain.StatementLine, zone *time.Location) (from, to time.Time, err error) {
-	if b.from != "" {
-		if from, err = timeIn(b.from, zone); err != nil {
+func (b *Statement) period(lines []domain.StatementLine, zone *time.Location) (from, to time.Time, err error) {
+	if b.From != "" {
+		if from, err = timeIn(b.From, zone); err != nil {
 			return from, to, err
 		}
-		if to, err = timeIn(b.to, zone); err != nil {
+		if to, err = timeIn(b.To, zone); err != nil {
 			return from, to, err
 		}
 		if !from.Before(to) {
-			return from, to, problem.Usage("--to %s is not after --from %s", b.to, b.from)
+			return from, to, usage("period_order", "--to %s is not after --from %s", b.To, b.From)
 		}
 		return from, to, nil
 	}
 	if b.fetched() && !slices.ContainsFunc(lines, func(l domain.StatementLine) bool {
-		return !l.SettledAt.IsZero() && (l.SettledAt.Before(b.begin) || !l.SettledAt.Before(b.end))
+		return !l.SettledAt.IsZero() && (l.SettledAt.Before(b.Begin) || !l.SettledAt.Before(b.End))
 	}) {
-		return b.begin, b.end, nil
+		return b.Begin, b.End, nil
 	}
 	for _, l := range lines {
 		if l.SettledAt.IsZero() {
-			return from, to, problem.Usage("the statement period is unknown: pass --from and --to, or set settled_at on every line")
+			return from, to, usage("period", "the statement period is unknown: pass --from and --to, or set settled_at on every line")
 		}
 		if from.IsZero() || l.SettledAt.Before(from) {
 			from = l.SettledAt
@@ -202,13 +205,13 @@ func (b *bill) period(lines []domain.StatementLine, zone *time.Location) (from, 
 		}
 	}
 	if from.IsZero() {
-		return from, to, problem.Usage("%s, give its period with --from and --to", b.nothing())
+		return from, to, usage("empty", "%s, give its period with --from and --to", b.nothing())
 	}
-	return dayOf(from, zone, 0), dayOf(to, zone, 1), nil
+	return DayOf(from, zone, 0), DayOf(to, zone, 1), nil
 }
 
-// dayOf is the beginning of the local day of t, some days later.
-func dayOf(t time.Time, zone *time.Location, later int) time.Time {
+// DayOf is the beginning of the local day of t, some days later.
+func DayOf(t time.Time, zone *time.Location, later int) time.Time {
 	y, m, d := t.In(zone).Date()
 	return time.Date(y, m, d+later, 0, 0, 0, 0, zone).UTC()
 }

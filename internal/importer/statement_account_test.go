@@ -1,8 +1,7 @@
-package intake
+package importer
 
 import (
 	"fmt"
-	"io"
 	"os"
 	"path/filepath"
 	"strings"
@@ -12,41 +11,37 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/app/cli/call"
-	"github.com/amends-ledger/amends/internal/app/cli/print"
-	"github.com/amends-ledger/amends/internal/format/texts"
 )
 
 // In the statements below, $P is a payout of 12.30 in the ledger, and $U a number that it lacks.
 const ourPayout, unknownPayout = "P2V7K9M4X1QRT8WY6ZJ3N", "P7H3D8B2N5ZQW4KX9M6TC"
 
 // readStatement returns a file's lines and totals, or the places of its mistakes.
-func readStatement(t *testing.T, home, text string, flags tableFlags) (got []string) {
+func readStatement(t *testing.T, text string) (got []string) {
 	t.Helper()
 	name := filepath.Join(t.TempDir(), "s.csv")
 	if err := os.WriteFile(name, []byte(strings.NewReplacer("$P", ourPayout, "$U", unknownPayout).Replace(text)), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	a := &App{Call: &call.Call{Printer: print.Printer{Err: io.Discard, Out: io.Discard, Env: func(string) string { return "" }, Words: texts.In("en")}, Home: home}}
-	file, err := a.take(name, statementForm, flags)
-	defer file.close()
+	file, err := openFile(name, StatementForm)
+	defer file.Close()
 	if err != nil {
 		t.Fatal(err)
 	}
-	b := &bill{file: file}
-	if err = b.read(); err == nil && b.unsure[ourPayout] { // as resolve does
+	b := &Statement{File: file}
+	if err = b.Read(); err == nil && b.unsure[ourPayout] { // as resolve does
 		b.known = map[string]domain.Money{ourPayout: {Minor: 1230, Currency: "CNY"}}
-		err = b.read()
+		err = b.Read()
 	}
-	for _, m := range file.mistakes.First {
+	for _, m := range file.Mistakes.First {
 		got = append(got, strings.TrimSpace(fmt.Sprintf("! line %d %s", m.Line, m.Column)))
 	}
 	if err != nil {
 		return got
 	}
 	short := strings.NewReplacer(ourPayout, "$P", unknownPayout, "$U")
-	for _, r := range b.rows {
-		l := r.line("CNY", time.UTC)
+	for _, r := range b.Rows {
+		l := r.OneLine("CNY", time.UTC)
 		got = append(got, strings.TrimSpace(fmt.Sprintln(short.Replace(l.Reference), l.Outcome, l.Money, l.SettledAt.Format("01-02"), l.RailID)))
 	}
 	for _, sum := range b.totals.list() {
@@ -166,34 +161,8 @@ func TestAccountStatements(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			if diff := cmp.Diff(test.want, readStatement(t, t.TempDir(), test.file, tableFlags{})); diff != "" {
+			if diff := cmp.Diff(test.want, readStatement(t, test.file)); diff != "" {
 				t.Error(diff)
-			}
-		})
-	}
-}
-
-// A mapping reads a file the same way as a flag, by its saved name, and when it is detected.
-func TestStatementMappings(t *testing.T) {
-	both := []string{"$P paid USD 12.30 12-01", "$P returned USD 12.30 12-02", "-12.30 +12.30 fees 0.00"}
-	for name, test := range map[string]struct {
-		columns, file string
-		want          []string
-	}{
-		"signed":                     {"reference=Memo,amount=Sum,settled_at=Day", "Day,Sum,Memo,currency\n2026-12-01,-12.30,$P,USD\n2026-12-02,12.30,$P,USD\n", both},
-		"two sides":                  {"reference=Memo,out=Dr,in=Cr,settled_at=Day,currency==USD", "Day,Dr,Cr,Memo,status\n2026-12-01,12.30,-,$P,Completed\n2026-12-02,-,12.30,$P,Posted\n", both},
-		"direction":                  {"reference=Memo,amount=Sum,direction=DC,settled_at=Day,currency==USD", "Day,DC,Sum,Memo\n2026-12-01,D,12.30,$P\n2026-12-02,C,12.30,$P\n", both},
-		"outcomes":                   {"reference=Memo,amount=Sum,settled_at=Day", "Day,Sum,Memo,status\n2026-12-01,12.30,$P,failed\n", []string{"$P failed CNY 12.30 12-01"}},
-		"unsigned":                   {"reference=Memo,amount=Sum", "Sum,Memo\n12.30,$P\n", []string{"! line 2 Sum"}},
-		"no amount":                  {"reference=Memo,settled_at=Day", "Day,Memo\n2026-12-01,$P\n", []string{"! line 1"}},
-		"one outcome for both signs": {"reference=Memo,amount=Sum,outcome==paid", "Sum,Memo\n-12.30,$P\n+12.30,$P\n", []string{"! line 3 Sum"}},
-	} {
-		t.Run(name, func(t *testing.T) {
-			home := t.TempDir()
-			for _, flags := range []tableFlags{{columns: test.columns, keep: "mine"}, {columns: "mine"}, {}} {
-				if diff := cmp.Diff(test.want, readStatement(t, home, test.file, flags)); diff != "" {
-					t.Errorf("%+v: %s", flags, diff)
-				}
 			}
 		})
 	}

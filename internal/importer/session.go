@@ -1,0 +1,131 @@
+package importer
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+)
+
+// Session is the API connection that a statement is imported through.
+type Session struct {
+	*client.Client
+	Only  string        // the merchant that every line belongs to; "" assigns each line by its payout
+	Fresh client.Option // makes queries include earlier writes
+	Own   bool          // the caller has the data directory, so the server is of this release
+
+	Actor domain.Actor    // who imports, for the descriptions of results
+	As    []client.Option // sent with each write
+}
+
+// UsageError reports that an import cannot run with its options.
+type UsageError struct {
+	Code    string // zone, time, period, period_order, empty, no_merchant or rail
+	Message string // for the CLI, whose flags it names
+}
+
+func (e *UsageError) Error() string { return e.Message }
+
+func usage(code, format string, args ...any) error {
+	return &UsageError{code, fmt.Sprintf(format, args...)}
+}
+
+func zoneError(err error) error { return usage("zone", "%v", err) }
+
+// ErrNoMerchant reports that the ledger has no merchant to import a statement for.
+var ErrNoMerchant = errors.New("no merchant is registered")
+
+// merchant is a merchant with its currency and time zone.
+type merchant struct {
+	client.Merchant
+	currency domain.Currency
+	zone     *time.Location
+}
+
+// profile looks a merchant up. One that is unknown or hidden gets defaults: the ledger then
+// refuses the import, and records that.
+func (s *Session) profile(ctx context.Context, id string) (merchant, error) {
+	m := merchant{s.Merchant(id), "CNY", time.UTC}
+	if len(id) > domain.MaxIDBytes {
+		return m, &domain.Invalid{Field: "merchant", Why: fmt.Sprintf("is longer than %d bytes", domain.MaxIDBytes)}
+	}
+	about, err := m.Get(ctx)
+	if hasStatus(err, http.StatusForbidden, http.StatusNotFound) {
+		return m, nil
+	}
+	if err != nil {
+		return m, err
+	}
+	m.currency = domain.Currency(about.Profile.Currency)
+	m.zone, err = time.LoadLocation(about.Profile.Zone)
+	return m, err
+}
+
+func hasStatus(err error, statuses ...int) bool {
+	p, ok := errors.AsType[*client.Problem](err)
+	return ok && slices.Contains(statuses, p.Status)
+}
+
+// soleMerchant returns Only, or the ledger's single merchant; "" if there may be several.
+func (s *Session) soleMerchant(ctx context.Context) (string, error) {
+	if s.Only != "" {
+		return s.Only, nil
+	}
+	page, err := s.MerchantsPage(ctx, client.Page{Limit: 2}, s.Fresh)
+	switch {
+	case hasStatus(err, http.StatusForbidden), len(page.Merchants) > 1:
+		return "", nil
+	case err != nil:
+		return "", err
+	case len(page.Merchants) == 0:
+		return "", ErrNoMerchant
+	}
+	return page.Merchants[0].Merchant, nil
+}
+
+// findPayout returns the payout with this number, of any merchant; nil if there is none.
+func (s *Session) findPayout(ctx context.Context, no string) (*types.Payout, error) {
+	const candidates = 20 // the search also matches order numbers and refused requests
+	page, err := s.AllMerchants().PayoutsPage(ctx, client.PayoutFilter{Search: no}, client.Page{Limit: candidates}, s.Fresh)
+	for i := range page.Payouts {
+		if p := &page.Payouts[i]; p.PayoutNo == no && p.Merchant != "" {
+			return p, nil
+		}
+	}
+	return nil, err
+}
+
+// eachEvent calls fn with every event of one type, of the session's merchant or of all.
+func (s *Session) eachEvent(ctx context.Context, fn func(merchant string, e domain.Event, of *types.Event) error, kind domain.Event) error {
+	feed := s.Events
+	if s.Only != "" {
+		feed = s.Merchant(s.Only).Events
+	}
+	for e, err := range feed(ctx, client.EventFilter{Types: []string{domain.TypeName(kind)}}) {
+		if err != nil {
+			return err
+		}
+		decoded, err := domain.Decode(e.Type, e.Version, e.Data)
+		if err != nil {
+			return fmt.Errorf("read %s: %w", e.Type, err)
+		}
+		merchant, _ := domain.MerchantOfStream(e.Stream)
+		if err := fn(merchant, decoded, &e); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func timeOf(t *time.Time) time.Time {
+	if t == nil {
+		return time.Time{}
+	}
+	return *t
+}

@@ -1,0 +1,162 @@
+package importer
+
+import (
+	"context"
+	"errors"
+	"net/http"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/sheet/columns"
+)
+
+// slashedDate is how spreadsheets write a date in Chinese: with the year first, so that
+// it can't be taken for another one.
+const slashedDate = "2006/1/2"
+
+// parseTime reads a time of a flag or a file: RFC 3339, or a date, which is midnight UTC.
+func parseTime(s string) (time.Time, error) {
+	for _, layout := range []string{time.RFC3339, time.DateOnly, slashedDate} {
+		if t, err := time.Parse(layout, s); err == nil {
+			return t, nil
+		}
+	}
+	return time.Time{}, usage("time", "invalid time %q: use a format such as 2011-03-27 or 2011-03-27T09:41:00Z", s)
+}
+
+const (
+	// MaxStatementRows bounds the lines about payouts: a month of a large merchant, and still
+	// few enough for one look through the answers.
+	MaxStatementRows = 30_000
+	// maxBillRows bounds a statement file. Alipay's has each sale of the account too, and its fee.
+	maxBillRows = 5_000_000
+)
+
+// StatementForm describes a statement.
+var StatementForm = Form{
+	About: columns.Statement, Most: MaxStatementRows, among: maxBillRows, hint: "statement.bank",
+	Fields: []columns.Field{
+		Field("reference", columns.Reference, true, "payout_no"),
+		unlessMapped(Field("outcome", columns.Text, true, "lines.outcome", "status")),
+		unlessMapped(Field("amount", columns.Amount, true)),
+		Field("currency", columns.Text, false),
+		Field("merchant", columns.Text, false),
+		Field("rail_id", columns.Reference, false, "rail_ref"),
+		Field("code", columns.Text, false),
+		Field("settled_at", columns.Time, false),
+		// Of accounts' statements, whose rows are movements of money.
+		{Name: "out", Kind: columns.Amount},
+		{Name: "in", Kind: columns.Amount},
+		{Name: "direction"},
+		{Name: "kind"},
+		{Name: "status"},
+		{Name: "fee", Kind: columns.Amount},
+		{Name: "balance", Kind: columns.Amount},
+		{Name: "balance_change", Kind: columns.Amount}, // the signed change of the balance, where it differs from amount
+	},
+}
+
+// unlessMapped makes a field optional in a mapping: an account statement has no outcomes, and may
+// have its amounts in out and in.
+func unlessMapped(f columns.Field) columns.Field {
+	f.UnlessMapped = true
+	return f
+}
+
+// Statement is a statement file with its import options.
+type Statement struct {
+	File       *Table
+	Rail       string
+	ID         string    // optional: derived from the rail and the content
+	From, To   string    // optional period, as dates or RFC 3339 times; To is exclusive
+	Begin, End time.Time // of the provider's day, where the file was fetched: all of the account's
+	Besides    []string  // other rails of the same account
+
+	Rows     []StatementRow // about payouts; set by Read
+	Unstored bool           // set by StoreOriginal if the server is too old to store files
+
+	totals     *totals                 // of an account statement; else nil
+	unsure     map[string]bool         // numbers whose rows can only be judged with the ledger; see Resolve
+	known      map[string]domain.Money // the payouts among those
+	unassigned []unassignedRow
+}
+
+func (b *Statement) fetched() bool { return !b.End.IsZero() }
+
+const noStatement = "the statement has errors; nothing was imported"
+
+// Plan matches the rows that Read found with merchants and payouts, and returns the commands to
+// send. It changes nothing.
+func (b *Statement) Plan(ctx context.Context, s *Session) ([]Part, error) {
+	if err := b.checkRail(ctx, s); err != nil {
+		return nil, err
+	}
+	if err := b.Resolve(ctx, s); err != nil || b.OnlyTrades() {
+		return nil, err
+	}
+	if err := b.withoutOthers(ctx, s); err != nil {
+		return nil, err
+	}
+	return statementParts(ctx, s, b)
+}
+
+// OnlyTrades reports whether the file is a bill of sales and refunds that names no payout.
+// Transfers never appear in such a bill, so comparing it with the ledger would report every payout
+// as missing.
+func (b *Statement) OnlyTrades() bool { return b.IsTradeBill() && len(b.Rows) == 0 }
+
+// StoreOriginal stores the file. Call it before Import, so that no statement lacks its evidence.
+func (b *Statement) StoreOriginal(ctx context.Context, s *Session, parts []Part) error {
+	about := types.StatementFileInfo{Name: strings.ToValidUTF8(filepath.Base(b.File.Name), "?"), Rail: b.Rail, Statements: []string{}, Totals: b.Totals()}
+	for _, p := range parts {
+		if id := p.whole; !slices.Contains(about.Statements, id) {
+			about.Statements = append(about.Statements, id)
+		}
+	}
+	_, err := s.StoreStatementFile(ctx, about, b.File.Original(), s.As...)
+	if said, ok := errors.AsType[*client.Problem](err); ok && len(parts) > 0 && !s.Own {
+		switch {
+		case said.Status == http.StatusForbidden: // the ledger refuses the import too, and records that
+			return nil
+		case said.Code == "NO_ROUTE": // a server of an earlier release
+			b.Unstored = true
+			return nil
+		}
+	}
+	return err
+}
+
+// PartError reports that a part failed. The parts before it were imported.
+type PartError struct {
+	Key string // the part's idempotency key
+	Err error
+}
+
+func (e *PartError) Error() string { return e.Err.Error() }
+
+func (e *PartError) Unwrap() error { return e.Err }
+
+// Import reconciles the parts and returns the result of each line. A dry run records nothing.
+func (b *Statement) Import(ctx context.Context, s *Session, parts []Part, dry bool) ([]LineResult, error) {
+	all, err := b.openUnassigned(ctx, s, dry)
+	if err != nil {
+		return nil, err
+	}
+	for _, p := range parts {
+		out, err := p.Send(ctx, s, dry)
+		switch said, ok := errors.AsType[*client.Problem](err); {
+		case ok && len(said.Failures) > 0 && len(p.Lines) > 0:
+			all = append(all, p.refused(said.Failures)...)
+		case err != nil:
+			return nil, &PartError{p.Key, err}
+		default:
+			all = append(all, p.results(b.File, s.Actor, out, dry)...)
+		}
+	}
+	return all, nil
+}

@@ -1,0 +1,122 @@
+package importer
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/sheet/fault"
+)
+
+// withoutOthers leaves out the payouts of other rails that pay from the same account.
+func (b *Statement) withoutOthers(ctx context.Context, s *Session) error {
+	if len(b.Besides) == 0 {
+		return nil
+	}
+	own := b.Rows[:0]
+	for _, r := range b.Rows {
+		p, err := s.findPayout(ctx, r.reference)
+		if err != nil {
+			return err
+		}
+		if p == nil || !slices.Contains(b.Besides, p.Rail) {
+			own = append(own, r)
+		}
+	}
+	b.Rows = own
+	return nil
+}
+
+// routed sends each row to its merchant: the one that is named, the row's own, the
+// only one that there is, or the one whose payout it is.
+func routed(ctx context.Context, s *Session, b *Statement) (map[string][]StatementRow, error) {
+	one, err := s.soleMerchant(ctx)
+	if err != nil {
+		return nil, err
+	}
+	all := map[string][]StatementRow{}
+	if len(b.Rows) == 0 && one != "" {
+		all[one] = nil // what is missing in it is still looked for
+	}
+	if b.fetched() && one == "" {
+		if err := b.paidThatDay(ctx, s, all); err != nil {
+			return nil, err
+		}
+	}
+	for _, r := range b.Rows {
+		merchant := r.Text("merchant")
+		switch {
+		case merchant != "" && s.Only != "" && merchant != s.Only:
+			r.fault("merchant", fault.New("statement.merchant", "text", merchant, "merchant", s.Only))
+			continue
+		case merchant == "" && one != "":
+			merchant = one
+		case merchant == "":
+			p, err := s.findPayout(ctx, r.reference)
+			if err != nil {
+				return nil, err
+			}
+			if p != nil {
+				merchant = p.Merchant
+			}
+		}
+		if merchant == "" && !b.fetched() && !IsReference(r.reference) { // probably a typing error
+			r.fault("reference", fault.New("statement.unassigned"))
+			continue
+		}
+		if merchant == "" {
+			b.unassigned = append(b.unassigned, unassignedRow{row: r})
+			continue
+		}
+		all[merchant] = append(all[merchant], r)
+	}
+	if err := b.readUnassigned(ctx, s); err != nil {
+		return nil, err
+	}
+	if len(all)+len(b.unassigned) == 0 && !b.fetched() && b.File.Mistakes.Count() == 0 {
+		return nil, usage("no_merchant", "%s, select its merchant with --merchant", b.nothing())
+	}
+	return all, b.File.Err(noStatement)
+}
+
+// paidThatDay adds the merchants whose payouts the rail paid on the day that was fetched: the
+// statement must list those too, also where it has no line of the merchant.
+func (b *Statement) paidThatDay(ctx context.Context, s *Session, to map[string][]StatementRow) error {
+	return s.eachEvent(ctx, func(merchant string, e domain.Event, of *types.Event) error {
+		at := timeOf(of.EffectiveAt)
+		if p, ok := e.(domain.PayoutPaid); ok && p.Rail == b.Rail && !at.Before(b.Begin) && at.Before(b.End) {
+			to[merchant] = nil
+		}
+		return nil
+	}, domain.PayoutPaid{})
+}
+
+// nothing says that no row is about a payout, as in the statement of another account.
+func (b *Statement) nothing() string {
+	if b.File != nil && b.otherRows() > 0 {
+		return "no row of the statement refers to a payout: if it is for the right account"
+	}
+	return "the statement has no lines: if the account had no activity"
+}
+
+// paidBetween are the merchant's payouts that a rail paid in a period, as its stream has
+// them: a statement of the period must list each.
+func paidBetween(ctx context.Context, m client.Merchant, rail string, from, to time.Time) (payouts []string, err error) {
+	for e, err := range m.Events(ctx, client.EventFilter{Types: []string{domain.TypeName(domain.PayoutPaid{})}}) {
+		if err != nil {
+			return nil, err
+		}
+		if at := timeOf(e.EffectiveAt); at.Before(from) || !at.Before(to) {
+			continue
+		}
+		for _, paid := range decoded(e) {
+			if p, ok := paid.(domain.PayoutPaid); ok && p.Rail == rail {
+				payouts = append(payouts, p.Payout)
+			}
+		}
+	}
+	return payouts, nil
+}

@@ -1,0 +1,251 @@
+package importer
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/export"
+	"github.com/amends-ledger/amends/internal/format/sheet"
+	"github.com/amends-ledger/amends/internal/format/sheet/columns"
+	"github.com/amends-ledger/amends/internal/format/sheet/fault"
+	"github.com/amends-ledger/amends/internal/format/texts"
+	"github.com/amends-ledger/amends/internal/yamlnode"
+)
+
+// Form describes a kind of table.
+type Form struct {
+	About  string // columns.Orders, columns.Payouts or columns.Statement
+	Fields []columns.Field
+	Most   int    // rows
+	among  int    // rows of a file that may be about other things too; 0: there are none
+	hint   string // the fault that is added if no header row is recognized
+}
+
+// Names lists the fields, those that are needed first.
+func (f Form) Names() string {
+	var need, may []string
+	for _, field := range f.Fields {
+		if field.Need {
+			need = append(need, field.Name)
+		} else {
+			may = append(may, field.Name)
+		}
+	}
+	return strings.Join(need, ", ") + "\n  optional: " + strings.Join(may, ", ")
+}
+
+// Field is one thing that a table may say. keys are what the product calls it in its own
+// listings and exports: their headings, in each language, say the field too.
+func Field(name string, kind columns.Kind, need bool, keys ...string) columns.Field {
+	f := columns.Field{Name: name, Kind: kind, Need: need}
+	add := func(heading, key string) {
+		if heading != "" && (heading != key || key != name) && !slices.Contains(f.Headings, heading) {
+			f.Headings = append(f.Headings, heading)
+		}
+	}
+	for _, key := range append([]string{name}, keys...) {
+		add(key, key)
+		for _, l := range explain.Langs() {
+			listing, column, found := strings.Cut(key, ".") // "lines.outcome" is a heading of one listing
+			if !found {
+				listing, column = "", key
+			}
+			add(explain.Column(l, listing, column), column)
+			add(export.Headers(string(l))(column), column)
+		}
+	}
+	return f
+}
+
+// Options say how a file is read.
+type Options struct {
+	Name     string            // of the file, for messages
+	Mapping  *columns.Layout   // given by the user, or nil
+	Saved    []*columns.Layout // tried before the built-in layouts
+	Encoding string            // "" detects it
+	Lang     explain.Lang
+	// Say returns a message of the catalog. A caller may substitute its own wording.
+	Say      func(name string, pairs ...any) string
+	Progress func(rows, of int) // optional
+
+	// These limits are optional, and apply in addition to the form's.
+	MaxBytes    int64 // after decompression
+	MaxRows     int
+	MaxMistakes int // validation stops there
+}
+
+// Table is an open file with the validation errors found so far.
+type Table struct {
+	*sheet.Table
+	Options
+	Form     Form
+	Mistakes yamlnode.Mistakes
+	source   io.Reader
+}
+
+// Open finds the table in r and scans it once. Validation errors are collected, not returned: see
+// Err. Close the table even after an error; that closes r if it is an io.Closer.
+func Open(r io.Reader, form Form, o Options) (*Table, error) {
+	in := &Table{Options: o, Form: form, source: r}
+	var err error
+	in.Table, err = sheet.Open(r, sheet.Options{
+		Fields: form.Fields, Said: o.Mapping, Layouts: LayoutsFor(form.About, o.Saved), Encoding: o.Encoding,
+		MaxBytes: o.MaxBytes, MaxRows: cmp.Or(o.MaxRows, max(form.Most, form.among)), Progress: o.Progress,
+	})
+	if err == nil {
+		err = in.Survey()
+	}
+	faults, invalid := errors.AsType[sheet.Mistakes](err)
+	if !invalid {
+		return in, err
+	}
+	for _, m := range faults {
+		in.AddMistake(m)
+		if f, ok := errors.AsType[*fault.Fault](m.Err); ok && form.hint != "" && f.Code == "column.header" {
+			m.Err = fault.New(form.hint)
+			in.AddMistake(m)
+		}
+	}
+	return in, nil
+}
+
+// LayoutsFor are the layouts of one kind of table, people's own before those built in.
+func LayoutsFor(about string, kept []*columns.Layout) []*columns.Layout {
+	return slices.DeleteFunc(append(slices.Clone(kept), columns.BuiltIn()...), func(l *columns.Layout) bool { return l.For != about })
+}
+
+// Close releases the file. The table may be nil.
+func (in *Table) Close() error {
+	if in == nil {
+		return nil
+	}
+	err := in.Table.Close()
+	if file, ok := in.source.(io.Closer); ok {
+		err = errors.Join(err, file.Close())
+	}
+	return err
+}
+
+// AddMistake records a validation error.
+func (in *Table) AddMistake(m sheet.Mistake) {
+	what := m.Err.Error()
+	if f, ok := errors.AsType[*fault.Fault](m.Err); ok {
+		what = in.Say("fault."+f.Code, f.Values()...)
+	}
+	in.Mistakes.Add(yamlnode.Place{File: in.Name, Line: m.Line, Col: m.Col, Column: m.Column}, "%s", what)
+}
+
+// at notes a mistake at a line.
+func (in *Table) at(line int, format string, args ...any) {
+	in.Mistakes.Add(yamlnode.Place{File: in.Name, Line: line, Col: 1}, format, args...)
+}
+
+// FileError reports that a file failed validation.
+type FileError struct {
+	Message  string
+	Mistakes []yamlnode.Mistake // the first few, by line
+	More     int                // found, but not listed
+	Stopped  bool               // at Options.MaxMistakes, so the file may have more
+}
+
+func (e *FileError) Error() string { return e.Message }
+
+// Err returns the validation errors as a *FileError, or nil if there are none.
+func (in *Table) Err(message string) error {
+	if in.Mistakes.Count() == 0 {
+		return nil
+	}
+	slices.SortStableFunc(in.Mistakes.First, func(x, y yamlnode.Mistake) int { return cmp.Compare(x.Line, y.Line) })
+	return &FileError{Message: message, Mistakes: in.Mistakes.First, More: in.Mistakes.More, Stopped: in.stopped()}
+}
+
+func (in *Table) stopped() bool { return in.MaxMistakes > 0 && in.Mistakes.Count() >= in.MaxMistakes }
+
+var errStopped = errors.New("too many validation errors")
+
+// each reads the rows and records their errors, up to MaxMistakes.
+func (in *Table) each(row func(*sheet.Row) error) error {
+	err := in.Each(func(r *sheet.Row) error {
+		if in.stopped() {
+			return errStopped
+		}
+		return row(r)
+	}, func(m sheet.Mistake) {
+		if !in.stopped() {
+			in.AddMistake(m)
+		}
+	})
+	if errors.Is(err, errStopped) {
+		return nil
+	}
+	return err
+}
+
+var errTooMany = errors.New("too many rows") // which is noted where they end
+
+// Hold reads all rows, or those that about wants, for imports that take few. That there are none at
+// all is a mistake, unless none may be.
+func (in *Table) Hold(none bool, about func(Row) bool) (rows []Row, err error) {
+	if in.Mistakes.Count() > 0 {
+		return nil, nil
+	}
+	err = in.each(func(r *sheet.Row) error {
+		if about != nil && !about(Row{r, in}) {
+			return nil
+		}
+		if len(rows) == in.Form.Most {
+			in.AddMistake(sheet.Mistake{Line: r.Line, Col: 1, Err: fault.New("file.rows", "most", strconv.Itoa(in.Form.Most))})
+			return errTooMany
+		}
+		held := *r
+		held.Cells = slices.Clone(r.Cells)
+		rows = append(rows, Row{&held, in})
+		return nil
+	})
+	if errors.Is(err, errTooMany) {
+		return nil, nil
+	}
+	if in.Rows == 0 && !none && in.Mistakes.Count() == 0 && err == nil {
+		in.AddMistake(sheet.Mistake{Line: 1, Col: 1, Err: fault.New("file.norows")})
+	}
+	return rows, err
+}
+
+// Notes describes the detected layout and the parts of the file that were skipped.
+func (in *Table) Notes() (notes []string) {
+	say, p := in.Say, in.Passed
+	var all []string
+	add := func(key string, n int, more ...any) {
+		if n > 0 {
+			all = append(all, say(key, append([]any{"n", n}, more...)...))
+		}
+	}
+	add("passed.titles", p.Titles)
+	add("passed.totals", p.Totals)
+	add("passed.remarks", p.Remarks)
+	const named = 8 // more than these nobody reads
+	names := strings.Join(p.Unused[:min(len(p.Unused), named)], ", ")
+	if len(p.Unused) > named {
+		names += ", …"
+	}
+	add("passed.columns", len(p.Unused), "names", names)
+	if in.Layout != nil && in.Layout.Title != "" {
+		notes = append(notes, say("passed.layout", "title", in.Layout.Title))
+	}
+	if p.Hidden > 0 {
+		notes = append(notes, say("passed.hidden", "n", fmt.Sprint(p.Hidden)))
+	}
+	if in.Like != "" {
+		notes = append(notes, say("passed.like", "said", in.Table.Encoding, "like", in.Like))
+	}
+	if len(all) > 0 {
+		notes = append(notes, say("passed", "what", texts.In(string(in.Lang)).Join("clauses", all)))
+	}
+	return notes
+}
