@@ -29,6 +29,7 @@ var _ Source = (*File)(nil)
 type kept interface {
 	order(ctx context.Context, merchant, orderNo string) (*domain.OrderFacts, error)
 	update(ctx context.Context, merchant string, patches []Patch) (Merged, error)
+	search(ctx context.Context, q Query) ([]foundRow, error)
 	close() error
 }
 
@@ -56,6 +57,9 @@ func openLite(path string) (*sqliteTable, error) {
 	}
 	if err := prepare(db); err != nil {
 		return nil, errors.Join(err, db.Close())
+	}
+	if _, err := db.Exec(sqlite.indexes()); err != nil {
+		return nil, errors.Join(fmt.Errorf("index the orders: %w", err), db.Close())
 	}
 	if err := vfs.SyncDir(filepath.Dir(path)); err != nil { // the name must survive as well
 		return nil, errors.Join(err, db.Close())

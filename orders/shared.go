@@ -36,6 +36,9 @@ type shared struct{ db *pgsql.Shared }
 func OpenShared(ctx context.Context, db *pgsql.Shared, from string) (*File, error) {
 	s := &shared{db}
 	err := db.Make(ctx, sharedTables)
+	if err == nil {
+		err = db.MakeIndexes(ctx, customerIndex, postgres.indexes())
+	}
 	if err == nil && from != "" {
 		err = s.take(ctx, from)
 	}

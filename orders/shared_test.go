@@ -21,7 +21,7 @@ func TestMain(m *testing.M) {
 	os.Exit(code)
 }
 
-func openShared(t *testing.T, address, from string) *File {
+func openShared(t testing.TB, address, from string) *File {
 	t.Helper()
 	db, err := pgsql.OpenShared(t.Context(), address)
 	if err != nil {

@@ -1,0 +1,168 @@
+package orders
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/pgsql"
+)
+
+// Query selects stored orders. Without Number and Customers it selects all of a merchant's.
+type Query struct {
+	// Merchant selects its orders and those that all merchants share. "" selects every merchant's,
+	// and needs Number or Customers.
+	Merchant string
+	// An order matches if it has this number or one of these customers, by pseudonym.
+	Number    string
+	Customers []string
+	After     string // Key of the last order of the previous page
+	Limit     int
+}
+
+// Found is a stored order.
+type Found struct {
+	domain.OrderFacts
+	Merchant string // "" if all merchants share the order
+	Key      string // its position in the sort order
+}
+
+// dialect has the expressions that the indexes cover. They are computed from the stored facts, so
+// that they also hold for rows written by an earlier release, and tolerate a corrupt row.
+type dialect struct {
+	table    string
+	customer string
+	sortKey  string // time of placing (UTC), number and merchant
+	marker   string // before the number of a parameter
+}
+
+var (
+	sqlite = dialect{
+		table: "orders", marker: "?",
+		customer: `(CASE WHEN json_valid(facts) THEN json_extract(facts, '$.customer') END)`,
+		sortKey:  `(coalesce(CASE WHEN json_valid(facts) THEN json_extract(facts, '$.placed_at') END, '') || ' ' || order_no || ' ' || merchant)`,
+	}
+	postgres = dialect{
+		table: "~orders", marker: "$",
+		customer: `(substring(facts COLLATE "C" FROM '"customer":"([^"]*)"'))`,
+		sortKey:  `(coalesce(substring(facts COLLATE "C" FROM '"placed_at":"([^"]*)"'), '') || ' ' || order_no || ' ' || merchant)`,
+	}
+)
+
+// customerIndex is created last, so its presence shows that both exist.
+const customerIndex = "orders_by_customer"
+
+// indexes creates the indexes that are missing.
+func (d dialect) indexes() string {
+	return `CREATE INDEX IF NOT EXISTS orders_by_time ON ` + d.table + ` (merchant, ` + d.sortKey + `);
+		CREATE INDEX IF NOT EXISTS ` + customerIndex + ` ON ` + d.table + ` (` + d.customer + `, ` + d.sortKey + `)`
+}
+
+// lookup is a statement that reads one range of one index.
+type lookup struct {
+	sql  string
+	args []any
+}
+
+// lookups returns the statements whose results together contain the page.
+func (d dialect) lookups(q Query) (all []lookup) {
+	add := func(column, value string) {
+		l := lookup{}
+		arg := func(v string) string {
+			l.args = append(l.args, v)
+			return d.marker + strconv.Itoa(len(l.args))
+		}
+		where := column + " = " + arg(value)
+		if q.Merchant != "" && (column != "merchant" || value == "") {
+			// A merchant's own order hides a shared one with its number. With NOT EXISTS, the planner
+			// may read all of the merchant's orders, and with IS NULL all shared ones.
+			m := arg(q.Merchant)
+			visible := `coalesce((SELECT false FROM ` + d.table + ` own WHERE own.order_no = o.order_no AND own.merchant = ` + m + `), true)`
+			if column != "merchant" { // || '' rules out the index by merchant
+				visible = `(merchant || '' = ` + m + ` OR merchant || '' = '' AND ` + visible + `)`
+			}
+			where += " AND " + visible
+		}
+		if q.After != "" {
+			where += " AND " + d.sortKey + " < " + arg(q.After)
+		}
+		l.sql = fmt.Sprintf("SELECT order_no, merchant, facts, sum, %s FROM %s o WHERE %s ORDER BY 5 DESC LIMIT %d", d.sortKey, d.table, where, q.Limit)
+		all = append(all, l)
+	}
+	if q.Number != "" {
+		add("order_no", q.Number)
+	}
+	for _, customer := range q.Customers {
+		add(d.customer, customer)
+	}
+	if all == nil && q.Merchant != "" {
+		add("merchant", q.Merchant)
+		add("merchant", "")
+	}
+	return all
+}
+
+// foundRow is a row of a lookup.
+type foundRow struct {
+	no, merchant, facts, key string
+	sum                      int64
+}
+
+func (r *foundRow) fields() []any { return []any{&r.no, &r.merchant, &r.facts, &r.sum, &r.key} }
+
+// Search returns up to q.Limit orders, the most recently placed first. Its cost does not grow with
+// the number of stored orders.
+func (f *File) Search(ctx context.Context, q Query) ([]Found, error) {
+	rows, err := f.kept.search(ctx, q)
+	if err != nil {
+		return nil, fmt.Errorf("search orders: %w", err)
+	}
+	slices.SortFunc(rows, func(a, b foundRow) int { return strings.Compare(b.key, a.key) })
+	rows = slices.Compact(rows)
+	all := make([]Found, min(len(rows), q.Limit))
+	for i := range all {
+		r := &rows[i]
+		stored, err := readRow(r.no, r.merchant, r.facts, r.sum)
+		if err != nil {
+			return nil, fmt.Errorf("read order %s: %w", r.no, err)
+		}
+		all[i] = Found{stored.OrderFacts, r.merchant, r.key}
+	}
+	return all, nil
+}
+
+func (f *sqliteTable) search(ctx context.Context, q Query) (all []foundRow, err error) {
+	for _, l := range sqlite.lookups(q) {
+		rows, err := f.db.QueryContext(ctx, l.sql, l.args...)
+		if err != nil {
+			return nil, err
+		}
+		for err == nil && rows.Next() {
+			var r foundRow
+			err = rows.Scan(r.fields()...)
+			all = append(all, r)
+		}
+		if err := errors.Join(err, rows.Err(), rows.Close()); err != nil {
+			return nil, err
+		}
+	}
+	return all, nil
+}
+
+func (s *shared) search(ctx context.Context, q Query) (all []foundRow, err error) {
+	err = s.db.Read(ctx, func(ctx context.Context, look pgsql.Look) error {
+		all = nil // the function is called again after a lost connection
+		for _, l := range postgres.lookups(q) {
+			var r foundRow
+			if err := look.Each(ctx, r.fields(), func() error { all = append(all, r); return nil }, l.sql, l.args...); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+	return all, err
+}
