@@ -46,6 +46,7 @@ func TestAuthorizationMatrix(t *testing.T) {
 	w.open()
 	w.openAs("m2", "chief", "bo")
 	w.want(w.send(asOwner, "POST", "/v1/merchants/m1/agents", types.Operator{ID: "ned", Phone: "+8613700137000"}), 200, nil)
+	w.want(w.send(asPlatform, "PUT", "/v1/merchants/m1/order-uploads", types.OrderUploads{Allowed: true}), 200, nil)
 	cells := map[int]int{}
 	all := routesOf(w.served())
 	for _, r := range all {

@@ -12,6 +12,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/orders"
 	"github.com/amends-ledger/amends/projections/exposure"
 	"github.com/amends-ledger/amends/projections/records"
 	"github.com/amends-ledger/amends/vault"
@@ -44,17 +45,21 @@ func (s *Server) orderRoutes() {
 		if _, err := s.o.Orders.Put(ctx, c.merchant, *facts); err != nil {
 			return nil, err
 		}
+		s.warnOfRefunds(ctx, c, []orders.Patch{{Facts: *facts}})
 		return &struct{ Status int }{http.StatusNoContent}, nil
 	})
 	register(s, huma.Operation{
 		OperationID: "put-orders", Method: http.MethodPost, Path: "/v1/merchants/{merchant}/orders", MaxBodyBytes: maxOrdersBytes,
 		Summary: "Create or update multiple orders", Tags: []string{"orders"},
-		Description: "Applies put-order to each order atomically, or merges it with the stored order. With - as the merchant, the orders are available to every merchant.",
+		Description: "Applies put-order to each order atomically, or merges it with the stored order. With - as the merchant, the orders are available to every merchant. " +
+			"An owner needs the platform's permission: see set-order-uploads. A higher refunded amount on an order that has payouts raises a warning.",
 	}, s.putOrders)
 	register(s, huma.Operation{
 		OperationID: "get-order", Method: http.MethodGet, Path: path,
 		Summary: "Retrieve an order with its refunds and payouts", Tags: []string{"orders"},
 	}, s.getOrder)
+	s.orderSearchRoute()
+	s.orderUploadRoutes()
 	s.refundRoutes(path + "/refunds")
 	register(s, huma.Operation{
 		OperationID: "open-dispute", Method: http.MethodPost, Path: "/v1/merchants/{merchant}/payouts/{payout}/disputes",
@@ -219,6 +224,9 @@ func (s *Server) exposed(ctx context.Context, story *exposure.Story, facts *doma
 	out.PaidOut, out.AskedFor = of(paid), of(story.Compensated-paid)
 	for _, p := range story.PayoutList {
 		out.Payouts = append(out.Payouts, p.Payout)
+	}
+	for _, r := range story.Refunds {
+		out.Refunds = append(out.Refunds, types.OrderRefund{Reference: r.Reference, Money: types.Sum(of(r.Amount)), At: instant(r.ObservedAt)})
 	}
 	for _, w := range story.Warnings {
 		out.Suspicions = append(out.Suspicions, types.Suspicion{

@@ -5,6 +5,8 @@ import (
 	"net/http"
 	"slices"
 
+	"github.com/danielgtaylor/huma/v2"
+
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/format/person"
@@ -48,6 +50,13 @@ func (s *Server) putOrders(ctx context.Context, c *call, in *struct {
 		}
 		done.Added, done.Replaced, done.Older, err = table.Store(ctx, c.merchant, facts...)
 	}
+	if err != nil {
+		return nil, err
+	}
+	if c.actor.Role == domain.RoleOwner { // orders are not in the log, so this is their only trace
+		s.o.Log.InfoContext(ctx, "api: owner stored orders", "merchant", c.merchant, "actor", c.actor.String(), "added", done.Added, "replaced", done.Replaced)
+	}
+	s.warnOfRefunds(ctx, c, patches)
 	out := types.OrdersStored{Added: done.Added, Replaced: done.Replaced, Older: done.Older, Unknown: len(done.Unknown), OverRefunded: len(done.OverRefunded)}
 	if out.Unknown > 0 {
 		out.FirstUnknown = done.Unknown[0]
@@ -58,7 +67,7 @@ func (s *Server) putOrders(ctx context.Context, c *call, in *struct {
 	if out.TotalKept = len(done.TotalKept); out.TotalKept > 0 {
 		out.FirstTotalKept = done.TotalKept[0]
 	}
-	return &bodyOf[types.OrdersStored]{out}, err
+	return &bodyOf[types.OrdersStored]{out}, nil
 }
 
 // orderPatches reads the orders of a body. Pseudonyms are issued together: one by one, each
@@ -158,4 +167,27 @@ func (s *Server) issuePayees(ctx context.Context, c *call, all []types.OrderPut,
 		of[i].Facts.Payee = payees[i]
 	}
 	return err
+}
+
+// orderUploadRoutes are the platform's permission for an owner to store orders.
+func (s *Server) orderUploadRoutes() {
+	const path = "/v1/merchants/{merchant}/order-uploads"
+	register(s, huma.Operation{
+		OperationID: "get-order-uploads", Method: http.MethodGet, Path: path, Summary: "Check whether the owner may store orders", Tags: []string{"orders"},
+	}, func(ctx context.Context, c *call, _ *OfMerchant) (*bodyOf[types.OrderUploads], error) {
+		var out types.OrderUploads
+		err := s.see(ctx, c, func(m *domain.Merchant) { out.Allowed = m.OrderUploads })
+		return &bodyOf[types.OrderUploads]{out}, err
+	})
+	register(s, huma.Operation{
+		OperationID: "set-order-uploads", Method: http.MethodPut, Path: path, Summary: "Allow or forbid the owner to store orders", Tags: []string{"orders"}, Errors: commandErrors,
+		Description: "Forbidden by default. Orders set payout limits and name payees, so an owner who may store them can choose both. Stored orders remain when the permission is withdrawn.",
+	}, func(ctx context.Context, c *call, in *struct {
+		OfMerchant
+		Keyed
+		Body types.OrderUploads
+	},
+	) (*written[types.Changed], error) {
+		return s.change(ctx, c, in.Key, domain.SetOrderUploads{Allowed: in.Body.Allowed})
+	})
 }

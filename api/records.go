@@ -210,7 +210,7 @@ func (s *Server) record(ctx context.Context, r *records.Record) (types.Payout, e
 	payee, payeeID, err := s.shownPayee(ctx, r.Merchant, r.Payee)
 	return types.Payout{
 		PayoutNo: r.Payout, Merchant: r.Merchant, Status: r.Status, FailureCode: r.FailureCode, Money: money(r.Amount, r.Currency),
-		Reason: r.Reason, ReasonLabel: r.ReasonLabel, OrderNo: r.OrderNo, Customer: customer,
+		Reason: r.Reason, Label: r.Label, ReasonLabel: r.ReasonLabel, OrderNo: r.OrderNo, Customer: customer,
 		Payee: payee, PayeeID: payeeID, PayeeOrigin: r.PayeeOrigin, Claim: r.Claim, Simulated: s.simulated(r.Rail),
 		RequestedAt: instant(r.RequestedAt), ConfirmedAt: instant(r.ConfirmedAt), PaidAt: instant(r.PaidAt),
 		RequestedBy: r.RequestedBy, Entry: r.Entry, ConfirmMethod: r.ConfirmMethod, Rail: r.Rail, RailRef: r.RailRef, External: r.External,

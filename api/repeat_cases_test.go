@@ -24,6 +24,10 @@ var repeatCases = map[string]func(w *world) write{
 		return write{asPlatform, m1, node{"name": "One"}, w.then(asPlatform, "PATCH", m1, node{"name": "Two", "wallet_open": false})}
 	},
 	"invite-merchant": func(*world) write { return write{asPlatform, m1 + "/invitation", nil, nil} },
+	"set-order-uploads": func(w *world) write {
+		return write{asPlatform, m1 + "/order-uploads", node{"allowed": true}, w.then(asPlatform, "PUT", m1+"/order-uploads", node{"allowed": false})}
+	},
+	"close-day": func(*world) write { return write{asPlatform, m1 + "/days:close", node{"day": "2001-01-01"}, nil} },
 	"suspend-merchant": func(w *world) write {
 		return write{asPlatform, m1 + "/suspension", nil, w.then(asPlatform, "POST", m1+"/reinstatement", nil)}
 	},

@@ -22,6 +22,7 @@ func (s *Server) routes() {
 	s.statementRoutes()
 	s.statementFileRoutes()
 	s.sealRoute()
+	s.reconciliationRoutes()
 	s.outcomeRoutes()
 	s.statisticRoutes()
 	s.exportRoutes()

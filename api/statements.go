@@ -161,14 +161,17 @@ func (s *Server) paidBetween(ctx context.Context, merchant, key string, c *domai
 	return payouts, err
 }
 
-// eachOf calls fn with every event of one type of a merchant, in order.
-func (s *Server) eachOf(ctx context.Context, merchant string, fn func(domain.Event, *eventstore.Recorded, domain.Meta), of domain.Event) error {
-	name := domain.TypeName(of)
+// eachOf calls fn with every event of some types of a merchant, in order.
+func (s *Server) eachOf(ctx context.Context, merchant string, fn func(domain.Event, *eventstore.Recorded, domain.Meta), of ...domain.Event) error {
+	names := make([]string, len(of))
+	for i, e := range of {
+		names[i] = domain.TypeName(e)
+	}
 	for rec, err := range s.o.Store.ReadStream(ctx, domain.MerchantStream(merchant), 0, eventstore.ReadOptions{}) {
 		if err != nil {
 			return err
 		}
-		if rec.Type != name {
+		if !slices.Contains(names, rec.Type) {
 			continue
 		}
 		meta, _, err := domain.DecodeMeta(rec.Meta)
@@ -191,18 +194,21 @@ func statementResult(out *types.StatementResult, events []domain.Event) {
 		case domain.StatementImported:
 			out.Resolved += e.Resolved
 		case domain.BreakOpened:
-			b := types.BreakLine{Break: e.Break, Kind: e.Kind, Reference: e.Reference, PayoutNo: e.Payout, Outcome: e.Outcome, Status: string(e.State)}
-			for _, side := range []struct {
-				from domain.Money
-				to   **types.Money
-			}{{e.Ours, &b.Ours}, {e.Theirs, &b.Theirs}} {
-				if side.from.Currency != "" {
-					m := money(side.from.Minor, string(side.from.Currency))
-					*side.to = &m
-				}
-			}
-			out.Breaks = append(out.Breaks, b)
+			out.Breaks = append(out.Breaks, breakLine(&e))
 		}
+	}
+}
+
+func breakLine(e *domain.BreakOpened) types.BreakLine {
+	side := func(m domain.Money) *types.Money {
+		if m.Currency == "" {
+			return nil
+		}
+		amount := money(m.Minor, string(m.Currency))
+		return &amount
+	}
+	return types.BreakLine{
+		Break: e.Break, Kind: e.Kind, Reference: e.Reference, PayoutNo: e.Payout, Outcome: e.Outcome, Status: string(e.State), Ours: side(e.Ours), Theirs: side(e.Theirs),
 	}
 }
 

@@ -33,7 +33,7 @@ func (s *Server) taskRoutes() {
 	register(s, huma.Operation{
 		OperationID: "list-tasks", Method: http.MethodGet, Path: "/v1/merchants/{merchant}/tasks",
 		Summary: "List tasks that need attention", Tags: []string{"payouts"},
-		Description: "Includes pending approvals and verification codes, payouts awaiting the customer's claim or confirmation, unknown outcomes, recent failures, disputes, breaks, findings, a low balance and amounts owed. Agents see only their own payouts.",
+		Description: "Includes pending approvals and verification codes, payouts awaiting the customer's claim or confirmation, unknown outcomes, recent failures, recent refunds after a payout, disputes, breaks, findings, a low balance and amounts owed. Agents see only their own payouts.",
 	}, s.listTasks)
 }
 
@@ -59,6 +59,9 @@ func (s *Server) listTasks(ctx context.Context, c *call, in *struct {
 	}
 	if err == nil && t.role != domain.RoleAgent {
 		err = s.taskOfBalance(ctx, c.merchant, zone, minor, available, &t)
+	}
+	if err == nil && t.role != domain.RoleAgent {
+		err = s.tasksOfRefunds(ctx, c.merchant, in.Fresh, &t)
 	}
 	list := t.list()
 	if err == nil {

@@ -28,6 +28,8 @@ type Upkeep struct {
 	CancelAtRail func(ctx context.Context, payout string) error
 	DemoRail     DemoRail
 	Messaging    Messaging
+	// SameAccount lists the other rails that pay from the account of a rail.
+	SameAccount func(rail string) []string
 	// Copy makes a copy of the ledger as of one moment, in the ledger's own folder, and tells
 	// its name there.
 	Copy func(ctx context.Context, views bool) (string, error)

@@ -282,6 +282,19 @@ func money(ctx context.Context, t *testing.T, market, boss client.Merchant, bega
 	if zone := time.FixedZone("Asia/Shanghai", 8*3600); began.In(zone).Day() == time.Now().In(zone).Day() {
 		equal(t, len(sealed.Seals), 0) // the merchant's first day is not over
 	}
+	books, err := boss.Reconciliation(ctx)
+	must(t, err)
+	equal(t, len(took(market.CloseDay(ctx, types.DayClose{Day: books.Today, Early: true}))(t).Value.Events), 1)
+	statement, err := boss.SandboxStatement(ctx)
+	must(t, err)
+	equal(t, statement.Lines[0].Money.Amount, "12.30")
+	took(market.SetOrderUploads(ctx, true))(t)
+	uploads, err := boss.OrderUploads(ctx)
+	must(t, err)
+	equal(t, uploads.Allowed, true)
+	found, err := boss.SearchOrders(ctx, "o1", client.Page{}, client.MinPosition(refund.Position))
+	must(t, err)
+	equal(t, found.Orders[0].Refunded.Amount+" "+found.Orders[0].Compensated.Amount, "1.00 12.30")
 	order, err := boss.Order(ctx, "o1", client.MinPosition(refund.Position))
 	must(t, err)
 	equal(t, order.Refunded.Amount+" "+order.Compensated.Amount, "1.00 12.30")

@@ -21,6 +21,24 @@ func (m Merchant) PutOrders(ctx context.Context, orders []types.OrderPut, opts .
 	return ask[types.OrdersStored](ctx, m.c, m.call("put orders", http.MethodPost, opts, fixed("/orders")).json(types.OrdersPut{Orders: orders}))
 }
 
+// SearchOrders is a page of stored orders, the most recently placed first. text is an order number
+// or a customer's account; "" lists all, except for AllMerchants.
+func (m Merchant) SearchOrders(ctx context.Context, text string, p Page, opts ...Option) (types.StoredOrders, error) {
+	c := m.page("search orders", p, opts, fixed("/orders:search"))
+	c.set("q", text)
+	return ask[types.StoredOrders](ctx, m.c, c)
+}
+
+// OrderUploads reports whether the owner may call PutOrders.
+func (m Merchant) OrderUploads(ctx context.Context, opts ...Option) (types.OrderUploads, error) {
+	return ask[types.OrderUploads](ctx, m.c, m.call("get order uploads", http.MethodGet, opts, fixed("/order-uploads")))
+}
+
+// SetOrderUploads allows or forbids the owner to call PutOrders. Only the platform may.
+func (m Merchant) SetOrderUploads(ctx context.Context, allowed bool, opts ...Option) (Answer[types.Changed], error) {
+	return give[types.Changed](ctx, m.c, m.call("set order uploads", http.MethodPut, opts, fixed("/order-uploads")).json(types.OrderUploads{Allowed: allowed}))
+}
+
 // Order is what an order cost its merchant beyond the sale.
 func (m Merchant) Order(ctx context.Context, orderNo string, opts ...Option) (types.Order, error) {
 	return ask[types.Order](ctx, m.c, m.order("get order", http.MethodGet, orderNo, opts))

@@ -109,6 +109,21 @@ func (m Merchant) Seal(ctx context.Context, opts ...Option) (types.Seals, error)
 	return ask[types.Seals](ctx, m.c, m.call("seal statements", http.MethodPost, opts, fixed("/seals")))
 }
 
+// CloseDay seals a day, and with it all earlier days.
+func (m Merchant) CloseDay(ctx context.Context, day types.DayClose, opts ...Option) (Answer[types.Changed], error) {
+	return give[types.Changed](ctx, m.c, m.call("close day", http.MethodPost, opts, fixed("/days:close")).json(day))
+}
+
+// Reconciliation lists the open breaks with both sides, and the closed days and months.
+func (m Merchant) Reconciliation(ctx context.Context, opts ...Option) (types.Reconciliation, error) {
+	return ask[types.Reconciliation](ctx, m.c, m.call("get reconciliation", http.MethodGet, opts, fixed("/reconciliation")))
+}
+
+// SandboxStatement lists the merchant's recent payments in the sandbox rail's own records.
+func (m Merchant) SandboxStatement(ctx context.Context, opts ...Option) (types.SandboxStatement, error) {
+	return ask[types.SandboxStatement](ctx, m.c, m.call("get sandbox statement", http.MethodGet, opts, fixed("/sandbox/statement")))
+}
+
 // Breaks are the differences between statements and our book that nobody has explained.
 func (m Merchant) Breaks(ctx context.Context, opts ...Option) (types.Breaks, error) {
 	return ask[types.Breaks](ctx, m.c, m.call("list breaks", http.MethodGet, opts, fixed("/breaks")))

@@ -22,6 +22,8 @@ type Merchant struct {
 	Adopted    PolicyAdopted // the policy in force here; Version 0 before the first
 	Exemption  Money         `json:",omitzero"` // owner's limit for payouts without SMS; zero is off
 
+	OrderUploads bool `json:",omitempty"` // the owner may store orders
+
 	Owner  Account
 	Agents map[string]*Account
 

@@ -7,6 +7,7 @@ import "encoding/json"
 var eventTypes = map[string]func([]byte) (Event, error){
 	"MerchantRegistered/1":     decodeEvent[MerchantRegistered],
 	"MerchantInvited/1":        decodeEvent[MerchantInvited],
+	"OrderUploadsSet/1":        decodeEvent[OrderUploadsSet],
 	"MerchantSuspended/1":      decodeEvent[MerchantSuspended],
 	"MerchantReinstated/1":     decodeEvent[MerchantReinstated],
 	"PolicyPublished/1":        decodeEvent[PolicyPublished],
@@ -118,6 +119,8 @@ var commandTypes = byName(
 	command[InviteMerchant](),
 	command[ObserveRefund](),
 	command[CorrectRefund](),
+	command[CheckRefunded](),
+	command[SetOrderUploads](),
 	command[OpenDispute](),
 	command[OpenService](),
 	command[OpenUnassignedBreak](),

@@ -11,6 +11,8 @@ type SealStatement struct {
 	// caller. The domain treats it as opaque.
 	Head     string `json:"head"`
 	Position int64  `json:"position"`
+	// Early allows sealing the current day. What is booked afterwards is covered by the next seal.
+	Early bool `json:"early,omitempty"`
 }
 
 // StatementSealed ties a merchant's balances for a day to the hash of the log. The totals
@@ -31,6 +33,7 @@ type StatementSealed struct {
 	Owed      Money  `json:"owed,omitzero"`          // amount that the wallet owes
 	Open      int    `json:"open_payouts,omitempty"` // number of open payouts
 	Counts    Counts `json:"counts"`
+	Early     bool   `json:"early,omitempty"` // the day was not over, so the next seal covers the rest of it
 }
 
 // Seal is the last one of a merchant.
@@ -52,14 +55,15 @@ func (c SealStatement) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if c.Position <= 0 {
 		return nil, &Invalid{"position", "must be greater than zero"}
 	}
-	if failures := m.only(meta, RoleClock, RolePlatform); failures != nil {
+	if failures := m.only(meta, RoleClock, RolePlatform, RoleFinance); failures != nil {
 		return refuse(c, "", failures...), nil
 	}
 	zone := meta.Zone
 	if zone == nil {
 		zone = time.UTC
 	}
-	if ends := (Use{Period: c.Day}).ends(zone); meta.EffectiveAt.Before(ends) {
+	early := c.Early && c.Day == meta.Day(meta.EffectiveAt)
+	if ends := (Use{Period: c.Day}).ends(zone); meta.EffectiveAt.Before(ends) && !early {
 		return refuse(c, "", Failure{Rule: RuleDayNotOver, Name: c.Day, ResetsAt: ends}), nil
 	}
 	if c.Day <= m.Sealed.Day || m.Sealed.Since.IsZero() || meta.Day(m.Sealed.Since) > c.Day {
@@ -69,7 +73,7 @@ func (c SealStatement) decide(m *Merchant, meta Meta) ([]Event, error) {
 	sealed := StatementSealed{
 		Day: c.Day, Revision: m.Rev, Head: c.Head, Position: c.Position,
 		Available: money(w.Available), Held: money(w.Held), Credited: money(w.Credited), Debited: money(w.Debited),
-		Paid: money(w.Paid), Returned: money(w.Returned), Arrears: money(m.Arrears), Open: m.OpenPayouts, Counts: m.Counts,
+		Paid: money(w.Paid), Returned: money(w.Returned), Arrears: money(m.Arrears), Open: m.OpenPayouts, Counts: m.Counts, Early: early,
 	}
 	if w.Owed > 0 {
 		sealed.Owed = money(w.Owed)

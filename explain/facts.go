@@ -123,6 +123,10 @@ func factsOfMerchant(e domain.Event) (f Facts) {
 		f.Why = e.Why
 	case domain.MerchantReinstated:
 		f.Why = e.Why
+	case domain.OrderUploadsSet:
+		if !e.Allowed {
+			f.Outcome = "off"
+		}
 	case domain.PolicyPublished:
 		f.Name, f.Version = e.Name, strconv.Itoa(e.Version)
 	case domain.PolicyAdopted:

@@ -91,7 +91,7 @@ func (f Facts) variant() string {
 		return f.Type + ".together"
 	case f.Type == "SMSChallengeIssued" && f.First != "":
 		return f.Type + ".shared"
-	case f.Type == "DisputeResolved" && f.Outcome != "":
+	case (f.Type == "DisputeResolved" || f.Type == "OrderUploadsSet") && f.Outcome != "":
 		return f.Type + "." + f.Outcome
 	case f.Type == "SMSExemptionSet" && f.Money.Minor == 0:
 		return f.Type + ".off"

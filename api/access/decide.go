@@ -107,6 +107,9 @@ func (e Entry) Standing(m *domain.Merchant, actor domain.Actor) *Denial {
 		if actor.ID != "" && actor.ID != m.Owner.ID {
 			return forbidden(string(domain.RuleOwnerOnly), "this account is not the merchant's owner")
 		}
+		if e.Operation == putOrders && !m.OrderUploads {
+			return forbidden(string(domain.RuleRoleForbidden), "the platform has not allowed this merchant's owner to store orders")
+		}
 	case domain.RoleAgent:
 		a := m.Agents[actor.ID]
 		if a == nil || a.Removed {

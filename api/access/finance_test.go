@@ -9,9 +9,9 @@ import (
 )
 
 // The finance role submits no command except to reconcile, and a merchant's own finance staff none
-// at all: an invented statement would refill their wallet.
+// but closing a day: an invented statement would refill their wallet.
 func TestFinanceCommands(t *testing.T) {
-	for merchant, want := range map[string][]string{"": {"ImportStatement", "CloseBreak"}, "m1": nil} {
+	for merchant, want := range map[string][]string{"": {"ImportStatement", "SealStatement", "CloseBreak"}, "m1": {"SealStatement"}} {
 		p := identity.Principal{Subject: "fay", Role: domain.RoleFinance, Merchant: merchant}
 		var got []string
 		for _, e := range Entries() {

@@ -52,6 +52,9 @@ func managing(operation string, roles []domain.Role, factor bool) Entry {
 	return Entry{Operation: operation, Scope: Merchant, Roles: roles, PlatformWide: platform, SecondFactor: factor}
 }
 
+// putOrders is open to an owner only with the platform's permission: see Standing.
+const putOrders = "put-orders"
+
 var entries = []Entry{
 	// What machines ask before they know anything.
 	{Operation: "healthz", Scope: Open},
@@ -172,19 +175,25 @@ var entries = []Entry{
 	plain("list-statement-files", Whole, watchers, noRight), // a file has the payouts of all merchants
 	plain("get-statement-chunk", Whole, watchers, noRight),
 	plain("seal-statements", Merchant, closers, noRight),
+	command("close-day", Merchant, closers, "SealStatement", not),
+	plain("get-reconciliation", Merchant, keepers, noRight),
+	plain("get-sandbox-statement", Merchant, keepers, noRight),
 	plain("list-breaks", Merchant, keepers, noRight),
 	reconciling(command("close-break", Merchant, closers, "CloseBreak", not)),
 	plain("get-recovery", Whole, watchers, noRight),
 	plain("resume-ledger", Whole, platform, noRight),
-	plain("open-unassigned-break", Whole, platform, noRight),
-	plain("close-unassigned-break", Whole, platform, noRight),
+	plain("open-unassigned-break", Whole, closers, noRight),
+	plain("close-unassigned-break", Whole, closers, noRight),
 	plain("book-lost-payout", Merchant, platform, noRight),
 
 	// Orders.
 	plain("get-order", Merchant, readers, view),
 	plain("list-orders", Merchant, readers, view),
+	plain("search-orders", Merchant, readers, view),
 	plain("put-order", Merchant, platform, noRight),
-	plain("put-orders", Merchant, platform, noRight),
+	{Operation: putOrders, Scope: Merchant, Roles: both, SecondFactor: yes},
+	plain("get-order-uploads", Merchant, both, noRight),
+	command("set-order-uploads", Merchant, platform, "SetOrderUploads", not),
 	command("observe-refund", Merchant, platform, "ObserveRefund", not),
 	command("correct-refund", Merchant, platform, "CorrectRefund", not),
 

@@ -96,6 +96,7 @@ type Payout struct {
 	FailureCode   string          `json:"failure_code,omitempty"`
 	Money         Money           `json:"money"`
 	Reason        string          `json:"reason"`
+	Label         string          `json:"label,omitempty" doc:"What the policy called payouts at the time of the request"`
 	ReasonLabel   string          `json:"reason_label,omitempty" doc:"Label of the reason at the time of the request"`
 	OrderNo       string          `json:"order_no,omitempty"`
 	Customer      string          `json:"customer_account,omitempty" doc:"Masked phone number"`

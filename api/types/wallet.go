@@ -148,22 +148,23 @@ type RefundCorrection struct {
 
 // Order is what an order cost its merchant beyond the sale.
 type Order struct {
-	OrderNo     string      `json:"order_no"`
-	Paid        *Money      `json:"paid,omitempty" doc:"Amount that the customer paid, if known"`
-	Refunded    Money       `json:"refunded"`
-	Compensated Money       `json:"compensated" doc:"Total of payouts, including those on hold"`
-	PaidOut     Money       `json:"paid_out" doc:"Part of compensated that has been paid"`
-	AskedFor    Money       `json:"asked_for" doc:"Part of compensated that is requested but not yet paid"`
-	Remaining   *Sum        `json:"remaining,omitempty" doc:"Paid minus refunded and compensated, if paid is known. Negative if the customer received more than they paid"`
-	State       string      `json:"state,omitempty" doc:"Order state, as reported by the source system" example:"completed"`
-	StateRead   string      `json:"state_read,omitempty" doc:"Order state, as interpreted by the merchant's policy" example:"completed"`
-	Customer    string      `json:"customer_account,omitempty" doc:"Masked phone number"`
-	Payee       string      `json:"payee,omitempty" doc:"Masked payee account of the order"`
-	PlacedAt    *time.Time  `json:"placed_at,omitempty"`
-	CompletedAt *time.Time  `json:"completed_at,omitempty"`
-	Payouts     []string    `json:"payouts" doc:"Numbers of the payouts included in the total" maxItems:"1000"`
-	Suspicions  []Suspicion `json:"suspicions" doc:"Suspected duplicates of a refund and a payout" maxItems:"1000"`
-	Position    int64       `json:"as_of_position"`
+	OrderNo     string        `json:"order_no"`
+	Paid        *Money        `json:"paid,omitempty" doc:"Amount that the customer paid, if known"`
+	Refunded    Money         `json:"refunded"`
+	Compensated Money         `json:"compensated" doc:"Total of payouts, including those on hold"`
+	PaidOut     Money         `json:"paid_out" doc:"Part of compensated that has been paid"`
+	AskedFor    Money         `json:"asked_for" doc:"Part of compensated that is requested but not yet paid"`
+	Remaining   *Sum          `json:"remaining,omitempty" doc:"Paid minus refunded and compensated, if paid is known. Negative if the customer received more than they paid"`
+	State       string        `json:"state,omitempty" doc:"Order state, as reported by the source system" example:"completed"`
+	StateRead   string        `json:"state_read,omitempty" doc:"Order state, as interpreted by the merchant's policy" example:"completed"`
+	Customer    string        `json:"customer_account,omitempty" doc:"Masked phone number"`
+	Payee       string        `json:"payee,omitempty" doc:"Masked payee account of the order"`
+	PlacedAt    *time.Time    `json:"placed_at,omitempty"`
+	CompletedAt *time.Time    `json:"completed_at,omitempty"`
+	Payouts     []string      `json:"payouts" doc:"Numbers of the payouts included in the total" maxItems:"1000"`
+	Refunds     []OrderRefund `json:"refunds,omitempty" doc:"Refunds recorded one by one. The order's details may state a higher total" maxItems:"10000"`
+	Suspicions  []Suspicion   `json:"suspicions" doc:"Suspected duplicates of a refund and a payout" maxItems:"1000"`
+	Position    int64         `json:"as_of_position"`
 }
 
 // Suspicion is a warning that a refund and payouts may be for the same thing.

@@ -91,7 +91,8 @@ func (s *Session) soleMerchant(ctx context.Context) (string, error) {
 
 // findPayout returns the payout with this number, of any merchant; nil if there is none.
 func (s *Session) findPayout(ctx context.Context, no string) (*types.Payout, error) {
-	const candidates = 20 // the search also matches order numbers and refused requests
+	const candidates = 20             // the search also matches order numbers and refused requests
+	no, _ = domain.ParseReference(no) // a statement may name the transfer to a corrected account
 	page, err := s.AllMerchants().PayoutsPage(ctx, client.PayoutFilter{Search: no}, client.Page{Limit: candidates}, s.Fresh)
 	for i := range page.Payouts {
 		if p := &page.Payouts[i]; p.PayoutNo == no && p.Merchant != "" {

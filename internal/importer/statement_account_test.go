@@ -41,7 +41,7 @@ func readStatement(t *testing.T, text string) (got []string) {
 	}
 	short := strings.NewReplacer(ourPayout, "$P", unknownPayout, "$U")
 	for _, r := range b.Rows {
-		l := r.OneLine("CNY", time.UTC)
+		l := r.Parse("CNY", time.UTC)
 		got = append(got, strings.TrimSpace(fmt.Sprintln(short.Replace(l.Reference), l.Outcome, l.Money, l.SettledAt.Format("01-02"), l.RailID)))
 	}
 	for _, sum := range b.totals.list() {

@@ -48,7 +48,7 @@ func TestLongBill(t *testing.T) {
 			}
 			b := &Statement{File: in}
 			err = b.Read()
-			if told := fmt.Sprint(in.Mistakes.First); len(b.Rows) != test.rows || (err != nil) != (test.Mistakes != "") || !regexp.MustCompile(test.Mistakes).MatchString(told) {
+			if told := fmt.Sprint(in.Mistakes.First); len(b.Rows) != test.rows || (err != nil) != (test.mistakes != "") || !regexp.MustCompile(test.mistakes).MatchString(told) {
 				t.Errorf("%d rows, %v: %s", len(b.Rows), err, told)
 			}
 		})

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -86,7 +87,9 @@ type Table struct {
 	Options
 	Form     Form
 	Mistakes yamlnode.Mistakes
-	source   io.Reader
+
+	source     io.Reader
+	recognized bool
 }
 
 // Open finds the table in r and scans it once. Validation errors are collected, not returned: see
@@ -98,7 +101,7 @@ func Open(r io.Reader, form Form, o Options) (*Table, error) {
 		Fields: form.Fields, Said: o.Mapping, Layouts: LayoutsFor(form.About, o.Saved), Encoding: o.Encoding,
 		MaxBytes: o.MaxBytes, MaxRows: cmp.Or(o.MaxRows, max(form.Most, form.among)), Progress: o.Progress,
 	})
-	if err == nil {
+	if in.recognized = err == nil; in.recognized {
 		err = in.Survey()
 	}
 	faults, invalid := errors.AsType[sheet.Mistakes](err)
@@ -113,6 +116,33 @@ func Open(r io.Reader, form Form, o Options) (*Table, error) {
 		}
 	}
 	return in, nil
+}
+
+// Recognized reports whether a header with the required columns was found.
+func (in *Table) Recognized() bool { return in.recognized }
+
+// DetectedMapping returns a mapping, for the caller to change, that reads the file as it was
+// detected. It is empty if the header was not recognized.
+func (in *Table) DetectedMapping() *columns.Layout {
+	l := columns.Layout{}
+	if in.Layout != nil {
+		l = *in.Layout
+	}
+	fixed := l.Fixed
+	l.Columns, l.Fixed = map[string][]string{}, map[string]string{}
+	if !in.recognized {
+		return &l
+	}
+	maps.Copy(l.Fixed, fixed)
+	for _, field := range in.Named() {
+		l.Columns[field] = in.Headings(field)
+	}
+	if l.Marks == nil { // with marks, a field that the mapping omits is not looked for
+		for _, field := range in.Named() {
+			l.Marks = append(l.Marks, in.Heading(field))
+		}
+	}
+	return &l
 }
 
 // LayoutsFor are the layouts of one kind of table, people's own before those built in.

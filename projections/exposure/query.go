@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
+	"time"
 
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/projections"
@@ -100,4 +102,34 @@ func Show(ctx context.Context, db *projections.DB, merchant, order string) (Stor
 		return Story{}, fmt.Errorf("show order %s: %w", order, err)
 	}
 	return s, nil
+}
+
+// PayoutsOn lists the payouts that count against the orders with these numbers, of one merchant or
+// of all ("").
+func PayoutsOn(ctx context.Context, db *projections.DB, merchant string, orders []string) (all []Payout, err error) {
+	const atOnce = 500 // well below the engines' limits on parameters
+	err = db.Read(ctx, Name, func(r *projections.Reader) error {
+		all = nil
+		for some := range slices.Chunk(orders, atOnce) {
+			var w projections.Where
+			w.In("order_no", some)
+			w.Is("merchant", merchant)
+			w.And("ended = 0")
+			found, err := projections.Collect(payoutList.All(r, w))
+			if err != nil {
+				return err
+			}
+			all = append(all, found...)
+		}
+		return nil
+	})
+	return all, err
+}
+
+// WarningsSince lists a merchant's warnings from a time on, by order and then oldest first.
+func WarningsSince(ctx context.Context, db *projections.DB, merchant string, since time.Time, o projections.PageOptions) (projections.Page[Suspicion], error) {
+	var w projections.Where
+	w.Is("merchant", merchant)
+	w.During("suspected_at", since, time.Time{})
+	return suspicionList.Page(ctx, db, w, o)
 }

@@ -38,6 +38,8 @@ var examples = map[string][]string{
 		"amends orders import orders.csv --merchant shop1",
 	},
 	"orders ls":      {"amends orders ls --suspicious"},
+	"orders search":  {"amends orders search", "amends orders search anna@example.com"},
+	"orders uploads": {"amends orders uploads allow --merchant shop1"},
 	"orders show":    {"amends orders show 10001"},
 	"refusals ls":    {"amends refusals ls --rule QUOTA_EXCEEDED --month 2026-12"},
 	"refusals rules": {"amends refusals rules --month 2026-12"},
@@ -119,6 +121,7 @@ var examples = map[string][]string{
 	"statement download":    {"amends statement download wechat-3f9a1c07b2e4 -f bill.csv.gz"},
 	"statement seal":        {"amends statement seal"},
 	"statement seals":       {"amends statement seals"},
+	"statement close":       {"amends statement close 2026-11-30", "amends statement close 2026-12-24 --early"},
 	"breaks ls":             {"amends breaks ls --all"},
 	"breaks close":          {"amends breaks close BREAK --resolution rail_corrected --note 'bank ticket 77'"},
 	"export payouts": {

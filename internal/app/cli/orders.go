@@ -10,6 +10,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/projections/exposure"
@@ -17,7 +18,7 @@ import (
 )
 
 func (a *app) ordersCommand() *cobra.Command {
-	return call.Group("orders", "Import and inspect orders", a.ordersList(), a.ordersShow())
+	return call.Group("orders", "Import and inspect orders", a.ordersList(), a.ordersSearch(), a.ordersShow(), a.ordersUploads())
 }
 
 // orderFacts is an order as scripts read it: the facts, and what payouts did to it.
@@ -83,4 +84,20 @@ func orderOf(ctx context.Context, s *call.Session, no string) (orderFacts, error
 			"compensated", w.Compensated.Amount, "over", over, "payouts", strings.Join(out.Payouts, ", ")))
 	}
 	return out, nil
+}
+
+func (a *app) ordersUploads() *cobra.Command {
+	cmd := &cobra.Command{
+		Use: "uploads allow|forbid", Short: "Set whether a merchant's owner may import orders",
+		Args: cobra.MatchAll(cobra.ExactArgs(1), cobra.OnlyValidArgs), ValidArgs: []string{"allow", "forbid"},
+		Long: "Set whether a merchant's owner may import orders, in the console or through the API. It is forbidden by\n" +
+			"default, because orders set payout limits and name payees. Agents can never import orders.",
+	}
+	d := a.Action(cmd, domain.RolePlatform)
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		return d.Give(cmd.Context(), call.Changes("SetOrderUploads", func(ctx context.Context, m client.Merchant, o ...client.Option) (client.Answer[types.Changed], error) {
+			return m.SetOrderUploads(ctx, args[0] == "allow", o...)
+		}))
+	}
+	return cmd
 }

@@ -197,6 +197,7 @@ func partsOf(m *node.Node, h node.Home, wall clock.Clock) api.Options {
 	o.Upkeep = api.Upkeep{CancelAtRail: m.CancelAtRail, Messaging: messaging{m, h}}
 	o.Upkeep.TryRails = func(ctx context.Context, rail string) ([]types.RailTrial, error) { return m.TryRails(ctx, h, rail) }
 	o.Upkeep.Funds, o.Upkeep.CheckFunds = m.Funds(h).Last, m.Funds(h).Check
+	o.Upkeep.SameAccount = h.SameAccount
 	if m.Bank != nil {
 		o.Upkeep.DemoRail = node.DemoRail{Bank: m.Bank}
 	} else if shared, ok := m.SharedDemoRail(); ok {

@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
@@ -130,4 +131,21 @@ func (a *App) statementSeal() *cobra.Command {
 			})
 		},
 	}
+}
+
+func (a *App) statementClose() *cobra.Command {
+	var early bool
+	cmd := &cobra.Command{
+		Use: "close DAY", Short: "Seal a given day of a merchant, or a month by its last day", Args: cobra.ExactArgs(1),
+		Long: "Seal a given day of a merchant, and with it all earlier days. DAY is a date such as 2026-11-30, in the\n" +
+			"merchant's time zone. The recorded balances are the current ones.",
+	}
+	cmd.Flags().BoolVar(&early, "early", false, "allow the current day; the next seal covers what is booked afterwards")
+	d := a.Action(cmd, domain.RolePlatform)
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		return d.Give(cmd.Context(), call.Changes("SealStatement", func(ctx context.Context, m client.Merchant, o ...client.Option) (client.Answer[types.Changed], error) {
+			return m.CloseDay(ctx, types.DayClose{Day: args[0], Early: early}, o...)
+		}))
+	}
+	return cmd
 }

@@ -21,7 +21,7 @@ var (
 // StatementCommand compares rails' statements with our book, and seals days.
 func (a *App) StatementCommand() *cobra.Command {
 	return call.Group("statement", "Reconcile rail statements and seal days",
-		a.statementImport(&importer.Statement{}), a.statementFetch(), a.statementList(), a.statementFiles(), a.statementDownload(), a.statementSeal(), a.statementSeals())
+		a.statementImport(&importer.Statement{}), a.statementFetch(), a.statementList(), a.statementFiles(), a.statementDownload(), a.statementSeal(), a.statementClose(), a.statementSeals())
 }
 
 func (a *App) statementImport(b *importer.Statement) *cobra.Command {

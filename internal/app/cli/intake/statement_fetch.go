@@ -93,22 +93,12 @@ func (a *App) statementFetch() *cobra.Command {
 // besides are the other rails that pay from the account of this one: its statement has their
 // payouts too, which are compared with the statement of theirs. Where the ledger's folder is not
 // here, nobody knows of any.
-func (a *App) besides(rail string) (names []string) {
+func (a *App) besides(rail string) []string {
 	folder, err := a.HomeFolder()
 	if err != nil {
 		return nil
 	}
-	known, err := connection.Read(node.Home(folder).Connections())
-	i := slices.IndexFunc(known, func(c connection.Connection) bool { return c.Name == rail })
-	if err != nil || i < 0 {
-		return nil
-	}
-	for n := range known {
-		if n != i && known[n].SameAccount(&known[i]) {
-			names = append(names, known[n].Name)
-		}
-	}
-	return names
+	return node.Home(folder).SameAccount(rail)
 }
 
 // biller is a rail that is connected and offers statements.

@@ -181,6 +181,7 @@ var who = []struct {
 		{"RegisterMerchant", "platform", ""},
 		{"UpdateMerchantProfile", "platform", ""},
 		{"InviteMerchant", "platform", ""},
+		{"SetOrderUploads", "platform", ""},
 		{"SuspendMerchant", "platform", ""},
 		{"ReinstateMerchant", "platform", ""},
 		{"PublishPolicy", "platform", "It applies to the platform stream."},
@@ -251,11 +252,12 @@ var who = []struct {
 		{"RecordReturned", "processor platform", "The platform must provide evidence."},
 		{"ObserveRefund", "platform", ""},
 		{"CorrectRefund", "platform", ""},
+		{"CheckRefunded", "owner platform", "The API issues it when stored orders have new refunds."},
 	}},
 	{"Statements", []asked{
 		{"ImportStatement", "platform finance", "Each part of a long statement has its own ID."},
 		{"CloseBreak", "platform finance", ""},
-		{"SealStatement", "clock platform", ""},
+		{"SealStatement", "clock platform finance", ""},
 	}},
 	{"Disputes and audit", []asked{
 		{"OpenDispute", "owner platform", "The customer can also open one, once, through the payout's claim link."},

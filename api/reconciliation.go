@@ -1,0 +1,138 @@
+package api
+
+import (
+	"context"
+	"maps"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"github.com/amends-ledger/amends/api/access"
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/eventstore"
+)
+
+const (
+	closedDaysListed = 62 // two months
+	monthsListed     = 24
+)
+
+// reconciliationRoutes show the state of a merchant's books, and close them.
+func (s *Server) reconciliationRoutes() {
+	tags := []string{"statements"}
+	register(s, huma.Operation{
+		OperationID: "get-reconciliation", Method: http.MethodGet, Path: "/v1/merchants/{merchant}/reconciliation",
+		Summary: "Retrieve open breaks with both sides, and closed days and months", Tags: tags,
+	}, s.getReconciliation)
+	register(s, huma.Operation{
+		OperationID: "close-day", Method: http.MethodPost, Path: "/v1/merchants/{merchant}/days:close",
+		Summary: "Close a day, or a month by its last day", Tags: tags, Errors: commandErrors,
+		Description: "Seals the day: records the current balances, tied to the Merkle root of the whole log. Does nothing if earlier seals cover all activity up to that day.",
+	}, func(ctx context.Context, c *call, in *struct {
+		OfMerchant
+		Keyed
+		Body types.DayClose
+	},
+	) (*written[types.Changed], error) {
+		head, position, err := s.logHead(ctx)
+		if err != nil {
+			return nil, err
+		}
+		return s.change(ctx, c, in.Key, domain.SealStatement{Day: in.Body.Day, Early: in.Body.Early, Head: head, Position: int64(position)})
+	})
+	s.sandboxStatementRoute()
+}
+
+func (s *Server) getReconciliation(ctx context.Context, c *call, _ *OfMerchant) (*bodyOf[types.Reconciliation], error) {
+	out := types.Reconciliation{Breaks: []types.OpenBreak{}, ClosedDays: []types.ClosedDay{}}
+	zone := s.zone(ctx, c.merchant)
+	now := s.o.Clock.Now().In(zone)
+	var open map[string]domain.Break
+	var sealed domain.Seal
+	if err := s.see(ctx, c, func(m *domain.Merchant) {
+		open, sealed = maps.Clone(m.Breaks), m.Sealed
+		if day, due := m.SealDue(now, zone); due {
+			out.DueDay = day
+		}
+	}); err != nil {
+		return nil, err
+	}
+	registered, used := now, map[string]bool{}
+	if err := s.eachOf(ctx, c.merchant, func(e domain.Event, _ *eventstore.Recorded, meta domain.Meta) {
+		switch e := e.(type) {
+		case domain.MerchantRegistered:
+			registered = meta.EffectiveAt.In(zone)
+		case domain.PayoutSubmitted:
+			used[e.Rail] = true
+		case domain.BreakOpened:
+			if _, ok := open[e.Break]; ok {
+				out.Breaks = append(out.Breaks, types.OpenBreak{
+					BreakLine: breakLine(&e), Statement: e.Statement, Rail: e.Rail, RailID: e.RailID, SettledAt: moment(e.SettledAt), OpenedAt: meta.EffectiveAt.UTC(),
+				})
+			}
+		case domain.StatementSealed:
+			currency := string(e.Available.Currency)
+			out.ClosedDays = append(out.ClosedDays, types.ClosedDay{
+				Day: e.Day, Early: e.Early, Available: money(e.Available.Minor, currency), Held: money(e.Held.Minor, currency),
+				ClosedAt: meta.EffectiveAt.UTC(), ClosedBy: meta.Actor.String(),
+			})
+		}
+	}, domain.MerchantRegistered{}, domain.PayoutSubmitted{}, domain.BreakOpened{}, domain.StatementSealed{}); err != nil {
+		return nil, err
+	}
+	slices.Reverse(out.ClosedDays)
+	out.ClosedDays = out.ClosedDays[:min(len(out.ClosedDays), closedDaysListed)]
+	out.Today, out.Months = now.Format(time.DateOnly), bookMonths(registered, now, sealed)
+	out.TodayClosed = sealed.Day >= out.Today
+	var err error
+	out.Rails, err = s.statementRails(ctx, c, used)
+	return &bodyOf[types.Reconciliation]{out}, err
+}
+
+// bookMonths lists the months from now back to first. Both are in the merchant's time zone.
+func bookMonths(first, now time.Time, sealed domain.Seal) (all []types.BookMonth) {
+	const layout = "2006-01"
+	unsealed := sealed.Since.In(now.Location()).Format(time.DateOnly)
+	for back := range monthsListed {
+		end := time.Date(now.Year(), now.Month()+1-time.Month(back), 0, 0, 0, 0, 0, time.UTC)
+		m := types.BookMonth{Month: end.Format(layout), LastDay: end.Format(time.DateOnly), State: "closed"}
+		switch {
+		case back == 0:
+			m.State = "running"
+		case m.Month < first.Format(layout):
+			return all
+		case m.LastDay > sealed.Day && !sealed.Since.IsZero() && unsealed <= m.LastDay:
+			m.State = "due"
+		}
+		all = append(all, m)
+	}
+	return all
+}
+
+// statementRails adds the configured rails to those that were used, for a caller who may list them.
+func (s *Server) statementRails(ctx context.Context, c *call, names map[string]bool) ([]types.StatementRail, error) {
+	platformWide := access.Of("list-rails").Decide(c.principal, domain.Actor{}, "") == nil
+	if platformWide && s.o.Rails != nil {
+		configured, err := s.o.Rails(ctx, false)
+		if err != nil {
+			return nil, err
+		}
+		for _, r := range configured {
+			names[r.Rail] = names[r.Rail] || !r.Closed
+		}
+	}
+	all := []types.StatementRail{}
+	for _, name := range slices.Sorted(maps.Keys(names)) {
+		r := types.StatementRail{Rail: name}
+		if platformWide && s.o.Upkeep.SameAccount != nil {
+			r.SameAccount = s.o.Upkeep.SameAccount(name)
+		}
+		if names[name] {
+			all = append(all, r)
+		}
+	}
+	return all, nil
+}

@@ -1,0 +1,33 @@
+package types
+
+import "time"
+
+// StoredOrder is an order as it was imported.
+type StoredOrder struct {
+	Merchant    string     `json:"merchant,omitempty" doc:"Omitted if the order is available to all merchants"`
+	OrderNo     string     `json:"order_no"`
+	Customer    string     `json:"customer_account,omitempty" doc:"Masked customer account"`
+	State       string     `json:"state,omitempty" doc:"Order state, as reported by the source system"`
+	Total       Money      `json:"total" doc:"Amount that the customer paid"`
+	Refunded    Money      `json:"refunded" doc:"The greater of the order's stated refund total and the recorded refunds"`
+	Compensated Money      `json:"compensated" doc:"Total of payouts, including those on hold"`
+	PlacedAt    *time.Time `json:"placed_at,omitempty"`
+}
+
+// StoredOrders is a page of orders, the most recently placed first.
+type StoredOrders struct {
+	Orders []StoredOrder `json:"orders" maxItems:"1000"`
+	Paging
+}
+
+// OrderRefund is a refund that was recorded on an order.
+type OrderRefund struct {
+	Reference string     `json:"reference"`
+	Money     Sum        `json:"money" doc:"For a correction, the difference, which may be negative"`
+	At        *time.Time `json:"at,omitempty"`
+}
+
+// OrderUploads says who may store a merchant's orders besides the platform.
+type OrderUploads struct {
+	Allowed bool `json:"allowed" doc:"Whether the owner may store orders. Agents never may"`
+}
