@@ -77,7 +77,7 @@ func makeExport(v *visit) (any, error) {
 	var q types.ExportRequest
 	var err error
 	format := v.PostFormValue("format")
-	if !slices.Contains(exportFormats, format) {
+	if !slices.Contains(exportFormats, format) && format != "hledger" {
 		return nil, v.wrong("problem.action")
 	}
 	switch what := v.PostFormValue("what"); what {
@@ -91,7 +91,7 @@ func makeExport(v *visit) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	q.Translate = v.lang != explain.English
+	q.Translate = v.lang != explain.English && format != "hledger"
 	e, err := v.merchant.CreateExport(v.Context(), q)
 	if err != nil {
 		return nil, err

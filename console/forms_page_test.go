@@ -156,6 +156,9 @@ const typedSecret = "424242"
 // filled is the form after a person has changed every field.
 func (f *htmlForm) filled() url.Values {
 	all := f.values(isHidden)
+	if all.Get(formField) == "file" { // a table that is valid as orders and as a statement
+		all.Set("content", carry([]byte("order_no,total,reference,outcome,amount,settled_at\no9,9.00,X-1,paid,1.00,2026-03-02\n")))
+	}
 	for _, n := range f.fields {
 		name := attribute(n, "name")
 		valid, special := validInput[name]

@@ -25,8 +25,12 @@ var (
 	unconfirmed = []string{
 		// Entering a code is the confirmation.
 		"/pay/{payout} confirm", "/several/{batch} confirm", "/step-up ",
+		// The preview is the confirmation.
+		"/upload/orders import", "/upload/statement import",
+		// Withdrawing a permission is safe.
+		"/upload/orders forbid",
 		// These move no money and can be undone or repeated.
-		"/pay/{payout} resend", "/several/{batch} resend", "/records/{payout} dispute", "/exports csv", "/exports xlsx",
+		"/pay/{payout} resend", "/several/{batch} resend", "/records/{payout} dispute", "/exports csv", "/exports xlsx", "/exports hledger",
 		"/team add", "/team exempt", "/team phone", "/team/{agent} grant", "/team/{agent} quota", "/team/{agent} enable", "/team/{agent} disable", "/team/{agent} phone",
 		"/login ", "/logout ", "/join ", "/roles switch", "/account password", "/account confirm", "/account end", "/team invite", "/team/{agent} invite",
 		"/platform/people invite", "/platform/people renew", "/platform/people reset", "/platform/tokens issue",
@@ -37,13 +41,14 @@ var (
 	// withoutAmount buttons are confirmed, but are not about an amount.
 	withoutAmount = []string{
 		"/todo finding", "/todo break", "/team/{agent} delete_quota", "/team/{agent} remove", "/platform register", "/platform/merchants/{id} invite",
+		"/finance break", "/upload/orders allow",
 		"/team remove", "/platform/people remove", "/platform/tokens revoke",
 		"/platform/policies publish", "/platform/policies/{policy} publish",
 		"/platform/policies/{policy} limits", "/platform/merchants/{id} suspend", "/platform/merchants/{id} reinstate",
 		"/webhooks/{webhook} rotate", "/webhooks/{webhook} remove", "/webhooks/{webhook} replay",
 	}
 	// previews change nothing, so Enter may pass them over.
-	previews = []string{"/pay check"}
+	previews = []string{"/upload/orders preview", "/upload/statement preview", "/pay check"}
 	// zeroIsStrictest are numeric fields that accept 0: TestZeroExemption shows what it means.
 	zeroIsStrictest = []string{"upto"}
 )

@@ -19,7 +19,7 @@ func (p *page) open(role domain.Role, subject string, bound bool) bool {
 	return !slices.ContainsFunc(p.needs, func(op string) bool {
 		e := access.Of(op)
 		switch {
-		case !slices.Contains(e.Roles, role), e.Scope == access.Whole && bound:
+		case !slices.Contains(e.Roles, role), bound && (e.Scope == access.Whole || slices.Contains(e.PlatformWide, role)):
 			return true
 		case role != domain.RoleAgent || e.Scope != access.Merchant || subject == "amy":
 			return false

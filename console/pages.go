@@ -43,6 +43,9 @@ func table() []page {
 		searchPage,
 		payPage,
 		todoPage,
+		ordersPage,
+		orderPage,
+		orderUploadPage,
 		recordsPage,
 		replayPage,
 		recordPage, // before paymentPage, which shows payouts as well
@@ -51,6 +54,8 @@ func table() []page {
 		batchPage,
 		walletPage,
 		pastPage,
+		financePage,
+		statementUploadPage,
 		reportPage,
 		teamPage,
 		agentPage,

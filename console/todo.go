@@ -96,7 +96,7 @@ func (v *visit) taskRow(t types.Task) taskRow {
 	case "customer": // with what they confirm with
 		row.Href = Root + "/pay/" + escape(t.PayoutNo)
 	case "break":
-		row.Why, row.Tone = v.label(explain.BreakKind, t.Detail), "bad"
+		row.Href, row.Why, row.Tone = Root+"/finance", v.label(explain.BreakKind, t.Detail), "bad"
 		if t.Yours {
 			row.Close = t.Kind
 		}
@@ -107,6 +107,8 @@ func (v *visit) taskRow(t types.Task) taskRow {
 		}
 	case "failed":
 		row.Why, row.Tone = explain.Title(v.lang, domain.Rule(t.Detail)), "bad"
+	case "refund":
+		row.Href, row.Why = Root+"/orders/"+escape(t.OrderNo), v.say("todo.refund.why")
 	case "unknown", "dispute":
 		row.Tone = "bad"
 	case "arrears", "owed", "low_balance":

@@ -154,15 +154,19 @@ func TestHintLinks(t *testing.T) {
 // The console has no flags, so no error in an uploaded file may name one.
 func TestFileErrorsNameNoFlags(t *testing.T) {
 	for _, name := range texts.In("en").Names() {
-		if !strings.HasPrefix(name, "fault.") || strings.HasPrefix(name, "fault.statement.") { // statements are not uploaded here
+		kind, _, _ := strings.Cut(name, ".")
+		if !slices.Contains([]string{"fault", "order", "orders", "currency", "passed", "bill"}, kind) {
 			continue
 		}
-		if hasText("several." + name) {
-			name = "several." + name
+		shown := []string{uploadText(name)}
+		if hasText("several." + name) { // on the page for batches
+			shown = append(shown, "several."+name)
 		}
-		for _, lang := range explain.Langs() {
-			if text := say(lang, name); strings.Contains(text, "--") {
-				t.Errorf("%s in %s: %s", name, lang, text)
+		for _, name := range shown {
+			for _, lang := range explain.Langs() {
+				if text, _ := texts.In(string(lang)).Text(name); strings.Contains(text, "--") || strings.Contains(text, commandStart) {
+					t.Errorf("%s in %s: %s", name, lang, text)
+				}
 			}
 		}
 	}

@@ -17,6 +17,12 @@ addEventListener('pageshow', () => document.querySelectorAll('form[data-sent]').
   form.querySelectorAll('[aria-busy]').forEach((b) => b.removeAttribute('aria-busy'));
 }));
 
+// A file over the limit is refused before it is sent.
+document.querySelectorAll('input[data-max-bytes]').forEach((input) => input.addEventListener('change', () => {
+  input.setCustomValidity(input.files[0]?.size > input.dataset.maxBytes ? input.dataset.tooLarge : '');
+  input.reportValidity();
+}));
+
 // A slider sends its form when it is let go.
 document.querySelectorAll('input[data-send]').forEach((input) => input.addEventListener('change', () => input.form.requestSubmit()));
 

@@ -1,0 +1,159 @@
+package console
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/explain"
+)
+
+// financePage is a merchant's reconciliation: open breaks, statements, and closed days and months.
+var financePage = page{
+	name: "finance", path: "/finance", menu: true, needs: []string{"get-reconciliation", "list-statements"},
+	does:    map[string]string{"statement ls": "/finance"},
+	actions: []string{"break", "close"},
+	get:     showFinance,
+	post: func(v *visit) (any, error) {
+		act := v.closeDay
+		if v.action() == "break" {
+			act = v.closeTask
+			if v.PostFormValue("unassigned") != "" {
+				act = v.closeUnassignedBreak
+			}
+		}
+		position, err := act()
+		if err == nil {
+			return v.goTo(Root+"/finance", position)
+		}
+		view, failed := showFinance(v)
+		if failed != nil {
+			return nil, err
+		}
+		return view, err
+	},
+}
+
+// The lists of the page are cut so that it stays small enough for a phone.
+const breaksShown, statementsShown, closedDaysShown, monthsShown = 20, 20, 10, 13
+
+type financeView struct {
+	types.Reconciliation
+	Form       *form
+	Breaks     []breakRow
+	MoreBreaks int
+	Days       []closedDayRow
+	Statements []statementRow
+	Pager      *pager
+
+	Upload, CloseBreaks, CloseDays, Export, Report bool // the person may
+}
+
+type breakRow struct {
+	types.OpenBreak
+	Opened, Settled *moment
+	Unassigned      bool // no merchant has its reference
+}
+
+type closedDayRow struct {
+	types.ClosedDay
+	At *moment
+	By string
+}
+
+type statementRow struct {
+	types.Statement
+	Period   string
+	Imported *moment
+}
+
+func showFinance(v *visit) (any, error) {
+	books, err := v.merchant.Reconciliation(v.Context())
+	if err != nil {
+		return nil, err
+	}
+	books.Months = books.Months[:min(len(books.Months), monthsShown)]
+	view := &financeView{
+		Reconciliation: books, Form: v.newForm(), Upload: v.open(&statementUploadPage), CloseBreaks: v.can("close-break"), CloseDays: v.can("close-day"),
+		Export: v.can("create-export"), Report: v.open(&reportPage),
+	}
+	for _, d := range books.ClosedDays[:min(len(books.ClosedDays), closedDaysShown)] {
+		view.Days = append(view.Days, closedDayRow{d, v.at(&d.ClosedAt), v.who(d.ClosedBy)})
+	}
+	return view, cmp.Or(view.listBreaks(v), view.listStatements(v))
+}
+
+func (f *financeView) listBreaks(v *visit) error {
+	for _, b := range f.Reconciliation.Breaks {
+		f.Breaks = append(f.Breaks, breakRow{OpenBreak: b, Opened: v.at(&b.OpenedAt), Settled: v.at(b.SettledAt)})
+	}
+	if v.can("get-recovery") {
+		ledger, err := v.api.Recovery(v.Context())
+		if err != nil {
+			return err
+		}
+		for _, b := range ledger.Breaks {
+			line := types.BreakLine{Break: b.Break, Kind: domain.BreakMissingHere, Reference: b.Reference, Theirs: b.Money, Outcome: b.Outcome}
+			f.Breaks = append(f.Breaks, breakRow{OpenBreak: types.OpenBreak{BreakLine: line, Rail: b.Rail}, Unassigned: true})
+		}
+	}
+	f.MoreBreaks = max(len(f.Breaks)-breaksShown, 0)
+	f.Breaks = f.Breaks[:len(f.Breaks)-f.MoreBreaks]
+	return nil
+}
+
+func (f *financeView) listStatements(v *visit) error {
+	all, err := v.merchant.Statements(v.Context())
+	skip, _ := strconv.Atoi(v.URL.Query().Get(cursorParameter)) // anything else is the first page
+	skip = min(max(skip, 0), len(all.Statements))
+	list, next := all.Statements[skip:], ""
+	if len(list) > statementsShown {
+		list, next = list[:statementsShown], strconv.Itoa(skip+statementsShown)
+	}
+	for _, s := range list {
+		days := []string{s.From.In(v.zone).Format(time.DateOnly), s.To.Add(-time.Nanosecond).In(v.zone).Format(time.DateOnly)}
+		f.Statements = append(f.Statements, statementRow{s, strings.Join(slices.Compact(days), " – "), v.at(&s.ImportedAt)})
+	}
+	f.Pager = v.newPager(next)
+	return err
+}
+
+// closeDay closes a day, or a month by its last day, after showing what is still open.
+func (v *visit) closeDay() (int64, error) {
+	day := types.DayClose{Day: v.PostFormValue("day"), Early: v.PostFormValue("early") != ""}
+	breaks, err := v.merchant.Breaks(v.Context())
+	if err != nil {
+		return 0, err
+	}
+	c := confirmation{Action: "close_day", Amount: &v.about.Available, Facts: []keyValue{
+		{v.say("finance.through"), day.Day},
+		{v.say("finance.breaks"), strconv.Itoa(len(breaks.Breaks))},
+		v.fact("open_payouts", strconv.Itoa(v.about.OpenPayouts)),
+	}}
+	if day.Early {
+		c.Action = "close_today"
+	}
+	if err := v.confirm(c); err != nil {
+		return 0, err
+	}
+	answer, err := v.merchant.CloseDay(v.Context(), day, v.key(day.Day))
+	return answer.Position, err
+}
+
+func (v *visit) closeUnassignedBreak() (int64, error) {
+	id, why := v.PostFormValue("id"), types.BreakClose{Resolution: v.PostFormValue("resolution"), Note: v.PostFormValue("why")}
+	if why.Resolution == "" {
+		return 0, v.wrongField("resolution", "todo.resolution.missing")
+	}
+	if err := v.confirm(confirmation{Action: "break", Facts: []keyValue{
+		{v.say("todo.break"), id}, v.entered("todo.why", "why"), v.fact("resolution", v.label(explain.Resolution, why.Resolution)),
+	}}); err != nil {
+		return 0, err
+	}
+	answer, err := v.api.CloseUnassignedBreak(v.Context(), id, why)
+	return answer.Position, err
+}

@@ -1,0 +1,154 @@
+package console
+
+import (
+	"encoding/json"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/chromedp/chromedp"
+
+	"github.com/amends-ledger/amends/api/apitest"
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/dev/test/roundrobin"
+)
+
+func TestReconcileAndClose(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: a whole journey")
+	}
+	s := newSite(t)
+	b, books := s.as(apitest.Finance), s.As(apitest.Finance).Merchant("m1")
+	reconcile := func(file string) string {
+		t.Helper()
+		return wordsAt(t, b.pressOn(b.upload("/upload/statement", "bill.csv", []byte(file), "rail", "sandbox"), "import"), "uploaded")
+	}
+	state := func() types.Reconciliation {
+		t.Helper()
+		got, err := books.Reconciliation(t.Context())
+		if err != nil {
+			t.Fatal(err)
+		}
+		return got
+	}
+	download := func() string { return b.get(Root + "/upload/statement?download=sandbox&merchant=m1").html }
+	for _, order := range []string{"o1", "o2"} { // the second statement repeats the first one's line
+		s.pay(order, "12.30")
+		if got := reconcile(download()); len(state().Breaks) > 0 {
+			t.Fatalf("the sandbox's own statement has breaks: %s", got)
+		}
+	}
+	wrong := s.pay("o3", "45.60")
+	file := strings.Replace(download(), "45.60", "46.50", 1)
+	if b.upload("/upload/statement", "bill.csv", []byte(file), "rail", "sandbox").has(t, wrong); len(state().Breaks) > 0 {
+		t.Error("a preview opened a break")
+	}
+	reconcile(file)
+	if files, err := s.As(apitest.Finance).StatementFiles(t.Context()); err != nil || len(files.Files) != 3 {
+		t.Errorf("stored %d originals: %v", len(files.Files), err)
+	}
+	page := b.get(Root + "/finance")
+	if got := wordsAt(t, page, "breaks"); !strings.Contains(got, wrong) || !strings.Contains(got, "¥45.60 ¥46.50") {
+		t.Errorf("the break shows %q", got)
+	}
+	page = b.confirmed(b.pressOn(page, "break", "resolution", "rail_corrected"))
+	today := state().Today
+	page = b.confirmed(b.pressOn(page, "close", "day", today, "early", "yes"))
+	if got := state(); len(got.Breaks) > 0 || len(got.ClosedDays) != 1 || got.ClosedDays[0].ClosedBy != "finance/fay" || got.ClosedDays[0].Available.Amount != "929.80" {
+		t.Errorf("%+v", got)
+	}
+	if got := wordsAt(t, page, "closed-days"); !strings.Contains(got, today) {
+		t.Errorf("the closed days are %q", got)
+	}
+	for _, b.lang = range []string{"en", "zh-Hans"} {
+		for _, format := range []string{"csv", "hledger"} {
+			b.post(Root+"/exports", "merchant", "m1", "what", "journal", "format", format).has(t, wrong, "45.60")
+		}
+	}
+}
+
+// Earlier compensation keeps the label that the policy had then.
+func TestOrderPage(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: a whole journey")
+	}
+	s := newSite(t)
+	platform := s.As(apitest.Platform)
+	for i, label := range []string{"商家直赔", "小额打款"} {
+		p := domain.DefaultPolicy("CNY")
+		p.Label, p.DuplicateMinutes = label, 0
+		text, err := json.Marshal(p)
+		if err == nil {
+			_, err = platform.PublishPolicy(t.Context(), "standard", text)
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		s.pay("o1", fmt.Sprint(i+1, ".00"))
+	}
+	if _, err := platform.Merchant("m1").ObserveRefund(t.Context(), "o1", types.Refund{Money: apitest.CNY("20.00"), Reference: "R-1"}); err != nil {
+		t.Fatal(err)
+	}
+	b := s.as(apitest.Platform)
+	b.pressOn(b.upload(ordersPath, "o.csv", []byte("order_no,total,refunded\no1,300.00,50.00\n")), "import")
+	b = (&formSite{site: s}).session(apitest.Owner)
+	page := b.get(Root + "/orders/o1")
+	if got := wordsAt(t, page, "payouts"); !regexp.MustCompile(`小额打款.*¥2.00.*商家直赔.*¥1.00`).MatchString(got) {
+		t.Errorf("the payouts are %q", got)
+	}
+	if got := wordsAt(t, page, "refunds"); !regexp.MustCompile(`R-1.*¥20.00.*¥30.00`).MatchString(got) {
+		t.Errorf("the refunds are %q", got)
+	}
+	b.get(Root+"/todo").has(t, `href="/console/orders/o1"`, "¥50.00")
+}
+
+// The later steps of an upload, and the pages with data on them, in Chinese at both widths.
+func TestLookOfUploads(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: drives a browser")
+	}
+	roundrobin.Skip(t, "layout does not depend on the node, and checking it takes long")
+	s := newSite(t)
+	no := s.pay("o1", "12.30")
+	b := newChrome(t, s).tab(look{phone, "zh-Hans", false, true})
+	b.as("platform")
+	check := func(name string) {
+		for _, width := range []int64{phone, desk} {
+			b.turn(look{width, "zh-Hans", false, true})
+			b.sound(name)
+		}
+	}
+	upload := func(path, text string) {
+		name := filepath.Join(t.TempDir(), "export.csv")
+		if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		b.open(Root + path + "?merchant=m1")
+		b.run(chromedp.SetUploadFiles(chromedp.CSS("#f-file"), []string{name}))
+		b.press("button[value=preview]")
+	}
+	upload(ordersPath, "单号,金额\nA,1.00\n")
+	check("upload-mapping")
+	upload(ordersPath, "订单编号,买家会员名,买家实际支付金额,退款金额,订单状态,订单创建时间\no1,晴天小铺,280.00,20.00,交易成功,2026-11-01 09:30:12\n"+
+		"2312011234567890123,t**,1288.50,0,交易成功,2026-11-02 10:00:00\n")
+	check("upload-preview")
+	b.press("button[value=import]")
+	check("upload-done")
+	upload("/upload/statement", "reference,outcome,amount,settled_at\n"+no+",paid,13.20,"+time.Now().Format(time.RFC3339)+"\n")
+	check("statement-preview")
+	b.press("button[value=import]")
+	b.open(Root + "/finance")
+	b.press("#close-today")
+	b.press("button[name=confirmation]")
+	check("finance-busy")
+	b.as("owner")
+	for name, path := range map[string]string{"orders-busy": "/orders", "order-busy": "/orders/o1"} {
+		b.open(Root + path)
+		check(name)
+	}
+}

@@ -1,0 +1,101 @@
+package console
+
+import (
+	"cmp"
+	"strings"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+)
+
+// ordersPage lists the stored orders, and finds them by number or customer.
+var ordersPage = page{
+	name: "orders", path: "/orders", menu: true, needs: []string{"search-orders"},
+	get: func(v *visit) (any, error) {
+		q := v.URL.Query()
+		view := &ordersView{Text: strings.TrimSpace(q.Get("q")), Upload: v.open(&orderUploadPage)}
+		page, err := v.merchant.SearchOrders(v.Context(), view.Text, client.Page{Limit: ordersShown, Cursor: q.Get(cursorParameter)}, v.fresh())
+		for _, o := range page.Orders {
+			view.Rows = append(view.Rows, orderRow{o, v.at(o.PlacedAt), v.orderState(o.State)})
+		}
+		view.Pager = v.newPager(page.Next)
+		return view, err
+	},
+}
+
+const ordersShown = 50
+
+type ordersView struct {
+	Text   string
+	Rows   []orderRow
+	Pager  *pager
+	Upload bool // the person may
+}
+
+type orderRow struct {
+	types.StoredOrder
+	Placed *moment
+	Status string
+}
+
+// orderState translates a state that the ledger knows, and leaves any other as the source wrote it.
+func (v *visit) orderState(state string) string {
+	if code := domain.OrderState(state); hasText("label.order_state." + code) {
+		return capital(v.lang, v.label("order_state", code))
+	}
+	return state
+}
+
+// orderPage is one order with its refunds and payouts.
+var orderPage = page{
+	name: "order", path: "/orders/{order}", needs: []string{"get-order", "list-payouts"},
+	get: func(v *visit) (any, error) {
+		o, err := v.merchant.Order(v.Context(), v.PathValue("order"), v.fresh())
+		if err != nil {
+			return nil, err
+		}
+		view := &orderView{Order: o, Status: v.orderState(cmp.Or(o.StateRead, o.State)), Placed: v.at(o.PlacedAt), Completed: v.at(o.CompletedAt), Pay: v.open(&payPage)}
+		unlisted := minorOf(types.Sum(o.Refunded))
+		for _, r := range o.Refunds {
+			view.Refunds = append(view.Refunds, refundRow{r.Reference, r.Money, v.at(r.At)})
+			unlisted -= minorOf(r.Money)
+		}
+		if unlisted > 0 {
+			stated := minor(unlisted, domain.Currency(o.Refunded.Currency))
+			view.Refunds = append(view.Refunds, refundRow{Reference: v.say("order.refund.stated"), Money: types.Sum(stated)})
+		}
+		filter := client.PayoutFilter{OrderNo: o.OrderNo}
+		payouts, err := v.merchant.PayoutsPage(v.Context(), filter, client.Page{Limit: ordersShown, Cursor: v.URL.Query().Get(cursorParameter)}, v.fresh())
+		for _, p := range payouts.Payouts {
+			view.Payouts = append(view.Payouts, orderPayout{p, v.at(p.RequestedAt)})
+		}
+		view.Pager = v.newPager(payouts.Next)
+		return view, err
+	},
+}
+
+type orderView struct {
+	types.Order
+	Status            string
+	Placed, Completed *moment
+	Refunds           []refundRow
+	Payouts           []orderPayout
+	Pager             *pager
+	Pay               bool // the person may
+}
+
+type refundRow struct {
+	Reference string
+	Money     types.Sum
+	At        *moment
+}
+
+type orderPayout struct {
+	types.Payout
+	Requested *moment
+}
+
+func (o *orderView) title(v *visit) string { return v.say("order.title") + " " + o.OrderNo }
+
+func (o *orderView) number() string { return o.OrderNo }

@@ -1,0 +1,163 @@
+package console
+
+import (
+	"cmp"
+	"encoding/csv"
+	"errors"
+	"net/http"
+	"time"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/importer"
+)
+
+// statementUploadPage reconciles a rail's statement file with the ledger.
+var statementUploadPage = page{
+	name: "statement_upload", path: "/upload/statement", under: "finance", needs: []string{"import-statement", "store-statement-file", "get-reconciliation"},
+	actions: []string{"preview", "import"},
+	get:     showStatementUpload, post: showStatementUpload,
+}
+
+type statementUploadView struct {
+	upload
+	Rail       selectField
+	From, Last string // the period, both days included
+	Choice     bool   // the person may leave each line to its payout's merchant
+	Only       bool
+	Sandbox    bool // the sandbox rail can issue a statement
+
+	Imported bool
+	Summary  importer.Summary
+	Lines    []statementLine // that are not plain matches
+	More     int
+}
+
+type statementLine struct {
+	importer.LineResult
+	Amount types.Money
+}
+
+func showStatementUpload(v *visit) (_ any, err error) {
+	if v.Method == http.MethodGet && v.URL.Query().Get("download") == types.SandboxRail {
+		return v.sendSandboxStatement()
+	}
+	books, err := v.merchant.Reconciliation(v.Context())
+	if err != nil {
+		return nil, err
+	}
+	view := &statementUploadView{upload: v.newUpload(), From: v.PostFormValue("from"), Last: v.PostFormValue("to"), Choice: v.caller.Merchant == ""}
+	view.Only = !view.Choice || v.PostFormValue("only") != ""
+	b := view.statement(v, books.Rails)
+	if !v.hasUpload() {
+		return view, nil
+	}
+	b.File, err = view.open(v, importer.StatementForm)
+	defer func() { err = errors.Join(err, b.File.Close()) }()
+	if err == nil {
+		err = view.reconcile(v, b)
+	}
+	return view, view.explain(v, err)
+}
+
+// statement offers the rails, and returns a statement of the chosen one.
+func (s *statementUploadView) statement(v *visit, rails []types.StatementRail) *importer.Statement {
+	b := &importer.Statement{}
+	var choices []keyValue
+	if len(rails) != 1 {
+		choices = []keyValue{{"", v.say("todo.resolution.choose")}}
+	}
+	for _, r := range rails {
+		choices, s.Sandbox = append(choices, keyValue{r.Rail, r.Rail}), s.Sandbox || r.Rail == types.SandboxRail
+		if r.Rail == v.PostFormValue("rail") {
+			b.Rail, b.Besides = r.Rail, r.SameAccount
+		}
+	}
+	s.Rail = v.selected("rail", explain.Header(v.lang, "", "rail"), choices)
+	return b
+}
+
+// setPeriod converts the form's last day to the exclusive end that an import has.
+func (s *statementUploadView) setPeriod(v *visit, b *importer.Statement) error {
+	if s.From == "" && s.Last == "" {
+		return nil
+	}
+	if _, err := time.Parse(time.DateOnly, s.From); err != nil {
+		return v.wrongField("from", "upload.usage.time")
+	}
+	last, err := time.Parse(time.DateOnly, s.Last)
+	if err != nil {
+		return v.wrongField("to", "upload.usage.time")
+	}
+	b.From, b.To = s.From, last.AddDate(0, 0, 1).Format(time.DateOnly)
+	return nil
+}
+
+// reconcile imports the statement if its preview was confirmed, and else makes a dry run.
+func (s *statementUploadView) reconcile(v *visit, b *importer.Statement) error {
+	if b.Rail == "" {
+		return v.wrongField("rail", "upload.usage.rail")
+	}
+	if err := cmp.Or(s.setPeriod(v, b), b.Read()); err != nil {
+		return err
+	}
+	ctx := v.Context()
+	session := &importer.Session{Client: v.api, Fresh: client.MinPosition(v.caller.Position), Actor: domain.Actor{Role: domain.Role(v.caller.Role), ID: v.caller.Subject}}
+	if s.Only {
+		session.Only = v.merchant.ID()
+	}
+	parts, err := b.Plan(ctx, session)
+	if err != nil {
+		return err
+	}
+	s.Ready, s.Notes = true, b.Notes()
+	if b.OnlyTrades() {
+		s.Notes = append(s.Notes, v.say("bill.trades"))
+	}
+	dry := !s.confirmed(v)
+	if !dry {
+		if err := b.StoreOriginal(ctx, session, parts); err != nil {
+			return err
+		}
+		v.seen(everything)
+	}
+	results, err := b.Import(ctx, session, parts, dry)
+	if err != nil {
+		return err
+	}
+	s.Imported, s.Summary = !dry, importer.Summarize(results)
+	for _, r := range results {
+		switch {
+		case r.Result == importer.LineRefused:
+			err = &types.Problem{Status: http.StatusUnprocessableEntity, Failures: r.Failures}
+		case r.Result == importer.LineAgrees:
+		case len(s.Lines) == rowsShown:
+			s.More++
+		default:
+			r.Words = capital(v.lang, amounts(r.Words))
+			s.Lines = append(s.Lines, statementLine{r, importer.WireMoney(r.Money)})
+		}
+	}
+	return err
+}
+
+// sendSandboxStatement sends a file that this page accepts.
+func (v *visit) sendSandboxStatement() (any, error) {
+	statement, err := v.merchant.SandboxStatement(v.Context())
+	if err != nil {
+		return nil, err
+	}
+	if len(statement.Lines) == 0 {
+		return nil, v.wrong("statement_upload.sandbox.empty")
+	}
+	rows := [][]string{{"reference", "outcome", "amount", "currency", "settled_at"}}
+	for _, l := range statement.Lines {
+		rows = append(rows, []string{l.Reference, l.Outcome, l.Money.Amount, l.Money.Currency, l.SettledAt.In(v.zone).Format(time.RFC3339)})
+	}
+	v.w.Header().Set("Content-Type", "text/csv; charset=utf-8")
+	v.w.Header().Set("Content-Disposition", `attachment; filename="sandbox-statement.csv"`)
+	_ = csv.NewWriter(v.w).WriteAll(rows) // a browser that is gone needs no response
+	return answered{}, nil
+}

@@ -1,0 +1,180 @@
+package console
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"mime/multipart"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"testing"
+
+	"golang.org/x/net/html"
+	"golang.org/x/text/encoding/simplifiedchinese"
+
+	"github.com/amends-ledger/amends/api/apitest"
+	"github.com/amends-ledger/amends/client"
+)
+
+// upload chooses a file on a page and presses Preview.
+func (b *browser) upload(path, name string, content []byte, pairs ...string) shown {
+	b.s.t.Helper()
+	var body bytes.Buffer
+	form := multipart.NewWriter(&body)
+	file, err := form.CreateFormFile("file", name)
+	if err == nil {
+		_, err = file.Write(content)
+	}
+	pairs = append(pairs, "do", "preview", "merchant", "m1", formField, "file")
+	for i := 0; i < len(pairs); i += 2 {
+		err = errors.Join(err, form.WriteField(pairs[i], pairs[i+1]))
+	}
+	if err := errors.Join(err, form.Close()); err != nil {
+		b.s.t.Fatal(err)
+	}
+	r, err := http.NewRequestWithContext(b.s.t.Context(), http.MethodPost, b.s.URL+Root+path+"?merchant=m1", &body)
+	if err != nil {
+		b.s.t.Fatal(err)
+	}
+	r.Header.Set("Content-Type", form.FormDataContentType())
+	return b.do(r)
+}
+
+// pressOn submits the page's first form that has a button with this value, with some fields changed.
+func (b *browser) pressOn(page shown, action string, changes ...string) shown {
+	b.s.t.Helper()
+	for _, f := range readDocument(b.s.t, page).forms {
+		if slices.Contains(f.actions(), action) {
+			return b.submit(f, with(f.values(func(*html.Node) bool { return true }), append(changes, "do", action)...)).shown
+		}
+	}
+	b.s.t.Fatalf("%s has no button %s: %.6000s", page.at, action, page.html)
+	return shown{}
+}
+
+// wordsAt is the text of an element, with single spaces.
+func wordsAt(t *testing.T, page shown, id string) string {
+	t.Helper()
+	n := readDocument(t, shown{html: strings.ReplaceAll(page.html, "<", " <")}).find("id", id)
+	if n == nil {
+		t.Fatalf("%s (%d) has no #%s: %.6000s", page.at, page.status, id, page.html)
+	}
+	return strings.Join(strings.Fields(textOf(n)), " ")
+}
+
+func (s *site) storedOrder(no string) string {
+	o, err := s.As(apitest.Owner).Merchant("m1").Order(s.t.Context(), no)
+	if client.IsNotFound(err) {
+		return "none"
+	}
+	if err != nil {
+		s.t.Fatal(err)
+	}
+	return fmt.Sprint(o.Paid.Amount, " ", o.Refunded.Amount, " ", o.PlacedAt)
+}
+
+const ordersPath = "/upload/orders"
+
+func TestUploadOrders(t *testing.T) {
+	s := newSite(t)
+	b := s.as(apitest.Platform)
+	taobao, err := simplifiedchinese.GBK.NewEncoder().Bytes([]byte("订单编号,买家会员名,总金额,买家实际支付金额,退款金额,订单状态,订单创建时间\n" +
+		"T1,晴天小铺,128.00,100.00,28.00,交易成功,2026-11-01 09:30:12\n"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	const want = "128.00 28.00 2026-11-01 01:30:12 +0000 UTC" // refunds added back, in Taobao's time zone
+	preview := b.upload(ordersPath, "export.csv", taobao)
+	if got := wordsAt(t, preview, "preview"); !strings.Contains(got, "T1 ¥100.00 晴天小铺") || s.storedOrder("T1") != "none" {
+		t.Errorf("the preview shows %q and stored %s", got, s.storedOrder("T1"))
+	}
+	wordsAt(t, b.pressOn(preview, "import"), "uploaded")
+	if got := s.storedOrder("T1"); got != want {
+		t.Errorf("stored %s, want %s", got, want)
+	}
+	// Another column for the total is taken as it is, and needs a new preview.
+	changed := b.pressOn(b.upload(ordersPath, "export.csv", bytes.Replace(taobao, []byte("T1"), []byte("T2"), 1)), "import", "column_total", "h:总金额")
+	if got := s.storedOrder("T2"); got != "none" {
+		t.Errorf("stored %s without a preview", got)
+	}
+	b.pressOn(changed, "import")
+	if got := s.storedOrder("T2"); got != want {
+		t.Errorf("stored %s, want %s", got, want)
+	}
+
+	unknown := b.upload(ordersPath, "own.csv", []byte("Nr;Summe\nA;1,50\nA;2,00\n"))
+	twice := b.pressOn(unknown, "preview", "column_order_no", "h:Nr", "column_total", "h:Summe")
+	if unknown.status != http.StatusUnprocessableEntity || twice.status != http.StatusUnprocessableEntity {
+		t.Errorf("unknown columns give %d, a repeated order %d", unknown.status, twice.status)
+	}
+	b.pressOn(b.pressOn(twice, "preview", "option_rows", "add"), "import")
+	if got := s.storedOrder("A"); got != "3.50 0.00 <nil>" {
+		t.Errorf("stored %s", got)
+	}
+
+	agent := s.as(apitest.Agent)
+	if got := wordsAt(t, agent.get(Root+"/orders?q="+url.QueryEscape("晴天小铺")), "rows"); !strings.Contains(got, "T1") || strings.Contains(got, "o1") {
+		t.Errorf("the search finds %q", got)
+	}
+	if got := attribute(readDocument(t, agent.get(Root+"/orders/T1")).find("id", "pay"), "href"); got != Root+"/pay?order=T1&entry=order_detail" {
+		t.Errorf("Pay leads to %s", got)
+	}
+}
+
+func TestUploadLimitsAndPermission(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: large input")
+	}
+	s := newSite(t)
+	platform, owner, file := s.as(apitest.Platform), s.as(apitest.Owner), []byte("order_no,total\nU1,1.00\n")
+	for _, size := range []int{maxUpload + 1, maxForm + 1} {
+		if got := platform.upload(ordersPath, "big.csv", make([]byte, size)); got.status != http.StatusUnprocessableEntity || !strings.Contains(errorsOn(t, got), "5 MiB") {
+			t.Errorf("%d bytes: %d %s", size, got.status, errorsOn(t, got))
+		}
+	}
+	platform.upload(ordersPath, "bad.csv", []byte("order_no,total\n"+strings.Repeat(",1.00\n", 1000))).has(t, english("upload.stopped", "n", maxUploadMistakes))
+
+	wordsAt(t, owner.upload(ordersPath, "o.csv", file), "forbidden")
+	allowed := platform.confirmed(platform.pressOn(platform.get(Root+ordersPath+"?merchant=m1"), "allow"))
+	preview := owner.upload(ordersPath, "o.csv", file)
+	forbidden := platform.pressOn(allowed, "forbid")
+	if got := owner.pressOn(preview, "import"); got.status == http.StatusOK || s.storedOrder("U1") != "none" {
+		t.Errorf("after the permission was withdrawn: %d, stored %s", got.status, s.storedOrder("U1"))
+	}
+	platform.confirmed(platform.pressOn(forbidden, "allow"))
+	wordsAt(t, owner.pressOn(preview, "import"), "uploaded")
+}
+
+// A file of several batches shows its progress, and says how far it came if a batch fails.
+func TestUploadProgress(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: large input")
+	}
+	var batches atomic.Int64
+	s := newSiteWith(t, nil, func(o *Options) {
+		api := o.API
+		o.API = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			if r.Method == http.MethodPost && strings.HasSuffix(r.URL.Path, "/orders") && batches.Add(1) == 2 {
+				http.Error(w, "refused", http.StatusConflict)
+				return
+			}
+			api.ServeHTTP(w, r)
+		})
+	})
+	if err := s.Shop(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	file := []byte("order_no,total\n")
+	for i := range 5_001 {
+		file = fmt.Appendf(file, "N%d,1.00\n", i)
+	}
+	b := s.as(apitest.Platform)
+	preview := b.upload(ordersPath, "many.csv", file)
+	b.pressOn(preview, "import").has(t, `<progress value="5000" max="5001">`, english("order_upload.partial", "n", 5000), "</html>")
+	if got := wordsAt(t, b.pressOn(preview, "import"), "uploaded"); !strings.Contains(got, "5001") || s.storedOrder("N5000") == "none" {
+		t.Errorf("the second try shows %q", got)
+	}
+}
