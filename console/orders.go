@@ -17,7 +17,7 @@ var ordersPage = page{
 		view := &ordersView{Text: strings.TrimSpace(q.Get("q")), Upload: v.open(&orderUploadPage)}
 		page, err := v.merchant.SearchOrders(v.Context(), view.Text, client.Page{Limit: ordersShown, Cursor: q.Get(cursorParameter)}, v.fresh())
 		for _, o := range page.Orders {
-			view.Rows = append(view.Rows, orderRow{o, v.at(o.PlacedAt), v.orderState(o.State)})
+			view.Rows = append(view.Rows, v.orderRow(o))
 		}
 		view.Pager = v.newPager(page.Next)
 		return view, err
@@ -37,6 +37,11 @@ type orderRow struct {
 	types.StoredOrder
 	Placed *moment
 	Status string
+	Shop   string // its merchant, in a list of several
+}
+
+func (v *visit) orderRow(o types.StoredOrder) orderRow {
+	return orderRow{StoredOrder: o, Placed: v.at(o.PlacedAt), Status: v.orderState(o.State)}
 }
 
 // orderState translates a state that the ledger knows, and leaves any other as the source wrote it.

@@ -28,6 +28,9 @@ type searchView struct {
 	Payouts []recordRow
 	Pager   *pager
 
+	Orders    []orderRow
+	OrderHead *tableHead
+
 	profiles map[string]types.MerchantProfile // of the merchants among the results
 }
 
@@ -57,7 +60,30 @@ func showSearch(v *visit) (any, error) {
 	if len(view.Payouts) == 1 && strings.EqualFold(view.Payouts[0].PayoutNo, view.Query) {
 		return redirect(view.Payouts[0].Href), nil
 	}
-	return view, nil
+	if v.URL.Query().Has(cursorParameter) || !v.can("search-orders") { // the further pages are those of the payouts
+		return view, nil
+	}
+	return view, view.addOrders(v, scope, everywhere)
+}
+
+// ordersFound is how many of a customer's newest orders are listed above their payouts.
+const ordersFound = 10
+
+func (s *searchView) addOrders(v *visit, scope client.Merchant, everywhere bool) error {
+	found, err := scope.SearchOrders(v.Context(), s.Query, client.Page{Limit: ordersFound}, v.fresh())
+	for _, o := range found.Orders {
+		row := v.orderRow(o)
+		if everywhere {
+			row.Shop, row.Placed = s.atMerchant(v, o.Merchant, o.PlacedAt)
+		}
+		s.Orders = append(s.Orders, row)
+	}
+	s.OrderHead = &tableHead{Count: int64(len(s.Orders)), More: found.Next != ""}
+	if s.OrderHead.More {
+		all := url.Values{"q": {s.Query}, "merchant": {cmp.Or(s.Orders[0].Merchant, v.merchant.ID())}}
+		s.OrderHead.Links = []choice{{Name: v.say("search.orders.all"), Href: Root + ordersPage.path + "?" + all.Encode()}}
+	}
+	return err
 }
 
 // atMerchant returns a merchant's name, and a time in its zone, as its own pages show it.

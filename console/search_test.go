@@ -52,6 +52,8 @@ func TestSearch(t *testing.T) {
 			t.Errorf("the API finds %q for %q, want %q: %v", got, query, want, err)
 		}
 	}
+	agent.get("/console/search?q=buyer-o3").has(t, `href="/console/orders/o3"`) // it has no payout
+	platform.get("/console/search?q=o3").has(t, `href="/console/orders/o3?merchant=m1"`)
 	if page := platform.get("/console/search?q=" + strings.ToLower(first)); page.at != "/console/records/"+first+"?merchant=m1" {
 		t.Errorf("a payout number leads to %s", page.at)
 	}

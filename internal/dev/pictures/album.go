@@ -15,6 +15,8 @@ import (
 // album is the pictures of the documents. Those of the year of real orders are the same each
 // time; of what is of today the times are set, see still.
 var album = []shot{
+	{name: "home", as: "owner", page: "/console/home"},
+	{name: "home-zh", as: "owner", page: "/console/home", lang: "zh-Hans"},
 	{name: "pay", as: "agent", page: "/console/pay?order=order-2", act: askFor("12.30")},
 	{name: "pay-zh", as: "agent", page: "/console/pay?order=order-3", lang: "zh-Hans", act: askFor("12.30")},
 	{name: "pay-phone", as: "agent", page: "/console/pay?order=order-1", width: phone, act: payOut},
