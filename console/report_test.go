@@ -33,7 +33,7 @@ func TestReport(t *testing.T) {
 		b = s.as(apitest.Owner)
 		page = b.get("/console/report")
 	}
-	for _, want := range []string{month, "¥1,000.00", "¥12.30", "¥987.70", "¥999.00", `role="img" aria-labelledby="days-title days-desc"`, fragment("report.days.desc"), `name="month" value="` + month} {
+	for _, want := range []string{month, "¥1,000.00", "¥12.30", "¥987.70", "¥999.00", `role="img" aria-labelledby="days-CNY-title days-CNY-desc"`, fragment("report.days.desc"), `name="month" value="` + month} {
 		if !strings.Contains(page.html, want) {
 			t.Errorf("the report lacks %s", want)
 		}
