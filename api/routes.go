@@ -8,6 +8,7 @@ func (s *Server) routes() {
 	s.recordRoutes()
 	s.claimLinkRoutes()
 	s.merchantRoutes()
+	s.setupRoutes()
 	s.agreementRoutes()
 	s.walletRoutes()
 	s.agentRoutes()

@@ -7,6 +7,13 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 )
 
+// Setup returns the set-up checklist of a merchant; "" means the caller's own, or the first.
+func (c *Client) Setup(ctx context.Context, merchant string, opts ...Option) (types.Setup, error) {
+	out := newCall("get setup", http.MethodGet, "/v1/setup", opts)
+	out.set("merchant", merchant)
+	return ask[types.Setup](ctx, c, out)
+}
+
 // Queue lists the tasks of one kind (approval, unknown, break or dispute) across all merchants.
 func (c *Client) Queue(ctx context.Context, kind string, p Page, opts ...Option) (types.Queue, error) {
 	out := p.list("list queue", "/v1/tasks", opts)

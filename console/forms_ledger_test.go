@@ -17,6 +17,7 @@ import (
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/rails/sandbox"
 )
@@ -42,6 +43,16 @@ type ledgerState struct {
 }
 
 var ledgerStates = []ledgerState{
+	{"empty", func(*formSite) {}},
+	{"policy only", func(s *formSite) {
+		policy, err := json.Marshal(domain.DefaultPolicy("CNY"))
+		s.must(nil, err)
+		s.must(s.As(apitest.Platform).PublishPolicy(s.t.Context(), "standard", policy))
+	}},
+	{"registered", func(s *formSite) {
+		s.must(nil, s.Register(s.t.Context()))
+		s.addAdministrator()
+	}},
 	{"suspended by the platform", (*formSite).suspendWithWebhook},
 	{"not opened", func(s *formSite) {
 		s.must(nil, s.Register(s.t.Context()))
@@ -50,6 +61,7 @@ var ledgerStates = []ledgerState{
 	{"arrears", func(s *formSite) {
 		s.openShop()
 		s.must(s.owner().DisableQuota(s.t.Context(), "amy"))
+		s.addAdministrator()
 		s.must(s.platform().RecordArrears(s.t.Context(), types.Movement{Money: apitest.CNY("5.00"), Reference: "bill-1"}))
 	}},
 	{"suspended", func(s *formSite) {

@@ -22,6 +22,7 @@ const trendDays = 30
 
 type homeView struct {
 	Allowed    bool
+	SetUp      bool     // the checklist has required steps left
 	Sample     bool     // the history is the demo's
 	Scopes     []choice // all merchants, and the selected one
 	Today      string
@@ -53,7 +54,7 @@ type attentionRow struct {
 }
 
 func showHome(v *visit) (any, error) {
-	view := &homeView{Allowed: v.can("get-statistics"), Pay: v.open(&payPage)}
+	view := &homeView{Allowed: v.can("get-statistics"), Pay: v.open(&payPage), SetUp: v.setupUnfinished()}
 	if !view.Allowed {
 		return view, nil
 	}

@@ -73,6 +73,7 @@ func table() []page {
 		servicePage,
 		webhooksPage,
 		webhookPage,
+		setupPage,
 		accountPage,
 		rolesPage,
 		morePage,

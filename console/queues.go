@@ -80,7 +80,7 @@ func (v *visit) queueRow(t types.QueuedTask) queueRow {
 	}
 	switch {
 	case t.Kind == "break":
-		row.Href, row.Detail = Root+todoPage.path, v.label(explain.BreakKind, t.Detail)
+		row.Href, row.Detail = Root+financePage.path, v.label(explain.BreakKind, t.Detail)
 	case t.Kind == "approval" && t.Yours:
 		row.Href = Root + "/pay/" + escape(t.PayoutNo)
 	}
@@ -92,7 +92,7 @@ func (v *visit) queueRow(t types.QueuedTask) queueRow {
 func (v *visit) unassignedBreaks() (rows []queueRow, err error) {
 	recovery, err := v.api.Recovery(v.Context())
 	for _, b := range recovery.Breaks[:min(len(recovery.Breaks), queuePageSize)] {
-		rows = append(rows, queueRow{QueuedTask: types.QueuedTask{Task: types.Task{ID: b.Break, Money: b.Money}}, Detail: b.Rail + " · " + b.Reference})
+		rows = append(rows, queueRow{QueuedTask: types.QueuedTask{Task: types.Task{ID: b.Break, Money: b.Money}}, Href: Root + financePage.path, Detail: b.Rail + " · " + b.Reference})
 	}
 	return rows, err
 }

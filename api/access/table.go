@@ -69,6 +69,7 @@ var entries = []Entry{
 
 	// Merchants and policies.
 	plain("list-merchants", Whole, watchers, noRight),
+	plain("get-setup", Shared, both, noRight),
 	plain("get-merchant", Merchant, readers, view),
 	plain("get-merchant-sandbox", Merchant, readers, view),
 	command("put-merchant", Merchant, platform, "RegisterMerchant", not),
