@@ -19,9 +19,9 @@ import (
 
 const guidesRoot = "../../.."
 
-// guideRunners run the shell commands of each page, on the ledger that docs/start.md leaves behind.
+// guideRunners run the shell commands of each page, on the ledger that docs/command-line.md leaves behind.
 var guideRunners = map[string]func(*tutorialShell, []string){
-	"docs/start.md":            checkStartGuide,
+	"docs/command-line.md":            checkStartGuide,
 	"docs/analysts.md":         runGuide,
 	"docs/audit.md":            runAuditGuide,
 	"docs/books.md":            runGuide,
@@ -39,7 +39,7 @@ func TestGuides(t *testing.T) {
 	t.Parallel()
 	for page, run := range guideRunners {
 		t.Run(page, func(t *testing.T) {
-			if testing.Short() && page != "docs/start.md" {
+			if testing.Short() && page != "docs/command-line.md" {
 				t.Skip("short: only the first guide is run")
 			}
 			t.Parallel()
@@ -116,7 +116,7 @@ func dryRunMake(t *testing.T, target string) {
 	}
 }
 
-// tutorialShell is a reader's terminal after docs/start.md.
+// tutorialShell is a reader's terminal after docs/command-line.md.
 type tutorialShell struct {
 	t    *testing.T
 	dir  string
@@ -128,7 +128,7 @@ func followStartGuide(t *testing.T) *tutorialShell {
 	t.Helper()
 	dir := t.TempDir()
 	g := &tutorialShell{t: t, dir: dir, env: append(os.Environ(), "TMPDIR="+dir, "HOME="+dir, "XDG_CONFIG_HOME="+dir, "LC_ALL=C", "LANG=")}
-	out := g.run(append(guideCommands(t, "docs/start.md"), `printf '\n%s\n%s' "$AMENDS_HOME" "$PAYOUT"`)...)
+	out := g.run(append(guideCommands(t, "docs/command-line.md"), `printf '\n%s\n%s' "$AMENDS_HOME" "$PAYOUT"`)...)
 	lines := strings.Split(out, "\n")
 	home, payout := lines[len(lines)-2], lines[len(lines)-1]
 	g.home = node.Home(home)
