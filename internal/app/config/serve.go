@@ -34,6 +34,8 @@ var Serving = []Setting{
 	{"limits.system", "", "AMENDS_LIMITS_SYSTEM", RateText(limit.Defaults.System), "rate limit per platform, auditor or processor", checkRate},
 	{"limits.merchant", "", "AMENDS_LIMITS_MERCHANT", RateText(limit.Defaults.Merchant), "rate limit per merchant, across all callers", checkRate},
 	{"limits.failed_tokens", "", "AMENDS_LIMITS_FAILED_TOKENS", RateText(limit.Defaults.Failed), "rate limit for failed authentications per client address", checkRate},
+	{"limits.claim_links", "", "AMENDS_LIMITS_CLAIM_LINKS", RateText(limit.Defaults.Failed), "rate limit for invalid claim links per client address", checkRate},
+	{"claims.listen", "", "AMENDS_CLAIMS_LISTEN", "", "address of a separate listener that serves only the claim pages; must be a loopback address without TLS. By default serve.listen serves them", checkHostPort},
 	{"nats.url", "--nats", "AMENDS_NATS", NATSEmbedded, "where to publish events: embedded (an in-process NATS server), nats://HOST:PORT or tls://HOST:PORT (comma-separated for a cluster), or off", checkNATS},
 	{"nats.listen", "--nats-listen", "AMENDS_NATS_LISTEN", "127.0.0.1:4222", "address on which the embedded NATS server accepts consumers; must be a loopback address without TLS. If the default port is in use, the next free port is used", checkHostPort},
 	{"nats.credentials", "", "AMENDS_NATS_CREDENTIALS", "", "credentials file for nats.url, in nsc format", nil},
@@ -96,17 +98,19 @@ func (c *Config) Count(name string) int {
 	return n
 }
 
+// Rate is the value of a setting that is a rate limit; it was checked.
+func (c *Config) Rate(name string) limit.Rate {
+	r, err := ParseRate(c.Text(name))
+	if err != nil {
+		panic("amends: setting " + name + " was not validated: " + err.Error())
+	}
+	return r
+}
+
 // Rates are the limits of requests.
 func (c *Config) Rates() limit.Config {
-	rate := func(name string) limit.Rate {
-		r, err := ParseRate(c.Text(name))
-		if err != nil {
-			panic("amends: setting " + name + " was not validated: " + err.Error())
-		}
-		return r
-	}
 	all := limit.Config{
-		Person: rate("limits.person"), System: rate("limits.system"), Merchant: rate("limits.merchant"), Failed: rate("limits.failed_tokens"),
+		Person: c.Rate("limits.person"), System: c.Rate("limits.system"), Merchant: c.Rate("limits.merchant"), Failed: c.Rate("limits.failed_tokens"),
 		Routes: map[string]limit.Rate{},
 	}
 	for operation, r := range limit.Defaults.Routes {

@@ -47,6 +47,8 @@ type Options struct {
 	Cert, Key string // files of TLS; none: plain HTTP
 	NextPort  bool   // take the next port where somebody has this one
 	Terminal  bool   // it was started at one, and ends with it
+	// ClaimsAtListener enables claims with links to the address that is listened on, unless claims.url is set.
+	ClaimsAtListener bool
 
 	Out           io.Writer // of traces that are printed
 	Log           io.Writer
@@ -104,10 +106,16 @@ func Run(ctx context.Context, o Options) (err error) {
 	parts.conns = limit.NewConnections(mostConnections(openFiles()))
 	srv := o.httpServer(door)
 	srv.ConnState = parts.conns.State
-	ended := make(chan error, 1)
+	public := o.httpServer(nil) // for claim pages on a listener of their own
+	public.ConnState = parts.conns.State
+	defer public.Close()
+	ended := make(chan error, 2)
 	go func() { ended <- fmt.Errorf("serve HTTP: %w", o.answer(srv, listener)) }() // says that it is not ready, until it is
 	o.Open.Watch, o.Open.Me = parts.watch, o.me(listener)
 	o.Open.Serves = true
+	if o.ClaimsAtListener && o.Open.ClaimURL == "" {
+		o.Open.ClaimURL = o.address(listener)
+	}
 	m, err := o.openWithSecrets(ctx)
 	if err != nil {
 		return errors.Join(err, srv.Close())
@@ -118,6 +126,9 @@ func Run(ctx context.Context, o Options) (err error) {
 	}
 	service := &Service{Node: m, Home: o.Home, Address: o.address(listener)}
 	handler, err := o.assemble(ctx, service, parts)
+	if err == nil {
+		handler, err = o.serveClaimPages(service, handler, public, ended)
+	}
 	if err != nil {
 		return errors.Join(err, srv.Close())
 	}
@@ -144,7 +155,7 @@ func Run(ctx context.Context, o Options) (err error) {
 	drain, cancel := context.WithTimeout(context.WithoutCancel(ctx), o.Config.Duration("serve.request_timeout")+drainExtra)
 	defer cancel()
 	unbind()
-	if down := errors.Join(srv.Shutdown(drain), own.Shutdown(drain)); down != nil {
+	if down := errors.Join(public.Shutdown(drain), srv.Shutdown(drain), own.Shutdown(drain)); down != nil {
 		err = errors.Join(err, fmt.Errorf("drain in-flight requests: %w", down))
 	}
 	if errors.Is(err, context.Canceled) { // it was told to stop, and did
@@ -197,6 +208,9 @@ func (o *Options) Check() error {
 			return err
 		}
 		if err := o.checkPeer(); err != nil {
+			return err
+		}
+		if err := o.checkClaimPages(); err != nil {
 			return err
 		}
 		return o.checkNATS()

@@ -1,0 +1,65 @@
+// Everything but WeChat's confirmation works without this script. It is written for the old web
+// views that some apps embed.
+(function () {
+  'use strict';
+
+  // Reloads the page when the payout changes. It slows down, and gives up after ten minutes.
+  function poll(link, version) {
+    var pause = 500, end = Date.now() + 10 * 60 * 1000;
+    function later() {
+      pause = Math.min(pause * 1.5, 10000);
+      if (Date.now() < end) setTimeout(check, pause);
+    }
+    function check() {
+      if (document.hidden) return later();
+      var request = new XMLHttpRequest();
+      request.onloadend = function () {
+        if (request.status === 404 || request.status === 200 && request.responseText !== version) location.replace(link);
+        else later();
+      };
+      request.open('GET', link + '/status');
+      request.send();
+    }
+    setTimeout(check, pause);
+  }
+
+  // Opens WeChat's confirmation dialog, at once and again on request.
+  function confirmInWeChat(section) {
+    var call = JSON.parse(section.getAttribute('data-call')), button = section.querySelector('button'), refused = false;
+    function show(result) {
+      Array.prototype.forEach.call(section.querySelectorAll('[data-result]'), function (p) {
+        p.hidden = p.getAttribute('data-result') !== result;
+      });
+    }
+    function open() {
+      show('');
+      WeixinJSBridge.invoke('requestMerchantTransfer', call.transfer, function (answer) {
+        var message = answer.err_msg || '';
+        // "ok" does not mean paid: the next page asks WeChat Pay.
+        if (/:ok$/.test(message)) location.replace('/claim/return?shown');
+        else show(/:cancel$/.test(message) ? 'cancel' : 'fail');
+      });
+    }
+    if (!window.wx) return show('error');
+    button.addEventListener('click', open);
+    call.config.jsApiList = ['requestMerchantTransfer'];
+    wx.config(call.config);
+    wx.error(function () { refused = true; show('error'); });
+    wx.ready(function () {
+      if (refused) return;
+      wx.checkJsApi({
+        jsApiList: ['requestMerchantTransfer'],
+        success: function (answer) {
+          if (!answer.checkResult.requestMerchantTransfer) return show('old');
+          button.disabled = false;
+          open();
+        },
+        fail: function () { show('old'); }
+      });
+    });
+  }
+
+  var main = document.querySelector('main'), bridge = document.getElementById('bridge');
+  if (main.hasAttribute('data-poll')) poll(main.getAttribute('data-poll'), main.getAttribute('data-version'));
+  if (bridge) confirmInWeChat(bridge);
+})();

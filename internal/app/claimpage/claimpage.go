@@ -1,0 +1,229 @@
+// Package claimpage serves the public pages on which a customer claims a payout and reads its
+// receipt. There is no login: the token in the link is the credential.
+//
+// The token is therefore kept from everybody else. Nothing here logs or traces a URL, and pages
+// send no referrer. The addresses that a provider sees (the OAuth callback, and the page that runs
+// WeChat's JS-SDK) have no token: an encrypted cookie carries it there and back. Only a POST
+// changes a payout, and any node can answer any request.
+package claimpage
+
+import (
+	"context"
+	"crypto/cipher"
+	"errors"
+	"io"
+	"log/slog"
+	"net/http"
+	"path"
+	"strings"
+	"time"
+
+	"github.com/amends-ledger/amends/api/limit"
+	"github.com/amends-ledger/amends/internal/app/claims"
+	"github.com/amends-ledger/amends/internal/app/connection"
+	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/rails"
+)
+
+const (
+	root         = claims.PathPrefix
+	callbackPath = root + "callback" // operators register it with Alipay
+	confirmPath  = root + "confirm"
+	returnPath   = root + "return"
+
+	// requestTimeout covers reading a form and one call to a provider.
+	requestTimeout = 25 * time.Second
+	// maxForm is far more than an account and a name need.
+	maxForm = 4 << 10
+
+	contentPolicy = "default-src 'none'; style-src 'self'; img-src 'self' data:; connect-src 'self'; form-action 'self'; " +
+		"base-uri 'none'; frame-ancestors 'none'; script-src 'self'"
+)
+
+// Claims is what the pages use of claims.Service.
+type Claims interface {
+	BaseURL() string
+	Lookup(ctx context.Context, token string) (claims.View, error)
+	Refresh(ctx context.Context, token string) (claims.View, error)
+	Claim(ctx context.Context, token, rail string, account rails.Account) (claims.View, error)
+	Dispute(ctx context.Context, token string) (claims.View, error)
+}
+
+// Options are what the pages are made of. All but OAuth are required.
+type Options struct {
+	Claims Claims
+	OAuth  map[string]*connection.OAuth // by rail name
+	// Secret is the same on all nodes; the cookie's key is derived from it.
+	Secret []byte
+	// WrongLinks limits the requests of one client address for links that do not exist.
+	WrongLinks limit.Rate
+	Clock      clock.Clock
+	Log        *slog.Logger
+}
+
+// Pages is an http.Handler for claims.PathPrefix and for WeChat's domain verification files.
+type Pages struct {
+	o           Options
+	mux         *http.ServeMux
+	domainFiles map[string]string // content by path
+	cookies     cipher.AEAD
+	limits      limits
+}
+
+// New makes the pages.
+func New(o Options) (*Pages, error) {
+	p := &Pages{o: o, mux: http.NewServeMux(), domainFiles: map[string]string{}, limits: newLimits(o.WrongLinks)}
+	var err error
+	if p.cookies, err = cookieCipher(o.Secret); err != nil {
+		return nil, err
+	}
+	for _, oauth := range o.OAuth {
+		if oauth.DomainFile != "" {
+			p.domainFiles["/"+oauth.DomainFile] = oauth.DomainText
+		}
+	}
+	for pattern, handler := range map[string]func(*visit) error{
+		"GET " + root + "{token}":           (*visit).show,
+		"POST " + root + "{token}":          (*visit).submit,
+		"GET " + root + "{token}/status":    (*visit).status,
+		"GET " + root + "{token}/authorize": (*visit).authorize,
+		"GET " + root + "{token}/confirm":   (*visit).startConfirmation,
+		"GET " + callbackPath:               (*visit).callback,
+		"GET " + confirmPath:                (*visit).confirmation,
+		"GET " + returnPath:                 (*visit).endConfirmation,
+		"/":                                 func(*visit) error { return claims.ErrNotFound },
+	} {
+		p.mux.HandleFunc(pattern, func(w http.ResponseWriter, r *http.Request) { p.serve(w, r, handler) })
+	}
+	for name, file := range assets() {
+		p.mux.Handle("GET "+root+name, file)
+	}
+	return p, nil
+}
+
+// ServeHTTP implements http.Handler.
+func (p *Pages) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	h := w.Header()
+	h.Set("Content-Security-Policy", contentPolicy)
+	h.Set("Cache-Control", "no-store")
+	h.Set("Referrer-Policy", "no-referrer")
+	h.Set("X-Content-Type-Options", "nosniff")
+	h.Set("X-Robots-Tag", "noindex, nofollow")
+	if text, ok := p.domainFiles[r.URL.Path]; ok {
+		h.Set("Content-Type", "text/plain; charset=utf-8")
+		_, _ = io.WriteString(w, text) // the client is gone
+		return
+	}
+	p.mux.ServeHTTP(w, r)
+}
+
+// Before serves the pages, and everything else by next.
+func (p *Pages) Before(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if _, ok := p.domainFiles[r.URL.Path]; ok || isLinkPath(r) {
+			p.ServeHTTP(w, r)
+			return
+		}
+		next.ServeHTTP(w, r)
+	})
+}
+
+// Hide keeps links from next, which logs paths, on a listener that does not serve the pages.
+func Hide(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if isLinkPath(r) {
+			http.NotFound(w, r)
+			return
+		}
+		next.ServeHTTP(w, r)
+	})
+}
+
+// isLinkPath also matches a path in which a proxy has doubled a slash.
+func isLinkPath(r *http.Request) bool { return strings.HasPrefix(path.Clean(r.URL.Path), root) }
+
+// visit is one request.
+type visit struct {
+	*Pages
+	w     http.ResponseWriter
+	r     *http.Request
+	now   time.Time
+	token string // from the path or the cookie
+}
+
+// errNoSession means that a page without a token was opened by a browser that has no valid cookie.
+var errNoSession = errors.New("no claim session")
+
+// serve needs no CSRF check: a forged POST would need the token, and whoever has that needs no victim.
+func (p *Pages) serve(w http.ResponseWriter, r *http.Request, handler func(*visit) error) {
+	ctx, cancel := context.WithTimeout(r.Context(), requestTimeout)
+	defer cancel()
+	v := &visit{Pages: p, w: w, r: r.WithContext(ctx), now: p.o.Clock.Now(), token: r.PathValue("token")}
+	err := handler(v)
+	limited, isLimited := errors.AsType[rateLimited](err)
+	switch {
+	case err == nil:
+	case isLimited:
+		w.Header().Set("Retry-After", limited.seconds())
+		v.message(http.StatusTooManyRequests, "busy")
+	case errors.Is(err, claims.ErrNotFound):
+		v.message(http.StatusNotFound, "invalid")
+	case errors.Is(err, errNoSession):
+		v.message(http.StatusBadRequest, "reopen")
+	default:
+		v.warn("claim page: request failed", err)
+		v.message(http.StatusServiceUnavailable, "unavailable")
+	}
+}
+
+// warn logs an error, unless the customer has left.
+func (v *visit) warn(event string, err error) {
+	if errors.Is(v.r.Context().Err(), context.Canceled) {
+		return
+	}
+	text := err.Error()
+	if v.token != "" {
+		text = strings.ReplaceAll(text, v.token, "****")
+	}
+	v.o.Log.Warn(event, "route", v.r.Pattern, "error", text)
+}
+
+// lookup is the payout of the visit's token, within the rate limits.
+func (v *visit) lookup() (claims.View, error) {
+	client := clientOf(v.r)
+	if wait := v.limits.wrongLinks.Wait(client, v.now); wait > 0 {
+		return claims.View{}, rateLimited(wait)
+	}
+	if err := v.take(v.limits.reads); err != nil {
+		return claims.View{}, err
+	}
+	view, err := v.o.Claims.Lookup(v.r.Context(), v.token)
+	if errors.Is(err, claims.ErrNotFound) {
+		v.limits.wrongLinks.Allow(client, 1, v.now)
+	}
+	return view, err
+}
+
+// current is lookup that also queries a provider that waits for the customer: only the provider knows
+// whether they have confirmed.
+func (v *visit) current() (claims.View, error) {
+	view, err := v.lookup()
+	if err != nil || view.Status != claims.Confirm || v.take(v.limits.queries) != nil {
+		return view, err
+	}
+	fresh, err := v.o.Claims.Refresh(v.r.Context(), v.token)
+	if err != nil && !errors.Is(err, claims.ErrNotFound) {
+		v.warn("claim page: provider query failed", err)
+		return view, nil
+	}
+	return fresh, err
+}
+
+// path is that of the visit's link. Call it only after lookup has accepted the token.
+func (v *visit) path() string { return root + v.token }
+
+func (v *visit) redirect(to string) error {
+	v.w.Header().Set("Location", to)
+	v.w.WriteHeader(http.StatusSeeOther)
+	return nil
+}

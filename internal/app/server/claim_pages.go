@@ -1,0 +1,74 @@
+package server
+
+import (
+	"errors"
+	"fmt"
+	"log/slog"
+	"net"
+	"net/http"
+
+	"github.com/amends-ledger/amends/internal/app/claimpage"
+	"github.com/amends-ledger/amends/internal/app/connection"
+	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/clock"
+)
+
+// checkClaimPages validates claims.listen.
+func (o *Options) checkClaimPages() error {
+	listen := o.Config.Text("claims.listen")
+	switch {
+	case listen == "":
+		return nil
+	case o.Config.Text("claims.url") == "" && !o.ClaimsAtListener:
+		return problem.Usage("claims.listen needs claims.url, the address at which customers reach it")
+	}
+	return o.overLoopback("claims.listen", listen)
+}
+
+// serveClaimPages puts the public pages in front of the main handler, or starts their own server,
+// which reports its end on ended. Either way no link reaches the API's log or traces.
+func (o *Options) serveClaimPages(s *Service, main http.Handler, own *http.Server, ended chan<- error) (http.Handler, error) {
+	if s.Claims == nil {
+		return claimpage.Hide(main), nil
+	}
+	pages, err := o.claimPages(s)
+	if err != nil {
+		return nil, err
+	}
+	address := o.Config.Text("claims.listen")
+	if address == "" {
+		return pages.Before(main), nil
+	}
+	listener, err := net.Listen("tcp", address)
+	if err != nil {
+		return nil, &problem.Problem{Exit: problem.ExitUnavailable, Code: "ADDRESS_IN_USE", Message: err.Error(), Try: "another claims.listen"}
+	}
+	own.Handler = pages
+	go func() { ended <- fmt.Errorf("serve claim pages: %w", o.answer(own, listener)) }()
+	slog.Info("claim pages: serving", "address", o.address(listener))
+	return claimpage.Hide(main), nil
+}
+
+func (o *Options) claimPages(s *Service) (*claimpage.Pages, error) {
+	secrets, err := s.Home.ReadSecrets()
+	connected, unreadable := connection.Read(s.Home.Connections())
+	if err := errors.Join(err, unreadable); err != nil {
+		return nil, err
+	}
+	options := claimpage.Options{
+		Claims: s.Claims, OAuth: map[string]*connection.OAuth{}, Secret: secrets.Vault,
+		WrongLinks: o.Config.Rate("limits.claim_links"), Clock: o.Open.Clock, Log: slog.Default(),
+	}
+	if options.Clock == nil {
+		options.Clock = clock.Real{}
+	}
+	for _, c := range connected { // closed rails too: their payouts may still need a confirmation
+		switch oauth, err := c.OpenOAuth(nil); {
+		case err != nil:
+			slog.Error("claim pages: OAuth is unavailable", "rail", c.Name, "error", err)
+		case oauth != nil:
+			options.OAuth[c.Name] = oauth
+		}
+	}
+	return claimpage.New(options)
+}
