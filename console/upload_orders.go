@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/format/sheet/columns"
 	"github.com/amends-ledger/amends/internal/importer"
 )
@@ -50,6 +51,11 @@ type orderUploadView struct {
 // Stored counts the orders that were added or replaced.
 func (o *orderUploadView) Stored() int { return o.Result.Rows - o.Result.Older }
 
+// alsoAdministrator reports whether the person's login has the platform role too.
+func (v *visit) alsoAdministrator() bool {
+	return slices.ContainsFunc(v.caller.Roles, func(m types.Membership) bool { return m.Role == string(domain.RolePlatform) && m.Merchant == "" })
+}
+
 func (v *visit) setOrderUploads() (int64, error) {
 	allow := v.action() == "allow"
 	if allow {
@@ -57,7 +63,16 @@ func (v *visit) setOrderUploads() (int64, error) {
 			return 0, err
 		}
 	}
-	answer, err := v.merchant.SetOrderUploads(v.Context(), allow, v.key(""))
+	merchant := v.merchant
+	if !v.can("set-order-uploads") && v.alsoAdministrator() { // the browser keeps its role
+		session, err := v.api.SwitchRole(v.Context(), types.RoleSwitch{Role: string(domain.RolePlatform)})
+		if err != nil {
+			return 0, err
+		}
+		api, _ := v.c.clientFor(v.Request, session.Token)
+		merchant = api.Merchant(merchant.ID())
+	}
+	answer, err := merchant.SetOrderUploads(v.Context(), allow, v.key(""))
 	return answer.Position, err
 }
 
@@ -66,7 +81,7 @@ func showOrderUpload(v *visit) (_ any, err error) {
 	if err != nil {
 		return nil, err
 	}
-	view := &orderUploadView{upload: v.newUpload(), May: v.can("put-orders"), OwnerMay: permission.Allowed, Decides: v.can("set-order-uploads")}
+	view := &orderUploadView{upload: v.newUpload(), May: v.can("put-orders"), OwnerMay: permission.Allowed, Decides: v.can("set-order-uploads") || v.alsoAdministrator()}
 	if !v.hasUpload() {
 		return view, nil
 	}

@@ -178,3 +178,20 @@ func TestUploadProgress(t *testing.T) {
 		t.Errorf("the second try shows %q", got)
 	}
 }
+
+func TestAdministratorAllowsOwnUploads(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: hashes passwords")
+	}
+	s := &formSite{site: newSiteWith(t, nil, nil)}
+	s.addLogins()
+	b := s.browser()
+	b.post(Root+"/login", "name", "wang", "password", testPassword)
+	page := b.post(Root+rolesPath, "do", "switch", "as", "owner/m1", "to", Root+ordersPath)
+	wordsAt(t, page, "forbidden")
+	b.confirmed(b.pressOn(page, "allow"))
+	wordsAt(t, b.pressOn(b.upload(ordersPath, "o.csv", []byte("order_no,total\nU1,1.00\n")), "import"), "uploaded")
+	if got := b.get(Root + "/platform"); got.status != http.StatusForbidden {
+		t.Errorf("the browser left the owner's role: %d", got.status)
+	}
+}
