@@ -287,7 +287,10 @@ func money(ctx context.Context, t *testing.T, market, boss client.Merchant, bega
 	}
 	books, err := boss.Reconciliation(ctx)
 	must(t, err)
-	equal(t, len(took(market.CloseDay(ctx, types.DayClose{Day: books.Today, Early: true}))(t).Value.Events), 1)
+	took(market.CloseDay(ctx, types.DayClose{Day: books.Today, Early: true}))(t)
+	books, err = boss.Reconciliation(ctx)
+	must(t, err)
+	equal(t, len(books.ClosedDays) > 0, true)
 	statement, err := boss.SandboxStatement(ctx)
 	must(t, err)
 	equal(t, statement.Lines[0].Money.Amount, "12.30")

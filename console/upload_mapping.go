@@ -56,7 +56,11 @@ func (v *visit) columnFields(in *importer.Table) (all []selectField) {
 		if f.Name == "direction" {
 			choices = append(choices, keyValue{byValue + "out", v.say("upload.direction.out")}, keyValue{byValue + "signed", v.say("upload.direction.signed")})
 		}
-		all = append(all, v.selected(columnPrefix+f.Name, v.say("upload.field."+f.Name), append(choices, headings...)))
+		label := v.say("upload.field." + f.Name)
+		if f.Need && !f.UnlessMapped {
+			label = v.say("upload.required", "field", label)
+		}
+		all = append(all, v.selected(columnPrefix+f.Name, label, append(choices, headings...)))
 	}
 	return all
 }

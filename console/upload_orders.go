@@ -98,6 +98,9 @@ func showOrderUpload(v *visit) (_ any, err error) {
 		return view, view.explain(v, err)
 	}
 	view.Ready, view.Count, view.Notes = true, orders.Count, in.Notes()
+	if in.TotalAfterRefunds() {
+		view.Notes = append(view.Notes, v.say("order_upload.after_refunds"))
+	}
 	if err := view.preview(v, in, orders); err != nil || !view.confirmed(v) {
 		return view, err
 	}
