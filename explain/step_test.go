@@ -135,6 +135,9 @@ func TestStepsGolden(t *testing.T) {
 			for _, f.Outcome = range []string{domain.DisputeUpheld, domain.DisputeDismissed} {
 				show(f)
 			}
+		case "OrderUploadsSet":
+			f.Outcome = "off"
+			show(f)
 		case "SMSExemptionSet":
 			f.Money = domain.Money{}
 			show(f)
