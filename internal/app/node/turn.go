@@ -9,30 +9,34 @@ import (
 )
 
 const (
-	// turnLimit is how long a verb waits for others to end: many of them, since each has
-	// the ledger for a fraction of a second.
+	// turnLimit is how long a command waits for one other process, which normally has the ledger
+	// for a fraction of a second.
 	turnLimit = 10 * time.Second
-	// turnLook is how often it looks whether they have.
+	// queueLimit is how long it waits while the ledger passes from one process to the next.
+	queueLimit = 2 * time.Minute
+	// turnLook is the polling interval.
 	turnLook = 25 * time.Millisecond
 )
 
-// InTurn opens a ledger as soon as the verb that has it is done: one process at a time
-// writes, but people and scripts type several at once. Who keeps it for longer is named
-// by the error.
+// InTurn opens a ledger as soon as no other process has it: only one can write, but people and
+// scripts run several commands at once. After a timeout, the error names the process that has it.
 func InTurn[T any](ctx context.Context, open func(context.Context) (T, error)) (T, error) {
-	limit := time.NewTimer(turnLimit)
-	defer limit.Stop()
+	start := time.Now()
+	holder, since := "", start
 	for {
 		opened, err := open(ctx)
 		if !errors.Is(err, eventstore.ErrLocked) {
 			return opened, err
 		}
-		look := time.NewTimer(turnLook)
-		select {
-		case <-look.C:
-		case <-limit.C:
+		if named := err.Error(); named != holder {
+			holder, since = named, time.Now()
+		}
+		if time.Since(since) >= turnLimit || time.Since(start) >= queueLimit {
 			return opened, err
-		case <-ctx.Done(): // --timeout is over: who has it says more than that
+		}
+		select {
+		case <-time.After(turnLook):
+		case <-ctx.Done(): // naming the holder is more useful than reporting --timeout
 			return opened, err
 		}
 	}
