@@ -35,15 +35,16 @@ func (s *Server) resolvePayout(ctx context.Context, c *call, in *struct {
 	if b.BankDate != "" && b.Outcome != domain.LineReturned {
 		return nil, badRequest("body.bank_date", "applies only to the outcome returned")
 	}
+	transfer := 0 // that the provider is asked about: the customer may start another meanwhile
 	command := func(provider domain.ProviderState) domain.Command {
 		code := cmp.Or(b.Code, byHandCode)
 		switch b.Outcome {
 		case domain.LinePaid:
-			return domain.RecordPaid{Payout: no, RailID: b.RailID, Evidence: b.Evidence, Provider: provider}
+			return domain.RecordPaid{Payout: no, Transfer: transfer, RailID: b.RailID, Evidence: b.Evidence, Provider: provider}
 		case domain.LineFailed:
-			return domain.RecordFailed{Payout: no, Code: code, Evidence: b.Evidence, Provider: provider}
+			return domain.RecordFailed{Payout: no, Transfer: transfer, Code: code, Evidence: b.Evidence, Provider: provider}
 		}
-		return domain.RecordReturned{Payout: no, RailID: b.RailID, Code: code, Evidence: b.Evidence, Provider: provider, BankDate: b.BankDate}
+		return domain.RecordReturned{Payout: no, Transfer: transfer, RailID: b.RailID, Code: code, Evidence: b.Evidence, Provider: provider, BankDate: b.BankDate}
 	}
 	if b.Outcome == domain.LinePaid && in.Key != "" && c.actor.Role == domain.RolePlatform {
 		if booked, err := s.bookFromBreak(ctx, c, no, b.Evidence); booked != nil || err != nil {
@@ -53,6 +54,9 @@ func (s *Server) resolvePayout(ctx context.Context, c *call, in *struct {
 	rail, ordered, err := s.openOrder(ctx, c, no)
 	if err != nil {
 		return nil, err
+	}
+	if ordered.Reference != "" {
+		_, transfer = domain.ParseReference(ordered.Reference)
 	}
 	provider := domain.ProviderNoAnswer
 	if rail != nil && in.Key != "" {

@@ -84,6 +84,30 @@ func checkTransfer(n int) error {
 	return nil
 }
 
+// The transfer of a manual outcome is looked up for the caller, and may be another by the next try.
+
+func (c RecordPaid) stable() Command {
+	c.Transfer = reportedTransfer(c.Transfer, c.Evidence)
+	return c
+}
+
+func (c RecordFailed) stable() Command {
+	c.Transfer = reportedTransfer(c.Transfer, c.Evidence)
+	return c
+}
+
+func (c RecordReturned) stable() Command {
+	c.Transfer = reportedTransfer(c.Transfer, c.Evidence)
+	return c
+}
+
+func reportedTransfer(n int, evidence string) int {
+	if evidence != "" {
+		return 0
+	}
+	return n
+}
+
 // TransferRejected records that the provider failed the transfer to a claimed account. The money
 // stays reserved, the payout is AUTHORIZED again, and ClaimOpened follows.
 type TransferRejected struct {

@@ -33,7 +33,8 @@ type mark struct {
 // Mark notes, after e was applied, what of the records it may have changed. They do
 // not leave memory until they are kept.
 func (m *Merchant) Mark(e Event) {
-	if no := e.spec().payout; no != "" {
+	_, addsAccount := e.(PayoutClaimed)
+	if no := e.spec().payout; no != "" && !addsAccount {
 		if p := m.Payouts[no]; p != nil && p.marked == m.moment+1 && p.IsOpen() {
 			return // so are its order and its customer, which can't have been missing
 		}

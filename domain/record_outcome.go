@@ -173,6 +173,8 @@ func (c RecordFailed) decide(m *Merchant, meta Meta) ([]Event, error) {
 		return refuse(c, c.Payout, failures...), nil
 	case c.Evidence == "" && p.otherTransfer(c.Transfer, "") > 0: // providers repeat their reports
 		return nil, nil
+	case c.Transfer > 0 && p.otherTransfer(c.Transfer, c.Evidence) > 0:
+		return refuse(c, c.Payout, p.wrongState()), nil
 	case p.atRail() && c.Correctable && c.Evidence == "" && p.correctable():
 		return m.rejectTransfer(p, c.Code, c.Why, meta.EffectiveAt), nil
 	case p.atRail():

@@ -67,7 +67,7 @@ func (c RecordReturned) decide(m *Merchant, meta Meta) ([]Event, error) {
 	switch {
 	case failures != nil:
 		return refuse(c, c.Payout, failures...), nil
-	case p.isAhead() && meta.Actor.Role == RolePlatform:
+	case p.isAhead() && meta.Actor.Role == RolePlatform, c.Evidence != "" && c.Transfer > 0 && p.otherTransfer(c.Transfer, c.Evidence) > 0:
 		return refuse(c, c.Payout, p.wrongState()), nil
 	case c.Evidence == "" && p.otherTransfer(c.Transfer, "") > 0: // it was never booked as paid
 		return nil, nil
