@@ -12,12 +12,13 @@ import (
 
 // cast is who and what is in the story of a seed.
 type cast struct {
-	begin     time.Time // what the wall clock shows at first
-	shops     []*shop
-	phones    []domain.Subject
-	customers []domain.Subject
-	values    []string // numbers and accounts, which nobody may find anywhere
-	limits    int      // how tight policies are, of 3
+	claimHours int       // of policies; 0 in seeds without claims
+	begin      time.Time // what the wall clock shows at first
+	shops      []*shop
+	phones     []domain.Subject
+	customers  []domain.Subject
+	values     []string // numbers and accounts, which nobody may find anywhere
+	limits     int      // how tight policies are, of 3
 }
 
 // shop is a merchant. Its policy may be one that others have as well.
@@ -156,6 +157,7 @@ func (c *cast) limitsFor(r *rand.Rand, s *shop) domain.Policy {
 		SMSDigits:           10, SMSSeconds: pick(r, 0, 60, 300), SMSTries: pick(r, 0, 2, 5), SMSResendSeconds: pick(r, 0, 10, 60), SMSSendsMax: r.IntN(5),
 		SMSPhoneHourMax: 1 + r.IntN(phoneHourMax), SMSPhoneDayMax: phoneHourMax + r.IntN(phoneDayMax-phoneHourMax+1), SMSPhoneFailures: pick(r, 0, 4, 20),
 		ExpireSMSMinutes: pick(r, 0, 10), ExpireApprovalHours: pick(r, 0, 1), ExpireAuthorizedHours: pick(r, 0, 2),
+		ExpireClaimHours: c.claimHours,
 	}
 	if c.limits > 0 && chance(r, 60) {
 		p.CustomerCountMax, p.CustomerCountDays = 2+r.IntN(4), 1+r.IntN(30)

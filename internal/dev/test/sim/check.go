@@ -90,13 +90,16 @@ func (w *world) checkRail(atEnd bool) {
 		b := w.observer.judge.shops[domain.MerchantStream(e.Merchant)]
 		var p *paper
 		if b != nil {
-			p = b.byNo[e.Reference]
+			no, _ := domain.ParseReference(e.Reference)
+			p = b.byNo[no]
 		}
 		switch {
 		case p == nil:
 			w.violate("I3", "the rail has payment %s, which the log does not have", e.Reference)
-		case p.minor != e.Money.Minor || p.customer != e.Payee:
-			w.violate("I3", "the rail has %s to %s under %s, the log %d to %s", e.Money, e.Payee, e.Reference, p.minor, p.customer)
+		case e.Reference != p.reference():
+			w.checkEarlierTransfer(p, e)
+		case p.minor != e.Money.Minor || p.payee != e.Payee:
+			w.violate("I3", "the rail has %s to %s under %s, the log %d to %s", e.Money, e.Payee, e.Reference, p.minor, p.payee)
 		case isOpen(p.state) && p.state != domain.Submitted && p.state != domain.Unknown,
 			p.state == domain.Cancelled, p.state == domain.Expired, p.state == domain.Rejected:
 			w.violate("I3", "the rail has payment %s (%s), the log has it as %s", e.Reference, e.State, p.state)
@@ -104,7 +107,7 @@ func (w *world) checkRail(atEnd bool) {
 	}
 	for _, b := range w.observer.judge.inOrder() {
 		for _, p := range b.papers {
-			w.compareWithBook(p, book[p.no], atEnd)
+			w.compareWithBook(p, book[p.reference()], atEnd)
 		}
 	}
 }
@@ -113,7 +116,7 @@ func (w *world) compareWithBook(p *paper, inBook string, atEnd bool) {
 	want := map[domain.PayoutState]string{
 		domain.Paid: rails.Paid.String(), domain.Returned: rails.Paid.String(), domain.Failed: rails.Failed.String(),
 	}[p.state]
-	if p.state == domain.Paid && w.bank.mishap(p.no, p.customer) == otherAccount {
+	if p.state == domain.Paid && w.bank.mishap(p.reference(), p.payee) == otherAccount {
 		inBook += " to another account"
 	}
 	if want != "" && inBook != want && !p.byHand { // a person may be wrong until a statement shows it; see checkMoney
@@ -288,7 +291,7 @@ func (w *world) checkRest(b *books, p *paper) {
 	case domain.Requested:
 		w.violate("I12", "%s rests in %s", p, b.stream)
 	case domain.Authorized:
-		if b.open && b.arrears == 0 {
+		if b.open && b.arrears == 0 && !p.awaitsClaim() {
 			w.violate("I12", "%s rests in %s, and nothing holds it back", p, b.stream)
 		}
 	case domain.AwaitingSMS:

@@ -21,7 +21,7 @@
 //
 // # What is checked
 //
-// The names I1 to I13 are those of docs/internals/testing.md. An observer
+// The names I1 to I14 are those of docs/internals/testing.md. An observer
 // follows the log as any subscriber does, and a judge holds every event of it
 // against plain sums (judge.go), so that limits, money and order of events hold at
 // every prefix. After each fault: what was acknowledged is there once with its

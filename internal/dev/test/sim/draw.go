@@ -116,6 +116,9 @@ func (w *world) request(s *shop) deed {
 	if p := w.somePayout(s); p != nil && chance(r, 40) {
 		t.Earlier = p.no
 	}
+	if w.hasClaims() && chance(r, 75) {
+		t.Claim, t.Money.Minor = domain.ClaimAccount, 1+t.Money.Minor/8 // small enough to need no code, mostly
+	}
 	return deed{w.actor(s), domain.RequestPayout{PayoutTerms: t}}
 }
 
@@ -163,9 +166,13 @@ func (w *world) onward(s *shop, p *paper) deed {
 			return deed{requester(p), domain.ResendSMS{Payout: p.no}}
 		}
 		return w.confirm(p)
+	case domain.Authorized:
+		if p.awaitsClaim() {
+			return w.contest(s, p)
+		}
 	case domain.Submitted, domain.Unknown:
 		if chance(r, 40) {
-			return deed{byPlatform, w.byHand(p.no, chance(r, 40))}
+			return deed{byPlatform, w.byHand(p, chance(r, 40))}
 		}
 	case domain.Paid:
 		if p.dispute != "" {
@@ -177,7 +184,7 @@ func (w *world) onward(s *shop, p *paper) deed {
 			return deed{byPlatform, c}
 		}
 		if chance(r, 30) {
-			if callback, ok := w.bank.bounce(p.no); ok {
+			if callback, ok := w.bank.bounce(p); ok {
 				return deed{byProcessor, callback}
 			}
 		}
@@ -202,6 +209,9 @@ func (w *world) confirm(p *paper) deed {
 
 // aside is what may be done about a payout at any time, whether it fits or not.
 func (w *world) aside(s *shop, p *paper) deed {
+	if p.claim != nil && chance(w.rng, 50) {
+		return pick(w.rng, w.claimOf(p), deed{byOwner, domain.RevokeClaimLink{Payout: p.no}}, deed{byPlatform, domain.ReissueClaimLink{Payout: p.no}})
+	}
 	return pick(w.rng,
 		deed{requester(p), domain.CancelPayout{Payout: p.no}},
 		deed{byOwner, domain.CancelPayout{Payout: p.no, Why: "a mistake"}},
@@ -344,6 +354,7 @@ func (w *world) act() {
 	if chance(r, 15) {
 		w.read()
 	}
+	w.claimSome()
 	for range pick(r, 1, 1, 1, 2, 3, 8) {
 		s := pick(r, w.cast.shops...)
 		c := w.asked(s, w.next(s))

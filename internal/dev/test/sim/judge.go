@@ -59,6 +59,8 @@ type clerk struct {
 // paper is a payout.
 type paper struct {
 	no, agent, order, customer, reason string
+	payee                              string // the customer, or the account that claimed
+	claim                              *claim // nil unless it needs the customer's account
 	minor, recovered                   int64
 	at                                 time.Time
 	byHand                             bool // a person entered its outcome
@@ -106,7 +108,9 @@ func (j *judge) add(e eventstore.Recorded, body domain.Event, meta domain.Meta) 
 	}
 	b.at = meta.EffectiveAt
 	b.judge(body, meta)
+	b.judgeClaim(body, meta)
 	b.apply(body, meta)
+	b.applyClaim(body)
 	domain.Apply(b.state, body, meta, e.Revision)
 	b.money(e.Revision)
 }

@@ -19,6 +19,9 @@ var before = map[string][]domain.PayoutState{
 	"SMSConfirmed":         {domain.AwaitingSMS},
 	"SMSChallengeLocked":   {domain.AwaitingSMS},
 	"PayoutAuthorized":     {domain.Requested, domain.AwaitingSMS},
+	"ClaimOpened":          {domain.Authorized},
+	"ClaimAccepted":        {domain.Authorized, domain.AwaitingApproval},
+	"TransferRejected":     {domain.Submitted, domain.Unknown},
 	"PayoutHeldBack":       {domain.Authorized},
 	"PayoutSubmitted":      {domain.Authorized},
 	"PayoutOutcomeUnknown": {domain.Submitted},
@@ -41,6 +44,9 @@ func (b *books) payout(no string, e domain.Event) *paper {
 	states, ok := before[domain.TypeName(e)]
 	if paid, is := e.(domain.PayoutPaid); is && paid.After != "" {
 		states = []domain.PayoutState{paid.After}
+	}
+	if _, is := e.(domain.ApprovalRequested); is && p.claim != nil && p.claim.bound {
+		states = []domain.PayoutState{domain.Authorized}
 	}
 	if ok && !slices.Contains(states, p.state) {
 		b.violate("I6", "%s of payout %s, which is %s", domain.TypeName(e), no, p.state)
@@ -98,8 +104,8 @@ func (b *books) judge(e domain.Event, meta domain.Meta) {
 		if !b.open || b.arrears > 0 {
 			b.violate("I5", "payout %s is submitted; service open: %v, arrears %d", e.Payout, b.open, b.arrears)
 		}
-		if e.Reference != e.Payout || e.Money.Minor != p.minor || e.Payee != p.customer {
-			b.violate("I3", "payout %s of %d to %s is submitted as %s of %s to %s", e.Payout, p.minor, p.customer, e.Reference, e.Money, e.Payee)
+		if e.Reference != p.reference() || e.Money.Minor != p.minor || e.Payee != p.payee || p.awaitsClaim() {
+			b.violate("I3", "payout %s of %d to %s is submitted as %s of %s to %s", e.Payout, p.minor, p.payee, e.Reference, e.Money, e.Payee)
 		}
 	case domain.PayoutExpired:
 		if p := b.payout(e.Payout, e); meta.EffectiveAt.Before(p.at.Add(time.Minute)) {
@@ -194,7 +200,10 @@ func (b *books) applyPayout(e domain.Event, meta domain.Meta) {
 			at: meta.EffectiveAt, exempt: e.Confirm == domain.ConfirmExempt, state: domain.Requested,
 		}
 		if e.Customer != nil {
-			p.customer = e.Customer.Pseudonym
+			p.customer, p.payee = e.Customer.Pseudonym, e.Customer.Pseudonym
+		}
+		if e.Claim == domain.ClaimAccount {
+			p.claim = &claim{transfer: 1, payees: map[string]string{}}
 		}
 		b.papers, b.byNo[p.no] = append(b.papers, p), p
 		b.list(p)

@@ -69,7 +69,7 @@ func (p *process) open(ctx context.Context, e Env, s settings, codes *sms.Codes)
 			},
 			Rails: func(o *rails.Options) {
 				o.Ledger, o.Store = gatedLedger{o.Ledger.(*ledger.Ledger), e.Net, "rails"}, readStore{o.Store.(*segment.Log), e.Net, "rails"}
-				o.Later = nil // the gate is in Do
+				o.Later, o.Claimed = nil, nil // the gate is in Do, and there is one rail
 				o.Rail, o.Workers, o.CallTimeout, o.AskFirst, o.AskMax, o.Log = rail, s.RailWorkers, s.CallTimeout, s.AskFirst, s.AskMax, e.Log
 			},
 		},

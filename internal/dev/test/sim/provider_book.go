@@ -77,12 +77,13 @@ func (b *bank) movements(e sandbox.Entry) (out, back []string) {
 }
 
 // bounce has a payment come back, and is the callback that says so.
-func (b *bank) bounce(no string) (domain.Command, bool) {
+func (b *bank) bounce(p *paper) (domain.Command, bool) {
+	no := p.reference()
 	if res, err := b.Bank.Query(context.Background(), no); err != nil || res.State != rails.Paid {
 		return nil, false
 	}
 	b.bounced.Store(no, true)
-	return domain.RecordReturned{Payout: no, RailID: "first " + no, Code: "ACCOUNT_CLOSED"}, true
+	return domain.RecordReturned{Payout: p.no, Transfer: p.transfer(), RailID: "first " + no, Code: "ACCOUNT_CLOSED"}, true
 }
 
 func (b *bank) entries() map[string]sandbox.Entry {
@@ -106,9 +107,10 @@ func (w *world) statementOf(s *shop, skip func() bool) domain.ImportStatement {
 	book, ours := w.bank.entries(), w.observer.judge.shops[domain.MerchantStream(s.id)]
 	for _, no := range slices.Sorted(maps.Keys(book)) {
 		e := book[no]
+		payout, _ := domain.ParseReference(no)
 		// A statement names no account, so only a query can show that it is another one. That
 		// comes within minutes, and a statement the next day.
-		if e.Merchant != s.id || skip() || w.bank.mishap(no, e.Payee) == otherAccount && !ours.hasBreak(no) {
+		if e.Merchant != s.id || skip() || w.bank.mishap(no, e.Payee) == otherAccount && !ours.hasBreak(payout) {
 			continue
 		}
 		out, back := w.bank.movements(e)
@@ -131,8 +133,8 @@ const guess = "a guess"
 
 // byHand is an outcome that the platform enters, right or wrong. Like the API it asks the provider
 // first, and cancels for a failure; the command then takes its time to arrive.
-func (w *world) byHand(no string, paid bool) domain.Command {
-	ctx := context.Background()
+func (w *world) byHand(p *paper, paid bool) domain.Command {
+	ctx, no := context.Background(), p.reference()
 	if !paid {
 		_ = w.bank.Cancel(ctx, no) // refused unless a customer is waited for
 	}
@@ -142,9 +144,9 @@ func (w *world) byHand(no string, paid bool) domain.Command {
 	}
 	w.count(func(s *Stats) { s.ManualOutcomes++ })
 	if payee, ok := w.bank.payees.Load(no); paid && !(ok && w.bank.mishap(no, payee.(string)) == otherAccount) {
-		return domain.RecordPaid{Payout: no, Evidence: guess, Provider: provider}
+		return domain.RecordPaid{Payout: p.no, Transfer: p.transfer(), Evidence: guess, Provider: provider}
 	}
-	return domain.RecordFailed{Payout: no, Code: "BY_HAND", Evidence: guess, Provider: provider}
+	return domain.RecordFailed{Payout: p.no, Transfer: p.transfer(), Code: "BY_HAND", Evidence: guess, Provider: provider}
 }
 
 // closeBooks is what the platform does at the end: it resolves the payouts whose record differs,
@@ -163,8 +165,8 @@ func (w *world) closeBooks() {
 			w.caughtUp()
 		}
 		for _, p := range b.papers {
-			if p.state == domain.Unknown && w.bank.mishap(p.no, p.customer) == otherAccount {
-				give("resolve "+p.no, w.byHand(p.no, false))
+			if p.state == domain.Unknown && w.bank.mishap(p.reference(), p.payee) == otherAccount {
+				give("resolve "+p.no, w.byHand(p, false))
 			}
 		}
 		for range 2 {
@@ -185,10 +187,12 @@ func (w *world) checkMoney() {
 	for _, b := range w.observer.judge.inOrder() {
 		for _, p := range b.papers {
 			gone, received := 0, 0
-			if e, ok := book[p.no]; ok {
-				out, back := w.bank.movements(e)
-				if gone = len(out) - len(back); e.State == "paid" && w.bank.mishap(p.no, e.Payee) != otherAccount {
-					received = gone
+			for _, reference := range p.references() {
+				if e, ok := book[reference]; ok {
+					out, back := w.bank.movements(e)
+					if gone += len(out) - len(back); e.State == "paid" && w.bank.mishap(reference, e.Payee) != otherAccount {
+						received += len(out) - len(back)
+					}
 				}
 			}
 			want := 0

@@ -35,7 +35,7 @@ func (b *bank) fate(reference string) fate {
 	r := source(b.w.seed, "fate of "+reference)
 	f := fate{late: chance(r, 50), paid: chance(r, 70), settle: between(r, time.Second, 2*time.Minute)}
 	switch n := r.IntN(100); {
-	case n < 45:
+	case n < 45 && !(n >= 15 && b.w.hasClaims()): // customers mistype their accounts
 	case n < 55:
 		f.fault = sandbox.Fault{Kind: sandbox.Fail, Code: "PAYEE_ACCOUNT_CLOSED", Why: "the account is closed"}
 	case n < 65:
@@ -151,20 +151,21 @@ func (b *bank) callBack(p rails.Payment, n int) {
 		return // the bank is down, and so are its callbacks
 	}
 	var commands []domain.Command
+	no, transfer := domain.ParseReference(p.Reference)
 	differs, is := rails.Mismatch(line{bank: b}, p, b.withRecord(p.Reference, res))
 	switch m := b.mishap(p.Reference, p.Payee); {
 	case is:
 		commands = append(commands, differs)
 	case res.State == rails.Failed:
-		commands = append(commands, domain.RecordFailed{Payout: p.Reference, Code: res.Code, Why: res.Why})
+		commands = append(commands, domain.RecordFailed{Payout: no, Transfer: transfer, Code: res.Code, Why: res.Why, Correctable: res.Correctable()})
 	case res.State != rails.Paid:
 	case n > 0 && (m == paidTwice || m == paidTwiceOneBack):
-		commands = append(commands, domain.RecordPaid{Payout: p.Reference, RailID: res.RailID}, domain.RecordPaid{Payout: p.Reference, RailID: "second " + p.Reference})
+		commands = append(commands, domain.RecordPaid{Payout: no, Transfer: transfer, RailID: res.RailID}, domain.RecordPaid{Payout: no, Transfer: transfer, RailID: "second " + p.Reference})
 		if m == paidTwiceOneBack {
-			commands = append(commands, domain.RecordReturned{Payout: p.Reference, RailID: "second " + p.Reference})
+			commands = append(commands, domain.RecordReturned{Payout: no, Transfer: transfer, RailID: "second " + p.Reference})
 		}
 	default:
-		commands = append(commands, domain.RecordPaid{Payout: p.Reference, RailID: res.RailID})
+		commands = append(commands, domain.RecordPaid{Payout: no, Transfer: transfer, RailID: res.RailID})
 	}
 	for i, c := range commands { // each may be lost, or overtake the one before
 		b.w.count(func(s *Stats) { s.Callbacks++ })

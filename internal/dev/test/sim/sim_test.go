@@ -59,7 +59,8 @@ func TestSeeds(t *testing.T) {
 	}
 	t.Logf("tried: %v", all)
 	if count >= sliceSeeds && (all.Kills == 0 || all.PowerLosses == 0 || all.SyncErrors == 0 || all.Corruptions == 0 || all.Payments == 0 || all.Repeated == 0 ||
-		all.WorkerCalls == 0 || all.WorkerKills == 0 || all.ManualOutcomes == 0 || all.DifferencesNamed == 0 ||
+		all.WorkerCalls == 0 || all.WorkerKills == 0 || all.Claims == 0 || all.ClaimsRefused == 0 || all.RejectedAccounts == 0 ||
+		all.ManualOutcomes == 0 || all.DifferencesNamed == 0 ||
 		all.RollbacksUnderNode == 0 || all.RollbacksInPayout == 0 || all.RollbacksWhileStopped == 0 || all.Restores == 0) {
 		t.Errorf("the seeds do not try what they are for: %v", all)
 	}

@@ -24,6 +24,7 @@ type Stats struct {
 	CorruptionsHarmless, CorruptionsRepaired, OldCopies int
 	Reads, ReadsLate, Checks, Checkpoints               int
 	ManualOutcomes, DifferencesNamed                    int
+	Claims, ClaimsRefused, RejectedAccounts             int
 	Lost, FalseRefusals                                 int
 	RollbacksUnderNode, RollbacksInPayout               int
 	RollbacksWhileStopped, Restores                     int

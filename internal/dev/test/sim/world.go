@@ -149,6 +149,9 @@ func newWorld(seed uint64) (*world, error) {
 	if w.cast, err = newCast(w); err != nil {
 		return nil, err
 	}
+	if w.hasClaims() {
+		w.cast.claimHours = 1
+	}
 	w.ahead = w.cast.begin.Sub(w.began)
 	return w, nil
 }
