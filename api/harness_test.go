@@ -183,7 +183,8 @@ func openWorld(t testing.TB, several bool, change func(*Options)) *world {
 		Past:   ledger.NewPast(w.store, fs, "/past"),
 		Ledger: w.ledger, Store: w.store, Views: w.views, Runner: w.runner, Vault: w.vault, Orders: table, Tokens: testTokens{},
 		NextSend: sender.NextSend, SendVerdict: sender.SendVerdict,
-		Version: "test", Log: slog.New(slog.NewJSONHandler(w.log, &slog.HandlerOptions{Level: slog.LevelDebug})),
+		ClaimURL: testClaimURL,
+		Version:  "test", Log: slog.New(slog.NewJSONHandler(w.log, &slog.HandlerOptions{Level: slog.LevelDebug})),
 	}
 	w.addUsers(&o)
 	w.options = o

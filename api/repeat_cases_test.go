@@ -127,6 +127,13 @@ var repeatCases = map[string]func(w *world) write{
 	"resend-payouts": func(w *world) write {
 		return write{asAgent, m1 + "/payouts:resend", types.PayoutsCode{Payouts: []string{w.unsentCode()}}, nil}
 	},
+	"revoke-claim-link": func(w *world) write {
+		at := m1 + "/payouts/" + w.unclaimed(false)
+		return write{asAgent, at + ":revoke-link", nil, w.then(asAgent, "POST", at+":reissue-link", nil)}
+	},
+	"reissue-claim-link": func(w *world) write {
+		return write{asAgent, m1 + "/payouts/" + w.unclaimed(false) + ":reissue-link", nil, nil}
+	},
 	"cancel-payout": func(w *world) write {
 		return write{asAgent, m1 + "/payouts/" + w.newPayout("o1", "1.00") + ":cancel", nil, nil}
 	},

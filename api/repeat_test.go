@@ -46,6 +46,7 @@ var notRepeatable = map[string]string{
 	"change-webhook":            "webhooks are outside the log",
 	"remove-webhook":            "webhooks are outside the log",
 	"replay-webhook":            "webhooks are outside the log",
+	"show-claim-link":           "a link is never stored, and a repeat withholds one that no longer works",
 	"cancel-at-rail":            "it acts on the rail's book, which knows a payment by its reference",
 	"settle-at-rail":            "it acts on the demo rail's book",
 	"order-rail-fault":          "it acts on the demo rail's book",

@@ -68,6 +68,7 @@ func TestOperations(t *testing.T) {
 	factor(ctx, t, boss, as, market.Merchant("m1"))
 	logins(ctx, t, as)
 	lostPayouts(ctx, t, market)
+	claimLinks(ctx, t, market.Merchant("m1"), boss)
 
 	document := w.server.OpenAPI()
 	for path, item := range document.Paths {
