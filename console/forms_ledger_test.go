@@ -19,6 +19,7 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
+	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/rails/sandbox"
 )
 
@@ -26,6 +27,7 @@ import (
 // the console's commands and can refuse them.
 type formSite struct {
 	*site
+	ledger   *ledger.Ledger
 	commands atomic.Int64
 	refusal  atomic.Pointer[types.Problem] // nil lets commands through
 	payouts  []string                      // in the order of their creation
@@ -68,6 +70,7 @@ var ledgerStates = []ledgerState{
 		s.openShop()
 		s.must(s.owner().SuspendService(s.t.Context(), "holiday"))
 	}},
+	{"claim", (*formSite).awaitClaim},
 	{"busy", (*formSite).makeBusy},
 	{"logins", (*formSite).addLogins},
 	{"second factor", func(s *formSite) {
@@ -109,7 +112,10 @@ func newFormSite(t *testing.T, state ledgerState) *formSite {
 	t.Helper()
 	s := &formSite{}
 	// The API cannot reach the rail, so no provider contradicts an outcome that is entered by hand.
-	s.site = newSiteWith(t, func(o *api.Options) { o.Upkeep.DemoRail = nil; withProviders(o, &fakeMessaging{}) }, func(o *Options) { o.API = s.intercept(o.API) })
+	s.site = newSiteWith(t, func(o *api.Options) {
+		o.Upkeep.DemoRail, o.ClaimURL, s.ledger = nil, testClaimURL, o.Ledger
+		withProviders(o, &fakeMessaging{})
+	}, func(o *Options) { o.API = s.intercept(o.API) })
 	files, _ := markedTemplates(t)
 	for _, c := range s.consoles {
 		var err error

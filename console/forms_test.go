@@ -31,6 +31,7 @@ var (
 		"/upload/orders forbid",
 		// These move no money and can be undone or repeated.
 		"/pay/{payout} resend", "/several/{batch} resend", "/records/{payout} dispute", "/exports csv", "/exports xlsx", "/exports hledger",
+		"/records/{payout}/link show", "/records/{payout}/link revoke", "/records/{payout}/link reissue",
 		"/team add", "/team exempt", "/team phone", "/team/{agent} grant", "/team/{agent} quota", "/team/{agent} enable", "/team/{agent} disable", "/team/{agent} phone",
 		"/login ", "/logout ", "/join ", "/roles switch", "/account password", "/account confirm", "/account end", "/team invite", "/team/{agent} invite",
 		"/platform/people invite", "/platform/people renew", "/platform/people reset", "/platform/tokens issue",

@@ -48,6 +48,7 @@ func table() []page {
 		orderUploadPage,
 		recordsPage,
 		replayPage,
+		claimLinkPage,
 		recordPage, // before paymentPage, which shows payouts as well
 		paymentPage,
 		severalPage,

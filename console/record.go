@@ -38,6 +38,7 @@ type recordView struct {
 	Steps         []storyStep
 	Dispute       string  // the open one
 	Due           *moment // to answer it
+	ClaimUntil    *moment // it waits for the customer's account
 	Disputed      bool    // somebody may say that it was wrong
 	Settle        bool    // somebody may say how the dispute ended
 	Tell          bool    // somebody may tell what became of it
@@ -93,6 +94,7 @@ func showRecord(v *visit) (any, error) {
 			view.Dispute = ""
 		}
 	}
+	view.ClaimUntil = v.claimDeadline(&p)
 	view.next(v)
 	return view, nil
 }
@@ -157,11 +159,11 @@ func (v *visit) step(e *types.Event, about *types.Payout) (storyStep, domain.Eve
 		failed, step.Tone = event.Excess, "wait"
 	case domain.PayoutHeldBack:
 		failed, step.Tone = event.Failures, "wait"
-	case domain.PayeeAsked:
+	case domain.PayeeAsked, domain.ClaimOpened:
 		step.Tone = "wait"
 	case domain.PayoutPaid:
 		step.Tone = "good"
-	case domain.PayoutFailed, domain.PayoutOutcomeUnknown, domain.SMSSendFailed, domain.SMSNotDelivered, domain.SMSChallengeLocked, domain.DisputeOpened:
+	case domain.PayoutFailed, domain.TransferRejected, domain.PayoutOutcomeUnknown, domain.SMSSendFailed, domain.SMSNotDelivered, domain.SMSChallengeLocked, domain.DisputeOpened:
 		step.Tone = "bad"
 	}
 	for _, f := range failed {

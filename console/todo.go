@@ -110,7 +110,9 @@ func (v *visit) taskRow(t types.Task) taskRow {
 	case "refund":
 		row.Href, row.Why = Root+"/orders/"+escape(t.OrderNo), v.say("todo.refund.why")
 	case "unknown", "dispute":
-		row.Tone = "bad"
+		if row.Tone = "bad"; t.OpenedBy != "" {
+			row.Why = v.say("todo.dispute.by", "who", v.who(t.OpenedBy))
+		}
 	case "arrears", "owed", "low_balance":
 		row.Href, row.Tone = Root+"/wallet", "bad"
 	}

@@ -27,6 +27,7 @@ var examples = map[string][]string{
 		"amends payouts show P2V7K9M4X1QRT8WY6ZJ3N",
 		"amends payouts show 10001",
 	},
+	"payouts link":  {"amends payouts link P2V7K9M4X1QRT8WY6ZJ3N", "amends payouts link P2V7K9M4X1QRT8WY6ZJ3N --reissue --why 'sent to the wrong customer'"},
 	"payouts watch": {"amends payouts watch P2V7K9M4X1QRT8WY6ZJ3N --timeout 2m"},
 	"payouts import": {
 		"amends payouts import payouts.csv --dry-run",

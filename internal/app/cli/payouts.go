@@ -145,6 +145,6 @@ func (a *app) payoutsCommand() *cobra.Command {
 		}
 		return a.Dial(cmd.Context(), call.Needs{Views: []string{records.Name}}, func(ctx context.Context, s *call.Session) error { return showPayouts(ctx, s, *payout) })
 	}
-	cmd.AddCommand(ls, show)
+	cmd.AddCommand(ls, show, a.claimLinkCommand())
 	return cmd
 }

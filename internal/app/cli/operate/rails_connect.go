@@ -25,6 +25,7 @@ func (a *App) connections() (string, error) {
 func (a *App) RailsAdd() *cobra.Command {
 	var settings, merchants []string
 	var name string
+	var claimsOnly bool
 	const about = "Add a live payment rail. The settings are saved to a file in the data directory; restart a running\n" +
 		"server to apply them. A value of file:PATH or env:NAME is read from that file or environment\n" +
 		"variable. Secrets (*) must use one of these forms.\n\n" +
@@ -38,8 +39,9 @@ func (a *App) RailsAdd() *cobra.Command {
 	f.StringArrayVar(&settings, "set", nil, "provider setting as `name=value` (repeatable)")
 	f.StringArrayVar(&merchants, "for", nil, "use the rail only for this `merchant` (repeatable)")
 	f.StringVar(&name, "name", "", "rail `name` recorded in events; required for a second rail of the same kind")
+	f.BoolVar(&claimsOnly, "claims-only", false, "pay only customers who choose this rail on the claim page, beside the merchant's other rail")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		return a.connect(cmd.Context(), connection.Connection{Name: name, Kind: args[0], Merchants: merchants}, settings, connecting{
+		return a.connect(cmd.Context(), connection.Connection{Name: name, Kind: args[0], Merchants: merchants, ClaimsOnly: claimsOnly}, settings, connecting{
 			kinds: connection.Kinds, try: "rails test NAME",
 			open:  (*connection.Connection).CheckRail,
 			after: func(h node.Home) { a.railAdded(cmd.Context(), h, cmp.Or(name, args[0]), merchants) },
