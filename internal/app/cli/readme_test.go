@@ -88,6 +88,7 @@ func TestReadmePage(t *testing.T) {
 	if out := paste(append(lines[:1:1], lines[last:]...)...); !strings.Contains(out, code[1]) || !strings.Contains(out, "paid") {
 		t.Errorf("it is not paid:\n%s", out)
 	}
+	t.Run("customer", s.playCustomer)
 	t.Run("inbox", s.inboxIsLocal)
 	t.Run("twice", func(t *testing.T) {
 		cmd := exec.Command(binary, "demo")

@@ -87,6 +87,14 @@ func placeOrders(ctx context.Context, h node.Home, m *node.Node) (err error) {
 	if err != nil {
 		return err
 	}
+	var paid []vault.Paid // with an account on the order, a payout does not wait for a claim
+	for i, account := range accounts {
+		paid = append(paid, vault.Paid{Customer: customers[i].Pseudonym, Account: "alipay:" + account + ", Bea Li"})
+	}
+	payees, err := m.Vault.IssuePayees(ctx, paid...)
+	if err != nil {
+		return err
+	}
 	table, err := h.OpenOrders(ctx, m.Store)
 	if err != nil {
 		return err
@@ -96,7 +104,7 @@ func placeOrders(ctx context.Context, h node.Home, m *node.Node) (err error) {
 	var facts []domain.OrderFacts
 	for i := range Orders {
 		facts = append(facts, domain.OrderFacts{
-			ID: Order(i + 1), State: "completed", Customer: customers[i].Pseudonym, PlacedAt: placed,
+			ID: Order(i + 1), State: "completed", Customer: customers[i].Pseudonym, Payee: payees[i], PlacedAt: placed,
 			Total: domain.Money{Minor: 80_00, Currency: currency}, Refunded: domain.Money{Currency: currency},
 		})
 	}

@@ -27,10 +27,10 @@ func (a *App) openDemo(ctx context.Context, listen string) error {
 		}
 	}
 	o := a.serving()
-	o.Listen, o.NextPort = listen, true
+	o.Listen, o.NextPort, o.ClaimsAtListener = listen, true, true
 	o.Front = func(s *server.Service, api http.Handler) (http.Handler, error) {
 		pages, err := withConsole(api, a.Settings.File.Logins, demo.Pages(h, s.Node))
-		return demo.WithInbox(s.Node, pages), err
+		return demo.WithCustomer(s.Node, s.Orders, demo.WithInbox(s.Node, pages)), err
 	}
 	o.Tell = func(ctx context.Context, s *server.Service) error {
 		n, err := demo.NextOrder(ctx, s.Node)
@@ -68,6 +68,8 @@ func (a *App) tellService(h node.Home, address, wanted string, order int) {
 	say("  %s%s/demo?as=agent\n", address, console.Root)
 	say("%s\n", paint.Bold("Or as its owner: four weeks of sample history, an approval, a break and a dispute"))
 	say("  %s%s/demo?as=owner\n", address, console.Root)
+	say("%s\n", paint.Bold("Or be the customer: claim a payout and read its receipt"))
+	say("  %s%s\n", address, demo.CustomerPath)
 	say("Press Ctrl-C to stop.")
 }
 

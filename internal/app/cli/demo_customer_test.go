@@ -1,0 +1,48 @@
+package cli
+
+import (
+	"fmt"
+	"io"
+	"net/http"
+	"net/url"
+	"strings"
+	"testing"
+
+	"github.com/amends-ledger/amends/internal/app/demo"
+	"github.com/amends-ledger/amends/internal/dev/test/poll"
+)
+
+// playCustomer follows the address that the demo prints for the customer, and claims the payout.
+func (s *running) playCustomer(t *testing.T) {
+	if !strings.Contains(s.out.String(), s.url+demo.CustomerPath) {
+		t.Fatal("the demo does not print the customer's address")
+	}
+	read := func(response *http.Response, err error) (address, page string) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer response.Body.Close()
+		body, err := io.ReadAll(response.Body)
+		if err != nil || response.StatusCode != http.StatusOK {
+			t.Fatalf("status %d, %v: %s", response.StatusCode, err, body)
+		}
+		return response.Request.URL.String(), string(body)
+	}
+	link, page := read(http.Get(s.url + demo.CustomerPath))
+	if again, _ := read(http.Get(s.url + demo.CustomerPath)); again != link || !strings.Contains(page, `name="kind" value="sandbox"`) {
+		t.Fatalf("want the same link twice, with the sandbox's button:\n%s", page)
+	}
+	read(http.PostForm(link, url.Values{"do": {"claim"}, "rail": {"sandbox"}, "kind": {"sandbox"}}))
+	poll.For(t, func() error { // a rate-limited response is retried like any other
+		response, err := http.Get(link)
+		if err != nil {
+			return err
+		}
+		defer response.Body.Close()
+		if body, _ := io.ReadAll(response.Body); !strings.Contains(string(body), `data-state="paid"`) {
+			return fmt.Errorf("not paid: %s", body)
+		}
+		return nil
+	})
+}
