@@ -17,7 +17,7 @@ import (
 
 // Dispatch must be the first call of TestMain. It does not return in a process that a test started.
 func Dispatch() {
-	if os.Args[0] == program {
+	if os.Getenv(asProgram) != "" {
 		os.Exit(cli.Main(""))
 	}
 	natstest.Serve()

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -16,6 +17,10 @@ import (
 
 // program is the name under which the test binary is amends.
 const program = "amends"
+
+// asProgram is the environment variable that makes the test binary amends. Unlike the name, it also
+// reaches the commands that the service starts, which would otherwise run all tests again.
+const asProgram = "ACCEPTANCE_RUNS_AMENDS"
 
 // hangTimeout ends a wait that would never end. It says nothing about speed.
 const hangTimeout = 5 * time.Minute
@@ -53,7 +58,7 @@ func (in *installation) command(ctx context.Context, args ...string) *exec.Cmd {
 	in.must(err)
 	cmd := exec.CommandContext(ctx, self, args...)
 	cmd.Args[0], cmd.Dir = program, in.dir
-	cmd.Env = []string{"HOME=" + in.dir, "TMPDIR=" + in.dir, "AMENDS_HOME=" + in.home, "AMENDS_LANG=en"}
+	cmd.Env = []string{"HOME=" + in.dir, "TMPDIR=" + in.dir, "AMENDS_HOME=" + in.home, "AMENDS_LANG=en", asProgram + "=1"}
 	for _, name := range []string{"SSL_CERT_FILE", "SSL_CERT_DIR"} {
 		cmd.Env = append(cmd.Env, name+"="+os.Getenv(name))
 	}
@@ -123,10 +128,16 @@ func (s *service) Write(p []byte) (int, error) {
 // serve starts the service and waits until it answers requests.
 func (in *installation) serve(args ...string) *service {
 	in.t.Helper()
+	return in.serveTo(nil, args...)
+}
+
+// serveTo is serve with a destination for the standard output.
+func (in *installation) serveTo(stdout io.Writer, args ...string) *service {
+	in.t.Helper()
 	serving := make(chan string, 1)
 	s := &service{t: in.t, ended: make(chan struct{}), serving: serving}
 	s.cmd = in.command(in.t.Context(), append([]string{"serve", "--listen", "127.0.0.1:0"}, args...)...)
-	s.cmd.Stderr = s
+	s.cmd.Stdout, s.cmd.Stderr = stdout, s
 	in.must(s.cmd.Start())
 	go func() {
 		defer close(s.ended)

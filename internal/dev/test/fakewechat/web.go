@@ -35,6 +35,8 @@ type ServiceAccount struct {
 	// Requests is everything that WeChat has received on these endpoints.
 	Requests []string
 	Tickets  int // how often one was issued
+	// LastRedirect is the callback address, with its code, that a browser was last sent to.
+	LastRedirect string
 
 	codes         map[string]*grant
 	token, ticket string
@@ -98,6 +100,7 @@ func (f *Server) authorize(w http.ResponseWriter, r *http.Request) {
 		query.Set("code", code)
 		query.Set("state", r.FormValue("state"))
 		back.RawQuery = query.Encode()
+		f.Web.LastRedirect = back.String()
 		http.Redirect(w, r, back.String(), http.StatusFound)
 	}
 }
