@@ -80,7 +80,9 @@ func showPlatform(v *visit) (any, error) {
 	}
 	view.Pager = v.newPager(list.Next)
 	if view.Register {
-		view.Policies, err = v.policyNames()
+		if view.Policies, err = v.policyNames(); len(view.Policies) == 0 { // a merchant may be registered before its policy is published
+			view.Policies = []string{firstPolicy}
+		}
 	}
 	return view, err
 }
