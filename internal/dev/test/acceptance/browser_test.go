@@ -2,6 +2,8 @@ package acceptance
 
 import (
 	"fmt"
+	"io"
+	"log"
 	"net/http"
 	"net/http/httputil"
 	"net/url"
@@ -42,7 +44,9 @@ func TestShopRunsFromTheBrowserOnThreeNodes(t *testing.T) {
 	for _, n := range nodes {
 		address, err := url.Parse(n.url)
 		first.must(err)
-		backends = append(backends, httputil.NewSingleHostReverseProxy(address))
+		backend := httputil.NewSingleHostReverseProxy(address)
+		backend.ErrorLog = log.New(io.Discard, "", 0) // browsers leave their live feeds in mid-response
+		backends = append(backends, backend)
 	}
 	proxy := roundrobin.Serve(t, backends...)
 	t.Cleanup(proxy.Close)
