@@ -63,6 +63,7 @@ var ledgerStates = []ledgerState{
 	{"arrears", func(s *formSite) {
 		s.openShop()
 		s.must(s.owner().DisableQuota(s.t.Context(), "amy"))
+		s.must(s.platform().SetOrderUploads(s.t.Context(), true))
 		s.addAdministrator()
 		s.must(s.platform().RecordArrears(s.t.Context(), types.Movement{Money: apitest.CNY("5.00"), Reference: "bill-1"}))
 	}},
