@@ -80,6 +80,10 @@ func (s *Server) removeAgent(ctx context.Context, c *call, in *struct {
 }
 
 func (s *Server) changePhone(ctx context.Context, c *call, in *ChangeInput[types.Phone]) (*written[types.Changed], error) {
+	phone, err := s.phone(ctx, c, "phone", &in.Body.Phone)
+	if err != nil {
+		return nil, err
+	}
 	var owner string
 	if err := s.o.Ledger.View(ctx, c.merchant, func(m *domain.Merchant) { owner = m.Owner.ID }); err != nil {
 		return nil, err
@@ -93,10 +97,6 @@ func (s *Server) changePhone(ctx context.Context, c *call, in *ChangeInput[types
 		if err := s.verifyOwner(ctx, c, in.Body.Verification); err != nil {
 			return nil, err
 		}
-	}
-	phone, err := s.phone(ctx, c, "phone", &in.Body.Phone)
-	if err != nil {
-		return nil, err
 	}
 	command := domain.ChangePhone{Account: g.Account, Phone: phone}
 	return s.changeEndingAccess(ctx, c, in.Key, command, domain.PhoneChanged{}, func(d *users.Directory) error { return d.Revoke(ctx, g) })

@@ -4,11 +4,13 @@ import (
 	"context"
 	"errors"
 	"net/http"
+	"slices"
 
 	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/amends-ledger/amends/api/access"
 	"github.com/amends-ledger/amends/api/internal/users"
+	"github.com/amends-ledger/amends/api/totp"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
@@ -24,7 +26,7 @@ func (s *Server) memberRoutes() {
 	const ofMerchant, ofPlatform = "/v1/merchants/{merchant}/members", "/v1/members"
 	const inviting = "The link is returned only once, is valid for 72 hours and replaces any earlier one. Whoever accepts it gets the role, and a login that had it loses it. " +
 		"So a new link also replaces a forgotten password."
-	const removing = "Revokes the role's tokens and sessions, and the links that were issued for it or by it. A login without roles is deleted."
+	const removing = "Revokes the role's tokens and sessions, and the links that were issued for it or by it. A login without roles is deleted, and so is a removed owner's second factor."
 	op := func(id, method, path string, status int, summary, description string) huma.Operation {
 		return huma.Operation{
 			OperationID: id, Method: method, Path: path, DefaultStatus: status, Summary: summary, Description: description, Tags: []string{"users"}, Errors: userErrors(),
@@ -118,10 +120,22 @@ func (s *Server) removeMember(ctx context.Context, c *call, d *users.Directory, 
 	if err := mayManage(c, g.Role); err != nil {
 		return err
 	}
+	members, err := d.Members(c.merchant)
+	if err != nil {
+		return err
+	}
 	if err := d.Remove(ctx, g, c.owned); err != nil {
 		return err
 	}
 	s.logAccess(ctx, c, "member removed", g)
+	hadLogin := slices.ContainsFunc(members, func(m users.Member) bool { return m.Grant == g && m.User != "" })
+	if g.Role != domain.RoleOwner || !hadLogin || s.directory.factors == nil {
+		return nil
+	}
+	// The authenticator app leaves with the person, and would lock the next owner out.
+	if err := s.directory.factors.Remove(ctx, totp.Account{Merchant: g.Merchant, Owner: g.Account}); !errors.Is(err, totp.ErrNotEnrolled) {
+		return err
+	}
 	return nil
 }
 

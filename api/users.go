@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"net/http"
@@ -11,6 +12,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/identity"
 	"github.com/amends-ledger/amends/api/internal/users"
+	"github.com/amends-ledger/amends/api/totp"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 )
@@ -23,6 +25,8 @@ type UserStores struct {
 	Users identity.Keeper
 	// Attempts has the counts of failed logins.
 	Attempts identity.Keeper
+	// Factors has the second factor that is removed with an owner's login. Default Options.Factors.
+	Factors *totp.Guard
 }
 
 // InspectUsers validates the content of UserStores.Users and returns its number of logins.
@@ -30,8 +34,9 @@ func InspectUsers(content []byte) (int, error) { return users.Inspect(content) }
 
 // lazyUsers opens the directory on first use, since most commands of the CLI never need it.
 type lazyUsers struct {
-	mu     sync.Mutex
-	opened atomic.Pointer[users.Directory]
+	mu      sync.Mutex
+	opened  atomic.Pointer[users.Directory]
+	factors *totp.Guard // set before opened
 }
 
 func (s *Server) users(ctx context.Context) (*users.Directory, error) {
@@ -48,6 +53,7 @@ func (s *Server) users(ctx context.Context) (*users.Directory, error) {
 		if err != nil {
 			return nil, err
 		}
+		s.directory.factors = cmp.Or(stores.Factors, s.o.Factors)
 		s.directory.opened.Store(users.New(stores.Ring, stores.Users, stores.Attempts, s.o.Clock))
 	}
 	return s.directory.opened.Load(), nil

@@ -40,7 +40,7 @@ func (w *world) addUsers(o *Options) {
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	stores, plainStepUp := UserStores{ring, safefile.New(w.fs, "/users.json"), safefile.New(w.fs, "/attempts.json")}, o.StepUp
+	stores, plainStepUp := UserStores{Ring: ring, Users: safefile.New(w.fs, "/users.json"), Attempts: safefile.New(w.fs, "/attempts.json")}, o.StepUp
 	o.Tokens, o.Users = signedOrPlain{signed}, func(context.Context) (UserStores, error) { return stores, nil }
 	o.StepUp = func(p identity.Principal) (string, time.Time, error) {
 		if p.TokenID != "" {
@@ -200,6 +200,12 @@ func TestChangingTheOwnersPhone(t *testing.T) {
 	w.want(w.send(session, "POST", m1+"/second-factor:step-up", types.SecondFactorCode{Code: totp.Code(secret, time.Now().Add(totp.Step))}), 200, &stepped)
 	w.want(change(stepped.Token, "+8613600136000", nil), 200, nil)
 	w.tokensAre(401, session, stepped.Token)
+
+	var factor types.SecondFactor
+	w.want(w.send(asPlatform, "DELETE", m1+"/members/owner/boss", nil), 204, nil)
+	if w.want(w.send(asOwner, "GET", m1+"/second-factor", nil), 200, &factor); factor.Enrolled {
+		t.Error("the next owner inherits the authenticator app")
+	}
 }
 
 func TestRevokedTokenLosesItsFeed(t *testing.T) {

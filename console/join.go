@@ -16,6 +16,7 @@ type joinView struct {
 	types.Invitation
 	Name                     string
 	NameError, PasswordError string
+	NameHelp, PasswordHelp   string // shown where there is no error
 }
 
 // join shows the form of a link. Only its POST uses the link up, because chat apps and mail
@@ -64,6 +65,12 @@ func (c *Console) join(w http.ResponseWriter, r *http.Request) {
 		view.NameError = say(lang, "join.name.wrong")
 	default:
 		s.Problem = (&visit{lang: lang}).problem(err)
+	}
+	if view.NameError == "" && !link.SetUp {
+		view.NameHelp = say(lang, "join.name.help")
+	}
+	if view.PasswordError == "" {
+		view.PasswordHelp = say(lang, "password.help")
 	}
 	if !found {
 		s.Content = (*joinView)(nil)

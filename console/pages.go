@@ -120,7 +120,7 @@ func (v *visit) menu() []entry {
 		if !p.menu || !v.open(p) {
 			continue
 		}
-		e := entry{Name: p.name, Words: v.say(p.name + ".title"), Href: Root + p.path, Here: p.name == v.page.name || p.name == v.page.under || strings.HasPrefix(v.page.path, p.path+"/")}
+		e := entry{Name: p.name, Words: v.say(p.name + ".title"), Href: Root + p.path, Here: p.name == v.page.name || p.name == v.page.under || !v.page.menu && strings.HasPrefix(v.page.path, p.path+"/")}
 		if short := p.name + ".menu"; hasText(short) {
 			e.Words = v.say(short)
 		}

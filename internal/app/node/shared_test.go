@@ -27,6 +27,7 @@ type held struct {
 	Customer domain.Subject
 	Phone    string
 	Tokens   []identity.Listed
+	Users    []byte
 	Factors  []totp.State
 	Order    *domain.OrderFacts
 }
@@ -50,6 +51,13 @@ func heldBy(t *testing.T, m *Node, h Home) (all held) {
 		t.Fatal(err)
 	}
 	if all.Tokens, err = ring.Tokens(); err != nil {
+		t.Fatal(err)
+	}
+	stores, err := m.OpenUsers(ctx, h, ring)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if all.Users, err = stores.Users.Read(); err != nil {
 		t.Fatal(err)
 	}
 	guard, err := m.OpenFactors(ctx, h, clock.Real{})
@@ -107,6 +115,9 @@ func TestHandOver(t *testing.T) {
 		if _, _, err := ring.Issue(t.Context(), identity.Grant{Subject: "ops", Role: domain.RolePlatform}); err != nil {
 			t.Fatal(err)
 		}
+		if err := os.WriteFile(h.Path(usersFile), []byte("the migration copies it unread"), 0o600); err != nil {
+			t.Fatal(err)
+		}
 		guard, err := m.OpenFactors(t.Context(), h, clock.Real{})
 		if err != nil {
 			t.Fatal(err)
@@ -131,7 +142,7 @@ func TestHandOver(t *testing.T) {
 			}
 		})
 	}
-	for _, name := range []string{"vault.db", "orders.db", "webhooks.db", "totp.json", "identity.json"} {
+	for _, name := range []string{"vault.db", "orders.db", "webhooks.db", "totp.json", "identity.json", usersFile} {
 		if _, err := os.Stat(filepath.Join(string(h), name)); err == nil {
 			t.Errorf("%s is still there", name)
 		}

@@ -33,7 +33,11 @@ func Own(m *node.Node, h node.Home, table *orders.File, wall clock.Clock, versio
 			if err != nil {
 				return api.UserStores{}, err
 			}
-			return m.OpenUsers(ctx, h, ring)
+			stores, err := m.OpenUsers(ctx, h, ring)
+			if err == nil {
+				stores.Factors, err = m.OpenFactors(ctx, h, wall)
+			}
+			return stores, err
 		}
 	}
 	return api.New(o)
