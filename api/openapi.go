@@ -191,7 +191,7 @@ func (s *Server) describeOpen(doc *huma.OpenAPI) {
 		}},
 		{"docs", strings.TrimSuffix(docsPath, "/"), "View the API reference as HTML", map[string]*huma.Response{
 			"200": {Description: "An HTML page that loads no third-party resources", Content: text("text/html")},
-			"301": {Description: "Redirects to that page, at " + docsPath},
+			"301": {Description: "Redirects to that page, at " + docsPath, Content: text("text/html")},
 		}},
 		{"verifier", verifierPath, "View the evidence verifier, which also works offline when saved", map[string]*huma.Response{"200": {Description: "A self-contained HTML page that makes no network requests", Content: text("text/html")}}},
 	} {
