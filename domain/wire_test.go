@@ -247,6 +247,9 @@ func fill(v reflect.Value, name string) {
 	case *ProviderState: // not an SMS provider
 		*p = ProviderFailed
 		return
+	case *ClaimKind:
+		*p = ClaimAccount
+		return
 	case *EpochCause:
 		*p = EpochRestored
 		return

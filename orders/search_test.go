@@ -90,8 +90,14 @@ func TestSearch(t *testing.T) {
 				merchant, no, customer string
 				day                    int
 			}{
-				{"", "1", "cu_a", 1}, {"", "2", "cu_b", 2}, {"m1", "2", "cu_a", 5}, {"m1", "3", "cu_c", 3}, {"m1", "4", "cu_a", 0},
-				{"m1", "5", "", 3}, {"m2", "3", "cu_a", 4}, {"m1", `"customer":"cu_a"`, "", 0},
+				{"", "1", "cu_a", 1},
+				{"", "2", "cu_b", 2},
+				{"m1", "2", "cu_a", 5},
+				{"m1", "3", "cu_c", 3},
+				{"m1", "4", "cu_a", 0},
+				{"m1", "5", "", 3},
+				{"m2", "3", "cu_a", 4},
+				{"m1", `"customer":"cu_a"`, "", 0},
 			} {
 				order := domain.OrderFacts{ID: o.no, Customer: o.customer, Total: domain.Money{Minor: int64(i + 1), Currency: "CNY"}}
 				if o.day > 0 {

@@ -133,7 +133,9 @@ func typeWords(typ string) string {
 	case "EpochCause":
 		return "`restore`, `log_rollback` or `database_restore`"
 	case "PayeeOrigin":
-		return "`order`, `replaced` or `added`"
+		return "`order`, `replaced`, `added` or `claimed`"
+	case "ClaimKind":
+		return "`account` or `receipt`"
 	case "Policy":
 		return "[policy](policy.md)"
 	}
