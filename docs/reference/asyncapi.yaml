@@ -31,6 +31,16 @@ channels:
         $ref: '#/components/messages/io.amends.BreakClosed.v1'
       io.amends.BreakOpened.v1:
         $ref: '#/components/messages/io.amends.BreakOpened.v1'
+      io.amends.ClaimAccepted.v1:
+        $ref: '#/components/messages/io.amends.ClaimAccepted.v1'
+      io.amends.ClaimLinkIssued.v1:
+        $ref: '#/components/messages/io.amends.ClaimLinkIssued.v1'
+      io.amends.ClaimLinkRevoked.v1:
+        $ref: '#/components/messages/io.amends.ClaimLinkRevoked.v1'
+      io.amends.ClaimLinkShown.v1:
+        $ref: '#/components/messages/io.amends.ClaimLinkShown.v1'
+      io.amends.ClaimOpened.v1:
+        $ref: '#/components/messages/io.amends.ClaimOpened.v1'
       io.amends.CommandRefused.v1:
         $ref: '#/components/messages/io.amends.CommandRefused.v1'
       io.amends.DisputeOpened.v1:
@@ -53,8 +63,14 @@ channels:
         $ref: '#/components/messages/io.amends.MerchantProfileChanged.v1'
       io.amends.MerchantRegistered.v1:
         $ref: '#/components/messages/io.amends.MerchantRegistered.v1'
+      io.amends.MerchantReinstated.v1:
+        $ref: '#/components/messages/io.amends.MerchantReinstated.v1'
+      io.amends.MerchantSuspended.v1:
+        $ref: '#/components/messages/io.amends.MerchantSuspended.v1'
       io.amends.NothingChanged.v1:
         $ref: '#/components/messages/io.amends.NothingChanged.v1'
+      io.amends.OrderUploadsSet.v1:
+        $ref: '#/components/messages/io.amends.OrderUploadsSet.v1'
       io.amends.PayeeAsked.v1:
         $ref: '#/components/messages/io.amends.PayeeAsked.v1'
       io.amends.PayoutApproved.v1:
@@ -63,6 +79,8 @@ channels:
         $ref: '#/components/messages/io.amends.PayoutAuthorized.v1'
       io.amends.PayoutCancelled.v1:
         $ref: '#/components/messages/io.amends.PayoutCancelled.v1'
+      io.amends.PayoutClaimed.v1:
+        $ref: '#/components/messages/io.amends.PayoutClaimed.v1'
       io.amends.PayoutExpired.v1:
         $ref: '#/components/messages/io.amends.PayoutExpired.v1'
       io.amends.PayoutFailed.v1:
@@ -155,6 +173,8 @@ channels:
         $ref: '#/components/messages/io.amends.StatementSealed.v1'
       io.amends.TopUpReversed.v1:
         $ref: '#/components/messages/io.amends.TopUpReversed.v1'
+      io.amends.TransferRejected.v1:
+        $ref: '#/components/messages/io.amends.TransferRejected.v1'
       io.amends.WalletCredited.v1:
         $ref: '#/components/messages/io.amends.WalletCredited.v1'
       io.amends.WalletDebited.v1:
@@ -182,6 +202,16 @@ channels:
         $ref: '#/components/messages/io.amends.BreakClosed.v1'
       io.amends.BreakOpened.v1:
         $ref: '#/components/messages/io.amends.BreakOpened.v1'
+      io.amends.ClaimAccepted.v1:
+        $ref: '#/components/messages/io.amends.ClaimAccepted.v1'
+      io.amends.ClaimLinkIssued.v1:
+        $ref: '#/components/messages/io.amends.ClaimLinkIssued.v1'
+      io.amends.ClaimLinkRevoked.v1:
+        $ref: '#/components/messages/io.amends.ClaimLinkRevoked.v1'
+      io.amends.ClaimLinkShown.v1:
+        $ref: '#/components/messages/io.amends.ClaimLinkShown.v1'
+      io.amends.ClaimOpened.v1:
+        $ref: '#/components/messages/io.amends.ClaimOpened.v1'
       io.amends.CommandRefused.v1:
         $ref: '#/components/messages/io.amends.CommandRefused.v1'
       io.amends.DisputeOpened.v1:
@@ -204,8 +234,14 @@ channels:
         $ref: '#/components/messages/io.amends.MerchantProfileChanged.v1'
       io.amends.MerchantRegistered.v1:
         $ref: '#/components/messages/io.amends.MerchantRegistered.v1'
+      io.amends.MerchantReinstated.v1:
+        $ref: '#/components/messages/io.amends.MerchantReinstated.v1'
+      io.amends.MerchantSuspended.v1:
+        $ref: '#/components/messages/io.amends.MerchantSuspended.v1'
       io.amends.NothingChanged.v1:
         $ref: '#/components/messages/io.amends.NothingChanged.v1'
+      io.amends.OrderUploadsSet.v1:
+        $ref: '#/components/messages/io.amends.OrderUploadsSet.v1'
       io.amends.PayeeAsked.v1:
         $ref: '#/components/messages/io.amends.PayeeAsked.v1'
       io.amends.PayoutApproved.v1:
@@ -214,6 +250,8 @@ channels:
         $ref: '#/components/messages/io.amends.PayoutAuthorized.v1'
       io.amends.PayoutCancelled.v1:
         $ref: '#/components/messages/io.amends.PayoutCancelled.v1'
+      io.amends.PayoutClaimed.v1:
+        $ref: '#/components/messages/io.amends.PayoutClaimed.v1'
       io.amends.PayoutExpired.v1:
         $ref: '#/components/messages/io.amends.PayoutExpired.v1'
       io.amends.PayoutFailed.v1:
@@ -306,6 +344,8 @@ channels:
         $ref: '#/components/messages/io.amends.StatementSealed.v1'
       io.amends.TopUpReversed.v1:
         $ref: '#/components/messages/io.amends.TopUpReversed.v1'
+      io.amends.TransferRejected.v1:
+        $ref: '#/components/messages/io.amends.TransferRejected.v1'
       io.amends.WalletCredited.v1:
         $ref: '#/components/messages/io.amends.WalletCredited.v1'
       io.amends.WalletDebited.v1:
@@ -537,6 +577,141 @@ components:
             const: urn:amends:event:BreakOpened:v1
           data:
             $ref: schemas/events/BreakOpened.v1.json
+    io.amends.ClaimAccepted.v1:
+      name: ClaimAccepted
+      summary: ClaimAccepted records that a claimed payout can be submitted to its rail.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.ClaimAccepted.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:ClaimAccepted:v1
+          data:
+            $ref: schemas/events/ClaimAccepted.v1.json
+    io.amends.ClaimLinkIssued.v1:
+      name: ClaimLinkIssued
+      summary: ClaimLinkIssued records that a payout has a new claim link. Earlier links stop working. The link itself is never stored.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.ClaimLinkIssued.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:ClaimLinkIssued:v1
+          data:
+            $ref: schemas/events/ClaimLinkIssued.v1.json
+    io.amends.ClaimLinkRevoked.v1:
+      name: ClaimLinkRevoked
+      summary: ClaimLinkRevoked records that a payout has no working link until one is reissued.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.ClaimLinkRevoked.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:ClaimLinkRevoked:v1
+          data:
+            $ref: schemas/events/ClaimLinkRevoked.v1.json
+    io.amends.ClaimLinkShown.v1:
+      name: ClaimLinkShown
+      summary: ClaimLinkShown records that staff have seen a link. An account that claims with it is treated as if they had entered it.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.ClaimLinkShown.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:ClaimLinkShown:v1
+          data:
+            $ref: schemas/events/ClaimLinkShown.v1.json
+    io.amends.ClaimOpened.v1:
+      name: ClaimOpened
+      summary: ClaimOpened records that an authorized payout waits for the customer's account. Its money stays reserved, and its status is AUTHORIZED.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.ClaimOpened.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:ClaimOpened:v1
+          data:
+            $ref: schemas/events/ClaimOpened.v1.json
     io.amends.CommandRefused.v1:
       name: CommandRefused
       summary: CommandRefused records the refusal of any command other than RequestPayout.
@@ -834,6 +1009,60 @@ components:
             const: urn:amends:event:MerchantRegistered:v1
           data:
             $ref: schemas/events/MerchantRegistered.v1.json
+    io.amends.MerchantReinstated.v1:
+      name: MerchantReinstated
+      summary: MerchantReinstated is the result of ReinstateMerchant. If the service resumes, a ServiceResumed follows. ReinstateMerchant lifts the platform's suspension. The service resumes unless the owner has also suspended or closed it.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.MerchantReinstated.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:MerchantReinstated:v1
+          data:
+            $ref: schemas/events/MerchantReinstated.v1.json
+    io.amends.MerchantSuspended.v1:
+      name: MerchantSuspended
+      summary: MerchantSuspended is the result of SuspendMerchant. If the service was open, it follows a ServiceSuspended. SuspendMerchant is the platform's suspension of a merchant. It blocks new payouts and submissions like SuspendService, but only ReinstateMerchant lifts it.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.MerchantSuspended.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:MerchantSuspended:v1
+          data:
+            $ref: schemas/events/MerchantSuspended.v1.json
     io.amends.NothingChanged.v1:
       name: NothingChanged
       summary: NothingChanged records that a command had nothing to do. It binds the caller's idempotency key, so that a retry has no effect even after the state has changed.
@@ -861,6 +1090,33 @@ components:
             const: urn:amends:event:NothingChanged:v1
           data:
             $ref: schemas/events/NothingChanged.v1.json
+    io.amends.OrderUploadsSet.v1:
+      name: OrderUploadsSet
+      summary: OrderUploadsSet is the result of SetOrderUploads. SetOrderUploads allows or forbids the merchant's owner to store orders. Orders are trusted facts that set payout limits and name payees, so by default only the platform stores them.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.OrderUploadsSet.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:OrderUploadsSet:v1
+          data:
+            $ref: schemas/events/OrderUploadsSet.v1.json
     io.amends.PayeeAsked.v1:
       name: PayeeAsked
       summary: PayeeAsked records that the payee must confirm. The money stays on hold until the provider reports the outcome.
@@ -969,6 +1225,33 @@ components:
             const: urn:amends:event:PayoutCancelled:v1
           data:
             $ref: schemas/events/PayoutCancelled.v1.json
+    io.amends.PayoutClaimed.v1:
+      name: PayoutClaimed
+      summary: PayoutClaimed records the account and rail that the customer chose. ClaimAccepted or ApprovalRequested follows.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.PayoutClaimed.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:PayoutClaimed:v1
+          data:
+            $ref: schemas/events/PayoutClaimed.v1.json
     io.amends.PayoutExpired.v1:
       name: PayoutExpired
       summary: PayoutExpired records an expiry and releases what PayoutRequested reserved.
@@ -1214,7 +1497,7 @@ components:
             $ref: schemas/events/PayoutReturned.v1.json
     io.amends.PayoutSubmitted.v1:
       name: PayoutSubmitted
-      summary: PayoutSubmitted is stored durably before the rail is called. Reference is the payout number and is the same for every attempt.
+      summary: PayoutSubmitted is stored durably before the rail is called. Reference is the payout number and is the same for every attempt. After a customer has corrected the account, it ends in R2 or R3.
       payload:
         type: object
         required:
@@ -2078,7 +2361,7 @@ components:
             $ref: schemas/events/ServiceOpened.v1.json
     io.amends.ServiceResumed.v1:
       name: ServiceResumed
-      summary: ServiceResumed is the result of ResumeService. ResumeService reverses SuspendService. Held-back payouts resume.
+      summary: ServiceResumed is the result of ResumeService or ReinstateMerchant. ResumeService reverses SuspendService. Held-back payouts resume.
       payload:
         type: object
         required:
@@ -2105,7 +2388,7 @@ components:
             $ref: schemas/events/ServiceResumed.v1.json
     io.amends.ServiceSuspended.v1:
       name: ServiceSuspended
-      summary: ServiceSuspended is the result of SuspendService. SuspendService blocks new payouts and submissions until ResumeService.
+      summary: ServiceSuspended is the result of SuspendService, or of SuspendMerchant on an open service. SuspendService blocks new payouts and submissions until ResumeService.
       payload:
         type: object
         required:
@@ -2211,6 +2494,33 @@ components:
             const: urn:amends:event:TopUpReversed:v1
           data:
             $ref: schemas/events/TopUpReversed.v1.json
+    io.amends.TransferRejected.v1:
+      name: TransferRejected
+      summary: TransferRejected records that the provider failed the transfer to a claimed account. The money stays reserved, the payout is AUTHORIZED again, and ClaimOpened follows.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.TransferRejected.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:TransferRejected:v1
+          data:
+            $ref: schemas/events/TransferRejected.v1.json
     io.amends.WalletCredited.v1:
       name: WalletCredited
       summary: WalletCredited adds to the available balance. CreditWallet records a top-up (充值) reported by the platform.

@@ -106,6 +106,83 @@ components:
             $ref: "#/components/schemas/Problem"
       description: Unsupported Media Type
   schemas:
+    AccessToken:
+      additionalProperties: false
+      properties:
+        account:
+          description: Account ID, as it appears in events
+          examples:
+            - amy
+          type: string
+        expires_at:
+          format: date-time
+          type: string
+        id:
+          type: string
+        issued_at:
+          format: date-time
+          type: string
+        merchant:
+          description: Omitted for a role that covers all merchants
+          type: string
+        role:
+          examples:
+            - agent
+          type: string
+        token:
+          description: Returned only when the token is issued
+          type: string
+      required:
+        - id
+        - issued_at
+        - expires_at
+        - role
+        - account
+      type: object
+    AccessTokenIssue:
+      additionalProperties: false
+      properties:
+        account:
+          description: The owner's or agent's ID, or any ID for other roles
+          examples:
+            - back-office
+          maxLength: 128
+          minLength: 1
+          type: string
+        merchant:
+          description: Required for owners and agents. Restricts other roles to one merchant
+          maxLength: 128
+          type: string
+        role:
+          enum:
+            - auditor
+            - finance
+            - platform
+            - owner
+            - agent
+            - processor
+          type: string
+        ttl_seconds:
+          description: Lifetime. Defaults to 12 hours
+          format: int64
+          maximum: 7776000
+          minimum: 1
+          type: integer
+      required:
+        - role
+        - account
+      type: object
+    AccessTokens:
+      additionalProperties: false
+      properties:
+        tokens:
+          items:
+            $ref: "#/components/schemas/AccessToken"
+          maxItems: 10000
+          type: array
+      required:
+        - tokens
+      type: object
     Agent:
       additionalProperties: false
       properties:
@@ -137,6 +214,40 @@ components:
         - can_pay
         - quota
       type: object
+    AgentAddedData:
+      additionalProperties: true
+      properties:
+        agent:
+          $ref: "#/components/schemas/StoredOperator"
+      required:
+        - agent
+      type: object
+    AgentAddedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/AgentAddedData"
+        type:
+          enum:
+            - AgentAdded
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    AgentAddedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/AgentAddedData"
+        type:
+          enum:
+            - io.amends.AgentAdded.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
     AgentPatch:
       additionalProperties: false
       properties:
@@ -152,6 +263,40 @@ components:
           type: array
       required:
         - permissions
+      type: object
+    AgentRemovedData:
+      additionalProperties: true
+      properties:
+        agent:
+          type: string
+      required:
+        - agent
+      type: object
+    AgentRemovedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/AgentRemovedData"
+        type:
+          enum:
+            - AgentRemoved
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    AgentRemovedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/AgentRemovedData"
+        type:
+          enum:
+            - io.amends.AgentRemoved.v1
+          type: string
+      required:
+        - type
+        - data
       type: object
     Agents:
       additionalProperties: false
@@ -188,6 +333,158 @@ components:
         - language
         - text
         - text_hash
+      type: object
+    AgreementAcceptedData:
+      additionalProperties: true
+      properties:
+        text_hash:
+          type: string
+        version:
+          type: string
+      required:
+        - version
+      type: object
+    AgreementAcceptedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/AgreementAcceptedData"
+        type:
+          enum:
+            - AgreementAccepted
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    AgreementAcceptedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/AgreementAcceptedData"
+        type:
+          enum:
+            - io.amends.AgreementAccepted.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    ApprovalRequestedData:
+      additionalProperties: true
+      properties:
+        excess:
+          items:
+            $ref: "#/components/schemas/StoredFailure"
+          type:
+            - array
+            - "null"
+        expires_at:
+          format: date-time
+          type: string
+        payout_no:
+          type: string
+      required:
+        - payout_no
+        - excess
+        - expires_at
+      type: object
+    ApprovalRequestedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/ApprovalRequestedData"
+        type:
+          enum:
+            - ApprovalRequested
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    ApprovalRequestedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/ApprovalRequestedData"
+        type:
+          enum:
+            - io.amends.ApprovalRequested.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    ArrearsClearedData:
+      additionalProperties: true
+      properties:
+        reference:
+          type: string
+      required:
+        - reference
+      type: object
+    ArrearsClearedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/ArrearsClearedData"
+        type:
+          enum:
+            - ArrearsCleared
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    ArrearsClearedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/ArrearsClearedData"
+        type:
+          enum:
+            - io.amends.ArrearsCleared.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    ArrearsRecordedData:
+      additionalProperties: true
+      properties:
+        money:
+          $ref: "#/components/schemas/StoredMoney"
+        reference:
+          type: string
+      required:
+        - money
+        - reference
+      type: object
+    ArrearsRecordedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/ArrearsRecordedData"
+        type:
+          enum:
+            - ArrearsRecorded
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    ArrearsRecordedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/ArrearsRecordedData"
+        type:
+          enum:
+            - io.amends.ArrearsRecorded.v1
+          type: string
+      required:
+        - type
+        - data
       type: object
     Backfill:
       additionalProperties: false
@@ -412,6 +709,30 @@ components:
       required:
         - row
       type: object
+    BookMonth:
+      additionalProperties: false
+      properties:
+        last_day:
+          description: Close this day to close the month
+          examples:
+            - "2026-03-31"
+          type: string
+        month:
+          examples:
+            - 2026-03
+          type: string
+        state:
+          description: A month is due when it is over and has activity that no close covers
+          enum:
+            - running
+            - due
+            - closed
+          type: string
+      required:
+        - month
+        - last_day
+        - state
+      type: object
     Booked:
       additionalProperties: false
       properties:
@@ -459,6 +780,49 @@ components:
       required:
         - resolution
       type: object
+    BreakClosedData:
+      additionalProperties: true
+      properties:
+        break:
+          type: string
+        note:
+          type: string
+        payout_no:
+          type: string
+        resolution:
+          type: string
+        said:
+          type: string
+      required:
+        - break
+        - resolution
+      type: object
+    BreakClosedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/BreakClosedData"
+        type:
+          enum:
+            - BreakClosed
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    BreakClosedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/BreakClosedData"
+        type:
+          enum:
+            - io.amends.BreakClosed.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
     BreakLine:
       additionalProperties: false
       properties:
@@ -489,6 +853,74 @@ components:
         - break
         - kind
         - reference
+      type: object
+    BreakOpenedData:
+      additionalProperties: true
+      properties:
+        break:
+          type: string
+        entry:
+          type: string
+        fields:
+          type: string
+        kind:
+          type: string
+        line:
+          format: int64
+          type: integer
+        ours:
+          $ref: "#/components/schemas/StoredMoney"
+        outcome:
+          type: string
+        payout_no:
+          type: string
+        rail:
+          type: string
+        rail_id:
+          type: string
+        reference:
+          type: string
+        settled_at:
+          format: date-time
+          type: string
+        state:
+          type: string
+        statement:
+          type: string
+        theirs:
+          $ref: "#/components/schemas/StoredMoney"
+      required:
+        - break
+        - kind
+        - statement
+        - rail
+        - reference
+      type: object
+    BreakOpenedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/BreakOpenedData"
+        type:
+          enum:
+            - BreakOpened
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    BreakOpenedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/BreakOpenedData"
+        type:
+          enum:
+            - io.amends.BreakOpened.v1
+          type: string
+      required:
+        - type
+        - data
       type: object
     Breaks:
       additionalProperties: false
@@ -538,22 +970,87 @@ components:
             - agent
             - platform
             - auditor
+            - finance
             - processor
           type: string
+        roles:
+          description: Roles that the session can switch to
+          items:
+            $ref: "#/components/schemas/Membership"
+          maxItems: 5000
+          type: array
         second_factor_at:
           description: Time at which the owner verified a second factor, according to the token
           format: date-time
+          type: string
+        session:
+          description: ID of the token's session, if it has one
           type: string
         subject:
           description: Account ID, as given by the token's issuer
           examples:
             - amy
           type: string
+        user:
+          description: Login name, if the session was started with a password
+          type: string
       required:
         - role
         - subject
         - as_of_position
         - operations
+      type: object
+    Change:
+      additionalProperties: false
+      description: A notification that an event was stored
+      properties:
+        actor:
+          examples:
+            - agent/amy
+          type: string
+        data:
+          additionalProperties: true
+          properties:
+            payout_no:
+              type: string
+          type: object
+        effective_at:
+          format: date-time
+          type: string
+        id:
+          format: uuid
+          type: string
+        meta:
+          description: Other stored metadata. Returned only to callers with access to the data directory
+        phone:
+          description: Masked phone number that the event's verification code is sent to. Present when listing one payout's events
+          type: string
+        position:
+          format: int64
+          type: integer
+        recorded_at:
+          format: date-time
+          type: string
+        revision:
+          format: int64
+          type: integer
+        status:
+          description: Payout status after this event. Present when listing one payout's events
+          type: string
+        stream:
+          type: string
+        type:
+          examples:
+            - PayoutRequested
+          type: string
+        version:
+          format: int64
+          type: integer
+      required:
+        - revision
+        - id
+        - type
+        - data
       type: object
     Changed:
       additionalProperties: false
@@ -700,6 +1197,306 @@ components:
         - position
         - checks
       type: object
+    ClaimAcceptedData:
+      additionalProperties: true
+      properties:
+        payout_no:
+          type: string
+        rail:
+          type: string
+      required:
+        - payout_no
+        - rail
+      type: object
+    ClaimAcceptedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/ClaimAcceptedData"
+        type:
+          enum:
+            - ClaimAccepted
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    ClaimAcceptedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/ClaimAcceptedData"
+        type:
+          enum:
+            - io.amends.ClaimAccepted.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    ClaimLink:
+      additionalProperties: false
+      properties:
+        expires_at:
+          description: Deadline for the claim. Omitted unless the payout is waiting for one
+          format: date-time
+          type: string
+        url:
+          description: The link. Treat it like cash
+          type: string
+      required:
+        - url
+      type: object
+    ClaimLinkIssuedData:
+      additionalProperties: true
+      properties:
+        link_no:
+          format: int64
+          type: integer
+        payout_no:
+          type: string
+        why:
+          type: string
+      required:
+        - payout_no
+        - link_no
+      type: object
+    ClaimLinkIssuedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/ClaimLinkIssuedData"
+        type:
+          enum:
+            - ClaimLinkIssued
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    ClaimLinkIssuedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/ClaimLinkIssuedData"
+        type:
+          enum:
+            - io.amends.ClaimLinkIssued.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    ClaimLinkRevokedData:
+      additionalProperties: true
+      properties:
+        link_no:
+          format: int64
+          type: integer
+        payout_no:
+          type: string
+        why:
+          type: string
+      required:
+        - payout_no
+        - link_no
+      type: object
+    ClaimLinkRevokedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/ClaimLinkRevokedData"
+        type:
+          enum:
+            - ClaimLinkRevoked
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    ClaimLinkRevokedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/ClaimLinkRevokedData"
+        type:
+          enum:
+            - io.amends.ClaimLinkRevoked.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    ClaimLinkShownData:
+      additionalProperties: true
+      properties:
+        link_no:
+          format: int64
+          type: integer
+        payout_no:
+          type: string
+      required:
+        - payout_no
+        - link_no
+      type: object
+    ClaimLinkShownEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/ClaimLinkShownData"
+        type:
+          enum:
+            - ClaimLinkShown
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    ClaimLinkShownWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/ClaimLinkShownData"
+        type:
+          enum:
+            - io.amends.ClaimLinkShown.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    ClaimLinkState:
+      additionalProperties: false
+      properties:
+        available_to_staff:
+          description: Whether the policy that the merchant last used lets staff see links
+          type: boolean
+        revoked:
+          type: boolean
+        shown:
+          description: Whether staff have seen the link
+          type: boolean
+      required:
+        - revoked
+        - shown
+        - available_to_staff
+      type: object
+    ClaimOpenedData:
+      additionalProperties: true
+      properties:
+        expires_at:
+          format: date-time
+          type: string
+        payout_no:
+          type: string
+      required:
+        - payout_no
+        - expires_at
+      type: object
+    ClaimOpenedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/ClaimOpenedData"
+        type:
+          enum:
+            - ClaimOpened
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    ClaimOpenedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/ClaimOpenedData"
+        type:
+          enum:
+            - io.amends.ClaimOpened.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    ClosedDay:
+      additionalProperties: false
+      properties:
+        available:
+          $ref: "#/components/schemas/Money"
+        closed_at:
+          format: date-time
+          type: string
+        closed_by:
+          examples:
+            - finance/fay
+          type: string
+        day:
+          examples:
+            - "2026-03-02"
+          type: string
+        early:
+          description: Whether the day was closed before it was over
+          type: boolean
+        held:
+          $ref: "#/components/schemas/Money"
+      required:
+        - day
+        - available
+        - held
+        - closed_at
+        - closed_by
+      type: object
+    CommandRefusedData:
+      additionalProperties: true
+      properties:
+        attempt:
+          format: int64
+          type: integer
+        challenge:
+          type: string
+        command:
+          type: string
+        failures:
+          items:
+            $ref: "#/components/schemas/StoredFailure"
+          type:
+            - array
+            - "null"
+        merchant:
+          type: string
+        payout_no:
+          type: string
+      required:
+        - command
+        - failures
+      type: object
+    CommandRefusedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/CommandRefusedData"
+        type:
+          enum:
+            - CommandRefused
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    CommandRefusedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/CommandRefusedData"
+        type:
+          enum:
+            - io.amends.CommandRefused.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
     Consistency:
       additionalProperties: false
       properties:
@@ -731,6 +1528,22 @@ components:
         views:
           description: Also copy the views, if they are stored in the data directory
           type: boolean
+      type: object
+    DayClose:
+      additionalProperties: false
+      properties:
+        day:
+          description: Date in the merchant's time zone
+          examples:
+            - "2026-03-02"
+          maxLength: 10
+          pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}$
+          type: string
+        early:
+          description: Allow closing the current day. The next close covers what is booked afterwards
+          type: boolean
+      required:
+        - day
       type: object
     Debt:
       additionalProperties: false
@@ -845,6 +1658,48 @@ components:
           maxLength: 800
           type: string
       type: object
+    DisputeOpenedData:
+      additionalProperties: true
+      properties:
+        answer_by:
+          format: date-time
+          type: string
+        dispute:
+          type: string
+        payout_no:
+          type: string
+        why:
+          type: string
+      required:
+        - dispute
+        - payout_no
+      type: object
+    DisputeOpenedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/DisputeOpenedData"
+        type:
+          enum:
+            - DisputeOpened
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    DisputeOpenedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/DisputeOpenedData"
+        type:
+          enum:
+            - io.amends.DisputeOpened.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
     DisputeResolve:
       additionalProperties: false
       properties:
@@ -863,6 +1718,101 @@ components:
       required:
         - outcome
       type: object
+    DisputeResolvedData:
+      additionalProperties: true
+      properties:
+        dispute:
+          type: string
+        outcome:
+          type: string
+        payout_no:
+          type: string
+        recovered:
+          $ref: "#/components/schemas/StoredMoney"
+        why:
+          type: string
+      required:
+        - dispute
+        - payout_no
+        - outcome
+      type: object
+    DisputeResolvedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/DisputeResolvedData"
+        type:
+          enum:
+            - DisputeResolved
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    DisputeResolvedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/DisputeResolvedData"
+        type:
+          enum:
+            - io.amends.DisputeResolved.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    DuplicateSuspectedData:
+      additionalProperties: true
+      properties:
+        compensated:
+          $ref: "#/components/schemas/StoredMoney"
+        order_no:
+          type: string
+        over:
+          $ref: "#/components/schemas/StoredMoney"
+        paid:
+          $ref: "#/components/schemas/StoredMoney"
+        payouts:
+          items:
+            type: string
+          type: array
+        reference:
+          type: string
+        refunded:
+          $ref: "#/components/schemas/StoredMoney"
+      required:
+        - order_no
+        - reference
+        - refunded
+        - compensated
+      type: object
+    DuplicateSuspectedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/DuplicateSuspectedData"
+        type:
+          enum:
+            - DuplicateSuspected
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    DuplicateSuspectedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/DuplicateSuspectedData"
+        type:
+          enum:
+            - io.amends.DuplicateSuspected.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
     Entries:
       additionalProperties: false
       properties:
@@ -878,6 +1828,9 @@ components:
         next:
           description: Cursor for the next page. Omitted on the last page
           type: string
+        totals:
+          $ref: "#/components/schemas/Totals"
+          description: Returned if the request sets totals
       required:
         - entries
         - as_of_position
@@ -966,8 +1919,221 @@ components:
         - day
         - category
       type: object
+    EpochStartedData:
+      additionalProperties: true
+      properties:
+        cause:
+          type: string
+        epoch:
+          type: string
+        last_common_event:
+          type: string
+        last_common_position:
+          format: int64
+          type: integer
+      required:
+        - epoch
+        - cause
+        - last_common_position
+        - last_common_event
+      type: object
+    EpochStartedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/EpochStartedData"
+        type:
+          enum:
+            - EpochStarted
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    EpochStartedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/EpochStartedData"
+        type:
+          enum:
+            - io.amends.EpochStarted.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
     Event:
       additionalProperties: false
+      description: "The type determines the schema of data. Later releases add event types and fields: ignore those that you do not know."
+      discriminator:
+        mapping:
+          AgentAdded: "#/components/schemas/AgentAddedEvent"
+          AgentRemoved: "#/components/schemas/AgentRemovedEvent"
+          AgreementAccepted: "#/components/schemas/AgreementAcceptedEvent"
+          ApprovalRequested: "#/components/schemas/ApprovalRequestedEvent"
+          ArrearsCleared: "#/components/schemas/ArrearsClearedEvent"
+          ArrearsRecorded: "#/components/schemas/ArrearsRecordedEvent"
+          BreakClosed: "#/components/schemas/BreakClosedEvent"
+          BreakOpened: "#/components/schemas/BreakOpenedEvent"
+          ClaimAccepted: "#/components/schemas/ClaimAcceptedEvent"
+          ClaimLinkIssued: "#/components/schemas/ClaimLinkIssuedEvent"
+          ClaimLinkRevoked: "#/components/schemas/ClaimLinkRevokedEvent"
+          ClaimLinkShown: "#/components/schemas/ClaimLinkShownEvent"
+          ClaimOpened: "#/components/schemas/ClaimOpenedEvent"
+          CommandRefused: "#/components/schemas/CommandRefusedEvent"
+          DisputeOpened: "#/components/schemas/DisputeOpenedEvent"
+          DisputeResolved: "#/components/schemas/DisputeResolvedEvent"
+          DuplicateSuspected: "#/components/schemas/DuplicateSuspectedEvent"
+          EpochStarted: "#/components/schemas/EpochStartedEvent"
+          FindingClosed: "#/components/schemas/FindingClosedEvent"
+          FindingRaised: "#/components/schemas/FindingRaisedEvent"
+          LostPayoutAssigned: "#/components/schemas/LostPayoutAssignedEvent"
+          MerchantInvited: "#/components/schemas/MerchantInvitedEvent"
+          MerchantProfileChanged: "#/components/schemas/MerchantProfileChangedEvent"
+          MerchantRegistered: "#/components/schemas/MerchantRegisteredEvent"
+          MerchantReinstated: "#/components/schemas/MerchantReinstatedEvent"
+          MerchantSuspended: "#/components/schemas/MerchantSuspendedEvent"
+          NothingChanged: "#/components/schemas/NothingChangedEvent"
+          OrderUploadsSet: "#/components/schemas/OrderUploadsSetEvent"
+          PayeeAsked: "#/components/schemas/PayeeAskedEvent"
+          PayoutApproved: "#/components/schemas/PayoutApprovedEvent"
+          PayoutAuthorized: "#/components/schemas/PayoutAuthorizedEvent"
+          PayoutCancelled: "#/components/schemas/PayoutCancelledEvent"
+          PayoutClaimed: "#/components/schemas/PayoutClaimedEvent"
+          PayoutExpired: "#/components/schemas/PayoutExpiredEvent"
+          PayoutFailed: "#/components/schemas/PayoutFailedEvent"
+          PayoutHeldBack: "#/components/schemas/PayoutHeldBackEvent"
+          PayoutOutcomeUnknown: "#/components/schemas/PayoutOutcomeUnknownEvent"
+          PayoutPaid: "#/components/schemas/PayoutPaidEvent"
+          PayoutRefused: "#/components/schemas/PayoutRefusedEvent"
+          PayoutRejected: "#/components/schemas/PayoutRejectedEvent"
+          PayoutRequested: "#/components/schemas/PayoutRequestedEvent"
+          PayoutReturned: "#/components/schemas/PayoutReturnedEvent"
+          PayoutSubmitted: "#/components/schemas/PayoutSubmittedEvent"
+          PermissionsGranted: "#/components/schemas/PermissionsGrantedEvent"
+          PersonalDataErased: "#/components/schemas/PersonalDataErasedEvent"
+          PersonalDataRevealed: "#/components/schemas/PersonalDataRevealedEvent"
+          PhoneChanged: "#/components/schemas/PhoneChangedEvent"
+          PhoneSendCounted: "#/components/schemas/PhoneSendCountedEvent"
+          PhoneSendUncounted: "#/components/schemas/PhoneSendUncountedEvent"
+          PolicyAdopted: "#/components/schemas/PolicyAdoptedEvent"
+          PolicyPublished: "#/components/schemas/PolicyPublishedEvent"
+          QuotaDisabled: "#/components/schemas/QuotaDisabledEvent"
+          QuotaEnabled: "#/components/schemas/QuotaEnabledEvent"
+          QuotaRemoved: "#/components/schemas/QuotaRemovedEvent"
+          QuotaSet: "#/components/schemas/QuotaSetEvent"
+          RailWentLive: "#/components/schemas/RailWentLiveEvent"
+          RecoveryEnded: "#/components/schemas/RecoveryEndedEvent"
+          RecoveryStarted: "#/components/schemas/RecoveryStartedEvent"
+          RefundCorrected: "#/components/schemas/RefundCorrectedEvent"
+          RefundObserved: "#/components/schemas/RefundObservedEvent"
+          ReturnAwaited: "#/components/schemas/ReturnAwaitedEvent"
+          ReturnNoted: "#/components/schemas/ReturnNotedEvent"
+          SMSAttempted: "#/components/schemas/SMSAttemptedEvent"
+          SMSChallengeIssued: "#/components/schemas/SMSChallengeIssuedEvent"
+          SMSChallengeLocked: "#/components/schemas/SMSChallengeLockedEvent"
+          SMSConfirmed: "#/components/schemas/SMSConfirmedEvent"
+          SMSDelivered: "#/components/schemas/SMSDeliveredEvent"
+          SMSExemptionSet: "#/components/schemas/SMSExemptionSetEvent"
+          SMSNotDelivered: "#/components/schemas/SMSNotDeliveredEvent"
+          SMSSendFailed: "#/components/schemas/SMSSendFailedEvent"
+          SMSSent: "#/components/schemas/SMSSentEvent"
+          SMSWentLive: "#/components/schemas/SMSWentLiveEvent"
+          ServiceClosed: "#/components/schemas/ServiceClosedEvent"
+          ServiceOpened: "#/components/schemas/ServiceOpenedEvent"
+          ServiceResumed: "#/components/schemas/ServiceResumedEvent"
+          ServiceSuspended: "#/components/schemas/ServiceSuspendedEvent"
+          StatementImported: "#/components/schemas/StatementImportedEvent"
+          StatementSealed: "#/components/schemas/StatementSealedEvent"
+          TopUpReversed: "#/components/schemas/TopUpReversedEvent"
+          TransferRejected: "#/components/schemas/TransferRejectedEvent"
+          WalletCredited: "#/components/schemas/WalletCreditedEvent"
+          WalletDebited: "#/components/schemas/WalletDebitedEvent"
+        propertyName: type
+      oneOf:
+        - $ref: "#/components/schemas/AgentAddedEvent"
+        - $ref: "#/components/schemas/AgentRemovedEvent"
+        - $ref: "#/components/schemas/AgreementAcceptedEvent"
+        - $ref: "#/components/schemas/ApprovalRequestedEvent"
+        - $ref: "#/components/schemas/ArrearsClearedEvent"
+        - $ref: "#/components/schemas/ArrearsRecordedEvent"
+        - $ref: "#/components/schemas/BreakClosedEvent"
+        - $ref: "#/components/schemas/BreakOpenedEvent"
+        - $ref: "#/components/schemas/ClaimAcceptedEvent"
+        - $ref: "#/components/schemas/ClaimLinkIssuedEvent"
+        - $ref: "#/components/schemas/ClaimLinkRevokedEvent"
+        - $ref: "#/components/schemas/ClaimLinkShownEvent"
+        - $ref: "#/components/schemas/ClaimOpenedEvent"
+        - $ref: "#/components/schemas/CommandRefusedEvent"
+        - $ref: "#/components/schemas/DisputeOpenedEvent"
+        - $ref: "#/components/schemas/DisputeResolvedEvent"
+        - $ref: "#/components/schemas/DuplicateSuspectedEvent"
+        - $ref: "#/components/schemas/EpochStartedEvent"
+        - $ref: "#/components/schemas/FindingClosedEvent"
+        - $ref: "#/components/schemas/FindingRaisedEvent"
+        - $ref: "#/components/schemas/LostPayoutAssignedEvent"
+        - $ref: "#/components/schemas/MerchantInvitedEvent"
+        - $ref: "#/components/schemas/MerchantProfileChangedEvent"
+        - $ref: "#/components/schemas/MerchantRegisteredEvent"
+        - $ref: "#/components/schemas/MerchantReinstatedEvent"
+        - $ref: "#/components/schemas/MerchantSuspendedEvent"
+        - $ref: "#/components/schemas/NothingChangedEvent"
+        - $ref: "#/components/schemas/OrderUploadsSetEvent"
+        - $ref: "#/components/schemas/PayeeAskedEvent"
+        - $ref: "#/components/schemas/PayoutApprovedEvent"
+        - $ref: "#/components/schemas/PayoutAuthorizedEvent"
+        - $ref: "#/components/schemas/PayoutCancelledEvent"
+        - $ref: "#/components/schemas/PayoutClaimedEvent"
+        - $ref: "#/components/schemas/PayoutExpiredEvent"
+        - $ref: "#/components/schemas/PayoutFailedEvent"
+        - $ref: "#/components/schemas/PayoutHeldBackEvent"
+        - $ref: "#/components/schemas/PayoutOutcomeUnknownEvent"
+        - $ref: "#/components/schemas/PayoutPaidEvent"
+        - $ref: "#/components/schemas/PayoutRefusedEvent"
+        - $ref: "#/components/schemas/PayoutRejectedEvent"
+        - $ref: "#/components/schemas/PayoutRequestedEvent"
+        - $ref: "#/components/schemas/PayoutReturnedEvent"
+        - $ref: "#/components/schemas/PayoutSubmittedEvent"
+        - $ref: "#/components/schemas/PermissionsGrantedEvent"
+        - $ref: "#/components/schemas/PersonalDataErasedEvent"
+        - $ref: "#/components/schemas/PersonalDataRevealedEvent"
+        - $ref: "#/components/schemas/PhoneChangedEvent"
+        - $ref: "#/components/schemas/PhoneSendCountedEvent"
+        - $ref: "#/components/schemas/PhoneSendUncountedEvent"
+        - $ref: "#/components/schemas/PolicyAdoptedEvent"
+        - $ref: "#/components/schemas/PolicyPublishedEvent"
+        - $ref: "#/components/schemas/QuotaDisabledEvent"
+        - $ref: "#/components/schemas/QuotaEnabledEvent"
+        - $ref: "#/components/schemas/QuotaRemovedEvent"
+        - $ref: "#/components/schemas/QuotaSetEvent"
+        - $ref: "#/components/schemas/RailWentLiveEvent"
+        - $ref: "#/components/schemas/RecoveryEndedEvent"
+        - $ref: "#/components/schemas/RecoveryStartedEvent"
+        - $ref: "#/components/schemas/RefundCorrectedEvent"
+        - $ref: "#/components/schemas/RefundObservedEvent"
+        - $ref: "#/components/schemas/ReturnAwaitedEvent"
+        - $ref: "#/components/schemas/ReturnNotedEvent"
+        - $ref: "#/components/schemas/SMSAttemptedEvent"
+        - $ref: "#/components/schemas/SMSChallengeIssuedEvent"
+        - $ref: "#/components/schemas/SMSChallengeLockedEvent"
+        - $ref: "#/components/schemas/SMSConfirmedEvent"
+        - $ref: "#/components/schemas/SMSDeliveredEvent"
+        - $ref: "#/components/schemas/SMSExemptionSetEvent"
+        - $ref: "#/components/schemas/SMSNotDeliveredEvent"
+        - $ref: "#/components/schemas/SMSSendFailedEvent"
+        - $ref: "#/components/schemas/SMSSentEvent"
+        - $ref: "#/components/schemas/SMSWentLiveEvent"
+        - $ref: "#/components/schemas/ServiceClosedEvent"
+        - $ref: "#/components/schemas/ServiceOpenedEvent"
+        - $ref: "#/components/schemas/ServiceResumedEvent"
+        - $ref: "#/components/schemas/ServiceSuspendedEvent"
+        - $ref: "#/components/schemas/StatementImportedEvent"
+        - $ref: "#/components/schemas/StatementSealedEvent"
+        - $ref: "#/components/schemas/TopUpReversedEvent"
+        - $ref: "#/components/schemas/TransferRejectedEvent"
+        - $ref: "#/components/schemas/WalletCreditedEvent"
+        - $ref: "#/components/schemas/WalletDebitedEvent"
       properties:
         actor:
           examples:
@@ -1298,7 +2464,7 @@ components:
           maxProperties: 100
           type: object
         search:
-          description: Search payouts by payout number, order number or your external number
+          description: Search payouts by payout number, order number, customer account, provider reference or your external number
           maxLength: 128
           type: string
         since:
@@ -1428,6 +2594,43 @@ components:
         - about
         - why
       type: object
+    FindingClosedData:
+      additionalProperties: true
+      properties:
+        finding:
+          type: string
+        why:
+          type: string
+      required:
+        - finding
+        - why
+      type: object
+    FindingClosedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/FindingClosedData"
+        type:
+          enum:
+            - FindingClosed
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    FindingClosedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/FindingClosedData"
+        type:
+          enum:
+            - io.amends.FindingClosed.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
     FindingRaise:
       additionalProperties: false
       properties:
@@ -1454,6 +2657,46 @@ components:
         - finding
         - about
         - why
+      type: object
+    FindingRaisedData:
+      additionalProperties: true
+      properties:
+        about:
+          type: string
+        finding:
+          type: string
+        why:
+          type: string
+      required:
+        - finding
+        - about
+        - why
+      type: object
+    FindingRaisedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/FindingRaisedData"
+        type:
+          enum:
+            - FindingRaised
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    FindingRaisedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/FindingRaisedData"
+        type:
+          enum:
+            - io.amends.FindingRaised.v1
+          type: string
+      required:
+        - type
+        - data
       type: object
     Findings:
       additionalProperties: false
@@ -1597,6 +2840,61 @@ components:
       required:
         - codes
       type: object
+    Invitation:
+      additionalProperties: false
+      properties:
+        code:
+          description: The secret of the link. Returned only when the link is created
+          type: string
+        expires_at:
+          format: date-time
+          type: string
+        grants:
+          $ref: "#/components/schemas/Membership"
+          description: Omitted for a password reset
+        path:
+          description: The link, relative to the console's origin. Returned only when the link is created
+          type: string
+        set_up:
+          description: Whether the link creates the first administrator
+          type: boolean
+        user:
+          description: The existing login whose password the link can set
+          type: string
+      required:
+        - expires_at
+      type: object
+    InvitationAccept:
+      additionalProperties: false
+      properties:
+        code:
+          maxLength: 64
+          type: string
+        device:
+          description: Shown in the list of sessions
+          maxLength: 64
+          type: string
+        name:
+          description: A new login name, or an existing one to add the role to. Ignored for a password reset
+          maxLength: 256
+          type: string
+        password:
+          description: A new password of at least 12 characters. For a login that has other roles, its current password
+          maxLength: 256
+          type: string
+      required:
+        - code
+        - password
+      type: object
+    InvitationCode:
+      additionalProperties: false
+      properties:
+        code:
+          maxLength: 64
+          type: string
+      required:
+        - code
+      type: object
     Job:
       additionalProperties: false
       properties:
@@ -1669,6 +2967,24 @@ components:
         - position
         - wanted
       type: object
+    Login:
+      additionalProperties: false
+      properties:
+        device:
+          description: Shown in the list of sessions
+          maxLength: 64
+          type: string
+        name:
+          maxLength: 256
+          type: string
+        password:
+          maxLength: 256
+          type: string
+        provider_token:
+          description: A token of an identity provider, which may map to several roles
+          maxLength: 8192
+          type: string
+      type: object
     LostPayout:
       additionalProperties: false
       properties:
@@ -1707,6 +3023,127 @@ components:
         - money
         - rail
         - evidence
+      type: object
+    LostPayoutAssignedData:
+      additionalProperties: true
+      properties:
+        merchant:
+          type: string
+        money:
+          $ref: "#/components/schemas/StoredMoney"
+        number:
+          type: string
+        rail:
+          type: string
+        rail_id:
+          type: string
+      required:
+        - number
+        - merchant
+        - money
+        - rail
+      type: object
+    LostPayoutAssignedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/LostPayoutAssignedData"
+        type:
+          enum:
+            - LostPayoutAssigned
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    LostPayoutAssignedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/LostPayoutAssignedData"
+        type:
+          enum:
+            - io.amends.LostPayoutAssigned.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    Member:
+      additionalProperties: false
+      properties:
+        account:
+          description: Account ID, as it appears in events
+          examples:
+            - amy
+          type: string
+        invited_until:
+          description: Expiry of the pending invitation, if there is one
+          format: date-time
+          type: string
+        merchant:
+          description: Omitted for a role that covers all merchants
+          type: string
+        role:
+          examples:
+            - agent
+          type: string
+        user:
+          description: Login name. Omitted until an invitation is accepted
+          type: string
+      required:
+        - role
+        - account
+      type: object
+    MemberInvite:
+      additionalProperties: false
+      properties:
+        account:
+          description: The agent's ID, or any ID for other roles. It appears in events, so it must not be personal data. Optional for an owner
+          examples:
+            - accounting
+          maxLength: 128
+          type: string
+        role:
+          enum:
+            - finance
+            - agent
+            - owner
+            - auditor
+            - platform
+          type: string
+      required:
+        - role
+      type: object
+    Members:
+      additionalProperties: false
+      properties:
+        members:
+          items:
+            $ref: "#/components/schemas/Member"
+          maxItems: 5000
+          type: array
+      required:
+        - members
+      type: object
+    Membership:
+      additionalProperties: false
+      properties:
+        account:
+          description: Account ID, as it appears in events
+          examples:
+            - amy
+          type: string
+        merchant:
+          description: Omitted for a role that covers all merchants
+          type: string
+        role:
+          examples:
+            - agent
+          type: string
+      required:
+        - role
+        - account
       type: object
     Merchant:
       additionalProperties: false
@@ -1767,6 +3204,38 @@ components:
         - arrears
         - open_payouts
         - revision
+      type: object
+    MerchantInvitedData:
+      additionalProperties: true
+      properties:
+        why:
+          type: string
+      type: object
+    MerchantInvitedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/MerchantInvitedData"
+        type:
+          enum:
+            - MerchantInvited
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    MerchantInvitedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/MerchantInvitedData"
+        type:
+          enum:
+            - io.amends.MerchantInvited.v1
+          type: string
+      required:
+        - type
+        - data
       type: object
     MerchantPast:
       additionalProperties: false
@@ -1873,6 +3342,56 @@ components:
         - currency
         - policy
       type: object
+    MerchantProfileChangedData:
+      additionalProperties: true
+      properties:
+        currency:
+          type: string
+        entity_type:
+          type: string
+        mode:
+          type: string
+        name:
+          type: string
+        policy:
+          type: string
+        self_after_sales:
+          type: boolean
+        wallet_open:
+          type: boolean
+        zone:
+          type: string
+      required:
+        - zone
+        - currency
+        - policy
+      type: object
+    MerchantProfileChangedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/MerchantProfileChangedData"
+        type:
+          enum:
+            - MerchantProfileChanged
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    MerchantProfileChangedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/MerchantProfileChangedData"
+        type:
+          enum:
+            - io.amends.MerchantProfileChanged.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
     MerchantPut:
       additionalProperties: false
       properties:
@@ -1883,6 +3402,128 @@ components:
           $ref: "#/components/schemas/MerchantProfile"
       required:
         - profile
+      type: object
+    MerchantRegisteredData:
+      additionalProperties: true
+      properties:
+        currency:
+          type: string
+        entity_type:
+          type: string
+        merchant:
+          type: string
+        mode:
+          type: string
+        name:
+          type: string
+        owner:
+          $ref: "#/components/schemas/StoredOperator"
+        policy:
+          type: string
+        self_after_sales:
+          type: boolean
+        wallet_open:
+          type: boolean
+        zone:
+          type: string
+      required:
+        - merchant
+        - zone
+        - currency
+        - policy
+        - owner
+      type: object
+    MerchantRegisteredEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/MerchantRegisteredData"
+        type:
+          enum:
+            - MerchantRegistered
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    MerchantRegisteredWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/MerchantRegisteredData"
+        type:
+          enum:
+            - io.amends.MerchantRegistered.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    MerchantReinstatedData:
+      additionalProperties: true
+      properties:
+        why:
+          type: string
+      type: object
+    MerchantReinstatedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/MerchantReinstatedData"
+        type:
+          enum:
+            - MerchantReinstated
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    MerchantReinstatedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/MerchantReinstatedData"
+        type:
+          enum:
+            - io.amends.MerchantReinstated.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    MerchantSuspendedData:
+      additionalProperties: true
+      properties:
+        was_open:
+          type: boolean
+        why:
+          type: string
+      type: object
+    MerchantSuspendedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/MerchantSuspendedData"
+        type:
+          enum:
+            - MerchantSuspended
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    MerchantSuspendedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/MerchantSuspendedData"
+        type:
+          enum:
+            - io.amends.MerchantSuspended.v1
+          type: string
+      required:
+        - type
+        - data
       type: object
     Merchants:
       additionalProperties: false
@@ -1951,6 +3592,132 @@ components:
         - money
         - reference
       type: object
+    NothingChangedData:
+      additionalProperties: true
+      properties:
+        command:
+          type: string
+      required:
+        - command
+      type: object
+    NothingChangedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/NothingChangedData"
+        type:
+          enum:
+            - NothingChanged
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    NothingChangedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/NothingChangedData"
+        type:
+          enum:
+            - io.amends.NothingChanged.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    NotificationChannel:
+      additionalProperties: false
+      properties:
+        closed:
+          description: Whether the channel is disabled
+          type: boolean
+        kind:
+          examples:
+            - wecom
+          type: string
+        merchants:
+          description: Omitted if the channel covers all merchants
+          items:
+            type: string
+          maxItems: 10000
+          type: array
+        name:
+          examples:
+            - wecom
+          type: string
+        topics:
+          description: Omitted if the channel receives all topics
+          items:
+            type: string
+          maxItems: 100
+          type: array
+        trouble:
+          description: Why the channel's settings cannot be used
+          type: string
+      required:
+        - name
+        - kind
+      type: object
+    NotificationChannels:
+      additionalProperties: false
+      properties:
+        channels:
+          items:
+            $ref: "#/components/schemas/NotificationChannel"
+          maxItems: 10000
+          type: array
+      required:
+        - channels
+      type: object
+    OpenBreak:
+      additionalProperties: false
+      properties:
+        break:
+          examples:
+            - 2026-03-02-B1
+          type: string
+        kind:
+          examples:
+            - AMOUNT_DIFFERS
+          type: string
+        opened_at:
+          format: date-time
+          type: string
+        ours:
+          $ref: "#/components/schemas/Money"
+        outcome:
+          description: Outcome according to the rail
+          type: string
+        payout_no:
+          description: Matching payout number, if any
+          type: string
+        rail:
+          type: string
+        rail_id:
+          description: The rail's transaction ID
+          type: string
+        reference:
+          type: string
+        settled_at:
+          description: Time according to the rail
+          format: date-time
+          type: string
+        statement:
+          description: Omitted if the rail reported the difference outside a statement
+          type: string
+        status:
+          description: Status according to the ledger
+          type: string
+        theirs:
+          $ref: "#/components/schemas/Money"
+      required:
+        - rail
+        - opened_at
+        - break
+        - kind
+        - reference
+      type: object
     Operator:
       additionalProperties: false
       properties:
@@ -2011,6 +3778,12 @@ components:
           type: string
         refunded:
           $ref: "#/components/schemas/Money"
+        refunds:
+          description: Refunds recorded one by one. The order's details may state a higher total
+          items:
+            $ref: "#/components/schemas/OrderRefund"
+          maxItems: 10000
+          type: array
         remaining:
           $ref: "#/components/schemas/Sum"
           description: Paid minus refunded and compensated, if paid is known. Negative if the customer received more than they paid
@@ -2200,6 +3973,64 @@ components:
         - order_no
         - total
       type: object
+    OrderRefund:
+      additionalProperties: false
+      properties:
+        at:
+          format: date-time
+          type: string
+        money:
+          $ref: "#/components/schemas/Sum"
+          description: For a correction, the difference, which may be negative
+        reference:
+          type: string
+      required:
+        - reference
+        - money
+      type: object
+    OrderUploads:
+      additionalProperties: false
+      properties:
+        allowed:
+          description: Whether the owner may store orders. Agents never may
+          type: boolean
+      required:
+        - allowed
+      type: object
+    OrderUploadsSetData:
+      additionalProperties: true
+      properties:
+        allowed:
+          type: boolean
+      required:
+        - allowed
+      type: object
+    OrderUploadsSetEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/OrderUploadsSetData"
+        type:
+          enum:
+            - OrderUploadsSet
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    OrderUploadsSetWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/OrderUploadsSetData"
+        type:
+          enum:
+            - io.amends.OrderUploadsSet.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
     Orders:
       additionalProperties: false
       properties:
@@ -2304,6 +4135,21 @@ components:
         - outcome
         - evidence
       type: object
+    PasswordChange:
+      additionalProperties: false
+      properties:
+        new_password:
+          description: At least 12 characters
+          maxLength: 256
+          type: string
+        password:
+          description: The current password
+          maxLength: 256
+          type: string
+      required:
+        - password
+        - new_password
+      type: object
     PastChange:
       additionalProperties: false
       properties:
@@ -2322,12 +4168,64 @@ components:
         - before
         - after
       type: object
+    PayeeAskedData:
+      additionalProperties: true
+      properties:
+        after:
+          type: string
+        link:
+          type: string
+        payout_no:
+          type: string
+        rail:
+          type: string
+      required:
+        - payout_no
+        - rail
+        - link
+      type: object
+    PayeeAskedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PayeeAskedData"
+        type:
+          enum:
+            - PayeeAsked
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PayeeAskedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PayeeAskedData"
+        type:
+          enum:
+            - io.amends.PayeeAsked.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
     Payout:
       additionalProperties: false
       properties:
         buyer_note:
           description: Note shown to the buyer
           type: string
+        claim:
+          description: "required: the customer has to supply an account, and an AUTHORIZED payout waits for that. claimed: they have. receipt: the account was known, and the link serves as the receipt. Omitted if the payout has no claim link"
+          enum:
+            - required
+            - claimed
+            - receipt
+          type: string
+        claim_link:
+          $ref: "#/components/schemas/ClaimLinkState"
+          description: State of the claim link. Returned only by get-payout
         confirm_method:
           type: string
         confirmed_at:
@@ -2352,6 +4250,9 @@ components:
           type: array
         internal_note:
           description: Internal note
+          type: string
+        label:
+          description: What the policy called payouts at the time of the request
           type: string
         merchant:
           type: string
@@ -2380,11 +4281,12 @@ components:
             - ac_7K9M4X1QRT8WY6ZJ
           type: string
         payee_origin:
-          description: "Source of the payee account. order: it matches the order. replaced: the order has a different account. added: there is no order, or the order has no account"
+          description: "Source of the payee account. order: it matches the order. replaced: the order has a different account. added: there is no order, or the order has no account, or staff have seen the claim link. claimed: the customer supplied it"
           enum:
             - order
             - replaced
             - added
+            - claimed
           type: string
         payout_no:
           type: string
@@ -2430,6 +4332,390 @@ components:
         - revision
         - event_id
         - position
+      type: object
+    PayoutApprovedData:
+      additionalProperties: true
+      properties:
+        excess:
+          items:
+            $ref: "#/components/schemas/StoredFailure"
+          type:
+            - array
+            - "null"
+        payout_no:
+          type: string
+        why:
+          type: string
+      required:
+        - payout_no
+        - excess
+      type: object
+    PayoutApprovedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PayoutApprovedData"
+        type:
+          enum:
+            - PayoutApproved
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PayoutApprovedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PayoutApprovedData"
+        type:
+          enum:
+            - io.amends.PayoutApproved.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PayoutAuthorizedData:
+      additionalProperties: true
+      properties:
+        by:
+          type: string
+        payout_no:
+          type: string
+      required:
+        - payout_no
+        - by
+      type: object
+    PayoutAuthorizedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PayoutAuthorizedData"
+        type:
+          enum:
+            - PayoutAuthorized
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PayoutAuthorizedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PayoutAuthorizedData"
+        type:
+          enum:
+            - io.amends.PayoutAuthorized.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PayoutCancelledData:
+      additionalProperties: true
+      properties:
+        money:
+          $ref: "#/components/schemas/StoredMoney"
+        payout_no:
+          type: string
+        why:
+          type: string
+      required:
+        - payout_no
+        - money
+      type: object
+    PayoutCancelledEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PayoutCancelledData"
+        type:
+          enum:
+            - PayoutCancelled
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PayoutCancelledWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PayoutCancelledData"
+        type:
+          enum:
+            - io.amends.PayoutCancelled.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PayoutClaimedData:
+      additionalProperties: true
+      properties:
+        payee_account:
+          $ref: "#/components/schemas/StoredPayeeAccount"
+        payout_no:
+          type: string
+        rail:
+          type: string
+        reference:
+          type: string
+      required:
+        - payout_no
+        - rail
+        - reference
+      type: object
+    PayoutClaimedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PayoutClaimedData"
+        type:
+          enum:
+            - PayoutClaimed
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PayoutClaimedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PayoutClaimedData"
+        type:
+          enum:
+            - io.amends.PayoutClaimed.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PayoutExpiredData:
+      additionalProperties: true
+      properties:
+        money:
+          $ref: "#/components/schemas/StoredMoney"
+        payout_no:
+          type: string
+        state:
+          type: string
+      required:
+        - payout_no
+        - money
+        - state
+      type: object
+    PayoutExpiredEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PayoutExpiredData"
+        type:
+          enum:
+            - PayoutExpired
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PayoutExpiredWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PayoutExpiredData"
+        type:
+          enum:
+            - io.amends.PayoutExpired.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PayoutFailedData:
+      additionalProperties: true
+      properties:
+        code:
+          type: string
+        evidence:
+          type: string
+        money:
+          $ref: "#/components/schemas/StoredMoney"
+        payout_no:
+          type: string
+        provider:
+          type: string
+        rail:
+          type: string
+        reference:
+          type: string
+        why:
+          type: string
+      required:
+        - payout_no
+        - money
+        - rail
+        - code
+      type: object
+    PayoutFailedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PayoutFailedData"
+        type:
+          enum:
+            - PayoutFailed
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PayoutFailedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PayoutFailedData"
+        type:
+          enum:
+            - io.amends.PayoutFailed.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PayoutHeldBackData:
+      additionalProperties: true
+      properties:
+        failures:
+          items:
+            $ref: "#/components/schemas/StoredFailure"
+          type:
+            - array
+            - "null"
+        payout_no:
+          type: string
+      required:
+        - payout_no
+        - failures
+      type: object
+    PayoutHeldBackEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PayoutHeldBackData"
+        type:
+          enum:
+            - PayoutHeldBack
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PayoutHeldBackWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PayoutHeldBackData"
+        type:
+          enum:
+            - io.amends.PayoutHeldBack.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PayoutOutcomeUnknownData:
+      additionalProperties: true
+      properties:
+        payout_no:
+          type: string
+        rail:
+          type: string
+        why:
+          type: string
+      required:
+        - payout_no
+        - rail
+      type: object
+    PayoutOutcomeUnknownEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PayoutOutcomeUnknownData"
+        type:
+          enum:
+            - PayoutOutcomeUnknown
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PayoutOutcomeUnknownWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PayoutOutcomeUnknownData"
+        type:
+          enum:
+            - io.amends.PayoutOutcomeUnknown.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PayoutPaidData:
+      additionalProperties: true
+      properties:
+        after:
+          type: string
+        evidence:
+          type: string
+        fund_id:
+          type: string
+        money:
+          $ref: "#/components/schemas/StoredMoney"
+        payee:
+          type: string
+        payout_no:
+          type: string
+        rail:
+          type: string
+        rail_id:
+          type: string
+        reference:
+          type: string
+      required:
+        - payout_no
+        - money
+        - rail
+      type: object
+    PayoutPaidEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PayoutPaidData"
+        type:
+          enum:
+            - PayoutPaid
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PayoutPaidWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PayoutPaidData"
+        type:
+          enum:
+            - io.amends.PayoutPaid.v1
+          type: string
+      required:
+        - type
+        - data
       type: object
     PayoutReceipt:
       additionalProperties: false
@@ -2506,6 +4792,123 @@ components:
         - position
         - revision
         - events
+      type: object
+    PayoutRefusedData:
+      additionalProperties: true
+      properties:
+        buyer_note:
+          type: string
+        claim:
+          type: string
+        customer:
+          $ref: "#/components/schemas/StoredSubject"
+        earlier:
+          type: string
+        entry:
+          type: string
+        external:
+          type: string
+        failures:
+          items:
+            $ref: "#/components/schemas/StoredFailure"
+          type:
+            - array
+            - "null"
+        internal_note:
+          type: string
+        label:
+          type: string
+        merchant:
+          type: string
+        money:
+          $ref: "#/components/schemas/StoredMoney"
+        order:
+          $ref: "#/components/schemas/StoredOrderFacts"
+        order_no:
+          type: string
+        payee:
+          type: string
+        payee_account:
+          $ref: "#/components/schemas/StoredPayeeAccount"
+        payout_no:
+          type: string
+        rail_note:
+          type: string
+        reason:
+          type: string
+        reason_label:
+          type: string
+      required:
+        - payout_no
+        - money
+        - reason
+        - entry
+        - failures
+      type: object
+    PayoutRefusedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PayoutRefusedData"
+        type:
+          enum:
+            - PayoutRefused
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PayoutRefusedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PayoutRefusedData"
+        type:
+          enum:
+            - io.amends.PayoutRefused.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PayoutRejectedData:
+      additionalProperties: true
+      properties:
+        money:
+          $ref: "#/components/schemas/StoredMoney"
+        payout_no:
+          type: string
+        why:
+          type: string
+      required:
+        - payout_no
+        - money
+      type: object
+    PayoutRejectedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PayoutRejectedData"
+        type:
+          enum:
+            - PayoutRejected
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PayoutRejectedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PayoutRejectedData"
+        type:
+          enum:
+            - io.amends.PayoutRejected.v1
+          type: string
+      required:
+        - type
+        - data
       type: object
     PayoutReplay:
       additionalProperties: false
@@ -2585,6 +4988,189 @@ components:
         - money
         - reason
       type: object
+    PayoutRequestedData:
+      additionalProperties: true
+      properties:
+        buyer_note:
+          type: string
+        claim:
+          type: string
+        confirm:
+          type: string
+        customer:
+          $ref: "#/components/schemas/StoredSubject"
+        day:
+          type: string
+        earlier:
+          type: string
+        entry:
+          type: string
+        external:
+          type: string
+        internal_note:
+          type: string
+        label:
+          type: string
+        money:
+          $ref: "#/components/schemas/StoredMoney"
+        month:
+          type: string
+        order:
+          $ref: "#/components/schemas/StoredOrderFacts"
+        order_no:
+          type: string
+        payee:
+          type: string
+        payee_account:
+          $ref: "#/components/schemas/StoredPayeeAccount"
+        payout_no:
+          type: string
+        rail_note:
+          type: string
+        reason:
+          type: string
+        reason_label:
+          type: string
+      required:
+        - payout_no
+        - money
+        - reason
+        - entry
+        - day
+        - month
+        - confirm
+      type: object
+    PayoutRequestedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PayoutRequestedData"
+        type:
+          enum:
+            - PayoutRequested
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PayoutRequestedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PayoutRequestedData"
+        type:
+          enum:
+            - io.amends.PayoutRequested.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PayoutReturnedData:
+      additionalProperties: true
+      properties:
+        bank_date:
+          type: string
+        code:
+          type: string
+        evidence:
+          type: string
+        money:
+          $ref: "#/components/schemas/StoredMoney"
+        payout_no:
+          type: string
+        rail:
+          type: string
+        rail_id:
+          type: string
+        why:
+          type: string
+      required:
+        - payout_no
+        - money
+        - rail
+      type: object
+    PayoutReturnedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PayoutReturnedData"
+        type:
+          enum:
+            - PayoutReturned
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PayoutReturnedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PayoutReturnedData"
+        type:
+          enum:
+            - io.amends.PayoutReturned.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PayoutSubmittedData:
+      additionalProperties: true
+      properties:
+        debit:
+          type: string
+        money:
+          $ref: "#/components/schemas/StoredMoney"
+        note:
+          type: string
+        payee:
+          type: string
+        payout_no:
+          type: string
+        rail:
+          type: string
+        reason:
+          type: string
+        reference:
+          type: string
+        settings:
+          type: string
+        source:
+          type: string
+      required:
+        - payout_no
+        - rail
+        - reference
+        - money
+      type: object
+    PayoutSubmittedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PayoutSubmittedData"
+        type:
+          enum:
+            - PayoutSubmitted
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PayoutSubmittedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PayoutSubmittedData"
+        type:
+          enum:
+            - io.amends.PayoutSubmitted.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
     Payouts:
       additionalProperties: false
       properties:
@@ -2600,6 +5186,9 @@ components:
             $ref: "#/components/schemas/Payout"
           maxItems: 1000
           type: array
+        totals:
+          $ref: "#/components/schemas/Totals"
+          description: Returned if the request sets totals
       required:
         - payouts
         - as_of_position
@@ -2673,6 +5262,121 @@ components:
         - recovered
         - net
       type: object
+    PermissionsGrantedData:
+      additionalProperties: true
+      properties:
+        agent:
+          type: string
+        permissions:
+          items:
+            type: string
+          type:
+            - array
+            - "null"
+      required:
+        - agent
+        - permissions
+      type: object
+    PermissionsGrantedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PermissionsGrantedData"
+        type:
+          enum:
+            - PermissionsGranted
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PermissionsGrantedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PermissionsGrantedData"
+        type:
+          enum:
+            - io.amends.PermissionsGranted.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PersonalDataErasedData:
+      additionalProperties: true
+      properties:
+        pseudonym:
+          type: string
+        why:
+          type: string
+      required:
+        - pseudonym
+        - why
+      type: object
+    PersonalDataErasedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PersonalDataErasedData"
+        type:
+          enum:
+            - PersonalDataErased
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PersonalDataErasedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PersonalDataErasedData"
+        type:
+          enum:
+            - io.amends.PersonalDataErased.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PersonalDataRevealedData:
+      additionalProperties: true
+      properties:
+        pseudonym:
+          type: string
+        why:
+          type: string
+      required:
+        - pseudonym
+        - why
+      type: object
+    PersonalDataRevealedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PersonalDataRevealedData"
+        type:
+          enum:
+            - PersonalDataRevealed
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PersonalDataRevealedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PersonalDataRevealedData"
+        type:
+          enum:
+            - io.amends.PersonalDataRevealed.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
     Phone:
       additionalProperties: false
       properties:
@@ -2687,8 +5391,128 @@ components:
           maxLength: 64
           minLength: 1
           type: string
+        verification:
+          $ref: "#/components/schemas/Verification"
+          description: Needed when an owner changes their own number in a session. With any other owner token, sending it requires a recent second factor
       required:
         - phone
+      type: object
+    PhoneChangedData:
+      additionalProperties: true
+      properties:
+        account:
+          type: string
+        phone:
+          $ref: "#/components/schemas/StoredSubject"
+      required:
+        - account
+        - phone
+      type: object
+    PhoneChangedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PhoneChangedData"
+        type:
+          enum:
+            - PhoneChanged
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PhoneChangedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PhoneChangedData"
+        type:
+          enum:
+            - io.amends.PhoneChanged.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PhoneSendCountedData:
+      additionalProperties: true
+      properties:
+        challenge:
+          type: string
+        merchant:
+          type: string
+        payout_no:
+          type: string
+      required:
+        - merchant
+        - payout_no
+        - challenge
+      type: object
+    PhoneSendCountedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PhoneSendCountedData"
+        type:
+          enum:
+            - PhoneSendCounted
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PhoneSendCountedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PhoneSendCountedData"
+        type:
+          enum:
+            - io.amends.PhoneSendCounted.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PhoneSendUncountedData:
+      additionalProperties: true
+      properties:
+        challenge:
+          type: string
+        merchant:
+          type: string
+        payout_no:
+          type: string
+      required:
+        - merchant
+        - payout_no
+        - challenge
+      type: object
+    PhoneSendUncountedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PhoneSendUncountedData"
+        type:
+          enum:
+            - PhoneSendUncounted
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PhoneSendUncountedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PhoneSendUncountedData"
+        type:
+          enum:
+            - io.amends.PhoneSendUncounted.v1
+          type: string
+      required:
+        - type
+        - data
       type: object
     Policies:
       additionalProperties: false
@@ -2700,6 +5524,88 @@ components:
           type: array
       required:
         - policies
+      type: object
+    PolicyAdoptedData:
+      additionalProperties: true
+      properties:
+        name:
+          type: string
+        policy:
+          $ref: "#/components/schemas/StoredPolicy"
+        version:
+          format: int64
+          type: integer
+      required:
+        - name
+        - version
+        - policy
+      type: object
+    PolicyAdoptedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PolicyAdoptedData"
+        type:
+          enum:
+            - PolicyAdopted
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PolicyAdoptedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PolicyAdoptedData"
+        type:
+          enum:
+            - io.amends.PolicyAdopted.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PolicyPublishedData:
+      additionalProperties: true
+      properties:
+        name:
+          type: string
+        policy:
+          $ref: "#/components/schemas/StoredPolicy"
+        version:
+          format: int64
+          type: integer
+      required:
+        - name
+        - version
+        - policy
+      type: object
+    PolicyPublishedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PolicyPublishedData"
+        type:
+          enum:
+            - PolicyPublished
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PolicyPublishedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PolicyPublishedData"
+        type:
+          enum:
+            - io.amends.PolicyPublished.v1
+          type: string
+      required:
+        - type
+        - data
       type: object
     PolicyVersion:
       additionalProperties: false
@@ -2809,6 +5715,98 @@ components:
       required:
         - views
       type: object
+    Queue:
+      additionalProperties: false
+      properties:
+        as_of_position:
+          description: The rows include all events up to this position
+          format: int64
+          type: integer
+        next:
+          description: Cursor for the next page. Omitted on the last page
+          type: string
+        tasks:
+          items:
+            $ref: "#/components/schemas/QueuedTask"
+          maxItems: 1000
+          type: array
+      required:
+        - tasks
+        - as_of_position
+      type: object
+    QueuedTask:
+      additionalProperties: false
+      properties:
+        detail:
+          description: Break kind, finding description or payment failure reason
+          type: string
+        id:
+          description: ID of the break or finding
+          type: string
+        kind:
+          enum:
+            - approval
+            - code
+            - held_back
+            - claim
+            - customer
+            - unknown
+            - failed
+            - dispute
+            - refund
+            - break
+            - finding
+            - low_balance
+            - arrears
+            - owed
+          type: string
+        merchant:
+          type: string
+        merchant_name:
+          type: string
+        money:
+          $ref: "#/components/schemas/Money"
+          description: Payout amount, total refunded, amount owed or remaining balance, depending on the task
+        opened_by:
+          description: For a dispute, who opened it
+          examples:
+            - customer
+          type: string
+        order_no:
+          type: string
+        payee:
+          description: For an approval, the masked payee account
+          type: string
+        payee_origin:
+          description: For an approval, the payout's payee_origin
+          enum:
+            - order
+            - replaced
+            - added
+            - claimed
+          type: string
+        payout_no:
+          type: string
+        requested_by:
+          description: Requester of the payout
+          examples:
+            - agent/amy
+          type: string
+        since:
+          format: date-time
+          type: string
+        until:
+          description: Expiry time, or the response deadline of a dispute
+          format: date-time
+          type: string
+        yours:
+          description: Whether the caller can act on this task
+          type: boolean
+      required:
+        - merchant
+        - kind
+        - yours
+      type: object
     Quota:
       additionalProperties: false
       properties:
@@ -2853,6 +5851,74 @@ components:
         - this_month
         - last_day
         - last_month
+      type: object
+    QuotaDisabledData:
+      additionalProperties: true
+      properties:
+        agent:
+          type: string
+      required:
+        - agent
+      type: object
+    QuotaDisabledEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/QuotaDisabledData"
+        type:
+          enum:
+            - QuotaDisabled
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    QuotaDisabledWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/QuotaDisabledData"
+        type:
+          enum:
+            - io.amends.QuotaDisabled.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    QuotaEnabledData:
+      additionalProperties: true
+      properties:
+        agent:
+          type: string
+      required:
+        - agent
+      type: object
+    QuotaEnabledEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/QuotaEnabledData"
+        type:
+          enum:
+            - QuotaEnabled
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    QuotaEnabledWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/QuotaEnabledData"
+        type:
+          enum:
+            - io.amends.QuotaEnabled.v1
+          type: string
+      required:
+        - type
+        - data
       type: object
     QuotaPatch:
       additionalProperties: false
@@ -2900,6 +5966,83 @@ components:
         per_payout:
           $ref: "#/components/schemas/Money"
           description: Maximum amount per payout. Omit for no limit
+      type: object
+    QuotaRemovedData:
+      additionalProperties: true
+      properties:
+        agent:
+          type: string
+      required:
+        - agent
+      type: object
+    QuotaRemovedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/QuotaRemovedData"
+        type:
+          enum:
+            - QuotaRemoved
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    QuotaRemovedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/QuotaRemovedData"
+        type:
+          enum:
+            - io.amends.QuotaRemoved.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    QuotaSetData:
+      additionalProperties: true
+      properties:
+        agent:
+          type: string
+        daily_amount:
+          $ref: "#/components/schemas/StoredMoney"
+        daily_count:
+          format: int64
+          type: integer
+        monthly_amount:
+          $ref: "#/components/schemas/StoredMoney"
+        per_payout:
+          $ref: "#/components/schemas/StoredMoney"
+      required:
+        - agent
+      type: object
+    QuotaSetEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/QuotaSetData"
+        type:
+          enum:
+            - QuotaSet
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    QuotaSetWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/QuotaSetData"
+        type:
+          enum:
+            - io.amends.QuotaSet.v1
+          type: string
+      required:
+        - type
+        - data
       type: object
     QuotaUse:
       additionalProperties: false
@@ -3167,6 +6310,42 @@ components:
       required:
         - trials
       type: object
+    RailWentLiveData:
+      additionalProperties: true
+      properties:
+        merchant:
+          type: string
+        rail:
+          type: string
+      required:
+        - rail
+      type: object
+    RailWentLiveEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/RailWentLiveData"
+        type:
+          enum:
+            - RailWentLive
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    RailWentLiveWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/RailWentLiveData"
+        type:
+          enum:
+            - io.amends.RailWentLive.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
     Rails:
       additionalProperties: false
       properties:
@@ -3237,6 +6416,52 @@ components:
         - rows
         - seconds
       type: object
+    Reconciliation:
+      additionalProperties: false
+      properties:
+        breaks:
+          description: Open breaks, oldest first
+          items:
+            $ref: "#/components/schemas/OpenBreak"
+          maxItems: 10000
+          type: array
+        closed_days:
+          description: The latest closed days, newest first
+          items:
+            $ref: "#/components/schemas/ClosedDay"
+          maxItems: 1000
+          type: array
+        due_day:
+          description: The last completed day, if there is activity up to it that no close covers
+          type: string
+        months:
+          description: The latest months since the merchant was registered, newest first
+          items:
+            $ref: "#/components/schemas/BookMonth"
+          maxItems: 1000
+          type: array
+        rails:
+          description: Rails that are configured or have had a payout of the merchant
+          items:
+            $ref: "#/components/schemas/StatementRail"
+          maxItems: 1000
+          type: array
+        today:
+          description: Current date in the merchant's time zone
+          examples:
+            - "2026-03-02"
+          type: string
+        today_closed:
+          description: Whether today was closed early
+          type: boolean
+      required:
+        - rails
+        - breaks
+        - closed_days
+        - months
+        - today
+        - today_closed
+      type: object
     Recovery:
       additionalProperties: false
       properties:
@@ -3261,6 +6486,73 @@ components:
         - active
         - breaks
       type: object
+    RecoveryEndedData:
+      additionalProperties: true
+      properties:
+        note:
+          type: string
+      type: object
+    RecoveryEndedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/RecoveryEndedData"
+        type:
+          enum:
+            - RecoveryEnded
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    RecoveryEndedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/RecoveryEndedData"
+        type:
+          enum:
+            - io.amends.RecoveryEnded.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    RecoveryStartedData:
+      additionalProperties: true
+      properties:
+        since:
+          format: date-time
+          type: string
+      required:
+        - since
+      type: object
+    RecoveryStartedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/RecoveryStartedData"
+        type:
+          enum:
+            - RecoveryStarted
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    RecoveryStartedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/RecoveryStartedData"
+        type:
+          enum:
+            - io.amends.RecoveryStarted.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
     Refund:
       additionalProperties: false
       properties:
@@ -3274,6 +6566,49 @@ components:
       required:
         - money
         - reference
+      type: object
+    RefundCorrectedData:
+      additionalProperties: true
+      properties:
+        money:
+          $ref: "#/components/schemas/StoredMoney"
+        order_no:
+          type: string
+        previous:
+          $ref: "#/components/schemas/StoredMoney"
+        reference:
+          type: string
+      required:
+        - order_no
+        - money
+        - previous
+        - reference
+      type: object
+    RefundCorrectedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/RefundCorrectedData"
+        type:
+          enum:
+            - RefundCorrected
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    RefundCorrectedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/RefundCorrectedData"
+        type:
+          enum:
+            - io.amends.RefundCorrected.v1
+          type: string
+      required:
+        - type
+        - data
       type: object
     RefundCorrection:
       additionalProperties: false
@@ -3289,6 +6624,46 @@ components:
       required:
         - money
         - reference
+      type: object
+    RefundObservedData:
+      additionalProperties: true
+      properties:
+        money:
+          $ref: "#/components/schemas/StoredMoney"
+        order_no:
+          type: string
+        reference:
+          type: string
+      required:
+        - order_no
+        - money
+        - reference
+      type: object
+    RefundObservedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/RefundObservedData"
+        type:
+          enum:
+            - RefundObserved
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    RefundObservedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/RefundObservedData"
+        type:
+          enum:
+            - io.amends.RefundObserved.v1
+          type: string
+      required:
+        - type
+        - data
       type: object
     RefusalCount:
       additionalProperties: false
@@ -3387,6 +6762,102 @@ components:
           maxLength: 200
           type: string
       type: object
+    ReturnAwaitedData:
+      additionalProperties: true
+      properties:
+        due:
+          format: date-time
+          type: string
+        money:
+          $ref: "#/components/schemas/StoredMoney"
+        payout_no:
+          type: string
+        rail:
+          type: string
+      required:
+        - payout_no
+        - money
+        - rail
+        - due
+      type: object
+    ReturnAwaitedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/ReturnAwaitedData"
+        type:
+          enum:
+            - ReturnAwaited
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    ReturnAwaitedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/ReturnAwaitedData"
+        type:
+          enum:
+            - io.amends.ReturnAwaited.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    ReturnNotedData:
+      additionalProperties: true
+      properties:
+        entry:
+          type: string
+        evidence:
+          type: string
+        from:
+          format: date-time
+          type: string
+        money:
+          $ref: "#/components/schemas/StoredMoney"
+        payout_no:
+          type: string
+        rail:
+          type: string
+        rail_id:
+          type: string
+        to:
+          format: date-time
+          type: string
+      required:
+        - payout_no
+        - money
+        - rail
+      type: object
+    ReturnNotedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/ReturnNotedData"
+        type:
+          enum:
+            - ReturnNoted
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    ReturnNotedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/ReturnNotedData"
+        type:
+          enum:
+            - io.amends.ReturnNoted.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
     Revealed:
       additionalProperties: false
       properties:
@@ -3426,6 +6897,497 @@ components:
       required:
         - money
         - reference
+      type: object
+    RoleSwitch:
+      additionalProperties: false
+      properties:
+        account:
+          description: Needed only if the session has this role under several accounts
+          maxLength: 128
+          type: string
+        merchant:
+          maxLength: 128
+          type: string
+        role:
+          examples:
+            - owner
+          maxLength: 32
+          type: string
+      required:
+        - role
+      type: object
+    SMSAttemptedData:
+      additionalProperties: true
+      properties:
+        attempt:
+          format: int64
+          type: integer
+        challenge:
+          type: string
+        day:
+          type: string
+        payout_no:
+          type: string
+      required:
+        - payout_no
+        - challenge
+        - attempt
+        - day
+      type: object
+    SMSAttemptedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/SMSAttemptedData"
+        type:
+          enum:
+            - SMSAttempted
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    SMSAttemptedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/SMSAttemptedData"
+        type:
+          enum:
+            - io.amends.SMSAttempted.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    SMSChallengeIssuedData:
+      additionalProperties: true
+      properties:
+        binding:
+          type: string
+        challenge:
+          type: string
+        digits:
+          format: int64
+          type: integer
+        expires_at:
+          format: date-time
+          type: string
+        first_payout_no:
+          type: string
+        others:
+          items:
+            type: string
+          type: array
+        payout_no:
+          type: string
+        phone:
+          type: string
+        send:
+          format: int64
+          type: integer
+        total:
+          $ref: "#/components/schemas/StoredMoney"
+      required:
+        - payout_no
+        - challenge
+        - send
+        - phone
+        - digits
+        - expires_at
+      type: object
+    SMSChallengeIssuedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/SMSChallengeIssuedData"
+        type:
+          enum:
+            - SMSChallengeIssued
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    SMSChallengeIssuedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/SMSChallengeIssuedData"
+        type:
+          enum:
+            - io.amends.SMSChallengeIssued.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    SMSChallengeLockedData:
+      additionalProperties: true
+      properties:
+        challenge:
+          type: string
+        payout_no:
+          type: string
+        tries:
+          format: int64
+          type: integer
+      required:
+        - payout_no
+        - challenge
+        - tries
+      type: object
+    SMSChallengeLockedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/SMSChallengeLockedData"
+        type:
+          enum:
+            - SMSChallengeLocked
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    SMSChallengeLockedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/SMSChallengeLockedData"
+        type:
+          enum:
+            - io.amends.SMSChallengeLocked.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    SMSConfirmedData:
+      additionalProperties: true
+      properties:
+        attempt:
+          format: int64
+          type: integer
+        challenge:
+          type: string
+        payout_no:
+          type: string
+      required:
+        - payout_no
+        - challenge
+        - attempt
+      type: object
+    SMSConfirmedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/SMSConfirmedData"
+        type:
+          enum:
+            - SMSConfirmed
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    SMSConfirmedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/SMSConfirmedData"
+        type:
+          enum:
+            - io.amends.SMSConfirmed.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    SMSDeliveredData:
+      additionalProperties: true
+      properties:
+        challenge:
+          type: string
+        payout_no:
+          type: string
+        provider:
+          type: string
+        send:
+          format: int64
+          type: integer
+      required:
+        - payout_no
+        - challenge
+        - send
+        - provider
+      type: object
+    SMSDeliveredEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/SMSDeliveredData"
+        type:
+          enum:
+            - SMSDelivered
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    SMSDeliveredWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/SMSDeliveredData"
+        type:
+          enum:
+            - io.amends.SMSDelivered.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    SMSExemptionSetData:
+      additionalProperties: true
+      properties:
+        max:
+          $ref: "#/components/schemas/StoredMoney"
+      required:
+        - max
+      type: object
+    SMSExemptionSetEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/SMSExemptionSetData"
+        type:
+          enum:
+            - SMSExemptionSet
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    SMSExemptionSetWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/SMSExemptionSetData"
+        type:
+          enum:
+            - io.amends.SMSExemptionSet.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    SMSNotDeliveredData:
+      additionalProperties: true
+      properties:
+        challenge:
+          type: string
+        payout_no:
+          type: string
+        provider:
+          type: string
+        send:
+          format: int64
+          type: integer
+        why:
+          type: string
+      required:
+        - payout_no
+        - challenge
+        - send
+        - provider
+        - why
+      type: object
+    SMSNotDeliveredEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/SMSNotDeliveredData"
+        type:
+          enum:
+            - SMSNotDelivered
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    SMSNotDeliveredWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/SMSNotDeliveredData"
+        type:
+          enum:
+            - io.amends.SMSNotDelivered.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    SMSProvider:
+      additionalProperties: false
+      properties:
+        kind:
+          description: Omitted if this server has no provider settings
+          examples:
+            - aliyun
+          type: string
+        simulated:
+          description: Whether codes go to the demo inbox
+          type: boolean
+        trouble:
+          description: Action required before the provider can be used as configured
+          type: string
+      required:
+        - simulated
+      type: object
+    SMSSendFailedData:
+      additionalProperties: true
+      properties:
+        challenge:
+          type: string
+        payout_no:
+          type: string
+        provider:
+          type: string
+        retry_at:
+          format: date-time
+          type: string
+        send:
+          format: int64
+          type: integer
+        why:
+          type: string
+      required:
+        - payout_no
+        - challenge
+        - send
+        - provider
+        - why
+      type: object
+    SMSSendFailedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/SMSSendFailedData"
+        type:
+          enum:
+            - SMSSendFailed
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    SMSSendFailedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/SMSSendFailedData"
+        type:
+          enum:
+            - io.amends.SMSSendFailed.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    SMSSentData:
+      additionalProperties: true
+      properties:
+        challenge:
+          type: string
+        message_id:
+          type: string
+        payout_no:
+          type: string
+        provider:
+          type: string
+        send:
+          format: int64
+          type: integer
+      required:
+        - payout_no
+        - challenge
+        - send
+        - provider
+      type: object
+    SMSSentEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/SMSSentData"
+        type:
+          enum:
+            - SMSSent
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    SMSSentWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/SMSSentData"
+        type:
+          enum:
+            - io.amends.SMSSent.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    SMSTest:
+      additionalProperties: false
+      properties:
+        phone:
+          description: Phone number, with a country code unless it is in mainland China
+          examples:
+            - "+8613800138000"
+          maxLength: 64
+          minLength: 1
+          type: string
+      required:
+        - phone
+      type: object
+    SMSWentLiveData:
+      additionalProperties: true
+      properties:
+        provider:
+          type: string
+      required:
+        - provider
+      type: object
+    SMSWentLiveEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/SMSWentLiveData"
+        type:
+          enum:
+            - SMSWentLive
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    SMSWentLiveWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/SMSWentLiveData"
+        type:
+          enum:
+            - io.amends.SMSWentLive.v1
+          type: string
+      required:
+        - type
+        - data
       type: object
     Sample:
       additionalProperties: false
@@ -3513,6 +7475,17 @@ components:
         - payouts
         - sms
       type: object
+    SandboxStatement:
+      additionalProperties: false
+      properties:
+        lines:
+          items:
+            $ref: "#/components/schemas/StatementLine"
+          maxItems: 30000
+          type: array
+      required:
+        - lines
+      type: object
     Seals:
       additionalProperties: false
       properties:
@@ -3568,6 +7541,9 @@ components:
             - "123456"
           maxLength: 16
           type: string
+        verification:
+          $ref: "#/components/schemas/Verification"
+          description: Needed in a session, unless current_code replaces an existing second factor
       type: object
     SecondFactorEnrolment:
       additionalProperties: false
@@ -3605,8 +7581,46 @@ components:
             - suspended
             - closed
           type: string
+        suspended_by_platform:
+          description: Whether the platform has suspended the merchant. The owner cannot open or resume the service until it is reinstated
+          type: boolean
+        suspension_why:
+          description: Reason that the platform gave for the suspension
+          type: string
       required:
         - state
+      type: object
+    ServiceClosedData:
+      additionalProperties: true
+      properties:
+        why:
+          type: string
+      type: object
+    ServiceClosedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/ServiceClosedData"
+        type:
+          enum:
+            - ServiceClosed
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    ServiceClosedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/ServiceClosedData"
+        type:
+          enum:
+            - io.amends.ServiceClosed.v1
+          type: string
+      required:
+        - type
+        - data
       type: object
     ServiceOpen:
       additionalProperties: false
@@ -3624,6 +7638,202 @@ components:
           type: string
       required:
         - agreement
+      type: object
+    ServiceOpenedData:
+      additionalProperties: true
+      type: object
+    ServiceOpenedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/ServiceOpenedData"
+        type:
+          enum:
+            - ServiceOpened
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    ServiceOpenedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/ServiceOpenedData"
+        type:
+          enum:
+            - io.amends.ServiceOpened.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    ServiceResumedData:
+      additionalProperties: true
+      type: object
+    ServiceResumedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/ServiceResumedData"
+        type:
+          enum:
+            - ServiceResumed
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    ServiceResumedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/ServiceResumedData"
+        type:
+          enum:
+            - io.amends.ServiceResumed.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    ServiceSuspendedData:
+      additionalProperties: true
+      properties:
+        why:
+          type: string
+      type: object
+    ServiceSuspendedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/ServiceSuspendedData"
+        type:
+          enum:
+            - ServiceSuspended
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    ServiceSuspendedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/ServiceSuspendedData"
+        type:
+          enum:
+            - io.amends.ServiceSuspended.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    Session:
+      additionalProperties: false
+      properties:
+        address:
+          description: IP address from which the session was started
+          type: string
+        current:
+          description: Whether the caller's token belongs to this session
+          type: boolean
+        device:
+          type: string
+        expires_at:
+          format: date-time
+          type: string
+        id:
+          type: string
+        started_at:
+          format: date-time
+          type: string
+      required:
+        - id
+        - started_at
+        - expires_at
+      type: object
+    SessionToken:
+      additionalProperties: false
+      properties:
+        account:
+          description: Account ID, as it appears in events
+          examples:
+            - amy
+          type: string
+        expires_at:
+          format: date-time
+          type: string
+        merchant:
+          description: Omitted for a role that covers all merchants
+          type: string
+        role:
+          examples:
+            - agent
+          type: string
+        roles:
+          description: All roles that the session can switch to
+          items:
+            $ref: "#/components/schemas/Membership"
+          maxItems: 5000
+          type: array
+        token:
+          type: string
+      required:
+        - token
+        - roles
+        - expires_at
+        - role
+        - account
+      type: object
+    Sessions:
+      additionalProperties: false
+      properties:
+        sessions:
+          items:
+            $ref: "#/components/schemas/Session"
+          maxItems: 100
+          type: array
+      required:
+        - sessions
+      type: object
+    Setup:
+      additionalProperties: false
+      properties:
+        merchant:
+          description: Merchant that the steps refer to. Omitted if none is registered
+          type: string
+        steps:
+          description: Steps in their usual order
+          items:
+            $ref: "#/components/schemas/SetupStep"
+          maxItems: 100
+          type: array
+      required:
+        - steps
+      type: object
+    SetupStep:
+      additionalProperties: false
+      properties:
+        done:
+          type: boolean
+        optional:
+          description: Whether a first payout is possible without this step
+          type: boolean
+        step:
+          enum:
+            - policy
+            - merchant
+            - agreement
+            - funds
+            - orders
+            - staff
+            - payout
+            - live
+          type: string
+      required:
+        - step
+        - done
       type: object
     Spent:
       additionalProperties: false
@@ -3893,6 +8103,84 @@ components:
         - to
         - lines
       type: object
+    StatementImportedData:
+      additionalProperties: true
+      properties:
+        breaks:
+          format: int64
+          type: integer
+        entries:
+          items:
+            $ref: "#/components/schemas/StoredMatchedEntry"
+          type: array
+        expected:
+          format: int64
+          type: integer
+        from:
+          format: date-time
+          type: string
+        hash:
+          type: string
+        lines:
+          format: int64
+          type: integer
+        marks:
+          additionalProperties:
+            type: string
+          type: object
+        paid:
+          $ref: "#/components/schemas/StoredMoney"
+        payouts:
+          items:
+            type: string
+          type: array
+        rail:
+          type: string
+        resolved:
+          format: int64
+          type: integer
+        returned:
+          $ref: "#/components/schemas/StoredMoney"
+        statement:
+          type: string
+        to:
+          format: date-time
+          type: string
+      required:
+        - statement
+        - rail
+        - from
+        - to
+        - paid
+        - returned
+        - hash
+      type: object
+    StatementImportedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/StatementImportedData"
+        type:
+          enum:
+            - StatementImported
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    StatementImportedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/StatementImportedData"
+        type:
+          enum:
+            - io.amends.StatementImported.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
     StatementLine:
       additionalProperties: false
       properties:
@@ -3931,6 +8219,20 @@ components:
         - money
         - outcome
       type: object
+    StatementRail:
+      additionalProperties: false
+      properties:
+        rail:
+          type: string
+        same_account:
+          description: Other rails that pay from its account, whose payouts appear in its statements
+          items:
+            type: string
+          maxItems: 1000
+          type: array
+      required:
+        - rail
+      type: object
     StatementResult:
       additionalProperties: false
       properties:
@@ -3968,6 +8270,82 @@ components:
         - position
         - parts
         - events
+      type: object
+    StatementSealedData:
+      additionalProperties: true
+      properties:
+        arrears:
+          $ref: "#/components/schemas/StoredMoney"
+        available:
+          $ref: "#/components/schemas/StoredMoney"
+        counts:
+          $ref: "#/components/schemas/StoredCounts"
+        credited:
+          $ref: "#/components/schemas/StoredMoney"
+        day:
+          type: string
+        debited:
+          $ref: "#/components/schemas/StoredMoney"
+        early:
+          type: boolean
+        head:
+          type: string
+        held:
+          $ref: "#/components/schemas/StoredMoney"
+        open_payouts:
+          format: int64
+          type: integer
+        owed:
+          $ref: "#/components/schemas/StoredMoney"
+        paid:
+          $ref: "#/components/schemas/StoredMoney"
+        position:
+          format: int64
+          type: integer
+        returned:
+          $ref: "#/components/schemas/StoredMoney"
+        revision:
+          format: int64
+          type: integer
+      required:
+        - day
+        - revision
+        - head
+        - position
+        - available
+        - held
+        - credited
+        - debited
+        - paid
+        - returned
+        - arrears
+        - counts
+      type: object
+    StatementSealedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/StatementSealedData"
+        type:
+          enum:
+            - StatementSealed
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    StatementSealedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/StatementSealedData"
+        type:
+          enum:
+            - io.amends.StatementSealed.v1
+          type: string
+      required:
+        - type
+        - data
       type: object
     StatementTotals:
       additionalProperties: false
@@ -4076,6 +8454,346 @@ components:
         - token
         - expires_at
       type: object
+    StoredCounts:
+      additionalProperties: true
+      properties:
+        cancelled:
+          format: int64
+          type: integer
+        expired:
+          format: int64
+          type: integer
+        failed:
+          format: int64
+          type: integer
+        paid:
+          format: int64
+          type: integer
+        rejected:
+          format: int64
+          type: integer
+        requested:
+          format: int64
+          type: integer
+        returned:
+          format: int64
+          type: integer
+      type: object
+    StoredFailure:
+      additionalProperties: true
+      properties:
+        asked:
+          type: string
+        earlier:
+          type: string
+        limit:
+          type: string
+        name:
+          type: string
+        resets_at:
+          format: date-time
+          type: string
+        rule:
+          type: string
+        unit:
+          type: string
+        used:
+          type: string
+      required:
+        - rule
+      type: object
+    StoredMatchedEntry:
+      additionalProperties: true
+      properties:
+        entry:
+          type: string
+        mark:
+          type: string
+        payout_no:
+          type: string
+        recovered:
+          $ref: "#/components/schemas/StoredMoney"
+      required:
+        - payout_no
+        - entry
+      type: object
+    StoredMoney:
+      additionalProperties: true
+      properties:
+        amount:
+          type: string
+        currency:
+          type: string
+      required:
+        - amount
+        - currency
+      type: object
+    StoredOperator:
+      additionalProperties: true
+      properties:
+        id:
+          type: string
+        phone:
+          $ref: "#/components/schemas/StoredSubject"
+      required:
+        - id
+        - phone
+      type: object
+    StoredOrder:
+      additionalProperties: false
+      properties:
+        compensated:
+          $ref: "#/components/schemas/Money"
+          description: Total of payouts, including those on hold
+        customer_account:
+          description: Masked customer account
+          type: string
+        merchant:
+          description: Omitted if the order is available to all merchants
+          type: string
+        order_no:
+          type: string
+        placed_at:
+          format: date-time
+          type: string
+        refunded:
+          $ref: "#/components/schemas/Money"
+          description: The greater of the order's stated refund total and the recorded refunds
+        state:
+          description: Order state, as reported by the source system
+          type: string
+        total:
+          $ref: "#/components/schemas/Money"
+          description: Amount that the customer paid
+      required:
+        - order_no
+        - total
+        - refunded
+        - compensated
+      type: object
+    StoredOrderFacts:
+      additionalProperties: true
+      properties:
+        changed_at:
+          format: date-time
+          type: string
+        completed_at:
+          format: date-time
+          type: string
+        customer:
+          type: string
+        id:
+          type: string
+        payee:
+          type: string
+        placed_at:
+          format: date-time
+          type: string
+        refunded:
+          $ref: "#/components/schemas/StoredMoney"
+        state:
+          type: string
+        total:
+          $ref: "#/components/schemas/StoredMoney"
+        version:
+          type: string
+      required:
+        - id
+        - total
+      type: object
+    StoredOrders:
+      additionalProperties: false
+      properties:
+        as_of_position:
+          description: The rows include all events up to this position
+          format: int64
+          type: integer
+        next:
+          description: Cursor for the next page. Omitted on the last page
+          type: string
+        orders:
+          items:
+            $ref: "#/components/schemas/StoredOrder"
+          maxItems: 1000
+          type: array
+      required:
+        - orders
+        - as_of_position
+      type: object
+    StoredPayeeAccount:
+      additionalProperties: true
+      properties:
+        commitment:
+          type: string
+        id:
+          type: string
+        origin:
+          type: string
+        pseudonym:
+          type: string
+      required:
+        - pseudonym
+        - id
+        - origin
+      type: object
+    StoredPolicy:
+      additionalProperties: true
+      properties:
+        agreement_version:
+          type: string
+        amount_max:
+          $ref: "#/components/schemas/StoredMoney"
+        amount_min:
+          $ref: "#/components/schemas/StoredMoney"
+        approval_floor:
+          $ref: "#/components/schemas/StoredMoney"
+        approval_percent:
+          type: string
+        approval_rules:
+          items:
+            type: string
+          type: array
+        claim_links_to_staff:
+          type: boolean
+        customer_count_days:
+          format: int64
+          type: integer
+        customer_count_max:
+          format: int64
+          type: integer
+        customer_daily_amount:
+          $ref: "#/components/schemas/StoredMoney"
+        customer_required:
+          type: boolean
+        duplicate_minutes:
+          format: int64
+          type: integer
+        eligible_entity_types:
+          items:
+            type: string
+          type: array
+        eligible_modes:
+          items:
+            type: string
+          type: array
+        expire_approval_hours:
+          format: int64
+          type: integer
+        expire_authorized_hours:
+          format: int64
+          type: integer
+        expire_claim_hours:
+          format: int64
+          type: integer
+        expire_sms_minutes:
+          format: int64
+          type: integer
+        ineligible_entity_types:
+          items:
+            type: string
+          type: array
+        ineligible_modes:
+          items:
+            type: string
+          type: array
+        label:
+          type: string
+        merchant_daily_amount:
+          $ref: "#/components/schemas/StoredMoney"
+        order_count_max:
+          format: int64
+          type: integer
+        order_percent_max:
+          type: string
+        order_required:
+          type: boolean
+        order_states:
+          additionalProperties:
+            type: string
+          type: object
+        order_states_denied:
+          items:
+            type: string
+          type: array
+        order_window_days:
+          format: int64
+          type: integer
+        payee_customers_days:
+          format: int64
+          type: integer
+        payee_customers_max:
+          format: int64
+          type: integer
+        payee_not_on_order:
+          type: string
+        reason_labels:
+          additionalProperties:
+            type: string
+          type: object
+        reasons_allowed:
+          items:
+            type: string
+          type: array
+        reasons_denied:
+          items:
+            type: string
+          type: array
+        return_days:
+          format: int64
+          type: integer
+        rollout:
+          type: boolean
+        self_after_sales_required:
+          type: boolean
+        sms_digits:
+          format: int64
+          type: integer
+        sms_exempt_daily_amount:
+          $ref: "#/components/schemas/StoredMoney"
+        sms_exempt_daily_count:
+          format: int64
+          type: integer
+        sms_exempt_max:
+          $ref: "#/components/schemas/StoredMoney"
+        sms_exempt_phone_hours:
+          format: int64
+          type: integer
+        sms_phone_day_max:
+          format: int64
+          type: integer
+        sms_phone_failures_max:
+          format: int64
+          type: integer
+        sms_phone_hour_max:
+          format: int64
+          type: integer
+        sms_resend_seconds:
+          format: int64
+          type: integer
+        sms_seconds:
+          format: int64
+          type: integer
+        sms_sends_max:
+          format: int64
+          type: integer
+        sms_tries:
+          format: int64
+          type: integer
+        wallet_required:
+          type: boolean
+      type: object
+    StoredSubject:
+      additionalProperties: true
+      properties:
+        also:
+          type: string
+        commitment:
+          type: string
+        pseudonym:
+          type: string
+      required:
+        - pseudonym
+      type: object
     Sum:
       additionalProperties: false
       properties:
@@ -4149,10 +8867,12 @@ components:
             - approval
             - code
             - held_back
+            - claim
             - customer
             - unknown
             - failed
             - dispute
+            - refund
             - break
             - finding
             - low_balance
@@ -4161,7 +8881,12 @@ components:
           type: string
         money:
           $ref: "#/components/schemas/Money"
-          description: Payout amount, amount owed or remaining balance, depending on the task
+          description: Payout amount, total refunded, amount owed or remaining balance, depending on the task
+        opened_by:
+          description: For a dispute, who opened it
+          examples:
+            - customer
+          type: string
         order_no:
           type: string
         payee:
@@ -4173,6 +8898,7 @@ components:
             - order
             - replaced
             - added
+            - claimed
           type: string
         payout_no:
           type: string
@@ -4222,6 +8948,18 @@ components:
         - total
         - revision
       type: object
+    TestResult:
+      additionalProperties: false
+      properties:
+        error:
+          description: Why it did not
+          type: string
+        ok:
+          description: Whether the provider accepted the message
+          type: boolean
+      required:
+        - ok
+      type: object
     Texted:
       additionalProperties: false
       properties:
@@ -4259,6 +8997,132 @@ components:
         - code
         - expires_at
         - payouts
+      type: object
+    TopUpReversedData:
+      additionalProperties: true
+      properties:
+        money:
+          $ref: "#/components/schemas/StoredMoney"
+        reference:
+          type: string
+        top_up:
+          $ref: "#/components/schemas/StoredMoney"
+        why:
+          type: string
+      required:
+        - money
+        - top_up
+        - reference
+      type: object
+    TopUpReversedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/TopUpReversedData"
+        type:
+          enum:
+            - TopUpReversed
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    TopUpReversedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/TopUpReversedData"
+        type:
+          enum:
+            - io.amends.TopUpReversed.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    TotalGroup:
+      additionalProperties: false
+      properties:
+        count:
+          format: int64
+          type: integer
+        group:
+          examples:
+            - PAID
+          type: string
+        sum:
+          $ref: "#/components/schemas/Sum"
+      required:
+        - group
+        - count
+        - sum
+      type: object
+    Totals:
+      additionalProperties: false
+      properties:
+        count:
+          description: Number of matching rows
+          format: int64
+          type: integer
+        groups:
+          description: One for each currency and payout status, or kind of wallet entry
+          items:
+            $ref: "#/components/schemas/TotalGroup"
+          maxItems: 10000
+          type: array
+        truncated:
+          description: "Whether more than 10,000 rows match. The count is then 10,000 and there are no groups: narrow the filter"
+          type: boolean
+      required:
+        - count
+        - groups
+      type: object
+    TransferRejectedData:
+      additionalProperties: true
+      properties:
+        code:
+          type: string
+        payee_id:
+          type: string
+        payout_no:
+          type: string
+        rail:
+          type: string
+        reference:
+          type: string
+        why:
+          type: string
+      required:
+        - payout_no
+        - rail
+        - reference
+        - code
+      type: object
+    TransferRejectedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/TransferRejectedData"
+        type:
+          enum:
+            - TransferRejected
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    TransferRejectedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/TransferRejectedData"
+        type:
+          enum:
+            - io.amends.TransferRejected.v1
+          type: string
+      required:
+        - type
+        - data
       type: object
     UnassignedBreak:
       additionalProperties: false
@@ -4345,6 +9209,13 @@ components:
         - period
         - money
         - count
+      type: object
+    Verification:
+      additionalProperties: false
+      properties:
+        password:
+          maxLength: 256
+          type: string
       type: object
     Verified:
       additionalProperties: false
@@ -4453,10 +9324,12 @@ components:
           format: int64
           type: integer
         for:
+          description: "customer: the customer has to confirm the transfer. claim: the customer has to supply an account"
           enum:
             - code
             - approval
             - customer
+            - claim
           type: string
         link:
           description: URL or QR code content that the customer uses to confirm
@@ -4479,6 +9352,10 @@ components:
           type: array
         phone:
           description: Masked phone number that receives the verification code
+          type: string
+        resend_at:
+          description: Earliest time at which a new code can be requested. Omitted if no wait applies
+          format: date-time
           type: string
         unsent:
           $ref: "#/components/schemas/Unsent"
@@ -4508,6 +9385,82 @@ components:
       required:
         - balances
         - as_of_position
+      type: object
+    WalletCreditedData:
+      additionalProperties: true
+      properties:
+        money:
+          $ref: "#/components/schemas/StoredMoney"
+        reference:
+          type: string
+      required:
+        - money
+        - reference
+      type: object
+    WalletCreditedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/WalletCreditedData"
+        type:
+          enum:
+            - WalletCredited
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    WalletCreditedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/WalletCreditedData"
+        type:
+          enum:
+            - io.amends.WalletCredited.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    WalletDebitedData:
+      additionalProperties: true
+      properties:
+        money:
+          $ref: "#/components/schemas/StoredMoney"
+        recovered_from:
+          type: string
+        reference:
+          type: string
+      required:
+        - money
+        - reference
+      type: object
+    WalletDebitedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/WalletDebitedData"
+        type:
+          enum:
+            - WalletDebited
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    WalletDebitedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/WalletDebitedData"
+        type:
+          enum:
+            - io.amends.WalletDebited.v1
+          type: string
+      required:
+        - type
+        - data
       type: object
     Webhook:
       additionalProperties: false
@@ -4620,6 +9573,227 @@ components:
         - milliseconds
         - try
       type: object
+    WebhookEvent:
+      additionalProperties: true
+      description: "A CloudEvent. The type determines the schema of data. Later releases add event types and fields: ignore those that you do not know."
+      discriminator:
+        mapping:
+          io.amends.AgentAdded.v1: "#/components/schemas/AgentAddedWebhook"
+          io.amends.AgentRemoved.v1: "#/components/schemas/AgentRemovedWebhook"
+          io.amends.AgreementAccepted.v1: "#/components/schemas/AgreementAcceptedWebhook"
+          io.amends.ApprovalRequested.v1: "#/components/schemas/ApprovalRequestedWebhook"
+          io.amends.ArrearsCleared.v1: "#/components/schemas/ArrearsClearedWebhook"
+          io.amends.ArrearsRecorded.v1: "#/components/schemas/ArrearsRecordedWebhook"
+          io.amends.BreakClosed.v1: "#/components/schemas/BreakClosedWebhook"
+          io.amends.BreakOpened.v1: "#/components/schemas/BreakOpenedWebhook"
+          io.amends.ClaimAccepted.v1: "#/components/schemas/ClaimAcceptedWebhook"
+          io.amends.ClaimLinkIssued.v1: "#/components/schemas/ClaimLinkIssuedWebhook"
+          io.amends.ClaimLinkRevoked.v1: "#/components/schemas/ClaimLinkRevokedWebhook"
+          io.amends.ClaimLinkShown.v1: "#/components/schemas/ClaimLinkShownWebhook"
+          io.amends.ClaimOpened.v1: "#/components/schemas/ClaimOpenedWebhook"
+          io.amends.CommandRefused.v1: "#/components/schemas/CommandRefusedWebhook"
+          io.amends.DisputeOpened.v1: "#/components/schemas/DisputeOpenedWebhook"
+          io.amends.DisputeResolved.v1: "#/components/schemas/DisputeResolvedWebhook"
+          io.amends.DuplicateSuspected.v1: "#/components/schemas/DuplicateSuspectedWebhook"
+          io.amends.EpochStarted.v1: "#/components/schemas/EpochStartedWebhook"
+          io.amends.FindingClosed.v1: "#/components/schemas/FindingClosedWebhook"
+          io.amends.FindingRaised.v1: "#/components/schemas/FindingRaisedWebhook"
+          io.amends.LostPayoutAssigned.v1: "#/components/schemas/LostPayoutAssignedWebhook"
+          io.amends.MerchantInvited.v1: "#/components/schemas/MerchantInvitedWebhook"
+          io.amends.MerchantProfileChanged.v1: "#/components/schemas/MerchantProfileChangedWebhook"
+          io.amends.MerchantRegistered.v1: "#/components/schemas/MerchantRegisteredWebhook"
+          io.amends.MerchantReinstated.v1: "#/components/schemas/MerchantReinstatedWebhook"
+          io.amends.MerchantSuspended.v1: "#/components/schemas/MerchantSuspendedWebhook"
+          io.amends.NothingChanged.v1: "#/components/schemas/NothingChangedWebhook"
+          io.amends.OrderUploadsSet.v1: "#/components/schemas/OrderUploadsSetWebhook"
+          io.amends.PayeeAsked.v1: "#/components/schemas/PayeeAskedWebhook"
+          io.amends.PayoutApproved.v1: "#/components/schemas/PayoutApprovedWebhook"
+          io.amends.PayoutAuthorized.v1: "#/components/schemas/PayoutAuthorizedWebhook"
+          io.amends.PayoutCancelled.v1: "#/components/schemas/PayoutCancelledWebhook"
+          io.amends.PayoutClaimed.v1: "#/components/schemas/PayoutClaimedWebhook"
+          io.amends.PayoutExpired.v1: "#/components/schemas/PayoutExpiredWebhook"
+          io.amends.PayoutFailed.v1: "#/components/schemas/PayoutFailedWebhook"
+          io.amends.PayoutHeldBack.v1: "#/components/schemas/PayoutHeldBackWebhook"
+          io.amends.PayoutOutcomeUnknown.v1: "#/components/schemas/PayoutOutcomeUnknownWebhook"
+          io.amends.PayoutPaid.v1: "#/components/schemas/PayoutPaidWebhook"
+          io.amends.PayoutRefused.v1: "#/components/schemas/PayoutRefusedWebhook"
+          io.amends.PayoutRejected.v1: "#/components/schemas/PayoutRejectedWebhook"
+          io.amends.PayoutRequested.v1: "#/components/schemas/PayoutRequestedWebhook"
+          io.amends.PayoutReturned.v1: "#/components/schemas/PayoutReturnedWebhook"
+          io.amends.PayoutSubmitted.v1: "#/components/schemas/PayoutSubmittedWebhook"
+          io.amends.PermissionsGranted.v1: "#/components/schemas/PermissionsGrantedWebhook"
+          io.amends.PersonalDataErased.v1: "#/components/schemas/PersonalDataErasedWebhook"
+          io.amends.PersonalDataRevealed.v1: "#/components/schemas/PersonalDataRevealedWebhook"
+          io.amends.PhoneChanged.v1: "#/components/schemas/PhoneChangedWebhook"
+          io.amends.PhoneSendCounted.v1: "#/components/schemas/PhoneSendCountedWebhook"
+          io.amends.PhoneSendUncounted.v1: "#/components/schemas/PhoneSendUncountedWebhook"
+          io.amends.PolicyAdopted.v1: "#/components/schemas/PolicyAdoptedWebhook"
+          io.amends.PolicyPublished.v1: "#/components/schemas/PolicyPublishedWebhook"
+          io.amends.QuotaDisabled.v1: "#/components/schemas/QuotaDisabledWebhook"
+          io.amends.QuotaEnabled.v1: "#/components/schemas/QuotaEnabledWebhook"
+          io.amends.QuotaRemoved.v1: "#/components/schemas/QuotaRemovedWebhook"
+          io.amends.QuotaSet.v1: "#/components/schemas/QuotaSetWebhook"
+          io.amends.RailWentLive.v1: "#/components/schemas/RailWentLiveWebhook"
+          io.amends.RecoveryEnded.v1: "#/components/schemas/RecoveryEndedWebhook"
+          io.amends.RecoveryStarted.v1: "#/components/schemas/RecoveryStartedWebhook"
+          io.amends.RefundCorrected.v1: "#/components/schemas/RefundCorrectedWebhook"
+          io.amends.RefundObserved.v1: "#/components/schemas/RefundObservedWebhook"
+          io.amends.ReturnAwaited.v1: "#/components/schemas/ReturnAwaitedWebhook"
+          io.amends.ReturnNoted.v1: "#/components/schemas/ReturnNotedWebhook"
+          io.amends.SMSAttempted.v1: "#/components/schemas/SMSAttemptedWebhook"
+          io.amends.SMSChallengeIssued.v1: "#/components/schemas/SMSChallengeIssuedWebhook"
+          io.amends.SMSChallengeLocked.v1: "#/components/schemas/SMSChallengeLockedWebhook"
+          io.amends.SMSConfirmed.v1: "#/components/schemas/SMSConfirmedWebhook"
+          io.amends.SMSDelivered.v1: "#/components/schemas/SMSDeliveredWebhook"
+          io.amends.SMSExemptionSet.v1: "#/components/schemas/SMSExemptionSetWebhook"
+          io.amends.SMSNotDelivered.v1: "#/components/schemas/SMSNotDeliveredWebhook"
+          io.amends.SMSSendFailed.v1: "#/components/schemas/SMSSendFailedWebhook"
+          io.amends.SMSSent.v1: "#/components/schemas/SMSSentWebhook"
+          io.amends.SMSWentLive.v1: "#/components/schemas/SMSWentLiveWebhook"
+          io.amends.ServiceClosed.v1: "#/components/schemas/ServiceClosedWebhook"
+          io.amends.ServiceOpened.v1: "#/components/schemas/ServiceOpenedWebhook"
+          io.amends.ServiceResumed.v1: "#/components/schemas/ServiceResumedWebhook"
+          io.amends.ServiceSuspended.v1: "#/components/schemas/ServiceSuspendedWebhook"
+          io.amends.StatementImported.v1: "#/components/schemas/StatementImportedWebhook"
+          io.amends.StatementSealed.v1: "#/components/schemas/StatementSealedWebhook"
+          io.amends.TopUpReversed.v1: "#/components/schemas/TopUpReversedWebhook"
+          io.amends.TransferRejected.v1: "#/components/schemas/TransferRejectedWebhook"
+          io.amends.WalletCredited.v1: "#/components/schemas/WalletCreditedWebhook"
+          io.amends.WalletDebited.v1: "#/components/schemas/WalletDebitedWebhook"
+          io.amends.WebhookTested.v1: "#/components/schemas/WebhookTestedWebhook"
+        propertyName: type
+      oneOf:
+        - $ref: "#/components/schemas/AgentAddedWebhook"
+        - $ref: "#/components/schemas/AgentRemovedWebhook"
+        - $ref: "#/components/schemas/AgreementAcceptedWebhook"
+        - $ref: "#/components/schemas/ApprovalRequestedWebhook"
+        - $ref: "#/components/schemas/ArrearsClearedWebhook"
+        - $ref: "#/components/schemas/ArrearsRecordedWebhook"
+        - $ref: "#/components/schemas/BreakClosedWebhook"
+        - $ref: "#/components/schemas/BreakOpenedWebhook"
+        - $ref: "#/components/schemas/ClaimAcceptedWebhook"
+        - $ref: "#/components/schemas/ClaimLinkIssuedWebhook"
+        - $ref: "#/components/schemas/ClaimLinkRevokedWebhook"
+        - $ref: "#/components/schemas/ClaimLinkShownWebhook"
+        - $ref: "#/components/schemas/ClaimOpenedWebhook"
+        - $ref: "#/components/schemas/CommandRefusedWebhook"
+        - $ref: "#/components/schemas/DisputeOpenedWebhook"
+        - $ref: "#/components/schemas/DisputeResolvedWebhook"
+        - $ref: "#/components/schemas/DuplicateSuspectedWebhook"
+        - $ref: "#/components/schemas/EpochStartedWebhook"
+        - $ref: "#/components/schemas/FindingClosedWebhook"
+        - $ref: "#/components/schemas/FindingRaisedWebhook"
+        - $ref: "#/components/schemas/LostPayoutAssignedWebhook"
+        - $ref: "#/components/schemas/MerchantInvitedWebhook"
+        - $ref: "#/components/schemas/MerchantProfileChangedWebhook"
+        - $ref: "#/components/schemas/MerchantRegisteredWebhook"
+        - $ref: "#/components/schemas/MerchantReinstatedWebhook"
+        - $ref: "#/components/schemas/MerchantSuspendedWebhook"
+        - $ref: "#/components/schemas/NothingChangedWebhook"
+        - $ref: "#/components/schemas/OrderUploadsSetWebhook"
+        - $ref: "#/components/schemas/PayeeAskedWebhook"
+        - $ref: "#/components/schemas/PayoutApprovedWebhook"
+        - $ref: "#/components/schemas/PayoutAuthorizedWebhook"
+        - $ref: "#/components/schemas/PayoutCancelledWebhook"
+        - $ref: "#/components/schemas/PayoutClaimedWebhook"
+        - $ref: "#/components/schemas/PayoutExpiredWebhook"
+        - $ref: "#/components/schemas/PayoutFailedWebhook"
+        - $ref: "#/components/schemas/PayoutHeldBackWebhook"
+        - $ref: "#/components/schemas/PayoutOutcomeUnknownWebhook"
+        - $ref: "#/components/schemas/PayoutPaidWebhook"
+        - $ref: "#/components/schemas/PayoutRefusedWebhook"
+        - $ref: "#/components/schemas/PayoutRejectedWebhook"
+        - $ref: "#/components/schemas/PayoutRequestedWebhook"
+        - $ref: "#/components/schemas/PayoutReturnedWebhook"
+        - $ref: "#/components/schemas/PayoutSubmittedWebhook"
+        - $ref: "#/components/schemas/PermissionsGrantedWebhook"
+        - $ref: "#/components/schemas/PersonalDataErasedWebhook"
+        - $ref: "#/components/schemas/PersonalDataRevealedWebhook"
+        - $ref: "#/components/schemas/PhoneChangedWebhook"
+        - $ref: "#/components/schemas/PhoneSendCountedWebhook"
+        - $ref: "#/components/schemas/PhoneSendUncountedWebhook"
+        - $ref: "#/components/schemas/PolicyAdoptedWebhook"
+        - $ref: "#/components/schemas/PolicyPublishedWebhook"
+        - $ref: "#/components/schemas/QuotaDisabledWebhook"
+        - $ref: "#/components/schemas/QuotaEnabledWebhook"
+        - $ref: "#/components/schemas/QuotaRemovedWebhook"
+        - $ref: "#/components/schemas/QuotaSetWebhook"
+        - $ref: "#/components/schemas/RailWentLiveWebhook"
+        - $ref: "#/components/schemas/RecoveryEndedWebhook"
+        - $ref: "#/components/schemas/RecoveryStartedWebhook"
+        - $ref: "#/components/schemas/RefundCorrectedWebhook"
+        - $ref: "#/components/schemas/RefundObservedWebhook"
+        - $ref: "#/components/schemas/ReturnAwaitedWebhook"
+        - $ref: "#/components/schemas/ReturnNotedWebhook"
+        - $ref: "#/components/schemas/SMSAttemptedWebhook"
+        - $ref: "#/components/schemas/SMSChallengeIssuedWebhook"
+        - $ref: "#/components/schemas/SMSChallengeLockedWebhook"
+        - $ref: "#/components/schemas/SMSConfirmedWebhook"
+        - $ref: "#/components/schemas/SMSDeliveredWebhook"
+        - $ref: "#/components/schemas/SMSExemptionSetWebhook"
+        - $ref: "#/components/schemas/SMSNotDeliveredWebhook"
+        - $ref: "#/components/schemas/SMSSendFailedWebhook"
+        - $ref: "#/components/schemas/SMSSentWebhook"
+        - $ref: "#/components/schemas/SMSWentLiveWebhook"
+        - $ref: "#/components/schemas/ServiceClosedWebhook"
+        - $ref: "#/components/schemas/ServiceOpenedWebhook"
+        - $ref: "#/components/schemas/ServiceResumedWebhook"
+        - $ref: "#/components/schemas/ServiceSuspendedWebhook"
+        - $ref: "#/components/schemas/StatementImportedWebhook"
+        - $ref: "#/components/schemas/StatementSealedWebhook"
+        - $ref: "#/components/schemas/TopUpReversedWebhook"
+        - $ref: "#/components/schemas/TransferRejectedWebhook"
+        - $ref: "#/components/schemas/WalletCreditedWebhook"
+        - $ref: "#/components/schemas/WalletDebitedWebhook"
+        - $ref: "#/components/schemas/WebhookTestedWebhook"
+      properties:
+        actor:
+          type: string
+        data:
+          additionalProperties: true
+          type: object
+        datacontenttype:
+          type: string
+        dataschema:
+          type: string
+        id:
+          type: string
+        partitionkey:
+          type: string
+        recordedat:
+          format: date-time
+          type: string
+        revision:
+          format: int64
+          type: integer
+        sequence:
+          type: string
+        source:
+          type: string
+        specversion:
+          type: string
+        subject:
+          type: string
+        time:
+          format: date-time
+          type: string
+        type:
+          type: string
+      required:
+        - specversion
+        - id
+        - source
+        - type
+        - time
+        - datacontenttype
+        - dataschema
+        - sequence
+        - partitionkey
+        - revision
+        - actor
+        - recordedat
+        - data
+      type: object
     WebhookPut:
       additionalProperties: false
       properties:
@@ -4654,6 +9828,20 @@ components:
           format: int64
           minimum: 0
           type: integer
+      type: object
+    WebhookTestedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          additionalProperties: true
+          type: object
+        type:
+          enum:
+            - io.amends.WebhookTested.v1
+          type: string
+      required:
+        - type
+        - data
       type: object
     Webhooks:
       additionalProperties: false
@@ -4752,12 +9940,15 @@ components:
       scheme: bearer
       type: http
 info:
-  description: "Amends is a ledger for small goodwill payouts. Writes return a Ledger-Position header; pass it as min_position to read your own writes. Requests that move money require an Idempotency-Key: a retry with the same key returns the original response, and keys never expire. A null field is treated as omitted, and a leading UTF-8 byte order mark is ignored. Clients must ignore unknown response fields."
+  description: "Amends is a ledger for small goodwill payouts. Writes return a Ledger-Position header; pass it as min_position to read your own writes. Requests that move money require an Idempotency-Key: a retry with the same key returns the original response, and keys never expire. A null field is treated as omitted, and a leading UTF-8 byte order mark is ignored. Clients must ignore unknown response fields. A query parameter that takes a list accepts comma-separated values, repetition (status=PAID&status=FAILED), or both."
+  license:
+    identifier: Apache-2.0
+    name: Apache License 2.0
   title: Amends
   version: v1
 openapi: 3.1.0
 paths:
-  /docs/:
+  /docs:
     get:
       operationId: docs
       responses:
@@ -4767,6 +9958,8 @@ paths:
               schema:
                 type: string
           description: An HTML page that loads no third-party resources
+        "301":
+          description: Redirects to that page, at /docs/
       security: []
       summary: View the API reference as HTML
       tags:
@@ -4904,6 +10097,7 @@ paths:
         - agent
         - platform
         - auditor
+        - finance
         - processor
   /v1/audit/checkpoints:
     get:
@@ -4955,6 +10149,7 @@ paths:
         - agent
         - platform
         - auditor
+        - finance
         - processor
   /v1/audit/consistency:
     get:
@@ -5018,6 +10213,7 @@ paths:
         - agent
         - platform
         - auditor
+        - finance
         - processor
   /v1/audit/sample:
     get:
@@ -5111,6 +10307,7 @@ paths:
       x-roles:
         - platform
         - auditor
+        - finance
   /v1/backfills:
     post:
       description: Available only over the Unix socket in the data directory. Returns a job to poll. Copy the plan and data files into the data directory first; they may be too large for a request body or for memory.
@@ -5226,6 +10423,7 @@ paths:
         - operations
       x-roles:
         - platform
+        - finance
   /v1/breaks/{break}:close:
     post:
       description: Does not change any balance. A repeat returns the first closing.
@@ -5293,6 +10491,7 @@ paths:
         - operations
       x-roles:
         - platform
+        - finance
   /v1/caller:
     get:
       operationId: get-caller
@@ -5342,6 +10541,7 @@ paths:
         - agent
         - platform
         - auditor
+        - finance
         - processor
   /v1/checkup:
     get:
@@ -5596,6 +10796,7 @@ paths:
       x-roles:
         - platform
         - auditor
+        - finance
   /v1/funds:
     get:
       operationId: get-funds
@@ -5643,6 +10844,7 @@ paths:
       x-roles:
         - platform
         - auditor
+        - finance
   /v1/funds:check:
     post:
       description: Queries the providers, or uses the given balance. The result replaces that of the last check. Nothing is paid.
@@ -5691,6 +10893,104 @@ paths:
         - rails
       x-roles:
         - platform
+  /v1/invitations:accept:
+    post:
+      operationId: accept-invitation
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/InvitationAccept"
+        required: true
+      responses:
+        "201":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SessionToken"
+          description: Created
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "408":
+          $ref: "#/components/responses/RequestTimeout"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "413":
+          $ref: "#/components/responses/RequestEntityTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "501":
+          $ref: "#/components/responses/NotImplemented"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security: []
+      summary: Accept an invitation or reset a password, and start a session
+      tags:
+        - users
+      x-roles: []
+  /v1/invitations:check:
+    post:
+      operationId: check-invitation
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/InvitationCode"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Invitation"
+          description: OK
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "408":
+          $ref: "#/components/responses/RequestTimeout"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "413":
+          $ref: "#/components/responses/RequestEntityTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "501":
+          $ref: "#/components/responses/NotImplemented"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security: []
+      summary: Retrieve an invitation without using it up
+      tags:
+        - users
+      x-roles: []
   /v1/jobs/{job}:
     delete:
       operationId: stop-job
@@ -5793,6 +11093,161 @@ paths:
       x-roles:
         - platform
         - auditor
+        - finance
+  /v1/members:
+    get:
+      operationId: list-all-members
+      parameters:
+        - description: ETag of a cached response. Returns 304 if the response is unchanged
+          in: header
+          name: If-None-Match
+          schema:
+            type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Members"
+          description: OK
+          headers:
+            ETag:
+              description: Entity tag, for use in If-None-Match and If-Match
+              schema:
+                type: string
+        "304":
+          description: Not modified
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "501":
+          $ref: "#/components/responses/NotImplemented"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: List all logins and pending invitations
+      tags:
+        - users
+      x-roles:
+        - platform
+    post:
+      description: The link is returned only once, is valid for 72 hours and replaces any earlier one. Whoever accepts it gets the role, and a login that had it loses it. So a new link also replaces a forgotten password.
+      operationId: invite-platform-member
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/MemberInvite"
+        required: true
+      responses:
+        "201":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Invitation"
+          description: Created
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "408":
+          $ref: "#/components/responses/RequestTimeout"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "413":
+          $ref: "#/components/responses/RequestEntityTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "501":
+          $ref: "#/components/responses/NotImplemented"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Create an invitation link for a role that covers all merchants
+      tags:
+        - users
+      x-roles:
+        - platform
+  /v1/members/{role}/{account}:
+    delete:
+      description: Revokes the role's tokens and sessions, and the links that were issued for it or by it. A login without roles is deleted.
+      operationId: remove-platform-member
+      parameters:
+        - in: path
+          name: role
+          required: true
+          schema:
+            examples:
+              - finance
+            maxLength: 32
+            type: string
+        - in: path
+          name: account
+          required: true
+          schema:
+            examples:
+              - accounting
+            maxLength: 128
+            type: string
+      responses:
+        "204":
+          description: No Content
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "501":
+          $ref: "#/components/responses/NotImplemented"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Remove a role that covers all merchants from its login
+      tags:
+        - users
+      x-roles:
+        - platform
   /v1/merchants:
     get:
       operationId: list-merchants
@@ -5895,6 +11350,7 @@ paths:
       x-roles:
         - platform
         - auditor
+        - finance
   /v1/merchants/{merchant}:
     get:
       description: Reads the merchant's event stream, so the response reflects every acknowledged command.
@@ -5909,6 +11365,11 @@ paths:
             examples:
               - m_8
             maxLength: 128
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
             type: string
         - description: ETag of a cached response. Returns 304 if the response is unchanged
           in: header
@@ -5956,6 +11417,7 @@ paths:
         - agent
         - platform
         - auditor
+        - finance
     patch:
       operationId: change-merchant
       parameters:
@@ -6136,6 +11598,11 @@ paths:
               - m_8
             maxLength: 128
             type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
         - description: ETag of a cached response. Returns 304 if the response is unchanged
           in: header
           name: If-None-Match
@@ -6182,6 +11649,7 @@ paths:
         - agent
         - platform
         - auditor
+        - finance
     post:
       operationId: add-agent
       parameters:
@@ -6201,6 +11669,11 @@ paths:
           schema:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
             type: string
       requestBody:
         content:
@@ -6260,6 +11733,7 @@ paths:
         - owner
   /v1/merchants/{merchant}/agents/{agent}:
     delete:
+      description: Also ends the agent's tokens, sessions, invitation and login.
       operationId: remove-agent
       parameters:
         - description: Merchant ID
@@ -6288,6 +11762,11 @@ paths:
           schema:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
             type: string
       responses:
         "200":
@@ -6363,6 +11842,11 @@ paths:
           schema:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
             type: string
       requestBody:
         content:
@@ -6465,6 +11949,11 @@ paths:
             format: int64
             minimum: 0
             type: integer
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
         - description: ETag of a cached response. Returns 304 if the response is unchanged
           in: header
           name: If-None-Match
@@ -6518,6 +12007,7 @@ paths:
         - agent
         - platform
         - auditor
+        - finance
   /v1/merchants/{merchant}/breaks:
     get:
       operationId: list-breaks
@@ -6531,6 +12021,11 @@ paths:
             examples:
               - m_8
             maxLength: 128
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
             type: string
         - description: ETag of a cached response. Returns 304 if the response is unchanged
           in: header
@@ -6576,6 +12071,7 @@ paths:
         - owner
         - platform
         - auditor
+        - finance
   /v1/merchants/{merchant}/breaks/{break}:close:
     post:
       description: Does not change any balance. Make corrections with a separate request.
@@ -6660,6 +12156,7 @@ paths:
         - statements
       x-roles:
         - platform
+        - finance
   /v1/merchants/{merchant}/changes:
     get:
       description: "The merchant's event feed with only the payout number as data, for callers that may view payouts but not read events. Use it to decide what to refresh. Returns NDJSON, or Server-Sent Events with Accept: text/event-stream. SSE IDs are log positions: a client that reconnects with Last-Event-ID resumes without gaps or duplicates. An idle feed sends keep-alives: a comment in SSE, or in NDJSON a space that becomes part of the next event's line. If the position predates an event store migration, the Ledger-After response header gives the same event's current position. If a restore has lost its event, the response is 409 POSITION_LOST with last_common_position."
@@ -6740,12 +12237,17 @@ paths:
             description: The Ledger-Epoch header of the response that returned the position, or current for one that was just read. Lets the server detect a restore
             maxLength: 64
             type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
       responses:
         "200":
           content:
             application/x-ndjson:
               schema:
-                $ref: "#/components/schemas/Event"
+                $ref: "#/components/schemas/Change"
             text/event-stream:
               schema:
                 type: string
@@ -6779,10 +12281,11 @@ paths:
         - agent
         - platform
         - auditor
-  /v1/merchants/{merchant}/detections:
-    get:
-      description: Detects patterns such as amounts just below a limit and split payouts. Reads the entire log.
-      operationId: list-detections
+        - finance
+  /v1/merchants/{merchant}/days:close:
+    post:
+      description: "Seals the day: records the current balances, tied to the Merkle root of the whole log. Does nothing if earlier seals cover all activity up to that day."
+      operationId: close-day
       parameters:
         - description: Merchant ID
           in: path
@@ -6794,6 +12297,85 @@ paths:
               - m_8
             maxLength: 128
             type: string
+        - description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
+          in: header
+          name: Idempotency-Key
+          schema:
+            description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
+            maxLength: 128
+            type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/DayClose"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Changed"
+          description: OK
+          headers:
+            Idempotency-Replayed:
+              schema:
+                description: true if this is the stored response to an earlier request with the same idempotency key or payment reference
+                type: string
+            Ledger-Position:
+              schema:
+                description: Position of the command's last event. Pass it as min_position to read your own write
+                format: int64
+                type: integer
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "408":
+          $ref: "#/components/responses/RequestTimeout"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "413":
+          $ref: "#/components/responses/RequestEntityTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Close a day, or a month by its last day
+      tags:
+        - statements
+      x-roles:
+        - platform
+        - finance
+  /v1/merchants/{merchant}/detections:
+    get:
+      description: Detects patterns such as amounts just below a limit and split payouts. Reads the entire log.
+      operationId: list-detections
+      parameters:
+        - description: Merchant ID, or - for all merchants if the token is not restricted to one
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID, or - for all merchants if the token is not restricted to one
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
         - description: Return only patterns completed at or after this time
           explode: false
           in: query
@@ -6801,6 +12383,11 @@ paths:
           schema:
             description: Return only patterns completed at or after this time
             format: date-time
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
             type: string
         - description: ETag of a cached response. Returns 304 if the response is unchanged
           in: header
@@ -6846,6 +12433,7 @@ paths:
         - owner
         - platform
         - auditor
+        - finance
   /v1/merchants/{merchant}/events:
     get:
       description: "Returns NDJSON, or Server-Sent Events with Accept: text/event-stream. SSE IDs are log positions: a client that reconnects with Last-Event-ID resumes without gaps or duplicates. An idle feed sends keep-alives: a comment in SSE, or in NDJSON a space that becomes part of the next event's line. If the position predates an event store migration, the Ledger-After response header gives the same event's current position. If a restore has lost its event, the response is 409 POSITION_LOST with last_common_position."
@@ -6926,6 +12514,11 @@ paths:
             description: The Ledger-Epoch header of the response that returned the position, or current for one that was just read. Lets the server detect a restore
             maxLength: 64
             type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
       responses:
         "200":
           content:
@@ -6963,19 +12556,25 @@ paths:
         - owner
         - platform
         - auditor
+        - finance
   /v1/merchants/{merchant}/exports:
     get:
       operationId: list-exports
       parameters:
-        - description: Merchant ID
+        - description: Merchant ID, or - for all merchants if the token is not restricted to one
           in: path
           name: merchant
           required: true
           schema:
-            description: Merchant ID
+            description: Merchant ID, or - for all merchants if the token is not restricted to one
             examples:
               - m_8
             maxLength: 128
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
             type: string
         - description: ETag of a cached response. Returns 304 if the response is unchanged
           in: header
@@ -7023,19 +12622,25 @@ paths:
         - agent
         - platform
         - auditor
+        - finance
     post:
       description: "Poll the export until it is done; the file is then available for 24 hours. For incremental exports, pass the manifest's position as after: no change is skipped or duplicated. The nodes of a cluster share exports; a single server loses them on restart."
       operationId: create-export
       parameters:
-        - description: Merchant ID
+        - description: Merchant ID, or - for all merchants if the token is not restricted to one
           in: path
           name: merchant
           required: true
           schema:
-            description: Merchant ID
+            description: Merchant ID, or - for all merchants if the token is not restricted to one
             examples:
               - m_8
             maxLength: 128
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
             type: string
       requestBody:
         content:
@@ -7085,16 +12690,17 @@ paths:
         - agent
         - platform
         - auditor
+        - finance
   /v1/merchants/{merchant}/exports/{export}:
     get:
       operationId: get-export
       parameters:
-        - description: Merchant ID
+        - description: Merchant ID, or - for all merchants if the token is not restricted to one
           in: path
           name: merchant
           required: true
           schema:
-            description: Merchant ID
+            description: Merchant ID, or - for all merchants if the token is not restricted to one
             examples:
               - m_8
             maxLength: 128
@@ -7106,6 +12712,11 @@ paths:
             examples:
               - ex_4q2v7k9m
             maxLength: 64
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
             type: string
         - description: ETag of a cached response. Returns 304 if the response is unchanged
           in: header
@@ -7153,17 +12764,18 @@ paths:
         - agent
         - platform
         - auditor
+        - finance
   /v1/merchants/{merchant}/exports/{export}/file:
     get:
       description: Supports Range requests. The ETag is the SHA-256 given in the manifest.
       operationId: get-export-file
       parameters:
-        - description: Merchant ID
+        - description: Merchant ID, or - for all merchants if the token is not restricted to one
           in: path
           name: merchant
           required: true
           schema:
-            description: Merchant ID
+            description: Merchant ID, or - for all merchants if the token is not restricted to one
             examples:
               - m_8
             maxLength: 128
@@ -7175,6 +12787,11 @@ paths:
             examples:
               - ex_4q2v7k9m
             maxLength: 64
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
             type: string
       responses:
         "200":
@@ -7268,6 +12885,7 @@ paths:
         - agent
         - platform
         - auditor
+        - finance
   /v1/merchants/{merchant}/findings:
     get:
       operationId: list-findings
@@ -7281,6 +12899,11 @@ paths:
             examples:
               - m_8
             maxLength: 128
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
             type: string
         - description: ETag of a cached response. Returns 304 if the response is unchanged
           in: header
@@ -7326,6 +12949,7 @@ paths:
         - owner
         - platform
         - auditor
+        - finance
     post:
       operationId: raise-finding
       parameters:
@@ -7561,9 +13185,9 @@ paths:
         - merchants
       x-roles:
         - platform
-  /v1/merchants/{merchant}/orders:
+  /v1/merchants/{merchant}/members:
     get:
-      operationId: list-orders
+      operationId: list-members
       parameters:
         - description: Merchant ID
           in: path
@@ -7571,6 +13195,355 @@ paths:
           required: true
           schema:
             description: Merchant ID
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
+        - description: ETag of a cached response. Returns 304 if the response is unchanged
+          in: header
+          name: If-None-Match
+          schema:
+            type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Members"
+          description: OK
+          headers:
+            ETag:
+              description: Entity tag, for use in If-None-Match and If-Match
+              schema:
+                type: string
+        "304":
+          description: Not modified
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "501":
+          $ref: "#/components/responses/NotImplemented"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: List a merchant's logins and pending invitations
+      tags:
+        - users
+      x-roles:
+        - owner
+        - platform
+    post:
+      description: An owner can invite agents and finance staff. The link is returned only once, is valid for 72 hours and replaces any earlier one. Whoever accepts it gets the role, and a login that had it loses it. So a new link also replaces a forgotten password.
+      operationId: invite-member
+      parameters:
+        - description: Merchant ID
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/MemberInvite"
+        required: true
+      responses:
+        "201":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Invitation"
+          description: Created
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "408":
+          $ref: "#/components/responses/RequestTimeout"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "413":
+          $ref: "#/components/responses/RequestEntityTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "501":
+          $ref: "#/components/responses/NotImplemented"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Create an invitation link for a role at a merchant
+      tags:
+        - users
+      x-roles:
+        - owner
+        - platform
+  /v1/merchants/{merchant}/members/{role}/{account}:
+    delete:
+      description: Revokes the role's tokens and sessions, and the links that were issued for it or by it. A login without roles is deleted.
+      operationId: remove-member
+      parameters:
+        - description: Merchant ID
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
+        - in: path
+          name: role
+          required: true
+          schema:
+            examples:
+              - finance
+            maxLength: 32
+            type: string
+        - in: path
+          name: account
+          required: true
+          schema:
+            examples:
+              - accounting
+            maxLength: 128
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
+      responses:
+        "204":
+          description: No Content
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "501":
+          $ref: "#/components/responses/NotImplemented"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Remove a role at a merchant from its login
+      tags:
+        - users
+      x-roles:
+        - owner
+        - platform
+  /v1/merchants/{merchant}/order-uploads:
+    get:
+      operationId: get-order-uploads
+      parameters:
+        - description: Merchant ID
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
+        - description: ETag of a cached response. Returns 304 if the response is unchanged
+          in: header
+          name: If-None-Match
+          schema:
+            type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OrderUploads"
+          description: OK
+          headers:
+            ETag:
+              description: Entity tag, for use in If-None-Match and If-Match
+              schema:
+                type: string
+        "304":
+          description: Not modified
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Check whether the owner may store orders
+      tags:
+        - orders
+      x-roles:
+        - owner
+        - platform
+    put:
+      description: Forbidden by default. Orders set payout limits and name payees, so an owner who may store them can choose both. Stored orders remain when the permission is withdrawn.
+      operationId: set-order-uploads
+      parameters:
+        - description: Merchant ID
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
+        - description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
+          in: header
+          name: Idempotency-Key
+          schema:
+            description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
+            maxLength: 128
+            type: string
+        - description: ETag from an earlier GET. The request fails with 412 if the resource has changed since
+          in: header
+          name: If-Match
+          schema:
+            type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/OrderUploads"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Changed"
+          description: OK
+          headers:
+            Idempotency-Replayed:
+              schema:
+                description: true if this is the stored response to an earlier request with the same idempotency key or payment reference
+                type: string
+            Ledger-Position:
+              schema:
+                description: Position of the command's last event. Pass it as min_position to read your own write
+                format: int64
+                type: integer
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "408":
+          $ref: "#/components/responses/RequestTimeout"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "412":
+          $ref: "#/components/responses/PreconditionFailed"
+        "413":
+          $ref: "#/components/responses/RequestEntityTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Allow or forbid the owner to store orders
+      tags:
+        - orders
+      x-roles:
+        - platform
+  /v1/merchants/{merchant}/orders:
+    get:
+      operationId: list-orders
+      parameters:
+        - description: Merchant ID, or - for all merchants if the token is not restricted to one
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID, or - for all merchants if the token is not restricted to one
             examples:
               - m_8
             maxLength: 128
@@ -7623,6 +13596,11 @@ paths:
           schema:
             description: Return only orders with a suspected duplicate of a refund and a payout
             type: boolean
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
         - description: ETag of a cached response. Returns 304 if the response is unchanged
           in: header
           name: If-None-Match
@@ -7676,19 +13654,25 @@ paths:
         - agent
         - platform
         - auditor
+        - finance
     post:
-      description: Applies put-order to each order atomically, or merges it with the stored order. With - as the merchant, the orders are available to every merchant.
+      description: "Applies put-order to each order atomically, or merges it with the stored order. With - as the merchant, the orders are available to every merchant. An owner needs the platform's permission: see set-order-uploads. A higher refunded amount on an order that has payouts raises a warning."
       operationId: put-orders
       parameters:
-        - description: Merchant ID
+        - description: Merchant ID, or - for all merchants if the token is not restricted to one
           in: path
           name: merchant
           required: true
           schema:
-            description: Merchant ID
+            description: Merchant ID, or - for all merchants if the token is not restricted to one
             examples:
               - m_8
             maxLength: 128
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
             type: string
       requestBody:
         content:
@@ -7733,6 +13717,7 @@ paths:
       tags:
         - orders
       x-roles:
+        - owner
         - platform
   /v1/merchants/{merchant}/orders/{order}:
     get:
@@ -7767,6 +13752,11 @@ paths:
             format: int64
             minimum: 0
             type: integer
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
         - description: ETag of a cached response. Returns 304 if the response is unchanged
           in: header
           name: If-None-Match
@@ -7820,6 +13810,7 @@ paths:
         - agent
         - platform
         - auditor
+        - finance
     put:
       description: Order details come from the platform, never from the payout's requester. Each payout request stores the details it was decided on. Order numbers are scoped to the merchant. An update that is older than the stored order, by version or change time, is ignored.
       operationId: put-order
@@ -8069,6 +14060,167 @@ paths:
         - orders
       x-roles:
         - platform
+  /v1/merchants/{merchant}/orders:search:
+    get:
+      description: Includes orders without payouts, and orders that are available to all merchants.
+      operationId: search-orders
+      parameters:
+        - description: Merchant ID, or - for all merchants if the token is not restricted to one
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID, or - for all merchants if the token is not restricted to one
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
+        - description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+          explode: false
+          in: query
+          name: min_position
+          schema:
+            description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+            format: int64
+            minimum: 0
+            type: integer
+        - description: Maximum number of rows to return
+          explode: false
+          in: query
+          name: limit
+          schema:
+            default: 50
+            description: Maximum number of rows to return
+            format: int64
+            maximum: 1000
+            minimum: 1
+            type: integer
+        - description: "Pagination cursor: the next value from the previous page"
+          explode: false
+          in: query
+          name: cursor
+          schema:
+            description: "Pagination cursor: the next value from the previous page"
+            maxLength: 2048
+            type: string
+        - description: An order number, or a customer account in any equivalent format. Required with - as the merchant
+          explode: false
+          in: query
+          name: q
+          schema:
+            description: An order number, or a customer account in any equivalent format. Required with - as the merchant
+            maxLength: 256
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
+        - description: ETag of a cached response. Returns 304 if the response is unchanged
+          in: header
+          name: If-None-Match
+          schema:
+            type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/StoredOrders"
+          description: OK
+          headers:
+            ETag:
+              description: Entity tag, for use in If-None-Match and If-Match
+              schema:
+                type: string
+            Ledger-Position:
+              schema:
+                description: The response includes all events up to this position
+                format: int64
+                type: integer
+        "304":
+          description: Not modified
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: List or search stored orders, newest first
+      tags:
+        - orders
+      x-permission: view
+      x-roles:
+        - owner
+        - agent
+        - platform
+        - auditor
+        - finance
+  /v1/merchants/{merchant}/owner-login:
+    post:
+      description: For an administrator who also runs the shop. Needs a session that was started with a password.
+      operationId: assume-ownership
+      parameters:
+        - description: Merchant ID
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Member"
+          description: OK
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "501":
+          $ref: "#/components/responses/NotImplemented"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Add the merchant's owner role to the caller's login
+      tags:
+        - users
+      x-roles:
+        - platform
   /v1/merchants/{merchant}/past:
     get:
       description: Returns the wallet, accounts, quotas and usage, policy and open payouts as they were at that time. With since, also returns the changes since then.
@@ -8099,6 +14251,11 @@ paths:
           name: since
           schema:
             description: Also return the changes since this time, in the same format as at
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
             type: string
         - description: ETag of a cached response. Returns 304 if the response is unchanged
           in: header
@@ -8146,16 +14303,17 @@ paths:
         - agent
         - platform
         - auditor
+        - finance
   /v1/merchants/{merchant}/payouts:
     get:
       operationId: list-payouts
       parameters:
-        - description: Merchant ID
+        - description: Merchant ID, or - for all merchants if the token is not restricted to one
           in: path
           name: merchant
           required: true
           schema:
-            description: Merchant ID
+            description: Merchant ID, or - for all merchants if the token is not restricted to one
             examples:
               - m_8
             maxLength: 128
@@ -8283,12 +14441,12 @@ paths:
           schema:
             maxLength: 128
             type: string
-        - description: Search by payout number, order number or your external number
+        - description: Search by payout number, order number, customer account, provider reference or your external number
           explode: false
           in: query
           name: search
           schema:
-            description: Search by payout number, order number or your external number
+            description: Search by payout number, order number, customer account, provider reference or your external number
             maxLength: 128
             type: string
         - description: Filter by customer account, in any equivalent format
@@ -8358,6 +14516,18 @@ paths:
             description: ID of the event at changed_after. Required if the position is ambiguous after an event store migration
             maxLength: 36
             type: string
+        - description: Also return the count and sums of all matching rows
+          explode: false
+          in: query
+          name: totals
+          schema:
+            description: Also return the count and sums of all matching rows
+            type: boolean
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
         - description: ETag of a cached response. Returns 304 if the response is unchanged
           in: header
           name: If-None-Match
@@ -8411,6 +14581,7 @@ paths:
         - agent
         - platform
         - auditor
+        - finance
     post:
       description: Checks all rules at once. Returns either a payout with its amount on hold, or a refusal that lists every failed rule. Both results are recorded.
       operationId: request-payout
@@ -8432,6 +14603,11 @@ paths:
           schema:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
             type: string
       requestBody:
         content:
@@ -8523,6 +14699,11 @@ paths:
             format: int64
             minimum: 0
             type: integer
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
         - description: ETag of a cached response. Returns 304 if the response is unchanged
           in: header
           name: If-None-Match
@@ -8576,6 +14757,77 @@ paths:
         - agent
         - platform
         - auditor
+        - finance
+  /v1/merchants/{merchant}/payouts/{payout}/claim-link:
+    get:
+      description: "Whoever has the link can claim the money: send it to the customer alone. Returns 404 if the payout has no working link."
+      operationId: get-claim-link
+      parameters:
+        - description: Merchant ID
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
+        - description: Payout number
+          in: path
+          name: payout
+          required: true
+          schema:
+            description: Payout number
+            examples:
+              - P2V7K9M4X1QRT8WY6ZJ3N
+            maxLength: 64
+            type: string
+        - description: ETag of a cached response. Returns 304 if the response is unchanged
+          in: header
+          name: If-None-Match
+          schema:
+            type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ClaimLink"
+          description: OK
+          headers:
+            Cache-Control:
+              schema:
+                type: string
+            ETag:
+              description: Entity tag, for use in If-None-Match and If-Match
+              schema:
+                type: string
+        "304":
+          description: Not modified
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Retrieve a payout's claim link for delivery to the customer
+      tags:
+        - payouts
+      x-roles:
+        - platform
   /v1/merchants/{merchant}/payouts/{payout}/disputes:
     post:
       operationId: open-dispute
@@ -8606,6 +14858,11 @@ paths:
           schema:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
             type: string
       requestBody:
         content:
@@ -8709,6 +14966,11 @@ paths:
             description: Dispute number, or - for the open dispute
             maxLength: 128
             type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
       requestBody:
         content:
           application/json:
@@ -8799,6 +15061,11 @@ paths:
             format: int64
             minimum: 0
             type: integer
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
         - description: ETag of a cached response. Returns 304 if the response is unchanged
           in: header
           name: If-None-Match
@@ -8852,6 +15119,7 @@ paths:
         - agent
         - platform
         - auditor
+        - finance
   /v1/merchants/{merchant}/payouts/{payout}/evidence:
     get:
       description: Contains the payout's events with inclusion proofs, the signed checkpoint with witness signatures, the policy and the payout's history. People appear as pseudonyms and the payee account is masked.
@@ -8893,6 +15161,11 @@ paths:
           schema:
             description: Include all of the merchant's events from the first one, so that every total can be recomputed
             type: boolean
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
         - description: ETag of a cached response. Returns 304 if the response is unchanged
           in: header
           name: If-None-Match
@@ -8951,6 +15224,7 @@ paths:
         - owner
         - platform
         - auditor
+        - finance
   /v1/merchants/{merchant}/payouts/{payout}/evidence:reveal:
     post:
       description: Records who requested the customer's personal data and why in the merchant's stream before returning it. A reused Idempotency-Key returns no data.
@@ -9052,12 +15326,12 @@ paths:
       description: "Reconstructs a payout or refused request from the log: each rule with its limit and the used and requested amounts, and the state before and after each event."
       operationId: replay-payout
       parameters:
-        - description: Merchant ID
+        - description: Merchant ID, or - for all merchants if the token is not restricted to one
           in: path
           name: merchant
           required: true
           schema:
-            description: Merchant ID
+            description: Merchant ID, or - for all merchants if the token is not restricted to one
             examples:
               - m_8
             maxLength: 128
@@ -9081,6 +15355,11 @@ paths:
             format: int64
             minimum: 0
             type: integer
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
         - description: ETag of a cached response. Returns 304 if the response is unchanged
           in: header
           name: If-None-Match
@@ -9134,6 +15413,81 @@ paths:
         - agent
         - platform
         - auditor
+        - finance
+  /v1/merchants/{merchant}/payouts/{payout}/sandbox-code:
+    get:
+      description: Available only while the ledger has no live rail and no SMS provider, for any merchant or on any node. Going live ends this permanently.
+      operationId: get-sandbox-code
+      parameters:
+        - description: Merchant ID
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
+        - description: Payout number
+          in: path
+          name: payout
+          required: true
+          schema:
+            description: Payout number
+            examples:
+              - P2V7K9M4X1QRT8WY6ZJ3N
+            maxLength: 64
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
+        - description: ETag of a cached response. Returns 304 if the response is unchanged
+          in: header
+          name: If-None-Match
+          schema:
+            type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Texted"
+          description: OK
+          headers:
+            ETag:
+              description: Entity tag, for use in If-None-Match and If-Match
+              schema:
+                type: string
+        "304":
+          description: Not modified
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Retrieve the simulated SMS of a payout that you requested
+      tags:
+        - operations
+      x-permission: view
+      x-roles:
+        - owner
+        - agent
   /v1/merchants/{merchant}/payouts/{payout}:approve:
     post:
       description: The approver must not be the requester.
@@ -9166,6 +15520,11 @@ paths:
           schema:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
             type: string
       requestBody:
         content:
@@ -9225,7 +15584,7 @@ paths:
         - platform
   /v1/merchants/{merchant}/payouts/{payout}:book:
     post:
-      description: Records the payout as paid without checking any rule; the wallet owes what it lacks. A payout number is booked once, and a retry of the lost request returns this booking. A payout that survived and was not yet submitted becomes paid.
+      description: Records the payout as paid without checking any rule; the wallet owes what it lacks. A payout number is booked once, and a retry of the lost request returns this booking. A payout that survived and was not yet submitted becomes paid. For a transfer to a corrected account, give its reference (ending in R2 or R3) as the payout.
       operationId: book-lost-payout
       parameters:
         - description: Merchant ID
@@ -9336,6 +15695,11 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
       requestBody:
         content:
           application/json:
@@ -9425,6 +15789,11 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
       requestBody:
         content:
           application/json:
@@ -9481,6 +15850,100 @@ paths:
       x-roles:
         - owner
         - agent
+  /v1/merchants/{merchant}/payouts/{payout}:reissue-link:
+    post:
+      description: The previous link stops working, and the deadline stays. The response does not contain the link.
+      operationId: reissue-claim-link
+      parameters:
+        - description: Merchant ID
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
+        - description: Payout number
+          in: path
+          name: payout
+          required: true
+          schema:
+            description: Payout number
+            examples:
+              - P2V7K9M4X1QRT8WY6ZJ3N
+            maxLength: 64
+            type: string
+        - description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
+          in: header
+          name: Idempotency-Key
+          schema:
+            description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
+            maxLength: 128
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/Why"
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Changed"
+          description: OK
+          headers:
+            Idempotency-Replayed:
+              schema:
+                description: true if this is the stored response to an earlier request with the same idempotency key or payment reference
+                type: string
+            Ledger-Position:
+              schema:
+                description: Position of the command's last event. Pass it as min_position to read your own write
+                format: int64
+                type: integer
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "408":
+          $ref: "#/components/responses/RequestTimeout"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "413":
+          $ref: "#/components/responses/RequestEntityTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Replace a payout's claim link with a new one
+      tags:
+        - payouts
+      x-roles:
+        - platform
+        - owner
+        - agent
   /v1/merchants/{merchant}/payouts/{payout}:reject:
     post:
       operationId: reject-payout
@@ -9512,6 +15975,11 @@ paths:
           schema:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
             type: string
       requestBody:
         content:
@@ -9601,6 +16069,11 @@ paths:
           schema:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
             type: string
       requestBody:
         content:
@@ -9747,6 +16220,176 @@ paths:
         - payouts
       x-roles:
         - platform
+  /v1/merchants/{merchant}/payouts/{payout}:revoke-link:
+    post:
+      description: The money stays reserved until the payout expires or is cancelled. A claim that was already made is not undone.
+      operationId: revoke-claim-link
+      parameters:
+        - description: Merchant ID
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
+        - description: Payout number
+          in: path
+          name: payout
+          required: true
+          schema:
+            description: Payout number
+            examples:
+              - P2V7K9M4X1QRT8WY6ZJ3N
+            maxLength: 64
+            type: string
+        - description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
+          in: header
+          name: Idempotency-Key
+          schema:
+            description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
+            maxLength: 128
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/Why"
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Changed"
+          description: OK
+          headers:
+            Idempotency-Replayed:
+              schema:
+                description: true if this is the stored response to an earlier request with the same idempotency key or payment reference
+                type: string
+            Ledger-Position:
+              schema:
+                description: Position of the command's last event. Pass it as min_position to read your own write
+                format: int64
+                type: integer
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "408":
+          $ref: "#/components/responses/RequestTimeout"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "413":
+          $ref: "#/components/responses/RequestEntityTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Revoke a payout's claim link
+      tags:
+        - payouts
+      x-roles:
+        - platform
+        - owner
+        - agent
+  /v1/merchants/{merchant}/payouts/{payout}:show-link:
+    post:
+      description: Requires the policy key claim_links_to_staff. The access is recorded, and the account that claims with this link is treated as if the caller had entered it. Returns 404 if the link no longer works.
+      operationId: show-claim-link
+      parameters:
+        - description: Merchant ID
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
+        - description: Payout number
+          in: path
+          name: payout
+          required: true
+          schema:
+            description: Payout number
+            examples:
+              - P2V7K9M4X1QRT8WY6ZJ3N
+            maxLength: 64
+            type: string
+        - description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
+          in: header
+          name: Idempotency-Key
+          schema:
+            description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
+            maxLength: 128
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ClaimLink"
+          description: OK
+          headers:
+            Cache-Control:
+              schema:
+                type: string
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Show a payout's claim link to staff
+      tags:
+        - payouts
+      x-roles:
+        - owner
+        - agent
   /v1/merchants/{merchant}/payouts:batch:
     post:
       description: Send one request per line. The response has one result per line, in the same order; rows succeed or fail independently. The status is 200 even if rows fail. Up to 200 payouts share one verification code.
@@ -9777,6 +16420,11 @@ paths:
           schema:
             description: Evaluate each row as if the earlier rows had been applied, without recording anything
             type: boolean
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
       requestBody:
         content:
           application/x-ndjson:
@@ -9836,6 +16484,11 @@ paths:
             examples:
               - m_8
             maxLength: 128
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
             type: string
       requestBody:
         content:
@@ -9914,6 +16567,11 @@ paths:
           schema:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
             type: string
       requestBody:
         content:
@@ -9994,6 +16652,11 @@ paths:
           schema:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
             type: string
       requestBody:
         content:
@@ -10226,7 +16889,7 @@ paths:
         - auditor
   /v1/merchants/{merchant}/phone:
     put:
-      description: Verification codes are sent to the new number. For the next 24 hours, every payout by this account requires SMS confirmation.
+      description: Verification codes are sent to the new number. For the next 24 hours, every payout by this account requires SMS confirmation. All tokens and sessions of the account end, including the caller's own.
       operationId: change-phone
       parameters:
         - description: Merchant ID
@@ -10245,6 +16908,11 @@ paths:
           schema:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
             type: string
       requestBody:
         content:
@@ -10317,6 +16985,11 @@ paths:
               - m_8
             maxLength: 128
             type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
         - description: ETag of a cached response. Returns 304 if the response is unchanged
           in: header
           name: If-None-Match
@@ -10363,16 +17036,17 @@ paths:
         - agent
         - platform
         - auditor
+        - finance
   /v1/merchants/{merchant}/quota-uses:
     get:
       operationId: list-quota-uses
       parameters:
-        - description: Merchant ID
+        - description: Merchant ID, or - for all merchants if the token is not restricted to one
           in: path
           name: merchant
           required: true
           schema:
-            description: Merchant ID
+            description: Merchant ID, or - for all merchants if the token is not restricted to one
             examples:
               - m_8
             maxLength: 128
@@ -10427,7 +17101,6 @@ paths:
             description: First day or month, inclusive
             examples:
               - 2026-03
-            format: date-time
             maxLength: 10
             type: string
         - description: Last day or month, inclusive
@@ -10436,7 +17109,6 @@ paths:
           name: to
           schema:
             description: Last day or month, inclusive
-            format: date-time
             maxLength: 10
             type: string
         - description: A month and its days. Alternative to from and to
@@ -10460,6 +17132,11 @@ paths:
               - "2026-12-19"
             maxLength: 10
             pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}$
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
             type: string
         - description: ETag of a cached response. Returns 304 if the response is unchanged
           in: header
@@ -10514,16 +17191,17 @@ paths:
         - agent
         - platform
         - auditor
+        - finance
   /v1/merchants/{merchant}/quotas:
     get:
       operationId: list-quotas
       parameters:
-        - description: Merchant ID
+        - description: Merchant ID, or - for all merchants if the token is not restricted to one
           in: path
           name: merchant
           required: true
           schema:
-            description: Merchant ID
+            description: Merchant ID, or - for all merchants if the token is not restricted to one
             examples:
               - m_8
             maxLength: 128
@@ -10555,6 +17233,11 @@ paths:
           schema:
             description: "Pagination cursor: the next value from the previous page"
             maxLength: 2048
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
             type: string
         - description: ETag of a cached response. Returns 304 if the response is unchanged
           in: header
@@ -10609,6 +17292,7 @@ paths:
         - agent
         - platform
         - auditor
+        - finance
   /v1/merchants/{merchant}/quotas/{agent}:
     delete:
       operationId: remove-quota
@@ -10639,6 +17323,11 @@ paths:
           schema:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
             type: string
         - description: ETag from an earlier GET. The request fails with 412 if the resource has changed since
           in: header
@@ -10723,6 +17412,11 @@ paths:
             format: int64
             minimum: 0
             type: integer
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
         - description: ETag of a cached response. Returns 304 if the response is unchanged
           in: header
           name: If-None-Match
@@ -10776,6 +17470,7 @@ paths:
         - agent
         - platform
         - auditor
+        - finance
     patch:
       operationId: change-quota
       parameters:
@@ -10805,6 +17500,11 @@ paths:
           schema:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
             type: string
         - description: ETag from an earlier GET. The request fails with 412 if the resource has changed since
           in: header
@@ -10898,6 +17598,11 @@ paths:
           schema:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
             type: string
         - description: ETag from an earlier GET. The request fails with 412 if the resource has changed since
           in: header
@@ -10993,6 +17698,11 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
       responses:
         "200":
           content:
@@ -11068,6 +17778,11 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
       responses:
         "200":
           content:
@@ -11112,9 +17827,9 @@ paths:
         - quotas
       x-roles:
         - owner
-  /v1/merchants/{merchant}/refusals:
+  /v1/merchants/{merchant}/reconciliation:
     get:
-      operationId: list-refusals
+      operationId: get-reconciliation
       parameters:
         - description: Merchant ID
           in: path
@@ -11122,6 +17837,70 @@ paths:
           required: true
           schema:
             description: Merchant ID
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
+        - description: ETag of a cached response. Returns 304 if the response is unchanged
+          in: header
+          name: If-None-Match
+          schema:
+            type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Reconciliation"
+          description: OK
+          headers:
+            ETag:
+              description: Entity tag, for use in If-None-Match and If-Match
+              schema:
+                type: string
+        "304":
+          description: Not modified
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Retrieve open breaks with both sides, and closed days and months
+      tags:
+        - statements
+      x-roles:
+        - owner
+        - platform
+        - auditor
+        - finance
+  /v1/merchants/{merchant}/refusals:
+    get:
+      operationId: list-refusals
+      parameters:
+        - description: Merchant ID, or - for all merchants if the token is not restricted to one
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID, or - for all merchants if the token is not restricted to one
             examples:
               - m_8
             maxLength: 128
@@ -11224,6 +18003,11 @@ paths:
               - agent/amy
             maxLength: 140
             type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
         - description: ETag of a cached response. Returns 304 if the response is unchanged
           in: header
           name: If-None-Match
@@ -11277,6 +18061,84 @@ paths:
         - agent
         - platform
         - auditor
+        - finance
+  /v1/merchants/{merchant}/reinstatement:
+    post:
+      description: The service resumes unless the owner has also suspended or closed it.
+      operationId: reinstate-merchant
+      parameters:
+        - description: Merchant ID
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
+        - description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
+          in: header
+          name: Idempotency-Key
+          schema:
+            description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
+            maxLength: 128
+            type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/Why"
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Changed"
+          description: OK
+          headers:
+            Idempotency-Replayed:
+              schema:
+                description: true if this is the stored response to an earlier request with the same idempotency key or payment reference
+                type: string
+            Ledger-Position:
+              schema:
+                description: Position of the command's last event. Pass it as min_position to read your own write
+                format: int64
+                type: integer
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "408":
+          $ref: "#/components/responses/RequestTimeout"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "413":
+          $ref: "#/components/responses/RequestEntityTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Lift the platform's suspension of a merchant
+      tags:
+        - merchants
+      x-roles:
+        - platform
   /v1/merchants/{merchant}/sandbox:
     get:
       operationId: get-merchant-sandbox
@@ -11290,6 +18152,11 @@ paths:
             examples:
               - m_8
             maxLength: 128
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
             type: string
         - description: ETag of a cached response. Returns 304 if the response is unchanged
           in: header
@@ -11337,10 +18204,11 @@ paths:
         - agent
         - platform
         - auditor
-  /v1/merchants/{merchant}/seals:
-    post:
-      description: Records the current balances, tied to the Merkle root of the whole log. Does nothing if the day is already sealed or had no activity.
-      operationId: seal-statements
+        - finance
+  /v1/merchants/{merchant}/sandbox/statement:
+    get:
+      description: For practicing reconciliation. Payments and amounts come from the sandbox rail's own records. It has no clock, so the times are the ledger's.
+      operationId: get-sandbox-statement
       parameters:
         - description: Merchant ID
           in: path
@@ -11348,6 +18216,71 @@ paths:
           required: true
           schema:
             description: Merchant ID
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
+        - description: ETag of a cached response. Returns 304 if the response is unchanged
+          in: header
+          name: If-None-Match
+          schema:
+            type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SandboxStatement"
+          description: OK
+          headers:
+            ETag:
+              description: Entity tag, for use in If-None-Match and If-Match
+              schema:
+                type: string
+        "304":
+          description: Not modified
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Retrieve the sandbox rail's statement for the last 30 days
+      tags:
+        - statements
+      x-roles:
+        - owner
+        - platform
+        - auditor
+        - finance
+  /v1/merchants/{merchant}/seals:
+    post:
+      description: Records the current balances, tied to the Merkle root of the whole log. Does nothing if the day is already sealed or had no activity.
+      operationId: seal-statements
+      parameters:
+        - description: Merchant ID, or - for all merchants if the token is not restricted to one
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID, or - for all merchants if the token is not restricted to one
             examples:
               - m_8
             maxLength: 128
@@ -11384,6 +18317,7 @@ paths:
         - statements
       x-roles:
         - platform
+        - finance
   /v1/merchants/{merchant}/second-factor:
     delete:
       description: For an owner who has lost the device. No code is required, so verify the owner's identity first.
@@ -11459,6 +18393,11 @@ paths:
               - m_8
             maxLength: 128
             type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
         - description: ETag of a cached response. Returns 304 if the response is unchanged
           in: header
           name: If-None-Match
@@ -11518,6 +18457,11 @@ paths:
             examples:
               - m_8
             maxLength: 128
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
             type: string
       requestBody:
         content:
@@ -11579,6 +18523,11 @@ paths:
             examples:
               - m_8
             maxLength: 128
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
             type: string
       requestBody:
         content:
@@ -11642,6 +18591,11 @@ paths:
             examples:
               - m_8
             maxLength: 128
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
             type: string
       requestBody:
         content:
@@ -11728,6 +18682,11 @@ paths:
             description: Reason, recorded in the event log
             maxLength: 800
             type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
         - description: ETag from an earlier GET. The request fails with 412 if the resource has changed since
           in: header
           name: If-Match
@@ -11792,6 +18751,11 @@ paths:
               - m_8
             maxLength: 128
             type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
         - description: ETag of a cached response. Returns 304 if the response is unchanged
           in: header
           name: If-None-Match
@@ -11838,6 +18802,7 @@ paths:
         - agent
         - platform
         - auditor
+        - finance
     put:
       description: Records the accepted version, who accepted it and when.
       operationId: open-service
@@ -11858,6 +18823,11 @@ paths:
           schema:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
             type: string
         - description: ETag from an earlier GET. The request fails with 412 if the resource has changed since
           in: header
@@ -11943,6 +18913,11 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
       requestBody:
         content:
           application/json:
@@ -12019,6 +18994,11 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
       requestBody:
         content:
           application/json:
@@ -12088,6 +19068,11 @@ paths:
               - m_8
             maxLength: 128
             type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
         - description: ETag of a cached response. Returns 304 if the response is unchanged
           in: header
           name: If-None-Match
@@ -12134,6 +19119,7 @@ paths:
         - agent
         - platform
         - auditor
+        - finance
     put:
       description: Payouts up to this amount skip SMS confirmation, within the limit that the policy sets. Zero disables the exemption. SMS confirmation itself cannot be disabled.
       operationId: set-sms-exemption
@@ -12154,6 +19140,11 @@ paths:
           schema:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
             type: string
         - description: ETag from an earlier GET. The request fails with 412 if the resource has changed since
           in: header
@@ -12232,6 +19223,11 @@ paths:
               - m_8
             maxLength: 128
             type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
         - description: ETag of a cached response. Returns 304 if the response is unchanged
           in: header
           name: If-None-Match
@@ -12276,6 +19272,7 @@ paths:
         - owner
         - platform
         - auditor
+        - finance
     post:
       description: All lines for a payout are evaluated together. If they show that the money was sent, the payout becomes paid, even if it was recorded as failed. Each discrepancy opens one break, however many statements contain the line. A payout that was paid in the period but has no line also opens a break.
       operationId: import-statement
@@ -12361,16 +19358,17 @@ paths:
         - statements
       x-roles:
         - platform
+        - finance
   /v1/merchants/{merchant}/statistics:
     get:
       operationId: get-statistics
       parameters:
-        - description: Merchant ID
+        - description: Merchant ID, or - for all merchants if the token is not restricted to one
           in: path
           name: merchant
           required: true
           schema:
-            description: Merchant ID
+            description: Merchant ID, or - for all merchants if the token is not restricted to one
             examples:
               - m_8
             maxLength: 128
@@ -12461,6 +19459,11 @@ paths:
           schema:
             maxLength: 3
             type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
         - description: ETag of a cached response. Returns 304 if the response is unchanged
           in: header
           name: If-None-Match
@@ -12514,9 +19517,87 @@ paths:
         - agent
         - platform
         - auditor
+        - finance
+  /v1/merchants/{merchant}/suspension:
+    post:
+      description: Refuses new payouts and holds back authorized ones until the merchant is reinstated or they expire. Cancels nothing, and does not affect payouts that are at a rail. The owner cannot lift the suspension.
+      operationId: suspend-merchant
+      parameters:
+        - description: Merchant ID
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
+        - description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
+          in: header
+          name: Idempotency-Key
+          schema:
+            description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
+            maxLength: 128
+            type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/Why"
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Changed"
+          description: OK
+          headers:
+            Idempotency-Replayed:
+              schema:
+                description: true if this is the stored response to an earlier request with the same idempotency key or payment reference
+                type: string
+            Ledger-Position:
+              schema:
+                description: Position of the command's last event. Pass it as min_position to read your own write
+                format: int64
+                type: integer
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "408":
+          $ref: "#/components/responses/RequestTimeout"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "413":
+          $ref: "#/components/responses/RequestEntityTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Suspend a merchant
+      tags:
+        - merchants
+      x-roles:
+        - platform
   /v1/merchants/{merchant}/tasks:
     get:
-      description: Includes pending approvals and verification codes, payments awaiting customer confirmation, unknown outcomes, recent failures, disputes, breaks, findings, a low balance and amounts owed. Agents see only their own payouts.
+      description: Includes pending approvals and verification codes, payouts awaiting the customer's claim or confirmation, unknown outcomes, recent failures, recent refunds after a payout, disputes, breaks, findings, a low balance and amounts owed. Agents see only their own payouts.
       operationId: list-tasks
       parameters:
         - description: Merchant ID
@@ -12538,6 +19619,11 @@ paths:
             format: int64
             minimum: 0
             type: integer
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
         - description: ETag of a cached response. Returns 304 if the response is unchanged
           in: header
           name: If-None-Match
@@ -12586,16 +19672,17 @@ paths:
         - agent
         - platform
         - auditor
+        - finance
   /v1/merchants/{merchant}/wallet:
     get:
       operationId: get-wallet
       parameters:
-        - description: Merchant ID
+        - description: Merchant ID, or - for all merchants if the token is not restricted to one
           in: path
           name: merchant
           required: true
           schema:
-            description: Merchant ID
+            description: Merchant ID, or - for all merchants if the token is not restricted to one
             examples:
               - m_8
             maxLength: 128
@@ -12627,6 +19714,11 @@ paths:
           schema:
             description: "Pagination cursor: the next value from the previous page"
             maxLength: 2048
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
             type: string
         - description: ETag of a cached response. Returns 304 if the response is unchanged
           in: header
@@ -12681,6 +19773,7 @@ paths:
         - agent
         - platform
         - auditor
+        - finance
   /v1/merchants/{merchant}/wallet/arrears:
     delete:
       operationId: clear-arrears
@@ -12767,12 +19860,12 @@ paths:
     get:
       operationId: list-arrears
       parameters:
-        - description: Merchant ID
+        - description: Merchant ID, or - for all merchants if the token is not restricted to one
           in: path
           name: merchant
           required: true
           schema:
-            description: Merchant ID
+            description: Merchant ID, or - for all merchants if the token is not restricted to one
             examples:
               - m_8
             maxLength: 128
@@ -12804,6 +19897,11 @@ paths:
           schema:
             description: "Pagination cursor: the next value from the previous page"
             maxLength: 2048
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
             type: string
         - description: ETag of a cached response. Returns 304 if the response is unchanged
           in: header
@@ -12858,6 +19956,7 @@ paths:
         - agent
         - platform
         - auditor
+        - finance
     post:
       operationId: record-arrears
       parameters:
@@ -13095,12 +20194,12 @@ paths:
     get:
       operationId: list-wallet-entries
       parameters:
-        - description: Merchant ID
+        - description: Merchant ID, or - for all merchants if the token is not restricted to one
           in: path
           name: merchant
           required: true
           schema:
-            description: Merchant ID
+            description: Merchant ID, or - for all merchants if the token is not restricted to one
             examples:
               - m_8
             maxLength: 128
@@ -13182,6 +20281,13 @@ paths:
           schema:
             maxLength: 64
             type: string
+        - description: Also return the count and sums of all matching rows
+          explode: false
+          in: query
+          name: totals
+          schema:
+            description: Also return the count and sums of all matching rows
+            type: boolean
         - description: Start time, inclusive. Also accepts a date, or a time without an offset, in the merchant's time zone
           explode: false
           in: query
@@ -13219,6 +20325,11 @@ paths:
               - "2026-12-19"
             maxLength: 10
             pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}$
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
             type: string
         - description: ETag of a cached response. Returns 304 if the response is unchanged
           in: header
@@ -13273,16 +20384,17 @@ paths:
         - agent
         - platform
         - auditor
+        - finance
   /v1/merchants/{merchant}/wallet/holds:
     get:
       operationId: list-holds
       parameters:
-        - description: Merchant ID
+        - description: Merchant ID, or - for all merchants if the token is not restricted to one
           in: path
           name: merchant
           required: true
           schema:
-            description: Merchant ID
+            description: Merchant ID, or - for all merchants if the token is not restricted to one
             examples:
               - m_8
             maxLength: 128
@@ -13314,6 +20426,11 @@ paths:
           schema:
             description: "Pagination cursor: the next value from the previous page"
             maxLength: 2048
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
             type: string
         - description: ETag of a cached response. Returns 304 if the response is unchanged
           in: header
@@ -13368,6 +20485,7 @@ paths:
         - agent
         - platform
         - auditor
+        - finance
   /v1/merchants/{merchant}/wallet/period:
     get:
       operationId: get-wallet-period
@@ -13429,6 +20547,11 @@ paths:
             maxLength: 10
             pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}$
             type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
         - description: ETag of a cached response. Returns 304 if the response is unchanged
           in: header
           name: If-None-Match
@@ -13482,6 +20605,7 @@ paths:
         - agent
         - platform
         - auditor
+        - finance
   /v1/merchants/{merchant}/wallet/reversals:
     post:
       operationId: reverse-top-up
@@ -13574,6 +20698,11 @@ paths:
               - m_8
             maxLength: 128
             type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
         - description: ETag of a cached response. Returns 304 if the response is unchanged
           in: header
           name: If-None-Match
@@ -13622,6 +20751,7 @@ paths:
         - owner
         - platform
         - auditor
+        - finance
     post:
       description: The endpoint receives new events as CloudEvents, signed according to Standard Webhooks. The signing secret is returned only in this response.
       operationId: add-webhook
@@ -13635,6 +20765,11 @@ paths:
             examples:
               - m_8
             maxLength: 128
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
             type: string
       requestBody:
         content:
@@ -13707,6 +20842,11 @@ paths:
               - wh_5c2v7k9mq3r6t8w4
             maxLength: 64
             type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
         - description: ETag from an earlier GET. The request fails with 412 if the resource has changed since
           in: header
           name: If-Match
@@ -13768,6 +20908,11 @@ paths:
               - wh_5c2v7k9mq3r6t8w4
             maxLength: 64
             type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
         - description: ETag of a cached response. Returns 304 if the response is unchanged
           in: header
           name: If-None-Match
@@ -13816,6 +20961,7 @@ paths:
         - owner
         - platform
         - auditor
+        - finance
     put:
       description: Pending events are sent immediately.
       operationId: change-webhook
@@ -13837,6 +20983,11 @@ paths:
             examples:
               - wh_5c2v7k9mq3r6t8w4
             maxLength: 64
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
             type: string
         - description: ETag from an earlier GET. The request fails with 412 if the resource has changed since
           in: header
@@ -13916,6 +21067,11 @@ paths:
               - wh_5c2v7k9mq3r6t8w4
             maxLength: 64
             type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
         - description: ETag of a cached response. Returns 304 if the response is unchanged
           in: header
           name: If-None-Match
@@ -13964,6 +21120,7 @@ paths:
         - owner
         - platform
         - auditor
+        - finance
   /v1/merchants/{merchant}/webhooks/{webhook}:renew:
     post:
       description: The new secret is returned only in this response. Both secrets sign deliveries for 24 hours.
@@ -13986,6 +21143,11 @@ paths:
             examples:
               - wh_5c2v7k9mq3r6t8w4
             maxLength: 64
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
             type: string
       responses:
         "200":
@@ -14046,6 +21208,11 @@ paths:
             examples:
               - wh_5c2v7k9mq3r6t8w4
             maxLength: 64
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
             type: string
       requestBody:
         content:
@@ -14117,6 +21284,11 @@ paths:
               - wh_5c2v7k9mq3r6t8w4
             maxLength: 64
             type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
       responses:
         "200":
           content:
@@ -14159,12 +21331,12 @@ paths:
       description: Re-evaluates one request, or all or part of a merchant's history. Each request is decided on the state that the earlier simulated decisions would have left. Nothing is recorded.
       operationId: ask-what-if
       parameters:
-        - description: Merchant ID
+        - description: Merchant ID, or - for all merchants if the token is not restricted to one
           in: path
           name: merchant
           required: true
           schema:
-            description: Merchant ID
+            description: Merchant ID, or - for all merchants if the token is not restricted to one
             examples:
               - m_8
             maxLength: 128
@@ -14206,6 +21378,11 @@ paths:
               - "2026-12-19"
             maxLength: 10
             pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}$
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
             type: string
       requestBody:
         content:
@@ -14255,6 +21432,150 @@ paths:
         - owner
         - platform
         - auditor
+        - finance
+  /v1/notifications:
+    get:
+      operationId: list-notification-channels
+      parameters:
+        - description: ETag of a cached response. Returns 304 if the response is unchanged
+          in: header
+          name: If-None-Match
+          schema:
+            type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/NotificationChannels"
+          description: OK
+          headers:
+            ETag:
+              description: Entity tag, for use in If-None-Match and If-Match
+              schema:
+                type: string
+        "304":
+          description: Not modified
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: List notification channels
+      tags:
+        - operations
+      x-roles:
+        - platform
+  /v1/notifications:test:
+    post:
+      operationId: test-notification-channel
+      parameters:
+        - description: Name of the channel
+          explode: false
+          in: query
+          name: channel
+          schema:
+            description: Name of the channel
+            maxLength: 64
+            type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TestResult"
+          description: OK
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Send a test notification
+      tags:
+        - operations
+      x-roles:
+        - platform
+  /v1/password:
+    put:
+      description: Ends the caller's other sessions.
+      operationId: change-password
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/PasswordChange"
+        required: true
+      responses:
+        "204":
+          description: No Content
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "408":
+          $ref: "#/components/responses/RequestTimeout"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "413":
+          $ref: "#/components/responses/RequestEntityTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "501":
+          $ref: "#/components/responses/NotImplemented"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Change the caller's password
+      tags:
+        - users
+      x-roles:
+        - owner
+        - agent
+        - platform
+        - auditor
+        - finance
+        - processor
   /v1/policies:
     get:
       operationId: list-policies
@@ -14302,6 +21623,7 @@ paths:
       x-roles:
         - platform
         - auditor
+        - finance
   /v1/policies/{policy}:
     get:
       operationId: get-policy
@@ -14359,6 +21681,7 @@ paths:
         - agent
         - platform
         - auditor
+        - finance
         - processor
     put:
       description: Send the complete policy. An omitted limit is not enforced.
@@ -14499,6 +21822,7 @@ paths:
       x-roles:
         - platform
         - auditor
+        - finance
   /v1/projections:
     get:
       operationId: list-projections
@@ -14546,6 +21870,7 @@ paths:
       x-roles:
         - platform
         - auditor
+        - finance
   /v1/projections/{view}:rebuild:
     post:
       description: Returns a job to poll. The new rows are checked against an independent evaluator and then replace the old ones atomically. A failed rebuild changes nothing.
@@ -14651,6 +21976,7 @@ paths:
       x-roles:
         - platform
         - auditor
+        - finance
   /v1/rails:
     get:
       operationId: list-rails
@@ -14705,6 +22031,7 @@ paths:
       x-roles:
         - platform
         - auditor
+        - finance
   /v1/rails/payments/{payout}:cancel:
     post:
       description: Once the rail confirms the cancellation, the payout fails and its hold is released. If the customer confirmed first, the payout is paid.
@@ -14829,6 +22156,7 @@ paths:
       x-roles:
         - platform
         - auditor
+        - finance
     post:
       operationId: order-rail-fault
       requestBody:
@@ -15095,6 +22423,7 @@ paths:
       x-roles:
         - platform
         - auditor
+        - finance
   /v1/recovery:resume:
     post:
       description: "Checks nothing: book the lost payouts first. Has no effect outside recovery mode."
@@ -15158,6 +22487,377 @@ paths:
       tags:
         - open
       x-roles: []
+  /v1/sessions:
+    get:
+      description: The list is empty for a token that belongs to no session.
+      operationId: list-sessions
+      parameters:
+        - description: ETag of a cached response. Returns 304 if the response is unchanged
+          in: header
+          name: If-None-Match
+          schema:
+            type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Sessions"
+          description: OK
+          headers:
+            ETag:
+              description: Entity tag, for use in If-None-Match and If-Match
+              schema:
+                type: string
+        "304":
+          description: Not modified
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "501":
+          $ref: "#/components/responses/NotImplemented"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: List the caller's sessions
+      tags:
+        - users
+      x-roles:
+        - owner
+        - agent
+        - platform
+        - auditor
+        - finance
+        - processor
+    post:
+      description: Returns a token for the user's first role. After five failures a name is locked for 1 to 15 minutes, whether or not it exists.
+      operationId: log-in
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/Login"
+        required: true
+      responses:
+        "201":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SessionToken"
+          description: Created
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "408":
+          $ref: "#/components/responses/RequestTimeout"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "413":
+          $ref: "#/components/responses/RequestEntityTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "501":
+          $ref: "#/components/responses/NotImplemented"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security: []
+      summary: Start a session
+      tags:
+        - users
+      x-roles: []
+  /v1/sessions/{session}:
+    delete:
+      operationId: end-session
+      parameters:
+        - in: path
+          name: session
+          required: true
+          schema:
+            maxLength: 64
+            type: string
+      responses:
+        "204":
+          description: No Content
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "501":
+          $ref: "#/components/responses/NotImplemented"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: End one of the caller's sessions
+      tags:
+        - users
+      x-roles:
+        - owner
+        - agent
+        - platform
+        - auditor
+        - finance
+        - processor
+  /v1/sessions:switch:
+    post:
+      description: The caller's token stays valid. Both end with the session.
+      operationId: switch-role
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RoleSwitch"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SessionToken"
+          description: OK
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "408":
+          $ref: "#/components/responses/RequestTimeout"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "413":
+          $ref: "#/components/responses/RequestEntityTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "501":
+          $ref: "#/components/responses/NotImplemented"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Get a token of the caller's session for another role
+      tags:
+        - users
+      x-roles:
+        - owner
+        - agent
+        - platform
+        - auditor
+        - finance
+        - processor
+  /v1/setup:
+    get:
+      description: Each step's state is derived from the ledger, so it also reflects work done through the API or the command line.
+      operationId: get-setup
+      parameters:
+        - description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+          explode: false
+          in: query
+          name: min_position
+          schema:
+            description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+            format: int64
+            minimum: 0
+            type: integer
+        - description: Defaults to the caller's merchant, or to the first merchant by ID
+          explode: false
+          in: query
+          name: merchant
+          schema:
+            description: Defaults to the caller's merchant, or to the first merchant by ID
+            maxLength: 128
+            type: string
+        - description: ETag of a cached response. Returns 304 if the response is unchanged
+          in: header
+          name: If-None-Match
+          schema:
+            type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Setup"
+          description: OK
+          headers:
+            ETag:
+              description: Entity tag, for use in If-None-Match and If-Match
+              schema:
+                type: string
+        "304":
+          description: Not modified
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Retrieve the set-up checklist
+      tags:
+        - merchants
+      x-roles:
+        - owner
+        - platform
+  /v1/sms:
+    get:
+      operationId: get-sms-provider
+      parameters:
+        - description: ETag of a cached response. Returns 304 if the response is unchanged
+          in: header
+          name: If-None-Match
+          schema:
+            type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SMSProvider"
+          description: OK
+          headers:
+            ETag:
+              description: Entity tag, for use in If-None-Match and If-Match
+              schema:
+                type: string
+        "304":
+          description: Not modified
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Retrieve the status of the SMS provider
+      tags:
+        - operations
+      x-roles:
+        - platform
+        - auditor
+        - finance
+  /v1/sms:test:
+    post:
+      operationId: test-sms-provider
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SMSTest"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TestResult"
+          description: OK
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "408":
+          $ref: "#/components/responses/RequestTimeout"
+        "413":
+          $ref: "#/components/responses/RequestEntityTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Send a test SMS with a dummy code
+      tags:
+        - operations
+      x-roles:
+        - platform
   /v1/statement-chunks:
     post:
       description: Chunks are identified by their content, so a retry changes nothing.
@@ -15206,6 +22906,7 @@ paths:
         - statements
       x-roles:
         - platform
+        - finance
   /v1/statement-chunks/{chunk}:
     get:
       description: Concatenate a file's chunks in order, and compare the result with its sha256.
@@ -15262,6 +22963,7 @@ paths:
       x-roles:
         - platform
         - auditor
+        - finance
   /v1/statement-files:
     get:
       operationId: list-statement-files
@@ -15309,6 +23011,7 @@ paths:
       x-roles:
         - platform
         - auditor
+        - finance
     post:
       description: Upload its chunks first. Stored files cannot be changed or deleted, and a retry changes nothing.
       operationId: store-statement-file
@@ -15356,6 +23059,297 @@ paths:
         - statements
       x-roles:
         - platform
+        - finance
+  /v1/tasks:
+    get:
+      description: Breaks that belong to no merchant are listed by GET /v1/recovery.
+      operationId: list-queue
+      parameters:
+        - description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+          explode: false
+          in: query
+          name: min_position
+          schema:
+            description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+            format: int64
+            minimum: 0
+            type: integer
+        - description: Maximum number of rows to return
+          explode: false
+          in: query
+          name: limit
+          schema:
+            default: 50
+            description: Maximum number of rows to return
+            format: int64
+            maximum: 1000
+            minimum: 1
+            type: integer
+        - description: "Pagination cursor: the next value from the previous page"
+          explode: false
+          in: query
+          name: cursor
+          schema:
+            description: "Pagination cursor: the next value from the previous page"
+            maxLength: 2048
+            type: string
+        - explode: false
+          in: query
+          name: kind
+          schema:
+            default: approval
+            enum:
+              - approval
+              - unknown
+              - break
+              - dispute
+            type: string
+        - description: ETag of a cached response. Returns 304 if the response is unchanged
+          in: header
+          name: If-None-Match
+          schema:
+            type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Queue"
+          description: OK
+          headers:
+            ETag:
+              description: Entity tag, for use in If-None-Match and If-Match
+              schema:
+                type: string
+            Ledger-Position:
+              schema:
+                description: The response includes all events up to this position
+                format: int64
+                type: integer
+        "304":
+          description: Not modified
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: List one kind of task across all merchants, newest first
+      tags:
+        - payouts
+      x-roles:
+        - platform
+        - auditor
+        - finance
+  /v1/tokens:
+    get:
+      operationId: list-tokens
+      parameters:
+        - description: ETag of a cached response. Returns 304 if the response is unchanged
+          in: header
+          name: If-None-Match
+          schema:
+            type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AccessTokens"
+          description: OK
+          headers:
+            ETag:
+              description: Entity tag, for use in If-None-Match and If-Match
+              schema:
+                type: string
+        "304":
+          description: Not modified
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "501":
+          $ref: "#/components/responses/NotImplemented"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: List valid API tokens
+      tags:
+        - users
+      x-roles:
+        - platform
+    post:
+      description: The token is returned only once. The merchant, owner or agent that it names must exist.
+      operationId: issue-token
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/AccessTokenIssue"
+        required: true
+      responses:
+        "201":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AccessToken"
+          description: Created
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "408":
+          $ref: "#/components/responses/RequestTimeout"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "413":
+          $ref: "#/components/responses/RequestEntityTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "501":
+          $ref: "#/components/responses/NotImplemented"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Issue an API token
+      tags:
+        - users
+      x-roles:
+        - platform
+  /v1/tokens/{token}:
+    delete:
+      description: Takes effect on all nodes within a second, also for open event feeds.
+      operationId: revoke-token
+      parameters:
+        - description: Token ID
+          in: path
+          name: token
+          required: true
+          schema:
+            description: Token ID
+            maxLength: 64
+            type: string
+      responses:
+        "204":
+          description: No Content
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "501":
+          $ref: "#/components/responses/NotImplemented"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Revoke an API token
+      tags:
+        - users
+      x-roles:
+        - platform
+  /v1/users/{user}/reset:
+    post:
+      description: The login keeps all its roles. The link is returned only once and is valid for 24 hours; using it ends the login's sessions.
+      operationId: reset-password
+      parameters:
+        - description: Login name
+          in: path
+          name: user
+          required: true
+          schema:
+            description: Login name
+            maxLength: 256
+            type: string
+      responses:
+        "201":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Invitation"
+          description: Created
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "501":
+          $ref: "#/components/responses/NotImplemented"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Create a link that sets a login's password
+      tags:
+        - users
+      x-roles:
+        - platform
   /verify:
     get:
       operationId: verifier
@@ -15394,6 +23388,8 @@ tags:
     name: sms-exemption
   - description: Two-factor authentication (TOTP) for owners.
     name: second-factor
+  - description: Logins, invitations, sessions and API tokens.
+    name: users
   - description: Endpoints that receive a merchant's events.
     name: webhooks
   - description: Versioned platform rules and limits.
@@ -15414,3 +23410,54 @@ tags:
     name: operations
   - description: Endpoints that require no authentication.
     name: open
+webhooks:
+  event:
+    post:
+      description: Amends sends each event of the merchant's stream, signed according to Standard Webhooks. An event can arrive more than once.
+      operationId: receive-webhook
+      parameters:
+        - description: Event ID. Use it to deduplicate
+          in: header
+          name: webhook-id
+          required: true
+          schema:
+            type: string
+        - description: Time of the attempt, in Unix seconds
+          in: header
+          name: webhook-timestamp
+          required: true
+          schema:
+            type: string
+        - description: Space-separated signatures, one for each valid secret
+          in: header
+          name: webhook-signature
+          required: true
+          schema:
+            type: string
+        - description: After a restore that lost events, the ledger's new epoch
+          in: header
+          name: Ledger-Epoch
+          schema:
+            type: string
+        - description: After a restore that lost events, the last position that both histories share
+          in: header
+          name: Ledger-Last-Common-Position
+          schema:
+            type: string
+      requestBody:
+        content:
+          application/cloudevents+json:
+            schema:
+              $ref: "#/components/schemas/WebhookEvent"
+        required: true
+      responses:
+        2XX:
+          description: The event is delivered
+        "410":
+          description: Deliveries to this endpoint stop
+        default:
+          description: The delivery is retried with exponential backoff
+      security: []
+      summary: Receive an event at your endpoint
+      tags:
+        - webhooks

@@ -167,6 +167,22 @@ payee_customers_max: 3
 # Why: about a month.
 payee_customers_days: 30
 
+# ---- Claim links ----
+
+# If true, owners and agents can copy a payout's claim link. Each access is recorded, and
+# payee_not_on_order applies to the account that claims with it: with require_approval, a link that
+# an agent has seen needs the owner's approval after the claim; with forbid, staff cannot see it.
+# Default: omitted. Why: whoever has the link can take the money, so by default only the platform
+# gets it.
+# claim_links_to_staff: true
+
+# How long a customer has to claim a payout, or to correct an account that the provider rejected.
+# Defaults to 168.
+# A number of hours, 1 to 2160.
+# Default: omitted. Why: funds must not stay reserved indefinitely; a week reaches a customer who is
+# away.
+# expire_claim_hours: 72
+
 # ---- SMS exemption (小額免密) ----
 
 # Largest amount that an owner can exempt from SMS verification. If omitted, no exemption is
