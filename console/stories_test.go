@@ -144,8 +144,8 @@ func TestStoryRefused(t *testing.T) {
 		b.await("the judgement", func() bool { return ask[bool](b, `!!document.querySelector('.judged.no')`) })
 		b.press(`button[value="ask"]`)
 		b.sound("story-refused")
-		if got := ask[[]string](b, `[...document.querySelectorAll('.problem, .field:has([name=amount]) .error')].map((e) => e.innerText)`); len(got) != 1 || !strings.Contains(got[0], "500.00") {
-			t.Errorf("the errors are %q, want one about the order's 500.00", got)
+		if got := ask[[]string](b, `[...document.querySelectorAll('.problem, .field:has([name=amount]) .error')].map((e) => e.innerText)`); len(got) != 1 || !strings.Contains(got[0], "300.00") {
+			t.Errorf("the errors are %q, want one about the order's 300.00", got)
 		}
 		if got := ask[string](b, `document.querySelector('[name=amount]').value`); got != "1,234.50" {
 			t.Errorf("the form has %q", got)
