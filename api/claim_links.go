@@ -80,6 +80,9 @@ func (s *Server) claimLinkRoutes() {
 	}
 }
 
+// secretCaching differs from the default, so that conditional leaves such a response alone.
+const secretCaching = "private, no-store"
+
 // secretBody is a response that no cache may store.
 type secretBody[T any] struct {
 	CacheControl string `header:"Cache-Control"`
@@ -88,7 +91,7 @@ type secretBody[T any] struct {
 
 // claimLink returns the link with this number, or for 0 the current one, if it works.
 func (s *Server) claimLink(ctx context.Context, merchant, no string, number int) (*secretBody[types.ClaimLink], error) {
-	out, works := &secretBody[types.ClaimLink]{CacheControl: "no-store"}, false
+	out, works := &secretBody[types.ClaimLink]{CacheControl: secretCaching}, false
 	err := s.o.Ledger.ViewPayouts(ctx, merchant, []string{no}, func(m *domain.Merchant) {
 		p := m.Payouts[no]
 		if p == nil || p.Claim == nil {

@@ -40,12 +40,12 @@ func TestClaimLinks(t *testing.T) {
 	at := m1 + "/payouts/" + no
 	var link types.ClaimLink
 	got := w.send(asPlatform, "GET", at+"/claim-link", nil)
-	if w.want(got, 200, &link); link.URL != testClaimURL("m1", no, 1) || link.ExpiresAt == nil || got.Header.Get("Cache-Control") != "no-store" {
+	if w.want(got, 200, &link); link.URL != testClaimURL("m1", no, 1) || link.ExpiresAt == nil || got.Header.Get("Cache-Control") != "private, no-store" {
 		t.Errorf("the platform gets %+v with headers %v", link, got.Header)
 	}
 	w.want(w.send(asOwner, "GET", at+"/claim-link", nil), 403, nil)
 	var problem types.Problem
-	if w.want(w.send(asOwner, "POST", at+":show-link", nil), 422, &problem); problem.Code != string(domain.RuleClaimLinkForbidden) {
+	if w.want(w.send(asOwner, "POST", at+":show-link", nil, "Idempotency-Key", "show"), 422, &problem); problem.Code != string(domain.RuleClaimLinkForbidden) {
 		t.Errorf("the owner is refused with %s", problem.Code)
 	}
 

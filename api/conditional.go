@@ -15,7 +15,7 @@ func conditional(next http.HandlerFunc) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		held := &heldWriter{header: w.Header(), status: http.StatusOK}
 		next(held, r)
-		if held.status == http.StatusOK {
+		if held.status == http.StatusOK && w.Header().Get("Cache-Control") != secretCaching {
 			sum := sha256.Sum256(held.body.Bytes())
 			tag := `"` + base64.RawURLEncoding.EncodeToString(sum[:tagBytes]) + `"`
 			w.Header().Set("ETag", tag)
