@@ -2,11 +2,13 @@ package api
 
 import (
 	"bytes"
+	"context"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"testing"
 
+	"github.com/amends-ledger/amends/api/identity"
 	"github.com/amends-ledger/amends/api/types"
 )
 
@@ -82,4 +84,10 @@ func errorsIn(log string) string {
 		}
 	}
 	return out.String()
+}
+
+// VerifyLogin accepts no identity provider's token. Without it, logging in with one is answered
+// with 501, which the validator counts as a fault.
+func (signedOrPlain) VerifyLogin(context.Context, string) ([]identity.Principal, error) {
+	return nil, &identity.Refusal{Kind: identity.BadSignature}
 }
