@@ -5,7 +5,8 @@ import (
 	"strconv"
 )
 
-// AddAgent adds a sub-account (子賬號) with no permissions.
+// AddAgent adds a sub-account (子賬號) with no permissions. If it gives a removed agent's ID to
+// someone with another phone, that agent's unconfirmed payouts are cancelled.
 type AddAgent struct {
 	Agent Operator `json:"agent"`
 }
@@ -52,7 +53,25 @@ func (c AddAgent) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if old == nil && len(m.Agents) >= MaxAgents {
 		return nil, &Invalid{"agent", "exceeds the limit of " + itoa(MaxAgents) + " agents per merchant, including removed ones"}
 	}
-	return []Event{AgentAdded(c)}, nil
+	var events []Event
+	if old != nil && !c.Agent.Phone.Is(old.Phone.Pseudonym) {
+		events = m.cancelUnconfirmed(old)
+	}
+	if len(events) > maxCloseCancels {
+		return nil, &Invalid{"agent", "has more than " + itoa(maxCloseCancels) + " unconfirmed payouts from before its removal; cancel them or choose another ID"}
+	}
+	return append(events, AgentAdded(c)), nil
+}
+
+// cancelUnconfirmed cancels an agent's payouts that are not authorized yet. Otherwise a successor with
+// the same ID could confirm what the agent requested before the removal.
+func (m *Merchant) cancelUnconfirmed(a *Account) (events []Event) {
+	for _, no := range m.payoutsInOrder() {
+		if p := m.Payouts[no]; p.isAhead() && p.State != Authorized && !p.claimed() && m.spender(p.By) == a {
+			events = append(events, PayoutCancelled{Payout: no, Money: p.Money, Why: "agent removed"})
+		}
+	}
+	return events
 }
 
 func (c GrantPermissions) decide(m *Merchant, meta Meta) ([]Event, error) {
