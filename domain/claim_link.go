@@ -48,14 +48,14 @@ type ClaimLinkShown struct {
 }
 
 // LinkWorks reports whether the payout's link with this number is valid at a time. After the
-// outcome at a rail it serves as the receipt for as long as the payout could be returned.
+// outcome of a claim it serves as the receipt for as long as the payout could be returned.
 func (m *Merchant) LinkWorks(p *Payout, link int, at time.Time) bool {
 	switch {
 	case !p.hasLink(link):
 		return false
 	case p.IsOpen():
 		return !p.AwaitsClaim() || at.Before(p.Deadline)
-	case p.State == Paid || p.State == Returned || p.State == Failed:
+	case p.State == Paid || p.State == Returned || p.State == Failed || p.State == Rejected && p.claimed():
 		days, age := m.returnAge(p, at)
 		return age <= time.Duration(days)*day24
 	}

@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"strconv"
 	"sync"
 	"testing"
 	"time"
@@ -173,6 +174,25 @@ func TestClaimAfterRestore(t *testing.T) {
 		t.Error(diff)
 	}
 	s.settled(2)
+}
+
+// A customer whose claim is rejected still has a page, with the number to quote.
+func TestClaimRejected(t *testing.T) {
+	h := node.Home(t.TempDir())
+	connectClaimBank(t, h, "bank", "")
+	s := serveClaims(t, h)
+	s.openShop()
+	var no, token string
+	for i := range domain.DefaultClaimCustomersMax + 1 {
+		no, token = s.offer("customer" + strconv.Itoa(i))
+		_, err := s.Claims.Claim(t.Context(), token, "bank", card("62221234"))
+		check(t, err)
+	}
+	s.until(token, claims.InReview)
+	s.Give("m1", "reject", domain.Actor{Role: domain.RolePlatform}, time.Time{}, domain.RejectPayout{Payout: no})
+	if view := s.until(token, claims.Failed); view.Payout != no {
+		t.Errorf("the page names payout %q, want %s", view.Payout, no)
+	}
 }
 
 // The sandbox needs no account, and a known account needs no claim. A retry keeps its answer when
