@@ -363,7 +363,7 @@ components:
   messages:
     io.amends.AgentAdded.v1:
       name: AgentAdded
-      summary: AgentAdded is the result of AddAgent. AddAgent adds a sub-account (子賬號) with no permissions.
+      summary: AgentAdded is the result of AddAgent. AddAgent adds a sub-account (子賬號) with no permissions. If it gives a removed agent's ID to someone with another phone, that agent's unconfirmed payouts are cancelled.
       payload:
         type: object
         required:
