@@ -33,7 +33,7 @@ const (
 
 // rollbacks is the second part of a seed: a ledger on a remote store, which is restored or rolled
 // back. It has a ledger of its own, since losing acknowledged events is what the first part forbids.
-// One thing happens at a time, so it needs no gate.
+// It has no gate: a submission races with the node's detection of a rollback, and either order is valid.
 type rollbacks struct {
 	w     *world
 	rng   *rand.Rand

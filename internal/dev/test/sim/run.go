@@ -25,7 +25,7 @@ type Options struct {
 type Result struct {
 	Seed       uint64
 	Root       [32]byte // over all events of the log, in order
-	Story      uint64   // over everything that happened, in order
+	Story      uint64   // over everything that happened before the rollbacks, in order
 	Stats      Stats
 	Violations []Violation
 	Trace      string // the last steps
@@ -66,9 +66,10 @@ func run(t *testing.T, seed uint64, o Options) Result {
 	w.story(o)
 	w.end(o)
 	w.leave()
+	story := w.trace.sum // goBack has no gate, so its steps can differ between runs
 	w.goBack()
 	w.stats.Seeds, w.stats.Events = 1, len(w.observer.seen)
-	return Result{seed, w.observer.root, w.trace.sum, w.stats, w.found, w.trace.String()}
+	return Result{seed, w.observer.root, story, w.stats, w.found, w.trace.String()}
 }
 
 // story is everything but the end: merchants open one after the other, people
