@@ -55,6 +55,12 @@ func (v *visit) fieldErrors(err error) (all []fieldError) {
 	return all
 }
 
+// rejectsField reports whether err is the API's validation error about a field of the request body.
+func rejectsField(err error, name string) bool {
+	p, ok := errors.AsType[*types.Problem](err)
+	return ok && slices.ContainsFunc(p.Errors, func(m types.Mistake) bool { return strings.TrimPrefix(m.Location, "body.") == name })
+}
+
 func (v *visit) invalidValue(name string, m types.Mistake) string {
 	if v.lang == explain.English && !hasText("problem.field."+name) { // more precise, but never translated
 		return v.say("problem.wrong.because", "why", m.Message)

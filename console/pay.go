@@ -1,6 +1,7 @@
 package console
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"net/http"
@@ -11,6 +12,7 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/format/person"
 	"github.com/amends-ledger/amends/internal/format/sheet/cell"
 )
 
@@ -60,7 +62,7 @@ func (p *payView) confirmExempt(v *visit, q types.PayoutRequest) error {
 	}
 	payee := &types.Payout{Payee: answer.Payee, PayeeOrigin: answer.PayeeOrigin}
 	return v.confirm(confirmation{Action: "pay", Amount: &q.Money, Payout: payee, Facts: []keyValue{
-		v.fact("order_no", q.OrderNo), v.fact("customer_account", p.Order.Customer), v.entered("pay.payee", "payee"), v.fact("reason", v.reason(q.Reason)),
+		v.fact("order_no", q.OrderNo), v.fact("customer_account", cmp.Or(q.Customer, p.Order.Customer)), v.entered("pay.payee", "payee"), v.fact("reason", v.reason(q.Reason)),
 	}})
 }
 
@@ -71,6 +73,9 @@ type payView struct {
 	Entry   string // where the person came from: one of domain.Entries
 	Order   *types.Order
 	Placed  *moment
+	Status  string // of the order
+
+	Customer string // typed, for an order that names none
 
 	Amount, Reason, Payee, BuyerNote, InternalNote string
 	Reasons                                        []reasonOption
@@ -91,7 +96,7 @@ func (v *visit) payView() *payView {
 	view := &payView{
 		Form: v.newForm(), OrderNo: strings.TrimSpace(v.FormValue("order")), Entry: v.FormValue("entry"), Amount: strings.TrimSpace(v.FormValue("amount")),
 		Reason: v.FormValue("reason"), Payee: strings.TrimSpace(v.FormValue("payee")), BuyerNote: v.FormValue("buyer_note"), InternalNote: v.FormValue("internal_note"), Earlier: v.FormValue("earlier"),
-		Again: v.FormValue("again") != "", Several: v.can("batch-payouts"), Sent: v.Method == http.MethodPost,
+		Customer: strings.TrimSpace(v.FormValue("customer_account")), Again: v.FormValue("again") != "", Several: v.can("batch-payouts"), Sent: v.Method == http.MethodPost,
 	}
 	if !slices.Contains(domain.Entries, view.Entry) {
 		view.Entry = "console"
@@ -138,7 +143,7 @@ func (p *payView) prepare(v *visit) error {
 		}
 		return err
 	}
-	p.Order, p.Placed = &order, v.at(order.PlacedAt)
+	p.Order, p.Placed, p.Status = &order, v.at(order.PlacedAt), v.orderState(cmp.Or(order.StateRead, order.State))
 	reasons, err := v.allowedReasons()
 	if err != nil {
 		return err
@@ -147,7 +152,11 @@ func (p *payView) prepare(v *visit) error {
 		return v.wrong("pay.noreason")
 	}
 	p.Reasons = v.reasonOptions(reasons)
-	p.Room, err = v.roomFor(types.PayoutRequest{OrderNo: p.OrderNo, Entry: p.Entry, Reason: reasons[0]})
+	q := types.PayoutRequest{OrderNo: p.OrderNo, Entry: p.Entry, Reason: reasons[0]}
+	p.Room, err = v.roomFor(q)
+	if rejectsField(err, "payee") {
+		p.Room, err = v.roomUnknown(q, &order)
+	}
 	return err
 }
 
@@ -159,6 +168,11 @@ func (p *payView) request(v *visit) (types.PayoutRequest, error) {
 	if p.Again {
 		q.Earlier = p.Earlier
 	}
+	if p.Room.NeedsCustomer {
+		if q.Customer = p.Customer; q.Customer == "" || person.Masked(q.Customer) {
+			return q, v.wrongField("customer_account", "pay.customer.missing")
+		}
+	}
 	var err error
 	if q.Money, err = v.money(p.Amount); err == nil && p.Reason == "" {
 		err = v.wrongField("reason", "pay.reason.missing")
@@ -169,6 +183,9 @@ func (p *payView) request(v *visit) (types.PayoutRequest, error) {
 // money is an amount as people type it, with a sign, commas or wide digits, in the
 // merchant's currency.
 func (v *visit) money(text string) (types.Money, error) {
+	if strings.TrimSpace(text) == "" {
+		return types.Money{}, v.wrongAmount(text, "pay.amount.missing")
+	}
 	currency := domain.Currency(v.about.Profile.Currency)
 	scale, _ := currency.Scale() // a merchant has none that is not known
 	var asTyped *cell.Habits

@@ -17,6 +17,10 @@ type room struct {
 	Freely   *types.Money // more needs an approval; nil: nothing does
 	Limits   []limitLeft
 	Obstacle *problemBox // why no amount is possible
+
+	// The order lacks these, so the request has to supply them.
+	NeedsCustomer, NeedsPayee bool
+	Unknown                   bool // see roomUnknown
 }
 
 // limitLeft is one limit.
@@ -56,6 +60,8 @@ func (v *visit) roomFor(q types.PayoutRequest) (*room, error) {
 	for _, f := range refused {
 		limit, used, isAmount := figures(&f, currency)
 		switch {
+		case f.Rule == string(domain.RuleCustomerMissing):
+			r.NeedsCustomer = true
 		case slices.Contains(policy.ApprovalRules, domain.Rule(f.Rule)):
 			r.add(v, &f, true)
 		case !isAmount || f.Asked == "":
@@ -86,6 +92,22 @@ func (v *visit) roomFor(q types.PayoutRequest) (*room, error) {
 		*r.Freely = minor(0, currency)
 	}
 	return r, nil
+}
+
+// roomUnknown is for an order whose dry run the rail rejects before any limit is checked. A small
+// amount tells whether it needs an account, or only cannot pay that much to the order's.
+func (v *visit) roomUnknown(q types.PayoutRequest, order *types.Order) (*room, error) {
+	policy, err := v.nextPolicy()
+	if err != nil {
+		return nil, err
+	}
+	r := &room{Unknown: true, NeedsCustomer: policy.CustomerRequired && order.Customer == ""}
+	q.Money = types.Money{Amount: "1", Currency: v.about.Profile.Currency}
+	_, _, err = v.dryRun(q)
+	if r.NeedsPayee = rejectsField(err, "payee"); r.NeedsPayee {
+		return r, nil
+	}
+	return r, err
 }
 
 // dryRun returns the rules that refuse a request, or else the limits for which it needs approval.
