@@ -48,6 +48,15 @@ func TestJournalExport(t *testing.T) {
 	if err != nil || e.Manifest.Sum["CNY"] != "1000.00" || !strings.Contains(file.String(), "assets:wallet:m1  0 CNY = 1000.00 CNY") || strings.Contains(file.String(), "m2") {
 		t.Errorf("%v\n%s", err, &file)
 	}
+	agent := w.As(apitest.Agent).Merchant("m1")
+	_, journalErr := agent.CreateExport(ctx, types.ExportRequest{What: "journal"})
+	_, balanceErr := agent.CreateExport(ctx, types.ExportRequest{What: "trial-balance"})
+	_, fileErr := agent.ExportFile(ctx, e, &file) // the owner's
+	for i, err := range []error{journalErr, balanceErr, fileErr} {
+		if p, ok := errors.AsType[*types.Problem](err); !ok || p.Code != "ROLE_FORBIDDEN" {
+			t.Errorf("an agent's request %d: %v", i, err)
+		}
+	}
 	for _, q := range []types.ExportRequest{
 		{What: "trial-balance", Format: "hledger"},
 		{What: "journal", After: 1},

@@ -98,10 +98,10 @@ func (s *Server) exportRoutes() {
 	}, s.exportFile)
 }
 
-// mayExport: agents don't see a merchant's events, so they get no file of them.
+// mayExport: agents see neither a merchant's events nor its books, so they get no file of them.
 func (s *Server) mayExport(c *call, what string) error {
-	if what == "events" && c.actor.Role == domain.RoleAgent {
-		return denied(&access.Denial{Status: http.StatusForbidden, Code: string(domain.RuleRoleForbidden), Why: "agents cannot export events"})
+	if (what == "events" || isJournal(what)) && c.actor.Role == domain.RoleAgent {
+		return denied(&access.Denial{Status: http.StatusForbidden, Code: string(domain.RuleRoleForbidden), Why: "agents cannot export " + what})
 	}
 	return nil
 }

@@ -32,6 +32,7 @@ type reportView struct {
 	DayChart   *chart
 	ReasonBars *chart
 	PeopleBars *chart
+	Files      []string // exports that the person may create
 	Formats    []string
 	Made       *moment
 	Zone       string
@@ -72,7 +73,10 @@ func showReport(v *visit) (any, error) {
 		view.After = at(next)
 	}
 	if v.can("create-export") {
-		view.Formats = exportFormats
+		view.Files, view.Formats = []string{"payouts", "wallet", "quota"}, exportFormats
+		if v.can("get-reconciliation") { // the roles that see the books
+			view.Files = append(view.Files, "journal", "trial-balance")
+		}
 	}
 	if view.Money, err = v.merchant.WalletPeriod(v.Context(), client.Days{Month: view.Month}, v.fresh()); err != nil {
 		return nil, err

@@ -102,3 +102,14 @@ func TestStatisticsHaveOneOwner(t *testing.T) {
 		}
 	}
 }
+
+func TestReportOffersNoBooksToAgents(t *testing.T) {
+	s := newSite(t)
+	agent, owner := s.as(apitest.Agent).get(Root+"/report"), s.as(apitest.Owner).get(Root+"/report")
+	agent.has(t, `value="payouts"`)
+	for _, button := range []string{`value="journal"`, `value="trial-balance"`} {
+		if owner.has(t, button); strings.Contains(agent.html, button) {
+			t.Errorf("an agent is offered %s", button)
+		}
+	}
+}

@@ -95,7 +95,6 @@ func (c *Console) functions(lang explain.Lang) template.FuncMap {
 		},
 		"resolutions": func() []string { return []string{"matched_later", "rail_corrected", "our_error", "written_off"} },
 		"dict":        dict,
-		"files":       func() []string { return []string{"payouts", "wallet", "quota", "journal", "trial-balance"} },
 		"columns":     func() []string { return recordColumns },
 		"codes":       func(kind string) []string { return knownCodes[kind] },
 	}
