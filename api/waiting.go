@@ -28,6 +28,7 @@ func (s *Server) waiting(ctx context.Context, c *call, no string) (out *types.Wa
 		switch p.State {
 		case domain.AwaitingApproval:
 			out = &types.Waiting{For: "approval", Until: moment(p.Deadline), OtherCustomers: otherCustomers(m, p, s.o.Clock.Now())}
+			noteBlocked(out, m, p, c.lang, about)
 			about.Order = p.Order
 			if p.By.Role == domain.RoleAgent {
 				about.Agent = p.By.ID
@@ -45,6 +46,7 @@ func (s *Server) waiting(ctx context.Context, c *call, no string) (out *types.Wa
 			}
 		case domain.AwaitingSMS, domain.Requested:
 			out = &types.Waiting{For: "code", Until: moment(p.Deadline)}
+			noteBlocked(out, m, p, c.lang, about)
 			if p.State == domain.Requested {
 				return // its code was refused: it has to be asked for
 			}
@@ -106,6 +108,16 @@ func (s *Server) waiting(ctx context.Context, c *call, no string) (out *types.Wa
 	}
 	out.Phone, err = s.masked(ctx, vault.Phone, phone)
 	return out, err
+}
+
+// noteBlocked adds what would refuse the confirmation of an unconfirmed payout, whatever the code.
+func noteBlocked(w *types.Waiting, m *domain.Merchant, p *domain.Payout, lang explain.Lang, about explain.Context) {
+	for _, f := range m.HeldBackBy() {
+		w.BlockedBy = append(w.BlockedBy, failing(lang, f, about))
+	}
+	if agent := m.Agents[p.By.ID]; p.By.Role == domain.RoleAgent && agent != nil {
+		w.RequesterRemoved = agent.Removed
+	}
 }
 
 // obstacles are why a payout that is confirmed is not handed to its rail now.

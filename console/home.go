@@ -31,6 +31,8 @@ type homeView struct {
 	Available  *types.Money // of one merchant's wallet
 	Quota      *used        // of an agent, today
 	Pay        bool
+	Stopped    string // why the merchant cannot pay
+	Service    bool   // the person may open the Service page
 
 	Attention []attentionRow
 	AllTasks  string // address of the full list
@@ -75,6 +77,7 @@ func showHome(v *visit) (any, error) {
 		}
 	} else {
 		view.Available, view.Sample = &v.about.Available, v.c.o.Demo != nil && v.c.o.Demo.Sample == v.merchant.ID()
+		view.addStopped(v)
 		err = view.addTasks(v)
 	}
 	if err == nil {
@@ -84,6 +87,19 @@ func showHome(v *visit) (any, error) {
 		return nil, err
 	}
 	return view, view.addQuota(v)
+}
+
+// addStopped replaces the Pay button with a notice while the service is suspended or closed.
+func (h *homeView) addStopped(v *visit) {
+	switch service := v.about.Service; {
+	case service.SuspendedByPlatform:
+		h.Stopped = v.say("home.suspended.platform")
+	case service.State == "suspended", service.State == "closed":
+		h.Stopped = v.say("home." + service.State)
+	default:
+		return
+	}
+	h.Pay, h.Service = false, v.open(&servicePage)
 }
 
 // leadingProfile gives figures of all merchants their date and first currency: it is that of the

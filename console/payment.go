@@ -98,6 +98,9 @@ type paymentView struct {
 	Several bool // the code is for more than this one
 	Linked  bool // what the customer confirms with is an address
 
+	Blocked []ruleBox // why it cannot be confirmed now
+	ByOwner bool      // the owner requested it
+
 	By       string        // the requester
 	History  *orderHistory // while it awaits approval
 	ResendIn int           // seconds until a new code can be requested
@@ -169,9 +172,14 @@ func (v *visit) payment(no string) (*paymentView, error) {
 			view.Over = append(view.Over, v.rule(&f))
 		}
 		mine := own || v.caller.Role == string(domain.RoleOwner)
-		view.Confirm = w.For == "code" && mine && v.can("confirm-payout")
-		view.Approve = w.For == "approval" && !own && v.can("approve-payout")
-		view.Several = len(w.Payouts) > 1
+		for _, f := range w.BlockedBy {
+			view.Blocked = append(view.Blocked, v.rule(&f))
+		}
+		blocked := w.RequesterRemoved || len(w.BlockedBy) > 0
+		view.ByOwner = strings.HasPrefix(p.RequestedBy, string(domain.RoleOwner))
+		view.Confirm = w.For == "code" && !blocked && mine && v.can("confirm-payout")
+		view.Approve = w.For == "approval" && !w.RequesterRemoved && !own && v.can("approve-payout")
+		view.Several = len(w.Payouts) > 1 && !blocked // blocked payouts are cancelled one by one
 		if view.Confirm && own {
 			view.SandboxCode = v.sandboxCode(p.PayoutNo)
 		}

@@ -143,6 +143,9 @@ type Waiting struct {
 	Payouts   []string   `json:"payouts,omitempty" doc:"All payouts that share the verification code" maxItems:"200"`
 	Unsent    *Unsent    `json:"unsent,omitempty" doc:"Why the verification code was not sent, was not delivered or is no longer valid"`
 	Over      []Failure  `json:"over,omitempty" doc:"Limits that the payout will exceed if approved" maxItems:"100"`
+	// BlockedBy and RequesterRemoved are set for a code or an approval.
+	BlockedBy        []Failure `json:"blocked_by,omitempty" doc:"Why none of the merchant's payouts can be confirmed now, such as a suspension" maxItems:"100"`
+	RequesterRemoved bool      `json:"requester_removed,omitempty" doc:"Whether the agent who requested the payout was removed, so that it cannot be confirmed"`
 	// OtherCustomers is set for an approval.
 	OtherCustomers int `json:"other_customers,omitempty" doc:"If the payee account is not the order's, the number of other customers whose payouts it received in the past year"`
 }
