@@ -107,21 +107,19 @@ func showOrderUpload(v *visit) (_ any, err error) {
 	return view.store(v, in, orders)
 }
 
-// preview shows the first rows as they are read, with a column for each field that has a value.
+// preview shows the first orders as they would be stored, with a column for each field that has a value.
 func (o *orderUploadView) preview(v *visit, in *importer.Table, orders *importer.Orders) error {
-	cells, err := in.Preview(orders.Zone, orders.Currency)
-	if len(cells) == 0 {
-		return err
-	}
-	o.Preview = make([][]string, cells[len(cells)-1].Row)
+	rows, err := orders.Preview()
+	o.Preview = make([][]string, len(rows))
 	for _, f := range in.Form.Fields {
-		if f.Name == "currency" || !slices.ContainsFunc(cells, func(c importer.PreviewCell) bool { return c.Field == f.Name }) {
+		ofField := func(c importer.PreviewCell) bool { return c.Field == f.Name }
+		if f.Name == "currency" || !slices.ContainsFunc(slices.Concat(rows...), ofField) {
 			continue
 		}
 		o.Heads = append(o.Heads, v.say("upload.field."+f.Name))
-		for row := range o.Preview {
+		for row, cells := range rows {
 			text := "–"
-			if i := slices.IndexFunc(cells, func(c importer.PreviewCell) bool { return c.Field == f.Name && c.Row == row+1 }); i >= 0 {
+			if i := slices.IndexFunc(cells, ofField); i >= 0 {
 				text = v.previewText(f, cells[i].Taken)
 			}
 			o.Preview[row] = append(o.Preview[row], text)

@@ -88,7 +88,7 @@ func TestUploadOrders(t *testing.T) {
 	}
 	const want = "128.00 28.00 2026-11-01 01:30:12 +0000 UTC" // refunds added back, in Taobao's time zone
 	preview := b.upload(ordersPath, "export.csv", taobao)
-	if got := wordsAt(t, preview, "preview"); !strings.Contains(got, "T1 ¥100.00 晴天小铺") || s.storedOrder("T1") != "none" {
+	if got := wordsAt(t, preview, "preview"); !strings.Contains(got, "T1 ¥128.00 晴天小铺") || s.storedOrder("T1") != "none" {
 		t.Errorf("the preview shows %q and stored %s", got, s.storedOrder("T1"))
 	}
 	wordsAt(t, b.pressOn(preview, "import"), "uploaded")
@@ -193,5 +193,18 @@ func TestAdministratorAllowsOwnUploads(t *testing.T) {
 	wordsAt(t, b.pressOn(b.upload(ordersPath, "o.csv", []byte("order_no,total\nU1,1.00\n")), "import"), "uploaded")
 	if got := b.get(Root + "/platform"); got.status != http.StatusForbidden {
 		t.Errorf("the browser left the owner's role: %d", got.status)
+	}
+}
+
+func TestPreviewJoinsTheRowsOfAnOrder(t *testing.T) {
+	s := newSite(t)
+	b := s.as(apitest.Platform)
+	page := b.upload(ordersPath, "o.csv", []byte("order_no,total,refunded\nA,10.00,1.00\nB,7.00,0\nA,50.00,39.00\n"))
+	page = b.pressOn(page, "preview", "option_rows", "add", "option_totals", "after_refunds")
+	if got := wordsAt(t, page, "preview"); !strings.Contains(got, "A ¥100.00 ¥40.00 B ¥7.00 ¥0.00") || strings.Contains(got, "¥50.00") {
+		t.Errorf("the preview shows %q", got)
+	}
+	if b.pressOn(page, "import"); s.storedOrder("A") != "100.00 40.00 <nil>" {
+		t.Errorf("stored %s", s.storedOrder("A"))
 	}
 }

@@ -69,6 +69,8 @@ type Orders struct {
 	refunds map[string][]types.Refund
 	passes  int // over the file, finished
 	listed  int // refunds
+
+	first []fileOrder // for the preview
 }
 
 // fileOrder is one order, of one row or more.
@@ -241,6 +243,7 @@ func (r *Orders) check() error {
 	var seen []uint64
 	if err := r.each(func(o fileOrder) error {
 		seen = append(seen, maphash.String(seed, o.ID))
+		r.keepFirst(o)
 		return nil
 	}); err != nil {
 		return err
