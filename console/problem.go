@@ -144,6 +144,7 @@ func (v *visit) rule(f *types.Failure) ruleBox {
 type lack struct {
 	Roles       []string // it is for these
 	Permissions []string // that the person lacks, which the owner grants
+	Unbound     string   // the person's own role, which is needed for all merchants
 }
 
 // missing is what the person lacks for the page; nil for nothing.
@@ -153,6 +154,9 @@ func (v *visit) missing() *lack {
 			continue
 		}
 		e := access.Of(op)
+		if role := domain.Role(v.caller.Role); v.caller.Merchant != "" && slices.Contains(e.Roles, role) && (e.Scope == access.Whole || slices.Contains(e.PlatformWide, role)) {
+			return &lack{Unbound: v.caller.Role}
+		}
 		var out lack
 		if v.caller.Role == string(domain.RoleAgent) && slices.Contains(e.Roles, domain.RoleAgent) {
 			for _, p := range []string{domain.PermissionView, domain.PermissionInitiate, domain.PermissionExport} {
