@@ -115,9 +115,13 @@ func (s *Server) importStatement(ctx context.Context, c *call, in *struct {
 		if last, err = decide(ctx, c, key, command); err != nil {
 			return nil, err
 		}
+		if no := last.Refusal(); no != nil { // a dry run recalled it
+			return nil, s.refused(ctx, c, c.request(key, command), last, no)
+		}
 		if !in.DryRun {
 			s.countUnknown(last)
 		}
+		body.Repeated = in.DryRun && last.Repeated
 		body.Parts++
 		statementResult(&body, last.Events)
 		body.Events = append(body.Events, events(last)...)

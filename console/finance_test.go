@@ -152,3 +152,27 @@ func TestLookOfUploads(t *testing.T) {
 		check(name)
 	}
 }
+
+func TestStatementPreviewAgreesWithImport(t *testing.T) {
+	s := newSite(t)
+	s.pay("o1", "12.30")
+	b := s.upToDate(apitest.Finance)
+	file := strings.Replace(b.get(Root+"/upload/statement?download=sandbox&merchant=m1").html, "12.30", "13.20", 1)
+	file += "UNKNOWN1,paid,5.00,CNY," + file[strings.LastIndex(file, ",")+1:] // no merchant has it
+	for _, want := range [][3]string{{"0", "2", ""}, {"0", "0", "2"}} {
+		preview := b.upload("/upload/statement", "bill.csv", []byte(file), "rail", "sandbox")
+		for name, page := range map[string]shown{"preview": preview, "result": b.pressOn(preview, "import")} {
+			got := [3]string{figure(t, page, "statement_upload.agreeing"), figure(t, page, "statement_upload.breaks"), figure(t, page, "statement_upload.repeated")}
+			if got != want {
+				t.Errorf("the %s has %q matched, new and repeated; want %q", name, got, want)
+			}
+		}
+	}
+}
+
+func TestFinanceOfOneMerchantIsToldWhatItLacks(t *testing.T) {
+	b := newSite(t).as("finance:m1:fay")
+	for _, path := range []string{"/upload/statement", "/platform"} {
+		b.get(Root+path).has(t, fragment("denied.unbound"))
+	}
+}

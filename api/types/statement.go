@@ -34,6 +34,7 @@ type StatementResult struct {
 	Position int64       `json:"position" doc:"Position of the last event; 0 if the statement was already imported with another key"`
 	Parts    int         `json:"parts" doc:"Number of parts that the statement was imported in. Each part is atomic"`
 	Events   []Event     `json:"events" doc:"Events that the import produced" maxItems:"100000"`
+	Repeated bool        `json:"repeated,omitempty" doc:"Set by a dry run whose idempotency key was used for an import. The result is that import's"`
 }
 
 // BreakLine is a difference that a statement showed.

@@ -150,9 +150,9 @@ func (p *Part) Send(ctx context.Context, s *Session, dry bool) (client.Answer[ty
 	for i, l := range p.Lines {
 		in.Lines[i] = WireLine(l)
 	}
-	if dry {
-		out, err := p.Merchant.CheckStatement(ctx, in, s.As...)
-		return client.Answer[types.StatementResult]{Value: out}, err
+	if dry { // with the import's key, so that it recognizes a repetition as the import does
+		out, err := p.Merchant.CheckStatement(ctx, in, append(slices.Clip(s.As), client.WithKey(p.Key))...)
+		return client.Answer[types.StatementResult]{Value: out, Replayed: out.Repeated}, err
 	}
 	out, err := p.Merchant.ImportStatement(ctx, in, append(slices.Clip(s.As), client.WithKey(p.Key))...)
 	var said *client.Problem

@@ -2,6 +2,7 @@ package importer
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
@@ -57,6 +58,12 @@ func (b *Statement) readUnassigned(ctx context.Context, s *Session) error {
 
 // openUnassigned opens a break for each row that moved money and that no merchant has.
 func (b *Statement) openUnassigned(ctx context.Context, s *Session, dry bool) (all []LineResult, err error) {
+	var known types.Recovery // lists the breaks that are still open
+	if dry && len(b.unassigned) > 0 {
+		if known, err = s.Recovery(ctx); err != nil {
+			return nil, err
+		}
+	}
 	for _, u := range b.unassigned {
 		l := u.line
 		r := LineResult{
@@ -66,6 +73,7 @@ func (b *Statement) openUnassigned(ctx context.Context, s *Session, dry bool) (a
 		if l.Outcome != domain.LineFailed {
 			r.Result, r.Kind, r.Break = LineBreaks, domain.BreakMissingHere, domain.OpenUnassignedBreak{Rail: b.Rail, Line: l}.Break()
 			r.Words = explain.Label(b.File.Lang, explain.BreakKind, r.Kind)
+			r.Repeated = slices.ContainsFunc(known.Breaks, func(open types.UnassignedBreakOpened) bool { return open.Break == r.Break })
 		}
 		if r.Result == LineBreaks && !dry {
 			out, err := s.OpenUnassignedBreak(ctx, types.UnassignedBreak{Rail: b.Rail, Line: WireLine(l)})
