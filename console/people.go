@@ -85,7 +85,7 @@ func (v *visit) actOnPeople() (any, error) {
 			return nil, v.wrongField("of", "people.merchant.none")
 		}
 		result, err := v.invite(m, back)
-		return result, v.unknownMerchant(m.Merchant, err)
+		return result, v.membershipError(m, err)
 	case "renew":
 		return v.invite(roleIn(v.PostFormValue("member")), back)
 	case "reset":
@@ -103,9 +103,15 @@ func (v *visit) typedMembership() types.Membership {
 	return types.Membership{Role: v.PostFormValue("role"), Merchant: strings.TrimSpace(v.PostFormValue("of")), Account: strings.TrimSpace(v.PostFormValue("account"))}
 }
 
-func (v *visit) unknownMerchant(merchant string, err error) error {
-	if problemCode(err) == "NOT_FOUND" {
-		return v.wrongField("of", "choose.unknown", "merchant", merchant)
+// membershipError says which merchant or account of a role does not exist.
+func (v *visit) membershipError(m types.Membership, err error) error {
+	switch unknown := m.Account != "" && rejectsField(err, "account"); {
+	case problemCode(err) == "NOT_FOUND":
+		return v.wrongField("of", "choose.unknown", "merchant", m.Merchant)
+	case unknown && m.Role == string(domain.RoleAgent):
+		return v.wrongField("account", "people.agent.unknown", "merchant", m.Merchant, "account", m.Account)
+	case unknown && m.Role == string(domain.RoleOwner):
+		return v.wrongField("account", "people.owner.unknown", "merchant", m.Merchant, "account", m.Account)
 	}
 	return err
 }

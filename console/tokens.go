@@ -72,7 +72,7 @@ func (v *visit) actOnTokens() (any, error) {
 		Role: m.Role, Merchant: m.Merchant, Account: m.Account, Seconds: int64(days) * int64(24*time.Hour/time.Second),
 	})
 	if err != nil {
-		return nil, v.unknownMerchant(m.Merchant, err)
+		return nil, v.membershipError(m, err)
 	}
 	v.show(http.StatusOK, "secret", &secretView{Kind: "token", Secret: token.Token, Facts: v.factsOf(token.Membership), Expires: v.at(&token.ExpiresAt), Back: back}, nil)
 	return answered{}, nil
