@@ -13,6 +13,7 @@ var commands = map[string]string{
 	"agent grant":        "amends agent grant {agent|AGENT} --merchant {merchant|MERCHANT}",
 	"agent ls":           "amends agent ls --merchant {merchant|MERCHANT}",
 	"approve":            "amends approve {payout|PAYOUT}",
+	"approve platform":   "amends approve {payout|PAYOUT} --as platform",
 	"breaks ls":          "amends breaks ls --merchant {merchant|MERCHANT}",
 	"findings ls":        "amends findings ls --merchant {merchant|MERCHANT}",
 	"merchant invite":    "amends merchant invite --merchant {merchant|MERCHANT}",

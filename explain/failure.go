@@ -78,6 +78,8 @@ func (t speaker) variant(f domain.Failure) string {
 		if !permissions(f.Name) {
 			name = "actor"
 		}
+	case domain.RuleApproverIsRequester:
+		name = string(domain.ParseActor(f.Name).Role)
 	case domain.RuleReferenceBooked:
 		return base // its name is the user's reference, which selects no text
 	case domain.RuleLimitAbovePolicy:
