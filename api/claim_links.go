@@ -20,7 +20,11 @@ func (s *Server) claimLinkRoutes() {
 		OperationID: "get-claim-link", Method: http.MethodGet, Path: path + "/claim-link", Tags: tags,
 		Summary:     "Retrieve a payout's claim link for delivery to the customer",
 		Description: "Whoever has the link can claim the money: send it to the customer alone. Returns 404 if the payout has no working link.",
+		Errors:      []int{http.StatusConflict},
 	}, func(ctx context.Context, c *call, in *OfPayout) (*secretBody[types.ClaimLink], error) {
+		if s.o.ClaimURL == nil {
+			return nil, claimsDisabled()
+		}
 		return s.claimLink(ctx, c.merchant, strings.ToUpper(in.Payout), 0)
 	})
 	register(s, huma.Operation{
@@ -33,6 +37,9 @@ func (s *Server) claimLinkRoutes() {
 		Keyed
 	},
 	) (*secretBody[types.ClaimLink], error) {
+		if s.o.ClaimURL == nil { // before an access is recorded
+			return nil, claimsDisabled()
+		}
 		no := strings.ToUpper(in.Payout)
 		receipt, err := s.do(ctx, c, in.Key, domain.ShowClaimLink{Payout: no})
 		if err != nil {
@@ -71,13 +78,35 @@ func (s *Server) claimLinkRoutes() {
 			if in.Body != nil {
 				why = in.Body.Why
 			}
-			receipt, err := s.do(ctx, c, in.Key, v.command(strings.ToUpper(in.Payout), why))
+			command := v.command(strings.ToUpper(in.Payout), why)
+			if err := s.checkReissue(ctx, c, in.Key, command); err != nil {
+				return nil, err
+			}
+			receipt, err := s.do(ctx, c, in.Key, command)
 			if err != nil {
 				return nil, err
 			}
 			return answered(http.StatusOK, receipt, changed(receipt)), nil
 		})
 	}
+}
+
+// checkReissue refuses to replace a link while nobody could retrieve the new one. A repeated
+// request still gets its stored response.
+func (s *Server) checkReissue(ctx context.Context, c *call, key string, command domain.Command) error {
+	if _, reissue := command.(domain.ReissueClaimLink); !reissue || s.o.ClaimURL != nil {
+		return nil
+	}
+	if key != "" {
+		if known, err := s.o.Ledger.Recall(ctx, c.request(key, command)); err != nil || known.Repeated {
+			return err
+		}
+	}
+	return claimsDisabled()
+}
+
+func claimsDisabled() error {
+	return newProblem(http.StatusConflict, "CLAIMS_DISABLED", "claim links are disabled because claims.url is not set", "set claims.url on every node and restart, or cancel the payout")
 }
 
 // secretCaching differs from the default, so that conditional leaves such a response alone.
@@ -107,7 +136,7 @@ func (s *Server) claimLink(ctx context.Context, merchant, no string, number int)
 	if err != nil {
 		return nil, err
 	}
-	if !works || s.o.ClaimURL == nil {
+	if !works {
 		return nil, noClaimLink(no)
 	}
 	out.Body.URL = s.o.ClaimURL(merchant, no, number)

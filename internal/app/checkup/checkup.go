@@ -30,6 +30,8 @@ const SetClock = "correct the system clock or, if it is right, run amends clock 
 type Options struct {
 	Views string // the address of a PostgreSQL database; "" is a file in the folder
 	Now   time.Time
+	// ClaimURL is the setting claims.url.
+	ClaimURL string
 	// BringUp brings the views up to the log, as a listing would: the only way to know that
 	// they can.
 	BringUp func(context.Context, eventstore.Store, *projections.DB) error
@@ -75,7 +77,9 @@ func (o *Options) closed(ctx context.Context, h node.Home) (found types.Checkup)
 	}
 	var whole types.Checked
 	whole, found.Events = signed(ctx, h, store)
-	return add(whole, o.views(ctx, h, store, tail), wallClock(ctx, h, store, o.Now))
+	add(whole)
+	add(o.views(ctx, h, store, tail)...)
+	return add(wallClock(ctx, h, store, o.Now))
 }
 
 // Served looks at a ledger that this process serves: its parts are open, and so fit each
@@ -96,6 +100,9 @@ func Served(ctx context.Context, m *node.Node, h node.Home, now time.Time) types
 	all = append(all, policies(ctx, m.Store)...)
 	all = append(all, providers(m.Missing())...)
 	all = append(append(all, unapplied(m)...), unknownMerchants(ctx, h, m.Store)...)
+	if m.Claims == nil {
+		all = append(all, unclaimable(ctx, m.DB)...)
+	}
 	all = append(all, sharedFiles(ctx, m)...)
 	all = append(all, peers(m.Members.Live())...)
 	for _, c := range m.Ready(ctx) {
@@ -200,20 +207,24 @@ func shared(ctx context.Context, h node.Home, views string) types.Checked {
 	return found
 }
 
-func (o *Options) views(ctx context.Context, h node.Home, store eventstore.Store, tail eventstore.Position) types.Checked {
+func (o *Options) views(ctx context.Context, h node.Home, store eventstore.Store, tail eventstore.Position) []types.Checked {
 	db, err := h.OpenViews(ctx, o.Views, projections.Options{})
 	if err == nil {
 		defer db.Close()
 		err = o.BringUp(ctx, store, db)
 	}
 	if err == nil {
-		return good("views", fmt.Sprintf("all are up to date at position %d", tail))
+		all := []types.Checked{good("views", fmt.Sprintf("all are up to date at position %d", tail))}
+		if o.ClaimURL == "" {
+			all = append(all, unclaimable(ctx, db)...)
+		}
+		return all
 	}
 	found := wrong("views", err)
 	if o.Views == "" && found.Try == "" {
 		found.Try = "delete " + problem.Quoted(h.Views()) + ": it is rebuilt from the log"
 	}
-	return found
+	return []types.Checked{found}
 }
 
 // wallClock: business time never goes back, so a clock behind the log would put everything at
