@@ -75,12 +75,26 @@ func (d *Action) tell(ctx context.Context, s *Session, c Command, actor domain.A
 		ans.Words = append(ans.Words, out.Also)
 	}
 	if len(ans.Words) == 0 {
-		ans.Words = []string{s.Call.Words.Say("did.nothing")}
+		ans.Words = s.steps(actor, out.events)
 	}
 	if err := ans.show(s.Call); err != nil {
 		return err
 	}
 	return ans.failed()
+}
+
+// steps describes a command that has no other description, such as one that changes a payout but
+// not its status. Only a command without events of its own has changed nothing.
+func (s *Session) steps(actor domain.Actor, events []domain.Event) (words []string) {
+	for _, e := range events {
+		if _, incidental := e.(domain.PolicyAdopted); !incidental {
+			words = append(words, explain.Step(s.Call.Lang(), explain.FactsOf(e, actor), s.Zone))
+		}
+	}
+	if len(words) == 0 {
+		return []string{s.Call.Words.Say("did.nothing")}
+	}
+	return words
 }
 
 // answer puts the events of a command into words.
@@ -239,6 +253,8 @@ func (s *Session) Seen(ctx context.Context, position int64) (credited bool, err 
 func (s *Session) stands(ans *answer, p *Progress) {
 	key, why := "now."+string(p.state), ""
 	switch {
+	case p.state == domain.Authorized && p.unclaimed && p.revoked:
+		key += ".revoked"
 	case p.state == domain.Authorized && p.unclaimed:
 		key += ".claim"
 	case p.state == domain.Authorized && p.heldBack:

@@ -56,6 +56,8 @@ func (s *Session) next(ctx context.Context, ans *answer, p *Progress, events []d
 		return nil
 	}
 	switch {
+	case p.revoked && (p.unclaimed || ans.Command == "RevokeClaimLink"):
+		add("payouts link", p.no, "--reissue")
 	case p.state == domain.AwaitingSMS && p.unsent: // the trouble says what helps
 	case p.state == domain.AwaitingSMS:
 		if s.Own && p.shown {
@@ -68,7 +70,7 @@ func (s *Session) next(ctx context.Context, ans *answer, p *Progress, events []d
 		} else {
 			add("approve", p.no)
 		}
-	case p.unclaimed:
+	case p.unclaimed, ans.Command == "ReissueClaimLink":
 		add("payouts link", p.no)
 	case p.state == domain.Authorized && p.heldBack && s.owes():
 		add("wallet arrears show")

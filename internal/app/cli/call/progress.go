@@ -59,6 +59,7 @@ type Progress struct {
 	retry, deadline      time.Time
 	heldBack             bool
 	unclaimed            bool            // it waits for the customer's account
+	revoked              bool            // its claim link
 	over                 []types.Failure // limits that it may exceed once it is approved
 }
 
@@ -67,6 +68,7 @@ func progressOf(r *types.Payout, events []types.Event) (*Progress, error) {
 	m, err := domain.ParseMoney(r.Money.Amount, domain.Currency(r.Money.Currency))
 	p := &Progress{no: r.PayoutNo, Order: r.OrderNo, rail: r.Rail, state: domain.PayoutState(r.Status), by: domain.ParseActor(r.RequestedBy), Money: m}
 	p.payee, p.origin = r.Payee, domain.PayeeOrigin(r.PayeeOrigin)
+	p.revoked = r.ClaimLink != nil && r.ClaimLink.Revoked
 	if w := r.Waiting; w != nil {
 		p.Phone, p.over, p.unclaimed = w.Phone, w.Over, w.For == "claim"
 		if w.Until != nil {
