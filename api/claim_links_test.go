@@ -51,6 +51,10 @@ func TestClaimLinks(t *testing.T) {
 
 	w.must(asAgent, "POST", at+":revoke-link", nil)
 	w.want(w.send(asPlatform, "GET", at+"/claim-link", nil), 404, nil)
+	var revoked types.Tasks
+	if w.want(w.send(asAgent, "GET", m1+"/tasks", nil), 200, &revoked); revoked.Yours != 1 || revoked.Tasks[0].Detail != "revoked" {
+		t.Errorf("after revoking, the tasks are %+v", revoked.Tasks)
+	}
 	reissued := w.must(asAgent, "POST", at+":reissue-link", nil)
 	if w.want(w.send(asPlatform, "GET", at+"/claim-link", nil), 200, &link); link.URL != testClaimURL("m1", no, 2) {
 		t.Errorf("after reissuing, the link is %s", link.URL)
@@ -73,6 +77,27 @@ func TestClaimLinks(t *testing.T) {
 			t.Errorf("staff can read the link in %s", r.body)
 		}
 	}
+}
+
+func TestClaimLinksWhileDisabled(t *testing.T) {
+	w := newWorldWith(t, func(o *Options) { o.ClaimURL = nil })
+	w.open()
+	no := w.unclaimed(true)
+	at, before := m1+"/payouts/"+no, w.tail()
+	for _, r := range []reply{
+		w.send(asPlatform, "GET", at+"/claim-link", nil),
+		w.send(asOwner, "POST", at+":show-link", nil, "Idempotency-Key", "show"),
+		w.send(asOwner, "POST", at+":reissue-link", nil, "Idempotency-Key", "reissue"),
+	} {
+		var problem types.Problem
+		if w.want(r, 409, &problem); problem.Code != "CLAIMS_DISABLED" {
+			t.Errorf("refused with %s", problem.Code)
+		}
+	}
+	if after := w.tail(); after != before {
+		t.Errorf("the log grew from %s to %s", before, after)
+	}
+	w.must(asOwner, "POST", at+":revoke-link", nil)
 }
 
 // A provider's reports are matched with the transfer that they name.

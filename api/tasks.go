@@ -33,7 +33,7 @@ func (s *Server) taskRoutes() {
 	register(s, huma.Operation{
 		OperationID: "list-tasks", Method: http.MethodGet, Path: "/v1/merchants/{merchant}/tasks",
 		Summary: "List tasks that need attention", Tags: []string{"payouts"},
-		Description: "Includes pending approvals and verification codes, payouts awaiting the customer's claim or confirmation, unknown outcomes, recent failures, recent refunds after a payout, disputes, breaks, findings, a low balance and amounts owed. Agents see only their own payouts.",
+		Description: "Includes pending approvals and verification codes, payouts awaiting the customer's claim or confirmation, unknown outcomes, recent failures, recent refunds after a payout, disputes, breaks, findings, a low balance and amounts owed. A claim whose link is revoked has the detail revoked. Agents see only their own payouts.",
 	}, s.listTasks)
 }
 
@@ -98,6 +98,8 @@ func (t *tasks) ofState(m *domain.Merchant) {
 			one.Kind, one.Yours = "approval", t.may("approve-payout") && !t.own(p.By)
 		case p.State == domain.AwaitingSMS, p.State == domain.Requested:
 			one.Kind, one.Yours = "code", t.own(p.By) || t.role == domain.RoleOwner
+		case p.AwaitsClaim() && p.Claim.Revoked:
+			one.Kind, one.Detail, one.Yours = "claim", "revoked", t.may("reissue-claim-link")
 		case p.AwaitsClaim():
 			one.Kind = "claim"
 		case p.State == domain.Authorized && held:

@@ -2,6 +2,7 @@ package console
 
 import (
 	"html/template"
+	"slices"
 	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
@@ -35,7 +36,7 @@ var claimLinkPage = page{
 		if v.action() == "reissue" {
 			change = client.Merchant.ReissueClaimLink
 		}
-		answer, err := change(v.merchant, v.Context(), view.PayoutNo, strings.TrimSpace(v.PostFormValue("why")), v.key(""))
+		answer, err := change(v.merchant, v.Context(), view.PayoutNo, strings.TrimSpace(v.PostFormValue("why")), v.key(v.action()))
 		if err != nil {
 			return view, err
 		}
@@ -74,8 +75,13 @@ func (v *visit) claimDeadline(p *types.Payout) *moment {
 	return v.at(p.Waiting.Until)
 }
 
+// opensClaim reports whether a request makes its payout wait for the customer's account.
+func opensClaim(r *types.PayoutReceipt) bool {
+	return slices.ContainsFunc(r.Events, func(e types.Event) bool { return e.Type == domain.TypeName(domain.ClaimOpened{}) })
+}
+
 func (c *claimLinkView) reveal(v *visit) error {
-	answer, err := v.merchant.ShowClaimLink(v.Context(), c.PayoutNo, v.key(""))
+	answer, err := v.merchant.ShowClaimLink(v.Context(), c.PayoutNo, v.key("show"))
 	if err != nil {
 		return err
 	}

@@ -3,10 +3,13 @@ package console
 import (
 	"encoding/json"
 	"fmt"
+	"net/http"
+	"net/http/httptest"
 	"strings"
 	"testing"
 
 	"github.com/amends-ledger/amends/api/apitest"
+	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/ledger"
@@ -47,10 +50,48 @@ func TestClaimLinkPage(t *testing.T) {
 		t.Error("the link is shown without being asked for")
 	}
 	amy.post(at, "do", "show", "key", "k1").has(t, testClaimURL("m1", no, 1), "data:image/png")
-	amy.post(at, "do", "revoke", "key", "k2").has(t, english("claimlink.revoked"))
+	amy.post(at, "do", "revoke", "key", "k1").has(t, english("claimlink.revoked")) // after Back, from the same page
+	for _, path := range []string{"/console/todo", "/console/records/" + no, "/console/pay/" + no} {
+		page := amy.get(path)
+		page.has(t, english("todo.claim.revoked"), english("todo.claim.revoked.why"))
+		if strings.Contains(page.html, english("todo.claim")) || strings.Contains(page.html, english("todo.others")) {
+			t.Errorf("%s still waits for the customer", path)
+		}
+	}
 	if page := amy.post(at, "do", "show", "key", "k1"); strings.Contains(page.html, "pay.example") {
 		t.Error("a repeated form shows the revoked link")
 	}
-	amy.post(at, "do", "reissue", "key", "k3")
+	amy.post(at, "do", "reissue", "key", "k1")
 	amy.post(at, "do", "show", "key", "k4").has(t, testClaimURL("m1", no, 2))
+}
+
+// openingClaims makes accepted dry runs end as they do on a node with claims enabled.
+func openingClaims(t *testing.T, next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if !strings.HasSuffix(r.URL.Path, "/payouts:check") {
+			next.ServeHTTP(w, r)
+			return
+		}
+		got := httptest.NewRecorder()
+		next.ServeHTTP(got, r)
+		w.Header().Set("Content-Type", got.Header().Get("Content-Type"))
+		w.WriteHeader(got.Code)
+		var receipt types.PayoutReceipt
+		if got.Code != http.StatusOK || json.Unmarshal(got.Body.Bytes(), &receipt) != nil {
+			_, _ = got.Body.WriteTo(w) // the client reports a broken response
+			return
+		}
+		receipt.Events = append(receipt.Events, types.Event{Type: "ClaimOpened", Version: 1, Data: json.RawMessage("{}")})
+		if err := json.NewEncoder(w).Encode(receipt); err != nil {
+			t.Error(err)
+		}
+	})
+}
+
+func TestExemptClaimIsConfirmedAsReserved(t *testing.T) {
+	s := &formSite{site: newSiteWith(t, nil, func(o *Options) { o.API = openingClaims(t, o.API) })}
+	s.openShop()
+	owner := s.session(apitest.Owner)
+	owner.post("/console/pay", "key", "k1", "do", "check", "order", "o1", "amount", "1.00", "reason", "shipping").has(t, english("pay.judged.claim"))
+	owner.post("/console/pay", "key", "k1", "do", "ask", "order", "o1", "amount", "1.00", "reason", "shipping").has(t, english("confirm.pay_claim.effect", "amount", "¥1.00"))
 }

@@ -117,6 +117,9 @@ func (v *visit) confirmPayout(no string, c confirmation) error {
 	if err != nil {
 		return err
 	}
+	if c.Action == "approve" && p.Claim == types.ClaimClaimed { // no SMS code follows
+		c.Action = "approve_claim"
+	}
 	c.Payout, c.Amount = &p, cmp.Or(c.Amount, &p.Money)
 	c.Facts = append([]keyValue{
 		v.fact("payout_no", p.PayoutNo), v.fact("order_no", p.OrderNo), v.fact("customer_account", p.Customer), v.fact("requested_by", v.who(p.RequestedBy)),

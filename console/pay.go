@@ -61,7 +61,11 @@ func (p *payView) confirmExempt(v *visit, q types.PayoutRequest) error {
 		return err
 	}
 	payee := &types.Payout{Payee: answer.Payee, PayeeOrigin: answer.PayeeOrigin}
-	return v.confirm(confirmation{Action: "pay", Amount: &q.Money, Payout: payee, Facts: []keyValue{
+	action := "pay"
+	if opensClaim(&answer) {
+		action = "pay_claim"
+	}
+	return v.confirm(confirmation{Action: action, Amount: &q.Money, Payout: payee, Facts: []keyValue{
 		v.fact("order_no", q.OrderNo), v.fact("customer_account", cmp.Or(q.Customer, p.Order.Customer)), v.entered("pay.payee", "payee"), v.fact("reason", v.reason(q.Reason)),
 	}})
 }
@@ -218,6 +222,7 @@ func (p *payView) earlierOf(err error) {
 // verdict is what would become of a request.
 type verdict struct {
 	Status string
+	Claim  bool        // it would wait for the customer's claim
 	Over   []ruleBox   // limits for which it needs approval
 	No     *problemBox // why it would be refused
 }
@@ -233,7 +238,7 @@ func (p *payView) judge(v *visit, q types.PayoutRequest) error {
 	if err != nil {
 		return err
 	}
-	p.Judged = &verdict{Status: answer.Status}
+	p.Judged = &verdict{Status: answer.Status, Claim: opensClaim(&answer)}
 	for _, f := range excess(&answer) {
 		words := explain.Failure(v.lang, f, explain.Context{Merchant: v.merchant.ID(), Order: q.OrderNo, Agent: v.caller.Subject, Zone: v.zone})
 		p.Judged.Over = append(p.Judged.Over, ruleBox{What: capital(v.lang, amounts(words.What))})

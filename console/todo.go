@@ -93,6 +93,10 @@ func (v *visit) taskRow(t types.Task) taskRow {
 		if t.Yours {
 			row.Href = Root + "/pay/" + escape(t.PayoutNo)
 		}
+	case "claim":
+		if t.Detail == "revoked" {
+			row.What, row.Why = v.say("todo.claim.revoked"), v.say("todo.claim.revoked.why")
+		}
 	case "customer": // with what they confirm with
 		row.Href = Root + "/pay/" + escape(t.PayoutNo)
 	case "break":
