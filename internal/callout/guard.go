@@ -21,7 +21,7 @@ type Guard struct{ allowed []netip.Prefix }
 // ErrPrivate says that an address is of no public network.
 var ErrPrivate = errors.New("the address is in a private network that the operator has not allowed (setting webhooks.networks)")
 
-var errPlain = errors.New("http is allowed only for networks that the operator has listed: use https")
+var errPlain = errors.New("http is allowed only for networks that the operator has listed (setting webhooks.networks): use https")
 
 // NewGuard is a guard that lets calls go to some other networks too: CIDR blocks or single
 // addresses, with commas or blanks between them.

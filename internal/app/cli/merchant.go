@@ -183,6 +183,7 @@ type merchantFacts struct {
 	OpenPayouts    int    `json:"open_payouts"`
 	Revision       int64  `json:"revision"`
 	Owed           string `json:"owed"` // by the wallet
+	SuspendedBy    string `json:"suspended_by,omitempty"`
 }
 
 // factsOfMerchant are what is known of the session's merchant.
@@ -195,6 +196,9 @@ func factsOfMerchant(s *call.Session) merchantFacts {
 		Service: m.Service.State, Agreement: m.Service.Agreement, AgreedBy: m.Service.AgreedBy, Owner: m.Owner, Agents: m.Agents,
 		ExemptUpTo: m.Exemption.Amount, Available: m.Available.Amount, Held: m.Held.Amount,
 		Arrears: m.Arrears.Amount, OpenPayouts: m.OpenPayouts, Revision: m.Revision, Owed: owedAt(m.Owed, m.Profile.Currency),
+	}
+	if m.Service.SuspendedByPlatform {
+		f.SuspendedBy = string(domain.RolePlatform)
 	}
 	if m.Service.Agreement != "" {
 		f.AgreedAt = s.Local(call.TimeOf(m.Service.AgreedAt))

@@ -129,6 +129,7 @@ type serviceFacts struct {
 	Arrears     string `json:"arrears"`
 	OpenPayouts int    `json:"open_payouts"`
 	Owed        string `json:"owed"` // by the wallet
+	SuspendedBy string `json:"suspended_by,omitempty"`
 }
 
 func (a *app) serviceStatus() *cobra.Command {
@@ -139,7 +140,7 @@ func (a *app) serviceStatus() *cobra.Command {
 				f := factsOfMerchant(s)
 				return a.Facts(serviceFacts{
 					f.Merchant, f.Service, f.Agreement, f.AgreedBy, f.AgreedAt, f.Policy, f.Adopted, f.ExemptUpTo,
-					f.Available, f.Held, f.Arrears, f.OpenPayouts, f.Owed,
+					f.Available, f.Held, f.Arrears, f.OpenPayouts, f.Owed, f.SuspendedBy,
 				})
 			})
 		},

@@ -206,6 +206,8 @@ func (m *Node) payable() func(context.Context, string, *domain.PayoutTerms) erro
 		err := checker.Check(p)
 		if err != nil && wrong != nil && len(checker.Accounts()) > 0 { // it only knows that there is none
 			err = wrong
+		} else if err != nil && t.Claim == "" && p.Account == (rails.Account{}) && len(checker.Accounts()) > 0 {
+			err = fmt.Errorf("%w; with the setting claims.url, customers supply their own", err)
 		}
 		if err != nil {
 			return refuse(err)

@@ -103,7 +103,7 @@ func (p *Printer) factValue(merchant string, f Fact) string {
 		return explain.Label(p.Lang(), explain.EntityType, f.Value)
 	case "state":
 		return explain.Label(p.Lang(), explain.OrderState, f.Value)
-	case "agreed_by":
+	case "agreed_by", "suspended_by":
 		return explain.Actor(p.Lang(), domain.ParseActor(f.Value))
 	}
 	return f.Value
