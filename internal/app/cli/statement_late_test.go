@@ -102,12 +102,12 @@ func TestMissingStatementIsVisible(t *testing.T) {
 func TestNoStatementOnDayOfPayment(t *testing.T) {
 	t.Parallel()
 	s := serveHome(t, homeWithBank(t, func(string) bool { return false }))
-	s.verb(problem.ExitOK, "sms-exempt", "set", "20.00")
 	_, body := s.ask("owner", "POST", shopPayouts, "paid", strings.Replace(payoutBody(1, "12.30"), "{", `{"payee":"bank:6222021234567890123",`, 1))
 	var receipt types.PayoutReceipt
 	if err := json.Unmarshal(body, &receipt); err != nil || receipt.PayoutNo == "" {
 		t.Fatalf("%v: %s", err, body)
 	}
+	s.verb(problem.ExitOK, "confirm", receipt.PayoutNo, s.code(receipt.PayoutNo))
 	s.paid(receipt.PayoutNo)
 	_, day := s.daysOf(receipt.PayoutNo)
 	fetch := []string{"statement", "fetch", "--rail", "http", "--day", day.Format(time.DateOnly)}
