@@ -55,10 +55,11 @@ func operations(item *huma.PathItem) map[string]*huma.Operation {
 }
 
 // keyed are the operations for which a request without Idempotency-Key is refused:
-// whatever moves, reserves or releases money.
+// whatever moves, reserves or releases money, or changes who can claim it.
 var keyed = []string{
 	"request-payout", "batch-payouts", "confirm-payout", "resend-payout", "confirm-payouts", "resend-payouts", "approve-payout", "reject-payout", "cancel-payout", "resolve-payout",
 	"credit-wallet", "debit-wallet", "reverse-top-up", "record-arrears", "clear-arrears", "observe-refund", "correct-refund", "resolve-dispute", "import-statement", "rail-callback",
+	"show-claim-link", "revoke-claim-link", "reissue-claim-link",
 }
 
 func (s *Server) describeRoute(method, path string, op *huma.Operation) {
