@@ -7,7 +7,7 @@ var edgeBugs = []bug{
 		name: "a hold is released when the rail does not answer",
 		dir:  "rails", test: "TestDeathAtEveryStep", says: "PayoutFailed",
 		edits: []edit{{
-			"rails/settle.go", `outcome{j.daily("unknown", w), domain.RecordUnknown{Payout: j.payout, Why: clean(err.Error(), maxWhyBytes)}, j.askAgain(w.Attempt)}`,
+			"rails/settle.go", `outcome{j.daily("unknown", w), domain.RecordUnknown{Payout: j.payout, Transfer: j.transfer, Why: clean(err.Error(), maxWhyBytes)}, j.askAgain(w.Attempt)}`,
 			`outcome{name: "failed", command: domain.RecordFailed{Payout: j.payout, Code: noCode, Why: clean(err.Error(), maxWhyBytes)}}`,
 		}},
 	},
