@@ -163,8 +163,9 @@ func (b *tab) open(path string) {
 func (b *tab) logIn(as client.Token) {
 	b.t.Helper()
 	b.open("/console/login")
+	b.run(chromedp.Click(chromedp.CSS(`details.card summary`)))
 	b.fill("token", string(as))
-	b.press(`form[action="/console/login"] button.main`)
+	b.press(`details form[action="/console/login"] button`)
 }
 
 // as goes in by the demo's link.
