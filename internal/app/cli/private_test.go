@@ -16,6 +16,7 @@ import (
 	"sync"
 	"syscall"
 	"testing"
+	"time"
 
 	"github.com/amends-ledger/amends/internal/app/demo"
 	"github.com/amends-ledger/amends/internal/app/problem"
@@ -128,10 +129,18 @@ func TestNothingNamesAnybody(t *testing.T) {
 
 	secrets := []string{`138.?0013.?800`, `6222.?0212.?3456`, `(?i)李四|%E6%9D%8E|\\u674e|\\xe6\\x9d\\x8e`, token, secret[6:]}
 	for i := 1; i <= 7; i++ {
-		if i == 6 { // a phone gets no more texts in an hour
+		order, payee := demo.Order(i), fmt.Sprintf("bank:6222 0212 3456 789%d, 李四", i)
+		if i >= 6 { // a phone gets five codes an hour, and only an order's own account is exempt
+			order = fmt.Sprint("with-account-", i)
+			file := filepath.Join(keys, "orders.csv")
+			row := fmt.Sprintf("order_no,customer,payee,total,currency,state,placed_at\n%s,buyer-%d,\"%s\",80.00,CNY,completed,%s\n", order, i, payee, time.Now().UTC().Format(time.RFC3339))
+			if err := os.WriteFile(file, []byte(row), 0o600); err != nil {
+				t.Fatal(err)
+			}
+			s.verb(problem.ExitOK, "orders", "import", file)
 			s.verb(problem.ExitOK, "sms-exempt", "set", "5.00")
 		}
-		s.verb(problem.ExitOK, "request", "--order", demo.Order(i), "--amount", fmt.Sprintf("1.%02d", i), "--reason", "shipping", "--payee", fmt.Sprintf("bank:6222 0212 3456 789%d, 李四", i))
+		s.verb(problem.ExitOK, "request", "--order", order, "--amount", fmt.Sprintf("1.%02d", i), "--reason", "shipping", "--payee", payee)
 		if i < 6 {
 			m := <-codes
 			secrets = append(secrets, `(?:^|[^0-9A-Za-z.])`+m.Code+`(?:[^0-9A-Za-z]|$)`)
