@@ -159,10 +159,16 @@ func (b *tab) open(path string) {
 	b.run(chromedp.Navigate(b.s.URL + path))
 }
 
-// logIn pastes a token.
+// logIn opens the login page and pastes a token.
 func (b *tab) logIn(as client.Token) {
 	b.t.Helper()
 	b.open("/console/login")
+	b.pasteToken(as)
+}
+
+// pasteToken submits the login page's form for tokens, which starts collapsed.
+func (b *tab) pasteToken(as client.Token) {
+	b.t.Helper()
 	b.run(chromedp.Click(chromedp.CSS(`details.card summary`)))
 	b.fill("token", string(as))
 	b.press(`details form[action="/console/login"] button`)
