@@ -8259,6 +8259,9 @@ components:
           description: Position of the last event; 0 if the statement was already imported with another key
           format: int64
           type: integer
+        repeated:
+          description: Set by a dry run whose idempotency key was used for an import. The result is that import's
+          type: boolean
         resolved:
           description: Payouts whose outcome the statement resolved
           format: int64
@@ -9315,6 +9318,12 @@ components:
     Waiting:
       additionalProperties: false
       properties:
+        blocked_by:
+          description: Why none of the merchant's payouts can be confirmed now, such as a suspension
+          items:
+            $ref: "#/components/schemas/Failure"
+          maxItems: 100
+          type: array
         code_until:
           description: Time at which the verification code expires. Omitted if there is no valid code
           format: date-time
@@ -9353,6 +9362,9 @@ components:
         phone:
           description: Masked phone number that receives the verification code
           type: string
+        requester_removed:
+          description: Whether the agent who requested the payout was removed, so that it cannot be confirmed
+          type: boolean
         resend_at:
           description: Earliest time at which a new code can be requested. Omitted if no wait applies
           format: date-time
@@ -9959,6 +9971,10 @@ paths:
                 type: string
           description: An HTML page that loads no third-party resources
         "301":
+          content:
+            text/html:
+              schema:
+                type: string
           description: Redirects to that page, at /docs/
       security: []
       summary: View the API reference as HTML
@@ -11197,7 +11213,7 @@ paths:
         - platform
   /v1/members/{role}/{account}:
     delete:
-      description: Revokes the role's tokens and sessions, and the links that were issued for it or by it. A login without roles is deleted.
+      description: Revokes the role's tokens and sessions, and the links that were issued for it or by it. A login without roles is deleted, and so is a removed owner's second factor.
       operationId: remove-platform-member
       parameters:
         - in: path
@@ -13321,7 +13337,7 @@ paths:
         - platform
   /v1/merchants/{merchant}/members/{role}/{account}:
     delete:
-      description: Revokes the role's tokens and sessions, and the links that were issued for it or by it. A login without roles is deleted.
+      description: Revokes the role's tokens and sessions, and the links that were issued for it or by it. A login without roles is deleted, and so is a removed owner's second factor.
       operationId: remove-member
       parameters:
         - description: Merchant ID
@@ -14813,6 +14829,8 @@ paths:
           $ref: "#/components/responses/Forbidden"
         "404":
           $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/Conflict"
         "429":
           $ref: "#/components/responses/TooManyRequests"
         "500":
@@ -15878,6 +15896,7 @@ paths:
         - description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
           in: header
           name: Idempotency-Key
+          required: true
           schema:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
@@ -16248,6 +16267,7 @@ paths:
         - description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
           in: header
           name: Idempotency-Key
+          required: true
           schema:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
@@ -16342,6 +16362,7 @@ paths:
         - description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
           in: header
           name: Idempotency-Key
+          required: true
           schema:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
@@ -19597,7 +19618,7 @@ paths:
         - platform
   /v1/merchants/{merchant}/tasks:
     get:
-      description: Includes pending approvals and verification codes, payouts awaiting the customer's claim or confirmation, unknown outcomes, recent failures, recent refunds after a payout, disputes, breaks, findings, a low balance and amounts owed. Agents see only their own payouts.
+      description: Includes pending approvals and verification codes, payouts awaiting the customer's claim or confirmation, unknown outcomes, recent failures, recent refunds after a payout, disputes, breaks, findings, a low balance and amounts owed. A claim whose link is revoked has the detail revoked. Agents see only their own payouts.
       operationId: list-tasks
       parameters:
         - description: Merchant ID
