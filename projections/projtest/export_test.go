@@ -1,6 +1,7 @@
 package projtest
 
 import (
+	"errors"
 	"maps"
 	"slices"
 
@@ -17,4 +18,34 @@ func (s *Story) CloseBreaks() error {
 		}
 	}
 	return nil
+}
+
+// PlayClaim adds a merchant with one payout that its customer claims, and claims again after the
+// provider has rejected the account.
+func (s *Story) PlayClaim() error {
+	s.policy.Policy.ClaimLinksToStaff = true
+	if err := s.enter(len(s.cast), 1); err != nil {
+		return err
+	}
+	p := s.cast[len(s.cast)-1]
+	terms := domain.PayoutTerms{Money: domain.Money{Minor: 50_00, Currency: "CNY"}, Reason: reasons[0], Entry: "api", Claim: domain.ClaimAccount}
+	if err := s.do(p, owner, domain.RequestPayout{PayoutTerms: terms}); err != nil || len(p.open) == 0 {
+		return errors.Join(errors.New("the payout to claim was not requested"), err)
+	}
+	no, customer := p.open[0], domain.Actor{Role: domain.RoleCustomer}
+	claim := func(transfer int, account string) domain.Command {
+		return domain.ClaimPayout{Payout: no, Link: 2, Transfer: transfer, Rail: "bank", Account: &domain.PayeeAccount{Pseudonym: "pa-" + account, ID: account}}
+	}
+	return errors.Join(
+		s.try(p, p.m.Payouts[no], true),
+		s.do(p, owner, domain.ShowClaimLink{Payout: no}),
+		s.do(p, owner, domain.RevokeClaimLink{Payout: no, Why: "sent to the wrong chat"}),
+		s.do(p, owner, domain.ReissueClaimLink{Payout: no}),
+		s.do(p, customer, claim(1, "closed")),
+		s.do(p, processor, domain.SubmitPayout{Payout: no, Rail: "bank"}),
+		s.do(p, processor, domain.RecordFailed{Payout: no, Code: "ACCOUNT_CLOSED", Correctable: true}),
+		s.do(p, customer, claim(2, "open")),
+		s.do(p, processor, domain.SubmitPayout{Payout: no, Rail: "bank"}),
+		s.do(p, processor, domain.RecordPaid{Payout: no, Transfer: 2, RailID: "r-" + no}),
+	)
 }

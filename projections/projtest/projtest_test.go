@@ -2,6 +2,7 @@ package projtest_test
 
 import (
 	"context"
+	"errors"
 	"os"
 	"testing"
 	"time"
@@ -240,7 +241,7 @@ func TestIncremental(t *testing.T) {
 	seen := map[string]int{}
 	for seed := range uint64(3) {
 		log, played := story(t, seed, 3, 1000)
-		if err := played.CloseBreaks(); err != nil {
+		if err := errors.Join(played.CloseBreaks(), played.PlayClaim()); err != nil {
 			t.Fatal(err)
 		}
 		t.Logf("seed %d: %d events", seed, log.Len())
