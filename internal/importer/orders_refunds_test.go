@@ -42,10 +42,10 @@ func TestRefundsInFiles(t *testing.T) {
 				t.Fatal(err)
 			}
 			in, err := openFile(name, OrderForm)
-			defer in.Close()
 			if err != nil {
 				t.Fatal(err)
 			}
+			defer in.Close()
 			var got []string
 			r := &Orders{in: in, Zone: time.UTC, Currency: "CNY", apart: map[string]int{}}
 			if err = r.check(); err == nil {

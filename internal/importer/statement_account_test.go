@@ -24,10 +24,10 @@ func readStatement(t *testing.T, text string) (got []string) {
 		t.Fatal(err)
 	}
 	file, err := openFile(name, StatementForm)
-	defer file.Close()
 	if err != nil {
 		t.Fatal(err)
 	}
+	defer file.Close()
 	b := &Statement{File: file}
 	if err = b.Read(); err == nil && b.unsure[ourPayout] { // as resolve does
 		b.known = map[string]domain.Money{ourPayout: {Minor: 1230, Currency: "CNY"}}

@@ -27,10 +27,10 @@ func readStatement(t *testing.T, home, text string, flags tableFlags) (got []str
 	}
 	a := &App{Call: &call.Call{Printer: print.Printer{Err: io.Discard, Out: io.Discard, Env: func(string) string { return "" }, Words: texts.In("en")}, Home: home}}
 	file, err := a.take(name, importer.StatementForm, flags)
-	defer file.Close()
 	if err != nil {
 		t.Fatal(err)
 	}
+	defer file.Close()
 	b := &importer.Statement{File: file}
 	if err := b.Read(); err != nil {
 		for _, m := range file.Mistakes.First {
