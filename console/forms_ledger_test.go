@@ -51,15 +51,15 @@ var ledgerStates = []ledgerState{
 		s.must(nil, err)
 		s.must(s.As(apitest.Platform).PublishPolicy(s.t.Context(), "standard", policy))
 	}},
+	{"not opened", func(s *formSite) { // before any empty wallet, since a debit is confirmed in the first state that offers it
+		s.must(nil, s.Register(s.t.Context()))
+		s.must(s.platform().Credit(s.t.Context(), types.Movement{Money: apitest.CNY("100.00"), Reference: "bank-1"}))
+	}},
 	{"registered", func(s *formSite) {
 		s.must(nil, s.Register(s.t.Context()))
 		s.addAdministrator()
 	}},
 	{"suspended by the platform", (*formSite).suspendWithWebhook},
-	{"not opened", func(s *formSite) {
-		s.must(nil, s.Register(s.t.Context()))
-		s.must(s.platform().Credit(s.t.Context(), types.Movement{Money: apitest.CNY("100.00"), Reference: "bank-1"}))
-	}},
 	{"arrears", func(s *formSite) {
 		s.openShop()
 		s.must(s.owner().DisableQuota(s.t.Context(), "amy"))

@@ -50,8 +50,9 @@ func TestStoryOnboarding(t *testing.T) {
 
 		mei := c.tab(l)
 		mei.logIn("agent:m1:mei")
+		mei.open("/console/pay")
 		mei.fill("order", "o1")
-		mei.press(`[role=search] button`)
+		mei.press(`form.line[role=search] button`)
 		mei.fill("amount", "8.88")
 		mei.choose(`.chips label`)
 		mei.press(`button[value="ask"]`)

@@ -38,10 +38,11 @@ type memberRow struct {
 	types.Member
 	Value   string // see roleValue
 	Invited *moment
+	Last    bool // the only administrator, who cannot be removed
 }
 
 func (v *visit) memberRow(m types.Member) memberRow {
-	return memberRow{m, roleValue(m.Membership), v.at(m.InvitedUntil)}
+	return memberRow{Member: m, Value: roleValue(m.Membership), Invited: v.at(m.InvitedUntil)}
 }
 
 // pageOf cuts the requested page out of a list that the API returns whole.
@@ -63,14 +64,26 @@ func showPeople(v *visit) (any, error) {
 		Form: v.newForm(), Search: strings.TrimSpace(v.URL.Query().Get("find")),
 		Roles: []string{string(domain.RoleOwner), string(domain.RoleFinance), string(domain.RoleAuditor), string(domain.RolePlatform)},
 	}
+	admins := 0
+	for _, m := range list.Members {
+		if isAdministrator(m) {
+			admins++
+		}
+	}
 	members := slices.DeleteFunc(list.Members, func(m types.Member) bool {
 		return !strings.Contains(strings.ToLower(m.Merchant+"\n"+m.Account+"\n"+m.User), strings.ToLower(view.Search))
 	})
 	members, view.Pager = pageOf(v, members)
 	for _, m := range members {
-		view.Members = append(view.Members, v.memberRow(m))
+		row := v.memberRow(m)
+		row.Last = admins == 1 && isAdministrator(m)
+		view.Members = append(view.Members, row)
 	}
 	return view, nil
+}
+
+func isAdministrator(m types.Member) bool {
+	return m.Role == string(domain.RolePlatform) && m.User != ""
 }
 
 func (v *visit) actOnPeople() (any, error) {

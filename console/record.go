@@ -118,7 +118,7 @@ func (r *recordView) next(v *visit) {
 		if mine && v.can("cancel-payout") {
 			r.Go = v.say("record.cancel")
 		}
-		r.Tell = v.can("resolve-payout")
+		r.Tell = r.ClaimUntil == nil && v.can("resolve-payout")
 	case domain.Submitted, domain.Unknown:
 		r.Tell = v.can("resolve-payout")
 	case domain.Paid:
