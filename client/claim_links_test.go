@@ -12,12 +12,12 @@ import (
 func claimLinks(ctx context.Context, t *testing.T, market, boss client.Merchant) {
 	t.Helper()
 	const no = "P0123456789ABCDEFGHJK"
-	_, err := market.ClaimLink(ctx, no)
-	equal(t, client.IsNotFound(err), true)
+	_, fetched := market.ClaimLink(ctx, no)
 	_, shown := boss.ShowClaimLink(ctx, no)
-	_, revoked := boss.RevokeClaimLink(ctx, no, "")
 	_, reissued := boss.ReissueClaimLink(ctx, no, "")
-	for _, err := range []error{shown, revoked, reissued} {
-		equal(t, problem(t, err).Code, string(domain.RuleClaimLinkMissing))
+	for _, err := range []error{fetched, shown, reissued} {
+		equal(t, problem(t, err).Code, "CLAIMS_DISABLED")
 	}
+	_, err := boss.RevokeClaimLink(ctx, no, "") // revoking works without claims.url
+	equal(t, problem(t, err).Code, string(domain.RuleClaimLinkMissing))
 }
