@@ -17,13 +17,14 @@ func scale() int {
 
 // The bounds are generous: what is kept in memory of a payout must not grow unseen.
 func TestMemoryPerOpenPayout(t *testing.T) {
-	bytes, err := MemoryPerOpenPayout(context.Background(), t.TempDir(), 5_000*scale())
+	// Buffers vary by several megabytes between runs, which must be spread over enough payouts.
+	bytes, err := MemoryPerOpenPayout(context.Background(), t.TempDir(), 20_000*scale())
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Logf("%.0f bytes", bytes)
 	if bytes < 200 || bytes > 3_000 {
-		t.Errorf("an open payout takes %.0f bytes of memory, want 2,000 at most", bytes)
+		t.Errorf("an open payout takes %.0f bytes of memory, want 3,000 at most", bytes)
 	}
 }
 
