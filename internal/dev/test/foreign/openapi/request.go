@@ -48,22 +48,22 @@ func (g *generator) attempt(base string, o operation, tokens map[string]string) 
 	badParam := a.bad && !badBody
 	path, query, header := o.path, url.Values{}, http.Header{}
 	params, _ := o.op["parameters"].([]any)
-	spoilt := -1
+	invalid := -1
 	if badParam && len(params) > 0 {
-		spoilt = g.IntN(len(params))
+		invalid = g.IntN(len(params))
 	}
 	for i, p := range params {
 		p := p.(node)
 		name, where := p["name"].(string), p["in"].(string)
-		if p["required"] != true && i != spoilt && !g.oneIn(3) || name == "follow" { // a feed without an end is another test's
+		if p["required"] != true && i != invalid && !g.oneIn(3) || name == "follow" { // a feed without an end is another test's
 			continue
 		}
-		if name == "Amends-Actor" && i != spoilt { // it would replace the role that the response is judged by
+		if name == "Amends-Actor" && i != invalid { // it would replace the role that the response is judged by
 			continue
 		}
 		schema, _ := p["schema"].(node)
 		text := flat(g.value(name, schema))
-		if i == spoilt {
+		if i == invalid {
 			text = pick(g, awkward...)
 		}
 		switch where {
@@ -73,7 +73,7 @@ func (g *generator) attempt(base string, o operation, tokens map[string]string) 
 			}
 			path = strings.ReplaceAll(path, "{"+name+"}", url.PathEscape(text))
 		case "query":
-			if name == "min_position" && i != spoilt {
+			if name == "min_position" && i != invalid {
 				text = "1"
 			}
 			if text != "" { // an empty parameter is none
