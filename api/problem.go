@@ -227,3 +227,20 @@ func (p *problem) headers(set func(name, value string)) {
 
 // safeDetail keeps line ends out of what is logged.
 func safeDetail(s string) string { return strings.ReplaceAll(s, "\n", " ") }
+
+// errorResponse is the problem that a sentinel error is reported as.
+type errorResponse struct {
+	is         error
+	status     int
+	code, hint string
+}
+
+// problemFor returns the first of the responses that matches err, or else err.
+func problemFor(err error, responses []errorResponse) error {
+	for _, r := range responses {
+		if errors.Is(err, r.is) {
+			return newProblem(r.status, r.code, r.is.Error(), r.hint)
+		}
+	}
+	return err
+}

@@ -179,11 +179,7 @@ func factorProblem(err error, now time.Time) error {
 		p.retryAfter = int((locked.Until.Sub(now) + time.Second - 1) / time.Second)
 		return p
 	}
-	for _, f := range []struct {
-		is         error
-		status     int
-		code, hint string
-	}{
+	return problemFor(err, []errorResponse{
 		{totp.ErrMalformed, http.StatusBadRequest, "INVALID_REQUEST", ""},
 		{totp.ErrWrong, http.StatusUnprocessableEntity, "TOTP_WRONG", "enter the code that the app currently shows, and check the device's clock"},
 		{totp.ErrUsed, http.StatusUnprocessableEntity, "TOTP_USED", "wait for the app to show the next code"},
@@ -191,10 +187,5 @@ func factorProblem(err error, now time.Time) error {
 		{totp.ErrNotPending, http.StatusNotFound, "TOTP_MISSING", "enrol a second factor first"},
 		{totp.ErrEnrolled, http.StatusConflict, "TOTP_EXISTS", "send current_code; if the device is lost, ask the platform to remove the second factor"},
 		{totp.ErrFull, http.StatusConflict, "TOTP_FULL", ""},
-	} {
-		if errors.Is(err, f.is) {
-			return newProblem(f.status, f.code, f.is.Error(), f.hint)
-		}
-	}
-	return err
+	})
 }

@@ -109,11 +109,7 @@ func (s *Server) userProblem(err error) error {
 	case identity.KindOf(err) != "": // the session ended during the request
 		return newProblem(http.StatusUnauthorized, "UNAUTHENTICATED", identity.PublicText, "log in again")
 	}
-	for _, f := range []struct {
-		is         error
-		status     int
-		code, hint string
-	}{
+	return problemFor(err, []errorResponse{
 		{users.ErrCredentials, http.StatusUnprocessableEntity, "LOGIN_FAILED", ""},
 		{users.ErrWeak, http.StatusUnprocessableEntity, "PASSWORD_WEAK", "use a phrase of several words"},
 		{users.ErrLink, http.StatusUnprocessableEntity, "LINK_INVALID", "ask for a new link"},
@@ -126,12 +122,7 @@ func (s *Server) userProblem(err error) error {
 		{users.ErrNoMember, http.StatusNotFound, "NOT_FOUND", ""},
 		{users.ErrNoUser, http.StatusNotFound, "NOT_FOUND", ""},
 		{users.ErrNoSession, http.StatusNotFound, "NOT_FOUND", ""},
-	} {
-		if errors.Is(err, f.is) {
-			return newProblem(f.status, f.code, f.is.Error(), f.hint)
-		}
-	}
-	return err
+	})
 }
 
 func membership(g users.Grant) types.Membership {
