@@ -26,8 +26,10 @@ VERSION ?= 0.0.0
 TARGETS ?= linux/amd64,linux/arm64,darwin/amd64,darwin/arm64
 FROM ?= 1
 PAYOUTS ?= 100000
+RELEASE ?= 8e65822
+ROUNDS ?= 5
 
-.PHONY: help build build-pgo profile demo test test-all test-long test-race test-nodes test-s3 vet race lint compat fuzz sim torture planted bench growth screenshots release deployed clean skipped kurrent-test
+.PHONY: help build build-pgo profile demo test test-all test-long test-race test-nodes test-s3 vet race lint compat fuzz sim torture planted bench bench-compare growth screenshots release deployed clean skipped kurrent-test
 
 ## help: this list
 help:
@@ -141,6 +143,11 @@ planted:
 ## bench: Go benchmarks of the hot parts
 bench:
 	$(GO) test -pgo=$(PROFILE) -run '^$$' -bench . -benchmem ./eventstore/... ./ledger/... ./domain/...
+
+# RELEASE may also name a binary, and TREE one of the working tree. ARGS=-h lists the sizes that can be set.
+## bench-compare: RELEASE against the working tree, in ROUNDS alternating rounds; ONLY=service_hot,idle selects
+bench-compare:
+	$(GO) run ./internal/dev/compare -release '$(RELEASE)' -tree '$(TREE)' -rounds $(ROUNDS) -only '$(ONLY)' $(ARGS)
 
 # PAYOUTS=10000 is a quick look; with the usual 100,000, and a million in the end, it
 # takes half an hour and 5 GB of disk.

@@ -26,8 +26,8 @@ const backupRoundTime = 6 * time.Second
 func BenchmarkBackupThroughput(b *testing.B) {
 	var off, on Result
 	measure := func(total *Result, to string) {
-		s, stop := serveInProcess(b, map[string]string{"AMENDS_BACKUP_TO": to})
-		r, err := s.run(b.Context(), backupRoundTime, 1, 0)
+		s, stop := serveInProcess(b, 1, map[string]string{"AMENDS_BACKUP_TO": to})
+		r, err := s.Run(b.Context(), Load{For: backupRoundTime, Merchants: 1})
 		if stop(); err != nil {
 			b.Fatal(err)
 		}
@@ -122,11 +122,11 @@ func payNewOrders(ctx context.Context, m *node.Node, table *orders.File, count i
 		facts[i] = domain.OrderFacts{
 			ID: rand.Text(), State: "completed", Customer: customers[i].Pseudonym, Total: domain.Money{Minor: 99_00, Currency: currency}, PlacedAt: placed, CompletedAt: placed.Add(day),
 		}
-		requests[i] = ledger.Request{Merchant: merchantName(0), Key: rand.Text(), Actor: owner, Command: domain.RequestPayout{PayoutTerms: domain.PayoutTerms{
+		requests[i] = ledger.Request{Merchant: MerchantName(0), Key: rand.Text(), Actor: owner, Command: domain.RequestPayout{PayoutTerms: domain.PayoutTerms{
 			Money: domain.Money{Minor: 100, Currency: currency}, Reason: domain.ReasonShipping, Entry: "after_sales_detail", OrderNo: facts[i].ID, Order: &facts[i], Customer: &customers[i],
 		}}}
 	}
-	if _, err := table.Put(ctx, merchantName(0), facts...); err != nil {
+	if _, err := table.Put(ctx, MerchantName(0), facts...); err != nil {
 		return err
 	}
 	return accept(ctx, m.Ledger, requests)

@@ -21,7 +21,7 @@ func newBatchLoad(rig *HTTPRig, conns, rows int) (*batchLoad, error) {
 	}
 	b := &batchLoad{httpLoad: l, rows: rows}
 	for i := range rig.agents {
-		b.heads = append(b.heads, payoutHead(":batch", rig.Token, merchantName(0), agentName(i)))
+		b.heads = append(b.heads, payoutHead(":batch", rig.Token, MerchantName(0), AgentName(i)))
 	}
 	return b, nil
 }

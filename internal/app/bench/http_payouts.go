@@ -30,7 +30,7 @@ type loadBuffers struct {
 func newHTTPLoad(addr, token string, conns, agents int) (*httpLoad, error) {
 	var heads [][]byte
 	for i := range agents {
-		heads = append(heads, payoutHead("", token, merchantName(0), agentName(i)))
+		heads = append(heads, payoutHead("", token, MerchantName(0), AgentName(i)))
 	}
 	return newLoad(addr, conns, heads)
 }

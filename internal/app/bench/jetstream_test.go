@@ -105,7 +105,7 @@ func rigOn(t testing.TB, address string, merchants int) (*Rig, *heldStore) {
 	}
 	rig := &Rig{keys: keys, snapshots: snapshots}
 	for i := range agentsOf(merchants) {
-		rig.agents = append(rig.agents, domain.Actor{Role: domain.RoleAgent, ID: agentName(i)})
+		rig.agents = append(rig.agents, domain.Actor{Role: domain.RoleAgent, ID: AgentName(i)})
 	}
 	if rig.Ledger, err = ledger.Open(t.Context(), ledger.Options{
 		Store: store, Keys: keys, Snapshots: snapshots, Codes: oneCode{}, Clock: clock.Real{}, FingerprintKey: []byte("a key of thirty-two bytes, or so"),
@@ -140,7 +140,7 @@ func shareOut(t testing.TB, rigs []*Rig, merchants, callers int, run func(*Payou
 	for i, rig := range rigs {
 		load := NewPayouts(rig, Many, merchants/len(rigs), callers/len(rigs))
 		for m := range load.merchants {
-			load.merchants[m].name = merchantName(m*len(rigs) + i)
+			load.merchants[m].name = MerchantName(m*len(rigs) + i)
 		}
 		all.Go(func() {
 			if err := run(load); err != nil {

@@ -68,7 +68,7 @@ func NewPayouts(rig *Rig, spread Spread, merchants, callers int) *Payouts {
 		placed: time.Now().Add(-3 * day).UTC().Truncate(time.Second), run: "r" + strconv.FormatInt(runs.Add(1), 36) + "-",
 	}
 	for i := range p.merchants {
-		p.merchants[i].name = merchantName(i)
+		p.merchants[i].name = MerchantName(i)
 	}
 	for i := range p.callers {
 		if merchants > 1 {

@@ -49,7 +49,7 @@ func OpenRig(ctx context.Context, o RigOptions) (*Rig, error) {
 	}
 	r := &Rig{}
 	for i := range agentsOf(o.Merchants) {
-		r.agents = append(r.agents, domain.Actor{Role: domain.RoleAgent, ID: agentName(i)})
+		r.agents = append(r.agents, domain.Actor{Role: domain.RoleAgent, ID: AgentName(i)})
 	}
 	if err := r.open(ctx, o); err != nil {
 		r.Close()
@@ -146,7 +146,7 @@ func prepare(ctx context.Context, l *ledger.Ledger, merchants int, exempt bool) 
 	}
 	var setup []ledger.Request
 	for i := range merchants {
-		setup = appendSetup(setup, merchantName(i), agentsOf(merchants), exempt)
+		setup = appendSetup(setup, MerchantName(i), agentsOf(merchants), exempt)
 		if len(setup) >= setupBatch || i == merchants-1 {
 			if err := accept(ctx, l, setup); err != nil {
 				return err
@@ -177,7 +177,7 @@ func appendSetup(setup []ledger.Request, merchant string, agents int, exempt boo
 	}
 	give(platform, domain.CreditWallet{Money: high, Reference: "opening"})
 	for i := range agents {
-		id := agentName(i)
+		id := AgentName(i)
 		give(owner, domain.AddAgent{Agent: domain.Operator{ID: id, Phone: phone}})
 		give(owner, domain.GrantPermissions{
 			Agent: id, Permissions: []string{domain.PermissionView, domain.PermissionInitiate, domain.PermissionExport},
@@ -194,9 +194,11 @@ func agentsOf(merchants int) int {
 	return agentsOfMany
 }
 
-func agentName(i int) string { return fmt.Sprint("amy", i) }
+// AgentName is the ID of a merchant's agent, counted from 0.
+func AgentName(i int) string { return fmt.Sprint("amy", i) }
 
-func merchantName(i int) string { return fmt.Sprint("b", i) }
+// MerchantName is the ID of a merchant, counted from 0.
+func MerchantName(i int) string { return fmt.Sprint("b", i) }
 
 // accept fails on anything but success.
 func (r *Rig) accept(ctx context.Context, rs []ledger.Request) error {

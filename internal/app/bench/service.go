@@ -20,7 +20,7 @@ const (
 	goalServiceCPU      = 200   // microseconds of the server's a payout
 	goalServiceLag      = 250   // milliseconds that views are behind under load
 	goalServiceP99      = 5     // milliseconds at half of the most
-	goalServiceDisk     = 1_100 // bytes a payout, views and feed included
+	goalServiceDisk     = 1_100 // bytes a payout, views included
 )
 
 const serviceWallets = 1_000
@@ -32,7 +32,7 @@ func serviceTime(s Size) time.Duration {
 }
 
 // serviceMeasurements are the rows of amends serve as a user starts it: a process of its
-// own, with the demo rail, all views, and the feed of events.
+// own, with the sandbox rail, all views, and an event feed that nobody reads.
 func serviceMeasurements() []Measurement {
 	return []Measurement{{
 		Name: "service", Budget: 11 * time.Second, Measure: measureService,
@@ -43,7 +43,7 @@ func serviceMeasurements() []Measurement {
 
 // serviceAtWork is a service that is measured.
 type serviceAtWork struct {
-	*wholeService
+	*Service
 	e       *Env
 	wallets int
 	size    string
@@ -68,17 +68,17 @@ func measureService(ctx context.Context, e *Env) (rows []Row, err error) {
 	// a quarter of one.
 	e.lend = func(int64) {}
 	s := &serviceAtWork{
-		wholeService: &wholeService{home: filepath.Join(e.Dir, "home")}, e: e, wallets: e.Size.Of(2, serviceWallets, serviceWallets, serviceWallets),
+		Service: &Service{Home: filepath.Join(e.Dir, "home")}, e: e, wallets: e.Size.Of(2, serviceWallets, serviceWallets, serviceWallets),
 		size: fmt.Sprintf("%d connections, rounds of %s plus the time to catch up", httpConnections, serviceTime(e.Size)),
 	}
 	if err := s.prepare(ctx, s.wallets); err != nil {
 		return nil, err
 	}
-	if err := s.start(ctx, program); err != nil {
-		return nil, errors.Join(err, s.end())
+	if err := s.Start(ctx, program); err != nil {
+		return nil, errors.Join(err, s.Stop())
 	}
-	defer func() { err = errors.Join(err, s.end()) }()
-	before, err := weigh(s.home)
+	defer func() { err = errors.Join(err, s.Stop()) }()
+	before, err := weigh(s.Home)
 	if err != nil {
 		return nil, err
 	}
@@ -112,7 +112,7 @@ func measureService(ctx context.Context, e *Env) (rows []Row, err error) {
 		rows = append(rows, grown)
 	}
 	if e.Wants("service_disk_bytes") {
-		if err := s.end(); err != nil {
+		if err := s.Stop(); err != nil {
 			return nil, err
 		}
 		return s.disk(ctx, e, rows, before, s.payouts)
@@ -121,13 +121,13 @@ func measureService(ctx context.Context, e *Env) (rows []Row, err error) {
 }
 
 // ask is run for a round's time.
-func (s *serviceAtWork) ask(ctx context.Context, shops int, perSecond float64) (served, error) {
-	r, err := s.run(ctx, serviceTime(s.e.Size), shops, perSecond)
+func (s *serviceAtWork) ask(ctx context.Context, shops int, perSecond float64) (Served, error) {
+	r, err := s.Run(ctx, Load{For: serviceTime(s.e.Size), Merchants: shops, PerSecond: perSecond})
 	s.payouts += r.Acks
 	return r, err
 }
 
-const serviceWhat = "end-to-end payouts (requested, paid and in all views) of amends serve with the sandbox rail and the event feed, "
+const serviceWhat = "end-to-end payouts (requested, paid and in all views) of amends serve with the sandbox rail and no NATS consumer, "
 
 // hot measures one merchant's payouts against PostgreSQL, where there is one.
 func (s *serviceAtWork) hot(ctx context.Context) ([]Row, error) {
@@ -151,7 +151,7 @@ func (s *serviceAtWork) hot(ctx context.Context) ([]Row, error) {
 			row.Against = "hand-written SQL in PostgreSQL " + other.version + " behind the same kind of handler, with the same token check and demo bank: one transaction per request, which updates record, steps, quota, wallet, statistics and exposure with the same indexes as the views; payments are batched"
 		}
 	}
-	worst := served{}
+	worst := Served{}
 	rows, err := s.e.Rows(ctx, []Row{
 		row,
 		{Name: "service_cpu_us", Unit: "µs", Goal: AtMost(goalServiceCPU), What: "server CPU time per payout", Size: s.size},
@@ -160,7 +160,7 @@ func (s *serviceAtWork) hot(ctx context.Context) ([]Row, error) {
 			What: "maximum view lag in the last second of the service_hot load",
 		},
 	}, func(i int) ([]Round, error) {
-		var r served
+		var r Served
 		var theirs Result
 		err := inTurn(i, func() (err error) {
 			r, err = s.ask(ctx, 1, 0)
@@ -171,14 +171,14 @@ func (s *serviceAtWork) hot(ctx context.Context) ([]Row, error) {
 			}
 			return err
 		})
-		worst.lag, worst.open = max(worst.lag, r.lag), max(worst.open, r.open)
+		worst.Lag, worst.Open = max(worst.Lag, r.Lag), max(worst.Open, r.Open)
 		cpu := microseconds(r.CPUPerAck())
-		return []Round{{Ours: r.PerSecond(), Ceiling: theirs.PerSecond(), OursCPU: cpu}, {Ours: cpu}, {Ours: milliseconds(r.lag)}}, err
+		return []Round{{Ours: r.PerSecond(), Ceiling: theirs.PerSecond(), OursCPU: cpu}, {Ours: cpu}, {Ours: milliseconds(r.Lag)}}, err
 	})
 	if err != nil {
 		return nil, err
 	}
-	rows[2].Note = fmt.Sprintf("%.0f ms in the worst round, with %.0f payouts accepted but not yet paid", milliseconds(worst.lag), worst.open)
+	rows[2].Note = fmt.Sprintf("%.0f ms in the worst round, with %.0f payouts accepted but not yet paid", milliseconds(worst.Lag), worst.Open)
 	return rows, nil
 }
 
@@ -188,7 +188,7 @@ func (s *serviceAtWork) many(ctx context.Context) (Row, error) {
 		Name: "service_many", Unit: "payouts/s", Goal: AtLeast(goalServiceMany), What: serviceWhat + fmt.Sprintf("of %d merchants, round-robin", s.wallets), Size: s.size,
 	}, func(int) (Round, error) {
 		r, err := s.ask(ctx, s.wallets, 0)
-		lag = max(lag, r.lag)
+		lag = max(lag, r.Lag)
 		return Round{Ours: r.PerSecond(), OursCPU: microseconds(r.CPUPerAck())}, err
 	})
 	row.Note = fmt.Sprintf("maximum view lag was %.0f ms when the load ended", milliseconds(lag))
@@ -197,22 +197,22 @@ func (s *serviceAtWork) many(ctx context.Context) (Row, error) {
 
 // disk weighs what the service has left: log, keys and snapshots as measureDisk does, and of
 // everything else what came on.
-func (s *wholeService) disk(ctx context.Context, e *Env, rows []Row, before, payouts int64) ([]Row, error) {
+func (s *Service) disk(ctx context.Context, e *Env, rows []Row, before, payouts int64) ([]Row, error) {
 	const events = 4 // of a payout without SMS
-	core, err := measureDisk(ctx, s.home, int(payouts), events)
+	core, err := measureDisk(ctx, s.Home, int(payouts), events)
 	if err != nil {
 		e.Skip("service_disk_bytes", err.Error())
 		return rows, nil
 	}
-	after, err := weigh(s.home)
+	after, err := weigh(s.Home)
 	if err != nil {
 		return nil, err
 	}
 	rest := float64(after-before) / float64(max(1, payouts))
 	row, err := e.Once(Row{
 		Name: "service_disk_bytes", Unit: "bytes", Goal: AtMost(goalServiceDisk),
-		What: "disk usage per payout in the data directory, including views, vault and the event feed's stream", Size: fmt.Sprint(payouts, " payouts"),
-		Note: fmt.Sprintf("views, vault, the sandbox rail's book and the feed %.0f; %s", rest, core),
+		What: "disk usage per payout in the data directory, including views and vault", Size: fmt.Sprint(payouts, " payouts"),
+		Note: fmt.Sprintf("views, vault and the sandbox rail's book %.0f; %s", rest, core),
 	}, Round{Ours: core.total() + rest})
 	return append(rows, row), err
 }

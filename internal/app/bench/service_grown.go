@@ -24,15 +24,15 @@ func (s *serviceAtWork) grown(ctx context.Context, program string) (row Row, err
 			return row, err
 		}
 	}
-	small := &wholeService{home: filepath.Join(s.e.Dir, "small")}
+	small := &Service{Home: filepath.Join(s.e.Dir, "small")}
 	if err := small.prepare(ctx, wallets); err != nil {
 		return row, err
 	}
-	if err := small.start(ctx, program); err != nil {
-		return row, errors.Join(err, small.end())
+	if err := small.Start(ctx, program); err != nil {
+		return row, errors.Join(err, small.Stop())
 	}
-	defer func() { err = errors.Join(err, small.end()) }()
-	if _, err := small.run(ctx, serviceTime(s.e.Size), wallets, 0); err != nil { // it warms up
+	defer func() { err = errors.Join(err, small.Stop()) }()
+	if _, err := small.Run(ctx, Load{For: serviceTime(s.e.Size), Merchants: wallets}); err != nil { // it warms up
 		return row, err
 	}
 	return s.e.Row(ctx, Row{
@@ -46,7 +46,7 @@ func (s *serviceAtWork) grown(ctx context.Context, program string) (row Row, err
 				return r.Result, err
 			},
 			func() (Result, error) {
-				r, err := small.run(ctx, serviceTime(s.e.Size), wallets, 0)
+				r, err := small.Run(ctx, Load{For: serviceTime(s.e.Size), Merchants: wallets})
 				return r.Result, err
 			})
 	})

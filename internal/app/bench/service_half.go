@@ -17,7 +17,7 @@ func (s *serviceAtWork) half(ctx context.Context, perSecond float64) (Row, error
 		return Row{}, err
 	}
 	defer bare.close()
-	load, err := loadOf(bare.server.addr, s.token, 1)
+	load, err := loadOf(bare.server.addr, s.Token, 1, httpConnections)
 	if err != nil {
 		return Row{}, err
 	}

@@ -3,6 +3,7 @@ package bench
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -31,16 +32,21 @@ const (
 	lagLook, lagTime = 50 * time.Millisecond, time.Second
 )
 
-// wholeService is amends serve at work.
-type wholeService struct {
-	home, addr, token string
-	cmd               *exec.Cmd
-	said              bytes.Buffer
+// Service is a process of amends serve. Only its command line, HTTP API and metrics are used, so
+// it may be of another release.
+type Service struct {
+	Home  string   // the data directory
+	Token string   // of the platform role
+	Env   []string // further environment variables
+	Addr  string   // HOST:PORT of the HTTP API; set by Start
+
+	cmd  *exec.Cmd
+	said bytes.Buffer
 }
 
 // prepare makes the ledger, before anybody serves it.
-func (s *wholeService) prepare(ctx context.Context, wallets int) (err error) {
-	h := node.Home(s.home)
+func (s *Service) prepare(ctx context.Context, wallets int) (err error) {
+	h := node.Home(s.Home)
 	m, err := h.Open(ctx, node.Options{})
 	if err != nil {
 		return err
@@ -52,13 +58,15 @@ func (s *wholeService) prepare(ctx context.Context, wallets int) (err error) {
 	if err != nil {
 		return err
 	}
-	s.token, _, err = ring.Issue(ctx, identity.Grant{Subject: "market", Role: domain.RolePlatform})
+	s.Token, _, err = ring.Issue(ctx, identity.Grant{Subject: "market", Role: domain.RolePlatform})
 	return err
 }
 
-func (s *wholeService) start(ctx context.Context, program string) error {
-	s.cmd = exec.CommandContext(ctx, program, "serve", "--home", s.home, "--listen", "127.0.0.1:0", "--nats-listen", "127.0.0.1:0", "--log-level", "warn")
-	s.cmd.Env = append(os.Environ(), "AMENDS_LIMITS_PERSON=none", "AMENDS_LIMITS_MERCHANT=none", "AMENDS_LIMITS_SYSTEM=none")
+// Start runs a binary of amends on Home, without rate limits, and waits until it listens.
+func (s *Service) Start(ctx context.Context, program string) error {
+	s.cmd = exec.CommandContext(ctx, program, "serve", "--home", s.Home, "--listen", "127.0.0.1:0", "--log-level", "warn")
+	s.cmd.Env = append(os.Environ(), "AMENDS_LIMITS_PERSON=none", "AMENDS_LIMITS_MERCHANT=none", "AMENDS_LIMITS_SYSTEM=none", "AMENDS_NATS_LISTEN=127.0.0.1:0")
+	s.cmd.Env, s.Addr = append(s.cmd.Env, s.Env...), ""
 	pipe, err := s.cmd.StderrPipe()
 	if err != nil {
 		return err
@@ -67,11 +75,11 @@ func (s *wholeService) start(ctx context.Context, program string) error {
 		return err
 	}
 	lines := bufio.NewScanner(pipe)
-	for s.addr == "" && lines.Scan() {
+	for s.Addr == "" && lines.Scan() {
 		s.said.WriteString(lines.Text() + "\n")
-		_, s.addr, _ = strings.Cut(lines.Text(), " on http://")
+		_, s.Addr, _ = strings.Cut(lines.Text(), " on http://")
 	}
-	if s.addr == "" {
+	if s.Addr == "" {
 		return fmt.Errorf("the service did not start: %s", s.said.String())
 	}
 	go func() { // it must not wait for a reader
@@ -81,7 +89,11 @@ func (s *wholeService) start(ctx context.Context, program string) error {
 	return nil
 }
 
-func (s *wholeService) end() error {
+// Process is the state of the process after Stop.
+func (s *Service) Process() *os.ProcessState { return s.cmd.ProcessState }
+
+// Stop shuts the service down, if it runs.
+func (s *Service) Stop() error {
 	if s.cmd == nil || s.cmd.Process == nil {
 		return nil
 	}
@@ -94,28 +106,40 @@ func (s *wholeService) end() error {
 	return s.cmd.Wait()
 }
 
-// served is what a service got done.
-type served struct {
+// Served is what a service got done.
+type Served struct {
 	Result
 	// In the last second of the load: how long ago the last event that every view had was
 	// recorded, at most; and how many payouts were not over.
-	lag  time.Duration
-	open float64
+	Lag  time.Duration
+	Open float64
+}
+
+// Load describes the payout requests of one Run.
+type Load struct {
+	For       time.Duration
+	Merchants int     // who are asked in turn
+	Callers   int     // default 64
+	PerSecond float64 // default: as many as are answered
+	// Consumed returns the position that a consumer of the event feed has reached. If it is set, Run
+	// also waits for the consumer.
+	Consumed func() (int64, error)
 }
 
 // loadOf asks for payouts of so many merchants in turn.
-func loadOf(addr, token string, shops int) (*httpLoad, error) {
+func loadOf(addr, token string, shops, callers int) (*httpLoad, error) {
 	var heads [][]byte
 	for i := range shops {
-		heads = append(heads, payoutHead("", token, merchantName(i), agentName(0)))
+		heads = append(heads, payoutHead("", token, MerchantName(i), AgentName(0)))
 	}
-	return newLoad(addr, httpConnections, heads)
+	return newLoad(addr, callers, heads)
 }
 
-// run asks for payouts of so many merchants and waits until all are paid and in the views:
-// that is in the time. perSecond is how many are asked for; 0: as many as are answered.
-func (s *wholeService) run(ctx context.Context, d time.Duration, shops int, perSecond float64) (r served, err error) {
-	load, err := loadOf(s.addr, s.token, shops)
+// Run requests payouts and waits until all are paid and in the views. The elapsed time includes
+// that wait.
+func (s *Service) Run(ctx context.Context, l Load) (r Served, err error) {
+	callers := cmp.Or(l.Callers, httpConnections)
+	load, err := loadOf(s.Addr, s.Token, l.Merchants, callers)
 	if err != nil {
 		return r, err
 	}
@@ -125,21 +149,25 @@ func (s *wholeService) run(ctx context.Context, d time.Duration, shops int, perS
 		return r, err
 	}
 	began := time.Now()
-	watched := s.watch(ctx, d)
-	if perSecond > 0 {
-		r.Result, err = Paced(httpConnections, perSecond, d, load.do)
+	watched := s.watch(ctx, l.For)
+	if l.PerSecond > 0 {
+		r.Result, err = Paced(callers, l.PerSecond, l.For, load.do)
 	} else {
-		r.Result, err = Run(httpConnections, d, load.do)
+		r.Result, err = Run(callers, l.For, load.do)
 	}
 	most, fault := watched()
 	if err = errors.Join(err, fault); err != nil {
 		return r, err
 	}
-	r.lag, r.open = most.lag, most.open
+	r.Lag, r.Open = most.lag, most.open
 	var now serviceFigures
 	err = caughtUp(ctx, began, func() (bool, error) {
 		now, err = s.figures(ctx)
-		return now.behind == 0, err
+		if err != nil || now.behind > 0 || l.Consumed == nil {
+			return now.behind == 0, err
+		}
+		consumed, err := l.Consumed()
+		return consumed >= now.position, err
 	})
 	r.Elapsed, r.CPU = time.Since(began), now.cpu-before.cpu
 	return r, err
@@ -165,7 +193,7 @@ func caughtUp(ctx context.Context, began time.Time, look func() (bool, error)) e
 
 // watch looks at the service in the last second of a load that takes so long. over ends
 // that and tells the most of each figure.
-func (s *wholeService) watch(ctx context.Context, load time.Duration) (over func() (serviceFigures, error)) {
+func (s *Service) watch(ctx context.Context, load time.Duration) (over func() (serviceFigures, error)) {
 	ctx, stop := context.WithCancel(ctx)
 	var most serviceFigures
 	var fault error
@@ -196,14 +224,15 @@ func (s *wholeService) watch(ctx context.Context, load time.Duration) (over func
 
 // serviceFigures are what the service tells of itself.
 type serviceFigures struct {
-	cpu    time.Duration
-	behind float64       // events that views or dispatchers have not seen, and payouts that are open
-	lag    time.Duration // of the view that is furthest behind
-	open   float64       // payouts
+	cpu      time.Duration
+	behind   float64       // events that views or dispatchers have not seen, and payouts that are open
+	lag      time.Duration // of the view that is furthest behind
+	open     float64       // payouts
+	position int64         // of the log's last event
 }
 
-func (s *wholeService) figures(ctx context.Context) (f serviceFigures, err error) {
-	r, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+s.addr+"/metrics", nil)
+func (s *Service) figures(ctx context.Context) (f serviceFigures, err error) {
+	r, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+s.Addr+"/metrics", nil)
 	if err != nil {
 		return f, err
 	}
@@ -224,6 +253,8 @@ func (s *wholeService) figures(ctx context.Context) (f serviceFigures, err error
 			f.cpu = time.Duration(value * float64(time.Second))
 		case "amends_view_lag_seconds":
 			f.lag = max(f.lag, time.Duration(value*float64(time.Second)))
+		case "amends_log_position":
+			f.position = int64(value)
 		case "amends_open_payouts":
 			f.open += value
 			f.behind += value

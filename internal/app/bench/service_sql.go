@@ -316,9 +316,9 @@ func (s *sqlService) settle(ctx context.Context, all []due) error {
 	return err
 }
 
-// run is what wholeService.run is for ours.
+// run is what Service.Run is for ours.
 func (s *sqlService) run(ctx context.Context, d time.Duration, shops int) (r Result, err error) {
-	load, err := loadOf(s.server.addr, s.token, shops)
+	load, err := loadOf(s.server.addr, s.token, shops, httpConnections)
 	if err != nil {
 		return r, err
 	}

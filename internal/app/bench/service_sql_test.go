@@ -69,7 +69,7 @@ func payoutsOf(t *testing.T, pool *pgxpool.Pool) (n int64) {
 
 func askOnce(t *testing.T, s *sqlService, token string) (status int, answer string) {
 	t.Helper()
-	load, err := newLoad(s.server.addr, 1, [][]byte{payoutHead("", token, merchantName(0), agentName(0))})
+	load, err := newLoad(s.server.addr, 1, [][]byte{payoutHead("", token, MerchantName(0), AgentName(0))})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -19,23 +19,29 @@ const benchmarkTime = 3 * time.Second
 
 // BenchmarkService is for profiles of what service_hot measures, its client included. make
 // profile takes the one that the program is compiled with.
-func BenchmarkService(b *testing.B) {
-	s, stop := serveInProcess(b, nil)
+func BenchmarkService(b *testing.B) { benchmarkService(b, 1) }
+
+// BenchmarkServiceMany is for profiles of what service_many measures.
+func BenchmarkServiceMany(b *testing.B) { benchmarkService(b, serviceWallets) }
+
+func benchmarkService(b *testing.B, merchants int) {
+	s, stop := serveInProcess(b, merchants, nil)
 	defer stop()
 	for b.Loop() {
-		r, err := s.run(b.Context(), benchmarkTime, 1, 0)
+		r, err := s.Run(b.Context(), Load{For: benchmarkTime, Merchants: merchants})
 		if err != nil {
 			b.Fatal(err)
 		}
 		b.ReportMetric(r.PerSecond(), "payouts/s")
 		b.ReportMetric(microseconds(r.CPUPerAck()), "cpu-µs/payout")
+		b.ReportMetric(milliseconds(r.Lag), "lag-ms")
 	}
 }
 
 // serveInProcess serves a new ledger with more environment variables, until the function is called.
-func serveInProcess(b *testing.B, more map[string]string) (*wholeService, func()) {
-	s := &wholeService{home: filepath.Join(b.TempDir(), "home")}
-	if err := s.prepare(b.Context(), 1); err != nil {
+func serveInProcess(b *testing.B, merchants int, more map[string]string) (*Service, func()) {
+	s := &Service{Home: filepath.Join(b.TempDir(), "home")}
+	if err := s.prepare(b.Context(), merchants); err != nil {
 		b.Fatal(err)
 	}
 	settings := map[string]string{
@@ -51,7 +57,7 @@ func serveInProcess(b *testing.B, more map[string]string) (*wholeService, func()
 	listens, ended := make(chan string, 1), make(chan error, 1)
 	go func() {
 		ended <- server.Run(ctx, server.Options{
-			Home: node.Home(s.home), Config: conf, Listen: "127.0.0.1:0", Out: io.Discard, Log: io.Discard,
+			Home: node.Home(s.Home), Config: conf, Listen: "127.0.0.1:0", Out: io.Discard, Log: io.Discard,
 			Tell: func(_ context.Context, s *server.Service) error {
 				listens <- s.Address
 				return nil
@@ -60,7 +66,7 @@ func serveInProcess(b *testing.B, more map[string]string) (*wholeService, func()
 	}()
 	select {
 	case address := <-listens:
-		s.addr = strings.TrimPrefix(address, "http://")
+		s.Addr = strings.TrimPrefix(address, "http://")
 	case err := <-ended:
 		b.Fatal(err)
 	}

@@ -55,7 +55,7 @@ const firstCommand = "first command"
 // first merchant answer a command, and returns the rig. Whether the files are in the
 // cache of the operating system is up to the caller.
 func MeasureStart(ctx context.Context, dir string) (*Rig, Start, error) {
-	r, s := &Rig{agents: []domain.Actor{{Role: domain.RoleAgent, ID: agentName(0)}}}, Start{} // who every merchant has
+	r, s := &Rig{agents: []domain.Actor{{Role: domain.RoleAgent, ID: AgentName(0)}}}, Start{} // who every merchant has
 	var err error
 	phase := func(name string, f func() error) {
 		if err != nil {
@@ -87,7 +87,7 @@ func MeasureStart(ctx context.Context, dir string) (*Rig, Start, error) {
 		return err
 	})
 	phase(firstCommand, func() error {
-		return r.View(ctx, merchantName(0), func(*domain.Merchant) {})
+		return r.View(ctx, MerchantName(0), func(*domain.Merchant) {})
 	})
 	if err == nil {
 		var tail uint64

@@ -1,0 +1,181 @@
+package main
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/internal/app/bench"
+)
+
+// benchmark measures figures that share one ledger.
+type benchmark struct {
+	name    string
+	measure func(*side, context.Context) ([]figure, error)
+}
+
+var benchmarks = []benchmark{
+	{"service_hot", (*side).serviceHot},
+	{"service_many", (*side).serviceMany},
+	{"consumer_hot", (*side).consumerHot},
+	{"consumer_many", (*side).consumerMany},
+	{"memory", (*side).memory},
+	{"idle", (*side).idle},
+	{"order_import", (*side).orderImport},
+	{"backfill", (*side).backfill},
+}
+
+// serviceHot also measures the ledger that the load leaves behind.
+func (s *side) serviceHot(ctx context.Context) ([]figure, error) {
+	before, err := diskBytes(s.home())
+	if err != nil {
+		return nil, err
+	}
+	r, err := s.underLoad(ctx, load{merchants: 1})
+	if err != nil {
+		return nil, err
+	}
+	after, err := diskBytes(s.home())
+	if err != nil {
+		return nil, err
+	}
+	fsck, err := s.command(ctx, s.home(), "fsck")
+	if err != nil {
+		return nil, err
+	}
+	rebuild, err := s.command(ctx, s.home(), "projections", "rebuild")
+	payouts := float64(r.payouts)
+	return append(r.figures("service_hot"),
+		figure{"disk_per_payout", float64(after-before) / payouts, "bytes"},
+		figure{"fsck", payouts / fsck.seconds, "payouts/s"},
+		figure{"views_rebuild", payouts / rebuild.seconds, "payouts/s"},
+	), err
+}
+
+func (s *side) serviceMany(ctx context.Context) ([]figure, error) {
+	r, err := s.underLoad(ctx, load{merchants: s.merchants})
+	return r.figures("service_many"), err
+}
+
+func (s *side) consumerHot(ctx context.Context) ([]figure, error) {
+	r, err := s.underLoad(ctx, load{merchants: 1, consumer: true})
+	return []figure{r.throughput("consumer_hot")}, err
+}
+
+func (s *side) consumerMany(ctx context.Context) ([]figure, error) {
+	r, err := s.underLoad(ctx, load{merchants: s.merchants, consumer: true})
+	return []figure{r.throughput("consumer_many")}, err
+}
+
+// memory gives the service the settings that it would choose in a container of 512 MiB: see
+// package tune. On a larger machine it uses more memory to collect garbage less often.
+func (s *side) memory(ctx context.Context) ([]figure, error) {
+	r, err := s.underLoad(ctx, load{merchants: s.merchants, consumer: true, env: []string{"GOMEMLIMIT=307MiB", "GOGC=400"}})
+	return []figure{{"serve_peak_memory", r.peak, "MiB"}}, err
+}
+
+const (
+	idlePayouts = 15
+	// idlePause is longer than any pause in which the service gathers work.
+	idlePause = 70 * time.Millisecond
+	idleLook  = time.Millisecond
+	// idleTimeout ends the wait for a payout that is never paid.
+	idleTimeout = time.Minute
+)
+
+// idle measures what one person waits for: the start, a payout, and one request after another.
+func (s *side) idle(ctx context.Context) (_ []figure, err error) {
+	service := &bench.Service{Home: s.home(), Token: s.token}
+	defer func() { err = errors.Join(err, service.Stop()) }()
+	began := time.Now()
+	c, err := s.start(ctx, service)
+	if err != nil {
+		return nil, err
+	}
+	started := time.Since(began)
+	var waits []float64
+	for i := range idlePayouts {
+		time.Sleep(idlePause)
+		began := time.Now()
+		if err := payAndList(ctx, c.Merchant(bench.MerchantName(0)), fmt.Sprint("idle-", i)); err != nil {
+			return nil, err
+		}
+		waits = append(waits, milliseconds(time.Since(began)))
+	}
+	lone, err := service.Run(ctx, bench.Load{For: s.load / 3, Merchants: 1, Callers: 1})
+	return []figure{
+		{"serve_start", milliseconds(started), "ms"},
+		{"payout_to_listed", median(waits), "ms"},
+		{"lone_caller", lone.PerSecond(), "payouts/s"},
+	}, err
+}
+
+// payAndList requests a payout and returns when the list of payouts shows it as paid.
+func payAndList(ctx context.Context, m client.Merchant, order string) error {
+	ctx, cancel := context.WithTimeout(ctx, idleTimeout)
+	defer cancel()
+	placed := time.Now().Add(-time.Hour)
+	_, err := m.RequestPayout(ctx, types.PayoutRequest{
+		Money: types.Money{Amount: "1.00", Currency: "CNY"}, Reason: "shipping", OrderNo: order,
+		Order: &types.OrderFacts{State: "completed", Customer: "buyer-" + order, Total: types.Money{Amount: "99.00", Currency: "CNY"}, PlacedAt: &placed},
+	}, client.As("agent/"+bench.AgentName(0)))
+	for err == nil {
+		var page types.Payouts
+		page, err = m.PayoutsPage(ctx, client.PayoutFilter{OrderNo: order, Statuses: []string{"PAID"}}, client.Page{})
+		if len(page.Payouts) > 0 {
+			break
+		}
+		time.Sleep(idleLook)
+	}
+	return err
+}
+
+// orderImport imports plain rows, each of a new customer.
+func (s *side) orderImport(ctx context.Context) ([]figure, error) {
+	name := filepath.Join(s.dir, "orders.csv")
+	file, err := os.Create(name)
+	if err != nil {
+		return nil, err
+	}
+	w, placed := bufio.NewWriter(file), time.Now().UTC().Add(-time.Hour).Format(time.RFC3339)
+	fmt.Fprintln(w, "order_no,customer,total,currency,state,placed_at")
+	for i := range s.orders {
+		fmt.Fprintf(w, "o%d,buyer%d@example.com,80.00,CNY,completed,%s\n", i, i, placed)
+	}
+	if err := errors.Join(w.Flush(), file.Close()); err != nil {
+		return nil, err
+	}
+	done, err := s.command(ctx, s.home(), "orders", "import", name, "--merchant", bench.MerchantName(0))
+	if err != nil {
+		return nil, err
+	}
+	return []figure{{"order_import", float64(s.orders) / done.seconds, "rows/s"}, {"order_import_peak_memory", peakMiB(done.process), "MiB"}}, nil
+}
+
+// backfill runs each plan into an empty ledger.
+func (s *side) backfill(ctx context.Context) (figures []figure, err error) {
+	plans, err := filepath.Glob(filepath.Join(s.plans, "*.yaml"))
+	if err != nil || len(plans) == 0 {
+		return nil, fmt.Errorf("no backfill plans in %s: run from the repository's root, or set -plans", s.plans)
+	}
+	for _, plan := range plans {
+		if err := os.RemoveAll(s.home()); err != nil {
+			return nil, err
+		}
+		done, err := s.command(ctx, s.home(), "backfill", plan)
+		if err != nil {
+			return nil, err
+		}
+		figures = append(figures, figure{"backfill_" + strings.TrimSuffix(filepath.Base(plan), ".yaml"), done.seconds, "s"})
+	}
+	return figures, nil
+}
+
+func milliseconds(d time.Duration) float64 { return d.Seconds() * 1000 }

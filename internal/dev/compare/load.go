@@ -1,0 +1,133 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"runtime"
+	"sync/atomic"
+	"syscall"
+	"time"
+
+	"github.com/nats-io/nats.go"
+	"github.com/nats-io/nats.go/jetstream"
+
+	"github.com/amends-ledger/amends/bus"
+	"github.com/amends-ledger/amends/internal/app/bench"
+	"github.com/amends-ledger/amends/internal/port"
+)
+
+// load is as many payout requests as the service answers.
+type load struct {
+	merchants int
+	consumer  bool // reads the event feed meanwhile
+	env       []string
+}
+
+// loaded is the result of a load.
+type loaded struct {
+	bench.Served
+	payouts int64   // including those of the warm-up
+	peak    float64 // MiB
+}
+
+func (r loaded) throughput(name string) figure { return figure{name, r.PerSecond(), "payouts/s"} }
+
+func (r loaded) figures(name string) []figure {
+	return []figure{r.throughput(name), {name + "_cpu", r.CPUPerAck().Seconds() * 1e6, "µs"}, {name + "_view_lag", milliseconds(r.Lag), "ms"}}
+}
+
+// warmUp is long enough to load every merchant's state.
+const warmUp = 400 * time.Millisecond
+
+// underLoad starts the service, measures a load and stops it.
+func (s *side) underLoad(ctx context.Context, l load) (r loaded, err error) {
+	feed, err := port.Hold()
+	if err != nil {
+		return r, err
+	}
+	defer feed.Close()
+	service := &bench.Service{Home: s.home(), Token: s.token, Env: append(l.env, "AMENDS_NATS_LISTEN="+feed.Address())}
+	defer func() {
+		if err = errors.Join(err, service.Stop()); err == nil {
+			r.peak = peakMiB(service.Process())
+		}
+	}()
+	if err := service.Start(ctx, s.binary); err != nil {
+		return r, err
+	}
+	requests := bench.Load{For: min(warmUp, s.load), Merchants: l.merchants}
+	if l.consumer {
+		conn, err := nats.Connect("nats://"+feed.Address(), nats.Token(s.token), nats.Timeout(idleTimeout), nats.NoReconnect())
+		if err != nil {
+			return r, err
+		}
+		defer conn.Close()
+		if requests.Consumed, err = consume(ctx, conn); err != nil {
+			return r, fmt.Errorf("consume the event feed: %w", err)
+		}
+	}
+	warm, err := service.Run(ctx, requests)
+	if err != nil {
+		return r, err
+	}
+	requests.For = s.load
+	r.Served, err = service.Run(ctx, requests)
+	r.payouts = warm.Acks + r.Acks
+	return r, err
+}
+
+// consume reads and acknowledges every event with a durable consumer, as docs/events.md advises.
+// consumed is the sequence of the last message. That is its event's position, because the ledger
+// is new and its positions count events.
+func consume(ctx context.Context, conn *nats.Conn) (consumed func() (int64, error), err error) {
+	js, err := jetstream.New(conn, jetstream.WithDefaultTimeout(idleTimeout))
+	if err != nil {
+		return nil, err
+	}
+	c, err := js.CreateConsumer(ctx, bus.Stream, jetstream.ConsumerConfig{Durable: "compare", AckPolicy: jetstream.AckExplicitPolicy})
+	if err != nil {
+		return nil, err
+	}
+	var last atomic.Int64
+	_, err = c.Consume(func(m jetstream.Msg) { // until the connection is closed
+		if about, err := m.Metadata(); err == nil && m.Ack() == nil {
+			last.Store(max(last.Load(), int64(about.Sequence.Stream)))
+		}
+	})
+	return func() (int64, error) { return last.Load(), conn.LastError() }, err
+}
+
+// diskBytes is the size of all files in a directory, without the zeros that the log writes ahead
+// of its end.
+func diskBytes(dir string) (total int64, err error) {
+	err = filepath.WalkDir(dir, func(name string, d fs.DirEntry, err error) error {
+		if err != nil || !d.Type().IsRegular() {
+			return err
+		}
+		if filepath.Dir(name) == filepath.Join(dir, "log") {
+			content, err := os.ReadFile(name)
+			total += int64(len(bytes.TrimRight(content, "\x00")))
+			return err
+		}
+		info, err := d.Info()
+		if err == nil {
+			total += info.Size()
+		}
+		return err
+	})
+	return total, err
+}
+
+// peakMiB is the peak resident memory of a process that has ended.
+func peakMiB(p *os.ProcessState) float64 {
+	peak := float64(p.SysUsage().(*syscall.Rusage).Maxrss)
+	if runtime.GOOS == "darwin" { // bytes; other systems count KiB
+		peak /= 1 << 10
+	}
+	return peak / (1 << 10)
+}

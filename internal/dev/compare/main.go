@@ -1,0 +1,122 @@
+// Command compare benchmarks two binaries of amends, a release and the working tree, and prints
+// medians, ratios and noise: `make bench-compare`. The binaries run alternately under one driver,
+// so a slow minute of the machine affects both. Each run has a ledger of its own, which that
+// binary created.
+package main
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"io"
+	"os"
+	"os/signal"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+)
+
+type options struct {
+	release, tree string
+	dir           string
+	rounds        int
+	only          string
+	sizes
+}
+
+// sizes say how much one run measures.
+type sizes struct {
+	load      time.Duration // of requests to the service
+	merchants int
+	orders    int
+	plans     string // directory
+}
+
+func main() {
+	var o options
+	flag.StringVar(&o.release, "release", "8e65822", "`commit` to build, or a binary")
+	flag.StringVar(&o.tree, "tree", "", "`binary` to compare with it (default: build the working tree)")
+	flag.StringVar(&o.dir, "dir", "", "`directory` on the disk to measure (default: the temporary directory)")
+	flag.IntVar(&o.rounds, "rounds", 5, "how often each binary runs each benchmark")
+	flag.StringVar(&o.only, "only", "", "comma-separated `benchmarks` to run, of "+names(benchmarks))
+	flag.DurationVar(&o.load, "load", 3*time.Second, "duration of each load on the service")
+	flag.IntVar(&o.merchants, "merchants", 1_000, "merchants of service_many")
+	flag.IntVar(&o.orders, "orders", 40_000, "rows of the order import")
+	flag.StringVar(&o.plans, "plans", "testdata/plans", "`directory` of the backfill plans")
+	flag.Parse()
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
+	defer stop()
+	if err := run(ctx, o, os.Stdout, os.Stderr); err != nil {
+		fmt.Fprintln(os.Stderr, "compare:", err)
+		os.Exit(1)
+	}
+}
+
+func run(ctx context.Context, o options, out, progress io.Writer) (err error) {
+	chosen, err := choose(o.only)
+	if err != nil {
+		return err
+	}
+	if o.rounds < 1 || o.merchants < 1 || o.orders < 1 || o.load <= 0 {
+		return errors.New("-rounds, -merchants, -orders and -load must be positive")
+	}
+	dir, err := os.MkdirTemp(o.dir, "amends-compare-")
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
+	if dir, err = filepath.Abs(dir); err != nil {
+		return err
+	}
+	var sides [2]*side
+	for i, source := range []string{o.release, o.tree} {
+		s := &side{name: []string{"release", "tree"}[i], sizes: o.sizes}
+		s.dir = filepath.Join(dir, s.name)
+		fmt.Fprintln(progress, "preparing the", s.name)
+		if err := s.prepare(ctx, source); err != nil {
+			return fmt.Errorf("prepare the %s: %w", s.name, err)
+		}
+		sides[i] = s
+	}
+	var results table
+	defer results.print(out) // also the rounds before a failure or an interrupt
+	for round := range o.rounds {
+		for _, b := range chosen {
+			began := time.Now()
+			var figures [2][]figure
+			for _, i := range []int{round % 2, 1 - round%2} { // neither always inherits the other's dirty pages
+				if figures[i], err = sides[i].measure(ctx, b); err != nil {
+					return fmt.Errorf("%s of the %s: %w", b.name, sides[i].name, err)
+				}
+			}
+			results.add(figures[release], figures[tree])
+			fmt.Fprintf(progress, "round %d of %d: %s took %.1f s\n", round+1, o.rounds, b.name, time.Since(began).Seconds())
+		}
+	}
+	return nil
+}
+
+// choose returns the benchmarks of a comma-separated list, or all for an empty one.
+func choose(only string) (chosen []benchmark, err error) {
+	if only == "" {
+		return benchmarks, nil
+	}
+	for name := range strings.SplitSeq(only, ",") {
+		i := slices.IndexFunc(benchmarks, func(b benchmark) bool { return b.name == name })
+		if i < 0 {
+			return nil, fmt.Errorf("unknown benchmark %q: choose from %s", name, names(benchmarks))
+		}
+		chosen = append(chosen, benchmarks[i])
+	}
+	return chosen, nil
+}
+
+func names(of []benchmark) string {
+	var all []string
+	for _, b := range of {
+		all = append(all, b.name)
+	}
+	return strings.Join(all, ", ")
+}
