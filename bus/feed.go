@@ -64,6 +64,11 @@ type Options struct {
 	Log   *slog.Logger // default: none
 	// Moves translates a cursor that an earlier release stored before the log was moved. Optional.
 	Moves *moves.Table
+	// Demand, if set, delays publishing until it is closed; until then the feed only creates and
+	// checks the stream. Such a feed skips events that are beyond Keep or Bytes when it gets to them.
+	Demand <-chan struct{}
+	// CaughtUp, if set, is called once, when the stream has first caught up with the log.
+	CaughtUp func()
 }
 
 // Feed publishes the events of a log. One runs for a stream at a time; a second one
@@ -77,6 +82,10 @@ type Feed struct {
 	halt   error     // the last fault that waiting does not fix, until the feed works again
 	stream time.Time // when the stream that the place is in was made
 	seq    uint64    // in it, of the last message that it has taken
+
+	backlogRead bool                // the subscription has reached the end of the log,
+	backlogEnd  eventstore.Position // which was here
+	caughtUp    func()              // nil once it was called
 }
 
 // New is a feed that is ready to Run.
@@ -84,7 +93,7 @@ func New(o Options) *Feed {
 	if o.Log == nil {
 		o.Log = slog.New(slog.DiscardHandler)
 	}
-	return &Feed{o: o}
+	return &Feed{o: o, caughtUp: o.CaughtUp}
 }
 
 // Stats tells how far the feed is: Position is the last event that the stream has, and
@@ -190,30 +199,10 @@ func (f *Feed) follow(ctx context.Context, stop context.CancelCauseFunc, conn *n
 	if err != nil {
 		return err
 	}
-	info, err := f.ensureStream(ctx, conn, js)
+	after, restores, err := f.resume(ctx, conn, js)
 	if err != nil {
 		return err
 	}
-	restores, err := epochs.Locate(ctx, f.o.Store)
-	if err != nil {
-		return err
-	}
-	after, err := f.place(ctx, conn, info, restores)
-	if err != nil {
-		return err
-	}
-	tail, err := f.o.Store.Tail(ctx)
-	if err != nil {
-		return err
-	}
-	f.mu.Lock()
-	if after == tail { // otherwise the first acknowledgement shows that the feed works
-		f.halt = nil
-	}
-	f.stats, f.stream, f.seq, f.fault = follow.Stats{Position: after}, info.Created, info.State.LastSeq, nil
-	f.mu.Unlock()
-	f.save() // from now on, place can count from here
-
 	waiting, sent := newGathering(), make(chan sending, asked)
 	subscribed, ended := context.WithCancel(ctx)
 	defer ended()
@@ -225,10 +214,14 @@ func (f *Feed) follow(ctx context.Context, stop context.CancelCauseFunc, conn *n
 	})
 	working.Go(func() { stop(f.acknowledge(ctx, sent)) })
 	err = f.o.Store.Subscribe(ctx, after, eventstore.Filter{}, func(ctx context.Context, n eventstore.Notice) error {
-		if n.Kind != eventstore.EventNotice {
-			return nil
+		switch n.Kind {
+		case eventstore.EventNotice:
+			after = n.Event.Position
+			return waiting.add(ctx, &n.Event)
+		case eventstore.CaughtUpNotice:
+			f.endBacklog(after)
 		}
-		return waiting.add(ctx, &n.Event)
+		return nil
 	})
 	ended()
 	working.Wait()
@@ -336,6 +329,7 @@ func (f *Feed) acknowledge(ctx context.Context, sent <-chan sending) error {
 		}
 		f.mu.Lock()
 		f.stats.Position, f.stats.Active, f.seq, f.halt = s.position, len(sent), s.seq, nil
+		f.reached()
 		f.mu.Unlock()
 		if time.Since(saved) > saveEvery {
 			f.save()

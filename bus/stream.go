@@ -12,6 +12,7 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/internal/epochs"
 	"github.com/amends-ledger/amends/internal/moves"
 )
@@ -26,6 +27,54 @@ const shortestDuplicates = 100 * time.Millisecond
 const codeNoStorage = 10047
 
 var errNoAck = errors.New("stream " + Stream + " has no_ack set, so publishes cannot be confirmed; unset no_ack or delete the stream")
+
+// resume returns the position after which to publish, once there is demand.
+func (f *Feed) resume(ctx context.Context, conn *nats.Conn, js jetstream.JetStream) (eventstore.Position, epochs.List, error) {
+	if f.Idle() { // a consumer must find the stream, and an operator must learn of one that does not fit
+		if _, _, err := f.attach(ctx, conn, js); err != nil {
+			return 0, nil, err
+		}
+		select {
+		case <-f.o.Demand:
+			f.o.Log.Info("event feed: a consumer has connected; publishing from the log")
+		case <-ctx.Done():
+			return 0, nil, ctx.Err()
+		}
+	}
+	after, restores, err := f.attach(ctx, conn, js)
+	if err == nil && f.o.Demand != nil {
+		after, err = f.skipExpired(ctx, js, after)
+	}
+	return after, restores, err
+}
+
+// attach finds the stream and the position of its last event.
+func (f *Feed) attach(ctx context.Context, conn *nats.Conn, js jetstream.JetStream) (eventstore.Position, epochs.List, error) {
+	info, err := f.ensureStream(ctx, conn, js)
+	if err != nil {
+		return 0, nil, err
+	}
+	restores, err := epochs.Locate(ctx, f.o.Store)
+	if err != nil {
+		return 0, nil, err
+	}
+	after, err := f.place(ctx, conn, info, restores)
+	if err != nil {
+		return 0, nil, err
+	}
+	tail, err := f.o.Store.Tail(ctx)
+	if err != nil {
+		return 0, nil, err
+	}
+	f.mu.Lock()
+	if after == tail || f.Idle() { // otherwise the first acknowledgement shows that the feed works
+		f.halt = nil
+	}
+	f.stats, f.stream, f.seq, f.fault = follow.Stats{Position: after}, info.Created, info.State.LastSeq, nil
+	f.mu.Unlock()
+	f.save() // from now on, place can count from here
+	return after, restores, nil
+}
 
 // ensureStream makes the stream, or finds it. Limits that the settings changed are
 // changed in it; everything else is left as its operator has it.

@@ -54,7 +54,9 @@ type Options struct {
 	// Revoked reports whether the token of an open connection was revoked, which closes the
 	// connection. nil: a connection lasts until its token expires.
 	Revoked func(ctx context.Context, token string) bool
-	Log     *slog.Logger
+	// OnDemand says that Stream is filled only after Server.Demand, and complete at Server.Release.
+	OnDemand bool
+	Log      *slog.Logger
 }
 
 // Work is what workers need: a stream whose messages they take, the beginning of the subjects
@@ -68,6 +70,7 @@ type Server struct {
 	dir    string
 	said   *logger
 	again  sync.Mutex // held while JetStream begins again
+	demand *demand    // nil without Options.OnDemand
 }
 
 // Start starts a server. If the address is in use, the error wraps syscall.EADDRINUSE.
@@ -100,16 +103,26 @@ func Start(o Options) (*Server, error) {
 			return nil, err
 		}
 	}
-	if err := s.start(c); err != nil {
+	if err := s.start(c, o); err != nil {
 		return nil, err
+	}
+	if s.demand != nil {
+		if err := s.demand.listen(s); err != nil {
+			return nil, errors.Join(fmt.Errorf("start NATS: relay requests of consumers: %w", err), s.Close())
+		}
 	}
 	return s, nil
 }
 
 // start runs the server and waits until it accepts connections.
-func (s *Server) start(c *server.Options) (err error) {
+func (s *Server) start(c *server.Options, o Options) (err error) {
 	if s.server, err = server.NewServer(c); err != nil {
 		return fmt.Errorf("start NATS: %w", err)
+	}
+	if o.OnDemand {
+		if s.demand, err = divert(s.server.GlobalAccount(), o.Stream); err != nil {
+			return err
+		}
 	}
 	s.server.SetLoggerV2(s.said, false, false, false)
 	s.server.Start()
@@ -159,7 +172,7 @@ func (s *Server) writeAgain() error {
 
 // Connect is Dial with options of the connection's own.
 func (s *Server) Connect(options ...nats.Option) (*nats.Conn, error) {
-	return nats.Connect("", append(options, nats.InProcessServer(s.server), nats.Token(s.secret), nats.Name("amends"), nats.NoReconnect())...)
+	return nats.Connect("", append(options, nats.InProcessServer(s.server), nats.Token(s.secret), nats.Name(ownName), nats.NoReconnect())...)
 }
 
 // URL is where consumers connect; "" where nobody can.
@@ -216,6 +229,7 @@ func (d *door) Check(c server.ClientAuthentication) bool {
 	if until.IsZero() {
 		return false
 	}
+	d.of.demand.admit(may, given.Name)
 	c.RegisterUser(&server.User{Username: "consumer", Permissions: may, ConnectionDeadline: until})
 	if d.Revoked != nil {
 		go d.watch(c.GetID(), token)

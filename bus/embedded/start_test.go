@@ -18,7 +18,7 @@ func TestPortTakenDuringStart(t *testing.T) {
 	}
 	defer other.Close()
 	s := &Server{said: &logger{}}
-	err = s.start(&server.Options{Host: "127.0.0.1", Port: other.Addr().(*net.TCPAddr).Port, NoSigs: true})
+	err = s.start(&server.Options{Host: "127.0.0.1", Port: other.Addr().(*net.TCPAddr).Port, NoSigs: true}, Options{})
 	if !errors.Is(err, syscall.EADDRINUSE) {
 		t.Errorf("start returned %v, want EADDRINUSE", err)
 	}

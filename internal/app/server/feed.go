@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"math"
 	"net"
 	"path/filepath"
 	"syscall"
@@ -44,6 +45,7 @@ func (o *Options) feed(s *Service, door *api.Server) {
 		}
 		s.AtEnd("NATS", server.Close)
 		s.Events, feed.Dial = server.URL(), server.Dial
+		feed.Demand, feed.CaughtUp = server.Demand(), server.Release
 		o.share(s, server.Connect)
 	default:
 		cluster := o.cluster()
@@ -56,7 +58,12 @@ func (o *Options) feed(s *Service, door *api.Server) {
 	}
 	f := bus.New(feed)
 	s.feedStopped = f.Stopped
-	s.Follow("feed", f.Run, f.Stats)
+	s.Follow("feed", f.Run, func() follow.Stats {
+		if f.Idle() { // nobody waits for the events, so it must not count as lag
+			return follow.Stats{Position: math.MaxUint64}
+		}
+		return f.Stats()
+	})
 }
 
 // feedReady is the readiness check of a feed that has stopped; otherwise there is none.
@@ -99,6 +106,7 @@ func (o *Options) embedNATS(s *Service, door *api.Server) (*embedded.Server, err
 	e := embedded.Options{
 		Dir: filepath.Join(string(s.Home), "nats"), Listen: o.Config.Text("nats.listen"), Reader: door.MayFollow, Stream: bus.Stream, Log: slog.Default(),
 		Worker: door.MayPay, Work: embedded.Work{Stream: workers.Jobs, Ask: workers.CallsPrefix, Inbox: workers.Inbox},
+		OnDemand: true,
 		Revoked: func(ctx context.Context, token string) bool {
 			_, err := door.MayFollow(ctx, token)
 			return identity.KindOf(err) == identity.Revoked

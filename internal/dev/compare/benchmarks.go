@@ -137,17 +137,18 @@ func payAndList(ctx context.Context, m client.Merchant, order string) error {
 	return err
 }
 
-// orderImport imports plain rows, each of a new customer.
+// orderImport imports plain rows, nine in ten of a new customer.
 func (s *side) orderImport(ctx context.Context) ([]figure, error) {
 	name := filepath.Join(s.dir, "orders.csv")
 	file, err := os.Create(name)
 	if err != nil {
 		return nil, err
 	}
-	w, placed := bufio.NewWriter(file), time.Now().UTC().Add(-time.Hour).Format(time.RFC3339)
+	w, placed := bufio.NewWriter(file), time.Now().UTC().Add(-time.Hour)
 	fmt.Fprintln(w, "order_no,customer,total,currency,state,placed_at")
 	for i := range s.orders {
-		fmt.Fprintf(w, "o%d,buyer%d@example.com,80.00,CNY,completed,%s\n", i, i, placed)
+		fmt.Fprintf(w, "2026%010d,buyer%d@example.com,%d.%02d,CNY,paid,%s\n", i, i-i/10, 10+i*7%990, i%100,
+			placed.Add(time.Duration(i-s.orders)*13*time.Second).Format(time.DateTime))
 	}
 	if err := errors.Join(w.Flush(), file.Close()); err != nil {
 		return nil, err

@@ -43,7 +43,7 @@ func main() {
 	flag.StringVar(&o.only, "only", "", "comma-separated `benchmarks` to run, of "+names(benchmarks))
 	flag.DurationVar(&o.load, "load", 3*time.Second, "duration of each load on the service")
 	flag.IntVar(&o.merchants, "merchants", 1_000, "merchants of service_many")
-	flag.IntVar(&o.orders, "orders", 40_000, "rows of the order import")
+	flag.IntVar(&o.orders, "orders", 60_000, "rows of the order import")
 	flag.StringVar(&o.plans, "plans", "testdata/plans", "`directory` of the backfill plans")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
