@@ -24,6 +24,7 @@ import (
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/export"
+	"github.com/amends-ledger/amends/internal/attachment"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/moves"
 	"github.com/amends-ledger/amends/ledger"
@@ -99,6 +100,8 @@ type Options struct {
 	StatementFiles string
 	// SyncFiles exchanges those files with the other servers of the ledger. Optional: there are none.
 	SyncFiles func(context.Context) error
+	// Attachments stores the files of payouts and disputes. Optional: none can be attached.
+	Attachments *attachment.Store
 	// Chart is the path of the chart of accounts for journals. If it is empty or the file does not
 	// exist, they use the default chart.
 	Chart string

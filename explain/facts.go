@@ -41,6 +41,10 @@ func FactsOf(e domain.Event, actor domain.Actor) Facts {
 		f.Rail, f.Why = e.Rail, e.Why
 	case domain.PayeeAsked:
 		f.Rail, f.Link = e.Rail, e.Link
+	case domain.FileAttached:
+		f.Kind, f.Dispute, f.Reference = e.Kind, e.Dispute, e.SHA256
+	case domain.ReceiptUnavailable:
+		f.Kind, f.Outcome, f.Code = e.Kind, e.Reason, e.Code
 	case domain.PayoutReturned:
 		f.Money, f.Rail, f.RailID, f.Code, f.Why, f.Evidence = e.Money, e.Rail, e.RailID, e.Code, e.Why, e.Evidence
 		f.Day = e.BankDate

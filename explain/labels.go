@@ -32,6 +32,8 @@ const (
 	PayeeMode      Kind = "payee_mode"      // domain.PayeeModes
 	PayeeOrigin    Kind = "payee_origin"    // domain.PayeeOrigin
 	LineOutcome    Kind = "line"            // what a line of a statement says
+	AttachmentKind Kind = "attachment"      // upload, receipt, statement_line
+	NoReceipt      Kind = "no_receipt"      // why a payout has no receipt or statement line
 )
 
 // Label is what people call a code. A code without a label, such as a reason that

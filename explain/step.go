@@ -56,7 +56,7 @@ type Facts struct {
 	Resolved   int    // outcomes that it told
 	Breaks     int    // that it opened
 	Break      string
-	Kind       string // of the break
+	Kind       string // of the break or the attachment
 	Theirs     domain.Money
 	Resolution string // of the break
 	Revision   int64
@@ -93,6 +93,8 @@ func (f Facts) variant() string {
 		return f.Type + ".shared"
 	case (f.Type == "DisputeResolved" || f.Type == "OrderUploadsSet") && f.Outcome != "":
 		return f.Type + "." + f.Outcome
+	case (f.Type == "FileAttached" || f.Type == "ReceiptUnavailable") && f.Kind != "":
+		return f.Type + "." + f.Kind
 	case f.Type == "SMSExemptionSet" && f.Money.Minor == 0:
 		return f.Type + ".off"
 	case f.Type == "PermissionsGranted" && len(f.Permissions) == 0:
@@ -206,6 +208,8 @@ func (t speaker) statementFact(f Facts, place string) string {
 		return money(f.Theirs)
 	case "outcome":
 		return t.label(LineOutcome, f.Outcome)
+	case "noreceipt":
+		return t.label(NoReceipt, f.Outcome)
 	case "resolution":
 		return t.label(Resolution, f.Resolution)
 	case "revision":

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/amends-ledger/amends/domain"
 )
@@ -47,5 +48,12 @@ func (s *Story) PlayClaim() error {
 		s.do(p, customer, claim(2, "open")),
 		s.do(p, processor, domain.SubmitPayout{Payout: no, Rail: "bank"}),
 		s.do(p, processor, domain.RecordPaid{Payout: no, Transfer: 2, RailID: "r-" + no}),
+		s.do(p, owner, domain.AttachFile{FileAttached: domain.FileAttached{
+			Payout: no, Kind: domain.AttachmentUpload, SHA256: strings.Repeat("a", 64), Bytes: 1, MediaType: "image/png",
+		}}),
+		s.do(p, owner, domain.RequestReceipt{Payout: no}),
+		s.do(p, processor, domain.RecordNoReceipt{ReceiptUnavailable: domain.ReceiptUnavailable{
+			Payout: no, Kind: domain.AttachmentReceipt, Reason: domain.NoReceiptRailHasNone,
+		}}),
 	)
 }

@@ -88,6 +88,12 @@ func payoutOf(body domain.Event) string {
 		return b.Payout
 	case domain.PayoutAuthorized:
 		return b.Payout
+	case domain.FileAttached:
+		return b.Payout
+	case domain.ReceiptRequested:
+		return b.Payout
+	case domain.ReceiptUnavailable:
+		return b.Payout
 	case domain.PayoutHeldBack:
 		return b.Payout
 	case domain.PayoutSubmitted:
@@ -155,9 +161,9 @@ func (w *writer) apply(e *projections.Event) error {
 		if no == "" { // a withdrawal
 			return nil
 		}
-	case domain.CommandRefused:
-		// A refused command may name no payout, a missing one, or another
-		// merchant's, whose history it is no part of.
+	case domain.CommandRefused, domain.FileAttached, domain.ReceiptRequested, domain.ReceiptUnavailable:
+		// These only add to the history. They may name no payout, a missing one, or another
+		// merchant's, whose history they are no part of.
 		if no == "" || e.Merchant == "" {
 			return nil
 		}

@@ -25,6 +25,7 @@ func View() *projections.View {
 			"PayoutSubmitted", "PayoutPaid", "PayoutFailed", "PayoutOutcomeUnknown", "PayoutCancelled", "PayoutReturned",
 			"DisputeOpened", "DisputeResolved", "WalletDebited", "PayeeAsked", "ReturnAwaited", "ReturnNoted",
 			"ClaimOpened", "PayoutClaimed", "ClaimAccepted", "TransferRejected", "ClaimLinkIssued", "ClaimLinkRevoked", "ClaimLinkShown",
+			"FileAttached", "ReceiptRequested", "ReceiptUnavailable",
 		}),
 		Tables: []*projections.Schema{payouts, history, merchants},
 		New:    func() projections.Writer { return newWriter() },

@@ -48,7 +48,7 @@ func (s *simple) Add(e projections.Event) {
 		if no == "" {
 			return
 		}
-	case domain.CommandRefused:
+	case domain.CommandRefused, domain.FileAttached, domain.ReceiptRequested, domain.ReceiptUnavailable:
 		if known := s.events[no]; len(known) == 0 || known[0].Merchant != e.Merchant || e.Merchant == "" {
 			return
 		}

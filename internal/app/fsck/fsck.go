@@ -147,7 +147,7 @@ func (f *inspection) verify(ctx context.Context, p node.Part) (err error) {
 	if lost || err != nil {
 		err = node.LostError(p.Check, p.ErrLost, err)
 	} else if !absent(path) {
-		summary, err = p.Verify(ctx, node.Verification{Path: path, Files: f.files, Temp: f.temp, Tree: f.tree})
+		summary, err = p.Verify(ctx, node.Verification{Path: path, Files: f.files, Temp: f.temp, Tree: f.tree, Store: f.store})
 	}
 	switch obstacle := keptFrom(ctx, err); {
 	case obstacle != nil:

@@ -33,6 +33,8 @@ var (
 	ordersDatabase   = &sqlitePart{}
 	webhooksDatabase = &sqlitePart{adjust: (*backupWork).rewind}
 	bookDatabase     = &sqlitePart{adjust: (*backupWork).trim, tables: rowlog.Options{Growing: []string{"payments"}}}
+
+	attachmentsDatabase = &sqlitePart{personal: true}
 )
 
 // sqliteSnapshot copies a database that is in use.

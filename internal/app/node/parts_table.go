@@ -52,6 +52,13 @@ func (h Home) Parts() []Part {
 			shared: true, migrate: (*migration).orders,
 		},
 		{
+			Name: rel.AttachmentsFile(), Class: SourceOfTruth, About: "files attached to payouts and disputes, **unencrypted**", Private: true,
+			sqlite: attachmentsDatabase, Lost: h.lostAttachments, ErrLost: errAttachmentsLost,
+			Check: "attachments", Verify: verifyAttachments, Repair: repairAttachments,
+			Reset:  Reset{rel.AttachmentsFile(), "attachments whose files are missing are shown as erased", h.resetAttachments},
+			shared: true, migrate: (*migration).attachments,
+		},
+		{
 			Name: rel.Webhooks(), Class: SourceOfTruth, About: "webhook endpoints; their secrets are encrypted with `identity.json`",
 			sqlite: webhooksDatabase, Lost: h.lostWebhooks, ErrLost: ErrWebhooksLost, Check: "webhooks", Verify: verifyWebhooks,
 			Repair: "restore webhooks.db from a backup; or move it away, run amends anew webhooks.db and have merchants register their endpoints again",

@@ -48,6 +48,8 @@ type Place struct {
 	Me         members.Member
 	// JoinFiles fetches the files that a cluster's nodes share, before any is read.
 	JoinFiles func(*Node, Secrets) error
+	// Attachments is the database of attached files, unless nodes share one; "" for none.
+	Attachments string
 	// ClaimURL is the public base URL of claim links; "" disables claims.
 	ClaimURL string
 	// Notices is the directory of notification channels; "" for none.
@@ -161,7 +163,7 @@ func (h Home) Open(ctx context.Context, o Options) (*Node, error) {
 		JoinFiles: func(m *Node, s Secrets) error { return h.joinFiles(ctx, m, s, o.Idle) },
 		Notices:   h.Notices(),
 		Bank:      h.openBook,
-		Rails:     h.Connections(), LegacyRails: h.legacyRails(), Texting: h.Texting(),
+		Rails:     h.Connections(), LegacyRails: h.legacyRails(), Texting: h.Texting(), Attachments: h.AttachmentsFile(),
 		Views:  func() (*projections.DB, error) { return h.OpenViews(ctx, o.Views, projections.Options{Renew: true}) },
 		Runner: runner,
 		Cursor: h.cursor, History: h.history(),

@@ -20,6 +20,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/funds"
 	"github.com/amends-ledger/amends/internal/app/members"
+	"github.com/amends-ledger/amends/internal/attachment"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/pgsql"
 	"github.com/amends-ledger/amends/internal/storage/filesync"
@@ -62,6 +63,7 @@ type Node struct {
 	Members     *members.Group     // the nodes at work; nil: there can be no other
 	Checkpoints *audit.Checkpoints // nil: the log is in memory
 	Followers   []Follower         // the dispatchers at work
+	Attachments *attachment.Store  // nil: the ledger is in memory
 
 	smsSettings *connection.Connection // that texter was opened with
 	files       *filesync.Dir          // nil unless the node shares files with a cluster
@@ -128,6 +130,9 @@ func OpenAt(ctx context.Context, p Place) (_ *Node, err error) {
 		if err := p.JoinFiles(m, s); err != nil {
 			return nil, err
 		}
+	}
+	if err := m.openAttachments(p, s); err != nil {
+		return nil, err
 	}
 	if m.texter, m.smsSettings, err = texter(p.Texting); err != nil {
 		return nil, err

@@ -7,6 +7,7 @@ import (
 
 	"github.com/amends-ledger/amends/audit"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/vfs"
 	"github.com/amends-ledger/amends/ledger/snapshot"
 	"github.com/amends-ledger/amends/orders"
@@ -19,6 +20,7 @@ type Verification struct {
 	Files vfs.FS      // keeps writes in memory
 	Temp  string      // a directory for copies
 	Tree  *audit.Tree // hashed from the log
+	Store eventstore.Store
 }
 
 func (v Verification) countRows(ctx context.Context, inspect func(context.Context, string) (int, error)) (int, error) {

@@ -185,6 +185,7 @@ func partsOf(m *node.Node, h node.Home, wall clock.Clock) api.Options {
 		Exports: filepath.Join(string(h), "exports"), Jumped: m.Clock, Clock: wall, Checkpoints: signedBy(m), Agreements: agreement.New(os.DirFS(filepath.Join(string(h), "agreements"))),
 	}
 	o.StatementFiles, o.SyncFiles = h.StatementFiles(), m.SyncFiles
+	o.Attachments = m.Attachments
 	o.Readers = func(name string) follow.Keeper { return m.Cursor(h, name) }
 	o.Moves, o.Chart = h.Moves(m.Store), h.Path(node.ChartFile)
 	if m.Claims != nil {

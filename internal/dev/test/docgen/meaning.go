@@ -232,6 +232,11 @@ var who = []struct {
 		{"RevokeClaimLink", "owner agent platform", "An agent can revoke only the links of its own payouts."},
 		{"ReissueClaimLink", "owner agent platform", "An agent can reissue only the links of its own payouts."},
 	}},
+	{"Attachments", []asked{
+		{"AttachFile", "owner agent platform auditor", "An agent can attach only to its own payouts. Only the processor attaches receipts and statement lines."},
+		{"RequestReceipt", "owner platform auditor", ""},
+		{"RecordNoReceipt", "processor", ""},
+	}},
 	{"SMS", []asked{
 		{"ConfirmSMS", "owner agent", "An agent can confirm only its own payouts."},
 		{"CompareSMS", everybody, "Only the ledger issues it, with the actor of ConfirmSMS."},
