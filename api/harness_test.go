@@ -21,6 +21,7 @@ import (
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/eventstore/segment"
+	"github.com/amends-ledger/amends/internal/attachment"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/internal/dev/test/replica"
 	"github.com/amends-ledger/amends/internal/dev/test/roundrobin"
@@ -183,8 +184,9 @@ func openWorld(t testing.TB, several bool, change func(*Options)) *world {
 		Past:   ledger.NewPast(w.store, fs, "/past"),
 		Ledger: w.ledger, Store: w.store, Views: w.views, Runner: w.runner, Vault: w.vault, Orders: table, Tokens: testTokens{},
 		NextSend: sender.NextSend, SendVerdict: sender.SendVerdict,
-		ClaimURL: testClaimURL,
-		Version:  "test", Log: slog.New(slog.NewJSONHandler(w.log, &slog.HandlerOptions{Level: slog.LevelDebug})),
+		ClaimURL:    testClaimURL,
+		Attachments: attachment.Open(filepath.Join(t.TempDir(), "attachments.db")), FetchReceipt: func(context.Context, string, string) error { return nil },
+		Version: "test", Log: slog.New(slog.NewJSONHandler(w.log, &slog.HandlerOptions{Level: slog.LevelDebug})),
 	}
 	w.addUsers(&o)
 	w.options = o

@@ -15,7 +15,7 @@ import (
 // no wildcard within a segment, so that the verb is a segment of its own there.
 var verbs = []string{
 	"accept", "approve", "batch", "book", "cancel", "check", "close", "confirm", "disable", "enable", "erase", "rebuild", "reject", "renew", "replay", "resend", "resolve", "resume", "reveal",
-	"reissue-link", "revoke-link", "show-link",
+	"fetch-receipt", "reissue-link", "revoke-link", "show-link",
 	"settle", "step-up", "suspend", "switch", "test", "verify",
 }
 

@@ -23,6 +23,10 @@ var repeatCases = map[string]func(w *world) write{
 	"change-merchant": func(w *world) write {
 		return write{asPlatform, m1, node{"name": "One"}, w.then(asPlatform, "PATCH", m1, node{"name": "Two", "wallet_open": false})}
 	},
+	"attach-file": func(w *world) write {
+		path := attachmentsOf(w.newPayout("o1", "1.00"))
+		return write{asAgent, path, screenshot, w.then(asOwner, "POST", path, "%PDF-")}
+	},
 	"invite-merchant": func(*world) write { return write{asPlatform, m1 + "/invitation", nil, nil} },
 	"set-order-uploads": func(w *world) write {
 		return write{asPlatform, m1 + "/order-uploads", node{"allowed": true}, w.then(asPlatform, "PUT", m1+"/order-uploads", node{"allowed": false})}

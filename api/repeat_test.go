@@ -47,6 +47,7 @@ var notRepeatable = map[string]string{
 	"remove-webhook":            "webhooks are outside the log",
 	"replay-webhook":            "webhooks are outside the log",
 	"show-claim-link":           "a link is never stored, and a repeat withholds one that no longer works",
+	"fetch-receipt":             "it returns the present state of the receipt",
 	"cancel-at-rail":            "it acts on the rail's book, which knows a payment by its reference",
 	"settle-at-rail":            "it acts on the demo rail's book",
 	"order-rail-fault":          "it acts on the demo rail's book",

@@ -7,6 +7,7 @@ func (s *Server) routes() {
 	s.batchStands()
 	s.recordRoutes()
 	s.claimLinkRoutes()
+	s.attachmentRoutes()
 	s.merchantRoutes()
 	s.setupRoutes()
 	s.agreementRoutes()

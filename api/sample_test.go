@@ -46,7 +46,7 @@ func (r *route) at(merchant string) string {
 	for name, value := range map[string]string{
 		"payout": "P2V7K9M4X1QRT8WY6ZJ3N", "agent": "nobody", "order": "o-1", "policy": "standard", "rail": "sandbox", "export": "ex_none", "dispute": "d-1",
 		"finding": "f-1", "agreement": "1", "batch": "b-1", "break": "b-1", "pseudonym": "c_none", "webhook": "wh_none", "view": "records", "job": "job_none",
-		"chunk": "none", "role": "finance", "account": "nobody", "session": "s_none", "token": "t_none", "user": "nobody",
+		"chunk": "none", "attachment": "none", "role": "finance", "account": "nobody", "session": "s_none", "token": "t_none", "user": "nobody",
 	} {
 		path = strings.ReplaceAll(path, "{"+name+"}", value)
 	}

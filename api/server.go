@@ -102,6 +102,9 @@ type Options struct {
 	SyncFiles func(context.Context) error
 	// Attachments stores the files of payouts and disputes. Optional: none can be attached.
 	Attachments *attachment.Store
+	// FetchReceipt tries once to attach a payout's receipt and statement line, or records why there
+	// is none. Optional: none are fetched.
+	FetchReceipt func(ctx context.Context, merchant, payout string) error
 	// Chart is the path of the chart of accounts for journals. If it is empty or the file does not
 	// exist, they use the default chart.
 	Chart string

@@ -71,6 +71,7 @@ type call struct {
 	query     url.Values
 	body      []byte
 	media     string // of the body
+	fileName  string // of the body, percent-encoded
 	effect    effect
 
 	key         string
@@ -167,6 +168,7 @@ func (c *Client) request(ctx context.Context, call *call) (*http.Request, error)
 	}
 	for name, value := range map[string]string{
 		"Idempotency-Key": call.key, "Amends-Actor": call.as, "Accept-Language": c.o.Language, "User-Agent": c.o.UserAgent,
+		"Amends-File-Name": call.fileName,
 	} {
 		if value != "" {
 			r.Header.Set(name, value)

@@ -64,6 +64,7 @@ func TestOperations(t *testing.T) {
 	audits(ctx, t, market, boss)
 	operate(ctx, t, market, as(auditor))
 	evidence(ctx, t, boss, as(auditor))
+	attachments(ctx, t, boss)
 	hooks(ctx, t, boss, market.Merchant("m1"))
 	factor(ctx, t, boss, as, market.Merchant("m1"))
 	logins(ctx, t, as)

@@ -46,6 +46,12 @@ func reconciling(e Entry) Entry {
 // linkManagers can revoke and reissue claim links.
 var linkManagers = []domain.Role{domain.RolePlatform, domain.RoleOwner, domain.RoleAgent}
 
+// attachers can attach files, and receiptReaders can have the customer's name that a receipt shows.
+var (
+	attachers      = []domain.Role{domain.RoleOwner, domain.RoleAgent, domain.RolePlatform, domain.RoleAuditor}
+	receiptReaders = []domain.Role{domain.RoleOwner, domain.RolePlatform, domain.RoleAuditor}
+)
+
 // managing is an entry that changes who can log in at a merchant. A platform token for one merchant
 // cannot act for its owner, so it must not be able to invite itself as one.
 func managing(operation string, roles []domain.Role, factor bool) Entry {
@@ -203,6 +209,10 @@ var entries = []Entry{
 	plain("get-payout", Merchant, readers, view),
 	plain("get-batch", Merchant, readers, view),
 	plain("list-payout-events", Merchant, readers, view),
+	command("attach-file", Merchant, attachers, "AttachFile", not),
+	plain("list-attachments", Merchant, readers, view),
+	plain("get-attachment", Merchant, readers, view), // each file has its own readers: see attachment.MayRead
+	plain("fetch-receipt", Merchant, receiptReaders, noRight),
 	plain("list-tasks", Merchant, readers, view),
 	plain("list-queue", Whole, watchers, noRight),
 	plain("get-statistics", Merchant, readers, view),

@@ -15,10 +15,13 @@ import (
 	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/eventstore/segment"
 	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/receipts"
+	"github.com/amends-ledger/amends/internal/attachment"
 	"github.com/amends-ledger/amends/internal/callout"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/dev/test/replica"
 	"github.com/amends-ledger/amends/internal/pgsql"
+	"github.com/amends-ledger/amends/internal/storage/archive"
 	"github.com/amends-ledger/amends/internal/vfs"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/ledger/keyindex"
@@ -165,6 +168,14 @@ func OpenCluster(ctx context.Context, servers int, db *pgsql.Shared, change func
 	o.Simulated, o.Texted = func(context.Context) (bool, error) { return true, nil }, (&node.Node{Book: sms.Codebook{Store: log, Codes: codes}}).Texted
 	o.Upkeep.DemoRail = node.DemoRail{Bank: bank}
 	o.StatementFiles = filepath.Join(w.folder, "statements")
+	o.Attachments = attachment.Open(filepath.Join(w.folder, "attachments.db"))
+	o.FetchReceipt = (&receipts.Fetcher{ // on demand only
+		Ledger: book, Store: log, Views: views, Runner: runner, Files: o.Attachments, Rail: func(string) rails.Rail { return bank },
+		Payee: func(context.Context, *records.Record) (rails.Account, bool, error) {
+			return rails.Account{}, false, nil
+		},
+		Statements: func(context.Context) (archive.Dir, error) { return archive.Dir(o.StatementFiles), nil },
+	}).Fetch
 	if err := addUsers(ctx, fs, &o); err != nil {
 		return w, err
 	}

@@ -21,6 +21,11 @@ var extensions = map[string][]string{
 	"image/png": {".png"}, "image/jpeg": {".jpg", ".jpeg"}, "image/gif": {".gif"}, "image/webp": {".webp"}, PDF: {".pdf"}, JSON: {".json"},
 }
 
+// UploadTypes are the media types that people may attach.
+func UploadTypes() []string {
+	return []string{"image/png", "image/jpeg", "image/gif", "image/webp", PDF}
+}
+
 // Errors of CheckUpload.
 var (
 	ErrType = errors.New("the file is not a PNG, JPEG, GIF or WebP image or a PDF")
@@ -47,7 +52,7 @@ func CheckUpload(content []byte) (mediaType string, err error) {
 	if len(content) >= 12 && string(content[4:8]) == "ftyp" && slices.Contains(heifBrands, string(content[8:12])) {
 		return "", ErrHEIC
 	}
-	if mediaType = MediaTypeOf(content); mediaType == "" || mediaType == JSON {
+	if mediaType = MediaTypeOf(content); !slices.Contains(UploadTypes(), mediaType) {
 		return "", ErrType
 	}
 	return mediaType, nil

@@ -3,6 +3,7 @@ package attachment
 import (
 	"context"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
@@ -26,11 +27,12 @@ func MayRead(actor domain.Actor, e domain.FileAttached, attachedBy, requestedBy 
 	return false
 }
 
-// Attached is a FileAttached with its actor and time.
+// Attached is a FileAttached with its actor, time and position.
 type Attached struct {
 	domain.FileAttached
-	By domain.Actor
-	At time.Time
+	By       domain.Actor
+	At       time.Time
+	Position int64
 }
 
 // History is what the log says about the files of a payout or a refused request.
@@ -40,11 +42,12 @@ type History struct {
 	Files      []Attached // oldest first, without repetitions
 	Disputes   []string   // all that were opened
 	Paid       *domain.PayoutPaid
-	Evidence   []string                             // of its outcomes, where the rail did not report them itself
-	Requested  bool                                 // somebody asked for the receipt, other than by opening a dispute
-	LastAsked  int64                                // the revision of the last request or opened dispute
-	Unanswered map[string]bool                      // by kind: nothing was recorded since LastAsked
-	Missing    map[string]domain.ReceiptUnavailable // by kind: the last one
+	Statements map[string]string // that reported an outcome first, with that outcome
+	Requested  bool              // somebody asked for the receipt, other than by opening a dispute
+	LastAsked  int64             // the revision of the last request or opened dispute
+
+	Missing    map[string]domain.ReceiptUnavailable // the last one of each kind
+	unanswered map[string]bool                      // by kind: no reason was recorded since LastAsked
 }
 
 // historyTypes are the events that ReadHistory decodes.
@@ -56,7 +59,10 @@ func ReadHistory(ctx context.Context, views *projections.DB, store eventstore.St
 	if err != nil {
 		return nil, err
 	}
-	h := &History{Record: story.Record, AsOf: story.AsOf, Unanswered: map[string]bool{}, Missing: map[string]domain.ReceiptUnavailable{}}
+	h := &History{
+		Record: story.Record, AsOf: story.AsOf,
+		Statements: map[string]string{}, Missing: map[string]domain.ReceiptUnavailable{}, unanswered: map[string]bool{},
+	}
 	for _, step := range story.Steps {
 		if !slices.Contains(historyTypes, step.Type) {
 			continue
@@ -77,13 +83,13 @@ func ReadHistory(ctx context.Context, views *projections.DB, store eventstore.St
 
 func (h *History) add(event domain.Event, step *records.Step) {
 	ask := func() {
-		h.LastAsked, h.Unanswered[domain.AttachmentReceipt], h.Unanswered[domain.AttachmentStatementLine] = step.Revision, true, true
+		h.LastAsked, h.unanswered[domain.AttachmentReceipt], h.unanswered[domain.AttachmentStatementLine] = step.Revision, true, true
 	}
 	switch e := event.(type) {
 	case domain.FileAttached:
 		by := domain.ParseActor(step.Actor)
 		if !slices.ContainsFunc(h.Files, func(f Attached) bool { return f.FileAttached == e && f.By == by }) {
-			h.Files = append(h.Files, Attached{e, by, step.EffectiveAt.Time()})
+			h.Files = append(h.Files, Attached{e, by, step.EffectiveAt.Time(), step.Position})
 		}
 	case domain.ReceiptRequested:
 		h.Requested = true
@@ -92,14 +98,41 @@ func (h *History) add(event domain.Event, step *records.Step) {
 		h.Disputes = append(h.Disputes, e.Dispute)
 		ask()
 	case domain.ReceiptUnavailable:
-		h.Missing[e.Kind], h.Unanswered[e.Kind] = e, false
+		h.Missing[e.Kind], h.unanswered[e.Kind] = e, false
 	case domain.PayoutPaid:
-		h.Paid, h.Evidence = &e, append(h.Evidence, e.Evidence)
+		h.Paid = &e
+		h.addStatement(e.Evidence, domain.LinePaid)
 	case domain.PayoutFailed:
-		h.Evidence = append(h.Evidence, e.Evidence)
+		h.addStatement(e.Evidence, domain.LineFailed)
 	case domain.PayoutReturned:
-		h.Evidence = append(h.Evidence, e.Evidence)
+		h.addStatement(e.Evidence, domain.LineReturned)
 	}
+}
+
+// statementEvidence starts the evidence of an outcome that a statement reported.
+const statementEvidence = "statement "
+
+func (h *History) addStatement(evidence, outcome string) {
+	if id, ok := strings.CutPrefix(evidence, statementEvidence); ok {
+		h.Statements[id] = outcome
+	}
+}
+
+// PaidManually reports whether a person recorded the payment.
+func (h *History) PaidManually() bool {
+	return h.Paid != nil && h.Paid.Evidence != "" && !strings.HasPrefix(h.Paid.Evidence, statementEvidence)
+}
+
+// MayRead is MayRead for one of the payout's files.
+func (h *History) MayRead(actor domain.Actor, f Attached) bool {
+	return MayRead(actor, f.FileAttached, f.By, domain.ParseActor(h.Record.RequestedBy))
+}
+
+// Pending reports whether a receipt or a statement line is wanted, and has neither a file nor a
+// reason that still applies.
+func (h *History) Pending(kind string) bool {
+	paidSince := h.Missing[kind].Reason == domain.NoReceiptNotPaid && h.Paid != nil
+	return h.Wanted() && h.Last(kind) == nil && (h.unanswered[kind] || paidSince)
 }
 
 // Wanted reports whether the receipt and the statement line should be fetched.

@@ -220,6 +220,8 @@ type answer struct {
 
 	Available decimal `json:"available_amount"`  // of a balance
 	Bill      string  `json:"bill_download_url"` // of a statement
+	FileID    string  `json:"file_id"`           // of an application for a receipt
+	Download  string  `json:"download_url"`      // of a receipt
 }
 
 // decimal is an amount, for which Alipay shows "12.30" in some answers and 12.3 in others.

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"net/http"
 	"strings"
 	"time"
@@ -13,6 +12,7 @@ import (
 
 	"github.com/amends-ledger/amends/internal/callout"
 	"github.com/amends-ledger/amends/rails"
+	"github.com/amends-ledger/amends/rails/internal/provider"
 )
 
 var _ rails.Biller = (*Rail)(nil)
@@ -48,15 +48,15 @@ func (r *Rail) Bill(ctx context.Context, day time.Time) (string, []byte, error) 
 	case a.Code != alipay.CodeSuccess:
 		return "", nil, fmt.Errorf("statement of %s: %w", date, a.refused(rails.Account{}))
 	}
-	file, err := r.download(ctx, a.Bill)
+	file, err := r.download(ctx, a.Bill, rails.MaxBill)
 	if err != nil {
 		return "", nil, fmt.Errorf("statement of %s: %w", date, err)
 	}
 	return r.Name() + "-" + date + ".zip", file, nil
 }
 
-// download gets a file from where Alipay has it, which half a minute later it has not.
-func (r *Rail) download(ctx context.Context, from string) ([]byte, error) {
+// download gets a file of at most limit bytes from where Alipay has it, which half a minute later it has not.
+func (r *Rail) download(ctx context.Context, from string, limit int64) ([]byte, error) {
 	ask, err := http.NewRequestWithContext(ctx, http.MethodGet, from, nil)
 	if err != nil {
 		return nil, errors.New("invalid download URL")
@@ -64,17 +64,13 @@ func (r *Rail) download(ctx context.Context, from string) ([]byte, error) {
 	if ask.URL.Scheme == "http" && strings.HasSuffix(ask.URL.Hostname(), ".alipay.com") { // in case secure was ignored
 		ask.URL.Scheme = "https"
 	}
-	answer, err := callout.Larger(r.o.Client, rails.MaxBill).Do(ask)
+	answer, err := callout.Larger(r.o.Client, limit).Do(ask)
 	if err != nil {
 		return nil, fmt.Errorf("no response: %w", callout.Cause(err))
 	}
 	defer answer.Body.Close()
-	file, err := io.ReadAll(answer.Body)
-	switch {
-	case err != nil:
-		return nil, fmt.Errorf("read the file: %w", callout.Cause(err))
-	case answer.StatusCode != http.StatusOK:
+	if answer.StatusCode != http.StatusOK {
 		return nil, fmt.Errorf("the download returned HTTP %d", answer.StatusCode)
 	}
-	return file, nil
+	return provider.ReadFile(answer.Body, limit)
 }

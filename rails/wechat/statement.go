@@ -19,6 +19,7 @@ import (
 
 	"github.com/amends-ledger/amends/internal/callout"
 	"github.com/amends-ledger/amends/rails"
+	"github.com/amends-ledger/amends/rails/internal/provider"
 )
 
 var _ rails.Biller = (*Rail)(nil)
@@ -52,7 +53,7 @@ func (r *Rail) Bill(ctx context.Context, day time.Time) (string, []byte, error) 
 	if core.UnMarshalResponse(answer.Response, &where) != nil || !strings.EqualFold(where.Kind, "SHA1") {
 		return "", nil, fmt.Errorf("statement of %s: unexpected response from WeChat", date)
 	}
-	packed, err := r.download(ctx, where.URL)
+	packed, err := r.download(ctx, where.URL, rails.MaxBill)
 	if err != nil {
 		return "", nil, fmt.Errorf("statement of %s: %w", date, err)
 	}
@@ -68,17 +69,19 @@ func (r *Rail) Bill(ctx context.Context, day time.Time) (string, []byte, error) 
 	return r.Name() + "-" + date + ".csv.gz", packed, nil
 }
 
-// download gets a file from where WeChat has it. The address lives for a minute or less.
-func (r *Rail) download(ctx context.Context, from string) ([]byte, error) {
+var errForeignURL = errors.New("the download URL does not belong to WeChat")
+
+// download gets a file of at most limit bytes from where WeChat has it. The address soon expires.
+func (r *Rail) download(ctx context.Context, from string, limit int64) ([]byte, error) {
 	theirs, err := url.Parse(r.o.Address)
 	if err != nil {
 		return nil, err
 	}
 	at, err := url.Parse(from)
 	if err != nil || at.Hostname() != theirs.Hostname() && !strings.HasSuffix(at.Hostname(), ".weixin.qq.com") {
-		return nil, errors.New("the download URL does not belong to WeChat") // the call carries a signature
+		return nil, errForeignURL // the call carries a signature
 	}
-	client, err := core.NewClient(ctx, r.keys.identity(), option.WithoutValidator(), option.WithHTTPClient(callout.Larger(r.o.Client, rails.MaxBill)))
+	client, err := core.NewClient(ctx, r.keys.identity(), option.WithoutValidator(), option.WithHTTPClient(callout.Larger(r.o.Client, limit)))
 	if err != nil {
 		return nil, errors.New("cannot create a client from the keys")
 	}
@@ -89,9 +92,5 @@ func (r *Rail) download(ctx context.Context, from string) ([]byte, error) {
 	if err != nil {
 		return nil, unanswered(http.MethodGet, err)
 	}
-	file, err := io.ReadAll(answer.Response.Body)
-	if err != nil {
-		return nil, fmt.Errorf("read the file: %w", callout.Cause(err))
-	}
-	return file, nil
+	return provider.ReadFile(answer.Response.Body, limit)
 }

@@ -55,11 +55,11 @@ func serveWithBackup(t *testing.T, h node.Home, address string) *running {
 }
 
 // killAndRestore kills a service whose backup is current, and restores it from the address alone.
-func killAndRestore(t *testing.T, s *running, address string, payouts ...string) {
+func killAndRestore(t *testing.T, s *running, address string, payouts ...string) (to string) {
 	t.Helper()
 	s.metricMatches("amends_backup_lag_events 0$")
 	s.stop(syscall.SIGKILL)
-	to := filepath.Join(t.TempDir(), "restored")
+	to = filepath.Join(t.TempDir(), "restored")
 	must(t, 0, "restore", address, "--home", to, "--secrets", s.home.SecretsFile())
 	must(t, 0, "fsck", "--home", to)
 	for _, payout := range payouts {
@@ -67,6 +67,7 @@ func killAndRestore(t *testing.T, s *running, address string, payouts ...string)
 			t.Errorf("after the restore: %s", out)
 		}
 	}
+	return to
 }
 
 func TestContinuousBackup(t *testing.T) {

@@ -125,6 +125,8 @@ func newFullLedger(t *testing.T) *fullLedger {
 		"--columns", "order_no=No,total=Sum,customer=Who,payee=Account", "--keep", "shop", "--merchant", "m1")
 	run("statement", "import", file(filepath.Join(dir, "bank.csv"), "记账日期,交易金额,余额,摘要\n2026-01-05,+900.00,900.00,货款\n"),
 		"--rail", "sandbox", "--from", "2026-01-05", "--to", "2026-01-06")
+	paid, _, _ := strings.Cut(strings.Split(run("payouts", "ls", "-o", "csv"), "\n")[1], ",")
+	run("attachments", "receipt", paid)
 	run("rails", "add", "http", "--set", "address="+fake, "--set", "token="+secret)
 	run("sms", "add", "webhook", "--set", "address="+fake+"/sms", "--set", "secret="+secret)
 	run("notices", "add", "wecom", "--set", "address=file:"+file(filepath.Join(dir, "robot"), fake+"/hook"))

@@ -27,7 +27,13 @@ var examples = map[string][]string{
 		"amends payouts show P2V7K9M4X1QRT8WY6ZJ3N",
 		"amends payouts show 10001",
 	},
-	"payouts link":  {"amends payouts link P2V7K9M4X1QRT8WY6ZJ3N", "amends payouts link P2V7K9M4X1QRT8WY6ZJ3N --reissue --why 'sent to the wrong customer'"},
+	"payouts link": {"amends payouts link P2V7K9M4X1QRT8WY6ZJ3N", "amends payouts link P2V7K9M4X1QRT8WY6ZJ3N --reissue --why 'sent to the wrong customer'"},
+
+	"attachments add":     {"amends attachments add P2V7K9M4X1QRT8WY6ZJ3N chat.png", "amends attachments add P2V7K9M4X1QRT8WY6ZJ3N transfer.pdf --dispute P2V7K9M4X1QRT8WY6ZJ3N-D1 --customer-visible"},
+	"attachments ls":      {"amends attachments ls P2V7K9M4X1QRT8WY6ZJ3N"},
+	"attachments get":     {"amends attachments get P2V7K9M4X1QRT8WY6ZJ3N 9f86d081884c", "amends attachments get P2V7K9M4X1QRT8WY6ZJ3N receipt -f receipt.pdf"},
+	"attachments receipt": {"amends attachments receipt P2V7K9M4X1QRT8WY6ZJ3N"},
+
 	"payouts watch": {"amends payouts watch P2V7K9M4X1QRT8WY6ZJ3N --timeout 2m"},
 	"payouts import": {
 		"amends payouts import payouts.csv --dry-run",

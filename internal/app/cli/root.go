@@ -79,7 +79,7 @@ func (a *app) root() *cobra.Command {
 		call.WithVerbs(a.quotaCommand(), a.quotaVerbs()...), run.TOTPCommand(),
 	)
 	addGroup(root, "Money and reconciliation",
-		call.WithVerbs(a.walletCommand(), a.walletVerbs()...), a.refundCommand(), a.disputesCommand(),
+		call.WithVerbs(a.walletCommand(), a.walletVerbs()...), a.refundCommand(), a.disputesCommand(), a.attachmentsCommand(),
 		take.StatementCommand(), a.breaksCommand(), a.fundsCommand(), a.exportCommand(),
 	)
 	addGroup(root, "Audit",

@@ -6,6 +6,7 @@ import (
 	"github.com/amends-ledger/amends/audit/witness"
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/funds"
+	"github.com/amends-ledger/amends/internal/app/receipts"
 )
 
 const (
@@ -124,6 +125,7 @@ func (h Home) Parts() []Part {
 		{Name: rel.cursorFile("sms"), Class: Derived, About: "open work of the SMS dispatcher", positional: true, Check: "cursors"},
 		{Name: rel.cursorFile("rails"), Class: Derived, About: "open work of the payout dispatcher", positional: true, Check: "cursors"},
 		{Name: rel.cursorFile("timers"), Class: Derived, About: "pending timers", positional: true, Check: "cursors"},
+		{Name: rel.cursorFile(receipts.Cursor), Class: Derived, About: "electronic receipts and statement lines to fetch", positional: true, Check: "cursors"},
 		{Name: rel.cursorFile(liveCursor), Class: Derived, About: "how far the log was searched for real providers", positional: true, Check: "cursors"},
 		{Name: rel.BookFile() + "-references", Class: Derived, About: "an index of `sandbox/book.db`"},
 		{Name: rel.cursorFile("reader-*"), Class: Derived, About: "what API readers have received since a restore; without it they resume from the restore"},

@@ -20,6 +20,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/funds"
 	"github.com/amends-ledger/amends/internal/app/members"
+	"github.com/amends-ledger/amends/internal/app/receipts"
 	"github.com/amends-ledger/amends/internal/attachment"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/pgsql"
@@ -71,6 +72,9 @@ type Node struct {
 
 	funds     *funds.Checker
 	fundsOnce sync.Once
+
+	receipts     *receipts.Fetcher
+	receiptsOnce sync.Once
 
 	backlog  backlog
 	reported sync.Map // the missing providers that were logged

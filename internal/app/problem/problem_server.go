@@ -57,7 +57,7 @@ func serverProblem(err error) *Problem {
 // answer has on a ledger here.
 var exits = map[int]int{
 	http.StatusBadRequest: ExitUsage, http.StatusRequestEntityTooLarge: ExitUsage, http.StatusUnsupportedMediaType: ExitUsage,
-	http.StatusUnauthorized: ExitNotAllowed, http.StatusForbidden: ExitNotAllowed, http.StatusNotFound: ExitNotFound,
+	http.StatusUnauthorized: ExitNotAllowed, http.StatusForbidden: ExitNotAllowed, http.StatusNotFound: ExitNotFound, http.StatusGone: ExitNotFound,
 	http.StatusConflict: ExitConflict, http.StatusUnprocessableEntity: ExitRefused, http.StatusTooManyRequests: ExitUnavailable,
 	http.StatusServiceUnavailable: ExitUnavailable, http.StatusInsufficientStorage: ExitUnavailable,
 }

@@ -27,6 +27,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/checkup"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/app/receipts"
 	"github.com/amends-ledger/amends/internal/app/telemetry"
 	"github.com/amends-ledger/amends/internal/callout"
 	"github.com/amends-ledger/amends/internal/clock"
@@ -153,6 +154,7 @@ func (o *Options) assemble(ctx context.Context, s *Service, p *parts) (http.Hand
 	o.feed(s, server)
 	tellPeople(m, h)
 	o.detectors(m, h)
+	m.StartOne("receipts", m.AfterRecovery(func(ctx context.Context) error { return m.Receipts(h).Run(ctx, m.Cursor(h, receipts.Cursor)) }))
 	p.metrics.MustRegister(fundsGauges{m.Funds(h)})
 	if len(m.Funds(h).Accounts) > 0 {
 		m.StartOne("funds check", m.AfterRecovery(m.Funds(h).Run))
@@ -185,7 +187,7 @@ func partsOf(m *node.Node, h node.Home, wall clock.Clock) api.Options {
 		Exports: filepath.Join(string(h), "exports"), Jumped: m.Clock, Clock: wall, Checkpoints: signedBy(m), Agreements: agreement.New(os.DirFS(filepath.Join(string(h), "agreements"))),
 	}
 	o.StatementFiles, o.SyncFiles = h.StatementFiles(), m.SyncFiles
-	o.Attachments = m.Attachments
+	o.Attachments, o.FetchReceipt = m.Attachments, m.Receipts(h).Fetch
 	o.Readers = func(name string) follow.Keeper { return m.Cursor(h, name) }
 	o.Moves, o.Chart = h.Moves(m.Store), h.Path(node.ChartFile)
 	if m.Claims != nil {

@@ -2,9 +2,7 @@ package intake
 
 import (
 	"context"
-	"errors"
 	"io"
-	"os"
 	"regexp"
 	"slices"
 	"strconv"
@@ -91,7 +89,7 @@ func (a *App) statementDownload() *cobra.Command {
 			if to == "" {
 				return download(a.Out)
 			}
-			return writeNewFile(to, download)
+			return call.WriteNewFile(to, download)
 		})
 	}
 	return cmd
@@ -127,16 +125,4 @@ func (a *App) findStatementFile(files []types.StatementFile, name string) (types
 		}
 	}
 	return types.StatementFile{}, problem.NotFound("statement file "+strconv.Quote(name)+" not found", a.Hint("statement files"))
-}
-
-// writeNewFile overwrites nothing, and leaves no partial file.
-func writeNewFile(name string, write func(io.Writer) error) error {
-	out, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
-	if err != nil {
-		return problem.Usage("create %s: %v", name, errors.Unwrap(err))
-	}
-	if err := errors.Join(write(out), out.Close()); err != nil {
-		return errors.Join(err, os.Remove(name))
-	}
-	return nil
 }

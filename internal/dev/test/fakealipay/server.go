@@ -63,6 +63,8 @@ type Server struct {
 	Calls []string // the method and biz_content of each request
 	Book  map[string]*Transfer
 	Web   WebAuthorization
+
+	Receipts Receipts
 }
 
 // Transfer is an entry in the book.
@@ -128,6 +130,10 @@ func (f *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		io.WriteString(w, "the file")
 		return
 	}
+	if r.URL.Path == receiptFile && r.Method == http.MethodGet {
+		f.downloadReceipt(w, r)
+		return
+	}
 	if r.ParseForm() != nil || r.URL.Path != "/gateway.do" {
 		w.WriteHeader(http.StatusBadRequest)
 		return
@@ -190,6 +196,8 @@ func (f *Server) handle(method string, form url.Values) (string, bool) {
 		return `{"code":"10000","msg":"Success","total_amount":"119.50","available_amount":"99.50","freeze_amount":"20.00"}`, true
 	case "alipay.open.app.alipaycert.download":
 		return fmt.Sprintf(`{"code":"10000","msg":"Success","alipay_cert_content":%q}`, base64.StdEncoding.EncodeToString([]byte(f.Chain))), true
+	case applyReceipt, queryReceipt:
+		return f.receipt(method, content)
 	case "alipay.fund.trans.common.query":
 		return f.query(&biz)
 	case "alipay.fund.trans.uni.transfer":

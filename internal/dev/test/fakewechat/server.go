@@ -82,8 +82,9 @@ type Server struct {
 	Now    time.Time // for the age of transfers, codes and tickets
 	// Balance is the response of 查询账户实时余额, with the fields of MerchantBalance in wechat/v3 of
 	// github.com/go-pay/gopay. If it is empty, the merchant is not granted the call.
-	Balance string
-	Web     ServiceAccount
+	Balance  string
+	Web      ServiceAccount
+	Receipts Receipts
 }
 
 // Bill is a transfer in the book.
@@ -93,6 +94,7 @@ type Bill struct {
 	fail      string
 	created   time.Time
 	asked     int
+	receipt   *application
 }
 
 // theirKey is made once: that takes a moment.
@@ -199,6 +201,10 @@ func (f *Server) handle(r *http.Request, body []byte) (int, string, bool) {
 		return 200, f.Balance, true
 	case r.URL.Path == bills || r.URL.Path == bills+"/transfer":
 		return f.create(r, body)
+	case strings.HasPrefix(r.URL.Path, receipts):
+		return f.receipt(r, body)
+	case r.URL.Path == receiptFile:
+		return f.downloadReceipt(r)
 	case query && r.Method == http.MethodPost:
 		return f.cancel(strings.TrimSuffix(no, "/cancel"))
 	case query:

@@ -1,0 +1,45 @@
+package node
+
+import (
+	"context"
+	"errors"
+
+	"github.com/amends-ledger/amends/internal/app/receipts"
+	"github.com/amends-ledger/amends/internal/storage/archive"
+	"github.com/amends-ledger/amends/projections/records"
+	"github.com/amends-ledger/amends/rails"
+	"github.com/amends-ledger/amends/rails/sandbox"
+)
+
+// Receipts fetches electronic receipts and statement lines. It is not running.
+func (m *Node) Receipts(h Home) *receipts.Fetcher {
+	m.receiptsOnce.Do(func() {
+		m.receipts = &receipts.Fetcher{
+			Ledger: m.Ledger, Store: m.Store, Views: m.DB, Runner: m.Runner, Files: m.Attachments, Payee: m.paidAccount,
+			Rail: func(name string) rails.Rail {
+				if name == sandbox.Name && m.demo != nil {
+					return m.demo
+				}
+				return m.Rail(name)
+			},
+			Statements: func(ctx context.Context) (archive.Dir, error) {
+				return archive.Dir(h.StatementFiles()), m.SyncFiles(ctx)
+			},
+		}
+	})
+	return m.receipts
+}
+
+// paidAccount is the account that a payout went to, and whether it or the customer was erased.
+func (m *Node) paidAccount(ctx context.Context, r *records.Record) (account rails.Account, erased bool, err error) {
+	for _, pseudonym := range []string{r.Customer, r.Payee} { // without a payee, the customer is the account
+		if pseudonym == "" {
+			continue
+		}
+		var wrong error
+		if account, wrong, err = (payees{m.Vault}).read(ctx, pseudonym); err != nil || errors.Is(wrong, rails.ErrForgotten) {
+			return rails.Account{}, err == nil, err
+		}
+	}
+	return account, false, nil
+}
