@@ -28,6 +28,7 @@ import (
 type call struct {
 	principal identity.Principal
 	actor     domain.Actor // who the ledger is told acts
+	via       string       // the platform account that acts on behalf of actor; "" if none does
 	merchant  string       // of the path; "" for the platform as a whole
 	lang      explain.Lang
 	requestID string
@@ -209,7 +210,7 @@ func (s *Server) admit(r *http.Request, entry access.Entry, merchant string) (*c
 		if as, p = actorIn(text); p != nil {
 			return nil, p
 		}
-		c.actor = as
+		c.actor, c.via = as, principal.Actor().String()
 	}
 	if denial := entry.Decide(principal, as, c.merchant); denial != nil {
 		p := denied(denial)

@@ -90,7 +90,7 @@ func (s *Server) exportRoutes() {
 	}
 	register(s, huma.Operation{
 		OperationID: "get-export-file", Method: http.MethodGet, Path: path + "/{export}/file", Summary: "Download an export file", Tags: tags,
-		Description: "Supports Range requests. The ETag is the SHA-256 given in the manifest.", Errors: []int{http.StatusConflict},
+		Description: "Supports Range requests. The ETag is the SHA-256 given in the manifest. Each download of a payouts export is recorded as a PersonalDataExported event.", Errors: []int{http.StatusConflict},
 		Responses: map[string]*huma.Response{
 			"200": {Description: "The export file", Content: file}, "206": {Description: "The requested range", Content: file},
 			"416": {Description: "The requested range is outside the file", Content: map[string]*huma.MediaType{"text/plain": {Schema: &huma.Schema{Type: huma.TypeString}}}},
@@ -349,6 +349,14 @@ func (s *Server) exportFile(ctx context.Context, c *call, in *OfExport) (*huma.S
 	}
 	if err != nil {
 		return nil, err
+	}
+	// Only payouts name customers. An operator's export stays read-only, so that it works on a full
+	// disk and between two imports of history; the operator can read the vault's file anyway.
+	if e := &job.Data; e.What == "payouts" && e.Manifest.Rows > 0 && !c.owned {
+		export := domain.RecordExport{What: e.What, Format: e.Format, Rows: e.Manifest.Rows, Bytes: e.Manifest.Bytes, SHA256: e.Manifest.SHA256}
+		if err := s.recordExport(ctx, c, export); err != nil {
+			return nil, errors.Join(err, f.Close())
+		}
 	}
 	return &huma.StreamResponse{Body: func(hc huma.Context) {
 		defer f.Close()

@@ -356,7 +356,7 @@ func stored(rec *eventstore.Recorded) (types.Event, error) {
 	}
 	return types.Event{
 		Position: int64(rec.Position), Stream: rec.Stream, Revision: rec.Revision, ID: rec.ID.String(), Type: rec.Type, Version: rec.Version,
-		EffectiveAt: moment(meta.EffectiveAt), RecordedAt: moment(rec.RecordedAt), Actor: meta.Actor.String(), Data: rec.Data,
+		EffectiveAt: moment(meta.EffectiveAt), RecordedAt: moment(rec.RecordedAt), Actor: meta.Actor.String(), Via: meta.Via, Data: rec.Data,
 	}, nil
 }
 

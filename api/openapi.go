@@ -123,7 +123,7 @@ func describeCaller(entry access.Entry, op *huma.Operation) {
 	}
 	if slices.Contains(entry.Roles, domain.RoleOwner) || slices.Contains(entry.Roles, domain.RoleAgent) {
 		op.Parameters = append(op.Parameters, header(actorHeader, "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. "+
-			"The request then has that account's role, permissions and limits. Required if x-roles does not include platform"))
+			"The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"))
 	}
 	if lists[entry.Operation] {
 		merchant := op.Parameters[slices.IndexFunc(op.Parameters, func(p *huma.Param) bool { return p.In == "path" && p.Name == "merchant" })]

@@ -54,7 +54,7 @@ func (s *Server) putOrders(ctx context.Context, c *call, in *struct {
 		return nil, err
 	}
 	if c.actor.Role == domain.RoleOwner { // orders are not in the log, so this is their only trace
-		s.o.Log.InfoContext(ctx, "api: owner stored orders", "merchant", c.merchant, "actor", c.actor.String(), "added", done.Added, "replaced", done.Replaced)
+		s.o.Log.InfoContext(ctx, "api: owner stored orders", "merchant", c.merchant, "actor", c.actor.String(), "via", c.via, "added", done.Added, "replaced", done.Replaced)
 	}
 	s.warnOfRefunds(ctx, c, patches)
 	out := types.OrdersStored{Added: done.Added, Replaced: done.Replaced, Older: done.Older, Unknown: len(done.Unknown), OverRefunded: len(done.OverRefunded)}

@@ -63,7 +63,7 @@ func (s *Server) checkRefunded(ctx context.Context, c *call, numbers []string) e
 	for _, p := range payouts {
 		if order := [2]string{p.Merchant, p.OrderNo}; !checked[order] {
 			checked[order] = true
-			if err := s.checkRefundedOrder(ctx, c.actor, p.Merchant, p.OrderNo); err != nil {
+			if err := s.checkRefundedOrder(ctx, c, p.Merchant, p.OrderNo); err != nil {
 				return fmt.Errorf("order %s: %w", p.OrderNo, err)
 			}
 		}
@@ -71,7 +71,7 @@ func (s *Server) checkRefunded(ctx context.Context, c *call, numbers []string) e
 	return nil
 }
 
-func (s *Server) checkRefundedOrder(ctx context.Context, by domain.Actor, merchant, no string) error {
+func (s *Server) checkRefundedOrder(ctx context.Context, c *call, merchant, no string) error {
 	facts, err := s.o.Orders.Order(ctx, merchant, no)
 	if err != nil || facts == nil {
 		return err
@@ -88,7 +88,7 @@ func (s *Server) checkRefundedOrder(ctx context.Context, by domain.Actor, mercha
 		return nil
 	}
 	command := domain.CheckRefunded{OrderNo: no, Total: facts.Total, Refunded: facts.Refunded}
-	key := fmt.Sprintf("refunded:%x", sha256.Sum256(fmt.Append(nil, by, command))) // two uploads at once warn once
-	_, err = s.o.Ledger.Do(ctx, ledger.Request{Merchant: merchant, Key: key, Actor: by, Command: command})
+	key := fmt.Sprintf("refunded:%x", sha256.Sum256(fmt.Append(nil, c.actor, command))) // two uploads at once warn once
+	_, err = s.o.Ledger.Do(ctx, ledger.Request{Merchant: merchant, Key: key, Actor: c.actor, Via: c.via, Command: command})
 	return err
 }

@@ -33,8 +33,9 @@ func (s *Server) statementFileRoutes() {
 	}, s.listStatementFiles)
 	register(s, huma.Operation{
 		OperationID: "get-statement-chunk", Method: http.MethodGet, Path: chunks + "/{chunk}", Summary: "Download a chunk of a statement file", Tags: tags,
-		Description: "Concatenate a file's chunks in order, and compare the result with its sha256.",
-	}, func(ctx context.Context, _ *call, in *struct {
+		Description: "Concatenate a file's chunks in order, and compare the result with its sha256. " +
+			"Statements name payees in full, so each download is recorded as a PersonalDataExported event.",
+	}, func(ctx context.Context, c *call, in *struct {
 		SHA256 string `path:"chunk" doc:"SHA-256 of the chunk" maxLength:"64"`
 	},
 	) (*bodyOf[types.StatementChunk], error) {
@@ -45,6 +46,9 @@ func (s *Server) statementFileRoutes() {
 		content, err := dir.Chunk(in.SHA256)
 		if errors.Is(err, fs.ErrNotExist) {
 			return nil, notFound("chunk " + in.SHA256 + " not found")
+		}
+		if err == nil {
+			err = s.recordExport(ctx, c, domain.RecordExport{What: "statement-file", Bytes: int64(len(content)), SHA256: in.SHA256})
 		}
 		return &bodyOf[types.StatementChunk]{types.StatementChunk{Content: content}}, err
 	})

@@ -36,7 +36,7 @@ func (s *Server) webhookRoutes() {
 	},
 	) (*bodyOf[types.Webhook], error) {
 		return s.hooked(func(h *webhooks.Sender) (webhooks.Webhook, string, error) {
-			return h.Add(ctx, c.merchant, wantedOf(&in.Body))
+			return h.Add(ctx, c.merchant, s.wanted(ctx, c, &in.Body))
 		})
 	})
 	register(s, op("list-webhooks", http.MethodGet, "", "List webhook endpoints, oldest first", ""), func(_ context.Context, c *call, _ *OfMerchant) (*bodyOf[types.Webhooks], error) {
@@ -61,7 +61,7 @@ func (s *Server) webhookRoutes() {
 	},
 	) (*bodyOf[types.Webhook], error) {
 		return s.hooked(func(h *webhooks.Sender) (w webhooks.Webhook, _ string, err error) {
-			w, err = h.Change(ctx, c.merchant, in.Webhook, wantedOf(&in.Body))
+			w, err = h.Change(ctx, c.merchant, in.Webhook, s.wanted(ctx, c, &in.Body))
 			return w, "", err
 		})
 	})
@@ -69,7 +69,13 @@ func (s *Server) webhookRoutes() {
 	remove.DefaultStatus = http.StatusNoContent
 	register(s, remove, func(ctx context.Context, c *call, in *OfWebhook) (*struct{}, error) {
 		_, err := s.hooked(func(h *webhooks.Sender) (w webhooks.Webhook, _ string, err error) {
-			return w, "", h.Remove(ctx, c.merchant, in.Webhook)
+			if w, err = h.Get(c.merchant, in.Webhook); err != nil {
+				return w, "", err
+			}
+			if err := h.Remove(ctx, c.merchant, w.ID); err != nil { // first, so that a failing log cannot keep data flowing
+				return w, "", err
+			}
+			return w, "", s.recordWebhook(ctx, c, w.ID, w.Address, "")
 		})
 		return nil, err
 	})
@@ -153,8 +159,11 @@ func (s *Server) hooked(do func(*webhooks.Sender) (webhooks.Webhook, string, err
 	return &bodyOf[types.Webhook]{webhookOf(w, secret)}, nil
 }
 
-func wantedOf(put *types.WebhookPut) webhooks.Wanted {
-	return webhooks.Wanted{Address: put.Address, Types: put.Types}
+func (s *Server) wanted(ctx context.Context, c *call, put *types.WebhookPut) webhooks.Wanted {
+	return webhooks.Wanted{
+		Address: put.Address, Types: put.Types,
+		Record: func(id, from, to string) error { return s.recordWebhook(ctx, c, id, from, to) },
+	}
 }
 
 func webhookOf(w webhooks.Webhook, secret string) types.Webhook {

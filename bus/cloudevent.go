@@ -28,7 +28,7 @@ const (
 const ContentType = "application/cloudevents+json"
 
 // CloudEvent is an event as consumers get it. The attributes are those of CloudEvents
-// 1.0 and of its extension for sequences; Revision, Actor and RecordedAt are ours.
+// 1.0 and of its extension for sequences; Revision, Actor, Via and RecordedAt are ours.
 type CloudEvent struct {
 	SpecVersion string `json:"specversion"` // 1.0
 	ID          string `json:"id"`          // of the event in the log, the same for ever
@@ -45,6 +45,7 @@ type CloudEvent struct {
 	PartitionKey string          `json:"partitionkey"`
 	Revision     int64           `json:"revision"` // in the merchant's stream: 0, 1, 2, … without a gap
 	Actor        string          `json:"actor"`
+	Via          string          `json:"via,omitempty"` // the platform account that acted on behalf of Actor
 	RecordedAt   time.Time       `json:"recordedat"`
 	Data         json.RawMessage `json:"data"`
 }
@@ -98,7 +99,7 @@ func appendEvent(b []byte, rec *eventstore.Recorded, c common) ([]byte, error) {
 	if payout, err := domain.PayoutOf(rec.Data); err == nil { // many events are about none
 		b = member(b, "subject", "payouts/"+payout)
 	}
-	at, actor, ok := plainMeta(rec.Meta)
+	at, actor, via, ok := plainMeta(rec.Meta)
 	if ok {
 		b = append(append(append(b, `,"time":"`...), at...), '"')
 	} else {
@@ -106,7 +107,7 @@ func appendEvent(b []byte, rec *eventstore.Recorded, c common) ([]byte, error) {
 		if err != nil {
 			return nil, fmt.Errorf("event %d: %w", rec.Position, err)
 		}
-		b, actor = moment(b, "time", meta.EffectiveAt), []byte(meta.Actor.String())
+		b, actor, via = moment(b, "time", meta.EffectiveAt), []byte(meta.Actor.String()), []byte(meta.Via)
 	}
 	b = append(append(b, c.schema...), `,"sequence":"`...)
 	b = append(appendSequence(b, rec.Position), '"')
@@ -116,32 +117,44 @@ func appendEvent(b []byte, rec *eventstore.Recorded, c common) ([]byte, error) {
 	} else {
 		b = member(b, "actor", string(actor))
 	}
+	if len(via) > 0 {
+		b = member(b, "via", string(via))
+	}
 	b = moment(b, "recordedat", rec.RecordedAt)
 	return append(append(append(b, `,"data":`...), rec.Data...), '}'), nil
 }
 
-// plainMeta are the time and the actor in an event's metadata, as they stand there, if that is
+// plainMeta are the time, the actor and via in an event's metadata, as they stand there, if that is
 // how a CloudEvent has them: nearly always. Reading them to write them again takes a third of
 // the time for an event.
-func plainMeta(meta []byte) (at, actor []byte, ok bool) {
+func plainMeta(meta []byte) (at, actor, via []byte, ok bool) {
 	rest, ok := bytes.CutPrefix(meta, []byte(`{"effective_at":"`))
 	if !ok {
-		return nil, nil, false
+		return nil, nil, nil, false
 	}
 	at, rest, ok = bytes.Cut(rest, []byte(`","actor":"`))
 	if !ok || !plainMoment(at) {
-		return nil, nil, false
+		return nil, nil, nil, false
 	}
-	end := bytes.IndexByte(rest, '"')
-	if end < 1 || rest[end-1] == '/' {
-		return nil, nil, false
+	actor, ok = plainActor(rest)
+	if rest, has := bytes.CutPrefix(rest[len(actor):], []byte(`","via":"`)); ok && has {
+		via, ok = plainActor(rest)
 	}
-	for _, c := range rest[:end] {
+	return at, actor, via, ok
+}
+
+// plainActor returns the text up to the closing quote, unless it needs decoding.
+func plainActor(text []byte) ([]byte, bool) {
+	end := bytes.IndexByte(text, '"')
+	if end < 1 || text[end-1] == '/' {
+		return nil, false
+	}
+	for _, c := range text[:end] {
 		if !plain(c) {
-			return nil, nil, false
+			return nil, false
 		}
 	}
-	return at, rest[:end], true
+	return text[:end], true
 }
 
 // plainMoment says whether a text is a time in UTC in the form that time.RFC3339Nano gives it.

@@ -53,7 +53,7 @@ func TestEncodeAsReadAndWritten(t *testing.T) {
 		"2026-12-01T08:00:00Z", "2026-12-01T08:00:00.1Z", "2026-12-01T08:00:00.123456789Z", "2026-12-01T08:00:00.120Z", "2026-12-01T16:00:00+08:00",
 		"2026-12-01T08:00:00.000Z",
 	} {
-		for _, actor := range []string{"processor", "agent/a1", "agent/", "agent/李", `agent/\u674e`, `agent/\"x\"`, ""} {
+		for _, actor := range []string{"processor", "agent/a1", "agent/", "agent/李", `agent/\u674e`, `agent/\"x\"`, "", `owner","via":"platform/p`, `owner","via":"platform/\"李`, `agent/李","via":"platform`} {
 			rec := eventstore.Recorded{Event: eventstore.Event{Type: "PayoutPaid", Version: 1, Data: []byte(`{}`)}, Stream: "merchant-m1"}
 			rec.Meta = []byte(`{"effective_at":"` + at + `","actor":"` + actor + `","key":"k"}`)
 			got, err := Encode(&rec)

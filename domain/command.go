@@ -48,6 +48,7 @@ const (
 	toLive
 	toRecovery
 	toPhone
+	toExports
 )
 
 // eventSpec holds the properties that every event has. Its literals have no keys, so that the
@@ -134,6 +135,8 @@ func StreamOf(c Command, merchant, phone string) string {
 		return LiveStream
 	case toRecovery:
 		return RecoveryStream
+	case toExports:
+		return ExportStream
 	case toPhone:
 		return PhoneStream(phone)
 	}

@@ -55,6 +55,9 @@ type Meta struct {
 	// key with another fingerprint is refused.
 	Fingerprint string
 	Actor       Actor
+	// Via is the platform account that sent the command on behalf of Actor, as Actor.String
+	// writes it; "" if Actor sent it. It is recorded, and no decision reads it.
+	Via string
 	// EffectiveAt is business time: windows, quota days, expiry. It never
 	// decreases within a merchant. RecordedAt is the clock when it was stored.
 	EffectiveAt, RecordedAt time.Time

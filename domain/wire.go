@@ -55,6 +55,9 @@ func AppendMeta(b []byte, meta *Meta, n, of int) ([]byte, error) {
 	odd, at := false, meta.EffectiveAt.UTC()
 	out := appendTime(append(b, `{"effective_at":`...), at, &odd)
 	out = appendActor(append(out, `,"actor":`...), meta.Actor)
+	if meta.Via != "" {
+		out = appendString(append(out, `,"via":`...), meta.Via)
+	}
 	if n == 0 {
 		if meta.Key != "" {
 			out = appendString(append(out, `,"key":`...), meta.Key)
@@ -121,13 +124,14 @@ func decodeMeta(r *wireReader) (m Meta, of int, err error) {
 	}
 	return Meta{
 		Key: wm.Key, Fingerprint: wm.Fingerprint,
-		Actor: ParseActor(wm.Actor), EffectiveAt: wm.EffectiveAt,
+		Actor: ParseActor(wm.Actor), Via: wm.Via, EffectiveAt: wm.EffectiveAt,
 	}, wm.Events, nil
 }
 
 type wireMeta struct {
 	EffectiveAt time.Time `json:"effective_at"`
 	Actor       string    `json:"actor"`
+	Via         string    `json:"via,omitempty"`
 	Key         string    `json:"key,omitempty"`
 	Fingerprint string    `json:"fingerprint,omitempty"`
 	Events      int       `json:"events,omitempty"`

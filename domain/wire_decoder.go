@@ -38,14 +38,14 @@ func (d *Decoder) Fold(m *Merchant, typ string, version int, data []byte, meta M
 	return nil
 }
 
-// FoldMeta reads of metadata what Apply needs: not the key nor the fingerprint.
+// FoldMeta reads of metadata what Apply needs: not Via, the key or the fingerprint.
 func (d *Decoder) FoldMeta(meta []byte) (m Meta, err error) {
 	r := d.reader(meta)
 	if r.foldMeta(&m) {
 		return m, nil
 	}
 	m, _, err = d.DecodeMeta(meta)
-	m.Key, m.Fingerprint = "", ""
+	m.Via, m.Key, m.Fingerprint = "", "", ""
 	return m, err
 }
 
@@ -55,6 +55,9 @@ func (r *wireReader) foldMeta(m *Meta) bool {
 		return false
 	}
 	actor, ok := r.quoted()
+	if r.lit(`,"via":`) && ok {
+		_, ok = r.quoted()
+	}
 	if r.lit(`,"key":`) && ok {
 		_, ok = r.quoted()
 	}

@@ -760,6 +760,9 @@ func (r *wireReader) readPayoutPaid(v *PayoutPaid) bool {
 func appendWireMeta(b []byte, v *wireMeta, odd *bool) []byte {
 	b = appendTime(append(b, `{"effective_at":`...), v.EffectiveAt, odd)
 	b = appendString(append(b, `,"actor":`...), v.Actor)
+	if len(v.Via) > 0 {
+		b = appendString(append(b, `,"via":`...), v.Via)
+	}
 	if len(v.Key) > 0 {
 		b = appendString(append(b, `,"key":`...), v.Key)
 	}
@@ -777,6 +780,9 @@ func (r *wireReader) readWireMeta(v *wireMeta) bool {
 		return false
 	}
 	if !r.lit(`,"actor":`) || !readText(r, &v.Actor) {
+		return false
+	}
+	if r.lit(`,"via":`) && !readText(r, &v.Via) {
 		return false
 	}
 	if r.lit(`,"key":`) && !readText(r, &v.Key) {
@@ -1089,6 +1095,7 @@ var (
 	_ = struct {
 		EffectiveAt time.Time
 		Actor       string
+		Via         string
 		Key         string
 		Fingerprint string
 		Events      int

@@ -158,14 +158,14 @@ func TestSameMetaBytes(t *testing.T) {
 		var m Meta
 		m.Key, m.Fingerprint = pick(f, tameTexts, oddTexts), pick(f, tameTexts, oddTexts)
 		m.Actor = Actor{Role(pick(f, tameTexts, oddTexts)), pick(f, tameTexts, oddTexts)}
-		m.EffectiveAt = pick(f, tameTimes, oddTimes)
+		m.EffectiveAt, m.Via = pick(f, tameTimes, oddTimes), pick(f, tameTexts, oddTexts)
 		n, of := f.IntN(2), f.IntN(3)
-		wm := wireMeta{EffectiveAt: m.EffectiveAt.UTC(), Actor: m.Actor.String()}
+		wm := wireMeta{EffectiveAt: m.EffectiveAt.UTC(), Actor: m.Actor.String(), Via: m.Via}
 		if n == 0 {
 			wm.Key, wm.Fingerprint, wm.Events = m.Key, m.Fingerprint, of
 		}
-		if fields := reflect.TypeFor[wireMeta]().NumField(); fields != 5 {
-			t.Fatalf("wireMeta has %d fields, this test fills 5", fields)
+		if fields := reflect.TypeFor[wireMeta]().NumField(); fields != 6 {
+			t.Fatalf("wireMeta has %d fields, this test fills 6", fields)
 		}
 		want, wantErr := json.Marshal(wm)
 		got, err := AppendMeta([]byte("before"), &m, n, of)
@@ -278,7 +278,7 @@ func FuzzSameDecode(f *testing.F) {
 	})
 }
 
-// TestFoldMeta: a fold reads of metadata what everybody does, but for the key and the
+// TestFoldMeta: a fold reads of metadata what everybody does, but for via, the key and the
 // fingerprint, and refuses what they refuse.
 func TestFoldMeta(t *testing.T) {
 	f := filler{rand.New(rand.NewPCG(9, 10)), true}
@@ -286,14 +286,14 @@ func TestFoldMeta(t *testing.T) {
 	for range 5_000 {
 		m := Meta{Key: pick(f, tameTexts, oddTexts), Fingerprint: pick(f, tameTexts, oddTexts)}
 		m.Actor = Actor{Role(pick(f, tameTexts, oddTexts)), pick(f, tameTexts, oddTexts)}
-		m.EffectiveAt = pick(f, tameTimes, oddTimes)
+		m.EffectiveAt, m.Via = pick(f, tameTimes, oddTimes), pick(f, tameTexts, oddTexts)
 		data, err := AppendMeta(nil, &m, f.IntN(2), f.IntN(3))
 		if err != nil {
 			continue
 		}
 		for _, data := range [][]byte{data, f.spoil(data)} {
 			want, _, wantErr := DecodeMeta(data)
-			want.Key, want.Fingerprint = "", ""
+			want.Via, want.Key, want.Fingerprint = "", "", ""
 			got, err := d.FoldMeta(data)
 			if (err == nil) != (wantErr == nil) || err == nil && !reflect.DeepEqual(got, want) {
 				t.Fatalf("%s: %+v, %v; DecodeMeta says %+v, %v", data, got, err, want, wantErr)

@@ -131,6 +131,14 @@ func factsOfMerchant(e domain.Event) (f Facts) {
 		if !e.Allowed {
 			f.Outcome = "off"
 		}
+	case domain.WebhookAdded:
+		f.Name = e.Host
+	case domain.WebhookChanged:
+		f.Name = e.Host
+	case domain.WebhookRemoved:
+		f.Name = e.Host
+	case domain.PersonalDataExported:
+		f.Name, f.Why = e.What, e.Why
 	case domain.PolicyPublished:
 		f.Name, f.Version = e.Name, strconv.Itoa(e.Version)
 	case domain.PolicyAdopted:

@@ -41,6 +41,7 @@ var eventTable = table[eventRow]{
 		{"actor", ID},
 		{"data", Text},
 		{"day", ID},
+		{"via", ID},
 	},
 	amount: -1, status: 5,
 	cells: func(e eventRow, into []Cell) {
@@ -57,6 +58,7 @@ var eventTable = table[eventRow]{
 			{Text: e.meta.Actor.String(), None: e.day == ""},
 			{Text: string(e.Data)},
 			{Text: e.day},
+			{Text: e.meta.Via, None: e.meta.Via == ""},
 		})
 	},
 }

@@ -25,6 +25,9 @@ type Request struct {
 	// same key gets the same answer, refusals included. At most MaxKeyBytes.
 	Key   string
 	Actor domain.Actor
+	// Via is the platform account that acts on behalf of Actor: see domain.Meta. It is not part of
+	// the fingerprint, so a retry may come through another account, or from Actor itself.
+	Via string
 	// EffectiveAt is business time; zero means the clock. What follows from history carries
 	// the effective time of the event that it answers.
 	EffectiveAt time.Time

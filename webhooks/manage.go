@@ -29,6 +29,16 @@ const TestType = "WebhookTested"
 type Wanted struct {
 	Address string   // https; what else the operator allows
 	Types   []string // such as PayoutPaid; none: all
+	// Record, if set, is called once the request is known to be valid and before any event is sent
+	// to the address. from is "" for a new webhook. An error cancels the request.
+	Record func(id, from, to string) error
+}
+
+func (w Wanted) record(id, from string) error {
+	if w.Record == nil {
+		return nil
+	}
+	return w.Record(id, from, w.Address)
 }
 
 // checked reads what somebody wants.
@@ -47,7 +57,8 @@ func (s *Sender) checked(w Wanted) (Wanted, error) {
 		types = append(types, known[i])
 	}
 	slices.Sort(types)
-	return Wanted{address, slices.Compact(types)}, nil
+	w.Address, w.Types = address, slices.Compact(types)
+	return w, nil
 }
 
 // Add makes a webhook for what happens from now on. Its secret is told this once.
@@ -55,33 +66,51 @@ func (s *Sender) Add(ctx context.Context, merchant string, w Wanted) (made Webho
 	if w, err = s.checked(w); err != nil {
 		return Webhook{}, "", err
 	}
-	head, err := s.o.Store.Head(ctx, domain.MerchantStream(merchant))
-	if err != nil {
-		return Webhook{}, "", fmt.Errorf("add webhook: %w", err)
-	}
 	var id [10]byte
 	_, _ = rand.Read(id[:]) // it never fails
 	h := &hook{
 		id: "wh_" + strings.ToLower(base32.StdEncoding.EncodeToString(id[:])), merchant: merchant, created: s.o.Clock.Now().UTC(),
-		address: w.Address, types: w.Types, place: place{Next: head + 1},
+		address: w.Address, types: w.Types,
 	}
 	h.secrets.now, secret = s.seal.draw(h.id)
-	if err := s.begin(ctx, h); err != nil {
+	if err := s.begin(ctx, h, w); err != nil {
 		return Webhook{}, "", err
 	}
 	s.rouse(h) // for what happened since the head was read, when nobody knew the webhook
 	return h.tell(), secret, nil
 }
 
-// begin stores a new webhook, if there is room for it.
-func (s *Sender) begin(ctx context.Context, h *hook) error {
+// begin stores a new webhook, if there is room for it. It starts after its own record.
+func (s *Sender) begin(ctx context.Context, h *hook, w Wanted) error {
 	s.turn.Lock()
 	defer s.turn.Unlock()
 	if err := s.refresh(ctx, h.merchant); err != nil {
 		return fmt.Errorf("add webhook: %w", err)
 	}
+	if err := s.checkRoom(h); err != nil {
+		return err
+	}
+	if err := w.record(h.id, ""); err != nil {
+		return err
+	}
+	head, err := s.o.Store.Head(ctx, domain.MerchantStream(h.merchant))
+	if err != nil {
+		return fmt.Errorf("add webhook: %w", err)
+	}
+	h.place.Next = head + 1
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	if err := s.table.put(ctx, h); err != nil {
+		return fmt.Errorf("add webhook: %w", err)
+	}
+	s.add(h)
+	return nil
+}
+
+// checkRoom needs the turn, which keeps its result valid.
+func (s *Sender) checkRoom(h *hook) error {
+	s.mu.RLock()
+	defer s.mu.RUnlock()
 	others := s.streams[domain.MerchantStream(h.merchant)]
 	switch {
 	case slices.ContainsFunc(others, func(o *hook) bool { return o.at() == h.address }):
@@ -91,10 +120,6 @@ func (s *Sender) begin(ctx context.Context, h *hook) error {
 	case len(s.hooks) >= maxAll:
 		return errAll
 	}
-	if err := s.table.put(ctx, h); err != nil {
-		return fmt.Errorf("add webhook: %w", err)
-	}
-	s.add(h)
 	return nil
 }
 
@@ -154,6 +179,13 @@ func (s *Sender) Change(ctx context.Context, merchant, id string, w Wanted) (Web
 	}
 	if slices.ContainsFunc(s.List(merchant), func(o Webhook) bool { return o.ID != id && o.Address == w.Address }) {
 		return Webhook{}, ErrTaken
+	}
+	old, err := s.find(merchant, id)
+	if err == nil {
+		err = w.record(id, old.at())
+	}
+	if err != nil {
+		return Webhook{}, err
 	}
 	return s.change(ctx, merchant, id, func(h *hook) {
 		h.address, h.types = w.Address, w.Types

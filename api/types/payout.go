@@ -82,6 +82,7 @@ type Event struct {
 	EffectiveAt *time.Time      `json:"effective_at,omitempty"`
 	RecordedAt  *time.Time      `json:"recorded_at,omitempty"`
 	Actor       string          `json:"actor,omitempty" example:"agent/amy"`
+	Via         string          `json:"via,omitempty" example:"platform/back-office" doc:"Platform account that sent the command on behalf of the actor, with Amends-Actor"`
 	Data        json.RawMessage `json:"data" doc:"Event payload, as stored"`
 	Status      string          `json:"status,omitempty" doc:"Payout status after this event. Present when listing one payout's events"`
 	Phone       string          `json:"phone,omitempty" doc:"Masked phone number that the event's verification code is sent to. Present when listing one payout's events"`

@@ -25,6 +25,7 @@ type event struct {
 	EffectiveAt string          `json:"effective_at"`
 	RecordedAt  string          `json:"recorded_at"`
 	Actor       string          `json:"actor"`
+	Via         string          `json:"via,omitempty"`
 	Data        json.RawMessage `json:"data"`
 	Meta        json.RawMessage `json:"meta"`
 }
@@ -42,12 +43,13 @@ var eventColumns = []print.Column{
 	{Key: "actor", Title: "by", Wide: true},
 	{Key: "data", Title: "data"},
 	{Key: "meta", Title: "meta", Wide: true},
+	{Key: "via", Title: "via", Wide: true},
 }
 
 func (e event) cells() []string {
 	return []string{
 		fmt.Sprint(e.Position), e.EffectiveAt, e.RecordedAt, e.Stream, print.Number(e.Revision), e.Type,
-		fmt.Sprint(e.Version), e.ID, e.Actor, string(e.Data), string(e.Meta),
+		fmt.Sprint(e.Version), e.ID, e.Actor, string(e.Data), string(e.Meta), e.Via,
 	}
 }
 
@@ -89,6 +91,6 @@ func (a *app) eventsCommand() *cobra.Command {
 func eventOf(e *types.Event) event {
 	return event{
 		Position: e.Position, Stream: e.Stream, Revision: e.Revision, Type: e.Type, Version: e.Version, ID: e.ID,
-		EffectiveAt: print.MomentAt(e.EffectiveAt), RecordedAt: print.MomentAt(e.RecordedAt), Actor: e.Actor, Data: e.Data, Meta: e.Meta,
+		EffectiveAt: print.MomentAt(e.EffectiveAt), RecordedAt: print.MomentAt(e.RecordedAt), Actor: e.Actor, Via: e.Via, Data: e.Data, Meta: e.Meta,
 	}
 }

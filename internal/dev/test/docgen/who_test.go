@@ -179,6 +179,8 @@ func plausible() map[string]domain.Command {
 		domain.CorrectRefund{OrderNo: "refunded", Money: cny(2), Reference: "r"},
 		domain.CheckRefunded{OrderNo: "O", Total: cny(2), Refunded: cny(1)},
 		domain.SetOrderUploads{Allowed: true},
+		domain.RecordWebhook{Webhook: "wh_1", NewHost: "example.com"},
+		domain.RecordExport{What: "payouts"},
 		domain.OpenDispute{Payout: payout("paid")},
 		domain.ResolveDispute{Payout: payout("disputed"), Dispute: domain.DisputeID(payout("disputed"), 1), Outcome: domain.DisputeUpheld},
 		domain.RaiseFinding{Finding: "F-2", About: "wallet", Why: "w"},

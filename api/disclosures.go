@@ -1,0 +1,41 @@
+package api
+
+import (
+	"context"
+	"net/url"
+
+	"github.com/amends-ledger/amends/domain"
+)
+
+// recordExport stores who receives personal data in bulk. Call it before sending the data, and send
+// nothing if it fails. A call about no merchant is recorded as covering all of them.
+func (s *Server) recordExport(ctx context.Context, c *call, export domain.RecordExport) error {
+	export.AllMerchants = c.merchant == ""
+	return s.recordDisclosure(ctx, c, export)
+}
+
+// recordWebhook stores a change of a webhook's URL. from is "" for a new webhook, and to for a removed one.
+func (s *Server) recordWebhook(ctx context.Context, c *call, id, from, to string) error {
+	if from == to {
+		return nil
+	}
+	return s.recordDisclosure(ctx, c, domain.RecordWebhook{Webhook: id, OldHost: hostOf(from), NewHost: hostOf(to)})
+}
+
+// recordDisclosure uses a new key, so that a retry, which discloses again, is recorded again.
+func (s *Server) recordDisclosure(ctx context.Context, c *call, command domain.Command) error {
+	key, err := keyOrNew("")
+	if err == nil {
+		_, err = s.do(ctx, c, key, command)
+	}
+	return err
+}
+
+// hostOf returns the host of a URL that package webhooks has validated.
+func hostOf(address string) string {
+	u, err := url.Parse(address)
+	if err != nil {
+		return ""
+	}
+	return u.Host
+}
