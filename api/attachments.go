@@ -24,7 +24,7 @@ const attachmentsPath = "/v1/merchants/{merchant}/payouts/{payout}/attachments"
 var attachmentErrors = []errorResponse{
 	{attachment.ErrType, http.StatusUnsupportedMediaType, "ATTACHMENT_TYPE", "attach a screenshot, or print the document to PDF"},
 	{attachment.ErrHEIC, http.StatusUnsupportedMediaType, "ATTACHMENT_HEIC", "export it as JPEG, or attach a screenshot of it"},
-	{attachment.ErrLimit, http.StatusConflict, "ATTACHMENT_LIMIT", "combine further pages into one smaller PDF"},
+	{attachment.ErrLimit, http.StatusConflict, "ATTACHMENT_LIMIT", ""},
 	{attachment.ErrErased, http.StatusGone, "ATTACHMENT_ERASED", "the log still has its SHA-256"},
 	{attachment.ErrNotFound, http.StatusConflict, "ATTACHMENT_DAMAGED", "ask the operator to run amends fsck"},
 	{attachment.ErrCorrupt, http.StatusConflict, "ATTACHMENT_DAMAGED", "ask the operator to run amends fsck"},

@@ -93,7 +93,7 @@ func (f Facts) variant() string {
 		return f.Type + ".shared"
 	case (f.Type == "DisputeResolved" || f.Type == "OrderUploadsSet") && f.Outcome != "":
 		return f.Type + "." + f.Outcome
-	case (f.Type == "FileAttached" || f.Type == "ReceiptUnavailable") && f.Kind != "":
+	case f.Type == "FileAttached" && f.Kind == domain.AttachmentReceipt, f.Kind == domain.AttachmentStatementLine:
 		return f.Type + "." + f.Kind
 	case f.Type == "SMSExemptionSet" && f.Money.Minor == 0:
 		return f.Type + ".off"

@@ -135,6 +135,13 @@ func TestStepsGolden(t *testing.T) {
 			for _, f.Outcome = range []string{domain.DisputeUpheld, domain.DisputeDismissed} {
 				show(f)
 			}
+		case "FileAttached":
+			for _, f.Kind = range []string{domain.AttachmentReceipt, domain.AttachmentStatementLine} {
+				show(f)
+			}
+		case "ReceiptUnavailable":
+			f.Kind, f.Outcome = domain.AttachmentStatementLine, domain.NoReceiptNoStatement
+			show(f)
 		case "OrderUploadsSet":
 			f.Outcome = "off"
 			show(f)

@@ -221,6 +221,7 @@ func (r *recovery) survived(e exportedEvent) error {
 	case domain.PayoutCancelled, domain.DisputeOpened, domain.DisputeResolved:
 	case domain.CommandRefused, domain.NothingChanged, domain.PolicyAdopted, domain.StatementSealed:
 		return nil
+	case domain.FileAttached: // listed, so that somebody attaches the file again
 	default:
 		if no, err := domain.PayoutOf(e.Data); err == nil && no != "" {
 			return nil
