@@ -12,6 +12,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/audit/replay"
+	"github.com/amends-ledger/amends/audit/report"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/ledger"
@@ -25,7 +26,7 @@ func (s *Server) replayRoutes() {
 	register(s, huma.Operation{
 		OperationID: "replay-payout", Method: http.MethodGet, Path: "/v1/merchants/{merchant}/payouts/{payout}/replay",
 		Summary: "Replay a payout's decisions step by step", Tags: []string{"audit"},
-		Description: "Reconstructs a payout or refused request from the log: each rule with its limit and the used and requested amounts, and the state before and after each event.",
+		Description: "Reconstructs a payout or refused request from the log: the conclusion, each rule with its limit and the used and requested amounts, and the state before and after each event.",
 	}, s.replayPayout)
 	register(s, huma.Operation{
 		OperationID: "get-past", Method: http.MethodGet, Path: "/v1/merchants/{merchant}/past",
@@ -64,7 +65,10 @@ func (s *Server) replayPayout(ctx context.Context, c *call, in *struct {
 			return nil, err
 		}
 	}
-	body := types.PayoutReplay{Story: encoded(story), Phones: map[string]string{}}
+	if story.Statement, err = s.statementOf(ctx, at.Merchant, at.Payout); err != nil {
+		return nil, err
+	}
+	body := types.PayoutReplay{Story: encoded(story), Conclusion: encoded(replay.Conclude(story)), Phones: map[string]string{}}
 	for i := range story.Steps {
 		code := story.Steps[i].After.Code
 		if code == nil || body.Phones[code.Phone] != "" {
@@ -74,8 +78,28 @@ func (s *Server) replayPayout(ctx context.Context, c *call, in *struct {
 			return nil, err
 		}
 	}
-	body.Customer, err = s.masked(ctx, vault.Customer, at.Customer)
-	return &read[types.PayoutReplay]{Position: int64(at.AsOf), Body: body}, err
+	if body.Customer, err = s.masked(ctx, vault.Customer, at.Customer); err != nil {
+		return nil, err
+	}
+	view := report.Of(story, report.Options{Lang: c.lang, Zone: s.zone(ctx, at.Merchant), Customer: body.Customer})
+	body.Summary = view.Lines()
+	for _, check := range view.Checks {
+		body.CheckNames = append(body.CheckNames, check.Title)
+	}
+	return &read[types.PayoutReplay]{Position: int64(at.AsOf), Body: body}, nil
+}
+
+// statementOf is the ID of the statement that shows a payout's payment; "" if none does.
+func (s *Server) statementOf(ctx context.Context, merchant, payout string) (statement string, err error) {
+	if merchant == "" { // the request named an unknown merchant
+		return "", nil
+	}
+	err = s.o.Ledger.ViewPayouts(ctx, merchant, []string{payout}, func(m *domain.Merchant) {
+		if p := m.Payouts[payout]; p != nil {
+			statement = p.Statement
+		}
+	})
+	return statement, err
 }
 
 // story tells a payout of a merchant; "" is any merchant's.

@@ -10,6 +10,10 @@ type PayoutReplay struct {
 	Story    json.RawMessage   `json:"story" doc:"Object with the inputs, the deciding rule, and the state before and after each event. See the audit guide"`
 	Customer string            `json:"customer_account,omitempty" doc:"Masked phone number"`
 	Phones   map[string]string `json:"phones,omitempty" doc:"Masked phone numbers, keyed by the pseudonyms in story"`
+
+	Conclusion json.RawMessage `json:"conclusion,omitempty" doc:"Object with who requested, approved and confirmed the payout, its account, the proofs of its outcome and the deciding rules. See the audit guide"`
+	Summary    []string        `json:"summary,omitempty" doc:"The conclusion as lines of text, in the language of Accept-Language" maxItems:"1000"`
+	CheckNames []string        `json:"check_names,omitempty" doc:"What each check in story.decision.checks requires, in the same order and the language of Accept-Language" maxItems:"1000"`
 }
 
 // MerchantPast is a merchant as of an instant, and what changed since another one.

@@ -30,6 +30,9 @@ type Story struct {
 	Payee    *Payee             `json:"payee,omitempty"` // nil where the customer is paid as such
 	Decision Decision           `json:"decision"`
 	Steps    []Step             `json:"steps"`
+	// Statement is the ID of the provider's statement that has a line for the payment. The event
+	// of a statement covers many payouts and is no step, so Tell leaves this to the caller.
+	Statement string `json:"statement,omitempty"`
 }
 
 // Payee is the account that a payout goes to.
@@ -47,7 +50,8 @@ type Step struct {
 	Event       string          `json:"event_id"`
 	Type        string          `json:"type"`
 	Version     int             `json:"version"`
-	By          string          `json:"by"` // "role/account"
+	By          string          `json:"by"`            // "role/account"
+	Via         string          `json:"via,omitempty"` // the platform account that acted for By
 	EffectiveAt time.Time       `json:"effective_at"`
 	RecordedAt  time.Time       `json:"recorded_at"`
 	Said        json.RawMessage `json:"said"` // the event's data, as it is in the log

@@ -133,14 +133,14 @@ func (t *Teller) Fold(m *domain.Merchant, since int64, rec *eventstore.Recorded)
 		return fmt.Errorf("%w: revision %d (%s) precedes the request", ErrMissing, rec.Revision, rec.Type)
 	}
 	step := Step{
-		Revision: rec.Revision, Event: rec.ID.String(), Type: rec.Type, Version: rec.Version, By: meta.Actor.String(),
+		Revision: rec.Revision, Event: rec.ID.String(), Type: rec.Type, Version: rec.Version, By: meta.Actor.String(), Via: meta.Via,
 		EffectiveAt: meta.EffectiveAt.UTC(), RecordedAt: rec.RecordedAt.UTC(), Said: slices.Clone(rec.Data),
 		Before: standing(m, t.payout, t.asked), Since: since,
 	}
 	domain.Apply(m, e, meta, rec.Revision)
 	t.followClaim(e)
 	step.After = standing(m, t.payout, t.asked)
-	if _, refused := e.(domain.PayoutRefused); refused {
+	if step.After.State == "" && t.story.Decision.Outcome == OutcomeRefused { // the state has no record of a refused request
 		step.After.State = domain.Refused
 	}
 	t.story.State = step.After.State

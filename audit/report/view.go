@@ -3,8 +3,7 @@
 package report
 
 import (
-	"cmp"
-	"strconv"
+	"slices"
 	"time"
 
 	"github.com/amends-ledger/amends/audit/replay"
@@ -19,6 +18,10 @@ type Options struct {
 	Zone     *time.Location    // of times; nil is UTC
 	Customer string            // as it may be shown; "" is the pseudonym
 	Phones   map[string]string // likewise, by pseudonym
+	// ForCustomer leaves out everything internal: staff, the internal note, the policy, the checks
+	// and the steps.
+	ForCustomer bool
+	AllChecks   bool // HTML unfolds the passed checks, so that they are printed
 }
 
 // View is a story in words.
@@ -29,6 +32,30 @@ type View struct {
 	Checks  []Check
 	Steps   []Step
 	Decided string // whether the rules decide the same again
+
+	Summary string // amount, order and outcome in one sentence
+	// Conclusion says who asked, who approved, which account was paid, what proves it and which
+	// rule decided.
+	Conclusion []Fact
+}
+
+// Failed returns the checks that the request did not pass.
+func (v *View) Failed() []Check {
+	return slices.DeleteFunc(slices.Clone(v.Checks), func(c Check) bool { return c.Holds })
+}
+
+// Passed returns the checks that the request passed.
+func (v *View) Passed() []Check {
+	return slices.DeleteFunc(slices.Clone(v.Checks), func(c Check) bool { return !c.Holds })
+}
+
+// Lines returns the summary and the conclusion as plain text.
+func (v *View) Lines() []string {
+	lines := []string{v.Summary}
+	for _, f := range v.Conclusion {
+		lines = append(lines, texts.In(string(v.Lang)).Say("replay.line", "name", f.Name, "value", f.Value))
+	}
+	return lines
 }
 
 // Fact is a name and a value.
@@ -37,7 +64,7 @@ type Fact struct{ Name, Value string }
 // Check is a row of the table of rules.
 type Check struct {
 	Rule   string // its code, for who looks it up
-	Title  string
+	Title  string // what the check requires
 	Limit  string
 	Used   string
 	Asked  string
@@ -66,34 +93,16 @@ func Of(s *replay.Story, o Options) *View {
 	}
 	t := words{texts.In(string(o.Lang))}
 	d := &s.Decision
-	v := &View{Lang: o.Lang, Title: t.of("title") + " " + s.Payout, Decided: t.of("again")}
-	if !d.Again {
+	lead := &concluder{replay.Conclude(s), t, o, s}
+	v := &View{Lang: o.Lang, Title: t.of("title") + " " + s.Payout, Summary: lead.summary(), Conclusion: lead.conclusion(), Facts: lead.details()}
+	if o.ForCustomer {
+		return v
+	}
+	if v.Decided = t.of("again"); !d.Again {
 		v.Decided = t.of("otherwise")
 	}
-	fact := func(name, value string) {
-		if value != "" {
-			v.Facts = append(v.Facts, Fact{name, value})
-		}
-	}
-	label := func(k explain.Kind, code string) string { return explain.Label(o.Lang, k, code) }
-	fact(t.of("amount"), string(s.Currency)+" "+s.Amount)
-	fact(t.of("state"), label(explain.State, string(s.State)))
-	fact(t.of("merchant"), s.Merchant)
-	fact(t.of("customer"), o.Customer)
-	if p := s.Payee; p != nil {
-		fact(t.of("payee"), explain.Payee(o.Lang, cmp.Or(p.Masked, p.Pseudonym), p.Origin))
-	}
-	fact(t.of("asked"), d.At.In(o.Zone).Format(clock)+" · "+explain.Actor(o.Lang, domain.ParseActor(d.By))+" · "+label(explain.Entry, d.Entry))
-	if d.Outcome == replay.OutcomeRefused {
-		fact(t.of("decision"), label(explain.State, string(domain.Refused)))
-	} else {
-		fact(t.of("decision"), t.of("accepted")+" · "+label(explain.Confirm, d.Outcome))
-	}
-	if d.Policy.Version > 0 {
-		fact(t.of("policy"), d.Policy.Name+" "+strconv.Itoa(d.Policy.Version))
-	}
 	for _, c := range d.Checks {
-		row := Check{Rule: string(c.Rule), Title: explain.Title(o.Lang, c.Rule), Limit: c.Limit, Used: c.Used, Asked: c.Asked, Holds: c.Holds}
+		row := Check{Rule: string(c.Rule), Title: explain.CheckName(o.Lang, c), Limit: c.Limit, Used: c.Used, Asked: c.Asked, Holds: c.Holds}
 		row.Figure = row.Limit != ""
 		if c.Name != "" && row.Figure {
 			row.Rule += " " + c.Name
@@ -131,7 +140,7 @@ func step(e *replay.Step, s *replay.Story, t words, o Options) Step {
 		}
 	}
 	out := Step{
-		At: e.EffectiveAt.In(o.Zone), Recorded: e.RecordedAt.In(o.Zone), By: explain.Actor(o.Lang, by), What: explain.Step(o.Lang, facts, o.Zone),
+		At: e.EffectiveAt.In(o.Zone), Recorded: e.RecordedAt.In(o.Zone), By: person(t, o.Lang, e.By, e.Via), What: explain.Step(o.Lang, facts, o.Zone),
 		State: explain.Label(o.Lang, explain.State, string(e.After.State)), Revision: e.Revision, Type: e.Type, Event: e.Event,
 	}
 	move := func(name, before, after string) {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"io"
 	"strings"
 	"time"
 
@@ -22,7 +23,7 @@ import (
 // replayFlags say what is replayed.
 type replayFlags struct {
 	payout, at, diff, policy string
-	html, json               bool
+	html, json, checks       bool
 	when                     call.TimeFlags
 }
 
@@ -31,7 +32,8 @@ func (a *app) auditReplay() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "replay", Short: "Replay past decisions from the event log", Args: cobra.MaximumNArgs(1),
 		Long: "Replay past decisions from the event log. Nothing is written.\n\n" +
-			"  --payout NO        show every rule check and step of a payout or refused request\n" +
+			"  --payout NO        show who requested and approved a payout, which account was paid, what\n" +
+			"                     proves it and which rule decided, then its history\n" +
 			"  --at TIME          show the merchant's state at that time\n" +
 			"  --diff TIME TIME   show what changed between two times\n" +
 			"  --policy FILE      show what another policy would have decided for one --payout, for one\n" +
@@ -43,6 +45,7 @@ func (a *app) auditReplay() *cobra.Command {
 	fl.StringVar(&f.diff, "diff", "", "show changes between this `time` and a second time, given as an argument")
 	fl.StringVar(&f.policy, "policy", "", "evaluate requests against the policy in this `file`")
 	fl.BoolVar(&f.html, "html", false, "write a printable HTML report (requires --payout)")
+	fl.BoolVar(&f.checks, "checks", false, "also list the checks that passed (requires --payout)")
 	fl.BoolVar(&f.json, "json", false, "same as -o json")
 	f.when.Flags(cmd, "with --policy, only requests made ")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
@@ -85,6 +88,8 @@ func (f *replayFlags) check(args []string) error {
 		return problem.Usage("one of --payout, --at, --diff or --policy is required")
 	case f.html && (f.payout == "" || f.policy != ""):
 		return problem.Usage("--html requires --payout and cannot be combined with --policy")
+	case f.checks && (f.payout == "" || f.policy != ""):
+		return problem.Usage("--checks requires --payout and cannot be combined with --policy")
 	case f.policy == "" && f.when != call.TimeFlags{}:
 		return problem.Usage("--from, --to, --month and --day require --policy")
 	}
@@ -109,7 +114,7 @@ func replayPayout(ctx context.Context, s *call.Session, f *replayFlags) error {
 	if err := json.Unmarshal(got.Story, &story); err != nil {
 		return err
 	}
-	o := report.Options{Lang: a.Lang(), Zone: a.Zones.Of(story.Merchant), Customer: got.Customer, Phones: got.Phones}
+	o := report.Options{Lang: a.Lang(), Zone: a.Zones.Of(story.Merchant), Customer: got.Customer, Phones: got.Phones, AllChecks: f.checks}
 	if f.html {
 		return report.HTML(a.Out, &story, o)
 	}
@@ -128,28 +133,36 @@ func replayPayout(ctx context.Context, s *call.Session, f *replayFlags) error {
 	if a.Format == print.AsCSV {
 		return steps.Show(&a.Printer)
 	}
-	return tellReplay(&a.Printer, v)
+	return tellReplay(a, v, f.checks)
+}
+
+// printConclusion prints the summary, the conclusion and the facts of the request.
+func printConclusion(w io.Writer, v *report.View) {
+	fmt.Fprintln(w, problem.OneLine(v.Summary))
+	for _, facts := range [][]report.Fact{v.Conclusion, v.Facts} {
+		for _, fact := range facts {
+			fmt.Fprintf(w, "  %s: %s\n", fact.Name, problem.OneLine(fact.Value))
+		}
+		fmt.Fprintln(w)
+	}
 }
 
 // tellReplay writes a story for people.
-func tellReplay(p *print.Printer, v *report.View) error {
+func tellReplay(a *call.Call, v *report.View, allChecks bool) error {
+	p := &a.Printer
 	fmt.Fprintln(p.Out, p.Painter(p.Out).Bold(v.Title))
-	for _, fact := range v.Facts {
-		fmt.Fprintf(p.Out, "  %s: %s\n", fact.Name, problem.OneLine(fact.Value))
+	printConclusion(p.Out, v)
+	checks, passed := v.Failed(), v.Passed()
+	if allChecks {
+		checks = append(checks, passed...)
 	}
-	fmt.Fprintln(p.Out)
-	if err := (print.Listing[report.Check]{
-		Rows:    print.Each(v.Checks),
-		Columns: []print.Column{{Key: "try", Title: ""}, {Key: "rule", Title: "rule"}, {Key: "limit", Title: "limit", Right: true}, {Key: "used", Title: "used", Right: true}, {Key: "asked", Title: "requested", Right: true}},
-		Cells: func(c report.Check) []string {
-			mark := "✓"
-			if !c.Holds {
-				mark = "✗"
-			}
-			return []string{mark, c.Rule, c.Limit, c.Used, c.Asked}
-		},
-	}).Show(p); err != nil {
-		return err
+	if len(checks) > 0 {
+		if err := checkListing(checks).Show(p); err != nil {
+			return err
+		}
+	}
+	if !allChecks && len(passed) > 0 {
+		fmt.Fprintln(p.Out, a.Words.Say("replay.passed_folded", "n", len(passed)))
 	}
 	fmt.Fprintf(p.Out, "%s\n\n", v.Decided)
 	for _, e := range v.Steps {
@@ -161,6 +174,23 @@ func tellReplay(p *print.Printer, v *report.View) error {
 		fmt.Fprintf(p.Out, "  %19s  %s\n", "", p.Painter(p.Out).Quiet(strings.Join(moved, " · ")))
 	}
 	return nil
+}
+
+func checkListing(checks []report.Check) print.Listing[report.Check] {
+	return print.Listing[report.Check]{
+		Rows: print.Each(checks),
+		Columns: []print.Column{
+			{Key: "result", Title: ""}, {Key: "rule", Title: "rule"}, {Key: "limit", Title: "limit", Right: true},
+			{Key: "used", Title: "used", Right: true}, {Key: "asked", Title: "requested", Right: true}, {Key: "code", Title: "code"},
+		},
+		Cells: func(c report.Check) []string {
+			mark := "✓"
+			if !c.Holds {
+				mark = "✗"
+			}
+			return []string{mark, c.Title, c.Limit, c.Used, c.Asked, c.Rule}
+		},
+	}
 }
 
 func past(ctx context.Context, s *call.Session, at string) error {

@@ -1,0 +1,157 @@
+package replay
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/amends-ledger/amends/domain"
+)
+
+// Conclusion is what a reader of a story needs first. It is read from the payout's own events and
+// needs no other state, apart from Payee.Masked and a Proof of the kind ProofStatement, which the
+// story has from its caller.
+type Conclusion struct {
+	State        domain.PayoutState `json:"state"`
+	Currency     domain.Currency    `json:"currency,omitempty"`
+	Amount       string             `json:"amount"`
+	Order        string             `json:"order_no,omitempty"`
+	Customer     string             `json:"customer,omitempty"` // pseudonym
+	Reason       string             `json:"reason,omitempty"`
+	ReasonLabel  string             `json:"reason_label,omitempty"`
+	BuyerNote    string             `json:"buyer_note,omitempty"`
+	InternalNote string             `json:"internal_note,omitempty"`
+
+	Requested Act  `json:"requested"`
+	Approved  *Act `json:"approved,omitempty"`
+	Rejected  *Act `json:"rejected,omitempty"`
+	Confirmed *Act `json:"confirmed,omitempty"` // with an SMS code
+	Exempt    bool `json:"exempt,omitempty"`    // authorized without a code
+
+	Payee *Payee `json:"payee,omitempty"`
+	// AwaitsAccount reports that the customer was to supply the account and has not.
+	AwaitsAccount bool    `json:"awaits_account,omitempty"`
+	Proofs        []Proof `json:"proofs"`
+	// NoReceipt is the reason why the provider's receipt is unavailable, if it was requested in vain.
+	NoReceipt string `json:"no_receipt,omitempty"`
+
+	// Refusals are the rules that refused the request, the deciding one first. Excess are those
+	// that made it need approval. With neither, every check passed.
+	Refusals []domain.Failure `json:"refusals,omitempty"`
+	Excess   []domain.Failure `json:"excess,omitempty"`
+}
+
+// Act is who did something, and when.
+type Act struct {
+	By  string    `json:"by"`            // "role/account"
+	Via string    `json:"via,omitempty"` // the platform account that acted for By
+	At  time.Time `json:"at"`
+	Why string    `json:"why,omitempty"`
+}
+
+// Kinds of proof.
+const (
+	ProofProvider  = "provider"  // the provider reported the outcome
+	ProofRecorded  = "recorded"  // a person entered the outcome, or imported a statement that shows it
+	ProofStatement = "statement" // a statement has a matching line for the payment
+	ProofReceipt   = "receipt"   // the provider's electronic receipt is attached
+)
+
+// Proof is one piece of evidence of what became of the money.
+type Proof struct {
+	Kind      string             `json:"kind"`
+	Outcome   domain.PayoutState `json:"outcome"` // PAID, FAILED or RETURNED
+	Rail      string             `json:"rail,omitempty"`
+	Reference string             `json:"reference,omitempty"` // ours, as the provider was given it
+	RailID    string             `json:"rail_id,omitempty"`   // the provider's transaction ID
+	Code      string             `json:"code,omitempty"`      // of a failure or return
+	By        string             `json:"by,omitempty"`        // ProofRecorded
+	Evidence  string             `json:"evidence,omitempty"`  // ProofRecorded: what that person cited
+	Statement string             `json:"statement,omitempty"` // ProofStatement
+	SHA256    string             `json:"sha256,omitempty"`    // ProofReceipt
+	At        time.Time          `json:"at,omitzero"`
+}
+
+// Conclude reads the conclusion from a story. It skips events that this release does not know.
+func Conclude(s *Story) Conclusion {
+	c := Conclusion{State: s.State, Currency: s.Currency, Amount: s.Amount, Payee: s.Payee, Proofs: []Proof{}}
+	reference := ""
+	for i := range s.Steps {
+		step := &s.Steps[i]
+		e, err := domain.Decode(step.Type, step.Version, step.Said)
+		if err != nil {
+			continue
+		}
+		if submitted, ok := e.(domain.PayoutSubmitted); ok {
+			reference = submitted.Reference
+		}
+		c.noteDecision(e, step)
+		c.noteProof(e, step, reference)
+	}
+	c.AwaitsAccount = c.AwaitsAccount && c.Payee == nil && reference == ""
+	if s.Statement != "" {
+		c.Proofs = append(c.Proofs, Proof{Kind: ProofStatement, Outcome: domain.Paid, Statement: s.Statement})
+	}
+	return c
+}
+
+func (c *Conclusion) noteDecision(e domain.Event, step *Step) {
+	act := Act{By: step.By, Via: step.Via, At: step.EffectiveAt}
+	switch e := e.(type) {
+	case domain.PayoutRequested:
+		c.noteRequest(&e.PayoutTerms, e.Labels, act)
+		c.Refusals, c.AwaitsAccount = nil, e.Claim == domain.ClaimAccount // a booking after a restore overrides a refused retry
+	case domain.PayoutRefused:
+		c.noteRequest(&e.PayoutTerms, e.Labels, act)
+		c.Refusals = e.Failures
+	case domain.ApprovalRequested:
+		c.Excess = append(c.Excess, e.Excess...)
+		c.Approved = nil // an account from a claim link may need a second approval
+	case domain.PayoutApproved:
+		act.Why, c.Approved = e.Why, &act
+	case domain.PayoutRejected:
+		act.Why, c.Rejected = e.Why, &act
+	case domain.PayoutAuthorized:
+		if c.Exempt = e.By == domain.ConfirmExempt; e.By == domain.ConfirmBySMS {
+			c.Confirmed = &act
+		}
+	}
+}
+
+func (c *Conclusion) noteRequest(t *domain.PayoutTerms, labels domain.Labels, act Act) {
+	c.Requested, c.Order, c.Reason, c.ReasonLabel = act, t.OrderNo, t.Reason, labels.ReasonLabel
+	c.BuyerNote, c.InternalNote = t.BuyerNote, t.InternalNote
+	if c.Order == "" && t.Order != nil {
+		c.Order = t.Order.ID
+	}
+	if t.Customer != nil {
+		c.Customer = t.Customer.Pseudonym
+	}
+}
+
+func (c *Conclusion) noteProof(e domain.Event, step *Step, reference string) {
+	outcome := func(p Proof) {
+		if p.Kind, p.At = ProofProvider, step.EffectiveAt; p.Evidence != "" {
+			p.Kind, p.By = ProofRecorded, step.By
+		}
+		p.Reference = cmp.Or(p.Reference, reference)
+		c.Proofs = append(c.Proofs, p)
+	}
+	switch e := e.(type) {
+	case domain.PayoutPaid:
+		outcome(Proof{Outcome: domain.Paid, Rail: e.Rail, Reference: e.Reference, RailID: e.RailID, Evidence: e.Evidence})
+	case domain.PayoutFailed:
+		outcome(Proof{Outcome: domain.Failed, Rail: e.Rail, Reference: e.Reference, Code: e.Code, Evidence: e.Evidence})
+	case domain.PayoutReturned:
+		outcome(Proof{Outcome: domain.Returned, Rail: e.Rail, RailID: e.RailID, Code: e.Code, Evidence: e.Evidence})
+	case domain.FileAttached:
+		known := slices.ContainsFunc(c.Proofs, func(p Proof) bool { return p.SHA256 == e.SHA256 })
+		if e.Kind == domain.AttachmentReceipt && !known {
+			c.Proofs, c.NoReceipt = append(c.Proofs, Proof{Kind: ProofReceipt, Outcome: domain.Paid, SHA256: e.SHA256, At: step.EffectiveAt}), ""
+		}
+	case domain.ReceiptUnavailable:
+		if e.Kind == domain.AttachmentReceipt {
+			c.NoReceipt = e.Reason
+		}
+	}
+}

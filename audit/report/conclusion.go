@@ -1,0 +1,197 @@
+package report
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/amends-ledger/amends/audit/replay"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/explain"
+)
+
+// concluder puts a conclusion into words.
+type concluder struct {
+	replay.Conclusion
+	words
+	Options
+	story *replay.Story
+}
+
+func (c *concluder) label(k explain.Kind, code string) string { return explain.Label(c.Lang, k, code) }
+
+func (c *concluder) summary() string {
+	return c.Say("replay.summary", "money", string(c.Currency)+" "+c.Amount, "order", c.Order, "state", c.label(explain.State, string(c.State)))
+}
+
+// conclusion answers who asked, who approved, which account, what proves it and which rule decided.
+func (c *concluder) conclusion() (all facts) {
+	if !c.ForCustomer {
+		all.add(c.of("requested_by"), c.act(&c.Requested)+" · "+c.label(explain.Entry, c.story.Decision.Entry))
+		all.add(c.approval())
+		all.add(c.of("confirmed_by"), c.confirmation())
+	}
+	all.add(c.of("payee"), c.account())
+	for _, proof := range c.proofs() {
+		all.add(c.of("proof"), proof)
+	}
+	if !c.ForCustomer {
+		for _, rule := range c.rules() {
+			all.add(c.of("deciding_rule"), rule)
+		}
+	}
+	return all
+}
+
+// details are the facts of the request.
+func (c *concluder) details() (all facts) {
+	all.add(c.of("amount"), string(c.Currency)+" "+c.Amount)
+	all.add(c.of("state"), c.label(explain.State, string(c.State)))
+	all.add(c.of("merchant"), c.story.Merchant)
+	all.add(c.of("customer"), c.Options.Customer)
+	all.add(c.of("order_no"), c.Order)
+	if reason := c.label(explain.Reason, c.Reason); reason != c.Reason {
+		all.add(c.of("reason"), reason)
+	} else { // a platform's own reason has only the label that was recorded with it
+		all.add(c.of("reason"), cmp.Or(c.ReasonLabel, reason))
+	}
+	all.add(c.of("buyer_note"), c.BuyerNote)
+	if c.ForCustomer {
+		all.add(c.of("asked"), c.Requested.At.In(c.Zone).Format(clock))
+		return all
+	}
+	all.add(c.of("internal_note"), c.InternalNote)
+	if p := &c.story.Decision.Policy; p.Version > 0 {
+		all.add(c.of("policy"), c.Say("replay.policy_version", "name", p.Name, "version", p.Version))
+	}
+	return all
+}
+
+// person names an actor with its account, which explain.Actor has only for agents.
+func person(t words, l explain.Lang, by, via string) string {
+	actor := domain.ParseActor(by)
+	name, account := explain.Actor(l, actor), actor.ID
+	if actor.Role == domain.RoleAgent || name == by {
+		account = ""
+	}
+	return t.Say("replay.person", "who", name, "account", account, "via", cmp.Or(domain.ParseActor(via).ID, via))
+}
+
+func (c *concluder) act(a *replay.Act) string {
+	parts := []string{person(c.words, c.Lang, a.By, a.Via), a.At.In(c.Zone).Format(clock)}
+	if a.Why != "" {
+		parts = append(parts, a.Why)
+	}
+	return strings.Join(parts, " · ")
+}
+
+func (c *concluder) approval() (name, value string) {
+	name = c.of("approved_by")
+	switch {
+	case c.Rejected != nil:
+		return c.of("rejected_by"), c.act(c.Rejected)
+	case c.Approved != nil:
+		return name, c.act(c.Approved)
+	case len(c.Refusals) > 0:
+		return name, c.of("approval.refused")
+	case len(c.Excess) > 0:
+		return name, c.of("approval.missing")
+	case c.story.Decision.Outcome == domain.ConfirmRecovered:
+		return name, c.of("approval.lost")
+	}
+	return name, c.of("approval.not_needed")
+}
+
+func (c *concluder) confirmation() string {
+	switch {
+	case c.Confirmed != nil:
+		return c.act(c.Confirmed)
+	case c.Exempt:
+		return c.of("confirmation.exempt")
+	}
+	return ""
+}
+
+func (c *concluder) account() string {
+	p := c.Payee
+	switch {
+	case c.AwaitsAccount:
+		return c.of("account.awaited")
+	case p != nil && c.ForCustomer: // a pseudonym means nothing to a customer
+		return explain.Payee(c.Lang, p.Masked, p.Origin)
+	case p != nil:
+		return explain.Payee(c.Lang, cmp.Or(p.Masked, p.Pseudonym), p.Origin)
+	case c.Conclusion.Customer != "":
+		return c.Say("replay.account.customer", "account", cmp.Or(c.Options.Customer, c.Conclusion.Customer))
+	}
+	return c.of("account.none")
+}
+
+func (c *concluder) proofs() (all []string) {
+	for i := range c.Proofs {
+		all = append(all, c.proof(&c.Proofs[i]))
+	}
+	confirmed := slices.ContainsFunc(c.Proofs, func(p replay.Proof) bool { return p.Outcome == domain.Paid && p.Kind != replay.ProofRecorded })
+	switch {
+	case c.State == domain.Paid && !confirmed:
+		all = append(all, c.of("proof.unconfirmed"))
+	case len(all) > 0:
+	case c.State == domain.Submitted || c.State == domain.Unknown:
+		all = append(all, c.of("proof.pending"))
+	default:
+		return []string{c.of("proof.not_sent")}
+	}
+	if c.NoReceipt != "" {
+		all = append(all, c.Say("replay.proof.no_receipt", "why", c.label("no_receipt", c.NoReceipt)))
+	}
+	return all
+}
+
+func (c *concluder) proof(p *replay.Proof) string {
+	outcome, at := c.label(explain.State, string(p.Outcome)), p.At.In(c.Zone).Format(clock)
+	switch p.Kind {
+	case replay.ProofStatement:
+		return c.Say("replay.proof.statement", "statement", p.Statement)
+	case replay.ProofReceipt:
+		return c.Say("replay.proof.receipt", "hash", p.SHA256)
+	case replay.ProofRecorded:
+		who, evidence := person(c.words, c.Lang, p.By, ""), p.Evidence
+		if c.ForCustomer {
+			who, evidence = "", ""
+		}
+		return c.Say("replay.proof.recorded", "outcome", outcome, "at", at, "who", who, "evidence", evidence, "id", p.RailID, "code", p.Code)
+	}
+	return c.Say("replay.proof.provider", "rail", p.Rail, "outcome", outcome, "at", at, "id", p.RailID, "reference", p.Reference, "code", p.Code)
+}
+
+func (c *concluder) rules() (all []string) {
+	about := explain.Context{Merchant: c.story.Merchant, Payout: c.story.Payout, Order: c.Order, Command: "RequestPayout", Zone: c.Zone}
+	if by := domain.ParseActor(c.Requested.By); by.Role == domain.RoleAgent {
+		about.Agent = by.ID
+	}
+	for _, f := range explain.Failures(c.Lang, c.Refusals, about) {
+		all = append(all, c.Say("replay.rule.refused", "what", f.What, "code", f.Code))
+	}
+	for _, f := range explain.Failures(c.Lang, c.Excess, about) {
+		all = append(all, c.Say("replay.rule.approval", "what", f.What, "code", f.Code))
+	}
+	switch {
+	case len(all) > 0:
+		return all
+	case c.story.Decision.Outcome == domain.ConfirmRecovered:
+		return []string{c.of("rule.recovered")}
+	case c.story.Decision.Outcome == replay.OutcomeExempt:
+		return []string{c.of("rule.exempt")}
+	}
+	return []string{c.of("rule.sms")}
+}
+
+// facts are lines in the order in which they are read.
+type facts []Fact
+
+// add leaves out a fact without a value.
+func (all *facts) add(name, value string) {
+	if value != "" {
+		*all = append(*all, Fact{name, value})
+	}
+}
