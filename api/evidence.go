@@ -34,17 +34,22 @@ func (s *Server) evidenceRoutes() {
 	}}
 	register(s, huma.Operation{
 		OperationID: "get-evidence", Method: http.MethodGet, Path: path, Summary: "Download a payout's evidence file", Tags: []string{"audit"}, Responses: file, Errors: []int{http.StatusConflict, http.StatusUnprocessableEntity},
-		Description: "Contains the payout's events with inclusion proofs, the signed checkpoint with witness signatures, the policy and the payout's history. People appear as pseudonyms and the payee account is masked.",
+		Description: "Contains the conclusion, the events of the payout and its cases with inclusion proofs, the signed checkpoint with witness signatures, the policy and a list of the attachments. " +
+			"It has nothing about other customers unless whole is set. People appear as pseudonyms and the payee account is masked.",
 	}, func(ctx context.Context, c *call, in *struct {
 		OfPayout
 		Fresh
-		Whole bool `query:"whole" doc:"Include all of the merchant's events from the first one, so that every total can be recomputed"`
+		Whole       bool `query:"whole" doc:"Include all of the merchant's events from the first one, so that the decision can be recomputed. They describe other customers' payouts"`
+		Attachments bool `query:"attachments" doc:"Include the attachments that the caller may read. This is recorded in the log"`
 	},
 	) (*evidenceFile, error) {
 		if err := s.wait(ctx, in.Fresh, records.Name); err != nil {
 			return nil, err
 		}
 		e, err := s.evidenceOf(ctx, c.merchant, in.Payout, in.Whole)
+		if err == nil {
+			err = e.attach(ctx, c, in.Attachments, "")
+		}
 		if err != nil {
 			return nil, err
 		}
@@ -53,7 +58,7 @@ func (s *Server) evidenceRoutes() {
 	register(s, huma.Operation{
 		OperationID: "reveal-evidence", Method: http.MethodPost, Path: path + ":reveal", Summary: "Download a payout's evidence file with personal data", Tags: []string{"audit"},
 		Responses: file, Errors: commandErrors,
-		Description: "Records who requested the customer's personal data and why in the merchant's stream before returning it. A reused Idempotency-Key returns no data.",
+		Description: "Adds the customer's accounts and the attachments. Records who requested them and why in the merchant's stream before returning it. A reused Idempotency-Key returns no data.",
 	}, func(ctx context.Context, c *call, in *struct {
 		OfPayout
 		Keyed
@@ -67,6 +72,9 @@ func (s *Server) evidenceRoutes() {
 		e, err := s.evidenceOf(ctx, c.merchant, in.Payout, in.Whole)
 		if err == nil {
 			err = e.reveal(ctx, c, in.Key, in.Body.Why)
+		}
+		if err == nil {
+			err = e.attach(ctx, c, true, in.Body.Why)
 		}
 		if err != nil {
 			return nil, err
@@ -96,7 +104,7 @@ func (s *Server) signed() (evidence.Signed, error) {
 	return p, nil
 }
 
-// evidenceOf gathers all but personal values.
+// evidenceOf gathers all but personal values and attachments.
 func (s *Server) evidenceOf(ctx context.Context, merchant, payout string, whole bool) (*pack, error) {
 	record, err := records.Show(ctx, s.o.Views, merchant, strings.ToUpper(payout))
 	if errors.Is(err, records.ErrNotFound) {
@@ -114,6 +122,9 @@ func (s *Server) evidenceOf(ctx context.Context, merchant, payout string, whole 
 		of.Stream = domain.MerchantStream(record.Merchant)
 	}
 	if of.Payee, _, err = s.shownPayee(ctx, record.Merchant, record.Payee); err != nil {
+		return nil, err
+	}
+	if of.Statement, err = s.statementOf(ctx, record.Merchant, record.Payout); err != nil {
 		return nil, err
 	}
 	for i := range record.Steps {
@@ -170,31 +181,25 @@ func (e *pack) reveal(ctx context.Context, c *call, key, why string) error {
 // payeePrefix begins the pseudonyms of accounts that people are paid to.
 const payeePrefix = "pa_"
 
-// people are the customer and the account that they were paid to, in order.
+// people are the customer and the accounts that they were to be paid to, in order.
 func (e *pack) people() (all []string) {
-	for i := range e.Parts {
-		for j := range e.Parts[i].Events {
-			rec := &e.Parts[i].Events[j]
-			if no, err := domain.PayoutOf(rec.Data); err != nil || no != e.Payout {
-				continue
+	for event := range e.events() {
+		var terms domain.PayoutTerms
+		switch event := event.(type) {
+		case domain.PayoutRequested:
+			terms = event.PayoutTerms
+		case domain.PayoutRefused:
+			terms = event.PayoutTerms
+		case domain.PayoutClaimed:
+			if event.Account != nil {
+				all = append(all, event.Account.Pseudonym)
 			}
-			said, err := domain.Decode(rec.Type, rec.Version, rec.Data)
-			if err != nil {
-				continue
-			}
-			var terms domain.PayoutTerms
-			switch said := said.(type) {
-			case domain.PayoutRequested:
-				terms = said.PayoutTerms
-			case domain.PayoutRefused:
-				terms = said.PayoutTerms
-			}
-			if terms.Customer != nil {
-				all = append(all, terms.Customer.Pseudonym)
-			}
-			if to := terms.PaidTo(); to != "" {
-				all = append(all, to)
-			}
+		}
+		if terms.Customer != nil {
+			all = append(all, terms.Customer.Pseudonym)
+		}
+		if to := terms.PaidTo(); to != "" {
+			all = append(all, to)
 		}
 	}
 	slices.Sort(all)

@@ -12,7 +12,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/audit/replay"
-	"github.com/amends-ledger/amends/audit/report"
+	auditreport "github.com/amends-ledger/amends/audit/report"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/ledger"
@@ -81,7 +81,7 @@ func (s *Server) replayPayout(ctx context.Context, c *call, in *struct {
 	if body.Customer, err = s.masked(ctx, vault.Customer, at.Customer); err != nil {
 		return nil, err
 	}
-	view := report.Of(story, report.Options{Lang: c.lang, Zone: s.zone(ctx, at.Merchant), Customer: body.Customer})
+	view := auditreport.Of(story, auditreport.Options{Lang: c.lang, Zone: s.zone(ctx, at.Merchant), Customer: body.Customer})
 	body.Summary = view.Lines()
 	for _, check := range view.Checks {
 		body.CheckNames = append(body.CheckNames, check.Title)
@@ -95,7 +95,7 @@ func (s *Server) statementOf(ctx context.Context, merchant, payout string) (stat
 		return "", nil
 	}
 	err = s.o.Ledger.ViewPayouts(ctx, merchant, []string{payout}, func(m *domain.Merchant) {
-		if p := m.Payouts[payout]; p != nil {
+		if p := m.Payouts[payout]; p != nil && p.Statement != "recovery" { // the placeholder of a payout booked after a restore
 			statement = p.Statement
 		}
 	})

@@ -73,6 +73,7 @@ type call struct {
 	media     string // of the body
 	fileName  string // of the body, percent-encoded
 	effect    effect
+	maxAnswer int64 // replaces DefaultMaxAnswer for a response that may be larger
 
 	key         string
 	as          string

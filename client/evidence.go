@@ -9,13 +9,21 @@ import (
 )
 
 // Evidence is one file that proves what the ledger has of a payout; amends verify checks it.
-// whole asks for all of the merchant's events before it, so that every figure follows from them.
+// whole asks for all of the merchant's events before it, other customers' included, so that every
+// figure follows from them. Attachments are only listed, unless WithAttachments is given.
 func (m Merchant) Evidence(ctx context.Context, payoutNo string, whole bool, opts ...Option) ([]byte, error) {
 	return m.evidence(ctx, m.payout("get evidence", http.MethodGet, payoutNo, opts, fixed("/evidence")), whole)
 }
 
-// RevealEvidence is Evidence with the customer's personal values. It is an auditor's: who
-// asked and why is recorded before.
+// WithAttachments makes Evidence include the attachments that the caller may read. The ledger
+// records that they were disclosed.
+func WithAttachments() Option { return func(c *call) { c.set("attachments", "true") } }
+
+// maxEvidence is the size of the largest evidence file with its signature.
+const maxEvidence = 65 << 20
+
+// RevealEvidence is Evidence with the customer's personal values and the attachments. It is an
+// auditor's: who asked and why is recorded before.
 func (m Merchant) RevealEvidence(ctx context.Context, payoutNo, why string, whole bool, opts ...Option) ([]byte, error) {
 	c := m.payout("reveal evidence", http.MethodPost, payoutNo, opts, fixed("/evidence"), fixed(":reveal"))
 	return m.evidence(ctx, c.json(types.Reason{Why: why}).asCommand(), whole)
@@ -25,6 +33,7 @@ func (m Merchant) evidence(ctx context.Context, c *call, whole bool) ([]byte, er
 	if whole {
 		c.set("whole", "true")
 	}
+	c.maxAnswer = maxEvidence
 	a, err := m.c.send(ctx, c, func(*answer) error { return nil })
 	if err != nil {
 		return nil, err

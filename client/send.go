@@ -128,11 +128,15 @@ func (c *Client) fetch(ctx context.Context, call *call) (*answer, verdict) {
 	}
 	defer response.Body.Close()
 	a := &answer{status: response.StatusCode, header: response.Header}
-	a.body, err = io.ReadAll(io.LimitReader(response.Body, c.o.MaxAnswer+1))
+	limit := c.o.MaxAnswer
+	if limit == DefaultMaxAnswer { // a limit that the caller chose holds for every call
+		limit = max(limit, call.maxAnswer)
+	}
+	a.body, err = io.ReadAll(io.LimitReader(response.Body, limit+1))
 	switch {
 	case err != nil:
 		return nil, verdict{err: fmt.Errorf("read the response: %w", err), again: true, maybe: true}
-	case int64(len(a.body)) > c.o.MaxAnswer:
+	case int64(len(a.body)) > limit:
 		return nil, verdict{err: ErrTooLarge, maybe: true}
 	}
 	return a, verdict{}

@@ -9,11 +9,13 @@
 // breaks its seal. There is one way to write each bundle: a reader writes again what it
 // has read, and refuses the file if that differs. Lines end in a line feed.
 //
-//	amends evidence 1
+//	amends evidence 2
 //	ledger amends/5b1d3e9a40c7f286
 //	merchant merchant-corner-shop            the merchant's stream
 //	payout P0123456789ABCDEFGHJK
 //	made 2026-12-23T16:00:00Z by 1.4.0       the ledger's clock, and its release
+//
+//	summary LANGUAGE TEXT                    the conclusion in words, a line for each fact
 //
 //	checkpoint                               a note of its own (C2SP tlog-checkpoint)
 //	amends/5b1d3e9a40c7f286
@@ -32,12 +34,18 @@
 //
 //	value customer cu_0123456789ABCDEF SALT JSON    a personal value that was revealed
 //
+//	withheld REVISION TYPE                   an event of the payout that also names other payouts
+//
 //	story JSON                               what replay.Tell tells of the events
+//
+//	attachment SHA256 STATUS                 a file that an event of the payout names
+//	content BASE64                           only if the status is "included"
 //
 //	— amends/5b1d3e9a40c7f286 SIGNATURE      the seal, over everything before the blank line
 //
 // A stream with a gap is several parts, each with its own line "stream". The platform's part
-// has the policy, and may have gaps.
+// has the policy, and may have gaps. A file without summary, withheld and attachment lines is of
+// version 1, as earlier releases wrote it.
 package bundle
 
 import (
@@ -67,6 +75,19 @@ type Bundle struct {
 	Parts      []Part
 	Values     []Value
 	Story      json.RawMessage
+
+	Summary     []Line
+	Withheld    []Withheld
+	Attachments []Attachment
+}
+
+// Line is a line of the summary. Check does not compare its wording with the events.
+type Line struct{ Lang, Text string }
+
+// Withheld is an event of the payout that was left out because it also names other payouts.
+type Withheld struct {
+	Revision int64
+	Type     string
 }
 
 // Part is events of one stream, in order. Of a merchant they have no gap.

@@ -24,6 +24,10 @@ type Checked struct {
 	// from; 0: the whole stream. What was before it is the ledger's word.
 	Since int64
 	Story Retold
+	// Replayed reports that the decision was made again from the merchant's complete history,
+	// with the same result.
+	Replayed    bool
+	Attachments []CheckedAttachment
 }
 
 // Countersigned is a witness's signature on the checkpoint.
@@ -64,6 +68,9 @@ func (b *Bundle) structure(keys []*witness.Key) (*Checked, error) {
 	}
 	var err error
 	if c.Witnesses, err = b.witnesses(keys); err != nil {
+		return nil, err
+	}
+	if c.Attachments, err = b.attachments(); err != nil {
 		return nil, err
 	}
 	c.Values, err = b.shown()

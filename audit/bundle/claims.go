@@ -18,10 +18,33 @@ func (b *Bundle) Claims(c *Checked, lang string) (proven, not []string) {
 	if whole {
 		proven = append(proven, say("evidence.whole", "last", last))
 	}
-	if c.Story.Story != nil {
-		proven = append(proven, say("evidence.told", "payout", b.Payout))
-	} else {
+	switch {
+	case c.Story.Story == nil:
 		not = append(not, say("evidence.not.release", "release", b.Release))
+	case c.Replayed:
+		proven = append(proven, say("evidence.told", "payout", b.Payout))
+	default:
+		proven = append(proven, say("evidence.steps", "payout", b.Payout))
+		if !c.Story.Decision.Again {
+			not = append(not, say("evidence.not.again"))
+		}
+	}
+	if !whole {
+		not = append(not, say("evidence.not.gaps"), say("evidence.not.complete"))
+	}
+	for _, e := range b.Withheld {
+		not = append(not, say("evidence.not.withheld", "revision", e.Revision, "type", e.Type))
+	}
+	if c.Story.Story != nil && c.Story.Statement != "" {
+		not = append(not, say("evidence.not.statement", "statement", c.Story.Statement))
+	}
+	for _, a := range c.Attachments {
+		kind := say("evidence.kind." + a.Event.Kind)
+		if a.Status == AttachmentIncluded {
+			proven = append(proven, say("evidence.attachment", "kind", kind, "hash", a.SHA256))
+		} else {
+			not = append(not, say("evidence.not.attachment", "kind", kind, "hash", a.SHA256, "why", say("evidence.status."+a.Status)))
+		}
 	}
 	witnessed := false
 	for _, w := range c.Witnesses {
@@ -44,8 +67,8 @@ func (b *Bundle) Claims(c *Checked, lang string) (proven, not []string) {
 	} else if claim != "" {
 		not = append(not, claim)
 	}
-	if !whole {
-		not = append(not, say("evidence.not.gaps"))
+	if len(b.Summary) > 0 {
+		not = append(not, say("evidence.not.summary"))
 	}
 	if !witnessed {
 		not = append(not, say("evidence.not.witnessed"))

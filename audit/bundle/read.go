@@ -4,6 +4,7 @@ import (
 	"encoding/base64"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -97,8 +98,8 @@ func (r *reader) json(keyword string) json.RawMessage {
 
 func (r *reader) bundle() *Bundle {
 	b := &Bundle{}
-	if r.take() != firstLine {
-		r.fail("%q is missing: the file may be from a newer release", firstLine)
+	if first := r.take(); first != version1 && first != version2 {
+		r.fail("%q is missing: the file may be from a newer release", version2)
 	}
 	b.Ledger = r.words("ledger", 1)[0]
 	b.Stream = r.words("merchant", 1)[0]
@@ -110,6 +111,7 @@ func (r *reader) bundle() *Bundle {
 	}
 	b.Release = made[2]
 	r.blank()
+	b.Summary = section(r, "summary", r.summary)
 	if r.take() != "checkpoint" {
 		r.fail("the checkpoint is missing")
 	}
@@ -119,17 +121,57 @@ func (r *reader) bundle() *Bundle {
 		b.Parts = append(b.Parts, r.part())
 		r.blank()
 	}
-	for r.at("value") {
-		b.Values = append(b.Values, r.value())
-	}
-	if len(b.Values) > 0 {
-		r.blank()
-	}
+	b.Values = section(r, "value", r.value)
+	b.Withheld = section(r, "withheld", r.withheld)
 	b.Story = r.json("story")
+	if strings.HasPrefix(r.rest, "\nattachment ") {
+		r.blank()
+		for r.at("attachment") {
+			b.Attachments = append(b.Attachments, r.attachment())
+		}
+	}
 	if r.err == nil && r.rest != "" {
 		r.fail("unexpected data after the payout history")
 	}
 	return b
+}
+
+// section takes the entries that start with a keyword, and the blank line after them if there are any.
+func section[T any](r *reader, keyword string, entry func() T) (all []T) {
+	for r.at(keyword) {
+		all = append(all, entry())
+	}
+	if len(all) > 0 {
+		r.blank()
+	}
+	return all
+}
+
+func (r *reader) summary() Line {
+	lang, text, ok := strings.Cut(r.after("summary"), " ")
+	if !ok {
+		r.fail("invalid summary line")
+	}
+	return Line{lang, text}
+}
+
+func (r *reader) withheld() Withheld {
+	words := r.words("withheld", 2)
+	return Withheld{r.number(words[0]), words[1]}
+}
+
+func (r *reader) attachment() (a Attachment) {
+	words := r.words("attachment", 2)
+	if a.SHA256, a.Status = words[0], words[1]; !slices.Contains(attachmentStatuses, a.Status) {
+		r.fail("%q is not a status of an attachment", a.Status)
+	}
+	if a.Status == AttachmentIncluded {
+		var err error
+		if a.Content, err = base64.StdEncoding.DecodeString(r.after("content")); err != nil {
+			r.fail("the content of attachment %s is not valid base64", a.SHA256)
+		}
+	}
+	return a
 }
 
 // note takes a checkpoint: lines up to a blank one, and signatures.

@@ -22,8 +22,10 @@ type Retold struct {
 func (b *Bundle) retell(c *Checked) error {
 	story, err := b.tell()
 	var said struct {
-		Form  int          `json:"form"`
-		Payee replay.Payee `json:"payee"`
+		Form      int                 `json:"form"`
+		Payee     replay.Payee        `json:"payee"`
+		State     *domain.PayoutState `json:"state"`
+		Statement string              `json:"statement"`
 	}
 	if json.Unmarshal(b.Story, &said) != nil {
 		return wrong("the payout history cannot be parsed")
@@ -41,14 +43,20 @@ func (b *Bundle) retell(c *Checked) error {
 	if said.Form == replay.Form { // an earlier release may have told a story about an account
 		story.Form = replay.Form
 	}
-	again, err := json.Marshal(story)
+	story.Statement = said.Statement // the ledger's word, as Claims says
+	compared := *story
+	if said.State != nil && *said.State == "" && story.State == domain.Refused {
+		compared.State = "" // earlier releases lost this state at the next event
+	}
+	again, err := json.Marshal(&compared)
 	if err != nil {
 		return wrong("cannot derive the payout history from the events: %w", err)
 	}
 	if !says(again, b.Story) {
 		return wrong("the payout history does not match the events")
 	}
-	c.Story.Story = story
+	_, whole := b.whole()
+	c.Story.Story, c.Replayed = story, whole && story.Decision.Again
 	for _, s := range story.Steps {
 		c.Since = max(c.Since, s.Since)
 	}

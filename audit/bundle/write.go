@@ -14,7 +14,8 @@ import (
 )
 
 const (
-	firstLine = "amends evidence 1"
+	version1 = "amends evidence 1"
+	version2 = "amends evidence 2"
 	// stamp is how moments are written: all nine digits, so that there is one way.
 	stamp = "2006-01-02T15:04:05.000000000Z"
 	whole = "2006-01-02T15:04:05Z"
@@ -60,19 +61,25 @@ func (w *writer) fail(format string, args ...any) {
 // text is everything but the seal.
 func (b *Bundle) text() (string, error) {
 	w := &writer{}
-	w.WriteString(firstLine + "\n")
+	if len(b.Summary)+len(b.Withheld)+len(b.Attachments) == 0 {
+		w.WriteString(version1 + "\n")
+	} else {
+		w.WriteString(version2 + "\n")
+	}
 	w.line("ledger", b.Ledger)
 	w.line("merchant", b.Stream)
 	w.line("payout", b.Payout)
 	w.line("made", b.MadeAt.UTC().Format(whole), "by", b.Release)
+	w.section(len(b.Summary))
+	for _, l := range b.Summary {
+		w.json("summary "+l.Lang, []byte(l.Text))
+	}
 	w.WriteString("\ncheckpoint\n")
 	w.Write(b.Checkpoint.Signed)
 	for i := range b.Parts {
 		w.part(&b.Parts[i])
 	}
-	if len(b.Values) > 0 {
-		w.WriteByte('\n')
-	}
+	w.section(len(b.Values))
 	for _, v := range b.Values {
 		text, err := encode(v.Value)
 		if err != nil {
@@ -80,9 +87,26 @@ func (b *Bundle) text() (string, error) {
 		}
 		w.json(strings.Join([]string{"value", v.Kind, v.Pseudonym, base64.StdEncoding.EncodeToString(v.Salt)}, " "), text)
 	}
+	w.section(len(b.Withheld))
+	for _, e := range b.Withheld {
+		w.line("withheld", strconv.FormatInt(e.Revision, 10), e.Type)
+	}
 	w.WriteByte('\n')
 	w.json("story", b.Story)
+	w.section(len(b.Attachments))
+	for _, a := range b.Attachments {
+		if w.line("attachment", a.SHA256, a.Status); a.Status == AttachmentIncluded {
+			w.WriteString("content " + base64.StdEncoding.EncodeToString(a.Content) + "\n")
+		}
+	}
 	return w.String(), w.err
+}
+
+// section starts a section that has n entries, unless it is empty.
+func (w *writer) section(n int) {
+	if n > 0 {
+		w.WriteByte('\n')
+	}
 }
 
 func (w *writer) part(p *Part) {

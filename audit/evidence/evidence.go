@@ -7,6 +7,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"log/slog"
 	"slices"
 	"time"
@@ -29,8 +30,9 @@ type Signed interface {
 }
 
 const (
-	// WholeUpTo is up to which revision a bundle has all events of the merchant: then every
-	// figure follows from them, and a proof of each still takes a fraction of a second.
+	// WholeUpTo was the revision up to which a bundle had all events of the merchant unasked.
+	//
+	// Deprecated: a bundle has other payouts' events only with Payout.Whole.
 	WholeUpTo = 100
 	// WholeAtMost is for who asks for all of them: some 30 MB.
 	WholeAtMost = 10_000
@@ -59,13 +61,14 @@ type Payout struct {
 	Revisions []int64 // of its events there, ascending
 	Whole     bool    // all events of the merchant before its last one
 	Payee     string  // its masked account, if it has one
+	Statement string  // that shows its payment, if one does
 	MadeAt    time.Time
 	Release   string // of the program, one word
 }
 
-// Bundle gathers all but personal values. It is not sealed yet.
+// Bundle gathers all but personal values and attachments. It is not sealed yet.
 func (s *Source) Bundle(ctx context.Context, p Payout) (*bundle.Bundle, error) {
-	log, err := s.stretches(ctx, p.Stream, p.Revisions, p.Whole)
+	log, withheld, err := s.stretches(ctx, p)
 	if err != nil {
 		return nil, err
 	}
@@ -84,48 +87,64 @@ func (s *Source) Bundle(ctx context.Context, p Payout) (*bundle.Bundle, error) {
 	if story.Payee != nil {
 		story.Payee.Masked = p.Payee
 	}
+	story.Statement, b.Withheld = p.Statement, withheld
+	if b.Summary, err = summary(story, p.Whole); err != nil {
+		return nil, err
+	}
 	if b.Story, err = json.Marshal(story); err != nil {
 		return nil, err
 	}
 	return b, s.prove(ctx, b, log, platform)
 }
 
-// stretches are the events that the story of some revisions needs. A merchant with few events
-// has them all, and one with many an opening before each stretch.
-func (s *Source) stretches(ctx context.Context, stream string, revisions []int64, whole bool) (log []replay.Stretch, err error) {
-	last := revisions[len(revisions)-1]
-	if whole && last >= WholeAtMost {
-		return nil, ErrTooMany
+// stretches are the events that a payout's story needs: the merchant's whole history, or the
+// payout's own events with an opening before each run of them.
+func (s *Source) stretches(ctx context.Context, p Payout) (log []replay.Stretch, withheld []bundle.Withheld, err error) {
+	if p.Whole {
+		last := p.Revisions[len(p.Revisions)-1]
+		if last >= WholeAtMost {
+			return nil, nil, ErrTooMany
+		}
+		events, err := s.recorded(ctx, p.Stream, 0, last)
+		return []replay.Stretch{{Events: events}}, nil, err
 	}
-	if whole || last < WholeUpTo {
-		events, err := s.recorded(ctx, stream, 0, last)
-		return []replay.Stretch{{Events: events}}, err
+	if log, withheld, err = s.own(ctx, p); err != nil {
+		return nil, nil, err
 	}
 	next := map[int64]*replay.Stretch{} // by its first revision
-	for i := 0; i < len(revisions); {
-		n := 1
-		for i+n < len(revisions) && revisions[i+n] == revisions[i]+int64(n) {
-			n++
-		}
-		events, err := s.recorded(ctx, stream, revisions[i], revisions[i+n-1])
-		if err != nil {
-			return nil, err
-		}
-		log = append(log, replay.Stretch{Events: events})
-		i += n
-	}
 	for i := range log {
 		next[log[i].Events[0].Revision] = &log[i]
 	}
-	fold := replay.NewTeller("", replay.Options{})
-	return log, s.Past.Visit(ctx, stream, revisions, func(m *domain.Merchant, since int64, rec *eventstore.Recorded) (err error) {
+	return log, withheld, s.Past.Visit(ctx, p.Stream, p.Revisions, func(m *domain.Merchant, _ int64, rec *eventstore.Recorded) (err error) {
 		if of := next[rec.Revision]; of != nil && rec.Revision > 0 {
-			if of.Opening, err = replay.Open(m, of.Events); err != nil {
+			if of.Opening, err = replay.OpenAlone(m, p.No, of.Events); err != nil {
 				return err
 			}
 		}
-		return fold.Fold(m, since, rec)
+		return replay.Fold(m, rec)
 	})
+}
+
+// own groups a payout's events into runs without a gap, leaving out those that name other payouts.
+func (s *Source) own(ctx context.Context, p Payout) (log []replay.Stretch, withheld []bundle.Withheld, err error) {
+	last := int64(0)
+	for _, revision := range p.Revisions {
+		events, err := s.recorded(ctx, p.Stream, revision, revision)
+		switch {
+		case err != nil:
+			return nil, nil, err
+		case len(events) == 0:
+			return nil, nil, fmt.Errorf("%s has no revision %d: %w", p.Stream, revision, eventstore.ErrCorrupt)
+		case replay.Shared(&events[0], p.No):
+			withheld = append(withheld, bundle.Withheld{Revision: revision, Type: events[0].Type})
+			continue
+		case len(log) == 0 || revision != last+1:
+			log = append(log, replay.Stretch{})
+		}
+		run := &log[len(log)-1]
+		run.Events, last = append(run.Events, events[0]), revision
+	}
+	return log, withheld, nil
 }
 
 // recorded are the events of a stream from one revision to another, both included.

@@ -21,10 +21,19 @@ type Opening struct {
 var ErrOpening = errors.New("cannot read the opening state")
 
 // Open makes the opening of a stretch that goes on behind m with the events next: it has
-// what they read and change, and nothing of other payouts, orders, customers and accounts.
+// the records that they read and change, which may name other payouts and customers (see OpenAlone).
 // m must hold the records that the events are about (domain.Merchant.AppendAffected,
 // domain.Needs), and is not changed.
 func Open(m *domain.Merchant, next []eventstore.Recorded) (*Opening, error) {
+	few, err := subset(m, next)
+	if err != nil {
+		return nil, err
+	}
+	return openingOf(few)
+}
+
+// subset is m with only the records that the events read and change. It shares them with m.
+func subset(m *domain.Merchant, next []eventstore.Recorded) (*domain.Merchant, error) {
 	few := *m
 	few.Payouts, few.Orders, few.Customers = map[string]*domain.Payout{}, map[string]*domain.Order{}, map[string]*domain.Customer{}
 	few.Statements, few.Bookings, few.Breaks, few.Findings = nil, nil, nil, nil
@@ -59,7 +68,11 @@ func Open(m *domain.Merchant, next []eventstore.Recorded) (*Opening, error) {
 	if !all {
 		few.Agents = accounts
 	}
-	state, err := few.MarshalState()
+	return &few, nil
+}
+
+func openingOf(m *domain.Merchant) (*Opening, error) {
+	state, err := m.MarshalState()
 	if err != nil {
 		return nil, err
 	}

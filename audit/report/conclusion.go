@@ -50,10 +50,10 @@ func (c *concluder) details() (all facts) {
 	all.add(c.of("merchant"), c.story.Merchant)
 	all.add(c.of("customer"), c.Options.Customer)
 	all.add(c.of("order_no"), c.Order)
-	if reason := c.label(explain.Reason, c.Reason); reason != c.Reason {
+	if reason, ok := c.Text("label.reason." + c.Reason); ok {
 		all.add(c.of("reason"), reason)
 	} else { // a platform's own reason has only the label that was recorded with it
-		all.add(c.of("reason"), cmp.Or(c.ReasonLabel, reason))
+		all.add(c.of("reason"), cmp.Or(c.ReasonLabel, c.Reason))
 	}
 	all.add(c.of("buyer_note"), c.BuyerNote)
 	if c.ForCustomer {

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -33,20 +32,21 @@ func (a *app) evidenceVerbs() []*cobra.Command {
 
 func (a *app) auditBundle() *cobra.Command {
 	var payout, file, why string
-	var reveal, whole bool
+	var reveal, whole, attachments bool
 	cmd := &cobra.Command{
 		Use: "bundle", Short: "Write a verifiable evidence bundle for a payout", Args: cobra.NoArgs,
-		Long: "Write a verifiable evidence bundle for a payout: one file with its events, their inclusion proofs,\n" +
-			"the signed checkpoint, the policy and the payout's history. amends verify checks it using only the\n" +
-			"ledger's public key (amends audit key). Personal data is pseudonymized unless you pass --reveal,\n" +
-			"which is recorded in the log.",
+		Long: "Write a verifiable evidence bundle for a payout: one file with the conclusion, the events of the\n" +
+			"payout and its cases, their inclusion proofs, the signed checkpoint and the policy. amends verify\n" +
+			"checks it using only the ledger's public key (amends audit key). It has nothing about other customers\n" +
+			"unless you pass --whole. --reveal and --attachments add personal data, and are recorded in the log.",
 	}
 	f := cmd.Flags()
 	f.StringVar(&payout, "payout", "", "payout `number`")
 	f.StringVarP(&file, "file", "f", "", "output `file`, or - for standard output")
-	f.BoolVar(&reveal, "reveal", false, "include the customer's personal data (requires --why)")
+	f.BoolVar(&reveal, "reveal", false, "include the customer's accounts and the attachments (requires --why)")
+	f.BoolVar(&attachments, "attachments", false, "include the attachments that your role may read")
 	f.StringVar(&why, "why", "", "`reason` to record in the log")
-	f.BoolVar(&whole, "whole", false, "include all earlier events of the merchant, so that every total can be recomputed")
+	f.BoolVar(&whole, "whole", false, "include all earlier events of the merchant, also about other customers, so that the decision can be recomputed")
 	d := a.Action(cmd, domain.RoleAuditor)
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		if payout == "" || file == "" {
@@ -56,8 +56,12 @@ func (a *app) auditBundle() *cobra.Command {
 			return problem.Usage("--reveal and --why must be used together: access to personal data is recorded with its reason")
 		}
 		if !reveal {
+			var options []client.Option
+			if attachments {
+				options = append(options, client.WithAttachments())
+			}
 			return a.Dial(cmd.Context(), call.Needs{Acts: true, Views: []string{records.Name}}, func(ctx context.Context, s *call.Session) error {
-				return writeEvidence(ctx, s, payout, file, whole)
+				return writeEvidence(ctx, s, payout, file, whole, options...)
 			})
 		}
 		return d.Give(cmd.Context(), func(ctx context.Context, s *call.Session) (call.Command, error) {
@@ -75,12 +79,12 @@ func (a *app) auditBundle() *cobra.Command {
 }
 
 // writeEvidence writes the evidence of a payout into a file of the caller's.
-func writeEvidence(ctx context.Context, s *call.Session, payout, file string, whole bool) error {
+func writeEvidence(ctx context.Context, s *call.Session, payout, file string, whole bool, options ...client.Option) error {
 	no, _, err := s.AtPayout(ctx, payout)
 	if err != nil {
 		return err
 	}
-	b, err := s.ThisMerchant.Evidence(ctx, no, whole, s.Fresh)
+	b, err := s.ThisMerchant.Evidence(ctx, no, whole, append(options, s.Fresh)...)
 	if err != nil {
 		return err
 	}
@@ -284,88 +288,6 @@ func extends(ctx context.Context, s *call.Session, key audit.Public, old audit.C
 	}
 	s.Call.Note("%s", s.Call.Words.Say("evidence.extends", "old", fmt.Sprint(old.Size), "size", fmt.Sprint(now.Size)))
 	return nil
-}
-
-// verdictFacts is a verdict as scripts read it.
-type verdictFacts struct {
-	Verdict   string                 `json:"verdict"` // genuine; any other is an error
-	Ledger    string                 `json:"ledger"`
-	Merchant  string                 `json:"merchant"`
-	Payout    string                 `json:"payout_no"`
-	State     string                 `json:"state,omitempty"`
-	MadeAt    string                 `json:"made_at"`
-	Events    int                    `json:"events"`
-	Size      int64                  `json:"ledger_events"`
-	Proven    []string               `json:"proven"`
-	NotProven []string               `json:"not_proven"`
-	Witnesses []bundle.Countersigned `json:"witnesses"`
-	Story     any                    `json:"story,omitempty"`
-}
-
-func (a *app) verifyCommand() *cobra.Command {
-	var keys string
-	cmd := &cobra.Command{
-		Use: "verify FILE", Short: "Verify a payout's evidence bundle offline", Args: cobra.ExactArgs(1),
-		Long: "Verify a payout's evidence bundle and report what it does and does not prove. This needs only the\n" +
-			"ledger's public key. Get the key from a source you trust, not from whoever sent the bundle. The key\n" +
-			"file may also list witnesses' public keys, one per line.",
-	}
-	cmd.Flags().StringVar(&keys, "key", "", "`file` with the ledger's public key, followed by any witness keys")
-	cmd.RunE = func(_ *cobra.Command, args []string) error {
-		if keys == "" {
-			return problem.Usage("--key is required: give a file with the output of amends audit key")
-		}
-		ledger, witnesses, err := a.keysIn(keys)
-		if err != nil {
-			return err
-		}
-		file, err := a.readEvidence(args[0])
-		if err != nil {
-			return err
-		}
-		b, err := bundle.Open(file, ledger)
-		var c *bundle.Checked
-		if err == nil {
-			c, err = b.Check(witnesses...)
-		}
-		if err != nil {
-			return a.refusedEvidence(args[0], err)
-		}
-		return a.showVerdict(b, c)
-	}
-	return cmd
-}
-
-func (a *app) showVerdict(b *bundle.Bundle, c *bundle.Checked) error {
-	proven, not := b.Claims(c, a.Language)
-	if a.Format != print.AsTable {
-		v := verdictFacts{
-			Verdict: "genuine", Ledger: b.Ledger, Merchant: b.Merchant(), Payout: b.Payout, MadeAt: b.MadeAt.Format(time.RFC3339), Events: c.Events, Size: c.Size,
-			Proven: proven, NotProven: not, Witnesses: append([]bundle.Countersigned{}, c.Witnesses...),
-		}
-		if c.Story.Story != nil {
-			v.State, v.Story = string(c.Story.State), c.Story.Story
-		}
-		return a.Facts(v)
-	}
-	var w strings.Builder
-	fmt.Fprintf(&w, "✓ %s\n\n%s\n", a.Words.Say("evidence.good"), a.Words.Say("evidence.proven"))
-	for _, line := range proven {
-		fmt.Fprintln(&w, "  ✓", problem.OneLine(line))
-	}
-	fmt.Fprintf(&w, "\n%s\n", a.Words.Say("evidence.not"))
-	for _, line := range not {
-		fmt.Fprintln(&w, "  ·", problem.OneLine(line))
-	}
-	if s := c.Story.Story; s != nil {
-		fmt.Fprintf(&w, "\n%s  %s %s  %s\n", s.Payout, s.Amount, s.Currency, s.State)
-		for i := range s.Steps {
-			step := &s.Steps[i]
-			fmt.Fprintf(&w, "  %s  %s  %s  %s\n", step.RecordedAt.Format(time.RFC3339), step.Type, problem.OneLine(step.By), cmp.Or(string(step.After.State), string(s.State)))
-		}
-	}
-	_, err := io.WriteString(a.Out, w.String())
-	return err
 }
 
 // writeSample writes the evidence of each payout that was drawn.

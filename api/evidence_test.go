@@ -1,0 +1,137 @@
+package api
+
+import (
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"strings"
+	"testing"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/audit"
+	"github.com/amends-ledger/amends/audit/bundle"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/attachment"
+	"github.com/amends-ledger/amends/internal/vfs"
+)
+
+// signingWorld is an open shop whose ledger signs checkpoints.
+func signingWorld(t *testing.T) *world {
+	t.Helper()
+	w := newWorldWith(t, func(o *Options) {
+		secret, err := audit.NewKey(rand.NewChaCha8([32]byte{1}))
+		if err != nil {
+			t.Fatal(err)
+		}
+		key, err := audit.ParseKey(secret)
+		if err == nil {
+			o.Checkpoints, err = audit.Open(t.Context(), audit.Options{Store: o.Store, FS: vfs.NewMem(), Dir: "/checkpoints", Tree: "/merkle", Key: key})
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		t.Cleanup(func() { _ = o.Past.Close() })
+	})
+	w.open()
+	return w
+}
+
+// evidence downloads and verifies a bundle, and counts its attachments by status.
+func (w *world) evidence(token, method, no, suffix string, body any) map[string]int {
+	w.t.Helper()
+	var keys types.Checkpoints
+	w.want(w.send(asAuditor, "GET", "/v1/audit/checkpoints", nil), 200, &keys)
+	key, err := audit.ParsePublic(keys.PublicKey)
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	file := w.want(w.send(token, method, m1+"/payouts/"+no+"/evidence"+suffix, body), 200, nil).body
+	b, err := bundle.Open(file, key)
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	c, err := b.Check()
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	statuses := map[string]int{}
+	for _, a := range c.Attachments {
+		statuses[a.Status]++
+	}
+	return statuses
+}
+
+func TestEvidenceAttachmentsFollowTheRole(t *testing.T) {
+	w := signingWorld(t)
+	no := w.paid("o1")
+	w.must(asOwner, "POST", attachmentsOf(no), "%PDF-chat")
+	recorded := 0
+	check := func(token, method, query string, body any, status string) {
+		t.Helper()
+		if method == "GET" {
+			query = "?min_position=" + w.tail() + query
+		}
+		if got := w.evidence(token, method, no, query, body); !maps.Equal(got, map[string]int{status: 1}) {
+			t.Errorf("%s %s: %v, want %s", token, query, got, status)
+		}
+		if status == bundle.AttachmentIncluded {
+			recorded++
+		}
+		events := w.want(w.send(asAuditor, "GET", m1+"/events", nil), 200, nil).body
+		if got := strings.Count(string(events), `"what":"attachments"`); got != recorded {
+			t.Errorf("%s %s: %d disclosures are recorded, want %d", token, query, got, recorded)
+		}
+	}
+	check(asAuditor, "GET", "", nil, bundle.AttachmentWithheld)
+	check("finance:m1:fred", "GET", "&attachments=true", nil, bundle.AttachmentWithheld)
+	check(asOwner, "GET", "&attachments=true", nil, bundle.AttachmentIncluded)
+	check(asAuditor, "POST", ":reveal", types.Reason{Why: "a court asks"}, bundle.AttachmentIncluded)
+	if _, err := w.options.Attachments.Erase(t.Context(), "m1", no); err != nil {
+		t.Fatal(err)
+	}
+	check(asOwner, "GET", "", nil, bundle.AttachmentErased)
+	check(asOwner, "GET", "&attachments=true", nil, bundle.AttachmentErased)
+}
+
+// Files of the largest size fill the bundle; the rest are listed, and it still verifies.
+func TestEvidenceOmitsWhatDoesNotFit(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: a bundle of 64 MiB")
+	}
+	w := signingWorld(t)
+	no := w.paid("o1")
+	const each = domain.MaxAttachmentTotalBytes / domain.MaxAttachmentBytes
+	for _, token := range []string{asOwner, asAgent, asPlatform, asAuditor} {
+		for i := range each {
+			head := fmt.Sprint("%PDF-", token, i)
+			w.must(token, "POST", attachmentsOf(no), head+strings.Repeat(" ", domain.MaxAttachmentBytes-len(head)))
+		}
+	}
+	const receipt = "%PDF-receipt"
+	if err := w.options.Attachments.Put(t.Context(), "m1", no, domain.RoleProcessor, attachment.File{Content: []byte(receipt)}); err != nil {
+		t.Fatal(err)
+	}
+	w.process(domain.AttachFile{FileAttached: domain.FileAttached{
+		Payout: no, Kind: domain.AttachmentReceipt, SHA256: attachment.Hash([]byte(receipt)), Bytes: int64(len(receipt)), MediaType: attachment.PDF,
+	}}, "receipt")
+	const fit = bundle.MaxBytes / 4 * 3 / domain.MaxAttachmentBytes
+	want := map[string]int{bundle.AttachmentIncluded: fit + 1, bundle.AttachmentOmitted: 4*each - fit}
+	if got := w.evidence(asOwner, "GET", no, "?attachments=true&min_position="+w.tail(), nil); !maps.Equal(got, want) {
+		t.Errorf("%v, want %v", got, want)
+	}
+}
+
+func TestReplayNamesThePlatformAccount(t *testing.T) {
+	w := newWorld(t)
+	w.open()
+	var asked types.PayoutReceipt
+	w.want(w.send("platform::backoffice-7", "POST", m1+"/payouts", w.payoutOf("o1", "1.00"), "Amends-Actor", "owner", "Idempotency-Key", "k"), 201, &asked)
+	var got struct {
+		Conclusion struct{ Requested struct{ By, Via string } }
+		Summary    []string
+	}
+	w.want(w.send(asAuditor, "GET", m1+"/payouts/"+asked.PayoutNo+"/replay?min_position="+w.tail(), nil), 200, &got)
+	if by := got.Conclusion.Requested; !strings.HasPrefix(by.By, "owner") || by.Via != "platform/backoffice-7" || !strings.Contains(strings.Join(got.Summary, "\n"), "backoffice-7") {
+		t.Errorf("%+v", got)
+	}
+}

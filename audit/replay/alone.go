@@ -1,0 +1,166 @@
+package replay
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/eventstore"
+)
+
+// Shared reports whether one of a payout's events names other payouts, as the events of an SMS
+// code for several payouts do. An event cannot be shortened without losing its proof, so evidence
+// about one payout has to leave it out.
+func Shared(rec *eventstore.Recorded, payout string) bool {
+	var e struct {
+		Challenge string           `json:"challenge"`
+		Others    []string         `json:"others"`
+		First     string           `json:"first_payout_no"`
+		Failures  []domain.Failure `json:"failures"`
+	}
+	if json.Unmarshal(rec.Data, &e) != nil {
+		return false
+	}
+	return len(e.Others) > 0 || e.First != "" || sharedChallenge(e.Challenge, payout) ||
+		slices.ContainsFunc(e.Failures, func(f domain.Failure) bool {
+			return (f.Rule == domain.RuleSMSVoid || f.Rule == domain.RulePayoutMissing) && f.Name != "" && f.Name != payout
+		})
+}
+
+// sharedChallenge reports whether a challenge is named after another payout.
+func sharedChallenge(id, payout string) bool { return id != "" && !strings.HasPrefix(id, payout+"-") }
+
+// OpenAlone is Open for a reader who may see one payout only. The opening has the merchant's
+// settings and totals, the payout itself, and what its request was checked against, with other
+// payouts and customers replaced by placeholders. next must be events of the payout that are not Shared.
+func OpenAlone(m *domain.Merchant, payout string, next []eventstore.Recorded) (*Opening, error) {
+	few, err := subset(m, next)
+	if err != nil {
+		return nil, err
+	}
+	// The fields are listed so that a new one stays out of evidence until somebody decides otherwise.
+	alone := &domain.Merchant{
+		ID: m.ID, Rev: m.Rev, At: m.At, Registered: m.Registered, Profile: m.Profile, Invited: m.Invited, Agreement: m.Agreement,
+		Service: m.Service, Suspension: m.Suspension, Adopted: m.Adopted, Exemption: m.Exemption, Owner: m.Owner, Agents: few.Agents,
+		Wallet: m.Wallet, Arrears: m.Arrears, MerchantDay: m.MerchantDay, OpenPayouts: m.OpenPayouts,
+		Payouts: map[string]*domain.Payout{}, Orders: map[string]*domain.Order{}, Customers: map[string]*domain.Customer{},
+	}
+	if p := few.Payouts[payout]; p != nil {
+		alone.Payouts[payout] = withoutSharedCode(p)
+	}
+	if terms, meta, ok := requestIn(next); ok {
+		keepChecked(alone, few, terms, meta, placeholders(next))
+	} else {
+		keepOwn(alone, few, payout)
+	}
+	return openingOf(alone)
+}
+
+func withoutSharedCode(p *domain.Payout) *domain.Payout {
+	own := *p
+	if p.Challenge != nil {
+		code := *p.Challenge
+		if code.Common = nil; sharedChallenge(code.ID, p.No) {
+			code.ID = "shared"
+		}
+		own.Challenge = &code
+	}
+	return &own
+}
+
+// requestIn finds the request among events that subset has already decoded.
+func requestIn(events []eventstore.Recorded) (*domain.PayoutTerms, domain.Meta, bool) {
+	for i := range events {
+		e, _ := domain.Decode(events[i].Type, events[i].Version, events[i].Data)
+		meta, _, _ := domain.DecodeMeta(events[i].Meta)
+		switch e := e.(type) {
+		case domain.PayoutRequested:
+			return &e.PayoutTerms, meta, true
+		case domain.PayoutRefused:
+			return &e.PayoutTerms, meta, true
+		}
+	}
+	return nil, domain.Meta{}, false
+}
+
+// placeholders returns a function that renames payouts consistently. It keeps the numbers that
+// the events name themselves, such as that of a suspected duplicate.
+func placeholders(events []eventstore.Recorded) func(string) string {
+	names := map[string]string{}
+	return func(no string) string {
+		if slices.ContainsFunc(events, func(e eventstore.Recorded) bool { return bytes.Contains(e.Data, []byte(`"`+no+`"`)) }) {
+			return no
+		}
+		if names[no] == "" {
+			names[no] = "other-" + strconv.Itoa(len(names)+1)
+		}
+		return names[no]
+	}
+}
+
+// keepChecked copies what the rules read of the request's order, customer and account.
+func keepChecked(alone, few *domain.Merchant, terms *domain.PayoutTerms, meta domain.Meta, rename func(string) string) {
+	for no, o := range few.Orders { // at most one, so the placeholders do not depend on map order
+		order := *o
+		order.Refunds, order.Payouts = nil, slices.Clone(o.Payouts)
+		for i := range order.Payouts {
+			order.Payouts[i].Payout = rename(order.Payouts[i].Payout)
+		}
+		alone.Orders[no] = &order
+	}
+	if terms.Customer != nil {
+		for _, id := range strings.Fields(terms.Customer.Pseudonym + " " + terms.Customer.Also) {
+			c := few.Customers[id]
+			if c == nil {
+				continue
+			}
+			customer := *c
+			customer.Recent = slices.Clone(c.Recent)
+			for i := range customer.Recent {
+				customer.Recent[i].Payout = rename(customer.Recent[i].Payout)
+			}
+			alone.Customers[id] = &customer
+		}
+	}
+	for _, check := range domain.PayoutChecks(few, terms, meta, nil) {
+		if check.Rule == domain.RulePayeeLimitExceeded && check.Used != "" {
+			alone.Customers[terms.Account.ID] = accountWindow(check, meta.EffectiveAt, &few.Adopted.Policy)
+		}
+	}
+}
+
+// accountWindow stands in for the payouts that an account collected for other customers. It gives
+// the same check as they did and says nothing else about them.
+func accountWindow(check domain.Check, at time.Time, policy *domain.Policy) *domain.Customer {
+	if !check.ResetsAt.IsZero() {
+		at = check.ResetsAt.Add(-time.Duration(cmp.Or(policy.PayeeCustomersDays, domain.DefaultPayeeCustomersDays)) * 24 * time.Hour)
+	}
+	others, _ := strconv.Atoi(check.Used) // the rule wrote it
+	window := &domain.Customer{}
+	for i := range others {
+		window.Recent = append(window.Recent, domain.CustomerPayout{At: at, For: "other-customer-" + strconv.Itoa(i+1)})
+	}
+	return window
+}
+
+// keepOwn copies the totals that events after the request change, and the payout's own entries.
+func keepOwn(alone, few *domain.Merchant, payout string) {
+	for no, o := range few.Orders {
+		order := *o
+		order.Refunds = nil
+		order.Payouts = slices.DeleteFunc(slices.Clone(o.Payouts), func(p domain.OrderPayout) bool { return p.Payout != payout })
+		alone.Orders[no] = &order
+	}
+	for id, c := range few.Customers {
+		window := &domain.Customer{Recent: slices.DeleteFunc(slices.Clone(c.Recent), func(p domain.CustomerPayout) bool { return p.Payout != payout })}
+		if p := few.Payouts[payout]; p != nil && id == p.Customer.Pseudonym { // the totals of an account include other customers
+			window.Day, window.Open = c.Day, c.Open
+		}
+		alone.Customers[id] = window
+	}
+}

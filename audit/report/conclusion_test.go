@@ -1,0 +1,141 @@
+package report_test
+
+import (
+	"fmt"
+	"os"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/amends-ledger/amends/audit/replay"
+	"github.com/amends-ledger/amends/audit/report"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/explain"
+)
+
+var (
+	money = domain.Money{Minor: 12_00, Currency: "CNY"}
+	terms = domain.PayoutTerms{
+		Money: money, Reason: "shipping", Entry: "api", OrderNo: "order-4471", Customer: &domain.Subject{Pseudonym: "cu_1"},
+		BuyerNote: "as <b>promised</b>", InternalNote: "secret note",
+	}
+	notOnOrder = domain.Failure{Rule: domain.RulePayeeNotOnOrder, Name: "replaced"}
+	submitted  = act{"processor", "", domain.PayoutSubmitted{Rail: "alipay", Reference: "P1", Money: money}}
+)
+
+type act struct {
+	by, via string
+	event   domain.Event
+}
+
+func story(t *testing.T, state domain.PayoutState, outcome string, acts ...act) *replay.Story {
+	t.Helper()
+	s := &replay.Story{Merchant: "m1", Payout: "P1", State: state, Currency: "CNY", Amount: "12.00"}
+	s.Decision = replay.Decision{Entry: "api", Outcome: outcome, Again: true, Policy: replay.Policy{Name: "secret-policy", Version: 2}}
+	for i, a := range acts {
+		data, err := domain.AppendData(nil, a.event)
+		if err != nil {
+			t.Fatal(err)
+		}
+		name, version := domain.EventName(a.event)
+		s.Steps = append(s.Steps, replay.Step{Type: name, Version: version, By: a.by, Via: a.via, Said: data, EffectiveAt: time.Date(2026, 3, 1, 9, i, 0, 0, time.UTC)})
+	}
+	return s
+}
+
+func approved(t *testing.T) *replay.Story {
+	t.Helper()
+	s := story(t, domain.Paid, replay.OutcomeApproval,
+		act{"agent/secret-amy", "platform/secret-desk", domain.PayoutRequested{PayoutTerms: terms, Labels: domain.Labels{ReasonLabel: "補運費"}}},
+		act{"agent/secret-amy", "", domain.ApprovalRequested{Excess: []domain.Failure{notOnOrder}}},
+		act{"owner/secret-boss", "", domain.PayoutApproved{Why: "secret reason"}},
+		act{"agent/secret-amy", "", domain.PayoutAuthorized{By: domain.ConfirmBySMS}},
+		submitted,
+		act{"processor", "", domain.PayoutPaid{Money: money, Rail: "alipay", RailID: "2026030122"}},
+		act{"processor", "", domain.FileAttached{Kind: domain.AttachmentReceipt, SHA256: "ab12"}},
+	)
+	s.Payee, s.Statement = &replay.Payee{Pseudonym: "pa_1", Origin: domain.PayeeReplaced, Masked: "bank:****9876"}, "S-0301"
+	s.Decision.Checks = []domain.Check{{Failure: domain.Failure{Rule: domain.RuleServiceNotOpen}, Holds: true}, {Failure: notOnOrder}}
+	return s
+}
+
+func byHand(t *testing.T) *replay.Story {
+	t.Helper()
+	return story(t, domain.Paid, replay.OutcomeExempt,
+		act{"owner", "", domain.PayoutRequested{PayoutTerms: terms}},
+		act{"owner", "", domain.PayoutAuthorized{By: domain.ConfirmExempt}},
+		submitted,
+		act{"platform/secret-ops", "", domain.PayoutPaid{Money: money, Rail: "alipay", Evidence: "secret phone call"}},
+		act{"processor", "", domain.ReceiptUnavailable{Kind: domain.AttachmentReceipt, Reason: "manual_outcome"}},
+	)
+}
+
+// AMENDS_UPDATE=1 rewrites the golden file.
+func TestConclusions(t *testing.T) {
+	requested, claim := act{"agent/amy", "", domain.PayoutRequested{PayoutTerms: terms}}, terms
+	claim.Claim = domain.ClaimAccount
+	waiting := act{"agent/amy", "", domain.ApprovalRequested{Excess: []domain.Failure{notOnOrder}}}
+	stories := []*replay.Story{
+		approved(t), byHand(t),
+		story(t, domain.Refused, replay.OutcomeRefused, act{"agent/amy", "", domain.PayoutRefused{PayoutTerms: terms, Failures: []domain.Failure{
+			{Rule: domain.RuleQuotaExceeded, Name: "per_payout", Unit: "CNY", Limit: "10.00", Asked: "12.00"},
+		}}}),
+		story(t, domain.AwaitingApproval, replay.OutcomeApproval, requested, waiting),
+		story(t, domain.Rejected, replay.OutcomeApproval, requested, waiting, act{"owner", "", domain.PayoutRejected{Money: money, Why: "a friend's card"}}),
+		story(t, domain.Unknown, replay.OutcomeSMS, requested, submitted),
+		story(t, domain.Failed, replay.OutcomeSMS, requested, submitted, act{"processor", "", domain.PayoutFailed{Money: money, Rail: "alipay", Code: "PAYEE_NOT_EXIST"}}),
+		story(t, domain.Expired, replay.OutcomeSMS, act{"agent/amy", "", domain.PayoutRequested{PayoutTerms: claim}}),
+	}
+	var got strings.Builder
+	for _, lang := range explain.Langs() {
+		for _, s := range stories {
+			fmt.Fprintf(&got, "%s\n\n", strings.Join(report.Of(s, report.Options{Lang: lang}).Lines(), "\n"))
+		}
+	}
+	const golden = "testdata/conclusions.txt"
+	if os.Getenv("AMENDS_UPDATE") != "" {
+		if err := os.WriteFile(golden, []byte(got.String()), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	want, err := os.ReadFile(golden)
+	if diff := cmp.Diff(string(want), got.String()); diff != "" || err != nil {
+		t.Errorf("%v (-want +got):\n%s", err, diff)
+	}
+}
+
+func html(t *testing.T, s *replay.Story, o report.Options) string {
+	t.Helper()
+	var page strings.Builder
+	if err := report.HTML(&page, s, o); err != nil {
+		t.Fatal(err)
+	}
+	return page.String()
+}
+
+func TestPageLeadsWithTheConclusion(t *testing.T) {
+	rest := html(t, approved(t), report.Options{})
+	for _, want := range []string{
+		"order-4471", "secret-amy", "secret-desk", "secret-boss", "bank:****9876", "2026030122", "ab12", "S-0301", "PAYEE_NOT_ON_ORDER",
+		"shipping", "as &lt;b&gt;promised", "secret note", "PAYEE_NOT_ON_ORDER", "<details>", "SERVICE_NOT_OPEN", "</details>",
+	} {
+		var found bool
+		if _, rest, found = strings.Cut(rest, want); !found {
+			t.Fatalf("%q is missing or out of order", want)
+		}
+	}
+	if !strings.Contains(html(t, approved(t), report.Options{AllChecks: true}), "<details open>") {
+		t.Error("AllChecks leaves the passed checks folded")
+	}
+}
+
+func TestCustomerSeesNothingInternal(t *testing.T) {
+	for _, s := range []*replay.Story{approved(t), byHand(t)} {
+		page := html(t, s, report.Options{ForCustomer: true, Customer: "b***@example.com"})
+		if strings.Contains(page, "secret") || strings.Contains(page, "PAYEE_NOT_ON_ORDER") || !strings.Contains(page, "order-4471") {
+			t.Errorf("the customer's page:\n%s", page)
+		}
+	}
+}
