@@ -209,7 +209,7 @@ func tags() (all []*huma.Tag) {
 	for _, t := range [][2]string{
 		{"payouts", "Request, confirm, approve and track payouts."},
 		{"orders", "Order details, refunds and the total returned per order."},
-		{"disputes", "Contested payouts."},
+		{"disputes", "Cases about payouts and refused requests."},
 		{"wallet", "A merchant's balances and wallet entries."},
 		{"merchants", "Merchant registration and profiles."},
 		{"service", "Open, suspend and close a merchant's payout service."},

@@ -2,10 +2,8 @@ package api
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"net/http"
-	"strings"
 
 	"github.com/danielgtaylor/huma/v2"
 
@@ -24,7 +22,7 @@ type OfOrder struct {
 	Order string `path:"order" maxLength:"128" doc:"Order number" example:"2026030100017"`
 }
 
-// orderRoutes are order facts, refunds, exposure and disputes.
+// orderRoutes are order facts, refunds and exposure.
 func (s *Server) orderRoutes() {
 	const path = "/v1/merchants/{merchant}/orders/{order}"
 	register(s, huma.Operation{
@@ -61,88 +59,6 @@ func (s *Server) orderRoutes() {
 	s.orderSearchRoute()
 	s.orderUploadRoutes()
 	s.refundRoutes(path + "/refunds")
-	register(s, huma.Operation{
-		OperationID: "open-dispute", Method: http.MethodPost, Path: "/v1/merchants/{merchant}/payouts/{payout}/disputes",
-		Summary: "Open a dispute on a paid payout", Tags: []string{"disputes"}, Errors: commandErrors,
-		// The response is 200. Released documents list 201, so generated clients need both.
-		DefaultStatus: http.StatusCreated, Responses: map[string]*huma.Response{"200": {
-			Description: "OK", Content: map[string]*huma.MediaType{"application/json": {Schema: &huma.Schema{Ref: "#/components/schemas/Changed"}}},
-		}},
-	}, func(ctx context.Context, c *call, in *struct {
-		OfPayout
-		Keyed
-		Body *types.DisputeOpen
-	},
-	) (*written[types.Changed], error) {
-		dispute := domain.OpenDispute{Payout: strings.ToUpper(in.Payout)}
-		if in.Body != nil {
-			dispute.Why = in.Body.Why
-			if in.Body.AnswerBy != nil {
-				dispute.AnswerBy = *in.Body.AnswerBy
-			}
-		}
-		return s.change(ctx, c, in.Key, dispute)
-	})
-	register(s, huma.Operation{
-		OperationID: "resolve-dispute", Method: http.MethodPost, Path: "/v1/merchants/{merchant}/payouts/{payout}/disputes/{dispute}:resolve",
-		Summary: "Resolve a dispute and record any amount recovered", Tags: []string{"disputes"}, Errors: commandErrors,
-	}, func(ctx context.Context, c *call, in *struct {
-		OfPayout
-		Keyed
-		Dispute string `path:"dispute" maxLength:"128" doc:"Dispute number, or - for the open dispute"`
-		Body    types.DisputeResolve
-	},
-	) (*written[types.Changed], error) {
-		recovered, err := optionalAmount("recovered", in.Body.Recovered)
-		if err != nil {
-			return nil, err
-		}
-		resolve := domain.ResolveDispute{
-			Dispute: in.Dispute, Payout: strings.ToUpper(in.Payout), Outcome: in.Body.Outcome, Recovered: recovered, Why: in.Body.Why,
-		}
-		if in.Dispute == openDispute {
-			if resolve.Dispute, err = s.openDispute(ctx, c.merchant, resolve.Payout); err != nil {
-				return nil, err
-			}
-			looked(c, "", func(e domain.DisputeResolved) domain.Command { // it is none any more by the next try
-				resolve.Dispute = e.Dispute
-				return resolve
-			})
-		}
-		receipt, err := s.do(ctx, c, in.Key, resolve)
-		if err != nil {
-			return nil, err
-		}
-		return answered(http.StatusOK, receipt, changed(receipt)), nil
-	})
-}
-
-// openDispute stands for the number of the dispute that is open about a payout.
-const openDispute = "-"
-
-// openDispute is the number of the dispute that is open about a payout; "" if none is, as the
-// ledger then says.
-func (s *Server) openDispute(ctx context.Context, merchant, payout string) (open string, err error) {
-	if err := s.waitForTail(ctx, records.Name); err != nil {
-		return "", err
-	}
-	story, err := records.Show(ctx, s.o.Views, merchant, payout)
-	if errors.Is(err, records.ErrNotFound) {
-		return "", nil
-	}
-	for _, step := range story.Steps {
-		var d records.Details
-		switch step.Type {
-		case "DisputeOpened":
-			if err := json.Unmarshal([]byte(step.Details), &d); err != nil {
-				return "", err
-			}
-			open = d.Dispute
-		case "DisputeResolved":
-			open = ""
-		}
-	}
-	return open, err
 }
 
 // orderRead asks for one order.

@@ -89,7 +89,7 @@ const everyMerchant = "-"
 var lists = map[string]bool{
 	"get-wallet": true, "list-wallet-entries": true, "list-holds": true, "list-arrears": true, "list-payouts": true,
 	"list-quotas": true, "list-quota-uses": true, "list-orders": true, "put-orders": true, "seal-statements": true, "get-statistics": true, "list-refusals": true,
-	"search-orders": true, "replay-payout": true, "ask-what-if": true, "list-detections": true,
+	"search-orders": true, "replay-payout": true, "ask-what-if": true, "list-detections": true, "list-disputes": true,
 	"create-export": true, "list-exports": true, "get-export": true, "get-export-file": true,
 }
 

@@ -128,6 +128,7 @@ var refusedWith = map[domain.Rule]int{
 	domain.RulePayoutMissing:     http.StatusNotFound,
 	domain.RuleOwnerOnly:         http.StatusForbidden,
 	domain.RulePermissionMissing: http.StatusForbidden,
+	domain.RuleDisputeNotYours:   http.StatusForbidden,
 }
 
 // faults map errors that are told by errors.Is, the most telling first.

@@ -64,7 +64,7 @@ func (s *Server) payoutQueue(ctx context.Context, caller *tasks, kind string, o 
 			Kind: kind, Yours: caller.may(q.operation), PayoutNo: r.Payout, OrderNo: r.OrderNo, Money: &amount, By: r.RequestedBy, Since: instant(r.ChangedAt),
 		}
 		if kind == "dispute" {
-			task.Until, task.OpenedBy, err = s.answerBy(ctx, r.Merchant, r.Payout)
+			err = s.describeDisputeTask(ctx, caller, r, &task)
 		}
 		queue.Tasks = append(queue.Tasks, types.QueuedTask{Merchant: r.Merchant, Task: task})
 	}

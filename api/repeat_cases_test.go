@@ -162,6 +162,11 @@ var repeatCases = map[string]func(w *world) write{
 		path := m1 + "/payouts/" + w.paid("o1") + "/disputes"
 		return write{asOwner, path, nil, w.then(asOwner, "POST", path+"/-:resolve", types.DisputeResolve{Outcome: "upheld"})}
 	},
+	"reply-to-dispute": func(w *world) write {
+		path := m1 + "/payouts/" + w.paid("o1") + "/disputes"
+		w.then(asOwner, "POST", path, nil)()
+		return write{asOwner, path + "/-/replies", types.DisputeReply{Text: "it was sent"}, w.then(asOwner, "POST", path+"/-:resolve", types.DisputeResolve{Outcome: "upheld"})}
+	},
 	"resolve-dispute": func(w *world) write {
 		path := m1 + "/payouts/" + w.paid("o1") + "/disputes"
 		open := w.then(asOwner, "POST", path, nil)

@@ -15,6 +15,7 @@ func (s *Server) routes() {
 	s.agentRoutes()
 	s.ruleRoutes()
 	s.orderRoutes()
+	s.disputeRoutes()
 	s.listRoutes()
 	s.feedRoutes()
 	s.factorRoutes()

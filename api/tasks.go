@@ -33,7 +33,7 @@ func (s *Server) taskRoutes() {
 	register(s, huma.Operation{
 		OperationID: "list-tasks", Method: http.MethodGet, Path: "/v1/merchants/{merchant}/tasks",
 		Summary: "List tasks that need attention", Tags: []string{"payouts"},
-		Description: "Includes pending approvals and verification codes, payouts awaiting the customer's claim or confirmation, unknown outcomes, recent failures, recent refunds after a payout, disputes, breaks, findings, a low balance and amounts owed. A claim whose link is revoked has the detail revoked. Agents see only their own payouts.",
+		Description: "Includes pending approvals and verification codes, payouts awaiting the customer's claim or confirmation, unknown outcomes, recent failures, recent refunds after a payout, disputes, breaks, findings, a low balance and amounts owed. A claim whose link is revoked has the detail revoked, and a resolved dispute whose follow-up payout came back the detail unsettled. Agents see only their own payouts.",
 	}, s.listTasks)
 }
 
@@ -62,6 +62,9 @@ func (s *Server) listTasks(ctx context.Context, c *call, in *struct {
 	}
 	if err == nil && t.role != domain.RoleAgent {
 		err = s.tasksOfRefunds(ctx, c.merchant, in.Fresh, &t)
+	}
+	if err == nil && t.may("list-disputes") {
+		err = s.tasksOfUnsettled(ctx, c.merchant, &t)
 	}
 	list := t.list()
 	if err == nil {
@@ -140,7 +143,7 @@ func (s *Server) tasksOfRecords(ctx context.Context, merchant string, t *tasks) 
 		failed.Agent = t.id
 	}
 	for kind, f := range map[string]records.Filter{"failed": failed, "dispute": {Merchant: merchant, Disputed: true}} {
-		if kind == "dispute" && !t.may("list-breaks") { // who keeps no books settles none
+		if kind == "dispute" && !t.may("list-disputes") {
 			continue
 		}
 		page, err := records.Find(ctx, s.o.Views, f, projections.PageOptions{Limit: tasksShown})
@@ -154,8 +157,7 @@ func (s *Server) tasksOfRecords(ctx context.Context, merchant string, t *tasks) 
 			amount := money(r.Amount, r.Currency)
 			one := types.Task{Kind: kind, PayoutNo: r.Payout, OrderNo: r.OrderNo, Money: &amount, By: r.RequestedBy, Detail: r.FailureCode, Since: instant(r.ChangedAt)}
 			if kind == "dispute" {
-				one.Yours = t.may("resolve-dispute")
-				if one.Until, one.OpenedBy, err = s.answerBy(ctx, merchant, r.Payout); err != nil {
+				if err := s.describeDisputeTask(ctx, t, &r, &one); err != nil {
 					return err
 				}
 			}

@@ -65,22 +65,3 @@ func (m Merchant) CheckRefund(ctx context.Context, orderNo string, refund types.
 func (m Merchant) order(operation, method, orderNo string, opts []Option, more ...part) *call {
 	return m.call(operation, method, opts, append([]part{fixed("/orders"), named("the order number", orderNo)}, more...)...)
 }
-
-// OpenDispute says that somebody contests a payout that was paid.
-func (m Merchant) OpenDispute(ctx context.Context, payoutNo, why string, opts ...Option) (Answer[types.Changed], error) {
-	return m.Contest(ctx, payoutNo, types.DisputeOpen{Why: why}, opts...)
-}
-
-// Contest is OpenDispute for who knows when it has to be answered.
-func (m Merchant) Contest(ctx context.Context, payoutNo string, dispute types.DisputeOpen, opts ...Option) (Answer[types.Changed], error) {
-	return give[types.Changed](ctx, m.c, m.payout("open dispute", http.MethodPost, payoutNo, opts, fixed("/disputes")).json(dispute))
-}
-
-// TheOpenDispute stands for the number of the dispute that is open about a payout.
-const TheOpenDispute = "-"
-
-// ResolveDispute ends a dispute, with what was recovered.
-func (m Merchant) ResolveDispute(ctx context.Context, payoutNo, dispute string, end types.DisputeResolve, opts ...Option) (Answer[types.Changed], error) {
-	return give[types.Changed](ctx, m.c, m.payout("resolve dispute", http.MethodPost, payoutNo, opts,
-		fixed("/disputes"), named("the dispute", dispute), fixed(":resolve")).json(end))
-}

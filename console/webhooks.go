@@ -43,7 +43,8 @@ const webhooksPath = Root + "/webhooks"
 
 // commonEvents are the event types that the form offers. The API accepts all others.
 var commonEvents = []string{
-	"PayoutRequested", "PayoutRefused", "ApprovalRequested", "PayoutPaid", "PayoutFailed", "PayoutCancelled", "PayoutExpired", "PayoutReturned", "DisputeOpened", "WalletCredited",
+	"PayoutRequested", "PayoutRefused", "ApprovalRequested", "PayoutPaid", "PayoutFailed", "PayoutCancelled", "PayoutExpired", "PayoutReturned",
+	"DisputeOpened", "DisputeJoined", "DisputeReplied", "DisputeReminded", "DisputeResolved", "WalletCredited",
 }
 
 var webhookTones = map[string]string{"active": "good", "retrying": "wait", "gone": "bad", "stopped": "bad"}

@@ -9,7 +9,11 @@ func (m *Merchant) AppendAffected(keys []ColdKey, e Event) []ColdKey {
 	// Not methods of the events: keys would escape through the interface, and Mark would allocate.
 	switch e := e.(type) {
 	case PayoutRequested:
-		return appendAffected(keys, e.Payout, e.orderNo(), e.customerOrZero().Pseudonym, e.countedAccount())
+		return appendDisputes(appendAffected(keys, e.Payout, e.orderNo(), e.customerOrZero().Pseudonym, e.countedAccount()), e.Earlier)
+	case DisputeOpened, DisputeJoined, DisputeReplied, DisputeReminded:
+		keys = appendDisputes(keys, e.spec().payout)
+	case DisputeResolved:
+		keys = appendDisputes(appendDisputes(keys, e.Payout), e.FollowUp)
 	case PayoutClaimed:
 		return appendAffected(keys, e.Payout, "", e.Account.id())
 	case TransferRejected: // afterwards the payout does not lead to the account
@@ -58,4 +62,11 @@ func appendAffected(keys []ColdKey, payout, order string, windows ...string) []C
 		}
 	}
 	return keys
+}
+
+func appendDisputes(keys []ColdKey, payout string) []ColdKey {
+	if payout == "" {
+		return keys
+	}
+	return append(keys, ColdKey{ColdDisputes, payout})
 }

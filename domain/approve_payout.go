@@ -51,6 +51,9 @@ func (r *request) approvable() bool {
 		if rule == RulePayeeNotOnOrder && r.policy.PayeeNotOnOrder == PayeeRequireApproval {
 			continue
 		}
+		if rule == RuleOrderCountExceeded && r.mayExceedOrderCount() {
+			continue
+		}
 		if !slices.Contains(r.policy.ApprovalRules, rule) {
 			return false
 		}

@@ -8,6 +8,9 @@ import "time"
 // maxLinks limits the links of one payout, so that its history stays readable.
 const maxLinks = 20
 
+// outcomeShown is how long a link keeps working after the customer's dispute is resolved.
+const outcomeShown = 30 * day24
+
 // ReissueClaimLink replaces a payout's claim link with a new one. The deadline does not change.
 type ReissueClaimLink struct {
 	Payout string `json:"payout_no"`
@@ -48,13 +51,16 @@ type ClaimLinkShown struct {
 }
 
 // LinkWorks reports whether the payout's link with this number is valid at a time. After the
-// outcome of a claim it serves as the receipt for as long as the payout could be returned.
+// outcome of a claim it serves as the receipt for as long as the payout could be returned, and
+// it shows a customer who has complained the case and its outcome.
 func (m *Merchant) LinkWorks(p *Payout, link int, at time.Time) bool {
 	switch {
 	case !p.hasLink(link):
 		return false
 	case p.IsOpen():
 		return !p.AwaitsClaim() || at.Before(p.Deadline)
+	case p.Claim.Disputed && (p.Dispute != "" || at.Sub(p.ChangedAt) <= outcomeShown):
+		return true
 	case p.State == Paid || p.State == Returned || p.State == Failed || p.State == Rejected && p.claimed():
 		days, age := m.returnAge(p, at)
 		return age <= time.Duration(days)*day24

@@ -1,186 +1,208 @@
 package domain
 
 import (
-	"strconv"
+	"cmp"
+	"slices"
 	"strings"
 	"time"
 )
 
-// OpenDispute opens a dispute on a paid payout.
+// OpenDispute opens a case about a payout that has ended, or about a refused request. If a case is
+// already open, the complaint joins it.
 type OpenDispute struct {
 	Payout string `json:"payout_no"`
 	Why    string `json:"why,omitempty"`
 	// AnswerBy is the response deadline, e.g. one set by a court or a marketplace. It defaults
 	// to DisputeDays after the dispute is opened.
 	AnswerBy time.Time `json:"answer_by,omitzero"`
+	Kind     string    `json:"kind,omitempty"`    // not_received, underpaid, wrong_payee or other (the default)
+	Claimed  *Money    `json:"claimed,omitempty"` // amount that the complaint asks for
+	// Side is whose complaint it is. It defaults to the actor's side; the platform and auditors
+	// can enter the customer's.
+	Side string `json:"side,omitempty"`
+	// Refused describes the request if the number is that of a refused one, which leaves no state.
+	// The caller looks it up in the merchant's log; it is not part of the request.
+	Refused *RefusedRequest `json:"-"`
 }
 
-// DisputeDays × 24 h are there to answer a dispute for which nobody names a day.
+// RefusedRequest identifies what a refused payout request was for.
+type RefusedRequest struct {
+	OrderNo     string    `json:"order_no,omitempty"`
+	Pseudonym   string    `json:"pseudonym,omitempty"` // of the customer
+	RequestedAt time.Time `json:"requested_at"`        // effective time of the request
+}
+
+// DisputeDays is the default time to answer a dispute, in periods of 24 hours.
 const DisputeDays = 15
 
-// DisputeOpened is the result of OpenDispute.
+// DisputeOpened records a new case.
 type DisputeOpened struct {
 	Dispute  string    `json:"dispute"`
 	Payout   string    `json:"payout_no"`
 	Why      string    `json:"why,omitempty"`
 	AnswerBy time.Time `json:"answer_by,omitzero"` // response deadline; absent in events written by the first release
+	Kind     string    `json:"kind,omitempty"`     // not_received, underpaid, wrong_payee or other; absent means other
+	Claimed  *Money    `json:"claimed,omitempty"`  // amount that the complaint asks for
+	// Side is whose complaint it is: customer, merchant or platform. Where it is absent, it is the
+	// actor's side.
+	Side    string          `json:"side,omitempty"`
+	Refused *RefusedRequest `json:"refused,omitempty"` // present if the case is about a refused request
 }
 
-// Outcomes of a dispute.
-const (
-	DisputeUpheld    = "upheld"    // the payout was wrong
-	DisputeDismissed = "dismissed" // it stands
-)
-
-// ResolveDispute closes a dispute. Only the platform can report money recovered from the
-// customer, so that merchants cannot credit their own wallets.
-type ResolveDispute struct {
-	Dispute   string `json:"dispute"`
-	Payout    string `json:"payout_no"`
-	Outcome   string `json:"outcome"`
-	Recovered *Money `json:"recovered,omitempty"` // amount recovered from the customer; only with upheld
-	Why       string `json:"why,omitempty"`
+// DisputeJoined records a further complaint in an open case. If the merchant had opened the case
+// and the complaint is somebody else's, the merchant can no longer resolve it.
+type DisputeJoined struct {
+	Dispute  string    `json:"dispute"`
+	Payout   string    `json:"payout_no"`
+	Why      string    `json:"why,omitempty"`
+	AnswerBy time.Time `json:"answer_by,omitzero"` // new response deadline; absent if it does not change
+	Kind     string    `json:"kind,omitempty"`     // not_received, underpaid, wrong_payee or other
+	Claimed  *Money    `json:"claimed,omitempty"`  // amount that the complaint asks for
+	Side     string    `json:"side"`               // whose complaint it is: customer, merchant or platform
 }
 
-// DisputeResolved records the outcome of a dispute. If money was recovered, a
-// WalletCredited follows with the dispute as its reference.
-type DisputeResolved ResolveDispute
+func (c OpenDispute) spec() spec       { return spec{name: "OpenDispute", kind: ordinary, payout: c.Payout} }
+func (c OpenDispute) needs() []ColdKey { return disputeKeys(c.Payout) }
 
-// DisputeID is a pure function of the payout and which dispute of it this is.
-func DisputeID(payout string, n int) string { return payout + "-D" + strconv.Itoa(n) }
-
-// parseDisputeID is the inverse of DisputeID. The payout is "" if id does not have that form.
-func parseDisputeID(id string) (payout string, n int) {
-	i := strings.LastIndex(id, "-D")
-	if i < 0 {
-		return "", 0
+func (c OpenDispute) decide(m *Merchant, meta Meta) ([]Event, error) {
+	if err := c.check(m, meta); err != nil {
+		return nil, err
 	}
-	if n, _ = strconv.Atoi(id[i+len("-D"):]); n < 1 || DisputeID(id[:i], n) != id {
-		return "", 0
+	p, failures := m.payout(c.Payout)
+	if p != nil {
+		c.Refused = nil // a refused request can turn out to have been paid: see BookLostPayout
 	}
-	return id[:i], n
+	if failures == nil || m.Registered && c.Refused != nil {
+		failures = m.mayDispute(c.Payout, meta)
+	}
+	if failures == nil {
+		c.Side, failures = speaksFor(meta.Actor, c.Side)
+	}
+	byLink := meta.Actor.Role == RoleCustomer
+	switch {
+	case failures != nil:
+		return refuse(c, c.Payout, failures...), nil
+	case p != nil && p.IsOpen():
+		return refuse(c, c.Payout, p.wrongState()), nil
+	case byLink && p.Claim.Disputed:
+		return nil, nil
+	}
+	if k := m.openCase(c.Payout); k != nil {
+		return c.join(k, meta)
+	}
+	n := 1
+	if d := m.Disputes[c.Payout]; d != nil {
+		n += d.Count
+	}
+	return []Event{DisputeOpened{
+		Dispute: DisputeID(c.Payout, n), Payout: c.Payout, Why: c.Why, AnswerBy: DisputeDeadline(c.AnswerBy, meta.EffectiveAt),
+		Kind: c.Kind, Claimed: c.Claimed, Side: c.Side, Refused: c.Refused,
+	}}, nil
 }
 
-// disputedPayout returns the payout that has a dispute with this ID, or nil.
-func (m *Merchant) disputedPayout(id string) *Payout {
-	no, n := parseDisputeID(id)
-	if p := m.Payouts[no]; p != nil && n <= p.Disputes {
-		return p
+func (c OpenDispute) check(m *Merchant, meta Meta) error {
+	if err := checkText("why", c.Why, MaxWhyChars); err != nil {
+		return err
+	}
+	if !c.AnswerBy.IsZero() && !c.AnswerBy.After(meta.EffectiveAt) {
+		return &Invalid{"answer_by", "must be in the future"}
+	}
+	if c.Kind != "" && !slices.Contains(DisputeKinds, c.Kind) {
+		return &Invalid{"kind", "must be one of: " + strings.Join(DisputeKinds, ", ")}
+	}
+	if c.Claimed != nil {
+		if err := checkPositive("claimed", *c.Claimed, m.Profile.Currency); err != nil {
+			return err
+		}
+	}
+	if r := c.Refused; r != nil {
+		if err := cmp.Or(
+			checkID("payout_no", c.Payout, MaxReferenceBytes),
+			checkOptionalID("order_no", r.OrderNo, MaxReferenceBytes), checkOptionalID("pseudonym", r.Pseudonym, MaxReferenceBytes),
+		); err != nil {
+			return err
+		}
+	}
+	return checkSide(c.Side)
+}
+
+// join adds the complaint to an open case. The first complaint from outside sets the deadline, so
+// that a merchant gains nothing by opening a case first. Later ones can only bring it forward.
+func (c OpenDispute) join(k *Case, meta Meta) ([]Event, error) {
+	e := DisputeJoined{Dispute: k.ID, Payout: c.Payout, Why: c.Why, Kind: c.Kind, Claimed: c.Claimed, Side: c.Side}
+	takesOver := !k.External && c.Side != SideMerchant
+	if takesOver || !c.AnswerBy.IsZero() && c.AnswerBy.Before(k.AnswerBy) {
+		e.AnswerBy = DisputeDeadline(c.AnswerBy, meta.EffectiveAt)
+	}
+	switch {
+	case takesOver, c.Side == SideCustomer && !k.CustomerIsParty, meta.Actor.Role == RoleCustomer:
+		// A new party is never turned away. Each of these can happen only once.
+	case e == DisputeJoined{Dispute: k.ID, Payout: c.Payout, Side: c.Side}:
+		return nil, nil
+	case k.Statements[c.Side] >= MaxDisputeReplies:
+		return nil, errTooManyReplies()
+	}
+	return []Event{e}, nil
+}
+
+func checkSide(side string) error {
+	if side != "" && side != SideCustomer && side != SideMerchant && side != SidePlatform {
+		return &Invalid{"side", "must be " + SideCustomer + ", " + SideMerchant + " or " + SidePlatform}
 	}
 	return nil
 }
 
-func (c OpenDispute) spec() spec { return spec{name: "OpenDispute", kind: ordinary, payout: c.Payout} }
-
-func (c ResolveDispute) spec() spec {
-	return spec{name: "ResolveDispute", kind: ordinary, payout: c.Payout}
+// speaksFor returns the side of a statement, or why the actor cannot speak for the side it names.
+func speaksFor(a Actor, side string) (string, []Failure) {
+	own := SideOf(a)
+	if side != "" && side != own && (own != SidePlatform || side != SideCustomer) {
+		return "", []Failure{{Rule: RuleRoleForbidden, Name: a.String()}}
+	}
+	return cmp.Or(side, own), nil
 }
 
-func (c ResolveDispute) needsMore(m *Merchant) []ColdKey { return m.appendMissing(nil, c.Payout) }
-func (c ResolveDispute) withLookup(Subject) Command      { c.Dispute = ""; return c }
-
-func (c OpenDispute) decide(m *Merchant, meta Meta) ([]Event, error) {
-	if err := checkText("why", c.Why, MaxWhyChars); err != nil {
-		return nil, err
+// DisputeDeadline is answerBy, or the default deadline of a complaint that was made at a time.
+func DisputeDeadline(answerBy, at time.Time) time.Time {
+	if answerBy.IsZero() {
+		answerBy = at.Add(DisputeDays * day24)
 	}
-	if !c.AnswerBy.IsZero() && !c.AnswerBy.After(meta.EffectiveAt) {
-		return nil, &Invalid{"answer_by", "must be in the future"}
-	}
-	p, failures := m.disputable(c.Payout, meta)
-	switch {
-	case failures != nil:
-		return refuse(c, c.Payout, failures...), nil
-	case p.State != Paid:
-		return refuse(c, c.Payout, p.wrongState()), nil
-	case p.Dispute != "", meta.Actor.Role == RoleCustomer && p.Claim.Disputed:
-		return nil, nil
-	}
-	by := c.AnswerBy.UTC()
-	if c.AnswerBy.IsZero() {
-		by = meta.EffectiveAt.Add(DisputeDays * day24).UTC()
-	}
-	return []Event{DisputeOpened{Dispute: DisputeID(p.No, p.Disputes+1), Payout: p.No, Why: c.Why, AnswerBy: by}}, nil
+	return answerBy.UTC()
 }
 
-// disputable is the payout that the actor may dispute: the owner, the platform, or the customer
-// through the payout's link.
-func (m *Merchant) disputable(no string, meta Meta) (*Payout, []Failure) {
-	if p := m.Payouts[no]; p != nil && p.Claim != nil && meta.Actor.Role == RoleCustomer {
-		return p, nil
-	}
-	return m.approvalOf(no, meta)
-}
-
-func (c ResolveDispute) decide(m *Merchant, meta Meta) ([]Event, error) {
-	if err := c.check(m.Profile.Currency); err != nil {
-		return nil, err
-	}
-	p, failures := m.approvalOf(c.Payout, meta)
-	if failures != nil {
-		return refuse(c, c.Payout, failures...), nil
-	}
-	if c.Recovered != nil {
-		if failures := m.only(meta, RolePlatform); failures != nil {
-			return refuse(c, c.Payout, failures...), nil
-		}
-	}
-	if p.Dispute == "" || p.Dispute != c.Dispute {
-		return refuse(c, c.Payout, Failure{Rule: RuleDisputeMissing, Name: c.Dispute}), nil
-	}
-	resolved := []Event{DisputeResolved(c)}
-	if c.Recovered == nil {
-		return resolved, nil
-	}
-	if p.State != Paid { // it came back meanwhile, all of it
-		return refuse(c, c.Payout, p.wrongState()), nil
-	}
-	if c.Recovered.Minor > p.Money.Minor-p.Recovered {
-		return nil, &Invalid{"recovered", "together with earlier recoveries, exceeds the payout's " + p.Money.String()}
-	}
-	if _, ok := addMinor(m.Wallet.Credited, c.Recovered.Minor); !ok {
-		return nil, &Invalid{"recovered", "the wallet's total credits would exceed the maximum amount"}
-	}
-	if err := m.recalledOrder(p); err != nil {
-		return nil, err
-	}
-	return append(resolved, WalletCredited{Money: *c.Recovered, Reference: c.Dispute}), nil
-}
-
-func (c ResolveDispute) check(currency Currency) error {
-	if c.Outcome != DisputeUpheld && c.Outcome != DisputeDismissed {
-		return &Invalid{"outcome", "must be " + DisputeUpheld + " or " + DisputeDismissed}
-	}
-	if err := checkText("why", c.Why, MaxWhyChars); err != nil {
-		return err
-	}
-	if c.Recovered == nil {
-		return nil
-	}
-	if c.Outcome == DisputeDismissed {
-		return &Invalid{"recovered", "is allowed only when the dispute is upheld"}
-	}
-	return checkPositive("recovered", *c.Recovered, currency)
-}
-
-func (e DisputeOpened) spec() eventSpec   { return eventSpec{"DisputeOpened", 1, e.Payout} }
-func (e DisputeResolved) spec() eventSpec { return eventSpec{"DisputeResolved", 1, e.Payout} }
+func (e DisputeOpened) spec() eventSpec { return eventSpec{"DisputeOpened", 1, e.Payout} }
+func (e DisputeJoined) spec() eventSpec { return eventSpec{"DisputeJoined", 1, e.Payout} }
 
 func (e DisputeOpened) apply(m *Merchant, meta Meta) {
-	p := m.Payouts[e.Payout]
-	p.Disputes++
-	if meta.Actor.Role == RoleCustomer {
-		p.Claim.Disputed = true
+	k := &Case{ID: e.Dispute, Legacy: e.Side == "", Refused: e.Refused}
+	k.setDeadline(DisputeDeadline(e.AnswerBy, meta.EffectiveAt), meta.EffectiveAt)
+	d := m.changeDisputes(e.Payout)
+	d.Count, d.Open = d.Count+1, k
+	if p := m.Payouts[e.Payout]; p != nil {
+		p.Disputes, p.Dispute, k.Order = max(p.Disputes+1, d.Count), e.Dispute, p.Order
+	} else if e.Refused != nil {
+		k.Order = e.Refused.OrderNo
 	}
-	p.Dispute, p.ChangedAt = e.Dispute, meta.EffectiveAt
-	m.idle(ColdPayout, p.No, &p.resident)
+	m.complained(k, e.Payout, cmp.Or(e.Side, SideOf(meta.Actor)), meta)
 }
 
-func (e DisputeResolved) apply(m *Merchant, meta Meta) {
-	p := m.Payouts[e.Payout]
-	p.Dispute, p.ChangedAt = "", meta.EffectiveAt
-	m.idle(ColdPayout, p.No, &p.resident)
-	if e.Recovered != nil {
-		p.Recovered += e.Recovered.Minor
-		m.uncompensate(p, e.Recovered.Minor)
+func (e DisputeJoined) apply(m *Merchant, meta Meta) {
+	k := m.changeCase(e.Payout)
+	if !e.AnswerBy.IsZero() {
+		k.setDeadline(e.AnswerBy, meta.EffectiveAt)
+	}
+	k.count(e.Side)
+	m.complained(k, e.Payout, e.Side, meta)
+}
+
+// complained makes a side a party to the case.
+func (m *Merchant) complained(k *Case, no, side string, meta Meta) {
+	k.External = k.External || side != SideMerchant
+	k.CustomerIsParty = k.CustomerIsParty || side == SideCustomer
+	if p := m.Payouts[no]; p != nil {
+		if meta.Actor.Role == RoleCustomer {
+			p.Claim.Disputed = true
+		}
+		p.ChangedAt = meta.EffectiveAt
+		m.idle(ColdPayout, p.No, &p.resident)
 	}
 }

@@ -44,7 +44,7 @@ func AppendFingerprint(dst []byte, c Command) ([]byte, error) {
 //   - the customer of RequestPayout, and the account that they are paid to;
 //   - the phone of RegisterMerchant, AddAgent and ChangePhone;
 //   - all of the profile in UpdateMerchantProfile, all limits in SetQuota;
-//   - the dispute of ResolveDispute.
+//   - the dispute of ReplyToDispute and ResolveDispute.
 func AppendSaid(dst []byte, c Command, said string) ([]byte, error) {
 	var err error
 	name := CommandName(c)              // before withPerson, which would turn a pointer into a value

@@ -13,6 +13,7 @@ var unfingerprinted = []string{
 	"Phone.Also", "Customer.Also", // the vault may learn of them between tries
 	"RequestPayout.PayoutTerms.Order.",       // from another source
 	"RequestPayout.PayoutTerms.Account.",     // looked up for the caller
+	"OpenDispute.Refused.",                   // likewise
 	"ImportStatement.Expected",               // likewise
 	"ImportStatement.Lines.BankDate",         // earlier releases did not send it for the same file
 	"ImportStatement.Account",                // likewise
@@ -111,7 +112,7 @@ func forEachField(v reflect.Value, path string, f func(path string, change func(
 // lookedUp are the fields that AppendSaid leaves out for what the caller wrote.
 var lookedUp = []string{
 	"RequestPayout.PayoutTerms.Customer.Pseudonym", "RequestPayout.PayoutTerms.Payee", "RegisterMerchant.Owner.Phone.Pseudonym", "AddAgent.Agent.Phone.Pseudonym",
-	"ChangePhone.Phone.Pseudonym", "ResolveDispute.Dispute", "UpdateMerchantProfile.", "SetQuota.PerPayout", "SetQuota.Daily", "SetQuota.Monthly",
+	"ChangePhone.Phone.Pseudonym", "ReplyToDispute.Dispute", "ResolveDispute.Dispute", "UpdateMerchantProfile.", "SetQuota.PerPayout", "SetQuota.Daily", "SetQuota.Monthly",
 	"BookLostPayout.Customer.Pseudonym",
 }
 

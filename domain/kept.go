@@ -27,7 +27,10 @@ func Shape() uint64 { return shapeOf(shapes()) }
 // shapes are the versions, the core and every kind of record.
 func shapes() []string {
 	all := []string{strconv.Itoa(StateVersion), strconv.Itoa(recordsVersion), corePacking.shape}
-	for _, t := range []reflect.Type{reflect.TypeFor[Payout](), reflect.TypeFor[Order](), reflect.TypeFor[Customer](), reflect.TypeFor[Statement](), reflect.TypeFor[Booking]()} {
+	for _, t := range []reflect.Type{
+		reflect.TypeFor[Payout](), reflect.TypeFor[Order](), reflect.TypeFor[Customer](),
+		reflect.TypeFor[Statement](), reflect.TypeFor[Booking](), reflect.TypeFor[PayoutDisputes](),
+	} {
 		all = append(all, packingOf(t).shape)
 	}
 	return all
@@ -78,6 +81,10 @@ func (m *Merchant) find(k ColdKey) record {
 		if b := m.Bookings[k.ID]; b != nil {
 			return b
 		}
+	case ColdDisputes:
+		if d := m.Disputes[k.ID]; d != nil {
+			return d
+		}
 	}
 	return nil
 }
@@ -109,6 +116,8 @@ func (m *Merchant) Recall(c Cold) error {
 		put(&m.Statements, c.ID, r)
 	case *Booking:
 		put(&m.Bookings, c.ID, r)
+	case *PayoutDisputes:
+		put(&m.Disputes, c.ID, r)
 	}
 	if at := r.at(); r.isOpen() {
 		at.open = true
@@ -132,6 +141,8 @@ func newRecord(kind string) record {
 		return new(Statement)
 	case ColdBooking:
 		return new(Booking)
+	case ColdDisputes:
+		return new(PayoutDisputes)
 	}
 	return nil
 }

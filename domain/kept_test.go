@@ -244,7 +244,7 @@ func TestShape(t *testing.T) {
 
 // What stands in a merchant as records is kept as records, each kind of it.
 func TestEveryKindIsKept(t *testing.T) {
-	kinds := map[string]string{"Payouts": ColdPayout, "Orders": ColdOrder, "Customers": ColdCustomer, "Statements": ColdStatement, "Bookings": ColdBooking}
+	kinds := map[string]string{"Payouts": ColdPayout, "Orders": ColdOrder, "Customers": ColdCustomer, "Statements": ColdStatement, "Bookings": ColdBooking, "Disputes": ColdDisputes}
 	for f := range reflect.TypeFor[Merchant]().Fields() {
 		if !isRecords(f.Type) {
 			continue
@@ -303,6 +303,10 @@ func TestAffected(t *testing.T) {
 			}
 		}
 		switch e := e.(type) {
+		case PayoutRequested:
+			want = append(want, ColdKey{ColdDisputes, e.Earlier})
+		case DisputeOpened, DisputeJoined, DisputeReplied, DisputeReminded, DisputeResolved:
+			want = slices.Insert(want, 0, ColdKey{ColdDisputes, e.spec().payout})
 		case PayoutClaimed:
 			want = append(want, ColdKey{ColdCustomer, e.Account.ID})
 		case TransferRejected:

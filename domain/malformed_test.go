@@ -39,7 +39,8 @@ func wellFormed(t *testing.T) (*world, []given) {
 	w.do(SubmitPayout{Payout: gone, Rail: "bank"}, byProcessor)
 	w.pay(paid)
 	w.pay(contested)
-	dispute := w.do(OpenDispute{Payout: contested, Why: "not there"}, byPlatform)[0].(DisputeOpened).Dispute
+	dispute := w.do(OpenDispute{Payout: contested, Why: "not there", AnswerBy: w.now.Add(time.Second)}, byPlatform)[0].(DisputeOpened).Dispute
+	w.now = w.now.Add(time.Second) // its reminder is due
 	w.do(RaiseFinding{Finding: "F1", About: "wallet", Why: "why"}, byAuditor)
 	from := w.now.Add(-time.Hour)
 	statement := ImportStatement{Statement: "S1", Rail: "bank", From: from, To: w.now, Currency: w.currency, Lines: []StatementLine{
@@ -89,8 +90,10 @@ func wellFormed(t *testing.T) (*world, []given) {
 		{RecordPayeeAsked{sent, "link", 0}, byProcessor},
 		{RecordReturned{paid, "r", "c", "why", "e", "", "", 0}, byProcessor},
 		{ObserveRefund{"O-paid", w.money("1.00"), "ref"}, byPlatform},
-		{OpenDispute{paid, "why", time.Time{}}, byPlatform},
-		{ResolveDispute{dispute, contested, DisputeUpheld, w.limit("1.00"), "why"}, byPlatform},
+		{OpenDispute{Payout: paid, Why: "why", Kind: DisputeUnderpaid, Claimed: w.limit("1.00"), Side: SideCustomer}, byPlatform},
+		{ReplyToDispute{Dispute: dispute, Payout: contested, Side: SidePlatform, Text: "text"}, byPlatform},
+		{RemindDispute{Dispute: dispute, Payout: contested}, Actor{Role: RoleClock}},
+		{ResolveDispute{Dispute: dispute, Payout: contested, Outcome: DisputeUpheld, Recovered: w.limit("1.00"), Why: "why", Reason: "reason"}, byPlatform},
 		{RaiseFinding{"F2", "about", "why"}, byAuditor},
 		{CloseFinding{"F1", "why"}, byAuditor},
 		{RevealPersonalData{"cu", "why"}, byAuditor},

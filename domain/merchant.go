@@ -45,6 +45,8 @@ type Merchant struct {
 
 	Bookings map[string]*Booking `json:",omitempty"` // by what was booked, and its reference
 
+	Disputes map[string]*PayoutDisputes `json:",omitempty"` // by payout number
+
 	Findings map[string]Finding // that are open
 
 	Statements map[string]*Statement `json:",omitempty"` // of rails, that were imported

@@ -72,5 +72,5 @@ func (t *PayoutTerms) needs() []ColdKey {
 	if id := t.countedAccount(); id != "" {
 		keys = append(keys, ColdKey{ColdCustomer, id})
 	}
-	return keys
+	return appendDisputes(keys, t.Earlier)
 }

@@ -24,7 +24,7 @@ func TestNeeds(t *testing.T) {
 			want = append(want, ColdKey{ColdCustomer, person.Pseudonym}, ColdKey{ColdCustomer, "c2"}, ColdKey{ColdCustomer, "c3"})
 		}
 		if c, ok := filled.(RequestPayout); ok { // its account is not the order's
-			want = append(want, ColdKey{ColdCustomer, c.Account.ID})
+			want = append(want, ColdKey{ColdCustomer, c.Account.ID}, ColdKey{ColdDisputes, c.Earlier})
 		}
 		if no := v.FieldByName("Payout"); no.IsValid() && !strings.HasSuffix(CommandName(c), "PhoneSend") { // in the phone's stream
 			want = append(want, ColdKey{ColdPayout, no.String()})
@@ -39,6 +39,11 @@ func TestNeeds(t *testing.T) {
 			want = append(want, ColdKey{ColdBooking, id})
 		}
 		switch c := filled.(type) {
+		case OpenDispute, ReplyToDispute, RemindDispute:
+			want = append(want, ColdKey{ColdDisputes, c.spec().payout})
+		case ResolveDispute:
+			want = append(want, ColdKey{ColdDisputes, c.Payout}, ColdKey{ColdPayout, c.FollowUp}, ColdKey{ColdDisputes, c.FollowUp},
+				ColdKey{ColdBooking, bookingID(bookedCredit, c.Dispute)})
 		case CreditWallet:
 			want = append(want, ColdKey{ColdBooking, reversalID(c.Reference, c.Money)})
 		case ReverseTopUp:
@@ -87,12 +92,13 @@ func TestNotRecalled(t *testing.T) {
 		if w.m.Holds(ColdKey{ColdOrder, "O1"}) {
 			t.Fatal("the order is still in memory")
 		}
-		p := w.kept[ColdKey{ColdPayout, no}]
-		if p.Data == nil {
+		if w.kept[ColdKey{ColdPayout, no}].Data == nil {
 			t.Fatal("the payout was not retired")
 		}
-		if err := w.m.Recall(p); err != nil {
-			t.Fatal(err)
+		for _, k := range disputeKeys(no) {
+			if err := w.m.Recall(w.kept[k]); err != nil {
+				t.Fatal(err)
+			}
 		}
 		if got, want := w.m.NeedsMore(c), []ColdKey{{ColdOrder, "O1"}}; !slices.Equal(got, want) {
 			t.Errorf("needs %v more, want %v", got, want)

@@ -34,6 +34,7 @@ var (
 	excessPacking    = packingOf(reflect.TypeFor[[]Failure]())
 	transfersPacking = packingOf(reflect.TypeFor[[]Transfer]())
 	claimPacking     = packingOf(reflect.TypeFor[Claim]())
+	disputesPacking  = packingOf(reflect.TypeFor[PayoutDisputes]())
 )
 
 func (p *Payout) pack(b []byte) []byte {
@@ -175,6 +176,13 @@ func (s *Statement) unpack(r *unpacker)   { s.Hash = r.string() }
 
 func (b *Booking) pack(to []byte) []byte { return packInts(to, b.Minor, b.Revision) }
 func (b *Booking) unpack(r *unpacker)    { b.Minor, b.Revision = r.varint(), r.varint() }
+
+func (d *PayoutDisputes) at() *resident { return &d.resident }
+func (d *PayoutDisputes) isOpen() bool  { return false }
+func (d *PayoutDisputes) pack(b []byte) []byte {
+	return disputesPacking.put(b, reflect.ValueOf(d).Elem())
+}
+func (d *PayoutDisputes) unpack(r *unpacker) { disputesPacking.get(r, reflect.ValueOf(d).Elem()) }
 
 // packLength tells nil from a list that is empty: a state comes back as it was.
 func packLength(b []byte, n int, none bool) []byte {

@@ -65,6 +65,8 @@ const (
 	RuleProviderDisagrees    Rule = "PROVIDER_DISAGREES" // a manual outcome contradicts the provider
 	RuleProviderSilent       Rule = "PROVIDER_SILENT"    // a manual outcome requires a response from the provider
 	RuleDisputeMissing       Rule = "DISPUTE_MISSING"
+	RuleDisputeNotYours      Rule = "DISPUTE_NOT_YOURS" // the merchant cannot resolve somebody else's complaint
+	RuleFollowUpInvalid      Rule = "FOLLOW_UP_INVALID" // the payout cannot settle the dispute
 	RuleFindingMissing       Rule = "FINDING_MISSING"
 	RuleStatementExists      Rule = "STATEMENT_EXISTS"
 	RuleBreakMissing         Rule = "BREAK_MISSING"

@@ -29,7 +29,8 @@ type PayoutTerms struct {
 	// Account describes the payee account. It is nil if there is none, or if the order's
 	// customer account itself is paid, in which case Customer commits to it.
 	Account *PayeeAccount `json:"payee_account,omitempty"`
-	// Earlier names the payout that a suspected duplicate may repeat.
+	// Earlier names the payout that a suspected duplicate may repeat, or the disputed payout that
+	// this one follows up.
 	Earlier string `json:"earlier,omitempty"`
 	// Notes: for the buyer (≤ 60 characters), on the rail (≤ 32), internal (≤ 200).
 	BuyerNote    string `json:"buyer_note,omitempty"`
@@ -253,6 +254,9 @@ func (e PayoutRequested) apply(m *Merchant, meta Meta) {
 	}
 	if e.Confirm == ConfirmRecovered { // it is in the statement of an earlier day, not of the day of its booking
 		p.Statement = entryRecovery
+	}
+	if m.followedCase(&e.PayoutTerms) != nil {
+		m.changeCase(e.Earlier).FollowUp = p.No
 	}
 	m.reserve(p, e.PayoutTerms.Order)
 	if e.Confirm == ConfirmBySMS { // should no code be asked for, it does not hold the money for ever

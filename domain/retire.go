@@ -1,7 +1,7 @@
 package domain
 
-// Orders, customers, statements, bookings and closed payouts would grow for ever. They leave
-// memory as from a cache: the ledger keeps them on disk (Keep), and puts them back
+// Orders, customers, statements, bookings, disputes and closed payouts would grow for ever. They
+// leave memory as from a cache: the ledger keeps them on disk (Keep), and puts them back
 // (Recall) before it decides a command that reads them (Needs) or folds an event
 // that changes them (AppendAffected). So no limit ever forgets, and Decide never
 // knows.
@@ -16,6 +16,7 @@ const (
 	ColdCustomer  = "customer"
 	ColdStatement = "statement"
 	ColdBooking   = "booking"
+	ColdDisputes  = "disputes" // of a payout number
 )
 
 // ColdKey names a record of a merchant.
@@ -79,7 +80,7 @@ func (m *Merchant) Idle() int { return len(m.closed.keys) - m.closed.head }
 
 // Records is the number of records in memory.
 func (m *Merchant) Records() int {
-	return len(m.Payouts) + len(m.Orders) + len(m.Customers) + len(m.Statements) + len(m.Bookings)
+	return len(m.Payouts) + len(m.Orders) + len(m.Customers) + len(m.Statements) + len(m.Bookings) + len(m.Disputes)
 }
 
 // Retire takes up to max records out of memory, those that were not used for
@@ -124,6 +125,8 @@ func (m *Merchant) retire(k ColdKey) (gone bool) {
 		delete(m.Statements, k.ID)
 	case ColdBooking:
 		delete(m.Bookings, k.ID)
+	case ColdDisputes:
+		delete(m.Disputes, k.ID)
 	}
 	return true
 }
@@ -148,6 +151,8 @@ func (m *Merchant) Holds(k ColdKey) bool {
 		return m.Statements[k.ID] != nil
 	case ColdBooking:
 		return m.Bookings[k.ID] != nil
+	case ColdDisputes:
+		return m.Disputes[k.ID] != nil
 	}
 	return false
 }

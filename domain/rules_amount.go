@@ -25,7 +25,7 @@ func checkAmountMax(r *request) {
 // passes). A request that references the earlier payout passes.
 func checkDuplicate(r *request) {
 	minutes := r.policy.DuplicateMinutes
-	if minutes == 0 {
+	if minutes == 0 || r.m.followedCase(r.terms) != nil {
 		return
 	}
 	sameOrder := r.order.latest(r.terms.Reason)

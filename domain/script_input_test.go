@@ -198,6 +198,10 @@ func (s *script) set(v reflect.Value, name, text string, args *arguments) {
 		f := strings.Split(text, ":")
 		assign(v, OrderFacts{ID: f[0], Total: s.money(f[1]), Refunded: s.money(f[2]), State: f[3]})
 		return
+	case **RefusedRequest: // O1:c1 is the order and the customer
+		order, customer, _ := strings.Cut(text, ":")
+		assign(v, RefusedRequest{OrderNo: order, Pseudonym: customer, RequestedAt: s.m.At})
+		return
 	case **PayeeAccount: // its ID
 		assign(v, PayeeAccount{Pseudonym: "pa-" + text, ID: text})
 		return
@@ -231,7 +235,7 @@ func (s *script) set(v reflect.Value, name, text string, args *arguments) {
 	switch v.Kind() {
 	case reflect.String:
 		switch name {
-		case "payout_no", "challenge", "dispute", "earlier":
+		case "payout_no", "challenge", "dispute", "earlier", "follow_up":
 			text = s.number(text)
 		case "reference":
 			if no, _ := parseDisputeID(text); no != "" {

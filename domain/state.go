@@ -47,6 +47,9 @@ func (m *Merchant) rebuild() {
 	for id, b := range m.Bookings {
 		m.idle(ColdBooking, id, &b.resident)
 	}
+	for no, d := range m.Disputes {
+		m.idle(ColdDisputes, no, &d.resident)
+	}
 	for no, o := range m.Orders {
 		if o.Open == 0 {
 			m.idle(ColdOrder, no, &o.resident)

@@ -40,6 +40,7 @@ var commands = map[string]string{
 	"wallet arrears":     "amends wallet arrears --merchant {merchant|MERCHANT}",
 	"refund correct":     "amends refund correct --order {order|ORDER} --reference REFERENCE --amount AMOUNT --merchant {merchant|MERCHANT}",
 	"wallet debit":       "amends wallet debit AMOUNT --reference DISPUTE --merchant {merchant|MERCHANT}",
+	"disputes reply":     "amends disputes reply {payout|PAYOUT} --text TEXT",
 	"wallet entries":     "amends wallet entries --merchant {merchant|MERCHANT}",
 	"wallet reverse":     "amends wallet reverse AMOUNT --reference REFERENCE --merchant {merchant|MERCHANT}",
 	"wallet show":        "amends wallet show --merchant {merchant|MERCHANT}",

@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"cmp"
 	"strconv"
 
 	"github.com/amends-ledger/amends/domain"
@@ -68,8 +69,14 @@ func FactsOf(e domain.Event, actor domain.Actor) Facts {
 		f.Attempt = e.Link
 	case domain.DisputeOpened:
 		f.Dispute, f.Why = e.Dispute, e.Why
+	case domain.DisputeJoined:
+		f.Dispute, f.Why = e.Dispute, e.Why
+	case domain.DisputeReplied:
+		f.Dispute = e.Dispute
+	case domain.DisputeReminded:
+		f.Dispute, f.Expires = e.Dispute, e.AnswerBy
 	case domain.DisputeResolved:
-		f.Dispute, f.Outcome, f.Why = e.Dispute, e.Outcome, e.Why
+		f.Dispute, f.Outcome, f.Why, f.Reference = e.Dispute, e.Outcome, cmp.Or(e.Reason, e.Why), e.FollowUp
 		if e.Recovered != nil {
 			f.Recovered = *e.Recovered
 		}

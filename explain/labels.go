@@ -23,6 +23,9 @@ const (
 	Mode           Kind = "mode"            // cooperation mode
 	EntityType     Kind = "entity"          // of a merchant
 	Outcome        Kind = "outcome"         // of a dispute
+	DisputeKind    Kind = "dispute_kind"    // domain.DisputeKinds
+	DisputeSide    Kind = "dispute_side"    // customer, merchant, platform
+	DisputeEntry   Kind = "dispute_entry"   // type of an entry in a dispute's history
 	QuotaState     Kind = "quota"           // none, enabled, disabled
 	WalletEntry    Kind = "wallet_entry"    // credit, debit, hold, release, pay, retake, return
 	WalletCategory Kind = "wallet_category" // top_up, reversal, withdrawal, paid, returned, recovered, recovery_reversal, hold, release

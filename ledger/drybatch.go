@@ -91,7 +91,7 @@ func scratch(m *domain.Merchant, reads []domain.Command) []byte {
 	few := *m
 	few.Payouts, few.Orders = map[string]*domain.Payout{}, map[string]*domain.Order{}
 	few.Customers, few.Statements = map[string]*domain.Customer{}, map[string]*domain.Statement{}
-	few.Bookings = map[string]*domain.Booking{}
+	few.Bookings, few.Disputes = map[string]*domain.Booking{}, map[string]*domain.PayoutDisputes{}
 	take := func(keys []domain.ColdKey) {
 		for _, k := range keys {
 			switch {
@@ -106,6 +106,8 @@ func scratch(m *domain.Merchant, reads []domain.Command) []byte {
 				few.Statements[k.ID] = m.Statements[k.ID]
 			case k.Kind == domain.ColdBooking:
 				few.Bookings[k.ID] = m.Bookings[k.ID]
+			case k.Kind == domain.ColdDisputes:
+				few.Disputes[k.ID] = m.Disputes[k.ID]
 			}
 		}
 	}

@@ -126,7 +126,7 @@ func comparePast(t *testing.T, p *Past, log eventstore.Store, stream string, ran
 			t.Fatal(err)
 		}
 		for _, m := range []*domain.Merchant{got, want} {
-			m.Orders, m.Customers, m.Bookings, m.Statements = nil, nil, nil, nil
+			m.Orders, m.Customers, m.Bookings, m.Statements, m.Disputes = nil, nil, nil, nil, nil
 			maps.DeleteFunc(m.Payouts, func(_ string, p *domain.Payout) bool { return !p.IsOpen() })
 			if len(m.Payouts) == 0 {
 				m.Payouts = nil

@@ -170,6 +170,9 @@ func recordsOf(m *domain.Merchant) (keys []domain.ColdKey) {
 	for id := range m.Bookings {
 		keys = append(keys, domain.ColdKey{Kind: domain.ColdBooking, ID: id})
 	}
+	for no := range m.Disputes {
+		keys = append(keys, domain.ColdKey{Kind: domain.ColdDisputes, ID: no})
+	}
 	return keys
 }
 

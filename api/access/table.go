@@ -43,6 +43,9 @@ func reconciling(e Entry) Entry {
 	return e
 }
 
+// disputants can act in a dispute. The domain limits which ones an owner can resolve.
+var disputants = []domain.Role{domain.RoleOwner, domain.RolePlatform, domain.RoleAuditor}
+
 // linkManagers can revoke and reissue claim links.
 var linkManagers = []domain.Role{domain.RolePlatform, domain.RoleOwner, domain.RoleAgent}
 
@@ -169,8 +172,11 @@ var entries = []Entry{
 	command("reissue-claim-link", Merchant, linkManagers, "ReissueClaimLink", not),
 	command("approve-payout", Merchant, both, "ApprovePayout", yes),
 	command("reject-payout", Merchant, both, "RejectPayout", not),
-	command("open-dispute", Merchant, both, "OpenDispute", not),
-	command("resolve-dispute", Merchant, both, "ResolveDispute", not),
+	command("open-dispute", Merchant, disputants, "OpenDispute", not),
+	command("reply-to-dispute", Merchant, disputants, "ReplyToDispute", not),
+	command("resolve-dispute", Merchant, disputants, "ResolveDispute", not),
+	plain("list-disputes", Merchant, keepers, noRight),
+	plain("get-dispute", Merchant, keepers, noRight),
 	command("resolve-payout", Merchant, platform, "RecordPaid", not),
 	command("rail-callback", Whole, workers, "RecordPaid", not),
 

@@ -176,16 +176,3 @@ type Suspicion struct {
 	At          *time.Time `json:"at,omitempty"`
 	Position    int64      `json:"position"`
 }
-
-// DisputeOpen contests a payout.
-type DisputeOpen struct {
-	Why      string     `json:"why,omitempty" doc:"Reason, recorded in the event log" maxLength:"800"`
-	AnswerBy *time.Time `json:"answer_by,omitempty" doc:"Response deadline. Defaults to 15 days from now"`
-}
-
-// DisputeResolve ends a dispute.
-type DisputeResolve struct {
-	Outcome   string `json:"outcome" minLength:"1" maxLength:"64" example:"upheld"`
-	Recovered *Money `json:"recovered,omitempty" doc:"Amount recovered from the customer. Allowed only with upheld"`
-	Why       string `json:"why,omitempty" maxLength:"800"`
-}

@@ -37,6 +37,7 @@ func subset(m *domain.Merchant, next []eventstore.Recorded) (*domain.Merchant, e
 	few := *m
 	few.Payouts, few.Orders, few.Customers = map[string]*domain.Payout{}, map[string]*domain.Order{}, map[string]*domain.Customer{}
 	few.Statements, few.Bookings, few.Breaks, few.Findings = nil, nil, nil, nil
+	few.Disputes = map[string]*domain.PayoutDisputes{}
 	few.PhoneFailures.Tries, few.PhoneSends = nil, nil
 	accounts, all := map[string]*domain.Account{}, false
 	for i := range next {
@@ -93,6 +94,8 @@ func take(few, m *domain.Merchant, k domain.ColdKey, accounts map[string]*domain
 		few.Orders[k.ID] = m.Orders[k.ID]
 	case k.Kind == domain.ColdCustomer:
 		few.Customers[k.ID] = m.Customers[k.ID]
+	case k.Kind == domain.ColdDisputes:
+		few.Disputes[k.ID] = m.Disputes[k.ID]
 	}
 }
 

@@ -1,6 +1,6 @@
 // Package timers ends payouts that waited too long, so that nothing reserves
 // money for ever: one that awaits its SMS code, its approval, or a submission
-// that never came.
+// that never came. It also records the reminders of disputes.
 //
 // A deadline is part of the merchant's folded state, so no timer is kept here
 // that a restart could lose: the log says which payouts are open, and the state
@@ -13,6 +13,7 @@ import (
 	"fmt"
 	"hash/fnv"
 	"log/slog"
+	"slices"
 	"sync"
 	"time"
 
@@ -83,7 +84,7 @@ var clockActor = domain.Actor{Role: domain.RoleClock}
 type Dispatcher struct {
 	o        Options
 	follower *follow.Follower
-	returns  *sync.Map // failed payouts whose locked money is awaited, by number
+	others   *sync.Map // keys of the work that is no open payout: awaited returns and disputes
 }
 
 // New makes a dispatcher. It does nothing before Run.
@@ -91,7 +92,7 @@ func New(o Options) *Dispatcher {
 	if o.StartSpread <= 0 {
 		o.StartSpread = startSpread
 	}
-	d := &Dispatcher{o: o, returns: new(sync.Map)}
+	d := &Dispatcher{o: o, others: new(sync.Map)}
 	var mine func(string) bool
 	if o.Mine != nil {
 		mine = o.Mine.Mine
@@ -106,15 +107,15 @@ func New(o Options) *Dispatcher {
 // Run works until ctx ends or the store closes; see follow.Follower.Run.
 func (d *Dispatcher) Run(ctx context.Context) error { return d.follower.Run(ctx) }
 
-// Stats is how far it is. It counts open payouts, not failed ones whose locked money is awaited. It
-// may be called at any time.
+// Stats is how far it is. It counts open payouts, not disputes or failed payouts whose locked money
+// is awaited. It may be called at any time.
 func (d *Dispatcher) Stats() follow.Stats {
 	s := d.follower.Stats()
-	for payout := range d.returns.Range {
-		if d.follower.Has(payout.(string)) {
+	for key := range d.others.Range {
+		if d.follower.Has(key.(string)) {
 			s.Active = max(s.Active-1, 0)
 		} else {
-			d.returns.Delete(payout)
+			d.others.Delete(key)
 		}
 	}
 	return s
@@ -128,12 +129,16 @@ var (
 		domain.TypeName(domain.PayoutSubmitted{}), domain.TypeName(domain.PayoutCancelled{}), domain.TypeName(domain.PayoutRejected{}), domain.TypeName(domain.PayoutExpired{}),
 		domain.TypeName(domain.ReturnNoted{}),
 	}
-	followed = append(append([]string{}, opening...), closing...)
+	followed = slices.Concat(opening, closing, disputeTypes)
 )
 
 // Read implements follow.Handler: a payout is watched from its request until it
 // is at a rail or over, and again while its locked money is due back.
 func (d *Dispatcher) Read(e *eventstore.Recorded) (follow.Change, error) {
+	if slices.Contains(disputeTypes, e.Type) {
+		change, _, err := readDispute(e)
+		return change, err
+	}
 	change := follow.Change{Op: follow.Close}
 	for _, t := range opening {
 		if e.Type == t {
@@ -152,13 +157,17 @@ func (d *Dispatcher) Handle(ctx context.Context, w follow.Work) (follow.Answer, 
 	if !ok {
 		return follow.Answer{}, fmt.Errorf("stream %s is not a merchant stream", w.Event.Stream)
 	}
-	if w.Event.Type == returnAwaited {
-		d.returns.Store(w.Key, nil)
+	isDispute := slices.Contains(disputeTypes, w.Event.Type)
+	if isDispute || w.Event.Type == returnAwaited {
+		d.others.Store(w.Key, nil)
 	}
 	if !w.Fresh && w.Attempt == 0 {
 		if wait := d.spread(w.Key); wait > 0 {
 			return follow.Answer{Outcome: follow.Again, After: wait}, nil
 		}
+	}
+	if isDispute {
+		return d.remind(ctx, merchant, w)
 	}
 	var deadline time.Time
 	ctx, cancel := context.WithTimeout(ctx, ledgerTimeout)

@@ -49,6 +49,10 @@ var lookups = []struct {
 		_, err := records.Show(ctx, db, "m", "P1")
 		return ignoreMissing(err)
 	}},
+	{"a merchant's disputes", "merchant", findDisputes(records.DisputeFilter{Merchant: "m"})},
+	{"all open disputes", "state", findDisputes(records.DisputeFilter{State: records.DisputeOpen})},
+	{"a merchant's open disputes of a kind", "kind", findDisputes(records.DisputeFilter{Merchant: "m", State: records.DisputeOpen, Kind: "other"})},
+	{"a payout's disputes", "payout_no", findDisputes(records.DisputeFilter{Merchant: "m", Payout: "P1", State: records.DisputeOpen})},
 	{"a payout's movements", "payout_no", func(ctx context.Context, db *projections.DB) error {
 		_, err := wallet.Entries(ctx, db, wallet.EntryFilter{Merchant: "m", Payout: "P1"}, projections.PageOptions{})
 		return err
@@ -69,6 +73,13 @@ var lookups = []struct {
 		_, err := exposure.Orders(ctx, db, exposure.Filter{Merchant: "m", Over: true}, projections.PageOptions{})
 		return err
 	}},
+}
+
+func findDisputes(f records.DisputeFilter) func(context.Context, *projections.DB) error {
+	return func(ctx context.Context, db *projections.DB) error {
+		_, err := records.FindDisputes(ctx, db, f, projections.PageOptions{})
+		return err
+	}
 }
 
 func findRecords(f records.Filter) func(context.Context, *projections.DB) error {

@@ -12,19 +12,22 @@ type writer struct {
 	payouts  *projections.Table[string, Record]
 	history  *projections.Log[Step]
 	calendar *projections.Calendar
+	disputes disputeWriter
 }
 
 func newWriter() *writer {
-	return &writer{
+	w := &writer{
 		payouts: projections.NewTable(payouts, (*Record).fields, []string{"payout_no"},
 			func(k string) []any { return []any{k} }),
 		history:  projections.NewLog(history, (*Step).fields),
 		calendar: projections.NewCalendar(merchants),
 	}
+	w.disputes = newDisputeWriter(w.payouts)
+	return w
 }
 
 func (w *writer) Caches() []projections.Cache {
-	return []projections.Cache{w.payouts, w.history, w.calendar}
+	return []projections.Cache{w.payouts, w.history, w.calendar, w.disputes.cases, w.disputes.followUps, w.disputes.entries}
 }
 
 func (w *writer) Apply(tx *projections.Tx, events []projections.Event) error {
@@ -46,6 +49,9 @@ func (w *writer) Apply(tx *projections.Tx, events []projections.Event) error {
 				w.payouts.Want(no)
 			}
 		}
+	}
+	if err := w.disputes.load(tx, events); err != nil {
+		return err
 	}
 	if err := w.payouts.Load(tx); err != nil {
 		return err
@@ -124,6 +130,12 @@ func payoutOf(body domain.Event) string {
 		return b.Payout
 	case domain.DisputeOpened:
 		return b.Payout
+	case domain.DisputeJoined:
+		return b.Payout
+	case domain.DisputeReplied:
+		return b.Payout
+	case domain.DisputeReminded:
+		return b.Payout
 	case domain.DisputeResolved:
 		return b.Payout
 	case domain.WalletDebited:
@@ -183,6 +195,9 @@ func (w *writer) apply(e *projections.Event) error {
 		}
 		r.from(e)
 	}
+	if err := w.disputes.apply(e, r); err != nil {
+		return err
+	}
 	return w.step(e, r)
 }
 
@@ -231,7 +246,8 @@ func (r *Record) from(e *projections.Event) {
 // history.
 func changes(body domain.Event) bool {
 	switch body.(type) {
-	case domain.SMSSent, domain.SMSSendFailed, domain.SMSDelivered, domain.SMSNotDelivered, domain.SMSAttempted, domain.SMSConfirmed, domain.SMSChallengeLocked:
+	case domain.SMSSent, domain.SMSSendFailed, domain.SMSDelivered, domain.SMSNotDelivered, domain.SMSAttempted, domain.SMSConfirmed, domain.SMSChallengeLocked,
+		domain.DisputeJoined, domain.DisputeReplied, domain.DisputeReminded:
 		return false
 	}
 	return true

@@ -103,8 +103,14 @@ func DetailsOf(body domain.Event) Details {
 		return Details{Dispute: b.Reference, Recovered: &b.Money}
 	case domain.DisputeOpened:
 		return Details{Dispute: b.Dispute, Why: b.Why}
+	case domain.DisputeJoined:
+		return Details{Dispute: b.Dispute}
+	case domain.DisputeReplied: // the text is only in the case, which fewer roles may read
+		return Details{Dispute: b.Dispute}
+	case domain.DisputeReminded:
+		return Details{Dispute: b.Dispute, ExpiresAt: b.AnswerBy}
 	case domain.DisputeResolved:
-		return Details{Dispute: b.Dispute, Outcome: b.Outcome, Recovered: b.Recovered, Why: b.Why}
+		return Details{Dispute: b.Dispute, Outcome: b.Outcome, Recovered: b.Recovered, Why: b.Why, Reference: b.FollowUp}
 	}
 	return detailsOfClaim(body)
 }

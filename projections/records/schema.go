@@ -1,5 +1,6 @@
 // Package records is the view of payout records (打款記錄): one row for each
-// payout and for each refused request, and the history of each, event by event.
+// payout and for each refused request, the history of each, event by event, and
+// their disputes.
 package records
 
 import (
@@ -12,7 +13,7 @@ import (
 const Name = "records"
 
 // version of the tables; another one is built anew.
-const version = 11
+const version = 12
 
 // View describes the view.
 func View() *projections.View {
@@ -23,11 +24,12 @@ func View() *projections.View {
 			"SMSChallengeIssued", "SMSSent", "SMSSendFailed", "SMSDelivered", "SMSNotDelivered", "SMSAttempted", "SMSConfirmed", "SMSChallengeLocked",
 			"ApprovalRequested", "PayoutApproved", "PayoutRejected", "PayoutExpired",
 			"PayoutSubmitted", "PayoutPaid", "PayoutFailed", "PayoutOutcomeUnknown", "PayoutCancelled", "PayoutReturned",
-			"DisputeOpened", "DisputeResolved", "WalletDebited", "PayeeAsked", "ReturnAwaited", "ReturnNoted",
+			"DisputeOpened", "DisputeJoined", "DisputeReplied", "DisputeReminded", "DisputeResolved",
+			"WalletDebited", "PayeeAsked", "ReturnAwaited", "ReturnNoted",
 			"ClaimOpened", "PayoutClaimed", "ClaimAccepted", "TransferRejected", "ClaimLinkIssued", "ClaimLinkRevoked", "ClaimLinkShown",
 			"FileAttached", "ReceiptRequested", "ReceiptUnavailable",
 		}),
-		Tables: []*projections.Schema{payouts, history, merchants},
+		Tables: []*projections.Schema{payouts, history, merchants, disputes, disputeEntries, followUps},
 		New:    func() projections.Writer { return newWriter() },
 		Simple: func() projections.Evaluator { return newSimple() },
 	}

@@ -66,6 +66,7 @@ func (s *simple) Rows() map[string][]projections.Row {
 		maps.Copy(row, s.days[no])
 		out["records_payouts"] = append(out["records_payouts"], row)
 		out["records_history"] = append(out["records_history"], steps...)
+		s.disputeRows(out, row, s.events[no])
 	}
 	return out
 }

@@ -33,8 +33,8 @@ const (
 
 	// requestTimeout covers reading a form and one call to a provider.
 	requestTimeout = 25 * time.Second
-	// maxForm is far more than an account and a name need.
-	maxForm = 4 << 10
+	// maxForm has room for the longest reply, whose characters take up to 12 bytes each when escaped.
+	maxForm = 16 << 10
 
 	contentPolicy = "default-src 'none'; style-src 'self'; img-src 'self' data:; connect-src 'self'; form-action 'self'; " +
 		"base-uri 'none'; frame-ancestors 'none'; script-src 'self'"
@@ -46,7 +46,8 @@ type Claims interface {
 	Lookup(ctx context.Context, token string) (claims.View, error)
 	Refresh(ctx context.Context, token string) (claims.View, error)
 	Claim(ctx context.Context, token, rail string, account rails.Account) (claims.View, error)
-	Dispute(ctx context.Context, token string) (claims.View, error)
+	Dispute(ctx context.Context, token string, c claims.Complaint) (claims.View, error)
+	Reply(ctx context.Context, token, text string) (claims.View, error)
 }
 
 // Options are what the pages are made of. All but OAuth are required.

@@ -104,7 +104,7 @@ func (v *visit) show() error {
 }
 
 func (v *visit) showView(status int, view claims.View, submitted form) (err error) {
-	p := &page{View: view, State: string(view.Status), Path: v.path(), Version: version(view), Sandbox: view.Rail == sandbox.Name}
+	p := &page{View: view, State: string(view.Status), Path: v.path(), Version: version(view), Sandbox: view.Rail == sandbox.Name, Statement: submitted.Statement}
 	query, scan := v.r.URL.Query(), false
 	switch view.Status {
 	case claims.Open:
@@ -134,7 +134,7 @@ func (v *visit) showView(status int, view claims.View, submitted form) (err erro
 		}
 	}
 	switch problem := query.Get("problem"); {
-	case problem == "taken" && view.Status != claims.Open:
+	case problem == "taken" && view.Status != claims.Open, problem == "closed" && view.Case != nil && view.Case.Outcome != "":
 		p.Problem = problem
 	case (problem == "oauth" || problem == "snapshot") && view.Status == claims.Open && v.session().Account == "":
 		p.Problem = problem

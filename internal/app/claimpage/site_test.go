@@ -17,6 +17,7 @@ import (
 	"sync/atomic"
 	"testing"
 	"time"
+	"unicode/utf8"
 
 	"github.com/amends-ledger/amends/api/limit"
 	"github.com/amends-ledger/amends/domain"
@@ -86,8 +87,28 @@ func (s *site) Claim(_ context.Context, _, rail string, account rails.Account) (
 	return view, err
 }
 
-func (s *site) Dispute(ctx context.Context, t string) (claims.View, error) {
-	s.with(func() { s.view.Disputed = true })
+func (s *site) Dispute(ctx context.Context, t string, c claims.Complaint) (claims.View, error) {
+	s.with(func() {
+		s.view.CanDispute = false
+		s.view.Case = &claims.Case{Kind: c.Kind, CanReply: true, Messages: []claims.Message{{Side: domain.SideCustomer, Text: c.Text, Claimed: c.Claimed}}}
+	})
+	return s.Lookup(ctx, t)
+}
+
+func (s *site) Reply(ctx context.Context, t, text string) (_ claims.View, err error) {
+	s.with(func() {
+		switch c := s.view.Case; {
+		case c.Outcome != "":
+			err = claims.ErrTaken
+		case utf8.RuneCountInString(text) > domain.MaxReplyChars:
+			err = &domain.Invalid{Field: "text"}
+		default:
+			c.Messages = append(c.Messages, claims.Message{Side: domain.SideCustomer, Text: text})
+		}
+	})
+	if err != nil {
+		return claims.View{}, err
+	}
 	return s.Lookup(ctx, t)
 }
 

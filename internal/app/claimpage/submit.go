@@ -21,6 +21,7 @@ const maxName = 40
 type form struct {
 	Kind, Account, Name string
 	BadAccount, BadName bool
+	Statement           statement
 }
 
 // submit handles the page's forms. It redirects after each change, so that a reload repeats nothing.
@@ -46,9 +47,9 @@ func (v *visit) submit() error {
 	case "claim-identified":
 		return v.claim(view, true)
 	case "dispute":
-		if _, err := v.o.Claims.Dispute(v.r.Context(), v.token); err != nil && !errors.Is(err, claims.ErrTaken) {
-			return err
-		}
+		return v.complain(view, false)
+	case "reply":
+		return v.complain(view, true)
 	}
 	return v.redirect(v.path())
 }

@@ -1,6 +1,6 @@
 // Package claims is the back end of the public claim page. It derives and verifies claim links,
-// reports what a link's payout waits for, and issues the customer's commands. It reads the ledger
-// and no view, and keeps no state, so any node can serve any link.
+// reports what a link's payout waits for, and issues the customer's commands. It reads the ledger,
+// and a view only for disputes. It keeps no state, so any node can serve any link.
 package claims
 
 import (
@@ -14,6 +14,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/ledger"
+	"github.com/amends-ledger/amends/projections/records"
 	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/vault"
 )
@@ -22,7 +23,7 @@ var (
 	// ErrNotFound is the error for every link that does not work, whatever the cause.
 	ErrNotFound = errors.New("claim link not found")
 	// ErrTaken says that the payout is not in a state for the action: another account has claimed
-	// it, it needs no account, or it cannot be disputed.
+	// it, it needs no account, it cannot be disputed, or its dispute is resolved.
 	ErrTaken = errors.New("the payout is not waiting for this action")
 	// ErrUnavailable says that nothing was done and that the customer can try again later.
 	ErrUnavailable = errors.New("claims are temporarily unavailable")
@@ -43,6 +44,8 @@ type Options struct {
 	// Offered lists the rails that a merchant's customers can choose from. Used lists all that may
 	// have transfers of the merchant, closed ones too.
 	Offered, Used func(merchant string) []rails.Rail
+	// Case is records.CustomerCase, with all events so far.
+	Case func(ctx context.Context, merchant, payout string) (records.Case, error)
 }
 
 // Service serves claim links. Its methods may be called concurrently.
@@ -150,20 +153,6 @@ func (s *Service) store(ctx context.Context, f *found, account rails.Account, id
 	}
 	_, commitment, err := s.o.Vault.Committed(ctx, pseudonym)
 	return &domain.PayeeAccount{Pseudonym: pseudonym, Commitment: commitment, ID: id}, err
-}
-
-// Dispute reports that a paid payout did not arrive. A repeat is no error and opens nothing.
-func (s *Service) Dispute(ctx context.Context, token string) (View, error) {
-	f, err := s.find(ctx, token)
-	switch {
-	case err != nil:
-		return View{}, err
-	case f.disputed():
-		return s.describe(ctx, f)
-	case f.payout.State != domain.Paid:
-		return View{}, ErrTaken
-	}
-	return s.do(ctx, token, f, domain.OpenDispute{Payout: f.payout.No})
 }
 
 // do issues a command as the customer, and describes the payout afterwards. The key is random:

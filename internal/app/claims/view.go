@@ -51,7 +51,8 @@ type View struct {
 	PaidAt               time.Time
 	Reference            string // ours, as the provider has it
 	ProviderReference    string
-	CanDispute, Disputed bool
+	CanDispute           bool
+	Case                 *Case // nil unless the customer has complained
 }
 
 // found is a copy of the state behind a working link.
@@ -61,8 +62,6 @@ type found struct {
 	profile     domain.Profile
 	reasonLabel string
 }
-
-func (f *found) disputed() bool { return f.payout.Claim.Disputed || f.payout.Dispute != "" }
 
 // find returns ErrNotFound unless the link works.
 func (s *Service) find(ctx context.Context, token string) (f *found, err error) {
@@ -129,12 +128,17 @@ func (s *Service) describe(ctx context.Context, f *found) (View, error) {
 		}
 		return v, nil
 	}
-	if v.Rail, v.Confirmation, v.Disputed = p.Claim.Rail, p.Asked, f.disputed(); p.Rail != "" {
+	if v.Rail, v.Confirmation = p.Claim.Rail, p.Asked; p.Rail != "" {
 		v.Rail, v.Reference = p.Rail, p.Reference()
 	}
 	if v.Status == Paid {
-		v.PaidAt, v.ProviderReference, v.CanDispute = p.ClosedAt, p.RailID, !v.Disputed
+		v.PaidAt, v.ProviderReference = p.ClosedAt, p.RailID
 	}
+	var err error
+	if v.Case, err = s.caseOf(ctx, f); err != nil {
+		return View{}, err
+	}
+	v.CanDispute = !p.IsOpen() && !p.Claim.Disputed && (v.Case == nil || v.Case.Outcome != "")
 	account, err := s.account(ctx, p)
 	if account != (rails.Account{}) {
 		v.AccountKind, v.Account = account.Kind, vault.Mask(vault.Payee, account.Text())

@@ -25,6 +25,7 @@ var guideRunners = map[string]func(*tutorialShell, []string){
 	"docs/analysts.md":         runGuide,
 	"docs/audit.md":            runAuditGuide,
 	"docs/books.md":            runGuide,
+	"docs/disputes.md":         runGuide,
 	"docs/events.md":           runGuide,
 	"docs/webhooks.md":         runWebhooksGuide,
 	"docs/reference/client.md": runClientGuide,

@@ -14,7 +14,7 @@ func TestColumnsHaveHeadings(t *testing.T) {
 		"disputes": {disputeFacts{}}, "arrears": {debt{}}, "inbox": {message{}}, "breaks": {breakFacts{}}, "findings": {findingFacts{}},
 		"rails": {railFacts{}}, "sandbox": {trouble{}}, "webhooks": {webhookFacts{}}, "deliveries": {deliveryFacts{}}, "orders": {exposed{}},
 		"refusals": {refusalCount{}, ruleTotal{}}, "policies": {publishedPolicy{}},
-		"facts": {merchantFacts{}, serviceFacts{}, orderFacts{}, phoneFacts{}, revealed{}, call.Build{}, webhookFacts{}, deliveryFacts{}},
+		"facts": {disputeFacts{}, merchantFacts{}, serviceFacts{}, orderFacts{}, phoneFacts{}, revealed{}, call.Build{}, webhookFacts{}, deliveryFacts{}},
 	})
 }
 

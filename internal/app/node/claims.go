@@ -2,11 +2,13 @@ package node
 
 import (
 	"context"
+	"errors"
 	"slices"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/claims"
 	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/projections/records"
 	"github.com/amends-ledger/amends/rails"
 )
 
@@ -20,7 +22,23 @@ func (m *Node) openClaims(p Place, s Secrets) {
 	}
 	m.Claims = claims.New(claims.Options{
 		URL: p.ClaimURL, Secret: s.SMS, Ledger: m.Ledger, Vault: m.Vault, Clock: p.Clock, Offered: m.offeredRails, Used: m.usedRails,
+		Case: m.customerCase,
 	})
+}
+
+// customerCase is claims.Options.Case. It waits for the view, so that customers see what they have just sent.
+func (m *Node) customerCase(ctx context.Context, merchant, payout string) (records.Case, error) {
+	if m.Runner == nil {
+		return records.Case{}, errors.New("this process has no views")
+	}
+	tail, err := m.Store.Tail(ctx)
+	if err == nil {
+		err = m.Runner.WaitFor(ctx, tail, records.Name)
+	}
+	if err != nil {
+		return records.Case{}, err
+	}
+	return records.CustomerCase(ctx, m.DB, merchant, payout)
 }
 
 // claimKind is ledger.Options.Claims: a payout without an account waits for the customer's.

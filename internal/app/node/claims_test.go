@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/claims"
@@ -59,10 +60,32 @@ func TestClaimCorrectAndDispute(t *testing.T) {
 		t.Errorf("the receipt is %+v", view)
 	}
 
+	// The customer neither sees the owner's case nor is kept out by it.
+	id := domain.DisputeID(no, 1)
+	s.Give("m1", "own case", ledgertest.Owner, time.Time{}, domain.OpenDispute{Payout: no, Why: "internal"})
+	if view, err = s.Claims.Lookup(ctx, token); err != nil || view.Case != nil || !view.CanDispute {
+		t.Errorf("with the owner's case: %+v, %v", view, err)
+	}
+	if _, err := s.Claims.Reply(ctx, token, "hello"); !errors.Is(err, claims.ErrTaken) {
+		t.Errorf("a reply to the owner's case: %v", err)
+	}
 	for range 2 {
-		if view, err = s.Claims.Dispute(ctx, token); err != nil || !view.Disputed || view.CanDispute {
+		if view, err = s.Claims.Dispute(ctx, token, claims.Complaint{Kind: domain.DisputeNotReceived}); err != nil || view.Case == nil || view.CanDispute {
 			t.Errorf("after the dispute: %+v, %v", view, err)
 		}
+	}
+	s.Give("m1", "note", ledgertest.Owner, time.Time{}, domain.ReplyToDispute{Dispute: id, Payout: no, Text: "internal", Internal: true})
+	s.Give("m1", "reply", ledgertest.Owner, time.Time{}, domain.ReplyToDispute{Dispute: id, Payout: no, Text: "it was sent"})
+	_, err = s.Claims.Reply(ctx, token, "found it")
+	check(t, err)
+	s.Give("m1", "resolve", ledgertest.Platform, time.Time{}, domain.ResolveDispute{Dispute: id, Payout: no, Outcome: domain.DisputeDismissed, Reason: "it arrived", Why: "internal"})
+	view, err = s.Claims.Lookup(ctx, token)
+	check(t, err)
+	if diff := cmp.Diff(&claims.Case{
+		Kind: domain.DisputeNotReceived, Outcome: domain.DisputeDismissed, Reason: "it arrived",
+		Messages: []claims.Message{{Side: domain.SideMerchant, Text: "it was sent"}, {Side: domain.SideCustomer, Text: "found it"}},
+	}, view.Case, cmpopts.IgnoreTypes(time.Time{})); diff != "" {
+		t.Errorf("the customer's copy: %s", diff)
 	}
 	p := s.State("m1").Payouts[no]
 	if p.Disputes != 1 {

@@ -52,12 +52,28 @@ func (t *Teller) read(ctx context.Context, merchant string, e *eventstore.Record
 			differ = t.say("notice.differ", "ours", event.Ours, "theirs", event.Theirs)
 		}
 		return Break, about{Merchant: merchant, Payout: event.Payout, Break: event.Break}, lineOf(merchant, cmp.Or(event.Payout, event.Reference), explain.Label(t.o.Language, explain.BreakKind, event.Kind), differ), nil
+	case domain.DisputeOpened:
+		return Dispute, about{Merchant: merchant, Payout: event.Payout, Dispute: event.Dispute}, t.complaintLine(merchant, event.Dispute, event.Kind, event.Claimed), nil
+	case domain.DisputeJoined:
+		return Dispute, about{Merchant: merchant, Payout: event.Payout, Dispute: event.Dispute}, t.complaintLine(merchant, event.Dispute, event.Kind, event.Claimed), nil
+	case domain.DisputeReminded:
+		due := event.AnswerBy.UTC().Format("2006-01-02 15:04 UTC")
+		return DisputeDue, about{Merchant: merchant, Payout: event.Payout, Dispute: event.Dispute}, lineOf(merchant, event.Dispute, due), nil
 	case domain.PayoutPaid:
 		if event.After == "" { // what was held went out: the balance is what it was
 			return "", about{}, "", nil
 		}
 	}
 	return Balance, about{}, "", nil
+}
+
+// complaintLine leaves out the complaint's text, which a chat group may not be entitled to read.
+func (t *Teller) complaintLine(merchant, dispute, kind string, claimed *domain.Money) string {
+	amount := ""
+	if claimed != nil {
+		amount = claimed.String()
+	}
+	return lineOf(merchant, dispute, explain.Label(t.o.Language, explain.DisputeKind, kind), amount)
 }
 
 // maxPart bounds a part of a line: ids may be long, and are text that others wrote.
@@ -87,7 +103,9 @@ func (t *Teller) message(kind string, g *group) Message {
 	if more := g.Count - len(m.Lines); more > 0 {
 		m.More = t.say("notice.more", "n", more)
 	}
-	page := map[string]string{Approval: "/todo", Failed: "/records", Balance: "/wallet", Break: "/todo", Unknown: "/todo", Funds: "/platform/health"}[kind]
+	page := map[string]string{
+		Approval: "/todo", Failed: "/records", Balance: "/wallet", Break: "/todo", Unknown: "/todo", Funds: "/platform/health", Dispute: "/todo", DisputeDue: "/todo",
+	}[kind]
 	if t.o.Console == "" || page == "" {
 		return m
 	}

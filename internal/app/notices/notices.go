@@ -1,7 +1,7 @@
 // Package notices tells people of what waits for them: a payout that needs approval, one that
 // failed, a balance that is low, a break between the books, an outcome that stays unknown, a
-// rail in trouble, a missing statement. They hear it in a group of WeCom, DingTalk or Feishu,
-// or by e-mail.
+// rail in trouble, a missing statement, a dispute. They hear it in a group of WeCom, DingTalk or
+// Feishu, or by e-mail.
 //
 // A notice names merchant, payout and amount. No code, phone number or account is ever in one.
 package notices
@@ -63,11 +63,14 @@ const (
 	Rail      = "rail"      // a rail needs attention before it pays again
 	Statement = "statement" // a rail's daily statement is overdue
 	Funds     = "funds"     // a provider account holds less than the wallets that it backs
+
+	Dispute    = "dispute"     // a dispute was opened, or has a further complaint
+	DisputeDue = "dispute_due" // the deadline of an open dispute is near
 )
 
 // Kinds are all of them.
 func Kinds() []string {
-	return []string{Approval, Failed, Balance, Break, Unknown, Rail, Statement, Funds}
+	return []string{Approval, Failed, Balance, Break, Unknown, Rail, Statement, Funds, Dispute, DisputeDue}
 }
 
 // Test is what amends notices test sends.

@@ -11,6 +11,7 @@ type about struct {
 	Merchant string `json:"merchant,omitempty"`
 	Payout   string `json:"payout,omitempty"`
 	Break    string `json:"break,omitempty"`
+	Dispute  string `json:"dispute,omitempty"`
 
 	Condition string `json:"condition,omitempty"` // its key
 }
@@ -67,6 +68,9 @@ func (a about) over(kind string, m *domain.Merchant) bool {
 		return p != nil && p.State != domain.Failed
 	case Unknown:
 		return p == nil || p.State != domain.Unknown
+	case Dispute, DisputeDue:
+		d := m.Disputes[a.Payout] // unknown if it has left memory
+		return d != nil && (d.Open == nil || d.Open.ID != a.Dispute)
 	case Break:
 		_, open := m.Breaks[a.Break]
 		return !open

@@ -144,7 +144,7 @@ func (t *Teller) run(ctx context.Context) error {
 		<-ctx.Done()
 		return ctx.Err()
 	}
-	types := []string{"ApprovalRequested", "PayoutFailed", "BreakOpened"}
+	types := []string{"ApprovalRequested", "PayoutFailed", "BreakOpened", "DisputeOpened", "DisputeJoined", "DisputeReminded"}
 	if slices.Contains(t.o.About, Unknown) {
 		types = append(types, "PayoutOutcomeUnknown")
 	}

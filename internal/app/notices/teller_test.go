@@ -297,3 +297,19 @@ func TestBalanceOfPayouts(t *testing.T) {
 		}
 	})
 }
+
+// Complaints and reminders are reported, without the complaint's text.
+func TestDisputes(t *testing.T) {
+	inShop(t, func(s *shop) {
+		defer s.run()()
+		s.happens("m1", "DisputeOpened", `{"dispute":"P1-D1","payout_no":"P1","why":"private","kind":"underpaid","claimed":{"amount":"5.00","currency":"CNY"}}`)
+		s.happens("m1", "DisputeReminded", `{"dispute":"P1-D1","payout_no":"P1","answer_by":"2026-12-16T08:00:00Z"}`)
+		var lines []string
+		for _, m := range s.take(2 * time.Minute) {
+			lines = append(lines, m.Lines...)
+		}
+		if want := []string{"m1 · P1-D1 · less than promised · CNY 5.00", "m1 · P1-D1 · 2026-12-16 08:00 UTC"}; !slices.Equal(lines, want) {
+			t.Errorf("lines are %q, want %q", lines, want)
+		}
+	})
+}

@@ -218,7 +218,7 @@ func (r *recovery) survived(e exportedEvent) error {
 		}
 		r.owners[event.Payout] = o.or(have)
 		return nil
-	case domain.PayoutCancelled, domain.DisputeOpened, domain.DisputeResolved:
+	case domain.PayoutCancelled, domain.DisputeOpened, domain.DisputeJoined, domain.DisputeReplied, domain.DisputeResolved:
 	case domain.CommandRefused, domain.NothingChanged, domain.PolicyAdopted, domain.StatementSealed:
 		return nil
 	case domain.FileAttached: // listed, so that somebody attaches the file again

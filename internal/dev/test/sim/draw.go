@@ -175,20 +175,22 @@ func (w *world) onward(s *shop, p *paper) deed {
 			return deed{byPlatform, w.byHand(p, chance(r, 40))}
 		}
 	case domain.Paid:
-		if p.dispute != "" {
-			c := domain.ResolveDispute{Payout: p.no, Dispute: p.dispute, Outcome: pick(r, domain.DisputeUpheld, domain.DisputeDismissed)}
-			if left := p.minor - p.recovered; left > 0 && c.Outcome == domain.DisputeUpheld && chance(r, 60) {
-				back := s.money(1 + r.Int64N(left))
-				c.Recovered = &back
-			}
-			return deed{byPlatform, c}
+		if p.dispute != nil {
+			return w.inDispute(s, p)
 		}
 		if chance(r, 30) {
 			if callback, ok := w.bank.bounce(p); ok {
 				return deed{byProcessor, callback}
 			}
 		}
-		return deed{pick(r, byOwner, byPlatform), domain.OpenDispute{Payout: p.no}}
+		return w.complain(p)
+	case domain.Failed:
+		if p.dispute != nil {
+			return w.inDispute(s, p)
+		}
+		if chance(r, 30) {
+			return w.complain(p)
+		}
 	}
 	return w.request(s)
 }

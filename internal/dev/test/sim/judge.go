@@ -66,7 +66,8 @@ type paper struct {
 	byHand                             bool // a person entered its outcome
 	exempt, approved                   bool
 	state                              domain.PayoutState
-	dispute                            string
+	dispute                            *dispute // the open one
+	settles                            string   // the dispute that it is the follow-up of
 	excess                             []domain.Failure
 	phone, tried                       string // of the last code, and the key of wrong of its last try
 	challenge                          string

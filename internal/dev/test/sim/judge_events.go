@@ -31,7 +31,7 @@ var before = map[string][]domain.PayoutState{
 	"PayoutCancelled":      {domain.Requested, domain.AwaitingSMS, domain.AwaitingApproval, domain.Authorized},
 	"PayoutExpired":        {domain.Requested, domain.AwaitingSMS, domain.AwaitingApproval, domain.Authorized},
 	"PayoutReturned":       {domain.Paid},
-	"DisputeOpened":        {domain.Paid},
+	"DisputeOpened":        {domain.Paid, domain.Returned, domain.Failed, domain.Cancelled, domain.Expired, domain.Rejected},
 }
 
 // payout finds the payout of an event, and checks that it may come now.
@@ -205,6 +205,9 @@ func (b *books) applyPayout(e domain.Event, meta domain.Meta) {
 		if e.Claim == domain.ClaimAccount {
 			p.claim = &claim{transfer: 1, payees: map[string]string{}}
 		}
+		if d := b.followed(&e.PayoutTerms); d != nil {
+			d.followUp = p
+		}
 		b.papers, b.byNo[p.no] = append(b.papers, p), p
 		b.list(p)
 	case domain.ApprovalRequested:
@@ -262,13 +265,8 @@ func (b *books) applyPayout(e domain.Event, meta domain.Meta) {
 		to(e.Payout, domain.Expired)
 	case domain.PayoutReturned:
 		to(e.Payout, domain.Returned)
-	case domain.DisputeOpened:
-		b.payout(e.Payout, e).dispute = e.Dispute
-	case domain.DisputeResolved:
-		p := b.payout(e.Payout, e)
-		if p.dispute = ""; e.Recovered != nil {
-			p.recovered += e.Recovered.Minor
-		}
+	default:
+		b.bookDispute(e, meta)
 	}
 }
 

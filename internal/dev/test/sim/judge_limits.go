@@ -121,7 +121,7 @@ func (b *books) overShare(share *domain.Percent, t *domain.PayoutTerms) bool {
 // suspected: a second payout for the same order and reason, or to the same
 // customer of the same amount within minutes, unless the first is named.
 func (b *books) suspected(t *domain.PayoutTerms, at time.Time) bool {
-	if b.policy.DuplicateMinutes == 0 {
+	if b.policy.DuplicateMinutes == 0 || b.followed(t) != nil {
 		return false
 	}
 	var sameOrder, sameAmount string
@@ -199,8 +199,10 @@ func (b *books) refused(e domain.PayoutRefused, meta domain.Meta) {
 
 func (b *books) requested(e domain.PayoutRequested, meta domain.Meta) {
 	broken := b.broken(meta.Actor, &e.PayoutTerms, meta.EffectiveAt)
+	followed := b.followed(&e.PayoutTerms)
 	for rule := range broken {
-		if e.Confirm != domain.ConfirmByApproval || !slices.Contains(b.policy.ApprovalRules, rule) {
+		approvable := slices.Contains(b.policy.ApprovalRules, rule) || rule == domain.RuleOrderCountExceeded && followed != nil && followed.external
+		if e.Confirm != domain.ConfirmByApproval || !approvable {
 			b.violate("I4", "payout %s of %s was accepted against %s, to be confirmed by %s", e.Payout, e.Money, rule, e.Confirm)
 		}
 	}

@@ -1,0 +1,68 @@
+package domain
+
+import "slices"
+
+// A follow-up is an ordinary payout that settles a case. It is requested on the disputed payout's
+// order with that payout as Earlier, and linked to the case once it is paid.
+
+// followedCase returns the open case for which a request is the follow-up, or nil. A case has one
+// follow-up at a time: another can be requested only if the last one ended without payment.
+func (m *Merchant) followedCase(t *PayoutTerms) *Case {
+	if t.Earlier == "" {
+		return nil
+	}
+	k := m.openCase(t.Earlier)
+	if k == nil || k.Legacy || k.Order == "" || k.Order != t.orderNo() {
+		return nil
+	}
+	if o := m.Orders[k.Order]; o != nil && slices.ContainsFunc(o.Payouts, func(p OrderPayout) bool { return p.Payout == k.FollowUp }) {
+		return nil
+	}
+	return k
+}
+
+// mayExceedOrderCount reports whether approval can lift the limit on payouts per order. A case
+// that the merchant opened itself does not count, or the owner could lift the limit at will.
+func (r *request) mayExceedOrderCount() bool {
+	k := r.m.followedCase(r.terms)
+	return k != nil && k.External
+}
+
+// followUpFlaw names the reason why a payout cannot settle a case, or returns "". disputed is nil
+// for a refused request. The follow-up must be paid, since the merchant could cancel an open one
+// after the case is closed.
+func (m *Merchant) followUpFlaw(k *Case, disputed *Payout, no string) string {
+	if no == "" {
+		return ""
+	}
+	about := k.Refused
+	if disputed != nil {
+		about = &RefusedRequest{OrderNo: disputed.Order, Pseudonym: disputed.Customer.Pseudonym, RequestedAt: disputed.RequestedAt}
+	}
+	f := m.Payouts[no]
+	switch {
+	case f == nil:
+		return "missing"
+	case f == disputed || f.RequestedAt.Before(about.RequestedAt):
+		return "not_later"
+	case !about.matches(f, disputed == nil):
+		return "unrelated"
+	case f.State != Paid || f.Recovered > 0:
+		return "not_paid"
+	case m.Disputes[no] != nil && m.Disputes[no].Settles != "":
+		return "used"
+	}
+	return ""
+}
+
+// matches reports whether p is for the same order and customer, as far as both are known. One of
+// the two suffices if the request was refused, because the other may have been the mistake.
+func (r *RefusedRequest) matches(p *Payout, refused bool) bool {
+	same, different := false, false
+	for _, pair := range [][2]string{{r.OrderNo, p.Order}, {r.Pseudonym, p.Customer.Pseudonym}} {
+		if pair[0] != "" && pair[1] != "" {
+			same, different = same || pair[0] == pair[1], different || pair[0] != pair[1]
+		}
+	}
+	return same && (refused || !different)
+}

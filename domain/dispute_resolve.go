@@ -1,0 +1,141 @@
+package domain
+
+import (
+	"cmp"
+	"strings"
+)
+
+// Outcomes of a dispute.
+const (
+	DisputeUpheld    = "upheld"    // the complaint is justified
+	DisputeDismissed = "dismissed" // the payout or refusal stands
+)
+
+// ResolveDispute closes a case. The owner can close only a case in which nobody else has
+// complained. Only the platform can report recovered money, so that merchants cannot credit their
+// own wallets.
+type ResolveDispute struct {
+	Dispute   string `json:"dispute"`
+	Payout    string `json:"payout_no"`
+	Outcome   string `json:"outcome"`
+	Recovered *Money `json:"recovered,omitempty"` // amount recovered from the payee; only with upheld
+	Why       string `json:"why,omitempty"`       // internal note, never shown to the customer
+	Reason    string `json:"reason,omitempty"`    // reason for the outcome, shown to the customer
+	FollowUp  string `json:"follow_up,omitempty"` // number of the paid payout that settles the case; only with upheld
+}
+
+// DisputeResolved records the outcome of a dispute. If money was recovered, a
+// WalletCredited follows with the dispute as its reference.
+type DisputeResolved ResolveDispute
+
+func (c ResolveDispute) spec() spec {
+	return spec{name: "ResolveDispute", kind: ordinary, payout: c.Payout}
+}
+
+func (c ResolveDispute) needs() []ColdKey {
+	keys := append(disputeKeys(c.Payout), disputeKeys(c.FollowUp)...)
+	if c.Recovered != nil && c.Dispute != "" {
+		keys = append(keys, ColdKey{ColdBooking, bookingID(bookedCredit, c.Dispute)})
+	}
+	return keys
+}
+
+func (c ResolveDispute) needsMore(m *Merchant) []ColdKey { return m.appendMissing(nil, c.Payout) }
+func (c ResolveDispute) withLookup(Subject) Command      { c.Dispute = ""; return c }
+
+func (c ResolveDispute) decide(m *Merchant, meta Meta) ([]Event, error) {
+	if err := c.check(m.Profile.Currency, meta.Actor); err != nil {
+		return nil, err
+	}
+	if failures := c.refusal(m, meta); failures != nil {
+		return refuse(c, c.Payout, failures...), nil
+	}
+	resolved := []Event{DisputeResolved(c)}
+	if c.Recovered == nil {
+		return resolved, nil
+	}
+	p := m.Payouts[c.Payout]
+	if c.Recovered.Minor > p.Money.Minor-p.Recovered {
+		return nil, &Invalid{"recovered", "together with earlier recoveries, exceeds the payout's " + p.Money.String()}
+	}
+	if _, ok := addMinor(m.Wallet.Credited, c.Recovered.Minor); !ok {
+		return nil, &Invalid{"recovered", "the wallet's total credits would exceed the maximum amount"}
+	}
+	if err := m.recalledOrder(p); err != nil {
+		return nil, err
+	}
+	return append(resolved, WalletCredited{Money: *c.Recovered, Reference: c.Dispute}), nil
+}
+
+func (c ResolveDispute) refusal(m *Merchant, meta Meta) []Failure {
+	if meta.Actor.Role == RoleCustomer {
+		return m.ownerOnly(meta)
+	}
+	k, failures := m.caseFor(c.Payout, c.Dispute, meta)
+	p := m.Payouts[c.Payout]
+	switch {
+	case failures != nil:
+		return failures
+	case c.Recovered != nil && meta.Actor.Role != RolePlatform:
+		return m.only(meta, RolePlatform)
+	case k.External && SideOf(meta.Actor) == SideMerchant:
+		return []Failure{{Rule: RuleDisputeNotYours, Name: k.ID}}
+	case c.Recovered != nil && p == nil:
+		return []Failure{(&Payout{State: Refused}).wrongState()}
+	case c.Recovered != nil && p.State != Paid: // never paid, or all of it came back
+		return []Failure{p.wrongState()}
+	}
+	// After a restore, the credit of a lost outcome may have been booked again without it.
+	if b := m.Bookings[bookingID(bookedCredit, k.ID)]; c.Recovered != nil && b != nil && !b.reversed() {
+		return []Failure{b.differs(k.ID, *c.Recovered)}
+	}
+	if flaw := m.followUpFlaw(k, p, c.FollowUp); flaw != "" {
+		return []Failure{{Rule: RuleFollowUpInvalid, Name: flaw}}
+	}
+	return nil
+}
+
+func (c ResolveDispute) check(currency Currency, by Actor) error {
+	if c.Outcome != DisputeUpheld && c.Outcome != DisputeDismissed {
+		return &Invalid{"outcome", "must be " + DisputeUpheld + " or " + DisputeDismissed}
+	}
+	if err := cmp.Or(
+		checkText("why", c.Why, MaxWhyChars), checkText("reason", c.Reason, MaxWhyChars),
+		checkOptionalID("follow_up", c.FollowUp, MaxReferenceBytes),
+	); err != nil {
+		return err
+	}
+	switch {
+	case c.Outcome == DisputeDismissed && c.Recovered != nil:
+		return &Invalid{"recovered", "is allowed only when the dispute is upheld"}
+	case c.Outcome == DisputeDismissed && c.FollowUp != "":
+		return &Invalid{"follow_up", "is allowed only when the dispute is upheld"}
+	case (c.FollowUp != "" || by.Role == RoleAuditor) && strings.TrimSpace(c.Reason+c.Why) == "":
+		// Released clients resolve without a reason, but they can do neither of these.
+		return &Invalid{"reason", "must not be empty"}
+	case c.Recovered != nil:
+		return checkPositive("recovered", *c.Recovered, currency)
+	}
+	return nil
+}
+
+func (e DisputeResolved) spec() eventSpec { return eventSpec{"DisputeResolved", 1, e.Payout} }
+
+func (e DisputeResolved) apply(m *Merchant, meta Meta) {
+	d := m.changeDisputes(e.Payout)
+	d.Open = nil
+	if e.FollowUp != "" {
+		m.changeDisputes(e.FollowUp).Settles = e.Dispute
+	}
+	p := m.Payouts[e.Payout]
+	if p == nil {
+		return
+	}
+	// The case may be older than the payout, if a refused request was booked as a lost payout.
+	p.Disputes, p.Dispute, p.ChangedAt = max(p.Disputes, d.Count), "", meta.EffectiveAt
+	m.idle(ColdPayout, p.No, &p.resident)
+	if e.Recovered != nil {
+		p.Recovered += e.Recovered.Minor
+		m.uncompensate(p, e.Recovered.Minor)
+	}
+}
