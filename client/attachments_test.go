@@ -18,10 +18,11 @@ func attachments(ctx context.Context, t *testing.T, boss client.Merchant) {
 	must(t, err)
 	file, err := boss.DownloadAttachment(ctx, no, attached.SHA256)
 	must(t, err)
-	equal(t, file, types.AttachmentFile{Name: "聊天 100%.gif", MediaType: "image/gif", Content: []byte("GIF89a")})
+	equal(t, [3]string{file.Name, file.MediaType, string(file.Content)}, [3]string{"聊天 100%.gif", "image/gif", "GIF89a"})
 	all, err := boss.Attachments(ctx, no)
 	must(t, err)
-	equal(t, all.Attachments, []types.Attachment{attached})
+	equal(t, len(all.Attachments), 1)
+	equal(t, all.Attachments[0], attached)
 
 	all, err = boss.FetchReceipt(ctx, no)
 	must(t, err)
