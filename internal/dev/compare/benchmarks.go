@@ -32,7 +32,6 @@ var benchmarks = []benchmark{
 	{"backfill", (*side).backfill},
 }
 
-// serviceHot also measures the ledger that the load leaves behind.
 func (s *side) serviceHot(ctx context.Context) ([]figure, error) {
 	before, err := diskBytes(s.home())
 	if err != nil {
@@ -43,20 +42,7 @@ func (s *side) serviceHot(ctx context.Context) ([]figure, error) {
 		return nil, err
 	}
 	after, err := diskBytes(s.home())
-	if err != nil {
-		return nil, err
-	}
-	fsck, err := s.command(ctx, s.home(), "fsck")
-	if err != nil {
-		return nil, err
-	}
-	rebuild, err := s.command(ctx, s.home(), "projections", "rebuild")
-	payouts := float64(r.payouts)
-	return append(r.figures("service_hot"),
-		figure{"disk_per_payout", float64(after-before) / payouts, "bytes"},
-		figure{"fsck", payouts / fsck.seconds, "payouts/s"},
-		figure{"views_rebuild", payouts / rebuild.seconds, "payouts/s"},
-	), err
+	return append(r.figures("service_hot"), figure{"disk_per_payout", float64(after-before) / float64(r.payouts), "bytes"}), err
 }
 
 func (s *side) serviceMany(ctx context.Context) ([]figure, error) {
@@ -160,7 +146,8 @@ func (s *side) orderImport(ctx context.Context) ([]figure, error) {
 	return []figure{{"order_import", float64(s.orders) / done.seconds, "rows/s"}, {"order_import_peak_memory", peakMiB(done.process), "MiB"}}, nil
 }
 
-// backfill runs each plan into an empty ledger.
+// backfill runs each plan into an empty ledger. The last of these has the same events on both sides,
+// so it also serves to time the commands that read a whole log.
 func (s *side) backfill(ctx context.Context) (figures []figure, err error) {
 	plans, err := filepath.Glob(filepath.Join(s.plans, "*.yaml"))
 	if err != nil || len(plans) == 0 {
@@ -176,7 +163,12 @@ func (s *side) backfill(ctx context.Context) (figures []figure, err error) {
 		}
 		figures = append(figures, figure{"backfill_" + strings.TrimSuffix(filepath.Base(plan), ".yaml"), done.seconds, "s"})
 	}
-	return figures, nil
+	fsck, err := s.command(ctx, s.home(), "fsck")
+	if err != nil {
+		return nil, err
+	}
+	rebuild, err := s.command(ctx, s.home(), "projections", "rebuild")
+	return append(figures, figure{"fsck", fsck.seconds, "s"}, figure{"views_rebuild", rebuild.seconds, "s"}), err
 }
 
 func milliseconds(d time.Duration) float64 { return d.Seconds() * 1000 }

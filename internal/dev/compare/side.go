@@ -72,16 +72,15 @@ agreement_version: "1"
 amount_max: "` + plenty + `"
 merchant_daily_amount: "` + plenty + `"
 customer_daily_amount: "` + plenty + `"
-approval_percent: 30
+approval_percent: "30"
 approval_floor: "` + plenty + `"
 sms_exempt_max: "` + plenty + `"
 sms_exempt_daily_amount: "` + plenty + `"
 sms_exempt_daily_count: 1000000
-sms_exempt_phone_hours: 0
 order_required: true
 order_window_days: 90
 order_count_max: 1000
-order_percent_max: 100
+order_percent_max: "100"
 duplicate_minutes: 10
 customer_required: true
 customer_count_max: 1000
@@ -140,7 +139,7 @@ func register(ctx context.Context, m client.Merchant) error {
 		failure(m.SetSMSExemption(ctx, much, owner)),
 		failure(m.Credit(ctx, types.Movement{Money: much, Reference: "opening"})),
 		failure(m.AddAgent(ctx, types.Operator{ID: agent, Phone: "13900139001"}, owner)),
-		failure(m.GrantPermissions(ctx, agent, []string{"view", "initiate"}, owner)),
+		failure(m.GrantPermissions(ctx, agent, []string{"view", "initiate", "export"}, owner)),
 		failure(m.SetQuota(ctx, agent, types.QuotaPut{PerPayout: &much, DailyAmount: &much, MonthlyAmount: &much}, owner)),
 	)
 }
