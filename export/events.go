@@ -8,6 +8,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/format/redact"
 	"github.com/amends-ledger/amends/internal/localday"
 	"github.com/amends-ledger/amends/projections"
 )
@@ -56,15 +57,15 @@ var eventTable = table[eventRow]{
 			{Int: int64(e.Version)},
 			instant(projections.InstantOf(e.meta.EffectiveAt)), instant(projections.InstantOf(e.RecordedAt)),
 			{Text: e.meta.Actor.String(), None: e.day == ""},
-			{Text: string(e.Data)},
+			{Text: string(redact.Fields(e.Data))},
 			{Text: e.day},
 			{Text: e.meta.Via, None: e.meta.Via == ""},
 		})
 	},
 }
 
-// Events writes the events of the log to w, in order, with their data as the JSON
-// that is stored. It ends with the log's last event as of the call; the manifest's
+// Events writes the events of the log to w, in order, with their data as the JSON that is stored,
+// but with the free text of earlier releases masked. It ends with the log's last event as of the call; the manifest's
 // position is the Filter.After of the next export.
 func Events(ctx context.Context, store eventstore.Store, w io.Writer, f EventFilter, o Options) (Manifest, error) {
 	filter := eventstore.Filter{Types: f.Types}

@@ -188,7 +188,7 @@ func (lp *loop) decideNew(ctx context.Context, r *round, t *task) error {
 		return err
 	}
 	t.meta.Zone = st.zone
-	events, meta, err := domain.Decide(m, t.command, t.meta, lp.l.policy(domain.PolicyName(m, t.command)))
+	events, meta, err := lp.l.decide(m, t.command, t.meta)
 	if err != nil {
 		if isInvalid(err) {
 			return err

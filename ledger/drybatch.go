@@ -71,7 +71,7 @@ func (l *Ledger) ready(ctx context.Context, r Request) (*task, error) {
 func (l *Ledger) checkOn(m *domain.Merchant, zone *time.Location, t *task) Result {
 	meta := t.meta
 	meta.Zone = zone
-	events, meta, err := domain.Decide(m, t.command, meta, l.policy(domain.PolicyName(m, t.command)))
+	events, meta, err := l.decide(m, t.command, meta)
 	if err != nil {
 		return Result{Err: err}
 	}
