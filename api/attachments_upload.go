@@ -2,6 +2,7 @@ package api
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -114,6 +115,11 @@ func (s *Server) attachFile(ctx context.Context, c *call, in *uploadInput) (*wri
 		return nil, err
 	}
 	if !known.Repeated {
+		if err := s.checkNotErased(ctx, c.merchant, h.Record.Customer); errors.Is(err, errPersonErased) {
+			return nil, newProblem(http.StatusConflict, "PERSON_ERASED", "the customer's personal data was erased, so the payout takes no attachments", "")
+		} else if err != nil {
+			return nil, err
+		}
 		if err := s.o.Attachments.Put(ctx, c.merchant, e.Payout, c.actor.Role, file); err != nil {
 			return nil, problemFor(err, attachmentErrors)
 		}

@@ -14,8 +14,6 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/audit"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/projections"
-	"github.com/amends-ledger/amends/projections/records"
 	"github.com/amends-ledger/amends/vault"
 )
 
@@ -61,8 +59,9 @@ func (s *Server) auditRoutes() {
 	register(s, huma.Operation{
 		OperationID: "erase-personal-data", Method: http.MethodPost, Path: person + ":erase",
 		Summary: "Permanently erase the personal data behind a pseudonym", Tags: []string{"audit"}, Errors: commandErrors,
-		Description: "Events and records keep the pseudonym, so limits and duplicate checks still apply. If the request is interrupted, retry with the same Idempotency-Key to complete it.",
-	}, s.erase)
+		Description: "Works as erase-person does. Events and records keep the pseudonym, so limits and duplicate checks still apply. If the request is interrupted, retry with the same Idempotency-Key to complete it.",
+	}, s.erasePseudonym)
+	s.peopleRoutes()
 }
 
 func (s *Server) listCheckpoints(context.Context, *call, *struct{}) (*bodyOf[types.Checkpoints], error) {
@@ -125,71 +124,50 @@ func revealedAlready() *problem {
 	return newProblem(http.StatusConflict, "REVEALED_ALREADY", "this Idempotency-Key was already used to reveal the data", "use a new Idempotency-Key; each access is recorded as a separate event")
 }
 
-func (s *Server) erase(ctx context.Context, c *call, in *OfPerson) (*written[types.Changed], error) {
-	// What is gone already is no error: an erasure that was cut off between its
-	// record and the vault is asked for again with its key.
-	_, _, err := s.person(ctx, c, in.Pseudonym)
-	if err != nil && !errors.Is(err, errErased) {
+func (s *Server) erasePseudonym(ctx context.Context, c *call, in *OfPerson) (*written[types.Changed], error) {
+	if err := s.see(ctx, c, func(*domain.Merchant) {}); err != nil {
 		return nil, err
 	}
-	command := domain.ErasePersonalData{Pseudonym: in.Pseudonym, Why: in.Body.Why}
-	if gone := err; gone != nil { // nothing is recorded of what is not there, unless the key has its answer
-		known, err := s.o.Ledger.Recall(ctx, c.request(in.Key, command))
-		if err != nil || !known.Repeated {
-			return nil, cmp.Or(err, gone)
-		}
-	}
-	key, err := keyOrNew(in.Key)
+	h, err := s.holdingsOfPseudonym(ctx, c, in.Pseudonym)
 	if err != nil {
 		return nil, err
 	}
-	receipt, err := s.do(ctx, c, key, command)
+	receipts, err := s.erase(ctx, c, in.Key, domain.ErasePersonalData{Pseudonym: in.Pseudonym, Why: in.Body.Why}, h)
 	if err != nil {
 		return nil, err
 	}
-	if err := s.o.Vault.Erase(ctx, in.Pseudonym); err != nil {
-		return nil, err
+	if len(receipts) == 0 {
+		_, _, err := s.person(ctx, c, in.Pseudonym)
+		return nil, cmp.Or(err, error(pseudonymNotFound(in.Pseudonym)))
 	}
-	return answered(http.StatusOK, receipt, changed(receipt)), nil
+	return answered(http.StatusOK, receipts[0], changed(receipts[0])), s.dropExports(ctx, receipts)
 }
 
-// errErased says that a personal value was there, and was erased.
-var errErased = errors.New("the personal data was erased")
+func pseudonymNotFound(pseudonym string) *problem {
+	return notFound("pseudonym " + pseudonym + " not found")
+}
 
-// person is the value behind a pseudonym. To a caller who is bound to a merchant, a
-// pseudonym that only other merchants' events have is one that nobody has: theirs
-// are the customers in its records, and the phones in use.
+// person is the value behind a pseudonym. To a caller who is bound to a merchant, a pseudonym
+// that only other merchants' records have is one that nobody has.
 func (s *Server) person(ctx context.Context, c *call, pseudonym string) (value string, salt []byte, err error) {
-	known := c.principal.Merchant == ""
-	if err := s.see(ctx, c, func(m *domain.Merchant) {
-		known = known || m.Owner.Phone.Is(pseudonym)
-		for _, a := range m.Agents {
-			known = known || a.Phone.Is(pseudonym)
-		}
-	}); err != nil {
+	if err := s.see(ctx, c, func(*domain.Merchant) {}); err != nil {
 		return "", nil, err
 	}
-	if !known {
-		if err := s.waitForTail(ctx, records.Name); err != nil {
-			return "", nil, err
-		}
-		page, err := records.Find(ctx, s.o.Views, records.Filter{Merchant: c.merchant, Customer: pseudonym}, projections.PageOptions{Limit: 1})
+	if c.principal.Merchant != "" {
+		h, err := s.holdingsOf(ctx, []string{pseudonym})
 		if err != nil {
 			return "", nil, err
 		}
-		known = len(page.Rows) > 0
+		if len(h.at(c.merchant).records) == 0 {
+			return "", nil, pseudonymNotFound(pseudonym)
+		}
 	}
-	nobody := notFound("pseudonym " + pseudonym + " not found")
-	if !known {
-		return "", nil, nobody
-	}
-	value, salt, err = s.o.Vault.Reveal(ctx, pseudonym)
+	value, salt, err = s.o.Vault.At(c.merchant).Reveal(ctx, pseudonym)
 	switch {
 	case errors.Is(err, vault.ErrUnknown):
-		return "", nil, nobody
+		err = pseudonymNotFound(pseudonym)
 	case errors.Is(err, vault.ErrErased):
-		gone := notFound("the personal data behind " + pseudonym + " was erased")
-		return "", nil, errors.Join(errErased, gone)
+		err = notFound("the personal data behind " + pseudonym + " was erased")
 	}
 	return value, salt, err
 }

@@ -208,11 +208,11 @@ func (s *Server) issueTogether(ctx context.Context, c *call, rows []batchRow) is
 			}
 		}
 	}
-	subjects, err := s.o.Vault.IssueIn(ctx, vault.Customer, s.country(ctx, c, values...), values...)
+	subjects, err := s.o.Vault.At(c.merchant).Issue(ctx, vault.Customer, s.country(ctx, c, values...), values...)
 	if err != nil {
 		return s.issuer(c)
 	}
-	return func(ctx context.Context, location string, kind vault.Kind, value string) (domain.Subject, error) {
+	return func(ctx context.Context, location string, kind vault.Kind, value string) (vault.Issued, error) {
 		if n, known := at[value]; known && kind == vault.Customer {
 			return subjects[n], nil
 		}

@@ -35,6 +35,7 @@ type call struct {
 	gate      *limit.Gate // in which it has a place; nil: in none
 	said      *string     // of what the next command has looked up: see ledger.Request.Said
 	again     ledger.Remaker
+	veto      error  // of the next command: see ledger.Request.Veto
 	unkeyed   bool   // the caller sent no idempotency key, so cannot repeat the request
 	zone      string // of a merchant that this call registers
 	epoch     string // of the positions that the caller sends; "" if it does not say

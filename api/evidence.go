@@ -154,7 +154,7 @@ func (e *pack) reveal(ctx context.Context, c *call, key, why string) error {
 		return err
 	}
 	for _, pseudonym := range e.people() {
-		value, salt, err := e.s.o.Vault.Reveal(ctx, pseudonym)
+		value, salt, err := e.s.o.Vault.At(c.merchant).Reveal(ctx, pseudonym)
 		if errors.Is(err, vault.ErrErased) || errors.Is(err, vault.ErrUnknown) {
 			continue
 		}

@@ -295,8 +295,8 @@ func (s *Server) exportOptions(ctx context.Context, q *types.ExportRequest, rows
 	failed = new(error)
 	o = export.Options{
 		Format: export.Format{Name: q.Format}, Now: s.o.Clock.Now().UTC(), Rows: rows,
-		Customer: func(pseudonym string) string {
-			text, err := s.masked(ctx, vault.Customer, pseudonym)
+		CustomerAt: func(merchant, pseudonym string) string {
+			text, err := s.maskedAt(ctx, merchant, vault.Customer, pseudonym)
 			if err != nil && *failed == nil {
 				*failed = err
 			}

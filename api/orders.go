@@ -10,7 +10,6 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/orders"
 	"github.com/amends-ledger/amends/projections/exposure"
 	"github.com/amends-ledger/amends/projections/records"
 	"github.com/amends-ledger/amends/vault"
@@ -30,20 +29,26 @@ func (s *Server) orderRoutes() {
 		Summary: "Create or update an order", Tags: []string{"orders"},
 		Description: "Order details come from the platform, never from the payout's requester. Each payout request stores the details it was decided on. " +
 			"Order numbers are scoped to the merchant. " +
-			"An update that is older than the stored order, by version or change time, is ignored.",
+			"An update that is older than the stored order, by version or change time, is ignored. " +
+			"An order from before its customer's erasure is stored without their accounts.",
 	}, func(ctx context.Context, c *call, in *struct {
 		OfOrder
 		Body types.OrderFacts
 	},
 	) (*struct{ Status int }, error) {
-		facts, err := s.facts(ctx, in.Order, &in.Body)
+		s.erasing.RLock()
+		defer s.erasing.RUnlock()
+		patches, _, err := s.orderPatches(ctx, c, []types.OrderPut{{OrderNo: in.Order, OrderFacts: in.Body}})
+		if errors.Is(err, vault.ErrInvalid) {
+			return nil, badRequest("body.order.customer_account", "not a valid customer identifier")
+		}
 		if err != nil {
 			return nil, err
 		}
-		if _, err := s.o.Orders.Put(ctx, c.merchant, *facts); err != nil {
+		if _, err := s.o.Orders.Put(ctx, c.merchant, patches[0].Facts); err != nil {
 			return nil, err
 		}
-		s.warnOfRefunds(ctx, c, []orders.Patch{{Facts: *facts}})
+		s.warnOfRefunds(ctx, c, patches)
 		return &struct{ Status int }{http.StatusNoContent}, nil
 	})
 	register(s, huma.Operation{

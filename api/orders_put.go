@@ -36,7 +36,9 @@ func (s *Server) putOrders(ctx context.Context, c *call, in *struct {
 	if !merges && slices.ContainsFunc(in.Body.Orders, func(o types.OrderPut) bool { return o.Merge != nil }) {
 		return nil, newProblem(http.StatusNotImplemented, "NOT_CONFIGURED", "this server cannot merge orders; send complete orders without merge", "")
 	}
-	patches, err := s.orderPatches(ctx, c, in.Body.Orders)
+	s.erasing.RLock()
+	defer s.erasing.RUnlock()
+	patches, erased, err := s.orderPatches(ctx, c, in.Body.Orders)
 	if err != nil {
 		return nil, err
 	}
@@ -58,6 +60,7 @@ func (s *Server) putOrders(ctx context.Context, c *call, in *struct {
 	}
 	s.warnOfRefunds(ctx, c, patches)
 	out := types.OrdersStored{Added: done.Added, Replaced: done.Replaced, Older: done.Older, Unknown: len(done.Unknown), OverRefunded: len(done.OverRefunded)}
+	out.Erased, out.Returned = len(erased.withheld), len(erased.returned)
 	if out.Unknown > 0 {
 		out.FirstUnknown = done.Unknown[0]
 	}
@@ -72,35 +75,38 @@ func (s *Server) putOrders(ctx context.Context, c *call, in *struct {
 
 // orderPatches reads the orders of a body. Pseudonyms are issued together: one by one, each
 // new customer or payee would wait for a sync.
-func (s *Server) orderPatches(ctx context.Context, c *call, all []types.OrderPut) ([]orders.Patch, error) {
+func (s *Server) orderPatches(ctx context.Context, c *call, all []types.OrderPut) ([]orders.Patch, *erasedOrders, error) {
+	erased := &erasedOrders{withheld: map[string]bool{}, returned: map[string]bool{}}
 	patches := make([]orders.Patch, len(all))
 	var accounts []string
 	var of []*orders.Patch // of each account
 	for i := range all {
-		if err := s.readPatch(ctx, c, &all[i], &patches[i]); err != nil {
-			return nil, err
-		}
+		err := s.readPatch(ctx, c, &all[i], &patches[i])
 		if account := all[i].Customer; account != "" && !person.Masked(account) {
 			accounts, of = append(accounts, account), append(of, &patches[i])
+		} else if err == nil {
+			err = s.keepErased(ctx, c.merchant, &patches[i].Facts, erased)
 		}
-	}
-	if len(accounts) > 0 {
-		customers, err := s.o.Vault.IssueIn(ctx, vault.Customer, s.country(ctx, c, accounts...), accounts...)
 		if err != nil {
-			return nil, err
-		}
-		for i, p := range of {
-			p.Facts.Customer = customers[i].Pseudonym
+			return nil, nil, err
 		}
 	}
-	return patches, s.issuePayees(ctx, c, all, patches)
+	customers, err := s.o.Vault.At(c.merchant).Issue(ctx, vault.Customer, s.country(ctx, c, accounts...), accounts...)
+	for i := 0; err == nil && i < len(customers); i++ {
+		of[i].Facts.Customer, err = s.storedPseudonym(ctx, c.merchant, &of[i].Facts, customers[i], erased)
+	}
+	if err == nil {
+		err = s.issuePayees(ctx, c, all, patches, erased)
+	}
+	if len(erased.withheld)+len(erased.returned) > 0 {
+		s.o.Log.InfoContext(ctx, "api: orders name erased people", "merchant", c.merchant, "erased", len(erased.withheld), "returned", len(erased.returned))
+	}
+	return patches, erased, err
 }
 
 // readPatch reads an order, except for its customer and payee.
 func (s *Server) readPatch(ctx context.Context, c *call, o *types.OrderPut, p *orders.Patch) error {
-	impersonal := o.OrderFacts
-	impersonal.Customer, impersonal.Payee = "", ""
-	facts, _, err := s.statedFacts(ctx, o.OrderNo, &impersonal, nil)
+	facts, err := impersonalFacts(o.OrderNo, &o.OrderFacts)
 	if err != nil {
 		return err
 	}
@@ -136,11 +142,11 @@ func (s *Server) readPatch(ctx context.Context, c *call, o *types.OrderPut, p *o
 
 // issuePayees sets the pseudonyms of the accounts that orders name. An account belongs to the
 // order's customer, and is erased with them.
-func (s *Server) issuePayees(ctx context.Context, c *call, all []types.OrderPut, patches []orders.Patch) error {
+func (s *Server) issuePayees(ctx context.Context, c *call, all []types.OrderPut, patches []orders.Patch, erased *erasedOrders) error {
 	var accounts []vault.Paid
 	var of []*orders.Patch
 	for i := range all {
-		if all[i].Payee == "" {
+		if all[i].Payee == "" || erased.withheld[all[i].OrderNo] {
 			continue
 		}
 		account, err := rails.ParseAccount(all[i].Payee)
@@ -162,9 +168,9 @@ func (s *Server) issuePayees(ctx context.Context, c *call, all []types.OrderPut,
 	if len(accounts) == 0 {
 		return nil
 	}
-	payees, err := s.o.Vault.IssuePayees(ctx, accounts...)
-	for i := range payees {
-		of[i].Facts.Payee = payees[i]
+	payees, err := s.o.Vault.At(c.merchant).IssuePayees(ctx, accounts...)
+	for i := 0; err == nil && i < len(payees); i++ {
+		of[i].Facts.Payee, err = s.storedPseudonym(ctx, c.merchant, &of[i].Facts, payees[i], erased)
 	}
 	return err
 }

@@ -78,7 +78,7 @@ func (s *Server) orderQuery(ctx context.Context, c *call, in *orderSearch) (orde
 	case q.Number == "":
 		return q, nil
 	}
-	q.Customers, err = s.o.Vault.Known(ctx, vault.Customer, s.country(ctx, c, q.Number), q.Number)
+	q.Customers, _, err = s.o.Vault.At(c.merchant).Known(ctx, vault.Customer, s.country(ctx, c, q.Number), q.Number)
 	if errors.Is(err, vault.ErrInvalid) {
 		return q, badRequest("query.q", "invalid order number or customer account")
 	}
@@ -93,7 +93,7 @@ func (s *Server) storedOrder(ctx context.Context, c *call, o *orders.Found) (typ
 	}
 	var err error
 	merchant := cmp.Or(o.Merchant, c.merchant)
-	if out.Customer, err = s.masked(ctx, vault.Customer, o.Customer); err != nil || merchant == "" {
+	if out.Customer, err = s.maskedAt(ctx, merchant, vault.Customer, o.Customer); err != nil || merchant == "" {
 		return out, err
 	}
 	page, err := exposure.Orders(ctx, s.o.Views, exposure.Filter{Merchant: merchant, Order: o.ID}, projections.PageOptions{Limit: 1})

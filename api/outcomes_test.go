@@ -125,7 +125,9 @@ func TestOutcomeOfAnErasedPayee(t *testing.T) {
 	if err := json.Unmarshal(w.want(w.send(asAuditor, "GET", "/v1/merchants/m1/events?type=PayoutSubmitted", nil), 200, nil).body, &p); err != nil || p.Data.Payee == "" {
 		t.Fatalf("%v: %+v", err, p)
 	}
-	w.want(w.send(asAuditor, "POST", "/v1/merchants/m1/personal-data/"+p.Data.Payee+":erase", types.Reason{Why: "asked"}, "Idempotency-Key", "gone"), 200, nil)
+	if err := w.vault.Erase(t.Context(), p.Data.Payee); err != nil { // earlier releases did not wait for the outcome
+		t.Fatal(err)
+	}
 	told := types.RailCallback{Reference: no, Outcome: "paid", Money: cny("12.31"), Payee: "buyer-o1", RailID: "r-1"}
 	w.refusedWith(w.send("processor::sandbox", "POST", "/v1/rails/sandbox/callbacks", told, "Idempotency-Key", "other"), 422, "PAYMENT_DIFFERS")
 	told.Money = cny("12.30")

@@ -17,11 +17,13 @@ import (
 // names, the platform if it names nobody, and the ledger alone says what that one may do.
 func (s *Server) Owned() http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		s.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), ownedKey{}, true)))
+		s.ServeHTTP(w, r.WithContext(withOwned(r.Context())))
 	})
 }
 
 type ownedKey struct{}
+
+func withOwned(ctx context.Context) context.Context { return context.WithValue(ctx, ownedKey{}, true) }
 
 // owned tells whether a request came to Owned.
 func owned(ctx context.Context) bool { return ctx.Value(ownedKey{}) != nil }
@@ -90,6 +92,7 @@ var lists = map[string]bool{
 	"get-wallet": true, "list-wallet-entries": true, "list-holds": true, "list-arrears": true, "list-payouts": true,
 	"list-quotas": true, "list-quota-uses": true, "list-orders": true, "put-orders": true, "seal-statements": true, "get-statistics": true, "list-refusals": true,
 	"search-orders": true, "replay-payout": true, "ask-what-if": true, "list-detections": true, "list-disputes": true,
+	"find-person": true, "export-person": true, "erase-person": true,
 	"create-export": true, "list-exports": true, "get-export": true, "get-export-file": true,
 }
 

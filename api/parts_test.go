@@ -15,6 +15,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/totp"
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 )
 
@@ -207,6 +208,8 @@ func TestAudits(t *testing.T) {
 	w.refusedWith(w.send(asAuditor, "POST", path+":reveal", `{"why":""}`), 400, "INVALID_REQUEST")
 	w.refusedWith(w.send("auditor:m2:zoe", "POST", strings.Replace(path, "/m1/", "/m2/", 1)+":reveal", why), 404, "NOT_FOUND")
 	w.want(w.send("auditor:m1:bob", "POST", path+":reveal", why), 200, nil)
+	w.refusedWith(w.send(asAuditor, "POST", path+":erase", why), 422, "ERASURE_HELD")
+	w.want(w.send(asAgent, "POST", "/v1/merchants/m1/payouts/"+ledger.PayoutOfKey("m1", "k")+":cancel", `{}`, "Idempotency-Key", "cancel"), 200, nil)
 	w.want(w.send(asAuditor, "POST", path+":erase", why, "Idempotency-Key", "gone"), 200, nil)
 	w.want(w.send(asAuditor, "POST", path+":erase", why, "Idempotency-Key", "gone"), 200, nil) // as after a cut
 	w.refusedWith(w.send(asAuditor, "POST", path+":reveal", why), 404, "NOT_FOUND")

@@ -30,8 +30,11 @@ func (s *Server) payeeAccount(ctx context.Context, merchant string, q *types.Pay
 			return nil, nil
 		}
 	}
-	text, commitment, err := s.o.Vault.Committed(ctx, paid)
-	if errors.Is(err, vault.ErrErased) || errors.Is(err, vault.ErrUnknown) {
+	text, commitment, err := s.o.Vault.At(merchant).Committed(ctx, paid)
+	if errors.Is(err, vault.ErrErased) {
+		return nil, errPersonErased
+	}
+	if errors.Is(err, vault.ErrUnknown) {
 		return nil, nil // no rail can pay it
 	}
 	if err != nil {

@@ -18,7 +18,7 @@ func (s *Server) shownPayee(ctx context.Context, merchant, pseudonym string) (ma
 	if pseudonym == "" {
 		return "", "", nil
 	}
-	text, err := s.revealed(ctx, pseudonym)
+	text, err := s.revealedAt(ctx, merchant, pseudonym)
 	if text == "" {
 		return types.PayeeErased, "", err
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/format/redact"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/records"
 	"github.com/amends-ledger/amends/vault"
@@ -86,7 +87,7 @@ func (s *Server) recordFilter(ctx context.Context, c *call, f *RecordFilter) (re
 		out.After, err = s.filterPosition(ctx, resumerOf(c, "list-payouts"), f.MinChanged, f.AfterEvent)
 	}
 	if err == nil && out.Search != "" {
-		out.SearchCustomers, err = s.o.Vault.Known(ctx, vault.Customer, s.country(ctx, c, out.Search), out.Search)
+		out.SearchCustomers, _, err = s.o.Vault.At(c.merchant).Known(ctx, vault.Customer, s.country(ctx, c, out.Search), out.Search)
 		if errors.Is(err, vault.ErrInvalid) { // then it is a number of another kind
 			err = nil
 		}
@@ -94,7 +95,7 @@ func (s *Server) recordFilter(ctx context.Context, c *call, f *RecordFilter) (re
 	if err != nil || strings.TrimSpace(f.Customer) == "" {
 		return out, err
 	}
-	out.Customers, err = s.o.Vault.Known(ctx, vault.Customer, s.country(ctx, c, f.Customer), f.Customer)
+	out.Customers, _, err = s.o.Vault.At(c.merchant).Known(ctx, vault.Customer, s.country(ctx, c, f.Customer), f.Customer)
 	if errors.Is(err, vault.ErrInvalid) {
 		return out, badRequest("customer_account", "invalid customer account")
 	}
@@ -203,7 +204,7 @@ func (s *Server) recordRoutes() {
 
 // record is a row of the view as the API shows it.
 func (s *Server) record(ctx context.Context, r *records.Record) (types.Payout, error) {
-	customer, err := s.masked(ctx, vault.Customer, r.Customer)
+	customer, err := s.maskedAt(ctx, r.Merchant, vault.Customer, r.Customer)
 	if err != nil {
 		return types.Payout{}, err
 	}
@@ -216,6 +217,6 @@ func (s *Server) record(ctx context.Context, r *records.Record) (types.Payout, e
 		RequestedBy: r.RequestedBy, Entry: r.Entry, ConfirmMethod: r.ConfirmMethod, Rail: r.Rail, RailRef: r.RailRef, External: r.External,
 		OrderTotal: optionalMoney(r.OrderTotal, r.Currency), OrderRefunded: optionalMoney(r.OrderRefunded, r.Currency),
 		Revision: r.Revision, EventID: r.EventID, Position: r.Position,
-		BuyerNote: r.BuyerNote, RailNote: r.RailNote, InternalNote: r.InternalNote,
+		BuyerNote: redact.Evident(r.BuyerNote, r.OrderNo), RailNote: redact.Evident(r.RailNote, r.OrderNo), InternalNote: redact.Evident(r.InternalNote, r.OrderNo),
 	}, err
 }

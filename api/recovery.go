@@ -142,10 +142,12 @@ func (s *Server) bookLost(ctx context.Context, c *call, requester domain.Actor, 
 		}
 	}
 	if lost.Order != nil && lost.Order.Customer != "" {
-		customer, err := s.o.Vault.SubjectOf(ctx, lost.Order.Customer)
-		if err == nil {
+		switch customer, err := s.o.Vault.At(c.merchant).SubjectOf(ctx, lost.Order.Customer); {
+		case err == nil:
 			lost.Customer = &customer
-		} else if !errors.Is(err, vault.ErrErased) && !errors.Is(err, vault.ErrUnknown) {
+		case errors.Is(err, vault.ErrErased): // the payment still counts towards their limits
+			lost.Customer = &domain.Subject{Pseudonym: lost.Order.Customer}
+		case !errors.Is(err, vault.ErrUnknown):
 			return nil, err
 		}
 	}

@@ -190,6 +190,10 @@ var repeatCases = map[string]func(w *world) write{
 		raise()
 		return write{asAuditor, m1 + "/findings/F-1:close", types.Reason{Why: "explained"}, raise}
 	},
+	"erase-person": func(w *world) write {
+		w.storeOrders("m1", beaOrder("o1", beaCard, time.Hour))
+		return write{asAuditor, m1 + "/people:erase", beaRequest, nil}
+	},
 	"erase-personal-data": func(w *world) write {
 		no, customer := w.paid("o1"), ""
 		if err := w.ledger.View(w.t.Context(), "m1", func(m *domain.Merchant) { customer = m.Payouts[no].Customer.Pseudonym }); err != nil {

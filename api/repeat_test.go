@@ -26,6 +26,8 @@ var notRepeatable = map[string]string{
 	"test-notification-channel": "it sends a message each time",
 	"reveal-personal-data":      "a used key shows nothing (409): every look is recorded",
 	"reveal-evidence":           "a used key shows nothing (409): every look is recorded",
+	"find-person":               "it only reads",
+	"export-person":             "every export is recorded",
 	"rebuild-projection":        "the key finds a job, whose answer is its progress and which ends with the process",
 	"verify-projection":         "the key finds a job, whose answer is its progress and which ends with the process",
 	"create-backfill":           "the key finds a job, whose answer is its progress and which ends with the process",

@@ -74,11 +74,11 @@ func (s *Server) replayPayout(ctx context.Context, c *call, in *struct {
 		if code == nil || body.Phones[code.Phone] != "" {
 			continue
 		}
-		if body.Phones[code.Phone], err = s.masked(ctx, vault.Phone, code.Phone); err != nil {
+		if body.Phones[code.Phone], err = s.maskedAt(ctx, at.Merchant, vault.Phone, code.Phone); err != nil {
 			return nil, err
 		}
 	}
-	if body.Customer, err = s.masked(ctx, vault.Customer, at.Customer); err != nil {
+	if body.Customer, err = s.maskedAt(ctx, at.Merchant, vault.Customer, at.Customer); err != nil {
 		return nil, err
 	}
 	view := auditreport.Of(story, auditreport.Options{Lang: c.lang, Zone: s.zone(ctx, at.Merchant), Customer: body.Customer})

@@ -16,7 +16,7 @@ import (
 
 // issue is how a personal value becomes a pseudonym that is durable before anything
 // names it; location says where in the request it stands.
-type issue func(ctx context.Context, location string, kind vault.Kind, value string) (domain.Subject, error)
+type issue func(ctx context.Context, location string, kind vault.Kind, value string) (vault.Issued, error)
 
 // requestPayout makes the command: order facts from the trusted source or, from a
 // platform, from the body; the customer as a pseudonym.
@@ -38,43 +38,52 @@ func (s *Server) payoutCommand(ctx context.Context, c *call, q *types.PayoutRequ
 	if terms.Entry == "" {
 		terms.Entry = defaultEntry
 	}
-	if terms.Order, terms.Customer, err = s.orderFacts(ctx, c, q, issue); err != nil {
-		return nil, err
-	}
 	if c.said = &q.Customer; *c.said == "" && q.Order != nil {
 		c.said = &q.Order.Customer
 	}
+	c.veto = nil
+	if err = s.lookUpParties(ctx, c, q, &terms, issue); errors.Is(err, errPersonErased) {
+		c.veto = personErased() // the key may have an answer from before the erasure
+	} else if err != nil {
+		return nil, err
+	}
+	if q.Payee != "" {
+		said := *c.said + "\x00" + q.Payee // both were looked up
+		c.said = &said
+	}
+	return domain.RequestPayout{PayoutTerms: terms}, nil
+}
+
+// lookUpParties completes terms with the order, the customer and the account to pay.
+func (s *Server) lookUpParties(ctx context.Context, c *call, q *types.PayoutRequest, terms *domain.PayoutTerms, issue issue) (err error) {
+	if terms.Order, terms.Customer, err = s.orderFacts(ctx, c, q, issue); err != nil {
+		return err
+	}
 	switch {
 	case q.Customer != "":
-		customer, err := issue(ctx, "customer_account", vault.Customer, q.Customer)
-		if err != nil {
-			return nil, err
+		if terms.Customer, err = s.namedCustomer(ctx, c, terms.Order, q.Customer, issue); err != nil {
+			return err
 		}
-		terms.Customer = &customer
 	case terms.Customer == nil && terms.Order != nil && terms.Order.Customer != "":
-		customer, err := s.o.Vault.SubjectOf(ctx, terms.Order.Customer)
-		if err == nil {
+		switch customer, err := s.o.Vault.At(c.merchant).SubjectOf(ctx, terms.Order.Customer); {
+		case err == nil:
 			terms.Customer = &customer
-		} else if !errors.Is(err, vault.ErrErased) && !errors.Is(err, vault.ErrUnknown) { // then the ledger says that there is none
-			return nil, err
+		case errors.Is(err, vault.ErrErased):
+			return errPersonErased
+		case !errors.Is(err, vault.ErrUnknown): // then the ledger says that there is none
+			return err
 		}
 	}
 	switch {
 	case q.Payee == "" && *c.said != "" && (terms.Order == nil || terms.Order.Payee == ""):
-		if terms.Payee, err = s.payeeAsTyped(ctx, *c.said, terms.Customer); err != nil {
-			return nil, err
-		}
+		terms.Payee, err = s.payeeAsTyped(ctx, c, *c.said, terms)
 	case q.Payee != "":
-		if terms.Payee, err = s.payee(ctx, "payee", q.Payee, terms.Customer); err != nil {
-			return nil, err
-		}
-		said := *c.said + "\x00" + q.Payee // both were looked up
-		c.said = &said
+		terms.Payee, err = s.payee(ctx, c, "payee", q.Payee, terms.Customer, terms.Order)
 	}
-	if terms.Account, err = s.payeeAccount(ctx, c.merchant, q, &terms); err != nil {
-		return nil, err
+	if err == nil {
+		terms.Account, err = s.payeeAccount(ctx, c.merchant, q, terms)
 	}
-	return domain.RequestPayout{PayoutTerms: terms}, nil
+	return err
 }
 
 // withoutMaskedCustomer drops a masked name, which would make many buyers one customer.
@@ -91,7 +100,7 @@ func withoutMaskedCustomer(q *types.PayoutRequest) *types.PayoutRequest {
 }
 
 // payee is the pseudonym of the account that somebody is paid to.
-func (s *Server) payee(ctx context.Context, location, typed string, customer *domain.Subject) (string, error) {
+func (s *Server) payee(ctx context.Context, c *call, location, typed string, customer *domain.Subject, order *domain.OrderFacts) (string, error) {
 	account, err := rails.ParseAccount(typed)
 	if err != nil {
 		return "", badRequest("body."+location, err.Error())
@@ -100,25 +109,30 @@ func (s *Server) payee(ctx context.Context, location, typed string, customer *do
 	if customer != nil {
 		of = customer.Pseudonym
 	}
-	return s.o.Vault.IssuePayee(ctx, of, account.Text())
+	issued, err := s.o.Vault.At(c.merchant).IssuePayees(ctx, vault.Paid{Customer: of, Account: account.Text()})
+	if err != nil {
+		return "", err
+	}
+	subject, err := s.subjectIn(ctx, c.merchant, order, issued[0])
+	return subject.Pseudonym, err
 }
 
 // payeeAsTyped is for a customer whose own account is paid. The vault knows a person by any
 // spelling and has the first one, but to a rail another capital may be another account. So where
 // they differ, what was typed now is an account of its own; else it is "".
-func (s *Server) payeeAsTyped(ctx context.Context, typed string, customer *domain.Subject) (string, error) {
+func (s *Server) payeeAsTyped(ctx context.Context, c *call, typed string, terms *domain.PayoutTerms) (string, error) {
 	account, err := rails.ParseAccount(typed)
 	if err != nil { // most customers are called by something else
 		return "", nil
 	}
-	first, err := s.revealed(ctx, customer.Pseudonym)
+	first, err := s.revealedAt(ctx, c.merchant, terms.Customer.Pseudonym)
 	if err != nil {
 		return "", err
 	}
 	if known, err := rails.ParseAccount(first); err == nil && known == account {
 		return "", nil
 	}
-	return s.o.Vault.IssuePayee(ctx, customer.Pseudonym, account.Text())
+	return s.payee(ctx, c, "customer_account", typed, terms.Customer, terms.Order)
 }
 
 // defaultEntry says in the log that a request came over HTTP and did not say from
@@ -129,61 +143,70 @@ const defaultEntry = "api"
 // customer if the body says who it is. What a platform states may be late: newer facts
 // that are known go before.
 func (s *Server) orderFacts(ctx context.Context, c *call, q *types.PayoutRequest, issue issue) (*domain.OrderFacts, *domain.Subject, error) {
-	if q.Order == nil {
-		if q.OrderNo == "" {
-			return nil, nil, nil
-		}
-		facts, err := s.o.Orders.Order(ctx, c.merchant, q.OrderNo)
-		return facts, nil, err
-	}
-	if c.principal.Role != domain.RolePlatform {
+	switch {
+	case q.Order != nil && c.principal.Role != domain.RolePlatform:
 		return nil, nil, newProblem(http.StatusForbidden, "ORDER_FACTS_NOT_ALLOWED", "only the platform role can supply order details", "omit the order field")
-	}
-	if q.OrderNo == "" {
+	case q.Order != nil && q.OrderNo == "":
 		return nil, nil, badRequest("body.order_no", "required when order is given")
+	case q.OrderNo == "":
+		return nil, nil, nil
 	}
-	facts := *q.Order
-	of := facts.Payee != "" && facts.Customer == "" && q.Customer != "" // the account is theirs, and erased with them
-	if of {
-		facts.Payee = ""
+	known, err := s.o.Orders.Order(ctx, c.merchant, q.OrderNo)
+	if err == nil && known != nil {
+		err = s.checkNotErased(ctx, c.merchant, known.Customer)
 	}
-	stated, customer, err := s.statedFacts(ctx, q.OrderNo, &facts, issue)
+	if err != nil || q.Order == nil {
+		return known, nil, err
+	}
+	stated, err := impersonalFacts(q.OrderNo, q.Order)
 	if err != nil {
 		return nil, nil, err
 	}
-	if of {
-		owner, err := issue(ctx, "customer_account", vault.Customer, q.Customer)
-		if err == nil {
-			stated.Payee, err = s.payee(ctx, "order.payee", q.Order.Payee, &owner)
-		}
-		if err != nil {
-			return nil, nil, err
-		}
-	}
-	known, err := s.o.Orders.Order(ctx, c.merchant, q.OrderNo)
-	if err == nil && known != nil && stated.OlderThan(known) && stated.SameOrder(known) {
+	customer, err := s.statedParties(ctx, c, q, stated, issue)
+	if known != nil && stated.OlderThan(known) && stated.SameOrder(known) {
 		stated = known
 	}
 	return stated, customer, err
 }
 
-// facts are order facts of a body, with the customer as a pseudonym.
-func (s *Server) facts(ctx context.Context, orderNo string, f *types.OrderFacts) (*domain.OrderFacts, error) {
-	out, _, err := s.statedFacts(ctx, orderNo, f, s.issuer(callOf(ctx)))
-	return out, err
+// statedParties adds the customer and the payee to the order of a request. It returns that
+// customer, nil if the order names none.
+func (s *Server) statedParties(ctx context.Context, c *call, q *types.PayoutRequest, order *domain.OrderFacts, issue issue) (customer *domain.Subject, err error) {
+	if q.Order.Customer != "" {
+		issued, err := issue(ctx, "order.customer_account", vault.Customer, q.Order.Customer)
+		if err != nil {
+			return nil, err
+		}
+		subject, err := s.subjectIn(ctx, c.merchant, order, issued)
+		if err != nil {
+			return nil, err
+		}
+		customer, order.Customer = &subject, subject.Pseudonym
+	}
+	if q.Order.Payee == "" {
+		return customer, nil
+	}
+	owner := customer
+	if owner == nil && q.Customer != "" { // the account is theirs, and erased with them
+		if owner, err = s.namedCustomer(ctx, c, order, q.Customer, issue); err != nil {
+			return nil, err
+		}
+	}
+	order.Payee, err = s.payee(ctx, c, "order.payee", q.Order.Payee, owner, order)
+	return customer, err
 }
 
-// statedFacts are order facts of a body, and their customer, nil if they name none.
-func (s *Server) statedFacts(ctx context.Context, orderNo string, f *types.OrderFacts, issue issue) (*domain.OrderFacts, *domain.Subject, error) {
+// impersonalFacts are the order facts of a body, except for its customer and payee.
+func impersonalFacts(orderNo string, f *types.OrderFacts) (*domain.OrderFacts, error) {
 	out := &domain.OrderFacts{ID: orderNo, State: f.State, Version: f.Version}
 	var err error
 	if out.Total, err = amount("order.total", f.Total); err != nil {
-		return nil, nil, err
+		return nil, err
 	}
 	out.Refunded.Currency = out.Total.Currency
 	if f.Refunded != nil {
 		if out.Refunded, err = amount("order.refunded", *f.Refunded); err != nil {
-			return nil, nil, err
+			return nil, err
 		}
 	}
 	if f.PlacedAt != nil {
@@ -195,37 +218,24 @@ func (s *Server) statedFacts(ctx context.Context, orderNo string, f *types.Order
 	if f.ChangedAt != nil {
 		out.ChangedAt = f.ChangedAt.UTC()
 	}
-	var customer *domain.Subject
-	if f.Customer != "" && !person.Masked(f.Customer) {
-		known, err := issue(ctx, "order.customer_account", vault.Customer, f.Customer)
-		if err != nil {
-			return nil, nil, err
-		}
-		customer, out.Customer = &known, known.Pseudonym
-	}
-	if f.Payee != "" {
-		if out.Payee, err = s.payee(ctx, "order.payee", f.Payee, customer); err != nil {
-			return nil, nil, err
-		}
-	}
-	return out, customer, nil
+	return out, nil
 }
 
 // issuer makes pseudonyms for a call, one at a time.
 func (s *Server) issuer(c *call) issue {
-	return func(ctx context.Context, location string, kind vault.Kind, value string) (domain.Subject, error) {
+	return func(ctx context.Context, location string, kind vault.Kind, value string) (vault.Issued, error) {
 		return s.subject(ctx, c, location, kind, value)
 	}
 }
 
 // subject is the pseudonym of a personal value, durable before anything names it.
-func (s *Server) subject(ctx context.Context, c *call, location string, kind vault.Kind, value string) (domain.Subject, error) {
-	all, err := s.o.Vault.IssueIn(ctx, kind, s.country(ctx, c, value), value)
+func (s *Server) subject(ctx context.Context, c *call, location string, kind vault.Kind, value string) (vault.Issued, error) {
+	all, err := s.o.Vault.At(c.merchant).Issue(ctx, kind, s.country(ctx, c, value), value)
 	if errors.Is(err, vault.ErrInvalid) {
-		return domain.Subject{}, badRequest("body."+location, "not a valid "+string(kind)+" identifier")
+		return vault.Issued{}, badRequest("body."+location, "not a valid "+string(kind)+" identifier")
 	}
 	if err != nil {
-		return domain.Subject{}, err
+		return vault.Issued{}, err
 	}
 	return all[0], nil
 }
@@ -237,7 +247,11 @@ func (s *Server) phone(ctx context.Context, c *call, location string, number *st
 		return domain.Subject{}, badRequest("body."+location, err.Error())
 	}
 	c.said = number
-	return s.subject(ctx, c, location, vault.Phone, *number)
+	issued, err := s.subject(ctx, c, location, vault.Phone, *number)
+	if issued.Erased != nil { // it is entered on purpose
+		return s.o.Vault.At(c.merchant).Restore(ctx, issued.Erased)
+	}
+	return issued.Subject, err
 }
 
 // country is where the call's merchant is, if that can make a difference for how one of
@@ -256,22 +270,39 @@ func (s *Server) country(ctx context.Context, c *call, values ...string) string 
 	return person.Country(zone)
 }
 
-// revealed is the value behind a pseudonym, "" if it was erased: then the ledger says
-// that there is no customer.
+// callMerchant is the merchant of a request's call; "" outside one.
+func callMerchant(ctx context.Context) string {
+	if c, ok := ctx.Value(callKey{}).(*call); ok {
+		return c.merchant
+	}
+	return ""
+}
+
+// revealed is revealedAt the merchant of the call.
 func (s *Server) revealed(ctx context.Context, pseudonym string) (string, error) {
-	value, _, err := s.o.Vault.Reveal(ctx, pseudonym)
-	if errors.Is(err, vault.ErrErased) || errors.Is(err, vault.ErrUnknown) {
+	return s.revealedAt(ctx, callMerchant(ctx), pseudonym)
+}
+
+// revealedAt is the value behind a pseudonym, "" if the merchant has erased it.
+func (s *Server) revealedAt(ctx context.Context, merchant, pseudonym string) (string, error) {
+	value, _, err := s.o.Vault.At(merchant).Reveal(ctx, pseudonym)
+	if isGone(err) {
 		return "", nil
 	}
 	return value, err
 }
 
-// masked shows enough of a personal value for somebody who knows it.
+// masked is maskedAt the merchant of the call.
 func (s *Server) masked(ctx context.Context, kind vault.Kind, pseudonym string) (string, error) {
+	return s.maskedAt(ctx, callMerchant(ctx), kind, pseudonym)
+}
+
+// maskedAt shows enough of a personal value for somebody who knows it.
+func (s *Server) maskedAt(ctx context.Context, merchant string, kind vault.Kind, pseudonym string) (string, error) {
 	if pseudonym == "" {
 		return "", nil
 	}
-	value, err := s.revealed(ctx, pseudonym)
+	value, err := s.revealedAt(ctx, merchant, pseudonym)
 	if err != nil || value == "" {
 		return pseudonym, err
 	}

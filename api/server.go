@@ -89,6 +89,9 @@ type Options struct {
 	Moves *moves.Table
 	// Readers stores, by name, what each reader has received since a restore. Optional: it is kept in memory.
 	Readers func(name string) follow.Keeper
+	// LastErasure stores the latest erasure outside the vault; see RepeatErasures. Optional: erasures
+	// are repeated only in recovery mode.
+	LastErasure follow.Keeper
 	// Past tells how merchants stood at any time. Optional: nobody can ask.
 	Past *ledger.Past
 	// ExportFormats are the formats of exports by name; default ExportFormats().
@@ -98,6 +101,8 @@ type Options struct {
 	Exports string
 	// StatementFiles is the directory for the originals of statements. Optional: none are stored.
 	StatementFiles string
+	// StatementKey encrypts those files, which name payees and outlive their erasure. Optional: they are not encrypted.
+	StatementKey []byte
 	// SyncFiles exchanges those files with the other servers of the ledger. Optional: there are none.
 	SyncFiles func(context.Context) error
 	// Attachments stores the files of payouts and disputes. Optional: none can be attached.
@@ -183,9 +188,12 @@ type Server struct {
 	jobs     queues[jobData]
 	feeds    *feeds
 	restores *restores
-	zones    *zoneCache
-	pre      *preconditions
-	body     time.Duration // in which a body has to arrive
+	// erasing keeps an erasure from overwriting a value that an order is being stored with.
+	erasing             sync.RWMutex
+	statementsEncrypted bool // needs erasing
+	zones               *zoneCache
+	pre                 *preconditions
+	body                time.Duration // in which a body has to arrive
 
 	directory lazyUsers
 }

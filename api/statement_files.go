@@ -55,11 +55,11 @@ func (s *Server) statementFileRoutes() {
 }
 
 // statementArchive returns the archive, with what other nodes have stored.
-func (s *Server) statementArchive(ctx context.Context) (archive.Dir, error) {
+func (s *Server) statementArchive(ctx context.Context) (archive.Store, error) {
 	if s.o.StatementFiles == "" {
-		return "", notFound("this server does not store statement files")
+		return archive.Store{}, notFound("this server does not store statement files")
 	}
-	return archive.Dir(s.o.StatementFiles), s.syncFiles(ctx)
+	return archive.Dir(s.o.StatementFiles).Encrypted(s.o.StatementKey), s.syncFiles(ctx)
 }
 
 func (s *Server) syncFiles(ctx context.Context) error {

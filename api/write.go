@@ -37,7 +37,7 @@ func answered[B any](status int, receipt ledger.Receipt, body B) *written[B] {
 
 // request stamps a command.
 func (c *call) request(key string, command domain.Command) ledger.Request {
-	return ledger.Request{Merchant: c.merchant, Key: key, Actor: c.actor, Via: c.via, Command: command, Said: c.said, Again: c.again}
+	return ledger.Request{Merchant: c.merchant, Key: key, Actor: c.actor, Via: c.via, Command: command, Said: c.said, Again: c.again, Veto: c.veto}
 }
 
 // dry decides a command and records nothing; a key that was used gets its stored answer.

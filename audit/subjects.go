@@ -16,6 +16,7 @@ type Subjects struct {
 	seed     maphash.Seed
 	prefixes [][]byte // with the quote before them
 	known    map[uint64]uint64
+	hidden   map[string]bool
 	found    Findings
 }
 
@@ -28,7 +29,7 @@ const erasedValue = 0
 // NewSubjects knows nobody; prefixes tell pseudonyms from other text.
 func NewSubjects(prefixes ...string) *Subjects {
 	s := &Subjects{
-		seed: maphash.MakeSeed(), known: map[uint64]uint64{},
+		seed: maphash.MakeSeed(), known: map[uint64]uint64{}, hidden: map[string]bool{},
 	}
 	for _, p := range prefixes {
 		s.prefixes = append(s.prefixes, []byte(`"`+p))
@@ -45,6 +46,9 @@ func (s *Subjects) Know(pseudonym, commitment string) {
 	}
 	s.known[maphash.String(s.seed, pseudonym)] = value
 }
+
+// KnowHidden takes a pseudonym that a merchant has erased, and whose value stays for another merchant.
+func (s *Subjects) KnowHidden(pseudonym string) { s.hidden[pseudonym] = true }
 
 func (s *Subjects) commitment(b []byte) uint64 { return max(1, maphash.Bytes(s.seed, b)) }
 
@@ -103,7 +107,7 @@ func (s *Subjects) erased(e *eventstore.Recorded) {
 		return // Check reports it
 	}
 	pseudonym := body.(domain.PersonalDataErased).Pseudonym
-	if known, ok := s.known[maphash.String(s.seed, pseudonym)]; ok && known != erasedValue {
+	if known, ok := s.known[maphash.String(s.seed, pseudonym)]; ok && known != erasedValue && !s.hidden[pseudonym] {
 		s.fail(e, "%s is recorded as erased, and the vault still has its value", pseudonym)
 	}
 }

@@ -114,7 +114,16 @@ func reports(ctx context.Context, t *testing.T, w *world, market *client.Client,
 	took(at.CloseFinding(ctx, "F-1", "explained"))(t)
 	customer := customerOf(ctx, t, boss, no)
 	equal(t, took(at.Reveal(ctx, customer, "complaint"))(t).Value.Value, "buyer-o1")
+	person := types.PersonRequest{PersonQuery: types.PersonQuery{Account: "buyer-o1"}, Why: "asked for it"}
+	found, err := at.FindPerson(ctx, person.PersonQuery)
+	must(t, err)
+	equal(t, found.Pseudonyms, []string{customer})
+	data, err := at.ExportPerson(ctx, person)
+	must(t, err)
+	equal(t, data.Accounts[0].Value, "buyer-o1")
 	took(at.Erase(ctx, customer, "asked for it"))(t)
+	_, err = at.ErasePerson(ctx, person)
+	equal(t, problem(t, err).Status, 404)
 	if _, err := eve.Checkpoints(ctx); err != nil && problem(t, err).Status >= 500 {
 		t.Error(err)
 	}

@@ -1,5 +1,7 @@
 package domain
 
+import "slices"
+
 // RevealPersonalData requests the value behind a pseudonym. The ledger stores no personal
 // values: it records who asked and why, and the vault then returns the value.
 type RevealPersonalData struct {
@@ -7,12 +9,20 @@ type RevealPersonalData struct {
 	Why       string `json:"why"`
 }
 
-// ErasePersonalData requests that the vault erase a person's value and salt. Limits and
-// duplicate checks still apply because they use the pseudonym.
+// ErasePersonalData requests that the merchant no longer have a person's data. It is refused while
+// the person has an open case or payout. Limits and duplicate checks still apply because they use
+// the pseudonym.
 type ErasePersonalData struct {
 	Pseudonym string `json:"pseudonym"`
 	Why       string `json:"why"`
+	// Others are further pseudonyms of the same account at this merchant, at most 1,000.
+	Others *[]string `json:"others,omitempty"`
+	// Payouts are the person's payouts and refused requests, which the caller looks up.
+	Payouts *[]string `json:"-"`
 }
+
+// maxErasedPseudonyms keeps the event well under the store's limit.
+const maxErasedPseudonyms = 1_000
 
 // Results of the two commands.
 type (
@@ -33,14 +43,79 @@ func (c RevealPersonalData) decide(m *Merchant, meta Meta) ([]Event, error) {
 	return []Event{PersonalDataRevealed(c)}, nil
 }
 
+func (c ErasePersonalData) withLookup(Subject) Command { c.Pseudonym = ""; return c }
+func (c ErasePersonalData) stable() Command            { c.Others = nil; return c }
+
+func (c ErasePersonalData) pseudonyms() []string {
+	return append([]string{c.Pseudonym}, Each(c.Others)...)
+}
+
+func (c ErasePersonalData) needs() (keys []ColdKey) {
+	for _, no := range Each(c.Payouts) {
+		keys = append(keys, ColdKey{ColdPayout, no}, ColdKey{ColdDisputes, no})
+	}
+	return keys
+}
+
 func (c ErasePersonalData) decide(m *Merchant, meta Meta) ([]Event, error) {
-	if err := checkPersonal(c.Pseudonym, c.Why); err != nil {
-		return nil, err
+	if len(Each(c.Others)) > maxErasedPseudonyms {
+		return nil, &Invalid{"others", "must have at most " + itoa(maxErasedPseudonyms) + " pseudonyms"}
 	}
-	if failures := m.only(meta, RoleAuditor); failures != nil {
-		return refuse(c, "", failures...), nil
+	for _, pseudonym := range c.pseudonyms() {
+		if err := checkPersonal(pseudonym, c.Why); err != nil {
+			return nil, err
+		}
 	}
+	if meta.Actor.Role != RoleClock || !m.Registered { // the clock applies the retention period
+		if failures := m.only(meta, RoleAuditor); failures != nil {
+			return refuse(c, "", failures...), nil
+		}
+	}
+	if holds := c.holds(m); holds != nil {
+		return refuse(c, "", holds...), nil
+	}
+	c.Payouts = nil
 	return []Event{PersonalDataErased(c)}, nil
+}
+
+// maxHolds is the number of holds that a refusal lists.
+const maxHolds = 20
+
+// holds lists the open cases and payouts of the person, and the staff accounts that use the phone.
+func (c ErasePersonalData) holds(m *Merchant) (failures []Failure) {
+	var names []string
+	for _, no := range Each(c.Payouts) {
+		if p := m.Payouts[no]; p != nil && p.IsOpen() {
+			names = append(names, no)
+		}
+		if d := m.Disputes[no]; d != nil && d.Open != nil {
+			names = append(names, d.Open.ID)
+		}
+	}
+	for _, pseudonym := range c.pseudonyms() {
+		// A payout may have been requested since the caller looked. Open ones are always in memory.
+		if customer := m.Customers[pseudonym]; customer != nil && customer.Open > 0 {
+			for no, p := range m.Payouts {
+				if p.IsOpen() && p.Customer.Pseudonym == pseudonym {
+					names = append(names, no)
+				}
+			}
+		}
+		if m.Owner.Phone.Is(pseudonym) && m.Service != ServiceIsClosed {
+			names = append(names, string(RoleOwner))
+		}
+		for id, a := range m.Agents {
+			if !a.Removed && a.Phone.Is(pseudonym) && m.Service != ServiceIsClosed {
+				names = append(names, Actor{RoleAgent, id}.String())
+			}
+		}
+	}
+	slices.Sort(names)
+	names = slices.Compact(names)
+	for _, name := range names[:min(len(names), maxHolds)] {
+		failures = append(failures, Failure{Rule: RuleErasureHeld, Name: name})
+	}
+	return failures
 }
 
 // checkPersonal wants a reason: looking at and erasing what is somebody's own is

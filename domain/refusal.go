@@ -68,6 +68,7 @@ const (
 	RuleDisputeNotYours      Rule = "DISPUTE_NOT_YOURS" // the merchant cannot resolve somebody else's complaint
 	RuleFollowUpInvalid      Rule = "FOLLOW_UP_INVALID" // the payout cannot settle the dispute
 	RuleFindingMissing       Rule = "FINDING_MISSING"
+	RuleErasureHeld          Rule = "ERASURE_HELD" // by an open case or payout, or a phone in use
 	RuleStatementExists      Rule = "STATEMENT_EXISTS"
 	RuleBreakMissing         Rule = "BREAK_MISSING"
 	RuleDayNotOver           Rule = "DAY_NOT_OVER"

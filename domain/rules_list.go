@@ -21,6 +21,7 @@ var allRules = [...]Rule{
 	RuleTopUpMissing, RuleTopUpReversed,
 	RuleReferenceBooked,
 	RuleClaimLinkMissing, RuleClaimLinkForbidden,
+	RuleErasureHeld,
 }
 
 // Rules lists every rule: those of RequestPayout in the order in which they are

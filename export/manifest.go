@@ -105,6 +105,8 @@ type Options struct {
 	// Customer says what stands for a customer's pseudonym, such as a masked
 	// account; nil leaves the pseudonym.
 	Customer func(pseudonym string) string
+	// CustomerAt overrides Customer where that depends on the merchant, as after an erasure.
+	CustomerAt func(merchant, pseudonym string) string
 	// Payee returns what stands for the pseudonym of an account, such as the masked account,
 	// and its ID within the merchant; nil leaves the pseudonym and no ID.
 	Payee func(merchant, pseudonym string) (account, id string)

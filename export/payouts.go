@@ -6,6 +6,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/format/redact"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/records"
 )
@@ -69,6 +70,9 @@ func payouts(o Options) *table[records.Record] {
 	if o.Customer == nil {
 		o.Customer = keep
 	}
+	if o.CustomerAt == nil {
+		o.CustomerAt = func(_, pseudonym string) string { return o.Customer(pseudonym) }
+	}
 	if o.ReasonLabel == nil {
 		o.ReasonLabel = keep
 	}
@@ -77,6 +81,7 @@ func payouts(o Options) *table[records.Record] {
 		cells: func(r records.Record, into []Cell) {
 			currency := domain.Currency(r.Currency)
 			text := func(s string) Cell { return Cell{Text: s} }
+			note := func(s string) Cell { return text(redact.Evident(s, r.OrderNo)) } // earlier releases did not mask notes
 			time := func(i projections.Instant) Cell { return Cell{Int: int64(i), None: i == 0} }
 			money := func(n projections.Null) Cell { return Cell{Int: n.V, Currency: currency, None: !n.Valid} }
 			label := r.ReasonLabel // what the customer was told then
@@ -85,7 +90,7 @@ func payouts(o Options) *table[records.Record] {
 			}
 			customer := Cell{None: r.Customer == ""}
 			if !customer.None {
-				customer.Text = o.Customer(r.Customer)
+				customer.Text = o.CustomerAt(r.Merchant, r.Customer)
 			}
 			payee, payeeID := r.Payee, ""
 			if payee != "" && o.Payee != nil {
@@ -103,7 +108,7 @@ func payouts(o Options) *table[records.Record] {
 				text(r.EventID),
 				{Int: r.Position},
 				text(r.Merchant), text(r.External),
-				text(r.BuyerNote), text(r.RailNote), text(r.InternalNote),
+				note(r.BuyerNote), note(r.RailNote), note(r.InternalNote),
 				text(payee), text(r.PayeeOrigin), text(payeeID),
 				text(r.RequestedDay), text(r.PaidDay), text(r.ReturnedDay), text(r.BankDate),
 				{Int: r.Recovered, Currency: currency},

@@ -9,15 +9,15 @@ import (
 // payable asks whether a payout could be paid at all, of requests for one. It first gives the
 // request its kind of claim link, which is no part of the fingerprint.
 func (l *Ledger) payable(ctx context.Context, r *Request) error {
-	if l.o.Payable == nil && l.o.Claims == nil {
+	if l.o.Payable == nil && l.o.Claims == nil && r.Veto == nil {
 		return nil
 	}
 	c, ok := r.Command.(domain.RequestPayout)
 	if !ok || r.Merchant == "" {
 		return nil
 	}
-	var err error
-	if l.o.Claims != nil {
+	err := r.Veto
+	if err == nil && l.o.Claims != nil {
 		c.Claim, err = l.o.Claims(ctx, &c.PayoutTerms)
 		r.Command = c
 	}
@@ -28,7 +28,11 @@ func (l *Ledger) payable(ctx context.Context, r *Request) error {
 		return nil
 	}
 	// What was answered is answered the same for ever, whatever pays today.
-	if before, unasked := l.Recall(ctx, *r); unasked != nil || before.Repeated {
+	before, unasked := l.Recall(ctx, *r)
+	if unasked != nil && r.Veto != nil {
+		return unasked
+	}
+	if unasked != nil || before.Repeated {
 		return nil
 	}
 	return err

@@ -45,6 +45,8 @@ type Request struct {
 	// that the receipt does not list. Without it such a command leaves its key unused, and is
 	// decided again when it is repeated: timers and dispatchers rely on that.
 	BindKey bool
+	// Veto is returned instead of deciding a RequestPayout, unless its key already has an answer.
+	Veto error
 }
 
 // Remaker makes a command anew from the events that it led to.

@@ -63,6 +63,12 @@ type Payees interface {
 	Account(ctx context.Context, pseudonym string) (Account, error)
 }
 
+// MerchantPayees is a Payees whose accounts a single merchant can erase.
+type MerchantPayees interface {
+	// At returns the accounts that a merchant may pay.
+	At(merchant string) Payees
+}
+
 // ErrForgotten: somebody asked for a person to be forgotten, and nobody knows any more where
 // their money was to go.
 var ErrForgotten = errors.New("the payee's account was erased")

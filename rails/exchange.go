@@ -146,7 +146,11 @@ func (j job) findAccount(ctx context.Context, rail Rail, p *Payment) (code strin
 		return "", nil
 	}
 	if p.Payee != "" {
-		p.Account, err = j.d.o.Payees.Account(ctx, p.Payee)
+		payees := j.d.o.Payees
+		if scoped, ok := payees.(MerchantPayees); ok {
+			payees = scoped.At(j.merchant)
+		}
+		p.Account, err = payees.Account(ctx, p.Payee)
 		if errors.Is(err, ErrForgotten) {
 			return codeForgotten, err
 		}

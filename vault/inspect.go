@@ -14,6 +14,7 @@ type Known struct {
 	Pseudonym  string
 	Commitment string // to value and salt; "" if they were erased
 	Erased     bool
+	Hidden     bool // a merchant has erased it, and another one may still hold the value
 }
 
 // Inspect reads every row of the vault at path and changes nothing: the file must
@@ -45,6 +46,11 @@ func inspect(ctx context.Context, path string, key []byte, visit func(Known) err
 	if !hmac.Equal(check, mac(key, "vault key check", "")) {
 		return ErrKey
 	}
+	hidden, err := hiddenIn(ctx, db)
+	if err != nil {
+		return err
+	}
+	visit = markHidden(hidden, visit)
 	// One of an older version has not been opened with this release.
 	rows := `SELECT pseudonym, kind, lookup, value, salt, coalesce(form, value) FROM persons`
 	switch version {

@@ -85,7 +85,7 @@ func OpenShared(ctx context.Context, o SharedOptions) (*Vault, error) {
 		work.Go(s.work)
 	}
 	go func() { work.Wait(); close(s.ended) }()
-	return &Vault{s}, nil
+	return newVault(s), nil
 }
 
 func openShared(ctx context.Context, o SharedOptions) (*shared, error) {
@@ -98,6 +98,9 @@ func openShared(ctx context.Context, o SharedOptions) (*shared, error) {
 	}
 	s := &shared{line: newLine(), db: o.DB, owned: o.Owned, key: bytes.Clone(o.Key), seal: seal}
 	if err := s.db.Make(ctx, sharedTables); err != nil {
+		return nil, err
+	}
+	if err := s.db.Make(ctx, sharedErasures); err != nil {
 		return nil, err
 	}
 	var version int

@@ -1,9 +1,6 @@
 package vault
 
-import (
-	"encoding/json"
-	"strings"
-)
+import "encoding/json"
 
 // sealed is what a row says of a person.
 func (s *shared) sealed(pseudonym, value, salt, form string) []byte {
@@ -49,9 +46,7 @@ func (all *sharedRows) add(s *shared, r sharedRow) {
 	customer, sealed := "", []byte(nil)
 	if r.lookup != "" {
 		sealed = s.sealed(r.pseudonym, r.value, r.salt, r.form)
-		if r.kind == Payee && r.form != r.value {
-			customer = strings.TrimSuffix(r.form, " "+r.value)
-		}
+		customer = (&entry{whom: r.whom, value: r.value}).owner()
 	}
 	all.ids, all.pseudonyms, all.kinds = append(all.ids, r.id), append(all.pseudonyms, r.pseudonym), append(all.kinds, string(r.kind))
 	all.lookups, all.customers, all.sealed = append(all.lookups, r.lookup), append(all.customers, customer), append(all.sealed, sealed)

@@ -32,6 +32,9 @@ func (s *shared) take(ctx context.Context, path string) error {
 			return s.takeSome(ctx, l, from, after)
 		})
 	}
+	if err == nil {
+		err = s.takeTombstones(ctx, from)
+	}
 	if err != nil {
 		return fmt.Errorf("migrate %s: %w", path, err)
 	}
@@ -94,8 +97,12 @@ func (s *shared) readSome(ctx context.Context, from *file, after int64) (some sh
 // InspectShared is Inspect of a vault that nodes share, also while they use it.
 func InspectShared(ctx context.Context, db *pgsql.Shared, key []byte, visit func(Known) error) error {
 	s, err := openShared(ctx, SharedOptions{DB: db, Key: key})
+	var hidden map[string]bool
+	if err == nil {
+		hidden, err = s.hidden(ctx)
+	}
 	for after, more := int64(0), true; err == nil && more; {
-		after, more, err = s.inspectSome(ctx, after, visit)
+		after, more, err = s.inspectSome(ctx, after, markHidden(hidden, visit))
 	}
 	if err != nil {
 		return fmt.Errorf("inspect vault in the database: %w", err)

@@ -94,7 +94,7 @@ func (v *file) openMemory() error {
 
 // prepare makes the tables, or checks that they are ours and of this key.
 func (v *file) prepare() error {
-	if _, err := v.write.Exec(schema); err != nil {
+	if _, err := v.write.Exec(schema + erasuresSchema); err != nil {
 		return err
 	}
 	check := mac(v.key, "vault key check", "")

@@ -7,6 +7,9 @@
 // revealed is the value as it was typed first. Issue returns when the row is durable: an
 // event must never name a pseudonym that a crash can take back.
 //
+// The methods of Vault see every value. What is done for one merchant goes through Vault.At, which
+// respects that merchant's erasures.
+//
 // The rows are in one SQLite file, unencrypted: protect it as what it is. One
 // process at a time may use it (the ledger's lock sees to that), with as many
 // goroutines as it likes. Or they are in a PostgreSQL database that several nodes
@@ -60,7 +63,14 @@ var (
 )
 
 // Vault issues, reveals and erases. Its methods may be called concurrently.
-type Vault struct{ rows rows }
+type Vault struct {
+	rows    rows
+	erasers erasers
+}
+
+func newVault(r rows) *Vault {
+	return &Vault{rows: r, erasers: erasers{known: newHalves[string, sighting]()}}
+}
 
 // rows are where a vault has what it knows. What is not there is ErrUnknown or ErrErased.
 type rows interface {
@@ -72,6 +82,9 @@ type rows interface {
 	namesOf(ctx context.Context, p whom) ([]string, error)
 	// erase forgets all rows of the person who has a pseudonym.
 	erase(ctx context.Context, pseudonym string) error
+	// eachPayee visits the accounts of a customer, or with "" all.
+	eachPayee(ctx context.Context, customer string, visit func(pseudonym, account string)) error
+	tombstoneTable
 	// macKey is the key of the vault.
 	macKey() []byte
 	close() error
@@ -103,7 +116,7 @@ func Open(path string, key []byte, random io.Reader) (*Vault, error) {
 		return nil, fmt.Errorf("open vault %s: %w", path, err)
 	}
 	go f.writeLoop()
-	return &Vault{f}, nil
+	return newVault(f), nil
 }
 
 // OpenMemory is a vault that lives as long as the process, and writes nothing.
@@ -116,7 +129,7 @@ func OpenMemory(key []byte, random io.Reader) (*Vault, error) {
 		return nil, fmt.Errorf("open vault in memory: %w", err)
 	}
 	go f.writeLoop()
-	return &Vault{f}, nil
+	return newVault(f), nil
 }
 
 // Close answers the callers that wait, and closes the file or the connections.
@@ -137,6 +150,14 @@ func (v *Vault) Issue(ctx context.Context, kind Kind, values ...string) ([]domai
 // IssueIn is Issue for values that were typed in country, an ISO 3166 code: a phone may
 // stand there without its country code. "" is China.
 func (v *Vault) IssueIn(ctx context.Context, kind Kind, country string, values ...string) ([]domain.Subject, error) {
+	all, err := typedValues(kind, country, values)
+	if err != nil {
+		return nil, err
+	}
+	return v.rows.issue(ctx, kind, all)
+}
+
+func typedValues(kind Kind, country string, values []string) ([]typed, error) {
 	if err := check(kind, values); err != nil {
 		return nil, fmt.Errorf("issue pseudonym: %w", err)
 	}
@@ -144,7 +165,7 @@ func (v *Vault) IssueIn(ctx context.Context, kind Kind, country string, values .
 	for i, value := range values { // before the lock: some take their time
 		all[i] = typedIn(kind, country, value)
 	}
-	return v.rows.issue(ctx, kind, all)
+	return all, nil
 }
 
 // Paid is an account, and who is paid to it.
@@ -157,12 +178,9 @@ type Paid struct {
 // and erased with them. Unlike other values an account is the same only if it is written the
 // same.
 func (v *Vault) IssuePayees(ctx context.Context, all ...Paid) ([]string, error) {
-	accounts, values := make([]string, len(all)), make([]typed, len(all))
-	for i, p := range all {
-		accounts[i], values[i] = p.Account, typed{form: ownedBy(p.Customer) + p.Account, value: p.Account}
-	}
-	if err := check(Payee, accounts); err != nil {
-		return nil, fmt.Errorf("issue pseudonym: %w", err)
+	values, err := typedPayees(all)
+	if err != nil {
+		return nil, err
 	}
 	subjects, err := v.rows.issue(ctx, Payee, values)
 	if err != nil {
@@ -173,6 +191,17 @@ func (v *Vault) IssuePayees(ctx context.Context, all ...Paid) ([]string, error) 
 		names[i] = subjects[i].Pseudonym
 	}
 	return names, nil
+}
+
+func typedPayees(all []Paid) ([]typed, error) {
+	accounts, values := make([]string, len(all)), make([]typed, len(all))
+	for i, p := range all {
+		accounts[i], values[i] = p.Account, typed{form: ownedBy(p.Customer) + p.Account, value: p.Account}
+	}
+	if err := check(Payee, accounts); err != nil {
+		return nil, fmt.Errorf("issue pseudonym: %w", err)
+	}
+	return values, nil
 }
 
 // IssuePayee is IssuePayees of one.
@@ -222,11 +251,7 @@ func (v *Vault) SubjectOf(ctx context.Context, pseudonym string) (domain.Subject
 	if err != nil {
 		return domain.Subject{}, fmt.Errorf("find the person of %s: %w", pseudonym, err)
 	}
-	all, err := v.rows.issue(ctx, e.kind, []typed{{form: e.form, value: e.value}})
-	if err != nil {
-		return domain.Subject{}, err
-	}
-	return all[0], nil
+	return v.issueOne(ctx, e.kind, typed{form: e.form, value: e.value})
 }
 
 // Forgotten tells whether there is no value behind a pseudonym any more: it was erased, or

@@ -167,14 +167,14 @@ func OpenCluster(ctx context.Context, servers int, db *pgsql.Shared, change func
 	o.Sandbox = func(string) types.Sandbox { return types.Sandbox{Payouts: types.SandboxAll, SMS: true} }
 	o.Simulated, o.Texted = func(context.Context) (bool, error) { return true, nil }, (&node.Node{Book: sms.Codebook{Store: log, Codes: codes}}).Texted
 	o.Upkeep.DemoRail = node.DemoRail{Bank: bank}
-	o.StatementFiles = filepath.Join(w.folder, "statements")
+	o.StatementFiles, o.StatementKey = filepath.Join(w.folder, "statements"), key
 	o.Attachments = attachment.Open(filepath.Join(w.folder, "attachments.db"))
 	o.FetchReceipt = (&receipts.Fetcher{ // on demand only
 		Ledger: book, Store: log, Views: views, Runner: runner, Files: o.Attachments, Rail: func(string) rails.Rail { return bank },
 		Payee: func(context.Context, *records.Record) (rails.Account, bool, error) {
 			return rails.Account{}, false, nil
 		},
-		Statements: func(context.Context) (archive.Dir, error) { return archive.Dir(o.StatementFiles), nil },
+		Statements: func(context.Context) (archive.Store, error) { return archive.Dir(o.StatementFiles).Encrypted(key), nil },
 	}).Fetch
 	if err := addUsers(ctx, fs, &o); err != nil {
 		return w, err

@@ -23,6 +23,8 @@ type OrderResult struct {
 	OverRefunded  int `json:"over_refunded"`        // orders with refunds above their total
 	UnknownOrders int `json:"unknown_orders"`       // orders that have refund rows and are neither in the file nor stored
 	TotalKept     int `json:"total_kept"`           // orders whose total after refunds was ignored for lack of a refund column
+	Erased        int `json:"erased_customers"`     // orders from before their customer's erasure, stored without the accounts
+	Returned      int `json:"returned_customers"`   // orders placed after their customer's erasure
 
 	firstAssumed, firstOver, firstUnknown, firstKept string // order numbers, as examples
 }
@@ -31,6 +33,8 @@ func (r *OrderResult) add(u types.OrdersStored) {
 	r.Rows += u.Added + u.Replaced + u.Older
 	r.Replaced += u.Replaced
 	r.Older += u.Older
+	r.Erased += u.Erased
+	r.Returned += u.Returned
 	r.OverRefunded, r.firstOver = r.OverRefunded+u.OverRefunded, cmp.Or(r.firstOver, u.FirstOverRefunded)
 	r.UnknownOrders, r.firstUnknown = r.UnknownOrders+u.Unknown, cmp.Or(r.firstUnknown, u.FirstUnknown)
 	r.TotalKept, r.firstKept = r.TotalKept+u.TotalKept, cmp.Or(r.firstKept, u.FirstTotalKept)
@@ -74,6 +78,12 @@ func (r *OrderResult) Warnings(in *Table) (all []string) {
 	}
 	if r.Masked > 0 {
 		all = append(all, in.Say("orders.masked", "n", r.Masked))
+	}
+	if r.Erased > 0 {
+		all = append(all, in.Say("orders.erased", "n", r.Erased))
+	}
+	if r.Returned > 0 {
+		all = append(all, in.Say("orders.returned", "n", r.Returned))
 	}
 	if r.Assumed > 0 {
 		all = append(all, in.Say("orders.assumed", "n", r.Assumed, "order", r.firstAssumed))

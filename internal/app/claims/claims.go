@@ -147,12 +147,16 @@ func (s *Service) check(f *found, name string, account rails.Account) error {
 
 // store puts an account into the vault as the customer's, so that it is erased with them.
 func (s *Service) store(ctx context.Context, f *found, account rails.Account, id string) (*domain.PayeeAccount, error) {
-	pseudonym, err := s.o.Vault.IssuePayee(ctx, f.payout.Customer.Pseudonym, account.Text())
+	scope := s.o.Vault.At(f.merchant)
+	issued, err := scope.IssuePayees(ctx, vault.Paid{Customer: f.payout.Customer.Pseudonym, Account: account.Text()})
 	if err != nil {
 		return nil, err
 	}
-	_, commitment, err := s.o.Vault.Committed(ctx, pseudonym)
-	return &domain.PayeeAccount{Pseudonym: pseudonym, Commitment: commitment, ID: id}, err
+	subject := issued[0].Subject
+	if erased := issued[0].Erased; erased != nil { // the customer enters it on purpose
+		subject, err = scope.Restore(ctx, erased)
+	}
+	return &domain.PayeeAccount{Pseudonym: subject.Pseudonym, Commitment: subject.Commitment, ID: id}, err
 }
 
 // do issues a command as the customer, and describes the payout afterwards. The key is random:

@@ -84,7 +84,7 @@ func (s *Service) Refresh(ctx context.Context, token string) (View, error) {
 		if unanswered != nil || is.State != rails.Paid || is.Returned {
 			break
 		}
-		account, err := s.account(ctx, p)
+		account, err := s.account(ctx, f.merchant, p)
 		if err != nil {
 			return View{}, err
 		}

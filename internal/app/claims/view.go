@@ -86,7 +86,7 @@ func (s *Service) find(ctx context.Context, token string) (f *found, err error) 
 		return nil, ErrNotFound
 	}
 	if customer := f.payout.Customer.Pseudonym; customer != "" {
-		if erased, err := s.o.Vault.Forgotten(ctx, customer); err != nil {
+		if erased, err := s.o.Vault.At(f.merchant).Forgotten(ctx, customer); err != nil {
 			return nil, err
 		} else if erased {
 			return nil, ErrNotFound
@@ -139,7 +139,7 @@ func (s *Service) describe(ctx context.Context, f *found) (View, error) {
 		return View{}, err
 	}
 	v.CanDispute = !p.IsOpen() && !p.Claim.Disputed && (v.Case == nil || v.Case.Outcome != "")
-	account, err := s.account(ctx, p)
+	account, err := s.account(ctx, f.merchant, p)
 	if account != (rails.Account{}) {
 		v.AccountKind, v.Account = account.Kind, vault.Mask(vault.Payee, account.Text())
 	}
@@ -147,7 +147,7 @@ func (s *Service) describe(ctx context.Context, f *found) (View, error) {
 }
 
 // account is the account that a payout goes to; the zero value if it has none or that was erased.
-func (s *Service) account(ctx context.Context, p *domain.Payout) (rails.Account, error) {
+func (s *Service) account(ctx context.Context, merchant string, p *domain.Payout) (rails.Account, error) {
 	pseudonym := p.Payee
 	if pseudonym == "" {
 		pseudonym = p.Customer.Pseudonym
@@ -155,7 +155,7 @@ func (s *Service) account(ctx context.Context, p *domain.Payout) (rails.Account,
 	if pseudonym == "" {
 		return rails.Account{}, nil
 	}
-	text, _, err := s.o.Vault.Reveal(ctx, pseudonym)
+	text, _, err := s.o.Vault.At(merchant).Reveal(ctx, pseudonym)
 	if errors.Is(err, vault.ErrErased) || errors.Is(err, vault.ErrUnknown) {
 		err = nil
 	}

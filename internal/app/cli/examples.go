@@ -165,6 +165,9 @@ var examples = map[string][]string{
 	"events tail":     {"amends events tail -n 20"},
 	"reveal":          {"amends reveal --payout P2V7K9M4X1QRT8WY6ZJ3N --why 'support ticket 88'"},
 	"erase":           {"amends erase --payout P2V7K9M4X1QRT8WY6ZJ3N --why 'erasure request 12' --confirm"},
+	"people find":     {"amends people find bea@example.com", "amends people find 6222020200112233445 --kind payee"},
+	"people export":   {"amends people export bea@example.com --why 'access request 11' -f bea.json"},
+	"people erase":    {"amends people erase bea@example.com --why 'erasure request 12' --confirm"},
 
 	// Integrations
 	"rails add":            {"amends rails add http --set address=https://bank.example/api --set token=file:/etc/amends/bank.token"},

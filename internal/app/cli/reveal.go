@@ -117,9 +117,9 @@ func (a *app) eraseCommand() *cobra.Command {
 	var sure bool
 	cmd := &cobra.Command{
 		Use: "erase [PSEUDONYM]", Short: "Erase the personal data behind a pseudonym permanently", Args: cobra.MaximumNArgs(1),
-		Long: "Erase the personal data behind a pseudonym permanently. Events and records keep the pseudonym, so\n" +
-			"limits and duplicate checks still work, but it cannot be linked to a person. If the command\n" +
-			"is interrupted, rerun it with the same idempotency key.",
+		Long: "Erase the personal data behind a pseudonym permanently, as amends people erase does by account. Events\n" +
+			"and records keep the pseudonym, and limits and duplicate checks go on if the person returns. If the\n" +
+			"command is interrupted, rerun it with the same idempotency key.",
 	}
 	w.flags(cmd)
 	cmd.Flags().BoolVar(&sure, "confirm", false, "confirm that the erasure is permanent")
@@ -128,8 +128,8 @@ func (a *app) eraseCommand() *cobra.Command {
 		if err := w.check(args); err != nil {
 			return err
 		}
-		if !sure {
-			return problem.Usage("erasure cannot be undone: add --confirm to proceed")
+		if err := confirmedErasure(sure); err != nil {
+			return err
 		}
 		return d.Give(cmd.Context(), w.onPerson("ErasePersonalData", args, func(ctx context.Context, s *call.Session, pseudonym string, o ...client.Option) (call.Result, error) {
 			out, err := call.Receipt(s.ThisMerchant.Erase(ctx, pseudonym, w.why, o...))

@@ -84,7 +84,7 @@ func (a *app) root() *cobra.Command {
 	)
 	addGroup(root, "Audit",
 		call.WithVerbs(a.auditCommand(), run.AuditWitness()), a.verifyCommand(), a.findingsCommand(), a.eventsCommand(),
-		a.revealCommand(), a.eraseCommand(),
+		a.revealCommand(), a.eraseCommand(), a.peopleCommand(),
 	)
 	addGroup(root, "Integrations",
 		call.WithVerbs(a.railsCommand(), run.RailsAdd(), run.RailsTest()), run.SMSCommand(), run.NoticesCommand(), a.webhooksCommand(),

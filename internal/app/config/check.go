@@ -51,6 +51,16 @@ func checkCount(text string) error {
 	return nil
 }
 
+// maxRetentionDays is a hundred years.
+const maxRetentionDays = 36_500
+
+func checkRetention(text string) error {
+	if n, err := strconv.Atoi(text); err != nil || n < 0 || n > maxRetentionDays {
+		return fmt.Errorf("%q must be a number of days from 1 to %d, or 0 for no limit", text, maxRetentionDays)
+	}
+	return nil
+}
+
 // maxCount bounds what waits or is worked on at once: each is a goroutine with its
 // request, some 20 KB.
 const maxCount = 1_000_000

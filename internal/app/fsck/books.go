@@ -88,6 +88,9 @@ func (b *otherBooks) know(subjects *audit.Subjects) func(vault.Known) error {
 	return func(k vault.Known) error {
 		b.known++
 		subjects.Know(k.Pseudonym, k.Commitment)
+		if k.Hidden {
+			subjects.KnowHidden(k.Pseudonym)
+		}
 		return nil
 	}
 }

@@ -85,7 +85,7 @@ func (h Home) Parts() []Part {
 		},
 		{Name: positionsFolder + "/*.positions", Class: SourceOfTruth, About: "positions that events had before the log moved to another engine", preserved: true, replicated: true},
 		{
-			Name: rel.StatementFiles() + "/*", Class: SourceOfTruth, About: "the original files of statements, **unencrypted**", preserved: true, replicated: true,
+			Name: rel.StatementFiles() + "/*", Class: SourceOfTruth, About: "the original files of statements, encrypted with `secrets.json`", preserved: true, replicated: true,
 			Check: "statement files", Verify: verifyStatementFiles, Repair: "copy the file from a backup, or import the original statement again",
 		},
 		// The first of these advances past a missing day only after the second lists it, so a backup reads them in this order.
@@ -95,6 +95,7 @@ func (h Home) Parts() []Part {
 		{Name: rel.cursorFile("detectors"), Class: SourceOfTruth, About: "the last event that the detectors examined", beforeLog: true},
 		{Name: rel.cursorFile(funds.Cursor), Class: SourceOfTruth, About: "the last funds check, with entered balances", beforeLog: true},
 		{Name: rel.cursorFile("feed"), Class: SourceOfTruth, About: "the last event published to NATS", beforeLog: true},
+		{Name: rel.cursorFile(erasureCursor), Class: SourceOfTruth, About: "the latest erasure, to detect a vault that is older than the log", beforeLog: true},
 		{Name: rel.legacyRails(), Class: SourceOfTruth, About: "real rails that an earlier release used, until the log records them", beforeLog: true},
 
 		{

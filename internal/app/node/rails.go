@@ -120,7 +120,7 @@ func (m *Node) pay(o *rails.Options, watch *telemetry.Telemetry) {
 		return watch.Rail(r)
 	}
 	if m.Vault != nil {
-		o.Payees = payees{m.Vault}
+		o.Payees = allPayees{payees{m.Vault}, m.Vault}
 	}
 	o.Own = map[string]rails.Rail{}
 	for merchant, rail := range m.rails.own {
@@ -140,7 +140,19 @@ func (m *Node) pay(o *rails.Options, watch *telemetry.Telemetry) {
 }
 
 // payees finds accounts in the vault.
-type payees struct{ *vault.Vault }
+type payees struct {
+	vault interface {
+		Reveal(ctx context.Context, pseudonym string) (value string, salt []byte, err error)
+	}
+}
+
+// allPayees implements rails.MerchantPayees.
+type allPayees struct {
+	payees
+	all *vault.Vault
+}
+
+func (p allPayees) At(merchant string) rails.Payees { return payees{p.all.At(merchant)} }
 
 // Account implements rails.Payees. What a merchant calls a customer may be an account, or
 // anything else.
@@ -155,7 +167,7 @@ func (p payees) Account(ctx context.Context, pseudonym string) (rails.Account, e
 // read finds the account that a pseudonym stands for, or what is wrong with it: nothing, where
 // it is no account at all.
 func (p payees) read(ctx context.Context, pseudonym string) (account rails.Account, wrong, err error) {
-	value, _, err := p.Reveal(ctx, pseudonym)
+	value, _, err := p.vault.Reveal(ctx, pseudonym)
 	switch {
 	case errors.Is(err, vault.ErrErased) || errors.Is(err, vault.ErrUnknown):
 		return account, rails.ErrForgotten, nil

@@ -22,8 +22,8 @@ func (m *Node) Receipts(h Home) *receipts.Fetcher {
 				}
 				return m.Rail(name)
 			},
-			Statements: func(ctx context.Context) (archive.Dir, error) {
-				return archive.Dir(h.StatementFiles()), m.SyncFiles(ctx)
+			Statements: func(ctx context.Context) (archive.Store, error) {
+				return archive.Dir(h.StatementFiles()).Encrypted(m.StatementKey), m.SyncFiles(ctx)
 			},
 		}
 	})
@@ -37,7 +37,7 @@ func (m *Node) paidAccount(ctx context.Context, r *records.Record) (account rail
 			continue
 		}
 		var wrong error
-		if account, wrong, err = (payees{m.Vault}).read(ctx, pseudonym); err != nil || errors.Is(wrong, rails.ErrForgotten) {
+		if account, wrong, err = (payees{m.Vault.At(r.Merchant)}).read(ctx, pseudonym); err != nil || errors.Is(wrong, rails.ErrForgotten) {
 			return rails.Account{}, err == nil, err
 		}
 	}

@@ -2,7 +2,6 @@ package node
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"log/slog"
 	"time"
@@ -12,8 +11,8 @@ import (
 	"github.com/amends-ledger/amends/api/identity"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/internal/app/connection"
-	"github.com/amends-ledger/amends/vault"
 )
 
 // RecoveryNotice describes recovery mode to an operator.
@@ -84,29 +83,20 @@ func (m *Node) AfterRecovery(run func(context.Context) error) func(context.Conte
 	}
 }
 
-// beginRecovery repeats the log's erasures in recovery mode, since the vault may be older than the log.
-func (m *Node) beginRecovery(ctx context.Context, serves bool) error {
-	if state, err := m.Ledger.Recovery(ctx); err != nil || !state.Active || m.Vault == nil {
-		return err
-	}
-	if serves {
+// announceRecovery warns the operator of a service that starts in recovery mode.
+func (m *Node) announceRecovery(ctx context.Context, serves bool) error {
+	state, err := m.Ledger.Recovery(ctx)
+	if err == nil && state.Active && serves {
 		slog.Warn(RecoveryNotice)
 	}
-	erasures := eventstore.Filter{Types: []string{domain.TypeName(domain.PersonalDataErased{})}}
-	for rec, err := range m.Store.ReadAll(ctx, 0, erasures, 0) {
-		var e domain.Event
-		if err == nil {
-			e, err = domain.Decode(rec.Type, rec.Version, rec.Data)
-		}
-		if erased, ok := e.(domain.PersonalDataErased); ok && err == nil {
-			err = m.Vault.Erase(ctx, erased.Pseudonym)
-		}
-		if err != nil && !errors.Is(err, vault.ErrUnknown) {
-			return fmt.Errorf("repeat erasures: %w", err)
-		}
-	}
-	return nil
+	return err
 }
+
+const erasureCursor = "erasure"
+
+// LastErasure is api.Options.LastErasure. It is a file on every node, because the shared database
+// may be restored together with its vault.
+func (h Home) LastErasure() follow.Keeper { return h.cursor(erasureCursor) }
 
 // RevokeRestoredTokens revokes the tokens from before the latest recovery. The key ring may have been
 // put back after the restore, or be in a database, so every start of a service does this.

@@ -44,22 +44,24 @@ type Node struct {
 	Past   *ledger.Past // of merchants
 	Keys   *keyindex.Index
 	Vault  *vault.Vault
-	Claims *claims.Service // nil: claims are not enabled
-	shared *pgsql.Shared   // has the vault and what else nodes share; nil: the folder has it
-	Clock  func() error    // why nothing is decided: the machine's clock jumped
-	inbox  *inbox.Inbox
-	texter sms.Sender   // nil: the inbox
-	Book   sms.Codebook // of the codes that were texted
-	Sender *sms.Dispatcher
-	Payer  *rails.Dispatcher // nil: nothing is paid
-	Bank   *sandbox.Bank     // nil: nobody has one, or all nodes the same
-	demo   demoRail          // whichever it is
-	rails  connected
-	live   *liveState
-	guard  *historyGuard
-	watch  settingsWatch
-	DB     *projections.DB
-	Runner *projections.Runner
+	// StatementKey encrypts the originals of statements.
+	StatementKey []byte
+	Claims       *claims.Service // nil: claims are not enabled
+	shared       *pgsql.Shared   // has the vault and what else nodes share; nil: the folder has it
+	Clock        func() error    // why nothing is decided: the machine's clock jumped
+	inbox        *inbox.Inbox
+	texter       sms.Sender   // nil: the inbox
+	Book         sms.Codebook // of the codes that were texted
+	Sender       *sms.Dispatcher
+	Payer        *rails.Dispatcher // nil: nothing is paid
+	Bank         *sandbox.Bank     // nil: nobody has one, or all nodes the same
+	demo         demoRail          // whichever it is
+	rails        connected
+	live         *liveState
+	guard        *historyGuard
+	watch        settingsWatch
+	DB           *projections.DB
+	Runner       *projections.Runner
 
 	Members     *members.Group     // the nodes at work; nil: there can be no other
 	Checkpoints *audit.Checkpoints // nil: the log is in memory
@@ -121,6 +123,7 @@ func OpenAt(ctx context.Context, p Place) (_ *Node, err error) {
 	if err != nil {
 		return nil, err
 	}
+	m.StatementKey = s.Vault
 	if p.Vault != nil {
 		if m.Vault, err = p.Vault(s.Vault, tail == 0); err != nil {
 			return nil, err
@@ -200,7 +203,7 @@ func OpenAt(ctx context.Context, p Place) (_ *Node, err error) {
 		m.Start("checkpoint signer", m.Checkpoints.Run)
 	}
 	if !p.Idle {
-		if err := m.beginRecovery(ctx, p.Serves); err != nil {
+		if err := m.announceRecovery(ctx, p.Serves); err != nil {
 			return nil, err
 		}
 		m.watchSettings(p)

@@ -23,7 +23,7 @@ func verifyStatementFiles(_ context.Context, v Verification) (string, error) {
 			return "", err
 		}
 		for _, hash := range f.Chunks {
-			if _, err := dir.Chunk(hash); err != nil {
+			if err := dir.Check(hash); err != nil {
 				return "", fmt.Errorf("statement file %q: %w", f.Name, err)
 			}
 		}

@@ -47,7 +47,7 @@ type Fetcher struct {
 	// Payee returns the account that a record was paid to, and whether its person was erased.
 	Payee func(ctx context.Context, r *records.Record) (account rails.Account, erased bool, err error)
 	// Statements returns the original files of statements, with those of other nodes.
-	Statements func(context.Context) (archive.Dir, error)
+	Statements func(context.Context) (archive.Store, error)
 
 	locks [16]sync.Mutex // by payout, so that a request and Run do not both apply
 

@@ -103,7 +103,7 @@ func (j *job) attachStatementLine(ctx context.Context, statement string) (attach
 }
 
 // readOriginal finds the payout's lines in the first file that was stored for the statement.
-func (e *excerpt) readOriginal(dir archive.Dir) error {
+func (e *excerpt) readOriginal(dir archive.Store) error {
 	records, err := dir.Records()
 	if err != nil {
 		return err
@@ -130,7 +130,7 @@ func (e *excerpt) readOriginal(dir archive.Dir) error {
 
 // chunks reads a file of the archive.
 type chunks struct {
-	dir     archive.Dir
+	dir     archive.Store
 	left    []string
 	current bytes.Reader
 }

@@ -3,6 +3,7 @@ package server
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"log/slog"
@@ -148,6 +149,10 @@ func (o *Options) assemble(ctx context.Context, s *Service, p *parts) (http.Hand
 		return result, problem.Saying(err)
 	}
 	server := api.New(parts)
+	if err := server.RepeatErasures(ctx); err != nil {
+		return nil, errors.Join(err, server.Close())
+	}
+	o.retention(m, server, wall)
 	s.SetUpPath = server.SetUpPath
 	p.owned = p.watch.HTTP(server.Owned())
 	m.AtEnd("exports", server.Close)
@@ -186,9 +191,10 @@ func partsOf(m *node.Node, h node.Home, wall clock.Clock) api.Options {
 		Ledger: m.Ledger, Past: m.Past, Store: m.Store, Views: m.DB, Runner: m.Runner, Vault: m.Vault, Rails: m.Rails, Rail: m.Rail, Texted: m.Texted, Sandbox: m.Sandbox,
 		Exports: filepath.Join(string(h), "exports"), Jumped: m.Clock, Clock: wall, Checkpoints: signedBy(m), Agreements: agreement.New(os.DirFS(filepath.Join(string(h), "agreements"))),
 	}
-	o.StatementFiles, o.SyncFiles = h.StatementFiles(), m.SyncFiles
+	o.StatementFiles, o.StatementKey, o.SyncFiles = h.StatementFiles(), m.StatementKey, m.SyncFiles
 	o.Attachments, o.FetchReceipt = m.Attachments, m.Receipts(h).Fetch
 	o.Readers = func(name string) follow.Keeper { return m.Cursor(h, name) }
+	o.LastErasure = h.LastErasure()
 	o.Moves, o.Chart = h.Moves(m.Store), h.Path(node.ChartFile)
 	if m.Claims != nil {
 		o.ClaimURL = m.Claims.URL

@@ -39,6 +39,7 @@ var varying = map[domain.Rule][]string{
 	domain.RuleDisputeNotYours:       {"P0BQ7ZK3M5N8R2T4V6X9A-D1"},
 	domain.RuleFollowUpInvalid:       {"missing", "not_later", "unrelated", "not_paid", "used"},
 	domain.RuleFindingMissing:        {"F-7"},
+	domain.RuleErasureHeld:           {"P0BQ7ZK3M5N8R2T4V6X9A-D1"},
 	domain.RuleStatementExists:       {"2011-03-27"},
 	domain.RuleBreakMissing:          {"2011-03-27-B1"},
 	domain.RuleDayNotOver:            {"2011-03-27"},

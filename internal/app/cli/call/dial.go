@@ -194,6 +194,11 @@ func because(ctx context.Context, err error) error {
 func (c *Call) DialNode(ctx context.Context, m *node.Node, h node.Home, table *orders.File, fn func(context.Context, *Session) error) error {
 	api := server.Own(m, h, table, c.WallClock(), c.Build().Version, ExportFormats)
 	m.AtEnd("exports", api.Close)
+	if table != nil { // without the orders, nobody can tell who still holds a person
+		if err := api.RepeatErasures(ctx); err != nil {
+			return err
+		}
+	}
 	s, err := c.ownSession(&inprocess.Transport{Handler: api.Owned(), Log: slog.Default()})
 	if err != nil {
 		return err

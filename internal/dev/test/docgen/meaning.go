@@ -275,7 +275,7 @@ var who = []struct {
 		{"RaiseFinding", "auditor", ""},
 		{"CloseFinding", "auditor", ""},
 		{"RevealPersonalData", "auditor", ""},
-		{"ErasePersonalData", "auditor", ""},
+		{"ErasePersonalData", "auditor clock", ""},
 	}},
 }
 

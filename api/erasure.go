@@ -1,0 +1,371 @@
+package api
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/eventstore/follow"
+	"github.com/amends-ledger/amends/internal/storage/jobs"
+	"github.com/amends-ledger/amends/ledger"
+	"github.com/amends-ledger/amends/vault"
+)
+
+// An erasure is recorded in the merchant's stream first, where the ledger refuses it if a case or a
+// payout is open. Then it is carried out, which can be repeated: the vault hides the person from that
+// merchant, files are deleted, and values that no merchant holds any more are overwritten.
+
+// erasure is a recorded erasure.
+type erasure struct {
+	merchant   string
+	pseudonyms []string
+	at         time.Time
+}
+
+func erasureOf(merchant string, e domain.Event, at time.Time) (erasure, bool) {
+	erased, ok := e.(domain.PersonalDataErased)
+	return erasure{merchant, append([]string{erased.Pseudonym}, domain.Each(erased.Others)...), at}, ok
+}
+
+// erase records and carries out the erasure of h, at the call's merchant or at all that hold it.
+// command is the request, for recognizing a retry. There are no receipts if nothing is stored.
+func (s *Server) erase(ctx context.Context, c *call, key string, command domain.ErasePersonalData, h *holdings) ([]ledger.Receipt, error) {
+	receipts, err := s.recallErasures(ctx, c, key, command)
+	if err != nil {
+		return nil, err
+	}
+	if len(receipts) > 0 { // a retry must not erase someone who has returned since
+		h = h.only(erasedBy(receipts))
+	}
+	merchants, err := s.erasingMerchants(ctx, c, h)
+	if err == nil {
+		key, err = keyOrNew(key)
+	}
+	for i := 0; err == nil && i < len(merchants); i++ {
+		at := *c
+		if at.merchant = merchants[i]; slices.ContainsFunc(receipts, func(r ledger.Receipt) bool { return r.Merchant == at.merchant }) {
+			continue
+		}
+		var receipt ledger.Receipt
+		if receipt, err = s.do(ctx, &at, key, h.erasure(at.merchant, command)); err == nil {
+			receipts = append(receipts, receipt)
+		}
+	}
+	// What is recorded is carried out, even if a later merchant refused or the caller has left.
+	finishing, cancel := context.WithTimeout(context.WithoutCancel(ctx), erasureTimeout)
+	defer cancel()
+	if err := s.carryOut(finishing, erasuresIn(receipts)); err != nil {
+		return nil, err
+	}
+	return receipts, err
+}
+
+// erasureTimeout bounds the work after an erasure is recorded. The next start resumes it.
+const erasureTimeout = 5 * time.Minute
+
+// recallErasures returns the stored answers to a key, or its stored refusal as the error.
+func (s *Server) recallErasures(ctx context.Context, c *call, key string, command domain.Command) (all []ledger.Receipt, err error) {
+	recall := func(merchant string) error {
+		at := *c
+		at.merchant = merchant
+		r := at.request(key, command)
+		receipt, err := s.o.Ledger.Recall(ctx, r)
+		if no := receipt.Refusal(); no != nil {
+			return s.refused(ctx, &at, r, receipt, no)
+		}
+		if receipt.Repeated {
+			all = append(all, receipt)
+		}
+		return err
+	}
+	switch {
+	case key == "":
+	case c.merchant != "":
+		err = recall(c.merchant)
+	default:
+		err = s.eachMerchant(ctx, recall)
+	}
+	return all, err
+}
+
+// erasingMerchants lists where an erasure is recorded. A merchant that would refuse it comes
+// first, so that nothing is erased then.
+func (s *Server) erasingMerchants(ctx context.Context, c *call, h *holdings) ([]string, error) {
+	if len(h.pseudonyms) == 0 {
+		return nil, nil
+	}
+	if c.merchant != "" {
+		return []string{c.merchant}, nil
+	}
+	holds, err := s.erasureHolds(ctx, h)
+	if err != nil {
+		return nil, err
+	}
+	all := map[string]bool{}
+	for _, r := range h.records {
+		all[r.merchant] = true
+	}
+	if all[""] || len(all) == 0 {
+		holders, err := s.holders(ctx, "", h.pseudonyms[0])
+		if err != nil {
+			return nil, err
+		}
+		if !all[""] { // a value without records needs one event only
+			holders = holders[:min(1, len(holders))]
+		}
+		for _, merchant := range holders {
+			all[merchant] = true
+		}
+		delete(all, "")
+	}
+	merchants := slices.Sorted(maps.Keys(all))
+	if len(holds) > 0 {
+		merchants = slices.Insert(merchants, 0, holds[0].Merchant)
+	}
+	return merchants, nil
+}
+
+// erasure completes a command for one merchant. It names only pseudonyms that the merchant knows.
+func (h *holdings) erasure(merchant string, command domain.ErasePersonalData) domain.ErasePersonalData {
+	if own := h.at(merchant); len(own.records) > 0 {
+		h = own
+	}
+	if command.Pseudonym == "" {
+		command.Pseudonym = h.pseudonyms[0]
+	}
+	command.Others = domain.Several(slices.DeleteFunc(slices.Clone(h.pseudonyms), func(p string) bool { return p == command.Pseudonym }))
+	command.Payouts = domain.Several(h.at(merchant).payouts())
+	return command
+}
+
+func erasuresIn(receipts []ledger.Receipt) (all []erasure) {
+	for _, r := range receipts {
+		for _, event := range r.Events {
+			if e, ok := erasureOf(r.Merchant, event, r.RecordedAt); ok {
+				all = append(all, e)
+			}
+		}
+	}
+	return all
+}
+
+func erasedBy(receipts []ledger.Receipt) []string { return pseudonymsIn(erasuresIn(receipts)) }
+
+func pseudonymsIn(all []erasure) (pseudonyms []string) {
+	for _, e := range all {
+		pseudonyms = append(pseudonyms, e.pseudonyms...)
+	}
+	slices.Sort(pseudonyms)
+	return slices.Compact(pseudonyms)
+}
+
+// lastErasure is stored outside the vault, to detect an older vault and an interrupted erasure.
+type lastErasure struct {
+	Merchant  string `json:"merchant"`
+	Pseudonym string `json:"pseudonym"`
+	Done      bool   `json:"done"`
+}
+
+func (s *Server) saveLastErasure(e erasure, done bool) error {
+	if s.o.LastErasure == nil {
+		return nil
+	}
+	data, err := json.Marshal(lastErasure{e.merchant, e.pseudonyms[0], done})
+	if err == nil {
+		err = s.o.LastErasure.Save(data)
+	}
+	return err
+}
+
+// carryOut applies the erasures of one person.
+func (s *Server) carryOut(ctx context.Context, all []erasure) error {
+	if len(all) == 0 {
+		return nil
+	}
+	s.erasing.Lock()
+	defer s.erasing.Unlock()
+	last := all[len(all)-1]
+	if err := s.saveLastErasure(last, false); err != nil {
+		return err
+	}
+	for _, e := range all {
+		if err := s.o.Vault.At(e.merchant).Erase(ctx, e.at, e.pseudonyms...); err != nil {
+			return err
+		}
+	}
+	h, err := s.holdingsOf(ctx, pseudonymsIn(all))
+	if err != nil {
+		return err
+	}
+	for _, e := range all {
+		if err := s.eraseFiles(ctx, e.merchant, h.only(e.pseudonyms).at(e.merchant).payouts()); err != nil {
+			return err
+		}
+	}
+	for _, pseudonym := range h.pseudonyms {
+		if err := s.purge(ctx, h, pseudonym, last.at); err != nil {
+			return err
+		}
+	}
+	return s.saveLastErasure(last, true)
+}
+
+// eraseFiles deletes the attachments of payouts. The originals of statements are accounting records
+// and stay, so those that an earlier release stored unencrypted are encrypted now.
+func (s *Server) eraseFiles(ctx context.Context, merchant string, payouts []string) error {
+	if _, err := s.o.Attachments.Erase(ctx, merchant, payouts...); err != nil || s.o.StatementFiles == "" || s.statementsEncrypted {
+		return err
+	}
+	statements, err := s.statementArchive(ctx)
+	if err == nil {
+		err = errors.Join(statements.EncryptAll(), s.syncFiles(ctx))
+	}
+	s.statementsEncrypted = err == nil
+	return err
+}
+
+// purge overwrites a value that no merchant holds any more. Otherwise it overwrites the accounts
+// that only the erasing merchants had.
+func (s *Server) purge(ctx context.Context, h *holdings, pseudonym string, at time.Time) error {
+	aliases, err := s.o.Vault.Aliases(ctx, pseudonym)
+	if errors.Is(err, vault.ErrErased) {
+		return s.o.Vault.Erase(ctx, pseudonym) // the write-ahead log may not have been emptied
+	}
+	if isGone(err) {
+		return nil
+	}
+	if h = h.only(aliases); err == nil && len(aliases) > 1 {
+		h, err = s.holdingsOf(ctx, aliases)
+	}
+	if err == nil {
+		h, err = s.unerased(ctx, h)
+	}
+	if err != nil {
+		return err
+	}
+	if len(h.records) == 0 {
+		// The tombstone keeps a file that is imported for all merchants from bringing it back.
+		if err := s.o.Vault.At("").Erase(ctx, at, aliases...); err != nil {
+			return err
+		}
+		return s.o.Vault.Erase(ctx, pseudonym)
+	}
+	if h.kind != vault.Customer {
+		return nil
+	}
+	return s.purgePayees(ctx, h)
+}
+
+// purgePayees overwrites those accounts of a customer that the remaining records do not name.
+func (s *Server) purgePayees(ctx context.Context, remaining *holdings) error {
+	held, err := s.payeesIn(ctx, remaining)
+	if err != nil {
+		return err
+	}
+	for _, customer := range remaining.pseudonyms {
+		payees, err := s.o.Vault.Payees(ctx, customer, func(string) bool { return true })
+		for i := 0; err == nil && i < len(payees); i++ {
+			if !slices.Contains(held, payees[i]) {
+				err = s.o.Vault.Erase(ctx, payees[i])
+			}
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (s *Server) payeesIn(ctx context.Context, h *holdings) (all []string, err error) {
+	for _, r := range h.records {
+		payees, err := s.payeesOf(ctx, r)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, payees...)
+	}
+	slices.Sort(all)
+	return slices.Compact(all), nil
+}
+
+// dropExports deletes the finished exports that show the merchants' masked accounts.
+func (s *Server) dropExports(ctx context.Context, receipts []ledger.Receipt) error {
+	for _, queue := range []*jobs.Queue[exportData]{s.exports.local, s.exports.public()} {
+		all, err := queue.List(ctx)
+		for i := 0; err == nil && i < len(all); i++ {
+			j := &all[i]
+			affected := slices.ContainsFunc(receipts, func(r ledger.Receipt) bool { return j.Scope == "" || j.Scope == r.Merchant })
+			if affected && j.Data.What == "payouts" && !j.Data.Owned {
+				err = queue.Remove(ctx, j.ID)
+			}
+		}
+		if err != nil {
+			return fmt.Errorf("delete saved exports: %w", err)
+		}
+	}
+	return nil
+}
+
+// RepeatErasures carries out the erasures that the log records and the vault lacks. Call it before
+// serving. It reads the log only in recovery mode, after an interrupted erasure, and if the vault
+// was replaced by an older one.
+func (s *Server) RepeatErasures(ctx context.Context) error {
+	last, due, err := s.erasuresDue(ctx)
+	if err != nil || !due {
+		return err
+	}
+	ctx = withOwned(ctx) // views may take long to catch up
+	var missing []erasure
+	filter := eventstore.Filter{Types: []string{domain.TypeName(domain.PersonalDataErased{})}}
+	for rec, err := range s.o.Store.ReadAll(ctx, 0, filter, 0) {
+		var event domain.Event
+		if err == nil {
+			event, err = domain.Decode(rec.Type, rec.Version, rec.Data)
+		}
+		if err != nil {
+			return fmt.Errorf("repeat erasures: %w", err)
+		}
+		merchant, _ := domain.MerchantOfStream(rec.Stream)
+		e, _ := erasureOf(merchant, event, rec.RecordedAt)
+		at, err := s.o.Vault.At(merchant).ErasedAt(ctx, e.pseudonyms[0])
+		if err != nil {
+			return fmt.Errorf("repeat erasures: %w", err)
+		}
+		if at.IsZero() || !last.Done && e.pseudonyms[0] == last.Pseudonym {
+			missing = append(missing, e)
+		}
+	}
+	// The latest goes last, so that it marks the vault as complete. Until then a restart begins again.
+	for i, e := range missing {
+		err := s.carryOut(ctx, []erasure{e})
+		if err == nil && i < len(missing)-1 {
+			err = s.saveLastErasure(e, false)
+		}
+		if err != nil {
+			return fmt.Errorf("repeat erasures: %w", err)
+		}
+	}
+	return nil
+}
+
+func (s *Server) erasuresDue(ctx context.Context) (last lastErasure, due bool, err error) {
+	recovery, err := s.o.Ledger.Recovery(ctx)
+	if err != nil || s.o.LastErasure == nil {
+		return last, recovery.Active, err
+	}
+	data, err := s.o.LastErasure.Load()
+	switch {
+	case errors.Is(err, follow.ErrDamaged), data != nil && json.Unmarshal(data, &last) != nil:
+		return last, true, nil
+	case err != nil || data == nil:
+		return last, recovery.Active, err
+	}
+	at, err := s.o.Vault.At(last.Merchant).ErasedAt(ctx, last.Pseudonym)
+	return last, recovery.Active || !last.Done || at.IsZero(), err
+}

@@ -1,0 +1,139 @@
+package api
+
+import (
+	"context"
+	"errors"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/attachment"
+	"github.com/amends-ledger/amends/internal/format/redact"
+	"github.com/amends-ledger/amends/projections/records"
+	"github.com/amends-ledger/amends/vault"
+)
+
+// maxPersonFileBytes bounds the attachments in one export, which is held in memory.
+const maxPersonFileBytes = 32 << 20
+
+func (s *Server) exportPerson(ctx context.Context, c *call, in *struct {
+	OfMerchant
+	Body types.PersonRequest
+},
+) (*bodyOf[types.PersonExport], error) {
+	h, _, err := s.lookUpPerson(ctx, c, in.Body.PersonQuery)
+	if err != nil {
+		return nil, err
+	}
+	if len(h.pseudonyms) == 0 {
+		return nil, personNotFound()
+	}
+	out := types.PersonExport{
+		ExportedAt: s.o.Clock.Now().UTC(), Pseudonyms: h.pseudonyms,
+		Orders: []types.StoredOrder{}, Payouts: []types.Payout{}, Cases: []types.PersonCase{}, Files: []types.PersonFile{},
+	}
+	if out.Accounts, err = s.personAccounts(ctx, c, h); err != nil {
+		return nil, err
+	}
+	for _, r := range h.records {
+		if err := s.addPersonRecord(ctx, c, &out, r, h.kind); err != nil {
+			return nil, err
+		}
+	}
+	export := domain.RecordExport{What: "person", Format: "json", Rows: int64(len(h.records)), Pseudonym: h.pseudonyms[0], Why: in.Body.Why}
+	return &bodyOf[types.PersonExport]{out}, s.recordExport(ctx, c, export)
+}
+
+func (s *Server) personAccounts(ctx context.Context, c *call, h *holdings) (all []types.PersonAccount, err error) {
+	var payees []string
+	if h.kind == vault.Customer {
+		if payees, err = s.payeesIn(ctx, h); err != nil {
+			return nil, err
+		}
+	}
+	for _, pseudonym := range append(payees, h.pseudonyms...) {
+		value, err := s.revealedAt(ctx, c.merchant, pseudonym)
+		if err != nil {
+			return nil, err
+		}
+		if value != "" {
+			all = append(all, types.PersonAccount{Kind: string(kindOfPseudonym(pseudonym)), Pseudonym: pseudonym, Value: value})
+		}
+	}
+	return all, nil
+}
+
+// addPersonRecord gives the holder of a payee account, who need not be the customer, only the payments.
+func (s *Server) addPersonRecord(ctx context.Context, c *call, out *types.PersonExport, r holding, kind vault.Kind) error {
+	if r.order != nil && kind == vault.Customer {
+		order, err := s.storedOrder(ctx, c, r.order)
+		out.Orders = append(out.Orders, order)
+		return err
+	}
+	if r.payout == nil {
+		return nil
+	}
+	payout, err := s.record(ctx, r.payout)
+	payout.InternalNote, payout.RequestedBy = "", ""
+	if kind != vault.Customer {
+		payout.Customer, payout.BuyerNote = "", ""
+	}
+	if out.Payouts = append(out.Payouts, payout); err != nil || kind != vault.Customer {
+		return err
+	}
+	return s.eachEventOf(ctx, r.payout, func(rec *eventstore.Recorded) error {
+		event, err := domain.Decode(rec.Type, rec.Version, redact.Fields(rec.Data))
+		if file, ok := event.(domain.FileAttached); ok && err == nil {
+			return s.addPersonFile(ctx, out, r.payout, file)
+		}
+		addCaseEvent(out, event)
+		return err
+	})
+}
+
+// addCaseEvent adds what the customer may read of a case.
+func addCaseEvent(out *types.PersonExport, event domain.Event) {
+	say := func(text string, public bool) {
+		if c := &out.Cases[len(out.Cases)-1]; public && text != "" {
+			c.Statements = append(c.Statements, text)
+		}
+	}
+	switch e := event.(type) {
+	case domain.DisputeOpened:
+		out.Cases = append(out.Cases, types.PersonCase{Dispute: e.Dispute, PayoutNo: e.Payout, Statements: []string{}})
+		say(e.Why, e.Side == domain.SideCustomer)
+	case domain.DisputeJoined:
+		say(e.Why, e.Side == domain.SideCustomer)
+	case domain.DisputeReplied:
+		say(e.Text, !e.Internal)
+	case domain.DisputeResolved:
+		c := &out.Cases[len(out.Cases)-1]
+		c.Outcome, c.Reason = e.Outcome, e.Reason
+	}
+}
+
+func (s *Server) addPersonFile(ctx context.Context, out *types.PersonExport, r *records.Record, e domain.FileAttached) error {
+	file, size := types.PersonFile{PayoutNo: r.Payout, SHA256: e.SHA256, MediaType: e.MediaType}, int(e.Bytes)
+	for _, f := range out.Files {
+		size += len(f.Content)
+	}
+	if e.CustomerVisible && size <= maxPersonFileBytes && s.o.Attachments != nil {
+		stored, err := s.o.Attachments.Get(ctx, r.Merchant, r.Payout, e.SHA256)
+		if err != nil && !errors.Is(err, attachment.ErrErased) && !errors.Is(err, attachment.ErrNotFound) {
+			return err
+		}
+		file.Content = stored.Content
+	}
+	out.Files = append(out.Files, file)
+	return nil
+}
+
+func (s *Server) attachmentCount(ctx context.Context, r *records.Record) (n int, err error) {
+	story, err := records.Show(ctx, s.o.Views, r.Merchant, r.Payout)
+	for _, step := range story.Steps {
+		if step.Type == domain.TypeName(domain.FileAttached{}) {
+			n++
+		}
+	}
+	return n, err
+}

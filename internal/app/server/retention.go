@@ -1,0 +1,42 @@
+package server
+
+import (
+	"context"
+	"log/slog"
+	"time"
+
+	"github.com/amends-ledger/amends/api"
+	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/clock"
+)
+
+const (
+	// retentionInterval is short beside a retention period, which is counted in days.
+	retentionInterval = 24 * time.Hour
+	retentionRetry    = 10 * time.Minute
+)
+
+// retention erases inactive customers at the start and then daily, on one node.
+func (o *Options) retention(m *node.Node, server *api.Server, wall clock.Clock) {
+	days := o.Config.Count("privacy.retention_days")
+	if days == 0 {
+		return
+	}
+	m.StartOne("retention", m.AfterRecovery(func(ctx context.Context) error {
+		for {
+			wait := retentionInterval
+			erased, err := server.EraseInactive(ctx, wall.Now().AddDate(0, 0, -days))
+			if err == nil {
+				slog.Info("retention: pass finished", "erased", erased, "days", days)
+			} else if ctx.Err() == nil {
+				wait = retentionRetry
+				slog.Warn("retention: pass failed; retrying", "erased", erased, "error", err)
+			}
+			select {
+			case <-ctx.Done():
+				return ctx.Err()
+			case <-time.After(wait):
+			}
+		}
+	}))
+}
