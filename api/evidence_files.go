@@ -113,6 +113,9 @@ func (e *pack) include(ctx context.Context, files []evidenceAttachment) (include
 		switch {
 		case errors.Is(err, attachment.ErrErased):
 			a.Status = bundle.AttachmentErased
+		case errors.Is(err, attachment.ErrCorrupt): // one damaged file must not block the evidence
+			e.s.o.Log.WarnContext(ctx, "evidence: attachment left out", "error", err)
+			a.Status = bundle.AttachmentMissing
 		case err != nil:
 			return 0, err
 		default:

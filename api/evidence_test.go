@@ -93,32 +93,40 @@ func TestEvidenceAttachmentsFollowTheRole(t *testing.T) {
 	check(asOwner, "GET", "&attachments=true", nil, bundle.AttachmentErased)
 }
 
-// Files of the largest size fill the bundle; the rest are listed, and it still verifies.
-func TestEvidenceOmitsWhatDoesNotFit(t *testing.T) {
+// The largest allowed uploads fit. Files beyond the limit are listed, and the bundle still verifies.
+func TestEvidenceWithTheLargestAttachments(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: a bundle of 64 MiB")
 	}
 	w := signingWorld(t)
-	no := w.paid("o1")
-	const each = domain.MaxAttachmentTotalBytes / domain.MaxAttachmentBytes
-	for _, token := range []string{asOwner, asAgent, asPlatform, asAuditor} {
-		for i := range each {
-			head := fmt.Sprint("%PDF-", token, i)
-			w.must(token, "POST", attachmentsOf(no), head+strings.Repeat(" ", domain.MaxAttachmentBytes-len(head)))
+	no, files := w.paid("o1"), 0
+	next := func(size int) []byte {
+		files++
+		head := fmt.Sprint("%PDF-", files)
+		return []byte(head + strings.Repeat(" ", size-len(head)))
+	}
+	check := func(want map[string]int) {
+		t.Helper()
+		if got := w.evidence(asOwner, "GET", no, "?attachments=true&min_position="+w.tail(), nil); !maps.Equal(got, want) {
+			t.Errorf("%v, want %v", got, want)
 		}
 	}
-	const receipt = "%PDF-receipt"
-	if err := w.options.Attachments.Put(t.Context(), "m1", no, domain.RoleProcessor, attachment.File{Content: []byte(receipt)}); err != nil {
-		t.Fatal(err)
+	for _, token := range []string{asOwner, asAuditor} {
+		for left := domain.MaxAttachmentTotalBytes; left > 0; left -= domain.MaxAttachmentBytes {
+			w.must(token, "POST", attachmentsOf(no), string(next(min(left, domain.MaxAttachmentBytes))))
+		}
 	}
-	w.process(domain.AttachFile{FileAttached: domain.FileAttached{
-		Payout: no, Kind: domain.AttachmentReceipt, SHA256: attachment.Hash([]byte(receipt)), Bytes: int64(len(receipt)), MediaType: attachment.PDF,
-	}}, "receipt")
-	const fit = bundle.MaxBytes / 4 * 3 / domain.MaxAttachmentBytes
-	want := map[string]int{bundle.AttachmentIncluded: fit + 1, bundle.AttachmentOmitted: 4*each - fit}
-	if got := w.evidence(asOwner, "GET", no, "?attachments=true&min_position="+w.tail(), nil); !maps.Equal(got, want) {
-		t.Errorf("%v, want %v", got, want)
+	check(map[string]int{bundle.AttachmentIncluded: files})
+	for range 4 {
+		receipt := next(domain.MaxAttachmentBytes)
+		if err := w.options.Attachments.Put(t.Context(), "m1", no, domain.RoleProcessor, attachment.File{Content: receipt}); err != nil {
+			t.Fatal(err)
+		}
+		w.process(domain.AttachFile{FileAttached: domain.FileAttached{
+			Payout: no, Kind: domain.AttachmentReceipt, SHA256: attachment.Hash(receipt), Bytes: int64(len(receipt)), MediaType: attachment.PDF,
+		}}, fmt.Sprint("receipt ", files))
 	}
+	check(map[string]int{bundle.AttachmentIncluded: files - 1, bundle.AttachmentOmitted: 1})
 }
 
 func TestReplayNamesThePlatformAccount(t *testing.T) {

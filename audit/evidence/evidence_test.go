@@ -154,6 +154,20 @@ var (
 
 func cny(minor int64) domain.Money { return domain.Money{Minor: minor, Currency: "CNY"} }
 
+func newShop(t *testing.T, policy domain.Policy) *shop {
+	t.Helper()
+	s := &shop{
+		T: t, log: projtest.NewLog(), m: domain.NewMerchant("m1"), now: time.Date(2026, 3, 1, 9, 0, 0, 0, time.UTC),
+		policy: domain.PolicyPublished{Name: "default", Version: 1, Policy: policy},
+	}
+	s.do(platform, domain.RegisterMerchant{
+		Profile: domain.Profile{Zone: "UTC", Currency: "CNY", Policy: "default"}, Owner: domain.Operator{ID: "boss", Phone: domain.Subject{Pseudonym: "ph_1", Commitment: "c"}},
+	}, "MerchantRegistered")
+	s.do(platform, domain.CreditWallet{Money: cny(500_00), Reference: "opening"}, "WalletCredited")
+	s.do(owner, domain.OpenService{Agreement: "1"}, "PolicyAdopted")
+	return s
+}
+
 // do fails the test unless the command's first event is of the wanted type.
 func (s *shop) do(by domain.Actor, command domain.Command, want string) domain.Event {
 	s.Helper()
@@ -182,14 +196,14 @@ func (s *shop) do(by domain.Actor, command domain.Command, want string) domain.E
 func mark(customer int) string { return fmt.Sprintf("MARK%d", customer) }
 
 // request pays every customer to the same account.
-func (s *shop) request(customer int, want string) domain.Event {
+func (s *shop) request(customer int, earlier, want string) domain.Event {
 	s.Helper()
 	m := mark(customer)
 	return s.do(owner, domain.RequestPayout{PayoutTerms: domain.PayoutTerms{
 		Money: cny(10_00), Reason: "quality", Entry: "api", OrderNo: "order-" + m, Order: &domain.OrderFacts{ID: "order-" + m, Total: cny(80_00)},
 		Customer: &domain.Subject{Pseudonym: "cu_" + m, Commitment: m}, Payee: "pa_" + m,
 		Account:   &domain.PayeeAccount{Pseudonym: "pa_" + m, ID: "ac_shared", Origin: domain.PayeeAdded},
-		BuyerNote: "buyer " + m, InternalNote: "internal " + m, External: "claim-" + m,
+		BuyerNote: "buyer " + m, InternalNote: "internal " + m, External: "claim-" + m, Earlier: earlier,
 	}}, want)
 }
 
@@ -197,20 +211,12 @@ func (s *shop) request(customer int, want string) domain.Event {
 // and an attachment, and a fourth request that the account's limit refuses.
 func busyShop(t *testing.T) *projtest.Log {
 	t.Helper()
-	s := &shop{
-		T: t, log: projtest.NewLog(), m: domain.NewMerchant("m1"), now: time.Date(2026, 3, 1, 9, 0, 0, 0, time.UTC),
-		policy: domain.PolicyPublished{Name: "default", Version: 1, Policy: domain.Policy{PayeeCustomersMax: 3}},
-	}
-	s.do(platform, domain.RegisterMerchant{
-		Profile: domain.Profile{Zone: "UTC", Currency: "CNY", Policy: "default"}, Owner: domain.Operator{ID: "boss", Phone: domain.Subject{Pseudonym: "ph_1", Commitment: "c"}},
-	}, "MerchantRegistered")
-	s.do(platform, domain.CreditWallet{Money: cny(500_00), Reference: "opening"}, "WalletCredited")
-	s.do(owner, domain.OpenService{Agreement: "1"}, "PolicyAdopted")
+	s := newShop(t, domain.Policy{PayeeCustomersMax: 3})
 	var all []string
 	for customer := range 3 {
-		all = append(all, s.request(customer, "PayoutRequested").(domain.PayoutRequested).Payout)
+		all = append(all, s.request(customer, "", "PayoutRequested").(domain.PayoutRequested).Payout)
 	}
-	refused := s.request(3, "PayoutRefused").(domain.PayoutRefused).Payout
+	refused := s.request(3, "", "PayoutRefused").(domain.PayoutRefused).Payout
 	code := s.do(owner, domain.ResendSMS{Payout: all[0], Payouts: &all}, "SMSChallengeIssued").(domain.SMSChallengeIssued)
 	s.do(owner, domain.ConfirmSMS{Payout: all[0], Code: "123456"}, "SMSAttempted")
 	s.do(owner, domain.CompareSMS{Payout: all[0], Challenge: code.Challenge, Attempt: 1, Matched: true}, "SMSConfirmed")
@@ -223,7 +229,9 @@ func busyShop(t *testing.T) *projtest.Log {
 	s.do(platform, statement, "StatementImported")
 	for customer, no := range append(all, refused) {
 		m := mark(customer)
-		opened := s.do(platform, domain.OpenDispute{Payout: no, Why: "complaint " + m}, "DisputeOpened").(domain.DisputeOpened)
+		opened := s.do(platform, domain.OpenDispute{
+			Payout: no, Why: "complaint " + m, Refused: &domain.RefusedRequest{OrderNo: "order-" + m, Pseudonym: "cu_" + m, RequestedAt: s.now},
+		}, "DisputeOpened").(domain.DisputeOpened)
 		s.do(owner, domain.ReplyToDispute{Payout: no, Dispute: opened.Dispute, Text: "reply " + m}, "DisputeReplied")
 		s.do(platform, domain.AttachFile{FileAttached: domain.FileAttached{
 			Payout: no, Kind: domain.AttachmentUpload, SHA256: fmt.Sprintf("%x", sha256.Sum256([]byte(m))), Bytes: int64(len(m)), MediaType: "image/png",
@@ -275,6 +283,26 @@ func TestNothingAboutOtherCustomers(t *testing.T) {
 			if scope := (bundle.Line{Lang: "en", Text: say("evidence.scope")}); slices.Contains(c.Summary, scope) == c.replayed {
 				t.Errorf("customer %d, replayed %t: summary %v", customer, c.replayed, c.Summary)
 			}
+		}
+	}
+}
+
+// A follow-up passes the duplicate check because of the open case of its earlier payout. Naming
+// another customer's payout as the earlier one does not disclose that case.
+func TestFollowUp(t *testing.T) {
+	s := newShop(t, domain.Policy{DuplicateMinutes: 60})
+	first := s.request(0, "", "PayoutRequested").(domain.PayoutRequested).Payout
+	s.do(owner, domain.CancelPayout{Payout: first}, "PayoutCancelled")
+	s.request(0, "", "PayoutRequested")
+	s.do(platform, domain.OpenDispute{Payout: first, Why: "complaint"}, "DisputeOpened")
+	s.request(0, first, "PayoutRequested")
+	s.request(0, first, "PayoutRefused") // a case has one follow-up at a time
+	s.request(1, first, "PayoutRequested")
+	p := newProver(t, s.log)
+	for i, of := range p.payouts {
+		file, _, c := p.verified(of, false)
+		if !c.Story.Decision.Again || i == 4 && bytes.Contains(file, []byte(mark(0))) {
+			t.Errorf("request %d:\n%s", i, file)
 		}
 	}
 }

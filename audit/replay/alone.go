@@ -49,6 +49,7 @@ func OpenAlone(m *domain.Merchant, payout string, next []eventstore.Recorded) (*
 		Service: m.Service, Suspension: m.Suspension, Adopted: m.Adopted, Exemption: m.Exemption, Owner: m.Owner, Agents: few.Agents,
 		Wallet: m.Wallet, Arrears: m.Arrears, MerchantDay: m.MerchantDay, OpenPayouts: m.OpenPayouts,
 		Payouts: map[string]*domain.Payout{}, Orders: map[string]*domain.Order{}, Customers: map[string]*domain.Customer{},
+		Disputes: map[string]*domain.PayoutDisputes{},
 	}
 	if p := few.Payouts[payout]; p != nil {
 		alone.Payouts[payout] = withoutSharedCode(p)
@@ -113,6 +114,14 @@ func keepChecked(alone, few *domain.Merchant, terms *domain.PayoutTerms, meta do
 		}
 		alone.Orders[no] = &order
 	}
+	// A follow-up is checked against its case. Earlier may name any payout, so the order must match.
+	if d := few.Disputes[terms.Earlier]; d != nil && d.Open != nil && d.Open.Order != "" && d.Open.Order == orderOf(terms) {
+		k := &domain.Case{Order: d.Open.Order, External: d.Open.External, Legacy: d.Open.Legacy}
+		if d.Open.FollowUp != "" {
+			k.FollowUp = rename(d.Open.FollowUp)
+		}
+		alone.Disputes[terms.Earlier] = &domain.PayoutDisputes{Count: d.Count, Open: k}
+	}
 	if terms.Customer != nil {
 		for _, id := range strings.Fields(terms.Customer.Pseudonym + " " + terms.Customer.Also) {
 			c := few.Customers[id]
@@ -150,6 +159,9 @@ func accountWindow(check domain.Check, at time.Time, policy *domain.Policy) *dom
 
 // keepOwn copies the totals that events after the request change, and the payout's own entries.
 func keepOwn(alone, few *domain.Merchant, payout string) {
+	if d := few.Disputes[payout]; d != nil {
+		alone.Disputes[payout] = d
+	}
 	for no, o := range few.Orders {
 		order := *o
 		order.Refunds = nil

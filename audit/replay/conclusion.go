@@ -119,11 +119,8 @@ func (c *Conclusion) noteDecision(e domain.Event, step *Step) {
 }
 
 func (c *Conclusion) noteRequest(t *domain.PayoutTerms, labels domain.Labels, act Act) {
-	c.Requested, c.Order, c.Reason, c.ReasonLabel = act, t.OrderNo, t.Reason, labels.ReasonLabel
+	c.Requested, c.Order, c.Reason, c.ReasonLabel = act, orderOf(t), t.Reason, labels.ReasonLabel
 	c.BuyerNote, c.InternalNote = t.BuyerNote, t.InternalNote
-	if c.Order == "" && t.Order != nil {
-		c.Order = t.Order.ID
-	}
 	if t.Customer != nil {
 		c.Customer = t.Customer.Pseudonym
 	}

@@ -31,10 +31,7 @@ func (t *Teller) decide(m *domain.Merchant, e domain.Event, meta domain.Meta) er
 		}
 		meta.Zone = zone
 	}
-	t.terms, t.asked = terms, &domain.Payout{No: t.payout, By: meta.Actor, Order: terms.OrderNo}
-	if terms.OrderNo == "" && terms.Order != nil {
-		t.asked.Order = terms.Order.ID
-	}
+	t.terms, t.asked = terms, &domain.Payout{No: t.payout, By: meta.Actor, Order: orderOf(terms)}
 	if terms.Customer != nil {
 		t.asked.Customer = *terms.Customer
 	}
@@ -63,6 +60,14 @@ func (t *Teller) decide(m *domain.Merchant, e domain.Event, meta domain.Meta) er
 		t.story.Decision.Account = &Account{a.ID, a == &m.Owner, a.Permissions, a.Quota}
 	}
 	return t.published(&t.story.Decision.Policy)
+}
+
+// orderOf is the number of a request's order; "" if it has none.
+func orderOf(t *domain.PayoutTerms) string {
+	if t.OrderNo == "" && t.Order != nil {
+		return t.Order.ID
+	}
+	return t.OrderNo
 }
 
 // again decides the request once more in the same state, and tells whether the answer is

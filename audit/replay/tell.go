@@ -132,20 +132,34 @@ func (t *Teller) Fold(m *domain.Merchant, since int64, rec *eventstore.Recorded)
 	if t.asked == nil {
 		return fmt.Errorf("%w: revision %d (%s) precedes the request", ErrMissing, rec.Revision, rec.Type)
 	}
+	counted := t.countedIn(e)
 	step := Step{
 		Revision: rec.Revision, Event: rec.ID.String(), Type: rec.Type, Version: rec.Version, By: meta.Actor.String(), Via: meta.Via,
 		EffectiveAt: meta.EffectiveAt.UTC(), RecordedAt: rec.RecordedAt.UTC(), Said: slices.Clone(rec.Data),
-		Before: standing(m, t.payout, t.asked), Since: since,
+		Before: standing(m, t.payout, counted), Since: since,
 	}
 	domain.Apply(m, e, meta, rec.Revision)
 	t.followClaim(e)
-	step.After = standing(m, t.payout, t.asked)
+	step.After = standing(m, t.payout, counted)
 	if step.After.State == "" && t.story.Decision.Outcome == OutcomeRefused { // the state has no record of a refused request
 		step.After.State = domain.Refused
 	}
 	t.story.State = step.After.State
 	t.story.Steps = append(t.story.Steps, step)
 	return nil
+}
+
+// countedIn names the account, order and customer whose totals a step shows. The case and the
+// attachments of a refused request have none, since the state has no record that leads to them.
+func (t *Teller) countedIn(e domain.Event) *domain.Payout {
+	switch e.(type) {
+	case domain.PayoutRefused, domain.CommandRefused: // earlier releases showed totals for both
+	default:
+		if t.story.Decision.Outcome == OutcomeRefused {
+			return &domain.Payout{}
+		}
+	}
+	return t.asked
 }
 
 // followClaim keeps the story's payee at the account that the customer supplied last, or at an
