@@ -6,6 +6,7 @@ import (
 	"math/rand/v2"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/audit"
@@ -13,6 +14,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/attachment"
 	"github.com/amends-ledger/amends/internal/vfs"
+	"github.com/amends-ledger/amends/ledger"
 )
 
 // signingWorld is an open shop whose ledger signs checkpoints.
@@ -141,5 +143,29 @@ func TestReplayNamesThePlatformAccount(t *testing.T) {
 	w.want(w.send(asAuditor, "GET", m1+"/payouts/"+asked.PayoutNo+"/replay?min_position="+w.tail(), nil), 200, &got)
 	if by := got.Conclusion.Requested; !strings.HasPrefix(by.By, "owner") || by.Via != "platform/backoffice-7" || !strings.Contains(strings.Join(got.Summary, "\n"), "backoffice-7") {
 		t.Errorf("%+v", got)
+	}
+}
+
+// A statement that arrives after the payment is no event of the payout, and still proves it.
+func TestConclusionNamesTheStatement(t *testing.T) {
+	w := signingWorld(t)
+	no := w.paid("o1")
+	var payout types.Payout
+	w.want(w.send(asOwner, "GET", m1+"/payouts/"+no+"?min_position="+w.tail(), nil), 200, &payout)
+	money, err := domain.ParseMoney(payout.Money.Amount, "CNY")
+	if err != nil {
+		t.Fatal(err)
+	}
+	statement := domain.ImportStatement{
+		Statement: "S-7", Rail: "sandbox", From: payout.PaidAt.Add(-time.Hour), To: payout.PaidAt.Add(time.Hour), Currency: "CNY",
+		Lines: []domain.StatementLine{{Reference: no, Money: money, Outcome: domain.LinePaid}},
+	}
+	if _, err := w.ledger.Do(t.Context(), ledger.Request{Merchant: "m1", Key: "statement", Actor: domain.Actor{Role: domain.RolePlatform}, Command: statement}); err != nil {
+		t.Fatal(err)
+	}
+	for _, route := range []string{"/replay", "/evidence"} {
+		if body := w.want(w.send(asAuditor, "GET", m1+"/payouts/"+no+route, nil), 200, nil).body; !strings.Contains(string(body), `"statement":"S-7"`) {
+			t.Errorf("%s does not name the statement:\n%s", route, body)
+		}
 	}
 }

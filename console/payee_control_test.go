@@ -36,6 +36,8 @@ func TestPayeeIsShown(t *testing.T) {
 	const marked = "bank:****9876, F** (not on the order)"
 	if page := owner.get(Root + "/records/" + no + "/replay").html; !strings.Contains(page, marked) {
 		t.Errorf("the replay does not show the account:\n%s", page)
+	} else if lead, folded, _ := strings.Cut(page, "<details><summary>"); !strings.Contains(lead, "PAYEE_NOT_ON_ORDER") || !strings.Contains(folded, say("en", "requires.INSUFFICIENT_BALANCE")) {
+		t.Errorf("the replay does not lead with the deciding rule and fold the passed checks:\n%s", page)
 	}
 	if page := owner.post(Root+"/pay/"+no, "do", "approve", "payout", no).html; !strings.Contains(page, `id="effect"`) || !strings.Contains(page, `bank:****9876, F** <span class="badge wait">`) || strings.Count(page, "bank:****9876") != 1 {
 		t.Errorf("the confirmation of the approval does not show the account:\n%s", page)

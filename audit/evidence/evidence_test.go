@@ -233,7 +233,7 @@ func busyShop(t *testing.T) *projtest.Log {
 			Payout: no, Why: "complaint " + m, Refused: &domain.RefusedRequest{OrderNo: "order-" + m, Pseudonym: "cu_" + m, RequestedAt: s.now},
 		}, "DisputeOpened").(domain.DisputeOpened)
 		s.do(owner, domain.ReplyToDispute{Payout: no, Dispute: opened.Dispute, Text: "reply " + m}, "DisputeReplied")
-		s.do(platform, domain.AttachFile{FileAttached: domain.FileAttached{
+		s.do(platform, domain.AttachFile{RequestedBy: owner.String(), FileAttached: domain.FileAttached{
 			Payout: no, Kind: domain.AttachmentUpload, SHA256: fmt.Sprintf("%x", sha256.Sum256([]byte(m))), Bytes: int64(len(m)), MediaType: "image/png",
 		}}, "FileAttached")
 	}
