@@ -20,9 +20,13 @@ func logins(ctx context.Context, t *testing.T, as func(client.Token) *client.Cli
 	equal(t, checked.Grants.Account+checked.Code, "admin")
 	first, err := anonymous.AcceptInvitation(ctx, types.InvitationAccept{Code: link.Code, Name: "王/wang", Password: password})
 	must(t, err)
-	admin := as(client.Token(first.Token))
-	_, err = admin.Merchant("m1").AssumeOwnership(ctx)
+	_, err = as(client.Token(first.Token)).Merchant("m1").AssumeOwnership(ctx)
 	must(t, err)
+	// The owner's phone was changed, perhaps within this second, which revokes the role for every
+	// session up to then. Only a login that already has the role is certain to be dated later.
+	first, err = anonymous.LogIn(ctx, types.Login{Name: "王/wang", Password: password})
+	must(t, err)
+	admin := as(client.Token(first.Token))
 	switched, err := admin.SwitchRole(ctx, types.RoleSwitch{Role: "owner", Merchant: "m1"})
 	must(t, err)
 	equal(t, switched.Account, "boss")
