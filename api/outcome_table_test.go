@@ -14,6 +14,9 @@ import (
 // TestOutcomeTable runs every cell of the manual's tables: each payout state that a column stands
 // for, with each channel that can bring a row's evidence.
 func TestOutcomeTable(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: exhaustive")
+	}
 	cells := readOutcomeTable(t)
 	covered := map[domain.PayoutState]bool{}
 	for _, column := range slices.Sorted(maps.Keys(situations)) {

@@ -53,6 +53,9 @@ func FuzzReadPayout(f *testing.F) {
 
 // The same for bodies that are nearly right, without the fuzzer.
 func TestReadPayoutOfMutants(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: exhaustive")
+	}
 	s, rng := schemaServer(), rand.New(rand.NewPCG(1, 2))
 	bodies := [][]byte{full(t)}
 	for _, x := range oddBodies() {

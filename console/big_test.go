@@ -30,6 +30,9 @@ const (
 
 // However much a shop has, its pages are short and call the API a few times.
 func TestBig(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: large input")
+	}
 	pages, calls := bigShop(t)
 	if all := pages["all that has changed"]().html; !strings.Contains(all, fragment("past.more")) || !strings.Contains(all, `<th scope="row" class="whole">`+heading("column.available")+"</th>") {
 		t.Errorf("the changes begin with what is no use, or end without a word: %s", all)

@@ -32,6 +32,9 @@ func (p *page) open(role domain.Role, subject string, bound bool) bool {
 // of theirs does nothing, and nobody sees another merchant or acts for one. A new page is
 // in it by being in the table.
 func TestMatrix(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: exhaustive")
+	}
 	s := newSite(t)
 	if _, err := s.As(apitest.Owner).Merchant("m1").AddAgent(t.Context(), types.Operator{ID: "ned", Phone: "+8613700137000"}); err != nil {
 		t.Fatal(err)

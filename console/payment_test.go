@@ -45,6 +45,9 @@ func TestSpentCode(t *testing.T) {
 // Whatever state a payout is in, its page says in the person's language what that means for
 // them: what it waits for, or where the money is.
 func TestStatesExplained(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: exhaustive")
+	}
 	var as atomic.Pointer[types.Payout] // what the API says of it
 	s := newSiteWith(t, nil, func(o *Options) {
 		served := o.API

@@ -19,6 +19,9 @@ import (
 
 // The platform sees what waits at m1 while it has selected another merchant, and each link opens.
 func TestQueues(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: exhaustive")
+	}
 	s, ctx := newFormSite(t, ledgerState{setUp: (*formSite).makeBusy}), t.Context()
 	s.must(s.As(apitest.Platform).Merchant("m2").Put(ctx, types.MerchantPut{
 		Profile: types.MerchantProfile{Zone: "UTC", Currency: "CNY", Policy: "standard"}, Owner: &types.Operator{ID: "chief", Phone: "+8613800138222"},

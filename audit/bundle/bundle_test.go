@@ -72,6 +72,9 @@ func changes(quick int) int {
 
 // Whatever byte of a bundle is changed, into whatever other one, it is refused.
 func TestEveryChangeIsRefused(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: exhaustive")
+	}
 	w := newWorld(t, 60)
 	file := w.small(t)
 	if err := w.judge(file); err != nil {
@@ -120,6 +123,9 @@ func word(line string) bool { return strings.HasPrefix(line, "made ") }
 // Not even who has the ledger's key can change a byte and seal the file again: the tree, the
 // witness and the rules say otherwise.
 func TestForgeryWithTheLedgersKey(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: exhaustive")
+	}
 	w := newWorld(t, 60)
 	text := textOf(w.small(t))
 	random := rand.New(rand.NewPCG(3, 4))

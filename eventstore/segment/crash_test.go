@@ -126,6 +126,9 @@ func crashAtEveryCall(seed uint64, o Options) (states int64, err error) {
 // TestCrashEverySubset loses power before each sync, with every subset of the
 // unsynced sectors on the disk and the others old, zero or garbage.
 func TestCrashEverySubset(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: exhaustive")
+	}
 	seeds, most := uint64(2), 6
 	switch {
 	case torture.Whole():

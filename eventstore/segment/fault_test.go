@@ -55,6 +55,9 @@ var faultWorkloads = []Options{{}, {ZeroAhead: 16 << 10, SegmentBytes: 8 << 10, 
 // the power fails (after a failed sync the cache may show what the disk never
 // got).
 func TestErrorAtEveryCall(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: exhaustive")
+	}
 	tried, poisoned, refusedOpen := 0, 0, 0
 	for i := range scaled(2) {
 		for kind, o := range faultWorkloads {

@@ -27,6 +27,9 @@ import (
 // TestEveryBitFlipInCompressedFiles flips each bit: each flip in a compressed file
 // must be refused at its place.
 func TestEveryBitFlipInCompressedFiles(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: exhaustive")
+	}
 	s := packedSpecimen(t, 1, max(specimenBytes(), 10<<10)) // two full files at least
 	step := 1
 	if raceDetector {

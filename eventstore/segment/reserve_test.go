@@ -68,6 +68,9 @@ func (c *crowd) isFull() bool {
 // taken for as long as the reserve must last; and when there is room again, all
 // are, without another Open.
 func TestFullDiskFromEveryCall(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: exhaustive")
+	}
 	var total struct{ states, refused, taken, resumed int }
 	for i := range scaled(1) {
 		for kind, o := range reserveWorkloads {

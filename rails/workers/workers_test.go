@@ -202,6 +202,9 @@ func (d *dying) Say(ctx context.Context, rail string, said []byte) ([]byte, erro
 
 // A call whose worker died goes to another one, which asks the rail before it pays.
 func TestWorkerDies(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: waits for a redelivery")
+	}
 	t.Parallel()
 	server, provider := startNATS(t), bank(t)
 	shared, _, _ := busy(t, server, provider)

@@ -38,6 +38,9 @@ func (s *heldStore) AppendBatch(ctx context.Context, ws []eventstore.Write) []ev
 // Payouts of one merchant that queue up behind an append share the next ones, so the cost of
 // an append on three servers does not limit a hot merchant.
 func TestHotMerchantSharesAppendsOnCluster(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: large input")
+	}
 	const payouts, leastPerAppend = 1024, 20
 	rig, store := rigOn(t, natstest.NewCluster(t, 3).URL(), 1)
 	if err := prepare(t.Context(), rig.Ledger, 1, true); err != nil {
@@ -153,6 +156,9 @@ func shareOut(t testing.TB, rigs []*Rig, merchants, callers int, run func(*Payou
 
 // Three ledgers take over the merchants that one has served, and accept all their payouts.
 func TestManyMerchantsOnNodes(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: large input")
+	}
 	const merchants = 60
 	rigs := threeLedgers(t, merchants)
 	for _, active := range [][]*Rig{rigs[:1], rigs, rigs[:1]} {

@@ -17,6 +17,9 @@ func scale() int {
 
 // The bounds are generous: what is kept in memory of a payout must not grow unseen.
 func TestMemoryPerOpenPayout(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: large input")
+	}
 	// Buffers vary by several megabytes between runs, which must be spread over enough payouts.
 	bytes, err := MemoryPerOpenPayout(context.Background(), t.TempDir(), 20_000*scale())
 	if err != nil {

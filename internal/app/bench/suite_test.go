@@ -15,6 +15,9 @@ import (
 // afterwards, and its figures follow from its rounds. How fast it was is not for a
 // test.
 func TestLedgerRows(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: large input")
+	}
 	dir := t.TempDir()
 	var said []string
 	rep, err := Suite(context.Background(), ledgerMeasurements(), Options{

@@ -65,6 +65,9 @@ func shopAt(t *testing.T) node.Home {
 // Backups are made while callers pay; each is then restored, and is a sound ledger
 // with exactly the first events of the one that went on.
 func TestBackupUnderWriters(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	h, dest := shopAt(t), filepath.Join(t.TempDir(), "backups")
 	limits := filepath.Join(t.TempDir(), "limits.yaml")
 	if err := os.WriteFile(limits, []byte("name: standard\ncurrency: CNY\nagreement_version: \"1\"\nsms_exempt_max: \"20.00\"\n"), 0o600); err != nil {
@@ -201,6 +204,9 @@ func eventsOf(t *testing.T, store eventstore.Store) (all [][]byte) {
 // A backup that is killed leaves the sets before it as they were, and the next one
 // is made.
 func TestBackupKilled(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	h, dest := shopAt(t), filepath.Join(t.TempDir(), "backups")
 	began := time.Now()
 	if code, _, errs := amends(t, 0, "backup", dest, "--home", string(h)); code != problem.ExitOK {
@@ -243,6 +249,9 @@ func TestBackupKilled(t *testing.T) {
 
 // A restore that is killed can be repeated.
 func TestRestoreKilled(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	h, dest := shopAt(t), filepath.Join(t.TempDir(), "backups")
 	must(t, 0, "backup", dest, "--home", string(h), "--with-secrets")
 	random := rand.New(rand.NewPCG(4, 4))

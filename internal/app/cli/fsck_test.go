@@ -216,6 +216,9 @@ func appendTo(name string, b []byte) error {
 // Whatever bit of a home is flipped: fsck names the file and exits with 8, or
 // nothing that anybody reads has changed.
 func TestFsckFindsFlips(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: exhaustive")
+	}
 	home := busyShop(t)
 	perClass := torture.Of(4, 100)
 	rows := sqliteRows(t, home)

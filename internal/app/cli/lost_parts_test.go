@@ -64,6 +64,9 @@ var tampered = map[string]func(string) error{
 // refuses, fsck and doctor name it, and a backup says what it lacks. It goes on with the
 // part put back, or begun anew when somebody says so.
 func TestLostParts(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: exhaustive")
+	}
 	shop := enrolled(t)
 	for _, part := range []struct {
 		name, code string

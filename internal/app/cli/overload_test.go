@@ -22,6 +22,9 @@ const (
 // as it takes: most are turned away with 503, and come back. Whatever was accepted or
 // refused meanwhile is there in the next life, with the same answer.
 func TestKilledUnderOverload(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Setenv("AMENDS_GATE_IN_FLIGHT", strconv.Itoa(overloadPlaces))
 	t.Setenv("AMENDS_GATE_WAITING", strconv.Itoa(overloadPlaces))
 	t.Setenv("AMENDS_GATE_WAIT", "20ms")

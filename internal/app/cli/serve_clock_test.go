@@ -17,6 +17,9 @@ import (
 // A service whose machine's clock is behind the log says so to whoever watches it, and
 // decides again once somebody has said beside it that the clock is right.
 func TestServeClock(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Parallel()
 	h := shopHome(t)
 	later := exec.Command("amends", "wallet", "credit", "1.00", "--reference", "later", "--merchant", demo.Shop, "--home", string(h))

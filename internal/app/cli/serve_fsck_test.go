@@ -17,6 +17,9 @@ import (
 // fsck reads a ledger while payouts are made in it, finds it sound, and finds what is not;
 // nothing is left of the copy that it reads.
 func TestFsckBesideService(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Parallel()
 	h := shopHome(t)
 	s := serveHome(t, h)

@@ -18,6 +18,9 @@ import (
 
 // A service goes on after SIGHUP, and ends in order when it is told to.
 func TestServeSurvivesHangup(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Parallel()
 	s := serveHome(t, node.Home(filepath.Join(t.TempDir(), "home")), "--log-format", "json")
 	for range 2 {
@@ -36,6 +39,9 @@ func TestServeSurvivesHangup(t *testing.T) {
 
 // A service goes on when whoever read its output and its log is gone.
 func TestServeSurvivesItsLog(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Parallel()
 	read, write, err := os.Pipe()
 	if err != nil {
@@ -84,6 +90,9 @@ func TestServeSurvivesItsLog(t *testing.T) {
 // Wrong settings of serve have an exit code of their own: 2, that of usage elsewhere, is
 // also that of a panic, after which a service must be started again.
 func TestServeWrongSettings(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: exhaustive")
+	}
 	t.Parallel()
 	dir := t.TempDir()
 	wrong := filepath.Join(dir, "wrong.yaml")

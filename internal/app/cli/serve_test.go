@@ -324,6 +324,9 @@ func (s *running) tail(t *testing.T) {
 // What was accepted when the service is told to stop is answered: here a request whose
 // second half comes afterwards.
 func TestServeAnswersWhatItAccepted(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Parallel()
 	s := serveHome(t, shopHome(t))
 	conn, err := net.Dial("tcp", strings.TrimPrefix(s.url, "http://"))

@@ -138,6 +138,9 @@ func TestServeProviderLogin(t *testing.T) {
 
 // A provider that is not there makes the service not ready, and says which it is.
 func TestServeProviderAway(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Parallel()
 	h, p := shopHome(t), houseProvider(t)
 	p.Close()
@@ -193,6 +196,9 @@ func TestServeTLS(t *testing.T) {
 
 // Beside a certificate events are published, in the clear on this machine and over TLS for others.
 func TestEventsBesideTLS(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Parallel()
 	dir := t.TempDir()
 	cert, key := filepath.Join(dir, "cert.pem"), filepath.Join(dir, "key.pem")

@@ -95,6 +95,9 @@ limits:
 
 // Every mistake is told with its place, and nothing is started.
 func TestSettingsMistakes(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: exhaustive")
+	}
 	t.Parallel()
 	for content, want := range map[string]string{ // … stands for any wording
 		"serve:\n  listn: x\n":                      `a.yaml:2:3: unknown key "listn" in serve; … listen, `,

@@ -103,6 +103,9 @@ func TestReceiptsOfTexts(t *testing.T) {
 // Tencent Cloud tells a number and its own id of a text, signs nothing, and has texts of other
 // programs in the same message.
 func TestReceiptsByNumber(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Parallel()
 	texts := make(chan string, 10)
 	provider := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

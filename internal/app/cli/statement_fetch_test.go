@@ -106,6 +106,9 @@ func TestStatementFetch(t *testing.T) {
 // A day on which the account moved, and no payout did, is a day like the others: the service has
 // to come to the next one.
 func TestStatementFetchWithoutPayouts(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Parallel()
 	home, dir := shopHome(t), t.TempDir()
 	const (

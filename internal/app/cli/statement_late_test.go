@@ -69,6 +69,9 @@ func (s *running) daysOf(payout string) (first, last time.Time) {
 
 // A day that fails holds back no later one, and doctor reports it until it is imported by hand.
 func TestMissingStatementIsVisible(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Parallel()
 	broken := time.Now().UTC().Truncate(24*time.Hour).AddDate(0, 0, -4)
 	date := func(later int) string { return broken.AddDate(0, 0, later).Format(time.DateOnly) }

@@ -60,6 +60,9 @@ const (
 // requested, confirmed and paid: the trace that leads from the request to the rail, the
 // metrics with their page, and that no secret is in any of it.
 func TestTelemetry(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Parallel()
 	h := shopHome(t)
 	changePhone(t, h)

@@ -71,6 +71,9 @@ func viewsOf(t *testing.T, home string) map[string]listedView {
 // An event that a view can't apply stops that view: it says where and why, verbs that
 // read it say so, and everything else goes on.
 func TestStoppedView(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Parallel()
 	home := filepath.Join(t.TempDir(), "h")
 	succeed(t, nil, "backfill", viewsPlan(t), "--home", home)
@@ -104,6 +107,9 @@ func TestStoppedView(t *testing.T) {
 // While a process serves the ledger, the verbs about views work on its own: they are
 // live, and are rebuilt and compared while it goes on.
 func TestProjectionsServed(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Parallel()
 	home := filepath.Join(t.TempDir(), "h")
 	succeed(t, nil, "backfill", viewsPlan(t), "--home", home)

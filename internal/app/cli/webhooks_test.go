@@ -76,6 +76,9 @@ func TestWebhookVerbs(t *testing.T) {
 
 // A service whose file of webhooks is damaged pays, and says what is wrong.
 func TestWebhooksDamaged(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Parallel()
 	home := shopHome(t)
 	if err := os.WriteFile(home.Webhooks(), []byte(strings.Repeat("no database ", 1_000)), 0o600); err != nil {

@@ -14,6 +14,9 @@ import (
 // Every command that a refusal suggests runs once its placeholders are filled in. It may be
 // refused, but it lacks no argument or flag.
 func TestRemediesAreCommands(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: exhaustive")
+	}
 	t.Parallel()
 	home, file := shopHome(t), filepath.Join(t.TempDir(), "orders.csv")
 	if err := os.WriteFile(file, []byte("order_no,customer,total,currency,status,placed_at\no1,c1,10.00,CNY,paid,2026-01-01\n"), 0o600); err != nil {

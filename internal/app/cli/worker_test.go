@@ -17,6 +17,9 @@ import (
 // A token ends long before a worker does. The service shuts the worker out then, and lets it in
 // again when a new token is in the file.
 func TestWorkerGetsNewToken(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Parallel()
 	s := serveHome(t, shopHome(t), "--nats-listen", "127.0.0.1:0", "--merchant", "m1")
 	if strings.Contains(s.errs.String(), "token issue --role platform --subject me --merchant") {

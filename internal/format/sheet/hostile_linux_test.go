@@ -80,6 +80,9 @@ func bomb(begin, again string, size int, text string) func(io.Writer) {
 // TestHostileFiles: each is refused with its reason, in little memory. A process
 // of its own reads it, whose memory the system has counted.
 func TestHostileFiles(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: large input")
+	}
 	const chosen, mostMemory = "SHEET_HOSTILE", 160 << 10 // KiB
 	if name := os.Getenv(chosen); name != "" {
 		for _, h := range hostile {

@@ -88,6 +88,9 @@ func (h *linear) live() (ops, lost int) {
 // TestLinearizableNodes is the same with three ledgers on one store, each command and each
 // retry of it given to any of them.
 func TestLinearizableNodes(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: simulation")
+	}
 	want := torture.Of(10_000, 1_000_000)
 	ops, lost, repeated := 0, 0, 0
 	for round := uint64(0); ops < want && !t.Failed(); round++ {
