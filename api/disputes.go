@@ -48,6 +48,7 @@ func (s *Server) disputeRoutes() {
 		OperationID: "get-dispute", Method: http.MethodGet, Path: "/v1/merchants/{merchant}/disputes/{dispute}",
 		Summary: "Get a dispute with its history", Tags: tags,
 	}, s.getDispute)
+	s.disputeDocumentRoute(tags)
 }
 
 func (s *Server) openDispute(ctx context.Context, c *call, in *struct {
@@ -176,12 +177,14 @@ func (s *Server) listDisputes(ctx context.Context, c *call, in *struct {
 	return &read[types.Disputes]{Position: int64(page.AsOf), Body: types.Disputes{Disputes: rows, Paging: paging(page)}}, err
 }
 
-func (s *Server) getDispute(ctx context.Context, c *call, in *struct {
+// OfDispute names a case.
+type OfDispute struct {
 	OfMerchant
 	Fresh
 	Dispute string `path:"dispute" maxLength:"128" doc:"Dispute number"`
-},
-) (*read[types.DisputeCase], error) {
+}
+
+func (s *Server) getDispute(ctx context.Context, c *call, in *OfDispute) (*read[types.DisputeCase], error) {
 	if err := s.wait(ctx, in.Fresh, records.Name); err != nil {
 		return nil, err
 	}

@@ -51,6 +51,20 @@ func (m Merchant) Dispute(ctx context.Context, dispute string, opts ...Option) (
 	return ask[types.DisputeCase](ctx, m.c, m.call("get dispute", http.MethodGet, opts, fixed("/disputes"), named("the dispute", dispute)))
 }
 
+// DisputeDocument returns a dispute's case file as printable HTML in the client's language, or the
+// customer's copy, which has nothing internal.
+func (m Merchant) DisputeDocument(ctx context.Context, dispute string, forCustomer bool, opts ...Option) ([]byte, error) {
+	c := m.call("get dispute document", http.MethodGet, opts, fixed("/disputes"), named("the dispute", dispute), fixed("/document"))
+	if forCustomer {
+		c.set("for_customer", "true")
+	}
+	a, err := m.c.send(ctx, c, func(*answer) error { return nil })
+	if err != nil {
+		return nil, err
+	}
+	return a.body, nil
+}
+
 // DisputeFilter selects disputes; an empty field selects all.
 type DisputeFilter struct {
 	State   string // open, resolved or unsettled

@@ -12,6 +12,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/format/sheet/pack"
 )
 
 // maxForm bounds what a form may send: a sheet of a thousand payouts is the longest.
@@ -71,6 +72,9 @@ func (v *visit) handle() (any, error) {
 		return p.get(v)
 	case p.actions != nil && !slices.Contains(p.actions, v.action()):
 		view, err := p.get(v)
+		if v.ContentLength > maxForm { // no field could be read
+			return view, cmp.Or(err, v.wrong("problem.form.large", "size", pack.Bytes(maxUpload)))
+		}
 		return view, cmp.Or(err, v.wrong("problem.action"))
 	}
 	return v.page.post(v)
@@ -78,6 +82,11 @@ func (v *visit) handle() (any, error) {
 
 // action is the value of the button that was pressed.
 func (v *visit) action() string { return v.PostFormValue("do") }
+
+// text is a field of the submitted form, without surrounding space and with line feeds for line breaks.
+func (v *visit) text(name string) string {
+	return strings.TrimSpace(strings.ReplaceAll(v.PostFormValue(name), "\r\n", "\n"))
+}
 
 // wentBack reports whether the person declined on the confirmation page.
 func (v *visit) wentBack() bool { return v.PostFormValue(confirmField) == goBack }

@@ -31,6 +31,8 @@ type confirmation struct {
 	Rows    []judgedRow     // of a batch: those whose account is not the order's
 	Changes []policy.Change // of a policy
 	Danger  bool            // the action stops a payout or takes something away
+	// Everywhere is set if the action affects all merchants, not the selected one.
+	Everywhere bool
 }
 
 func (c *confirmation) Error() string { return "action " + c.Action + " is not confirmed" }
@@ -91,7 +93,7 @@ func (v *visit) askConfirmation(err error) bool {
 	if !ok {
 		return false
 	}
-	if v.caller.Merchant == "" && v.page.aboutMerchant() { // this person acts for several
+	if v.caller.Merchant == "" && v.page.aboutMerchant() && !c.Everywhere { // this person acts for several
 		c.Facts = append(c.Facts, v.fact("merchant", cmp.Or(v.about.Profile.Name, v.merchant.ID())))
 	}
 	key := hidden{"key", cmp.Or(v.PostFormValue("key"), client.NewKey())}

@@ -127,6 +127,16 @@ func (v *visit) sendExport(e types.Export) (any, error) {
 	return answered{}, nil
 }
 
+// sendFile makes the browser save a file. It never renders it, whatever the file contains.
+func (v *visit) sendFile(name, contentType string, content []byte) (any, error) {
+	h := v.w.Header()
+	h.Set("Content-Type", contentType)
+	h.Set("Content-Disposition", mime.FormatMediaType("attachment", map[string]string{"filename": name}))
+	h.Set("Content-Security-Policy", "default-src 'none'; sandbox")
+	_, _ = (&slowWriter{v.w, http.NewResponseController(v.w)}).Write(content) // the browser reports a broken download
+	return answered{}, nil
+}
+
 // slowWriter gives every write a time of its own: a long file may take long.
 type slowWriter struct {
 	io.Writer

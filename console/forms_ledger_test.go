@@ -73,6 +73,7 @@ var ledgerStates = []ledgerState{
 	}},
 	{"claim", (*formSite).awaitClaim},
 	{"busy", (*formSite).makeBusy},
+	{"case", (*formSite).followUpCase},
 	{"logins", (*formSite).addLogins},
 	{"second factor", func(s *formSite) {
 		s.openShop()
@@ -131,7 +132,7 @@ func newFormSite(t *testing.T, state ledgerState) *formSite {
 func (s *formSite) intercept(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		enrols := strings.HasSuffix(r.URL.Path, "/second-factor") // changes nothing until its confirmation
-		if r.Method != http.MethodGet && !enrols && r.URL.Query().Get("dry_run") != "true" && !strings.HasSuffix(r.URL.Path, ":check") {
+		if r.Method != http.MethodGet && !enrols && r.URL.Query().Get("dry_run") != "true" && !strings.HasSuffix(r.URL.Path, ":check") && !strings.HasSuffix(r.URL.Path, ":find") {
 			s.commands.Add(1)
 			if p := s.refusal.Load(); p != nil {
 				w.Header().Set("Content-Type", "application/problem+json")
@@ -170,15 +171,20 @@ func (s *formSite) request(amount, status string) string {
 	asked, err := s.As(apitest.Agent).Merchant("m1").RequestPayout(ctx, types.PayoutRequest{Money: apitest.CNY(amount), Reason: "shipping", OrderNo: order})
 	s.must(nil, err)
 	s.payouts = append(s.payouts, asked.Value.PayoutNo)
+	s.awaitStatus(asked.Value.PayoutNo, asked.Position, status)
+	return asked.Value.PayoutNo
+}
+
+func (s *formSite) awaitStatus(no string, since int64, status string) {
+	s.t.Helper()
 	poll.For(s.t, func() error {
-		p, err := s.owner().Payout(ctx, asked.Value.PayoutNo, client.MinPosition(asked.Position))
+		p, err := s.owner().Payout(s.t.Context(), no, client.MinPosition(since))
 		s.must(nil, err)
 		if p.Status != status {
-			return fmt.Errorf("the payout of %s is %s, want %s", amount, p.Status, status)
+			return fmt.Errorf("the payout of %s is %s, want %s", p.Money.Amount, p.Status, status)
 		}
 		return nil
 	})
-	return asked.Value.PayoutNo
 }
 
 func (s *formSite) requestBatch(amounts ...string) {
@@ -194,6 +200,17 @@ func (s *formSite) requestBatch(amounts ...string) {
 		s.payouts = append(s.payouts, row.PayoutNo)
 	}
 	s.batches = append(s.batches, fmt.Sprintf("/console/several/%s?rows=%d", key, len(rows)))
+}
+
+// followUpCase adds a customer's case, and a later payout on its order.
+func (s *formSite) followUpCase() {
+	s.openShop()
+	no := s.request("1.00", "PAID")
+	s.addCase(no)
+	asked, err := s.owner().RequestPayout(s.t.Context(), types.PayoutRequest{Money: apitest.CNY("8.00"), Reason: "shipping", OrderNo: "order-0", Earlier: no})
+	s.must(nil, err)
+	s.payouts = append(s.payouts, asked.Value.PayoutNo)
+	s.awaitStatus(asked.Value.PayoutNo, asked.Position, "PAID")
 }
 
 // makeBusy adds a payout in each state that has a form, batches, breaks and findings.

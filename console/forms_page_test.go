@@ -148,6 +148,7 @@ func (f *htmlForm) visible() url.Values {
 // validInput is for fields that do not accept arbitrary text.
 var validInput = map[string]string{
 	"id": "new-id", "owner": "li", "zone": "Asia/Tokyo", "currency": "cny", "mode": "FBP", "entity_type": "natural_person",
+	"answer_by": "", "person": "buyer-o1", "account_kind": "customer", "finding": "F-9",
 	"payee": "", "recovered": "", "table": "order_no\tamount\treason\no1\t7.77\tshipping\no2\t6.66\tquality\n",
 }
 
@@ -172,11 +173,11 @@ func (f *htmlForm) filled() url.Values {
 			if !hasAttribute(n, "checked") {
 				all.Add(name, attribute(n, "value"))
 			}
+		case special:
+			all.Set(name, valid)
 		case n.DataAtom == atom.Select:
 			values, _ := options(n)
 			all.Set(name, values[len(values)-1])
-		case special:
-			all.Set(name, valid)
 		case n.DataAtom == atom.Textarea:
 			all.Set(name, strings.NewReplacer(`"200.00"`, `"150.00"`, `name: ""`, "name: other").Replace(textOf(n))+"# </textarea> & 备注\n")
 		case attribute(n, "type") == "tel":

@@ -32,6 +32,8 @@ var (
 		// These move no money and can be undone or repeated.
 		"/pay/{payout} resend", "/several/{batch} resend", "/records/{payout} dispute", "/exports csv", "/exports xlsx", "/exports hledger",
 		"/records/{payout}/link show", "/records/{payout}/link revoke", "/records/{payout}/link reissue",
+		"/cases/{case} reply", "/cases/{case} receipt", "/records/{payout} receipt", "/findings raise",
+		"/records/{payout}/evidence reveal", "/records/{payout}/evidence reveal_file", "/privacy export",
 		"/team add", "/team exempt", "/team phone", "/team/{agent} grant", "/team/{agent} quota", "/team/{agent} enable", "/team/{agent} disable", "/team/{agent} phone",
 		"/login ", "/logout ", "/join ", "/roles switch", "/account password", "/account confirm", "/account end", "/team invite", "/team/{agent} invite",
 		"/platform/people invite", "/platform/people renew", "/platform/people reset", "/platform/tokens issue",
@@ -42,7 +44,7 @@ var (
 	// withoutAmount buttons are confirmed, but are not about an amount.
 	withoutAmount = []string{
 		"/todo finding", "/todo break", "/team/{agent} delete_quota", "/team/{agent} remove", "/platform register", "/platform/merchants/{id} invite",
-		"/finance break", "/upload/orders allow",
+		"/findings finding", "/privacy erase", "/finance break", "/upload/orders allow",
 		"/team remove", "/platform/people remove", "/platform/tokens revoke",
 		"/platform/policies publish", "/platform/policies/{policy} publish",
 		"/platform/policies/{policy} limits", "/setup limits", "/setup register", "/platform/merchants/{id} suspend", "/platform/merchants/{id} reinstate",

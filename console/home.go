@@ -235,6 +235,9 @@ func (h *homeView) addQueues(v *visit) error {
 		}
 		task := v.taskRow(types.Task{Kind: kind})
 		row := attentionRow{What: task.What, Href: Root + queuesPage.path + "?kind=" + kind, Tone: task.Tone, Count: len(found.Tasks), More: found.Next != ""}
+		if kind == "dispute" {
+			row.Href = Root + casesPath
+		}
 		if kind == "break" {
 			unassigned, err := v.unassignedBreaks()
 			if err != nil {

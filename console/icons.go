@@ -23,6 +23,8 @@ var icons = map[string]string{
 	"people":   `<circle cx="10" cy="7" r="3"/><path d="M4 17c0-3.2 2.6-5 6-5s6 1.8 6 5"/>`,
 	"tokens":   `<circle cx="7" cy="13" r="3"/><path d="M9.2 10.8L16 4M13.5 6.5l2 2"/>`,
 	"queues":   `<path d="M3 11l2-7h10l2 7v5H3zM3 11h4l1 2h4l1-2h4"/>`,
+	"cases":    `<path d="M3.5 4h13v9H9l-3.5 3v-3h-2zM10 6.5v2.2M10 10.7v.1"/>`,
+	"privacy":  `<path d="M10 3l6 2v5c0 3.5-2.5 5.8-6 7-3.5-1.2-6-3.5-6-7V5z"/>`,
 	"more":     `<path d="M4 6h12M4 10h12M4 14h12"/>`,
 
 	"providers":     `<path d="M7 3v4M13 3v4M5 7h10v2.5a5 5 0 01-10 0zM10 14.5V17"/>`,

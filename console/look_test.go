@@ -26,13 +26,14 @@ func TestLook(t *testing.T) {
 	roundrobin.Skip(t, "layout does not depend on the node, and checking it takes long")
 	s := newSite(t)
 	no := s.pay("o1", "12.30")
+	(&formSite{site: s}).addCase(no)
 	s.refuse("o2")
 	c := newChrome(t, s)
 	b := c.tab(look{phone, "en", false, true})
 	b.open("/console/login")
 	b.sound("login")
 	turns := 0
-	roles := []string{"owner", "platform", "agent"}
+	roles := []string{"owner", "platform", "agent", "auditor"}
 	for _, as := range roles {
 		b.as(as)
 		for _, p := range table() {

@@ -19,6 +19,8 @@ type page struct {
 	menu  bool
 	// settings puts its menu entry into the second group, behind the pages for daily work.
 	settings bool
+	// everywhere makes it cover all merchants for a person who is bound to none.
+	everywhere bool
 	// under is the page of the menu that this one belongs to, where its path does not say it.
 	under string
 	// does are the commands that people can give here in place of a command line, with
@@ -48,11 +50,17 @@ func table() []page {
 		orderUploadPage,
 		recordsPage,
 		replayPage,
+		evidencePage,
+		attachmentPage,
 		claimLinkPage,
 		recordPage, // before paymentPage, which shows payouts as well
 		paymentPage,
 		severalPage,
 		batchPage,
+		casesPage,
+		casePage,
+		caseDocumentPage,
+		findingsPage,
 		walletPage,
 		pastPage,
 		financePage,

@@ -86,6 +86,7 @@ type payView struct {
 	// Earlier is a payout that this one may repeat, and Again that this is meant.
 	Earlier string
 	Again   bool
+	Case    string // the dispute case that this payout follows up
 
 	Sent    bool // the form was submitted, so it stays even if no payout is possible now
 	Room    *room
@@ -101,6 +102,9 @@ func (v *visit) payView() *payView {
 		Form: v.newForm(), OrderNo: strings.TrimSpace(v.FormValue("order")), Entry: v.FormValue("entry"), Amount: strings.TrimSpace(v.FormValue("amount")),
 		Reason: v.FormValue("reason"), Payee: strings.TrimSpace(v.FormValue("payee")), BuyerNote: v.FormValue("buyer_note"), InternalNote: v.FormValue("internal_note"), Earlier: v.FormValue("earlier"),
 		Customer: strings.TrimSpace(v.FormValue("customer_account")), Again: v.FormValue("again") != "", Several: v.can("batch-payouts"), Sent: v.Method == http.MethodPost,
+	}
+	if id := v.FormValue("case"); domain.IsPayoutNo(domain.PayoutOfDispute(id)) {
+		view.Case = id
 	}
 	if !slices.Contains(domain.Entries, view.Entry) {
 		view.Entry = "console"
@@ -156,7 +160,7 @@ func (p *payView) prepare(v *visit) error {
 		return v.wrong("pay.noreason")
 	}
 	p.Reasons = v.reasonOptions(reasons)
-	q := types.PayoutRequest{OrderNo: p.OrderNo, Entry: p.Entry, Reason: reasons[0]}
+	q := types.PayoutRequest{OrderNo: p.OrderNo, Entry: p.Entry, Reason: reasons[0], Earlier: domain.PayoutOfDispute(p.Case)}
 	p.Room, err = v.roomFor(q)
 	if rejectsField(err, "payee") {
 		p.Room, err = v.roomUnknown(q, &order)
@@ -168,6 +172,7 @@ func (p *payView) prepare(v *visit) error {
 func (p *payView) request(v *visit) (types.PayoutRequest, error) {
 	q := types.PayoutRequest{
 		OrderNo: p.OrderNo, Entry: p.Entry, Reason: p.Reason, Payee: p.Payee, BuyerNote: p.BuyerNote, InternalNote: p.InternalNote,
+		Earlier: domain.PayoutOfDispute(p.Case),
 	}
 	if p.Again {
 		q.Earlier = p.Earlier

@@ -1,6 +1,7 @@
 package console
 
 import (
+	"cmp"
 	"net/http"
 	"net/url"
 	"strings"
@@ -81,6 +82,8 @@ func (v *visit) queueRow(t types.QueuedTask) queueRow {
 	switch {
 	case t.Kind == "break":
 		row.Href, row.Detail = Root+financePage.path, v.label(explain.BreakKind, t.Detail)
+	case t.Kind == "dispute" && t.ID != "":
+		row.Href = caseAddress(t.ID)
 	case t.Kind == "approval" && t.Yours:
 		row.Href = Root + "/pay/" + escape(t.PayoutNo)
 	}
@@ -97,10 +100,10 @@ func (v *visit) unassignedBreaks() (rows []queueRow, err error) {
 	return rows, err
 }
 
-// merchantOfPayout is the merchant of the payout that the page's address names, so that a link
+// merchantOfPayout is the merchant of the payout or case that the page's address names, so that a link
 // to it works whichever merchant is selected. It is "" if there is none.
 func (v *visit) merchantOfPayout() (string, error) {
-	no := strings.ToUpper(v.PathValue("payout"))
+	no := cmp.Or(strings.ToUpper(v.PathValue("payout")), domain.PayoutOfDispute(v.caseID()))
 	if !domain.IsPayoutNo(no) || v.Method != http.MethodGet || !v.can("list-payouts") {
 		return "", nil
 	}

@@ -1,9 +1,12 @@
 package console
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
 )
@@ -13,19 +16,9 @@ import (
 var recordPage = page{
 	name: "record", path: "/records/{payout}", needs: []string{"get-payout", "list-payout-events"},
 	does:    map[string]string{"payouts show": "/records/{1}"},
-	actions: []string{"dispute", "uphold", "dismiss", "paid", "failed", "returned"},
+	actions: []string{"dispute", "attach", "receipt", "paid", "failed", "returned"},
 	get:     showRecord,
-	post: func(v *visit) (any, error) {
-		position, err := v.actOnRecord(v.PathValue("payout"))
-		if err == nil {
-			return v.goTo(v.URL.Path, position)
-		}
-		view, failed := showRecord(v)
-		if failed != nil {
-			return nil, err
-		}
-		return view, err
-	},
+	post:    func(v *visit) (any, error) { return v.orShow(showRecord)(v.actOnRecord(v.PathValue("payout"))) },
 }
 
 type recordView struct {
@@ -39,13 +32,14 @@ type recordView struct {
 	Dispute       string  // the open one
 	Due           *moment // to answer it
 	ClaimUntil    *moment // it waits for the customer's account
-	Disputed      bool    // somebody may say that it was wrong
-	Settle        bool    // somebody may say how the dispute ended
-	Tell          bool    // somebody may tell what became of it
-	Recover       bool    // and what was got back
-	Go, Again     string  // where it goes on, and where another one can be asked for
-	Replay        bool    // the person can see how it was decided
-	Orders        bool    // the person can look at what the order had
+	Cases         []caseRow
+	Opening       *caseOpening // nil unless the person can open a case now
+	Files         *attachmentsView
+	Tell          bool   // somebody may tell what became of it
+	Evidence      bool   // the person can download its evidence
+	Go, Again     string // where it goes on, and where another one can be asked for
+	Replay        bool   // the person can see how it was decided
+	Orders        bool   // the person can look at what the order had
 }
 
 // storyStep is something that happened.
@@ -88,6 +82,8 @@ func showRecord(v *visit) (any, error) {
 			if !e.AnswerBy.IsZero() {
 				view.Due = v.at(&e.AnswerBy)
 			}
+		case domain.DisputeJoined:
+			view.Due = cmp.Or(v.at(&e.AnswerBy), view.Due)
 		case domain.PayoutPaid:
 			view.RailID = e.RailID
 		case domain.DisputeResolved:
@@ -96,7 +92,30 @@ func showRecord(v *visit) (any, error) {
 	}
 	view.ClaimUntil = v.claimDeadline(&p)
 	view.next(v)
-	return view, nil
+	if err := view.addCases(v); err != nil {
+		return nil, err
+	}
+	if v.can("list-attachments") && (v.caller.Role != string(domain.RoleAgent) || v.isCaller(p.RequestedBy)) {
+		view.Files, err = v.attachments(p.PayoutNo, "", true)
+	}
+	return view, err
+}
+
+// addCases lists the payout's cases, and offers a new one once the payout has ended.
+func (r *recordView) addCases(v *visit) (err error) {
+	if r.Dispute == "" && v.can("open-dispute") && !slices.Contains(openStates(), r.Status) {
+		if r.Opening, err = v.caseOpening(); err != nil {
+			return err
+		}
+	}
+	if !v.open(&casePage) {
+		return nil
+	}
+	found, err := v.merchant.DisputesPage(v.Context(), client.DisputeFilter{Payout: r.PayoutNo}, client.Page{Limit: casesShown}, v.fresh())
+	for _, d := range found.Disputes {
+		r.Cases = append(r.Cases, v.caseRow(d))
+	}
+	return err
 }
 
 // next says what the person can do about it.
@@ -122,16 +141,13 @@ func (r *recordView) next(v *visit) {
 	case domain.Submitted, domain.Unknown:
 		r.Tell = v.can("resolve-payout")
 	case domain.Paid:
-		r.Disputed = r.Dispute == "" && v.can("open-dispute")
 		r.Tell = v.can("resolve-payout")
 	default:
 		if r.OrderNo != "" && v.can("request-payout") {
 			r.Again = Root + payPage.path + "?order=" + escape(r.OrderNo)
 		}
 	}
-	r.Orders, r.Replay = v.can("request-payout"), v.can("replay-payout")
-	r.Settle = r.Dispute != "" && v.can("resolve-dispute")
-	r.Recover = v.caller.Role == string(domain.RolePlatform)
+	r.Orders, r.Replay, r.Evidence = v.can("request-payout"), v.can("replay-payout"), v.open(&evidencePage)
 	if r.FailureCode != "" {
 		r.Ended = explain.Title(v.lang, domain.Rule(r.FailureCode))
 	}

@@ -111,7 +111,7 @@ func TestRecords(t *testing.T) {
 func TestRecord(t *testing.T) {
 	s := newSite(t)
 	no := s.pay("o1", "12.30")
-	boss, amy := s.as(apitest.Owner), s.as(apitest.Agent)
+	amy := s.as(apitest.Agent)
 	page := amy.get("/console/records/" + no)
 	for _, want := range []string{"¥12.30", "buyer-o1"[:1], "late &lt;parcel&gt;", fragment("step.PayoutRequested"), english("step.SMSConfirmed"), english("step.PayoutPaid", "rail", "sandbox")} {
 		if !strings.Contains(page.html, want) {
@@ -120,22 +120,6 @@ func TestRecord(t *testing.T) {
 	}
 	if strings.Contains(page.html, `value="dispute"`) {
 		t.Error("an agent can open a dispute")
-	}
-	key := func(page shown) string {
-		m := regexp.MustCompile(`name="key" value="([^"]+)"`).FindStringSubmatch(page.html)
-		if m == nil {
-			t.Fatalf("no form: %s", page.html)
-		}
-		return m[1]
-	}
-	opened := boss.post("/console/records/"+no, "key", key(boss.get("/console/records/"+no)), "do", "dispute", "why", "wrong customer")
-	dispute := regexp.MustCompile(`name="dispute" value="([^"]+)"`).FindStringSubmatch(opened.html)
-	if opened.status != http.StatusOK || dispute == nil || !strings.Contains(opened.html, "wrong customer") {
-		t.Fatalf("%d: %s", opened.status, opened.html)
-	}
-	settled := boss.confirmed(boss.post("/console/records/"+no, "key", key(opened), "do", "dismiss", "dispute", dispute[1], "why", "it was right"))
-	if settled.status != http.StatusOK || strings.Contains(settled.html, `name="dispute"`) || !strings.Contains(settled.html, "it was right") {
-		t.Errorf("%d: %s", settled.status, settled.html)
 	}
 	no = s.refuse("o3")
 	refused := amy.get("/console/records/" + no)

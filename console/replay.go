@@ -2,6 +2,7 @@ package console
 
 import (
 	"encoding/json"
+	"strings"
 	"time"
 
 	"github.com/amends-ledger/amends/audit/replay"
@@ -23,7 +24,16 @@ func (r *replayView) title(v *visit) string { return v.say("replay.page", "no", 
 func (r *replayView) number() string { return r.No }
 
 func showReplay(v *visit) (any, error) {
-	got, err := v.merchant.Replay(v.Context(), v.PathValue("payout"), v.fresh())
+	no := strings.ToUpper(v.PathValue("payout"))
+	view, err := v.replay(no)
+	if err != nil {
+		return nil, err
+	}
+	return &replayView{view, no}, nil
+}
+
+func (v *visit) replay(no string) (*report.View, error) {
+	got, err := v.merchant.Replay(v.Context(), no, v.fresh())
 	if err != nil {
 		return nil, err
 	}
@@ -36,5 +46,5 @@ func showReplay(v *visit) (any, error) {
 		return nil, err
 	}
 	o := report.Options{Lang: v.lang, Zone: zone, Customer: got.Customer, Phones: got.Phones}
-	return &replayView{report.Of(&story, o), story.Payout}, nil
+	return report.Of(&story, o), nil
 }

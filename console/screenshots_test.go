@@ -25,6 +25,7 @@ func TestScreenshots(t *testing.T) {
 	}
 	s := &formSite{site: newSiteWith(t, nil, nil)}
 	s.makeBusy()
+	s.addCase(s.payouts[0])
 	approval := s.ask(apitest.Agent, types.PayoutRequest{Money: apitest.CNY("120.00"), Reason: "quality", OrderNo: "order-0", InternalNote: "杯盖破损，已核对照片"})
 
 	type screen struct{ name, as, address string }

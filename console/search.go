@@ -11,7 +11,7 @@ import (
 	"github.com/amends-ledger/amends/client"
 )
 
-// searchPage finds payouts and orders by one value: the API decides what kind of value it is.
+// searchPage finds payouts, orders and cases by one value: the API decides what kind of value it is.
 // A user who is bound to no merchant searches all of them.
 var searchPage = page{
 	name: "search", path: "/search", needs: []string{"get-caller"},
@@ -31,21 +31,23 @@ type searchView struct {
 	Orders    []orderRow
 	OrderHead *tableHead
 
-	profiles map[string]types.MerchantProfile // of the merchants among the results
+	profiles merchantProfiles // of the merchants among the results
 }
 
 func showSearch(v *visit) (any, error) {
-	view := &searchView{Query: strings.TrimSpace(v.URL.Query().Get("q")), Allowed: v.can("list-payouts"), profiles: map[string]types.MerchantProfile{}}
+	view := &searchView{Query: strings.TrimSpace(v.URL.Query().Get("q")), Allowed: v.can("list-payouts"), profiles: merchantProfiles{}}
 	if view.Query == "" || !view.Allowed {
 		return view, nil
 	}
 	if utf8.RuneCountInString(view.Query) > maxQuery {
 		return view, v.wrongField("q", "search.long", "n", maxQuery)
 	}
-	scope, everywhere := v.merchant, v.caller.Merchant == ""
-	if everywhere {
-		scope = v.api.AllMerchants()
+	if to, err := v.findCase(view.Query); err != nil {
+		return view, err
+	} else if to != "" {
+		return redirect(to), nil
 	}
+	scope, everywhere := v.scope(), v.caller.Merchant == ""
 	found, err := scope.PayoutsPage(v.Context(), client.PayoutFilter{Search: view.Query, Totals: true}, client.Page{Limit: recordsShown, Cursor: v.URL.Query().Get("cursor")}, v.fresh())
 	if err != nil {
 		return view, err
@@ -88,14 +90,23 @@ func (s *searchView) addOrders(v *visit, scope client.Merchant, everywhere bool)
 
 // atMerchant returns a merchant's name, and a time in its zone, as its own pages show it.
 func (s *searchView) atMerchant(v *visit, id string, t *time.Time) (string, *moment) {
-	profile, known := s.profiles[id]
+	name, there := s.profiles.visit(v, id)
+	return name, there.at(t)
+}
+
+// merchantProfiles caches the profiles for a list that covers several merchants.
+type merchantProfiles map[string]types.MerchantProfile
+
+// visit returns a merchant's name, and v in its time zone.
+func (p merchantProfiles) visit(v *visit, id string) (string, *visit) {
+	profile, known := p[id]
 	if !known && id != "" {
 		m, _ := v.api.Merchant(id).Get(v.Context()) // without it the result has the ID and UTC
-		profile, s.profiles[id] = m.Profile, m.Profile
+		profile, p[id] = m.Profile, m.Profile
 	}
 	there := *v
 	if zone, err := time.LoadLocation(profile.Zone); err == nil {
 		there.zone = zone
 	}
-	return cmp.Or(profile.Name, id), there.at(t)
+	return cmp.Or(profile.Name, id), &there
 }

@@ -10,7 +10,7 @@ import (
 // others have to do, or what is good to know.
 var todoPage = page{
 	name: "todo", path: "/todo", menu: true, needs: []string{"list-tasks"},
-	does: map[string]string{"breaks ls": "/todo", "findings ls": "/todo"},
+	does: map[string]string{"breaks ls": "/todo"},
 	count: func(v *visit) (int, error) {
 		tasks, err := v.whatWaits()
 		return tasks.Yours, err
@@ -105,7 +105,7 @@ func (v *visit) taskRow(t types.Task) taskRow {
 			row.Close = t.Kind
 		}
 	case "finding":
-		row.Why, row.Tone = t.Detail, "bad"
+		row.Href, row.Why, row.Tone = Root+findingsPath, t.Detail, "bad"
 		if t.Yours {
 			row.Close = t.Kind
 		}
@@ -116,6 +116,9 @@ func (v *visit) taskRow(t types.Task) taskRow {
 	case "unknown", "dispute":
 		if row.Tone = "bad"; t.OpenedBy != "" {
 			row.Why = v.say("todo.dispute.by", "who", v.who(t.OpenedBy))
+		}
+		if t.ID != "" {
+			row.Href = caseAddress(t.ID)
 		}
 	case "arrears", "owed", "low_balance":
 		row.Href, row.Tone = Root+"/wallet", "bad"

@@ -125,7 +125,15 @@ func (v *visit) chosenMerchant() string {
 
 // about tells whether the page is about one merchant, by what it needs of the API.
 func (p *page) aboutMerchant() bool {
-	return slices.ContainsFunc(p.needs, func(op string) bool { return access.Of(op).Scope == access.Merchant })
+	return !p.everywhere && slices.ContainsFunc(p.needs, func(op string) bool { return access.Of(op).Scope == access.Merchant })
+}
+
+// scope is what a search or queue covers: the person's merchant, or all if they are bound to none.
+func (v *visit) scope() client.Merchant {
+	if v.caller.Merchant == "" {
+		return v.api.AllMerchants()
+	}
+	return v.merchant
 }
 
 // postedMerchant is the one that a form was made for; "" where none was sent.

@@ -177,6 +177,7 @@ var entries = []Entry{
 	command("resolve-dispute", Merchant, disputants, "ResolveDispute", not),
 	plain("list-disputes", Merchant, keepers, noRight),
 	plain("get-dispute", Merchant, keepers, noRight),
+	plain("get-dispute-document", Merchant, keepers, noRight),
 	command("resolve-payout", Merchant, platform, "RecordPaid", not),
 	command("rail-callback", Whole, workers, "RecordPaid", not),
 

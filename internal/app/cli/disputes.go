@@ -21,7 +21,7 @@ const sideUsage = "whose statement it is: the platform and auditors can enter th
 
 func (a *app) disputesCommand() *cobra.Command {
 	return call.Group("disputes", "Manage disputes about payouts and refused requests",
-		a.disputesOpen(), a.disputesReply(), a.disputesResolve(), a.disputesList(), a.disputesShow())
+		a.disputesOpen(), a.disputesReply(), a.disputesResolve(), a.disputesList(), a.disputesShow(), a.disputesPrint())
 }
 
 // sendDispute sends a command about the dispute of a payout.

@@ -121,6 +121,7 @@ var examples = map[string][]string{
 	"disputes open":         {"amends disputes open P2V7K9M4X1QRT8WY6ZJ3N --kind not_received --claimed 12.00 --why 'customer reports no payment' -f evidence.txt"},
 	"disputes reply":        {"amends disputes reply P2V7K9M4X1QRT8WY6ZJ3N --text 'The bank confirms the transfer.'"},
 	"disputes show":         {"amends disputes show P2V7K9M4X1QRT8WY6ZJ3N-D1"},
+	"disputes print":        {"amends disputes print P2V7K9M4X1QRT8WY6ZJ3N-D1 --for-customer --lang zh-Hans"},
 	"disputes ls":           {"amends disputes ls --state open", "amends disputes ls --overdue"},
 	"disputes resolve":      {"amends disputes resolve P2V7K9M4X1QRT8WY6ZJ3N --outcome dismissed --reason 'the bank confirmed receipt'"},
 	"statement import":      {"amends statement import statement.csv --rail sandbox --dry-run"},

@@ -8,8 +8,10 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strings"
 	"testing"
 
+	"github.com/chromedp/cdproto/browser"
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/chromedp"
@@ -175,12 +177,64 @@ func (p *person) await(selector string) {
 	})
 }
 
-// upload chooses a file, checks that there is a preview, and imports it.
-func (p *person) upload(name, content string) {
+// contains fails unless an element has each of these texts.
+func (p *person) contains(selector string, texts ...string) {
 	p.t.Helper()
+	for _, want := range texts {
+		if got := p.see(selector); !strings.Contains(got, want) {
+			p.t.Errorf("%s lacks %q: %s", selector, want, got)
+		}
+	}
+}
+
+// unfold opens a details element.
+func (p *person) unfold(selector string) {
+	p.t.Helper()
+	p.call(`(selector) => (document.querySelector(selector + " summary").click(), "")`, selector)
+}
+
+// choose puts a file into the page's file field.
+func (p *person) choose(name, content string) {
+	p.t.Helper()
+	p.see(`label[for=f-file]`)
 	file := filepath.Join(p.t.TempDir(), name)
 	p.must(os.WriteFile(file, []byte(content), 0o600))
 	p.must(chromedp.Do(p.ctx, chromedp.SetUploadFiles(chromedp.CSS("#f-file"), []string{file})))
+}
+
+// attach adds a file to a payout or case.
+func (p *person) attach(name, content string) {
+	p.t.Helper()
+	p.unfold("#attach")
+	p.choose(name, content)
+	p.do("attach")
+	p.contains("#files", name)
+}
+
+// save presses the button of an action that downloads a text file, and returns the file.
+func (p *person) save(action string, pairs ...string) string {
+	p.t.Helper()
+	dir := p.t.TempDir()
+	_, err := chromedp.CallBrowser(p.ctx, browser.SetDownloadBehavior, browser.SetDownloadBehaviorParams{
+		Behavior: browser.SetDownloadBehaviorBehaviorAllow, BrowserContextID: chromedp.FromContext(p.ctx).BrowserContextID, DownloadPath: dir,
+	})
+	p.must(err)
+	p.call(pressScript, `main button[name=do][value="`+action+`"]`, append([]string{}, pairs...))
+	var files []os.DirEntry
+	poll.Until(p.t, "the download is complete", func() bool {
+		files, err = os.ReadDir(dir)
+		p.must(err)
+		return len(files) == 1 && filepath.Ext(files[0].Name()) == ".txt"
+	})
+	content, err := os.ReadFile(filepath.Join(dir, files[0].Name()))
+	p.must(err)
+	return string(content)
+}
+
+// upload chooses a file, checks that there is a preview, and imports it.
+func (p *person) upload(name, content string) {
+	p.t.Helper()
+	p.choose(name, content)
 	p.do("preview")
 	p.see("#preview")
 	p.do("import")

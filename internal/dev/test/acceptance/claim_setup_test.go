@@ -48,13 +48,7 @@ func openClaimShop(t *testing.T) *claimShop {
 	}
 	s.run("orders", "import", s.write("orders.csv", table), "--merchant", "m1")
 
-	// The authorization pages are on another site than the claim pages, so cookies behave as in production.
-	otherSite := strings.NewReplacer("127.0.0.1", "localhost").Replace
-	s.alipay = fakealipay.New(t, s.source("rails/alipay/testdata/alipayRootCert.crt"))
-	s.alipay.Web.Callback = s.public + "/claim/callback"
-	s.addRail("alipay", true, "app_id="+fakealipay.App, "oauth=on", s.file("key", "alipay.pem", s.alipay.Key),
-		s.file("app_cert", "app.crt", s.alipay.AppChain), s.file("alipay_cert", "alipay.crt", s.alipay.Chain), s.file("root_cert", "root.crt", s.alipay.Roots),
-		"address="+s.alipay.URL+"/gateway.do", "oauth_address="+otherSite(s.alipay.URL))
+	s.addAlipay(true)
 	bankToken := s.file("token", "bank.token", "a-token-of-the-example-bank")
 	s.addRail("http", true, "address=http://"+s.startBank(), bankToken)
 	key := strings.ReplaceAll(s.source("rails/wechat/testdata/merchant.pem"), "TESTING KEY", "PRIVATE KEY")
@@ -74,6 +68,18 @@ func openClaimShop(t *testing.T) *claimShop {
 	s.must(err)
 	s.platform = api.Merchant("m1")
 	return s
+}
+
+// otherSite moves the authorization pages to another site than the claim pages, so that cookies
+// behave as in production.
+var otherSite = strings.NewReplacer("127.0.0.1", "localhost").Replace
+
+func (s *claimShop) addAlipay(claimsOnly bool) {
+	s.alipay = fakealipay.New(s.t, s.source("rails/alipay/testdata/alipayRootCert.crt"))
+	s.alipay.Web.Callback = s.public + "/claim/callback"
+	s.addRail("alipay", claimsOnly, "app_id="+fakealipay.App, "oauth=on", s.file("key", "alipay.pem", s.alipay.Key),
+		s.file("app_cert", "app.crt", s.alipay.AppChain), s.file("alipay_cert", "alipay.crt", s.alipay.Chain), s.file("root_cert", "root.crt", s.alipay.Roots),
+		"address="+s.alipay.URL+"/gateway.do", "oauth_address="+otherSite(s.alipay.URL))
 }
 
 // source reads a file of the repository.

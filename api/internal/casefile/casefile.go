@@ -1,0 +1,193 @@
+// Package casefile writes the printable documents of a dispute case: the case file, and the
+// customer's copy, which has nothing internal. Each is one HTML page that loads nothing else.
+package casefile
+
+import (
+	"cmp"
+	_ "embed"
+	"html/template"
+	"io"
+	"slices"
+	"time"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/audit/replay"
+	"github.com/amends-ledger/amends/audit/report"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/format/texts"
+)
+
+// Case is what the documents are made from.
+type Case struct {
+	types.DisputeCase
+	Files  types.Attachments // of the disputed payout
+	Story  *replay.Story
+	MadeAt time.Time
+}
+
+//go:embed page.html
+var source string
+
+var page = template.Must(template.New("case").Funcs(template.FuncMap{"style": func() template.CSS { return report.Style }}).Parse(source))
+
+// document is all that the template can see, so what is left out here cannot be printed.
+type document struct {
+	*texts.Language
+	Lang                    explain.Lang
+	Title, Made             string
+	Internal                bool
+	Facts, Outcome, Sources []report.Fact
+	Payout                  *report.View
+	History                 []entry
+	Files                   []file
+}
+
+type entry struct {
+	What, Side, Money, Text, At, By string
+	Internal                        bool
+}
+
+type file struct {
+	Name, SHA256, At, By string
+	Erased               bool
+}
+
+// Write writes the case file, or the customer's copy if o.ForCustomer is set.
+func Write(w io.Writer, c *Case, o report.Options) error {
+	o.Zone = cmp.Or(o.Zone, time.UTC)
+	b := builder{c, o, texts.In(string(o.Lang))}
+	d := document{
+		Language: b.Language, Lang: o.Lang, Title: b.Say("casefile.title", "no", c.Dispute.Dispute), Made: b.time(&c.MadeAt), Internal: !o.ForCustomer,
+		Facts: b.facts(), Outcome: b.outcome(), Payout: report.Of(c.Story, o), History: b.history(), Files: b.files(),
+	}
+	if o.ForCustomer {
+		d.Title = b.Say("casefile.copy", "no", c.Dispute.Dispute)
+	} else {
+		d.Sources = nonEmpty(
+			report.Fact{Name: b.Say("attachment.kind.receipt"), Value: b.status(c.Files.Receipt)},
+			report.Fact{Name: b.Say("attachment.kind.statement_line"), Value: b.status(c.Files.StatementLine)},
+		)
+	}
+	return page.Execute(w, d)
+}
+
+type builder struct {
+	c *Case
+	report.Options
+	*texts.Language
+}
+
+func (b builder) facts() []report.Fact {
+	c, due := b.c, ""
+	if c.Outcome == "" {
+		due = b.time(&c.AnswerBy)
+	}
+	claimed := c.Claimed
+	if b.ForCustomer { // an amount that staff named, e.g. to recover, is not the customer's claim
+		claimed = nil
+	}
+	return nonEmpty(
+		b.fact("replay.merchant", cmp.Or(c.MerchantName, c.Merchant)),
+		report.Fact{Name: explain.Header(b.Lang, "payouts", "payout_no"), Value: c.PayoutNo},
+		b.fact("case.kind", b.label("dispute_kind", c.Kind)),
+		b.fact("case.claimed", money(claimed)),
+		b.fact("case.opened", b.time(&c.OpenedAt)),
+		b.fact("case.due", due),
+	)
+}
+
+func (b builder) outcome() []report.Fact {
+	c := b.c
+	if c.Outcome == "" {
+		return []report.Fact{b.fact("case.outcome", b.Say("cases.state.open"))}
+	}
+	all := []report.Fact{b.fact("case.outcome", b.label("outcome", c.Outcome)), b.fact("case.reason", c.Reason), b.fact("case.entry.resolved", b.time(c.ResolvedAt))}
+	if c.FollowUp != "" {
+		paid := money(c.FollowUpMoney) + " · " + c.FollowUp
+		if c.State == "unsettled" {
+			paid += " · " + b.Say("cases.state.unsettled")
+		}
+		all = append(all, b.fact("case.follow_up", paid))
+	}
+	if !b.ForCustomer {
+		all = append(all, b.fact("casefile.resolved_by", b.actor(c.ResolvedBy)), b.fact("record.recovered", money(c.Recovered)), b.fact("case.note", c.Note))
+	}
+	return nonEmpty(all...)
+}
+
+func (b builder) history() (all []entry) {
+	for _, e := range b.c.History {
+		if e.Internal && b.ForCustomer {
+			continue
+		}
+		one := entry{What: b.Say("case.entry." + e.Type), Money: money(e.Money), Text: e.Text, At: b.time(&e.At), By: b.actor(e.By), Internal: e.Internal && e.Text != ""}
+		if e.Side != "" {
+			one.Side = b.label("dispute_side", e.Side)
+		}
+		if b.ForCustomer && e.Side != domain.SideCustomer {
+			one.Money = ""
+		}
+		all = append(all, one)
+	}
+	return all
+}
+
+func (b builder) files() (all []file) {
+	for _, a := range b.c.Files.Attachments {
+		if a.Dispute != "" && a.Dispute != b.c.Dispute.Dispute || b.ForCustomer && !a.CustomerVisible {
+			continue
+		}
+		name := b.Say("attachment.kind." + a.Kind)
+		if a.Kind == domain.AttachmentUpload {
+			name = cmp.Or(a.Name, name)
+		}
+		all = append(all, file{Name: name, SHA256: a.SHA256, At: b.time(&a.AttachedAt), By: b.actor(a.AttachedBy), Erased: a.Erased})
+	}
+	return all
+}
+
+func (b builder) status(s types.ReceiptStatus) string {
+	if s.Status == "" || s.Reason != "" {
+		return s.Why
+	}
+	return b.Say("attachment.status." + s.Status)
+}
+
+// actor names a role and account; "" in the customer's copy.
+func (b builder) actor(who string) string {
+	if b.ForCustomer {
+		return ""
+	}
+	a := domain.ParseActor(who)
+	if a.ID == "" {
+		return b.label("role", string(a.Role))
+	}
+	return b.label("role", string(a.Role)) + " " + a.ID
+}
+
+func (b builder) fact(name, value string) report.Fact {
+	return report.Fact{Name: b.Say(name), Value: value}
+}
+
+func (b builder) label(kind explain.Kind, code string) string {
+	return explain.Label(b.Lang, kind, code)
+}
+
+func (b builder) time(t *time.Time) string {
+	if t == nil || t.IsZero() {
+		return ""
+	}
+	return t.In(b.Zone).Format("2006-01-02 15:04:05 -07:00")
+}
+
+func money(m *types.Money) string {
+	if m == nil {
+		return ""
+	}
+	return m.Currency + " " + m.Amount
+}
+
+func nonEmpty(all ...report.Fact) []report.Fact {
+	return slices.DeleteFunc(all, func(f report.Fact) bool { return f.Value == "" })
+}

@@ -1,0 +1,87 @@
+package console
+
+import (
+	"io"
+	"net/url"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/sheet/pack"
+)
+
+// attachmentPage downloads a file that is attached to a payout or to one of its cases.
+var attachmentPage = page{
+	name: "attachment", path: "/records/{payout}/attachments/{attachment}", needs: []string{"get-attachment"},
+	get: func(v *visit) (any, error) {
+		file, err := v.merchant.DownloadAttachment(v.Context(), v.PathValue("payout"), v.PathValue("attachment"), v.fresh())
+		if err != nil {
+			return nil, err
+		}
+		return v.sendFile(file.Name, file.MediaType, file.Content)
+	},
+}
+
+// attachmentsView is the dot of the template "attachments".
+type attachmentsView struct {
+	Form          *form
+	Files         []attachmentRow
+	Receipt, Line types.ReceiptStatus
+	Fetch, Upload bool   // what the person may do
+	To            string // address of the upload, which names the merchant in case the body is too large to read
+	MaxBytes      int
+	Limits        string
+}
+
+type attachmentRow struct {
+	types.Attachment
+	Href, By, Size string
+	At             *moment
+}
+
+// attachments lists a payout's files. For a case it leaves out those of the payout's other cases.
+func (v *visit) attachments(no, dispute string, upload bool) (*attachmentsView, error) {
+	list, err := v.merchant.Attachments(v.Context(), no, v.fresh())
+	if err != nil {
+		return nil, err
+	}
+	view := &attachmentsView{
+		Form: v.newForm(), Receipt: list.Receipt, Line: list.StatementLine,
+		Fetch:  v.can("fetch-receipt") && (list.Receipt.SHA256 == "" || list.StatementLine.SHA256 == ""),
+		Upload: upload && v.can("attach-file"), To: v.URL.Path + "?merchant=" + url.QueryEscape(v.merchant.ID()),
+		MaxBytes: domain.MaxAttachmentBytes, Limits: v.say("attachment.limits", "size", pack.Bytes(domain.MaxAttachmentBytes)),
+	}
+	for _, a := range list.Attachments {
+		if dispute != "" && a.Dispute != "" && a.Dispute != dispute {
+			continue
+		}
+		row := attachmentRow{Attachment: a, By: v.who(a.AttachedBy), Size: pack.Bytes(a.Bytes), At: v.at(&a.AttachedAt)}
+		if a.Readable && !a.Erased {
+			row.Href = Root + "/records/" + escape(no) + "/attachments/" + a.SHA256
+		}
+		view.Files = append(view.Files, row)
+	}
+	return view, nil
+}
+
+// actOnAttachments handles the actions "attach" and "receipt".
+func (v *visit) actOnAttachments(no, dispute string) (any, error) {
+	if v.action() == "receipt" {
+		if _, err := v.merchant.FetchReceipt(v.Context(), no, v.key("receipt")); err != nil {
+			return nil, err
+		}
+		return v.goOn(v.URL.Path+"#attachments", everything)
+	}
+	file, header, err := v.FormFile("file")
+	if err != nil {
+		return nil, v.wrongField("file", "upload.missing")
+	}
+	defer file.Close()
+	upload := types.AttachmentUpload{Name: header.Filename, Dispute: dispute, CustomerVisible: v.text("customer_visible") != ""}
+	if upload.Content, err = io.ReadAll(file); err != nil { // maxForm limits it
+		return nil, err
+	}
+	if _, err := v.merchant.Attach(v.Context(), no, upload, v.key("attach")); err != nil {
+		return nil, err
+	}
+	return v.goTo(v.URL.Path, everything)
+}

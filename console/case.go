@@ -1,0 +1,165 @@
+package console
+
+import (
+	"net/http"
+	"net/url"
+	"strings"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/audit/report"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+)
+
+// casePage is one dispute case: what the ledger proves, what each side says, the attachments and the outcome.
+var casePage = page{
+	name: "case", path: casesPath + "/{case}", needs: []string{"get-dispute", "replay-payout", "list-attachments"},
+	does:    map[string]string{"disputes show": casesPath + "/{1}"},
+	actions: []string{"reply", "attach", "receipt", "uphold", "dismiss"},
+	get:     showCase,
+	post:    func(v *visit) (any, error) { return v.orShow(showCase)(v.actOnCase()) },
+}
+
+// caseDocumentPage is a printable document of a case: "file" or "copy".
+var caseDocumentPage = page{
+	name: "casedocument", path: casesPath + "/{case}/{document}", needs: []string{"get-dispute-document"},
+	get: func(v *visit) (any, error) {
+		forCustomer, known := map[string]bool{"file": false, "copy": true}[v.PathValue("document")]
+		if !known {
+			return nil, &types.Problem{Status: http.StatusNotFound, Code: "NOT_FOUND"}
+		}
+		document, err := v.merchant.DisputeDocument(v.Context(), v.caseID(), forCustomer, v.fresh())
+		if err != nil {
+			return nil, err
+		}
+		h := v.w.Header()
+		h.Set("Content-Type", "text/html; charset=utf-8")
+		h.Set("Content-Security-Policy", documentPolicy)
+		_, _ = v.w.Write(document) // the browser reports a broken response
+		return answered{}, nil
+	},
+}
+
+// documentPolicy allows a document its own styles, which must survive saving it, and nothing else.
+const documentPolicy = "default-src 'none'; style-src 'unsafe-inline'; form-action 'none'; base-uri 'none'; frame-ancestors 'none'"
+
+type caseView struct {
+	caseRow
+	Form     *form
+	Replay   *report.View
+	History  []caseEntry
+	Files    *attachmentsView
+	Resolved *moment
+
+	Later     []recordRow // the order's payouts after the disputed one, newest first
+	Suggested string      // the newest that was paid during the case
+	Paid      []recordRow // those among them that can be linked as the follow-up
+	PayLater  string      // address of the form for a follow-up
+
+	// What the person may do.
+	Reply, ForCustomer, Recover, Evidence, Print bool
+}
+
+type caseEntry struct {
+	types.DisputeEntry
+	When *moment
+	Who  string
+}
+
+func (c *caseView) title(v *visit) string { return v.say("case.of", "no", c.number()) }
+
+func (c *caseView) number() string { return c.Dispute.Dispute }
+
+func (v *visit) caseID() string { return strings.ToUpper(v.PathValue("case")) }
+
+func showCase(v *visit) (any, error) {
+	d, err := v.merchant.Dispute(v.Context(), v.caseID(), v.fresh())
+	if err != nil {
+		return nil, err
+	}
+	open := d.State == "open"
+	view := &caseView{
+		caseRow: v.caseRow(d.Dispute), Form: v.newForm(), Resolved: v.at(d.ResolvedAt),
+		Reply: open && v.can("reply-to-dispute"), ForCustomer: v.speaksForCustomers(), Evidence: v.open(&evidencePage), Print: v.can("get-dispute-document"),
+		Recover: v.caller.Role == string(domain.RolePlatform) && d.PayoutStatus == string(domain.Paid),
+	}
+	for _, e := range d.History {
+		view.History = append(view.History, caseEntry{e, v.at(&e.At), v.who(e.By)})
+	}
+	if view.Replay, err = v.replay(d.PayoutNo); err != nil {
+		return nil, err
+	}
+	if view.Files, err = v.attachments(d.PayoutNo, d.Dispute.Dispute, open); err != nil {
+		return nil, err
+	}
+	if open && d.OrderNo != "" {
+		err = view.addFollowUps(v)
+	}
+	return view, err
+}
+
+func (c *caseView) addFollowUps(v *visit) error {
+	if v.open(&payPage) {
+		c.PayLater = Root + payPage.path + "?" + url.Values{"order": {c.OrderNo}, "case": {c.number()}}.Encode()
+	}
+	later, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{OrderNo: c.OrderNo}, client.Page{Limit: recordsShown}, v.fresh())
+	for _, row := range v.recordRows(later.Payouts) {
+		if row.PayoutNo == c.PayoutNo {
+			break
+		}
+		if c.Later = append(c.Later, row); row.Status != string(domain.Paid) {
+			continue
+		}
+		if c.Paid = append(c.Paid, row); c.Suggested == "" && !row.RequestedAt.Before(c.OpenedAt) {
+			c.Suggested = row.PayoutNo
+		}
+	}
+	return err
+}
+
+func (v *visit) actOnCase() (any, error) {
+	d, err := v.merchant.Dispute(v.Context(), v.caseID(), v.fresh())
+	if err != nil {
+		return nil, err
+	}
+	var answer client.Answer[types.Changed]
+	switch id := d.Dispute.Dispute; v.action() {
+	case "reply":
+		reply := types.DisputeReply{Text: v.text("text"), Side: v.text("side"), Internal: v.text("internal") != ""}
+		answer, err = v.merchant.ReplyToDispute(v.Context(), d.PayoutNo, id, reply, v.key("reply"))
+	case "uphold", "dismiss":
+		answer, err = v.resolveCase(&d.Dispute)
+	default:
+		return v.actOnAttachments(d.PayoutNo, id)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return v.goTo(v.URL.Path, answer.Position)
+}
+
+func (v *visit) resolveCase(d *types.Dispute) (answer client.Answer[types.Changed], err error) {
+	end := types.DisputeResolve{Outcome: domain.DisputeUpheld, Reason: v.text("reason"), Why: v.text("why"), FollowUp: v.text("follow_up")}
+	if end.Recovered, err = v.optionalMoney("recovered"); err != nil {
+		return answer, err
+	}
+	c := confirmation{Action: v.action(), Facts: []keyValue{
+		v.entered("case.reason", "reason"), v.entered("case.follow_up", "follow_up"), v.entered("case.note", "why"),
+	}}
+	switch dismiss := v.action() == "dismiss"; {
+	case end.Reason == "":
+		return answer, v.wrongField("reason", "case.reason.missing")
+	case dismiss && end.Recovered != nil:
+		return answer, v.wrongField("recovered", "record.recovered.dismissed")
+	case dismiss && end.FollowUp != "":
+		return answer, v.wrongField("follow_up", "case.follow_up.dismissed")
+	case dismiss:
+		end.Outcome = domain.DisputeDismissed
+	case end.Recovered != nil:
+		c.Action, c.Amount = "recover", end.Recovered
+	}
+	if err := v.confirmPayout(d.PayoutNo, c); err != nil {
+		return answer, err
+	}
+	return v.merchant.ResolveDispute(v.Context(), d.PayoutNo, d.Dispute, end, v.key("resolve"))
+}

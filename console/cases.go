@@ -1,0 +1,160 @@
+package console
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+)
+
+const casesPath = "/cases"
+
+// casesPage is the queue of dispute cases. Open ones are ordered by deadline, so overdue ones come first.
+var casesPage = page{
+	name: "cases", path: casesPath, menu: true, everywhere: true, needs: []string{"list-disputes"},
+	does: map[string]string{"disputes ls": casesPath},
+	get:  showCases,
+}
+
+// caseStates are the queue's tabs. The first one is the default.
+var caseStates = []string{"open", "unsettled", "resolved"}
+
+const casesShown = 50
+
+type casesView struct {
+	Tabs       []choice
+	State      string
+	Everywhere bool // the rows are those of all merchants
+	Cases      []caseRow
+	Pager      *pager
+}
+
+type caseRow struct {
+	types.Dispute
+	Href, By    string
+	Opened, Due *moment
+}
+
+func caseAddress(id string) string { return Root + casesPath + "/" + escape(id) }
+
+func (v *visit) caseRow(d types.Dispute) caseRow {
+	return caseRow{Dispute: d, Href: caseAddress(d.Dispute), By: v.who(d.OpenedBy), Opened: v.at(&d.OpenedAt), Due: v.at(&d.AnswerBy)}
+}
+
+// caseTabs lead to the queue in each state, and to the findings. here is a state or findingsPath.
+func (v *visit) caseTabs(here string) (tabs []choice) {
+	for _, state := range caseStates {
+		tabs = append(tabs, choice{v.say("cases.state." + state), Root + casesPath + "?state=" + state, state == here})
+	}
+	if v.can("list-findings") {
+		tabs = append(tabs, choice{v.say("findings.title"), Root + findingsPath, here == findingsPath})
+	}
+	return tabs
+}
+
+func showCases(v *visit) (any, error) {
+	q := v.URL.Query()
+	state := caseStates[max(slices.Index(caseStates, q.Get("state")), 0)]
+	view := &casesView{Tabs: v.caseTabs(state), State: state, Everywhere: v.caller.Merchant == ""}
+	found, err := v.scope().DisputesPage(v.Context(), client.DisputeFilter{State: state}, client.Page{Limit: casesShown, Cursor: q.Get(cursorParameter)}, v.fresh())
+	if err != nil {
+		return nil, err
+	}
+	profiles := merchantProfiles{}
+	for _, d := range found.Disputes {
+		there := v
+		if view.Everywhere {
+			d.MerchantName, there = profiles.visit(v, d.Merchant)
+		}
+		view.Cases = append(view.Cases, there.caseRow(d))
+	}
+	view.Pager = v.newPager(found.Next)
+	return view, nil
+}
+
+// findCase is the address of the case with this ID; "" if the person has none.
+func (v *visit) findCase(id string) (string, error) {
+	id = strings.ToUpper(id)
+	no := domain.PayoutOfDispute(id)
+	if !domain.IsPayoutNo(no) || !v.open(&casePage) {
+		return "", nil
+	}
+	for d, err := range v.scope().Disputes(v.Context(), client.DisputeFilter{Payout: no}, v.fresh()) {
+		if err != nil || d.Dispute == id {
+			return caseAddress(id), err
+		}
+	}
+	return "", nil
+}
+
+// caseOpening is the form that opens a case, on a payout's record.
+type caseOpening struct {
+	Kinds       []string
+	Why         string // taken from a finding
+	ForCustomer bool   // the person may enter a customer's complaint
+}
+
+// speaksForCustomers reports whether the person may enter a customer's statement. A merchant may
+// not, because it is the other party.
+func (v *visit) speaksForCustomers() bool {
+	return v.caller.Role == string(domain.RolePlatform) || v.caller.Role == string(domain.RoleAuditor)
+}
+
+func (v *visit) caseOpening() (*caseOpening, error) {
+	o := &caseOpening{Kinds: domain.DisputeKinds, ForCustomer: v.speaksForCustomers()}
+	id := v.URL.Query().Get("finding")
+	if id == "" || !v.can("list-findings") {
+		return o, nil
+	}
+	list, err := v.merchant.Findings(v.Context())
+	if i := slices.IndexFunc(list.Findings, func(f types.Finding) bool { return f.Finding == id }); i >= 0 {
+		why := []rune(id + ": " + list.Findings[i].Why)
+		o.Why = string(why[:min(len(why), domain.MaxWhyChars)])
+	}
+	return o, err
+}
+
+// openCase opens a case about a payout, or joins its open one, and leads to it.
+func (v *visit) openCase(no string) (any, error) {
+	open := types.DisputeOpen{Why: v.text("why"), Kind: v.text("kind"), Side: v.text("side")}
+	var err error
+	if open.Claimed, err = v.optionalMoney("claimed"); err != nil {
+		return nil, err
+	}
+	if open.AnswerBy, err = v.deadline("answer_by"); err != nil {
+		return nil, err
+	}
+	answer, err := v.merchant.Contest(v.Context(), no, open, v.key("dispute"))
+	if err != nil {
+		return nil, err
+	}
+	if id := client.DisputeOf(answer.Value); id != "" {
+		return v.goTo(caseAddress(id), answer.Position)
+	}
+	return v.goOn(v.URL.Path, everything) // the same complaint is already part of the open case
+}
+
+// optionalMoney is the amount in a field; nil if the field is empty.
+func (v *visit) optionalMoney(field string) (*types.Money, error) {
+	if v.text(field) == "" {
+		return nil, nil
+	}
+	amount, err := v.money(v.text(field))
+	return &amount, err
+}
+
+// deadline is the last second of the day in a field, in the merchant's time zone; nil if the field is empty.
+func (v *visit) deadline(field string) (*time.Time, error) {
+	if v.text(field) == "" {
+		return nil, nil
+	}
+	day, err := time.ParseInLocation(time.DateOnly, v.text(field), v.zone)
+	end := day.AddDate(0, 0, 1).Add(-time.Second)
+	if err != nil || !end.After(v.c.now()) {
+		return nil, v.wrongField(field, "case.due.wrong")
+	}
+	return &end, nil
+}
