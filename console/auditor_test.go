@@ -2,6 +2,8 @@ package console
 
 import (
 	"crypto/rand"
+	"encoding/json"
+	"net/http"
 	"strings"
 	"testing"
 
@@ -86,4 +88,20 @@ func TestFindings(t *testing.T) {
 		t.Errorf("the owner should read findings and not change them: %s", page.html)
 	}
 	eve.confirmed(eve.act(Root+findingsPath, "finding", "id", "pair/1", "why", "explained")).has(t, english("findings.empty"))
+}
+
+func TestPrivacyPage(t *testing.T) {
+	s := newFormSite(t, openShop)
+	s.refusal.Store(nil)
+	id, eve := s.addCase(s.request("1.00", "PAID")), s.session(apitest.Auditor)
+	const at = Root + "/privacy"
+	if held := eve.act(at, "find", "person", "buyer-order-0"); !strings.Contains(textAt(t, held, "holds"), id) || strings.Contains(held.html, `value="erase"`) {
+		t.Errorf("an open case does not hold the erasure back: %s", held.html)
+	}
+	who := []string{"person", "buyer-o1", "why", "asked by mail"} // who only has an order
+	if file := eve.act(at, "export", who...); file.status != http.StatusOK || !json.Valid([]byte(file.html)) || !strings.Contains(file.html, "buyer-o1") {
+		t.Errorf("the export: %d, %s", file.status, file.html)
+	}
+	eve.confirmed(eve.act(at, "erase", who...)).has(t, english("saved.privacy"))
+	eve.act(at, "find", who...).has(t, english("privacy.erased"), english("privacy.none"))
 }

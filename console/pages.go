@@ -82,6 +82,7 @@ func table() []page {
 		servicePage,
 		webhooksPage,
 		webhookPage,
+		privacyPage,
 		setupPage,
 		accountPage,
 		rolesPage,

@@ -1,0 +1,94 @@
+package console
+
+import (
+	"encoding/json"
+	"slices"
+	"strconv"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+)
+
+// privacyPage finds, exports and erases one person's data. The account is always posted, so that
+// it reaches no address bar, browser history or proxy log.
+var privacyPage = page{
+	name: "privacy", path: "/privacy", menu: true, settings: true, needs: []string{"find-person", "export-person", "erase-person"},
+	actions: []string{"find", "export", "erase"},
+	get:     showPrivacy,
+	post: func(v *visit) (any, error) {
+		switch v.action() {
+		case "export":
+			return v.orShow(showPrivacy)(v.exportPerson())
+		case "erase":
+			return v.orShow(showPrivacy)(v.erasePerson())
+		}
+		return showPrivacy(v)
+	},
+}
+
+type privacyView struct {
+	Form          *form
+	Query         types.PersonQuery
+	Kinds         []string
+	Unbound, All  bool          // the person can cover all merchants, and has chosen to
+	Person        *types.Person // nil before a search
+	Last, Erasure *moment
+}
+
+// personQuery is whom the form names, and at which merchants.
+func (v *visit) personQuery() (client.Merchant, types.PersonQuery) {
+	q := types.PersonQuery{Account: v.text("person"), Kind: v.text("account_kind")}
+	if v.text("all") != "" {
+		return v.scope(), q
+	}
+	return v.merchant, q
+}
+
+func showPrivacy(v *visit) (any, error) {
+	scope, q := v.personQuery()
+	view := &privacyView{Form: v.newForm(), Query: q, Kinds: []string{"customer", "payee", "phone"}, Unbound: v.caller.Merchant == "", All: v.text("all") != ""}
+	if q.Account == "" || !slices.Contains(v.page.actions, v.action()) {
+		return view, nil
+	}
+	p, err := scope.FindPerson(v.Context(), q)
+	if err == nil {
+		view.Person, view.Last, view.Erasure = &p, v.at(p.LastActivity), v.at(p.ErasedAt)
+	}
+	return view, err
+}
+
+func (v *visit) exportPerson() (any, error) {
+	scope, q := v.personQuery()
+	data, err := scope.ExportPerson(v.Context(), types.PersonRequest{PersonQuery: q, Why: v.text("why")})
+	if err != nil {
+		return nil, err
+	}
+	file, err := json.MarshalIndent(data, "", "  ")
+	if err != nil {
+		return nil, err
+	}
+	return v.sendFile("personal-data.json", "application/json", file)
+}
+
+func (v *visit) erasePerson() (any, error) {
+	scope, q := v.personQuery()
+	p, err := scope.FindPerson(v.Context(), q)
+	if err != nil {
+		return nil, err
+	}
+	c := confirmation{Action: "erase", Danger: true, Facts: []keyValue{
+		v.entered("privacy.account", "person"), v.entered("privacy.why", "why"),
+		{v.say("orders.title"), strconv.Itoa(p.Orders)}, {v.say("privacy.payouts"), strconv.Itoa(p.Payouts)}, {v.say("attachment.title"), strconv.Itoa(p.Attachments)},
+	}}
+	if scope.ID() != v.merchant.ID() {
+		c.Action, c.Everywhere = "erase_all", true
+	}
+	if err := v.confirm(c); err != nil {
+		return nil, err
+	}
+	answer, err := scope.ErasePerson(v.Context(), types.PersonRequest{PersonQuery: q, Why: v.text("why")}, v.key("erase"))
+	if err != nil {
+		return nil, err
+	}
+	return v.goTo(v.URL.Path, answer.Position)
+}
