@@ -22,6 +22,8 @@ type book struct {
 	settled recent[settled]
 	// ended are payouts that ended unpaid lately: one of them can turn out to be paid.
 	ended recent[*payout]
+	// followUps are the payouts that have settled a dispute.
+	followUps map[string]bool
 
 	limits
 }
@@ -142,9 +144,7 @@ func (b *book) take(c *Checker, s *step, body domain.Event) {
 	case domain.PayoutReturned:
 		b.giveBack(c, s, v)
 	case domain.DisputeResolved:
-		if v.Recovered != nil {
-			b.recover(c, v.Payout, v.Recovered.Minor)
-		}
+		b.resolve(c, s, v)
 	case domain.StatementSealed:
 		b.compare(s, v)
 	default:

@@ -171,6 +171,20 @@ func TestCheckFinds(t *testing.T) {
 			w.say("clock", "StatementSealed", `{"day":"2026-03-01","revision":5,"head":"x","position":1,"available":`+money("99.99")+`,"held":`+money("0.00")+
 				`,"credited":`+money("100.00")+`,"debited":`+money("0.00")+`,"paid":`+money("0.00")+`,"returned":`+money("0.00")+`,"arrears":`+money("0.00")+`,"counts":{}}`)
 		}, audit.I1, "available 9999, but the events sum to 10000"},
+		"more recovered than paid": {func(w *tale) {
+			w.paid(boss, "P1", "10.00", "")
+			w.say("platform", "DisputeResolved", `{"dispute":"P1-D1","payout_no":"P1","outcome":"upheld","recovered":`+money("6.00")+`}`)
+			w.say("platform", "DisputeResolved", `{"dispute":"P1-D2","payout_no":"P1","outcome":"upheld","recovered":`+money("4.01")+`}`)
+		}, audit.I1, "P1-D2 recovers"},
+		"an unpaid follow-up": {func(w *tale) {
+			w.exempt(boss, "P2", "1.00", "")
+			w.say("platform", "DisputeResolved", `{"dispute":"P1-D1","payout_no":"P1","outcome":"upheld","follow_up":"P2"}`)
+		}, audit.I3, "settled by payout P2"},
+		"one follow-up for two disputes": {func(w *tale) {
+			w.paid(boss, "P2", "1.00", "")
+			w.say("platform", "DisputeResolved", `{"dispute":"P1-D1","payout_no":"P1","outcome":"upheld","follow_up":"P2"}`)
+			w.say("platform", "DisputeResolved", `{"dispute":"P1-D2","payout_no":"P1","outcome":"upheld","follow_up":"P2"}`)
+		}, audit.I3, "P1-D2 is settled by payout P2"},
 		"paid twice": {func(w *tale) {
 			w.paid(boss, "P1", "10.00", "")
 			w.outcome("PayoutPaid", "P1", "10.00", "")

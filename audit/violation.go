@@ -17,8 +17,9 @@ const (
 	I1 Invariant = "I1"
 	// I2: the events of one command follow each other in its stream, all of them.
 	I2 Invariant = "I2"
-	// I3: a payout is paid at most once, and the rail's book has nothing that
-	// was not submitted, nothing else than was submitted, and no other outcome.
+	// I3: a payout is paid at most once and settles at most one dispute, and the
+	// rail's book has nothing that was not submitted, nothing else than was submitted,
+	// and no other outcome.
 	I3 Invariant = "I3"
 	// I4: no quota, count or limit is exceeded, but by a payout whose approval
 	// names the excess.

@@ -160,9 +160,13 @@ func (s *Story) after(p *player, no string) error {
 	case payout.State.GaveBack() && s.rand.IntN(2) == 0: // or so it seemed
 		return s.do(p, processor, domain.RecordPaid{Payout: no, RailID: "late-" + no, Rail: "sandbox"})
 	case payout.Dispute != "" && s.rand.IntN(2) == 0:
-		return s.resolve(p, payout)
+		r := domain.ResolveDispute{Dispute: payout.Dispute, Payout: no, Outcome: domain.DisputeDismissed}
+		if left := payout.Money.Minor - payout.Recovered; left > 0 {
+			r.Outcome, r.Recovered = domain.DisputeUpheld, &domain.Money{Minor: 1 + s.rand.Int64N(left), Currency: "CNY"}
+		}
+		return s.do(p, platform, r)
 	case s.rand.IntN(2) == 0:
-		return s.dispute(p, payout)
+		return s.do(p, owner, domain.OpenDispute{Payout: no, Why: "not mine"})
 	case payout.Order != "" && s.rand.IntN(2) == 0:
 		refund := domain.ObserveRefund{
 			OrderNo: payout.Order, Money: domain.Money{Minor: 1 + s.rand.Int64N(20_00), Currency: "CNY"}, Reference: fmt.Sprintf("rf-%d", s.n),

@@ -1,60 +1,57 @@
 package projtest
 
 import (
+	"errors"
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
 )
 
-// dispute opens or joins a case, and often takes it further.
-func (s *Story) dispute(p *player, payout *domain.Payout) error {
-	open, by := domain.OpenDispute{Payout: payout.No, Why: s.pick("", "not mine"), Kind: s.pick("", domain.DisputeUnderpaid, domain.DisputeWrongPayee)}, owner
-	if s.rand.IntN(2) == 0 {
-		by, open.Side = platform, s.pick("", domain.SideCustomer)
-	}
-	if s.rand.IntN(2) == 0 {
-		open.Claimed = &domain.Money{Minor: 1 + s.rand.Int64N(20_00), Currency: "CNY"}
-	}
-	if payout.Dispute != "" && p.m.Disputes[payout.No].Open.Statements[domain.SideOf(by)] > 10 {
-		return s.resolve(p, payout)
-	}
-	if err := s.do(p, by, open); err != nil || payout.Dispute == "" {
+// PlayDisputes adds a merchant with the events of cases that random play does not reach: a
+// complaint that takes a case over, a reminder, and follow-ups that come back.
+func (s *Story) PlayDisputes() error {
+	if err := s.enter(len(s.cast), 1); err != nil {
 		return err
 	}
-	switch k := p.m.Disputes[payout.No].Open; s.rand.IntN(6) {
-	case 0:
-		return s.dispute(p, payout)
-	case 1:
-		return s.do(p, owner, domain.ReplyToDispute{Dispute: k.ID, Payout: payout.No, Text: "it was sent", Internal: s.rand.IntN(2) == 0})
-	case 2:
-		return s.resolve(p, payout)
-	case 3: // a deadline so near that its reminder is due at once
-		at := p.now.Truncate(time.Microsecond)
-		if p.m.At.After(at) {
-			at = p.m.At
+	p := s.cast[len(s.cast)-1]
+	var errs []error
+	do := func(by domain.Actor, c domain.Command) { errs = append(errs, s.do(p, by, c)) }
+	cny := func(minor int64) *domain.Money { return &domain.Money{Minor: minor, Currency: "CNY"} }
+	pay := func(minor int64, earlier string) (no string) {
+		terms := domain.PayoutTerms{Money: *cny(minor), Reason: reasons[0], Entry: "api", OrderNo: "disputed", Earlier: earlier}
+		if do(owner, domain.RequestPayout{PayoutTerms: terms}); len(p.open) == 0 {
+			errs = append(errs, errors.New("a payout of the dispute scenario was refused"))
+			return ""
 		}
-		if err := s.do(p, platform, domain.OpenDispute{Payout: payout.No, AnswerBy: at.Add(2 * time.Second)}); err != nil {
-			return err
+		no = p.open[len(p.open)-1]
+		if payout := p.m.Payouts[no]; payout.State == domain.AwaitingSMS {
+			errs = append(errs, s.try(p, payout, true))
 		}
-		p.now = at.Add(time.Second)
-		return s.do(p, domain.Actor{Role: domain.RoleClock}, domain.RemindDispute{Dispute: k.ID, Payout: payout.No})
+		do(owner, domain.SuspendService{})
+		do(processor, domain.SubmitPayout{Payout: no, Rail: "sandbox"}) // held back
+		do(owner, domain.ResumeService{})
+		do(processor, domain.SubmitPayout{Payout: no, Rail: "sandbox"})
+		do(processor, domain.RecordPaid{Payout: no, RailID: "r-" + no})
+		return no
 	}
-	return nil
-}
-
-// resolve closes a payout's case, with a recovery and a follow-up where they are possible.
-func (s *Story) resolve(p *player, payout *domain.Payout) error {
-	r := domain.ResolveDispute{Dispute: payout.Dispute, Payout: payout.No, Outcome: domain.DisputeDismissed, Reason: "checked", Why: s.pick("", "see the chat")}
-	if left := payout.Money.Minor - payout.Recovered; left > 0 && payout.State == domain.Paid {
-		r.Outcome, r.Recovered = domain.DisputeUpheld, &domain.Money{Minor: 1 + s.rand.Int64N(left), Currency: "CNY"}
-	}
-	if o := p.m.Orders[payout.Order]; o != nil && len(o.Payouts) > 0 {
-		if last := p.m.Payouts[o.Payouts[len(o.Payouts)-1].Payout]; last != payout && last.State == domain.Paid && p.m.Disputes[last.No] == nil && last.RequestedAt.After(payout.RequestedAt) {
-			r.Outcome, r.FollowUp = domain.DisputeUpheld, last.No
+	no := pay(5_00, "")
+	for n := 1; n <= 2; n++ { // the second case takes over from the first, and stays unsettled itself
+		id := domain.DisputeID(no, n)
+		do(owner, domain.OpenDispute{Payout: no, Why: "ours", Claimed: cny(1_00)})
+		do(platform, domain.OpenDispute{Payout: no, Why: "promised more", Kind: domain.DisputeUnderpaid, Claimed: cny(2_00), Side: domain.SideCustomer})
+		do(platform, domain.OpenDispute{Payout: no, Kind: domain.DisputeWrongPayee, Claimed: cny(3_00)})
+		do(owner, domain.ReplyToDispute{Dispute: id, Payout: no, Text: "it was sent", Internal: n == 1})
+		p.now = p.now.Add(domain.DisputeDays * 24 * time.Hour)
+		do(domain.Actor{Role: domain.RoleClock}, domain.RemindDispute{Dispute: id, Payout: no})
+		followUp := pay(2_00, no)
+		do(platform, domain.ResolveDispute{
+			Dispute: id, Payout: no, Outcome: domain.DisputeUpheld, Reason: "owed", Why: "see the chat", FollowUp: followUp, Recovered: cny(1_00),
+		})
+		do(platform, domain.DebitWallet{Money: *cny(40), Reference: id})
+		do(processor, domain.RecordReturned{Payout: followUp, RailID: "back-" + followUp, Code: "CLOSED"})
+		if d := p.m.Disputes[followUp]; d == nil || d.Settles != id || p.m.Payouts[followUp].State != domain.Returned {
+			errs = append(errs, errors.New("the follow-up of "+id+" was not linked and returned"))
 		}
 	}
-	if err := s.do(p, platform, r); err != nil || r.FollowUp == "" || s.rand.IntN(2) == 0 {
-		return err
-	}
-	return s.do(p, processor, domain.RecordReturned{Payout: r.FollowUp, RailID: "back-" + r.FollowUp, Code: "CLOSED"})
+	return errors.Join(errs...)
 }
