@@ -44,11 +44,15 @@ func (c ResolveDispute) needsMore(m *Merchant) []ColdKey { return m.appendMissin
 func (c ResolveDispute) withLookup(Subject) Command      { c.Dispute = ""; return c }
 
 func (c ResolveDispute) decide(m *Merchant, meta Meta) ([]Event, error) {
-	if err := c.check(m.Profile.Currency, meta.Actor); err != nil {
+	if err := c.check(m.Profile.Currency); err != nil {
 		return nil, err
 	}
 	if failures := c.refusal(m, meta); failures != nil {
 		return refuse(c, c.Payout, failures...), nil
+	}
+	// Released clients resolve without a reason, but neither with a follow-up nor as an auditor.
+	if (c.FollowUp != "" || meta.Actor.Role == RoleAuditor) && strings.TrimSpace(c.Reason+c.Why) == "" {
+		return nil, &Invalid{"reason", "must not be empty"}
 	}
 	resolved := []Event{DisputeResolved(c)}
 	if c.Recovered == nil {
@@ -95,7 +99,7 @@ func (c ResolveDispute) refusal(m *Merchant, meta Meta) []Failure {
 	return nil
 }
 
-func (c ResolveDispute) check(currency Currency, by Actor) error {
+func (c ResolveDispute) check(currency Currency) error {
 	if c.Outcome != DisputeUpheld && c.Outcome != DisputeDismissed {
 		return &Invalid{"outcome", "must be " + DisputeUpheld + " or " + DisputeDismissed}
 	}
@@ -110,9 +114,6 @@ func (c ResolveDispute) check(currency Currency, by Actor) error {
 		return &Invalid{"recovered", "is allowed only when the dispute is upheld"}
 	case c.Outcome == DisputeDismissed && c.FollowUp != "":
 		return &Invalid{"follow_up", "is allowed only when the dispute is upheld"}
-	case (c.FollowUp != "" || by.Role == RoleAuditor) && strings.TrimSpace(c.Reason+c.Why) == "":
-		// Released clients resolve without a reason, but they can do neither of these.
-		return &Invalid{"reason", "must not be empty"}
 	case c.Recovered != nil:
 		return checkPositive("recovered", *c.Recovered, currency)
 	}
