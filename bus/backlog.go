@@ -112,25 +112,29 @@ func (f *Feed) seekRetained(ctx context.Context, after eventstore.Position, olde
 	if err != nil {
 		return 0, err
 	}
-	tooMany, counts := f.o.Store.Caps().Before(tail, uint64(f.o.Bytes/smallestMessage)+1)
-	if !counts {
+	caps := f.o.Store.Caps()
+	if _, counts := caps.Before(tail, 0); !counts {
 		return after, nil
 	}
+	// A binary search for the number of events to keep. The ledger refuses a clock that goes back.
+	least, most := uint64(0), caps.Between(after, tail)
 	if f.o.Bytes > 0 {
-		after = max(after, tooMany)
+		most = min(most, uint64(f.o.Bytes/smallestMessage)+1)
 	}
-	for young := tail + 1; young-after > 1; { // the ledger refuses a clock that goes back
-		middle := after + (young-after)/2
-		e, err := eventstore.EventAt(ctx, f.o.Store, middle)
+	for least < most {
+		middle := (least + most) / 2
+		at, _ := caps.Before(tail, middle)
+		e, err := eventstore.EventAt(ctx, f.o.Store, at)
 		if err != nil {
 			return 0, err
 		}
 		if e.RecordedAt.Before(oldest) {
-			after = middle
+			most = middle
 		} else {
-			young = middle
+			least = middle + 1
 		}
 	}
+	after, _ = caps.Before(tail, least)
 	return after, nil
 }
 
