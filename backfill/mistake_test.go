@@ -155,3 +155,11 @@ func TestLoadMissingPlan(t *testing.T) {
 		t.Errorf("error %v, want %s", err, want)
 	}
 }
+
+func TestReadingStopsAfterManyMistakes(t *testing.T) {
+	rows := "id,at,order,customer,amount,currency,reason,state,shop,who\n" + strings.Repeat("r,x,o,c,y,GBP,g,paid,A,w\n", 500)
+	_, err := plain().with(t, "d/rows.csv", plainRows, rows).load()
+	if mistakes, ok := errors.AsType[*Mistakes](err); !ok || mistakes.Count() != maxMistakes {
+		t.Errorf("%v, want %d mistakes", err, maxMistakes)
+	}
+}

@@ -100,13 +100,27 @@ func (t *table) wrong(m sheet.Mistake) {
 	t.mistakes.Add(Place{File: t.file, Line: m.Line, Col: m.Col, Column: m.Column}, "%s", fault.In(t.lang, m.Err))
 }
 
+// maxMistakes ends the reading of a table: so many mean a wrong column or a wrong file.
+const maxMistakes = 100
+
+var errStopped = errors.New("too many errors")
+
 // each gives the rows one after the other.
 func (t *table) each(row func()) {
-	if err := t.Each(func(r *sheet.Row) error {
+	goOn := func() error {
+		if t.mistakes.Count() >= maxMistakes {
+			return errStopped
+		}
+		return nil
+	}
+	if err := t.EachUntil(func(r *sheet.Row) error {
 		t.Row, t.line = r, r.Line
 		row()
-		return nil
-	}, t.wrong); err != nil {
+		return goOn()
+	}, func(m sheet.Mistake) error {
+		t.wrong(m)
+		return goOn()
+	}); err != nil && !errors.Is(err, errStopped) {
 		t.mistakes.Add(Place{File: t.file, Line: t.line + 1, Col: 1}, "%v", err)
 	}
 }

@@ -22,7 +22,6 @@ const (
 	maxUpload         = 5 << 20
 	maxUploadUnpacked = 64 << 20
 	maxUploadRows     = 200_000
-	maxUploadMistakes = 100
 )
 
 // upload is what the pages that import a file have in common.
@@ -117,7 +116,7 @@ func (u *upload) open(v *visit, form importer.Form) (*importer.Table, error) {
 	}
 	o := importer.Options{
 		Name: u.Name, Encoding: v.PostFormValue(optionPrefix + "encoding"), Lang: v.lang, Say: v.sayOfUpload,
-		MaxBytes: maxUploadUnpacked, MaxRows: maxUploadRows, MaxMistakes: maxUploadMistakes,
+		MaxBytes: maxUploadUnpacked, MaxRows: maxUploadRows,
 	}
 	detected, err := importer.Open(bytes.NewReader(content), form, o)
 	if err != nil {

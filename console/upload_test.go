@@ -135,7 +135,7 @@ func TestUploadLimitsAndPermission(t *testing.T) {
 			t.Errorf("%d bytes: %d %s", size, got.status, errorsOn(t, got))
 		}
 	}
-	platform.upload(ordersPath, "bad.csv", []byte("order_no,total\n"+strings.Repeat(",1.00\n", 1000))).has(t, english("upload.stopped", "n", maxUploadMistakes))
+	platform.upload(ordersPath, "bad.csv", []byte("order_no,total\n"+strings.Repeat(",1.00\n", 1000))).has(t, english("upload.stopped", "n", 100))
 
 	wordsAt(t, owner.upload(ordersPath, "o.csv", file), "forbidden")
 	allowed := platform.confirmed(platform.pressOn(platform.get(Root+ordersPath+"?merchant=m1"), "allow"))
@@ -168,13 +168,13 @@ func TestUploadProgress(t *testing.T) {
 		t.Fatal(err)
 	}
 	file := []byte("order_no,total\n")
-	for i := range 5_001 {
+	for i := range 2_501 {
 		file = fmt.Appendf(file, "N%d,1.00\n", i)
 	}
 	b := s.as(apitest.Platform)
 	preview := b.upload(ordersPath, "many.csv", file)
-	b.pressOn(preview, "import").has(t, `<progress value="5000" max="5001">`, english("order_upload.partial", "n", 5000), "</html>")
-	if got := wordsAt(t, b.pressOn(preview, "import"), "uploaded"); !strings.Contains(got, "5001") || s.storedOrder("N5000") == "none" {
+	b.pressOn(preview, "import").has(t, `<progress value="2500" max="2501">`, english("order_upload.partial", "n", 2500), "</html>")
+	if got := wordsAt(t, b.pressOn(preview, "import"), "uploaded"); !strings.Contains(got, "2501") || s.storedOrder("N2500") == "none" {
 		t.Errorf("the second try shows %q", got)
 	}
 }

@@ -43,7 +43,7 @@ func TestExportsOfOthers(t *testing.T) {
 			if err := r.check(); err != nil {
 				t.Fatal(err)
 			}
-			if err := r.each(func(o fileOrder) error {
+			if err := r.each(r.in.EachUntil, func(o fileOrder) error {
 				if stored++; o.ID == "" || o.Total.Minor <= 0 || o.PlacedAt.IsZero() || o.State == "" {
 					t.Errorf("%+v lacks what the export says", o)
 				}

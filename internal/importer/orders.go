@@ -4,10 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
-	"hash/maphash"
-	"slices"
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
@@ -23,12 +20,12 @@ const (
 	// bytes of memory while its file is looked through.
 	maxOrderRows = 20_000_000
 	// ordersAtOnce are stored in one transaction: others wait for as long as it takes.
-	ordersAtOnce = 5_000
+	ordersAtOnce = 2_500
 )
 
 // OrderForm describes a table of orders.
 var OrderForm = Form{
-	About: columns.Orders, Most: maxOrderRows,
+	About: columns.Orders, Most: maxOrderRows, surveysLate: true,
 	Fields: []columns.Field{
 		orElse(Field("order_no", columns.Reference, true), "order_number", "order_id"),
 		Field("total", columns.Amount, true, "order_total"),
@@ -93,7 +90,7 @@ func ReadOrders(ctx context.Context, api *client.Client, in *Table, merchants []
 	if err := Readable(in); err != nil {
 		return nil, err
 	}
-	r := &Orders{in: in, Zone: time.UTC, afterRefunds: in.TotalAfterRefunds(), apart: map[string]int{}}
+	r := &Orders{in: in, Zone: time.UTC, afterRefunds: in.TotalAfterRefunds()}
 	zones, currencies, policies := map[string]bool{}, map[domain.Currency]bool{}, map[string]bool{}
 	for _, name := range merchants {
 		m, err := api.Merchant(name).Get(ctx)
@@ -138,7 +135,7 @@ func ReadOrders(ctx context.Context, api *client.Client, in *Table, merchants []
 }
 
 // each gives the orders, of rows that stand together one. Faults are noted.
-func (r *Orders) each(order func(fileOrder) error) error {
+func (r *Orders) each(read pass, order func(fileOrder) error) error {
 	var last fileOrder
 	give := func() error {
 		if last.line == 0 {
@@ -146,7 +143,7 @@ func (r *Orders) each(order func(fileOrder) error) error {
 		}
 		return order(last)
 	}
-	err := r.in.each(func(row *sheet.Row) error {
+	err := r.in.each(read, func(row *sheet.Row) error {
 		next, ok := r.read(Row{row, r.in}, &last)
 		if !ok {
 			return nil
@@ -156,7 +153,10 @@ func (r *Orders) each(order func(fileOrder) error) error {
 		return err
 	})
 	r.passes++
-	return errors.Join(err, give())
+	if err != nil || r.in.stopped() {
+		return err
+	}
+	return give()
 }
 
 // read reads one row; ok is false if it says nothing of an order of its own: what it says of
@@ -235,61 +235,4 @@ func (o *fileOrder) join(part fileOrder, together string) bool {
 		o.Refunded = domain.Money{Minor: o.Refunded.Minor + part.Refunded.Minor, Currency: cmp.Or(o.Refunded.Currency, part.Refunded.Currency)}
 	}
 	return o.Total.Minor <= domain.MaxMinor
-}
-
-// check looks all orders through, so that nothing is stored of a file with a mistake.
-func (r *Orders) check() error {
-	seed := maphash.MakeSeed()
-	var seen []uint64
-	if err := r.each(func(o fileOrder) error {
-		seen = append(seen, maphash.String(seed, o.ID))
-		r.keepFirst(o)
-		return nil
-	}); err != nil {
-		return err
-	}
-	if len(seen) == 0 && len(r.refunds) == 0 && r.in.Mistakes.Count() == 0 {
-		r.in.at(1, "%s", r.in.Say("table.empty"))
-	}
-	slices.Sort(seen)
-	r.Count = len(seen)
-	twice := map[uint64]bool{}
-	for i := 1; i < len(seen); i++ {
-		if seen[i] == seen[i-1] {
-			twice[seen[i]] = true
-			r.Count--
-		}
-	}
-	if len(twice) > 0 && r.in.Mistakes.Count() == 0 {
-		if err := r.meet(func(id string) bool { return twice[maphash.String(seed, id)] }); err != nil {
-			return err
-		}
-	}
-	return r.in.Err(noOrders)
-}
-
-// mostApart is how many orders may have rows that don't stand together: they are held in
-// memory until the last of them is read.
-const mostApart = 100_000
-
-// meet finds orders that come again further down, of those that may.
-func (r *Orders) meet(may func(id string) bool) error {
-	lines := map[string]int{}
-	return r.each(func(o fileOrder) error {
-		if !may(o.ID) {
-			return nil
-		}
-		first, again := lines[o.ID]
-		switch {
-		case !again:
-			lines[o.ID] = o.line
-		case r.in.Together() == "":
-			r.in.at(o.line, "%s", r.in.Say("order.twice", "order", o.ID, "line", fmt.Sprint(first)))
-		case len(r.apart) == mostApart:
-			r.in.at(o.line, "%s", r.in.Say("order.sort", "n", fmt.Sprint(mostApart)))
-		default:
-			r.apart[o.ID] = first
-		}
-		return nil
-	})
 }

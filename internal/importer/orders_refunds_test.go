@@ -49,7 +49,7 @@ func TestRefundsInFiles(t *testing.T) {
 			var got []string
 			r := &Orders{in: in, Zone: time.UTC, Currency: "CNY", apart: map[string]int{}}
 			if err = r.check(); err == nil {
-				err = r.each(func(o fileOrder) error {
+				err = r.each(r.in.EachUntil, func(o fileOrder) error {
 					got = append(got, fmt.Sprint(o.ID, " ", o.Total.Minor, " ", o.Refunded.Minor))
 					return nil
 				})

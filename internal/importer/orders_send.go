@@ -1,6 +1,7 @@
 package importer
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -11,30 +12,89 @@ import (
 )
 
 // Store stores the orders for a merchant, or for all, in batches. It calls progress with the number
-// stored after each batch but the last. After an error, storing the same file again is safe.
+// stored after each batch but the last. After an error, the result counts the batches that were
+// stored, and storing the same file again is safe.
 func (r *Orders) Store(ctx context.Context, to client.Merchant, progress func(stored int)) (OrderResult, error) {
-	done := OrderResult{Unknown: []string{}}
-	var waiting []types.OrderPut
-	missing := r.missingFacts()
-	put := func() error {
-		if len(waiting) == 0 {
-			return nil
-		}
-		stored, err := to.PutOrders(ctx, waiting)
-		done.add(stored)
-		waiting = waiting[:0]
-		return err
+	b := &batches{to: to, done: OrderResult{Unknown: []string{}}, progress: progress}
+	err := r.requests(&b.done, func(o types.OrderPut) error { return b.add(ctx, o) })
+	if err == nil {
+		err = b.send(ctx)
 	}
-	send := func(o types.OrderPut) error {
-		if len(waiting) == ordersAtOnce {
-			if err := put(); err != nil {
-				return err
-			}
-			progress(done.Rows)
-		}
-		waiting = append(waiting, o)
+	err = b.finish(err)
+	return b.done, err
+}
+
+// batchesAtOnce lets the server decode one batch and store its customers while it stores the
+// orders of the other. No order is in two batches, so their sequence does not matter.
+const batchesAtOnce = 2
+
+// batches sends orders while the next ones are read.
+type batches struct {
+	to       client.Merchant
+	done     OrderResult
+	progress func(stored int)
+
+	next     []types.OrderPut
+	sent     []chan storedBatch // oldest first
+	accepted bool               // the first batch is stored
+}
+
+type storedBatch struct {
+	types.OrdersStored
+	err error
+}
+
+func (b *batches) add(ctx context.Context, o types.OrderPut) (err error) {
+	if len(b.next) == ordersAtOnce {
+		err = b.send(ctx)
+	}
+	b.next = append(b.next, o)
+	return err
+}
+
+// send starts the next batch. The first goes alone, so that a server which refuses it gets no other.
+func (b *batches) send(ctx context.Context) error {
+	if len(b.next) == 0 {
 		return nil
 	}
+	if len(b.sent) == batchesAtOnce || len(b.sent) > 0 && !b.accepted {
+		if err := b.receive(); err != nil {
+			return err
+		}
+		b.accepted = true
+		b.progress(b.done.Rows)
+	}
+	orders, result := b.next, make(chan storedBatch, 1)
+	b.next, b.sent = make([]types.OrderPut, 0, len(orders)), append(b.sent, result)
+	go func() {
+		stored, err := b.to.PutOrders(ctx, orders)
+		result <- storedBatch{stored, err}
+	}()
+	return nil
+}
+
+// finish waits for all batches, and returns the first error.
+func (b *batches) finish(err error) error {
+	for len(b.sent) > 0 {
+		err = cmp.Or(err, b.receive())
+		if err == nil && len(b.sent) > 0 {
+			b.progress(b.done.Rows)
+		}
+	}
+	return err
+}
+
+// receive waits for the oldest batch.
+func (b *batches) receive() error {
+	stored := <-b.sent[0]
+	b.sent = b.sent[1:]
+	b.done.add(stored.OrdersStored)
+	return stored.err
+}
+
+// requests calls send once for each order, and notes in done what the user should know of it.
+func (r *Orders) requests(done *OrderResult, send func(types.OrderPut) error) error {
+	missing := r.missingFacts()
 	add := func(o fileOrder) error {
 		done.note(o, r.policies)
 		request := r.request(o, missing)
@@ -42,7 +102,7 @@ func (r *Orders) Store(ctx context.Context, to client.Merchant, progress func(st
 		return send(request)
 	}
 	apart := map[string]*fileOrder{}
-	err := r.each(func(o fileOrder) error {
+	err := r.each(r.in.EachUntil, func(o fileOrder) error {
 		if _, scattered := r.apart[o.ID]; !scattered {
 			return add(o)
 		}
@@ -54,11 +114,11 @@ func (r *Orders) Store(ctx context.Context, to client.Merchant, progress func(st
 		return nil
 	})
 	if err != nil {
-		return done, err
+		return err
 	}
 	for _, o := range apart {
 		if err := add(*o); err != nil {
-			return done, err
+			return err
 		}
 	}
 	for _, order := range slices.Sorted(maps.Keys(r.refunds)) { // placed before the file's period
@@ -67,11 +127,10 @@ func (r *Orders) Store(ctx context.Context, to client.Merchant, progress func(st
 			OrderNo: order, OrderFacts: types.OrderFacts{Total: types.Money{Amount: "0", Currency: refunds[0].Money.Currency}},
 			Merge: &types.OrderMerge{Keep: append([]string{"total", "currency", "refunded", "state"}, plainFacts...), Refunds: refunds},
 		}); err != nil {
-			return done, err
+			return err
 		}
 	}
-	err = put()
-	return done, err
+	return nil
 }
 
 // plainFacts are the facts of an order that come from one column of the same name.

@@ -23,9 +23,11 @@ import (
 type Form struct {
 	About  string // columns.Orders, columns.Payouts or columns.Statement
 	Fields []columns.Field
-	Most   int    // rows
-	among  int    // rows of a file that may be about other things too; 0: there are none
-	hint   string // the fault that is added if no header row is recognized
+	Most   int // rows
+	among  int // rows of a file that may be about other things too; 0: there are none
+	// surveysLate leaves the survey to the validation pass, which spares a long file one reading.
+	surveysLate bool
+	hint        string // the fault that is added if no header row is recognized
 }
 
 // Names lists the fields, those that are needed first.
@@ -73,13 +75,16 @@ type Options struct {
 	Lang     explain.Lang
 	// Say returns a message of the catalog. A caller may substitute its own wording.
 	Say      func(name string, pairs ...any) string
-	Progress func(rows, of int) // optional
+	Progress func(rows, of int) // optional; may be replaced between passes over an open table
 
 	// These limits are optional, and apply in addition to the form's.
-	MaxBytes    int64 // after decompression
-	MaxRows     int
-	MaxMistakes int // validation stops there
+	MaxBytes int64 // after decompression
+	MaxRows  int
 }
+
+// maxMistakes ends validation: so many errors mean a wrong column or a wrong file, and
+// counting the rest would only keep the user waiting.
+const maxMistakes = 100
 
 // Table is an open file with the validation errors found so far.
 type Table struct {
@@ -92,16 +97,21 @@ type Table struct {
 	recognized bool
 }
 
-// Open finds the table in r and scans it once. Validation errors are collected, not returned: see
+// Open finds the table in r. Validation errors are collected, not returned: see
 // Err. Close the table even after an error; that closes r if it is an io.Closer.
 func Open(r io.Reader, form Form, o Options) (*Table, error) {
 	in := &Table{Options: o, Form: form, source: r}
 	var err error
 	in.Table, err = sheet.Open(r, sheet.Options{
 		Fields: form.Fields, Said: o.Mapping, Layouts: LayoutsFor(form.About, o.Saved), Encoding: o.Encoding,
-		MaxBytes: o.MaxBytes, MaxRows: cmp.Or(o.MaxRows, max(form.Most, form.among)), Progress: o.Progress,
+		MaxBytes: o.MaxBytes, MaxRows: cmp.Or(o.MaxRows, max(form.Most, form.among)),
+		Progress: func(rows, of int) {
+			if in.Progress != nil {
+				in.Progress(rows, of)
+			}
+		},
 	})
-	if in.recognized = err == nil; in.recognized {
+	if in.recognized = err == nil; in.recognized && !form.surveysLate {
 		err = in.Survey()
 	}
 	faults, invalid := errors.AsType[sheet.Mistakes](err)
@@ -181,7 +191,7 @@ type FileError struct {
 	Message  string
 	Mistakes []yamlnode.Mistake // the first few, by line
 	More     int                // found, but not listed
-	Stopped  bool               // at Options.MaxMistakes, so the file may have more
+	Stopped  bool               // at maxMistakes, so the file may have more
 }
 
 func (e *FileError) Error() string { return e.Message }
@@ -195,21 +205,26 @@ func (in *Table) Err(message string) error {
 	return &FileError{Message: message, Mistakes: in.Mistakes.First, More: in.Mistakes.More, Stopped: in.stopped()}
 }
 
-func (in *Table) stopped() bool { return in.MaxMistakes > 0 && in.Mistakes.Count() >= in.MaxMistakes }
+func (in *Table) stopped() bool { return in.Mistakes.Count() >= maxMistakes }
 
 var errStopped = errors.New("too many validation errors")
 
-// each reads the rows and records their errors, up to MaxMistakes.
-func (in *Table) each(row func(*sheet.Row) error) error {
-	err := in.Each(func(r *sheet.Row) error {
+// pass is a way to read all rows: sheet.Table's EachUntil or SurveyEach.
+type pass func(row func(*sheet.Row) error, wrong func(sheet.Mistake) error) error
+
+// each reads the rows and records their errors, up to maxMistakes.
+func (in *Table) each(read pass, row func(*sheet.Row) error) error {
+	err := read(func(r *sheet.Row) error {
 		if in.stopped() {
 			return errStopped
 		}
 		return row(r)
-	}, func(m sheet.Mistake) {
-		if !in.stopped() {
-			in.AddMistake(m)
+	}, func(m sheet.Mistake) error {
+		if in.stopped() {
+			return errStopped
 		}
+		in.AddMistake(m)
+		return nil
 	})
 	if errors.Is(err, errStopped) {
 		return nil
@@ -225,7 +240,7 @@ func (in *Table) Hold(none bool, about func(Row) bool) (rows []Row, err error) {
 	if in.Mistakes.Count() > 0 {
 		return nil, nil
 	}
-	err = in.each(func(r *sheet.Row) error {
+	err = in.each(in.EachUntil, func(r *sheet.Row) error {
 		if about != nil && !about(Row{r, in}) {
 			return nil
 		}

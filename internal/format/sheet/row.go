@@ -68,18 +68,21 @@ func (r *Row) Text(field string) string {
 
 // Reference is a field that names something by its digits and letters.
 func (r *Row) Reference(field string) (string, error) {
-	return r.Table.names[field].Reference(r.Cell(field))
+	text, err := r.Table.habits.names[field].Reference(r.Cell(field))
+	return text, r.Table.noteDoubt(err)
 }
 
 // Amount is a field that is money, in a currency with so many decimals.
 func (r *Row) Amount(field, currency string, decimals int) (cell.Amount, error) {
-	return r.Table.numbers.Amount(r.Cell(field), currency, decimals)
+	a, err := r.Table.habits.numbers.Amount(r.Cell(field), currency, decimals)
+	return a, r.Table.noteDoubt(err)
 }
 
 // Time is a field that is a time, in zone where it has no offset. wall is what the cell
 // shows, as if it were UTC.
 func (r *Row) Time(field string, zone *time.Location) (at, wall time.Time, err error) {
-	return r.Table.times.Time(r.Cell(field), zone)
+	at, wall, err = r.Table.habits.times.Time(r.Cell(field), zone)
+	return at, wall, r.Table.noteDoubt(err)
 }
 
 // Wrong is a fault of a field, at its place.

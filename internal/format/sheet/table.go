@@ -64,9 +64,8 @@ type Table struct {
 	wide    int // cells of the header
 	named   int // up to the last one with a name
 	sheet   bool
-	numbers cell.Habits             // of all amounts
-	times   cell.Habits             // of all times
-	names   map[string]*cell.Habits // of each column of numbers that name something
+	habits  habits
+	doubted bool // a cell was rejected that other habits might make readable
 }
 
 // Open finds the table in a file. Faults of the file are Mistakes; other errors are the
@@ -75,7 +74,7 @@ func Open(r io.Reader, o Options) (*Table, error) {
 	if o.MaxBytes == 0 {
 		o.MaxBytes = MaxBytes
 	}
-	t := &Table{o: o, names: map[string]*cell.Habits{}}
+	t := &Table{o: o}
 	var err error
 	if t.content, err = pack.Open(r, o.MaxBytes); err != nil {
 		return t, asMistakes(err)
@@ -94,7 +93,7 @@ func Open(r io.Reader, o Options) (*Table, error) {
 	if err := t.findHeader(m); err != nil {
 		return t, asMistakes(err)
 	}
-	t.habits()
+	t.habits = t.statedHabits()
 	return t, nil
 }
 
@@ -163,57 +162,6 @@ func (t *Table) findHeader(m *columns.Matcher) error {
 	return all
 }
 
-// habits are what is known of how the file is written before its cells are seen.
-func (t *Table) habits() {
-	for _, l := range []*columns.Layout{t.Layout, t.o.Said} { // what somebody said counts most
-		if l == nil {
-			continue
-		}
-		switch l.Decimal {
-		case columns.Point:
-			t.numbers.Decimal = '.'
-		case columns.Comma:
-			t.numbers.Decimal = ','
-		}
-		switch l.Dates {
-		case columns.DayFirst:
-			t.times.Dates = cell.DayFirst
-		case columns.MonthFirst:
-			t.times.Dates = cell.MonthFirst
-		case columns.YearFirst:
-			t.times.Dates = cell.YearFirst
-		}
-	}
-	for _, f := range t.o.Fields {
-		if f.Kind == columns.Reference {
-			t.names[f.Name] = &cell.Habits{}
-		}
-	}
-}
-
-// Survey reads all rows once, to learn how the file writes what single cells leave open, and
-// how many rows there are. Faults of rows come with Each.
-func (t *Table) Survey() error {
-	t.Rows = 0
-	return t.Each(func(r *Row) error {
-		for _, f := range t.o.Fields {
-			if len(t.match.Index[f.Name]) == 0 {
-				continue
-			}
-			switch c := r.Cell(f.Name); f.Kind {
-			case columns.Amount:
-				t.numbers.SeeAmount(c)
-			case columns.Time:
-				t.times.SeeTime(c)
-			case columns.Reference:
-				t.names[f.Name].SeeReference(c)
-			}
-		}
-		t.Rows = r.Number
-		return nil
-	}, func(Mistake) {})
-}
-
 // Zone is where the file's times without an offset are from: what somebody said, or its
 // source's, or else the one given.
 func (t *Table) Zone(otherwise *time.Location) (*time.Location, error) {
@@ -271,6 +219,11 @@ func (t *Table) fixed(field string) string {
 // read; one behind which nothing can be read goes there too, and ends the reading. The error
 // is the machine's, or row's own.
 func (t *Table) Each(row func(*Row) error, wrong func(Mistake)) error {
+	return t.EachUntil(row, func(m Mistake) error { wrong(m); return nil })
+}
+
+// EachUntil is Each with a wrong that can end the reading too, by returning an error.
+func (t *Table) EachUntil(row func(*Row) error, wrong func(Mistake) error) error {
 	rows, err := t.source.begin()
 	if err != nil {
 		return err
@@ -289,7 +242,9 @@ func (t *Table) Each(row func(*Row) error, wrong func(Mistake)) error {
 				return err
 			}
 			for _, one := range m {
-				wrong(one)
+				if err := wrong(one); err != nil {
+					return err
+				}
 			}
 			return nil
 		}
@@ -308,21 +263,23 @@ func (t *Table) Each(row func(*Row) error, wrong func(Mistake)) error {
 			return t.rest(rows)
 		}
 		if fault := t.shape(&cells); fault != nil {
-			wrong(Mistake{Line: cells[0].Line, Col: 1, Err: fault})
+			if err := wrong(Mistake{Line: cells[0].Line, Col: 1, Err: fault}); err != nil {
+				return err
+			}
 			continue
 		}
 		if t.o.MaxRows > 0 && r.Number == t.o.MaxRows {
-			wrong(Mistake{Line: cells[0].Line, Col: 1, Err: fault.New("file.rows", "most", strconv.Itoa(t.o.MaxRows))})
-			return nil
+			return wrong(Mistake{Line: cells[0].Line, Col: 1, Err: fault.New("file.rows", "most", strconv.Itoa(t.o.MaxRows))})
 		}
 		r.Number, r.Line, r.Cells = r.Number+1, cells[0].Line, cells
 		if i, err := t.unread(cells, used); err != nil && !t.Lenient {
-			wrong(Mistake{cells[i].Line, cells[i].Col, t.heading(i), err})
+			if err := wrong(Mistake{cells[i].Line, cells[i].Col, t.heading(i), err}); err != nil {
+				return err
+			}
 			continue
 		}
 		if m, found := r.conflict(); found {
-			wrong(m)
-			return nil
+			return wrong(m)
 		}
 		if err := row(r); err != nil {
 			return err

@@ -32,8 +32,8 @@ func (a *App) OrdersImport() *cobra.Command {
 			"row has an older version or change time; details that the file has no column for are kept. Several rows\n" +
 			"for one order (line items) are merged. Customer accounts are stored only in the vault; masked ones\n" +
 			"(t**) are not stored.\n\n" +
-			"The whole file is validated first; if it has errors, nothing is stored. A higher refunded amount on\n" +
-			"an order that has payouts raises a warning, as amends refund observe does.",
+			"The whole file is validated first; if it has errors, nothing is stored. Validation stops after 100 errors.\n" +
+			"A higher refunded amount on an order that has payouts raises a warning, as amends refund observe does.",
 	}
 	said.flags(cmd)
 	f := cmd.Flags()
@@ -66,7 +66,11 @@ func importOrders(ctx context.Context, s *call.Session, in *importer.Table, dry 
 			return err
 		}
 	}
+	var checked func()
+	in.Progress, checked = c.Reading("rows")
 	orders, err := importer.ReadOrders(ctx, s.Client, in, merchants)
+	in.Progress = nil
+	checked()
 	if err != nil {
 		return err
 	}

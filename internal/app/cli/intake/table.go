@@ -2,6 +2,7 @@ package intake
 
 import (
 	"errors"
+	"fmt"
 	"os"
 	"strings"
 
@@ -42,6 +43,7 @@ func (a *App) take(name string, form importer.Form, said tableFlags) (*importer.
 	in, err := importer.Open(file, form, importer.Options{
 		Name: name, Mapping: mapping, Saved: kept, Encoding: said.encoding, Lang: a.Lang(), Say: a.Words.Say, Progress: read,
 	})
+	in.Progress = nil // its bar ends here
 	if err == nil && said.keep != "" && in.Mistakes.Count() == 0 {
 		err = a.keepMapping(said.keep, in)
 	}
@@ -52,6 +54,9 @@ func (a *App) take(name string, form importer.Form, said tableFlags) (*importer.
 func asProblem(err error) error {
 	if file, ok := errors.AsType[*importer.FileError](err); ok {
 		p := &problem.Problem{Exit: problem.ExitUsage, Code: "BAD_INPUT", Message: file.Message, More: file.More}
+		if file.Stopped {
+			p.Why = fmt.Sprintf("the check stopped after %d errors; the file may have more", len(file.Mistakes)+file.More)
+		}
 		for _, m := range file.Mistakes {
 			p.Mistakes = append(p.Mistakes, m.String())
 		}

@@ -28,9 +28,8 @@ func (h *Habits) Amount(c Cell, currency string, decimals int) (Amount, error) {
 	if err != nil {
 		return Amount{}, err
 	}
-	said := strconv.Quote(strings.TrimSpace(c.Text))
 	if n.currency != "" && currency != "" && n.currency != currency && !sharesSign(n.currency, currency) {
-		return Amount{}, fault.New("amount.currency", "text", said, "said", n.currency, "currency", currency)
+		return Amount{}, fault.New("amount.currency", "text", c.quoted(), "said", n.currency, "currency", currency)
 	}
 	point := n.sure()
 	if c.Kind == Number {
@@ -46,21 +45,24 @@ func (h *Habits) Amount(c Cell, currency string, decimals int) (Amount, error) {
 		case decimals > 2 && mark == '.':
 			point = '.'
 		default:
-			return Amount{}, fault.New("amount.which", "text", said,
+			return Amount{}, fault.New("amount.which", "text", c.quoted(),
 				"one", strings.Replace(n.digits, string(mark), "", 1), "other", n.digits[:at]+"."+n.digits[at+1:])
 		}
 	}
 	text, ok := joined(n.digits, point)
 	if !ok {
-		return Amount{}, fault.New("amount.not", "text", said)
+		return Amount{}, fault.New("amount.not", "text", c.quoted())
 	}
 	if n.exponent > 0 {
 		if text, ok = shifted(text, n.exponent, decimals); !ok {
-			return Amount{}, fault.New("amount.shortened", "text", said)
+			return Amount{}, fault.New("amount.shortened", "text", c.quoted())
 		}
 	}
 	return Amount{Text: tidy(text, decimals), Negative: n.negative && strings.Trim(text, "0.") != "", Currency: n.currency}, nil
 }
+
+// quoted is the cell as a message shows it.
+func (c Cell) quoted() string { return strconv.Quote(strings.TrimSpace(c.Text)) }
 
 // split takes sign, currency and exponent off an amount.
 func split(c Cell) (number, error) {
@@ -72,7 +74,7 @@ func split(c Cell) (number, error) {
 	if s == "" {
 		return number{}, fault.New("amount.none")
 	}
-	not := fault.New("amount.not", "text", strconv.Quote(strings.TrimSpace(c.Text)))
+	not := func() error { return fault.New("amount.not", "text", c.quoted()) }
 	n := number{}
 	if inner, ok := strings.CutPrefix(s, "("); ok && strings.HasSuffix(inner, ")") { // as accountants write them
 		s, n.negative = inner[:len(inner)-1], true
@@ -94,7 +96,7 @@ func split(c Cell) (number, error) {
 			s, n.currency = cutCurrency(s)
 		}
 		if signs > 1 {
-			return number{}, not
+			return number{}, not()
 		}
 		if s == before {
 			break
@@ -103,20 +105,20 @@ func split(c Cell) (number, error) {
 	if mantissa, exponent, ok := strings.Cut(strings.ToLower(s), "e"); ok {
 		var err error
 		if n.exponent, err = strconv.Atoi(strings.TrimPrefix(exponent, "+")); err != nil || n.exponent < 0 || n.exponent > 20 {
-			return number{}, not
+			return number{}, not()
 		}
 		s = mantissa
 		if n.exponent > 0 && len(s) > 1 && s[1] != '.' && s[1] != ',' {
-			return number{}, not
+			return number{}, not()
 		}
 	}
 	for _, r := range s {
 		if (r < '0' || r > '9') && !strings.ContainsRune(".,' ’", r) {
-			return number{}, not
+			return number{}, not()
 		}
 	}
 	if s == "" || s[0] < '0' || s[0] > '9' || s[len(s)-1] < '0' || s[len(s)-1] > '9' {
-		return number{}, not
+		return number{}, not()
 	}
 	n.digits = s
 	return n, nil
@@ -147,6 +149,9 @@ func (n number) sure() byte {
 // joined takes the separators of groups out, each of which must stand before three
 // digits, or before two in the way of India; the point remains.
 func joined(s string, point byte) (string, bool) {
+	if whole, fraction, cut := strings.Cut(s, "."); digits(whole) && (!cut || point == '.' && digits(fraction)) {
+		return s, true // nothing to take out
+	}
 	whole, fraction := s, ""
 	if at := strings.LastIndexByte(s, point); point != 0 && at >= 0 {
 		whole, fraction = s[:at], "."+s[at+1:]

@@ -1,6 +1,7 @@
 package cell
 
 import (
+	"errors"
 	"strconv"
 
 	"github.com/amends-ledger/amends/internal/format/sheet/fault"
@@ -63,6 +64,23 @@ func (h *Habits) dates() Order {
 	return Unsaid
 }
 
+// ReadsLike reports whether h reads every cell that all has seen as all does.
+func (h *Habits) ReadsLike(all *Habits) bool {
+	for n, seen := range all.lost {
+		if seen > 0 && h.damaged(n) != all.damaged(n) {
+			return false
+		}
+	}
+	return h.decimal() == all.decimal() && h.dates() == all.dates()
+}
+
+// Doubtful reports whether a cell was rejected for what is known of the other cells, so that
+// seeing more of them may make it readable.
+func Doubtful(err error) bool {
+	f, ok := errors.AsType[*fault.Fault](err)
+	return ok && (f.Code == "amount.which" || f.Code == "time.which" || f.Code == "time.short" || f.Code == "cell.zeros")
+}
+
 // SeeAmount learns from an amount how the file writes decimals.
 func (h *Habits) SeeAmount(c Cell) {
 	if c.Kind == Number {
@@ -86,6 +104,9 @@ func (h *Habits) SeeTime(c Cell) {
 		return
 	}
 	s, _ := c.Said()
+	if digits(s[:min(len(s), 3)]) { // the year is first
+		return
+	}
 	if m := yearLast.FindStringSubmatch(narrow(s)); m != nil && m[2] != "." {
 		first, _ := strconv.Atoi(m[1])
 		second, _ := strconv.Atoi(m[3])

@@ -23,6 +23,9 @@ var (
 func (c Cell) Reference() (string, error) {
 	s, meant := c.Said()
 	s = narrow(s)
+	if digits(s) && (c.Kind != Number || len(s) <= kept) { // none of the damage below
+		return s, nil
+	}
 	if err := notValue(s); err != nil {
 		return "", err
 	}

@@ -35,9 +35,14 @@ var (
 // be nil.
 func (h *Habits) Time(c Cell, zone *time.Location) (at, wall time.Time, err error) {
 	s, _ := c.Said()
-	said := strconv.Quote(s)
+	said := s
 	if err := notValue(s); err != nil {
 		return at, wall, err
+	}
+	if len(s) == len(time.DateTime) { // as most exports write it
+		if wall, err := time.Parse(time.DateTime, s); err == nil {
+			return bounded(FirstInstant(wall, zone), wall, said)
+		}
 	}
 	if t, err := time.Parse(time.RFC3339Nano, s); err == nil {
 		return bounded(t, time.Date(t.Year(), t.Month(), t.Day(), t.Hour(), t.Minute(), t.Second(), t.Nanosecond(), time.UTC), said)
@@ -55,18 +60,18 @@ func (h *Habits) Time(c Cell, zone *time.Location) (at, wall time.Time, err erro
 		if wall, ok := fromSerial(s); ok {
 			return bounded(FirstInstant(wall, zone), wall, said)
 		}
-		return at, wall, fault.New("time.not", "text", said)
+		return at, wall, fault.New("time.not", "text", strconv.Quote(said))
 	}
 	wall = time.Date(y, time.Month(m), d, 0, 0, 0, 0, time.UTC)
 	if m < 1 || m > 12 || wall.Day() != d {
-		return at, wall, fault.New("time.not", "text", said)
+		return at, wall, fault.New("time.not", "text", strconv.Quote(said))
 	}
 	if rest == "" {
 		return bounded(FirstInstant(wall, zone), wall, said)
 	}
 	since, offset, fixed, ok := ofDay(rest)
 	if !ok {
-		return at, wall, fault.New("time.not", "text", said)
+		return at, wall, fault.New("time.not", "text", strconv.Quote(said))
 	}
 	wall = wall.Add(since)
 	if fixed {
@@ -77,7 +82,7 @@ func (h *Habits) Time(c Cell, zone *time.Location) (at, wall time.Time, err erro
 
 func bounded(at, wall time.Time, said string) (time.Time, time.Time, error) {
 	if year := wall.Year(); year < minYear || year > maxYear {
-		return at, wall, fault.New("time.year", "text", said, "first", strconv.Itoa(minYear), "last", strconv.Itoa(maxYear))
+		return at, wall, fault.New("time.year", "text", strconv.Quote(said), "first", strconv.Itoa(minYear), "last", strconv.Itoa(maxYear))
 	}
 	return at.UTC(), wall, nil
 }
@@ -111,7 +116,7 @@ func (h *Habits) day(s, said string) (y, m, d int, rest string, err error) {
 	first, second, order := number(p[1]), number(p[3]), h.dates()
 	switch short := len(p[4]) == 2; {
 	case short && order == Unsaid:
-		return 0, 0, 0, "", fault.New("time.short", "text", said)
+		return 0, 0, 0, "", fault.New("time.short", "text", strconv.Quote(said))
 	case short && order == YearFirst:
 		return fullYear(p[1]), second, number(p[4]), p[5], nil
 	case short: // the cell cannot overrule the order, since any part may be the year
@@ -120,7 +125,7 @@ func (h *Habits) day(s, said string) (y, m, d int, rest string, err error) {
 	case second > 12:
 		order = MonthFirst
 	case order == Unsaid || order == YearFirst:
-		return 0, 0, 0, "", fault.New("time.which", "text", said,
+		return 0, 0, 0, "", fault.New("time.which", "text", strconv.Quote(said),
 			"one", isoDay(p[4], second, first), "other", isoDay(p[4], first, second))
 	}
 	if order == MonthFirst {

@@ -1,0 +1,107 @@
+package importer
+
+import (
+	"errors"
+	"fmt"
+	"hash/maphash"
+	"slices"
+
+	"github.com/amends-ledger/amends/internal/format/sheet"
+	"github.com/amends-ledger/amends/internal/yamlnode"
+)
+
+// mostApart is how many orders may have rows that don't stand together: they are held in
+// memory until the last of them is read.
+const mostApart = 100_000
+
+// check validates all orders, so that nothing is stored of a file with an error.
+func (r *Orders) check() error {
+	seen, err := r.validate(r.in.SurveyEach)
+	if errors.Is(err, sheet.ErrReadAgain) {
+		r.in.Mistakes, r.refunds, r.passes, r.listed, r.first = yamlnode.Mistakes{}, nil, 0, 0, nil
+		seen, err = r.validate(r.in.EachUntil)
+	}
+	if err != nil {
+		return err
+	}
+	if r.Count = len(seen.hashes); r.Count == 0 && len(r.refunds) == 0 && r.in.Mistakes.Count() == 0 {
+		r.in.at(1, "%s", r.in.Say("table.empty"))
+	}
+	if len(seen.repeated) > 0 && r.in.Mistakes.Count() == 0 {
+		if err := r.meet(seen); err != nil {
+			return err
+		}
+	}
+	return r.in.Err(noOrders)
+}
+
+// validate reads the orders until their errors, or the repeats that meet will report as errors,
+// reach the limit.
+func (r *Orders) validate(read pass) (*orderNumbers, error) {
+	seen := &orderNumbers{seed: maphash.MakeSeed(), repeated: map[uint64]bool{}}
+	err := r.each(read, func(o fileOrder) error {
+		seen.add(o.ID)
+		r.keepFirst(o)
+		if r.in.Together() == "" && seen.repeats >= maxMistakes || len(seen.repeated) >= mostApart+maxMistakes {
+			return errStopped
+		}
+		return nil
+	})
+	seen.compact()
+	if errors.Is(err, errStopped) { // at the last order
+		err = nil
+	}
+	return seen, err
+}
+
+// meet finds the orders that come again further down.
+func (r *Orders) meet(seen *orderNumbers) error {
+	lines := map[string]int{}
+	r.apart = map[string]int{}
+	return r.each(r.in.EachUntil, func(o fileOrder) error {
+		if !seen.repeated[maphash.String(seen.seed, o.ID)] {
+			return nil
+		}
+		first, again := lines[o.ID]
+		switch {
+		case !again:
+			lines[o.ID] = o.line
+		case r.in.Together() == "":
+			r.in.at(o.line, "%s", r.in.Say("order.twice", "order", o.ID, "line", fmt.Sprint(first)))
+		case len(r.apart) == mostApart:
+			r.in.at(o.line, "%s", r.in.Say("order.sort", "n", fmt.Sprint(mostApart)))
+		default:
+			r.apart[o.ID] = first
+		}
+		return nil
+	})
+}
+
+// orderNumbers is a set of order numbers in eight bytes each. It finds repeats whenever it
+// has to grow, so that a file full of them is not read to its end.
+type orderNumbers struct {
+	seed     maphash.Seed
+	hashes   []uint64
+	repeated map[uint64]bool
+	repeats  int
+}
+
+func (n *orderNumbers) add(no string) {
+	if len(n.hashes) == cap(n.hashes) {
+		n.compact()
+		n.hashes = slices.Grow(n.hashes, max(len(n.hashes), 1_024))
+	}
+	n.hashes = append(n.hashes, maphash.String(n.seed, no))
+}
+
+// compact moves repeats from hashes to repeated.
+func (n *orderNumbers) compact() {
+	slices.Sort(n.hashes)
+	for i := 1; i < len(n.hashes); i++ {
+		if n.hashes[i] == n.hashes[i-1] {
+			n.repeated[n.hashes[i]] = true
+			n.repeats++
+		}
+	}
+	n.hashes = slices.Compact(n.hashes)
+}
