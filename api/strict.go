@@ -7,7 +7,9 @@ import (
 	"fmt"
 	"io"
 	"reflect"
+	"slices"
 	"strings"
+	"unicode/utf8"
 )
 
 // strictJSON reads one JSON value and nothing behind it. A doubled member is an
@@ -67,43 +69,63 @@ func leaveOutNulls(v any) {
 // maxDepth bounds nesting: the deepest request has four levels.
 const maxDepth = 32
 
-// uniqueMembers tells whether every object of a JSON text names each member once.
+// uniqueMembers checks that every object of a JSON text names each member once. It looks at
+// strings and brackets only, and leaves other faults to the decoder, whose tokens would cost
+// more than decoding the text does.
 func uniqueMembers(data []byte) error {
-	dec := json.NewDecoder(bytes.NewReader(data))
-	dec.UseNumber()
-	return uniqueValue(dec, 0)
+	var names [][]byte // of the open objects, folded
+	var open []int     // where each open object or array starts in names
+	var last []byte    // the latest string, with its quotes
+	for i := 0; i < len(data); i++ {
+		switch data[i] {
+		case '"':
+			start := i
+			for i++; i < len(data) && data[i] != '"'; i++ {
+				if data[i] == '\\' {
+					i++
+				}
+			}
+			last = data[start:min(i+1, len(data))]
+		case ':':
+			if last != nil {
+				names, last = append(names, foldedName(last)), nil
+			}
+		case '{', '[':
+			if len(open) == maxDepth {
+				return fmt.Errorf("the JSON is nested more than %d levels deep", maxDepth)
+			}
+			open = append(open, len(names))
+		case '}', ']':
+			if len(open) == 0 {
+				return nil
+			}
+			start := open[len(open)-1]
+			members := names[start:]
+			slices.SortFunc(members, bytes.Compare)
+			for j := 1; j < len(members); j++ {
+				if bytes.Equal(members[j], members[j-1]) {
+					return fmt.Errorf("duplicate field %q", members[j])
+				}
+			}
+			names, open = names[:start], open[:len(open)-1]
+		}
+	}
+	return nil
 }
 
-func uniqueValue(dec *json.Decoder, depth int) error {
-	tok, err := dec.Token()
-	if err != nil {
-		return err
+// foldedName is a quoted name without its quotes, escapes and capitals: encoding/json takes
+// Money for money.
+func foldedName(quoted []byte) []byte {
+	plain := true
+	for _, c := range quoted {
+		plain = plain && c != '\\' && c < utf8.RuneSelf && (c < 'A' || c > 'Z')
 	}
-	open, nested := tok.(json.Delim)
-	if !nested {
-		return nil
+	if plain {
+		return quoted[1 : len(quoted)-1]
 	}
-	if depth == maxDepth {
-		return fmt.Errorf("the JSON is nested more than %d levels deep", maxDepth)
+	var name string
+	if json.Unmarshal(quoted, &name) != nil {
+		return quoted // the decoder reports it
 	}
-	seen := map[string]bool{}
-	for dec.More() {
-		if open == '{' {
-			name, err := dec.Token()
-			if err != nil {
-				return err
-			}
-			text, _ := name.(string)
-			folded := strings.ToLower(text) // encoding/json takes Money for money
-			if seen[folded] {
-				return fmt.Errorf("duplicate field %q", text)
-			}
-			seen[folded] = true
-		}
-		if err := uniqueValue(dec, depth+1); err != nil {
-			return err
-		}
-	}
-	_, err = dec.Token()
-	return err
+	return []byte(strings.ToLower(name))
 }

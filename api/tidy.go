@@ -34,8 +34,8 @@ func tidy(v reflect.Value) {
 		}
 	case reflect.Struct:
 		for i := range v.NumField() {
-			if v.Type().Field(i).IsExported() {
-				tidy(v.Field(i))
+			if field := v.Field(i); field.CanInterface() { // exported
+				tidy(field)
 			}
 		}
 	case reflect.Slice:

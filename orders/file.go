@@ -35,9 +35,10 @@ type kept interface {
 
 // sqliteTable has orders in an SQLite file.
 type sqliteTable struct {
-	db   *sql.DB
-	find *sql.Stmt
-	some atomic.Bool // there may be an order: a merchant who states facts with each request has none here
+	db     *sql.DB // for the schema and for lookups, which do not wait for the writer
+	writer *writer
+	find   *sql.Stmt
+	some   atomic.Bool // there may be an order: a merchant who states facts with each request has none here
 }
 
 // OpenFile opens the table at path, or begins it. Nobody but its owner can read it.
@@ -50,8 +51,7 @@ func OpenFile(path string) (*File, error) {
 }
 
 func openLite(path string) (*sqliteTable, error) {
-	// synchronous(FULL): who was told that orders are stored may throw the file away.
-	db, err := lite.OpenDB(path, lite.Create, "journal_mode(WAL)", "synchronous(FULL)")
+	db, err := lite.OpenDB(path, lite.Create, "journal_mode(WAL)", durable)
 	if err != nil {
 		return nil, err
 	}
@@ -66,6 +66,9 @@ func openLite(path string) (*sqliteTable, error) {
 	}
 	file := &sqliteTable{db: db}
 	if err := file.ready(); err != nil {
+		return nil, errors.Join(err, db.Close())
+	}
+	if file.writer, err = openWriter(path); err != nil {
 		return nil, errors.Join(err, db.Close())
 	}
 	return file, nil
@@ -91,7 +94,7 @@ func (f *File) Close() error {
 	return nil
 }
 
-func (f *sqliteTable) close() error { return f.db.Close() }
+func (f *sqliteTable) close() error { return errors.Join(f.writer.close(), f.db.Close()) }
 
 // Order implements Source. Another merchant's order is none, as in Table.
 func (f *File) Order(ctx context.Context, merchant, orderNo string) (*domain.OrderFacts, error) {

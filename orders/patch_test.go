@@ -2,6 +2,8 @@ package orders
 
 import (
 	"errors"
+	"os"
+	"path/filepath"
 	"testing"
 	"time"
 
@@ -60,5 +62,36 @@ func testMerge(t *testing.T, f *File) {
 	_, err = f.Merge(t.Context(), "a", Patch{Facts: facts{ID: "1", Total: domain.Money{Minor: 90, Currency: "JPY"}}, Keep: rest})
 	if _, ok := errors.AsType[*domain.Invalid](err); !ok {
 		t.Errorf("a refund in CNY was kept for a total in JPY: %v", err)
+	}
+}
+
+// A batch that fails stores nothing and leaves the writer usable, and an unchanged order is not
+// written again.
+func TestMergeWritesOnlyWhatItMust(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "orders.db")
+	f := openFile(t, path)
+	defer f.Close()
+	order := func(id string, c domain.Currency) Patch {
+		return Patch{Facts: domain.OrderFacts{ID: id, Total: domain.Money{Minor: 100, Currency: c}}, Keep: []string{"currency"}}
+	}
+	logged := func() int64 {
+		info, err := os.Stat(path + "-wal")
+		if err != nil {
+			t.Fatal(err)
+		}
+		return info.Size()
+	}
+	if _, err := f.Merge(t.Context(), "m", order("1", "CNY")); err != nil {
+		t.Fatal(err)
+	}
+	before := logged()
+	if _, err := f.Merge(t.Context(), "m", order("2", "CNY"), order("1", "JPY")); err == nil {
+		t.Error("an order changed its currency")
+	}
+	if got, err := f.Order(t.Context(), "m", "2"); got != nil || err != nil {
+		t.Errorf("the failed batch left %+v, %v", got, err)
+	}
+	if done, err := f.Merge(t.Context(), "m", order("1", "CNY")); err != nil || done.Replaced != 1 || logged() != before {
+		t.Errorf("the same order again: %+v, %v, and %d bytes written", done, err, logged()-before)
 	}
 }

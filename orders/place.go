@@ -7,7 +7,24 @@ import "github.com/amends-ledger/amends/domain"
 type entry struct {
 	merchant string
 	facts    *record // nil: damaged
+	text     string  // of the stored row, if that is intact and has a checksum
 }
+
+// storedEntry is the entry of a row. A damaged one has no facts, and is replaced.
+func storedEntry(orderNo, merchant, text string, sum int64) entry {
+	e := entry{merchant: merchant}
+	if facts, err := readRow(orderNo, merchant, text, sum); err == nil {
+		e.facts = facts
+		if sum != 0 {
+			e.text = text
+		}
+	}
+	return e
+}
+
+// holds reports whether storing a row in place of e would change nothing, as for most rows
+// of exports that overlap.
+func (e *entry) holds(merchant, text string) bool { return e.merchant == merchant && e.text == text }
 
 // place says where an order, which same recognizes, belongs among the entries of its number:
 // entry i is of the same

@@ -86,7 +86,7 @@ func (s *shared) update(ctx context.Context, merchant string, patches []Patch) (
 		if err != nil {
 			return err
 		}
-		c := changes{known: known, gone: map[key]bool{}, now: map[key]*record{}}
+		c := changes{known: known, gone: map[key]bool{}, now: map[key]string{}}
 		for i := range patches {
 			if err := c.put(merchant, &patches[i]); err != nil {
 				return err
@@ -101,17 +101,13 @@ func (s *shared) update(ctx context.Context, merchant string, patches []Patch) (
 	return done, nil
 }
 
-// knownOf are the entries of numbers. One that is damaged says nothing, and is replaced.
+// knownOf are the entries of numbers.
 func knownOf(ctx context.Context, l pgsql.Look, numbers []string) (map[string][]entry, error) {
 	known := map[string][]entry{}
 	var no, merchant, text string
 	var sum int64
 	return known, l.Each(ctx, []any{&no, &merchant, &text, &sum}, func() error {
-		e := entry{merchant: merchant}
-		if facts, err := readRow(no, merchant, text, sum); err == nil {
-			e.facts = facts
-		}
-		known[no] = append(known[no], e)
+		known[no] = append(known[no], storedEntry(no, merchant, text, sum))
 		return nil
 	}, `SELECT order_no, merchant, facts, sum FROM ~orders WHERE order_no = ANY ($1)`, numbers)
 }
@@ -123,7 +119,7 @@ type key struct{ no, merchant string }
 type changes struct {
 	known map[string][]entry // by number
 	gone  map[key]bool
-	now   map[key]*record
+	now   map[key]string // encoded facts
 	done  Merged
 }
 
@@ -134,9 +130,16 @@ func (c *changes) put(merchant string, p *Patch) error {
 	if err != nil || next.facts == nil {
 		return err
 	}
-	if i < 0 {
+	text, err := json.Marshal(next.facts)
+	if next.text = string(text); err != nil {
+		return err
+	}
+	switch {
+	case i < 0:
 		c.known[no] = append(known, next)
-	} else {
+	case known[i].holds(next.merchant, next.text):
+		return nil
+	default:
 		if was := (key{no, known[i].merchant}); was.merchant != next.merchant {
 			c.gone[was] = true
 			delete(c.now, was)
@@ -145,7 +148,7 @@ func (c *changes) put(merchant string, p *Patch) error {
 	}
 	at := key{no, next.merchant}
 	delete(c.gone, at)
-	c.now[at] = next.facts
+	c.now[at] = next.text
 	return nil
 }
 
@@ -161,12 +164,8 @@ func (c *changes) store(ctx context.Context, l pgsql.Look) error {
 		}
 	}
 	var now rows
-	for k, facts := range c.now {
-		text, err := json.Marshal(facts)
-		if err != nil {
-			return err
-		}
-		now.add(k, string(text), checksum(k.no, k.merchant, string(text)))
+	for k, text := range c.now {
+		now.add(k, text, checksum(k.no, k.merchant, text))
 	}
 	return now.store(ctx, l)
 }

@@ -35,13 +35,13 @@ func (t *Table) Put(merchant string, facts domain.OrderFacts) (replaced bool, er
 	i, owner := place(known, merchant, facts.SameOrder)
 	switch {
 	case i < 0:
-		t.orders[facts.ID] = append(known, entry{owner, &record{OrderFacts: facts}})
+		t.orders[facts.ID] = append(known, entry{merchant: owner, facts: &record{OrderFacts: facts}})
 		t.n++
 		return false, nil
 	case facts.OlderThan(&known[i].facts.OrderFacts):
 		return false, nil
 	}
-	known[i] = entry{owner, &record{OrderFacts: facts}}
+	known[i] = entry{merchant: owner, facts: &record{OrderFacts: facts}}
 	return true, nil
 }
 

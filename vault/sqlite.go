@@ -43,7 +43,7 @@ const (
 		SELECT substr(lookup, 1, 11), id FROM persons WHERE id > ?1 AND lookup IS NOT NULL`
 	lastRow = `SELECT coalesce(max(id), 0) FROM persons`
 	addRows = `INSERT INTO persons (pseudonym, kind, lookup, value, salt, form)
-		SELECT value->>0, value->>1, value->>2, value->>3, value->>4, nullif(value->>5, value->>3) FROM json_each(?)`
+		SELECT value->>'$[0]', value->>'$[1]', value->>'$[2]', value->>'$[3]', value->>'$[4]', nullif(value->>'$[5]', value->>'$[3]') FROM jsonb_each(?)`
 	byName = `FROM places CROSS JOIN persons USING (id) WHERE key = substr(?1, -10) AND pseudonym = ?1`
 	byKeys = `SELECT r.id, pseudonym, lookup, r.value, salt FROM json_each(?) AS j CROSS JOIN places AS p ON p.key = j.value CROSS JOIN persons AS r ON r.id = p.id`
 )

@@ -1,0 +1,156 @@
+package orders
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+
+	"github.com/amends-ledger/amends/internal/storage/lite"
+)
+
+const (
+	// durable syncs each commit: who was told that orders are stored may throw the file away.
+	durable = "synchronous(FULL)"
+	// writerCache, of 16 MB, holds the pages that an import's batch changes, one of the customer
+	// index for nearly every order. Pages that do not fit are written several times.
+	writerCache = "cache_size(-16384)"
+	// checkpointEvery lets the write-ahead log grow to 64 MB, so that an index page which every
+	// batch changes is copied to the database once for several batches.
+	checkpointEvery = "wal_autocheckpoint(16000)"
+	// settleEvery is after how many orders the growing cache may have filled the allocator's block.
+	settleEvery = 256
+)
+
+var errClosed = errors.New("the file is closed")
+
+// writer is the one connection that changes a file.
+type writer struct {
+	turn                chan struct{} // held by the caller that uses conn
+	conn                *lite.Conn    // nil once closed
+	find, remove, store *lite.Stmt
+}
+
+func openWriter(path string) (*writer, error) {
+	conn, err := lite.Open(lite.URI(path))
+	if err != nil {
+		return nil, err
+	}
+	w := &writer{turn: make(chan struct{}, 1), conn: conn}
+	for _, pragma := range [...]string{lite.BusyTimeout, durable, writerCache, checkpointEvery} {
+		if err := conn.Exec("PRAGMA " + pragma); err != nil {
+			return nil, errors.Join(err, w.close())
+		}
+	}
+	for _, s := range [...]struct {
+		to  **lite.Stmt
+		sql string
+	}{
+		{&w.find, `SELECT merchant, facts, sum FROM orders WHERE order_no = ?`},
+		{&w.remove, `DELETE FROM orders WHERE order_no = ? AND merchant = ?`},
+		// OR FAIL needs no journal of the statement: any error undoes the whole transaction.
+		{&w.store, `INSERT OR FAIL INTO orders (order_no, merchant, facts, sum) VALUES (?, ?, ?, ?)
+			ON CONFLICT (order_no, merchant) DO UPDATE SET facts = excluded.facts, sum = excluded.sum`},
+	} {
+		if *s.to, err = conn.Prepare(s.sql); err != nil {
+			return nil, errors.Join(err, w.close())
+		}
+	}
+	return w, nil
+}
+
+func (w *writer) close() error {
+	w.turn <- struct{}{}
+	defer func() { <-w.turn }()
+	if w.conn == nil {
+		return nil
+	}
+	for _, s := range [...]*lite.Stmt{w.find, w.remove, w.store} {
+		if s != nil {
+			s.Close()
+		}
+	}
+	conn := w.conn
+	w.conn = nil
+	return conn.Close()
+}
+
+// update applies patches in one transaction.
+func (w *writer) update(ctx context.Context, merchant string, patches []Patch) (done Merged, err error) {
+	select {
+	case w.turn <- struct{}{}:
+		defer func() { <-w.turn }()
+	case <-ctx.Done():
+		return Merged{}, fmt.Errorf("put orders: %w", ctx.Err())
+	}
+	if w.conn == nil {
+		return Merged{}, fmt.Errorf("put orders: %w", errClosed)
+	}
+	if err := w.conn.Exec("BEGIN IMMEDIATE"); err != nil {
+		return Merged{}, fmt.Errorf("put orders: %w", err)
+	}
+	committed := false
+	defer func() {
+		if !committed {
+			_ = w.conn.Exec("ROLLBACK") // after some errors, SQLite has rolled back already
+		}
+	}()
+	for i := range patches {
+		if i%settleEvery == settleEvery-1 {
+			w.conn.Settle()
+		}
+		if err = ctx.Err(); err == nil {
+			err = w.put(&done, merchant, &patches[i])
+		}
+		if err != nil {
+			return Merged{}, fmt.Errorf("put order %s: %w", patches[i].Facts.ID, err)
+		}
+	}
+	if err := w.conn.Exec("COMMIT"); err != nil {
+		return Merged{}, fmt.Errorf("put orders: %w", err)
+	}
+	committed = true
+	return done, nil
+}
+
+func (w *writer) put(done *Merged, merchant string, p *Patch) error {
+	no := p.Facts.ID
+	known, err := w.known(no)
+	if err != nil {
+		return err
+	}
+	i, next, err := done.apply(known, merchant, p)
+	if err != nil || next.facts == nil {
+		return err
+	}
+	encoded, err := json.Marshal(next.facts)
+	if err != nil {
+		return err
+	}
+	text := string(encoded)
+	switch {
+	case i < 0:
+	case known[i].holds(next.merchant, text):
+		return nil
+	case known[i].merchant != next.merchant:
+		if _, err := w.remove.Exec(no, known[i].merchant); err != nil {
+			return err
+		}
+	}
+	_, err = w.store.Exec(no, next.merchant, text, checksum(no, next.merchant, text))
+	return err
+}
+
+// known returns the entries of a number.
+func (w *writer) known(orderNo string) (all []entry, err error) {
+	defer w.find.Reset()
+	if err := w.find.Bind(orderNo); err != nil {
+		return nil, err
+	}
+	for {
+		if more, err := w.find.Next(); err != nil || !more {
+			return all, err
+		}
+		all = append(all, storedEntry(orderNo, string(w.find.Bytes(0)), string(w.find.Bytes(1)), w.find.Int(2)))
+	}
+}
