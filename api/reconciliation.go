@@ -12,7 +12,7 @@ import (
 	"github.com/amends-ledger/amends/api/access"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/projections/wallet"
 )
 
 const (
@@ -50,45 +50,42 @@ func (s *Server) getReconciliation(ctx context.Context, c *call, _ *OfMerchant) 
 	out := types.Reconciliation{Breaks: []types.OpenBreak{}, ClosedDays: []types.ClosedDay{}}
 	zone := s.zone(ctx, c.merchant)
 	now := s.o.Clock.Now().In(zone)
-	var open map[string]domain.Break
 	var sealed domain.Seal
 	if err := s.see(ctx, c, func(m *domain.Merchant) {
-		open, sealed = maps.Clone(m.Breaks), m.Sealed
+		sealed = m.Sealed
 		if day, due := m.SealDue(now, zone); due {
 			out.DueDay = day
 		}
 	}); err != nil {
 		return nil, err
 	}
-	registered, used := now, map[string]bool{}
-	if err := s.eachOf(ctx, c.merchant, func(e domain.Event, _ *eventstore.Recorded, meta domain.Meta) {
-		switch e := e.(type) {
-		case domain.MerchantRegistered:
-			registered = meta.EffectiveAt.In(zone)
-		case domain.PayoutSubmitted:
-			used[e.Rail] = true
-		case domain.BreakOpened:
-			if _, ok := open[e.Break]; ok {
-				out.Breaks = append(out.Breaks, types.OpenBreak{
-					BreakLine: breakLine(&e), Statement: e.Statement, Rail: e.Rail, RailID: e.RailID, SettledAt: moment(e.SettledAt), OpenedAt: meta.EffectiveAt.UTC(),
-				})
-			}
-		case domain.StatementSealed:
-			currency := string(e.Available.Currency)
-			out.ClosedDays = append(out.ClosedDays, types.ClosedDay{
-				Day: e.Day, Early: e.Early, Available: money(e.Available.Minor, currency), Held: money(e.Held.Minor, currency),
-				ClosedAt: meta.EffectiveAt.UTC(), ClosedBy: meta.Actor.String(),
-			})
-		}
-	}, domain.MerchantRegistered{}, domain.PayoutSubmitted{}, domain.BreakOpened{}, domain.StatementSealed{}); err != nil {
+	if err := s.waitForTail(ctx, wallet.Name); err != nil {
 		return nil, err
 	}
-	slices.Reverse(out.ClosedDays)
-	out.ClosedDays = out.ClosedDays[:min(len(out.ClosedDays), closedDaysListed)]
+	books, err := wallet.BooksOf(ctx, s.o.Views, c.merchant, closedDaysListed)
+	if err != nil {
+		return nil, err
+	}
+	for _, b := range books.OpenBreaks {
+		e := &b.Event
+		out.Breaks = append(out.Breaks, types.OpenBreak{
+			BreakLine: breakLine(e), Statement: e.Statement, Rail: e.Rail, RailID: e.RailID, SettledAt: moment(e.SettledAt), OpenedAt: b.EffectiveAt.Time(),
+		})
+	}
+	for _, b := range books.Seals {
+		e, currency := &b.Event, string(b.Event.Available.Currency)
+		out.ClosedDays = append(out.ClosedDays, types.ClosedDay{
+			Day: e.Day, Early: e.Early, Available: money(e.Available.Minor, currency), Held: money(e.Held.Minor, currency),
+			ClosedAt: b.EffectiveAt.Time(), ClosedBy: b.Actor,
+		})
+	}
+	registered := now
+	if books.RegisteredAt != 0 {
+		registered = books.RegisteredAt.Time().In(zone)
+	}
 	out.Today, out.Months = now.Format(time.DateOnly), bookMonths(registered, now, sealed)
 	out.TodayClosed = sealed.Day >= out.Today
-	var err error
-	out.Rails, err = s.statementRails(ctx, c, used)
+	out.Rails, err = s.statementRails(ctx, c, books.Rails)
 	return &bodyOf[types.Reconciliation]{out}, err
 }
 
@@ -113,7 +110,11 @@ func bookMonths(first, now time.Time, sealed domain.Seal) (all []types.BookMonth
 }
 
 // statementRails adds the configured rails to those that were used, for a caller who may list them.
-func (s *Server) statementRails(ctx context.Context, c *call, names map[string]bool) ([]types.StatementRail, error) {
+func (s *Server) statementRails(ctx context.Context, c *call, used []string) ([]types.StatementRail, error) {
+	names := map[string]bool{}
+	for _, name := range used {
+		names[name] = true
+	}
 	platformWide := access.Of("list-rails").Decide(c.principal, domain.Actor{}, "") == nil
 	if platformWide && s.o.Rails != nil {
 		configured, err := s.o.Rails(ctx, false)

@@ -14,6 +14,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/ledger"
+	"github.com/amends-ledger/amends/projections/wallet"
 )
 
 const (
@@ -217,20 +218,21 @@ func breakLine(e *domain.BreakOpened) types.BreakLine {
 }
 
 func (s *Server) listStatements(ctx context.Context, c *call, _ *OfMerchant) (*bodyOf[types.Statements], error) {
-	all := []types.Statement{}
-	if err := s.eachOf(ctx, c.merchant, func(e domain.Event, rec *eventstore.Recorded, meta domain.Meta) {
-		st := e.(domain.StatementImported)
-		if len(all) == maxStatements { // the latest are kept
-			all = slices.Delete(all, 0, 1)
-		}
-		all = append(all, types.Statement{
-			Statement: st.Statement, Rail: st.Rail, From: st.From, To: st.To, Lines: st.Lines, Paid: money(st.Paid.Minor, string(st.Paid.Currency)),
-			Returned: money(st.Returned.Minor, string(st.Returned.Currency)), Resolved: st.Resolved, Breaks: st.Breaks,
-			ImportedAt: meta.EffectiveAt.UTC(), Hash: st.Hash, Position: int64(rec.Position),
-		})
-	}, domain.StatementImported{}); err != nil {
+	if err := s.waitForTail(ctx, wallet.Name); err != nil {
 		return nil, err
 	}
-	slices.Reverse(all)
+	imports, err := wallet.Statements(ctx, s.o.Views, c.merchant, maxStatements)
+	if err != nil {
+		return nil, err
+	}
+	all := make([]types.Statement, len(imports))
+	for i, b := range imports {
+		st := &b.Event
+		all[i] = types.Statement{
+			Statement: st.Statement, Rail: st.Rail, From: st.From, To: st.To, Lines: st.Lines, Paid: money(st.Paid.Minor, string(st.Paid.Currency)),
+			Returned: money(st.Returned.Minor, string(st.Returned.Currency)), Resolved: st.Resolved, Breaks: st.Breaks,
+			ImportedAt: b.EffectiveAt.Time(), Hash: st.Hash, Position: b.Position,
+		}
+	}
 	return &bodyOf[types.Statements]{types.Statements{Statements: all}}, nil
 }

@@ -20,6 +20,8 @@ type dialect struct {
 	shared    bool          // several ledgers can reach it: see Tx.claim
 	words     bool          // an index of random values is slow to fill row by row: see words.go
 	replaces  bool          // it puts another query behind an SQL view, and knows what was built on one
+	// oneOf says that a column has one of a query's values, in a form that looks each of them up.
+	oneOf string
 	// tableExists counts the tables of a name.
 	tableExists string
 	// report, if set, is a column as people want to read it: an amount with its
@@ -38,6 +40,7 @@ func (d dialect) typeOf(t ColumnType) string {
 var sqliteDialect = dialect{
 	name: "sqlite", text: "TEXT", integer: "BIGINT",
 	number: "INTEGER", clustered: " WITHOUT ROWID", words: true,
+	oneOf:       "%s IN (%s)",
 	tableExists: "SELECT count(*) FROM sqlite_master WHERE type = 'table' AND name = ?",
 	snapshot:    sql.TxOptions{ReadOnly: true}, // every WAL reader sees one snapshot
 }
@@ -47,6 +50,7 @@ var sqliteDialect = dialect{
 var postgresDialect = dialect{
 	name: "postgres", text: `TEXT COLLATE "C"`, integer: "BIGINT",
 	number: "BIGINT", dollars: true, shared: true, replaces: true, report: postgresReport,
+	oneOf:       "%s = ANY (ARRAY(%s))", // IN may become a join that reads the table
 	tableExists: "SELECT count(*) FROM information_schema.tables WHERE table_schema = current_schema() AND table_name = ?",
 	snapshot:    sql.TxOptions{ReadOnly: true, Isolation: sql.LevelRepeatableRead},
 }

@@ -31,26 +31,33 @@ func (l *List[R]) columns() []string {
 	return l.Table.names()
 }
 
-func (l *List[R]) query(w Where) string {
-	sort := strings.Join(l.Sort, ", ")
+func (l *List[R]) order() string {
 	if l.Descending {
-		sort = strings.Join(l.Sort, " DESC, ") + " DESC"
+		return " ORDER BY " + strings.Join(l.Sort, " DESC, ") + " DESC"
 	}
-	return "SELECT " + strings.Join(l.columns(), ", ") + " FROM " + l.Table.Name + w.String() + " ORDER BY " + sort
+	return " ORDER BY " + strings.Join(l.Sort, ", ")
 }
 
-// found is w as the engine finds the rows.
-func (l *List[R]) found(r *Reader, w Where) Where {
-	if r.d.words {
-		w.byWords(l.Table)
+func (l *List[R]) query(from string, w Where) string {
+	return "SELECT " + strings.Join(l.columns(), ", ") + " FROM " + from + w.String() + l.order()
+}
+
+// rows yields the first limit rows that w chooses, or all for a limit of 0.
+func (l *List[R]) rows(r *Reader, w Where, limit int) iter.Seq2[R, error] {
+	query, args, err := l.plan(r, w, limit)
+	if err != nil {
+		return func(yield func(R, error) bool) { yield(*new(R), err) }
 	}
-	return w
+	if limit > 0 {
+		query, args = query+" LIMIT ?", append(slices.Clip(args), int64(limit))
+	}
+	return Select(r, l.Fields, query, args...)
 }
 
 // Page reads one page of the rows that w chooses.
 func (l *List[R]) Page(ctx context.Context, db *DB, w Where, o PageOptions) (Page[R], error) {
 	var page Page[R]
-	list, err := digest(l.query(w), w.Args)
+	list, err := digest(l.query(l.Table.Name, w), w.Args)
 	if err != nil {
 		return page, err
 	}
@@ -63,8 +70,7 @@ func (l *List[R]) Page(ctx context.Context, db *DB, w Where, o PageOptions) (Pag
 	err = db.Read(ctx, l.View, func(r *Reader) error {
 		var err error
 		page.AsOf = r.AsOf
-		w := l.found(r, w)
-		page.Rows, err = Collect(Select(r, l.Fields, l.query(w)+" LIMIT ?", append(w.Args, int64(size+1))...))
+		page.Rows, err = Collect(l.rows(r, w, size+1))
 		return err
 	})
 	if err == nil && len(page.Rows) > size {
@@ -98,7 +104,7 @@ func (l *List[R]) behind(w *Where, text, list string) error {
 		comparison = " < "
 	}
 	marks := "(?" + strings.Repeat(", ?", len(l.Sort)-1) + ")"
-	w.And("("+strings.Join(l.Sort, ", ")+")"+comparison+marks, args...)
+	w.bound("("+strings.Join(l.Sort, ", ")+")"+comparison+marks, args...)
 	return nil
 }
 
@@ -138,8 +144,10 @@ func (l *List[R]) Each(ctx context.Context, db *DB, w Where, each func(R) error)
 // First calls each for the first limit rows that w chooses, or all if there are fewer.
 func (l *List[R]) First(ctx context.Context, db *DB, w Where, limit int, each func(R)) error {
 	return db.Read(ctx, l.View, func(r *Reader) error {
-		w := l.found(r, w)
-		for row, err := range Select(r, l.Fields, l.query(w)+" LIMIT ?", append(w.Args, int64(limit))...) {
+		if limit == 0 {
+			return nil
+		}
+		for row, err := range l.rows(r, w, limit) {
 			if err != nil {
 				return err
 			}
@@ -151,14 +159,12 @@ func (l *List[R]) First(ctx context.Context, db *DB, w Where, limit int, each fu
 
 // All yields the rows that w chooses, in the list's order.
 func (l *List[R]) All(r *Reader, w Where) iter.Seq2[R, error] {
-	w = l.found(r, w)
-	return Select(r, l.Fields, l.query(w), w.Args...)
+	return l.rows(r, w, 0)
 }
 
 // One reads the first row that w chooses; false if there is none.
 func (l *List[R]) One(r *Reader, w Where) (R, bool, error) {
-	w = l.found(r, w)
-	rows, err := Collect(Select(r, l.Fields, l.query(w)+" LIMIT 1", w.Args...))
+	rows, err := Collect(l.rows(r, w, 1))
 	if err != nil || len(rows) == 0 {
 		var none R
 		return none, false, err

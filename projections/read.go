@@ -124,12 +124,28 @@ type Where struct {
 	terms  []string
 	Args   []any
 	sought []sought // what Is, In and Either ask for
+
+	indexed       *Where     // the terms before Sift; nil without it
+	shortcuts     []shortcut // of Among
+	ranges        []interval // of Between
+	everyMerchant bool
 }
 
 // And adds a term with its arguments.
 func (w *Where) And(term string, args ...any) {
 	w.terms = append(w.terms, term)
 	w.Args = append(w.Args, args...)
+}
+
+// bound puts a limit of the list's order before all other terms: of two limits on the same
+// side, SQLite gives the first to the index.
+func (w *Where) bound(term string, args ...any) {
+	w.terms, w.Args = append([]string{term}, w.terms...), slices.Concat(args, w.Args)
+	if w.indexed != nil {
+		indexed := *w.indexed
+		indexed.bound(term, args...)
+		w.indexed = &indexed
+	}
 }
 
 // Is adds "column = value" unless the value is empty.

@@ -44,6 +44,10 @@ type Schema struct {
 	// Found are Fixed texts by which single rows are looked up. Where an engine has words for
 	// them, it makes no index that begins with one; the key is a position in the log then.
 	Found []string
+	// Facets are columns that lists are filtered by: texts that many rows share, and at most one
+	// number that is never negative. They are indexed without the list's order, which costs a
+	// row little; see Where.Sift. The table needs a column "merchant" and a key as for Found.
+	Facets []string
 }
 
 // PartialIndex holds the few rows that a condition chooses. Engines use it for queries
@@ -141,6 +145,11 @@ func (s *Schema) createIndexes(generation int64, d dialect) []string {
 	for i, p := range s.Partial {
 		if !d.words || !s.worded(p.Columns) {
 			out = append(out, fmt.Sprintf("CREATE INDEX IF NOT EXISTS %s_p%d ON %s (%s) WHERE %s", table, i+1, table, strings.Join(p.Columns, ", "), p.Where))
+		}
+	}
+	for _, column := range s.Facets {
+		if !d.words {
+			out = append(out, fmt.Sprintf("CREATE INDEX IF NOT EXISTS %s_%s ON %s %s", table, column, table, s.facetIndex(column)))
 		}
 	}
 	return out

@@ -167,6 +167,7 @@ func (e *sqliteEngine) insert(_ context.Context, table string, s *Schema, rows [
 }
 
 func (e *sqliteEngine) update(_ context.Context, table string, s *Schema, rows [][]any) error {
+	e.words.addFacets(s, rows, true)
 	changing := s.changing()
 	sql := "UPDATE " + table + " SET " + strings.Join(changing, " = ?, ") + " = ? WHERE " + strings.Join(s.Key, " = ? AND ") + " = ?"
 	return e.each(sql, rows, s.places(append(changing, s.Key...)))

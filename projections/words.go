@@ -33,15 +33,20 @@ const wordsTogether = 100
 // wordSize is how long words are, with the space behind them.
 const wordSize = 14
 
-// appendWord adds the word for a value in a column: 64 bits of a hash, five a letter.
+// appendWord adds the word for a value in a column.
 func appendWord(b []byte, column, value string) []byte {
+	return append(appendHash(b, column, value, wordSize-1), ' ')
+}
+
+// appendHash adds so many letters of a value's hash, five bits each and 64 bits at most.
+func appendHash(b []byte, column, value string, letters int) []byte {
 	var room [128]byte
 	sum := sha256.Sum256(append(append(append(room[:0], column...), 0), value...))
-	for bits, left := binary.BigEndian.Uint64(sum[:]), wordSize-1; left > 0; left-- {
+	for bits := binary.BigEndian.Uint64(sum[:]); letters > 0; letters-- {
 		b = append(b, "0123456789abcdefghijklmnopqrstuv"[bits&31])
 		bits >>= 5
 	}
-	return append(b, ' ')
+	return b
 }
 
 // eitherWord is the expression for rows that have one of the values in one of the columns.
@@ -71,6 +76,7 @@ type entry struct {
 
 // add notes the words of a table's new rows.
 func (e *entries) add(s *Schema, rows [][]any) {
+	e.addFacets(s, rows, false)
 	if len(s.Found) == 0 {
 		return
 	}

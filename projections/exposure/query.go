@@ -43,6 +43,9 @@ func (f Filter) where() projections.Where {
 		w.Is("merchant", f.Merchant)
 	}
 	w.Is("order_no", f.Order)
+	if f.Merchant == "" && f.Order != "" {
+		w.EveryMerchant()
+	}
 	if f.Suspicious {
 		w.And(suspicious)
 	}

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/amends-ledger/amends/domain"
 )
@@ -16,6 +17,16 @@ func (s *Story) CloseBreaks() error {
 			if err := s.do(p, platform, domain.CloseBreak{Break: open[0], Resolution: domain.ResolvedWrittenOff}); err != nil {
 				return err
 			}
+		}
+	}
+	return nil
+}
+
+// CloseDays seals the current day of each merchant.
+func (s *Story) CloseDays() error {
+	for _, p := range s.cast {
+		if err := s.do(p, platform, domain.SealStatement{Day: p.now.In(p.zone).Format(time.DateOnly), Early: true, Head: "head", Position: 1}); err != nil {
+			return err
 		}
 	}
 	return nil

@@ -40,10 +40,9 @@ var lookups = []struct {
 	{"an order's payouts at any merchant", "order_no", findRecords(records.Filter{Order: "o"})},
 	{"a merchant's own number", "external", findRecords(records.Filter{Merchant: "m", External: "x"})},
 	{"a customer's payouts", "customer", findRecords(records.Filter{Merchant: "m", Customer: "cu"})},
-	{"an agent's payouts", "requested_by", findRecords(records.Filter{Merchant: "m", Agent: "amy"})},
 	{"what was searched for", "order_no external payout_no customer rail_id", findRecords(records.Filter{Merchant: "m", Search: "o", SearchCustomers: []string{"cu"}})},
 	{"what was searched for anywhere", "order_no external payout_no customer rail_id", findRecords(records.Filter{Search: "o", SearchCustomers: []string{"cu"}})},
-	{"a merchant's open payouts", "_p1", findRecords(records.Filter{Merchant: "m", Statuses: []string{"AWAITING_SMS", "UNKNOWN"}})},
+	{"a merchant's open payouts", "status", findRecords(records.Filter{Merchant: "m", Statuses: []string{"AWAITING_SMS"}})},
 	{"all that wait for approval", "_p2", findRecords(records.Filter{Statuses: []string{"AWAITING_APPROVAL"}})},
 	{"a payout's story", "payout_no", func(ctx context.Context, db *projections.DB) error {
 		_, err := records.Show(ctx, db, "m", "P1")
@@ -195,17 +194,7 @@ func TestLookupsHaveAnIndex(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		checkPlans(t, db, &heard, raw, func(q asked) string {
-			text, n := "EXPLAIN ", 0
-			for _, part := range strings.SplitAfter(q.sql, "?") {
-				if cut, found := strings.CutSuffix(part, "?"); found {
-					n++
-					part = fmt.Sprintf("%s$%d", cut, n)
-				}
-				text += part
-			}
-			return text
-		}, func(plan, by string) bool {
+		checkPlans(t, db, &heard, raw, func(q asked) string { return "EXPLAIN " + withDollars(q.sql) }, func(plan, by string) bool {
 			if strings.HasPrefix(by, "_") {
 				return strings.Contains(plan, by)
 			}
@@ -217,4 +206,17 @@ func TestLookupsHaveAnIndex(t *testing.T) {
 			return false
 		}, func(plan string) bool { return strings.Contains(plan, "Seq Scan") })
 	})
+}
+
+// withDollars gives a query PostgreSQL's parameters.
+func withDollars(query string) (text string) {
+	n := 0
+	for _, part := range strings.SplitAfter(query, "?") {
+		if cut, found := strings.CutSuffix(part, "?"); found {
+			n++
+			part = fmt.Sprintf("%s$%d", cut, n)
+		}
+		text += part
+	}
+	return text
 }

@@ -90,36 +90,37 @@ func (f *Filter) During(s projections.Span) {
 // where is the filter without its search: see condition.
 func (f Filter) where() projections.Where {
 	var w projections.Where
-	if f.Search == "" && len(f.Customers) == 0 && len(f.Payouts) == 0 && f.Order == "" && f.External == "" {
+	listing := f.Search == "" && len(f.Customers) == 0 && len(f.Payouts) == 0 && f.Order == "" && f.External == ""
+	if listing {
 		w.Is("merchant", f.Merchant)
 	} else {
 		w.Besides("merchant", f.Merchant)
 	}
 	w.Within("requested_at", "utc_offset", projections.Span{From: f.From, To: f.To, LocalFrom: f.LocalFrom, LocalTo: f.LocalTo})
-	w.In("status", f.Statuses)
-	if len(f.Statuses) > 0 && !slices.Contains(f.Statuses, string(domain.Paid)) {
-		w.And(notPaid)
+	if f.Disputed {
+		w.And(disputed)
+	}
+	if len(f.Statuses) == 1 { // each status has its own range of an index
+		f.status(&w)
+	}
+	if listing && f.Payout == "" && f.Customer == "" {
+		w.Sift()
+	}
+	if len(f.Statuses) > 1 && f.status(&w) {
+		w.Among("SELECT requested_position FROM "+payouts.Name+w.String(), slices.Clone(w.Args)...)
 	}
 	w.In("failure_code", f.FailureCodes)
 	w.In("reason", f.Reasons)
 	w.In("entry", f.Entries)
 	w.Is("rail", f.Rail)
 	if f.Agent != "" {
-		w.And("requested_by = ?", "agent/"+f.Agent)
+		w.Is("requested_by", "agent/"+f.Agent)
 	}
 	w.Is("requested_by", f.RequestedBy)
 	w.Is("customer", f.Customer)
 	w.In("customer", f.Customers)
 	w.Is("currency", f.Currency)
-	if f.MinAmount > 0 {
-		w.And("amount >= ?", f.MinAmount)
-	}
-	if f.MaxAmount > 0 {
-		w.And("amount <= ?", f.MaxAmount)
-	}
-	if f.Disputed {
-		w.And(disputed)
-	}
+	w.Between("amount", f.MinAmount, f.MaxAmount)
 	w.Is("payout_no", f.Payout)
 	w.In("payout_no", f.Payouts)
 	w.Is("order_no", f.Order)
@@ -129,11 +130,23 @@ func (f Filter) where() projections.Where {
 	}
 	if f.After > 0 {
 		w.And("position > ?", int64(f.After))
+		// Every change is a step, and the history is stored in the order of the log.
+		w.Among("SELECT requested_position FROM "+history.Name+" WHERE position > ? ORDER BY position", int64(f.After))
 	}
 	if f.AsOf > 0 {
 		w.And("requested_position <= ?", int64(f.AsOf))
 	}
 	return w
+}
+
+// status adds the statuses, and reports whether the partial indexes hold their rows.
+func (f Filter) status(w *projections.Where) bool {
+	w.In("status", f.Statuses)
+	if slices.Contains(f.Statuses, string(domain.Paid)) {
+		return false
+	}
+	w.And(notPaid)
+	return true
 }
 
 // Find lists records by application time, the latest first.

@@ -13,7 +13,7 @@ import (
 const Name = "records"
 
 // version of the tables; another one is built anew.
-const version = 12
+const version = 13
 
 // View describes the view.
 func View() *projections.View {
@@ -172,14 +172,15 @@ var payouts = &projections.Schema{
 		{"requested_at", "requested_position"},
 		{"order_no"}, // few payouts have the same, and those are sorted as they are read
 		{"customer", "merchant", "requested_at", "requested_position"},
-		{"requested_by", "merchant", "requested_at", "requested_position"},
 	},
+	Facets: []string{"failure_code", "reason", "entry", "rail", "requested_by", "amount", "currency"},
 	// Nearly all payouts are paid in the end; who asks for others asks for few.
 	Partial: []projections.PartialIndex{
-		{Columns: []string{"merchant", "requested_at", "requested_position"}, Where: notPaid},
-		{Columns: []string{"requested_at", "requested_position"}, Where: notPaid},
+		{Columns: []string{"status", "merchant", "requested_at", "requested_position"}, Where: notPaid},
+		{Columns: []string{"status", "requested_at", "requested_position"}, Where: notPaid},
 		{Columns: []string{"merchant", "requested_at", "requested_position"}, Where: disputed},
 		{Columns: []string{"external"}, Where: numbered},
+		{Columns: []string{"requested_at", "requested_position"}, Where: disputed},
 	},
 }
 

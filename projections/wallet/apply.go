@@ -18,6 +18,8 @@ type writer struct {
 	shops      *projections.Table[string, shop]
 	recoveries *projections.Table[string, recovery]
 	breaks     *projections.Table[breakKey, OpenBreak]
+	books      *projections.Log[bookRow]
+	rails      *projections.Table[usedRail, usedRail]
 }
 
 func newWriter() *writer {
@@ -33,11 +35,14 @@ func newWriter() *writer {
 		recoveries: projections.NewTable(recoveries, (*recovery).fields, recoveries.Key, byText),
 		breaks: projections.NewTable(openBreaks, (*OpenBreak).fields, openBreaks.Key,
 			func(k breakKey) []any { return []any{k.merchant, k.id} }),
+		books: projections.NewLog(books, (*bookRow).fields),
+		rails: projections.NewTable(usedRails, (*usedRail).fields, usedRails.Key,
+			func(k usedRail) []any { return []any{k.merchant, k.rail} }),
 	}
 }
 
 func (w *writer) Caches() []projections.Cache {
-	return []projections.Cache{w.balances, w.entries, w.holds, w.arrears, w.calendar, w.shops, w.recoveries, w.breaks}
+	return []projections.Cache{w.balances, w.entries, w.holds, w.arrears, w.calendar, w.shops, w.recoveries, w.breaks, w.books, w.rails}
 }
 
 func (w *writer) Apply(tx *projections.Tx, events []projections.Event) error {
@@ -57,6 +62,9 @@ func (w *writer) Apply(tx *projections.Tx, events []projections.Event) error {
 		return err
 	}
 	if err := w.breaks.Load(tx); err != nil {
+		return err
+	}
+	if err := w.rails.Load(tx); err != nil {
 		return err
 	}
 	if err := w.recoveries.Load(tx); err != nil {
@@ -94,6 +102,8 @@ func (w *writer) want(e *projections.Event) {
 		w.breaks.Want(breakKey{e.Merchant, b.Break})
 	case domain.BreakClosed:
 		w.breaks.Want(breakKey{e.Merchant, b.Break})
+	case domain.PayoutSubmitted:
+		w.rails.Want(usedRail{e.Merchant, b.Rail})
 	case domain.DisputeResolved:
 		w.recoveries.Want(e.Merchant)
 	case domain.WalletCredited:
@@ -150,6 +160,9 @@ func (w *writer) apply(e *projections.Event) error {
 	w.calendar.Observe(e)
 	w.observe(e)
 	w.applyBreak(e)
+	if err := w.applyBooks(e); err != nil {
+		return err
+	}
 	switch b := e.Body.(type) {
 	case domain.MerchantRegistered:
 		k := balanceKey{e.Merchant, string(b.Currency)}

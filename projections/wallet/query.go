@@ -2,6 +2,7 @@ package wallet
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/amends-ledger/amends/eventstore"
@@ -56,6 +57,21 @@ func (f *EntryFilter) During(s projections.Span) {
 	f.From, f.To, f.LocalFrom, f.LocalTo = s.From, s.To, s.LocalFrom, s.LocalTo
 }
 
+// unusual is a condition as a partial index has it: the movements that a payout which is simply
+// paid does not make.
+const unusual = "kind NOT IN ('hold', 'pay')"
+
+// only reports whether the filter admits no other kinds than these.
+func (f EntryFilter) only(these ...string) bool {
+	admitted := slices.Clip(f.Kinds)
+	if len(admitted) == 0 {
+		for _, category := range f.Categories {
+			admitted = append(admitted, kinds[category])
+		}
+	}
+	return len(admitted) > 0 && !slices.ContainsFunc(admitted, func(kind string) bool { return !slices.Contains(these, kind) })
+}
+
 func (f EntryFilter) where() projections.Where {
 	var w projections.Where
 	if f.Payout == "" {
@@ -67,6 +83,12 @@ func (f EntryFilter) where() projections.Where {
 	w.Is("payout_no", f.Payout)
 	w.In("kind", f.Kinds)
 	w.In("category", f.Categories)
+	switch {
+	case f.only(Credit, Debit, Return):
+		w.And(rare)
+	case f.only(Credit, Debit, Return, Release, Retake):
+		w.And(unusual)
+	}
 	w.Within("effective_at", "utc_offset", projections.Span{From: f.From, To: f.To, LocalFrom: f.LocalFrom, LocalTo: f.LocalTo})
 	if f.After > 0 {
 		w.And("position > ?", int64(f.After))
@@ -77,14 +99,23 @@ func (f EntryFilter) where() projections.Where {
 	return w
 }
 
+// latestWhere is where for latestEntries, whose indexes all start with the merchant.
+func (f EntryFilter) latestWhere() projections.Where {
+	w := f.where()
+	if f.Merchant == "" && f.Payout == "" && (!f.From.IsZero() || !f.To.IsZero() || f.LocalFrom != "" || f.LocalTo != "") {
+		w.EveryMerchant()
+	}
+	return w
+}
+
 // Entries lists movements by merchant, the latest first.
 func Entries(ctx context.Context, db *projections.DB, f EntryFilter, o projections.PageOptions) (projections.Page[Entry], error) {
-	return latestEntries.Page(ctx, db, f.where(), o)
+	return latestEntries.Page(ctx, db, f.latestWhere(), o)
 }
 
 // Amounts calls each for the first limit movements of Entries, or all if there are fewer.
 func Amounts(ctx context.Context, db *projections.DB, f EntryFilter, limit int, each func(kind, currency string, minor int64)) error {
-	return latestEntries.First(ctx, db, f.where(), limit, func(e Entry) { each(e.Kind, e.Currency, e.Amount) })
+	return latestEntries.First(ctx, db, f.latestWhere(), limit, func(e Entry) { each(e.Kind, e.Currency, e.Amount) })
 }
 
 // EachEntry calls each for every movement in the order of the log, all from one look

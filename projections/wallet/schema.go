@@ -14,7 +14,7 @@ import (
 const Name = "wallet"
 
 // version of the tables; another one is built anew.
-const version = 10
+const version = 11
 
 // View describes the view.
 func View() *projections.View {
@@ -24,8 +24,9 @@ func View() *projections.View {
 			"MerchantRegistered", "MerchantProfileChanged", "WalletCredited", "WalletDebited", "TopUpReversed", "ArrearsRecorded", "ArrearsCleared",
 			"PayoutRequested", "PayoutPaid", "PayoutFailed", "PayoutCancelled", "PayoutRejected", "PayoutExpired", "PayoutReturned",
 			"DisputeResolved", "ServiceOpened", "ServiceSuspended", "ServiceResumed", "ServiceClosed", "BreakOpened", "BreakClosed",
+			"PayoutSubmitted", "StatementImported", "StatementSealed",
 		},
-		Tables: []*projections.Schema{balances, entries, holds, arrears, merchants, shops, recoveries, openBreaks},
+		Tables: []*projections.Schema{balances, entries, holds, arrears, merchants, shops, recoveries, openBreaks, books, usedRails},
 		New:    func() projections.Writer { return newWriter() },
 		Simple: func() projections.Evaluator { return newSimple() },
 	}
@@ -149,7 +150,10 @@ var entries = &projections.Schema{
 	Key:     []string{"position"},
 	Found:   []string{"payout_no"},
 	Indexes: [][]string{{"merchant", "effective_at", "position"}, {"payout_no"}},
-	Partial: []projections.PartialIndex{{Columns: []string{"merchant", "effective_at", "position"}, Where: rare}},
+	Partial: []projections.PartialIndex{
+		{Columns: []string{"merchant", "effective_at", "position"}, Where: rare},
+		{Columns: []string{"merchant", "effective_at", "position"}, Where: unusual},
+	},
 }
 
 func (e *Entry) fields() []any {

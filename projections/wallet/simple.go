@@ -2,6 +2,7 @@ package wallet
 
 import (
 	"cmp"
+	"encoding/json"
 	"maps"
 
 	"github.com/amends-ledger/amends/domain"
@@ -19,6 +20,8 @@ type simple struct {
 	shops     map[string]projections.Row
 	recovered map[string]projections.Event // the latest dispute that recovered money, by merchant
 	breaks    map[[2]string]projections.Row
+	books     []projections.Row
+	rails     map[[2]string]bool
 }
 
 type simpleMove struct {
@@ -35,12 +38,18 @@ type simpleMove struct {
 func newSimple() *simple {
 	return &simple{
 		wallets: map[[2]string]projections.Event{}, shops: map[string]projections.Row{}, recovered: map[string]projections.Event{},
-		breaks: map[[2]string]projections.Row{},
+		breaks: map[[2]string]projections.Row{}, rails: map[[2]string]bool{},
 	}
 }
 
 func (s *simple) Add(e projections.Event) {
 	s.addShop(e)
+	if kept := booked(e.Body); kept != nil {
+		text, _ := json.Marshal(kept) // it was decoded from JSON
+		s.books = append(s.books, projections.Row{
+			"merchant": e.Merchant, "type": e.Type, "position": int64(e.Position), "effective_at": e.EffectiveAt.UnixNano(), "actor": e.Actor.String(), "event": string(text),
+		})
+	}
 	add := func(m simpleMove) {
 		m.at = e
 		m.utcOffset, m.day = s.calendar.Offset(e.Merchant, e.EffectiveAt), s.calendar.Day(e.Merchant, e.EffectiveAt)
@@ -65,6 +74,8 @@ func (s *simple) Add(e projections.Event) {
 			"merchant": e.Merchant, "break_id": b.Break, "kind": b.Kind, "payout_no": b.Payout, "currency": string(money.Currency), "amount": money.Minor,
 			"opened_at": e.EffectiveAt.UnixNano(), "position": int64(e.Position),
 		}
+	case domain.PayoutSubmitted:
+		s.rails[[2]string{e.Merchant, b.Rail}] = true
 	case domain.BreakClosed:
 		delete(s.breaks, [2]string{e.Merchant, b.Break})
 	case domain.DisputeResolved:
@@ -199,6 +210,12 @@ func (s *simple) Rows() map[string][]projections.Row {
 	}
 	for _, r := range s.breaks {
 		add("wallet_open_breaks", r)
+	}
+	for _, r := range s.books {
+		add("wallet_books", r)
+	}
+	for used := range s.rails {
+		add("wallet_rails", projections.Row{"merchant": used[0], "rail": used[1]})
 	}
 	for _, r := range s.shops {
 		add("wallet_shops", r)
