@@ -15,8 +15,8 @@ import (
 
 	"github.com/amends-ledger/amends/api/totp"
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
+	"github.com/amends-ledger/amends/ledger"
 )
 
 // An owner enrols a second factor; from then on what lets money out needs it, proved

@@ -108,7 +108,10 @@ func TestErasuresInReleasedVaults(t *testing.T) {
 
 	db := database(t, projtest.PostgresURL(t))
 	wantErasedAtM1(t, openIn(t, SharedOptions{DB: db, From: path}), bea)
-	if err := db.Repeat(ctx, func(ctx context.Context, l pgsql.Look) error { _, err := l.Exec(ctx, `DROP TABLE ~erasures`); return err }); err != nil {
+	if err := db.Repeat(ctx, func(ctx context.Context, l pgsql.Look) error {
+		_, err := l.Exec(ctx, `DROP TABLE ~erasures`)
+		return err
+	}); err != nil {
 		t.Fatal(err)
 	}
 	one, other := openIn(t, SharedOptions{DB: db}), openIn(t, SharedOptions{DB: db})
