@@ -10,6 +10,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/redact"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/records"
 )
@@ -202,7 +203,7 @@ func (s *Server) getDispute(ctx context.Context, c *call, in *OfDispute) (*read[
 	out := types.DisputeCase{Dispute: rows[0], Position: int64(found.AsOf)}
 	for _, e := range found.Entries {
 		out.History = append(out.History, types.DisputeEntry{
-			Type: e.Type, At: e.At.Time().UTC(), By: e.Actor, Side: e.Side, Text: e.Text, Internal: e.Internal != 0,
+			Type: e.Type, At: e.At.Time().UTC(), By: e.Actor, Side: e.Side, Text: redact.Evident(e.Text), Internal: e.Internal != 0,
 			Kind: e.Kind, Money: optionalMoney(e.Amount, e.Currency), Position: e.Position,
 		})
 	}
@@ -237,10 +238,10 @@ func (s *Server) describeDisputes(ctx context.Context, caller domain.Actor, rows
 		out = append(out, types.Dispute{
 			Dispute: d.ID, Merchant: d.Merchant, MerchantName: names[d.Merchant], PayoutNo: d.Payout, OrderNo: d.OrderNo,
 			PayoutStatus: statuses[d.Payout], Money: money(d.Amount, d.Currency), State: d.State,
-			Kind: d.Kind, Claimed: optionalMoney(d.Claimed, d.Currency), Why: d.Why, Side: d.Side,
+			Kind: d.Kind, Claimed: optionalMoney(d.Claimed, d.Currency), Why: redact.Evident(d.Why, d.OrderNo), Side: d.Side,
 			OpenedBy: d.OpenedBy, OpenedAt: d.OpenedAt.Time().UTC(), AnswerBy: d.AnswerBy.Time().UTC(), Overdue: open && d.AnswerBy.Time().Before(now),
 			RemindedAt: instant(d.RemindedAt), CustomerIsParty: d.CustomerIsParty != 0, MayResolve: open && mayResolve,
-			Outcome: d.Outcome, Reason: d.Reason, Note: d.Note, ResolvedBy: d.ResolvedBy, ResolvedAt: instant(d.ResolvedAt),
+			Outcome: d.Outcome, Reason: d.Reason, Note: redact.Evident(d.Note, d.OrderNo), ResolvedBy: d.ResolvedBy, ResolvedAt: instant(d.ResolvedAt),
 			Recovered: optionalMoney(d.Recovered, d.Currency), FollowUp: d.FollowUp, FollowUpMoney: optionalMoney(d.FollowUpAmount, d.Currency),
 		})
 	}

@@ -2,7 +2,6 @@ package api
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"maps"
@@ -10,8 +9,6 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/internal/storage/jobs"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/vault"
@@ -165,24 +162,6 @@ func pseudonymsIn(all []erasure) (pseudonyms []string) {
 	return slices.Compact(pseudonyms)
 }
 
-// lastErasure is stored outside the vault, to detect an older vault and an interrupted erasure.
-type lastErasure struct {
-	Merchant  string `json:"merchant"`
-	Pseudonym string `json:"pseudonym"`
-	Done      bool   `json:"done"`
-}
-
-func (s *Server) saveLastErasure(e erasure, done bool) error {
-	if s.o.LastErasure == nil {
-		return nil
-	}
-	data, err := json.Marshal(lastErasure{e.merchant, e.pseudonyms[0], done})
-	if err == nil {
-		err = s.o.LastErasure.Save(data)
-	}
-	return err
-}
-
 // carryOut applies the erasures of one person.
 func (s *Server) carryOut(ctx context.Context, all []erasure) error {
 	if len(all) == 0 {
@@ -310,62 +289,4 @@ func (s *Server) dropExports(ctx context.Context, receipts []ledger.Receipt) err
 		}
 	}
 	return nil
-}
-
-// RepeatErasures carries out the erasures that the log records and the vault lacks. Call it before
-// serving. It reads the log only in recovery mode, after an interrupted erasure, and if the vault
-// was replaced by an older one.
-func (s *Server) RepeatErasures(ctx context.Context) error {
-	last, due, err := s.erasuresDue(ctx)
-	if err != nil || !due {
-		return err
-	}
-	ctx = withOwned(ctx) // views may take long to catch up
-	var missing []erasure
-	filter := eventstore.Filter{Types: []string{domain.TypeName(domain.PersonalDataErased{})}}
-	for rec, err := range s.o.Store.ReadAll(ctx, 0, filter, 0) {
-		var event domain.Event
-		if err == nil {
-			event, err = domain.Decode(rec.Type, rec.Version, rec.Data)
-		}
-		if err != nil {
-			return fmt.Errorf("repeat erasures: %w", err)
-		}
-		merchant, _ := domain.MerchantOfStream(rec.Stream)
-		e, _ := erasureOf(merchant, event, rec.RecordedAt)
-		at, err := s.o.Vault.At(merchant).ErasedAt(ctx, e.pseudonyms[0])
-		if err != nil {
-			return fmt.Errorf("repeat erasures: %w", err)
-		}
-		if at.IsZero() || !last.Done && e.pseudonyms[0] == last.Pseudonym {
-			missing = append(missing, e)
-		}
-	}
-	// The latest goes last, so that it marks the vault as complete. Until then a restart begins again.
-	for i, e := range missing {
-		err := s.carryOut(ctx, []erasure{e})
-		if err == nil && i < len(missing)-1 {
-			err = s.saveLastErasure(e, false)
-		}
-		if err != nil {
-			return fmt.Errorf("repeat erasures: %w", err)
-		}
-	}
-	return nil
-}
-
-func (s *Server) erasuresDue(ctx context.Context) (last lastErasure, due bool, err error) {
-	recovery, err := s.o.Ledger.Recovery(ctx)
-	if err != nil || s.o.LastErasure == nil {
-		return last, recovery.Active, err
-	}
-	data, err := s.o.LastErasure.Load()
-	switch {
-	case errors.Is(err, follow.ErrDamaged), data != nil && json.Unmarshal(data, &last) != nil:
-		return last, true, nil
-	case err != nil || data == nil:
-		return last, recovery.Active, err
-	}
-	at, err := s.o.Vault.At(last.Merchant).ErasedAt(ctx, last.Pseudonym)
-	return last, recovery.Active || !last.Done || at.IsZero(), err
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/format/redact"
 	"github.com/amends-ledger/amends/projections/records"
 )
 
@@ -40,7 +41,7 @@ func (s *Server) payoutEvents(ctx context.Context, c *call, in *struct {
 			if err != nil {
 				return nil, err
 			}
-			e.Data, e.Status = bytes.Clone(e.Data), step.Status
+			e.Data, e.Status = bytes.Clone(redact.Fields(e.Data)), step.Status
 			if e.Phone, err = s.phoneIn(ctx, &rec); err != nil {
 				return nil, err
 			}

@@ -15,6 +15,7 @@ import (
 	auditreport "github.com/amends-ledger/amends/audit/report"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/format/redact"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/records"
@@ -68,7 +69,7 @@ func (s *Server) replayPayout(ctx context.Context, c *call, in *struct {
 	if story.Statement, err = s.statementOf(ctx, at.Merchant, at.Payout); err != nil {
 		return nil, err
 	}
-	body := types.PayoutReplay{Story: encoded(story), Conclusion: encoded(replay.Conclude(story)), Phones: map[string]string{}}
+	body := types.PayoutReplay{Story: redact.Fields(encoded(story)), Conclusion: redact.Fields(encoded(replay.Conclude(story))), Phones: map[string]string{}}
 	for i := range story.Steps {
 		code := story.Steps[i].After.Code
 		if code == nil || body.Phones[code.Phone] != "" {

@@ -82,12 +82,15 @@ func (r *run) issue(ctx context.Context, kind vault.Kind, values []string) (map[
 	all := make(map[string]domain.Subject, len(values))
 	for len(values) > 0 {
 		n := min(len(values), vault.MaxValues)
-		subjects, err := r.Subjects.IssueIn(ctx, kind, person.Country(r.in.Zone), values[:n]...)
+		subjects, err := r.Subjects.At("").Issue(ctx, kind, person.Country(r.in.Zone), values[:n]...)
 		if err != nil {
 			return nil, err
 		}
 		for i, s := range subjects {
-			all[values[i]] = s
+			if s.Erased != nil { // history must not bring an erased person back
+				s.Pseudonym = s.Erased.Pseudonym
+			}
+			all[values[i]] = s.Subject
 		}
 		values = values[n:]
 	}

@@ -279,7 +279,7 @@ var entries = []Entry{
 	command("erase-personal-data", Merchant, auditor, "ErasePersonalData", not),
 	plain("find-person", Merchant, auditor, noRight),
 	plain("export-person", Merchant, auditor, noRight),
-	command("erase-person", Merchant, auditor, "ErasePersonalData", not),
+	plain("erase-person", Merchant, auditor, noRight),
 	plain("get-evidence", Merchant, keepers, noRight),
 	command("reveal-evidence", Merchant, auditor, "RevealPersonalData", not),
 	plain("prove-consistency", Shared, anybody, noRight),

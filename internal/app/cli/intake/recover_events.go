@@ -275,7 +275,14 @@ func (r *recovery) repeatEvents(ctx context.Context) error {
 		case domain.PersonalDataErased:
 			action.Action, action.Subject = actionErased, event.Pseudonym
 			send = func() (client.Answer[types.Changed], error) {
-				return m.Erase(ctx, event.Pseudonym, event.Why, key, client.As(string(domain.RoleAuditor)))
+				auditor := client.As(string(domain.RoleAuditor))
+				answer, err := m.Erase(ctx, event.Pseudonym, event.Why, key, auditor)
+				for _, other := range domain.Each(event.Others) { // not found: erased with the first
+					if _, failed := m.Erase(ctx, other, event.Why, client.WithKey("recover:"+e.id+":"+other), auditor); !client.IsNotFound(failed) {
+						err = cmp.Or(err, failed)
+					}
+				}
+				return answer, err
 			}
 		case domain.AgentRemoved:
 			action.Action, action.Subject = actionRemoved, event.Agent
