@@ -23,6 +23,7 @@ var unfingerprinted = []string{
 	"RequestPayout.PayoutTerms.Claim", "ClaimPayout.Order.", "ClaimPayout.Account.Commitment", "RecordFailed.Correctable", // looked up or derived
 	"RecordPaid.Transfer", "RecordFailed.Transfer", "RecordReturned.Transfer", // looked up where there is evidence, as here
 	"SealStatement.Head", "SealStatement.Position", // another one by the next try
+	"ErasePersonalData.Others", "ErasePersonalData.Payouts", // looked up
 }
 
 // TestFingerprint changes each field of each command, at any depth: the bytes
@@ -113,7 +114,7 @@ func forEachField(v reflect.Value, path string, f func(path string, change func(
 var lookedUp = []string{
 	"RequestPayout.PayoutTerms.Customer.Pseudonym", "RequestPayout.PayoutTerms.Payee", "RegisterMerchant.Owner.Phone.Pseudonym", "AddAgent.Agent.Phone.Pseudonym",
 	"ChangePhone.Phone.Pseudonym", "ReplyToDispute.Dispute", "ResolveDispute.Dispute", "UpdateMerchantProfile.", "SetQuota.PerPayout", "SetQuota.Daily", "SetQuota.Monthly",
-	"BookLostPayout.Customer.Pseudonym",
+	"BookLostPayout.Customer.Pseudonym", "ErasePersonalData.Pseudonym",
 }
 
 // TestSaid: what was looked up makes no difference beside the caller's words, and all

@@ -97,7 +97,7 @@ func wellFormed(t *testing.T) (*world, []given) {
 		{RaiseFinding{"F2", "about", "why"}, byAuditor},
 		{CloseFinding{"F1", "why"}, byAuditor},
 		{RevealPersonalData{"cu", "why"}, byAuditor},
-		{ErasePersonalData{"cu", "why"}, byAuditor},
+		{ErasePersonalData{Pseudonym: "cu", Why: "why"}, byAuditor},
 		{statement, byPlatform},
 		{CloseBreak{"S1-B1", "rail_corrected", "note"}, byPlatform},
 		{RequestPayout{PayoutTerms: terms}, byOwner},

@@ -44,6 +44,8 @@ func TestNeeds(t *testing.T) {
 		case ResolveDispute:
 			want = append(want, ColdKey{ColdDisputes, c.Payout}, ColdKey{ColdPayout, c.FollowUp}, ColdKey{ColdDisputes, c.FollowUp},
 				ColdKey{ColdBooking, bookingID(bookedCredit, c.Dispute)})
+		case ErasePersonalData:
+			want = append(want, ColdKey{ColdPayout, (*c.Payouts)[0]}, ColdKey{ColdDisputes, (*c.Payouts)[0]})
 		case CreditWallet:
 			want = append(want, ColdKey{ColdBooking, reversalID(c.Reference, c.Money)})
 		case ReverseTopUp:

@@ -24,11 +24,15 @@ type ErasePersonalData struct {
 // maxErasedPseudonyms keeps the event well under the store's limit.
 const maxErasedPseudonyms = 1_000
 
-// Results of the two commands.
-type (
-	PersonalDataRevealed RevealPersonalData
-	PersonalDataErased   ErasePersonalData
-)
+// PersonalDataRevealed records who saw a personal value, and why.
+type PersonalDataRevealed RevealPersonalData
+
+// PersonalDataErased records that the merchant no longer has a person's data.
+type PersonalDataErased struct {
+	Pseudonym string    `json:"pseudonym"`
+	Why       string    `json:"why"`
+	Others    *[]string `json:"others,omitempty"` // further pseudonyms of the same account
+}
 
 func (RevealPersonalData) spec() spec { return spec{name: "RevealPersonalData", kind: ordinary} }
 func (ErasePersonalData) spec() spec  { return spec{name: "ErasePersonalData", kind: ordinary} }
@@ -74,8 +78,7 @@ func (c ErasePersonalData) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if holds := c.holds(m); holds != nil {
 		return refuse(c, "", holds...), nil
 	}
-	c.Payouts = nil
-	return []Event{PersonalDataErased(c)}, nil
+	return []Event{PersonalDataErased{c.Pseudonym, c.Why, c.Others}}, nil
 }
 
 // maxHolds is the number of holds that a refusal lists.

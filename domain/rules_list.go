@@ -17,11 +17,10 @@ var allRules = [...]Rule{
 	RuleApproverIsRequester, RulePayoutStateForbidden, RulePayoutMissing, RuleReturnWindowClosed,
 	RuleProviderDisagrees, RuleProviderSilent,
 	RuleDisputeMissing, RuleDisputeNotYours, RuleFollowUpInvalid,
-	RuleFindingMissing, RuleStatementExists, RuleBreakMissing, RuleDayNotOver,
+	RuleFindingMissing, RuleErasureHeld, RuleStatementExists, RuleBreakMissing, RuleDayNotOver,
 	RuleTopUpMissing, RuleTopUpReversed,
 	RuleReferenceBooked,
 	RuleClaimLinkMissing, RuleClaimLinkForbidden,
-	RuleErasureHeld,
 }
 
 // Rules lists every rule: those of RequestPayout in the order in which they are
