@@ -66,6 +66,7 @@ func TestErasedIsNowhere(t *testing.T) {
 	if len(holding(t, dir, account)) != 1 || len(holding(t, string(h), account)) == 0 {
 		t.Fatal("the value was nowhere before")
 	}
+	s.verb(problem.ExitOK, "cancel", payout, "--merchant", demo.Shop)
 	s.verb(problem.ExitOK, "erase", "--payout", payout, "--why", "asked to be forgotten", "--confirm", "--merchant", demo.Shop)
 	for _, name := range holding(t, string(h), account, payee) {
 		t.Errorf("while it is served, %s", name)

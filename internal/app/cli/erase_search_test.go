@@ -124,7 +124,7 @@ func (e *erasureSearch) plant() {
 
 	prose := plantedAccount + " " + plantedPhone + " " + plantedCard
 	e.m1("request", "--order", "o1", "--amount", "5.00", "--reason", "shipping", "--idempotency-key", "k1", "--watch",
-		"--internal-note", plantedControl+" "+prose, "--buyer-note", prose, "--rail-note", plantedPhone)
+		"--internal-note", plantedControl+" "+prose, "--note", prose, "--rail-note", plantedPhone)
 	e.verb(problem.ExitRefused, "request", "--order", "o1", "--amount", "400.00", "--reason", "shipping", "--internal-note", prose, "--merchant", "m1")
 	payout := ledger.PayoutOfKey("m1", "k1")
 	statement := "reference,amount,outcome,code,holder\n" + payout + ",5.00,paid,to " + plantedPhone + "," + plantedName + "\n"

@@ -27,8 +27,8 @@ const accountHelp = "\nWith - as the ACCOUNT it is read from standard input, whi
 // personAction runs a subcommand about one person. send prints the result.
 type personAction struct {
 	name  string
-	why   bool // the subcommand needs --why
-	check func() error
+	why   bool         // the subcommand needs --why
+	check func() error // confirms a change; nil for a read
 	send  func(ctx context.Context, m client.Merchant, r types.PersonRequest, o ...client.Option) error
 }
 
@@ -54,6 +54,9 @@ func (a *app) onAccount(cmd *cobra.Command, p personAction) *cobra.Command {
 			return problem.Usage("--why is required: the reason is recorded in the log")
 		case p.check != nil && p.check() != nil:
 			return p.check()
+		}
+		if p.check == nil && d.Key == "" { // a read has no key worth printing
+			d.Key = p.name
 		}
 		return d.Give(cmd.Context(), func(ctx context.Context, s *call.Session) (call.Command, error) {
 			var err error
