@@ -3,6 +3,7 @@ package console
 import (
 	"io"
 	"net/url"
+	"strconv"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
@@ -54,7 +55,7 @@ func (v *visit) attachments(no, dispute string, upload bool) (*attachmentsView, 
 		if dispute != "" && a.Dispute != "" && a.Dispute != dispute {
 			continue
 		}
-		row := attachmentRow{Attachment: a, By: v.who(a.AttachedBy), Size: pack.Bytes(a.Bytes), At: v.at(&a.AttachedAt)}
+		row := attachmentRow{Attachment: a, By: v.who(a.AttachedBy), Size: strconv.FormatInt((a.Bytes+1023)/1024, 10) + " KiB", At: v.at(&a.AttachedAt)}
 		if a.Readable && !a.Erased {
 			row.Href = Root + "/records/" + escape(no) + "/attachments/" + a.SHA256
 		}

@@ -126,6 +126,9 @@ func (v *visit) actOnCase() (any, error) {
 	switch id := d.Dispute.Dispute; v.action() {
 	case "reply":
 		reply := types.DisputeReply{Text: v.text("text"), Side: v.text("side"), Internal: v.text("internal") != ""}
+		if reply.Internal && reply.Side == domain.SideCustomer {
+			return nil, v.wrongField("internal", "case.reply.internal.customer")
+		}
 		answer, err = v.merchant.ReplyToDispute(v.Context(), d.PayoutNo, id, reply, v.key("reply"))
 	case "uphold", "dismiss":
 		answer, err = v.resolveCase(&d.Dispute)

@@ -2,6 +2,7 @@ package console
 
 import (
 	"bytes"
+	"encoding/json"
 	"errors"
 	"image"
 	"image/png"
@@ -67,6 +68,9 @@ var caseLink = regexp.MustCompile(`class="no"><a href="/console/cases/([^"]+)"`)
 // A refused request is disputed, the owner pays a follow-up but cannot close the case, and the
 // auditor links the payout.
 func TestCase(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: many pages")
+	}
 	s := newFormSite(t, openShop)
 	s.refusal.Store(nil)
 	paid, refused := s.request("1.00", "PAID"), s.refuse("o1")
@@ -122,6 +126,29 @@ func TestCase(t *testing.T) {
 		t.Errorf("the outcome is %q", got)
 	}
 	eve.get(Root+casesPath+"?state=resolved").has(t, id)
+}
+
+// An order that has had its last payout can still get a follow-up, with approval, unless only the
+// merchant has complained.
+func TestFollowUpBeyondTheOrderLimit(t *testing.T) {
+	s := newFormSite(t, openShop)
+	policy := domain.DefaultPolicy("CNY")
+	policy.OrderCountMax = 1
+	document, err := json.Marshal(policy)
+	s.must(nil, err)
+	s.must(s.As(apitest.Platform).PublishPolicy(t.Context(), "standard", document))
+	no := s.request("1.00", "PAID")
+	form := func() string {
+		return s.session(apitest.Owner).get(Root + "/pay?order=order-0&case=" + domain.DisputeID(no, 1)).html
+	}
+	s.must(s.owner().OpenDispute(t.Context(), no, "our own mistake"))
+	if page := form(); strings.Contains(page, `value="ask"`) || !strings.Contains(page, english("pay.impossible")) {
+		t.Errorf("the merchant's own case lifts the limit: %s", page)
+	}
+	s.addCase(no)
+	if page := form(); !strings.Contains(page, `value="ask"`) || !strings.Contains(page, fragment("pay.room.approval.only")) {
+		t.Errorf("the customer's case allows no follow-up: %s", page)
+	}
 }
 
 // An attachment comes back unchanged and only as a download. A file that is no image or PDF, or too
@@ -192,6 +219,7 @@ func TestCustomerCopyHasNothingInternal(t *testing.T) {
 		for _, lang := range explain.Langs() {
 			b.lang = string(lang)
 			file, copied := b.get(caseAddress(id)+"/file"), b.get(caseAddress(id)+"/copy")
+			internal := append(slices.Clip(internal), explain.Label(lang, explain.DisputeKind, domain.DisputeWrongPayee))
 			file.has(t, slices.Concat(internal, public)...)
 			copied.has(t, append(public, `<html lang="`+string(lang)+`">`)...)
 			for _, mark := range append(internal, other, "4.44", "order-0", "cu_") {

@@ -64,6 +64,8 @@ func (v *visit) roomFor(q types.PayoutRequest) (*room, error) {
 			r.NeedsCustomer = true
 		case slices.Contains(policy.ApprovalRules, domain.Rule(f.Rule)):
 			r.add(v, &f, true)
+		case f.Rule == string(domain.RuleOrderCountExceeded) && q.Earlier != "":
+			// Approval may lift it for a case's follow-up. The next dry run tells.
 		case !isAmount || f.Asked == "":
 			obstacles = append(obstacles, v.rule(&f))
 		case limit-used < least:
@@ -77,8 +79,11 @@ func (v *visit) roomFor(q types.PayoutRequest) (*room, error) {
 	}
 	if r.Most != nil { // the share of the order that needs approval is checked only for a request that is not refused
 		q.Money = *r.Most
-		if _, over, err = v.dryRun(q); err != nil {
+		if refused, over, err = v.dryRun(q); err != nil {
 			return nil, err
+		}
+		if i := slices.IndexFunc(refused, func(f types.Failure) bool { return f.Rule == string(domain.RuleOrderCountExceeded) }); i >= 0 && !r.NeedsCustomer {
+			return &room{Obstacle: &problemBox{Title: v.say("pay.impossible"), Rules: []ruleBox{v.rule(&refused[i])}}}, nil
 		}
 	}
 	for _, f := range over {

@@ -83,14 +83,22 @@ func (b builder) facts() []report.Fact {
 	if c.Outcome == "" {
 		due = b.time(&c.AnswerBy)
 	}
-	claimed := c.Claimed
-	if b.ForCustomer { // an amount that staff named, e.g. to recover, is not the customer's claim
-		claimed = nil
+	kind, claimed := c.Kind, c.Claimed
+	if b.ForCustomer { // what staff suspect or want back is not the customer's complaint
+		kind, claimed = "", nil
+		for _, e := range slices.Backward(c.History) {
+			if e.Side == domain.SideCustomer {
+				kind, claimed = cmp.Or(e.Kind, kind), cmp.Or(e.Money, claimed)
+			}
+		}
+	}
+	if kind != "" {
+		kind = b.label("dispute_kind", kind)
 	}
 	return nonEmpty(
 		b.fact("replay.merchant", cmp.Or(c.MerchantName, c.Merchant)),
 		report.Fact{Name: explain.Header(b.Lang, "payouts", "payout_no"), Value: c.PayoutNo},
-		b.fact("case.kind", b.label("dispute_kind", c.Kind)),
+		b.fact("case.kind", kind),
 		b.fact("case.claimed", money(claimed)),
 		b.fact("case.opened", b.time(&c.OpenedAt)),
 		b.fact("case.due", due),
