@@ -118,7 +118,7 @@ func newFullLedger(t *testing.T) *fullLedger {
 	run("sms-exempt", "set", "20")
 	run("request", "--order", "o1", "--amount", "5", "--reason", "shipping", "--idempotency-key", "sandbox")
 	orders := "No,Sum,Who,Account\n" // imported here, since new pseudonyms are random
-	for i := 1; i <= 3; i++ {
+	for i := 1; i <= 4; i++ {
 		orders += fmt.Sprintf("x%d,300.00,x%[1]d@example.com,bank:622202123456789012%[1]d\n", i)
 	}
 	run("orders", "import", file(filepath.Join(dir, "orders.csv"), orders),
@@ -127,6 +127,7 @@ func newFullLedger(t *testing.T) *fullLedger {
 		"--rail", "sandbox", "--from", "2026-01-05", "--to", "2026-01-06")
 	paid, _, _ := strings.Cut(strings.Split(run("payouts", "ls", "-o", "csv"), "\n")[1], ",")
 	run("attachments", "receipt", paid)
+	run("people", "erase", "x4@example.com", "--why", "asked", "--confirm")
 	run("rails", "add", "http", "--set", "address="+fake, "--set", "token="+secret)
 	run("sms", "add", "webhook", "--set", "address="+fake+"/sms", "--set", "secret="+secret)
 	run("notices", "add", "wecom", "--set", "address=file:"+file(filepath.Join(dir, "robot"), fake+"/hook"))
