@@ -44,6 +44,9 @@ func (b *Bundle) retell(c *Checked) error {
 		story.Form = replay.Form
 	}
 	story.Statement = said.Statement // the ledger's word, as Claims says
+	for _, e := range b.Withheld {
+		story.Skip(e.Revision, e.Type)
+	}
 	compared := *story
 	if said.State != nil && *said.State == "" && story.State == domain.Refused {
 		compared.State = "" // earlier releases lost this state at the next event

@@ -88,6 +88,9 @@ func (s *Source) Bundle(ctx context.Context, p Payout) (*bundle.Bundle, error) {
 		story.Payee.Masked = p.Payee
 	}
 	story.Statement, b.Withheld = p.Statement, withheld
+	for _, e := range withheld {
+		story.Skip(e.Revision, e.Type)
+	}
 	if b.Summary, err = summary(story, p.Whole); err != nil {
 		return nil, err
 	}

@@ -306,3 +306,16 @@ func TestFollowUp(t *testing.T) {
 		}
 	}
 }
+
+// The state is right also when the latest events are withheld.
+func TestStateAfterEachEvent(t *testing.T) {
+	p := newProver(t, busyShop(t))
+	for _, of := range p.payouts[:2] { // the first payout of a shared code, and another
+		for ; len(of.Revisions) > 1; of.Revisions = of.Revisions[:len(of.Revisions)-1] {
+			_, _, alone := p.verified(of, false)
+			if _, _, whole := p.verified(of, true); alone.Story.State != whole.Story.State {
+				t.Errorf("after revisions %v: %s, want %s", of.Revisions, alone.Story.State, whole.Story.State)
+			}
+		}
+	}
+}
