@@ -108,7 +108,7 @@ func TestEveryCodeHasALabel(t *testing.T) {
 		OrderState:     d.Constants("Order"),
 		Mode:           d.Constants("Mode"),
 		EntityType:     d.Constants("Entity"),
-		Outcome:        {domain.DisputeUpheld, domain.DisputeDismissed},
+		Outcome:        {domain.DisputeUpheld, domain.DisputeDismissed, "open"},
 		DisputeKind:    domain.DisputeKinds,
 		DisputeSide:    {domain.SideCustomer, domain.SideMerchant, domain.SidePlatform},
 		DisputeEntry:   {"opened", "joined", "replied", "reminded", "resolved", "recovery_corrected", "follow_up_returned"},
