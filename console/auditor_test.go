@@ -91,6 +91,9 @@ func TestFindings(t *testing.T) {
 }
 
 func TestPrivacyPage(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: many pages")
+	}
 	s := newFormSite(t, openShop)
 	s.refusal.Store(nil)
 	id, eve := s.addCase(s.request("1.00", "PAID")), s.session(apitest.Auditor)

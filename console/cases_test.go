@@ -131,6 +131,9 @@ func TestCase(t *testing.T) {
 // An order that has had its last payout can still get a follow-up, with approval, unless only the
 // merchant has complained.
 func TestFollowUpBeyondTheOrderLimit(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: many pages")
+	}
 	s := newFormSite(t, openShop)
 	policy := domain.DefaultPolicy("CNY")
 	policy.OrderCountMax = 1

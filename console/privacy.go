@@ -2,7 +2,6 @@ package console
 
 import (
 	"encoding/json"
-	"slices"
 	"strconv"
 
 	"github.com/amends-ledger/amends/api/types"
@@ -47,7 +46,7 @@ func (v *visit) personQuery() (client.Merchant, types.PersonQuery) {
 func showPrivacy(v *visit) (any, error) {
 	scope, q := v.personQuery()
 	view := &privacyView{Form: v.newForm(), Query: q, Kinds: []string{"customer", "payee", "phone"}, Unbound: v.caller.Merchant == "", All: v.text("all") != ""}
-	if q.Account == "" || !slices.Contains(v.page.actions, v.action()) {
+	if q.Account == "" || v.text(formField) == "find" && v.action() != "find" {
 		return view, nil
 	}
 	p, err := scope.FindPerson(v.Context(), q)
