@@ -9,7 +9,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/amends-ledger/amends/api/internal/casefile"
-	"github.com/amends-ledger/amends/audit/report"
+	auditreport "github.com/amends-ledger/amends/audit/report"
 )
 
 // htmlDocument is an HTML page that can load and run nothing.
@@ -59,7 +59,7 @@ func (s *Server) getDisputeDocument(ctx context.Context, c *call, in *struct {
 		file.Files = attached.Body
 	}
 	var page bytes.Buffer
-	err = casefile.Write(&page, &file, report.Options{
+	err = casefile.Write(&page, &file, auditreport.Options{
 		Lang: c.lang, Zone: s.zone(ctx, file.Merchant), Customer: replayed.Body.Customer, Phones: replayed.Body.Phones, ForCustomer: in.ForCustomer,
 	})
 	return &htmlDocument{"text/html; charset=utf-8", "default-src 'none'; style-src 'unsafe-inline'", page.Bytes()}, err
