@@ -16,7 +16,7 @@ import (
 var identifierFields = strings.Fields(`
 	account agent agreement also bank_date break challenge claim commitment currency customer day dispute earlier entity_type entry expected
 	external fields finding follow_up format fund_id head id kind link media_type merchant message_id mode name new_host number old_host order_no origin
-	others outcome payee payout_no payouts permissions policy provider pseudonym rail rail_id reference settings sha256 side sms_provider source
+	others outcome payee payout_no payouts permissions policy provider pseudonym rail rail_id reference requested_by settings sha256 side sms_provider source
 	state statement text_hash version webhook what zone
 
 	agreement_version approval_rules eligible_entity_types eligible_modes ineligible_entity_types ineligible_modes label order_states
@@ -66,6 +66,8 @@ func TestEveryStringIsClassified(t *testing.T) {
 				name := ""
 				if f.Tag != nil {
 					name, _, _ = strings.Cut(reflect.StructTag(strings.Trim(f.Tag.Value, "`")).Get("json"), ",")
+				} else if len(f.Names) > 0 {
+					name = strings.ToLower(f.Names[0].Name)
 				}
 				if name != "-" && (len(f.Names) == 0 || f.Names[0].IsExported()) {
 					walk(f.Type, owner, name, reached)
