@@ -71,7 +71,7 @@ func searchAfterErasure(t *testing.T, database string) {
 	stored := []string{plantedAccount, plantedCard, plantedName, plantedControl}
 	e.wantFound("the feed", e.feed(), plantedControl)
 	if database == "" {
-		e.wantFound("the data directory", e.files(string(home)), append(stored, plantedChat, plantedFile)...)
+		e.wantFound("the data directory", e.files(string(home)), append(stored, plantedPhone, plantedChat, plantedFile)...)
 	} else {
 		e.wantFound("PostgreSQL", e.dump(), stored...)
 	}
