@@ -21,6 +21,13 @@ func (s *Server) MayPay(ctx context.Context, token string) (until time.Time, err
 	return s.may(ctx, token, "rail-callback")
 }
 
+// TokenHolder returns the role and subject of a token, such as auditor/reports. They stay the same
+// when the token is renewed.
+func (s *Server) TokenHolder(ctx context.Context, token string) (string, error) {
+	p, err := s.identify(ctx, http.Header{"Authorization": {"Bearer " + token}})
+	return p.Actor().String(), err
+}
+
 // may judges a token that no request came with.
 func (s *Server) may(ctx context.Context, token, operation string) (until time.Time, err error) {
 	p, err := s.identify(ctx, http.Header{"Authorization": {"Bearer " + token}})

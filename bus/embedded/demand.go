@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -132,7 +131,7 @@ func needsBacklog(m *nats.Msg) bool {
 		return false
 	}
 	policy := request.Config.DeliverPolicy
-	return policy != server.DeliverAll && policy != server.DeliverByStartSequence
+	return request.Action != server.ActionUpdate && policy != server.DeliverAll && policy != server.DeliverByStartSequence
 }
 
 func (d *demand) isReleased() bool {
@@ -144,18 +143,9 @@ func (d *demand) isReleased() bool {
 	}
 }
 
-// admit prepares for a client with the given permissions. The server checks them after mapping,
-// so they must cover the diverted subjects too.
-func (d *demand) admit(may *server.Permissions, name string) {
-	if d == nil || d.isReleased() {
-		return
-	}
-	for _, subjects := range []*[]string{&may.Publish.Allow, &may.Publish.Deny} {
-		for _, subject := range *subjects {
-			*subjects = append(*subjects, divertedPrefix+subject)
-		}
-	}
-	if !slices.Contains(may.Subscribe.Allow, "amends.events.>") || name == ownName { // a worker, whose token may allow reading too
+// admit starts filling the stream for a reader that connects, and delays it briefly.
+func (d *demand) admit(name string) {
+	if d == nil || d.isReleased() || name == ownName { // a worker, whose token may allow reading too
 		return
 	}
 	d.want()

@@ -14,8 +14,8 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
-	"strings"
 	"sync"
 	"time"
 
@@ -51,6 +51,9 @@ type Options struct {
 	// nobody may.
 	Worker func(ctx context.Context, token string) (until time.Time, err error)
 	Work   Work
+	// User names the holder of a token that Reader or Worker has accepted. A consumer belongs to the
+	// user that created it, and no other can use it. nil: all tokens are of one user.
+	User func(ctx context.Context, token string) (string, error)
 	// Revoked reports whether the token of an open connection was revoked, which closes the
 	// connection. nil: a connection lasts until its token expires.
 	Revoked func(ctx context.Context, token string) bool
@@ -193,8 +196,9 @@ func (s *Server) Close() error {
 // door lets readers and workers in, by their token.
 type door struct {
 	Options
-	secret string
-	of     *Server
+	secret   string
+	of       *Server
+	accounts accounts
 }
 
 // askPatience bounds the check of a token: an identity provider's keys may have to be
@@ -213,52 +217,75 @@ func (d *door) Check(c server.ClientAuthentication) bool {
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), askPatience)
 	defer cancel()
-	may, until := nothing(), time.Time{}
-	for _, role := range []struct {
-		ask   func(context.Context, string) (time.Time, error)
-		grant func(*server.Permissions)
-	}{{d.Reader, d.reading}, {d.Worker, d.working}} {
-		if role.ask == nil {
-			continue
-		}
-		if end, err := role.ask(ctx, token); err == nil {
-			role.grant(may)
-			until = end
-		}
-	}
-	if until.IsZero() {
+	u, until, err := d.identify(ctx, token)
+	if err != nil {
 		return false
 	}
-	d.of.demand.admit(may, given.Name)
-	c.RegisterUser(&server.User{Username: "consumer", Permissions: may, ConnectionDeadline: until})
+	account, err := d.accounts.of(u, d.of, &d.Options)
+	if err != nil {
+		d.of.said.Warnf("cannot create the account of %s: %v", u.name, err)
+		return false
+	}
+	if u.reads {
+		d.of.demand.admit(given.Name)
+	}
+	c.RegisterUser(&server.User{Username: "consumer", Account: account, Permissions: d.permissions(u), ConnectionDeadline: until})
 	if d.Revoked != nil {
 		go d.watch(c.GetID(), token)
 	}
 	return true
 }
 
-// nothing is open to anybody. NATS takes an empty list for everything.
-func nothing() *server.Permissions {
-	list := func() *server.SubjectPermission { return &server.SubjectPermission{Allow: []string{"amends.nothing"}} }
-	return &server.Permissions{Publish: list(), Subscribe: list()}
-}
-
-// working is what a worker may do: take messages of the one stream, and ask.
-func (d *door) working(p *server.Permissions) {
-	p.Publish.Allow = append(p.Publish.Allow, "$JS.API.CONSUMER.INFO."+d.Work.Stream+".*", "$JS.API.CONSUMER.MSG.NEXT."+d.Work.Stream+".*",
-		"$JS.ACK.>", d.Work.Ask+">")
-	p.Subscribe.Allow = append(p.Subscribe.Allow, d.Work.Inbox+".>")
-}
-
-// reading is what a reader may do: look at the stream, and have consumers of it.
-func (d *door) reading(p *server.Permissions) {
-	ask := []string{"$JS.API.INFO", "$JS.API.STREAM.NAMES", "$JS.API.STREAM.LIST", "$JS.ACK.>", "$JS.FC.>"}
-	for _, subject := range []string{
-		"STREAM.INFO.S", "STREAM.MSG.GET.S", "DIRECT.GET.S", "DIRECT.GET.S.>", "CONSUMER.NAMES.S", "CONSUMER.LIST.S", "CONSUMER.CREATE.S",
-		"CONSUMER.CREATE.S.>", "CONSUMER.DURABLE.CREATE.S.*", "CONSUMER.INFO.S.*", "CONSUMER.DELETE.S.*", "CONSUMER.MSG.NEXT.S.*",
-	} {
-		ask = append(ask, "$JS.API."+strings.Replace(subject, ".S", "."+d.Stream, 1))
+// identify returns a token's user, and when the token expires.
+func (d *door) identify(ctx context.Context, token string) (u user, until time.Time, err error) {
+	accepts := func(ask func(context.Context, string) (time.Time, error)) bool {
+		if ask == nil {
+			return false
+		}
+		end, err := ask(ctx, token)
+		if err == nil {
+			until = end
+		}
+		return err == nil
 	}
-	p.Publish.Allow = append(p.Publish.Allow, ask...)
-	p.Subscribe.Allow = append(p.Subscribe.Allow, "amends.events.>", "amends.platform.>", "_INBOX.>")
+	name, reads, works := "consumer", accepts(d.Reader), accepts(d.Worker)
+	if until.IsZero() {
+		return u, until, errors.New("the token is neither a reader's nor a worker's")
+	}
+	if d.User != nil {
+		name, err = d.User(ctx, token)
+	}
+	return newUser(name, reads, works), until, err
+}
+
+const (
+	inboxes = "_INBOX.>"
+	nowhere = "amends.nothing" // has no subscribers
+)
+
+var eventSubjects = []string{"amends.events.>", "amends.platform.>"}
+
+// permissions let a worker take jobs and call the service, and a reader look at the stream and have
+// consumers of it.
+func (d *door) permissions(u user) *server.Permissions {
+	var publish, subscribe []string
+	if u.works {
+		publish, subscribe = d.Work.subjects(), []string{d.Work.Inbox + ".>"}
+	}
+	if u.reads {
+		publish = slices.Concat(publish, streamRequests(d.Stream), acknowledgements("ACK", d.Stream), acknowledgements("FC", d.Stream))
+		for _, request := range []string{"NAMES.%s", "LIST.%s", "CREATE.%s", "CREATE.%s.>", "DURABLE.CREATE.%s.*", "INFO.%s.*", "DELETE.%s.*", "MSG.NEXT.%s.*"} {
+			publish = append(publish, "$JS.API.CONSUMER."+fmt.Sprintf(request, d.Stream))
+		}
+		subscribe = slices.Concat(subscribe, eventSubjects, []string{inboxes})
+	}
+	return &server.Permissions{Publish: &server.SubjectPermission{Allow: publish}, Subscribe: &server.SubjectPermission{Allow: subscribe}}
+}
+
+// streamRequests are a reader's requests that concern no consumer.
+func streamRequests(stream string) []string {
+	return []string{
+		"$JS.API.INFO", "$JS.API.STREAM.NAMES", "$JS.API.STREAM.LIST", "$JS.API.STREAM.INFO." + stream, "$JS.API.STREAM.MSG.GET." + stream,
+		"$JS.API.DIRECT.GET." + stream, "$JS.API.DIRECT.GET." + stream + ".>",
+	}
 }

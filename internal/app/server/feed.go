@@ -105,7 +105,7 @@ func (o *Options) cluster() bus.Cluster {
 func (o *Options) embedNATS(s *Service, door *api.Server) (*embedded.Server, error) {
 	e := embedded.Options{
 		Dir: filepath.Join(string(s.Home), "nats"), Listen: o.Config.Text("nats.listen"), Reader: door.MayFollow, Stream: bus.Stream, Log: slog.Default(),
-		Worker: door.MayPay, Work: embedded.Work{Stream: workers.Jobs, Ask: workers.CallsPrefix, Inbox: workers.Inbox},
+		User: door.TokenHolder, Worker: door.MayPay, Work: embedded.Work{Stream: workers.Jobs, Ask: workers.CallsPrefix, Inbox: workers.Inbox},
 		OnDemand: true,
 		Revoked: func(ctx context.Context, token string) bool {
 			_, err := door.MayFollow(ctx, token)
