@@ -41,7 +41,10 @@ func (s *Server) payoutEvents(ctx context.Context, c *call, in *struct {
 			if err != nil {
 				return nil, err
 			}
-			e.Data, e.Status = bytes.Clone(redact.Fields(e.Data)), step.Status
+			e.Status = step.Status
+			if e.Data, err = c.visibleData(e.Type, bytes.Clone(redact.Fields(e.Data))); err != nil {
+				return nil, err
+			}
 			if e.Phone, err = s.phoneIn(ctx, &rec); err != nil {
 				return nil, err
 			}

@@ -61,6 +61,12 @@ func (s *Server) replayPayout(ctx context.Context, c *call, in *struct {
 	if err != nil {
 		return nil, err
 	}
+	for i := range story.Steps {
+		step := &story.Steps[i]
+		if step.Said, err = c.visibleData(step.Type, step.Said); err != nil {
+			return nil, err
+		}
+	}
 	if story.Payee != nil {
 		if story.Payee.Masked, _, err = s.shownPayee(ctx, at.Merchant, at.Payee); err != nil {
 			return nil, err
@@ -141,7 +147,7 @@ func (s *Server) getPast(ctx context.Context, c *call, in *struct {
 		return nil, err
 	}
 	zone := s.zone(ctx, c.merchant)
-	at, err := s.moment(ctx, c.merchant, "at", in.At, zone)
+	at, err := s.moment(ctx, c, "at", in.At, zone)
 	if err != nil {
 		return nil, err
 	}
@@ -149,7 +155,7 @@ func (s *Server) getPast(ctx context.Context, c *call, in *struct {
 	if in.Since == "" {
 		return &bodyOf[types.MerchantPast]{body}, nil
 	}
-	since, err := s.moment(ctx, c.merchant, "since", in.Since, zone)
+	since, err := s.moment(ctx, c, "since", in.Since, zone)
 	if err != nil {
 		return nil, err
 	}
@@ -161,7 +167,7 @@ func (s *Server) getPast(ctx context.Context, c *call, in *struct {
 	return &bodyOf[types.MerchantPast]{body}, err
 }
 
-func (s *Server) moment(ctx context.Context, merchant, name, text string, zone *time.Location) (*replay.Moment, error) {
+func (s *Server) moment(ctx context.Context, c *call, name, text string, zone *time.Location) (*replay.Moment, error) {
 	at := s.o.Clock.Now()
 	if text = plus(text); text != "" {
 		span, err := projections.SpanText{From: text}.Read()
@@ -170,11 +176,14 @@ func (s *Server) moment(ctx context.Context, merchant, name, text string, zone *
 		}
 		at, _ = span.In(zone)
 	}
-	m, err := s.o.Past.At(ctx, domain.MerchantStream(merchant), at)
+	m, err := s.o.Past.At(ctx, domain.MerchantStream(c.merchant), at)
 	if err != nil {
 		return nil, err
 	}
 	moment := replay.MomentOf(m, at, zone)
+	if !c.may("list-findings") {
+		moment.Findings = nil
+	}
 	return &moment, nil
 }
 

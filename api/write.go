@@ -134,14 +134,15 @@ func (s *Server) refused(ctx context.Context, c *call, r ledger.Request, receipt
 	if c.actor.Role == domain.RoleAgent {
 		about.Agent = c.actor.ID
 	}
-	if of := receipt.RefusedFor(); of != "" {
+	failures, readsRecords := s.visibleFailures(ctx, c, no.Failures)
+	if of := receipt.RefusedFor(); of != "" && readsRecords {
 		about.Payout, about.Order = of, s.o.Ledger.OrderOf(ctx, c.merchant, of)
 	}
 	p.PayoutNo = about.Payout
 	if asked, ok := r.Command.(domain.RequestPayout); ok {
 		p.PayoutNo, about.Order = receipt.Payout(), asked.OrderNo
 	}
-	for _, f := range no.Failures {
+	for _, f := range failures {
 		p.Failures = append(p.Failures, failing(c.lang, f, about))
 	}
 	p.Detail = p.Failures[0].What
