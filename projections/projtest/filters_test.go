@@ -344,10 +344,10 @@ func checkPaging(t *testing.T, s *scanned, n, most int) {
 	}
 }
 
-// BenchmarkFilters times each filter at two sizes: the ratio should be near 1.
+// BenchmarkFilters times each filter at two sizes, and counts the rows that it visits.
 func BenchmarkFilters(b *testing.B) {
 	for _, engine := range scannedEngines {
-		for _, n := range []int{20_000, 200_000} {
+		for _, n := range []int{5_000, 50_000} {
 			b.Run(fmt.Sprint(engine.name, "/", n), func(b *testing.B) {
 				s := engine.open(b, n)
 				for _, l := range listings(n) {
@@ -358,6 +358,8 @@ func BenchmarkFilters(b *testing.B) {
 								b.Fatalf("%d rows, want %d: %v", got, l.want, err)
 							}
 						}
+						visits, _ := s.cost(func() { _, _ = l.list(b.Context(), s.db) })
+						b.ReportMetric(float64(visits), "rows/op")
 					})
 				}
 			})
