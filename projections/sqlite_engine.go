@@ -7,6 +7,7 @@ import (
 	"runtime"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/amends-ledger/amends/internal/storage/lite"
 )
@@ -22,6 +23,7 @@ type sqliteEngine struct {
 	row       []any
 	words     entries // of the rows that the transaction has added
 	statement func(string) error
+	yielded   time.Time
 }
 
 func openSQLiteEngine(uri, sorts string, o Options) (*sqliteEngine, error) {
@@ -160,10 +162,22 @@ func (e *sqliteEngine) insert(_ context.Context, table string, s *Schema, rows [
 				return fmt.Errorf("%d rows where %d were expected", n, together)
 			}
 			rows = rows[together:]
-			runtime.Gosched() // whoever asks for a payout comes first
+			e.yield()
 		}
 	}
 	return e.each(into+row, rows, nil)
+}
+
+// yieldEvery is how long the writer keeps a processor from payout requests. It is a time, not a
+// number of rows: a busy service returns the processor only after many requests, and a commit
+// updates five rows for each merchant.
+const yieldEvery = time.Millisecond
+
+func (e *sqliteEngine) yield() {
+	if time.Since(e.yielded) >= yieldEvery {
+		runtime.Gosched()
+		e.yielded = time.Now()
+	}
 }
 
 func (e *sqliteEngine) update(_ context.Context, table string, s *Schema, rows [][]any) error {
@@ -203,7 +217,7 @@ func (e *sqliteEngine) each(sql string, rows [][]any, places []int) error {
 		case n != 1:
 			return fmt.Errorf("%d rows where 1 was expected", n)
 		}
-		runtime.Gosched()
+		e.yield()
 	}
 	return nil
 }
