@@ -19,30 +19,24 @@ import (
 type benchmark struct {
 	name    string
 	measure func(*side, context.Context) ([]figure, error)
+	once    bool // it needs a long run, and varies little
 }
 
 var benchmarks = []benchmark{
-	{"service_hot", (*side).serviceHot},
-	{"service_many", (*side).serviceMany},
-	{"consumer_hot", (*side).consumerHot},
-	{"consumer_many", (*side).consumerMany},
-	{"memory", (*side).memory},
-	{"idle", (*side).idle},
-	{"order_import", (*side).orderImport},
-	{"backfill", (*side).backfill},
+	{name: "service_hot", measure: (*side).serviceHot},
+	{name: "service_many", measure: (*side).serviceMany},
+	{name: "consumer_hot", measure: (*side).consumerHot},
+	{name: "consumer_many", measure: (*side).consumerMany},
+	{name: "idle", measure: (*side).idle},
+	{name: "order_import", measure: (*side).orderImport},
+	{name: "backfill", measure: (*side).backfill},
+	{name: "disk", measure: (*side).disk, once: true},
+	{name: "memory", measure: (*side).memory, once: true},
 }
 
 func (s *side) serviceHot(ctx context.Context) ([]figure, error) {
-	before, err := diskBytes(s.home())
-	if err != nil {
-		return nil, err
-	}
 	r, err := s.underLoad(ctx, load{merchants: 1})
-	if err != nil {
-		return nil, err
-	}
-	after, err := diskBytes(s.home())
-	return append(r.figures("service_hot"), figure{"disk_per_payout", float64(after-before) / float64(r.payouts), "bytes"}), err
+	return r.figures("service_hot"), err
 }
 
 func (s *side) serviceMany(ctx context.Context) ([]figure, error) {
@@ -60,10 +54,25 @@ func (s *side) consumerMany(ctx context.Context) ([]figure, error) {
 	return []figure{r.throughput("consumer_many")}, err
 }
 
+// disk is the growth of the whole data directory. The log and the feed's stream compress their
+// files only when they are full, so a short run would mostly measure how full the last ones are.
+func (s *side) disk(ctx context.Context) ([]figure, error) {
+	before, err := diskBytes(s.home())
+	if err != nil {
+		return nil, err
+	}
+	r, err := s.underLoad(ctx, load{merchants: 1, payouts: s.payouts})
+	if err != nil {
+		return nil, err
+	}
+	after, err := diskBytes(s.home())
+	return []figure{{"disk_per_payout", float64(after-before) / float64(r.payouts), "bytes"}}, err
+}
+
 // memory gives the service the settings that it would choose in a container of 512 MiB: see
 // package tune. On a larger machine it uses more memory to collect garbage less often.
 func (s *side) memory(ctx context.Context) ([]figure, error) {
-	r, err := s.underLoad(ctx, load{merchants: s.merchants, consumer: true, env: []string{"GOMEMLIMIT=307MiB", "GOGC=400"}})
+	r, err := s.underLoad(ctx, load{merchants: s.merchants, consumer: true, payouts: s.payouts / 3, env: []string{"GOMEMLIMIT=307MiB", "GOGC=400"}})
 	return []figure{{"serve_peak_memory", r.peak, "MiB"}}, err
 }
 

@@ -24,7 +24,8 @@ import (
 // load is as many payout requests as the service answers.
 type load struct {
 	merchants int
-	consumer  bool // reads the event feed meanwhile
+	consumer  bool  // reads the event feed meanwhile
+	payouts   int64 // if set, short loads follow each other until there are so many
 	env       []string
 }
 
@@ -75,10 +76,15 @@ func (s *side) underLoad(ctx context.Context, l load) (r loaded, err error) {
 	if err != nil {
 		return r, err
 	}
-	requests.For = s.load
-	r.Served, err = service.Run(ctx, requests)
-	r.payouts = warm.Acks + r.Acks
-	return r, err
+	if requests.For = s.load; l.payouts > 0 {
+		requests.For = min(s.load, time.Second)
+	}
+	for r.payouts = warm.Acks; ; {
+		r.Served, err = service.Run(ctx, requests)
+		if r.payouts += r.Acks; err != nil || r.payouts >= l.payouts {
+			return r, err
+		}
+	}
 }
 
 // consume reads and acknowledges every event with a durable consumer, as docs/events.md advises.

@@ -31,6 +31,7 @@ type sizes struct {
 	load      time.Duration // of requests to the service
 	merchants int
 	orders    int
+	payouts   int64  // of the disk benchmark
 	plans     string // directory
 }
 
@@ -44,6 +45,7 @@ func main() {
 	flag.DurationVar(&o.load, "load", 3*time.Second, "duration of each load on the service")
 	flag.IntVar(&o.merchants, "merchants", 1_000, "merchants of service_many")
 	flag.IntVar(&o.orders, "orders", 60_000, "rows of the order import")
+	flag.Int64Var(&o.payouts, "payouts", 90_000, "payouts of the disk benchmark; the memory benchmark has a third")
 	flag.StringVar(&o.plans, "plans", "testdata/plans", "`directory` of the backfill plans")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
@@ -84,6 +86,9 @@ func run(ctx context.Context, o options, out, progress io.Writer) (err error) {
 	defer results.print(out) // also the rounds before a failure or an interrupt
 	for round := range o.rounds {
 		for _, b := range chosen {
+			if b.once && round < o.rounds-1 {
+				continue
+			}
 			began := time.Now()
 			var figures [2][]figure
 			for _, i := range []int{round % 2, 1 - round%2} { // neither always inherits the other's dirty pages
