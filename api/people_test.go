@@ -119,7 +119,8 @@ func TestErasureIsHeldAndNotUndone(t *testing.T) {
 	w.want(w.send(asOwner, "POST", m1+"/payouts/"+no+"/disputes", nil), 200, nil)
 	w.refusedWith(w.eraseBea("-"), 422, "ERASURE_HELD")
 	w.want(w.send(asOwner, "POST", m1+"/payouts/"+no+"/disputes/-:resolve", types.DisputeResolve{Outcome: "dismissed"}, "Idempotency-Key", "resolve"), 200, nil)
-	erased := w.want(w.eraseBea("m1", "Idempotency-Key", "erase"), 200, nil)
+	var erased, again types.PersonErased
+	w.want(w.eraseBea("m1", "Idempotency-Key", "erase"), 200, &erased)
 	w.want(w.payBea("o1", "k1"), 201, nil) // its stored answer
 
 	nameless := beaOrder("o1", beaCard, 0)
@@ -144,8 +145,8 @@ func TestErasureIsHeldAndNotUndone(t *testing.T) {
 	if got := w.storeOrders("m1", beaOrder("new", beaCard, 0)); got.Returned != 1 || got.Erased != 0 {
 		t.Errorf("a new order: %+v", got)
 	}
-	if again := w.want(w.eraseBea("m1", "Idempotency-Key", "erase"), 200, nil); !bytes.Equal(again.body, erased.body) {
-		t.Errorf("a retry answers %s, not %s", again.body, erased.body)
+	if w.want(w.eraseBea("m1", "Idempotency-Key", "erase"), 200, &again); again.Position != erased.Position || !slices.Equal(again.Pseudonyms, erased.Pseudonyms) {
+		t.Errorf("a retry answers %+v, not %+v", again, erased)
 	}
 	if now := w.asked(w.payBea("new", "k3")).Customer; now.Pseudonym == terms.Customer.Pseudonym || !now.Is(terms.Customer.Pseudonym) {
 		t.Errorf("limits count %+v; she was %s", now, terms.Customer.Pseudonym)
