@@ -43,14 +43,22 @@ channels:
         $ref: '#/components/messages/io.amends.ClaimOpened.v1'
       io.amends.CommandRefused.v1:
         $ref: '#/components/messages/io.amends.CommandRefused.v1'
+      io.amends.DisputeJoined.v1:
+        $ref: '#/components/messages/io.amends.DisputeJoined.v1'
       io.amends.DisputeOpened.v1:
         $ref: '#/components/messages/io.amends.DisputeOpened.v1'
+      io.amends.DisputeReminded.v1:
+        $ref: '#/components/messages/io.amends.DisputeReminded.v1'
+      io.amends.DisputeReplied.v1:
+        $ref: '#/components/messages/io.amends.DisputeReplied.v1'
       io.amends.DisputeResolved.v1:
         $ref: '#/components/messages/io.amends.DisputeResolved.v1'
       io.amends.DuplicateSuspected.v1:
         $ref: '#/components/messages/io.amends.DuplicateSuspected.v1'
       io.amends.EpochStarted.v1:
         $ref: '#/components/messages/io.amends.EpochStarted.v1'
+      io.amends.FileAttached.v1:
+        $ref: '#/components/messages/io.amends.FileAttached.v1'
       io.amends.FindingClosed.v1:
         $ref: '#/components/messages/io.amends.FindingClosed.v1'
       io.amends.FindingRaised.v1:
@@ -105,6 +113,8 @@ channels:
         $ref: '#/components/messages/io.amends.PermissionsGranted.v1'
       io.amends.PersonalDataErased.v1:
         $ref: '#/components/messages/io.amends.PersonalDataErased.v1'
+      io.amends.PersonalDataExported.v1:
+        $ref: '#/components/messages/io.amends.PersonalDataExported.v1'
       io.amends.PersonalDataRevealed.v1:
         $ref: '#/components/messages/io.amends.PersonalDataRevealed.v1'
       io.amends.PhoneChanged.v1:
@@ -127,6 +137,10 @@ channels:
         $ref: '#/components/messages/io.amends.QuotaSet.v1'
       io.amends.RailWentLive.v1:
         $ref: '#/components/messages/io.amends.RailWentLive.v1'
+      io.amends.ReceiptRequested.v1:
+        $ref: '#/components/messages/io.amends.ReceiptRequested.v1'
+      io.amends.ReceiptUnavailable.v1:
+        $ref: '#/components/messages/io.amends.ReceiptUnavailable.v1'
       io.amends.RecoveryEnded.v1:
         $ref: '#/components/messages/io.amends.RecoveryEnded.v1'
       io.amends.RecoveryStarted.v1:
@@ -179,6 +193,12 @@ channels:
         $ref: '#/components/messages/io.amends.WalletCredited.v1'
       io.amends.WalletDebited.v1:
         $ref: '#/components/messages/io.amends.WalletDebited.v1'
+      io.amends.WebhookAdded.v1:
+        $ref: '#/components/messages/io.amends.WebhookAdded.v1'
+      io.amends.WebhookChanged.v1:
+        $ref: '#/components/messages/io.amends.WebhookChanged.v1'
+      io.amends.WebhookRemoved.v1:
+        $ref: '#/components/messages/io.amends.WebhookRemoved.v1'
   platform:
     address: amends.platform.{type}
     description: 'Platform events: policies, phone rate limits and refusals without a merchant'
@@ -214,14 +234,22 @@ channels:
         $ref: '#/components/messages/io.amends.ClaimOpened.v1'
       io.amends.CommandRefused.v1:
         $ref: '#/components/messages/io.amends.CommandRefused.v1'
+      io.amends.DisputeJoined.v1:
+        $ref: '#/components/messages/io.amends.DisputeJoined.v1'
       io.amends.DisputeOpened.v1:
         $ref: '#/components/messages/io.amends.DisputeOpened.v1'
+      io.amends.DisputeReminded.v1:
+        $ref: '#/components/messages/io.amends.DisputeReminded.v1'
+      io.amends.DisputeReplied.v1:
+        $ref: '#/components/messages/io.amends.DisputeReplied.v1'
       io.amends.DisputeResolved.v1:
         $ref: '#/components/messages/io.amends.DisputeResolved.v1'
       io.amends.DuplicateSuspected.v1:
         $ref: '#/components/messages/io.amends.DuplicateSuspected.v1'
       io.amends.EpochStarted.v1:
         $ref: '#/components/messages/io.amends.EpochStarted.v1'
+      io.amends.FileAttached.v1:
+        $ref: '#/components/messages/io.amends.FileAttached.v1'
       io.amends.FindingClosed.v1:
         $ref: '#/components/messages/io.amends.FindingClosed.v1'
       io.amends.FindingRaised.v1:
@@ -276,6 +304,8 @@ channels:
         $ref: '#/components/messages/io.amends.PermissionsGranted.v1'
       io.amends.PersonalDataErased.v1:
         $ref: '#/components/messages/io.amends.PersonalDataErased.v1'
+      io.amends.PersonalDataExported.v1:
+        $ref: '#/components/messages/io.amends.PersonalDataExported.v1'
       io.amends.PersonalDataRevealed.v1:
         $ref: '#/components/messages/io.amends.PersonalDataRevealed.v1'
       io.amends.PhoneChanged.v1:
@@ -298,6 +328,10 @@ channels:
         $ref: '#/components/messages/io.amends.QuotaSet.v1'
       io.amends.RailWentLive.v1:
         $ref: '#/components/messages/io.amends.RailWentLive.v1'
+      io.amends.ReceiptRequested.v1:
+        $ref: '#/components/messages/io.amends.ReceiptRequested.v1'
+      io.amends.ReceiptUnavailable.v1:
+        $ref: '#/components/messages/io.amends.ReceiptUnavailable.v1'
       io.amends.RecoveryEnded.v1:
         $ref: '#/components/messages/io.amends.RecoveryEnded.v1'
       io.amends.RecoveryStarted.v1:
@@ -350,6 +384,12 @@ channels:
         $ref: '#/components/messages/io.amends.WalletCredited.v1'
       io.amends.WalletDebited.v1:
         $ref: '#/components/messages/io.amends.WalletDebited.v1'
+      io.amends.WebhookAdded.v1:
+        $ref: '#/components/messages/io.amends.WebhookAdded.v1'
+      io.amends.WebhookChanged.v1:
+        $ref: '#/components/messages/io.amends.WebhookChanged.v1'
+      io.amends.WebhookRemoved.v1:
+        $ref: '#/components/messages/io.amends.WebhookRemoved.v1'
 operations:
   followMerchants:
     action: receive
@@ -739,9 +779,36 @@ components:
             const: urn:amends:event:CommandRefused:v1
           data:
             $ref: schemas/events/CommandRefused.v1.json
+    io.amends.DisputeJoined.v1:
+      name: DisputeJoined
+      summary: DisputeJoined records a further complaint in an open case. If the merchant had opened the case and the complaint is somebody else's, the merchant can no longer resolve it.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.DisputeJoined.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:DisputeJoined:v1
+          data:
+            $ref: schemas/events/DisputeJoined.v1.json
     io.amends.DisputeOpened.v1:
       name: DisputeOpened
-      summary: DisputeOpened is the result of OpenDispute. OpenDispute opens a dispute on a paid payout.
+      summary: DisputeOpened records a new case.
       payload:
         type: object
         required:
@@ -766,9 +833,63 @@ components:
             const: urn:amends:event:DisputeOpened:v1
           data:
             $ref: schemas/events/DisputeOpened.v1.json
+    io.amends.DisputeReminded.v1:
+      name: DisputeReminded
+      summary: DisputeReminded records the reminder. Notification channels and webhooks deliver it.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.DisputeReminded.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:DisputeReminded:v1
+          data:
+            $ref: schemas/events/DisputeReminded.v1.json
+    io.amends.DisputeReplied.v1:
+      name: DisputeReplied
+      summary: DisputeReplied records a statement in a case. Its side is always present. ReplyToDispute adds a statement to an open case.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.DisputeReplied.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:DisputeReplied:v1
+          data:
+            $ref: schemas/events/DisputeReplied.v1.json
     io.amends.DisputeResolved.v1:
       name: DisputeResolved
-      summary: DisputeResolved records the outcome of a dispute. If money was recovered, a WalletCredited follows with the dispute as its reference. ResolveDispute closes a dispute. Only the platform can report money recovered from the customer, so that merchants cannot credit their own wallets.
+      summary: DisputeResolved records the outcome of a dispute. If money was recovered, a WalletCredited follows with the dispute as its reference. ResolveDispute closes a case. The owner can close only a case in which nobody else has complained. Only the platform can report recovered money, so that merchants cannot credit their own wallets.
       payload:
         type: object
         required:
@@ -847,6 +968,33 @@ components:
             const: urn:amends:event:EpochStarted:v1
           data:
             $ref: schemas/events/EpochStarted.v1.json
+    io.amends.FileAttached.v1:
+      name: FileAttached
+      summary: FileAttached records the hash of an attached file. The file was stored before the event.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.FileAttached.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:FileAttached:v1
+          data:
+            $ref: schemas/events/FileAttached.v1.json
     io.amends.FindingClosed.v1:
       name: FindingClosed
       summary: FindingClosed is the result of CloseFinding. CloseFinding closes a finding.
@@ -1551,7 +1699,7 @@ components:
             $ref: schemas/events/PermissionsGranted.v1.json
     io.amends.PersonalDataErased.v1:
       name: PersonalDataErased
-      summary: PersonalDataErased is the result of ErasePersonalData. ErasePersonalData requests that the vault erase a person's value and salt. Limits and duplicate checks still apply because they use the pseudonym.
+      summary: PersonalDataErased records that the merchant no longer has a person's data.
       payload:
         type: object
         required:
@@ -1576,9 +1724,36 @@ components:
             const: urn:amends:event:PersonalDataErased:v1
           data:
             $ref: schemas/events/PersonalDataErased.v1.json
+    io.amends.PersonalDataExported.v1:
+      name: PersonalDataExported
+      summary: PersonalDataExported records who received personal data in bulk, which data, and how much. RecordExport records that personal data is about to be handed out in bulk. The API issues it before it sends the data.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.PersonalDataExported.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:PersonalDataExported:v1
+          data:
+            $ref: schemas/events/PersonalDataExported.v1.json
     io.amends.PersonalDataRevealed.v1:
       name: PersonalDataRevealed
-      summary: 'PersonalDataRevealed is the result of RevealPersonalData. RevealPersonalData requests the value behind a pseudonym. The ledger stores no personal values: it records who asked and why, and the vault then returns the value.'
+      summary: 'PersonalDataRevealed records who saw a personal value, and why. RevealPersonalData requests the value behind a pseudonym. The ledger stores no personal values: it records who asked and why, and the vault then returns the value.'
       payload:
         type: object
         required:
@@ -1873,6 +2048,60 @@ components:
             const: urn:amends:event:RailWentLive:v1
           data:
             $ref: schemas/events/RailWentLive.v1.json
+    io.amends.ReceiptRequested.v1:
+      name: ReceiptRequested
+      summary: ReceiptRequested is the result of RequestReceipt. FileAttached or ReceiptUnavailable follows. RequestReceipt asks for a payout's electronic receipt and statement line. Opening a dispute does so too.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.ReceiptRequested.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:ReceiptRequested:v1
+          data:
+            $ref: schemas/events/ReceiptRequested.v1.json
+    io.amends.ReceiptUnavailable.v1:
+      name: ReceiptUnavailable
+      summary: ReceiptUnavailable is the result of RecordNoReceipt. A later attempt may still succeed.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.ReceiptUnavailable.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:ReceiptUnavailable:v1
+          data:
+            $ref: schemas/events/ReceiptUnavailable.v1.json
     io.amends.RecoveryEnded.v1:
       name: RecoveryEnded
       summary: RecoveryEnded records that an operator resumed the ledger. It is stored in the recovery stream. EndRecovery resumes a ledger that is in recovery mode.
@@ -2575,3 +2804,84 @@ components:
             const: urn:amends:event:WalletDebited:v1
           data:
             $ref: schemas/events/WalletDebited.v1.json
+    io.amends.WebhookAdded.v1:
+      name: WebhookAdded
+      summary: WebhookAdded records that the merchant's events are sent to a new endpoint.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.WebhookAdded.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:WebhookAdded:v1
+          data:
+            $ref: schemas/events/WebhookAdded.v1.json
+    io.amends.WebhookChanged.v1:
+      name: WebhookChanged
+      summary: WebhookChanged records that an endpoint got another URL.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.WebhookChanged.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:WebhookChanged:v1
+          data:
+            $ref: schemas/events/WebhookChanged.v1.json
+    io.amends.WebhookRemoved.v1:
+      name: WebhookRemoved
+      summary: WebhookRemoved records that an endpoint no longer receives events.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.WebhookRemoved.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:WebhookRemoved:v1
+          data:
+            $ref: schemas/events/WebhookRemoved.v1.json

@@ -18,6 +18,12 @@ components:
           schema:
             $ref: "#/components/schemas/Problem"
       description: Forbidden
+    Gone:
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+      description: Gone
     InsufficientStorage:
       content:
         application/problem+json:
@@ -485,6 +491,81 @@ components:
       required:
         - type
         - data
+      type: object
+    Attachment:
+      additionalProperties: false
+      properties:
+        attached_at:
+          format: date-time
+          type: string
+        attached_by:
+          examples:
+            - agent/amy
+          type: string
+        bytes:
+          format: int64
+          type: integer
+        customer_visible:
+          description: The file may be shown to the customer
+          type: boolean
+        dispute:
+          description: Omitted if the file belongs to the payout itself
+          type: string
+        erased:
+          description: The name and the content were erased
+          type: boolean
+        kind:
+          description: upload, receipt or statement_line
+          examples:
+            - upload
+          type: string
+        media_type:
+          description: Detected from the content
+          examples:
+            - image/png
+          type: string
+        name:
+          description: Omitted unless the file is readable
+          examples:
+            - chat.png
+          type: string
+        payout_no:
+          type: string
+        readable:
+          description: The caller can download the file
+          type: boolean
+        sha256:
+          description: SHA-256 of the content, in hexadecimal. It identifies the file within its payout
+          type: string
+      required:
+        - sha256
+        - payout_no
+        - kind
+        - media_type
+        - bytes
+        - customer_visible
+        - attached_by
+        - attached_at
+        - erased
+        - readable
+      type: object
+    Attachments:
+      additionalProperties: false
+      properties:
+        attachments:
+          items:
+            $ref: "#/components/schemas/Attachment"
+          type: array
+        receipt:
+          $ref: "#/components/schemas/ReceiptStatus"
+          description: The provider's electronic receipt
+        statement_line:
+          $ref: "#/components/schemas/ReceiptStatus"
+          description: The payout's line of an imported statement
+      required:
+        - attachments
+        - receipt
+        - statement_line
       type: object
     Backfill:
       additionalProperties: false
@@ -1046,6 +1127,11 @@ components:
         version:
           format: int64
           type: integer
+        via:
+          description: Platform account that sent the command on behalf of the actor, with Amends-Actor
+          examples:
+            - platform/back-office
+          type: string
       required:
         - revision
         - id
@@ -1646,6 +1732,337 @@ components:
         - hits
         - position
       type: object
+    Dispute:
+      additionalProperties: false
+      properties:
+        answer_by:
+          description: Response deadline
+          format: date-time
+          type: string
+        claimed:
+          $ref: "#/components/schemas/Money"
+          description: Amount that the complaint asks for
+        customer_is_party:
+          description: Whether the customer has complained, and so sees the case through a claim link
+          type: boolean
+        dispute:
+          description: "ID: the payout number and a sequence number"
+          type: string
+        follow_up:
+          description: Number of the payout that settled the case
+          type: string
+        follow_up_money:
+          $ref: "#/components/schemas/Money"
+        kind:
+          enum:
+            - not_received
+            - underpaid
+            - wrong_payee
+            - other
+          type: string
+        may_resolve:
+          description: Whether the caller can resolve the case
+          type: boolean
+        merchant:
+          type: string
+        merchant_name:
+          type: string
+        money:
+          $ref: "#/components/schemas/Money"
+          description: Amount of the payout
+        note:
+          description: Internal note on the outcome
+          type: string
+        opened_at:
+          format: date-time
+          type: string
+        opened_by:
+          examples:
+            - auditor/ann
+          type: string
+        order_no:
+          type: string
+        outcome:
+          enum:
+            - upheld
+            - dismissed
+          type: string
+        overdue:
+          description: Whether the case is open past its deadline
+          type: boolean
+        payout_no:
+          type: string
+        payout_status:
+          description: Current status of the payout
+          type: string
+        reason:
+          description: Reason for the outcome, shown to the customer
+          type: string
+        recovered:
+          $ref: "#/components/schemas/Money"
+          description: Amount recovered, less corrections
+        reminded_at:
+          format: date-time
+          type: string
+        resolved_at:
+          format: date-time
+          type: string
+        resolved_by:
+          type: string
+        side:
+          description: Whose complaint that is
+          enum:
+            - customer
+            - merchant
+            - platform
+          type: string
+        state:
+          description: "unsettled: resolved, but the follow-up payout came back and no case has been opened since"
+          enum:
+            - open
+            - resolved
+            - unsettled
+          type: string
+        why:
+          description: The first complaint from outside the merchant, or else the merchant's own. Internal
+          type: string
+      required:
+        - dispute
+        - merchant
+        - payout_no
+        - payout_status
+        - money
+        - state
+        - kind
+        - side
+        - opened_by
+        - opened_at
+        - answer_by
+        - overdue
+        - customer_is_party
+        - may_resolve
+      type: object
+    DisputeCase:
+      additionalProperties: false
+      properties:
+        answer_by:
+          description: Response deadline
+          format: date-time
+          type: string
+        as_of_position:
+          description: The case includes all events up to this position
+          format: int64
+          type: integer
+        claimed:
+          $ref: "#/components/schemas/Money"
+          description: Amount that the complaint asks for
+        customer_is_party:
+          description: Whether the customer has complained, and so sees the case through a claim link
+          type: boolean
+        dispute:
+          description: "ID: the payout number and a sequence number"
+          type: string
+        follow_up:
+          description: Number of the payout that settled the case
+          type: string
+        follow_up_money:
+          $ref: "#/components/schemas/Money"
+        history:
+          description: Oldest first
+          items:
+            $ref: "#/components/schemas/DisputeEntry"
+          maxItems: 1000
+          type: array
+        kind:
+          enum:
+            - not_received
+            - underpaid
+            - wrong_payee
+            - other
+          type: string
+        may_resolve:
+          description: Whether the caller can resolve the case
+          type: boolean
+        merchant:
+          type: string
+        merchant_name:
+          type: string
+        money:
+          $ref: "#/components/schemas/Money"
+          description: Amount of the payout
+        note:
+          description: Internal note on the outcome
+          type: string
+        opened_at:
+          format: date-time
+          type: string
+        opened_by:
+          examples:
+            - auditor/ann
+          type: string
+        order_no:
+          type: string
+        outcome:
+          enum:
+            - upheld
+            - dismissed
+          type: string
+        overdue:
+          description: Whether the case is open past its deadline
+          type: boolean
+        payout_no:
+          type: string
+        payout_status:
+          description: Current status of the payout
+          type: string
+        reason:
+          description: Reason for the outcome, shown to the customer
+          type: string
+        recovered:
+          $ref: "#/components/schemas/Money"
+          description: Amount recovered, less corrections
+        reminded_at:
+          format: date-time
+          type: string
+        resolved_at:
+          format: date-time
+          type: string
+        resolved_by:
+          type: string
+        side:
+          description: Whose complaint that is
+          enum:
+            - customer
+            - merchant
+            - platform
+          type: string
+        state:
+          description: "unsettled: resolved, but the follow-up payout came back and no case has been opened since"
+          enum:
+            - open
+            - resolved
+            - unsettled
+          type: string
+        why:
+          description: The first complaint from outside the merchant, or else the merchant's own. Internal
+          type: string
+      required:
+        - history
+        - as_of_position
+        - dispute
+        - merchant
+        - payout_no
+        - payout_status
+        - money
+        - state
+        - kind
+        - side
+        - opened_by
+        - opened_at
+        - answer_by
+        - overdue
+        - customer_is_party
+        - may_resolve
+      type: object
+    DisputeEntry:
+      additionalProperties: false
+      properties:
+        at:
+          format: date-time
+          type: string
+        by:
+          description: Who entered it
+          examples:
+            - owner
+          type: string
+        internal:
+          description: Whether it must be left out of what the customer sees
+          type: boolean
+        kind:
+          description: Kind of the complaint
+          type: string
+        money:
+          $ref: "#/components/schemas/Money"
+          description: Amount claimed, taken off the recovery, or returned
+        position:
+          format: int64
+          type: integer
+        side:
+          description: Whose statement it is
+          enum:
+            - customer
+            - merchant
+            - platform
+          type: string
+        text:
+          description: Complaint, reply, or reason for the outcome
+          type: string
+        type:
+          enum:
+            - opened
+            - joined
+            - replied
+            - reminded
+            - resolved
+            - recovery_corrected
+            - follow_up_returned
+          type: string
+      required:
+        - type
+        - at
+        - by
+        - internal
+        - position
+      type: object
+    DisputeJoinedData:
+      additionalProperties: true
+      properties:
+        answer_by:
+          format: date-time
+          type: string
+        claimed:
+          $ref: "#/components/schemas/StoredMoney"
+        dispute:
+          type: string
+        kind:
+          type: string
+        payout_no:
+          type: string
+        side:
+          type: string
+        why:
+          type: string
+      required:
+        - dispute
+        - payout_no
+        - side
+      type: object
+    DisputeJoinedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/DisputeJoinedData"
+        type:
+          enum:
+            - DisputeJoined
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    DisputeJoinedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/DisputeJoinedData"
+        type:
+          enum:
+            - io.amends.DisputeJoined.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
     DisputeOpen:
       additionalProperties: false
       properties:
@@ -1653,8 +2070,26 @@ components:
           description: Response deadline. Defaults to 15 days from now
           format: date-time
           type: string
+        claimed:
+          $ref: "#/components/schemas/Money"
+          description: Amount that the complaint asks for
+        kind:
+          description: Defaults to other
+          enum:
+            - not_received
+            - underpaid
+            - wrong_payee
+            - other
+          type: string
+        side:
+          description: Whose complaint it is. Defaults to the caller's side; the platform and auditors can enter the customer's
+          enum:
+            - customer
+            - merchant
+            - platform
+          type: string
         why:
-          description: Reason, recorded in the event log
+          description: Complaint, recorded in the event log. The customer sees it only if side is customer
           maxLength: 800
           type: string
       type: object
@@ -1664,9 +2099,17 @@ components:
         answer_by:
           format: date-time
           type: string
+        claimed:
+          $ref: "#/components/schemas/StoredMoney"
         dispute:
           type: string
+        kind:
+          type: string
         payout_no:
+          type: string
+        refused:
+          $ref: "#/components/schemas/StoredRefusedRequest"
+        side:
           type: string
         why:
           type: string
@@ -1700,19 +2143,133 @@ components:
         - type
         - data
       type: object
+    DisputeRemindedData:
+      additionalProperties: true
+      properties:
+        answer_by:
+          format: date-time
+          type: string
+        dispute:
+          type: string
+        payout_no:
+          type: string
+      required:
+        - dispute
+        - payout_no
+        - answer_by
+      type: object
+    DisputeRemindedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/DisputeRemindedData"
+        type:
+          enum:
+            - DisputeReminded
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    DisputeRemindedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/DisputeRemindedData"
+        type:
+          enum:
+            - io.amends.DisputeReminded.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    DisputeRepliedData:
+      additionalProperties: true
+      properties:
+        dispute:
+          type: string
+        internal:
+          type: boolean
+        payout_no:
+          type: string
+        side:
+          type: string
+        text:
+          type: string
+      required:
+        - dispute
+        - payout_no
+        - text
+      type: object
+    DisputeRepliedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/DisputeRepliedData"
+        type:
+          enum:
+            - DisputeReplied
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    DisputeRepliedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/DisputeRepliedData"
+        type:
+          enum:
+            - io.amends.DisputeReplied.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    DisputeReply:
+      additionalProperties: false
+      properties:
+        internal:
+          description: Whether to hide it from the customer
+          type: boolean
+        side:
+          description: Whose statement it is. Defaults to the caller's side; the platform and auditors can enter the customer's
+          enum:
+            - customer
+            - merchant
+            - platform
+          type: string
+        text:
+          maxLength: 1000
+          minLength: 1
+          type: string
+      required:
+        - text
+      type: object
     DisputeResolve:
       additionalProperties: false
       properties:
+        follow_up:
+          description: Number of a later, paid payout for the same order and customer that settles the case. Allowed only with upheld
+          maxLength: 64
+          type: string
         outcome:
           examples:
             - upheld
           maxLength: 64
           minLength: 1
           type: string
+        reason:
+          description: Reason for the outcome, shown to the customer. This or why is required with follow_up and from auditors
+          maxLength: 500
+          type: string
         recovered:
           $ref: "#/components/schemas/Money"
-          description: Amount recovered from the customer. Allowed only with upheld
+          description: Amount recovered from the payee. Allowed only with upheld
         why:
+          description: Internal note, never shown to the customer
           maxLength: 800
           type: string
       required:
@@ -1723,9 +2280,13 @@ components:
       properties:
         dispute:
           type: string
+        follow_up:
+          type: string
         outcome:
           type: string
         payout_no:
+          type: string
+        reason:
           type: string
         recovered:
           $ref: "#/components/schemas/StoredMoney"
@@ -1761,6 +2322,25 @@ components:
       required:
         - type
         - data
+      type: object
+    Disputes:
+      additionalProperties: false
+      properties:
+        as_of_position:
+          description: The rows include all events up to this position
+          format: int64
+          type: integer
+        disputes:
+          items:
+            $ref: "#/components/schemas/Dispute"
+          maxItems: 1000
+          type: array
+        next:
+          description: Cursor for the next page. Omitted on the last page
+          type: string
+      required:
+        - disputes
+        - as_of_position
       type: object
     DuplicateSuspectedData:
       additionalProperties: true
@@ -1963,6 +2543,27 @@ components:
         - type
         - data
       type: object
+    ErasureHold:
+      additionalProperties: false
+      properties:
+        id:
+          description: Case ID, payout number or staff account
+          type: string
+        kind:
+          description: An open case, an open payout, or a phone that is in use
+          enum:
+            - case
+            - payout
+            - phone
+          type: string
+        merchant:
+          description: Merchant ID
+          type: string
+      required:
+        - merchant
+        - kind
+        - id
+      type: object
     Event:
       additionalProperties: false
       description: "The type determines the schema of data. Later releases add event types and fields: ignore those that you do not know."
@@ -1982,10 +2583,14 @@ components:
           ClaimLinkShown: "#/components/schemas/ClaimLinkShownEvent"
           ClaimOpened: "#/components/schemas/ClaimOpenedEvent"
           CommandRefused: "#/components/schemas/CommandRefusedEvent"
+          DisputeJoined: "#/components/schemas/DisputeJoinedEvent"
           DisputeOpened: "#/components/schemas/DisputeOpenedEvent"
+          DisputeReminded: "#/components/schemas/DisputeRemindedEvent"
+          DisputeReplied: "#/components/schemas/DisputeRepliedEvent"
           DisputeResolved: "#/components/schemas/DisputeResolvedEvent"
           DuplicateSuspected: "#/components/schemas/DuplicateSuspectedEvent"
           EpochStarted: "#/components/schemas/EpochStartedEvent"
+          FileAttached: "#/components/schemas/FileAttachedEvent"
           FindingClosed: "#/components/schemas/FindingClosedEvent"
           FindingRaised: "#/components/schemas/FindingRaisedEvent"
           LostPayoutAssigned: "#/components/schemas/LostPayoutAssignedEvent"
@@ -2013,6 +2618,7 @@ components:
           PayoutSubmitted: "#/components/schemas/PayoutSubmittedEvent"
           PermissionsGranted: "#/components/schemas/PermissionsGrantedEvent"
           PersonalDataErased: "#/components/schemas/PersonalDataErasedEvent"
+          PersonalDataExported: "#/components/schemas/PersonalDataExportedEvent"
           PersonalDataRevealed: "#/components/schemas/PersonalDataRevealedEvent"
           PhoneChanged: "#/components/schemas/PhoneChangedEvent"
           PhoneSendCounted: "#/components/schemas/PhoneSendCountedEvent"
@@ -2024,6 +2630,8 @@ components:
           QuotaRemoved: "#/components/schemas/QuotaRemovedEvent"
           QuotaSet: "#/components/schemas/QuotaSetEvent"
           RailWentLive: "#/components/schemas/RailWentLiveEvent"
+          ReceiptRequested: "#/components/schemas/ReceiptRequestedEvent"
+          ReceiptUnavailable: "#/components/schemas/ReceiptUnavailableEvent"
           RecoveryEnded: "#/components/schemas/RecoveryEndedEvent"
           RecoveryStarted: "#/components/schemas/RecoveryStartedEvent"
           RefundCorrected: "#/components/schemas/RefundCorrectedEvent"
@@ -2050,6 +2658,9 @@ components:
           TransferRejected: "#/components/schemas/TransferRejectedEvent"
           WalletCredited: "#/components/schemas/WalletCreditedEvent"
           WalletDebited: "#/components/schemas/WalletDebitedEvent"
+          WebhookAdded: "#/components/schemas/WebhookAddedEvent"
+          WebhookChanged: "#/components/schemas/WebhookChangedEvent"
+          WebhookRemoved: "#/components/schemas/WebhookRemovedEvent"
         propertyName: type
       oneOf:
         - $ref: "#/components/schemas/AgentAddedEvent"
@@ -2066,10 +2677,14 @@ components:
         - $ref: "#/components/schemas/ClaimLinkShownEvent"
         - $ref: "#/components/schemas/ClaimOpenedEvent"
         - $ref: "#/components/schemas/CommandRefusedEvent"
+        - $ref: "#/components/schemas/DisputeJoinedEvent"
         - $ref: "#/components/schemas/DisputeOpenedEvent"
+        - $ref: "#/components/schemas/DisputeRemindedEvent"
+        - $ref: "#/components/schemas/DisputeRepliedEvent"
         - $ref: "#/components/schemas/DisputeResolvedEvent"
         - $ref: "#/components/schemas/DuplicateSuspectedEvent"
         - $ref: "#/components/schemas/EpochStartedEvent"
+        - $ref: "#/components/schemas/FileAttachedEvent"
         - $ref: "#/components/schemas/FindingClosedEvent"
         - $ref: "#/components/schemas/FindingRaisedEvent"
         - $ref: "#/components/schemas/LostPayoutAssignedEvent"
@@ -2097,6 +2712,7 @@ components:
         - $ref: "#/components/schemas/PayoutSubmittedEvent"
         - $ref: "#/components/schemas/PermissionsGrantedEvent"
         - $ref: "#/components/schemas/PersonalDataErasedEvent"
+        - $ref: "#/components/schemas/PersonalDataExportedEvent"
         - $ref: "#/components/schemas/PersonalDataRevealedEvent"
         - $ref: "#/components/schemas/PhoneChangedEvent"
         - $ref: "#/components/schemas/PhoneSendCountedEvent"
@@ -2108,6 +2724,8 @@ components:
         - $ref: "#/components/schemas/QuotaRemovedEvent"
         - $ref: "#/components/schemas/QuotaSetEvent"
         - $ref: "#/components/schemas/RailWentLiveEvent"
+        - $ref: "#/components/schemas/ReceiptRequestedEvent"
+        - $ref: "#/components/schemas/ReceiptUnavailableEvent"
         - $ref: "#/components/schemas/RecoveryEndedEvent"
         - $ref: "#/components/schemas/RecoveryStartedEvent"
         - $ref: "#/components/schemas/RefundCorrectedEvent"
@@ -2134,6 +2752,9 @@ components:
         - $ref: "#/components/schemas/TransferRejectedEvent"
         - $ref: "#/components/schemas/WalletCreditedEvent"
         - $ref: "#/components/schemas/WalletDebitedEvent"
+        - $ref: "#/components/schemas/WebhookAddedEvent"
+        - $ref: "#/components/schemas/WebhookChangedEvent"
+        - $ref: "#/components/schemas/WebhookRemovedEvent"
       properties:
         actor:
           examples:
@@ -2173,6 +2794,11 @@ components:
         version:
           format: int64
           type: integer
+        via:
+          description: Platform account that sent the command on behalf of the actor, with Amends-Actor
+          examples:
+            - platform/back-office
+          type: string
       required:
         - revision
         - id
@@ -2579,6 +3205,57 @@ components:
       required:
         - rule
         - what
+      type: object
+    FileAttachedData:
+      additionalProperties: true
+      properties:
+        bytes:
+          format: int64
+          type: integer
+        customer_visible:
+          type: boolean
+        dispute:
+          type: string
+        kind:
+          type: string
+        media_type:
+          type: string
+        payout_no:
+          type: string
+        sha256:
+          type: string
+      required:
+        - payout_no
+        - kind
+        - sha256
+        - bytes
+        - media_type
+      type: object
+    FileAttachedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/FileAttachedData"
+        type:
+          enum:
+            - FileAttached
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    FileAttachedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/FileAttachedData"
+        type:
+          enum:
+            - io.amends.FileAttached.v1
+          type: string
+      required:
+        - type
+        - data
       type: object
     Finding:
       additionalProperties: false
@@ -4068,6 +4745,10 @@ components:
         added:
           format: int64
           type: integer
+        erased:
+          description: Number of orders from before their customer's or payee's erasure, which were stored without those accounts
+          format: int64
+          type: integer
         first_over_refunded:
           description: Number of the first such order
           type: string
@@ -4086,6 +4767,10 @@ components:
           format: int64
           type: integer
         replaced:
+          format: int64
+          type: integer
+        returned:
+          description: Number of orders placed after their customer's or payee's erasure, which store that person again
           format: int64
           type: integer
         total_kept:
@@ -4913,6 +5598,14 @@ components:
     PayoutReplay:
       additionalProperties: false
       properties:
+        check_names:
+          description: What each check in story.decision.checks requires, in the same order and the language of Accept-Language
+          items:
+            type: string
+          maxItems: 1000
+          type: array
+        conclusion:
+          description: Object with who requested, approved and confirmed the payout, its account, the proofs of its outcome and the deciding rules. See the audit guide
         customer_account:
           description: Masked phone number
           type: string
@@ -4923,6 +5616,12 @@ components:
           type: object
         story:
           description: Object with the inputs, the deciding rule, and the state before and after each event. See the audit guide
+        summary:
+          description: The conclusion as lines of text, in the language of Accept-Language
+          items:
+            type: string
+          maxItems: 1000
+          type: array
       required:
         - story
       type: object
@@ -5303,9 +6002,257 @@ components:
         - type
         - data
       type: object
+    Person:
+      additionalProperties: false
+      properties:
+        attachments:
+          description: Number of files attached to those payouts
+          format: int64
+          type: integer
+        erased_at:
+          description: When the merchant last erased the account. Together with found, a later order brought it back
+          format: date-time
+          type: string
+        found:
+          description: Whether the merchant stores the account
+          type: boolean
+        holds:
+          description: What would prevent an erasure now
+          items:
+            $ref: "#/components/schemas/ErasureHold"
+          type: array
+        last_activity:
+          description: Latest change of an order or payout
+          format: date-time
+          type: string
+        orders:
+          description: Number of stored orders
+          format: int64
+          type: integer
+        payouts:
+          description: Number of payouts and refused requests
+          format: int64
+          type: integer
+        pseudonyms:
+          description: Pseudonyms of the account, as they appear in events
+          items:
+            type: string
+          type: array
+        shared_orders:
+          description: How many of those are available to all merchants. They keep the account stored until every merchant has erased it
+          format: int64
+          type: integer
+      required:
+        - found
+        - holds
+        - pseudonyms
+        - orders
+        - shared_orders
+        - payouts
+        - attachments
+      type: object
+    PersonAccount:
+      additionalProperties: false
+      properties:
+        kind:
+          description: Kind of account
+          enum:
+            - customer
+            - payee
+            - phone
+          type: string
+        pseudonym:
+          description: Its pseudonym
+          type: string
+        value:
+          description: The account, as it was first entered
+          type: string
+      required:
+        - kind
+        - pseudonym
+        - value
+      type: object
+    PersonCase:
+      additionalProperties: false
+      properties:
+        dispute:
+          description: Case ID
+          type: string
+        outcome:
+          description: Outcome; absent while the case is open
+          type: string
+        payout_no:
+          description: Payout number
+          type: string
+        reason:
+          description: Reason for the outcome
+          type: string
+        statements:
+          description: Complaints and replies that are not internal, oldest first
+          items:
+            type: string
+          type: array
+      required:
+        - dispute
+        - payout_no
+        - statements
+      type: object
+    PersonErased:
+      additionalProperties: false
+      properties:
+        attachments:
+          description: Number of files attached to those payouts
+          format: int64
+          type: integer
+        orders:
+          description: Number of stored orders
+          format: int64
+          type: integer
+        payouts:
+          description: Number of payouts and refused requests
+          format: int64
+          type: integer
+        position:
+          description: Log position of the last event that records the erasure
+          format: int64
+          type: integer
+        pseudonyms:
+          description: Pseudonyms of the account, as they appear in events
+          items:
+            type: string
+          type: array
+        shared_orders:
+          description: How many of those are available to all merchants. They keep the account stored until every merchant has erased it
+          format: int64
+          type: integer
+      required:
+        - position
+        - pseudonyms
+        - orders
+        - shared_orders
+        - payouts
+        - attachments
+      type: object
+    PersonExport:
+      additionalProperties: false
+      properties:
+        accounts:
+          description: The account and the accounts that it was paid to, unmasked
+          items:
+            $ref: "#/components/schemas/PersonAccount"
+          type: array
+        cases:
+          description: Disputes about those payouts
+          items:
+            $ref: "#/components/schemas/PersonCase"
+          type: array
+        exported_at:
+          description: Time of the export
+          format: date-time
+          type: string
+        files:
+          description: Attachments of those payouts
+          items:
+            $ref: "#/components/schemas/PersonFile"
+          type: array
+        orders:
+          description: Stored orders
+          items:
+            $ref: "#/components/schemas/StoredOrder"
+          type: array
+        payouts:
+          description: Payouts and refused requests
+          items:
+            $ref: "#/components/schemas/Payout"
+          type: array
+        pseudonyms:
+          description: Pseudonyms of the account
+          items:
+            type: string
+          type: array
+      required:
+        - exported_at
+        - pseudonyms
+        - accounts
+        - orders
+        - payouts
+        - cases
+        - files
+      type: object
+    PersonFile:
+      additionalProperties: false
+      properties:
+        content:
+          contentEncoding: base64
+          description: The file, if the customer may see it, up to 32 MiB for the whole export
+          type: string
+        media_type:
+          description: Media type
+          type: string
+        payout_no:
+          description: Payout number
+          type: string
+        sha256:
+          description: SHA-256 of the content
+          type: string
+      required:
+        - payout_no
+        - sha256
+        - media_type
+      type: object
+    PersonQuery:
+      additionalProperties: false
+      properties:
+        account:
+          description: The account, in any equivalent format
+          examples:
+            - bea@example.com
+          maxLength: 256
+          minLength: 1
+          type: string
+        kind:
+          description: "customer (default): a customer account, with all accounts that the customer was paid to. payee: one such account alone, with or without its type and holder. phone: a staff member's phone"
+          enum:
+            - customer
+            - payee
+            - phone
+          type: string
+      required:
+        - account
+      type: object
+    PersonRequest:
+      additionalProperties: false
+      properties:
+        account:
+          description: The account, in any equivalent format
+          examples:
+            - bea@example.com
+          maxLength: 256
+          minLength: 1
+          type: string
+        kind:
+          description: "customer (default): a customer account, with all accounts that the customer was paid to. payee: one such account alone, with or without its type and holder. phone: a staff member's phone"
+          enum:
+            - customer
+            - payee
+            - phone
+          type: string
+        why:
+          description: Reason, which is recorded in the log
+          maxLength: 500
+          minLength: 1
+          type: string
+      required:
+        - why
+        - account
+      type: object
     PersonalDataErasedData:
       additionalProperties: true
       properties:
+        others:
+          items:
+            type: string
+          type: array
         pseudonym:
           type: string
         why:
@@ -5335,6 +6282,56 @@ components:
         type:
           enum:
             - io.amends.PersonalDataErased.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PersonalDataExportedData:
+      additionalProperties: true
+      properties:
+        all_merchants:
+          type: boolean
+        bytes:
+          format: int64
+          type: integer
+        format:
+          type: string
+        pseudonym:
+          type: string
+        rows:
+          format: int64
+          type: integer
+        sha256:
+          type: string
+        what:
+          type: string
+        why:
+          type: string
+      required:
+        - what
+      type: object
+    PersonalDataExportedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PersonalDataExportedData"
+        type:
+          enum:
+            - PersonalDataExported
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PersonalDataExportedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PersonalDataExportedData"
+        type:
+          enum:
+            - io.amends.PersonalDataExported.v1
           type: string
       required:
         - type
@@ -6415,6 +7412,105 @@ components:
         - events
         - rows
         - seconds
+      type: object
+    ReceiptRequestedData:
+      additionalProperties: true
+      properties:
+        payout_no:
+          type: string
+      required:
+        - payout_no
+      type: object
+    ReceiptRequestedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/ReceiptRequestedData"
+        type:
+          enum:
+            - ReceiptRequested
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    ReceiptRequestedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/ReceiptRequestedData"
+        type:
+          enum:
+            - io.amends.ReceiptRequested.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    ReceiptStatus:
+      additionalProperties: false
+      properties:
+        code:
+          description: The provider's error code
+          type: string
+        reason:
+          description: "If unavailable: not_paid, no_name, too_old, rail_has_none, manual_outcome, provider_failed, no_statement or erased"
+          type: string
+        sha256:
+          description: Of the newest file, if attached
+          type: string
+        status:
+          description: not_requested, pending, attached or unavailable
+          examples:
+            - attached
+          type: string
+        why:
+          description: The reason in the caller's language
+          type: string
+      required:
+        - status
+      type: object
+    ReceiptUnavailableData:
+      additionalProperties: true
+      properties:
+        code:
+          type: string
+        kind:
+          type: string
+        payout_no:
+          type: string
+        reason:
+          type: string
+      required:
+        - payout_no
+        - kind
+        - reason
+      type: object
+    ReceiptUnavailableEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/ReceiptUnavailableData"
+        type:
+          enum:
+            - ReceiptUnavailable
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    ReceiptUnavailableWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/ReceiptUnavailableData"
+        type:
+          enum:
+            - io.amends.ReceiptUnavailable.v1
+          type: string
+      required:
+        - type
+        - data
       type: object
     Reconciliation:
       additionalProperties: false
@@ -8785,6 +9881,19 @@ components:
         wallet_required:
           type: boolean
       type: object
+    StoredRefusedRequest:
+      additionalProperties: true
+      properties:
+        order_no:
+          type: string
+        pseudonym:
+          type: string
+        requested_at:
+          format: date-time
+          type: string
+      required:
+        - requested_at
+      type: object
     StoredSubject:
       additionalProperties: true
       properties:
@@ -9529,6 +10638,83 @@ components:
         - aside
         - created_at
       type: object
+    WebhookAddedData:
+      additionalProperties: true
+      properties:
+        host:
+          type: string
+        webhook:
+          type: string
+      required:
+        - webhook
+        - host
+      type: object
+    WebhookAddedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/WebhookAddedData"
+        type:
+          enum:
+            - WebhookAdded
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    WebhookAddedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/WebhookAddedData"
+        type:
+          enum:
+            - io.amends.WebhookAdded.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    WebhookChangedData:
+      additionalProperties: true
+      properties:
+        host:
+          type: string
+        old_host:
+          type: string
+        webhook:
+          type: string
+      required:
+        - webhook
+        - host
+        - old_host
+      type: object
+    WebhookChangedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/WebhookChangedData"
+        type:
+          enum:
+            - WebhookChanged
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    WebhookChangedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/WebhookChangedData"
+        type:
+          enum:
+            - io.amends.WebhookChanged.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
     WebhookDeliveries:
       additionalProperties: false
       properties:
@@ -9604,10 +10790,14 @@ components:
           io.amends.ClaimLinkShown.v1: "#/components/schemas/ClaimLinkShownWebhook"
           io.amends.ClaimOpened.v1: "#/components/schemas/ClaimOpenedWebhook"
           io.amends.CommandRefused.v1: "#/components/schemas/CommandRefusedWebhook"
+          io.amends.DisputeJoined.v1: "#/components/schemas/DisputeJoinedWebhook"
           io.amends.DisputeOpened.v1: "#/components/schemas/DisputeOpenedWebhook"
+          io.amends.DisputeReminded.v1: "#/components/schemas/DisputeRemindedWebhook"
+          io.amends.DisputeReplied.v1: "#/components/schemas/DisputeRepliedWebhook"
           io.amends.DisputeResolved.v1: "#/components/schemas/DisputeResolvedWebhook"
           io.amends.DuplicateSuspected.v1: "#/components/schemas/DuplicateSuspectedWebhook"
           io.amends.EpochStarted.v1: "#/components/schemas/EpochStartedWebhook"
+          io.amends.FileAttached.v1: "#/components/schemas/FileAttachedWebhook"
           io.amends.FindingClosed.v1: "#/components/schemas/FindingClosedWebhook"
           io.amends.FindingRaised.v1: "#/components/schemas/FindingRaisedWebhook"
           io.amends.LostPayoutAssigned.v1: "#/components/schemas/LostPayoutAssignedWebhook"
@@ -9635,6 +10825,7 @@ components:
           io.amends.PayoutSubmitted.v1: "#/components/schemas/PayoutSubmittedWebhook"
           io.amends.PermissionsGranted.v1: "#/components/schemas/PermissionsGrantedWebhook"
           io.amends.PersonalDataErased.v1: "#/components/schemas/PersonalDataErasedWebhook"
+          io.amends.PersonalDataExported.v1: "#/components/schemas/PersonalDataExportedWebhook"
           io.amends.PersonalDataRevealed.v1: "#/components/schemas/PersonalDataRevealedWebhook"
           io.amends.PhoneChanged.v1: "#/components/schemas/PhoneChangedWebhook"
           io.amends.PhoneSendCounted.v1: "#/components/schemas/PhoneSendCountedWebhook"
@@ -9646,6 +10837,8 @@ components:
           io.amends.QuotaRemoved.v1: "#/components/schemas/QuotaRemovedWebhook"
           io.amends.QuotaSet.v1: "#/components/schemas/QuotaSetWebhook"
           io.amends.RailWentLive.v1: "#/components/schemas/RailWentLiveWebhook"
+          io.amends.ReceiptRequested.v1: "#/components/schemas/ReceiptRequestedWebhook"
+          io.amends.ReceiptUnavailable.v1: "#/components/schemas/ReceiptUnavailableWebhook"
           io.amends.RecoveryEnded.v1: "#/components/schemas/RecoveryEndedWebhook"
           io.amends.RecoveryStarted.v1: "#/components/schemas/RecoveryStartedWebhook"
           io.amends.RefundCorrected.v1: "#/components/schemas/RefundCorrectedWebhook"
@@ -9672,6 +10865,9 @@ components:
           io.amends.TransferRejected.v1: "#/components/schemas/TransferRejectedWebhook"
           io.amends.WalletCredited.v1: "#/components/schemas/WalletCreditedWebhook"
           io.amends.WalletDebited.v1: "#/components/schemas/WalletDebitedWebhook"
+          io.amends.WebhookAdded.v1: "#/components/schemas/WebhookAddedWebhook"
+          io.amends.WebhookChanged.v1: "#/components/schemas/WebhookChangedWebhook"
+          io.amends.WebhookRemoved.v1: "#/components/schemas/WebhookRemovedWebhook"
           io.amends.WebhookTested.v1: "#/components/schemas/WebhookTestedWebhook"
         propertyName: type
       oneOf:
@@ -9689,10 +10885,14 @@ components:
         - $ref: "#/components/schemas/ClaimLinkShownWebhook"
         - $ref: "#/components/schemas/ClaimOpenedWebhook"
         - $ref: "#/components/schemas/CommandRefusedWebhook"
+        - $ref: "#/components/schemas/DisputeJoinedWebhook"
         - $ref: "#/components/schemas/DisputeOpenedWebhook"
+        - $ref: "#/components/schemas/DisputeRemindedWebhook"
+        - $ref: "#/components/schemas/DisputeRepliedWebhook"
         - $ref: "#/components/schemas/DisputeResolvedWebhook"
         - $ref: "#/components/schemas/DuplicateSuspectedWebhook"
         - $ref: "#/components/schemas/EpochStartedWebhook"
+        - $ref: "#/components/schemas/FileAttachedWebhook"
         - $ref: "#/components/schemas/FindingClosedWebhook"
         - $ref: "#/components/schemas/FindingRaisedWebhook"
         - $ref: "#/components/schemas/LostPayoutAssignedWebhook"
@@ -9720,6 +10920,7 @@ components:
         - $ref: "#/components/schemas/PayoutSubmittedWebhook"
         - $ref: "#/components/schemas/PermissionsGrantedWebhook"
         - $ref: "#/components/schemas/PersonalDataErasedWebhook"
+        - $ref: "#/components/schemas/PersonalDataExportedWebhook"
         - $ref: "#/components/schemas/PersonalDataRevealedWebhook"
         - $ref: "#/components/schemas/PhoneChangedWebhook"
         - $ref: "#/components/schemas/PhoneSendCountedWebhook"
@@ -9731,6 +10932,8 @@ components:
         - $ref: "#/components/schemas/QuotaRemovedWebhook"
         - $ref: "#/components/schemas/QuotaSetWebhook"
         - $ref: "#/components/schemas/RailWentLiveWebhook"
+        - $ref: "#/components/schemas/ReceiptRequestedWebhook"
+        - $ref: "#/components/schemas/ReceiptUnavailableWebhook"
         - $ref: "#/components/schemas/RecoveryEndedWebhook"
         - $ref: "#/components/schemas/RecoveryStartedWebhook"
         - $ref: "#/components/schemas/RefundCorrectedWebhook"
@@ -9757,6 +10960,9 @@ components:
         - $ref: "#/components/schemas/TransferRejectedWebhook"
         - $ref: "#/components/schemas/WalletCreditedWebhook"
         - $ref: "#/components/schemas/WalletDebitedWebhook"
+        - $ref: "#/components/schemas/WebhookAddedWebhook"
+        - $ref: "#/components/schemas/WebhookChangedWebhook"
+        - $ref: "#/components/schemas/WebhookRemovedWebhook"
         - $ref: "#/components/schemas/WebhookTestedWebhook"
       properties:
         actor:
@@ -9790,6 +10996,8 @@ components:
           format: date-time
           type: string
         type:
+          type: string
+        via:
           type: string
       required:
         - specversion
@@ -9827,6 +11035,43 @@ components:
           type: array
       required:
         - address
+      type: object
+    WebhookRemovedData:
+      additionalProperties: true
+      properties:
+        host:
+          type: string
+        webhook:
+          type: string
+      required:
+        - webhook
+        - host
+      type: object
+    WebhookRemovedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/WebhookRemovedData"
+        type:
+          enum:
+            - WebhookRemoved
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    WebhookRemovedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/WebhookRemovedData"
+        type:
+          enum:
+            - io.amends.WebhookRemoved.v1
+          type: string
+      required:
+        - type
+        - data
       type: object
     WebhookReplay:
       additionalProperties: false
@@ -11382,7 +12627,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -11614,7 +12859,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -11686,7 +12931,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -11779,7 +13024,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -11859,7 +13104,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -11965,7 +13210,7 @@ paths:
             format: int64
             minimum: 0
             type: integer
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -12038,7 +13283,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -12253,7 +13498,7 @@ paths:
             description: The Ledger-Epoch header of the response that returned the position, or current for one that was just read. Lets the server detect a restore
             maxLength: 64
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -12400,7 +13645,7 @@ paths:
             description: Return only patterns completed at or after this time
             format: date-time
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -12445,6 +13690,327 @@ paths:
       summary: List suspicious payout patterns
       tags:
         - audit
+      x-roles:
+        - owner
+        - platform
+        - auditor
+        - finance
+  /v1/merchants/{merchant}/disputes:
+    get:
+      description: Open, overdue and unsettled disputes are ordered by deadline, the earliest first; other selections newest first.
+      operationId: list-disputes
+      parameters:
+        - description: Merchant ID, or - for all merchants if the token is not restricted to one
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID, or - for all merchants if the token is not restricted to one
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
+        - description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+          explode: false
+          in: query
+          name: min_position
+          schema:
+            description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+            format: int64
+            minimum: 0
+            type: integer
+        - description: Maximum number of rows to return
+          explode: false
+          in: query
+          name: limit
+          schema:
+            default: 50
+            description: Maximum number of rows to return
+            format: int64
+            maximum: 1000
+            minimum: 1
+            type: integer
+        - description: "Pagination cursor: the next value from the previous page"
+          explode: false
+          in: query
+          name: cursor
+          schema:
+            description: "Pagination cursor: the next value from the previous page"
+            maxLength: 2048
+            type: string
+        - description: "unsettled: resolved, but the follow-up payout came back"
+          explode: false
+          in: query
+          name: state
+          schema:
+            description: "unsettled: resolved, but the follow-up payout came back"
+            enum:
+              - open
+              - resolved
+              - unsettled
+            type: string
+        - explode: false
+          in: query
+          name: kind
+          schema:
+            enum:
+              - not_received
+              - underpaid
+              - wrong_payee
+              - other
+            type: string
+        - description: Return only open disputes that are past their deadline
+          explode: false
+          in: query
+          name: overdue
+          schema:
+            description: Return only open disputes that are past their deadline
+            type: boolean
+        - description: Payout number
+          explode: false
+          in: query
+          name: payout
+          schema:
+            description: Payout number
+            maxLength: 64
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
+        - description: ETag of a cached response. Returns 304 if the response is unchanged
+          in: header
+          name: If-None-Match
+          schema:
+            type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Disputes"
+          description: OK
+          headers:
+            ETag:
+              description: Entity tag, for use in If-None-Match and If-Match
+              schema:
+                type: string
+            Ledger-Position:
+              schema:
+                description: The response includes all events up to this position
+                format: int64
+                type: integer
+        "304":
+          description: Not modified
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: List disputes
+      tags:
+        - disputes
+      x-roles:
+        - owner
+        - platform
+        - auditor
+        - finance
+  /v1/merchants/{merchant}/disputes/{dispute}:
+    get:
+      operationId: get-dispute
+      parameters:
+        - description: Merchant ID
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
+        - description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+          explode: false
+          in: query
+          name: min_position
+          schema:
+            description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+            format: int64
+            minimum: 0
+            type: integer
+        - description: Dispute number
+          in: path
+          name: dispute
+          required: true
+          schema:
+            description: Dispute number
+            maxLength: 128
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
+        - description: ETag of a cached response. Returns 304 if the response is unchanged
+          in: header
+          name: If-None-Match
+          schema:
+            type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DisputeCase"
+          description: OK
+          headers:
+            ETag:
+              description: Entity tag, for use in If-None-Match and If-Match
+              schema:
+                type: string
+            Ledger-Position:
+              schema:
+                description: The response includes all events up to this position
+                format: int64
+                type: integer
+        "304":
+          description: Not modified
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Get a dispute with its history
+      tags:
+        - disputes
+      x-roles:
+        - owner
+        - platform
+        - auditor
+        - finance
+  /v1/merchants/{merchant}/disputes/{dispute}/document:
+    get:
+      description: The language follows Accept-Language. The customer's copy has no staff, internal notes or replies, limits, balances or recoveries.
+      operationId: get-dispute-document
+      parameters:
+        - description: Merchant ID
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
+        - description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+          explode: false
+          in: query
+          name: min_position
+          schema:
+            description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+            format: int64
+            minimum: 0
+            type: integer
+        - description: Dispute number
+          in: path
+          name: dispute
+          required: true
+          schema:
+            description: Dispute number
+            maxLength: 128
+            type: string
+        - description: Return the customer's copy
+          explode: false
+          in: query
+          name: for_customer
+          schema:
+            description: Return the customer's copy
+            type: boolean
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
+        - description: ETag of a cached response. Returns 304 if the response is unchanged
+          in: header
+          name: If-None-Match
+          schema:
+            type: string
+      responses:
+        "200":
+          content:
+            text/html:
+              schema:
+                type: string
+          description: A self-contained HTML page
+          headers:
+            Content-Security-Policy:
+              schema:
+                type: string
+            Content-Type:
+              schema:
+                type: string
+            ETag:
+              description: Entity tag, for use in If-None-Match and If-Match
+              schema:
+                type: string
+        "304":
+          description: Not modified
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Get a dispute's printable case file, or the customer's copy
+      tags:
+        - disputes
       x-roles:
         - owner
         - platform
@@ -12530,7 +14096,7 @@ paths:
             description: The Ledger-Epoch header of the response that returned the position, or current for one that was just read. Lets the server detect a restore
             maxLength: 64
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -12587,7 +14153,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -12653,7 +14219,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -12729,7 +14295,7 @@ paths:
               - ex_4q2v7k9m
             maxLength: 64
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -12783,7 +14349,7 @@ paths:
         - finance
   /v1/merchants/{merchant}/exports/{export}/file:
     get:
-      description: Supports Range requests. The ETag is the SHA-256 given in the manifest.
+      description: Supports Range requests. The ETag is the SHA-256 given in the manifest. Each download of a payouts export is recorded as a PersonalDataExported event.
       operationId: get-export-file
       parameters:
         - description: Merchant ID, or - for all merchants if the token is not restricted to one
@@ -12804,7 +14370,7 @@ paths:
               - ex_4q2v7k9m
             maxLength: 64
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -12916,7 +14482,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -13215,7 +14781,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -13281,7 +14847,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -13366,7 +14932,7 @@ paths:
               - accounting
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -13418,7 +14984,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -13612,7 +15178,7 @@ paths:
           schema:
             description: Return only orders with a suspected duplicate of a refund and a payout
             type: boolean
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -13685,7 +15251,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -13768,7 +15334,7 @@ paths:
             format: int64
             minimum: 0
             type: integer
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -13828,7 +15394,7 @@ paths:
         - auditor
         - finance
     put:
-      description: Order details come from the platform, never from the payout's requester. Each payout request stores the details it was decided on. Order numbers are scoped to the merchant. An update that is older than the stored order, by version or change time, is ignored.
+      description: Order details come from the platform, never from the payout's requester. Each payout request stores the details it was decided on. Order numbers are scoped to the merchant. An update that is older than the stored order, by version or change time, is ignored. An order from before its customer's erasure is stored without their accounts.
       operationId: put-order
       parameters:
         - description: Merchant ID
@@ -14127,7 +15693,7 @@ paths:
             description: An order number, or a customer account in any equivalent format. Required with - as the merchant
             maxLength: 256
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -14268,7 +15834,7 @@ paths:
           schema:
             description: Also return the changes since this time, in the same format as at
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -14539,7 +16105,7 @@ paths:
           schema:
             description: Also return the count and sums of all matching rows
             type: boolean
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -14620,7 +16186,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -14715,7 +16281,7 @@ paths:
             format: int64
             minimum: 0
             type: integer
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -14765,6 +16331,377 @@ paths:
       security:
         - token: []
       summary: Retrieve a payout or refused request
+      tags:
+        - payouts
+      x-permission: view
+      x-roles:
+        - owner
+        - agent
+        - platform
+        - auditor
+        - finance
+  /v1/merchants/{merchant}/payouts/{payout}/attachments:
+    get:
+      description: Also reports whether the provider's receipt and the statement line are attached, or why not. An agent can list only those of its own payouts.
+      operationId: list-attachments
+      parameters:
+        - description: Merchant ID
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
+        - description: Payout number
+          in: path
+          name: payout
+          required: true
+          schema:
+            description: Payout number
+            examples:
+              - P2V7K9M4X1QRT8WY6ZJ3N
+            maxLength: 64
+            type: string
+        - description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+          explode: false
+          in: query
+          name: min_position
+          schema:
+            description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+            format: int64
+            minimum: 0
+            type: integer
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
+        - description: ETag of a cached response. Returns 304 if the response is unchanged
+          in: header
+          name: If-None-Match
+          schema:
+            type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Attachments"
+          description: OK
+          headers:
+            ETag:
+              description: Entity tag, for use in If-None-Match and If-Match
+              schema:
+                type: string
+            Ledger-Position:
+              schema:
+                description: The response includes all events up to this position
+                format: int64
+                type: integer
+        "304":
+          description: Not modified
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: List the attachments of a payout and its disputes
+      tags:
+        - payouts
+      x-permission: view
+      x-roles:
+        - owner
+        - agent
+        - platform
+        - auditor
+        - finance
+    post:
+      description: The body is a PNG, JPEG, GIF or WebP image or a PDF of at most 5 MiB; its type is detected from the content. The merchant's staff can attach 20 files and 16 MiB to a payout, and so can the platform and auditors. An agent can attach only to its own payouts. Attaching the same file again changes nothing.
+      operationId: attach-file
+      parameters:
+        - description: Merchant ID
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
+        - description: Payout number
+          in: path
+          name: payout
+          required: true
+          schema:
+            description: Payout number
+            examples:
+              - P2V7K9M4X1QRT8WY6ZJ3N
+            maxLength: 64
+            type: string
+        - description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
+          in: header
+          name: Idempotency-Key
+          schema:
+            description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
+            maxLength: 128
+            type: string
+        - description: The file's name, percent-encoded. It is stored with the file, never in the log
+          in: header
+          name: Amends-File-Name
+          schema:
+            description: The file's name, percent-encoded. It is stored with the file, never in the log
+            maxLength: 1024
+            type: string
+        - description: Attach the file to this dispute of the payout
+          explode: false
+          in: query
+          name: dispute
+          schema:
+            description: Attach the file to this dispute of the payout
+            maxLength: 128
+            type: string
+        - description: The file may be shown to the customer
+          explode: false
+          in: query
+          name: customer_visible
+          schema:
+            description: The file may be shown to the customer
+            type: boolean
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
+      requestBody:
+        content:
+          application/pdf:
+            schema:
+              contentMediaType: application/octet-stream
+              format: binary
+              type: string
+          image/gif:
+            schema:
+              contentMediaType: application/octet-stream
+              format: binary
+              type: string
+          image/jpeg:
+            schema:
+              contentMediaType: application/octet-stream
+              format: binary
+              type: string
+          image/png:
+            schema:
+              contentMediaType: application/octet-stream
+              format: binary
+              type: string
+          image/webp:
+            schema:
+              contentMediaType: application/octet-stream
+              format: binary
+              type: string
+        required: true
+      responses:
+        "201":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Attachment"
+          description: Created
+          headers:
+            Idempotency-Replayed:
+              schema:
+                description: true if this is the stored response to an earlier request with the same idempotency key or payment reference
+                type: string
+            Ledger-Position:
+              schema:
+                description: Position of the command's last event. Pass it as min_position to read your own write
+                format: int64
+                type: integer
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "408":
+          $ref: "#/components/responses/RequestTimeout"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "410":
+          $ref: "#/components/responses/Gone"
+        "413":
+          $ref: "#/components/responses/RequestEntityTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Attach a file to a payout or one of its disputes
+      tags:
+        - payouts
+      x-roles:
+        - owner
+        - agent
+        - platform
+        - auditor
+  /v1/merchants/{merchant}/payouts/{payout}/attachments/{attachment}:
+    get:
+      description: Owners, the platform and auditors can download all files, and finance only statement lines. An agent can download the uploads of its own payouts, except those that others attached to a dispute. Returns 410 for a file that was erased.
+      operationId: get-attachment
+      parameters:
+        - description: Merchant ID
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
+        - description: Payout number
+          in: path
+          name: payout
+          required: true
+          schema:
+            description: Payout number
+            examples:
+              - P2V7K9M4X1QRT8WY6ZJ3N
+            maxLength: 64
+            type: string
+        - description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+          explode: false
+          in: query
+          name: min_position
+          schema:
+            description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+            format: int64
+            minimum: 0
+            type: integer
+        - description: SHA-256 of the file
+          in: path
+          name: attachment
+          required: true
+          schema:
+            description: SHA-256 of the file
+            maxLength: 64
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
+        - description: ETag of a cached response. Returns 304 if the response is unchanged
+          in: header
+          name: If-None-Match
+          schema:
+            type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                contentMediaType: application/octet-stream
+                format: binary
+                type: string
+            application/pdf:
+              schema:
+                contentMediaType: application/octet-stream
+                format: binary
+                type: string
+            image/gif:
+              schema:
+                contentMediaType: application/octet-stream
+                format: binary
+                type: string
+            image/jpeg:
+              schema:
+                contentMediaType: application/octet-stream
+                format: binary
+                type: string
+            image/png:
+              schema:
+                contentMediaType: application/octet-stream
+                format: binary
+                type: string
+            image/webp:
+              schema:
+                contentMediaType: application/octet-stream
+                format: binary
+                type: string
+          description: The file
+          headers:
+            Cache-Control:
+              schema:
+                type: string
+            Content-Disposition:
+              schema:
+                type: string
+            Content-Security-Policy:
+              schema:
+                type: string
+            Content-Type:
+              schema:
+                type: string
+            ETag:
+              description: Entity tag, for use in If-None-Match and If-Match
+              schema:
+                type: string
+        "304":
+          description: Not modified
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "410":
+          $ref: "#/components/responses/Gone"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Download an attachment
       tags:
         - payouts
       x-permission: view
@@ -14848,6 +16785,7 @@ paths:
         - platform
   /v1/merchants/{merchant}/payouts/{payout}/disputes:
     post:
+      description: If the payout has an open dispute, the complaint joins it, and the event is DisputeJoined.
       operationId: open-dispute
       parameters:
         - description: Merchant ID
@@ -14877,7 +16815,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -14938,14 +16876,119 @@ paths:
           $ref: "#/components/responses/InsufficientStorage"
       security:
         - token: []
-      summary: Open a dispute on a paid payout
+      summary: Open a dispute on a payout that has ended, or on a refused request
       tags:
         - disputes
       x-roles:
         - owner
         - platform
+        - auditor
+  /v1/merchants/{merchant}/payouts/{payout}/disputes/{dispute}/replies:
+    post:
+      description: Each side can reply 20 times.
+      operationId: reply-to-dispute
+      parameters:
+        - description: Merchant ID
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
+        - description: Payout number
+          in: path
+          name: payout
+          required: true
+          schema:
+            description: Payout number
+            examples:
+              - P2V7K9M4X1QRT8WY6ZJ3N
+            maxLength: 64
+            type: string
+        - description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
+          in: header
+          name: Idempotency-Key
+          schema:
+            description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
+            maxLength: 128
+            type: string
+        - description: Dispute number, or - for the open dispute
+          in: path
+          name: dispute
+          required: true
+          schema:
+            description: Dispute number, or - for the open dispute
+            maxLength: 128
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/DisputeReply"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Changed"
+          description: OK
+          headers:
+            Idempotency-Replayed:
+              schema:
+                description: true if this is the stored response to an earlier request with the same idempotency key or payment reference
+                type: string
+            Ledger-Position:
+              schema:
+                description: Position of the command's last event. Pass it as min_position to read your own write
+                format: int64
+                type: integer
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "408":
+          $ref: "#/components/responses/RequestTimeout"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "413":
+          $ref: "#/components/responses/RequestEntityTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Reply to an open dispute
+      tags:
+        - disputes
+      x-roles:
+        - owner
+        - platform
+        - auditor
   /v1/merchants/{merchant}/payouts/{payout}/disputes/{dispute}:resolve:
     post:
+      description: The owner can resolve only a dispute in which nobody else has complained. Only the platform can report a recovery.
       operationId: resolve-dispute
       parameters:
         - description: Merchant ID
@@ -14984,7 +17027,7 @@ paths:
             description: Dispute number, or - for the open dispute
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -15040,12 +17083,13 @@ paths:
           $ref: "#/components/responses/InsufficientStorage"
       security:
         - token: []
-      summary: Resolve a dispute and record any amount recovered
+      summary: Resolve a dispute, with a follow-up payout or an amount recovered
       tags:
         - disputes
       x-roles:
         - owner
         - platform
+        - auditor
   /v1/merchants/{merchant}/payouts/{payout}/events:
     get:
       operationId: list-payout-events
@@ -15079,7 +17123,7 @@ paths:
             format: int64
             minimum: 0
             type: integer
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -15140,7 +17184,7 @@ paths:
         - finance
   /v1/merchants/{merchant}/payouts/{payout}/evidence:
     get:
-      description: Contains the payout's events with inclusion proofs, the signed checkpoint with witness signatures, the policy and the payout's history. People appear as pseudonyms and the payee account is masked.
+      description: Contains the conclusion, the events of the payout and its cases with inclusion proofs, the signed checkpoint with witness signatures, the policy and a list of the attachments. It has nothing about other customers unless whole is set. People appear as pseudonyms and the payee account is masked.
       operationId: get-evidence
       parameters:
         - description: Merchant ID
@@ -15172,14 +17216,21 @@ paths:
             format: int64
             minimum: 0
             type: integer
-        - description: Include all of the merchant's events from the first one, so that every total can be recomputed
+        - description: Include all of the merchant's events from the first one, so that the decision can be recomputed. They describe other customers' payouts
           explode: false
           in: query
           name: whole
           schema:
-            description: Include all of the merchant's events from the first one, so that every total can be recomputed
+            description: Include all of the merchant's events from the first one, so that the decision can be recomputed. They describe other customers' payouts
             type: boolean
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: Include the attachments that the caller may read. This is recorded in the log
+          explode: false
+          in: query
+          name: attachments
+          schema:
+            description: Include the attachments that the caller may read. This is recorded in the log
+            type: boolean
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -15245,7 +17296,7 @@ paths:
         - finance
   /v1/merchants/{merchant}/payouts/{payout}/evidence:reveal:
     post:
-      description: Records who requested the customer's personal data and why in the merchant's stream before returning it. A reused Idempotency-Key returns no data.
+      description: Adds the customer's accounts and the attachments. Records who requested them and why in the merchant's stream before returning it. A reused Idempotency-Key returns no data.
       operationId: reveal-evidence
       parameters:
         - description: Merchant ID
@@ -15341,7 +17392,7 @@ paths:
         - auditor
   /v1/merchants/{merchant}/payouts/{payout}/replay:
     get:
-      description: "Reconstructs a payout or refused request from the log: each rule with its limit and the used and requested amounts, and the state before and after each event."
+      description: "Reconstructs a payout or refused request from the log: the conclusion, each rule with its limit and the used and requested amounts, and the state before and after each event."
       operationId: replay-payout
       parameters:
         - description: Merchant ID, or - for all merchants if the token is not restricted to one
@@ -15373,7 +17424,7 @@ paths:
             format: int64
             minimum: 0
             type: integer
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -15457,7 +17508,7 @@ paths:
               - P2V7K9M4X1QRT8WY6ZJ3N
             maxLength: 64
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -15539,7 +17590,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -15713,7 +17764,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -15807,7 +17858,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -15868,6 +17919,85 @@ paths:
       x-roles:
         - owner
         - agent
+  /v1/merchants/{merchant}/payouts/{payout}:fetch-receipt:
+    post:
+      description: Asks the provider once, and returns the current attachments. While the receipt is pending, the server keeps asking. Opening a dispute has the same effect. A retry attaches nothing twice.
+      operationId: fetch-receipt
+      parameters:
+        - description: Merchant ID
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
+        - description: Payout number
+          in: path
+          name: payout
+          required: true
+          schema:
+            description: Payout number
+            examples:
+              - P2V7K9M4X1QRT8WY6ZJ3N
+            maxLength: 64
+            type: string
+        - description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
+          in: header
+          name: Idempotency-Key
+          schema:
+            description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
+            maxLength: 128
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Attachments"
+          description: OK
+          headers:
+            Ledger-Position:
+              schema:
+                description: The response includes all events up to this position
+                format: int64
+                type: integer
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Fetch and attach a payout's electronic receipt and statement line
+      tags:
+        - payouts
+      x-roles:
+        - owner
+        - platform
+        - auditor
   /v1/merchants/{merchant}/payouts/{payout}:reissue-link:
     post:
       description: The previous link stops working, and the deadline stays. The response does not contain the link.
@@ -15901,7 +18031,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -15995,7 +18125,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -16089,7 +18219,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -16272,7 +18402,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -16367,7 +18497,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -16441,7 +18571,7 @@ paths:
           schema:
             description: Evaluate each row as if the earlier rows had been applied, without recording anything
             type: boolean
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -16506,7 +18636,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -16589,7 +18719,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -16674,7 +18804,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -16736,9 +18866,207 @@ paths:
       x-roles:
         - owner
         - agent
+  /v1/merchants/{merchant}/people:erase:
+    post:
+      description: Affects this merchant only. Refused with ERASURE_HELD while the person has an open case or payout. Limits still apply if the person returns. If the request is interrupted, retry with the same Idempotency-Key to complete it.
+      operationId: erase-person
+      parameters:
+        - description: Merchant ID, or - for all merchants if the token is not restricted to one
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID, or - for all merchants if the token is not restricted to one
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
+        - description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
+          in: header
+          name: Idempotency-Key
+          schema:
+            description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
+            maxLength: 128
+            type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/PersonRequest"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PersonErased"
+          description: OK
+          headers:
+            Idempotency-Replayed:
+              schema:
+                description: true if this is the stored response to an earlier request with the same idempotency key or payment reference
+                type: string
+            Ledger-Position:
+              schema:
+                description: Position of the command's last event. Pass it as min_position to read your own write
+                format: int64
+                type: integer
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "408":
+          $ref: "#/components/responses/RequestTimeout"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "413":
+          $ref: "#/components/responses/RequestEntityTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Permanently erase a person's data
+      tags:
+        - audit
+      x-roles:
+        - auditor
+  /v1/merchants/{merchant}/people:export:
+    post:
+      description: Records who exported the data and why, then returns the person's accounts, orders, payouts, cases and attachments, without internal notes.
+      operationId: export-person
+      parameters:
+        - description: Merchant ID, or - for all merchants if the token is not restricted to one
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID, or - for all merchants if the token is not restricted to one
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/PersonRequest"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PersonExport"
+          description: OK
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "408":
+          $ref: "#/components/responses/RequestTimeout"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "413":
+          $ref: "#/components/responses/RequestEntityTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Export a person's data
+      tags:
+        - audit
+      x-roles:
+        - auditor
+  /v1/merchants/{merchant}/people:find:
+    post:
+      description: Counts the person's orders, payouts and attachments, and lists what would prevent an erasure. Reveals nothing and records nothing.
+      operationId: find-person
+      parameters:
+        - description: Merchant ID, or - for all merchants if the token is not restricted to one
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID, or - for all merchants if the token is not restricted to one
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/PersonQuery"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Person"
+          description: OK
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "408":
+          $ref: "#/components/responses/RequestTimeout"
+        "413":
+          $ref: "#/components/responses/RequestEntityTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Find what is stored about a person
+      tags:
+        - audit
+      x-roles:
+        - auditor
   /v1/merchants/{merchant}/personal-data/{pseudonym}:erase:
     post:
-      description: Events and records keep the pseudonym, so limits and duplicate checks still apply. If the request is interrupted, retry with the same Idempotency-Key to complete it.
+      description: Works as erase-person does. Events and records keep the pseudonym, so limits and duplicate checks still apply. If the request is interrupted, retry with the same Idempotency-Key to complete it.
       operationId: erase-personal-data
       parameters:
         - description: Merchant ID
@@ -16930,7 +19258,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -17006,7 +19334,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -17154,7 +19482,7 @@ paths:
             maxLength: 10
             pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}$
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -17255,7 +19583,7 @@ paths:
             description: "Pagination cursor: the next value from the previous page"
             maxLength: 2048
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -17345,7 +19673,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -17433,7 +19761,7 @@ paths:
             format: int64
             minimum: 0
             type: integer
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -17522,7 +19850,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -17620,7 +19948,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -17719,7 +20047,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -17799,7 +20127,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -17862,7 +20190,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -18024,7 +20352,7 @@ paths:
               - agent/amy
             maxLength: 140
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -18174,7 +20502,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -18241,7 +20569,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -18414,7 +20742,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -18479,7 +20807,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -18545,7 +20873,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -18613,7 +20941,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -18703,7 +21031,7 @@ paths:
             description: Reason, recorded in the event log
             maxLength: 800
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -18772,7 +21100,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -18845,7 +21173,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -18934,7 +21262,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -19015,7 +21343,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -19089,7 +21417,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -19162,7 +21490,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -19244,7 +21572,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -19480,7 +21808,7 @@ paths:
           schema:
             maxLength: 3
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -19618,7 +21946,7 @@ paths:
         - platform
   /v1/merchants/{merchant}/tasks:
     get:
-      description: Includes pending approvals and verification codes, payouts awaiting the customer's claim or confirmation, unknown outcomes, recent failures, recent refunds after a payout, disputes, breaks, findings, a low balance and amounts owed. A claim whose link is revoked has the detail revoked. Agents see only their own payouts.
+      description: Includes pending approvals and verification codes, payouts awaiting the customer's claim or confirmation, unknown outcomes, recent failures, recent refunds after a payout, disputes, breaks, findings, a low balance and amounts owed. A claim whose link is revoked has the detail revoked, and a resolved dispute whose follow-up payout came back the detail unsettled. Agents see only their own payouts.
       operationId: list-tasks
       parameters:
         - description: Merchant ID
@@ -19640,7 +21968,7 @@ paths:
             format: int64
             minimum: 0
             type: integer
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -19736,7 +22064,7 @@ paths:
             description: "Pagination cursor: the next value from the previous page"
             maxLength: 2048
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -19919,7 +22247,7 @@ paths:
             description: "Pagination cursor: the next value from the previous page"
             maxLength: 2048
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -20347,7 +22675,7 @@ paths:
             maxLength: 10
             pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}$
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -20448,7 +22776,7 @@ paths:
             description: "Pagination cursor: the next value from the previous page"
             maxLength: 2048
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -20568,7 +22896,7 @@ paths:
             maxLength: 10
             pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}$
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -20719,7 +23047,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -20787,7 +23115,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -20863,7 +23191,7 @@ paths:
               - wh_5c2v7k9mq3r6t8w4
             maxLength: 64
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -20929,7 +23257,7 @@ paths:
               - wh_5c2v7k9mq3r6t8w4
             maxLength: 64
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -21005,7 +23333,7 @@ paths:
               - wh_5c2v7k9mq3r6t8w4
             maxLength: 64
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -21088,7 +23416,7 @@ paths:
               - wh_5c2v7k9mq3r6t8w4
             maxLength: 64
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -21165,7 +23493,7 @@ paths:
               - wh_5c2v7k9mq3r6t8w4
             maxLength: 64
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -21230,7 +23558,7 @@ paths:
               - wh_5c2v7k9mq3r6t8w4
             maxLength: 64
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -21305,7 +23633,7 @@ paths:
               - wh_5c2v7k9mq3r6t8w4
             maxLength: 64
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -21400,7 +23728,7 @@ paths:
             maxLength: 10
             pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}$
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits. Required if x-roles does not include platform"
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -22930,7 +25258,7 @@ paths:
         - finance
   /v1/statement-chunks/{chunk}:
     get:
-      description: Concatenate a file's chunks in order, and compare the result with its sha256.
+      description: Concatenate a file's chunks in order, and compare the result with its sha256. Statements name payees in full, so each download is recorded as a PersonalDataExported event.
       operationId: get-statement-chunk
       parameters:
         - description: SHA-256 of the chunk
@@ -23393,7 +25721,7 @@ tags:
     name: payouts
   - description: Order details, refunds and the total returned per order.
     name: orders
-  - description: Contested payouts.
+  - description: Cases about payouts and refused requests.
     name: disputes
   - description: A merchant's balances and wallet entries.
     name: wallet
