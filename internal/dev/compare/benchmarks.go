@@ -19,7 +19,7 @@ import (
 type benchmark struct {
 	name    string
 	measure func(*side, context.Context) ([]figure, error)
-	once    bool // it needs a long run, and varies little
+	once    bool // it is slow, so it runs in the last round only, unless -only names it
 }
 
 var benchmarks = []benchmark{
@@ -29,7 +29,7 @@ var benchmarks = []benchmark{
 	{name: "consumer_many", measure: (*side).consumerMany},
 	{name: "idle", measure: (*side).idle},
 	{name: "order_import", measure: (*side).orderImport},
-	{name: "backfill", measure: (*side).backfill},
+	{name: "backfill", measure: (*side).backfill, once: true},
 	{name: "disk", measure: (*side).disk, once: true},
 	{name: "memory", measure: (*side).memory, once: true},
 }

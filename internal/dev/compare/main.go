@@ -86,7 +86,7 @@ func run(ctx context.Context, o options, out, progress io.Writer) (err error) {
 	defer results.print(out) // also the rounds before a failure or an interrupt
 	for round := range o.rounds {
 		for _, b := range chosen {
-			if b.once && round < o.rounds-1 {
+			if b.once && o.only == "" && round < o.rounds-1 {
 				continue
 			}
 			began := time.Now()
