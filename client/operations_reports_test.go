@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -117,7 +118,7 @@ func reports(ctx context.Context, t *testing.T, w *world, market *client.Client,
 	person := types.PersonRequest{PersonQuery: types.PersonQuery{Account: "buyer-o1"}, Why: "asked for it"}
 	found, err := at.FindPerson(ctx, person.PersonQuery)
 	must(t, err)
-	equal(t, found.Pseudonyms, []string{customer})
+	equal(t, slices.Equal(found.Pseudonyms, []string{customer}), true)
 	data, err := at.ExportPerson(ctx, person)
 	must(t, err)
 	equal(t, data.Accounts[0].Value, "buyer-o1")

@@ -60,11 +60,11 @@ func TestOperations(t *testing.T) {
 	equal(t, client.IsNotFound(err), true)
 	house(ctx, t, boss, market)
 	feeds(ctx, t, market, boss)
+	attachments(ctx, t, boss) // before reports erases the customer
 	reports(ctx, t, w, market, boss, as(auditor))
 	audits(ctx, t, market, boss)
 	operate(ctx, t, market, as(auditor))
 	evidence(ctx, t, boss, as(auditor))
-	attachments(ctx, t, boss)
 	hooks(ctx, t, boss, market.Merchant("m1"))
 	factor(ctx, t, boss, as, market.Merchant("m1"))
 	logins(ctx, t, as)
