@@ -222,6 +222,7 @@ var without = map[string]string{
 	"RecordSMSReceipt": "a provider tells it, signed and without a token",
 	"GoLive":           "a node gives it, when it has a real provider",
 	"RecordExport":     "the routes that send personal data in bulk give it", "RecordWebhook": "the routes that add, change and remove a webhook give it",
+	"RemindDispute": "the clock gives it", "RequestReceipt": "fetch-receipt gives it, unless a request is pending", "RecordNoReceipt": "the receipt fetcher gives it",
 	"ClaimPayout":  "the claim page gives it, for whoever has the link",
 	"SubmitPayout": "the payout dispatcher gives it", "RecordUnknown": "the payout dispatcher gives it", "RecordPayeeAsked": "the payout dispatcher gives it",
 	"RecordMismatch": "the payout dispatcher and rail-callback give it",

@@ -135,7 +135,14 @@ func TestServeAfterUpgrade(t *testing.T) {
 		s.verb(0, "fsck")
 		requireListing(t, release, "wallet", list(t, home, "wallet"))
 		if release == "8e65822" {
-			requireListing(t, release, "webhooks", succeeds(t, home, "webhooks", "ls", "--merchant", "m1", "-o", "jsonl"))
+			// The ledger has an open dispute, whose receipt and statement line add two events.
+			const recorded, afterReceipts = `"next_revision":35`, `"next_revision":37`
+			var hooks string
+			s.until("the webhook to pass the receipt's events", func() bool {
+				hooks = succeeds(t, home, "webhooks", "ls", "--merchant", "m1", "-o", "jsonl")
+				return strings.Contains(hooks, afterReceipts)
+			})
+			requireListing(t, release, "webhooks", strings.Replace(hooks, afterReceipts, recorded, 1))
 		}
 		if exit := s.stop(syscall.SIGTERM); exit != 0 {
 			t.Errorf("%s: serve exits with %d\n%s", release, exit, &s.errs)

@@ -95,6 +95,11 @@ func (s *source) follow(n ast.Node, events map[string]bool, r *reach, seen map[a
 		switch n := n.(type) {
 		case *ast.CompositeLit:
 			r.event(s.info.Types[n].Type, events)
+			for _, element := range n.Elts { // an event that its command embeds, as in []Event{c.FileAttached}
+				if _, field := element.(*ast.SelectorExpr); field {
+					r.event(s.info.Types[element].Type, events)
+				}
+			}
 		case *ast.CallExpr: // a conversion, such as AgentAdded(c)
 			if tv := s.info.Types[n.Fun]; tv.IsType() {
 				r.event(tv.Type, events)
