@@ -251,7 +251,10 @@ func (c *Console) toLogin(w http.ResponseWriter, r *http.Request, why string) {
 func (c *Console) write(w http.ResponseWriter, r *http.Request, status int, s *screenView) {
 	s.Sandbox = c.sandboxNotice(r, s.about)
 	var b bytes.Buffer
-	err := c.screens[string(s.Lang)+"/"+s.Page].Execute(&b, s)
+	t, err := c.screens[string(s.Lang)+"/"+s.Page]()
+	if err == nil {
+		err = t.Execute(&b, s)
+	}
 	body := b.Bytes()
 	if err == nil && (s.submitted != nil || s.invalid != nil) {
 		body, err = s.restoreForm(body)

@@ -11,6 +11,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"unicode"
 	"unicode/utf8"
 
@@ -22,11 +23,12 @@ import (
 //go:embed templates/*.html
 var templateFiles embed.FS
 
-// screen is the template of a page with the shell and the parts, in one language.
-type screen = *template.Template
+// screen returns the template of a page with the shell and the parts, in one language.
+type screen = func() (*template.Template, error)
 
-// parse reads every template once for each language: its functions know the language, so
-// that no part needs to be told.
+// parse prepares every page once for each language: its functions know the language, so
+// that no part needs to be told. A page is parsed when it is first shown, because each holds
+// its own copy of all parts, and most are never shown in most languages.
 func (c *Console) parse(files fs.FS) (map[string]screen, error) {
 	all := map[string]screen{}
 	names, err := fs.Glob(files, "templates/*.html")
@@ -43,13 +45,13 @@ func (c *Console) parse(files fs.FS) (map[string]screen, error) {
 			if page == "shell" || strings.HasPrefix(page, "parts") {
 				continue
 			}
-			t, err := base.Clone()
-			if err != nil {
-				return nil, err
-			}
-			if all[string(lang)+"/"+page], err = t.ParseFS(files, name); err != nil {
-				return nil, fmt.Errorf("read %s: %w", name, err)
-			}
+			all[string(lang)+"/"+page] = sync.OnceValues(func() (*template.Template, error) {
+				t, err := base.Clone()
+				if err != nil {
+					return nil, err
+				}
+				return t.ParseFS(files, name)
+			})
 		}
 	}
 	return all, nil
