@@ -51,6 +51,10 @@ const (
 	maxCached = 16_384 // values in each half of the cache, some 5 MB
 	maxQueued = 1_024  // callers that wait for the writer
 	maxBatch  = 4_096  // values of different callers in one transaction
+
+	// maxCachedAtOnce keeps imports out of the cache. Their customers are rarely asked for
+	// again soon, and would displace those who are.
+	maxCachedAtOnce = 1_024
 )
 
 // Errors; wrapped with what was being done.

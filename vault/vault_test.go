@@ -306,6 +306,25 @@ func TestCacheIsBounded(t *testing.T) {
 	}
 }
 
+func TestImportBypassesCache(t *testing.T) {
+	v := open(t, filepath.Join(t.TempDir(), "vault.db"))
+	issue(t, v, Customer, "regular")
+	many := make([]string, maxCachedAtOnce+1)
+	for i := range many {
+		many[i] = fmt.Sprint("imported ", i)
+	}
+	first := issue(t, v, Customer, many...)
+	if err := v.Erase(t.Context(), first[0].Pseudonym); err != nil { // the others are now only in the file
+		t.Fatal(err)
+	}
+	if diff := cmp.Diff(first[1:], issue(t, v, Customer, many...)[1:]); diff != "" {
+		t.Error(diff)
+	}
+	if f := fileOf(v); len(f.byValue.young) != 1 || len(f.byName.young) != 1 {
+		t.Errorf("%d values and %d pseudonyms are cached, want only the regular customer", len(f.byValue.young), len(f.byName.young))
+	}
+}
+
 // In memory nothing is written, the same seed gives the same pseudonyms, and a
 // second life with the same seed does not stop at what the first one drew.
 func TestDeterministicRandomness(t *testing.T) {

@@ -100,9 +100,15 @@ func (v *file) remember(w *writer, batch []*task, err error) {
 	for _, name := range w.renamed {
 		v.byName.remove(name)
 	}
-	for p, e := range w.rows {
-		v.byValue.put(p, e)
-		v.byName.put(e.subject.Pseudonym, e)
+	for _, t := range batch {
+		if len(t.values) > maxCachedAtOnce {
+			continue
+		}
+		for _, value := range t.values {
+			e := w.rows[whom{t.kind, value.form}]
+			v.byValue.put(e.whom, e)
+			v.byName.put(e.subject.Pseudonym, e)
+		}
 	}
 	for _, e := range w.added {
 		v.fresh.put(e)

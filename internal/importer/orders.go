@@ -16,7 +16,7 @@ import (
 )
 
 const (
-	// maxOrderRows bounds an import: some years of a large merchant. Each order takes eight
+	// maxOrderRows bounds an import: some years of a large merchant. Each order takes about ten
 	// bytes of memory while its file is looked through.
 	maxOrderRows = 20_000_000
 	// ordersAtOnce are stored in one transaction: others wait for as long as it takes.

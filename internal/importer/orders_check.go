@@ -24,7 +24,7 @@ func (r *Orders) check() error {
 	if err != nil {
 		return err
 	}
-	if r.Count = len(seen.hashes); r.Count == 0 && len(r.refunds) == 0 && r.in.Mistakes.Count() == 0 {
+	if r.Count == 0 && len(r.refunds) == 0 && r.in.Mistakes.Count() == 0 {
 		r.in.at(1, "%s", r.in.Say("table.empty"))
 	}
 	if len(seen.repeated) > 0 && r.in.Mistakes.Count() == 0 {
@@ -47,7 +47,7 @@ func (r *Orders) validate(read pass) (*orderNumbers, error) {
 		}
 		return nil
 	})
-	seen.compact()
+	r.Count = seen.count()
 	if errors.Is(err, errStopped) { // at the last order
 		err = nil
 	}
@@ -77,31 +77,43 @@ func (r *Orders) meet(seen *orderNumbers) error {
 	})
 }
 
-// orderNumbers is a set of order numbers in eight bytes each. It finds repeats whenever it
-// has to grow, so that a file full of them is not read to its end.
+// orderNumbers is a set of order numbers in about ten bytes each. It finds repeats whenever a
+// part has to grow, so that a file full of them is not read to its end. One slice would need
+// several times the memory while it is copied.
 type orderNumbers struct {
 	seed     maphash.Seed
-	hashes   []uint64
+	parts    [256][]uint64 // hashes, by their last byte
 	repeated map[uint64]bool
 	repeats  int
 }
 
 func (n *orderNumbers) add(no string) {
-	if len(n.hashes) == cap(n.hashes) {
-		n.compact()
-		n.hashes = slices.Grow(n.hashes, max(len(n.hashes), 1_024))
+	hash := maphash.String(n.seed, no)
+	part := n.parts[byte(hash)]
+	if len(part) == cap(part) {
+		part = n.withoutRepeats(part)
+		part = slices.Grow(part, max(len(part)/8, 4))
 	}
-	n.hashes = append(n.hashes, maphash.String(n.seed, no))
+	n.parts[byte(hash)] = append(part, hash)
 }
 
-// compact moves repeats from hashes to repeated.
-func (n *orderNumbers) compact() {
-	slices.Sort(n.hashes)
-	for i := 1; i < len(n.hashes); i++ {
-		if n.hashes[i] == n.hashes[i-1] {
-			n.repeated[n.hashes[i]] = true
+// count finds the remaining repeats, and returns the number of different orders.
+func (n *orderNumbers) count() (orders int) {
+	for i, part := range n.parts {
+		n.parts[i] = n.withoutRepeats(part)
+		orders += len(n.parts[i])
+	}
+	return orders
+}
+
+// withoutRepeats moves the repeats of a part to repeated.
+func (n *orderNumbers) withoutRepeats(part []uint64) []uint64 {
+	slices.Sort(part)
+	for i := 1; i < len(part); i++ {
+		if part[i] == part[i-1] {
+			n.repeated[part[i]] = true
 			n.repeats++
 		}
 	}
-	n.hashes = slices.Compact(n.hashes)
+	return slices.Compact(part)
 }
