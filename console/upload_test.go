@@ -168,13 +168,13 @@ func TestUploadProgress(t *testing.T) {
 		t.Fatal(err)
 	}
 	file := []byte("order_no,total\n")
-	for i := range 2_501 {
+	for i := range 2_001 {
 		file = fmt.Appendf(file, "N%d,1.00\n", i)
 	}
 	b := s.as(apitest.Platform)
 	preview := b.upload(ordersPath, "many.csv", file)
-	b.pressOn(preview, "import").has(t, `<progress value="2500" max="2501">`, english("order_upload.partial", "n", 2500), "</html>")
-	if got := wordsAt(t, b.pressOn(preview, "import"), "uploaded"); !strings.Contains(got, "2501") || s.storedOrder("N2500") == "none" {
+	b.pressOn(preview, "import").has(t, `<progress value="2000" max="2001">`, english("order_upload.partial", "n", 2000), "</html>")
+	if got := wordsAt(t, b.pressOn(preview, "import"), "uploaded"); !strings.Contains(got, "2001") || s.storedOrder("N2000") == "none" {
 		t.Errorf("the second try shows %q", got)
 	}
 }

@@ -19,8 +19,9 @@ const (
 	// maxOrderRows bounds an import: some years of a large merchant. Each order takes about ten
 	// bytes of memory while its file is looked through.
 	maxOrderRows = 20_000_000
-	// ordersAtOnce are stored in one transaction: others wait for as long as it takes.
-	ordersAtOnce = 2_500
+	// ordersAtOnce are stored in one transaction: others wait for as long as it takes. Larger
+	// batches write fewer pages, but raise the peak memory by about 60 KB for each order.
+	ordersAtOnce = 2_000
 )
 
 // OrderForm describes a table of orders.
