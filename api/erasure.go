@@ -18,7 +18,7 @@ import (
 // payout is open. Then it is carried out, which can be repeated: the vault hides the person from that
 // merchant, files are deleted, and values that no merchant holds any more are overwritten.
 
-// erasure is a recorded erasure.
+// erasure is the erasure of a person at one merchant.
 type erasure struct {
 	merchant   string
 	pseudonyms []string
@@ -40,7 +40,7 @@ func (s *Server) erase(ctx context.Context, c *call, key string, command domain.
 	if len(receipts) > 0 { // a retry must not erase someone who has returned since
 		h = h.only(erasedBy(receipts))
 	}
-	merchants, err := s.erasingMerchants(ctx, c, h)
+	merchants, unregistered, err := s.erasingMerchants(ctx, c, h)
 	if err == nil {
 		key, err = keyOrNew(key)
 	}
@@ -54,10 +54,16 @@ func (s *Server) erase(ctx context.Context, c *call, key string, command domain.
 			receipts = append(receipts, receipt)
 		}
 	}
+	var all []erasure
+	if err == nil && len(receipts) > 0 {
+		for _, merchant := range unregistered {
+			all = append(all, erasure{merchant, h.at(merchant).pseudonyms, receipts[0].RecordedAt})
+		}
+	}
 	// What is recorded is carried out, even if a later merchant refused or the caller has left.
 	finishing, cancel := context.WithTimeout(context.WithoutCancel(ctx), erasureTimeout)
 	defer cancel()
-	if err := s.carryOut(finishing, erasuresIn(receipts)); err != nil {
+	if err := s.carryOut(finishing, append(all, erasuresIn(receipts)...)); err != nil {
 		return nil, err
 	}
 	return receipts, err
@@ -92,40 +98,63 @@ func (s *Server) recallErasures(ctx context.Context, c *call, key string, comman
 }
 
 // erasingMerchants lists where an erasure is recorded. A merchant that would refuse it comes
-// first, so that nothing is erased then.
-func (s *Server) erasingMerchants(ctx context.Context, c *call, h *holdings) ([]string, error) {
+// first, so that nothing is erased then. Unregistered merchants have orders, but no stream to
+// record it in.
+func (s *Server) erasingMerchants(ctx context.Context, c *call, h *holdings) (merchants, unregistered []string, err error) {
 	if len(h.pseudonyms) == 0 {
-		return nil, nil
+		return nil, nil, nil
 	}
 	if c.merchant != "" {
-		return []string{c.merchant}, nil
+		return []string{c.merchant}, nil, nil
 	}
 	holds, err := s.erasureHolds(ctx, h)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	all := map[string]bool{}
 	for _, r := range h.records {
 		all[r.merchant] = true
 	}
-	if all[""] || len(all) == 0 {
+	if all[""] {
 		holders, err := s.holders(ctx, "", h.pseudonyms[0])
 		if err != nil {
-			return nil, err
-		}
-		if !all[""] { // a value without records needs one event only
-			holders = holders[:min(1, len(holders))]
+			return nil, nil, err
 		}
 		for _, merchant := range holders {
 			all[merchant] = true
 		}
 		delete(all, "")
 	}
-	merchants := slices.Sorted(maps.Keys(all))
+	for _, merchant := range slices.Sorted(maps.Keys(all)) {
+		switch known, err := s.registered(ctx, merchant); {
+		case err != nil:
+			return nil, nil, err
+		case !known:
+			unregistered = append(unregistered, merchant)
+		default:
+			merchants = append(merchants, merchant)
+		}
+	}
 	if len(holds) > 0 {
 		merchants = slices.Insert(merchants, 0, holds[0].Merchant)
 	}
-	return merchants, nil
+	if len(merchants) == 0 {
+		merchants, err = s.recordingMerchant(ctx, h.pseudonyms[0], len(unregistered) > 0)
+	}
+	return merchants, unregistered, err
+}
+
+// recordingMerchant picks one merchant to record the erasure of a value that no registered merchant
+// has a record of. If all have erased the value already, there is none unless one is required.
+func (s *Server) recordingMerchant(ctx context.Context, pseudonym string, required bool) ([]string, error) {
+	merchants, err := s.holders(ctx, "", pseudonym)
+	if err == nil && len(merchants) == 0 && required {
+		err = s.eachMerchant(ctx, func(merchant string) error { merchants = append(merchants, merchant); return nil })
+		if err == nil && len(merchants) == 0 {
+			err = notFound("no merchant is registered, so the erasure cannot be recorded; register one and erase again")
+		}
+	}
+	return merchants[:min(1, len(merchants))], err
 }
 
 // erasure completes a command for one merchant. It names only pseudonyms that the merchant knows.

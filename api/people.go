@@ -229,6 +229,9 @@ func (s *Server) erasureHolds(ctx context.Context, h *holdings) ([]types.Erasure
 			return nil, err
 		}
 		for _, f := range cmp.Or(receipt.Refusal(), &domain.Refusal{}).Failures {
+			if f.Rule != domain.RuleErasureHeld { // an unregistered merchant has only orders
+				continue
+			}
 			hold := types.ErasureHold{Merchant: r.merchant, Kind: "case", ID: f.Name}
 			if h.kind == vault.Phone {
 				hold.Kind = "phone"

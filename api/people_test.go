@@ -3,6 +3,7 @@ package api
 import (
 	"bytes"
 	"errors"
+	"net/http/httptest"
 	"slices"
 	"strings"
 	"testing"
@@ -186,19 +187,88 @@ func TestRetention(t *testing.T) {
 	w.openAs("m2", "chief", "bo")
 	undated, paid := beaOrder("o3", "", 0), beaOrder("o4", "", 20*day)
 	undated.Customer, undated.PlacedAt, paid.Customer = "undated", nil, "paid"
-	w.storeOrders("m1", beaOrder("o1", "", 40*day), undated, paid)
-	w.storeOrders("m2", beaOrder("o1", "", 41*day), beaOrder("o2", "", day))
+	w.storeOrders("m1", beaOrder("o1", "", 140*day), undated, paid)
+	w.storeOrders("m2", beaOrder("o1", "", 141*day), beaOrder("o2", "", 91*day))
 	w.want(w.payBea("o4", "k1"), 201, nil)
 	for _, pass := range []struct {
 		age    time.Duration
 		erased int
-	}{{10 * day, 1}, {10 * day, 0}, {-day, 1}} { // the last erases her at m2; the open payout is a hold
+	}{{100 * day, 1}, {100 * day, 0}, {-day, 1}} { // the last erases her at m2
 		if n, err := w.server.EraseInactive(t.Context(), time.Now().Add(-pass.age)); n != pass.erased || err != nil {
 			t.Fatalf("%+v erased %d, %v", pass, n, err)
 		}
 		if at1, at2 := w.find("m1", beaRequest.PersonQuery), w.find("m2", beaRequest.PersonQuery); at1.Found || at2.Found != (pass.age > 0) {
 			t.Errorf("%+v: at m1 %+v, at m2 %+v", pass, at1, at2)
 		}
+	}
+}
+
+func TestRetentionKeepsPayableOrders(t *testing.T) {
+	const day = 24 * time.Hour
+	w := newWorld(t)
+	w.open()
+	completed, at := beaOrder("o2", "", 200*day), time.Now().Add(-46*day)
+	completed.Customer, completed.CompletedAt = "completed", &at
+	w.storeOrders("m1", beaOrder("o1", "", 46*day), completed)
+	for i, pass := range []struct{ window, erased int }{{90, 0}, {0, 0}, {47, 0}, {45, 2}} {
+		policy := domain.DefaultPolicy("CNY")
+		policy.OrderWindowDays = pass.window
+		w.want(w.send(asPlatform, "PUT", "/v1/policies/standard", encoded(policy), "Idempotency-Key", "window"+number(int64(i))), 200, nil)
+		if n, err := w.server.EraseInactive(t.Context(), time.Now().Add(-30*day)); n != pass.erased || err != nil {
+			t.Fatalf("%+v erased %d, %v", pass, n, err)
+		}
+	}
+}
+
+func TestErasureCoversUnregisteredMerchants(t *testing.T) {
+	w := newWorld(t)
+	w.open()
+	eraseEverywhere := func(when string) {
+		t.Helper()
+		person := w.find("-", beaRequest.PersonQuery)
+		if !person.Found || len(person.Holds) > 0 {
+			t.Fatalf("%s: %+v", when, person)
+		}
+		w.want(w.eraseBea("-"), 200, nil)
+		accounts, err := w.vault.Payees(t.Context(), "", func(string) bool { return true })
+		if left := w.inVault(person.Pseudonyms...); left != nil || accounts != nil || err != nil {
+			t.Fatalf("%s: the vault has %q and %q, %v", when, left, accounts, err)
+		}
+	}
+	storeAtM7 := func(order types.OrderPut) string { // only the data directory's owner can
+		t.Helper()
+		r := httptest.NewRequest("POST", "/v1/merchants/m7/orders", bytes.NewReader(encoded(types.OrdersPut{Orders: []types.OrderPut{order}})))
+		r.Header.Set("Content-Type", "application/json")
+		out := httptest.NewRecorder()
+		if w.server.Owned().ServeHTTP(out, r); out.Code != 200 {
+			t.Fatalf("%d %s", out.Code, out.Body)
+		}
+		return out.Body.String()
+	}
+	w.storeOrders("m1", beaOrder("o1", beaCard, time.Hour))
+	storeAtM7(beaOrder("o1", beaCard, time.Hour))
+	eraseEverywhere("at both")
+	if got := storeAtM7(beaOrder("o1", beaCard, time.Hour)); !strings.Contains(got, `"erased":1`) {
+		t.Errorf("the same order again: %+v", got)
+	}
+	storeAtM7(beaOrder("o2", beaCard, 0))
+	eraseEverywhere("after a return to m7 alone")
+
+	w.storeOrders("m1", beaOrder("o3", beaCard, 0))
+	storeAtM7(beaOrder("o3", beaCard, 0))
+	w.want(w.eraseBea("m1"), 200, nil)
+	eraseEverywhere("after m1's own erasure")
+}
+
+// A stored order does not show whether it arrived before or after the erasure.
+func TestCorrectedTimeDoesNotUndoErasure(t *testing.T) {
+	w := newWorld(t)
+	w.open()
+	w.storeOrders("m1", beaOrder("before", "", time.Hour))
+	w.want(w.eraseBea("m1"), 200, nil)
+	w.storeOrders("m1", beaOrder("after", "", time.Hour))
+	if got := w.storeOrders("m1", beaOrder("before", "", 0), beaOrder("after", "", 0)); got.Erased != 2 || got.Returned != 0 {
+		t.Errorf("corrected times: %+v", got)
 	}
 }
 

@@ -1,9 +1,11 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
@@ -14,14 +16,19 @@ import (
 
 // EraseInactive erases, at each merchant, the customers whose orders and payouts there all last
 // changed before a time, and returns how many. It skips customers with an open case, an open
-// payout or an order without a date. It reads records a page at a time and erases one customer at
-// a time, so it can be canceled at any point.
+// payout, an order without a date, or an order within the policy's order window. It reads records a
+// page at a time and erases one customer at a time, so it can be canceled at any point.
 func (s *Server) EraseInactive(ctx context.Context, before time.Time) (erased int, err error) {
 	ctx = withOwned(ctx)
 	if err := s.waitForTail(ctx, records.Name, wallet.Name); err != nil {
 		return 0, err
 	}
 	err = s.eachMerchant(ctx, func(merchant string) error {
+		if days, err := s.orderWindowDays(ctx, merchant); err != nil {
+			return err
+		} else if days == 0 {
+			s.o.Log.WarnContext(ctx, "retention: customers with orders are kept, because their orders stay payable; set order_window_days in the policy", "merchant", merchant)
+		}
 		seen := map[string]bool{}
 		consider := func(customer string) error {
 			if customer == "" || seen[customer] {
@@ -65,6 +72,9 @@ func (s *Server) eraseIfInactive(ctx context.Context, merchant, customer string,
 	if last, dated := h.lastActivity(); len(h.records) == 0 || !dated || !last.Before(before) {
 		return false, nil
 	}
+	if days, err := s.orderWindowDays(ctx, merchant); err != nil || h.inOrderWindow(days, s.o.Clock.Now()) {
+		return false, err
+	}
 	if holds, err := s.erasureHolds(ctx, h); err != nil || len(holds) > 0 { // a refusal would be recorded on every pass
 		return false, err
 	}
@@ -74,4 +84,34 @@ func (s *Server) eraseIfInactive(ctx context.Context, merchant, customer string,
 		return false, nil
 	}
 	return err == nil, err
+}
+
+// orderWindowDays is the order window that the merchant's next payout would be decided under; 0 is unlimited.
+func (s *Server) orderWindowDays(ctx context.Context, merchant string) (days int, err error) {
+	var name string
+	err = s.o.Ledger.View(ctx, merchant, func(m *domain.Merchant) { name, days = m.Profile.Policy, m.Adopted.Policy.OrderWindowDays })
+	if latest, ok := s.o.Ledger.Policy(name); ok {
+		days = latest.Policy.OrderWindowDays
+	}
+	return days, err
+}
+
+// inOrderWindow reports whether an order is still young enough to be paid. An order that is not
+// stored counts from the payout request that stated it.
+func (h *holdings) inOrderWindow(days int, now time.Time) bool {
+	open := func(from time.Time) bool { return days == 0 || now.Sub(from) <= time.Duration(days)*24*time.Hour }
+	stored := map[string]bool{}
+	for _, r := range h.records {
+		if r.order == nil {
+			continue
+		}
+		// Without either time, no window applies.
+		if from := cmp.Or(r.order.CompletedAt.UTC(), r.order.PlacedAt.UTC()); from.IsZero() || open(from) {
+			return true
+		}
+		stored[r.order.ID] = true
+	}
+	return slices.ContainsFunc(h.records, func(r holding) bool {
+		return r.payout != nil && r.payout.OrderNo != "" && !stored[r.payout.OrderNo] && open(r.payout.RequestedAt.Time())
+	})
 }

@@ -29,9 +29,10 @@ type Erasure struct {
 	Pseudonym string // that the value had
 	At        time.Time
 
-	kind    Kind
-	next    typed    // the row that the value gets if it is restored
-	earlier []string // all erased pseudonyms of the value
+	kind       Kind
+	next       typed    // the row that the value gets if it is restored
+	earlier    []string // all erased pseudonyms of the value
+	generation int      // that follows the erased ones
 }
 
 // Issued is the subject of a value or, if the merchant has erased the value, that erasure.
@@ -157,7 +158,8 @@ func (s Scope) Restore(ctx context.Context, e *Erasure) (domain.Subject, error) 
 }
 
 // Known is Vault.Known without the pseudonyms that the merchant has erased. It also returns the
-// merchant's latest erasure of the value, or nil.
+// merchant's latest erasure of the value, or nil. The shared scope also finds the pseudonyms that
+// merchants have restored since the value was overwritten.
 func (s Scope) Known(ctx context.Context, kind Kind, country, value string) ([]string, *Erasure, error) {
 	names, err := s.v.Known(ctx, kind, country, value)
 	if err != nil {
@@ -168,8 +170,12 @@ func (s Scope) Known(ctx context.Context, kind Kind, country, value string) ([]s
 	if err != nil || erased == nil {
 		return names, nil, err
 	}
-	if e := erased[0]; e.next.form != t.form {
-		restored, err := s.v.rows.namesOf(ctx, whom{kind, e.next.form})
+	first := erased[0].generation
+	if s.merchant == "" {
+		first = 1
+	}
+	for n := first; n <= erased[0].generation; n++ {
+		restored, err := s.v.rows.namesOf(ctx, whom{kind, formInGeneration(t.form, n)})
 		if err != nil {
 			return nil, nil, fmt.Errorf("look up a pseudonym: %w", err)
 		}

@@ -35,6 +35,8 @@ type tombstoneTable interface {
 // typed value has a line break or a capital.
 const generationMark = "\nGeneration "
 
+func formInGeneration(base string, n int) string { return base + generationMark + strconv.Itoa(n) }
+
 func baseForm(form string) string {
 	base, _, _ := strings.Cut(form, generationMark)
 	return base
@@ -87,13 +89,13 @@ func (s Scope) erasure(kind Kind, value typed, of []tombstone) *Erasure {
 		return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.Pseudonym, b.Pseudonym))
 	})
 	of = slices.Compact(of)
-	last, generation := of[len(of)-1], 0
+	last := of[len(of)-1]
 	e := &Erasure{Pseudonym: last.Pseudonym, At: time.UnixMicro(last.At).UTC(), kind: kind, next: value}
 	for _, t := range of {
-		e.earlier, generation = append(e.earlier, t.Pseudonym), max(generation, t.Generation+1)
+		e.earlier, e.generation = append(e.earlier, t.Pseudonym), max(e.generation, t.Generation+1)
 	}
 	if s.merchant != "" { // a shared order must have the pseudonym that any merchant would get
-		e.next = typed{form: value.form + generationMark + strconv.Itoa(generation), value: value.value}
+		e.next = typed{form: formInGeneration(value.form, e.generation), value: value.value}
 	}
 	return e
 }

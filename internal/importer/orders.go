@@ -61,6 +61,7 @@ type Orders struct {
 	Currency     domain.Currency // of rows that name none; "" where nobody knows
 	policies     []domain.Policy // that payouts on the orders may be decided by
 	afterRefunds bool            // refunds are already deducted from the totals
+	unregistered string          // the merchant, if it is not registered
 	// apart are orders whose rows do not stand together, with the first line of each.
 	apart map[string]int
 	// refunds are the rows that are refunds, by order. The first pass over the file collects them.
@@ -96,6 +97,7 @@ func ReadOrders(ctx context.Context, api *client.Client, in *Table, merchants []
 	for _, name := range merchants {
 		m, err := api.Merchant(name).Get(ctx)
 		if client.IsNotFound(err) { // orders may be known before their merchant
+			r.unregistered = name
 			continue
 		}
 		if err != nil {

@@ -26,6 +26,8 @@ type OrderResult struct {
 	Erased        int `json:"erased_customers"`     // orders from before their customer's erasure, stored without the accounts
 	Returned      int `json:"returned_customers"`   // orders placed after their customer's erasure
 
+	Unregistered string `json:"unregistered_merchant,omitempty"` // the merchant, if it is not registered
+
 	firstAssumed, firstOver, firstUnknown, firstKept string // order numbers, as examples
 }
 
@@ -69,6 +71,9 @@ func (r *OrderResult) state(said string, policies []domain.Policy) {
 
 // Warnings describes what the user should check after an import.
 func (r *OrderResult) Warnings(in *Table) (all []string) {
+	if r.Unregistered != "" {
+		all = append(all, in.Say("orders.unregistered", "merchant", r.Unregistered))
+	}
 	if len(r.Unknown) > 0 {
 		quoted := make([]string, len(r.Unknown))
 		for i, word := range r.Unknown {

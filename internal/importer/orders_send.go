@@ -15,7 +15,7 @@ import (
 // stored after each batch but the last. After an error, the result counts the batches that were
 // stored, and storing the same file again is safe.
 func (r *Orders) Store(ctx context.Context, to client.Merchant, progress func(stored int)) (OrderResult, error) {
-	b := &batches{to: to, done: OrderResult{Unknown: []string{}}, progress: progress}
+	b := &batches{to: to, done: OrderResult{Unknown: []string{}, Unregistered: r.unregistered}, progress: progress}
 	err := r.requests(&b.done, func(o types.OrderPut) error { return b.add(ctx, o) })
 	if err == nil {
 		err = b.send(ctx)

@@ -10,7 +10,7 @@ const (
 	minDigits         = 8  // of any other: a local phone number
 	maxDigits         = 19 // of a card; longer numbers are providers' transaction IDs
 	maxSeparators     = 3  // between two groups, as in "(020) - 79"
-	maxLabelBytes     = 32
+	maxLabelBytes     = 48
 )
 
 var (
@@ -24,8 +24,13 @@ var (
 	identityCard = regexp.MustCompile(`^[1-8]\d{5}(?:19|20)\d\d(?:0[1-9]|1[0-2])[0-3]\d{4}[\dx]$`)
 	chineseCard  = regexp.MustCompile(`^(?:62\d{14,17}|2088\d{12})$`) // UnionPay, and Alipay's user IDs
 	landline     = regexp.MustCompile(`^0[1-9]\d{8,10}$`)
+	// brandedCard has the prefixes and lengths of Visa, Mastercard, American Express, JCB and Discover.
+	brandedCard   = regexp.MustCompile(`^(?:4\d{15}|(?:5[1-5]|2[2-7]|35|6[05])\d{14}|3[47]\d{13})$`)
+	americanPhone = regexp.MustCompile(`^(?:1[-. ])?[2-9]\d\d(?:[-./]|\) ?)[2-9]\d\d[-./]\d{4}$`)
+	slashed       = regexp.MustCompile(`\d{3,}(?: ?/ ?\d{3,})+`)
 
-	personalLabel  = label(`account|acct|a/c|card|bank|iban|phone|mobile|tel|qq`, `卡|[账帐賬帳][号户號戶]|电话|電話|手机|手機|座机|身份证|身分證`)
+	carrierLabel   = label(`sf|yt|yto|zto|sto|yd|jt|jd[a-z]{0,2}|lp|dpk|ems|dhl|ups|usps|fedex`, `快递|快遞`)
+	personalLabel  = label(`account|acct|a/c|card|bank|iban|phone|mobile|tel|qq|(?:phone|mobile)(?: number)? (?:for|on|of) (?:this|that|the|my) [a-z]+(?: is)?`, `卡|[账帐賬帳][号户號戶]|电话|電話|手机|手機|座机|身份证|身分證`)
 	referenceLabel = label(`order|serial|ref|reference|tracking|ticket|invoice|statement|transaction|receipt|case|cny|rmb|usd`, `[单單]|流水|发票|發票|凭证|憑證|[¥￥$]`)
 )
 
@@ -44,6 +49,7 @@ func (s *scan) findNumbers() {
 			s.settle(m[0], m[1])
 		}
 	}
+	s.findSlashed()
 	var chain []group
 	for i := 0; i < len(s.flat); i++ {
 		if !isDigit(s.flat[i]) {
@@ -64,6 +70,22 @@ func (s *scan) findNumbers() {
 	}
 	s.maskChain(chain)
 }
+
+// findSlashed masks numbers that are grouped by slashes. A slash more often separates the items of
+// a list, so the number must have a personal format or label.
+func (s *scan) findSlashed() {
+	for _, m := range slashed.FindAllIndex(s.flat, -1) {
+		whole, text := []group{{m[0], m[1]}}, string(s.flat[m[0]:m[1]])
+		digits := strings.NewReplacer("/", "", " ", "").Replace(text)
+		evident := mobile.MatchString(digits) || chineseCard.MatchString(digits) || isBrandedCard(digits)
+		phone := landline.MatchString(digits) || americanPhone.MatchString(text) && !strings.HasSuffix(text, "00") // not 200/500/1000
+		if evident || !s.evident && (s.labelled(whole, personalLabel) || phone && !s.labelled(whole, referenceLabel)) {
+			s.maskGroups(whole)
+		}
+	}
+}
+
+func isBrandedCard(digits string) bool { return brandedCard.MatchString(digits) && luhn(digits) }
 
 // continues reports whether a number goes on at i, in a direction: then a match is only part of it.
 func (s *scan) continues(i, step int) bool {
@@ -116,7 +138,11 @@ func (s *scan) evidentPrefix(groups []group) int {
 		case size < minDigits || size > maxDigits:
 		case plus && size <= 15, mobile.MatchString(digits), identityCard.MatchString(digits), chineseCard.MatchString(digits):
 			return n
-		case n < len(groups) || s.inWord(groups[:n]) || s.labelled(groups, referenceLabel): // the next two match by chance too often
+		case n < len(groups) || s.labelled(groups, referenceLabel): // the rest match by chance too often
+		case s.inWord(groups):
+			if isBrandedCard(digits) && !s.labelled(groups, carrierLabel) {
+				return n
+			}
 		case landline.MatchString(digits), size >= 15 && digits[0] >= '3' && digits[0] <= '6' && luhn(digits):
 			return n
 		}
@@ -131,7 +157,7 @@ func (s *scan) maskIfLikely(groups []group) {
 	digits := s.digits(groups)
 	switch size := len(digits); {
 	case size < minLabelledDigits || compactDates.MatchString(digits):
-	case s.labelled(groups, personalLabel):
+	case s.labelled(groups, personalLabel), americanPhone.Match(s.flat[groups[0].from:groups[len(groups)-1].to]):
 		s.maskGroups(groups)
 	case size < minDigits || size > maxDigits && len(groups) == 1 || s.inWord(groups) || s.labelled(groups, referenceLabel):
 	case size*2 < len(groups)*5: // a list of small numbers, such as sizes

@@ -31,14 +31,18 @@ func Evident(text string, keep ...string) string {
 	return newScan(text, keep, true).masked()
 }
 
-// Suspect reports whether a text has an @, enough digits or a label of an OpenID, and so may
+// Suspect reports whether a text has an @ or (at), enough digits or a label of an OpenID, and so may
 // contain a personal value. It does not allocate.
 func Suspect(text string) bool {
 	digits := 0
-	for _, c := range text {
+	for i, c := range text {
 		switch {
 		case c == '@' || c == '＠':
 			return true
+		case c == ')' || c == ']' || c == '}' || c == '）':
+			if i > len("(at") && strings.EqualFold(text[i-len("at"):i], "at") {
+				return true
+			}
 		case c >= '\u3000' && c <= '\u9fff': // Chinese text, which spares the Unicode tables
 		case Digit(c) >= 0:
 			if digits++; digits == minLabelledDigits {
@@ -142,7 +146,15 @@ func (s *scan) keep(id string) {
 	}
 }
 
-var mailAddress = regexp.MustCompile(`(?:[a-z0-9._%+'-]+ ?)?@ ?(?:[a-z0-9-]+\.)+[a-z]{2,}`)
+const (
+	mailbox   = `[a-z0-9._%+'-]+`
+	mailboxAt = mailbox + `(?:@| ?[(\[{]at[)\]}] ?)`
+)
+
+// mailAddress also matches an address with (at) or (dot), or with a mistyped dot before a common domain.
+var mailAddress = regexp.MustCompile(`(?:` + mailbox + ` ?)?@ ?(?:[a-z0-9-]+\.)+[a-z]{2,}|` +
+	mailboxAt + `(?:[a-z0-9-]+(?:\.| ?[(\[{]dot[)\]}] ?))+[a-z]{2,}|` +
+	mailboxAt + `[a-z0-9-]+[,` + string(foreign) + `](?:com|net|org|edu|cn)\b`)
 
 // maxForeignName is the length of a Chinese name. Such a mailbox has no space that separates it
 // from the sentence before it.
