@@ -59,10 +59,10 @@ func (s *Server) logged(next http.Handler) http.Handler {
 		// which may last, set deadlines of their own. Where there is no connection
 		// there is nothing to wait for.
 		if !owned(r.Context()) {
-			ctl := http.NewResponseController(w)
-			_ = ctl.SetWriteDeadline(began.Add(s.o.Timeout + answerTime))
+			ctl, body := http.NewResponseController(w), s.bodyTime(r)
+			_ = ctl.SetWriteDeadline(began.Add(body - s.body + s.o.Timeout + answerTime))
 			if r.ContentLength != 0 {
-				_ = ctl.SetReadDeadline(began.Add(s.body))
+				_ = ctl.SetReadDeadline(began.Add(body))
 			}
 		}
 		if !s.o.Log.Enabled(r.Context(), slog.LevelDebug) {

@@ -102,10 +102,10 @@ func (s *Server) listAttachments(ctx context.Context, c *call, payout string) (*
 		Attachments: []types.Attachment{},
 		Receipt:     receiptStatus(c.lang, h, stored, domain.AttachmentReceipt), StatementLine: receiptStatus(c.lang, h, stored, domain.AttachmentStatementLine),
 	}
-	for _, f := range h.Files {
+	for _, f := range h.Listed() {
 		a := attachmentOf(f)
 		a.Erased = stored[f.SHA256].Erased
-		if a.Readable = !a.Erased && h.MayRead(c.actor, f); a.Readable {
+		if a.Readable = !a.Erased && h.MayRead(c.actor, f.SHA256); a.Readable {
 			a.Name = stored[f.SHA256].Name
 		}
 		body.Attachments = append(body.Attachments, a)
@@ -157,11 +157,11 @@ func (s *Server) getAttachment(ctx context.Context, c *call, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	same := slices.DeleteFunc(h.Files, func(f attachment.Attached) bool { return !strings.EqualFold(f.SHA256, in.SHA256) })
+	same := slices.DeleteFunc(h.Listed(), func(f attachment.Attached) bool { return !strings.EqualFold(f.SHA256, in.SHA256) })
 	if len(same) == 0 {
 		return nil, notFound("attachment " + in.SHA256 + " not found")
 	}
-	if !slices.ContainsFunc(same, func(f attachment.Attached) bool { return h.MayRead(c.actor, f) }) {
+	if !h.MayRead(c.actor, same[0].SHA256) {
 		return nil, newProblem(http.StatusForbidden, string(domain.RuleRoleForbidden), "this attachment may contain personal data that your role cannot read", "ask the merchant's owner or an auditor")
 	}
 	file, err := s.o.Attachments.Get(ctx, c.merchant, h.Record.Payout, same[0].SHA256)

@@ -6,9 +6,11 @@ import (
 	"io"
 	"net"
 	"net/http"
+	"net/http/httptest"
 	"net/url"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
@@ -58,6 +60,29 @@ func TestAttachmentIsServedAsAFileAndErased(t *testing.T) {
 	w.want(w.send(asOwner, "GET", path, nil), 200, &all)
 	if f := all.Attachments[0]; len(all.Attachments) != 1 || !f.Erased || f.Readable || f.Name != "" {
 		t.Errorf("after the erasure: %+v", all.Attachments)
+	}
+}
+
+func TestLatestUploadDecidesVisibility(t *testing.T) {
+	w := newWorld(t)
+	w.open()
+	no := w.paid("o1")
+	w.must(asOwner, "POST", m1+"/payouts/"+no+"/disputes", nil)
+	id, hash := domain.DisputeID(no, 1), attachment.Hash([]byte(screenshot))
+	for i, upload := range []struct {
+		token, dispute string
+		visible        bool
+	}{{asOwner, id, true}, {asOwner, id, false}, {asOwner, id, true}, {asAuditor, id, false}, {asOwner, "", true}, {asOwner, id, false}} {
+		w.must(upload.token, "POST", fmt.Sprintf("%s?dispute=%s&customer_visible=%t", attachmentsOf(no), upload.dispute, upload.visible), screenshot)
+		var all types.Attachments
+		w.want(w.send(asOwner, "GET", attachmentsOf(no), nil), 200, &all)
+		if len(all.Attachments) != 1 || all.Attachments[0].CustomerVisible != upload.visible {
+			t.Errorf("after upload %d: %+v", i, all.Attachments)
+		}
+		copied := w.want(w.send(asOwner, "GET", m1+"/disputes/"+id+"/document?for_customer=true", nil), 200, nil)
+		if n := strings.Count(string(copied.body), hash); n > 1 || (n == 1) != upload.visible {
+			t.Errorf("after upload %d, the customer's copy has the file %d times", i, n)
+		}
 	}
 }
 
@@ -151,5 +176,25 @@ func TestOversizedAttachmentIsRefusedBeforeItsBody(t *testing.T) {
 	defer response.Body.Close()
 	if response.StatusCode != http.StatusRequestEntityTooLarge { // reading the body would send 100 first
 		t.Errorf("the status is %d", response.StatusCode)
+	}
+}
+
+func TestUploadTimeGrowsWithTheFile(t *testing.T) {
+	s := &Server{body: bodyTimeout}
+	for _, c := range []struct {
+		path string
+		size int64
+		want time.Duration
+	}{
+		{attachmentsOf("P1"), 100, 10 * time.Second},
+		{attachmentsOf("P1"), domain.MaxAttachmentBytes, 110 * time.Second},
+		{attachmentsOf("P1"), -1, 110 * time.Second},
+		{attachmentsOf("P1"), 1 << 40, 10 * time.Second},
+		{m1 + "/payouts", domain.MaxAttachmentBytes, 10 * time.Second},
+	} {
+		r := httptest.NewRequest(http.MethodPost, c.path, nil)
+		if r.ContentLength = c.size; s.bodyTime(r) != c.want {
+			t.Errorf("%d bytes to %s may take %v, want %v", c.size, c.path, s.bodyTime(r), c.want)
+		}
 	}
 }

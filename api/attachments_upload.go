@@ -25,7 +25,7 @@ func (s *Server) uploadRoute(tags []string) {
 		Summary: "Attach a file to a payout or one of its disputes",
 		Description: fmt.Sprintf("The body is a PNG, JPEG, GIF or WebP image or a PDF of at most %d MiB; its type is detected from the content. "+
 			"The merchant's staff can attach %d files and %d MiB to a payout, and so can the platform and auditors. An agent can attach only to its own payouts. "+
-			"Attaching the same file again changes nothing.", domain.MaxAttachmentBytes>>20, domain.MaxAttachments, domain.MaxAttachmentTotalBytes>>20),
+			"Attaching the same file again adds no second copy; the latest upload decides whether the customer may see it.", domain.MaxAttachmentBytes>>20, domain.MaxAttachments, domain.MaxAttachmentTotalBytes>>20),
 		RequestBody:  &huma.RequestBody{Required: true, Content: binaryContent(append(attachment.UploadTypes(), "application/octet-stream"))},
 		MaxBodyBytes: domain.MaxAttachmentBytes + 1, Middlewares: huma.Middlewares{skipOversized},
 	}, s.attachFile)

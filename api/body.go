@@ -4,13 +4,30 @@ import (
 	"bytes"
 	"io"
 	"net/http"
+	"strings"
 	"sync"
 	"time"
+
+	"github.com/amends-ledger/amends/domain"
 )
 
 // bodyTimeout bounds how long a request's body may take to arrive, also one that
 // nobody reads: net/http looks for it before it answers, and would wait for ever.
 const bodyTimeout = 10 * time.Second
+
+// bodyTime is how long the body of r may take. An attachment, which may come from a phone, gets the
+// usual time once more for each uploadStep of its size.
+func (s *Server) bodyTime(r *http.Request) time.Duration {
+	const uploadStep = 512 << 10
+	if r.Method != http.MethodPost || !strings.HasSuffix(r.URL.Path, "/attachments") || r.ContentLength > domain.MaxAttachmentBytes {
+		return s.body
+	}
+	size := r.ContentLength
+	if size < 0 { // not declared
+		size = domain.MaxAttachmentBytes
+	}
+	return s.body * time.Duration(1+size/uploadStep)
+}
 
 // holdBody reads a request's body into memory, limit bytes at most, and gives it back
 // for somebody else to read. While a sender takes its time it has no place in the gate
@@ -19,7 +36,7 @@ func (s *Server) holdBody(w http.ResponseWriter, r *http.Request, limit int64) {
 	if _, held := r.Body.(heldBody); held || r.ContentLength == 0 {
 		return
 	}
-	ctl, until := http.NewResponseController(w), time.Now().Add(s.body)
+	ctl, until := http.NewResponseController(w), time.Now().Add(s.bodyTime(r))
 	_ = ctl.SetReadDeadline(until)              // a writer of a test has none
 	size := min(max(r.ContentLength, 0), limit) // as far as it is said
 	held := bodyPool.Get().(*bytes.Buffer)

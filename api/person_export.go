@@ -81,14 +81,24 @@ func (s *Server) addPersonRecord(ctx context.Context, c *call, out *types.Person
 	if out.Payouts = append(out.Payouts, payout); err != nil || kind != vault.Customer {
 		return err
 	}
-	return s.eachEventOf(ctx, r.payout, func(rec *eventstore.Recorded) error {
+	err = s.eachEventOf(ctx, r.payout, func(rec *eventstore.Recorded) error {
 		event, err := domain.Decode(rec.Type, rec.Version, redact.Fields(rec.Data))
-		if file, ok := event.(domain.FileAttached); ok && err == nil {
-			return s.addPersonFile(ctx, out, r.payout, file)
-		}
 		addCaseEvent(out, event)
 		return err
 	})
+	if err != nil {
+		return err
+	}
+	h, err := attachment.ReadHistory(ctx, s.o.Views, s.o.Store, r.payout.Merchant, r.payout.Payout)
+	if err != nil {
+		return err
+	}
+	for _, f := range h.Distinct() {
+		if err := s.addPersonFile(ctx, out, r.payout, f.FileAttached); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // addCaseEvent adds what the customer may read of a case.
@@ -128,12 +138,10 @@ func (s *Server) addPersonFile(ctx context.Context, out *types.PersonExport, r *
 	return nil
 }
 
-func (s *Server) attachmentCount(ctx context.Context, r *records.Record) (n int, err error) {
-	story, err := records.Show(ctx, s.o.Views, r.Merchant, r.Payout)
-	for _, step := range story.Steps {
-		if step.Type == domain.TypeName(domain.FileAttached{}) {
-			n++
-		}
+func (s *Server) attachmentCount(ctx context.Context, r *records.Record) (int, error) {
+	h, err := attachment.ReadHistory(ctx, s.o.Views, s.o.Store, r.Merchant, r.Payout)
+	if err != nil {
+		return 0, err
 	}
-	return n, err
+	return len(h.Distinct()), nil
 }

@@ -66,6 +66,7 @@ func (s *Server) replayPayout(ctx context.Context, c *call, in *struct {
 		if step.Said, err = c.visibleData(step.Type, step.Said); err != nil {
 			return nil, err
 		}
+		step.Said = redact.Fields(step.Said) // the summary quotes complaints, which earlier releases stored unmasked
 	}
 	if story.Payee != nil {
 		if story.Payee.Masked, _, err = s.shownPayee(ctx, at.Merchant, at.Payee); err != nil {

@@ -10,15 +10,17 @@ import (
 	"net/url"
 	"path"
 	"strings"
+	"time"
 
 	"github.com/amends-ledger/amends/api/types"
 )
 
 // Attach attaches an image or a PDF to a payout or one of its disputes. Attaching the same file
-// again changes nothing.
+// again adds no second copy; the latest upload decides whether the customer may see it.
 func (m Merchant) Attach(ctx context.Context, payoutNo string, file types.AttachmentUpload, opts ...Option) (types.Attachment, error) {
 	c := m.payout("attach file", http.MethodPost, payoutNo, opts, fixed("/attachments"))
 	c.body, c.media, c.fileName = file.Content, "application/octet-stream", url.PathEscape(file.Name)
+	c.uploadTime = time.Duration(len(file.Content)/(512<<10)) * 10 * time.Second // as much as the server allows
 	c.set("dispute", file.Dispute)
 	if file.CustomerVisible {
 		c.set("customer_visible", "true")

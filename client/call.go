@@ -9,6 +9,7 @@ import (
 	"net/url"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/google/uuid"
 )
@@ -65,15 +66,16 @@ const (
 
 // call is one request, sent once or more often.
 type call struct {
-	operation string // for errors: verb and object
-	method    string
-	path      string // escaped
-	query     url.Values
-	body      []byte
-	media     string // of the body
-	fileName  string // of the body, percent-encoded
-	effect    effect
-	maxAnswer int64 // replaces DefaultMaxAnswer for a response that may be larger
+	operation  string // for errors: verb and object
+	method     string
+	path       string // escaped
+	query      url.Values
+	body       []byte
+	media      string        // of the body
+	fileName   string        // of the body, percent-encoded
+	uploadTime time.Duration // added to the timeouts for a large body
+	effect     effect
+	maxAnswer  int64 // replaces DefaultMaxAnswer for a response that may be larger
 
 	key         string
 	as          string

@@ -60,7 +60,7 @@ func (c *Client) send(ctx context.Context, call *call, whole func(*answer) error
 		return nil, fmt.Errorf("%s: %w", call.operation, call.err)
 	}
 	began := time.Now()
-	ctx, cancel := context.WithTimeout(ctx, c.o.Patience)
+	ctx, cancel := context.WithTimeout(ctx, c.o.Patience+call.uploadTime)
 	defer cancel()
 	maybe := false // an earlier try, or this one, may have been taken
 	for n := 1; ; n++ {
@@ -113,7 +113,7 @@ func (c *Client) try(ctx context.Context, call *call, whole func(*answer) error)
 
 // fetch sends a call once and reads the answer, whatever its status is.
 func (c *Client) fetch(ctx context.Context, call *call) (*answer, verdict) {
-	ctx, cancel := context.WithTimeout(ctx, c.o.TryTimeout)
+	ctx, cancel := context.WithTimeout(ctx, c.o.TryTimeout+call.uploadTime)
 	defer cancel()
 	var connected atomic.Bool // from then on nobody can tell what of the request went over
 	ctx = httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{GotConn: func(httptrace.GotConnInfo) { connected.Store(true) }})

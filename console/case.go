@@ -1,6 +1,7 @@
 package console
 
 import (
+	"cmp"
 	"net/http"
 	"net/url"
 	"strings"
@@ -9,6 +10,7 @@ import (
 	"github.com/amends-ledger/amends/audit/report"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/explain"
 )
 
 // casePage is one dispute case: what the ledger proves, what each side says, the attachments and the outcome.
@@ -54,6 +56,7 @@ type caseView struct {
 	Later     []recordRow // the order's payouts after the disputed one, newest first
 	Suggested string      // the newest that was paid during the case
 	Paid      []recordRow // those among them that can be linked as the follow-up
+	Unlinked  string      // the newest that was requested during the case, and is paid or may still be
 	PayLater  string      // address of the form for a follow-up
 
 	// What the person may do.
@@ -107,6 +110,10 @@ func (c *caseView) addFollowUps(v *visit) error {
 		if row.PayoutNo == c.PayoutNo {
 			break
 		}
+		state := domain.PayoutState(row.Status)
+		if c.Unlinked == "" && !row.RequestedAt.Before(c.OpenedAt) && state != domain.Refused && state != domain.Returned && !state.GaveBack() {
+			c.Unlinked = row.PayoutNo
+		}
 		if c.Later = append(c.Later, row); row.Status != string(domain.Paid) {
 			continue
 		}
@@ -126,6 +133,9 @@ func (v *visit) actOnCase() (any, error) {
 	switch id := d.Dispute.Dispute; v.action() {
 	case "reply":
 		reply := types.DisputeReply{Text: v.text("text"), Side: v.text("side"), Internal: v.text("internal") != ""}
+		if reply.Text == "" {
+			return nil, v.wrongField("text", "case.text.missing")
+		}
 		if reply.Internal && reply.Side == domain.SideCustomer {
 			return nil, v.wrongField("internal", "case.reply.internal.customer")
 		}
@@ -146,7 +156,14 @@ func (v *visit) resolveCase(d *types.Dispute) (answer client.Answer[types.Change
 	if end.Recovered, err = v.optionalMoney("recovered"); err != nil {
 		return answer, err
 	}
-	c := confirmation{Action: v.action(), Facts: []keyValue{
+	disputed, _ := showMoney(d.Money) // it fails only for other types
+	claimed := ""
+	if d.Claimed != nil {
+		claimed, _ = showMoney(d.Claimed)
+	}
+	c := confirmation{Action: v.action(), NoAmount: true, Facts: []keyValue{
+		{v.say("case.disputed"), disputed + " · " + explain.Label(v.lang, explain.State, d.PayoutStatus)},
+		{v.say("case.claimed"), claimed},
 		v.entered("case.reason", "reason"), v.entered("case.follow_up", "follow_up"), v.entered("case.note", "why"),
 	}}
 	switch dismiss := v.action() == "dismiss"; {
@@ -161,8 +178,57 @@ func (v *visit) resolveCase(d *types.Dispute) (answer client.Answer[types.Change
 	case end.Recovered != nil:
 		c.Action, c.Amount = "recover", end.Recovered
 	}
+	if end.FollowUp == "" && v.text("without_follow_up") != "" {
+		end.FollowUp = domain.NoFollowUp
+	}
+	if d.State == "open" { // otherwise the form was sent twice, or the ledger refuses it
+		if err := cmp.Or(v.checkRecovery(d, end.Recovered), v.checkFollowUp(d, end.FollowUp, &c)); err != nil {
+			return answer, err
+		}
+	}
 	if err := v.confirmPayout(d.PayoutNo, c); err != nil {
 		return answer, err
 	}
 	return v.merchant.ResolveDispute(v.Context(), d.PayoutNo, d.Dispute, end, v.key("resolve"))
+}
+
+// checkRecovery refuses more than can still be recovered, before the person is asked to confirm it.
+func (v *visit) checkRecovery(d *types.Dispute, recovered *types.Money) error {
+	if recovered == nil {
+		return nil
+	}
+	currency := domain.Currency(d.Money.Currency)
+	units := func(m *types.Money) int64 {
+		parsed, _ := domain.ParseMoney(amountOf(m), currency) // no amount is zero
+		return parsed.Minor
+	}
+	left := units(&d.Money)
+	for earlier, err := range v.merchant.Disputes(v.Context(), client.DisputeFilter{Payout: d.PayoutNo}, v.fresh()) {
+		if err != nil {
+			return err
+		}
+		left -= units(earlier.Recovered)
+	}
+	if units(recovered) <= left {
+		return nil
+	}
+	most, _ := showMoney(minor(left, currency)) // it fails only for other types
+	return v.wrongField("recovered", "record.recovered.excess", "amount", most)
+}
+
+// checkFollowUp makes the person decide about a payout that was requested during the case, and adds
+// it to the confirmation if it stays unlinked.
+func (v *visit) checkFollowUp(d *types.Dispute, followUp string, c *confirmation) error {
+	if d.OrderNo == "" || followUp != "" && followUp != domain.NoFollowUp {
+		return nil
+	}
+	view := caseView{caseRow: v.caseRow(*d)}
+	if err := view.addFollowUps(v); err != nil || view.Unlinked == "" {
+		return err
+	}
+	if followUp == "" {
+		return v.wrong("case.follow_up.overlooked", "no", view.Unlinked)
+	}
+	c.Facts = append(c.Facts, keyValue{v.say("case.follow_up.unlinked"), view.Unlinked})
+	return nil
 }

@@ -120,6 +120,9 @@ func (v *visit) caseOpening() (*caseOpening, error) {
 // openCase opens a case about a payout, or joins its open one, and leads to it.
 func (v *visit) openCase(no string) (any, error) {
 	open := types.DisputeOpen{Why: v.text("why"), Kind: v.text("kind"), Side: v.text("side")}
+	if open.Why == "" {
+		return nil, v.wrongField("why", "case.text.missing")
+	}
 	var err error
 	if open.Claimed, err = v.optionalMoney("claimed"); err != nil {
 		return nil, err

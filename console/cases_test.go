@@ -2,8 +2,10 @@ package console
 
 import (
 	"bytes"
+	"crypto/sha256"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"image"
 	"image/png"
 	"mime/multipart"
@@ -121,11 +123,44 @@ func TestCase(t *testing.T) {
 	if got := eve.act(at, "dismiss", formField, "resolve", "reason", "paid", "follow_up", followUp); fieldErrorOf(t, got, "follow_up") == "" {
 		t.Errorf("a dismissal with a follow-up: %s", got.html)
 	}
+	if got := eve.act(at, "uphold", formField, "resolve", "reason", "owed"); !strings.Contains(errorsOn(t, got), followUp) {
+		t.Errorf("an outcome that overlooks the follow-up: %s", got.html)
+	}
+	asking := eve.act(at, "uphold", "reason", "owed", "without_follow_up", "yes")
+	asking.has(t, english("case.follow_up.unlinked"), followUp, "¥8.00", "refused")
+	if strings.Contains(asking.html, `class="sum"`) {
+		t.Errorf("the confirmation leads with the amount of the refused request: %s", asking.html)
+	}
 	resolved := eve.confirmed(eve.act(at, "uphold", "reason", "difference paid", "follow_up", followUp))
 	if got := textAt(t, resolved, "outcome"); !strings.Contains(got, followUp) || !strings.Contains(got, "difference paid") || strings.Contains(resolved.html, `value="reply"`) {
 		t.Errorf("the outcome is %q", got)
 	}
 	eve.get(Root+casesPath+"?state=resolved").has(t, id)
+}
+
+func TestCaseFormsAreCheckedFirst(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: many pages")
+	}
+	s := newFormSite(t, openShop)
+	s.refusal.Store(nil)
+	no, admin := s.request("12.30", "PAID"), s.as(apitest.Platform)
+	if got := admin.act(Root+"/records/"+no, "dispute", formField, "dispute", "why", " ", "side", "customer"); fieldErrorOf(t, got, "why") == "" {
+		t.Errorf("a complaint without text: %s", got.html)
+	}
+	at := caseAddress(s.addCase(no))
+	if got := admin.act(at, "reply", formField, "reply", "text", " "); fieldErrorOf(t, got, "text") == "" {
+		t.Errorf("a reply without text: %s", got.html)
+	}
+	wantAtMost := func(at, amount, most string) {
+		t.Helper()
+		if got := admin.act(at, "uphold", formField, "resolve", "reason", "back", "recovered", amount); !strings.Contains(fieldErrorOf(t, got, "recovered"), most) {
+			t.Errorf("a recovery of %s: %s", amount, got.html)
+		}
+	}
+	wantAtMost(at, "123", "¥12.30")
+	admin.confirmed(admin.act(at, "uphold", "reason", "back", "recovered", "10"))
+	wantAtMost(admin.act(Root+"/records/"+no, "dispute", "why", "the rest").at, "2.31", "¥2.30")
 }
 
 // An order that has had its last payout can still get a follow-up, with approval, unless only the
@@ -232,4 +267,19 @@ func TestCustomerCopyHasNothingInternal(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestEvidenceWithAttachments(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: many pages")
+	}
+	s := newFormSite(t, openShop)
+	s.refusal.Store(nil)
+	no := s.request("1.00", "PAID")
+	s.addCase(no)
+	at, boss := Root+"/records/"+no+"/evidence", s.session(apitest.Owner)
+	boss.get(at).has(t, `name="attachments"`)
+	line := fmt.Sprintf("attachment %x ", sha256.Sum256(pngFile(0)))
+	boss.act(at, "download").has(t, line+"withheld")
+	boss.act(at, "download", "attachments", "yes").has(t, line+"included")
 }

@@ -31,6 +31,8 @@ type confirmation struct {
 	Rows    []judgedRow     // of a batch: those whose account is not the order's
 	Changes []policy.Change // of a policy
 	Danger  bool            // the action stops a payout or takes something away
+	// NoAmount is set if an action on a payout is not about the payout's amount.
+	NoAmount bool
 	// Everywhere is set if the action affects all merchants, not the selected one.
 	Everywhere bool
 }
@@ -122,7 +124,9 @@ func (v *visit) confirmPayout(no string, c confirmation) error {
 	if c.Action == "approve" && p.Claim == types.ClaimClaimed { // no SMS code follows
 		c.Action = "approve_claim"
 	}
-	c.Payout, c.Amount = &p, cmp.Or(c.Amount, &p.Money)
+	if c.Payout = &p; !c.NoAmount {
+		c.Amount = cmp.Or(c.Amount, &p.Money)
+	}
 	c.Facts = append([]keyValue{
 		v.fact("payout_no", p.PayoutNo), v.fact("order_no", p.OrderNo), v.fact("customer_account", p.Customer), v.fact("requested_by", v.who(p.RequestedBy)),
 	}, c.Facts...)

@@ -5,6 +5,7 @@ import (
 
 	"github.com/amends-ledger/amends/audit"
 	"github.com/amends-ledger/amends/audit/bundle"
+	"github.com/amends-ledger/amends/client"
 )
 
 // evidencePage downloads a payout's evidence file, says how to verify it, and reveals the
@@ -54,7 +55,11 @@ func (v *visit) actOnEvidence() (any, error) {
 	var file []byte
 	switch why := strings.TrimSpace(v.PostFormValue("why")); {
 	case v.action() == "download":
-		file, err = v.merchant.Evidence(v.Context(), view.No, v.PostFormValue("whole") != "", v.fresh())
+		options := []client.Option{v.fresh()}
+		if v.PostFormValue("attachments") != "" {
+			options = append(options, client.WithAttachments())
+		}
+		file, err = v.merchant.Evidence(v.Context(), view.No, v.PostFormValue("whole") != "", options...)
 	case why == "":
 		err = v.wrongField("why", "proof.why.missing")
 	default: // without the form's key, so that a repeated request is recorded as a further access

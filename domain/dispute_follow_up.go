@@ -5,6 +5,22 @@ import "slices"
 // A follow-up is an ordinary payout that settles a case. It is requested on the disputed payout's
 // order with that payout as Earlier, and linked to the case once it is paid.
 
+// NoFollowUp as the FollowUp of ResolveDispute closes a case without linking the payout that was
+// requested for it. Without it, a merchant could keep a case open by requesting follow-ups.
+const NoFollowUp = "NONE"
+
+// overlookedFollowUp refuses an outcome that says nothing about the case's follow-up, although that
+// payout is paid or may still be.
+func (m *Merchant) overlookedFollowUp(k *Case) []Failure {
+	switch f := m.Payouts[k.FollowUp]; {
+	case f != nil && f.IsOpen():
+		return []Failure{{Rule: RuleFollowUpInvalid, Name: "pending", Earlier: f.No}}
+	case f != nil && f.State == Paid && f.Recovered == 0:
+		return []Failure{{Rule: RuleFollowUpInvalid, Name: "unnamed", Earlier: f.No}}
+	}
+	return nil
+}
+
 // followedCase returns the open case for which a request is the follow-up, or nil. A case has one
 // follow-up at a time: another can be requested only if the last one ended without payment.
 func (m *Merchant) followedCase(t *PayoutTerms) *Case {
@@ -32,9 +48,6 @@ func (r *request) mayExceedOrderCount() bool {
 // for a refused request. The follow-up must be paid, since the merchant could cancel an open one
 // after the case is closed.
 func (m *Merchant) followUpFlaw(k *Case, disputed *Payout, no string) string {
-	if no == "" {
-		return ""
-	}
 	about := k.Refused
 	if disputed != nil {
 		about = &RefusedRequest{OrderNo: disputed.Order, Pseudonym: disputed.Customer.Pseudonym, RequestedAt: disputed.RequestedAt}

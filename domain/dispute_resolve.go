@@ -21,7 +21,7 @@ type ResolveDispute struct {
 	Recovered *Money `json:"recovered,omitempty"` // amount recovered from the payee; only with upheld
 	Why       string `json:"why,omitempty"`       // internal note, never shown to the customer
 	Reason    string `json:"reason,omitempty"`    // reason for the outcome, shown to the customer
-	FollowUp  string `json:"follow_up,omitempty"` // number of the paid payout that settles the case; only with upheld
+	FollowUp  string `json:"follow_up,omitempty"` // number of the paid payout that settles the case, only with upheld; or NONE to link none
 }
 
 // DisputeResolved records the outcome of a dispute. If money was recovered, a
@@ -40,8 +40,15 @@ func (c ResolveDispute) needs() []ColdKey {
 	return keys
 }
 
-func (c ResolveDispute) needsMore(m *Merchant) []ColdKey { return m.appendMissing(nil, c.Payout) }
-func (c ResolveDispute) withLookup(Subject) Command      { c.Dispute = ""; return c }
+func (c ResolveDispute) needsMore(m *Merchant) []ColdKey {
+	keys := m.appendMissing(nil, c.Payout)
+	if k := m.openCase(c.Payout); k != nil && k.FollowUp != "" && m.Payouts[k.FollowUp] == nil {
+		keys = append(keys, ColdKey{ColdPayout, k.FollowUp})
+	}
+	return keys
+}
+
+func (c ResolveDispute) withLookup(Subject) Command { c.Dispute = ""; return c }
 
 func (c ResolveDispute) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if err := c.check(m.Profile.Currency); err != nil {
@@ -54,13 +61,16 @@ func (c ResolveDispute) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if (c.FollowUp != "" || meta.Actor.Role == RoleAuditor) && strings.TrimSpace(c.Reason+c.Why) == "" {
 		return nil, &Invalid{"reason", "must not be empty"}
 	}
+	if c.FollowUp == NoFollowUp {
+		c.FollowUp = ""
+	}
 	resolved := []Event{DisputeResolved(c)}
 	if c.Recovered == nil {
 		return resolved, nil
 	}
 	p := m.Payouts[c.Payout]
-	if c.Recovered.Minor > p.Money.Minor-p.Recovered {
-		return nil, &Invalid{"recovered", "together with earlier recoveries, exceeds the payout's " + p.Money.String()}
+	if left := (Money{p.Money.Minor - p.Recovered, p.Money.Currency}); c.Recovered.Minor > left.Minor {
+		return nil, &Invalid{"recovered", "exceeds the " + left.String() + " that can still be recovered from this payout"}
 	}
 	if _, ok := addMinor(m.Wallet.Credited, c.Recovered.Minor); !ok {
 		return nil, &Invalid{"recovered", "the wallet's total credits would exceed the maximum amount"}
@@ -81,7 +91,7 @@ func (c ResolveDispute) refusal(m *Merchant, meta Meta) []Failure {
 	case failures != nil:
 		return failures
 	case c.Recovered != nil && meta.Actor.Role != RolePlatform:
-		return m.only(meta, RolePlatform)
+		return []Failure{{Rule: RuleRoleForbidden, Name: meta.Actor.String(), Unit: string(c.Recovered.Currency), Asked: c.Recovered.Amount()}}
 	case k.External && SideOf(meta.Actor) == SideMerchant:
 		return []Failure{{Rule: RuleDisputeNotYours, Name: k.ID}}
 	case c.Recovered != nil && p == nil:
@@ -92,6 +102,12 @@ func (c ResolveDispute) refusal(m *Merchant, meta Meta) []Failure {
 	// After a restore, the credit of a lost outcome may have been booked again without it.
 	if b := m.Bookings[bookingID(bookedCredit, k.ID)]; c.Recovered != nil && b != nil && !b.reversed() {
 		return []Failure{b.differs(k.ID, *c.Recovered)}
+	}
+	switch c.FollowUp {
+	case "":
+		return m.overlookedFollowUp(k)
+	case NoFollowUp:
+		return nil
 	}
 	if flaw := m.followUpFlaw(k, p, c.FollowUp); flaw != "" {
 		return []Failure{{Rule: RuleFollowUpInvalid, Name: flaw}}
@@ -112,7 +128,7 @@ func (c ResolveDispute) check(currency Currency) error {
 	switch {
 	case c.Outcome == DisputeDismissed && c.Recovered != nil:
 		return &Invalid{"recovered", "is allowed only when the dispute is upheld"}
-	case c.Outcome == DisputeDismissed && c.FollowUp != "":
+	case c.Outcome == DisputeDismissed && c.FollowUp != "" && c.FollowUp != NoFollowUp:
 		return &Invalid{"follow_up", "is allowed only when the dispute is upheld"}
 	case c.Recovered != nil:
 		return checkPositive("recovered", *c.Recovered, currency)

@@ -236,7 +236,9 @@ func (s *script) set(v reflect.Value, name, text string, args *arguments) {
 	case reflect.String:
 		switch name {
 		case "payout_no", "challenge", "dispute", "earlier", "follow_up":
-			text = s.number(text)
+			if text != NoFollowUp {
+				text = s.number(text)
+			}
 		case "reference":
 			if no, _ := parseDisputeID(text); no != "" {
 				text = s.number(text)

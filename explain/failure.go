@@ -80,6 +80,10 @@ func (t speaker) variant(f domain.Failure) string {
 		}
 	case domain.RuleApproverIsRequester:
 		name = string(domain.ParseActor(f.Name).Role)
+	case domain.RuleRoleForbidden:
+		if f.Asked != "" {
+			name = "recovery"
+		}
 	case domain.RuleReferenceBooked:
 		return base // its name is the user's reference, which selects no text
 	case domain.RuleLimitAbovePolicy:

@@ -13,7 +13,7 @@ type DisputeOpen struct {
 
 // DisputeReply is a statement in an open case.
 type DisputeReply struct {
-	Text     string `json:"text" minLength:"1" maxLength:"1000"`
+	Text     string `json:"text" maxLength:"1000" doc:"Must not be blank"`
 	Side     string `json:"side,omitempty" enum:"customer,merchant,platform" doc:"Whose statement it is. Defaults to the caller's side; the platform and auditors can enter the customer's"`
 	Internal bool   `json:"internal,omitempty" doc:"Whether to hide it from the customer"`
 }
@@ -24,7 +24,7 @@ type DisputeResolve struct {
 	Recovered *Money `json:"recovered,omitempty" doc:"Amount recovered from the payee. Allowed only with upheld"`
 	Why       string `json:"why,omitempty" maxLength:"800" doc:"Internal note, never shown to the customer"`
 	Reason    string `json:"reason,omitempty" maxLength:"500" doc:"Reason for the outcome, shown to the customer. This or why is required with follow_up and from auditors"`
-	FollowUp  string `json:"follow_up,omitempty" maxLength:"64" doc:"Number of a later, paid payout for the same order and customer that settles the case. Allowed only with upheld"`
+	FollowUp  string `json:"follow_up,omitempty" maxLength:"64" doc:"Number of a later, paid payout for the same order and customer that settles the case. Allowed only with upheld. If a follow-up was requested for the case and is paid or in progress, name it, or send none to resolve without it"`
 }
 
 // Dispute is a case about a payout or a refused request.

@@ -39,6 +39,29 @@ type Conclusion struct {
 	// that made it need approval. With neither, every check passed.
 	Refusals []domain.Failure `json:"refusals,omitempty"`
 	Excess   []domain.Failure `json:"excess,omitempty"`
+
+	Disputes []Dispute `json:"disputes,omitempty"` // oldest first
+}
+
+// Dispute is a case about the payout.
+type Dispute struct {
+	ID         string      `json:"dispute"`
+	Complaints []Complaint `json:"complaints"`
+
+	// The others are set once the case is resolved.
+	Outcome   string        `json:"outcome,omitempty"`
+	Reason    string        `json:"reason,omitempty"`
+	Resolved  *Act          `json:"resolved,omitempty"`
+	FollowUp  string        `json:"follow_up,omitempty"`
+	Recovered *domain.Money `json:"recovered,omitempty"` // as recorded with the outcome; corrections are wallet entries
+}
+
+// Complaint opened or joined a case.
+type Complaint struct {
+	Side    string        `json:"side"`
+	Kind    string        `json:"kind,omitempty"`
+	Claimed *domain.Money `json:"claimed,omitempty"`
+	Why     string        `json:"why,omitempty"`
 }
 
 // Act is who did something, and when.
@@ -87,6 +110,7 @@ func Conclude(s *Story) Conclusion {
 		}
 		c.noteDecision(e, step)
 		c.noteProof(e, step, reference)
+		c.noteDispute(e, step)
 	}
 	c.AwaitsAccount = c.AwaitsAccount && c.Payee == nil && reference == ""
 	if s.Statement != "" {
@@ -150,5 +174,25 @@ func (c *Conclusion) noteProof(e domain.Event, step *Step, reference string) {
 		if e.Kind == domain.AttachmentReceipt {
 			c.NoReceipt = e.Reason
 		}
+	}
+}
+
+func (c *Conclusion) noteDispute(e domain.Event, step *Step) {
+	of := func(id string) *Dispute { // only the latest case can be open
+		if len(c.Disputes) == 0 || c.Disputes[len(c.Disputes)-1].ID != id {
+			c.Disputes = append(c.Disputes, Dispute{ID: id})
+		}
+		return &c.Disputes[len(c.Disputes)-1]
+	}
+	switch e := e.(type) {
+	case domain.DisputeOpened:
+		of(e.Dispute).Complaints = []Complaint{{cmp.Or(e.Side, domain.SideOf(domain.ParseActor(step.By))), e.Kind, e.Claimed, e.Why}}
+	case domain.DisputeJoined:
+		d := of(e.Dispute)
+		d.Complaints = append(d.Complaints, Complaint{e.Side, e.Kind, e.Claimed, e.Why})
+	case domain.DisputeResolved:
+		d := of(e.Dispute)
+		d.Outcome, d.Reason, d.FollowUp, d.Recovered = e.Outcome, e.Reason, e.FollowUp, e.Recovered
+		d.Resolved = &Act{By: step.By, Via: step.Via, At: step.EffectiveAt, Why: e.Why}
 	}
 }

@@ -43,6 +43,33 @@ func (c *concluder) conclusion() (all facts) {
 	return all
 }
 
+// disputes states the complaints and the outcome of each case.
+func (c *concluder) disputes() (all facts) {
+	amount := func(m *domain.Money) string {
+		if m == nil {
+			return ""
+		}
+		return m.String()
+	}
+	for _, d := range c.Disputes {
+		for _, k := range d.Complaints {
+			kind := ""
+			if k.Kind != "" {
+				kind = c.label(explain.DisputeKind, k.Kind)
+			}
+			all.add(c.of("complaint"), c.Say("replay.complaint.value",
+				"dispute", d.ID, "side", c.label(explain.DisputeSide, k.Side), "kind", kind, "money", amount(k.Claimed), "why", k.Why))
+		}
+		who := ""
+		if d.Resolved != nil {
+			who = person(c.words, c.Lang, d.Resolved.By, d.Resolved.Via)
+		}
+		all.add(c.of("dispute_outcome"), c.Say("replay.dispute_outcome.value", "dispute", d.ID, "outcome", c.label(explain.Outcome, cmp.Or(d.Outcome, "open")),
+			"who", who, "follow_up", d.FollowUp, "money", amount(d.Recovered), "reason", d.Reason))
+	}
+	return all
+}
+
 // details are the facts of the request.
 func (c *concluder) details() (all facts) {
 	all.add(c.of("amount"), string(c.Currency)+" "+c.Amount)

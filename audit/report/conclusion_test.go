@@ -87,6 +87,12 @@ func TestConclusions(t *testing.T) {
 		story(t, domain.Unknown, replay.OutcomeSMS, requested, submitted),
 		story(t, domain.Failed, replay.OutcomeSMS, requested, submitted, act{"processor", "", domain.PayoutFailed{Money: money, Rail: "alipay", Code: "PAYEE_NOT_EXIST"}}),
 		story(t, domain.Expired, replay.OutcomeSMS, act{"agent/amy", "", domain.PayoutRequested{PayoutTerms: claim}}),
+		story(t, domain.Paid, replay.OutcomeSMS, requested, submitted,
+			act{"owner", "", domain.DisputeOpened{Dispute: "P1-D1", Why: "a typo"}},
+			act{"auditor/ann", "", domain.DisputeJoined{Dispute: "P1-D1", Side: domain.SideCustomer, Kind: domain.DisputeWrongPayee, Claimed: &money, Why: "not my card"}},
+			act{"platform/ops", "", domain.DisputeResolved{Dispute: "P1-D1", Outcome: domain.DisputeUpheld, Reason: "paid again", FollowUp: "P2", Recovered: &money}},
+			act{"auditor/ann", "", domain.DisputeOpened{Dispute: "P1-D2", Side: domain.SidePlatform}},
+		),
 	}
 	var got strings.Builder
 	for _, lang := range explain.Langs() {

@@ -41,7 +41,7 @@ var page = template.Must(template.New("report").Parse(`
 <style>` + Style + `</style></head><body>
 <h1>{{.Title}}</h1>
 <p class="summary">{{.Summary}}</p>
-{{template "facts" .Conclusion}}
+{{template "facts" .Conclusion}}{{with .Disputes}}{{template "facts" .}}{{end}}
 <h2>{{.T "request"}}</h2>
 {{template "facts" .Facts}}
 {{if .Checks}}<h2>{{.T "checks"}}</h2>

@@ -37,6 +37,8 @@ type View struct {
 	// Conclusion says who asked, who approved, which account was paid, what proves it and which
 	// rule decided.
 	Conclusion []Fact
+	// Disputes continues the conclusion with the complaints and the outcome of each case.
+	Disputes []Fact
 }
 
 // Failed returns the checks that the request did not pass.
@@ -52,7 +54,7 @@ func (v *View) Passed() []Check {
 // Lines returns the summary and the conclusion as plain text.
 func (v *View) Lines() []string {
 	lines := []string{v.Summary}
-	for _, f := range v.Conclusion {
+	for _, f := range slices.Concat(v.Conclusion, v.Disputes) {
 		lines = append(lines, texts.In(string(v.Lang)).Say("replay.line", "name", f.Name, "value", f.Value))
 	}
 	return lines
@@ -98,6 +100,7 @@ func Of(s *replay.Story, o Options) *View {
 	if o.ForCustomer {
 		return v
 	}
+	v.Disputes = lead.disputes()
 	if v.Decided = t.of("again"); !d.Again {
 		v.Decided = t.of("otherwise")
 	}

@@ -39,7 +39,7 @@ type Attached struct {
 type History struct {
 	Record     records.Record
 	AsOf       eventstore.Position
-	Files      []Attached // oldest first, without repetitions
+	Files      []Attached // oldest first, once per actor and dispute; the latest upload sets CustomerVisible
 	Disputes   []string   // all that were opened
 	Paid       *domain.PayoutPaid
 	Statements map[string]string // that reported an outcome first, with that outcome
@@ -88,6 +88,11 @@ func (h *History) add(event domain.Event, step *records.Step) {
 	switch e := event.(type) {
 	case domain.FileAttached:
 		by := domain.ParseActor(step.Actor)
+		for i := range h.Files {
+			if f := &h.Files[i]; f.SHA256 == e.SHA256 && f.Kind == e.Kind {
+				f.CustomerVisible = e.CustomerVisible
+			}
+		}
 		if !slices.ContainsFunc(h.Files, func(f Attached) bool { return f.FileAttached == e && f.By == by }) {
 			h.Files = append(h.Files, Attached{e, by, step.EffectiveAt.Time(), step.Position})
 		}
@@ -123,9 +128,37 @@ func (h *History) PaidManually() bool {
 	return h.Paid != nil && h.Paid.Evidence != "" && !strings.HasPrefix(h.Paid.Evidence, statementEvidence)
 }
 
-// MayRead is MayRead for one of the payout's files.
-func (h *History) MayRead(actor domain.Actor, f Attached) bool {
-	return MayRead(actor, f.FileAttached, f.By, domain.ParseActor(h.Record.RequestedBy))
+// MayRead reports whether any attachment of the file with this hash lets an actor read it.
+func (h *History) MayRead(actor domain.Actor, sha256 string) bool {
+	return slices.ContainsFunc(h.Files, func(f Attached) bool {
+		return f.SHA256 == sha256 && MayRead(actor, f.FileAttached, f.By, domain.ParseActor(h.Record.RequestedBy))
+	})
+}
+
+// Listed has each file once, with whoever attached it first. A file of the payout is shown in all
+// of its cases; only one that belongs to several cases is listed for each. An upload never hides
+// the provider's file.
+func (h *History) Listed() (all []Attached) {
+	for _, f := range h.Files {
+		covers := func(a, b Attached) bool {
+			return a.SHA256 == b.SHA256 && (a.Dispute == "" || a.Dispute == b.Dispute)
+		}
+		if f.Kind == domain.AttachmentUpload && slices.ContainsFunc(all, func(listed Attached) bool { return covers(listed, f) }) {
+			continue
+		}
+		all = append(slices.DeleteFunc(all, func(listed Attached) bool { return covers(f, listed) }), f)
+	}
+	return all
+}
+
+// Distinct is Listed with one entry for a file of several cases.
+func (h *History) Distinct() []Attached {
+	seen := map[string]bool{}
+	return slices.DeleteFunc(h.Listed(), func(f Attached) bool {
+		repeated := seen[f.SHA256]
+		seen[f.SHA256] = true
+		return repeated
+	})
 }
 
 // Pending reports whether a receipt or a statement line is wanted, and has neither a file nor a

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"time"
 
@@ -139,7 +140,7 @@ func replayPayout(ctx context.Context, s *call.Session, f *replayFlags) error {
 // printConclusion prints the summary, the conclusion and the facts of the request.
 func printConclusion(w io.Writer, v *report.View) {
 	fmt.Fprintln(w, problem.OneLine(v.Summary))
-	for _, facts := range [][]report.Fact{v.Conclusion, v.Facts} {
+	for _, facts := range [][]report.Fact{slices.Concat(v.Conclusion, v.Disputes), v.Facts} {
 		for _, fact := range facts {
 			fmt.Fprintf(w, "  %s: %s\n", fact.Name, problem.OneLine(fact.Value))
 		}

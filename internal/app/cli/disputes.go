@@ -122,7 +122,7 @@ func (a *app) disputesReply() *cobra.Command {
 	f.BoolVar(&reply.Internal, "internal", false, "hide the reply from the customer")
 	d := a.Action(cmd, domain.RoleOwner)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		if reply.Text == "" {
+		if strings.TrimSpace(reply.Text) == "" {
 			return problem.Usage("--text is required: give the text of the reply")
 		}
 		payout, dispute := splitDispute(args[0])
@@ -148,7 +148,7 @@ func (a *app) disputesResolve() *cobra.Command {
 	f.StringVar(&end.Outcome, "outcome", "", "`outcome`: upheld or dismissed")
 	f.StringVar(&end.Reason, "reason", "", "`reason` for the outcome, shown to the customer")
 	f.StringVar(&end.Why, "why", "", "internal `note` to record in the log")
-	f.StringVar(&end.FollowUp, "follow-up", "", "`number` of the paid payout that settles the dispute")
+	f.StringVar(&end.FollowUp, "follow-up", "", "`number` of the paid payout that settles the dispute, or none to resolve without the one that was requested")
 	f.StringVar(&recovered, "recovered", "", "`amount` recovered from the payee")
 	f.StringVar(&named, "dispute", "", "dispute `number` (default the open dispute)")
 	d := a.Action(cmd, domain.RoleOwner)

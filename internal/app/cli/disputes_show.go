@@ -10,6 +10,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
@@ -109,7 +110,7 @@ func (a *app) disputesShow() *cobra.Command {
 		Long: "Show a dispute with its history. For a payout number, show the payout's latest dispute.",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return a.Dial(cmd.Context(), call.Needs{Views: []string{records.Name}}, func(ctx context.Context, s *call.Session) error {
-				c, err := findDispute(ctx, s, args[0])
+				c, err := findDispute(ctx, s, args[0], false)
 				switch {
 				case err != nil:
 					return err
@@ -129,20 +130,36 @@ func (a *app) disputesShow() *cobra.Command {
 	}
 }
 
-func findDispute(ctx context.Context, s *call.Session, arg string) (types.DisputeCase, error) {
+func findDispute(ctx context.Context, s *call.Session, arg string, forCustomer bool) (types.DisputeCase, error) {
 	payout, id := splitDispute(arg)
 	no, _, err := s.AtPayout(ctx, payout)
+	if err == nil && id == client.TheOpenDispute {
+		id, err = latestDispute(ctx, s, no, forCustomer)
+	}
 	if err != nil {
 		return types.DisputeCase{}, err
 	}
-	if id == client.TheOpenDispute {
-		latest, err := s.ThisMerchant.DisputesPage(ctx, client.DisputeFilter{Payout: no}, client.Page{Limit: 1}, s.Fresh)
-		if err != nil || len(latest.Disputes) == 0 {
-			return types.DisputeCase{}, cmp.Or[error](err, problem.NotFound("payout "+no+" has no dispute", "amends disputes ls"))
-		}
-		id = latest.Disputes[0].Dispute
-	}
 	return s.ThisMerchant.Dispute(ctx, id, s.Fresh)
+}
+
+// latestDispute is the ID of a payout's latest dispute. For the customer it is never the merchant's
+// own, which the merchant could open and dismiss to hide an upheld one.
+func latestDispute(ctx context.Context, s *call.Session, no string, forCustomer bool) (string, error) {
+	outside, missing := "", "payout "+no+" has no dispute"
+	for d, err := range s.ThisMerchant.Disputes(ctx, client.DisputeFilter{Payout: no}, s.Fresh) {
+		switch {
+		case err != nil || !forCustomer || d.CustomerIsParty:
+			return d.Dispute, err
+		case d.Side != domain.SideMerchant:
+			outside = cmp.Or(outside, d.Dispute)
+		default:
+			missing = "only the merchant has complained about payout " + no + ": give the dispute's ID"
+		}
+	}
+	if outside == "" {
+		return "", problem.NotFound(missing, "amends disputes ls")
+	}
+	return outside, nil
 }
 
 func (a *app) showDisputeHistory(c *types.DisputeCase) error {

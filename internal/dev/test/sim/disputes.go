@@ -46,6 +46,8 @@ func (w *world) inDispute(s *shop, p *paper) deed {
 	}
 	if c.Outcome == domain.DisputeUpheld && d.followUp != nil {
 		c.FollowUp = d.followUp.no
+	} else if d.followUp != nil {
+		c.FollowUp = domain.NoFollowUp
 	} else if c.Outcome == domain.DisputeUpheld && chance(r, 20) {
 		c.FollowUp = w.somePayout(s).no
 	}
