@@ -273,8 +273,8 @@ func TestEvidenceWithAttachments(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: many pages")
 	}
-	s := newFormSite(t, openShop)
-	s.refusal.Store(nil)
+	s := &formSite{site: newSiteWith(t, signing(t), nil)}
+	s.openShop()
 	no := s.request("1.00", "PAID")
 	s.addCase(no)
 	at, boss := Root+"/records/"+no+"/evidence", s.session(apitest.Owner)
