@@ -2077,7 +2077,7 @@ components:
             $ref: schemas/events/ReceiptRequested.v1.json
     io.amends.ReceiptUnavailable.v1:
       name: ReceiptUnavailable
-      summary: ReceiptUnavailable is the result of RecordNoReceipt. A later attempt may still succeed.
+      summary: ReceiptUnavailable is the result of RecordNoReceipt. A later attempt may still succeed. RecordNoReceipt records why a payout has no electronic receipt or no statement line.
       payload:
         type: object
         required:

@@ -2242,8 +2242,8 @@ components:
             - platform
           type: string
         text:
+          description: Must not be blank
           maxLength: 1000
-          minLength: 1
           type: string
       required:
         - text
@@ -2252,7 +2252,7 @@ components:
       additionalProperties: false
       properties:
         follow_up:
-          description: Number of a later, paid payout for the same order and customer that settles the case. Allowed only with upheld
+          description: Number of a later, paid payout for the same order and customer that settles the case. Allowed only with upheld. If a follow-up was requested for the case and is paid or in progress, name it, or send none to resolve without it
           maxLength: 64
           type: string
         outcome:
@@ -16434,7 +16434,7 @@ paths:
         - auditor
         - finance
     post:
-      description: The body is a PNG, JPEG, GIF or WebP image or a PDF of at most 5 MiB; its type is detected from the content. The merchant's staff can attach 20 files and 16 MiB to a payout, and so can the platform and auditors. An agent can attach only to its own payouts. Attaching the same file again changes nothing.
+      description: The body is a PNG, JPEG, GIF or WebP image or a PDF of at most 5 MiB; its type is detected from the content. The merchant's staff can attach 20 files and 16 MiB to a payout, and so can the platform and auditors. An agent can attach only to its own payouts. Attaching the same file again adds no second copy; the latest upload decides whether the customer may see it.
       operationId: attach-file
       parameters:
         - description: Merchant ID
