@@ -144,7 +144,7 @@ func TestCaseFormsAreCheckedFirst(t *testing.T) {
 	}
 	s := newFormSite(t, openShop)
 	s.refusal.Store(nil)
-	no, admin := s.request("12.30", "PAID"), s.as(apitest.Platform)
+	no, admin := s.pay("o1", "12.30"), s.as(apitest.Platform)
 	if got := admin.act(Root+"/records/"+no, "dispute", formField, "dispute", "why", " ", "side", "customer"); fieldErrorOf(t, got, "why") == "" {
 		t.Errorf("a complaint without text: %s", got.html)
 	}

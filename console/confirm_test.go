@@ -68,7 +68,7 @@ func TestConfirmationLook(t *testing.T) {
 		b.turn(look{width, "zh-Hans", width == phone, true})
 		b.as("platform")
 		b.open("/console/records/" + s.payouts[4] + "?merchant=m1")
-		b.choose(`details summary`)
+		b.choose(`details:has([name="evidence"]) summary`)
 		b.fill("evidence", "ticket 2026-117")
 		b.press(`button[value="failed"]`)
 		b.sound("confirm-failed")
