@@ -44,7 +44,7 @@ var (
 	// withoutAmount buttons are confirmed, but are not about an amount.
 	withoutAmount = []string{
 		"/todo finding", "/todo break", "/team/{agent} delete_quota", "/team/{agent} remove", "/platform register", "/platform/merchants/{id} invite",
-		"/findings finding", "/privacy erase", "/finance break", "/upload/orders allow",
+		"/cases/{case} uphold", "/cases/{case} dismiss", "/findings finding", "/privacy erase", "/finance break", "/upload/orders allow",
 		"/team remove", "/platform/people remove", "/platform/tokens revoke",
 		"/platform/policies publish", "/platform/policies/{policy} publish",
 		"/platform/policies/{policy} limits", "/setup limits", "/setup register", "/platform/merchants/{id} suspend", "/platform/merchants/{id} reinstate",
