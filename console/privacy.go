@@ -77,7 +77,9 @@ func (v *visit) erasePerson() (any, error) {
 	}
 	c := confirmation{Action: "erase", Danger: true, Facts: []keyValue{
 		v.entered("privacy.account", "person"), v.entered("privacy.why", "why"),
-		{v.say("orders.title"), strconv.Itoa(p.Orders)}, {v.say("privacy.payouts"), strconv.Itoa(p.Payouts)}, {v.say("attachment.title"), strconv.Itoa(p.Attachments)},
+		{v.say("orders.title"), strconv.Itoa(p.Orders)},
+		{v.say("privacy.payouts"), strconv.Itoa(p.Payouts)},
+		{v.say("attachment.title"), strconv.Itoa(p.Attachments)},
 	}}
 	if scope.ID() != v.merchant.ID() {
 		c.Action, c.Everywhere = "erase_all", true

@@ -310,7 +310,10 @@ func checkPaging(t *testing.T, s *scanned, n, most int) {
 	}
 	slices.Reverse(all)
 	for _, f := range []records.Filter{
-		{MinAmount: 255, MaxAmount: 273}, {MinAmount: 4_095, MaxAmount: 4_400}, {MinAmount: 8_000}, {MinAmount: 5, MaxAmount: 4},
+		{MinAmount: 255, MaxAmount: 273},
+		{MinAmount: 4_095, MaxAmount: 4_400},
+		{MinAmount: 8_000},
+		{MinAmount: 5, MaxAmount: 4},
 		{MinAmount: 1, MaxAmount: 9_099, To: sampleStart.Add(time.Duration(n) * 31 * time.Second)},
 	} {
 		f.Merchant = "m"

@@ -181,8 +181,12 @@ func checkListing(checks []report.Check) print.Listing[report.Check] {
 	return print.Listing[report.Check]{
 		Rows: print.Each(checks),
 		Columns: []print.Column{
-			{Key: "result", Title: ""}, {Key: "rule", Title: "rule"}, {Key: "limit", Title: "limit", Right: true},
-			{Key: "used", Title: "used", Right: true}, {Key: "asked", Title: "requested", Right: true}, {Key: "code", Title: "code"},
+			{Key: "result", Title: ""},
+			{Key: "rule", Title: "rule"},
+			{Key: "limit", Title: "limit", Right: true},
+			{Key: "used", Title: "used", Right: true},
+			{Key: "asked", Title: "requested", Right: true},
+			{Key: "code", Title: "code"},
 		},
 		Cells: func(c report.Check) []string {
 			mark := "✓"
