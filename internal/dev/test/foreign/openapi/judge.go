@@ -103,6 +103,9 @@ func (j *judge) allows(o operation, a attempt) error {
 	if r.Header.Get("Content-Type") == "" && a.body != "" { // a body that says nothing of itself is read as JSON
 		r.Header.Set("Content-Type", "application/json")
 	}
+	if dry, _ := strconv.ParseBool(r.URL.Query().Get("dry_run")); dry && r.Header.Get("Idempotency-Key") == "" {
+		r.Header.Set("Idempotency-Key", "unused") // a dry run needs none, which OpenAPI cannot express
+	}
 	var all []error
 	for _, check := range []func(*http.Request, *v3.PathItem, string) (bool, []*problems.ValidationError){
 		j.params.ValidateQueryParamsWithPathItem, j.params.ValidateHeaderParamsWithPathItem,

@@ -84,7 +84,9 @@ func (g *generator) attempt(base string, o operation, tokens map[string]string) 
 		}
 	}
 	if badParam && g.oneIn(4) {
-		query.Set(pick(g, "surprise", "limit", "cursor", "debug"), pick(g, awkward...))
+		if name, text := pick(g, "surprise", "limit", "cursor", "debug"), pick(g, awkward...); text != "" {
+			query.Set(name, text)
+		}
 	}
 	content := g.body(o, &a, badBody)
 	at := base + path
