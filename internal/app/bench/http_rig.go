@@ -33,8 +33,8 @@ type HTTPRig struct {
 	server *httpServer
 }
 
-// headerTimeout is that of amends serve.
-const headerTimeout = 5 * time.Second
+// headerTimeout outlasts a benchmark's setup, during which its connections are open but silent.
+const headerTimeout = 10 * time.Minute
 
 // unmet is a rate that is kept and that no caller here reaches.
 var unmet = limit.Rate{Count: 1_000_000_000, Per: time.Second, Burst: 1_000_000_000}
