@@ -124,7 +124,7 @@ func (s Scope) tombstones(ctx context.Context, keys func() []string) (found []to
 }
 
 func (s Scope) sighting(ctx context.Context) (sighting, error) {
-	cache, lease := &s.v.erasers, s.v.rows.lease()
+	cache, lease := s.v.erasers, s.v.rows.lease()
 	cache.mu.Lock()
 	seen, ok := cache.known.get(s.merchant)
 	added := cache.added
@@ -149,7 +149,7 @@ func (s Scope) sighting(ctx context.Context) (sighting, error) {
 // leases of the other nodes have expired.
 func (s Scope) addTombstones(ctx context.Context, all []tombstone) error {
 	err := s.v.rows.addTombstones(ctx, all)
-	cache := &s.v.erasers
+	cache := s.v.erasers
 	cache.mu.Lock()
 	if seen, _ := cache.known.get(s.merchant); !seen.has { // also after an error: they may have been stored
 		cache.added++

@@ -69,11 +69,11 @@ var (
 // Vault issues, reveals and erases. Its methods may be called concurrently.
 type Vault struct {
 	rows    rows
-	erasers erasers
+	erasers *erasers
 }
 
 func newVault(r rows) *Vault {
-	return &Vault{rows: r, erasers: erasers{known: newHalves[string, sighting]()}}
+	return &Vault{rows: r, erasers: &erasers{known: newHalves[string, sighting]()}}
 }
 
 // rows are where a vault has what it knows. What is not there is ErrUnknown or ErrErased.
