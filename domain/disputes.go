@@ -136,7 +136,7 @@ func (c OpenDispute) join(k *Case, meta Meta) ([]Event, error) {
 	}
 	switch {
 	case takesOver, c.Side == SideCustomer && !k.CustomerIsParty, meta.Actor.Role == RoleCustomer:
-		// A new party is never turned away. Each of these can happen only once.
+		// A new party is never rejected. Each of these can happen only once.
 	case e == DisputeJoined{Dispute: k.ID, Payout: c.Payout, Side: c.Side}:
 		return nil, nil
 	case k.Statements[c.Side] >= MaxDisputeReplies:

@@ -71,6 +71,6 @@ func TestRepliesAreLimitedBySide(t *testing.T) {
 		t.Error("a further complaint gets past the limit")
 	}
 	if _, ok := w.do(OpenDispute{Payout: no, Why: "wrong"}, byPlatform)[0].(DisputeJoined); !ok {
-		t.Error("the platform's first complaint is turned away")
+		t.Error("the platform's first complaint is rejected")
 	}
 }

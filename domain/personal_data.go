@@ -9,7 +9,7 @@ type RevealPersonalData struct {
 	Why       string `json:"why"`
 }
 
-// ErasePersonalData requests that the merchant no longer have a person's data. It is refused while
+// ErasePersonalData requests the erasure of a person's data at one merchant. It is refused while
 // the person has an open case or payout. Limits and duplicate checks still apply because they use
 // the pseudonym.
 type ErasePersonalData struct {

@@ -67,8 +67,8 @@ func TestLedgerInUse(t *testing.T) {
 	}
 }
 
-// Verbs that are typed at the same time follow one another: none is turned away, and
-// nothing is done by halves.
+// Concurrent commands run one after another: none is rejected, and
+// none is applied in part.
 func TestVerbsTakeTurns(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: several processes")
