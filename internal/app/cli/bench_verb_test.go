@@ -69,18 +69,20 @@ func TestBenchInterrupted(t *testing.T) {
 	}
 }
 
-// The table has exactly the rows that the page's command measures.
+// The table of results has exactly the rows that the page's command measures.
 func TestBenchmarksPage(t *testing.T) {
 	page := readGuideFile(t, "../../../docs/benchmarks.md")
 	command := regexp.MustCompile(`(?m)^amends bench --quick --only (\S+)$`).FindStringSubmatch(page)
 	if command == nil {
 		t.Fatal("docs/benchmarks.md has no command")
 	}
+	_, results, _ := strings.Cut(page, "\n## Results\n")
+	results, _, _ = strings.Cut(results, "\n## ")
 	var known, rows []string
 	for _, m := range bench.Measurements() {
 		known = append(known, m.Rows...)
 	}
-	for _, m := range regexp.MustCompile("(?m)^\\| `(\\w+)` \\|[^|]*\\| [0-9]").FindAllStringSubmatch(page, -1) {
+	for _, m := range regexp.MustCompile("(?m)^\\| `(\\w+)` \\|[^|]*\\| [0-9]").FindAllStringSubmatch(results, -1) {
 		rows = append(rows, m[1])
 		if !slices.Contains(known, m[1]) {
 			t.Errorf("amends bench has no row %s", m[1])
