@@ -89,14 +89,17 @@ const (
 	desk  = 1280
 )
 
+// stepTimeout ends a hang. It limits a step and not the test, which on a busy machine may take any time.
+const stepTimeout = 5 * time.Minute
+
 // tab opens a page of somebody's own, with cookies of its own.
 func (c *chrome) tab(l look) *tab {
 	c.t.Helper()
 	ctx, end := chromedp.NewContext(c, chromedp.WithNewBrowserContext())
 	c.t.Cleanup(end)
-	ctx, stop := context.WithTimeout(ctx, 5*time.Minute) // on a machine that is busy with ten other things
-	c.t.Cleanup(stop)
-	b := &tab{ctx, c.t, c.s, l}
+	ctx, stop := context.WithCancel(ctx)
+	b := &tab{ctx, c.t, c.s, l, time.AfterFunc(stepTimeout, stop)}
+	c.t.Cleanup(func() { b.watchdog.Stop() })
 	emulate(b, emulation.SetScriptExecutionDisabled, emulation.SetScriptExecutionDisabledParams{Value: !l.script})
 	b.turn(l)
 	return b
@@ -121,9 +124,10 @@ func (b *tab) turn(l look) {
 // tab is a page in the browser.
 type tab struct {
 	context.Context
-	t    testing.TB
-	s    *site
-	look look
+	t        testing.TB
+	s        *site
+	look     look
+	watchdog *time.Timer // cancels the context; run resets it
 }
 
 // emulate gives the browser a command of its protocol.
@@ -137,6 +141,7 @@ func emulate[P, R any](b *tab, command cdp.Command[P, R], params P) {
 // run does things one after the other.
 func (b *tab) run(steps ...chromedp.Action[chromedp.Void]) {
 	b.t.Helper()
+	b.watchdog.Reset(stepTimeout)
 	if err := chromedp.Do(b, steps...); err != nil {
 		b.picture("failed")
 		b.t.Fatal(err)
