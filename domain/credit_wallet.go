@@ -14,6 +14,7 @@ type WalletCredited CreditWallet
 type DebitWallet struct {
 	Money     Money  `json:"money"`
 	Reference string `json:"reference"`
+	Payout    string `json:"-"` // must be empty; it keeps the command convertible to its event
 }
 
 // WalletDebited is the result of DebitWallet. Its payout is not stored as payout_no, because
@@ -86,6 +87,9 @@ func (c CreditWallet) decide(m *Merchant, meta Meta) ([]Event, error) {
 
 // decide: what payouts hold can't be taken.
 func (c DebitWallet) decide(m *Merchant, meta Meta) ([]Event, error) {
+	if c.Payout != "" {
+		return nil, &Invalid{"payout", "must be empty: the reference determines it"}
+	}
 	if err := checkPositive("money", c.Money, m.Profile.Currency); err != nil {
 		return nil, err
 	}

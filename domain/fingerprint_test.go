@@ -24,6 +24,7 @@ var unfingerprinted = []string{
 	"RecordPaid.Transfer", "RecordFailed.Transfer", "RecordReturned.Transfer", // looked up where there is evidence, as here
 	"SealStatement.Head", "SealStatement.Position", // another one by the next try
 	"ErasePersonalData.Others", "ErasePersonalData.Payouts", // looked up
+	"DebitWallet.Payout", // must be empty
 }
 
 // TestFingerprint changes each field of each command, at any depth: the bytes

@@ -26,7 +26,8 @@ func TestNeeds(t *testing.T) {
 		if c, ok := filled.(RequestPayout); ok { // its account is not the order's
 			want = append(want, ColdKey{ColdCustomer, c.Account.ID}, ColdKey{ColdDisputes, c.Earlier})
 		}
-		if no := v.FieldByName("Payout"); no.IsValid() && !strings.HasSuffix(CommandName(c), "PhoneSend") { // in the phone's stream
+		inPhoneStream, namesNone := strings.HasSuffix(CommandName(c), "PhoneSend"), CommandName(c) == "DebitWallet"
+		if no := v.FieldByName("Payout"); no.IsValid() && !inPhoneStream && !namesNone {
 			want = append(want, ColdKey{ColdPayout, no.String()})
 		}
 		if c, ok := filled.(ClaimPayout); ok {

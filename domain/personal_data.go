@@ -28,11 +28,7 @@ const maxErasedPseudonyms = 1_000
 type PersonalDataRevealed RevealPersonalData
 
 // PersonalDataErased records that the merchant no longer has a person's data.
-type PersonalDataErased struct {
-	Pseudonym string    `json:"pseudonym"`
-	Why       string    `json:"why"`
-	Others    *[]string `json:"others,omitempty"` // further pseudonyms of the same account
-}
+type PersonalDataErased ErasePersonalData
 
 func (RevealPersonalData) spec() spec { return spec{name: "RevealPersonalData", kind: ordinary} }
 func (ErasePersonalData) spec() spec  { return spec{name: "ErasePersonalData", kind: ordinary} }
@@ -78,7 +74,8 @@ func (c ErasePersonalData) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if holds := c.holds(m); holds != nil {
 		return refuse(c, "", holds...), nil
 	}
-	return []Event{PersonalDataErased{c.Pseudonym, c.Why, c.Others}}, nil
+	c.Payouts = nil // not stored, so the event equals what a replay reads
+	return []Event{PersonalDataErased(c)}, nil
 }
 
 // maxHolds is the number of holds that a refusal lists.

@@ -142,7 +142,7 @@ func compact(t testing.TB, data []byte) string {
 	return b.String()
 }
 
-// zeroFields names the fields of a value, at any depth, that are empty.
+// zeroFields names the stored fields of a value, at any depth, that are empty.
 func zeroFields(v reflect.Value, path string) (out []string) {
 	if v.IsZero() {
 		if v.Kind() == reflect.Struct && v.NumField() == 0 {
@@ -162,50 +162,12 @@ func zeroFields(v reflect.Value, path string) (out []string) {
 			return nil
 		}
 		for i := range v.NumField() {
-			out = append(out, zeroFields(v.Field(i), path+"."+v.Type().Field(i).Name)...)
+			if field := v.Type().Field(i); field.Tag.Get("json") != "-" {
+				out = append(out, zeroFields(v.Field(i), path+"."+field.Name)...)
+			}
 		}
 	}
 	return out
-}
-
-func writeMissingExamples(t *testing.T) {
-	for name := range eventTypes {
-		file := exampleFile(name)
-		if _, err := os.Stat(file); err == nil {
-			if len(unproved(t, name)) == 0 {
-				continue
-			}
-			file = strings.TrimSuffix(file, "json") + strconv.Itoa(len(exampleFiles(name))+1) + ".json"
-		}
-		e := exampleOf(t, name)
-		meta := Meta{
-			Key: "order-17", Fingerprint: "q2hV5Z0bT8yJmX3cK7dPwA", Actor: Actor{RoleAgent, "amy"},
-			EffectiveAt: time.Date(2026, 3, 2, 2, 0, 0, 123456789, time.UTC),
-		}
-		s, err := Encode(e, meta, 0, 2)
-		if err != nil {
-			t.Fatal(err)
-		}
-		data, err := json.MarshalIndent(example{s.Type, s.Version, s.Data, s.Meta}, "", "  ")
-		if err != nil {
-			t.Fatal(err)
-		}
-		if err := os.WriteFile(file, append(data, '\n'), 0o644); err != nil {
-			t.Fatal(err)
-		}
-	}
-}
-
-// exampleOf is an event of this type with every field filled.
-func exampleOf(t testing.TB, name string) Event {
-	t.Helper()
-	e, err := eventTypes[name]([]byte("{}"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	v := reflect.New(reflect.TypeOf(e)).Elem()
-	fill(v, "")
-	return v.Interface().(Event)
 }
 
 // sampleTexts make examples read like events; other fields hold their own names.
@@ -227,68 +189,6 @@ var sampleTexts = map[string]string{
 	"evidence": "statement 2026-03-02", "head": "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08",
 	"hash": "n4bQgYhMfWWaL-qgxVrQFaO_TxsrC4Is0V1sFbDwCgg", "expected": "P2V7K9M4X1QRT8WY6ZJ3N",
 	"command": "CancelPayout", "permissions": "initiate", "agreement_version": "3", "version": "3",
-}
-
-// fill puts something into every field.
-func fill(v reflect.Value, name string) {
-	switch p := v.Addr().Interface().(type) {
-	case *Money:
-		*p = Money{1230, "CNY"}
-		return
-	case *Percent:
-		*p = 125_000
-		return
-	case *time.Time:
-		*p = time.Date(2026, 3, 1, 16, 0, 0, 0, time.UTC)
-		return
-	case *Rule:
-		*p = RuleQuotaExceeded
-		return
-	case *ProviderState: // not an SMS provider
-		*p = ProviderFailed
-		return
-	case *ClaimKind:
-		*p = ClaimAccount
-		return
-	case *EpochCause:
-		*p = EpochRestored
-		return
-	case *PayeeOrigin:
-		*p = PayeeReplaced
-		return
-	case *PayoutState: // not an order's
-		*p = AwaitingSMS
-		return
-	}
-	switch v.Kind() {
-	case reflect.String:
-		if v.SetString(sampleTexts[name]); v.String() == "" {
-			v.SetString("a " + name)
-		}
-	case reflect.Int, reflect.Int64:
-		v.SetInt(3)
-	case reflect.Bool:
-		v.SetBool(true)
-	case reflect.Pointer:
-		v.Set(reflect.New(v.Type().Elem()))
-		fill(v.Elem(), name)
-	case reflect.Slice:
-		v.Set(reflect.MakeSlice(v.Type(), 1, 1))
-		fill(v.Index(0), name)
-	case reflect.Map:
-		samples := map[string]string{"shipping": "補運費"}
-		if name == "order_states" {
-			samples = map[string]string{"S3": OrderPaid}
-		}
-		v.Set(reflect.ValueOf(samples))
-	case reflect.Struct:
-		for i := range v.NumField() {
-			tag, _, _ := strings.Cut(v.Type().Field(i).Tag.Get("json"), ",")
-			fill(v.Field(i), tag)
-		}
-	default:
-		panic("fill " + v.Type().String())
-	}
 }
 
 // TestNames: every event type is named once, under a version, and is in the table.
