@@ -82,3 +82,40 @@ func BenchmarkShared(b *testing.B) {
 	defer v.Close()
 	benchmarkIssue(b, func(*testing.B) *Vault { return v })
 }
+
+func BenchmarkIssueNew(b *testing.B) {
+	v, err := Open(filepath.Join(b.TempDir(), "vault.db"), testKey, nil)
+	if err != nil {
+		b.Fatal(err)
+	}
+	defer v.Close()
+	values := make([]string, b.N)
+	for i := range values {
+		values[i] = fmt.Sprint("customer ", i)
+	}
+	b.ResetTimer()
+	for len(values) > 0 {
+		n := min(len(values), 5_000)
+		if _, err := v.Issue(b.Context(), Customer, values[:n]...); err != nil {
+			b.Fatal(err)
+		}
+		values = values[n:]
+	}
+}
+
+func BenchmarkReveal(b *testing.B) {
+	v, err := Open(filepath.Join(b.TempDir(), "vault.db"), testKey, nil)
+	if err != nil {
+		b.Fatal(err)
+	}
+	defer v.Close()
+	s, err := v.Issue(b.Context(), Phone, "13812345678")
+	if err != nil {
+		b.Fatal(err)
+	}
+	for b.Loop() {
+		if _, _, err := v.Reveal(b.Context(), s[0].Pseudonym); err != nil {
+			b.Fatal(err)
+		}
+	}
+}
