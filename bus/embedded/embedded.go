@@ -83,6 +83,7 @@ func Start(o Options) (*Server, error) {
 		ServerName: "amends", DontListen: o.Listen == "", JetStream: true, StoreDir: o.Dir, JetStreamMaxMemory: streamMemory,
 		NoSigs: true, DisableJetStreamBanner: true, MaxPayload: maxPayload, MaxConn: maxConnections,
 		TLSConfig: o.TLS, TLS: o.TLS != nil, TLSTimeout: startPatience.Seconds(),
+		NoSublistCache:             true, // every acknowledgement has a subject of its own, so a cache would only churn
 		CustomClientAuthentication: &door{Options: o, secret: s.secret, of: s},
 	}
 	if o.Listen != "" {
