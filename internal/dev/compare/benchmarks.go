@@ -54,21 +54,6 @@ func (s *side) consumerMany(ctx context.Context) ([]figure, error) {
 	return []figure{r.throughput("consumer_many")}, err
 }
 
-// disk is the growth of the whole data directory. The log and the feed's stream compress their
-// files only when they are full, so a short run would mostly measure how full the last ones are.
-func (s *side) disk(ctx context.Context) ([]figure, error) {
-	before, err := diskBytes(s.home())
-	if err != nil {
-		return nil, err
-	}
-	r, err := s.underLoad(ctx, load{merchants: 1, payouts: s.payouts})
-	if err != nil {
-		return nil, err
-	}
-	after, err := diskBytes(s.home())
-	return []figure{{"disk_per_payout", float64(after-before) / float64(r.payouts), "bytes"}}, err
-}
-
 // memory gives the service the settings that it would choose in a container of 512 MiB: see
 // package tune. On a larger machine it uses more memory to collect garbage less often.
 func (s *side) memory(ctx context.Context) ([]figure, error) {

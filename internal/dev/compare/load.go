@@ -1,13 +1,10 @@
 package main
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
-	"io/fs"
 	"os"
-	"path/filepath"
 	"runtime"
 	"sync/atomic"
 	"syscall"
@@ -106,27 +103,6 @@ func consume(ctx context.Context, conn *nats.Conn) (consumed func() (int64, erro
 		}
 	})
 	return func() (int64, error) { return last.Load(), conn.LastError() }, err
-}
-
-// diskBytes is the size of all files in a directory, without the zeros that the log writes ahead
-// of its end.
-func diskBytes(dir string) (total int64, err error) {
-	err = filepath.WalkDir(dir, func(name string, d fs.DirEntry, err error) error {
-		if err != nil || !d.Type().IsRegular() {
-			return err
-		}
-		if filepath.Dir(name) == filepath.Join(dir, "log") {
-			content, err := os.ReadFile(name)
-			total += int64(len(bytes.TrimRight(content, "\x00")))
-			return err
-		}
-		info, err := d.Info()
-		if err == nil {
-			total += info.Size()
-		}
-		return err
-	})
-	return total, err
 }
 
 // peakMiB is the peak resident memory of a process that has ended.

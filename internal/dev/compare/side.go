@@ -57,7 +57,7 @@ func (s *side) build(ctx context.Context, commit string) error {
 		root = filepath.Join(s.dir, "source")
 		steps = [][]string{{"git", "archive", "--prefix=source/", "-o", root + ".tar", commit}, {"tar", "-xf", root + ".tar", "-C", s.dir}}
 	}
-	for _, step := range append(steps, []string{"go", "build", "-C", root, "-trimpath", "-buildvcs=false", "-pgo=off", "-o", s.binary, "./cmd/amends"}) {
+	for _, step := range append(steps, []string{"go", "build", "-C", root, "-buildvcs=false", "-pgo=off", "-o", s.binary, "./cmd/amends"}) {
 		if out, err := exec.CommandContext(ctx, step[0], step[1:]...).CombinedOutput(); err != nil {
 			return fmt.Errorf("%s: %w\n%s", strings.Join(step, " "), err, out)
 		}

@@ -1,0 +1,84 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"time"
+
+	"github.com/amends-ledger/amends/internal/app/bench"
+)
+
+// disk is the growth of the whole data directory. The log and the feed's stream compress their
+// files only when they are full, so a short run would mostly measure how full the last ones are.
+// Under full load the log's compression falls behind, so the directory is measured twice.
+func (s *side) disk(ctx context.Context) ([]figure, error) {
+	before, err := diskBytes(s.home())
+	if err != nil {
+		return nil, err
+	}
+	r, err := s.underLoad(ctx, load{merchants: 1, payouts: s.payouts})
+	if err != nil {
+		return nil, err
+	}
+	loaded, err := diskBytes(s.home())
+	if err != nil {
+		return nil, err
+	}
+	if err := s.compressLog(ctx); err != nil {
+		return nil, fmt.Errorf("wait for the log's compression: %w", err)
+	}
+	compressed, err := diskBytes(s.home())
+	perPayout := func(size int64) float64 { return float64(size-before) / float64(r.payouts) }
+	return []figure{{"disk_per_payout", perPayout(compressed), "bytes"}, {"disk_per_payout_after_load", perPayout(loaded), "bytes"}}, err
+}
+
+// compressedSegment is half of a full log file, and more than twice a compressed one.
+const compressedSegment = 32 << 20
+
+// compressLog runs the idle service until it has compressed all log files but the last.
+func (s *side) compressLog(ctx context.Context) (err error) {
+	service := &bench.Service{Home: s.home(), Token: s.token}
+	defer func() { err = errors.Join(err, service.Stop()) }()
+	if err := service.Start(ctx, s.binary); err != nil {
+		return err
+	}
+	ctx, cancel := context.WithTimeout(ctx, idleTimeout)
+	defer cancel()
+	segments, err := filepath.Glob(filepath.Join(s.home(), "log", "*.seg"))
+	for err == nil && len(segments) > 1 {
+		var info fs.FileInfo
+		if info, err = os.Stat(segments[0]); err == nil && info.Size() < compressedSegment {
+			segments = segments[1:]
+		} else if err == nil {
+			time.Sleep(idlePause)
+			err = ctx.Err()
+		}
+	}
+	return err
+}
+
+// diskBytes is the size of all files in a directory, without the zeros that the log writes ahead
+// of its end.
+func diskBytes(dir string) (total int64, err error) {
+	err = filepath.WalkDir(dir, func(name string, d fs.DirEntry, err error) error {
+		if err != nil || !d.Type().IsRegular() {
+			return err
+		}
+		if filepath.Dir(name) == filepath.Join(dir, "log") {
+			content, err := os.ReadFile(name)
+			total += int64(len(bytes.TrimRight(content, "\x00")))
+			return err
+		}
+		info, err := d.Info()
+		if err == nil {
+			total += info.Size()
+		}
+		return err
+	})
+	return total, err
+}
