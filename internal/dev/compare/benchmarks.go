@@ -66,8 +66,8 @@ const (
 	// idlePause is longer than any pause in which the service gathers work.
 	idlePause = 70 * time.Millisecond
 	idleLook  = time.Millisecond
-	// idleTimeout ends the wait for a payout that is never paid.
-	idleTimeout = time.Minute
+	// idleTimeout ends a wait for something that never happens.
+	idleTimeout = 5 * time.Minute
 )
 
 // idle measures what one person waits for: the start, a payout, and one request after another.

@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"strings"
 	"time"
 
 	"github.com/amends-ledger/amends/internal/app/bench"
@@ -40,7 +41,7 @@ func (s *side) disk(ctx context.Context) ([]figure, error) {
 // compressedSegment is half of a full log file, and more than twice a compressed one.
 const compressedSegment = 32 << 20
 
-// compressLog runs the idle service until it has compressed all log files but the last.
+// compressLog runs the idle service until it has compressed the full log files.
 func (s *side) compressLog(ctx context.Context) (err error) {
 	service := &bench.Service{Home: s.home(), Token: s.token}
 	defer func() { err = errors.Join(err, service.Stop()) }()
@@ -49,11 +50,11 @@ func (s *side) compressLog(ctx context.Context) (err error) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, idleTimeout)
 	defer cancel()
-	segments, err := filepath.Glob(filepath.Join(s.home(), "log", "*.seg"))
-	for err == nil && len(segments) > 1 {
+	full, err := filepath.Glob(filepath.Join(s.home(), "log", "*.idx")) // only full files have an index
+	for err == nil && len(full) > 0 {
 		var info fs.FileInfo
-		if info, err = os.Stat(segments[0]); err == nil && info.Size() < compressedSegment {
-			segments = segments[1:]
+		if info, err = os.Stat(strings.TrimSuffix(full[0], ".idx") + ".seg"); err == nil && info.Size() < compressedSegment {
+			full = full[1:]
 		} else if err == nil {
 			time.Sleep(idlePause)
 			err = ctx.Err()
