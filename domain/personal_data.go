@@ -27,7 +27,7 @@ const maxErasedPseudonyms = 1_000
 // PersonalDataRevealed records who saw a personal value, and why.
 type PersonalDataRevealed RevealPersonalData
 
-// PersonalDataErased records that the merchant no longer has a person's data.
+// PersonalDataErased is the result of ErasePersonalData.
 type PersonalDataErased ErasePersonalData
 
 func (RevealPersonalData) spec() spec { return spec{name: "RevealPersonalData", kind: ordinary} }

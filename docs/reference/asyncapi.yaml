@@ -1699,7 +1699,7 @@ components:
             $ref: schemas/events/PermissionsGranted.v1.json
     io.amends.PersonalDataErased.v1:
       name: PersonalDataErased
-      summary: PersonalDataErased records that the merchant no longer has a person's data. ErasePersonalData requests the erasure of a person's data at one merchant. It is refused while the person has an open case or payout. Limits and duplicate checks still apply because they use the pseudonym.
+      summary: PersonalDataErased is the result of ErasePersonalData. ErasePersonalData requests the erasure of a person's data at one merchant. It is refused while the person has an open case or payout. Limits and duplicate checks still apply because they use the pseudonym.
       payload:
         type: object
         required:
