@@ -14,7 +14,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/attachment"
+	"github.com/amends-ledger/amends/internal/workflow/attachment"
 )
 
 const screenshot = "\x89PNG\r\n\x1a\n<script>alert(1)</script>"

@@ -15,7 +15,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/attachment"
+	"github.com/amends-ledger/amends/internal/workflow/attachment"
 )
 
 func (s *Server) uploadRoute(tags []string) {

@@ -20,7 +20,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/clock"
-	"github.com/amends-ledger/amends/internal/epochs"
+	"github.com/amends-ledger/amends/internal/storage/epochs"
 	"github.com/amends-ledger/amends/ledger"
 )
 

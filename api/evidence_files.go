@@ -9,7 +9,7 @@ import (
 	"github.com/amends-ledger/amends/audit/bundle"
 	"github.com/amends-ledger/amends/audit/replay"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/attachment"
+	"github.com/amends-ledger/amends/internal/workflow/attachment"
 )
 
 // evidenceAttachment is a file of the payout, and whether the caller may read it.

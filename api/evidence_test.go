@@ -12,8 +12,8 @@ import (
 	"github.com/amends-ledger/amends/audit"
 	"github.com/amends-ledger/amends/audit/bundle"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/attachment"
 	"github.com/amends-ledger/amends/internal/vfs"
+	"github.com/amends-ledger/amends/internal/workflow/attachment"
 	"github.com/amends-ledger/amends/ledger"
 )
 

@@ -19,7 +19,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/internal/epochs"
+	"github.com/amends-ledger/amends/internal/storage/epochs"
 	"github.com/amends-ledger/amends/vault"
 )
 

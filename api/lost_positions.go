@@ -14,7 +14,7 @@ import (
 
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/follow"
-	"github.com/amends-ledger/amends/internal/epochs"
+	"github.com/amends-ledger/amends/internal/storage/epochs"
 )
 
 // A restored log gives the positions of its lost events to new ones, and nobody knows how many

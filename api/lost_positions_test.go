@@ -15,7 +15,7 @@ import (
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
-	"github.com/amends-ledger/amends/internal/epochs/epochstest"
+	"github.com/amends-ledger/amends/internal/storage/epochs/epochstest"
 )
 
 // lastKept is the last position that the restore of a restoredWorld kept. The log has grown past it.

@@ -11,7 +11,7 @@ import (
 
 	"github.com/amends-ledger/amends/bus"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/epochs"
+	"github.com/amends-ledger/amends/internal/storage/epochs"
 	"github.com/amends-ledger/amends/webhooks"
 )
 

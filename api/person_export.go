@@ -7,8 +7,8 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/internal/attachment"
 	"github.com/amends-ledger/amends/internal/format/redact"
+	"github.com/amends-ledger/amends/internal/workflow/attachment"
 	"github.com/amends-ledger/amends/projections/records"
 	"github.com/amends-ledger/amends/vault"
 )

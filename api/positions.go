@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/internal/epochs"
+	"github.com/amends-ledger/amends/internal/storage/epochs"
 )
 
 // givenPosition is a position from a request, with the events that it may stand for. A number

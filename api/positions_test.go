@@ -11,8 +11,8 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
-	"github.com/amends-ledger/amends/internal/moves"
-	"github.com/amends-ledger/amends/internal/moves/movestest"
+	"github.com/amends-ledger/amends/internal/storage/moves"
+	"github.com/amends-ledger/amends/internal/storage/moves/movestest"
 )
 
 const merchantPath = "/v1/merchants/m1"

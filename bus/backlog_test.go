@@ -18,8 +18,8 @@ import (
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
-	"github.com/amends-ledger/amends/internal/epochs/epochstest"
-	"github.com/amends-ledger/amends/internal/moves/movestest"
+	"github.com/amends-ledger/amends/internal/storage/epochs/epochstest"
+	"github.com/amends-ledger/amends/internal/storage/moves/movestest"
 )
 
 const week = 7 * 24 * time.Hour

@@ -11,8 +11,8 @@ import (
 	"github.com/amends-ledger/amends/bus/embedded"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/follow"
-	"github.com/amends-ledger/amends/internal/moves"
-	"github.com/amends-ledger/amends/internal/moves/movestest"
+	"github.com/amends-ledger/amends/internal/storage/moves"
+	"github.com/amends-ledger/amends/internal/storage/moves/movestest"
 )
 
 // After a move the feed publishes exactly what the stream lacks. The old position is a valid one

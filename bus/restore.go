@@ -12,8 +12,8 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/internal/epochs"
-	"github.com/amends-ledger/amends/internal/moves"
+	"github.com/amends-ledger/amends/internal/storage/epochs"
+	"github.com/amends-ledger/amends/internal/storage/moves"
 )
 
 // published names the event of a message. Its sequence may be from before the log was moved.

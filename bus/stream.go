@@ -13,8 +13,8 @@ import (
 
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/follow"
-	"github.com/amends-ledger/amends/internal/epochs"
-	"github.com/amends-ledger/amends/internal/moves"
+	"github.com/amends-ledger/amends/internal/storage/epochs"
+	"github.com/amends-ledger/amends/internal/storage/moves"
 )
 
 // replicas is how many servers of a cluster keep the events: one may be lost.

@@ -13,7 +13,7 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/internal/format/sheet/pack"
-	"github.com/amends-ledger/amends/internal/importer"
+	"github.com/amends-ledger/amends/internal/workflow/importer"
 )
 
 // Limits of an upload. The file travels with the form from the preview to the import, so that no

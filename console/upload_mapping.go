@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/internal/format/sheet/columns"
-	"github.com/amends-ledger/amends/internal/importer"
+	"github.com/amends-ledger/amends/internal/workflow/importer"
 )
 
 // The fields of a mapping are named by these prefixes. An empty one leaves the choice to detection.

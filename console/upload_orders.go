@@ -10,7 +10,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/format/sheet/columns"
-	"github.com/amends-ledger/amends/internal/importer"
+	"github.com/amends-ledger/amends/internal/workflow/importer"
 )
 
 // orderUploadPage imports a marketplace's export of orders. There the platform also decides

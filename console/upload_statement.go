@@ -11,7 +11,7 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
-	"github.com/amends-ledger/amends/internal/importer"
+	"github.com/amends-ledger/amends/internal/workflow/importer"
 )
 
 // statementUploadPage reconciles a rail's statement file with the ledger.

@@ -8,8 +8,8 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/clock/localday"
 	"github.com/amends-ledger/amends/internal/format/redact"
-	"github.com/amends-ledger/amends/internal/localday"
 	"github.com/amends-ledger/amends/projections"
 )
 

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/epochs/epochstest"
+	"github.com/amends-ledger/amends/internal/storage/epochs/epochstest"
 	"github.com/amends-ledger/amends/webhooks"
 )
 

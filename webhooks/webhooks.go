@@ -23,8 +23,8 @@ import (
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/callout"
 	"github.com/amends-ledger/amends/internal/clock"
-	"github.com/amends-ledger/amends/internal/epochs"
 	"github.com/amends-ledger/amends/internal/pgsql"
+	"github.com/amends-ledger/amends/internal/storage/epochs"
 )
 
 const (

@@ -11,7 +11,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/follow"
-	"github.com/amends-ledger/amends/internal/moves"
+	"github.com/amends-ledger/amends/internal/storage/moves"
 )
 
 // Live has the detectors look at a log as it grows. All fields but Moves are required.

@@ -15,7 +15,7 @@ import (
 	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/eventstore/segment"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
-	"github.com/amends-ledger/amends/internal/moves/movestest"
+	"github.com/amends-ledger/amends/internal/storage/moves/movestest"
 	"github.com/amends-ledger/amends/internal/vfs"
 )
 

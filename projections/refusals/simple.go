@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/localday"
+	"github.com/amends-ledger/amends/internal/clock/localday"
 	"github.com/amends-ledger/amends/projections"
 )
 

@@ -2,7 +2,7 @@ package statistics
 
 import (
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/localday"
+	"github.com/amends-ledger/amends/internal/clock/localday"
 	"github.com/amends-ledger/amends/projections"
 )
 

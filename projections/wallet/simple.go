@@ -6,7 +6,7 @@ import (
 	"maps"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/localday"
+	"github.com/amends-ledger/amends/internal/clock/localday"
 	"github.com/amends-ledger/amends/projections"
 )
 

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/internal/app/claims"
-	"github.com/amends-ledger/amends/internal/weixin"
+	"github.com/amends-ledger/amends/internal/app/weixin"
 )
 
 // isLink tells a provider's or merchant's own confirmation page from a WeChat package.

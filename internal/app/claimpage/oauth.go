@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/amends-ledger/amends/internal/app/claims"
-	"github.com/amends-ledger/amends/internal/weixin"
+	"github.com/amends-ledger/amends/internal/app/weixin"
 )
 
 // authorize sends the browser to the provider, to learn who the customer is.

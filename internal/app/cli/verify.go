@@ -16,7 +16,7 @@ import (
 	"github.com/amends-ledger/amends/audit/report"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
 	"github.com/amends-ledger/amends/internal/app/problem"
-	"github.com/amends-ledger/amends/internal/attachment"
+	"github.com/amends-ledger/amends/internal/workflow/attachment"
 )
 
 // verdictFacts is a verdict as scripts read it.

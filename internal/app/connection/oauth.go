@@ -11,8 +11,8 @@ import (
 	"regexp"
 	"strings"
 
+	"github.com/amends-ledger/amends/internal/app/weixin"
 	"github.com/amends-ledger/amends/internal/callout"
-	"github.com/amends-ledger/amends/internal/weixin"
 	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/rails/alipay"
 	"github.com/amends-ledger/amends/rails/wechat"

@@ -8,7 +8,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/app/problem"
-	"github.com/amends-ledger/amends/internal/attachment"
+	"github.com/amends-ledger/amends/internal/workflow/attachment"
 )
 
 const repairAttachments = "restore attachments.db from a backup; or run amends anew attachments.db, after moving a corrupt file away"

@@ -13,8 +13,8 @@ import (
 	"github.com/amends-ledger/amends/backup"
 	"github.com/amends-ledger/amends/internal/app/offsite"
 	"github.com/amends-ledger/amends/internal/app/problem"
-	"github.com/amends-ledger/amends/internal/epochs"
 	"github.com/amends-ledger/amends/internal/storage/bucket"
+	"github.com/amends-ledger/amends/internal/storage/epochs"
 )
 
 const (

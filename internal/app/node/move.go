@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/internal/moves"
+	"github.com/amends-ledger/amends/internal/storage/moves"
 )
 
 // positionsFolder has the positions that events had before the log was moved.

@@ -12,7 +12,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/members"
 	"github.com/amends-ledger/amends/internal/app/node"
-	"github.com/amends-ledger/amends/internal/attachment"
+	"github.com/amends-ledger/amends/internal/workflow/attachment"
 	"github.com/amends-ledger/amends/ledger/ledgertest"
 	"github.com/amends-ledger/amends/projections/projtest"
 	"github.com/amends-ledger/amends/projections/records"

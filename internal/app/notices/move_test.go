@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/amends-ledger/amends/internal/moves"
-	"github.com/amends-ledger/amends/internal/moves/movestest"
+	"github.com/amends-ledger/amends/internal/storage/moves"
+	"github.com/amends-ledger/amends/internal/storage/moves/movestest"
 )
 
 // After a move, what happened during the downtime is reported, and nothing is reported twice.

@@ -15,7 +15,7 @@ import (
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/explain"
-	"github.com/amends-ledger/amends/internal/moves"
+	"github.com/amends-ledger/amends/internal/storage/moves"
 )
 
 const (

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/attachment"
+	"github.com/amends-ledger/amends/internal/workflow/attachment"
 	"github.com/amends-ledger/amends/rails"
 )
 

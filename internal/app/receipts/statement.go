@@ -12,9 +12,9 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/attachment"
-	"github.com/amends-ledger/amends/internal/importer"
 	"github.com/amends-ledger/amends/internal/storage/archive"
+	"github.com/amends-ledger/amends/internal/workflow/attachment"
+	"github.com/amends-ledger/amends/internal/workflow/importer"
 	"github.com/amends-ledger/amends/rails"
 )
 

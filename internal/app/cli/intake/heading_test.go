@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/amends-ledger/amends/internal/app/cli/print/printtest"
-	"github.com/amends-ledger/amends/internal/importer"
+	"github.com/amends-ledger/amends/internal/workflow/importer"
 )
 
 func TestColumnsHaveHeadings(t *testing.T) {

@@ -17,7 +17,7 @@ import (
 	"github.com/amends-ledger/amends/internal/format/sheet"
 	"github.com/amends-ledger/amends/internal/format/sheet/columns"
 	"github.com/amends-ledger/amends/internal/format/sheet/fault"
-	"github.com/amends-ledger/amends/internal/importer"
+	"github.com/amends-ledger/amends/internal/workflow/importer"
 )
 
 // maxBatchRows bounds a batch: a person can look through the answers, and one

@@ -10,7 +10,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/internal/format/sheet/cell"
-	"github.com/amends-ledger/amends/internal/importer"
+	"github.com/amends-ledger/amends/internal/workflow/importer"
 )
 
 // batchKey begins the keys of a batch's rows: a hash of what its file says. It is the same

@@ -12,7 +12,7 @@ import (
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/problem"
-	"github.com/amends-ledger/amends/internal/importer"
+	"github.com/amends-ledger/amends/internal/workflow/importer"
 	"github.com/amends-ledger/amends/ledger"
 )
 

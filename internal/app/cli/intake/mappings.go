@@ -17,7 +17,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/format/sheet/columns"
-	"github.com/amends-ledger/amends/internal/importer"
+	"github.com/amends-ledger/amends/internal/workflow/importer"
 )
 
 // mappingsFolder is where people's own mappings are kept: a file each, by name.

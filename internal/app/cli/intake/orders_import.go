@@ -9,7 +9,7 @@ import (
 
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
-	"github.com/amends-ledger/amends/internal/importer"
+	"github.com/amends-ledger/amends/internal/workflow/importer"
 )
 
 var ordersExample = []call.Example{{Name: "orders.csv", Text: `order_no,customer,total,currency,state,placed_at

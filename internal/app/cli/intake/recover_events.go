@@ -22,8 +22,8 @@ import (
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/offsite"
 	"github.com/amends-ledger/amends/internal/app/problem"
-	"github.com/amends-ledger/amends/internal/importer"
 	"github.com/amends-ledger/amends/internal/storage/overlay"
+	"github.com/amends-ledger/amends/internal/workflow/importer"
 )
 
 // maxEventLine limits a line of an events file; the largest event is far smaller.

@@ -17,7 +17,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/format/sheet/columns"
-	"github.com/amends-ledger/amends/internal/importer"
+	"github.com/amends-ledger/amends/internal/workflow/importer"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/rails"
 )

@@ -24,7 +24,7 @@ var layerRules = []layerRule{
 	{from: ".", except: "internal/dev", deny: "internal/dev", why: "development tools are not part of the product"},
 	{from: ".", except: "cmd internal/app internal/dev", deny: "internal/app", why: "libraries do not import the application"},
 	{
-		from: "internal", except: "internal/app internal/dev internal/importer internal/attachment", deny: ".", allow: "internal eventstore",
+		from: "internal", except: "internal/app internal/dev internal/workflow", deny: ".", allow: "internal eventstore",
 		why: "storage, format and system packages know nothing of payouts",
 	},
 	{from: "eventstore", deny: ".", allow: "eventstore internal", why: "an event store deals in bytes"},
@@ -36,7 +36,7 @@ var layerRules = []layerRule{
 		why: "the console works through the API and its authorization",
 	},
 	{
-		from: "internal/importer", deny: "api eventstore ledger orders projections vault", allow: "api/types",
+		from: "internal/workflow/importer", deny: "api eventstore ledger orders projections vault", allow: "api/types",
 		why: "the console imports files with it, so it works through the API too",
 	},
 }

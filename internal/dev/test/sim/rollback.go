@@ -16,7 +16,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/clock"
-	"github.com/amends-ledger/amends/internal/epochs"
+	"github.com/amends-ledger/amends/internal/storage/epochs"
 	"github.com/amends-ledger/amends/internal/vfs"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/ledger/keyindex"

@@ -10,8 +10,8 @@ import (
 	"github.com/google/uuid"
 
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/internal/moves"
-	"github.com/amends-ledger/amends/internal/moves/movestest"
+	"github.com/amends-ledger/amends/internal/storage/moves"
+	"github.com/amends-ledger/amends/internal/storage/moves/movestest"
 )
 
 func grow(t *testing.T, s eventstore.Store, events int) {

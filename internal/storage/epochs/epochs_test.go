@@ -8,9 +8,9 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/internal/epochs"
-	"github.com/amends-ledger/amends/internal/epochs/epochstest"
-	"github.com/amends-ledger/amends/internal/moves/movestest"
+	"github.com/amends-ledger/amends/internal/storage/epochs"
+	"github.com/amends-ledger/amends/internal/storage/epochs/epochstest"
+	"github.com/amends-ledger/amends/internal/storage/moves/movestest"
 )
 
 func TestCommonPositionAfterMove(t *testing.T) {

@@ -13,7 +13,7 @@ import (
 // flag: its orders can be stored, and the payout in its bill is found.
 func TestExportsOfOthers(t *testing.T) {
 	const payout = "P0123456789ABCDEFGHJK" // in each bill
-	names, err := filepath.Glob(filepath.Join("..", "format", "sheet", "testdata", "*.csv"))
+	names, err := filepath.Glob(filepath.Join("..", "..", "format", "sheet", "testdata", "*.csv"))
 	if err != nil || len(names) < 14 {
 		t.Fatal(names, err)
 	}

@@ -15,7 +15,7 @@ import (
 
 func connect(t *testing.T, secret string) (*fakewechat.Server, *Client) {
 	t.Helper()
-	key, err := os.ReadFile("../../rails/wechat/testdata/merchant.pem")
+	key, err := os.ReadFile("../../../rails/wechat/testdata/merchant.pem")
 	if err != nil {
 		t.Fatal(err)
 	}

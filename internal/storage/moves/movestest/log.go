@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/internal/moves"
+	"github.com/amends-ledger/amends/internal/storage/moves"
 	"github.com/amends-ledger/amends/projections/projtest"
 )
 
