@@ -14,198 +14,178 @@ import (
 
 const m1 = "/v1/merchants/m1"
 
-// repeatCases prepare a request of each write route, by operation id, in an open shop.
-var repeatCases = map[string]func(w *world) write{
-	"put-merchant": func(w *world) write {
-		profile := types.MerchantProfile{Name: "One", Mode: "POP-SOP", SelfAfterSales: true, WalletOpen: true, Zone: "Asia/Shanghai", Currency: "CNY", Policy: "standard"}
-		return write{asPlatform, m1, node{"profile": profile}, w.then(asPlatform, "PATCH", m1, node{"name": "Two"})}
-	},
-	"change-merchant": func(w *world) write {
-		return write{asPlatform, m1, node{"name": "One"}, w.then(asPlatform, "PATCH", m1, node{"name": "Two", "wallet_open": false})}
-	},
-	"attach-file": func(w *world) write {
-		path := attachmentsOf(w.newPayout("o1", "1.00"))
-		return write{asAgent, path, screenshot, w.then(asOwner, "POST", path, "%PDF-")}
-	},
-	"invite-merchant": func(*world) write { return write{asPlatform, m1 + "/invitation", nil, nil} },
-	"set-order-uploads": func(w *world) write {
-		return write{asPlatform, m1 + "/order-uploads", node{"allowed": true}, w.then(asPlatform, "PUT", m1+"/order-uploads", node{"allowed": false})}
-	},
-	"close-day": func(*world) write { return write{asPlatform, m1 + "/days:close", node{"day": "2001-01-01"}, nil} },
-	"suspend-merchant": func(w *world) write {
-		return write{asPlatform, m1 + "/suspension", nil, w.then(asPlatform, "POST", m1+"/reinstatement", nil)}
-	},
-	"reinstate-merchant": func(w *world) write {
-		w.must(asPlatform, "POST", m1+"/suspension", nil)
-		return write{asPlatform, m1 + "/reinstatement", nil, w.then(asPlatform, "POST", m1+"/suspension", nil)}
-	},
-	"publish-policy": func(w *world) write {
-		const path = "/v1/policies/standard"
-		strict := domain.DefaultPolicy("CNY")
+// A repeatCase prepares the state that a route's example needs, and points the example at it. It may
+// return a function that changes the state on which the request was decided, where world.moveOn does not.
+type repeatCase func(w *world, q *exampleRequest) (later func())
+
+// repeatCases are by operation ID. A route whose example works after world.open needs no entry.
+var repeatCases = map[string]repeatCase{
+	"put-merchant":       followedBy("change-merchant", node{"name": "Two"}),
+	"change-merchant":    followedBy("change-merchant", node{"name": "Two", "wallet_open": false}),
+	"set-order-uploads":  followedBy("set-order-uploads", node{"allowed": false}),
+	"suspend-merchant":   followedBy("reinstate-merchant", nil),
+	"reinstate-merchant": undoes("suspend-merchant"),
+	"publish-policy": func(_ *world, q *exampleRequest) func() {
+		strict, standard := domain.DefaultPolicy("CNY"), q.with(nil)
 		strict.OrderCountMax = 1
-		return write{asPlatform, path, encoded(strict), w.then(asPlatform, "PUT", path, encoded(domain.DefaultPolicy("CNY")))}
+		q.body, standard.body = strict, domain.DefaultPolicy("CNY")
+		return standard.do
 	},
 
-	"open-service": func(w *world) write {
-		w.must(asOwner, "DELETE", m1+"/service", nil)
-		return write{asOwner, m1 + "/service", types.ServiceOpen{Agreement: "1"}, w.then(asOwner, "DELETE", m1+"/service", nil)}
-	},
-	"close-service": func(w *world) write {
+	"open-service": undoes("close-service"),
+	"close-service": func(w *world, q *exampleRequest) func() {
 		w.newPayout("o1", "1.00")
-		return write{asOwner, m1 + "/service", nil, w.then(asOwner, "PUT", m1+"/service", types.ServiceOpen{Agreement: "1"})}
+		return q.other("open-service").do
 	},
-	"suspend-service": func(w *world) write {
-		return write{asOwner, m1 + "/service:suspend", nil, w.then(asOwner, "POST", m1+"/service:resume", nil)}
-	},
-	"resume-service": func(w *world) write {
-		suspend := w.then(asOwner, "POST", m1+"/service:suspend", nil)
-		suspend()
-		return write{asOwner, m1 + "/service:resume", nil, suspend}
-	},
-	"set-sms-exemption": func(w *world) write {
-		const path = m1 + "/sms-exemption"
-		return write{asOwner, path, types.Exemption{Max: cny("5.00")}, w.then(asOwner, "PUT", path, types.Exemption{Max: cny("0.00")})}
-	},
+	"suspend-service":   followedBy("resume-service", nil),
+	"resume-service":    undoes("suspend-service"),
+	"set-sms-exemption": followedBy("set-sms-exemption", node{"max": cny("0.00")}),
 
-	"add-agent": func(w *world) write {
-		return write{asOwner, m1 + "/agents", types.Operator{ID: "ned", Phone: "+8613700137000"}, w.then(asOwner, "DELETE", m1+"/agents/ned", nil)}
+	"add-agent": func(_ *world, q *exampleRequest) func() {
+		q.values["agent"] = q.fields["id"].(string)
+		return q.other("remove-agent").do
 	},
-	"grant-permissions": func(w *world) write {
-		const path = m1 + "/agents/amy"
-		return write{asOwner, path, node{"permissions": []string{"view"}}, w.then(asOwner, "PATCH", path, node{"permissions": []string{"export"}})}
+	"grant-permissions": followedBy("grant-permissions", node{"permissions": []string{"export"}}),
+	"remove-agent":      followedBy("add-agent", node{"id": "amy"}),
+	"change-phone": func(_ *world, q *exampleRequest) func() {
+		q.token = asOwner
+		return q.with(node{"phone": "+8613600136000"}).do
 	},
-	"remove-agent": func(w *world) write {
-		return write{asOwner, m1 + "/agents/amy", nil, w.then(asOwner, "POST", m1+"/agents", types.Operator{ID: "amy", Phone: "+8613700137000"})}
-	},
-	"change-phone": func(w *world) write {
-		const path = m1 + "/phone"
-		return write{asOwner, path, types.Phone{Phone: "+8613700137000"}, w.then(asOwner, "PUT", path, types.Phone{Phone: "+8613600136000"})}
-	},
-	"set-quota":     func(w *world) write { return write{asOwner, amysQuota, node{"daily_count": 5}, w.otherQuota()} },
-	"change-quota":  func(w *world) write { return write{asOwner, amysQuota, node{"daily_count": 5}, w.otherQuota()} },
-	"disable-quota": func(w *world) write { return write{asOwner, amysQuota + ":disable", nil, w.otherQuota()} },
-	"remove-quota":  func(w *world) write { return write{asOwner, amysQuota, nil, w.otherQuota()} },
-	"enable-quota": func(w *world) write {
-		disable := w.then(asOwner, "POST", amysQuota+":disable", nil)
-		disable()
-		return write{asOwner, amysQuota + ":enable", nil, disable}
-	},
+	"set-quota":     otherQuota,
+	"change-quota":  otherQuota,
+	"disable-quota": otherQuota,
+	"remove-quota":  otherQuota,
+	"enable-quota":  undoes("disable-quota"),
 
-	"credit-wallet": func(*world) write { return write{asPlatform, m1 + "/wallet/credits", movement("r1"), nil} },
-	"debit-wallet":  func(*world) write { return write{asPlatform, m1 + "/wallet/debits", movement("r1"), nil} },
-	"reverse-top-up": func(w *world) write {
-		w.then(asPlatform, "POST", m1+"/wallet/credits", movement("r1"))()
-		return write{asPlatform, m1 + "/wallet/reversals", movement("r1"), nil}
+	"reverse-top-up": func(_ *world, q *exampleRequest) func() {
+		q.other("credit-wallet").do()
+		return nil
 	},
-	"record-arrears": func(w *world) write {
-		return write{asPlatform, m1 + "/wallet/arrears", movement("r1"), w.then(asPlatform, "DELETE", m1+"/wallet/arrears?reference=r2", nil)}
+	"record-arrears": followedBy("clear-arrears", nil),
+	"clear-arrears":  followedBy("record-arrears", nil), // nothing is owed yet: a retry must not clear later arrears
+	"correct-refund": func(_ *world, q *exampleRequest) func() {
+		q.other("observe-refund").do()
+		return q.with(node{"money": cny("0.70")}).do
 	},
-	"clear-arrears": func(w *world) write { // nothing is owed yet: a retry must not clear later arrears
-		return write{asPlatform, m1 + "/wallet/arrears?reference=r1", nil, w.then(asPlatform, "POST", m1+"/wallet/arrears", movement("r2"))}
-	},
-	"correct-refund": func(w *world) write {
-		w.then(asPlatform, "POST", m1+"/orders/o1/refunds", movement("r1"))()
-		to := func(amount string) types.RefundCorrection {
-			return types.RefundCorrection{Money: types.Money{Amount: amount, Currency: "CNY"}, Reference: "r1"}
-		}
-		return write{asPlatform, m1 + "/orders/o1/refunds:correct", to("0.50"), w.then(asPlatform, "POST", m1+"/orders/o1/refunds:correct", to("0.70"))}
-	},
-	"observe-refund": func(w *world) write {
+	"observe-refund": func(w *world, q *exampleRequest) func() {
+		q.values["order"] = "o1"
 		w.newPayout("o1", "5.00")
-		return write{asPlatform, m1 + "/orders/o1/refunds", movement("r1"), nil}
+		return nil
 	},
 
-	"request-payout": func(w *world) write { return write{asAgent, m1 + "/payouts", w.payoutOf("o1", "1.00"), nil} },
-	"batch-payouts": func(w *world) write {
-		return write{asAgent, m1 + "/payouts:batch", ndjsonOf(w.batchOf("o1", "o2")), nil}
+	"request-payout": func(w *world, q *exampleRequest) func() {
+		w.order("o1")
+		q.fields["order_no"] = "o1"
+		return nil
 	},
-	"confirm-payout": func(w *world) write { // of a batch, so that the second request finds it confirmed
+	"batch-payouts": func(w *world, q *exampleRequest) func() {
+		q.body = ndjsonOf(w.batchOf("o1", "o2"))
+		return nil
+	},
+	"confirm-payout": func(w *world, q *exampleRequest) func() { // of a batch, so that the second request finds it confirmed
 		all, code := w.sharingCode()
-		return write{asAgent, m1 + "/payouts/" + all[1] + ":confirm", types.Deed{Code: code}, nil}
+		q.values["payout"], q.fields["code"] = all[1], code
+		return nil
 	},
-	"confirm-payouts": func(w *world) write {
-		all, code := w.sharingCode()
-		return write{asAgent, m1 + "/payouts:confirm", types.PayoutsCode{Payouts: all, Code: code}, nil}
+	"confirm-payouts": func(w *world, q *exampleRequest) func() {
+		q.fields["payouts"], q.fields["code"] = w.sharingCode()
+		return nil
 	},
-	"resend-payout": func(w *world) write { return write{asAgent, m1 + "/payouts/" + w.unsentCode() + ":resend", nil, nil} },
-	"resend-payouts": func(w *world) write {
-		return write{asAgent, m1 + "/payouts:resend", types.PayoutsCode{Payouts: []string{w.unsentCode()}}, nil}
+	"resend-payout": onPayout((*world).unsentCode),
+	"resend-payouts": func(w *world, q *exampleRequest) func() {
+		q.fields["payouts"] = []string{w.unsentCode()}
+		return nil
 	},
-	"revoke-claim-link": func(w *world) write {
-		at := m1 + "/payouts/" + w.unclaimed(false)
-		return write{asAgent, at + ":revoke-link", nil, w.then(asAgent, "POST", at+":reissue-link", nil)}
+	"revoke-claim-link": func(w *world, q *exampleRequest) func() {
+		q.values["payout"] = w.unclaimed(false)
+		return q.other("reissue-claim-link").do
 	},
-	"reissue-claim-link": func(w *world) write {
-		return write{asAgent, m1 + "/payouts/" + w.unclaimed(false) + ":reissue-link", nil, nil}
-	},
-	"cancel-payout": func(w *world) write {
-		return write{asAgent, m1 + "/payouts/" + w.newPayout("o1", "1.00") + ":cancel", nil, nil}
-	},
-	"approve-payout": func(w *world) write {
-		return write{asOwner, m1 + "/payouts/" + w.newPayout("o1", "250.00") + ":approve", nil, nil}
-	},
-	"reject-payout": func(w *world) write {
-		return write{asOwner, m1 + "/payouts/" + w.newPayout("o1", "250.00") + ":reject", types.Deed{Why: "too much"}, nil}
+	"reissue-claim-link": onPayout(func(w *world) string { return w.unclaimed(false) }),
+	"cancel-payout":      onPayout(func(w *world) string { return w.newPayout("o1", "1.00") }),
+	"approve-payout":     onPayout(func(w *world) string { return w.newPayout("o1", "250.00") }),
+	"reject-payout":      onPayout(func(w *world) string { return w.newPayout("o1", "250.00") }),
+	"attach-file": func(w *world, q *exampleRequest) func() {
+		q.values["payout"] = w.newPayout("o1", "1.00")
+		another := q.with(nil)
+		another.token, another.body = asOwner, screenshot
+		return another.do
 	},
 
-	"resolve-payout": func(w *world) write {
+	"resolve-payout": func(w *world, q *exampleRequest) func() {
 		no := w.submitted("o1", "sandbox")
 		w.process(domain.RecordUnknown{Payout: no}, "unknown")
-		return write{asPlatform, m1 + "/payouts/" + no + ":resolve", types.Outcome{Outcome: "paid", Evidence: "a letter"}, w.returned(no)}
+		q.values["payout"] = no
+		return w.returned(no)
 	},
-	"rail-callback": func(w *world) write {
+	"rail-callback": func(w *world, q *exampleRequest) func() {
 		no := w.submitted("o1", "sandbox")
-		paid := types.RailCallback{Reference: no, Outcome: "paid", Money: cny("12.30"), RailID: "r-1"}
-		return write{"processor::sandbox", "/v1/rails/sandbox/callbacks", paid, w.returned(no)}
+		q.fields["reference"] = no
+		return w.returned(no)
 	},
-	"open-dispute": func(w *world) write {
-		path := m1 + "/payouts/" + w.paid("o1") + "/disputes"
-		return write{asOwner, path, nil, w.then(asOwner, "POST", path+"/-:resolve", types.DisputeResolve{Outcome: "upheld"})}
+	"open-dispute": func(w *world, q *exampleRequest) func() {
+		q.values["payout"] = w.paid("o1")
+		return q.other("resolve-dispute").do
 	},
-	"reply-to-dispute": func(w *world) write {
-		path := m1 + "/payouts/" + w.paid("o1") + "/disputes"
-		w.then(asOwner, "POST", path, nil)()
-		return write{asOwner, path + "/-/replies", types.DisputeReply{Text: "it was sent"}, w.then(asOwner, "POST", path+"/-:resolve", types.DisputeResolve{Outcome: "upheld"})}
+	"reply-to-dispute": func(w *world, q *exampleRequest) func() {
+		q.values["payout"] = w.paid("o1")
+		q.other("open-dispute").do()
+		return q.other("resolve-dispute").do
 	},
-	"resolve-dispute": func(w *world) write {
-		path := m1 + "/payouts/" + w.paid("o1") + "/disputes"
-		open := w.then(asOwner, "POST", path, nil)
-		open()
-		return write{asOwner, path + "/-:resolve", types.DisputeResolve{Outcome: "upheld"}, open}
+	"resolve-dispute": func(w *world, q *exampleRequest) func() {
+		q.values["payout"] = w.paid("o1")
+		return undoes("open-dispute")(w, q)
 	},
-	"import-statement": func(w *world) write {
-		return write{asPlatform, m1 + "/statements", statementOf(w.submitted("o1", "sandbox")), func() { w.paid("o2") }}
+	"import-statement": func(w *world, q *exampleRequest) func() {
+		q.body = statementOf(w.submitted("o1", "sandbox"))
+		return func() { w.paid("o2") }
 	},
-	"close-break": func(w *world) write {
+	"close-break": func(w *world, q *exampleRequest) func() {
 		var got types.StatementResult
 		w.want(w.must(asPlatform, "POST", m1+"/statements", statementOf("UNKNOWN1")), 201, &got)
-		return write{asPlatform, m1 + "/breaks/" + got.Breaks[0].Break + ":close", types.BreakClose{Resolution: "rail_corrected"}, nil}
+		q.values["break"] = got.Breaks[0].Break
+		return nil
 	},
 
-	"raise-finding": func(w *world) write {
-		return write{asAuditor, m1 + "/findings", finding, w.then(asAuditor, "POST", m1+"/findings/F-1:close", types.Reason{Why: "explained"})}
-	},
-	"close-finding": func(w *world) write {
-		raise := w.then(asAuditor, "POST", m1+"/findings", finding)
-		raise()
-		return write{asAuditor, m1 + "/findings/F-1:close", types.Reason{Why: "explained"}, raise}
-	},
-	"erase-person": func(w *world) write {
+	"raise-finding": followedBy("close-finding", nil),
+	"close-finding": undoes("raise-finding"),
+	"erase-person": func(w *world, q *exampleRequest) func() {
 		w.storeOrders("m1", beaOrder("o1", beaCard, time.Hour))
-		return write{asAuditor, m1 + "/people:erase", beaRequest, nil}
+		q.fields["account"] = beaRequest.Account
+		return nil
 	},
-	"erase-personal-data": func(w *world) write {
-		no, customer := w.paid("o1"), ""
-		if err := w.ledger.View(w.t.Context(), "m1", func(m *domain.Merchant) { customer = m.Payouts[no].Customer.Pseudonym }); err != nil {
+	"erase-personal-data": func(w *world, q *exampleRequest) func() {
+		no := w.paid("o1")
+		if err := w.ledger.View(w.t.Context(), "m1", func(m *domain.Merchant) { q.values["pseudonym"] = m.Payouts[no].Customer.Pseudonym }); err != nil {
 			w.t.Fatal(err)
 		}
-		return write{asAuditor, m1 + "/personal-data/" + customer + ":erase", types.Reason{Why: "requested"}, nil}
+		return nil
 	},
 }
 
-const amysQuota = m1 + "/quotas/amy"
+// followedBy sends the example of an operation later, with some fields replaced.
+func followedBy(id string, fields node) repeatCase {
+	return func(_ *world, q *exampleRequest) func() { return q.other(id).with(fields).do }
+}
 
-var finding = types.FindingRaise{Finding: "F-1", About: "wallet", Why: "it looks wrong"}
+// undoes sends the example of the opposite operation first, so that there is something to undo, and
+// again later, so that a retry could undo it again.
+func undoes(id string) repeatCase {
+	return func(_ *world, q *exampleRequest) func() {
+		opposite := q.other(id)
+		opposite.do()
+		return opposite.do
+	}
+}
+
+// onPayout points the example at a new payout.
+func onPayout(create func(*world) string) repeatCase {
+	return func(w *world, q *exampleRequest) func() {
+		q.values["payout"] = create(w)
+		return nil
+	}
+}
+
+var otherQuota = followedBy("set-quota", node{"daily_count": 9})
 
 // must sends a request, under a new key, that has to succeed.
 func (w *world) must(token, method, path string, body any) reply {
@@ -215,17 +195,6 @@ func (w *world) must(token, method, path string, body any) reply {
 		w.t.Fatalf("%s %s answered %d: %s", method, path, r.StatusCode, r.body)
 	}
 	return r
-}
-
-// then is must for later.
-func (w *world) then(token, method, path string, body any) func() {
-	return func() { w.must(token, method, path, body) }
-}
-
-func (w *world) otherQuota() func() { return w.then(asOwner, "PUT", amysQuota, node{"daily_count": 9}) }
-
-func movement(reference string) types.Movement {
-	return types.Movement{Money: cny("5.00"), Reference: reference}
 }
 
 // payoutOf states an order, and returns a request for a payout on it.
@@ -278,13 +247,14 @@ func (w *world) batchOf(orders ...string) (rows []types.BatchRequest) {
 
 func ndjsonOf(rows []types.BatchRequest) (text string) {
 	for _, row := range rows {
-		text += string(encoded(row)) + "\n"
+		line, _ := json.Marshal(row) // plain data always encodes
+		text += string(line) + "\n"
 	}
 	return text
 }
 
 func (w *world) batch(key string, rows []types.BatchRequest) reply {
-	return w.want(w.send(asAgent, "POST", m1+"/payouts:batch", ndjsonOf(rows), "Idempotency-Key", key, "Content-Type", ndjson), 200, nil)
+	return w.want(w.send(asAgent, "POST", m1+"/payouts:batch", ndjsonOf(rows), "Idempotency-Key", key, "Content-Type", "application/x-ndjson"), 200, nil)
 }
 
 func rowsIn(t testing.TB, r reply) (rows []types.BatchRow) {

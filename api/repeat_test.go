@@ -78,50 +78,47 @@ var notRepeatable = map[string]string{
 	"book-lost-payout":       "a payout number is booked once",
 }
 
-// write is a request of a write route.
-type write struct {
-	token, path string
-	body        any
-	// later changes the state that the request was decided on; nil if general activity does.
-	later func()
-}
-
-// TestEveryWriteRepeats sends each write route of the served document twice, under two keys: the
+// TestEveryWriteRepeats sends the example of each write route twice, under two keys: the
 // second request mostly finds its work done, or is refused. After further activity and a restart
 // both keys must get their first answers, and append nothing.
 func TestEveryWriteRepeats(t *testing.T) {
 	unused := slices.Concat(slices.Collect(maps.Keys(repeatCases)), slices.Collect(maps.Keys(notRepeatable)))
-	for _, r := range routesOf(newWorld(t).served()) {
+	routes := routesOf(newWorld(t).served())
+	for _, r := range routes {
 		if r.method == http.MethodGet {
 			continue
 		}
 		unused = slices.DeleteFunc(unused, func(id string) bool { return id == r.id })
 		prepare := repeatCases[r.id]
-		if (prepare == nil) == (notRepeatable[r.id] == "") {
-			t.Errorf("%s needs either a case in repeatCases or a reason in notRepeatable", r.id)
-		}
-		if prepare == nil {
+		if notRepeatable[r.id] != "" {
+			if prepare != nil {
+				t.Errorf("%s is in both repeatCases and notRepeatable", r.id)
+			}
 			continue
 		}
 		t.Run(r.id, func(t *testing.T) {
 			t.Parallel()
 			w := newWorld(t)
 			w.open()
-			q := prepare(w)
-			send := func(key string) reply {
-				return w.send(q.token, r.method, q.path, q.body, "Content-Type", r.contentType(), "Idempotency-Key", key)
+			q := w.example(routes, r.id)
+			var later func()
+			if prepare != nil {
+				later = prepare(w, q)
 			}
-			first, second := send("first"), send("second")
+			first, second := q.send("first"), q.send("second")
 			if first.StatusCode >= 300 || second.StatusCode >= 500 || bytes.Contains(first.body, []byte(`"problem"`)) {
-				t.Fatalf("the case does not work: %d %s, then %d %s", first.StatusCode, first.body, second.StatusCode, second.body)
+				t.Fatalf("the example of %s does not work: %d %s, then %d %s\n"+
+					"Give its fields `example` tags, or add a body to %s. If it needs prepared state, add it to repeatCases "+
+					"in api/repeat_cases_test.go. If its response is not stored under a key, add it to notRepeatable.",
+					r.id, first.StatusCode, first.body, second.StatusCode, second.body, examplesFile)
 			}
-			if q.later != nil {
-				q.later()
+			if later != nil {
+				later()
 			}
 			w.moveOn()
 			tail := w.tail()
-			w.sameAnswer(first, send("first"))
-			w.sameAnswer(second, send("second"))
+			w.sameAnswer(first, q.send("first"))
+			w.sameAnswer(second, q.send("second"))
 			if now := w.tail(); now != tail {
 				t.Errorf("the repeats moved the log from %s to %s", tail, now)
 			}

@@ -37,27 +37,14 @@ func routesOf(doc node) (all []route) {
 	return all
 }
 
-// at is the route's path for a merchant, with plausible other parts.
+// at is the route's path and query for a merchant. It names no agent or payout that exists, so that
+// calling one route does not change the response of another.
 func (r *route) at(merchant string) string {
-	path := strings.ReplaceAll(r.path, "{merchant}", merchant)
+	values := map[string]string{"merchant": merchant, "agent": "nobody"}
 	if r.id == "book-lost-payout" { // it creates the payout, which must not exist for the other routes
-		path = strings.ReplaceAll(path, "{payout}", "P2V7K9M4X1QRT8WY6ZJ3M")
+		values["payout"] = "P2V7K9M4X1QRT8WY6ZJ3M"
 	}
-	for name, value := range map[string]string{
-		"payout": "P2V7K9M4X1QRT8WY6ZJ3N", "agent": "nobody", "order": "o-1", "policy": "standard", "rail": "sandbox", "export": "ex_none", "dispute": "d-1",
-		"finding": "f-1", "agreement": "1", "batch": "b-1", "break": "b-1", "pseudonym": "c_none", "webhook": "wh_none", "view": "records", "job": "job_none",
-		"chunk": "none", "attachment": "none", "role": "finance", "account": "nobody", "session": "s_none", "token": "t_none", "user": "nobody",
-	} {
-		path = strings.ReplaceAll(path, "{"+name+"}", value)
-	}
-	params, _ := r.op["parameters"].([]any)
-	for _, p := range params {
-		p := p.(node)
-		if p["in"] == "query" && p["required"] == true {
-			path += "?" + p["name"].(string) + "=x"
-		}
-	}
-	return path
+	return r.target(values)
 }
 
 // body is one that the document allows; nil where there is none.
@@ -68,7 +55,7 @@ func (r *route) body(t *testing.T) any {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if kind == ndjson {
+		if kind == "application/x-ndjson" {
 			return string(text) + "\n"
 		}
 		return string(text)

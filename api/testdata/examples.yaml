@@ -1,0 +1,36 @@
+# A route's example request comes from the OpenAPI document: the `example` tags of its path parameters,
+# its required query parameters and its required body fields. This file adds what the document lacks.
+# TestEveryWriteRepeats and TestCrawl (internal/dev/test/acceptance) both read it.
+
+# Values by name, for path and required query parameters that have no `example` tag.
+parameters:
+  attachment: none
+  break: b-1
+  chunk: none
+  dispute: "-" # the payout's open dispute
+  finding: F-17 # as in the body of raise-finding
+  old: "1"
+  pseudonym: c_none
+  reference: r-1
+  seed: example
+  session: s_none
+  token: t_none
+  user: nobody
+
+# Bodies by operation ID, where the document's example would be refused or would change nothing.
+# Fields are added to the document's, or replace them. A string is sent as it is.
+bodies:
+  add-agent: {id: ned, phone: "+8613700137000"}
+  attach-file: "%PDF-1.4\n%%EOF\n"
+  change-merchant: {name: One}
+  change-phone: {phone: "+8613700137000"}
+  change-quota: {daily_count: 5}
+  correct-refund: {money: {amount: "0.50", currency: CNY}}
+  grant-permissions: {permissions: [view]}
+  open-service: {agreement: "1"}
+  put-merchant:
+    profile: {name: One, mode: POP-SOP, self_after_sales: true, wallet_open: true, zone: Asia/Shanghai, currency: CNY, policy: standard}
+  rail-callback: {rail_id: r-1}
+  reject-payout: {why: too much}
+  set-order-uploads: {allowed: true}
+  set-quota: {daily_count: 5}
