@@ -4,14 +4,18 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/json"
+	"fmt"
 	"maps"
 	"net/http"
 	"net/url"
+	"os"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
+
+	"go.yaml.in/yaml/v3"
 
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 )
@@ -30,6 +34,8 @@ type operation struct {
 	}
 	method, path string
 	schemas      map[string]schema
+	examples     map[string]string // of its parameters
+	extraBody    any               // from examplesFile
 }
 
 type schema struct {
@@ -59,7 +65,17 @@ func (op *operation) reads() bool {
 	return op.method == http.MethodGet || slices.Contains(readingPosts, op.ID)
 }
 
+// examplesFile adds to the document's examples. The API's own tests read it too.
+const examplesFile = "api/testdata/examples.yaml"
+
 func (c *crawl) operations() (all []operation) {
+	var extra struct {
+		Parameters map[string]string
+		Bodies     map[string]any
+	}
+	content, err := os.ReadFile("../../../../" + examplesFile)
+	c.must(err)
+	c.must(yaml.Unmarshal(content, &extra))
 	var doc struct {
 		Paths      map[string]map[string]operation
 		Components struct{ Schemas map[string]schema }
@@ -68,6 +84,13 @@ func (c *crawl) operations() (all []operation) {
 	for path, item := range doc.Paths {
 		for method, op := range item {
 			op.method, op.path, op.schemas = strings.ToUpper(method), path, doc.Components.Schemas
+			op.examples, op.extraBody = maps.Clone(extra.Parameters), extra.Bodies[op.ID]
+			for _, p := range op.Parameters {
+				if p.Schema.Examples != nil {
+					op.examples[p.Name] = fmt.Sprint(p.Schema.Examples[0])
+				}
+			}
+			maps.Copy(op.examples, harmlessValues)
 			all = append(all, op)
 		}
 	}
@@ -81,30 +104,27 @@ func (c *crawl) operations() (all []operation) {
 	return all
 }
 
-// commonValues fill the parameters and fields that name nothing planted. Accounts are spare ones,
-// so that no request ends a reader's access.
-var commonValues = map[string]string{
-	"agent": "spare", "account": "spare", "user": "spare", "role": "finance", "session": "none", "token": "none", "job": "none",
-	"export": "none", "agreement": "1", "policy": "standard", "rail": "sandbox", "view": "none", "old": "1", "seed": "crawl", "document": "file", "reference": "none",
-}
+// harmlessValues replace examples that would disturb the crawl: no request may end a reader's
+// access, or rebuild a view.
+var harmlessValues = map[string]string{"agent": "spare", "account": "spare", "user": "spare", "view": "none"}
 
 var pathParameter = regexp.MustCompile(`\{(\w+)\}`)
 
-// paths fills a pattern with each combination of a shop's values.
-func (c *crawl) paths(pattern string, of *plantedShop) []string {
+// paths fills a pattern with each combination of a shop's values, and with examples where nothing is planted.
+func (c *crawl) paths(pattern string, of *plantedShop, examples map[string]string) []string {
 	name := pathParameter.FindStringSubmatch(pattern)
 	if name == nil {
 		return []string{pattern}
 	}
 	values := of.values[name[1]]
-	if common, ok := commonValues[name[1]]; values == nil && ok {
-		values = []string{common}
+	if example, ok := examples[name[1]]; values == nil && ok {
+		values = []string{example}
 	} else if values == nil {
-		c.t.Errorf("%s: plant a value for {%s}, or add one to commonValues", pattern, name[1])
+		c.t.Errorf("%s: {%s} has no value: plant one, or else give it an `example` tag or a value in %s (for a page: in pageValues)", pattern, name[1], examplesFile)
 	}
 	var all []string
 	for _, value := range values {
-		all = append(all, c.paths(strings.Replace(pattern, name[0], url.PathEscape(value), 1), of)...)
+		all = append(all, c.paths(strings.Replace(pattern, name[0], url.PathEscape(value), 1), of, examples)...)
 	}
 	return all
 }
@@ -127,7 +147,7 @@ func (c *crawl) callAll(who *reader, operations []operation, reading bool) {
 				pattern = strings.ReplaceAll(pattern, "{agent}", "amy")
 			}
 		paths:
-			for _, path := range c.paths(pattern, shop) {
+			for _, path := range c.paths(pattern, shop, op.examples) {
 				for _, query := range c.queries(&op, shop) {
 					for kind, body := range c.bodies(&op, shop) {
 						if request := path + query + body; !done[request] {
@@ -173,7 +193,7 @@ func (c *crawl) queries(op *operation, shop *plantedShop) []string {
 		case p.Name == "month" && p.Required:
 			required.Set(p.Name, time.Now().UTC().Format("2006-01"))
 		case p.Required:
-			required.Set(p.Name, cmp.Or(commonValues[p.Name], "none"))
+			required.Set(p.Name, op.examples[p.Name])
 		case p.Schema.Type == "boolean":
 			options = append(options, p.Name+"=true")
 		case p.Name == "merchant":
@@ -192,7 +212,7 @@ func (c *crawl) queries(op *operation, shop *plantedShop) []string {
 	return all
 }
 
-// bodies yields content types and bodies: one that the schema allows, or some that reach further.
+// bodies yields content types and bodies: the example, or some that reach further.
 func (c *crawl) bodies(op *operation, shop *plantedShop) func(func(string, string) bool) {
 	request := func(amount string) object {
 		return object{"order_no": shop.values["order"][0], "reason": "price_difference", "money": cny(amount)}
@@ -221,8 +241,20 @@ func (c *crawl) bodies(op *operation, shop *plantedShop) func(func(string, strin
 			return
 		}
 		kind := slices.Min(slices.Collect(maps.Keys(op.RequestBody.Content)))
+		if raw, ok := op.extraBody.(string); ok {
+			yield(kind, raw)
+			return
+		}
 		if chosen == nil {
-			chosen = []any{op.sample(op.RequestBody.Content[kind].Schema, "", shop)}
+			example := op.sample(op.RequestBody.Content[kind].Schema, "", shop)
+			if extra, ok := op.extraBody.(object); ok {
+				documented, _ := example.(object)
+				fields := object{}
+				maps.Copy(fields, documented)
+				maps.Copy(fields, extra)
+				example = fields
+			}
+			chosen = []any{example}
 		}
 		for _, body := range chosen {
 			if text, _ := json.Marshal(body); !yield(kind, string(text)+"\n") {
@@ -261,7 +293,7 @@ func (op *operation) sample(s schema, name string, shop *plantedShop) any {
 	case s.Type == "boolean":
 		return false
 	}
-	return cmp.Or(commonValues[name], "text")
+	return cmp.Or(harmlessValues[name], "text")
 }
 
 // downloadExports has the most privileged reader export everything, and everybody fetch the files.

@@ -17,6 +17,9 @@ var (
 	pageLink = regexp.MustCompile(`\b(?:href|src)="(/[^"#]*)`)
 )
 
+// pageValues fill the parameters of pages that name nothing planted.
+var pageValues = map[string]string{"policy": "standard", "export": "none", "document": "file"}
+
 // consolePages reads the paths of the console's table from its source, since no page links to all.
 func (c *crawl) consolePages() (patterns []string) {
 	files, err := filepath.Glob("../../../../console/*.go")
@@ -68,7 +71,7 @@ func (c *crawl) crawlConsole() {
 		for _, pattern := range patterns {
 			for _, to := range []target{{"m1", "m1"}, {"m1", "m2"}, {"m2", "m2"}} {
 				shop := c.shops[to.shop]
-				for _, path := range c.paths(strings.NewReplacer("{id}", to.shop, "{agent}", "amy", "{case}", "{dispute}").Replace(pattern), shop) {
+				for _, path := range c.paths(strings.NewReplacer("{id}", to.shop, "{agent}", "amy", "{case}", "{dispute}").Replace(pattern), shop, pageValues) {
 					query := url.Values{"merchant": {to.merchant}}
 					if strings.HasSuffix(pattern, "/search") {
 						query.Set("q", shop.values["order"][0])

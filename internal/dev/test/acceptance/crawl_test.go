@@ -236,7 +236,7 @@ func (c *crawl) checkCoverage(operations []operation) {
 	}
 	for _, op := range operations {
 		if why, excused := neverSucceeds[op.ID]; op.reads() && len(op.Roles) > 0 && c.succeeded[op.ID] == excused {
-			c.t.Errorf("%s: succeeded for somebody: %t, but neverSucceeds says %q. Give it parameters that find the planted data", op.ID, c.succeeded[op.ID], why)
+			c.t.Errorf("%s: succeeded for somebody: %t, but neverSucceeds says %q. Plant what it reads in crawl_plant_test.go, or correct its example in %s", op.ID, c.succeeded[op.ID], why, examplesFile)
 		}
 	}
 	for _, who := range c.readers { // send reports a token that a request has ended
