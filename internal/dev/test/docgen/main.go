@@ -104,6 +104,7 @@ func writeIndex(_ *input, pages map[string][]byte) error {
 	p.line("")
 	p.line("Maintained manually:")
 	p.line("")
+	p.line("- [Ledger rules](rules.md): states, payees, claims, idempotency, corrections and time")
 	p.line("- [Go client and remote CLI contexts](client.md)")
 	p.line("- [Log segment format](segment-format.md)")
 	p.line("- [Payout outcomes](outcomes.md): the effect of each kind of evidence in each state")
