@@ -53,7 +53,7 @@ type Mistake struct {
 type Lag struct {
 	View     string `json:"view" example:"records"`
 	Position int64  `json:"position" doc:"Current position of the view"`
-	Wanted   int64  `json:"wanted" doc:"Filters of the export request. Omitted if they identify a customer"`
+	Wanted   int64  `json:"wanted" doc:"Position that the view must reach to serve the request"`
 }
 
 // Error makes a Problem an error.

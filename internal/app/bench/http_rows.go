@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// Goals of design/performance.md for HTTP.
+// Performance goals for HTTP.
 const (
 	goalHTTP         = 0.7     // of L2, at 64 connections
 	goalHTTPCPU      = 100     // microseconds a payout

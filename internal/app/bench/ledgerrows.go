@@ -2,7 +2,7 @@ package bench
 
 import "time"
 
-// Goals of design/performance.md for the log and the ledger.
+// Performance goals for the log and the ledger.
 const (
 	goalOfGroupCommit = 0.5 // of L1, for one hot merchant and for 10,000
 	goalOfSingle      = 0.8 // of a single append and sync

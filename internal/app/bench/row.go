@@ -20,7 +20,7 @@ type Row struct {
 	// Unit is of Ours and Ceiling: "acks/s", "events/s", "s", "bytes".
 	Unit string `json:"unit"`
 
-	// Goal is what design/performance.md asks of the row; nil if it asks nothing.
+	// Goal is the figure that the row should reach; nil if it has none.
 	Goal *Goal `json:"goal,omitempty"`
 	// Reached says whether the row meets its goal; nil without one.
 	Reached *bool `json:"reached,omitempty"`

@@ -23,7 +23,7 @@ import (
 	"github.com/amends-ledger/amends/projections/wallet"
 )
 
-// Goals of design/performance.md for views and exports.
+// Performance goals for views and exports.
 const (
 	goalRebuild    = 0.6  // of bare inserts of the same rows into the same database
 	goalViewLag    = 250  // milliseconds, 99 of 100, while lagPerSecond payouts come in
