@@ -26,7 +26,7 @@ VERSION ?= 0.0.0
 TARGETS ?= linux/amd64,linux/arm64,darwin/amd64,darwin/arm64
 FROM ?= 1
 PAYOUTS ?= 100000
-RELEASE ?= 8e65822
+RELEASE ?= 5d570760
 ROUNDS ?= 5
 
 .PHONY: help build build-pgo profile demo test test-all test-long test-race test-nodes test-s3 vet race lint compat fuzz sim torture planted bench bench-compare growth screenshots release deployed clean skipped kurrent-test
