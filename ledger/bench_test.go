@@ -106,12 +106,16 @@ func BenchmarkShareOfCeiling(b *testing.B) {
 				if err != nil {
 					b.Fatal(err)
 				}
-				dir := b.TempDir()
+				disk, err := bench.OpenDisk(b.TempDir())
+				if err != nil {
+					b.Fatal(err)
+				}
+				defer disk.Close()
 				var ours, ceiling, share, cpu, times []float64
 				for range rounds {
-					c, err := bench.Single(dir, bytes, roundTime)
+					c, err := disk.Single(bytes, roundTime)
 					if n > 1 {
-						c, err = bench.GroupCommit(dir, n, bytes, roundTime)
+						c, err = disk.GroupCommit(n, bytes, roundTime)
 					}
 					if err != nil {
 						b.Fatal(err)

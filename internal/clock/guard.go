@@ -123,11 +123,3 @@ func (g *Guard) compare(elapsed time.Duration) {
 	may := (elapsed - g.at) / slew
 	g.base, g.at = g.base.Add(max(-may, min(off, may))), elapsed
 }
-
-// Confirm says that the clock is right as it is.
-func (g *Guard) Confirm() {
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	g.seen = g.o.Confirmed()
-	g.trust()
-}

@@ -33,6 +33,12 @@ func (b *bench) pass(d, jump time.Duration) error {
 	return b.Check()
 }
 
+// confirm leaves a new note, as the operator does, and lets the guard read it.
+func (b *bench) confirm() {
+	b.note += "+"
+	b.pass(askEvery, 0)
+}
+
 func TestGuard(t *testing.T) {
 	for name, c := range map[string]struct {
 		jump time.Duration
@@ -61,7 +67,7 @@ func TestGuard(t *testing.T) {
 			if err := b.pass(time.Hour, -c.jump); err == nil || err.Error() != c.want {
 				t.Fatalf("an hour later: %v", err)
 			}
-			b.Confirm()
+			b.confirm()
 			if err := b.pass(time.Hour, 0); err != nil {
 				t.Fatalf("after it was confirmed: %v", err)
 			}
@@ -105,7 +111,7 @@ func TestGuardBehind(t *testing.T) {
 		if err != nil && !strings.Contains(err.Error(), "behind the last recorded time, "+noon.Add(by).Format(time.RFC3339)) {
 			t.Errorf("%v behind: %v", by, err)
 		}
-		b.Confirm()
+		b.confirm()
 		if err := b.Check(); err != nil {
 			t.Errorf("confirmed: %v", err)
 		}

@@ -14,10 +14,8 @@ type Kind string
 
 // Kinds of a Text. A word without quotes is a Str as well.
 const (
-	Str   Kind = "!!str"
-	Int   Kind = "!!int"
-	Float Kind = "!!float"
-	Bool  Kind = "!!bool"
+	Str  Kind = "!!str"
+	Bool Kind = "!!bool"
 )
 
 // Text is a scalar as it stands in the document, and where. A number is kept as

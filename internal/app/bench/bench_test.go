@@ -85,22 +85,27 @@ func TestRun(t *testing.T) {
 // The ceilings work and clean up. How fast they are is not for a test.
 func TestCeilings(t *testing.T) {
 	dir := t.TempDir()
+	disk, err := OpenDisk(dir)
+	if err != nil {
+		t.Fatal(err)
+	}
 	for name, run := range map[string]func() (Result, error){
-		"single": func() (Result, error) { return Single(dir, 300, 20*time.Millisecond) },
-		"group":  func() (Result, error) { return GroupCommit(dir, 16, 300, 20*time.Millisecond) },
+		"single": func() (Result, error) { return disk.Single(300, 20*time.Millisecond) },
+		"group":  func() (Result, error) { return disk.GroupCommit(16, 300, 20*time.Millisecond) },
 	} {
 		r, err := run()
 		if err != nil || r.Acks == 0 || r.PerSecond() <= 0 {
 			t.Errorf("%s: %+v, %v", name, r.Acks, err)
 		}
 	}
+	if _, err := disk.GroupCommit(4, MaxRecord+1, time.Second); err == nil {
+		t.Error("a record without bounds was taken")
+	}
+	disk.Close()
 	if left, err := os.ReadDir(dir); err != nil || len(left) > 0 {
 		t.Errorf("left in the directory: %v, %v", left, err)
 	}
-	if _, err := GroupCommit(dir, 4, MaxRecord+1, time.Second); err == nil {
-		t.Error("a record without bounds was taken")
-	}
-	if _, err := Single(dir+"/missing/\x00", 10, time.Second); err == nil {
+	if _, err := OpenDisk(dir + "/missing/\x00"); err == nil {
 		t.Error("a directory that can't be was written to")
 	}
 }

@@ -130,26 +130,6 @@ func (g *group) write(f *ring) {
 	}
 }
 
-// Single is Disk.Single with a file of its own in dir.
-func Single(dir string, bytes int, d time.Duration) (Result, error) {
-	k, err := OpenDisk(dir)
-	if err != nil {
-		return Result{}, err
-	}
-	defer k.Close()
-	return k.Single(bytes, d)
-}
-
-// GroupCommit is Disk.GroupCommit with a file of its own in dir.
-func GroupCommit(dir string, callers, bytes int, d time.Duration) (Result, error) {
-	k, err := OpenDisk(dir)
-	if err != nil {
-		return Result{}, err
-	}
-	defer k.Close()
-	return k.GroupCommit(callers, bytes, d)
-}
-
 func record(bytes int) ([]byte, error) {
 	if bytes < 1 || bytes > MaxRecord {
 		return nil, fmt.Errorf("record size of %d bytes must be from 1 to %d", bytes, MaxRecord)
