@@ -150,7 +150,7 @@ func (r *run) awaitPaid(ctx context.Context, payout string) error {
 		return err
 	}
 	r.tracker.done(payout)
-	if p.ended != "PayoutPaid" {
+	if p.ended != domain.TypeName(domain.PayoutPaid{}) {
 		return fmt.Errorf("payout %s ended with %s: %w", payout, p.ended, ErrNotPaid)
 	}
 	return nil

@@ -8,12 +8,14 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
 )
 
 // followed are the event types that a row waits for.
-var followed = []string{
-	"SMSSent", "PayoutPaid", "PayoutFailed", "PayoutOutcomeUnknown", "PayoutHeldBack", "PayoutCancelled", "PayoutExpired",
-}
+var followed = eventtypes.Of(
+	domain.SMSSent{}, domain.PayoutPaid{}, domain.PayoutFailed{}, domain.PayoutOutcomeUnknown{},
+	domain.PayoutHeldBack{}, domain.PayoutCancelled{}, domain.PayoutExpired{},
+)
 
 // progress is what the log says of one payout after its request.
 type progress struct {
@@ -82,9 +84,9 @@ func (t *tracker) note(e *eventstore.Recorded) error {
 		t.payouts[no] = w
 	}
 	switch e.Type {
-	case "SMSSent":
+	case domain.TypeName(domain.SMSSent{}):
 		w.sent = true
-	case "PayoutOutcomeUnknown", "PayoutHeldBack":
+	case domain.TypeName(domain.PayoutOutcomeUnknown{}), domain.TypeName(domain.PayoutHeldBack{}):
 		w.stuck = e.Type
 	default:
 		w.ended = strings.Clone(e.Type) // it may share the store's bytes

@@ -255,7 +255,7 @@ func (p *payView) judge(v *visit, q types.PayoutRequest) error {
 func excess(r *types.PayoutReceipt) []domain.Failure {
 	for _, e := range r.Events {
 		var asked domain.ApprovalRequested
-		if e.Type == "ApprovalRequested" && json.Unmarshal(e.Data, &asked) == nil {
+		if e.Type == domain.TypeName(asked) && json.Unmarshal(e.Data, &asked) == nil {
 			return asked.Excess
 		}
 	}

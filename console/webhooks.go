@@ -9,6 +9,8 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
 )
 
 // webhooksPage lists a merchant's webhook endpoints and adds one.
@@ -42,10 +44,12 @@ var webhookPage = page{
 const webhooksPath = Root + "/webhooks"
 
 // commonEvents are the event types that the form offers. The API accepts all others.
-var commonEvents = []string{
-	"PayoutRequested", "PayoutRefused", "ApprovalRequested", "PayoutPaid", "PayoutFailed", "PayoutCancelled", "PayoutExpired", "PayoutReturned",
-	"DisputeOpened", "DisputeJoined", "DisputeReplied", "DisputeReminded", "DisputeResolved", "WalletCredited",
-}
+var commonEvents = eventtypes.Of(
+	domain.PayoutRequested{}, domain.PayoutRefused{}, domain.ApprovalRequested{}, domain.PayoutPaid{},
+	domain.PayoutFailed{}, domain.PayoutCancelled{}, domain.PayoutExpired{}, domain.PayoutReturned{},
+	domain.DisputeOpened{}, domain.DisputeJoined{}, domain.DisputeReplied{},
+	domain.DisputeReminded{}, domain.DisputeResolved{}, domain.WalletCredited{},
+)
 
 var webhookTones = map[string]string{"active": "good", "retrying": "wait", "gone": "bad", "stopped": "bad"}
 

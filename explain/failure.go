@@ -37,7 +37,7 @@ type Text struct {
 func Failure(l Lang, f domain.Failure, c Context) Text {
 	t := in(l)
 	name, values := "refusal."+t.variant(f), t.values(f, c)
-	if f.Rule == domain.RuleReferenceBooked && c.Command == "ObserveRefund" {
+	if f.Rule == domain.RuleReferenceBooked && c.Command == domain.CommandName(domain.ObserveRefund{}) {
 		name = "refusal.REFERENCE_BOOKED/refund"
 	}
 	part := func(part string) string {

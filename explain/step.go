@@ -78,26 +78,29 @@ func Step(l Lang, f Facts, zone *time.Location) string {
 	return t.Fill(template, func(place string) string { return t.fact(f, place, zone) })
 }
 
+// is reports whether f describes an event of e's type.
+func (f Facts) is(e domain.Event) bool { return f.Type == domain.TypeName(e) }
+
 // variant is the text for an event: some say one of two things.
 func (f Facts) variant() string {
 	switch {
-	case f.Type == "PayoutAuthorized" && f.Confirm != "":
+	case f.is(domain.PayoutAuthorized{}) && f.Confirm != "":
 		return f.Type + "." + f.Confirm
-	case f.Type == "PayoutRequested" && f.Confirm == domain.ConfirmRecovered:
+	case f.is(domain.PayoutRequested{}) && f.Confirm == domain.ConfirmRecovered:
 		return f.Type + "." + f.Confirm
-	case f.Type == "PayoutPaid" && f.State != "":
+	case f.is(domain.PayoutPaid{}) && f.State != "":
 		return f.Type + ".after"
-	case f.Type == "SMSChallengeIssued" && f.Together > 0:
+	case f.is(domain.SMSChallengeIssued{}) && f.Together > 0:
 		return f.Type + ".together"
-	case f.Type == "SMSChallengeIssued" && f.First != "":
+	case f.is(domain.SMSChallengeIssued{}) && f.First != "":
 		return f.Type + ".shared"
-	case (f.Type == "DisputeResolved" || f.Type == "OrderUploadsSet") && f.Outcome != "":
+	case (f.is(domain.DisputeResolved{}) || f.is(domain.OrderUploadsSet{})) && f.Outcome != "":
 		return f.Type + "." + f.Outcome
-	case f.Type == "FileAttached" && f.Kind == domain.AttachmentReceipt, f.Kind == domain.AttachmentStatementLine:
+	case f.is(domain.FileAttached{}) && f.Kind == domain.AttachmentReceipt, f.Kind == domain.AttachmentStatementLine:
 		return f.Type + "." + f.Kind
-	case f.Type == "SMSExemptionSet" && f.Money.Minor == 0:
+	case f.is(domain.SMSExemptionSet{}) && f.Money.Minor == 0:
 		return f.Type + ".off"
-	case f.Type == "PermissionsGranted" && len(f.Permissions) == 0:
+	case f.is(domain.PermissionsGranted{}) && len(f.Permissions) == 0:
 		return f.Type + ".none"
 	}
 	return f.Type
@@ -116,7 +119,7 @@ func (t speaker) fact(f Facts, place string, zone *time.Location) string {
 	case "command":
 		return t.label(CommandName, f.Command)
 	case "why":
-		if f.Type == "SMSSendFailed" || f.Type == "SMSNotDelivered" {
+		if f.is(domain.SMSSendFailed{}) || f.is(domain.SMSNotDelivered{}) {
 			return smscause.Explain(t.Language, f.Why)
 		}
 		return f.Why

@@ -32,7 +32,7 @@ const (
 
 func classOf(owner, field string) textClass {
 	switch {
-	case redact.FreeText(field), field == "reason" && owner == "ResolveDispute":
+	case redact.FreeText(field), field == "reason" && owner == domain.CommandName(domain.ResolveDispute{}):
 		return freeText
 	case field == "reason", field == "code", field == "resolution":
 		return code

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
 )
 
 // Calendar tells a view on which local day something happened to a merchant. It
@@ -24,7 +25,7 @@ type merchantZone struct {
 func (z *merchantZone) fields() []any { return []any{&z.Merchant, &z.Zone, &z.Earliest} }
 
 // CalendarTypes are the event types that a Calendar reads.
-var CalendarTypes = []string{"MerchantRegistered", "MerchantProfileChanged"}
+var CalendarTypes = eventtypes.Of(domain.MerchantRegistered{}, domain.MerchantProfileChanged{})
 
 // CalendarSchema is the schema of a Calendar's table.
 func CalendarSchema(name string) *Schema {

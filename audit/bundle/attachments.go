@@ -77,7 +77,7 @@ func (b *Bundle) attached() (all []CheckedAttachment, err error) {
 	for i := range b.Parts {
 		for j := range b.Parts[i].Events {
 			rec := &b.Parts[i].Events[j].Recorded
-			if rec.Type != "FileAttached" || !replay.IsStep(rec, b.Payout) {
+			if rec.Type != domain.TypeName(domain.FileAttached{}) || !replay.IsStep(rec, b.Payout) {
 				continue
 			}
 			e, err := domain.Decode(rec.Type, rec.Version, rec.Data)

@@ -168,7 +168,7 @@ func (s *Source) published(ctx context.Context, p replay.Policy) ([]eventstore.R
 		if err != nil {
 			return nil, err
 		}
-		if rec.Type != "PolicyPublished" {
+		if rec.Type != domain.TypeName(domain.PolicyPublished{}) {
 			continue
 		}
 		e, err := domain.Decode(rec.Type, rec.Version, rec.Data)

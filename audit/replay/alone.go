@@ -35,7 +35,7 @@ func Shared(rec *eventstore.Recorded, payout string) bool {
 // Skip accounts for a Shared event that was left out of the story. Of those, only a new code
 // changes the payout's state, and a later step would show that change itself.
 func (s *Story) Skip(revision int64, eventType string) {
-	if eventType == "SMSChallengeIssued" && len(s.Steps) > 0 && revision > s.Steps[len(s.Steps)-1].Revision {
+	if eventType == domain.TypeName(domain.SMSChallengeIssued{}) && len(s.Steps) > 0 && revision > s.Steps[len(s.Steps)-1].Revision {
 		s.State = domain.AwaitingSMS
 	}
 }

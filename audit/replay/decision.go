@@ -98,7 +98,7 @@ func again(m *domain.Merchant, stored domain.Event, terms *domain.PayoutTerms, m
 func (t *Teller) published(p *Policy) error {
 	for i := range t.o.Platform {
 		rec := &t.o.Platform[i]
-		if rec.Stream != domain.PlatformStream || rec.Type != "PolicyPublished" {
+		if rec.Stream != domain.PlatformStream || rec.Type != domain.TypeName(domain.PolicyPublished{}) {
 			continue
 		}
 		e, err := domain.Decode(rec.Type, rec.Version, rec.Data)

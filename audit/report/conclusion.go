@@ -192,7 +192,8 @@ func (c *concluder) proof(p *replay.Proof) string {
 }
 
 func (c *concluder) rules() (all []string) {
-	about := explain.Context{Merchant: c.story.Merchant, Payout: c.story.Payout, Order: c.Order, Command: "RequestPayout", Zone: c.Zone}
+	command := domain.CommandName(domain.RequestPayout{})
+	about := explain.Context{Merchant: c.story.Merchant, Payout: c.story.Payout, Order: c.Order, Command: command, Zone: c.Zone}
 	if by := domain.ParseActor(c.Requested.By); by.Role == domain.RoleAgent {
 		about.Agent = by.ID
 	}

@@ -4,7 +4,11 @@
 // thing.
 package exposure
 
-import "github.com/amends-ledger/amends/projections"
+import (
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
+	"github.com/amends-ledger/amends/projections"
+)
 
 // Name of the view.
 const Name = "exposure"
@@ -16,10 +20,11 @@ const version = 5
 func View() *projections.View {
 	return &projections.View{
 		Name: Name, Version: version,
-		Types: []string{
-			"PayoutRequested", "PayoutPaid", "PayoutFailed", "PayoutCancelled", "PayoutRejected", "PayoutExpired", "PayoutReturned",
-			"DisputeResolved", "WalletDebited", "RefundObserved", "RefundCorrected", "DuplicateSuspected",
-		},
+		Types: eventtypes.Of(
+			domain.PayoutRequested{}, domain.PayoutPaid{}, domain.PayoutFailed{}, domain.PayoutCancelled{},
+			domain.PayoutRejected{}, domain.PayoutExpired{}, domain.PayoutReturned{},
+			domain.DisputeResolved{}, domain.WalletDebited{}, domain.RefundObserved{}, domain.RefundCorrected{}, domain.DuplicateSuspected{},
+		),
 		Tables: []*projections.Schema{orders, payouts, refunds, suspicions},
 		New:    func() projections.Writer { return newWriter() },
 		Simple: func() projections.Evaluator { return newSimple() },

@@ -7,7 +7,11 @@
 // out, if that day or month is still the account's latest.
 package quota
 
-import "github.com/amends-ledger/amends/projections"
+import (
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
+	"github.com/amends-ledger/amends/projections"
+)
 
 // Name of the view.
 const Name = "quota"
@@ -19,11 +23,12 @@ const version = 3
 func View() *projections.View {
 	return &projections.View{
 		Name: Name, Version: version,
-		Types: []string{
-			"MerchantRegistered", "MerchantProfileChanged", "AgentAdded", "AgentRemoved",
-			"QuotaSet", "QuotaEnabled", "QuotaDisabled", "QuotaRemoved",
-			"PayoutRequested", "PayoutPaid", "PayoutFailed", "PayoutCancelled", "PayoutRejected", "PayoutExpired",
-		},
+		Types: eventtypes.Of(
+			domain.MerchantRegistered{}, domain.MerchantProfileChanged{}, domain.AgentAdded{}, domain.AgentRemoved{},
+			domain.QuotaSet{}, domain.QuotaEnabled{}, domain.QuotaDisabled{}, domain.QuotaRemoved{},
+			domain.PayoutRequested{}, domain.PayoutPaid{}, domain.PayoutFailed{},
+			domain.PayoutCancelled{}, domain.PayoutRejected{}, domain.PayoutExpired{},
+		),
 		Tables: []*projections.Schema{merchants, accounts, uses, open},
 		New:    func() projections.Writer { return newWriter() },
 		Simple: func() projections.Evaluator { return newSimple() },

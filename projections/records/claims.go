@@ -14,27 +14,6 @@ const (
 // claimsAtFirst are the values of Record.Claim at the time of the request.
 var claimsAtFirst = map[domain.ClaimKind]string{domain.ClaimAccount: claimRequired, domain.ClaimReceipt: "receipt"}
 
-// payoutOfClaim is payoutOf for the events of claims.
-func payoutOfClaim(body domain.Event) string {
-	switch b := body.(type) {
-	case domain.ClaimOpened:
-		return b.Payout
-	case domain.PayoutClaimed:
-		return b.Payout
-	case domain.ClaimAccepted:
-		return b.Payout
-	case domain.TransferRejected:
-		return b.Payout
-	case domain.ClaimLinkIssued:
-		return b.Payout
-	case domain.ClaimLinkRevoked:
-		return b.Payout
-	case domain.ClaimLinkShown:
-		return b.Payout
-	}
-	return ""
-}
-
 // changeClaim applies an event of a claim. A rejected account stays in the record until the next
 // claim, so that staff can tell the customer which one it was.
 func (r *Record) changeClaim(body domain.Event) {

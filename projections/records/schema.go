@@ -6,6 +6,7 @@ package records
 import (
 	"slices"
 
+	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
 	"github.com/amends-ledger/amends/projections"
 )
 
@@ -19,16 +20,7 @@ const version = 13
 func View() *projections.View {
 	return &projections.View{
 		Name: Name, Version: version,
-		Types: slices.Concat(projections.CalendarTypes, []string{
-			"PayoutRequested", "PayoutRefused", "CommandRefused", "PayoutAuthorized", "PayoutHeldBack",
-			"SMSChallengeIssued", "SMSSent", "SMSSendFailed", "SMSDelivered", "SMSNotDelivered", "SMSAttempted", "SMSConfirmed", "SMSChallengeLocked",
-			"ApprovalRequested", "PayoutApproved", "PayoutRejected", "PayoutExpired",
-			"PayoutSubmitted", "PayoutPaid", "PayoutFailed", "PayoutOutcomeUnknown", "PayoutCancelled", "PayoutReturned",
-			"DisputeOpened", "DisputeJoined", "DisputeReplied", "DisputeReminded", "DisputeResolved",
-			"WalletDebited", "PayeeAsked", "ReturnAwaited", "ReturnNoted",
-			"ClaimOpened", "PayoutClaimed", "ClaimAccepted", "TransferRejected", "ClaimLinkIssued", "ClaimLinkRevoked", "ClaimLinkShown",
-			"FileAttached", "ReceiptRequested", "ReceiptUnavailable",
-		}),
+		Types:  slices.Concat(projections.CalendarTypes, eventtypes.Of(payoutEvents...)),
 		Tables: []*projections.Schema{payouts, history, merchants, disputes, disputeEntries, followUps},
 		New:    func() projections.Writer { return newWriter() },
 		Simple: func() projections.Evaluator { return newSimple() },

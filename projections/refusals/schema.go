@@ -6,6 +6,8 @@ package refusals
 import (
 	"slices"
 
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
 	"github.com/amends-ledger/amends/projections"
 )
 
@@ -19,7 +21,7 @@ const version = 2
 func View() *projections.View {
 	return &projections.View{
 		Name: Name, Version: version,
-		Types:  slices.Concat(projections.CalendarTypes, []string{"PayoutRefused", "CommandRefused"}),
+		Types:  slices.Concat(projections.CalendarTypes, eventtypes.Of(domain.PayoutRefused{}, domain.CommandRefused{})),
 		Tables: []*projections.Schema{daily, merchants},
 		New:    func() projections.Writer { return newWriter() },
 		Simple: func() projections.Evaluator { return newSimple() },

@@ -25,7 +25,7 @@ func (s *simple) Add(e projections.Event) {
 	case domain.MerchantProfileChanged:
 		s.calendar.SetZone(e.Merchant, b.Zone, e.EffectiveAt)
 	case domain.PayoutRefused:
-		s.refused(e, "RequestPayout", b.Failures, b.Money)
+		s.refused(e, RequestPayout, b.Failures, b.Money)
 	case domain.CommandRefused:
 		s.refused(e, b.Command, b.Failures, domain.Money{})
 	}

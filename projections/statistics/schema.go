@@ -8,6 +8,8 @@ package statistics
 import (
 	"slices"
 
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
 	"github.com/amends-ledger/amends/projections"
 )
 
@@ -21,10 +23,10 @@ const version = 6
 func View() *projections.View {
 	return &projections.View{
 		Name: Name, Version: version,
-		Types: slices.Concat(projections.CalendarTypes, []string{
-			"PayoutRequested", "PayoutRefused", "PayoutPaid", "PayoutFailed", "PayoutCancelled",
-			"PayoutRejected", "PayoutExpired", "PayoutReturned", "DisputeResolved", "WalletDebited",
-		}),
+		Types: slices.Concat(projections.CalendarTypes, eventtypes.Of(
+			domain.PayoutRequested{}, domain.PayoutRefused{}, domain.PayoutPaid{}, domain.PayoutFailed{}, domain.PayoutCancelled{},
+			domain.PayoutRejected{}, domain.PayoutExpired{}, domain.PayoutReturned{}, domain.DisputeResolved{}, domain.WalletDebited{},
+		)),
 		Tables: []*projections.Schema{days, payouts, merchants},
 		New:    func() projections.Writer { return newWriter() },
 		Simple: func() projections.Evaluator { return newSimple() },

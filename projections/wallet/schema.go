@@ -7,6 +7,8 @@
 package wallet
 
 import (
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
 	"github.com/amends-ledger/amends/projections"
 )
 
@@ -20,12 +22,15 @@ const version = 11
 func View() *projections.View {
 	return &projections.View{
 		Name: Name, Version: version,
-		Types: []string{
-			"MerchantRegistered", "MerchantProfileChanged", "WalletCredited", "WalletDebited", "TopUpReversed", "ArrearsRecorded", "ArrearsCleared",
-			"PayoutRequested", "PayoutPaid", "PayoutFailed", "PayoutCancelled", "PayoutRejected", "PayoutExpired", "PayoutReturned",
-			"DisputeResolved", "ServiceOpened", "ServiceSuspended", "ServiceResumed", "ServiceClosed", "BreakOpened", "BreakClosed",
-			"PayoutSubmitted", "StatementImported", "StatementSealed",
-		},
+		Types: eventtypes.Of(
+			domain.MerchantRegistered{}, domain.MerchantProfileChanged{}, domain.WalletCredited{}, domain.WalletDebited{},
+			domain.TopUpReversed{}, domain.ArrearsRecorded{}, domain.ArrearsCleared{},
+			domain.PayoutRequested{}, domain.PayoutPaid{}, domain.PayoutFailed{}, domain.PayoutCancelled{},
+			domain.PayoutRejected{}, domain.PayoutExpired{}, domain.PayoutReturned{},
+			domain.DisputeResolved{}, domain.ServiceOpened{}, domain.ServiceSuspended{}, domain.ServiceResumed{},
+			domain.ServiceClosed{}, domain.BreakOpened{}, domain.BreakClosed{},
+			domain.PayoutSubmitted{}, domain.StatementImported{}, domain.StatementSealed{},
+		),
 		Tables: []*projections.Schema{balances, entries, holds, arrears, merchants, shops, recoveries, openBreaks, books, usedRails},
 		New:    func() projections.Writer { return newWriter() },
 		Simple: func() projections.Evaluator { return newSimple() },

@@ -17,6 +17,7 @@ import (
 	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/internal/storage/archive"
 	"github.com/amends-ledger/amends/internal/workflow/attachment"
+	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/records"
@@ -65,7 +66,8 @@ func (f *Fetcher) Fetch(ctx context.Context, merchant, payout string) error {
 // Run fetches the receipts of open disputes and those that were requested, until ctx ends. One node
 // at a time should run it.
 func (f *Fetcher) Run(ctx context.Context, position follow.Keeper) error {
-	filter := eventstore.Filter{StreamPrefix: domain.MerchantStream(""), Types: []string{"DisputeOpened", "ReceiptRequested", "StatementImported"}}
+	types := eventtypes.Of(domain.DisputeOpened{}, domain.ReceiptRequested{}, domain.StatementImported{})
+	filter := eventstore.Filter{StreamPrefix: domain.MerchantStream(""), Types: types}
 	return follow.New(follow.Options{Name: Cursor, Store: f.Store, Filter: filter, Keeper: position, Workers: workers, Log: slog.Default()}, handler{f}).Run(ctx)
 }
 
@@ -73,7 +75,7 @@ type handler struct{ *Fetcher }
 
 // Read implements follow.Handler.
 func (handler) Read(e *eventstore.Recorded) (follow.Change, error) {
-	if e.Type == "StatementImported" {
+	if e.Type == domain.TypeName(domain.StatementImported{}) {
 		return follow.Change{Op: follow.Release}, nil
 	}
 	payout, err := domain.PayoutOf(e.Data)

@@ -6,6 +6,8 @@ import (
 	"go/types"
 	"maps"
 	"slices"
+
+	"github.com/amends-ledger/amends/domain"
 )
 
 // reach is what a function can make, by itself and by what it calls.
@@ -35,7 +37,7 @@ func (d *Domain) readReach() error {
 		}
 		c.Events = slices.Sorted(maps.Keys(r.events))
 		if d.source.underPolicy(c.Name) { // Decide itself puts this event first
-			c.Events = slices.Insert(c.Events, 0, "PolicyAdopted")
+			c.Events = slices.Insert(c.Events, 0, domain.TypeName(domain.PolicyAdopted{}))
 		}
 		for _, e := range c.Events {
 			made[e] = append(made[e], c.Name)

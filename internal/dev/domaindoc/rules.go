@@ -8,12 +8,13 @@ import (
 	"go/types"
 	"slices"
 	"strings"
+
+	"github.com/amends-ledger/amends/domain"
 )
 
 // Rule is one rule with everything that it can be refused with.
 type Rule struct {
 	Code     string    // INSUFFICIENT_BALANCE
-	Const    string    // RuleInsufficientBalance
 	Doc      string    // the constant's comment
 	Request  bool      // it is one of RequestPayout's, in their order
 	Checks   []string  // comments of the functions that RequestPayout checks it with
@@ -56,8 +57,8 @@ func (d *Domain) readRules() error {
 				}
 				index[code] = len(d.Rules)
 				d.Rules = append(d.Rules, Rule{
-					Code: code, Const: v.Names[0].Name, Doc: sentence(v.Doc, v.Comment),
-					Request: strings.Contains(sentence(group.Doc), "RequestPayout"),
+					Code: code, Doc: sentence(v.Doc, v.Comment),
+					Request: strings.Contains(sentence(group.Doc), domain.CommandName(domain.RequestPayout{})),
 				})
 			}
 		}

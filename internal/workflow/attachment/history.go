@@ -8,6 +8,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/records"
 )
@@ -51,7 +52,10 @@ type History struct {
 }
 
 // historyTypes are the events that ReadHistory decodes.
-var historyTypes = []string{"FileAttached", "ReceiptRequested", "ReceiptUnavailable", "DisputeOpened", "PayoutPaid", "PayoutFailed", "PayoutReturned"}
+var historyTypes = eventtypes.Of(
+	domain.FileAttached{}, domain.ReceiptRequested{}, domain.ReceiptUnavailable{}, domain.DisputeOpened{},
+	domain.PayoutPaid{}, domain.PayoutFailed{}, domain.PayoutReturned{},
+)
 
 // ReadHistory reads a payout's events, as far as the records view has them; or returns records.ErrNotFound.
 func ReadHistory(ctx context.Context, views *projections.DB, store eventstore.Store, merchant, payout string) (*History, error) {

@@ -5,7 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/dev/domaindoc"
+	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
 )
 
 func writeCommands(in *input, pages map[string][]byte) error {
@@ -21,15 +23,15 @@ func writeCommands(in *input, pages map[string][]byte) error {
 		p.heading(2, group.group)
 		var rows [][]string
 		for _, a := range group.commands {
-			t, ok := find(in.Commands, a.command)
+			t, ok := find(in.Commands, domain.CommandName(a.command))
 			if !ok {
-				return fmt.Errorf("write commands: unknown command %s", a.command)
+				return fmt.Errorf("write commands: unknown command %s", domain.CommandName(a.command))
 			}
 			rows = append(rows, []string{link("", t.Name), strings.Join(strings.Fields(a.roles), ", "), links("events.md", answers(t))})
 		}
 		p.table([]string{"command", "roles", "events"}, rows)
 		for _, a := range group.commands {
-			t, _ := find(in.Commands, a.command)
+			t, _ := find(in.Commands, domain.CommandName(a.command))
 			p.command(t, a)
 		}
 	}
@@ -39,7 +41,8 @@ func writeCommands(in *input, pages map[string][]byte) error {
 
 // answers are the events of a command other than its refusal.
 func answers(t domaindoc.Type) []string {
-	return slices.DeleteFunc(slices.Clone(t.Events), func(e string) bool { return e == "CommandRefused" || e == "PayoutRefused" })
+	refusals := eventtypes.Of(domain.CommandRefused{}, domain.PayoutRefused{})
+	return slices.DeleteFunc(slices.Clone(t.Events), func(e string) bool { return slices.Contains(refusals, e) })
 }
 
 func (p *page) command(t domaindoc.Type, a asked) {

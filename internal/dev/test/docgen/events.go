@@ -108,9 +108,9 @@ func (p *page) event(in *input, e domaindoc.Type) error {
 	p.heading(3, e.Name)
 	p.paragraph("%s", prose(in.story(e)))
 	switch commands := e.Commands; {
-	case e.Name == "CommandRefused":
+	case e.Name == domain.TypeName(domain.CommandRefused{}):
 		p.paragraph("Version %d. Produced by any command except [RequestPayout](commands.md#requestpayout).", e.Version)
-	case e.Name == "NothingChanged":
+	case e.Name == domain.TypeName(domain.NothingChanged{}):
 		p.paragraph("Version %d. Produced by any command that an API caller sends with an idempotency key. Responses do not list it.", e.Version)
 	case len(commands) > 0:
 		p.paragraph("Version %d. Produced by %s.", e.Version, links("commands.md", commands))

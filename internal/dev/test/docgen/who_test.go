@@ -16,7 +16,7 @@ func TestWhoNamesEveryCommand(t *testing.T) {
 	var here, there []string
 	for _, group := range who {
 		for _, a := range group.commands {
-			here = append(here, a.command)
+			here = append(here, domain.CommandName(a.command))
 		}
 	}
 	for _, c := range load(t).Commands {
@@ -221,9 +221,9 @@ func TestWhoMay(t *testing.T) {
 				if actor.Role == domain.RoleAgent {
 					actor = amy
 				}
-				events, _, err := domain.Decide(w.m, given[a.command], w.meta("ask", actor), policyInForce)
+				events, _, err := domain.Decide(w.m, given[domain.CommandName(a.command)], w.meta("ask", actor), policyInForce)
 				if err != nil {
-					t.Fatalf("%s by %s: %v", a.command, role, err)
+					t.Fatalf("%s by %s: %v", domain.CommandName(a.command), role, err)
 				}
 				may := true
 				for _, e := range events {
@@ -233,7 +233,7 @@ func TestWhoMay(t *testing.T) {
 					}
 				}
 				if says := slices.Contains(strings.Fields(a.roles), role); may != says {
-					t.Errorf("%s: %s may: %v, the page says %v", a.command, role, may, says)
+					t.Errorf("%s: %s may: %v, the page says %v", domain.CommandName(a.command), role, may, says)
 				}
 			}
 		}

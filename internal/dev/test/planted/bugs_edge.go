@@ -1,11 +1,13 @@
 package main
 
+import "github.com/amends-ledger/amends/domain"
+
 // edgeBugs are mistakes of what stands between the log and the world: rails, texts,
 // views, exports, checkpoints.
 var edgeBugs = []bug{
 	{
 		name: "a hold is released when the rail does not answer",
-		dir:  "rails", test: "TestDeathAtEveryStep", says: "PayoutFailed",
+		dir:  "rails", test: "TestDeathAtEveryStep", says: domain.TypeName(domain.PayoutFailed{}),
 		edits: []edit{{
 			"rails/settle.go", `outcome{j.daily("unknown", w), domain.RecordUnknown{Payout: j.payout, Transfer: j.transfer, Why: clean(err.Error(), maxWhyBytes)}, j.askAgain(w.Attempt)}`,
 			`outcome{name: "failed", command: domain.RecordFailed{Payout: j.payout, Code: noCode, Why: clean(err.Error(), maxWhyBytes)}}`,
@@ -13,7 +15,7 @@ var edgeBugs = []bug{
 	},
 	{
 		name: "a payment is tried again under another reference",
-		dir:  "rails", test: "TestDeathAtEveryStep", says: "PayoutPaid",
+		dir:  "rails", test: "TestDeathAtEveryStep", says: domain.TypeName(domain.PayoutPaid{}),
 		edits: []edit{{"rails/exchange.go", "	if f, ok := As[Forgetful](rail)", "	p.Reference += fmt.Sprint(w.Attempt)\n	if f, ok := As[Forgetful](rail)"}},
 	},
 	{

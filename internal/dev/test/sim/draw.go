@@ -370,7 +370,8 @@ func (w *world) act() {
 		}
 		if chance(r, 3) { // the key is used for something else
 			other := *c
-			if d := w.next(s); domain.CommandName(d.c) != "PublishPolicy" && c.req.Merchant != "" {
+			d := w.next(s)
+			if _, publishes := d.c.(domain.PublishPolicy); !publishes && c.req.Merchant != "" {
 				other.req.Actor, other.req.Command = d.by, d.c
 				w.later("another use of "+c.req.Key, between(r, 0, time.Minute), func() { w.send(&other) })
 			}

@@ -1,0 +1,14 @@
+// Package eventtypes builds lists of event names from the event types, so that a misspelt name in
+// a view or a subscription does not compile.
+package eventtypes
+
+import "github.com/amends-ledger/amends/domain"
+
+// Of returns the stored type names of events, in order.
+func Of(events ...domain.Event) []string {
+	names := make([]string, len(events))
+	for i, e := range events {
+		names[i] = domain.TypeName(e)
+	}
+	return names
+}
