@@ -192,5 +192,6 @@ var Checks = map[string]func(*Tree) []Finding{
 	"gofmt":         checkFormat,
 	"open notes":    checkNotes,
 	"machine":       checkMachine,
+	"type names":    checkTypeNames,
 	"texts":         checkTexts,
 }
