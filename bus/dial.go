@@ -10,7 +10,7 @@ import (
 
 	"github.com/nats-io/nats.go"
 
-	"github.com/amends-ledger/amends/eventstore/follow"
+	"github.com/amends-ledger/amends/internal/storage/backoff"
 )
 
 // Cluster is a NATS server, or several, that somebody else runs.
@@ -57,7 +57,7 @@ func (c Cluster) Dial(context.Context) (*nats.Conn, error) {
 // can ask again who may come in: the client's own way is to give up for ever after two refusals.
 func (c Cluster) Stay(options ...nats.Option) (*nats.Conn, error) {
 	stays := append(c.options(), nats.MaxReconnects(-1), nats.RetryOnFailedConnect(true), nats.ReconnectBufSize(-1), nats.IgnoreAuthErrorAbort(),
-		nats.CustomReconnectDelay(func(attempts int) time.Duration { return follow.Backoff("NATS", attempts-1, retryFirst, retryMax) }))
+		nats.CustomReconnectDelay(func(attempts int) time.Duration { return backoff.Keyed("NATS", attempts-1, retryFirst, retryMax) }))
 	return nats.Connect(c.URLs, append(stays, options...)...)
 }
 

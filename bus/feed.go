@@ -3,7 +3,6 @@ package bus
 import (
 	"bytes"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -17,6 +16,8 @@ import (
 
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/follow"
+	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/internal/storage/consumer"
 	"github.com/amends-ledger/amends/internal/storage/epochs"
 	"github.com/amends-ledger/amends/internal/storage/moves"
 )
@@ -74,7 +75,8 @@ type Options struct {
 // Feed publishes the events of a log. One runs for a stream at a time; a second one
 // would be refused each message by the server.
 type Feed struct {
-	o Options
+	o      Options
+	cursor consumer.Cursor
 
 	mu     sync.Mutex
 	stats  follow.Stats
@@ -93,7 +95,7 @@ func New(o Options) *Feed {
 	if o.Log == nil {
 		o.Log = slog.New(slog.DiscardHandler)
 	}
-	return &Feed{o: o, caughtUp: o.CaughtUp}
+	return &Feed{o: o, cursor: consumer.Cursor{Store: o.Store, Keeper: o.Keeper, Moves: o.Moves}, caughtUp: o.CaughtUp}
 }
 
 // Stats tells how far the feed is: Position is the last event that the stream has, and
@@ -132,25 +134,7 @@ func (f *Feed) Run(ctx context.Context) error {
 		defer f.mu.Unlock()
 		f.halt = nil
 	}()
-	for attempt := 0; ; attempt++ {
-		began := time.Now()
-		err := f.publish(ctx)
-		if ctx.Err() != nil {
-			return ctx.Err()
-		}
-		if errors.Is(err, eventstore.ErrUnavailable) { // the log was closed
-			return err
-		}
-		if time.Since(began) > retryMax {
-			attempt = 0
-		}
-		f.stumbled(err)
-		select {
-		case <-time.After(follow.Backoff(Stream, attempt, retryFirst, retryMax)):
-		case <-ctx.Done():
-			return ctx.Err()
-		}
-	}
+	return consumer.Runner{Name: Stream, First: retryFirst, Max: retryMax, ResetAfter: retryMax, Failed: f.stumbled}.Run(ctx, f.publish)
 }
 
 // stumbled notes a fault, and tells of it once.
@@ -277,10 +261,7 @@ func (f *Feed) send(ctx, subscribed context.Context, conn *nats.Conn, js jetstre
 			return nil
 		}
 		if len(b.messages) >= restFrom && !waiting.full() {
-			select {
-			case <-time.After(min(time.Duration(len(b.messages))*restFor, restAtMost)):
-			case <-subscribed.Done():
-			}
+			_ = clock.Sleep(subscribed, min(time.Duration(len(b.messages))*restFor, restAtMost)) // the next round sends what is left
 		}
 	}
 }
@@ -352,13 +333,9 @@ func (f *Feed) save() {
 	f.mu.Lock()
 	stream, seq, at := f.stream, f.seq, f.stats.Position
 	f.mu.Unlock()
-	var text []byte
 	last, err := moves.MarkAt(context.Background(), f.o.Store, at)
 	if err == nil {
-		text, err = json.Marshal(note{stream, seq, at, last})
-	}
-	if err == nil {
-		err = f.o.Keeper.Save(text)
+		err = f.cursor.Save(note{stream, seq, at, last})
 	}
 	if err != nil {
 		f.o.Log.Warn("event feed: cannot save the checkpoint", "error", err)

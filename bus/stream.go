@@ -190,22 +190,15 @@ func message(ctx context.Context, conn *nats.Conn, seq uint64) ([]byte, error) {
 // event is one message, so the events between the two are counted in the log.
 func (f *Feed) noted(ctx context.Context, info *jetstream.StreamInfo, restores epochs.List) (eventstore.Position, error) {
 	var n note
-	text, err := f.o.Keeper.Load()
-	if err == nil && text != nil {
-		err = json.Unmarshal(text, &n)
-	}
-	if err != nil || !n.Stream.Equal(info.Created) {
+	if found, _ := f.cursor.Load(&n); !found || !n.Stream.Equal(info.Created) { // an unreadable note counts as none
 		return 0, nil
 	}
-	event, err := cmp.Or(n.Event, moves.Bookmark{Position: n.Position}).Find(ctx, f.o.Store, f.o.Moves)
-	if loss, found := restores.LastLoss(n.Position); found && errors.Is(err, eventstore.ErrPosition) {
-		return loss.Common, nil
-	}
+	event, lost, err := f.cursor.Locate(ctx, cmp.Or(n.Event, moves.Bookmark{Position: n.Position}), restores)
 	if errors.Is(err, eventstore.ErrPosition) {
 		return 0, fmt.Errorf("%w: it contained events that are not in the log. Delete the stream to rebuild it", ErrForeign)
 	}
-	if err != nil {
-		return 0, err
+	if err != nil || lost {
+		return event.Position, err
 	}
 	if last := info.State.LastSeq; n.Seq > last {
 		return f.before(ctx, event.Position, n.Seq-last)

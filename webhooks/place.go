@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/amends-ledger/amends/eventstore/follow"
+	"github.com/amends-ledger/amends/internal/storage/backoff"
 )
 
 const (
@@ -91,7 +91,7 @@ func (r *result) refused() bool {
 
 // pause is how long to wait after a try, from 1.
 func (r *result) pause(key string, try int) time.Duration {
-	wait := follow.Backoff(key, try-1, retryFirst, retryMax)
+	wait := backoff.Keyed(key, try-1, retryFirst, retryMax)
 	if r.status == 429 || r.status == 502 || r.status == 504 {
 		wait = max(2*wait, slower)
 	}

@@ -3,13 +3,12 @@ package webhooks
 import (
 	"bytes"
 	"context"
-	"errors"
 	"fmt"
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/eventstore/follow"
+	"github.com/amends-ledger/amends/internal/storage/consumer"
 )
 
 const (
@@ -44,25 +43,12 @@ func (s *Sender) Run(ctx context.Context) error {
 		s.mu.Unlock()
 		s.work.Wait()
 	}()
-	for attempt := 0; ; attempt++ {
-		began := time.Now()
-		err := s.follow(ctx)
-		if ctx.Err() != nil {
-			return ctx.Err()
-		}
-		if errors.Is(err, eventstore.ErrUnavailable) { // the log was closed
-			return err
-		}
-		if time.Since(began) > faultMax {
-			attempt = 0
-		}
-		s.o.Log.Warn("webhooks: delivery interrupted; will resume from the log", "error", err)
-		select {
-		case <-time.After(follow.Backoff("webhooks", attempt, faultFirst, faultMax)):
-		case <-ctx.Done():
-			return ctx.Err()
-		}
-	}
+	return consumer.Runner{
+		Name: "webhooks", First: faultFirst, Max: faultMax, ResetAfter: faultMax,
+		Failed: func(err error) {
+			s.o.Log.Warn("webhooks: delivery interrupted; will resume from the log", "error", err)
+		},
+	}.Run(ctx, s.follow)
 }
 
 // follow rouses webhooks when something happens to their merchants.

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/pgsql"
 )
 
@@ -288,15 +289,8 @@ func (s *Sender) watch(ctx context.Context) {
 	if s.o.Shared == nil {
 		return
 	}
-	every := time.NewTicker(lookEvery)
-	defer every.Stop()
-	for {
-		select {
-		case <-every.C:
-			s.follows(ctx)
-		case <-ctx.Done():
-			return
-		}
+	for range clock.Ticks(ctx, lookEvery) {
+		s.follows(ctx)
 	}
 }
 

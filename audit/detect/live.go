@@ -11,6 +11,9 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/follow"
+	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/internal/storage/backoff"
+	"github.com/amends-ledger/amends/internal/storage/consumer"
 	"github.com/amends-ledger/amends/internal/storage/moves"
 )
 
@@ -37,32 +40,21 @@ const (
 // what the detectors remember, and raises what is complete behind the place where the last
 // run ended. The first run raises nothing of history.
 func (l *Live) Run(ctx context.Context) error {
-	for attempt := 0; ; attempt++ {
-		began := time.Now()
-		err := l.run(ctx)
-		if ctx.Err() != nil {
-			return ctx.Err()
-		}
-		if errors.Is(err, eventstore.ErrUnavailable) { // the log was closed
-			return err
-		}
-		l.Log.Warn("detectors: restarting after an error", "error", err)
-		if time.Since(began) > retryMax {
-			attempt = 0
-		}
-		select {
-		case <-time.After(follow.Backoff("detectors", attempt, retryFirst, retryMax)):
-		case <-ctx.Done():
-			return ctx.Err()
-		}
-	}
+	return consumer.Runner{
+		Name: "detectors", First: retryFirst, Max: retryMax, ResetAfter: retryMax,
+		Failed: func(err error) { l.Log.Warn("detectors: restarting after an error", "error", err) },
+	}.Run(ctx, l.run)
 }
 
 func (l *Live) run(ctx context.Context) error {
-	raised, err := l.place(ctx)
+	start, _, err := l.cursor().Resume(ctx, &checkpoint{})
+	if err == nil {
+		err = l.save(start)
+	}
 	if err != nil {
 		return err
 	}
+	raised := start.Position
 	watch, saved := New(Defaults(), nil), time.Now()
 	filter := eventstore.Filter{StreamPrefix: domain.MerchantStream(""), Types: Types()}
 	return l.Store.Subscribe(ctx, 0, filter, func(ctx context.Context, n eventstore.Notice) error {
@@ -109,42 +101,30 @@ func (l *Live) raise(ctx context.Context, h *Hit) error {
 			l.Log.Warn("detectors: cannot record a finding", "finding", h.Finding(), "merchant", h.Merchant, "error", err)
 			return nil
 		}
-		select {
-		case <-time.After(follow.Backoff(h.Finding(), attempt, retryFirst, retryMax)):
-		case <-ctx.Done():
-			return ctx.Err()
+		if err := clock.Sleep(ctx, backoff.Keyed(h.Finding(), attempt, retryFirst, retryMax)); err != nil {
+			return err
 		}
 	}
 }
 
-// place is where the last run ended, the log's end for the first one.
-func (l *Live) place(ctx context.Context) (eventstore.Position, error) {
-	text, err := l.Keeper.Load()
-	if err != nil && !errors.Is(err, follow.ErrDamaged) {
-		return 0, err
+// checkpoint is the event up to which hits were raised. Earlier releases stored a bare number.
+type checkpoint moves.Bookmark
+
+func (c *checkpoint) Bookmark() moves.Bookmark { return moves.Bookmark(*c) }
+
+func (c *checkpoint) UnmarshalJSON(data []byte) error {
+	if json.Unmarshal(data, &c.Position) == nil {
+		return nil
 	}
-	var at moves.Bookmark
-	err = eventstore.ErrPosition
-	if json.Unmarshal(text, &at) == nil || json.Unmarshal(text, &at.Position) == nil { // earlier releases stored a number
-		at, err = at.Find(ctx, l.Store, l.Moves)
-	}
-	if errors.Is(err, eventstore.ErrPosition) { // also in a restored ledger, which is shorter
-		var last eventstore.Recorded
-		last, err = eventstore.Last(ctx, l.Store)
-		at = moves.Mark(&last)
-	}
-	if err != nil {
-		return 0, err
-	}
-	return at.Position, l.save(at)
+	return json.Unmarshal(data, (*moves.Bookmark)(c))
+}
+
+func (l *Live) cursor() consumer.Cursor {
+	return consumer.Cursor{Store: l.Store, Keeper: l.Keeper, Moves: l.Moves}
 }
 
 func (l *Live) save(at moves.Bookmark) error {
-	text, err := json.Marshal(at)
-	if err == nil {
-		err = l.Keeper.Save(text)
-	}
-	if err != nil {
+	if err := l.cursor().Save(at); err != nil {
 		return fmt.Errorf("save the detectors' position: %w", err)
 	}
 	return nil

@@ -3,13 +3,13 @@ package follow
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
 	"time"
 
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/storage/moves"
 )
 
 // checkpoint is what a Keeper keeps: the fold at a position.
@@ -27,18 +27,12 @@ const checkpointVersion = 1
 // shape, of another subscriber or of another log is left alone: folding the log
 // from its beginning gives the same open work.
 func (f *Follower) restore(ctx context.Context) error {
-	data, err := f.o.Keeper.Load()
-	if err != nil && !errors.Is(err, ErrDamaged) {
+	var c checkpoint
+	found, err := f.cursor.Load(&c)
+	if !found && !errors.Is(err, ErrDamaged) {
 		return err
 	}
-	if data == nil && err == nil {
-		return nil
-	}
-	var c checkpoint
-	if err == nil {
-		err = json.Unmarshal(data, &c)
-	}
-	if err == nil {
+	if found {
 		err = f.fits(ctx, c)
 	}
 	if errors.Is(err, eventstore.ErrUnavailable) || ctx.Err() != nil {
@@ -72,14 +66,8 @@ func (f *Follower) fits(ctx context.Context, c checkpoint) error {
 	if c.Last.Stream == "" {
 		return nil // no event had matched yet
 	}
-	e, err := f.readBack(ctx, c.Last.Stream, c.Last.Revision)
-	if err != nil {
-		return err
-	}
-	if e.ID != c.Last.ID {
-		return fmt.Errorf("revision %d of %s is event %s, but the checkpoint has %s", e.Revision, e.Stream, e.ID, c.Last.ID)
-	}
-	return nil
+	_, _, err = f.cursor.Locate(ctx, moves.Bookmark{Stream: c.Last.Stream, Revision: c.Last.Revision, ID: c.Last.ID}, nil)
+	return err
 }
 
 // touch says that there is something to save. It needs the lock.
@@ -129,9 +117,5 @@ func (f *Follower) save() error {
 	c := checkpoint{checkpointVersion, f.o.Name, f.position, f.last, f.set.pointers()}
 	f.mu.Unlock()
 	slices.SortFunc(c.Open, func(a, b pointer) int { return cmp.Compare(a.Key, b.Key) }) // the same work, the same bytes
-	data, err := json.Marshal(c)
-	if err != nil {
-		return fmt.Errorf("save checkpoint: %w", err)
-	}
-	return f.o.Keeper.Save(data)
+	return f.cursor.Save(c)
 }

@@ -6,6 +6,8 @@ import (
 	"hash/crc32"
 	"os"
 	"sync"
+
+	"github.com/amends-ledger/amends/internal/storage/consumer"
 )
 
 // Keeper keeps one subscriber's checkpoint, a few hundred kilobytes at most. It
@@ -20,7 +22,7 @@ type Keeper interface {
 
 // ErrDamaged says that a checkpoint is not what was saved. The follower then
 // folds the log from its beginning.
-var ErrDamaged = errors.New("checkpoint is damaged")
+var ErrDamaged = consumer.ErrDamaged
 
 // File keeps the checkpoint in a file of this name: eight hexadecimal digits of
 // CRC32C over the rest, a line feed, the rest.

@@ -9,12 +9,14 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/storage/consumer"
 )
 
 // Follower carries out the work that a store's events call for. One Run at a time.
 type Follower struct {
-	o Options
-	h Handler
+	o      Options
+	h      Handler
+	cursor consumer.Cursor
 
 	mu       sync.Mutex
 	work     sync.Cond // a worker may find something in the queue
@@ -47,7 +49,7 @@ func New(o Options, h Handler) *Follower {
 	if o.Log == nil {
 		o.Log = slog.New(slog.DiscardHandler)
 	}
-	f := &Follower{o: o, h: h, set: newOpenSet(nil), dirty: make(chan struct{}, 1)}
+	f := &Follower{o: o, h: h, cursor: consumer.Cursor{Store: o.Store, Keeper: o.Keeper}, set: newOpenSet(nil), dirty: make(chan struct{}, 1)}
 	f.work.L, f.room.L = &f.mu, &f.mu
 	return f
 }

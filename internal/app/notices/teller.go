@@ -3,7 +3,6 @@ package notices
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"log/slog"
 	"maps"
@@ -15,6 +14,9 @@ import (
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/internal/storage/backoff"
+	"github.com/amends-ledger/amends/internal/storage/consumer"
 	"github.com/amends-ledger/amends/internal/storage/moves"
 )
 
@@ -63,7 +65,8 @@ type Options struct {
 // Teller follows the log, and tells one channel. What it has not told yet is in its checkpoint,
 // so that a crash loses no notice; it may repeat the last one.
 type Teller struct {
-	o Options
+	o      Options
+	cursor consumer.Cursor
 
 	mu    sync.Mutex
 	room  sync.Cond
@@ -87,6 +90,19 @@ type state struct {
 	Quiet   map[string]time.Time `json:"quiet,omitempty"` // by kind, until when no message is sent
 }
 
+// newState has all maps, because a checkpoint omits the empty ones.
+func newState() state {
+	return state{
+		Groups: map[string]*group{}, Ask: map[string]bool{}, Low: map[string]bool{},
+		Seen: map[string]time.Time{}, Quiet: map[string]time.Time{},
+	}
+}
+
+// Bookmark returns the event to resume after. Earlier releases stored only Position.
+func (s *state) Bookmark() moves.Bookmark {
+	return cmp.Or(s.Last, moves.Bookmark{Position: s.Position})
+}
+
 // group are notices of a kind that become one message.
 type group struct {
 	Count    int       `json:"count"`
@@ -106,28 +122,16 @@ func New(o Options) *Teller {
 	if len(o.About) == 0 {
 		o.About = Kinds()
 	}
-	t := &Teller{o: o}
+	t := &Teller{o: o, cursor: consumer.Cursor{Store: o.Store, Keeper: o.Keeper, Moves: o.Moves}}
 	t.room.L = &t.mu
 	return t
 }
 
 // Run tells until ctx ends or the log closes. A channel that takes nothing is tried again.
 func (t *Teller) Run(ctx context.Context) error {
-	for attempt := 0; ; attempt++ {
-		err := t.run(ctx)
-		if ctx.Err() != nil {
-			return ctx.Err()
-		}
-		if errors.Is(err, eventstore.ErrUnavailable) { // the log was closed
-			return err
-		}
+	return consumer.Runner{Name: t.o.Name, First: retryFirst, Max: retryMax, Failed: func(err error) {
 		t.o.Log.Warn("notifications: interrupted; resuming from the log", "channel", t.o.Name, "error", err)
-		select {
-		case <-time.After(follow.Backoff(t.o.Name, attempt, retryFirst, retryMax)):
-		case <-ctx.Done():
-			return ctx.Err()
-		}
-	}
+	}}.Run(ctx, t.run)
 }
 
 func (t *Teller) run(ctx context.Context) error {
@@ -161,40 +165,18 @@ func (t *Teller) watchesLow() bool {
 
 // restore goes on where the last process was. The first one tells of no history.
 func (t *Teller) restore(ctx context.Context) error {
-	saved, err := t.o.Keeper.Load()
-	if err != nil && !errors.Is(err, follow.ErrDamaged) {
-		return err
-	}
-	var s state
-	err = eventstore.ErrPosition
-	if saved != nil && json.Unmarshal(saved, &s) == nil {
-		s.Last, err = cmp.Or(s.Last, moves.Bookmark{Position: s.Position}).Find(ctx, t.o.Store, t.o.Moves)
-	}
-	if errors.Is(err, eventstore.ErrPosition) { // also in a restored ledger, which is shorter
-		var last eventstore.Recorded
-		last, err = eventstore.Last(ctx, t.o.Store)
-		s = state{Last: moves.Mark(&last)}
-	}
+	s := newState()
+	at, resumed, err := t.cursor.Resume(ctx, &s)
 	if err != nil {
 		return err
 	}
-	s.Position = s.Last.Position
+	if !resumed {
+		s = newState()
+	}
+	s.Last, s.Position = at, at.Position
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.state, t.dirty = s, true
-	for _, m := range []*map[string]bool{&t.state.Ask, &t.state.Low} {
-		if *m == nil {
-			*m = map[string]bool{}
-		}
-	}
-	for _, m := range []*map[string]time.Time{&t.state.Seen, &t.state.Quiet} {
-		if *m == nil {
-			*m = map[string]time.Time{}
-		}
-	}
-	if t.state.Groups == nil {
-		t.state.Groups = map[string]*group{}
-	}
 	return nil
 }
 
@@ -254,27 +236,20 @@ func (t *Teller) add(kind string, of about, line string) {
 
 // tellLoop sends what is due, and saves the checkpoint.
 func (t *Teller) tellLoop(ctx context.Context) {
-	ticker := time.NewTicker(look)
-	defer ticker.Stop()
-	for n := 1; ; n++ {
-		select {
-		case <-ticker.C:
-		case <-ctx.Done():
-			t.save(true)
-			return
-		}
+	for n := range clock.Ticks(ctx, look) {
 		if err := t.askBalances(ctx); err != nil && ctx.Err() == nil {
 			t.o.Log.Warn("notifications: balance check failed; retrying", "channel", t.o.Name, "error", err)
 		}
-		if n%pollEvery == 1 {
+		if n%pollEvery == 0 {
 			t.pollConditions()
 		}
 		t.checkUnknown(ctx)
 		for _, kind := range Kinds() {
 			t.tell(ctx, kind)
 		}
-		t.save(n%placeEvery == 0)
+		t.save((n+1)%placeEvery == 0)
 	}
+	t.save(true)
 }
 
 // askBalances looks at merchants whose balance has changed.
@@ -352,7 +327,7 @@ func (t *Teller) tell(ctx context.Context, kind string) {
 	if ctx.Err() != nil {
 		return
 	}
-	g.Due = time.Now().Add(follow.Backoff(kind, g.Tries, retryFirst, retryMax))
+	g.Due = time.Now().Add(backoff.Keyed(kind, g.Tries, retryFirst, retryMax))
 	g.Tries++
 	t.o.Log.Warn("notifications: delivery failed; retrying", "channel", t.o.Name, "about", kind, "error", err)
 }
@@ -384,11 +359,7 @@ func (t *Teller) save(place bool) {
 			t.state.Last = last
 		}
 	}
-	text, err := json.Marshal(t.state)
-	if err == nil {
-		err = t.o.Keeper.Save(text)
-	}
-	if err != nil {
+	if err := t.cursor.Save(t.state); err != nil {
 		t.o.Log.Warn("notifications: cannot save the delivery position", "channel", t.o.Name, "error", err)
 		return
 	}

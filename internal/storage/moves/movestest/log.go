@@ -4,8 +4,12 @@ package movestest
 import (
 	"bytes"
 	"context"
+	"fmt"
 	"iter"
 	"testing"
+	"time"
+
+	"github.com/google/uuid"
 
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/storage/moves"
@@ -96,6 +100,19 @@ func (l *log) Subscribe(ctx context.Context, after eventstore.Position, f events
 		n.Position, n.Event.Position = l.out(n.Position), l.out(n.Event.Position)
 		return h(ctx, n)
 	})
+}
+
+// Fill appends n events to the empty stream merchant-m1. Their IDs are fixed, so that a test can spell
+// out a cursor: that of revision 1 is 00000000-0000-4000-8000-000000000001.
+func Fill(t testing.TB, store eventstore.Store, n int64) {
+	t.Helper()
+	for revision := range n {
+		id := uuid.MustParse(fmt.Sprintf("00000000-0000-4000-8000-%012d", revision))
+		e := eventstore.Event{ID: id, Type: "Filler", Version: 1, RecordedAt: time.Unix(1, 0), Data: []byte("{}"), Meta: []byte("{}")}
+		if _, err := store.Append(t.Context(), eventstore.Write{Stream: "merchant-m1", Expect: eventstore.At(revision - 1), Events: []eventstore.Event{e}}); err != nil {
+			t.Fatal(err)
+		}
+	}
 }
 
 // Copy appends to a store the events of another that it lacks.
