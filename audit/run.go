@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/clock"
 )
 
 const (
@@ -26,15 +27,8 @@ const (
 // means that the log is no longer the one that was signed. What keeps a checkpoint
 // from being stored, such as a full disk, is logged and tried again.
 func (c *Checkpoints) Run(ctx context.Context) error {
-	ticker := time.NewTicker(lookEvery)
-	defer ticker.Stop()
 	signed := time.Now()
-	for {
-		select {
-		case <-ctx.Done():
-			return ctx.Err()
-		case <-ticker.C:
-		}
+	for range clock.Ticks(ctx, lookEvery) {
 		tail, err := c.o.Store.Tail(ctx)
 		if err != nil {
 			return err
@@ -51,6 +45,7 @@ func (c *Checkpoints) Run(ctx context.Context) error {
 		}
 		signed = time.Now()
 	}
+	return ctx.Err()
 }
 
 // Close signs what the log has and closes the files. The store must still be open.

@@ -14,6 +14,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/vfs"
 	"github.com/amends-ledger/amends/ledger/snapshot"
 )
@@ -247,10 +248,8 @@ func (p *Past) Run(ctx context.Context, live *Ledger) error {
 	failed := map[string]int64{} // who asks for their past is told; here they wait for more events
 	heads := map[string]int64{}
 	for {
-		select {
-		case <-ctx.Done():
-			return ctx.Err()
-		case <-time.After(pastPause):
+		if err := clock.Sleep(ctx, pastPause); err != nil {
+			return err
 		}
 		var streams []string
 		live.calendars.Range(func(stream, _ any) bool {

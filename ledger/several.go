@@ -14,6 +14,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/ledger/keyindex"
 )
 
@@ -104,15 +105,8 @@ func (b *keyBatch) end(through eventstore.Position) error {
 
 // keyReader reads what others append for its keys, until ctx ends. Nothing waits for it.
 func (l *Ledger) keyReader(ctx context.Context) {
-	look := time.NewTicker(readKeysEvery)
-	defer look.Stop()
-	for {
-		select {
-		case <-look.C:
-			_ = l.readKeys(ctx) // the store is away: the next look reads on
-		case <-ctx.Done():
-			return
-		}
+	for range clock.Ticks(ctx, readKeysEvery) {
+		_ = l.readKeys(ctx) // the store is away: the next look reads on
 	}
 }
 
@@ -313,10 +307,5 @@ func (l *Ledger) awaitPolicy(ctx context.Context, t *task, res Result) {
 	if _, ok := t.command.(domain.PublishPolicy); !ok || l.several == nil || res.Err != nil || len(res.Receipt.Events) == 0 {
 		return
 	}
-	wait := time.NewTimer(policiesFor)
-	defer wait.Stop()
-	select {
-	case <-wait.C:
-	case <-ctx.Done(): // the caller does not ask any more
-	}
+	_ = clock.Sleep(ctx, policiesFor) // the policy is stored, even if the caller has left
 }

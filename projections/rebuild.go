@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"slices"
 	"time"
+
+	"github.com/amends-ledger/amends/internal/clock"
 )
 
 // rebuildBatch is how many batches of the tail are taken at a time where nobody waits
@@ -87,10 +89,8 @@ func (r *Runner) rebuild(ctx context.Context, v *View) (err error) {
 			break
 		}
 		if err != nil { // somebody reads; the tail goes on meanwhile
-			select {
-			case <-time.After(takeOverPause):
-			case <-ctx.Done():
-				return ctx.Err()
+			if err := clock.Sleep(ctx, takeOverPause); err != nil {
+				return err
 			}
 		}
 		if _, err := r.fill(ctx, fresh); err != nil {

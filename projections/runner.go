@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/internal/storage/backoff"
 )
 
 // DefaultBatch is how many events a transaction takes at most. A row that is
@@ -110,8 +112,7 @@ func NewRunner(store eventstore.Store, db *DB, views []*View, o RunnerOptions) (
 // corrupt, the database is closed or has another ledger's views. Other faults are logged, shown by Status,
 // and tried again.
 func (r *Runner) Run(ctx context.Context) error {
-	delay := firstRetry
-	for {
+	for attempt := 0; ; attempt++ {
 		began := time.Now()
 		err := r.session(ctx)
 		if ctx.Err() != nil {
@@ -128,15 +129,13 @@ func (r *Runner) Run(ctx context.Context) error {
 			return fmt.Errorf("update views: %w", err)
 		}
 		if time.Since(began) > lastRetry {
-			delay = firstRetry
+			attempt = 0
 		}
+		delay := backoff.Delay(attempt, firstRetry, lastRetry)
 		r.o.Log.Warn("views: update failed", "error", err, "retry_in", delay)
-		select {
-		case <-ctx.Done():
+		if clock.Sleep(ctx, delay) != nil {
 			return nil
-		case <-time.After(delay):
 		}
-		delay = min(2*delay, lastRetry)
 	}
 }
 

@@ -9,6 +9,8 @@ import (
 	"strings"
 	"sync"
 	"time"
+
+	"github.com/amends-ledger/amends/internal/clock"
 )
 
 // tombstone records that a merchant has erased a pseudonym. The JSON names are those of the columns.
@@ -164,10 +166,5 @@ func (s Scope) addTombstones(ctx context.Context, all []tombstone) error {
 	if err != nil || wait <= 0 {
 		return err
 	}
-	select {
-	case <-time.After(wait):
-		return nil
-	case <-ctx.Done():
-		return ctx.Err()
-	}
+	return clock.Sleep(ctx, wait)
 }

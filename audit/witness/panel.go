@@ -13,6 +13,8 @@ import (
 	"golang.org/x/mod/sumdb/note"
 
 	"github.com/amends-ledger/amends/audit"
+	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/internal/storage/backoff"
 	"github.com/amends-ledger/amends/internal/storage/safefile"
 	"github.com/amends-ledger/amends/internal/vfs"
 )
@@ -92,18 +94,12 @@ func (p *Panel) States() []State {
 
 // Run offers each new checkpoint to the witnesses, until ctx ends. It has no other error.
 func (p *Panel) Run(ctx context.Context) error {
-	ticker := time.NewTicker(lookEvery)
-	defer ticker.Stop()
-	for {
-		select {
-		case <-ctx.Done():
-			return ctx.Err()
-		case <-ticker.C:
-		}
+	for range clock.Ticks(ctx, lookEvery) {
 		if err := p.Offer(ctx, false); err != nil && ctx.Err() == nil {
 			p.o.Log.Warn("witness: cannot save the countersigned checkpoint", "error", err)
 		}
 	}
+	return ctx.Err()
 }
 
 // Offer offers the newest checkpoint to the witnesses that have not signed it, and keeps it
@@ -164,7 +160,7 @@ func (p *Panel) heard(i int, c audit.Checkpoint, signed note.Signature, err erro
 		s.Size, s.Why, s.Disagrees, s.next, s.pause = c.Size, "", false, time.Time{}, 0
 		return
 	}
-	s.pause = min(max(2*s.pause, firstPause), longestPause)
+	s.pause = backoff.Next(s.pause, firstPause, longestPause)
 	s.next = time.Now().Add(s.pause)
 	was := *s
 	s.Why, s.Disagrees = err.Error(), errors.Is(err, ErrDisagrees)

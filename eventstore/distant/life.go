@@ -7,11 +7,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"math/rand/v2"
 	"sync"
 	"time"
 
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/storage/backoff"
 )
 
 // ErrClosed says that the store was closed.
@@ -88,8 +88,8 @@ func (l *Life) Bound(ctx context.Context) (context.Context, context.CancelFunc) 
 // Pause waits between tries: each time longer, and with jitter, so that those who collided do
 // not collide again. It returns false when ctx or the store ends.
 func (l *Life) Pause(ctx context.Context, d *time.Duration) bool {
-	*d = min(max(2**d, firstPause), LastPause)
-	t := time.NewTimer(*d/2 + rand.N(*d/2))
+	*d = backoff.Next(*d, firstPause, LastPause)
+	t := time.NewTimer(backoff.Jitter(*d))
 	defer t.Stop()
 	select {
 	case <-t.C:

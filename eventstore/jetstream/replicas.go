@@ -14,6 +14,7 @@ import (
 	"github.com/nats-io/nats.go"
 
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/clock"
 )
 
 const (
@@ -84,9 +85,7 @@ func (s *Store) reportDamage() {
 		case <-ctx.Done():
 			return
 		}
-		select {
-		case <-time.After(reportEvery):
-		case <-ctx.Done():
+		if clock.Sleep(ctx, reportEvery) != nil {
 			return
 		}
 	}

@@ -4,11 +4,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"math/rand/v2"
 	"time"
 
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/distant"
+	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/internal/storage/backoff"
 	"github.com/amends-ledger/amends/internal/storage/remotelog"
 )
 
@@ -58,7 +59,10 @@ func (r *writer) Refresh(ctx context.Context) (err error) {
 }
 
 // BackOff also lets readers see the revision that the server has compared with.
-func (r *writer) BackOff(ctx context.Context) { sleep(ctx, backoff(r.store.heads.lost(r.Stream))) }
+func (r *writer) BackOff(ctx context.Context) {
+	delay := backoff.Delay(r.store.heads.lost(r.Stream)-1, firstBackoff, lastBackoff)
+	_ = clock.Sleep(ctx, backoff.Jitter(delay)) // if ctx has ended, the next request reports it
+}
 
 func (r *writer) Resolve(ctx context.Context, w *eventstore.Write) (eventstore.Commit, error) {
 	return r.store.resolve(ctx, w, r.head)
@@ -115,25 +119,6 @@ func (s *Store) writableHead(ctx context.Context, stream string) (int64, error) 
 	}
 	s.heads.learn(stream, r.Revision)
 	return r.Revision, nil
-}
-
-// backoff is the pause after so many conflicts in a row. It is random, so that writers that
-// collided do not collide again.
-func backoff(conflicts int) time.Duration {
-	d := firstBackoff
-	for ; conflicts > 1 && d < lastBackoff; conflicts-- {
-		d *= 2
-	}
-	return d/2 + rand.N(d/2)
-}
-
-func sleep(ctx context.Context, d time.Duration) {
-	t := time.NewTimer(d)
-	defer t.Stop()
-	select {
-	case <-t.C:
-	case <-ctx.Done():
-	}
 }
 
 // plan takes the writes from i on that follow each other behind head, up to j.

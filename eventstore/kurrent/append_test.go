@@ -4,28 +4,12 @@ import (
 	"errors"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/google/uuid"
 
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/kurrent/kurrenttest"
 )
-
-func TestBackoffGrowsAndVaries(t *testing.T) {
-	for conflicts, most := range map[int]time.Duration{1: firstBackoff, 3: 4 * firstBackoff, 100: lastBackoff} {
-		seen := map[time.Duration]bool{}
-		for range 100 {
-			d := backoff(conflicts)
-			if seen[d] = true; d < most/2 || d > most {
-				t.Fatalf("after %d conflicts: %v, want %v to %v", conflicts, d, most/2, most)
-			}
-		}
-		if len(seen) == 1 {
-			t.Errorf("after %d conflicts the pause is always the same", conflicts)
-		}
-	}
-}
 
 // These responses need events that Append would not send.
 func TestAppendResponses(t *testing.T) {

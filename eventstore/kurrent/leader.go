@@ -18,6 +18,7 @@ import (
 	"google.golang.org/grpc/status"
 
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/clock"
 )
 
 const (
@@ -160,14 +161,7 @@ func (r *remote) askForLeader(ctx context.Context, server string) (leader string
 // watch drops a link whose server is no longer the leader. Open calls do not notice: a
 // subscription stays open on a follower, and a frozen server holds a call until the keepalive fails.
 func (r *remote) watch(ctx context.Context, l *link) {
-	tick := time.NewTicker(watchInterval)
-	defer tick.Stop()
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-tick.C:
-		}
+	for range clock.Ticks(ctx, watchInterval) {
 		r.mu.Lock()
 		idle := l.calls == 0
 		r.mu.Unlock()

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/storage/backoff"
 )
 
 const (
@@ -113,7 +114,7 @@ func (l *Log) submit(ctx context.Context, r *request) error {
 	// The caller may change its buffers once we return, so the writer must be
 	// through with them. It is copying memory right now, which is soon done, or
 	// making the next file before that, which takes as long as the disk likes.
-	for pause := firstPause; r.state.Load() == taken; pause = min(2*pause, lastPause) {
+	for pause := firstPause; r.state.Load() == taken; pause = backoff.Next(pause, firstPause, lastPause) {
 		time.Sleep(pause)
 	}
 	select {

@@ -16,6 +16,8 @@ import (
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/stdlib"
+
+	"github.com/amends-ledger/amends/internal/clock"
 )
 
 const (
@@ -278,12 +280,7 @@ func (s *Shared) again(ctx context.Context, limit time.Duration, repeatable bool
 		case ctx.Err() != nil || time.Since(began) > patience:
 			return fmt.Errorf("%w: %w", ErrUnreachable, oneLine{err})
 		}
-		wait := time.NewTimer(pause)
-		select {
-		case <-wait.C:
-		case <-ctx.Done():
-			wait.Stop()
-		}
+		_ = clock.Sleep(ctx, pause) // if ctx has ended, the next try reports it
 	}
 }
 

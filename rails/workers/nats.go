@@ -11,7 +11,7 @@ import (
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
 
-	"github.com/amends-ledger/amends/eventstore/follow"
+	"github.com/amends-ledger/amends/internal/storage/backoff"
 )
 
 // Names at the NATS server.
@@ -77,7 +77,7 @@ func (n *NATS) Keep(rails []string) {
 			if err == nil {
 				attempt = 0
 			} else if !n.conn.IsClosed() {
-				pause = follow.Backoff(Jobs, attempt, retryFirst, retryMax)
+				pause = backoff.Keyed(Jobs, attempt, retryFirst, retryMax)
 				if attempt++; attempt == 1 {
 					n.log.Warn("workers: job queue unavailable; the service calls the rail itself", "error", err)
 				}

@@ -12,7 +12,8 @@ import (
 
 	"github.com/nats-io/nats.go"
 
-	"github.com/amends-ledger/amends/eventstore/follow"
+	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/internal/storage/backoff"
 	"github.com/amends-ledger/amends/rails"
 )
 
@@ -43,11 +44,7 @@ func Work(ctx context.Context, bench Bench, r rails.Rail, l Limits, log *slog.Lo
 				log.Warn("worker: cannot fetch jobs; retrying", "rail", r.Name(), "error", err)
 				told[err.Error()] = true
 			}
-			pause := time.NewTimer(follow.Backoff(r.Name(), faults, retryFirst, retryMax))
-			select {
-			case <-pause.C:
-			case <-ctx.Done():
-			}
+			_ = clock.Sleep(ctx, backoff.Keyed(r.Name(), faults, retryFirst, retryMax)) // the loop ends with ctx
 			faults++
 			continue
 		}
@@ -90,7 +87,7 @@ func (w *worker) do(id string) bool {
 		if _, err = w.say(ctx, said{ID: id, Answer: &a}); err == nil || ctx.Err() != nil {
 			break
 		}
-		time.Sleep(follow.Backoff(q.Reference, attempt, retryFirst, retryMax))
+		time.Sleep(backoff.Keyed(q.Reference, attempt, retryFirst, retryMax))
 	}
 	if err != nil { // who asked has given up, and asks the rail itself
 		w.log.Warn("worker: cannot report a result", "rail", w.rail.Name(), "payout", q.Reference, "error", err)

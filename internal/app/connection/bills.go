@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/eventstore/follow"
+	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/internal/storage/backoff"
 	"github.com/amends-ledger/amends/internal/storage/safefile"
 	"github.com/amends-ledger/amends/internal/vfs"
 	"github.com/amends-ledger/amends/rails"
@@ -64,9 +66,7 @@ func (f *BillFetcher) Run(ctx context.Context) {
 		for _, rail := range slices.Sorted(maps.Keys(f.Billers)) {
 			f.fetchNew(ctx, rail, now)
 		}
-		select {
-		case <-time.After(billsEvery):
-		case <-ctx.Done():
+		if clock.Sleep(ctx, billsEvery) != nil {
 			return
 		}
 	}
@@ -116,8 +116,7 @@ func (f *BillFetcher) attempt(ctx context.Context, m MissingBill, now time.Time)
 	if ctx.Err() != nil { // shutting down
 		return false
 	}
-	const doublings = 10 // far past billRetryMax, and no overflow
-	m.retryAt = now.Add(min(billsEvery<<min(m.Attempts, doublings), billRetryMax))
+	m.retryAt = now.Add(backoff.Delay(m.Attempts, billsEvery, billRetryMax))
 	m.Attempts++
 	m.Reason = err.Error()
 	m.Overdue = now.Sub(f.Billers[m.Rail].Ready(m.Day)) >= billGrace

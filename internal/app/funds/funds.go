@@ -16,6 +16,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore/follow"
+	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/rails"
 )
 
@@ -149,10 +150,8 @@ func (c *Checker) load() (map[string][]types.FundsAccount, error) {
 // Run checks all accounts at intervals until ctx ends.
 func (c *Checker) Run(ctx context.Context) error {
 	for wait := firstCheck; ; wait = interval {
-		select {
-		case <-ctx.Done():
-			return ctx.Err()
-		case <-time.After(wait):
+		if err := clock.Sleep(ctx, wait); err != nil {
+			return err
 		}
 		limited, cancel := context.WithTimeout(ctx, checkTimeout)
 		all, err := c.Check(limited, "", nil, "")

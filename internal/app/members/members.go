@@ -18,6 +18,8 @@ import (
 	"strings"
 	"sync"
 	"time"
+
+	"github.com/amends-ledger/amends/internal/clock"
 )
 
 // Member is a node.
@@ -101,24 +103,18 @@ func Join(ctx context.Context, o Options) (*Group, error) {
 
 // Run renews the entry until ctx ends, and takes it away then.
 func (g *Group) Run(ctx context.Context) error {
-	beat := time.NewTicker(g.o.Every)
-	defer beat.Stop()
-	for {
-		select {
-		case <-beat.C:
-			if err := g.renew(ctx); err != nil && ctx.Err() == nil {
-				g.o.Log.Debug("cluster: cannot renew this node's membership", "error", err)
-			}
-		case <-ctx.Done():
-			limited, cancel := context.WithTimeout(context.WithoutCancel(ctx), g.o.Every)
-			defer cancel()
-			g.mu.Lock()
-			mine := g.seen[g.o.Me.ID].Entry
-			g.mu.Unlock()
-			_ = g.o.Board.Remove(limited, mine) // else the others find out
-			return ctx.Err()
+	for range clock.Ticks(ctx, g.o.Every) {
+		if err := g.renew(ctx); err != nil && ctx.Err() == nil {
+			g.o.Log.Debug("cluster: cannot renew this node's membership", "error", err)
 		}
 	}
+	limited, cancel := context.WithTimeout(context.WithoutCancel(ctx), g.o.Every)
+	defer cancel()
+	g.mu.Lock()
+	mine := g.seen[g.o.Me.ID].Entry
+	g.mu.Unlock()
+	_ = g.o.Board.Remove(limited, mine) // else the others find out
+	return ctx.Err()
 }
 
 func (g *Group) renew(ctx context.Context) error {
@@ -292,16 +288,9 @@ func (g *Group) Only(what string, run, standBy func(context.Context) error) func
 // until waits until something is this node's, or no longer. It takes its time with what a node
 // gives up that is still at work.
 func (g *Group) until(ctx context.Context, what string, mine bool) {
-	look := time.NewTicker(g.o.Every / 4)
-	defer look.Stop()
 	before := g.Of(what)
 	var since time.Time
-	for {
-		select {
-		case <-look.C:
-		case <-ctx.Done():
-			return
-		}
+	for range clock.Ticks(ctx, g.o.Every/4) {
 		now := g.Of(what)
 		if (now.ID == g.o.Me.ID) != mine {
 			before, since = now, time.Time{}

@@ -18,6 +18,7 @@ import (
 	"github.com/amends-ledger/amends/eventstore/kurrent"
 	"github.com/amends-ledger/amends/eventstore/segment"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/storage/fanout"
 	"github.com/amends-ledger/amends/internal/vfs"
 )
@@ -265,12 +266,5 @@ func (m *Node) goesOn(ctx context.Context, err error) bool {
 	if _, is := m.Store.(*elsewhere); !is || ctx.Err() != nil || !errors.Is(err, eventstore.ErrUnavailable) {
 		return false
 	}
-	t := time.NewTimer(restartPause)
-	defer t.Stop()
-	select {
-	case <-t.C:
-		return true
-	case <-ctx.Done():
-		return false
-	}
+	return clock.Sleep(ctx, restartPause) == nil
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/segment"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/pgsql"
 	"github.com/amends-ledger/amends/internal/storage/epochs"
 	"github.com/amends-ledger/amends/internal/storage/safefile"
@@ -55,14 +56,7 @@ type acceptance struct {
 // database has lost something, it starts an epoch; then it moves the database and the data
 // directory to the log's epoch. The data directory goes last, so an interrupted run can be repeated.
 func (h Home) AcceptHistory(ctx context.Context, o Options, now time.Time) (Accepted, error) {
-	return h.acceptHistory(ctx, o, now, func(ctx context.Context) error {
-		select {
-		case <-time.After(quietFor):
-			return nil
-		case <-ctx.Done():
-			return ctx.Err()
-		}
-	})
+	return h.acceptHistory(ctx, o, now, func(ctx context.Context) error { return clock.Sleep(ctx, quietFor) })
 }
 
 func (h Home) acceptHistory(ctx context.Context, o Options, now time.Time, pause func(context.Context) error) (done Accepted, err error) {

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/internal/app/connection"
+	"github.com/amends-ledger/amends/internal/clock"
 )
 
 const (
@@ -44,16 +45,10 @@ func (m *Node) watchSettings(p Place) {
 	}
 	m.watch.railsFolder, m.watch.smsFile = p.Rails, p.Texting
 	m.Start("settings watcher", func(ctx context.Context) error {
-		tick := time.NewTicker(settingsInterval)
-		defer tick.Stop()
-		for {
-			select {
-			case <-ctx.Done():
-				return nil
-			case <-tick.C:
-				_, _ = m.CompareSettings() // doctor reports a file that cannot be read
-			}
+		for range clock.Ticks(ctx, settingsInterval) {
+			_, _ = m.CompareSettings() // doctor reports a file that cannot be read
 		}
+		return nil
 	})
 }
 

@@ -13,6 +13,7 @@ import (
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/internal/app/connection"
+	"github.com/amends-ledger/amends/internal/clock"
 )
 
 // RecoveryNotice describes recovery mode to an operator.
@@ -74,10 +75,8 @@ func (m *Node) AfterRecovery(run func(context.Context) error) func(context.Conte
 			if state, err := m.Ledger.Recovery(ctx); err == nil && !state.Active {
 				return run(ctx)
 			}
-			select {
-			case <-ctx.Done():
-				return ctx.Err()
-			case <-time.After(resumePoll):
+			if err := clock.Sleep(ctx, resumePoll); err != nil {
+				return err
 			}
 		}
 	}

@@ -10,11 +10,11 @@ import (
 	"path"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/amends-ledger/amends/internal/app/config"
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/pgsql"
 	"github.com/amends-ledger/amends/internal/storage/filesync"
 )
@@ -183,17 +183,8 @@ func (h Home) replicate(ctx context.Context, m *Node) error {
 		return err
 	}
 	m.Start("file replication", func(ctx context.Context) error {
-		tick := time.NewTicker(settingsInterval)
-		defer tick.Stop()
-		for reported := ""; ; {
-			select {
-			case <-ctx.Done():
-				last, cancel := context.WithTimeout(context.WithoutCancel(ctx), settingsInterval)
-				defer cancel()
-				_ = errors.Join(published.publish(last), m.SyncFiles(last)) // else the next start does it
-				return nil
-			case <-tick.C:
-			}
+		reported := ""
+		for range clock.Ticks(ctx, settingsInterval) {
 			switch err := errors.Join(published.publish(ctx), m.SyncFiles(ctx)); {
 			case err == nil:
 				reported = ""
@@ -202,6 +193,10 @@ func (h Home) replicate(ctx context.Context, m *Node) error {
 				slog.Warn("cluster: cannot synchronize files", "error", err)
 			}
 		}
+		last, cancel := context.WithTimeout(context.WithoutCancel(ctx), settingsInterval)
+		defer cancel()
+		_ = errors.Join(published.publish(last), m.SyncFiles(last)) // else the next start does it
+		return nil
 	})
 	return nil
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/clock"
 )
 
 const (
@@ -34,9 +35,7 @@ func InTurn[T any](ctx context.Context, open func(context.Context) (T, error)) (
 		if time.Since(since) >= turnLimit || time.Since(start) >= queueLimit {
 			return opened, err
 		}
-		select {
-		case <-time.After(turnLook):
-		case <-ctx.Done(): // naming the holder is more useful than reporting --timeout
+		if clock.Sleep(ctx, turnLook) != nil { // naming the holder is more useful than reporting --timeout
 			return opened, err
 		}
 	}

@@ -10,6 +10,8 @@ import (
 	"github.com/amends-ledger/amends/backup"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/follow"
+	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/internal/storage/backoff"
 	"github.com/amends-ledger/amends/internal/storage/rowlog"
 )
 
@@ -114,7 +116,7 @@ func (s *Shipper) Run(ctx context.Context) error {
 	defer s.updateStatus(func(st *Status) { st.Running = false })
 	var maintenance sync.WaitGroup
 	maintenance.Go(func() {
-		for sleep(ctx, maintainEvery) {
+		for clock.Sleep(ctx, maintainEvery) == nil {
 			if err := s.Maintain(ctx); err != nil && ctx.Err() == nil {
 				s.updateStatus(func(st *Status) { st.Failures++ })
 				s.o.Log.Warn("backup: maintenance failed; retrying", "to", s.archive.String(), "error", err)
@@ -132,7 +134,7 @@ func (s *Shipper) Run(ctx context.Context) error {
 			s.o.Log.Error("backup: upload failed; retrying", "to", s.archive.String(), "error", err)
 			fallthrough
 		case err != nil:
-			pause, started = min(2*pause, maxBackoff*s.o.Interval), time.Now()
+			pause, started = backoff.Next(pause, s.o.Interval, maxBackoff*s.o.Interval), time.Now()
 		case pause != s.o.Interval:
 			s.o.Log.Info("backup: uploads resumed", "to", s.archive.String())
 			pause = s.o.Interval
@@ -141,21 +143,10 @@ func (s *Shipper) Run(ctx context.Context) error {
 		if last {
 			break
 		}
-		last = !sleep(ctx, pause-time.Since(started))
+		last = clock.Sleep(ctx, pause-time.Since(started)) != nil
 	}
 	maintenance.Wait()
 	return errors.Join(ctx.Err(), s.Close())
-}
-
-// sleep returns false if ctx has ended.
-func sleep(ctx context.Context, d time.Duration) bool {
-	timer := time.NewTimer(d)
-	defer timer.Stop()
-	select {
-	case <-timer.C:
-	case <-ctx.Done():
-	}
-	return ctx.Err() == nil
 }
 
 // Sync uploads what has changed, as a new restore point. If nothing has, it makes no request.

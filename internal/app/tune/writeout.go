@@ -4,6 +4,8 @@ import (
 	"context"
 	"path/filepath"
 	"time"
+
+	"github.com/amends-ledger/amends/internal/clock"
 )
 
 const (
@@ -25,15 +27,8 @@ func WriteOut(ctx context.Context, folder string) {
 	if real, err := filepath.EvalSymlinks(folder); err == nil {
 		folder = real
 	}
-	ticker := time.NewTicker(writeOutEvery)
-	defer ticker.Stop()
 	var files []int
-	for n := 0; ; n++ {
-		select {
-		case <-ctx.Done():
-			return
-		case <-ticker.C:
-		}
+	for n := range clock.Ticks(ctx, writeOutEvery) {
 		if n%listEvery == 0 {
 			files = openBelow(folder)
 		}

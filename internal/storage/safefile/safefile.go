@@ -16,6 +16,7 @@ import (
 	"path"
 	"time"
 
+	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/vfs"
 )
 
@@ -162,10 +163,8 @@ func (f *File) lock(ctx context.Context) (io.Closer, error) {
 		if !errors.As(err, &held) {
 			return lock, err
 		}
-		select {
-		case <-ctx.Done():
+		if clock.Sleep(ctx, lockPoll) != nil {
 			return nil, fmt.Errorf("%w: held by %s", ErrBusy, held.Holder)
-		case <-time.After(lockPoll):
 		}
 	}
 }
