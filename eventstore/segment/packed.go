@@ -91,11 +91,6 @@ func parsePacked(b []byte) (h packedHeader, wrong string) {
 	return h, ""
 }
 
-// isPacked says whether a file that begins with b is a compressed one.
-func isPacked(b []byte) bool {
-	return len(b) >= 4 && binary.LittleEndian.Uint32(b) == packedMagic
-}
-
 // block is where one is in the file.
 type block struct {
 	off int64

@@ -3,6 +3,7 @@ package segment
 import (
 	"bytes"
 	"context"
+	"encoding/binary"
 	"errors"
 	"fmt"
 	"io"
@@ -353,4 +354,9 @@ func BenchmarkReadCompressed(b *testing.B) {
 		})
 		l.Close()
 	}
+}
+
+// isPacked reports whether a file that begins with b is compressed.
+func isPacked(b []byte) bool {
+	return len(b) >= 4 && binary.LittleEndian.Uint32(b) == packedMagic
 }

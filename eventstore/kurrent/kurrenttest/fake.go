@@ -105,7 +105,7 @@ func New(t testing.TB, nodes int) *Fake {
 	return start(t, nodes, ca, credentials.NewTLS(&tls.Config{MinVersion: tls.VersionTLS12, Certificates: []tls.Certificate{cert}}))
 }
 
-// NewWithoutTLS is New for servers that check passwords but do not encrypt (security-options.md,
+// NewWithoutTLS is New for servers that check passwords but do not encrypt (KurrentDB's setting
 // DisableTls).
 func NewWithoutTLS(t testing.TB, nodes int) *Fake {
 	t.Helper()

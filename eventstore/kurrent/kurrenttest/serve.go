@@ -106,7 +106,7 @@ func (n *Node) authorize(ctx context.Context, stream, permission string) error {
 type acl map[string]json.RawMessage
 
 // roles lists who has a permission, besides $admins: the stream's own ACL overrides the default
-// in $settings, and metadata has permissions of its own (user-authorization.md).
+// in $settings, and metadata has permissions of its own, as in KurrentDB.
 func (f *Fake) roles(stream, permission string) (roles []string) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
