@@ -7,6 +7,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
 )
 
 // Hit is something to look at.
@@ -24,10 +25,11 @@ func (h *Hit) Finding() string { return h.Detector + "/" + h.About }
 
 // Types are the events that a Watch reads; others can be left out.
 func Types() []string {
-	return []string{
-		"MerchantRegistered", "MerchantProfileChanged", "PolicyAdopted", "SMSExemptionSet", "QuotaSet", "QuotaRemoved",
-		"PayoutRequested", "RefundObserved", "RefundCorrected",
-	}
+	return eventtypes.Of(
+		domain.MerchantRegistered{}, domain.MerchantProfileChanged{}, domain.PolicyAdopted{},
+		domain.SMSExemptionSet{}, domain.QuotaSet{}, domain.QuotaRemoved{},
+		domain.PayoutRequested{}, domain.RefundObserved{}, domain.RefundCorrected{},
+	)
 }
 
 // Watch runs all detectors. It is not safe for concurrent use.

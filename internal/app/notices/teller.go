@@ -18,6 +18,7 @@ import (
 	"github.com/amends-ledger/amends/internal/storage/backoff"
 	"github.com/amends-ledger/amends/internal/storage/consumer"
 	"github.com/amends-ledger/amends/internal/storage/moves"
+	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
 )
 
 const (
@@ -148,13 +149,19 @@ func (t *Teller) run(ctx context.Context) error {
 		<-ctx.Done()
 		return ctx.Err()
 	}
-	types := []string{"ApprovalRequested", "PayoutFailed", "BreakOpened", "DisputeOpened", "DisputeJoined", "DisputeReminded"}
+	types := eventtypes.Of(
+		domain.ApprovalRequested{}, domain.PayoutFailed{}, domain.BreakOpened{},
+		domain.DisputeOpened{}, domain.DisputeJoined{}, domain.DisputeReminded{},
+	)
 	if slices.Contains(t.o.About, Unknown) {
-		types = append(types, "PayoutOutcomeUnknown")
+		types = append(types, domain.TypeName(domain.PayoutOutcomeUnknown{}))
 	}
 	if t.watchesLow() {
-		types = append(types, "PayoutRequested", "WalletDebited", "TopUpReversed", "WalletCredited", "ArrearsRecorded",
-			"PayoutPaid", "PayoutCancelled", "PayoutExpired", "PayoutRejected", "PayoutReturned", "DisputeResolved")
+		types = append(types, eventtypes.Of(
+			domain.PayoutRequested{}, domain.WalletDebited{}, domain.TopUpReversed{}, domain.WalletCredited{},
+			domain.ArrearsRecorded{}, domain.PayoutPaid{}, domain.PayoutCancelled{}, domain.PayoutExpired{},
+			domain.PayoutRejected{}, domain.PayoutReturned{}, domain.DisputeResolved{},
+		)...)
 	}
 	return t.o.Store.Subscribe(ctx, t.state.Position, eventstore.Filter{Types: types}, t.notice)
 }
