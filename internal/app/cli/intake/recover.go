@@ -3,37 +3,20 @@ package intake
 import (
 	"context"
 	"errors"
-	"fmt"
-	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 
-	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/internal/app/cli/call"
-	"github.com/amends-ledger/amends/internal/app/connection"
+	"github.com/amends-ledger/amends/internal/app/cli/print"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/app/recovery"
 	"github.com/amends-ledger/amends/internal/workflow/importer"
 )
 
-const (
-	// clockMargin widens the gap at its start, since a provider's clock is not ours.
-	clockMargin = 10 * time.Minute
-	// settleMargin widens it at its end: a lost payout may have been pending at its provider.
-	settleMargin = 7 * 24 * time.Hour
-)
-
-// recoverOptions are the flags of recover.
-type recoverOptions struct {
-	statements, events    []string
-	payouts               string
-	dryRun, resume, force bool
-}
-
 // RecoverCommand books what a restore lost, and resumes the ledger.
 func (a *App) RecoverCommand() *cobra.Command {
-	var o recoverOptions
+	var o recovery.Request
 	cmd := &cobra.Command{
 		Use: "recover", Short: "Record the payouts that a restore lost, and resume the ledger", Args: cobra.NoArgs,
 		Long: "Record the payouts that a restore lost, and resume the ledger.\n\n" +
@@ -49,123 +32,115 @@ func (a *App) RecoverCommand() *cobra.Command {
 			"exit code is 3 and the ledger stays in recovery mode, unless you add --force.",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			switch {
-			case o.force && !o.resume:
+			case o.Force && !o.Resume:
 				return problem.Usage("--force requires --resume")
-			case o.dryRun && o.resume:
+			case o.DryRun && o.Resume:
 				return problem.Usage("--dry-run cannot be combined with --resume")
 			}
 			return a.Dial(cmd.Context(), call.Needs{Acts: true}, func(ctx context.Context, s *call.Session) error {
 				if !s.Own {
 					return problem.Usage("recover needs the rails' settings: run it in a data directory, not through a context")
 				}
-				return asProblem((&recovery{a: a, s: s, o: o, owners: map[string]owner{}, booked: map[string]bool{}}).run(ctx))
+				return a.runRecovery(ctx, s, o)
 			})
 		},
 	}
 	f := cmd.Flags()
-	f.StringArrayVar(&o.statements, "statement", nil, "read a rail's statement from a file instead of downloading it, as `RAIL=FILE`; repeatable")
-	f.StringVar(&o.payouts, "payouts", "", "`file` with the columns merchant, and payout_no or idempotency_key; optional: order_no, agent, reason")
-	f.StringArrayVar(&o.events, "events", nil, "surviving events: a JSON Lines `file`, an old data directory or a newer backup; repeatable")
-	f.BoolVar(&o.dryRun, "dry-run", false, "report without recording anything")
-	f.BoolVar(&o.resume, "resume", false, "end recovery mode afterwards")
-	f.BoolVar(&o.force, "force", false, "resume even if the recovery is incomplete")
+	f.StringArrayVar(&o.Statements, "statement", nil, "read a rail's statement from a file instead of downloading it, as `RAIL=FILE`; repeatable")
+	f.StringVar(&o.Payouts, "payouts", "", "`file` with the columns merchant, and payout_no or idempotency_key; optional: order_no, agent, reason")
+	f.StringArrayVar(&o.Events, "events", nil, "surviving events: a JSON Lines `file`, an old data directory or a newer backup; repeatable")
+	f.BoolVar(&o.DryRun, "dry-run", false, "report without recording anything")
+	f.BoolVar(&o.Resume, "resume", false, "end recovery mode afterwards")
+	f.BoolVar(&o.Force, "force", false, "resume even if the recovery is incomplete")
 	return cmd
 }
 
-// recovery is one run of the command.
-type recovery struct {
-	a *App
-	s *call.Session
-	o recoverOptions
-
-	state     types.Recovery
-	rails     []connection.Connection
-	merchants []string
-	owners    map[string]owner      // by payout number
-	lost      []survivor            // events that the log lacks
-	keys      map[string]commandKey // by stream, while a source of events is read
-	payments  []*payment
-	booked    map[string]bool // payout numbers of this run
-	report    recoveryReport
-
-	statements []*importer.Statement // open until the run ends
-	tempDirs   []string              // of the downloaded ones
-}
-
-// run reads all input first, so that a bad file changes nothing.
-func (r *recovery) run(ctx context.Context) (err error) {
-	defer func() { err = errors.Join(err, r.closeStatements()) }()
-	for _, step := range []func(context.Context) error{
-		r.readLedger, r.readEvents, r.readOwners, r.readStatements, r.readBreaks,
-		r.storeStatements, r.repeatEvents, r.bookPayments, r.askRails, r.repeatCancellations, r.review,
-	} {
-		if err := step(ctx); err != nil {
-			return err
-		}
-	}
-	incomplete := len(r.report.Unresolved) > 0
-	if r.o.resume && r.state.Active && (!incomplete || r.o.force) {
-		var resumption types.Resumption
-		if incomplete {
-			resumption.Note = fmt.Sprintf("forced with %s", problem.Counted(int64(len(r.report.Unresolved)), "unresolved item"))
-		}
-		if _, err := r.s.ResumeLedger(ctx, resumption); err != nil {
-			return err
-		}
-		r.report.Active, r.report.Resumed = false, true
-	}
-	if err := r.show(); err != nil {
+func (a *App) runRecovery(ctx context.Context, s *call.Session, request recovery.Request) error {
+	folder, err := a.HomeFolder()
+	if err != nil {
 		return err
 	}
-	if r.o.resume && r.report.Active {
+	report, err := recovery.New(recovery.Options{
+		Ledger: s.Client, Importer: *importSession(s), Home: node.Home(folder), Now: a.Now, Biller: a.biller,
+		OpenTable: func(name string, form importer.Form) (*importer.Table, error) {
+			return a.take(name, form, tableFlags{})
+		},
+	}).Run(ctx, request)
+	if report != nil {
+		if err := a.showRecovery(report, request.Resume); err != nil {
+			return err
+		}
+	}
+	return a.recoveryProblem(err)
+}
+
+// recoveryProblem gives the errors of a recovery their exit codes and advice.
+func (a *App) recoveryProblem(err error) error {
+	if e, ok := errors.AsType[*recovery.InputError](err); ok {
+		return problem.Usage("%v", e)
+	}
+	if e, ok := errors.AsType[*recovery.UnknownRailError](err); ok {
+		return problem.NotFound(e.Error(), a.Hint("rails ls"))
+	}
+	if e, ok := errors.AsType[*recovery.OtherLedgerError](err); ok {
 		return &problem.Problem{
-			Exit: problem.ExitRefused, Code: "RECOVERY_INCOMPLETE", Message: "the ledger stays in recovery mode: " + r.report.Unresolved[0],
+			Exit: problem.ExitConflict, Code: "OTHER_LEDGER", Message: e.Error(),
+			Why: "its events differ from those that survived in this log", Try: "pass this ledger's own data directory, backup or export",
+		}
+	}
+	if e, ok := errors.AsType[*recovery.IncompleteError](err); ok {
+		return &problem.Problem{
+			Exit: problem.ExitRefused, Code: "RECOVERY_INCOMPLETE", Message: e.Error(),
 			Why: "wallets may still hold money that was paid out",
 			Try: "supply what is missing with --statement, --payouts or --events; or add --force and rerun amends recover when you have it",
 		}
 	}
-	return nil
+	return asProblem(err)
 }
 
-func (r *recovery) readLedger(ctx context.Context) (err error) {
-	if r.state, err = r.s.Recovery(ctx); err != nil {
-		return err
-	}
-	r.report = recoveryReport{Active: r.state.Active, Since: r.state.Since, DryRun: r.o.dryRun, Actions: []recoveryAction{}, Unresolved: []string{}, Check: []string{}}
-	folder, err := r.a.HomeFolder()
-	if err != nil {
-		return err
-	}
-	if r.rails, err = connection.Read(node.Home(folder).Connections()); err != nil {
-		return problem.Usage("%v", err)
-	}
-	for m, err := range r.s.Merchants(ctx, r.s.Fresh) {
-		if err != nil {
-			return err
-		}
-		r.merchants = append(r.merchants, m.Merchant)
-	}
-	return nil
+var actionColumns = []print.Column{
+	{Key: "action", Title: "action"},
+	{Key: "merchant", Title: "merchant"},
+	{Key: "subject", Title: "reference"},
+	{Key: "money", Title: "amount", Right: true},
+	{Key: "order_no", Title: "order"},
 }
 
-// afterBackup reports whether something at t may be missing from the log.
-func (r *recovery) afterBackup(t time.Time) bool {
-	return r.state.Since == nil || t.IsZero() || !t.Before(r.state.Since.Add(-clockMargin))
-}
-
-// inGap reports whether a payment that was settled at t may be one that the restore lost.
-func (r *recovery) inGap(t time.Time) bool {
-	return r.afterBackup(t) && (r.state.StartedAt == nil || t.Before(r.state.StartedAt.Add(settleMargin)))
-}
-
-func (r *recovery) unresolved(format string, args ...any) {
-	r.report.Unresolved = append(r.report.Unresolved, fmt.Sprintf(format, args...))
-}
-
-// rejection is the ledger's reason for rejecting a request; "" if err is nil or a failure, which ends the run.
-func rejection(err error) string {
-	if p, ok := errors.AsType[*types.Problem](err); ok && p.Status >= 400 && p.Status < 500 {
-		return strings.TrimSpace(p.Code + ": " + p.Detail)
+func (a *App) showRecovery(report *recovery.Report, resume bool) error {
+	if a.Format == print.AsJSON || a.Format == print.AsJSONL {
+		return a.Object(report)
 	}
-	return ""
+	if report.Since != nil {
+		a.Note("events after %s may be lost", print.Moment(*report.Since))
+	}
+	err := print.Listing[recovery.Action]{
+		Name: "recovery", Columns: actionColumns, Rows: print.Each(report.Actions), Empty: "nothing to book",
+		Cells: func(x recovery.Action) []string { return []string{x.Action, x.Merchant, x.Subject, x.Money, x.OrderNo} },
+	}.Show(&a.Printer)
+	if payouts := problem.Counted(report.WithoutOrder, "payout"); report.WithoutOrder > 0 && report.DryRun {
+		a.Note("! %s would be booked without an order. That is final, and the same orders could be paid again: "+
+			"first supply order_no, agent and reason with --payouts or --events", payouts)
+	} else if report.WithoutOrder > 0 {
+		a.Note("! %s booked without an order. This is final: the ledger will not refuse a second payout for the same orders, so tell the merchants", payouts)
+	}
+	for _, what := range report.Unresolved {
+		a.Note("! %s", problem.OneLine(what))
+	}
+	if len(report.Check) > 0 {
+		a.Note("check what else may be lost:")
+	}
+	for _, what := range report.Check {
+		a.Note("  - %s", problem.OneLine(what))
+	}
+	switch {
+	case report.DryRun:
+		a.Note("dry run: nothing was recorded")
+	case report.Resumed:
+		a.Note("the ledger has resumed")
+	case !report.Active:
+		a.Note("the ledger is not in recovery mode")
+	case !resume:
+		a.Note("next: %s", a.Hint("recover --resume"))
+	}
+	return err
 }

@@ -1,4 +1,4 @@
-package intake
+package recovery
 
 import (
 	"cmp"
@@ -11,19 +11,13 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/workflow/importer"
-	"github.com/amends-ledger/amends/rails"
 )
-
-// unsubmitted are the states in which a rail can have paid a payout only in the lost part of the log.
-var unsubmitted = []string{string(domain.Requested), string(domain.AwaitingSMS), string(domain.AwaitingApproval), string(domain.Authorized)}
 
 // bookPayments books the lost payouts. The rails' other lines that may change an outcome, such as returns,
 // then go through ordinary reconciliation.
-func (r *recovery) bookPayments(ctx context.Context) error {
+func (r *run) bookPayments(ctx context.Context) error {
 	pending := map[[2]string][]domain.StatementLine{} // by merchant and rail
 	var known []*payment
 	// A payout's last transfer comes first: the provider failed the earlier ones.
@@ -32,7 +26,7 @@ func (r *recovery) bookPayments(ctx context.Context) error {
 		if err := r.catchUpAfterCorrection(ctx, p.number); err != nil {
 			return err
 		}
-		payout, err := r.s.FindPayout(ctx, p.number)
+		payout, err := r.findPayout(ctx, p.number)
 		if err != nil {
 			return err
 		}
@@ -70,15 +64,9 @@ func transferOf(reference string) int {
 	return n
 }
 
-// ownerOf is what the operator's files say of the payout that a reference belongs to.
-func (r *recovery) ownerOf(reference string) owner {
-	no, _ := domain.ParseReference(reference)
-	return r.owners[no]
-}
-
 // catchUpAfterCorrection makes the next query see a payout that this run has booked under a later
 // reference.
-func (r *recovery) catchUpAfterCorrection(ctx context.Context, reference string) error {
+func (r *run) catchUpAfterCorrection(ctx context.Context, reference string) error {
 	no, n := domain.ParseReference(reference)
 	for n++; n <= domain.MaxTransfers; n++ {
 		if r.booked[domain.TransferReference(no, n)] {
@@ -90,7 +78,7 @@ func (r *recovery) catchUpAfterCorrection(ctx context.Context, reference string)
 
 // bookPayment returns the merchant that has the payout afterwards, if one does, and whether the payout's
 // state accounts for all of the lines.
-func (r *recovery) bookPayment(ctx context.Context, p *payment, payout *types.Payout) (merchant string, agrees bool, err error) {
+func (r *run) bookPayment(ctx context.Context, p *payment, payout *types.Payout) (merchant string, agrees bool, err error) {
 	// A fee can have the payout's number, so the payment is the largest line.
 	slices.SortStableFunc(p.lines, func(a, b domain.StatementLine) int { return cmp.Compare(b.Money.Minor, a.Money.Minor) })
 	// A return proves a payment too, whose own line may be older than the files.
@@ -127,7 +115,7 @@ func (r *recovery) bookPayment(ctx context.Context, p *payment, payout *types.Pa
 	case payout != nil:
 		o.merchant = payout.Merchant
 	}
-	if o.merchant = cmp.Or(o.merchant, p.merchant, r.a.Merchant, r.onlyMerchant(p.rail)); o.merchant == "" {
+	if o.merchant = cmp.Or(o.merchant, p.merchant, r.session.Only, r.onlyMerchant(p.rail)); o.merchant == "" {
 		return "", false, r.leaveOpen(ctx, p, paid, "no merchant is known: name it in --payouts")
 	}
 	why, err := r.book(ctx, p.rail, p.evidence, paid, o)
@@ -141,7 +129,7 @@ func (r *recovery) bookPayment(ctx context.Context, p *payment, payout *types.Pa
 }
 
 // onlyMerchant is the one merchant that a rail can have paid for; "" if there are several.
-func (r *recovery) onlyMerchant(rail string) string {
+func (r *run) onlyMerchant(rail string) string {
 	served := r.merchants
 	if c := r.connection(rail); c != nil && len(c.Merchants) > 0 {
 		served = c.Merchants
@@ -153,9 +141,9 @@ func (r *recovery) onlyMerchant(rail string) string {
 }
 
 // book returns the ledger's reason if it rejects the booking.
-func (r *recovery) book(ctx context.Context, rail, evidence string, paid domain.StatementLine, o owner) (why string, err error) {
-	if !r.o.dryRun {
-		_, err = r.s.Merchant(o.merchant).BookLostPayout(ctx, paid.Reference, types.LostPayout{
+func (r *run) book(ctx context.Context, rail, evidence string, paid domain.StatementLine, o owner) (why string, err error) {
+	if !r.request.DryRun {
+		_, err = r.o.Ledger.Merchant(o.merchant).BookLostPayout(ctx, paid.Reference, types.LostPayout{
 			Money: importer.WireMoney(paid.Money), Rail: rail, RailID: paid.RailID, Evidence: evidence, OrderNo: o.orderNo, Reason: o.reason, RequestedBy: o.requestedBy,
 		})
 	}
@@ -163,19 +151,19 @@ func (r *recovery) book(ctx context.Context, rail, evidence string, paid domain.
 		return why, nil
 	}
 	if err == nil {
-		r.did(recoveryAction{Action: actionBooked, Merchant: o.merchant, Subject: paid.Reference, Money: paid.Money.String(), OrderNo: o.orderNo})
+		r.did(Action{Action: actionBooked, Merchant: o.merchant, Subject: paid.Reference, Money: paid.Money.String(), OrderNo: o.orderNo})
 	}
 	return "", err
 }
 
 // leaveOpen makes sure that a payment that was not booked has a break.
-func (r *recovery) leaveOpen(ctx context.Context, p *payment, paid domain.StatementLine, why string) error {
+func (r *run) leaveOpen(ctx context.Context, p *payment, paid domain.StatementLine, why string) error {
 	r.unresolved("payment %s of %s on rail %s is not booked: %s", p.number, paid.Money, p.rail, why)
 	for _, l := range p.lines {
-		if r.o.dryRun || l.Outcome == domain.LineFailed || slices.ContainsFunc(p.breaks, func(b openBreak) bool { return b.outcome == l.Outcome }) {
+		if r.request.DryRun || l.Outcome == domain.LineFailed || slices.ContainsFunc(p.breaks, func(b openBreak) bool { return b.outcome == l.Outcome }) {
 			continue
 		}
-		if _, err := r.s.OpenUnassignedBreak(ctx, types.UnassignedBreak{Rail: p.rail, Line: importer.WireLine(l)}); err != nil {
+		if _, err := r.o.Ledger.OpenUnassignedBreak(ctx, types.UnassignedBreak{Rail: p.rail, Line: importer.WireLine(l)}); err != nil {
 			return err
 		}
 	}
@@ -183,15 +171,15 @@ func (r *recovery) leaveOpen(ctx context.Context, p *payment, paid domain.Statem
 }
 
 // reconcile imports lines of known payouts as a statement that expects no further line.
-func (r *recovery) reconcile(ctx context.Context, merchant, rail string, lines []domain.StatementLine) error {
-	if r.o.dryRun {
+func (r *run) reconcile(ctx context.Context, merchant, rail string, lines []domain.StatementLine) error {
+	if r.request.DryRun {
 		return nil
 	}
 	for _, indexes := range domain.StatementParts(lines, nil) {
-		p := importer.Part{Merchant: r.s.Merchant(merchant)}
+		p := importer.Part{Merchant: r.o.Ledger.Merchant(merchant)}
 		p.Rail = rail
 		for _, i := range indexes.Lines {
-			at := cmp.Or(lines[i].SettledAt, r.a.Now())
+			at := cmp.Or(lines[i].SettledAt, r.o.Now())
 			if begin := importer.DayOf(at, time.UTC, 0); p.From.IsZero() || begin.Before(p.From) {
 				p.From = begin
 			}
@@ -207,7 +195,7 @@ func (r *recovery) reconcile(ctx context.Context, merchant, rail string, lines [
 		sum := sha256.Sum256(content)
 		p.Statement = fmt.Sprintf("recovery-%x", sum[:8])
 		p.Key, p.FirstKey = p.Statement, p.Statement
-		out, err := p.Send(ctx, importSession(r.s), false)
+		out, err := p.Send(ctx, &r.session, false)
 		if why := rejection(err); why != "" {
 			r.unresolved("rail %s: lines of merchant %s were not reconciled: %s", rail, merchant, why)
 			continue
@@ -224,19 +212,19 @@ func (r *recovery) reconcile(ctx context.Context, merchant, rail string, lines [
 
 // closeBreaks closes the breaks that a payment opened while no merchant had its payout. A booking has closed
 // the one of its own line already.
-func (r *recovery) closeBreaks(ctx context.Context, p *payment) error {
+func (r *run) closeBreaks(ctx context.Context, p *payment) error {
 	why := types.BreakClose{Resolution: domain.ResolvedMatchedLater, Note: "the ledger has this payout after recovery"}
 	for _, b := range p.breaks {
-		if r.o.dryRun {
+		if r.request.DryRun {
 			break
 		}
 		if b.merchant == "" {
-			if _, err := r.s.CloseUnassignedBreak(ctx, b.id, why); err != nil {
+			if _, err := r.o.Ledger.CloseUnassignedBreak(ctx, b.id, why); err != nil {
 				return err
 			}
 			continue
 		}
-		m := r.s.Merchant(b.merchant)
+		m := r.o.Ledger.Merchant(b.merchant)
 		open, err := m.Breaks(ctx)
 		if err == nil && slices.ContainsFunc(open.Breaks, func(o types.Break) bool { return o.Break == b.id }) {
 			_, err = m.CloseBreak(ctx, b.id, why)
@@ -246,93 +234,4 @@ func (r *recovery) closeBreaks(ctx context.Context, p *payment) error {
 		}
 	}
 	return nil
-}
-
-// askRails finds the unsubmitted payouts that were paid and are in no statement yet. Otherwise such a payout
-// could expire, and its money would return to the wallet.
-func (r *recovery) askRails(ctx context.Context) error {
-	if !r.state.Active {
-		return nil
-	}
-	open, err := r.unsubmitted(ctx)
-	if err != nil {
-		return err
-	}
-	for _, c := range r.rails {
-		rail, err := c.Open(nil)
-		if err != nil {
-			r.unresolved("rail %s cannot be opened: %v", c.Name, err)
-			continue
-		}
-		if err := r.askRail(ctx, c, rail, open); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-func (r *recovery) askRail(ctx context.Context, c connection.Connection, rail rails.Rail, open []types.Payout) error {
-	for _, p := range open {
-		if len(c.Merchants) > 0 && !slices.Contains(c.Merchants, p.Merchant) || r.booked[p.PayoutNo] {
-			continue
-		}
-		reference, is, err := lastTransfer(ctx, rail, &p)
-		switch {
-		case err != nil: // the other queries would wait as long
-			r.unresolved("rail %s: cannot query payout %s: %s", c.Name, p.PayoutNo, rails.PlainText(err.Error()))
-			return ctx.Err()
-		case is.State == rails.Pending && (p.Status != string(domain.Authorized) || p.Claim == types.ClaimRequired): // else it is submitted under the same reference
-			r.unresolved("payout %s is pending on rail %s, but its confirmation or claim was lost: rerun when it has settled", p.PayoutNo, c.Name)
-		case is.State == rails.Paid && !is.Returned:
-			paid := domain.StatementLine{Reference: reference, Money: is.Money, RailID: is.RailID}
-			if paid.Money == (domain.Money{}) {
-				if paid.Money, err = domain.ParseMoney(p.Money.Amount, domain.Currency(p.Money.Currency)); err != nil {
-					return err
-				}
-			}
-			why, err := r.book(ctx, c.Name, "query of rail "+c.Name, paid, owner{merchant: p.Merchant, orderNo: p.OrderNo})
-			if err != nil {
-				return err
-			}
-			if why != "" {
-				r.unresolved("payout %s was paid on rail %s and is not booked: %s", p.PayoutNo, c.Name, why)
-			}
-		}
-	}
-	return nil
-}
-
-// lastTransfer queries a rail for the references that a payout can have, and returns the one that is
-// paid or pending, or else the last.
-func lastTransfer(ctx context.Context, rail rails.Rail, p *types.Payout) (reference string, is rails.Result, err error) {
-	ctx, cancel := context.WithTimeout(ctx, rails.DefaultCallTimeout)
-	defer cancel()
-	for n := 1; n == 1 || n <= domain.MaxTransfers && (p.Claim == types.ClaimRequired || p.Claim == types.ClaimClaimed); n++ {
-		reference = domain.TransferReference(p.PayoutNo, n)
-		if is, err = rail.Query(ctx, reference); err != nil || is.State == rails.Pending || is.State == rails.Paid && !is.Returned {
-			break
-		}
-	}
-	return reference, is, err
-}
-
-// unsubmitted lists those payouts as of now, including this run's changes.
-func (r *recovery) unsubmitted(ctx context.Context) (all []types.Payout, err error) {
-	if err := r.catchUp(ctx); err != nil {
-		return nil, err
-	}
-	for p, err := range r.s.AllMerchants().Payouts(ctx, client.PayoutFilter{Statuses: unsubmitted}, r.s.Fresh) {
-		if err != nil {
-			return nil, err
-		}
-		all = append(all, p)
-	}
-	return all, nil
-}
-
-// catchUp makes the following queries wait for this run's changes.
-func (r *recovery) catchUp(ctx context.Context) error {
-	who, err := r.s.Caller(ctx)
-	r.s.Fresh = client.MinPosition(who.Position)
-	return err
 }

@@ -1,4 +1,4 @@
-package intake
+package recovery
 
 import (
 	"context"
@@ -8,8 +8,6 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/app/cli/call"
-	"github.com/amends-ledger/amends/internal/app/problem"
 )
 
 // earliestEvents has the events of one source that have the lowest revision of their stream: they are the
@@ -28,24 +26,17 @@ func (m earliestEvents) add(e exportedEvent) {
 
 // is compares the time too, since IDs follow from idempotency keys, which two ledgers can share.
 func (e exportedEvent) is(own *types.Event) bool {
-	return e.ID == own.ID && (e.RecordedAt.IsZero() || e.RecordedAt.Sub(call.TimeOf(own.RecordedAt)).Abs() < time.Millisecond)
-}
-
-func otherLedger(source string) error {
-	return &problem.Problem{
-		Exit: problem.ExitConflict, Code: "OTHER_LEDGER", Message: "--events " + source + " has the events of another ledger; nothing was recovered",
-		Why: "its events differ from those that survived in this log", Try: "pass this ledger's own data directory, backup or export",
-	}
+	return e.ID == own.ID && (e.RecordedAt.IsZero() || e.RecordedAt.Sub(timeOf(own.RecordedAt)).Abs() < time.Millisecond)
 }
 
 // checkFirstEvent compares the first event of a log, which is a ledger's identity.
-func (r *recovery) checkFirstEvent(ctx context.Context, source string, first exportedEvent) error {
-	for own, err := range r.s.Events(ctx, client.EventFilter{Limit: 1}) {
+func (r *run) checkFirstEvent(ctx context.Context, source string, first exportedEvent) error {
+	for own, err := range r.o.Ledger.Events(ctx, client.EventFilter{Limit: 1}) {
 		if err != nil {
 			return err
 		}
 		if !first.is(&own) {
-			return otherLedger(source)
+			return &OtherLedgerError{source}
 		}
 	}
 	return nil
@@ -53,23 +44,23 @@ func (r *recovery) checkFirstEvent(ctx context.Context, source string, first exp
 
 // checkOverlap compares a file with the log, by stream and revision, since positions change with the engine.
 // A file that has only lost events cannot be told from another ledger's.
-func (r *recovery) checkOverlap(ctx context.Context, source string, theirs earliestEvents) error {
+func (r *run) checkOverlap(ctx context.Context, source string, theirs earliestEvents) error {
 	var restored time.Time // the latest restore so far
 	first, differs := true, false
-	for own, err := range r.s.Events(ctx, client.EventFilter{}) {
+	for own, err := range r.o.Ledger.Events(ctx, client.EventFilter{}) {
 		if err != nil {
 			return err
 		}
 		if own.Stream == domain.EpochStream {
 			if differs { // only now is it known that the differing event survived, and did not replace a lost one
-				return otherLedger(source)
+				return &OtherLedgerError{source}
 			}
-			restored = call.TimeOf(own.RecordedAt)
+			restored = timeOf(own.RecordedAt)
 		} else if have := theirs[own.Stream]; len(have) > 0 && have[0].Revision == own.Revision {
 			other := slices.IndexFunc(have, func(e exportedEvent) bool { return !e.is(&own) })
 			switch {
 			case other >= 0 && first:
-				return otherLedger(source)
+				return &OtherLedgerError{source}
 			case other >= 0: // an older event may be one that an earlier restore lost
 				differs = differs || restored.IsZero() || have[other].RecordedAt.After(restored)
 			case !differs:

@@ -1,4 +1,4 @@
-package intake
+package recovery
 
 import (
 	"bufio"
@@ -15,22 +15,16 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/segment"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/offsite"
-	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/storage/overlay"
-	"github.com/amends-ledger/amends/internal/workflow/importer"
 )
 
 // maxEventLine limits a line of an events file; the largest event is far smaller.
 const maxEventLine = 4 << 20
-
-// noReference is how a request says that a top-up or debit has no reference.
-const noReference = "-"
 
 // survivor is an event that exists outside the ledger.
 type survivor struct {
@@ -65,15 +59,15 @@ type exportedEvent struct {
 var cloudEventType = regexp.MustCompile(`^io\.amends\.(\w+)\.v(\d{1,4})$`)
 
 // readEvents reads --events, and keeps the events that the log lacks.
-func (r *recovery) readEvents(ctx context.Context) error {
-	for _, name := range r.o.events {
+func (r *run) readEvents(ctx context.Context) error {
+	for _, name := range r.request.Events {
 		info, err := os.Stat(name)
 		r.keys = map[string]commandKey{}
 		switch {
 		case offsite.IsAt(ctx, name):
-			return problem.Usage("--events cannot read a continuous backup: restore it into a new directory with amends restore ADDRESS --home DIR, then pass --events DIR")
+			return inputError("--events cannot read a continuous backup: restore it into a new directory with amends restore ADDRESS --home DIR, then pass --events DIR")
 		case err != nil:
-			return problem.Usage("read %s: %v", name, errors.Unwrap(err))
+			return inputError("read %s: %v", name, errors.Unwrap(err))
 		case info.IsDir():
 			err = r.readLog(ctx, node.Home(name))
 		default:
@@ -106,10 +100,10 @@ func (r *recovery) readEvents(ctx context.Context) error {
 }
 
 // readLog reads the log of a data directory or a backup without changing it.
-func (r *recovery) readLog(ctx context.Context, h node.Home) (err error) {
+func (r *run) readLog(ctx context.Context, h node.Home) (err error) {
 	store, err := segment.Open(ctx, segment.Options{Dir: h.Log(), FS: overlay.New(), MustExist: true, SealAfter: -1, Uncompressed: true})
 	if err != nil {
-		return problem.Usage("--events %s: cannot open its log: %v", h, err)
+		return inputError("--events %s: cannot open its log: %v", h, err)
 	}
 	defer func() { err = errors.Join(err, store.Close()) }()
 	first := true
@@ -140,10 +134,10 @@ func (r *recovery) readLog(ctx context.Context, h node.Home) (err error) {
 	return ctx.Err()
 }
 
-func (r *recovery) readEventLines(ctx context.Context, name string) (err error) {
+func (r *run) readEventLines(ctx context.Context, name string) (err error) {
 	f, err := os.Open(name)
 	if err != nil {
-		return problem.Usage("read %s: %v", name, errors.Unwrap(err))
+		return inputError("read %s: %v", name, errors.Unwrap(err))
 	}
 	defer func() { err = errors.Join(err, f.Close()) }()
 	lines, earliest := bufio.NewScanner(f), earliestEvents{}
@@ -160,17 +154,17 @@ func (r *recovery) readEventLines(ctx context.Context, name string) (err error) 
 			err = r.survived(e)
 		}
 		if err != nil {
-			return problem.Usage("%s:%d: invalid event: %v", name, n, err)
+			return inputError("%s:%d: invalid event: %v", name, n, err)
 		}
 	}
 	if err := lines.Err(); err != nil {
-		return problem.Usage("read %s: %v", name, err)
+		return inputError("read %s: %v", name, err)
 	}
 	return r.checkOverlap(ctx, name, earliest)
 }
 
 // keyOf returns the idempotency key of an event's command; "" if the source does not reveal it.
-func (r *recovery) keyOf(e exportedEvent) string {
+func (r *run) keyOf(e exportedEvent) string {
 	meta, events, err := domain.DecodeMeta(e.Meta)
 	if err != nil { // there is no metadata
 		return ""
@@ -184,7 +178,7 @@ func (r *recovery) keyOf(e exportedEvent) string {
 
 // survived takes one event. A request names the owner of its payout; a payout's other events, but for its
 // cancellation, add nothing to the rail's records.
-func (r *recovery) survived(e exportedEvent) error {
+func (r *run) survived(e exportedEvent) error {
 	if m := cloudEventType.FindStringSubmatch(e.Type); m != nil {
 		e.Type = m[1]
 		e.Version, _ = strconv.Atoi(m[2]) // digits
@@ -228,126 +222,5 @@ func (r *recovery) survived(e exportedEvent) error {
 		}
 	}
 	r.lost = append(r.lost, survivor{e.ID, merchant, e.Revision, event, e.Actor, key})
-	return nil
-}
-
-// repeatEvents applies the lost events that move money or take something away. It lists the others.
-func (r *recovery) repeatEvents(ctx context.Context) error {
-	others := map[string]int{}
-	for _, e := range r.lost {
-		m, key := r.s.Merchant(e.merchant), client.WithKey("recover:"+e.id)
-		asOwner := client.As(string(domain.RoleOwner))
-		action := recoveryAction{Merchant: e.merchant}
-		var send func() (client.Answer[types.Changed], error)
-		move := func(name string, of domain.CreditWallet, do func(context.Context, types.Movement, ...client.Option) (client.Answer[types.Changed], error)) {
-			action.Action, action.Subject, action.Money = name, of.Reference, of.Money.String()
-			movement := types.Movement{Money: importer.WireMoney(of.Money), Reference: cmp.Or(of.Reference, noReference)}
-			if movement.Reference == noReference { // only the original key and actor make the client's retry a repeat
-				if e.key == "" {
-					r.unresolved("%s: %s of %s (event %s) has no reference and was not applied: repeat it with its original idempotency key, "+
-						"or pass the old data directory or a backup as --events", e.merchant, name, of.Money, e.id)
-					return
-				}
-				send = func() (client.Answer[types.Changed], error) {
-					return do(ctx, movement, client.WithKey(e.key), client.As(cmp.Or(e.actor, string(domain.RolePlatform))))
-				}
-				return
-			}
-			send = func() (client.Answer[types.Changed], error) {
-				out, err := do(ctx, movement, key)
-				// An earlier run's refusal is not final, since a reference counts once under any key.
-				if p, ok := errors.AsType[*types.Problem](err); ok && p.Replayed {
-					return do(ctx, movement)
-				}
-				return out, err
-			}
-		}
-		switch event := e.event.(type) {
-		case domain.WalletCredited:
-			move(actionCredited, domain.CreditWallet(event), m.Credit)
-		case domain.WalletDebited:
-			move(actionDebited, domain.CreditWallet{Money: event.Money, Reference: event.Reference}, m.Debit)
-		case domain.TopUpReversed:
-			action.Action, action.Subject, action.Money = actionReversed, event.Reference, event.TopUp.String()
-			send = func() (client.Answer[types.Changed], error) {
-				return m.ReverseTopUp(ctx, types.Reversal{Money: importer.WireMoney(event.TopUp), Reference: event.Reference, Why: event.Why})
-			}
-		case domain.PersonalDataErased:
-			action.Action, action.Subject = actionErased, event.Pseudonym
-			send = func() (client.Answer[types.Changed], error) {
-				auditor := client.As(string(domain.RoleAuditor))
-				answer, err := m.Erase(ctx, event.Pseudonym, event.Why, key, auditor)
-				for _, other := range domain.Each(event.Others) { // not found: erased with the first
-					if _, failed := m.Erase(ctx, other, event.Why, client.WithKey("recover:"+e.id+":"+other), auditor); !client.IsNotFound(failed) {
-						err = cmp.Or(err, failed)
-					}
-				}
-				return answer, err
-			}
-		case domain.AgentRemoved:
-			action.Action, action.Subject = actionRemoved, event.Agent
-			send = func() (client.Answer[types.Changed], error) { return m.RemoveAgent(ctx, event.Agent, key, asOwner) }
-		case domain.PermissionsGranted:
-			action.Action, action.Subject = actionPermissions, event.Agent
-			send = func() (client.Answer[types.Changed], error) {
-				return m.GrantPermissions(ctx, event.Agent, event.Permissions, key, asOwner)
-			}
-		case domain.PayoutCancelled:
-			continue
-		default:
-			others[domain.TypeName(event)+" of "+cmp.Or(e.merchant, "the platform")]++
-			continue
-		}
-		if send == nil {
-			continue
-		}
-		if err := r.repeat(action, send); err != nil {
-			return err
-		}
-	}
-	for _, what := range slices.Sorted(maps.Keys(others)) {
-		r.report.Check = append(r.report.Check, "not applied again: "+strconv.Itoa(others[what])+" × "+what)
-	}
-	return nil
-}
-
-func (r *recovery) repeat(action recoveryAction, send func() (client.Answer[types.Changed], error)) (err error) {
-	var out client.Answer[types.Changed]
-	if !r.o.dryRun {
-		out, err = send()
-	}
-	switch why := rejection(err); {
-	case why != "" && action.Money != "":
-		r.unresolved("%s: %s %s of %s was rejected: %s", action.Merchant, action.Action, action.Subject, action.Money, why)
-	case why != "": // such as the removal of an agent whose addition was lost too
-		r.report.Check = append(r.report.Check, action.Merchant+": "+action.Action+" "+action.Subject+" was rejected: "+why)
-	case err != nil:
-		return err
-	case !out.Replayed:
-		r.did(action)
-	}
-	return nil
-}
-
-// repeatCancellations keeps the ledger from paying what was cancelled in the gap.
-func (r *recovery) repeatCancellations(ctx context.Context) error {
-	open, err := r.unsubmitted(ctx)
-	if err != nil {
-		return err
-	}
-	for _, e := range r.lost {
-		cancelled, ok := e.event.(domain.PayoutCancelled)
-		if !ok || !slices.ContainsFunc(open, func(p types.Payout) bool { return p.PayoutNo == cancelled.Payout }) {
-			continue
-		}
-		err := r.repeat(recoveryAction{Action: actionCancelled, Merchant: e.merchant, Subject: cancelled.Payout, Money: cancelled.Money.String()},
-			func() (client.Answer[types.Changed], error) {
-				_, err := r.s.Merchant(e.merchant).Cancel(ctx, cancelled.Payout, cancelled.Why, client.As(string(domain.RoleOwner)))
-				return client.Answer[types.Changed]{}, err
-			})
-		if err != nil {
-			return err
-		}
-	}
 	return nil
 }

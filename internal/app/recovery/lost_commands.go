@@ -1,0 +1,139 @@
+package recovery
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"maps"
+	"slices"
+	"strconv"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/importer"
+)
+
+// noReference is how a request says that a top-up or debit has no reference.
+const noReference = "-"
+
+// repeatEvents applies the lost events that move money or take something away. It lists the others.
+func (r *run) repeatEvents(ctx context.Context) error {
+	others := map[string]int{}
+	for _, e := range r.lost {
+		m, key := r.o.Ledger.Merchant(e.merchant), client.WithKey("recover:"+e.id)
+		asOwner := client.As(string(domain.RoleOwner))
+		action := Action{Merchant: e.merchant}
+		var send func() (client.Answer[types.Changed], error)
+		move := func(name string, of domain.CreditWallet, do func(context.Context, types.Movement, ...client.Option) (client.Answer[types.Changed], error)) {
+			action.Action, action.Subject, action.Money = name, of.Reference, of.Money.String()
+			movement := types.Movement{Money: importer.WireMoney(of.Money), Reference: cmp.Or(of.Reference, noReference)}
+			if movement.Reference == noReference { // only the original key and actor make the client's retry a repeat
+				if e.key == "" {
+					r.unresolved("%s: %s of %s (event %s) has no reference and was not applied: repeat it with its original idempotency key, "+
+						"or pass the old data directory or a backup as --events", e.merchant, name, of.Money, e.id)
+					return
+				}
+				send = func() (client.Answer[types.Changed], error) {
+					return do(ctx, movement, client.WithKey(e.key), client.As(cmp.Or(e.actor, string(domain.RolePlatform))))
+				}
+				return
+			}
+			send = func() (client.Answer[types.Changed], error) {
+				out, err := do(ctx, movement, key)
+				// An earlier run's refusal is not final, since a reference counts once under any key.
+				if p, ok := errors.AsType[*types.Problem](err); ok && p.Replayed {
+					return do(ctx, movement)
+				}
+				return out, err
+			}
+		}
+		switch event := e.event.(type) {
+		case domain.WalletCredited:
+			move(actionCredited, domain.CreditWallet(event), m.Credit)
+		case domain.WalletDebited:
+			move(actionDebited, domain.CreditWallet{Money: event.Money, Reference: event.Reference}, m.Debit)
+		case domain.TopUpReversed:
+			action.Action, action.Subject, action.Money = actionReversed, event.Reference, event.TopUp.String()
+			send = func() (client.Answer[types.Changed], error) {
+				return m.ReverseTopUp(ctx, types.Reversal{Money: importer.WireMoney(event.TopUp), Reference: event.Reference, Why: event.Why})
+			}
+		case domain.PersonalDataErased:
+			action.Action, action.Subject = actionErased, event.Pseudonym
+			send = func() (client.Answer[types.Changed], error) {
+				auditor := client.As(string(domain.RoleAuditor))
+				answer, err := m.Erase(ctx, event.Pseudonym, event.Why, key, auditor)
+				for _, other := range domain.Each(event.Others) { // not found: erased with the first
+					if _, failed := m.Erase(ctx, other, event.Why, client.WithKey("recover:"+e.id+":"+other), auditor); !client.IsNotFound(failed) {
+						err = cmp.Or(err, failed)
+					}
+				}
+				return answer, err
+			}
+		case domain.AgentRemoved:
+			action.Action, action.Subject = actionRemoved, event.Agent
+			send = func() (client.Answer[types.Changed], error) { return m.RemoveAgent(ctx, event.Agent, key, asOwner) }
+		case domain.PermissionsGranted:
+			action.Action, action.Subject = actionPermissions, event.Agent
+			send = func() (client.Answer[types.Changed], error) {
+				return m.GrantPermissions(ctx, event.Agent, event.Permissions, key, asOwner)
+			}
+		case domain.PayoutCancelled:
+			continue
+		default:
+			others[domain.TypeName(event)+" of "+cmp.Or(e.merchant, "the platform")]++
+			continue
+		}
+		if send == nil {
+			continue
+		}
+		if err := r.repeat(action, send); err != nil {
+			return err
+		}
+	}
+	for _, what := range slices.Sorted(maps.Keys(others)) {
+		r.report.Check = append(r.report.Check, "not applied again: "+strconv.Itoa(others[what])+" × "+what)
+	}
+	return nil
+}
+
+func (r *run) repeat(action Action, send func() (client.Answer[types.Changed], error)) (err error) {
+	var out client.Answer[types.Changed]
+	if !r.request.DryRun {
+		out, err = send()
+	}
+	switch why := rejection(err); {
+	case why != "" && action.Money != "":
+		r.unresolved("%s: %s %s of %s was rejected: %s", action.Merchant, action.Action, action.Subject, action.Money, why)
+	case why != "": // such as the removal of an agent whose addition was lost too
+		r.report.Check = append(r.report.Check, action.Merchant+": "+action.Action+" "+action.Subject+" was rejected: "+why)
+	case err != nil:
+		return err
+	case !out.Replayed:
+		r.did(action)
+	}
+	return nil
+}
+
+// repeatCancellations keeps the ledger from paying what was cancelled in the gap.
+func (r *run) repeatCancellations(ctx context.Context) error {
+	open, err := r.unsubmitted(ctx)
+	if err != nil {
+		return err
+	}
+	for _, e := range r.lost {
+		cancelled, ok := e.event.(domain.PayoutCancelled)
+		if !ok || !slices.ContainsFunc(open, func(p types.Payout) bool { return p.PayoutNo == cancelled.Payout }) {
+			continue
+		}
+		err := r.repeat(Action{Action: actionCancelled, Merchant: e.merchant, Subject: cancelled.Payout, Money: cancelled.Money.String()},
+			func() (client.Answer[types.Changed], error) {
+				_, err := r.o.Ledger.Merchant(e.merchant).Cancel(ctx, cancelled.Payout, cancelled.Why, client.As(string(domain.RoleOwner)))
+				return client.Answer[types.Changed]{}, err
+			})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,140 @@
+// Package recovery books what a restore lost, and resumes the ledger. It compares the log with the
+// rails' statements and with events that survived elsewhere. It changes the ledger only through the
+// API and pays nothing, and a run can be repeated.
+package recovery
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/internal/app/connection"
+	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/workflow/importer"
+	"github.com/amends-ledger/amends/rails"
+)
+
+const (
+	// clockMargin widens the gap at its start, since a provider's clock is not ours.
+	clockMargin = 10 * time.Minute
+	// settleMargin widens it at its end: a lost payout may have been pending at its provider.
+	settleMargin = 7 * 24 * time.Hour
+)
+
+// Options are the dependencies of a Service. All are required.
+type Options struct {
+	Ledger Ledger
+	// Importer imports statement lines into the same ledger. Its Only is the default owner of lost payouts.
+	Importer importer.Session
+	Home     node.Home // has the rails' settings
+	Now      func() time.Time
+	// OpenTable opens an input file. The table is closed even if there is an error.
+	OpenTable func(name string, form importer.Form) (*importer.Table, error)
+	// Biller opens the rail with this name for downloading statements.
+	Biller func(rail string) (rails.Biller, error)
+}
+
+// Request is the input of one run.
+type Request struct {
+	Statements []string // RAIL=FILE, read instead of downloading the rail's statements
+	Events     []string // JSON Lines files, data directories or backups
+	Payouts    string   // a table of payouts and their owners
+	DryRun     bool
+	Resume     bool // end recovery mode if nothing is unresolved
+	Force      bool // with Resume: end it in any case
+}
+
+// Service recovers one ledger.
+type Service struct{ o Options }
+
+// New returns a Service.
+func New(o Options) *Service { return &Service{o} }
+
+// run is the state of one call of Run.
+type run struct {
+	o       Options
+	request Request
+	session importer.Session // its Fresh advances with the run's changes
+
+	state     types.Recovery
+	rails     []connection.Connection
+	merchants []string
+	owners    map[string]owner      // by payout number
+	lost      []survivor            // events that the log lacks
+	keys      map[string]commandKey // by stream, while a source of events is read
+	payments  []*payment
+	booked    map[string]bool // payout numbers of this run
+	report    Report
+
+	statements []*importer.Statement // open until the run ends
+	tempDirs   []string              // of the downloaded ones
+}
+
+// Run reads all input first, so that a bad file changes nothing. A run that reaches its end returns
+// a report, even with an error such as an *IncompleteError. Invalid tables give the importer's errors.
+func (s *Service) Run(ctx context.Context, request Request) (_ *Report, err error) {
+	r := &run{o: s.o, request: request, session: s.o.Importer, owners: map[string]owner{}, booked: map[string]bool{}}
+	defer func() { err = errors.Join(err, r.closeStatements()) }()
+	for _, step := range []func(context.Context) error{
+		r.readLedger, r.readEvents, r.readOwners, r.readStatements, r.readBreaks,
+		r.storeStatements, r.repeatEvents, r.bookPayments, r.askRails, r.repeatCancellations, r.review, r.resume,
+	} {
+		if err := step(ctx); err != nil {
+			return nil, err
+		}
+	}
+	if request.Resume && r.report.Active {
+		return &r.report, &IncompleteError{r.report.Unresolved[0]}
+	}
+	return &r.report, nil
+}
+
+func (r *run) readLedger(ctx context.Context) (err error) {
+	if r.state, err = r.o.Ledger.Recovery(ctx); err != nil {
+		return err
+	}
+	r.report = Report{Active: r.state.Active, Since: r.state.Since, DryRun: r.request.DryRun, Actions: []Action{}, Unresolved: []string{}, Check: []string{}}
+	if r.rails, err = connection.Read(r.o.Home.Connections()); err != nil {
+		return inputError("%v", err)
+	}
+	for m, err := range r.o.Ledger.Merchants(ctx, r.session.Fresh) {
+		if err != nil {
+			return err
+		}
+		r.merchants = append(r.merchants, m.Merchant)
+	}
+	return nil
+}
+
+func (r *run) resume(ctx context.Context) error {
+	unresolved := int64(len(r.report.Unresolved))
+	if !r.request.Resume || !r.state.Active || unresolved > 0 && !r.request.Force {
+		return nil
+	}
+	var resumption types.Resumption
+	if unresolved > 0 {
+		resumption.Note = "forced with " + problem.Counted(unresolved, "unresolved item")
+	}
+	if _, err := r.o.Ledger.ResumeLedger(ctx, resumption); err != nil {
+		return err
+	}
+	r.report.Active, r.report.Resumed = false, true
+	return nil
+}
+
+// afterBackup reports whether something at t may be missing from the log.
+func (r *run) afterBackup(t time.Time) bool {
+	return r.state.Since == nil || t.IsZero() || !t.Before(r.state.Since.Add(-clockMargin))
+}
+
+// inGap reports whether a payment that was settled at t may be one that the restore lost.
+func (r *run) inGap(t time.Time) bool {
+	return r.afterBackup(t) && (r.state.StartedAt == nil || t.Before(r.state.StartedAt.Add(settleMargin)))
+}
+
+func (r *run) unresolved(format string, args ...any) {
+	r.report.Unresolved = append(r.report.Unresolved, fmt.Sprintf(format, args...))
+}

@@ -1,0 +1,111 @@
+package recovery
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/app/problem"
+)
+
+// Report is the result of a run. Its JSON form is the output of amends recover.
+type Report struct {
+	Active  bool       `json:"recovery_mode"`
+	Resumed bool       `json:"resumed"`
+	DryRun  bool       `json:"dry_run,omitempty"`
+	Since   *time.Time `json:"since,omitempty"`
+	Actions []Action   `json:"actions"`
+	// WithoutOrder counts the lost payouts that this run books without an order.
+	WithoutOrder int64 `json:"booked_without_order,omitempty"`
+	// Unresolved is what keeps the ledger from resuming, and Check what only a person can find out.
+	Unresolved []string `json:"unresolved"`
+	Check      []string `json:"check"`
+}
+
+// Action is one change to the ledger.
+type Action struct {
+	Action   string `json:"action"`
+	Merchant string `json:"merchant"`
+	Subject  string `json:"subject"` // a payout number, reference, agent, pseudonym or break
+	Money    string `json:"money,omitempty"`
+	OrderNo  string `json:"order_no,omitempty"`
+}
+
+const (
+	actionBooked      = "book"
+	actionFailed      = "fail"
+	actionReturned    = "return"
+	actionBreak       = "open_break"
+	actionCancelled   = "cancel"
+	actionCredited    = "credit"
+	actionDebited     = "debit"
+	actionReversed    = "reverse"
+	actionErased      = "erase"
+	actionRemoved     = "remove_agent"
+	actionPermissions = "set_permissions"
+)
+
+func (r *run) did(a Action) {
+	r.report.Actions = append(r.report.Actions, a)
+	if a.Action == actionBooked {
+		r.booked[a.Subject] = true
+	}
+}
+
+func (r *run) didReconcile(merchant string, events []types.Event) {
+	for _, e := range decodeKnown(events) {
+		switch e := e.(type) {
+		case domain.PayoutPaid:
+			r.did(Action{Action: actionBooked, Merchant: merchant, Subject: e.Payout, Money: e.Money.String()})
+		case domain.PayoutFailed:
+			r.did(Action{Action: actionFailed, Merchant: merchant, Subject: e.Payout, Money: e.Money.String()})
+		case domain.PayoutReturned:
+			r.did(Action{Action: actionReturned, Merchant: merchant, Subject: e.Payout, Money: e.Money.String()})
+		case domain.BreakOpened:
+			r.did(Action{Action: actionBreak, Merchant: merchant, Subject: e.Break})
+		}
+	}
+}
+
+// unknowable is what no statement shows.
+var unknowable = []string{
+	"top-ups, debits and reversals: compare your bank account and enter them again with their original references or idempotency keys",
+	"erasures, removed agents, changed permissions, phones and quotas: repeat those that --events did not cover",
+	"orders, refunds, disputes, new merchants, policies, webhook endpoints and second factors",
+	"tokens issued before the restore are invalid: issue new ones with amends token issue",
+}
+
+// review adds what the operator has to check.
+func (r *run) review(ctx context.Context) error {
+	open, err := r.unsubmitted(ctx)
+	if err != nil {
+		return err
+	}
+	check := func(format string, args ...any) {
+		r.report.Check = append(r.report.Check, fmt.Sprintf(format, args...))
+	}
+	for m, err := range r.o.Ledger.Merchants(ctx, r.session.Fresh) {
+		if err != nil {
+			return err
+		}
+		if m.Owed != nil {
+			check("the wallet of %s owes %s %s: a top-up was probably lost", m.Merchant, m.Owed.Amount, m.Owed.Currency)
+		}
+	}
+	if !r.state.Active {
+		return nil
+	}
+	var waiting int64
+	for _, p := range open {
+		if p.Status == string(domain.Authorized) && !r.booked[p.PayoutNo] {
+			waiting++
+		}
+	}
+	if waiting > 0 {
+		check("%s will be paid on resuming, even if cancelled in the gap: amends payouts ls --status AUTHORIZED", problem.Counted(waiting, "authorized payout"))
+	}
+	r.report.Check = append(r.report.Check, unknowable...)
+	return nil
+}

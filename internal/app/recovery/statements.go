@@ -1,0 +1,168 @@
+package recovery
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/app/connection"
+	"github.com/amends-ledger/amends/internal/workflow/importer"
+	"github.com/amends-ledger/amends/rails"
+)
+
+// readStatements reads the files of --statement, and downloads the gap's statements of the other rails.
+func (r *run) readStatements(ctx context.Context) error {
+	given := map[string]bool{}
+	for _, flag := range r.request.Statements {
+		rail, file, _ := strings.Cut(flag, "=")
+		if rail == "" || file == "" {
+			return inputError("invalid --statement %s: use RAIL=FILE", flag)
+		}
+		if len(r.rails) > 0 && r.connection(rail) == nil {
+			return &UnknownRailError{rail}
+		}
+		given[rail] = true
+		if err := r.readStatement(ctx, &importer.Statement{Rail: rail}, file); err != nil {
+			return err
+		}
+	}
+	if r.state.Since == nil {
+		return nil
+	}
+	if len(r.rails) == 0 && len(given) == 0 {
+		used, err := r.realRail(ctx)
+		if used != "" {
+			r.unresolved("rail %s has no settings here: put them back, or pass --statement %s=FILE", used, used)
+		}
+		return err
+	}
+	for _, c := range r.rails {
+		if !given[c.Name] {
+			if err := r.download(ctx, c); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// realRail is a rail that the ledger went live with; "" if there is none.
+func (r *run) realRail(ctx context.Context) (name string, err error) {
+	err = r.eachEvent(ctx, func(_ string, e domain.Event, _ *types.Event) { name = e.(domain.RailWentLive).Rail }, domain.TypeName(domain.RailWentLive{}))
+	return name, err
+}
+
+func (r *run) connection(rail string) *connection.Connection {
+	if i := slices.IndexFunc(r.rails, func(c connection.Connection) bool { return c.Name == rail }); i >= 0 {
+		return &r.rails[i]
+	}
+	return nil
+}
+
+// download reads a rail's statement of each day of the gap. One that is unavailable leaves the recovery incomplete.
+func (r *run) download(ctx context.Context, c connection.Connection) error {
+	biller, err := r.o.Biller(c.Name)
+	if err != nil {
+		r.unresolved("rail %s: cannot download statements (%v): pass --statement %s=FILE", c.Name, err, c.Name)
+		return nil
+	}
+	dir, err := os.MkdirTemp("", "amends-recover-")
+	if err != nil {
+		return err
+	}
+	r.tempDirs = append(r.tempDirs, dir)
+	now := r.o.Now()
+	zone := biller.Ready(now).Location()
+	for begin := importer.DayOf(r.state.Since.Add(-clockMargin), zone, 0); !begin.After(now) && r.inGap(importer.DayOf(begin, zone, 1)); begin = importer.DayOf(begin, zone, 1) {
+		y, m, d := begin.In(zone).Date()
+		day := time.Date(y, m, d, 0, 0, 0, 0, time.UTC)
+		name, content, err := biller.Bill(ctx, day)
+		// Our own bank protocol answers for the day so far. Other providers have nothing before the day's end.
+		if errors.Is(err, rails.ErrNoBill) && (c.Kind == "http" || !biller.Ready(day).After(now)) {
+			continue
+		}
+		if err != nil {
+			if !begin.After(*r.state.StartedAt) { // later days only have payments that were pending
+				r.unresolved("rail %s: the statement of %s is unavailable (%v): retry later, or pass --statement %s=FILE", c.Name, day.Format(time.DateOnly), err, c.Name)
+			}
+			continue
+		}
+		name = filepath.Join(dir, filepath.Base(name))
+		if err := os.WriteFile(name, content, 0o600); err != nil {
+			return err
+		}
+		if err := r.readStatement(ctx, &importer.Statement{Rail: c.Name, Begin: begin, End: importer.DayOf(begin, zone, 1)}, name); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// readStatement collects the lines of a file that fall into the gap.
+func (r *run) readStatement(ctx context.Context, b *importer.Statement, name string) (err error) {
+	b.File, err = r.o.OpenTable(name, importer.StatementForm)
+	r.statements = append(r.statements, b)
+	defer func() { b.Rows = nil }() // only the file and its totals are needed later
+	if err != nil {
+		return err
+	}
+	if err := b.Read(); err != nil {
+		return err
+	}
+	if b.IsTradeBill() {
+		return inputError("%s is a trade bill, which lists no transfers: use the account's statement of funds", name)
+	}
+	if err := b.Resolve(ctx, &r.session); err != nil || len(b.Rows) == 0 {
+		return err
+	}
+	merchant := r.session.Only
+	if c := r.connection(b.Rail); c != nil && len(c.Merchants) > 0 && slices.Contains(r.merchants, c.Merchants[0]) {
+		merchant = c.Merchants[0]
+	}
+	currency, zone, err := b.RowDefaults(ctx, &r.session, merchant)
+	if err != nil {
+		return err
+	}
+	index := r.index()
+	for _, row := range b.Rows {
+		line := row.Parse(currency, zone)
+		if !importer.IsReference(line.Reference) || !r.inGap(line.SettledAt) {
+			continue
+		}
+		p := r.payment(index, b.Rail, line.Reference, "statement "+filepath.Base(name))
+		p.merchant = cmp.Or(p.merchant, row.Text("merchant"))
+		p.add(line)
+	}
+	return b.File.Err("the statement has errors; nothing was recovered")
+}
+
+// storeStatements stores the originals before anything is booked, so that no booking lacks its evidence.
+func (r *run) storeStatements(ctx context.Context) error {
+	if r.request.DryRun {
+		return nil
+	}
+	for _, b := range r.statements {
+		if err := b.StoreOriginal(ctx, &r.session, nil); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// closeStatements closes the files, and deletes those that were downloaded.
+func (r *run) closeStatements() (err error) {
+	for _, b := range r.statements {
+		err = errors.Join(err, b.File.Close())
+	}
+	for _, dir := range r.tempDirs {
+		err = errors.Join(err, os.RemoveAll(dir))
+	}
+	return err
+}
