@@ -75,13 +75,13 @@ func (a *app) agentRemove() *cobra.Command {
 
 // agentFacts is an agent as scripts read it.
 type agentFacts struct {
-	Merchant    string   `json:"merchant"`
-	Agent       string   `json:"agent"`
+	Merchant    string   `json:"merchant" col:"merchant"`
+	Agent       string   `json:"agent" col:"agent"`
 	Permissions []string `json:"permissions"`
-	CanPay      bool     `json:"can_pay"` // all permissions and an enabled quota
-	Quota       string   `json:"quota"`   // none, enabled or disabled
-	Phone       string   `json:"phone"`   // masked
-	PhoneSince  string   `json:"phone_since"`
+	CanPay      bool     `json:"can_pay" col:"can pay,after=quota,yesno"` // all permissions and an enabled quota
+	Quota       string   `json:"quota" col:"quota,kind=quota"`            // none, enabled or disabled
+	Phone       string   `json:"phone" col:"phone"`                       // masked
+	PhoneSince  string   `json:"phone_since" col:"since,wide"`
 }
 
 func (a *app) agentList() *cobra.Command {
@@ -111,23 +111,15 @@ func agentsOf(ctx context.Context, s *call.Session) (all []agentFacts, err error
 
 func (a *app) agentsShow(all []agentFacts) error {
 	return print.Listing[agentFacts]{
-		Name: "agents",
-		Columns: []print.Column{
-			{Key: "merchant", Title: "merchant"},
-			{Key: "agent", Title: "agent"},
-			{Key: "permissions", Title: "permissions"},
-			{Key: "quota", Title: "quota"},
-			{Key: "can_pay", Title: "can pay"},
-			{Key: "phone", Title: "phone"},
-			{Key: "phone_since", Title: "since", Wide: true},
+		Name: "agents", Rows: print.Each(all), Empty: a.Words.Say("none.quotas"),
+		Columns: []print.Column[agentFacts]{
+			{Key: "permissions", Title: "permissions", After: "agent", Value: func(f agentFacts) string {
+				may := make([]string, len(f.Permissions))
+				for i, p := range f.Permissions {
+					may[i] = a.Label(explain.Permission, p)
+				}
+				return strings.Join(may, " ")
+			}},
 		},
-		Cells: func(f agentFacts) []string {
-			may := make([]string, len(f.Permissions))
-			for i, p := range f.Permissions {
-				may[i] = a.Label(explain.Permission, p)
-			}
-			return []string{f.Merchant, f.Agent, strings.Join(may, " "), a.Label(explain.QuotaState, f.Quota), a.YesNo(f.CanPay), f.Phone, f.PhoneSince}
-		},
-		Rows: print.Each(all), Empty: a.Words.Say("none.quotas"),
 	}.Show(&a.Printer)
 }

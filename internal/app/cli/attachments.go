@@ -110,20 +110,13 @@ func (a *app) attachmentsList() *cobra.Command {
 			return a.withAttachments(cmd.Context(), args[0], func(_ context.Context, _ *call.Session, all types.Attachments) error {
 				for _, r := range receiptStatuses(all) {
 					if r.Status == types.ReceiptPending || r.Status == types.ReceiptUnavailable {
-						a.Note("%s: %s", a.attachmentKind(r.Kind), cmp.Or(r.Why, a.Words.Say("receipt.status."+r.Status)))
+						a.Note("%s: %s", a.TableLabel(explain.AttachmentKind, r.Kind), cmp.Or(r.Why, a.Words.Say("receipt.status."+r.Status)))
 					}
 				}
 				return a.showAttachments(all.Attachments)
 			})
 		},
 	}
-}
-
-func (a *app) attachmentKind(kind string) string {
-	if a.Format == print.AsTable {
-		return explain.Label(a.Lang(), explain.AttachmentKind, kind)
-	}
-	return kind
 }
 
 func (a *app) attachmentHash(hash string) string {
@@ -135,32 +128,23 @@ func (a *app) attachmentHash(hash string) string {
 
 func (a *app) showAttachments(all []types.Attachment) error {
 	return print.Listing[types.Attachment]{
-		Name: "attachments",
-		Columns: []print.Column{
-			{Key: "sha256", Title: "SHA-256"},
-			{Key: "kind", Title: "kind"},
-			{Key: "name", Title: "name"},
-			{Key: "bytes", Title: "bytes", Right: true},
-			{Key: "dispute", Title: "dispute"},
-			{Key: "customer_visible", Title: "for customer"},
-			{Key: "erased", Wide: true},
-			{Key: "attached_by", Title: "by"},
-			{Key: "attached_at", Title: "attached", Wide: true},
-		},
-		Cells: func(f types.Attachment) []string {
-			visible := strconv.FormatBool(f.CustomerVisible)
-			if a.Format == print.AsTable {
-				visible = a.Words.Say(map[bool]string{true: "yes", false: "no"}[f.CustomerVisible])
-				if f.Erased {
-					f.Name = a.Words.Say("attachment.erased")
+		Name: "attachments", Rows: print.Each(all), Empty: a.Words.Say("none.attachments"),
+		Columns: []print.Column[types.Attachment]{
+			{Key: "sha256", Title: "SHA-256", Value: func(f types.Attachment) string { return a.attachmentHash(f.SHA256) }},
+			{Key: "kind", Title: "kind", Value: func(f types.Attachment) string { return a.TableLabel(explain.AttachmentKind, f.Kind) }},
+			{Key: "name", Title: "name", Value: func(f types.Attachment) string {
+				if f.Erased && a.Format == print.AsTable {
+					return a.Words.Say("attachment.erased")
 				}
-			}
-			return []string{
-				a.attachmentHash(f.SHA256), a.attachmentKind(f.Kind), f.Name, strconv.FormatInt(f.Bytes, 10), f.Dispute,
-				visible, strconv.FormatBool(f.Erased), f.AttachedBy, print.Moment(f.AttachedAt),
-			}
+				return f.Name
+			}},
+			{Key: "bytes", Title: "bytes", Right: true, Value: func(f types.Attachment) string { return strconv.FormatInt(f.Bytes, 10) }},
+			{Key: "dispute", Title: "dispute", Value: func(f types.Attachment) string { return f.Dispute }},
+			{Key: "customer_visible", Title: "for customer", Value: func(f types.Attachment) string { return a.Bool(f.CustomerVisible) }},
+			{Key: "erased", Wide: true, Value: func(f types.Attachment) string { return strconv.FormatBool(f.Erased) }},
+			{Key: "attached_by", Title: "by", Value: func(f types.Attachment) string { return f.AttachedBy }},
+			{Key: "attached_at", Title: "attached", Wide: true, Value: func(f types.Attachment) string { return print.Moment(f.AttachedAt) }},
 		},
-		Rows: print.Each(all), Empty: a.Words.Say("none.attachments"),
 	}.Show(&a.Printer)
 }
 
@@ -217,7 +201,7 @@ func (a *app) findAttachment(all []types.Attachment, payout, name string) (found
 
 // receiptFacts is the status of a receipt or a statement line as scripts read it.
 type receiptFacts struct {
-	Kind string `json:"kind"`
+	Kind string `json:"kind" col:"kind,label=attachment"`
 	types.ReceiptStatus
 }
 
@@ -261,16 +245,18 @@ func (a *app) attachmentsReceipt() *cobra.Command {
 
 func (a *app) showReceipts(all types.Attachments) error {
 	return print.Listing[receiptFacts]{
-		Name: "receipts",
-		Columns: []print.Column{
-			{Key: "kind", Title: "kind"}, {Key: "status", Title: "status"}, {Key: "sha256", Title: "SHA-256"}, {Key: "reason", Wide: true}, {Key: "why", Title: "reason"}, {Key: "code", Title: "code"},
+		Name: "receipts", Rows: print.Each(receiptStatuses(all)),
+		Columns: []print.Column[receiptFacts]{
+			{Key: "status", Title: "status", Value: func(r receiptFacts) string {
+				if a.Format == print.AsTable {
+					return a.Words.Say("receipt.status." + r.Status)
+				}
+				return r.Status
+			}},
+			{Key: "sha256", Title: "SHA-256", Value: func(r receiptFacts) string { return a.attachmentHash(r.SHA256) }},
+			{Key: "reason", Wide: true, Value: func(r receiptFacts) string { return r.Reason }},
+			{Key: "why", Title: "reason", Value: func(r receiptFacts) string { return r.Why }},
+			{Key: "code", Title: "code", Value: func(r receiptFacts) string { return r.Code }},
 		},
-		Cells: func(r receiptFacts) []string {
-			if a.Format == print.AsTable {
-				r.Status = a.Words.Say("receipt.status." + r.Status)
-			}
-			return []string{a.attachmentKind(r.Kind), r.Status, a.attachmentHash(r.SHA256), r.Reason, r.Why, r.Code}
-		},
-		Rows: print.Each(receiptStatuses(all)),
 	}.Show(&a.Printer)
 }

@@ -122,13 +122,19 @@ func replayPayout(ctx context.Context, s *call.Session, f *replayFlags) error {
 	v := report.Of(&story, o)
 	steps := print.Listing[report.Step]{
 		Name: "events", Rows: print.Each(v.Steps),
-		Columns: []print.Column{{Key: "effective_at", Title: "effective"}, {Key: "actor", Title: "by"}, {Key: "words", Title: "description"}, {Key: "state", Title: "state"}, {Key: "details", Title: "changes"}, {Key: "revision", Title: "revision", Right: true}},
-		Cells: func(e report.Step) []string {
-			var moved []string
-			for _, m := range e.Moved {
-				moved = append(moved, m.Name+" "+m.Before+" → "+m.After)
-			}
-			return []string{e.At.Format(time.DateTime), e.By, e.What, e.State, strings.Join(moved, ", "), print.Number(e.Revision)}
+		Columns: []print.Column[report.Step]{
+			{Key: "effective_at", Title: "effective", Value: func(e report.Step) string { return e.At.Format(time.DateTime) }},
+			{Key: "actor", Title: "by", Value: func(e report.Step) string { return e.By }},
+			{Key: "words", Title: "description", Value: func(e report.Step) string { return e.What }},
+			{Key: "state", Title: "state", Value: func(e report.Step) string { return e.State }},
+			{Key: "details", Title: "changes", Value: func(e report.Step) string {
+				var moved []string
+				for _, m := range e.Moved {
+					moved = append(moved, m.Name+" "+m.Before+" → "+m.After)
+				}
+				return strings.Join(moved, ", ")
+			}},
+			{Key: "revision", Title: "revision", Right: true, Value: func(e report.Step) string { return print.Number(e.Revision) }},
 		},
 	}
 	if a.Format == print.AsCSV {
@@ -177,23 +183,23 @@ func tellReplay(a *call.Call, v *report.View, allChecks bool) error {
 	return nil
 }
 
+func checkMark(holds bool) string {
+	if holds {
+		return "✓"
+	}
+	return "✗"
+}
+
 func checkListing(checks []report.Check) print.Listing[report.Check] {
 	return print.Listing[report.Check]{
 		Rows: print.Each(checks),
-		Columns: []print.Column{
-			{Key: "result", Title: ""},
-			{Key: "rule", Title: "rule"},
-			{Key: "limit", Title: "limit", Right: true},
-			{Key: "used", Title: "used", Right: true},
-			{Key: "asked", Title: "requested", Right: true},
-			{Key: "code", Title: "code"},
-		},
-		Cells: func(c report.Check) []string {
-			mark := "✓"
-			if !c.Holds {
-				mark = "✗"
-			}
-			return []string{mark, c.Title, c.Limit, c.Used, c.Asked, c.Rule}
+		Columns: []print.Column[report.Check]{
+			{Key: "result", Value: func(c report.Check) string { return checkMark(c.Holds) }},
+			{Key: "rule", Title: "rule", Value: func(c report.Check) string { return c.Title }},
+			{Key: "limit", Title: "limit", Right: true, Value: func(c report.Check) string { return c.Limit }},
+			{Key: "used", Title: "used", Right: true, Value: func(c report.Check) string { return c.Used }},
+			{Key: "asked", Title: "requested", Right: true, Value: func(c report.Check) string { return c.Asked }},
+			{Key: "code", Title: "code", Value: func(c report.Check) string { return c.Rule }},
 		},
 	}
 }
@@ -219,8 +225,11 @@ func past(ctx context.Context, s *call.Session, at string) error {
 		return err
 	}
 	return print.Listing[replay.Change]{
-		Rows: print.Each(rows), Columns: []print.Column{{Key: "what", Title: "what"}, {Key: "value", Title: "value"}},
-		Cells: func(c replay.Change) []string { return []string{c.What, c.After} },
+		Rows: print.Each(rows),
+		Columns: []print.Column[replay.Change]{
+			{Key: "what", Title: "what", Value: func(c replay.Change) string { return c.What }},
+			{Key: "value", Title: "value", Value: func(c replay.Change) string { return c.After }},
+		},
 	}.Show(&s.Call.Printer)
 }
 
@@ -233,7 +242,11 @@ func pastChanges(ctx context.Context, s *call.Session, from, to string) error {
 		return err
 	}
 	return print.Listing[types.PastChange]{
-		Rows: print.Each(got.Changes), Columns: []print.Column{{Key: "what", Title: "what"}, {Key: "before", Title: "before"}, {Key: "after", Title: "after"}},
-		Cells: func(c types.PastChange) []string { return []string{c.What, c.Before, c.After} }, Empty: s.Call.Words.Say("none.changes"),
+		Rows: print.Each(got.Changes), Empty: s.Call.Words.Say("none.changes"),
+		Columns: []print.Column[types.PastChange]{
+			{Key: "what", Title: "what", Value: func(c types.PastChange) string { return c.What }},
+			{Key: "before", Title: "before", Value: func(c types.PastChange) string { return c.Before }},
+			{Key: "after", Title: "after", Value: func(c types.PastChange) string { return c.After }},
+		},
 	}.Show(&s.Call.Printer)
 }

@@ -51,16 +51,13 @@ func (a *app) auditSample() *cobra.Command {
 			}
 			return print.Listing[types.SampledItem]{
 				Rows: print.Each(got.Payouts),
-				Columns: []print.Column{
-					{Key: "payout_no", Title: "payout no."},
-					{Key: "merchant", Title: "merchant"},
-					{Key: "currency", Title: ""},
-					{Key: "amount", Title: "amount", Right: true},
-					{Key: "status", Title: "status"},
-					{Key: "requested_at", Title: "requested"},
-				},
-				Cells: func(p types.SampledItem) []string {
-					return []string{p.PayoutNo, p.Merchant, p.Money.Currency, p.Money.Amount, p.Status, call.TimeOf(p.RequestedAt).Format(time.RFC3339)}
+				Columns: []print.Column[types.SampledItem]{
+					{Key: "payout_no", Title: "payout no.", Value: func(p types.SampledItem) string { return p.PayoutNo }},
+					{Key: "merchant", Title: "merchant", Value: func(p types.SampledItem) string { return p.Merchant }},
+					{Key: "currency", Value: func(p types.SampledItem) string { return p.Money.Currency }},
+					{Key: "amount", Title: "amount", Right: true, Value: func(p types.SampledItem) string { return p.Money.Amount }},
+					{Key: "status", Title: "status", Value: func(p types.SampledItem) string { return p.Status }},
+					{Key: "requested_at", Title: "requested", Value: func(p types.SampledItem) string { return call.TimeOf(p.RequestedAt).Format(time.RFC3339) }},
 				},
 			}.Show(&a.Printer)
 		})
@@ -95,11 +92,11 @@ func (a *app) auditDetect() *cobra.Command {
 			}
 			return print.Listing[types.Detection]{
 				Name: "findings", Rows: print.Each(got.Hits), Empty: a.Words.Say("none.findings"),
-				Columns: []print.Column{
-					{Key: "merchant", Title: "merchant"}, {Key: "at", Title: "at"}, {Key: "finding", Title: "finding"}, {Key: "why", Title: "description"},
-				},
-				Cells: func(d types.Detection) []string {
-					return []string{d.Merchant, d.At.In(a.Zones.Of(d.Merchant)).Format(time.DateTime), d.Finding, d.Why}
+				Columns: []print.Column[types.Detection]{
+					{Key: "merchant", Title: "merchant", Value: func(d types.Detection) string { return d.Merchant }},
+					{Key: "at", Title: "at", Value: func(d types.Detection) string { return d.At.In(a.Zones.Of(d.Merchant)).Format(time.DateTime) }},
+					{Key: "finding", Title: "finding", Value: func(d types.Detection) string { return d.Finding }},
+					{Key: "why", Title: "description", Value: func(d types.Detection) string { return d.Why }},
 				},
 			}.Show(&a.Printer)
 		})

@@ -58,26 +58,27 @@ func whatIf(ctx context.Context, s *call.Session, f *replayFlags) error {
 	}
 	turns := print.Listing[turned]{
 		Rows: print.Each(rows), Empty: a.Words.Say("none.changes"),
-		Columns: []print.Column{
-			{Key: "merchant", Title: "merchant"},
-			{Key: "at", Title: "requested"},
-			{Key: "payout_no", Title: "payout no."},
-			{Key: "amount", Title: "amount", Right: true},
-			{Key: "order_no", Title: "order no."},
-			{Key: "before", Title: "before"},
-			{Key: "after", Title: "after"},
-		},
-		Cells: func(t turned) []string {
-			return []string{t.Merchant, t.At.In(a.Zones.Of(t.Merchant)).Format(time.DateTime), t.Payout, t.Amount, t.Order, t.Before, t.After}
+		Columns: []print.Column[turned]{
+			{Key: "merchant", Title: "merchant", Value: func(t turned) string { return t.Merchant }},
+			{Key: "at", Title: "requested", Value: func(t turned) string { return t.At.In(a.Zones.Of(t.Merchant)).Format(time.DateTime) }},
+			{Key: "payout_no", Title: "payout no.", Value: func(t turned) string { return t.Payout }},
+			{Key: "amount", Title: "amount", Right: true, Value: func(t turned) string { return t.Amount }},
+			{Key: "order_no", Title: "order no.", Value: func(t turned) string { return t.Order }},
+			{Key: "before", Title: "before", Value: func(t turned) string { return t.Before }},
+			{Key: "after", Title: "after", Value: func(t turned) string { return t.After }},
 		},
 	}
 	if a.Format == print.AsCSV {
 		return turns.Show(&a.Printer)
 	}
 	if err := (print.Listing[outcomeRow]{
-		Rows:    print.Each(outcomeRows(all)),
-		Columns: []print.Column{{Key: "outcome", Title: "outcome"}, {Key: "currency", Title: ""}, {Key: "before", Title: "before", Right: true}, {Key: "after", Title: "after", Right: true}},
-		Cells:   func(r outcomeRow) []string { return []string{r.name, r.currency, r.before.String(), r.after.String()} },
+		Rows: print.Each(outcomeRows(all)),
+		Columns: []print.Column[outcomeRow]{
+			{Key: "outcome", Title: "outcome", Value: func(r outcomeRow) string { return r.name }},
+			{Key: "currency", Value: func(r outcomeRow) string { return r.currency }},
+			{Key: "before", Title: "before", Right: true, Value: func(r outcomeRow) string { return r.before.String() }},
+			{Key: "after", Title: "after", Right: true, Value: func(r outcomeRow) string { return r.after.String() }},
+		},
 	}).Show(&a.Printer); err != nil {
 		return err
 	}
@@ -94,14 +95,14 @@ func whatIfPayout(s *call.Session, p *types.WhatIfPayout) error {
 		fmt.Fprintf(s.Call.Out, "%s  %s %s  %s → %s\n\n", p.PayoutNo, p.Money.Currency, p.Money.Amount, p.Before, p.After)
 	}
 	return print.Listing[domain.Check]{
-		Rows:    print.Each(checks),
-		Columns: []print.Column{{Key: "try", Title: ""}, {Key: "rule", Title: "rule"}, {Key: "name", Title: "name"}, {Key: "limit", Title: "limit", Right: true}, {Key: "used", Title: "used", Right: true}, {Key: "asked", Title: "requested", Right: true}},
-		Cells: func(c domain.Check) []string {
-			mark := "✓"
-			if !c.Holds {
-				mark = "✗"
-			}
-			return []string{mark, string(c.Rule), c.Name, c.Limit, c.Used, c.Asked}
+		Rows: print.Each(checks),
+		Columns: []print.Column[domain.Check]{
+			{Key: "try", Value: func(c domain.Check) string { return checkMark(c.Holds) }},
+			{Key: "rule", Title: "rule", Value: func(c domain.Check) string { return string(c.Rule) }},
+			{Key: "name", Title: "name", Value: func(c domain.Check) string { return c.Name }},
+			{Key: "limit", Title: "limit", Right: true, Value: func(c domain.Check) string { return c.Limit }},
+			{Key: "used", Title: "used", Right: true, Value: func(c domain.Check) string { return c.Used }},
+			{Key: "asked", Title: "requested", Right: true, Value: func(c domain.Check) string { return c.Asked }},
 		},
 	}.Show(&s.Call.Printer)
 }

@@ -13,7 +13,6 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
 	"github.com/amends-ledger/amends/internal/app/problem"
@@ -25,23 +24,23 @@ func (a *app) breaksCommand() *cobra.Command {
 
 // breakFacts is a break as scripts read it.
 type breakFacts struct {
-	Merchant   string `json:"merchant"`
-	Break      string `json:"break"`
-	Kind       string `json:"kind"`
-	Payout     string `json:"payout_no"`
+	Merchant   string `json:"merchant" col:"merchant"`
+	Break      string `json:"break" col:"break"`
+	Kind       string `json:"kind" col:"kind,label=break"`
+	Payout     string `json:"payout_no" col:"payout no."`
 	Reference  string `json:"reference"`
-	Ours       string `json:"ours"`
-	State      string `json:"our_state"`
-	Theirs     string `json:"theirs"`
-	Outcome    string `json:"their_outcome"`
-	Rail       string `json:"rail"`
-	RailID     string `json:"rail_id"`
-	Statement  string `json:"statement"`
-	Line       int    `json:"line"`
-	OpenedAt   string `json:"opened_at"`
-	ClosedAt   string `json:"closed_at"`
-	Resolution string `json:"resolution"`
-	Note       string `json:"note"`
+	Ours       string `json:"ours" col:"ours,right"`
+	State      string `json:"our_state" col:"our status,label=state"`
+	Theirs     string `json:"theirs" col:"theirs,right"`
+	Outcome    string `json:"their_outcome" col:"their status,label=line"`
+	Rail       string `json:"rail" col:"rail"`
+	RailID     string `json:"rail_id" col:"rail reference,wide"`
+	Statement  string `json:"statement" col:"statement,wide"`
+	Line       int    `json:"line" col:"line,right,wide,omitzero"`
+	OpenedAt   string `json:"opened_at" col:"opened"`
+	ClosedAt   string `json:"closed_at" col:"closed,wide"`
+	Resolution string `json:"resolution" col:"resolution,label=resolution"`
+	Note       string `json:"note" col:"note,wide"`
 }
 
 func breakOf(merchant string, b domain.BreakOpened, at time.Time) breakFacts {
@@ -73,26 +72,6 @@ func breaksOf(ctx context.Context, s *call.Session) (all []breakFacts, err error
 	return all, err
 }
 
-var breakColumns = []print.Column{
-	{Key: "merchant", Title: "merchant"},
-	{Key: "break", Title: "break"},
-	{Key: "kind", Title: "kind"},
-	{Key: "payout_no", Title: "payout no."},
-	{Key: "reference", Title: "reference"},
-	{Key: "ours", Title: "ours", Right: true},
-	{Key: "our_state", Title: "our status"},
-	{Key: "theirs", Title: "theirs", Right: true},
-	{Key: "their_outcome", Title: "their status"},
-	{Key: "rail", Title: "rail"},
-	{Key: "rail_id", Title: "rail reference", Wide: true},
-	{Key: "statement", Title: "statement", Wide: true},
-	{Key: "line", Title: "line", Right: true, Wide: true},
-	{Key: "opened_at", Title: "opened"},
-	{Key: "closed_at", Title: "closed", Wide: true},
-	{Key: "resolution", Title: "resolution"},
-	{Key: "note", Title: "note", Wide: true},
-}
-
 func (a *app) breaksList() *cobra.Command {
 	var all bool
 	cmd := &cobra.Command{Use: "ls", Short: "List open breaks, newest first", Args: cobra.NoArgs}
@@ -108,7 +87,15 @@ func (a *app) breaksList() *cobra.Command {
 			}
 			slices.Reverse(found)
 			err = print.Listing[breakFacts]{
-				Name: "breaks", Columns: breakColumns, Cells: a.breakCells, Rows: print.Each(found), Empty: a.Words.Say("none.breaks"),
+				Name: "breaks", Rows: print.Each(found), Empty: a.Words.Say("none.breaks"),
+				Columns: []print.Column[breakFacts]{
+					{Key: "reference", Title: "reference", After: "payout_no", Value: func(b breakFacts) string {
+						if b.Reference == b.Payout && a.Format == print.AsTable {
+							return ""
+						}
+						return b.Reference
+					}},
+				},
 			}.Show(&a.Printer)
 			if a.Format == print.AsTable {
 				a.adviseOn(found)
@@ -125,21 +112,6 @@ func (a *app) adviseOn(breaks []breakFacts) {
 		if slices.ContainsFunc(breaks, func(b breakFacts) bool { return b.Kind == kind && b.ClosedAt == "" }) {
 			a.Note("%s", a.Words.Say("break.advice."+kind))
 		}
-	}
-}
-
-func (a *app) breakCells(b breakFacts) []string {
-	kind, state, outcome, resolution, reference := b.Kind, b.State, b.Outcome, b.Resolution, b.Reference
-	if a.Format == print.AsTable {
-		kind, state = explain.Label(a.Lang(), explain.BreakKind, kind), explain.Label(a.Lang(), explain.State, state)
-		outcome, resolution = explain.Label(a.Lang(), explain.LineOutcome, outcome), explain.Label(a.Lang(), explain.Resolution, resolution)
-		if reference == b.Payout {
-			reference = ""
-		}
-	}
-	return []string{
-		b.Merchant, b.Break, kind, b.Payout, reference, b.Ours, state, b.Theirs, outcome, b.Rail, b.RailID, b.Statement,
-		print.Count(b.Line), b.OpenedAt, b.ClosedAt, resolution, b.Note,
 	}
 }
 

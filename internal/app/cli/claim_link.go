@@ -15,9 +15,9 @@ import (
 )
 
 type claimLinkFacts struct {
-	Payout    string `json:"payout_no"`
-	URL       string `json:"url"`
-	ExpiresAt string `json:"expires_at"`
+	Payout    string `json:"payout_no" col:""`
+	URL       string `json:"url" col:""`
+	ExpiresAt string `json:"expires_at" col:""`
 }
 
 func (a *app) claimLinkCommand() *cobra.Command {
@@ -82,10 +82,5 @@ func (a *app) writeClaimLink(link claimLinkFacts) error {
 		_, err := fmt.Fprintln(a.Out, link.URL)
 		return err
 	}
-	return print.Listing[claimLinkFacts]{
-		Name:    "claim_links",
-		Columns: []print.Column{{Key: "payout_no"}, {Key: "url"}, {Key: "expires_at"}},
-		Cells:   func(l claimLinkFacts) []string { return []string{l.Payout, l.URL, l.ExpiresAt} },
-		Rows:    print.Each([]claimLinkFacts{link}),
-	}.Show(&a.Printer)
+	return print.Listing[claimLinkFacts]{Name: "claim_links", Rows: print.Each([]claimLinkFacts{link})}.Show(&a.Printer)
 }

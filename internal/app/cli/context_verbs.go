@@ -62,12 +62,12 @@ func (a *app) contextCommand() *cobra.Command {
 
 // contextFacts is a context as scripts read it. Its token is never told.
 type contextFacts struct {
-	Name     string `json:"name"`
-	Selected bool   `json:"selected"`
-	URL      string `json:"url"`
-	Merchant string `json:"merchant"`
-	Token    string `json:"token"` // stored, or the file it is read from
-	CAFile   string `json:"ca_file"`
+	Name     string `json:"name" col:"name,after=selected"`
+	Selected bool   `json:"selected" col:"selected,yesno"`
+	URL      string `json:"url" col:"server"`
+	Merchant string `json:"merchant" col:"merchant"`
+	Token    string `json:"token" col:"token"` // stored, or the file it is read from
+	CAFile   string `json:"ca_file" col:"CA file,wide"`
 }
 
 func factsOfContext(name string, s call.Server, selected string) contextFacts {
@@ -164,21 +164,7 @@ func (a *app) contextList() *cobra.Command {
 			for _, name := range c.Names() {
 				all = append(all, factsOfContext(name, c.All[name], c.Selected))
 			}
-			return print.Listing[contextFacts]{
-				Name: "contexts",
-				Columns: []print.Column{
-					{Key: "selected", Title: "selected"},
-					{Key: "name", Title: "name"},
-					{Key: "url", Title: "server"},
-					{Key: "merchant", Title: "merchant"},
-					{Key: "token", Title: "token"},
-					{Key: "ca_file", Title: "CA file", Wide: true},
-				},
-				Cells: func(f contextFacts) []string {
-					return []string{a.YesNo(f.Selected), f.Name, f.URL, f.Merchant, f.Token, f.CAFile}
-				},
-				Rows: print.Each(all), Empty: a.Words.Say("none.contexts"),
-			}.Show(&a.Printer)
+			return print.Listing[contextFacts]{Name: "contexts", Rows: print.Each(all), Empty: a.Words.Say("none.contexts")}.Show(&a.Printer)
 		},
 	}
 }

@@ -20,21 +20,21 @@ import (
 
 // disputeFacts is a dispute as scripts read it.
 type disputeFacts struct {
-	Merchant   string `json:"merchant"`
-	Dispute    string `json:"dispute"`
-	Payout     string `json:"payout_no"`
-	State      string `json:"state"` // open, upheld or dismissed
-	Recovered  string `json:"recovered"`
-	OpenedAt   string `json:"opened_at"`
-	DueAt      string `json:"due_at"`
-	ResolvedAt string `json:"resolved_at"`
-	Why        string `json:"why"` // of the outcome, or else the complaint
-	Kind       string `json:"dispute_kind"`
-	Claimed    string `json:"claimed"`
-	OpenedBy   string `json:"opened_by"`
-	FollowUp   string `json:"follow_up"`
-	Overdue    bool   `json:"overdue"`
-	Unsettled  bool   `json:"unsettled"` // the follow-up came back
+	Merchant   string `json:"merchant" col:"merchant"`
+	Dispute    string `json:"dispute" col:"dispute"`
+	Payout     string `json:"payout_no" col:"payout no.,wide"`
+	State      string `json:"state" col:"state,kind=outcome"` // open, upheld or dismissed
+	Recovered  string `json:"recovered" col:"recovered,right"`
+	OpenedAt   string `json:"opened_at" col:"opened"`
+	DueAt      string `json:"due_at" col:"due,after=why"`
+	ResolvedAt string `json:"resolved_at" col:"resolved,wide"`
+	Why        string `json:"why" col:"reason"` // of the outcome, or else the complaint
+	Kind       string `json:"dispute_kind" col:"kind,kind=dispute_kind"`
+	Claimed    string `json:"claimed" col:"claimed,right"`
+	OpenedBy   string `json:"opened_by" col:"opened by,wide"`
+	FollowUp   string `json:"follow_up" col:"follow-up,wide"`
+	Overdue    bool   `json:"overdue" col:"overdue,yesno"`
+	Unsettled  bool   `json:"unsettled" col:"unsettled,wide,yesno"` // the follow-up came back
 }
 
 func factsOfDispute(d types.Dispute) disputeFacts {
@@ -48,24 +48,6 @@ func factsOfDispute(d types.Dispute) disputeFacts {
 		f.ResolvedAt = d.ResolvedAt.Format(time.RFC3339)
 	}
 	return f
-}
-
-var disputeColumns = []print.Column{
-	{Key: "merchant", Title: "merchant"},
-	{Key: "dispute", Title: "dispute"},
-	{Key: "payout_no", Title: "payout no.", Wide: true},
-	{Key: "state", Title: "state", Kind: explain.Outcome},
-	{Key: "recovered", Title: "recovered", Right: true},
-	{Key: "opened_at", Title: "opened"},
-	{Key: "resolved_at", Title: "resolved", Wide: true},
-	{Key: "why", Title: "reason"},
-	{Key: "due_at", Title: "due"},
-	{Key: "dispute_kind", Title: "kind", Kind: explain.DisputeKind},
-	{Key: "claimed", Title: "claimed", Right: true},
-	{Key: "opened_by", Title: "opened by", Wide: true},
-	{Key: "follow_up", Title: "follow-up", Wide: true},
-	{Key: "overdue", Title: "overdue"},
-	{Key: "unsettled", Title: "unsettled", Wide: true},
 }
 
 func (a *app) disputesList() *cobra.Command {
@@ -87,15 +69,7 @@ func (a *app) disputesList() *cobra.Command {
 			return err
 		}
 		return a.list(cmd, &p, records.Name, func(ctx context.Context, _ *call.Session, m client.Merchant) error {
-			return show(a, &p, print.Listing[disputeFacts]{
-				Name: "disputes", Columns: disputeColumns, Empty: a.Words.Say("none.disputes"),
-				Cells: func(d disputeFacts) []string {
-					return []string{
-						d.Merchant, d.Dispute, d.Payout, d.State, d.Recovered, d.OpenedAt, d.ResolvedAt, d.Why, d.DueAt,
-						d.Kind, d.Claimed, d.OpenedBy, d.FollowUp, a.YesNo(d.Overdue), a.YesNo(d.Unsettled),
-					}
-				},
-			}, factsOfDispute, func(of client.Page, o ...client.Option) ([]types.Dispute, types.Paging, error) {
+			return show(a, &p, print.Listing[disputeFacts]{Name: "disputes", Empty: a.Words.Say("none.disputes")}, factsOfDispute, func(of client.Page, o ...client.Option) ([]types.Dispute, types.Paging, error) {
 				out, err := m.DisputesPage(ctx, f, of, o...)
 				return out.Disputes, out.Paging, err
 			})
@@ -164,24 +138,21 @@ func latestDispute(ctx context.Context, s *call.Session, no string, forCustomer 
 
 func (a *app) showDisputeHistory(c *types.DisputeCase) error {
 	return print.Listing[types.DisputeEntry]{
-		Name: "disputes",
-		Columns: []print.Column{
-			{Key: "merchant", Title: "merchant", Wide: true},
-			{Key: "effective_at", Title: "time"},
-			{Key: "type", Title: "event", Kind: explain.DisputeEntry},
-			{Key: "actor", Title: "by"},
-			{Key: "side", Title: "side", Kind: explain.DisputeSide},
-			{Key: "internal", Title: "internal"},
-			{Key: "amount", Title: "amount", Right: true},
-			{Key: "text", Title: "text"},
+		Name: "disputes", Rows: print.Each(c.History),
+		Columns: []print.Column[types.DisputeEntry]{
+			{Key: "merchant", Title: "merchant", Wide: true, Value: func(types.DisputeEntry) string { return c.Merchant }},
+			{Key: "effective_at", Title: "time", Value: func(e types.DisputeEntry) string { return e.At.Format(time.RFC3339) }},
+			{Key: "type", Title: "event", Kind: explain.DisputeEntry, Value: func(e types.DisputeEntry) string { return e.Type }},
+			{Key: "actor", Title: "by", Value: func(e types.DisputeEntry) string { return e.By }},
+			{Key: "side", Title: "side", Kind: explain.DisputeSide, Value: func(e types.DisputeEntry) string { return e.Side }},
+			{Key: "internal", Title: "internal", Value: func(e types.DisputeEntry) string { return a.YesNo(e.Internal) }},
+			{Key: "amount", Title: "amount", Right: true, Value: func(e types.DisputeEntry) string { return call.AmountAt(e.Money) }},
+			{Key: "text", Title: "text", Value: func(e types.DisputeEntry) string {
+				if e.Type == "resolved" && c.Note != "" {
+					return a.Words.Say("dispute.with_note", "reason", e.Text, "note", c.Note)
+				}
+				return e.Text
+			}},
 		},
-		Cells: func(e types.DisputeEntry) []string {
-			text := e.Text
-			if e.Type == "resolved" && c.Note != "" {
-				text = a.Words.Say("dispute.with_note", "reason", text, "note", c.Note)
-			}
-			return []string{c.Merchant, e.At.Format(time.RFC3339), e.Type, e.By, e.Side, a.YesNo(e.Internal), call.AmountAt(e.Money), text}
-		},
-		Rows: print.Each(c.History),
 	}.Show(&a.Printer)
 }

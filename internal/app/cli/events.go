@@ -3,7 +3,6 @@ package cli
 import (
 	"context"
 	"encoding/json"
-	"fmt"
 
 	"github.com/spf13/cobra"
 
@@ -14,43 +13,21 @@ import (
 	"github.com/amends-ledger/amends/internal/app/problem"
 )
 
-// event is a stored event as it is, without a word changed.
+// event is a stored event as it is, without a word changed. The widths fit what backfills and
+// people make; a wider value pushes its own line only.
 type event struct {
-	Position    int64           `json:"position"`
-	Stream      string          `json:"stream"`
-	Revision    int64           `json:"revision"`
-	Type        string          `json:"type"`
-	Version     int             `json:"version"`
-	ID          string          `json:"id"`
-	EffectiveAt string          `json:"effective_at"`
-	RecordedAt  string          `json:"recorded_at"`
-	Actor       string          `json:"actor"`
-	Via         string          `json:"via,omitempty"`
-	Data        json.RawMessage `json:"data"`
-	Meta        json.RawMessage `json:"meta"`
-}
-
-// Widths fit what backfills and people make; a wider value pushes its own line only.
-var eventColumns = []print.Column{
-	{Key: "position", Title: "position", Right: true, Width: 9},
-	{Key: "effective_at", Title: "effective", Width: 20},
-	{Key: "recorded_at", Title: "recorded", Width: 20},
-	{Key: "stream", Title: "stream", Width: 28},
-	{Key: "revision", Title: "revision", Right: true, Width: 8},
-	{Key: "type", Title: "type", Width: 20},
-	{Key: "version", Title: "version", Wide: true},
-	{Key: "id", Title: "id", Wide: true},
-	{Key: "actor", Title: "by", Wide: true},
-	{Key: "data", Title: "data"},
-	{Key: "meta", Title: "meta", Wide: true},
-	{Key: "via", Title: "via", Wide: true},
-}
-
-func (e event) cells() []string {
-	return []string{
-		fmt.Sprint(e.Position), e.EffectiveAt, e.RecordedAt, e.Stream, print.Number(e.Revision), e.Type,
-		fmt.Sprint(e.Version), e.ID, e.Actor, string(e.Data), string(e.Meta), e.Via,
-	}
+	Position    int64           `json:"position" col:"position,right,width=9"`
+	Stream      string          `json:"stream" col:"stream,width=28"`
+	Revision    int64           `json:"revision" col:"revision,right,width=8"`
+	Type        string          `json:"type" col:"type,width=20"`
+	Version     int             `json:"version" col:"version,wide"`
+	ID          string          `json:"id" col:"id,wide"`
+	EffectiveAt string          `json:"effective_at" col:"effective,width=20,after=position"`
+	RecordedAt  string          `json:"recorded_at" col:"recorded,width=20,after=effective_at"`
+	Actor       string          `json:"actor" col:"by,wide"`
+	Via         string          `json:"via,omitempty" col:"via,wide,after=meta"`
+	Data        json.RawMessage `json:"data" col:"data"`
+	Meta        json.RawMessage `json:"meta" col:"meta,wide"`
 }
 
 func (a *app) eventsCommand() *cobra.Command {
@@ -68,7 +45,7 @@ func (a *app) eventsCommand() *cobra.Command {
 			}
 			return a.Dial(cmd.Context(), call.Needs{}, func(ctx context.Context, s *call.Session) error {
 				return print.Listing[event]{
-					Name: "events", Columns: eventColumns, Cells: event.cells, Empty: a.Words.Say("events.none"),
+					Name: "events", Empty: a.Words.Say("events.none"),
 					Rows: func(yield func(event, error) bool) {
 						for e, err := range s.Feed(ctx, client.EventFilter{After: int64(after), AfterEvent: afterEvent, Types: kinds, Limit: limit}) {
 							if !yield(eventOf(&e), err) {

@@ -1,10 +1,7 @@
 package cli
 
 import (
-	"bufio"
 	"context"
-	"encoding/csv"
-	"encoding/json"
 	"errors"
 
 	"github.com/spf13/cobra"
@@ -47,7 +44,7 @@ func tailEvents(ctx context.Context, s *call.Session, last int, kinds []string) 
 	if err != nil {
 		return err
 	}
-	write := eventWriter(s.Call)
+	write := print.Listing[event]{Name: "events"}.Follow(&s.Call.Printer)
 	for e, err := range s.Feed(ctx, client.EventFilter{After: after, Epoch: justRead, Types: kinds, Follow: s.Node == nil}) {
 		if err != nil && ctx.Err() != nil && errors.Is(context.Cause(ctx), context.Canceled) { // to be stopped is how it ends
 			return nil
@@ -86,41 +83,4 @@ func startOfLast(ctx context.Context, s *call.Session, n int, kinds []string) (i
 			return circle[max(seen-n, 0)%len(circle)], nil
 		}
 	}
-}
-
-// eventWriter writes events one by one in the format that was asked for; JSON comes as
-// one object a line, since a list has no end here.
-func eventWriter(c *call.Call) func(event) error {
-	switch c.Format {
-	case print.AsCSV:
-		out := csv.NewWriter(c.Out)
-		header := make([]string, len(eventColumns))
-		for i := range eventColumns {
-			header[i] = eventColumns[i].Key
-		}
-		_ = out.Write(header) // an error comes again with the next line
-		return func(e event) error {
-			cells := e.cells()
-			for i := range cells {
-				if !eventColumns[i].Right {
-					cells[i] = print.Harmless(cells[i])
-				}
-			}
-			_ = out.Write(cells) // as above
-			out.Flush()
-			return out.Error()
-		}
-	case print.AsTable:
-		first := true
-		return func(e event) error {
-			l := print.Listing[event]{Name: "events", Columns: eventColumns, Cells: event.cells, Rows: print.Only(e)}
-			w := bufio.NewWriter(c.Out)
-			err := l.Lines(&c.Printer, w, first)
-			first = false
-			return errors.Join(err, w.Flush())
-		}
-	}
-	enc := json.NewEncoder(c.Out)
-	enc.SetEscapeHTML(false)
-	return func(e event) error { return enc.Encode(e) }
 }

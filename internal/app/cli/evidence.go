@@ -8,7 +8,6 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 	"golang.org/x/mod/sumdb/tlog"
@@ -150,16 +149,13 @@ func (a *app) auditWitnesses() *cobra.Command {
 					return err
 				}
 				return print.Listing[types.Witness]{
-					Name:    "witnesses",
-					Columns: []print.Column{{Key: "name", Title: "witness"}, {Key: "size", Title: "events", Right: true}, {Key: "signed_at", Title: "signed"}, {Key: "why", Title: "error"}},
-					Cells: func(w types.Witness) []string {
-						at := ""
-						if w.SignedAt != nil {
-							at = w.SignedAt.Format(time.RFC3339)
-						}
-						return []string{w.Name, fmt.Sprint(w.Size), at, w.Why}
+					Name: "witnesses", Rows: print.Each(c.Witnesses), Empty: a.Words.Say("evidence.none.witnesses"),
+					Columns: []print.Column[types.Witness]{
+						{Key: "name", Title: "witness", Value: func(w types.Witness) string { return w.Name }},
+						{Key: "size", Title: "events", Right: true, Value: func(w types.Witness) string { return fmt.Sprint(w.Size) }},
+						{Key: "signed_at", Title: "signed", Value: func(w types.Witness) string { return secondAt(w.SignedAt) }},
+						{Key: "why", Title: "error", Value: func(w types.Witness) string { return w.Why }},
 					},
-					Rows: print.Each(c.Witnesses), Empty: a.Words.Say("evidence.none.witnesses"),
 				}.Show(&a.Printer)
 			})
 		},

@@ -15,17 +15,17 @@ import (
 // exposed is what an order cost beyond the sale, as scripts read it. Paid and
 // remaining are empty where nobody said what the customer paid.
 type exposed struct {
-	Merchant    string `json:"merchant"`
-	Order       string `json:"order_no"`
-	Currency    string `json:"currency"`
-	Total       string `json:"total"`
-	Refunded    string `json:"refunded"` // as stated or observed, whichever is more
-	Compensated string `json:"compensated"`
-	Remaining   string `json:"remaining"`
-	Payouts     int64  `json:"payouts"`
-	Warnings    int64  `json:"warnings"` // that a refund and payouts may be for the same thing
-	ChangedAt   string `json:"changed_at"`
-	Position    int64  `json:"position"`
+	Merchant    string `json:"merchant" col:"merchant"`
+	Order       string `json:"order_no" col:"order no."`
+	Currency    string `json:"currency" col:""`
+	Total       string `json:"total" col:"order total,right"`
+	Refunded    string `json:"refunded" col:"refunded,right"` // as stated or observed, whichever is more
+	Compensated string `json:"compensated" col:"compensated,right"`
+	Remaining   string `json:"remaining" col:"remaining,right"`
+	Payouts     int64  `json:"payouts" col:"payouts,right"`
+	Warnings    int64  `json:"warnings" col:"warnings,right"` // that a refund and payouts may be for the same thing
+	ChangedAt   string `json:"changed_at" col:"last change"`
+	Position    int64  `json:"position" col:"position,right,wide"`
 }
 
 func exposedOf(o types.OrderCost) exposed {
@@ -33,27 +33,6 @@ func exposedOf(o types.OrderCost) exposed {
 		Merchant: o.Merchant, Order: o.OrderNo, Currency: o.Refunded.Currency, Total: call.AmountAt(o.Paid), Refunded: o.Refunded.Amount,
 		Compensated: o.Compensated.Amount, Remaining: call.AmountAt((*types.Money)(o.Remaining)), Payouts: o.Payouts, Warnings: o.Warnings,
 		ChangedAt: print.MomentAt(o.ChangedAt), Position: o.Position,
-	}
-}
-
-var exposedColumns = []print.Column{
-	{Key: "merchant", Title: "merchant"},
-	{Key: "order_no", Title: "order no."},
-	{Key: "currency", Title: ""},
-	{Key: "total", Title: "order total", Right: true},
-	{Key: "refunded", Title: "refunded", Right: true},
-	{Key: "compensated", Title: "compensated", Right: true},
-	{Key: "remaining", Title: "remaining", Right: true},
-	{Key: "payouts", Title: "payouts", Right: true},
-	{Key: "warnings", Title: "warnings", Right: true},
-	{Key: "changed_at", Title: "last change"},
-	{Key: "position", Title: "position", Right: true, Wide: true},
-}
-
-func (e exposed) cells() []string {
-	return []string{
-		e.Merchant, e.Order, e.Currency, e.Total, e.Refunded, e.Compensated, e.Remaining,
-		print.Number(e.Payouts), print.Number(e.Warnings), e.ChangedAt, print.Number(e.Position),
 	}
 }
 
@@ -72,7 +51,7 @@ func (a *app) ordersList() *cobra.Command {
 	p.flags(cmd, "orders", false)
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		return a.list(cmd, &p, exposure.Name, func(ctx context.Context, _ *call.Session, m client.Merchant) error {
-			return show(a, &p, print.Listing[exposed]{Name: "orders", Columns: exposedColumns, Cells: exposed.cells, Empty: a.Words.Say("none.orders")},
+			return show(a, &p, print.Listing[exposed]{Name: "orders", Empty: a.Words.Say("none.orders")},
 				exposedOf, func(of client.Page, o ...client.Option) ([]types.OrderCost, types.Paging, error) {
 					out, err := m.OrdersPage(ctx, f, of, o...)
 					return out.Orders, out.Paging, err

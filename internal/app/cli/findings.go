@@ -56,15 +56,15 @@ func (a *app) findingsClose() *cobra.Command {
 
 // findingFacts is a finding as scripts read it.
 type findingFacts struct {
-	Merchant string `json:"merchant"`
-	Finding  string `json:"finding"`
-	About    string `json:"about"`
+	Merchant string `json:"merchant" col:"merchant"`
+	Finding  string `json:"finding" col:"finding"`
+	About    string `json:"about" col:"about"`
 	State    string `json:"state"` // open or closed
-	RaisedAt string `json:"raised_at"`
-	ClosedAt string `json:"closed_at"`
-	By       string `json:"raised_by"`
-	Why      string `json:"why"`    // what was found
-	Result   string `json:"result"` // what came of it
+	RaisedAt string `json:"raised_at" col:"raised"`
+	ClosedAt string `json:"closed_at" col:"closed"`
+	By       string `json:"raised_by" col:"by,wide"`
+	Why      string `json:"why" col:"description"` // what was found
+	Result   string `json:"result" col:"result"`   // what came of it
 }
 
 func (a *app) findingsList() *cobra.Command {
@@ -82,22 +82,10 @@ func (a *app) findingsList() *cobra.Command {
 			}
 			slices.Reverse(found)
 			return print.Listing[findingFacts]{
-				Name: "findings",
-				Columns: []print.Column{
-					{Key: "merchant", Title: "merchant"},
-					{Key: "finding", Title: "finding"},
-					{Key: "about", Title: "about"},
-					{Key: "state", Title: "state"},
-					{Key: "raised_at", Title: "raised"},
-					{Key: "closed_at", Title: "closed"},
-					{Key: "raised_by", Title: "by", Wide: true},
-					{Key: "why", Title: "description"},
-					{Key: "result", Title: "result"},
+				Name: "findings", Rows: print.Each(found), Empty: a.Words.Say("none.findings"),
+				Columns: []print.Column[findingFacts]{
+					{Key: "state", Title: "state", After: "about", Value: func(f findingFacts) string { return a.openOrClosed(f.State) }},
 				},
-				Cells: func(f findingFacts) []string {
-					return []string{f.Merchant, f.Finding, f.About, a.openOrClosed(f.State), f.RaisedAt, f.ClosedAt, f.By, f.Why, f.Result}
-				},
-				Rows: print.Each(found), Empty: a.Words.Say("none.findings"),
 			}.Show(&a.Printer)
 		})
 	}

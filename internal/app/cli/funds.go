@@ -63,33 +63,33 @@ func (a *app) fundsShow() *cobra.Command {
 	}
 }
 
+// secondAt is a time to the second, in its own zone; "" for nil.
+func secondAt(t *time.Time) string {
+	if t == nil {
+		return ""
+	}
+	return t.Format(time.RFC3339)
+}
+
 func (a *app) showFunds(f types.Funds, err error) error {
 	if err != nil {
 		return err
 	}
 	amount := func(s *types.Sum) string { return call.AmountAt((*types.Money)(s)) }
 	err = print.Listing[types.FundsAccount]{
-		Name: "funds",
-		Columns: []print.Column{
-			{Key: "rail", Title: "rail"},
-			{Key: "status", Title: "status", Kind: "funds"},
-			{Key: "currency", Title: "currency"},
-			{Key: "balance", Title: "balance", Right: true},
-			{Key: "wallets", Title: "wallets", Right: true},
-			{Key: "in_flight", Title: "in flight", Right: true},
-			{Key: "shortfall", Title: "shortfall", Right: true},
-			{Key: "checked_at", Title: "checked"},
-			{Key: "entered_by", Title: "entered by"},
-			{Key: "reason", Wide: true},
+		Name: "funds", Rows: print.Each(f.Accounts), Empty: a.Words.Say("funds.none"),
+		Columns: []print.Column[types.FundsAccount]{
+			{Key: "rail", Title: "rail", Value: func(r types.FundsAccount) string { return r.Rail }},
+			{Key: "status", Title: "status", Kind: "funds", Value: func(r types.FundsAccount) string { return r.Status }},
+			{Key: "currency", Title: "currency", Value: func(r types.FundsAccount) string { return r.Currency }},
+			{Key: "balance", Title: "balance", Right: true, Value: func(r types.FundsAccount) string { return amount(r.Balance) }},
+			{Key: "wallets", Title: "wallets", Right: true, Value: func(r types.FundsAccount) string { return amount(r.Wallets) }},
+			{Key: "in_flight", Title: "in flight", Right: true, Value: func(r types.FundsAccount) string { return amount(r.InFlight) }},
+			{Key: "shortfall", Title: "shortfall", Right: true, Value: func(r types.FundsAccount) string { return amount(r.Shortfall) }},
+			{Key: "checked_at", Title: "checked", Value: func(r types.FundsAccount) string { return secondAt(r.CheckedAt) }},
+			{Key: "entered_by", Title: "entered by", Value: func(r types.FundsAccount) string { return r.EnteredBy }},
+			{Key: "reason", Wide: true, Value: func(r types.FundsAccount) string { return r.Reason }},
 		},
-		Cells: func(r types.FundsAccount) []string {
-			at := ""
-			if r.CheckedAt != nil {
-				at = r.CheckedAt.Format(time.RFC3339)
-			}
-			return []string{r.Rail, r.Status, r.Currency, amount(r.Balance), amount(r.Wallets), amount(r.InFlight), amount(r.Shortfall), at, r.EnteredBy, r.Reason}
-		},
-		Rows: print.Each(f.Accounts), Empty: a.Words.Say("funds.none"),
 	}.Show(&a.Printer)
 	if err != nil {
 		return err

@@ -14,17 +14,17 @@ import (
 
 // message is a code in the demo inbox, as scripts read it.
 type message struct {
-	Merchant  string `json:"merchant"`
-	Payout    string `json:"payout_no"`
-	Amount    string `json:"amount"`
-	Currency  string `json:"currency"`
-	Phone     string `json:"phone"` // masked
-	Send      int    `json:"send"`
-	Code      string `json:"code"`
-	ExpiresAt string `json:"expires_at"`
-	Expired   bool   `json:"expired"`
-	Count     int    `json:"payouts"` // that the code confirms together
-	Text      string `json:"text,omitempty"`
+	Merchant  string `json:"merchant" col:"merchant"`
+	Payout    string `json:"payout_no" col:"payout no."`
+	Amount    string `json:"amount" col:"amount,right"`
+	Currency  string `json:"currency" col:""`
+	Phone     string `json:"phone" col:"phone"` // masked
+	Send      int    `json:"send" col:"SMS,right"`
+	Code      string `json:"code" col:"code"`
+	ExpiresAt string `json:"expires_at" col:"valid until"`
+	Expired   bool   `json:"expired" col:"expired,yesno"`
+	Count     int    `json:"payouts" col:"payouts,right,wide"` // that the code confirms together
+	Text      string `json:"text,omitempty" col:"text"`
 }
 
 func (a *app) inboxCommand() *cobra.Command {
@@ -63,24 +63,5 @@ func (a *app) inboxShow(ctx context.Context, s *call.Session) error {
 	if a.Format == print.AsTable {
 		a.Note("%s", a.Painter(a.Err).Bad(a.Words.Say("inbox.demo")))
 	}
-	return print.Listing[message]{
-		Name: "inbox",
-		Columns: []print.Column{
-			{Key: "merchant", Title: "merchant"},
-			{Key: "payout_no", Title: "payout no."},
-			{Key: "amount", Title: "amount", Right: true},
-			{Key: "currency", Title: ""},
-			{Key: "phone", Title: "phone"},
-			{Key: "send", Title: "SMS", Right: true},
-			{Key: "code", Title: "code"},
-			{Key: "expires_at", Title: "valid until"},
-			{Key: "expired", Title: "expired"},
-			{Key: "payouts", Title: "payouts", Right: true, Wide: true},
-			{Key: "text", Title: "text"},
-		},
-		Cells: func(m message) []string {
-			return []string{m.Merchant, m.Payout, m.Amount, m.Currency, m.Phone, print.Number(int64(m.Send)), m.Code, m.ExpiresAt, a.YesNo(m.Expired), print.Number(int64(m.Count)), m.Text}
-		},
-		Rows: print.Each(all), Empty: a.Words.Say("none.codes"),
-	}.Show(&a.Printer)
+	return print.Listing[message]{Name: "inbox", Rows: print.Each(all), Empty: a.Words.Say("none.codes")}.Show(&a.Printer)
 }

@@ -159,28 +159,28 @@ func (a *app) merchantProfile() *cobra.Command {
 
 // merchantFacts is a merchant as scripts read it.
 type merchantFacts struct {
-	Merchant       string `json:"merchant"`
-	Name           string `json:"name"`
+	Merchant       string `json:"merchant" col:"merchant"`
+	Name           string `json:"name" col:"name"`
 	Mode           string `json:"mode"`
 	EntityType     string `json:"entity_type"`
 	SelfAfterSales bool   `json:"self_after_sales"`
 	WalletOpen     bool   `json:"wallet_open"`
-	Zone           string `json:"zone"`
-	Currency       string `json:"currency"`
-	Policy         string `json:"policy"`
+	Zone           string `json:"zone" col:"time zone,after=open_payouts"`
+	Currency       string `json:"currency" col:",after=service"`
+	Policy         string `json:"policy" col:"policy,wide,after=zone"`
 	Adopted        int    `json:"policy_version"` // 0 before the first decision under it
 	Invited        bool   `json:"invited"`
-	Service        string `json:"service"`
+	Service        string `json:"service" col:"service,kind=service"`
 	Agreement      string `json:"agreement"`
 	AgreedBy       string `json:"agreed_by"`
 	AgreedAt       string `json:"agreed_at"`
 	Owner          string `json:"owner"`
-	Agents         int    `json:"agents"`
+	Agents         int    `json:"agents" col:"agents,right,after=arrears"`
 	ExemptUpTo     string `json:"sms_exempt_max"`
-	Available      string `json:"available"`
-	Held           string `json:"held"`
-	Arrears        string `json:"arrears"`
-	OpenPayouts    int    `json:"open_payouts"`
+	Available      string `json:"available" col:"available,right"`
+	Held           string `json:"held" col:"held,right"`
+	Arrears        string `json:"arrears" col:"arrears,right"`
+	OpenPayouts    int    `json:"open_payouts" col:"open payouts,right"`
 	Revision       int64  `json:"revision"`
 	Owed           string `json:"owed"` // by the wallet
 	SuspendedBy    string `json:"suspended_by,omitempty"`

@@ -15,35 +15,19 @@ import (
 
 // storedOrder is an imported order as scripts read it.
 type storedOrder struct {
-	Merchant    string `json:"merchant"` // empty if all merchants share the order
-	Order       string `json:"order_no"`
-	Customer    string `json:"customer_account"` // masked
-	State       string `json:"state"`
-	Currency    string `json:"currency"`
-	Total       string `json:"total"`
-	Refunded    string `json:"refunded"`
-	Compensated string `json:"compensated"`
-	PlacedAt    string `json:"placed_at"`
+	Merchant    string `json:"merchant" col:"merchant"` // empty if all merchants share the order
+	Order       string `json:"order_no" col:"order no."`
+	Customer    string `json:"customer_account" col:"customer"` // masked
+	State       string `json:"state" col:"state"`
+	Currency    string `json:"currency" col:""`
+	Total       string `json:"total" col:"order total,right"`
+	Refunded    string `json:"refunded" col:"refunded,right"`
+	Compensated string `json:"compensated" col:"compensated,right"`
+	PlacedAt    string `json:"placed_at" col:"placed"`
 }
 
 func storedOrderOf(o types.StoredOrder) storedOrder {
 	return storedOrder{o.Merchant, o.OrderNo, o.Customer, o.State, o.Total.Currency, o.Total.Amount, o.Refunded.Amount, o.Compensated.Amount, print.MomentAt(o.PlacedAt)}
-}
-
-var storedOrderColumns = []print.Column{
-	{Key: "merchant", Title: "merchant"},
-	{Key: "order_no", Title: "order no."},
-	{Key: "customer_account", Title: "customer"},
-	{Key: "state", Title: "state"},
-	{Key: "currency", Title: ""},
-	{Key: "total", Title: "order total", Right: true},
-	{Key: "refunded", Title: "refunded", Right: true},
-	{Key: "compensated", Title: "compensated", Right: true},
-	{Key: "placed_at", Title: "placed"},
-}
-
-func (o storedOrder) cells() []string {
-	return []string{o.Merchant, o.Order, o.Customer, o.State, o.Currency, o.Total, o.Refunded, o.Compensated, o.PlacedAt}
 }
 
 func (a *app) ordersSearch() *cobra.Command {
@@ -64,7 +48,7 @@ func (a *app) ordersSearch() *cobra.Command {
 				}
 				m = s.ThisMerchant
 			}
-			return show(a, &p, print.Listing[storedOrder]{Name: "orders", Columns: storedOrderColumns, Cells: storedOrder.cells, Empty: a.Words.Say("none.stored_orders")},
+			return show(a, &p, print.Listing[storedOrder]{Name: "orders", Empty: a.Words.Say("none.stored_orders")},
 				storedOrderOf, func(of client.Page, o ...client.Option) ([]types.StoredOrder, types.Paging, error) {
 					out, err := m.SearchOrders(ctx, text, of, o...)
 					return out.Orders, out.Paging, err

@@ -28,9 +28,9 @@ func (a *app) policyCommand() *cobra.Command {
 
 // publishedPolicy is a policy as scripts read it.
 type publishedPolicy struct {
-	Name    string        `json:"name"`
-	Version int           `json:"version"`
-	At      string        `json:"published_at,omitempty"`
+	Name    string        `json:"name" col:"policy"`
+	Version int           `json:"version" col:"version,right"`
+	At      string        `json:"published_at,omitempty" col:"published"`
 	Policy  domain.Policy `json:"policy"`
 }
 
@@ -105,11 +105,7 @@ func (a *app) listPolicies(found []types.PolicyVersion) error {
 		}
 		all = append(all, p)
 	}
-	return print.Listing[publishedPolicy]{
-		Columns: []print.Column{{Key: "name", Title: "policy"}, {Key: "version", Title: "version", Right: true}, {Key: "published_at", Title: "published"}},
-		Cells:   func(p publishedPolicy) []string { return []string{p.Name, fmt.Sprint(p.Version), p.At} },
-		Rows:    print.Each(all), Empty: a.Words.Say("none.policies"),
-	}.Show(&a.Printer)
+	return print.Listing[publishedPolicy]{Rows: print.Each(all), Empty: a.Words.Say("none.policies")}.Show(&a.Printer)
 }
 
 // printPolicy prints what was asked for, unless there is an error.

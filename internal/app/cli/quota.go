@@ -16,26 +16,26 @@ import (
 // empty. Day and month are the latest in which the agent paid something, what is
 // left is of today and this month.
 type standing struct {
-	Merchant      string `json:"merchant"`
-	Agent         string `json:"agent"`
-	State         string `json:"state"`
-	Currency      string `json:"currency"`
-	PerPayout     string `json:"per_payout"`
-	DailyAmount   string `json:"daily_amount"`
-	DailyCount    string `json:"daily_count"`
-	MonthlyAmount string `json:"monthly_amount"`
-	Day           string `json:"day"`
-	DayUsed       string `json:"day_used"`
-	DayCount      int64  `json:"day_count"`
-	LeftToday     string `json:"left_today"`
-	CountLeft     string `json:"payouts_left_today"`
-	DayResets     string `json:"day_resets_at"`
-	Month         string `json:"month"`
-	MonthUsed     string `json:"month_used"`
-	MonthCount    int64  `json:"month_count"`
-	LeftThisMonth string `json:"left_this_month"`
-	MonthResets   string `json:"month_resets_at"`
-	Zone          string `json:"zone"`
+	Merchant      string `json:"merchant" col:"merchant"`
+	Agent         string `json:"agent" col:"agent"`
+	State         string `json:"state" col:"state"`
+	Currency      string `json:"currency" col:"currency,wide"`
+	PerPayout     string `json:"per_payout" col:"per payout,right"`
+	DailyAmount   string `json:"daily_amount" col:"per day,right"`
+	DailyCount    string `json:"daily_count" col:"payouts per day,right"`
+	MonthlyAmount string `json:"monthly_amount" col:"per month,right"`
+	Day           string `json:"day" col:"latest day"`
+	DayUsed       string `json:"day_used" col:"used,right"`
+	DayCount      int64  `json:"day_count" col:"payouts,right,wide"`
+	LeftToday     string `json:"left_today" col:"left today,right"`
+	CountLeft     string `json:"payouts_left_today" col:"payouts left,right"`
+	DayResets     string `json:"day_resets_at" col:"resets"`
+	Month         string `json:"month" col:"month"`
+	MonthUsed     string `json:"month_used" col:"used,right"`
+	MonthCount    int64  `json:"month_count" col:"payouts,right,wide"`
+	LeftThisMonth string `json:"left_this_month" col:"left this month,right"`
+	MonthResets   string `json:"month_resets_at" col:"resets"`
+	Zone          string `json:"zone" col:"zone,wide"`
 }
 
 func standingOf(q types.Quota) standing {
@@ -52,36 +52,6 @@ func standingOf(q types.Quota) standing {
 	return s
 }
 
-var standingColumns = []print.Column{
-	{Key: "merchant", Title: "merchant"},
-	{Key: "agent", Title: "agent"},
-	{Key: "state", Title: "state"},
-	{Key: "currency", Title: "currency", Wide: true},
-	{Key: "per_payout", Title: "per payout", Right: true},
-	{Key: "daily_amount", Title: "per day", Right: true},
-	{Key: "daily_count", Title: "payouts per day", Right: true},
-	{Key: "monthly_amount", Title: "per month", Right: true},
-	{Key: "day", Title: "latest day"},
-	{Key: "day_used", Title: "used", Right: true},
-	{Key: "day_count", Title: "payouts", Right: true, Wide: true},
-	{Key: "left_today", Title: "left today", Right: true},
-	{Key: "payouts_left_today", Title: "payouts left", Right: true},
-	{Key: "day_resets_at", Title: "resets"},
-	{Key: "month", Title: "month"},
-	{Key: "month_used", Title: "used", Right: true},
-	{Key: "month_count", Title: "payouts", Right: true, Wide: true},
-	{Key: "left_this_month", Title: "left this month", Right: true},
-	{Key: "month_resets_at", Title: "resets"},
-	{Key: "zone", Title: "zone", Wide: true},
-}
-
-func (s standing) cells() []string {
-	return []string{
-		s.Merchant, s.Agent, s.State, s.Currency, s.PerPayout, s.DailyAmount, s.DailyCount, s.MonthlyAmount,
-		s.Day, s.DayUsed, print.Number(s.DayCount), s.LeftToday, s.CountLeft, s.DayResets, s.Month, s.MonthUsed, print.Number(s.MonthCount), s.LeftThisMonth, s.MonthResets, s.Zone,
-	}
-}
-
 func (a *app) quotaCommand() *cobra.Command {
 	cmd := &cobra.Command{Use: "quota", Short: "Manage agents' payout quotas", RunE: call.NeedsVerb, Args: cobra.ArbitraryArgs}
 	var p paging
@@ -92,7 +62,7 @@ func (a *app) quotaCommand() *cobra.Command {
 			"time zone.",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			return a.list(cmd, &p, quota.Name, func(ctx context.Context, _ *call.Session, m client.Merchant) error {
-				return show(a, &p, print.Listing[standing]{Name: "quota", Columns: standingColumns, Cells: standing.cells, Empty: a.Words.Say("none.quotas")},
+				return show(a, &p, print.Listing[standing]{Name: "quota", Empty: a.Words.Say("none.quotas")},
 					standingOf, func(of client.Page, o ...client.Option) ([]types.Quota, types.Paging, error) {
 						out, err := m.QuotasPage(ctx, of, o...)
 						return out.Quotas, out.Paging, err

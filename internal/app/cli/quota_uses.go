@@ -16,13 +16,13 @@ import (
 // use is what an account used in a day or month, as scripts read it. The limit is the
 // one that was in force at the last payout, empty if there was none.
 type use struct {
-	Merchant string `json:"merchant"`
-	Account  string `json:"account"`
-	Period   string `json:"period"` // 2011-03-27 or 2011-03
-	Used     string `json:"used"`
-	Currency string `json:"currency"`
-	Count    int64  `json:"count"`
-	Limit    string `json:"limit"`
+	Merchant string `json:"merchant" col:"merchant"`
+	Account  string `json:"account" col:"account"`
+	Period   string `json:"period" col:"period"` // 2011-03-27 or 2011-03
+	Used     string `json:"used" col:"used,right"`
+	Currency string `json:"currency" col:""`
+	Count    int64  `json:"count" col:"payouts,right"`
+	Limit    string `json:"limit" col:"limit,right"`
 }
 
 // periods are the flags that choose days and months.
@@ -71,22 +71,7 @@ func (a *app) quotaUses() *cobra.Command {
 }
 
 func (a *app) usesList(ctx context.Context, m client.Merchant, f *periods, p *paging) error {
-	return show(a, p, print.Listing[use]{
-		Name: "quota",
-		Columns: []print.Column{
-			{Key: "merchant", Title: "merchant"},
-			{Key: "account", Title: "account"},
-			{Key: "period", Title: "period"},
-			{Key: "used", Title: "used", Right: true},
-			{Key: "currency", Title: ""},
-			{Key: "count", Title: "payouts", Right: true},
-			{Key: "limit", Title: "limit", Right: true},
-		},
-		Cells: func(u use) []string {
-			return []string{u.Merchant, u.Account, u.Period, u.Used, u.Currency, print.Number(u.Count), u.Limit}
-		},
-		Empty: a.Words.Say("none.payouts"),
-	}, func(u types.Used) use {
+	return show(a, p, print.Listing[use]{Name: "quota", Empty: a.Words.Say("none.payouts")}, func(u types.Used) use {
 		return use{u.Merchant, u.Account, u.Period, u.Money.Amount, u.Money.Currency, u.Count, call.AmountAt(u.Limit)}
 	}, func(of client.Page, o ...client.Option) ([]types.Used, types.Paging, error) {
 		out, err := m.QuotaUsesPage(ctx, client.UseFilter{Account: f.Account, Kind: f.Kind, On: client.Days{From: f.From, To: f.To, Month: f.when.Month, Day: f.when.Day}}, of, o...)

@@ -21,14 +21,14 @@ func (a *app) railsCommand() *cobra.Command {
 
 // railFacts is a rail; of the demo rail what it paid in one currency, by its own book.
 type railFacts struct {
-	Rail      string   `json:"rail"`
+	Rail      string   `json:"rail" col:"rail"`
 	Payments  int      `json:"payments"`
-	Paid      string   `json:"paid"`
-	Currency  string   `json:"currency"`
+	Paid      string   `json:"paid" col:"paid,right"`
+	Currency  string   `json:"currency" col:""`
 	Kind      string   `json:"kind,omitempty"`
-	Merchants []string `json:"merchants,omitempty"`
-	Closed    bool     `json:"closed,omitempty"`
-	Trouble   string   `json:"trouble,omitempty"`
+	Merchants []string `json:"merchants,omitempty" col:"merchants"`
+	Closed    bool     `json:"closed,omitempty" col:"closed,yesno"`
+	Trouble   string   `json:"trouble,omitempty" col:"error"`
 }
 
 func (a *app) railsList() *cobra.Command {
@@ -55,24 +55,15 @@ func (a *app) railsList() *cobra.Command {
 					}
 				}
 				return print.Listing[railFacts]{
-					Name: "rails",
-					Columns: []print.Column{
-						{Key: "rail", Title: "rail"},
-						{Key: "payments", Title: "payments", Right: true},
-						{Key: "paid", Title: "paid", Right: true},
-						{Key: "currency", Title: ""},
-						{Key: "merchants", Title: "merchants"},
-						{Key: "closed", Title: "closed"},
-						{Key: "trouble", Title: "error"},
+					Name: "rails", Rows: print.Each(all),
+					Columns: []print.Column[railFacts]{
+						{Key: "payments", Title: "payments", Right: true, After: "rail", Value: func(r railFacts) string {
+							if r.Kind != "" { // nobody here knows its own book
+								return ""
+							}
+							return fmt.Sprint(r.Payments)
+						}},
 					},
-					Cells: func(r railFacts) []string {
-						payments := fmt.Sprint(r.Payments)
-						if r.Kind != "" { // nobody here knows its own book
-							payments = ""
-						}
-						return []string{r.Rail, payments, r.Paid, r.Currency, strings.Join(r.Merchants, " "), a.YesNo(r.Closed), r.Trouble}
-					},
-					Rows: print.Each(all),
 				}.Show(&a.Printer)
 			})
 		},
@@ -192,16 +183,16 @@ func (a *app) sandboxNext() *cobra.Command {
 
 // trouble is a standing order, or a silence, as scripts read it.
 type trouble struct {
-	No       string `json:"no"`
-	Kind     string `json:"kind"` // or "silent": about a payment that was made
-	Payout   string `json:"payout_no"`
-	Merchant string `json:"merchant"`
-	Amount   string `json:"amount"`
-	Currency string `json:"currency"`
-	Times    int    `json:"times"`
-	Code     string `json:"code"`
-	Why      string `json:"why"`
-	Silent   bool   `json:"silent"`
+	No       string `json:"no" col:"no.,right"`
+	Kind     string `json:"kind" col:"fault"` // or "silent": about a payment that was made
+	Payout   string `json:"payout_no" col:"payout no."`
+	Merchant string `json:"merchant" col:"merchant"`
+	Amount   string `json:"amount" col:"amount,right"`
+	Currency string `json:"currency" col:""`
+	Times    int    `json:"times" col:"times,right,omitzero"`
+	Code     string `json:"code" col:"code"`
+	Why      string `json:"why" col:"why,wide"`
+	Silent   bool   `json:"silent" col:"silent,yesno"`
 }
 
 func (a *app) sandboxList() *cobra.Command {
@@ -233,25 +224,7 @@ func (a *app) showTroubles(known types.RailFaults) error {
 	for _, payout := range known.Silent {
 		all = append(all, trouble{Kind: "silent", Payout: payout, Silent: true})
 	}
-	return print.Listing[trouble]{
-		Name: "sandbox",
-		Columns: []print.Column{
-			{Key: "no", Title: "no.", Right: true},
-			{Key: "kind", Title: "fault"},
-			{Key: "payout_no", Title: "payout no."},
-			{Key: "merchant", Title: "merchant"},
-			{Key: "amount", Title: "amount", Right: true},
-			{Key: "currency", Title: ""},
-			{Key: "times", Title: "times", Right: true},
-			{Key: "code", Title: "code"},
-			{Key: "why", Title: "why", Wide: true},
-			{Key: "silent", Title: "silent"},
-		},
-		Cells: func(t trouble) []string {
-			return []string{t.No, t.Kind, t.Payout, t.Merchant, t.Amount, t.Currency, print.Count(t.Times), t.Code, t.Why, a.YesNo(t.Silent)}
-		},
-		Rows: print.Each(all), Empty: a.Words.Say("none.troubles"),
-	}.Show(&a.Printer)
+	return print.Listing[trouble]{Name: "sandbox", Rows: print.Each(all), Empty: a.Words.Say("none.troubles")}.Show(&a.Printer)
 }
 
 func (a *app) sandboxSettle() *cobra.Command {

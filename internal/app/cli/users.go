@@ -118,11 +118,11 @@ func (a *app) userReset() *cobra.Command {
 
 // memberFacts is a role of a login, as scripts read it.
 type memberFacts struct {
-	Merchant     string `json:"merchant"`
-	Role         string `json:"role"`
-	Account      string `json:"account"`
-	User         string `json:"user"`
-	InvitedUntil string `json:"invited_until"`
+	Merchant     string `json:"merchant" col:"merchant"`
+	Role         string `json:"role" col:"role"`
+	Account      string `json:"account" col:"account"`
+	User         string `json:"user" col:"login"`
+	InvitedUntil string `json:"invited_until" col:"invited until"`
 }
 
 func (a *app) userList() *cobra.Command {
@@ -142,18 +142,7 @@ func (a *app) userList() *cobra.Command {
 				for _, m := range all.Members {
 					rows = append(rows, memberFacts{m.Merchant, m.Role, m.Account, m.User, print.MomentAt(m.InvitedUntil)})
 				}
-				return print.Listing[memberFacts]{
-					Name: "users",
-					Columns: []print.Column{
-						{Key: "merchant", Title: "merchant"},
-						{Key: "role", Title: "role"},
-						{Key: "account", Title: "account"},
-						{Key: "user", Title: "login"},
-						{Key: "invited_until", Title: "invited until"},
-					},
-					Cells: func(m memberFacts) []string { return []string{m.Merchant, m.Role, m.Account, m.User, m.InvitedUntil} },
-					Rows:  print.Each(rows), Empty: "no users",
-				}.Show(&a.Printer)
+				return print.Listing[memberFacts]{Name: "users", Rows: print.Each(rows), Empty: "no users"}.Show(&a.Printer)
 			})
 		},
 	}

@@ -15,11 +15,7 @@ func (a *app) versionCommand() *cobra.Command {
 			if a.Format == print.AsJSON || a.Format == print.AsJSONL {
 				return a.Object(v)
 			}
-			return print.Listing[call.Build]{
-				Columns: []print.Column{{Key: "version", Title: "version"}, {Key: "commit", Title: "commit"}, {Key: "go", Title: "go"}, {Key: "system", Title: "system"}},
-				Cells:   func(v call.Build) []string { return []string{v.Version, v.Commit, v.Go, v.System} },
-				Rows:    print.Only(v),
-			}.Show(&a.Printer)
+			return print.Listing[call.Build]{Rows: print.Only(v)}.Show(&a.Printer)
 		},
 	}
 }

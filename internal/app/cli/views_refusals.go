@@ -15,56 +15,25 @@ import (
 // refusalCount is how often a rule stood against somebody's commands on one day, as
 // scripts read it.
 type refusalCount struct {
-	Merchant string `json:"merchant"`
-	Day      string `json:"day"`
-	Command  string `json:"command"`
-	Actor    string `json:"actor"`
-	Rule     string `json:"rule"`
-	Decided  int64  `json:"decided"` // it was the first rule that failed
-	Listed   int64  `json:"listed"`  // it was among those that failed
-	Asked    string `json:"asked"`   // by the requests that it decided
-	Currency string `json:"currency"`
-	Position int64  `json:"position"`
-}
-
-var refusalColumns = []print.Column{
-	{Key: "merchant", Title: "merchant"},
-	{Key: "day", Title: "day"},
-	{Key: "command", Title: "command"},
-	{Key: "actor", Title: "by"},
-	{Key: "rule", Title: "rule"},
-	{Key: "decided", Title: "decided", Right: true},
-	{Key: "listed", Title: "failed", Right: true},
-	{Key: "asked", Title: "requested", Right: true},
-	{Key: "currency", Title: ""},
-	{Key: "position", Title: "position", Right: true, Wide: true},
-}
-
-func (c refusalCount) cells() []string {
-	return []string{
-		c.Merchant, c.Day, c.Command, c.Actor, c.Rule, print.Number(c.Decided), print.Number(c.Listed), c.Asked, c.Currency, print.Number(c.Position),
-	}
+	Merchant string `json:"merchant" col:"merchant"`
+	Day      string `json:"day" col:"day"`
+	Command  string `json:"command" col:"command"`
+	Actor    string `json:"actor" col:"by"`
+	Rule     string `json:"rule" col:"rule"`
+	Decided  int64  `json:"decided" col:"decided,right"` // it was the first rule that failed
+	Listed   int64  `json:"listed" col:"failed,right"`   // it was among those that failed
+	Asked    string `json:"asked" col:"requested,right"` // by the requests that it decided
+	Currency string `json:"currency" col:""`
+	Position int64  `json:"position" col:"position,right,wide"`
 }
 
 // ruleTotal is how often a rule stood against commands in all, as scripts read it.
 type ruleTotal struct {
-	Rule     string `json:"rule"`
-	Decided  int64  `json:"decided"`
-	Listed   int64  `json:"listed"`
-	Asked    string `json:"asked"`
-	Currency string `json:"currency"`
-}
-
-var ruleColumns = []print.Column{
-	{Key: "rule", Title: "rule"},
-	{Key: "decided", Title: "decided", Right: true},
-	{Key: "listed", Title: "failed", Right: true},
-	{Key: "asked", Title: "requested", Right: true},
-	{Key: "currency", Title: ""},
-}
-
-func (r ruleTotal) cells() []string {
-	return []string{r.Rule, print.Number(r.Decided), print.Number(r.Listed), r.Asked, r.Currency}
+	Rule     string `json:"rule" col:"rule"`
+	Decided  int64  `json:"decided" col:"decided,right"`
+	Listed   int64  `json:"listed" col:"failed,right"`
+	Asked    string `json:"asked" col:"requested,right"`
+	Currency string `json:"currency" col:""`
 }
 
 // asked is an amount; none where a command names no money.
@@ -114,7 +83,7 @@ func (a *app) refusalsList() *cobra.Command {
 			return err
 		}
 		return a.list(cmd, &p, refusals.Name, func(ctx context.Context, _ *call.Session, m client.Merchant) error {
-			return show(a, &p, print.Listing[refusalCount]{Name: "refusals", Columns: refusalColumns, Cells: refusalCount.cells, Empty: a.Words.Say("none.refusals")},
+			return show(a, &p, print.Listing[refusalCount]{Name: "refusals", Empty: a.Words.Say("none.refusals")},
 				func(c types.RefusalCount) refusalCount {
 					amount, currency := asked(c.Asked)
 					return refusalCount{c.Merchant, c.Day, c.Command, c.Actor, c.Rule, c.Decided, c.Listed, amount, currency, c.Position}
@@ -152,7 +121,7 @@ func (a *app) refusalsRules() *cobra.Command {
 				amount, currency := asked(t.Asked)
 				all = append(all, ruleTotal{t.Rule, t.Decided, t.Listed, amount, currency})
 			}
-			return print.Listing[ruleTotal]{Name: "refusals", Columns: ruleColumns, Cells: ruleTotal.cells, Rows: print.Each(all), Empty: a.Words.Say("none.refusals")}.Show(&a.Printer)
+			return print.Listing[ruleTotal]{Name: "refusals", Rows: print.Each(all), Empty: a.Words.Say("none.refusals")}.Show(&a.Printer)
 		})
 	}
 	return cmd

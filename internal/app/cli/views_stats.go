@@ -44,38 +44,44 @@ type tally struct {
 	Amount string `json:"amount"`
 }
 
-// outcomeKeys are the members of an outcomeCount, in order. The first two count
-// requests, the others what became of those that were accepted.
-var outcomeKeys = []string{"accepted", "refused", "open", "paid", "failed", "cancelled", "rejected", "expired", "returned"}
+// tallyParts selects what tables show of a tally.
+type tallyParts int
 
-func (c outcomeCount) tallies() []tally {
-	return []tally{c.Accepted, c.Refused, c.Open, c.Paid, c.Failed, c.Cancelled, c.Rejected, c.Expired, c.Returned, c.Booked.Paid, c.Booked.Returned, c.Booked.Recovered}
-}
-
-func (c outcomeCount) cells() []string {
-	out := []string{c.Group, c.Currency}
-	for _, t := range c.tallies() {
-		out = append(out, print.Number(t.Count), t.Amount)
-	}
-	return append(out, c.Booked.Net)
-}
+const (
+	countAndAmount tallyParts = iota
+	countOnly
+	amountOnly
+)
 
 // outcomeColumns are the columns by a grouping. Of the outcomes, tables show only the counts,
 // so that the only amount paid in them is the booked one.
-func outcomeColumns(by string) []print.Column {
-	all := []print.Column{{Key: "group", Title: by}, {Key: "currency", Title: ""}}
-	for _, key := range outcomeKeys {
-		seldom := key != "accepted" && key != "refused"
-		title := key
-		if key == "paid" || key == "returned" { // the booked amounts have these titles
-			title = "of which " + key
+func outcomeColumns(by string) []print.Column[outcomeCount] {
+	type column = print.Column[outcomeCount]
+	all := []column{
+		{Key: "group", Title: by, Value: func(c outcomeCount) string { return c.Group }},
+		{Key: "currency", Value: func(c outcomeCount) string { return c.Currency }},
+	}
+	add := func(key, title string, shown tallyParts, of func(outcomeCount) tally) {
+		count := column{Key: key + "_count", Title: title, Right: true, Wide: shown == amountOnly, Value: func(c outcomeCount) string { return print.Number(of(c).Count) }}
+		amount := column{Key: key + "_amount", Title: "amount", Right: true, Wide: shown == countOnly, Value: func(c outcomeCount) string { return of(c).Amount }}
+		if shown == amountOnly {
+			amount.Title = title
 		}
-		all = append(all, print.Column{Key: key + "_count", Title: title, Right: true}, print.Column{Key: key + "_amount", Title: "amount", Right: true, Wide: seldom})
+		all = append(all, count, amount)
 	}
-	for _, key := range []string{"paid", "returned", "recovered"} {
-		all = append(all, print.Column{Key: "booked_" + key + "_count", Title: key, Right: true, Wide: true}, print.Column{Key: "booked_" + key + "_amount", Title: key, Right: true})
-	}
-	return append(all, print.Column{Key: "booked_net", Title: "net", Right: true})
+	add("accepted", "accepted", countAndAmount, func(c outcomeCount) tally { return c.Accepted })
+	add("refused", "refused", countAndAmount, func(c outcomeCount) tally { return c.Refused })
+	add("open", "open", countOnly, func(c outcomeCount) tally { return c.Open })
+	add("paid", "of which paid", countOnly, func(c outcomeCount) tally { return c.Paid })
+	add("failed", "failed", countOnly, func(c outcomeCount) tally { return c.Failed })
+	add("cancelled", "cancelled", countOnly, func(c outcomeCount) tally { return c.Cancelled })
+	add("rejected", "rejected", countOnly, func(c outcomeCount) tally { return c.Rejected })
+	add("expired", "expired", countOnly, func(c outcomeCount) tally { return c.Expired })
+	add("returned", "of which returned", countOnly, func(c outcomeCount) tally { return c.Returned })
+	add("booked_paid", "paid", amountOnly, func(c outcomeCount) tally { return c.Booked.Paid })
+	add("booked_returned", "returned", amountOnly, func(c outcomeCount) tally { return c.Booked.Returned })
+	add("booked_recovered", "recovered", amountOnly, func(c outcomeCount) tally { return c.Booked.Recovered })
+	return append(all, column{Key: "booked_net", Title: "net", Right: true, Value: func(c outcomeCount) string { return c.Booked.Net }})
 }
 
 // groupings are what statistics can be added up by, as the command line calls them.
@@ -124,7 +130,7 @@ func (a *app) statsCommand() *cobra.Command {
 				all = append(all, outcomeCountOf(&g))
 			}
 			return print.Listing[outcomeCount]{
-				Name: "stats", Columns: outcomeColumns(by), Cells: outcomeCount.cells, Rows: print.Each(all), Empty: a.Words.Say("none.payouts"),
+				Name: "stats", Columns: outcomeColumns(by), Rows: print.Each(all), Empty: a.Words.Say("none.payouts"),
 			}.Show(&a.Printer)
 		})
 	}

@@ -15,24 +15,24 @@ import (
 
 // balance is a wallet as scripts read it. Amounts are decimal strings.
 type balance struct {
-	Merchant    string `json:"merchant"`
-	Currency    string `json:"currency"`
-	Available   string `json:"available"`
-	Held        string `json:"held"`
-	Credited    string `json:"credited"`
-	Debited     string `json:"debited"`
-	Paid        string `json:"paid"`
-	Returned    string `json:"returned"`
-	Entries     int64  `json:"entries"`
-	Position    int64  `json:"position"`
-	EffectiveAt string `json:"effective_at"`
-	Owed        string `json:"owed"`
-	ToppedUp    string `json:"topped_up"`
-	Reversed    string `json:"reversed"`
-	Recovered   string `json:"recovered"`
-	Net         string `json:"net"`
-	Arrears     string `json:"arrears"`
-	TotalOwed   string `json:"total_owed"`
+	Merchant    string `json:"merchant" col:"merchant"`
+	Currency    string `json:"currency" col:"currency"`
+	Available   string `json:"available" col:"available,right"`
+	Held        string `json:"held" col:"held,right"`
+	Credited    string `json:"credited" col:"credited,right"`
+	Debited     string `json:"debited" col:"debited,right,wide"`
+	Paid        string `json:"paid" col:"paid,right"`
+	Returned    string `json:"returned" col:"returned,right,wide"`
+	Entries     int64  `json:"entries" col:"entries,right"`
+	Position    int64  `json:"position" col:"position,right,wide"`
+	EffectiveAt string `json:"effective_at" col:"last change"`
+	Owed        string `json:"owed" col:"owed,right,wide"`
+	ToppedUp    string `json:"topped_up" col:"topped up,right,wide"`
+	Reversed    string `json:"reversed" col:"reversed,right,wide"`
+	Recovered   string `json:"recovered" col:"recovered,right,wide"`
+	Net         string `json:"net" col:"net,right,wide"`
+	Arrears     string `json:"arrears" col:"arrears,right,wide"`
+	TotalOwed   string `json:"total_owed" col:"total owed,right"`
 }
 
 func balanceOf(b *types.Balance) balance {
@@ -42,35 +42,6 @@ func balanceOf(b *types.Balance) balance {
 		EffectiveAt: print.MomentAt(b.ChangedAt), Owed: owedAt(b.Owed, b.Available.Currency),
 		ToppedUp: b.ToppedUp.Amount, Reversed: b.Reversed.Amount, Recovered: b.Recovered.Amount, Net: b.Net.Amount,
 		Arrears: b.Arrears.Amount, TotalOwed: b.TotalOwed.Amount,
-	}
-}
-
-var balanceColumns = []print.Column{
-	{Key: "merchant", Title: "merchant"},
-	{Key: "currency", Title: "currency"},
-	{Key: "available", Title: "available", Right: true},
-	{Key: "held", Title: "held", Right: true},
-	{Key: "credited", Title: "credited", Right: true},
-	{Key: "debited", Title: "debited", Right: true, Wide: true},
-	{Key: "paid", Title: "paid", Right: true},
-	{Key: "returned", Title: "returned", Right: true, Wide: true},
-	{Key: "entries", Title: "entries", Right: true},
-	{Key: "position", Title: "position", Right: true, Wide: true},
-	{Key: "effective_at", Title: "last change"},
-	{Key: "owed", Title: "owed", Right: true, Wide: true},
-	{Key: "topped_up", Title: "topped up", Right: true, Wide: true},
-	{Key: "reversed", Title: "reversed", Right: true, Wide: true},
-	{Key: "recovered", Title: "recovered", Right: true, Wide: true},
-	{Key: "net", Title: "net", Right: true, Wide: true},
-	{Key: "arrears", Title: "arrears", Right: true, Wide: true},
-	{Key: "total_owed", Title: "total owed", Right: true},
-}
-
-func (b balance) cells() []string {
-	return []string{
-		b.Merchant, b.Currency, b.Available, b.Held, b.Credited, b.Debited, b.Paid, b.Returned,
-		print.Number(b.Entries), print.Number(b.Position), b.EffectiveAt, b.Owed,
-		b.ToppedUp, b.Reversed, b.Recovered, b.Net, b.Arrears, b.TotalOwed,
 	}
 }
 
@@ -90,9 +61,7 @@ func (a *app) walletShow(ctx context.Context) error {
 			return err
 		}
 		found := false
-		err = show(a, &paging{options: []client.Option{s.Fresh}}, print.Listing[balance]{
-			Name: "wallet", Columns: balanceColumns, Cells: balance.cells, Empty: a.Words.Say("none.wallets"),
-		}, func(b types.Balance) balance {
+		err = show(a, &paging{options: []client.Option{s.Fresh}}, print.Listing[balance]{Name: "wallet", Empty: a.Words.Say("none.wallets")}, func(b types.Balance) balance {
 			found = true
 			return balanceOf(&b)
 		}, func(of client.Page, o ...client.Option) ([]types.Balance, types.Paging, error) {

@@ -14,12 +14,12 @@ import (
 
 // held is what an open payout reserves, as scripts read it.
 type held struct {
-	Merchant string `json:"merchant"`
-	Payout   string `json:"payout_no"`
-	Amount   string `json:"amount"`
-	Currency string `json:"currency"`
-	Since    string `json:"since"`
-	Position int64  `json:"position"`
+	Merchant string `json:"merchant" col:"merchant"`
+	Payout   string `json:"payout_no" col:"payout no."`
+	Amount   string `json:"amount" col:"amount,right"`
+	Currency string `json:"currency" col:""`
+	Since    string `json:"since" col:"since"`
+	Position int64  `json:"position" col:"position,right,wide"`
 }
 
 func (a *app) walletHolds() *cobra.Command {
@@ -37,21 +37,7 @@ func (a *app) walletHolds() *cobra.Command {
 }
 
 func (a *app) holdsList(ctx context.Context, m client.Merchant, p *paging) error {
-	return show(a, p, print.Listing[held]{
-		Name: "holds",
-		Columns: []print.Column{
-			{Key: "merchant", Title: "merchant"},
-			{Key: "payout_no", Title: "payout no."},
-			{Key: "amount", Title: "amount", Right: true},
-			{Key: "currency", Title: ""},
-			{Key: "since", Title: "since"},
-			{Key: "position", Title: "position", Right: true, Wide: true},
-		},
-		Cells: func(h held) []string {
-			return []string{h.Merchant, h.Payout, h.Amount, h.Currency, h.Since, print.Number(h.Position)}
-		},
-		Empty: a.Words.Say("none.payouts"),
-	}, func(h types.Hold) held {
+	return show(a, p, print.Listing[held]{Name: "holds", Empty: a.Words.Say("none.payouts")}, func(h types.Hold) held {
 		return held{h.Merchant, h.PayoutNo, h.Money.Amount, h.Money.Currency, print.MomentAt(h.Since), h.Position}
 	}, func(of client.Page, o ...client.Option) ([]types.Hold, types.Paging, error) {
 		out, err := m.HoldsPage(ctx, of, o...)

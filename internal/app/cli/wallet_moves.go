@@ -84,20 +84,20 @@ func (a *app) walletReverse() *cobra.Command {
 
 // entry is a movement of a wallet as scripts read it.
 type entry struct {
-	Merchant    string `json:"merchant"`
-	EffectiveAt string `json:"effective_at"`
+	Merchant    string `json:"merchant" col:"merchant"`
+	EffectiveAt string `json:"effective_at" col:"when"`
 	Kind        string `json:"kind"`
-	Amount      string `json:"amount"`
-	Currency    string `json:"currency"`
-	Available   string `json:"available"` // after it
-	Held        string `json:"held"`
-	Payout      string `json:"payout_no"`
-	Reference   string `json:"reference"`
-	Position    int64  `json:"position"`
-	Owed        string `json:"owed"` // after it
-	Day         string `json:"day"`
-	Category    string `json:"category"`
-	BankDate    string `json:"bank_date"`
+	Amount      string `json:"amount" col:"amount,right"`
+	Currency    string `json:"currency" col:""`
+	Available   string `json:"available" col:"available,right"` // after it
+	Held        string `json:"held" col:"held,right"`
+	Payout      string `json:"payout_no" col:"payout no."`
+	Reference   string `json:"reference" col:"reference"`
+	Position    int64  `json:"position" col:"position,right,wide"`
+	Owed        string `json:"owed" col:"owed,right,wide"` // after it
+	Day         string `json:"day" col:"day,wide"`
+	Category    string `json:"category" col:"category,wide"`
+	BankDate    string `json:"bank_date" col:"bank date,wide"`
 }
 
 func (a *app) walletEntries() *cobra.Command {
@@ -134,47 +134,25 @@ func (a *app) walletEntries() *cobra.Command {
 
 func (a *app) entryListing() print.Listing[entry] {
 	return print.Listing[entry]{
-		Name: "entries",
-		Columns: []print.Column{
-			{Key: "merchant", Title: "merchant"},
-			{Key: "effective_at", Title: "when"},
-			{Key: "kind", Title: "kind"},
-			{Key: "amount", Title: "amount", Right: true},
-			{Key: "currency", Title: ""},
-			{Key: "available", Title: "available", Right: true},
-			{Key: "held", Title: "held", Right: true},
-			{Key: "payout_no", Title: "payout no."},
-			{Key: "reference", Title: "reference"},
-			{Key: "position", Title: "position", Right: true, Wide: true},
-			{Key: "owed", Title: "owed", Right: true, Wide: true},
-			{Key: "day", Title: "day", Wide: true},
-			{Key: "category", Title: "category", Wide: true},
-			{Key: "bank_date", Title: "bank date", Wide: true},
-		},
-		Cells: func(e entry) []string {
-			kind := e.Kind
-			if a.Format == print.AsTable {
-				kind = explain.Label(a.Lang(), explain.WalletEntry, kind)
-				if e.Category != "" && e.Kind != wallet.Retake { // the more specific of the two
-					kind = explain.Label(a.Lang(), explain.WalletCategory, e.Category)
+		Name: "entries", Empty: a.Words.Say("none.wallets"),
+		Columns: []print.Column[entry]{
+			{Key: "kind", Title: "kind", After: "effective_at", Value: func(e entry) string {
+				if e.Category != "" && e.Kind != wallet.Retake && a.Format == print.AsTable { // the more specific of the two
+					return a.TableLabel(explain.WalletCategory, e.Category)
 				}
-			}
-			return []string{
-				e.Merchant, e.EffectiveAt, kind, e.Amount, e.Currency, e.Available, e.Held, e.Payout, e.Reference, print.Number(e.Position), e.Owed,
-				e.Day, e.Category, e.BankDate,
-			}
+				return a.TableLabel(explain.WalletEntry, e.Kind)
+			}},
 		},
-		Empty: a.Words.Say("none.wallets"),
 	}
 }
 
 // debt is what a merchant owes, as scripts read it.
 type debt struct {
-	Merchant  string `json:"merchant"`
-	Amount    string `json:"amount"` // 0: nothing any more
-	Currency  string `json:"currency"`
-	Reference string `json:"reference"`
-	ChangedAt string `json:"changed_at"`
+	Merchant  string `json:"merchant" col:"merchant"`
+	Amount    string `json:"amount" col:"owes,right"` // 0: nothing any more
+	Currency  string `json:"currency" col:""`
+	Reference string `json:"reference" col:"reference"`
+	ChangedAt string `json:"changed_at" col:"changed"`
 }
 
 func (a *app) arrearsCommand() *cobra.Command {
@@ -205,18 +183,7 @@ func (a *app) arrearsList(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		return show(a, &paging{options: []client.Option{s.Fresh}}, print.Listing[debt]{
-			Name: "arrears",
-			Columns: []print.Column{
-				{Key: "merchant", Title: "merchant"},
-				{Key: "amount", Title: "owes", Right: true},
-				{Key: "currency", Title: ""},
-				{Key: "reference", Title: "reference"},
-				{Key: "changed_at", Title: "changed"},
-			},
-			Cells: func(d debt) []string { return []string{d.Merchant, d.Amount, d.Currency, d.Reference, d.ChangedAt} },
-			Empty: a.Words.Say("none.arrears"),
-		}, func(d types.Debt) debt {
+		return show(a, &paging{options: []client.Option{s.Fresh}}, print.Listing[debt]{Name: "arrears", Empty: a.Words.Say("none.arrears")}, func(d types.Debt) debt {
 			return debt{d.Merchant, d.Money.Amount, d.Money.Currency, d.Reference, print.MomentAt(d.ChangedAt)}
 		}, func(of client.Page, o ...client.Option) ([]types.Debt, types.Paging, error) {
 			out, err := m.ArrearsPage(ctx, of, o...)

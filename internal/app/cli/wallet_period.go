@@ -12,35 +12,17 @@ import (
 
 // periodTotals is a wallet's period as scripts read it. Amounts are decimal strings.
 type periodTotals struct {
-	Merchant  string `json:"merchant"`
-	Currency  string `json:"currency"`
-	Opening   string `json:"opening"`
-	ToppedUp  string `json:"topped_up"`
-	Reversed  string `json:"reversed"`
-	Withdrawn string `json:"withdrawn"`
-	Paid      string `json:"paid"`
-	Returned  string `json:"returned"`
-	Recovered string `json:"recovered"`
-	Net       string `json:"net"`
-	Closing   string `json:"closing"`
-}
-
-var periodColumns = []print.Column{
-	{Key: "merchant", Title: "merchant"},
-	{Key: "currency", Title: "currency"},
-	{Key: "opening", Title: "opening", Right: true},
-	{Key: "topped_up", Title: "topped up", Right: true},
-	{Key: "reversed", Title: "reversed", Right: true},
-	{Key: "withdrawn", Title: "withdrawn", Right: true},
-	{Key: "paid", Title: "paid", Right: true},
-	{Key: "returned", Title: "returned", Right: true},
-	{Key: "recovered", Title: "recovered", Right: true},
-	{Key: "net", Title: "net", Right: true},
-	{Key: "closing", Title: "closing", Right: true},
-}
-
-func (p periodTotals) cells() []string {
-	return []string{p.Merchant, p.Currency, p.Opening, p.ToppedUp, p.Reversed, p.Withdrawn, p.Paid, p.Returned, p.Recovered, p.Net, p.Closing}
+	Merchant  string `json:"merchant" col:"merchant"`
+	Currency  string `json:"currency" col:"currency"`
+	Opening   string `json:"opening" col:"opening,right"`
+	ToppedUp  string `json:"topped_up" col:"topped up,right"`
+	Reversed  string `json:"reversed" col:"reversed,right"`
+	Withdrawn string `json:"withdrawn" col:"withdrawn,right"`
+	Paid      string `json:"paid" col:"paid,right"`
+	Returned  string `json:"returned" col:"returned,right"`
+	Recovered string `json:"recovered" col:"recovered,right"`
+	Net       string `json:"net" col:"net,right"`
+	Closing   string `json:"closing" col:"closing,right"`
 }
 
 func (a *app) walletPeriod() *cobra.Command {
@@ -64,11 +46,13 @@ func (a *app) walletPeriod() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return print.Listing[periodTotals]{Name: "period", Columns: periodColumns, Cells: periodTotals.cells, Rows: print.Only(periodTotals{
-				Merchant: s.ThisMerchant.ID(), Currency: p.Paid.Currency, Opening: p.Opening.Total.Amount, Closing: p.Closing.Total.Amount,
-				ToppedUp: p.ToppedUp.Amount, Reversed: p.Reversed.Amount, Withdrawn: p.Withdrawn.Amount,
-				Paid: p.Paid.Amount, Returned: p.Returned.Amount, Recovered: p.Recovered.Amount, Net: p.Net.Amount,
-			})}.Show(&a.Printer)
+			return print.Listing[periodTotals]{
+				Name: "period", Rows: print.Only(periodTotals{
+					Merchant: s.ThisMerchant.ID(), Currency: p.Paid.Currency, Opening: p.Opening.Total.Amount, Closing: p.Closing.Total.Amount,
+					ToppedUp: p.ToppedUp.Amount, Reversed: p.Reversed.Amount, Withdrawn: p.Withdrawn.Amount,
+					Paid: p.Paid.Amount, Returned: p.Returned.Amount, Recovered: p.Recovered.Amount, Net: p.Net.Amount,
+				}),
+			}.Show(&a.Printer)
 		})
 	}
 	return cmd

@@ -2,7 +2,6 @@ package cli
 
 import (
 	"context"
-	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -19,15 +18,15 @@ func (a *app) webhooksCommand() *cobra.Command {
 
 // webhookFacts is a webhook as scripts read it.
 type webhookFacts struct {
-	Merchant string   `json:"merchant"`
-	Webhook  string   `json:"webhook"`
-	Address  string   `json:"address"`
-	Types    []string `json:"types"` // none: all
-	State    string   `json:"state"`
-	Why      string   `json:"why"`
-	RetryAt  string   `json:"retry_at"`
-	Next     int64    `json:"next_revision"`
-	Aside    int      `json:"aside"`
+	Merchant string   `json:"merchant" col:"merchant"`
+	Webhook  string   `json:"webhook" col:"webhook"`
+	Address  string   `json:"address" col:"address"`
+	Types    []string `json:"types" col:"types,wide"` // none: all
+	State    string   `json:"state" col:"state"`
+	Why      string   `json:"why" col:"error"`
+	RetryAt  string   `json:"retry_at" col:"next retry,wide"`
+	Next     int64    `json:"next_revision" col:"next revision,right,wide"`
+	Aside    int      `json:"aside" col:"aside,right,wide"`
 	Secret   string   `json:"secret,omitempty"`
 }
 
@@ -72,26 +71,7 @@ func (a *app) webhooksList() *cobra.Command {
 				}
 				return err
 			}, func() error {
-				return print.Listing[webhookFacts]{
-					Name: "webhooks",
-					Columns: []print.Column{
-						{Key: "merchant", Title: "merchant"},
-						{Key: "webhook", Title: "webhook"},
-						{Key: "address", Title: "address"},
-						{Key: "types", Title: "types", Wide: true},
-						{Key: "state", Title: "state"},
-						{Key: "why", Title: "error"},
-						{Key: "retry_at", Title: "next retry", Wide: true},
-						{Key: "next_revision", Title: "next revision", Right: true, Wide: true},
-						{Key: "aside", Title: "aside", Right: true, Wide: true},
-					},
-					Cells: func(w webhookFacts) []string {
-						return []string{
-							w.Merchant, w.Webhook, w.Address, strings.Join(w.Types, " "), w.State, w.Why, w.RetryAt, print.Number(w.Next), print.Number(int64(w.Aside)),
-						}
-					},
-					Rows: print.Each(all),
-				}.Show(&a.Printer)
+				return print.Listing[webhookFacts]{Name: "webhooks", Rows: print.Each(all)}.Show(&a.Printer)
 			})
 		},
 	}
@@ -118,15 +98,15 @@ func (a *app) hooked(cmd *cobra.Command, args []string, do func(ctx context.Cont
 
 // deliveryFacts is one try to hand over an event, as scripts read it.
 type deliveryFacts struct {
-	At       string `json:"at"`
-	Type     string `json:"type"`
-	Event    string `json:"event"`
-	Position int64  `json:"position"`
-	Revision int64  `json:"revision"`
-	Try      int    `json:"attempt"`
-	Millis   int64  `json:"milliseconds"`
-	Status   int    `json:"status"` // 0: there was no answer
-	Error    string `json:"error"`
+	At       string `json:"at" col:"at"`
+	Type     string `json:"type" col:"type"`
+	Event    string `json:"event" col:"event,wide"`
+	Position int64  `json:"position" col:"position,right"`
+	Revision int64  `json:"revision" col:"revision,right,wide"`
+	Try      int    `json:"attempt" col:"attempt,right"`
+	Millis   int64  `json:"milliseconds" col:"ms,right,wide"`
+	Status   int    `json:"status" col:"status,right"` // 0: there was no answer
+	Error    string `json:"error" col:"error"`
 }
 
 func factsOfDelivery(s *call.Session, d types.WebhookDelivery) deliveryFacts {
@@ -164,26 +144,7 @@ func (a *app) webhooksDeliveries() *cobra.Command {
 				for _, d := range made.Deliveries {
 					all = append(all, factsOfDelivery(s, d))
 				}
-				return print.Listing[deliveryFacts]{
-					Name: "deliveries",
-					Columns: []print.Column{
-						{Key: "at", Title: "at"},
-						{Key: "type", Title: "type"},
-						{Key: "event", Title: "event", Wide: true},
-						{Key: "position", Title: "position", Right: true},
-						{Key: "revision", Title: "revision", Right: true, Wide: true},
-						{Key: "attempt", Title: "attempt", Right: true},
-						{Key: "milliseconds", Title: "ms", Right: true, Wide: true},
-						{Key: "status", Title: "status", Right: true},
-						{Key: "error", Title: "error"},
-					},
-					Cells: func(d deliveryFacts) []string {
-						return []string{
-							d.At, d.Type, d.Event, print.Number(d.Position), print.Number(d.Revision), print.Number(int64(d.Try)), print.Number(d.Millis), print.Number(int64(d.Status)), d.Error,
-						}
-					},
-					Rows: print.Each(all),
-				}.Show(&a.Printer)
+				return print.Listing[deliveryFacts]{Name: "deliveries", Rows: print.Each(all)}.Show(&a.Printer)
 			})
 		},
 	}

@@ -17,16 +17,16 @@ import (
 
 // answer is what an accepted command came to, as scripts read it.
 type answer struct {
-	Command     string     `json:"command"`
-	Merchant    string     `json:"merchant,omitempty"`
-	Key         string     `json:"idempotency_key,omitempty"`
-	Repeated    bool       `json:"repeated,omitempty"` // the stored answer to an earlier use of the key or reference
-	DryRun      bool       `json:"dry_run,omitempty"`  // nothing was recorded
-	Position    int64      `json:"position"`           // of its last event; 0: there was nothing to do
+	Command     string     `json:"command" col:"command"`
+	Merchant    string     `json:"merchant,omitempty" col:"merchant"`
+	Key         string     `json:"idempotency_key,omitempty" col:"key,after=position"`
+	Repeated    bool       `json:"repeated,omitempty"`                         // the stored answer to an earlier use of the key or reference
+	DryRun      bool       `json:"dry_run,omitempty"`                          // nothing was recorded
+	Position    int64      `json:"position" col:"position,right,after=status"` // of its last event; 0: there was nothing to do
 	EffectiveAt string     `json:"effective_at,omitempty"`
-	Payout      string     `json:"payout_no,omitempty"`
-	Status      string     `json:"status,omitempty"` // of the payout, when what can go on by itself has
-	Words       []string   `json:"words"`
+	Payout      string     `json:"payout_no,omitempty" col:"payout no."`
+	Status      string     `json:"status,omitempty" col:"status"` // of the payout, when what can go on by itself has
+	Words       []string   `json:"words" col:"description,join=; "`
 	Warnings    []string   `json:"warnings,omitempty"`
 	Next        []string   `json:"next,omitempty"` // what to type next
 	Open        []string   `json:"open,omitempty"` // still under way when the wait ended
@@ -46,20 +46,6 @@ type told struct {
 type released struct {
 	Payout string `json:"payout_no"`
 	Status string `json:"status"`
-}
-
-var answerColumns = []print.Column{
-	{Key: "command", Title: "command"},
-	{Key: "merchant", Title: "merchant"},
-	{Key: "payout_no", Title: "payout no."},
-	{Key: "status", Title: "status"},
-	{Key: "position", Title: "position", Right: true},
-	{Key: "idempotency_key", Title: "key"},
-	{Key: "words", Title: "description"},
-}
-
-func (a answer) cells() []string {
-	return []string{a.Command, a.Merchant, a.Payout, a.Status, print.Number(a.Position), a.Key, strings.Join(a.Words, "; ")}
 }
 
 // tell tells what an accepted command came to, when what it started has come to rest. held
@@ -337,7 +323,7 @@ func (ans answer) show(c *Call) error {
 	case print.AsJSON, print.AsJSONL:
 		return c.Object(ans)
 	case print.AsCSV:
-		return print.Listing[answer]{Columns: answerColumns, Cells: answer.cells, Rows: print.Only(ans)}.Show(&c.Printer)
+		return print.Listing[answer]{Rows: print.Only(ans)}.Show(&c.Printer)
 	}
 	paint := c.Painter(c.Out)
 	if ans.Repeated {

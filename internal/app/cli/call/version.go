@@ -7,10 +7,10 @@ import (
 
 // Build is what this program was built as.
 type Build struct {
-	Version string `json:"version"`
-	Commit  string `json:"commit,omitempty"`
-	Go      string `json:"go"`
-	System  string `json:"system"`
+	Version string `json:"version" col:"version"`
+	Commit  string `json:"commit,omitempty" col:"commit"`
+	Go      string `json:"go" col:"go"`
+	System  string `json:"system" col:"system"`
 }
 
 // Build tells which release this is.

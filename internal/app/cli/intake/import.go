@@ -54,41 +54,21 @@ var batchForm = importer.Form{
 
 // rowResult is the answer to one row.
 type rowResult struct {
-	Row       int               `json:"row"` // 1 is the first behind the header
-	Line      int               `json:"line"`
-	Payout    string            `json:"payout_no"`
-	Status    string            `json:"status"` // REFUSED, FAULT, or where the payout stands
-	Order     string            `json:"order_no"`
-	Amount    string            `json:"amount"`
-	Currency  string            `json:"currency"`
-	Rule      string            `json:"failure_code"`
-	Words     string            `json:"words"`
+	Row       int               `json:"row" col:"row,right"` // 1 is the first behind the header
+	Line      int               `json:"line" col:"line,right,wide"`
+	Payout    string            `json:"payout_no" col:"payout no."`
+	Status    string            `json:"status" col:"status"` // REFUSED, FAULT, or where the payout stands
+	Order     string            `json:"order_no" col:"order no."`
+	Amount    string            `json:"amount" col:"amount,right"`
+	Currency  string            `json:"currency" col:""`
+	Rule      string            `json:"failure_code" col:"failure code"`
+	Words     string            `json:"words" col:"description"`
 	Failures  []problem.Failure `json:"failures,omitempty"`
-	Key       string            `json:"idempotency_key,omitempty"`
-	Repeated  bool              `json:"repeated,omitempty"`
+	Key       string            `json:"idempotency_key,omitempty" col:"key,wide"`
+	Repeated  bool              `json:"repeated,omitempty" col:"repeated,wide"`
 	DryRun    bool              `json:"dry_run,omitempty"`
 	unsent    error             // why no code is on its way
 	safeAgain bool              // a fault that the same key makes safe to try again
-}
-
-var rowColumns = []print.Column{
-	{Key: "row", Title: "row", Right: true},
-	{Key: "line", Title: "line", Right: true, Wide: true},
-	{Key: "payout_no", Title: "payout no."},
-	{Key: "status", Title: "status"},
-	{Key: "order_no", Title: "order no."},
-	{Key: "amount", Title: "amount", Right: true},
-	{Key: "currency", Title: ""},
-	{Key: "failure_code", Title: "failure code"},
-	{Key: "words", Title: "description"},
-	{Key: "idempotency_key", Title: "key", Wide: true},
-	{Key: "repeated", Title: "repeated", Wide: true},
-}
-
-func (r rowResult) cells() []string {
-	return []string{
-		fmt.Sprint(r.Row), fmt.Sprint(r.Line), r.Payout, r.Status, r.Order, r.Amount, r.Currency, r.Rule, r.Words, r.Key, fmt.Sprint(r.Repeated),
-	}
 }
 
 // PayoutsImport asks for the payouts of a table.
@@ -229,7 +209,7 @@ func requestOf(r importer.Row, currency domain.Currency) types.PayoutRequest {
 
 // tellBatch lists the rows, and says by its error what became of the whole.
 func tellBatch(c *call.Call, all []rowResult, dry bool) error {
-	if err := (print.Listing[rowResult]{Columns: rowColumns, Cells: rowResult.cells, Rows: print.Each(all)}).Show(&c.Printer); err != nil {
+	if err := (print.Listing[rowResult]{Rows: print.Each(all)}).Show(&c.Printer); err != nil {
 		return err
 	}
 	refused, faults, again := 0, 0, false

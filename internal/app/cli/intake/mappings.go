@@ -119,10 +119,10 @@ func (a *App) keepMapping(name string, in *importer.Table) error {
 
 // mappingFacts is a mapping as scripts read it.
 type mappingFacts struct {
-	Name  string `json:"name"`
-	For   string `json:"for"`
+	Name  string `json:"name" col:"name"`
+	For   string `json:"for" col:"for"`
 	Kept  bool   `json:"kept"` // somebody made it; else it is built in
-	Title string `json:"label"`
+	Title string `json:"label" col:"label"`
 }
 
 // MappingsCommand is about how files of others are read.
@@ -145,20 +145,13 @@ func (a *App) mappingsList() *cobra.Command {
 				all = append(all, mappingFacts{Name: l.Name, For: l.For, Kept: i < len(kept), Title: l.Title})
 			}
 			return print.Listing[mappingFacts]{
-				Columns: []print.Column{{Key: "name", Title: "name"}, {Key: "for", Title: "for"}, {Key: "kept", Title: "saved"}, {Key: "label", Title: "label"}},
-				Cells:   func(m mappingFacts) []string { return []string{m.Name, m.For, a.yes(m.Kept), m.Title} },
-				Rows:    print.Each(all),
+				Rows: print.Each(all),
+				Columns: []print.Column[mappingFacts]{
+					{Key: "kept", Title: "saved", After: "for", Value: func(m mappingFacts) string { return a.Bool(m.Kept) }},
+				},
 			}.Show(&a.Printer)
 		},
 	}
-}
-
-// yes is a truth for people, and for scripts in a table of text.
-func (a *App) yes(is bool) string {
-	if a.Format != print.AsTable {
-		return map[bool]string{true: "true", false: "false"}[is]
-	}
-	return a.Words.Say(map[bool]string{true: "yes", false: "no"}[is])
 }
 
 func (a *App) mappingsShow() *cobra.Command {

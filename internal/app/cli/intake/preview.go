@@ -10,26 +10,23 @@ import (
 	"github.com/amends-ledger/amends/internal/workflow/importer"
 )
 
-var understoodColumns = []print.Column{
-	{Key: "row", Title: "row", Right: true},
-	{Key: "line", Title: "line", Right: true, Wide: true},
-	{Key: "name", Title: "column"},
-	{Key: "value", Title: "value"},
-	{Key: "field", Title: "field"},
-	{Key: "taken", Title: "parsed as"},
-}
-
-func previewCells(u importer.PreviewCell) []string {
-	return []string{fmt.Sprint(u.Row), fmt.Sprint(u.Line), u.Column, u.Said, u.Field, u.Taken}
-}
-
 // preview lists the first rows as they were understood.
 func preview(c *call.Call, in *importer.Table, zone *time.Location, currency domain.Currency) error {
 	all, err := in.Preview(zone, currency)
 	if err != nil {
 		return err
 	}
-	if err := (print.Listing[importer.PreviewCell]{Name: "preview", Columns: understoodColumns, Cells: previewCells, Rows: print.Each(all)}).Show(&c.Printer); err != nil {
+	if err := (print.Listing[importer.PreviewCell]{
+		Name: "preview", Rows: print.Each(all),
+		Columns: []print.Column[importer.PreviewCell]{
+			{Key: "row", Title: "row", Right: true, Value: func(u importer.PreviewCell) string { return fmt.Sprint(u.Row) }},
+			{Key: "line", Title: "line", Right: true, Wide: true, Value: func(u importer.PreviewCell) string { return fmt.Sprint(u.Line) }},
+			{Key: "name", Title: "column", Value: func(u importer.PreviewCell) string { return u.Column }},
+			{Key: "value", Title: "value", Value: func(u importer.PreviewCell) string { return u.Said }},
+			{Key: "field", Title: "field", Value: func(u importer.PreviewCell) string { return u.Field }},
+			{Key: "taken", Title: "parsed as", Value: func(u importer.PreviewCell) string { return u.Taken }},
+		},
+	}).Show(&c.Printer); err != nil {
 		return err
 	}
 	c.Note("%s", c.Words.Say("check.refused"))

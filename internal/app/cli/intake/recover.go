@@ -98,14 +98,6 @@ func (a *App) recoveryProblem(err error) error {
 	return asProblem(err)
 }
 
-var actionColumns = []print.Column{
-	{Key: "action", Title: "action"},
-	{Key: "merchant", Title: "merchant"},
-	{Key: "subject", Title: "reference"},
-	{Key: "money", Title: "amount", Right: true},
-	{Key: "order_no", Title: "order"},
-}
-
 func (a *App) showRecovery(report *recovery.Report, resume bool) error {
 	if a.Format == print.AsJSON || a.Format == print.AsJSONL {
 		return a.Object(report)
@@ -114,8 +106,14 @@ func (a *App) showRecovery(report *recovery.Report, resume bool) error {
 		a.Note("events after %s may be lost", print.Moment(*report.Since))
 	}
 	err := print.Listing[recovery.Action]{
-		Name: "recovery", Columns: actionColumns, Rows: print.Each(report.Actions), Empty: "nothing to book",
-		Cells: func(x recovery.Action) []string { return []string{x.Action, x.Merchant, x.Subject, x.Money, x.OrderNo} },
+		Name: "recovery", Rows: print.Each(report.Actions), Empty: "nothing to book",
+		Columns: []print.Column[recovery.Action]{
+			{Key: "action", Title: "action", Value: func(x recovery.Action) string { return x.Action }},
+			{Key: "merchant", Title: "merchant", Value: func(x recovery.Action) string { return x.Merchant }},
+			{Key: "subject", Title: "reference", Value: func(x recovery.Action) string { return x.Subject }},
+			{Key: "money", Title: "amount", Right: true, Value: func(x recovery.Action) string { return x.Money }},
+			{Key: "order_no", Title: "order", Value: func(x recovery.Action) string { return x.OrderNo }},
+		},
 	}.Show(&a.Printer)
 	if payouts := problem.Counted(report.WithoutOrder, "payout"); report.WithoutOrder > 0 && report.DryRun {
 		a.Note("! %s would be booked without an order. That is final, and the same orders could be paid again: "+

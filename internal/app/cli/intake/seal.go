@@ -2,7 +2,6 @@ package intake
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"time"
 
@@ -17,23 +16,23 @@ import (
 
 // sealFacts is a sealed day as scripts read it.
 type sealFacts struct {
-	Merchant  string        `json:"merchant"`
-	Day       string        `json:"day"`
-	Revision  int64         `json:"revision"` // the last event that the figures cover
-	Available string        `json:"available"`
-	Held      string        `json:"held"`
-	Credited  string        `json:"credited"`
-	Debited   string        `json:"debited"`
-	Paid      string        `json:"paid"`
-	Returned  string        `json:"returned"`
-	Arrears   string        `json:"arrears"`
-	Currency  string        `json:"currency"`
-	Open      int           `json:"open_payouts"`
+	Merchant  string        `json:"merchant" col:"merchant"`
+	Day       string        `json:"day" col:"day"`
+	Revision  int64         `json:"revision" col:"revision,right"` // the last event that the figures cover
+	Available string        `json:"available" col:"available,right"`
+	Held      string        `json:"held" col:"held,right"`
+	Credited  string        `json:"credited" col:"credited,right,wide"`
+	Debited   string        `json:"debited" col:"debited,right,wide"`
+	Paid      string        `json:"paid" col:"paid,right"`
+	Returned  string        `json:"returned" col:"returned,right"`
+	Arrears   string        `json:"arrears" col:"arrears,right"`
+	Currency  string        `json:"currency" col:""`
+	Open      int           `json:"open_payouts" col:"open,right,wide"`
 	Counts    domain.Counts `json:"counts"`
-	Head      string        `json:"head"` // Merkle root of the log up to position
-	Position  int64         `json:"position"`
-	SealedAt  string        `json:"sealed_at"`
-	Owed      string        `json:"owed"` // by the wallet
+	Head      string        `json:"head" col:"head,wide,after=position"` // Merkle root of the log up to position
+	Position  int64         `json:"position" col:"position,right,wide"`
+	SealedAt  string        `json:"sealed_at" col:"sealed"`
+	Owed      string        `json:"owed" col:"owed,right,wide"` // by the wallet
 }
 
 func sealOf(merchant string, s domain.StatementSealed, at time.Time) sealFacts {
@@ -43,32 +42,6 @@ func sealOf(merchant string, s domain.StatementSealed, at time.Time) sealFacts {
 		Arrears: s.Arrears.Amount(), Currency: string(s.Paid.Currency), Open: s.Open, Counts: s.Counts,
 		Head: s.Head, Position: s.Position, SealedAt: at.Format(time.RFC3339),
 		Owed: domain.Money{Minor: s.Owed.Minor, Currency: s.Paid.Currency}.Amount(),
-	}
-}
-
-var sealColumns = []print.Column{
-	{Key: "merchant", Title: "merchant"},
-	{Key: "day", Title: "day"},
-	{Key: "revision", Title: "revision", Right: true},
-	{Key: "available", Title: "available", Right: true},
-	{Key: "held", Title: "held", Right: true},
-	{Key: "credited", Title: "credited", Right: true, Wide: true},
-	{Key: "debited", Title: "debited", Right: true, Wide: true},
-	{Key: "paid", Title: "paid", Right: true},
-	{Key: "returned", Title: "returned", Right: true},
-	{Key: "arrears", Title: "arrears", Right: true},
-	{Key: "currency", Title: ""},
-	{Key: "open_payouts", Title: "open", Right: true, Wide: true},
-	{Key: "position", Title: "position", Right: true, Wide: true},
-	{Key: "head", Title: "head", Wide: true},
-	{Key: "sealed_at", Title: "sealed"},
-	{Key: "owed", Title: "owed", Right: true, Wide: true},
-}
-
-func (s sealFacts) cells() []string {
-	return []string{
-		s.Merchant, s.Day, print.Number(s.Revision), s.Available, s.Held, s.Credited, s.Debited, s.Paid, s.Returned, s.Arrears, s.Currency,
-		fmt.Sprint(s.Open), print.Number(s.Position), s.Head, s.SealedAt, s.Owed,
 	}
 }
 
@@ -93,9 +66,7 @@ func (a *App) statementSeals() *cobra.Command {
 }
 
 func (a *App) showSeals(all []sealFacts) error {
-	return print.Listing[sealFacts]{
-		Name: "seals", Columns: sealColumns, Cells: sealFacts.cells, Rows: print.Each(all), Empty: a.Words.Say("none.seals"),
-	}.Show(&a.Printer)
+	return print.Listing[sealFacts]{Name: "seals", Rows: print.Each(all), Empty: a.Words.Say("none.seals")}.Show(&a.Printer)
 }
 
 func (a *App) statementSeal() *cobra.Command {

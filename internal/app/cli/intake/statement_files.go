@@ -32,39 +32,44 @@ func (a *App) statementFiles() *cobra.Command {
 					return err
 				}
 				return print.Listing[types.StatementFile]{
-					Name: "statement_files",
-					Columns: []print.Column{
-						{Key: "sha256", Title: "SHA-256"},
-						{Key: "name", Title: "name"},
-						{Key: "rail", Title: "rail"},
-						{Key: "statements", Title: "statements"},
-						{Key: "bytes", Title: "bytes", Right: true, Wide: true},
-						{Key: "fees", Title: "fees", Right: true},
-						{Key: "closing_balance", Title: "closing balance", Right: true},
-						{Key: "stored_at", Title: "stored"},
+					Name: "statement_files", Rows: print.Each(all.Files), Empty: a.Words.Say("none.statements"),
+					Columns: []print.Column[types.StatementFile]{
+						{Key: "sha256", Title: "SHA-256", Value: func(f types.StatementFile) string {
+							if a.Format == print.AsTable {
+								return f.SHA256[:min(len(f.SHA256), shortHash)]
+							}
+							return f.SHA256
+						}},
+						{Key: "name", Title: "name", Value: func(f types.StatementFile) string { return f.Name }},
+						{Key: "rail", Title: "rail", Value: func(f types.StatementFile) string { return f.Rail }},
+						{Key: "statements", Title: "statements", Value: func(f types.StatementFile) string { return strings.Join(f.Statements, " ") }},
+						{Key: "bytes", Title: "bytes", Right: true, Wide: true, Value: func(f types.StatementFile) string { return strconv.FormatInt(f.Bytes, 10) }},
+						{Key: "fees", Title: "fees", Right: true, Value: statementFees},
+						{Key: "closing_balance", Title: "closing balance", Right: true, Value: closingBalances},
+						{Key: "stored_at", Title: "stored", Value: func(f types.StatementFile) string { return f.StoredAt.Format(time.RFC3339) }},
 					},
-					Cells: a.statementFileCells, Rows: print.Each(all.Files), Empty: a.Words.Say("none.statements"),
 				}.Show(&a.Printer)
 			})
 		},
 	}
 }
 
-func (a *App) statementFileCells(f types.StatementFile) []string {
-	var fees, balances []string
+func statementFees(f types.StatementFile) string {
+	var all []string
 	for _, t := range f.Totals {
-		fees = append(fees, strings.TrimSpace(t.Currency+" "+t.Fees))
+		all = append(all, strings.TrimSpace(t.Currency+" "+t.Fees))
+	}
+	return strings.Join(all, ", ")
+}
+
+func closingBalances(f types.StatementFile) string {
+	var all []string
+	for _, t := range f.Totals {
 		if t.ClosingBalance != "" {
-			balances = append(balances, strings.TrimSpace(t.Currency+" "+t.ClosingBalance))
+			all = append(all, strings.TrimSpace(t.Currency+" "+t.ClosingBalance))
 		}
 	}
-	if a.Format == print.AsTable {
-		f.SHA256 = f.SHA256[:min(len(f.SHA256), shortHash)]
-	}
-	return []string{
-		f.SHA256, f.Name, f.Rail, strings.Join(f.Statements, " "), strconv.FormatInt(f.Bytes, 10),
-		strings.Join(fees, ", "), strings.Join(balances, ", "), f.StoredAt.Format(time.RFC3339),
-	}
+	return strings.Join(all, ", ")
 }
 
 func (a *App) statementDownload() *cobra.Command {

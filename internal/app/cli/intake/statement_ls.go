@@ -2,7 +2,6 @@ package intake
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"time"
 
@@ -16,19 +15,19 @@ import (
 
 // statementFacts is an imported statement, or a part of one, as scripts read it.
 type statementFacts struct {
-	Merchant   string `json:"merchant"`
-	Statement  string `json:"statement"`
-	Rail       string `json:"rail"`
-	From       string `json:"from"`
-	To         string `json:"to"` // not included
-	Lines      int    `json:"lines"`
-	Paid       string `json:"paid"`
-	Returned   string `json:"returned"`
-	Currency   string `json:"currency"`
-	Resolved   int    `json:"resolved"`
-	Breaks     int    `json:"breaks"` // that it opened
-	ImportedAt string `json:"imported_at"`
-	Hash       string `json:"hash"`
+	Merchant   string `json:"merchant" col:"merchant"`
+	Statement  string `json:"statement" col:"statement"`
+	Rail       string `json:"rail" col:"rail"`
+	From       string `json:"from" col:"from"`
+	To         string `json:"to" col:"to"` // not included
+	Lines      int    `json:"lines" col:"lines,right"`
+	Paid       string `json:"paid" col:"paid,right"`
+	Returned   string `json:"returned" col:"returned,right"`
+	Currency   string `json:"currency" col:""`
+	Resolved   int    `json:"resolved" col:"outcomes,right"`
+	Breaks     int    `json:"breaks" col:"breaks,right"` // that it opened
+	ImportedAt string `json:"imported_at" col:"imported"`
+	Hash       string `json:"hash" col:"hash,wide"`
 }
 
 func (a *App) statementList() *cobra.Command {
@@ -49,31 +48,7 @@ func (a *App) statementList() *cobra.Command {
 					return err
 				}
 				slices.Reverse(all)
-				return print.Listing[statementFacts]{
-					Name: "statements",
-					Columns: []print.Column{
-						{Key: "merchant", Title: "merchant"},
-						{Key: "statement", Title: "statement"},
-						{Key: "rail", Title: "rail"},
-						{Key: "from", Title: "from"},
-						{Key: "to", Title: "to"},
-						{Key: "lines", Title: "lines", Right: true},
-						{Key: "paid", Title: "paid", Right: true},
-						{Key: "returned", Title: "returned", Right: true},
-						{Key: "currency", Title: ""},
-						{Key: "resolved", Title: "outcomes", Right: true},
-						{Key: "breaks", Title: "breaks", Right: true},
-						{Key: "imported_at", Title: "imported"},
-						{Key: "hash", Title: "hash", Wide: true},
-					},
-					Cells: func(s statementFacts) []string {
-						return []string{
-							s.Merchant, s.Statement, s.Rail, s.From, s.To, fmt.Sprint(s.Lines), s.Paid, s.Returned, s.Currency,
-							fmt.Sprint(s.Resolved), fmt.Sprint(s.Breaks), s.ImportedAt, s.Hash,
-						}
-					},
-					Rows: print.Each(all), Empty: a.Words.Say("none.statements"),
-				}.Show(&a.Printer)
+				return print.Listing[statementFacts]{Name: "statements", Rows: print.Each(all), Empty: a.Words.Say("none.statements")}.Show(&a.Printer)
 			})
 		},
 	}

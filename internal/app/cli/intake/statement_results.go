@@ -11,44 +11,22 @@ import (
 
 // lineResult is what one line came to, or a payout that has none.
 type lineResult struct {
-	Row       int               `json:"row"`  // 0: there is no line
-	Line      int               `json:"line"` // of the file
-	Merchant  string            `json:"merchant"`
-	Statement string            `json:"statement"`
-	Reference string            `json:"reference"`
-	Amount    string            `json:"amount"`
-	Currency  string            `json:"currency"`
-	Outcome   string            `json:"outcome"`
-	Result    string            `json:"result"` // AGREES, RESOLVED, BREAK or REFUSED
-	Break     string            `json:"break"`
-	Kind      string            `json:"kind"`   // of the break
-	Status    string            `json:"status"` // of a payout whose outcome the line told
-	Words     string            `json:"words"`
+	Row       int               `json:"row" col:"row,right,omitzero"`        // 0: there is no line
+	Line      int               `json:"line" col:"line,right,wide,omitzero"` // of the file
+	Merchant  string            `json:"merchant" col:"merchant"`
+	Statement string            `json:"statement" col:"statement,wide"`
+	Reference string            `json:"reference" col:"reference"`
+	Amount    string            `json:"amount" col:"amount,right"`
+	Currency  string            `json:"currency" col:""`
+	Outcome   string            `json:"outcome" col:"their status"`
+	Result    string            `json:"result" col:"result"` // AGREES, RESOLVED, BREAK or REFUSED
+	Break     string            `json:"break" col:"break"`
+	Kind      string            `json:"kind" col:"kind,wide"`     // of the break
+	Status    string            `json:"status" col:"status,wide"` // of a payout whose outcome the line told
+	Words     string            `json:"words" col:"description"`
 	Failures  []problem.Failure `json:"failures,omitempty"`
 	Repeated  bool              `json:"repeated,omitempty"`
 	DryRun    bool              `json:"dry_run,omitempty"`
-}
-
-var lineColumns = []print.Column{
-	{Key: "row", Title: "row", Right: true},
-	{Key: "line", Title: "line", Right: true, Wide: true},
-	{Key: "merchant", Title: "merchant"},
-	{Key: "statement", Title: "statement", Wide: true},
-	{Key: "reference", Title: "reference"},
-	{Key: "amount", Title: "amount", Right: true},
-	{Key: "currency", Title: ""},
-	{Key: "outcome", Title: "their status"},
-	{Key: "result", Title: "result"},
-	{Key: "break", Title: "break"},
-	{Key: "kind", Title: "kind", Wide: true},
-	{Key: "status", Title: "status", Wide: true},
-	{Key: "words", Title: "description"},
-}
-
-func (r lineResult) cells() []string {
-	return []string{
-		print.Count(r.Row), print.Count(r.Line), r.Merchant, r.Statement, r.Reference, r.Amount, r.Currency, r.Outcome, r.Result, r.Break, r.Kind, r.Status, r.Words,
-	}
 }
 
 // tellLines lists the lines, and says by its error whether a part was refused.
@@ -63,7 +41,7 @@ func tellLines(s *call.Session, results []importer.LineResult) error {
 			all[i].Failures = append(all[i].Failures, s.Failing(f))
 		}
 	}
-	if err := (print.Listing[lineResult]{Name: "lines", Columns: lineColumns, Cells: lineResult.cells, Rows: print.Each(all), Empty: c.Words.Say("line.none")}).Show(&c.Printer); err != nil {
+	if err := (print.Listing[lineResult]{Name: "lines", Rows: print.Each(all), Empty: c.Words.Say("line.none")}).Show(&c.Printer); err != nil {
 		return err
 	}
 	if n := sum.Refused; n > 0 {

@@ -196,7 +196,7 @@ func (a *App) printResult(in *backfill.Input, r *backfill.Result) error {
 	case print.AsJSON, print.AsJSONL:
 		return a.Object(r)
 	case print.AsCSV:
-		return print.Listing[figure]{Columns: figureColumns, Cells: figure.cells, Rows: print.Each(figures(r))}.Show(&a.Printer)
+		return print.Listing[figure]{Rows: print.Each(figures(r))}.Show(&a.Printer)
 	}
 	a.reportOutcomes(a.Out, r)
 	_, err := fmt.Fprintf(a.Out, "\n%s: %s\n", in.Name,

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"io/fs"
 	"os"
 
@@ -102,11 +101,11 @@ func (a *App) verifyContinuous(ctx context.Context, address, secretsFile, at, ke
 
 // seriesFacts is a series of a continuous backup, as it is listed.
 type seriesFacts struct {
-	Series   string `json:"series"`
-	Oldest   string `json:"oldest"`
-	Newest   string `json:"newest"`
-	Events   int64  `json:"events"`
-	Replaced bool   `json:"replaced"`
+	Series   string `json:"series" col:"series"`
+	Oldest   string `json:"oldest" col:"oldest restore point"`
+	Newest   string `json:"newest" col:"newest"`
+	Events   int64  `json:"events" col:"events,right"`
+	Replaced bool   `json:"replaced" col:"replaced"`
 }
 
 func (a *App) listContinuous(ctx context.Context, address, secretsFile string) error {
@@ -131,18 +130,6 @@ func (a *App) listContinuous(ctx context.Context, address, secretsFile string) e
 		}
 		rows = append(rows, seriesFacts{s.Name, s.Oldest.Format(restorePointTime), s.Newest.Format(restorePointTime), s.Events, s.Replaced})
 	}
-	err = print.Listing[seriesFacts]{
-		Columns: []print.Column{
-			{Key: "series", Title: "series"},
-			{Key: "oldest", Title: "oldest restore point"},
-			{Key: "newest", Title: "newest"},
-			{Key: "events", Title: "events", Right: true},
-			{Key: "replaced", Title: "replaced"},
-		},
-		Cells: func(s seriesFacts) []string {
-			return []string{s.Series, s.Oldest, s.Newest, print.Number(s.Events), fmt.Sprint(s.Replaced)}
-		},
-		Rows: print.Each(rows), Empty: "no backups in " + b.String(),
-	}.Show(&a.Printer)
+	err = print.Listing[seriesFacts]{Rows: print.Each(rows), Empty: "no backups in " + b.String()}.Show(&a.Printer)
 	return errors.Join(append(wrong, err)...)
 }

@@ -109,13 +109,13 @@ func (a *App) byteProgress(total int64) (told func(done int64), over func()) {
 
 // setFacts is a set, as it is listed.
 type setFacts struct {
-	Set      string `json:"set"`
-	MadeAt   string `json:"made_at"`
-	Events   int64  `json:"events"`
-	Position uint64 `json:"position"`
-	Files    int    `json:"files"`
-	Bytes    int64  `json:"bytes"`
-	Secrets  bool   `json:"secrets"`
+	Set      string `json:"set" col:"backup"`
+	MadeAt   string `json:"made_at" col:"created"`
+	Events   int64  `json:"events" col:"events,right"`
+	Position uint64 `json:"position" col:"position,right,wide"`
+	Files    int    `json:"files" col:"files,right"`
+	Bytes    int64  `json:"bytes" col:"bytes,right"`
+	Secrets  bool   `json:"secrets" col:"secrets"`
 }
 
 func (a *App) backupList() *cobra.Command {
@@ -141,21 +141,7 @@ func (a *App) backupList() *cobra.Command {
 				}
 				all = append(all, setFacts{s.Name(), print.Moment(s.MadeAt), s.Events, s.Position, len(s.Files), s.Bytes(), s.Secrets})
 			}
-			err = print.Listing[setFacts]{
-				Columns: []print.Column{
-					{Key: "set", Title: "backup"},
-					{Key: "made_at", Title: "created"},
-					{Key: "events", Title: "events", Right: true},
-					{Key: "position", Title: "position", Right: true, Wide: true},
-					{Key: "files", Title: "files", Right: true},
-					{Key: "bytes", Title: "bytes", Right: true},
-					{Key: "secrets", Title: "secrets"},
-				},
-				Cells: func(s setFacts) []string {
-					return []string{s.Set, s.MadeAt, print.Number(s.Events), fmt.Sprint(s.Position), fmt.Sprint(s.Files), print.Number(s.Bytes), fmt.Sprint(s.Secrets)}
-				},
-				Rows: print.Each(all), Empty: "no backups in " + args[0],
-			}.Show(&a.Printer)
+			err = print.Listing[setFacts]{Rows: print.Each(all), Empty: "no backups in " + args[0]}.Show(&a.Printer)
 			return errors.Join(append(wrong, err)...)
 		},
 	}

@@ -86,8 +86,8 @@ func (o benchOptions) check(format string, all []bench.Measurement) (bench.Optio
 
 // benchRow is a row that can be measured.
 type benchRow struct {
-	Row   string `json:"row"`
-	Group string `json:"group"`
+	Row   string `json:"row" col:"benchmark"`
+	Group string `json:"group" col:"group"`
 	Full  bool   `json:"full_only"` // or when it is named
 }
 
@@ -99,15 +99,15 @@ func (a *App) listBench(all []bench.Measurement) error {
 		}
 	}
 	return print.Listing[benchRow]{
-		Columns: []print.Column{{Key: "row", Title: "benchmark"}, {Key: "group", Title: "group"}, {Key: "full_only", Title: "measured"}},
-		Cells: func(r benchRow) []string {
-			when := fmt.Sprint(r.Full)
-			if a.Format == print.AsTable {
-				when = map[bool]string{true: "with --full, or when named", false: "always"}[r.Full]
-			}
-			return []string{r.Row, r.Group, when}
-		},
 		Rows: print.Each(rows),
+		Columns: []print.Column[benchRow]{
+			{Key: "full_only", Title: "measured", Value: func(r benchRow) string {
+				if a.Format == print.AsTable {
+					return map[bool]string{true: "with --full, or when named", false: "always"}[r.Full]
+				}
+				return fmt.Sprint(r.Full)
+			}},
+		},
 	}.Show(&a.Printer)
 }
 

@@ -30,30 +30,35 @@ func (a *App) tellBench(rep bench.Report, markdown bool) error {
 
 func (a *App) benchListing(rows []bench.Row) print.Listing[bench.Row] {
 	return print.Listing[bench.Row]{
-		Columns: []print.Column{
-			{Key: "name", Title: "benchmark"},
-			{Key: "ours", Title: "result", Right: true},
-			{Key: "ceiling", Title: "baseline", Right: true},
-			{Key: "ratio", Title: "ratio", Right: true},
-			{Key: "unit", Title: "unit"},
-			{Key: "goal", Title: "target"},
-			{Key: "reached", Title: ""},
-			{Key: "what", Title: "what", Wide: true},
-			{Key: "against", Title: "against", Wide: true},
-			{Key: "size", Title: "size"},
-			{Key: "note", Title: "note", Wide: true},
-		},
-		Cells: func(r bench.Row) []string {
-			mark, ceiling, ratio := reachedMark(r), "", ""
-			if r.Ceiling != nil {
-				ceiling, ratio = a.benchFigure(*r.Ceiling), fmt.Sprintf("%.2f", *r.Ratio)
-			}
-			if a.Format != print.AsTable && r.Reached != nil {
-				mark = strconv.FormatBool(*r.Reached)
-			}
-			return []string{r.Name, a.benchFigure(r.Ours), ceiling, ratio, r.Unit, goalText(r.Goal), mark, r.What, r.Against, r.Size, r.Note}
-		},
 		Rows: print.Each(rows), Empty: "nothing was measured",
+		Columns: []print.Column[bench.Row]{
+			{Key: "name", Title: "benchmark", Value: func(r bench.Row) string { return r.Name }},
+			{Key: "ours", Title: "result", Right: true, Value: func(r bench.Row) string { return a.benchFigure(r.Ours) }},
+			{Key: "ceiling", Title: "baseline", Right: true, Value: func(r bench.Row) string {
+				if r.Ceiling == nil {
+					return ""
+				}
+				return a.benchFigure(*r.Ceiling)
+			}},
+			{Key: "ratio", Title: "ratio", Right: true, Value: func(r bench.Row) string {
+				if r.Ceiling == nil {
+					return ""
+				}
+				return fmt.Sprintf("%.2f", *r.Ratio)
+			}},
+			{Key: "unit", Title: "unit", Value: func(r bench.Row) string { return r.Unit }},
+			{Key: "goal", Title: "target", Value: func(r bench.Row) string { return goalText(r.Goal) }},
+			{Key: "reached", Value: func(r bench.Row) string {
+				if a.Format != print.AsTable && r.Reached != nil {
+					return strconv.FormatBool(*r.Reached)
+				}
+				return reachedMark(r)
+			}},
+			{Key: "what", Title: "what", Wide: true, Value: func(r bench.Row) string { return r.What }},
+			{Key: "against", Title: "against", Wide: true, Value: func(r bench.Row) string { return r.Against }},
+			{Key: "size", Title: "size", Value: func(r bench.Row) string { return r.Size }},
+			{Key: "note", Title: "note", Wide: true, Value: func(r bench.Row) string { return r.Note }},
+		},
 	}
 }
 

@@ -18,10 +18,10 @@ import (
 
 // finding is one thing that was looked at.
 type finding struct {
-	Check   string `json:"check"`
-	OK      bool   `json:"ok"`
-	What    string `json:"what"`
-	Try     string `json:"try,omitempty"`
+	Check   string `json:"check" col:""`
+	OK      bool   `json:"ok" col:""`
+	What    string `json:"what" col:""`
+	Try     string `json:"try,omitempty" col:""`
 	Warning bool   `json:"warning,omitempty"`
 }
 
@@ -89,10 +89,7 @@ func (a *App) tellHealth(found []types.Checked) error {
 		all = append(all, finding{c.Check, c.OK, c.What, c.Try, c.Warning})
 	}
 	if a.Format != print.AsTable {
-		err := print.Listing[finding]{
-			Columns: []print.Column{{Key: "check"}, {Key: "ok"}, {Key: "what"}, {Key: "try"}},
-			Cells:   func(f finding) []string { return []string{f.Check, fmt.Sprint(f.OK), f.What, f.Try} }, Rows: print.Each(all),
-		}.Show(&a.Printer)
+		err := print.Listing[finding]{Rows: print.Each(all)}.Show(&a.Printer)
 		if err != nil {
 			return err
 		}

@@ -111,8 +111,14 @@ func (a *App) showReport(r *fsck.Report) error {
 	}
 	if a.Format == print.AsCSV {
 		return print.Listing[fsck.Check]{
-			Columns: []print.Column{{Key: "check"}, {Key: "state"}, {Key: "where"}, {Key: "what"}, {Key: "try"}},
-			Cells:   func(i fsck.Check) []string { return []string{i.Check, string(i.State), i.Where, i.What, i.Try} }, Rows: print.Each(r.Checks),
+			Rows: print.Each(r.Checks),
+			Columns: []print.Column[fsck.Check]{
+				{Key: "check", Value: func(i fsck.Check) string { return i.Check }},
+				{Key: "state", Value: func(i fsck.Check) string { return string(i.State) }},
+				{Key: "where", Value: func(i fsck.Check) string { return i.Where }},
+				{Key: "what", Value: func(i fsck.Check) string { return i.What }},
+				{Key: "try", Value: func(i fsck.Check) string { return i.Try }},
+			},
 		}.Show(&a.Printer)
 	}
 	paint := a.Painter(a.Out)
@@ -144,10 +150,7 @@ func (a *App) tellFindings(all []finding, code, message string) error {
 		good = good && f.OK
 	}
 	if a.Format != print.AsTable {
-		if err := (print.Listing[finding]{
-			Columns: []print.Column{{Key: "check"}, {Key: "ok"}, {Key: "what"}, {Key: "try"}},
-			Cells:   func(f finding) []string { return []string{f.Check, fmt.Sprint(f.OK), f.What, f.Try} }, Rows: print.Each(all),
-		}.Show(&a.Printer)); err != nil {
+		if err := (print.Listing[finding]{Rows: print.Each(all)}.Show(&a.Printer)); err != nil {
 			return err
 		}
 	} else {

@@ -58,11 +58,11 @@ func (a *App) noticesAdd() *cobra.Command {
 
 // noticesFacts is who gets notices, as scripts read it.
 type noticesFacts struct {
-	Name      string   `json:"name"`
-	Kind      string   `json:"kind"`
-	About     string   `json:"about"` // "": everything
-	Merchants []string `json:"merchants,omitempty"`
-	File      string   `json:"file"`
+	Name      string   `json:"name" col:"name"`
+	Kind      string   `json:"kind" col:"kind"`
+	About     string   `json:"about" col:"about"` // "": everything
+	Merchants []string `json:"merchants,omitempty" col:"merchants"`
+	File      string   `json:"file" col:"file,wide"`
 }
 
 // whoGetsNotices reads the files of the ledger's folder.
@@ -90,14 +90,7 @@ func (a *App) noticesList() *cobra.Command {
 			for _, c := range known {
 				all = append(all, noticesFacts{c.Name, c.Kind, c.Settings["about"], c.Merchants, c.File})
 			}
-			return print.Listing[noticesFacts]{
-				Name:    "notices",
-				Columns: []print.Column{{Key: "name", Title: "name"}, {Key: "kind", Title: "kind"}, {Key: "about", Title: "about"}, {Key: "merchants", Title: "merchants"}, {Key: "file", Title: "file", Wide: true}},
-				Cells: func(f noticesFacts) []string {
-					return []string{f.Name, f.Kind, f.About, strings.Join(f.Merchants, " "), f.File}
-				},
-				Rows: print.Each(all),
-			}.Show(&a.Printer)
+			return print.Listing[noticesFacts]{Name: "notices", Rows: print.Each(all)}.Show(&a.Printer)
 		},
 	}
 }

@@ -23,46 +23,24 @@ func (a *App) ProjectionsCommand() *cobra.Command {
 
 // viewFacts is where a view is, as scripts read it.
 type viewFacts struct {
-	View       string  `json:"view"`
-	State      string  `json:"state"`
-	Engine     string  `json:"engine"` // sqlite or postgres
-	Position   uint64  `json:"position"`
-	Tail       uint64  `json:"tail"`       // of the log
-	Lag        uint64  `json:"lag_events"` // how many events behind, at most
-	LagSeconds float64 `json:"lag_seconds"`
-	Rate       float64 `json:"events_per_second"` // lately, where somebody is at work on it
-	Generation int64   `json:"generation"`
-	Version    int     `json:"version"`
-	Rebuilding uint64  `json:"rebuilding_at"` // how far a rebuild beside it is
-	Why        string  `json:"why"`
+	View       string  `json:"view" col:"view"`
+	State      string  `json:"state" col:"state"`
+	Engine     string  `json:"engine" col:"engine"` // sqlite or postgres
+	Position   uint64  `json:"position" col:"position,right"`
+	Tail       uint64  `json:"tail" col:"log end,right"`            // of the log
+	Lag        uint64  `json:"lag_events" col:"lag (events),right"` // how many events behind, at most
+	LagSeconds float64 `json:"lag_seconds" col:"lag (seconds),right,format=%.1f"`
+	Rate       float64 `json:"events_per_second" col:"events/s,right,format=%.0f"` // lately, where somebody is at work on it
+	Generation int64   `json:"generation" col:"generation,right"`
+	Version    int     `json:"version" col:"version,right,wide"`
+	Rebuilding uint64  `json:"rebuilding_at" col:"rebuild position,right,wide"` // how far a rebuild beside it is
+	Why        string  `json:"why" col:"error"`
 }
 
 func viewFactsOf(v types.View) viewFacts {
 	return viewFacts{
 		View: v.View, State: v.State, Engine: v.Engine, Position: uint64(v.Position), Tail: uint64(v.Tail), Lag: uint64(v.Lag),
 		LagSeconds: v.LagSeconds, Rate: v.Rate, Generation: v.Generation, Version: v.Version, Rebuilding: uint64(v.Rebuilding), Why: v.Why,
-	}
-}
-
-var viewColumns = []print.Column{
-	{Key: "view", Title: "view"},
-	{Key: "state", Title: "state"},
-	{Key: "engine", Title: "engine"},
-	{Key: "position", Title: "position", Right: true},
-	{Key: "tail", Title: "log end", Right: true},
-	{Key: "lag_events", Title: "lag (events)", Right: true},
-	{Key: "lag_seconds", Title: "lag (seconds)", Right: true},
-	{Key: "events_per_second", Title: "events/s", Right: true},
-	{Key: "generation", Title: "generation", Right: true},
-	{Key: "version", Title: "version", Right: true, Wide: true},
-	{Key: "rebuilding_at", Title: "rebuild position", Right: true, Wide: true},
-	{Key: "why", Title: "error"},
-}
-
-func (f viewFacts) cells() []string {
-	return []string{
-		f.View, f.State, f.Engine, fmt.Sprint(f.Position), fmt.Sprint(f.Tail), fmt.Sprint(f.Lag), fmt.Sprintf("%.1f", f.LagSeconds),
-		fmt.Sprintf("%.0f", f.Rate), print.Number(f.Generation), print.Number(int64(f.Version)), fmt.Sprint(f.Rebuilding), f.Why,
 	}
 }
 
@@ -84,7 +62,7 @@ func (a *App) projectionsList() *cobra.Command {
 					return err
 				}
 				return print.Listing[viewFacts]{
-					Name: "views", Columns: viewColumns, Cells: viewFacts.cells,
+					Name: "views",
 					Rows: func(yield func(viewFacts, error) bool) {
 						for _, v := range all.Views {
 							if !yield(viewFactsOf(v), nil) {
@@ -135,12 +113,12 @@ func jobs(ctx context.Context, s *call.Session, views []string, begin func(ctx c
 
 // rebuilt is what a rebuild came to, as scripts read it.
 type rebuilt struct {
-	View       string  `json:"view"`
-	Generation int64   `json:"generation"`
-	Position   uint64  `json:"position"`
-	Rows       int64   `json:"rows"`
-	Seconds    float64 `json:"seconds"`
-	Rate       float64 `json:"events_per_second"` // of the log gone through
+	View       string  `json:"view" col:"view"`
+	Generation int64   `json:"generation" col:"generation,right"`
+	Position   uint64  `json:"position" col:"position,right"`
+	Rows       int64   `json:"rows" col:"rows,right"`
+	Seconds    float64 `json:"seconds" col:"seconds,right,format=%.1f"`
+	Rate       float64 `json:"events_per_second" col:"events/s,right,format=%.0f"` // of the log gone through
 }
 
 func (a *App) projectionsRebuild() *cobra.Command {
@@ -168,33 +146,17 @@ func rebuildViews(ctx context.Context, s *call.Session, views []string) error {
 	if err != nil {
 		return err
 	}
-	return print.Listing[rebuilt]{
-		Name: "rebuilt",
-		Columns: []print.Column{
-			{Key: "view", Title: "view"},
-			{Key: "generation", Title: "generation", Right: true},
-			{Key: "position", Title: "position", Right: true},
-			{Key: "rows", Title: "rows", Right: true},
-			{Key: "seconds", Title: "seconds", Right: true},
-			{Key: "events_per_second", Title: "events/s", Right: true},
-		},
-		Cells: func(r rebuilt) []string {
-			return []string{
-				r.View, print.Number(r.Generation), fmt.Sprint(r.Position), print.Number(r.Rows), fmt.Sprintf("%.1f", r.Seconds), fmt.Sprintf("%.0f", r.Rate),
-			}
-		},
-		Rows: print.Each(done),
-	}.Show(&s.Call.Printer)
+	return print.Listing[rebuilt]{Name: "rebuilt", Rows: print.Each(done)}.Show(&s.Call.Printer)
 }
 
 // verified is what a comparison came to, as scripts read it.
 type verified struct {
-	View      string   `json:"view"`
+	View      string   `json:"view" col:"view"`
 	Good      bool     `json:"good"`
-	Position  uint64   `json:"position"`
-	Rows      int      `json:"rows"`
-	Replay    []string `json:"differs_from_replay"`
-	Evaluator []string `json:"differs_from_evaluator"`
+	Position  uint64   `json:"position" col:"position,right"`
+	Rows      int      `json:"rows" col:"rows,right"`
+	Replay    []string `json:"differs_from_replay" col:"differs from a replay,wide,join=; "`
+	Evaluator []string `json:"differs_from_evaluator" col:"differs from the evaluator,wide,join=; "`
 }
 
 func (a *App) projectionsVerify() *cobra.Command {
@@ -224,23 +186,15 @@ func verifyViews(ctx context.Context, s *call.Session, views []string) error {
 		return err
 	}
 	err = print.Listing[verified]{
-		Name: "verified",
-		Columns: []print.Column{
-			{Key: "view", Title: "view"},
-			{Key: "good", Title: "ok"},
-			{Key: "position", Title: "position", Right: true},
-			{Key: "rows", Title: "rows", Right: true},
-			{Key: "differs_from_replay", Title: "differs from a replay", Wide: true},
-			{Key: "differs_from_evaluator", Title: "differs from the evaluator", Wide: true},
+		Name: "verified", Rows: print.Each(all),
+		Columns: []print.Column[verified]{
+			{Key: "good", Title: "ok", After: "view", Value: func(f verified) string {
+				if a.Format == print.AsTable {
+					return map[bool]string{true: a.Painter(a.Out).Good("✓"), false: a.Painter(a.Out).Bad("✗")}[f.Good]
+				}
+				return fmt.Sprint(f.Good)
+			}},
 		},
-		Cells: func(f verified) []string {
-			good := fmt.Sprint(f.Good)
-			if a.Format == print.AsTable {
-				good = map[bool]string{true: a.Painter(a.Out).Good("✓"), false: a.Painter(a.Out).Bad("✗")}[f.Good]
-			}
-			return []string{f.View, good, fmt.Sprint(f.Position), fmt.Sprint(f.Rows), strings.Join(f.Replay, "; "), strings.Join(f.Evaluator, "; ")}
-		},
-		Rows: print.Each(all),
 	}.Show(&a.Printer)
 	if err != nil {
 		return err

@@ -85,10 +85,10 @@ func (a *App) unknownMerchants(ctx context.Context, h node.Home) []node.UnknownM
 
 // trial is what a trial showed, as scripts read it.
 type trial struct {
-	Rail string `json:"rail"`
-	What string `json:"what"`
-	OK   bool   `json:"ok"`
-	Tell string `json:"tell"`
+	Rail string `json:"rail" col:"rail"`
+	What string `json:"what" col:"check"`
+	OK   bool   `json:"ok" col:"ok,yesno"`
+	Tell string `json:"tell" col:"result"`
 }
 
 // RailsTest tries real rails, and pays nothing.
@@ -112,14 +112,7 @@ func (a *App) RailsTest() *cobra.Command {
 				all = append(all, trial(f))
 				good = good && f.OK
 			}
-			err = print.Listing[trial]{
-				Name: "trial",
-				Columns: []print.Column{
-					{Key: "rail", Title: "rail"}, {Key: "what", Title: "check"}, {Key: "ok", Title: "ok"}, {Key: "tell", Title: "result"},
-				},
-				Cells: func(f trial) []string { return []string{f.Rail, f.What, a.YesNo(f.OK), f.Tell} },
-				Rows:  print.Each(all),
-			}.Show(&a.Printer)
+			err = print.Listing[trial]{Name: "trial", Rows: print.Each(all)}.Show(&a.Printer)
 			if err == nil && !good {
 				return &problem.Problem{Exit: problem.ExitFault, Code: "NOT_WELL", Message: "one or more checks failed"}
 			}

@@ -18,20 +18,10 @@ import (
 
 // figure is one line of what a plan came to.
 type figure struct {
-	part, name string
-	count      int
-	amount     string
-}
-
-var figureColumns = []print.Column{
-	{Key: "part", Title: "part"},
-	{Key: "name", Title: "name"},
-	{Key: "count", Title: "count", Right: true},
-	{Key: "amount", Title: "amount", Right: true},
-}
-
-func (f figure) cells() []string {
-	return []string{f.part, f.name, print.Number(int64(f.count)), f.amount}
+	part   string `col:"part"`
+	name   string `col:"name"`
+	count  int    `col:"count,right"`
+	amount string `col:"amount,right"`
 }
 
 // figures are all figures of a result, line by line.

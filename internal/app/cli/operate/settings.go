@@ -104,20 +104,16 @@ func (a *App) configShow() *cobra.Command {
 			all = append(all, s)
 		}
 		return print.Listing[inForce]{
-			Name: "config",
-			Columns: []print.Column{
-				{Key: "name", Title: "setting"},
-				{Key: "value", Title: "value"},
-				{Key: "source", Title: "source", Wide: !source},
-				{Key: "flag", Title: "flag", Wide: true},
-				{Key: "env", Title: "environment variable", Wide: true},
-				{Key: "default", Title: "default", Wide: true},
-				{Key: "meaning", Title: "description", Wide: true},
+			Name: "config", Rows: print.Each(all),
+			Columns: []print.Column[inForce]{
+				{Key: "name", Title: "setting", Value: func(s inForce) string { return s.Name }},
+				{Key: "value", Title: "value", Value: func(s inForce) string { return s.Value }},
+				{Key: "source", Title: "source", Wide: !source, Value: func(s inForce) string { return s.Source }},
+				{Key: "flag", Title: "flag", Wide: true, Value: func(s inForce) string { return s.Flag }},
+				{Key: "env", Title: "environment variable", Wide: true, Value: func(s inForce) string { return s.Env }},
+				{Key: "default", Title: "default", Wide: true, Value: func(s inForce) string { return s.Default }},
+				{Key: "meaning", Title: "description", Wide: true, Value: func(s inForce) string { return s.Meaning }},
 			},
-			Cells: func(s inForce) []string {
-				return []string{s.Name, s.Value, s.Source, s.Flag, s.Env, s.Default, s.Meaning}
-			},
-			Rows: print.Each(all),
 		}.Show(&a.Printer)
 	}
 	return cmd
@@ -167,16 +163,14 @@ func (a *App) configReference() *cobra.Command {
 		RunE: func(_ *cobra.Command, _ []string) error {
 			all := append(append([]config.Setting{}, config.All...), config.FileOnly...)
 			return print.Listing[config.Setting]{
-				Name: "config",
-				Columns: []print.Column{
-					{Key: "name", Title: "setting"},
-					{Key: "flag", Title: "flag"},
-					{Key: "env", Title: "environment variable"},
-					{Key: "default", Title: "default"},
-					{Key: "meaning", Title: "description"},
+				Name: "config", Rows: print.Each(all),
+				Columns: []print.Column[config.Setting]{
+					{Key: "name", Title: "setting", Value: func(s config.Setting) string { return s.Name }},
+					{Key: "flag", Title: "flag", Value: func(s config.Setting) string { return s.Flag }},
+					{Key: "env", Title: "environment variable", Value: func(s config.Setting) string { return s.Env }},
+					{Key: "default", Title: "default", Value: func(s config.Setting) string { return s.Default }},
+					{Key: "meaning", Title: "description", Value: func(s config.Setting) string { return s.Meaning }},
 				},
-				Cells: func(s config.Setting) []string { return []string{s.Name, s.Flag, s.Env, s.Default, s.Meaning} },
-				Rows:  print.Each(all),
 			}.Show(&a.Printer)
 		},
 	}

@@ -52,8 +52,8 @@ func (a *App) smsAdd() *cobra.Command {
 
 // textingFacts are what texts codes, as scripts read them.
 type textingFacts struct {
-	Kind string `json:"kind"`
-	File string `json:"file"`
+	Kind string `json:"kind" col:"kind"`
+	File string `json:"file" col:"file"`
 }
 
 func (a *App) smsShow() *cobra.Command {
@@ -74,10 +74,7 @@ func (a *App) smsShow() *cobra.Command {
 			} else if err := a.smsSettingsLost(cmd.Context()); err != nil {
 				return err
 			}
-			return print.Listing[textingFacts]{
-				Name: "sms", Columns: []print.Column{{Key: "kind", Title: "kind"}, {Key: "file", Title: "file"}},
-				Cells: func(f textingFacts) []string { return []string{f.Kind, f.File} }, Rows: print.Each([]textingFacts{facts}),
-			}.Show(&a.Printer)
+			return print.Listing[textingFacts]{Name: "sms", Rows: print.Each([]textingFacts{facts})}.Show(&a.Printer)
 		},
 	}
 }

@@ -49,14 +49,14 @@ type issuedToken struct {
 
 // tokenFacts is what is known of a token.
 type tokenFacts struct {
-	ID       string `json:"id"`
-	Role     string `json:"role"`
-	Subject  string `json:"subject"`
-	Merchant string `json:"merchant"`
-	Issued   string `json:"issued_at"`
-	Expires  string `json:"expires_at"`
-	Key      string `json:"key,omitempty"`
-	State    string `json:"state"`
+	ID       string `json:"id" col:"token"`
+	Role     string `json:"role" col:"role"`
+	Subject  string `json:"subject" col:"subject"`
+	Merchant string `json:"merchant" col:"merchant"`
+	Issued   string `json:"issued_at" col:"issued,wide"`
+	Expires  string `json:"expires_at" col:"expires"`
+	Key      string `json:"key,omitempty" col:"key,wide"`
+	State    string `json:"state" col:"state"`
 }
 
 func factsOfToken(t identity.Issued, state string) tokenFacts {
@@ -158,23 +158,7 @@ func (a *App) tokenList() *cobra.Command {
 				rows = append(rows, factsOfToken(t.Issued, t.State))
 			}
 		}
-		return print.Listing[tokenFacts]{
-			Name: "tokens",
-			Columns: []print.Column{
-				{Key: "id", Title: "token"},
-				{Key: "role", Title: "role"},
-				{Key: "subject", Title: "subject"},
-				{Key: "merchant", Title: "merchant"},
-				{Key: "issued_at", Title: "issued", Wide: true},
-				{Key: "expires_at", Title: "expires"},
-				{Key: "key", Title: "key", Wide: true},
-				{Key: "state", Title: "state"},
-			},
-			Cells: func(f tokenFacts) []string {
-				return []string{f.ID, f.Role, f.Subject, f.Merchant, f.Issued, f.Expires, f.Key, f.State}
-			},
-			Rows: print.Each(rows), Empty: "no tokens",
-		}.Show(&a.Printer)
+		return print.Listing[tokenFacts]{Name: "tokens", Rows: print.Each(rows), Empty: "no tokens"}.Show(&a.Printer)
 	}
 	return cmd
 }

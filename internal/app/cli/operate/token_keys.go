@@ -9,10 +9,10 @@ import (
 
 // keyFacts is a key of the built-in issuer.
 type keyFacts struct {
-	Key   string `json:"key"`
-	State string `json:"state"` // signs, retired or revoked
-	Made  string `json:"made_at"`
-	Since string `json:"since"`
+	Key   string `json:"key" col:"key"`
+	State string `json:"state" col:"state"` // signs, retired or revoked
+	Made  string `json:"made_at" col:"created"`
+	Since string `json:"since" col:"since"`
 }
 
 func (a *App) keysList() *cobra.Command {
@@ -31,13 +31,7 @@ func (a *App) keysList() *cobra.Command {
 			for _, k := range keys {
 				rows = append(rows, keyFacts{k.ID, k.State, print.Moment(k.Made), print.Moment(k.Since)})
 			}
-			return print.Listing[keyFacts]{
-				Name: "keys",
-				Columns: []print.Column{
-					{Key: "key", Title: "key"}, {Key: "state", Title: "state"}, {Key: "made_at", Title: "created"}, {Key: "since", Title: "since"},
-				},
-				Cells: func(f keyFacts) []string { return []string{f.Key, f.State, f.Made, f.Since} }, Rows: print.Each(rows),
-			}.Show(&a.Printer)
+			return print.Listing[keyFacts]{Name: "keys", Rows: print.Each(rows)}.Show(&a.Printer)
 		},
 	}
 }

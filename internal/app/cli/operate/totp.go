@@ -116,12 +116,12 @@ func (a *App) totpRemove() *cobra.Command {
 
 // factorFacts is where a second factor stands.
 type factorFacts struct {
-	Merchant string `json:"merchant"`
-	Owner    string `json:"owner"`
-	State    string `json:"state"` // enrolled, pending, locked or lost
-	Since    string `json:"since"`
-	Wrong    int    `json:"wrong"`
-	Locked   string `json:"locked_until"`
+	Merchant string `json:"merchant" col:"merchant"`
+	Owner    string `json:"owner" col:"owner"`
+	State    string `json:"state" col:"state"` // enrolled, pending, locked or lost
+	Since    string `json:"since" col:"since"`
+	Wrong    int    `json:"wrong" col:"failed attempts,right"`
+	Locked   string `json:"locked_until" col:"locked until"`
 }
 
 func (a *App) totpList() *cobra.Command {
@@ -165,21 +165,7 @@ func (a *App) totpList() *cobra.Command {
 				}
 				rows = append(rows, f)
 			}
-			return print.Listing[factorFacts]{
-				Name: "factors",
-				Columns: []print.Column{
-					{Key: "merchant", Title: "merchant"},
-					{Key: "owner", Title: "owner"},
-					{Key: "state", Title: "state"},
-					{Key: "since", Title: "since"},
-					{Key: "wrong", Title: "failed attempts", Right: true},
-					{Key: "locked_until", Title: "locked until"},
-				},
-				Cells: func(f factorFacts) []string {
-					return []string{f.Merchant, f.Owner, f.State, f.Since, print.Number(int64(f.Wrong)), f.Locked}
-				},
-				Rows: print.Each(rows), Empty: "no second factors",
-			}.Show(&a.Printer)
+			return print.Listing[factorFacts]{Name: "factors", Rows: print.Each(rows), Empty: "no second factors"}.Show(&a.Printer)
 		},
 	}
 }

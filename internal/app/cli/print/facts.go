@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/amends-ledger/amends/domain"
@@ -13,8 +14,8 @@ import (
 
 // Fact is one member of something that is shown as a list of names and values.
 type Fact struct {
-	Name  string `json:"name"`
-	Value string `json:"value"`
+	Name  string `json:"name" col:"name"`
+	Value string `json:"value" col:"value"`
 }
 
 // Facts writes one thing: as its JSON, or a line for each of its members.
@@ -37,10 +38,7 @@ func (p *Printer) Facts(v any) error {
 		all = append(all, m)
 	}
 	if p.Format == AsCSV {
-		return Listing[Fact]{
-			Columns: []Column{{Key: "name", Title: "name"}, {Key: "value", Title: "value"}},
-			Cells:   func(f Fact) []string { return []string{f.Name, f.Value} }, Rows: Each(all),
-		}.Show(p)
+		return Listing[Fact]{Rows: Each(all)}.Show(p)
 	}
 	width := 0
 	merchant := ""
@@ -75,6 +73,14 @@ func (p *Printer) Label(kind explain.Kind, code string) string {
 	}
 	if kind == explain.ServiceState {
 		code = strings.TrimPrefix(code, "none")
+	}
+	return explain.Label(p.Lang(), kind, code)
+}
+
+// TableLabel is like Label, but gives the label in English tables too.
+func (p *Printer) TableLabel(kind explain.Kind, code string) string {
+	if p.Format != AsTable {
+		return code
 	}
 	return explain.Label(p.Lang(), kind, code)
 }
@@ -119,6 +125,14 @@ func (p *Printer) YesNo(yes bool) string {
 		return p.Words.Say(word)
 	}
 	return word
+}
+
+// Bool is like YesNo, but gives scripts true and false.
+func (p *Printer) Bool(is bool) string {
+	if p.Format == AsTable {
+		return p.YesNo(is)
+	}
+	return strconv.FormatBool(is)
 }
 
 // Members are the members of a struct as its JSON has them, in its order.

@@ -2,40 +2,25 @@ package print
 
 import (
 	"bufio"
-	"encoding/csv"
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"io"
 	"iter"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
 	"github.com/jedib0t/go-pretty/v6/table"
 	"github.com/jedib0t/go-pretty/v6/text"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/explain"
-	"github.com/amends-ledger/amends/internal/app/problem"
 )
 
-// Column is one column of a listing.
-type Column struct {
-	Key   string // in CSV and JSON: English, snake_case, never changes
-	Title string // for people
-	Right bool   // numbers stand at the right
-	Wide  bool   // not in tables: it would push the others off the screen
-	Width int    // in tables of a listing that is streamed, in terminal cells
-
-	Kind explain.Kind // of codes that people have words for; "" for what is shown as it is
-}
-
-// Listing is what a verb lists: rows of R, each told once as cells (the columns'
-// values for tables and CSV) and once as R itself (JSON).
+// Listing is what a command lists: rows of R, which are themselves the JSON, and whose columns
+// make the tables and CSV.
 type Listing[R any] struct {
-	Name    string // that headings of the same key are told apart by; "" needs none
-	Columns []Column
-	Cells   func(R) []string
+	Name    string      // that headings of the same key are told apart by; "" needs none
+	Columns []Column[R] // besides those that the tags of R declare
 	Rows    iter.Seq2[R, error]
 	Empty   string // for people, instead of a table without rows
 }
@@ -45,20 +30,15 @@ type Listing[R any] struct {
 func (l Listing[R]) Show(p *Printer) error {
 	w := bufio.NewWriter(p.Out)
 	var err error
-	switch p.Format {
-	case AsJSON:
+	switch columns := l.columns(p); {
+	case p.Format == AsJSON:
 		err = l.json(w)
-	case AsJSONL:
-		err = l.jsonLines(w)
-	case AsCSV:
-		err = l.csv(w)
+	case p.Format == AsJSONL || p.Format == AsCSV || columns[0].Width > 0:
+		return l.stream(p)
 	default:
-		err = l.table(p, w)
+		err = l.table(p, w, columns)
 	}
-	if flushErr := w.Flush(); err == nil {
-		err = flushErr
-	}
-	return err
+	return cmp.Or(err, w.Flush())
 }
 
 func (l Listing[R]) json(w io.Writer) error {
@@ -84,98 +64,33 @@ func (l Listing[R]) json(w io.Writer) error {
 	return err
 }
 
-func (l Listing[R]) jsonLines(w io.Writer) error {
-	enc := json.NewEncoder(w)
-	enc.SetEscapeHTML(false)
-	for row, err := range l.Rows {
-		if err != nil {
-			return err
-		}
-		if err := enc.Encode(row); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-func (l Listing[R]) csv(w io.Writer) error {
-	out := csv.NewWriter(w)
-	header := make([]string, len(l.Columns))
-	for i, c := range l.Columns {
-		header[i] = c.Key
-	}
-	if err := out.Write(header); err != nil {
-		return err
-	}
-	for row, err := range l.Rows {
-		if err != nil {
-			return err
-		}
-		cells := l.Cells(row)
-		for i := range cells {
-			if !l.Columns[i].Right {
-				cells[i] = Harmless(cells[i])
-			}
-		}
-		if err := out.Write(cells); err != nil {
-			return err
-		}
-	}
-	out.Flush()
-	return out.Error()
-}
-
-// Harmless keeps a spreadsheet from taking text for a formula, also one that
-// begins with the wide form of a sign.
-func Harmless(s string) string {
-	if r, _ := utf8.DecodeRuneInString(s); s != "" && strings.ContainsRune("=+-@\t\r\n\x00＝＋－＠", r) {
-		return "'" + s
-	}
-	return s
-}
-
-func (l Listing[R]) table(p *Printer, w io.Writer) error {
-	if l.Columns[0].Width > 0 {
-		return l.Lines(p, w, true)
-	}
-	var shown []int // columns, by number
-	for i, c := range l.Columns {
-		if !c.Wide {
-			shown = append(shown, i)
-		}
-	}
+func (l Listing[R]) table(p *Printer, w io.Writer, columns []Column[R]) error {
+	shown := narrow(columns)
 	var rows [][]string
 	for row, err := range l.Rows {
 		if err != nil {
 			return err
 		}
-		all, cells := l.Cells(row), make([]string, len(shown))
-		merchant := l.merchant(all)
-		for n, i := range shown {
-			cells[n] = p.Cell(merchant, l.Columns[i], all[i])
-		}
-		rows = append(rows, cells)
+		merchant := merchantOf(columns, row)
+		rows = append(rows, cells(shown, func(c Column[R]) string { return c.Cell(p, merchant, row) }))
 	}
 	if len(rows) == 0 && l.Empty != "" {
 		_, err := fmt.Fprintln(w, l.Empty)
 		return err
 	}
-	titles := make([]string, len(shown))
-	for n, i := range shown {
-		titles[n] = p.Heading(l.Name, l.Columns[i])
-	}
+	titles := cells(shown, func(c Column[R]) string { return c.Heading(p, l.Name) })
 	fit := fitting(append(rows, titles), p.LineWidth())
 	t := NewTable(p.Painter(p.Out))
 	t.AppendHeader(tableRow(titles[:fit]))
 	var configs []table.ColumnConfig
-	for n, i := range shown[:fit] {
-		if l.Columns[i].Right {
+	for n, c := range shown[:fit] {
+		if c.Right {
 			configs = append(configs, table.ColumnConfig{Number: n + 1, Align: text.AlignRight, AlignHeader: text.AlignRight})
 		}
 	}
 	t.SetColumnConfigs(configs)
-	for _, cells := range rows {
-		t.AppendRow(tableRow(cells[:fit]))
+	for _, row := range rows {
+		t.AppendRow(tableRow(row[:fit]))
 	}
 	if _, err := fmt.Fprintln(w, t.Render()); err != nil || fit == len(titles) {
 		return err
@@ -216,87 +131,31 @@ func tableRow(cells []string) table.Row {
 	return row
 }
 
-// merchant is whose row it is; "" if it does not say.
-func (l Listing[R]) merchant(cells []string) string {
-	for i, c := range l.Columns {
+// narrow returns the columns that tables show.
+func narrow[R any](columns []Column[R]) []Column[R] {
+	return slices.DeleteFunc(slices.Clone(columns), func(c Column[R]) bool { return c.Wide })
+}
+
+func cells[R any](columns []Column[R], cell func(Column[R]) string) []string {
+	all := make([]string, len(columns))
+	for i, c := range columns {
+		all[i] = cell(c)
+	}
+	return all
+}
+
+// merchantOf is whose row it is; "" if it does not say.
+func merchantOf[R any](columns []Column[R], row R) string {
+	for _, c := range columns {
 		switch c.Key {
 		case "merchant":
-			return cells[i]
+			return c.Value(row)
 		case "stream":
-			id, _ := domain.MerchantOfStream(cells[i])
+			id, _ := domain.MerchantOfStream(c.Value(row))
 			return id
 		}
 	}
 	return ""
-}
-
-// Heading is a column's title in the chosen language. listing tells columns of the
-// same key apart. A column that has no other title there keeps the English one.
-func (p *Printer) Heading(listing string, c Column) string {
-	if p.Lang() == explain.English || c.Title == "" {
-		return c.Title
-	}
-	if title := explain.Column(p.Lang(), listing, c.Key); title != c.Key {
-		return title
-	}
-	return c.Title
-}
-
-// Cell is a value for people: times to the second on the merchant's clock, codes in their language, and nothing
-// that somebody else typed to break a table or steer the terminal.
-func (p *Printer) Cell(merchant string, c Column, value string) string {
-	switch {
-	case c.Kind != "":
-		value = p.Label(c.Kind, value)
-	case strings.HasSuffix(c.Key, "_at") || c.Key == "since" || strings.HasSuffix(c.Key, "_resets"):
-		value = p.Time(merchant, value)
-	}
-	return problem.OneLine(value)
-}
-
-// Lines writes a table whose widths are fixed beforehand, row by row, with or without the line
-// of headings.
-func (l Listing[R]) Lines(p *Printer, w io.Writer, headed bool) error {
-	write := func(paint func(string) string, cell func(i int) string) error {
-		var b strings.Builder
-		for i, c := range l.Columns {
-			if c.Wide {
-				continue
-			}
-			s := cell(i)
-			if c.Right {
-				b.WriteString(strings.Repeat(" ", max(0, c.Width-text.StringWidth(s))) + s + between)
-			} else {
-				b.WriteString(text.Pad(s, c.Width, ' ') + between)
-			}
-		}
-		_, err := fmt.Fprintln(w, paint(strings.TrimRight(b.String(), " ")))
-		return err
-	}
-	none := true
-	for row, err := range l.Rows {
-		if err != nil {
-			return err
-		}
-		if none {
-			none = false
-			if headed {
-				if err := write(p.Painter(p.Out).Bold, func(i int) string { return p.Heading(l.Name, l.Columns[i]) }); err != nil {
-					return err
-				}
-			}
-		}
-		cells := l.Cells(row)
-		merchant := l.merchant(cells)
-		if err := write(func(s string) string { return s }, func(i int) string { return p.Cell(merchant, l.Columns[i], cells[i]) }); err != nil {
-			return err
-		}
-	}
-	if none {
-		_, err := fmt.Fprintln(w, l.Empty)
-		return err
-	}
-	return nil
 }
 
 // NewTable is a table in the house style: a rule under the header, no boxes. Width

@@ -13,36 +13,36 @@ import (
 // Record is a payout record as scripts read it. Amounts are decimal strings, the
 // customer's account and the payee are masked, what does not apply is empty.
 type Record struct {
-	Payout        string `json:"payout_no"`
-	Merchant      string `json:"merchant"`
+	Payout        string `json:"payout_no" col:"payout no."`
+	Merchant      string `json:"merchant" col:"merchant"`
 	Status        string `json:"status"`
-	FailureCode   string `json:"failure_code"`
-	Amount        string `json:"amount"`
-	Currency      string `json:"currency"`
+	FailureCode   string `json:"failure_code" col:"error"`
+	Amount        string `json:"amount" col:"amount,right"`
+	Currency      string `json:"currency" col:""`
 	Reason        string `json:"reason"`
-	OrderNo       string `json:"order_no"`
-	Customer      string `json:"customer_account"`
-	RequestedAt   string `json:"requested_at"`
-	ConfirmedAt   string `json:"confirmed_at"`
-	PaidAt        string `json:"paid_at"`
-	RequestedBy   string `json:"requested_by"`
-	Entry         string `json:"entry"`
-	ConfirmMethod string `json:"confirm_method"`
-	Rail          string `json:"rail"`
-	RailRef       string `json:"rail_ref"`
-	External      string `json:"external"`
-	OrderTotal    string `json:"order_total"`
-	OrderRefunded string `json:"order_refunded"`
-	Revision      int64  `json:"revision"`
-	EventID       string `json:"event_id"`
-	Position      int64  `json:"position"`
-	ReasonLabel   string `json:"reason_label"` // what the customer was told then, else today's name
-	BuyerNote     string `json:"buyer_note"`
-	RailNote      string `json:"rail_note"`
-	InternalNote  string `json:"internal_note"`
-	Payee         string `json:"payee"`
-	PayeeOrigin   string `json:"payee_origin"`
-	PayeeID       string `json:"payee_id"`
+	OrderNo       string `json:"order_no" col:"order no."`
+	Customer      string `json:"customer_account" col:"customer"`
+	RequestedAt   string `json:"requested_at" col:"requested"`
+	ConfirmedAt   string `json:"confirmed_at" col:"confirmed,wide"`
+	PaidAt        string `json:"paid_at" col:"paid,wide"`
+	RequestedBy   string `json:"requested_by" col:"by"`
+	Entry         string `json:"entry" col:"entry,wide"`
+	ConfirmMethod string `json:"confirm_method" col:"confirmed by,wide"`
+	Rail          string `json:"rail" col:"rail,wide"`
+	RailRef       string `json:"rail_ref" col:"reference,wide"`
+	External      string `json:"external" col:"external"`
+	OrderTotal    string `json:"order_total" col:"order total,right,wide"`
+	OrderRefunded string `json:"order_refunded" col:"refunded,right,wide"`
+	Revision      int64  `json:"revision" col:"revision,right,wide"`
+	EventID       string `json:"event_id" col:"event,wide"`
+	Position      int64  `json:"position" col:"position,right,wide"`
+	ReasonLabel   string `json:"reason_label" col:"reason label,wide"` // what the customer was told then, else today's name
+	BuyerNote     string `json:"buyer_note" col:"buyer note,wide"`
+	RailNote      string `json:"rail_note" col:"rail note,wide"`
+	InternalNote  string `json:"internal_note" col:"internal note,wide"`
+	Payee         string `json:"payee" col:"payee"`
+	PayeeOrigin   string `json:"payee_origin" col:"payee origin,kind=payee_origin"`
+	PayeeID       string `json:"payee_id" col:"payee ID,wide"`
 
 	simulated string // in tables: the status, marked as simulated; "" for any other payout
 	ownLabel  string // in tables: the reason's label, if the policy has its own wording
@@ -73,49 +73,13 @@ func RecordOf(c *call.Call, r *types.Payout) Record {
 	}
 }
 
-var recordColumns = []print.Column{
-	{Key: "payout_no", Title: "payout no."},
-	{Key: "merchant", Title: "merchant"},
-	{Key: "status", Title: "status", Kind: explain.State},
-	{Key: "failure_code", Title: "error"},
-	{Key: "amount", Title: "amount", Right: true},
-	{Key: "currency", Title: ""},
-	{Key: "reason", Title: "reason", Kind: explain.Reason},
-	{Key: "order_no", Title: "order no."},
-	{Key: "customer_account", Title: "customer"},
-	{Key: "requested_at", Title: "requested"},
-	{Key: "confirmed_at", Title: "confirmed", Wide: true},
-	{Key: "paid_at", Title: "paid", Wide: true},
-	{Key: "requested_by", Title: "by"},
-	{Key: "entry", Title: "entry", Wide: true},
-	{Key: "confirm_method", Title: "confirmed by", Wide: true},
-	{Key: "rail", Title: "rail", Wide: true},
-	{Key: "rail_ref", Title: "reference", Wide: true},
-	{Key: "external", Title: "external"},
-	{Key: "order_total", Title: "order total", Right: true, Wide: true},
-	{Key: "order_refunded", Title: "refunded", Right: true, Wide: true},
-	{Key: "revision", Title: "revision", Right: true, Wide: true},
-	{Key: "event_id", Title: "event", Wide: true},
-	{Key: "position", Title: "position", Right: true, Wide: true},
-	{Key: "reason_label", Title: "reason label", Wide: true},
-	{Key: "buyer_note", Title: "buyer note", Wide: true},
-	{Key: "rail_note", Title: "rail note", Wide: true},
-	{Key: "internal_note", Title: "internal note", Wide: true},
-	{Key: "payee", Title: "payee"},
-	{Key: "payee_origin", Title: "payee origin", Kind: explain.PayeeOrigin},
-	{Key: "payee_id", Title: "payee ID", Wide: true},
-}
-
-func (r Record) cells() []string {
-	return []string{
-		r.Payout, r.Merchant, cmp.Or(r.simulated, r.Status), r.FailureCode, r.Amount, r.Currency, cmp.Or(r.ownLabel, r.Reason), r.OrderNo, r.Customer,
-		r.RequestedAt, r.ConfirmedAt, r.PaidAt, r.RequestedBy, r.Entry, r.ConfirmMethod, r.Rail, r.RailRef, r.External,
-		r.OrderTotal, r.OrderRefunded, print.Number(r.Revision), r.EventID, print.Number(r.Position), r.ReasonLabel,
-		r.BuyerNote, r.RailNote, r.InternalNote, r.Payee, r.PayeeOrigin, r.PayeeID,
-	}
-}
-
 // Records is how records are listed; the rows are the caller's.
 func Records(words *texts.Language) print.Listing[Record] {
-	return print.Listing[Record]{Name: "payouts", Columns: recordColumns, Cells: Record.cells, Empty: words.Say("none.payouts")}
+	return print.Listing[Record]{
+		Name: "payouts", Empty: words.Say("none.payouts"),
+		Columns: []print.Column[Record]{
+			{Key: "status", Title: "status", Kind: explain.State, After: "merchant", Value: func(r Record) string { return cmp.Or(r.simulated, r.Status) }},
+			{Key: "reason", Title: "reason", Kind: explain.Reason, After: "currency", Value: func(r Record) string { return cmp.Or(r.ownLabel, r.Reason) }},
+		},
+	}
 }

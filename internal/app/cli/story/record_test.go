@@ -45,7 +45,7 @@ func TestNarrowTerminal(t *testing.T) {
 				t.Errorf("%s: %d cells: %s", lang, n, line)
 			}
 		}
-		if !strings.Contains(lines[last], "-o csv") || !strings.Contains(lines[last], (&print.Printer{Language: string(lang), Words: texts.In(string(lang))}).Heading("payouts", print.Column{Key: "requested_at", Title: "requested"})) {
+		if !strings.Contains(lines[last], "-o csv") || !strings.Contains(lines[last], print.Column[Record]{Key: "requested_at", Title: "requested"}.Heading(&print.Printer{Language: string(lang), Words: texts.In(string(lang))}, "payouts")) {
 			t.Errorf("%s: it does not say what was left out: %s", lang, lines[last])
 		}
 		if lines := narrow(t, lang, "300"); len(lines) != 4 || !strings.Contains(lines[3], "2026-03-02T01:00:00Z") {

@@ -32,37 +32,18 @@ type Story struct {
 
 // step is one event of a story.
 type step struct {
-	Position    int64           `json:"position"`
-	Revision    int64           `json:"revision"`
-	Type        string          `json:"type"`
-	Status      string          `json:"status"` // of the payout after it
-	Actor       string          `json:"actor"`
-	EffectiveAt string          `json:"effective_at"`
-	RecordedAt  string          `json:"recorded_at"`
-	Words       string          `json:"words"`
-	Details     json.RawMessage `json:"details"`
+	Position    int64           `json:"position" col:"position,right"`
+	Revision    int64           `json:"revision" col:"revision,right,wide"`
+	Type        string          `json:"type" col:"event"`
+	Status      string          `json:"status" col:"status,wide"` // of the payout after it
+	Actor       string          `json:"actor" col:"by"`
+	EffectiveAt string          `json:"effective_at" col:"effective,after=revision"`
+	RecordedAt  string          `json:"recorded_at" col:"recorded,after=effective_at"`
+	Words       string          `json:"words" col:"description"`
+	Details     json.RawMessage `json:"details" col:"details,wide"`
 
 	failures []domain.Failure // for people: one line each
 	payout   string           // for CSV, which has the steps of several in one table
-}
-
-var stepColumns = []print.Column{
-	{Key: "position", Title: "position", Right: true},
-	{Key: "revision", Title: "revision", Right: true, Wide: true},
-	{Key: "effective_at", Title: "effective"},
-	{Key: "recorded_at", Title: "recorded"},
-	{Key: "type", Title: "event"},
-	{Key: "status", Title: "status", Wide: true},
-	{Key: "actor", Title: "by"},
-	{Key: "words", Title: "description"},
-	{Key: "details", Title: "details", Wide: true},
-	{Key: "payout_no", Title: "payout no.", Wide: true},
-}
-
-func (s step) cells() []string {
-	return []string{
-		print.Number(s.Position), print.Number(s.Revision), s.EffectiveAt, s.RecordedAt, s.Type, s.Status, s.Actor, s.Words, string(s.Details), s.payout,
-	}
 }
 
 // Show tells payouts one after the other. Scripts get one as an object, and in CSV the
@@ -82,7 +63,12 @@ func Show(c *call.Call, all []Story) error {
 				steps = append(steps, e)
 			}
 		}
-		return print.Listing[step]{Columns: stepColumns, Cells: step.cells, Rows: print.Each(steps)}.Show(&c.Printer)
+		return print.Listing[step]{
+			Rows: print.Each(steps),
+			Columns: []print.Column[step]{
+				{Key: "payout_no", Title: "payout no.", Wide: true, Value: func(s step) string { return s.payout }},
+			},
+		}.Show(&c.Printer)
 	}
 	for i, one := range all {
 		if i > 0 {
@@ -181,25 +167,22 @@ func Tell(c *call.Call, w io.Writer, s Story) error {
 		status = paint.Bad(status)
 	}
 	fmt.Fprintf(w, "%s  %s %s  %s\n", paint.Bold(s.Payout), s.Currency, s.Amount, status)
-	for _, line := range []struct {
-		print.Column
-		value string
-	}{
-		{print.Column{Key: "merchant", Title: "merchant"}, s.Merchant},
-		{print.Column{Key: "requested_by", Title: "requested by"}, who(c, s.RequestedBy)},
-		{print.Column{Key: "reason", Title: "reason", Kind: explain.Reason}, cmp.Or(s.ownLabel, s.Reason)},
-		{print.Column{Key: "order_no", Title: "order no."}, s.OrderNo},
-		{print.Column{Key: "order_total", Title: "order total"}, s.OrderTotal},
-		{print.Column{Key: "customer_account", Title: "customer"}, s.Customer},
-		{print.Column{Key: "payee", Title: "payee"}, explain.Payee(c.Lang(), s.Payee, domain.PayeeOrigin(s.PayeeOrigin))},
-		{print.Column{Key: "external", Title: "external ref"}, s.External},
-		{print.Column{Key: "entry", Title: "entry", Kind: explain.Entry}, s.Entry},
-		{print.Column{Key: "buyer_note", Title: "buyer note"}, s.BuyerNote},
-		{print.Column{Key: "rail_note", Title: "rail note"}, s.RailNote},
-		{print.Column{Key: "internal_note", Title: "internal note"}, s.InternalNote},
+	for _, line := range []print.Column[Story]{
+		{Key: "merchant", Title: "merchant", Value: func(s Story) string { return s.Merchant }},
+		{Key: "requested_by", Title: "requested by", Value: func(s Story) string { return who(c, s.RequestedBy) }},
+		{Key: "reason", Title: "reason", Kind: explain.Reason, Value: func(s Story) string { return cmp.Or(s.ownLabel, s.Reason) }},
+		{Key: "order_no", Title: "order no.", Value: func(s Story) string { return s.OrderNo }},
+		{Key: "order_total", Title: "order total", Value: func(s Story) string { return s.OrderTotal }},
+		{Key: "customer_account", Title: "customer", Value: func(s Story) string { return s.Customer }},
+		{Key: "payee", Title: "payee", Value: func(s Story) string { return explain.Payee(c.Lang(), s.Payee, domain.PayeeOrigin(s.PayeeOrigin)) }},
+		{Key: "external", Title: "external ref", Value: func(s Story) string { return s.External }},
+		{Key: "entry", Title: "entry", Kind: explain.Entry, Value: func(s Story) string { return s.Entry }},
+		{Key: "buyer_note", Title: "buyer note", Value: func(s Story) string { return s.BuyerNote }},
+		{Key: "rail_note", Title: "rail note", Value: func(s Story) string { return s.RailNote }},
+		{Key: "internal_note", Title: "internal note", Value: func(s Story) string { return s.InternalNote }},
 	} {
-		if line.value != "" {
-			fmt.Fprintf(w, "  %s %s\n", text.Pad(c.Heading("payouts", line.Column), 13, ' '), c.Cell(s.Merchant, line.Column, line.value))
+		if line.Value(s) != "" {
+			fmt.Fprintf(w, "  %s %s\n", text.Pad(line.Heading(&c.Printer, "payouts"), 13, ' '), line.Cell(&c.Printer, s.Merchant, s))
 		}
 	}
 	for _, note := range s.payee {
