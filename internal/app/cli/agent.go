@@ -29,7 +29,7 @@ func (a *app) agentAdd() *cobra.Command {
 		if phone == "" {
 			return problem.Usage("--phone is required: give the number that receives the agent's SMS codes")
 		}
-		return d.Give(cmd.Context(), call.Changes("AddAgent", func(ctx context.Context, m client.Merchant, o ...client.Option) (client.Answer[types.Changed], error) {
+		return d.Give(cmd.Context(), call.Changes(domain.AddAgent{}, func(ctx context.Context, m client.Merchant, o ...client.Option) (client.Answer[types.Changed], error) {
 			return m.AddAgent(ctx, types.Operator{ID: args[0], Phone: phone}, o...)
 		}))
 	}
@@ -55,7 +55,7 @@ func (a *app) agentGrant() *cobra.Command {
 				permissions = strings.Split(args[1], ",")
 			}
 		}
-		return d.Give(cmd.Context(), call.Changes("GrantPermissions", func(ctx context.Context, m client.Merchant, o ...client.Option) (client.Answer[types.Changed], error) {
+		return d.Give(cmd.Context(), call.Changes(domain.GrantPermissions{}, func(ctx context.Context, m client.Merchant, o ...client.Option) (client.Answer[types.Changed], error) {
 			return m.GrantPermissions(ctx, args[0], permissions, o...)
 		}))
 	}
@@ -66,7 +66,7 @@ func (a *app) agentRemove() *cobra.Command {
 	cmd := &cobra.Command{Use: "rm AGENT", Short: "Remove an agent and revoke its access", Args: cobra.ExactArgs(1)}
 	d := a.Action(cmd, domain.RoleOwner)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		return d.Give(cmd.Context(), call.Changes("RemoveAgent", func(ctx context.Context, m client.Merchant, o ...client.Option) (client.Answer[types.Changed], error) {
+		return d.Give(cmd.Context(), call.Changes(domain.RemoveAgent{}, func(ctx context.Context, m client.Merchant, o ...client.Option) (client.Answer[types.Changed], error) {
 			return m.RemoveAgent(ctx, args[0], o...)
 		}))
 	}

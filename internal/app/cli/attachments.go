@@ -53,7 +53,7 @@ func (a *app) attachmentsAdd() *cobra.Command {
 		upload.Name = filepath.Base(args[1])
 		return d.Give(cmd.Context(), func(ctx context.Context, s *call.Session) (call.Command, error) {
 			no, _, err := s.AtPayout(ctx, args[0])
-			return call.Command{Name: "AttachFile", Payout: no, Tells: true, Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
+			return call.Command{Type: domain.AttachFile{}, Payout: no, Tells: true, Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
 				attached, err := s.ThisMerchant.Attach(ctx, no, upload, o...)
 				if err == nil {
 					err = a.showAttachments([]types.Attachment{attached})
@@ -222,7 +222,7 @@ func (a *app) attachmentsReceipt() *cobra.Command {
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		return d.Give(cmd.Context(), func(ctx context.Context, s *call.Session) (call.Command, error) {
 			no, _, err := s.AtPayout(ctx, args[0])
-			return call.Command{Name: "RequestReceipt", Payout: no, Tells: true, Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
+			return call.Command{Type: domain.RequestReceipt{}, Payout: no, Tells: true, Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
 				for until := time.Now().Add(wait); ; {
 					all, err := s.ThisMerchant.FetchReceipt(ctx, no, o...)
 					if err != nil {

@@ -132,7 +132,7 @@ func (a *app) breaksClose() *cobra.Command {
 		}
 		return d.Give(cmd.Context(), func(ctx context.Context, s *call.Session) (call.Command, error) {
 			unassigned, err := atBreak(ctx, s, args[0])
-			return call.Command{Name: "CloseBreak", Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
+			return call.Command{Type: domain.CloseBreak{}, Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
 				why := types.BreakClose{Resolution: resolution, Note: note}
 				if unassigned {
 					return call.Receipt(s.CloseUnassignedBreak(ctx, args[0], why, o...))

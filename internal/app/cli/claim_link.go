@@ -35,16 +35,16 @@ func (a *app) claimLinkCommand() *cobra.Command {
 	f.StringVar(&why, "why", "", "`reason` to record with --revoke or --reissue")
 	d := a.Action(cmd, domain.RolePlatform)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		name, change := "RevokeClaimLink", client.Merchant.RevokeClaimLink
+		command, change := domain.Command(domain.RevokeClaimLink{}), client.Merchant.RevokeClaimLink
 		switch {
 		case revoke && reissue:
 			return problem.Usage("--revoke cannot be combined with --reissue, which revokes the previous link too")
 		case reissue:
-			name, change = "ReissueClaimLink", client.Merchant.ReissueClaimLink
+			command, change = domain.ReissueClaimLink{}, client.Merchant.ReissueClaimLink
 		case !revoke:
 			return d.Give(cmd.Context(), a.printClaimLink(d, args[0]))
 		}
-		return d.Give(cmd.Context(), nobodys(call.OfPayout(name, args[0], func(ctx context.Context, m client.Merchant, no string, o ...client.Option) (call.Result, error) {
+		return d.Give(cmd.Context(), nobodys(call.OfPayout(command, args[0], func(ctx context.Context, m client.Merchant, no string, o ...client.Option) (call.Result, error) {
 			return call.Receipt(change(m, ctx, no, why, o...))
 		})))
 	}
@@ -61,7 +61,7 @@ func (a *app) printClaimLink(d *call.Action, payout string) call.Making {
 			caller, err = s.Caller(ctx)
 			who.Role = domain.Role(caller.Role)
 		}
-		return call.Command{Name: "ShowClaimLink", Payout: no, Tells: true, Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
+		return call.Command{Type: domain.ShowClaimLink{}, Payout: no, Tells: true, Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
 			var shown client.Answer[types.ClaimLink]
 			var err error
 			if who.Role == domain.RolePlatform {

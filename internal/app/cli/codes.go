@@ -95,11 +95,11 @@ func (a *app) confirmCommand() *cobra.Command {
 			}
 		}
 		if !f.several() {
-			return d.Give(cmd.Context(), call.OfPayout("ConfirmSMS", f.payouts[0], func(ctx context.Context, m client.Merchant, no string, o ...client.Option) (call.Result, error) {
+			return d.Give(cmd.Context(), call.OfPayout(domain.ConfirmSMS{}, f.payouts[0], func(ctx context.Context, m client.Merchant, no string, o ...client.Option) (call.Result, error) {
 				return call.PayoutReceipt(m.Confirm(ctx, no, code, o...))
 			}))
 		}
-		return d.Give(cmd.Context(), ofSeveral(d, &f, "ConfirmSMS", func(ctx context.Context, m client.Merchant, all []string, o ...client.Option) (call.Result, error) {
+		return d.Give(cmd.Context(), ofSeveral(d, &f, domain.ConfirmSMS{}, func(ctx context.Context, m client.Merchant, all []string, o ...client.Option) (call.Result, error) {
 			if f.all { // the code says what it is for, and the SMS how many
 				return call.PayoutReceipt(m.Confirm(ctx, all[0], code, o...))
 			}
@@ -146,7 +146,7 @@ func (a *app) resendCommand() *cobra.Command {
 		if f.several() {
 			return askCode(cmd.Context(), d, &f)
 		}
-		return d.Give(cmd.Context(), call.OfPayout("ResendSMS", args[0], func(ctx context.Context, m client.Merchant, no string, o ...client.Option) (call.Result, error) {
+		return d.Give(cmd.Context(), call.OfPayout(domain.ResendSMS{}, args[0], func(ctx context.Context, m client.Merchant, no string, o ...client.Option) (call.Result, error) {
 			return call.PayoutReceipt(m.Resend(ctx, no, o...))
 		}))
 	}
@@ -155,19 +155,19 @@ func (a *app) resendCommand() *cobra.Command {
 
 // askCode asks for one code for several payouts.
 func askCode(ctx context.Context, d *call.Action, f *codeFor) error {
-	return d.Give(ctx, ofSeveral(d, f, "ResendSMS", func(ctx context.Context, m client.Merchant, all []string, o ...client.Option) (call.Result, error) {
+	return d.Give(ctx, ofSeveral(d, f, domain.ResendSMS{}, func(ctx context.Context, m client.Merchant, all []string, o ...client.Option) (call.Result, error) {
 		return call.PayoutReceipt(m.ResendAll(ctx, all, o...))
 	}))
 }
 
 // ofSeveral is for a verb about a code that payouts share. Where the code is there, --all is
 // what it is for.
-func ofSeveral(d *call.Action, f *codeFor, name string, send func(ctx context.Context, m client.Merchant, all []string, o ...client.Option) (call.Result, error)) call.Making {
+func ofSeveral(d *call.Action, f *codeFor, command domain.Command, send func(ctx context.Context, m client.Merchant, all []string, o ...client.Option) (call.Result, error)) call.Making {
 	return func(ctx context.Context, s *call.Session) (c call.Command, err error) {
 		var all []string
 		if f.all {
 			if err = s.AtNamed(ctx); err == nil {
-				all, c.By, err = waitingPayouts(ctx, s, d.As, name == "ConfirmSMS")
+				all, c.By, err = waitingPayouts(ctx, s, d.As, call.Is[domain.ConfirmSMS](command))
 			}
 		} else {
 			if _, c.By, err = s.AtPayout(ctx, f.payouts[0]); err == nil {
@@ -179,7 +179,7 @@ func ofSeveral(d *call.Action, f *codeFor, name string, send func(ctx context.Co
 		if err != nil {
 			return c, err
 		}
-		c.Name, c.Payout = name, all[0]
+		c.Type, c.Payout = command, all[0]
 		c.Send = func(ctx context.Context, o ...client.Option) (call.Result, error) {
 			return send(ctx, s.ThisMerchant, all, o...)
 		}

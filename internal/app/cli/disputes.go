@@ -28,14 +28,14 @@ func (a *app) disputesCommand() *cobra.Command {
 type sendDispute func(ctx context.Context, no string, o ...client.Option) (client.Answer[types.Changed], error)
 
 // onDispute makes a command about a payout's dispute. prepare runs once the merchant is known.
-func onDispute(name, payout string, prepare func(*call.Session) (sendDispute, error)) call.Making {
+func onDispute(command domain.Command, payout string, prepare func(*call.Session) (sendDispute, error)) call.Making {
 	return func(ctx context.Context, s *call.Session) (call.Command, error) {
 		no, _, err := s.AtPayout(ctx, payout)
 		if err != nil {
 			return call.Command{}, err
 		}
 		send, err := prepare(s)
-		return call.Command{Name: name, Payout: no, Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
+		return call.Command{Type: command, Payout: no, Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
 			return call.Receipt(send(ctx, no, o...))
 		}}, err
 	}
@@ -93,7 +93,7 @@ func (a *app) disputesOpen() *cobra.Command {
 			}
 			open.AnswerBy = &at
 		}
-		err := d.Give(cmd.Context(), onDispute("OpenDispute", args[0], func(s *call.Session) (_ sendDispute, err error) {
+		err := d.Give(cmd.Context(), onDispute(domain.OpenDispute{}, args[0], func(s *call.Session) (_ sendDispute, err error) {
 			open.Claimed, err = s.OptionalAmount(claimed)
 			return func(ctx context.Context, no string, o ...client.Option) (client.Answer[types.Changed], error) {
 				return s.ThisMerchant.Contest(ctx, no, open, o...)
@@ -126,7 +126,7 @@ func (a *app) disputesReply() *cobra.Command {
 			return problem.Usage("--text is required: give the text of the reply")
 		}
 		payout, dispute := splitDispute(args[0])
-		return d.Give(cmd.Context(), onDispute("ReplyToDispute", payout, func(s *call.Session) (sendDispute, error) {
+		return d.Give(cmd.Context(), onDispute(domain.ReplyToDispute{}, payout, func(s *call.Session) (sendDispute, error) {
 			return func(ctx context.Context, no string, o ...client.Option) (client.Answer[types.Changed], error) {
 				return s.ThisMerchant.ReplyToDispute(ctx, no, dispute, reply, o...)
 			}, checkSide(reply.Side)
@@ -157,7 +157,7 @@ func (a *app) disputesResolve() *cobra.Command {
 			return problem.Usage("--outcome is required: use %s or %s", domain.DisputeUpheld, domain.DisputeDismissed)
 		}
 		payout, dispute := splitDispute(args[0])
-		return d.Give(cmd.Context(), onDispute("ResolveDispute", payout, func(s *call.Session) (_ sendDispute, err error) {
+		return d.Give(cmd.Context(), onDispute(domain.ResolveDispute{}, payout, func(s *call.Session) (_ sendDispute, err error) {
 			end.Recovered, err = s.OptionalAmount(recovered)
 			return func(ctx context.Context, no string, o ...client.Option) (client.Answer[types.Changed], error) {
 				return s.ThisMerchant.ResolveDispute(ctx, no, cmp.Or(named, dispute), end, o...)

@@ -65,7 +65,7 @@ func (a *app) auditBundle() *cobra.Command {
 		}
 		return d.Give(cmd.Context(), func(ctx context.Context, s *call.Session) (call.Command, error) {
 			no, _, err := s.AtPayout(ctx, payout)
-			return call.Command{Name: "RevealPersonalData", Tells: true, Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
+			return call.Command{Type: domain.RevealPersonalData{}, Tells: true, Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
 				b, err := s.ThisMerchant.RevealEvidence(ctx, no, why, whole, o...)
 				if err == nil {
 					err = putEvidence(a.Call, file, no, b)

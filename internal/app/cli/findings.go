@@ -31,7 +31,7 @@ func (a *app) findingsRaise() *cobra.Command {
 		if about == "" || why == "" {
 			return problem.Usage("--about and --why are required")
 		}
-		return d.Give(cmd.Context(), call.Changes("RaiseFinding", func(ctx context.Context, m client.Merchant, o ...client.Option) (client.Answer[types.Changed], error) {
+		return d.Give(cmd.Context(), call.Changes(domain.RaiseFinding{}, func(ctx context.Context, m client.Merchant, o ...client.Option) (client.Answer[types.Changed], error) {
 			return m.RaiseFinding(ctx, types.FindingRaise{Finding: args[0], About: about, Why: why}, o...)
 		}))
 	}
@@ -47,7 +47,7 @@ func (a *app) findingsClose() *cobra.Command {
 		if why == "" {
 			return problem.Usage("--why is required: give the result of the investigation")
 		}
-		return d.Give(cmd.Context(), call.Changes("CloseFinding", func(ctx context.Context, m client.Merchant, o ...client.Option) (client.Answer[types.Changed], error) {
+		return d.Give(cmd.Context(), call.Changes(domain.CloseFinding{}, func(ctx context.Context, m client.Merchant, o ...client.Option) (client.Answer[types.Changed], error) {
 			return m.CloseFinding(ctx, args[0], why, o...)
 		}))
 	}

@@ -73,7 +73,7 @@ func (a *app) merchantRegister() *cobra.Command {
 		if err := call.Required(cmd, "phone"); err != nil {
 			return err
 		}
-		return d.Give(cmd.Context(), call.Changes("RegisterMerchant", func(ctx context.Context, m client.Merchant, o ...client.Option) (client.Answer[types.Changed], error) {
+		return d.Give(cmd.Context(), call.Changes(domain.RegisterMerchant{}, func(ctx context.Context, m client.Merchant, o ...client.Option) (client.Answer[types.Changed], error) {
 			return m.Put(ctx, types.MerchantPut{Profile: p.profile(), Owner: &types.Operator{ID: owner, Phone: phone}}, o...)
 		}))
 	}
@@ -81,20 +81,20 @@ func (a *app) merchantRegister() *cobra.Command {
 }
 
 func (a *app) merchantInvite() *cobra.Command {
-	return a.merchantDecision("invite", "Invite a merchant to open the service during a limited rollout", "InviteMerchant", client.Merchant.Invite)
+	return a.merchantDecision("invite", "Invite a merchant to open the service during a limited rollout", domain.InviteMerchant{}, client.Merchant.Invite)
 }
 
 func (a *app) merchantSuspend() *cobra.Command {
-	return a.merchantDecision("suspend", "Suspend a merchant's payouts; the owner cannot resume them", "SuspendMerchant", client.Merchant.Suspend)
+	return a.merchantDecision("suspend", "Suspend a merchant's payouts; the owner cannot resume them", domain.SuspendMerchant{}, client.Merchant.Suspend)
 }
 
 func (a *app) merchantReinstate() *cobra.Command {
-	return a.merchantDecision("reinstate", "Reinstate a merchant that the platform has suspended", "ReinstateMerchant", client.Merchant.Reinstate)
+	return a.merchantDecision("reinstate", "Reinstate a merchant that the platform has suspended", domain.ReinstateMerchant{}, client.Merchant.Reinstate)
 }
 
 // merchantDecision is a subcommand of the platform that takes a merchant and a reason.
 func (a *app) merchantDecision(
-	name, short, command string, send func(client.Merchant, context.Context, string, ...client.Option) (client.Answer[types.Changed], error),
+	name, short string, command domain.Command, send func(client.Merchant, context.Context, string, ...client.Option) (client.Answer[types.Changed], error),
 ) *cobra.Command {
 	var why string
 	cmd := &cobra.Command{Use: name + " [ID]", Short: short, Args: cobra.MaximumNArgs(1)}
@@ -150,7 +150,7 @@ func (a *app) merchantProfile() *cobra.Command {
 		if err := a.nameMerchant(args); err != nil {
 			return err
 		}
-		return d.Give(cmd.Context(), call.Changes("UpdateMerchantProfile", func(ctx context.Context, m client.Merchant, o ...client.Option) (client.Answer[types.Changed], error) {
+		return d.Give(cmd.Context(), call.Changes(domain.UpdateMerchantProfile{}, func(ctx context.Context, m client.Merchant, o ...client.Option) (client.Answer[types.Changed], error) {
 			return m.Change(ctx, p.patch(cmd), o...)
 		}))
 	}

@@ -95,7 +95,7 @@ func (a *app) ordersUploads() *cobra.Command {
 	}
 	d := a.Action(cmd, domain.RolePlatform)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		return d.Give(cmd.Context(), call.Changes("SetOrderUploads", func(ctx context.Context, m client.Merchant, o ...client.Option) (client.Answer[types.Changed], error) {
+		return d.Give(cmd.Context(), call.Changes(domain.SetOrderUploads{}, func(ctx context.Context, m client.Merchant, o ...client.Option) (client.Answer[types.Changed], error) {
 			return m.SetOrderUploads(ctx, args[0] == "allow", o...)
 		}))
 	}

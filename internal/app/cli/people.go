@@ -26,10 +26,10 @@ const accountHelp = "\nWith - as the ACCOUNT it is read from standard input, whi
 
 // personAction runs a subcommand about one person. send prints the result.
 type personAction struct {
-	name  string
-	why   bool         // the subcommand needs --why
-	check func() error // confirms a change; nil for a read
-	send  func(ctx context.Context, m client.Merchant, r types.PersonRequest, o ...client.Option) error
+	command domain.Command
+	why     bool         // the subcommand needs --why
+	check   func() error // confirms a change; nil for a read
+	send    func(ctx context.Context, m client.Merchant, r types.PersonRequest, o ...client.Option) error
 }
 
 func (a *app) onAccount(cmd *cobra.Command, p personAction) *cobra.Command {
@@ -56,14 +56,14 @@ func (a *app) onAccount(cmd *cobra.Command, p personAction) *cobra.Command {
 			return p.check()
 		}
 		if p.check == nil && d.Key == "" { // a read has no key worth printing
-			d.Key = p.name
+			d.Key = domain.CommandName(p.command)
 		}
 		return d.Give(cmd.Context(), func(ctx context.Context, s *call.Session) (call.Command, error) {
 			var err error
 			if s.ThisMerchant = s.AllMerchants(); !everywhere {
 				err = s.AtNamed(ctx)
 			}
-			return call.Command{Name: p.name, Tells: true, Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
+			return call.Command{Type: p.command, Tells: true, Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
 				return call.Result{}, p.send(ctx, s.ThisMerchant, r, o...)
 			}}, err
 		})
@@ -75,7 +75,7 @@ func (a *app) peopleFind() *cobra.Command {
 	return a.onAccount(&cobra.Command{
 		Use: "find ACCOUNT", Short: "Show what is stored about a person",
 		Long: "Show what is stored about a person, and what would prevent an erasure. Nothing is recorded.",
-	}, personAction{name: "RevealPersonalData", send: func(ctx context.Context, m client.Merchant, r types.PersonRequest, o ...client.Option) error {
+	}, personAction{command: domain.RevealPersonalData{}, send: func(ctx context.Context, m client.Merchant, r types.PersonRequest, o ...client.Option) error {
 		found, err := m.FindPerson(ctx, r.PersonQuery, o...)
 		if err != nil {
 			return err
@@ -109,7 +109,7 @@ func (a *app) peopleExport() *cobra.Command {
 		Long: "Export a person's accounts, orders, payouts, cases and attachments as JSON, without internal notes.\nWho asked and why is recorded in the log.",
 	}
 	cmd.Flags().StringVarP(&to, "file", "f", "-", "output `file`, which must not exist, or - for standard output")
-	return a.onAccount(cmd, personAction{name: "RecordExport", why: true, send: func(ctx context.Context, m client.Merchant, r types.PersonRequest, o ...client.Option) error {
+	return a.onAccount(cmd, personAction{command: domain.RecordExport{}, why: true, send: func(ctx context.Context, m client.Merchant, r types.PersonRequest, o ...client.Option) error {
 		data, err := m.ExportPerson(ctx, r, o...)
 		if err != nil {
 			return err
@@ -135,7 +135,7 @@ func (a *app) peopleErase() *cobra.Command {
 	}
 	cmd.Flags().BoolVar(&sure, "confirm", false, "confirm that the erasure is permanent")
 	return a.onAccount(cmd, personAction{
-		name: "ErasePersonalData", why: true, check: func() error { return confirmedErasure(sure) },
+		command: domain.ErasePersonalData{}, why: true, check: func() error { return confirmedErasure(sure) },
 		send: func(ctx context.Context, m client.Merchant, r types.PersonRequest, o ...client.Option) error {
 			done, err := m.ErasePerson(ctx, r, o...)
 			if err != nil {

@@ -58,7 +58,7 @@ func (a *app) phoneChange() *cobra.Command {
 	cmd.Flags().StringVar(&account, "account", "", "`id` of the agent whose number changes (default the acting account)")
 	d := a.Action(cmd, domain.RoleOwner)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		return d.Give(cmd.Context(), call.Changes("ChangePhone", func(ctx context.Context, m client.Merchant, o ...client.Option) (client.Answer[types.Changed], error) {
+		return d.Give(cmd.Context(), call.Changes(domain.ChangePhone{}, func(ctx context.Context, m client.Merchant, o ...client.Option) (client.Answer[types.Changed], error) {
 			return m.ChangePhone(ctx, types.Phone{Account: account, Phone: args[0]}, o...)
 		}))
 	}

@@ -232,7 +232,7 @@ func (a *app) policyPublish() *cobra.Command {
 			return err
 		}
 		return d.Give(cmd.Context(), func(_ context.Context, s *call.Session) (call.Command, error) {
-			return call.Command{Name: "PublishPolicy", Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
+			return call.Command{Type: domain.PublishPolicy{}, Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
 				return call.Receipt(s.PublishPolicy(ctx, name, document, o...))
 			}}, nil
 		})

@@ -55,7 +55,7 @@ func (a *app) quotaSet() *cobra.Command {
 					return call.Command{}, problem.Usage("%s: %s", limit.name, strings.TrimPrefix(err.Error(), "amount: "))
 				}
 			}
-			return call.Command{Name: "SetQuota", Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
+			return call.Command{Type: domain.SetQuota{}, Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
 				return call.Receipt(s.ThisMerchant.ChangeQuota(ctx, args[0], patch, o...))
 			}}, nil
 		}))
@@ -65,12 +65,12 @@ func (a *app) quotaSet() *cobra.Command {
 
 // quotaSwitch is one of the verbs that change a quota as a whole.
 func (a *app) quotaSwitch(
-	use, short, name string, send func(ctx context.Context, m client.Merchant, agent string, o ...client.Option) (client.Answer[types.Changed], error),
+	use, short string, command domain.Command, send func(ctx context.Context, m client.Merchant, agent string, o ...client.Option) (client.Answer[types.Changed], error),
 ) *cobra.Command {
 	cmd := &cobra.Command{Use: use + " AGENT", Short: short, Args: cobra.ExactArgs(1)}
 	d := a.Action(cmd, domain.RoleOwner)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		return d.Give(cmd.Context(), call.Changes(name, func(ctx context.Context, m client.Merchant, o ...client.Option) (client.Answer[types.Changed], error) {
+		return d.Give(cmd.Context(), call.Changes(command, func(ctx context.Context, m client.Merchant, o ...client.Option) (client.Answer[types.Changed], error) {
 			return send(ctx, m, args[0], o...)
 		}))
 	}
@@ -80,13 +80,13 @@ func (a *app) quotaSwitch(
 func (a *app) quotaVerbs() []*cobra.Command {
 	return []*cobra.Command{
 		a.quotaSet(),
-		a.quotaSwitch("enable", "Enable an agent's quota", "EnableQuota", func(ctx context.Context, m client.Merchant, agent string, o ...client.Option) (client.Answer[types.Changed], error) {
+		a.quotaSwitch("enable", "Enable an agent's quota", domain.EnableQuota{}, func(ctx context.Context, m client.Merchant, agent string, o ...client.Option) (client.Answer[types.Changed], error) {
 			return m.EnableQuota(ctx, agent, o...)
 		}),
-		a.quotaSwitch("disable", "Disable an agent's quota, blocking payouts but keeping the limits", "DisableQuota", func(ctx context.Context, m client.Merchant, agent string, o ...client.Option) (client.Answer[types.Changed], error) {
+		a.quotaSwitch("disable", "Disable an agent's quota, blocking payouts but keeping the limits", domain.DisableQuota{}, func(ctx context.Context, m client.Merchant, agent string, o ...client.Option) (client.Answer[types.Changed], error) {
 			return m.DisableQuota(ctx, agent, o...)
 		}),
-		a.quotaSwitch("rm", "Remove an agent's quota", "RemoveQuota", func(ctx context.Context, m client.Merchant, agent string, o ...client.Option) (client.Answer[types.Changed], error) {
+		a.quotaSwitch("rm", "Remove an agent's quota", domain.RemoveQuota{}, func(ctx context.Context, m client.Merchant, agent string, o ...client.Option) (client.Answer[types.Changed], error) {
 			return m.RemoveQuota(ctx, agent, o...)
 		}),
 	}
@@ -112,7 +112,7 @@ func (a *app) exemptCommand() *cobra.Command {
 func exempt(upTo string) call.Making {
 	return call.OfMerchant(func(_ context.Context, s *call.Session) (call.Command, error) {
 		m, err := s.Amount(upTo)
-		return call.Command{Name: "SetSMSExemption", Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
+		return call.Command{Type: domain.SetSMSExemption{}, Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
 			return call.Receipt(s.ThisMerchant.SetSMSExemption(ctx, m, o...))
 		}}, err
 	})

@@ -37,7 +37,7 @@ func (a *app) refundObserve() *cobra.Command {
 		return d.Give(cmd.Context(), call.OfMerchant(func(_ context.Context, s *call.Session) (call.Command, error) {
 			m, err := s.Amount(amount)
 			refund := types.Refund{Money: m, Reference: reference}
-			return call.Command{Name: "ObserveRefund", Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
+			return call.Command{Type: domain.ObserveRefund{}, Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
 				return a.refundResult(s.ThisMerchant.ObserveRefund(ctx, order, refund, o...))
 			}, Dry: func(ctx context.Context, o ...client.Option) (call.Result, error) {
 				checked, err := s.ThisMerchant.CheckRefund(ctx, order, refund, o...)
@@ -84,7 +84,7 @@ func (a *app) refundCorrection(cmd *cobra.Command, amount *string) *cobra.Comman
 		}
 		return d.Give(cmd.Context(), call.OfMerchant(func(_ context.Context, s *call.Session) (call.Command, error) {
 			m, err := s.Amount(*amount)
-			return call.Command{Name: "CorrectRefund", Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
+			return call.Command{Type: domain.CorrectRefund{}, Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
 				return a.refundResult(s.ThisMerchant.CorrectRefund(ctx, order, types.RefundCorrection{Money: m, Reference: reference}, o...))
 			}}, err
 		}))

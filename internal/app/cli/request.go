@@ -46,7 +46,7 @@ func (a *app) requestCommand() *cobra.Command {
 		}
 		return d.Give(cmd.Context(), call.OfMerchant(func(_ context.Context, s *call.Session) (call.Command, error) {
 			asked, err := requestOf(s, q)
-			return call.Command{Name: "RequestPayout", Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
+			return call.Command{Type: domain.RequestPayout{}, Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
 				return call.PayoutReceipt(s.ThisMerchant.RequestPayout(ctx, asked, o...))
 			}, Dry: func(ctx context.Context, o ...client.Option) (call.Result, error) {
 				return call.DryRun(s.ThisMerchant.CheckPayout(ctx, asked, o...))
@@ -66,17 +66,17 @@ func requestOf(s *call.Session, q ask) (types.PayoutRequest, error) {
 }
 
 // payoutVerb is a verb about one payout that takes a reason, for the record.
-func (a *app) payoutVerb(use, short, name string, send func(ctx context.Context, m client.Merchant, no, why string, o ...client.Option) (call.Result, error)) *cobra.Command {
+func (a *app) payoutVerb(use, short string, command domain.Command, send func(ctx context.Context, m client.Merchant, no, why string, o ...client.Option) (call.Result, error)) *cobra.Command {
 	var why string
 	cmd := &cobra.Command{Use: use + " PAYOUT", Short: short, Args: cobra.ExactArgs(1)}
 	cmd.Flags().StringVar(&why, "why", "", "`reason` to record in the log")
 	d := a.Action(cmd, domain.RoleOwner).Watched(cmd)
-	byRequester := name == "CancelPayout"
+	byRequester := call.Is[domain.CancelPayout](command)
 	if byRequester {
 		describeRequesterDefault(cmd)
 	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		make := call.OfPayout(name, args[0], func(ctx context.Context, m client.Merchant, no string, o ...client.Option) (call.Result, error) {
+		make := call.OfPayout(command, args[0], func(ctx context.Context, m client.Merchant, no string, o ...client.Option) (call.Result, error) {
 			return send(ctx, m, no, why, o...)
 		})
 		if !byRequester {
@@ -106,13 +106,13 @@ func nobodys(make call.Making) call.Making {
 func (a *app) payoutActs() []*cobra.Command {
 	return []*cobra.Command{
 		a.resendCommand(),
-		a.payoutVerb("approve", "Approve a payout that is awaiting approval", "ApprovePayout", func(ctx context.Context, m client.Merchant, no, why string, o ...client.Option) (call.Result, error) {
+		a.payoutVerb("approve", "Approve a payout that is awaiting approval", domain.ApprovePayout{}, func(ctx context.Context, m client.Merchant, no, why string, o ...client.Option) (call.Result, error) {
 			return call.PayoutReceipt(m.Approve(ctx, no, why, o...))
 		}),
-		a.payoutVerb("reject", "Reject a payout that is awaiting approval", "RejectPayout", func(ctx context.Context, m client.Merchant, no, why string, o ...client.Option) (call.Result, error) {
+		a.payoutVerb("reject", "Reject a payout that is awaiting approval", domain.RejectPayout{}, func(ctx context.Context, m client.Merchant, no, why string, o ...client.Option) (call.Result, error) {
 			return call.PayoutReceipt(m.Reject(ctx, no, why, o...))
 		}),
-		a.payoutVerb("cancel", "Cancel a payout that has not been submitted to a rail", "CancelPayout", func(ctx context.Context, m client.Merchant, no, why string, o ...client.Option) (call.Result, error) {
+		a.payoutVerb("cancel", "Cancel a payout that has not been submitted to a rail", domain.CancelPayout{}, func(ctx context.Context, m client.Merchant, no, why string, o ...client.Option) (call.Result, error) {
 			return call.PayoutReceipt(m.Cancel(ctx, no, why, o...))
 		}),
 	}

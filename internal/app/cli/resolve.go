@@ -39,11 +39,11 @@ func (a *app) payoutsResolve() *cobra.Command {
 			return problem.Usage("--evidence is required: cite the letter, ticket or statement line that shows the outcome")
 		}
 		told := types.Outcome{Outcome: strings.ToLower(args[1]), RailID: railID, Code: code, Evidence: evidence, BankDate: bankDate}
-		names := map[string]string{"paid": "RecordPaid", "failed": "RecordFailed", "returned": "RecordReturned"}
-		if names[told.Outcome] == "" {
+		commands := map[string]domain.Command{"paid": domain.RecordPaid{}, "failed": domain.RecordFailed{}, "returned": domain.RecordReturned{}}
+		if commands[told.Outcome] == nil {
 			return problem.Usage("invalid outcome %q: use paid, failed or returned", args[1])
 		}
-		resolve := nobodys(call.OfPayout(names[told.Outcome], args[0], func(ctx context.Context, m client.Merchant, no string, o ...client.Option) (call.Result, error) {
+		resolve := nobodys(call.OfPayout(commands[told.Outcome], args[0], func(ctx context.Context, m client.Merchant, no string, o ...client.Option) (call.Result, error) {
 			return call.Receipt(m.ResolvePayout(ctx, no, told, o...))
 		}))
 		return d.Give(cmd.Context(), func(ctx context.Context, s *call.Session) (call.Command, error) {

@@ -74,10 +74,10 @@ func (w *whose) pseudonym(ctx context.Context, s *call.Session, args []string) (
 }
 
 // onPerson makes the command of a verb about a person.
-func (w *whose) onPerson(name string, args []string, send func(ctx context.Context, s *call.Session, pseudonym string, o ...client.Option) (call.Result, error)) call.Making {
+func (w *whose) onPerson(command domain.Command, args []string, send func(ctx context.Context, s *call.Session, pseudonym string, o ...client.Option) (call.Result, error)) call.Making {
 	return func(ctx context.Context, s *call.Session) (call.Command, error) {
 		pseudonym, err := w.pseudonym(ctx, s, args)
-		return call.Command{Name: name, Tells: name == "RevealPersonalData", Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
+		return call.Command{Type: command, Tells: call.Is[domain.RevealPersonalData](command), Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
 			return send(ctx, s, pseudonym, o...)
 		}}, err
 	}
@@ -97,7 +97,7 @@ func (a *app) revealCommand() *cobra.Command {
 		if err := w.check(args); err != nil {
 			return err
 		}
-		return d.Give(cmd.Context(), w.onPerson("RevealPersonalData", args, func(ctx context.Context, s *call.Session, pseudonym string, o ...client.Option) (call.Result, error) {
+		return d.Give(cmd.Context(), w.onPerson(domain.RevealPersonalData{}, args, func(ctx context.Context, s *call.Session, pseudonym string, o ...client.Option) (call.Result, error) {
 			found, err := s.ThisMerchant.Reveal(ctx, pseudonym, w.why, o...)
 			if err != nil {
 				return call.Result{}, err
@@ -131,7 +131,7 @@ func (a *app) eraseCommand() *cobra.Command {
 		if err := confirmedErasure(sure); err != nil {
 			return err
 		}
-		return d.Give(cmd.Context(), w.onPerson("ErasePersonalData", args, func(ctx context.Context, s *call.Session, pseudonym string, o ...client.Option) (call.Result, error) {
+		return d.Give(cmd.Context(), w.onPerson(domain.ErasePersonalData{}, args, func(ctx context.Context, s *call.Session, pseudonym string, o ...client.Option) (call.Result, error) {
 			out, err := call.Receipt(s.ThisMerchant.Erase(ctx, pseudonym, w.why, o...))
 			out.Also = a.Words.Say("erased", "pseudonym", pseudonym)
 			return out, err

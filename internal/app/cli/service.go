@@ -31,7 +31,7 @@ func (a *app) serviceOpen() *cobra.Command {
 		if agreement == "" {
 			return problem.Usage("--agreement is required: give the version that the owner has read and accepts")
 		}
-		return d.Give(cmd.Context(), call.Changes("OpenService", func(ctx context.Context, m client.Merchant, o ...client.Option) (client.Answer[types.Changed], error) {
+		return d.Give(cmd.Context(), call.Changes(domain.OpenService{}, func(ctx context.Context, m client.Merchant, o ...client.Option) (client.Answer[types.Changed], error) {
 			return m.OpenService(ctx, agreement, o...)
 		}))
 	}
@@ -44,7 +44,7 @@ func (a *app) serviceSuspend() *cobra.Command {
 	cmd.Flags().StringVar(&why, "why", "", "`reason` to record in the log")
 	d := a.Action(cmd, domain.RoleOwner)
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
-		return d.Give(cmd.Context(), call.Changes("SuspendService", func(ctx context.Context, m client.Merchant, o ...client.Option) (client.Answer[types.Changed], error) {
+		return d.Give(cmd.Context(), call.Changes(domain.SuspendService{}, func(ctx context.Context, m client.Merchant, o ...client.Option) (client.Answer[types.Changed], error) {
 			return m.SuspendService(ctx, why, o...)
 		}))
 	}
@@ -55,7 +55,7 @@ func (a *app) serviceResume() *cobra.Command {
 	cmd := &cobra.Command{Use: "resume", Short: "Resume a suspended service and release held payouts", Args: cobra.NoArgs}
 	d := a.Action(cmd, domain.RoleOwner)
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
-		return d.Give(cmd.Context(), call.Changes("ResumeService", func(ctx context.Context, m client.Merchant, o ...client.Option) (client.Answer[types.Changed], error) {
+		return d.Give(cmd.Context(), call.Changes(domain.ResumeService{}, func(ctx context.Context, m client.Merchant, o ...client.Option) (client.Answer[types.Changed], error) {
 			return m.ResumeService(ctx, o...)
 		}))
 	}
@@ -76,7 +76,7 @@ func (a *app) serviceClose() *cobra.Command {
 	d := a.Action(cmd, domain.RoleOwner)
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		return d.Give(cmd.Context(), call.OfMerchant(func(ctx context.Context, s *call.Session) (call.Command, error) {
-			c := call.Command{Name: "CloseService", Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
+			c := call.Command{Type: domain.CloseService{}, Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
 				return call.Receipt(s.ThisMerchant.CloseService(ctx, why, o...))
 			}}
 			if sure {
@@ -101,7 +101,7 @@ func surelyCancels(ctx context.Context, s *call.Session, d *call.Action, why str
 	}
 	cancelled := 0
 	for _, e := range would.Events {
-		if e.Type == "PayoutCancelled" {
+		if e.Type == domain.TypeName(domain.PayoutCancelled{}) {
 			cancelled++
 		}
 	}

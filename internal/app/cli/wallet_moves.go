@@ -19,10 +19,10 @@ import (
 func (a *app) walletVerbs() []*cobra.Command {
 	return []*cobra.Command{
 		a.walletEntries(), a.walletHolds(), a.walletPeriod(), a.walletReverse(),
-		a.walletMove("credit AMOUNT", "Credit a wallet with a top-up that the platform received", "CreditWallet", func(ctx context.Context, m client.Merchant, by types.Movement, o ...client.Option) (client.Answer[types.Changed], error) {
+		a.walletMove("credit AMOUNT", "Credit a wallet with a top-up that the platform received", domain.CreditWallet{}, func(ctx context.Context, m client.Merchant, by types.Movement, o ...client.Option) (client.Answer[types.Changed], error) {
 			return m.Credit(ctx, by, o...)
 		}),
-		a.walletMove("debit AMOUNT", "Debit a wallet outside of a payout", "DebitWallet", func(ctx context.Context, m client.Merchant, by types.Movement, o ...client.Option) (client.Answer[types.Changed], error) {
+		a.walletMove("debit AMOUNT", "Debit a wallet outside of a payout", domain.DebitWallet{}, func(ctx context.Context, m client.Merchant, by types.Movement, o ...client.Option) (client.Answer[types.Changed], error) {
 			return m.Debit(ctx, by, o...)
 		}),
 		a.arrearsCommand(),
@@ -34,7 +34,7 @@ const noReference = "-"
 
 // walletMove is a verb of the platform that names an amount and where it is from.
 func (a *app) walletMove(
-	use, short, name string, send func(context.Context, client.Merchant, types.Movement, ...client.Option) (client.Answer[types.Changed], error),
+	use, short string, command domain.Command, send func(context.Context, client.Merchant, types.Movement, ...client.Option) (client.Answer[types.Changed], error),
 ) *cobra.Command {
 	var reference string
 	cmd := &cobra.Command{Use: use, Short: short, Args: cobra.ExactArgs(1)}
@@ -49,7 +49,7 @@ func (a *app) walletMove(
 		}
 		return d.Give(cmd.Context(), call.OfMerchant(func(_ context.Context, s *call.Session) (call.Command, error) {
 			m, err := s.Amount(args[0])
-			return call.Command{Name: name, Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
+			return call.Command{Type: command, Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
 				return call.Receipt(send(ctx, s.ThisMerchant, types.Movement{Money: m, Reference: cmp.Or(reference, noReference)}, o...))
 			}}, err
 		}))
@@ -74,7 +74,7 @@ func (a *app) walletReverse() *cobra.Command {
 		}
 		return d.Give(cmd.Context(), call.OfMerchant(func(_ context.Context, s *call.Session) (call.Command, error) {
 			m, err := s.Amount(args[0])
-			return call.Command{Name: "ReverseTopUp", Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
+			return call.Command{Type: domain.ReverseTopUp{}, Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
 				return call.Receipt(s.ThisMerchant.ReverseTopUp(ctx, types.Reversal{Money: m, Reference: reference, Why: why}, o...))
 			}}, err
 		}))
@@ -159,7 +159,7 @@ func (a *app) arrearsCommand() *cobra.Command {
 	show := func(cmd *cobra.Command, _ []string) error {
 		return a.arrearsList(cmd.Context())
 	}
-	record := a.walletMove("record AMOUNT", "Record arrears, which block the merchant's payouts", "RecordArrears", func(ctx context.Context, m client.Merchant, by types.Movement, o ...client.Option) (client.Answer[types.Changed], error) {
+	record := a.walletMove("record AMOUNT", "Record arrears, which block the merchant's payouts", domain.RecordArrears{}, func(ctx context.Context, m client.Merchant, by types.Movement, o ...client.Option) (client.Answer[types.Changed], error) {
 		return m.RecordArrears(ctx, by, o...)
 	})
 	var reference string
@@ -167,7 +167,7 @@ func (a *app) arrearsCommand() *cobra.Command {
 	clearing.Flags().StringVar(&reference, "reference", "", "reference `number` of the repayment")
 	d := a.Action(clearing, domain.RolePlatform)
 	clearing.RunE = func(cmd *cobra.Command, _ []string) error {
-		return d.Give(cmd.Context(), call.Changes("ClearArrears", func(ctx context.Context, m client.Merchant, o ...client.Option) (client.Answer[types.Changed], error) {
+		return d.Give(cmd.Context(), call.Changes(domain.ClearArrears{}, func(ctx context.Context, m client.Merchant, o ...client.Option) (client.Answer[types.Changed], error) {
 			return m.ClearArrears(ctx, cmp.Or(reference, noReference), o...)
 		}))
 	}

@@ -100,12 +100,18 @@ func (d *Action) drawKey() error {
 
 // Command is what a verb asks of the ledger.
 type Command struct {
-	Name   string       // as the ledger calls it, such as CreditWallet
-	Payout string       // that it names
-	By     domain.Actor // who asked for that payout
+	Type   domain.Command // a zero value, such as domain.CreditWallet{}
+	Payout string         // that it names
+	By     domain.Actor   // who asked for that payout
 	Send   func(context.Context, ...client.Option) (Result, error)
 	Tells  bool                                                    // send has told what there is to tell
 	Dry    func(context.Context, ...client.Option) (Result, error) // the same, and nothing is recorded; nil: only --check needs it
+}
+
+// Is reports whether a command has the type C.
+func Is[C domain.Command](command domain.Command) bool {
+	_, is := command.(C)
+	return is
 }
 
 // Result is what a command came to.
@@ -157,19 +163,19 @@ func OfMerchant(make Making) Making {
 }
 
 // Changes is a command that changes a merchant, and needs nothing of the ledger first.
-func Changes(name string, send func(context.Context, client.Merchant, ...client.Option) (client.Answer[types.Changed], error)) Making {
+func Changes(command domain.Command, send func(context.Context, client.Merchant, ...client.Option) (client.Answer[types.Changed], error)) Making {
 	return OfMerchant(func(_ context.Context, s *Session) (Command, error) {
-		return Command{Name: name, Send: func(ctx context.Context, o ...client.Option) (Result, error) {
+		return Command{Type: command, Send: func(ctx context.Context, o ...client.Option) (Result, error) {
 			return Receipt(send(ctx, s.ThisMerchant, o...))
 		}}, nil
 	})
 }
 
 // OfPayout is for a verb about one payout.
-func OfPayout(name, no string, send func(ctx context.Context, m client.Merchant, no string, o ...client.Option) (Result, error)) Making {
+func OfPayout(command domain.Command, no string, send func(ctx context.Context, m client.Merchant, no string, o ...client.Option) (Result, error)) Making {
 	return func(ctx context.Context, s *Session) (Command, error) {
 		no, by, err := s.AtPayout(ctx, no)
-		return Command{Name: name, Payout: no, By: by, Send: func(ctx context.Context, o ...client.Option) (Result, error) {
+		return Command{Type: command, Payout: no, By: by, Send: func(ctx context.Context, o ...client.Option) (Result, error) {
 			return send(ctx, s.ThisMerchant, no, o...)
 		}}, err
 	}
@@ -246,7 +252,7 @@ func (d *Action) Give(ctx context.Context, make Making) error {
 			}
 			return s.checked(c, actor, out).show(d.Call)
 		}
-		held, err := s.held(ctx, c.Name)
+		held, err := s.held(ctx, c.Type)
 		if err != nil {
 			return err
 		}
@@ -325,9 +331,9 @@ func (s *Session) Refused(c Command, key string, said *client.Problem) *problem.
 	p := problem.ProblemSaid(said)
 	p.Key, p.Why, p.Try = key, "", ""
 	p.Refused = problem.Refused{
-		Command: c.Name, Merchant: s.ThisMerchant.ID(), Payout: said.PayoutNo, Position: eventstore.Position(said.Position), Repeated: said.Replayed,
+		Command: domain.CommandName(c.Type), Merchant: s.ThisMerchant.ID(), Payout: said.PayoutNo, Position: eventstore.Position(said.Position), Repeated: said.Replayed,
 	}
-	p.Message = s.Call.Words.Say("refused", "command", c.Name, "position", print.Number(said.Position))
+	p.Message = s.Call.Words.Say("refused", "command", domain.CommandName(c.Type), "position", print.Number(said.Position))
 	if said.Replayed && !said.At.IsZero() {
 		p.Message = s.Call.Words.Say("key.repeated", "time", s.Local(said.At))
 	}

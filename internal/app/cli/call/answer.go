@@ -85,7 +85,7 @@ func (s *Session) steps(actor domain.Actor, events []domain.Event) (words []stri
 
 // answer puts the events of a command into words.
 func (s *Session) answer(c Command, actor domain.Actor, out Result) answer {
-	ans := answer{Command: c.Name, Merchant: s.ThisMerchant.ID(), EffectiveAt: out.at, Payout: cmp.Or(c.Payout, out.payout), Events: []told{}}
+	ans := answer{Command: domain.CommandName(c.Type), Merchant: s.ThisMerchant.ID(), EffectiveAt: out.at, Payout: cmp.Or(c.Payout, out.payout), Events: []told{}}
 	for _, e := range out.events {
 		name, _ := domain.EventName(e)
 		ans.Events = append(ans.Events, told{name, e})
@@ -298,8 +298,8 @@ func payoutIn(v any) string {
 
 // held names payouts that a command may let go on: those that wait for the end of arrears
 // or of a pause. It is asked before the command is given, since they are on their way at once.
-func (s *Session) held(ctx context.Context, name string) (payouts []string, err error) {
-	if name != "ClearArrears" && name != "ResumeService" && name != "ReinstateMerchant" {
+func (s *Session) held(ctx context.Context, command domain.Command) (payouts []string, err error) {
+	if !Is[domain.ClearArrears](command) && !Is[domain.ResumeService](command) && !Is[domain.ReinstateMerchant](command) {
 		return nil, nil
 	}
 	page, err := s.ThisMerchant.PayoutsPage(ctx, client.PayoutFilter{Statuses: []string{string(domain.Authorized)}}, client.Page{Limit: maxHeld}, s.Fresh)
@@ -315,7 +315,12 @@ func (s *Session) held(ctx context.Context, name string) (payouts []string, err 
 const maxHeld = 50
 
 // booking are the commands whose reference counts once, whatever the key.
-var booking = []string{"CreditWallet", "DebitWallet", "ReverseTopUp", "RecordArrears", "ClearArrears", "ObserveRefund"}
+var booking = []domain.Command{domain.CreditWallet{}, domain.DebitWallet{}, domain.ReverseTopUp{}, domain.RecordArrears{}, domain.ClearArrears{}, domain.ObserveRefund{}}
+
+// answers reports whether the answer is to one of these commands.
+func (ans answer) answers(commands ...domain.Command) bool {
+	return slices.ContainsFunc(commands, func(c domain.Command) bool { return domain.CommandName(c) == ans.Command })
+}
 
 // show writes the answer.
 func (ans answer) show(c *Call) error {
@@ -328,7 +333,7 @@ func (ans answer) show(c *Call) error {
 	paint := c.Painter(c.Out)
 	if ans.Repeated {
 		said := "key.repeated"
-		if slices.Contains(booking, ans.Command) {
+		if ans.answers(booking...) {
 			said = "booked.repeated"
 		}
 		fmt.Fprintln(c.Out, paint.Quiet(c.Words.Say(said, "time", c.Time(ans.Merchant, ans.EffectiveAt))))

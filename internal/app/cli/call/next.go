@@ -56,7 +56,7 @@ func (s *Session) next(ctx context.Context, ans *answer, p *Progress, events []d
 		return nil
 	}
 	switch {
-	case p.revoked && (p.unclaimed || ans.Command == "RevokeClaimLink"):
+	case p.revoked && (p.unclaimed || ans.answers(domain.RevokeClaimLink{})):
 		add("payouts link", p.no, "--reissue")
 	case p.state == domain.AwaitingSMS && p.unsent: // the trouble says what helps
 	case p.state == domain.AwaitingSMS:
@@ -70,7 +70,7 @@ func (s *Session) next(ctx context.Context, ans *answer, p *Progress, events []d
 		} else {
 			add("approve", p.no)
 		}
-	case p.unclaimed, ans.Command == "ReissueClaimLink":
+	case p.unclaimed, ans.answers(domain.ReissueClaimLink{}):
 		add("payouts link", p.no)
 	case p.state == domain.Authorized && p.heldBack && s.owes():
 		add("wallet arrears show")

@@ -3,7 +3,6 @@ package call
 import (
 	"context"
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/amends-ledger/amends/client"
@@ -18,11 +17,11 @@ import (
 // not that of success. The payout is there all the same, and the answer names it.
 
 // pays are the commands that are given so that a payout goes out.
-var pays = []string{"RequestPayout", "ConfirmSMS", "ResendSMS", "ApprovePayout"}
+var pays = []domain.Command{domain.RequestPayout{}, domain.ConfirmSMS{}, domain.ResendSMS{}, domain.ApprovePayout{}}
 
 // troubled notes what kept a payout from going on.
 func (s *Session) troubled(ans *answer, p *Progress) {
-	if ans.trouble != nil || !slices.Contains(pays, ans.Command) {
+	if ans.trouble != nil || !ans.answers(pays...) {
 		return
 	}
 	switch {

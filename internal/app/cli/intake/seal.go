@@ -114,7 +114,7 @@ func (a *App) statementClose() *cobra.Command {
 	cmd.Flags().BoolVar(&early, "early", false, "allow the current day; the next seal covers what is booked afterwards")
 	d := a.Action(cmd, domain.RolePlatform)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		return d.Give(cmd.Context(), call.Changes("SealStatement", func(ctx context.Context, m client.Merchant, o ...client.Option) (client.Answer[types.Changed], error) {
+		return d.Give(cmd.Context(), call.Changes(domain.SealStatement{}, func(ctx context.Context, m client.Merchant, o ...client.Option) (client.Answer[types.Changed], error) {
 			return m.CloseDay(ctx, types.DayClose{Day: args[0], Early: early}, o...)
 		}))
 	}

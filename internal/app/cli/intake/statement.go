@@ -107,7 +107,7 @@ func importStatement(ctx context.Context, d *call.Action, b *importer.Statement)
 		}
 		all, err := b.Import(ctx, session, parts, d.Check)
 		if failed, ok := errors.AsType[*importer.PartError](err); ok {
-			return (&call.Action{Call: c, Key: failed.Key}).Failed(s, call.Command{Name: "ImportStatement"}, failed.Err)
+			return (&call.Action{Call: c, Key: failed.Key}).Failed(s, call.Command{Type: domain.ImportStatement{}}, failed.Err)
 		}
 		if err == nil && len(parts) > 0 { // else nothing was asked of any merchant
 			_, err = s.Seen(ctx, 0)

@@ -104,7 +104,7 @@ func Of(ctx context.Context, s *call.Session, r *types.Payout) (Story, error) {
 		if err != nil {
 			return Story{}, err
 		}
-		if e.Type == "PayoutRefused" {
+		if e.Type == domain.TypeName(domain.PayoutRefused{}) {
 			out.Failures = one.failures
 		}
 		out.Events = append(out.Events, one)
