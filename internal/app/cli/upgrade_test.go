@@ -2,7 +2,10 @@ package cli
 
 import (
 	"bytes"
+	"crypto/sha256"
 	"encoding/json"
+	"fmt"
+	"net/http"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -25,7 +28,10 @@ import (
 // of them. Their secrets are throwaway test values.
 
 // afterReleases is later than every event in testdata/released.
-const afterReleases = "2026-12-26T00:00:00Z"
+const afterReleases = "2026-12-26T18:00:00Z"
+
+// releases has the number of a paid payout for each release in testdata/released.
+var releases = map[string]string{"a4388bd": "P8PQ9RS32BXCKZ5X1CSGP", "8e65822": "P4C048CCPY5FW74BCSCC7", "5d570760": "P4C048CCPY5FW74BCSCC7"}
 
 // released unpacks an archive that a release wrote, and returns the directory.
 func released(t *testing.T, release, name string) string {
@@ -87,7 +93,7 @@ func list(t *testing.T, home, name string) string {
 // Any command may be the first after an upgrade.
 func TestFirstCommandAfterUpgrade(t *testing.T) {
 	t.Parallel()
-	for release, payout := range map[string]string{"a4388bd": "P8PQ9RS32BXCKZ5X1CSGP", "8e65822": "P4C048CCPY5FW74BCSCC7"} {
+	for release, payout := range releases {
 		first := func(name string, run func(t *testing.T, home string)) {
 			t.Run(release+"/"+name, func(t *testing.T) {
 				t.Parallel()
@@ -114,7 +120,11 @@ func TestFirstCommandAfterUpgrade(t *testing.T) {
 			})
 		}
 		first("projections verify", func(t *testing.T, home string) { // which never builds a view, and says so
-			must(t, problem.ExitNotFound, "projections", "verify", "--home", home)
+			exit := problem.ExitNotFound
+			if release == "5d570760" { // its views are current
+				exit = problem.ExitOK
+			}
+			must(t, exit, "projections", "verify", "--home", home)
 		})
 		first("backup", func(t *testing.T, home string) {
 			backups, restored := filepath.Join(t.TempDir(), "backups"), filepath.Join(t.TempDir(), "restored")
@@ -129,7 +139,7 @@ func TestFirstCommandAfterUpgrade(t *testing.T) {
 // The service is the first command after an upgrade, and fsck reads the ledger through it.
 func TestServeAfterUpgrade(t *testing.T) {
 	t.Setenv(testClock, afterReleases)
-	for _, release := range []string{"a4388bd", "8e65822"} {
+	for release := range releases {
 		home := released(t, release, "home")
 		s := serveHome(t, node.Home(home))
 		s.verb(0, "fsck")
@@ -144,6 +154,14 @@ func TestServeAfterUpgrade(t *testing.T) {
 			})
 			requireListing(t, release, "webhooks", strings.Replace(hooks, afterReceipts, recorded, 1))
 		}
+		if release == "5d570760" {
+			requireListing(t, release, "webhooks", succeeds(t, home, "webhooks", "ls", "--merchant", "m1", "-o", "jsonl"))
+			for password, want := range map[string]int{"a long invented phrase": http.StatusCreated, "another long phrase": http.StatusUnprocessableEntity} {
+				if status, body := s.ask("", http.MethodPost, "/v1/sessions", "", `{"name":"boss","password":"`+password+`"}`); status != want {
+					t.Errorf("login with %q: status %d, want %d: %s", password, status, want, body)
+				}
+			}
+		}
 		if exit := s.stop(syscall.SIGTERM); exit != 0 {
 			t.Errorf("%s: serve exits with %d\n%s", release, exit, &s.errs)
 		}
@@ -151,19 +169,61 @@ func TestServeAfterUpgrade(t *testing.T) {
 	}
 }
 
+// epochEvent matches the line that a restore adds to a listing of events.
+var epochEvent = regexp.MustCompile(`(?m)^.*"type":"EpochStarted".*\n`)
+
 func TestReleasedBackupAndEvidence(t *testing.T) {
 	t.Parallel()
-	for _, release := range []string{"a4388bd", "8e65822"} {
+	for release := range releases {
 		backups, home := released(t, release, "backup"), filepath.Join(t.TempDir(), "home")
 		succeeds(t, home, "backup", "verify", backups)
 		succeeds(t, home, "restore", backups)
 		succeeds(t, home, "fsck")
-		epoch := regexp.MustCompile(`(?m)^.*"type":"EpochStarted".*\n`)
 		for name := range releasedListings {
-			requireListing(t, release, name, epoch.ReplaceAllString(list(t, home, name), ""))
+			requireListing(t, release, name, epochEvent.ReplaceAllString(list(t, home, name), ""))
 		}
 	}
-	dir, home := filepath.Join("testdata", "released", "8e65822"), released(t, "8e65822", "home")
-	succeeds(t, home, "verify", filepath.Join(dir, "bundle"), "--key", filepath.Join(dir, "audit.key"))
-	succeeds(t, home, "audit", "extends", filepath.Join(dir, "bundle"))
+	for _, release := range []string{"8e65822", "5d570760"} {
+		dir, home := filepath.Join("testdata", "released", release), released(t, release, "home")
+		succeeds(t, home, "verify", filepath.Join(dir, "bundle"), "--key", filepath.Join(dir, "audit.key"))
+		succeeds(t, home, "audit", "extends", filepath.Join(dir, "bundle"))
+	}
+}
+
+// The attachment and the login are outside the log, so each kind of backup has to carry them.
+func TestReleasedAttachmentAndLogin(t *testing.T) {
+	t.Parallel()
+	const release = "5d570760"
+	want, err := os.ReadFile(filepath.Join("testdata", "released", release, "attachment.pdf"))
+	check(t, err)
+	for _, source := range []string{"home", "backup", "continuous"} {
+		t.Run(source, func(t *testing.T) {
+			t.Parallel()
+			home := released(t, release, "home")
+			if source != "home" {
+				secrets := node.Home(home).SecretsFile()
+				home = filepath.Join(t.TempDir(), "restored")
+				succeeds(t, home, "restore", released(t, release, source), "--secrets", secrets)
+			}
+			if got := succeeds(t, home, "attachments", "get", releases[release], fmt.Sprintf("%x", sha256.Sum256(want)), "-f", "-"); got != string(want) {
+				t.Errorf("the attachment is %q, want %q", got, want)
+			}
+			if users := succeeds(t, home, "user", "ls", "-o", "jsonl"); !strings.Contains(users, `"user":"boss"`) {
+				t.Errorf("the login is missing from %q", users)
+			}
+		})
+	}
+}
+
+func TestReleasedContinuousBackup(t *testing.T) {
+	t.Parallel()
+	const release = "5d570760"
+	address, secrets := released(t, release, "continuous"), node.Home(released(t, release, "home")).SecretsFile()
+	home := filepath.Join(t.TempDir(), "restored")
+	succeeds(t, home, "backup", "verify", address, "--secrets", secrets)
+	succeeds(t, home, "restore", address, "--secrets", secrets)
+	succeeds(t, home, "fsck")
+	for name := range releasedListings {
+		requireListing(t, release, name, epochEvent.ReplaceAllString(list(t, home, name), ""))
+	}
 }
