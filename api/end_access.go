@@ -5,7 +5,7 @@ import (
 	"context"
 	"slices"
 
-	"github.com/amends-ledger/amends/api/internal/users"
+	"github.com/amends-ledger/amends/internal/workflow/users"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 )

@@ -14,7 +14,7 @@ import (
 
 	"github.com/amends-ledger/amends/agreement"
 	"github.com/amends-ledger/amends/api/identity"
-	"github.com/amends-ledger/amends/api/internal/users"
+	"github.com/amends-ledger/amends/internal/workflow/users"
 	"github.com/amends-ledger/amends/api/limit"
 	"github.com/amends-ledger/amends/api/totp"
 	"github.com/amends-ledger/amends/api/types"

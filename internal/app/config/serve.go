@@ -4,7 +4,6 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/amends-ledger/amends/api"
 	"github.com/amends-ledger/amends/api/limit"
 	"github.com/amends-ledger/amends/internal/app/telemetry"
 	"github.com/amends-ledger/amends/internal/storage/bucket"
@@ -24,7 +23,7 @@ var Serving = []Setting{
 	{"serve.tls_key", "--tls-key", "AMENDS_SERVE_TLS_KEY", "", "PEM file with the TLS private key", nil},
 	{"serve.peer", "", "AMENDS_SERVE_PEER", "", "URL that other nodes use to forward requests to this node, such as https://n1.example:8787. If unset, each node handles the requests it receives", checkPeer},
 	{"serve.ledger_keys", "--secrets", "AMENDS_SERVE_LEDGER_KEYS", "", "copy of the ledger's secrets.json, for a new node with an empty data directory", nil},
-	{"serve.request_timeout", "", "AMENDS_SERVE_REQUEST_TIMEOUT", api.DefaultTimeout.String(), "request timeout, except for event feeds; a graceful shutdown waits 5s longer than this for requests in flight", atLeast(time.Second)},
+	{"serve.request_timeout", "", "AMENDS_SERVE_REQUEST_TIMEOUT", "30s", "request timeout, except for event feeds; a graceful shutdown waits 5s longer than this for requests in flight", atLeast(time.Second)},
 	{"serve.header_timeout", "", "AMENDS_SERVE_HEADER_TIMEOUT", headerTimeout.String(), "timeout for reading request headers", atLeast(100 * time.Millisecond)},
 	{"serve.idle_timeout", "", "AMENDS_SERVE_IDLE_TIMEOUT", idleTimeout.String(), "keep-alive timeout for idle connections", atLeast(time.Second)},
 	{"gate.in_flight", "", "AMENDS_GATE_IN_FLIGHT", strconv.Itoa(limit.DefaultInFlight), "maximum number of concurrent requests", checkCount},

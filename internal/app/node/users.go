@@ -7,11 +7,11 @@ import (
 	"io/fs"
 	"os"
 
-	"github.com/amends-ledger/amends/api"
 	"github.com/amends-ledger/amends/api/identity"
 	"github.com/amends-ledger/amends/internal/pgsql"
 	"github.com/amends-ledger/amends/internal/storage/safefile"
 	"github.com/amends-ledger/amends/internal/vfs"
+	"github.com/amends-ledger/amends/internal/workflow/users"
 )
 
 // The files of logins, and the names of their documents in the shared database.
@@ -21,20 +21,20 @@ const (
 )
 
 // OpenUsers opens the stores of logins and sessions, whose tokens the ring signs.
-func (m *Node) OpenUsers(ctx context.Context, h Home, ring *identity.Ring) (api.UserStores, error) {
+func (m *Node) OpenUsers(ctx context.Context, h Home, ring *identity.Ring) (users.Stores, error) {
+	stores := users.Stores{Ring: ring}
 	if m.shared == nil {
-		return api.UserStores{Ring: ring, Users: safefile.New(vfs.OS, h.Path(usersFile)), Attempts: safefile.New(vfs.OS, h.Path(attemptsFile))}, nil
+		stores.Users, stores.Attempts = safefile.New(vfs.OS, h.Path(usersFile)), safefile.New(vfs.OS, h.Path(attemptsFile))
+		return stores, nil
 	}
 	secrets, err := h.ReadSecrets()
-	if err != nil {
-		return api.UserStores{}, err
+	if err == nil {
+		stores.Users, err = sharedDocument(ctx, m.shared, secrets.Vault, usersPart)
 	}
-	users, err := sharedDocument(ctx, m.shared, secrets.Vault, usersPart)
-	if err != nil {
-		return api.UserStores{}, err
+	if err == nil {
+		stores.Attempts, err = sharedDocument(ctx, m.shared, secrets.Vault, attemptsPart)
 	}
-	attempts, err := sharedDocument(ctx, m.shared, secrets.Vault, attemptsPart)
-	return api.UserStores{Ring: ring, Users: users, Attempts: attempts}, err
+	return stores, err
 }
 
 // HasRing reports whether the ledger has keys for tokens. Without them nobody has access that could
@@ -66,6 +66,6 @@ func verifyUsers(_ context.Context, v Verification) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	n, err := api.InspectUsers(content)
+	n, err := users.Inspect(content)
 	return fmt.Sprintf("%d logins, checksum valid", n), err
 }

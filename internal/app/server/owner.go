@@ -37,7 +37,7 @@ func Own(m *node.Node, h node.Home, table *orders.File, wall clock.Clock, versio
 			if err == nil {
 				stores.Factors, err = m.OpenFactors(ctx, h, wall)
 			}
-			return stores, err
+			return api.UserStores(stores), err
 		}
 	}
 	return api.New(o)

@@ -131,7 +131,10 @@ func (o *Options) assemble(ctx context.Context, s *Service, p *parts) (http.Hand
 	}
 	parts.Witnesses = panel
 	parts.Orders, parts.Tokens, parts.Factors, parts.StepUp = s.Orders, tokens, guard, ring.StepUp
-	parts.Users = func(ctx context.Context) (api.UserStores, error) { return m.OpenUsers(ctx, h, ring) }
+	parts.Users = func(ctx context.Context) (api.UserStores, error) {
+		stores, err := m.OpenUsers(ctx, h, ring)
+		return api.UserStores(stores), err
+	}
 	parts.Limits, parts.Gate, parts.Metrics, parts.Behind, parts.Webhooks = limit.New(o.Config.Rates()), gate, p.metrics, m.Behind, hooks
 	parts.Ready = func(ctx context.Context) []types.Check {
 		return slices.Concat(m.Ready(ctx), s.feedReady(), providersReady(ctx, providers))

@@ -23,6 +23,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/api/identity"
+	"github.com/amends-ledger/amends/api/totp"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/clock"
 )
@@ -94,6 +95,13 @@ func Inspect(file []byte) (int, error) {
 		return 0, err
 	}
 	return len(c.Passwords), nil
+}
+
+// Stores has the fields of api.UserStores, for packages that do not import the API.
+type Stores struct {
+	Ring            *identity.Ring
+	Users, Attempts identity.Keeper
+	Factors         *totp.Guard
 }
 
 // Directory is the users of a ledger. Its methods may be called concurrently, and several
