@@ -76,7 +76,7 @@ func (s *Server) attachmentHistory(ctx context.Context, c *call, payout string) 
 	if s.o.Attachments == nil {
 		return nil, notFound("this server does not store attachments")
 	}
-	if err := s.waitForTail(ctx, records.Name); err != nil {
+	if err := s.reader.WaitForTail(ctx, records.Name); err != nil {
 		return nil, err
 	}
 	h, err := attachment.ReadHistory(ctx, s.o.Views, s.o.Store, c.merchant, strings.ToUpper(payout))

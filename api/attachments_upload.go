@@ -15,6 +15,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/internal/workflow/attachment"
 )
 
@@ -127,11 +128,7 @@ func (s *Server) attachFile(ctx context.Context, c *call, in *uploadInput) (*wri
 			return &written[types.Attachment]{Status: http.StatusCreated, Position: h.Files[i].Position, Replayed: "true", Body: describe(h.Files[i])}, nil
 		}
 	}
-	key, err := keyOrNew(in.Key)
-	if err != nil {
-		return nil, err
-	}
-	receipt, err := s.do(ctx, c, key, command)
+	receipt, err := s.do(ctx, c, workflow.KeyOrNew(in.Key), command)
 	if err != nil {
 		return nil, err
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/audit"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/vault"
 )
 
@@ -104,11 +105,7 @@ func (s *Server) reveal(ctx context.Context, c *call, in *OfPerson) (*written[ty
 	if err != nil {
 		return nil, err
 	}
-	key, err := keyOrNew(in.Key)
-	if err != nil {
-		return nil, err
-	}
-	receipt, err := s.do(ctx, c, key, domain.RevealPersonalData{Pseudonym: in.Pseudonym, Why: in.Body.Why})
+	receipt, err := s.do(ctx, c, workflow.KeyOrNew(in.Key), domain.RevealPersonalData{Pseudonym: in.Pseudonym, Why: in.Body.Why})
 	if err != nil {
 		return nil, err
 	}
@@ -170,13 +167,4 @@ func (s *Server) person(ctx context.Context, c *call, pseudonym string) (value s
 		err = notFound("the personal data behind " + pseudonym + " was erased")
 	}
 	return value, salt, err
-}
-
-// waitForTail waits until views hold what the log holds now.
-func (s *Server) waitForTail(ctx context.Context, views ...string) error {
-	tail, err := s.o.Store.Tail(ctx)
-	if err != nil {
-		return err
-	}
-	return s.wait(ctx, Fresh{MinPosition: int64(tail)}, views...)
 }

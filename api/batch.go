@@ -14,6 +14,7 @@ import (
 	"github.com/amends-ledger/amends/api/limit"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/vault"
 )
@@ -83,7 +84,7 @@ func (b *batch) recycle() {
 // batchAnswer decides all rows of a batch and answers each, a line for a line.
 func (s *Server) batchAnswer(ctx context.Context, c *call, key string, body []byte, dry bool, b *batch) error {
 	if dry && key == "" {
-		key = dryKey
+		key = workflow.DryKey
 	}
 	if key == "" || len(key) > ledger.MaxKeyBytes {
 		return ledger.ErrKeyMissing
@@ -237,8 +238,8 @@ func (s *Server) appendRow(ctx context.Context, b []byte, c *call, row int, r *l
 	} else {
 		answer.PayoutNo, answer.Position, answer.Replayed = receipt.Payout(), int64(receipt.Position), receipt.Repeated
 	}
-	if no := receipt.Refusal(); no != nil {
-		answer.Problem = &s.refused(ctx, c, *r, *receipt, no).Problem
+	if receipt.Refusal() != nil {
+		answer.Problem = &s.refused(ctx, c, *r, *receipt).Problem
 		answer.Problem.PayoutNo = answer.PayoutNo
 		return append(appendJSON(b, answer), '\n')
 	}

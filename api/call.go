@@ -21,6 +21,7 @@ import (
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/storage/epochs"
+	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/ledger"
 )
 
@@ -116,6 +117,9 @@ func overloaded() *problem {
 
 // failed makes the answer of an error, and logs what is a fault of ours.
 func (s *Server) failed(ctx context.Context, c *call, err error) *problem {
+	if no, ok := errors.AsType[*workflow.Refused](err); ok {
+		return s.refused(ctx, c, no.Request, no.Receipt)
+	}
 	p := problemOf(err)
 	if p.RequestID = c.requestID; c.owned {
 		frankly(p, err)
@@ -262,7 +266,7 @@ func denied(d *access.Denial) *problem {
 
 // noMerchant is the answer about a merchant that does not exist, or that is none of
 // the caller's business: nobody can tell one from the other.
-func noMerchant() *problem { return notFound("merchant not found") }
+func noMerchant() *problem { return problemOf(workflow.ErrNoMerchant) }
 
 // standing asks the merchant's stream whether there is one to read about, whether an owner or
 // agent may still read, and the owner's second factor where one is due. Commands are decided in

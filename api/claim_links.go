@@ -82,11 +82,7 @@ func (s *Server) claimLinkRoutes() {
 			if err := s.checkReissue(ctx, c, in.Key, command); err != nil {
 				return nil, err
 			}
-			receipt, err := s.do(ctx, c, in.Key, command)
-			if err != nil {
-				return nil, err
-			}
-			return answered(http.StatusOK, receipt, changed(receipt)), nil
+			return s.commit(ctx, c, http.StatusOK, in.Key, command)
 		})
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"net/url"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow"
 )
 
 // recordExport stores who receives personal data in bulk. Call it before sending the data, and send
@@ -24,10 +25,7 @@ func (s *Server) recordWebhook(ctx context.Context, c *call, id, from, to string
 
 // recordDisclosure uses a new key, so that a retry, which discloses again, is recorded again.
 func (s *Server) recordDisclosure(ctx context.Context, c *call, command domain.Command) error {
-	key, err := keyOrNew("")
-	if err == nil {
-		_, err = s.do(ctx, c, key, command)
-	}
+	_, err := s.do(ctx, c, workflow.KeyOrNew(""), command)
 	return err
 }
 

@@ -90,7 +90,7 @@ func (s *Server) refusedRequest(ctx context.Context, merchant, no string) (*doma
 
 // currentRecord is a payout's record as of now; the zero value if the merchant has none.
 func (s *Server) currentRecord(ctx context.Context, merchant, no string) (records.Record, error) {
-	if err := s.waitForTail(ctx, records.Name); err != nil {
+	if err := s.reader.WaitForTail(ctx, records.Name); err != nil {
 		return records.Record{}, err
 	}
 	story, err := records.Show(ctx, s.o.Views, merchant, no)
@@ -147,11 +147,7 @@ func (s *Server) resolveDispute(ctx context.Context, c *call, in *struct {
 			return resolve
 		})
 	}
-	receipt, err := s.do(ctx, c, in.Key, resolve)
-	if err != nil {
-		return nil, err
-	}
-	return answered(http.StatusOK, receipt, changed(receipt)), nil
+	return s.commit(ctx, c, http.StatusOK, in.Key, resolve)
 }
 
 func (s *Server) listDisputes(ctx context.Context, c *call, in *struct {

@@ -51,7 +51,7 @@ func (s *Server) checkOrderIsNew(ctx context.Context, merchant string, order *do
 	if err != nil {
 		return err
 	}
-	return s.eachPayout(ctx, records.Filter{Merchant: merchant, Order: order.ID}, func(r records.Record) error {
+	return s.reader.EachPayout(ctx, records.Filter{Merchant: merchant, Order: order.ID}, func(r records.Record) error {
 		return s.checkNotErased(ctx, merchant, r.Customer, r.Payee)
 	})
 }

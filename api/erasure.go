@@ -10,6 +10,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/storage/jobs"
+	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/vault"
 )
@@ -41,9 +42,7 @@ func (s *Server) erase(ctx context.Context, c *call, key string, command domain.
 		h = h.only(erasedBy(receipts))
 	}
 	merchants, unregistered, err := s.erasingMerchants(ctx, c, h)
-	if err == nil {
-		key, err = keyOrNew(key)
-	}
+	key = workflow.KeyOrNew(key)
 	for i := 0; err == nil && i < len(merchants); i++ {
 		at := *c
 		if at.merchant = merchants[i]; slices.ContainsFunc(receipts, func(r ledger.Receipt) bool { return r.Merchant == at.merchant }) {
@@ -79,8 +78,8 @@ func (s *Server) recallErasures(ctx context.Context, c *call, key string, comman
 		at.merchant = merchant
 		r := at.request(key, command)
 		receipt, err := s.o.Ledger.Recall(ctx, r)
-		if no := receipt.Refusal(); no != nil {
-			return s.refused(ctx, &at, r, receipt, no)
+		if receipt.Refusal() != nil {
+			return s.refused(ctx, &at, r, receipt)
 		}
 		if receipt.Repeated {
 			all = append(all, receipt)
@@ -92,7 +91,7 @@ func (s *Server) recallErasures(ctx context.Context, c *call, key string, comman
 	case c.merchant != "":
 		err = recall(c.merchant)
 	default:
-		err = s.eachMerchant(ctx, recall)
+		err = s.reader.EachMerchant(ctx, recall)
 	}
 	return all, err
 }
@@ -126,7 +125,7 @@ func (s *Server) erasingMerchants(ctx context.Context, c *call, h *holdings) (me
 		delete(all, "")
 	}
 	for _, merchant := range slices.Sorted(maps.Keys(all)) {
-		switch known, err := s.registered(ctx, merchant); {
+		switch known, err := workflow.Registered(ctx, s.o.Ledger, merchant); {
 		case err != nil:
 			return nil, nil, err
 		case !known:
@@ -149,7 +148,7 @@ func (s *Server) erasingMerchants(ctx context.Context, c *call, h *holdings) (me
 func (s *Server) recordingMerchant(ctx context.Context, pseudonym string, required bool) ([]string, error) {
 	merchants, err := s.holders(ctx, "", pseudonym)
 	if err == nil && len(merchants) == 0 && required {
-		err = s.eachMerchant(ctx, func(merchant string) error { merchants = append(merchants, merchant); return nil })
+		err = s.reader.EachMerchant(ctx, func(merchant string) error { merchants = append(merchants, merchant); return nil })
 		if err == nil && len(merchants) == 0 {
 			err = notFound("no merchant is registered, so the erasure cannot be recorded; register one and erase again")
 		}
@@ -227,13 +226,10 @@ func (s *Server) carryOut(ctx context.Context, all []erasure) error {
 // eraseFiles deletes the attachments of payouts. The originals of statements are accounting records
 // and stay, so those that an earlier release stored unencrypted are encrypted now.
 func (s *Server) eraseFiles(ctx context.Context, merchant string, payouts []string) error {
-	if _, err := s.o.Attachments.Erase(ctx, merchant, payouts...); err != nil || s.o.StatementFiles == "" || s.statementsEncrypted {
+	if _, err := s.o.Attachments.Erase(ctx, merchant, payouts...); err != nil || s.statementsEncrypted {
 		return err
 	}
-	statements, err := s.statementArchive(ctx)
-	if err == nil {
-		err = errors.Join(statements.EncryptAll(), s.syncFiles(ctx))
-	}
+	err := s.originals.EncryptAll(ctx)
 	s.statementsEncrypted = err == nil
 	return err
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/amends-ledger/amends/audit/bundle"
 	"github.com/amends-ledger/amends/audit/evidence"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/projections/records"
 	"github.com/amends-ledger/amends/vault"
 )
@@ -66,7 +67,7 @@ func (s *Server) evidenceRoutes() {
 		Body  types.Reason
 	},
 	) (*evidenceFile, error) {
-		if err := s.waitForTail(ctx, records.Name); err != nil {
+		if err := s.reader.WaitForTail(ctx, records.Name); err != nil {
 			return nil, err
 		}
 		e, err := s.evidenceOf(ctx, c.merchant, in.Payout, in.Whole)
@@ -149,10 +150,7 @@ func release(version string) string {
 // reveal adds the values behind the payout's customer and the account that they were paid to.
 // Each is recorded before it is shown; one that was erased is left out.
 func (e *pack) reveal(ctx context.Context, c *call, key, why string) error {
-	key, err := keyOrNew(key)
-	if err != nil {
-		return err
-	}
+	key = workflow.KeyOrNew(key)
 	for _, pseudonym := range e.people() {
 		value, salt, err := e.s.o.Vault.At(c.merchant).Reveal(ctx, pseudonym)
 		if errors.Is(err, vault.ErrErased) || errors.Is(err, vault.ErrUnknown) {

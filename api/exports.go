@@ -122,7 +122,7 @@ func (s *Server) createExport(ctx context.Context, c *call, in *struct {
 		return nil, err
 	}
 	if c.owned && q.What != "events" { // who is asked for nothing else has what happened until now
-		if err := s.waitForTail(ctx, exportViews[q.What]); err != nil {
+		if err := s.reader.WaitForTail(ctx, exportViews[q.What]); err != nil {
 			return nil, err
 		}
 	}

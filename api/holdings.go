@@ -10,15 +10,12 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/orders"
-	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/records"
 	"github.com/amends-ledger/amends/projections/wallet"
 	"github.com/amends-ledger/amends/vault"
 )
-
-// holdingsPage is the number of orders, payouts or merchants that are read at once.
-const holdingsPage = 500
 
 // holdings are the records that name some pseudonyms of one kind, at every merchant. Who holds a
 // value follows from them, so imports and payouts need not record it.
@@ -49,7 +46,7 @@ func kindOfPseudonym(pseudonym string) vault.Kind {
 // holdingsOf needs at least one pseudonym.
 func (s *Server) holdingsOf(ctx context.Context, pseudonyms []string) (*holdings, error) {
 	h := &holdings{kind: kindOfPseudonym(pseudonyms[0]), pseudonyms: pseudonyms}
-	if err := s.waitForTail(ctx, records.Name, wallet.Name); err != nil {
+	if err := s.reader.WaitForTail(ctx, records.Name, wallet.Name); err != nil {
 		return nil, err
 	}
 	switch h.kind {
@@ -63,7 +60,7 @@ func (s *Server) holdingsOf(ctx context.Context, pseudonyms []string) (*holdings
 
 // eachHolding visits the orders and payouts of some customers; nil means all.
 func (s *Server) eachHolding(ctx context.Context, customers []string, visit func(holding) error) error {
-	err := s.eachPayout(ctx, records.Filter{Customers: customers}, func(r records.Record) error {
+	err := s.reader.EachPayout(ctx, records.Filter{Customers: customers}, func(r records.Record) error {
 		if r.Merchant == "" { // refused for an unknown merchant
 			return nil
 		}
@@ -79,7 +76,7 @@ func (s *Server) eachHolding(ctx context.Context, customers []string, visit func
 		return s.eachOrder(ctx, orders.Query{Customers: customers}, order)
 	}
 	shared := true // every merchant lists them
-	return s.eachMerchant(ctx, func(merchant string) error {
+	return s.reader.EachMerchant(ctx, func(merchant string) error {
 		defer func() { shared = false }()
 		return s.eachOrder(ctx, orders.Query{Merchant: merchant}, func(o orders.Found) error {
 			if o.Merchant == "" && !shared {
@@ -138,17 +135,10 @@ func (s *Server) payeesOf(ctx context.Context, r holding) (payees []string, err 
 
 func (s *Server) eachEventOf(ctx context.Context, r *records.Record, visit func(*eventstore.Recorded) error) error {
 	story, err := records.Show(ctx, s.o.Views, r.Merchant, r.Payout)
-	for _, step := range story.Steps {
-		for rec, err := range s.o.Store.ReadStream(ctx, domain.MerchantStream(r.Merchant), step.Revision, eventstore.ReadOptions{Limit: 1}) {
-			if err == nil {
-				err = visit(&rec)
-			}
-			if err != nil {
-				return err
-			}
-		}
+	if err != nil {
+		return err
 	}
-	return err
+	return s.reader.EachStep(ctx, &story, func(_ *records.Step, rec *eventstore.Recorded) error { return visit(rec) })
 }
 
 // addPhones reads the log, since no view has the phones that were replaced.
@@ -170,35 +160,10 @@ func (s *Server) addPhones(ctx context.Context, h *holdings) error {
 	return nil
 }
 
-func (s *Server) eachPayout(ctx context.Context, f records.Filter, visit func(records.Record) error) error {
-	return eachRow(func(o projections.PageOptions) (projections.Page[records.Record], error) {
-		return records.Find(ctx, s.o.Views, f, o)
-	}, visit)
-}
-
-func (s *Server) eachMerchant(ctx context.Context, visit func(merchant string) error) error {
-	return eachRow(func(o projections.PageOptions) (projections.Page[wallet.Shop], error) {
-		return wallet.Shops(ctx, s.o.Views, wallet.ShopFilter{}, o)
-	}, func(shop wallet.Shop) error { return visit(shop.Merchant) })
-}
-
-// eachRow reads page by page, so that visit may use the views too.
-func eachRow[R any](read func(projections.PageOptions) (projections.Page[R], error), visit func(R) error) error {
-	for o := (projections.PageOptions{Limit: holdingsPage}); ; {
-		page, err := read(o)
-		for i := 0; err == nil && i < len(page.Rows); i++ {
-			err = visit(page.Rows[i])
-		}
-		if o.Cursor = page.Next; err != nil || page.Next == "" {
-			return err
-		}
-	}
-}
-
 // eachOrder visits nothing if the orders are not stored here.
 func (s *Server) eachOrder(ctx context.Context, q orders.Query, visit func(orders.Found) error) error {
 	store, ok := s.o.Orders.(searcher)
-	for q.Limit = holdingsPage; ok; {
+	for q.Limit = workflow.PageSize; ok; {
 		found, err := store.Search(ctx, q)
 		for i := 0; err == nil && i < len(found); i++ {
 			err = visit(found[i])
@@ -268,7 +233,7 @@ func (s *Server) holders(ctx context.Context, merchant, pseudonym string) (all [
 	if merchant != "" {
 		err = check(merchant)
 	} else {
-		err = s.eachMerchant(ctx, check)
+		err = s.reader.EachMerchant(ctx, check)
 	}
 	return all, err
 }

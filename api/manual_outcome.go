@@ -73,11 +73,7 @@ func (s *Server) resolvePayout(ctx context.Context, c *call, in *struct {
 			}
 		}
 	}
-	receipt, err := s.do(ctx, c, in.Key, command(provider))
-	if err != nil {
-		return nil, err
-	}
-	return answered(http.StatusOK, receipt, changed(receipt)), nil
+	return s.commit(ctx, c, http.StatusOK, in.Key, command(provider))
 }
 
 // openOrder is the order of a payout that has no outcome, and its rail. The rail is nil for any other

@@ -8,6 +8,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/wallet"
 	"github.com/amends-ledger/amends/vault"
@@ -132,16 +133,7 @@ func changingWhy(s *Server, make func(why string) domain.Command) func(context.C
 
 // see calls look with the state of the call's merchant, between two decisions.
 func (s *Server) see(ctx context.Context, c *call, look func(*domain.Merchant)) error {
-	known := false
-	err := s.o.Ledger.View(ctx, c.merchant, func(m *domain.Merchant) {
-		if known = m.Registered; known {
-			look(m)
-		}
-	})
-	if err == nil && !known {
-		err = noMerchant()
-	}
-	return err
+	return workflow.View(ctx, s.o.Ledger, c.merchant, look)
 }
 
 func (s *Server) putMerchant(ctx context.Context, c *call, in *struct {

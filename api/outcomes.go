@@ -15,7 +15,6 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/records"
@@ -141,11 +140,7 @@ func (s *Server) railCallback(ctx context.Context, c *call, in *struct {
 		paid.Rail = in.Rail
 		command = paid
 	}
-	receipt, err := s.do(ctx, &of, in.Key, command)
-	if err != nil {
-		return nil, err
-	}
-	return answered(http.StatusOK, receipt, changed(receipt)), nil
+	return s.commit(ctx, &of, http.StatusOK, in.Key, command)
 }
 
 // samePayee compares what the vault has, as it was typed, with what a rail was given: that has
@@ -169,7 +164,7 @@ var errNoPayment = errors.New("no such payment")
 // and whose payout it is. What was handed to none has no rail.
 func (s *Server) handedOver(ctx context.Context, reference string) (out domain.PayoutSubmitted, merchant string, err error) {
 	no, transfer := domain.ParseReference(reference)
-	if err := s.waitForTail(ctx, records.Name); err != nil {
+	if err := s.reader.WaitForTail(ctx, records.Name); err != nil {
 		return out, "", err
 	}
 	page, err := records.Find(ctx, s.o.Views, records.Filter{Payout: no}, projections.PageOptions{Limit: 1})
@@ -191,20 +186,15 @@ func (s *Server) handedOver(ctx context.Context, reference string) (out domain.P
 		if step.Type != domain.TypeName(domain.PayoutSubmitted{}) && step.Type != domain.TypeName(domain.PayoutRequested{}) {
 			continue
 		}
-		for rec, err := range s.o.Store.ReadStream(ctx, domain.MerchantStream(merchant), step.Revision, eventstore.ReadOptions{Limit: 1}) {
-			if err != nil {
-				return out, "", err
+		switch e, err := s.reader.EventAt(ctx, merchant, step.Revision); e := e.(type) {
+		case domain.PayoutSubmitted:
+			if e.Reference == reference {
+				return e, merchant, nil
 			}
-			switch e, err := domain.Decode(rec.Type, rec.Version, rec.Data); e := e.(type) {
-			case domain.PayoutSubmitted:
-				if e.Reference == reference {
-					return e, merchant, nil
-				}
-			case domain.PayoutRequested:
-				return domain.PayoutSubmitted{Payout: no, Reference: reference, Money: e.Money, Payee: e.PaidTo(), Note: e.NoteOnRail()}, merchant, nil
-			default:
-				return out, "", cmp.Or(err, errNoPayment)
-			}
+		case domain.PayoutRequested:
+			return domain.PayoutSubmitted{Payout: no, Reference: reference, Money: e.Money, Payee: e.PaidTo(), Note: e.NoteOnRail()}, merchant, nil
+		default:
+			return out, "", cmp.Or(err, errNoPayment)
 		}
 	}
 	return out, "", errNoPayment

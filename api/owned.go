@@ -9,6 +9,7 @@ import (
 	"github.com/amends-ledger/amends/api/identity"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow"
 )
 
 // Owned answers whoever has the ledger's folder, and with it the keys that every token
@@ -23,7 +24,9 @@ func (s *Server) Owned() http.Handler {
 
 type ownedKey struct{}
 
-func withOwned(ctx context.Context) context.Context { return context.WithValue(ctx, ownedKey{}, true) }
+func withOwned(ctx context.Context) context.Context {
+	return context.WithValue(workflow.WithUnlimitedWait(ctx), ownedKey{}, true)
+}
 
 // owned tells whether a request came to Owned.
 func owned(ctx context.Context) bool { return ctx.Value(ownedKey{}) != nil }
@@ -47,7 +50,7 @@ func (s *Server) admitOwner(r *http.Request, entry access.Entry, merchant string
 	if entry.Command != "" || entry.Scope != access.Merchant {
 		return c, nil
 	}
-	known, err := s.registered(r.Context(), merchant)
+	known, err := workflow.Registered(r.Context(), s.o.Ledger, merchant)
 	switch {
 	case err != nil && r.Method == http.MethodGet: // the views may know what is asked for, and else say why not
 	case err != nil:
@@ -76,11 +79,6 @@ func frankly(p *problem, err error) {
 	if !told && !said {
 		p.Detail = err.Error()
 	}
-}
-
-func (s *Server) registered(ctx context.Context, merchant string) (known bool, err error) {
-	err = s.o.Ledger.View(ctx, merchant, func(m *domain.Merchant) { known = m.Registered })
-	return known, err
 }
 
 // everyMerchant stands for all merchants in the path of a list, as long as none is called

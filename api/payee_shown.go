@@ -7,7 +7,6 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/records"
 	"github.com/amends-ledger/amends/vault"
@@ -41,18 +40,11 @@ func (s *Server) orderPayee(ctx context.Context, merchant, payout string) (maske
 	if err != nil || len(story.Steps) == 0 {
 		return "", err
 	}
-	var order domain.OrderFacts
-	for rec, err := range s.o.Store.ReadStream(ctx, domain.MerchantStream(merchant), story.Steps[0].Revision, eventstore.ReadOptions{Limit: 1}) {
-		if err != nil {
-			return "", err
-		}
-		e, err := domain.Decode(rec.Type, rec.Version, rec.Data)
-		if err != nil {
-			return "", err
-		}
-		if requested, ok := e.(domain.PayoutRequested); ok && requested.Order != nil {
-			order = *requested.Order
-		}
+	e, err := s.reader.EventAt(ctx, merchant, story.Steps[0].Revision)
+	requested, _ := e.(domain.PayoutRequested)
+	order := requested.Order
+	if order == nil {
+		return "", err
 	}
 	masked, _, err = s.shownPayee(ctx, merchant, cmp.Or(order.Payee, order.Customer))
 	return masked, err

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/format/redact"
 	"github.com/amends-ledger/amends/projections/records"
@@ -32,24 +31,17 @@ func (s *Server) payoutEvents(ctx context.Context, c *call, in *struct {
 	}
 	out := &read[types.Events]{Position: int64(story.AsOf)}
 	out.Body.Events, out.Body.Position = []types.Event{}, int64(story.AsOf)
-	for _, step := range story.Steps {
-		for rec, err := range s.o.Store.ReadStream(ctx, domain.MerchantStream(c.merchant), step.Revision, eventstore.ReadOptions{Limit: 1}) {
-			if err != nil {
-				return nil, err
-			}
-			e, err := stored(&rec)
-			if err != nil {
-				return nil, err
-			}
-			e.Status = step.Status
-			if e.Data, err = c.visibleData(e.Type, bytes.Clone(redact.Fields(e.Data))); err != nil {
-				return nil, err
-			}
-			if e.Phone, err = s.phoneIn(ctx, &rec); err != nil {
-				return nil, err
-			}
-			out.Body.Events = append(out.Body.Events, e)
+	return out, s.reader.EachStep(ctx, &story, func(step *records.Step, rec *eventstore.Recorded) error {
+		e, err := stored(rec)
+		if err != nil {
+			return err
 		}
-	}
-	return out, nil
+		e.Status = step.Status
+		if e.Data, err = c.visibleData(e.Type, bytes.Clone(redact.Fields(e.Data))); err != nil {
+			return err
+		}
+		e.Phone, err = s.phoneIn(ctx, rec)
+		out.Body.Events = append(out.Body.Events, e)
+		return err
+	})
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/vault"
 )
@@ -63,13 +64,13 @@ func (s *Server) payoutRoutes() {
 		if err != nil {
 			return nil, err
 		}
-		r := c.request(dryKey, command)
+		r := c.request(workflow.DryKey, command)
 		receipt, err := s.o.Ledger.Check(ctx, r)
 		if err != nil {
 			return nil, err
 		}
-		if no := receipt.Refusal(); no != nil {
-			p := s.refused(ctx, c, r, receipt, no)
+		if receipt.Refusal() != nil {
+			p := s.refused(ctx, c, r, receipt)
 			p.PayoutNo = "" // there is none
 			return nil, p
 		}
@@ -88,9 +89,6 @@ func (s *Server) payoutRoutes() {
 	s.payoutVerb("reject", "Reject a payout that is awaiting approval", "", func(no string, d types.Deed) domain.Command { return domain.RejectPayout{Payout: no, Why: d.Why} })
 	s.payoutVerb("cancel", "Cancel a payout that has not been submitted", "", func(no string, d types.Deed) domain.Command { return domain.CancelPayout{Payout: no, Why: d.Why} })
 }
-
-// dryKey is the key of dry runs, which the ledger asks for and does not keep.
-const dryKey = "dry-run"
 
 func confirmPayout(no string, d types.Deed) domain.Command {
 	return domain.ConfirmSMS{Payout: no, Code: d.Code}

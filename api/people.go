@@ -13,6 +13,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/format/person"
+	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/projections/wallet"
 	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/vault"
@@ -75,10 +76,10 @@ func (s *Server) lookUpPerson(ctx context.Context, c *call, q types.PersonQuery)
 // addRestored adds the pseudonyms that an account has at single merchants: after an erasure there,
 // or as a phone number of their country.
 func (s *Server) addRestored(ctx context.Context, pseudonyms []string, kind vault.Kind, account string) ([]string, error) {
-	if err := s.waitForTail(ctx, wallet.Name); err != nil {
+	if err := s.reader.WaitForTail(ctx, wallet.Name); err != nil {
 		return nil, err
 	}
-	err := s.eachMerchant(ctx, func(merchant string) error {
+	err := s.reader.EachMerchant(ctx, func(merchant string) error {
 		known, _, err := s.o.Vault.At(merchant).Known(ctx, kind, s.country(ctx, &call{merchant: merchant}, account), account)
 		pseudonyms = append(pseudonyms, known...)
 		return err
@@ -224,7 +225,7 @@ func (s *Server) erasureHolds(ctx context.Context, h *holdings) ([]types.Erasure
 		}
 		seen[r.merchant] = true
 		c := call{merchant: r.merchant, actor: domain.Actor{Role: domain.RoleAuditor}}
-		receipt, err := s.o.Ledger.Check(ctx, c.request(dryKey, h.erasure(r.merchant, domain.ErasePersonalData{Why: "check"})))
+		receipt, err := s.o.Ledger.Check(ctx, c.request(workflow.DryKey, h.erasure(r.merchant, domain.ErasePersonalData{Why: "check"})))
 		if err != nil {
 			return nil, err
 		}

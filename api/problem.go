@@ -17,6 +17,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/vault"
@@ -169,6 +170,9 @@ func problemOf(err error) *problem {
 	}
 	if told, ok := errors.AsType[*types.Problem](err); ok { // a part of the server has put it into words
 		return &problem{Problem: *told}
+	}
+	if missing, ok := errors.AsType[*workflow.NotFound](err); ok {
+		return newProblem(http.StatusNotFound, "NOT_FOUND", missing.Message, missing.Hint)
 	}
 	if invalid, ok := errors.AsType[*domain.Invalid](err); ok {
 		return badRequest("body."+invalid.Field, invalid.Why)

@@ -30,10 +30,6 @@ type read[B any] struct {
 	Body     B
 }
 
-// maxWait bounds how long a reader waits for a view: views are a fraction of a
-// second behind, so one that is later than this has a reason that waiting won't mend.
-const maxWait = 5 * time.Second
-
 // wait waits until views hold what the reader asks for.
 func (s *Server) wait(ctx context.Context, f Fresh, views ...string) error {
 	if f.MinPosition <= 0 {
@@ -43,12 +39,7 @@ func (s *Server) wait(ctx context.Context, f Fresh, views ...string) error {
 	if err != nil {
 		return err
 	}
-	if !owned(ctx) {
-		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(ctx, maxWait)
-		defer cancel()
-	}
-	return s.o.Runner.WaitFor(ctx, position, views...)
+	return s.reader.WaitFor(ctx, position, views...)
 }
 
 // AsOf keeps a list that is paged through for long the same list.

@@ -14,7 +14,6 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/records"
@@ -164,7 +163,7 @@ type text struct {
 
 // textOf finds the text that a receipt is about; errNoPayment if there is none.
 func (s *Server) textOf(ctx context.Context, r sms.Receipt) (text, error) {
-	if err := s.waitForTail(ctx, records.Name); err != nil {
+	if err := s.reader.WaitForTail(ctx, records.Name); err != nil {
 		return text{}, err
 	}
 	if r.Reference != "" {
@@ -220,17 +219,9 @@ func (s *Server) textIn(ctx context.Context, merchant, no string, is func(*recor
 		return found, errNoPayment
 	}
 	found.payouts = []string{no}
-	for rec, err := range s.o.Store.ReadStream(ctx, domain.MerchantStream(merchant), issued[found.challenge], eventstore.ReadOptions{Limit: 1}) {
-		if err != nil {
-			return found, err
-		}
-		e, err := domain.Decode(rec.Type, rec.Version, rec.Data)
-		if err != nil {
-			return found, err
-		}
-		if e, ok := e.(domain.SMSChallengeIssued); ok {
-			found.payouts = slices.Concat(found.payouts, domain.Each(e.Others))
-		}
+	e, err := s.reader.EventAt(ctx, merchant, issued[found.challenge])
+	if e, ok := e.(domain.SMSChallengeIssued); ok {
+		found.payouts = slices.Concat(found.payouts, domain.Each(e.Others))
 	}
-	return found, nil
+	return found, err
 }

@@ -37,11 +37,8 @@ func (s *Server) reconciliationRoutes() {
 		Body types.DayClose
 	},
 	) (*written[types.Changed], error) {
-		head, position, err := s.logHead(ctx)
-		if err != nil {
-			return nil, err
-		}
-		return s.change(ctx, c, in.Key, domain.SealStatement{Day: in.Body.Day, Early: in.Body.Early, Head: head, Position: int64(position)})
+		receipt, err := s.books.CloseDay(ctx, c.request(in.Key, nil), domain.SealStatement{Day: in.Body.Day, Early: in.Body.Early})
+		return answered(http.StatusOK, receipt, changed(receipt)), err
 	})
 	s.sandboxStatementRoute()
 }
@@ -59,7 +56,7 @@ func (s *Server) getReconciliation(ctx context.Context, c *call, _ *OfMerchant) 
 	}); err != nil {
 		return nil, err
 	}
-	if err := s.waitForTail(ctx, wallet.Name); err != nil {
+	if err := s.reader.WaitForTail(ctx, wallet.Name); err != nil {
 		return nil, err
 	}
 	books, err := wallet.BooksOf(ctx, s.o.Views, c.merchant, closedDaysListed)
@@ -136,4 +133,23 @@ func (s *Server) statementRails(ctx context.Context, c *call, used []string) ([]
 		}
 	}
 	return all, nil
+}
+
+// sealRoute ties the books of a day that is over to the log.
+func (s *Server) sealRoute() {
+	register(s, huma.Operation{
+		OperationID: "seal-statements", Method: http.MethodPost, Path: "/v1/merchants/{merchant}/seals",
+		Summary: "Seal the last completed day", Tags: []string{"statements"},
+		Description: "Records the current balances, tied to the Merkle root of the whole log. Does nothing if the day is already sealed or had no activity.",
+	}, func(ctx context.Context, c *call, _ *OfMerchant) (*bodyOf[types.Seals], error) {
+		receipts, err := s.books.CloseDue(ctx, c.merchant)
+		all := []types.Event{}
+		for _, receipt := range receipts {
+			for _, e := range events(receipt) {
+				e.Stream, e.EffectiveAt = domain.MerchantStream(receipt.Merchant), moment(receipt.EffectiveAt)
+				all = append(all, e)
+			}
+		}
+		return &bodyOf[types.Seals]{types.Seals{Seals: all}}, err
+	})
 }

@@ -6,12 +6,13 @@ import (
 	"errors"
 	"net/http"
 	"strings"
+	"time"
 
 	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/records"
@@ -155,15 +156,15 @@ func (s *Server) bookLost(ctx context.Context, c *call, requester domain.Actor, 
 	if err != nil {
 		return nil, err
 	}
-	if no := receipt.Refusal(); no != nil {
-		return nil, s.refused(ctx, c, c.request("", lost), receipt, no)
+	if receipt.Refusal() != nil {
+		return nil, s.refused(ctx, c, c.request("", lost), receipt)
 	}
 	return answered(http.StatusOK, receipt, changed(receipt)), nil
 }
 
 // recordOf returns the record of a payout number of any merchant, even a refused one; nil if there is none.
 func (s *Server) recordOf(ctx context.Context, no string) (*records.Record, error) {
-	if err := s.waitForTail(ctx, records.Name); err != nil {
+	if err := s.reader.WaitForTail(ctx, records.Name); err != nil {
 		return nil, err
 	}
 	page, err := records.Find(ctx, s.o.Views, records.Filter{Payout: no}, projections.PageOptions{Limit: 1})
@@ -191,11 +192,11 @@ func (s *Server) bookFromBreak(ctx context.Context, c *call, no, evidence string
 		return nil, err
 	}
 	if len(own) > 0 {
-		if err := s.eachOf(ctx, c.merchant, func(e domain.Event, _ *eventstore.Recorded, _ domain.Meta) {
-			if b := e.(domain.BreakOpened); own[b.Break] {
+		if err := workflow.EachEvent(ctx, s.o.Store, c.merchant, func(b domain.BreakOpened, _ int64, _ time.Time) {
+			if own[b.Break] {
 				breaks = append(breaks, b)
 			}
-		}, domain.BreakOpened{}); err != nil {
+		}); err != nil {
 			return nil, err
 		}
 	}

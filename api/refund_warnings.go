@@ -52,7 +52,7 @@ func (s *Server) warnOfRefunds(ctx context.Context, c *call, stored []orders.Pat
 }
 
 func (s *Server) checkRefunded(ctx context.Context, c *call, numbers []string) error {
-	if err := s.waitForTail(ctx, exposure.Name); err != nil {
+	if err := s.reader.WaitForTail(ctx, exposure.Name); err != nil {
 		return err
 	}
 	payouts, err := exposure.PayoutsOn(ctx, s.o.Views, c.merchant, numbers)

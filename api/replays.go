@@ -213,11 +213,9 @@ func (s *Server) askWhatIf(ctx context.Context, c *call, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	merchants := []string{c.merchant}
-	if c.merchant == "" {
-		if merchants, err = s.allMerchants(ctx); err != nil {
-			return nil, err
-		}
+	merchants, err := s.reader.Merchants(ctx, c.merchant)
+	if err != nil {
+		return nil, err
 	}
 	body := types.WhatIfAnswer{Merchants: []json.RawMessage{}}
 	for _, merchant := range merchants {

@@ -20,10 +20,10 @@ import (
 // page at a time and erases one customer at a time, so it can be canceled at any point.
 func (s *Server) EraseInactive(ctx context.Context, before time.Time) (erased int, err error) {
 	ctx = withOwned(ctx)
-	if err := s.waitForTail(ctx, records.Name, wallet.Name); err != nil {
+	if err := s.reader.WaitForTail(ctx, records.Name, wallet.Name); err != nil {
 		return 0, err
 	}
-	err = s.eachMerchant(ctx, func(merchant string) error {
+	err = s.reader.EachMerchant(ctx, func(merchant string) error {
 		if days, err := s.orderWindowDays(ctx, merchant); err != nil {
 			return err
 		} else if days == 0 {
@@ -44,7 +44,7 @@ func (s *Server) EraseInactive(ctx context.Context, before time.Time) (erased in
 			}
 			return err
 		}
-		if err := s.eachPayout(ctx, records.Filter{Merchant: merchant, To: before}, func(r records.Record) error { return consider(r.Customer) }); err != nil {
+		if err := s.reader.EachPayout(ctx, records.Filter{Merchant: merchant, To: before}, func(r records.Record) error { return consider(r.Customer) }); err != nil {
 			return err
 		}
 		// Orders are listed newest first, and their keys start with the time of placing.

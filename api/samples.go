@@ -68,7 +68,7 @@ func (s *Server) drawSample(ctx context.Context, _ *call, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	if err := s.waitForTail(ctx, records.Name); err != nil {
+	if err := s.reader.WaitForTail(ctx, records.Name); err != nil {
 		return nil, err
 	}
 	span, err := projections.SpanText{Month: in.Month}.Read()

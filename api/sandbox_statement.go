@@ -11,7 +11,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/workflow"
 )
 
 const (
@@ -43,9 +43,7 @@ func (s *Server) getSandboxStatement(ctx context.Context, c *call, _ *OfMerchant
 		return nil, err
 	}
 	paid := map[string]time.Time{}
-	if err := s.eachOf(ctx, c.merchant, func(e domain.Event, _ *eventstore.Recorded, meta domain.Meta) {
-		paid[e.(domain.PayoutPaid).Payout] = meta.EffectiveAt
-	}, domain.PayoutPaid{}); err != nil {
+	if err := workflow.EachEvent(ctx, s.o.Store, c.merchant, func(e domain.PayoutPaid, _ int64, at time.Time) { paid[e.Payout] = at }); err != nil {
 		return nil, err
 	}
 	now := s.o.Clock.Now().In(s.zone(ctx, c.merchant))

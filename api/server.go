@@ -14,7 +14,6 @@ import (
 
 	"github.com/amends-ledger/amends/agreement"
 	"github.com/amends-ledger/amends/api/identity"
-	"github.com/amends-ledger/amends/internal/workflow/users"
 	"github.com/amends-ledger/amends/api/limit"
 	"github.com/amends-ledger/amends/api/totp"
 	"github.com/amends-ledger/amends/api/types"
@@ -26,7 +25,10 @@ import (
 	"github.com/amends-ledger/amends/export"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/storage/moves"
+	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/internal/workflow/attachment"
+	"github.com/amends-ledger/amends/internal/workflow/statements"
+	"github.com/amends-ledger/amends/internal/workflow/users"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/rails"
@@ -177,17 +179,20 @@ const (
 
 // Server answers requests. It is an http.Handler that may be called concurrently.
 type Server struct {
-	o        Options
-	api      huma.API
-	mux      verbMux
-	handler  http.Handler
-	streams  map[string]bool // see verbMux
-	seconds  *prometheus.HistogramVec
-	unknown  prometheus.Counter // payments that rails say they made, and that are of no payout
-	exports  queues[exportData]
-	jobs     queues[jobData]
-	feeds    *feeds
-	restores *restores
+	o         Options
+	reader    workflow.Reader
+	books     statements.Books
+	originals statements.Originals
+	api       huma.API
+	mux       verbMux
+	handler   http.Handler
+	streams   map[string]bool // see verbMux
+	seconds   *prometheus.HistogramVec
+	unknown   prometheus.Counter // payments that rails say they made, and that are of no payout
+	exports   queues[exportData]
+	jobs      queues[jobData]
+	feeds     *feeds
+	restores  *restores
 	// erasing keeps an erasure from overwriting a value that an order is being stored with.
 	erasing             sync.RWMutex
 	statementsEncrypted bool // needs erasing
@@ -229,10 +234,11 @@ func New(o Options) *Server {
 	s := &Server{}
 	mux := verbMux{http.NewServeMux(), map[string]bool{}, s.newPreconditions(), s.unknownRoute}
 	*s = Server{
-		o: o, mux: mux, streams: mux.streams, pre: mux.pre, seconds: requestSeconds(o.Metrics), unknown: unknownPayments(o.Metrics), feeds: newFeeds(),
+		o: o, reader: workflow.Reader{Store: o.Store, Views: o.Views, Runner: o.Runner}, mux: mux, streams: mux.streams, pre: mux.pre, seconds: requestSeconds(o.Metrics), unknown: unknownPayments(o.Metrics), feeds: newFeeds(),
 		restores: &restores{store: o.Store, keeper: o.Readers, records: map[string]readerRecord{}, unsaved: map[string]bool{}}, body: bodyTimeout,
 		zones: &zoneCache{Store: o.Store},
 	}
+	s.books, s.originals = statements.Books{Ledger: o.Ledger, Reader: s.reader, Clock: o.Clock}, statements.Originals{Dir: o.StatementFiles, Key: o.StatementKey, Sync: o.SyncFiles}
 	s.api = huma.NewAPI(config(o.Version), humago.NewAdapter(mux, ""))
 	s.routes()
 	if !o.Brief {

@@ -12,7 +12,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/workflow/statements"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/projections/wallet"
 )
@@ -73,66 +73,31 @@ func (s *Server) importStatement(ctx context.Context, c *call, in *struct {
 	Body   types.StatementImport
 },
 ) (*written[types.StatementResult], error) {
-	if in.Key == "" || len(in.Key) > ledger.MaxKeyBytes-partKeyBytes {
+	if in.Key == "" || len(in.Key) > statements.MaxKeyBytes {
 		return nil, ledger.ErrKeyMissing
 	}
-	whole := domain.ImportStatement{Rail: in.Body.Rail, From: in.Body.From.UTC(), To: in.Body.To.UTC(), Account: in.Body.Account}
-	if err := s.see(ctx, c, func(m *domain.Merchant) { whole.Currency = m.Profile.Currency }); err != nil {
-		return nil, err
-	}
-	lines, err := statementLines(in.Body.Lines)
+	b := &in.Body
+	lines, err := statementLines(b.Lines)
 	if err != nil {
 		return nil, err
 	}
-	var parts []domain.StatementPart
-	if in.Body.Expected != nil { // then it is a part already
-		parts = []domain.StatementPart{{Expected: *in.Body.Expected}}
-		for i := range lines {
-			parts[0].Lines = append(parts[0].Lines, i)
-		}
-	} else {
-		expected, err := s.paidBetween(ctx, c.merchant, in.Key, &whole)
-		if err != nil {
-			return nil, err
-		}
-		parts = domain.StatementParts(lines, expected)
-	}
-	decide := s.do
-	if in.DryRun {
-		decide = s.dry
-	}
-	body := types.StatementResult{Lines: len(lines), Breaks: []types.BreakLine{}, Events: []types.Event{}}
+	parts, err := s.books.Import(ctx, statements.Import{
+		Request: c.request(in.Key, nil), Expected: b.Expected, DryRun: in.DryRun,
+		Statement: domain.ImportStatement{Statement: b.Statement, Rail: b.Rail, From: b.From.UTC(), To: b.To.UTC(), Account: b.Account, Lines: lines},
+	})
+	body := types.StatementResult{Lines: len(lines), Parts: len(parts), Breaks: []types.BreakLine{}, Events: []types.Event{}}
 	var last ledger.Receipt
-	for n, p := range parts {
-		command, key := whole, in.Key
-		command.Statement, command.Lines, command.Expected = in.Body.Statement, make([]domain.StatementLine, len(p.Lines)), p.Expected
-		for i, at := range p.Lines {
-			command.Lines[i] = lines[at]
-		}
-		if n > 0 { // the first part keeps the names of a statement that has only one
-			command.Statement += "/" + strconv.Itoa(n+1)
-			key += "/" + strconv.Itoa(n+1)
-		}
-		if last, err = decide(ctx, c, key, command); err != nil {
-			return nil, err
-		}
-		if no := last.Refusal(); no != nil { // a dry run recalled it
-			return nil, s.refused(ctx, c, c.request(key, command), last, no)
-		}
+	for _, last = range parts {
 		if !in.DryRun {
 			s.countUnknown(last)
 		}
 		body.Repeated = in.DryRun && last.Repeated
-		body.Parts++
 		statementResult(&body, last.Events)
 		body.Events = append(body.Events, events(last)...)
 		body.Position = max(body.Position, int64(last.Position))
 	}
-	return answered(http.StatusCreated, last, body), nil
+	return answered(http.StatusCreated, last, body), err
 }
-
-// partKeyBytes is the room that the number of a part takes in a key.
-const partKeyBytes = 8
 
 func statementLines(in []types.StatementLine) ([]domain.StatementLine, error) {
 	out := make([]domain.StatementLine, len(in))
@@ -147,49 +112,6 @@ func statementLines(in []types.StatementLine) ([]domain.StatementLine, error) {
 		}
 	}
 	return out, nil
-}
-
-// paidBetween are the merchant's payouts that the rail paid in the statement's period: the
-// statement must list each. For a key that was used they are those of that time, so that a retry
-// is split into the same parts.
-func (s *Server) paidBetween(ctx context.Context, merchant, key string, c *domain.ImportStatement) (payouts []string, err error) {
-	first, err := s.o.Ledger.Lookup(ctx, domain.MerchantStream(merchant), key)
-	if err != nil {
-		return nil, err
-	}
-	err = s.eachOf(ctx, merchant, func(e domain.Event, rec *eventstore.Recorded, meta domain.Meta) {
-		paid, later := e.(domain.PayoutPaid), first.Repeated && rec.Revision >= first.First
-		if paid.Rail == c.Rail && !later && !meta.EffectiveAt.Before(c.From) && meta.EffectiveAt.Before(c.To) {
-			payouts = append(payouts, paid.Payout)
-		}
-	}, domain.PayoutPaid{})
-	return payouts, err
-}
-
-// eachOf calls fn with every event of some types of a merchant, in order.
-func (s *Server) eachOf(ctx context.Context, merchant string, fn func(domain.Event, *eventstore.Recorded, domain.Meta), of ...domain.Event) error {
-	names := make([]string, len(of))
-	for i, e := range of {
-		names[i] = domain.TypeName(e)
-	}
-	for rec, err := range s.o.Store.ReadStream(ctx, domain.MerchantStream(merchant), 0, eventstore.ReadOptions{}) {
-		if err != nil {
-			return err
-		}
-		if !slices.Contains(names, rec.Type) {
-			continue
-		}
-		meta, _, err := domain.DecodeMeta(rec.Meta)
-		if err != nil {
-			return err
-		}
-		e, err := domain.Decode(rec.Type, rec.Version, rec.Data)
-		if err != nil {
-			return err
-		}
-		fn(e, &rec, meta)
-	}
-	return nil
 }
 
 // statementResult adds what a part came to.
@@ -218,7 +140,7 @@ func breakLine(e *domain.BreakOpened) types.BreakLine {
 }
 
 func (s *Server) listStatements(ctx context.Context, c *call, _ *OfMerchant) (*bodyOf[types.Statements], error) {
-	if err := s.waitForTail(ctx, wallet.Name); err != nil {
+	if err := s.reader.WaitForTail(ctx, wallet.Name); err != nil {
 		return nil, err
 	}
 	imports, err := wallet.Statements(ctx, s.o.Views, c.merchant, maxStatements)

@@ -59,11 +59,7 @@ func (s *Server) walletRoutes() {
 		Reference string `query:"reference" required:"true" minLength:"1" maxLength:"128" doc:"Reference number of the payment"`
 	},
 	) (*written[types.Changed], error) {
-		receipt, err := s.do(ctx, c, in.Key, domain.ClearArrears{Reference: c.reference(in.Reference)})
-		if err != nil {
-			return nil, err
-		}
-		return answered(http.StatusOK, receipt, changed(receipt)), nil
+		return s.commit(ctx, c, http.StatusOK, in.Key, domain.ClearArrears{Reference: c.reference(in.Reference)})
 	})
 }
 
@@ -82,11 +78,7 @@ func (s *Server) movement(id, path, summary string, command func(domain.Money, s
 		if err != nil {
 			return nil, err
 		}
-		receipt, err := s.do(ctx, c, in.Key, command(m, c.reference(in.Body.Reference)))
-		if err != nil {
-			return nil, err
-		}
-		return answered(http.StatusCreated, receipt, changed(receipt)), nil
+		return s.commit(ctx, c, http.StatusCreated, in.Key, command(m, c.reference(in.Body.Reference)))
 	})
 }
 
@@ -100,11 +92,7 @@ func (s *Server) reverseTopUp(ctx context.Context, c *call, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	receipt, err := s.do(ctx, c, in.Key, domain.ReverseTopUp{Money: m, Reference: c.reference(in.Body.Reference), Why: in.Body.Why})
-	if err != nil {
-		return nil, err
-	}
-	return answered(http.StatusCreated, receipt, changed(receipt)), nil
+	return s.commit(ctx, c, http.StatusCreated, in.Key, domain.ReverseTopUp{Money: m, Reference: c.reference(in.Body.Reference), Why: in.Body.Why})
 }
 
 func (s *Server) listEntries(ctx context.Context, c *call, in *struct {

@@ -5,11 +5,10 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/google/uuid"
-
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/ledger"
 )
 
@@ -42,21 +41,7 @@ func (c *call) request(key string, command domain.Command) ledger.Request {
 
 // dry decides a command and records nothing; a key that was used gets its stored answer.
 func (s *Server) dry(ctx context.Context, c *call, key string, command domain.Command) (ledger.Receipt, error) {
-	r := c.request(key, command)
-	if key != "" {
-		if known, err := s.o.Ledger.Recall(ctx, r); err != nil || known.Repeated {
-			return known, err
-		}
-	}
-	r.Key = dryKey
-	receipt, err := s.o.Ledger.Check(ctx, r)
-	if err != nil {
-		return receipt, err
-	}
-	if no := receipt.Refusal(); no != nil {
-		return receipt, s.refused(ctx, c, r, receipt, no)
-	}
-	return receipt, nil
+	return workflow.DryRun(ctx, s.o.Ledger, c.request(key, command))
 }
 
 // looked notes what the next command has looked up: said is what its caller wrote in that
@@ -73,42 +58,27 @@ func looked[E domain.Event](c *call, said string, remake func(E) domain.Command)
 	})
 }
 
-// do gives a command to the ledger. A refusal is a problem with all failing rules.
+// do issues a command. A refusal is a *workflow.Refused.
 func (s *Server) do(ctx context.Context, c *call, key string, command domain.Command) (ledger.Receipt, error) {
 	r := c.request(key, command)
 	r.BindKey = !c.unkeyed
-	receipt, err := s.o.Ledger.Do(ctx, r)
+	return workflow.Do(ctx, s.o.Ledger, r)
+}
+
+// commit is do with the usual response.
+func (s *Server) commit(ctx context.Context, c *call, status int, key string, command domain.Command) (*written[types.Changed], error) {
+	receipt, err := s.do(ctx, c, key, command)
 	if err != nil {
-		return receipt, err
+		return nil, err
 	}
-	if no := receipt.Refusal(); no != nil {
-		return receipt, s.refused(ctx, c, r, receipt, no)
-	}
-	return receipt, nil
+	return answered(status, receipt, changed(receipt)), nil
 }
 
 // change is do for commands that move no money: without a key they get one, since a
 // second time does no harm.
 func (s *Server) change(ctx context.Context, c *call, key string, command domain.Command) (*written[types.Changed], error) {
 	c.unkeyed = key == ""
-	key, err := keyOrNew(key)
-	if err != nil {
-		return nil, err
-	}
-	receipt, err := s.do(ctx, c, key, command)
-	if err != nil {
-		return nil, err
-	}
-	return answered(http.StatusOK, receipt, changed(receipt)), nil
-}
-
-// keyOrNew is the key that a request has, or one that nobody has used.
-func keyOrNew(key string) (string, error) {
-	if key != "" {
-		return key, nil
-	}
-	id, err := uuid.NewV7()
-	return id.String(), err
+	return s.commit(ctx, c, http.StatusOK, workflow.KeyOrNew(key), command)
 }
 
 // changed is the body of most answers.
@@ -120,7 +90,9 @@ func changed(receipt ledger.Receipt) types.Changed {
 }
 
 // refused is the problem of a stored "no".
-func (s *Server) refused(ctx context.Context, c *call, r ledger.Request, receipt ledger.Receipt, no *domain.Refusal) *problem {
+func (s *Server) refused(ctx context.Context, caller *call, r ledger.Request, receipt ledger.Receipt) *problem {
+	c, no := new(*caller), receipt.Refusal()
+	c.merchant = r.Merchant // a call about all merchants is refused by one of them
 	status, ok := refusedWith[no.Outcome()]
 	if !ok {
 		status = http.StatusUnprocessableEntity

@@ -1,0 +1,97 @@
+// Package statements reconciles a merchant's books with the statements of its rails: it imports
+// statements, stores their original files and closes days.
+package statements
+
+import (
+	"context"
+	"strconv"
+	"time"
+
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/internal/workflow"
+	"github.com/amends-ledger/amends/ledger"
+)
+
+// Books imports statements and closes days.
+type Books struct {
+	Ledger *ledger.Ledger
+	Reader workflow.Reader
+	Clock  clock.Clock
+}
+
+// Import is a request to import a statement.
+type Import struct {
+	// Request has the merchant, the actor and the idempotency key.
+	Request ledger.Request
+	// Statement has all lines. Its currency and its expected payouts are filled in.
+	Statement domain.ImportStatement
+	// Expected is set by a caller that has split the statement itself.
+	Expected *[]string
+	DryRun   bool
+}
+
+// MaxKeyBytes leaves room in an idempotency key for the number of a part.
+const MaxKeyBytes = ledger.MaxKeyBytes - 8
+
+// Import splits a statement into parts that each fit a command, and issues them in order. After an
+// error it returns the receipts so far; a retry with the same key resumes.
+func (b Books) Import(ctx context.Context, in Import) (receipts []ledger.Receipt, err error) {
+	whole := in.Statement
+	if err := workflow.View(ctx, b.Ledger, in.Request.Merchant, func(m *domain.Merchant) { whole.Currency = m.Profile.Currency }); err != nil {
+		return nil, err
+	}
+	parts, err := b.split(ctx, &in)
+	if err != nil {
+		return nil, err
+	}
+	decide := workflow.Do
+	if in.DryRun {
+		decide = workflow.DryRun
+	}
+	for n, p := range parts {
+		command, r := whole, in.Request
+		command.Lines, command.Expected = make([]domain.StatementLine, len(p.Lines)), p.Expected
+		for i, at := range p.Lines {
+			command.Lines[i] = whole.Lines[at]
+		}
+		if n > 0 { // the first part keeps the names of a statement that has only one
+			command.Statement += "/" + strconv.Itoa(n+1)
+			r.Key += "/" + strconv.Itoa(n+1)
+		}
+		r.Command, r.BindKey = command, !in.DryRun
+		receipt, err := decide(ctx, b.Ledger, r)
+		if err == nil {
+			err = workflow.Refusal(r, receipt) // a dry run may have recalled one
+		}
+		if err != nil {
+			return receipts, err
+		}
+		receipts = append(receipts, receipt)
+	}
+	return receipts, nil
+}
+
+// split expects the statement to list every payout that its rail paid in its period. For a key that
+// was used, those are the payouts of that time, so that a retry is split into the same parts.
+func (b Books) split(ctx context.Context, in *Import) ([]domain.StatementPart, error) {
+	s, merchant := &in.Statement, in.Request.Merchant
+	if in.Expected != nil {
+		part := domain.StatementPart{Expected: *in.Expected}
+		for i := range s.Lines {
+			part.Lines = append(part.Lines, i)
+		}
+		return []domain.StatementPart{part}, nil
+	}
+	first, err := b.Ledger.Lookup(ctx, domain.MerchantStream(merchant), in.Request.Key)
+	if err != nil {
+		return nil, err
+	}
+	var expected []string
+	err = workflow.EachEvent(ctx, b.Reader.Store, merchant, func(paid domain.PayoutPaid, revision int64, at time.Time) {
+		if later := first.Repeated && revision >= first.First; paid.Rail == s.Rail && !later && !at.Before(s.From) && at.Before(s.To) {
+			expected = append(expected, paid.Payout)
+		}
+	})
+	return domain.StatementParts(s.Lines, expected), err
+}

@@ -1,0 +1,125 @@
+package statements
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"io/fs"
+	"time"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/storage/archive"
+	"github.com/amends-ledger/amends/internal/workflow"
+)
+
+// Originals stores the files that statements were imported from.
+type Originals struct {
+	Dir  string                      // "": none are stored
+	Key  []byte                      // encrypts the files; nil: they are not encrypted
+	Sync func(context.Context) error // exchanges files with other nodes; nil: there are none
+}
+
+// open returns the archive, with what other nodes have stored.
+func (o Originals) open(ctx context.Context) (archive.Store, error) {
+	if o.Dir == "" {
+		return archive.Store{}, &workflow.NotFound{Message: "this server does not store statement files"}
+	}
+	return archive.Dir(o.Dir).Encrypted(o.Key), o.sync(ctx)
+}
+
+func (o Originals) sync(ctx context.Context) error {
+	if o.Sync == nil {
+		return nil
+	}
+	return o.Sync(ctx)
+}
+
+// EncryptAll encrypts the files that an earlier release stored unencrypted.
+func (o Originals) EncryptAll(ctx context.Context) error {
+	if o.Dir == "" {
+		return nil
+	}
+	dir, err := o.open(ctx)
+	if err != nil {
+		return err
+	}
+	return errors.Join(dir.EncryptAll(), o.sync(ctx))
+}
+
+// Chunk returns a part of a file.
+func (o Originals) Chunk(ctx context.Context, hash string) ([]byte, error) {
+	dir, err := o.open(ctx)
+	if err != nil {
+		return nil, err
+	}
+	content, err := dir.Chunk(hash)
+	if errors.Is(err, fs.ErrNotExist) {
+		err = &workflow.NotFound{Message: "chunk " + hash + " not found"}
+	}
+	return content, err
+}
+
+// PutChunk stores a part of a file.
+func (o Originals) PutChunk(ctx context.Context, content []byte) (hash string, err error) {
+	if n := len(content); n == 0 || n > archive.ChunkBytes {
+		return "", &domain.Invalid{Field: "content", Why: "must have between 1 byte and 1 MiB"}
+	}
+	dir, err := o.open(ctx)
+	if err == nil {
+		hash, err = dir.PutChunk(content)
+	}
+	if err != nil {
+		return "", err
+	}
+	return hash, o.sync(ctx)
+}
+
+// statementRecord is a file's record in the archive, which adds the time.
+type statementRecord struct {
+	types.StatementFileUpload
+	Bytes int64 `json:"bytes"`
+}
+
+// Put stores a file whose chunks are stored already.
+func (o Originals) Put(ctx context.Context, upload types.StatementFileUpload, now time.Time) (file types.StatementFile, err error) {
+	dir, err := o.open(ctx)
+	if err != nil {
+		return file, err
+	}
+	record := statementRecord{StatementFileUpload: upload}
+	for _, hash := range upload.Chunks {
+		size, err := dir.Size(hash)
+		if errors.Is(err, fs.ErrNotExist) {
+			err = &domain.Invalid{Field: "chunks", Why: "has a chunk that was not uploaded"}
+		}
+		if err != nil {
+			return file, err
+		}
+		record.Bytes += size
+	}
+	content, err := json.Marshal(record)
+	if err != nil {
+		return file, err
+	}
+	stored, err := dir.PutRecord(content, now)
+	if err != nil {
+		return file, err
+	}
+	return types.StatementFile{StatementFileUpload: upload, Bytes: record.Bytes, StoredAt: stored.StoredAt}, o.sync(ctx)
+}
+
+// List returns all files.
+func (o Originals) List(ctx context.Context) ([]types.StatementFile, error) {
+	dir, err := o.open(ctx)
+	if err != nil {
+		return nil, err
+	}
+	records, err := dir.Records()
+	files := make([]types.StatementFile, len(records))
+	for i, r := range records {
+		files[i].StoredAt = r.StoredAt
+		err = errors.Join(err, json.Unmarshal(r.Content, &files[i]))
+	}
+	return files, err
+}
