@@ -85,7 +85,7 @@ func (s *Server) listAgents(ctx context.Context, c *call, _ *OfMerchant) (*bodyO
 	slices.SortFunc(body.Agents, func(x, y types.Agent) int { return cmp.Compare(x.ID, y.ID) })
 	for i := range body.Agents {
 		var err error
-		if body.Agents[i].Phone, err = s.masked(ctx, vault.Phone, phones[body.Agents[i].ID]); err != nil {
+		if body.Agents[i].Phone, err = s.privacy.Masked(ctx, c.merchant, vault.Phone, phones[body.Agents[i].ID]); err != nil {
 			return nil, err
 		}
 	}

@@ -17,6 +17,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/internal/workflow/attachment"
+	"github.com/amends-ledger/amends/internal/workflow/privacy"
 )
 
 func (s *Server) uploadRoute(tags []string) {
@@ -116,7 +117,7 @@ func (s *Server) attachFile(ctx context.Context, c *call, in *uploadInput) (*wri
 		return nil, err
 	}
 	if !known.Repeated {
-		if err := s.checkNotErased(ctx, c.merchant, h.Record.Customer); errors.Is(err, errPersonErased) {
+		if err := s.privacy.CheckNotErased(ctx, c.merchant, h.Record.Customer); errors.Is(err, privacy.ErrErased) {
 			return nil, newProblem(http.StatusConflict, "PERSON_ERASED", "the customer's personal data was erased, so the payout takes no attachments", "")
 		} else if err != nil {
 			return nil, err

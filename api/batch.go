@@ -209,7 +209,7 @@ func (s *Server) issueTogether(ctx context.Context, c *call, rows []batchRow) is
 			}
 		}
 	}
-	subjects, err := s.o.Vault.At(c.merchant).Issue(ctx, vault.Customer, s.country(ctx, c, values...), values...)
+	subjects, err := s.o.Vault.At(c.merchant).Issue(ctx, vault.Customer, s.privacy.Country(ctx, c.merchant, values...), values...)
 	if err != nil {
 		return s.issuer(c)
 	}

@@ -38,7 +38,6 @@ type call struct {
 	again     ledger.Remaker
 	veto      error  // of the next command: see ledger.Request.Veto
 	unkeyed   bool   // the caller sent no idempotency key, so cannot repeat the request
-	zone      string // of a merchant that this call registers
 	epoch     string // of the positions that the caller sends; "" if it does not say
 	owned     bool   // the caller has the ledger's folder
 	remote    string // address of a caller without a token; "" for one on this machine

@@ -2,6 +2,7 @@ package api
 
 import (
 	"context"
+	"net/http"
 	"net/url"
 
 	"github.com/amends-ledger/amends/domain"
@@ -36,4 +37,8 @@ func hostOf(address string) string {
 		return ""
 	}
 	return u.Host
+}
+
+func revealedAlready() *problem {
+	return newProblem(http.StatusConflict, "REVEALED_ALREADY", "this Idempotency-Key was already used to reveal the data", "use a new Idempotency-Key; each access is recorded as a separate event")
 }

@@ -5,9 +5,9 @@ import (
 	"context"
 	"slices"
 
-	"github.com/amends-ledger/amends/internal/workflow/users"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/users"
 )
 
 // changeEndingAccess is change for a command that must end somebody's access if it records an event
@@ -46,7 +46,7 @@ func (s *Server) changeEndingAccess(
 // addAgent keeps a new agent from inheriting the credentials of a former one with the same ID.
 // Tokens that were issued ahead for an ID that was never used stay valid.
 func (s *Server) addAgent(ctx context.Context, c *call, in *ChangeInput[types.Operator]) (*written[types.Changed], error) {
-	phone, err := s.phone(ctx, c, "phone", &in.Body.Phone)
+	phone, err := s.phone(ctx, c, "phone", &in.Body.Phone, "")
 	if err != nil {
 		return nil, err
 	}
@@ -80,7 +80,7 @@ func (s *Server) removeAgent(ctx context.Context, c *call, in *struct {
 }
 
 func (s *Server) changePhone(ctx context.Context, c *call, in *ChangeInput[types.Phone]) (*written[types.Changed], error) {
-	phone, err := s.phone(ctx, c, "phone", &in.Body.Phone)
+	phone, err := s.phone(ctx, c, "phone", &in.Body.Phone, "")
 	if err != nil {
 		return nil, err
 	}

@@ -16,6 +16,7 @@ import (
 	"github.com/amends-ledger/amends/audit/evidence"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow"
+	"github.com/amends-ledger/amends/internal/workflow/privacy"
 	"github.com/amends-ledger/amends/projections/records"
 	"github.com/amends-ledger/amends/vault"
 )
@@ -122,7 +123,7 @@ func (s *Server) evidenceOf(ctx context.Context, merchant, payout string, whole 
 	if record.Merchant != "" {
 		of.Stream = domain.MerchantStream(record.Merchant)
 	}
-	if of.Payee, _, err = s.shownPayee(ctx, record.Merchant, record.Payee); err != nil {
+	if of.Payee, _, err = s.privacy.MaskedPayee(ctx, record.Merchant, record.Payee); err != nil {
 		return nil, err
 	}
 	if of.Statement, err = s.statementOf(ctx, record.Merchant, record.Payout); err != nil {
@@ -167,17 +168,10 @@ func (e *pack) reveal(ctx context.Context, c *call, key, why string) error {
 		if receipt.Repeated {
 			return revealedAlready()
 		}
-		kind := vault.Customer
-		if strings.HasPrefix(pseudonym, payeePrefix) {
-			kind = vault.Payee
-		}
-		e.Values = append(e.Values, bundle.Value{Kind: string(kind), Pseudonym: pseudonym, Salt: salt, Value: value})
+		e.Values = append(e.Values, bundle.Value{Kind: string(privacy.KindOf(pseudonym)), Pseudonym: pseudonym, Salt: salt, Value: value})
 	}
 	return nil
 }
-
-// payeePrefix begins the pseudonyms of accounts that people are paid to.
-const payeePrefix = "pa_"
 
 // people are the customer and the accounts that they were to be paid to, in order.
 func (e *pack) people() (all []string) {

@@ -16,6 +16,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/export"
 	"github.com/amends-ledger/amends/internal/storage/jobs"
+	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/projections/records"
 )
 
@@ -186,4 +187,22 @@ func (b *boundedWriter) Write(p []byte) (int, error) {
 	}
 	b.left -= int64(len(p))
 	return b.w.Write(p)
+}
+
+// dropExports deletes the finished exports that show the merchants' masked accounts.
+func (s *Server) dropExports(ctx context.Context, receipts []ledger.Receipt) error {
+	for _, queue := range []*jobs.Queue[exportData]{s.exports.local, s.exports.public()} {
+		all, err := queue.List(ctx)
+		for i := 0; err == nil && i < len(all); i++ {
+			j := &all[i]
+			affected := slices.ContainsFunc(receipts, func(r ledger.Receipt) bool { return j.Scope == "" || j.Scope == r.Merchant })
+			if affected && j.Data.What == "payouts" && !j.Data.Owned {
+				err = queue.Remove(ctx, j.ID)
+			}
+		}
+		if err != nil {
+			return fmt.Errorf("delete saved exports: %w", err)
+		}
+	}
+	return nil
 }

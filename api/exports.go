@@ -296,14 +296,14 @@ func (s *Server) exportOptions(ctx context.Context, q *types.ExportRequest, rows
 	o = export.Options{
 		Format: export.Format{Name: q.Format}, Now: s.o.Clock.Now().UTC(), Rows: rows,
 		CustomerAt: func(merchant, pseudonym string) string {
-			text, err := s.maskedAt(ctx, merchant, vault.Customer, pseudonym)
+			text, err := s.privacy.Masked(ctx, merchant, vault.Customer, pseudonym)
 			if err != nil && *failed == nil {
 				*failed = err
 			}
 			return text
 		},
 		Payee: func(merchant, pseudonym string) (account, id string) {
-			account, id, err := s.shownPayee(ctx, merchant, pseudonym)
+			account, id, err := s.privacy.MaskedPayee(ctx, merchant, pseudonym)
 			if err != nil && *failed == nil {
 				*failed = err
 			}

@@ -367,7 +367,7 @@ func cloned(rec eventstore.Recorded) eventstore.Recorded {
 }
 
 // phoneIn is the phone, masked, that an event texts a code to.
-func (s *Server) phoneIn(ctx context.Context, rec *eventstore.Recorded) (string, error) {
+func (s *Server) phoneIn(ctx context.Context, merchant string, rec *eventstore.Recorded) (string, error) {
 	if rec.Type != domain.TypeName(domain.SMSChallengeIssued{}) {
 		return "", nil
 	}
@@ -376,5 +376,5 @@ func (s *Server) phoneIn(ctx context.Context, rec *eventstore.Recorded) (string,
 		return "", err
 	}
 	issued, _ := e.(domain.SMSChallengeIssued)
-	return s.masked(ctx, vault.Phone, issued.Phone)
+	return s.privacy.Masked(ctx, merchant, vault.Phone, issued.Phone)
 }

@@ -30,7 +30,7 @@ func (s *Server) inboxRoute() {
 		all, err := s.o.Texted(ctx, in.Merchant)
 		for i := range all {
 			if err == nil {
-				all[i].Phone, err = s.masked(ctx, vault.Phone, all[i].Phone)
+				all[i].Phone, err = s.privacy.Masked(ctx, "", vault.Phone, all[i].Phone)
 			}
 		}
 		return &bodyOf[types.Inbox]{types.Inbox{Codes: append([]types.Texted{}, all...)}}, err

@@ -44,7 +44,7 @@ func (s *Server) merchantRoutes() {
 		if err != nil {
 			return nil, err
 		}
-		body.OwnerPhone, err = s.masked(ctx, vault.Phone, phone)
+		body.OwnerPhone, err = s.privacy.Masked(ctx, c.merchant, vault.Phone, phone)
 		return &bodyOf[types.Merchant]{body}, err
 	})
 	register(s, huma.Operation{
@@ -150,8 +150,7 @@ func (s *Server) putMerchant(ctx context.Context, c *call, in *struct {
 	if in.Body.Owner == nil {
 		return s.change(ctx, c, in.Key, domain.UpdateMerchantProfile{Profile: p})
 	}
-	c.zone = p.Zone // the owner's phone is of there
-	phone, err := s.phone(ctx, c, "owner.phone", &in.Body.Owner.Phone)
+	phone, err := s.phone(ctx, c, "owner.phone", &in.Body.Owner.Phone, p.Zone)
 	if err != nil {
 		return nil, err
 	}

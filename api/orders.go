@@ -36,8 +36,7 @@ func (s *Server) orderRoutes() {
 		Body types.OrderFacts
 	},
 	) (*struct{ Status int }, error) {
-		s.erasing.RLock()
-		defer s.erasing.RUnlock()
+		defer s.privacy.HoldErasures()()
 		patches, _, err := s.orderPatches(ctx, c, []types.OrderPut{{OrderNo: in.Order, OrderFacts: in.Body}})
 		if errors.Is(err, vault.ErrInvalid) {
 			return nil, badRequest("body.order.customer_account", "not a valid customer identifier")
@@ -117,10 +116,10 @@ func (s *Server) getOrder(ctx context.Context, c *call, in *orderRead) (*read[ty
 	}
 	p, _ := s.o.Ledger.Policy(b.StateRead)
 	b.StateRead, _ = p.Policy.ReadOrderState(facts.State)
-	if b.Payee, _, err = s.shownPayee(ctx, c.merchant, facts.Payee); err != nil {
+	if b.Payee, _, err = s.privacy.MaskedPayee(ctx, c.merchant, facts.Payee); err != nil {
 		return nil, err
 	}
-	b.Customer, err = s.masked(ctx, vault.Customer, facts.Customer)
+	b.Customer, err = s.privacy.Masked(ctx, c.merchant, vault.Customer, facts.Customer)
 	return out, err
 }
 

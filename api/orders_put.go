@@ -10,6 +10,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/format/person"
+	"github.com/amends-ledger/amends/internal/workflow/privacy"
 	"github.com/amends-ledger/amends/orders"
 	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/vault"
@@ -36,8 +37,7 @@ func (s *Server) putOrders(ctx context.Context, c *call, in *struct {
 	if !merges && slices.ContainsFunc(in.Body.Orders, func(o types.OrderPut) bool { return o.Merge != nil }) {
 		return nil, newProblem(http.StatusNotImplemented, "NOT_CONFIGURED", "this server cannot merge orders; send complete orders without merge", "")
 	}
-	s.erasing.RLock()
-	defer s.erasing.RUnlock()
+	defer s.privacy.HoldErasures()()
 	patches, erased, err := s.orderPatches(ctx, c, in.Body.Orders)
 	if err != nil {
 		return nil, err
@@ -60,7 +60,7 @@ func (s *Server) putOrders(ctx context.Context, c *call, in *struct {
 	}
 	s.warnOfRefunds(ctx, c, patches)
 	out := types.OrdersStored{Added: done.Added, Replaced: done.Replaced, Older: done.Older, Unknown: len(done.Unknown), OverRefunded: len(done.OverRefunded)}
-	out.Erased, out.Returned = len(erased.withheld), len(erased.returned)
+	out.Erased, out.Returned = len(erased.Withheld), len(erased.Returned)
 	if out.Unknown > 0 {
 		out.FirstUnknown = done.Unknown[0]
 	}
@@ -75,8 +75,8 @@ func (s *Server) putOrders(ctx context.Context, c *call, in *struct {
 
 // orderPatches reads the orders of a body. Pseudonyms are issued together: one by one, each
 // new customer or payee would wait for a sync.
-func (s *Server) orderPatches(ctx context.Context, c *call, all []types.OrderPut) ([]orders.Patch, *erasedOrders, error) {
-	erased := &erasedOrders{withheld: map[string]bool{}, returned: map[string]bool{}}
+func (s *Server) orderPatches(ctx context.Context, c *call, all []types.OrderPut) ([]orders.Patch, *privacy.ErasedOrders, error) {
+	erased := &privacy.ErasedOrders{Withheld: map[string]bool{}, Returned: map[string]bool{}}
 	patches := make([]orders.Patch, len(all))
 	var accounts []string
 	var of []*orders.Patch // of each account
@@ -85,21 +85,21 @@ func (s *Server) orderPatches(ctx context.Context, c *call, all []types.OrderPut
 		if account := all[i].Customer; account != "" && !person.Masked(account) {
 			accounts, of = append(accounts, account), append(of, &patches[i])
 		} else if err == nil {
-			err = s.keepErased(ctx, c.merchant, &patches[i].Facts, erased)
+			err = s.privacy.KeepErased(ctx, c.merchant, &patches[i].Facts, erased)
 		}
 		if err != nil {
 			return nil, nil, err
 		}
 	}
-	customers, err := s.o.Vault.At(c.merchant).Issue(ctx, vault.Customer, s.country(ctx, c, accounts...), accounts...)
+	customers, err := s.o.Vault.At(c.merchant).Issue(ctx, vault.Customer, s.privacy.Country(ctx, c.merchant, accounts...), accounts...)
 	for i := 0; err == nil && i < len(customers); i++ {
-		of[i].Facts.Customer, err = s.storedPseudonym(ctx, c.merchant, &of[i].Facts, customers[i], erased)
+		of[i].Facts.Customer, err = s.privacy.StoredPseudonym(ctx, c.merchant, &of[i].Facts, customers[i], erased)
 	}
 	if err == nil {
 		err = s.issuePayees(ctx, c, all, patches, erased)
 	}
-	if len(erased.withheld)+len(erased.returned) > 0 {
-		s.o.Log.InfoContext(ctx, "api: orders name erased people", "merchant", c.merchant, "erased", len(erased.withheld), "returned", len(erased.returned))
+	if len(erased.Withheld)+len(erased.Returned) > 0 {
+		s.o.Log.InfoContext(ctx, "api: orders name erased people", "merchant", c.merchant, "erased", len(erased.Withheld), "returned", len(erased.Returned))
 	}
 	return patches, erased, err
 }
@@ -132,7 +132,7 @@ func (s *Server) readPatch(ctx context.Context, c *call, o *types.OrderPut, p *o
 	stored, err := s.o.Orders.Order(ctx, c.merchant, o.OrderNo)
 	name := ""
 	if err == nil && stored != nil && stored.Customer != "" {
-		name, err = s.revealed(ctx, stored.Customer)
+		name, err = s.privacy.Value(ctx, c.merchant, stored.Customer)
 	}
 	if !person.Masked(name) {
 		p.Keep = append(p.Keep, "customer")
@@ -142,11 +142,11 @@ func (s *Server) readPatch(ctx context.Context, c *call, o *types.OrderPut, p *o
 
 // issuePayees sets the pseudonyms of the accounts that orders name. An account belongs to the
 // order's customer, and is erased with them.
-func (s *Server) issuePayees(ctx context.Context, c *call, all []types.OrderPut, patches []orders.Patch, erased *erasedOrders) error {
+func (s *Server) issuePayees(ctx context.Context, c *call, all []types.OrderPut, patches []orders.Patch, erased *privacy.ErasedOrders) error {
 	var accounts []vault.Paid
 	var of []*orders.Patch
 	for i := range all {
-		if all[i].Payee == "" || erased.withheld[all[i].OrderNo] {
+		if all[i].Payee == "" || erased.Withheld[all[i].OrderNo] {
 			continue
 		}
 		account, err := rails.ParseAccount(all[i].Payee)
@@ -170,7 +170,7 @@ func (s *Server) issuePayees(ctx context.Context, c *call, all []types.OrderPut,
 	}
 	payees, err := s.o.Vault.At(c.merchant).IssuePayees(ctx, accounts...)
 	for i := 0; err == nil && i < len(payees); i++ {
-		of[i].Facts.Payee, err = s.storedPseudonym(ctx, c.merchant, &of[i].Facts, payees[i], erased)
+		of[i].Facts.Payee, err = s.privacy.StoredPseudonym(ctx, c.merchant, &of[i].Facts, payees[i], erased)
 	}
 	return err
 }

@@ -13,16 +13,12 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/internal/workflow/privacy"
 	"github.com/amends-ledger/amends/orders"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/exposure"
 	"github.com/amends-ledger/amends/vault"
 )
-
-// searcher is an Orders that can list what it stores.
-type searcher interface {
-	Search(ctx context.Context, q orders.Query) ([]orders.Found, error)
-}
 
 type orderSearch struct {
 	OfMerchant
@@ -39,7 +35,7 @@ func (s *Server) orderSearchRoute() {
 }
 
 func (s *Server) searchOrders(ctx context.Context, c *call, in *orderSearch) (*read[types.StoredOrders], error) {
-	store, ok := s.o.Orders.(searcher)
+	store, ok := s.o.Orders.(privacy.OrderSearcher)
 	if !ok {
 		return nil, notServed()
 	}
@@ -78,7 +74,7 @@ func (s *Server) orderQuery(ctx context.Context, c *call, in *orderSearch) (orde
 	case q.Number == "":
 		return q, nil
 	}
-	q.Customers, _, err = s.o.Vault.At(c.merchant).Known(ctx, vault.Customer, s.country(ctx, c, q.Number), q.Number)
+	q.Customers, _, err = s.o.Vault.At(c.merchant).Known(ctx, vault.Customer, s.privacy.Country(ctx, c.merchant, q.Number), q.Number)
 	if errors.Is(err, vault.ErrInvalid) {
 		return q, badRequest("query.q", "invalid order number or customer account")
 	}
@@ -93,7 +89,7 @@ func (s *Server) storedOrder(ctx context.Context, c *call, o *orders.Found) (typ
 	}
 	var err error
 	merchant := cmp.Or(o.Merchant, c.merchant)
-	if out.Customer, err = s.maskedAt(ctx, merchant, vault.Customer, o.Customer); err != nil || merchant == "" {
+	if out.Customer, err = s.privacy.Masked(ctx, merchant, vault.Customer, o.Customer); err != nil || merchant == "" {
 		return out, err
 	}
 	page, err := exposure.Orders(ctx, s.o.Views, exposure.Filter{Merchant: merchant, Order: o.ID}, projections.PageOptions{Limit: 1})

@@ -67,7 +67,7 @@ func (s *Server) ordered(ctx context.Context, merchant string, given domain.Payo
 	if given.Payee == "" {
 		return p, nil
 	}
-	value, err := s.revealed(ctx, given.Payee)
+	value, err := s.privacy.Value(ctx, "", given.Payee)
 	p.Account, _ = rails.ParseAccount(value)
 	return p, err
 }
@@ -112,7 +112,7 @@ func (s *Server) railCallback(ctx context.Context, c *call, in *struct {
 	}
 	payee := true
 	if in.Body.Payee != "" {
-		value, err := s.revealed(ctx, given.Payee)
+		value, err := s.privacy.Value(ctx, "", given.Payee)
 		if err != nil {
 			return nil, err
 		}

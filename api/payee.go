@@ -7,7 +7,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/rails"
+	"github.com/amends-ledger/amends/internal/workflow/privacy"
 	"github.com/amends-ledger/amends/vault"
 )
 
@@ -32,7 +32,7 @@ func (s *Server) payeeAccount(ctx context.Context, merchant string, q *types.Pay
 	}
 	text, commitment, err := s.o.Vault.At(merchant).Committed(ctx, paid)
 	if errors.Is(err, vault.ErrErased) {
-		return nil, errPersonErased
+		return nil, privacy.ErrErased
 	}
 	if errors.Is(err, vault.ErrUnknown) {
 		return nil, nil // no rail can pay it
@@ -40,7 +40,7 @@ func (s *Server) payeeAccount(ctx context.Context, merchant string, q *types.Pay
 	if err != nil {
 		return nil, err
 	}
-	identity := accountIdentity(text)
+	identity := privacy.AccountIdentity(text)
 	if identity == "" {
 		return nil, nil
 	}
@@ -48,7 +48,7 @@ func (s *Server) payeeAccount(ctx context.Context, merchant string, q *types.Pay
 	if paid == order.Payee || q.Payee == "" && q.Customer == "" {
 		return account, nil
 	}
-	ordered, err := s.orderedAccount(ctx, q, &order)
+	ordered, err := s.orderedAccount(ctx, merchant, q, &order)
 	switch {
 	case ordered == "" && order.Payee == "":
 		account.Origin = domain.PayeeAdded
@@ -60,25 +60,16 @@ func (s *Server) payeeAccount(ctx context.Context, merchant string, q *types.Pay
 
 // orderedAccount is the identity of the account that an order names, as its payee or as its
 // customer. It is "" where the order names none or it was erased.
-func (s *Server) orderedAccount(ctx context.Context, q *types.PayoutRequest, order *domain.OrderFacts) (string, error) {
+func (s *Server) orderedAccount(ctx context.Context, merchant string, q *types.PayoutRequest, order *domain.OrderFacts) (string, error) {
 	var text string
 	var err error
 	switch {
 	case order.Payee != "":
-		text, err = s.revealed(ctx, order.Payee)
+		text, err = s.privacy.Value(ctx, merchant, order.Payee)
 	case q.Order != nil && q.Order.Customer != "": // the vault may know them with other capitals
 		text = q.Order.Customer
 	case order.Customer != "":
-		text, err = s.revealed(ctx, order.Customer)
+		text, err = s.privacy.Value(ctx, merchant, order.Customer)
 	}
-	return accountIdentity(text), err
-}
-
-// accountIdentity is rails.Account.Identity; "" for a text that is no account.
-func accountIdentity(text string) string {
-	a, err := rails.ParseAccount(text)
-	if err != nil {
-		return ""
-	}
-	return a.Identity()
+	return privacy.AccountIdentity(text), err
 }

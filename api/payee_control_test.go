@@ -6,6 +6,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/privacy"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/sms"
 	"github.com/amends-ledger/amends/vault"
@@ -137,13 +138,13 @@ func TestAccountIdentity(t *testing.T) {
 		{"alipay:074ABCDEFabcdef0123456789"},
 		{"buyer-1", "bank:", ""},
 	} {
-		id := accountIdentity(same[0])
+		id := privacy.AccountIdentity(same[0])
 		if other, ok := seen[id]; ok {
 			t.Errorf("%q and %q are one account", same[0], other)
 		}
 		seen[id] = same[0]
 		for _, text := range same {
-			if accountIdentity(text) != id {
+			if privacy.AccountIdentity(text) != id {
 				t.Errorf("%q and %q are two accounts", same[0], text)
 			}
 		}
@@ -183,7 +184,7 @@ func TestPayeeFromApprovalToErasure(t *testing.T) {
 	w.process(domain.RecordFailed{Payout: no, Code: "NAME_NOT_CORRECT"}, "fail")
 
 	corrected := w.recordOf(w.requestTo(asAgent, "k2", types.PayoutRequest{OrderNo: "o1", Payee: "bank:6222021111229876, Fu Freund"}))
-	if corrected.PayeeID != record.PayeeID || corrected.PayeeID == w.vault.AccountID("m2", accountIdentity(friendAccount)) {
+	if corrected.PayeeID != record.PayeeID || corrected.PayeeID == w.vault.AccountID("m2", privacy.AccountIdentity(friendAccount)) {
 		t.Errorf("account IDs are %s and %s; want the same one, and another for another merchant", record.PayeeID, corrected.PayeeID)
 	}
 	text, salt, err := w.vault.Reveal(t.Context(), terms.PaidTo())

@@ -9,26 +9,13 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/records"
-	"github.com/amends-ledger/amends/vault"
 )
-
-// shownPayee is the masked account behind a record's payee, and its ID within the merchant.
-func (s *Server) shownPayee(ctx context.Context, merchant, pseudonym string) (masked, id string, err error) {
-	if pseudonym == "" {
-		return "", "", nil
-	}
-	text, err := s.revealedAt(ctx, merchant, pseudonym)
-	if text == "" {
-		return types.PayeeErased, "", err
-	}
-	return vault.Mask(vault.Payee, text), s.o.Vault.AccountID(merchant, accountIdentity(text)), nil
-}
 
 // requestedPayee is the masked account of a request and its origin, as its record would show them.
 func (s *Server) requestedPayee(ctx context.Context, merchant string, command domain.Command) (masked, origin string, err error) {
 	request, _ := command.(domain.RequestPayout)
 	if origin = string(request.PayeeOrigin()); origin != "" {
-		masked, _, err = s.shownPayee(ctx, merchant, request.PaidTo())
+		masked, _, err = s.privacy.MaskedPayee(ctx, merchant, request.PaidTo())
 	}
 	return masked, origin, err
 }
@@ -46,7 +33,7 @@ func (s *Server) orderPayee(ctx context.Context, merchant, payout string) (maske
 	if order == nil {
 		return "", err
 	}
-	masked, _, err = s.shownPayee(ctx, merchant, cmp.Or(order.Payee, order.Customer))
+	masked, _, err = s.privacy.MaskedPayee(ctx, merchant, cmp.Or(order.Payee, order.Customer))
 	return masked, err
 }
 
@@ -88,7 +75,7 @@ func (s *Server) addPayees(ctx context.Context, merchant string, all []types.Tas
 	for _, r := range page.Rows {
 		t := approvals[r.Payout]
 		t.PayeeOrigin = r.PayeeOrigin
-		if t.Payee, _, err = s.shownPayee(ctx, merchant, r.Payee); err != nil {
+		if t.Payee, _, err = s.privacy.MaskedPayee(ctx, merchant, r.Payee); err != nil {
 			return err
 		}
 	}

@@ -40,7 +40,7 @@ func (s *Server) payoutEvents(ctx context.Context, c *call, in *struct {
 		if e.Data, err = c.visibleData(e.Type, bytes.Clone(redact.Fields(e.Data))); err != nil {
 			return err
 		}
-		e.Phone, err = s.phoneIn(ctx, rec)
+		e.Phone, err = s.phoneIn(ctx, c.merchant, rec)
 		out.Body.Events = append(out.Body.Events, e)
 		return err
 	})

@@ -172,6 +172,6 @@ func (s *Server) payoutReceipt(ctx context.Context, lang explain.Lang, no string
 		body.Payouts = confirmed
 	}
 	var err error
-	body.Phone, err = s.masked(ctx, vault.Phone, phone)
+	body.Phone, err = s.privacy.Masked(ctx, receipt.Merchant, vault.Phone, phone)
 	return body, err
 }

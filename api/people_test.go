@@ -280,7 +280,7 @@ func TestInterruptedErasureIsRepeated(t *testing.T) {
 	pseudonym := w.find("m1", beaRequest.PersonQuery).Pseudonyms[0]
 	w.give(domain.Actor{Role: domain.RoleAuditor}, "erase", domain.ErasePersonalData{Pseudonym: pseudonym, Why: "asked"})
 	// This is also how an older vault looks: the erasure is done, but the vault does not know it.
-	err := w.server.saveLastErasure(erasure{merchant: "m1", pseudonyms: []string{pseudonym}}, true)
+	err := last.Save([]byte(`{"merchant":"m1","pseudonym":"` + pseudonym + `","done":true}`))
 	if err := errors.Join(err, w.server.RepeatErasures(t.Context())); err != nil || w.inVault(pseudonym) != nil {
 		t.Errorf("the vault still has her; %v", err)
 	}

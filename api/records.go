@@ -87,7 +87,7 @@ func (s *Server) recordFilter(ctx context.Context, c *call, f *RecordFilter) (re
 		out.After, err = s.filterPosition(ctx, resumerOf(c, "list-payouts"), f.MinChanged, f.AfterEvent)
 	}
 	if err == nil && out.Search != "" {
-		out.SearchCustomers, _, err = s.o.Vault.At(c.merchant).Known(ctx, vault.Customer, s.country(ctx, c, out.Search), out.Search)
+		out.SearchCustomers, _, err = s.o.Vault.At(c.merchant).Known(ctx, vault.Customer, s.privacy.Country(ctx, c.merchant, out.Search), out.Search)
 		if errors.Is(err, vault.ErrInvalid) { // then it is a number of another kind
 			err = nil
 		}
@@ -95,7 +95,7 @@ func (s *Server) recordFilter(ctx context.Context, c *call, f *RecordFilter) (re
 	if err != nil || strings.TrimSpace(f.Customer) == "" {
 		return out, err
 	}
-	out.Customers, _, err = s.o.Vault.At(c.merchant).Known(ctx, vault.Customer, s.country(ctx, c, f.Customer), f.Customer)
+	out.Customers, _, err = s.o.Vault.At(c.merchant).Known(ctx, vault.Customer, s.privacy.Country(ctx, c.merchant, f.Customer), f.Customer)
 	if errors.Is(err, vault.ErrInvalid) {
 		return out, badRequest("customer_account", "invalid customer account")
 	}
@@ -204,11 +204,11 @@ func (s *Server) recordRoutes() {
 
 // record is a row of the view as the API shows it.
 func (s *Server) record(ctx context.Context, r *records.Record) (types.Payout, error) {
-	customer, err := s.maskedAt(ctx, r.Merchant, vault.Customer, r.Customer)
+	customer, err := s.privacy.Masked(ctx, r.Merchant, vault.Customer, r.Customer)
 	if err != nil {
 		return types.Payout{}, err
 	}
-	payee, payeeID, err := s.shownPayee(ctx, r.Merchant, r.Payee)
+	payee, payeeID, err := s.privacy.MaskedPayee(ctx, r.Merchant, r.Payee)
 	return types.Payout{
 		PayoutNo: r.Payout, Merchant: r.Merchant, Status: r.Status, FailureCode: r.FailureCode, Money: money(r.Amount, r.Currency),
 		Reason: r.Reason, Label: r.Label, ReasonLabel: r.ReasonLabel, OrderNo: r.OrderNo, Customer: customer,

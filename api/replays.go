@@ -69,7 +69,7 @@ func (s *Server) replayPayout(ctx context.Context, c *call, in *struct {
 		step.Said = redact.Fields(step.Said) // the summary quotes complaints, which earlier releases stored unmasked
 	}
 	if story.Payee != nil {
-		if story.Payee.Masked, _, err = s.shownPayee(ctx, at.Merchant, at.Payee); err != nil {
+		if story.Payee.Masked, _, err = s.privacy.MaskedPayee(ctx, at.Merchant, at.Payee); err != nil {
 			return nil, err
 		}
 	}
@@ -82,11 +82,11 @@ func (s *Server) replayPayout(ctx context.Context, c *call, in *struct {
 		if code == nil || body.Phones[code.Phone] != "" {
 			continue
 		}
-		if body.Phones[code.Phone], err = s.maskedAt(ctx, at.Merchant, vault.Phone, code.Phone); err != nil {
+		if body.Phones[code.Phone], err = s.privacy.Masked(ctx, at.Merchant, vault.Phone, code.Phone); err != nil {
 			return nil, err
 		}
 	}
-	if body.Customer, err = s.maskedAt(ctx, at.Merchant, vault.Customer, at.Customer); err != nil {
+	if body.Customer, err = s.privacy.Masked(ctx, at.Merchant, vault.Customer, at.Customer); err != nil {
 		return nil, err
 	}
 	view := auditreport.Of(story, auditreport.Options{Lang: c.lang, Zone: s.zone(ctx, at.Merchant), Customer: body.Customer})

@@ -4,12 +4,12 @@ import (
 	"context"
 	"errors"
 	"net/http"
-	"slices"
 	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/format/person"
+	"github.com/amends-ledger/amends/internal/workflow/privacy"
 	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/vault"
 )
@@ -42,7 +42,7 @@ func (s *Server) payoutCommand(ctx context.Context, c *call, q *types.PayoutRequ
 		c.said = &q.Order.Customer
 	}
 	c.veto = nil
-	if err = s.lookUpParties(ctx, c, q, &terms, issue); errors.Is(err, errPersonErased) {
+	if err = s.lookUpParties(ctx, c, q, &terms, issue); errors.Is(err, privacy.ErrErased) {
 		c.veto = personErased() // the key may have an answer from before the erasure
 	} else if err != nil {
 		return nil, err
@@ -69,7 +69,7 @@ func (s *Server) lookUpParties(ctx context.Context, c *call, q *types.PayoutRequ
 		case err == nil:
 			terms.Customer = &customer
 		case errors.Is(err, vault.ErrErased):
-			return errPersonErased
+			return privacy.ErrErased
 		case !errors.Is(err, vault.ErrUnknown): // then the ledger says that there is none
 			return err
 		}
@@ -113,7 +113,7 @@ func (s *Server) payee(ctx context.Context, c *call, location, typed string, cus
 	if err != nil {
 		return "", err
 	}
-	subject, err := s.subjectIn(ctx, c.merchant, order, issued[0])
+	subject, err := s.privacy.SubjectIn(ctx, c.merchant, order, issued[0])
 	return subject.Pseudonym, err
 }
 
@@ -125,7 +125,7 @@ func (s *Server) payeeAsTyped(ctx context.Context, c *call, typed string, terms 
 	if err != nil { // most customers are called by something else
 		return "", nil
 	}
-	first, err := s.revealedAt(ctx, c.merchant, terms.Customer.Pseudonym)
+	first, err := s.privacy.Value(ctx, c.merchant, terms.Customer.Pseudonym)
 	if err != nil {
 		return "", err
 	}
@@ -153,7 +153,7 @@ func (s *Server) orderFacts(ctx context.Context, c *call, q *types.PayoutRequest
 	}
 	known, err := s.o.Orders.Order(ctx, c.merchant, q.OrderNo)
 	if err == nil && known != nil {
-		err = s.checkNotErased(ctx, c.merchant, known.Customer)
+		err = s.privacy.CheckNotErased(ctx, c.merchant, known.Customer)
 	}
 	if err != nil || q.Order == nil {
 		return known, nil, err
@@ -177,7 +177,7 @@ func (s *Server) statedParties(ctx context.Context, c *call, q *types.PayoutRequ
 		if err != nil {
 			return nil, err
 		}
-		subject, err := s.subjectIn(ctx, c.merchant, order, issued)
+		subject, err := s.privacy.SubjectIn(ctx, c.merchant, order, issued)
 		if err != nil {
 			return nil, err
 		}
@@ -230,7 +230,7 @@ func (s *Server) issuer(c *call) issue {
 
 // subject is the pseudonym of a personal value, durable before anything names it.
 func (s *Server) subject(ctx context.Context, c *call, location string, kind vault.Kind, value string) (vault.Issued, error) {
-	all, err := s.o.Vault.At(c.merchant).Issue(ctx, kind, s.country(ctx, c, value), value)
+	all, err := s.o.Vault.At(c.merchant).Issue(ctx, kind, s.privacy.Country(ctx, c.merchant, value), value)
 	if errors.Is(err, vault.ErrInvalid) {
 		return vault.Issued{}, badRequest("body."+location, "not a valid "+string(kind)+" identifier")
 	}
@@ -240,71 +240,48 @@ func (s *Server) subject(ctx context.Context, c *call, location string, kind vau
 	return all[0], nil
 }
 
-// phone is the pseudonym of an operator's phone. What is no phone is refused here, where
-// it was typed, and not when a code arrives nowhere.
-func (s *Server) phone(ctx context.Context, c *call, location string, number *string) (domain.Subject, error) {
-	if _, err := person.Phone(*number, s.country(ctx, c, *number)); err != nil {
+// phone is the pseudonym of a staff member's phone. An invalid number is refused here, where it was
+// typed, and not when a code arrives nowhere. zone is that of a merchant that is not registered yet.
+func (s *Server) phone(ctx context.Context, c *call, location string, number *string, zone string) (domain.Subject, error) {
+	country := s.privacy.Country(ctx, c.merchant, *number)
+	if zone != "" && person.NeedsCountry(*number) {
+		country = person.Country(zone)
+	}
+	if _, err := person.Phone(*number, country); err != nil {
 		return domain.Subject{}, badRequest("body."+location, err.Error())
 	}
 	c.said = number
-	issued, err := s.subject(ctx, c, location, vault.Phone, *number)
-	if issued.Erased != nil { // it is entered on purpose
-		return s.o.Vault.At(c.merchant).Restore(ctx, issued.Erased)
+	issued, err := s.o.Vault.At(c.merchant).Issue(ctx, vault.Phone, country, *number)
+	switch {
+	case errors.Is(err, vault.ErrInvalid):
+		return domain.Subject{}, badRequest("body."+location, "not a valid phone identifier")
+	case err != nil:
+		return domain.Subject{}, err
+	case issued[0].Erased != nil: // it is entered on purpose
+		return s.o.Vault.At(c.merchant).Restore(ctx, issued[0].Erased)
 	}
-	return issued.Subject, err
+	return issued[0].Subject, nil
 }
 
-// country is where the call's merchant is, if that can make a difference for how one of
-// the values is read: a phone may stand there without its country code.
-func (s *Server) country(ctx context.Context, c *call, values ...string) string {
-	if c.merchant == "" || !slices.ContainsFunc(values, person.NeedsCountry) {
-		return ""
-	}
-	if c.zone != "" {
-		return person.Country(c.zone)
-	}
-	zone, err := s.o.Ledger.Zone(ctx, c.merchant)
+func personErased() *problem {
+	return newProblem(http.StatusConflict, "PERSON_ERASED", "the customer's personal data was erased, so this order cannot be paid",
+		"only an order placed after the erasure can be paid")
+}
+
+// namedCustomer is the subject of a customer whom a request names beside its order, which may be nil.
+func (s *Server) namedCustomer(ctx context.Context, c *call, order *domain.OrderFacts, account string, issue issue) (*domain.Subject, error) {
+	issued, err := issue(ctx, "customer_account", vault.Customer, account)
 	if err != nil {
-		return "" // the command itself will meet the fault
+		return nil, err
 	}
-	return person.Country(zone)
-}
-
-// callMerchant is the merchant of a request's call; "" outside one.
-func callMerchant(ctx context.Context) string {
-	if c, ok := ctx.Value(callKey{}).(*call); ok {
-		return c.merchant
+	if issued.Erased == nil || order == nil || order.Customer == "" {
+		subject, err := s.privacy.SubjectIn(ctx, c.merchant, order, issued)
+		return &subject, err
 	}
-	return ""
-}
-
-// revealed is revealedAt the merchant of the call.
-func (s *Server) revealed(ctx context.Context, pseudonym string) (string, error) {
-	return s.revealedAt(ctx, callMerchant(ctx), pseudonym)
-}
-
-// revealedAt is the value behind a pseudonym, "" if the merchant has erased it.
-func (s *Server) revealedAt(ctx context.Context, merchant, pseudonym string) (string, error) {
-	value, _, err := s.o.Vault.At(merchant).Reveal(ctx, pseudonym)
-	if isGone(err) {
-		return "", nil
+	// Somebody else's order must not bring them back.
+	subject, err := s.o.Vault.At(c.merchant).SubjectOf(ctx, order.Customer)
+	if privacy.IsGone(err) || err == nil && !subject.Is(issued.Erased.Pseudonym) {
+		err = privacy.ErrErased
 	}
-	return value, err
-}
-
-// masked is maskedAt the merchant of the call.
-func (s *Server) masked(ctx context.Context, kind vault.Kind, pseudonym string) (string, error) {
-	return s.maskedAt(ctx, callMerchant(ctx), kind, pseudonym)
-}
-
-// maskedAt shows enough of a personal value for somebody who knows it.
-func (s *Server) maskedAt(ctx context.Context, merchant string, kind vault.Kind, pseudonym string) (string, error) {
-	if pseudonym == "" {
-		return "", nil
-	}
-	value, err := s.revealedAt(ctx, merchant, pseudonym)
-	if err != nil || value == "" {
-		return pseudonym, err
-	}
-	return vault.Mask(kind, value), nil
+	return &subject, err
 }

@@ -30,6 +30,7 @@ func (s *Server) routes() {
 	s.statisticRoutes()
 	s.exportRoutes()
 	s.auditRoutes()
+	s.peopleRoutes()
 	s.replayRoutes()
 	s.sampleRoutes()
 	s.callerRoutes()

@@ -51,6 +51,6 @@ func (s *Server) sandboxCode(ctx context.Context, c *call, in *OfPayout) (*bodyO
 	if !simulated || i < 0 {
 		return nil, none
 	}
-	codes[i].Phone, err = s.masked(ctx, vault.Phone, codes[i].Phone)
+	codes[i].Phone, err = s.privacy.Masked(ctx, c.merchant, vault.Phone, codes[i].Phone)
 	return &bodyOf[types.Texted]{codes[i]}, err
 }

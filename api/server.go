@@ -27,6 +27,7 @@ import (
 	"github.com/amends-ledger/amends/internal/storage/moves"
 	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/internal/workflow/attachment"
+	"github.com/amends-ledger/amends/internal/workflow/privacy"
 	"github.com/amends-ledger/amends/internal/workflow/statements"
 	"github.com/amends-ledger/amends/internal/workflow/users"
 	"github.com/amends-ledger/amends/ledger"
@@ -193,12 +194,10 @@ type Server struct {
 	jobs      queues[jobData]
 	feeds     *feeds
 	restores  *restores
-	// erasing keeps an erasure from overwriting a value that an order is being stored with.
-	erasing             sync.RWMutex
-	statementsEncrypted bool // needs erasing
-	zones               *zoneCache
-	pre                 *preconditions
-	body                time.Duration // in which a body has to arrive
+	privacy   *privacy.Service
+	zones     *zoneCache
+	pre       *preconditions
+	body      time.Duration // in which a body has to arrive
 
 	directory lazyUsers
 }
@@ -239,6 +238,10 @@ func New(o Options) *Server {
 		zones: &zoneCache{Store: o.Store},
 	}
 	s.books, s.originals = statements.Books{Ledger: o.Ledger, Reader: s.reader, Clock: o.Clock}, statements.Originals{Dir: o.StatementFiles, Key: o.StatementKey, Sync: o.SyncFiles}
+	s.privacy = privacy.New(privacy.Options{
+		Reader: s.reader, Ledger: o.Ledger, Vault: o.Vault, Orders: o.Orders, Attachments: o.Attachments, Statements: s.originals,
+		LastErasure: o.LastErasure, DropExports: s.dropExports, Clock: o.Clock, Log: o.Log,
+	})
 	s.api = huma.NewAPI(config(o.Version), humago.NewAdapter(mux, ""))
 	s.routes()
 	if !o.Brief {
@@ -334,3 +337,16 @@ func (s *Server) unidentified(r *http.Request, err error) *problem {
 	s.o.Log.InfoContext(r.Context(), "api: authentication failed", "request_id", r.Header.Get(requestHeader), "reason", err)
 	return newProblem(http.StatusUnauthorized, "UNAUTHENTICATED", identity.PublicText, "send Authorization: Bearer TOKEN; create a token with amends token issue")
 }
+
+// EraseInactive erases, at each merchant, the customers whose orders and payouts there all last
+// changed before a time, and returns how many. It skips customers with an open case, an open
+// payout, an order without a date, or an order within the policy's order window. It reads records a
+// page at a time and erases one customer at a time, so it can be canceled at any point.
+func (s *Server) EraseInactive(ctx context.Context, before time.Time) (erased int, err error) {
+	return s.privacy.EraseInactive(ctx, before)
+}
+
+// RepeatErasures carries out the erasures that the log records and the vault lacks. Call it before
+// serving. It reads the log only in recovery mode, after an interrupted erasure, and if the vault
+// was replaced by an older one.
+func (s *Server) RepeatErasures(ctx context.Context) error { return s.privacy.RepeatErasures(ctx) }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/privacy"
 	"github.com/amends-ledger/amends/orders"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/wallet"
@@ -89,7 +90,7 @@ func hasPayingAgent(m *domain.Merchant) bool {
 }
 
 func (s *Server) hasOrders(ctx context.Context, merchant string) (bool, error) {
-	store, ok := s.o.Orders.(searcher)
+	store, ok := s.o.Orders.(privacy.OrderSearcher)
 	if !ok {
 		return false, nil
 	}

@@ -106,7 +106,7 @@ func (s *Server) waiting(ctx context.Context, c *call, no string) (out *types.Wa
 			Detail: explain.Step(c.lang, lost, about.Zone), Hint: smscause.Advice(messages.In(string(c.lang)), lost.Why, resend),
 		}
 	}
-	out.Phone, err = s.masked(ctx, vault.Phone, phone)
+	out.Phone, err = s.privacy.Masked(ctx, c.merchant, vault.Phone, phone)
 	return out, err
 }
 

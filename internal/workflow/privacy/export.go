@@ -1,4 +1,4 @@
-package api
+package privacy
 
 import (
 	"context"
@@ -8,7 +8,9 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/format/redact"
+	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/internal/workflow/attachment"
+	"github.com/amends-ledger/amends/orders"
 	"github.com/amends-ledger/amends/projections/records"
 	"github.com/amends-ledger/amends/vault"
 )
@@ -16,35 +18,40 @@ import (
 // maxPersonFileBytes bounds the attachments in one export, which is held in memory.
 const maxPersonFileBytes = 32 << 20
 
-func (s *Server) exportPerson(ctx context.Context, c *call, in *struct {
-	OfMerchant
-	Body types.PersonRequest
-},
-) (*bodyOf[types.PersonExport], error) {
-	h, _, err := s.lookUpPerson(ctx, c, in.Body.PersonQuery)
+// Export is all that is stored about a person.
+type Export struct {
+	types.PersonExport // without its orders and payouts, which the caller formats as in its lists
+	OrderRows          []orders.Found
+	PayoutRows         []records.Record
+}
+
+// Export gathers a person's data, and records the disclosure.
+func (s *Service) Export(ctx context.Context, c Caller, q types.PersonRequest) (*Export, error) {
+	h, _, err := s.lookUpPerson(ctx, c, q.PersonQuery)
 	if err != nil {
 		return nil, err
 	}
 	if len(h.pseudonyms) == 0 {
-		return nil, personNotFound()
+		return nil, errNoPerson
 	}
-	out := types.PersonExport{
-		ExportedAt: s.o.Clock.Now().UTC(), Pseudonyms: h.pseudonyms,
-		Orders: []types.StoredOrder{}, Payouts: []types.Payout{}, Cases: []types.PersonCase{}, Files: []types.PersonFile{},
-	}
+	out := &Export{PersonExport: types.PersonExport{
+		ExportedAt: s.o.Clock.Now().UTC(), Pseudonyms: h.pseudonyms, Cases: []types.PersonCase{}, Files: []types.PersonFile{},
+	}}
 	if out.Accounts, err = s.personAccounts(ctx, c, h); err != nil {
 		return nil, err
 	}
 	for _, r := range h.records {
-		if err := s.addPersonRecord(ctx, c, &out, r, h.kind); err != nil {
+		if err := s.addPersonRecord(ctx, out, r, h.kind); err != nil {
 			return nil, err
 		}
 	}
-	export := domain.RecordExport{What: "person", Format: "json", Rows: int64(len(h.records)), Pseudonym: h.pseudonyms[0], Why: in.Body.Why}
-	return &bodyOf[types.PersonExport]{out}, s.recordExport(ctx, c, export)
+	_, err = workflow.Do(ctx, s.o.Ledger, c.request(c.Merchant, domain.RecordExport{
+		What: "person", Format: "json", Rows: int64(len(h.records)), Pseudonym: h.pseudonyms[0], Why: q.Why, AllMerchants: c.Merchant == "",
+	}))
+	return out, err
 }
 
-func (s *Server) personAccounts(ctx context.Context, c *call, h *holdings) (all []types.PersonAccount, err error) {
+func (s *Service) personAccounts(ctx context.Context, c Caller, h *holdings) (all []types.PersonAccount, err error) {
 	var payees []string
 	if h.kind == vault.Customer {
 		if payees, err = s.payeesIn(ctx, h); err != nil {
@@ -52,36 +59,34 @@ func (s *Server) personAccounts(ctx context.Context, c *call, h *holdings) (all 
 		}
 	}
 	for _, pseudonym := range append(payees, h.pseudonyms...) {
-		value, err := s.revealedAt(ctx, c.merchant, pseudonym)
+		value, err := s.Value(ctx, c.Merchant, pseudonym)
 		if err != nil {
 			return nil, err
 		}
 		if value != "" {
-			all = append(all, types.PersonAccount{Kind: string(kindOfPseudonym(pseudonym)), Pseudonym: pseudonym, Value: value})
+			all = append(all, types.PersonAccount{Kind: string(KindOf(pseudonym)), Pseudonym: pseudonym, Value: value})
 		}
 	}
 	return all, nil
 }
 
 // addPersonRecord gives the holder of a payee account, who need not be the customer, only the payments.
-func (s *Server) addPersonRecord(ctx context.Context, c *call, out *types.PersonExport, r holding, kind vault.Kind) error {
+func (s *Service) addPersonRecord(ctx context.Context, out *Export, r holding, kind vault.Kind) error {
 	if r.order != nil && kind == vault.Customer {
-		order, err := s.storedOrder(ctx, c, r.order)
-		out.Orders = append(out.Orders, order)
-		return err
+		out.OrderRows = append(out.OrderRows, *r.order)
 	}
 	if r.payout == nil {
 		return nil
 	}
-	payout, err := s.record(ctx, r.payout)
+	payout := *r.payout
 	payout.InternalNote, payout.RequestedBy = "", ""
 	if kind != vault.Customer {
 		payout.Customer, payout.BuyerNote = "", ""
 	}
-	if out.Payouts = append(out.Payouts, payout); err != nil || kind != vault.Customer {
-		return err
+	if out.PayoutRows = append(out.PayoutRows, payout); kind != vault.Customer {
+		return nil
 	}
-	err = s.eachEventOf(ctx, r.payout, func(rec *eventstore.Recorded) error {
+	err := s.eachEventOf(ctx, r.payout, func(rec *eventstore.Recorded) error {
 		event, err := domain.Decode(rec.Type, rec.Version, redact.Fields(rec.Data))
 		addCaseEvent(out, event)
 		return err
@@ -102,7 +107,7 @@ func (s *Server) addPersonRecord(ctx context.Context, c *call, out *types.Person
 }
 
 // addCaseEvent adds what the customer may read of a case.
-func addCaseEvent(out *types.PersonExport, event domain.Event) {
+func addCaseEvent(out *Export, event domain.Event) {
 	say := func(text string, public bool) {
 		if c := &out.Cases[len(out.Cases)-1]; public && text != "" {
 			c.Statements = append(c.Statements, text)
@@ -122,7 +127,7 @@ func addCaseEvent(out *types.PersonExport, event domain.Event) {
 	}
 }
 
-func (s *Server) addPersonFile(ctx context.Context, out *types.PersonExport, r *records.Record, e domain.FileAttached) error {
+func (s *Service) addPersonFile(ctx context.Context, out *Export, r *records.Record, e domain.FileAttached) error {
 	file, size := types.PersonFile{PayoutNo: r.Payout, SHA256: e.SHA256, MediaType: e.MediaType}, int(e.Bytes)
 	for _, f := range out.Files {
 		size += len(f.Content)
@@ -138,7 +143,7 @@ func (s *Server) addPersonFile(ctx context.Context, out *types.PersonExport, r *
 	return nil
 }
 
-func (s *Server) attachmentCount(ctx context.Context, r *records.Record) (int, error) {
+func (s *Service) attachmentCount(ctx context.Context, r *records.Record) (int, error) {
 	h, err := attachment.ReadHistory(ctx, s.o.Views, s.o.Store, r.Merchant, r.Payout)
 	if err != nil {
 		return 0, err

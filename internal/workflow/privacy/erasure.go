@@ -1,15 +1,14 @@
-package api
+package privacy
 
 import (
+	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"maps"
 	"slices"
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/storage/jobs"
 	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/vault"
@@ -31,10 +30,10 @@ func erasureOf(merchant string, e domain.Event, at time.Time) (erasure, bool) {
 	return erasure{merchant, append([]string{erased.Pseudonym}, domain.Each(erased.Others)...), at}, ok
 }
 
-// erase records and carries out the erasure of h, at the call's merchant or at all that hold it.
+// erase records and carries out the erasure of h, at the caller's merchant or at all that hold it.
 // command is the request, for recognizing a retry. There are no receipts if nothing is stored.
-func (s *Server) erase(ctx context.Context, c *call, key string, command domain.ErasePersonalData, h *holdings) ([]ledger.Receipt, error) {
-	receipts, err := s.recallErasures(ctx, c, key, command)
+func (s *Service) erase(ctx context.Context, c Caller, command domain.ErasePersonalData, h *holdings) ([]ledger.Receipt, error) {
+	receipts, err := s.recallErasures(ctx, c, command)
 	if err != nil {
 		return nil, err
 	}
@@ -42,14 +41,14 @@ func (s *Server) erase(ctx context.Context, c *call, key string, command domain.
 		h = h.only(erasedBy(receipts))
 	}
 	merchants, unregistered, err := s.erasingMerchants(ctx, c, h)
-	key = workflow.KeyOrNew(key)
+	c.Key = workflow.KeyOrNew(c.Key)
 	for i := 0; err == nil && i < len(merchants); i++ {
-		at := *c
-		if at.merchant = merchants[i]; slices.ContainsFunc(receipts, func(r ledger.Receipt) bool { return r.Merchant == at.merchant }) {
+		merchant := merchants[i]
+		if slices.ContainsFunc(receipts, func(r ledger.Receipt) bool { return r.Merchant == merchant }) {
 			continue
 		}
 		var receipt ledger.Receipt
-		if receipt, err = s.do(ctx, &at, key, h.erasure(at.merchant, command)); err == nil {
+		if receipt, err = workflow.Do(ctx, s.o.Ledger, c.request(merchant, h.erasure(merchant, command))); err == nil {
 			receipts = append(receipts, receipt)
 		}
 	}
@@ -72,26 +71,21 @@ func (s *Server) erase(ctx context.Context, c *call, key string, command domain.
 const erasureTimeout = 5 * time.Minute
 
 // recallErasures returns the stored answers to a key, or its stored refusal as the error.
-func (s *Server) recallErasures(ctx context.Context, c *call, key string, command domain.Command) (all []ledger.Receipt, err error) {
+func (s *Service) recallErasures(ctx context.Context, c Caller, command domain.Command) (all []ledger.Receipt, err error) {
 	recall := func(merchant string) error {
-		at := *c
-		at.merchant = merchant
-		r := at.request(key, command)
+		r := c.request(merchant, command)
 		receipt, err := s.o.Ledger.Recall(ctx, r)
-		if receipt.Refusal() != nil {
-			return s.refused(ctx, &at, r, receipt)
-		}
 		if receipt.Repeated {
 			all = append(all, receipt)
 		}
-		return err
+		return cmp.Or(workflow.Refusal(r, receipt), err)
 	}
 	switch {
-	case key == "":
-	case c.merchant != "":
-		err = recall(c.merchant)
+	case c.Key == "":
+	case c.Merchant != "":
+		err = recall(c.Merchant)
 	default:
-		err = s.reader.EachMerchant(ctx, recall)
+		err = s.o.EachMerchant(ctx, recall)
 	}
 	return all, err
 }
@@ -99,12 +93,12 @@ func (s *Server) recallErasures(ctx context.Context, c *call, key string, comman
 // erasingMerchants lists where an erasure is recorded. A merchant that would refuse it comes
 // first, so that nothing is erased then. Unregistered merchants have orders, but no stream to
 // record it in.
-func (s *Server) erasingMerchants(ctx context.Context, c *call, h *holdings) (merchants, unregistered []string, err error) {
+func (s *Service) erasingMerchants(ctx context.Context, c Caller, h *holdings) (merchants, unregistered []string, err error) {
 	if len(h.pseudonyms) == 0 {
 		return nil, nil, nil
 	}
-	if c.merchant != "" {
-		return []string{c.merchant}, nil, nil
+	if c.Merchant != "" {
+		return []string{c.Merchant}, nil, nil
 	}
 	holds, err := s.erasureHolds(ctx, h)
 	if err != nil {
@@ -145,12 +139,12 @@ func (s *Server) erasingMerchants(ctx context.Context, c *call, h *holdings) (me
 
 // recordingMerchant picks one merchant to record the erasure of a value that no registered merchant
 // has a record of. If all have erased the value already, there is none unless one is required.
-func (s *Server) recordingMerchant(ctx context.Context, pseudonym string, required bool) ([]string, error) {
+func (s *Service) recordingMerchant(ctx context.Context, pseudonym string, required bool) ([]string, error) {
 	merchants, err := s.holders(ctx, "", pseudonym)
 	if err == nil && len(merchants) == 0 && required {
-		err = s.reader.EachMerchant(ctx, func(merchant string) error { merchants = append(merchants, merchant); return nil })
+		err = s.o.EachMerchant(ctx, func(merchant string) error { merchants = append(merchants, merchant); return nil })
 		if err == nil && len(merchants) == 0 {
-			err = notFound("no merchant is registered, so the erasure cannot be recorded; register one and erase again")
+			err = &workflow.NotFound{Message: "no merchant is registered, so the erasure cannot be recorded; register one and erase again"}
 		}
 	}
 	return merchants[:min(1, len(merchants))], err
@@ -191,7 +185,7 @@ func pseudonymsIn(all []erasure) (pseudonyms []string) {
 }
 
 // carryOut applies the erasures of one person.
-func (s *Server) carryOut(ctx context.Context, all []erasure) error {
+func (s *Service) carryOut(ctx context.Context, all []erasure) error {
 	if len(all) == 0 {
 		return nil
 	}
@@ -225,23 +219,23 @@ func (s *Server) carryOut(ctx context.Context, all []erasure) error {
 
 // eraseFiles deletes the attachments of payouts. The originals of statements are accounting records
 // and stay, so those that an earlier release stored unencrypted are encrypted now.
-func (s *Server) eraseFiles(ctx context.Context, merchant string, payouts []string) error {
+func (s *Service) eraseFiles(ctx context.Context, merchant string, payouts []string) error {
 	if _, err := s.o.Attachments.Erase(ctx, merchant, payouts...); err != nil || s.statementsEncrypted {
 		return err
 	}
-	err := s.originals.EncryptAll(ctx)
+	err := s.o.Statements.EncryptAll(ctx)
 	s.statementsEncrypted = err == nil
 	return err
 }
 
 // purge overwrites a value that no merchant holds any more. Otherwise it overwrites the accounts
 // that only the erasing merchants had.
-func (s *Server) purge(ctx context.Context, h *holdings, pseudonym string, at time.Time) error {
+func (s *Service) purge(ctx context.Context, h *holdings, pseudonym string, at time.Time) error {
 	aliases, err := s.o.Vault.Aliases(ctx, pseudonym)
 	if errors.Is(err, vault.ErrErased) {
 		return s.o.Vault.Erase(ctx, pseudonym) // the write-ahead log may not have been emptied
 	}
-	if isGone(err) {
+	if IsGone(err) {
 		return nil
 	}
 	if h = h.only(aliases); err == nil && len(aliases) > 1 {
@@ -267,7 +261,7 @@ func (s *Server) purge(ctx context.Context, h *holdings, pseudonym string, at ti
 }
 
 // purgePayees overwrites those accounts of a customer that the remaining records do not name.
-func (s *Server) purgePayees(ctx context.Context, remaining *holdings) error {
+func (s *Service) purgePayees(ctx context.Context, remaining *holdings) error {
 	held, err := s.payeesIn(ctx, remaining)
 	if err != nil {
 		return err
@@ -286,7 +280,7 @@ func (s *Server) purgePayees(ctx context.Context, remaining *holdings) error {
 	return nil
 }
 
-func (s *Server) payeesIn(ctx context.Context, h *holdings) (all []string, err error) {
+func (s *Service) payeesIn(ctx context.Context, h *holdings) (all []string, err error) {
 	for _, r := range h.records {
 		payees, err := s.payeesOf(ctx, r)
 		if err != nil {
@@ -296,22 +290,4 @@ func (s *Server) payeesIn(ctx context.Context, h *holdings) (all []string, err e
 	}
 	slices.Sort(all)
 	return slices.Compact(all), nil
-}
-
-// dropExports deletes the finished exports that show the merchants' masked accounts.
-func (s *Server) dropExports(ctx context.Context, receipts []ledger.Receipt) error {
-	for _, queue := range []*jobs.Queue[exportData]{s.exports.local, s.exports.public()} {
-		all, err := queue.List(ctx)
-		for i := 0; err == nil && i < len(all); i++ {
-			j := &all[i]
-			affected := slices.ContainsFunc(receipts, func(r ledger.Receipt) bool { return j.Scope == "" || j.Scope == r.Merchant })
-			if affected && j.Data.What == "payouts" && !j.Data.Owned {
-				err = queue.Remove(ctx, j.ID)
-			}
-		}
-		if err != nil {
-			return fmt.Errorf("delete saved exports: %w", err)
-		}
-	}
-	return nil
 }

@@ -1,4 +1,4 @@
-package api
+package privacy
 
 import (
 	"cmp"
@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow"
+	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/orders"
 	"github.com/amends-ledger/amends/projections/records"
 	"github.com/amends-ledger/amends/projections/wallet"
@@ -18,12 +20,12 @@ import (
 // changed before a time, and returns how many. It skips customers with an open case, an open
 // payout, an order without a date, or an order within the policy's order window. It reads records a
 // page at a time and erases one customer at a time, so it can be canceled at any point.
-func (s *Server) EraseInactive(ctx context.Context, before time.Time) (erased int, err error) {
-	ctx = withOwned(ctx)
-	if err := s.reader.WaitForTail(ctx, records.Name, wallet.Name); err != nil {
+func (s *Service) EraseInactive(ctx context.Context, before time.Time) (erased int, err error) {
+	ctx = workflow.WithUnlimitedWait(ctx)
+	if err := s.o.WaitForTail(ctx, records.Name, wallet.Name); err != nil {
 		return 0, err
 	}
-	err = s.reader.EachMerchant(ctx, func(merchant string) error {
+	err = s.o.EachMerchant(ctx, func(merchant string) error {
 		if days, err := s.orderWindowDays(ctx, merchant); err != nil {
 			return err
 		} else if days == 0 {
@@ -44,7 +46,7 @@ func (s *Server) EraseInactive(ctx context.Context, before time.Time) (erased in
 			}
 			return err
 		}
-		if err := s.reader.EachPayout(ctx, records.Filter{Merchant: merchant, To: before}, func(r records.Record) error { return consider(r.Customer) }); err != nil {
+		if err := s.o.EachPayout(ctx, records.Filter{Merchant: merchant, To: before}, func(r records.Record) error { return consider(r.Customer) }); err != nil {
 			return err
 		}
 		// Orders are listed newest first, and their keys start with the time of placing.
@@ -60,11 +62,11 @@ func (s *Server) EraseInactive(ctx context.Context, before time.Time) (erased in
 // maxRetentionMemo bounds the customers that a pass remembers having examined: some 5 MB.
 const maxRetentionMemo = 100_000
 
-func (s *Server) eraseIfInactive(ctx context.Context, merchant, customer string, before time.Time) (bool, error) {
+func (s *Service) eraseIfInactive(ctx context.Context, merchant, customer string, before time.Time) (bool, error) {
 	if gone, err := s.o.Vault.At(merchant).Forgotten(ctx, customer); err != nil || gone {
 		return false, err
 	}
-	c := &call{merchant: merchant, actor: domain.Actor{Role: domain.RoleClock}}
+	c := Caller{Request: ledger.Request{Merchant: merchant, Actor: domain.Actor{Role: domain.RoleClock}}}
 	h, err := s.holdingsOfPseudonym(ctx, c, customer)
 	if err != nil {
 		return false, err
@@ -79,15 +81,15 @@ func (s *Server) eraseIfInactive(ctx context.Context, merchant, customer string,
 		return false, err
 	}
 	why := "retention period: no activity since " + before.UTC().Format(time.DateOnly)
-	_, err = s.erase(ctx, c, "", domain.ErasePersonalData{Why: why}, h)
-	if p, ok := errors.AsType[*problem](err); ok && p.Code == string(domain.RuleErasureHeld) { // a case was opened just now
+	_, err = s.erase(ctx, c, domain.ErasePersonalData{Why: why}, h)
+	if no, ok := errors.AsType[*workflow.Refused](err); ok && no.Receipt.Refusal().Outcome() == domain.RuleErasureHeld { // a case was opened just now
 		return false, nil
 	}
 	return err == nil, err
 }
 
 // orderWindowDays is the order window that the merchant's next payout would be decided under; 0 is unlimited.
-func (s *Server) orderWindowDays(ctx context.Context, merchant string) (days int, err error) {
+func (s *Service) orderWindowDays(ctx context.Context, merchant string) (days int, err error) {
 	var name string
 	err = s.o.Ledger.View(ctx, merchant, func(m *domain.Merchant) { name, days = m.Profile.Policy, m.Adopted.Policy.OrderWindowDays })
 	if latest, ok := s.o.Ledger.Policy(name); ok {

@@ -1,4 +1,4 @@
-package api
+package privacy
 
 import (
 	"context"
@@ -9,6 +9,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/follow"
+	"github.com/amends-ledger/amends/internal/workflow"
 )
 
 // lastErasure is stored outside the vault, to detect an older vault and an interrupted erasure.
@@ -18,7 +19,7 @@ type lastErasure struct {
 	Done      bool   `json:"done"`
 }
 
-func (s *Server) saveLastErasure(e erasure, done bool) error {
+func (s *Service) saveLastErasure(e erasure, done bool) error {
 	if s.o.LastErasure == nil {
 		return nil
 	}
@@ -32,12 +33,12 @@ func (s *Server) saveLastErasure(e erasure, done bool) error {
 // RepeatErasures carries out the erasures that the log records and the vault lacks. Call it before
 // serving. It reads the log only in recovery mode, after an interrupted erasure, and if the vault
 // was replaced by an older one.
-func (s *Server) RepeatErasures(ctx context.Context) error {
+func (s *Service) RepeatErasures(ctx context.Context) error {
 	last, due, err := s.erasuresDue(ctx)
 	if err != nil || !due {
 		return err
 	}
-	ctx = withOwned(ctx) // views may take long to catch up
+	ctx = workflow.WithUnlimitedWait(ctx) // views may take long to catch up
 	var missing []erasure
 	latest := erasure{pseudonyms: []string{""}}
 	filter := eventstore.Filter{Types: []string{domain.TypeName(domain.PersonalDataErased{})}}
@@ -71,7 +72,7 @@ func (s *Server) RepeatErasures(ctx context.Context) error {
 	return s.saveLastErasure(latest, true)
 }
 
-func (s *Server) erasuresDue(ctx context.Context) (last lastErasure, due bool, err error) {
+func (s *Service) erasuresDue(ctx context.Context) (last lastErasure, due bool, err error) {
 	recovery, err := s.o.Ledger.Recovery(ctx)
 	if err != nil || s.o.LastErasure == nil {
 		return last, recovery.Active, err

@@ -1,8 +1,7 @@
-package api
+package privacy
 
 import (
 	"context"
-	"errors"
 	"regexp"
 	"slices"
 	"strings"
@@ -33,20 +32,10 @@ type holding struct {
 	payout    *records.Record
 }
 
-func kindOfPseudonym(pseudonym string) vault.Kind {
-	switch {
-	case strings.HasPrefix(pseudonym, payeePrefix):
-		return vault.Payee
-	case strings.HasPrefix(pseudonym, "ph_"):
-		return vault.Phone
-	}
-	return vault.Customer
-}
-
 // holdingsOf needs at least one pseudonym.
-func (s *Server) holdingsOf(ctx context.Context, pseudonyms []string) (*holdings, error) {
-	h := &holdings{kind: kindOfPseudonym(pseudonyms[0]), pseudonyms: pseudonyms}
-	if err := s.reader.WaitForTail(ctx, records.Name, wallet.Name); err != nil {
+func (s *Service) holdingsOf(ctx context.Context, pseudonyms []string) (*holdings, error) {
+	h := &holdings{kind: KindOf(pseudonyms[0]), pseudonyms: pseudonyms}
+	if err := s.o.WaitForTail(ctx, records.Name, wallet.Name); err != nil {
 		return nil, err
 	}
 	switch h.kind {
@@ -59,8 +48,8 @@ func (s *Server) holdingsOf(ctx context.Context, pseudonyms []string) (*holdings
 }
 
 // eachHolding visits the orders and payouts of some customers; nil means all.
-func (s *Server) eachHolding(ctx context.Context, customers []string, visit func(holding) error) error {
-	err := s.reader.EachPayout(ctx, records.Filter{Customers: customers}, func(r records.Record) error {
+func (s *Service) eachHolding(ctx context.Context, customers []string, visit func(holding) error) error {
+	err := s.o.EachPayout(ctx, records.Filter{Customers: customers}, func(r records.Record) error {
 		if r.Merchant == "" { // refused for an unknown merchant
 			return nil
 		}
@@ -76,7 +65,7 @@ func (s *Server) eachHolding(ctx context.Context, customers []string, visit func
 		return s.eachOrder(ctx, orders.Query{Customers: customers}, order)
 	}
 	shared := true // every merchant lists them
-	return s.reader.EachMerchant(ctx, func(merchant string) error {
+	return s.o.EachMerchant(ctx, func(merchant string) error {
 		defer func() { shared = false }()
 		return s.eachOrder(ctx, orders.Query{Merchant: merchant}, func(o orders.Found) error {
 			if o.Merchant == "" && !shared {
@@ -89,11 +78,11 @@ func (s *Server) eachHolding(ctx context.Context, customers []string, visit func
 
 // addPayments finds payee accounts through their customers, by whom records are indexed. An account
 // without a customer takes a scan of all records.
-func (s *Server) addPayments(ctx context.Context, h *holdings) error {
+func (s *Service) addPayments(ctx context.Context, h *holdings) error {
 	var customers []string
 	for _, pseudonym := range h.pseudonyms {
 		customer, err := s.o.Vault.CustomerOf(ctx, pseudonym)
-		if err != nil && !isGone(err) {
+		if err != nil && !IsGone(err) {
 			return err
 		}
 		if customers = append(customers, customer); customer == "" {
@@ -116,7 +105,7 @@ var payeeInEvent = regexp.MustCompile(payeePrefix + `[0-9A-Z]{16}`)
 
 // payeesOf lists the accounts that a record names. Only a payout's events have an account that was
 // replaced, or that a provider rejected.
-func (s *Server) payeesOf(ctx context.Context, r holding) (payees []string, err error) {
+func (s *Service) payeesOf(ctx context.Context, r holding) (payees []string, err error) {
 	switch {
 	case r.order != nil:
 		return strings.Fields(r.order.Payee), nil
@@ -133,16 +122,16 @@ func (s *Server) payeesOf(ctx context.Context, r holding) (payees []string, err 
 	return slices.Compact(payees), err
 }
 
-func (s *Server) eachEventOf(ctx context.Context, r *records.Record, visit func(*eventstore.Recorded) error) error {
+func (s *Service) eachEventOf(ctx context.Context, r *records.Record, visit func(*eventstore.Recorded) error) error {
 	story, err := records.Show(ctx, s.o.Views, r.Merchant, r.Payout)
 	if err != nil {
 		return err
 	}
-	return s.reader.EachStep(ctx, &story, func(_ *records.Step, rec *eventstore.Recorded) error { return visit(rec) })
+	return s.o.EachStep(ctx, &story, func(_ *records.Step, rec *eventstore.Recorded) error { return visit(rec) })
 }
 
 // addPhones reads the log, since no view has the phones that were replaced.
-func (s *Server) addPhones(ctx context.Context, h *holdings) error {
+func (s *Service) addPhones(ctx context.Context, h *holdings) error {
 	filter := eventstore.Filter{Types: []string{
 		domain.TypeName(domain.MerchantRegistered{}), domain.TypeName(domain.AgentAdded{}), domain.TypeName(domain.PhoneChanged{}),
 	}}
@@ -161,8 +150,8 @@ func (s *Server) addPhones(ctx context.Context, h *holdings) error {
 }
 
 // eachOrder visits nothing if the orders are not stored here.
-func (s *Server) eachOrder(ctx context.Context, q orders.Query, visit func(orders.Found) error) error {
-	store, ok := s.o.Orders.(searcher)
+func (s *Service) eachOrder(ctx context.Context, q orders.Query, visit func(orders.Found) error) error {
+	store, ok := s.o.Orders.(OrderSearcher)
 	for q.Limit = workflow.PageSize; ok; {
 		found, err := store.Search(ctx, q)
 		for i := 0; err == nil && i < len(found); i++ {
@@ -203,7 +192,7 @@ func (h *holdings) only(pseudonyms []string) *holdings {
 
 // unerased leaves out the records of merchants that have erased the person. A shared order stays
 // until all merchants have.
-func (s *Server) unerased(ctx context.Context, h *holdings) (*holdings, error) {
+func (s *Service) unerased(ctx context.Context, h *holdings) (*holdings, error) {
 	left, held := &holdings{kind: h.kind, pseudonyms: h.pseudonyms}, map[[2]string]bool{}
 	for _, r := range h.records {
 		key := [2]string{r.merchant, r.pseudonym}
@@ -222,7 +211,7 @@ func (s *Server) unerased(ctx context.Context, h *holdings) (*holdings, error) {
 }
 
 // holders lists who can still reveal a pseudonym: the merchant, or with "" any merchant.
-func (s *Server) holders(ctx context.Context, merchant, pseudonym string) (all []string, err error) {
+func (s *Service) holders(ctx context.Context, merchant, pseudonym string) (all []string, err error) {
 	check := func(merchant string) error {
 		gone, err := s.o.Vault.At(merchant).Forgotten(ctx, pseudonym)
 		if err == nil && !gone {
@@ -233,7 +222,7 @@ func (s *Server) holders(ctx context.Context, merchant, pseudonym string) (all [
 	if merchant != "" {
 		err = check(merchant)
 	} else {
-		err = s.reader.EachMerchant(ctx, check)
+		err = s.o.EachMerchant(ctx, check)
 	}
 	return all, err
 }
@@ -269,7 +258,7 @@ func (r holding) changedAt() time.Time {
 	return time.Time{}
 }
 
-// isGone reports whether an error of the vault says that a pseudonym has no value.
-func isGone(err error) bool {
-	return errors.Is(err, vault.ErrErased) || errors.Is(err, vault.ErrUnknown)
+// OrderSearcher is a source of orders that can list what it stores.
+type OrderSearcher interface {
+	Search(ctx context.Context, q orders.Query) ([]orders.Found, error)
 }
