@@ -52,3 +52,6 @@ func (s *Server) visibleFailures(ctx context.Context, c *call, all []domain.Fail
 	}
 	return all[:last+1], false
 }
+
+// allPermissions is how many permissions there are; an agent needs them all to request payouts.
+const allPermissions = 3

@@ -12,6 +12,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/ledger"
+	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/quota"
 	"github.com/amends-ledger/amends/vault"
 )
@@ -75,7 +76,7 @@ func (s *Server) listAgents(ctx context.Context, c *call, _ *OfMerchant) (*bodyO
 					out.Quota = "enabled"
 				}
 			}
-			out.CanPay = len(out.Permissions) == permissions && out.Quota == "enabled"
+			out.CanPay = len(out.Permissions) == allPermissions && out.Quota == "enabled"
 			phones[a.ID] = a.Phone.Pseudonym
 			body.Agents = append(body.Agents, out)
 		}
@@ -91,9 +92,6 @@ func (s *Server) listAgents(ctx context.Context, c *call, _ *OfMerchant) (*bodyO
 	}
 	return &bodyOf[types.Agents]{body}, nil
 }
-
-// permissions is how many there are; an agent needs them all before it can initiate.
-const permissions = 3
 
 func (s *Server) quotaRoutes() {
 	const path = "/v1/merchants/{merchant}/quotas"
@@ -135,6 +133,18 @@ func (s *Server) quotaRoutes() {
 	s.quotaVerb(http.MethodPost, "enable-quota", path+"/{agent}:enable", "Enable an agent's quota", func(agent string) domain.Command { return domain.EnableQuota{Agent: agent} })
 	s.quotaVerb(http.MethodPost, "disable-quota", path+"/{agent}:disable", "Disable an agent's quota, keeping its limits", func(agent string) domain.Command { return domain.DisableQuota{Agent: agent} })
 	s.quotaVerb(http.MethodDelete, "remove-quota", path+"/{agent}", "Delete an agent's quota", func(agent string) domain.Command { return domain.RemoveQuota{Agent: agent} })
+	register(s, huma.Operation{
+		OperationID: "list-quota-uses", Method: http.MethodGet, Path: "/v1/merchants/{merchant}/quota-uses",
+		Summary: "List quota usage by account, day and month", Tags: []string{"quotas"},
+	}, listed(s, quota.Name, func(ctx context.Context, c *call, in *UsesInput) (projections.Page[quota.Use], error) {
+		f := quota.UseFilter{Merchant: c.merchant, Account: in.Account, Kind: in.Kind, From: in.From, To: in.To}
+		f.During(in.Month, in.Day)
+		return quota.Uses(ctx, s.o.Views, f, in.page())
+	}, func(u *quota.Use) types.Used {
+		return types.Used{
+			Merchant: u.Merchant, Account: u.Account, Period: u.Period, Money: money(u.Amount, u.Currency), Count: u.Count, Limit: optionalMoney(u.LimitAmount, u.Currency),
+		}
+	}, func(p types.Paging, all []types.Used) types.QuotaUses { return types.QuotaUses{Uses: all, Paging: p} }))
 }
 
 func (s *Server) quotaVerb(method, id, path, summary string, command func(agent string) domain.Command) {
@@ -264,4 +274,15 @@ func quotaUse(w quota.Window, currency string) types.QuotaUse {
 		out.Left = &m
 	}
 	return out
+}
+
+// UsesInput chooses days and months of accounts.
+type UsesInput struct {
+	PageInput
+	Account string `query:"account" maxLength:"128"`
+	Kind    string `query:"kind" enum:"day,month"`
+	From    string `query:"from" maxLength:"10" doc:"First day or month, inclusive" example:"2026-03"`
+	To      string `query:"to" maxLength:"10" doc:"Last day or month, inclusive"`
+	Month   string `query:"month" pattern:"^[0-9]{4}-[0-9]{2}$" maxLength:"7" doc:"A month and its days. Alternative to from and to" example:"2026-12"`
+	Day     string `query:"day" pattern:"^[0-9]{4}-[0-9]{2}-[0-9]{2}$" maxLength:"10" doc:"A single day. Alternative to from and to" example:"2026-12-19"`
 }

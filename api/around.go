@@ -151,3 +151,6 @@ func (s *Server) bounded(ctx context.Context) (context.Context, context.CancelFu
 	}
 	return context.WithTimeout(ctx, s.o.Timeout)
 }
+
+// writeTimeout limits one write of a feed or a file: a reader that takes nothing for so long is gone.
+const writeTimeout = 10 * time.Second

@@ -70,5 +70,5 @@ func stands(e *access.Entry, m *domain.Merchant, actor domain.Actor) bool {
 	if e.Standing(m, actor) != nil {
 		return false
 	}
-	return actor.Role != domain.RoleAgent || e.Command == "" || e.Command == "ChangePhone" || len(m.Agents[actor.ID].Permissions) == permissions
+	return actor.Role != domain.RoleAgent || e.Command == "" || e.Command == "ChangePhone" || len(m.Agents[actor.ID].Permissions) == allPermissions
 }

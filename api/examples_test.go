@@ -34,7 +34,7 @@ var extraExamples = sync.OnceValue(func() (file exampleAdditions) {
 })
 
 // requiredParameters are those of the path and the query that a request must have.
-func (r *route) requiredParameters() (all []node) {
+func (r *operation) requiredParameters() (all []node) {
 	parameters, _ := r.op["parameters"].([]any)
 	for _, p := range parameters {
 		if p := p.(node); p["required"] == true && (p["in"] == "path" || p["in"] == "query") {
@@ -45,7 +45,7 @@ func (r *route) requiredParameters() (all []node) {
 }
 
 // target is the route's path and query. Parameters that values does not name get their examples.
-func (r *route) target(values map[string]string) string {
+func (r *operation) target(values map[string]string) string {
 	path, query := r.path, url.Values{}
 	for _, p := range r.requiredParameters() {
 		name := p["name"].(string)
@@ -92,8 +92,8 @@ func TestExamplesAreDeclaredOnce(t *testing.T) {
 // exampleRequest is a route's example, addressed to the merchant of world.open.
 type exampleRequest struct {
 	w      *world
-	routes []route
-	route  *route
+	routes []operation
+	route  *operation
 	token  string
 	values map[string]string // replace the examples of parameters
 	fields node              // of a JSON body
@@ -103,9 +103,9 @@ type exampleRequest struct {
 // exampleCallers are tried in order, so that the least privileged of a route's roles calls it.
 var exampleCallers = []string{asAgent, asOwner, asPlatform, asAuditor, "finance::fay", "processor::sandbox"}
 
-func (w *world) example(routes []route, id string) *exampleRequest {
+func (w *world) example(routes []operation, id string) *exampleRequest {
 	w.t.Helper()
-	i := slices.IndexFunc(routes, func(r route) bool { return r.id == id })
+	i := slices.IndexFunc(routes, func(r operation) bool { return r.id == id })
 	if i < 0 {
 		w.t.Fatalf("no operation has the ID %s", id)
 	}

@@ -263,11 +263,7 @@ func (s *Server) exportBegins(ctx context.Context, who resumer, q *types.ExportR
 			return 0, badRequest("body.since", err.Error())
 		}
 	}
-	given, err := s.lookUp(ctx, after, event)
-	if err != nil {
-		return 0, err
-	}
-	return s.resume(ctx, who, given, givenPosition.exact)
+	return s.resumeAt(ctx, who, after, event)
 }
 
 // exportSpan is the time that an export is about.
@@ -389,7 +385,7 @@ type patientWriter struct {
 }
 
 func (w *patientWriter) Write(b []byte) (int, error) {
-	_ = w.ctl.SetWriteDeadline(time.Now().Add(feedWrite)) // where it is not supported there is no connection to wait for
+	_ = w.ctl.SetWriteDeadline(time.Now().Add(writeTimeout)) // where it is not supported there is no connection to wait for
 	return w.ResponseWriter.Write(b)
 }
 

@@ -30,8 +30,6 @@ const (
 	// feedPing is how often a silent connection says that it lives: proxies cut
 	// those that are silent for a minute.
 	feedPing = 20 * time.Second
-	// feedWrite bounds one write: a reader that takes nothing for so long is gone.
-	feedWrite = 10 * time.Second
 )
 
 // FeedFilter chooses events of a feed.
@@ -341,7 +339,7 @@ func aboutPayout(data []byte) (json.RawMessage, error) {
 
 // write sends bytes, with a deadline for a reader that takes none.
 func (f *feed) write(b []byte) error {
-	if err := f.ctl.SetWriteDeadline(time.Now().Add(feedWrite)); err != nil && !errors.Is(err, http.ErrNotSupported) {
+	if err := f.ctl.SetWriteDeadline(time.Now().Add(writeTimeout)); err != nil && !errors.Is(err, http.ErrNotSupported) {
 		return err
 	}
 	_, err := f.out.Write(b)

@@ -3,6 +3,7 @@ package api
 import (
 	"encoding/json"
 	"net/http"
+	"net/http/httptest"
 	"net/url"
 	"strings"
 	"testing"
@@ -11,17 +12,17 @@ import (
 )
 
 // answer asks the server directly: within a fuzz target there is no world to fail.
-func answer(t *testing.T, s *Server, r *http.Request) *heldWriter {
+func answer(t *testing.T, s *Server, r *http.Request) *httptest.ResponseRecorder {
 	t.Helper()
-	held := &heldWriter{header: http.Header{}, status: http.StatusOK}
+	held := httptest.NewRecorder()
 	s.ServeHTTP(held, r)
-	if held.status >= 500 && !strings.Contains(held.body.String(), `"code":"BUSY"`) { // exports are asked for faster than they are written
-		t.Fatalf("%s %s: %d %s", r.Method, r.URL, held.status, held.body.Bytes())
+	if held.Code >= 500 && !strings.Contains(held.Body.String(), `"code":"BUSY"`) { // exports are asked for faster than they are written
+		t.Fatalf("%s %s: %d %s", r.Method, r.URL, held.Code, held.Body.Bytes())
 	}
-	if held.status >= 400 {
+	if held.Code >= 400 {
 		var p types.Problem
-		if err := json.Unmarshal(held.body.Bytes(), &p); err != nil || p.Status != held.status || p.Code == "" || held.header.Get("Content-Type") != "application/problem+json" {
-			t.Fatalf("%s %s: not a problem: %d %s", r.Method, r.URL, held.status, held.body.Bytes())
+		if err := json.Unmarshal(held.Body.Bytes(), &p); err != nil || p.Status != held.Code || p.Code == "" || held.Header().Get("Content-Type") != "application/problem+json" {
+			t.Fatalf("%s %s: not a problem: %d %s", r.Method, r.URL, held.Code, held.Body.Bytes())
 		}
 	}
 	return held
@@ -49,27 +50,27 @@ func FuzzBody(f *testing.F) {
 	if err != nil {
 		f.Fatal(err)
 	}
-	for route, body := range []string{
+	for target, body := range []string{
 		`{"money":{"amount":"1.00","currency":"CNY"},"reference":"r"}`, `{"money":{"amount":"1.00","currency":"CNY"},"reason":"shipping","order_no":"o1","customer_account":"客"}`,
 		`{"money":{"amount":"1e9","currency":"CNY"},"reason":"shipping"}`, "{\"money\":{\"amount\":\"1.00\",\"currency\":\"CNY\"},\"reason\":\"shipping\"}\n{}\nx\n", string(policy),
 		`{"statement":"s","rail":"sandbox","from":"2026-03-02T00:00:00Z","to":"2026-03-03T00:00:00Z","lines":[{"reference":"P1","money":{"amount":"1.00","currency":"CNY"},"outcome":"paid"}]}`,
 		`{"daily_amount":{"amount":"9999999999999.99","currency":"CNY"},"daily_count":1000000000}`, `{"total":{"amount":"1.00","currency":"CNY"},"placed_at":"0001-01-01T00:00:00Z"}`,
 		`{"what":"payouts","format":"csv","from":"9999-12-31T23:59:59Z"}`, ``, `{"why":"\u0000\ud800"}`, `{"a":1,"a":2}`, "\xff", `[[[[`, `{"money":{"amount":"1.00","currency":"CNY"},"reference":"r","Reference":"s"}`,
 	} {
-		f.Add(route%len(routes), body)
+		f.Add(target%len(routes), body)
 	}
 	f.Fuzz(func(t *testing.T, which int, body string) {
-		route := routes[uint(which)%uint(len(routes))]
-		r, err := http.NewRequestWithContext(t.Context(), route.method, route.path, strings.NewReader(body))
+		target := routes[uint(which)%uint(len(routes))]
+		r, err := http.NewRequestWithContext(t.Context(), target.method, target.path, strings.NewReader(body))
 		if err != nil {
 			t.Fatal(err)
 		}
-		r.Header = http.Header{"Authorization": {"Bearer " + route.token}, "Content-Type": {route.kind}}
-		if route.path != "/v1/policies/fuzz" {
+		r.Header = http.Header{"Authorization": {"Bearer " + target.token}, "Content-Type": {target.kind}}
+		if target.path != "/v1/policies/fuzz" {
 			r.Header.Set("Idempotency-Key", "fuzz-"+b64([]byte(body))[:min(100, len(b64([]byte(body))))])
 		}
-		if got := answer(t, w.server, r); got.status < 300 && route.kind != ndjson && body != "" && uniqueMembers([]byte(body)) != nil {
-			t.Fatalf("%s took %q: %d", route.path, body, got.status)
+		if got := answer(t, w.server, r); got.Code < 300 && target.kind != ndjson && body != "" && uniqueMembers([]byte(body)) != nil {
+			t.Fatalf("%s took %q: %d", target.path, body, got.Code)
 		}
 	})
 }
@@ -93,8 +94,8 @@ func FuzzCursor(f *testing.F) {
 			t.Fatal(err)
 		}
 		r.Header.Set("Authorization", "Bearer "+asOwner)
-		if got := answer(t, w.server, r); got.status != 200 && got.status != 400 {
-			t.Fatalf("%d %s", got.status, got.body.Bytes())
+		if got := answer(t, w.server, r); got.Code != 200 && got.Code != 400 {
+			t.Fatalf("%d %s", got.Code, got.Body.Bytes())
 		}
 	})
 }

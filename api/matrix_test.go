@@ -85,7 +85,7 @@ func TestAuthorizationMatrix(t *testing.T) {
 }
 
 // want is 200 where the table lets the caller through, whatever then comes of it.
-func (r *route) want(c caller, merchant string) int {
+func (r *operation) want(c caller, merchant string) int {
 	about := strings.Contains(r.path, "{merchant}")
 	switch {
 	case about && c.merchant != "" && c.merchant != merchant:
@@ -105,7 +105,7 @@ func (r *route) want(c caller, merchant string) int {
 }
 
 // judge is what is wrong with an answer; "" for nothing.
-func (r *route) judge(got reply, c caller, merchant string, wanted int) string {
+func (r *operation) judge(got reply, c caller, merchant string, wanted int) string {
 	var p types.Problem
 	if got.StatusCode >= 400 {
 		if err := json.Unmarshal(got.body, &p); err != nil || p.Status != got.StatusCode || p.Code == "" || p.RequestID == "" {

@@ -15,10 +15,9 @@ import (
 	"github.com/amends-ledger/amends/webhooks"
 )
 
-const (
-	schemaPrefix = "#/components/schemas/"
-	newEventNote = "The type determines the schema of data. Later releases add event types and fields: ignore those that you do not know."
-)
+const schemaPrefix = "#/components/schemas/"
+
+const newEventNote = "The type determines the schema of data. Later releases add event types and fields: ignore those that you do not know."
 
 // eventSchemas adds schemas to a document's components. They are derived from the domain's types
 // here, because huma would close them and does not know their JSON encodings.

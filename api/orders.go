@@ -10,6 +10,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/exposure"
 	"github.com/amends-ledger/amends/projections/records"
 	"github.com/amends-ledger/amends/vault"
@@ -63,6 +64,16 @@ func (s *Server) orderRoutes() {
 	s.orderSearchRoute()
 	s.orderUploadRoutes()
 	s.refundRoutes(path + "/refunds")
+	register(s, huma.Operation{
+		OperationID: "list-orders", Method: http.MethodGet, Path: "/v1/merchants/{merchant}/orders",
+		Summary: "List orders with their payout and refund totals", Tags: []string{"orders"},
+	}, listed(s, exposure.Name, func(ctx context.Context, c *call, in *OrdersInput) (projections.Page[exposure.Order], error) {
+		page, err := exposure.Orders(ctx, s.o.Views, exposure.Filter{Merchant: c.merchant, Order: in.Order, Over: in.Over, Suspicious: in.Suspicious}, in.page())
+		for i := 0; err == nil && i < len(page.Rows); i++ {
+			_, err = s.withFacts(ctx, &page.Rows[i])
+		}
+		return page, err
+	}, costOf, func(p types.Paging, all []types.OrderCost) types.Orders { return types.Orders{Orders: all, Paging: p} }))
 }
 
 // orderRead asks for one order.

@@ -178,3 +178,12 @@ func (s *Server) eventID(ctx context.Context, all epochs.List, e *eventstore.Rec
 	}
 	return id, err
 }
+
+// resumeAt resolves the position that an export continues from.
+func (s *Server) resumeAt(ctx context.Context, who resumer, position int64, event string) (eventstore.Position, error) {
+	g, err := s.lookUp(ctx, position, event)
+	if err != nil {
+		return 0, err
+	}
+	return s.resume(ctx, who, g, givenPosition.exact)
+}

@@ -117,7 +117,7 @@ func (s *Server) receive(w http.ResponseWriter, r *http.Request) (status int) {
 func (s *Server) receivedAll(ctx context.Context, c *call, all []sms.Receipt) (unknown []sms.Receipt, err error) {
 	for _, receipt := range all {
 		err := s.received(ctx, *c, receipt)
-		if errors.Is(err, errNoPayment) {
+		if errors.Is(err, errNoSMS) {
 			unknown = append(unknown, receipt)
 			continue
 		}
@@ -161,7 +161,7 @@ type text struct {
 	payouts                       []string // that its code is for
 }
 
-// textOf finds the text that a receipt is about; errNoPayment if there is none.
+// textOf finds the text that a receipt is about; errNoSMS if there is none.
 func (s *Server) textOf(ctx context.Context, r sms.Receipt) (text, error) {
 	if err := s.reader.WaitForTail(ctx, records.Name); err != nil {
 		return text{}, err
@@ -174,7 +174,7 @@ func (s *Server) textOf(ctx context.Context, r sms.Receipt) (text, error) {
 			return text{}, err
 		}
 		if no == "" || len(page.Rows) == 0 {
-			return text{}, errNoPayment
+			return text{}, errNoSMS
 		}
 		return s.textIn(ctx, page.Rows[0].Merchant, no, func(d *records.Details) bool { return d.Challenge == challenge })
 	}
@@ -184,18 +184,18 @@ func (s *Server) textOf(ctx context.Context, r sms.Receipt) (text, error) {
 	}
 	for _, one := range sent {
 		found, err := s.textIn(ctx, one.Merchant, one.Payout, func(d *records.Details) bool { return d.MessageID == r.MessageID })
-		if !errors.Is(err, errNoPayment) {
+		if !errors.Is(err, errNoSMS) {
 			return found, err
 		}
 	}
-	return text{}, errNoPayment
+	return text{}, errNoSMS
 }
 
 // textIn looks for a text in the story of a payout.
 func (s *Server) textIn(ctx context.Context, merchant, no string, is func(*records.Details) bool) (found text, err error) {
 	story, err := records.Show(ctx, s.o.Views, merchant, no)
 	if errors.Is(err, records.ErrNotFound) {
-		return found, errNoPayment
+		return found, errNoSMS
 	}
 	if err != nil {
 		return found, err
@@ -216,7 +216,7 @@ func (s *Server) textIn(ctx context.Context, merchant, no string, is func(*recor
 		}
 	}
 	if found.challenge == "" {
-		return found, errNoPayment
+		return found, errNoSMS
 	}
 	found.payouts = []string{no}
 	e, err := s.reader.EventAt(ctx, merchant, issued[found.challenge])
@@ -225,3 +225,5 @@ func (s *Server) textIn(ctx context.Context, merchant, no string, is func(*recor
 	}
 	return found, err
 }
+
+var errNoSMS = errors.New("no such SMS")

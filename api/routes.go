@@ -16,7 +16,6 @@ func (s *Server) routes() {
 	s.ruleRoutes()
 	s.orderRoutes()
 	s.disputeRoutes()
-	s.listRoutes()
 	s.feedRoutes()
 	s.factorRoutes()
 	s.sessionRoutes()

@@ -16,30 +16,30 @@ func (w *world) served() (doc node) {
 }
 
 // route is an operation of the served document.
-type route struct {
+type operation struct {
 	id, method, path string
 	roles            []string
 	permission       string
 	op, doc          node
 }
 
-func routesOf(doc node) (all []route) {
+func routesOf(doc node) (all []operation) {
 	for path := range in(doc, "paths") {
 		for method := range in(doc, "paths", path) {
 			op := in(doc, "paths", path, method)
 			permission, _ := op["x-permission"].(string)
-			all = append(all, route{
+			all = append(all, operation{
 				id: op["operationId"].(string), method: strings.ToUpper(method), path: path, roles: texts(op["x-roles"]), permission: permission, op: op, doc: doc,
 			})
 		}
 	}
-	slices.SortFunc(all, func(a, b route) int { return strings.Compare(a.id, b.id) })
+	slices.SortFunc(all, func(a, b operation) int { return strings.Compare(a.id, b.id) })
 	return all
 }
 
 // at is the route's path and query for a merchant. It names no agent or payout that exists, so that
 // calling one route does not change the response of another.
-func (r *route) at(merchant string) string {
+func (r *operation) at(merchant string) string {
 	values := map[string]string{"merchant": merchant, "agent": "nobody"}
 	if r.id == "book-lost-payout" { // it creates the payout, which must not exist for the other routes
 		values["payout"] = "P2V7K9M4X1QRT8WY6ZJ3M"
@@ -48,7 +48,7 @@ func (r *route) at(merchant string) string {
 }
 
 // body is one that the document allows; nil where there is none.
-func (r *route) body(t *testing.T) any {
+func (r *operation) body(t *testing.T) any {
 	t.Helper()
 	for kind, content := range in(r.op, "requestBody", "content") {
 		text, err := json.Marshal(sample(r.doc, in(content, "schema")))
@@ -64,7 +64,7 @@ func (r *route) body(t *testing.T) any {
 }
 
 // contentType is the type of its body; JSON's where there is none.
-func (r *route) contentType() string {
+func (r *operation) contentType() string {
 	for kind := range in(r.op, "requestBody", "content") {
 		return kind
 	}

@@ -6,10 +6,13 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"net/http/httptest"
 	"slices"
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/google/go-cmp/cmp"
 
 	"github.com/amends-ledger/amends/api/limit"
 	"github.com/amends-ledger/amends/api/types"
@@ -17,7 +20,6 @@ import (
 	"github.com/amends-ledger/amends/internal/dev/test/roundrobin"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/wallet"
-	"github.com/google/go-cmp/cmp"
 )
 
 // Every route that moves money needs a key, and the document says which they are.
@@ -128,14 +130,14 @@ func TestInFlight(t *testing.T) {
 		t.Fatal(err)
 	}
 	r.Header = http.Header{"Authorization": {"Bearer " + asPlatform}, "Content-Type": {"application/json"}, "Idempotency-Key": {"slow"}}
-	held := &heldWriter{header: http.Header{}, status: 200}
+	held := httptest.NewRecorder()
 	hasty.ServeHTTP(held, r)
 	var p types.Problem
-	if err := json.Unmarshal(held.body.Bytes(), &p); err != nil {
+	if err := json.Unmarshal(held.Body.Bytes(), &p); err != nil {
 		t.Fatal(err)
 	}
-	if held.status != 409 || p.Code != "IN_FLIGHT" || !p.Retryable || held.header.Get("Retry-After") == "" {
-		t.Errorf("%d %s", held.status, held.body.Bytes())
+	if held.Code != 409 || p.Code != "IN_FLIGHT" || !p.Retryable || held.Header().Get("Retry-After") == "" {
+		t.Errorf("%d %s", held.Code, held.Body.Bytes())
 	}
 	w.want(w.send(asPlatform, "POST", "/v1/merchants/m1/wallet/credits", types.Movement{Money: cny("1.00"), Reference: "bank-3"}, "Idempotency-Key", "slow"), 201, nil)
 	var wallet types.Merchant
@@ -181,14 +183,14 @@ func TestMinPosition(t *testing.T) {
 	late.Header.Set("Authorization", "Bearer "+asOwner)
 	// On a loaded machine the timeout can expire before the request has reached the view.
 	poll.For(t, func() error {
-		held := &heldWriter{header: http.Header{}, status: 200}
+		held := httptest.NewRecorder()
 		behind.ServeHTTP(held, late)
 		var p types.Problem
-		if err := json.Unmarshal(held.body.Bytes(), &p); err != nil {
+		if err := json.Unmarshal(held.Body.Bytes(), &p); err != nil {
 			t.Fatal(err)
 		}
-		if held.status != 503 || p.Code != "VIEW_BEHIND" || p.Lag == nil || p.Lag.Wanted != done.Position || p.Lag.View != "wallet" || !p.Retryable {
-			return fmt.Errorf("%d %s", held.status, held.body.Bytes())
+		if held.Code != 503 || p.Code != "VIEW_BEHIND" || p.Lag == nil || p.Lag.Wanted != done.Position || p.Lag.View != "wallet" || !p.Retryable {
+			return fmt.Errorf("%d %s", held.Code, held.Body.Bytes())
 		}
 		return nil
 	})

@@ -169,14 +169,13 @@ type Options struct {
 	Timeout time.Duration // of one request; default DefaultTimeout
 }
 
-const (
-	// DefaultTimeout bounds a request, a stream's excepted: longer than the ledger
-	// and the log take with all their own deadlines but the last.
-	DefaultTimeout = 30 * time.Second
-	// maxBody bounds the body of a request that is not a batch: a policy document
-	// is the longest, with some 20 KB.
-	maxBody = 256 << 10
-)
+// DefaultTimeout bounds a request, a stream's excepted: longer than the ledger
+// and the log take with all their own deadlines but the last.
+const DefaultTimeout = 30 * time.Second
+
+// maxBody bounds the body of a request that is not a batch: a policy document
+// is the longest, with some 20 KB.
+const maxBody = 256 << 10
 
 // Server answers requests. It is an http.Handler that may be called concurrently.
 type Server struct {

@@ -259,9 +259,9 @@ func TestGuessingTokens(t *testing.T) {
 		}
 		r.RemoteAddr = address
 		r.Header.Set("Authorization", "Bearer "+token)
-		held := &heldWriter{header: http.Header{}, status: 200}
+		held := httptest.NewRecorder()
 		w.server.ServeHTTP(held, r)
-		return held.status
+		return held.Code
 	}
 	for n := range 5 {
 		path := []string{"/v1/merchants/m1", "/nowhere"}[n%2]

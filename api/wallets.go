@@ -8,6 +8,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/wallet"
 )
 
@@ -61,6 +62,22 @@ func (s *Server) walletRoutes() {
 	) (*written[types.Changed], error) {
 		return s.commit(ctx, c, http.StatusOK, in.Key, domain.ClearArrears{Reference: c.reference(in.Reference)})
 	})
+	register(s, huma.Operation{
+		OperationID: "list-holds", Method: http.MethodGet, Path: "/v1/merchants/{merchant}/wallet/holds",
+		Summary: "List holds for open payouts, oldest first", Tags: []string{"wallet"},
+	}, listed(s, wallet.Name, func(ctx context.Context, c *call, in *PageInput) (projections.Page[wallet.Reservation], error) {
+		return wallet.Holds(ctx, s.o.Views, c.merchant, in.page())
+	}, func(h *wallet.Reservation) types.Hold {
+		return types.Hold{Merchant: h.Merchant, PayoutNo: h.Payout, Money: money(h.Amount, h.Currency), Since: instant(h.Since), Position: h.Position}
+	}, func(p types.Paging, all []types.Hold) types.Holds { return types.Holds{Holds: all, Paging: p} }))
+	register(s, huma.Operation{
+		OperationID: "list-arrears", Method: http.MethodGet, Path: "/v1/merchants/{merchant}/wallet/arrears",
+		Summary: "List current and past arrears", Tags: []string{"wallet"},
+	}, listed(s, wallet.Name, func(ctx context.Context, c *call, in *PageInput) (projections.Page[wallet.Debt], error) {
+		return wallet.Arrears(ctx, s.o.Views, c.merchant, in.page())
+	}, func(d *wallet.Debt) types.Debt {
+		return types.Debt{Merchant: d.Merchant, Money: money(d.Amount, d.Currency), Reference: d.Reference, ChangedAt: instant(d.ChangedAt)}
+	}, func(p types.Paging, all []types.Debt) types.Debts { return types.Debts{Arrears: all, Paging: p} }))
 }
 
 // movement registers a command of the platform about an amount. It needs a key.
