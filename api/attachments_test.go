@@ -6,11 +6,9 @@ import (
 	"io"
 	"net"
 	"net/http"
-	"net/http/httptest"
 	"net/url"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
@@ -176,25 +174,5 @@ func TestOversizedAttachmentIsRefusedBeforeItsBody(t *testing.T) {
 	defer response.Body.Close()
 	if response.StatusCode != http.StatusRequestEntityTooLarge { // reading the body would send 100 first
 		t.Errorf("the status is %d", response.StatusCode)
-	}
-}
-
-func TestUploadTimeGrowsWithTheFile(t *testing.T) {
-	s := &Server{body: bodyTimeout}
-	for _, c := range []struct {
-		path string
-		size int64
-		want time.Duration
-	}{
-		{attachmentsOf("P1"), 100, 10 * time.Second},
-		{attachmentsOf("P1"), domain.MaxAttachmentBytes, 110 * time.Second},
-		{attachmentsOf("P1"), -1, 110 * time.Second},
-		{attachmentsOf("P1"), 1 << 40, 10 * time.Second},
-		{m1 + "/payouts", domain.MaxAttachmentBytes, 10 * time.Second},
-	} {
-		r := httptest.NewRequest(http.MethodPost, c.path, nil)
-		if r.ContentLength = c.size; s.bodyTime(r) != c.want {
-			t.Errorf("%d bytes to %s may take %v, want %v", c.size, c.path, s.bodyTime(r), c.want)
-		}
 	}
 }

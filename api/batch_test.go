@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/limit"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/internal/dev/test/roundrobin"
@@ -28,7 +29,7 @@ func TestBatch(t *testing.T) {
 		`{"money":{"amount":"2.00","currency":"CNY"},"reason":"shipping","entry":"order_detail","order_no":"o2","idempotency_key":"mine"}`,
 	}, "\n") + "\n"
 	send := func() (rows []types.BatchRow) {
-		r := w.send(asAgent, "POST", "/v1/merchants/m1/payouts:batch", body, "Idempotency-Key", "b1", "Content-Type", ndjson)
+		r := w.send(asAgent, "POST", "/v1/merchants/m1/payouts:batch", body, "Idempotency-Key", "b1", "Content-Type", route.NDJSON)
 		w.want(r, 200, nil)
 		for line := range bytes.Lines(r.body) {
 			var row types.BatchRow
@@ -69,8 +70,8 @@ func TestBatch(t *testing.T) {
 			t.Errorf("again, row %d: %+v, before %+v", row.Row, row, rows[i])
 		}
 	}
-	w.refusedWith(w.send(asAgent, "POST", "/v1/merchants/m1/payouts:batch", body, "Content-Type", ndjson), 400, "IDEMPOTENCY_KEY_MISSING")
-	w.refusedWith(w.send(asAgent, "POST", "/v1/merchants/m1/payouts:batch", strings.Repeat("{}\n", 1_001), "Idempotency-Key", "b2", "Content-Type", ndjson), 413, "BATCH_TOO_LARGE")
+	w.refusedWith(w.send(asAgent, "POST", "/v1/merchants/m1/payouts:batch", body, "Content-Type", route.NDJSON), 400, "IDEMPOTENCY_KEY_MISSING")
+	w.refusedWith(w.send(asAgent, "POST", "/v1/merchants/m1/payouts:batch", strings.Repeat("{}\n", 1_001), "Idempotency-Key", "b2", "Content-Type", route.NDJSON), 413, "BATCH_TOO_LARGE")
 }
 
 // A row is read as strictly as a single request, and what is wrong with one is the
@@ -104,7 +105,7 @@ func TestBatchIsStrict(t *testing.T) {
 	for _, r := range rows {
 		body.WriteString(r.line + "\n")
 	}
-	r := w.send(asAgent, "POST", "/v1/merchants/m1/payouts:batch", body.String(), "Idempotency-Key", "strict", "Content-Type", ndjson)
+	r := w.send(asAgent, "POST", "/v1/merchants/m1/payouts:batch", body.String(), "Idempotency-Key", "strict", "Content-Type", route.NDJSON)
 	w.want(r, 200, nil)
 	answers := strings.Split(strings.TrimSpace(string(r.body)), "\n")
 	if len(answers) != len(rows) {
@@ -112,7 +113,7 @@ func TestBatchIsStrict(t *testing.T) {
 	}
 	for i, line := range answers {
 		var got types.BatchRow
-		if err := strictJSON([]byte(line), &got); err != nil {
+		if err := route.StrictJSON([]byte(line), &got); err != nil {
 			t.Fatalf("%s: %v", line, err)
 		}
 		what := got.Status
@@ -121,23 +122,6 @@ func TestBatchIsStrict(t *testing.T) {
 		}
 		if got.Row != i+1 || what != rows[i].want {
 			t.Errorf("row %d %s: %s, not %s", i+1, rows[i].line, line, rows[i].want)
-		}
-	}
-}
-
-// The line of a row that was taken is what encoding/json makes of it.
-func TestAppendTaken(t *testing.T) {
-	for _, row := range []types.BatchRow{
-		{}, {Row: 1, PayoutNo: "P1", Status: "AUTHORIZED", Position: 7}, {Row: 1000, PayoutNo: "<\"é", Status: "x", Position: -1, Replayed: true},
-	} {
-		var want bytes.Buffer
-		enc := json.NewEncoder(&want)
-		enc.SetEscapeHTML(false)
-		if err := enc.Encode(row); err != nil {
-			t.Fatal(err)
-		}
-		if got := string(appendTaken(nil, &row)); got != want.String() {
-			t.Errorf("%s, not %s", got, want.String())
 		}
 	}
 }
@@ -151,7 +135,7 @@ func TestBatchIsCharged(t *testing.T) {
 	c.Merchant = limit.Rate{Count: 1, Per: time.Hour, Burst: 60}
 	w.server.o.Limits = limit.New(c)
 	send := func(key string) reply {
-		return w.send(asAgent, "POST", "/v1/merchants/m1/payouts:batch", strings.Repeat("{}\n", 1_000), "Idempotency-Key", key, "Content-Type", ndjson)
+		return w.send(asAgent, "POST", "/v1/merchants/m1/payouts:batch", strings.Repeat("{}\n", 1_000), "Idempotency-Key", key, "Content-Type", route.NDJSON)
 	}
 	w.want(send("b1"), 200, nil)
 	w.refusedWith(send("b2"), 429, "RATE_LIMITED")

@@ -47,7 +47,7 @@ func TestSlowBodies(t *testing.T) {
 	roundrobin.Skip(t, "the proxy, not the server, waits for the client's body")
 	w := newWorld(t)
 	w.open()
-	w.server.body = 300 * time.Millisecond
+	w.server.router.BodyTimeout = 300 * time.Millisecond
 	for request, want := range map[string]int{
 		slow("POST /v1/merchants/m1/payouts", "nobody", "Idempotency-Key: a\r\n"): 401,
 		slow("POST /v1/merchants/m1/payouts", asAgent, "Idempotency-Key: a\r\n"):  408,
@@ -80,7 +80,7 @@ func TestSlowBodiesAlone(t *testing.T) {
 	roundrobin.Skip(t, "the proxy, not the server, waits for the client's body")
 	w := newWorldWith(t, func(o *Options) { o.Gate = limit.NewGate(1, 1, 50*time.Millisecond) })
 	w.open()
-	w.server.body = time.Hour
+	w.server.router.BodyTimeout = time.Hour
 	tag := w.want(w.send(asOwner, "GET", "/v1/merchants/m1/quotas/amy?min_position="+w.tail(), nil), 200, nil).Header.Get("ETag")
 	const expect = "Expect: 100-continue\r\n" // answered when the handler starts to read the body
 	for _, request := range []string{

@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"go.yaml.in/yaml/v3"
+
+	"github.com/amends-ledger/amends/api/internal/ops"
 )
 
 // node is an object of an OpenAPI document.
@@ -22,7 +24,7 @@ func breaking(old, now node) []string {
 	for _, path := range slices.Sorted(maps.Keys(in(old, "paths"))) {
 		for _, method := range slices.Sorted(maps.Keys(in(old, "paths", path))) {
 			was, is := in(old, "paths", path, method), in(now, "paths", path, method)
-			if path == docsPath { // still served, and documented by the address that redirects to it
+			if path == ops.DocsPath { // still served, and documented by the address that redirects to it
 				is = in(now, "paths", strings.TrimSuffix(path, "/"), method)
 			}
 			at := strings.ToUpper(method) + " " + path

@@ -62,7 +62,7 @@ func TestExportOutlivesItsNode(t *testing.T) {
 	w.open()
 	w.want(w.send(asOwner, "GET", "/v1/merchants/m1/wallet?min_position="+w.tail(), nil), 200, nil)
 	for _, s := range w.servers[1:] { // so that the first one claims the export
-		if err := s.exports.close(); err != nil {
+		if err := s.exports.Queues.Close(); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -70,7 +70,7 @@ func TestExportOutlivesItsNode(t *testing.T) {
 	w.want(w.at(w.server, asOwner, "POST", exportsOfM1, `{"what":"wallet"}`), 202, &e)
 	<-stuck
 	for _, s := range w.servers[1:] {
-		s.exports = s.newExportQueues()
+		s.exports.Start()
 	}
 	var closed sync.WaitGroup
 	defer closed.Wait()

@@ -10,6 +10,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 )
@@ -42,10 +43,10 @@ func TestViaIsRecorded(t *testing.T) {
 	w.open()
 	request, rows, direct := w.payoutOf("o1", "5.00"), w.batchOf("o2"), w.payoutOf("o3", "5.00")
 	start := w.tail()
-	w.want(w.send(asPlatform, "POST", m1+"/payouts", request, "Idempotency-Key", "k1", actorHeader, "agent/amy"), 201, nil)
-	w.want(w.send(asPlatform, "POST", m1+"/payouts:batch", ndjsonOf(rows), "Content-Type", ndjson, "Idempotency-Key", "k2", actorHeader, "agent/amy"), 200, nil)
-	w.want(w.send(asPlatform, "POST", m1+"/payouts", request, "Idempotency-Key", "k3", actorHeader, "agent/nobody"), 403, nil)
-	w.want(w.send(asPlatform, "DELETE", m1+"/quotas/amy", nil, actorHeader, "owner"), 200, nil)
+	w.want(w.send(asPlatform, "POST", m1+"/payouts", request, "Idempotency-Key", "k1", route.ActorHeader, "agent/amy"), 201, nil)
+	w.want(w.send(asPlatform, "POST", m1+"/payouts:batch", ndjsonOf(rows), "Content-Type", route.NDJSON, "Idempotency-Key", "k2", route.ActorHeader, "agent/amy"), 200, nil)
+	w.want(w.send(asPlatform, "POST", m1+"/payouts", request, "Idempotency-Key", "k3", route.ActorHeader, "agent/nobody"), 403, nil)
+	w.want(w.send(asPlatform, "DELETE", m1+"/quotas/amy", nil, route.ActorHeader, "owner"), 200, nil)
 	w.want(w.send(asOwner, "POST", m1+"/payouts", direct, "Idempotency-Key", "k4"), 201, nil)
 
 	if r := w.want(w.send(asAgent, "POST", m1+"/payouts", request, "Idempotency-Key", "k1"), 201, nil); r.Header.Get("Idempotency-Replayed") != "true" {
@@ -117,7 +118,7 @@ func TestWebhooksAreRecorded(t *testing.T) {
 	start := w.tail()
 	var hook types.Webhook
 	first, second := types.WebhookPut{Address: "https://a.example/secret?key=secret"}, types.WebhookPut{Address: "https://b.example:8443/secret"}
-	w.want(w.send(asPlatform, "POST", m1+"/webhooks", first, actorHeader, "owner"), 201, &hook)
+	w.want(w.send(asPlatform, "POST", m1+"/webhooks", first, route.ActorHeader, "owner"), 201, &hook)
 	path := m1 + "/webhooks/" + hook.ID
 	w.want(w.send(asOwner, "POST", m1+"/webhooks", first), 409, nil)
 	w.want(w.send(asOwner, "PUT", m1+"/webhooks/wh_none", second), 404, nil)

@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/amends-ledger/amends/api/identity"
+	"github.com/amends-ledger/amends/api/internal/feed"
 	"github.com/amends-ledger/amends/api/types"
 )
 
@@ -59,7 +59,7 @@ func (w *world) sse(t *testing.T, path, last string, n int) (ids []string) {
 		t.Fatal(err)
 	}
 	r.Header.Set("Authorization", "Bearer "+asOwner)
-	r.Header.Set("Accept", eventStream)
+	r.Header.Set("Accept", feed.EventStream)
 	if last != "" {
 		r.Header.Set("Last-Event-ID", last)
 	}
@@ -68,7 +68,7 @@ func (w *world) sse(t *testing.T, path, last string, n int) (ids []string) {
 		t.Fatal(err)
 	}
 	defer res.Body.Close()
-	if got := res.Header.Get("Content-Type"); got != eventStream {
+	if got := res.Header.Get("Content-Type"); got != feed.EventStream {
 		t.Fatalf("the feed is %s", got)
 	}
 	lines := bufio.NewScanner(res.Body)
@@ -121,7 +121,7 @@ func TestSilentFeed(t *testing.T) {
 	w := newWorld(t)
 	w.open()
 	for _, s := range w.servers {
-		s.feeds.ping = time.Millisecond
+		s.feed.Feeds.Ping = time.Millisecond
 	}
 	for name, headers := range map[string][]string{"plain": nil, "gzip": {"Accept-Encoding", "gzip"}} {
 		body := w.follow(t, headers...)
@@ -141,7 +141,7 @@ func TestSilentFeed(t *testing.T) {
 		}
 	}
 	// Comments of Server-Sent Events, and whole lines for the client that waits for them.
-	for want, headers := range map[string][]string{":\n\n:\n\n": {"Accept", eventStream, "Accept-Encoding", "gzip"}, "\n\n\n": {"User-Agent", wholeLines}} {
+	for want, headers := range map[string][]string{":\n\n:\n\n": {"Accept", feed.EventStream, "Accept-Encoding", "gzip"}, "\n\n\n": {"User-Agent", feed.WholeLines}} {
 		got := make([]byte, len(want))
 		if _, err := io.ReadFull(w.follow(t, headers...), got); err != nil || string(got) != want {
 			t.Errorf("%v: it sends %q, %v", headers, got, err)
@@ -164,33 +164,5 @@ func TestConditional(t *testing.T) {
 	w.want(w.send(asOwner, "POST", "/v1/merchants/m1/service:suspend", nil), 200, nil)
 	if changed := w.send(asOwner, "GET", "/v1/merchants/m1", nil, "If-None-Match", tag); changed.StatusCode != 200 || changed.Header.Get("ETag") == tag {
 		t.Errorf("after a change: %d %s", changed.StatusCode, changed.Header.Get("ETag"))
-	}
-}
-
-// One merchant's feeds leave room for those of others, and a feed that ends gives its
-// place back.
-func TestFeedsOfOne(t *testing.T) {
-	f := newFeeds()
-	one := &identity.Principal{Role: "owner", Merchant: "m1", Subject: "a"}
-	var leave func()
-	for range maxFeedsEach {
-		var no *problem
-		if leave, no = f.enter(one); no != nil {
-			t.Fatal(no.Detail)
-		}
-	}
-	if _, no := f.enter(&identity.Principal{Role: "owner", Merchant: "m1", Subject: "b"}); no == nil || no.Status != http.StatusTooManyRequests || no.retryAfter == 0 {
-		t.Errorf("one more: %+v", no)
-	}
-	if _, no := f.enter(&identity.Principal{Role: "platform", Subject: "m1"}); no != nil {
-		t.Errorf("somebody else: %+v", no)
-	}
-	leave()
-	leave()
-	if _, no := f.enter(one); no != nil {
-		t.Errorf("after one ended: %+v", no)
-	}
-	if _, no := f.enter(one); no == nil {
-		t.Error("a place was given back twice")
 	}
 }

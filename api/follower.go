@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/api/access"
+	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/domain"
 )
 
@@ -24,18 +25,18 @@ func (s *Server) MayPay(ctx context.Context, token string) (until time.Time, err
 // TokenHolder returns the role and subject of a token, such as auditor/reports. They stay the same
 // when the token is renewed.
 func (s *Server) TokenHolder(ctx context.Context, token string) (string, error) {
-	p, err := s.identify(ctx, http.Header{"Authorization": {"Bearer " + token}})
+	p, err := s.router.Identify(ctx, http.Header{"Authorization": {"Bearer " + token}})
 	return p.Actor().String(), err
 }
 
 // may judges a token that no request came with.
 func (s *Server) may(ctx context.Context, token, operation string) (until time.Time, err error) {
-	p, err := s.identify(ctx, http.Header{"Authorization": {"Bearer " + token}})
+	p, err := s.router.Identify(ctx, http.Header{"Authorization": {"Bearer " + token}})
 	if err != nil {
 		return time.Time{}, err
 	}
 	if denial := access.Of(operation).Decide(p, domain.Actor{}, ""); denial != nil {
-		return time.Time{}, denied(denial)
+		return time.Time{}, route.Denied(denial)
 	}
 	return p.ExpiresAt, nil
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 )
 
@@ -38,7 +39,7 @@ func FuzzBody(f *testing.F) {
 		{asPlatform, "POST", "/v1/merchants/m1/wallet/credits", "application/json"},
 		{asAgent, "POST", "/v1/merchants/m1/payouts", "application/json"},
 		{asAgent, "POST", "/v1/merchants/m1/payouts:check", "application/json"},
-		{asAgent, "POST", "/v1/merchants/m1/payouts:batch", ndjson},
+		{asAgent, "POST", "/v1/merchants/m1/payouts:batch", route.NDJSON},
 		{asPlatform, "PUT", "/v1/policies/fuzz", "application/json"},
 		{asPlatform, "POST", "/v1/merchants/m1/statements", "application/json"},
 		{asOwner, "PUT", "/v1/merchants/m1/quotas/amy", "application/json"},
@@ -46,7 +47,7 @@ func FuzzBody(f *testing.F) {
 		{asOwner, "POST", "/v1/merchants/m1/exports", "application/json"},
 		{asOwner, "POST", "/v1/merchants/m1/service:resume", "application/json"},
 	}
-	policy, err := json.Marshal(encoded(map[string]any{"currency": "CNY"}))
+	policy, err := json.Marshal(route.JSON(map[string]any{"currency": "CNY"}))
 	if err != nil {
 		f.Fatal(err)
 	}
@@ -69,7 +70,7 @@ func FuzzBody(f *testing.F) {
 		if target.path != "/v1/policies/fuzz" {
 			r.Header.Set("Idempotency-Key", "fuzz-"+b64([]byte(body))[:min(100, len(b64([]byte(body))))])
 		}
-		if got := answer(t, w.server, r); got.Code < 300 && target.kind != ndjson && body != "" && uniqueMembers([]byte(body)) != nil {
+		if got := answer(t, w.server, r); got.Code < 300 && target.kind != route.NDJSON && body != "" && route.UniqueMembers([]byte(body)) != nil {
 			t.Fatalf("%s took %q: %d", target.path, body, got.Code)
 		}
 	})
@@ -127,7 +128,7 @@ func FuzzTarget(f *testing.F) {
 		r.Header.Set("Authorization", "Bearer "+asPlatform)
 		r.Header["If-None-Match"], r.Header["Idempotency-Key"] = []string{match}, []string{match}
 		if len(actor)%2 == 0 {
-			r.Header[actorHeader] = []string{actor}
+			r.Header[route.ActorHeader] = []string{actor}
 		}
 		answer(t, w.server, r)
 	})

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/api/identity"
+	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/totp"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
@@ -246,7 +247,7 @@ func (w *world) open() {
 
 func (w *world) openAs(merchant, owner, agent string) {
 	w.t.Helper()
-	w.want(w.send(asPlatform, "PUT", "/v1/policies/standard", encoded(domain.DefaultPolicy("CNY")), "Idempotency-Key", "policy"), 200, nil)
+	w.want(w.send(asPlatform, "PUT", "/v1/policies/standard", route.JSON(domain.DefaultPolicy("CNY")), "Idempotency-Key", "policy"), 200, nil)
 	m := "/v1/merchants/" + merchant
 	boss := "owner:" + merchant + ":" + owner
 	w.want(w.send(asPlatform, "PUT", m, map[string]any{

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/amends-ledger/amends/api/internal/query"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
@@ -44,8 +45,8 @@ func TestLostPositionOnEveryRoute(t *testing.T) {
 		for _, r := range []reply{
 			w.feedAfter(at),
 			w.feedAfter(fmt.Sprint(at, "&after_event=", all[0])),
-			w.feedAfter(at, "Ledger-Epoch", firstEpoch),
-			w.feedAfter(fmt.Sprint(at, "&after_event=", all[lastKept]), "Ledger-Epoch", firstEpoch), // a retry that got its old position
+			w.feedAfter(at, "Ledger-Epoch", query.FirstEpoch),
+			w.feedAfter(fmt.Sprint(at, "&after_event=", all[lastKept]), "Ledger-Epoch", query.FirstEpoch), // a retry that got its old position
 			w.send(asOwner, "GET", merchantPath+"/events", nil, "Last-Event-ID", number(at)),
 			w.send(asOwner, "GET", merchantPath+"/changes?after="+number(at), nil),
 			w.send(asOwner, "GET", merchantPath+"/payouts?changed_after="+number(at), nil),
@@ -74,7 +75,7 @@ func TestPositionsOfNewEpoch(t *testing.T) {
 		t.Errorf("the epoch is %q", got)
 	}
 	w.want(w.feedAfter(lastKept+1, "Ledger-Epoch", "e1"), 200, nil)
-	w.want(w.feedAfter(lastKept+1, "Ledger-Epoch", currentEpoch), 200, nil)
+	w.want(w.feedAfter(lastKept+1, "Ledger-Epoch", query.CurrentEpoch), 200, nil)
 	w.want(w.feedAfter(fmt.Sprint(lastKept+1, "&after_event=", all[lastKept])), 200, nil)
 	ids := w.sse(t, merchantPath+"/events", "", 3)
 	if next := w.sse(t, merchantPath+"/events", ids[1], 1); next[0] != ids[2] || !strings.Contains(ids[2], ":") {
@@ -132,7 +133,7 @@ func TestPositionsThatNoRestoreLost(t *testing.T) {
 		w.want(w.feedAfter(lastKept+1), 200, nil)
 	})
 	t.Run("long after the restore", func(t *testing.T) {
-		w := restoredWorld(t, domain.EpochRestored, time.Now().Add(-2*lostReach))
+		w := restoredWorld(t, domain.EpochRestored, time.Now().Add(-2*query.LostReach))
 		w.want(w.feedAfter(lastKept+1), 200, nil)
 	})
 }
@@ -144,7 +145,7 @@ func TestTwoRestores(t *testing.T) {
 		epochstest.Start(t, w.store, "e2", domain.EpochRestored, second, time.Now())
 	})
 	w.lost(w.feedAfter(second+1), lastKept)
-	w.lost(w.feedAfter(second+1, "Ledger-Epoch", firstEpoch), lastKept)
+	w.lost(w.feedAfter(second+1, "Ledger-Epoch", query.FirstEpoch), lastKept)
 	w.lost(w.feedAfter(second+1, "Ledger-Epoch", "e1"), int64(second))
 	w.want(w.feedAfter(second, "Ledger-Epoch", "e1"), 200, nil)
 }

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/amends-ledger/amends/api/access"
+	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 )
@@ -122,7 +123,7 @@ func (r *operation) judge(got reply, c caller, merchant string, wanted int) stri
 		}
 	case wanted == http.StatusNotFound:
 		// Not to be told from one that does not exist.
-		if got.StatusCode != 404 || p.Code != "NOT_FOUND" || p.Detail != noMerchant().Detail || p.Position != 0 || len(p.Failures) > 0 {
+		if got.StatusCode != 404 || p.Code != "NOT_FOUND" || p.Detail != route.NoMerchant().Detail || p.Position != 0 || len(p.Failures) > 0 {
 			return "another's merchant must be one that does not exist"
 		}
 	case wanted == http.StatusForbidden:
@@ -138,7 +139,7 @@ func (r *operation) judge(got reply, c caller, merchant string, wanted int) stri
 		if got.StatusCode < 300 && !(r.id == "change-phone" && c.subject == "ned") {
 			return "an agent without permissions did it"
 		}
-	case got.StatusCode == 401 || got.StatusCode == 403 || p.Code == "NOT_FOUND" && p.Detail == noMerchant().Detail:
+	case got.StatusCode == 401 || got.StatusCode == 403 || p.Code == "NOT_FOUND" && p.Detail == route.NoMerchant().Detail:
 		if r.id == "rail-callback" || r.id == "step-up" {
 			return ""
 		}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/amends-ledger/amends/api/internal/books"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/ledger"
@@ -73,7 +74,7 @@ func TestNotices(t *testing.T) {
 	w.refusedWith(tell(rails.Notice{Reference: "P00000000000000000009", State: rails.Paid, Money: money}), 404, "NOT_FOUND")
 	w.want(tell(rails.Notice{Reference: "SALARY-2026-04", State: rails.Paid, Money: money, Answer: "success"}), 200, nil) // another program's
 	w.refusedWith(w.send("", "POST", "/v1/rails/wechat/callbacks", "nonsense", "Signature", "good"), 422, "MESSAGE_NOT_UNDERSTOOD")
-	w.refusedWith(w.send("", "POST", "/v1/rails/wechat/callbacks", strings.Repeat("x", maxNotice+1), "Signature", "good"), 413, "BODY_TOO_LARGE")
+	w.refusedWith(w.send("", "POST", "/v1/rails/wechat/callbacks", strings.Repeat("x", books.MaxNotice+1), "Signature", "good"), 413, "BODY_TOO_LARGE")
 	w.want(tell(rails.Notice{}), 204, nil)
 	if got := status(paid.Reference); got != "SUBMITTED" {
 		t.Fatalf("before anything was proved it is %s", got)

@@ -13,6 +13,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/access"
 	"github.com/amends-ledger/amends/api/identity"
+	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/bus"
 	"github.com/amends-ledger/amends/domain"
@@ -21,7 +22,7 @@ import (
 // violations lists why a value does not conform to a schema of the document.
 func violations(doc *huma.OpenAPI, schema *huma.Schema, value any) []error {
 	var decoded any
-	if err := json.Unmarshal(encoded(value), &decoded); err != nil {
+	if err := json.Unmarshal(route.JSON(value), &decoded); err != nil {
 		return []error{err}
 	}
 	var result huma.ValidateResult
@@ -57,7 +58,7 @@ func TestOpenAPILint(t *testing.T) {
 		if strings.HasSuffix(path, "/") {
 			t.Errorf("%s has a trailing slash", path)
 		}
-		for _, op := range operations(item) {
+		for _, op := range route.Operations(item) {
 			for _, p := range op.Parameters {
 				check(op.OperationID+" "+p.Name, p.Schema)
 			}
@@ -76,11 +77,11 @@ func TestOpenAPILint(t *testing.T) {
 func TestOpenAPIDescribesCallers(t *testing.T) {
 	var forAll []string
 	for _, item := range New(Options{}).OpenAPI().Paths {
-		for _, op := range operations(item) {
+		for _, op := range route.Operations(item) {
 			entry, has := access.Of(op.OperationID), false
 			for _, p := range op.Parameters {
-				has = has || p.Name == actorHeader
-				if p.Name == "merchant" && strings.Contains(p.Description, " "+everyMerchant+" ") {
+				has = has || p.Name == route.ActorHeader
+				if p.Name == "merchant" && strings.Contains(p.Description, " "+route.EveryMerchant+" ") {
 					forAll = append(forAll, op.OperationID)
 				}
 			}
@@ -89,12 +90,12 @@ func TestOpenAPIDescribesCallers(t *testing.T) {
 				accepted = accepted || entry.Scope == access.Merchant && entry.Decide(platform, as, "m1") == nil
 			}
 			if has != accepted {
-				t.Errorf("%s documents %s: %t, accepts it: %t", op.OperationID, actorHeader, has, accepted)
+				t.Errorf("%s documents %s: %t, accepts it: %t", op.OperationID, route.ActorHeader, has, accepted)
 			}
 		}
 	}
-	if slices.Sort(forAll); !slices.Equal(forAll, slices.Sorted(maps.Keys(lists))) {
-		t.Errorf("%s is documented for %v, and accepted by %v", everyMerchant, forAll, lists)
+	if slices.Sort(forAll); !slices.Equal(forAll, slices.Sorted(maps.Keys(route.AllMerchantOperations))) {
+		t.Errorf("%s is documented for %v, and accepted by %v", route.EveryMerchant, forAll, route.AllMerchantOperations)
 	}
 }
 

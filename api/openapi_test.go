@@ -12,6 +12,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/amends-ledger/amends/api/access"
+	"github.com/amends-ledger/amends/api/internal/route"
 )
 
 // inDocs is the committed document.
@@ -66,7 +67,7 @@ func TestEveryEntryHasARoute(t *testing.T) {
 	doc := New(Options{}).OpenAPI()
 	var all []string
 	for _, item := range doc.Paths {
-		for _, op := range operations(item) {
+		for _, op := range route.Operations(item) {
 			all = append(all, op.OperationID)
 			entry := access.Of(op.OperationID)
 			if (entry.Scope == access.Open) != (len(op.Security) == 0) {

@@ -7,6 +7,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/amends-ledger/amends/api/internal/payouts"
+	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/vault"
 )
@@ -64,7 +66,7 @@ func TestOwnerStoresOrdersOnlyIfAllowed(t *testing.T) {
 		w.must(asPlatform, "PUT", m1+"/order-uploads", types.OrderUploads{Allowed: allowed})
 		want := map[bool]int{false: 403, true: 200}[allowed]
 		w.want(w.send(asOwner, "POST", m1+"/orders", orders), want, nil)
-		w.want(w.send(asPlatform, "POST", m1+"/orders", orders, actorHeader, "owner"), want, nil)
+		w.want(w.send(asPlatform, "POST", m1+"/orders", orders, route.ActorHeader, "owner"), want, nil)
 		w.want(w.send(asOwner, "POST", "/v1/merchants/-/orders", orders), 404, nil)
 		var caller types.Caller
 		w.want(w.send(asOwner, "GET", "/v1/caller", nil), 200, &caller)
@@ -115,7 +117,7 @@ func TestRefundAfterPayoutIsATask(t *testing.T) {
 	if got := tasks(asAgent); got != nil {
 		t.Errorf("an agent has %q", got)
 	}
-	clock.by.Store(int64(refundShown + time.Hour))
+	clock.by.Store(int64(payouts.RefundShown + time.Hour))
 	if got := tasks(asOwner); got != nil {
 		t.Errorf("after a week the owner has %q", got)
 	}

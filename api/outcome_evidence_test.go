@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore/follow"
@@ -75,7 +76,7 @@ func (r report) withToken() channel {
 	return channel{"callback with a token", false, func(b *fixture, p *fixturePayout) bool {
 		is := r.script(b, p)
 		body := types.RailCallback{
-			Reference: p.no, Outcome: is.State.String(), RailID: is.RailID, Money: money(is.Money.Minor, string(is.Money.Currency)),
+			Reference: p.no, Outcome: is.State.String(), RailID: is.RailID, Money: route.Money(is.Money.Minor, string(is.Money.Currency)),
 			Payee: "bank:" + is.Record.Account + ", " + is.Record.Name,
 		}
 		if r.returned {
@@ -118,7 +119,7 @@ func statementWith(lines ...string) channel {
 		for _, text := range lines {
 			l, off := types.StatementLine{Reference: p.no}, int64(0)
 			_, _ = fmt.Sscan(text, &l.Outcome, &l.RailID, &off)
-			l.Money = money(p.money.Minor+off, "CNY")
+			l.Money = route.Money(p.money.Minor+off, "CNY")
 			body.Lines = append(body.Lines, l)
 		}
 		b.want(b.send(asPlatform, "POST", "/v1/merchants/m1/statements", body, "Idempotency-Key", b.key()), http.StatusCreated, nil)

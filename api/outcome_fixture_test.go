@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/follow"
@@ -39,8 +40,10 @@ type scriptedProvider struct {
 	cancels bool
 }
 
-func (*scriptedProvider) Name() string              { return "bank" }
-func (*scriptedProvider) Accounts() []string        { return []string{rails.KindBank} }
+func (*scriptedProvider) Name() string { return "bank" }
+
+func (*scriptedProvider) Accounts() []string { return []string{rails.KindBank} }
+
 func (*scriptedProvider) Check(rails.Payment) error { return nil }
 
 func (r *scriptedProvider) Pay(context.Context, rails.Payment) (rails.Result, error) {
@@ -77,7 +80,7 @@ func newFixture(t *testing.T) *fixture {
 	b.open()
 	yuan := func(n int64) *domain.Money { return &domain.Money{Minor: n * 100, Currency: "CNY"} }
 	policy := domain.Policy{AmountMax: yuan(3), SMSExemptMax: yuan(1), ApprovalRules: []domain.Rule{domain.RuleAmountAboveMax}}
-	b.want(b.send(asPlatform, "PUT", "/v1/policies/standard", encoded(policy), "Idempotency-Key", b.key()), 200, nil)
+	b.want(b.send(asPlatform, "PUT", "/v1/policies/standard", route.JSON(policy), "Idempotency-Key", b.key()), 200, nil)
 	b.give(fixtureOwner, domain.SetSMSExemption{Max: *yuan(1)})
 	issued, err := b.vault.Issue(t.Context(), vault.Customer, fixtureAccount.Text())
 	if err != nil {

@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/amends-ledger/amends/api/internal/exports"
 	"github.com/amends-ledger/amends/api/totp"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
@@ -164,14 +165,14 @@ func TestExports(t *testing.T) {
 	w.refusedWith(w.send(asAgent, "GET", e.File, nil), 403, "PERMISSION_MISSING")
 	// Many exports push the oldest out, and none of another merchant.
 	var list types.Exports
-	for range exportsKeptEach {
+	for range exports.ExportsKeptEach {
 		w.want(w.send(asOwner, "POST", path, types.ExportRequest{What: "quota"}), 202, nil)
 		poll.Until(t, "the end of the export", func() bool {
 			w.want(w.send(asOwner, "GET", path, nil), 200, &list)
 			return list.Exports[0].State == "done" || list.Exports[0].State == "failed"
 		})
 	}
-	if len(list.Exports) != exportsKeptEach {
+	if len(list.Exports) != exports.ExportsKeptEach {
 		t.Errorf("%d exports are kept", len(list.Exports))
 	}
 	w.refusedWith(w.send(asOwner, "GET", e.File, nil), 404, "NOT_FOUND")

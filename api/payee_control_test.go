@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow/privacy"
@@ -24,7 +25,7 @@ func payeeShop(t *testing.T, edit func(*domain.Policy)) *world {
 	p := domain.DefaultPolicy("CNY")
 	p.SMSExemptDailyCount, p.OrderRequired = 0, false
 	edit(&p)
-	w.want(w.send(asPlatform, "PUT", "/v1/policies/standard", encoded(p), "Idempotency-Key", "payees"), 200, nil)
+	w.want(w.send(asPlatform, "PUT", "/v1/policies/standard", route.JSON(p), "Idempotency-Key", "payees"), 200, nil)
 	w.want(w.send(asOwner, "PUT", "/v1/merchants/m1/sms-exemption", types.Exemption{Max: cny("20.00")}), 200, nil)
 	return w
 }
@@ -112,11 +113,11 @@ func TestPayeeLimitInBatch(t *testing.T) {
 	w := payeeShop(t, func(*domain.Policy) {})
 	var body strings.Builder
 	for i, payee := range []string{"alipay:13900000071, A", "alipay:+86 139 0000 0071, B", "ALIPAY：8613900000071", "alipay:139-0000-0071, D"} {
-		body.Write(encoded(types.PayoutRequest{Money: cny("1.00"), Reason: "shipping", Customer: "c" + number(int64(i)), Payee: payee}))
+		body.Write(route.JSON(types.PayoutRequest{Money: cny("1.00"), Reason: "shipping", Customer: "c" + number(int64(i)), Payee: payee}))
 		body.WriteByte('\n')
 	}
 	for _, query := range []string{"?dry_run=true", ""} {
-		got := string(w.want(w.send(asAgent, "POST", "/v1/merchants/m1/payouts:batch"+query, body.String(), "Idempotency-Key", "b", "Content-Type", ndjson), 200, nil).body)
+		got := string(w.want(w.send(asAgent, "POST", "/v1/merchants/m1/payouts:batch"+query, body.String(), "Idempotency-Key", "b", "Content-Type", route.NDJSON), 200, nil).body)
 		rows := strings.Split(strings.TrimSpace(got), "\n")
 		if strings.Count(got, `"status":"AWAITING_APPROVAL"`) != 3 || !strings.Contains(rows[3], "PAYEE_LIMIT_EXCEEDED") {
 			t.Errorf("batch%s: %s", query, got)

@@ -3,8 +3,9 @@ package api
 import (
 	"testing"
 
-	"github.com/amends-ledger/amends/api/types"
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/amends-ledger/amends/api/types"
 )
 
 // A payout is asked for, confirmed, and found again by its own position.

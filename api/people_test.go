@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore/follow"
@@ -213,7 +214,7 @@ func TestRetentionKeepsPayableOrders(t *testing.T) {
 	for i, pass := range []struct{ window, erased int }{{90, 0}, {0, 0}, {47, 0}, {45, 2}} {
 		policy := domain.DefaultPolicy("CNY")
 		policy.OrderWindowDays = pass.window
-		w.want(w.send(asPlatform, "PUT", "/v1/policies/standard", encoded(policy), "Idempotency-Key", "window"+number(int64(i))), 200, nil)
+		w.want(w.send(asPlatform, "PUT", "/v1/policies/standard", route.JSON(policy), "Idempotency-Key", "window"+number(int64(i))), 200, nil)
 		if n, err := w.server.EraseInactive(t.Context(), time.Now().Add(-30*day)); n != pass.erased || err != nil {
 			t.Fatalf("%+v erased %d, %v", pass, n, err)
 		}
@@ -237,7 +238,7 @@ func TestErasureCoversUnregisteredMerchants(t *testing.T) {
 	}
 	storeAtM7 := func(order types.OrderPut) string { // only the data directory's owner can
 		t.Helper()
-		r := httptest.NewRequest("POST", "/v1/merchants/m7/orders", bytes.NewReader(encoded(types.OrdersPut{Orders: []types.OrderPut{order}})))
+		r := httptest.NewRequest("POST", "/v1/merchants/m7/orders", bytes.NewReader(route.JSON(types.OrdersPut{Orders: []types.OrderPut{order}})))
 		r.Header.Set("Content-Type", "application/json")
 		out := httptest.NewRecorder()
 		if w.server.Owned().ServeHTTP(out, r); out.Code != 200 {

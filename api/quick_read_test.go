@@ -14,26 +14,28 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/amends-ledger/amends/api/internal/payouts"
+	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 )
 
 // humaReads is how huma reads a body: twice, against the schema in between.
 func humaReads(s *Server, body []byte, row bool) (any, error) {
 	var v any
-	if err := strictJSON(body, &v); err != nil {
+	if err := route.StrictJSON(body, &v); err != nil {
 		return nil, err
 	}
 	var into any = &types.PayoutRequest{}
-	schema := s.schema(types.PayoutRequest{})
+	schema := s.router.Schema(types.PayoutRequest{})
 	if row {
-		into, schema = &types.BatchRequest{}, s.schema(types.BatchRequest{})
+		into, schema = &types.BatchRequest{}, s.router.Schema(types.BatchRequest{})
 	}
 	res := &huma.ValidateResult{}
-	huma.Validate(s.api.OpenAPI().Components.Schemas, schema, huma.NewPathBuffer(nil, 0), huma.ModeWriteToServer, v, res)
+	huma.Validate(s.OpenAPI().Components.Schemas, schema, huma.NewPathBuffer(nil, 0), huma.ModeWriteToServer, v, res)
 	if len(res.Errors) > 0 {
 		return nil, res.Errors[0]
 	}
-	return into, strictJSON(body, into)
+	return into, route.StrictJSON(body, into)
 }
 
 // schemaServer is a server that only has its document.
@@ -94,7 +96,7 @@ func TestReadPayoutOfMutants(t *testing.T) {
 func readBothWays(t *testing.T, s *Server, body []byte) (taken bool) {
 	t.Helper()
 	var q types.PayoutRequest
-	if readPayout(body, &q, nil, &orderRoom{}) {
+	if payouts.ReadPayout(body, &q, nil, &payouts.OrderRoom{}) {
 		taken = true
 		want, err := humaReads(s, body, false)
 		if err != nil {
@@ -105,7 +107,7 @@ func readBothWays(t *testing.T, s *Server, body []byte) (taken bool) {
 		}
 	}
 	var row types.BatchRequest
-	if readPayout(body, &row.PayoutRequest, &row.Key, &orderRoom{}) {
+	if payouts.ReadPayout(body, &row.PayoutRequest, &row.Key, &payouts.OrderRoom{}) {
 		taken = true
 		want, err := humaReads(s, body, true)
 		if err != nil {
@@ -163,7 +165,7 @@ func fill(t testing.TB, v reflect.Value) {
 func TestQuickKnowsTheTypes(t *testing.T) {
 	body := full(t)
 	var row types.BatchRequest
-	if !readPayout(body, &row.PayoutRequest, &row.Key, &orderRoom{}) {
+	if !payouts.ReadPayout(body, &row.PayoutRequest, &row.Key, &payouts.OrderRoom{}) {
 		t.Fatalf("%s is not read", body)
 	}
 	s := schemaServer()
@@ -191,7 +193,7 @@ func TestQuickKnowsTheTypes(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				if readPayout(changed, &types.PayoutRequest{}, new(string), &orderRoom{}) {
+				if payouts.ReadPayout(changed, &types.PayoutRequest{}, new(string), &payouts.OrderRoom{}) {
 					t.Errorf("%s is taken although it is too long", name)
 				}
 				m[name], tried = was, tried+1

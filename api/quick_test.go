@@ -1,7 +1,6 @@
 package api
 
 import (
-	"bytes"
 	"context"
 	"fmt"
 	"net/http"
@@ -10,15 +9,12 @@ import (
 	"testing"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/amends-ledger/amends/api/identity"
+	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/limit"
-	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/dev/test/roundrobin"
-	"github.com/amends-ledger/amends/ledger"
 )
 
 // slowly makes a request go huma's way, and changes nothing of its answer.
@@ -108,7 +104,7 @@ func TestQuickRefusesTheSame(t *testing.T) {
 			t.Errorf("%s %v was answered with %d, not %d: %s", x.token, x.header, r.StatusCode, x.status, r.body)
 		}
 	}
-	for i, name := range single { // whatever somebody makes a header mean, it means both ways
+	for i, name := range route.SingleHeaders { // whatever somebody makes a header mean, it means both ways
 		w.bothWays(t, asAgent, fmt.Sprintf("header-%d", i), body, name, "x")
 		w.bothWays(t, asAgent, fmt.Sprintf("header-odd-%d", i), body, name, "\u00e9")
 	}
@@ -204,36 +200,6 @@ func TestQuickReadsFactsTheSame(t *testing.T) {
 	} {
 		body := `{"money":{"amount":"1.00","currency":"CNY"},"reason":"shipping","entry":"order_detail","order_no":"f` + strconv.Itoa(i) + `","order":` + order + `}`
 		w.bothWays(t, asPlatform, fmt.Sprintf("facts-%d", i), body, "Amends-Actor", "agent/amy")
-	}
-}
-
-// The appended answer is the one that encoding/json makes.
-func TestAppendReceipt(t *testing.T) {
-	at := time.Date(2026, 3, 1, 8, 0, 0, 120, time.UTC)
-	texts := []string{"", "plain", "小額打款", `"<&>\` + "\u2028\x7f\x00\n", "bad \xff"}
-	for _, text := range texts {
-		receipt := ledger.Receipt{
-			First: 7, Last: 8, Position: 12, EffectiveAt: at,
-			Events: []domain.Event{
-				domain.PayoutRequested{PayoutTerms: domain.PayoutTerms{Money: domain.Money{Minor: 5, Currency: "CNY"}, InternalNote: text, OrderNo: text}},
-				domain.PayoutAuthorized{Payout: text, By: "exempt"},
-			},
-		}
-		for _, body := range []types.PayoutReceipt{
-			{},
-			{PayoutNo: text, Status: text, Money: &types.Money{Amount: "1.00", Currency: text}, OrderNo: text, Reason: text, Phone: text, ExpiresAt: &at, EffectiveAt: at, Position: 3, Revision: -1},
-			{Unsent: &types.Unsent{Code: "SMS_LIMIT_EXCEEDED", Detail: text, Hint: text, RetryAt: &at}},
-		} {
-			got := appendReceipt(nil, &body, &receipt)
-			body.Events = events(receipt)
-			var want bytes.Buffer
-			if err := huma.DefaultJSONFormat.Marshal(&want, body); err != nil {
-				t.Fatal(err)
-			}
-			if diff := cmp.Diff(want.String(), string(got)); diff != "" {
-				t.Errorf("text %q: %s", text, diff)
-			}
-		}
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/amends-ledger/amends/api/internal/payouts"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/sms"
@@ -40,20 +41,20 @@ func TestReceiptsOfSharedCode(t *testing.T) {
 	}
 	lines := `{"money":{"amount":"1.00","currency":"CNY"},"reason":"shipping","order_no":"o1"}` + "\n" + `{"money":{"amount":"2.00","currency":"CNY"},"reason":"shipping","order_no":"o2"}`
 	batch := w.send(asAgent, "POST", "/v1/merchants/m1/payouts:batch", lines, "Content-Type", "application/x-ndjson", "Idempotency-Key", "batch")
-	var payouts []string
+	var numbers []string
 	challenge := ""
 	for line := range strings.Lines(string(batch.body)) {
 		var row types.BatchRow
 		if err := json.Unmarshal([]byte(line), &row); err != nil || row.PayoutNo == "" {
 			t.Fatalf("%v: %s", err, batch.body)
 		}
-		payouts, challenge = append(payouts, row.PayoutNo), row.Challenge
+		numbers, challenge = append(numbers, row.PayoutNo), row.Challenge
 	}
-	if _, err := w.inbox.Code(t.Context(), "m1", payouts[0]); err != nil { // it was texted
+	if _, err := w.inbox.Code(t.Context(), "m1", numbers[0]); err != nil { // it was texted
 		t.Fatal(err)
 	}
 	tell := func(r sms.Receipt) reply {
-		return w.send("", "POST", receiptsPath, []sms.Receipt{r}, "Signature", "good")
+		return w.send("", "POST", payouts.ReceiptsPath, []sms.Receipt{r}, "Signature", "good")
 	}
 	unsent := func(no string) *types.Unsent {
 		t.Helper()
@@ -62,20 +63,20 @@ func TestReceiptsOfSharedCode(t *testing.T) {
 		return p.Waiting.Unsent
 	}
 	reference := challenge + ":1"
-	w.refusedWith(w.send("", "POST", receiptsPath, []sms.Receipt{}), 401, "UNAUTHENTICATED")
-	w.refusedWith(w.send("", "POST", receiptsPath, "nonsense", "Signature", "good"), 422, "MESSAGE_NOT_UNDERSTOOD")
-	w.refusedWith(w.send("", "POST", receiptsPath, strings.Repeat("x", maxReceipts+1), "Signature", "good"), 413, "BODY_TOO_LARGE")
-	for _, foreign := range []string{"", ":", "x", "-", "P9-1:1", payouts[0] + "-7:7"} {
+	w.refusedWith(w.send("", "POST", payouts.ReceiptsPath, []sms.Receipt{}), 401, "UNAUTHENTICATED")
+	w.refusedWith(w.send("", "POST", payouts.ReceiptsPath, "nonsense", "Signature", "good"), 422, "MESSAGE_NOT_UNDERSTOOD")
+	w.refusedWith(w.send("", "POST", payouts.ReceiptsPath, strings.Repeat("x", payouts.MaxReceipts+1), "Signature", "good"), 413, "BODY_TOO_LARGE")
+	for _, foreign := range []string{"", ":", "x", "-", "P9-1:1", numbers[0] + "-7:7"} {
 		w.refusedWith(tell(sms.Receipt{Reference: foreign, Delivered: true}), 404, "NOT_FOUND")
 	}
 	w.want(tell(sms.Receipt{Reference: reference, Why: "MK:0001"}), 204, nil)
-	for _, no := range payouts {
+	for _, no := range numbers {
 		if u := unsent(no); u == nil || u.Code != "SMS_NOT_DELIVERED" || !strings.Contains(u.Detail, "MK:0001") || !strings.Contains(u.Hint, "resend") {
 			t.Errorf("payout %s: %+v", no, u)
 		}
 	}
 	w.want(tell(sms.Receipt{Reference: reference, Delivered: true}), 204, nil)
-	for _, no := range payouts {
+	for _, no := range numbers {
 		if u := unsent(no); u != nil {
 			t.Errorf("payout %s, whose code arrived: %+v", no, u)
 		}
@@ -100,7 +101,7 @@ func TestReceiptAmongOthers(t *testing.T) {
 		all[i] = sms.Receipt{Reference: fmt.Sprintf("P%d-1:1", i)}
 	}
 	all = append(all, sms.Receipt{Reference: domain.ChallengeID(asked.PayoutNo, 1) + ":1", Why: "MK:0001"})
-	w.want(w.send("", "POST", receiptsPath, all, "Signature", "good"), 200, nil)
+	w.want(w.send("", "POST", payouts.ReceiptsPath, all, "Signature", "good"), 200, nil)
 	var p types.Payout
 	w.want(w.send(asOwner, "GET", "/v1/merchants/m1/payouts/"+asked.PayoutNo+"?min_position="+w.tail(), nil), 200, &p)
 	if u := p.Waiting.Unsent; u == nil || u.Code != "SMS_NOT_DELIVERED" {

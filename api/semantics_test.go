@@ -14,6 +14,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/amends-ledger/amends/api/internal/payouts"
+	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/limit"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
@@ -53,8 +55,8 @@ func TestKeyIsNeeded(t *testing.T) {
 			found = append(found, r.id)
 		}
 	}
-	if len(found) != len(keyed) {
-		t.Errorf("keys are needed by %v, want %v", found, keyed)
+	if len(found) != len(route.KeyRequired) {
+		t.Errorf("keys are needed by %v, want %v", found, route.KeyRequired)
 	}
 }
 
@@ -308,8 +310,8 @@ func TestLimits(t *testing.T) {
 		})
 	})
 	w.open()
-	w.refusedWith(w.send(asPlatform, "POST", "/v1/merchants/m1/wallet/credits", `{"reference":"`+strings.Repeat("x", maxBody)+`"}`, "Idempotency-Key", "x"), 413, "REQUEST_TOO_LARGE")
-	w.refusedWith(w.send(asAgent, "POST", "/v1/merchants/m1/payouts:batch", strings.Repeat("x", maxBatchBytes+1), "Idempotency-Key", "x", "Content-Type", ndjson), 413, "REQUEST_TOO_LARGE")
+	w.refusedWith(w.send(asPlatform, "POST", "/v1/merchants/m1/wallet/credits", `{"reference":"`+strings.Repeat("x", 256<<10)+`"}`, "Idempotency-Key", "x"), 413, "REQUEST_TOO_LARGE")
+	w.refusedWith(w.send(asAgent, "POST", "/v1/merchants/m1/payouts:batch", strings.Repeat("x", payouts.MaxBatchBytes+1), "Idempotency-Key", "x", "Content-Type", route.NDJSON), 413, "REQUEST_TOO_LARGE")
 	until := func(token, method, path string) (n int, p types.Problem, r reply) {
 		for n = range 500 {
 			if r = w.send(token, method, path, nil, "Idempotency-Key", "again"); r.StatusCode == 429 {

@@ -5,15 +5,18 @@ import (
 	"errors"
 	"log/slog"
 	"net/http"
-	"sync"
 	"time"
 
 	"github.com/danielgtaylor/huma/v2"
-	"github.com/danielgtaylor/huma/v2/adapters/humago"
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/amends-ledger/amends/agreement"
 	"github.com/amends-ledger/amends/api/identity"
+	"github.com/amends-ledger/amends/api/internal/exports"
+	"github.com/amends-ledger/amends/api/internal/feed"
+	"github.com/amends-ledger/amends/api/internal/logins"
+	"github.com/amends-ledger/amends/api/internal/ops"
+	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/limit"
 	"github.com/amends-ledger/amends/api/totp"
 	"github.com/amends-ledger/amends/api/types"
@@ -25,17 +28,37 @@ import (
 	"github.com/amends-ledger/amends/export"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/storage/moves"
-	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/internal/workflow/attachment"
 	"github.com/amends-ledger/amends/internal/workflow/privacy"
-	"github.com/amends-ledger/amends/internal/workflow/statements"
-	"github.com/amends-ledger/amends/internal/workflow/users"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/vault"
 	"github.com/amends-ledger/amends/webhooks"
 )
+
+// Drain ends the feeds of events, which would else go on for minutes: their readers
+// come back with the last position they have. Everything else that was accepted is
+// answered; give it to http.Server.RegisterOnShutdown.
+func (s *Server) Drain() { s.feed.Drain() }
+
+// Close ends what goes on in the background, after the last request. Other servers of the
+// Cluster take over its exports and jobs; without one they are lost, with their files. It does
+// not close the server's parts.
+func (s *Server) Close() error {
+	s.Drain()
+	return errors.Join(s.ops.Queues.Close(), s.exports.Queues.Close())
+}
+
+// Owned answers whoever has the ledger's folder, and with it the keys that every token
+// rests on: over the folder's own socket, or in the process that has it open. Nobody is
+// asked for a token there, and no limit counts. The caller acts as whomever Amends-Actor
+// names, the platform if it names nobody, and the ledger alone says what that one may do.
+func (s *Server) Owned() http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		s.ServeHTTP(w, r.WithContext(route.WithOwned(r.Context())))
+	})
+}
 
 // Tokens tells who sent a request. Its errors are answered with 401, or with 503
 // where their kind is identity.Unavailable.
@@ -173,32 +196,16 @@ type Options struct {
 // and the log take with all their own deadlines but the last.
 const DefaultTimeout = 30 * time.Second
 
-// maxBody bounds the body of a request that is not a batch: a policy document
-// is the longest, with some 20 KB.
-const maxBody = 256 << 10
-
 // Server answers requests. It is an http.Handler that may be called concurrently.
 type Server struct {
-	o         Options
-	reader    workflow.Reader
-	books     statements.Books
-	originals statements.Originals
-	api       huma.API
-	mux       verbMux
-	handler   http.Handler
-	streams   map[string]bool // see verbMux
-	seconds   *prometheus.HistogramVec
-	unknown   prometheus.Counter // payments that rails say they made, and that are of no payout
-	exports   queues[exportData]
-	jobs      queues[jobData]
-	feeds     *feeds
-	restores  *restores
-	privacy   *privacy.Service
-	zones     *zoneCache
-	pre       *preconditions
-	body      time.Duration // in which a body has to arrive
-
-	directory lazyUsers
+	o       Options
+	handler http.Handler
+	router  *route.Router
+	privacy *privacy.Service
+	logins  *logins.Handlers
+	feed    *feed.Handlers
+	exports *exports.Handlers
+	ops     *ops.Handlers
 }
 
 // New makes a server of its parts. It starts nothing, except that with a Cluster it takes on
@@ -228,28 +235,8 @@ func New(o Options) *Server {
 	if o.ExportFormats == nil {
 		o.ExportFormats = ExportFormats()
 	}
-	humaErrors()
-	s := &Server{}
-	mux := verbMux{http.NewServeMux(), map[string]bool{}, s.newPreconditions(), s.unknownRoute}
-	*s = Server{
-		o: o, reader: workflow.Reader{Store: o.Store, Views: o.Views, Runner: o.Runner}, mux: mux, streams: mux.streams, pre: mux.pre, seconds: requestSeconds(o.Metrics), unknown: unknownPayments(o.Metrics), feeds: newFeeds(),
-		restores: &restores{store: o.Store, keeper: o.Readers, records: map[string]readerRecord{}, unsaved: map[string]bool{}}, body: bodyTimeout,
-		zones: &zoneCache{Store: o.Store},
-	}
-	s.books, s.originals = statements.Books{Ledger: o.Ledger, Reader: s.reader, Clock: o.Clock}, statements.Originals{Dir: o.StatementFiles, Key: o.StatementKey, Sync: o.SyncFiles}
-	s.privacy = privacy.New(privacy.Options{
-		Reader: s.reader, Ledger: o.Ledger, Vault: o.Vault, Orders: o.Orders, Attachments: o.Attachments, Statements: s.originals,
-		LastErasure: o.LastErasure, DropExports: s.dropExports, Clock: o.Clock, Log: o.Log,
-	})
-	s.api = huma.NewAPI(config(o.Version), humago.NewAdapter(mux, ""))
-	s.routes()
-	if !o.Brief {
-		s.describe()
-		s.openRoutes(mux.mux)
-	}
-	mux.mux.HandleFunc("/", mux.elsewhere)
-	s.handler = s.around(s.notices(s.receipts(mux)))
-	s.exports, s.jobs = s.newExportQueues(), s.newJobQueues()
+	s := &Server{o: o}
+	s.assemble()
 	return s
 }
 
@@ -257,85 +244,7 @@ func New(o Options) *Server {
 func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) { s.handler.ServeHTTP(w, r) }
 
 // OpenAPI is the document that describes the server.
-func (s *Server) OpenAPI() *huma.OpenAPI { return s.api.OpenAPI() }
-
-func (s *Server) paths() map[string]*huma.PathItem { return s.api.OpenAPI().Paths }
-
-func (s *Server) tail(ctx context.Context) (eventstore.Position, error) { return s.o.Store.Tail(ctx) }
-
-// humaErrors makes huma answer with our problems, and tell names of members from
-// others that differ in case: else "Reason" beside "reason" would be a doubled member
-// that nobody sees. They are variables of that package, so they are set once for the
-// process.
-var humaErrors = sync.OnceFunc(func() {
-	huma.NewError, huma.ValidateStrictCasing, huma.DefaultArrayNullable = fromHuma, true, false
-	huma.NewErrorWithContext = func(hc huma.Context, status int, message string, errs ...error) huma.StatusError {
-		err := fromHuma(status, message, errs...)
-		if p, ok := errors.AsType[*problem](err); ok && p.RequestID == "" {
-			p.RequestID = hc.Header(requestHeader)
-		}
-		return err
-	}
-})
-
-func config(version string) huma.Config {
-	json := huma.Format{Marshal: huma.DefaultJSONFormat.Marshal, Unmarshal: strictJSON}
-	c := huma.Config{
-		OpenAPI: &huma.OpenAPI{
-			OpenAPI: "3.1.0",
-			Info: &huma.Info{
-				Title: "Amends", Version: version, License: &huma.License{Name: "Apache License 2.0", Identifier: "Apache-2.0"},
-				Description: "Amends is a ledger for small goodwill payouts. Writes return a Ledger-Position header; pass it as min_position to read your own writes. " +
-					"Requests that move money require an Idempotency-Key: a retry with the same key returns the original response, and keys never expire. " +
-					"A null field is treated as omitted, and a leading UTF-8 byte order mark is ignored. Clients must ignore unknown response fields. " +
-					"A query parameter that takes a list accepts comma-separated values, repetition (status=PAID&status=FAILED), or both.",
-			},
-			Components: &huma.Components{
-				Schemas: huma.NewMapRegistry(schemaPrefix, huma.DefaultSchemaNamer),
-				SecuritySchemes: map[string]*huma.SecurityScheme{
-					"token": {Type: "http", Scheme: "bearer", BearerFormat: "JWT"},
-				},
-			},
-			Servers: []*huma.Server{{URL: "/"}},
-		},
-		OpenAPIPath:                  "/openapi",
-		Formats:                      map[string]huma.Format{"application/json": json, "json": json},
-		DefaultFormat:                "application/json",
-		RejectUnknownQueryParameters: true,
-	}
-	return c
-}
-
-// identify is the principal of a request's header.
-func (s *Server) identify(ctx context.Context, h http.Header) (identity.Principal, error) {
-	token, err := identity.Bearer(h)
-	if err != nil {
-		return identity.Principal{}, err
-	}
-	p, err := s.o.Tokens.Verify(ctx, token)
-	if err == nil && users.IsSession(p) {
-		err = s.verifySession(ctx, p)
-	}
-	switch identity.KindOf(err) {
-	case identity.Expired, identity.NotYet, identity.FromFuture: // a good token may look like that by a wrong clock
-		if jumped := s.o.Jumped(); jumped != nil {
-			return p, jumped
-		}
-	}
-	return p, err
-}
-
-// unidentified answers a request without a sender.
-func (s *Server) unidentified(r *http.Request, err error) *problem {
-	if errors.Is(err, clock.ErrJumped) {
-		return problemOf(err)
-	}
-	if identity.KindOf(err) == identity.Unavailable || errors.Is(err, context.DeadlineExceeded) {
-		return newProblem(http.StatusServiceUnavailable, "TOKENS_UNAVAILABLE", identity.UnavailableText, "").retry(5)
-	}
-	s.o.Log.InfoContext(r.Context(), "api: authentication failed", "request_id", r.Header.Get(requestHeader), "reason", err)
-	return newProblem(http.StatusUnauthorized, "UNAUTHENTICATED", identity.PublicText, "send Authorization: Bearer TOKEN; create a token with amends token issue")
-}
+func (s *Server) OpenAPI() *huma.OpenAPI { return s.router.OpenAPI() }
 
 // EraseInactive erases, at each merchant, the customers whose orders and payouts there all last
 // changed before a time, and returns how many. It skips customers with an open case, an open
@@ -349,3 +258,7 @@ func (s *Server) EraseInactive(ctx context.Context, before time.Time) (erased in
 // serving. It reads the log only in recovery mode, after an interrupted erasure, and if the vault
 // was replaced by an older one.
 func (s *Server) RepeatErasures(ctx context.Context) error { return s.privacy.RepeatErasures(ctx) }
+
+// SetUpPath returns the path of a new single-use link that creates the first administrator. It
+// returns "" if the ledger has an administrator, a policy or a merchant.
+func (s *Server) SetUpPath(ctx context.Context) (string, error) { return s.logins.SetUpPath(ctx) }

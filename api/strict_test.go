@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 )
 
@@ -57,44 +58,21 @@ func TestStrictBodies(t *testing.T) {
 	}
 }
 
-func TestUniqueMembers(t *testing.T) {
-	for text, unique := range map[string]bool{
-		`{"a":1,"b":{"a":2},"c":[{"a":3},{"a":4}]}`: true,
-		`{"a":"a","b":"\"a\":{","c":["a","a"]}`:     true,
-		`{"a\\":1,"a":2}`:                           true,
-		`{"a":{"b":1},"c":[],"a" :2}`:               false,
-		`[{"x":[{"a":1,"A":2}]}]`:                   false,
-		`{"a":1,"\u0061":2}`:                        false,
-		`{"é":1,"É":2}`:                             false,
-		`{"a\\":1,"a\u005c":2}`:                     false,
-	} {
-		if err := uniqueMembers([]byte(text)); (err == nil) != unique {
-			t.Errorf("%s: %v", text, err)
-		}
-		for end := range len(text) { // a fragment is the decoder's to refuse
-			var v any
-			if strictJSON([]byte(text[:end]), &v) == nil {
-				t.Errorf("%s was accepted", text[:end])
-			}
-		}
-	}
-}
-
 // Who wrote something in another form is told which one is wanted.
 func TestWantedForms(t *testing.T) {
 	w := newWorld(t)
 	w.open()
 	for body, want := range map[string]string{
-		`{"reason":"shipping","money":{"amount":"1,288.50","currency":"CNY"}}`:                                                                                 amountWanted,
-		`{"reason":"shipping","money":{"amount":"1.00","currency":"rmb"}}`:                                                                                     currencyWanted,
-		`{"reason":"shipping","money":{"amount":"1.00","currency":"CNY"},"order":{"total":{"amount":"1.00","currency":"CNY"},"placed_at":"2026-11-01 09:30"}}`: timeWanted,
+		`{"reason":"shipping","money":{"amount":"1,288.50","currency":"CNY"}}`:                                                                                 route.AmountWanted,
+		`{"reason":"shipping","money":{"amount":"1.00","currency":"rmb"}}`:                                                                                     route.CurrencyWanted,
+		`{"reason":"shipping","money":{"amount":"1.00","currency":"CNY"},"order":{"total":{"amount":"1.00","currency":"CNY"},"placed_at":"2026-11-01 09:30"}}`: route.TimeWanted,
 	} {
 		p := w.refusedWith(w.send(asOwner, "POST", "/v1/merchants/m1/payouts", body, "Idempotency-Key", "form"), 400, "INVALID_REQUEST")
 		if len(p.Errors) != 1 || p.Errors[0].Message != want {
 			t.Errorf("%s: %+v, want %s", body, p.Errors, want)
 		}
 	}
-	for query, want := range map[string]string{"month=12/2026": monthWanted, "day=19.12.2026": dayWanted} {
+	for query, want := range map[string]string{"month=12/2026": route.MonthWanted, "day=19.12.2026": route.DayWanted} {
 		p := w.refusedWith(w.send(asOwner, "GET", "/v1/merchants/m1/payouts?"+query, nil), 400, "INVALID_REQUEST")
 		if len(p.Errors) != 1 || p.Errors[0].Message != want {
 			t.Errorf("%s: %+v, want %s", query, p.Errors, want)
@@ -146,7 +124,7 @@ func TestStrictRequests(t *testing.T) {
 	w.refusedWith(ask(http.Header{"Authorization": bearer, "Idempotency-Key": {"a", "b"}}), 400, "INVALID_REQUEST")
 	w.refusedWith(ask(http.Header{"Authorization": bearer, "Idempotency-Key": {"ключ"}}), 400, "INVALID_REQUEST")
 	w.refusedWith(ask(http.Header{"Authorization": bearer, "Idempotency-Key": {strings.Repeat("k", 129)}}), 400, "INVALID_REQUEST")
-	w.refusedWith(ask(http.Header{"Authorization": bearer, "Idempotency-Key": {"a"}, actorHeader: {"agent/" + strings.Repeat("a", 300)}}), 400, "INVALID_REQUEST")
+	w.refusedWith(ask(http.Header{"Authorization": bearer, "Idempotency-Key": {"a"}, route.ActorHeader: {"agent/" + strings.Repeat("a", 300)}}), 400, "INVALID_REQUEST")
 	w.refusedWith(ask(http.Header{"Authorization": bearer, "Idempotency-Key": {"a"}, "Content-Encoding": {"gzip"}}), 415, "UNSUPPORTED_MEDIA_TYPE")
 	w.refusedWith(ask(http.Header{"Authorization": append(bearer, "Bearer x"), "Idempotency-Key": {"a"}}), 401, "UNAUTHENTICATED")
 	w.refusedWith(ask(http.Header{"Authorization": bearer, "Idempotency-Key": {"a"}, "If-Match": {`"x"`}}), 400, "INVALID_REQUEST")

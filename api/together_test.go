@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 )
@@ -22,7 +23,7 @@ func TestOneCodeForSeveral(t *testing.T) {
 		w.order(fmt.Sprint("o", i))
 		lines = append(lines, fmt.Sprintf(`{"money":{"amount":"%d.00","currency":"CNY"},"reason":"shipping","entry":"order_detail","order_no":"o%d"}`, i+1, i))
 	}
-	r := w.want(w.send(asAgent, "POST", m+":batch", strings.Join(lines[:3], "\n")+"\n", "Idempotency-Key", "b", "Content-Type", ndjson), 200, nil)
+	r := w.want(w.send(asAgent, "POST", m+":batch", strings.Join(lines[:3], "\n")+"\n", "Idempotency-Key", "b", "Content-Type", route.NDJSON), 200, nil)
 	var all []string
 	for line := range bytes.Lines(r.body) {
 		var row types.BatchRow

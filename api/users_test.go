@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/api/identity"
+	"github.com/amends-ledger/amends/api/internal/feed"
+	"github.com/amends-ledger/amends/api/internal/logins"
 	"github.com/amends-ledger/amends/api/totp"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
@@ -219,7 +221,7 @@ func TestRevokedTokenLosesItsFeed(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r.Header = http.Header{"Authorization": {"Bearer " + token.Token}, "Accept": {eventStream}}
+	r.Header = http.Header{"Authorization": {"Bearer " + token.Token}, "Accept": {feed.EventStream}}
 	response, err := w.http.Client().Do(r)
 	if err != nil {
 		t.Fatal(err)
@@ -238,15 +240,15 @@ func TestRevokedTokenLosesItsFeed(t *testing.T) {
 
 func TestSetUpLinkEndsWhenTheLedgerIsUsed(t *testing.T) {
 	w := newWorld(t)
-	path, err := w.server.SetUpPath(t.Context())
-	code, ok := strings.CutPrefix(path, joinPath)
+	path, err := w.server.logins.SetUpPath(t.Context())
+	code, ok := strings.CutPrefix(path, logins.JoinPath)
 	if err != nil || !ok {
 		t.Fatalf("%q, %v", path, err)
 	}
 	w.want(w.send("", "POST", "/v1/invitations:check", types.InvitationCode{Code: code}), 200, nil)
 	w.open()
 	w.fails(w.accept(code, "wang"), 422, "LINK_INVALID")
-	if path, err := w.server.SetUpPath(t.Context()); path != "" || err != nil {
+	if path, err := w.server.logins.SetUpPath(t.Context()); path != "" || err != nil {
 		t.Errorf("a ledger in use has the link %q, %v", path, err)
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/clock"
@@ -70,7 +71,7 @@ func TestWaitingForNothing(t *testing.T) {
 	told(asked.PayoutNo, "SMS_NOT_SENT")
 	w.textsFail.Store(false)
 
-	batch := w.send(asAgent, "POST", "/v1/merchants/m1/payouts:batch", lines, "Content-Type", ndjson, "Idempotency-Key", "batch")
+	batch := w.send(asAgent, "POST", "/v1/merchants/m1/payouts:batch", lines, "Content-Type", route.NDJSON, "Idempotency-Key", "batch")
 	var all []string
 	for line := range bytes.Lines(batch.body) {
 		var row types.BatchRow
@@ -101,7 +102,7 @@ func TestBatchJudged(t *testing.T) {
 		{"?dry_run=true", "AWAITING_SMS AWAITING_APPROVAL AWAITING_APPROVAL"},
 		{"", "AWAITING_SMS AWAITING_APPROVAL AWAITING_APPROVAL"},
 	} {
-		r := w.send(asAgent, "POST", "/v1/merchants/m1/payouts:batch"+tt.query, body.String(), "Idempotency-Key", "b", "Content-Type", ndjson)
+		r := w.send(asAgent, "POST", "/v1/merchants/m1/payouts:batch"+tt.query, body.String(), "Idempotency-Key", "b", "Content-Type", route.NDJSON)
 		w.want(r, 200, nil)
 		var got []string
 		for line := range bytes.Lines(r.body) {

@@ -141,3 +141,8 @@ func EachEvent[E domain.Event](ctx context.Context, store eventstore.Store, merc
 	}
 	return nil
 }
+
+// Orders is where the facts of orders come from.
+type Orders interface {
+	Order(ctx context.Context, merchant, orderNo string) (*domain.OrderFacts, error)
+}

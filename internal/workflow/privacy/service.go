@@ -25,9 +25,7 @@ type Options struct {
 	Ledger *ledger.Ledger
 	Vault  *vault.Vault
 	// Orders must also be an OrderSearcher for a person's orders to be found.
-	Orders interface {
-		Order(ctx context.Context, merchant, orderNo string) (*domain.OrderFacts, error)
-	}
+	Orders      workflow.Orders
 	Attachments *attachment.Store // optional
 	Statements  statements.Originals
 	// LastErasure stores the latest erasure outside the vault. Optional: erasures are repeated only

@@ -1,0 +1,93 @@
+package api
+
+import (
+	"cmp"
+	"context"
+
+	"github.com/amends-ledger/amends/api/identity"
+	auditapi "github.com/amends-ledger/amends/api/internal/audit"
+	"github.com/amends-ledger/amends/api/internal/books"
+	"github.com/amends-ledger/amends/api/internal/disputes"
+	"github.com/amends-ledger/amends/api/internal/exports"
+	"github.com/amends-ledger/amends/api/internal/feed"
+	"github.com/amends-ledger/amends/api/internal/logins"
+	"github.com/amends-ledger/amends/api/internal/merchants"
+	"github.com/amends-ledger/amends/api/internal/ops"
+	ordersapi "github.com/amends-ledger/amends/api/internal/orders"
+	"github.com/amends-ledger/amends/api/internal/payouts"
+	privacyapi "github.com/amends-ledger/amends/api/internal/privacy"
+	"github.com/amends-ledger/amends/api/internal/query"
+	"github.com/amends-ledger/amends/api/internal/route"
+	"github.com/amends-ledger/amends/internal/workflow"
+	"github.com/amends-ledger/amends/internal/workflow/privacy"
+	"github.com/amends-ledger/amends/internal/workflow/statements"
+	"github.com/amends-ledger/amends/internal/workflow/users"
+	"github.com/amends-ledger/amends/ledger"
+)
+
+// assemble builds the workflows, and registers each feature with the parts that it needs.
+func (s *Server) assemble() {
+	o, upkeep, cluster := &s.o, &s.o.Upkeep, cmp.Or(s.o.Cluster, &Cluster{})
+	views := workflow.Reader{Store: o.Store, Views: o.Views, Runner: o.Runner}
+	originals := statements.Originals{Dir: o.StatementFiles, Key: o.StatementKey, Sync: o.SyncFiles}
+	s.privacy = privacy.New(privacy.Options{
+		Reader: views, Ledger: o.Ledger, Vault: o.Vault, Orders: o.Orders, Attachments: o.Attachments, Statements: originals,
+		LastErasure: o.LastErasure, Clock: o.Clock, Log: o.Log,
+		DropExports: func(ctx context.Context, erased []ledger.Receipt) error { return s.exports.DropExports(ctx, erased) },
+	})
+	commands := &route.Commands{Ledger: o.Ledger, Clock: o.Clock, Log: o.Log}
+	reader := &query.Reader{
+		Reader: views, Vault: o.Vault, Privacy: s.privacy, Moves: o.Moves, Sandbox: o.Sandbox, Restores: query.NewRestores(o.Store, o.Readers, o.Log),
+	}
+	router := route.New(route.Options{
+		Commands: commands, Store: o.Store, Tokens: o.Tokens, SecondFactors: o.SecondFactors, Lock: o.Cluster.lock,
+		Limits: o.Limits, Gate: o.Gate, Behind: o.Behind, Jumped: o.Jumped, Metrics: o.Metrics, Version: o.Version, Brief: o.Brief, Timeout: o.Timeout,
+		VerifySession: func(ctx context.Context, p identity.Principal) error { return s.logins.VerifySession(ctx, p) },
+	})
+
+	s.logins = logins.Register(router, logins.Deps{Commands: commands, Store: o.Store, Users: o.userStores(), Factors: o.Factors, StepUp: o.StepUp})
+	merchants.Register(router, merchants.Deps{Commands: commands, Reader: reader, Logins: s.logins, Orders: o.Orders, Agreements: o.Agreements, Due: o.Due})
+	ordersapi.Register(router, ordersapi.Deps{Commands: commands, Reader: reader, Orders: o.Orders})
+	paying := payouts.Register(router, payouts.Deps{
+		Commands: commands, Reader: reader, Orders: o.Orders, ClaimURL: o.ClaimURL, NextSend: o.NextSend, SendVerdict: o.SendVerdict, Texts: o.Texts,
+	})
+	booking := books.Register(router, books.Deps{
+		Commands: commands, Reader: reader, Books: statements.Books{Ledger: o.Ledger, Reader: views, Clock: o.Clock}, Originals: originals,
+		Orders: o.Orders, Metrics: o.Metrics, Rail: o.Rail, Rails: o.Rails,
+		DemoRail: upkeep.DemoRail, SameAccount: upkeep.SameAccount, Funds: upkeep.Funds, CheckFunds: upkeep.CheckFunds,
+	})
+	auditing := auditapi.Register(router, auditapi.Deps{
+		Commands: commands, Reader: reader, Past: o.Past, Checkpoints: o.Checkpoints, Witnesses: o.Witnesses, Countersigned: o.Countersigned,
+		Attachments: o.Attachments, Version: o.Version, Clustered: o.Cluster != nil,
+	})
+	disputes.Register(router, disputes.Deps{
+		Commands: commands, Reader: reader, Attachments: o.Attachments, FetchReceipt: o.FetchReceipt, ReplayPayout: auditing.ReplayPayout,
+	})
+	privacyapi.Register(router, privacyapi.Deps{Commands: commands, Reader: reader})
+	s.feed = feed.Register(router, feed.Deps{Commands: commands, Reader: reader, Webhooks: o.Webhooks})
+	s.exports = exports.Register(router, exports.Deps{
+		Commands: commands, Reader: reader, ExportFormats: o.ExportFormats, Exports: o.Exports, Chart: o.Chart, Shared: cluster.exports,
+	})
+	s.ops = ops.Register(router, ops.Deps{
+		Commands: commands, Reader: reader, Shared: cluster.jobs, Metrics: o.Metrics, Ready: o.Ready, Projections: o.Projections, Rails: o.Rails,
+		Simulated: o.Simulated, Texted: o.Texted, Checkup: upkeep.Checkup, TryRails: upkeep.TryRails, CancelAtRail: upkeep.CancelAtRail,
+		Copy: upkeep.Copy, Backfill: upkeep.Backfill, DemoRail: upkeep.DemoRail, Messaging: upkeep.Messaging,
+	})
+
+	if !o.Brief {
+		router.Describe()
+		s.ops.PublicRoutes()
+		s.feed.DescribeEvents(router.OpenAPI())
+	}
+	s.router, s.handler = router, router.Wrap(booking.WithCallbacks(paying.WithSMSReceipts(router)), paying.WithFastPath)
+}
+
+func (o *Options) userStores() func(context.Context) (users.Stores, error) {
+	if o.Users == nil {
+		return nil
+	}
+	return func(ctx context.Context) (users.Stores, error) {
+		stores, err := o.Users(ctx)
+		return users.Stores(stores), err
+	}
+}

@@ -1,0 +1,281 @@
+package audit
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"net/http"
+	"strings"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"github.com/amends-ledger/amends/api/internal/query"
+	"github.com/amends-ledger/amends/api/internal/route"
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/audit/replay"
+	auditreport "github.com/amends-ledger/amends/audit/report"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/format/redact"
+	"github.com/amends-ledger/amends/ledger"
+	"github.com/amends-ledger/amends/projections"
+	"github.com/amends-ledger/amends/projections/records"
+	"github.com/amends-ledger/amends/vault"
+)
+
+// replayRoutes tell again what the ledger knew and decided.
+func (s *Handlers) replayRoutes() {
+	route.Add(s.router, huma.Operation{
+		OperationID: "replay-payout", Method: http.MethodGet, Path: "/v1/merchants/{merchant}/payouts/{payout}/replay",
+		Summary: "Replay a payout's decisions step by step", Tags: []string{"audit"},
+		Description: "Reconstructs a payout or refused request from the log: the conclusion, each rule with its limit and the used and requested amounts, and the state before and after each event.",
+	}, s.ReplayPayout)
+	route.Add(s.router, huma.Operation{
+		OperationID: "get-past", Method: http.MethodGet, Path: "/v1/merchants/{merchant}/past",
+		Summary: "Retrieve a merchant's state at a point in time", Tags: []string{"audit"},
+		Description: "Returns the wallet, accounts, quotas and usage, policy and open payouts as they were at that time. With since, also returns the changes since then.",
+	}, s.getPast)
+	route.Add(s.router, huma.Operation{
+		OperationID: "ask-what-if", Method: http.MethodPost, Path: "/v1/merchants/{merchant}/what-if",
+		Summary: "Simulate decisions under a different policy", Tags: []string{"audit"}, Errors: []int{http.StatusConflict},
+		Description: "Re-evaluates one request, or all or part of a merchant's history. Each request is decided on the state that the earlier simulated decisions would have left. Nothing is recorded.",
+	}, s.askWhatIf)
+}
+
+// noPast is for a server that has no place for it.
+func (s *Handlers) noPast() error {
+	if s.Past != nil {
+		return nil
+	}
+	return route.NewProblem(http.StatusConflict, "PAST_NOT_KEPT", "this server does not support historical queries", "send the request to the server that has the ledger's data directory")
+}
+
+// ReplayPayout is the handler of replay-payout.
+func (s *Handlers) ReplayPayout(ctx context.Context, c *route.Call, in *query.PayoutInput) (*query.Result[types.PayoutReplay], error) {
+	if err := s.Wait(ctx, in.Fresh, records.Name); err != nil {
+		return nil, err
+	}
+	story, at, err := s.story(ctx, c.Merchant, in.Payout)
+	if err != nil {
+		return nil, err
+	}
+	for i := range story.Steps {
+		step := &story.Steps[i]
+		if step.Said, err = c.VisibleData(step.Type, step.Said); err != nil {
+			return nil, err
+		}
+		step.Said = redact.Fields(step.Said) // the summary quotes complaints, which earlier releases stored unmasked
+	}
+	if story.Payee != nil {
+		if story.Payee.Masked, _, err = s.Privacy.MaskedPayee(ctx, at.Merchant, at.Payee); err != nil {
+			return nil, err
+		}
+	}
+	if story.Statement, err = s.statementOf(ctx, at.Merchant, at.Payout); err != nil {
+		return nil, err
+	}
+	body := types.PayoutReplay{Story: redact.Fields(route.JSON(story)), Conclusion: redact.Fields(route.JSON(replay.Conclude(story))), Phones: map[string]string{}}
+	for i := range story.Steps {
+		code := story.Steps[i].After.Code
+		if code == nil || body.Phones[code.Phone] != "" {
+			continue
+		}
+		if body.Phones[code.Phone], err = s.Privacy.Masked(ctx, at.Merchant, vault.Phone, code.Phone); err != nil {
+			return nil, err
+		}
+	}
+	if body.Customer, err = s.Privacy.Masked(ctx, at.Merchant, vault.Customer, at.Customer); err != nil {
+		return nil, err
+	}
+	view := auditreport.Of(story, auditreport.Options{Lang: c.Lang, Zone: s.Zone(ctx, at.Merchant), Customer: body.Customer})
+	body.Summary = view.Lines()
+	for _, check := range view.Checks {
+		body.CheckNames = append(body.CheckNames, check.Title)
+	}
+	return &query.Result[types.PayoutReplay]{Position: int64(at.AsOf), Body: body}, nil
+}
+
+// statementOf is the ID of the statement that shows a payout's payment; "" if none does.
+func (s *Handlers) statementOf(ctx context.Context, merchant, payout string) (statement string, err error) {
+	if merchant == "" { // the request named an unknown merchant
+		return "", nil
+	}
+	err = s.Ledger.ViewPayouts(ctx, merchant, []string{payout}, func(m *domain.Merchant) {
+		if p := m.Payouts[payout]; p != nil && p.Statement != "recovery" { // the placeholder of a payout booked after a restore
+			statement = p.Statement
+		}
+	})
+	return statement, err
+}
+
+// story tells a payout of a merchant; "" is any merchant's.
+func (s *Handlers) story(ctx context.Context, merchant, payout string) (*replay.Story, records.Story, error) {
+	if err := s.noPast(); err != nil {
+		return nil, records.Story{}, err
+	}
+	record, err := records.Show(ctx, s.Views, merchant, strings.ToUpper(payout))
+	if errors.Is(err, records.ErrNotFound) {
+		return nil, record, route.NotFound("payout " + payout + " not found")
+	}
+	if err != nil {
+		return nil, record, err
+	}
+	stream := domain.UnroutedStream
+	if record.Merchant != "" {
+		stream = domain.MerchantStream(record.Merchant)
+	}
+	revisions := make([]int64, len(record.Steps))
+	for i := range record.Steps {
+		revisions[i] = record.Steps[i].Revision
+	}
+	teller := replay.NewTeller(record.Payout, replay.Options{})
+	if err := s.Past.Visit(ctx, stream, revisions, teller.Fold); err != nil {
+		return nil, record, err
+	}
+	story, err := teller.Story()
+	return story, record, err
+}
+
+func (s *Handlers) getPast(ctx context.Context, c *route.Call, in *struct {
+	route.OfMerchant
+	At    string `query:"at" doc:"Point in time; defaults to now. A date, or a time without an offset, is in the merchant's time zone" example:"2026-12-19T12:00"`
+	Since string `query:"since" doc:"Also return the changes since this time, in the same format as at"`
+},
+) (*route.Body[types.MerchantPast], error) {
+	if err := s.noPast(); err != nil {
+		return nil, err
+	}
+	zone := s.Zone(ctx, c.Merchant)
+	at, err := s.moment(ctx, c, "at", in.At, zone)
+	if err != nil {
+		return nil, err
+	}
+	body := types.MerchantPast{Moment: route.JSON(at)}
+	if in.Since == "" {
+		return &route.Body[types.MerchantPast]{body}, nil
+	}
+	since, err := s.moment(ctx, c, "since", in.Since, zone)
+	if err != nil {
+		return nil, err
+	}
+	changes, err := replay.Changes(since, at)
+	body.Changes = make([]types.PastChange, len(changes))
+	for i, change := range changes {
+		body.Changes[i] = types.PastChange(change)
+	}
+	return &route.Body[types.MerchantPast]{body}, err
+}
+
+func (s *Handlers) moment(ctx context.Context, c *route.Call, name, text string, zone *time.Location) (*replay.Moment, error) {
+	at := s.Clock.Now()
+	if text = query.RestorePlus(text); text != "" {
+		span, err := projections.SpanText{From: text}.Read()
+		if err != nil {
+			return nil, route.BadRequest("query."+name, err.Error())
+		}
+		at, _ = span.In(zone)
+	}
+	m, err := s.Past.At(ctx, domain.MerchantStream(c.Merchant), at)
+	if err != nil {
+		return nil, err
+	}
+	moment := replay.MomentOf(m, at, zone)
+	if !c.May("list-findings") {
+		moment.Findings = nil
+	}
+	return &moment, nil
+}
+
+func (s *Handlers) askWhatIf(ctx context.Context, c *route.Call, in *struct {
+	route.OfMerchant
+	query.During
+	Body types.WhatIf
+},
+) (*route.Body[types.WhatIfAnswer], error) {
+	if err := s.noPast(); err != nil {
+		return nil, err
+	}
+	var policy domain.Policy
+	err := route.StrictJSON(in.Body.Policy, &policy)
+	if err == nil {
+		err = policy.Validate()
+	}
+	if err != nil {
+		return nil, route.BadRequest("body.policy", err.Error())
+	}
+	if in.Body.Payout != "" {
+		one, err := s.whatIfPayout(ctx, c.Merchant, in.Body.Payout, policy)
+		return &route.Body[types.WhatIfAnswer]{types.WhatIfAnswer{Payout: one}}, err
+	}
+	span, err := in.Span()
+	if err != nil {
+		return nil, err
+	}
+	merchants, err := s.Merchants(ctx, c.Merchant)
+	if err != nil {
+		return nil, err
+	}
+	body := types.WhatIfAnswer{Merchants: []json.RawMessage{}}
+	for _, merchant := range merchants {
+		from, to := span.In(s.Zone(ctx, merchant))
+		result, err := s.whatIf(ctx, merchant, policy, from, to)
+		if err != nil {
+			return nil, err
+		}
+		body.Merchants = append(body.Merchants, route.JSON(result))
+	}
+	return &route.Body[types.WhatIfAnswer]{body}, nil
+}
+
+// whatIf decides a merchant's history again. It takes as long as folding it.
+func (s *Handlers) whatIf(ctx context.Context, merchant string, policy domain.Policy, from, to time.Time) (out replay.Comparison, err error) {
+	stream := domain.MerchantStream(merchant)
+	return out, s.Past.Draft(ctx, stream, func(d *ledger.Draft) error {
+		w := replay.NewWhatIf(policy, from, to, d, nil)
+		for e, err := range s.Store.ReadStream(ctx, stream, 0, eventstore.ReadOptions{}) {
+			if err == nil {
+				err = w.Fold(&e)
+			}
+			if errors.Is(err, replay.ErrOver) {
+				break
+			}
+			if err != nil {
+				return err
+			}
+		}
+		out = w.Result()
+		return nil
+	})
+}
+
+// whatIfPayout decides one request again, as things stood then.
+func (s *Handlers) whatIfPayout(ctx context.Context, merchant, payout string, policy domain.Policy) (*types.WhatIfPayout, error) {
+	page, err := records.Find(ctx, s.Views, records.Filter{Merchant: merchant, Payout: strings.ToUpper(payout)}, projections.PageOptions{Limit: 1})
+	if err != nil {
+		return nil, err
+	}
+	if len(page.Rows) == 0 {
+		return nil, route.NotFound("payout " + payout + " not found")
+	}
+	record, err := records.Show(ctx, s.Views, merchant, page.Rows[0].Payout)
+	if err != nil {
+		return nil, err
+	}
+	var turn *replay.Under
+	at := record.Steps[0].Revision
+	err = s.Past.Visit(ctx, domain.MerchantStream(record.Merchant), []int64{at}, func(m *domain.Merchant, _ int64, e *eventstore.Recorded) (err error) {
+		if e.Revision == at {
+			if turn, err = replay.DecideUnder(m, e, policy, nil); err != nil {
+				return err
+			}
+		}
+		return replay.Fold(m, e)
+	})
+	if err != nil {
+		return nil, err
+	}
+	return &types.WhatIfPayout{
+		PayoutNo: record.Payout, Money: route.Money(record.Amount, record.Currency), At: turn.At, Before: turn.Before, After: turn.After, Checks: route.JSON(turn.Checks),
+	}, nil
+}

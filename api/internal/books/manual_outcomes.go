@@ -1,0 +1,141 @@
+package books
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"strings"
+	"time"
+
+	"github.com/amends-ledger/amends/api/internal/route"
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/rails"
+)
+
+const (
+	// byHandCode is the code of a failure that somebody recorded without one.
+	byHandCode = "BY_HAND"
+	// providerTimeout limits the calls to the provider for one manual outcome: a person is waiting.
+	providerTimeout = 8 * time.Second
+	// cancelPoll is the interval between queries while the provider is cancelling a transfer.
+	cancelPoll = 250 * time.Millisecond
+	// cancelQueries limits those queries. The dispatcher records a cancellation that takes longer.
+	cancelQueries = 8
+)
+
+// resolvePayout records an outcome that a person has entered. The provider is asked first, and for
+// a failure it is told to cancel a transfer that the customer could still confirm.
+func (s *Handlers) resolvePayout(ctx context.Context, c *route.Call, in *struct {
+	route.OfPayout
+	route.Keyed
+	Body types.Outcome
+},
+) (*route.Written[types.Changed], error) {
+	no, b := strings.ToUpper(in.Payout), in.Body
+	if b.BankDate != "" && b.Outcome != domain.LineReturned {
+		return nil, route.BadRequest("body.bank_date", "applies only to the outcome returned")
+	}
+	transfer := 0 // that the provider is asked about: the customer may start another meanwhile
+	command := func(provider domain.ProviderState) domain.Command {
+		code := cmp.Or(b.Code, byHandCode)
+		switch b.Outcome {
+		case domain.LinePaid:
+			return domain.RecordPaid{Payout: no, Transfer: transfer, RailID: b.RailID, Evidence: b.Evidence, Provider: provider}
+		case domain.LineFailed:
+			return domain.RecordFailed{Payout: no, Transfer: transfer, Code: code, Evidence: b.Evidence, Provider: provider}
+		}
+		return domain.RecordReturned{Payout: no, Transfer: transfer, RailID: b.RailID, Code: code, Evidence: b.Evidence, Provider: provider, BankDate: b.BankDate}
+	}
+	if b.Outcome == domain.LinePaid && in.Key != "" && c.Actor.Role == domain.RolePlatform {
+		if booked, err := s.bookFromBreak(ctx, c, no, b.Evidence); booked != nil || err != nil {
+			return booked, err
+		}
+	}
+	rail, ordered, err := s.openOrder(ctx, c, no)
+	if err != nil {
+		return nil, err
+	}
+	if ordered.Reference != "" {
+		_, transfer = domain.ParseReference(ordered.Reference)
+	}
+	provider := domain.ProviderNoAnswer
+	if rail != nil && in.Key != "" {
+		// Nothing is cancelled for a request that is invalid or was answered before.
+		if tried, err := s.DryRun(ctx, c, in.Key, command(domain.ProviderNotFound)); err == nil && !tried.Repeated {
+			is := askProvider(ctx, rail, ordered.Reference, b.Outcome == domain.LineFailed)
+			if provider = cmp.Or(providerStates[is.State], provider); is.Returned { // the customer does not have the money
+				provider = domain.ProviderFailed
+			}
+			if m, differs := rails.Mismatch(rail, ordered, is); differs {
+				if err := s.recordMismatch(ctx, c, rail.Name(), m); err != nil {
+					return nil, err
+				}
+			}
+		}
+	}
+	return s.Commit(ctx, c, http.StatusOK, in.Key, command(provider))
+}
+
+// openOrder is the order of a payout that has no outcome, and its rail. The rail is nil for any other
+// payout, and where this server is not connected to the account that the payout was submitted from.
+func (s *Handlers) openOrder(ctx context.Context, c *route.Call, no string) (rail rails.Rail, ordered rails.Payment, err error) {
+	reference := "" // of the transfer that is at a rail
+	err = s.Ledger.View(ctx, c.Merchant, func(m *domain.Merchant) {
+		if p := m.Payouts[no]; p != nil && (p.State == domain.Submitted || p.State == domain.Unknown) {
+			reference = p.Reference()
+		}
+	})
+	if err != nil || reference == "" {
+		return nil, ordered, err
+	}
+	given, _, err := s.handedOver(ctx, reference)
+	if err != nil {
+		return nil, ordered, err
+	}
+	if demo, ok := s.DemoRail.(rails.Rail); ok && demo.Name() == given.Rail {
+		rail = demo
+	} else if s.Rail != nil {
+		rail = s.Rail(given.Rail)
+	}
+	if rails.CheckSource(rail, given.Source) != nil {
+		return nil, ordered, nil
+	}
+	ordered, err = s.ordered(ctx, c.Merchant, given)
+	return rail, ordered, err
+}
+
+// askProvider queries a transfer, and tries to cancel a pending one if cancel is set. The zero Result
+// means that the provider did not respond.
+func askProvider(ctx context.Context, rail rails.Rail, no string, cancel bool) rails.Result {
+	ctx, stop := context.WithTimeout(ctx, providerTimeout)
+	defer stop()
+	is, err := rail.Query(ctx, no)
+	if err != nil {
+		return rails.Result{}
+	}
+	canceller, can := rails.As[rails.Canceller](rail)
+	if is.State != rails.Pending || !cancel || !can {
+		return is
+	}
+	// A refusal may mean that the customer has just confirmed, so a query follows in any case.
+	refused := canceller.Cancel(ctx, no) != nil
+	for range cancelQueries {
+		if now, err := rail.Query(ctx, no); err == nil && (now.State == rails.Paid || now.State == rails.Failed) {
+			return now
+		}
+		if refused {
+			break
+		}
+		select {
+		case <-time.After(cancelPoll):
+		case <-ctx.Done():
+			return is
+		}
+	}
+	return is
+}
+
+var providerStates = map[rails.State]domain.ProviderState{
+	rails.Pending: domain.ProviderPending, rails.Paid: domain.ProviderPaid, rails.Failed: domain.ProviderFailed, rails.NotFound: domain.ProviderNotFound,
+}

@@ -1,0 +1,156 @@
+package books
+
+import (
+	"context"
+	"maps"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"github.com/amends-ledger/amends/api/access"
+	"github.com/amends-ledger/amends/api/internal/route"
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/projections/wallet"
+)
+
+const (
+	closedDaysListed = 62 // two months
+	monthsListed     = 24
+)
+
+// reconciliationRoutes show the state of a merchant's books, and close them.
+func (s *Handlers) reconciliationRoutes() {
+	tags := []string{"statements"}
+	route.Add(s.router, huma.Operation{
+		OperationID: "get-reconciliation", Method: http.MethodGet, Path: "/v1/merchants/{merchant}/reconciliation",
+		Summary: "Retrieve open breaks with both sides, and closed days and months", Tags: tags,
+	}, s.getReconciliation)
+	route.Add(s.router, huma.Operation{
+		OperationID: "close-day", Method: http.MethodPost, Path: "/v1/merchants/{merchant}/days:close",
+		Summary: "Close a day, or a month by its last day", Tags: tags, Errors: route.CommandErrors,
+		Description: "Seals the day: records the current balances, tied to the Merkle root of the whole log. Does nothing if earlier seals cover all activity up to that day.",
+	}, func(ctx context.Context, c *route.Call, in *struct {
+		route.OfMerchant
+		route.Keyed
+		Body types.DayClose
+	},
+	) (*route.Written[types.Changed], error) {
+		receipt, err := s.Books.CloseDay(ctx, c.Request(in.Key, nil), domain.SealStatement{Day: in.Body.Day, Early: in.Body.Early})
+		return route.Respond(http.StatusOK, receipt, route.Changed(receipt)), err
+	})
+	s.sandboxStatementRoute()
+}
+
+func (s *Handlers) getReconciliation(ctx context.Context, c *route.Call, _ *route.OfMerchant) (*route.Body[types.Reconciliation], error) {
+	out := types.Reconciliation{Breaks: []types.OpenBreak{}, ClosedDays: []types.ClosedDay{}}
+	zone := s.Zone(ctx, c.Merchant)
+	now := s.Clock.Now().In(zone)
+	var sealed domain.Seal
+	if err := s.View(ctx, c, func(m *domain.Merchant) {
+		sealed = m.Sealed
+		if day, due := m.SealDue(now, zone); due {
+			out.DueDay = day
+		}
+	}); err != nil {
+		return nil, err
+	}
+	if err := s.WaitForTail(ctx, wallet.Name); err != nil {
+		return nil, err
+	}
+	books, err := wallet.BooksOf(ctx, s.Views, c.Merchant, closedDaysListed)
+	if err != nil {
+		return nil, err
+	}
+	for _, b := range books.OpenBreaks {
+		e := &b.Event
+		out.Breaks = append(out.Breaks, types.OpenBreak{
+			BreakLine: breakLine(e), Statement: e.Statement, Rail: e.Rail, RailID: e.RailID, SettledAt: route.OptionalTime(e.SettledAt), OpenedAt: b.EffectiveAt.Time(),
+		})
+	}
+	for _, b := range books.Seals {
+		e, currency := &b.Event, string(b.Event.Available.Currency)
+		out.ClosedDays = append(out.ClosedDays, types.ClosedDay{
+			Day: e.Day, Early: e.Early, Available: route.Money(e.Available.Minor, currency), Held: route.Money(e.Held.Minor, currency),
+			ClosedAt: b.EffectiveAt.Time(), ClosedBy: b.Actor,
+		})
+	}
+	registered := now
+	if books.RegisteredAt != 0 {
+		registered = books.RegisteredAt.Time().In(zone)
+	}
+	out.Today, out.Months = now.Format(time.DateOnly), bookMonths(registered, now, sealed)
+	out.TodayClosed = sealed.Day >= out.Today
+	out.Rails, err = s.statementRails(ctx, c, books.Rails)
+	return &route.Body[types.Reconciliation]{out}, err
+}
+
+// bookMonths lists the months from now back to first. Both are in the merchant's time zone.
+func bookMonths(first, now time.Time, sealed domain.Seal) (all []types.BookMonth) {
+	const layout = "2006-01"
+	unsealed := sealed.Since.In(now.Location()).Format(time.DateOnly)
+	for back := range monthsListed {
+		end := time.Date(now.Year(), now.Month()+1-time.Month(back), 0, 0, 0, 0, 0, time.UTC)
+		m := types.BookMonth{Month: end.Format(layout), LastDay: end.Format(time.DateOnly), State: "closed"}
+		switch {
+		case back == 0:
+			m.State = "running"
+		case m.Month < first.Format(layout):
+			return all
+		case m.LastDay > sealed.Day && !sealed.Since.IsZero() && unsealed <= m.LastDay:
+			m.State = "due"
+		}
+		all = append(all, m)
+	}
+	return all
+}
+
+// statementRails adds the configured rails to those that were used, for a caller who may list them.
+func (s *Handlers) statementRails(ctx context.Context, c *route.Call, used []string) ([]types.StatementRail, error) {
+	names := map[string]bool{}
+	for _, name := range used {
+		names[name] = true
+	}
+	platformWide := access.Of("list-rails").Decide(c.Principal, domain.Actor{}, "") == nil
+	if platformWide && s.Rails != nil {
+		configured, err := s.Rails(ctx, false)
+		if err != nil {
+			return nil, err
+		}
+		for _, r := range configured {
+			names[r.Rail] = names[r.Rail] || !r.Closed
+		}
+	}
+	all := []types.StatementRail{}
+	for _, name := range slices.Sorted(maps.Keys(names)) {
+		r := types.StatementRail{Rail: name}
+		if platformWide && s.SameAccount != nil {
+			r.SameAccount = s.SameAccount(name)
+		}
+		if names[name] {
+			all = append(all, r)
+		}
+	}
+	return all, nil
+}
+
+// sealRoute ties the books of a day that is over to the log.
+func (s *Handlers) sealRoute() {
+	route.Add(s.router, huma.Operation{
+		OperationID: "seal-statements", Method: http.MethodPost, Path: "/v1/merchants/{merchant}/seals",
+		Summary: "Seal the last completed day", Tags: []string{"statements"},
+		Description: "Records the current balances, tied to the Merkle root of the whole log. Does nothing if the day is already sealed or had no activity.",
+	}, func(ctx context.Context, c *route.Call, _ *route.OfMerchant) (*route.Body[types.Seals], error) {
+		receipts, err := s.Books.CloseDue(ctx, c.Merchant)
+		all := []types.Event{}
+		for _, receipt := range receipts {
+			for _, e := range route.Events(receipt) {
+				e.Stream, e.EffectiveAt = domain.MerchantStream(receipt.Merchant), route.OptionalTime(receipt.EffectiveAt)
+				all = append(all, e)
+			}
+		}
+		return &route.Body[types.Seals]{types.Seals{Seals: all}}, err
+	})
+}

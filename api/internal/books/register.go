@@ -1,0 +1,56 @@
+// Package books has the routes for wallets, statements and statistics, and for the outcomes of
+// payments that rails and people report.
+package books
+
+import (
+	"context"
+
+	"github.com/prometheus/client_golang/prometheus"
+
+	"github.com/amends-ledger/amends/api/internal/query"
+	"github.com/amends-ledger/amends/api/internal/route"
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow"
+	"github.com/amends-ledger/amends/internal/workflow/statements"
+	"github.com/amends-ledger/amends/rails"
+)
+
+// Deps is what the routes need. A field named like one of api.Options has its meaning.
+type Deps struct {
+	*route.Commands
+	*query.Reader
+
+	Books       statements.Books
+	Originals   statements.Originals
+	Orders      workflow.Orders
+	Metrics     prometheus.Registerer
+	Rail        func(name string) rails.Rail
+	Rails       func(ctx context.Context, book bool) ([]types.Rail, error)
+	DemoRail    any // only its optional interfaces are used
+	SameAccount func(rail string) []string
+	Funds       func() ([]types.FundsAccount, error)
+	CheckFunds  func(ctx context.Context, rail string, entered *domain.Money, by string) ([]types.FundsAccount, error)
+}
+
+// Handlers serves the routes.
+type Handlers struct {
+	Deps
+	router  *route.Router
+	unknown prometheus.Counter // payments that rails report, and that match no payout
+}
+
+// Register adds the routes.
+func Register(router *route.Router, deps Deps) *Handlers {
+	s := &Handlers{Deps: deps, router: router, unknown: unknownPayments(deps.Metrics)}
+	s.walletRoutes()
+	s.statementRoutes()
+	s.statementFileRoutes()
+	s.sealRoute()
+	s.reconciliationRoutes()
+	s.outcomeRoutes()
+	s.statisticRoutes()
+	s.fundsRoutes()
+	s.recoveryRoutes()
+	return s
+}

@@ -1,0 +1,155 @@
+package books
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"slices"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"github.com/amends-ledger/amends/api/internal/query"
+	"github.com/amends-ledger/amends/api/internal/route"
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/projections/refusals"
+	"github.com/amends-ledger/amends/projections/statistics"
+)
+
+// statisticRoutes add up what became of requests, and what stood against them.
+func (s *Handlers) statisticRoutes() {
+	route.Add(s.router, huma.Operation{
+		OperationID: "get-statistics", Method: http.MethodGet, Path: "/v1/merchants/{merchant}/statistics",
+		Summary: "Retrieve payout statistics by day, reason or requester", Tags: []string{"statistics"},
+	}, s.getStatistics)
+	route.Add(s.router, huma.Operation{
+		OperationID: "list-refusals", Method: http.MethodGet, Path: "/v1/merchants/{merchant}/refusals",
+		Summary: "List refusal counts by rule, requester and day", Tags: []string{"statistics"},
+	}, s.listRefusals)
+}
+
+func (s *Handlers) getStatistics(ctx context.Context, c *route.Call, in *struct {
+	route.OfMerchant
+	query.Fresh
+	query.Days
+	By       string   `query:"by" enum:"day,reason,requested_by,merchant" default:"day" doc:"Dimension to group by"`
+	Reason   []string `query:"reason" maxItems:"50"`
+	Agent    string   `query:"agent" maxLength:"128" doc:"Filter by the requesting agent"`
+	Currency string   `query:"currency" maxLength:"3"`
+},
+) (*query.Result[types.Statistics], error) {
+	from, to, err := in.Bounds()
+	if err != nil {
+		return nil, err
+	}
+	if err := s.Wait(ctx, in.Fresh, statistics.Name); err != nil {
+		return nil, err
+	}
+	f := statistics.Filter{Merchant: c.Merchant, From: from, To: to, Reasons: in.Reason, Currency: in.Currency}
+	if in.Agent != "" {
+		f.RequestedBy = "agent/" + in.Agent
+	}
+	rows, asOf, err := statistics.Sum(ctx, s.Views, f, in.By)
+	if err == nil {
+		rows, err = s.mergeOwner(ctx, f, rows)
+	}
+	if err != nil {
+		return nil, err
+	}
+	out := &query.Result[types.Statistics]{Position: int64(asOf)}
+	out.Body.Position, out.Body.Groups = int64(asOf), make([]types.StatisticsGroup, len(rows))
+	for i, d := range rows {
+		of := func(t statistics.Tally) types.Tally {
+			return types.Tally{Count: t.Count, Sum: types.Sum(route.Money(t.Amount, d.Currency))}
+		}
+		out.Body.Groups[i] = types.StatisticsGroup{
+			Group:    d.Day + d.Reason + d.RequestedBy + d.Merchant, // the one that is grouped by
+			Accepted: of(d.Accepted), Refused: of(d.Refused), Open: of(d.Open), Paid: of(d.Paid), Failed: of(d.Failed),
+			Cancelled: of(d.Cancelled), Rejected: of(d.Rejected), Expired: of(d.Expired), Returned: of(d.Returned),
+			Booked: types.Booked{
+				Paid: of(d.BookedPaid), Returned: of(d.BookedReturned), Recovered: of(d.BookedRecovered), Net: types.Sum(route.Money(d.BookedNet(), d.Currency)),
+			},
+		}
+	}
+	return out, nil
+}
+
+func (s *Handlers) listRefusals(ctx context.Context, c *route.Call, in *struct {
+	route.OfMerchant
+	query.Paged
+	query.Days
+	Command []string `query:"command" maxItems:"60" example:"RequestPayout"`
+	Rule    []string `query:"rule" maxItems:"60"`
+	Actor   string   `query:"actor" maxLength:"140" doc:"Filter by actor, as role/account" example:"agent/amy"`
+},
+) (*query.Result[types.Refusals], error) {
+	from, to, err := in.Bounds()
+	if err != nil {
+		return nil, err
+	}
+	if err := s.Wait(ctx, in.Fresh, refusals.Name); err != nil {
+		return nil, err
+	}
+	f := refusals.Filter{Merchant: c.Merchant, From: from, To: to, Commands: in.Command, Actor: in.Actor, Rules: in.Rule}
+	page, err := refusals.Daily(ctx, s.Views, f, in.Page())
+	if err != nil {
+		return nil, err
+	}
+	asked := func(minor int64, currency string) *types.Sum {
+		if currency == "" {
+			return nil
+		}
+		m := types.Sum(route.Money(minor, currency))
+		return &m
+	}
+	out := &query.Result[types.Refusals]{Position: int64(page.AsOf)}
+	out.Body.Paging, out.Body.Refusals = query.Paging(page), make([]types.RefusalCount, len(page.Rows))
+	for i, r := range page.Rows {
+		out.Body.Refusals[i] = types.RefusalCount{
+			Merchant: r.Merchant, Day: r.Day, Command: r.Command, Actor: r.Actor, Rule: r.Rule, Decided: r.Decided, Listed: r.Listed, Asked: asked(r.Asked, r.Currency), Position: r.Position,
+		}
+	}
+	if in.Cursor == "" {
+		totals, _, err := refusals.ByRule(ctx, s.Views, f)
+		if err != nil {
+			return nil, err
+		}
+		for _, t := range totals {
+			out.Body.Totals = append(out.Body.Totals, types.RefusalTotal{Rule: t.Rule, Decided: t.Decided, Listed: t.Listed, Asked: asked(t.Asked, t.Currency)})
+		}
+	}
+	return out, nil
+}
+
+// mergeOwner counts the requests of "owner" under "owner/ID" in sums by requester. Both are
+// the same person: a command from the data directory may name the owner by role alone.
+func (s *Handlers) mergeOwner(ctx context.Context, f statistics.Filter, rows []statistics.Day) ([]statistics.Day, error) {
+	f.RequestedBy = string(domain.RoleOwner)
+	isUnnamed := func(d statistics.Day) bool { return d.RequestedBy == f.RequestedBy }
+	if !slices.ContainsFunc(rows, isUnnamed) {
+		return rows, nil
+	}
+	unnamed, _, err := statistics.Sum(ctx, s.Views, f, statistics.ByMerchant)
+	if err != nil {
+		return nil, err
+	}
+	rows = slices.DeleteFunc(rows, isUnnamed)
+	for _, d := range unnamed {
+		owner := domain.Actor{Role: domain.RoleOwner}
+		if d.Merchant != "" {
+			if err := s.Ledger.View(ctx, d.Merchant, func(m *domain.Merchant) { owner.ID = m.Owner.ID }); err != nil {
+				return nil, err
+			}
+		}
+		d.Merchant, d.RequestedBy = "", owner.String()
+		i, found := slices.BinarySearchFunc(rows, d, func(a, b statistics.Day) int {
+			return cmp.Or(cmp.Compare(a.RequestedBy, b.RequestedBy), cmp.Compare(a.Currency, b.Currency))
+		})
+		if found {
+			rows[i].Add(d)
+		} else {
+			rows = slices.Insert(rows, i, d)
+		}
+	}
+	return rows, nil
+}

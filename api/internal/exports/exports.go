@@ -1,0 +1,384 @@
+package exports
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"io"
+	"maps"
+	"net/http"
+	"slices"
+	"strconv"
+	"strings"
+	"sync/atomic"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+	"github.com/danielgtaylor/huma/v2/adapters/humago"
+
+	"github.com/amends-ledger/amends/api/access"
+	"github.com/amends-ledger/amends/api/internal/journal"
+	"github.com/amends-ledger/amends/api/internal/query"
+	"github.com/amends-ledger/amends/api/internal/route"
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/export"
+	"github.com/amends-ledger/amends/internal/storage/jobs"
+	"github.com/amends-ledger/amends/projections"
+	"github.com/amends-ledger/amends/projections/quota"
+	"github.com/amends-ledger/amends/projections/records"
+	"github.com/amends-ledger/amends/projections/wallet"
+	"github.com/amends-ledger/amends/vault"
+)
+
+// contentTypes of the formats.
+var contentTypes = map[string]string{
+	"csv": "text/csv; charset=utf-8", "jsonl": "application/jsonl", journal.Hledger: "text/plain; charset=utf-8",
+	"xlsx": "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", "parquet": "application/vnd.apache.parquet",
+}
+
+// OfExport is the part of every route below an export.
+type OfExport struct {
+	route.OfMerchant
+	Export string `path:"export" maxLength:"64" example:"ex_4q2v7k9m"`
+}
+
+// exportRoutes are files of records: asked for, looked after, and fetched.
+func (s *Handlers) exportRoutes() {
+	const path = "/v1/merchants/{merchant}/exports"
+	tags := []string{"exports"}
+	route.Add(s.router, huma.Operation{
+		OperationID: "create-export", Method: http.MethodPost, Path: path, DefaultStatus: http.StatusAccepted,
+		Summary: "Start an export", Tags: tags,
+		Description: "Poll the export until it is done; the file is then available for 24 hours. For incremental exports, pass the manifest's position as after: " +
+			"no change is skipped or duplicated. The nodes of a cluster share exports; a single server loses them on restart.",
+	}, s.createExport)
+	route.Add(s.router, huma.Operation{
+		OperationID: "list-exports", Method: http.MethodGet, Path: path, Summary: "List exports, newest first", Tags: tags,
+	}, func(ctx context.Context, c *route.Call, _ *route.OfMerchant) (*route.Body[types.Exports], error) {
+		all, err := s.exportsOf(ctx, c)
+		body := types.Exports{Exports: []types.Export{}}
+		for _, j := range all {
+			if s.mayExport(c, j.Data.What) == nil {
+				body.Exports = append(body.Exports, exportOf(&j))
+			}
+		}
+		return &route.Body[types.Exports]{body}, err
+	})
+	route.Add(s.router, huma.Operation{
+		OperationID: "get-export", Method: http.MethodGet, Path: path + "/{export}", Summary: "Retrieve an export", Tags: tags,
+	}, func(ctx context.Context, c *route.Call, in *OfExport) (*route.Body[types.Export], error) {
+		j, _, err := s.findExport(ctx, c, in.Export)
+		if err != nil {
+			return nil, err
+		}
+		return &route.Body[types.Export]{exportOf(j)}, nil
+	})
+	s.router.Stream(path + "/{export}/file")
+	file := map[string]*huma.MediaType{}
+	for _, t := range contentTypes {
+		file[t] = &huma.MediaType{Schema: &huma.Schema{Type: huma.TypeString, Format: "binary"}}
+	}
+	route.Add(s.router, huma.Operation{
+		OperationID: "get-export-file", Method: http.MethodGet, Path: path + "/{export}/file", Summary: "Download an export file", Tags: tags,
+		Description: "Supports Range requests. The ETag is the SHA-256 given in the manifest. Each download of a payouts export is recorded as a PersonalDataExported event.", Errors: []int{http.StatusConflict},
+		Responses: map[string]*huma.Response{
+			"200": {Description: "The export file", Content: file}, "206": {Description: "The requested range", Content: file},
+			"416": {Description: "The requested range is outside the file", Content: map[string]*huma.MediaType{"text/plain": {Schema: &huma.Schema{Type: huma.TypeString}}}},
+		},
+	}, s.exportFile)
+}
+
+// mayExport: agents see neither a merchant's events nor its books, so they get no file of them.
+func (s *Handlers) mayExport(c *route.Call, what string) error {
+	if (what == "events" || isJournal(what)) && c.Actor.Role == domain.RoleAgent {
+		return route.Denied(&access.Denial{Status: http.StatusForbidden, Code: string(domain.RuleRoleForbidden), Why: "agents cannot export " + what})
+	}
+	return nil
+}
+
+func (s *Handlers) createExport(ctx context.Context, c *route.Call, in *struct {
+	route.OfMerchant
+	Body types.ExportRequest
+},
+) (*route.Body[types.Export], error) {
+	q := in.Body
+	if q.Format == "" {
+		q.Format = "csv"
+	}
+	if s.ExportFormats[q.Format] == nil && (q.Format != journal.Hledger || q.What != journal.Journal) {
+		return nil, route.BadRequest("body.format", "unsupported format; use one of: "+strings.Join(slices.Sorted(maps.Keys(s.ExportFormats)), ", "))
+	}
+	if err := s.mayExport(c, q.What); err != nil {
+		return nil, err
+	}
+	if c.Owned && q.What != "events" { // who is asked for nothing else has what happened until now
+		if err := s.WaitForTail(ctx, exportViews[q.What]); err != nil {
+			return nil, err
+		}
+	}
+	who := query.ResumerOf(c, "export "+q.What)
+	if _, err := s.exporter(ctx, c, &q, who); err != nil { // the node that runs the job makes its own
+		return nil, err
+	}
+	all, err := s.Restores.List(ctx)
+	if err != nil {
+		return nil, err
+	}
+	j, err := s.exportQueue(c).Submit(ctx, c.Merchant, "", exportData{
+		Merchant: c.Merchant, What: q.What, Format: q.Format, By: c.Actor.String(), Owned: c.Owned, Request: &q,
+		Reader: who.Name, Epoch: query.EpochHeader(all),
+	})
+	if errors.Is(err, jobs.ErrBusy) {
+		return nil, route.NewProblem(http.StatusServiceUnavailable, "BUSY", "too many exports are queued", "retry after an export has finished").Retry(route.JobRetrySeconds)
+	}
+	return &route.Body[types.Export]{exportOf(&j)}, err
+}
+
+// exportViews are those that an export reads; events come from the log.
+var exportViews = map[string]string{
+	"payouts": records.Name, "wallet": wallet.Name, "quota": quota.Name, journal.Journal: wallet.Name, journal.TrialBalance: wallet.Name,
+}
+
+// exporter makes what writes the rows of an export.
+func (s *Handlers) exporter(ctx context.Context, c *route.Call, q *types.ExportRequest, who query.Resumer) (func(context.Context, io.Writer, *atomic.Int64) (export.Manifest, error), error) {
+	if err := exportChoice(q); err != nil {
+		return nil, err
+	}
+	span, err := exportSpan(q)
+	if err != nil {
+		return nil, err
+	}
+	var books journal.Request
+	if isJournal(q.What) {
+		if books, err = s.journalRequest(c, q, span); err != nil {
+			return nil, err
+		}
+	}
+	payouts, err := s.ResolveFilter(ctx, c, &query.RecordFilter{
+		Status: q.Status, Reason: q.Reason, Failure: q.FailureCode, Order: q.OrderNo, Search: q.Search, Customer: q.Customer, Currency: q.Currency,
+		MinAmount: q.MinAmount, MaxAmount: q.MaxAmount, Entry: q.Entry, Agent: q.Agent,
+	})
+	if err != nil {
+		return nil, err
+	}
+	payouts.During(span)
+	movements := wallet.EntryFilter{Merchant: c.Merchant, Currency: q.Currency, Payout: q.PayoutNo, Kinds: q.Kind}
+	movements.During(span)
+	uses := quota.UseFilter{Merchant: c.Merchant, Account: q.Agent, Kind: strings.Join(q.Kind, ","), From: q.LocalFrom, To: q.LocalTo}
+	uses.During(q.Month, q.Day)
+	events := export.EventFilter{Merchant: c.Merchant, Types: q.Type}
+	filter := map[string]any{"payouts": payouts, "wallet": movements, "quota": uses, "events": events}[q.What]
+	origin, err := projections.Origin(ctx, s.Store)
+	if err != nil {
+		return nil, err
+	}
+	after, err := s.exportBegins(ctx, who, q, origin, filter)
+	if err != nil {
+		return nil, err
+	}
+	payouts.After, movements.After, uses.After, events.After = after, after, after, after
+	return func(ctx context.Context, w io.Writer, rows *atomic.Int64) (export.Manifest, error) {
+		o, masking := s.exportOptions(ctx, q, rows)
+		o.Ledger = origin
+		var m export.Manifest
+		var err error
+		switch q.What {
+		case "payouts":
+			m, err = export.Payouts(ctx, s.Views, w, payouts, o)
+		case "wallet":
+			m, err = export.Wallet(ctx, s.Views, w, movements, o)
+		case "quota":
+			m, err = export.Quota(ctx, s.Views, w, uses, o)
+		case journal.Journal, journal.TrialBalance:
+			books.Options = o
+			m, err = books.Write(ctx, s.Views, w)
+		default:
+			m, err = export.Events(ctx, s.zones, w, events, o)
+		}
+		if err == nil && m.Position > 0 {
+			var last eventstore.Recorded
+			last, err = eventstore.EventAt(ctx, s.Store, m.Position)
+			m.Event = last.ID.String()
+		}
+		if err == nil {
+			err = s.NoteReturned(ctx, who.Name, m.Position, m.Position)
+		}
+		return m, errors.Join(err, *masking)
+	}, nil
+}
+
+// exportChoice is the error of what does not choose rows of that kind.
+func exportChoice(q *types.ExportRequest) error {
+	of := map[string]bool{q.What: true}
+	for _, choice := range []struct {
+		given, fits bool
+		field, why  string
+	}{
+		{
+			len(q.Status)+len(q.Reason)+len(q.FailureCode)+len(q.Entry) > 0 || q.OrderNo+q.Search+q.Customer+q.MinAmount+q.MaxAmount != "", of["payouts"],
+			"body", "filters by status, reason, amount, number or customer apply only to payouts",
+		},
+		{q.Currency != "", of["payouts"] || of["wallet"] || isJournal(q.What), "body.currency", "does not apply to quota and events exports"},
+		{q.Chart != "", isJournal(q.What), "body.chart", "applies only to journal and trial-balance exports"},
+		{q.PayoutNo != "", of["wallet"], "body.payout_no", "applies only to wallet exports"},
+		{len(q.Kind) > 0, of["wallet"] || of["quota"] && len(q.Kind) == 1, "body.kind", "applies only to wallet exports, or with a single value to quota exports"},
+		{len(q.Type) > 0, of["events"], "body.type", "applies only to events exports"},
+		{q.Agent != "", of["payouts"] || of["quota"], "body.agent", "applies only to payouts and quota exports"},
+		{
+			q.From != nil || q.To != nil || q.Month+q.Day+q.LocalFrom+q.LocalTo != "", !of["events"],
+			"body.from", "time filters do not apply to events exports",
+		},
+		{q.From != nil || q.To != nil, !of["quota"], "body.from", "from and to apply only to payouts and wallet exports"},
+		{q.Since != nil, q.After == 0, "body.since", "after and since cannot be used together"},
+	} {
+		if choice.given && !choice.fits {
+			return route.BadRequest(choice.field, choice.why)
+		}
+	}
+	return nil
+}
+
+// exportBegins is the position behind which an export begins.
+func (s *Handlers) exportBegins(ctx context.Context, who query.Resumer, q *types.ExportRequest, origin string, filter any) (eventstore.Position, error) {
+	after, event := q.After, q.AfterEvent
+	if q.Since != nil {
+		after, event = q.Since.Position, cmp.Or(q.Since.Event, event)
+		if len(q.Since.Filter) == 0 {
+			q.Since.Filter = json.RawMessage("{}")
+		}
+		if err := (export.Manifest{Export: q.Since.What, Ledger: q.Since.Ledger, Filter: q.Since.Filter}).Before(q.What, origin, filter); err != nil {
+			return 0, route.BadRequest("body.since", err.Error())
+		}
+	}
+	return s.ResumeAt(ctx, who, after, event)
+}
+
+// exportSpan is the time that an export is about.
+func exportSpan(q *types.ExportRequest) (projections.Span, error) {
+	if q.What == "quota" { // its days and months are periods
+		return projections.Span{}, nil
+	}
+	text := projections.SpanText{From: q.LocalFrom, To: q.LocalTo, Month: q.Month, Day: q.Day}
+	if q.From != nil {
+		text.From = q.From.Format(time.RFC3339Nano)
+	}
+	if q.To != nil {
+		text.To = q.To.Format(time.RFC3339Nano)
+	}
+	span, err := text.Read()
+	if err != nil {
+		return span, route.BadRequest("body.from", err.Error())
+	}
+	return span, nil
+}
+
+// exportOptions masks customers and accounts. An export can't stop at one that can't be looked
+// up; failed keeps why, and the export must not be called good.
+func (s *Handlers) exportOptions(ctx context.Context, q *types.ExportRequest, rows *atomic.Int64) (o export.Options, failed *error) {
+	failed = new(error)
+	o = export.Options{
+		Format: export.Format{Name: q.Format}, Now: s.Clock.Now().UTC(), Rows: rows,
+		CustomerAt: func(merchant, pseudonym string) string {
+			text, err := s.Privacy.Masked(ctx, merchant, vault.Customer, pseudonym)
+			if err != nil && *failed == nil {
+				*failed = err
+			}
+			return text
+		},
+		Payee: func(merchant, pseudonym string) (account, id string) {
+			account, id, err := s.Privacy.MaskedPayee(ctx, merchant, pseudonym)
+			if err != nil && *failed == nil {
+				*failed = err
+			}
+			return account, id
+		},
+	}
+	if format := s.ExportFormats[q.Format]; format != nil { // hledger text is not a table
+		o.Format = format(q.BOM)
+	}
+	if q.Format == "xlsx" { // people read it
+		known := map[string]*time.Location{}
+		o.Zone = func(merchant string) *time.Location {
+			if known[merchant] == nil {
+				known[merchant] = s.Zone(ctx, merchant)
+			}
+			return known[merchant]
+		}
+	}
+	if len(q.ReasonLabels) > 0 {
+		o.ReasonLabel = func(reason string) string { return cmp.Or(q.ReasonLabels[reason], reason) }
+	}
+	if q.Language != "" {
+		o.Headers = export.Headers(q.Language)
+	}
+	if q.Translate && (q.Format == "csv" || q.Format == "xlsx") {
+		o.Format = translated(o.Format, explain.Lang(q.Language))
+	}
+	return o, failed
+}
+
+func (s *Handlers) exportFile(ctx context.Context, c *route.Call, in *OfExport) (*huma.StreamResponse, error) {
+	job, queue, err := s.findExport(ctx, c, in.Export)
+	if err != nil {
+		return nil, err
+	}
+	if job.State != jobs.Done {
+		return nil, route.NewProblem(http.StatusConflict, "EXPORT_NOT_DONE", "the export is still running or has failed", "retrieve the export to check its state")
+	}
+	reading := context.WithoutCancel(ctx) // a download has no deadline; each read and each write has one
+	f, err := queue.Open(reading, job)
+	if errors.Is(err, jobs.ErrNotFound) { // dropped just now
+		err = route.NotFound("export " + in.Export + " not found")
+	}
+	if err != nil {
+		return nil, err
+	}
+	// Only payouts name customers. An operator's export stays read-only, so that it works on a full
+	// disk and between two imports of history; the operator can read the vault's file anyway.
+	if e := &job.Data; e.What == "payouts" && e.Manifest.Rows > 0 && !c.Owned {
+		export := domain.RecordExport{What: e.What, Format: e.Format, Rows: e.Manifest.Rows, Bytes: e.Manifest.Bytes, SHA256: e.Manifest.SHA256}
+		if err := s.RecordExport(ctx, c, export); err != nil {
+			return nil, errors.Join(err, f.Close())
+		}
+	}
+	return &huma.StreamResponse{Body: func(hc huma.Context) {
+		defer f.Close()
+		r, w := humago.Unwrap(hc)
+		s.sendFile(w, r, f, job)
+		if job.Data.Owned { // the command has written the file to its destination
+			if err := queue.Remove(reading, job.ID); err != nil {
+				s.Log.Warn("export: cannot remove a fetched file", "export", job.ID, "error", err)
+			}
+		}
+	}}, nil
+}
+
+// sendFile sends a file for as long as the reader takes it: each write has a
+// deadline of its own.
+func (s *Handlers) sendFile(w http.ResponseWriter, r *http.Request, f io.ReadSeeker, job *exportJob) {
+	h, e := w.Header(), &job.Data
+	h.Set("Content-Type", contentTypes[e.Format])
+	h.Set("Content-Disposition", `attachment; filename="`+e.What+"-"+strconv.FormatInt(e.Manifest.Position, 10)+"."+e.Format+`"`)
+	h.Set("ETag", `"`+e.Manifest.SHA256+`"`)
+	h.Set("Cache-Control", "private, no-cache")
+	http.ServeContent(&patientWriter{w, http.NewResponseController(w)}, r, "", job.EndedAt, f)
+}
+
+// patientWriter gives every write its own deadline, so that a long file may take
+// long, and a reader that takes nothing may not.
+type patientWriter struct {
+	http.ResponseWriter
+	ctl *http.ResponseController
+}
+
+func (w *patientWriter) Write(b []byte) (int, error) {
+	_ = w.ctl.SetWriteDeadline(time.Now().Add(route.WriteTimeout)) // where it is not supported there is no connection to wait for
+	return w.ResponseWriter.Write(b)
+}
+
+// Unwrap lets http.ResponseController reach what is below.
+func (w *patientWriter) Unwrap() http.ResponseWriter { return w.ResponseWriter }

@@ -1,0 +1,99 @@
+package exports
+
+import (
+	"cmp"
+	"io"
+	"strings"
+
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/export"
+	messages "github.com/amends-ledger/amends/internal/format/texts"
+)
+
+// translatedColumns maps EXPORT.COLUMN to the kind of code that the column holds.
+var translatedColumns = map[string]explain.Kind{
+	"payouts.status": explain.State, "payouts.reason": explain.Reason,
+	"payouts.entry": explain.Entry, "payouts.confirm_method": explain.Confirm, "payouts.payee_origin": explain.PayeeOrigin,
+	"payouts.payee": "payee", "wallet.kind": explain.WalletEntry, "wallet.category": explain.WalletCategory, "quota.kind": "period",
+	"journal.category": explain.WalletCategory,
+}
+
+// translated wraps a format so that it writes labels in place of codes. The manifest is
+// computed from the codes, so it is the same with and without translation.
+func translated(f export.Format, lang explain.Lang) export.Format {
+	open := f.Open
+	f.Open = func(w io.Writer) export.Writer { return &translator{Writer: open(w), lang: lang} }
+	return f
+}
+
+type translator struct {
+	export.Writer
+	lang      explain.Lang
+	translate []func(string) string // by column; nil keeps the value
+	row       []export.Cell
+}
+
+func (t *translator) Begin(name string, columns []export.Column, headers []string) error {
+	t.translate = make([]func(string) string, len(columns))
+	shown := make([]string, len(columns))
+	for i, c := range columns {
+		t.translate[i], shown[i] = t.column(name+"."+c.Name), headers[i]
+		if header, ok := messages.In(string(t.lang)).Text("header.translated." + c.Name); ok {
+			shown[i] = header
+		}
+	}
+	return t.Writer.Begin(name, columns, shown)
+}
+
+// column is the translation of a column's values. A code without a label, such as a rail's
+// failure code, stays as it is.
+func (t *translator) column(name string) func(string) string {
+	switch name {
+	case "payouts.failure_code":
+		return func(code string) string { return explain.Title(t.lang, domain.Rule(code)) }
+	case "payouts.reason_label":
+		return reasonLabels(t.lang)
+	case "payouts.requested_by", "events.actor":
+		return func(actor string) string {
+			a := domain.ParseActor(actor)
+			return strings.TrimSpace(explain.Label(t.lang, explain.Role, string(a.Role)) + " " + a.ID)
+		}
+	}
+	if kind, ok := translatedColumns[name]; ok {
+		return func(code string) string { return explain.Label(t.lang, kind, code) }
+	}
+	return nil
+}
+
+// reasonLabels translates stored reason labels, which are in the policy's language. A label
+// that the policy words differently from every catalogue stays as it is.
+func reasonLabels(lang explain.Lang) func(string) string {
+	codes := map[string]string{}
+	for _, l := range explain.Langs() {
+		for _, name := range messages.In(string(l)).Names() {
+			if code, ok := strings.CutPrefix(name, "label.reason."); ok {
+				codes[explain.Label(l, explain.Reason, code)] = code
+			}
+		}
+	}
+	return func(label string) string { return explain.Label(lang, explain.Reason, cmp.Or(codes[label], label)) }
+}
+
+func (t *translator) Row(cells []export.Cell) error {
+	t.row = append(t.row[:0], cells...)
+	for i, translate := range t.translate {
+		if translate != nil && t.row[i].Text != "" {
+			t.row[i].Text = translate(t.row[i].Text)
+		}
+	}
+	return t.Writer.Row(t.row)
+}
+
+// Close releases what the wrapped writer holds, such as the temporary files of a workbook.
+func (t *translator) Close() error {
+	if c, ok := t.Writer.(io.Closer); ok {
+		return c.Close()
+	}
+	return nil
+}

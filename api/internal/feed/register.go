@@ -1,0 +1,34 @@
+// Package feed has the routes that deliver events: feeds and webhooks.
+package feed
+
+import (
+	"github.com/amends-ledger/amends/api/internal/query"
+	"github.com/amends-ledger/amends/api/internal/route"
+	"github.com/amends-ledger/amends/webhooks"
+)
+
+// Deps is what the routes need. A field named like one of api.Options has its meaning.
+type Deps struct {
+	*route.Commands
+	*query.Reader
+
+	Webhooks *webhooks.Sender
+}
+
+// Handlers serves the routes.
+type Handlers struct {
+	Deps
+	router *route.Router
+	Feeds  *feeds
+}
+
+// Register adds the routes.
+func Register(router *route.Router, deps Deps) *Handlers {
+	s := &Handlers{Deps: deps, router: router, Feeds: newFeeds()}
+	s.feedRoutes()
+	s.webhookRoutes()
+	return s
+}
+
+// Drain ends all feeds.
+func (s *Handlers) Drain() { s.Feeds.end() }

@@ -1,0 +1,201 @@
+package feed
+
+import (
+	"context"
+	"errors"
+	"net/http"
+	"net/url"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"github.com/amends-ledger/amends/api/internal/query"
+	"github.com/amends-ledger/amends/api/internal/route"
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/ledger"
+	"github.com/amends-ledger/amends/webhooks"
+)
+
+// OfWebhook is the part of every route below a webhook.
+type OfWebhook struct {
+	route.OfMerchant
+	Webhook string `path:"webhook" maxLength:"64" example:"wh_5c2v7k9mq3r6t8w4"`
+}
+
+// webhookRoutes are who is told what happens to a merchant.
+func (s *Handlers) webhookRoutes() {
+	const path = "/v1/merchants/{merchant}/webhooks"
+	tags := []string{"webhooks"}
+	errs := []int{http.StatusConflict, http.StatusNotImplemented}
+	op := func(id, method, below, summary, description string) huma.Operation {
+		return huma.Operation{OperationID: id, Method: method, Path: path + below, Summary: summary, Description: description, Tags: tags, Errors: errs}
+	}
+	add := op("add-webhook", http.MethodPost, "", "Create a webhook endpoint",
+		"The endpoint receives new events as CloudEvents, signed according to Standard Webhooks. The signing secret is returned only in this response.")
+	add.DefaultStatus = http.StatusCreated
+	route.Add(s.router, add, func(ctx context.Context, c *route.Call, in *struct {
+		route.OfMerchant
+		Body types.WebhookPut
+	},
+	) (*route.Body[types.Webhook], error) {
+		return s.hooked(func(h *webhooks.Sender) (webhooks.Webhook, string, error) {
+			return h.Add(ctx, c.Merchant, s.wanted(ctx, c, &in.Body))
+		})
+	})
+	route.Add(s.router, op("list-webhooks", http.MethodGet, "", "List webhook endpoints, oldest first", ""), func(_ context.Context, c *route.Call, _ *route.OfMerchant) (*route.Body[types.Webhooks], error) {
+		body := types.Webhooks{Webhooks: []types.Webhook{}}
+		_, err := s.hooked(func(h *webhooks.Sender) (w webhooks.Webhook, _ string, err error) {
+			for _, w := range h.List(c.Merchant) {
+				body.Webhooks = append(body.Webhooks, webhookOf(w, ""))
+			}
+			return w, "", nil
+		})
+		return &route.Body[types.Webhooks]{body}, err
+	})
+	route.Add(s.router, op("get-webhook", http.MethodGet, "/{webhook}", "Retrieve a webhook endpoint", ""), func(_ context.Context, c *route.Call, in *OfWebhook) (*route.Body[types.Webhook], error) {
+		return s.hooked(func(h *webhooks.Sender) (w webhooks.Webhook, _ string, err error) {
+			w, err = h.Get(c.Merchant, in.Webhook)
+			return w, "", err
+		})
+	})
+	route.Add(s.router, op("change-webhook", http.MethodPut, "/{webhook}", "Update a webhook endpoint's URL or event types", "Pending events are sent immediately."), func(ctx context.Context, c *route.Call, in *struct {
+		OfWebhook
+		Body types.WebhookPut
+	},
+	) (*route.Body[types.Webhook], error) {
+		return s.hooked(func(h *webhooks.Sender) (w webhooks.Webhook, _ string, err error) {
+			w, err = h.Change(ctx, c.Merchant, in.Webhook, s.wanted(ctx, c, &in.Body))
+			return w, "", err
+		})
+	})
+	remove := op("remove-webhook", http.MethodDelete, "/{webhook}", "Delete a webhook endpoint", "")
+	remove.DefaultStatus = http.StatusNoContent
+	route.Add(s.router, remove, func(ctx context.Context, c *route.Call, in *OfWebhook) (*struct{}, error) {
+		_, err := s.hooked(func(h *webhooks.Sender) (w webhooks.Webhook, _ string, err error) {
+			if w, err = h.Get(c.Merchant, in.Webhook); err != nil {
+				return w, "", err
+			}
+			if err := h.Remove(ctx, c.Merchant, w.ID); err != nil { // first, so that a failing log cannot keep data flowing
+				return w, "", err
+			}
+			return w, "", s.recordWebhook(ctx, c, w.ID, w.Address, "")
+		})
+		return nil, err
+	})
+	s.webhookVerbs(op)
+}
+
+func (s *Handlers) webhookVerbs(op func(id, method, below, summary, description string) huma.Operation) {
+	route.Add(s.router, op("renew-webhook", http.MethodPost, "/{webhook}:renew", "Rotate a webhook endpoint's signing secret", "The new secret is returned only in this response. Both secrets sign deliveries for 24 hours."),
+		func(ctx context.Context, c *route.Call, in *OfWebhook) (*route.Body[types.Webhook], error) {
+			return s.hooked(func(h *webhooks.Sender) (webhooks.Webhook, string, error) {
+				return h.Renew(ctx, c.Merchant, in.Webhook)
+			})
+		})
+	route.Add(s.router, op("replay-webhook", http.MethodPost, "/{webhook}:replay", "Redeliver events to a webhook endpoint", "Resends events from a log position, in order and with their original IDs."),
+		func(ctx context.Context, c *route.Call, in *struct {
+			OfWebhook
+			Body *types.WebhookReplay
+		},
+		) (*route.Body[types.Webhook], error) {
+			var from *eventstore.Position
+			if in.Body != nil && in.Body.Position != nil {
+				position, err := s.FilterPosition(ctx, query.ResumerOf(c, "replay-webhook"), *in.Body.Position, in.Body.Event)
+				if err != nil {
+					return nil, err
+				}
+				from = &position
+			}
+			return s.hooked(func(h *webhooks.Sender) (w webhooks.Webhook, _ string, err error) {
+				w, err = h.Replay(ctx, c.Merchant, in.Webhook, from)
+				return w, "", err
+			})
+		})
+	route.Add(s.router, op("test-webhook", http.MethodPost, "/{webhook}:test", "Send a WebhookTested event and return the result", ""),
+		func(ctx context.Context, c *route.Call, in *OfWebhook) (out *route.Body[types.WebhookDelivery], err error) {
+			state, err := s.Ledger.Recovery(ctx)
+			if err != nil {
+				return nil, err
+			}
+			if state.Active { // a test bypasses the queue, which waits by itself
+				return nil, ledger.ErrRecovering
+			}
+			_, err = s.hooked(func(h *webhooks.Sender) (w webhooks.Webhook, _ string, err error) {
+				d, err := h.Test(ctx, c.Merchant, in.Webhook)
+				out = &route.Body[types.WebhookDelivery]{deliveryOf(d)}
+				return w, "", err
+			})
+			return out, err
+		})
+	route.Add(s.router, op("list-webhook-deliveries", http.MethodGet, "/{webhook}/deliveries", "List recent webhook deliveries, newest first", ""),
+		func(ctx context.Context, c *route.Call, in *OfWebhook) (*route.Body[types.WebhookDeliveries], error) {
+			body := types.WebhookDeliveries{Deliveries: []types.WebhookDelivery{}}
+			_, err := s.hooked(func(h *webhooks.Sender) (w webhooks.Webhook, _ string, err error) {
+				all, err := h.Deliveries(ctx, c.Merchant, in.Webhook)
+				for _, d := range all {
+					body.Deliveries = append(body.Deliveries, deliveryOf(d))
+				}
+				return w, "", err
+			})
+			return &route.Body[types.WebhookDeliveries]{body}, err
+		})
+}
+
+// hooked does something with webhooks, and makes answers of what that comes to.
+func (s *Handlers) hooked(do func(*webhooks.Sender) (webhooks.Webhook, string, error)) (*route.Body[types.Webhook], error) {
+	if s.Webhooks == nil {
+		return nil, route.NewProblem(http.StatusNotImplemented, "NOT_CONFIGURED", "webhook delivery is not running on this server", "start amends serve; if it is already running, check its log")
+	}
+	w, secret, err := do(s.Webhooks)
+	switch {
+	case errors.Is(err, webhooks.ErrUnknown):
+		return nil, route.NotFound(webhooks.ErrUnknown.Error())
+	case errors.Is(err, webhooks.ErrInvalid):
+		return nil, route.BadRequest("body", err.Error())
+	case errors.Is(err, webhooks.ErrTaken):
+		return nil, route.NewProblem(http.StatusConflict, "WEBHOOK_EXISTS", webhooks.ErrTaken.Error(), "update the existing webhook or rotate its secret")
+	case errors.Is(err, webhooks.ErrFull):
+		return nil, route.NewProblem(http.StatusConflict, "WEBHOOKS_FULL", webhooks.ErrFull.Error(), "delete an unused webhook")
+	case err != nil:
+		return nil, err
+	}
+	return &route.Body[types.Webhook]{webhookOf(w, secret)}, nil
+}
+
+func (s *Handlers) wanted(ctx context.Context, c *route.Call, put *types.WebhookPut) webhooks.Wanted {
+	return webhooks.Wanted{
+		Address: put.Address, Types: put.Types,
+		Record: func(id, from, to string) error { return s.recordWebhook(ctx, c, id, from, to) },
+	}
+}
+
+func webhookOf(w webhooks.Webhook, secret string) types.Webhook {
+	return types.Webhook{
+		ID: w.ID, Address: w.Address, Types: w.Types, State: string(w.State), Why: w.Why, RetryAt: route.OptionalTime(w.RetryAt), Next: w.Next, Aside: w.Aside,
+		CreatedAt: w.CreatedAt, Secret: secret,
+	}
+}
+
+func deliveryOf(d webhooks.Delivery) types.WebhookDelivery {
+	return types.WebhookDelivery{
+		Event: d.Event, Type: d.Type, Position: int64(d.Position), Revision: d.Revision, At: d.At, Millis: d.Took.Milliseconds(), Try: d.Try, Status: d.Status, Error: d.Error,
+	}
+}
+
+// recordWebhook stores a change of a webhook's URL. from is "" for a new webhook, and to for a removed one.
+func (s *Handlers) recordWebhook(ctx context.Context, c *route.Call, id, from, to string) error {
+	if from == to {
+		return nil
+	}
+	return s.RecordDisclosure(ctx, c, domain.RecordWebhook{Webhook: id, OldHost: hostOf(from), NewHost: hostOf(to)})
+}
+
+// hostOf returns the host of a URL that package webhooks has validated.
+func hostOf(address string) string {
+	u, err := url.Parse(address)
+	if err != nil {
+		return ""
+	}
+	return u.Host
+}

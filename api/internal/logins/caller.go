@@ -1,0 +1,75 @@
+package logins
+
+import (
+	"context"
+	"net/http"
+	"slices"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"github.com/amends-ledger/amends/api/access"
+	"github.com/amends-ledger/amends/api/internal/route"
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+)
+
+// callerRoutes tell a caller who it is: a page shows no button that would be refused.
+func (s *Handlers) callerRoutes() {
+	route.Add(s.router, huma.Operation{
+		OperationID: "get-caller", Method: http.MethodGet, Path: "/v1/caller",
+		Summary: "Retrieve the caller's identity and allowed operations", Tags: []string{"operations"},
+	}, s.getCaller)
+}
+
+func (s *Handlers) getCaller(ctx context.Context, c *route.Call, _ *struct{}) (*route.Body[types.Caller], error) {
+	p := &c.Principal
+	tail, err := s.Store.Tail(ctx)
+	if err != nil {
+		return nil, err
+	}
+	out := types.Caller{
+		Role: string(p.Role), Subject: p.Subject, Merchant: p.Merchant, ExpiresAt: route.OptionalTime(p.ExpiresAt), SecondFactorAt: route.OptionalTime(p.SecondFactorAt), Position: int64(tail),
+	}
+	if err := s.describeSession(ctx, c, &out); err != nil {
+		return nil, err
+	}
+	if p.Merchant == "" {
+		out.Operations = s.configured(open(c, nil))
+		return &route.Body[types.Caller]{out}, nil
+	}
+	err = s.Ledger.View(ctx, p.Merchant, func(m *domain.Merchant) {
+		if a := m.Agents[c.Actor.ID]; p.Role == domain.RoleAgent && a != nil && !a.Removed {
+			out.Permissions = slices.Clone(a.Permissions)
+		}
+		out.Operations = s.configured(open(c, m))
+	})
+	return &route.Body[types.Caller]{out}, err
+}
+
+// open lists the operations that the table and the caller's standing leave open. m is
+// the caller's merchant, nil if its token is bound to none.
+func open(c *route.Call, m *domain.Merchant) []string {
+	out := []string{}
+	for _, e := range access.Entries() {
+		about := ""
+		if e.Scope == access.Merchant {
+			if about = c.Principal.Merchant; about == "" {
+				about = "any"
+			}
+		}
+		if e.Decide(c.Principal, domain.Actor{}, about) != nil || m != nil && e.Scope == access.Merchant && !stands(&e, m, c.Actor) {
+			continue
+		}
+		out = append(out, e.Operation)
+	}
+	return out
+}
+
+// stands tells whether the account behind an actor is one that an operation is open to.
+// Of agents, commands take all permissions, but for the change of their own phone.
+func stands(e *access.Entry, m *domain.Merchant, actor domain.Actor) bool {
+	if e.Standing(m, actor) != nil {
+		return false
+	}
+	return actor.Role != domain.RoleAgent || e.Command == "" || e.Command == "ChangePhone" || len(m.Agents[actor.ID].Permissions) == route.AllPermissions
+}

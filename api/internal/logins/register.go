@@ -1,0 +1,40 @@
+// Package logins has the routes for logins, sessions, invitations, tokens and second factors.
+package logins
+
+import (
+	"context"
+	"time"
+
+	"github.com/amends-ledger/amends/api/identity"
+	"github.com/amends-ledger/amends/api/internal/route"
+	"github.com/amends-ledger/amends/api/totp"
+	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/workflow/users"
+)
+
+// Deps is what the routes need. A field named like one of api.Options has its meaning.
+type Deps struct {
+	*route.Commands
+	Store   eventstore.Store
+	Users   func(context.Context) (users.Stores, error)
+	Factors *totp.Guard
+	StepUp  func(identity.Principal) (token string, expires time.Time, err error)
+}
+
+// Handlers serves the routes.
+type Handlers struct {
+	Deps
+	router    *route.Router
+	directory lazyUsers
+}
+
+// Register adds the routes.
+func Register(router *route.Router, deps Deps) *Handlers {
+	s := &Handlers{Deps: deps, router: router}
+	s.factorRoutes()
+	s.sessionRoutes()
+	s.memberRoutes()
+	s.accessTokenRoutes()
+	s.callerRoutes()
+	return s
+}

@@ -1,0 +1,39 @@
+// Package merchants has the routes for merchants, their staff and quotas, and policies.
+package merchants
+
+import (
+	"context"
+
+	"github.com/amends-ledger/amends/agreement"
+	"github.com/amends-ledger/amends/api/internal/logins"
+	"github.com/amends-ledger/amends/api/internal/query"
+	"github.com/amends-ledger/amends/api/internal/route"
+	"github.com/amends-ledger/amends/internal/workflow"
+)
+
+// Deps is what the routes need. A field named like one of api.Options has its meaning.
+type Deps struct {
+	*route.Commands
+	*query.Reader
+
+	Logins     *logins.Handlers
+	Orders     workflow.Orders
+	Agreements *agreement.Library
+	Due        func(ctx context.Context, merchant string) error
+}
+
+// Handlers serves the routes.
+type Handlers struct {
+	Deps
+	router *route.Router
+}
+
+// Register adds the routes.
+func Register(router *route.Router, deps Deps) {
+	s := &Handlers{Deps: deps, router: router}
+	s.merchantRoutes()
+	s.setupRoutes()
+	s.agreementRoutes()
+	s.agentRoutes()
+	s.ruleRoutes()
+}

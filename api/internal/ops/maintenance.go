@@ -1,0 +1,67 @@
+package ops
+
+import (
+	"context"
+	"net/http"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"github.com/amends-ledger/amends/api/internal/route"
+	"github.com/amends-ledger/amends/api/types"
+)
+
+// faultLister is a DemoRail whose faults are in a database, so that listing them can fail.
+type faultLister interface {
+	ListFaults(context.Context) (types.RailFaults, error)
+}
+
+// upkeepRoutes are for those who operate the server.
+func (s *Handlers) upkeepRoutes() {
+	route.Add(s.router, huma.Operation{
+		OperationID: "get-checkup", Method: http.MethodGet, Path: "/v1/checkup",
+		Summary: "Run health checks on the ledger's components", Tags: []string{"operations"},
+		Description: "Available only over the Unix socket in the data directory, because the response describes local files.",
+	}, func(ctx context.Context, _ *route.Call, _ *struct{}) (*route.Body[types.Checkup], error) {
+		if s.Checkup == nil {
+			return nil, route.NotConfigured()
+		}
+		return &route.Body[types.Checkup]{s.Checkup(ctx)}, nil
+	})
+	s.copyRoute()
+	s.backfillRoute()
+}
+
+// copyRoute freezes a ledger for who reads all of it: one that is served changes meanwhile.
+func (s *Handlers) copyRoute() {
+	route.Add(s.router, huma.Operation{
+		OperationID: "make-copy", Method: http.MethodPost, Path: "/v1/copies", DefaultStatus: http.StatusCreated,
+		Summary: "Create a point-in-time copy of the ledger", Tags: []string{"operations"},
+		Description: "Available only over the Unix socket in the data directory. The copy is created in that directory and hard-links completed log segments, " +
+			"so it uses little disk space. Delete it after reading it; otherwise it is deleted after 24 hours.",
+	}, func(ctx context.Context, _ *route.Call, in *struct{ Body types.CopyRequest }) (*route.Body[types.Copy], error) {
+		if s.Copy == nil {
+			return nil, route.NotConfigured()
+		}
+		name, err := s.Copy(ctx, in.Body.Views)
+		return &route.Body[types.Copy]{types.Copy{Folder: name}}, err
+	})
+}
+
+// backfillRoute sends the past through a ledger that is served.
+func (s *Handlers) backfillRoute() {
+	route.Add(s.router, huma.Operation{
+		OperationID: "create-backfill", Method: http.MethodPost, Path: "/v1/backfills", DefaultStatus: http.StatusAccepted,
+		Summary: "Backfill historical payouts", Tags: []string{"operations"},
+		Description: "Available only over the Unix socket in the data directory. Returns a job to poll. Copy the plan and data files " +
+			"into the data directory first; they may be too large for a request body or for memory.",
+	}, func(ctx context.Context, c *route.Call, in *struct {
+		route.Keyed
+		Body types.Backfill
+	},
+	) (*route.Body[types.Job], error) {
+		if s.Backfill == nil {
+			return nil, route.NotConfigured()
+		}
+		return s.start(ctx, c, in.Key, jobData{What: jobBackfill, Plan: &in.Body})
+	})
+}

@@ -1,0 +1,81 @@
+package ops
+
+import (
+	"context"
+	"net/http"
+	"slices"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"github.com/amends-ledger/amends/api/internal/route"
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/internal/format/person"
+)
+
+func (s *Handlers) smsRoutes() {
+	route.Add(s.router, huma.Operation{
+		OperationID: "get-sms-provider", Method: http.MethodGet, Path: "/v1/sms",
+		Summary: "Retrieve the status of the SMS provider", Tags: []string{"operations"},
+	}, func(context.Context, *route.Call, *struct{}) (*route.Body[types.SMSProvider], error) {
+		return &route.Body[types.SMSProvider]{s.smsProvider()}, nil
+	})
+	route.Add(s.router, huma.Operation{
+		OperationID: "test-sms-provider", Method: http.MethodPost, Path: "/v1/sms:test",
+		Summary: "Send a test SMS with a dummy code", Tags: []string{"operations"},
+	}, func(ctx context.Context, c *route.Call, in *struct{ Body types.SMSTest }) (*route.Body[types.TestResult], error) {
+		if s.smsProvider().Kind == "" {
+			return nil, route.NotFound("no SMS provider is configured")
+		}
+		if _, err := person.Phone(in.Body.Phone, ""); err != nil {
+			return nil, route.BadRequest("body.phone", "invalid phone number")
+		}
+		return testResult(s.Messaging.TestSMS(ctx, in.Body.Phone, c.Lang)), nil
+	})
+}
+
+func (s *Handlers) notificationRoutes() {
+	route.Add(s.router, huma.Operation{
+		OperationID: "list-notification-channels", Method: http.MethodGet, Path: "/v1/notifications",
+		Summary: "List notification channels", Tags: []string{"operations"},
+	}, func(context.Context, *route.Call, *struct{}) (*route.Body[types.NotificationChannels], error) {
+		all, err := s.channels()
+		return &route.Body[types.NotificationChannels]{types.NotificationChannels{Channels: append([]types.NotificationChannel{}, all...)}}, err
+	})
+	route.Add(s.router, huma.Operation{
+		OperationID: "test-notification-channel", Method: http.MethodPost, Path: "/v1/notifications:test",
+		Summary: "Send a test notification", Tags: []string{"operations"},
+	}, func(ctx context.Context, _ *route.Call, in *struct {
+		Channel string `query:"channel" maxLength:"64" doc:"Name of the channel"`
+	},
+	) (*route.Body[types.TestResult], error) {
+		all, err := s.channels()
+		if err != nil {
+			return nil, err
+		}
+		if !slices.ContainsFunc(all, func(c types.NotificationChannel) bool { return c.Name == in.Channel }) {
+			return nil, route.NotFound("no notification channel has this name")
+		}
+		return testResult(s.Messaging.TestChannel(ctx, in.Channel)), nil
+	})
+}
+
+func (s *Handlers) smsProvider() types.SMSProvider {
+	if s.Messaging == nil {
+		return types.SMSProvider{Simulated: s.SandboxOf("").SMS}
+	}
+	return s.Messaging.SMSProvider()
+}
+
+func (s *Handlers) channels() ([]types.NotificationChannel, error) {
+	if s.Messaging == nil {
+		return nil, nil
+	}
+	return s.Messaging.Channels()
+}
+
+func testResult(err error) *route.Body[types.TestResult] {
+	if err != nil {
+		return &route.Body[types.TestResult]{types.TestResult{Error: err.Error()}}
+	}
+	return &route.Body[types.TestResult]{types.TestResult{OK: true}}
+}

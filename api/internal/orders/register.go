@@ -1,0 +1,34 @@
+// Package orders has the routes for orders and their refunds.
+package orders
+
+import (
+	"context"
+
+	"github.com/amends-ledger/amends/api/internal/query"
+	"github.com/amends-ledger/amends/api/internal/route"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow"
+)
+
+// Deps is what the routes need. A field named like one of api.Options has its meaning.
+type Deps struct {
+	*route.Commands
+	*query.Reader
+
+	Orders interface {
+		workflow.Orders
+		Put(ctx context.Context, merchant string, facts ...domain.OrderFacts) (replaced int, err error)
+	}
+}
+
+// Handlers serves the routes.
+type Handlers struct {
+	Deps
+	router *route.Router
+}
+
+// Register adds the routes.
+func Register(router *route.Router, deps Deps) {
+	s := &Handlers{Deps: deps, router: router}
+	s.orderRoutes()
+}

@@ -1,0 +1,347 @@
+package payouts
+
+import (
+	"bytes"
+	"context"
+	"mime"
+	"net/http"
+	"slices"
+	"strconv"
+	"sync"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"github.com/amends-ledger/amends/api/internal/query"
+	"github.com/amends-ledger/amends/api/internal/route"
+	"github.com/amends-ledger/amends/api/limit"
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow"
+	"github.com/amends-ledger/amends/ledger"
+	"github.com/amends-ledger/amends/projections"
+	"github.com/amends-ledger/amends/projections/records"
+	"github.com/amends-ledger/amends/vault"
+)
+
+const (
+	// maxBatchRows bounds a batch: a person can look through the answers, and one
+	// request can't take a day's quota of a whole platform.
+	maxBatchRows = 1_000
+	// MaxBatchBytes leaves each row of a full batch four kilobytes.
+	MaxBatchBytes = 4 << 20
+)
+
+// batchRoute registers payouts:batch. It speaks NDJSON, so that it reads and writes
+// its bodies itself.
+func (s *Handlers) batchRoute() {
+	route.Add(s.router, huma.Operation{
+		OperationID: "batch-payouts", Method: http.MethodPost, Path: "/v1/merchants/{merchant}/payouts:batch",
+		Summary: "Request up to 1,000 payouts", Tags: []string{"payouts"}, MaxBodyBytes: MaxBatchBytes,
+		Description: "Send one request per line. The response has one result per line, in the same order; rows succeed or fail independently. " +
+			"The status is 200 even if rows fail. Up to 200 payouts share one verification code.",
+		RequestBody: &huma.RequestBody{Required: true, Content: map[string]*huma.MediaType{route.NDJSON: {Schema: s.router.Schema(types.BatchRequest{})}}},
+		Responses: map[string]*huma.Response{"200": {
+			Description: "One result per row", Content: map[string]*huma.MediaType{route.NDJSON: {Schema: s.router.Schema(types.BatchRow{})}},
+		}},
+		SkipValidateBody: true,
+	}, func(ctx context.Context, c *route.Call, in *struct {
+		route.OfMerchant
+		route.Keyed
+		DryRun  bool   `query:"dry_run" doc:"Evaluate each row as if the earlier rows had been applied, without recording anything"`
+		Type    string `header:"Content-Type" hidden:"true"`
+		RawBody []byte
+	},
+	) (*huma.StreamResponse, error) {
+		if kind, _, err := mime.ParseMediaType(in.Type); err != nil || kind != route.NDJSON {
+			return nil, route.NewProblem(http.StatusUnsupportedMediaType, "UNSUPPORTED_MEDIA_TYPE", "the body of a batch must be "+route.NDJSON, "send Content-Type: "+route.NDJSON)
+		}
+		b := batches.Get().(*batch)
+		if err := s.batchAnswer(ctx, c, in.Key, in.RawBody, in.DryRun, b); err != nil {
+			return nil, err
+		}
+		return &huma.StreamResponse{Body: func(hc huma.Context) {
+			hc.SetHeader("Content-Type", route.NDJSON)
+			_, _ = hc.BodyWriter().Write(b.out) // who is gone asks again with the same keys
+			b.recycle()
+		}}, nil
+	})
+}
+
+// batch is the memory of one: a megabyte, for the next when it is answered.
+type batch struct {
+	rows     []batchRow
+	requests []ledger.Request
+	out      []byte
+}
+
+var batches = sync.Pool{New: func() any { return new(batch) }}
+
+func (b *batch) recycle() {
+	clear(b.rows)
+	clear(b.requests)
+	*b = batch{b.rows[:0], b.requests[:0], b.out[:0]}
+	batches.Put(b)
+}
+
+// batchAnswer decides all rows of a batch and answers each, a line for a line.
+func (s *Handlers) batchAnswer(ctx context.Context, c *route.Call, key string, body []byte, dry bool, b *batch) error {
+	if dry && key == "" {
+		key = workflow.DryKey
+	}
+	if key == "" || len(key) > ledger.MaxKeyBytes {
+		return ledger.ErrKeyMissing
+	}
+	body = bytes.TrimRight(body, "\r\n")
+	n := 1 + bytes.Count(body, []byte("\n"))
+	if n > maxBatchRows {
+		return route.NewProblem(http.StatusRequestEntityTooLarge, "BATCH_TOO_LARGE", "the batch is too large: "+strconv.Itoa(n)+" rows",
+			"send at most "+strconv.Itoa(maxBatchRows)+" rows per batch")
+	}
+	if p := s.router.Charge(c, "batch-payouts", limit.BatchCost(n)-1); p != nil { // one was taken before the body was read
+		return p
+	}
+	b.rows = slices.Grow(b.rows, n)[:n]
+	s.readBatch(ctx, c, key, body, b)
+	var results, codes []ledger.Result
+	if dry {
+		var err error
+		if results, err = s.Ledger.CheckBatch(ctx, c.Merchant, b.requests); err != nil {
+			return err
+		}
+	} else {
+		results, codes = s.Ledger.DoTogether(ctx, b.requests)
+	}
+	var waiting map[string]codeOf
+	if !dry && slices.ContainsFunc(results, awaitsCode) {
+		waiting = s.codesOf(ctx, c, results, codes)
+	}
+	b.out = slices.Grow(b.out, n*rowRoom)
+	next := 0 // of the results
+	for i := range b.rows {
+		if p := b.rows[i].problem; p != nil {
+			b.out = append(appendJSON(b.out, types.BatchRow{Row: i + 1, Problem: &p.Problem}), '\n')
+			continue
+		}
+		b.out = s.appendRow(ctx, b.out, c, i+1, &b.requests[next], &results[next], waiting, dry)
+		next++
+	}
+	return nil
+}
+
+// rowRoom is what the answer to a row that was taken needs.
+const rowRoom = 112
+
+// batchRow is a row of a batch on its way.
+type batchRow struct {
+	types.BatchRequest
+	order   OrderRoom
+	problem *route.Problem // why it never gets to the ledger
+}
+
+// readBatch reads the rows and makes requests of them. Personal values of all rows
+// become pseudonyms together: one by one, each new customer would wait for a sync.
+func (s *Handlers) readBatch(ctx context.Context, c *route.Call, key string, body []byte, b *batch) {
+	rows := b.rows
+	for i := range rows {
+		line, rest, _ := bytes.Cut(body, []byte("\n"))
+		body = rest
+		if err := s.readRow(line, &rows[i]); err != nil {
+			rows[i].problem = s.Failed(ctx, c, err)
+		}
+	}
+	issue := s.issueTogether(ctx, c, rows)
+	for i := range rows {
+		row := &rows[i]
+		if row.problem != nil {
+			continue
+		}
+		command, err := s.payoutCommand(ctx, c, &row.PayoutRequest, issue)
+		if err != nil {
+			row.problem = s.Failed(ctx, c, err)
+			continue
+		}
+		if row.Key == "" {
+			row.Key = rowKey(key, i+1)
+		}
+		b.requests = append(b.requests, c.Request(row.Key, command))
+	}
+}
+
+// readRow reads a row as strictly as the body of a single request.
+func (s *Handlers) readRow(line []byte, row *batchRow) error {
+	q := &row.BatchRequest
+	if ReadPayout(line, &q.PayoutRequest, &q.Key, &row.order) {
+		return nil
+	}
+	*q = types.BatchRequest{} // of what was read before the surprise nothing may stay
+	var v any
+	if err := route.StrictJSON(line, &v); err != nil {
+		return route.BadRequest("body", err.Error())
+	}
+	var res huma.ValidateResult
+	path := huma.NewPathBuffer(nil, 0)
+	path.Push("body")
+	huma.Validate(s.router.OpenAPI().Components.Schemas, s.router.Schema(types.BatchRequest{}), path, huma.ModeWriteToServer, v, &res)
+	if len(res.Errors) > 0 {
+		return route.FromHuma(http.StatusBadRequest, route.InvalidRequest, res.Errors...).(*route.Problem)
+	}
+	if err := route.StrictJSON(line, q); err != nil {
+		return route.BadRequest("body", err.Error())
+	}
+	return nil
+}
+
+// issueTogether makes pseudonyms of all customers that the rows name, and returns how
+// each row gets its own. What fails together, each row tries by itself: one bad value
+// is the matter of one row.
+func (s *Handlers) issueTogether(ctx context.Context, c *route.Call, rows []batchRow) issue {
+	at := make(map[string]int, len(rows))
+	values := make([]string, 0, len(rows))
+	add := func(value string) {
+		if _, known := at[value]; !known && value != "" {
+			at[value] = len(values)
+			values = append(values, value)
+		}
+	}
+	for i := range rows {
+		if row := &rows[i]; row.problem == nil {
+			add(row.Customer)
+			if row.Order != nil {
+				add(row.Order.Customer)
+			}
+		}
+	}
+	subjects, err := s.Vault.At(c.Merchant).Issue(ctx, vault.Customer, s.Privacy.Country(ctx, c.Merchant, values...), values...)
+	if err != nil {
+		return s.issuer(c)
+	}
+	return func(ctx context.Context, location string, kind vault.Kind, value string) (vault.Issued, error) {
+		if n, known := at[value]; known && kind == vault.Customer {
+			return subjects[n], nil
+		}
+		return s.subject(ctx, c, location, kind, value) // the customer of an order that a row only names
+	}
+}
+
+// appendRow appends the answer to a row that the ledger was asked for.
+func (s *Handlers) appendRow(ctx context.Context, b []byte, c *route.Call, row int, r *ledger.Request, ans *ledger.Result, waiting map[string]codeOf, dry bool) []byte {
+	answer := types.BatchRow{Row: row}
+	if ans.Err != nil {
+		answer.Problem = &s.Failed(ctx, c, ans.Err).Problem
+		return append(appendJSON(b, answer), '\n')
+	}
+	receipt := &ans.Receipt
+	if dry {
+		var err error
+		if answer.Payee, answer.PayeeOrigin, err = s.requestedPayee(ctx, c.Merchant, r.Command); err != nil {
+			answer.Problem = &s.Failed(ctx, c, err).Problem
+			return append(appendJSON(b, answer), '\n')
+		}
+	} else {
+		answer.PayoutNo, answer.Position, answer.Replayed = receipt.Payout(), int64(receipt.Position), receipt.Repeated
+	}
+	if receipt.Refusal() != nil {
+		answer.Problem = &s.Refused(ctx, c, *r, *receipt).Problem
+		answer.Problem.PayoutNo = answer.PayoutNo
+		return append(appendJSON(b, answer), '\n')
+	}
+	answer.Status = statusOf(receipt.Events)
+	if code, ok := waiting[answer.PayoutNo]; ok {
+		answer.Challenge, answer.Unsent = code.challenge, code.unsent
+		answer.Position = max(answer.Position, int64(code.position))
+		return append(appendJSON(b, answer), '\n')
+	}
+	return appendTaken(b, &answer)
+}
+
+// appendTaken appends the line of a row that was taken.
+func appendTaken(b []byte, row *types.BatchRow) []byte {
+	b = strconv.AppendInt(append(b, `{"row":`...), int64(row.Row), 10)
+	b = appendMember(b, `,"payout_no":`, row.PayoutNo)
+	b = appendMember(b, `,"status":`, row.Status)
+	if row.Position != 0 {
+		b = strconv.AppendInt(append(b, `,"position":`...), row.Position, 10)
+	}
+	if row.Replayed {
+		b = append(b, `,"replayed":true`...)
+	}
+	b = appendMember(b, `,"payee":`, row.Payee)
+	b = appendMember(b, `,"payee_origin":`, row.PayeeOrigin)
+	return append(b, '}', '\n')
+}
+
+// statusOf is where a payout stands right after the events of its request.
+func statusOf(events []domain.Event) string {
+	status := domain.Requested
+	for _, e := range events {
+		switch e := e.(type) {
+		case domain.PayoutRequested:
+			if e.Confirm == domain.ConfirmBySMS { // its code is asked for with those of others
+				status = domain.AwaitingSMS
+			}
+		case domain.SMSChallengeIssued:
+			status = domain.AwaitingSMS
+		case domain.ApprovalRequested:
+			status = domain.AwaitingApproval
+		case domain.PayoutAuthorized:
+			status = domain.Authorized
+		case domain.PayoutPaid: // the retry of a lost payout
+			status = domain.Paid
+		}
+	}
+	return string(status)
+}
+
+// awaitsCode tells whether a row's payout waited for a code right after its request.
+func awaitsCode(r ledger.Result) bool {
+	return r.Err == nil && statusOf(r.Receipt.Events) == string(domain.AwaitingSMS)
+}
+
+// batchRead asks what became of a batch.
+type batchRead struct {
+	route.OfMerchant
+	Batch string `path:"batch" maxLength:"128" doc:"Idempotency-Key of the payouts:batch request" example:"019405d2-7c1e-7000-8000-0242ac120002"`
+	Rows  int    `query:"rows" minimum:"1" maximum:"1000" default:"1000" doc:"Number of rows in the batch, if known"`
+	query.Fresh
+}
+
+// batchStands registers where the rows of a batch stand.
+func (s *Handlers) batchStands() {
+	route.Add(s.router, huma.Operation{
+		OperationID: "get-batch", Method: http.MethodGet, Path: "/v1/merchants/{merchant}/batches/{batch}",
+		Summary: "List the payouts of a batch in row order", Tags: []string{"payouts"},
+		Description: "Only for batches whose rows have no idempotency keys of their own. Rows that were never processed have no record.",
+	}, func(ctx context.Context, c *route.Call, in *batchRead) (*query.Result[types.Payouts], error) {
+		if err := s.Wait(ctx, in.Fresh, records.Name); err != nil {
+			return nil, err
+		}
+		out := &query.Result[types.Payouts]{Body: types.Payouts{Payouts: []types.Payout{}}}
+		nos := make([]string, in.Rows)
+		place := make(map[string]int, in.Rows)
+		for i := range nos {
+			nos[i] = ledger.PayoutOfKey(c.Merchant, rowKey(in.Batch, i+1))
+			place[nos[i]] = i
+		}
+		page, err := records.Find(ctx, s.Views, records.Filter{Merchant: c.Merchant, Payouts: nos}, projections.PageOptions{Limit: in.Rows})
+		if err != nil {
+			return nil, err
+		}
+		if len(page.Rows) == 0 {
+			return nil, route.NotFound("batch " + in.Batch + " not found")
+		}
+		slices.SortFunc(page.Rows, func(a, b records.Record) int { return place[a.Payout] - place[b.Payout] })
+		out.Position = int64(page.AsOf)
+		for _, r := range page.Rows {
+			p, err := s.Payout(ctx, &r)
+			if err != nil {
+				return nil, err
+			}
+			out.Body.Payouts = append(out.Body.Payouts, p)
+		}
+		out.Body.Position = out.Position
+		return out, nil
+	})
+}
+
+// rowKey is the key of a row that has none of its own.
+func rowKey(batch string, row int) string { return batch + "/" + strconv.Itoa(row) }

@@ -1,0 +1,167 @@
+package payouts
+
+import (
+	"context"
+	"net/http"
+	"strings"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"github.com/amends-ledger/amends/api/internal/route"
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/workflow"
+	"github.com/amends-ledger/amends/ledger"
+	"github.com/amends-ledger/amends/vault"
+)
+
+type payoutInput struct {
+	route.OfMerchant
+	route.Keyed
+	Body types.PayoutRequest
+}
+
+// payoutRoutes are the commands about payouts.
+func (s *Handlers) payoutRoutes() {
+	route.Add(s.router, huma.Operation{
+		OperationID: "request-payout", Method: http.MethodPost, Path: "/v1/merchants/{merchant}/payouts",
+		Summary: "Request a payout", Tags: []string{"payouts"}, DefaultStatus: http.StatusCreated,
+		Description: "Checks all rules at once. Returns either a payout with its amount on hold, or a refusal that lists every failed rule. Both results are recorded.",
+		Errors:      []int{http.StatusConflict, http.StatusUnprocessableEntity},
+	}, func(ctx context.Context, c *route.Call, in *payoutInput) (*route.Written[types.PayoutReceipt], error) {
+		command, err := s.requestPayout(ctx, c, &in.Body)
+		if err != nil {
+			return nil, err
+		}
+		receipt, err := s.Do(ctx, c, in.Key, command)
+		if err != nil {
+			return nil, err
+		}
+		return s.payoutAnswer(ctx, http.StatusCreated, receipt.Payout(), receipt)
+	})
+	route.Add(s.router, huma.Operation{
+		OperationID: "check-payout", Method: http.MethodPost, Path: "/v1/merchants/{merchant}/payouts:check",
+		Summary: "Check a payout request (dry run)", Tags: []string{"payouts"},
+		Description: "Makes the same decision as request-payout on the current state, without recording anything.",
+		Errors:      []int{http.StatusUnprocessableEntity},
+	}, func(ctx context.Context, c *route.Call, in *struct {
+		route.OfMerchant
+		Body types.PayoutRequest
+	},
+	) (*route.Written[types.PayoutReceipt], error) {
+		command, err := s.requestPayout(ctx, c, &in.Body)
+		if err != nil {
+			return nil, err
+		}
+		r := c.Request(workflow.DryKey, command)
+		receipt, err := s.Ledger.Check(ctx, r)
+		if err != nil {
+			return nil, err
+		}
+		if receipt.Refusal() != nil {
+			p := s.Refused(ctx, c, r, receipt)
+			p.PayoutNo = "" // there is none
+			return nil, p
+		}
+		out, err := s.payoutAnswer(ctx, http.StatusOK, "", receipt)
+		if err == nil {
+			out.Body.DryRun = true
+			out.Body.Payee, out.Body.PayeeOrigin, err = s.requestedPayee(ctx, c.Merchant, command)
+		}
+		return out, err
+	})
+	s.payoutVerb("confirm", "Confirm a payout with its verification code", "Each wrong code uses an attempt; the code is locked when none remain. An expired, locked or used code is reported without being compared.",
+		confirmPayout)
+	s.payoutVerb("resend", "Resend a payout's verification code", "Sends a new code and invalidates the previous one.", func(no string, _ types.Deed) domain.Command { return domain.ResendSMS{Payout: no} })
+	s.togetherRoutes()
+	s.payoutVerb("approve", "Approve a payout that exceeds its limits", "The approver must not be the requester.", func(no string, d types.Deed) domain.Command { return domain.ApprovePayout{Payout: no, Why: d.Why} })
+	s.payoutVerb("reject", "Reject a payout that is awaiting approval", "", func(no string, d types.Deed) domain.Command { return domain.RejectPayout{Payout: no, Why: d.Why} })
+	s.payoutVerb("cancel", "Cancel a payout that has not been submitted", "", func(no string, d types.Deed) domain.Command { return domain.CancelPayout{Payout: no, Why: d.Why} })
+}
+
+func confirmPayout(no string, d types.Deed) domain.Command {
+	return domain.ConfirmSMS{Payout: no, Code: d.Code}
+}
+
+// payoutVerb registers POST …/payouts/{payout}:verb.
+func (s *Handlers) payoutVerb(verb, summary, description string, command func(no string, d types.Deed) domain.Command) {
+	route.Add(s.router, huma.Operation{
+		OperationID: verb + "-payout", Method: http.MethodPost, Path: "/v1/merchants/{merchant}/payouts/{payout}:" + verb,
+		Summary: summary, Description: description, Tags: []string{"payouts"},
+		Errors: []int{http.StatusConflict, http.StatusUnprocessableEntity},
+	}, func(ctx context.Context, c *route.Call, in *struct {
+		route.OfPayout
+		route.Keyed
+		Body *types.Deed
+	},
+	) (*route.Written[types.PayoutReceipt], error) {
+		no := strings.ToUpper(in.Payout)
+		var deed types.Deed
+		if in.Body != nil {
+			deed = *in.Body
+		}
+		if verb == "confirm" && deed.Code == "" && in.Key != "" { // the ledger says that the key is missing
+			return nil, route.BadRequest("body.code", "the verification code is required")
+		}
+		receipt, err := s.Do(ctx, c, in.Key, command(no, deed))
+		if err != nil {
+			return nil, err
+		}
+		return s.payoutAnswer(ctx, http.StatusOK, no, receipt)
+	})
+}
+
+// payoutAnswer makes the answer to a command about a payout, from its events alone.
+func (s *Handlers) payoutAnswer(ctx context.Context, status int, no string, receipt ledger.Receipt) (*route.Written[types.PayoutReceipt], error) {
+	body, err := s.payoutReceipt(ctx, route.CallOf(ctx).Lang, no, &receipt)
+	if err != nil {
+		return nil, err
+	}
+	body.Events = route.Events(receipt)
+	return route.Respond(status, receipt, body), nil
+}
+
+// payoutReceipt is the body of that answer, but for the events themselves.
+func (s *Handlers) payoutReceipt(ctx context.Context, lang explain.Lang, no string, receipt *ledger.Receipt) (types.PayoutReceipt, error) {
+	body := types.PayoutReceipt{
+		PayoutNo: no, EffectiveAt: receipt.EffectiveAt, Position: int64(receipt.Position), Revision: receipt.Last,
+	}
+	var phone string
+	var confirmed []string
+	for _, e := range receipt.Events {
+		switch e := e.(type) {
+		case domain.PayoutRequested:
+			body.Status, body.Money, body.OrderNo, body.Reason = string(domain.Requested), route.WireMoney(e.Money), e.OrderNo, e.Reason
+		case domain.SMSChallengeIssued:
+			body.Status, body.ExpiresAt, phone = string(domain.AwaitingSMS), route.OptionalTime(e.ExpiresAt), e.Phone
+			if e.First == "" {
+				body.Unsent = s.unsentIn(ctx, lang, receipt, e)
+			}
+			if e.Total != nil {
+				body.Money, body.Payouts = route.WireMoney(*e.Total), append([]string{e.Payout}, domain.Each(e.Others)...)
+			}
+		case domain.ApprovalRequested:
+			body.Status, body.ExpiresAt = string(domain.AwaitingApproval), route.OptionalTime(e.ExpiresAt)
+		case domain.PayoutAuthorized:
+			body.Status = string(domain.Authorized)
+			confirmed = append(confirmed, e.Payout)
+		case domain.ClaimOpened:
+			body.ExpiresAt = route.OptionalTime(e.ExpiresAt)
+		case domain.ClaimAccepted: // the approval of a claim
+			body.Status = string(domain.Authorized)
+		case domain.PayoutPaid: // the retry of a lost payout
+			body.Status = string(domain.Paid)
+		case domain.PayoutCancelled:
+			body.Status = string(domain.Cancelled)
+		case domain.PayoutRejected:
+			body.Status = string(domain.Rejected)
+		}
+	}
+	if len(confirmed) > 1 {
+		body.Payouts = confirmed
+	}
+	var err error
+	body.Phone, err = s.Privacy.Masked(ctx, receipt.Merchant, vault.Phone, phone)
+	return body, err
+}

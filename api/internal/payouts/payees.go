@@ -1,0 +1,83 @@
+package payouts
+
+import (
+	"cmp"
+	"context"
+	"time"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/projections"
+	"github.com/amends-ledger/amends/projections/records"
+)
+
+// requestedPayee is the masked account of a request and its origin, as its record would show them.
+func (s *Handlers) requestedPayee(ctx context.Context, merchant string, command domain.Command) (masked, origin string, err error) {
+	request, _ := command.(domain.RequestPayout)
+	if origin = string(request.PayeeOrigin()); origin != "" {
+		masked, _, err = s.Privacy.MaskedPayee(ctx, merchant, request.PaidTo())
+	}
+	return masked, origin, err
+}
+
+// orderPayee is the masked account that a payout's order named. It reads the request's event,
+// because the order may have changed since, or may have been stated in the request alone.
+func (s *Handlers) orderPayee(ctx context.Context, merchant, payout string) (masked string, err error) {
+	story, err := records.Show(ctx, s.Views, merchant, payout)
+	if err != nil || len(story.Steps) == 0 {
+		return "", err
+	}
+	e, err := s.EventAt(ctx, merchant, story.Steps[0].Revision)
+	requested, _ := e.(domain.PayoutRequested)
+	order := requested.Order
+	if order == nil {
+		return "", err
+	}
+	masked, _, err = s.Privacy.MaskedPayee(ctx, merchant, cmp.Or(order.Payee, order.Customer))
+	return masked, err
+}
+
+// otherCustomers counts the other customers that an open payout's account has collected for
+// within the longest window. Only accounts that are not on their order are tracked.
+func otherCustomers(m *domain.Merchant, p *domain.Payout, now time.Time) int {
+	account := m.Customers[p.AccountID]
+	if !p.NotOnOrder || account == nil {
+		return 0
+	}
+	others, own, from := map[string]bool{}, "", now.AddDate(0, 0, -domain.MaxWindowDays)
+	for _, paid := range account.Recent {
+		switch {
+		case paid.Payout == p.No:
+			own = paid.For
+		case paid.At.After(from) && !p.Customer.Is(paid.For):
+			others[paid.For] = true
+		}
+	}
+	delete(others, own)
+	return len(others)
+}
+
+// addPayees adds the masked account to the approvals among the tasks.
+func (s *Handlers) addPayees(ctx context.Context, merchant string, all []types.Task) error {
+	filter, approvals := records.Filter{Merchant: merchant}, map[string]*types.Task{}
+	for i := range all {
+		if t := &all[i]; t.Kind == "approval" {
+			filter.Payouts, approvals[t.PayoutNo] = append(filter.Payouts, t.PayoutNo), t
+		}
+	}
+	if len(approvals) == 0 {
+		return nil
+	}
+	page, err := records.Find(ctx, s.Views, filter, projections.PageOptions{Limit: len(approvals)})
+	if err != nil {
+		return err
+	}
+	for _, r := range page.Rows {
+		t := approvals[r.Payout]
+		t.PayeeOrigin = r.PayeeOrigin
+		if t.Payee, _, err = s.Privacy.MaskedPayee(ctx, merchant, r.Payee); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,110 @@
+package payouts
+
+import (
+	"context"
+	"net/http"
+	"strings"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"github.com/amends-ledger/amends/api/internal/query"
+	"github.com/amends-ledger/amends/api/internal/route"
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/projections"
+	"github.com/amends-ledger/amends/projections/records"
+)
+
+// recordRoutes are the queries about payouts.
+func (s *Handlers) recordRoutes() {
+	route.Add(s.router, huma.Operation{
+		OperationID: "list-payouts", Method: http.MethodGet, Path: "/v1/merchants/{merchant}/payouts",
+		Summary: "List payouts and refused requests, newest first", Tags: []string{"payouts"},
+	}, func(ctx context.Context, c *route.Call, in *struct {
+		route.OfMerchant
+		query.Paged
+		query.AsOf
+		query.During
+		query.RecordFilter
+		Totals bool `query:"totals" doc:"Also return the count and sums of all matching rows"`
+	},
+	) (*query.Result[types.Payouts], error) {
+		filter, err := s.ResolveFilter(ctx, c, &in.RecordFilter)
+		if err != nil {
+			return nil, err
+		}
+		span, err := in.Span()
+		if err != nil {
+			return nil, err
+		}
+		filter.During(span)
+		if filter.AsOf, err = s.ResolveAsOf(ctx, in.AsOf); err != nil {
+			return nil, err
+		}
+		if err := s.Wait(ctx, in.Fresh, records.Name); err != nil {
+			return nil, err
+		}
+		page, err := records.Find(ctx, s.Views, filter, in.Page())
+		if err != nil {
+			return nil, err
+		}
+		if in.MinChanged > 0 && in.AfterEvent == "" {
+			latest := filter.After // callers go on from the page's position, or from its latest change
+			for _, r := range page.Rows {
+				latest = max(latest, eventstore.Position(r.Position))
+			}
+			if err := s.NoteReturned(ctx, query.ResumerOf(c, "list-payouts").Name, page.AsOf, latest); err != nil {
+				return nil, err
+			}
+		}
+		out := &query.Result[types.Payouts]{Position: int64(page.AsOf)}
+		out.Body.Paging, out.Body.Payouts = query.Paging(page), make([]types.Payout, len(page.Rows))
+		if in.Totals {
+			out.Body.Totals, err = query.TotalsOf(func(limit int, each func(string, string, int64)) error {
+				return records.Amounts(ctx, s.Views, filter, limit, each)
+			})
+			if err != nil {
+				return nil, err
+			}
+		}
+		for i, r := range page.Rows {
+			if out.Body.Payouts[i], err = s.Payout(ctx, &r); err != nil {
+				return nil, err
+			}
+		}
+		return out, nil
+	})
+	route.Add(s.router, huma.Operation{
+		OperationID: "get-payout", Method: http.MethodGet, Path: "/v1/merchants/{merchant}/payouts/{payout}",
+		Summary: "Retrieve a payout or refused request", Tags: []string{"payouts"},
+	}, func(ctx context.Context, c *route.Call, in *query.PayoutInput) (*query.Result[types.Payout], error) {
+		if err := s.Wait(ctx, in.Fresh, records.Name); err != nil {
+			return nil, err
+		}
+		page, err := records.Find(ctx, s.Views, records.Filter{Merchant: c.Merchant, Payout: strings.ToUpper(in.Payout)}, projections.PageOptions{Limit: 1})
+		if err != nil {
+			return nil, err
+		}
+		if len(page.Rows) == 0 {
+			return nil, route.NotFound("payout " + in.Payout + " not found")
+		}
+		body, err := s.Payout(ctx, &page.Rows[0])
+		if err == nil {
+			body.Waiting, err = s.waiting(ctx, c, body.PayoutNo)
+		}
+		if w := body.Waiting; w != nil && w.For == "code" {
+			w.ResendAt = s.resendAt(ctx, c.Merchant, body.PayoutNo, body.RequestedBy)
+		}
+		if err == nil && body.PayeeOrigin == string(domain.PayeeReplaced) {
+			body.OrderPayee, err = s.orderPayee(ctx, c.Merchant, body.PayoutNo)
+		}
+		if err == nil && body.Claim != "" {
+			body.ClaimLink, err = s.linkState(ctx, c.Merchant, body.PayoutNo)
+		}
+		if err == nil && body.Status == string(domain.Authorized) {
+			body.HeldBack, err = s.obstacles(ctx, c, body.PayoutNo)
+		}
+		return &query.Result[types.Payout]{Position: int64(page.AsOf), Body: body}, err
+	})
+}

@@ -1,0 +1,46 @@
+// Package payouts has the routes that request, confirm and list payouts, and the tasks about them.
+package payouts
+
+import (
+	"context"
+	"time"
+
+	"github.com/amends-ledger/amends/api/internal/query"
+	"github.com/amends-ledger/amends/api/internal/route"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow"
+	"github.com/amends-ledger/amends/sms"
+)
+
+// Deps is what the routes need. A field named like one of api.Options has its meaning.
+type Deps struct {
+	*route.Commands
+	*query.Reader
+
+	Orders                workflow.Orders
+	ClaimURL              func(merchant, payout string, number int) string
+	NextSend, SendVerdict func(ctx context.Context, merchant string, issued domain.SMSChallengeIssued) (time.Time, error)
+	Texts                 interface {
+		sms.Listener
+		SentTo(ctx context.Context, number string) ([]domain.PhoneSendCounted, error)
+	}
+}
+
+// Handlers serves the routes.
+type Handlers struct {
+	Deps
+	router *route.Router
+}
+
+// Register adds the routes.
+func Register(router *route.Router, deps Deps) *Handlers {
+	s := &Handlers{Deps: deps, router: router}
+	s.payoutRoutes()
+	s.batchRoute()
+	s.batchStands()
+	s.recordRoutes()
+	s.claimLinkRoutes()
+	s.taskRoutes()
+	s.queueRoutes()
+	return s
+}

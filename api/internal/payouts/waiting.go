@@ -1,0 +1,156 @@
+package payouts
+
+import (
+	"context"
+	"strconv"
+	"time"
+
+	"github.com/amends-ledger/amends/api/internal/route"
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/format/smscause"
+	messages "github.com/amends-ledger/amends/internal/format/texts"
+	"github.com/amends-ledger/amends/internal/workflow"
+	"github.com/amends-ledger/amends/ledger"
+	"github.com/amends-ledger/amends/vault"
+)
+
+// waiting tells what a payout waits for from somebody; nil if for nothing. It is by the
+// merchant's stream, and so may be newer than the record around it.
+func (s *Handlers) waiting(ctx context.Context, c *route.Call, no string) (out *types.Waiting, err error) {
+	var phone string
+	var issued domain.SMSChallengeIssued
+	var lost explain.Facts   // why its text is not on the phone
+	var spent domain.Failure // why its code counts no more
+	about := explain.Context{Merchant: c.Merchant, Payout: no, Zone: s.Zone(ctx, c.Merchant)}
+	err = s.Ledger.View(ctx, c.Merchant, func(m *domain.Merchant) {
+		p := m.Payouts[no] // what waits never leaves memory
+		if p == nil {
+			return
+		}
+		switch p.State {
+		case domain.AwaitingApproval:
+			out = &types.Waiting{For: "approval", Until: route.OptionalTime(p.Deadline), OtherCustomers: otherCustomers(m, p, s.Clock.Now())}
+			noteBlocked(out, m, p, c.Lang, about)
+			about.Order = p.Order
+			if p.By.Role == domain.RoleAgent {
+				about.Agent = p.By.ID
+			}
+			for _, f := range p.Excess {
+				out.Over = append(out.Over, route.Failure(c.Lang, f, about))
+			}
+		case domain.Authorized:
+			if p.AwaitsClaim() {
+				out = &types.Waiting{For: "claim", Until: route.OptionalTime(p.Deadline)}
+			}
+		case domain.Submitted, domain.Unknown:
+			if p.Confirming {
+				out = &types.Waiting{For: "customer", Link: p.Asked}
+			}
+		case domain.AwaitingSMS, domain.Requested:
+			out = &types.Waiting{For: "code", Until: route.OptionalTime(p.Deadline)}
+			noteBlocked(out, m, p, c.Lang, about)
+			if p.State == domain.Requested {
+				return // its code was refused: it has to be asked for
+			}
+			k := p.Challenge
+			out.CodeUntil, out.Digits, phone = route.OptionalTime(k.ExpiresAt), k.Digits, k.Phone
+			all, changed := m.Sharing(p)
+			first := k // that of the first payout counts the tries
+			if len(all) > 0 {
+				first = all[0].Challenge
+			}
+			switch {
+			case changed != "":
+				spent = domain.Failure{Rule: domain.RuleSMSVoid, Name: changed}
+			case first.Locked:
+				tries := strconv.Itoa(first.Tries)
+				spent = domain.Failure{Rule: domain.RuleSMSLocked, Unit: domain.UnitTries, Limit: tries, Used: tries}
+			case s.Clock.Now().After(k.ExpiresAt):
+				spent = domain.Failure{Rule: domain.RuleSMSExpired}
+			}
+			for _, other := range all {
+				if len(all) > 1 {
+					out.Payouts = append(out.Payouts, other.No)
+				}
+			}
+			switch {
+			case k.Lost != "":
+				lost = explain.Facts{Type: "SMSNotDelivered", Send: k.Send, Why: k.Lost}
+			case k.SendFailed && !k.Sent:
+				lost = explain.Facts{Type: "SMSSendFailed", Send: k.Send}
+				if k.RetryAt.IsZero() { // the provider's reason, not the policy's limit
+					lost.Why = k.SendError
+				}
+			}
+			if !k.Sent && len(all) > 0 {
+				issued = domain.SMSChallengeIssued{Payout: all[0].No, Challenge: k.ID, Phone: k.Phone}
+			}
+		}
+	})
+	if err != nil || out == nil {
+		return nil, err
+	}
+	if issued.Challenge != "" && spent.Rule != domain.RuleSMSVoid {
+		out.Unsent = s.unsent(ctx, c.Lang, c.Merchant, issued) // it says most: when the next one can go out
+	}
+	if spent.Rule != "" || out.Unsent != nil {
+		out.CodeUntil = nil
+	}
+	switch {
+	case out.Unsent != nil:
+	case spent.Rule != "" && (lost.Type == "" || spent.Rule != domain.RuleSMSExpired):
+		words := explain.Failure(c.Lang, spent, about)
+		out.Unsent = &types.Unsent{Code: string(spent.Rule), Detail: words.What, Hint: words.Try}
+	case lost.Type != "":
+		resend := explain.Failure(c.Lang, domain.Failure{Rule: domain.RuleSMSExpired}, about).Try
+		out.Unsent = &types.Unsent{
+			Code:   map[string]string{"SMSNotDelivered": "SMS_NOT_DELIVERED", "SMSSendFailed": "SMS_NOT_SENT"}[lost.Type],
+			Detail: explain.Step(c.Lang, lost, about.Zone), Hint: smscause.Advice(messages.In(string(c.Lang)), lost.Why, resend),
+		}
+	}
+	out.Phone, err = s.Privacy.Masked(ctx, c.Merchant, vault.Phone, phone)
+	return out, err
+}
+
+// noteBlocked adds what would refuse the confirmation of an unconfirmed payout, whatever the code.
+func noteBlocked(w *types.Waiting, m *domain.Merchant, p *domain.Payout, lang explain.Lang, about explain.Context) {
+	for _, f := range m.HeldBackBy() {
+		w.BlockedBy = append(w.BlockedBy, route.Failure(lang, f, about))
+	}
+	if agent := m.Agents[p.By.ID]; p.By.Role == domain.RoleAgent && agent != nil {
+		w.RequesterRemoved = agent.Removed
+	}
+}
+
+// obstacles are why a payout that is confirmed is not handed to its rail now.
+func (s *Handlers) obstacles(ctx context.Context, c *route.Call, no string) (*[]types.Failure, error) {
+	var out []types.Failure
+	about := explain.Context{Merchant: c.Merchant, Payout: no, Zone: s.Zone(ctx, c.Merchant)}
+	err := s.Ledger.View(ctx, c.Merchant, func(m *domain.Merchant) {
+		if p := m.Payouts[no]; p == nil || p.State != domain.Authorized || p.AwaitsClaim() {
+			return
+		}
+		for _, f := range m.HeldBackBy() {
+			out = append(out, route.Failure(c.Lang, f, about))
+		}
+	})
+	return domain.Several(out), err
+}
+
+// resendAt is when the rules next allow a new code for a payout; nil if no wait applies. It comes
+// from a dry run, so that it is the time which the decision uses.
+func (s *Handlers) resendAt(ctx context.Context, merchant, payout, requester string) *time.Time {
+	receipt, err := s.Ledger.Check(ctx, ledger.Request{Merchant: merchant, Key: workflow.DryKey, Actor: domain.ParseActor(requester), Command: domain.ResendSMS{Payout: payout}})
+	if err != nil || receipt.Refusal() == nil { // a payout stays readable while commands are unavailable
+		return nil
+	}
+	var at time.Time
+	for _, f := range receipt.Refusal().Failures {
+		if f.ResetsAt.After(at) {
+			at = f.ResetsAt
+		}
+	}
+	return route.OptionalTime(at)
+}
