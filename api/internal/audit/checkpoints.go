@@ -46,7 +46,7 @@ func (s *Handlers) auditRoutes() {
 func (s *Handlers) listCheckpoints(context.Context, *route.Call, *struct{}) (*route.Body[types.Checkpoints], error) {
 	body := types.Checkpoints{Checkpoints: []types.Checkpoint{}}
 	if s.Checkpoints == nil {
-		return &route.Body[types.Checkpoints]{body}, nil
+		return route.OK(body), nil
 	}
 	body.PublicKey = s.Checkpoints.Key().Public.String()
 	if c, ok := s.Checkpoints.Latest(); ok {
@@ -55,7 +55,7 @@ func (s *Handlers) listCheckpoints(context.Context, *route.Call, *struct{}) (*ro
 		})
 	}
 	body.Witnesses = s.witnesses()
-	return &route.Body[types.Checkpoints]{body}, nil
+	return route.OK(body), nil
 }
 
 func (s *Handlers) listFindings(ctx context.Context, c *route.Call, _ *route.OfMerchant) (*route.Body[types.Findings], error) {
@@ -67,7 +67,7 @@ func (s *Handlers) listFindings(ctx context.Context, c *route.Call, _ *route.OfM
 		}
 	})
 	slices.SortFunc(body.Findings, func(x, y types.Finding) int { return cmp.Compare(x.Finding, y.Finding) })
-	return &route.Body[types.Findings]{body}, err
+	return route.OK(body), err
 }
 
 // witnesses are who countersigns the checkpoints, as they stand.

@@ -113,10 +113,7 @@ func (s *Handlers) signed() (evidence.Signed, error) {
 
 // evidenceOf gathers all but personal values and attachments.
 func (s *Handlers) evidenceOf(ctx context.Context, merchant, payout string, whole bool) (*pack, error) {
-	record, err := records.Show(ctx, s.Views, merchant, strings.ToUpper(payout))
-	if errors.Is(err, records.ErrNotFound) {
-		return nil, route.NotFound("payout " + payout + " not found")
-	}
+	record, err := s.Story(ctx, merchant, payout)
 	if err != nil {
 		return nil, err
 	}
@@ -227,13 +224,13 @@ func (s *Handlers) proveConsistency(ctx context.Context, _ *route.Call, in *stru
 	}
 	body := types.Consistency{Note: string(c.Signed), Proof: []string{}}
 	if c.Size < in.Old {
-		return &route.Body[types.Consistency]{body}, nil // who has the earlier one sees what that means
+		return route.OK(body), nil // who has the earlier one sees what that means
 	}
 	proof, err := p.Tree().ProveTree(ctx, c.Size, in.Old)
 	for _, h := range proof {
 		body.Proof = append(body.Proof, h.String())
 	}
-	return &route.Body[types.Consistency]{body}, err
+	return route.OK(body), err
 }
 
 // evidenceAttachment is a file of the payout, and whether the caller may read it.

@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"errors"
 	"net/http"
-	"strings"
 	"time"
 
 	"github.com/danielgtaylor/huma/v2"
@@ -114,10 +113,7 @@ func (s *Handlers) story(ctx context.Context, merchant, payout string) (*replay.
 	if err := s.noPast(); err != nil {
 		return nil, records.Story{}, err
 	}
-	record, err := records.Show(ctx, s.Views, merchant, strings.ToUpper(payout))
-	if errors.Is(err, records.ErrNotFound) {
-		return nil, record, route.NotFound("payout " + payout + " not found")
-	}
+	record, err := s.Story(ctx, merchant, payout)
 	if err != nil {
 		return nil, record, err
 	}
@@ -153,7 +149,7 @@ func (s *Handlers) getPast(ctx context.Context, c *route.Call, in *struct {
 	}
 	body := types.MerchantPast{Moment: route.JSON(at)}
 	if in.Since == "" {
-		return &route.Body[types.MerchantPast]{body}, nil
+		return route.OK(body), nil
 	}
 	since, err := s.moment(ctx, c, "since", in.Since, zone)
 	if err != nil {
@@ -164,7 +160,7 @@ func (s *Handlers) getPast(ctx context.Context, c *route.Call, in *struct {
 	for i, change := range changes {
 		body.Changes[i] = types.PastChange(change)
 	}
-	return &route.Body[types.MerchantPast]{body}, err
+	return route.OK(body), err
 }
 
 func (s *Handlers) moment(ctx context.Context, c *route.Call, name, text string, zone *time.Location) (*replay.Moment, error) {
@@ -206,7 +202,7 @@ func (s *Handlers) askWhatIf(ctx context.Context, c *route.Call, in *struct {
 	}
 	if in.Body.Payout != "" {
 		one, err := s.whatIfPayout(ctx, c.Merchant, in.Body.Payout, policy)
-		return &route.Body[types.WhatIfAnswer]{types.WhatIfAnswer{Payout: one}}, err
+		return route.OK(types.WhatIfAnswer{Payout: one}), err
 	}
 	span, err := in.Span()
 	if err != nil {
@@ -225,7 +221,7 @@ func (s *Handlers) askWhatIf(ctx context.Context, c *route.Call, in *struct {
 		}
 		body.Merchants = append(body.Merchants, route.JSON(result))
 	}
-	return &route.Body[types.WhatIfAnswer]{body}, nil
+	return route.OK(body), nil
 }
 
 // whatIf decides a merchant's history again. It takes as long as folding it.
@@ -251,14 +247,7 @@ func (s *Handlers) whatIf(ctx context.Context, merchant string, policy domain.Po
 
 // whatIfPayout decides one request again, as things stood then.
 func (s *Handlers) whatIfPayout(ctx context.Context, merchant, payout string, policy domain.Policy) (*types.WhatIfPayout, error) {
-	page, err := records.Find(ctx, s.Views, records.Filter{Merchant: merchant, Payout: strings.ToUpper(payout)}, projections.PageOptions{Limit: 1})
-	if err != nil {
-		return nil, err
-	}
-	if len(page.Rows) == 0 {
-		return nil, route.NotFound("payout " + payout + " not found")
-	}
-	record, err := records.Show(ctx, s.Views, merchant, page.Rows[0].Payout)
+	record, err := s.Story(ctx, merchant, payout)
 	if err != nil {
 		return nil, err
 	}

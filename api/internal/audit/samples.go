@@ -95,7 +95,7 @@ func (s *Handlers) drawSample(ctx context.Context, _ *route.Call, in *struct {
 	}
 	drawn := draw.Drawn()
 	if len(drawn) == 0 {
-		return &route.Body[types.Sample]{body}, nil
+		return route.OK(body), nil
 	}
 	found := map[string]types.SampledItem{}
 	if _, err := records.EachBrief(ctx, s.Views, records.Filter{Payouts: drawn}, func(r records.Record) error {
@@ -107,7 +107,7 @@ func (s *Handlers) drawSample(ctx context.Context, _ *route.Call, in *struct {
 	for _, no := range drawn {
 		body.Payouts = append(body.Payouts, found[no])
 	}
-	return &route.Body[types.Sample]{body}, nil
+	return route.OK(body), nil
 }
 
 // maxDetections bounds an answer.
@@ -150,5 +150,5 @@ func (s *Handlers) listDetections(ctx context.Context, c *route.Call, in *struct
 			}
 		}
 	}
-	return &route.Body[types.Detections]{body}, nil
+	return route.OK(body), nil
 }

@@ -14,7 +14,7 @@ import (
 func (s *Handlers) fundsRoutes() {
 	tags := []string{"rails"}
 	respond := func(accounts []types.FundsAccount, err error) (*route.Body[types.Funds], error) {
-		return &route.Body[types.Funds]{types.Funds{Accounts: append([]types.FundsAccount{}, accounts...)}}, err
+		return route.OK(types.Funds{Accounts: append([]types.FundsAccount{}, accounts...)}), err
 	}
 	route.Add(s.router, huma.Operation{
 		OperationID: "get-funds", Method: http.MethodGet, Path: "/v1/funds", Summary: "Retrieve the result of the last funds check", Tags: tags,

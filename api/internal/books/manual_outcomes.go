@@ -26,12 +26,7 @@ const (
 
 // resolvePayout records an outcome that a person has entered. The provider is asked first, and for
 // a failure it is told to cancel a transfer that the customer could still confirm.
-func (s *Handlers) resolvePayout(ctx context.Context, c *route.Call, in *struct {
-	route.OfPayout
-	route.Keyed
-	Body types.Outcome
-},
-) (*route.Written[types.Changed], error) {
+func (s *Handlers) resolvePayout(ctx context.Context, c *route.Call, in *route.PayoutChange[types.Outcome]) (*route.Written[types.Changed], error) {
 	no, b := strings.ToUpper(in.Payout), in.Body
 	if b.BankDate != "" && b.Outcome != domain.LineReturned {
 		return nil, route.BadRequest("body.bank_date", "applies only to the outcome returned")

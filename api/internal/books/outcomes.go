@@ -17,7 +17,6 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/ledger"
-	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/records"
 	"github.com/amends-ledger/amends/rails"
 )
@@ -165,17 +164,14 @@ var errNoPayment = errors.New("no such payment")
 // and whose payout it is. What was handed to none has no rail.
 func (s *Handlers) handedOver(ctx context.Context, reference string) (out domain.PayoutSubmitted, merchant string, err error) {
 	no, transfer := domain.ParseReference(reference)
-	if err := s.WaitForTail(ctx, records.Name); err != nil {
-		return out, "", err
-	}
-	page, err := records.Find(ctx, s.Views, records.Filter{Payout: no}, projections.PageOptions{Limit: 1})
+	record, err := s.recordOf(ctx, no)
 	if err != nil {
 		return out, "", err
 	}
-	if len(page.Rows) == 0 || page.Rows[0].Status == string(domain.Refused) || transfer > 1 && page.Rows[0].Claim == "" && page.Rows[0].RailRef != reference {
+	if record == nil || record.Status == string(domain.Refused) || transfer > 1 && record.Claim == "" && record.RailRef != reference {
 		return out, "", errNoPayment
 	}
-	merchant = page.Rows[0].Merchant
+	merchant = record.Merchant
 	story, err := records.Show(ctx, s.Views, merchant, no)
 	if errors.Is(err, records.ErrNotFound) {
 		return out, "", errNoPayment

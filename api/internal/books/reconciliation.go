@@ -32,12 +32,7 @@ func (s *Handlers) reconciliationRoutes() {
 		OperationID: "close-day", Method: http.MethodPost, Path: "/v1/merchants/{merchant}/days:close",
 		Summary: "Close a day, or a month by its last day", Tags: tags, Errors: route.CommandErrors,
 		Description: "Seals the day: records the current balances, tied to the Merkle root of the whole log. Does nothing if earlier seals cover all activity up to that day.",
-	}, func(ctx context.Context, c *route.Call, in *struct {
-		route.OfMerchant
-		route.Keyed
-		Body types.DayClose
-	},
-	) (*route.Written[types.Changed], error) {
+	}, func(ctx context.Context, c *route.Call, in *route.ChangeInput[types.DayClose]) (*route.Written[types.Changed], error) {
 		receipt, err := s.Books.CloseDay(ctx, c.Request(in.Key, nil), domain.SealStatement{Day: in.Body.Day, Early: in.Body.Early})
 		return route.Respond(http.StatusOK, receipt, route.Changed(receipt)), err
 	})
@@ -84,7 +79,7 @@ func (s *Handlers) getReconciliation(ctx context.Context, c *route.Call, _ *rout
 	out.Today, out.Months = now.Format(time.DateOnly), bookMonths(registered, now, sealed)
 	out.TodayClosed = sealed.Day >= out.Today
 	out.Rails, err = s.statementRails(ctx, c, books.Rails)
-	return &route.Body[types.Reconciliation]{out}, err
+	return route.OK(out), err
 }
 
 // bookMonths lists the months from now back to first. Both are in the merchant's time zone.
@@ -151,6 +146,6 @@ func (s *Handlers) sealRoute() {
 				all = append(all, e)
 			}
 		}
-		return &route.Body[types.Seals]{types.Seals{Seals: all}}, err
+		return route.OK(types.Seals{Seals: all}), err
 	})
 }

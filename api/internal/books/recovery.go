@@ -100,7 +100,7 @@ func (s *Handlers) recovery(ctx context.Context) (*route.Body[types.Recovery], e
 		}
 		out.Breaks = append(out.Breaks, one)
 	}
-	return &route.Body[types.Recovery]{out}, err
+	return route.OK(out), err
 }
 
 // unknownPayment opens the break for money that a rail moved for no payout of that rail.

@@ -61,5 +61,5 @@ func (s *Handlers) getSandboxStatement(ctx context.Context, c *route.Call, _ *ro
 	if len(out.Lines) > maxSandboxLines {
 		return nil, route.BadRequest("path.merchant", fmt.Sprintf("the sandbox made more than %d payments in the period, which is too many for one statement", maxSandboxLines))
 	}
-	return &route.Body[types.SandboxStatement]{out}, nil
+	return route.OK(out), nil
 }

@@ -22,7 +22,7 @@ func (s *Handlers) statementFileRoutes() {
 		Summary: "Upload a chunk of a statement file", Tags: tags, Description: "Chunks are identified by their content, so a retry changes nothing.",
 	}, func(ctx context.Context, _ *route.Call, in *struct{ Body types.StatementChunk }) (*route.Body[types.StatementChunkHash], error) {
 		hash, err := s.Originals.PutChunk(ctx, in.Body.Content)
-		return &route.Body[types.StatementChunkHash]{types.StatementChunkHash{SHA256: hash}}, err
+		return route.OK(types.StatementChunkHash{SHA256: hash}), err
 	})
 	route.Add(s.router, huma.Operation{
 		OperationID: "store-statement-file", Method: http.MethodPost, Path: files, DefaultStatus: http.StatusCreated, MaxBodyBytes: maxStatementBytes,
@@ -30,13 +30,13 @@ func (s *Handlers) statementFileRoutes() {
 		Description: "Upload its chunks first. Stored files cannot be changed or deleted, and a retry changes nothing.",
 	}, func(ctx context.Context, _ *route.Call, in *struct{ Body types.StatementFileUpload }) (*route.Body[types.StatementFile], error) {
 		file, err := s.Originals.Put(ctx, in.Body, s.Clock.Now())
-		return &route.Body[types.StatementFile]{file}, err
+		return route.OK(file), err
 	})
 	route.Add(s.router, huma.Operation{
 		OperationID: "list-statement-files", Method: http.MethodGet, Path: files, Summary: "List the original statement files, newest first", Tags: tags,
 	}, func(ctx context.Context, _ *route.Call, _ *struct{}) (*route.Body[types.StatementFiles], error) {
 		files, err := s.Originals.List(ctx)
-		return &route.Body[types.StatementFiles]{types.StatementFiles{Files: files}}, err
+		return route.OK(types.StatementFiles{Files: files}), err
 	})
 	route.Add(s.router, huma.Operation{
 		OperationID: "get-statement-chunk", Method: http.MethodGet, Path: chunks + "/{chunk}", Summary: "Download a chunk of a statement file", Tags: tags,
@@ -50,6 +50,6 @@ func (s *Handlers) statementFileRoutes() {
 		if err == nil {
 			err = s.RecordExport(ctx, c, domain.RecordExport{What: "statement-file", Bytes: int64(len(content)), SHA256: in.SHA256})
 		}
-		return &route.Body[types.StatementChunk]{types.StatementChunk{Content: content}}, err
+		return route.OK(types.StatementChunk{Content: content}), err
 	})
 }

@@ -51,7 +51,7 @@ func (s *Handlers) statementRoutes() {
 			}
 		})
 		slices.SortFunc(body.Breaks, func(x, y types.Break) int { return cmp.Compare(x.Break, y.Break) })
-		return &route.Body[types.Breaks]{body}, err
+		return route.OK(body), err
 	})
 	route.Add(s.router, huma.Operation{
 		OperationID: "close-break", Method: http.MethodPost, Path: breaks + "/{break}:close",
@@ -157,5 +157,5 @@ func (s *Handlers) listStatements(ctx context.Context, c *route.Call, _ *route.O
 			ImportedAt: b.EffectiveAt.Time(), Hash: st.Hash, Position: b.Position,
 		}
 	}
-	return &route.Body[types.Statements]{types.Statements{Statements: all}}, nil
+	return route.OK(types.Statements{Statements: all}), nil
 }

@@ -19,11 +19,7 @@ func (s *Handlers) walletRoutes() {
 	const path = "/v1/merchants/{merchant}/wallet"
 	route.Add(s.router, huma.Operation{
 		OperationID: "get-wallet", Method: http.MethodGet, Path: path, Summary: "Retrieve a merchant's balances", Tags: []string{"wallet"},
-	}, func(ctx context.Context, c *route.Call, in *struct {
-		route.OfMerchant
-		query.Paged
-	},
-	) (*query.Result[types.Wallet], error) {
+	}, func(ctx context.Context, c *route.Call, in *query.PageInput) (*query.Result[types.Wallet], error) {
 		page, err := s.balances(ctx, c.Merchant, in.Paged)
 		if err != nil {
 			return nil, err
@@ -87,12 +83,7 @@ func (s *Handlers) movement(id, path, summary string, command func(domain.Money,
 	route.Add(s.router, huma.Operation{
 		OperationID: id, Method: http.MethodPost, Path: path, Summary: summary, Tags: []string{"wallet"}, Errors: route.CommandErrors,
 		DefaultStatus: http.StatusCreated,
-	}, func(ctx context.Context, c *route.Call, in *struct {
-		route.OfMerchant
-		route.Keyed
-		Body types.Movement
-	},
-	) (*route.Written[types.Changed], error) {
+	}, func(ctx context.Context, c *route.Call, in *route.ChangeInput[types.Movement]) (*route.Written[types.Changed], error) {
 		m, err := route.ParseMoney("money", in.Body.Money)
 		if err != nil {
 			return nil, err
@@ -101,12 +92,7 @@ func (s *Handlers) movement(id, path, summary string, command func(domain.Money,
 	})
 }
 
-func (s *Handlers) reverseTopUp(ctx context.Context, c *route.Call, in *struct {
-	route.OfMerchant
-	route.Keyed
-	Body types.Reversal
-},
-) (*route.Written[types.Changed], error) {
+func (s *Handlers) reverseTopUp(ctx context.Context, c *route.Call, in *route.ChangeInput[types.Reversal]) (*route.Written[types.Changed], error) {
 	m, err := route.ParseMoney("money", in.Body.Money)
 	if err != nil {
 		return nil, err

@@ -57,12 +57,7 @@ func (s *Handlers) disputeRoutes() {
 	s.disputeDocumentRoute(tags)
 }
 
-func (s *Handlers) openDispute(ctx context.Context, c *route.Call, in *struct {
-	route.OfPayout
-	route.Keyed
-	Body *types.DisputeOpen
-},
-) (_ *route.Written[types.Changed], err error) {
+func (s *Handlers) openDispute(ctx context.Context, c *route.Call, in *route.PayoutChange[*types.DisputeOpen]) (_ *route.Written[types.Changed], err error) {
 	open := domain.OpenDispute{Payout: strings.ToUpper(in.Payout)}
 	if b := in.Body; b != nil {
 		open.Why, open.Kind, open.Side = b.Why, b.Kind, b.Side

@@ -66,7 +66,7 @@ func (s *Handlers) exportRoutes() {
 				body.Exports = append(body.Exports, exportOf(&j))
 			}
 		}
-		return &route.Body[types.Exports]{body}, err
+		return route.OK(body), err
 	})
 	route.Add(s.router, huma.Operation{
 		OperationID: "get-export", Method: http.MethodGet, Path: path + "/{export}", Summary: "Retrieve an export", Tags: tags,
@@ -75,7 +75,7 @@ func (s *Handlers) exportRoutes() {
 		if err != nil {
 			return nil, err
 		}
-		return &route.Body[types.Export]{exportOf(j)}, nil
+		return route.OK(exportOf(j)), nil
 	})
 	s.router.Stream(path + "/{export}/file")
 	file := map[string]*huma.MediaType{}
@@ -100,11 +100,7 @@ func (s *Handlers) mayExport(c *route.Call, what string) error {
 	return nil
 }
 
-func (s *Handlers) createExport(ctx context.Context, c *route.Call, in *struct {
-	route.OfMerchant
-	Body types.ExportRequest
-},
-) (*route.Body[types.Export], error) {
+func (s *Handlers) createExport(ctx context.Context, c *route.Call, in *route.BodyInput[types.ExportRequest]) (*route.Body[types.Export], error) {
 	q := in.Body
 	if q.Format == "" {
 		q.Format = "csv"
@@ -135,7 +131,7 @@ func (s *Handlers) createExport(ctx context.Context, c *route.Call, in *struct {
 	if errors.Is(err, jobs.ErrBusy) {
 		return nil, route.NewProblem(http.StatusServiceUnavailable, "BUSY", "too many exports are queued", "retry after an export has finished").Retry(route.JobRetrySeconds)
 	}
-	return &route.Body[types.Export]{exportOf(&j)}, err
+	return route.OK(exportOf(&j)), err
 }
 
 // exportViews are those that an export reads; events come from the log.

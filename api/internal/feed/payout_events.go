@@ -3,8 +3,6 @@ package feed
 import (
 	"bytes"
 	"context"
-	"errors"
-	"strings"
 
 	"github.com/amends-ledger/amends/api/internal/query"
 	"github.com/amends-ledger/amends/api/internal/route"
@@ -22,10 +20,7 @@ func (s *Handlers) payoutEvents(ctx context.Context, c *route.Call, in *query.Pa
 	if err := s.Wait(ctx, in.Fresh, records.Name); err != nil {
 		return nil, err
 	}
-	story, err := records.Show(ctx, s.Views, c.Merchant, strings.ToUpper(in.Payout))
-	if errors.Is(err, records.ErrNotFound) {
-		return nil, route.NotFound("payout " + in.Payout + " not found")
-	}
+	story, err := s.Story(ctx, c.Merchant, in.Payout)
 	if err != nil {
 		return nil, err
 	}

@@ -34,66 +34,47 @@ func (s *Handlers) webhookRoutes() {
 	add := op("add-webhook", http.MethodPost, "", "Create a webhook endpoint",
 		"The endpoint receives new events as CloudEvents, signed according to Standard Webhooks. The signing secret is returned only in this response.")
 	add.DefaultStatus = http.StatusCreated
-	route.Add(s.router, add, func(ctx context.Context, c *route.Call, in *struct {
-		route.OfMerchant
-		Body types.WebhookPut
-	},
-	) (*route.Body[types.Webhook], error) {
-		return s.hooked(func(h *webhooks.Sender) (webhooks.Webhook, string, error) {
-			return h.Add(ctx, c.Merchant, s.wanted(ctx, c, &in.Body))
-		})
+	addWebhookRoute(s, add, func(ctx context.Context, c *route.Call, in *route.BodyInput[types.WebhookPut]) (*route.Body[types.Webhook], error) {
+		w, secret, err := s.Webhooks.Add(ctx, c.Merchant, s.wanted(ctx, c, &in.Body))
+		return route.OK(webhookOf(w, secret)), err
 	})
-	route.Add(s.router, op("list-webhooks", http.MethodGet, "", "List webhook endpoints, oldest first", ""), func(_ context.Context, c *route.Call, _ *route.OfMerchant) (*route.Body[types.Webhooks], error) {
+	addWebhookRoute(s, op("list-webhooks", http.MethodGet, "", "List webhook endpoints, oldest first", ""), func(_ context.Context, c *route.Call, _ *route.OfMerchant) (*route.Body[types.Webhooks], error) {
 		body := types.Webhooks{Webhooks: []types.Webhook{}}
-		_, err := s.hooked(func(h *webhooks.Sender) (w webhooks.Webhook, _ string, err error) {
-			for _, w := range h.List(c.Merchant) {
-				body.Webhooks = append(body.Webhooks, webhookOf(w, ""))
-			}
-			return w, "", nil
-		})
-		return &route.Body[types.Webhooks]{body}, err
+		for _, w := range s.Webhooks.List(c.Merchant) {
+			body.Webhooks = append(body.Webhooks, webhookOf(w, ""))
+		}
+		return route.OK(body), nil
 	})
-	route.Add(s.router, op("get-webhook", http.MethodGet, "/{webhook}", "Retrieve a webhook endpoint", ""), func(_ context.Context, c *route.Call, in *OfWebhook) (*route.Body[types.Webhook], error) {
-		return s.hooked(func(h *webhooks.Sender) (w webhooks.Webhook, _ string, err error) {
-			w, err = h.Get(c.Merchant, in.Webhook)
-			return w, "", err
-		})
+	addWebhookRoute(s, op("get-webhook", http.MethodGet, "/{webhook}", "Retrieve a webhook endpoint", ""), func(_ context.Context, c *route.Call, in *OfWebhook) (*route.Body[types.Webhook], error) {
+		w, err := s.Webhooks.Get(c.Merchant, in.Webhook)
+		return route.OK(webhookOf(w, "")), err
 	})
-	route.Add(s.router, op("change-webhook", http.MethodPut, "/{webhook}", "Update a webhook endpoint's URL or event types", "Pending events are sent immediately."), func(ctx context.Context, c *route.Call, in *struct {
+	addWebhookRoute(s, op("change-webhook", http.MethodPut, "/{webhook}", "Update a webhook endpoint's URL or event types", "Pending events are sent immediately."), func(ctx context.Context, c *route.Call, in *struct {
 		OfWebhook
 		Body types.WebhookPut
 	},
 	) (*route.Body[types.Webhook], error) {
-		return s.hooked(func(h *webhooks.Sender) (w webhooks.Webhook, _ string, err error) {
-			w, err = h.Change(ctx, c.Merchant, in.Webhook, s.wanted(ctx, c, &in.Body))
-			return w, "", err
-		})
+		w, err := s.Webhooks.Change(ctx, c.Merchant, in.Webhook, s.wanted(ctx, c, &in.Body))
+		return route.OK(webhookOf(w, "")), err
 	})
 	remove := op("remove-webhook", http.MethodDelete, "/{webhook}", "Delete a webhook endpoint", "")
 	remove.DefaultStatus = http.StatusNoContent
-	route.Add(s.router, remove, func(ctx context.Context, c *route.Call, in *OfWebhook) (*struct{}, error) {
-		_, err := s.hooked(func(h *webhooks.Sender) (w webhooks.Webhook, _ string, err error) {
-			if w, err = h.Get(c.Merchant, in.Webhook); err != nil {
-				return w, "", err
-			}
-			if err := h.Remove(ctx, c.Merchant, w.ID); err != nil { // first, so that a failing log cannot keep data flowing
-				return w, "", err
-			}
-			return w, "", s.recordWebhook(ctx, c, w.ID, w.Address, "")
-		})
+	addWebhookRoute(s, remove, func(ctx context.Context, c *route.Call, in *OfWebhook) (*struct{}, error) {
+		w, err := s.Webhooks.Get(c.Merchant, in.Webhook)
+		if err == nil {
+			err = s.Webhooks.Remove(ctx, c.Merchant, w.ID) // first, so that a failing log cannot keep data flowing
+		}
+		if err == nil {
+			err = s.recordWebhook(ctx, c, w.ID, w.Address, "")
+		}
 		return nil, err
 	})
-	s.webhookVerbs(op)
-}
-
-func (s *Handlers) webhookVerbs(op func(id, method, below, summary, description string) huma.Operation) {
-	route.Add(s.router, op("renew-webhook", http.MethodPost, "/{webhook}:renew", "Rotate a webhook endpoint's signing secret", "The new secret is returned only in this response. Both secrets sign deliveries for 24 hours."),
+	addWebhookRoute(s, op("renew-webhook", http.MethodPost, "/{webhook}:renew", "Rotate a webhook endpoint's signing secret", "The new secret is returned only in this response. Both secrets sign deliveries for 24 hours."),
 		func(ctx context.Context, c *route.Call, in *OfWebhook) (*route.Body[types.Webhook], error) {
-			return s.hooked(func(h *webhooks.Sender) (webhooks.Webhook, string, error) {
-				return h.Renew(ctx, c.Merchant, in.Webhook)
-			})
+			w, secret, err := s.Webhooks.Renew(ctx, c.Merchant, in.Webhook)
+			return route.OK(webhookOf(w, secret)), err
 		})
-	route.Add(s.router, op("replay-webhook", http.MethodPost, "/{webhook}:replay", "Redeliver events to a webhook endpoint", "Resends events from a log position, in order and with their original IDs."),
+	addWebhookRoute(s, op("replay-webhook", http.MethodPost, "/{webhook}:replay", "Redeliver events to a webhook endpoint", "Resends events from a log position, in order and with their original IDs."),
 		func(ctx context.Context, c *route.Call, in *struct {
 			OfWebhook
 			Body *types.WebhookReplay
@@ -107,13 +88,11 @@ func (s *Handlers) webhookVerbs(op func(id, method, below, summary, description 
 				}
 				from = &position
 			}
-			return s.hooked(func(h *webhooks.Sender) (w webhooks.Webhook, _ string, err error) {
-				w, err = h.Replay(ctx, c.Merchant, in.Webhook, from)
-				return w, "", err
-			})
+			w, err := s.Webhooks.Replay(ctx, c.Merchant, in.Webhook, from)
+			return route.OK(webhookOf(w, "")), err
 		})
-	route.Add(s.router, op("test-webhook", http.MethodPost, "/{webhook}:test", "Send a WebhookTested event and return the result", ""),
-		func(ctx context.Context, c *route.Call, in *OfWebhook) (out *route.Body[types.WebhookDelivery], err error) {
+	addWebhookRoute(s, op("test-webhook", http.MethodPost, "/{webhook}:test", "Send a WebhookTested event and return the result", ""),
+		func(ctx context.Context, c *route.Call, in *OfWebhook) (*route.Body[types.WebhookDelivery], error) {
 			state, err := s.Ledger.Recovery(ctx)
 			if err != nil {
 				return nil, err
@@ -121,46 +100,38 @@ func (s *Handlers) webhookVerbs(op func(id, method, below, summary, description 
 			if state.Active { // a test bypasses the queue, which waits by itself
 				return nil, ledger.ErrRecovering
 			}
-			_, err = s.hooked(func(h *webhooks.Sender) (w webhooks.Webhook, _ string, err error) {
-				d, err := h.Test(ctx, c.Merchant, in.Webhook)
-				out = &route.Body[types.WebhookDelivery]{deliveryOf(d)}
-				return w, "", err
-			})
-			return out, err
+			d, err := s.Webhooks.Test(ctx, c.Merchant, in.Webhook)
+			return route.OK(deliveryOf(d)), err
 		})
-	route.Add(s.router, op("list-webhook-deliveries", http.MethodGet, "/{webhook}/deliveries", "List recent webhook deliveries, newest first", ""),
+	addWebhookRoute(s, op("list-webhook-deliveries", http.MethodGet, "/{webhook}/deliveries", "List recent webhook deliveries, newest first", ""),
 		func(ctx context.Context, c *route.Call, in *OfWebhook) (*route.Body[types.WebhookDeliveries], error) {
 			body := types.WebhookDeliveries{Deliveries: []types.WebhookDelivery{}}
-			_, err := s.hooked(func(h *webhooks.Sender) (w webhooks.Webhook, _ string, err error) {
-				all, err := h.Deliveries(ctx, c.Merchant, in.Webhook)
-				for _, d := range all {
-					body.Deliveries = append(body.Deliveries, deliveryOf(d))
-				}
-				return w, "", err
-			})
-			return &route.Body[types.WebhookDeliveries]{body}, err
+			all, err := s.Webhooks.Deliveries(ctx, c.Merchant, in.Webhook)
+			for _, d := range all {
+				body.Deliveries = append(body.Deliveries, deliveryOf(d))
+			}
+			return route.OK(body), err
 		})
 }
 
-// hooked does something with webhooks, and makes answers of what that comes to.
-func (s *Handlers) hooked(do func(*webhooks.Sender) (webhooks.Webhook, string, error)) (*route.Body[types.Webhook], error) {
-	if s.Webhooks == nil {
-		return nil, route.NewProblem(http.StatusNotImplemented, "NOT_CONFIGURED", "webhook delivery is not running on this server", "start amends serve; if it is already running, check its log")
-	}
-	w, secret, err := do(s.Webhooks)
-	switch {
-	case errors.Is(err, webhooks.ErrUnknown):
-		return nil, route.NotFound(webhooks.ErrUnknown.Error())
-	case errors.Is(err, webhooks.ErrInvalid):
-		return nil, route.BadRequest("body", err.Error())
-	case errors.Is(err, webhooks.ErrTaken):
-		return nil, route.NewProblem(http.StatusConflict, "WEBHOOK_EXISTS", webhooks.ErrTaken.Error(), "update the existing webhook or rotate its secret")
-	case errors.Is(err, webhooks.ErrFull):
-		return nil, route.NewProblem(http.StatusConflict, "WEBHOOKS_FULL", webhooks.ErrFull.Error(), "delete an unused webhook")
-	case err != nil:
-		return nil, err
-	}
-	return &route.Body[types.Webhook]{webhookOf(w, secret)}, nil
+// addWebhookRoute adds a route that needs the sender, and maps the sender's errors.
+func addWebhookRoute[I, O any](s *Handlers, op huma.Operation, handle func(context.Context, *route.Call, *I) (*O, error)) {
+	route.Add(s.router, op, func(ctx context.Context, c *route.Call, in *I) (*O, error) {
+		if s.Webhooks == nil {
+			return nil, route.NewProblem(http.StatusNotImplemented, "NOT_CONFIGURED", "webhook delivery is not running on this server", "start amends serve; if it is already running, check its log")
+		}
+		out, err := handle(ctx, c, in)
+		if errors.Is(err, webhooks.ErrInvalid) {
+			return nil, route.BadRequest("body", err.Error())
+		}
+		return out, route.ProblemFor(err, webhookErrors)
+	})
+}
+
+var webhookErrors = []route.ErrorResponse{
+	route.On(webhooks.ErrUnknown, http.StatusNotFound, "NOT_FOUND", ""),
+	route.On(webhooks.ErrTaken, http.StatusConflict, "WEBHOOK_EXISTS", "update the existing webhook or rotate its secret"),
+	route.On(webhooks.ErrFull, http.StatusConflict, "WEBHOOKS_FULL", "delete an unused webhook"),
 }
 
 func (s *Handlers) wanted(ctx context.Context, c *route.Call, put *types.WebhookPut) webhooks.Wanted {

@@ -35,7 +35,7 @@ func (s *Handlers) getCaller(ctx context.Context, c *route.Call, _ *struct{}) (*
 	}
 	if p.Merchant == "" {
 		out.Operations = s.configured(open(c, nil))
-		return &route.Body[types.Caller]{out}, nil
+		return route.OK(out), nil
 	}
 	err = s.Ledger.View(ctx, p.Merchant, func(m *domain.Merchant) {
 		if a := m.Agents[c.Actor.ID]; p.Role == domain.RoleAgent && a != nil && !a.Removed {
@@ -43,7 +43,7 @@ func (s *Handlers) getCaller(ctx context.Context, c *route.Call, _ *struct{}) (*
 		}
 		out.Operations = s.configured(open(c, m))
 	})
-	return &route.Body[types.Caller]{out}, err
+	return route.OK(out), err
 }
 
 // open lists the operations that the table and the caller's standing leave open. m is
@@ -71,5 +71,5 @@ func stands(e *access.Entry, m *domain.Merchant, actor domain.Actor) bool {
 	if e.Standing(m, actor) != nil {
 		return false
 	}
-	return actor.Role != domain.RoleAgent || e.Command == "" || e.Command == "ChangePhone" || len(m.Agents[actor.ID].Permissions) == route.AllPermissions
+	return actor.Role != domain.RoleAgent || e.Command == "" || e.Command == domain.CommandName(domain.ChangePhone{}) || len(m.Agents[actor.ID].Permissions) == route.AllPermissions
 }

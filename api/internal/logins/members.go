@@ -36,11 +36,7 @@ func (s *Handlers) memberRoutes() {
 	route.Add(s.router, op("list-members", http.MethodGet, ofMerchant, http.StatusOK, "List a merchant's logins and pending invitations", ""), withUsers(s, listMembers[route.OfMerchant]))
 	route.Add(s.router, op("list-all-members", http.MethodGet, ofPlatform, http.StatusOK, "List all logins and pending invitations", ""), withUsers(s, listMembers[struct{}]))
 	route.Add(s.router, op("invite-member", http.MethodPost, ofMerchant, http.StatusCreated, "Create an invitation link for a role at a merchant", "An owner can invite agents and finance staff. "+inviting),
-		withUsers(s, func(ctx context.Context, c *route.Call, d *users.Directory, in *struct {
-			route.OfMerchant
-			Body types.MemberInvite
-		},
-		) (*route.Body[types.Invitation], error) {
+		withUsers(s, func(ctx context.Context, c *route.Call, d *users.Directory, in *route.BodyInput[types.MemberInvite]) (*route.Body[types.Invitation], error) {
 			return s.invite(ctx, c, d, &inviteInput{in.Body})
 		}))
 	route.Add(s.router, op("invite-platform-member", http.MethodPost, ofPlatform, http.StatusCreated, "Create an invitation link for a role that covers all merchants", inviting),
@@ -74,7 +70,7 @@ func listMembers[I any](_ context.Context, c *route.Call, d *users.Directory, _ 
 	for i, m := range all {
 		body.Members[i] = types.Member{Membership: membership(m.Grant), User: m.User, InvitedUntil: route.OptionalTime(m.InvitedUntil)}
 	}
-	return &route.Body[types.Members]{body}, err
+	return route.OK(body), err
 }
 
 // mayManage limits an owner to the roles of their own staff.
@@ -101,7 +97,7 @@ func (s *Handlers) invite(ctx context.Context, c *route.Call, d *users.Directory
 		return nil, err
 	}
 	s.logAccess(ctx, c, "invitation created", g)
-	return &route.Body[types.Invitation]{invitation(link, code)}, nil
+	return route.OK(invitation(link, code)), nil
 }
 
 // invitation describes a link. code is empty unless the link was just created.
@@ -153,7 +149,7 @@ func (s *Handlers) assumeOwnership(ctx context.Context, c *route.Call, d *users.
 		return nil, err
 	}
 	s.logAccess(ctx, c, "ownership assumed", g)
-	return &route.Body[types.Member]{types.Member{Membership: membership(g), User: session.User}}, nil
+	return route.OK(types.Member{Membership: membership(g), User: session.User}), nil
 }
 
 func (s *Handlers) resetPassword(ctx context.Context, c *route.Call, d *users.Directory, in *struct {
@@ -165,7 +161,7 @@ func (s *Handlers) resetPassword(ctx context.Context, c *route.Call, d *users.Di
 		return nil, err
 	}
 	s.Log.InfoContext(ctx, "api: password reset link created", "request_id", c.RequestID, "user", link.User, "by", c.Principal.Actor().String())
-	return &route.Body[types.Invitation]{invitation(link, code)}, nil
+	return route.OK(invitation(link, code)), nil
 }
 
 // SetUpPath returns the path of a new single-use link that creates the first administrator. It

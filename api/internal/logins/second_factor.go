@@ -34,11 +34,7 @@ func (s *Handlers) factorRoutes() {
 		OperationID: "enrol-second-factor", Method: http.MethodPost, Path: path, DefaultStatus: http.StatusCreated,
 		Summary: "Generate a secret for the owner's authenticator app", Tags: tags, Errors: errs,
 		Description: "The secret is returned only once and becomes active when confirmed with a first code. An existing second factor stays active until then, and replacing it requires one of its codes.",
-	}, func(ctx context.Context, c *route.Call, in *struct {
-		route.OfMerchant
-		Body *types.SecondFactorEnrol
-	},
-	) (*route.Body[types.SecondFactorEnrolment], error) {
+	}, func(ctx context.Context, c *route.Call, in *route.BodyInput[*types.SecondFactorEnrol]) (*route.Body[types.SecondFactorEnrolment], error) {
 		who, err := s.codeOf(ctx, c)
 		if err != nil {
 			return nil, err
@@ -55,12 +51,12 @@ func (s *Handlers) factorRoutes() {
 		if err != nil {
 			return nil, factorProblem(err, s.Clock.Now())
 		}
-		return &route.Body[types.SecondFactorEnrolment]{types.SecondFactorEnrolment{Secret: e.Secret, URI: e.URI, ExpiresAt: e.Expires.UTC()}}, nil
+		return route.OK(types.SecondFactorEnrolment{Secret: e.Secret, URI: e.URI, ExpiresAt: e.Expires.UTC()}), nil
 	})
 	route.Add(s.router, huma.Operation{
 		OperationID: "confirm-second-factor", Method: http.MethodPost, Path: path + ":confirm",
 		Summary: "Complete enrolment with a first code", Tags: tags, Errors: errs,
-	}, func(ctx context.Context, c *route.Call, in *factorCode) (*route.Body[types.SecondFactor], error) {
+	}, func(ctx context.Context, c *route.Call, in *route.BodyInput[types.SecondFactorCode]) (*route.Body[types.SecondFactor], error) {
 		who, err := s.codeOf(ctx, c)
 		if err != nil {
 			return nil, err
@@ -97,11 +93,6 @@ func (s *Handlers) factorRoutes() {
 	})
 }
 
-type factorCode struct {
-	route.OfMerchant
-	Body types.SecondFactorCode
-}
-
 // codeOf is factorOf for a request with a code: by a clock that jumped a right one is
 // wrong, and would count as a try.
 func (s *Handlers) codeOf(ctx context.Context, c *route.Call) (totp.Account, error) {
@@ -132,13 +123,13 @@ func (s *Handlers) factorState(ctx context.Context, who totp.Account) (*route.Bo
 	if err != nil {
 		return nil, factorProblem(err, s.Clock.Now())
 	}
-	return &route.Body[types.SecondFactor]{types.SecondFactor{
+	return route.OK(types.SecondFactor{
 		Enrolled: st.Enrolled, Since: route.OptionalTime(st.Since), Pending: st.Pending, Wrong: st.Wrong, LockedUntil: route.OptionalTime(st.LockedUntil),
-	}}, nil
+	}), nil
 }
 
 // stepUp checks a code, and makes a token that says so.
-func (s *Handlers) stepUp(ctx context.Context, c *route.Call, in *factorCode) (*route.Body[types.SteppedUp], error) {
+func (s *Handlers) stepUp(ctx context.Context, c *route.Call, in *route.BodyInput[types.SecondFactorCode]) (*route.Body[types.SteppedUp], error) {
 	if c.Principal.Role != domain.RoleOwner {
 		return nil, route.Denied(&access.Denial{Status: http.StatusForbidden, Code: access.CodeActorForbidden, Why: "a platform acting for an owner authenticates the owner itself and cannot use the owner's second factor"})
 	}
@@ -156,7 +147,7 @@ func (s *Handlers) stepUp(ctx context.Context, c *route.Call, in *factorCode) (*
 	if err != nil {
 		return nil, err
 	}
-	return &route.Body[types.SteppedUp]{types.SteppedUp{Token: token, ExpiresAt: expires.UTC()}}, nil
+	return route.OK(types.SteppedUp{Token: token, ExpiresAt: expires.UTC()}), nil
 }
 
 // factorProblem makes problems of what a guard says. Whether a code was right is

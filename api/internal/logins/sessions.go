@@ -37,7 +37,7 @@ func (s *Handlers) sessionRoutes() {
 	route.Add(s.router, op("check-invitation", http.MethodPost, "/v1/invitations:check", http.StatusOK, "Retrieve an invitation without using it up", ""),
 		withUsers(s, func(ctx context.Context, c *route.Call, d *users.Directory, in *struct{ Body types.InvitationCode }) (*route.Body[types.Invitation], error) {
 			out, err := s.checkInvitation(ctx, c, d, in.Body.Code)
-			return &route.Body[types.Invitation]{out}, err
+			return route.OK(out), err
 		}))
 	route.Add(s.router, op("accept-invitation", http.MethodPost, "/v1/invitations:accept", http.StatusCreated, "Accept an invitation or reset a password, and start a session", ""),
 		withUsers(s, s.acceptInvitation))
@@ -80,7 +80,7 @@ func origin(c *route.Call, device string) users.Origin {
 }
 
 func sessionToken(t users.Token, err error) (*route.Body[types.SessionToken], error) {
-	return &route.Body[types.SessionToken]{types.SessionToken{Token: t.Token, Membership: membership(t.Grant), Roles: memberships(t.Roles), ExpiresAt: t.Expires}}, err
+	return route.OK(types.SessionToken{Token: t.Token, Membership: membership(t.Grant), Roles: memberships(t.Roles), ExpiresAt: t.Expires}), err
 }
 
 func (s *Handlers) logIn(ctx context.Context, c *route.Call, d *users.Directory, in *struct{ Body types.Login }) (*route.Body[types.SessionToken], error) {
@@ -146,7 +146,7 @@ func (s *Handlers) acceptInvitation(ctx context.Context, c *route.Call, d *users
 }
 
 func listSessions(_ context.Context, c *route.Call, d *users.Directory, _ *struct{}) (*route.Body[types.Sessions], error) {
-	out := &route.Body[types.Sessions]{types.Sessions{Sessions: []types.Session{}}}
+	out := route.OK(types.Sessions{Sessions: []types.Session{}})
 	if !users.IsSession(c.Principal) {
 		return out, nil
 	}

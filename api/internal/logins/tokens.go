@@ -29,7 +29,7 @@ func (s *Handlers) accessTokenRoutes() {
 				body.Tokens = append(body.Tokens, accessToken(t.Issued, ""))
 			}
 		}
-		return &route.Body[types.AccessTokens]{body}, err
+		return route.OK(body), err
 	}))
 	route.Add(s.router, huma.Operation{
 		OperationID: "issue-token", Method: http.MethodPost, Path: path, DefaultStatus: http.StatusCreated, Summary: "Issue an API token", Tags: tags, Errors: userErrors(),
@@ -62,7 +62,7 @@ func (s *Handlers) issueToken(ctx context.Context, c *route.Call, d *users.Direc
 		return nil, err
 	}
 	s.logAccess(ctx, c, "token issued", g, "token_id", issued.ID)
-	return &route.Body[types.AccessToken]{accessToken(issued, token)}, nil
+	return route.OK(accessToken(issued, token)), nil
 }
 
 func (s *Handlers) revokeToken(ctx context.Context, c *route.Call, d *users.Directory, in *struct {

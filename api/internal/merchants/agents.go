@@ -25,6 +25,12 @@ type OfAgent struct {
 	Agent string `path:"agent" maxLength:"128" doc:"Agent ID" example:"amy"`
 }
 
+type agentChange[B any] struct {
+	OfAgent
+	route.Keyed
+	Body B
+}
+
 // agentRoutes are a merchant's agents, their quotas and everybody's phones.
 func (s *Handlers) agentRoutes() {
 	const path = "/v1/merchants/{merchant}/agents"
@@ -38,12 +44,7 @@ func (s *Handlers) agentRoutes() {
 	route.Add(s.router, huma.Operation{
 		OperationID: "grant-permissions", Method: http.MethodPatch, Path: path + "/{agent}", Summary: "Set an agent's permissions",
 		Description: "An agent needs the view, initiate and export permissions to request a payout.", Tags: []string{"agents"}, Errors: route.CommandErrors,
-	}, func(ctx context.Context, c *route.Call, in *struct {
-		OfAgent
-		route.Keyed
-		Body types.AgentPatch
-	},
-	) (*route.Written[types.Changed], error) {
+	}, func(ctx context.Context, c *route.Call, in *agentChange[types.AgentPatch]) (*route.Written[types.Changed], error) {
 		return s.Change(ctx, c, in.Key, domain.GrantPermissions{Agent: in.Agent, Permissions: in.Body.Permissions})
 	})
 	route.Add(s.router, huma.Operation{
@@ -92,7 +93,7 @@ func (s *Handlers) listAgents(ctx context.Context, c *route.Call, _ *route.OfMer
 			return nil, err
 		}
 	}
-	return &route.Body[types.Agents]{body}, nil
+	return route.OK(body), nil
 }
 
 func (s *Handlers) quotaRoutes() {
@@ -100,11 +101,7 @@ func (s *Handlers) quotaRoutes() {
 	route.Add(s.router, huma.Operation{
 		OperationID: "list-quotas", Method: http.MethodGet, Path: path,
 		Summary: "List quotas with used and remaining amounts", Tags: []string{"quotas"},
-	}, func(ctx context.Context, c *route.Call, in *struct {
-		route.OfMerchant
-		query.Paged
-	},
-	) (*query.Result[types.Quotas], error) {
+	}, func(ctx context.Context, c *route.Call, in *query.PageInput) (*query.Result[types.Quotas], error) {
 		return s.quotas(ctx, quota.Filter{Merchant: c.Merchant, Agents: true, Present: true}, in.Paged)
 	})
 	route.Add(s.router, huma.Operation{
@@ -161,12 +158,7 @@ func (s *Handlers) quotaVerb(method, id, path, summary string, command func(agen
 	})
 }
 
-func (s *Handlers) setQuota(ctx context.Context, c *route.Call, in *struct {
-	OfAgent
-	route.Keyed
-	Body types.QuotaPut
-},
-) (*route.Written[types.Changed], error) {
+func (s *Handlers) setQuota(ctx context.Context, c *route.Call, in *agentChange[types.QuotaPut]) (*route.Written[types.Changed], error) {
 	command := domain.SetQuota{Agent: in.Agent, DailyCount: in.Body.DailyCount}
 	for _, limit := range []struct {
 		name string
@@ -187,12 +179,7 @@ func (s *Handlers) setQuota(ctx context.Context, c *route.Call, in *struct {
 
 // changeQuota sets the limits that are named; who changes one must not have to know the
 // others.
-func (s *Handlers) changeQuota(ctx context.Context, c *route.Call, in *struct {
-	OfAgent
-	route.Keyed
-	Body types.QuotaPatch
-},
-) (*route.Written[types.Changed], error) {
+func (s *Handlers) changeQuota(ctx context.Context, c *route.Call, in *agentChange[types.QuotaPatch]) (*route.Written[types.Changed], error) {
 	now, currency := domain.SetQuota{Agent: in.Agent}, domain.Currency("")
 	if err := s.Ledger.View(ctx, c.Merchant, func(m *domain.Merchant) {
 		currency = m.Profile.Currency

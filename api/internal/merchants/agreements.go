@@ -34,7 +34,7 @@ func (s *Handlers) agreementRoutes() {
 		}
 		best := max(slices.IndexFunc(all, func(t agreement.Text) bool { return explain.Match(t.Language) == c.Lang }), 0)
 		t := all[best]
-		return &route.Body[types.Agreement]{types.Agreement{Version: t.Version, Language: t.Language, Text: t.Markdown, TextHash: t.Hash}}, nil
+		return route.OK(types.Agreement{Version: t.Version, Language: t.Language, Text: t.Markdown, TextHash: t.Hash}), nil
 	})
 }
 

@@ -45,7 +45,7 @@ func (s *Handlers) merchantRoutes() {
 			return nil, err
 		}
 		body.OwnerPhone, err = s.Privacy.Masked(ctx, c.Merchant, vault.Phone, phone)
-		return &route.Body[types.Merchant]{body}, err
+		return route.OK(body), err
 	})
 	route.Add(s.router, huma.Operation{
 		OperationID: "invite-merchant", Method: http.MethodPut, Path: "/v1/merchants/{merchant}/invitation",
@@ -89,12 +89,7 @@ func (s *Handlers) listMerchants(ctx context.Context, _ *route.Call, in *struct 
 	return out, nil
 }
 
-func (s *Handlers) putMerchant(ctx context.Context, c *route.Call, in *struct {
-	route.OfMerchant
-	route.Keyed
-	Body types.MerchantPut
-},
-) (*route.Written[types.Changed], error) {
+func (s *Handlers) putMerchant(ctx context.Context, c *route.Call, in *route.ChangeInput[types.MerchantPut]) (*route.Written[types.Changed], error) {
 	p := domain.Profile{
 		Name: in.Body.Profile.Name, Mode: in.Body.Profile.Mode, EntityType: in.Body.Profile.EntityType,
 		SelfAfterSales: in.Body.Profile.SelfAfterSales, WalletOpen: in.Body.Profile.WalletOpen, Zone: in.Body.Profile.Zone,
@@ -186,7 +181,7 @@ func (s *Handlers) serviceRoutes() {
 	}, func(ctx context.Context, c *route.Call, _ *route.OfMerchant) (*route.Body[types.Service], error) {
 		var body types.Service
 		err := s.View(ctx, c, func(m *domain.Merchant) { body = merchantOf(m).Service })
-		return &route.Body[types.Service]{body}, err
+		return route.OK(body), err
 	})
 	route.Add(s.router, huma.Operation{
 		OperationID: "close-service", Method: http.MethodDelete, Path: path,

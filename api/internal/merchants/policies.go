@@ -44,7 +44,7 @@ func (s *Handlers) ruleRoutes() {
 		if !ok {
 			return nil, route.NotFound("policy " + in.Policy + " not found")
 		}
-		return &route.Body[types.PolicyVersion]{types.PolicyVersion{Name: p.Name, Version: p.Version, Policy: types.Policy(route.JSON(p.Policy))}}, nil
+		return route.OK(types.PolicyVersion{Name: p.Name, Version: p.Version, Policy: types.Policy(route.JSON(p.Policy))}), nil
 	})
 	route.Add(s.router, huma.Operation{
 		OperationID: "get-merchant-policy", Method: http.MethodGet, Path: "/v1/merchants/{merchant}/policy",
@@ -54,7 +54,7 @@ func (s *Handlers) ruleRoutes() {
 		err := s.View(ctx, c, func(m *domain.Merchant) {
 			body = types.PolicyVersion{Name: m.Adopted.Name, Version: m.Adopted.Version, Policy: types.Policy(route.JSON(m.Adopted.Policy))}
 		})
-		return &route.Body[types.PolicyVersion]{body}, err
+		return route.OK(body), err
 	})
 	const exemption = "/v1/merchants/{merchant}/sms-exemption"
 	route.Add(s.router, huma.Operation{
@@ -63,7 +63,7 @@ func (s *Handlers) ruleRoutes() {
 	}, func(ctx context.Context, c *route.Call, _ *route.OfMerchant) (*route.Body[types.Exemption], error) {
 		var body types.Exemption
 		err := s.View(ctx, c, func(m *domain.Merchant) { body.Max = route.Money(m.Exemption.Minor, string(m.Profile.Currency)) })
-		return &route.Body[types.Exemption]{body}, err
+		return route.OK(body), err
 	})
 	route.Add(s.router, huma.Operation{
 		OperationID: "set-sms-exemption", Method: http.MethodPut, Path: exemption,
@@ -91,7 +91,7 @@ func (s *Handlers) policyLists() {
 			return !before
 		}, domain.MaxPolicies)
 		slices.SortFunc(all, func(x, y types.PolicyVersion) int { return strings.Compare(x.Name, y.Name) })
-		return &route.Body[types.Policies]{types.Policies{Policies: all}}, err
+		return route.OK(types.Policies{Policies: all}), err
 	})
 	route.Add(s.router, huma.Operation{
 		OperationID: "list-policy-versions", Method: http.MethodGet, Path: "/v1/policies/{policy}/versions",
@@ -104,7 +104,7 @@ func (s *Handlers) policyLists() {
 		if err == nil && len(all) == 0 {
 			return nil, route.NotFound("policy " + in.Policy + " not found")
 		}
-		return &route.Body[types.Policies]{types.Policies{Policies: all}}, err
+		return route.OK(types.Policies{Policies: all}), err
 	})
 }
 

@@ -69,7 +69,7 @@ func (s *Handlers) getSetup(ctx context.Context, c *route.Call, in *struct {
 	}
 	has.policy = len(published) > 0
 	simulated := s.SandboxOf(id)
-	return &route.Body[types.Setup]{types.Setup{Merchant: id, Steps: []types.SetupStep{
+	return route.OK(types.Setup{Merchant: id, Steps: []types.SetupStep{
 		{Step: "policy", Done: has.policy},
 		{Step: "merchant", Done: has.merchant},
 		{Step: "agreement", Done: has.agreement},
@@ -78,7 +78,7 @@ func (s *Handlers) getSetup(ctx context.Context, c *route.Call, in *struct {
 		{Step: "staff", Done: has.staff, Optional: true},
 		{Step: "payout", Done: has.payout},
 		{Step: "live", Done: simulated.Payouts == types.SandboxNone && !simulated.SMS, Optional: true},
-	}}}, nil
+	}}), nil
 }
 
 // hasPayingAgent reports whether an agent has the permission and the quota to request payouts.

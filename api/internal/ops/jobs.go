@@ -109,7 +109,7 @@ func jobOf(j *job) *route.Body[types.Job] {
 	if j.Ended() {
 		out.State = string(j.State)
 	}
-	return &route.Body[types.Job]{out}
+	return route.OK(out)
 }
 
 // findJob returns a job that the caller may see, and its queue.

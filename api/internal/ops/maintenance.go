@@ -25,7 +25,7 @@ func (s *Handlers) upkeepRoutes() {
 		if s.Checkup == nil {
 			return nil, route.NotConfigured()
 		}
-		return &route.Body[types.Checkup]{s.Checkup(ctx)}, nil
+		return route.OK(s.Checkup(ctx)), nil
 	})
 	s.copyRoute()
 	s.backfillRoute()
@@ -43,7 +43,7 @@ func (s *Handlers) copyRoute() {
 			return nil, route.NotConfigured()
 		}
 		name, err := s.Copy(ctx, in.Body.Views)
-		return &route.Body[types.Copy]{types.Copy{Folder: name}}, err
+		return route.OK(types.Copy{Folder: name}), err
 	})
 }
 

@@ -17,7 +17,7 @@ func (s *Handlers) smsRoutes() {
 		OperationID: "get-sms-provider", Method: http.MethodGet, Path: "/v1/sms",
 		Summary: "Retrieve the status of the SMS provider", Tags: []string{"operations"},
 	}, func(context.Context, *route.Call, *struct{}) (*route.Body[types.SMSProvider], error) {
-		return &route.Body[types.SMSProvider]{s.smsProvider()}, nil
+		return route.OK(s.smsProvider()), nil
 	})
 	route.Add(s.router, huma.Operation{
 		OperationID: "test-sms-provider", Method: http.MethodPost, Path: "/v1/sms:test",
@@ -39,7 +39,7 @@ func (s *Handlers) notificationRoutes() {
 		Summary: "List notification channels", Tags: []string{"operations"},
 	}, func(context.Context, *route.Call, *struct{}) (*route.Body[types.NotificationChannels], error) {
 		all, err := s.channels()
-		return &route.Body[types.NotificationChannels]{types.NotificationChannels{Channels: append([]types.NotificationChannel{}, all...)}}, err
+		return route.OK(types.NotificationChannels{Channels: append([]types.NotificationChannel{}, all...)}), err
 	})
 	route.Add(s.router, huma.Operation{
 		OperationID: "test-notification-channel", Method: http.MethodPost, Path: "/v1/notifications:test",
@@ -75,7 +75,7 @@ func (s *Handlers) channels() ([]types.NotificationChannel, error) {
 
 func testResult(err error) *route.Body[types.TestResult] {
 	if err != nil {
-		return &route.Body[types.TestResult]{types.TestResult{Error: err.Error()}}
+		return route.OK(types.TestResult{Error: err.Error()})
 	}
-	return &route.Body[types.TestResult]{types.TestResult{OK: true}}
+	return route.OK(types.TestResult{OK: true})
 }

@@ -55,7 +55,7 @@ func (s *Handlers) listProjections(ctx context.Context, _ *route.Call, _ *struct
 			LagSeconds: v.Behind.Seconds(), Rate: v.Rate, Generation: v.Generation, Version: v.Version, Rebuilding: int64(v.Rebuilt), Why: v.Why,
 		}
 	}
-	return &route.Body[types.Projections]{body}, nil
+	return route.OK(body), nil
 }
 
 // view finds a view by its name.

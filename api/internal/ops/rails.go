@@ -24,11 +24,11 @@ func (s *Handlers) railRoutes() {
 	) (*route.Body[types.Rails], error) {
 		body := types.Rails{Rails: []types.Rail{}}
 		if s.Rails == nil {
-			return &route.Body[types.Rails]{body}, nil
+			return route.OK(body), nil
 		}
 		all, err := s.Rails(ctx, in.Book)
 		body.Rails = append(body.Rails, all...)
-		return &route.Body[types.Rails]{body}, err
+		return route.OK(body), err
 	})
 	try := huma.Operation{
 		OperationID: "test-rails", Method: http.MethodPost, Path: "/v1/rails:test",
@@ -40,11 +40,11 @@ func (s *Handlers) railRoutes() {
 	) (*route.Body[types.RailTrials], error) {
 		body := types.RailTrials{Trials: []types.RailTrial{}}
 		if s.TryRails == nil {
-			return &route.Body[types.RailTrials]{body}, nil
+			return route.OK(body), nil
 		}
 		all, err := s.TryRails(ctx, in.Rail)
 		body.Trials = append(body.Trials, all...)
-		return &route.Body[types.RailTrials]{body}, err
+		return route.OK(body), err
 	})
 	route.Add(s.router, huma.Operation{
 		OperationID: "cancel-at-rail", Method: http.MethodPost, Path: "/v1/rails/payments/{payout}:cancel", DefaultStatus: http.StatusNoContent,
@@ -84,9 +84,9 @@ func (s *Handlers) demoRailRoutes() {
 			}
 			if stored, ok := rail.(faultLister); ok {
 				faults, err := stored.ListFaults(ctx)
-				return &route.Body[types.RailFaults]{faults}, err
+				return route.OK(faults), err
 			}
-			return &route.Body[types.RailFaults]{rail.Faults()}, nil
+			return route.OK(rail.Faults()), nil
 		})
 	route.Add(s.router, op("order-rail-fault", http.MethodPost, "/faults", "Inject a fault into matching sandbox payments", http.StatusCreated),
 		func(ctx context.Context, _ *route.Call, in *struct{ Body types.RailFault }) (*route.Body[types.RailFault], error) {
@@ -102,7 +102,7 @@ func (s *Handlers) demoRailRoutes() {
 			if err != nil {
 				return nil, route.BadRequest("body", err.Error())
 			}
-			return &route.Body[types.RailFault]{kept}, nil
+			return route.OK(kept), nil
 		})
 	route.Add(s.router, op("clear-rail-faults", http.MethodDelete, "/faults", "Clear the sandbox rail's faults and resume its responses", http.StatusNoContent),
 		func(ctx context.Context, _ *route.Call, _ *struct{}) (*struct{}, error) {

@@ -30,7 +30,7 @@ func (s *Handlers) sandboxRoutes() {
 		Summary: "Check whether a merchant's payouts and SMS are simulated", Tags: []string{"operations"},
 	}, func(ctx context.Context, c *route.Call, _ *route.OfMerchant) (*route.Body[types.Sandbox], error) {
 		err := s.View(ctx, c, func(*domain.Merchant) {})
-		return &route.Body[types.Sandbox]{s.SandboxOf(c.Merchant)}, err
+		return route.OK(s.SandboxOf(c.Merchant)), err
 	})
 }
 
@@ -73,7 +73,7 @@ func (s *Handlers) sandboxCode(ctx context.Context, c *route.Call, in *route.OfP
 		return nil, none
 	}
 	codes[i].Phone, err = s.Privacy.Masked(ctx, c.Merchant, vault.Phone, codes[i].Phone)
-	return &route.Body[types.Texted]{codes[i]}, err
+	return route.OK(codes[i]), err
 }
 
 // inboxRoute shows the codes that were texted to whoever has the ledger's folder, and with it
@@ -99,6 +99,6 @@ func (s *Handlers) inboxRoute() {
 				all[i].Phone, err = s.Privacy.Masked(ctx, "", vault.Phone, all[i].Phone)
 			}
 		}
-		return &route.Body[types.Inbox]{types.Inbox{Codes: append([]types.Texted{}, all...)}}, err
+		return route.OK(types.Inbox{Codes: append([]types.Texted{}, all...)}), err
 	})
 }

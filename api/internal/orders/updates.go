@@ -30,11 +30,7 @@ type merger interface {
 	Merge(ctx context.Context, merchant string, patches ...orders.Patch) (orders.Merged, error)
 }
 
-func (s *Handlers) putOrders(ctx context.Context, c *route.Call, in *struct {
-	route.OfMerchant
-	Body types.OrdersPut
-},
-) (*route.Body[types.OrdersStored], error) {
+func (s *Handlers) putOrders(ctx context.Context, c *route.Call, in *route.BodyInput[types.OrdersPut]) (*route.Body[types.OrdersStored], error) {
 	table, stores := s.Orders.(updater)
 	merging, merges := s.Orders.(merger)
 	if !stores {
@@ -76,7 +72,7 @@ func (s *Handlers) putOrders(ctx context.Context, c *route.Call, in *struct {
 	if out.TotalKept = len(done.TotalKept); out.TotalKept > 0 {
 		out.FirstTotalKept = done.TotalKept[0]
 	}
-	return &route.Body[types.OrdersStored]{out}, nil
+	return route.OK(out), nil
 }
 
 // orderPatches reads the orders of a body. Pseudonyms are issued together: one by one, each
@@ -189,17 +185,12 @@ func (s *Handlers) orderUploadRoutes() {
 	}, func(ctx context.Context, c *route.Call, _ *route.OfMerchant) (*route.Body[types.OrderUploads], error) {
 		var out types.OrderUploads
 		err := s.View(ctx, c, func(m *domain.Merchant) { out.Allowed = m.OrderUploads })
-		return &route.Body[types.OrderUploads]{out}, err
+		return route.OK(out), err
 	})
 	route.Add(s.router, huma.Operation{
 		OperationID: "set-order-uploads", Method: http.MethodPut, Path: path, Summary: "Allow or forbid the owner to store orders", Tags: []string{"orders"}, Errors: route.CommandErrors,
 		Description: "Forbidden by default. Orders set payout limits and name payees, so an owner who may store them can choose both. Stored orders remain when the permission is withdrawn.",
-	}, func(ctx context.Context, c *route.Call, in *struct {
-		route.OfMerchant
-		route.Keyed
-		Body types.OrderUploads
-	},
-	) (*route.Written[types.Changed], error) {
+	}, func(ctx context.Context, c *route.Call, in *route.ChangeInput[types.OrderUploads]) (*route.Written[types.Changed], error) {
 		return s.Change(ctx, c, in.Key, domain.SetOrderUploads{Allowed: in.Body.Allowed})
 	})
 }

@@ -69,12 +69,7 @@ func (s *Handlers) claimLinkRoutes() {
 		route.Add(s.router, huma.Operation{
 			OperationID: v.verb + "-claim-link", Method: http.MethodPost, Path: path + ":" + v.verb + "-link", Tags: tags, Errors: route.CommandErrors,
 			Summary: v.summary, Description: v.description,
-		}, func(ctx context.Context, c *route.Call, in *struct {
-			route.OfPayout
-			route.Keyed
-			Body *types.Why
-		},
-		) (*route.Written[types.Changed], error) {
+		}, func(ctx context.Context, c *route.Call, in *route.PayoutChange[*types.Why]) (*route.Written[types.Changed], error) {
 			why := ""
 			if in.Body != nil {
 				why = in.Body.Why

@@ -16,12 +16,6 @@ import (
 	"github.com/amends-ledger/amends/vault"
 )
 
-type payoutInput struct {
-	route.OfMerchant
-	route.Keyed
-	Body types.PayoutRequest
-}
-
 // payoutRoutes are the commands about payouts.
 func (s *Handlers) payoutRoutes() {
 	route.Add(s.router, huma.Operation{
@@ -29,7 +23,7 @@ func (s *Handlers) payoutRoutes() {
 		Summary: "Request a payout", Tags: []string{"payouts"}, DefaultStatus: http.StatusCreated,
 		Description: "Checks all rules at once. Returns either a payout with its amount on hold, or a refusal that lists every failed rule. Both results are recorded.",
 		Errors:      []int{http.StatusConflict, http.StatusUnprocessableEntity},
-	}, func(ctx context.Context, c *route.Call, in *payoutInput) (*route.Written[types.PayoutReceipt], error) {
+	}, func(ctx context.Context, c *route.Call, in *route.ChangeInput[types.PayoutRequest]) (*route.Written[types.PayoutReceipt], error) {
 		command, err := s.requestPayout(ctx, c, &in.Body)
 		if err != nil {
 			return nil, err
@@ -45,11 +39,7 @@ func (s *Handlers) payoutRoutes() {
 		Summary: "Check a payout request (dry run)", Tags: []string{"payouts"},
 		Description: "Makes the same decision as request-payout on the current state, without recording anything.",
 		Errors:      []int{http.StatusUnprocessableEntity},
-	}, func(ctx context.Context, c *route.Call, in *struct {
-		route.OfMerchant
-		Body types.PayoutRequest
-	},
-	) (*route.Written[types.PayoutReceipt], error) {
+	}, func(ctx context.Context, c *route.Call, in *route.BodyInput[types.PayoutRequest]) (*route.Written[types.PayoutReceipt], error) {
 		command, err := s.requestPayout(ctx, c, &in.Body)
 		if err != nil {
 			return nil, err
@@ -90,12 +80,7 @@ func (s *Handlers) payoutVerb(verb, summary, description string, command func(no
 		OperationID: verb + "-payout", Method: http.MethodPost, Path: "/v1/merchants/{merchant}/payouts/{payout}:" + verb,
 		Summary: summary, Description: description, Tags: []string{"payouts"},
 		Errors: []int{http.StatusConflict, http.StatusUnprocessableEntity},
-	}, func(ctx context.Context, c *route.Call, in *struct {
-		route.OfPayout
-		route.Keyed
-		Body *types.Deed
-	},
-	) (*route.Written[types.PayoutReceipt], error) {
+	}, func(ctx context.Context, c *route.Call, in *route.PayoutChange[*types.Deed]) (*route.Written[types.PayoutReceipt], error) {
 		no := strings.ToUpper(in.Payout)
 		var deed types.Deed
 		if in.Body != nil {

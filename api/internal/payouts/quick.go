@@ -23,7 +23,6 @@ import (
 // request goes the way of all others, which says what is wrong. It can therefore be
 // too narrow, and never too wide: what it takes, huma takes as the same command, and
 // both give the same answer byte for byte (TestQuickIsTheSame, FuzzReadPayout).
-// Decision record 14 says what else was weighed.
 
 const (
 	payoutsPrefix = "/v1/merchants/"

@@ -34,12 +34,7 @@ func (s *Handlers) payoutsVerb(verb, summary, description string, command func(a
 		OperationID: verb + "-payouts", Method: http.MethodPost, Path: "/v1/merchants/{merchant}/payouts:" + verb,
 		Summary: summary, Description: description, Tags: []string{"payouts"},
 		Errors: []int{http.StatusConflict, http.StatusUnprocessableEntity, http.StatusInsufficientStorage},
-	}, func(ctx context.Context, c *route.Call, in *struct {
-		route.OfMerchant
-		route.Keyed
-		Body types.PayoutsCode
-	},
-	) (*route.Written[types.PayoutReceipt], error) {
+	}, func(ctx context.Context, c *route.Call, in *route.ChangeInput[types.PayoutsCode]) (*route.Written[types.PayoutReceipt], error) {
 		all := make([]string, len(in.Body.Payouts))
 		for i, no := range in.Body.Payouts {
 			all[i] = strings.ToUpper(strings.TrimSpace(no))

@@ -200,9 +200,9 @@ func (s *Handlers) textIn(ctx context.Context, merchant, no string, is func(*rec
 			return found, err
 		}
 		switch step.Type {
-		case "SMSChallengeIssued":
+		case domain.TypeName(domain.SMSChallengeIssued{}):
 			issued[d.Challenge] = step.Revision
-		case "SMSSent":
+		case domain.TypeName(domain.SMSSent{}):
 			if is(&d) {
 				found = text{merchant: merchant, challenge: d.Challenge, provider: d.Provider, send: d.Send}
 			}

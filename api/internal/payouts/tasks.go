@@ -73,7 +73,7 @@ func (s *Handlers) listTasks(ctx context.Context, c *route.Call, in *struct {
 	if err == nil {
 		err = s.addPayees(ctx, c.Merchant, list.Tasks)
 	}
-	return &route.Body[types.Tasks]{list}, err
+	return route.OK(list), err
 }
 
 // tasks are what was found so far, for somebody.

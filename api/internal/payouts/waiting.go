@@ -77,9 +77,9 @@ func (s *Handlers) waiting(ctx context.Context, c *route.Call, no string) (out *
 			}
 			switch {
 			case k.Lost != "":
-				lost = explain.Facts{Type: "SMSNotDelivered", Send: k.Send, Why: k.Lost}
+				lost = explain.Facts{Type: domain.TypeName(domain.SMSNotDelivered{}), Send: k.Send, Why: k.Lost}
 			case k.SendFailed && !k.Sent:
-				lost = explain.Facts{Type: "SMSSendFailed", Send: k.Send}
+				lost = explain.Facts{Type: domain.TypeName(domain.SMSSendFailed{}), Send: k.Send}
 				if k.RetryAt.IsZero() { // the provider's reason, not the policy's limit
 					lost.Why = k.SendError
 				}
@@ -106,7 +106,7 @@ func (s *Handlers) waiting(ctx context.Context, c *route.Call, no string) (out *
 	case lost.Type != "":
 		resend := explain.Failure(c.Lang, domain.Failure{Rule: domain.RuleSMSExpired}, about).Try
 		out.Unsent = &types.Unsent{
-			Code:   map[string]string{"SMSNotDelivered": "SMS_NOT_DELIVERED", "SMSSendFailed": "SMS_NOT_SENT"}[lost.Type],
+			Code:   map[string]string{domain.TypeName(domain.SMSNotDelivered{}): "SMS_NOT_DELIVERED", domain.TypeName(domain.SMSSendFailed{}): "SMS_NOT_SENT"}[lost.Type],
 			Detail: explain.Step(c.Lang, lost, about.Zone), Hint: smscause.Advice(messages.In(string(c.Lang)), lost.Why, resend),
 		}
 	}

@@ -59,20 +59,12 @@ func Register(router *route.Router, deps Deps) {
 	}, s.erasePseudonym)
 }
 
-func (s *Handlers) findPerson(ctx context.Context, c *route.Call, in *struct {
-	route.OfMerchant
-	Body types.PersonQuery
-},
-) (*route.Body[types.Person], error) {
+func (s *Handlers) findPerson(ctx context.Context, c *route.Call, in *route.BodyInput[types.PersonQuery]) (*route.Body[types.Person], error) {
 	found, err := s.Privacy.Find(ctx, callerOf(c, ""), in.Body)
-	return &route.Body[types.Person]{found}, accountProblem(err, in.Body)
+	return route.OK(found), accountProblem(err, in.Body)
 }
 
-func (s *Handlers) exportPerson(ctx context.Context, c *route.Call, in *struct {
-	route.OfMerchant
-	Body types.PersonRequest
-},
-) (*route.Body[types.PersonExport], error) {
+func (s *Handlers) exportPerson(ctx context.Context, c *route.Call, in *route.BodyInput[types.PersonRequest]) (*route.Body[types.PersonExport], error) {
 	out, err := s.Privacy.Export(ctx, callerOf(c, ""), in.Body)
 	if err != nil {
 		return nil, accountProblem(err, in.Body.PersonQuery)
@@ -84,15 +76,10 @@ func (s *Handlers) exportPerson(ctx context.Context, c *route.Call, in *struct {
 	for i := 0; err == nil && i < len(out.Payouts); i++ {
 		out.Payouts[i], err = s.Payout(ctx, &out.PayoutRows[i])
 	}
-	return &route.Body[types.PersonExport]{out.PersonExport}, err
+	return route.OK(out.PersonExport), err
 }
 
-func (s *Handlers) erasePerson(ctx context.Context, c *route.Call, in *struct {
-	route.OfMerchant
-	route.Keyed
-	Body types.PersonRequest
-},
-) (*route.Written[types.PersonErased], error) {
+func (s *Handlers) erasePerson(ctx context.Context, c *route.Call, in *route.ChangeInput[types.PersonRequest]) (*route.Written[types.PersonErased], error) {
 	erased, last, err := s.Privacy.Erase(ctx, callerOf(c, in.Key), in.Body)
 	body := types.PersonErased{PersonRecords: erased, Position: int64(last.Position)}
 	return route.Respond(http.StatusOK, last, body), accountProblem(err, in.Body.PersonQuery)

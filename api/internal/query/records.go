@@ -166,3 +166,12 @@ func Owed(minor int64, currency string) *types.Money {
 	m := route.Money(minor, currency)
 	return &m
 }
+
+// Story is a payout's record with its steps, or a 404.
+func (s *Reader) Story(ctx context.Context, merchant, payout string) (records.Story, error) {
+	story, err := records.Show(ctx, s.Views, merchant, strings.ToUpper(payout))
+	if errors.Is(err, records.ErrNotFound) {
+		err = route.NotFound("payout " + payout + " not found")
+	}
+	return story, err
+}

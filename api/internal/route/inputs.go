@@ -14,6 +14,22 @@ var CommandErrors = []int{http.StatusConflict, http.StatusUnprocessableEntity}
 // Body is an answer that is a body and nothing else.
 type Body[B any] struct{ Body B }
 
+// OK is the response with a body.
+func OK[B any](body B) *Body[B] { return &Body[B]{body} }
+
+// BodyInput is a request to a merchant that takes no idempotency key.
+type BodyInput[B any] struct {
+	OfMerchant
+	Body B
+}
+
+// PayoutChange is the request of a command about a payout.
+type PayoutChange[B any] struct {
+	OfPayout
+	Keyed
+	Body B
+}
+
 // ChangeInput is the request of a command that a body says all about.
 type ChangeInput[B any] struct {
 	OfMerchant

@@ -21,7 +21,7 @@ var exportedConstants = []string{"projections/refusals/schema.go"}
 
 // unconverted reports whether a folder still has literals that are being replaced.
 func unconverted(dir string) bool {
-	return dir == "api" || under("api/internal internal/app/cli", dir)
+	return under("internal/app/cli", dir)
 }
 
 // typeNames returns the names of all events and commands.
