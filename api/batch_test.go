@@ -133,7 +133,7 @@ func TestBatchIsCharged(t *testing.T) {
 	w.open()
 	c := limit.Defaults
 	c.Merchant = limit.Rate{Count: 1, Per: time.Hour, Burst: 60}
-	w.server.o.Limits = limit.New(c)
+	w.server.router.Limits = limit.New(c)
 	send := func(key string) reply {
 		return w.send(asAgent, "POST", "/v1/merchants/m1/payouts:batch", strings.Repeat("{}\n", 1_000), "Idempotency-Key", key, "Content-Type", route.NDJSON)
 	}

@@ -99,12 +99,11 @@ func TestSlowBodiesAlone(t *testing.T) {
 // The read deadline is cleared once the body has arrived: if it expired while the handler works,
 // net/http would cancel the request.
 func TestSlowAnswers(t *testing.T) {
-	w := newWorld(t)
-	w.open()
-	w.order("o1")
 	out := &deadlineRecorder{ResponseRecorder: httptest.NewRecorder()}
 	var atLookup []time.Time
-	w.server.o.Orders = hookedOrders{w.server.o.Orders, func() { atLookup = out.deadlines }}
+	w := newWorldWith(t, func(o *Options) { o.Orders = hookedOrders{o.Orders, func() { atLookup = out.deadlines }} })
+	w.open()
+	w.order("o1")
 	r := httptest.NewRequestWithContext(t.Context(), "POST", "/v1/merchants/m1/payouts:check",
 		strings.NewReader(`{"reason":"shipping","order_no":"o1","entry":"order_detail","money":{"amount":"1.00","currency":"CNY"}}`))
 	r.Header = http.Header{"Authorization": {"Bearer " + asAgent}, "Content-Type": {"application/json"}}

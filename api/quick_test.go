@@ -108,24 +108,24 @@ func TestQuickRefusesTheSame(t *testing.T) {
 		w.bothWays(t, asAgent, fmt.Sprintf("header-%d", i), body, name, "x")
 		w.bothWays(t, asAgent, fmt.Sprintf("header-odd-%d", i), body, name, "\u00e9")
 	}
-	w.server.o.Gate = limit.NewGate(1, 1, time.Millisecond)
-	if err := w.server.o.Gate.Enter(t.Context()); err != nil {
+	w.server.router.Gate = limit.NewGate(1, 1, time.Millisecond)
+	if err := w.server.router.Gate.Enter(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	if r := w.bothWays(t, asAgent, "gate", body); r.StatusCode != 503 || r.Header.Get("Retry-After") != "1" {
 		t.Errorf("a full gate answers %d, to be tried again after %q", r.StatusCode, r.Header.Get("Retry-After"))
 	}
-	w.server.o.Gate.Leave()
+	w.server.router.Gate.Leave()
 	c := limit.Defaults
 	c.Merchant = limit.Rate{Count: 1, Per: time.Hour, Burst: 1}
-	w.server.o.Limits = limit.New(c)
+	w.server.router.Limits = limit.New(c)
 	w.send(asAgent, "POST", "/v1/merchants/m1/payouts", body, "Idempotency-Key", "the hour's only one")
 	r := w.send(asAgent, "POST", "/v1/merchants/m1/payouts", body, "Idempotency-Key", "k1")
 	slow := w.send(asAgent, "POST", "/v1/merchants/m1/payouts", body, "Idempotency-Key", "k1", "Accept", slowly)
 	if r.StatusCode != 429 || slow.StatusCode != 429 || r.Header.Get("Retry-After") == "" || slow.Header.Get("Retry-After") == "" {
 		t.Errorf("too many are answered with %d (%q) and %d (%q)", r.StatusCode, r.Header.Get("Retry-After"), slow.StatusCode, slow.Header.Get("Retry-After"))
 	}
-	if g := w.server.o.Gate.Stats(); g.InFlight != 0 {
+	if g := w.server.router.Gate.Stats(); g.InFlight != 0 {
 		t.Errorf("%d places in the gate were not given back", g.InFlight)
 	}
 }
@@ -225,7 +225,7 @@ func TestQuickAsksWhoEachTime(t *testing.T) {
 	const body = `{"money":{"amount":"1.00","currency":"CNY"},"reason":"shipping","entry":"order_detail","order_no":"o1"}`
 	w.want(w.send(asAgent, "POST", "/v1/merchants/m1/payouts", body, "Idempotency-Key", "a"), 201, nil)
 	for _, s := range w.servers {
-		s.o.Tokens = revoked{}
+		s.router.Tokens = revoked{}
 	}
 	w.refusedWith(w.send(asAgent, "POST", "/v1/merchants/m1/payouts", body, "Idempotency-Key", "a"), 401, "UNAUTHENTICATED")
 }

@@ -26,7 +26,7 @@ import (
 // Problem is a types.Problem as an answer.
 type Problem struct {
 	types.Problem
-	RetryAfter int  // seconds; 0 sends no header
+	RetryAfter int  `json:"-"` // seconds; 0 sends no header
 	replayed   bool // it is the stored answer to an earlier use of the key
 }
 
