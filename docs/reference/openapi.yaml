@@ -3636,7 +3636,7 @@ components:
             - records
           type: string
         wanted:
-          description: Filters of the export request. Omitted if they identify a customer
+          description: Position that the view must reach to serve the request
           format: int64
           type: integer
       required:

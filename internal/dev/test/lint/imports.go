@@ -27,6 +27,7 @@ var layerRules = []layerRule{
 		from: "internal", except: "internal/app internal/dev internal/workflow", deny: ".", allow: "internal eventstore",
 		why: "storage, format and system packages know nothing of payouts",
 	},
+	{from: "internal/workflow", deny: "api console", allow: "api/types api/identity api/totp", why: "a workflow knows nothing of its callers"},
 	{from: "eventstore", deny: ".", allow: "eventstore internal", why: "an event store deals in bytes"},
 	{from: "ledger", deny: ".", allow: "ledger domain eventstore internal", why: "the ledger does not depend on what reads or reports to it"},
 	{from: ".", except: "cmd internal/app internal/dev", deny: adapters, why: "only the application chooses an adapter"},
@@ -54,6 +55,9 @@ func checkImports(t *Tree) (out []Finding) {
 			}
 			for _, spec := range f.Go.Imports {
 				imported, _ := strconv.Unquote(spec.Path.Value)
+				if under("internal/workflow", p.Dir) && under("github.com/danielgtaylor/huma github.com/spf13/cobra", imported) {
+					out = append(out, t.at(spec.Pos(), "%s may not import %s: a workflow knows neither HTTP nor the command line", p.Dir, imported))
+				}
 				dir, ours := t.ours(imported)
 				if !ours || dir == p.Dir {
 					continue
