@@ -19,11 +19,6 @@ const cannotUseDomain = "client api/types deploy internal/storage/epochs" + // t
 // exportedConstants are files that declare a name as an exported constant, which cannot call a function.
 var exportedConstants = []string{"projections/refusals/schema.go"}
 
-// unconverted reports whether a folder still has literals that are being replaced.
-func unconverted(dir string) bool {
-	return under("internal/app/cli", dir)
-}
-
 // typeNames returns the names of all events and commands.
 func (t *Tree) typeNames() map[string]bool {
 	names := map[string]bool{}
@@ -42,7 +37,7 @@ func (t *Tree) typeNames() map[string]bool {
 func checkTypeNames(t *Tree) (found []Finding) {
 	names := t.typeNames()
 	for _, f := range t.Files {
-		if f.Go == nil || f.Test() || under("domain "+cannotUseDomain, f.Dir()) || slices.Contains(exportedConstants, f.Name) || unconverted(f.Dir()) {
+		if f.Go == nil || f.Test() || under("domain "+cannotUseDomain, f.Dir()) || slices.Contains(exportedConstants, f.Name) {
 			continue
 		}
 		ast.Inspect(f.Go, func(n ast.Node) bool {
