@@ -37,6 +37,21 @@ func (s *Handlers) reconciliationRoutes() {
 		return route.Respond(http.StatusOK, receipt, route.Changed(receipt)), err
 	})
 	s.sandboxStatementRoute()
+	route.Add(s.router, huma.Operation{
+		OperationID: "seal-statements", Method: http.MethodPost, Path: "/v1/merchants/{merchant}/seals",
+		Summary: "Seal the last completed day", Tags: []string{"statements"},
+		Description: "Records the current balances, tied to the Merkle root of the whole log. Does nothing if the day is already sealed or had no activity.",
+	}, func(ctx context.Context, c *route.Call, _ *route.OfMerchant) (*route.Body[types.Seals], error) {
+		receipts, err := s.Books.CloseDue(ctx, c.Merchant)
+		all := []types.Event{}
+		for _, receipt := range receipts {
+			for _, e := range route.Events(receipt) {
+				e.Stream, e.EffectiveAt = domain.MerchantStream(receipt.Merchant), route.OptionalTime(receipt.EffectiveAt)
+				all = append(all, e)
+			}
+		}
+		return route.OK(types.Seals{Seals: all}), err
+	})
 }
 
 func (s *Handlers) getReconciliation(ctx context.Context, c *route.Call, _ *route.OfMerchant) (*route.Body[types.Reconciliation], error) {
@@ -129,23 +144,4 @@ func (s *Handlers) statementRails(ctx context.Context, c *route.Call, used []str
 		}
 	}
 	return all, nil
-}
-
-// sealRoute ties the books of a day that is over to the log.
-func (s *Handlers) sealRoute() {
-	route.Add(s.router, huma.Operation{
-		OperationID: "seal-statements", Method: http.MethodPost, Path: "/v1/merchants/{merchant}/seals",
-		Summary: "Seal the last completed day", Tags: []string{"statements"},
-		Description: "Records the current balances, tied to the Merkle root of the whole log. Does nothing if the day is already sealed or had no activity.",
-	}, func(ctx context.Context, c *route.Call, _ *route.OfMerchant) (*route.Body[types.Seals], error) {
-		receipts, err := s.Books.CloseDue(ctx, c.Merchant)
-		all := []types.Event{}
-		for _, receipt := range receipts {
-			for _, e := range route.Events(receipt) {
-				e.Stream, e.EffectiveAt = domain.MerchantStream(receipt.Merchant), route.OptionalTime(receipt.EffectiveAt)
-				all = append(all, e)
-			}
-		}
-		return route.OK(types.Seals{Seals: all}), err
-	})
 }

@@ -46,7 +46,6 @@ func Register(router *route.Router, deps Deps) *Handlers {
 	s.walletRoutes()
 	s.statementRoutes()
 	s.statementFileRoutes()
-	s.sealRoute()
 	s.reconciliationRoutes()
 	s.outcomeRoutes()
 	s.statisticRoutes()

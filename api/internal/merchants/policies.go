@@ -16,7 +16,6 @@ import (
 
 // ruleRoutes are the policies, and the exemption that an owner sets within one.
 func (s *Handlers) ruleRoutes() {
-	s.policyLists()
 	route.Add(s.router, huma.Operation{
 		OperationID: "publish-policy", Method: http.MethodPut, Path: "/v1/policies/{policy}",
 		Summary: "Publish a new version of a policy", Tags: []string{"policies"}, Errors: route.CommandErrors,
@@ -73,13 +72,6 @@ func (s *Handlers) ruleRoutes() {
 		m, err := route.ParseMoney("max", b.Max)
 		return domain.SetSMSExemption{Max: m}, err
 	}))
-}
-
-// versionsShown bounds the versions of a policy that are listed.
-const versionsShown = 100
-
-// policyLists are all policies, and what each was before.
-func (s *Handlers) policyLists() {
 	route.Add(s.router, huma.Operation{
 		OperationID: "list-policies", Method: http.MethodGet, Path: "/v1/policies",
 		Summary: "List the latest version of each policy", Tags: []string{"policies"},
@@ -107,6 +99,9 @@ func (s *Handlers) policyLists() {
 		return route.OK(types.Policies{Policies: all}), err
 	})
 }
+
+// versionsShown bounds the versions of a policy that are listed.
+const versionsShown = 100
 
 // published are policies as they were published, the latest first: those that are wanted,
 // and at most so many.

@@ -27,12 +27,6 @@ func (s *Handlers) upkeepRoutes() {
 		}
 		return route.OK(s.Checkup(ctx)), nil
 	})
-	s.copyRoute()
-	s.backfillRoute()
-}
-
-// copyRoute freezes a ledger for who reads all of it: one that is served changes meanwhile.
-func (s *Handlers) copyRoute() {
 	route.Add(s.router, huma.Operation{
 		OperationID: "make-copy", Method: http.MethodPost, Path: "/v1/copies", DefaultStatus: http.StatusCreated,
 		Summary: "Create a point-in-time copy of the ledger", Tags: []string{"operations"},
@@ -45,10 +39,6 @@ func (s *Handlers) copyRoute() {
 		name, err := s.Copy(ctx, in.Body.Views)
 		return route.OK(types.Copy{Folder: name}), err
 	})
-}
-
-// backfillRoute sends the past through a ledger that is served.
-func (s *Handlers) backfillRoute() {
 	route.Add(s.router, huma.Operation{
 		OperationID: "create-backfill", Method: http.MethodPost, Path: "/v1/backfills", DefaultStatus: http.StatusAccepted,
 		Summary: "Backfill historical payouts", Tags: []string{"operations"},

@@ -12,7 +12,7 @@ import (
 	"github.com/amends-ledger/amends/internal/format/person"
 )
 
-func (s *Handlers) smsRoutes() {
+func (s *Handlers) messagingRoutes() {
 	route.Add(s.router, huma.Operation{
 		OperationID: "get-sms-provider", Method: http.MethodGet, Path: "/v1/sms",
 		Summary: "Retrieve the status of the SMS provider", Tags: []string{"operations"},
@@ -31,9 +31,6 @@ func (s *Handlers) smsRoutes() {
 		}
 		return testResult(s.Messaging.TestSMS(ctx, in.Body.Phone, c.Lang)), nil
 	})
-}
-
-func (s *Handlers) notificationRoutes() {
 	route.Add(s.router, huma.Operation{
 		OperationID: "list-notification-channels", Method: http.MethodGet, Path: "/v1/notifications",
 		Summary: "List notification channels", Tags: []string{"operations"},

@@ -52,11 +52,8 @@ type Handlers struct {
 func Register(router *route.Router, deps Deps) *Handlers {
 	s := &Handlers{Deps: deps, router: router}
 	s.railRoutes()
-	s.smsRoutes()
-	s.notificationRoutes()
-	s.inboxRoute()
+	s.messagingRoutes()
 	s.sandboxRoutes()
-	s.sandboxCodeRoute()
 	s.upkeepRoutes()
 	s.projectionRoutes()
 	s.jobRoutes()

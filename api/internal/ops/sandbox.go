@@ -32,14 +32,33 @@ func (s *Handlers) sandboxRoutes() {
 		err := s.View(ctx, c, func(*domain.Merchant) {})
 		return route.OK(s.SandboxOf(c.Merchant)), err
 	})
-}
-
-func (s *Handlers) sandboxCodeRoute() {
 	route.Add(s.router, huma.Operation{
 		OperationID: "get-sandbox-code", Method: http.MethodGet, Path: "/v1/merchants/{merchant}/payouts/{payout}/sandbox-code",
 		Summary: "Retrieve the simulated SMS of a payout that you requested", Tags: []string{"operations"},
 		Description: "Available only while the ledger has no live rail and no SMS provider, for any merchant or on any node. Going live ends this permanently.",
 	}, s.sandboxCode)
+	route.Add(s.router, huma.Operation{
+		OperationID: "list-codes", Method: http.MethodGet, Path: "/v1/codes",
+		Summary: "List the verification codes in the demo inbox", Tags: []string{"operations"},
+		Description: "Available only over the Unix socket in the data directory.",
+	}, func(ctx context.Context, _ *route.Call, in *struct {
+		Merchant string `query:"merchant" maxLength:"128" doc:"Return only this merchant's codes"`
+	},
+	) (*route.Body[types.Inbox], error) {
+		if s.Texted == nil {
+			return nil, route.NewProblem(http.StatusNotImplemented, "NOT_CONFIGURED", "this server has no demo inbox", "")
+		}
+		if s.Sandbox != nil && !s.Sandbox("").SMS {
+			return nil, route.NewProblem(http.StatusNotFound, "NOT_FOUND", "the ledger is live: codes are sent by SMS, and there is no demo inbox", "")
+		}
+		all, err := s.Texted(ctx, in.Merchant)
+		for i := range all {
+			if err == nil {
+				all[i].Phone, err = s.Privacy.Masked(ctx, "", vault.Phone, all[i].Phone)
+			}
+		}
+		return route.OK(types.Inbox{Codes: append([]types.Texted{}, all...)}), err
+	})
 }
 
 // sandboxCode stands in for the requester's phone. It asks whether the ledger is simulated after
@@ -74,31 +93,4 @@ func (s *Handlers) sandboxCode(ctx context.Context, c *route.Call, in *route.OfP
 	}
 	codes[i].Phone, err = s.Privacy.Masked(ctx, c.Merchant, vault.Phone, codes[i].Phone)
 	return route.OK(codes[i]), err
-}
-
-// inboxRoute shows the codes that were texted to whoever has the ledger's folder, and with it
-// the key that they are made of. No token opens it.
-func (s *Handlers) inboxRoute() {
-	route.Add(s.router, huma.Operation{
-		OperationID: "list-codes", Method: http.MethodGet, Path: "/v1/codes",
-		Summary: "List the verification codes in the demo inbox", Tags: []string{"operations"},
-		Description: "Available only over the Unix socket in the data directory.",
-	}, func(ctx context.Context, _ *route.Call, in *struct {
-		Merchant string `query:"merchant" maxLength:"128" doc:"Return only this merchant's codes"`
-	},
-	) (*route.Body[types.Inbox], error) {
-		if s.Texted == nil {
-			return nil, route.NewProblem(http.StatusNotImplemented, "NOT_CONFIGURED", "this server has no demo inbox", "")
-		}
-		if s.Sandbox != nil && !s.Sandbox("").SMS {
-			return nil, route.NewProblem(http.StatusNotFound, "NOT_FOUND", "the ledger is live: codes are sent by SMS, and there is no demo inbox", "")
-		}
-		all, err := s.Texted(ctx, in.Merchant)
-		for i := range all {
-			if err == nil {
-				all[i].Phone, err = s.Privacy.Masked(ctx, "", vault.Phone, all[i].Phone)
-			}
-		}
-		return route.OK(types.Inbox{Codes: append([]types.Texted{}, all...)}), err
-	})
 }

@@ -31,9 +31,9 @@ const (
 	MaxBatchBytes = 4 << 20
 )
 
-// batchRoute registers payouts:batch. It speaks NDJSON, so that it reads and writes
+// batchRoutes adds payouts:batch and its query. The first speaks NDJSON, so that it reads and writes
 // its bodies itself.
-func (s *Handlers) batchRoute() {
+func (s *Handlers) batchRoutes() {
 	route.Add(s.router, huma.Operation{
 		OperationID: "batch-payouts", Method: http.MethodPost, Path: "/v1/merchants/{merchant}/payouts:batch",
 		Summary: "Request up to 1,000 payouts", Tags: []string{"payouts"}, MaxBodyBytes: MaxBatchBytes,
@@ -64,6 +64,40 @@ func (s *Handlers) batchRoute() {
 			_, _ = hc.BodyWriter().Write(b.out) // who is gone asks again with the same keys
 			b.recycle()
 		}}, nil
+	})
+	route.Add(s.router, huma.Operation{
+		OperationID: "get-batch", Method: http.MethodGet, Path: "/v1/merchants/{merchant}/batches/{batch}",
+		Summary: "List the payouts of a batch in row order", Tags: []string{"payouts"},
+		Description: "Only for batches whose rows have no idempotency keys of their own. Rows that were never processed have no record.",
+	}, func(ctx context.Context, c *route.Call, in *batchRead) (*query.Result[types.Payouts], error) {
+		if err := s.Wait(ctx, in.Fresh, records.Name); err != nil {
+			return nil, err
+		}
+		out := &query.Result[types.Payouts]{Body: types.Payouts{Payouts: []types.Payout{}}}
+		nos := make([]string, in.Rows)
+		place := make(map[string]int, in.Rows)
+		for i := range nos {
+			nos[i] = ledger.PayoutOfKey(c.Merchant, rowKey(in.Batch, i+1))
+			place[nos[i]] = i
+		}
+		page, err := records.Find(ctx, s.Views, records.Filter{Merchant: c.Merchant, Payouts: nos}, projections.PageOptions{Limit: in.Rows})
+		if err != nil {
+			return nil, err
+		}
+		if len(page.Rows) == 0 {
+			return nil, route.NotFound("batch " + in.Batch + " not found")
+		}
+		slices.SortFunc(page.Rows, func(a, b records.Record) int { return place[a.Payout] - place[b.Payout] })
+		out.Position = int64(page.AsOf)
+		for _, r := range page.Rows {
+			p, err := s.Payout(ctx, &r)
+			if err != nil {
+				return nil, err
+			}
+			out.Body.Payouts = append(out.Body.Payouts, p)
+		}
+		out.Body.Position = out.Position
+		return out, nil
 	})
 }
 
@@ -303,44 +337,6 @@ type batchRead struct {
 	Batch string `path:"batch" maxLength:"128" doc:"Idempotency-Key of the payouts:batch request" example:"019405d2-7c1e-7000-8000-0242ac120002"`
 	Rows  int    `query:"rows" minimum:"1" maximum:"1000" default:"1000" doc:"Number of rows in the batch, if known"`
 	query.Fresh
-}
-
-// batchStands registers where the rows of a batch stand.
-func (s *Handlers) batchStands() {
-	route.Add(s.router, huma.Operation{
-		OperationID: "get-batch", Method: http.MethodGet, Path: "/v1/merchants/{merchant}/batches/{batch}",
-		Summary: "List the payouts of a batch in row order", Tags: []string{"payouts"},
-		Description: "Only for batches whose rows have no idempotency keys of their own. Rows that were never processed have no record.",
-	}, func(ctx context.Context, c *route.Call, in *batchRead) (*query.Result[types.Payouts], error) {
-		if err := s.Wait(ctx, in.Fresh, records.Name); err != nil {
-			return nil, err
-		}
-		out := &query.Result[types.Payouts]{Body: types.Payouts{Payouts: []types.Payout{}}}
-		nos := make([]string, in.Rows)
-		place := make(map[string]int, in.Rows)
-		for i := range nos {
-			nos[i] = ledger.PayoutOfKey(c.Merchant, rowKey(in.Batch, i+1))
-			place[nos[i]] = i
-		}
-		page, err := records.Find(ctx, s.Views, records.Filter{Merchant: c.Merchant, Payouts: nos}, projections.PageOptions{Limit: in.Rows})
-		if err != nil {
-			return nil, err
-		}
-		if len(page.Rows) == 0 {
-			return nil, route.NotFound("batch " + in.Batch + " not found")
-		}
-		slices.SortFunc(page.Rows, func(a, b records.Record) int { return place[a.Payout] - place[b.Payout] })
-		out.Position = int64(page.AsOf)
-		for _, r := range page.Rows {
-			p, err := s.Payout(ctx, &r)
-			if err != nil {
-				return nil, err
-			}
-			out.Body.Payouts = append(out.Body.Payouts, p)
-		}
-		out.Body.Position = out.Position
-		return out, nil
-	})
 }
 
 // rowKey is the key of a row that has none of its own.

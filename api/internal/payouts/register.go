@@ -36,8 +36,7 @@ type Handlers struct {
 func Register(router *route.Router, deps Deps) *Handlers {
 	s := &Handlers{Deps: deps, router: router}
 	s.payoutRoutes()
-	s.batchRoute()
-	s.batchStands()
+	s.batchRoutes()
 	s.recordRoutes()
 	s.claimLinkRoutes()
 	s.taskRoutes()

@@ -54,7 +54,7 @@ func breakOf(merchant string, b domain.BreakOpened, at time.Time) breakFacts {
 // breaksOf are those of the merchant that is named, or of all, the first one first.
 func breaksOf(ctx context.Context, s *call.Session) (all []breakFacts, err error) {
 	index := map[string]int{}
-	err = s.EachEvent(ctx, func(merchant string, e domain.Event, of *types.Event) error {
+	err = s.Importer().EachEvent(ctx, func(merchant string, e domain.Event, of *types.Event) error {
 		at := call.TimeOf(of.EffectiveAt)
 		switch e := e.(type) {
 		case domain.BreakOpened:

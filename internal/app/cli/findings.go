@@ -104,7 +104,7 @@ func (a *app) openOrClosed(state string) string {
 // that was closed can be raised again.
 func findingsOf(ctx context.Context, s *call.Session) (all []findingFacts, err error) {
 	open := map[string]int{}
-	err = s.EachEvent(ctx, func(merchant string, e domain.Event, of *types.Event) error {
+	err = s.Importer().EachEvent(ctx, func(merchant string, e domain.Event, of *types.Event) error {
 		at := call.TimeOf(of.EffectiveAt).Format(time.RFC3339)
 		switch e := e.(type) {
 		case domain.FindingRaised:

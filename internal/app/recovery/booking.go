@@ -26,7 +26,7 @@ func (r *run) bookPayments(ctx context.Context) error {
 		if err := r.catchUpAfterCorrection(ctx, p.number); err != nil {
 			return err
 		}
-		payout, err := r.findPayout(ctx, p.number)
+		payout, err := r.session.FindPayout(ctx, p.number)
 		if err != nil {
 			return err
 		}

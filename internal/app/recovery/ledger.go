@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"iter"
-	"slices"
 	"strings"
 	"time"
 
@@ -49,19 +48,6 @@ func (r *run) catchUp(ctx context.Context) error {
 	who, err := r.o.Ledger.Caller(ctx)
 	r.session.Fresh = client.MinPosition(who.Position)
 	return err
-}
-
-// maxSearchHits limits a search by payout number, which also finds payouts that have it as their order number.
-const maxSearchHits = 20
-
-// findPayout returns the payout that a transfer's reference belongs to, or nil.
-func (r *run) findPayout(ctx context.Context, reference string) (*types.Payout, error) {
-	no, _ := domain.ParseReference(reference)
-	page, err := r.o.Ledger.AllMerchants().PayoutsPage(ctx, client.PayoutFilter{Search: no}, client.Page{Limit: maxSearchHits}, r.session.Fresh)
-	if i := slices.IndexFunc(page.Payouts, func(p types.Payout) bool { return p.PayoutNo == no && p.Merchant != "" }); i >= 0 {
-		return &page.Payouts[i], nil
-	}
-	return nil, err
 }
 
 // eachEvent visits the events of some types in all streams, whatever --merchant says.

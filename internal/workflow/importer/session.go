@@ -11,6 +11,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
 )
 
 // Session is the API connection that a statement is imported through.
@@ -89,8 +90,8 @@ func (s *Session) soleMerchant(ctx context.Context) (string, error) {
 	return page.Merchants[0].Merchant, nil
 }
 
-// findPayout returns the payout with this number, of any merchant; nil if there is none.
-func (s *Session) findPayout(ctx context.Context, no string) (*types.Payout, error) {
+// FindPayout returns the payout with this number, of any merchant; nil if there is none.
+func (s *Session) FindPayout(ctx context.Context, no string) (*types.Payout, error) {
 	const candidates = 20             // the search also matches order numbers and refused requests
 	no, _ = domain.ParseReference(no) // a statement may name the transfer to a corrected account
 	page, err := s.AllMerchants().PayoutsPage(ctx, client.PayoutFilter{Search: no}, client.Page{Limit: candidates}, s.Fresh)
@@ -102,13 +103,13 @@ func (s *Session) findPayout(ctx context.Context, no string) (*types.Payout, err
 	return nil, err
 }
 
-// eachEvent calls fn with every event of one type, of the session's merchant or of all.
-func (s *Session) eachEvent(ctx context.Context, fn func(merchant string, e domain.Event, of *types.Event) error, kind domain.Event) error {
+// EachEvent calls fn with every event of some types, of the session's merchant or of all.
+func (s *Session) EachEvent(ctx context.Context, fn func(merchant string, e domain.Event, of *types.Event) error, kinds ...domain.Event) error {
 	feed := s.Events
 	if s.Only != "" {
 		feed = s.Merchant(s.Only).Events
 	}
-	for e, err := range feed(ctx, client.EventFilter{Types: []string{domain.TypeName(kind)}}) {
+	for e, err := range feed(ctx, client.EventFilter{Types: eventtypes.Of(kinds...)}) {
 		if err != nil {
 			return err
 		}

@@ -128,7 +128,7 @@ func (b *Statement) Resolve(ctx context.Context, s *Session) error {
 		return nil
 	}
 	b.known = map[string]domain.Money{}
-	err := s.eachEvent(ctx, func(_ string, e domain.Event, _ *types.Event) error {
+	err := s.EachEvent(ctx, func(_ string, e domain.Event, _ *types.Event) error {
 		if p, ok := e.(domain.PayoutRequested); ok && b.unsure[p.Payout] {
 			b.known[p.Payout] = p.Money
 		}

@@ -31,7 +31,7 @@ func (b *Statement) checkRail(ctx context.Context, s *Session) error {
 	if known[b.Rail] {
 		return nil
 	}
-	err = s.eachEvent(ctx, func(_ string, e domain.Event, _ *types.Event) error {
+	err = s.EachEvent(ctx, func(_ string, e domain.Event, _ *types.Event) error {
 		if submitted, ok := e.(domain.PayoutSubmitted); ok {
 			known[submitted.Rail] = true
 		}

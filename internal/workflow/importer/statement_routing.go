@@ -18,7 +18,7 @@ func (b *Statement) withoutOthers(ctx context.Context, s *Session) error {
 	}
 	own := b.Rows[:0]
 	for _, r := range b.Rows {
-		p, err := s.findPayout(ctx, r.reference)
+		p, err := s.FindPayout(ctx, r.reference)
 		if err != nil {
 			return err
 		}
@@ -55,7 +55,7 @@ func routed(ctx context.Context, s *Session, b *Statement) (map[string][]Stateme
 		case merchant == "" && one != "":
 			merchant = one
 		case merchant == "":
-			p, err := s.findPayout(ctx, r.reference)
+			p, err := s.FindPayout(ctx, r.reference)
 			if err != nil {
 				return nil, err
 			}
@@ -85,7 +85,7 @@ func routed(ctx context.Context, s *Session, b *Statement) (map[string][]Stateme
 // paidThatDay adds the merchants whose payouts the rail paid on the day that was fetched: the
 // statement must list those too, also where it has no line of the merchant.
 func (b *Statement) paidThatDay(ctx context.Context, s *Session, to map[string][]StatementRow) error {
-	return s.eachEvent(ctx, func(merchant string, e domain.Event, of *types.Event) error {
+	return s.EachEvent(ctx, func(merchant string, e domain.Event, of *types.Event) error {
 		at := timeOf(of.EffectiveAt)
 		if p, ok := e.(domain.PayoutPaid); ok && p.Rail == b.Rail && !at.Before(b.Begin) && at.Before(b.End) {
 			to[merchant] = nil

@@ -187,7 +187,7 @@ func OfPayout(command domain.Command, no string, send func(ctx context.Context, 
 func (s *Session) AtPayout(ctx context.Context, no string) (string, domain.Actor, error) {
 	no = strings.ToUpper(strings.TrimSpace(no)) // as it was pasted
 	if s.Call.Merchant == "" && s.Own {
-		p, err := s.FindPayout(ctx, no)
+		p, err := s.Importer().FindPayout(ctx, no)
 		if p == nil {
 			return "", domain.Actor{}, cmp.Or(err, noPayout(no))
 		}
@@ -201,22 +201,6 @@ func (s *Session) AtPayout(ctx context.Context, no string) (string, domain.Actor
 		return no, domain.Actor{}, nil
 	}
 	return no, domain.ParseActor(p.RequestedBy), err
-}
-
-// sameNumber is how many payouts are looked at that a number finds: one has it as its own, the
-// others as their order's.
-const sameNumber = 20
-
-// FindPayout is the payout with a number, whosever it is; nil: there is none.
-func (s *Session) FindPayout(ctx context.Context, no string) (*types.Payout, error) {
-	no, _ = domain.ParseReference(no) // a statement may name the transfer to a corrected account
-	page, err := s.AllMerchants().PayoutsPage(ctx, client.PayoutFilter{Search: no}, client.Page{Limit: sameNumber}, s.Fresh)
-	for i := range page.Payouts {
-		if p := &page.Payouts[i]; p.PayoutNo == no && p.Merchant != "" {
-			return p, nil
-		}
-	}
-	return nil, err
 }
 
 func noPayout(no string) error {

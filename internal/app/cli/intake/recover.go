@@ -61,7 +61,7 @@ func (a *App) runRecovery(ctx context.Context, s *call.Session, request recovery
 		return err
 	}
 	report, err := recovery.New(recovery.Options{
-		Ledger: s.Client, Importer: *importSession(s), Home: node.Home(folder), Now: a.Now, Biller: a.biller,
+		Ledger: s.Client, Importer: *s.Importer(), Home: node.Home(folder), Now: a.Now, Biller: a.biller,
 		OpenTable: func(name string, form importer.Form) (*importer.Table, error) {
 			return a.take(name, form, tableFlags{})
 		},

@@ -51,7 +51,7 @@ func (a *App) statementSeals() *cobra.Command {
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			return a.Dial(cmd.Context(), call.Needs{}, func(ctx context.Context, s *call.Session) error {
 				var all []sealFacts
-				if err := s.EachEvent(ctx, func(merchant string, e domain.Event, of *types.Event) error {
+				if err := s.Importer().EachEvent(ctx, func(merchant string, e domain.Event, of *types.Event) error {
 					sealed, _ := e.(domain.StatementSealed)
 					all = append(all, sealOf(merchant, sealed, call.TimeOf(of.EffectiveAt)))
 					return nil

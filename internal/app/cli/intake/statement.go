@@ -79,7 +79,7 @@ func (a *App) statementImport(b *importer.Statement) *cobra.Command {
 // importStatement imports a statement and prints the result of each line.
 func importStatement(ctx context.Context, d *call.Action, b *importer.Statement) error {
 	return d.Call.Dial(ctx, call.Needs{Acts: true}, func(ctx context.Context, s *call.Session) (err error) {
-		c, session := d.Call, importSession(s)
+		c, session := d.Call, s.Importer()
 		if session.Actor, session.As, err = d.By(s, domain.Actor{}); err != nil {
 			return err
 		}

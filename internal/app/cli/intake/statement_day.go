@@ -24,7 +24,7 @@ func (d railDay) reconciled() bool { return d.covered && d.unmatched == 0 }
 func (a *App) readRailDay(ctx context.Context, rail string, begin, end time.Time) (day railDay, err error) {
 	err = a.Dial(ctx, call.Needs{}, func(ctx context.Context, s *call.Session) error {
 		paid := map[string]bool{}
-		err := s.EachEvent(ctx, func(_ string, e domain.Event, of *types.Event) error {
+		err := s.Importer().EachEvent(ctx, func(_ string, e domain.Event, of *types.Event) error {
 			at := call.TimeOf(of.EffectiveAt)
 			// A lost payout is booked later than the day on which it was paid.
 			if p, ok := e.(domain.PayoutPaid); ok && p.Rail == rail && p.After != domain.Requested && !at.Before(begin) && at.Before(end) {
@@ -36,7 +36,7 @@ func (a *App) readRailDay(ctx context.Context, rail string, begin, end time.Time
 			return err
 		}
 		// A second pass, because a statement can list a payout before it is paid.
-		err = s.EachEvent(ctx, func(_ string, e domain.Event, of *types.Event) error {
+		err = s.Importer().EachEvent(ctx, func(_ string, e domain.Event, of *types.Event) error {
 			switch e := e.(type) {
 			case domain.StatementImported:
 				for _, no := range e.Payouts {

@@ -36,7 +36,7 @@ func (a *App) statementList() *cobra.Command {
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			return a.Dial(cmd.Context(), call.Needs{}, func(ctx context.Context, s *call.Session) error {
 				var all []statementFacts
-				if err := s.EachEvent(ctx, func(merchant string, e domain.Event, of *types.Event) error {
+				if err := s.Importer().EachEvent(ctx, func(merchant string, e domain.Event, of *types.Event) error {
 					s, _ := e.(domain.StatementImported)
 					all = append(all, statementFacts{
 						Merchant: merchant, Statement: s.Statement, Rail: s.Rail, From: print.Moment(s.From), To: print.Moment(s.To), Lines: s.Lines,

@@ -71,11 +71,6 @@ func asProblem(err error) error {
 	return err
 }
 
-// importSession is a session as the importer needs it.
-func importSession(s *call.Session) *importer.Session {
-	return &importer.Session{Client: s.Client, Only: s.Call.Merchant, Fresh: s.Fresh, Own: s.Own}
-}
-
 func printNotes(c *call.Call, notes []string) {
 	for _, note := range notes {
 		c.Note("%s", note)

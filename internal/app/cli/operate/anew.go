@@ -1,7 +1,6 @@
 package operate
 
 import (
-	"errors"
 	"fmt"
 	"strings"
 
@@ -27,13 +26,9 @@ func (a *App) AnewCommand() *cobra.Command {
 		RunE: func(cmd *cobra.Command, args []string) error {
 			ctx, cancel := a.Bounded(cmd.Context())
 			defer cancel()
-			folder, err := a.HomeFolder()
+			h, err := a.existingHome("set the data directory with --home")
 			if err != nil {
 				return err
-			}
-			h := node.Home(folder)
-			if there, err := h.Exists(); err != nil || !there {
-				return errors.Join(err, h.None("set the data directory with --home"))
 			}
 			for _, p := range h.Parts() {
 				if p.Reset.Name == "" || p.Reset.Name != args[0] {

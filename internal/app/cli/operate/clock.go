@@ -36,13 +36,9 @@ func (a *App) clockConfirm() *cobra.Command {
 			"the last event. Check the clock and correct it first. A running server resumes within a second or\n" +
 			"two.",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			folder, err := a.HomeFolder()
+			h, err := a.existingHome(node.CreateLedger)
 			if err != nil {
 				return err
-			}
-			h := node.Home(folder)
-			if there, err := h.Exists(); err != nil || !there {
-				return errors.Join(err, h.None(node.CreateLedger))
 			}
 			ctx, cancel := a.Bounded(cmd.Context())
 			defer cancel()

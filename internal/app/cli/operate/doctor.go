@@ -41,13 +41,9 @@ func (a *App) DoctorCommand() *cobra.Command {
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			ctx, cancel := a.Bounded(cmd.Context())
 			defer cancel()
-			folder, err := a.HomeFolder()
+			h, err := a.existingHome(node.CreateLedger)
 			if err != nil {
 				return err
-			}
-			h := node.Home(folder)
-			if there, err := h.Exists(); err != nil || !there {
-				return errors.Join(err, h.None(node.CreateLedger))
 			}
 			all, err := a.examine(ctx, h)
 			if err != nil {
@@ -115,4 +111,17 @@ func (a *App) tellHealth(found []types.Checked) error {
 		return &problem.Problem{Exit: problem.ExitFault, Code: "NOT_WELL", Message: "one or more checks failed"}
 	}
 	return nil
+}
+
+// existingHome returns the data directory, or an error with a hint if it has no ledger.
+func (a *App) existingHome(hint string) (node.Home, error) {
+	folder, err := a.HomeFolder()
+	if err != nil {
+		return "", err
+	}
+	h := node.Home(folder)
+	if there, err := h.Exists(); err != nil || !there {
+		return h, errors.Join(err, h.None(hint))
+	}
+	return h, nil
 }

@@ -2,7 +2,6 @@ package operate
 
 import (
 	"context"
-	"errors"
 
 	"github.com/spf13/cobra"
 
@@ -37,13 +36,9 @@ func (a *App) historyAccept() *cobra.Command {
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			ctx, cancel := a.Bounded(cmd.Context())
 			defer cancel()
-			folder, err := a.HomeFolder()
+			h, err := a.existingHome("set the data directory with --home")
 			if err != nil {
 				return err
-			}
-			h := node.Home(folder)
-			if there, err := h.Exists(); err != nil || !there {
-				return errors.Join(err, h.None("set the data directory with --home"))
 			}
 			done, err := node.InTurn(ctx, func(ctx context.Context) (node.Accepted, error) {
 				return h.AcceptHistory(ctx, node.Options{Store: a.Engine(), Views: a.Views}, a.Now())
