@@ -58,6 +58,13 @@ type Meta struct {
 	// Via is the platform account that sent the command on behalf of Actor, as Actor.String
 	// writes it; "" if Actor sent it. It is recorded, and no decision reads it.
 	Via string
+	// Person is the stable ID of the human or credential behind Actor, or behind Via if that is set:
+	// "login:ID", "idp:ID", "token:ID" or "operator" (see PersonLogin). It is "" for the product's
+	// own components and in events of earlier releases.
+	Person string
+	// Credential is "", or says that somebody else gave Person this access: "KIND PERSON ACTOR",
+	// such as "reset login:k3v7q2 platform/admin". ParseCredential reads it; no decision does.
+	Credential string
 	// EffectiveAt is business time: windows, quota days, expiry. It never
 	// decreases within a merchant. RecordedAt is the clock when it was stored.
 	EffectiveAt, RecordedAt time.Time

@@ -58,6 +58,12 @@ func AppendMeta(b []byte, meta *Meta, n, of int) ([]byte, error) {
 	if meta.Via != "" {
 		out = appendString(append(out, `,"via":`...), meta.Via)
 	}
+	if meta.Person != "" {
+		out = appendString(append(out, `,"person":`...), meta.Person)
+	}
+	if meta.Credential != "" {
+		out = appendString(append(out, `,"credential":`...), meta.Credential)
+	}
 	if n == 0 {
 		if meta.Key != "" {
 			out = appendString(append(out, `,"key":`...), meta.Key)
@@ -124,7 +130,7 @@ func decodeMeta(r *wireReader) (m Meta, of int, err error) {
 	}
 	return Meta{
 		Key: wm.Key, Fingerprint: wm.Fingerprint,
-		Actor: ParseActor(wm.Actor), Via: wm.Via, EffectiveAt: wm.EffectiveAt,
+		Actor: ParseActor(wm.Actor), Via: wm.Via, Person: wm.Person, Credential: wm.Credential, EffectiveAt: wm.EffectiveAt,
 	}, wm.Events, nil
 }
 
@@ -132,6 +138,8 @@ type wireMeta struct {
 	EffectiveAt time.Time `json:"effective_at"`
 	Actor       string    `json:"actor"`
 	Via         string    `json:"via,omitempty"`
+	Person      string    `json:"person,omitempty"`
+	Credential  string    `json:"credential,omitempty"`
 	Key         string    `json:"key,omitempty"`
 	Fingerprint string    `json:"fingerprint,omitempty"`
 	Events      int       `json:"events,omitempty"`

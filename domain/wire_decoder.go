@@ -38,14 +38,14 @@ func (d *Decoder) Fold(m *Merchant, typ string, version int, data []byte, meta M
 	return nil
 }
 
-// FoldMeta reads of metadata what Apply needs: not Via, the key or the fingerprint.
+// FoldMeta reads of metadata what Apply needs: not Via, Credential, the key or the fingerprint.
 func (d *Decoder) FoldMeta(meta []byte) (m Meta, err error) {
 	r := d.reader(meta)
 	if r.foldMeta(&m) {
 		return m, nil
 	}
 	m, _, err = d.DecodeMeta(meta)
-	m.Via, m.Key, m.Fingerprint = "", "", ""
+	m.Via, m.Credential, m.Key, m.Fingerprint = "", "", "", ""
 	return m, err
 }
 
@@ -56,6 +56,13 @@ func (r *wireReader) foldMeta(m *Meta) bool {
 	}
 	actor, ok := r.quoted()
 	if r.lit(`,"via":`) && ok {
+		_, ok = r.quoted()
+	}
+	var person []byte
+	if r.lit(`,"person":`) && ok {
+		person, ok = r.quoted()
+	}
+	if r.lit(`,"credential":`) && ok {
 		_, ok = r.quoted()
 	}
 	if r.lit(`,"key":`) && ok {
@@ -71,5 +78,8 @@ func (r *wireReader) foldMeta(m *Meta) bool {
 		return false
 	}
 	m.Actor = ParseActor(r.seen.text(actor))
+	if len(person) > 0 {
+		m.Person = r.seen.text(person)
+	}
 	return true
 }

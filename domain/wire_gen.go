@@ -763,6 +763,12 @@ func appendWireMeta(b []byte, v *wireMeta, odd *bool) []byte {
 	if len(v.Via) > 0 {
 		b = appendString(append(b, `,"via":`...), v.Via)
 	}
+	if len(v.Person) > 0 {
+		b = appendString(append(b, `,"person":`...), v.Person)
+	}
+	if len(v.Credential) > 0 {
+		b = appendString(append(b, `,"credential":`...), v.Credential)
+	}
 	if len(v.Key) > 0 {
 		b = appendString(append(b, `,"key":`...), v.Key)
 	}
@@ -783,6 +789,12 @@ func (r *wireReader) readWireMeta(v *wireMeta) bool {
 		return false
 	}
 	if r.lit(`,"via":`) && !readText(r, &v.Via) {
+		return false
+	}
+	if r.lit(`,"person":`) && !readText(r, &v.Person) {
+		return false
+	}
+	if r.lit(`,"credential":`) && !readText(r, &v.Credential) {
 		return false
 	}
 	if r.lit(`,"key":`) && !readText(r, &v.Key) {
@@ -1096,6 +1108,8 @@ var (
 		EffectiveAt time.Time
 		Actor       string
 		Via         string
+		Person      string
+		Credential  string
 		Key         string
 		Fingerprint string
 		Events      int

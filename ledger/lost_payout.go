@@ -15,11 +15,12 @@ import (
 //
 // The caller must make sure that no other merchant's stream has a request with this number.
 func (l *Ledger) BookLostPayout(ctx context.Context, merchant string, requester domain.Actor, c domain.BookLostPayout) (Receipt, error) {
-	return l.bookLostPayout(ctx, merchant, requester, "", c)
+	return l.bookLostPayout(ctx, Request{Merchant: merchant, Actor: requester}, c)
 }
 
-func (l *Ledger) bookLostPayout(ctx context.Context, merchant string, requester domain.Actor, via string, c domain.BookLostPayout) (Receipt, error) {
-	r := Request{Merchant: merchant, Key: "lost-payout:" + c.Payout, Actor: requester, Via: via, Command: c}
+func (l *Ledger) bookLostPayout(ctx context.Context, by Request, c domain.BookLostPayout) (Receipt, error) {
+	merchant := by.Merchant
+	r := Request{Merchant: merchant, Key: "lost-payout:" + c.Payout, Actor: by.Actor, Via: by.Via, Person: by.Person, Credential: by.Credential, Command: c}
 	stream := domain.MerchantStream(merchant)
 	receipt, err := l.Lookup(ctx, stream, r.Key)
 	if err != nil {
@@ -119,7 +120,7 @@ func (l *Ledger) admit(ctx context.Context, r *Request) (answer *Receipt, err er
 	case paid.Money != c.Money || paid.Merchant != "" && paid.Merchant != r.Merchant:
 		return nil, fmt.Errorf("key %q: %w", r.Key, ErrKeyReused)
 	}
-	booked, err := l.bookLostPayout(ctx, r.Merchant, r.Actor, r.Via, domain.BookLostPayout{
+	booked, err := l.bookLostPayout(ctx, *r, domain.BookLostPayout{
 		Payout: paid.Number, Money: paid.Money, Rail: paid.Rail, RailID: paid.RailID, Evidence: "the rail's record, and a retry of the request",
 		Reason: c.Reason, OrderNo: c.OrderNo, Order: c.Order, Customer: c.Customer,
 	})

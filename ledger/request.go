@@ -28,6 +28,9 @@ type Request struct {
 	// Via is the platform account that acts on behalf of Actor: see domain.Meta. It is not part of
 	// the fingerprint, so a retry may come through another account, or from Actor itself.
 	Via string
+	// Person and Credential say who is behind Actor: see domain.Meta. They are not part of the
+	// fingerprint either, so a retry may use a new token.
+	Person, Credential string
 	// EffectiveAt is business time; zero means the clock. What follows from history carries
 	// the effective time of the event that it answers.
 	EffectiveAt time.Time

@@ -44,7 +44,7 @@ func (l *Ledger) stamp(r Request) (*task, error) {
 	t.merchant, t.stream, t.command, t.said, t.again = r.Merchant, stream, r.Command, r.Said, r.Again
 	t.bindKey = r.BindKey
 	t.meta = domain.Meta{
-		ID: st.id(stream, r.Key), Key: r.Key, Fingerprint: fingerprint, Actor: r.Actor, Via: r.Via,
+		ID: st.id(stream, r.Key), Key: r.Key, Fingerprint: fingerprint, Actor: r.Actor, Via: r.Via, Person: r.Person, Credential: r.Credential,
 		EffectiveAt: r.EffectiveAt.UTC().Round(0), RecordedAt: now.Round(0),
 	}
 	return t, nil

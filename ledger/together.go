@@ -108,7 +108,7 @@ func (l *Ledger) askForCode(ctx context.Context, by *Request, payouts []string) 
 	key := codeKey(payouts)
 	if len(waiting) > 0 {
 		receipt, err := l.Do(ctx, Request{
-			Merchant: by.Merchant, Key: key, Actor: by.Actor, Via: by.Via, EffectiveAt: by.EffectiveAt,
+			Merchant: by.Merchant, Key: key, Actor: by.Actor, Via: by.Via, Person: by.Person, Credential: by.Credential, EffectiveAt: by.EffectiveAt,
 			Command: domain.ResendSMS{Payout: waiting[0], Payouts: domain.Several(waiting)},
 		})
 		if !errors.Is(err, ErrKeyReused) { // else it was answered while more of them waited

@@ -64,6 +64,8 @@ type Principal struct {
 	TokenID string
 	// SecondFactorAt is when a second factor was proved, zero if none was.
 	SecondFactorAt time.Time
+	// Person and Credential are written into events: see domain.Meta.
+	Person, Credential string
 }
 
 // Actor is how the ledger knows the principal.

@@ -83,6 +83,8 @@ type Event struct {
 	RecordedAt  *time.Time      `json:"recorded_at,omitempty"`
 	Actor       string          `json:"actor,omitempty" example:"agent/amy"`
 	Via         string          `json:"via,omitempty" example:"platform/back-office" doc:"Platform account that sent the command on behalf of the actor, with Amends-Actor"`
+	Person      string          `json:"person,omitempty" example:"login:k3v7q2m5x4c6b2n7d5f3h6j2" doc:"Stable ID of the human or credential behind the actor: login:ID, idp:ID, token:ID or operator"`
+	Credential  string          `json:"credential,omitempty" example:"token operator platform" doc:"Present if somebody else gave the actor this access: the kind (reset, reinvited or token), their person ID and their actor, separated by spaces"`
 	Data        json.RawMessage `json:"data" doc:"Event payload, as stored"`
 	Status      string          `json:"status,omitempty" doc:"Payout status after this event. Present when listing one payout's events"`
 	Phone       string          `json:"phone,omitempty" doc:"Masked phone number that the event's verification code is sent to. Present when listing one payout's events"`

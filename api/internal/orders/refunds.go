@@ -155,6 +155,6 @@ func (s *Handlers) checkRefundedOrder(ctx context.Context, c *route.Call, mercha
 	}
 	command := domain.CheckRefunded{OrderNo: no, Total: facts.Total, Refunded: facts.Refunded}
 	key := fmt.Sprintf("refunded:%x", sha256.Sum256(fmt.Append(nil, c.Actor, command))) // two uploads at once warn once
-	_, err = s.Ledger.Do(ctx, ledger.Request{Merchant: merchant, Key: key, Actor: c.Actor, Via: c.Via, Command: command})
+	_, err = s.Ledger.Do(ctx, ledger.Request{Merchant: merchant, Key: key, Actor: c.Actor, Via: c.Via, Person: c.Principal.Person, Credential: c.Principal.Credential, Command: command})
 	return err
 }

@@ -45,7 +45,10 @@ func Respond[B any](status int, receipt ledger.Receipt, body B) *Written[B] {
 
 // Request stamps a command.
 func (c *Call) Request(key string, command domain.Command) ledger.Request {
-	return ledger.Request{Merchant: c.Merchant, Key: key, Actor: c.Actor, Via: c.Via, Command: command, Said: c.Said, Again: c.Again, Veto: c.Veto}
+	return ledger.Request{
+		Merchant: c.Merchant, Key: key, Actor: c.Actor, Via: c.Via, Person: c.Principal.Person, Credential: c.Principal.Credential,
+		Command: command, Said: c.Said, Again: c.Again, Veto: c.Veto,
+	}
 }
 
 // DryRun decides a command and records nothing; a key that was used gets its stored answer.

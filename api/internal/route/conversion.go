@@ -88,7 +88,8 @@ func StoredEvent(rec *eventstore.Recorded) (types.Event, error) {
 	}
 	return types.Event{
 		Position: int64(rec.Position), Stream: rec.Stream, Revision: rec.Revision, ID: rec.ID.String(), Type: rec.Type, Version: rec.Version,
-		EffectiveAt: OptionalTime(meta.EffectiveAt), RecordedAt: OptionalTime(rec.RecordedAt), Actor: meta.Actor.String(), Via: meta.Via, Data: rec.Data,
+		EffectiveAt: OptionalTime(meta.EffectiveAt), RecordedAt: OptionalTime(rec.RecordedAt), Actor: meta.Actor.String(), Via: meta.Via,
+		Person: meta.Person, Credential: meta.Credential, Data: rec.Data,
 	}, nil
 }
 
