@@ -41,3 +41,15 @@ func TestTaiwanUsage(t *testing.T) {
 		}
 	}
 }
+
+// One thing has one word: money is held, and the reader is 您.
+func TestOneWordForOneThing(t *testing.T) {
+	for lang, avoided := range map[string]string{"en": "reserve", "zh-Hans": "你", "zh-Hant": "你"} {
+		l := In(lang)
+		for _, name := range l.Names() {
+			if text, _ := l.Text(name); strings.Contains(strings.ToLower(text), avoided) {
+				t.Errorf("%s in %s has %q: %s", name, lang, avoided, text)
+			}
+		}
+	}
+}

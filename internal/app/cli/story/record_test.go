@@ -57,7 +57,7 @@ func TestNarrowTerminal(t *testing.T) {
 // TestCellsForPeople: times have no billionths, and codes are words of the language.
 func TestCellsForPeople(t *testing.T) {
 	lines := strings.Join(narrow(t, explain.Simplified, ""), "\n")
-	for _, want := range []string{"2026-03-02T01:00:00Z", "已拒绝", "已打款", "补运费", "made_up"} {
+	for _, want := range []string{"2026-03-02T01:00:00Z", "规则拦截", "已打款", "补运费", "made_up"} {
 		if !strings.Contains(lines, want) {
 			t.Errorf("%s is not in\n%s", want, lines)
 		}
