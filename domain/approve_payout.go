@@ -104,6 +104,9 @@ func (c ApprovePayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 		}
 		return refuse(c, c.Payout, p.wrongState()), nil
 	}
+	if failures := p.reservedForPlatform(meta.Actor); failures != nil {
+		return refuse(c, c.Payout, failures...), nil
+	}
 	if p.claimed() { // its code was entered before the claim
 		return []Event{PayoutApproved{Payout: p.No, Excess: p.Excess, Why: c.Why}, ClaimAccepted{Payout: p.No, Rail: p.Claim.Rail}}, nil
 	}

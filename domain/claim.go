@@ -225,6 +225,9 @@ func (c ClaimPayout) review(m *Merchant, p *Payout, meta *Meta) []Failure {
 	if p.Claim.ShownTo == RoleAgent && r.policy.PayeeNotOnOrder == PayeeRequireApproval {
 		r.fail(Failure{Rule: RulePayeeNotOnOrder, Name: string(PayeeAdded)})
 	}
+	if p.Claim.ShownTo != "" { // the account counts as typed by staff
+		r.limitWithoutPlatform()
+	}
 	r.limitCustomers(orDefault(r.policy.PayeeCustomersMax, DefaultClaimCustomersMax))
 	r.recheckOrder(p, []*OrderFacts{c.Order}) // days may have passed since the request
 	return r.failures

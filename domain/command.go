@@ -47,6 +47,7 @@ const (
 	toPlatform
 	toLive
 	toRecovery
+	toOrders
 	toPhone
 	toExports
 )
@@ -137,6 +138,8 @@ func StreamOf(c Command, merchant, phone string) string {
 		return RecoveryStream
 	case toExports:
 		return ExportStream
+	case toOrders:
+		return SharedOrdersStream
 	case toPhone:
 		return PhoneStream(phone)
 	}

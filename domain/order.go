@@ -15,6 +15,21 @@ type OrderFacts struct {
 	CompletedAt time.Time `json:"completed_at,omitzero"`
 	Version     string    `json:"version,omitempty"`   // version of these details in the source
 	ChangedAt   time.Time `json:"changed_at,omitzero"` // time of the last change in the source
+	// Supplied is set if the merchant's staff supplied any of these details. It is omitted if all
+	// of them came from the platform.
+	Supplied OrderSupply `json:"supplied,omitzero"`
+}
+
+// OrderSupply says who of a merchant's staff supplied an order's details, and in which upload.
+type OrderSupply struct {
+	By     string `json:"by"`     // actor of the last upload that changed the order, such as owner/boss
+	Upload string `json:"upload"` // that upload: the upload field of its OrdersChanged event
+	// Account is set if the order's account (its payee, or else its customer) came from staff:
+	// replaced if the platform had named another, otherwise added.
+	Account       PayeeOrigin `json:"account,omitempty"`
+	AccountUpload string      `json:"account_upload,omitempty"` // the upload that supplied the account; it may precede upload
+	// Customer is added or replaced, in the same sense, if the order's customer came from staff.
+	Customer PayeeOrigin `json:"customer,omitempty"`
 }
 
 // check requires facts about the order that was named, in the payout's currency.
@@ -29,10 +44,20 @@ func (o *OrderFacts) check(t *PayoutTerms) error {
 		return &Invalid{"order.id", "must match order_no"}
 	}
 	for _, f := range [...]struct{ field, value string }{
-		{"order.state", o.State}, {"order.customer", o.Customer}, {"order.payee", o.Payee}, {"order.version", o.Version},
+		{"order.state", o.State},
+		{"order.customer", o.Customer},
+		{"order.payee", o.Payee},
+		{"order.version", o.Version},
+		{"order.supplied.by", o.Supplied.By}, {"order.supplied.upload", o.Supplied.Upload},
+		{"order.supplied.account_upload", o.Supplied.AccountUpload},
 	} {
 		if err := checkOptionalID(f.field, f.value, MaxReferenceBytes); err != nil {
 			return err
+		}
+	}
+	for _, origin := range [...]PayeeOrigin{o.Supplied.Account, o.Supplied.Customer} {
+		if origin != "" && !origin.NotOnOrder() {
+			return &Invalid{"order.supplied", "account and customer must be replaced or added"}
 		}
 	}
 	if err := checkMoney("order.total", o.Total, t.Money.Currency); err != nil {

@@ -22,12 +22,12 @@ type PayeeOrigin string
 
 const (
 	PayeeOfOrder  PayeeOrigin = "order"    // the order names this account
-	PayeeReplaced PayeeOrigin = "replaced" // the request named it, and the order names another
-	PayeeAdded    PayeeOrigin = "added"    // the request named it, and there is no order or it names none
+	PayeeReplaced PayeeOrigin = "replaced" // staff named it, and the order, or the platform, names another
+	PayeeAdded    PayeeOrigin = "added"    // staff named it, in the request or in an upload, and the platform names none
 	PayeeClaimed  PayeeOrigin = "claimed"  // the customer supplied it, through a link that staff have not seen
 )
 
-// NotOnOrder reports whether the account came from the requester alone.
+// NotOnOrder reports whether the account came from the requester or from staff's upload of the order.
 func (o PayeeOrigin) NotOnOrder() bool { return o == PayeeReplaced || o == PayeeAdded }
 
 // Values of Policy.PayeeNotOnOrder. A policy without one decides as with PayeeAllow.
@@ -44,9 +44,10 @@ func PayeeModes() []string { return []string{PayeeAllow, PayeeRequireApproval, P
 // Account (from earlier releases, or from a program that uses the ledger directly) are judged by
 // their pseudonyms, so an account that cannot be shown to be the order's counts as another one.
 func (t *PayoutTerms) PayeeOrigin() PayeeOrigin {
-	ordered := ""
+	var ordered string
+	var supplied PayeeOrigin
 	if t.Order != nil {
-		ordered = t.Order.Payee
+		ordered, supplied = t.Order.Payee, t.Order.Supplied.Account
 	}
 	switch {
 	case t.Account != nil:
@@ -54,9 +55,9 @@ func (t *PayoutTerms) PayeeOrigin() PayeeOrigin {
 	case t.Payee == "" && ordered == "":
 		return ""
 	case t.Payee == "" || t.Payee == ordered:
-		return PayeeOfOrder
+		return cmp.Or(supplied, PayeeOfOrder)
 	case ordered == "":
-		return PayeeAdded
+		return cmp.Or(supplied, PayeeAdded)
 	}
 	return PayeeReplaced
 }

@@ -50,6 +50,9 @@ type Policy struct {
 	PayeeNotOnOrder    string `json:"payee_not_on_order,omitempty"`
 	PayeeCustomersMax  int    `json:"payee_customers_max,omitempty"`
 	PayeeCustomersDays int    `json:"payee_customers_days,omitempty"`
+	// PlatformApprovalAbove is the amount above which only the platform can approve a payout to an
+	// account that did not come from the platform.
+	PlatformApprovalAbove *Money `json:"platform_approval_above,omitempty"`
 
 	// ClaimLinksToStaff lets owners and agents see claim links. ExpireClaimHours is how long a
 	// customer has to claim.

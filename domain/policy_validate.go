@@ -33,13 +33,14 @@ type amountField struct {
 	money *Money
 }
 
-func (p *Policy) amounts() [7]amountField {
+func (p *Policy) amounts() [8]amountField {
 	return [...]amountField{
 		{"amount_min", p.AmountMin},
 		{"amount_max", p.AmountMax},
 		{"approval_floor", p.ApprovalFloor},
 		{"merchant_daily_amount", p.MerchantDailyAmount},
 		{"customer_daily_amount", p.CustomerDailyAmount},
+		{"platform_approval_above", p.PlatformApprovalAbove},
 		{"sms_exempt_max", p.SMSExemptMax},
 		{"sms_exempt_daily_amount", p.SMSExemptDailyAmount},
 	}

@@ -114,6 +114,7 @@ func (c RequestPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 		return nil, err
 	}
 	r.checkApprovalShare()
+	r.checkPlatformApproval()
 	requested := PayoutRequested{Payout: no, PayoutTerms: c.PayoutTerms, Labels: labels, Day: r.day, Month: r.month}
 	switch {
 	case len(r.failures) > 0:

@@ -43,6 +43,11 @@ func PayoutChecks(m *Merchant, terms *PayoutTerms, meta Meta, policy *PolicyPubl
 		before := len(r.failures)
 		r.checkApprovalShare()
 		table = appendChecks(table, RuleOrderAmountExceeded, r.failures[before:], r.measureShare())
+		if measured := r.measurePlatformApproval(); measured != nil {
+			before = len(r.failures)
+			r.checkPlatformApproval()
+			table = appendChecks(table, RulePayeeNotOnOrder, r.failures[before:], measured)
+		}
 	}
 	return table
 }

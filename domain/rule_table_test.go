@@ -44,6 +44,7 @@ func (w *world) checkTable(m *Merchant, c Command, meta Meta, events []Event) {
 			continue
 		}
 		measured := append(r.measure(f.Rule), r.measureShare()...)
+		measured = append(measured, r.measurePlatformApproval()...)
 		i := slices.IndexFunc(measured, func(m Failure) bool { return m.Rule == f.Rule && m.Name == f.Name })
 		if i < 0 {
 			w.t.Fatalf("%s %s fails and is not measured", f.Rule, f.Name)

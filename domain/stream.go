@@ -15,6 +15,8 @@ const (
 	LiveStream = "live"
 	// RecoveryStream has recovery mode, and the payments that belong to no merchant yet.
 	RecoveryStream = "recovery"
+	// SharedOrdersStream records changes of orders that belong to no registered merchant.
+	SharedOrdersStream = "orders"
 	// ExportStream records exports of personal data that cover all merchants.
 	ExportStream = "exports"
 

@@ -836,6 +836,9 @@ func appendOrderFacts(b []byte, v *OrderFacts, odd *bool) []byte {
 	if !v.ChangedAt.IsZero() {
 		b = appendTime(append(b, `,"changed_at":`...), v.ChangedAt, odd)
 	}
+	if v.Supplied != (OrderSupply{}) {
+		b = appendOrderSupply(append(b, `,"supplied":`...), &v.Supplied, odd)
+	}
 	return append(b, '}')
 }
 
@@ -868,6 +871,9 @@ func (r *wireReader) readOrderFacts(v *OrderFacts) bool {
 		return false
 	}
 	if r.lit(`,"changed_at":`) && !r.time(&v.ChangedAt) {
+		return false
+	}
+	if r.lit(`,"supplied":`) && !r.readOrderSupply(&v.Supplied) {
 		return false
 	}
 	return r.lit(`}`)
@@ -977,6 +983,40 @@ func (r *wireReader) readFailure(v *Failure) bool {
 	return r.lit(`}`)
 }
 
+func appendOrderSupply(b []byte, v *OrderSupply, odd *bool) []byte {
+	b = appendString(append(b, `{"by":`...), v.By)
+	b = appendString(append(b, `,"upload":`...), v.Upload)
+	if len(v.Account) > 0 {
+		b = appendString(append(b, `,"account":`...), string(v.Account))
+	}
+	if len(v.AccountUpload) > 0 {
+		b = appendString(append(b, `,"account_upload":`...), v.AccountUpload)
+	}
+	if len(v.Customer) > 0 {
+		b = appendString(append(b, `,"customer":`...), string(v.Customer))
+	}
+	return append(b, '}')
+}
+
+func (r *wireReader) readOrderSupply(v *OrderSupply) bool {
+	if !r.lit(`{"by":`) || !readText(r, &v.By) {
+		return false
+	}
+	if !r.lit(`,"upload":`) || !readText(r, &v.Upload) {
+		return false
+	}
+	if r.lit(`,"account":`) && !readText(r, &v.Account) {
+		return false
+	}
+	if r.lit(`,"account_upload":`) && !readText(r, &v.AccountUpload) {
+		return false
+	}
+	if r.lit(`,"customer":`) && !readText(r, &v.Customer) {
+		return false
+	}
+	return r.lit(`}`)
+}
+
 // What does not compile here has other fields than when this file was made.
 var (
 	_ = struct {
@@ -1004,7 +1044,15 @@ var (
 		CompletedAt time.Time
 		Version     string
 		ChangedAt   time.Time
+		Supplied    OrderSupply
 	}(OrderFacts{}) // changed? run: go generate ./domain
+	_ = struct {
+		By            string
+		Upload        string
+		Account       PayeeOrigin
+		AccountUpload string
+		Customer      PayeeOrigin
+	}(OrderSupply{}) // changed? run: go generate ./domain
 	_ = struct {
 		Pseudonym  string
 		Commitment string

@@ -35,7 +35,7 @@ func fullTable(t *testing.T) []domain.Check {
 	m.Adopted.Policy = domain.Policy{
 		AmountMin: &domain.Money{Minor: 1, Currency: "CNY"}, AmountMax: limit, OrderCountMax: 3, OrderPercentMax: share, ApprovalPercent: share,
 		MerchantDailyAmount: limit, CustomerDailyAmount: limit, CustomerCountMax: 3, CustomerCountDays: 7,
-		PayeeNotOnOrder: domain.PayeeAllow, PayeeCustomersMax: 3,
+		PayeeNotOnOrder: domain.PayeeAllow, PayeeCustomersMax: 3, PlatformApprovalAbove: limit,
 	}
 	terms := &domain.PayoutTerms{
 		Money: domain.Money{Minor: 1, Currency: "CNY"}, OrderNo: "o1", Order: &domain.OrderFacts{ID: "o1", Total: *limit}, Customer: &domain.Subject{Pseudonym: "cu_1"},

@@ -3,6 +3,7 @@ package explain
 import (
 	"cmp"
 	"strconv"
+	"strings"
 
 	"github.com/amends-ledger/amends/domain"
 )
@@ -137,6 +138,11 @@ func factsOfMerchant(e domain.Event) (f Facts) {
 	case domain.OrderUploadsSet:
 		if !e.Allowed {
 			f.Outcome = "off"
+		}
+	case domain.OrdersChanged:
+		f.Reference, f.Name = e.Upload, strings.Join(e.AccountsReplaced.Orders, ", ")
+		if e.AccountsReplaced.Count > len(e.AccountsReplaced.Orders) {
+			f.Name += ", …"
 		}
 	case domain.WebhookAdded:
 		f.Name = e.Host

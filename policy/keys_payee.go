@@ -26,4 +26,11 @@ var payeeKeys = []Key{
 		Reason:  "about a month",
 		field:   func(p *domain.Policy) any { return &p.PayeeCustomersDays },
 	},
+	{
+		Name: "platform_approval_above", Section: sectionPayee, More: Looser, Example: `"50.00"`,
+		Meaning: "A payout above this amount waits for the platform's approval if its account did not come from the platform: " +
+			"staff typed it, uploaded it with the order, named the customer who claims it, or saw the claim link. " +
+			"This applies to the owner's requests too, and the owner cannot approve it.",
+		field: func(p *domain.Policy) any { return &p.PlatformApprovalAbove },
+	},
 }

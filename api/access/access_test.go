@@ -219,9 +219,10 @@ var inDocs = filepath.Join("..", "..", "docs", "reference", "commands.md")
 var without = map[string]string{
 	"ExpirePayout": "the clock gives it", "CheckRefunded": "put-order and put-orders give it", "CompareSMS": "the ledger gives it, after ConfirmSMS",
 	"CountPhoneSend": "the SMS dispatcher gives it", "UncountPhoneSend": "the SMS dispatcher gives it", "RecordSMSSent": "the SMS dispatcher gives it", "RecordSMSFailed": "the SMS dispatcher gives it",
-	"RecordSMSReceipt": "a provider tells it, signed and without a token",
-	"GoLive":           "a node gives it, when it has a real provider",
-	"RecordExport":     "the routes that send personal data in bulk give it", "RecordWebhook": "the routes that add, change and remove a webhook give it",
+	"RecordSMSReceipt":  "a provider tells it, signed and without a token",
+	"GoLive":            "a node gives it, when it has a real provider",
+	"RecordOrderChange": "the routes that store orders give it",
+	"RecordExport":      "the routes that send personal data in bulk give it", "RecordWebhook": "the routes that add, change and remove a webhook give it",
 	"RemindDispute": "the clock gives it", "RequestReceipt": "fetch-receipt gives it, unless a request is pending", "RecordNoReceipt": "the receipt fetcher gives it",
 	"ClaimPayout":  "the claim page gives it, for whoever has the link",
 	"SubmitPayout": "the payout dispatcher gives it", "RecordUnknown": "the payout dispatcher gives it", "RecordPayeeAsked": "the payout dispatcher gives it",

@@ -79,6 +79,8 @@ channels:
         $ref: '#/components/messages/io.amends.NothingChanged.v1'
       io.amends.OrderUploadsSet.v1:
         $ref: '#/components/messages/io.amends.OrderUploadsSet.v1'
+      io.amends.OrdersChanged.v1:
+        $ref: '#/components/messages/io.amends.OrdersChanged.v1'
       io.amends.PayeeAsked.v1:
         $ref: '#/components/messages/io.amends.PayeeAsked.v1'
       io.amends.PayoutApproved.v1:
@@ -270,6 +272,8 @@ channels:
         $ref: '#/components/messages/io.amends.NothingChanged.v1'
       io.amends.OrderUploadsSet.v1:
         $ref: '#/components/messages/io.amends.OrderUploadsSet.v1'
+      io.amends.OrdersChanged.v1:
+        $ref: '#/components/messages/io.amends.OrdersChanged.v1'
       io.amends.PayeeAsked.v1:
         $ref: '#/components/messages/io.amends.PayeeAsked.v1'
       io.amends.PayoutApproved.v1:
@@ -1265,6 +1269,33 @@ components:
             const: urn:amends:event:OrderUploadsSet:v1
           data:
             $ref: schemas/events/OrderUploadsSet.v1.json
+    io.amends.OrdersChanged.v1:
+      name: OrdersChanged
+      summary: OrdersChanged records who changed stored orders, and commits to the change. RecordOrderChange records that stored orders are about to change. The API issues it before it stores them.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.OrdersChanged.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:OrdersChanged:v1
+          data:
+            $ref: schemas/events/OrdersChanged.v1.json
     io.amends.PayeeAsked.v1:
       name: PayeeAsked
       summary: PayeeAsked records that the payee must confirm. The money stays on hold until the provider reports the outcome.

@@ -167,6 +167,11 @@ payee_customers_max: 3
 # Why: about a month.
 payee_customers_days: 30
 
+# A payout above this amount waits for the platform's approval if its account did not come from the
+# platform: staff typed it, uploaded it with the order, named the customer who claims it, or saw the
+# claim link. This applies to the owner's requests too, and the owner cannot approve it.
+# platform_approval_above: "50.00"
+
 # ---- Claim links ----
 
 # If true, owners and agents can copy a payout's claim link. Each access is recorded, and

@@ -185,6 +185,7 @@ var who = []struct {
 		{domain.UpdateMerchantProfile{}, "platform", ""},
 		{domain.InviteMerchant{}, "platform", ""},
 		{domain.SetOrderUploads{}, "platform", ""},
+		{domain.RecordOrderChange{}, "owner platform", "The owner needs the platform's permission to store orders."},
 		{domain.RecordWebhook{}, "owner platform", "The API issues it when a webhook is added, changed or removed."},
 		{domain.RecordExport{}, "owner agent platform auditor finance", "The API issues it before it sends the data."},
 		{domain.SuspendMerchant{}, "platform", ""},

@@ -89,6 +89,7 @@ func newWorld(t *testing.T) *world {
 	w.do("register", platform, domain.RegisterMerchant{
 		Profile: domain.Profile{Zone: "UTC", Currency: "CNY", Policy: "p"}, Owner: domain.Operator{ID: "boss", Phone: domain.Subject{Pseudonym: "ph-boss"}},
 	})
+	w.do("uploads", platform, domain.SetOrderUploads{Allowed: true})
 	w.do("open", boss, domain.OpenService{Agreement: "1"})
 	w.do("amy", boss, domain.AddAgent{Agent: domain.Operator{ID: "amy", Phone: domain.Subject{Pseudonym: "ph-amy"}}})
 	w.do("grant", boss, domain.GrantPermissions{Agent: "amy", Permissions: []string{"view", "initiate", "export"}})
@@ -179,6 +180,7 @@ func plausible() map[string]domain.Command {
 		domain.CorrectRefund{OrderNo: "refunded", Money: cny(2), Reference: "r"},
 		domain.CheckRefunded{OrderNo: "O", Total: cny(2), Refunded: cny(1)},
 		domain.SetOrderUploads{Allowed: true},
+		domain.RecordOrderChange{Upload: "u1", SHA256: "ab"},
 		domain.RecordWebhook{Webhook: "wh_1", NewHost: "example.com"},
 		domain.RecordExport{What: "payouts"},
 		domain.OpenDispute{Payout: payout("paid")},
