@@ -105,7 +105,9 @@ func TestAttachmentReaders(t *testing.T) {
 		}}, kind)
 	}
 	const everything = "%PDF-payout %PDF-case %PDF-own %PDF-receipt {line}"
-	for token, may := range map[string]string{asOwner: everything, asPlatform: everything, asAuditor: everything, asFinance: "{line}", asAgent: "%PDF-payout %PDF-own"} {
+	for token, may := range map[string]string{
+		asOwner: "%PDF-payout %PDF-case %PDF-own", asPlatform: everything, asAuditor: everything, asFinance: "", "finance::fay": "{line}", asAgent: "%PDF-payout %PDF-own",
+	} {
 		var all types.Attachments
 		w.want(w.send(token, "GET", path, nil), 200, &all)
 		listed := map[string]types.Attachment{}

@@ -9,6 +9,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/ledger"
+	"github.com/amends-ledger/amends/webhooks"
 )
 
 func testClaimURL(_, payout string, number int) string {
@@ -78,6 +79,49 @@ func TestClaimLinks(t *testing.T) {
 			t.Errorf("staff can read the link in %s", r.body)
 		}
 	}
+}
+
+func TestAdministratorsSeeLinksOnTheRecord(t *testing.T) {
+	w := newWorld(t)
+	w.open()
+	at := m1 + "/payouts/" + w.unclaimed(false)
+	var invited struct{ Code string }
+	w.want(w.send(asPlatform, "POST", "/v1/members", map[string]string{"role": "platform", "account": "wen"}), 201, &invited)
+	for i, caller := range []string{asPlatform, w.tokenIn(w.accept(invited.Code, "wen"))} {
+		w.want(w.send(caller, "GET", at+"/claim-link", nil), 200, nil)
+		var record types.Payout
+		if w.want(w.send(asOwner, "GET", at+"?min_position="+w.tail(), nil), 200, &record); record.ClaimLink.Shown != (i == 1) {
+			t.Errorf("after reader %d, the link is %+v", i, record.ClaimLink)
+		}
+	}
+}
+
+func TestOwnersCannotStopTheDeliveryOfLinks(t *testing.T) {
+	const path, address = m1 + "/webhooks", "https://market.example/links"
+	w := newWorldWith(t, func(o *Options) { // the sender does not run: nobody is called
+		hooks, err := webhooks.Open(t.Context(), webhooks.Options{
+			Store: o.Store, File: ":memory:", Key: make([]byte, 32), ClaimAddress: address, ClaimURL: testClaimURL,
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+		t.Cleanup(func() { hooks.Close() })
+		o.Webhooks = hooks
+	})
+	w.open()
+	var own, links types.Webhook
+	for i := range webhooks.MaxEach {
+		w.want(w.send(asOwner, "POST", path, types.WebhookPut{Address: fmt.Sprint("https://shop.example/", i)}), 201, &own)
+	}
+	w.want(w.send(asOwner, "POST", path, types.WebhookPut{Address: " " + address}), 403, nil)
+	w.want(w.send(asOwner, "PUT", path+"/"+own.ID, types.WebhookPut{Address: address}), 403, nil)
+	w.want(w.send(asPlatform, "POST", path, types.WebhookPut{Address: address}), 201, &links)
+	at := path + "/" + links.ID
+	w.want(w.send(asOwner, "PUT", at, types.WebhookPut{Address: "https://shop.example/links"}), 403, nil)
+	w.want(w.send(asOwner, "POST", at+":renew", nil), 403, nil)
+	w.want(w.send(asOwner, "POST", at+":replay", nil), 403, nil)
+	w.want(w.send(asOwner, "DELETE", at, nil), 403, nil)
+	w.want(w.send(asPlatform, "DELETE", at, nil), 204, nil)
 }
 
 func TestClaimLinksWhileDisabled(t *testing.T) {

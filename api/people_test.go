@@ -107,6 +107,18 @@ func TestErasureAffectsOneMerchant(t *testing.T) {
 	}
 }
 
+func TestExportMasksAReplacedAccount(t *testing.T) {
+	w := newWorld(t)
+	w.open()
+	w.storeOrders("m1", beaOrder("o1", beaCard, time.Hour))
+	request := types.PayoutRequest{Money: cny("5.00"), Reason: "shipping", OrderNo: "o1", Payee: "bank:6222027777000033334, Ann Other"}
+	w.must(asOwner, "POST", m1+"/payouts", request)
+	body := string(w.want(w.send(asAuditor, "POST", m1+"/people:export", beaRequest), 200, nil).body)
+	if strings.Contains(body, "77770000") || strings.Contains(body, "Ann Other") || !strings.Contains(body, beaCard) || strings.Count(body, "named_by_staff") != 1 {
+		t.Errorf("export: %s", body)
+	}
+}
+
 func TestErasureIsHeldAndNotUndone(t *testing.T) {
 	w := newWorld(t)
 	w.open()

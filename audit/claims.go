@@ -42,7 +42,7 @@ func (b *book) takeClaim(c *Checker, s *step, body domain.Event) bool {
 			p.claim.seenByAgent = false
 		}
 	case domain.ClaimLinkShown:
-		if !b.policy.ClaimLinksToStaff {
+		if !b.policy.ClaimLinksToStaff && s.meta.Actor.Role != domain.RolePlatform {
 			s.fail(I4, "the claim link of payout %s is shown to staff, which the policy forbids", v.Payout)
 		}
 		if p := b.open[v.Payout]; p != nil && p.claim != nil && s.meta.Actor.Role == domain.RoleAgent {

@@ -118,6 +118,9 @@ func withThe(one string, all ...string) []string {
 // who is an actor as "role/account" says it: the account, and the role alone where there is
 // none.
 func (v *visit) who(actor string) string {
+	if domain.ParseActor(actor).OnSeenLink() {
+		return v.say("actor.customer.seen")
+	}
 	role, id, _ := strings.Cut(v.withOwnerID(actor), "/")
 	if id == "" {
 		return v.label("role", role)

@@ -8,12 +8,12 @@ import (
 // The log has only the hash of an attached file. Its name and content may be personal data, and are
 // stored where they can be erased. None of these events changes a merchant's state.
 
-// Limits on uploads. The merchant's staff are one side; the platform and auditors are the other, so
-// that neither can use up the other's allowance.
+// Limits on uploads. The merchant's staff are one side, the platform and auditors another, and the
+// customer a third, so that none can use up another's allowance.
 const (
 	MaxAttachmentBytes      = 5 << 20  // of one file
 	MaxAttachments          = 20       // files of one side on one payout
-	MaxAttachmentTotalBytes = 16 << 20 // their total size; both sides' fit into an evidence bundle
+	MaxAttachmentTotalBytes = 16 << 20 // their total size; two sides' fit into an evidence bundle
 )
 
 // Kinds of attachments.
@@ -57,6 +57,7 @@ type FileAttached struct {
 	Bytes           int64  `json:"bytes"`                      // size of the file
 	MediaType       string `json:"media_type"`                 // detected from the content
 	CustomerVisible bool   `json:"customer_visible,omitempty"` // the file may be shown to the customer
+	Masked          bool   `json:"masked,omitempty"`           // a receipt or statement line that shows no payee in full
 }
 
 // RequestReceipt asks for a payout's electronic receipt and statement line. Opening a dispute does so too.
@@ -96,16 +97,23 @@ func (c RecordNoReceipt) spec() spec {
 	return spec{name: "RecordNoReceipt", kind: ordinary, payout: c.Payout}
 }
 
+func (c AttachFile) needs() []ColdKey { return disputeKeys(c.Payout) }
+
 func (c AttachFile) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if err := c.check(); err != nil {
 		return nil, err
 	}
-	roles := []Role{RoleOwner, RoleAgent, RolePlatform, RoleAuditor}
+	roles := []Role{RoleOwner, RoleAgent, RolePlatform, RoleAuditor, RoleCustomer}
 	if c.Kind != AttachmentUpload { // nobody can pass a file off as the provider's
 		roles = []Role{RoleProcessor}
 	}
 	if failures := m.mayAttach(c.Payout, c.RequestedBy, meta, roles...); failures != nil {
 		return refuse(c, c.Payout, failures...), nil
+	}
+	if meta.Actor.Role == RoleCustomer { // only to their own open case
+		if _, failures := m.caseFor(c.Payout, c.Dispute, meta); failures != nil {
+			return refuse(c, c.Payout, failures...), nil
+		}
 	}
 	if no, n := parseDisputeID(c.Dispute); c.Dispute != "" && (no != c.Payout || m.Payouts[no] != nil && n > m.Payouts[no].Disputes) {
 		return refuse(c, c.Payout, Failure{Rule: RuleDisputeMissing, Name: c.Dispute}), nil

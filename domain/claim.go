@@ -26,6 +26,7 @@ type Claim struct {
 	Link    int  // number of the latest link, from 1; 0 before the payout is authorized
 	Revoked bool // the latest link was revoked
 	ShownTo Role // the least trusted member of staff who has seen the latest link; "" for nobody
+	Opened  bool `json:",omitempty"` // somebody has opened the latest link
 
 	Rail string    // chosen by the customer; "" while the payout waits for an account
 	At   time.Time // of the latest claim

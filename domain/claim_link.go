@@ -5,8 +5,23 @@ import "time"
 // A claim link is derived from a secret key, the merchant, the payout and the link's number.
 // Events carry only the number.
 
-// maxLinks limits the links of one payout, so that its history stays readable.
+// maxLinks limits the links of one payout, so that its history stays readable. The platform can
+// issue as many again, so that the merchant's staff cannot use them all up.
 const maxLinks = 20
+
+const seenLinkID = "link-seen-by-staff"
+
+// OnSeenLink reports whether a is the holder of a claim link that staff have seen. What it does may
+// be their act and not the customer's.
+func (a Actor) OnSeenLink() bool { return a == Actor{Role: RoleCustomer, ID: seenLinkID} }
+
+// Holder is the actor for what is done through the latest link.
+func (c *Claim) Holder() Actor {
+	if c.ShownTo != "" {
+		return Actor{Role: RoleCustomer, ID: seenLinkID}
+	}
+	return Actor{Role: RoleCustomer}
+}
 
 // outcomeShown is how long a link keeps working after the customer's dispute is resolved.
 const outcomeShown = 30 * day24
@@ -26,6 +41,8 @@ type ClaimLinkIssued struct {
 }
 
 // RevokeClaimLink disables a payout's claim link. It does not undo a claim that was already made.
+// Unless the payout waits for a claim, the merchant's staff only replace the link with it: the
+// customer needs one to complain.
 type RevokeClaimLink struct {
 	Payout string `json:"payout_no"`
 	Why    string `json:"why,omitempty"`
@@ -38,7 +55,8 @@ type ClaimLinkRevoked struct {
 	Why    string `json:"why,omitempty"`
 }
 
-// ShowClaimLink asks to show a payout's claim link to a member of the merchant's staff.
+// ShowClaimLink asks to show a payout's claim link to a person: a member of the merchant's staff,
+// an administrator or the operator.
 type ShowClaimLink struct {
 	Payout string `json:"payout_no"`
 }
@@ -46,6 +64,18 @@ type ShowClaimLink struct {
 // ClaimLinkShown records that staff have seen a link. An account that claims with it is treated as
 // if they had entered it.
 type ClaimLinkShown struct {
+	Payout string `json:"payout_no"`
+	Link   int    `json:"link_no"` // number of the link
+}
+
+// OpenClaimLink reports that a claim link was opened. It has no effect after the first time.
+type OpenClaimLink struct {
+	Payout string `json:"payout_no"`
+	Link   int    `json:"link_no"` // number of the link
+}
+
+// ClaimLinkOpened records the first time that a link was opened, other than for a preview.
+type ClaimLinkOpened struct {
 	Payout string `json:"payout_no"`
 	Link   int    `json:"link_no"` // number of the link
 }
@@ -76,6 +106,8 @@ func (p *Payout) hasLink(link int) bool {
 // linked is the payout whose link a command manages, or why the command is refused.
 func (m *Merchant) linked(no string, by Actor) (*Payout, []Failure) {
 	p, failures := m.payout(no)
+	k := m.openCase(no)
+	inCase := k != nil && k.CustomerIsParty
 	switch {
 	case failures != nil:
 		return nil, failures
@@ -83,10 +115,24 @@ func (m *Merchant) linked(no string, by Actor) (*Payout, []Failure) {
 		return nil, []Failure{{Rule: RulePermissionMissing, Name: by.String()}}
 	case p.Claim == nil || p.Claim.Link == 0:
 		return nil, []Failure{{Rule: RuleClaimLinkMissing}}
-	case !p.IsOpen() && p.State != Paid:
+	case by.Role != RolePlatform && inCase:
+		return nil, []Failure{{Rule: RuleClaimLinkInCase, Name: k.ID}}
+	case !p.IsOpen() && p.State != Paid && !inCase:
 		return nil, []Failure{p.wrongState()}
 	}
 	return p, nil
+}
+
+// nextLink is the event that replaces a payout's link.
+func (p *Payout) nextLink(by Actor, why string) (Event, error) {
+	limit := maxLinks
+	if by.Role == RolePlatform {
+		limit *= 2
+	}
+	if p.Claim.Link >= limit {
+		return nil, &Invalid{"payout_no", "has reached the limit of " + itoa(limit) + " claim links"}
+	}
+	return ClaimLinkIssued{Payout: p.No, Link: p.Claim.Link + 1, Why: why}, nil
 }
 
 func (c ReissueClaimLink) spec() spec {
@@ -101,6 +147,14 @@ func (c ShowClaimLink) spec() spec {
 	return spec{name: "ShowClaimLink", kind: underPolicy, payout: c.Payout}
 }
 
+func (c OpenClaimLink) spec() spec {
+	return spec{name: "OpenClaimLink", kind: ordinary, payout: c.Payout}
+}
+
+func (c ReissueClaimLink) needs() []ColdKey { return disputeKeys(c.Payout) }
+func (c RevokeClaimLink) needs() []ColdKey  { return disputeKeys(c.Payout) }
+func (c ShowClaimLink) needs() []ColdKey    { return disputeKeys(c.Payout) }
+
 func (c ReissueClaimLink) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if err := checkText("why", c.Why, MaxWhyChars); err != nil {
 		return nil, err
@@ -109,10 +163,11 @@ func (c ReissueClaimLink) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if failures != nil {
 		return refuse(c, c.Payout, failures...), nil
 	}
-	if p.Claim.Link >= maxLinks {
-		return nil, &Invalid{"payout_no", "has reached the limit of " + itoa(maxLinks) + " claim links"}
+	issued, err := p.nextLink(meta.Actor, c.Why)
+	if err != nil {
+		return nil, err
 	}
-	return []Event{ClaimLinkIssued{Payout: p.No, Link: p.Claim.Link + 1, Why: c.Why}}, nil
+	return []Event{issued}, nil
 }
 
 func (c RevokeClaimLink) decide(m *Merchant, meta Meta) ([]Event, error) {
@@ -126,20 +181,32 @@ func (c RevokeClaimLink) decide(m *Merchant, meta Meta) ([]Event, error) {
 	case p.Claim.Revoked:
 		return nil, nil
 	}
-	return []Event{ClaimLinkRevoked{Payout: p.No, Link: p.Claim.Link, Why: c.Why}}, nil
+	revoked := ClaimLinkRevoked{Payout: p.No, Link: p.Claim.Link, Why: c.Why}
+	if meta.Actor.Role == RolePlatform || p.AwaitsClaim() {
+		return []Event{revoked}, nil
+	}
+	issued, err := p.nextLink(meta.Actor, "")
+	if err != nil {
+		return nil, err
+	}
+	return []Event{revoked, issued}, nil
 }
 
 func (c ShowClaimLink) decide(m *Merchant, meta Meta) ([]Event, error) {
-	if failures := m.only(meta, RoleOwner, RoleAgent); failures != nil {
+	if failures := m.only(meta, RoleOwner, RoleAgent, RolePlatform); failures != nil {
 		return refuse(c, c.Payout, failures...), nil
 	}
 	p, failures := m.linked(c.Payout, meta.Actor)
+	byPlatform := meta.Actor.Role == RolePlatform
+	if ended := m.Payouts[c.Payout]; byPlatform && ended != nil && ended.Claim != nil && m.LinkWorks(ended, ended.Claim.Link, meta.EffectiveAt) {
+		p, failures = ended, nil // also the receipt of a failed or returned payout
+	}
 	switch policy := &m.Adopted.Policy; {
 	case failures != nil:
 		return refuse(c, c.Payout, failures...), nil
-	case !policy.ClaimLinksToStaff:
+	case !policy.ClaimLinksToStaff && !byPlatform:
 		return refuse(c, c.Payout, Failure{Rule: RuleClaimLinkForbidden}), nil
-	case p.needsAccount() && policy.PayeeNotOnOrder == PayeeForbid:
+	case p.needsAccount() && policy.PayeeNotOnOrder == PayeeForbid && (p.IsOpen() || !byPlatform):
 		return refuse(c, c.Payout, Failure{Rule: RulePayeeNotOnOrder, Name: string(PayeeAdded)}), nil
 	case p.Claim.Revoked:
 		return refuse(c, c.Payout, Failure{Rule: RuleClaimLinkMissing}), nil
@@ -147,19 +214,36 @@ func (c ShowClaimLink) decide(m *Merchant, meta Meta) ([]Event, error) {
 	return []Event{ClaimLinkShown{Payout: p.No, Link: p.Claim.Link}}, nil
 }
 
+func (c OpenClaimLink) decide(m *Merchant, meta Meta) ([]Event, error) {
+	if failures := m.only(meta, RoleCustomer); failures != nil {
+		return refuse(c, c.Payout, failures...), nil
+	}
+	p, failures := m.payout(c.Payout)
+	switch {
+	case failures != nil:
+		return refuse(c, c.Payout, failures...), nil
+	case !p.hasLink(c.Link) || p.Claim.Opened:
+		return nil, nil
+	}
+	return []Event{ClaimLinkOpened(c)}, nil
+}
+
+func (e ClaimLinkOpened) spec() eventSpec  { return eventSpec{"ClaimLinkOpened", 1, e.Payout} }
 func (e ClaimLinkIssued) spec() eventSpec  { return eventSpec{"ClaimLinkIssued", 1, e.Payout} }
 func (e ClaimLinkRevoked) spec() eventSpec { return eventSpec{"ClaimLinkRevoked", 1, e.Payout} }
 func (e ClaimLinkShown) spec() eventSpec   { return eventSpec{"ClaimLinkShown", 1, e.Payout} }
 
 func (e ClaimLinkIssued) apply(m *Merchant, _ Meta) {
 	c := m.claimOf(e.Payout)
-	c.Link, c.Revoked, c.ShownTo = e.Link, false, ""
+	c.Link, c.Revoked, c.ShownTo, c.Opened = e.Link, false, "", false
 }
 
 func (e ClaimLinkRevoked) apply(m *Merchant, _ Meta) { m.claimOf(e.Payout).Revoked = true }
 
+func (e ClaimLinkOpened) apply(m *Merchant, _ Meta) { m.claimOf(e.Payout).Opened = true }
+
 func (e ClaimLinkShown) apply(m *Merchant, meta Meta) {
-	if c := m.claimOf(e.Payout); c.ShownTo != RoleAgent {
+	if c := m.claimOf(e.Payout); c.ShownTo == "" || c.ShownTo == RolePlatform || meta.Actor.Role == RoleAgent {
 		c.ShownTo = meta.Actor.Role
 	}
 }

@@ -40,7 +40,7 @@ func TestNeeds(t *testing.T) {
 			want = append(want, ColdKey{ColdBooking, id})
 		}
 		switch c := filled.(type) {
-		case OpenDispute, ReplyToDispute, RemindDispute:
+		case OpenDispute, ReplyToDispute, RemindDispute, AttachFile, ReissueClaimLink, RevokeClaimLink, ShowClaimLink:
 			want = append(want, ColdKey{ColdDisputes, c.spec().payout})
 		case ResolveDispute:
 			want = append(want, ColdKey{ColdDisputes, c.Payout}, ColdKey{ColdPayout, c.FollowUp}, ColdKey{ColdDisputes, c.FollowUp},

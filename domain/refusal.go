@@ -77,6 +77,7 @@ const (
 	RuleReferenceBooked      Rule = "REFERENCE_BOOKED"
 	RuleClaimLinkMissing     Rule = "CLAIM_LINK_MISSING"
 	RuleClaimLinkForbidden   Rule = "CLAIM_LINK_FORBIDDEN" // the policy hides links from staff
+	RuleClaimLinkInCase      Rule = "CLAIM_LINK_IN_CASE"   // the link is the customer's way into their open case
 )
 
 // Units of a Failure that are not currency codes.

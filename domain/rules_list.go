@@ -20,7 +20,7 @@ var allRules = [...]Rule{
 	RuleFindingMissing, RuleErasureHeld, RuleStatementExists, RuleBreakMissing, RuleDayNotOver,
 	RuleTopUpMissing, RuleTopUpReversed,
 	RuleReferenceBooked,
-	RuleClaimLinkMissing, RuleClaimLinkForbidden,
+	RuleClaimLinkMissing, RuleClaimLinkForbidden, RuleClaimLinkInCase,
 }
 
 // Rules lists every rule: those of RequestPayout in the order in which they are

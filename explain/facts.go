@@ -66,6 +66,8 @@ func FactsOf(e domain.Event, actor domain.Actor) Facts {
 		f.Attempt, f.Why = e.Link, e.Why
 	case domain.ClaimLinkRevoked:
 		f.Attempt, f.Why = e.Link, e.Why
+	case domain.ClaimLinkOpened:
+		f.Attempt = e.Link
 	case domain.ClaimLinkShown:
 		f.Attempt = e.Link
 	case domain.DisputeOpened:

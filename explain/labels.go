@@ -75,6 +75,9 @@ func Actor(l Lang, a domain.Actor) string { return in(l).actor(a) }
 
 func (t speaker) actor(a domain.Actor) string {
 	name := "actor." + string(a.Role)
+	if a.OnSeenLink() {
+		name = "actor.customer.seen"
+	}
 	if _, ok := t.Text(name); !ok {
 		return a.String()
 	}

@@ -8,11 +8,22 @@ import (
 	"github.com/amends-ledger/amends/eventstore"
 )
 
+// DeliversLinks reports whether an endpoint with this URL receives claim links.
+func (s *Sender) DeliversLinks(address string) bool {
+	if s.o.ClaimURL == nil {
+		return false
+	}
+	if normal, err := s.o.Guard.Address(address); err == nil {
+		address = normal
+	}
+	return address == s.o.ClaimAddress
+}
+
 // encode returns the body of a delivery. A claim link is cash and owners can add endpoints, so only
 // the address that the operator has named gets it, as the CloudEvents attribute claimurl.
 func (s *Sender) encode(address, merchant string, e *eventstore.Recorded) ([]byte, error) {
 	body, err := bus.Encode(e)
-	if err != nil || s.o.ClaimURL == nil || address != s.o.ClaimAddress || e.Type != domain.TypeName(domain.ClaimLinkIssued{}) {
+	if err != nil || e.Type != domain.TypeName(domain.ClaimLinkIssued{}) || !s.DeliversLinks(address) {
 		return body, err
 	}
 	event, err := domain.Decode(e.Type, e.Version, e.Data)

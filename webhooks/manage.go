@@ -115,6 +115,8 @@ func (s *Sender) checkRoom(h *hook) error {
 	switch {
 	case slices.ContainsFunc(others, func(o *hook) bool { return o.at() == h.address }):
 		return ErrTaken
+	case s.DeliversLinks(h.address): // an owner must not be able to keep it out by filling the list
+		return nil
 	case len(others) >= MaxEach:
 		return ErrFull
 	case len(s.hooks) >= maxAll:

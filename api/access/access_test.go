@@ -224,7 +224,7 @@ var without = map[string]string{
 	"RecordOrderChange": "the routes that store orders give it",
 	"RecordExport":      "the routes that send personal data in bulk give it", "RecordWebhook": "the routes that add, change and remove a webhook give it",
 	"RemindDispute": "the clock gives it", "RequestReceipt": "fetch-receipt gives it, unless a request is pending", "RecordNoReceipt": "the receipt fetcher gives it",
-	"ClaimPayout":  "the claim page gives it, for whoever has the link",
+	"ClaimPayout": "the claim page gives it, for whoever has the link", "OpenClaimLink": "the claim page gives it",
 	"SubmitPayout": "the payout dispatcher gives it", "RecordUnknown": "the payout dispatcher gives it", "RecordPayeeAsked": "the payout dispatcher gives it",
 	"RecordMismatch": "the payout dispatcher and rail-callback give it",
 	"StartRecovery":  "a restore gives it", "EndRecovery": "the ledger gives it for resume-ledger",
@@ -236,6 +236,7 @@ var without = map[string]string{
 // narrower are operations that fewer roles may use than the domain lets give the
 // command, and why.
 var narrower = map[string]string{
+	"show-claim-link platform": "get-claim-link gives it for a person of the platform",
 	"rail-callback platform":   "a platform has no rail of its own: it resolves by hand",
 	"resolve-payout processor": "a rail tells by rail-callback, where what it says is compared",
 }

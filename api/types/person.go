@@ -65,9 +65,10 @@ type PersonExport struct {
 
 // PersonAccount is a personal value in an export.
 type PersonAccount struct {
-	Kind      string `json:"kind" enum:"customer,payee,phone" doc:"Kind of account"`
-	Pseudonym string `json:"pseudonym" doc:"Its pseudonym"`
-	Value     string `json:"value" doc:"The account, as it was first entered"`
+	Kind         string `json:"kind" enum:"customer,payee,phone" doc:"Kind of account"`
+	Pseudonym    string `json:"pseudonym" doc:"Its pseudonym"`
+	Value        string `json:"value" doc:"The account, as it was first entered; masked if staff named it in place of the order's"`
+	NamedByStaff bool   `json:"named_by_staff,omitempty" doc:"Only staff have named this account, so it may be somebody else's"`
 }
 
 // PersonCase is the customer's side of a dispute.

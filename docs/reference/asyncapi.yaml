@@ -35,6 +35,8 @@ channels:
         $ref: '#/components/messages/io.amends.ClaimAccepted.v1'
       io.amends.ClaimLinkIssued.v1:
         $ref: '#/components/messages/io.amends.ClaimLinkIssued.v1'
+      io.amends.ClaimLinkOpened.v1:
+        $ref: '#/components/messages/io.amends.ClaimLinkOpened.v1'
       io.amends.ClaimLinkRevoked.v1:
         $ref: '#/components/messages/io.amends.ClaimLinkRevoked.v1'
       io.amends.ClaimLinkShown.v1:
@@ -228,6 +230,8 @@ channels:
         $ref: '#/components/messages/io.amends.ClaimAccepted.v1'
       io.amends.ClaimLinkIssued.v1:
         $ref: '#/components/messages/io.amends.ClaimLinkIssued.v1'
+      io.amends.ClaimLinkOpened.v1:
+        $ref: '#/components/messages/io.amends.ClaimLinkOpened.v1'
       io.amends.ClaimLinkRevoked.v1:
         $ref: '#/components/messages/io.amends.ClaimLinkRevoked.v1'
       io.amends.ClaimLinkShown.v1:
@@ -675,6 +679,33 @@ components:
             const: urn:amends:event:ClaimLinkIssued:v1
           data:
             $ref: schemas/events/ClaimLinkIssued.v1.json
+    io.amends.ClaimLinkOpened.v1:
+      name: ClaimLinkOpened
+      summary: ClaimLinkOpened records the first time that a link was opened, other than for a preview.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.ClaimLinkOpened.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:ClaimLinkOpened:v1
+          data:
+            $ref: schemas/events/ClaimLinkOpened.v1.json
     io.amends.ClaimLinkRevoked.v1:
       name: ClaimLinkRevoked
       summary: ClaimLinkRevoked records that a payout has no working link until one is reissued.

@@ -1089,6 +1089,11 @@ components:
           examples:
             - agent/amy
           type: string
+        credential:
+          description: "Present if somebody else gave the actor this access: the kind (reset, reinvited or token), their person ID and their actor, separated by spaces"
+          examples:
+            - token operator platform
+          type: string
         data:
           additionalProperties: true
           properties:
@@ -1103,6 +1108,11 @@ components:
           type: string
         meta:
           description: Other stored metadata. Returned only to callers with access to the data directory
+        person:
+          description: "Stable ID of the human or credential behind the actor: login:ID, idp:ID, token:ID or operator"
+          examples:
+            - login:k3v7q2m5x4c6b2n7d5f3h6j2
+          type: string
         phone:
           description: Masked phone number that the event's verification code is sent to. Present when listing one payout's events
           type: string
@@ -1368,6 +1378,44 @@ components:
         type:
           enum:
             - io.amends.ClaimLinkIssued.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    ClaimLinkOpenedData:
+      additionalProperties: true
+      properties:
+        link_no:
+          format: int64
+          type: integer
+        payout_no:
+          type: string
+      required:
+        - payout_no
+        - link_no
+      type: object
+    ClaimLinkOpenedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/ClaimLinkOpenedData"
+        type:
+          enum:
+            - ClaimLinkOpened
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    ClaimLinkOpenedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/ClaimLinkOpenedData"
+        type:
+          enum:
+            - io.amends.ClaimLinkOpened.v1
           type: string
       required:
         - type
@@ -2579,6 +2627,7 @@ components:
           BreakOpened: "#/components/schemas/BreakOpenedEvent"
           ClaimAccepted: "#/components/schemas/ClaimAcceptedEvent"
           ClaimLinkIssued: "#/components/schemas/ClaimLinkIssuedEvent"
+          ClaimLinkOpened: "#/components/schemas/ClaimLinkOpenedEvent"
           ClaimLinkRevoked: "#/components/schemas/ClaimLinkRevokedEvent"
           ClaimLinkShown: "#/components/schemas/ClaimLinkShownEvent"
           ClaimOpened: "#/components/schemas/ClaimOpenedEvent"
@@ -2673,6 +2722,7 @@ components:
         - $ref: "#/components/schemas/BreakOpenedEvent"
         - $ref: "#/components/schemas/ClaimAcceptedEvent"
         - $ref: "#/components/schemas/ClaimLinkIssuedEvent"
+        - $ref: "#/components/schemas/ClaimLinkOpenedEvent"
         - $ref: "#/components/schemas/ClaimLinkRevokedEvent"
         - $ref: "#/components/schemas/ClaimLinkShownEvent"
         - $ref: "#/components/schemas/ClaimOpenedEvent"
@@ -2760,6 +2810,11 @@ components:
           examples:
             - agent/amy
           type: string
+        credential:
+          description: "Present if somebody else gave the actor this access: the kind (reset, reinvited or token), their person ID and their actor, separated by spaces"
+          examples:
+            - token operator platform
+          type: string
         data:
           description: Event payload, as stored
         effective_at:
@@ -2770,6 +2825,11 @@ components:
           type: string
         meta:
           description: Other stored metadata. Returned only to callers with access to the data directory
+        person:
+          description: "Stable ID of the human or credential behind the actor: login:ID, idp:ID, token:ID or operator"
+          examples:
+            - login:k3v7q2m5x4c6b2n7d5f3h6j2
+          type: string
         phone:
           description: Masked phone number that the event's verification code is sent to. Present when listing one payout's events
           type: string
@@ -3218,6 +3278,8 @@ components:
           type: string
         kind:
           type: string
+        masked:
+          type: boolean
         media_type:
           type: string
         payout_no:
@@ -6061,11 +6123,14 @@ components:
             - payee
             - phone
           type: string
+        named_by_staff:
+          description: Only staff have named this account, so it may be somebody else's
+          type: boolean
         pseudonym:
           description: Its pseudonym
           type: string
         value:
-          description: The account, as it was first entered
+          description: The account, as it was first entered; masked if staff named it in place of the order's
           type: string
       required:
         - kind
@@ -10786,6 +10851,7 @@ components:
           io.amends.BreakOpened.v1: "#/components/schemas/BreakOpenedWebhook"
           io.amends.ClaimAccepted.v1: "#/components/schemas/ClaimAcceptedWebhook"
           io.amends.ClaimLinkIssued.v1: "#/components/schemas/ClaimLinkIssuedWebhook"
+          io.amends.ClaimLinkOpened.v1: "#/components/schemas/ClaimLinkOpenedWebhook"
           io.amends.ClaimLinkRevoked.v1: "#/components/schemas/ClaimLinkRevokedWebhook"
           io.amends.ClaimLinkShown.v1: "#/components/schemas/ClaimLinkShownWebhook"
           io.amends.ClaimOpened.v1: "#/components/schemas/ClaimOpenedWebhook"
@@ -10881,6 +10947,7 @@ components:
         - $ref: "#/components/schemas/BreakOpenedWebhook"
         - $ref: "#/components/schemas/ClaimAcceptedWebhook"
         - $ref: "#/components/schemas/ClaimLinkIssuedWebhook"
+        - $ref: "#/components/schemas/ClaimLinkOpenedWebhook"
         - $ref: "#/components/schemas/ClaimLinkRevokedWebhook"
         - $ref: "#/components/schemas/ClaimLinkShownWebhook"
         - $ref: "#/components/schemas/ClaimOpenedWebhook"
@@ -16576,7 +16643,7 @@ paths:
         - auditor
   /v1/merchants/{merchant}/payouts/{payout}/attachments/{attachment}:
     get:
-      description: Owners, the platform and auditors can download all files, and finance only statement lines. An agent can download the uploads of its own payouts, except those that others attached to a dispute. Returns 410 for a file that was erased.
+      description: Owners, the platform and auditors can download uploads and statement lines, and finance only statement lines. A file that shows the payee in full, such as a provider's receipt, needs an auditor or a token for all merchants, and its download is recorded. An agent can download the uploads of its own payouts, except those that others attached to a dispute. Returns 410 for a file that was erased.
       operationId: get-attachment
       parameters:
         - description: Merchant ID
@@ -16713,7 +16780,7 @@ paths:
         - finance
   /v1/merchants/{merchant}/payouts/{payout}/claim-link:
     get:
-      description: "Whoever has the link can claim the money: send it to the customer alone. Returns 404 if the payout has no working link."
+      description: "Whoever has the link can claim the money: send it to the customer alone. Returns 404 if the payout has no working link. With a login session, the access is recorded as in show-claim-link."
       operationId: get-claim-link
       parameters:
         - description: Merchant ID
@@ -18371,7 +18438,7 @@ paths:
         - platform
   /v1/merchants/{merchant}/payouts/{payout}:revoke-link:
     post:
-      description: The money stays reserved until the payout expires or is cancelled. A claim that was already made is not undone.
+      description: The money stays reserved until the payout expires or is cancelled. A claim that was already made is not undone. Unless the payout waits for a claim, a revocation by an owner or agent also issues a new link. They cannot revoke or replace a link while the customer's dispute is open.
       operationId: revoke-claim-link
       parameters:
         - description: Merchant ID

@@ -41,7 +41,7 @@ func effectOfClaim(body domain.Event) projections.Row {
 		return projections.Row{"status": "AUTHORIZED"}
 	case domain.TransferRejected:
 		return projections.Row{"status": "AUTHORIZED", "claim": "required"}
-	case domain.ClaimOpened, domain.ClaimLinkIssued, domain.ClaimLinkRevoked, domain.ClaimLinkShown:
+	case domain.ClaimOpened, domain.ClaimLinkIssued, domain.ClaimLinkRevoked, domain.ClaimLinkShown, domain.ClaimLinkOpened:
 		return projections.Row{}
 	}
 	return nil
@@ -62,6 +62,8 @@ func detailsOfClaim(body domain.Event) Details {
 		return Details{Attempt: b.Link, Why: b.Why}
 	case domain.ClaimLinkRevoked:
 		return Details{Attempt: b.Link, Why: b.Why}
+	case domain.ClaimLinkOpened:
+		return Details{Attempt: b.Link}
 	case domain.ClaimLinkShown:
 		return Details{Attempt: b.Link}
 	}

@@ -237,11 +237,12 @@ func (s *Handlers) proveConsistency(ctx context.Context, _ *route.Call, in *stru
 type evidenceAttachment struct {
 	domain.FileAttached
 	readable bool
+	by       domain.Actor
 }
 
-// files are the payout's distinct attachments. The provider's come first, so that uploads
+// files are the payout's distinct attachments. The provider's and the customer's come first, so that others
 // cannot crowd them out of a full bundle.
-func (e *pack) files(reader domain.Actor) (all []evidenceAttachment) {
+func (e *pack) files(reader attachment.Reader) (all []evidenceAttachment) {
 	var requester domain.Actor
 	for event, actor := range e.events() {
 		switch event := event.(type) {
@@ -252,11 +253,13 @@ func (e *pack) files(reader domain.Actor) (all []evidenceAttachment) {
 			if at := slices.IndexFunc(all, func(f evidenceAttachment) bool { return f.SHA256 == event.SHA256 }); at >= 0 {
 				all[at].readable = all[at].readable || readable
 			} else {
-				all = append(all, evidenceAttachment{event, readable})
+				all = append(all, evidenceAttachment{event, readable, actor})
 			}
 		}
 	}
-	isUpload := func(f evidenceAttachment) bool { return f.Kind == domain.AttachmentUpload }
+	isUpload := func(f evidenceAttachment) bool {
+		return f.Kind == domain.AttachmentUpload && f.by.Role != domain.RoleCustomer
+	}
 	uploads := slices.DeleteFunc(slices.Clone(all), func(f evidenceAttachment) bool { return !isUpload(f) })
 	return append(slices.DeleteFunc(all, isUpload), uploads...)
 }
@@ -284,7 +287,7 @@ func (e *pack) events() iter.Seq2[domain.Event, domain.Actor] {
 // attach lists the payout's attachments. With include, it adds the content of those that the
 // caller may read and that fit, and records the disclosure.
 func (e *pack) attach(ctx context.Context, c *route.Call, include bool, why string) error {
-	files := e.files(c.Actor)
+	files := e.files(attachment.Reader{Actor: c.Actor, AllMerchants: c.Principal.Merchant == ""})
 	if len(files) == 0 {
 		return nil
 	}

@@ -168,6 +168,9 @@ func (b builder) actor(who string) string {
 		return ""
 	}
 	a := domain.ParseActor(who)
+	if a.OnSeenLink() {
+		return b.Say("actor.customer.seen")
+	}
 	if a.ID == "" {
 		return b.label("role", string(a.Role))
 	}

@@ -55,7 +55,8 @@ func (s *Handlers) attachmentRoutes() {
 	route.Add(s.router, huma.Operation{
 		OperationID: "get-attachment", Method: http.MethodGet, Path: attachmentsPath + "/{attachment}", Tags: tags, Errors: []int{http.StatusConflict, http.StatusGone},
 		Summary: "Download an attachment",
-		Description: "Owners, the platform and auditors can download all files, and finance only statement lines. An agent can download the uploads of its own payouts, " +
+		Description: "Owners, the platform and auditors can download uploads and statement lines, and finance only statement lines. A file that shows the payee in full, " +
+			"such as a provider's receipt, needs an auditor or a token for all merchants, and its download is recorded. An agent can download the uploads of its own payouts, " +
 			"except those that others attached to a dispute. Returns 410 for a file that was erased.",
 		Responses: map[string]*huma.Response{"200": {Description: "The file", Content: binaryContent(append(attachment.UploadTypes(), attachment.JSON))}},
 	}, s.getAttachment)
@@ -109,12 +110,16 @@ func (s *Handlers) listAttachments(ctx context.Context, c *route.Call, payout st
 	for _, f := range h.Listed() {
 		a := attachmentOf(f)
 		a.Erased = stored[f.SHA256].Erased
-		if a.Readable = !a.Erased && h.MayRead(c.Actor, f.SHA256); a.Readable {
+		if a.Readable = !a.Erased && h.MayRead(readerOf(c), f.SHA256); a.Readable {
 			a.Name = stored[f.SHA256].Name
 		}
 		body.Attachments = append(body.Attachments, a)
 	}
 	return &query.Result[types.Attachments]{Position: int64(h.AsOf), Body: body}, nil
+}
+
+func readerOf(c *route.Call) attachment.Reader {
+	return attachment.Reader{Actor: c.Actor, AllMerchants: c.Principal.Merchant == ""}
 }
 
 func attachmentOf(f attachment.Attached) types.Attachment {
@@ -165,12 +170,17 @@ func (s *Handlers) getAttachment(ctx context.Context, c *route.Call, in *struct 
 	if len(same) == 0 {
 		return nil, route.NotFound("attachment " + in.SHA256 + " not found")
 	}
-	if !h.MayRead(c.Actor, same[0].SHA256) {
-		return nil, route.NewProblem(http.StatusForbidden, string(domain.RuleRoleForbidden), "this attachment may contain personal data that your role cannot read", "ask the merchant's owner or an auditor")
+	if !h.MayRead(readerOf(c), same[0].SHA256) {
+		return nil, route.NewProblem(http.StatusForbidden, string(domain.RuleRoleForbidden), "this attachment may contain personal data that your role cannot read", "ask an auditor")
 	}
 	file, err := s.Attachments.Get(ctx, c.Merchant, h.Record.Payout, same[0].SHA256)
 	if err != nil {
 		return nil, route.ProblemFor(err, attachmentErrors)
+	}
+	if f := same[0]; attachment.ShowsPayee(f.FileAttached) {
+		if err := s.RecordDisclosure(ctx, c, domain.RecordExport{What: "attachments", Rows: 1, Bytes: f.Bytes, SHA256: f.SHA256}); err != nil {
+			return nil, err
+		}
 	}
 	return &attachmentFile{
 		ContentType: same[0].MediaType, Disposition: cmp.Or(mime.FormatMediaType("attachment", map[string]string{"filename": file.Name}), "attachment"),

@@ -35,6 +35,9 @@ func (s *Handlers) webhookRoutes() {
 		"The endpoint receives new events as CloudEvents, signed according to Standard Webhooks. The signing secret is returned only in this response.")
 	add.DefaultStatus = http.StatusCreated
 	addWebhookRoute(s, add, func(ctx context.Context, c *route.Call, in *route.BodyInput[types.WebhookPut]) (*route.Body[types.Webhook], error) {
+		if err := s.mayManage(c, "", in.Body.Address); err != nil {
+			return nil, err
+		}
 		w, secret, err := s.Webhooks.Add(ctx, c.Merchant, s.wanted(ctx, c, &in.Body))
 		return route.OK(webhookOf(w, secret)), err
 	})
@@ -54,12 +57,18 @@ func (s *Handlers) webhookRoutes() {
 		Body types.WebhookPut
 	},
 	) (*route.Body[types.Webhook], error) {
+		if err := s.mayManage(c, in.Webhook, in.Body.Address); err != nil {
+			return nil, err
+		}
 		w, err := s.Webhooks.Change(ctx, c.Merchant, in.Webhook, s.wanted(ctx, c, &in.Body))
 		return route.OK(webhookOf(w, "")), err
 	})
 	remove := op("remove-webhook", http.MethodDelete, "/{webhook}", "Delete a webhook endpoint", "")
 	remove.DefaultStatus = http.StatusNoContent
 	addWebhookRoute(s, remove, func(ctx context.Context, c *route.Call, in *OfWebhook) (*struct{}, error) {
+		if err := s.mayManage(c, in.Webhook, ""); err != nil {
+			return nil, err
+		}
 		w, err := s.Webhooks.Get(c.Merchant, in.Webhook)
 		if err == nil {
 			err = s.Webhooks.Remove(ctx, c.Merchant, w.ID) // first, so that a failing log cannot keep data flowing
@@ -71,6 +80,9 @@ func (s *Handlers) webhookRoutes() {
 	})
 	addWebhookRoute(s, op("renew-webhook", http.MethodPost, "/{webhook}:renew", "Rotate a webhook endpoint's signing secret", "The new secret is returned only in this response. Both secrets sign deliveries for 24 hours."),
 		func(ctx context.Context, c *route.Call, in *OfWebhook) (*route.Body[types.Webhook], error) {
+			if err := s.mayManage(c, in.Webhook, ""); err != nil {
+				return nil, err
+			}
 			w, secret, err := s.Webhooks.Renew(ctx, c.Merchant, in.Webhook)
 			return route.OK(webhookOf(w, secret)), err
 		})
@@ -87,6 +99,9 @@ func (s *Handlers) webhookRoutes() {
 					return nil, err
 				}
 				from = &position
+			}
+			if err := s.mayManage(c, in.Webhook, ""); err != nil {
+				return nil, err
 			}
 			w, err := s.Webhooks.Replay(ctx, c.Merchant, in.Webhook, from)
 			return route.OK(webhookOf(w, "")), err
@@ -132,6 +147,27 @@ var webhookErrors = []route.ErrorResponse{
 	route.On(webhooks.ErrUnknown, http.StatusNotFound, "NOT_FOUND", ""),
 	route.On(webhooks.ErrTaken, http.StatusConflict, "WEBHOOK_EXISTS", "update the existing webhook or rotate its secret"),
 	route.On(webhooks.ErrFull, http.StatusConflict, "WEBHOOKS_FULL", "delete an unused webhook"),
+}
+
+// mayManage reserves the endpoint that receives claim links for the platform. An owner could stop
+// the deliveries by removing or filtering it, by rotating its secret, or by replaying the whole log.
+// id names an existing endpoint and address a requested URL; either may be "".
+func (s *Handlers) mayManage(c *route.Call, id, address string) error {
+	if c.Actor.Role == domain.RolePlatform {
+		return nil
+	}
+	reserved := s.Webhooks.DeliversLinks(address)
+	if id != "" {
+		w, err := s.Webhooks.Get(c.Merchant, id)
+		if err != nil {
+			return err
+		}
+		reserved = reserved || s.Webhooks.DeliversLinks(w.Address)
+	}
+	if reserved {
+		return route.NewProblem(http.StatusForbidden, string(domain.RuleRoleForbidden), "only the platform can manage the endpoint that receives claim links", "")
+	}
+	return nil
 }
 
 func (s *Handlers) wanted(ctx context.Context, c *route.Call, put *types.WebhookPut) webhooks.Wanted {

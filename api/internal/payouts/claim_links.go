@@ -10,6 +10,8 @@ import (
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow"
+	"github.com/amends-ledger/amends/internal/workflow/users"
 )
 
 // claimLinkRoutes hand out and manage claim links. Only the first two responses contain a link, and
@@ -19,14 +21,20 @@ func (s *Handlers) claimLinkRoutes() {
 	tags := []string{"payouts"}
 	route.Add(s.router, huma.Operation{
 		OperationID: "get-claim-link", Method: http.MethodGet, Path: path + "/claim-link", Tags: tags,
-		Summary:     "Retrieve a payout's claim link for delivery to the customer",
-		Description: "Whoever has the link can claim the money: send it to the customer alone. Returns 404 if the payout has no working link.",
-		Errors:      []int{http.StatusConflict},
+		Summary: "Retrieve a payout's claim link for delivery to the customer",
+		Description: "Whoever has the link can claim the money: send it to the customer alone. Returns 404 if the payout has no working link. " +
+			"With a login session, the access is recorded as in show-claim-link.",
+		Errors: []int{http.StatusConflict, http.StatusUnprocessableEntity},
 	}, func(ctx context.Context, c *route.Call, in *route.OfPayout) (*secretBody[types.ClaimLink], error) {
 		if s.ClaimURL == nil {
 			return nil, claimsDisabled()
 		}
-		return s.claimLink(ctx, c.Merchant, strings.ToUpper(in.Payout), 0)
+		no := strings.ToUpper(in.Payout)
+		link, err := s.claimLink(ctx, c.Merchant, no, 0)
+		if isPerson := c.Owned || users.IsSession(c.Principal); err != nil || !isPerson {
+			return link, err
+		}
+		return s.showLink(ctx, c, workflow.KeyOrNew(""), no)
 	})
 	route.Add(s.router, huma.Operation{
 		OperationID: "show-claim-link", Method: http.MethodPost, Path: path + ":show-link", Tags: tags, Errors: route.CommandErrors,
@@ -41,24 +49,15 @@ func (s *Handlers) claimLinkRoutes() {
 		if s.ClaimURL == nil { // before an access is recorded
 			return nil, claimsDisabled()
 		}
-		no := strings.ToUpper(in.Payout)
-		receipt, err := s.Do(ctx, c, in.Key, domain.ShowClaimLink{Payout: no})
-		if err != nil {
-			return nil, err
-		}
-		for _, e := range receipt.Events {
-			if shown, ok := e.(domain.ClaimLinkShown); ok {
-				return s.claimLink(ctx, c.Merchant, no, shown.Link)
-			}
-		}
-		return nil, noClaimLink(no)
+		return s.showLink(ctx, c, in.Key, strings.ToUpper(in.Payout))
 	})
 	for _, v := range []struct {
 		verb, summary, description string
 		command                    func(no, why string) domain.Command
 	}{
 		{
-			"revoke", "Revoke a payout's claim link", "The money stays reserved until the payout expires or is cancelled. A claim that was already made is not undone.",
+			"revoke", "Revoke a payout's claim link", "The money stays reserved until the payout expires or is cancelled. A claim that was already made is not undone. " +
+				"Unless the payout waits for a claim, a revocation by an owner or agent also issues a new link. They cannot revoke or replace a link while the customer's dispute is open.",
 			func(no, why string) domain.Command { return domain.RevokeClaimLink{Payout: no, Why: why} },
 		},
 		{
@@ -81,6 +80,20 @@ func (s *Handlers) claimLinkRoutes() {
 			return s.Commit(ctx, c, http.StatusOK, in.Key, command)
 		})
 	}
+}
+
+// showLink records that the caller sees a link, and returns that link.
+func (s *Handlers) showLink(ctx context.Context, c *route.Call, key, no string) (*secretBody[types.ClaimLink], error) {
+	receipt, err := s.Do(ctx, c, key, domain.ShowClaimLink{Payout: no})
+	if err != nil {
+		return nil, err
+	}
+	for _, e := range receipt.Events {
+		if shown, ok := e.(domain.ClaimLinkShown); ok {
+			return s.claimLink(ctx, c.Merchant, no, shown.Link)
+		}
+	}
+	return nil, noClaimLink(no)
 }
 
 // checkReissue refuses to replace a link while nobody could retrieve the new one. A repeated

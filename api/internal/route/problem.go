@@ -131,6 +131,7 @@ var refusedWith = map[domain.Rule]int{
 	domain.RulePayoutMissing:     http.StatusNotFound,
 	domain.RuleOwnerOnly:         http.StatusForbidden,
 	domain.RulePermissionMissing: http.StatusForbidden,
+	domain.RuleClaimLinkInCase:   http.StatusForbidden,
 	domain.RuleDisputeNotYours:   http.StatusForbidden,
 }
 

@@ -22,6 +22,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/claims"
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/internal/workflow/attachment"
 	"github.com/amends-ledger/amends/rails"
 )
 
@@ -30,6 +31,7 @@ const (
 	callbackPath = root + "callback" // operators register it with Alipay
 	confirmPath  = root + "confirm"
 	returnPath   = root + "return"
+	uploadRoute  = "POST " + root + "{token}/files"
 
 	// requestTimeout covers reading a form and one call to a provider.
 	requestTimeout = 25 * time.Second
@@ -48,6 +50,8 @@ type Claims interface {
 	Claim(ctx context.Context, token, rail string, account rails.Account) (claims.View, error)
 	Dispute(ctx context.Context, token string, c claims.Complaint) (claims.View, error)
 	Reply(ctx context.Context, token, text string) (claims.View, error)
+	Attach(ctx context.Context, token string, file attachment.File) error
+	Opened(ctx context.Context, token string) error
 }
 
 // Options are what the pages are made of. All but OAuth are required.
@@ -86,6 +90,7 @@ func New(o Options) (*Pages, error) {
 	for pattern, handler := range map[string]func(*visit) error{
 		"GET " + root + "{token}":           (*visit).show,
 		"POST " + root + "{token}":          (*visit).submit,
+		uploadRoute:                         (*visit).attach,
 		"GET " + root + "{token}/status":    (*visit).status,
 		"GET " + root + "{token}/authorize": (*visit).authorize,
 		"GET " + root + "{token}/confirm":   (*visit).startConfirmation,
@@ -157,7 +162,11 @@ var errNoSession = errors.New("no claim session")
 
 // serve needs no CSRF check: a forged POST would need the token, and whoever has that needs no victim.
 func (p *Pages) serve(w http.ResponseWriter, r *http.Request, handler func(*visit) error) {
-	ctx, cancel := context.WithTimeout(r.Context(), requestTimeout)
+	timeout := requestTimeout
+	if r.Pattern == uploadRoute {
+		timeout += uploadTimeout
+	}
+	ctx, cancel := context.WithTimeout(r.Context(), timeout)
 	defer cancel()
 	v := &visit{Pages: p, w: w, r: r.WithContext(ctx), now: p.o.Clock.Now(), token: r.PathValue("token")}
 	err := handler(v)

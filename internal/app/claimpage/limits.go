@@ -17,6 +17,7 @@ type limits struct {
 	// By link:
 	reads   *limit.Limiter // several open pages that poll
 	actions *limit.Limiter // forms and OAuth callbacks
+	uploads *limit.Limiter // each is held in memory
 	queries *limit.Limiter // at the provider; beyond it the page shows the last known status
 }
 
@@ -24,7 +25,7 @@ func newLimits(wrongLinks limit.Rate) limits {
 	perMinute := func(count, burst int) *limit.Limiter {
 		return limit.NewLimiter(limit.Rate{Count: count, Per: time.Minute, Burst: burst}, 0)
 	}
-	return limits{limit.NewLimiter(wrongLinks, 0), perMinute(120, 120), perMinute(10, 20), perMinute(10, 10)}
+	return limits{limit.NewLimiter(wrongLinks, 0), perMinute(120, 120), perMinute(10, 20), perMinute(2, 10), perMinute(10, 10)}
 }
 
 // rateLimited is how long to wait.

@@ -40,7 +40,8 @@ type page struct {
 	QR      template.URL // of the link, for WeChat to scan
 	Confirm string       // where the customer confirms
 
-	Statement statement // as it was submitted, if it was invalid
+	FileProblem string    // why a file was not attached
+	Statement   statement // as it was submitted, if it was invalid
 
 	Script, Bridge string // the JS-SDK's address, and a bridgeCall
 }

@@ -100,6 +100,9 @@ func (v *visit) show() error {
 	if err != nil {
 		return err
 	}
+	if !isPreview(v.r) {
+		v.recordOpening(view)
+	}
 	return v.showView(http.StatusOK, view, form{})
 }
 
@@ -136,6 +139,8 @@ func (v *visit) showView(status int, view claims.View, submitted form) (err erro
 	switch problem := query.Get("problem"); {
 	case problem == "taken" && view.Status != claims.Open, problem == "closed" && view.Case != nil && view.Case.Outcome != "":
 		p.Problem = problem
+	case slices.Contains(fileProblems, problem) && view.Case != nil:
+		p.FileProblem = problem
 	case (problem == "oauth" || problem == "snapshot") && view.Status == claims.Open && v.session().Account == "":
 		p.Problem = problem
 	}

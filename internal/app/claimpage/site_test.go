@@ -25,6 +25,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/dev/test/fakewechat"
+	"github.com/amends-ledger/amends/internal/workflow/attachment"
 	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/rails/railtest"
 )
@@ -42,13 +43,14 @@ type site struct {
 	wechat *fakewechat.Server
 	clock  *clock.Manual
 
-	mu      sync.Mutex
-	view    claims.View
-	refusal error    // of Claim
-	failure error    // of Lookup
-	bound   []string // rail and account of each call of Claim
-	queries int
-	log     bytes.Buffer
+	mu       sync.Mutex
+	view     claims.View
+	refusal  error    // of Claim
+	failure  error    // of Lookup
+	bound    []string // rail and account of each call of Claim
+	queries  int
+	openings int // calls of Opened, which always fails
+	log      bytes.Buffer
 }
 
 func (s *site) with(f func()) {
@@ -112,6 +114,19 @@ func (s *site) Reply(ctx context.Context, t, text string) (_ claims.View, err er
 	return s.Lookup(ctx, t)
 }
 
+func (s *site) Opened(context.Context, string) error {
+	s.with(func() { s.openings++ })
+	return claims.ErrUnavailable
+}
+
+func (s *site) Attach(_ context.Context, _ string, file attachment.File) error {
+	_, err := attachment.CheckUpload(file.Content)
+	if err == nil {
+		s.with(func() { s.view.Case.Files = append(s.view.Case.Files, claims.File{Name: file.Name}) })
+	}
+	return err
+}
+
 // wantBound checks all that was claimed so far.
 func (s *site) wantBound(want ...string) {
 	s.t.Helper()
@@ -128,7 +143,7 @@ func newSite(t *testing.T) *site {
 	s := &site{t: t, clock: clock.NewManual(time.Date(2026, 3, 1, 2, 0, 0, 0, time.UTC))}
 	s.wechat = fakewechat.New(t, strings.ReplaceAll(string(key), "TESTING KEY", "PRIVATE KEY"))
 	s.view = claims.View{
-		Status: claims.Open, Payout: "P1", Shop: "<b>Shop</b>", Zone: "Asia/Shanghai", Money: domain.Money{Minor: 1230, Currency: "CNY"},
+		Status: claims.Open, Opened: true, Payout: "P1", Shop: "<b>Shop</b>", Zone: "Asia/Shanghai", Money: domain.Money{Minor: 1230, Currency: "CNY"},
 		Reason: "shipping", ReasonLabel: "Late parcel", Note: "<script>sorry</script>", ExpiresAt: s.clock.Now().Add(time.Hour),
 		Rails: []claims.Rail{
 			{Name: "wx", Kinds: []string{rails.KindWechat, rails.KindWechatAuth}},
@@ -225,7 +240,9 @@ func (b *browser) send(method, address, form string) reply {
 	request, err := http.NewRequestWithContext(t.Context(), method, address, strings.NewReader(form))
 	check(t, err)
 	request.Header = b.header.Clone()
-	request.Header.Set("Content-Type", "application/x-www-form-urlencoded")
+	if request.Header.Get("Content-Type") == "" {
+		request.Header.Set("Content-Type", "application/x-www-form-urlencoded")
+	}
 	response, err := b.client.Do(request)
 	check(t, err)
 	defer response.Body.Close()

@@ -33,6 +33,7 @@ func (v *visit) submit() error {
 	if err := v.take(v.limits.actions); err != nil {
 		return err
 	}
+	v.recordOpening(view)
 	control := http.NewResponseController(v.w)
 	_ = control.SetReadDeadline(time.Now().Add(requestTimeout)) // not every ResponseWriter has one
 	v.r.Body = http.MaxBytesReader(v.w, v.r.Body, maxForm)

@@ -13,6 +13,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/internal/workflow/attachment"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/projections/records"
 	"github.com/amends-ledger/amends/rails"
@@ -46,6 +47,9 @@ type Options struct {
 	Offered, Used func(merchant string) []rails.Rail
 	// Case is records.CustomerCase, with all events so far.
 	Case func(ctx context.Context, merchant, payout string) (records.Case, error)
+	// History is attachment.ReadHistory; it is called after Case. Files is nil if no files are stored.
+	History func(ctx context.Context, merchant, payout string) (*attachment.History, error)
+	Files   *attachment.Store
 }
 
 // Service serves claim links. Its methods may be called concurrently.
@@ -159,12 +163,24 @@ func (s *Service) store(ctx context.Context, f *found, account rails.Account, id
 	return &domain.PayeeAccount{Pseudonym: subject.Pseudonym, Commitment: subject.Commitment, ID: id}, err
 }
 
-// do issues a command as the customer, and describes the payout afterwards. The key is random:
-// the domain recognizes repeats, and nobody can use a key up in advance.
+// Opened records that a link was opened, unless the log has that already.
+func (s *Service) Opened(ctx context.Context, token string) error {
+	f, err := s.find(ctx, token)
+	if err == nil && !f.payout.Claim.Opened {
+		_, err = s.send(ctx, f, domain.OpenClaimLink{Payout: f.payout.No, Link: f.number})
+	}
+	return err
+}
+
+// send issues a command as the holder of a link. The key is random: the domain recognizes repeats,
+// and nobody can use a key up in advance.
+func (s *Service) send(ctx context.Context, f *found, c domain.Command) (ledger.Receipt, error) {
+	return s.o.Ledger.Do(ctx, ledger.Request{Merchant: f.merchant, Key: "customer:" + uuid.NewString(), Actor: f.payout.Claim.Holder(), Command: c})
+}
+
+// do sends a command, and describes the payout afterwards.
 func (s *Service) do(ctx context.Context, token string, f *found, c domain.Command) (View, error) {
-	receipt, err := s.o.Ledger.Do(ctx, ledger.Request{
-		Merchant: f.merchant, Key: "customer:" + uuid.NewString(), Actor: domain.Actor{Role: domain.RoleCustomer}, Command: c,
-	})
+	receipt, err := s.send(ctx, f, c)
 	if err != nil {
 		return View{}, err
 	}

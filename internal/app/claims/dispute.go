@@ -18,10 +18,12 @@ type Complaint struct {
 
 // Case is the customer's copy of a dispute. It has nothing internal, and names no member of staff.
 type Case struct {
-	Kind     string // as the customer's side stated it; "" if it did not
-	AnswerBy time.Time
-	Messages []Message
-	CanReply bool
+	Kind      string // as the customer's side stated it; "" if it did not
+	AnswerBy  time.Time
+	Messages  []Message
+	CanReply  bool
+	Files     []File // that the customer has attached
+	CanAttach bool
 
 	// Only once the case is resolved.
 	Outcome, Reason  string
@@ -81,7 +83,13 @@ func (s *Service) caseOf(ctx context.Context, f *found) (*Case, error) {
 	if err != nil {
 		return nil, errors.Join(ErrUnavailable, err)
 	}
-	return customerCopy(&c), nil
+	out := customerCopy(&c)
+	if s.o.Files == nil {
+		return out, nil
+	}
+	out.Files, err = s.filesOf(ctx, f, c.ID)
+	out.CanAttach = out.Outcome == "" && len(out.Files) < domain.MaxAttachments
+	return out, err
 }
 
 func customerCopy(c *records.Case) *Case {

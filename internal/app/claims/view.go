@@ -38,6 +38,7 @@ type View struct {
 	Reason           string // code
 	ReasonLabel      string
 	Note             string // to the buyer
+	Opened           bool   // the log has the link's first opening
 
 	// Only while the status is Open.
 	ExpiresAt    time.Time
@@ -115,7 +116,7 @@ func (s *Service) describe(ctx context.Context, f *found) (View, error) {
 	p := &f.payout
 	v := View{
 		Status: statusOf(p), Merchant: f.merchant, Payout: p.No, Shop: f.profile.Name, Zone: f.profile.Zone,
-		Money: p.Money, Reason: p.Reason, ReasonLabel: f.reasonLabel, Note: p.Claim.Note,
+		Money: p.Money, Reason: p.Reason, ReasonLabel: f.reasonLabel, Note: p.Claim.Note, Opened: p.Claim.Opened,
 	}
 	if v.Status == Open {
 		v.ExpiresAt, v.Rejected, v.AttemptsLeft = p.Deadline, p.Claim.Transfer > 1, domain.MaxTransfers+1-p.Claim.Transfer

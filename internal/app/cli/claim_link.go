@@ -26,8 +26,9 @@ func (a *app) claimLinkCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "link PAYOUT", Short: "Print, revoke or reissue a payout's claim link", Args: cobra.ExactArgs(1),
 		Long: "Print, revoke or reissue a payout's claim link. Whoever has the link can claim the money, so send\n" +
-			"it to the customer alone. An owner or agent sees it only if the policy sets claim_links_to_staff;\n" +
-			"that is recorded, and the account that claims counts as entered by them.",
+			"it to the customer alone. An owner or agent sees it only if the policy sets claim_links_to_staff.\n" +
+			"Printing it is recorded, except with a platform's token, and the account that claims then counts\n" +
+			"as entered by staff.",
 	}
 	f := cmd.Flags()
 	f.BoolVar(&revoke, "revoke", false, "disable the link; the money stays reserved")
@@ -51,7 +52,7 @@ func (a *app) claimLinkCommand() *cobra.Command {
 	return cmd
 }
 
-// printClaimLink retrieves the link for the platform, and shows it on the record to staff.
+// printClaimLink retrieves the link for the platform, and asks to show it to staff. The API records both for a person.
 func (a *app) printClaimLink(d *call.Action, payout string) call.Making {
 	return func(ctx context.Context, s *call.Session) (call.Command, error) {
 		no, _, err := s.AtPayout(ctx, payout)

@@ -8,6 +8,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/claims"
 	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/internal/workflow/attachment"
 	"github.com/amends-ledger/amends/projections/records"
 	"github.com/amends-ledger/amends/rails"
 )
@@ -22,7 +23,10 @@ func (m *Node) openClaims(p Place, s Secrets) {
 	}
 	m.Claims = claims.New(claims.Options{
 		URL: p.ClaimURL, Secret: s.SMS, Ledger: m.Ledger, Vault: m.Vault, Clock: p.Clock, Offered: m.offeredRails, Used: m.usedRails,
-		Case: m.customerCase,
+		Case: m.customerCase, Files: m.Attachments,
+		History: func(ctx context.Context, merchant, payout string) (*attachment.History, error) {
+			return attachment.ReadHistory(ctx, m.DB, m.Store, merchant, payout)
+		},
 	})
 }
 

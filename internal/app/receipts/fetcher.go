@@ -22,6 +22,7 @@ import (
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/records"
 	"github.com/amends-ledger/amends/rails"
+	"github.com/amends-ledger/amends/rails/sandbox"
 )
 
 // Cursor is the name of the Fetcher's position in the log.
@@ -157,6 +158,7 @@ func (j *job) attach(ctx context.Context, key, kind string, file attachment.File
 	return j.record(ctx, key, domain.AttachFile{RequestedBy: r.RequestedBy, FileAttached: domain.FileAttached{
 		Payout: r.Payout, Kind: kind, SHA256: attachment.Hash(file.Content), Bytes: int64(len(file.Content)),
 		MediaType: attachment.MediaTypeOf(file.Content), CustomerVisible: kind == domain.AttachmentReceipt,
+		Masked: kind == domain.AttachmentStatementLine || r.Rail == sandbox.Name, // the sandbox's receipts name nobody
 	}})
 }
 

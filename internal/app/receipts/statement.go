@@ -90,6 +90,7 @@ func (j *job) attachStatementLine(ctx context.Context, statement string) (attach
 	if e.Outcome == "" && len(e.Lines) == 0 { // a break for a line that is missing
 		return false, nil
 	}
+	maskLines(e.Lines, j.account, r.Payout)
 	content, err := json.MarshalIndent(e, "", "  ")
 	if err == nil && len(content) > domain.MaxAttachmentBytes {
 		slog.Warn("receipts: the statement lines are too large to attach", "payout", r.Payout, "statement", statement)

@@ -13,17 +13,31 @@ import (
 	"github.com/amends-ledger/amends/projections/records"
 )
 
-// MayRead reports whether an actor of the file's merchant may have its name and content. Receipts
-// have the customer's name, and uploads may have anything. An agent does not see what others put
-// into a dispute, which may be about that agent.
-func MayRead(actor domain.Actor, e domain.FileAttached, attachedBy, requestedBy domain.Actor) bool {
-	switch actor.Role {
-	case domain.RoleOwner, domain.RolePlatform, domain.RoleAuditor:
+// Reader is somebody who asks for a file of a merchant.
+type Reader struct {
+	domain.Actor
+	AllMerchants bool // the credential is not bound to that merchant
+}
+
+// ShowsPayee reports whether a file from a provider may have the payee's account or name in full: a
+// real receipt, or a statement line that an earlier release stored. A masked copy would not match its hash.
+func ShowsPayee(e domain.FileAttached) bool { return e.Kind != domain.AttachmentUpload && !e.Masked }
+
+// MayRead reports whether a reader may have a file's name and content. One that shows the payee is
+// for those who can reveal accounts or download original statements. Uploads may have anything: an
+// agent does not see what others put into a dispute, which may be about that agent.
+func MayRead(r Reader, e domain.FileAttached, attachedBy, requestedBy domain.Actor) bool {
+	switch r.Role {
+	case domain.RoleAuditor:
 		return true
+	case domain.RoleOwner:
+		return !ShowsPayee(e)
+	case domain.RolePlatform:
+		return !ShowsPayee(e) || r.AllMerchants
 	case domain.RoleFinance:
-		return e.Kind == domain.AttachmentStatementLine
+		return e.Kind == domain.AttachmentStatementLine && (!ShowsPayee(e) || r.AllMerchants)
 	case domain.RoleAgent:
-		return actor == requestedBy && e.Kind == domain.AttachmentUpload && (e.Dispute == "" || actor == attachedBy)
+		return r.Actor == requestedBy && e.Kind == domain.AttachmentUpload && (e.Dispute == "" || r.Actor == attachedBy)
 	}
 	return false
 }
@@ -93,7 +107,7 @@ func (h *History) add(event domain.Event, step *records.Step) {
 	case domain.FileAttached:
 		by := domain.ParseActor(step.Actor)
 		for i := range h.Files {
-			if f := &h.Files[i]; f.SHA256 == e.SHA256 && f.Kind == e.Kind {
+			if f := &h.Files[i]; f.SHA256 == e.SHA256 && f.Kind == e.Kind && f.By.Role != domain.RoleCustomer {
 				f.CustomerVisible = e.CustomerVisible
 			}
 		}
@@ -132,25 +146,30 @@ func (h *History) PaidManually() bool {
 	return h.Paid != nil && h.Paid.Evidence != "" && !strings.HasPrefix(h.Paid.Evidence, statementEvidence)
 }
 
-// MayRead reports whether any attachment of the file with this hash lets an actor read it.
-func (h *History) MayRead(actor domain.Actor, sha256 string) bool {
+// MayRead reports whether any attachment of the file with this hash lets r read it.
+func (h *History) MayRead(r Reader, sha256 string) bool {
 	return slices.ContainsFunc(h.Files, func(f Attached) bool {
-		return f.SHA256 == sha256 && MayRead(actor, f.FileAttached, f.By, domain.ParseActor(h.Record.RequestedBy))
+		return f.SHA256 == sha256 && MayRead(r, f.FileAttached, f.By, domain.ParseActor(h.Record.RequestedBy))
 	})
 }
 
 // Listed has each file once, with whoever attached it first. A file of the payout is shown in all
 // of its cases; only one that belongs to several cases is listed for each. An upload never hides
-// the provider's file.
+// the provider's file or the customer's.
 func (h *History) Listed() (all []Attached) {
 	for _, f := range h.Files {
 		covers := func(a, b Attached) bool {
 			return a.SHA256 == b.SHA256 && (a.Dispute == "" || a.Dispute == b.Dispute)
 		}
-		if f.Kind == domain.AttachmentUpload && slices.ContainsFunc(all, func(listed Attached) bool { return covers(listed, f) }) {
+		hides := func(listed Attached) bool {
+			return covers(listed, f) || listed.SHA256 == f.SHA256 && listed.By.Role == domain.RoleCustomer
+		}
+		if f.Kind == domain.AttachmentUpload && f.By.Role != domain.RoleCustomer && slices.ContainsFunc(all, hides) {
 			continue
 		}
-		all = append(slices.DeleteFunc(all, func(listed Attached) bool { return covers(f, listed) }), f)
+		all = append(slices.DeleteFunc(all, func(listed Attached) bool {
+			return covers(f, listed)
+		}), f)
 	}
 	return all
 }

@@ -94,6 +94,8 @@ func sideOf(role domain.Role) string {
 		return ""
 	case domain.RoleOwner, domain.RoleAgent:
 		return "merchant"
+	case domain.RoleCustomer:
+		return "customer"
 	}
 	return "platform"
 }

@@ -63,11 +63,33 @@ func (s *Service) personAccounts(ctx context.Context, c Caller, h *holdings) (al
 		if err != nil {
 			return nil, err
 		}
-		if value != "" {
-			all = append(all, types.PersonAccount{Kind: string(KindOf(pseudonym)), Pseudonym: pseudonym, Value: value})
+		if value == "" {
+			continue
 		}
+		origin := h.staffOrigin(pseudonym)
+		if origin == domain.PayeeReplaced {
+			value = vault.Mask(vault.Payee, value)
+		}
+		all = append(all, types.PersonAccount{Kind: string(KindOf(pseudonym)), Pseudonym: pseudonym, Value: value, NamedByStaff: origin != ""})
 	}
 	return all, nil
+}
+
+// staffOrigin is how staff named an account for a customer; "" if they did not, or if the customer
+// has claimed with it or been paid to it as the order's.
+func (h *holdings) staffOrigin(payee string) (origin domain.PayeeOrigin) {
+	for _, r := range h.records {
+		if h.kind != vault.Customer || r.payout == nil || r.payout.Payee != payee {
+			continue
+		}
+		switch o := domain.PayeeOrigin(r.payout.PayeeOrigin); {
+		case o == domain.PayeeOfOrder || o == domain.PayeeClaimed:
+			return ""
+		case o.NotOnOrder() && origin != domain.PayeeReplaced:
+			origin = o
+		}
+	}
+	return origin
 }
 
 // addPersonRecord gives the holder of a payee account, who need not be the customer, only the payments.
@@ -132,7 +154,8 @@ func (s *Service) addPersonFile(ctx context.Context, out *Export, r *records.Rec
 	for _, f := range out.Files {
 		size += len(f.Content)
 	}
-	if e.CustomerVisible && size <= maxPersonFileBytes && s.o.Attachments != nil {
+	ofAnother := attachment.ShowsPayee(e) && r.PayeeOrigin == string(domain.PayeeReplaced)
+	if e.CustomerVisible && !ofAnother && size <= maxPersonFileBytes && s.o.Attachments != nil {
 		stored, err := s.o.Attachments.Get(ctx, r.Merchant, r.Payout, e.SHA256)
 		if err != nil && !errors.Is(err, attachment.ErrErased) && !errors.Is(err, attachment.ErrNotFound) {
 			return err

@@ -1,8 +1,12 @@
 package acceptance
 
 import (
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/chromedp/chromedp"
 
 	"github.com/amends-ledger/amends/domain"
 )
@@ -47,7 +51,12 @@ func (s *disputeShop) neverGotIt() {
 	customer.fill(`#dispute-kind`, domain.DisputeNotReceived)
 	customer.fill(`#dispute-text`, "我一直没有收到")
 	customer.follow(`#dispute button`)
-	customer.see(`#disputed`)
+	customer.see(`#attach`)
+	picture := filepath.Join(s.t.TempDir(), "余额明细.png")
+	s.must(os.WriteFile(picture, []byte(screenshot(s.t, 3)), 0o600))
+	s.must(chromedp.Do(customer, chromedp.SetUploadFiles(chromedp.CSS("#attach-file"), []string{picture})))
+	customer.follow(`#attach button`)
+	customer.audit("case-attached", `#files .file`)
 
 	eve := s.auditor
 	eve.open(s.console + "/cases")
@@ -55,6 +64,7 @@ func (s *disputeShop) neverGotIt() {
 	eve.picture("cases-open")
 	eve.press("#cases tbody a")
 	eve.contains("#history", "我一直没有收到")
+	eve.contains("#files", "余额明细.png")
 	eve.await(`#receipt[data-status=attached]`)
 	eve.await(`#statement-line[data-status=attached]`)
 	eve.contains("#conclusion", "alipay", "day-1")

@@ -234,12 +234,13 @@ var who = []struct {
 	}},
 	{"Claims", []asked{
 		{domain.ClaimPayout{}, "customer", "The claim page issues it for whoever has the link."},
-		{domain.ShowClaimLink{}, "owner agent", "An agent can see only the links of its own payouts, and only if the policy allows it."},
+		{domain.OpenClaimLink{}, "customer", "The claim page issues it."},
+		{domain.ShowClaimLink{}, "owner agent platform", "An agent can see only the links of its own payouts. Owners and agents need the policy's permission."},
 		{domain.RevokeClaimLink{}, "owner agent platform", "An agent can revoke only the links of its own payouts."},
 		{domain.ReissueClaimLink{}, "owner agent platform", "An agent can reissue only the links of its own payouts."},
 	}},
 	{"Attachments", []asked{
-		{domain.AttachFile{}, "owner agent platform auditor", "An agent can attach only to its own payouts. Only the processor attaches receipts and statement lines."},
+		{domain.AttachFile{}, "owner agent platform auditor", "An agent can attach only to its own payouts. The claim page issues it for a customer with an open case. Only the processor attaches receipts and statement lines."},
 		{domain.RequestReceipt{}, "owner platform auditor", ""},
 		{domain.RecordNoReceipt{}, "processor", ""},
 	}},

@@ -154,6 +154,7 @@ func plausible() map[string]domain.Command {
 		domain.RejectPayout{Payout: payout("awaiting approval")},
 		domain.CancelPayout{Payout: sms},
 		domain.ClaimPayout{Payout: sms, Link: 1, Transfer: 1, Rail: "sandbox"},
+		domain.OpenClaimLink{Payout: sms, Link: 1},
 		domain.ShowClaimLink{Payout: sms},
 		domain.RevokeClaimLink{Payout: sms},
 		domain.ReissueClaimLink{Payout: sms},
