@@ -4,6 +4,7 @@ import (
 	"context"
 	"iter"
 	"net/http"
+	"time"
 
 	"github.com/amends-ledger/amends/api/types"
 )
@@ -17,6 +18,7 @@ type StatisticsFilter struct {
 	Reasons  []string
 	Agent    string
 	Currency string
+	Since    time.Time // from the date that each merchant's own zone has at this time
 }
 
 // Statistics is what became of payout requests, added up.
@@ -24,6 +26,9 @@ func (m Merchant) Statistics(ctx context.Context, f StatisticsFilter, opts ...Op
 	c := m.call("get statistics", http.MethodGet, opts, fixed("/statistics"))
 	for name, value := range map[string]string{"by": f.By, "from": f.From, "to": f.To, "month": f.Month, "day": f.Day, "agent": f.Agent, "currency": f.Currency} {
 		c.set(name, value)
+	}
+	if !f.Since.IsZero() {
+		c.set("since", f.Since.UTC().Format(time.RFC3339))
 	}
 	setList(c.query, "reason", f.Reasons)
 	return ask[types.Statistics](ctx, m.c, c)

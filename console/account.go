@@ -9,7 +9,7 @@ import (
 
 // accountPage shows who is logged in, and manages their password, authenticator app and sessions.
 var accountPage = page{
-	name: "account", path: "/account", needs: []string{"get-caller"},
+	name: "account", path: "/account", settings: true, needs: []string{"get-caller"},
 	does:    map[string]string{"totp enroll": "/account"},
 	actions: []string{"password", "enrol", "confirm", "end"},
 	get:     showAccount,
@@ -19,6 +19,8 @@ var accountPage = page{
 type accountView struct {
 	Form     *form
 	Caller   types.Caller
+	Shop     string
+	Switches bool
 	Until    *moment
 	Factor   *types.SecondFactor // of an owner
 	Sessions []sessionRow
@@ -30,7 +32,7 @@ type sessionRow struct {
 }
 
 func showAccount(v *visit) (any, error) {
-	view := &accountView{Form: v.newForm(), Caller: v.caller, Until: v.at(v.caller.ExpiresAt)}
+	view := &accountView{Form: v.newForm(), Caller: v.caller, Shop: v.shopName(), Switches: v.hasOtherRoles(), Until: v.at(v.caller.ExpiresAt)}
 	if v.can("get-second-factor") {
 		factor, err := v.merchant.SecondFactor(v.Context())
 		if err != nil {
@@ -126,10 +128,4 @@ func (v *visit) showEnrolment(secret, uri string, problem error) (any, error) {
 	}
 	v.show(statusOf(problem), "enrol", &enrolView{v.newForm(), secret, uri, image}, problem)
 	return answered{}, nil
-}
-
-// morePage is the menu as a page, for phones whose lower edge has no room for all of it.
-var morePage = page{
-	name: "more", path: "/more", needs: []string{"get-caller"},
-	get: func(v *visit) (any, error) { return v.menu(), nil },
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
 )
 
 // step is a part of what to try: words, and where they lead.
@@ -20,6 +21,9 @@ const commandStart = "amends "
 // CLI, so the console shows its own sentence instead, followed by links to the pages that
 // stand for those commands.
 func (v *visit) advice(f *types.Failure) []step {
+	if link := v.ownRemedy(f); link.Href != "" {
+		return []step{{Text: v.say("advice.own")}, link}
+	}
 	_, commands, found := strings.Cut(f.Try, commandStart)
 	if !found {
 		if f.Try == "" {
@@ -42,6 +46,23 @@ func (v *visit) advice(f *types.Failure) []step {
 		_, commands, found = strings.Cut(rest, commandStart)
 	}
 	return all
+}
+
+// ownRemedy links to where an owner who is also the administrator changes what other owners must
+// ask the platform for. The link is empty for anybody else, and for other rules.
+func (v *visit) ownRemedy(f *types.Failure) step {
+	if v.administrator == nil {
+		return step{}
+	}
+	switch rule := domain.Rule(f.Rule); {
+	case rule == domain.RuleOrderMissing, rule == domain.RulePayeeNotOnOrder:
+		return v.pageFor([]string{"orders", "import"})
+	case rule == domain.RuleOrderStateUnknown, rule == domain.RuleOrderWindowClosed, rule == domain.RuleLimitAbovePolicy, rule == domain.RuleClaimLinkForbidden:
+		return step{v.say("advice.link", "page", v.say("limits.title")), Root + "/limits"}
+	case rule == domain.RuleMerchantNotEligible, rule == domain.RuleRolloutNotInvited, f.Name == "suspended_by_platform":
+		return step{v.say("advice.link", "page", v.shopName()), shopsPath + escape(v.merchant.ID())}
+	}
+	return step{}
 }
 
 // commandLine splits the words of a command line off a text, up to the sentence's next

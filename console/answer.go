@@ -11,6 +11,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/format/sheet/pack"
 )
@@ -38,6 +39,9 @@ func (c *Console) visit(w http.ResponseWriter, r *http.Request, p *page) {
 // answer runs the page's handler and shows what it says.
 func (v *visit) answer() {
 	if missing := v.missing(); missing != nil {
+		if v.hasOtherRoles() {
+			missing.Switch = Root + rolesPath + "?to=" + url.QueryEscape(v.address())
+		}
 		v.show(http.StatusForbidden, "denied", missing, nil)
 		return
 	}
@@ -50,7 +54,7 @@ func (v *visit) answer() {
 		return
 	}
 	if to, ok := view.(redirect); ok && err == nil {
-		http.Redirect(v.w, v.Request, string(to), http.StatusSeeOther)
+		http.Redirect(v.w, v.Request, withMerchant(string(to), v.pinnedMerchant()), http.StatusSeeOther)
 		return
 	}
 	if err != nil && (view == nil || v.elsewhere(err)) {
@@ -139,12 +143,12 @@ type screenView struct {
 	Number   string // of the one thing that the page is about; the title has it too
 	Here     string // address of this page
 	Menu     []entry
-	Rest     bool   // the page is behind the menu's last entry on a phone
-	Who      string // account; "" for who is not logged in
+	Section  []choice // tabs that the page shares with its neighbours in the menu
+	Who      string   // login name, or else account; "" for who is not logged in
 	Role     string
 	Switches bool // the login has other roles
 	Merchant string
-	Others   string // address where another merchant is chosen; "" for who has one
+	Shops    []choice // see switcher
 	// Position is the log's end when the page was made, and MerchantID whose changes it
 	// follows from there; 0: it does not change by itself.
 	Position   int64
@@ -157,6 +161,7 @@ type screenView struct {
 	Saved      string // confirms the form that led here
 	Content    any
 
+	pinned    string          // see pinnedMerchant
 	submitted *submission     // to put back into its form; nil for none
 	invalid   *formErrors     // to show beside their fields; nil for none
 	about     client.Merchant // whose sandbox notice the page has; none: the ledger's
@@ -177,14 +182,11 @@ func (s *screenView) Heading() string {
 func (v *visit) show(status int, name string, content any, err error) {
 	s := screenView{
 		Lang: v.lang, Langs: explain.Langs(), Page: name, Title: v.say(name + ".title"), Here: v.address(), Menu: v.menu(),
-		Who: v.caller.Subject, Role: v.caller.Role, Merchant: v.about.Profile.Name, Content: content, Shortfall: v.shortfall(),
+		Who: cmp.Or(v.caller.User, v.caller.Subject), Role: v.caller.Role, Merchant: v.shopName(), Content: content, Shortfall: v.shortfall(),
+		Section: v.sectionTabs(), Switches: v.hasOtherRoles(), Shops: v.switcher(), pinned: v.pinnedMerchant(),
 	}
-	s.Switches = len(v.caller.Roles) > 1
-	if s.Merchant == "" {
-		s.Merchant = v.merchant.ID()
-	}
-	if v.caller.Merchant == "" && v.can("list-merchants") {
-		s.Others = platformPath
+	if v.administrator != nil {
+		s.Role = string(domain.RoleOwner)
 	}
 	if t, ok := content.(titled); ok {
 		s.Title = t.title(v)
@@ -192,7 +194,6 @@ func (v *visit) show(status int, name string, content any, err error) {
 	if n, ok := content.(numbered); ok {
 		s.Number = n.number()
 	}
-	s.Rest = name == morePage.name || slices.ContainsFunc(s.Menu[min(len(s.Menu), menuOnPhone):], func(e entry) bool { return e.Here })
 	if v.caller.Merchant != "" || v.page.aboutMerchant() {
 		s.about = v.merchant
 	}
@@ -216,6 +217,9 @@ func (v *visit) show(status int, name string, content any, err error) {
 	}
 	v.c.write(v.w, v.Request, status, &s)
 }
+
+// shopName names the page's merchant; "" if it has none.
+func (v *visit) shopName() string { return cmp.Or(v.about.Profile.Name, v.merchant.ID()) }
 
 // keepKey leaves a form its key where nobody knows whether the command was taken, or it
 // certainly was not: sent again it then does nothing twice. Whatever else is wrong was
@@ -255,7 +259,7 @@ func (c *Console) write(w http.ResponseWriter, r *http.Request, status int, s *s
 	if err == nil {
 		err = t.Execute(&b, s)
 	}
-	body := b.Bytes()
+	body := pinMerchant(b.Bytes(), s.pinned)
 	if err == nil && (s.submitted != nil || s.invalid != nil) {
 		body, err = s.restoreForm(body)
 	}

@@ -1,16 +1,106 @@
 package console
 
 import (
+	"cmp"
+	"html"
 	"net/http"
+	"net/url"
+	"regexp"
+	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 )
 
+// shopsInSwitcher is how many merchants the header lists; the others are found by a search.
+const shopsInSwitcher = 12
+
+// firstShops lists one merchant more than the switcher shows. After an error it lists none, so
+// that pages such as Health still open while the views are down.
+func (v *visit) firstShops(api *client.Client) []types.Balance {
+	list, err := api.FindMerchants(v.Context(), client.MerchantFilter{}, client.Page{Limit: shopsInSwitcher + 1}, v.fresh())
+	if err != nil {
+		v.c.o.Log.WarnContext(v.Context(), "console: cannot list the merchants", "error", err)
+	}
+	return list.Merchants
+}
+
+// oneShop reports whether the person has no merchant to choose.
+func (v *visit) oneShop() bool { return v.caller.Merchant != "" || len(v.shops) == 1 }
+
+// chosenMerchant is the merchant that the form or the URL names, or else the ledger's only one.
+// Nothing else remembers a choice, so browser tabs cannot affect each other.
+func (v *visit) chosenMerchant() string {
+	id := cmp.Or(v.postedMerchant(), v.URL.Query().Get("merchant"))
+	if id == "" && len(v.shops) == 1 {
+		return v.shops[0].Merchant
+	}
+	return id
+}
+
+// pinnedMerchant is the merchant that the page's links must name; "" if they need none.
+func (v *visit) pinnedMerchant() string {
+	if v.oneShop() {
+		return ""
+	}
+	return v.merchant.ID()
+}
+
+// withMerchant adds a merchant to a URL of the console that names none.
+func withMerchant(address, merchant string) string {
+	u, err := url.Parse(address)
+	if err != nil || merchant == "" || u.Query().Has("merchant") || strings.HasPrefix(u.Path, Root+"/static/") {
+		return address
+	}
+	u.RawQuery = strings.TrimPrefix(u.RawQuery+"&merchant="+url.QueryEscape(merchant), "&")
+	return u.String()
+}
+
+// These match only markup, since templates escape the quotes and brackets of a text.
+var (
+	consoleLink = regexp.MustCompile(` href="(` + Root + `|\?)[^"]*"`)
+	queryForm   = regexp.MustCompile(`<form method="get"[^>]*>`)
+)
+
+// pinMerchant makes every link and query form of a rendered page name the merchant. Working on
+// the page, not in each template, means that none can be forgotten.
+func pinMerchant(page []byte, merchant string) []byte {
+	if merchant == "" {
+		return page
+	}
+	text := consoleLink.ReplaceAllStringFunc(string(page), func(link string) string {
+		address := html.UnescapeString(link[len(` href="`) : len(link)-1])
+		return ` href="` + html.EscapeString(withMerchant(address, merchant)) + `"`
+	})
+	return []byte(queryForm.ReplaceAllStringFunc(text, func(form string) string {
+		return form + `<input type="hidden" name="merchant" value="` + html.EscapeString(merchant) + `">`
+	}))
+}
+
+// switcher links to the same page at other merchants; it is empty if there are none.
+func (v *visit) switcher() []choice {
+	if v.oneShop() || len(v.shops) == 0 {
+		return nil
+	}
+	path := v.page.path
+	if path == "" || strings.Contains(path, "{") { // another merchant has no such payout or order
+		path = homePage.path
+	}
+	all := []choice{{v.say("home.all"), Root + homePage.path + "?merchant=", v.merchant.ID() == ""}}
+	for _, m := range v.shops[:min(len(v.shops), shopsInSwitcher)] {
+		all = append(all, choice{cmp.Or(m.Name, m.Merchant), withMerchant(Root+path, m.Merchant), m.Merchant == v.merchant.ID()})
+	}
+	if len(v.shops) > shopsInSwitcher {
+		all = append(all, choice{Name: v.say("choose.more"), Href: platformPath})
+	}
+	return all
+}
+
 // chooseView asks somebody who may look at several merchants which one is meant.
 type chooseView struct {
 	Action    string
 	Asked     string
+	Query     url.Values // the rest of the URL, which the choice keeps
 	Merchants []types.Balance
 }
 
@@ -18,8 +108,14 @@ type chooseView struct {
 // name.
 const merchantsShown = 50
 
+// At is the requested page at a merchant.
+func (c *chooseView) At(merchant string) string {
+	return withMerchant(c.Action+"?"+c.Query.Encode(), merchant)
+}
+
 func (v *visit) chooseMerchant() {
-	view := &chooseView{Action: v.URL.Path, Asked: v.URL.Query().Get("merchant")}
+	view := &chooseView{Action: v.URL.Path, Asked: v.URL.Query().Get("merchant"), Query: v.URL.Query()}
+	view.Query.Del("merchant")
 	if v.can("list-merchants") {
 		list, err := v.api.FindMerchants(v.Context(), client.MerchantFilter{Search: view.Asked}, client.Page{Limit: merchantsShown})
 		if err != nil {

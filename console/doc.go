@@ -7,12 +7,12 @@
 // # A new page
 //
 // A page NAME is a variable of type page in NAME.go, a template in templates/NAME.html, its
-// words in internal/format/texts, and a line in table (pages.go). The table makes the menu, the
+// words in internal/format/texts, and a line in table (pages.go). The table makes the Settings page, the
 // access check, the links in remedies, and the tests that try every page as every role, in
 // every language, on a phone and on a desk.
 //
 //	var walletPage = page{
-//		name: "wallet", path: "/wallet", menu: true, needs: []string{"get-wallet"},
+//		name: "wallet", path: "/wallet", needs: []string{"get-wallet"},
 //		does: map[string]string{"wallet show": "/wallet"}, // the command line's place
 //		get: func(v *visit) (any, error) {
 //			wallet, err := v.merchant.Wallet(v.Context(), v.fresh())
@@ -32,6 +32,8 @@
 //
 //   - visit.merchant and visit.api are the API as this person, visit.can(operation) tells
 //     whether a button makes sense, visit.about is what get-merchant says.
+//   - For a shop's owner who is also the administrator, they use whichever role an operation
+//     needs. With several merchants, links and redirects get the page's merchant by themselves.
 //   - visit.fresh goes with every question that takes client.MinPosition: the answer then
 //     holds what the person has just done.
 //   - visit.newForm and visit.key make a form do its work once. The template has

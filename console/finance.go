@@ -14,7 +14,7 @@ import (
 
 // financePage is a merchant's reconciliation: open breaks, statements, and closed days and months.
 var financePage = page{
-	name: "finance", path: "/finance", menu: true, needs: []string{"get-reconciliation", "list-statements"},
+	name: "finance", path: "/finance", needs: []string{"get-reconciliation", "list-statements"},
 	does:    map[string]string{"statement ls": "/finance"},
 	actions: []string{"break", "close"},
 	get:     showFinance,

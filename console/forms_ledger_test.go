@@ -132,7 +132,8 @@ func newFormSite(t *testing.T, state ledgerState) *formSite {
 func (s *formSite) intercept(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		enrols := strings.HasSuffix(r.URL.Path, "/second-factor") // changes nothing until its confirmation
-		if r.Method != http.MethodGet && !enrols && r.URL.Query().Get("dry_run") != "true" && !strings.HasSuffix(r.URL.Path, ":check") && !strings.HasSuffix(r.URL.Path, ":find") {
+		joins := strings.HasSuffix(r.URL.Path, ":switch")         // every page does, for an owner who is the administrator
+		if r.Method != http.MethodGet && !enrols && !joins && r.URL.Query().Get("dry_run") != "true" && !strings.HasSuffix(r.URL.Path, ":check") && !strings.HasSuffix(r.URL.Path, ":find") {
 			s.commands.Add(1)
 			if p := s.refusal.Load(); p != nil {
 				w.Header().Set("Content-Type", "application/problem+json")
@@ -243,6 +244,6 @@ func (s *formSite) session(token client.Token) *browser {
 	b := s.browser()
 	r, err := http.NewRequest(http.MethodGet, s.URL+Root, nil)
 	s.must(nil, err)
-	b.Jar.SetCookies(r.URL, []*http.Cookie{cookie(r, tokenCookie, string(token)), cookie(r, merchantCookie, "m1"), cookie(r, positionCookie, fmt.Sprint(int64(everything)))})
+	b.Jar.SetCookies(r.URL, []*http.Cookie{cookie(r, tokenCookie, string(token)), cookie(r, positionCookie, fmt.Sprint(int64(everything)))})
 	return b
 }

@@ -12,7 +12,7 @@ import (
 // healthPage tells whether the service works as it should: the rails and the SMS provider, which
 // it can test, how far the lists are behind the log, and what is not ready.
 var healthPage = page{
-	name: "health", path: "/platform/health", needs: []string{"list-rails", "get-funds", "list-projections", "get-sms-provider"},
+	name: "health", path: "/platform/health", settings: true, needs: []string{"list-rails", "get-funds", "list-projections", "get-sms-provider"},
 	does:    map[string]string{"rails ls": "/platform/health", "funds show": "/platform/health", "projections ls": "/platform/health"},
 	actions: []string{"test_rails", "test_sms"},
 	get:     func(v *visit) (any, error) { return showHealth(v, &healthView{}) },
@@ -40,7 +40,7 @@ func (v *visit) testProvider(view *healthView) error {
 
 func showHealth(v *visit, view *healthView) (any, error) {
 	ctx := v.Context()
-	view.Form, view.Tabs, view.Book = v.newForm(), v.platformTabs("health"), v.URL.Query().Get("book") != ""
+	view.Form, view.Book = v.newForm(), v.URL.Query().Get("book") != ""
 	ready, err := v.api.Ready(ctx)
 	if err != nil {
 		return nil, err
@@ -79,7 +79,6 @@ func showHealth(v *visit, view *healthView) (any, error) {
 }
 
 type healthView struct {
-	Tabs    []choice
 	Ready   bool
 	Missing []types.Check // what is not ready
 	Rails   []types.Rail

@@ -1,8 +1,6 @@
 package console
 
 import (
-	"cmp"
-	"net/url"
 	"slices"
 	"time"
 
@@ -12,9 +10,9 @@ import (
 )
 
 // homePage shows today's figures, a trend and what needs attention. An agent sees their own
-// payouts, and a user who is bound to no merchant sees all merchants unless the address names one.
+// payouts, and a user who is bound to no merchant sees all merchants unless the URL names one.
 var homePage = page{
-	name: "home", path: "/home", menu: true, needs: []string{"get-caller"},
+	name: "home", path: "/home", needs: []string{"get-caller"},
 	get: showHome,
 }
 
@@ -22,9 +20,8 @@ const trendDays = 30
 
 type homeView struct {
 	Allowed    bool
-	SetUp      bool     // the checklist has required steps left
-	Sample     bool     // the history is the demo's
-	Scopes     []choice // all merchants, and the selected one
+	SetUp      bool // the checklist has required steps left
+	Sample     bool // the history is the demo's
 	Today      string
 	Own        bool // the figures are those of the agent's own payouts
 	Currencies []dayFigures
@@ -35,8 +32,7 @@ type homeView struct {
 	Service    bool   // the person may open the Service page
 
 	Attention []attentionRow
-	AllTasks  string // address of the full list
-	Waiting   int    // its length
+	Lists     []choice // of everything that waits
 }
 
 // dayFigures are today's figures and the trend in one currency.
@@ -60,17 +56,12 @@ func showHome(v *visit) (any, error) {
 	if !view.Allowed {
 		return view, nil
 	}
-	scope, unbound := v.merchant, v.caller.Merchant == ""
-	everywhere := unbound && (v.merchant.ID() == "" || !v.URL.Query().Has("merchant"))
-	if unbound && v.merchant.ID() != "" {
-		view.Scopes = []choice{
-			{v.say("home.all"), v.URL.Path, everywhere},
-			{cmp.Or(v.about.Profile.Name, v.merchant.ID()), v.URL.Path + "?merchant=" + url.QueryEscape(v.merchant.ID()), !everywhere},
-		}
-	}
+	scope, everywhere := v.merchant, v.merchant.ID() == ""
 	var err error
 	profile := v.about.Profile
+	lists := []string{"todo", "cases"}
 	if everywhere {
+		lists[0] = "queues"
 		scope = v.api.AllMerchants()
 		if profile, err = v.leadingProfile(); err == nil {
 			err = view.addQueues(v)
@@ -79,6 +70,9 @@ func showHome(v *visit) (any, error) {
 		view.Available, view.Sample = &v.about.Available, v.c.o.Demo != nil && v.c.o.Demo.Sample == v.merchant.ID()
 		view.addStopped(v)
 		err = view.addTasks(v)
+	}
+	for _, p := range v.openPages(lists...) {
+		view.Lists = append(view.Lists, choice{Name: v.say(p.name + ".title"), Href: Root + p.path})
 	}
 	if err == nil {
 		err = view.addFigures(v, scope, profile)
@@ -102,17 +96,12 @@ func (h *homeView) addStopped(v *visit) {
 	h.Pay, h.Service = false, v.open(&servicePage)
 }
 
-// leadingProfile gives figures of all merchants their date and first currency: it is that of the
-// selected merchant, or else of the first one.
+// leadingProfile gives the trend of all merchants its dates and first currency.
 func (v *visit) leadingProfile() (types.MerchantProfile, error) {
-	if v.merchant.ID() != "" {
-		return v.about.Profile, nil
+	if len(v.shops) == 0 {
+		return types.MerchantProfile{}, nil
 	}
-	list, err := v.api.FindMerchants(v.Context(), client.MerchantFilter{}, client.Page{Limit: 1}, v.fresh())
-	if err != nil || len(list.Merchants) == 0 {
-		return types.MerchantProfile{}, err
-	}
-	first, err := v.api.Merchant(list.Merchants[0].Merchant).Get(v.Context())
+	first, err := v.api.Merchant(v.shops[0].Merchant).Get(v.Context())
 	return first.Profile, err
 }
 
@@ -121,15 +110,27 @@ func (h *homeView) addFigures(v *visit, scope client.Merchant, profile types.Mer
 	if err != nil {
 		return err
 	}
-	year, month, day := v.c.now().In(zone).Date()
-	today := time.Date(year, month, day, 0, 0, 0, 0, time.UTC)
-	first := today.AddDate(0, 0, 1-trendDays)
-	h.Today, h.Own = today.Format(time.DateOnly), v.caller.Role == string(domain.RoleAgent)
-	agent := ""
-	if h.Own {
+	now, agent := v.c.now(), ""
+	if h.Own = v.caller.Role == string(domain.RoleAgent); h.Own {
 		agent = v.caller.Subject
 	}
-	days, err := scope.Statistics(v.Context(), client.StatisticsFilter{By: "day", From: first.Format(time.DateOnly), To: h.Today, Agent: agent}, v.fresh())
+	today, err := scope.Statistics(v.Context(), client.StatisticsFilter{By: "day", Since: now, Agent: agent}, v.fresh())
+	if err != nil {
+		return err
+	}
+	last := now.In(zone).Format(time.DateOnly)
+	if v.merchant.ID() != "" { // several merchants have no common date
+		h.Today = last
+	}
+	for _, g := range today.Groups {
+		last = max(last, g.Group)
+	}
+	end, err := time.Parse(time.DateOnly, last)
+	if err != nil {
+		return err
+	}
+	first := end.AddDate(0, 0, 1-trendDays)
+	days, err := scope.Statistics(v.Context(), client.StatisticsFilter{By: "day", From: first.Format(time.DateOnly), To: last, Agent: agent}, v.fresh())
 	if err != nil {
 		return err
 	}
@@ -152,7 +153,7 @@ func (h *homeView) addFigures(v *visit, scope client.Merchant, profile types.Mer
 	}
 	slices.Sort(currencies)
 	for _, currency := range currencies {
-		f := h.figuresIn(v, currency, first, days.Groups)
+		f := h.figuresIn(v, currency, first, days.Groups, today.Groups)
 		if i := slices.IndexFunc(reserved, func(t types.Tally) bool { return t.Sum.Currency == currency }); i >= 0 {
 			f.Open = reserved[i]
 		} else if open.Totals.Truncated {
@@ -163,7 +164,7 @@ func (h *homeView) addFigures(v *visit, scope client.Merchant, profile types.Mer
 	return nil
 }
 
-func (h *homeView) figuresIn(v *visit, currency string, first time.Time, days []types.StatisticsGroup) dayFigures {
+func (h *homeView) figuresIn(v *visit, currency string, first time.Time, days, today []types.StatisticsGroup) dayFigures {
 	nothing := types.Tally{Sum: sumIn(0, currency)}
 	f, paid := dayFigures{Paid: nothing, Open: nothing}, map[string]int64{}
 	var total int64
@@ -173,8 +174,11 @@ func (h *homeView) figuresIn(v *visit, currency string, first time.Time, days []
 		}
 		paid[g.Group] = minorOf(g.Booked.Paid.Sum)
 		total += paid[g.Group]
-		if g.Group == h.Today {
-			f.Paid, f.Refused = g.Booked.Paid, g.Refused.Count
+	}
+	for _, g := range today {
+		if g.Booked.Paid.Sum.Currency == currency {
+			f.Paid = types.Tally{Count: f.Paid.Count + g.Booked.Paid.Count, Sum: sumIn(minorOf(f.Paid.Sum)+minorOf(g.Booked.Paid.Sum), currency)}
+			f.Refused += g.Refused.Count
 		}
 	}
 	f.Period = sumIn(total, currency)
@@ -191,18 +195,25 @@ func (h *homeView) figuresIn(v *visit, currency string, first time.Time, days []
 // task links to where it is handled.
 func (h *homeView) addTasks(v *visit) error {
 	tasks, err := v.whatWaits()
-	h.AllTasks, h.Waiting = Root+todoPage.path, tasks.Total
+	all := Root + todoPage.path
 	for _, t := range tasks.Tasks {
 		task := v.taskRow(t)
 		if i := slices.IndexFunc(h.Attention, func(r attentionRow) bool { return r.What == task.What }); i >= 0 {
 			row := &h.Attention[i]
-			row.Href, row.Money, row.Count, row.More = h.AllTasks, nil, row.Count+1, tasks.Total > len(tasks.Tasks)
+			row.Href, row.Money, row.Count, row.More = all, nil, row.Count+1, tasks.Total > len(tasks.Tasks)
 			continue
 		}
 		if task.Href == "" || task.Close != "" {
-			task.Href = h.AllTasks
+			task.Href = all
 		}
 		h.Attention = append(h.Attention, attentionRow{What: task.What, Href: task.Href, Tone: task.Tone, Money: t.Money, Count: 1})
+	}
+	if err != nil || !v.oneShop() || !v.open(&queuesPage) {
+		return err
+	}
+	unassigned, err := v.unassignedBreaks() // with one shop there is no page of all merchants to show them
+	if len(unassigned) > 0 {
+		h.Attention = append(h.Attention, attentionRow{What: v.say("todo.break"), Href: Root + financePage.path, Tone: "bad", Count: len(unassigned)})
 	}
 	return err
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/dev/test/poll"
 )
 
 // ask requests a payout and waits until the views show it.
@@ -58,7 +59,7 @@ func TestHome(t *testing.T) {
 	s.ask(apitest.Owner, types.PayoutRequest{Money: apitest.CNY("7.00"), Reason: "quality", OrderNo: "o3"})
 	s.setClock(*paid.PaidAt)
 	for as, reserved := range map[client.Token]string{apitest.Agent: "¥150.00 ", apitest.Owner: "¥157.00 ", apitest.Platform: "¥157.00 ", apitest.Finance: "¥157.00 "} {
-		page := s.upToDate(as).get("/console")
+		page := s.upToDate(as).get("/console/home")
 		if got := figure(t, page, "home.paid"); page.at != "/console/home" || !strings.HasPrefix(got, "¥12.30 ") {
 			t.Errorf("%s at %s: paid %q", as, page.at, got)
 		}
@@ -71,13 +72,44 @@ func TestHome(t *testing.T) {
 	}
 	owner := s.upToDate(apitest.Owner)
 	owner.get("/console/home").has(t, `<a href="/console/pay/`+waiting.PayoutNo+`">`)
-	s.upToDate(apitest.Platform).get("/console/home").has(t, `<a href="/console/platform/queues?kind=approval">`+english("todo.approval")+"</a> <b>1</b>")
 	owner.get("/console/records").has(t, english("parts.rows", "n", 3), english("records.group.paid")+" <b>¥12.30</b>", english("records.reserved")+" <b>¥157.00</b>")
 	owner.get("/console/wallet").has(t, english("wallet.kind.in")+" <b>¥1,000.00</b>", english("wallet.kind.out")+" <b>¥12.30</b>")
 
 	s.setClock(paid.PaidAt.AddDate(0, 0, 1))
 	if page := owner.get("/console/home"); !strings.HasPrefix(figure(t, page, "home.paid"), "¥0.00 ") || strings.Count(page.html, "<rect ") != 1 {
 		t.Errorf("on the next day: %s", page.html)
+	}
+	s.addShop("m2", "Bikes", "UTC")
+	s.upToDate(apitest.Platform).get("/console/home").has(t, `<a href="/console/platform/queues?kind=approval">`+english("todo.approval")+"</a> <b>1</b>")
+}
+
+// The two zones are 25 hours apart, so their dates always differ.
+func TestTodayIsEachMerchantsOwn(t *testing.T) {
+	s, ctx := &formSite{site: newSite(t)}, t.Context()
+	var paidAt []time.Time
+	for id, zone := range map[string]string{"east": "Pacific/Kiritimati", "west": "Pacific/Pago_Pago"} {
+		s.addShop(id, id, zone)
+		platform, owner := s.As(apitest.Platform).Merchant(id), s.As(client.Token("owner:"+id+":chief")).Merchant(id)
+		s.must(owner.OpenService(ctx, "1"))
+		s.must(owner.SetSMSExemption(ctx, apitest.CNY("20.00")))
+		s.must(platform.Credit(ctx, types.Movement{Money: apitest.CNY("100.00"), Reference: "bank-" + id}))
+		placed := time.Now().Add(-time.Hour)
+		s.must(nil, platform.PutOrder(ctx, "o1", types.OrderFacts{State: "completed", Customer: "buyer", Total: apitest.CNY("300.00"), PlacedAt: &placed}))
+		asked, err := owner.RequestPayout(ctx, types.PayoutRequest{Money: apitest.CNY("11.00"), Reason: "shipping", OrderNo: "o1"})
+		s.must(nil, err)
+		poll.Until(t, "the payout is paid", func() bool {
+			p, err := owner.Payout(ctx, asked.Value.PayoutNo, client.MinPosition(asked.Position))
+			if s.must(nil, err); p.PaidAt != nil {
+				paidAt = append(paidAt, *p.PaidAt)
+			}
+			return p.PaidAt != nil
+		})
+	}
+	for at, want := range map[time.Time]string{paidAt[0]: "¥22.00 ", paidAt[1].Add(24 * time.Hour): "¥0.00 "} {
+		s.setClock(at)
+		if got := figure(t, s.session(apitest.Platform).get("/console/home"), "home.paid"); !strings.HasPrefix(got, want) {
+			t.Errorf("at %s all merchants have paid %q today, want %s", at, got, want)
+		}
 	}
 }
 

@@ -25,7 +25,10 @@ var icons = map[string]string{
 	"queues":   `<path d="M3 11l2-7h10l2 7v5H3zM3 11h4l1 2h4l1-2h4"/>`,
 	"cases":    `<path d="M3.5 4h13v9H9l-3.5 3v-3h-2zM10 6.5v2.2M10 10.7v.1"/>`,
 	"privacy":  `<path d="M10 3l6 2v5c0 3.5-2.5 5.8-6 7-3.5-1.2-6-3.5-6-7V5z"/>`,
-	"more":     `<path d="M4 6h12M4 10h12M4 14h12"/>`,
+	"settings": `<path d="M3 6h7M14 6h3M3 14h3M10 14h7"/><circle cx="12" cy="6" r="2"/><circle cx="8" cy="14" r="2"/>`,
+	"limits":   `<path d="M3.5 15a7.5 7.5 0 1113 0M10 11.5l3-4"/>`,
+	"policies": `<path d="M3.5 15a7.5 7.5 0 1113 0M10 11.5l3-4"/>`,
+	"health":   `<path d="M3 10h3l2-5 4 10 2-5h3"/>`,
 
 	"providers":     `<path d="M7 3v4M13 3v4M5 7h10v2.5a5 5 0 01-10 0zM10 14.5V17"/>`,
 	"notifications": `<path d="M4.5 14l1-2V8.5a4.5 4.5 0 019 0V12l1 2zM8.5 16.5h3"/>`,

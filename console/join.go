@@ -46,7 +46,7 @@ func (c *Console) join(w http.ResponseWriter, r *http.Request) {
 	switch {
 	case link.SetUp:
 		title = "join.title.setup"
-	case link.Grants == nil && link.User != "":
+	case link.User != "": // a new invitation for an existing login also sets its password
 		title = "join.title.reset"
 	}
 	s := &screenView{

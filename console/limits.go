@@ -7,9 +7,28 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/format/sheet/cell"
 )
+
+// limitsPage shows a shop's people the policy that applies to them. An administrator gets the
+// policy's own page, which has the forms.
+var limitsPage = page{
+	name: "limits", path: "/limits", settings: true, needs: []string{"get-merchant-policy"},
+	get: func(v *visit) (any, error) {
+		p, err := v.policy()
+		switch {
+		case client.IsNotFound(err) && v.can("publish-policy"):
+			return redirect(Root + policiesPage.path), nil
+		case err != nil:
+			return nil, err
+		case v.can("publish-policy"):
+			return redirect(policiesPath + escape(v.about.Profile.Policy)), nil
+		}
+		return v.values(&p), nil
+	},
+}
 
 // limitsForm edits the main limits of a policy without YAML, in the template "limits".
 type limitsForm struct {

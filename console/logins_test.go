@@ -66,7 +66,7 @@ func TestAdministratorIsAlsoOwner(t *testing.T) {
 
 	b := s.browser()
 	b.expect(b.post("/console/login", "name", "wang", "password", "wrong"), "/console/login", english("login.failed"))
-	b.expect(b.post("/console/login", "name", "Wang", "password", testPassword, "to", "/console/team"), "/console/roles", `value="owner/m1/boss"`)
+	b.expect(b.post("/console/login", "name", "Wang", "password", testPassword, "to", "/console/team"), "/console/team", `name="owner_password"`)
 	b.expect(b.post("/console/roles", "do", "switch", "as", "owner/m2"), "/console/roles", english("problem.ROLE_MISSING"))
 	b.expect(b.post("/console/roles", "do", "switch", "as", "owner/m1", "to", "/console/team"), "/console/team", `name="owner_password"`)
 
@@ -211,6 +211,9 @@ func (s *formSite) addLogins() {
 	session, err = admin.SwitchRole(ctx, types.RoleSwitch{Role: "owner", Merchant: "m1"})
 	s.must(nil, err)
 	s.sessions = []client.Token{client.Token(session.Token)}
+	link, err = market.InviteMember(ctx, types.MemberInvite{Role: "finance", Account: "books"}) // a role to switch to
+	s.must(nil, err)
+	s.must(s.As("").AcceptInvitation(ctx, types.InvitationAccept{Code: link.Code, Name: "wang", Password: testPassword}))
 	s.must(market.InviteMember(ctx, types.MemberInvite{Role: "auditor", Account: "eve"}))
 	link, err = s.owner().InviteMember(ctx, types.MemberInvite{Role: "finance", Account: "fred"})
 	s.must(nil, err)

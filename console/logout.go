@@ -44,7 +44,7 @@ func (c *Console) logOut(w http.ResponseWriter, r *http.Request) {
 		}
 	}
 	keepToken(w, r, "", nil)
-	dropCookies(w, r, merchantCookie, positionCookie)
+	dropCookies(w, r, positionCookie)
 	dropProvider(w, r)
 	to := c.providerLogout(r)
 	if to == "" {

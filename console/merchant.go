@@ -37,7 +37,6 @@ var merchantPage = page{
 type merchantView struct {
 	types.Merchant
 	Form         *form
-	Tabs         []choice
 	State        string // of the service, as its label has it
 	Owes         bool
 	AgreedAt     *moment
@@ -67,7 +66,7 @@ func showMerchant(v *visit) (*merchantView, error) {
 	}
 	v.turnTo(m)
 	view := &merchantView{
-		Merchant: m, Form: v.newForm(), Tabs: v.platformTabs("platform"), State: strings.TrimPrefix(m.Service.State, "none"), Owes: !isZero(m.Arrears), AgreedAt: v.at(m.Service.AgreedAt),
+		Merchant: m, Form: v.newForm(), State: strings.TrimPrefix(m.Service.State, "none"), Owes: !isZero(m.Arrears), AgreedAt: v.at(m.Service.AgreedAt),
 		Invites: v.can("invite-merchant") && !m.Invited, Changes: v.can("put-merchant"), Suspends: v.can("suspend-merchant"),
 	}
 	for _, p := range []*page{&walletPage, &recordsPage, &teamPage, &reportPage, &todoPage, &webhooksPage} {

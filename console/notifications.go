@@ -8,7 +8,7 @@ import (
 
 // notificationsPage lists the notification channels and tests them.
 var notificationsPage = page{
-	name: "notifications", path: "/platform/notifications", needs: []string{"list-notification-channels"},
+	name: "notifications", path: "/platform/notifications", settings: true, needs: []string{"list-notification-channels"},
 	actions: []string{"test"},
 	get:     func(v *visit) (any, error) { return showNotifications(v, &notificationsView{}) },
 	post: func(v *visit) (any, error) {
@@ -24,7 +24,6 @@ var notificationsPage = page{
 
 type notificationsView struct {
 	Form     *form
-	Tabs     []choice
 	Channels []types.NotificationChannel
 	Tested   string // name of the channel that Result is about
 	Result   types.TestResult
@@ -35,6 +34,6 @@ func showNotifications(v *visit, view *notificationsView) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	view.Form, view.Tabs, view.Channels = v.newForm(), v.platformTabs("notifications"), all.Channels
+	view.Form, view.Channels = v.newForm(), all.Channels
 	return view, nil
 }

@@ -11,7 +11,7 @@ import (
 
 // ordersPage lists the stored orders, and finds them by number or customer.
 var ordersPage = page{
-	name: "orders", path: "/orders", menu: true, needs: []string{"search-orders"},
+	name: "orders", path: "/orders", needs: []string{"search-orders"},
 	get: func(v *visit) (any, error) {
 		q := v.URL.Query()
 		view := &ordersView{Text: strings.TrimSpace(q.Get("q")), Upload: v.open(&orderUploadPage)}

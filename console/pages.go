@@ -3,7 +3,6 @@ package console
 import (
 	"net/http"
 	"slices"
-	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
 )
@@ -16,8 +15,7 @@ type page struct {
 	// needs are the operations of the API without which the page says nothing. Who may
 	// not use one has no menu entry for it, and is told what is missing.
 	needs []string
-	menu  bool
-	// settings puts its menu entry into the second group, behind the pages for daily work.
+	// settings lists it on the Settings page. menu.go has the menu itself.
 	settings bool
 	// everywhere makes it cover all merchants for a person who is bound to none.
 	everywhere bool
@@ -27,8 +25,6 @@ type page struct {
 	// the address to do it at; {1} is the command's first word of its own. What a refusal
 	// tells to try then leads here.
 	does map[string]string
-	// count is a number beside the menu entry: of what waits. nil shows none.
-	count func(*visit) (int, error)
 
 	// actions are the values of the field "do" that post accepts: one for each button.
 	actions []string
@@ -38,7 +34,7 @@ type page struct {
 	get, post func(*visit) (any, error)
 }
 
-// table is all pages, in the order of the menu.
+// table is all pages, in the order of the Settings page.
 func table() []page {
 	return []page{
 		homePage,
@@ -68,6 +64,8 @@ func table() []page {
 		reportPage,
 		teamPage,
 		agentPage,
+		limitsPage,
+		servicePage,
 		platformPage,
 		merchantPage,
 		queuesPage,
@@ -79,73 +77,31 @@ func table() []page {
 		notificationsPage,
 		exportsPage,
 		exportPage,
-		servicePage,
 		webhooksPage,
 		webhookPage,
 		privacyPage,
 		setupPage,
 		accountPage,
 		rolesPage,
-		morePage,
+		settingsPage,
 	}
 }
 
 // home answers the console's root, and addresses that no page has.
 var home = page{name: "root", get: func(v *visit) (any, error) {
+	if v.URL.Path == Root+"/more" { // the earlier address of the settings
+		return redirect(Root + settingsPath), nil
+	}
 	if v.URL.Path != Root && v.URL.Path != Root+"/" {
 		return nil, &types.Problem{Status: http.StatusNotFound, Code: "NOT_FOUND"}
 	}
 	if v.open(&servicePage) && v.merchant.ID() != "" && v.about.Service.State != "open" { // nothing else works before
 		return redirect(Root + servicePage.path), nil
 	}
-	return redirect(Root + homePage.path), nil
+	return redirect(Root + v.menuPages()[0].path), nil
 }}
 
 // open tells whether all that a page needs is open to the person.
 func (v *visit) open(p *page) bool {
 	return !slices.ContainsFunc(p.needs, func(op string) bool { return !v.can(op) })
-}
-
-// entry is a page in the menu.
-type entry struct {
-	Name  string // of the page
-	Words string // NAME.menu, where the title is too long for a phone's lower edge
-	Href  string
-	Count int
-	Here  bool
-	// Divider is set on the first entry of the settings.
-	Divider bool
-}
-
-// menuOnPhone is how many entries a phone's lower edge has room for; console.css hides the
-// others.
-const menuOnPhone = 4
-
-// menu lists the pages that the person may see.
-func (v *visit) menu() []entry {
-	var work, settings []entry
-	for i := range v.c.pages {
-		p := &v.c.pages[i]
-		if !p.menu || !v.open(p) {
-			continue
-		}
-		e := entry{Name: p.name, Words: v.say(p.name + ".title"), Href: Root + p.path, Here: p.name == v.page.name || p.name == v.page.under || !v.page.menu && strings.HasPrefix(v.page.path, p.path+"/")}
-		if short := p.name + ".menu"; hasText(short) {
-			e.Words = v.say(short)
-		}
-		if p.count != nil {
-			n, err := p.count(v)
-			if err != nil { // a page without a number is better than none
-				v.c.o.Log.InfoContext(v.Context(), "count for the console's menu", "page", p.name, "error", err)
-			}
-			e.Count = n
-		}
-		if p.settings {
-			e.Divider = settings == nil
-			settings = append(settings, e)
-		} else {
-			work = append(work, e)
-		}
-	}
-	return append(work, settings...)
 }

@@ -37,13 +37,12 @@ func TestPages(t *testing.T) {
 	for _, as := range []client.Token{apitest.Owner, apitest.Agent, apitest.Platform, apitest.Auditor} {
 		role, _, _ := strings.Cut(string(as), ":")
 		b := s.as(as)
-		b.get("/console/more?merchant=m1") // who may look at several looks at this one
 		for _, lang := range explain.Langs() {
 			b.lang = string(lang)
-			menu := b.get("/console/more").html
+			menu := b.get("/console/settings").html
 			for _, p := range table() {
 				may := seenBy(role, &p)
-				if got := strings.Contains(menu, `href="/console`+p.path+`"`); p.menu && got != may {
+				if got := strings.Contains(menu, `href="/console`+p.path+`"`); got && !may || p.settings && may && !got && p.name != "policies" {
 					t.Errorf("%s: in the menu of %s: %t", p.path, role, got)
 				}
 				got := b.get("/console" + sample.Replace(p.path))

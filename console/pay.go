@@ -19,7 +19,7 @@ import (
 // payPage pays a customer something for an order: what the order has had already, how much
 // is possible, and the request.
 var payPage = page{
-	name: "pay", path: "/pay", menu: true, needs: []string{"request-payout", "check-payout", "get-order"},
+	name: "pay", path: "/pay", needs: []string{"request-payout", "check-payout", "get-order"},
 	does:    map[string]string{"orders show": "/pay?order={1}"},
 	actions: []string{"ask", "check"},
 	get: func(v *visit) (any, error) {

@@ -64,6 +64,11 @@ func (v *visit) actOnPayment(no string) (client.Answer[types.PayoutReceipt], err
 	if err := v.confirmPayout(no, c); err != nil {
 		return client.Answer[types.PayoutReceipt]{}, err
 	}
+	if v.administrator != nil && v.action() != "cancel" { // the administrator decides the owner's own request
+		if p, err := m.Payout(ctx, no, v.fresh()); err == nil && v.isCaller(p.RequestedBy) {
+			m = v.administrator.Merchant(m.ID())
+		}
+	}
 	switch v.action() {
 	case "cancel":
 		return m.Cancel(ctx, no, why, key)
@@ -178,7 +183,7 @@ func (v *visit) payment(no string) (*paymentView, error) {
 		blocked := w.RequesterRemoved || len(w.BlockedBy) > 0
 		view.ByOwner = strings.HasPrefix(p.RequestedBy, string(domain.RoleOwner))
 		view.Confirm = w.For == "code" && !blocked && mine && v.can("confirm-payout")
-		view.Approve = w.For == "approval" && !w.RequesterRemoved && !own && v.can("approve-payout")
+		view.Approve = w.For == "approval" && !w.RequesterRemoved && (!own || v.administrator != nil) && v.can("approve-payout")
 		view.Several = len(w.Payouts) > 1 && !blocked // blocked payouts are cancelled one by one
 		if view.Confirm && own {
 			view.SandboxCode = v.sandboxCode(p.PayoutNo)

@@ -16,7 +16,7 @@ const peoplePath = "/platform/people"
 
 // peoplePage lists every login, and invites owners and the platform's own staff.
 var peoplePage = page{
-	name: "people", path: peoplePath, menu: true, settings: true, needs: []string{"list-all-members", "invite-platform-member"},
+	name: "people", path: peoplePath, settings: true, needs: []string{"list-all-members", "invite-platform-member"},
 	does:    map[string]string{"user ls": peoplePath, "user invite": peoplePath},
 	actions: []string{"invite", "renew", "reset", "remove"},
 	get:     showPeople,
@@ -157,7 +157,11 @@ func (v *visit) removeMember(m types.Membership, back string) (any, error) {
 }
 
 func (v *visit) factsOf(m types.Membership) []keyValue {
-	return []keyValue{{v.say("people.role"), capital(v.lang, v.label("role", m.Role))}, {v.say("team.id"), m.Account}, {v.say("people.merchant"), m.Merchant}}
+	shop := m.Merchant
+	if shop != "" {
+		shop, _ = merchantProfiles{}.visit(v, shop)
+	}
+	return []keyValue{{v.say("people.role"), capital(v.lang, v.label("role", m.Role))}, {v.say("team.id"), m.Account}, {v.say("people.merchant"), shop}}
 }
 
 // secretView shows a link or token in the response to the form that created it. It is not stored,

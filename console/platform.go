@@ -11,7 +11,7 @@ import (
 // platformPage is the merchants of a platform, found by a part of their name or by the state
 // of their service, and the form for a new one.
 var platformPage = page{
-	name: "platform", path: "/platform", menu: true, needs: []string{"list-merchants"},
+	name: "platform", path: "/platform", settings: true, needs: []string{"list-merchants"},
 	does:    map[string]string{"merchant ls": "/platform", "merchant register": "/platform"},
 	actions: []string{"register"},
 	get:     showPlatform,
@@ -35,7 +35,6 @@ const (
 
 type platformView struct {
 	Form      *form
-	Tabs      []choice
 	States    []string
 	State     string
 	Search    string
@@ -54,21 +53,10 @@ type shopRow struct {
 // serviceStates are those that a list can be narrowed to, in the order of the form.
 var serviceStates = []string{"", "open", "suspended", "closed", "none"}
 
-// platformTabs are the pages of who runs the platform: those with a text NAME.tab. here is
-// the name of the one that is open, or that the open one is below.
-func (v *visit) platformTabs(here string) (tabs []choice) {
-	for i := range v.c.pages {
-		if p := &v.c.pages[i]; hasText(p.name+".tab") && v.open(p) {
-			tabs = append(tabs, choice{v.say(p.name + ".tab"), Root + p.path, p.name == here})
-		}
-	}
-	return tabs
-}
-
 func showPlatform(v *visit) (any, error) {
 	q := v.URL.Query()
 	view := &platformView{
-		Form: v.newForm(), Tabs: v.platformTabs("platform"), State: q.Get("service"), Search: strings.TrimSpace(q.Get("search")), States: serviceStates, Register: v.can("put-merchant"),
+		Form: v.newForm(), State: q.Get("service"), Search: strings.TrimSpace(q.Get("search")), States: serviceStates, Register: v.can("put-merchant"),
 	}
 	list, err := v.api.FindMerchants(v.Context(), client.MerchantFilter{Search: view.Search, Service: view.State},
 		client.Page{Limit: merchantsShown, Cursor: q.Get("cursor")}, v.fresh())

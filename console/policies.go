@@ -16,7 +16,7 @@ import (
 
 // policiesPage lists the policies that merchants are under, and takes new ones.
 var policiesPage = page{
-	name: "policies", path: "/platform/policies", needs: []string{"list-policies"},
+	name: "policies", path: "/platform/policies", settings: true, needs: []string{"list-policies"},
 	does:    map[string]string{"policy publish": "/platform/policies"},
 	actions: draftActions,
 	get:     func(v *visit) (any, error) { return showPolicies(v, nil) },
@@ -46,14 +46,12 @@ var draftActions = []string{"check", "publish"}
 const policiesPath = platformPath + "/policies/"
 
 type policiesView struct {
-	Tabs         []choice
 	Policies     []versionRow
 	Uncontrolled []string // see uncontrolled
 	Draft        *draft   // nil for who can't publish
 }
 
 type policyView struct {
-	Tabs         []choice
 	Name         string
 	Uncontrolled string // see uncontrolled
 	Versions     []versionRow
@@ -95,7 +93,7 @@ func showPolicies(v *visit, d *draft) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	view := &policiesView{Tabs: v.platformTabs("policies"), Draft: d}
+	view := &policiesView{Draft: d}
 	for _, p := range all.Policies {
 		view.Policies = append(view.Policies, v.versionRow(p))
 		name, err := uncontrolled(&p)
@@ -119,7 +117,7 @@ func showPolicy(v *visit, d *draft) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	view := &policyView{Tabs: v.platformTabs("policies"), Name: all.Policies[0].Name, Draft: d}
+	view := &policyView{Name: all.Policies[0].Name, Draft: d}
 	if view.Uncontrolled, err = uncontrolled(&all.Policies[0]); err != nil {
 		return nil, err
 	}

@@ -144,6 +144,7 @@ func (v *visit) rule(f *types.Failure) ruleBox {
 type lack struct {
 	Roles       []string // it is for these
 	Permissions []string // that the person lacks, which the owner grants
+	Switch      string   // where the person can choose another of their roles; "" if they have none
 	Unbound     string   // the person's own role, which is needed for all merchants
 }
 

@@ -15,7 +15,7 @@ import (
 // queuesPage lists what needs a decision across all merchants: the start of every queue, or
 // one queue page by page.
 var queuesPage = page{
-	name: "queues", path: "/platform/queues", needs: []string{"list-queue"},
+	name: "queues", path: "/platform/queues", under: "home", needs: []string{"list-queue"},
 	get: showQueues,
 }
 
@@ -26,7 +26,6 @@ var queueKinds = []string{"approval", "unknown", "break", "dispute"}
 const queuePreview, queuePageSize = 10, 50
 
 type queuesView struct {
-	Tabs   []choice
 	Queues []queue
 	Pager  *pager
 	Single bool
@@ -46,7 +45,7 @@ type queueRow struct {
 
 func showQueues(v *visit) (any, error) {
 	q := v.URL.Query()
-	view, kinds, page := &queuesView{Tabs: v.platformTabs("queues")}, queueKinds, client.Page{Limit: queuePreview}
+	view, kinds, page := &queuesView{}, queueKinds, client.Page{Limit: queuePreview}
 	if view.Single = q.Get("kind") != ""; view.Single {
 		kinds, page = []string{q.Get("kind")}, client.Page{Limit: queuePageSize, Cursor: q.Get("cursor")}
 	}

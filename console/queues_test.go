@@ -35,7 +35,6 @@ func TestQueues(t *testing.T) {
 		}
 	}
 	for _, path := range []string{"/console/records/" + disputed, "/console/pay/" + strings.ToLower(awaiting), "/console/records/" + paid + "?merchant=m2"} {
-		b.get("/console/wallet?merchant=m2")
 		if got := b.get(path); got.status != http.StatusOK {
 			t.Errorf("%s while m2 is selected: %d", path, got.status)
 		}

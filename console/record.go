@@ -128,7 +128,7 @@ func (r *recordView) next(v *visit) {
 			r.Go = v.say("record.confirm")
 		}
 	case domain.AwaitingApproval:
-		if !own && v.can("approve-payout") {
+		if (!own || v.administrator != nil) && v.can("approve-payout") {
 			r.Go = v.say("record.decide")
 		} else if mine && v.can("cancel-payout") {
 			r.Go = v.say("record.cancel")

@@ -12,7 +12,7 @@ import (
 // recordsPage lists payouts and refused requests. Its address is the filter, so that it can
 // be kept, sent to a colleague and gone back to.
 var recordsPage = page{
-	name: "records", path: "/records", menu: true, needs: []string{"list-payouts"},
+	name: "records", path: "/records", needs: []string{"list-payouts"},
 	does: map[string]string{"payouts ls": "/records"},
 	get:  showRecords,
 }

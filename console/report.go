@@ -14,7 +14,7 @@ import (
 // reportPage is a month on one page, to look at and to print: what was there before and
 // after, what became of all requests, and the files for the books.
 var reportPage = page{
-	name: "report", path: "/report", menu: true, needs: []string{"get-statistics", "get-wallet-period", "list-payouts"},
+	name: "report", path: "/report", needs: []string{"get-statistics", "get-wallet-period", "list-payouts"},
 	get: showReport,
 }
 

@@ -14,7 +14,6 @@ import (
 const (
 	tokenCookie    = "amends_token"
 	languageCookie = "amends_language"
-	merchantCookie = "amends_merchant" // of who may look at several: the one on the screen
 	positionCookie = "amends_position" // of the last thing done here: the next page holds it
 )
 

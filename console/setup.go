@@ -15,7 +15,7 @@ import (
 // setupPage is the checklist from an empty ledger to a first payout and going live. The API
 // derives each step's state; the page has a form or a link for each step that is possible now.
 var setupPage = page{
-	name: "setup", path: "/setup", menu: true, settings: true, needs: []string{"get-setup"},
+	name: "setup", path: "/setup", settings: true, needs: []string{"get-setup"},
 	actions: []string{"limits", "register", "open", "credit", "staff", "payout"},
 	get:     showSetup,
 	post: func(v *visit) (any, error) {

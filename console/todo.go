@@ -1,6 +1,8 @@
 package console
 
 import (
+	"slices"
+
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
@@ -9,12 +11,8 @@ import (
 // todoPage lists what waits for somebody: first what the person can do, and below what
 // others have to do, or what is good to know.
 var todoPage = page{
-	name: "todo", path: "/todo", menu: true, needs: []string{"list-tasks"},
-	does: map[string]string{"breaks ls": "/todo"},
-	count: func(v *visit) (int, error) {
-		tasks, err := v.whatWaits()
-		return tasks.Yours, err
-	},
+	name: "todo", path: "/todo", under: "home", needs: []string{"list-tasks"},
+	does:    map[string]string{"breaks ls": "/todo"},
 	actions: []string{"break", "finding"},
 	get:     showTodo,
 	post: func(v *visit) (any, error) {
@@ -57,10 +55,27 @@ func (v *visit) whatWaits() (types.Tasks, error) {
 		return *v.tasks, nil
 	}
 	tasks, err := v.merchant.Tasks(v.Context(), v.fresh())
+	if err == nil && v.administrator != nil && tasks.Yours < tasks.Total {
+		err = v.addAdministratorTasks(&tasks)
+	}
 	if err == nil {
 		v.tasks = &tasks
 	}
 	return tasks, err
+}
+
+// addAdministratorTasks marks the tasks that the owner can handle in their other role.
+func (v *visit) addAdministratorTasks(tasks *types.Tasks) error {
+	other, err := v.administrator.Merchant(v.merchant.ID()).Tasks(v.Context(), v.fresh())
+	for i, t := range tasks.Tasks {
+		if !t.Yours && slices.ContainsFunc(other.Tasks, func(o types.Task) bool {
+			return o.Yours && o.Kind == t.Kind && o.ID == t.ID && o.PayoutNo == t.PayoutNo
+		}) {
+			tasks.Tasks[i].Yours = true
+			tasks.Yours++
+		}
+	}
+	return err
 }
 
 func showTodo(v *visit) (any, error) {

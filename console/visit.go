@@ -30,6 +30,11 @@ type visit struct {
 	api     *client.Client
 	horizon *horizon
 	caller  types.Caller
+	// administrator is the API as the administrator, for the person who also owns the ledger's only
+	// shop; nil for anybody else. See joinRoles.
+	administrator *client.Client
+	// shops are the ledger's first merchants, for a person who may list them.
+	shops []types.Balance
 	// merchant is the one that the page is about, and about what the API says of it; it
 	// is empty for who has no right to look at it.
 	merchant client.Merchant
@@ -48,7 +53,12 @@ const patience = 15 * time.Second
 
 // clientFor is the API as whoever has a token.
 func (c *Console) clientFor(r *http.Request, token string) (*client.Client, *horizon) {
-	seen := &horizon{RoundTripper: &inprocess.Transport{Handler: c.o.API, Remote: r.RemoteAddr, Log: c.o.Log}}
+	return c.clientWith(r, token, nil)
+}
+
+// clientWith is clientFor with inprocess.Transport.TokenFor.
+func (c *Console) clientWith(r *http.Request, token string, tokenFor func(operation string) string) (*client.Client, *horizon) {
+	seen := &horizon{RoundTripper: &inprocess.Transport{Handler: c.o.API, Remote: r.RemoteAddr, Log: c.o.Log, TokenFor: tokenFor}}
 	api, err := client.New("http://localhost", client.Options{
 		Tokens: client.Token(token), Transport: seen, Language: string(languageOf(r)), UserAgent: "amends-console",
 		Patience: patience, TryTimeout: patience,
@@ -71,6 +81,12 @@ func (v *visit) meet() error {
 		return err
 	}
 	v.zone = time.UTC
+	if v.can("list-merchants") {
+		v.shops = v.firstShops(v.api)
+	}
+	if err := v.joinRoles(); err != nil {
+		return err
+	}
 	id := v.caller.Merchant
 	if id == "" {
 		if id, err = v.merchantOfPayout(); err != nil {
@@ -99,28 +115,12 @@ func (v *visit) meet() error {
 	return nil
 }
 
-// turnTo makes the page be about a merchant, and the next ones too, until another is chosen.
+// turnTo makes the page be about a merchant.
 func (v *visit) turnTo(m types.Merchant) {
 	v.merchant, v.about = v.api.Merchant(m.ID), m
 	if zone, err := time.LoadLocation(m.Profile.Zone); err == nil {
 		v.zone = zone
 	}
-	if k, err := v.Cookie(merchantCookie); v.caller.Merchant == "" && (err != nil || k.Value != m.ID) {
-		http.SetCookie(v.w, cookie(v.Request, merchantCookie, m.ID))
-	}
-}
-
-// chosenMerchant is whom somebody who may look at several means: by the address or the
-// form, else the one before. A form names it always, so that a second tab with another
-// merchant makes no difference, and what the form leads to is about it too.
-func (v *visit) chosenMerchant() string {
-	if id := cmp.Or(v.postedMerchant(), v.URL.Query().Get("merchant")); id != "" {
-		return id
-	}
-	if k, err := v.Cookie(merchantCookie); err == nil && v.Method != http.MethodPost {
-		return k.Value
-	}
-	return ""
 }
 
 // about tells whether the page is about one merchant, by what it needs of the API.

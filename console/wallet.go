@@ -10,7 +10,7 @@ import (
 // walletPage is the money that payouts are made of: what there is, what open payouts hold,
 // what is owed, and every movement.
 var walletPage = page{
-	name: "wallet", path: "/wallet", menu: true, needs: []string{"get-wallet", "list-wallet-entries"},
+	name: "wallet", path: "/wallet", needs: []string{"get-wallet", "list-wallet-entries"},
 	does:    map[string]string{"wallet show": "/wallet", "wallet arrears": "/wallet", "wallet entries": "/wallet", "wallet reverse": "/wallet"},
 	actions: []string{"credit", "debit", "reverse", "owe", "clear"},
 	get:     showWallet,

@@ -35,6 +35,8 @@ type Invitation struct {
 	User      string      `json:"user,omitempty" doc:"The existing login whose password the link can set"`
 	SetUp     bool        `json:"set_up,omitempty" doc:"Whether the link creates the first administrator"`
 	ExpiresAt time.Time   `json:"expires_at"`
+
+	MerchantName string `json:"merchant_name,omitempty" doc:"Name of the merchant in grants. Returned only when the link is checked"`
 }
 
 // InvitationCode identifies an invitation.

@@ -2650,6 +2650,7 @@ components:
           MerchantSuspended: "#/components/schemas/MerchantSuspendedEvent"
           NothingChanged: "#/components/schemas/NothingChangedEvent"
           OrderUploadsSet: "#/components/schemas/OrderUploadsSetEvent"
+          OrdersChanged: "#/components/schemas/OrdersChangedEvent"
           PayeeAsked: "#/components/schemas/PayeeAskedEvent"
           PayoutApproved: "#/components/schemas/PayoutApprovedEvent"
           PayoutAuthorized: "#/components/schemas/PayoutAuthorizedEvent"
@@ -2745,6 +2746,7 @@ components:
         - $ref: "#/components/schemas/MerchantSuspendedEvent"
         - $ref: "#/components/schemas/NothingChangedEvent"
         - $ref: "#/components/schemas/OrderUploadsSetEvent"
+        - $ref: "#/components/schemas/OrdersChangedEvent"
         - $ref: "#/components/schemas/PayeeAskedEvent"
         - $ref: "#/components/schemas/PayoutApprovedEvent"
         - $ref: "#/components/schemas/PayoutAuthorizedEvent"
@@ -3591,6 +3593,9 @@ components:
         grants:
           $ref: "#/components/schemas/Membership"
           description: Omitted for a password reset
+        merchant_name:
+          description: Name of the merchant in grants. Returned only when the link is checked
+          type: string
         path:
           description: The link, relative to the console's origin. Returned only when the link is created
           type: string
@@ -4788,6 +4793,59 @@ components:
       required:
         - orders
         - as_of_position
+      type: object
+    OrdersChangedData:
+      additionalProperties: true
+      properties:
+        accounts_added:
+          $ref: "#/components/schemas/StoredOrderList"
+        accounts_replaced:
+          $ref: "#/components/schemas/StoredOrderList"
+        added:
+          format: int64
+          type: integer
+        all_merchants:
+          type: boolean
+        replaced:
+          format: int64
+          type: integer
+        sha256:
+          type: string
+        unregistered_merchant:
+          type: string
+        upload:
+          type: string
+      required:
+        - upload
+        - added
+        - replaced
+        - sha256
+      type: object
+    OrdersChangedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/OrdersChangedData"
+        type:
+          enum:
+            - OrdersChanged
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    OrdersChangedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/OrdersChangedData"
+        type:
+          enum:
+            - io.amends.OrdersChanged.v1
+          type: string
+      required:
+        - type
+        - data
       type: object
     OrdersPut:
       additionalProperties: false
@@ -9757,6 +9815,8 @@ components:
           $ref: "#/components/schemas/StoredMoney"
         state:
           type: string
+        supplied:
+          $ref: "#/components/schemas/StoredOrderSupply"
         total:
           $ref: "#/components/schemas/StoredMoney"
         version:
@@ -9764,6 +9824,36 @@ components:
       required:
         - id
         - total
+      type: object
+    StoredOrderList:
+      additionalProperties: true
+      properties:
+        count:
+          format: int64
+          type: integer
+        orders:
+          items:
+            type: string
+          type: array
+      required:
+        - count
+      type: object
+    StoredOrderSupply:
+      additionalProperties: true
+      properties:
+        account:
+          type: string
+        account_upload:
+          type: string
+        by:
+          type: string
+        customer:
+          type: string
+        upload:
+          type: string
+      required:
+        - by
+        - upload
       type: object
     StoredOrders:
       additionalProperties: false
@@ -9890,6 +9980,8 @@ components:
           type: integer
         payee_not_on_order:
           type: string
+        platform_approval_above:
+          $ref: "#/components/schemas/StoredMoney"
         reason_labels:
           additionalProperties:
             type: string
@@ -10874,6 +10966,7 @@ components:
           io.amends.MerchantSuspended.v1: "#/components/schemas/MerchantSuspendedWebhook"
           io.amends.NothingChanged.v1: "#/components/schemas/NothingChangedWebhook"
           io.amends.OrderUploadsSet.v1: "#/components/schemas/OrderUploadsSetWebhook"
+          io.amends.OrdersChanged.v1: "#/components/schemas/OrdersChangedWebhook"
           io.amends.PayeeAsked.v1: "#/components/schemas/PayeeAskedWebhook"
           io.amends.PayoutApproved.v1: "#/components/schemas/PayoutApprovedWebhook"
           io.amends.PayoutAuthorized.v1: "#/components/schemas/PayoutAuthorizedWebhook"
@@ -10970,6 +11063,7 @@ components:
         - $ref: "#/components/schemas/MerchantSuspendedWebhook"
         - $ref: "#/components/schemas/NothingChangedWebhook"
         - $ref: "#/components/schemas/OrderUploadsSetWebhook"
+        - $ref: "#/components/schemas/OrdersChangedWebhook"
         - $ref: "#/components/schemas/PayeeAskedWebhook"
         - $ref: "#/components/schemas/PayoutApprovedWebhook"
         - $ref: "#/components/schemas/PayoutAuthorizedWebhook"
@@ -21874,6 +21968,14 @@ paths:
           name: currency
           schema:
             maxLength: 3
+            type: string
+        - description: Start with the date that each merchant's own time zone has at this time. The current time selects every merchant's today
+          explode: false
+          in: query
+          name: since
+          schema:
+            description: Start with the date that each merchant's own time zone has at this time. The current time selects every merchant's today
+            format: date-time
             type: string
         - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header

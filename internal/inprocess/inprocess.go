@@ -19,11 +19,27 @@ type Transport struct {
 	// Remote is the address of the person whom the request is for: limits are theirs.
 	Remote string
 	Log    *slog.Logger
+	// TokenFor, if set, chooses the bearer token for an operation of the API. It serves a person
+	// with several roles; only the handler knows which operation a request is for.
+	TokenFor func(operation string) string
+}
+
+type tokenKey struct{}
+
+// Authorize gives a request the token that its Transport has for the operation, if any. The
+// token is verified like any other.
+func Authorize(r *http.Request, operation string) {
+	if tokenFor, ok := r.Context().Value(tokenKey{}).(func(string) string); ok {
+		r.Header.Set("Authorization", "Bearer "+tokenFor(operation))
+	}
 }
 
 // RoundTrip implements http.RoundTripper.
 func (t *Transport) RoundTrip(r *http.Request) (*http.Response, error) {
 	ctx, cancel := context.WithCancel(r.Context())
+	if t.TokenFor != nil {
+		ctx = context.WithValue(ctx, tokenKey{}, t.TokenFor)
+	}
 	in := r.Clone(ctx)
 	if in.Body == nil {
 		in.Body = http.NoBody

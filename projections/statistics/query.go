@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"strings"
+	"time"
 
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/projections"
@@ -18,6 +19,25 @@ type Filter struct {
 	Reasons     []string
 	RequestedBy string // "role/account"
 	Currency    string
+	// Since chooses, in Sum, each merchant's days from the date that its own zone has at this time.
+	Since time.Time
+}
+
+// ownDays adds the term for Filter.Since.
+func ownDays(r *projections.Reader, w *projections.Where, since time.Time) error {
+	zones, err := projections.Collect(projections.Select(r, func(zone *string) []any { return []any{zone} }, "SELECT DISTINCT zone FROM statistics_merchants"))
+	if err != nil || len(zones) == 0 {
+		return err
+	}
+	var dates []any
+	for _, name := range zones {
+		if zone, err := time.LoadLocation(name); err == nil { // no row was booked in a zone that cannot be loaded
+			dates = append(dates, name, since.In(zone).Format(time.DateOnly))
+		}
+	}
+	w.And("day >= ?", since.UTC().AddDate(0, 0, -1).Format(time.DateOnly)) // spares older rows the subquery
+	w.And("day >= (SELECT CASE zone"+strings.Repeat(" WHEN ? THEN ?", len(dates)/2)+" END FROM statistics_merchants m WHERE m.merchant = statistics_days.merchant)", dates...)
+	return nil
 }
 
 func (f Filter) where() projections.Where {
@@ -76,6 +96,11 @@ func Sum(ctx context.Context, db *projections.DB, f Filter, by string) (rows []D
 	}
 	err = db.Read(ctx, Name, func(r *projections.Reader) error {
 		asOf = r.AsOf
+		if !f.Since.IsZero() {
+			if err := ownDays(r, &w, f.Since); err != nil {
+				return err
+			}
+		}
 		var err error
 		rows, err = projections.Collect(projections.Select(r, fields, "SELECT "+by+", currency, "+strings.Join(sums, ", ")+
 			" FROM statistics_days"+w.String()+" GROUP BY "+by+", currency ORDER BY "+by+", currency LIMIT ?", append(w.Args, int64(maxGroups+1))...))

@@ -5,6 +5,7 @@ import (
 	"context"
 	"net/http"
 	"slices"
+	"time"
 
 	"github.com/danielgtaylor/huma/v2"
 
@@ -32,10 +33,11 @@ func (s *Handlers) getStatistics(ctx context.Context, c *route.Call, in *struct 
 	route.OfMerchant
 	query.Fresh
 	query.Days
-	By       string   `query:"by" enum:"day,reason,requested_by,merchant" default:"day" doc:"Dimension to group by"`
-	Reason   []string `query:"reason" maxItems:"50"`
-	Agent    string   `query:"agent" maxLength:"128" doc:"Filter by the requesting agent"`
-	Currency string   `query:"currency" maxLength:"3"`
+	By       string    `query:"by" enum:"day,reason,requested_by,merchant" default:"day" doc:"Dimension to group by"`
+	Reason   []string  `query:"reason" maxItems:"50"`
+	Agent    string    `query:"agent" maxLength:"128" doc:"Filter by the requesting agent"`
+	Currency string    `query:"currency" maxLength:"3"`
+	Since    time.Time `query:"since" doc:"Start with the date that each merchant's own time zone has at this time. The current time selects every merchant's today"`
 },
 ) (*query.Result[types.Statistics], error) {
 	from, to, err := in.Bounds()
@@ -45,7 +47,7 @@ func (s *Handlers) getStatistics(ctx context.Context, c *route.Call, in *struct 
 	if err := s.Wait(ctx, in.Fresh, statistics.Name); err != nil {
 		return nil, err
 	}
-	f := statistics.Filter{Merchant: c.Merchant, From: from, To: to, Reasons: in.Reason, Currency: in.Currency}
+	f := statistics.Filter{Merchant: c.Merchant, From: from, To: to, Reasons: in.Reason, Currency: in.Currency, Since: in.Since}
 	if in.Agent != "" {
 		f.RequestedBy = "agent/" + in.Agent
 	}

@@ -37,6 +37,9 @@ func (s *Handlers) sessionRoutes() {
 	route.Add(s.router, op("check-invitation", http.MethodPost, "/v1/invitations:check", http.StatusOK, "Retrieve an invitation without using it up", ""),
 		withUsers(s, func(ctx context.Context, c *route.Call, d *users.Directory, in *struct{ Body types.InvitationCode }) (*route.Body[types.Invitation], error) {
 			out, err := s.checkInvitation(ctx, c, d, in.Body.Code)
+			if err == nil && out.Grants != nil && out.Grants.Merchant != "" {
+				err = s.Ledger.View(ctx, out.Grants.Merchant, func(m *domain.Merchant) { out.MerchantName = m.Profile.Name })
+			}
 			return route.OK(out), err
 		}))
 	route.Add(s.router, op("accept-invitation", http.MethodPost, "/v1/invitations:accept", http.StatusCreated, "Accept an invitation or reset a password, and start a session", ""),

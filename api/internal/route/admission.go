@@ -17,6 +17,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/internal/inprocess"
 	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/internal/workflow/users"
 	"github.com/amends-ledger/amends/ledger"
@@ -124,6 +125,7 @@ func (s *Router) admit(r *http.Request, entry access.Entry, merchant string) (*C
 	if wait := s.mistrusts(from); wait > 0 {
 		return nil, tooOften(wait)
 	}
+	inprocess.Authorize(r, entry.Operation)
 	principal, err := s.Identify(r.Context(), r.Header)
 	if err != nil {
 		s.CountRefused(from, err)

@@ -108,10 +108,8 @@ func runShop(t *testing.T, site, setUpPath string) {
 	amy.press(`.page form[action="/console/logout"] button`)
 	amy.open(site + "/console/login")
 	amy.press("#log-in", "name", "amy", "password", password)
-	payout := payBuyer(amy)
+	payout := payBuyer(amy, site)
 
-	boss.open(site + "/console/roles")
-	boss.press(`input[name=as][value^="platform/"] ~ button`)
 	boss.open(site + "/console/platform/people")
 	boss.do("invite", "role", "finance", "account", "fay")
 	fay := newPerson(t, chromium, desk)
@@ -159,8 +157,8 @@ func setUpShop(boss *person, site string) {
 }
 
 // payBuyer finds the order by its customer, and pays CNY 12.30 with the simulated code.
-func payBuyer(amy *person) (payout string) {
-	amy.press(`#menu a[href="/console/orders"]`)
+func payBuyer(amy *person, site string) (payout string) {
+	amy.open(site + "/console/orders")
 	amy.press(`.page form[role=search] button`, "q", buyer)
 	if found := amy.call(`() => [...document.querySelectorAll("#rows tbody th")].map((cell) => cell.textContent.trim()).join()`); found != buyersOrder {
 		amy.t.Fatalf("the search finds %q, want %s", found, buyersOrder)
