@@ -27,8 +27,8 @@ var _ Source = (*File)(nil)
 
 // kept is where the orders of a File are.
 type kept interface {
-	order(ctx context.Context, merchant, orderNo string) (*domain.OrderFacts, error)
-	update(ctx context.Context, merchant string, patches []Patch) (Merged, error)
+	order(ctx context.Context, merchant, orderNo string) (*record, error)
+	update(ctx context.Context, merchant string, from Origin, patches []Patch) (Merged, error)
 	search(ctx context.Context, q Query) ([]foundRow, error)
 	close() error
 }
@@ -98,10 +98,11 @@ func (f *sqliteTable) close() error { return errors.Join(f.writer.close(), f.db.
 
 // Order implements Source. Another merchant's order is none, as in Table.
 func (f *File) Order(ctx context.Context, merchant, orderNo string) (*domain.OrderFacts, error) {
-	return f.kept.order(ctx, merchant, orderNo)
+	stored, err := f.kept.order(ctx, merchant, orderNo)
+	return stored.orderFacts(), err
 }
 
-func (f *sqliteTable) order(ctx context.Context, merchant, orderNo string) (*domain.OrderFacts, error) {
+func (f *sqliteTable) order(ctx context.Context, merchant, orderNo string) (*record, error) {
 	var owner, text string
 	var sum int64
 	if !f.some.Load() {
@@ -118,7 +119,7 @@ func (f *sqliteTable) order(ctx context.Context, merchant, orderNo string) (*dom
 	if err != nil {
 		return nil, fmt.Errorf("read order %s: %w", orderNo, err)
 	}
-	return &facts.OrderFacts, nil
+	return facts, nil
 }
 
 // readRow reads the facts of a row that is as it was stored.

@@ -30,6 +30,8 @@ type Patch struct {
 type record struct {
 	domain.OrderFacts
 	Refunds map[string]int64 `json:"refund_rows,omitempty"`
+	// Platform is what the platform stated, while facts from staff are in force; nil if nothing.
+	Platform *record `json:"platform,omitempty"`
 }
 
 // Merged is the result of Merge.
@@ -38,47 +40,13 @@ type Merged struct {
 	Unknown      []string // orders that were skipped because neither the store nor the patch has a total
 	OverRefunded []string // stored orders whose refunds exceed their total
 	TotalKept    []string // orders whose total after refunds does not fit the stored total and refunds
+	Protected    []string // orders that kept a stored refund, total or state, which the update may not undo
 }
 
 // Merge applies patches as Update stores facts: all or none, and durably. A patch that cannot
 // apply to the stored order is a *domain.Invalid.
 func (f *File) Merge(ctx context.Context, merchant string, patches ...Patch) (Merged, error) {
-	if len(patches) > MaxOrders {
-		return Merged{}, fmt.Errorf("put %d orders: at most %d at once", len(patches), MaxOrders)
-	}
-	if slices.ContainsFunc(patches, func(p Patch) bool { return p.Facts.ID == "" }) {
-		return Merged{}, errNoNumber
-	}
-	return f.kept.update(ctx, merchant, patches)
-}
-
-// apply counts a patch and returns the entry to store in place of known[i], or as a new one
-// if i is -1. The entry has no facts if the patch is skipped.
-func (m *Merged) apply(known []entry, merchant string, p *Patch) (i int, next entry, err error) {
-	i, next.merchant = place(known, merchant, p.sameOrder)
-	var stored *record
-	if i >= 0 {
-		stored = known[i].facts
-	}
-	switch {
-	case stored == nil && p.keeps("total"):
-		m.Unknown = append(m.Unknown, p.Facts.ID)
-		return i, next, nil
-	case stored != nil && p.Facts.OlderThan(&stored.OrderFacts):
-		m.Older++
-		return i, next, nil
-	case i < 0:
-		m.Added++
-	default:
-		m.Replaced++
-	}
-	if stored != nil && p.lacksRefunds() && p.Facts.Total.Minor != stored.Total.Minor-stored.Refunded.Minor {
-		m.TotalKept = append(m.TotalKept, p.Facts.ID)
-	}
-	if next.facts, err = p.over(stored); err == nil && next.facts.Refunded.Minor > next.facts.Total.Minor {
-		m.OverRefunded = append(m.OverRefunded, p.Facts.ID)
-	}
-	return i, next, err
+	return f.MergeFrom(ctx, merchant, Origin{}, patches...)
 }
 
 func (p *Patch) keeps(fact string) bool { return slices.Contains(p.Keep, fact) }

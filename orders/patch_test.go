@@ -36,7 +36,12 @@ func testMerge(t *testing.T, f *File) {
 		{"an older version", Patch{Facts: facts{Total: cny(5), Version: "1"}}, func() {}},
 		{"listed refunds", Patch{Facts: facts{Total: cny(0)}, Keep: all, Refunds: map[string]int64{"a": 10, "b": 5}}, func() { want.Refunded = cny(15) }},
 		{"an overlapping list", Patch{Facts: facts{Total: cny(0)}, Keep: all, Refunds: map[string]int64{"b": 5, "c": 1}}, func() { want.Refunded = cny(16) }},
-		{"a lower refund", Patch{Facts: facts{Total: cny(90), Refunded: cny(0)}, Keep: rest[1:]}, func() { want.Refunded = cny(0) }},
+		{"a lower refund that is not newer", Patch{Facts: facts{Total: cny(90), Refunded: cny(0)}, Keep: rest[1:]}, func() {}},
+		{
+			"a lower refund",
+			Patch{Facts: facts{Total: cny(90), Refunded: cny(0), Version: "3"}, Keep: []string{"state", "customer", "payee", "placed_at", "completed_at", "changed_at"}},
+			func() { want.Refunded, want.Version = cny(0), "3" },
+		},
 		{"a list after the correction", Patch{Facts: facts{Total: cny(0)}, Keep: all, Refunds: map[string]int64{"d": 2}}, func() { want.Refunded = cny(2) }},
 		{
 			"another customer",

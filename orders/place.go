@@ -1,6 +1,11 @@
 package orders
 
-import "github.com/amends-ledger/amends/domain"
+import (
+	"cmp"
+	"slices"
+
+	"github.com/amends-ledger/amends/domain"
+)
 
 // entry is what is known under an order's number: of one merchant's order, or of one
 // that is anybody's, with no merchant.
@@ -39,7 +44,7 @@ func place(known []entry, merchant string, same func(*domain.OrderFacts) bool) (
 		switch {
 		case e.merchant == merchant:
 			own = i
-		case e.facts != nil && (merchant == "" || e.merchant == "") && same(&e.facts.OrderFacts):
+		case e.facts != nil && (merchant == "" || e.merchant == "") && same(cmp.Or(e.facts.Platform, e.facts).orderFacts()):
 			alike = i
 			count++
 		}
@@ -51,4 +56,35 @@ func place(known []entry, merchant string, same func(*domain.OrderFacts) bool) (
 		return alike, known[alike].merchant
 	}
 	return alike, merchant
+}
+
+func indexOf(known []entry, merchant string) int {
+	return slices.IndexFunc(known, func(e entry) bool { return e.merchant == merchant })
+}
+
+// sharedOf returns the order that all merchants share, or nil.
+func sharedOf(known []entry) *record {
+	if i := indexOf(known, ""); i >= 0 {
+		return known[i].facts
+	}
+	return nil
+}
+
+// superseded lists the merchants whose entries go when the platform stores an outcome. An entry from
+// staff must not hide a shared order from its updates, however unlike it they made it.
+func superseded(known []entry, out *outcome, p *Patch) (merchants []string) {
+	shared := sharedOf(known).ofPlatform()
+	for i, e := range known {
+		if !e.facts.fromStaff() || e.merchant == "" {
+			continue
+		}
+		hides := shared != nil && e.facts.Platform != nil && e.facts.Platform.OrderFacts == shared.OrderFacts
+		switch {
+		case i != out.at && out.next.merchant == "" && (hides || e.facts.Platform == nil):
+			merchants = append(merchants, e.merchant)
+		case i == out.at && out.next.merchant != "" && hides && p.sameOrder(&shared.OrderFacts):
+			merchants = append(merchants, "") // the order becomes the merchant's, as in place
+		}
+	}
+	return merchants
 }

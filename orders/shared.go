@@ -3,8 +3,10 @@ package orders
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"hash/crc32"
+	"reflect"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/pgsql"
@@ -22,6 +24,8 @@ const (
 	// locks is among how many locks the numbers of orders are dealt out: whose an order is
 	// follows from all that have its number, so one node at a time may put it.
 	locks = 64
+	// maxRecords limits how often one update is recorded while others overtake it.
+	maxRecords = 5
 	// takenAtOnce is how many orders are taken over in one transaction.
 	takenAtOnce = 10_000
 )
@@ -50,7 +54,7 @@ func OpenShared(ctx context.Context, db *pgsql.Shared, from string) (*File, erro
 
 func (s *shared) close() error { return nil }
 
-func (s *shared) order(ctx context.Context, merchant, orderNo string) (*domain.OrderFacts, error) {
+func (s *shared) order(ctx context.Context, merchant, orderNo string) (*record, error) {
 	var owner, text string
 	var sum int64
 	var there bool
@@ -69,16 +73,20 @@ func (s *shared) order(ctx context.Context, merchant, orderNo string) (*domain.O
 	if err != nil {
 		return nil, fmt.Errorf("read order %s: %w", orderNo, err)
 	}
-	return &facts.OrderFacts, nil
+	return facts, nil
 }
 
-func (s *shared) update(ctx context.Context, merchant string, patches []Patch) (done Merged, err error) {
+func (s *shared) update(ctx context.Context, merchant string, from Origin, patches []Patch) (done Merged, err error) {
 	numbers, names := make([]string, len(patches)), make([]string, len(patches))
 	for i := range patches {
 		numbers[i] = patches[i].Facts.ID
 		names[i] = fmt.Sprint("orders ", crc32.ChecksumIEEE([]byte(numbers[i]))%locks)
 	}
-	err = s.db.Repeat(ctx, func(ctx context.Context, l pgsql.Look) error {
+	// The log may use the same pool of connections, so a change is recorded between two
+	// transactions. The second stores it if it is still the same.
+	var recorded, change domain.RecordOrderChange
+	var due bool
+	attempt := func(ctx context.Context, l pgsql.Look) error {
 		if err := l.Lock(ctx, names...); err != nil {
 			return err
 		}
@@ -86,19 +94,33 @@ func (s *shared) update(ctx context.Context, merchant string, patches []Patch) (
 		if err != nil {
 			return err
 		}
-		c := changes{known: known, gone: map[key]bool{}, now: map[key]string{}}
+		c := changes{batch: newBatch(merchant, from), known: known, gone: map[key]bool{}, now: map[key]string{}}
 		for i := range patches {
-			if err := c.put(merchant, &patches[i]); err != nil {
+			if err := c.put(&patches[i]); err != nil {
 				return err
 			}
 		}
 		done = c.done
+		change, due = c.toRecord()
+		if due = due && !reflect.DeepEqual(change, recorded); due {
+			return nil
+		}
 		return c.store(ctx, l)
-	})
-	if err != nil {
-		return Merged{}, fmt.Errorf("put orders: %w", err)
 	}
-	return done, nil
+	for records := 0; ; records++ {
+		switch err := s.db.Repeat(ctx, attempt); {
+		case err != nil:
+			return Merged{}, fmt.Errorf("put orders: %w", err)
+		case !due:
+			return done, nil
+		case records == maxRecords:
+			return Merged{}, errors.New("put orders: other updates keep changing the same orders; try again")
+		}
+		if err := from.Record(change); err != nil {
+			return Merged{}, err
+		}
+		recorded = change
+	}
 }
 
 // knownOf are the entries of numbers.
@@ -117,39 +139,41 @@ type key struct{ no, merchant string }
 
 // changes are what many orders change, so that few statements store it.
 type changes struct {
+	*batch
 	known map[string][]entry // by number
 	gone  map[key]bool
 	now   map[key]string // encoded facts
-	done  Merged
 }
 
-func (c *changes) put(merchant string, p *Patch) error {
+func (c *changes) put(p *Patch) error {
 	no := p.Facts.ID
 	known := c.known[no]
-	i, next, err := c.done.apply(known, merchant, p)
-	if err != nil || next.facts == nil {
+	out, err := c.apply(known, p)
+	if err != nil || out.next.facts == nil {
 		return err
 	}
-	text, err := json.Marshal(next.facts)
-	if next.text = string(text); err != nil {
+	text, err := json.Marshal(out.next.facts)
+	if out.next.text = string(text); err != nil {
 		return err
 	}
-	switch {
-	case i < 0:
-		c.known[no] = append(known, next)
-	case known[i].holds(next.merchant, next.text):
-		return nil
-	default:
-		if was := (key{no, known[i].merchant}); was.merchant != next.merchant {
-			c.gone[was] = true
-			delete(c.now, was)
-		}
-		known[i] = next
+	for _, merchant := range out.drop {
+		c.remove(key{no, merchant})
 	}
-	at := key{no, next.merchant}
-	delete(c.gone, at)
-	c.now[at] = next.text
+	if out.at >= 0 && known[out.at].merchant != out.next.merchant {
+		c.remove(key{no, known[out.at].merchant})
+	}
+	if out.at < 0 || !known[out.at].holds(out.next.merchant, out.next.text) {
+		at := key{no, out.next.merchant}
+		delete(c.gone, at)
+		c.now[at] = out.next.text
+	}
+	c.known[no] = out.into(known)
 	return nil
+}
+
+func (c *changes) remove(k key) {
+	c.gone[k] = true
+	delete(c.now, k)
 }
 
 func (c *changes) store(ctx context.Context, l pgsql.Look) error {

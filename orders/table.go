@@ -3,7 +3,6 @@ package orders
 import (
 	"context"
 	"errors"
-	"slices"
 	"sync"
 
 	"github.com/amends-ledger/amends/domain"
@@ -32,17 +31,14 @@ func (t *Table) Put(merchant string, facts domain.OrderFacts) (replaced bool, er
 		t.orders = make(map[string][]entry)
 	}
 	known := t.orders[facts.ID]
-	i, owner := place(known, merchant, facts.SameOrder)
-	switch {
-	case i < 0:
-		t.orders[facts.ID] = append(known, entry{merchant: owner, facts: &record{OrderFacts: facts}})
-		t.n++
-		return false, nil
-	case facts.OlderThan(&known[i].facts.OrderFacts):
-		return false, nil
+	before := len(known)
+	out, err := newBatch(merchant, Origin{}).apply(known, &Patch{Facts: facts})
+	if err != nil || out.next.facts == nil {
+		return false, err
 	}
-	known[i] = entry{merchant: owner, facts: &record{OrderFacts: facts}}
-	return true, nil
+	t.orders[facts.ID] = out.into(known)
+	t.n += len(t.orders[facts.ID]) - before
+	return out.at >= 0, nil
 }
 
 // Len is the number of orders.
@@ -59,7 +55,7 @@ func (t *Table) Order(_ context.Context, merchant, orderNo string) (*domain.Orde
 	defer t.mu.RUnlock()
 	known := t.orders[orderNo]
 	for _, whose := range [...]string{merchant, ""} {
-		if i := slices.IndexFunc(known, func(e entry) bool { return e.merchant == whose }); i >= 0 {
+		if i := indexOf(known, whose); i >= 0 {
 			facts := known[i].facts.OrderFacts
 			return &facts, nil
 		}

@@ -26,7 +26,8 @@ func (f *File) Store(ctx context.Context, merchant string, facts ...domain.Order
 }
 
 // Update stores the facts of orders, all of them or none, durably. They replace what is
-// known, but for what is newer. Whose an order is follows the rule of Table.
+// known, but for what is newer, and only a newer update lowers a refund or revives an order.
+// Whose an order is follows the rule of Table.
 func (f *File) Update(ctx context.Context, merchant string, facts ...domain.OrderFacts) (done Updated, err error) {
 	patches := make([]Patch, len(facts))
 	for i := range facts {
@@ -36,7 +37,7 @@ func (f *File) Update(ctx context.Context, merchant string, facts ...domain.Orde
 	return merged.Updated, err
 }
 
-func (f *sqliteTable) update(ctx context.Context, merchant string, patches []Patch) (Merged, error) {
+func (f *sqliteTable) update(ctx context.Context, merchant string, from Origin, patches []Patch) (Merged, error) {
 	f.some.Store(true) // before anybody is told that they are stored
-	return f.writer.update(ctx, merchant, patches)
+	return f.writer.update(ctx, merchant, from, patches)
 }

@@ -76,7 +76,7 @@ func (w *writer) close() error {
 }
 
 // update applies patches in one transaction.
-func (w *writer) update(ctx context.Context, merchant string, patches []Patch) (done Merged, err error) {
+func (w *writer) update(ctx context.Context, merchant string, from Origin, patches []Patch) (done Merged, err error) {
 	select {
 	case w.turn <- struct{}{}:
 		defer func() { <-w.turn }()
@@ -95,33 +95,45 @@ func (w *writer) update(ctx context.Context, merchant string, patches []Patch) (
 			_ = w.conn.Exec("ROLLBACK") // after some errors, SQLite has rolled back already
 		}
 	}()
+	b := newBatch(merchant, from)
 	for i := range patches {
 		if i%settleEvery == settleEvery-1 {
 			w.conn.Settle()
 		}
 		if err = ctx.Err(); err == nil {
-			err = w.put(&done, merchant, &patches[i])
+			err = w.put(b, &patches[i])
 		}
 		if err != nil {
 			return Merged{}, fmt.Errorf("put order %s: %w", patches[i].Facts.ID, err)
+		}
+	}
+	if change, due := b.toRecord(); due {
+		if err := from.Record(change); err != nil {
+			return Merged{}, err
 		}
 	}
 	if err := w.conn.Exec("COMMIT"); err != nil {
 		return Merged{}, fmt.Errorf("put orders: %w", err)
 	}
 	committed = true
-	return done, nil
+	return b.done, nil
 }
 
-func (w *writer) put(done *Merged, merchant string, p *Patch) error {
+func (w *writer) put(b *batch, p *Patch) error {
 	no := p.Facts.ID
 	known, err := w.known(no)
 	if err != nil {
 		return err
 	}
-	i, next, err := done.apply(known, merchant, p)
+	out, err := b.apply(known, p)
+	i, next := out.at, out.next
 	if err != nil || next.facts == nil {
 		return err
+	}
+	for _, merchant := range out.drop {
+		if _, err := w.remove.Exec(no, merchant); err != nil {
+			return err
+		}
 	}
 	encoded, err := json.Marshal(next.facts)
 	if err != nil {

@@ -132,6 +132,8 @@ type OrdersStored struct {
 	FirstOverRefunded string `json:"first_over_refunded,omitempty" doc:"Number of the first such order"`
 	TotalKept         int    `json:"total_kept,omitempty" doc:"Number of orders that kept their stored total, because a total after refunds came without its refunds and does not fit the stored ones"`
 	FirstTotalKept    string `json:"first_total_kept,omitempty" doc:"Number of the first such order"`
+	Protected         int    `json:"protected,omitempty" doc:"Number of orders that kept a stored refund, total or state, because the update is not newer or comes from staff"`
+	FirstProtected    string `json:"first_protected,omitempty" doc:"Number of the first such order"`
 	Erased            int    `json:"erased,omitempty" doc:"Number of orders from before their customer's or payee's erasure, which were stored without those accounts"`
 	Returned          int    `json:"returned,omitempty" doc:"Number of orders placed after their customer's or payee's erasure, which store that person again"`
 }

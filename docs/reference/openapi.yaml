@@ -4872,6 +4872,9 @@ components:
         first_over_refunded:
           description: Number of the first such order
           type: string
+        first_protected:
+          description: Number of the first such order
+          type: string
         first_total_kept:
           description: Number of the first such order
           type: string
@@ -4884,6 +4887,10 @@ components:
           type: integer
         over_refunded:
           description: Number of orders stored with refunds above their total
+          format: int64
+          type: integer
+        protected:
+          description: Number of orders that kept a stored refund, total or state, because the update is not newer or comes from staff
           format: int64
           type: integer
         replaced:
@@ -5086,7 +5093,7 @@ components:
             - ac_7K9M4X1QRT8WY6ZJ
           type: string
         payee_origin:
-          description: "Source of the payee account. order: it matches the order. replaced: the order has a different account. added: there is no order, or the order has no account, or staff have seen the claim link. claimed: the customer supplied it"
+          description: "Source of the payee account. order: it matches the order. replaced: the order has a different account. added: there is no order, or the order has no account, or staff have seen the claim link. An account that staff uploaded with the order is added, or replaced if the platform had named another. claimed: the customer supplied it"
           enum:
             - order
             - replaced
@@ -15194,7 +15201,7 @@ paths:
         - owner
         - platform
     put:
-      description: Forbidden by default. Orders set payout limits and name payees, so an owner who may store them can choose both. Stored orders remain when the permission is withdrawn.
+      description: Forbidden by default. Orders set payout limits and name payees, so an owner's uploads are recorded, cannot widen what the platform stated, and their accounts count as typed by staff. Stored orders remain when the permission is withdrawn.
       operationId: set-order-uploads
       parameters:
         - description: Merchant ID
@@ -15555,7 +15562,7 @@ paths:
         - auditor
         - finance
     put:
-      description: Order details come from the platform, never from the payout's requester. Each payout request stores the details it was decided on. Order numbers are scoped to the merchant. An update that is older than the stored order, by version or change time, is ignored. An order from before its customer's erasure is stored without their accounts.
+      description: Order details come from the platform, never from the payout's requester. Each payout request stores the details it was decided on. Order numbers are scoped to the merchant. An update that is older than the stored order, by version or change time, is ignored. Only a newer update lowers a refund or revives an order; a change time in the future is not believed. An order from before its customer's erasure is stored without their accounts.
       operationId: put-order
       parameters:
         - description: Merchant ID

@@ -38,7 +38,7 @@ func (s *Handlers) orderRoutes() {
 		Summary: "Create or update an order", Tags: []string{"orders"},
 		Description: "Order details come from the platform, never from the payout's requester. Each payout request stores the details it was decided on. " +
 			"Order numbers are scoped to the merchant. " +
-			"An update that is older than the stored order, by version or change time, is ignored. " +
+			"An update that is older than the stored order, by version or change time, is ignored. Only a newer update lowers a refund or revives an order; a change time in the future is not believed. " +
 			"An order from before its customer's erasure is stored without their accounts.",
 	}, func(ctx context.Context, c *route.Call, in *struct {
 		OfOrder
@@ -53,7 +53,7 @@ func (s *Handlers) orderRoutes() {
 		if err != nil {
 			return nil, err
 		}
-		if _, err := s.Orders.Put(ctx, c.Merchant, patches[0].Facts); err != nil {
+		if _, err := s.store(ctx, c, patches); err != nil {
 			return nil, err
 		}
 		s.warnOfRefunds(ctx, c, patches)

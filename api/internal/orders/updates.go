@@ -31,8 +31,8 @@ type merger interface {
 }
 
 func (s *Handlers) putOrders(ctx context.Context, c *route.Call, in *route.BodyInput[types.OrdersPut]) (*route.Body[types.OrdersStored], error) {
-	table, stores := s.Orders.(updater)
-	merging, merges := s.Orders.(merger)
+	_, stores := s.Orders.(updater)
+	_, merges := s.Orders.(merger)
 	if !stores {
 		return nil, route.NewProblem(http.StatusNotImplemented, "NOT_CONFIGURED", "this server does not support bulk order updates; send one order per request", "")
 	}
@@ -44,21 +44,9 @@ func (s *Handlers) putOrders(ctx context.Context, c *route.Call, in *route.BodyI
 	if err != nil {
 		return nil, err
 	}
-	var done orders.Merged
-	if merges {
-		done, err = merging.Merge(ctx, c.Merchant, patches...)
-	} else {
-		facts := make([]domain.OrderFacts, len(patches))
-		for i := range patches {
-			facts[i] = patches[i].Facts
-		}
-		done.Added, done.Replaced, done.Older, err = table.Store(ctx, c.Merchant, facts...)
-	}
+	done, err := s.store(ctx, c, patches)
 	if err != nil {
 		return nil, err
-	}
-	if c.Actor.Role == domain.RoleOwner { // orders are not in the log, so this is their only trace
-		s.Log.InfoContext(ctx, "api: owner stored orders", "merchant", c.Merchant, "actor", c.Actor.String(), "via", c.Via, "added", done.Added, "replaced", done.Replaced)
 	}
 	s.warnOfRefunds(ctx, c, patches)
 	out := types.OrdersStored{Added: done.Added, Replaced: done.Replaced, Older: done.Older, Unknown: len(done.Unknown), OverRefunded: len(done.OverRefunded)}
@@ -71,6 +59,9 @@ func (s *Handlers) putOrders(ctx context.Context, c *route.Call, in *route.BodyI
 	}
 	if out.TotalKept = len(done.TotalKept); out.TotalKept > 0 {
 		out.FirstTotalKept = done.TotalKept[0]
+	}
+	if out.Protected = len(done.Protected); out.Protected > 0 {
+		out.FirstProtected = done.Protected[0]
 	}
 	return route.OK(out), nil
 }
@@ -189,7 +180,7 @@ func (s *Handlers) orderUploadRoutes() {
 	})
 	route.Add(s.router, huma.Operation{
 		OperationID: "set-order-uploads", Method: http.MethodPut, Path: path, Summary: "Allow or forbid the owner to store orders", Tags: []string{"orders"}, Errors: route.CommandErrors,
-		Description: "Forbidden by default. Orders set payout limits and name payees, so an owner who may store them can choose both. Stored orders remain when the permission is withdrawn.",
+		Description: "Forbidden by default. Orders set payout limits and name payees, so an owner's uploads are recorded, cannot widen what the platform stated, and their accounts count as typed by staff. Stored orders remain when the permission is withdrawn.",
 	}, func(ctx context.Context, c *route.Call, in *route.ChangeInput[types.OrderUploads]) (*route.Written[types.Changed], error) {
 		return s.Change(ctx, c, in.Key, domain.SetOrderUploads{Allowed: in.Body.Allowed})
 	})

@@ -30,7 +30,7 @@ func (s *Handlers) orderPayee(ctx context.Context, merchant, payout string) (mas
 	e, err := s.EventAt(ctx, merchant, story.Steps[0].Revision)
 	requested, _ := e.(domain.PayoutRequested)
 	order := requested.Order
-	if order == nil {
+	if order == nil || order.Supplied.Account != "" { // an account from staff is not the one that was replaced
 		return "", err
 	}
 	masked, _, err = s.Privacy.MaskedPayee(ctx, merchant, cmp.Or(order.Payee, order.Customer))

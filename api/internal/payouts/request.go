@@ -1,6 +1,7 @@
 package payouts
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"net/http"
@@ -11,6 +12,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/format/person"
 	"github.com/amends-ledger/amends/internal/workflow/privacy"
+	"github.com/amends-ledger/amends/orders"
 	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/vault"
 )
@@ -164,10 +166,33 @@ func (s *Handlers) orderFacts(ctx context.Context, c *route.Call, q *types.Payou
 		return nil, nil, err
 	}
 	customer, err := s.statedParties(ctx, c, q, stated, issue)
-	if known != nil && stated.OlderThan(known) && stated.SameOrder(known) {
-		stated = known
+	if err == nil && known != nil {
+		stated, err = s.latestFacts(ctx, c, stated, known)
 	}
 	return stated, customer, err
+}
+
+// platformOrders is an Orders that keeps the platform's facts beneath those from staff.
+type platformOrders interface {
+	PlatformOrder(ctx context.Context, merchant, orderNo string) (*domain.OrderFacts, error)
+}
+
+// latestFacts weighs facts that the platform states in a request against those that it stored.
+func (s *Handlers) latestFacts(ctx context.Context, c *route.Call, stated, known *domain.OrderFacts) (_ *domain.OrderFacts, err error) {
+	if known.Supplied != (domain.OrderSupply{}) {
+		known = nil
+		if store, ok := s.Orders.(platformOrders); ok {
+			known, err = store.PlatformOrder(ctx, c.Merchant, stated.ID)
+		}
+	}
+	if known == nil || !stated.SameOrder(known) {
+		return stated, err
+	}
+	var policy *domain.Policy
+	if stated.State != known.State {
+		policy, err = s.OrderPolicy(ctx, c)
+	}
+	return orders.Latest(stated, known, s.Clock.Now(), policy), err
 }
 
 // statedParties adds the customer and the payee to the order of a request. It returns that
@@ -254,7 +279,8 @@ func (s *Handlers) payeeAccount(ctx context.Context, merchant string, q *types.P
 	if t.Payee == "" && order.Payee == "" {
 		// The rail gets the spelling that the vault saw first, which may be an account where
 		// this one is not. All spellings of an account have a colon.
-		if t.Customer.Is(order.Customer) || !strings.ContainsAny(q.Customer, ":：") {
+		ofOrder := t.Customer.Is(order.Customer)
+		if ofOrder && order.Supplied.Account == "" || !ofOrder && !strings.ContainsAny(q.Customer, ":：") {
 			return nil, nil
 		}
 	}
@@ -273,17 +299,33 @@ func (s *Handlers) payeeAccount(ctx context.Context, merchant string, q *types.P
 		return nil, nil
 	}
 	account := &domain.PayeeAccount{Pseudonym: paid, Commitment: commitment, ID: s.Vault.AccountID(merchant, identity), Origin: domain.PayeeOfOrder}
-	if paid == order.Payee || q.Payee == "" && q.Customer == "" {
-		return account, nil
+	if paid != order.Payee && (q.Payee != "" || q.Customer != "") {
+		ordered, err := s.orderedAccount(ctx, merchant, q, &order)
+		switch {
+		case ordered == "" && order.Payee == "":
+			account.Origin = cmp.Or(order.Supplied.Account, domain.PayeeAdded)
+			return account, err
+		case ordered != identity || err != nil:
+			account.Origin = domain.PayeeReplaced
+			return account, err
+		}
 	}
-	ordered, err := s.orderedAccount(ctx, merchant, q, &order)
-	switch {
-	case ordered == "" && order.Payee == "":
-		account.Origin = domain.PayeeAdded
-	case ordered != identity:
-		account.Origin = domain.PayeeReplaced
-	}
+	account.Origin, err = s.orderAccountOrigin(ctx, merchant, &order, identity)
 	return account, err
+}
+
+// orderAccountOrigin is the origin of the account that an order names. A payee that staff added
+// replaces the platform's customer if that is an account too, which only the vault can tell.
+func (s *Handlers) orderAccountOrigin(ctx context.Context, merchant string, order *domain.OrderFacts, identity string) (domain.PayeeOrigin, error) {
+	supplied := order.Supplied
+	if supplied.Account != domain.PayeeAdded || supplied.Customer != "" || order.Customer == "" {
+		return cmp.Or(supplied.Account, domain.PayeeOfOrder), nil
+	}
+	customer, err := s.Privacy.Value(ctx, merchant, order.Customer)
+	if own := privacy.AccountIdentity(customer); own != "" && own != identity {
+		return domain.PayeeReplaced, err
+	}
+	return domain.PayeeAdded, err
 }
 
 // orderedAccount is the identity of the account that an order names, as its payee or as its

@@ -23,12 +23,13 @@ type OrderResult struct {
 	OverRefunded  int `json:"over_refunded"`        // orders with refunds above their total
 	UnknownOrders int `json:"unknown_orders"`       // orders that have refund rows and are neither in the file nor stored
 	TotalKept     int `json:"total_kept"`           // orders whose total after refunds was ignored for lack of a refund column
+	Protected     int `json:"protected"`            // orders that kept a stored refund, total or state
 	Erased        int `json:"erased_customers"`     // orders from before their customer's erasure, stored without the accounts
 	Returned      int `json:"returned_customers"`   // orders placed after their customer's erasure
 
 	Unregistered string `json:"unregistered_merchant,omitempty"` // the merchant, if it is not registered
 
-	firstAssumed, firstOver, firstUnknown, firstKept string // order numbers, as examples
+	firstAssumed, firstOver, firstUnknown, firstKept, firstProtected string // order numbers, as examples
 }
 
 func (r *OrderResult) add(u types.OrdersStored) {
@@ -40,6 +41,7 @@ func (r *OrderResult) add(u types.OrdersStored) {
 	r.OverRefunded, r.firstOver = r.OverRefunded+u.OverRefunded, cmp.Or(r.firstOver, u.FirstOverRefunded)
 	r.UnknownOrders, r.firstUnknown = r.UnknownOrders+u.Unknown, cmp.Or(r.firstUnknown, u.FirstUnknown)
 	r.TotalKept, r.firstKept = r.TotalKept+u.TotalKept, cmp.Or(r.firstKept, u.FirstTotalKept)
+	r.Protected, r.firstProtected = r.Protected+u.Protected, cmp.Or(r.firstProtected, u.FirstProtected)
 }
 
 // note counts what the user should know about an order.
@@ -98,6 +100,9 @@ func (r *OrderResult) Warnings(in *Table) (all []string) {
 	}
 	if r.TotalKept > 0 {
 		all = append(all, in.Say("orders.total_kept", "n", r.TotalKept, "order", r.firstKept, "heading", "退款金额"))
+	}
+	if r.Protected > 0 {
+		all = append(all, in.Say("orders.protected", "n", r.Protected, "order", r.firstProtected))
 	}
 	if r.UnknownOrders > 0 {
 		all = append(all, in.Say("orders.refund_unknown", "n", r.UnknownOrders, "order", r.firstUnknown))

@@ -1,0 +1,194 @@
+package orders
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"hash"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/amends-ledger/amends/domain"
+)
+
+// batch applies the patches of one update, and sums up their effect.
+type batch struct {
+	Origin
+	merchant  string
+	done      Merged
+	change    domain.RecordOrderChange
+	hash      hash.Hash
+	redirects bool
+}
+
+func newBatch(merchant string, from Origin) *batch {
+	if from.Now.IsZero() {
+		from.Now = time.Now()
+	}
+	return &batch{Origin: from, merchant: merchant, hash: sha256.New()}
+}
+
+// outcome is what a patch does to the entries of its number.
+type outcome struct {
+	at   int      // index of the entry that next replaces; -1 for none
+	next entry    // without facts if nothing is stored
+	drop []string // merchants whose entries are removed besides
+}
+
+// into returns the entries after the outcome.
+func (o *outcome) into(known []entry) []entry {
+	if o.at < 0 {
+		known = append(known, o.next)
+	} else {
+		known[o.at] = o.next
+	}
+	return slices.DeleteFunc(known, func(e entry) bool { return slices.Contains(o.drop, e.merchant) })
+}
+
+// apply counts a patch and returns its outcome.
+func (b *batch) apply(known []entry, p *Patch) (out outcome, err error) {
+	m, no := &b.done, p.Facts.ID
+	var stored *record
+	if b.Staff == "" {
+		out.at, out.next.merchant = place(known, b.merchant, p.sameOrder)
+	} else { // staff never change a shared order: their entry hides it
+		out.at, out.next.merchant, stored = indexOf(known, b.merchant), b.merchant, sharedOf(known)
+	}
+	if out.at >= 0 && known[out.at].facts != nil {
+		stored = known[out.at].facts
+	}
+	rival := stored
+	if b.Staff == "" {
+		rival = stored.ofPlatform()
+	}
+	switch {
+	case stored == nil && p.keeps("total"):
+		m.Unknown = append(m.Unknown, no)
+		return out, nil
+	case rival != nil && b.older(&p.Facts, &rival.OrderFacts):
+		m.Older++
+		return out, nil
+	case out.at < 0 && stored == nil:
+		m.Added++
+	default:
+		m.Replaced++
+	}
+	if stored != nil && p.lacksRefunds() && p.Facts.Total.Minor != stored.Total.Minor-stored.Refunded.Minor {
+		m.TotalKept = append(m.TotalKept, no)
+	}
+	next, kept, err := b.merge(p, stored)
+	if err != nil {
+		return out, err
+	}
+	if kept {
+		m.Protected = append(m.Protected, no)
+	}
+	if next.Refunded.Minor > next.Total.Minor {
+		m.OverRefunded = append(m.OverRefunded, no)
+	}
+	changed := stored == nil || next.details() != stored.details() || !maps.Equal(next.Refunds, stored.Refunds)
+	if b.Staff != "" && !changed {
+		return out, nil
+	}
+	out.next.facts = next
+	if b.Staff == "" {
+		out.drop = superseded(known, &out, p)
+	}
+	for _, merchant := range out.drop { // what that merchant saw is what changes
+		stored, changed = known[indexOf(known, merchant)].facts, true
+	}
+	// Confirming an account from staff changes how it is paid.
+	if b.Record != nil && (changed || stored.Supplied != next.Supplied) {
+		err = b.note(stored, next)
+	}
+	return out, err
+}
+
+// merge returns the stored order, which may be nil, with the patch applied. kept reports whether
+// a stored fact overruled the patch.
+func (b *batch) merge(p *Patch, stored *record) (next *record, kept bool, err error) {
+	if b.Staff == "" && !stored.fromStaff() {
+		return b.advance(p, stored)
+	}
+	platform := stored.ofPlatform()
+	var supply domain.OrderSupply
+	if b.Staff != "" {
+		if next, kept, err = b.advance(p, stored); err != nil {
+			return nil, false, err
+		}
+		if platform != nil && b.subordinate(next, platform) {
+			kept = true
+		}
+		supply.By, supply.Upload = b.Staff, b.Upload
+	} else {
+		// What a partial update leaves of staff's facts stays theirs. Only the total is adopted,
+		// because no order is without one.
+		if platform == nil {
+			platform = &record{OrderFacts: domain.OrderFacts{Total: stored.Total, Refunded: domain.Money{Currency: stored.Refunded.Currency}}}
+		}
+		if platform, kept, err = b.advance(p, platform); err != nil {
+			return nil, false, err
+		}
+		if next, err = p.over(stored); err != nil {
+			return nil, false, err
+		}
+		next.Version, next.ChangedAt = platform.Version, platform.ChangedAt
+		if b.subordinate(next, platform); len(p.Keep) == 0 || next.OrderFacts == platform.OrderFacts {
+			return platform, kept, nil
+		}
+		supply.By, supply.Upload = stored.Supplied.By, stored.Supplied.Upload
+	}
+	next.Platform, next.Supplied = platform, supply
+	if next.markParties(); next.Supplied.Account != "" {
+		next.Supplied.AccountUpload = supply.Upload
+		if stored != nil && cmp.Or(next.Payee, next.Customer) == cmp.Or(stored.Payee, stored.Customer) {
+			next.Supplied.AccountUpload = cmp.Or(stored.Supplied.AccountUpload, supply.Upload)
+		}
+	}
+	return next, kept, nil
+}
+
+// advance applies a patch to facts of the same rank, which may be nil.
+func (b *batch) advance(p *Patch, known *record) (next *record, kept bool, err error) {
+	if next, err = p.over(known); err != nil {
+		return nil, false, err
+	}
+	revision, _ := b.revision(&next.OrderFacts)
+	if known != nil {
+		kept = b.protect(next, known, &p.Facts)
+		if !dated(&revision) { // or a repeat of the known facts would look newer
+			revision, _ = b.revision(&known.OrderFacts)
+		}
+	}
+	next.Version, next.ChangedAt = revision.Version, revision.ChangedAt
+	return next, kept, nil
+}
+
+// note adds a changed order to what is recorded.
+func (b *batch) note(stored, next *record) error {
+	var was domain.OrderFacts
+	if stored == nil {
+		b.change.Added++
+	} else {
+		b.change.Replaced++
+		was = stored.OrderFacts
+	}
+	payee, customer := difference(was.Payee, next.Payee), difference(was.Customer, next.Customer)
+	switch {
+	case payee == domain.PayeeReplaced || customer == domain.PayeeReplaced:
+		b.change.AccountsReplaced.Add(next.ID)
+	case payee != "" || customer != "":
+		b.change.AccountsAdded.Add(next.ID)
+	}
+	b.redirects = b.redirects || stored != nil && (payee != "" || customer != "")
+	return json.NewEncoder(b.hash).Encode(next.details())
+}
+
+// toRecord returns the change, and whether it must be recorded.
+func (b *batch) toRecord() (domain.RecordOrderChange, bool) {
+	change := b.change
+	change.Upload, change.SHA256 = b.Upload, hex.EncodeToString(b.hash.Sum(nil))
+	return change, change.Added+change.Replaced > 0 && (b.redirects || !b.OnlyRedirects)
+}

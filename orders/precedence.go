@@ -1,0 +1,160 @@
+package orders
+
+import (
+	"cmp"
+	"time"
+
+	"github.com/amends-ledger/amends/domain"
+)
+
+// maxClockSkew is how far a source's clock may be ahead before its times count as future ones.
+const maxClockSkew = time.Minute
+
+// Latest returns the facts to decide on when the platform states an order in a request, and known
+// are its stored facts of the same order. The rules are those for stored orders. policy may be nil.
+func Latest(stated, known *domain.OrderFacts, now time.Time, policy *domain.Policy) *domain.OrderFacts {
+	o := Origin{Now: now, Policy: policy}
+	if o.older(stated, known) {
+		return known
+	}
+	next := record{OrderFacts: *stated}
+	o.protect(&next, &record{OrderFacts: *known}, stated)
+	return &next.OrderFacts
+}
+
+// revision returns the version and change time of facts, without those in the future: they prove
+// nothing, and would make every honest update look older.
+func (o *Origin) revision(f *domain.OrderFacts) (r domain.OrderFacts, future bool) {
+	r.Version, r.ChangedAt = f.Version, f.ChangedAt
+	limit := o.Now.Add(maxClockSkew)
+	if r.ChangedAt.After(limit) {
+		r.ChangedAt, future = time.Time{}, true
+	}
+	if len(r.Version) >= len(time.DateTime) {
+		if at, err := time.Parse(time.RFC3339, r.Version); err == nil && at.After(limit) {
+			r.Version, future = "", true
+		}
+	}
+	return r, future
+}
+
+func dated(f *domain.OrderFacts) bool { return f.Version != "" || !f.ChangedAt.IsZero() }
+
+func (o *Origin) older(update, known *domain.OrderFacts) bool {
+	u, _ := o.revision(update)
+	k, _ := o.revision(known)
+	return u.OlderThan(&k)
+}
+
+// newer reports whether an update that is not older is provably later, and so cannot be a repeat.
+func (o *Origin) newer(update, known *domain.OrderFacts) bool {
+	u, future := o.revision(update)
+	k, _ := o.revision(known)
+	switch {
+	case future:
+		return false
+	case !dated(&k):
+		return dated(&u)
+	case k.ChangedAt.IsZero() && !u.ChangedAt.IsZero():
+		return u.Version != k.Version
+	}
+	return k.OlderThan(&u)
+}
+
+// protect keeps the known refund and stopped state in next, unless the update that led to it is
+// newer. It reports whether it changed next.
+func (o *Origin) protect(next, known *record, update *domain.OrderFacts) (kept bool) {
+	if o.newer(update, &known.OrderFacts) {
+		return false
+	}
+	if kept = next.Refunded.Minor < known.Refunded.Minor; kept {
+		next.Refunded, next.Refunds = known.Refunded, known.Refunds
+		if next.Total.Currency != known.Total.Currency {
+			next.Total = known.Total
+		}
+	}
+	if next.State == known.State {
+		return kept
+	}
+	// Exports without dates must be able to report that a lock or a refund request has ended.
+	was, is := o.stage(known.State), o.stage(next.State)
+	if is < was && (was == ended || was == paused && dated(update)) {
+		next.State, kept = known.State, true
+	}
+	return kept
+}
+
+// stage ranks the states of an order by how firmly they stop payouts.
+type stage int
+
+const (
+	payable stage = iota
+	unclear       // not paid yet, or a word that the policy does not know
+	paused
+	ended
+)
+
+func (o *Origin) stage(said string) stage {
+	state := domain.OrderState(said)
+	if o.Policy != nil {
+		state, _ = o.Policy.ReadOrderState(said)
+	}
+	switch state {
+	case "", domain.OrderPaid, domain.OrderShipped, domain.OrderCompleted:
+		return payable
+	case domain.OrderLocked, domain.OrderCancelling:
+		return paused
+	case domain.OrderCancelled, domain.OrderRefunded:
+		return ended
+	}
+	return unclear
+}
+
+// subordinate limits facts from staff by the platform's: staff may add details and narrow what can
+// be paid, but never widen it. It reports whether that overruled an amount or a stopping state.
+func (o *Origin) subordinate(next, platform *record) (kept bool) {
+	foreign := next.Total.Currency != platform.Total.Currency
+	if foreign || next.Total.Minor > platform.Total.Minor {
+		next.Total, kept = platform.Total, true
+	}
+	if foreign || next.Refunded.Minor < platform.Refunded.Minor {
+		next.Refunded, next.Refunds, kept = platform.Refunded, platform.Refunds, true
+	}
+	// A policy may deny any state, so staff can only stop an order that is payable.
+	if was, is := o.stage(platform.State), o.stage(next.State); platform.State != "" && (was != payable || is < paused) {
+		next.State, kept = platform.State, kept || is < was
+	}
+	if !platform.PlacedAt.IsZero() || !platform.CompletedAt.IsZero() { // they open the order's window
+		next.PlacedAt, next.CompletedAt = platform.PlacedAt, platform.CompletedAt
+	}
+	// Removing an account would turn its replacement into a mere addition.
+	next.Customer = cmp.Or(next.Customer, platform.Customer)
+	if next.Customer == platform.Customer || platform.Customer == "" {
+		next.Payee = cmp.Or(next.Payee, platform.Payee)
+	}
+	return kept
+}
+
+// markParties notes in r.Supplied whether the customer and the account differ from the platform's.
+func (r *record) markParties() {
+	var platform domain.OrderFacts
+	if r.Platform != nil {
+		platform = r.Platform.OrderFacts
+	}
+	s := &r.Supplied
+	s.Customer, s.Account = difference(platform.Customer, r.Customer), difference(platform.Payee, r.Payee)
+	// Without a payee, the platform's account is its customer.
+	if platform.Payee == "" && (r.Payee == "" || s.Customer == domain.PayeeReplaced) {
+		s.Account = s.Customer
+	}
+}
+
+func difference(was, is string) domain.PayeeOrigin {
+	switch was {
+	case is:
+		return ""
+	case "":
+		return domain.PayeeAdded
+	}
+	return domain.PayeeReplaced
+}
