@@ -15,6 +15,7 @@ func TestMaskLines(t *testing.T) {
 		{"对方账号", payee.ID, payee.ID},
 		{"对方户名", "王别人", "王别人"},
 		{"Beneficiary", "Ann Other", "Ann Other"},
+		{"Who", "Ann Other", "Ann Other"},
 		{"摘要", "赔付 周示例", payee.Name},
 		{"Other", "6222027777000033334", "6222027777000033334"},
 		{"Reference", "to " + payee.ID, payee.ID},
