@@ -1,12 +1,15 @@
 package console
 
 import (
+	"cmp"
 	"errors"
 	"net/http"
 	"net/url"
+	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/format/pasted"
 )
 
 // joinPath is where invitation, reset and set-up links lead.
@@ -23,7 +26,8 @@ type joinView struct {
 // scanners open links before people do.
 func (c *Console) join(w http.ResponseWriter, r *http.Request) {
 	r.Body = http.MaxBytesReader(w, r.Body, maxForm)
-	lang, code := languageOf(r), r.FormValue("code")
+	// FormValue drops a value that a chat has extended by a semicolon or a percent sign.
+	lang, code := languageOf(r), pasted.Token(cmp.Or(r.FormValue("code"), strings.TrimPrefix(r.URL.RawQuery, "code=")))
 	api, _ := c.clientFor(r, "")
 	link, err := api.Invitation(r.Context(), code)
 	view := &joinView{Invitation: link, Name: link.User}

@@ -22,6 +22,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/claims"
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/internal/format/pasted"
 	"github.com/amends-ledger/amends/internal/workflow/attachment"
 	"github.com/amends-ledger/amends/rails"
 )
@@ -148,6 +149,14 @@ func Hide(next http.Handler) http.Handler {
 // isLinkPath also matches a path in which a proxy has doubled a slash.
 func isLinkPath(r *http.Request) bool { return strings.HasPrefix(path.Clean(r.URL.Path), root) }
 
+// withoutTail is the path of a link to which a chat has added the rest of a sentence. The customer
+// is redirected to it, because they keep the address as their receipt.
+func withoutTail(path string) (link string, ok bool) {
+	rest, isLink := strings.CutPrefix(path, root)
+	token := pasted.Token(rest)
+	return root + token, isLink && token != "" && token != rest && !strings.HasPrefix(rest, token+"/")
+}
+
 // visit is one request.
 type visit struct {
 	*Pages
@@ -162,6 +171,10 @@ var errNoSession = errors.New("no claim session")
 
 // serve needs no CSRF check: a forged POST would need the token, and whoever has that needs no victim.
 func (p *Pages) serve(w http.ResponseWriter, r *http.Request, handler func(*visit) error) {
+	if link, ok := withoutTail(r.URL.Path); ok && r.Method == http.MethodGet {
+		http.Redirect(w, r, link, http.StatusSeeOther)
+		return
+	}
 	timeout := requestTimeout
 	if r.Pattern == uploadRoute {
 		timeout += uploadTimeout

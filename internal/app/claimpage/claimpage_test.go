@@ -114,6 +114,15 @@ func TestReceipt(t *testing.T) {
 	}
 }
 
+func TestLinkAtTheEndOfASentence(t *testing.T) {
+	b := newSite(t).browser("")
+	for _, address := range []string{link + ".", link + ")", link + "。", link + "，请在12/31前领取", link + "%20", root + "%20" + token} {
+		if got := b.get(address); got.status != http.StatusSeeOther || got.location != link {
+			t.Errorf("%s: status %d, location %q", address, got.status, got.location)
+		}
+	}
+}
+
 func TestInvalidLinksLookAlike(t *testing.T) {
 	s := newSite(t)
 	s.failure = claims.ErrNotFound // expired or revoked

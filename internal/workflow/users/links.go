@@ -11,6 +11,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/identity"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/pasted"
 )
 
 const (
@@ -144,7 +145,7 @@ func (d *Directory) findLink(code string) (Link, *content, error) {
 	if err != nil {
 		return Link{}, nil, err
 	}
-	hash := hashCode(code)
+	hash := hashCode(pasted.Token(code))
 	i := slices.IndexFunc(c.Links, func(l Link) bool { return l.Hash == hash })
 	if i < 0 {
 		return Link{}, nil, ErrLink
