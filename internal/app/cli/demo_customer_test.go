@@ -4,7 +4,9 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"net/http/cookiejar"
 	"net/url"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -45,4 +47,21 @@ func (s *running) playCustomer(t *testing.T) {
 		}
 		return nil
 	})
+}
+
+// browseRetailYear follows the first link that the demo prints, which logs in and lists real records.
+func (s *running) browseRetailYear(t *testing.T) {
+	jar, err := cookiejar.New(nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	response, err := (&http.Client{Jar: jar}).Get(regexp.MustCompile(`http://\S+`).FindString(s.out.String()))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer response.Body.Close()
+	page, err := io.ReadAll(response.Body)
+	if rows := strings.Count(string(page), `<time datetime="2011-`); err != nil || rows != 50 {
+		t.Errorf("%d records of 2011, %v: %s", rows, err, page)
+	}
 }

@@ -55,6 +55,9 @@ func TestReadmePage(t *testing.T) {
 	t.Cleanup(func() { s.stop(syscall.SIGTERM) })
 	s.until("the demo is open", func() bool { return strings.Contains(s.out.String(), "Ctrl-C") })
 	s.url = demoOpenOn.FindStringSubmatch(s.out.String())[1]
+	if n := strings.Count(s.out.String(), "\n"); n > 30 {
+		t.Errorf("the demo prints %d lines, want at most 30:\n%s", n, s.out.String())
+	}
 
 	lines := guideCommands(t, readmePages[0])
 	for _, translation := range readmePages[1:] {
@@ -88,6 +91,7 @@ func TestReadmePage(t *testing.T) {
 	if out := paste(append(lines[:1:1], lines[last:]...)...); !strings.Contains(out, code[1]) || !strings.Contains(out, "paid") {
 		t.Errorf("it is not paid:\n%s", out)
 	}
+	t.Run("retail year", s.browseRetailYear)
 	t.Run("customer", s.playCustomer)
 	t.Run("inbox", s.inboxIsLocal)
 	t.Run("twice", func(t *testing.T) {

@@ -18,7 +18,6 @@ import (
 // Login is somebody whom the demo has a token for, in a file that curl -H @FILE takes.
 type Login struct {
 	File string
-	May  string // what for, in a few words
 
 	name  string
 	grant identity.Grant
@@ -27,18 +26,19 @@ type Login struct {
 // Logins are one of each role that people have.
 func Logins(h node.Home) []Login {
 	all := []Login{
-		{name: "agent", grant: identity.Grant{Role: domain.RoleAgent, Subject: Agent, Merchant: Shop}, May: "requests payouts for " + Shop},
-		{name: "owner", grant: identity.Grant{Role: domain.RoleOwner, Subject: Owner, Merchant: Shop}, May: "manages " + Shop},
-		{name: "platform", grant: identity.Grant{Role: domain.RolePlatform, Subject: "demo"}, May: "manages merchants, wallets and policies"},
-		{name: "auditor", grant: identity.Grant{Role: domain.RoleAuditor, Subject: "demo"}, May: "reads everything"},
+		{name: "agent", grant: identity.Grant{Role: domain.RoleAgent, Subject: Agent, Merchant: Shop}},
+		{name: "owner", grant: identity.Grant{Role: domain.RoleOwner, Subject: Owner, Merchant: Shop}},
+		{name: "platform", grant: identity.Grant{Role: domain.RolePlatform, Subject: "demo"}},
+		{name: "auditor", grant: identity.Grant{Role: domain.RoleAuditor, Subject: "demo"}},
 	}
 	for i := range all {
-		all[i].File = filepath.Join(folder(h), all[i].name)
+		all[i].File = filepath.Join(LoginFolder(h), all[i].name)
 	}
 	return all
 }
 
-func folder(h node.Home) string { return filepath.Join(string(h), "logins") }
+// LoginFolder holds the file of each login.
+func LoginFolder(h node.Home) string { return filepath.Join(string(h), "logins") }
 
 const (
 	// enough is how long a token of an earlier demo must still live to be kept.
@@ -62,7 +62,7 @@ func WriteLogins(ctx context.Context, h node.Home, by clock.Clock) error {
 	if by != nil {
 		now = by.Now()
 	}
-	if err := os.MkdirAll(folder(h), 0o700); err != nil {
+	if err := os.MkdirAll(LoginFolder(h), 0o700); err != nil {
 		return err
 	}
 	for _, l := range Logins(h) {

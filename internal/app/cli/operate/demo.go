@@ -24,6 +24,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/cli/story"
 	"github.com/amends-ledger/amends/internal/app/demo"
 	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/quota"
 	"github.com/amends-ledger/amends/projections/records"
@@ -36,23 +37,30 @@ const demoMerchant = "France"
 
 // DemoCommand fills a ledger with real data and lets people try it.
 func (a *App) DemoCommand() *cobra.Command {
-	var serve bool
+	var serve, tables bool
 	cmd := &cobra.Command{
 		Use: "demo", Short: "Create a demo ledger from real retail data and serve it", Args: cobra.NoArgs,
-		Long: "Create a demo ledger from a year of a UK retailer's real orders and credits, in the directory\n" + demo.Home + " (or --home), and show outcomes, wallets, quotas and one payout's history. The data is\n" +
-			"built in. In a terminal, the command then serves the ledger locally with a sample shop and suggests\n" +
-			"commands to try. Rerunning it changes nothing. Payouts use the sandbox rail, so no real money moves.",
+		Long: "Create a demo ledger from a year of a UK retailer's real orders and credits, in the directory\n" + demo.Home + " (or --home), and print its totals. The data is built in. In a terminal, the command then\n" +
+			"serves the ledger locally with a sample shop, and prints links that log in to the console.\n" +
+			"Rerunning it changes nothing. Payouts use the sandbox rail, so no real money moves.",
 	}
 	cmd.Flags().BoolVar(&serve, "serve", false, "serve the ledger afterwards (default true in a terminal)")
+	cmd.Flags().BoolVar(&tables, "tables", false, "also print outcomes, wallets, quotas and the histories of two requests")
 	cmd.Flags().String("listen", demoListen, "`address` to listen on; if the port is in use, the next free port is used")
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		if !cmd.Flags().Changed("serve") {
 			serve = a.Format == print.AsTable && print.IsTerminal(a.In) && print.IsTerminal(a.Out)
 		}
-		if err := a.demo(cmd.Context()); err != nil || !serve {
+		if err := a.demo(cmd.Context(), tables); err != nil {
 			return demoOpen(err)
 		}
-		return a.openDemo(cmd.Context(), a.Settings.Text("serve.listen"))
+		if serve {
+			return a.openDemo(cmd.Context(), a.Settings.Text("serve.listen"))
+		}
+		if a.Format == print.AsTable {
+			fmt.Fprintf(a.Out, "\nTo browse it in the console: %s demo --serve --home %s\n", program(), problem.Quoted(a.Home))
+		}
+		return nil
 	}
 	return cmd
 }
@@ -61,7 +69,7 @@ func (a *App) DemoCommand() *cobra.Command {
 // tried for the other.
 const demoListen = "127.0.0.1:8787"
 
-func (a *App) demo(ctx context.Context) error {
+func (a *App) demo(ctx context.Context, tables bool) error {
 	if a.Home == "" {
 		a.Home = demo.Home
 	}
@@ -74,11 +82,13 @@ func (a *App) demo(ctx context.Context) error {
 	var tell demoReport
 	result, err := a.run(ctx, in, a.Open, func(ctx context.Context, m *node.Node) (err error) {
 		h := node.Home(a.Home)
-		if err := a.DialNode(ctx, m, h, nil, func(ctx context.Context, s *call.Session) error {
-			tell, err = gatherReport(ctx, s)
-			return err
-		}); err != nil {
-			return err
+		if tables {
+			if err := a.DialNode(ctx, m, h, nil, func(ctx context.Context, s *call.Session) error {
+				tell, err = gatherReport(ctx, s)
+				return err
+			}); err != nil {
+				return err
+			}
 		}
 		return demo.StockWithHistory(ctx, h, m)
 	})
@@ -88,7 +98,12 @@ func (a *App) demo(ctx context.Context) error {
 	if a.Format != print.AsTable {
 		return a.printResult(in, result)
 	}
-	return a.tellDemo(a.Out, in, result, tell)
+	a.printDemoTotals(a.Out, in, result)
+	if !tables {
+		fmt.Fprintln(a.Out, "Add --tables for outcomes, wallets and quotas.")
+		return nil
+	}
+	return a.printDemoTables(a.Out, in, result, tell)
 }
 
 // openCarried opens a file that the program carries.
@@ -188,17 +203,28 @@ func agentUses(ctx context.Context, db *projections.DB) ([]agentUse, error) {
 // demoLines is how many lines a list of the report shows.
 const demoLines = 8
 
-// tellDemo writes the report.
-func (a *App) tellDemo(w io.Writer, in *backfill.Input, r *backfill.Result, d demoReport) error {
+// printDemoTotals is short, so that the links fit on the same screen.
+func (a *App) printDemoTotals(w io.Writer, in *backfill.Input, r *backfill.Result) {
 	paint := a.Painter(w)
-	title := func(s string) { fmt.Fprintf(w, "\n%s\n\n", paint.Bold(s)) }
+	paid, refused := r.Outcomes[backfill.Accepted], backfill.Figure{Sum: domain.Money{Currency: in.Currency}}
+	for outcome, f := range r.Outcomes {
+		if outcome != backfill.Accepted {
+			refused.Count += f.Count
+			refused.Sum.Minor += f.Sum.Minor
+		}
+	}
 	fmt.Fprintf(w, "%s\n", paint.Bold("One year of a UK retailer's orders and credits"))
 	fmt.Fprintf(w, "%d requests from %d merchants (one per country), %s to %s, each decided at its original time.\n",
 		len(in.Rows), len(in.Merchants), in.Rows[0].At.Format(time.DateOnly), in.Rows[len(in.Rows)-1].At.Format(time.DateOnly))
+	fmt.Fprintf(w, "  paid     %5d  %14v\n  refused  %5d  %14v\n", paid.Count, paid.Sum, refused.Count, refused.Sum)
 	fmt.Fprintf(w, "%s, in the directory %s. %s.\n",
 		a.Words.Say("backfill.appended", "n", print.Number(r.Events), "seconds", fmt.Sprintf("%.1f", r.Seconds)),
 		a.Home, paint.Good(a.Words.Say("demo.rail")))
+}
 
+func (a *App) printDemoTables(w io.Writer, in *backfill.Input, r *backfill.Result, d demoReport) error {
+	paint := a.Painter(w)
+	title := func(s string) { fmt.Fprintf(w, "\n%s\n\n", paint.Bold(s)) }
 	title("Request outcomes")
 	a.reportOutcomes(w, r)
 	title("Wallets")

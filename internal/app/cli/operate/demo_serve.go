@@ -43,33 +43,30 @@ func (a *App) openDemo(ctx context.Context, listen string) error {
 	return a.serve(ctx, o)
 }
 
+// retailRecords lists the records of the merchant with most of the real data. It is escaped as the
+// value of a query parameter.
+const retailRecords = console.Root + "/records?merchant=United%2BKingdom"
+
 // tellService says where the service is and what to paste.
 func (a *App) tellService(h node.Home, address, wanted string, order int) {
 	paint := a.Painter(a.Out)
 	say := func(format string, args ...any) { fmt.Fprintf(a.Out, format+"\n", args...) }
-	say("\n%s\n", paint.Bold("The server is running"))
-	say("  service      %s    %s", address, paint.Good(a.Words.Say("demo.rail")))
-	if !strings.HasSuffix(address, wanted) {
-		say("               %s was in use; the commands below use the address above", wanted)
-	}
-	say("  API          %s/docs", address)
-	say("  SMS inbox    %s%s", address, demo.InboxPath)
-	say("  data dir     %s", h)
-	say("  logins       header files for curl -H @FILE:")
-	for _, l := range demo.Logins(h) {
-		say("               %-27s %s", l.File, l.May)
-	}
-	say("\n%s\n", paint.Bold("In another terminal, in this directory: request a payout, read its SMS code, confirm it"))
+	login := address + console.Root + "/demo?as="
+	say("\n%s", paint.Bold("Open in a browser; no password is needed"))
+	say("  Browse the retail year    %splatform&to=%s", login, retailRecords)
+	say("  Run a sample shop         %sowner", login)
+	say("  Pay as its agent          %sagent", login)
+	say("  Claim as its customer     %s%s", address, demo.CustomerPath)
+	say("\n%s", paint.Bold("Or pay from another terminal, in this directory"))
 	for _, line := range payLines(h, order) {
 		say("%s", line)
 	}
-	say("\nThe commands above also work while the server is running.")
-	say("\n%s\n", paint.Bold("Or in a browser, signed in as an agent of the shop: pay the customer of "+demo.Order(order)))
-	say("  %s%s/demo?as=agent\n", address, console.Root)
-	say("%s\n", paint.Bold("Or as its owner: four weeks of sample history, an approval, a break and a dispute"))
-	say("  %s%s/demo?as=owner\n", address, console.Root)
-	say("%s\n", paint.Bold("Or be the customer: claim a payout and read its receipt"))
-	say("  %s%s\n", address, demo.CustomerPath)
+	say("\n  service    %s", address)
+	if !strings.HasSuffix(address, wanted) {
+		say("             %s was in use", wanted)
+	}
+	say("  SMS inbox  %s%s", address, demo.InboxPath)
+	say("  API        %s/docs, with tokens for curl -H @FILE in %s", address, demo.LoginFolder(h))
 	say("Press Ctrl-C to stop.")
 }
 
