@@ -209,6 +209,8 @@ func TestAudits(t *testing.T) {
 	w.refusedWith(w.send(asAuditor, "POST", path+":reveal", `{"why":""}`), 400, "INVALID_REQUEST")
 	w.refusedWith(w.send("auditor:m2:zoe", "POST", strings.Replace(path, "/m1/", "/m2/", 1)+":reveal", why), 404, "NOT_FOUND")
 	w.want(w.send("auditor:m1:bob", "POST", path+":reveal", why), 200, nil)
+	w.want(w.send(asOwner, "POST", path+":reveal", why), 200, nil)
+	w.refusedWith(w.send("owner:m2:boss", "POST", strings.Replace(path, "/m1/", "/m2/", 1)+":reveal", why), 404, "NOT_FOUND")
 	w.refusedWith(w.send(asAuditor, "POST", path+":erase", why), 422, "ERASURE_HELD")
 	w.want(w.send(asAgent, "POST", "/v1/merchants/m1/payouts/"+ledger.PayoutOfKey("m1", "k")+":cancel", `{}`, "Idempotency-Key", "cancel"), 200, nil)
 	w.want(w.send(asAuditor, "POST", path+":erase", why, "Idempotency-Key", "gone"), 200, nil)

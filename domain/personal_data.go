@@ -37,7 +37,7 @@ func (c RevealPersonalData) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if err := checkPersonal(c.Pseudonym, c.Why); err != nil {
 		return nil, err
 	}
-	if failures := m.only(meta, RoleAuditor); failures != nil {
+	if failures := m.only(meta, RoleAuditor, RoleOwner); failures != nil {
 		return refuse(c, "", failures...), nil
 	}
 	return []Event{PersonalDataRevealed(c)}, nil

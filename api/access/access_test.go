@@ -237,6 +237,7 @@ var without = map[string]string{
 // command, and why.
 var narrower = map[string]string{
 	"show-claim-link platform": "get-claim-link gives it for a person of the platform",
+	"reveal-evidence owner":    "evidence also has the payee's account, which an owner may not see",
 	"rail-callback platform":   "a platform has no rail of its own: it resolves by hand",
 	"resolve-payout processor": "a rail tells by rail-callback, where what it says is compared",
 }

@@ -275,7 +275,7 @@ var entries = []Entry{
 	plain("list-findings", Merchant, keepers, noRight),
 	command("raise-finding", Merchant, auditor, domain.RaiseFinding{}, not),
 	command("close-finding", Merchant, auditor, domain.CloseFinding{}, not),
-	command("reveal-personal-data", Merchant, auditor, domain.RevealPersonalData{}, not),
+	command("reveal-personal-data", Merchant, []domain.Role{domain.RoleOwner, domain.RoleAuditor}, domain.RevealPersonalData{}, not),
 	command("erase-personal-data", Merchant, auditor, domain.ErasePersonalData{}, not),
 	plain("find-person", Merchant, auditor, noRight),
 	plain("export-person", Merchant, auditor, noRight),

@@ -50,7 +50,8 @@ func Register(router *route.Router, deps Deps) {
 	route.Add(router, huma.Operation{
 		OperationID: "reveal-personal-data", Method: http.MethodPost, Path: person + ":reveal",
 		Summary: "Reveal the personal data behind a pseudonym", Tags: tags, Errors: route.CommandErrors,
-		Description: "Records who requested the data, when and why in the merchant's stream before returning it. A reused Idempotency-Key returns no data, so every access is recorded.",
+		Description: "Records who requested the data, when and why in the merchant's stream before returning it. A reused Idempotency-Key returns no data, so every access is recorded. " +
+			"An owner can reveal only the customer accounts of the merchant's own payouts.",
 	}, s.reveal)
 	route.Add(router, huma.Operation{
 		OperationID: "erase-personal-data", Method: http.MethodPost, Path: person + ":erase",

@@ -82,7 +82,12 @@ func (s *Service) Reveal(ctx context.Context, c Caller, pseudonym string) (value
 	if err := workflow.View(ctx, s.o.Ledger, c.Merchant, func(*domain.Merchant) {}); err != nil {
 		return "", nil, err
 	}
-	if c.Restricted {
+	// An owner sees who their customer is, but not the bank account that the customer gave in a claim.
+	owner := c.Actor.Role == domain.RoleOwner
+	if owner && KindOf(pseudonym) != vault.Customer {
+		return "", nil, pseudonymNotFound(pseudonym)
+	}
+	if c.Restricted || owner {
 		h, err := s.holdingsOf(ctx, []string{pseudonym})
 		if err != nil {
 			return "", nil, err

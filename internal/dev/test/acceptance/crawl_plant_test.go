@@ -188,7 +188,7 @@ func (p *planter) plantPayouts(boss *reader, n int) {
 		})
 		return no
 	}
-	p.shop.customer = "to" + p.mark(personalData, "customer account") + "@example.com"
+	p.shop.customer = "to" + p.mark(customerData, "customer account") + "@example.com"
 	payee := fmt.Sprintf("bank:%s, Li %s", p.markAs(personalData, "payee account", fmt.Sprint("622202555000000736", n)), p.mark(personalData, "holder"))
 	paid := p.add("payout", p.do(amy, "POST", m+"/payouts", object{
 		"order_no": p.add("order", order(p.mark(sharedRecords, "paid order"), p.shop.customer, payee)), "money": cny("5.00"), "reason": "shipping",

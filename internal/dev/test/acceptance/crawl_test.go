@@ -81,6 +81,7 @@ var (
 	reveals = []string{"reveal-personal-data", "reveal-evidence", "export-person"}
 
 	personalData   = class{name: "personal data", kinds: []string{auditor}, only: reveals}
+	customerData   = class{name: "customer accounts", kinds: []string{owner, auditor}, only: reveals}
 	sharedRecords  = class{name: "what the customer is told", kinds: append([]string{customer}, staff...)}
 	records        = class{name: "records", kinds: staff}
 	caseStatements = class{name: "statements in cases", kinds: append([]string{customer}, keepers...)}

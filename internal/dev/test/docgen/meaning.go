@@ -278,7 +278,7 @@ var who = []struct {
 		{domain.ResolveDispute{}, "owner platform auditor", "The owner can resolve only a dispute in which nobody else has complained. Only the platform can report recovered money."},
 		{domain.RaiseFinding{}, "auditor", ""},
 		{domain.CloseFinding{}, "auditor", ""},
-		{domain.RevealPersonalData{}, "auditor", ""},
+		{domain.RevealPersonalData{}, "owner auditor", "The API limits an owner to the accounts of the merchant's customers."},
 		{domain.ErasePersonalData{}, "auditor clock", ""},
 	}},
 }
