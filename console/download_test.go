@@ -34,7 +34,7 @@ func TestStoryExport(t *testing.T) {
 		b.as("owner")
 		b.open("/console/records")
 		b.fill("search", "o1")
-		b.press(`[role=search] .line button`)
+		b.press(`.toolbar > button`)
 		b.press(`a[href="/console/records/` + first + `"]`)
 		b.sound("story-export-1-story")
 		if steps := ask[int](b, `document.querySelectorAll('.story > li').length`); steps < 4 {

@@ -172,6 +172,7 @@ func TestStatementPreviewAgreesWithImport(t *testing.T) {
 
 func TestFinanceOfOneMerchantIsToldWhatItLacks(t *testing.T) {
 	b := newSite(t).as("finance:m1:fay")
+	b.get("/console/finance").has(t, english("finance.who"))
 	for _, path := range []string{"/upload/statement", "/platform"} {
 		b.get(Root+path).has(t, fragment("denied.unbound"))
 	}

@@ -27,7 +27,8 @@ func TestPayeeIsShown(t *testing.T) {
 		t.Fatal(err)
 	}
 	owner := s.as(apitest.Owner)
-	for _, path := range []string{"/pay/" + no, "/records", "/records/" + no} {
+	owner.get(Root+"/records").has(t, english("records.other_account"), "bank:****9876, F**")
+	for _, path := range []string{"/pay/" + no, "/records/" + no} {
 		page := owner.get(Root + path).html
 		if !strings.Contains(page, `bank:****9876, F** <span class="badge wait">`) || strings.Contains(page, "Fu Friend") {
 			t.Errorf("%s does not show the masked and marked account:\n%s", path, page)

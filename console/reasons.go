@@ -4,10 +4,12 @@ import (
 	"encoding/json"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/format/texts"
 )
 
 // nextPolicy is the policy that decides the merchant's next request: the latest version, which
@@ -34,7 +36,16 @@ func (v *visit) reason(code string) string {
 	if p, err := v.nextPolicy(); err == nil { // the catalog's label is better than no page
 		label = p.ReasonLabels[code]
 	}
-	return capital(v.lang, explain.ReasonLabel(v.lang, code, label))
+	return reasonLabel(v.lang, code, label)
+}
+
+// reasonLabel prefers the everyday word for a built-in reason to the label that exports must keep.
+func reasonLabel(lang explain.Lang, code, policyLabel string) string {
+	label := explain.ReasonLabel(lang, code, policyLabel)
+	if short, ok := texts.In(string(lang)).Text("short.label.reason." + code); ok && strings.EqualFold(label, explain.Label(lang, explain.Reason, code)) {
+		label = short
+	}
+	return capital(lang, label)
 }
 
 // reasonOption is a reason in a form.

@@ -16,7 +16,7 @@ import (
 var recordPage = page{
 	name: "record", path: "/records/{payout}", needs: []string{"get-payout", "list-payout-events"},
 	does:    map[string]string{"payouts show": "/records/{1}"},
-	actions: []string{"dispute", "attach", "receipt", "paid", "failed", "returned"},
+	actions: []string{"dispute", "attach", "receipt", "paid", "failed", "returned", "reveal"},
 	get:     showRecord,
 	post:    func(v *visit) (any, error) { return v.orShow(showRecord)(v.actOnRecord(v.PathValue("payout"))) },
 }
@@ -40,6 +40,10 @@ type recordView struct {
 	Go, Again     string // where it goes on, and where another one can be asked for
 	Replay        bool   // the person can see how it was decided
 	Orders        bool   // the person can look at what the order had
+	CanReveal     bool   // the person can see the customer's whole account
+	Revealed      string // that account, only in the response that recorded the access
+
+	pseudonym string // of the customer
 }
 
 // storyStep is something that happened.
@@ -58,7 +62,14 @@ func (r *recordView) title(v *visit) string { return v.say("record.title", "no",
 func (r *recordView) number() string { return r.PayoutNo }
 
 func showRecord(v *visit) (any, error) {
-	no := v.PathValue("payout")
+	view, err := v.recordView(v.PathValue("payout"))
+	if view == nil {
+		return nil, err
+	}
+	return view, err
+}
+
+func (v *visit) recordView(no string) (*recordView, error) {
 	p, err := v.merchant.Payout(v.Context(), no, v.fresh())
 	if err != nil {
 		return nil, err
@@ -77,6 +88,10 @@ func showRecord(v *visit) (any, error) {
 		}
 		view.Steps = append(view.Steps, step)
 		switch e := event.(type) {
+		case domain.PayoutRequested:
+			view.offerReveal(v, e.Customer)
+		case domain.PayoutRefused:
+			view.offerReveal(v, e.Customer)
 		case domain.DisputeOpened:
 			view.Dispute, view.Due = e.Dispute, nil
 			if !e.AnswerBy.IsZero() {
@@ -99,6 +114,12 @@ func showRecord(v *visit) (any, error) {
 		view.Files, err = v.attachments(p.PayoutNo, "", true)
 	}
 	return view, err
+}
+
+func (r *recordView) offerReveal(v *visit, customer *domain.Subject) {
+	if customer != nil && customer.Pseudonym != "" {
+		r.pseudonym, r.CanReveal = customer.Pseudonym, v.can("reveal-personal-data")
+	}
 }
 
 // addCases lists the payout's cases, and offers a new one once the payout has ended.

@@ -1,12 +1,19 @@
 package console
 
-import "github.com/amends-ledger/amends/api/types"
+import (
+	"strings"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+)
 
 // actOnRecord runs the action of the pressed button.
 func (v *visit) actOnRecord(no string) (any, error) {
 	switch v.action() {
 	case "dispute":
 		return v.openCase(no)
+	case "reveal":
+		return v.revealCustomer(no)
 	case "attach", "receipt":
 		return v.actOnAttachments(no, "")
 	}
@@ -19,4 +26,26 @@ func (v *visit) actOnRecord(no string) (any, error) {
 		return nil, err
 	}
 	return v.goTo(v.URL.Path, answer.Position)
+}
+
+// revealCustomer shows the record with the customer's whole account. It does not use the form's
+// key, so that a repeated request is recorded as a further access.
+func (v *visit) revealCustomer(no string) (any, error) {
+	why := strings.TrimSpace(v.PostFormValue("purpose"))
+	if why == "" {
+		return nil, v.wrongField("purpose", "proof.why.missing")
+	}
+	view, err := v.recordView(no)
+	if err != nil {
+		return nil, err
+	}
+	if view.pseudonym == "" {
+		return nil, v.wrong("proof.revealed.none")
+	}
+	answer, err := v.merchant.Reveal(v.Context(), view.pseudonym, why)
+	if client.IsNotFound(err) {
+		return nil, v.wrong("proof.revealed.none")
+	}
+	view.Revealed = answer.Value.Value
+	return view, err
 }

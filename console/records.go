@@ -29,6 +29,7 @@ type recordsView struct {
 	Rows    []recordRow
 	Pager   *pager
 	Head    *tableHead
+	Pay     bool // the person may request a payout
 }
 
 // recordRow is one payout.
@@ -48,7 +49,7 @@ func (v *visit) recordRows(payouts []types.Payout) (rows []recordRow) {
 }
 
 // recordColumns are the columns of the list, by the names that exports have.
-var recordColumns = []string{"payout_no", "requested_at", "status", "amount", "reason", "order_no", "customer_account", "requested_by"}
+var recordColumns = []string{"order_no", "customer_account", "amount", "status", "reason", "requested_at", "requested_by"}
 
 // choice is a link that stands for a part of what there is.
 type choice struct {
@@ -69,7 +70,7 @@ var stateGroups = []struct {
 }
 
 func showRecords(v *visit) (any, error) {
-	view := &recordsView{Filter: v.recordFilter()}
+	view := &recordsView{Filter: v.recordFilter(), Pay: v.open(&payPage)}
 	f := &view.Filter
 	for _, g := range stateGroups {
 		other := *f

@@ -75,7 +75,7 @@ func (c *Console) functions(lang explain.Lang) template.FuncMap {
 		"state": func(service string) string { return strings.TrimPrefix(service, "none") },
 		"sign":  func(m *types.Money) string { return signOf(m) },
 		"reason": func(code, label string) string {
-			return capital(lang, explain.ReasonLabel(lang, code, label))
+			return reasonLabel(lang, code, label)
 		},
 		"roomHelp": func(r *room) string {
 			switch {

@@ -199,7 +199,7 @@ func reasonOf(text string) string {
 	said := domain.FoldWord(text)
 	for _, code := range knownReasons {
 		for _, l := range explain.Langs() {
-			if said == domain.FoldWord(code) || said == domain.FoldWord(explain.Label(l, explain.Reason, code)) {
+			if said == domain.FoldWord(code) || said == domain.FoldWord(explain.Label(l, explain.Reason, code)) || said == domain.FoldWord(reasonLabel(l, code, "")) {
 				return code
 			}
 		}

@@ -42,23 +42,30 @@ type walletView struct {
 	Head                     *tableHead
 	Past                     bool // the person may look at earlier times
 	Books                    bool // the person may book money that came or went
+	Booking                  bool // the form for that is open
 }
 
-// entryRow is a movement. Its sign is that of the money that can be paid out.
+// entryRow is a movement.
 type entryRow struct {
 	types.Entry
-	At   *moment
-	Href string
-	In   bool
-	Out  bool
+	// Balance includes held money, so that it changes by the amount of each row of a list without holds.
+	Balance types.Sum
+	At      *moment
+	Href    string
+	In      bool
+	Out     bool
 }
 
-// entryKinds are groups of movements, in the order of the tabs.
+// entryKinds are groups of movements, in the order of the tabs. Holds move no money in or out, and
+// have a tab of their own, so that a payout is one row in the others.
 var entryKinds = []struct {
 	name  string
 	kinds []string
 }{
-	{"", nil}, {"in", []string{"credit", "return"}}, {"out", []string{"pay", "retake", "debit"}}, {"holds", []string{"hold", "release"}},
+	{"", []string{"credit", "return", "pay", "retake", "debit"}},
+	{"in", []string{"credit", "return"}},
+	{"out", []string{"pay", "retake", "debit"}},
+	{"holds", []string{"hold", "release"}},
 }
 
 func showWallet(v *visit) (any, error) {
@@ -66,8 +73,9 @@ func showWallet(v *visit) (any, error) {
 	view := &walletView{
 		Form: v.newForm(), Available: about.Available, Held: about.Held, Arrears: about.Arrears, Owed: about.Owed, Owes: !isZero(about.Arrears), OpenPayouts: about.OpenPayouts,
 		Kind: v.URL.Query().Get("kind"), Month: strings.TrimSpace(v.URL.Query().Get("month")), Past: v.can("get-past"), Books: v.can("credit-wallet"),
+		Booking: v.URL.Query().Has("book"),
 	}
-	filter := client.EntryFilter{On: client.Days{Month: view.Month}, Totals: true}
+	filter := client.EntryFilter{On: client.Days{Month: view.Month}, Kinds: entryKinds[0].kinds, Totals: true}
 	for _, k := range entryKinds {
 		q := v.listQuery()
 		q.Set("kind", k.name)
@@ -88,11 +96,15 @@ func showWallet(v *visit) (any, error) {
 	view.Head = v.totalsHead(page.Totals, []sumOf{{"wallet.kind.in", entryKinds[1].kinds}, {"wallet.kind.out", entryKinds[2].kinds}})
 	view.Head.Export = v.exportForm("wallet", hidden{"month", view.Month}, hidden{"kind", strings.Join(filter.Kinds, " ")})
 	for _, e := range page.Entries {
-		row := entryRow{Entry: e, At: v.at(e.EffectiveAt)}
+		balance := minorOf(types.Sum(e.Available)) + minorOf(types.Sum(e.Held))
+		if e.Owed != nil {
+			balance -= minorOf(types.Sum(*e.Owed))
+		}
+		row := entryRow{Entry: e, At: v.at(e.EffectiveAt), Balance: sumIn(balance, e.Money.Currency)}
 		switch e.Kind {
 		case "credit", "return", "release":
 			row.In = true
-		case "debit", "hold", "retake":
+		case "debit", "hold", "pay", "retake":
 			row.Out = true
 		}
 		if e.PayoutNo != "" {
