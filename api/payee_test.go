@@ -126,6 +126,7 @@ func (w *world) asked(r reply) domain.PayoutTerms {
 func TestOwnerCannotRevealAPayee(t *testing.T) {
 	w := newWorld(t)
 	w.open()
+	w.order("o1")
 	q := types.PayoutRequest{Money: cny("5.00"), Reason: "shipping", OrderNo: "o1", Payee: "bank:6222021111229876, Fu Friend"}
 	terms := w.asked(w.send(asOwner, "POST", "/v1/merchants/m1/payouts", q, "Idempotency-Key", "k"))
 	path, why := "/v1/merchants/m1/personal-data/"+terms.PaidTo()+":reveal", types.Reason{Why: "complaint 7"}

@@ -19320,7 +19320,7 @@ paths:
         - auditor
   /v1/merchants/{merchant}/personal-data/{pseudonym}:reveal:
     post:
-      description: Records who requested the data, when and why in the merchant's stream before returning it. A reused Idempotency-Key returns no data, so every access is recorded.
+      description: Records who requested the data, when and why in the merchant's stream before returning it. A reused Idempotency-Key returns no data, so every access is recorded. An owner can reveal only the customer accounts of the merchant's own payouts.
       operationId: reveal-personal-data
       parameters:
         - description: Merchant ID
@@ -19347,6 +19347,11 @@ paths:
           schema:
             description: Pseudonym, as it appears in events and records
             maxLength: 64
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
             type: string
       requestBody:
         content:
@@ -19403,6 +19408,7 @@ paths:
       tags:
         - audit
       x-roles:
+        - owner
         - auditor
   /v1/merchants/{merchant}/phone:
     put:
