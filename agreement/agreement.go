@@ -1,6 +1,6 @@
 // Package agreement has the texts that merchants accept before they use the service: a
-// Markdown file for each version and language. One version ships with the product; a
-// platform puts its own beside it.
+// Markdown file for each version and language. Some versions ship with the product; a
+// platform puts its own beside them. A text that has shipped is never changed.
 package agreement
 
 import (

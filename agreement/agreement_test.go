@@ -17,6 +17,7 @@ func TestTexts(t *testing.T) {
 		first   string
 	}{
 		{New(), "1", 3, ""},
+		{New(), "1.1", 3, ""},
 		{New(), "2", 0, ""},
 		{New(own), "2", 1, "two"},
 		{New(own), "2.5", 1, "two and a half"},

@@ -38,7 +38,7 @@ var (
 		"/login ", "/logout ", "/join ", "/roles switch", "/account password", "/account confirm", "/account end", "/team invite", "/team/{agent} invite",
 		"/platform/people invite", "/platform/people renew", "/platform/people reset", "/platform/tokens issue",
 		"/service open", "/service suspend", "/service resume", "/platform/merchants/{id} profile",
-		"/setup open", "/setup staff", "/setup payout", "/webhooks add", "/webhooks/{webhook} test", "/webhooks/{webhook} resume", "/webhooks/{webhook} change",
+		"/setup start", "/platform/merchants/{id} owner", "/webhooks add", "/webhooks/{webhook} test", "/webhooks/{webhook} resume", "/webhooks/{webhook} change",
 		"/platform/health test_rails", "/platform/health test_sms", "/platform/notifications test",
 	}
 	// withoutAmount buttons are confirmed, but are not about an amount.
@@ -47,7 +47,8 @@ var (
 		"/cases/{case} uphold", "/cases/{case} dismiss", "/findings finding", "/privacy erase", "/finance break", "/upload/orders allow",
 		"/team remove", "/platform/people remove", "/platform/tokens revoke",
 		"/platform/policies publish", "/platform/policies/{policy} publish",
-		"/platform/policies/{policy} limits", "/setup limits", "/setup register", "/platform/merchants/{id} suspend", "/platform/merchants/{id} reinstate",
+		"/platform/policies/{policy} limits", "/platform/policies/{policy} reasons", "/platform/policies/{policy} payee", "/platform/policies/{policy} eligibility",
+		"/platform/merchants/{id} suspend", "/platform/merchants/{id} reinstate",
 		"/webhooks/{webhook} rotate", "/webhooks/{webhook} remove", "/webhooks/{webhook} replay",
 	}
 	// previews change nothing, so Enter may pass them over.

@@ -48,7 +48,7 @@ func (w trail) confirmTwice(t *testing.T) {
 		for e, err := range s.As(apitest.Auditor).Events(t.Context(), client.EventFilter{}) {
 			s.must(nil, err)
 			if role, _, _ := strings.Cut(string(w.as), ":"); strings.HasPrefix(e.Actor, role) {
-				n++
+				n += 2 // so that an invitation beside it does not cancel it out
 			}
 		}
 		// Logins and tokens are outside the log. Removing one counts like an event.

@@ -32,9 +32,8 @@ var limitsPage = page{
 
 // limitsForm edits the main limits of a policy without YAML, in the template "limits".
 type limitsForm struct {
-	Form     *form
-	Currency string // to be chosen; "" where the policy has one
-	Fields   []limitField
+	Form   *form
+	Fields []limitField
 }
 
 type limitField struct{ Name, Value, Prefix, Mode string }
@@ -65,12 +64,9 @@ func currencyOf(p *domain.Policy) domain.Currency {
 	return cmp.Or(p.AmountMin, p.AmountMax, p.ApprovalFloor, p.MerchantDailyAmount, p.CustomerDailyAmount, p.SMSExemptMax, p.SMSExemptDailyAmount, none).Currency
 }
 
-func (v *visit) limitsForm(p *domain.Policy, chooseCurrency bool) *limitsForm {
+func (v *visit) limitsForm(p *domain.Policy) *limitsForm {
 	f, currency := &limitsForm{Form: v.newForm()}, string(currencyOf(p))
 	sign := signOf(&types.Money{Currency: currency})
-	if chooseCurrency {
-		f.Currency, sign = currency, ""
-	}
 	for _, l := range mainLimits(p) {
 		field := limitField{Name: l.key, Mode: "decimal"}
 		switch {
@@ -118,49 +114,19 @@ func (l limit) set(text string, currency domain.Currency) (valid bool) {
 	return text == "" || err == nil && n > 0
 }
 
-// publishLimits publishes p with the limits that were entered, after a confirmation of the changes.
-func (v *visit) publishLimits(name string, p domain.Policy, currency domain.Currency) (position int64, err error) {
-	var facts []keyValue
-	for _, l := range mainLimits(&p) {
-		text := strings.TrimSpace(v.PostFormValue(l.key))
-		if !l.set(text, currency) {
-			return 0, v.wrongField(l.key, "limits.wrong")
+// setLimits puts the limits that were entered into p.
+func (v *visit) setLimits(p *domain.Policy) error {
+	currency := currencyOf(p)
+	for _, l := range mainLimits(p) {
+		if !l.set(v.text(l.key), currency) {
+			return v.wrongField(l.key, "limits.wrong")
 		}
-		if l.amount != nil && *l.amount != nil {
-			text, _ = showMoney(minor((*l.amount).Minor, currency)) // it accepts a types.Money
-		}
-		facts = append(facts, keyValue{v.say("limits." + l.key), cmp.Or(text, v.say("quota.unlimited"))})
 	}
 	if p.ApprovalPercent == nil && p.ApprovalFloor != nil {
-		return 0, v.wrongField("approval_floor", "limits.floor.alone")
+		return v.wrongField("approval_floor", "limits.floor.alone")
 	}
 	if invalid, ok := errors.AsType[*domain.Invalid](p.Validate()); ok {
-		return 0, v.wrongField(strings.Replace(invalid.Field, "amount_min", "amount_max", 1), "limits.range")
+		return v.wrongField(strings.Replace(invalid.Field, "amount_min", "amount_max", 1), "limits.range")
 	}
-	d := &draft{Name: name}
-	if err := v.compareDraft(d, p); err != nil {
-		return 0, err
-	}
-	if d.Against == 0 { // there is no earlier version to compare with
-		return v.publishDraft(d, p, facts...)
-	}
-	return v.publishDraft(d, p)
-}
-
-// changeLimits publishes the next version of the page's policy, in which only the main limits differ.
-func (v *visit) changeLimits() (any, error) {
-	latest, err := v.api.Policy(v.Context(), v.PathValue("policy"))
-	if err != nil {
-		return nil, err
-	}
-	p, err := policyIn(&latest)
-	if err != nil {
-		return nil, err
-	}
-	position, err := v.publishLimits(latest.Name, p, currencyOf(&p))
-	if err == nil {
-		return v.goTo(policiesPath+escape(latest.Name), position)
-	}
-	view, failed := showPolicy(v, nil)
-	return view, cmp.Or(err, failed)
+	return nil
 }

@@ -19,18 +19,18 @@ var merchantPage = page{
 		"merchant show": "/platform/merchants/{1}", "merchant invite": "/platform/merchants/{1}", "merchant profile": "/platform/merchants/{1}",
 		"merchant reinstate": "/platform/merchants/{1}",
 	},
-	actions: []string{"invite", "profile", "suspend", "reinstate"},
+	actions: []string{"invite", "profile", "suspend", "reinstate", "owner"},
 	get:     func(v *visit) (any, error) { return showMerchant(v) },
 	post: func(v *visit) (any, error) {
+		again := v.orShow(func(v *visit) (any, error) { return showMerchant(v) })
+		if v.action() == "owner" {
+			return again(v.inviteOwner(v.PathValue("id")))
+		}
 		position, err := v.actOnMerchant()
-		if err == nil {
-			return v.goTo(v.URL.Path, position)
+		if err != nil {
+			return again(nil, err)
 		}
-		view, failed := showMerchant(v)
-		if failed != nil {
-			return nil, err
-		}
-		return view, err
+		return v.goTo(v.URL.Path, position)
 	},
 }
 
@@ -43,9 +43,9 @@ type merchantView struct {
 	Rules        []keyValue // that its policy has about who may open the service
 	Uncontrolled string     // see uncontrolled
 	Invites      bool       // buttons for who may
-	Changes      bool
+	InvitesOwner bool
 	Suspends     bool
-	Policies     []string
+	Edit         *profileForm // nil for who cannot change the profile
 	Links        []choice
 }
 
@@ -67,18 +67,17 @@ func showMerchant(v *visit) (*merchantView, error) {
 	v.turnTo(m)
 	view := &merchantView{
 		Merchant: m, Form: v.newForm(), State: strings.TrimPrefix(m.Service.State, "none"), Owes: !isZero(m.Arrears), AgreedAt: v.at(m.Service.AgreedAt),
-		Invites: v.can("invite-merchant") && !m.Invited, Changes: v.can("put-merchant"), Suspends: v.can("suspend-merchant"),
+		Invites: v.can("invite-merchant") && !m.Invited, InvitesOwner: v.can("invite-member") && v.administrator == nil, Suspends: v.can("suspend-merchant"),
 	}
 	for _, p := range []*page{&walletPage, &recordsPage, &teamPage, &reportPage, &todoPage, &webhooksPage} {
 		if v.open(p) {
 			view.Links = append(view.Links, choice{Name: v.say(p.name + ".title"), Href: Root + p.path + "?merchant=" + escape(m.ID)})
 		}
 	}
-	if view.Policies, err = v.policyNames(); err != nil {
-		return nil, err
-	}
-	if !slices.Contains(view.Policies, m.Profile.Policy) { // not published yet: saving the form must not select another
-		view.Policies = append(view.Policies, m.Profile.Policy)
+	if v.can("put-merchant") {
+		if view.Edit, err = v.profileForm(m.Profile); err != nil {
+			return nil, err
+		}
 	}
 	if view.Uncontrolled, err = v.uncontrolled(m.Profile.Policy); err != nil {
 		return nil, err

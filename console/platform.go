@@ -1,6 +1,7 @@
 package console
 
 import (
+	"cmp"
 	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
@@ -15,17 +16,7 @@ var platformPage = page{
 	does:    map[string]string{"merchant ls": "/platform", "merchant register": "/platform"},
 	actions: []string{"register"},
 	get:     showPlatform,
-	post: func(v *visit) (any, error) {
-		to, position, err := v.register()
-		if err == nil {
-			return v.goTo(to, position)
-		}
-		view, failed := showPlatform(v)
-		if failed != nil {
-			return nil, err
-		}
-		return view, err
-	},
+	post:    func(v *visit) (any, error) { return v.orShow(showPlatform)(v.register()) },
 }
 
 const (
@@ -40,8 +31,7 @@ type platformView struct {
 	Search    string
 	Merchants []shopRow
 	Pager     *pager
-	Register  bool
-	Policies  []string
+	Profile   *profileForm // of a new merchant; nil for who cannot add one
 }
 
 // shopRow is a merchant in the list.
@@ -56,7 +46,7 @@ var serviceStates = []string{"", "open", "suspended", "closed", "none"}
 func showPlatform(v *visit) (any, error) {
 	q := v.URL.Query()
 	view := &platformView{
-		Form: v.newForm(), State: q.Get("service"), Search: strings.TrimSpace(q.Get("search")), States: serviceStates, Register: v.can("put-merchant"),
+		Form: v.newForm(), State: q.Get("service"), Search: strings.TrimSpace(q.Get("search")), States: serviceStates,
 	}
 	list, err := v.api.FindMerchants(v.Context(), client.MerchantFilter{Search: view.Search, Service: view.State},
 		client.Page{Limit: merchantsShown, Cursor: q.Get("cursor")}, v.fresh())
@@ -67,27 +57,45 @@ func showPlatform(v *visit) (any, error) {
 		view.Merchants = append(view.Merchants, shopRow{m, shopsPath + escape(m.Merchant)})
 	}
 	view.Pager = v.newPager(list.Next)
-	if view.Register {
-		if view.Policies, err = v.policyNames(); len(view.Policies) == 0 { // a merchant may be registered before its policy is published
-			view.Policies = []string{firstPolicy}
-		}
+	if v.can("put-merchant") {
+		view.Profile, err = v.profileForm(types.MerchantProfile{Zone: "Asia/Shanghai", Currency: "CNY", SelfAfterSales: true, WalletOpen: true})
 	}
 	return view, err
 }
 
-// knownCodes are those that platforms have said of merchants so far; they may say others.
+// knownCodes are the choices of forms. A policy may name further modes and entity types.
 var knownCodes = map[string][]string{
-	"mode":   {domain.ModePOPSOP, domain.ModeFBP, domain.ModeLOC, domain.ModeCard, domain.ModeSCF, domain.ModeFCS},
-	"entity": {domain.EntityJingxiEnterprise, domain.EntityJingxiSoleTrader, domain.EntitySmallShopSoleTrader, domain.EntityNaturalPerson},
+	"mode":         {domain.ModePOPSOP, domain.ModeFBP, domain.ModeLOC, domain.ModeCard, domain.ModeSCF, domain.ModeFCS},
+	"entity":       {domain.EntityJingxiEnterprise, domain.EntityJingxiSoleTrader, domain.EntitySmallShopSoleTrader, domain.EntityNaturalPerson},
+	"payee_source": domain.PayeeSources(),
 }
 
-// policyNames are the policies that a merchant can be under.
-func (v *visit) policyNames() (names []string, err error) {
+// profileForm is a merchant's profile with its choices, for the template "profile".
+type profileForm struct {
+	types.MerchantProfile
+	Modes, Entities, Policies []string
+}
+
+// profileForm offers the codes that are built in or that a policy names, and those that the
+// profile has already: saving the form must not change them.
+func (v *visit) profileForm(profile types.MerchantProfile) (*profileForm, error) {
 	all, err := v.api.Policies(v.Context())
-	for _, p := range all.Policies {
-		names = append(names, p.Name)
+	if err != nil {
+		return nil, err
 	}
-	return names, err
+	f := &profileForm{MerchantProfile: profile, Modes: distinct([]string{"", profile.Mode}, knownCodes["mode"]), Entities: distinct([]string{"", profile.EntityType}, knownCodes["entity"])}
+	for _, published := range all.Policies {
+		p, err := policyIn(&published)
+		if err != nil {
+			return nil, err
+		}
+		f.Modes, f.Entities = distinct(f.Modes, p.EligibleModes, p.IneligibleModes), distinct(f.Entities, p.EligibleTypes, p.IneligibleTypes)
+		f.Policies = append(f.Policies, published.Name)
+	}
+	if profile.Policy != "" || f.Policies == nil { // a merchant may be registered before its policy is published
+		f.Policies = setMember(f.Policies, cmp.Or(profile.Policy, firstPolicy), true)
+	}
+	return f, nil
 }
 
 // profileTyped is what a form says of a merchant.
@@ -99,16 +107,30 @@ func (v *visit) profileTyped() types.MerchantProfile {
 	}
 }
 
-// register makes a merchant known, with its owner's account.
-func (v *visit) register() (to string, position int64, err error) {
-	id, profile := strings.TrimSpace(v.PostFormValue("id")), v.profileTyped()
+// register adds a merchant, and shows the link that invites its owner.
+func (v *visit) register() (any, error) {
+	id, profile := v.text("id"), v.profileTyped()
 	if err := v.confirm(confirmation{Action: "register", Facts: []keyValue{
-		v.entered("platform.id", "id"), v.fact("name", profile.Name), v.fact("currency", profile.Currency), v.entered("platform.owner", "owner"), v.entered("platform.phone", "phone"),
+		v.entered("platform.id", "id"), v.fact("name", profile.Name), v.fact("currency", profile.Currency), v.entered("platform.phone", "phone"),
 	}}); err != nil {
-		return "", 0, err
+		return nil, err
 	}
-	answer, err := v.api.Merchant(id).Put(v.Context(), types.MerchantPut{
-		Profile: profile, Owner: &types.Operator{ID: strings.TrimSpace(v.PostFormValue("owner")), Phone: strings.TrimSpace(v.PostFormValue("phone"))},
-	}, v.key(""))
-	return shopsPath + escape(id), answer.Position, err
+	answer, err := v.api.Merchant(id).Put(v.Context(), types.MerchantPut{Profile: profile, Owner: &types.Operator{ID: v.text("owner"), Phone: v.text("phone")}}, v.key(""))
+	if err != nil {
+		return nil, err
+	}
+	if !v.can("invite-member") { // this server has no logins
+		return v.goTo(shopsPath+escape(id), answer.Position)
+	}
+	v.seen(answer.Position)
+	return v.inviteOwner(id)
+}
+
+func (v *visit) inviteOwner(merchant string) (any, error) {
+	about, err := v.api.Merchant(merchant).Get(v.Context())
+	if err != nil {
+		return nil, err
+	}
+	v.turnTo(about)
+	return v.invite(types.Membership{Role: string(domain.RoleOwner), Merchant: merchant}, shopsPath+escape(merchant))
 }

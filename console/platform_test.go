@@ -30,10 +30,10 @@ func TestPlatform(t *testing.T) {
 		"mode", "POP-SOP", "entity_type", "", "zone", "Asia/Shanghai", "currency", "cny", "policy", "standard", "self_after_sales", "yes", "wallet_open", "yes",
 	}
 	added := market.confirmed(market.post("/console/platform", append(profile, "key", "k1", "do", "register", "id", "m2", "name", "Tea & Co", "owner", "li", "phone", "13800138002")...))
+	_, joined := s.join(s.shownText(added, "link"), "li")
+	joined.has(t, `title="Tea &amp; Co"`, "<span>li<")
+	added = market.get("/console/platform/merchants/m2")
 	added.has(t, "<h1>Tea &amp; Co</h1>", english("platform.state.none"), "138****8002", "POP-SOP", "self_after_sales_required</small></th><td>"+english("change.yes"))
-	if !strings.HasPrefix(added.at, "/console/platform/merchants/m2") {
-		t.Errorf("a new merchant leads to %s", added.at)
-	}
 	for search, want := range map[string]string{
 		"": "m1 m2", "search=TEA-co": "m2", "search=M1": "m1", "search=%25": "", "service=open": "m1", "service=none": "m2", "service=open&search=tea": "", "service=suspended": "",
 	} {

@@ -29,11 +29,11 @@ var policiesPage = page{
 var policyPage = page{
 	name: "policy", path: "/platform/policies/{policy}", needs: []string{"list-policies", "list-policy-versions"},
 	does:    map[string]string{"policy show": "/platform/policies/{1}"},
-	actions: append([]string{"limits"}, draftActions...),
+	actions: append([]string{"limits", "reasons", "payee", "eligibility"}, draftActions...),
 	get:     func(v *visit) (any, error) { return showPolicy(v, nil) },
 	post: func(v *visit) (any, error) {
-		if v.action() == "limits" {
-			return v.changeLimits()
+		if edit := policyEdits[v.action()]; edit != nil {
+			return v.orShow(func(v *visit) (any, error) { return showPolicy(v, nil) })(v.editPolicy(edit))
 		}
 		return v.publish(func(d *draft) (any, error) { return showPolicy(v, d) })
 	},
@@ -57,12 +57,17 @@ type policyView struct {
 	Versions     []versionRow
 	Is, Was      int // versions that are compared; Was is 0 where there is one alone
 	Changes      []policy.Change
-	Values       []keyValue // of Is
-	Limits       *limitsForm
+	Values       []keyValue   // of Is
+	Forms        *policyForms // nil for who cannot publish
 	Draft        *draft
 }
 
-func (p *policyView) title(v *visit) string { return v.say("policy.title.of", "name", p.Name) }
+func (p *policyView) title(v *visit) string {
+	if v.administrator != nil && p.Name == v.about.Profile.Policy {
+		return v.say("limits.title")
+	}
+	return v.say("policy.title.of", "name", p.Name)
+}
 
 // versionRow is a policy as it was published.
 type versionRow struct {
@@ -107,7 +112,9 @@ func showPolicies(v *visit, d *draft) (any, error) {
 		if len(all.Policies) > 0 {
 			name = ""
 		}
-		view.Draft = &draft{Form: v.newForm(), Text: string(policy.Format(name, domain.DefaultPolicy("CNY")))}
+		template := domain.DefaultPolicy("CNY")
+		template.AgreementVersion = newAgreement
+		view.Draft = &draft{Form: v.newForm(), Text: string(policy.Format(name, template))}
 	}
 	return view, nil
 }
@@ -146,7 +153,7 @@ func showPolicy(v *visit, d *draft) (any, error) {
 		if err != nil {
 			return nil, err
 		}
-		view.Limits = v.limitsForm(&latest, false)
+		view.Forms = v.policyForms(&latest)
 		view.Draft = cmp.Or(d, &draft{Form: v.newForm(), Text: string(policy.Format(view.Name, latest))})
 	}
 	return view, nil
@@ -165,8 +172,12 @@ func (v *visit) values(p *domain.Policy) (lines []keyValue) {
 		line := keyValue{c.Key, strings.Trim(c.Is, `"`)}
 		codes := strings.Split(line.Value, ", ")
 		for i, code := range codes {
-			if kind, ok := codesIn[c.Key]; ok {
+			if kind, ok := codesIn[c.Key]; kind == explain.Reason {
+				codes[i] = explain.ReasonLabel(v.lang, code, p.ReasonLabels[code])
+			} else if ok {
 				codes[i] = v.label(kind, code)
+			} else if c.Key == "payee_source" {
+				codes[i] = v.say("policy.source." + code)
 			} else if c.Key == "approval_rules" {
 				codes[i] = explain.Title(v.lang, domain.Rule(code))
 			}
@@ -233,8 +244,8 @@ func (v *visit) compareDraft(d *draft, p domain.Policy) error {
 	return err
 }
 
-func (v *visit) publishDraft(d *draft, p domain.Policy, facts ...keyValue) (position int64, err error) {
-	if err := v.confirm(confirmation{Action: "publish", Facts: append([]keyValue{v.fact("policy", d.Name)}, facts...), Changes: d.Changes}); err != nil {
+func (v *visit) publishDraft(d *draft, p domain.Policy) (position int64, err error) {
+	if err := v.confirm(confirmation{Action: "publish", Facts: []keyValue{v.fact("policy", d.Name)}, Changes: d.Changes}); err != nil {
 		return 0, err
 	}
 	written, err := json.Marshal(p)

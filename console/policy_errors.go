@@ -36,6 +36,8 @@ func (v *visit) expectedValue(key string) string {
 		return v.say("problem.field.currency")
 	case "payee_not_on_order":
 		return v.say("policy.expected.choice", "choices", strings.Join(domain.PayeeModes(), ", "))
+	case "payee_source":
+		return v.say("policy.expected.choice", "choices", strings.Join(domain.PayeeSources(), ", "))
 	}
 	keys := policy.Keys()
 	i := slices.IndexFunc(keys, func(k policy.Key) bool { return k.Name == key })

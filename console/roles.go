@@ -136,11 +136,6 @@ func (v *visit) useRole(m types.Membership) error {
 	return err
 }
 
-// switchRole is useRole for a role at a merchant, or at all ("").
-func (v *visit) switchRole(role, merchant string) error {
-	return v.useRole(types.Membership{Role: role, Merchant: merchant})
-}
-
 // asOwner makes the administrator the owner of a merchant too, and returns the API as that owner.
 // The browser keeps its role.
 func (v *visit) asOwner(merchant string) (client.Merchant, error) {

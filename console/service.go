@@ -2,6 +2,7 @@ package console
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"html/template"
@@ -135,12 +136,12 @@ func (v *visit) obstacles() (*types.Problem, error) {
 	return &out, nil
 }
 
-// agreementInForce is the version that the merchant's policy demands; the first one if it
-// demands none.
+// agreementInForce is the version that the merchant's policy demands. If it demands none, it is
+// the one that was accepted, or the one for new shops.
 func (v *visit) agreementInForce() (string, error) {
 	policy, err := v.policy()
 	if err != nil || policy.AgreementVersion == "" {
-		return "1", err
+		return cmp.Or(v.about.Service.Agreement, newAgreement), err
 	}
 	return policy.AgreementVersion, nil
 }

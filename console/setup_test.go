@@ -3,7 +3,6 @@ package console
 import (
 	"net/http"
 	"strings"
-	"sync/atomic"
 	"testing"
 
 	"github.com/amends-ledger/amends/api"
@@ -24,15 +23,12 @@ func (s *formSite) addAdministrator() {
 
 // The checklist follows the ledger, whoever changes it.
 func TestSetupFollowsTheLedger(t *testing.T) {
-	var live atomic.Bool
-	s, ctx := &formSite{site: newSiteWith(t, func(o *api.Options) {
-		o.Sandbox = func(string) types.Sandbox { return types.Sandbox{Payouts: types.SandboxNone, SMS: !live.Load()} }
-	}, nil)}, t.Context()
+	s, ctx := &formSite{site: newSiteWith(t, nil, nil)}, t.Context()
 	expect := func(as client.Token, want string, unfinished bool) {
 		t.Helper()
 		page, done := readDocument(t, s.session(as).get(setupPath)), []string{}
 		for n := range page.root.Descendants() {
-			if strings.Contains(attribute(n, "class"), "complete") {
+			if attribute(n, "class") == "complete" {
 				done = append(done, strings.TrimPrefix(attribute(n, "id"), "step-"))
 			}
 		}
@@ -45,34 +41,54 @@ func TestSetupFollowsTheLedger(t *testing.T) {
 	}
 	expect(apitest.Platform, "", true)
 	s.must(nil, s.Register(ctx))
-	expect(apitest.Platform, "policy merchant", true)
+	expect(apitest.Platform, "", true)
 	s.must(nil, s.Shop(ctx))
-	expect(apitest.Owner, "policy merchant agreement funds orders staff", true)
+	expect(apitest.Owner, "funds orders staff", true)
 	s.pay("o1", "1.00")
 	s.must(s.owner().DisableQuota(ctx, "amy"))
-	expect(apitest.Owner, "policy merchant agreement funds orders payout", false)
-	live.Store(true)
-	expect(apitest.Platform, "policy merchant agreement funds orders payout live", false)
+	expect(apitest.Owner, "funds orders payout", false)
+	expect(apitest.Platform, "funds orders payout", false)
 
 	if _, err := s.As(apitest.Foreign).Setup(ctx, "m1"); !client.IsNotFound(err) {
 		t.Errorf("another merchant's owner: %v", err)
 	}
 }
 
-// The first policy is in the chosen currency, and the shop that is registered under it can open.
-func TestSetupInAnotherCurrency(t *testing.T) {
-	s := &formSite{site: newSiteWith(t, nil, nil)}
-	b := s.as(apitest.Platform)
-	b.confirmed(b.post(setupPath, "key", client.NewKey(), "do", "limits", "currency", "jpy", "amount_max", "3000"))
-	b.confirmed(b.post(setupPath, "key", client.NewKey(), "do", "register", "id", "m1", "name", "Shop", "phone", "+8613800138000", "zone", "Asia/Tokyo"))
-	owner := s.As("owner:m1:owner").Merchant("m1")
-	s.must(owner.OpenService(t.Context(), "1"))
-	m, err := owner.Get(t.Context())
-	s.must(nil, err)
-	adopted, err := owner.Policy(t.Context())
-	s.must(nil, err)
-	p, err := policyIn(&adopted)
-	if err != nil || m.Profile.Currency != "JPY" || *p.AmountMax != (domain.Money{Minor: 3000, Currency: "JPY"}) || p.PayeeNotOnOrder != domain.PayeeRequireApproval {
-		t.Errorf("profile %+v, policy %+v, %v", m.Profile, p, err)
+// One form opens the shop. It can be sent again after an error and after its success, and offers
+// made-up money only on the sandbox.
+func TestSetupForm(t *testing.T) {
+	for _, rails := range []string{types.SandboxAll, types.SandboxNone} {
+		s, ctx := &formSite{site: newSiteWith(t, func(o *api.Options) {
+			o.Sandbox = func(string) types.Sandbox { return types.Sandbox{Payouts: rails} }
+		}, nil)}, t.Context()
+		s.addAdministrator()
+		b := s.session(s.sessions[0])
+		hash := attribute(readDocument(t, b.get(setupPath)).find("name", "text_hash"), "value")
+		start := func(phone string) shown {
+			return b.post(setupPath, "key", client.NewKey(), "do", "start", "name", "Shop", "phone", phone, "currency", "jpy", "zone", "Asia/Tokyo",
+				"payee_source", "order", "samples", "yes", "read", "yes", "agreement", newAgreement, "text_hash", hash)
+		}
+		if page := start("1"); page.status < http.StatusBadRequest {
+			t.Errorf("a wrong phone number: %d at %s", page.status, page.at)
+		}
+		for range 2 {
+			if page := start("+8613800138000"); page.status != http.StatusOK || strings.Contains(page.html, english("service.stop.agreement")) {
+				t.Fatalf("status %d: %s", page.status, page.html)
+			}
+		}
+		shop := s.As(apitest.Platform).Merchant(firstShop)
+		m, err := shop.Get(ctx)
+		s.must(nil, err)
+		funds := map[string]string{types.SandboxAll: "1000", types.SandboxNone: "0"}[rails]
+		if m.Service.State != "open" || m.Service.Agreement != newAgreement || m.Available != (types.Money{Amount: funds, Currency: "JPY"}) {
+			t.Errorf("sandbox %s: service %+v, available %v", rails, m.Service, m.Available)
+		}
+		if order, err := shop.Order(ctx, sampleOrder(0)); (err == nil && order.Payee != "") != (rails == types.SandboxAll) {
+			t.Errorf("sandbox %s: sample order %+v, %v", rails, order, err)
+		}
+		p := s.latestPolicy()
+		if *p.AmountMax != (domain.Money{Minor: 200, Currency: "JPY"}) || p.PayeeNotOnOrder != domain.PayeeRequireApproval || p.PayeeSource != domain.PayeeSourceOrder {
+			t.Errorf("policy %+v", p)
+		}
 	}
 }

@@ -36,6 +36,7 @@ type teamView struct {
 	Rings     bool
 	Password  bool // the owner's phone is changed with the password
 	Suggested suggestedQuota
+	ExemptMax *types.Money // the policy's ceiling for the exemption
 	Finance   *staffLogins
 }
 
@@ -100,6 +101,9 @@ func showTeam(v *visit) (any, error) {
 		Form: v.newForm(), Owner: v.about.Owner, Phone: v.about.OwnerPhone, Exemption: v.about.Exemption, Exempt: !isZero(v.about.Exemption),
 		Add: v.can("add-agent"), Exempts: v.can("set-sms-exemption"), Rings: v.can("change-phone") && v.caller.Role == string(domain.RoleOwner),
 		Suggested: v.suggestedQuota(),
+	}
+	if p, err := v.nextPolicy(); err == nil && p.SMSExemptMax != nil { // the page works without the hint
+		view.ExemptMax = new(minor(p.SMSExemptMax.Minor, p.SMSExemptMax.Currency))
 	}
 	if view.Finance, err = v.staffLogins(domain.RoleFinance, ""); err != nil {
 		return nil, err

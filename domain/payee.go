@@ -40,6 +40,19 @@ const (
 // PayeeModes lists the values of Policy.PayeeNotOnOrder, the loosest first.
 func PayeeModes() []string { return []string{PayeeAllow, PayeeRequireApproval, PayeeForbid} }
 
+// Values of Policy.PayeeSource. A policy without one is read as PayeeSourceNone.
+const (
+	PayeeSourceNone  = "none"  // the sandbox pays without an account
+	PayeeSourceOrder = "order" // orders carry the account
+	PayeeSourceTyped = "typed" // staff type it
+	PayeeSourceClaim = "claim" // the customer supplies it through a claim link
+)
+
+// PayeeSources lists the values of Policy.PayeeSource, the default first.
+func PayeeSources() []string {
+	return []string{PayeeSourceNone, PayeeSourceOrder, PayeeSourceTyped, PayeeSourceClaim}
+}
+
 // PayeeOrigin is "" where neither the request nor the order names an account. Terms without an
 // Account (from earlier releases, or from a program that uses the ledger directly) are judged by
 // their pseudonyms, so an account that cannot be shown to be the order's counts as another one.

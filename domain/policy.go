@@ -54,6 +54,10 @@ type Policy struct {
 	// account that did not come from the platform.
 	PlatformApprovalAbove *Money `json:"platform_approval_above,omitempty"`
 
+	// PayeeSource is where customers' accounts usually come from: one of PayeeSources. No decision
+	// reads it; the sandbox rail then needs an account as a real one does.
+	PayeeSource string `json:"payee_source,omitempty"`
+
 	// ClaimLinksToStaff lets owners and agents see claim links. ExpireClaimHours is how long a
 	// customer has to claim.
 	ClaimLinksToStaff bool `json:"claim_links_to_staff,omitempty"`

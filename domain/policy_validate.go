@@ -172,6 +172,9 @@ func (p *Policy) validateLists() error {
 	if mode := p.PayeeNotOnOrder; mode != "" && !slices.Contains(PayeeModes(), mode) {
 		return &Invalid{"payee_not_on_order", strconv.Quote(mode) + " is not one of " + strings.Join(PayeeModes(), ", ")}
 	}
+	if source := p.PayeeSource; source != "" && !slices.Contains(PayeeSources(), source) {
+		return &Invalid{"payee_source", strconv.Quote(source) + " is not one of " + strings.Join(PayeeSources(), ", ")}
+	}
 	return checkOptionalID("agreement_version", p.AgreementVersion, MaxReferenceBytes)
 }
 

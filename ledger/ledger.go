@@ -74,6 +74,8 @@ type Options struct {
 	// Claims says what a requested payout's claim link is for, "" for no link. Default: no payout
 	// has one.
 	Claims func(ctx context.Context, t *domain.PayoutTerms) (domain.ClaimKind, error)
+	// ClaimsAt restricts Claims to the merchants for which it is true. nil: all.
+	ClaimsAt func(ctx context.Context, merchant string) (bool, error)
 
 	Zones          func(name string) (*time.Location, error) // default time.LoadLocation
 	Loops          int                                       // default GOMAXPROCS

@@ -16,8 +16,11 @@ func (l *Ledger) payable(ctx context.Context, r *Request) error {
 	if !ok || r.Merchant == "" {
 		return nil
 	}
-	err := r.Veto
-	if err == nil && l.o.Claims != nil {
+	err, claims := r.Veto, l.o.Claims != nil
+	if err == nil && claims && l.o.ClaimsAt != nil {
+		claims, err = l.o.ClaimsAt(ctx, r.Merchant)
+	}
+	if err == nil && claims {
 		c.Claim, err = l.o.Claims(ctx, &c.PayoutTerms)
 		r.Command = c
 	}

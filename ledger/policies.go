@@ -23,3 +23,23 @@ func (l *Ledger) Policy(name string) (domain.PolicyPublished, bool) {
 	}
 	return domain.PolicyPublished{}, false
 }
+
+// PayeeSource is the payee_source of the policy that decides a merchant's next request. It waits
+// for the merchant's turn only if some policy has one.
+func (l *Ledger) PayeeSource(ctx context.Context, merchant string) (string, error) {
+	if l.several != nil {
+		_ = l.freshPolicies(ctx) // the decision reports a failure
+	}
+	for _, p := range *l.policies.Load() {
+		if p.Policy.PayeeSource == "" {
+			continue
+		}
+		var name string
+		err := l.View(ctx, merchant, func(m *domain.Merchant) { name = m.Profile.Policy })
+		if own := l.policy(name); own != nil && own.Policy.PayeeSource != "" {
+			return own.Policy.PayeeSource, err
+		}
+		return domain.PayeeSourceNone, err
+	}
+	return domain.PayeeSourceNone, nil
+}

@@ -14,6 +14,13 @@ var payeeKeys = []Key{
 		field:  func(p *domain.Policy) any { return &p.PayeeNotOnOrder },
 	},
 	{
+		Name: "payee_source", Section: sectionPayee, Example: "order", choices: domain.PayeeSources,
+		Meaning: "How customers are paid: to the account on the order (order), to an account that staff type (typed), or through a claim link (claim). " +
+			"With any of these the sandbox needs an account, as a real rail does; with claim it also issues claim links without the setting claims.url. " +
+			"Real rails are not affected. Defaults to none: the sandbox pays without an account.",
+		field: func(p *domain.Policy) any { return &p.PayeeSource },
+	},
+	{
 		Name: "payee_customers_max", Section: sectionPayee, Unit: customers, More: Looser,
 		Meaning: "Maximum number of a merchant's customers paid to one account within payee_customers_days. " +
 			"Payouts to the order's own account are not counted, nor are failed, expired, cancelled and rejected ones.",

@@ -9987,6 +9987,8 @@ components:
           type: integer
         payee_not_on_order:
           type: string
+        payee_source:
+          type: string
         platform_approval_above:
           $ref: "#/components/schemas/StoredMoney"
         reason_labels:

@@ -156,6 +156,12 @@ customer_count_days: 30
 # Why: otherwise an agent can send customers' payouts to a friend.
 payee_not_on_order: require_approval
 
+# How customers are paid: to the account on the order (order), to an account that staff type
+# (typed), or through a claim link (claim). With any of these the sandbox needs an account, as a
+# real rail does; with claim it also issues claim links without the setting claims.url. Real rails
+# are not affected. Defaults to none: the sandbox pays without an account.
+# payee_source: order
+
 # Maximum number of a merchant's customers paid to one account within payee_customers_days. Payouts
 # to the order's own account are not counted, nor are failed, expired, cancelled and rejected ones.
 # A number of customers, 1 to 1000.

@@ -13,8 +13,12 @@ import (
 	"github.com/amends-ledger/amends/rails"
 )
 
-// openClaims starts the back end of claim links, if the operator has enabled them.
+// openClaims starts the back end of claim links, if the operator has enabled them or no real
+// rail can pay.
 func (m *Node) openClaims(p Place, s Secrets) {
+	if p.ClaimURL == "" && len(m.rails.all) == 0 {
+		p.ClaimURL = p.SandboxClaimURL
+	}
 	if p.ClaimURL == "" || m.Vault == nil {
 		return
 	}
@@ -28,6 +32,15 @@ func (m *Node) openClaims(p Place, s Secrets) {
 			return attachment.ReadHistory(ctx, m.DB, m.Store, merchant, payout)
 		},
 	})
+}
+
+// rehearsesClaims is ledger.Options.ClaimsAt without the setting claims.url.
+func (m *Node) rehearsesClaims(ctx context.Context, merchant string) (bool, error) {
+	if m.Claims == nil {
+		return false, nil
+	}
+	source, err := m.Ledger.PayeeSource(ctx, merchant)
+	return source == domain.PayeeSourceClaim, err
 }
 
 // customerCase is claims.Options.Case. It waits for the view, so that customers see what they have just sent.

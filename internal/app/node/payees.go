@@ -1,12 +1,14 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/rails"
+	"github.com/amends-ledger/amends/rails/sandbox"
 	"github.com/amends-ledger/amends/vault"
 )
 
@@ -62,11 +64,11 @@ func (m *Node) payable() func(context.Context, string, *domain.PayoutTerms) erro
 		if rail == nil {
 			rail = m.rails.new
 		}
-		if rail == nil { // the sandbox pays whoever is named
+		if rail == nil {
 			if err := m.live.sandboxBarred(merchant); err != nil {
 				return &domain.Invalid{Field: "payee", Why: "can't be paid: " + err.Error()}
 			}
-			return nil
+			return m.payableInSandbox(ctx, merchant, t)
 		}
 		refuse := func(why error) error {
 			return &domain.Invalid{Field: "payee", Why: "can't be paid by the rail " + rail.Name() + ": " + why.Error()}
@@ -97,4 +99,24 @@ func (m *Node) payable() func(context.Context, string, *domain.PayoutTerms) erro
 		}
 		return nil
 	}
+}
+
+// payableInSandbox accepts any payout, unless the policy has a payee_source: then it needs an
+// account, so that trying the sandbox is no easier than paying on a real rail.
+func (m *Node) payableInSandbox(ctx context.Context, merchant string, t *domain.PayoutTerms) error {
+	source, err := m.Ledger.PayeeSource(ctx, merchant)
+	if err != nil || source == domain.PayeeSourceNone || t.Entry == "backfill" { // history was paid long ago
+		return err
+	}
+	var account rails.Account
+	var wrong error
+	if t.PaidTo() != "" {
+		if account, wrong, err = (payees{m.Vault}).read(ctx, t.PaidTo()); err != nil {
+			return err
+		}
+	}
+	if wrong = cmp.Or(wrong, rails.CheckAccount(account, rails.Kinds)); wrong != nil {
+		return &domain.Invalid{Field: "payee", Why: "can't be paid by the rail " + sandbox.Name + ": " + wrong.Error()}
+	}
+	return nil
 }

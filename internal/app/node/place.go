@@ -52,6 +52,8 @@ type Place struct {
 	Attachments string
 	// ClaimURL is the public base URL of claim links; "" disables claims.
 	ClaimURL string
+	// SandboxClaimURL stands in for it on the sandbox, where a policy asks for claim links.
+	SandboxClaimURL string
 	// Notices is the directory of notification channels; "" for none.
 	Notices string
 	// Texting is the file that says what texts codes; "": the demo inbox.
@@ -122,6 +124,8 @@ type Options struct {
 	NoRail bool                 // tests: as if the process died before the payout dispatcher did anything
 
 	ClaimURL string // public base URL of claim links; "" disables claims
+	// SandboxClaimURL stands in for it on the sandbox, where a policy asks for claim links.
+	SandboxClaimURL string
 }
 
 // Open opens the ledger in a folder, or begins one there.
@@ -168,7 +172,7 @@ func (h Home) Open(ctx context.Context, o Options) (*Node, error) {
 		Runner: runner,
 		Cursor: h.cursor, History: h.history(),
 		Clock: o.Clock, Confirmed: h.Confirmation,
-		NoRail: o.NoRail, Watch: o.Watch, Idle: o.Idle, Serves: o.Serves, ClaimURL: o.ClaimURL,
+		NoRail: o.NoRail, Watch: o.Watch, Idle: o.Idle, Serves: o.Serves, ClaimURL: o.ClaimURL, SandboxClaimURL: o.SandboxClaimURL,
 	}
 	if o.Idle {
 		p.Bank = nil

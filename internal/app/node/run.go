@@ -287,8 +287,9 @@ func (m *Node) openLedger(ctx context.Context, p Place, fingerprint []byte, code
 	}
 	if m.Vault != nil {
 		o.Forgotten, o.Payable = m.Vault.Forgotten, m.payable()
-		if p.ClaimURL != "" {
-			o.Claims = m.claimKind
+		o.Claims = m.claimKind
+		if p.ClaimURL == "" {
+			o.ClaimsAt = m.rehearsesClaims
 		}
 	}
 	if p.Watch != nil {

@@ -112,7 +112,7 @@ func Run(ctx context.Context, o Options) (err error) {
 	ended := make(chan error, 2)
 	go func() { ended <- fmt.Errorf("serve HTTP: %w", o.answer(srv, listener)) }() // says that it is not ready, until it is
 	o.Open.Watch, o.Open.Me = parts.watch, o.me(listener)
-	o.Open.Serves = true
+	o.Open.Serves, o.Open.SandboxClaimURL = true, o.address(listener)
 	if o.ClaimsAtListener && o.Open.ClaimURL == "" {
 		o.Open.ClaimURL = o.address(listener)
 	}

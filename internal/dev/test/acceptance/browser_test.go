@@ -98,7 +98,7 @@ func runShop(t *testing.T, site, setUpPath string) {
 	boss.join("boss")
 	setUpShop(boss, site)
 
-	boss.do("staff")
+	boss.press("#step-staff a")
 	boss.do("add", "id", "amy", "phone", "+8613900139000")
 	boss.do("invite")
 	amy := newPerson(t, chromium, phone)
@@ -108,7 +108,7 @@ func runShop(t *testing.T, site, setUpPath string) {
 	amy.press(`.page form[action="/console/logout"] button`)
 	amy.open(site + "/console/login")
 	amy.press("#log-in", "name", "amy", "password", password)
-	payout := payBuyer(amy, site)
+	payout := payBuyer(amy, boss, site)
 
 	boss.open(site + "/console/platform/people")
 	boss.do("invite", "role", "finance", "account", "fay")
@@ -120,8 +120,8 @@ func runShop(t *testing.T, site, setUpPath string) {
 	boss.open(site + "/console/setup")
 	boss.await("#step-payout.complete")
 	boss.picture("setup-done")
-	if left := boss.call(`() => [...document.querySelectorAll(".checklist > li:not(.complete)")].map((step) => step.id).join()`); left != "step-live" {
-		t.Errorf("the checklist has %q left, want only going live", left)
+	if left := boss.call(`() => [...document.querySelectorAll(".steps > li:not(.complete)")].map((step) => step.id).join()`); left != "" {
+		t.Errorf("the set-up has %q left", left)
 	}
 }
 
@@ -131,33 +131,22 @@ func (p *person) join(name string) {
 	p.press(`form[action="/console/join"] button`, "name", name, "password", password)
 }
 
-// setUpShop follows the checklist up to the staff.
+// setUpShop opens the shop without samples, and follows the set-up's links up to the staff.
 func setUpShop(boss *person, site string) {
-	step := func(name string) {
-		boss.t.Helper()
-		boss.see("#step-" + name + "[aria-current]")
-		boss.picture("setup-" + name)
-	}
-	step("policy")
-	boss.do("limits", "amount_max", "100")
-	boss.confirm()
-	step("merchant")
-	boss.do("register", "name", "青禾家居旗舰店", "phone", "+8613800138000", "zone", zoneAtNoon())
-	boss.confirm()
-	step("agreement")
-	boss.do("open", "read", "yes")
-	step("funds")
+	boss.call(`() => (document.querySelector("[name=samples]").click(), "")`)
+	boss.do("start", "name", "青禾家居旗舰店", "phone", "+8613800138000", "zone", zoneAtNoon(), "payee_source", "typed", "read", "yes")
+	boss.press("#step-funds a")
+	boss.call(`() => (document.querySelector("button[value=credit]").closest("details")?.setAttribute("open", ""), "")`)
 	boss.do("credit", "amount", "500", "reference", "test-1")
 	boss.confirm()
-	step("orders")
+	boss.open(site + "/console/setup")
 	boss.press("#step-orders a")
 	boss.upload("ExportOrderList.csv", taobaoExport())
 	boss.open(site + "/console/setup")
-	step("staff")
 }
 
 // payBuyer finds the order by its customer, and pays CNY 12.30 with the simulated code.
-func payBuyer(amy *person, site string) (payout string) {
+func payBuyer(amy, boss *person, site string) (payout string) {
 	amy.open(site + "/console/orders")
 	amy.press(`.page form[role=search] button`, "q", buyer)
 	if found := amy.call(`() => [...document.querySelectorAll("#rows tbody th")].map((cell) => cell.textContent.trim()).join()`); found != buyersOrder {
@@ -165,7 +154,12 @@ func payBuyer(amy *person, site string) (payout string) {
 	}
 	amy.press("#rows tbody a")
 	amy.press("#pay")
-	amy.do("ask", "amount", "12.30", "reason", "shipping")
+	amy.do("ask", "amount", "12.30", "reason", "shipping", "payee", sampleAccount)
+	if amy.text("#sandbox-code") == "" { // an account that the order lacks may need approval
+		boss.open(site + "/console/pay/" + amy.see("h1 small"))
+		boss.do("approve")
+		boss.confirm()
+	}
 	amy.await("#sandbox-code")
 	amy.picture("sandbox-code")
 	amy.do("confirm", "code", amy.see("#sandbox-code"))

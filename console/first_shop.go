@@ -1,0 +1,141 @@
+package console
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/explain"
+)
+
+const (
+	// firstPolicy names the policy that the set-up publishes. The CLI defaults to the same name.
+	firstPolicy = "standard"
+	firstShop   = "shop"
+	firstOwner  = "owner"
+	// newAgreement is the version that new shops accept. Version 1 needs an erratum.
+	newAgreement = "1.1"
+)
+
+// shopPolicy is the policy that the set-up publishes: the default one without a marketplace's
+// eligibility rules, which would refuse a shop that runs its own ledger, and with labels in the
+// person's language.
+func (v *visit) shopPolicy(currency domain.Currency, payeeSource string) domain.Policy {
+	p := domain.DefaultPolicy(currency)
+	p.EligibleModes, p.EligibleTypes, p.IneligibleModes, p.IneligibleTypes = nil, nil, nil, nil
+	p.SelfAfterSales, p.WalletRequired, p.AgreementVersion = false, false, newAgreement
+	p.PayeeSource = payeeSource
+	p.ClaimLinksToStaff = payeeSource == domain.PayeeSourceClaim // no platform delivers this shop's links
+	p.Label = v.say("setup.policy.label")
+	for reason := range p.ReasonLabels {
+		p.ReasonLabels[reason] = v.label(explain.Reason, reason) // unchanged, so that other languages still translate it
+	}
+	return p
+}
+
+// startShop takes the steps that the ledger still lacks, so a form that failed halfway can be
+// sent again. It leads to the first payout if there are sample orders to pay.
+func (v *visit) startShop(s *setupView) (any, error) {
+	source := v.PostFormValue("payee_source")
+	switch {
+	case s.Agreement != nil && v.PostFormValue("read") == "":
+		return nil, v.wrongField("read", "service.tick")
+	case s.AskPolicy && !slices.Contains(domain.PayeeSources(), source):
+		return nil, v.wrongField("payee_source", "problem.wrong.value")
+	}
+	if s.AskShop { // first, because it checks most of what was typed
+		if err := v.registerShop(s.policy); err != nil {
+			return nil, err
+		}
+	}
+	if s.AskPolicy {
+		document, err := json.Marshal(v.shopPolicy(domain.Currency(v.about.Profile.Currency), source))
+		if err == nil {
+			_, err = v.api.PublishPolicy(v.Context(), v.about.Profile.Policy, document, v.key("policy"))
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+	if s.Agreement != nil {
+		owner, err := v.asOwner(v.merchant.ID())
+		if err == nil {
+			_, err = owner.AcceptAgreement(v.Context(), types.ServiceOpen{Agreement: v.PostFormValue("agreement"), TextHash: v.PostFormValue("text_hash")}, v.key("agreement"))
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+	if !s.Samples || v.PostFormValue("samples") == "" {
+		return v.goTo(setupPath, everything)
+	}
+	if err := v.addSamples(); err != nil {
+		return nil, err
+	}
+	if s.Agreement == nil && !v.open(&payPage) {
+		return v.goTo(setupPath, everything)
+	}
+	return v.goOn(Root+payPage.path+"?order="+sampleOrder(0), everything)
+}
+
+// registerShop registers the first merchant, under a published policy if there is one.
+func (v *visit) registerShop(published *types.PolicyVersion) error {
+	profile := types.MerchantProfile{Name: v.text("name"), Zone: v.text("zone"), Currency: strings.ToUpper(v.text("currency")), Policy: firstPolicy}
+	if published != nil {
+		p, err := policyIn(published)
+		if err != nil {
+			return err
+		}
+		profile.Currency, profile.Policy = string(currencyOf(&p)), published.Name
+	}
+	if _, known := domain.Currency(profile.Currency).Scale(); !known {
+		return v.wrongField("currency", "limits.currency.wrong")
+	}
+	shop := v.api.Merchant(firstShop)
+	if _, err := shop.Put(v.Context(), types.MerchantPut{Profile: profile, Owner: &types.Operator{ID: firstOwner, Phone: v.text("phone")}}, v.key("shop")); err != nil {
+		return err
+	}
+	about, err := shop.Get(v.Context())
+	if err == nil {
+		v.turnTo(about)
+	}
+	return err
+}
+
+// sampleTotals are those of the sample orders, and sampleFunds is the sandbox's top-up.
+var sampleTotals = []string{"199", "89", "358", "46", "129"}
+
+const sampleFunds = "1000"
+
+func sampleOrder(i int) string { return fmt.Sprint("SAMPLE-", 1001+i) }
+
+// addSamples stores made-up orders and tops up the wallet. The orders have an account only if the
+// shop's real ones will.
+func (v *visit) addSamples() error {
+	p, err := v.nextPolicy()
+	if err != nil {
+		return err
+	}
+	currency := v.about.Profile.Currency
+	var orders []types.OrderPut
+	for i, total := range sampleTotals {
+		placed := v.c.now().Add(-time.Duration(i+1) * 24 * time.Hour)
+		facts := types.OrderFacts{
+			State: domain.OrderCompleted, Customer: fmt.Sprint("sample-buyer-", i+1), Total: types.Money{Amount: total, Currency: currency}, PlacedAt: &placed, CompletedAt: &placed,
+		}
+		if p.PayeeSource == domain.PayeeSourceOrder {
+			facts.Payee = fmt.Sprintf("alipay:buyer%d@example.com, %s", i+1, v.say("setup.samples.holder"))
+		}
+		orders = append(orders, types.OrderPut{OrderNo: sampleOrder(i), OrderFacts: facts})
+	}
+	// The top-up comes last: it ends the offer of samples.
+	if _, err := v.merchant.PutOrders(v.Context(), orders); err != nil {
+		return err
+	}
+	_, err = v.merchant.Credit(v.Context(), types.Movement{Money: types.Money{Amount: sampleFunds, Currency: currency}, Reference: "sample-funds"}, v.key("funds"))
+	return err
+}

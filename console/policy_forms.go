@@ -1,0 +1,169 @@
+package console
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/explain"
+)
+
+// policyEdits are the forms of a policy's page, by action. Each changes only its own keys.
+var policyEdits = map[string]func(*visit, *domain.Policy) error{
+	"limits": (*visit).setLimits, "reasons": (*visit).setReasons, "payee": (*visit).setPayeeSource, "eligibility": (*visit).setEligibility,
+}
+
+// policyForms are their values, from the policy's latest version.
+type policyForms struct {
+	*domain.Policy
+	Form     *form
+	Limits   *limitsForm
+	Reasons  []reasonField
+	Standing []standingField
+}
+
+type reasonField struct {
+	Code, Label string
+	Allowed     bool
+}
+
+// standingField is a cooperation mode or an entity type, and the lists that may name it.
+type standingField struct {
+	Kind, Code           string
+	eligible, ineligible *[]string
+}
+
+// Value is eligible, ineligible or "".
+func (s standingField) Value() string {
+	switch {
+	case slices.Contains(*s.ineligible, s.Code):
+		return "ineligible"
+	case slices.Contains(*s.eligible, s.Code):
+		return "eligible"
+	}
+	return ""
+}
+
+func (v *visit) policyForms(p *domain.Policy) *policyForms {
+	return &policyForms{p, v.newForm(), v.limitsForm(p), v.reasonFields(p), standingFields(p)}
+}
+
+// editPolicy publishes the next version of the page's policy, after a confirmation of the changes.
+func (v *visit) editPolicy(edit func(*visit, *domain.Policy) error) (any, error) {
+	latest, err := v.api.Policy(v.Context(), v.PathValue("policy"))
+	if err != nil {
+		return nil, err
+	}
+	p, err := policyIn(&latest)
+	if err == nil {
+		err = edit(v, &p)
+	}
+	d := &draft{Name: latest.Name}
+	if err == nil {
+		err = v.compareDraft(d, p)
+	}
+	if err != nil {
+		return nil, err
+	}
+	position, err := v.publishDraft(d, p)
+	if err != nil {
+		return nil, err
+	}
+	return v.goTo(policiesPath+escape(latest.Name), position)
+}
+
+// distinct joins lists, and keeps the first of equal codes.
+func distinct(lists ...[]string) (all []string) {
+	for _, code := range slices.Concat(lists...) {
+		all = setMember(all, code, true)
+	}
+	return all
+}
+
+// setMember adds a code to a list or removes it, and keeps the order of the others.
+func setMember(list []string, code string, member bool) []string {
+	switch {
+	case !member:
+		return slices.DeleteFunc(list, func(c string) bool { return c == code })
+	case slices.Contains(list, code):
+		return list
+	}
+	return append(list, code)
+}
+
+func (v *visit) reasonFields(p *domain.Policy) (all []reasonField) {
+	for _, code := range distinct(p.ReasonsAllowed, knownReasons, slices.Sorted(maps.Keys(p.ReasonLabels)), p.ReasonsDenied) {
+		allowed := (len(p.ReasonsAllowed) == 0 || slices.Contains(p.ReasonsAllowed, code)) && !slices.Contains(p.ReasonsDenied, code)
+		all = append(all, reasonField{code, capital(v.lang, explain.ReasonLabel(v.lang, code, p.ReasonLabels[code])), allowed})
+	}
+	return all
+}
+
+// setReasons renames reasons, turns them on and off, and adds one. A reason that is off keeps its
+// label, and stays in the form.
+func (v *visit) setReasons(p *domain.Policy) error {
+	fields, allowed, listed := v.reasonFields(p), v.PostForm["reason"], len(p.ReasonsAllowed) > 0
+	if p.ReasonLabels == nil {
+		p.ReasonLabels = map[string]string{}
+	}
+	added := "custom_" + hashOf(v.PostFormValue("key"))[:6] // the same if the form is sent again
+	if v.text("new_reason") != "" {
+		fields = append(slices.DeleteFunc(fields, func(f reasonField) bool { return f.Code == added }), reasonField{Code: added})
+		allowed = append(slices.Clip(allowed), added)
+	}
+	if !slices.ContainsFunc(fields, func(f reasonField) bool { return slices.Contains(allowed, f.Code) }) { // an empty list would allow any
+		return v.wrong("policy.reasons.none")
+	}
+	taken := map[string]bool{}
+	for _, f := range fields {
+		name, on := "label."+f.Code, slices.Contains(allowed, f.Code)
+		if f.Code == added {
+			name = "new_reason"
+		}
+		label := cmp.Or(v.text(name), f.Label)
+		if on && taken[domain.FoldWord(label)] { // a batch names reasons by their labels
+			return v.wrongField(name, "policy.reasons.taken")
+		}
+		taken[domain.FoldWord(label)] = taken[domain.FoldWord(label)] || on
+		if label != f.Label {
+			p.ReasonLabels[f.Code] = label
+		}
+		if on == f.Allowed {
+			continue
+		}
+		if p.ReasonsDenied = setMember(p.ReasonsDenied, f.Code, !on && !listed); listed {
+			p.ReasonsAllowed = setMember(p.ReasonsAllowed, f.Code, on)
+		}
+	}
+	return nil
+}
+
+func (v *visit) setPayeeSource(p *domain.Policy) error {
+	if source := v.PostFormValue("payee_source"); source != cmp.Or(p.PayeeSource, domain.PayeeSourceNone) {
+		p.PayeeSource = source
+	}
+	p.ClaimLinksToStaff = v.PostFormValue("claim_links_to_staff") != ""
+	return nil
+}
+
+func standingFields(p *domain.Policy) (all []standingField) {
+	for _, code := range distinct(knownCodes["mode"], p.EligibleModes, p.IneligibleModes) {
+		all = append(all, standingField{"mode", code, &p.EligibleModes, &p.IneligibleModes})
+	}
+	for _, code := range distinct(knownCodes["entity"], p.EligibleTypes, p.IneligibleTypes) {
+		all = append(all, standingField{"entity", code, &p.EligibleTypes, &p.IneligibleTypes})
+	}
+	return all
+}
+
+func (v *visit) setEligibility(p *domain.Policy) error {
+	for _, f := range standingFields(p) {
+		if name := f.Kind + "." + f.Code; v.PostForm.Has(name) && v.text(name) != f.Value() {
+			*f.eligible = setMember(*f.eligible, f.Code, v.text(name) == "eligible")
+			*f.ineligible = setMember(*f.ineligible, f.Code, v.text(name) == "ineligible")
+		}
+	}
+	p.Rollout, p.SelfAfterSales, p.WalletRequired = v.text("rollout") != "", v.text("self_after_sales_required") != "", v.text("wallet_required") != ""
+	return nil
+}
