@@ -42,7 +42,9 @@ func (s *Server) assemble() {
 	router := route.New(route.Options{
 		Commands: commands, Store: o.Store, Tokens: o.Tokens, SecondFactors: o.SecondFactors, Lock: o.Cluster.lock,
 		Limits: o.Limits, Gate: o.Gate, Behind: o.Behind, Jumped: o.Jumped, Metrics: o.Metrics, Version: o.Version, Brief: o.Brief, Timeout: o.Timeout,
-		VerifySession: func(ctx context.Context, p identity.Principal) error { return s.logins.VerifySession(ctx, p) },
+		VerifySession: func(ctx context.Context, p identity.Principal) (identity.Principal, error) {
+			return s.logins.VerifySession(ctx, p)
+		},
 	})
 
 	s.logins = logins.Register(router, logins.Deps{Commands: commands, Store: o.Store, Users: o.userStores(), Factors: o.Factors, StepUp: o.StepUp})

@@ -69,6 +69,7 @@ var notRepeatable = map[string]string{
 	"remove-platform-member": "a role is removed once",
 	"assume-ownership":       "a login has a role once",
 	"issue-token":            "its token is shown once",
+	"record-access-change":   "every change is recorded",
 	"revoke-token":           "a token is revoked once",
 
 	// The ledger derives the keys of these.

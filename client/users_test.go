@@ -63,4 +63,15 @@ func logins(ctx context.Context, t *testing.T, as func(client.Token) *client.Cli
 	tokens, err = market.AccessTokens(ctx)
 	must(t, err)
 	equal(t, len(tokens.Tokens), 0)
+
+	changes, err := market.AccessChanges(ctx, client.Page{Limit: 1})
+	must(t, err)
+	equal(t, changes.Changes[0].Action, "token_revoked")
+	changes, err = market.AccessChanges(ctx, client.Page{Limit: 1, Cursor: changes.Next})
+	must(t, err)
+	equal(t, changes.Changes[0].Action, "token_issued")
+	changes, err = shop.AccessChanges(ctx, client.Page{})
+	must(t, err)
+	equal(t, changes.Changes[0].Action+" "+changes.Changes[0].Account, "role_removed fred")
+	equal(t, market.RecordAccessChange(ctx, types.AccessRecord{Action: "token_revoked"}) != nil, true)
 }

@@ -21,6 +21,7 @@ var icons = map[string]string{
 	"setup":    `<path d="M5 17V3.5M5 4h10l-2 3 2 3H5"/>`,
 	"webhooks": `<path d="M8.5 11.5l3-3M9 6l1-1a3.5 3.5 0 015 5l-1 1M11 14l-1 1a3.5 3.5 0 01-5-5l1-1"/>`,
 	"people":   `<circle cx="10" cy="7" r="3"/><path d="M4 17c0-3.2 2.6-5 6-5s6 1.8 6 5"/>`,
+	"access":   `<path d="M4.5 9h11v8h-11zM7 9V6.5a3 3 0 0 1 6 0V9"/>`,
 	"tokens":   `<circle cx="7" cy="13" r="3"/><path d="M9.2 10.8L16 4M13.5 6.5l2 2"/>`,
 	"queues":   `<path d="M3 11l2-7h10l2 7v5H3zM3 11h4l1 2h4l1-2h4"/>`,
 	"cases":    `<path d="M3.5 4h13v9H9l-3.5 3v-3h-2zM10 6.5v2.2M10 10.7v.1"/>`,

@@ -73,6 +73,7 @@ func table() []page {
 		policyPage,
 		peoplePage,
 		tokensPage,
+		accessPage,
 		healthPage,
 		notificationsPage,
 		exportsPage,

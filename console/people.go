@@ -38,11 +38,13 @@ type memberRow struct {
 	types.Member
 	Value   string // see roleValue
 	Invited *moment
+	Given   domain.Credential
 	Last    bool // the only administrator, who cannot be removed
 }
 
 func (v *visit) memberRow(m types.Member) memberRow {
-	return memberRow{Member: m, Value: roleValue(m.Membership), Invited: v.at(m.InvitedUntil)}
+	given, _ := domain.ParseCredential(m.Credential)
+	return memberRow{Member: m, Given: given, Value: roleValue(m.Membership), Invited: v.at(m.InvitedUntil)}
 }
 
 // pageOf cuts the requested page out of a list that the API returns whole.

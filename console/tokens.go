@@ -34,18 +34,23 @@ type tokenRow struct {
 	Issued, Expires *moment
 }
 
-func showTokens(v *visit) (any, error) {
+func (v *visit) tokenRows() (rows []tokenRow, _ *pager, _ error) {
 	list, err := v.api.AccessTokens(v.Context())
+	tokens, pager := pageOf(v, list.Tokens)
+	for _, t := range tokens {
+		rows = append(rows, tokenRow{t, roleValue(t.Membership), v.at(&t.IssuedAt), v.at(&t.ExpiresAt)})
+	}
+	return rows, pager, err
+}
+
+func showTokens(v *visit) (any, error) {
+	rows, pager, err := v.tokenRows()
 	if err != nil {
 		return nil, err
 	}
-	view := &tokensView{Form: v.newForm(), Days: []int{1, 7, 30, 90}}
+	view := &tokensView{Form: v.newForm(), Tokens: rows, Pager: pager, Days: []int{1, 7, 30, 90}}
 	for _, r := range []domain.Role{domain.RolePlatform, domain.RoleFinance, domain.RoleAuditor, domain.RoleOwner, domain.RoleAgent, domain.RoleProcessor} {
 		view.Roles = append(view.Roles, string(r))
-	}
-	list.Tokens, view.Pager = pageOf(v, list.Tokens)
-	for _, t := range list.Tokens {
-		view.Tokens = append(view.Tokens, tokenRow{t, roleValue(t.Membership), v.at(&t.IssuedAt), v.at(&t.ExpiresAt)})
 	}
 	return view, nil
 }

@@ -95,8 +95,8 @@ func (c ApprovePayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if failures != nil {
 		return refuse(c, c.Payout, failures...), nil
 	}
-	if m.account(meta.Actor) == m.spender(p.By) {
-		return refuse(c, c.Payout, Failure{Rule: RuleApproverIsRequester, Name: meta.Actor.String()}), nil
+	if f, same := m.selfApproval(p, &meta); same {
+		return refuse(c, c.Payout, f), nil
 	}
 	if p.State != AwaitingApproval {
 		if p.Approved {
@@ -162,6 +162,7 @@ func (e ApprovalRequested) apply(m *Merchant, meta Meta) {
 func (e PayoutApproved) apply(m *Merchant, meta Meta) {
 	p := m.Payouts[e.Payout]
 	p.Approved, p.Excess, p.ChangedAt = true, nil, meta.EffectiveAt
+	m.noteApprover(p, &meta)
 }
 
 func (e PayoutRejected) apply(m *Merchant, meta Meta) {

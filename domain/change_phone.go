@@ -7,8 +7,8 @@ type ChangePhone struct {
 	Phone   Subject `json:"phone"`
 }
 
-// PhoneChanged records an account's new phone number. Codes already sent stay valid until
-// they expire; new codes go to the new number. The account's SMS exemption is suspended
+// PhoneChanged records an account's new phone number. Codes that went to the old number
+// are void; new codes go to the new number. The account's SMS exemption is suspended
 // (see exempt), because changing the number is a common way to take over a second factor.
 type PhoneChanged ChangePhone
 
@@ -52,4 +52,11 @@ func (e PhoneChanged) apply(m *Merchant, meta Meta) {
 		a = m.Agents[e.Account]
 	}
 	a.Phone, a.PhoneSince = e.Phone, meta.EffectiveAt
+}
+
+// CodePhoneChanged reports whether the payout's code is void because its requester's phone has
+// changed since it was issued, even if it was changed back.
+func (m *Merchant) CodePhoneChanged(p *Payout) bool {
+	a, c := m.spender(p.By), p.Challenge
+	return p.State == AwaitingSMS && (!a.Phone.Is(c.Phone) || c.IssuedAt.Before(a.PhoneSince))
 }

@@ -50,6 +50,7 @@ const (
 	toOrders
 	toPhone
 	toExports
+	toAccess
 )
 
 // eventSpec holds the properties that every event has. Its literals have no keys, so that the
@@ -140,6 +141,8 @@ func StreamOf(c Command, merchant, phone string) string {
 		return ExportStream
 	case toOrders:
 		return SharedOrdersStream
+	case toAccess:
+		return AccessStream
 	case toPhone:
 		return PhoneStream(phone)
 	}

@@ -94,6 +94,9 @@ func (c ConfirmSMS) decide(m *Merchant, meta Meta) ([]Event, error) {
 			return refuse(c, q.No, Failure{Rule: RulePermissionMissing, Name: meta.Actor.String()}), nil
 		}
 	}
+	if slices.ContainsFunc(group, m.CodePhoneChanged) {
+		return refuse(c, c.Payout, Failure{Rule: RuleSMSVoid}), nil
+	}
 	p = group[0] // it counts the tries
 	r := m.request(&meta, nil)
 	if f, ok := r.codeUsable(p); !ok {
@@ -136,7 +139,7 @@ func (c CompareSMS) decide(m *Merchant, meta Meta) ([]Event, error) {
 		return c.refuse(Failure{Rule: RuleSMSExpired}), nil
 	}
 	group, changed := m.Sharing(p)
-	if changed != "" {
+	if changed != "" || slices.ContainsFunc(group, m.CodePhoneChanged) {
 		return c.refuse(Failure{Rule: RuleSMSVoid, Name: changed}), nil
 	}
 	if _, failures := r.recheckAll(group, Each(c.Orders)); failures != nil {

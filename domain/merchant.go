@@ -201,6 +201,9 @@ type Payout struct {
 	Breaks int       `json:",omitempty"`
 	Said   *[]string `json:",omitempty"` // see Several: few have any, and all payouts are in memory
 
+	// Parties is nil unless one of them is known.
+	Parties *Parties `json:",omitempty"`
+
 	Claim *Claim `json:",omitempty"` // nil for a payout without a claim link
 
 	Disputes  int    // opened so far

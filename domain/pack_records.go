@@ -50,12 +50,15 @@ func (p *Payout) pack(b []byte) []byte {
 	if p.Excess != nil {
 		b = excessPacking.put(b, reflect.ValueOf(p.Excess))
 	}
-	b = packInts(b, packFlags(p.Confirming, p.Locked, p.Mismatched, p.Unconfirmed, p.Transfers != nil, p.Claim != nil))
+	b = packInts(b, packFlags(p.Confirming, p.Locked, p.Mismatched, p.Unconfirmed, p.Transfers != nil, p.Claim != nil, p.Parties != nil))
 	if p.Claim != nil {
 		b = claimPacking.put(b, reflect.ValueOf(p.Claim).Elem())
 	}
 	if p.Transfers != nil {
 		b = transfersPacking.put(b, reflect.ValueOf(p.Transfers).Elem())
+	}
+	if p.Parties != nil {
+		b = packStrings(b, p.Parties.Requester, p.Parties.ApproverPhone)
 	}
 	if c := p.Challenge; challenged {
 		b = packInts(b, packFlags(c.Sent, c.SendFailed, c.Locked, c.Common != nil, c.Delivered), int64(c.Send), int64(c.Texted), int64(c.Digits), int64(c.Tries), int64(c.Open))
@@ -86,14 +89,17 @@ func (p *Payout) unpack(r *unpacker) {
 	if excess {
 		excessPacking.get(r, reflect.ValueOf(&p.Excess).Elem())
 	}
-	var transfers, claim bool
-	if r.flags(&p.Confirming, &p.Locked, &p.Mismatched, &p.Unconfirmed, &transfers, &claim); claim {
+	var transfers, claim, parties bool
+	if r.flags(&p.Confirming, &p.Locked, &p.Mismatched, &p.Unconfirmed, &transfers, &claim, &parties); claim {
 		p.Claim = new(Claim)
 		claimPacking.get(r, reflect.ValueOf(p.Claim).Elem())
 	}
 	if transfers {
 		p.Transfers = new([]Transfer)
 		transfersPacking.get(r, reflect.ValueOf(p.Transfers).Elem())
+	}
+	if parties {
+		p.Parties = &Parties{Requester: r.string(), ApproverPhone: r.string()}
 	}
 	p.Challenge = noChallenge
 	if challenge {

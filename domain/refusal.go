@@ -57,7 +57,7 @@ const (
 	RuleSMSLocked            Rule = "SMS_LOCKED"
 	RuleSMSResendTooSoon     Rule = "SMS_RESEND_TOO_SOON"
 	RuleSMSLimitExceeded     Rule = "SMS_LIMIT_EXCEEDED"
-	RuleSMSVoid              Rule = "SMS_VOID" // a payout that the code was issued for has changed
+	RuleSMSVoid              Rule = "SMS_VOID" // a payout that the code was issued for has changed, or the phone has
 	RuleApproverIsRequester  Rule = "APPROVER_IS_REQUESTER"
 	RulePayoutStateForbidden Rule = "PAYOUT_STATE_FORBIDDEN"
 	RulePayoutMissing        Rule = "PAYOUT_MISSING"

@@ -250,6 +250,9 @@ func (e PayoutRefused) person() Subject   { return e.customerOrZero() }
 func (e PayoutRequested) apply(m *Merchant, meta Meta) {
 	p := e.payout()
 	p.By, p.RequestedAt, p.ChangedAt = meta.Actor, meta.EffectiveAt, meta.EffectiveAt
+	if person := individual(meta.Person); person != "" {
+		p.Parties = &Parties{Requester: person}
+	}
 	if p.By.Role == RoleOwner {
 		p.By.ID = m.Owner.ID
 	}

@@ -74,6 +74,7 @@ func (p *Payout) awaitsCode() bool { return p.State == AwaitingSMS || p.State ==
 // allow the next message.
 func (r *request) checkResend(p *Payout) {
 	c, phone := p.Challenge, r.m.spender(p.By).Phone.Pseudonym
+	r.checkApproverPhone(p)
 	// The wait is for a text that may be on its way: not one that no provider took, nor one to
 	// another phone.
 	onItsWay := c.Phone == phone && c.mayGoOut()

@@ -19,6 +19,8 @@ const (
 	SharedOrdersStream = "orders"
 	// ExportStream records exports of personal data that cover all merchants.
 	ExportStream = "exports"
+	// AccessStream records changes of logins, roles, tokens and second factors.
+	AccessStream = "access"
 
 	merchantPrefix = "merchant-"
 	phonePrefix    = "phone-"

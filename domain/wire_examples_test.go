@@ -68,6 +68,9 @@ func fill(v reflect.Value, name string) {
 	case *ProviderState: // not an SMS provider
 		*p = ProviderFailed
 		return
+	case *AccessAction:
+		*p = AccessInvited
+		return
 	case *ClaimKind:
 		*p = ClaimAccount
 		return

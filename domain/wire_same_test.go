@@ -159,13 +159,14 @@ func TestSameMetaBytes(t *testing.T) {
 		m.Key, m.Fingerprint = pick(f, tameTexts, oddTexts), pick(f, tameTexts, oddTexts)
 		m.Actor = Actor{Role(pick(f, tameTexts, oddTexts)), pick(f, tameTexts, oddTexts)}
 		m.EffectiveAt, m.Via = pick(f, tameTimes, oddTimes), pick(f, tameTexts, oddTexts)
+		m.Person, m.Credential = pick(f, tameTexts, oddTexts), pick(f, tameTexts, oddTexts)
 		n, of := f.IntN(2), f.IntN(3)
-		wm := wireMeta{EffectiveAt: m.EffectiveAt.UTC(), Actor: m.Actor.String(), Via: m.Via}
+		wm := wireMeta{EffectiveAt: m.EffectiveAt.UTC(), Actor: m.Actor.String(), Via: m.Via, Person: m.Person, Credential: m.Credential}
 		if n == 0 {
 			wm.Key, wm.Fingerprint, wm.Events = m.Key, m.Fingerprint, of
 		}
-		if fields := reflect.TypeFor[wireMeta]().NumField(); fields != 6 {
-			t.Fatalf("wireMeta has %d fields, this test fills 6", fields)
+		if fields := reflect.TypeFor[wireMeta]().NumField(); fields != 8 {
+			t.Fatalf("wireMeta has %d fields, this test fills 8", fields)
 		}
 		want, wantErr := json.Marshal(wm)
 		got, err := AppendMeta([]byte("before"), &m, n, of)

@@ -152,6 +152,8 @@ func factsOfMerchant(e domain.Event) (f Facts) {
 		f.Name = e.Host
 	case domain.WebhookRemoved:
 		f.Name = e.Host
+	case domain.AccessChanged:
+		f.Name = string(e.Action)
 	case domain.PersonalDataExported:
 		f.Name, f.Why = e.What, e.Why
 	case domain.PolicyPublished:

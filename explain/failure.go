@@ -79,7 +79,13 @@ func (t speaker) variant(f domain.Failure) string {
 			name = "actor"
 		}
 	case domain.RuleApproverIsRequester:
-		name = string(domain.ParseActor(f.Name).Role)
+		if name = f.Used; name == "" {
+			name = string(domain.ParseActor(f.Name).Role)
+		}
+	case domain.RuleSMSVoid:
+		if name == "" {
+			name = "phone"
+		}
 	case domain.RuleRoleForbidden:
 		if f.Asked != "" {
 			name = "recovery"

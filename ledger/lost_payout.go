@@ -15,7 +15,7 @@ import (
 //
 // The caller must make sure that no other merchant's stream has a request with this number.
 func (l *Ledger) BookLostPayout(ctx context.Context, merchant string, requester domain.Actor, c domain.BookLostPayout) (Receipt, error) {
-	return l.bookLostPayout(ctx, Request{Merchant: merchant, Actor: requester}, c)
+	return l.bookLostPayout(ctx, withPersonOf(ctx, Request{Merchant: merchant, Actor: requester}), c)
 }
 
 func (l *Ledger) bookLostPayout(ctx context.Context, by Request, c domain.BookLostPayout) (Receipt, error) {

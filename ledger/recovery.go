@@ -158,7 +158,7 @@ var byPlatform = domain.Actor{Role: domain.RolePlatform}
 // doOnce issues a command of the recovery stream. The first one with a key is final, whatever the
 // details of later ones.
 func (l *Ledger) doOnce(ctx context.Context, key string, by domain.Actor, c domain.Command) (Receipt, error) {
-	receipt, err := l.Do(ctx, Request{Key: key, Actor: by, Command: c})
+	receipt, err := l.Do(ctx, withPersonOf(ctx, Request{Key: key, Actor: by, Command: c}))
 	if errors.Is(err, ErrKeyReused) {
 		receipt, err = l.Lookup(ctx, domain.RecoveryStream, key)
 	}

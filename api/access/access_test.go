@@ -75,7 +75,7 @@ func TestEveryCell(t *testing.T) {
 }
 
 // ownersAlone are operations that no token opens: their callers have the ledger's folder.
-var ownersAlone = []string{"list-codes", "get-checkup", "make-copy", "create-backfill"}
+var ownersAlone = []string{"record-access-change", "list-codes", "get-checkup", "make-copy", "create-backfill"}
 
 // TestDefaultIsDeny: nobody gets anywhere by an entry that says nothing, nor by a
 // principal who is nobody.
@@ -223,6 +223,7 @@ var without = map[string]string{
 	"GoLive":            "a node gives it, when it has a real provider",
 	"RecordOrderChange": "the routes that store orders give it",
 	"RecordExport":      "the routes that send personal data in bulk give it", "RecordWebhook": "the routes that add, change and remove a webhook give it",
+	"RecordAccess":  "the routes that change logins, tokens and second factors give it",
 	"RemindDispute": "the clock gives it", "RequestReceipt": "fetch-receipt gives it, unless a request is pending", "RecordNoReceipt": "the receipt fetcher gives it",
 	"ClaimPayout": "the claim page gives it, for whoever has the link", "OpenClaimLink": "the claim page gives it",
 	"SubmitPayout": "the payout dispatcher gives it", "RecordUnknown": "the payout dispatcher gives it", "RecordPayeeAsked": "the payout dispatcher gives it",

@@ -55,6 +55,12 @@ var (
 	receiptReaders = []domain.Role{domain.RoleOwner, domain.RolePlatform, domain.RoleAuditor}
 )
 
+// overseers see who has access to a merchant, and inspectors who has any access.
+var (
+	overseers  = []domain.Role{domain.RoleOwner, domain.RolePlatform, domain.RoleAuditor}
+	inspectors = []domain.Role{domain.RolePlatform, domain.RoleAuditor}
+)
+
 // managing is an entry that changes who can log in at a merchant. A platform token for one merchant
 // cannot act for its owner, so it must not be able to invite itself as one.
 func managing(operation string, roles []domain.Role, factor bool) Entry {
@@ -125,17 +131,20 @@ var entries = []Entry{
 	plain("end-session", Shared, anybody, noRight),
 	plain("switch-role", Shared, anybody, noRight),
 	plain("change-password", Shared, anybody, noRight),
-	plain("list-members", Merchant, both, noRight),
+	plain("list-members", Merchant, overseers, noRight),
 	managing("invite-member", both, yes),
 	managing("remove-member", both, not),
 	managing("assume-ownership", platform, not),
-	plain("list-all-members", Whole, platform, noRight),
+	plain("list-all-members", Whole, inspectors, noRight),
 	plain("invite-platform-member", Whole, platform, noRight),
 	plain("remove-platform-member", Whole, platform, noRight),
 	plain("reset-password", Whole, platform, noRight),
-	plain("list-tokens", Whole, platform, noRight),
+	plain("list-tokens", Whole, inspectors, noRight),
 	plain("issue-token", Whole, platform, noRight),
 	plain("revoke-token", Whole, platform, noRight),
+	plain("list-access-changes", Merchant, overseers, noRight),
+	plain("list-all-access-changes", Whole, inspectors, noRight),
+	plain("record-access-change", Whole, nobody, noRight),
 
 	// The owner's second factor.
 	plain("get-second-factor", Merchant, owner, noRight),

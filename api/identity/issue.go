@@ -32,6 +32,8 @@ type Grant struct {
 	Role     domain.Role
 	Merchant string        // owners and agents need one
 	TTL      time.Duration // 0 is DefaultTTL, at most MaxTTL
+	// Credential names who issues the token, for the events of its holder: see domain.Meta.
+	Credential string
 }
 
 // Issue makes a token. It is remembered, durably, before it is returned; the token
@@ -59,7 +61,7 @@ func (r *Ring) Issue(ctx context.Context, g Grant) (token string, issued Issued,
 			Issued: now, Expires: now.Add(g.TTL.Truncate(time.Second)), Key: key.ID,
 		}
 		var err error
-		if token, err = sign(f.Issuer, key, issued, time.Time{}); err != nil {
+		if token, err = sign(f.Issuer, key, issued, Principal{Credential: g.Credential}); err != nil {
 			return err
 		}
 		f.Tokens, err = makeRoom(f.Tokens, maxListed, func(t Issued) bool { return t.Expires.Add(Leeway).Before(now) })
@@ -115,28 +117,31 @@ func (r *Ring) StepUp(p Principal) (token string, expires time.Time, err error) 
 	if p.Method != MethodBuiltIn && issued.Issued.After(now) {
 		issued.Issued = now
 	}
-	if token, err = sign(s.file.Issuer, s.file.signer(), issued, now); err != nil {
+	p.SecondFactorAt = now
+	if token, err = sign(s.file.Issuer, s.file.signer(), issued, p); err != nil {
 		return "", time.Time{}, fmt.Errorf("issue token: %w", err)
 	}
 	return token, expires, nil
 }
 
 // sign writes the token. The order of members is fixed, so equal claims are equal
-// bytes.
-func sign(issuer string, key *ringKey, t Issued, factor time.Time) (string, error) {
+// bytes. Of p it takes what Issued lacks: the second factor, the person and the credential.
+func sign(issuer string, key *ringKey, t Issued, p Principal) (string, error) {
 	claims := struct {
-		Issuer   string      `json:"iss"`
-		Audience string      `json:"aud"`
-		Subject  string      `json:"sub"`
-		ID       string      `json:"jti"`
-		Issued   int64       `json:"iat"`
-		Expires  int64       `json:"exp"`
-		Role     domain.Role `json:"role"`
-		Merchant string      `json:"merchant,omitempty"`
-		Factor   int64       `json:"second_factor_at,omitempty"`
-	}{issuer, ringAudience, t.Subject, t.ID, t.Issued.Unix(), t.Expires.Unix(), t.Role, t.Merchant, 0}
-	if !factor.IsZero() {
-		claims.Factor = factor.Unix()
+		Issuer     string      `json:"iss"`
+		Audience   string      `json:"aud"`
+		Subject    string      `json:"sub"`
+		ID         string      `json:"jti"`
+		Issued     int64       `json:"iat"`
+		Expires    int64       `json:"exp"`
+		Role       domain.Role `json:"role"`
+		Merchant   string      `json:"merchant,omitempty"`
+		Factor     int64       `json:"second_factor_at,omitempty"`
+		Person     string      `json:"person,omitempty"`
+		Credential string      `json:"credential,omitempty"`
+	}{issuer, ringAudience, t.Subject, t.ID, t.Issued.Unix(), t.Expires.Unix(), t.Role, t.Merchant, 0, p.Person, p.Credential}
+	if !p.SecondFactorAt.IsZero() {
+		claims.Factor = p.SecondFactorAt.Unix()
 	}
 	payload, err := json.Marshal(claims)
 	if err != nil {

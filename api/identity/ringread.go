@@ -59,7 +59,9 @@ func (r *Ring) read(c *compact) (p Principal, life lifetime, no *Refusal) {
 		return p, life, no
 	}
 	var role string
-	for name, to := range map[string]*string{"sub": &p.Subject, "jti": &p.TokenID, claimRole: &role, claimMerchant: &p.Merchant} {
+	for name, to := range map[string]*string{
+		"sub": &p.Subject, "jti": &p.TokenID, claimRole: &role, claimMerchant: &p.Merchant, claimPerson: &p.Person, claimCredential: &p.Credential,
+	} {
 		var err error
 		if *to, err = c.claims.text(name); err != nil {
 			return p, life, refuse(Malformed, "claims: %v", err)

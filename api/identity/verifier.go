@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/clock"
 )
 
@@ -99,6 +100,14 @@ func (v *Verifier) read(ctx context.Context, now time.Time, token string) (*veri
 	p, life, r := principalOf(by, c)
 	if r != nil {
 		return nil, r
+	}
+	if p.Method != MethodBuiltIn {
+		var err error
+		if p.Person, err = v.ring.PersonID(domain.PersonProvider, p.Subject); err != nil {
+			return nil, &Refusal{Kind: Unavailable, Detail: "cannot read the key ring", Err: err}
+		}
+	} else if p.Person == "" {
+		p.Person = domain.PersonToken + p.TokenID
 	}
 	return &verified{by: by, key: key, lifetime: life, principal: p}, nil
 }

@@ -24,7 +24,7 @@ func TestGoodTokens(t *testing.T) {
 		must(t, err)
 		want := Principal{
 			Subject: "amy", Role: domain.RoleAgent, Merchant: "m1", Method: "builtin", Issuer: w.ring.name(),
-			IssuedAt: monday, ExpiresAt: monday.Add(DefaultTTL), TokenID: issued.ID,
+			IssuedAt: monday, ExpiresAt: monday.Add(DefaultTTL), TokenID: issued.ID, Person: "token:" + issued.ID,
 		}
 		if diff := cmp.Diff(want, got); diff != "" {
 			t.Errorf("(-want +got):\n%s", diff)
@@ -33,6 +33,8 @@ func TestGoodTokens(t *testing.T) {
 			t.Errorf("actor %v", got.Actor())
 		}
 	}
+	person, err := w.ring.PersonID(domain.PersonProvider, "u-17")
+	must(t, err)
 	for name, token := range map[string]string{
 		"RSA": w.good(), "ECDSA": forge(o{"alg": "ES256", "kid": "e1"}, w.claims(), withECDSA(theirs().ec)),
 		"Ed25519":     forge(o{"alg": "EdDSA", "kid": "d1", "typ": "at+jwt"}, w.claims(), withEd25519(theirs().ed)),
@@ -47,7 +49,7 @@ func TestGoodTokens(t *testing.T) {
 		}
 		want := Principal{
 			Subject: "u-17", Role: domain.RoleAgent, Merchant: "m1", Method: "oidc:corp", Issuer: w.idp.issuer(),
-			IssuedAt: monday, ExpiresAt: monday.Add(time.Hour), TokenID: "j1",
+			IssuedAt: monday, ExpiresAt: monday.Add(time.Hour), TokenID: "j1", Person: person,
 		}
 		if diff := cmp.Diff(want, got); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", name, diff)

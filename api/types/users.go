@@ -14,6 +14,8 @@ type Member struct {
 	Membership
 	User         string     `json:"user,omitempty" doc:"Login name. Omitted until an invitation is accepted"`
 	InvitedUntil *time.Time `json:"invited_until,omitempty" doc:"Expiry of the pending invitation, if there is one"`
+	Person       string     `json:"person,omitempty" doc:"The login's ID, as it appears in events"`
+	Credential   string     `json:"credential,omitempty" doc:"Who reset the login's password or invited to its role again, as it appears in events"`
 }
 
 // Members is a list of members, by merchant, role and account.
@@ -115,8 +117,10 @@ type AccessToken struct {
 	ID    string `json:"id"`
 	Token string `json:"token,omitempty" doc:"Returned only when the token is issued"`
 	Membership
-	IssuedAt  time.Time `json:"issued_at"`
-	ExpiresAt time.Time `json:"expires_at"`
+	IssuedAt       time.Time `json:"issued_at"`
+	ExpiresAt      time.Time `json:"expires_at"`
+	IssuedBy       string    `json:"issued_by,omitempty" example:"platform/admin" doc:"Actor who issued the token. Present in lists, except for tokens of earlier releases"`
+	IssuedByPerson string    `json:"issued_by_person,omitempty" doc:"Person ID behind issued_by"`
 }
 
 // AccessTokens lists the valid tokens, newest first.

@@ -15,6 +15,8 @@ channels:
       type:
         description: Event type, such as PayoutPaid
     messages:
+      io.amends.AccessChanged.v1:
+        $ref: '#/components/messages/io.amends.AccessChanged.v1'
       io.amends.AgentAdded.v1:
         $ref: '#/components/messages/io.amends.AgentAdded.v1'
       io.amends.AgentRemoved.v1:
@@ -210,6 +212,8 @@ channels:
       type:
         description: Event type, such as PayoutPaid
     messages:
+      io.amends.AccessChanged.v1:
+        $ref: '#/components/messages/io.amends.AccessChanged.v1'
       io.amends.AgentAdded.v1:
         $ref: '#/components/messages/io.amends.AgentAdded.v1'
       io.amends.AgentRemoved.v1:
@@ -409,6 +413,33 @@ operations:
       $ref: '#/channels/platform'
 components:
   messages:
+    io.amends.AccessChanged.v1:
+      name: AccessChanged
+      summary: AccessChanged records a change of a login, a role, a token or a second factor, in the stream "access". Its metadata says who made it. RecordAccess records a change of who can act in which role. Logins and tokens are stored outside the log; whatever changes them has authorized the change and issues this command.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.AccessChanged.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:AccessChanged:v1
+          data:
+            $ref: schemas/events/AccessChanged.v1.json
     io.amends.AgentAdded.v1:
       name: AgentAdded
       summary: AgentAdded is the result of AddAgent. AddAgent adds a sub-account (子賬號) with no permissions. If it gives a removed agent's ID to someone with another phone, that agent's unconfirmed payouts are cancelled.
@@ -1842,7 +1873,7 @@ components:
             $ref: schemas/events/PersonalDataRevealed.v1.json
     io.amends.PhoneChanged.v1:
       name: PhoneChanged
-      summary: PhoneChanged records an account's new phone number. Codes already sent stay valid until they expire; new codes go to the new number. The account's SMS exemption is suspended, because changing the number is a common way to take over a second factor. ChangePhone changes an account's phone number. The owner can change any account's number.
+      summary: PhoneChanged records an account's new phone number. Codes that went to the old number are void; new codes go to the new number. The account's SMS exemption is suspended, because changing the number is a common way to take over a second factor. ChangePhone changes an account's phone number. The owner can change any account's number.
       payload:
         type: object
         required:

@@ -112,6 +112,149 @@ components:
             $ref: "#/components/schemas/Problem"
       description: Unsupported Media Type
   schemas:
+    AccessChange:
+      additionalProperties: false
+      properties:
+        account:
+          maxLength: 256
+          type: string
+        action:
+          description: See the event AccessChanged
+          examples:
+            - token_revoked
+          maxLength: 64
+          type: string
+        actor:
+          examples:
+            - platform/admin
+          type: string
+        at:
+          format: date-time
+          type: string
+        credential:
+          description: Who else gave the actor their access, as in events
+          type: string
+        id:
+          description: ID of the token, link or signing key
+          maxLength: 256
+          type: string
+        interface:
+          description: console, api or cli
+          type: string
+        login:
+          description: Person ID of the login that is affected
+          type: string
+        merchant:
+          description: Omitted for a role that covers all merchants
+          maxLength: 256
+          type: string
+        person:
+          description: Stable ID of the human or credential behind the actor
+          type: string
+        revision:
+          description: Revision of the event in the stream access
+          format: int64
+          type: integer
+        role:
+          maxLength: 64
+          type: string
+        via:
+          description: Platform account that acted on behalf of the actor
+          type: string
+      required:
+        - revision
+        - at
+        - interface
+        - actor
+        - action
+      type: object
+    AccessChangedData:
+      additionalProperties: true
+      properties:
+        account:
+          type: string
+        action:
+          type: string
+        id:
+          type: string
+        interface:
+          type: string
+        login:
+          type: string
+        merchant:
+          type: string
+        role:
+          type: string
+      required:
+        - action
+        - interface
+      type: object
+    AccessChangedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/AccessChangedData"
+        type:
+          enum:
+            - AccessChanged
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    AccessChangedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/AccessChangedData"
+        type:
+          enum:
+            - io.amends.AccessChanged.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    AccessChanges:
+      additionalProperties: false
+      properties:
+        changes:
+          items:
+            $ref: "#/components/schemas/AccessChange"
+          maxItems: 200
+          type: array
+        next:
+          description: Cursor of the next page. Omitted on the last page
+          type: string
+      required:
+        - changes
+      type: object
+    AccessRecord:
+      additionalProperties: false
+      properties:
+        account:
+          maxLength: 256
+          type: string
+        action:
+          description: See the event AccessChanged
+          examples:
+            - token_revoked
+          maxLength: 64
+          type: string
+        id:
+          description: ID of the token, link or signing key
+          maxLength: 256
+          type: string
+        merchant:
+          description: Omitted for a role that covers all merchants
+          maxLength: 256
+          type: string
+        role:
+          maxLength: 64
+          type: string
+      required:
+        - action
+      type: object
     AccessToken:
       additionalProperties: false
       properties:
@@ -127,6 +270,14 @@ components:
           type: string
         issued_at:
           format: date-time
+          type: string
+        issued_by:
+          description: Actor who issued the token. Present in lists, except for tokens of earlier releases
+          examples:
+            - platform/admin
+          type: string
+        issued_by_person:
+          description: Person ID behind issued_by
           type: string
         merchant:
           description: Omitted for a role that covers all merchants
@@ -2617,6 +2768,7 @@ components:
       description: "The type determines the schema of data. Later releases add event types and fields: ignore those that you do not know."
       discriminator:
         mapping:
+          AccessChanged: "#/components/schemas/AccessChangedEvent"
           AgentAdded: "#/components/schemas/AgentAddedEvent"
           AgentRemoved: "#/components/schemas/AgentRemovedEvent"
           AgreementAccepted: "#/components/schemas/AgreementAcceptedEvent"
@@ -2713,6 +2865,7 @@ components:
           WebhookRemoved: "#/components/schemas/WebhookRemovedEvent"
         propertyName: type
       oneOf:
+        - $ref: "#/components/schemas/AccessChangedEvent"
         - $ref: "#/components/schemas/AgentAddedEvent"
         - $ref: "#/components/schemas/AgentRemovedEvent"
         - $ref: "#/components/schemas/AgreementAcceptedEvent"
@@ -3821,12 +3974,18 @@ components:
           examples:
             - amy
           type: string
+        credential:
+          description: Who reset the login's password or invited to its role again, as it appears in events
+          type: string
         invited_until:
           description: Expiry of the pending invitation, if there is one
           format: date-time
           type: string
         merchant:
           description: Omitted for a role that covers all merchants
+          type: string
+        person:
+          description: The login's ID, as it appears in events
           type: string
         role:
           examples:
@@ -10942,6 +11101,7 @@ components:
       description: "A CloudEvent. The type determines the schema of data. Later releases add event types and fields: ignore those that you do not know."
       discriminator:
         mapping:
+          io.amends.AccessChanged.v1: "#/components/schemas/AccessChangedWebhook"
           io.amends.AgentAdded.v1: "#/components/schemas/AgentAddedWebhook"
           io.amends.AgentRemoved.v1: "#/components/schemas/AgentRemovedWebhook"
           io.amends.AgreementAccepted.v1: "#/components/schemas/AgreementAcceptedWebhook"
@@ -11039,6 +11199,7 @@ components:
           io.amends.WebhookTested.v1: "#/components/schemas/WebhookTestedWebhook"
         propertyName: type
       oneOf:
+        - $ref: "#/components/schemas/AccessChangedWebhook"
         - $ref: "#/components/schemas/AgentAddedWebhook"
         - $ref: "#/components/schemas/AgentRemovedWebhook"
         - $ref: "#/components/schemas/AgreementAcceptedWebhook"
@@ -11467,6 +11628,114 @@ paths:
       summary: Check readiness
       tags:
         - open
+      x-roles: []
+  /v1/access-changes:
+    get:
+      description: Changes of logins, roles, tokens and second factors, newest first.
+      operationId: list-all-access-changes
+      parameters:
+        - description: The next value of the previous page
+          explode: false
+          in: query
+          name: cursor
+          schema:
+            description: The next value of the previous page
+            maxLength: 18
+            pattern: ^[0-9]*$
+            type: string
+        - explode: false
+          in: query
+          name: limit
+          schema:
+            default: 50
+            format: int64
+            maximum: 200
+            minimum: 1
+            type: integer
+        - description: ETag of a cached response. Returns 304 if the response is unchanged
+          in: header
+          name: If-None-Match
+          schema:
+            type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AccessChanges"
+          description: OK
+          headers:
+            ETag:
+              description: Entity tag, for use in If-None-Match and If-Match
+              schema:
+                type: string
+        "304":
+          description: Not modified
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: List all access changes
+      tags:
+        - users
+      x-roles:
+        - platform
+        - auditor
+    post:
+      description: Used by amends token and amends totp, which change the stores themselves.
+      operationId: record-access-change
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/AccessRecord"
+        required: true
+      responses:
+        "204":
+          description: No Content
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "408":
+          $ref: "#/components/responses/RequestTimeout"
+        "413":
+          $ref: "#/components/responses/RequestEntityTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Record an access change made in the data directory
+      tags:
+        - users
       x-roles: []
   /v1/agreements/{agreement}:
     get:
@@ -12575,6 +12844,7 @@ paths:
         - users
       x-roles:
         - platform
+        - auditor
     post:
       description: The link is returned only once, is valid for 72 hours and replaces any earlier one. Whoever accepts it gets the role, and a login that had it loses it. So a new link also replaces a forgotten password.
       operationId: invite-platform-member
@@ -13015,6 +13285,88 @@ paths:
         - merchants
       x-roles:
         - platform
+  /v1/merchants/{merchant}/access-changes:
+    get:
+      description: Changes of logins, roles, tokens and second factors, newest first.
+      operationId: list-access-changes
+      parameters:
+        - description: Merchant ID
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
+        - description: The next value of the previous page
+          explode: false
+          in: query
+          name: cursor
+          schema:
+            description: The next value of the previous page
+            maxLength: 18
+            pattern: ^[0-9]*$
+            type: string
+        - explode: false
+          in: query
+          name: limit
+          schema:
+            default: 50
+            format: int64
+            maximum: 200
+            minimum: 1
+            type: integer
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
+        - description: ETag of a cached response. Returns 304 if the response is unchanged
+          in: header
+          name: If-None-Match
+          schema:
+            type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AccessChanges"
+          description: OK
+          headers:
+            ETag:
+              description: Entity tag, for use in If-None-Match and If-Match
+              schema:
+                type: string
+        "304":
+          description: Not modified
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: List a merchant's access changes
+      tags:
+        - users
+      x-roles:
+        - owner
+        - platform
+        - auditor
   /v1/merchants/{merchant}/agents:
     get:
       operationId: list-agents
@@ -15003,6 +15355,7 @@ paths:
       x-roles:
         - owner
         - platform
+        - auditor
     post:
       description: An owner can invite agents and finance staff. The link is returned only once, is valid for 72 hours and replaces any earlier one. Whoever accepts it gets the role, and a login that had it loses it. So a new link also replaces a forgotten password.
       operationId: invite-member
@@ -25738,6 +26091,7 @@ paths:
         - users
       x-roles:
         - platform
+        - auditor
     post:
       description: The token is returned only once. The merchant, owner or agent that it names must exist.
       operationId: issue-token

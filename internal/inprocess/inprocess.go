@@ -34,9 +34,14 @@ func Authorize(r *http.Request, operation string) {
 	}
 }
 
+type carriedKey struct{}
+
+// Carried reports whether a request came through a Transport, and so from this process.
+func Carried(r *http.Request) bool { return r.Context().Value(carriedKey{}) != nil }
+
 // RoundTrip implements http.RoundTripper.
 func (t *Transport) RoundTrip(r *http.Request) (*http.Response, error) {
-	ctx, cancel := context.WithCancel(r.Context())
+	ctx, cancel := context.WithCancel(context.WithValue(r.Context(), carriedKey{}, true))
 	if t.TokenFor != nil {
 		ctx = context.WithValue(ctx, tokenKey{}, t.TokenFor)
 	}

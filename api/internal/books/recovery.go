@@ -32,8 +32,8 @@ func (s *Handlers) recoveryRoutes() {
 	route.Add(s.router, huma.Operation{
 		OperationID: "resume-ledger", Method: http.MethodPost, Path: "/v1/recovery:resume", Summary: "End recovery mode", Tags: tags,
 		Description: "Checks nothing: book the lost payouts first. Has no effect outside recovery mode.",
-	}, func(ctx context.Context, _ *route.Call, in *struct{ Body types.Resumption }) (*route.Body[types.Recovery], error) {
-		if err := s.Ledger.Resume(ctx, in.Body.Note); err != nil {
+	}, func(ctx context.Context, c *route.Call, in *struct{ Body types.Resumption }) (*route.Body[types.Recovery], error) {
+		if err := s.Ledger.Resume(c.WithPerson(ctx), in.Body.Note); err != nil {
 			return nil, err
 		}
 		return s.recovery(ctx)
@@ -52,12 +52,12 @@ func (s *Handlers) recoveryRoutes() {
 	route.Add(s.router, huma.Operation{
 		OperationID: "close-unassigned-break", Method: http.MethodPost, Path: "/v1/breaks/{break}:close", Tags: tags, Errors: route.CommandErrors,
 		Summary: "Close a break without a merchant", Description: "Does not change any balance. A repeat returns the first closing.",
-	}, func(ctx context.Context, _ *route.Call, in *struct {
+	}, func(ctx context.Context, c *route.Call, in *struct {
 		Break string `path:"break" maxLength:"128"`
 		Body  types.BreakClose
 	},
 	) (*route.Written[types.Changed], error) {
-		receipt, err := s.Ledger.CloseUnassignedBreak(ctx, domain.CloseUnassignedBreak{Break: in.Break, Resolution: in.Body.Resolution, Note: in.Body.Note})
+		receipt, err := s.Ledger.CloseUnassignedBreak(c.WithPerson(ctx), domain.CloseUnassignedBreak{Break: in.Break, Resolution: in.Body.Resolution, Note: in.Body.Note})
 		if err == nil && len(receipt.Events) == 0 {
 			return nil, route.NotFound("break " + in.Break + " not found")
 		}
@@ -109,7 +109,7 @@ func (s *Handlers) unknownPayment(ctx context.Context, c *route.Call, rail strin
 	if by.Role != domain.RoleProcessor { // a refusal would use up the break's key
 		by = domain.Actor{Role: domain.RolePlatform}
 	}
-	receipt, err := s.Ledger.OpenUnassignedBreak(ctx, by, domain.OpenUnassignedBreak{Rail: rail, Line: line})
+	receipt, err := s.Ledger.OpenUnassignedBreak(c.WithPerson(ctx), by, domain.OpenUnassignedBreak{Rail: rail, Line: line})
 	if !receipt.Repeated { // also if the break could not be stored
 		s.unknown.Inc()
 		s.Log.ErrorContext(ctx, "api: rail reported an unknown payment as paid", "request_id", c.RequestID, "rail", rail, "reference", line.Reference, "amount", line.Money.String())
@@ -154,7 +154,7 @@ func (s *Handlers) bookLost(ctx context.Context, c *route.Call, requester domain
 			return nil, err
 		}
 	}
-	receipt, err := s.Ledger.BookLostPayout(ctx, c.Merchant, requester, lost)
+	receipt, err := s.Ledger.BookLostPayout(c.WithPerson(ctx), c.Merchant, requester, lost)
 	if err != nil {
 		return nil, err
 	}

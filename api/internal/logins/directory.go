@@ -152,15 +152,6 @@ func (s *Handlers) checkGrant(ctx context.Context, g *users.Grant) error {
 	return nil
 }
 
-// logAccess records who changed somebody's access. These changes are not in the event log.
-func (s *Handlers) logAccess(ctx context.Context, c *route.Call, message string, g users.Grant, attrs ...any) {
-	attrs = append(attrs, "request_id", c.RequestID, "role", g.Role, "merchant", g.Merchant, "account", g.Account)
-	if c.Principal.Role != "" {
-		attrs = append(attrs, "by", c.Principal.Actor().String())
-	}
-	s.Log.InfoContext(ctx, "api: "+message, attrs...)
-}
-
 // ChangeEndingAccess is change for a command that must end somebody's access if it records an event
 // like the given one.
 //

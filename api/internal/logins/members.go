@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"net/http"
-	"slices"
 
 	"github.com/danielgtaylor/huma/v2"
 
@@ -68,7 +67,7 @@ func listMembers[I any](_ context.Context, c *route.Call, d *users.Directory, _ 
 	all, err := d.Members(c.Merchant)
 	body := types.Members{Members: make([]types.Member, len(all))}
 	for i, m := range all {
-		body.Members[i] = types.Member{Membership: membership(m.Grant), User: m.User, InvitedUntil: route.OptionalTime(m.InvitedUntil)}
+		body.Members[i] = types.Member{Membership: membership(m.Grant), User: m.User, Person: m.Person, Credential: m.Credential, InvitedUntil: route.OptionalTime(m.InvitedUntil)}
 	}
 	return route.OK(body), err
 }
@@ -92,12 +91,18 @@ func (s *Handlers) invite(ctx context.Context, c *route.Call, d *users.Directory
 	if err := s.checkGrant(ctx, &g); err != nil {
 		return nil, err
 	}
-	code, link, err := d.Invite(ctx, g, users.GrantOf(c.Principal))
+	code, link, err := d.Invite(ctx, g, issuerOf(c))
 	if err != nil {
 		return nil, err
 	}
-	s.logAccess(ctx, c, "invitation created", g)
+	if err := s.record(ctx, c, accessChange(domain.AccessInvited, g, "", link.ID())); err != nil {
+		return nil, err // nobody learns the code
+	}
 	return route.OK(invitation(link, code)), nil
+}
+
+func issuerOf(c *route.Call) users.Issuer {
+	return users.Issuer{Grant: users.GrantOf(c.Principal), Person: c.Principal.Person}
 }
 
 // invitation describes a link. code is empty unless the link was just created.
@@ -117,23 +122,26 @@ func (s *Handlers) removeMember(ctx context.Context, c *route.Call, d *users.Dir
 	if err := mayManage(c, g.Role); err != nil {
 		return err
 	}
-	members, err := d.Members(c.Merchant)
+	changes, err := removalOf(d, g)
 	if err != nil {
 		return err
 	}
 	if err := d.Remove(ctx, g, c.Owned); err != nil {
 		return err
 	}
-	s.logAccess(ctx, c, "member removed", g)
-	hadLogin := slices.ContainsFunc(members, func(m users.Member) bool { return m.Grant == g && m.User != "" })
+	s.recordDone(ctx, c, changes...)
+	hadLogin := len(changes) > 0 && changes[0].Login != ""
 	if g.Role != domain.RoleOwner || !hadLogin || s.directory.factors == nil {
 		return nil
 	}
 	// The authenticator app leaves with the person, and would lock the next owner out.
-	if err := s.directory.factors.Remove(ctx, totp.Account{Merchant: g.Merchant, Owner: g.Account}); !errors.Is(err, totp.ErrNotEnrolled) {
-		return err
+	err = s.directory.factors.Remove(ctx, totp.Account{Merchant: g.Merchant, Owner: g.Account})
+	if err == nil {
+		s.recordDone(ctx, c, accessChange(domain.AccessFactorRemoved, g, "", ""))
+	} else if errors.Is(err, totp.ErrNotEnrolled) {
+		return nil
 	}
-	return nil
+	return err
 }
 
 func (s *Handlers) assumeOwnership(ctx context.Context, c *route.Call, d *users.Directory, _ *route.OfMerchant) (*route.Body[types.Member], error) {
@@ -145,10 +153,12 @@ func (s *Handlers) assumeOwnership(ctx context.Context, c *route.Call, d *users.
 	if err := s.checkGrant(ctx, &g); err != nil {
 		return nil, err
 	}
-	if err := d.Assume(ctx, session.User, g); err != nil {
+	record := func() error {
+		return s.record(ctx, c, accessChange(domain.AccessRoleAssumed, g, c.Principal.Person, ""))
+	}
+	if err := d.Assume(ctx, session.User, g, record); err != nil {
 		return nil, err
 	}
-	s.logAccess(ctx, c, "ownership assumed", g)
 	return route.OK(types.Member{Membership: membership(g), User: session.User}), nil
 }
 
@@ -156,11 +166,22 @@ func (s *Handlers) resetPassword(ctx context.Context, c *route.Call, d *users.Di
 	User string `path:"user" doc:"Login name" maxLength:"256"`
 },
 ) (*route.Body[types.Invitation], error) {
-	code, link, err := d.Reset(ctx, in.User, users.GrantOf(c.Principal))
+	code, link, err := d.Reset(ctx, in.User, issuerOf(c))
 	if err != nil {
 		return nil, err
 	}
-	s.Log.InfoContext(ctx, "api: password reset link created", "request_id", c.RequestID, "user", link.User, "by", c.Principal.Actor().String())
+	members, err := d.Members("")
+	if err != nil {
+		return nil, err
+	}
+	for _, m := range members { // one event for each role, so that each merchant sees its own
+		if m.User != link.User {
+			continue
+		}
+		if err := s.record(ctx, c, accessChange(domain.AccessResetCreated, m.Grant, m.Person, link.ID())); err != nil {
+			return nil, err // nobody learns the code
+		}
+	}
 	return route.OK(invitation(link, code)), nil
 }
 

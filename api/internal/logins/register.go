@@ -35,6 +35,7 @@ func Register(router *route.Router, deps Deps) *Handlers {
 	s.sessionRoutes()
 	s.memberRoutes()
 	s.accessTokenRoutes()
+	s.accessLogRoutes()
 	s.callerRoutes()
 	return s
 }

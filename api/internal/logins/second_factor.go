@@ -51,6 +51,9 @@ func (s *Handlers) factorRoutes() {
 		if err != nil {
 			return nil, factorProblem(err, s.Clock.Now())
 		}
+		if err := s.record(ctx, c, factorChange(domain.AccessFactorStarted, who)); err != nil {
+			return nil, err // nobody learns the secret
+		}
 		return route.OK(types.SecondFactorEnrolment{Secret: e.Secret, URI: e.URI, ExpiresAt: e.Expires.UTC()}), nil
 	})
 	route.Add(s.router, huma.Operation{
@@ -64,6 +67,7 @@ func (s *Handlers) factorRoutes() {
 		if err := s.Factors.Confirm(ctx, who, in.Body.Code); err != nil {
 			return nil, factorProblem(err, s.Clock.Now())
 		}
+		s.recordDone(ctx, c, factorChange(domain.AccessFactorEnrolled, who))
 		return s.factorState(ctx, who)
 	})
 	route.Add(s.router, huma.Operation{
@@ -85,12 +89,22 @@ func (s *Handlers) factorRoutes() {
 			return nil, err
 		}
 		who.Owner = cmp.Or(in.Owner, who.Owner)
+		// Without the factor a password is enough, so this is a grant. A lost factor has no state.
+		if state, err := s.Factors.State(ctx, who); err != nil || state.Enrolled || state.Pending {
+			if err := s.record(ctx, c, factorChange(domain.AccessFactorRemoved, who)); err != nil {
+				return nil, err
+			}
+		}
 		if err := s.Factors.Remove(ctx, who); err != nil {
 			return nil, factorProblem(err, s.Clock.Now())
 		}
 		s.Log.WarnContext(ctx, "api: second factor removed", "request_id", c.RequestID, "merchant", c.Merchant, "by", c.Principal.Subject)
 		return nil, nil
 	})
+}
+
+func factorChange(action domain.AccessAction, who totp.Account) domain.RecordAccess {
+	return domain.RecordAccess{Action: action, Role: domain.RoleOwner, Merchant: who.Merchant, Account: who.Owner}
 }
 
 // codeOf is factorOf for a request with a code: by a clock that jumped a right one is

@@ -70,7 +70,11 @@ func (s *Handlers) sessionRoutes() {
 			if err != nil {
 				return nil, err
 			}
-			return nil, wrongPassword(d.ChangePassword(ctx, session, in.Body.Password, in.Body.NewPassword))
+			if err := d.ChangePassword(ctx, session, in.Body.Password, in.Body.NewPassword); err != nil {
+				return nil, wrongPassword(err)
+			}
+			s.recordDone(ctx, c, accessChange(domain.AccessPasswordChanged, users.GrantOf(c.Principal), c.Principal.Person, ""))
+			return nil, nil
 		}))
 }
 
@@ -94,16 +98,26 @@ func (s *Handlers) logIn(ctx context.Context, c *route.Call, d *users.Directory,
 	} else {
 		token, err = d.LogIn(ctx, b.Name, b.Password, origin(c, b.Device))
 	}
+	if err == nil {
+		s.logSession(ctx, c, token)
+		return sessionToken(token, nil)
+	}
+	// The name is not logged: it may be personal data, or a password in the wrong field.
+	login := ""
+	if in.Body.ProviderToken == "" {
+		login, _ = d.LoginID(in.Body.Name) // if the key ring cannot be read, err says so
+	}
+	s.Log.InfoContext(ctx, "api: login failed", "request_id", c.RequestID, "person", login, "address", c.Remote, "reason", err)
 	if kind := identity.KindOf(err); errors.Is(err, users.ErrCredentials) || kind != "" && kind != identity.Unavailable {
 		s.router.CountRefused(c.Remote, err)
-		// The name is not logged: it may be a password in the wrong field.
-		s.Log.InfoContext(ctx, "api: login failed", "request_id", c.RequestID, "address", c.Remote, "reason", err)
 		return nil, users.ErrCredentials
 	}
-	if err == nil {
-		s.logAccess(ctx, c, "session started", token.Grant)
-	}
-	return sessionToken(token, err)
+	return nil, err
+}
+
+func (s *Handlers) logSession(ctx context.Context, c *route.Call, t users.Token) {
+	s.Log.InfoContext(ctx, "api: session started", "request_id", c.RequestID, "person", t.Person, "address", c.Remote,
+		"role", t.Grant.Role, "merchant", t.Grant.Merchant, "account", t.Grant.Account)
 }
 
 func (s *Handlers) logInByProvider(ctx context.Context, d *users.Directory, token string, from users.Origin) (users.Token, error) {
@@ -139,11 +153,11 @@ func (s *Handlers) acceptInvitation(ctx context.Context, c *route.Call, d *users
 	if _, err := s.checkInvitation(ctx, c, d, b.Code); err != nil {
 		return nil, err
 	}
-	token, err := d.Accept(ctx, b.Code, b.Name, b.Password, origin(c, b.Device))
+	token, err := d.Accept(ctx, b.Code, b.Name, b.Password, origin(c, b.Device), func(u users.Use) error { return s.recordUse(ctx, c, d, u) })
 	if errors.Is(err, users.ErrNameTaken) {
 		s.router.CountRefused(c.Remote, err)
 	} else if err == nil {
-		s.logAccess(ctx, c, "invitation accepted", token.Grant)
+		s.logSession(ctx, c, token)
 	}
 	return sessionToken(token, err)
 }
@@ -195,13 +209,13 @@ func wrongPassword(err error) error {
 	return err
 }
 
-// VerifySession refuses the token of a session that has ended.
-func (s *Handlers) VerifySession(ctx context.Context, p identity.Principal) error {
+// VerifySession refuses the token of a session that has ended, and adds the person behind it.
+func (s *Handlers) VerifySession(ctx context.Context, p identity.Principal) (identity.Principal, error) {
 	d, err := s.users(ctx)
 	if err != nil {
-		return &identity.Refusal{Kind: identity.Unavailable, Detail: "cannot open the sessions", Err: err}
+		return p, &identity.Refusal{Kind: identity.Unavailable, Detail: "cannot open the sessions", Err: err}
 	}
-	return d.Verify(p)
+	return d.Identify(p)
 }
 
 // describeSession adds the caller's session, if its token has one.

@@ -21,16 +21,7 @@ func (s *Handlers) accessTokenRoutes() {
 	tags := []string{"users"}
 	route.Add(s.router, huma.Operation{
 		OperationID: "list-tokens", Method: http.MethodGet, Path: path, Summary: "List valid API tokens", Tags: tags, Errors: userErrors(),
-	}, withUsers(s, func(_ context.Context, _ *route.Call, d *users.Directory, _ *struct{}) (*route.Body[types.AccessTokens], error) {
-		all, err := d.Ring().Tokens()
-		body := types.AccessTokens{Tokens: []types.AccessToken{}}
-		for _, t := range slices.Backward(all) {
-			if t.State == "live" {
-				body.Tokens = append(body.Tokens, accessToken(t.Issued, ""))
-			}
-		}
-		return route.OK(body), err
-	}))
+	}, withUsers(s, s.listTokens))
 	route.Add(s.router, huma.Operation{
 		OperationID: "issue-token", Method: http.MethodPost, Path: path, DefaultStatus: http.StatusCreated, Summary: "Issue an API token", Tags: tags, Errors: userErrors(),
 		Description: "The token is returned only once. The merchant, owner or agent that it names must exist.",
@@ -39,6 +30,33 @@ func (s *Handlers) accessTokenRoutes() {
 		OperationID: "revoke-token", Method: http.MethodDelete, Path: path + "/{token}", DefaultStatus: http.StatusNoContent, Summary: "Revoke an API token", Tags: tags, Errors: userErrors(),
 		Description: "Takes effect on all nodes within a second, also for open event feeds.",
 	}, withUsers(s, s.revokeToken))
+}
+
+func (s *Handlers) listTokens(ctx context.Context, _ *route.Call, d *users.Directory, _ *struct{}) (*route.Body[types.AccessTokens], error) {
+	all, err := d.Ring().Tokens()
+	if err != nil {
+		return nil, err
+	}
+	body, unattributed := types.AccessTokens{Tokens: []types.AccessToken{}}, map[string]int{}
+	for _, t := range slices.Backward(all) {
+		if t.State == "live" {
+			unattributed[t.ID] = len(body.Tokens)
+			body.Tokens = append(body.Tokens, accessToken(t.Issued, ""))
+		}
+	}
+	for change, err := range s.accessChanges(ctx, latest) {
+		if err != nil { // the list leads to revocations, which must not depend on the log
+			s.Log.ErrorContext(ctx, "api: issuers of tokens not read", "error", err)
+		}
+		if err != nil || len(unattributed) == 0 {
+			break
+		}
+		if i, ok := unattributed[change.ID]; ok && change.Action == string(domain.AccessTokenIssued) {
+			body.Tokens[i].IssuedBy, body.Tokens[i].IssuedByPerson = change.Actor, change.Person
+			delete(unattributed, change.ID)
+		}
+	}
+	return route.OK(body), nil
 }
 
 func grantOfToken(t identity.Issued) users.Grant {
@@ -57,11 +75,17 @@ func (s *Handlers) issueToken(ctx context.Context, c *route.Call, d *users.Direc
 	if err := s.checkGrant(ctx, &g); err != nil {
 		return nil, err
 	}
-	token, issued, err := d.Ring().Issue(ctx, identity.Grant{Role: g.Role, Merchant: g.Merchant, Subject: g.Account, TTL: time.Duration(in.Body.Seconds) * time.Second})
+	token, issued, err := d.Ring().Issue(ctx, identity.Grant{
+		Role: g.Role, Merchant: g.Merchant, Subject: g.Account, TTL: time.Duration(in.Body.Seconds) * time.Second,
+		Credential: domain.Credential{Kind: domain.CredentialToken, Person: c.Principal.Person, By: c.Principal.Actor()}.String(),
+	})
 	if err != nil {
 		return nil, err
 	}
-	s.logAccess(ctx, c, "token issued", g, "token_id", issued.ID)
+	if err := s.record(ctx, c, accessChange(domain.AccessTokenIssued, g, "", issued.ID)); err != nil {
+		_, _ = d.Ring().RevokeToken(context.WithoutCancel(ctx), issued.ID) // only tidies the list: nobody has the token
+		return nil, err
+	}
 	return route.OK(accessToken(issued, token)), nil
 }
 
@@ -77,9 +101,9 @@ func (s *Handlers) revokeToken(ctx context.Context, c *route.Call, d *users.Dire
 	if i < 0 {
 		return nil, route.NotFound("token not found")
 	}
-	if _, err := d.Ring().RevokeToken(ctx, in.ID); err != nil {
-		return nil, err
+	revoked, err := d.Ring().RevokeToken(ctx, in.ID)
+	if revoked {
+		s.recordDone(ctx, c, accessChange(domain.AccessTokenRevoked, grantOfToken(all[i].Issued), "", in.ID))
 	}
-	s.logAccess(ctx, c, "token revoked", grantOfToken(all[i].Issued), "token_id", in.ID)
-	return nil, nil
+	return nil, err
 }

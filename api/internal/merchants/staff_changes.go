@@ -31,7 +31,7 @@ func (s *Handlers) addAgent(ctx context.Context, c *route.Call, in *route.Change
 				return err
 			}
 		}
-		return d.Forget(ctx, g)
+		return s.Logins.Forget(ctx, c, d, g)
 	})
 }
 
@@ -45,7 +45,7 @@ func (s *Handlers) removeAgent(ctx context.Context, c *route.Call, in *struct {
 		if err := d.Revoke(ctx, g); err != nil {
 			return err
 		}
-		return d.Forget(ctx, g)
+		return s.Logins.Forget(ctx, c, d, g)
 	})
 }
 

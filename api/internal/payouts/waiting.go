@@ -2,6 +2,7 @@ package payouts
 
 import (
 	"context"
+	"slices"
 	"strconv"
 	"time"
 
@@ -62,7 +63,7 @@ func (s *Handlers) waiting(ctx context.Context, c *route.Call, no string) (out *
 				first = all[0].Challenge
 			}
 			switch {
-			case changed != "":
+			case changed != "" || slices.ContainsFunc(all, m.CodePhoneChanged):
 				spent = domain.Failure{Rule: domain.RuleSMSVoid, Name: changed}
 			case first.Locked:
 				tries := strconv.Itoa(first.Tries)

@@ -31,6 +31,7 @@ type Call struct {
 	Merchant  string       // of the path; "" for the platform as a whole
 	Lang      explain.Lang
 	RequestID string
+	Interface string      // console, api or cli
 	gate      *limit.Gate // in which it has a place; nil: in none
 	Said      *string     // of what the next command has looked up: see ledger.Request.Said
 	Again     ledger.Remaker
@@ -135,7 +136,7 @@ func (s *Router) admit(r *http.Request, entry access.Entry, merchant string) (*C
 		return nil, p
 	}
 	c := &Call{
-		Principal: principal, Actor: principal.Actor(), Merchant: merchant,
+		Principal: principal, Actor: principal.Actor(), Merchant: merchant, Interface: interfaceOf(r),
 		Lang: language(r.Header.Get("Accept-Language")), RequestID: r.Header.Get(RequestHeader),
 	}
 	var as domain.Actor
@@ -145,6 +146,10 @@ func (s *Router) admit(r *http.Request, entry access.Entry, merchant string) (*C
 			return nil, p
 		}
 		c.Actor, c.Via = as, principal.Actor().String()
+		// Outside a session, a provider's token that acts for others is a marketplace's program, not one human.
+		if id, ok := strings.CutPrefix(principal.Person, domain.PersonProvider); ok && !users.IsSession(principal) {
+			c.Principal.Person = domain.PersonToken + id
+		}
 	}
 	if denial := entry.Decide(principal, as, c.Merchant); denial != nil {
 		p := Denied(denial)
@@ -290,7 +295,7 @@ func (s *Router) Identify(ctx context.Context, h http.Header) (identity.Principa
 	}
 	p, err := s.Tokens.Verify(ctx, token)
 	if err == nil && users.IsSession(p) {
-		err = s.VerifySession(ctx, p)
+		p, err = s.VerifySession(ctx, p)
 	}
 	switch identity.KindOf(err) {
 	case identity.Expired, identity.NotYet, identity.FromFuture: // a good token may look like that by a wrong clock
@@ -315,7 +320,7 @@ func (s *Router) unidentified(r *http.Request, err error) *Problem {
 
 // admitAnonymous is admit for the operations by which a caller gets a token.
 func (s *Router) admitAnonymous(r *http.Request) (*Call, *Problem) {
-	c := &Call{Lang: language(r.Header.Get("Accept-Language")), RequestID: r.Header.Get(RequestHeader), Remote: stranger(r)}
+	c := &Call{Lang: language(r.Header.Get("Accept-Language")), RequestID: r.Header.Get(RequestHeader), Remote: stranger(r), Interface: interfaceOf(r)}
 	if wait := s.mistrusts(c.Remote); wait > 0 {
 		return nil, tooOften(wait)
 	}

@@ -32,8 +32,8 @@ type Options struct {
 	SecondFactors interface {
 		Enrolled(ctx context.Context, merchant, account string) (bool, error)
 	}
-	// VerifySession refuses the token of a session that has ended.
-	VerifySession func(context.Context, identity.Principal) error
+	// VerifySession refuses the token of a session that has ended, and adds the person behind it.
+	VerifySession func(context.Context, identity.Principal) (identity.Principal, error)
 	// Lock takes a lock that all servers of the ledger respect.
 	Lock    func(ctx context.Context, name string) (release func(), err error)
 	Limits  *limit.Limits

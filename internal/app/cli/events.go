@@ -26,6 +26,8 @@ type event struct {
 	RecordedAt  string          `json:"recorded_at" col:"recorded,width=20,after=effective_at"`
 	Actor       string          `json:"actor" col:"by,wide"`
 	Via         string          `json:"via,omitempty" col:"via,wide,after=meta"`
+	Person      string          `json:"person,omitempty" col:"person,wide,after=via"`
+	Credential  string          `json:"credential,omitempty" col:"credential,wide,after=person"`
 	Data        json.RawMessage `json:"data" col:"data"`
 	Meta        json.RawMessage `json:"meta" col:"meta,wide"`
 }
@@ -69,5 +71,6 @@ func eventOf(e *types.Event) event {
 	return event{
 		Position: e.Position, Stream: e.Stream, Revision: e.Revision, Type: e.Type, Version: e.Version, ID: e.ID,
 		EffectiveAt: print.MomentAt(e.EffectiveAt), RecordedAt: print.MomentAt(e.RecordedAt), Actor: e.Actor, Via: e.Via, Data: e.Data, Meta: e.Meta,
+		Person: e.Person, Credential: e.Credential,
 	}
 }

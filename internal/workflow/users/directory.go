@@ -56,6 +56,9 @@ type content struct {
 	Sessions  []Session         `json:"sessions"`
 	// Sum covers the rest: a damaged byte must not turn into another role or merchant.
 	Sum string `json:"sum"`
+	// Provenance grants nothing, and is outside Sum so that nodes of an earlier release can still read
+	// the document during an upgrade.
+	Provenance provenance `json:"provenance,omitzero"`
 }
 
 // member gives a role to a login.
@@ -65,7 +68,7 @@ type member struct {
 }
 
 func (c content) sum() (string, error) {
-	c.Sum = ""
+	c.Sum, c.Provenance = "", provenance{}
 	b, err := json.Marshal(c)
 	h := sha256.Sum256(b)
 	return hex.EncodeToString(h[:8]), err
@@ -162,6 +165,7 @@ func (d *Directory) change(ctx context.Context, fn func(*content) error) error {
 			return nil, err
 		}
 		c.prune(d.clock.Now())
+		c.pruneProvenance()
 		if c.Sum, err = c.sum(); err != nil {
 			return nil, err
 		}

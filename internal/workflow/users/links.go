@@ -46,6 +46,20 @@ type Link struct {
 	Expires time.Time `json:"expires"`
 }
 
+// ID identifies the link in the log. It is too short to stand for the code.
+func (l Link) ID() string { return "l_" + l.Hash[:16] }
+
+// Use is what accepting a link is about to change.
+type Use struct {
+	Link       Link
+	Roles      []Grant // that of an invitation, or all of the login's for a reset
+	Person     string  // of the login that uses the link
+	Credential string  // see domain.Meta
+
+	NewLogin, SetsPassword bool
+	Replaces               bool // another login loses the role
+}
+
 // hashCode needs no salt or stretching, since a code has 128 random bits.
 func hashCode(code string) string {
 	h := sha256.Sum256([]byte(code))
@@ -66,20 +80,20 @@ func (c *content) dependsOn(l Link) []Grant {
 
 // Invite returns the code of a new link for a role. It replaces any earlier one. A login that has
 // the role keeps it until the link is accepted.
-func (d *Directory) Invite(ctx context.Context, g, by Grant) (string, Link, error) {
-	return d.addLink(ctx, Link{Grant: g, By: by}, invitationTTL, func(c *content) error {
+func (d *Directory) Invite(ctx context.Context, g Grant, by Issuer) (string, Link, error) {
+	return d.addLink(ctx, Link{Grant: g, By: by.Grant}, by.Person, invitationTTL, func(c *content) error {
 		c.Links = slices.DeleteFunc(c.Links, func(l Link) bool { return l.Grant == g })
 		return c.checkLimits(g)
 	})
 }
 
 // Reset returns the code of a link that sets a login's password, whatever its roles are.
-func (d *Directory) Reset(ctx context.Context, name string, by Grant) (string, Link, error) {
+func (d *Directory) Reset(ctx context.Context, name string, by Issuer) (string, Link, error) {
 	name = canonicalName(name)
 	if name == "" {
 		return "", Link{}, ErrNoUser
 	}
-	return d.addLink(ctx, Link{User: name, By: by}, resetTTL, func(c *content) error {
+	return d.addLink(ctx, Link{User: name, By: by.Grant}, by.Person, resetTTL, func(c *content) error {
 		if c.Passwords[name] == "" {
 			return ErrNoUser
 		}
@@ -91,7 +105,7 @@ func (d *Directory) Reset(ctx context.Context, name string, by Grant) (string, L
 // SetUp returns the code of a link that creates the first administrator. Each node makes its own,
 // and accepting one ends all.
 func (d *Directory) SetUp(ctx context.Context) (string, Link, error) {
-	return d.addLink(ctx, Link{Grant: firstAdmin, SetUp: true}, resetTTL, func(c *content) error {
+	return d.addLink(ctx, Link{Grant: firstAdmin, SetUp: true}, domain.PersonOperator, resetTTL, func(c *content) error {
 		if c.admins() > 0 {
 			return ErrSetUpDone
 		}
@@ -102,7 +116,7 @@ func (d *Directory) SetUp(ctx context.Context) (string, Link, error) {
 	})
 }
 
-func (d *Directory) addLink(ctx context.Context, l Link, ttl time.Duration, prepare func(*content) error) (string, Link, error) {
+func (d *Directory) addLink(ctx context.Context, l Link, issuer string, ttl time.Duration, prepare func(*content) error) (string, Link, error) {
 	c, err := d.read(0)
 	if err != nil {
 		return "", Link{}, err
@@ -117,6 +131,7 @@ func (d *Directory) addLink(ctx context.Context, l Link, ttl time.Duration, prep
 			return err
 		}
 		c.Links = append(c.Links, l)
+		set(&c.Provenance.Links, l.Hash, issuer)
 		return nil
 	})
 	if err != nil {
@@ -179,8 +194,8 @@ func (c *content) setsPassword(l Link, name string) bool {
 }
 
 // Accept uses up a link and starts a session. The password becomes that of the login, unless the
-// login has other roles: then it must be the current one.
-func (d *Directory) Accept(ctx context.Context, code, name, password string, from Origin) (Token, error) {
+// login has other roles: then it must be the current one. Nothing changes unless record succeeds.
+func (d *Directory) Accept(ctx context.Context, code, name, password string, from Origin, record func(Use) error) (Token, error) {
 	l, c, err := d.findLink(code)
 	if err != nil {
 		return Token{}, err
@@ -201,6 +216,13 @@ func (d *Directory) Accept(ctx context.Context, code, name, password string, fro
 	if err != nil {
 		return Token{}, err
 	}
+	use, err := d.useOf(c, l, name)
+	if err == nil {
+		err = record(use)
+	}
+	if err != nil {
+		return Token{}, err
+	}
 	err = d.change(ctx, func(c *content) error { // the state may have changed during the hashing
 		switch {
 		case !slices.ContainsFunc(c.Links, func(stored Link) bool { return stored.Hash == l.Hash }), l.SetUp && c.admins() > 0:
@@ -213,6 +235,7 @@ func (d *Directory) Accept(ctx context.Context, code, name, password string, fro
 		if l.User == "" {
 			c.assign(l.Grant, name)
 		}
+		c.noteUse(name, use)
 		return nil
 	})
 	if err != nil {
@@ -222,4 +245,17 @@ func (d *Directory) Accept(ctx context.Context, code, name, password string, fro
 		return Token{}, err
 	}
 	return d.startSession(ctx, name, hash, l.Grant, from)
+}
+
+func (d *Directory) useOf(c *content, l Link, name string) (Use, error) {
+	person, err := d.LoginID(name)
+	u := Use{
+		Link: l, Roles: c.grantsOf(name), Person: person, Credential: c.credentialFrom(l, person),
+		NewLogin: c.Passwords[name] == "", SetsPassword: c.setsPassword(l, name),
+	}
+	if l.User == "" {
+		holder := c.holder(l.Grant)
+		u.Roles, u.Replaces = []Grant{l.Grant}, holder != "" && holder != name
+	}
+	return u, err
 }

@@ -28,8 +28,9 @@ var (
 // Member is a role with the login that has it, or with a pending invitation, or both.
 type Member struct {
 	Grant
-	User         string    // "" until an invitation is accepted
-	InvitedUntil time.Time // zero without a valid link
+	User               string    // "" until an invitation is accepted
+	InvitedUntil       time.Time // zero without a valid link
+	Person, Credential string    // of the login: see domain.Meta
 }
 
 func (g Grant) isAdmin() bool { return g.Role == domain.RolePlatform && g.Merchant == "" }
@@ -88,6 +89,9 @@ func (c *content) checkLimits(g Grant) error {
 
 // assign gives the role to a login, or to nobody (""), and deletes the invitations for it.
 func (c *content) assign(g Grant, user string) {
+	if holder := c.holder(g); holder != "" && holder != user {
+		set(&c.Provenance.Roles, g.key(), "")
+	}
 	c.Links = slices.DeleteFunc(c.Links, func(l Link) bool { return l.Grant == g })
 	c.Members = slices.DeleteFunc(c.Members, func(m member) bool { return m.Grant == g })
 	if user != "" {
@@ -107,14 +111,21 @@ func (d *Directory) Members(merchant string) ([]Member, error) {
 	}
 	for _, l := range c.Links {
 		if l.User == "" && !l.SetUp && d.checkLink(c, l) == nil {
-			byGrant[l.Grant] = Member{l.Grant, byGrant[l.Grant].User, l.Expires}
+			byGrant[l.Grant] = Member{Grant: l.Grant, User: byGrant[l.Grant].User, InvitedUntil: l.Expires}
 		}
 	}
 	var all []Member
 	for g, m := range byGrant {
-		if merchant == "" || g.Merchant == merchant {
-			all = append(all, m)
+		if merchant != "" && g.Merchant != merchant {
+			continue
 		}
+		if m.User != "" {
+			m.Credential = c.credentialOf(m.User, g)
+			if m.Person, err = d.LoginID(m.User); err != nil {
+				return nil, err
+			}
+		}
+		all = append(all, m)
 	}
 	slices.SortFunc(all, func(a, b Member) int {
 		return cmp.Or(cmp.Compare(a.Merchant, b.Merchant), cmp.Compare(a.Role, b.Role), cmp.Compare(a.Account, b.Account))
@@ -122,18 +133,29 @@ func (d *Directory) Members(merchant string) ([]Member, error) {
 	return all, nil
 }
 
-// Assume gives a login a further role that no other login has.
-func (d *Directory) Assume(ctx context.Context, user string, g Grant) error {
-	return d.change(ctx, func(c *content) error {
+// Assume gives a login a further role that no other login has. Nothing changes unless record succeeds.
+func (d *Directory) Assume(ctx context.Context, user string, g Grant, record func() error) error {
+	check := func(c *content) error {
 		switch holder := c.holder(g); {
-		case holder == user:
-			return nil
-		case holder != "":
+		case holder != "" && holder != user:
 			return ErrRoleTaken
 		case c.Passwords[user] == "":
 			return ErrNoUser
 		}
-		if err := c.checkLimits(g); err != nil {
+		return c.checkLimits(g)
+	}
+	c, err := d.read(0)
+	if err != nil {
+		return err
+	}
+	if err := check(c); err != nil || c.holder(g) == user {
+		return err
+	}
+	if err := record(); err != nil {
+		return err
+	}
+	return d.change(ctx, func(c *content) error {
+		if err := check(c); err != nil {
 			return err
 		}
 		c.assign(g, user)

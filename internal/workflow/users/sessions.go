@@ -43,6 +43,8 @@ type Session struct {
 	Roles           []Grant   `json:"roles,omitempty"`
 	ProviderTokenID string    `json:"provider_token_id,omitempty"`
 	SecondFactorAt  time.Time `json:"second_factor_at,omitzero"`
+
+	credential string // of the role that the session was looked up for
 }
 
 // sameUser reports whether two sessions are of one person.
@@ -56,6 +58,7 @@ type Token struct {
 	Grant   Grant
 	Roles   []Grant
 	Expires time.Time
+	Person  string // see domain.Meta
 }
 
 // IsSession reports whether a principal's token belongs to a session.
@@ -146,8 +149,12 @@ func (c *content) addSession(s Session) {
 func (d *Directory) token(s Session, g Grant, roles []Grant) (Token, error) {
 	p := g.principal(s.Issued)
 	p.TokenID, p.ExpiresAt, p.SecondFactorAt = s.ID, s.Expires, s.SecondFactorAt
+	person, err := d.personOf(s, g)
+	if err != nil {
+		return Token{}, err
+	}
 	token, err := d.ring.Sign(p)
-	return Token{token, g, roles, s.Expires}, err
+	return Token{token, g, roles, s.Expires, person}, err
 }
 
 // rolesOf lists the roles that a session can use: those of its user that were not revoked since it
@@ -174,16 +181,6 @@ func (d *Directory) rolesOf(c *content, s Session) (all []Grant, err error) {
 	return all, nil
 }
 
-// Verify returns a *identity.Refusal unless the principal's session is live and has its role. It
-// sees what another process ended within identity.RevocationDelay, and what it started at once.
-func (d *Directory) Verify(p identity.Principal) error {
-	_, _, err := d.session(p, identity.RevocationDelay)
-	if identity.KindOf(err) == identity.Revoked {
-		_, _, err = d.session(p, 0)
-	}
-	return err
-}
-
 // Session returns the principal's session with its roles, as they are stored now.
 func (d *Directory) Session(p identity.Principal) (Session, []Grant, error) { return d.session(p, 0) }
 
@@ -200,7 +197,9 @@ func (d *Directory) session(p identity.Principal, maxAge time.Duration) (Session
 	if err == nil && !slices.Contains(roles, GrantOf(p)) {
 		err = &identity.Refusal{Kind: identity.Revoked, Detail: "the session has lost this role"}
 	}
-	return c.Sessions[i], roles, err
+	s := c.Sessions[i]
+	s.credential = c.credentialOf(s.User, GrantOf(p))
+	return s, roles, err
 }
 
 // Switch returns a token of the principal's session for another role. An empty account matches any.

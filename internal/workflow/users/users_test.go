@@ -59,17 +59,19 @@ func (n *node) is(err, want error) {
 
 func (n *node) invite(g, by Grant) string {
 	n.t.Helper()
-	code, _, err := n.Invite(n.t.Context(), g, by)
+	code, _, err := n.Invite(n.t.Context(), g, Issuer{Grant: by})
 	n.is(err, nil)
 	return code
 }
 
 func (n *node) accept(code, name, password string, want error) Token {
 	n.t.Helper()
-	token, err := n.Accept(n.t.Context(), code, name, password, Origin{})
+	token, err := n.Accept(n.t.Context(), code, name, password, Origin{}, recorded)
 	n.is(err, want)
 	return token
 }
+
+func recorded(Use) error { return nil }
 
 func (n *node) join(g Grant, name string) Token {
 	n.t.Helper()
@@ -87,7 +89,7 @@ func (n *node) valid(token Token, want bool) identity.Principal {
 	n.t.Helper()
 	p, err := n.verifier.Verify(n.t.Context(), token.Token)
 	if err == nil {
-		err = n.Verify(p)
+		p, err = n.Identify(p)
 	}
 	if (err == nil) != want || err != nil && identity.KindOf(err) != identity.Revoked {
 		n.t.Fatalf("token of %v: refusal %q, want valid = %t", token.Grant, identity.KindOf(err), want)
@@ -107,7 +109,9 @@ func TestLinkWorksOnce(t *testing.T) {
 	var wg sync.WaitGroup
 	for i := range errs {
 		peer := n.peer()
-		wg.Go(func() { _, errs[i] = peer.Accept(t.Context(), code, fmt.Sprint("amy", i), password, Origin{}) })
+		wg.Go(func() {
+			_, errs[i] = peer.Accept(t.Context(), code, fmt.Sprint("amy", i), password, Origin{}, recorded)
+		})
 	}
 	wg.Wait()
 	if others := slices.DeleteFunc(errs, func(err error) bool { return errors.Is(err, ErrLink) }); len(others) != 1 || others[0] != nil {
@@ -150,7 +154,7 @@ func TestNewPasswordEndsSessions(t *testing.T) {
 	n.logIn("amy", password, ErrCredentials)
 
 	third := n.logIn("amy", otherPassword, nil)
-	reset, _, err := n.Reset(t.Context(), "amy", nobody)
+	reset, _, err := n.Reset(t.Context(), "amy", Issuer{Grant: nobody})
 	n.is(err, nil)
 	session, _, err := n.Session(n.valid(second, true))
 	n.is(err, nil)
@@ -181,7 +185,7 @@ func TestRevokeEndsWhatCameBefore(t *testing.T) {
 func TestSwitchNeedsALoginAfterRevocation(t *testing.T) {
 	n := newNode(t)
 	admin := n.valid(n.join(firstAdmin, "wang"), true)
-	n.is(n.Assume(t.Context(), "wang", boss), nil)
+	n.is(n.Assume(t.Context(), "wang", boss, func() error { return nil }), nil)
 	asOwner, err := n.Switch(admin, Grant{Role: domain.RoleOwner, Merchant: "m1"})
 	n.is(err, nil)
 	n.valid(asOwner, true)
@@ -189,13 +193,13 @@ func TestSwitchNeedsALoginAfterRevocation(t *testing.T) {
 	_, err = n.Switch(admin, boss)
 	n.is(err, ErrNoRole)
 	n.join(chief, "li")
-	n.is(n.Assume(t.Context(), "wang", chief), ErrRoleTaken)
+	n.is(n.Assume(t.Context(), "wang", chief, func() error { return nil }), ErrRoleTaken)
 }
 
 func TestRemovedLoginLeavesNothing(t *testing.T) {
 	n := newNode(t)
 	session := n.join(amy, "amy")
-	reset, _, err := n.Reset(t.Context(), "amy", nobody)
+	reset, _, err := n.Reset(t.Context(), "amy", Issuer{Grant: nobody})
 	n.is(err, nil)
 	n.is(n.Remove(t.Context(), amy, false), nil)
 	n.is(n.Remove(t.Context(), amy, false), ErrNoMember)

@@ -60,6 +60,18 @@ func (c *Call) Dial(ctx context.Context, n Needs, fn func(context.Context, *Sess
 	return c.dialHere(ctx, h, n, fn)
 }
 
+// DialHome is Dial for a command that works on the data directory, whatever the context.
+func (c *Call) DialHome(ctx context.Context, n Needs, fn func(context.Context, *Session) error) error {
+	folder, err := c.HomeFolder()
+	if err != nil {
+		return err
+	}
+	if served, err := c.DialServed(ctx, node.Home(folder), fn); served || err != nil {
+		return err
+	}
+	return c.dialHere(ctx, node.Home(folder), n, fn)
+}
+
 // DialOthers calls fn with a session where another process has the ledger open: at the server
 // of a context, or with the process that serves the home folder. false: nobody does, and fn was
 // not called.

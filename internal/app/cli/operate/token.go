@@ -2,6 +2,7 @@ package operate
 
 import (
 	"context"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"io"
@@ -63,6 +64,10 @@ func factsOfToken(t identity.Issued, state string) tokenFacts {
 	return tokenFacts{t.ID, string(t.Role), t.Subject, t.Merchant, print.Moment(t.Issued), print.Moment(t.Expires), t.Key, state}
 }
 
+func tokenChange(action domain.AccessAction, t identity.Issued) types.AccessRecord {
+	return types.AccessRecord{Action: string(action), Role: string(t.Role), Merchant: t.Merchant, Account: t.Subject, ID: t.ID}
+}
+
 func (a *App) tokenIssue() *cobra.Command {
 	var g identity.Grant
 	var role string
@@ -94,8 +99,13 @@ func (a *App) tokenIssue() *cobra.Command {
 		if err != nil {
 			return err
 		}
+		g.Credential = domain.Credential{Kind: domain.CredentialToken, Person: domain.PersonOperator, By: domain.Actor{Role: domain.RolePlatform}}.String()
 		token, issued, err := ring.Issue(ctx, g)
 		if err != nil {
+			return err
+		}
+		if err := a.record(ctx, tokenChange(domain.AccessTokenIssued, issued)); err != nil {
+			_, _ = ring.RevokeToken(context.WithoutCancel(ctx), issued.ID) // only tidies the list: nobody has the token
 			return err
 		}
 		if g.Role == domain.RoleAgent {
@@ -244,6 +254,7 @@ func (a *App) tokenRevoke() *cobra.Command {
 			if err := ring.RevokeAll(ctx, subject, merchant); err != nil {
 				return err
 			}
+			a.recordDone(ctx, types.AccessRecord{Action: string(domain.AccessAllRevoked), Merchant: merchant, Account: subject})
 			what := "all tokens"
 			if subject != "" {
 				what += " of " + problem.OneLine(subject)
@@ -256,6 +267,12 @@ func (a *App) tokenRevoke() *cobra.Command {
 }
 
 func (a *App) revokeEach(ctx context.Context, ring *identity.Ring, ids []string) error {
+	known, err := ring.Tokens()
+	if err != nil {
+		return err
+	}
+	var changes []types.AccessRecord
+	defer func() { a.recordDone(ctx, changes...) }() // after all revocations, which must not wait for the log
 	for _, id := range ids {
 		news, err := ring.RevokeToken(ctx, id)
 		if err != nil {
@@ -264,6 +281,11 @@ func (a *App) revokeEach(ctx context.Context, ring *identity.Ring, ids []string)
 		text := "revoked token %s"
 		if !news {
 			text = "token %s was already revoked"
+		} else if i := slices.IndexFunc(known, func(t identity.Listed) bool { return t.ID == id }); i >= 0 {
+			changes = append(changes, tokenChange(domain.AccessTokenRevoked, known[i].Issued))
+		} else {
+			// An unknown ID is hashed, because it may be a whole token that was pasted by mistake.
+			changes = append(changes, tokenChange(domain.AccessTokenRevoked, identity.Issued{ID: fmt.Sprintf("sha256:%x", sha256.Sum256([]byte(id)))}))
 		}
 		if err := a.Done(text, problem.OneLine(id)); err != nil {
 			return err

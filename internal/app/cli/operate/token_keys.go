@@ -3,6 +3,8 @@ package operate
 import (
 	"github.com/spf13/cobra"
 
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
 	"github.com/amends-ledger/amends/internal/app/problem"
 )
@@ -50,6 +52,7 @@ func (a *App) keysRotate() *cobra.Command {
 			if err != nil {
 				return err
 			}
+			a.recordDone(ctx, types.AccessRecord{Action: string(domain.AccessKeyRotated), ID: id})
 			return a.Done("new tokens are signed with key %s", id)
 		},
 	}
@@ -67,10 +70,13 @@ func (a *App) keysRevoke() *cobra.Command {
 			if err != nil {
 				return err
 			}
+			var changes []types.AccessRecord
+			defer func() { a.recordDone(ctx, changes...) }()
 			for _, id := range ids {
 				if err := ring.RevokeKey(ctx, id); err != nil {
 					return err
 				}
+				changes = append(changes, types.AccessRecord{Action: string(domain.AccessKeyRevoked), ID: id})
 				if err := a.Done("revoked key %s and all its tokens", problem.OneLine(id)); err != nil {
 					return err
 				}

@@ -7,6 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/amends-ledger/amends/api/totp"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
 	"github.com/amends-ledger/amends/internal/app/node"
@@ -72,6 +73,9 @@ func (a *App) totpEnroll() *cobra.Command {
 		if err != nil {
 			return err
 		}
+		if err := a.record(ctx, factorChange(domain.AccessFactorStarted, who)); err != nil {
+			return err // nobody learns the secret
+		}
 		return a.Facts(enrolment{e.Secret, e.URI, print.Moment(e.Expires)})
 	})
 }
@@ -82,6 +86,7 @@ func (a *App) totpConfirm() *cobra.Command {
 		if err := g.Confirm(ctx, who, code); err != nil {
 			return err
 		}
+		a.recordDone(ctx, factorChange(domain.AccessFactorEnrolled, who))
 		return a.Done("enrolled a second factor for %s", problem.OneLine(who.String()))
 	})
 }
@@ -107,6 +112,12 @@ func (a *App) totpRemove() *cobra.Command {
 			"owner's identity first.",
 	}
 	return a.ofOwner(cmd, func(ctx context.Context, g *totp.Guard, who totp.Account, _ string) error {
+		// Without the factor a password is enough, so this is a grant. A lost factor has no state.
+		if state, err := g.State(ctx, who); err != nil || state.Enrolled || state.Pending {
+			if err := a.record(ctx, factorChange(domain.AccessFactorRemoved, who)); err != nil {
+				return err
+			}
+		}
 		if err := g.Remove(ctx, who); err != nil {
 			return err
 		}

@@ -73,6 +73,7 @@ type class struct {
 	kinds []string
 	wide  bool     // only with a token for all merchants
 	only  []string // operations that may return it; nil: any
+	inLog bool     // also readable by finance for all merchants, which reads the whole log
 }
 
 var (
@@ -87,7 +88,7 @@ var (
 	caseStatements = class{name: "statements in cases", kinds: append([]string{customer}, keepers...)}
 	oversight      = class{name: "oversight", kinds: keepers}
 	attachments    = class{name: "attachments of cases", kinds: []string{owner, auditor, platform}}
-	logins         = class{name: "logins", kinds: []string{owner, platform}}
+	logins         = class{name: "logins", kinds: []string{owner, auditor, platform}, inLog: true}
 	statementFiles = class{name: "statement files", kinds: []string{finance, auditor, platform}, wide: true}
 	claimLinks     = class{name: "claim links", kinds: []string{customer, platform}}
 	secrets        = class{name: "secrets", kinds: keepers, only: []string{planting}}
@@ -104,6 +105,9 @@ type marker struct {
 }
 
 func (m *marker) readableBy(who *reader, where string) bool {
+	if m.inLog && who.kind == finance && who.merchant == "" {
+		return true
+	}
 	return slices.Contains(m.kinds, who.kind) && (who.merchant == "" || who.merchant == m.merchant && !m.wide) &&
 		(m.only == nil || slices.Contains(m.only, where))
 }

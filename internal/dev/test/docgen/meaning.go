@@ -129,6 +129,8 @@ var special = map[string]string{
 	"SMSChallengeIssued.binding":         "digest of the payouts that the code confirms, with their amounts and payees",
 	"SMSChallengeIssued.first_payout_no": "first of the payouts that share the code; set on the other payouts' events",
 	"ConfirmSMS.Code":                    "the code that was entered",
+	"RecordAccess.action":                accessActions,
+	"AccessChanged.action":               accessActions,
 	"wireMeta.effective_at":              "business time, used for windows, quota days and expiry; never decreases within a merchant",
 	"wireMeta.actor":                     "who issued the command: `role` or `role/account`",
 	"wireMeta.via":                       "the platform account that sent the command on behalf of the actor, with `Amends-Actor`",
@@ -187,6 +189,7 @@ var who = []struct {
 		{domain.SetOrderUploads{}, "platform", ""},
 		{domain.RecordOrderChange{}, "owner platform", "The owner needs the platform's permission to store orders."},
 		{domain.RecordWebhook{}, "owner platform", "The API issues it when a webhook is added, changed or removed."},
+		{domain.RecordAccess{}, "owner agent platform auditor finance processor sender clock customer", "The API and the CLI issue it when they change a login, a token or a second factor."},
 		{domain.RecordExport{}, "owner agent platform auditor finance", "The API issues it before it sends the data."},
 		{domain.SuspendMerchant{}, "platform", ""},
 		{domain.ReinstateMerchant{}, "platform", ""},
@@ -297,3 +300,5 @@ func find(all []domaindoc.Type, name string) (domaindoc.Type, bool) {
 	}
 	return all[i], true
 }
+
+const accessActions = "what happened, such as `invitation_created`, `password_reset` or `token_revoked`; the JSON Schema lists all actions"

@@ -112,7 +112,7 @@ func typeWords(typ string) string {
 		return "list of " + typeWords(of)
 	}
 	switch typ {
-	case "string":
+	case "string", "Role", "AccessAction":
 		return "string"
 	case "int", "int64":
 		return "integer"

@@ -205,6 +205,9 @@ func fill(v reflect.Value) {
 	case reflect.TypeOf(domain.PayeeOrigin("")):
 		v.SetString(string(domain.PayeeReplaced))
 		return
+	case reflect.TypeOf(domain.AccessAction("")):
+		v.SetString(string(domain.AccessInvited))
+		return
 	case reflect.TypeOf(domain.ClaimKind("")):
 		v.SetString(string(domain.ClaimReceipt))
 		return

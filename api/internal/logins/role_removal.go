@@ -1,0 +1,65 @@
+package logins
+
+import (
+	"context"
+	"slices"
+
+	"github.com/amends-ledger/amends/api/internal/route"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/users"
+)
+
+// removalOf returns the changes that taking a role from its login or invitation amounts to.
+func removalOf(d *users.Directory, g users.Grant) ([]domain.RecordAccess, error) {
+	all, err := d.Members("")
+	i := slices.IndexFunc(all, func(m users.Member) bool { return m.Grant == g })
+	if i < 0 {
+		return nil, err
+	}
+	login := all[i].Person
+	changes := []domain.RecordAccess{accessChange(domain.AccessRoleRemoved, g, login, "")}
+	if login != "" && !slices.ContainsFunc(all, func(m users.Member) bool { return m.Person == login && m.Grant != g }) {
+		changes = append(changes, accessChange(domain.AccessLoginRemoved, g, login, ""))
+	}
+	return changes, nil
+}
+
+// Forget takes a role from its login, if it has one, and records that.
+func (s *Handlers) Forget(ctx context.Context, c *route.Call, d *users.Directory, g users.Grant) error {
+	changes, err := removalOf(d, g)
+	if err != nil {
+		return err
+	}
+	if err := d.Forget(ctx, g); err != nil {
+		return err
+	}
+	s.recordDone(ctx, c, changes...)
+	return nil
+}
+
+// recordUse records what the use of a link is about to change, in the name of the login that uses it.
+func (s *Handlers) recordUse(ctx context.Context, c *route.Call, d *users.Directory, u users.Use) error {
+	for _, g := range u.Roles {
+		var changes []domain.RecordAccess
+		if u.Replaces {
+			var err error
+			if changes, err = removalOf(d, g); err != nil {
+				return err
+			}
+		}
+		if u.NewLogin {
+			changes = append(changes, accessChange(domain.AccessLoginCreated, g, u.Person, u.Link.ID()))
+		} else if u.SetsPassword {
+			changes = append(changes, accessChange(domain.AccessPasswordReset, g, u.Person, u.Link.ID()))
+		}
+		if u.Link.User == "" {
+			changes = append(changes, accessChange(domain.AccessAccepted, g, u.Person, u.Link.ID()))
+		}
+		as := *c
+		as.Actor, as.Principal.Person, as.Principal.Credential = domain.Actor{Role: g.Role, ID: g.Account}, u.Person, u.Credential
+		if err := s.record(ctx, &as, changes...); err != nil {
+			return err
+		}
+	}
+	return nil
+}

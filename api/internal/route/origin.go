@@ -1,0 +1,34 @@
+package route
+
+import (
+	"context"
+	"net/http"
+	"strings"
+
+	"github.com/amends-ledger/amends/internal/inprocess"
+	"github.com/amends-ledger/amends/ledger"
+)
+
+// Values of Call.Interface.
+const (
+	fromConsole = "console"
+	fromAPI     = "api"
+	fromCLI     = "cli"
+)
+
+// interfaceOf names the interface that a request came through. Only the console's own transport
+// counts as the console; over the network, the CLI is whatever says that it is.
+func interfaceOf(r *http.Request) string {
+	switch agent := r.UserAgent(); {
+	case agent == "amends-console" && inprocess.Carried(r):
+		return fromConsole
+	case strings.HasPrefix(agent, "amends/"):
+		return fromCLI
+	}
+	return fromAPI
+}
+
+// WithPerson names the caller for methods of the ledger that take no Request.
+func (c *Call) WithPerson(ctx context.Context) context.Context {
+	return ledger.WithPerson(ctx, c.Principal.Person, c.Principal.Credential)
+}

@@ -1,0 +1,76 @@
+package console
+
+import (
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+)
+
+const accessPath = "/access"
+
+// accessPage shows auditors who can act in which role, and who changed that.
+var accessPage = page{
+	name: "access", path: accessPath, settings: true, everywhere: true, needs: []string{"list-access-changes", "list-members"},
+	get: showAccess,
+}
+
+type accessView struct {
+	Tabs    []choice
+	Changes []accessRow
+	Members []memberRow
+	Tokens  []tokenRow
+	Pager   *pager
+	Names   map[string]string // of the current logins, by person ID
+}
+
+type accessRow struct {
+	types.AccessChange
+	When  *moment
+	Given domain.Credential
+}
+
+func showAccess(v *visit) (any, error) {
+	show := v.URL.Query().Get("show")
+	tab := func(name, title string) choice {
+		return choice{Name: v.say(title), Href: Root + accessPath + "?show=" + name, Here: show == name}
+	}
+	if show != "logins" && show != "tokens" {
+		show = "changes"
+	}
+	view := &accessView{Tabs: []choice{tab("changes", "access.changes"), tab("logins", "access.logins")}, Names: map[string]string{}}
+	listMembers, listChanges := v.api.Members, v.api.AccessChanges
+	if m := v.caller.Merchant; m != "" {
+		listMembers, listChanges = v.api.Merchant(m).Members, v.api.Merchant(m).AccessChanges
+	}
+	if v.can("list-tokens") {
+		view.Tabs = append(view.Tabs, tab("tokens", "tokens.title"))
+	}
+	list, err := listMembers(v.Context())
+	if err != nil {
+		return nil, err
+	}
+	for _, m := range list.Members {
+		view.Names[m.Person] = m.User
+	}
+	switch show {
+	case "logins":
+		list.Members, view.Pager = pageOf(v, list.Members)
+		for _, m := range list.Members {
+			view.Members = append(view.Members, v.memberRow(m))
+		}
+		return view, nil
+	case "tokens":
+		view.Tokens, view.Pager, err = v.tokenRows()
+		return view, err
+	}
+	page, err := listChanges(v.Context(), client.Page{Cursor: v.URL.Query().Get(cursorParameter), Limit: credentialsShown})
+	if err != nil {
+		return nil, err
+	}
+	view.Pager = v.newPager(page.Next)
+	for _, c := range page.Changes {
+		given, _ := domain.ParseCredential(c.Credential)
+		view.Changes = append(view.Changes, accessRow{c, v.at(&c.At), given})
+	}
+	return view, nil
+}

@@ -1,0 +1,54 @@
+package domain
+
+// Parties is what separation of duties needs to know of a payout besides its requester's account.
+// A value is replaced, never changed.
+type Parties struct {
+	Requester     string `json:",omitempty"` // Meta.Person, if that is one human
+	ApproverPhone string `json:",omitempty"` // pseudonym of the owner's phone when the owner approved
+}
+
+// What requester and approver have in common, in Failure.Used of RuleApproverIsRequester. It is
+// empty if they are the same account.
+const (
+	samePerson = "person"
+	samePhone  = "phone"
+)
+
+// selfApproval reports whether the actor is the payout's requester: by account, by person or by phone.
+func (m *Merchant) selfApproval(p *Payout, meta *Meta) (Failure, bool) {
+	f := Failure{Rule: RuleApproverIsRequester, Name: meta.Actor.String()}
+	approver, requester := m.account(meta.Actor), m.spender(p.By)
+	switch {
+	case approver == requester:
+	case p.Parties != nil && meta.Person != "" && p.Parties.Requester == meta.Person:
+		f.Used = samePerson
+	case approver != nil && (approver.hasPhone(requester.Phone.Pseudonym) || requester.hasPhone(approver.Phone.Pseudonym) || approver.hasPhone(p.Challenge.Phone)):
+		f.Used = samePhone
+	default:
+		return Failure{}, false
+	}
+	return f, true
+}
+
+func (a *Account) hasPhone(pseudonym string) bool { return pseudonym != "" && a.Phone.Is(pseudonym) }
+
+// noteApprover remembers the approver's phone. Approvals of earlier releases, which name no person,
+// fold as they always did.
+func (m *Merchant) noteApprover(p *Payout, meta *Meta) {
+	if meta.Person == "" || meta.Actor.Role != RoleOwner {
+		return
+	}
+	parties := Parties{ApproverPhone: m.Owner.Phone.Pseudonym}
+	if p.Parties != nil {
+		parties.Requester = p.Parties.Requester
+	}
+	p.Parties = &parties
+}
+
+// checkApproverPhone keeps an owner from approving first and then moving the requester's codes to
+// the owner's own phone.
+func (r *request) checkApproverPhone(p *Payout) {
+	if p.Parties != nil && r.m.spender(p.By).hasPhone(p.Parties.ApproverPhone) {
+		r.fail(Failure{Rule: RuleApproverIsRequester, Name: Actor{RoleOwner, r.m.Owner.ID}.String(), Used: samePhone})
+	}
+}

@@ -1,0 +1,110 @@
+package users
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"github.com/amends-ledger/amends/api/identity"
+	"github.com/amends-ledger/amends/domain"
+)
+
+// Issuer is who creates a link.
+type Issuer struct {
+	Grant
+	Person string // see domain.Meta
+}
+
+// provenance remembers who else has had the means to act as a login. Values of Logins and Roles have
+// the form of domain.Meta.Credential. Changing the password clears nothing, because whoever used the
+// link could do that too.
+type provenance struct {
+	Links  map[string]string `json:"links,omitempty"`  // the issuer's person ID, by the link's hash
+	Logins map[string]string `json:"logins,omitempty"` // by login name
+	// Roles has an entry for every role that lost its login, so that removing the role first does not
+	// make a second invitation look like the first.
+	Roles map[string]string `json:"roles,omitempty"`
+}
+
+func (g Grant) key() string { return string(g.Role) + "\n" + g.Merchant + "\n" + g.Account }
+
+func set(m *map[string]string, key, value string) {
+	if *m == nil {
+		*m = map[string]string{}
+	}
+	(*m)[key] = value
+}
+
+func (c *content) pruneProvenance() {
+	maps.DeleteFunc(c.Provenance.Logins, func(name, _ string) bool { return c.Passwords[name] == "" })
+	maps.DeleteFunc(c.Provenance.Links, func(hash, _ string) bool {
+		return !slices.ContainsFunc(c.Links, func(l Link) bool { return l.Hash == hash })
+	})
+}
+
+// credentialOf says who else gave a login its access to a role; "" if nobody did.
+func (c *content) credentialOf(name string, g Grant) string {
+	if name == "" { // a session from an identity provider
+		return ""
+	}
+	return cmp.Or(c.Provenance.Roles[g.key()], c.Provenance.Logins[name])
+}
+
+// credentialFrom returns what events must say of a person who uses the link. It is "" for the
+// first invitation to a role, and for a link of their own.
+func (c *content) credentialFrom(l Link, person string) string {
+	from := domain.Credential{
+		Kind: domain.CredentialReset, Person: c.Provenance.Links[l.Hash], By: domain.Actor{Role: cmp.Or(l.By.Role, domain.RolePlatform), ID: l.By.Account},
+	}
+	if l.User == "" {
+		if _, held := c.Provenance.Roles[l.Grant.key()]; !held && c.holder(l.Grant) == "" {
+			return ""
+		}
+		from.Kind = domain.CredentialReinvited
+	}
+	if from.Person == person {
+		return ""
+	}
+	return from.String()
+}
+
+// noteUse stores the provenance of what a link has just given to a login.
+func (c *content) noteUse(name string, u Use) {
+	if u.Credential == "" {
+		return
+	}
+	if u.SetsPassword && !u.NewLogin {
+		set(&c.Provenance.Logins, name, u.Credential)
+	}
+	for _, g := range u.Roles {
+		set(&c.Provenance.Roles, g.key(), u.Credential)
+	}
+}
+
+// LoginID returns the person ID of a login name, whether or not the login exists.
+func (d *Directory) LoginID(name string) (string, error) {
+	return d.ring.PersonID(domain.PersonLogin, canonicalName(name))
+}
+
+// Identify returns the principal with the person behind its session, or a *identity.Refusal unless
+// the session is live and has its role. It sees what another process ended within
+// identity.RevocationDelay, and what it started at once.
+func (d *Directory) Identify(p identity.Principal) (identity.Principal, error) {
+	s, _, err := d.session(p, identity.RevocationDelay)
+	if identity.KindOf(err) == identity.Revoked {
+		s, _, err = d.session(p, 0)
+	}
+	if err != nil {
+		return p, err
+	}
+	p.Credential = s.credential
+	p.Person, err = d.personOf(s, GrantOf(p))
+	return p, err
+}
+
+func (d *Directory) personOf(s Session, g Grant) (string, error) {
+	if s.User == "" {
+		return d.ring.PersonID(domain.PersonProvider, g.Account)
+	}
+	return d.LoginID(s.User)
+}
