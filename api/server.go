@@ -156,6 +156,8 @@ type Options struct {
 	// Rail is a real rail by its name, nil if there is none: its provider's messages are read
 	// by it. Optional: none sends any.
 	Rail func(name string) rails.Rail
+	// PayeeKinds lists the kinds of account that a merchant's rail pays. Optional: it pays any.
+	PayeeKinds func(merchant string) []string
 	// ClaimURL derives the claim link with a number. Optional: claims are not enabled.
 	ClaimURL func(merchant, payout string, number int) string
 	// Texts reads what the provider of texts tells of them. Optional: it tells nothing.

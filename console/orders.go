@@ -14,7 +14,7 @@ var ordersPage = page{
 	name: "orders", path: "/orders", needs: []string{"search-orders"},
 	get: func(v *visit) (any, error) {
 		q := v.URL.Query()
-		view := &ordersView{Text: strings.TrimSpace(q.Get("q")), Upload: v.open(&orderUploadPage)}
+		view := &ordersView{Text: strings.TrimSpace(q.Get("q")), Upload: v.open(&orderUploadPage), Add: v.can("put-orders")}
 		page, err := v.merchant.SearchOrders(v.Context(), view.Text, client.Page{Limit: ordersShown, Cursor: q.Get(cursorParameter)}, v.fresh())
 		for _, o := range page.Orders {
 			view.Rows = append(view.Rows, v.orderRow(o))
@@ -27,21 +27,22 @@ var ordersPage = page{
 const ordersShown = 50
 
 type ordersView struct {
-	Text   string
-	Rows   []orderRow
-	Pager  *pager
-	Upload bool // the person may
+	Text        string
+	Rows        []orderRow
+	Pager       *pager
+	Upload, Add bool // the person may
 }
 
 type orderRow struct {
 	types.StoredOrder
 	Placed *moment
 	Status string
+	Pay    bool   // the person may
 	Shop   string // its merchant, in a list of several
 }
 
 func (v *visit) orderRow(o types.StoredOrder) orderRow {
-	return orderRow{StoredOrder: o, Placed: v.at(o.PlacedAt), Status: v.orderState(o.State)}
+	return orderRow{StoredOrder: o, Placed: v.at(o.PlacedAt), Status: v.orderState(o.State), Pay: v.caller.Merchant != "" && v.can("request-payout")}
 }
 
 // orderState translates a state that the ledger knows, and leaves any other as the source wrote it.
@@ -60,7 +61,7 @@ var orderPage = page{
 		if err != nil {
 			return nil, err
 		}
-		view := &orderView{Order: o, Status: v.orderState(cmp.Or(o.StateRead, o.State)), Placed: v.at(o.PlacedAt), Completed: v.at(o.CompletedAt), Pay: v.open(&payPage)}
+		view := &orderView{Order: o, Status: v.orderState(cmp.Or(o.StateRead, o.State)), Placed: v.at(o.PlacedAt), Completed: v.at(o.CompletedAt), Pay: v.open(&payPage), Edit: v.can("put-orders")}
 		unlisted := minorOf(types.Sum(o.Refunded))
 		for _, r := range o.Refunds {
 			view.Refunds = append(view.Refunds, refundRow{r.Reference, r.Money, v.at(r.At)})
@@ -87,7 +88,7 @@ type orderView struct {
 	Refunds           []refundRow
 	Payouts           []orderPayout
 	Pager             *pager
-	Pay               bool // the person may
+	Pay, Edit         bool // the person may
 }
 
 type refundRow struct {

@@ -44,6 +44,7 @@ func table() []page {
 		ordersPage,
 		orderPage,
 		orderUploadPage,
+		orderEditPage,
 		recordsPage,
 		replayPage,
 		evidencePage,

@@ -33,7 +33,8 @@ func TestErrorsAreBesideTheirField(t *testing.T) {
 	for field, page := range map[string]shown{
 		"amount":     pay("amount", "ten"),
 		"reason":     pay("reason", ""),
-		"payee":      pay("payee", "622202666"), // rejected by the API
+		"payee":      pay("payee_kind", "bank", "payee", "DE89370400440532013009"),
+		"payee_kind": pay("payee", "622202666"),
 		"order":      b.get("/console/pay?order=none"),
 		"most":       b.get("/console/records?least=1&most=x"),
 		"per_payout": quota("per_payout", "100.01", "daily", "100"),

@@ -24,30 +24,57 @@ var payPage = page{
 	actions: []string{"ask", "check"},
 	get: func(v *visit) (any, error) {
 		view := v.payView()
-		return view, view.prepare(v)
+		if err := view.prepare(v); !errors.Is(err, errNoOrder) {
+			return view, err
+		}
+		only, err := view.find(v)
+		if only != "" {
+			return redirect(only), nil
+		}
+		return view, err
 	},
 	post: func(v *visit) (any, error) {
 		view := v.payView()
-		if err := view.prepare(v); err != nil {
-			return view, err
+		to, err := view.submit(v)
+		switch {
+		case errors.Is(err, errNoOrder):
+			err = v.wrongField("order", "pay.unknown", "order", view.OrderNo)
+		case view.Order != nil && len(view.Order.PayeeKinds) > 0 && rejectsField(err, "payee"):
+			err = view.Account.rejected(v)
+		case to != nil:
+			return to, err
 		}
-		q, err := view.request(v)
-		if err != nil {
-			return view, err
-		}
-		if v.action() == "check" {
-			return view, view.judge(v, q)
-		}
-		if err := view.confirmExempt(v, q); err != nil {
-			return view, err
-		}
-		asked, err := v.merchant.RequestPayout(v.Context(), q, v.key(""))
-		if err != nil {
-			view.earlierOf(err)
-			return view, err
-		}
-		return v.goOn(Root+"/pay/"+asked.Value.PayoutNo, asked.Position)
+		return view, err
 	},
+}
+
+// errNoOrder means that the box holds no whole order number.
+var errNoOrder = errors.New("no order has this number")
+
+// submit checks or requests the payout. It returns where to go on, if anywhere.
+func (p *payView) submit(v *visit) (to any, err error) {
+	if err := p.prepare(v); err != nil {
+		return nil, err
+	}
+	if p.Order == nil {
+		return nil, errNoOrder
+	}
+	q, err := p.request(v)
+	if err != nil {
+		return nil, err
+	}
+	if v.action() == "check" {
+		return nil, p.judge(v, q)
+	}
+	if err := p.confirmExempt(v, q); err != nil {
+		return nil, err
+	}
+	asked, err := v.merchant.RequestPayout(v.Context(), q, v.key(""))
+	if err != nil {
+		p.earlierOf(err)
+		return nil, err
+	}
+	return v.goOn(Root+"/pay/"+asked.Value.PayoutNo, asked.Position)
 }
 
 // confirmExempt asks for confirmation of a payout that would go out at once. For any other,
@@ -66,7 +93,9 @@ func (p *payView) confirmExempt(v *visit, q types.PayoutRequest) error {
 		action = "pay_claim"
 	}
 	return v.confirm(confirmation{Action: action, Amount: &q.Money, Payout: payee, Facts: []keyValue{
-		v.fact("order_no", q.OrderNo), v.fact("customer_account", cmp.Or(q.Customer, p.Order.Customer)), v.entered("pay.payee", "payee"), v.fact("reason", v.reason(q.Reason)),
+		v.entered("pay.payee.number", "payee"), v.entered("pay.payee.holder", "payee_name"), v.fact("order_no", q.OrderNo),
+		{v.say("upload.field.item"), p.Order.Item},
+		v.fact("customer_account", cmp.Or(q.Customer, p.Order.Customer)), v.fact("reason", v.reason(q.Reason)),
 	}})
 }
 
@@ -81,8 +110,14 @@ type payView struct {
 
 	Customer string // typed, for an order that names none
 
-	Amount, Reason, Payee, BuyerNote, InternalNote string
-	Reasons                                        []reasonOption
+	Matches     []orderRow // where OrderNo is the end of a number, or a customer
+	MoreMatches bool
+	MayAdd      bool // an order by hand
+
+	Unit                                    *types.Money // has the currency of the amount
+	Account                                 accountFields
+	Amount, Reason, BuyerNote, InternalNote string
+	Reasons                                 []reasonOption
 	// Earlier is a payout that this one may repeat, and Again that this is meant.
 	Earlier string
 	Again   bool
@@ -100,8 +135,9 @@ type payView struct {
 func (v *visit) payView() *payView {
 	view := &payView{
 		Form: v.newForm(), OrderNo: strings.TrimSpace(v.FormValue("order")), Entry: v.FormValue("entry"), Amount: strings.TrimSpace(v.FormValue("amount")),
-		Reason: v.FormValue("reason"), Payee: strings.TrimSpace(v.FormValue("payee")), BuyerNote: v.FormValue("buyer_note"), InternalNote: v.FormValue("internal_note"), Earlier: v.FormValue("earlier"),
+		Reason: v.FormValue("reason"), BuyerNote: v.FormValue("buyer_note"), InternalNote: v.FormValue("internal_note"), Earlier: v.FormValue("earlier"),
 		Customer: strings.TrimSpace(v.FormValue("customer_account")), Again: v.FormValue("again") != "", Several: v.can("batch-payouts"), Sent: v.Method == http.MethodPost,
+		MayAdd: v.can("put-orders"),
 	}
 	if id := v.FormValue("case"); domain.IsPayoutNo(domain.PayoutOfDispute(id)) {
 		view.Case = id
@@ -147,11 +183,12 @@ func (p *payView) prepare(v *visit) error {
 	order, err := v.merchant.Order(ctx, p.OrderNo, v.fresh())
 	if err != nil {
 		if client.IsNotFound(err) {
-			return v.wrongField("order", "pay.unknown", "order", p.OrderNo)
+			return errNoOrder
 		}
 		return err
 	}
 	p.Order, p.Placed, p.Status = &order, v.at(order.PlacedAt), v.orderState(cmp.Or(order.StateRead, order.State))
+	p.Account, p.Unit = v.accountFields(order.PayeeKinds), &types.Money{Amount: "0", Currency: v.about.Profile.Currency}
 	reasons, err := v.allowedReasons()
 	if err != nil {
 		return err
@@ -171,7 +208,7 @@ func (p *payView) prepare(v *visit) error {
 // request is what the form asks for.
 func (p *payView) request(v *visit) (types.PayoutRequest, error) {
 	q := types.PayoutRequest{
-		OrderNo: p.OrderNo, Entry: p.Entry, Reason: p.Reason, Payee: p.Payee, BuyerNote: p.BuyerNote, InternalNote: p.InternalNote,
+		OrderNo: p.OrderNo, Entry: p.Entry, Reason: p.Reason, BuyerNote: p.BuyerNote, InternalNote: p.InternalNote,
 		Earlier: domain.PayoutOfDispute(p.Case),
 	}
 	if p.Again {
@@ -183,14 +220,17 @@ func (p *payView) request(v *visit) (types.PayoutRequest, error) {
 		}
 	}
 	var err error
-	if q.Money, err = v.money(p.Amount); err == nil && p.Reason == "" {
+	if q.Money, err = v.money(p.Amount); err != nil {
+		return q, err
+	}
+	if q.Payee, err = p.Account.payee(v); err == nil && p.Reason == "" {
 		err = v.wrongField("reason", "pay.reason.missing")
 	}
 	return q, err
 }
 
-// money is an amount as people type it, with a sign, commas or wide digits, in the
-// merchant's currency.
+// money is an amount as people type it, with a sign, commas, wide digits or an input method's
+// full stop, in the merchant's currency.
 func (v *visit) money(text string) (types.Money, error) {
 	if strings.TrimSpace(text) == "" {
 		return types.Money{}, v.wrongAmount(text, "pay.amount.missing")
@@ -198,7 +238,7 @@ func (v *visit) money(text string) (types.Money, error) {
 	currency := domain.Currency(v.about.Profile.Currency)
 	scale, _ := currency.Scale() // a merchant has none that is not known
 	var asTyped *cell.Habits
-	a, err := asTyped.Amount(cell.Cell{Text: text}, string(currency), scale)
+	a, err := asTyped.Amount(cell.Cell{Text: strings.ReplaceAll(text, "。", ".")}, string(currency), scale)
 	if err != nil { // another currency is an error
 		return types.Money{}, v.wrongAmount(text, "pay.amount.wrong", "text", text)
 	}
@@ -230,6 +270,18 @@ type verdict struct {
 	Claim  bool        // it would wait for the customer's claim
 	Over   []ruleBox   // limits for which it needs approval
 	No     *problemBox // why it would be refused
+}
+
+// Button names the message that says what the form's button will do.
+func (p *payView) Button() string {
+	switch {
+	case p.Judged == nil:
+	case p.Judged.Status == string(domain.AwaitingApproval):
+		return "pay.go.approval"
+	case p.Judged.Status == string(domain.Authorized) && !p.Judged.Claim:
+		return "pay.menu"
+	}
+	return "pay.go"
 }
 
 // judge asks what would become of a request, and records nothing.

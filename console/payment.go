@@ -110,6 +110,9 @@ type paymentView struct {
 	History  *orderHistory // while it awaits approval
 	ResendIn int           // seconds until a new code can be requested
 
+	Message string // for the customer, once it is paid
+	PayNext bool   // the person requested it, so the next customer is theirs too
+
 	SandboxCode string // of the simulated SMS
 }
 
@@ -197,8 +200,9 @@ func (v *visit) payment(no string) (*paymentView, error) {
 		view.Cancel = mine && w.For != "customer" && !view.Approve && !view.Several && v.can("cancel-payout")
 	}
 	if p.Status == string(domain.Paid) {
-		view.Paid = v.at(p.PaidAt)
+		view.Paid, view.Message = v.at(p.PaidAt), v.customerMessage(&p)
 	}
+	view.PayNext = own && v.open(&payPage)
 	for _, f := range domain.Each(p.HeldBack) {
 		view.Held = append(view.Held, v.rule(&f))
 	}

@@ -18,7 +18,7 @@ const covering = `(() => {
 		.map((point) => document.elementFromPoint(...point)).filter((hit) => !button.contains(hit)).map((hit) => hit?.outerHTML.slice(0, 80) ?? 'outside the screen');
 })()`
 
-// At 390×844 the buttons that pay can be tapped without scrolling, in every language.
+// At 390×844 the buttons that pay can be tapped and cover no reason, in every language.
 func TestNothingCoversThePayButton(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: drives a browser")
@@ -38,12 +38,20 @@ func TestNothingCoversThePayButton(t *testing.T) {
 	for _, lang := range explain.Langs() {
 		b.turn(look{phone, string(lang), false, true})
 		b.open("/console/pay?order=o1")
-		ask[bool](b, `scrollTo(0, 0) === undefined`)
-		check("at the top", "ask")
 		b.fill("amount", "150")
 		b.choose(`.chips label`)
 		b.has(".judged.wait")
+		ask[bool](b, `scrollTo(0, 0) === undefined`)
+		if !ask[bool](b, `document.querySelector('.chips').getBoundingClientRect().bottom <= document.querySelector('.send').getBoundingClientRect().top`) {
+			t.Errorf("in %s the button covers a reason", lang)
+		}
+		if got := ask[string](b, `document.querySelector('.send .main').textContent`); got != say(lang, "pay.go.approval") {
+			t.Errorf("in %s the button for an approval says %q", lang, got)
+		}
+		ask[bool](b, `document.querySelector('.send').scrollIntoView({block: 'nearest'}) === undefined`)
 		check("with the result of the check", "ask")
+		b.fill("amount", "x") // the result for 150 must not stay
+		b.has(".judged.no")
 		b.open("/console/pay/" + waiting.PayoutNo)
 		check("at the code", "confirm")
 	}

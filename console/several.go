@@ -13,6 +13,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/explain"
 )
 
 // severalPage pays several customers at once: a table is pasted or chosen, every row is
@@ -21,7 +22,12 @@ var severalPage = page{
 	name: "several", path: "/several", under: "pay", needs: []string{"batch-payouts", "get-batch"},
 	does:    map[string]string{"payouts import": "/several"},
 	actions: []string{"judge", "ask"},
-	get:     func(v *visit) (any, error) { return v.severalView(), nil },
+	get: func(v *visit) (any, error) {
+		if v.URL.Query().Has("template") {
+			return v.sendBatchTemplate()
+		}
+		return v.severalView(), nil
+	},
 	post: func(v *visit) (any, error) {
 		view := v.severalView()
 		table, pasted, err := view.given(v)
@@ -51,6 +57,7 @@ type severalView struct {
 	Form     *form
 	Table    string
 	Mistakes []string
+	Reasons  string // that the policy allows
 
 	Judged  string // hash of the table that the rows are of: another one is judged anew
 	Rows    []judgedRow
@@ -66,7 +73,24 @@ type severalView struct {
 
 // severalView is the page with the table that was submitted, if any.
 func (v *visit) severalView() *severalView {
-	return &severalView{Form: v.newForm(), Table: strings.ReplaceAll(v.PostFormValue("table"), "\r\n", "\n")}
+	codes, _ := v.allowedReasons() // the page works without the list
+	var labels []string
+	for _, code := range codes {
+		labels = append(labels, v.reason(code))
+	}
+	return &severalView{Form: v.newForm(), Table: strings.ReplaceAll(v.PostFormValue("table"), "\r\n", "\n"), Reasons: strings.Join(labels, " / ")}
+}
+
+// sendBatchTemplate sends an empty table. Its byte order mark makes Excel read it as UTF-8.
+func (v *visit) sendBatchTemplate() (any, error) {
+	var headings []string
+	for _, key := range []string{"order_no", "amount", "reason", "customer_account", "payee", "buyer_note"} {
+		headings = append(headings, explain.Header(v.lang, "payouts", key))
+	}
+	v.w.Header().Set("Content-Type", "text/csv; charset=utf-8")
+	v.w.Header().Set("Content-Disposition", `attachment; filename="payouts.csv"`)
+	_, _ = io.WriteString(v.w, "\ufeff"+strings.Join(headings, ",")+"\r\n") // the client is gone
+	return answered{}, nil
 }
 
 // judgedRow is a row and what would become of it.
@@ -76,10 +100,11 @@ type judgedRow struct {
 	Money           types.Money
 	Line            int
 	Rules           []ruleBox
+	Doubtful        bool // its card number fails the check
 }
 
 func newJudgedRow(q *types.BatchRequest, answer types.BatchRow) judgedRow {
-	return judgedRow{BatchRow: answer, OrderNo: q.OrderNo, Reason: q.Reason, Money: q.Money}
+	return judgedRow{BatchRow: answer, OrderNo: q.OrderNo, Reason: q.Reason, Money: q.Money, Doubtful: doubtfulCard(q.Payee)}
 }
 
 func (r *judgedRow) notOnOrder() bool { return domain.PayeeOrigin(r.PayeeOrigin).NotOnOrder() }
@@ -130,6 +155,9 @@ func (s *severalView) judge(v *visit, t *tableRows) error {
 			if len(row.Rules) == 0 {
 				row.Rules = []ruleBox{{What: strings.TrimRight(box.Detail, ".。")}}
 			}
+			if allowed, err := v.allowedReasons(); err == nil && !slices.Contains(allowed, t.rows[i].Reason) {
+				row.Rules = append(row.Rules, ruleBox{What: v.say("several.reasons", "reasons", s.Reasons)})
+			}
 			s.Bad++
 			leave = append(leave, strconv.Itoa(i+1))
 			refused = append(refused, row)
@@ -144,6 +172,8 @@ func (s *severalView) judge(v *visit, t *tableRows) error {
 		}
 	}
 	s.NotOnOrder, taken = len(marked), append(marked, taken...)
+	doubtful := slices.DeleteFunc(slices.Clone(taken), func(r judgedRow) bool { return !r.Doubtful })
+	taken = append(doubtful, slices.DeleteFunc(taken, func(r judgedRow) bool { return r.Doubtful })...)
 	s.MoreBad = max(len(refused)-rowsShown, 0)
 	s.Rows = refused[:len(refused)-s.MoreBad]
 	s.More = max(len(taken)-(rowsShown-len(s.Rows)), 0)

@@ -55,7 +55,7 @@ func TestValidationErrorsAreTranslated(t *testing.T) {
 			page shown
 			want string
 		}{
-			"payee":      {pay("payee", "622202666"), say(lang, "problem.field.payee")},
+			"payee":      {pay("payee_kind", "bank", "payee", "x"), say(lang, "pay.payee.wrong.bank")},
 			"long note":  {pay("buyer_note", strings.Repeat("长", 300)), say(lang, "problem.wrong.field", "field", say(lang, "column.buyer_note"))},
 			"phone":      {owner.post(Root+"/team", "key", "k", "do", "phone", "phone", "abc"), say(lang, "problem.field.phone")},
 			"time zone":  {profile("Mars/Olympus"), say(lang, "problem.field.zone")},

@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/amends-ledger/amends/internal/format/sheet/columns"
 	"github.com/amends-ledger/amends/internal/format/sheet/pack"
 	"github.com/amends-ledger/amends/internal/workflow/importer"
 )
@@ -34,6 +35,8 @@ type upload struct {
 	Name, Content string // of the chosen file; Content is "" before there is one
 	Digest        string // of the settings that the preview was made with
 	Changed       bool   // the settings were changed after the preview, so nothing was imported
+	Recalled      bool   // the mapping is that of the last import of such a file
+	memory        string // name of the cookie with that mapping
 	Ready         bool   // the file has no errors
 
 	Columns, Options []selectField
@@ -122,6 +125,9 @@ func (u *upload) open(v *visit, form importer.Form) (*importer.Table, error) {
 	if err != nil {
 		return detected, err
 	}
+	if form.About == columns.Orders {
+		u.recallMapping(v, detected)
+	}
 	u.Columns, u.Options = v.columnFields(detected), v.optionFields(form.About)
 	if o.Mapping = mappingOf(detected, u.Columns, u.Options); o.Mapping == nil {
 		return detected, nil
@@ -144,6 +150,12 @@ func uploadText(name string) string {
 }
 
 func (v *visit) sayOfUpload(name string, pairs ...any) string {
+	for i := 0; i+1 < len(pairs); i += 2 { // fields go by the names that the form gives them
+		if field, _ := pairs[i+1].(string); pairs[i] == "field" && hasText("upload.field."+field) {
+			pairs = slices.Clone(pairs)
+			pairs[i+1] = v.say("upload.field." + field)
+		}
+	}
 	return v.say(uploadText(name), pairs...)
 }
 

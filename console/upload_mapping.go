@@ -1,6 +1,8 @@
 package console
 
 import (
+	"net/http"
+	"net/url"
 	"slices"
 	"strings"
 
@@ -47,11 +49,12 @@ func (v *visit) columnFields(in *importer.Table) (all []selectField) {
 	}
 	for _, f := range in.Form.Fields {
 		choices := []keyValue{{"", v.say("upload.automatic")}}
-		if in.Recognized() && in.Heading(f.Name) != "" {
+		detected := in.Recognized() && in.Heading(f.Name) != ""
+		if detected {
 			choices[0].Value = v.say("upload.detected", "heading", strings.Join(in.Headings(f.Name), ", "))
-			if !f.Need {
-				choices = append(choices, keyValue{unused, v.say("upload.unused")})
-			}
+		}
+		if !f.Need && (detected || len(likelyHeadings(in, f.Name)) > 0) {
+			choices = append(choices, keyValue{unused, v.say("upload.unused")})
 		}
 		if f.Name == "direction" {
 			choices = append(choices, keyValue{byValue + "out", v.say("upload.direction.out")}, keyValue{byValue + "signed", v.say("upload.direction.signed")})
@@ -61,6 +64,16 @@ func (v *visit) columnFields(in *importer.Table) (all []selectField) {
 			label = v.say("upload.required", "field", label)
 		}
 		all = append(all, v.selected(columnPrefix+f.Name, label, append(choices, headings...)))
+	}
+	return all
+}
+
+// likelyHeadings are those that the importer asks about while a field of orders is not read.
+func likelyHeadings(in *importer.Table, field string) (all []string) {
+	for _, c := range in.Header {
+		if in.Form.About == columns.Orders && importer.LikelyField(c.Text) == field {
+			all = append(all, columns.OneLine(c.Text))
+		}
 	}
 	return all
 }
@@ -113,10 +126,15 @@ func mappingOf(detected *importer.Table, columnFields, options []selectField) *c
 			l.Columns[field] = []string{heading}
 		} else if value, ok := strings.CutPrefix(f.Value, byValue); ok {
 			l.Fixed[field] = value
+		} else {
+			l.Ignored = append(l.Ignored, likelyHeadings(detected, field)...)
 		}
 		if field == "total" { // whether refunds are deducted was known of the other column
 			l.Totals = ""
 		}
+	}
+	for _, read := range l.Columns { // a heading that suggests one field may be chosen for another
+		l.Ignored = slices.DeleteFunc(l.Ignored, func(heading string) bool { return slices.Contains(read, heading) })
 	}
 	settings := map[string]*string{"rows": &l.Rows, "totals": &l.Totals, "negative": &l.Negative, "dates": &l.Dates, "decimal": &l.Decimal}
 	for _, f := range options {
@@ -128,4 +146,40 @@ func mappingOf(detected *importer.Table, columnFields, options []selectField) *c
 		return nil
 	}
 	return l
+}
+
+// mappingLife is how long, in seconds, a browser remembers a mapping after its last use.
+const mappingLife = 365 * 24 * 60 * 60
+
+// recallMapping fills in the form of a newly chosen file as it was when this browser last imported
+// one with the same headings for the merchant. A cookie holds it, so every node has it.
+func (u *upload) recallMapping(v *visit, in *importer.Table) {
+	u.memory = "amends_mapping_" + hashOf(v.merchant.ID()+"\n"+columns.Headings(in.Header))
+	k, err := v.Cookie(u.memory)
+	if err != nil || v.PostFormValue("content") != "" {
+		return
+	}
+	saved, _ := url.ParseQuery(k.Value) // whatever is left of it is checked against the choices
+	for name := range saved {
+		if strings.HasPrefix(name, columnPrefix) || strings.HasPrefix(name, optionPrefix) {
+			v.PostForm.Set(name, saved.Get(name))
+			u.Recalled = true
+		}
+	}
+	u.Digest = settingsDigest(v.PostForm)
+}
+
+// rememberMapping saves the form's choices, or forgets earlier ones if there are none.
+func (u *upload) rememberMapping(v *visit) {
+	chosen := url.Values{}
+	for _, f := range slices.Concat(u.Columns, u.Options) {
+		if f.Value != "" && f.Name != optionPrefix+"encoding" { // the next file may have another
+			chosen.Set(f.Name, f.Value)
+		}
+	}
+	k := cookie(v.Request, u.memory, chosen.Encode())
+	if k.Path, k.MaxAge = v.URL.Path, mappingLife; len(chosen) == 0 {
+		k.MaxAge = -1
+	}
+	http.SetCookie(v.w, k)
 }

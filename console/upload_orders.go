@@ -36,6 +36,7 @@ var orderUploadPage = page{
 type orderUploadView struct {
 	upload
 	May, OwnerMay bool
+	Pay           bool // the person may
 	Decides       bool // whether the owner may
 
 	Count   int
@@ -81,7 +82,7 @@ func showOrderUpload(v *visit) (_ any, err error) {
 	if err != nil {
 		return nil, err
 	}
-	view := &orderUploadView{upload: v.newUpload(), May: v.can("put-orders"), OwnerMay: permission.Allowed, Decides: v.can("set-order-uploads") || v.alsoAdministrator()}
+	view := &orderUploadView{upload: v.newUpload(), May: v.can("put-orders"), Pay: v.open(&payPage), OwnerMay: permission.Allowed, Decides: v.can("set-order-uploads") || v.alsoAdministrator()}
 	if !v.hasUpload() {
 		return view, nil
 	}
@@ -104,6 +105,7 @@ func showOrderUpload(v *visit) (_ any, err error) {
 	if err := view.preview(v, in, orders); err != nil || !view.confirmed(v) {
 		return view, err
 	}
+	view.rememberMapping(v)
 	return view.store(v, in, orders)
 }
 

@@ -89,7 +89,10 @@ func (b *batch) apply(known []entry, p *Patch) (out outcome, err error) {
 		m.OverRefunded = append(m.OverRefunded, no)
 	}
 	changed := stored == nil || next.details() != stored.details() || !maps.Equal(next.Refunds, stored.Refunds)
-	if b.Staff != "" && !changed {
+	if next.Item = p.Item; stored != nil {
+		next.Item = cmp.Or(p.Item, stored.Item)
+	}
+	if b.Staff != "" && !changed && next.Item == stored.Item {
 		return out, nil
 	}
 	out.next.facts = next

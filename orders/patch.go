@@ -24,12 +24,16 @@ type Patch struct {
 	// Refunds are single refunds in minor units, by a key that is the same in every file that
 	// lists them. They join those of earlier patches, so that each counts once.
 	Refunds map[string]int64
+	// Item says what was bought, for people to recognize the order. It never enters the log.
+	// "" keeps the stored one.
+	Item string
 }
 
 // record is an order as it is stored. Its total is before refunds.
 type record struct {
 	domain.OrderFacts
 	Refunds map[string]int64 `json:"refund_rows,omitempty"`
+	Item    string           `json:"item,omitempty"`
 	// Platform is what the platform stated, while facts from staff are in force; nil if nothing.
 	Platform *record `json:"platform,omitempty"`
 }

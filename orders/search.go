@@ -12,13 +12,15 @@ import (
 	"github.com/amends-ledger/amends/internal/pgsql"
 )
 
-// Query selects stored orders. Without Number and Customers it selects all of a merchant's.
+// Query selects stored orders. Without Number, Ending and Customers it selects all of a merchant's.
 type Query struct {
 	// Merchant selects its orders and those that all merchants share. "" selects every merchant's,
-	// and needs Number or Customers.
+	// and needs Number, Ending or Customers.
 	Merchant string
-	// An order matches if it has this number or one of these customers, by pseudonym.
+	// An order matches if it has this number, a number with this ending, or one of these customers,
+	// by pseudonym. An ending of fewer than four characters matches only a whole number.
 	Number    string
+	Ending    string
 	Customers []string
 	After     string // Key of the last order of the previous page
 	Limit     int
@@ -29,6 +31,7 @@ type Found struct {
 	domain.OrderFacts
 	Merchant string // "" if all merchants share the order
 	Key      string // its position in the sort order
+	Item     string // see Patch
 }
 
 // dialect has the expressions that the indexes cover. They are computed from the stored facts, so
@@ -37,29 +40,35 @@ type dialect struct {
 	table    string
 	customer string
 	sortKey  string // time of placing (UTC), number and merchant
+	ending   string // format of the last %d characters of the number
 	marker   string // before the number of a parameter
 }
 
 var (
 	sqlite = dialect{
-		table: "orders", marker: "?",
+		table: "orders", marker: "?", ending: `substr(order_no, -%d)`,
 		customer: `(CASE WHEN json_valid(facts) THEN json_extract(facts, '$.customer') END)`,
 		sortKey:  `(coalesce(CASE WHEN json_valid(facts) THEN json_extract(facts, '$.placed_at') END, '') || ' ' || order_no || ' ' || merchant)`,
 	}
 	postgres = dialect{
-		table: "~orders", marker: "$",
+		table: "~orders", marker: "$", ending: `right(order_no, %d)`,
 		customer: `(substring(facts COLLATE "C" FROM '"customer":"([^"]*)"'))`,
 		sortKey:  `(coalesce(substring(facts COLLATE "C" FROM '"placed_at":"([^"]*)"'), '') || ' ' || order_no || ' ' || merchant)`,
 	}
 )
 
-// customerIndex is created last, so its presence shows that both exist.
-const customerIndex = "orders_by_customer"
+// endingIndex is created last, so its presence shows that all exist.
+const endingIndex = "orders_by_ending"
+
+// indexedEnding is how many of a number's last characters are indexed: the fewest that people
+// quote. A longer ending is looked for among the orders that share them.
+const indexedEnding = 4
 
 // indexes creates the indexes that are missing.
 func (d dialect) indexes() string {
 	return `CREATE INDEX IF NOT EXISTS orders_by_time ON ` + d.table + ` (merchant, ` + d.sortKey + `);
-		CREATE INDEX IF NOT EXISTS ` + customerIndex + ` ON ` + d.table + ` (` + d.customer + `, ` + d.sortKey + `)`
+		CREATE INDEX IF NOT EXISTS orders_by_customer ON ` + d.table + ` (` + d.customer + `, ` + d.sortKey + `);
+		CREATE INDEX IF NOT EXISTS ` + endingIndex + ` ON ` + d.table + ` (` + fmt.Sprintf(d.ending, indexedEnding) + `, ` + d.sortKey + `)`
 }
 
 // lookup is a statement that reads one range of one index.
@@ -70,6 +79,8 @@ type lookup struct {
 
 // lookups returns the statements whose results together contain the page.
 func (d dialect) lookups(q Query) (all []lookup) {
+	ending := []rune(q.Ending)
+	byEnding := fmt.Sprintf(d.ending, indexedEnding)
 	add := func(column, value string) {
 		l := lookup{}
 		arg := func(v string) string {
@@ -77,6 +88,9 @@ func (d dialect) lookups(q Query) (all []lookup) {
 			return d.marker + strconv.Itoa(len(l.args))
 		}
 		where := column + " = " + arg(value)
+		if column == byEnding && len(ending) > indexedEnding {
+			where += " AND " + fmt.Sprintf(d.ending, len(ending)) + " = " + arg(q.Ending)
+		}
 		if q.Merchant != "" && (column != "merchant" || value == "") {
 			// A merchant's own order hides a shared one with its number. With NOT EXISTS, the planner
 			// may read all of the merchant's orders, and with IS NULL all shared ones.
@@ -96,6 +110,9 @@ func (d dialect) lookups(q Query) (all []lookup) {
 	if q.Number != "" {
 		add("order_no", q.Number)
 	}
+	if len(ending) > 0 {
+		add(byEnding, string(ending[max(len(ending)-indexedEnding, 0):]))
+	}
 	for _, customer := range q.Customers {
 		add(d.customer, customer)
 	}
@@ -114,8 +131,8 @@ type foundRow struct {
 
 func (r *foundRow) fields() []any { return []any{&r.no, &r.merchant, &r.facts, &r.sum, &r.key} }
 
-// Search returns up to q.Limit orders, the most recently placed first. Its cost does not grow with
-// the number of stored orders.
+// Search returns up to q.Limit orders, the most recently placed first. It reads only the index
+// ranges that match, never the whole table.
 func (f *File) Search(ctx context.Context, q Query) ([]Found, error) {
 	rows, err := f.kept.search(ctx, q)
 	if err != nil {
@@ -130,7 +147,7 @@ func (f *File) Search(ctx context.Context, q Query) ([]Found, error) {
 		if err != nil {
 			return nil, fmt.Errorf("read order %s: %w", r.no, err)
 		}
-		all[i] = Found{stored.OrderFacts, r.merchant, r.key}
+		all[i] = Found{stored.OrderFacts, r.merchant, r.key, stored.Item}
 	}
 	return all, nil
 }

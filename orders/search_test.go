@@ -145,7 +145,7 @@ func TestIndexesAreAdded(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			open := place(t)
 			old := open()
-			execute(t, old, "DROP INDEX ~orders_by_time; DROP INDEX ~orders_by_customer; INSERT INTO ~orders VALUES ('x', 'm9', '{', 1)")
+			execute(t, old, "DROP INDEX ~orders_by_time; DROP INDEX ~orders_by_customer; DROP INDEX ~orders_by_ending; INSERT INTO ~orders VALUES ('x', 'm9', '{', 1)")
 			fill(t, old, 0, map[string]int{"SQLite": 100, "PostgreSQL": 10_000}[name]) // the latter scans small tables
 			if err := old.Close(); err != nil {
 				t.Fatal(err)
@@ -171,6 +171,8 @@ func checkPlans(t *testing.T, f *File) {
 		{Query{Merchant: "m1", After: after}, []string{"orders_by_time"}},
 		{Query{Merchant: "m1", Customers: []string{"cu_2"}}, []string{"orders_by_customer"}},
 		{Query{Customers: []string{"cu_2"}, After: after}, []string{"orders_by_customer"}},
+		{Query{Merchant: "m1", Ending: "0011"}, []string{"orders_by_ending"}},
+		{Query{Merchant: "m1", Ending: "000011", After: after}, []string{"orders_by_ending"}},
 		{Query{Merchant: "m1", Number: "o10000011"}, []string{"o USING PRIMARY KEY (order_no=?)", "orders_pkey on orders o "}},
 	} {
 		test.q.Limit = 51
@@ -243,6 +245,35 @@ func BenchmarkSearch(b *testing.B) {
 							}
 						}
 					})
+				}
+			}
+		})
+	}
+}
+
+func TestSearchByEnding(t *testing.T) {
+	for name, open := range engines {
+		t.Run(name, func(t *testing.T) {
+			f := open(t)
+			put := func(merchant, no, item string) {
+				t.Helper()
+				facts := domain.OrderFacts{ID: no, Total: domain.Money{Minor: 100, Currency: "CNY"}}
+				if _, err := f.Merge(t.Context(), merchant, Patch{Facts: facts, Item: item}); err != nil {
+					t.Fatal(err)
+				}
+			}
+			put("m1", "A-110042", "mug")
+			put("m1", "A-110042", "") // keeps the item
+			put("m1", "A-220042", "pot")
+			put("m2", "B-110042", "tea")
+			for ending, want := range map[string]string{"0042": "pot mug", "10042": "mug", "042": "", "%042": "", "XA-110042": ""} {
+				found, err := f.Search(t.Context(), Query{Merchant: "m1", Ending: ending, Limit: 5})
+				var items []string
+				for _, o := range found {
+					items = append(items, o.Item)
+				}
+				if got := strings.Join(items, " "); got != want || err != nil {
+					t.Errorf("%s finds %q, want %q: %v", ending, got, want, err)
 				}
 			}
 		})

@@ -41,7 +41,7 @@ func OpenShared(ctx context.Context, db *pgsql.Shared, from string) (*File, erro
 	s := &shared{db}
 	err := db.Make(ctx, sharedTables)
 	if err == nil {
-		err = db.MakeIndexes(ctx, customerIndex, postgres.indexes())
+		err = db.MakeIndexes(ctx, endingIndex, postgres.indexes())
 	}
 	if err == nil && from != "" {
 		err = s.take(ctx, from)

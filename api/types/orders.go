@@ -12,6 +12,7 @@ type StoredOrder struct {
 	Refunded    Money      `json:"refunded" doc:"The greater of the order's stated refund total and the recorded refunds"`
 	Compensated Money      `json:"compensated" doc:"Total of payouts, including those on hold"`
 	PlacedAt    *time.Time `json:"placed_at,omitempty"`
+	Item        string     `json:"item,omitempty" doc:"What was bought"`
 }
 
 // StoredOrders is a page of orders, the most recently placed first.

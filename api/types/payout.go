@@ -33,6 +33,7 @@ type OrderFacts struct {
 	CompletedAt *time.Time `json:"completed_at,omitempty"`
 	Version     string     `json:"version,omitempty" doc:"Version of these details in the source system" maxLength:"64"`
 	ChangedAt   *time.Time `json:"changed_at,omitempty" doc:"Time of the last change in the source system"`
+	Item        string     `json:"item,omitempty" doc:"What was bought. It is stored with the order, with personal values masked, and never logged. If omitted, a stored item stays. A payout request ignores it" maxLength:"200"`
 }
 
 // PayoutReceipt answers a command about a payout. It is made from the command's own

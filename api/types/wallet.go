@@ -163,6 +163,8 @@ type Order struct {
 	StateRead   string        `json:"state_read,omitempty" doc:"Order state, as interpreted by the merchant's policy" example:"completed"`
 	Customer    string        `json:"customer_account,omitempty" doc:"Masked phone number"`
 	Payee       string        `json:"payee,omitempty" doc:"Masked payee account of the order"`
+	PayeeKinds  []string      `json:"payee_kinds,omitempty" doc:"Kinds of account that the merchant's rail pays. Omitted if it names none" maxItems:"16"`
+	Item        string        `json:"item,omitempty" doc:"What was bought"`
 	PlacedAt    *time.Time    `json:"placed_at,omitempty"`
 	CompletedAt *time.Time    `json:"completed_at,omitempty"`
 	Payouts     []string      `json:"payouts" doc:"Numbers of the payouts included in the total" maxItems:"1000"`

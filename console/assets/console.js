@@ -35,14 +35,18 @@ document.querySelectorAll('form[data-judge]').forEach((form) => {
   form.addEventListener('input', () => {
     clearTimeout(timer);
     timer = setTimeout(async () => {
-      if (!form.checkValidity()) return;
       const mine = ++asked, fields = new URLSearchParams(new FormData(form));
+      if (!form.checkValidity()) return form.querySelectorAll(`#${form.dataset.judge} .judged`).forEach((stale) => stale.remove());
       fields.set(button.name, button.value);
       const answer = await fetch(location.href, { method: 'POST', body: fields }).catch(() => {});
-      if (!answer?.ok || mine !== asked) return;
-      const page = new DOMParser().parseFromString(await answer.text(), 'text/html');
+      const page = new DOMParser().parseFromString(await answer?.text() ?? '', 'text/html');
       const old = document.getElementById(form.dataset.judge), now = page.getElementById(form.dataset.judge);
-      if (old && now && !old.isEqualNode(now)) old.replaceWith(now);
+      if (!old || !now || mine !== asked) return;
+      // An invalid field replaces the result for the previous value.
+      const error = page.querySelector('.wrong .error');
+      if (error) now.prepend(Object.assign(document.createElement('div'), { className: 'judged no', textContent: error.textContent }));
+      if (!old.isEqualNode(now)) old.replaceWith(now);
+      form.querySelector('.main').textContent = page.querySelector('form[data-judge] .main').textContent;
     }, 300);
   });
 });
@@ -62,7 +66,7 @@ const addCopyButton = (place) => {
   const { copyLabel, copiedLabel } = document.body.dataset;
   place.innerHTML = '<button type="button"><svg class="icon" viewBox="0 0 20 20" aria-hidden="true"><path d="M7 7h9v10H7zM4 13V3h9"/></svg><span aria-live="polite"></span></button>';
   const button = place.firstChild;
-  button.title = copyLabel;
+  button.title = button.lastChild.dataset.label = copyLabel;
   button.addEventListener('click', () => copyText(place.dataset.copy).then(() => {
     document.querySelectorAll('.copy [aria-live]').forEach((other) => { other.textContent = ''; });
     button.lastChild.textContent = copiedLabel;

@@ -4659,6 +4659,9 @@ components:
         customer_account:
           description: Masked phone number
           type: string
+        item:
+          description: What was bought
+          type: string
         order_no:
           type: string
         paid:
@@ -4670,6 +4673,12 @@ components:
         payee:
           description: Masked payee account of the order
           type: string
+        payee_kinds:
+          description: Kinds of account that the merchant's rail pays. Omitted if it names none
+          items:
+            type: string
+          maxItems: 16
+          type: array
         payouts:
           description: Numbers of the payouts included in the total
           items:
@@ -4772,6 +4781,10 @@ components:
           description: Customer account of the order
           maxLength: 256
           type: string
+        item:
+          description: What was bought. It is stored with the order, with personal values masked, and never logged. If omitted, a stored item stays. A payout request ignores it
+          maxLength: 200
+          type: string
         payee:
           description: Account to pay, in the same format as in a payout request
           maxLength: 240
@@ -4840,6 +4853,10 @@ components:
         customer_account:
           description: Customer account of the order
           maxLength: 256
+          type: string
+        item:
+          description: What was bought. It is stored with the order, with personal values masked, and never logged. If omitted, a stored item stays. A payout request ignores it
+          maxLength: 200
           type: string
         merge:
           $ref: "#/components/schemas/OrderMerge"
@@ -9935,6 +9952,9 @@ components:
           description: Total of payouts, including those on hold
         customer_account:
           description: Masked customer account
+          type: string
+        item:
+          description: What was bought
           type: string
         merchant:
           description: Omitted if the order is available to all merchants
@@ -16208,12 +16228,12 @@ paths:
             description: "Pagination cursor: the next value from the previous page"
             maxLength: 2048
             type: string
-        - description: An order number, or a customer account in any equivalent format. Required with - as the merchant
+        - description: An order number, or a customer account in any equivalent format. If neither matches, the last four or more characters of an order number. Required with - as the merchant
           explode: false
           in: query
           name: q
           schema:
-            description: An order number, or a customer account in any equivalent format. Required with - as the merchant
+            description: An order number, or a customer account in any equivalent format. If neither matches, the last four or more characters of an order number. Required with - as the merchant
             maxLength: 256
             type: string
         - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"

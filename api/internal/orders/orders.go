@@ -129,6 +129,12 @@ func (s *Handlers) getOrder(ctx context.Context, c *route.Call, in *orderRead) (
 		return out, err
 	}
 	b := &out.Body
+	if s.PayeeKinds != nil {
+		b.PayeeKinds = s.PayeeKinds(c.Merchant)
+	}
+	if b.Item, err = s.item(ctx, c.Merchant, in.Order); err != nil {
+		return nil, err
+	}
 	b.State, b.PlacedAt, b.CompletedAt = facts.State, route.OptionalTime(facts.PlacedAt), route.OptionalTime(facts.CompletedAt)
 	if err := s.Ledger.View(ctx, c.Merchant, func(m *domain.Merchant) { b.StateRead = m.Profile.Policy }); err != nil {
 		return nil, err
@@ -140,6 +146,19 @@ func (s *Handlers) getOrder(ctx context.Context, c *route.Call, in *orderRead) (
 	}
 	b.Customer, err = s.Privacy.Masked(ctx, c.Merchant, vault.Customer, facts.Customer)
 	return out, err
+}
+
+// item is what an order was for, if its store knows.
+func (s *Handlers) item(ctx context.Context, merchant, orderNo string) (string, error) {
+	store, ok := s.Orders.(privacy.OrderSearcher)
+	if !ok {
+		return "", nil
+	}
+	found, err := store.Search(ctx, orders.Query{Merchant: merchant, Number: orderNo, Limit: 1})
+	if err != nil || len(found) == 0 {
+		return "", err
+	}
+	return found[0].Item, nil
 }
 
 // exposed is an order's exposure. facts may be nil.
@@ -199,7 +218,7 @@ func (s *Handlers) paidOut(ctx context.Context, merchant string, story *exposure
 type orderSearch struct {
 	route.OfMerchant
 	query.Paged
-	Text string `query:"q" maxLength:"256" doc:"An order number, or a customer account in any equivalent format. Required with - as the merchant"`
+	Text string `query:"q" maxLength:"256" doc:"An order number, or a customer account in any equivalent format. If neither matches, the last four or more characters of an order number. Required with - as the merchant"`
 }
 
 func (s *Handlers) orderSearchRoute() {
@@ -223,6 +242,9 @@ func (s *Handlers) searchOrders(ctx context.Context, c *route.Call, in *orderSea
 		return nil, err
 	}
 	found, err := store.Search(ctx, q)
+	if err == nil && len(found) == 0 && q.Number != "" {
+		found, err = store.Search(ctx, orders.Query{Merchant: q.Merchant, Ending: q.Number, After: q.After, Limit: q.Limit})
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -19,6 +19,7 @@ type Deps struct {
 		workflow.Orders
 		Put(ctx context.Context, merchant string, facts ...domain.OrderFacts) (replaced int, err error)
 	}
+	PayeeKinds func(merchant string) []string
 }
 
 // Handlers serves the routes.

@@ -11,6 +11,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/format/person"
+	"github.com/amends-ledger/amends/internal/format/redact"
 	"github.com/amends-ledger/amends/internal/workflow/privacy"
 	"github.com/amends-ledger/amends/orders"
 	"github.com/amends-ledger/amends/rails"
@@ -103,6 +104,7 @@ func (s *Handlers) readPatch(ctx context.Context, c *route.Call, o *types.OrderP
 	if err != nil {
 		return err
 	}
+	p.Item = redact.Personal(o.Item, o.OrderNo)
 	if p.Facts = *facts; o.Merge == nil {
 		return nil
 	}

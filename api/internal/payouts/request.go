@@ -10,6 +10,7 @@ import (
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/checkdigit"
 	"github.com/amends-ledger/amends/internal/format/person"
 	"github.com/amends-ledger/amends/internal/workflow/privacy"
 	"github.com/amends-ledger/amends/orders"
@@ -80,6 +81,8 @@ func (s *Handlers) lookUpParties(ctx context.Context, c *route.Call, q *types.Pa
 	switch {
 	case q.Payee == "" && *c.Said != "" && (terms.Order == nil || terms.Order.Payee == ""):
 		terms.Payee, err = s.payeeAsTyped(ctx, c, *c.Said, terms)
+	case mistypedIBAN(q.Payee):
+		err = route.BadRequest("body.payee", "the IBAN's check digits do not match; check the number")
 	case q.Payee != "":
 		terms.Payee, err = s.payee(ctx, c, "payee", q.Payee, terms.Customer, terms.Order)
 	}
@@ -87,6 +90,14 @@ func (s *Handlers) lookUpParties(ctx context.Context, c *route.Call, q *types.Pa
 		terms.Account, err = s.payeeAccount(ctx, c.Merchant, q, terms)
 	}
 	return err
+}
+
+func mistypedIBAN(payee string) bool {
+	if payee == "" {
+		return false
+	}
+	account, _ := rails.ParseAccount(payee) // its other errors are reported when it is stored
+	return account.Kind == rails.KindBank && checkdigit.WrongIBAN(account.ID)
 }
 
 // withoutMaskedCustomer drops a masked name, which would make many buyers one customer.

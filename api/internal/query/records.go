@@ -22,7 +22,7 @@ import (
 func (s *Reader) Order(ctx context.Context, c *route.Call, o *orders.Found) (types.StoredOrder, error) {
 	currency := string(o.Total.Currency)
 	out := types.StoredOrder{
-		Merchant: o.Merchant, OrderNo: o.ID, State: o.State, PlacedAt: route.OptionalTime(o.PlacedAt),
+		Merchant: o.Merchant, OrderNo: o.ID, Item: o.Item, State: o.State, PlacedAt: route.OptionalTime(o.PlacedAt),
 		Total: route.Money(o.Total.Minor, currency), Refunded: route.Money(o.Refunded.Minor, currency), Compensated: route.Money(0, currency),
 	}
 	var err error

@@ -59,6 +59,7 @@ func TestTypedAccounts(t *testing.T) {
 		{"bank", "６２２２ 0212-3456 7890", " 李四 ", "http bank:6222021234567890, 李四", ""},
 		{"alipay", "bea@example.com", "Li, Bea", "http alipay:bea@example.com, Li, Bea", ""},
 		{"bank", "", "李四", "", "bank-account"},
+		{"bank", "DE89 3704 0044 0532 0130 09", "Bea", "", "bank-account"},
 		{"bank", "李四", "6222021234567890", "", "bank-account bank-name"},
 		{"bank", "6222021234567890, 王五", "李四", "", "bank-account"},
 		{"alipay", "138****8000", "李四", "", "alipay-account"},
@@ -71,7 +72,7 @@ func TestTypedAccounts(t *testing.T) {
 		{"bank", strings.Repeat("1", maxForm), "李四", "", ""},
 	} {
 		s := newSite(t)
-		got := s.browser("").post("do", "claim", "rail", "http", "kind", tt.kind, "account", tt.account, "name", tt.name)
+		got := s.browser("").post("do", "claim", "reviewed", "yes", "rail", "http", "kind", tt.kind, "account", tt.account, "name", tt.name)
 		s.wantBound(tt.want)
 		var invalid []string
 		for _, m := range regexp.MustCompile(`<input id="([\w-]+)"[^>]* aria-invalid`).FindAllStringSubmatch(got.body, -1) {
@@ -80,6 +81,22 @@ func TestTypedAccounts(t *testing.T) {
 		if strings.Join(invalid, " ") != tt.invalid {
 			t.Errorf("%+v: invalid fields %v", tt, invalid)
 		}
+	}
+}
+
+func TestTypedAccountIsReviewedFirst(t *testing.T) {
+	s := newSite(t)
+	for number, doubtful := range map[string]bool{"4111111111111111": false, "4111111111111112": true} {
+		fields := []string{"rail", "http", "kind", "bank", "account", number, "name", "李四"}
+		review := s.browser("").post(append(fields, "do", "claim")...).body
+		if !strings.Contains(review, "<strong>"+number) || strings.Contains(review, `id="doubt"`) != doubtful {
+			t.Errorf("the review of %s: %s", number, review)
+		}
+		edit := s.browser("").post(append(fields, "do", "edit", "reviewed", "yes")...).body
+		if !strings.Contains(edit, `id="bank-account" name="account" value="`+number) {
+			t.Errorf("the form lost %s: %s", number, edit)
+		}
+		s.wantBound("")
 	}
 }
 
@@ -92,7 +109,7 @@ func TestRefusedClaims(t *testing.T) {
 		errors.New("failed on " + token): http.StatusServiceUnavailable, // and stays out of the log
 	} {
 		s.with(func() { s.refusal = refusal })
-		if got := s.browser("").post("do", "claim", "rail", "http", "kind", "bank", "account", "6222", "name", "李四"); got.status != want {
+		if got := s.browser("").post("do", "claim", "reviewed", "yes", "rail", "http", "kind", "bank", "account", "6222", "name", "李四"); got.status != want {
 			t.Errorf("%v: got %d, want %d", refusal, got.status, want)
 		}
 	}

@@ -10,6 +10,8 @@ import (
 	"strings"
 	"sync"
 	"time"
+	"unicode"
+	"unicode/utf8"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
@@ -37,6 +39,7 @@ type page struct {
 	Poll    bool
 	Version string
 	Methods []method
+	Review  *form        // a typed account that the customer checks before it is sent
 	QR      template.URL // of the link, for WeChat to scan
 	Confirm string       // where the customer confirms
 
@@ -47,7 +50,14 @@ type page struct {
 }
 
 // ReasonText is the policy's label, translated if it is a built-in one.
-func (p *page) ReasonText() string { return explain.ReasonLabel(p.Lang, p.Reason, p.ReasonLabel) }
+func (p *page) ReasonText() string {
+	label := explain.ReasonLabel(p.Lang, p.Reason, p.ReasonLabel)
+	if p.Lang != explain.English || label == "" {
+		return label
+	}
+	first, size := utf8.DecodeRuneInString(label)
+	return string(unicode.ToUpper(first)) + label[size:]
+}
 
 // AccountText is the masked account, with its kind in words.
 func (p *page) AccountText() string {

@@ -111,7 +111,9 @@ func (v *visit) showView(status int, view claims.View, submitted form) (err erro
 	query, scan := v.r.URL.Query(), false
 	switch view.Status {
 	case claims.Open:
-		p.Methods = v.methods(view)
+		if p.Methods = v.methods(view); submitted.review {
+			p.Review, p.Methods = &submitted, nil
+		}
 		for i := range p.Methods {
 			m := &p.Methods[i]
 			if m.Kind == submitted.Kind {

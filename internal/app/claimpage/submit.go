@@ -10,6 +10,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/amends-ledger/amends/internal/app/claims"
+	"github.com/amends-ledger/amends/internal/format/checkdigit"
 	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/rails/sandbox"
 )
@@ -19,9 +20,11 @@ const maxName = 40
 
 // form is what the customer has typed, and which fields are invalid.
 type form struct {
-	Kind, Account, Name string
-	BadAccount, BadName bool
-	Statement           statement
+	Rail, Kind, Account, Name string
+	BadAccount, BadName       bool
+	WrongIBAN, DoubtfulCard   bool
+	review                    bool // it is valid, and the customer has yet to check it
+	Statement                 statement
 }
 
 // submit handles the page's forms. It redirects after each change, so that a reload repeats nothing.
@@ -43,7 +46,7 @@ func (v *visit) submit() error {
 	}
 	_ = control.SetReadDeadline(time.Time{})
 	switch v.r.PostForm.Get("do") {
-	case "claim":
+	case "claim", "edit":
 		return v.claim(view, false)
 	case "claim-identified":
 		return v.claim(view, true)
@@ -59,7 +62,7 @@ func (v *visit) submit() error {
 func (v *visit) claim(view claims.View, identified bool) error {
 	values := v.r.PostForm
 	rail := values.Get("rail")
-	f := form{Kind: values.Get("kind"), Account: strings.TrimSpace(values.Get("account")), Name: strings.TrimSpace(values.Get("name"))}
+	f := form{Rail: rail, Kind: values.Get("kind"), Account: strings.TrimSpace(values.Get("account")), Name: strings.TrimSpace(values.Get("name"))}
 	var account rails.Account
 	switch {
 	case identified:
@@ -71,11 +74,15 @@ func (v *visit) claim(view claims.View, identified bool) error {
 		account = f.parse(s.Account, f.Kind == rails.KindWechat) // without a name WeChat issues no receipt
 	case f.Kind == rails.KindAlipay, f.Kind == rails.KindBank:
 		account = f.parse(f.Account, true)
+		f.review = !f.BadAccount && !f.BadName && values.Get("reviewed") == ""
 	case f.Kind != sandbox.Name || !slices.ContainsFunc(view.Rails, func(r claims.Rail) bool { return r.Name == rail && len(r.Kinds) == 0 }):
 		return v.redirect(v.path())
 	}
 	if f.BadAccount || f.BadName {
 		return v.showView(http.StatusUnprocessableEntity, view, f)
+	}
+	if f.review || values.Get("do") == "edit" {
+		return v.showView(http.StatusOK, view, f)
 	}
 	_, err := v.o.Claims.Claim(v.r.Context(), v.token, rail, account)
 	if _, f.BadAccount = errors.AsType[*claims.AccountError](err); f.BadAccount {
@@ -102,8 +109,11 @@ func (f *form) parse(id string, needsName bool) rails.Account {
 		f.BadName = !utf8.ValidString(name) || !strings.ContainsFunc(name, unicode.IsLetter) || utf8.RuneCountInString(name) > maxName ||
 			strings.ContainsAny(name, "*＊") || strings.ContainsFunc(name, unicode.IsControl)
 	}
-	_, err := rails.ParseAccount(f.Kind + ":" + id)
-	if f.BadAccount = err != nil || strings.ContainsAny(id, ",，*＊"); f.BadAccount || f.BadName {
+	bare, err := rails.ParseAccount(f.Kind + ":" + id)
+	if bare.Kind == rails.KindBank {
+		f.WrongIBAN, f.DoubtfulCard = checkdigit.WrongIBAN(bare.ID), checkdigit.DoubtfulCard(bare.ID)
+	}
+	if f.BadAccount = err != nil || f.WrongIBAN || strings.ContainsAny(id, ",，*＊"); f.BadAccount || f.BadName {
 		return rails.Account{}
 	}
 	account, err := rails.ParseAccount(f.Kind + ":" + id + "," + name)

@@ -37,6 +37,7 @@ type View struct {
 	Money            domain.Money
 	Reason           string // code
 	ReasonLabel      string
+	OrderNo          string
 	Note             string // to the buyer
 	Opened           bool   // the log has the link's first opening
 
@@ -116,7 +117,7 @@ func (s *Service) describe(ctx context.Context, f *found) (View, error) {
 	p := &f.payout
 	v := View{
 		Status: statusOf(p), Merchant: f.merchant, Payout: p.No, Shop: f.profile.Name, Zone: f.profile.Zone,
-		Money: p.Money, Reason: p.Reason, ReasonLabel: f.reasonLabel, Note: p.Claim.Note, Opened: p.Claim.Opened,
+		Money: p.Money, OrderNo: p.Order, Reason: p.Reason, ReasonLabel: f.reasonLabel, Note: p.Claim.Note, Opened: p.Claim.Opened,
 	}
 	if v.Status == Open {
 		v.ExpiresAt, v.Rejected, v.AttemptsLeft = p.Deadline, p.Claim.Transfer > 1, domain.MaxTransfers+1-p.Claim.Transfer

@@ -53,6 +53,24 @@ func (p payees) read(ctx context.Context, pseudonym string) (account rails.Accou
 	return account, wrong, nil
 }
 
+// paying is the rail of a merchant's next payout; nil is the sandbox.
+func (c *connected) paying(merchant string) rails.Rail {
+	if rail := c.own[merchant]; rail != nil {
+		return rail
+	}
+	return c.new
+}
+
+// PayeeKinds lists the kinds of account that a merchant's rail pays; none if it pays any.
+func (m *Node) PayeeKinds(merchant string) []string {
+	if rail := m.rails.paying(merchant); rail != nil {
+		if checker, ok := rails.As[rails.Checker](rail); ok {
+			return checker.Accounts()
+		}
+	}
+	return nil
+}
+
 // payable asks the rail that would pay.
 func (m *Node) payable() func(context.Context, string, *domain.PayoutTerms) error {
 	accounts := payees{m.Vault}
@@ -60,10 +78,7 @@ func (m *Node) payable() func(context.Context, string, *domain.PayoutTerms) erro
 		if t.Claim == domain.ClaimAccount && len(m.offeredRails(merchant)) > 0 {
 			return nil // the account is checked when the customer supplies it
 		}
-		rail := m.rails.own[merchant]
-		if rail == nil {
-			rail = m.rails.new
-		}
+		rail := m.rails.paying(merchant)
 		if rail == nil {
 			if err := m.live.sandboxBarred(merchant); err != nil {
 				return &domain.Invalid{Field: "payee", Why: "can't be paid: " + err.Error()}

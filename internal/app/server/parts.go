@@ -205,7 +205,7 @@ func partsOf(m *node.Node, h node.Home, wall clock.Clock) api.Options {
 	if texts, ok := m.Texts(); ok {
 		o.Texts = texts
 	}
-	o.Simulated = m.Simulated
+	o.Simulated, o.PayeeKinds = m.Simulated, m.PayeeKinds
 	o.Upkeep = api.Upkeep{CancelAtRail: m.CancelAtRail, Messaging: messaging{m, h}}
 	o.Upkeep.TryRails = func(ctx context.Context, rail string) ([]types.RailTrial, error) { return m.TryRails(ctx, h, rail) }
 	o.Upkeep.Funds, o.Upkeep.CheckFunds = m.Funds(h).Last, m.Funds(h).Check

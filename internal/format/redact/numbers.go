@@ -3,6 +3,8 @@ package redact
 import (
 	"regexp"
 	"strings"
+
+	"github.com/amends-ledger/amends/internal/format/checkdigit"
 )
 
 const (
@@ -85,7 +87,9 @@ func (s *scan) findSlashed() {
 	}
 }
 
-func isBrandedCard(digits string) bool { return brandedCard.MatchString(digits) && luhn(digits) }
+func isBrandedCard(digits string) bool {
+	return brandedCard.MatchString(digits) && checkdigit.Luhn(digits)
+}
 
 // continues reports whether a number goes on at i, in a direction: then a match is only part of it.
 func (s *scan) continues(i, step int) bool {
@@ -143,7 +147,7 @@ func (s *scan) evidentPrefix(groups []group) int {
 			if isBrandedCard(digits) && !s.labelled(groups, carrierLabel) {
 				return n
 			}
-		case landline.MatchString(digits), size >= 15 && digits[0] >= '3' && digits[0] <= '6' && luhn(digits):
+		case landline.MatchString(digits), size >= 15 && digits[0] >= '3' && digits[0] <= '6' && checkdigit.Luhn(digits):
 			return n
 		}
 	}
@@ -187,14 +191,4 @@ func (s *scan) maskGroups(groups []group) {
 		from--
 	}
 	s.mask(from, groups[len(groups)-1].to)
-}
-
-// luhn applies the check of ISO/IEC 7812.
-func luhn(digits string) bool {
-	sum := 0
-	for i := range len(digits) {
-		d := int(digits[len(digits)-1-i]-'0') << (i % 2)
-		sum += d/10 + d%10
-	}
-	return sum%10 == 0
 }

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"github.com/amends-ledger/amends/internal/format/checkdigit"
 )
 
 // Mask replaces a personal value. It is shorter than any of them, so a text that was within a
@@ -207,19 +209,7 @@ func (s *scan) findCodes() {
 // validIBAN applies the check of ISO 13616.
 func validIBAN(code []byte) bool {
 	const shortest = 15
-	if len(code) < shortest {
-		return false
-	}
-	rest := 0
-	for _, c := range slices.Concat(code[4:], code[:4]) {
-		switch {
-		case isDigit(c):
-			rest = (rest*10 + int(c-'0')) % 97
-		case isLetter(c):
-			rest = (rest*100 + int(c-'a') + 10) % 97
-		}
-	}
-	return rest == 1
+	return len(code) >= shortest && checkdigit.Mod97(string(code))
 }
 
 func isDigit(c byte) bool        { return c >= '0' && c <= '9' }

@@ -5,7 +5,10 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"slices"
+	"strings"
 	"time"
+	"unicode/utf8"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
@@ -27,14 +30,14 @@ const (
 // OrderForm describes a table of orders.
 var OrderForm = Form{
 	About: columns.Orders, Most: maxOrderRows, surveysLate: true,
-	Fields: []columns.Field{
+	Fields: withOrderHeadings([]columns.Field{
 		orElse(Field("order_no", columns.Reference, true), "order_number", "order_id"),
 		Field("total", columns.Amount, true, "order_total"),
 		orElse(Field("currency", columns.Text, false), "order_currency"),
 		orElse(Field("customer", columns.Text, false, "customer_account"), "customer_email", "billing_email"),
 		Field("payee", columns.Text, false),
 		orElse(Field("state", columns.Text, false), "order_status", "status"),
-		orElse(Field("refunded", columns.Amount, false, "order_refunded"), "refunded_total", "refunded_amount", "refund_amount"),
+		Field("refunded", columns.Amount, false, "order_refunded"),
 		Field("refund_items", columns.Text, false),
 		Field("refund_state", columns.Text, false),
 		orElse(Field("placed_at", columns.Time, false), "order_date"),
@@ -42,7 +45,8 @@ var OrderForm = Form{
 		Field("cancelled_at", columns.Time, false),
 		Field("version", columns.Text, false),
 		Field("changed_at", columns.Time, false),
-	},
+		{Name: "item", Kind: columns.Text},
+	}),
 }
 
 // orElse gives a field the headings that shop systems use for it.
@@ -77,6 +81,7 @@ type fileOrder struct {
 	domain.OrderFacts
 	account string
 	payee   string
+	item    string
 	line    int
 	keep    []string // facts that its rows do not give, besides those without a column
 	assumed bool     // it counts as refunded in full, for lack of an amount
@@ -174,6 +179,7 @@ func (r *Orders) read(row Row, before *fileOrder) (o fileOrder, ok bool) {
 	case o.ID == "":
 		return o, false
 	case part && row.Text("total") == "": // Shopify says the order's own only once
+		before.addItem(row.Text("item"))
 		return o, false
 	}
 	currency := row.Currency(r.Currency, "total")
@@ -190,8 +196,9 @@ func (r *Orders) read(row Row, before *fileOrder) (o fileOrder, ok bool) {
 		o.keep = append(o.keep, "currency")
 	}
 	o.account, o.payee, o.Version = row.OneLine("customer"), row.Payee(), row.Text("version")
+	o.addItem(row.Text("item"))
 	o.State = row.Text("state") // a policy may map the source's own words
-	if row.Text("cancelled_at") != "" {
+	if at := row.Text("cancelled_at"); at != "" && !slices.Contains(notCancelled, domain.FoldWord(at)) {
 		o.State = domain.OrderCancelled
 	}
 	state := domain.OrderState(o.State)
@@ -207,10 +214,29 @@ func (r *Orders) read(row Row, before *fileOrder) (o fileOrder, ok bool) {
 	return o, false
 }
 
+// notCancelled are what a yes-or-no column under the heading "Cancelled" says of a live order.
+var notCancelled = foldWords("no", "false", "否")
+
+// maxItem is the API's limit, in characters.
+const maxItem = 200
+
+// addItem lists one more article, as far as there is room.
+func (o *fileOrder) addItem(text string) {
+	text = strings.Join(strings.Fields(text), " ")
+	if strings.Contains(o.item, text) {
+		return
+	}
+	o.item = strings.TrimPrefix(o.item+"; "+text, "; ")
+	if utf8.RuneCountInString(o.item) > maxItem {
+		o.item = string([]rune(o.item)[:maxItem-1]) + "…"
+	}
+}
+
 // join adds another row of the same order. It is false where nobody can tell whether the rows
 // are parts of it, or say the same.
 func (o *fileOrder) join(part fileOrder, together string) bool {
 	o.account, o.payee = cmp.Or(o.account, part.account), cmp.Or(o.payee, part.payee)
+	o.addItem(part.item)
 	switch together {
 	case columns.Same:
 		if part.Refunded.Minor > o.Refunded.Minor {

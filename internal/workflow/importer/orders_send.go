@@ -145,7 +145,7 @@ func (r *Orders) missingFacts() []string {
 func (r *Orders) request(o fileOrder, missing []string) types.OrderPut {
 	merge := &types.OrderMerge{Keep: slices.Concat(missing, o.keep), TotalAfterRefunds: r.afterRefunds, Refunds: r.refunds[o.ID]}
 	put := types.OrderPut{OrderNo: o.ID, Merge: merge, OrderFacts: types.OrderFacts{
-		State: o.State, Customer: o.account, Payee: o.payee, Total: types.Money{Amount: o.Total.Amount(), Currency: string(o.Total.Currency)},
+		State: o.State, Customer: o.account, Payee: o.payee, Item: o.item, Total: types.Money{Amount: o.Total.Amount(), Currency: string(o.Total.Currency)},
 		PlacedAt: optionalTime(o.PlacedAt), CompletedAt: optionalTime(o.CompletedAt), Version: o.Version, ChangedAt: optionalTime(o.ChangedAt),
 	}}
 	if o.State == "" && !r.in.Has("state") {

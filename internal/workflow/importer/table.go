@@ -114,6 +114,9 @@ func Open(r io.Reader, form Form, o Options) (*Table, error) {
 	if in.recognized = err == nil; in.recognized && !form.surveysLate {
 		err = in.Survey()
 	}
+	if in.recognized && form.About == columns.Orders {
+		in.askAboutUnread()
+	}
 	faults, invalid := errors.AsType[sheet.Mistakes](err)
 	if !invalid {
 		return in, err

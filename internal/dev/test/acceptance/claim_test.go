@@ -149,6 +149,8 @@ func (s *claimShop) claimByLogin(browser context.Context) string {
 	p.audit("alipay-invalid", `#alipay-account[aria-invalid]`)
 	p.fill(`#alipay-account`, "bea@example.com")
 	p.follow(`#alipay button`)
+	p.audit("alipay-review", `#review`)
+	p.follow(`#review [value=claim]`)
 	p.see(paidPage)
 	return no
 }
@@ -164,6 +166,8 @@ func (s *claimShop) claimAtBank(browser context.Context) string {
 		p.fill(`#bank-account`, try[0])
 		p.fill(`#bank-name`, "李四")
 		p.follow(`#bank button`)
+		p.audit("bank-review", `#review`)
+		p.follow(`#review [value=claim]`)
 		p.see(try[1])
 	}
 	p.tap(`#dispute summary`)

@@ -35,6 +35,7 @@ type Layout struct {
 	Marks    []string            // headings that tell these files from all others; "a|b" is either
 	Columns  map[string][]string // headings by field; of several the first that says something counts
 	Fixed    map[string]string   // what every row says that the file does not, by field
+	Ignored  []string            // headings of columns that are deliberately not read
 	Rows     string              // how rows of one order belong together; see the constants
 	Totals   string              // BeforeRefunds or AfterRefunds; "" is BeforeRefunds
 	Negative string              // Refund, or "" if a negative total is an error
@@ -103,6 +104,8 @@ type Field struct {
 	// Those of an optional field apply only if an earlier, required field needed its own: in a
 	// table with our headings, "status" may mean something else.
 	Fallbacks []string
+	// Synonyms are the last resort: the first of them that the table has is read, and no other.
+	Synonyms []string
 }
 
 // Kind is how the cells of a field are read.

@@ -101,6 +101,7 @@ func (m *Matcher) marked(names []string) *Layout {
 // own making leave a field out, by the product's.
 func (m *Matcher) match(row cell.Row, names []string, l *Layout) *Match {
 	found, used := &Match{Layout: l, Index: map[string][]int{}}, make([]bool, len(row))
+	names = withoutIgnored(names, l, m.Said)
 	foreign := false // a required field was found by a fallback
 	for _, f := range m.Fields {
 		headings := append([]string{f.Name}, f.Headings...)
@@ -132,6 +133,11 @@ func (m *Matcher) match(row cell.Row, names []string, l *Layout) *Match {
 				}
 			}
 		}
+		for _, heading := range f.Synonyms {
+			if at := slices.Index(names, Fold(heading)); at >= 0 && !named && len(found.Index[f.Name]) == 0 {
+				used[at], found.Index[f.Name] = true, []int{at}
+			}
+		}
 	}
 	for i, c := range row {
 		if !used[i] && names[i] != "" {
@@ -139,6 +145,19 @@ func (m *Matcher) match(row cell.Row, names []string, l *Layout) *Match {
 		}
 	}
 	return found
+}
+
+// withoutIgnored blanks the names that one of the layouts, which may be nil, ignores.
+func withoutIgnored(names []string, layouts ...*Layout) []string {
+	names = slices.Clone(names)
+	for _, l := range layouts {
+		for i, name := range names {
+			if l != nil && slices.ContainsFunc(l.Ignored, func(heading string) bool { return Fold(heading) == name }) {
+				names[i] = ""
+			}
+		}
+	}
+	return names
 }
 
 // columnsNamed lists the columns that have a heading. With exact, those that spell it the same

@@ -9,7 +9,7 @@ import (
 )
 
 // keys of a mapping file, as Format writes them.
-var keys = []string{"name", "title", "for", "marks", "columns", "fixed", "rows", "totals", "negative", "zone", "dates", "decimal", "ends"}
+var keys = []string{"name", "title", "for", "marks", "columns", "fixed", "ignore", "rows", "totals", "negative", "zone", "dates", "decimal", "ends"}
 
 // choices of the keys that take one of a few words.
 var choices = map[string][]string{
@@ -43,6 +43,9 @@ func Parse(file string, text []byte) (*Layout, error) {
 	}
 	for _, t := range m.List("marks") {
 		l.Marks = append(l.Marks, t.Value)
+	}
+	for _, t := range m.List("ignore") {
+		l.Ignored = append(l.Ignored, t.Value)
 	}
 	for _, t := range m.List("ends") {
 		l.Ends = append(l.Ends, t.Value)
@@ -95,6 +98,10 @@ func ParseFlag(text string, known []Field) (*Layout, error) {
 		if !ok || key == "" || value == "" {
 			return nil, fmt.Errorf("%q is not FIELD=HEADING", part)
 		}
+		if key == "ignore" {
+			l.Ignored = append(l.Ignored, value)
+			continue
+		}
 		if to := l.words()[key]; to != nil && key != "name" && key != "title" && key != "for" {
 			if choices[key] != nil && !slices.Contains(choices[key], value) {
 				return nil, fmt.Errorf("%s=%s: the value must be one of %s", key, value, strings.Join(choices[key], ", "))
@@ -107,7 +114,7 @@ func ParseFlag(text string, known []Field) (*Layout, error) {
 			for _, f := range known {
 				names = append(names, f.Name)
 			}
-			return nil, fmt.Errorf("unknown field %q; use one of %s, or the options rows, totals, negative, zone, dates, decimal", key, strings.Join(names, ", "))
+			return nil, fmt.Errorf("unknown field %q; use one of %s, or the options ignore, rows, totals, negative, zone, dates, decimal", key, strings.Join(names, ", "))
 		}
 		if fixed, ok := strings.CutPrefix(value, "="); ok {
 			l.Fixed[key] = fixed
@@ -155,6 +162,9 @@ func (l *Layout) Format() []byte {
 	}
 	for _, key := range []string{"rows", "totals", "negative", "zone", "dates", "decimal"} {
 		word(key, *l.words()[key])
+	}
+	if len(l.Ignored) > 0 {
+		fmt.Fprintf(&b, "ignore: %s\n", list(l.Ignored))
 	}
 	if len(l.Ends) > 0 {
 		fmt.Fprintf(&b, "ends: %s\n", list(l.Ends))

@@ -5,6 +5,7 @@ marks: [主订单编号, 子订单编号, 选购商品, 订单应付金额]
 columns:
   order_no: 主订单编号
   total: 订单应付金额
+  item: 选购商品
   state: 订单状态
   refund_state: 售后状态
   placed_at: 订单提交时间

@@ -6,6 +6,7 @@ columns:
   order_no: 订单号
   customer: [下单帐号, 下单账号]
   total: 应付金额
+  item: 商品名称
   state: 订单状态
   placed_at: 下单时间
   completed_at: 订单完成时间

@@ -5,6 +5,7 @@ marks: [订单号, 用户实付金额(元), 商家实收金额(元)]
 columns:
   order_no: 订单号
   total: 用户实付金额(元)
+  item: 商品
   state: 订单状态
   refunded: 退款金额(元)
   refund_state: 售后状态

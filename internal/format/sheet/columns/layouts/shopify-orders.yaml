@@ -6,6 +6,7 @@ columns:
   order_no: Name
   customer: Email
   total: Total
+  item: Lineitem name
   currency: Currency
   state: Financial Status
   cancelled_at: Cancelled at

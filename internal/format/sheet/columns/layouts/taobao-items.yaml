@@ -6,6 +6,7 @@ columns:
   order_no: 主订单编号
   customer: [买家会员名, 买家昵称]
   total: 买家实付金额
+  item: [商品标题, 标题]
   state: 订单状态
   refunded: 退款金额
   refund_state: 退款状态

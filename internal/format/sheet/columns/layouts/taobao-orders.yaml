@@ -6,6 +6,7 @@ columns:
   order_no: 订单编号
   customer: 买家会员名
   total: 买家实际支付金额
+  item: [宝贝标题, 商品标题]
   state: 订单状态
   refunded: 退款金额
   placed_at: 订单创建时间

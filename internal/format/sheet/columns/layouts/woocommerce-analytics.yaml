@@ -5,6 +5,7 @@ marks: ["Order #", Status, Customer type]
 columns:
   order_no: "Order #"
   total: [N. Revenue (formatted), Net sales, N. Revenue]
+  item: "Product(s)"
   state: Status
   placed_at: Date
 # A refund is a row of its own, dated when it was made, with the order's number and a negative

@@ -1,0 +1,78 @@
+package console
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/amends-ledger/amends/internal/format/checkdigit"
+	"github.com/amends-ledger/amends/internal/format/texts"
+	"github.com/amends-ledger/amends/rails"
+)
+
+// accountFields are the part of the Pay form that names an account.
+type accountFields struct {
+	Kinds                []string // that the merchant's rail pays
+	Kind, Number, Holder string
+	// Doubtful is a card number that fails its check, and Checked the one that the user vouched for.
+	Doubtful, Checked string
+}
+
+func (v *visit) accountFields(kinds []string) accountFields {
+	if len(kinds) == 0 {
+		kinds = []string{rails.KindBank, rails.KindAlipay, rails.KindWechat}
+	}
+	a := accountFields{Kinds: kinds, Kind: v.text("payee_kind"), Number: v.text("payee"), Holder: v.text("payee_name"), Checked: v.text("payee_checked")}
+	if len(kinds) == 1 {
+		a.Kind = kinds[0]
+	}
+	return a
+}
+
+// payee is the account as the API takes it; "" if none was entered. The number field also
+// accepts an account that is pasted whole, with its kind and holder.
+func (a *accountFields) payee(v *visit) (string, error) {
+	if a.Number == "" && a.Holder == "" {
+		return "", nil
+	}
+	account, err := rails.ParseAccount(a.Number)
+	if err != nil && a.Kind == "" {
+		return "", v.wrongField("payee_kind", "pay.payee.kind.missing")
+	} else if err != nil {
+		account, err = rails.ParseAccount(a.Kind + ":" + a.Number)
+	}
+	if err != nil || strings.ContainsAny(account.ID, "*:") {
+		return "", a.rejected(v)
+	}
+	a.Kind, account.Name = account.Kind, cmp.Or(a.Holder, account.Name)
+	bank := account.Kind == rails.KindBank
+	switch {
+	case !slices.Contains(a.Kinds, account.Kind):
+		var names []string
+		for _, kind := range a.Kinds {
+			names = append(names, v.say("pay.payee.kind."+kind))
+		}
+		return "", v.wrongField("payee", "pay.payee.kind.other", "kinds", texts.In(string(v.lang)).Join("clauses", names))
+	case bank && checkdigit.WrongIBAN(account.ID):
+		return "", v.wrongField("payee", "account.iban")
+	case bank && account.Name == "", strings.ContainsAny(account.Name, "*＊"):
+		return "", v.wrongField("payee_name", "claimpage.field.name.error")
+	case bank && checkdigit.DoubtfulCard(account.ID):
+		if a.Doubtful = account.ID; a.Checked != a.Doubtful {
+			return "", v.wrongField("payee", "account.card")
+		}
+	}
+	return account.Text(), nil
+}
+
+// rejected says what an account of the chosen kind looks like, and recommends no other kind.
+func (a *accountFields) rejected(v *visit) error {
+	kind := a.Kinds[max(slices.Index(a.Kinds, a.Kind), 0)]
+	return v.wrongField("payee", "pay.payee.wrong."+strings.TrimSuffix(kind, "-auth"))
+}
+
+// doubtfulCard reports whether a payee is a card number that fails its check.
+func doubtfulCard(payee string) bool {
+	account, _ := rails.ParseAccount(payee) // the API reports its errors
+	return account.Kind == rails.KindBank && checkdigit.DoubtfulCard(account.ID)
+}

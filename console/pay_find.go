@@ -1,0 +1,55 @@
+package console
+
+import (
+	"net/url"
+	"strings"
+	"unicode"
+
+	"golang.org/x/text/width"
+
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/rails"
+)
+
+// payMatches is how many orders Pay lists; more digits narrow them down.
+const payMatches = 20
+
+// find lists the orders that the box's text may mean. It returns the address of the only one, but
+// not for a link from another system: its order may just be missing, and is not the similar one.
+func (p *payView) find(v *visit) (only string, err error) {
+	if !v.can("search-orders") {
+		return "", v.wrongField("order", "pay.unknown", "order", p.OrderNo)
+	}
+	found, err := v.merchant.SearchOrders(v.Context(), p.OrderNo, client.Page{Limit: payMatches}, v.fresh())
+	if number := pastedNumber(p.OrderNo); err == nil && len(found.Orders) == 0 && number != "" && number != p.OrderNo {
+		found, err = v.merchant.SearchOrders(v.Context(), number, client.Page{Limit: payMatches}, v.fresh())
+	}
+	switch {
+	case err != nil:
+		return "", err
+	case len(found.Orders) == 0:
+		return "", v.wrongField("order", "pay.unknown", "order", p.OrderNo)
+	case len(found.Orders) == 1 && v.FormValue("find") != "":
+		return Root + "/pay?" + url.Values{"order": {found.Orders[0].OrderNo}, "entry": {p.Entry}}.Encode(), nil
+	}
+	for _, o := range found.Orders {
+		p.Matches = append(p.Matches, v.orderRow(o))
+	}
+	p.MoreMatches = found.Next != ""
+	return "", nil
+}
+
+// pastedNumber is an order number without what a chat adds: a label, spaces, wide digits and
+// a full stop.
+func pastedNumber(text string) string {
+	if _, err := rails.ParseAccount(text); err == nil {
+		return text
+	}
+	text = width.Fold.String(text)
+	return strings.TrimFunc(strings.Map(func(c rune) rune {
+		if unicode.IsSpace(c) || unicode.Is(unicode.Cf, c) {
+			return -1
+		}
+		return c
+	}, text[strings.LastIndex(text, ":")+1:]), unicode.IsPunct)
+}

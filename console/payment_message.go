@@ -1,0 +1,25 @@
+package console
+
+import (
+	"cmp"
+	"strings"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/explain"
+)
+
+// customerMessage tells a customer of a paid payout, in words to paste into a chat.
+func (v *visit) customerMessage(p *types.Payout) string {
+	money, _ := showMoney(p.Money)             // the API wrote it
+	_, account, _ := strings.Cut(p.Payee, ":") // without its kind; nothing if it was erased
+	when := ""
+	if at := v.at(p.PaidAt); at != nil {
+		when = at.Text
+	}
+	message := v.say("payment.message", "shop", cmp.Or(v.about.Profile.Name, v.merchant.ID()), "money", money, "order", p.OrderNo,
+		"reason", explain.ReasonLabel(v.lang, p.Reason, p.ReasonLabel), "account", account, "time", when, "no", p.PayoutNo)
+	if p.Simulated {
+		return v.say("payment.message.test", "message", message)
+	}
+	return message
+}
