@@ -109,7 +109,7 @@ func TestEvidenceWithTheLargestAttachments(t *testing.T) {
 	}
 	check := func(want map[string]int) {
 		t.Helper()
-		if got := w.evidence(asOwner, "GET", no, "?attachments=true&min_position="+w.tail(), nil); !maps.Equal(got, want) {
+		if got := w.evidence(asAuditor, "GET", no, "?attachments=true&min_position="+w.tail(), nil); !maps.Equal(got, want) {
 			t.Errorf("%v, want %v", got, want)
 		}
 	}

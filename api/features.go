@@ -60,7 +60,7 @@ func (s *Server) assemble() {
 	})
 	auditing := auditapi.Register(router, auditapi.Deps{
 		Commands: commands, Reader: reader, Past: o.Past, Checkpoints: o.Checkpoints, Witnesses: o.Witnesses, Countersigned: o.Countersigned,
-		Attachments: o.Attachments, Version: o.Version, Clustered: o.Cluster != nil,
+		Attachments: o.Attachments, LoginNames: s.logins.Names, Version: o.Version, Clustered: o.Cluster != nil,
 	})
 	disputes.Register(router, disputes.Deps{
 		Commands: commands, Reader: reader, Attachments: o.Attachments, FetchReceipt: o.FetchReceipt, ReplayPayout: auditing.ReplayPayout,

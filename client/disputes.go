@@ -55,6 +55,7 @@ func (m Merchant) Dispute(ctx context.Context, dispute string, opts ...Option) (
 // customer's copy, which has nothing internal.
 func (m Merchant) DisputeDocument(ctx context.Context, dispute string, forCustomer bool, opts ...Option) ([]byte, error) {
 	c := m.call("get dispute document", http.MethodGet, opts, fixed("/disputes"), named("the dispute", dispute), fixed("/document"))
+	c.maxAnswer = maxEvidence // it embeds pictures
 	if forCustomer {
 		c.set("for_customer", "true")
 	}

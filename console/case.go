@@ -42,8 +42,8 @@ var caseDocumentPage = page{
 	},
 }
 
-// documentPolicy allows a document its own styles, which must survive saving it, and nothing else.
-const documentPolicy = "default-src 'none'; style-src 'unsafe-inline'; form-action 'none'; base-uri 'none'; frame-ancestors 'none'"
+// documentPolicy allows a document its own styles and pictures, which must survive saving it, and nothing else.
+const documentPolicy = "default-src 'none'; style-src 'unsafe-inline'; img-src data:; form-action 'none'; base-uri 'none'; frame-ancestors 'none'"
 
 type caseView struct {
 	caseRow
@@ -72,6 +72,9 @@ type caseEntry struct {
 func (c *caseView) title(v *visit) string { return v.say("case.of", "no", c.number()) }
 
 func (c *caseView) number() string { return c.Dispute.Dispute }
+
+// Repayers are the choices of the recovery form.
+func (*caseView) Repayers() []string { return domain.Repayers() }
 
 func (v *visit) caseID() string { return strings.ToUpper(v.PathValue("case")) }
 
@@ -152,7 +155,10 @@ func (v *visit) actOnCase() (any, error) {
 }
 
 func (v *visit) resolveCase(d *types.Dispute) (answer client.Answer[types.Changed], err error) {
-	end := types.DisputeResolve{Outcome: domain.DisputeUpheld, Reason: v.text("reason"), Why: v.text("why"), FollowUp: v.text("follow_up")}
+	end := types.DisputeResolve{
+		Outcome: domain.DisputeUpheld, Reason: v.text("reason"), Why: v.text("why"), FollowUp: v.text("follow_up"),
+		RepaidBy: v.text("repaid_by"), BankReference: v.text("bank_reference"),
+	}
 	if end.Recovered, err = v.optionalMoney("recovered"); err != nil {
 		return answer, err
 	}
@@ -171,12 +177,15 @@ func (v *visit) resolveCase(d *types.Dispute) (answer client.Answer[types.Change
 		return answer, v.wrongField("reason", "case.reason.missing")
 	case dismiss && end.Recovered != nil:
 		return answer, v.wrongField("recovered", "record.recovered.dismissed")
+	case end.Recovered == nil && end.RepaidBy+end.BankReference != "":
+		return answer, v.wrongField("recovered", "record.recovered.missing")
 	case dismiss && end.FollowUp != "":
 		return answer, v.wrongField("follow_up", "case.follow_up.dismissed")
 	case dismiss:
 		end.Outcome = domain.DisputeDismissed
 	case end.Recovered != nil:
 		c.Action, c.Amount = "recover", end.Recovered
+		c.Facts = append(c.Facts, keyValue{v.say("case.repaid_by"), explain.Label(v.lang, "repayer", end.RepaidBy)}, v.entered("case.bank_reference", "bank_reference"))
 	}
 	if end.FollowUp == "" && v.text("without_follow_up") != "" {
 		end.FollowUp = domain.NoFollowUp

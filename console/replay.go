@@ -45,6 +45,6 @@ func (v *visit) replay(no string) (*report.View, error) {
 	if err != nil {
 		return nil, err
 	}
-	o := report.Options{Lang: v.lang, Zone: zone, Customer: got.Customer, Phones: got.Phones}
+	o := report.Options{Lang: v.lang, Zone: zone, Customer: got.Customer, Phones: got.Phones, Logins: got.Logins}
 	return report.Of(&story, o), nil
 }

@@ -2,6 +2,7 @@ package domain
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 )
 
@@ -10,6 +11,10 @@ const (
 	DisputeUpheld    = "upheld"    // the complaint is justified
 	DisputeDismissed = "dismissed" // the payout or refusal stands
 )
+
+// Repayers lists who can repay a recovery. They are roles, because a name could never be erased
+// from the log. An account holder is someone other than the customer who received the payout.
+func Repayers() []string { return []string{"customer", "account_holder", "staff", "provider"} }
 
 // ResolveDispute closes a case. The owner can close only a case in which nobody else has
 // complained. Only the platform can report recovered money, so that merchants cannot credit their
@@ -22,6 +27,9 @@ type ResolveDispute struct {
 	Why       string `json:"why,omitempty"`       // internal note, never shown to the customer
 	Reason    string `json:"reason,omitempty"`    // reason for the outcome, shown to the customer
 	FollowUp  string `json:"follow_up,omitempty"` // number of the paid payout that settles the case, only with upheld; or NONE to link none
+
+	RepaidBy      string `json:"repaid_by,omitempty"`      // who repaid the recovered amount: customer, account_holder, staff or provider
+	BankReference string `json:"bank_reference,omitempty"` // the bank's reference of that repayment
 }
 
 // DisputeResolved records the outcome of a dispute. If money was recovered, a
@@ -121,7 +129,7 @@ func (c ResolveDispute) check(currency Currency) error {
 	}
 	if err := cmp.Or(
 		checkText("why", c.Why, MaxWhyChars), checkText("reason", c.Reason, MaxWhyChars),
-		checkOptionalID("follow_up", c.FollowUp, MaxReferenceBytes),
+		checkOptionalID("follow_up", c.FollowUp, MaxReferenceBytes), checkOptionalID("bank_reference", c.BankReference, MaxReferenceBytes),
 	); err != nil {
 		return err
 	}
@@ -130,6 +138,10 @@ func (c ResolveDispute) check(currency Currency) error {
 		return &Invalid{"recovered", "is allowed only when the dispute is upheld"}
 	case c.Outcome == DisputeDismissed && c.FollowUp != "" && c.FollowUp != NoFollowUp:
 		return &Invalid{"follow_up", "is allowed only when the dispute is upheld"}
+	case c.RepaidBy != "" && !slices.Contains(Repayers(), c.RepaidBy):
+		return &Invalid{"repaid_by", "must be one of " + strings.Join(Repayers(), ", ")}
+	case c.Recovered == nil && c.RepaidBy+c.BankReference != "":
+		return &Invalid{"recovered", "is required with repaid_by or bank_reference"}
 	case c.Recovered != nil:
 		return checkPositive("recovered", *c.Recovered, currency)
 	}

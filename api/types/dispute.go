@@ -25,6 +25,9 @@ type DisputeResolve struct {
 	Why       string `json:"why,omitempty" maxLength:"800" doc:"Internal note, never shown to the customer"`
 	Reason    string `json:"reason,omitempty" maxLength:"500" doc:"Reason for the outcome, shown to the customer. This or why is required with follow_up and from auditors"`
 	FollowUp  string `json:"follow_up,omitempty" maxLength:"64" doc:"Number of a later, paid payout for the same order and customer that settles the case. Allowed only with upheld. If a follow-up was requested for the case and is paid or in progress, name it, or send none to resolve without it"`
+
+	RepaidBy      string `json:"repaid_by,omitempty" maxLength:"64" doc:"Who repaid the recovered amount: customer, account_holder (someone else who received the payout), staff or provider"`
+	BankReference string `json:"bank_reference,omitempty" maxLength:"128" doc:"The bank's reference of the repayment. Allowed only with recovered"`
 }
 
 // Dispute is a case about a payout or a refused request.

@@ -10,6 +10,7 @@ type PayoutReplay struct {
 	Story    json.RawMessage   `json:"story" doc:"Object with the inputs, the deciding rule, and the state before and after each event. See the audit guide"`
 	Customer string            `json:"customer_account,omitempty" doc:"Masked phone number"`
 	Phones   map[string]string `json:"phones,omitempty" doc:"Masked phone numbers, keyed by the pseudonyms in story"`
+	Logins   map[string]string `json:"logins,omitempty" doc:"Names of the current logins that the caller may list, keyed by the person IDs in story"`
 
 	Conclusion json.RawMessage `json:"conclusion,omitempty" doc:"Object with who requested, approved and confirmed the payout, its account, the proofs of its outcome and the deciding rules. See the audit guide"`
 	Summary    []string        `json:"summary,omitempty" doc:"The conclusion as lines of text, in the language of Accept-Language" maxItems:"1000"`

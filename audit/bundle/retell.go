@@ -30,7 +30,7 @@ func (b *Bundle) retell(c *Checked) error {
 	if json.Unmarshal(b.Story, &said) != nil {
 		return wrong("the payout history cannot be parsed")
 	}
-	if said.Form > replay.FormClaim || errors.Is(err, replay.ErrOpening) {
+	if said.Form > replay.FormProvenance || errors.Is(err, replay.ErrOpening) {
 		c.Story.Why = fmt.Errorf("the payout history was written by release %s, and this release cannot reproduce it", b.Release)
 		return nil
 	}
@@ -40,8 +40,8 @@ func (b *Bundle) retell(c *Checked) error {
 	if story.Payee != nil {
 		story.Payee.Masked = said.Payee.Masked // the ledger's word; Claims prefers a proved value
 	}
-	if said.Form == replay.Form { // an earlier release may have told a story about an account
-		story.Form = replay.Form
+	if said.Form >= replay.Form { // an earlier release told less about the same events
+		story.Form = min(story.Form, said.Form)
 	}
 	story.Statement = said.Statement // the ledger's word, as Claims says
 	for _, e := range b.Withheld {

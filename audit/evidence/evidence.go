@@ -58,7 +58,7 @@ type Source struct {
 type Payout struct {
 	No        string
 	Stream    string  // of its merchant
-	Revisions []int64 // of its events there, ascending
+	Revisions []int64 // of its events and those of its breaks there, ascending
 	Whole     bool    // all events of the merchant before its last one
 	Payee     string  // its masked account, if it has one
 	Statement string  // that shows its payment, if one does

@@ -57,7 +57,7 @@ func newProver(t *testing.T, log *projtest.Log) *prover {
 		if e.Type == "PayoutRequested" || e.Type == "PayoutRefused" {
 			p.payouts = append(p.payouts, evidence.Payout{No: no, Stream: e.Stream, Release: "test"})
 		}
-		if at := slices.IndexFunc(p.payouts, func(of evidence.Payout) bool { return of.No == no && of.Stream == e.Stream }); at >= 0 && replay.IsStep(&e, no) {
+		if at := slices.IndexFunc(p.payouts, func(of evidence.Payout) bool { return of.No == no && of.Stream == e.Stream }); at >= 0 { // its steps and its breaks
 			p.payouts[at].Revisions = append(p.payouts[at].Revisions, e.Revision)
 		}
 	}

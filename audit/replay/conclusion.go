@@ -28,7 +28,21 @@ type Conclusion struct {
 	Confirmed *Act `json:"confirmed,omitempty"` // with an SMS code
 	Exempt    bool `json:"exempt,omitempty"`    // authorized without a code
 
+	// Separation is how the requester and the approver are connected: one of the Separation
+	// constants, or "" if the log shows no connection.
+	Separation string `json:"separation,omitempty"`
+	// SelfApprovals are the requester's refused attempts to approve the payout.
+	SelfApprovals []Act `json:"self_approvals_refused,omitempty"`
+	// Granted has the first act under each credential that somebody else reset or issued.
+	Granted []Act `json:"granted_access,omitempty"`
+
 	Payee *Payee `json:"payee,omitempty"`
+	// Source is how the account was obtained: one of the Source constants, or "" without an account.
+	Source string `json:"account_source,omitempty"`
+	// Supplied is set if the merchant's staff supplied details of the order.
+	Supplied domain.OrderSupply `json:"order_supplied,omitzero"`
+	// Links are the payout's claim links, oldest first.
+	Links []Link `json:"claim_links,omitempty"`
 	// AwaitsAccount reports that the customer was to supply the account and has not.
 	AwaitsAccount bool    `json:"awaits_account,omitempty"`
 	Proofs        []Proof `json:"proofs"`
@@ -41,6 +55,7 @@ type Conclusion struct {
 	Excess   []domain.Failure `json:"excess,omitempty"`
 
 	Disputes []Dispute `json:"disputes,omitempty"` // oldest first
+	Breaks   []Break   `json:"breaks,omitempty"`   // likewise
 }
 
 // Dispute is a case about the payout.
@@ -54,6 +69,9 @@ type Dispute struct {
 	Resolved  *Act          `json:"resolved,omitempty"`
 	FollowUp  string        `json:"follow_up,omitempty"`
 	Recovered *domain.Money `json:"recovered,omitempty"` // as recorded with the outcome; corrections are wallet entries
+
+	RepaidBy      string `json:"repaid_by,omitempty"` // one of domain.Repayers
+	BankReference string `json:"bank_reference,omitempty"`
 }
 
 // Complaint opened or joined a case.
@@ -70,6 +88,13 @@ type Act struct {
 	Via string    `json:"via,omitempty"` // the platform account that acted for By
 	At  time.Time `json:"at"`
 	Why string    `json:"why,omitempty"`
+
+	Person     string `json:"person,omitempty"`     // as domain.Meta.Person
+	Credential string `json:"credential,omitempty"` // as domain.Meta.Credential
+}
+
+func (s *Step) act(why string) Act {
+	return Act{By: s.By, Via: s.Via, At: s.EffectiveAt, Why: why, Person: s.Person, Credential: s.Credential}
 }
 
 // Kinds of proof.
@@ -89,6 +114,7 @@ type Proof struct {
 	RailID    string             `json:"rail_id,omitempty"`   // the provider's transaction ID
 	Code      string             `json:"code,omitempty"`      // of a failure or return
 	By        string             `json:"by,omitempty"`        // ProofRecorded
+	Person    string             `json:"person,omitempty"`    // ProofRecorded: the person behind By
 	Evidence  string             `json:"evidence,omitempty"`  // ProofRecorded: what that person cited
 	Statement string             `json:"statement,omitempty"` // ProofStatement
 	SHA256    string             `json:"sha256,omitempty"`    // ProofReceipt
@@ -97,7 +123,7 @@ type Proof struct {
 
 // Conclude reads the conclusion from a story. It skips events that this release does not know.
 func Conclude(s *Story) Conclusion {
-	c := Conclusion{State: s.State, Currency: s.Currency, Amount: s.Amount, Payee: s.Payee, Proofs: []Proof{}}
+	c := Conclusion{State: s.State, Currency: s.Currency, Amount: s.Amount, Payee: s.Payee, Proofs: []Proof{}, Breaks: s.Breaks}
 	reference := ""
 	for i := range s.Steps {
 		step := &s.Steps[i]
@@ -109,8 +135,18 @@ func Conclude(s *Story) Conclusion {
 			reference = submitted.Reference
 		}
 		c.noteDecision(e, step)
+		c.notePerson(e, step)
+		c.noteSource(e, step)
 		c.noteProof(e, step, reference)
 		c.noteDispute(e, step)
+	}
+	for _, b := range s.Breaks {
+		if b.Closed != nil {
+			c.noteCredential(*b.Closed)
+		}
+	}
+	if c.Approved != nil {
+		c.Separation = separation(&c.Requested, c.Approved)
 	}
 	c.AwaitsAccount = c.AwaitsAccount && c.Payee == nil && reference == ""
 	if s.Statement != "" {
@@ -120,7 +156,7 @@ func Conclude(s *Story) Conclusion {
 }
 
 func (c *Conclusion) noteDecision(e domain.Event, step *Step) {
-	act := Act{By: step.By, Via: step.Via, At: step.EffectiveAt}
+	act := step.act("")
 	switch e := e.(type) {
 	case domain.PayoutRequested:
 		c.noteRequest(&e.PayoutTerms, e.Labels, act)
@@ -144,6 +180,9 @@ func (c *Conclusion) noteDecision(e domain.Event, step *Step) {
 
 func (c *Conclusion) noteRequest(t *domain.PayoutTerms, labels domain.Labels, act Act) {
 	c.Requested, c.Order, c.Reason, c.ReasonLabel = act, orderOf(t), t.Reason, labels.ReasonLabel
+	if c.Source = sourceOf(t); t.Order != nil {
+		c.Supplied = t.Order.Supplied
+	}
 	c.BuyerNote, c.InternalNote = t.BuyerNote, t.InternalNote
 	if t.Customer != nil {
 		c.Customer = t.Customer.Pseudonym
@@ -153,7 +192,7 @@ func (c *Conclusion) noteRequest(t *domain.PayoutTerms, labels domain.Labels, ac
 func (c *Conclusion) noteProof(e domain.Event, step *Step, reference string) {
 	outcome := func(p Proof) {
 		if p.Kind, p.At = ProofProvider, step.EffectiveAt; p.Evidence != "" {
-			p.Kind, p.By = ProofRecorded, step.By
+			p.Kind, p.By, p.Person = ProofRecorded, step.By, step.Person
 		}
 		p.Reference = cmp.Or(p.Reference, reference)
 		c.Proofs = append(c.Proofs, p)
@@ -193,6 +232,6 @@ func (c *Conclusion) noteDispute(e domain.Event, step *Step) {
 	case domain.DisputeResolved:
 		d := of(e.Dispute)
 		d.Outcome, d.Reason, d.FollowUp, d.Recovered = e.Outcome, e.Reason, e.FollowUp, e.Recovered
-		d.Resolved = &Act{By: step.By, Via: step.Via, At: step.EffectiveAt, Why: e.Why}
+		d.RepaidBy, d.BankReference, d.Resolved = e.RepaidBy, e.BankReference, new(step.act(e.Why))
 	}
 }

@@ -2,6 +2,7 @@ package replay
 
 import (
 	"encoding/json"
+	"slices"
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
@@ -17,6 +18,9 @@ const FormPayee = 2
 // FormClaim is the form of a story that depends on claim links, for the same reason.
 const FormClaim = 3
 
+// FormProvenance is the form of a story that has breaks, people or their credentials, for the same reason.
+const FormProvenance = 4
+
 // Story is what happened to a payout, or to a request that was refused. Amounts are
 // decimal strings of Currency; people are pseudonyms.
 type Story struct {
@@ -30,9 +34,14 @@ type Story struct {
 	Payee    *Payee             `json:"payee,omitempty"` // nil where the customer is paid as such
 	Decision Decision           `json:"decision"`
 	Steps    []Step             `json:"steps"`
+	Breaks   []Break            `json:"breaks,omitempty"` // oldest first
 	// Statement is the ID of the provider's statement that has a line for the payment. The event
 	// of a statement covers many payouts and is no step, so Tell leaves this to the caller.
 	Statement string `json:"statement,omitempty"`
+}
+
+func (s *Story) hasProvenance() bool {
+	return len(s.Breaks) > 0 || slices.ContainsFunc(s.Steps, func(e Step) bool { return e.Person+e.Credential != "" })
 }
 
 // Payee is the account that a payout goes to.
@@ -50,8 +59,10 @@ type Step struct {
 	Event       string          `json:"event_id"`
 	Type        string          `json:"type"`
 	Version     int             `json:"version"`
-	By          string          `json:"by"`            // "role/account"
-	Via         string          `json:"via,omitempty"` // the platform account that acted for By
+	By          string          `json:"by"`                   // "role/account"
+	Via         string          `json:"via,omitempty"`        // the platform account that acted for By
+	Person      string          `json:"person,omitempty"`     // as domain.Meta.Person
+	Credential  string          `json:"credential,omitempty"` // as domain.Meta.Credential
 	EffectiveAt time.Time       `json:"effective_at"`
 	RecordedAt  time.Time       `json:"recorded_at"`
 	Said        json.RawMessage `json:"said"` // the event's data, as it is in the log

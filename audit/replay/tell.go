@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
@@ -112,17 +111,15 @@ func (t *Teller) Fold(m *domain.Merchant, since int64, rec *eventstore.Recorded)
 		return fmt.Errorf("%w: revision %d follows %d", ErrEvents, rec.Revision, m.Rev)
 	}
 	if !IsStep(rec, t.payout) {
+		if err := t.noteBreak(rec); err != nil {
+			return err
+		}
 		return t.fold(m, rec)
 	}
-	meta, _, err := domain.DecodeMeta(rec.Meta)
+	e, meta, err := decode(rec)
 	if err != nil {
-		return fmt.Errorf("%w: revision %d: %w", ErrEvents, rec.Revision, err)
+		return err
 	}
-	e, err := domain.Decode(rec.Type, rec.Version, rec.Data)
-	if err != nil {
-		return fmt.Errorf("%w: revision %d: %w", ErrEvents, rec.Revision, err)
-	}
-	meta.ID, meta.RecordedAt = rec.ID, rec.RecordedAt
 	if err := t.decide(m, e, meta); err != nil {
 		return err
 	}
@@ -135,6 +132,7 @@ func (t *Teller) Fold(m *domain.Merchant, since int64, rec *eventstore.Recorded)
 	counted := t.countedIn(e)
 	step := Step{
 		Revision: rec.Revision, Event: rec.ID.String(), Type: rec.Type, Version: rec.Version, By: meta.Actor.String(), Via: meta.Via,
+		Person: meta.Person, Credential: meta.Credential,
 		EffectiveAt: meta.EffectiveAt.UTC(), RecordedAt: rec.RecordedAt.UTC(), Said: slices.Clone(rec.Data),
 		Before: standing(m, t.payout, counted), Since: since,
 	}
@@ -192,17 +190,16 @@ func (t *Teller) fold(m *domain.Merchant, rec *eventstore.Recorded) error {
 
 // IsStep tells whether an event is a step of a payout's story.
 func IsStep(rec *eventstore.Recorded, payout string) bool {
-	if strings.HasPrefix(rec.Type, "Break") { // of the book of a rail, which has a history of its own
-		return false
-	}
-	no, err := domain.PayoutOf(rec.Data)
-	return err == nil && no == payout
+	return !isBreak(rec) && names(rec, payout)
 }
 
 // Story is what was told so far.
 func (t *Teller) Story() (*Story, error) {
 	if t.asked == nil {
 		return nil, fmt.Errorf("payout %s: %w", t.payout, ErrMissing)
+	}
+	if t.story.hasProvenance() {
+		t.story.Form = FormProvenance
 	}
 	return &t.story, nil
 }

@@ -21,21 +21,34 @@ type concluder struct {
 func (c *concluder) label(k explain.Kind, code string) string { return explain.Label(c.Lang, k, code) }
 
 func (c *concluder) summary() string {
-	return c.Say("replay.summary", "money", string(c.Currency)+" "+c.Amount, "order", c.Order, "state", c.label(explain.State, string(c.State)))
+	key := "replay.summary"
+	if slices.ContainsFunc(c.Breaks, func(b replay.Break) bool { return b.Closed == nil && c.tells(&b) }) {
+		key = "replay.summary.break" // the ledger's status alone would mislead
+	}
+	return c.Say(key, "money", string(c.Currency)+" "+c.Amount, "order", c.Order, "state", c.label(explain.State, string(c.State)))
 }
 
-// conclusion answers who asked, who approved, which account, what proves it and which rule decided.
+// conclusion answers who asked, who approved, which account and from where, what proves or
+// contradicts the payment, and which rule decided.
 func (c *concluder) conclusion() (all facts) {
 	if !c.ForCustomer {
 		all.add(c.of("requested_by"), c.act(&c.Requested)+" · "+c.label(explain.Entry, c.story.Decision.Entry))
 		all.add(c.approval())
 		all.add(c.of("confirmed_by"), c.confirmation())
+		all = append(all, c.people()...)
 	}
 	all.add(c.of("payee"), c.account())
+	all.add(c.of("source"), c.source())
+	if s := c.Supplied; s.By != "" && !c.ForCustomer {
+		all.add(c.of("order_source"), c.Say("replay.order_source.value", "who", c.staff(&replay.Act{By: s.By}), "upload", s.Upload))
+	}
+	all = append(all, c.links()...)
 	for _, proof := range c.proofs() {
 		all.add(c.of("proof"), proof)
 	}
+	all = append(all, c.breaks()...)
 	if !c.ForCustomer {
+		all = append(all, c.recoveries()...)
 		for _, rule := range c.rules() {
 			all.add(c.of("deciding_rule"), rule)
 		}
@@ -62,7 +75,7 @@ func (c *concluder) disputes() (all facts) {
 		}
 		who := ""
 		if d.Resolved != nil {
-			who = person(c.words, c.Lang, d.Resolved.By, d.Resolved.Via)
+			who = c.staff(d.Resolved)
 		}
 		all.add(c.of("dispute_outcome"), c.Say("replay.dispute_outcome.value", "dispute", d.ID, "outcome", c.label(explain.Outcome, cmp.Or(d.Outcome, "open")),
 			"who", who, "follow_up", d.FollowUp, "money", amount(d.Recovered), "reason", d.Reason))
@@ -94,18 +107,8 @@ func (c *concluder) details() (all facts) {
 	return all
 }
 
-// person names an actor with its account, which explain.Actor has only for agents.
-func person(t words, l explain.Lang, by, via string) string {
-	actor := domain.ParseActor(by)
-	name, account := explain.Actor(l, actor), actor.ID
-	if actor.Role == domain.RoleAgent || name == by {
-		account = ""
-	}
-	return t.Say("replay.person", "who", name, "account", account, "via", cmp.Or(domain.ParseActor(via).ID, via))
-}
-
 func (c *concluder) act(a *replay.Act) string {
-	parts := []string{person(c.words, c.Lang, a.By, a.Via), a.At.In(c.Zone).Format(clock)}
+	parts := []string{c.staff(a), a.At.In(c.Zone).Format(clock)}
 	if a.Why != "" {
 		parts = append(parts, a.Why)
 	}
@@ -182,7 +185,7 @@ func (c *concluder) proof(p *replay.Proof) string {
 	case replay.ProofReceipt:
 		return c.Say("replay.proof.receipt", "hash", p.SHA256)
 	case replay.ProofRecorded:
-		who, evidence := person(c.words, c.Lang, p.By, ""), p.Evidence
+		who, evidence := c.staff(&replay.Act{By: p.By, Person: p.Person}), p.Evidence
 		if c.ForCustomer {
 			who, evidence = "", ""
 		}

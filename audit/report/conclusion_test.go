@@ -93,6 +93,7 @@ func TestConclusions(t *testing.T) {
 			act{"platform/ops", "", domain.DisputeResolved{Dispute: "P1-D1", Outcome: domain.DisputeUpheld, Reason: "paid again", FollowUp: "P2", Recovered: &money}},
 			act{"auditor/ann", "", domain.DisputeOpened{Dispute: "P1-D2", Side: domain.SidePlatform}},
 		),
+		withAccount(t, "", &uploaded), contested(t),
 	}
 	var got strings.Builder
 	for _, lang := range explain.Langs() {
@@ -138,7 +139,7 @@ func TestPageLeadsWithTheConclusion(t *testing.T) {
 }
 
 func TestCustomerSeesNothingInternal(t *testing.T) {
-	for _, s := range []*replay.Story{approved(t), byHand(t)} {
+	for _, s := range []*replay.Story{approved(t), byHand(t), contested(t)} {
 		page := html(t, s, report.Options{ForCustomer: true, Customer: "b***@example.com"})
 		if strings.Contains(page, "secret") || strings.Contains(page, "PAYEE_NOT_ON_ORDER") || !strings.Contains(page, "order-4471") {
 			t.Errorf("the customer's page:\n%s", page)

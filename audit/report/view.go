@@ -18,6 +18,7 @@ type Options struct {
 	Zone     *time.Location    // of times; nil is UTC
 	Customer string            // as it may be shown; "" is the pseudonym
 	Phones   map[string]string // likewise, by pseudonym
+	Logins   map[string]string // login names that the reader may know, by person ID
 	// ForCustomer leaves out everything internal: staff, the internal note, the policy, the checks
 	// and the steps.
 	ForCustomer bool
@@ -143,7 +144,7 @@ func step(e *replay.Step, s *replay.Story, t words, o Options) Step {
 		}
 	}
 	out := Step{
-		At: e.EffectiveAt.In(o.Zone), Recorded: e.RecordedAt.In(o.Zone), By: person(t, o.Lang, e.By, e.Via), What: explain.Step(o.Lang, facts, o.Zone),
+		At: e.EffectiveAt.In(o.Zone), Recorded: e.RecordedAt.In(o.Zone), By: t.actor(&o, &replay.Act{By: e.By, Via: e.Via, Person: e.Person}), What: explain.Step(o.Lang, facts, o.Zone),
 		State: explain.Label(o.Lang, explain.State, string(e.After.State)), Revision: e.Revision, Type: e.Type, Event: e.Event,
 	}
 	move := func(name, before, after string) {

@@ -2450,6 +2450,10 @@ components:
     DisputeResolve:
       additionalProperties: false
       properties:
+        bank_reference:
+          description: The bank's reference of the repayment. Allowed only with recovered
+          maxLength: 128
+          type: string
         follow_up:
           description: Number of a later, paid payout for the same order and customer that settles the case. Allowed only with upheld. If a follow-up was requested for the case and is paid or in progress, name it, or send none to resolve without it
           maxLength: 64
@@ -2467,6 +2471,10 @@ components:
         recovered:
           $ref: "#/components/schemas/Money"
           description: Amount recovered from the payee. Allowed only with upheld
+        repaid_by:
+          description: "Who repaid the recovered amount: customer, account_holder (someone else who received the payout), staff or provider"
+          maxLength: 64
+          type: string
         why:
           description: Internal note, never shown to the customer
           maxLength: 800
@@ -2477,6 +2485,8 @@ components:
     DisputeResolvedData:
       additionalProperties: true
       properties:
+        bank_reference:
+          type: string
         dispute:
           type: string
         follow_up:
@@ -2489,6 +2499,8 @@ components:
           type: string
         recovered:
           $ref: "#/components/schemas/StoredMoney"
+        repaid_by:
+          type: string
         why:
           type: string
       required:
@@ -5912,6 +5924,11 @@ components:
         customer_account:
           description: Masked phone number
           type: string
+        logins:
+          additionalProperties:
+            type: string
+          description: Names of the current logins that the caller may list, keyed by the person IDs in story
+          type: object
         phones:
           additionalProperties:
             type: string
@@ -14463,7 +14480,7 @@ paths:
         - finance
   /v1/merchants/{merchant}/disputes/{dispute}/document:
     get:
-      description: The language follows Accept-Language. The customer's copy has no staff, internal notes or replies, limits, balances or recoveries.
+      description: The language follows Accept-Language. Attached pictures that the caller may read are embedded. The customer's copy has no staff, internal notes or replies, limits, balances or recoveries.
       operationId: get-dispute-document
       parameters:
         - description: Merchant ID

@@ -18,6 +18,7 @@ type writer struct {
 	shops      *projections.Table[string, shop]
 	recoveries *projections.Table[string, recovery]
 	breaks     *projections.Table[breakKey, OpenBreak]
+	breakLog   *projections.Log[breakEvent]
 	books      *projections.Log[bookRow]
 	rails      *projections.Table[usedRail, usedRail]
 }
@@ -35,14 +36,15 @@ func newWriter() *writer {
 		recoveries: projections.NewTable(recoveries, (*recovery).fields, recoveries.Key, byText),
 		breaks: projections.NewTable(openBreaks, (*OpenBreak).fields, openBreaks.Key,
 			func(k breakKey) []any { return []any{k.merchant, k.id} }),
-		books: projections.NewLog(books, (*bookRow).fields),
+		breakLog: projections.NewLog(breakEvents, (*breakEvent).fields),
+		books:    projections.NewLog(books, (*bookRow).fields),
 		rails: projections.NewTable(usedRails, (*usedRail).fields, usedRails.Key,
 			func(k usedRail) []any { return []any{k.merchant, k.rail} }),
 	}
 }
 
 func (w *writer) Caches() []projections.Cache {
-	return []projections.Cache{w.balances, w.entries, w.holds, w.arrears, w.calendar, w.shops, w.recoveries, w.breaks, w.books, w.rails}
+	return []projections.Cache{w.balances, w.entries, w.holds, w.arrears, w.calendar, w.shops, w.recoveries, w.breaks, w.breakLog, w.books, w.rails}
 }
 
 func (w *writer) Apply(tx *projections.Tx, events []projections.Event) error {

@@ -38,7 +38,49 @@ func (b *OpenBreak) fields() []any {
 	return []any{&b.Merchant, &b.ID, &b.Kind, &b.Payout, &b.Currency, &b.Amount, &b.OpenedAt, &b.Position}
 }
 
+// breakEvents finds the events of a payout's breaks, closed ones included, in the merchant's stream.
+var breakEvents = &projections.Schema{
+	Name: "wallet_break_events",
+	Columns: []projections.Column{
+		{Name: "merchant", Type: projections.Text},
+		{Name: "payout_no", Type: projections.Text},
+		{Name: "revision", Type: projections.Integer},
+	},
+	Key: []string{"merchant", "payout_no", "revision"},
+}
+
+type breakEvent struct {
+	merchant, payout string
+	revision         int64
+}
+
+func (b *breakEvent) fields() []any { return []any{&b.merchant, &b.payout, &b.revision} }
+
+// payoutOfBreak is the payout that a break's event names; "" for any other event.
+func payoutOfBreak(body domain.Event) string {
+	switch b := body.(type) {
+	case domain.BreakOpened:
+		return b.Payout
+	case domain.BreakClosed:
+		return b.Payout
+	}
+	return ""
+}
+
+// BreakRevisions returns the revisions at which a payout's breaks were opened and closed, ascending.
+func BreakRevisions(ctx context.Context, db *projections.DB, merchant, payout string) (all []int64, err error) {
+	err = db.Read(ctx, Name, func(r *projections.Reader) error {
+		all, err = projections.Collect(projections.Select(r, func(revision *int64) []any { return []any{revision} },
+			"SELECT revision FROM "+breakEvents.Name+" WHERE merchant = ? AND payout_no = ? ORDER BY revision", merchant, payout))
+		return err
+	})
+	return all, err
+}
+
 func (w *writer) applyBreak(e *projections.Event) {
+	if no := payoutOfBreak(e.Body); no != "" {
+		w.breakLog.Add(breakEvent{e.Merchant, no, e.Revision})
+	}
 	switch b := e.Body.(type) {
 	case domain.BreakOpened:
 		money := b.Ours

@@ -16,7 +16,7 @@ import (
 const Name = "wallet"
 
 // version of the tables; another one is built anew.
-const version = 11
+const version = 12
 
 // View describes the view.
 func View() *projections.View {
@@ -31,7 +31,7 @@ func View() *projections.View {
 			domain.ServiceClosed{}, domain.BreakOpened{}, domain.BreakClosed{},
 			domain.PayoutSubmitted{}, domain.StatementImported{}, domain.StatementSealed{},
 		),
-		Tables: []*projections.Schema{balances, entries, holds, arrears, merchants, shops, recoveries, openBreaks, books, usedRails},
+		Tables: []*projections.Schema{balances, entries, holds, arrears, merchants, shops, recoveries, openBreaks, breakEvents, books, usedRails},
 		New:    func() projections.Writer { return newWriter() },
 		Simple: func() projections.Evaluator { return newSimple() },
 	}

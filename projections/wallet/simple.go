@@ -20,6 +20,7 @@ type simple struct {
 	shops     map[string]projections.Row
 	recovered map[string]projections.Event // the latest dispute that recovered money, by merchant
 	breaks    map[[2]string]projections.Row
+	breakLog  []projections.Row
 	books     []projections.Row
 	rails     map[[2]string]bool
 }
@@ -44,6 +45,9 @@ func newSimple() *simple {
 
 func (s *simple) Add(e projections.Event) {
 	s.addShop(e)
+	if no := payoutOfBreak(e.Body); no != "" {
+		s.breakLog = append(s.breakLog, projections.Row{"merchant": e.Merchant, "payout_no": no, "revision": e.Revision})
+	}
 	if kept := booked(e.Body); kept != nil {
 		text, _ := json.Marshal(kept) // it was decoded from JSON
 		s.books = append(s.books, projections.Row{
@@ -163,6 +167,9 @@ func (s *simple) Rows() map[string][]projections.Row {
 	add := func(table string, r projections.Row) { out[table] = append(out[table], r) }
 	instant := func(e projections.Event) any { return e.EffectiveAt.UnixNano() }
 
+	for _, row := range s.breakLog {
+		add("wallet_break_events", row)
+	}
 	balances := map[[2]string]projections.Row{}
 	for key, first := range s.wallets {
 		balances[key] = projections.Row{

@@ -131,8 +131,8 @@ func (s *Handlers) evidenceOf(ctx context.Context, merchant, payout string, whol
 	if of.Statement, err = s.statementOf(ctx, record.Merchant, record.Payout); err != nil {
 		return nil, err
 	}
-	for i := range record.Steps {
-		of.Revisions = append(of.Revisions, record.Steps[i].Revision)
+	if of.Revisions, err = s.revisionsOf(ctx, &record); err != nil {
+		return nil, err
 	}
 	from := evidence.Source{Store: s.Store, Past: s.Past, Signed: signed, Countersigned: s.Countersigned, Witnesses: s.Witnesses, Log: s.Log}
 	b, err := from.Bundle(ctx, of)

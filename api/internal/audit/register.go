@@ -2,6 +2,8 @@
 package audit
 
 import (
+	"context"
+
 	"github.com/amends-ledger/amends/api/internal/query"
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/audit"
@@ -23,6 +25,7 @@ type Deps struct {
 	Witnesses     *witness.Panel
 	Countersigned func() (audit.Checkpoint, bool, error)
 	Attachments   *attachment.Store
+	LoginNames    func(ctx context.Context, merchant string) (map[string]string, error) // by person ID
 	Version       string
 	Clustered     bool // other nodes sign checkpoints too
 }

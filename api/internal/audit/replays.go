@@ -1,10 +1,13 @@
 package audit
 
 import (
+	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
+	"maps"
 	"net/http"
+	"slices"
 	"time"
 
 	"github.com/danielgtaylor/huma/v2"
@@ -20,6 +23,7 @@ import (
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/records"
+	"github.com/amends-ledger/amends/projections/wallet"
 	"github.com/amends-ledger/amends/vault"
 )
 
@@ -66,6 +70,11 @@ func (s *Handlers) ReplayPayout(ctx context.Context, c *route.Call, in *query.Pa
 		}
 		step.Said = redact.Fields(step.Said) // the summary quotes complaints, which earlier releases stored unmasked
 	}
+	for _, b := range story.Breaks {
+		if b.Closed != nil && !c.May("list-breaks") {
+			b.Closed.Why = "" // the note may be about the agent who reads it
+		}
+	}
 	if story.Payee != nil {
 		if story.Payee.Masked, _, err = s.Privacy.MaskedPayee(ctx, at.Merchant, at.Payee); err != nil {
 			return nil, err
@@ -87,12 +96,26 @@ func (s *Handlers) ReplayPayout(ctx context.Context, c *route.Call, in *query.Pa
 	if body.Customer, err = s.Privacy.Masked(ctx, at.Merchant, vault.Customer, at.Customer); err != nil {
 		return nil, err
 	}
-	view := auditreport.Of(story, auditreport.Options{Lang: c.Lang, Zone: s.Zone(ctx, at.Merchant), Customer: body.Customer})
+	if body.Logins, err = s.loginsIn(ctx, c, at.Merchant, body.Story); err != nil {
+		return nil, err
+	}
+	view := auditreport.Of(story, auditreport.Options{Lang: c.Lang, Zone: s.Zone(ctx, at.Merchant), Customer: body.Customer, Logins: body.Logins})
 	body.Summary = view.Lines()
 	for _, check := range view.Checks {
 		body.CheckNames = append(body.CheckNames, check.Title)
 	}
 	return &query.Result[types.PayoutReplay]{Position: int64(at.AsOf), Body: body}, nil
+}
+
+// loginsIn names the logins that a story refers to, as far as the caller may list them. The log has
+// only their IDs.
+func (s *Handlers) loginsIn(ctx context.Context, c *route.Call, merchant string, story []byte) (map[string]string, error) {
+	if merchant == "" || !c.May("list-members") || !bytes.Contains(story, []byte(domain.PersonLogin)) {
+		return nil, nil
+	}
+	names, err := s.LoginNames(ctx, merchant)
+	maps.DeleteFunc(names, func(person, _ string) bool { return !bytes.Contains(story, []byte(person)) })
+	return names, err
 }
 
 // statementOf is the ID of the statement that shows a payout's payment; "" if none does.
@@ -121,9 +144,9 @@ func (s *Handlers) story(ctx context.Context, merchant, payout string) (*replay.
 	if record.Merchant != "" {
 		stream = domain.MerchantStream(record.Merchant)
 	}
-	revisions := make([]int64, len(record.Steps))
-	for i := range record.Steps {
-		revisions[i] = record.Steps[i].Revision
+	revisions, err := s.revisionsOf(ctx, &record)
+	if err != nil {
+		return nil, record, err
 	}
 	teller := replay.NewTeller(record.Payout, replay.Options{})
 	if err := s.Past.Visit(ctx, stream, revisions, teller.Fold); err != nil {
@@ -131,6 +154,19 @@ func (s *Handlers) story(ctx context.Context, merchant, payout string) (*replay.
 	}
 	story, err := teller.Story()
 	return story, record, err
+}
+
+// revisionsOf lists the events of a payout and of its breaks, ascending.
+func (s *Handlers) revisionsOf(ctx context.Context, record *records.Story) ([]int64, error) {
+	if err := s.WaitFor(ctx, record.AsOf, wallet.Name); err != nil { // or a break would be missing from a later history
+		return nil, err
+	}
+	revisions, err := wallet.BreakRevisions(ctx, s.Views, record.Merchant, record.Payout)
+	for i := range record.Steps {
+		revisions = append(revisions, record.Steps[i].Revision)
+	}
+	slices.Sort(revisions)
+	return revisions, err
 }
 
 func (s *Handlers) getPast(ctx context.Context, c *route.Call, in *struct {

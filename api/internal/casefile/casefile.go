@@ -5,9 +5,11 @@ package casefile
 import (
 	"cmp"
 	_ "embed"
+	"encoding/base64"
 	"html/template"
 	"io"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
@@ -24,7 +26,12 @@ type Case struct {
 	Files  types.Attachments // of the disputed payout
 	Story  *replay.Story
 	MadeAt time.Time
+	// Read returns the content of one of Files, or nil if it is lost.
+	Read func(sha256 string) ([]byte, error)
 }
+
+// maxPictureBytes keeps a document within what the client accepts. Further pictures are only listed.
+const maxPictureBytes = 32 << 20
 
 //go:embed page.html
 var source string
@@ -51,15 +58,20 @@ type entry struct {
 type file struct {
 	Name, SHA256, At, By string
 	Erased               bool
+	Picture              template.URL // a data URL
 }
 
 // Write writes the case file, or the customer's copy if o.ForCustomer is set.
 func Write(w io.Writer, c *Case, o report.Options) error {
 	o.Zone = cmp.Or(o.Zone, time.UTC)
 	b := builder{c, o, texts.In(string(o.Lang))}
+	files, err := b.files()
+	if err != nil {
+		return err
+	}
 	d := document{
 		Language: b.Language, Lang: o.Lang, Title: b.Say("casefile.title", "no", c.Dispute.Dispute), Made: b.time(&c.MadeAt), Internal: !o.ForCustomer,
-		Facts: b.facts(), Outcome: b.outcome(), Payout: report.Of(c.Story, o), History: b.history(), Files: b.files(),
+		Facts: b.facts(), Outcome: b.outcome(), Payout: report.Of(c.Story, o), History: b.history(), Files: files,
 	}
 	if o.ForCustomer {
 		d.Title = b.Say("casefile.copy", "no", c.Dispute.Dispute)
@@ -141,7 +153,8 @@ func (b builder) history() (all []entry) {
 	return all
 }
 
-func (b builder) files() (all []file) {
+func (b builder) files() (all []file, err error) {
+	room := int64(maxPictureBytes)
 	for _, a := range b.c.Files.Attachments {
 		if a.Dispute != "" && a.Dispute != b.c.Dispute.Dispute || b.ForCustomer && !a.CustomerVisible {
 			continue
@@ -150,9 +163,25 @@ func (b builder) files() (all []file) {
 		if a.Kind == domain.AttachmentUpload {
 			name = cmp.Or(a.Name, name)
 		}
-		all = append(all, file{Name: name, SHA256: a.SHA256, At: b.time(&a.AttachedAt), By: b.actor(a.AttachedBy), Erased: a.Erased})
+		one := file{Name: name, SHA256: a.SHA256, At: b.time(&a.AttachedAt), By: b.actor(a.AttachedBy), Erased: a.Erased}
+		if a.Readable && strings.HasPrefix(a.MediaType, "image/") && a.Bytes <= room {
+			if one.Picture, err = b.picture(&a); err != nil {
+				return nil, err
+			}
+			room -= a.Bytes
+		}
+		all = append(all, one)
 	}
-	return all
+	return all, nil
+}
+
+func (b builder) picture(a *types.Attachment) (template.URL, error) {
+	content, err := b.c.Read(a.SHA256)
+	if content == nil {
+		return "", err
+	}
+	// The media type was detected from the content, and is one of the raster formats that uploads may have.
+	return template.URL("data:" + a.MediaType + ";base64," + base64.StdEncoding.EncodeToString(content)), err
 }
 
 func (b builder) status(s types.ReceiptStatus) string {

@@ -17,6 +17,7 @@ import (
 	auditreport "github.com/amends-ledger/amends/audit/report"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/format/redact"
+	"github.com/amends-ledger/amends/internal/workflow/attachment"
 	"github.com/amends-ledger/amends/projections/records"
 )
 
@@ -135,6 +136,7 @@ func (s *Handlers) resolveDispute(ctx context.Context, c *route.Call, in *struct
 	resolve := domain.ResolveDispute{
 		Dispute: in.Dispute, Payout: strings.ToUpper(in.Payout), Outcome: in.Body.Outcome, Recovered: recovered,
 		Why: in.Body.Why, Reason: in.Body.Reason, FollowUp: strings.ToUpper(strings.TrimSpace(in.Body.FollowUp)),
+		RepaidBy: in.Body.RepaidBy, BankReference: strings.TrimSpace(in.Body.BankReference),
 	}
 	if in.Dispute == theOpenDispute {
 		r, err := s.currentRecord(ctx, c.Merchant, resolve.Payout)
@@ -255,7 +257,7 @@ func (s *Handlers) disputeDocumentRoute(tags []string) {
 	route.Add(s.router, huma.Operation{
 		OperationID: "get-dispute-document", Method: http.MethodGet, Path: "/v1/merchants/{merchant}/disputes/{dispute}/document",
 		Summary: "Get a dispute's printable case file, or the customer's copy", Tags: tags, Errors: []int{http.StatusConflict},
-		Description: "The language follows Accept-Language. The customer's copy has no staff, internal notes or replies, limits, balances or recoveries.",
+		Description: "The language follows Accept-Language. Attached pictures that the caller may read are embedded. The customer's copy has no staff, internal notes or replies, limits, balances or recoveries.",
 		Responses: map[string]*huma.Response{"200": {
 			Description: "A self-contained HTML page", Content: map[string]*huma.MediaType{"text/html": {Schema: &huma.Schema{Type: huma.TypeString}}},
 		}},
@@ -286,10 +288,18 @@ func (s *Handlers) getDisputeDocument(ctx context.Context, c *route.Call, in *st
 			return nil, err
 		}
 		file.Files = attached.Body
+		file.Read = func(sha256 string) ([]byte, error) {
+			stored, err := s.Attachments.Get(ctx, c.Merchant, no, sha256)
+			if errors.Is(err, attachment.ErrErased) || errors.Is(err, attachment.ErrNotFound) || errors.Is(err, attachment.ErrCorrupt) {
+				return nil, nil // one damaged file must not block the document
+			}
+			return stored.Content, err
+		}
 	}
 	var page bytes.Buffer
 	err = casefile.Write(&page, &file, auditreport.Options{
-		Lang: c.Lang, Zone: s.Zone(ctx, file.Merchant), Customer: replayed.Body.Customer, Phones: replayed.Body.Phones, ForCustomer: in.ForCustomer,
+		Lang: c.Lang, Zone: s.Zone(ctx, file.Merchant), Customer: replayed.Body.Customer, Phones: replayed.Body.Phones, Logins: replayed.Body.Logins,
+		ForCustomer: in.ForCustomer,
 	})
-	return &htmlDocument{"text/html; charset=utf-8", "default-src 'none'; style-src 'unsafe-inline'", page.Bytes()}, err
+	return &htmlDocument{"text/html; charset=utf-8", "default-src 'none'; style-src 'unsafe-inline'; img-src data:", page.Bytes()}, err
 }

@@ -168,7 +168,7 @@ func (c *Call) May(operation string) bool {
 }
 
 // caseTexts are the fields of a case's events that people wrote.
-var caseTexts = []string{"why", "text", "reason"}
+var caseTexts = []string{"why", "text", "reason", "repaid_by", "bank_reference"}
 
 // VisibleData returns the data of a payout's event. An agent, whom a case may be about, sees that the
 // event happened but not what was said.

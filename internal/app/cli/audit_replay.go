@@ -115,7 +115,7 @@ func replayPayout(ctx context.Context, s *call.Session, f *replayFlags) error {
 	if err := json.Unmarshal(got.Story, &story); err != nil {
 		return err
 	}
-	o := report.Options{Lang: a.Lang(), Zone: a.Zones.Of(story.Merchant), Customer: got.Customer, Phones: got.Phones, AllChecks: f.checks}
+	o := report.Options{Lang: a.Lang(), Zone: a.Zones.Of(story.Merchant), Customer: got.Customer, Phones: got.Phones, Logins: got.Logins, AllChecks: f.checks}
 	if f.html {
 		return report.HTML(a.Out, &story, o)
 	}

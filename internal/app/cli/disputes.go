@@ -150,6 +150,8 @@ func (a *app) disputesResolve() *cobra.Command {
 	f.StringVar(&end.Why, "why", "", "internal `note` to record in the log")
 	f.StringVar(&end.FollowUp, "follow-up", "", "`number` of the paid payout that settles the dispute, or none to resolve without the one that was requested")
 	f.StringVar(&recovered, "recovered", "", "`amount` recovered from the payee")
+	f.StringVar(&end.RepaidBy, "repaid-by", "", "`who` repaid the recovered amount: "+strings.Join(domain.Repayers(), ", "))
+	f.StringVar(&end.BankReference, "bank-reference", "", "the bank's `reference` of the repayment")
 	f.StringVar(&named, "dispute", "", "dispute `number` (default the open dispute)")
 	d := a.Action(cmd, domain.RoleOwner)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
