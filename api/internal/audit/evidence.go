@@ -153,6 +153,9 @@ func release(version string) string {
 // reveal adds the values behind the payout's customer and the account that they were paid to.
 // Each is recorded before it is shown; one that was erased is left out.
 func (e *pack) reveal(ctx context.Context, c *route.Call, key, why string) error {
+	if c.Actor.Role == domain.RoleOwner { // the domain lets an owner reveal a customer, and the local CLI skips the access table
+		return route.NewProblem(http.StatusUnprocessableEntity, string(domain.RuleRoleForbidden), "only an auditor can reveal personal data in evidence", "")
+	}
 	key = workflow.KeyOrNew(key)
 	for _, pseudonym := range e.people() {
 		value, salt, err := e.s.Vault.At(c.Merchant).Reveal(ctx, pseudonym)
