@@ -260,6 +260,8 @@ func (r *quickReader) order(room *OrderRoom) bool {
 			return r.once(7) && r.instant(f.ChangedAt)
 		case "payee":
 			return r.once(8) && r.text(&f.Payee, 240)
+		case "item":
+			return r.once(9) && r.text(&f.Item, 200)
 		}
 		return false
 	}) && (total || r.fail())

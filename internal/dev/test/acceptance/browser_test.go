@@ -149,7 +149,7 @@ func setUpShop(boss *person, site string) {
 func payBuyer(amy, boss *person, site string) (payout string) {
 	amy.open(site + "/console/orders")
 	amy.press(`.page form[role=search] button`, "q", buyer)
-	if found := amy.call(`() => [...document.querySelectorAll("#rows tbody th")].map((cell) => cell.textContent.trim()).join()`); found != buyersOrder {
+	if found := amy.call(`() => [...document.querySelectorAll("#rows tbody th a")].map((cell) => cell.textContent.trim()).join()`); found != buyersOrder {
 		amy.t.Fatalf("the search finds %q, want %s", found, buyersOrder)
 	}
 	amy.press("#rows tbody a")

@@ -146,6 +146,7 @@ func (s *claimShop) claimByLogin(browser context.Context) string {
 	p.fill(`#alipay-account`, "bea")
 	p.fill(`#alipay-name`, fakealipay.Holder)
 	p.follow(`#alipay button`)
+	p.follow(`#review [value=claim]`)
 	p.audit("alipay-invalid", `#alipay-account[aria-invalid]`)
 	p.fill(`#alipay-account`, "bea@example.com")
 	p.follow(`#alipay button`)
