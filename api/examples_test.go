@@ -112,7 +112,7 @@ func (w *world) example(routes []operation, id string) *exampleRequest {
 	r := &routes[i]
 	q := &exampleRequest{w: w, routes: routes, route: r, values: map[string]string{"merchant": "m1"}, fields: node{}}
 	for _, token := range exampleCallers {
-		if role, _, _ := strings.Cut(token, ":"); slices.Contains(r.roles, role) {
+		if role, _, _ := strings.Cut(token, ":"); slices.Contains(r.roles, role) && (token != asAgent || r.permission != "approve") {
 			q.token = token
 			break
 		}

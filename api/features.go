@@ -52,6 +52,7 @@ func (s *Server) assemble() {
 	ordersapi.Register(router, ordersapi.Deps{Commands: commands, Reader: reader, Orders: o.Orders, PayeeKinds: o.PayeeKinds})
 	paying := payouts.Register(router, payouts.Deps{
 		Commands: commands, Reader: reader, Orders: o.Orders, ClaimURL: o.ClaimURL, NextSend: o.NextSend, SendVerdict: o.SendVerdict, Texts: o.Texts,
+		Administers: s.logins.Administers,
 	})
 	booking := books.Register(router, books.Deps{
 		Commands: commands, Reader: reader, Books: statements.Books{Ledger: o.Ledger, Reader: views, Clock: o.Clock}, Originals: originals,

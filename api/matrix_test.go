@@ -25,7 +25,7 @@ var callers = []caller{
 	{"platform", "", "market"},
 	{"platform", "m1", "branch"},
 	{"owner", "m1", "boss"},
-	{"agent", "m1", "amy"}, // with every permission
+	{"agent", "m1", "amy"}, // with every permission but approve
 	{"agent", "m1", "ned"}, // with none
 	{"agent", "m1", "who"}, // whom the merchant does not have
 	{"auditor", "", "eve"},
@@ -99,7 +99,7 @@ func (r *operation) want(c caller, merchant string) int {
 		return http.StatusForbidden
 	case about && merchant == "m9" && r.id != "put-merchant":
 		return http.StatusNotFound // put-merchant makes it
-	case r.permission != "" && c.role == "agent" && c.subject != "amy":
+	case r.permission != "" && c.role == "agent" && (c.subject != "amy" || r.permission == domain.PermissionApprove):
 		return http.StatusForbidden
 	}
 	return http.StatusOK

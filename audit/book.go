@@ -66,6 +66,11 @@ type payout struct {
 	first     string // payout that counts the tries of a code that several share; "": this one
 	confirmed bool
 
+	session, administrator string             // as in the request
+	cover                  string             // challenge whose code covers it
+	offer                  *domain.CoverLimit // of its last code
+	codeFirst              bool               // its approval follows its code
+
 	rail string
 	sent uint64 // keyed hash of what was submitted
 }
@@ -109,6 +114,8 @@ func (b *book) take(c *Checker, s *step, body domain.Event) {
 		from := requested
 		if p := b.open[v.Payout]; p != nil && p.claim != nil && p.claim.rail != "" {
 			from = authorized
+		} else if p != nil && p.codeFirst && p.confirmed {
+			from = awaitingSMS
 		}
 		b.move(s, v.Payout, awaitingApproval, from)
 	case domain.PayoutApproved:
@@ -148,7 +155,7 @@ func (b *book) take(c *Checker, s *step, body domain.Event) {
 	case domain.StatementSealed:
 		b.compare(s, v)
 	default:
-		if !b.takeClaim(c, s, body) {
+		if !b.takeClaim(c, s, body) && !b.takeClearance(s, body) {
 			b.set(c, s, body)
 		}
 		return
@@ -252,7 +259,7 @@ func (b *book) request(c *Checker, s *step, v *domain.PayoutRequested) {
 	}
 	p := &payout{
 		minor: v.Money.Minor, day: v.Day, month: v.Month, at: s.meta.EffectiveAt, exempt: v.Confirm == domain.ConfirmExempt,
-		order: c.key(orderOf(&v.PayoutTerms)),
+		order: c.key(orderOf(&v.PayoutTerms)), session: v.Session, administrator: v.Administrator, cover: v.Cover, codeFirst: v.Excess != nil,
 	}
 	if p.payeeAt = p.at; v.Claim == domain.ClaimAccount {
 		p.claim = &claim{}
@@ -289,7 +296,8 @@ func (b *book) approve(s *step, v domain.PayoutApproved) {
 	if p == nil {
 		return
 	}
-	if p.phase != awaitingApproval {
+	b.checkApprover(s, p, v)
+	if p.phase != awaitingApproval && (!v.Self || p.phase != awaitingSMS || !p.confirmed) {
 		s.fail(I4, "payout %s is approved while %v", v.Payout, p.phase)
 	}
 	for _, over := range p.over {
@@ -311,6 +319,7 @@ func (b *book) challenge(s *step, v domain.SMSChallengeIssued) {
 		s.fail(I5, "payout %s is issued a code while %v", v.Payout, p.phase)
 	}
 	p.phase, p.challenge, p.tried, p.first = awaitingSMS, v.Challenge, 0, v.First
+	p.confirmed, p.offer = false, v.Cover
 }
 
 // confirm: a code counts if it is the last one, and its try was counted before.
@@ -335,8 +344,9 @@ func (b *book) authorize(s *step, v domain.PayoutAuthorized) {
 	if p == nil {
 		return
 	}
-	switch {
-	case v.By == domain.ConfirmBySMS && p.phase == awaitingSMS && p.confirmed:
+	switch approved := p.phase == awaitingApproval && p.approved; {
+	case v.By == domain.ConfirmBySMS && (p.phase == awaitingSMS || approved) && p.confirmed:
+	case v.By == domain.ConfirmByCover && (p.phase == requested || approved) && p.cover != "" && p.cover == v.Cover:
 	case v.By == domain.ConfirmExempt && p.phase == requested && p.exempt:
 	default:
 		s.fail(I5, "payout %s is authorized by %q while %v, confirmed %v", v.Payout, v.By, p.phase, p.confirmed)

@@ -90,6 +90,9 @@ func (b *book) claim(c *Checker, s *step, v domain.PayoutClaimed) {
 	if v.Account != nil {
 		k.payee, p.payeeAt = v.Account.Pseudonym, s.meta.EffectiveAt
 		others := b.countPayee(c, p, v.Account.ID, "")
+		if v.Review != "" && b.reviewable(p, others) {
+			k.needsApproval = false
+		}
 		k.needsApproval = k.needsApproval || others >= cmp.Or(b.policy.PayeeCustomersMax, domain.DefaultClaimCustomersMax)
 	}
 }

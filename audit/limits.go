@@ -16,7 +16,8 @@ import (
 // can hide an excess, never make one up.
 type limits struct {
 	policy    domain.Policy
-	exemption int64 // owner's limit for payouts without SMS
+	exemption int64             // owner's limit for payouts without SMS
+	covers    domain.CoverLimit // what the owner lets one code cover
 	owner     string
 
 	day       used
@@ -66,6 +67,9 @@ type account struct {
 	exemptDay  used
 	phone      string
 	phoneSince time.Time
+
+	permissions []string
+	cover       *cover
 }
 
 type order struct {
@@ -115,14 +119,14 @@ func (b *book) set(c *Checker, s *step, body domain.Event) {
 		a.phone, a.removed = v.Agent.Phone.Pseudonym, false
 	case domain.AgentRemoved:
 		a := b.account(v.Agent)
-		a.removed, a.quota = true, nil
+		a.removed, a.quota, a.permissions, a.cover = true, nil, nil, nil
 	case domain.PhoneChanged:
 		id := v.Account
 		if id == b.owner {
 			id = ""
 		}
 		a := b.account(id)
-		a.phone, a.phoneSince = v.Phone.Pseudonym, s.meta.EffectiveAt
+		a.phone, a.phoneSince, a.cover = v.Phone.Pseudonym, s.meta.EffectiveAt, nil
 	case domain.QuotaSet:
 		b.account(v.Agent).quota = &domain.Quota{
 			Enabled: true, PerPayout: v.PerPayout, DailyAmount: v.DailyAmount, DailyCount: v.DailyCount, MonthlyAmount: v.MonthlyAmount,
@@ -210,6 +214,9 @@ func (b *book) ask(c *Checker, s *step, p *payout, v *domain.PayoutRequested) {
 	b.askPayee(c, s, p, v, over)
 	if len(p.over) > 0 && v.Confirm != domain.ConfirmByApproval {
 		s.fail(I4, "payout %s exceeds %v, but no approval was requested", v.Payout, p.over)
+	}
+	if p.cover != "" {
+		b.askCover(s, p, a, v)
 	}
 	if p.exempt {
 		b.askExempt(s, p, a, v.Payout)

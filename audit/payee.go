@@ -23,23 +23,24 @@ func (b *book) askPayee(c *Checker, s *step, p *payout, v *domain.PayoutRequeste
 	if !origin.NotOnOrder() {
 		return
 	}
+	others := 0
+	if v.Account != nil {
+		also := ""
+		if v.Customer != nil {
+			also = v.Customer.Also
+		}
+		others = b.countPayee(c, p, v.Account.ID, also)
+	}
 	switch b.policy.PayeeNotOnOrder {
 	case domain.PayeeForbid:
 		s.fail(I4, "payout %s goes to an account that its order does not name, which the policy forbids", v.Payout)
 	case domain.PayeeRequireApproval:
-		over(domain.RulePayeeNotOnOrder, string(origin), p.account != "")
+		over(domain.RulePayeeNotOnOrder, string(origin), p.account != "" && !b.reviewSuffices(p, v, others))
 		if p.exempt && origin == domain.PayeeReplaced {
 			s.fail(I5, "payout %s replaces the account of its order without an SMS code", v.Payout)
 		}
 	}
-	if v.Account == nil {
-		return
-	}
-	also := ""
-	if v.Customer != nil {
-		also = v.Customer.Also
-	}
-	limit, others := b.policy.PayeeCustomersMax, b.countPayee(c, p, v.Account.ID, also)
+	limit := b.policy.PayeeCustomersMax
 	over(domain.RulePayeeLimitExceeded, "payee_customers_max", limit > 0 && others >= limit)
 }
 

@@ -349,6 +349,8 @@ func house(ctx context.Context, t *testing.T, boss client.Merchant, market *clie
 	if _, err := boss.SetSMSExemption(ctx, cny("0.00")); err != nil && !client.IsRefusal(err) {
 		t.Error(err)
 	}
+	took(boss.SetSMSCover(ctx, types.SMSCover{Total: cny("0.00")}))(t)
+	took(boss.Review(ctx, []string{"P2V7K9M4X1QRT8WY6ZJ3N"}))(t)
 	exempt, err := boss.SMSExemption(ctx)
 	must(t, err)
 	equal(t, exempt.Max, cny("0.00"))

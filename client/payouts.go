@@ -54,6 +54,11 @@ func (m Merchant) Approve(ctx context.Context, payoutNo, why string, opts ...Opt
 	return m.deed(ctx, "approve", payoutNo, types.Deed{Why: why}, opts)
 }
 
+// Review marks payouts as reviewed that skipped approval under the policy's payee_review_max.
+func (m Merchant) Review(ctx context.Context, payoutNos []string, opts ...Option) (Answer[types.Changed], error) {
+	return give[types.Changed](ctx, m.c, m.call("review payouts", http.MethodPost, opts, fixed("/payouts:review")).json(types.PayoutReview{Payouts: payoutNos}))
+}
+
 // Reject ends a payout that waits for approval.
 func (m Merchant) Reject(ctx context.Context, payoutNo, why string, opts ...Option) (Answer[types.PayoutReceipt], error) {
 	return m.deed(ctx, "reject", payoutNo, types.Deed{Why: why}, opts)

@@ -63,6 +63,11 @@ func (m Merchant) SMSExemption(ctx context.Context, opts ...Option) (types.Exemp
 	return ask[types.Exemption](ctx, m.c, m.call("get SMS exemption", http.MethodGet, opts, fixed("/sms-exemption")))
 }
 
+// SetSMSCover sets how much one code covers of a login session's payouts, as far as the policy allows.
+func (m Merchant) SetSMSCover(ctx context.Context, cover types.SMSCover, opts ...Option) (Answer[types.Changed], error) {
+	return give[types.Changed](ctx, m.c, m.call("set SMS cover", http.MethodPut, opts, fixed("/sms-cover")).json(cover))
+}
+
 // SetSMSExemption lets small payouts go without an SMS, as far as the policy allows.
 func (m Merchant) SetSMSExemption(ctx context.Context, upTo types.Money, opts ...Option) (Answer[types.Changed], error) {
 	return give[types.Changed](ctx, m.c, m.call("set SMS exemption", http.MethodPut, opts, fixed("/sms-exemption")).json(types.Exemption{Max: upTo}))

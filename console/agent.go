@@ -70,7 +70,7 @@ func showAgent(v *visit) (any, error) {
 	if view.Login, err = v.staffLogins(domain.RoleAgent, id); err != nil {
 		return nil, err
 	}
-	for _, p := range allPermissions {
+	for _, p := range append(slices.Clip(allPermissions), domain.PermissionApprove) {
 		view.May = append(view.May, tick{p, slices.Contains(a.Permissions, p)})
 	}
 	if a.Quota == "none" {

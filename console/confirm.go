@@ -123,6 +123,8 @@ func (v *visit) confirmPayout(no string, c confirmation) error {
 	}
 	if c.Action == "approve" && p.Claim == types.ClaimClaimed { // no SMS code follows
 		c.Action = "approve_claim"
+	} else if c.Action == "approve" && p.Waiting != nil && p.Waiting.ApprovalPays {
+		c.Action = "approve_pays"
 	}
 	if c.Payout = &p; !c.NoAmount {
 		c.Amount = cmp.Or(c.Amount, &p.Money)

@@ -30,6 +30,9 @@ func (v *visit) shopPolicy(currency domain.Currency, payeeSource string) domain.
 	p.SelfAfterSales, p.WalletRequired, p.AgreementVersion = false, false, newAgreement
 	p.PayeeSource = payeeSource
 	p.ClaimLinksToStaff = payeeSource == domain.PayeeSourceClaim // no platform delivers this shop's links
+	p.CodeBeforeApproval, p.OwnerSelfApproval = true, domain.SelfApprovalSole
+	p.SMSCoverMax = &domain.Money{Minor: 10 * p.AmountMax.Minor, Currency: currency}
+	p.PayeeReviewMax = &domain.Money{Minor: p.AmountMax.Minor / 4, Currency: currency}
 	p.Label = v.say("setup.policy.label")
 	for reason := range p.ReasonLabels {
 		p.ReasonLabels[reason] = v.label(explain.Reason, reason) // unchanged, so that other languages still translate it
@@ -63,6 +66,9 @@ func (v *visit) startShop(s *setupView) (any, error) {
 	}
 	if s.Agreement != nil {
 		owner, err := v.asOwner(v.merchant.ID())
+		if err == nil && v.about.Service.State == "none" {
+			err = v.startCover(owner)
+		}
 		if err == nil {
 			_, err = owner.AcceptAgreement(v.Context(), types.ServiceOpen{Agreement: v.PostFormValue("agreement"), TextHash: v.PostFormValue("text_hash")}, v.key("agreement"))
 		}

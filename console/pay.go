@@ -2,7 +2,6 @@ package console
 
 import (
 	"cmp"
-	"encoding/json"
 	"errors"
 	"net/http"
 	"slices"
@@ -11,7 +10,6 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/format/person"
 	"github.com/amends-ledger/amends/internal/format/sheet/cell"
 )
@@ -51,6 +49,9 @@ var payPage = page{
 // errNoOrder means that the box holds no whole order number.
 var errNoOrder = errors.New("no order has this number")
 
+// errNoCode means that the phone can get no SMS now; the page says when it can.
+var errNoCode = errors.New("the phone has had all the codes that it may get")
+
 // submit checks or requests the payout. It returns where to go on, if anywhere.
 func (p *payView) submit(v *visit) (to any, err error) {
 	if err := p.prepare(v); err != nil {
@@ -66,7 +67,9 @@ func (p *payView) submit(v *visit) (to any, err error) {
 	if v.action() == "check" {
 		return nil, p.judge(v, q)
 	}
-	if err := p.confirmExempt(v, q); err != nil {
+	if err := p.confirmExempt(v, q); errors.Is(err, errNoCode) {
+		return nil, nil
+	} else if err != nil {
 		return nil, err
 	}
 	asked, err := v.merchant.RequestPayout(v.Context(), q, v.key(""))
@@ -83,6 +86,10 @@ func (p *payView) confirmExempt(v *visit, q types.PayoutRequest) error {
 	answer, err := v.merchant.CheckPayout(v.Context(), q)
 	if client.IsRefusal(err) { // the request records the refusal, or finds that it is a repetition
 		return nil
+	}
+	if err == nil && answer.Unsent != nil { // no money is held for a code that cannot come
+		p.Judged = v.verdictOf(&q, &answer)
+		return errNoCode
 	}
 	if err != nil || answer.Status != string(domain.Authorized) {
 		return err
@@ -262,54 +269,4 @@ func (p *payView) earlierOf(err error) {
 			}
 		}
 	}
-}
-
-// verdict is what would become of a request.
-type verdict struct {
-	Status string
-	Claim  bool        // it would wait for the customer's claim
-	Over   []ruleBox   // limits for which it needs approval
-	No     *problemBox // why it would be refused
-}
-
-// Button names the message that says what the form's button will do.
-func (p *payView) Button() string {
-	switch {
-	case p.Judged == nil:
-	case p.Judged.Status == string(domain.AwaitingApproval):
-		return "pay.go.approval"
-	case p.Judged.Status == string(domain.Authorized) && !p.Judged.Claim:
-		return "pay.menu"
-	}
-	return "pay.go"
-}
-
-// judge asks what would become of a request, and records nothing.
-func (p *payView) judge(v *visit, q types.PayoutRequest) error {
-	answer, err := v.merchant.CheckPayout(v.Context(), q)
-	if client.IsRefusal(err) {
-		p.earlierOf(err)
-		p.Judged = &verdict{No: v.problem(err)}
-		return nil
-	}
-	if err != nil {
-		return err
-	}
-	p.Judged = &verdict{Status: answer.Status, Claim: opensClaim(&answer)}
-	for _, f := range excess(&answer) {
-		words := explain.Failure(v.lang, f, explain.Context{Merchant: v.merchant.ID(), Order: q.OrderNo, Agent: v.caller.Subject, Zone: v.zone})
-		p.Judged.Over = append(p.Judged.Over, ruleBox{What: capital(v.lang, amounts(words.What))})
-	}
-	return nil
-}
-
-// excess are the limits that a request would exceed with an approval.
-func excess(r *types.PayoutReceipt) []domain.Failure {
-	for _, e := range r.Events {
-		var asked domain.ApprovalRequested
-		if e.Type == domain.TypeName(asked) && json.Unmarshal(e.Data, &asked) == nil {
-			return asked.Excess
-		}
-	}
-	return nil
 }

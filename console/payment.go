@@ -103,8 +103,9 @@ type paymentView struct {
 	Several bool // the code is for more than this one
 	Linked  bool // what the customer confirms with is an address
 
-	Blocked []ruleBox // why it cannot be confirmed now
-	ByOwner bool      // the owner requested it
+	Blocked   []ruleBox // why it cannot be confirmed now
+	AfterCode string    // as in types.Clearance
+	ByOwner   bool      // the owner requested it
 
 	By       string        // the requester
 	History  *orderHistory // while it awaits approval
@@ -179,6 +180,12 @@ func (v *visit) payment(no string) (*paymentView, error) {
 		for _, f := range w.Over {
 			view.Over = append(view.Over, v.rule(&f))
 		}
+		if w.Clearance != nil {
+			view.AfterCode = w.Clearance.AfterCode
+			for _, f := range w.Clearance.Over {
+				view.Over = append(view.Over, v.rule(&f))
+			}
+		}
 		mine := own || v.caller.Role == string(domain.RoleOwner)
 		for _, f := range w.BlockedBy {
 			view.Blocked = append(view.Blocked, v.rule(&f))
@@ -186,7 +193,7 @@ func (v *visit) payment(no string) (*paymentView, error) {
 		blocked := w.RequesterRemoved || len(w.BlockedBy) > 0
 		view.ByOwner = strings.HasPrefix(p.RequestedBy, string(domain.RoleOwner))
 		view.Confirm = w.For == "code" && !blocked && mine && v.can("confirm-payout")
-		view.Approve = w.For == "approval" && !w.RequesterRemoved && (!own || v.administrator != nil) && v.can("approve-payout")
+		view.Approve = w.For == "approval" && !w.RequesterRemoved && ((!own || w.SelfApproval) || v.administrator != nil) && v.can("approve-payout") && (!view.ByOwner || v.caller.Role != string(domain.RoleAgent))
 		view.Several = len(w.Payouts) > 1 && !blocked // blocked payouts are cancelled one by one
 		if view.Confirm && own {
 			view.SandboxCode = v.sandboxCode(p.PayoutNo)
@@ -211,6 +218,9 @@ func (v *visit) payment(no string) (*paymentView, error) {
 	}
 	if p.FailureCode != "" {
 		view.Why = capital(v.lang, explain.Title(v.lang, domain.Rule(p.FailureCode)))
+	}
+	if p.Rejection != "" {
+		view.Why = v.say("payment.rejection", "why", p.Rejection)
 	}
 	view.Steps = []stepDone{
 		{v.say("payment.asked"), v.at(p.RequestedAt)},

@@ -178,6 +178,8 @@ func (v *visit) values(p *domain.Policy) (lines []keyValue) {
 				codes[i] = v.label(kind, code)
 			} else if c.Key == "payee_source" {
 				codes[i] = v.say("policy.source." + code)
+			} else if c.Key == "owner_self_approval" {
+				codes[i] = v.say("policy.self." + code)
 			} else if c.Key == "approval_rules" {
 				codes[i] = explain.Title(v.lang, domain.Rule(code))
 			}

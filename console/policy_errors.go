@@ -36,6 +36,8 @@ func (v *visit) expectedValue(key string) string {
 		return v.say("problem.field.currency")
 	case "payee_not_on_order":
 		return v.say("policy.expected.choice", "choices", strings.Join(domain.PayeeModes(), ", "))
+	case "owner_self_approval":
+		return v.say("policy.expected.choice", "choices", strings.Join(domain.SelfApprovalModes(), ", "))
 	case "payee_source":
 		return v.say("policy.expected.choice", "choices", strings.Join(domain.PayeeSources(), ", "))
 	}

@@ -194,6 +194,10 @@ func (v *visit) step(e *types.Event, about *types.Payout) (storyStep, domain.Eve
 		failed, step.Tone = event.Failures, "bad"
 	case domain.ApprovalRequested:
 		failed, step.Tone = event.Excess, "wait"
+	case domain.PayoutApproved:
+		if event.Self { // no request for approval has listed them
+			failed = event.Excess
+		}
 	case domain.PayoutHeldBack:
 		failed, step.Tone = event.Failures, "wait"
 	case domain.PayeeAsked, domain.ClaimOpened:

@@ -86,6 +86,9 @@ func TestSetupForm(t *testing.T) {
 		if order, err := shop.Order(ctx, sampleOrder(0)); (err == nil && order.Payee != "") != (rails == types.SandboxAll) {
 			t.Errorf("sandbox %s: sample order %+v, %v", rails, order, err)
 		}
+		if c := m.SMSCover; c == nil || c.Total.Amount != "500" || c.Minutes != 240 {
+			t.Errorf("cover %+v", c)
+		}
 		p := s.latestPolicy()
 		if *p.AmountMax != (domain.Money{Minor: 200, Currency: "JPY"}) || p.PayeeNotOnOrder != domain.PayeeRequireApproval || p.PayeeSource != domain.PayeeSourceOrder {
 			t.Errorf("policy %+v", p)

@@ -15,7 +15,7 @@ import (
 var teamPage = page{
 	name: "team", path: "/team", settings: true, needs: []string{"list-agents", "list-quotas"},
 	does:    map[string]string{"agent ls": "/team", "agent add": "/team", "sms-exempt set": "/team"},
-	actions: []string{"add", "exempt", "phone", "invite", "remove"},
+	actions: []string{"add", "exempt", "cover", "phone", "invite", "remove"},
 	get:     showTeam,
 	post:    func(v *visit) (any, error) { return v.orShow(showTeam)(v.actOnTeam()) },
 }
@@ -30,8 +30,9 @@ type teamView struct {
 	Owner     string
 	Phone     string
 	Exemption types.Money
-	Exempt    bool // some payouts need no code
-	Add       bool // buttons for who may
+	Exempt    bool       // some payouts need no code
+	Cover     *coverView // nil if the policy allows none
+	Add       bool       // buttons for who may
 	Exempts   bool
 	Rings     bool
 	Password  bool // the owner's phone is changed with the password
@@ -73,7 +74,7 @@ func (a *agentRow) Idle() string {
 	switch {
 	case a.CanPay:
 		return ""
-	case len(a.Permissions) < len(allPermissions):
+	case !domain.PermitsPaying(a.Permissions):
 		return "permissions"
 	}
 	return "quota"
@@ -106,6 +107,9 @@ func showTeam(v *visit) (any, error) {
 		view.ExemptMax = new(minor(p.SMSExemptMax.Minor, p.SMSExemptMax.Currency))
 	}
 	if view.Finance, err = v.staffLogins(domain.RoleFinance, ""); err != nil {
+		return nil, err
+	}
+	if view.Cover, err = v.cover(); err != nil {
 		return nil, err
 	}
 	if view.Password, err = v.verifiesByPassword(); err != nil {
@@ -177,6 +181,8 @@ func (v *visit) actOnTeam() (_ any, err error) {
 			return nil, err
 		}
 		return v.goTo(Root+"/team", answer.Position)
+	case "cover":
+		return v.setCover()
 	case "phone":
 		return v.changeOwnPhone()
 	}

@@ -13,7 +13,7 @@ import (
 var todoPage = page{
 	name: "todo", path: "/todo", under: "home", needs: []string{"list-tasks"},
 	does:    map[string]string{"breaks ls": "/todo"},
-	actions: []string{"break", "finding"},
+	actions: []string{"break", "finding", "review"},
 	get:     showTodo,
 	post: func(v *visit) (any, error) {
 		position, err := v.closeTask()
@@ -31,6 +31,7 @@ var todoPage = page{
 type todoView struct {
 	Form   *form
 	Yours  []taskRow
+	Review []taskRow // payouts that skipped approval
 	Others []taskRow
 	More   int // that are not listed
 }
@@ -86,9 +87,12 @@ func showTodo(v *visit) (any, error) {
 	view := &todoView{Form: v.newForm(), More: tasks.Total - len(tasks.Tasks)}
 	for _, t := range tasks.Tasks {
 		row := v.taskRow(t)
-		if t.Yours {
+		switch {
+		case t.Kind == "review":
+			view.Review = append(view.Review, row)
+		case t.Yours:
 			view.Yours = append(view.Yours, row)
-		} else {
+		default:
 			view.Others = append(view.Others, row)
 		}
 	}
@@ -126,6 +130,14 @@ func (v *visit) taskRow(t types.Task) taskRow {
 		}
 	case "failed":
 		row.Why, row.Tone = explain.Title(v.lang, domain.Rule(t.Detail)), "bad"
+	case "rejected":
+		row.Why, row.Tone = t.Detail, "bad"
+	case "review":
+		row.Href = Root + "/todo#review"
+	case "expired":
+		if row.Tone = "bad"; hasText("todo.expired." + t.Detail) {
+			row.Why = v.say("todo.expired." + t.Detail)
+		}
 	case "refund":
 		row.Href, row.Why = Root+"/orders/"+escape(t.OrderNo), v.say("todo.refund.why")
 	case "unknown", "dispute":
@@ -141,11 +153,17 @@ func (v *visit) taskRow(t types.Task) taskRow {
 	return row
 }
 
-// closeTask ends a break or a finding.
+// closeTask ends a break, a finding or reviews.
 func (v *visit) closeTask() (int64, error) {
 	id, why := v.PostFormValue("id"), v.PostFormValue("why")
 	c := confirmation{Action: v.action(), Facts: []keyValue{{v.say("todo." + v.action()), id}, v.entered("todo.why", "why")}}
 	switch v.action() {
+	case "review":
+		if len(v.PostForm["reviewed"]) == 0 {
+			return 0, v.wrong("todo.review.none")
+		}
+		answer, err := v.merchant.Review(v.Context(), v.PostForm["reviewed"], v.key(""))
+		return answer.Position, err
 	case "finding":
 		if err := v.confirm(c); err != nil {
 			return 0, err

@@ -76,8 +76,8 @@ func (m *Merchant) cancelUnconfirmed(a *Account) (events []Event) {
 
 func (c GrantPermissions) decide(m *Merchant, meta Meta) ([]Event, error) {
 	for i, p := range c.Permissions {
-		if !slices.Contains(allPermissions[:], p) {
-			return nil, &Invalid{"permissions", strconv.Quote(p) + " is not a permission; use view, initiate or export"}
+		if !slices.Contains(allPermissions[:], p) && p != PermissionApprove {
+			return nil, &Invalid{"permissions", strconv.Quote(p) + " is not a permission; use view, initiate, export or approve"}
 		}
 		if slices.Contains(c.Permissions[:i], p) {
 			return nil, &Invalid{"permissions", p + " is listed twice"}
@@ -131,10 +131,14 @@ func (e AgentAdded) apply(m *Merchant, meta Meta) {
 }
 
 func (e PermissionsGranted) apply(m *Merchant, _ Meta) {
-	m.Agents[e.Agent].Permissions = e.Permissions
+	a := m.Agents[e.Agent]
+	if slices.ContainsFunc(a.Permissions, func(p string) bool { return !slices.Contains(e.Permissions, p) }) {
+		a.Cover = nil
+	}
+	a.Permissions = e.Permissions
 }
 
 func (e AgentRemoved) apply(m *Merchant, _ Meta) {
 	a := m.Agents[e.Agent]
-	a.Removed, a.Permissions, a.Quota = true, nil, nil
+	a.Removed, a.Permissions, a.Quota, a.Cover = true, nil, nil, nil
 }

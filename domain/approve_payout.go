@@ -7,9 +7,10 @@ import (
 
 // A request over a limit that the policy lists (ApprovalRules), over its approval
 // percentage, or to an account that needs approval (PayeeNotOnOrder) is not refused
-// but waits for approval (審批): by the owner, or by the platform, which alone can
-// approve what the owner asks for.
-// Approval does not stand in for the SMS: the code goes out once it is given.
+// but waits for approval (審批): by the owner, by a supervisor, or by the platform, which
+// alone can approve what the owner asks for.
+// Approval does not stand in for the SMS: the code goes out once it is given, or before it
+// under Policy.CodeBeforeApproval.
 
 // ApprovalRequested records that a payout needs approval, and which limits it exceeds.
 type ApprovalRequested struct {
@@ -22,6 +23,10 @@ type ApprovalRequested struct {
 type ApprovePayout struct {
 	Payout string `json:"payout_no"`
 	Why    string `json:"why,omitempty"`
+
+	Administrator string `json:"-"` // as in PayoutTerms, for the approver
+	// Order is the payout's order as it is now. The ledger looks it up if approving pays.
+	Order *OrderFacts `json:"-"`
 }
 
 // RejectPayout rejects a payout that is awaiting approval.
@@ -35,6 +40,8 @@ type PayoutApproved struct {
 	Payout string    `json:"payout_no"`
 	Excess []Failure `json:"excess"`
 	Why    string    `json:"why,omitempty"`
+	// Self is set if no second person approved: the requester is both owner and administrator.
+	Self bool `json:"self,omitempty"`
 }
 
 // PayoutRejected records a rejection and releases what PayoutRequested reserved.
@@ -95,7 +102,8 @@ func (c ApprovePayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if failures != nil {
 		return refuse(c, c.Payout, failures...), nil
 	}
-	if f, same := m.selfApproval(p, &meta); same {
+	f, same := m.selfApproval(p, &meta)
+	if same && !m.MayApproveOwn(p, meta.Actor, c.Administrator) {
 		return refuse(c, c.Payout, f), nil
 	}
 	if p.State != AwaitingApproval {
@@ -104,19 +112,27 @@ func (c ApprovePayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 		}
 		return refuse(c, c.Payout, p.wrongState()), nil
 	}
-	if failures := p.reservedForPlatform(meta.Actor); failures != nil {
+	if failures := p.reservedForPlatform(meta.Actor); failures != nil && !same {
 		return refuse(c, c.Payout, failures...), nil
 	}
+	approved := PayoutApproved{Payout: p.No, Excess: p.Excess, Why: c.Why, Self: same}
 	if p.claimed() { // its code was entered before the claim
-		return []Event{PayoutApproved{Payout: p.No, Excess: p.Excess, Why: c.Why}, ClaimAccepted{Payout: p.No, Rail: p.Claim.Rail}}, nil
+		return []Event{approved, ClaimAccepted{Payout: p.No, Rail: p.Claim.Rail}}, nil
 	}
 	r := m.request(&meta, nil)
-	if failures := r.recheck(p); failures != nil {
+	if _, failures := r.recheckAll([]*Payout{p}, []*OrderFacts{c.Order}); failures != nil {
 		return refuse(c, c.Payout, failures...), nil
 	}
-	challenge := issueChallenge(m, p.No, 1, m.spender(p.By), r.at)
+	if m.ApprovalPays(p) {
+		authorized := PayoutAuthorized{Payout: p.No, By: ConfirmBySMS, Cover: p.Clearance.Cover}
+		if authorized.Cover != "" {
+			authorized.By = ConfirmByCover
+		}
+		return m.appendClaim([]Event{approved, authorized}, p.No, p.claimKind(), r.at), nil
+	}
+	challenge := issueChallenge(m, p.No, p.Challenge.Send+1, m.spender(p.By), r.at)
 	challenge.Binding = Binding([]*Payout{p})
-	return []Event{PayoutApproved{Payout: p.No, Excess: p.Excess, Why: c.Why}, challenge}, nil
+	return []Event{approved, challenge}, nil
 }
 
 func (c RejectPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
@@ -142,10 +158,17 @@ func (m *Merchant) approvalOf(payout string, meta Meta) (*Payout, []Failure) {
 	if failures != nil {
 		return nil, failures
 	}
-	if meta.Actor.Role == RolePlatform {
+	if meta.Actor.Role == RolePlatform || m.Supervises(meta.Actor, p) {
 		return p, nil
 	}
 	return p, m.ownerOnly(meta)
+}
+
+// Supervises reports whether the actor is an agent who may decide on the payout. The owner's payouts
+// are excluded, or an owner could approve them through an agent of their own making.
+func (m *Merchant) Supervises(actor Actor, p *Payout) bool {
+	a := m.account(actor)
+	return actor.Role == RoleAgent && p.By.Role == RoleAgent && a != nil && a.holds(PermissionApprove)
 }
 
 func (e ApprovalRequested) spec() eventSpec { return eventSpec{"ApprovalRequested", 1, e.Payout} }
@@ -162,7 +185,9 @@ func (e ApprovalRequested) apply(m *Merchant, meta Meta) {
 func (e PayoutApproved) apply(m *Merchant, meta Meta) {
 	p := m.Payouts[e.Payout]
 	p.Approved, p.Excess, p.ChangedAt = true, nil, meta.EffectiveAt
-	m.noteApprover(p, &meta)
+	if !e.Self {
+		m.noteApprover(p, &meta)
+	}
 }
 
 func (e PayoutRejected) apply(m *Merchant, meta Meta) {

@@ -51,7 +51,7 @@ func (e PhoneChanged) apply(m *Merchant, meta Meta) {
 	if e.Account != m.Owner.ID {
 		a = m.Agents[e.Account]
 	}
-	a.Phone, a.PhoneSince = e.Phone, meta.EffectiveAt
+	a.Phone, a.PhoneSince, a.Cover = e.Phone, meta.EffectiveAt, nil
 }
 
 // CodePhoneChanged reports whether the payout's code is void because its requester's phone has

@@ -72,6 +72,7 @@ type PayoutClaimed struct {
 	Rail      string        `json:"rail"`
 	Reference string        `json:"reference"`               // reference that the rail will be given
 	Account   *PayeeAccount `json:"payee_account,omitempty"` // absent for a rail that pays without one
+	Review    Rule          `json:"review,omitempty"`        // as in PayoutRequested
 }
 
 // ClaimAccepted records that a claimed payout can be submitted to its rail.
@@ -208,15 +209,17 @@ func (c ClaimPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 		}
 		claimed.Account = &account
 	}
-	if excess := c.review(m, p, &meta); excess != nil {
+	excess, reviewed := c.review(m, p, &meta)
+	if excess != nil {
 		return []Event{claimed, ApprovalRequested{Payout: p.No, Excess: excess, ExpiresAt: meta.EffectiveAt.Add(m.Adopted.Policy.expireApproval())}}, nil
 	}
+	claimed.Review = reviewed
 	return []Event{claimed, ClaimAccepted{Payout: p.No, Rail: c.Rail}}, nil
 }
 
-// review returns why a claim needs approval. None of it refuses the claim: the customer could do
-// nothing about it.
-func (c ClaimPayout) review(m *Merchant, p *Payout, meta *Meta) []Failure {
+// review returns why a claim needs approval, and what the owner can review afterwards instead. None
+// of it refuses the claim: the customer could do nothing about it.
+func (c ClaimPayout) review(m *Merchant, p *Payout, meta *Meta) (excess []Failure, afterwards Rule) {
 	terms := PayoutTerms{Money: p.Money, OrderNo: p.Order, Customer: &p.Customer}
 	if c.Account != nil {
 		terms.Account = &PayeeAccount{ID: c.Account.ID, Origin: PayeeAdded}
@@ -224,14 +227,18 @@ func (c ClaimPayout) review(m *Merchant, p *Payout, meta *Meta) []Failure {
 	r := m.request(meta, &terms)
 	defer r.done()
 	if p.Claim.ShownTo == RoleAgent && r.policy.PayeeNotOnOrder == PayeeRequireApproval {
-		r.fail(Failure{Rule: RulePayeeNotOnOrder, Name: string(PayeeAdded)})
+		if p.By.Role == RoleAgent && !p.Exempt && p.Order != "" && r.reviewable(m.spender(p.By), r.orderUsed()) {
+			afterwards = RulePayeeNotOnOrder
+		} else {
+			r.fail(Failure{Rule: RulePayeeNotOnOrder, Name: string(PayeeAdded)})
+		}
 	}
 	if p.Claim.ShownTo != "" { // the account counts as typed by staff
 		r.limitWithoutPlatform()
 	}
 	r.limitCustomers(orDefault(r.policy.PayeeCustomersMax, DefaultClaimCustomersMax))
 	r.recheckOrder(p, []*OrderFacts{c.Order}) // days may have passed since the request
-	return r.failures
+	return r.failures, afterwards
 }
 
 func (e ClaimOpened) spec() eventSpec   { return eventSpec{"ClaimOpened", 1, e.Payout} }
@@ -244,6 +251,9 @@ func (e PayoutClaimed) apply(m *Merchant, meta Meta) {
 	p := m.Payouts[e.Payout]
 	_, p.Claim.Transfer = ParseReference(e.Reference)
 	p.Claim.Rail, p.Claim.At, p.ChangedAt = e.Rail, meta.EffectiveAt, meta.EffectiveAt
+	if e.Review != "" {
+		m.awaitReview(p)
+	}
 	if e.Account == nil {
 		return
 	}

@@ -85,7 +85,8 @@ func issueTogether(m *Merchant, group []*Payout, at time.Time) []Event {
 	first := issueChallenge(m, numbers[0], send+1, m.spender(group[0].By), at)
 	next := first // as long as it is only the first's
 	first.Binding = Binding(group)
-	if len(group) == 1 {
+	if p := group[0]; len(group) == 1 {
+		first.Cover = m.coverOffer(m.spender(p.By), p.clearance().Session, p.Money, at)
 		return []Event{first}
 	}
 	first.Others, first.Total = Several(numbers[1:]), &total

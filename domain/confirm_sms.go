@@ -26,6 +26,8 @@ type ConfirmSMS struct {
 	// looks it up; what it does not know is left as it was when the payout was asked for.
 	Orders *[]*OrderFacts `json:"-"`
 	Code   string         `json:"-"` // as it was typed, see TypedCode; never stored, logged or fingerprinted
+	// Session is as in PayoutTerms, for the session that enters the code.
+	Session string `json:"-"`
 }
 
 // SMSAttempted records a confirmation attempt before the code is compared.
@@ -45,7 +47,8 @@ type CompareSMS struct {
 	Attempt   int    `json:"attempt"`
 	Matched   bool   `json:"matched"`
 
-	Orders *[]*OrderFacts `json:"-"` // as in ConfirmSMS
+	Orders  *[]*OrderFacts `json:"-"` // as in ConfirmSMS
+	Session string         `json:"-"` // as in ConfirmSMS
 }
 
 // SMSConfirmed records that the code matched.
@@ -148,10 +151,8 @@ func (c CompareSMS) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if c.Matched {
 		events := make([]Event, 0, 2*len(group))
 		for _, q := range group {
-			events = append(events,
-				SMSConfirmed{Payout: q.No, Challenge: c.Challenge, Attempt: c.Attempt},
-				PayoutAuthorized{Payout: q.No, By: ConfirmBySMS})
-			events = m.appendClaim(events, q.No, q.claimKind(), r.at)
+			events = append(events, SMSConfirmed{Payout: q.No, Challenge: c.Challenge, Attempt: c.Attempt})
+			events = m.appendVerified(m.appendCover(events, q, c.Session, &meta), q, r.at)
 		}
 		return events, nil
 	}
@@ -243,7 +244,7 @@ func (r *request) recheckAll(group []*Payout, orders []*OrderFacts) (of string, 
 }
 
 // recheckOrder: between request and code an order may have been cancelled or refunded.
-// What an approval let pass stays passed.
+// What an approval let pass, or is yet to decide, stays passed.
 func (r *request) recheckOrder(p *Payout, orders []*OrderFacts) {
 	at := slices.IndexFunc(orders, func(o *OrderFacts) bool { return o != nil && o.ID == p.Order })
 	if at < 0 {
@@ -253,7 +254,7 @@ func (r *request) recheckOrder(p *Payout, orders []*OrderFacts) {
 	r.terms, r.order = &r.room, r.m.Orders[p.Order]
 	checkOrderState(r)
 	percent, asked := r.policy.OrderPercentMax, p.Money.Minor
-	if percent == nil || p.Approved {
+	if percent == nil || p.Approved || slices.ContainsFunc(p.Excess, func(f Failure) bool { return f.Name == "order_percent_max" }) {
 		return
 	}
 	if base, used := r.orderBase(), r.orderUsed(); percent.Exceeds(used, base) { // it is among what is used
@@ -274,7 +275,7 @@ func (e SMSAttempted) apply(m *Merchant, _ Meta) {
 	m.PhoneFailures.add(e.Day, c.Phone, 1)
 }
 
-func (e SMSConfirmed) apply(m *Merchant, _ Meta) {
+func (e SMSConfirmed) apply(m *Merchant, meta Meta) {
 	p := m.Payouts[e.Payout]
 	c := p.challenge()
 	c.Open &^= 1 << e.Attempt
@@ -283,6 +284,11 @@ func (e SMSConfirmed) apply(m *Merchant, _ Meta) {
 	}
 	if c.Common != nil {
 		c.Common = usedTogether
+	}
+	if p.Excess != nil {
+		cleared := p.clearance()
+		cleared.VerifiedPhone, cleared.VerifiedAt = c.Phone, meta.EffectiveAt
+		p.setClearance(cleared)
 	}
 }
 

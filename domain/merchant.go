@@ -21,6 +21,7 @@ type Merchant struct {
 	Suspension Suspension    `json:",omitzero"`
 	Adopted    PolicyAdopted // the policy in force here; Version 0 before the first
 	Exemption  Money         `json:",omitzero"` // owner's limit for payouts without SMS; zero is off
+	CoverLimit CoverLimit    `json:",omitzero"` // what the owner lets one code cover
 
 	OrderUploads bool `json:",omitempty"` // the owner may store orders
 
@@ -93,11 +94,12 @@ type Agreement struct {
 	At      time.Time
 }
 
-// Permissions of an agent. It needs all three before it can initiate.
+// Permissions of an agent. It needs the first three before it can initiate.
 const (
 	PermissionView     = "view"
 	PermissionInitiate = "initiate"
 	PermissionExport   = "export"
+	PermissionApprove  = "approve" // of a supervisor: approve and reject other agents' payouts
 )
 
 // Account is the owner or an agent.
@@ -110,7 +112,9 @@ type Account struct {
 	Day, Month  Use       // of the quota: reserved and paid
 	// ExemptDay is what was asked for without SMS. It is not given back when
 	// such a payout fails: it bounds what can be tried without a second factor.
-	ExemptDay Use
+	ExemptDay  Use
+	Cover      *Cover   `json:",omitempty"` // nil: none, or it was ended
+	Unreviewed []string `json:",omitempty"` // payouts that await the owner's review, oldest first
 	// Removed accounts can do nothing but stay: what they used is not forgotten
 	// when the same id is added again.
 	Removed bool
@@ -165,7 +169,7 @@ type Payout struct {
 	Approved    bool
 	HeldBack    bool
 	NotOnOrder  bool       `json:",omitempty"` // its account is not the order's; see PayeeOrigin
-	Excess      []Failure  // the limits it exceeds, while it awaits approval
+	Excess      []Failure  // the limits it exceeds, until it is approved
 	Challenge   *Challenge // of a payout that was never asked for a code, noChallenge
 	Note        string     // for the rail
 	Payee       string     // the account that is paid, by pseudonym; "": the customer's
@@ -203,6 +207,8 @@ type Payout struct {
 
 	// Parties is nil unless one of them is known.
 	Parties *Parties `json:",omitempty"`
+	// Clearance is nil unless one of its rules applies.
+	Clearance *Clearance `json:",omitempty"`
 
 	Claim *Claim `json:",omitempty"` // nil for a payout without a claim link
 

@@ -33,6 +33,7 @@ func (b *Booking) isOpen() bool   { return false }
 var (
 	excessPacking    = packingOf(reflect.TypeFor[[]Failure]())
 	transfersPacking = packingOf(reflect.TypeFor[[]Transfer]())
+	clearancePacking = packingOf(reflect.TypeFor[Clearance]())
 	claimPacking     = packingOf(reflect.TypeFor[Claim]())
 	disputesPacking  = packingOf(reflect.TypeFor[PayoutDisputes]())
 )
@@ -50,7 +51,10 @@ func (p *Payout) pack(b []byte) []byte {
 	if p.Excess != nil {
 		b = excessPacking.put(b, reflect.ValueOf(p.Excess))
 	}
-	b = packInts(b, packFlags(p.Confirming, p.Locked, p.Mismatched, p.Unconfirmed, p.Transfers != nil, p.Claim != nil, p.Parties != nil))
+	b = packInts(b, packFlags(p.Confirming, p.Locked, p.Mismatched, p.Unconfirmed, p.Transfers != nil, p.Claim != nil, p.Parties != nil, p.Clearance != nil))
+	if p.Clearance != nil {
+		b = clearancePacking.put(b, reflect.ValueOf(p.Clearance).Elem())
+	}
 	if p.Claim != nil {
 		b = claimPacking.put(b, reflect.ValueOf(p.Claim).Elem())
 	}
@@ -89,8 +93,12 @@ func (p *Payout) unpack(r *unpacker) {
 	if excess {
 		excessPacking.get(r, reflect.ValueOf(&p.Excess).Elem())
 	}
-	var transfers, claim, parties bool
-	if r.flags(&p.Confirming, &p.Locked, &p.Mismatched, &p.Unconfirmed, &transfers, &claim, &parties); claim {
+	var transfers, claim, parties, clearance bool
+	if r.flags(&p.Confirming, &p.Locked, &p.Mismatched, &p.Unconfirmed, &transfers, &claim, &parties, &clearance); clearance {
+		p.Clearance = new(Clearance)
+		clearancePacking.get(r, reflect.ValueOf(p.Clearance).Elem())
+	}
+	if claim {
 		p.Claim = new(Claim)
 		claimPacking.get(r, reflect.ValueOf(p.Claim).Elem())
 	}

@@ -98,7 +98,7 @@ func checkPayeeOnOrder(r *request) {
 	if mode != PayeeForbid && (mode != PayeeRequireApproval || !r.agent) {
 		return
 	}
-	if origin := r.terms.PayeeOrigin(); origin.NotOnOrder() {
+	if origin := r.terms.PayeeOrigin(); origin.NotOnOrder() && !r.reviewSuffices() {
 		r.fail(Failure{Rule: RulePayeeNotOnOrder, Name: string(origin)})
 	}
 }

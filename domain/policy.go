@@ -36,6 +36,12 @@ type Policy struct {
 	ApprovalFloor   *Money   `json:"approval_floor,omitempty"`   // up to here no approval, whatever the share
 	ApprovalRules   []Rule   `json:"approval_rules,omitempty"`   // rules that approval may override
 
+	// CodeBeforeApproval asks for the SMS code first, so that approving pays.
+	CodeBeforeApproval bool `json:"code_before_approval,omitempty"`
+	// OwnerSelfApproval is when an owner who also administers the ledger needs no second person: one
+	// of SelfApprovalModes.
+	OwnerSelfApproval string `json:"owner_self_approval,omitempty"`
+
 	// Same order and reason, or same customer and amount within so many minutes:
 	// the request must name the earlier payout to go on.
 	DuplicateMinutes int `json:"duplicate_minutes,omitempty"`
@@ -50,6 +56,9 @@ type Policy struct {
 	PayeeNotOnOrder    string `json:"payee_not_on_order,omitempty"`
 	PayeeCustomersMax  int    `json:"payee_customers_max,omitempty"`
 	PayeeCustomersDays int    `json:"payee_customers_days,omitempty"`
+	// PayeeReviewMax is the total on an order up to which an account that the order lacks is
+	// reviewed afterwards instead of approved.
+	PayeeReviewMax *Money `json:"payee_review_max,omitempty"`
 	// PlatformApprovalAbove is the amount above which only the platform can approve a payout to an
 	// account that did not come from the platform.
 	PlatformApprovalAbove *Money `json:"platform_approval_above,omitempty"`
@@ -68,6 +77,10 @@ type Policy struct {
 	SMSExemptDailyCount  int    `json:"sms_exempt_daily_count,omitempty"`
 	SMSExemptDailyAmount *Money `json:"sms_exempt_daily_amount,omitempty"`
 	SMSExemptPhoneHours  int    `json:"sms_exempt_phone_hours,omitempty"` // no exemption so long after a phone change
+
+	// The most that the owner may let one code cover: see CoverLimit.
+	SMSCoverMax        *Money `json:"sms_cover_max,omitempty"`
+	SMSCoverMinutesMax int    `json:"sms_cover_minutes_max,omitempty"`
 
 	SMSDigits        int `json:"sms_digits,omitempty"`
 	SMSSeconds       int `json:"sms_seconds,omitempty"` // a code's life
@@ -94,6 +107,7 @@ type Policy struct {
 const (
 	DefaultSMSDigits             = 6
 	DefaultSMSSeconds            = 300
+	DefaultSMSCoverMinutesMax    = 8 * 60
 	DefaultSMSTries              = 5
 	DefaultExpireSMSMinutes      = 30
 	DefaultExpireApprovalHours   = 24

@@ -33,7 +33,7 @@ type amountField struct {
 	money *Money
 }
 
-func (p *Policy) amounts() [8]amountField {
+func (p *Policy) amounts() [10]amountField {
 	return [...]amountField{
 		{"amount_min", p.AmountMin},
 		{"amount_max", p.AmountMax},
@@ -41,6 +41,8 @@ func (p *Policy) amounts() [8]amountField {
 		{"merchant_daily_amount", p.MerchantDailyAmount},
 		{"customer_daily_amount", p.CustomerDailyAmount},
 		{"platform_approval_above", p.PlatformApprovalAbove},
+		{"payee_review_max", p.PayeeReviewMax},
+		{"sms_cover_max", p.SMSCoverMax},
 		{"sms_exempt_max", p.SMSExemptMax},
 		{"sms_exempt_daily_amount", p.SMSExemptDailyAmount},
 	}
@@ -97,6 +99,7 @@ func (p *Policy) validateNumbers() error {
 		{"payee_customers_days", p.PayeeCustomersDays, 1, MaxWindowDays},
 		{"sms_exempt_daily_count", p.SMSExemptDailyCount, 1, 1_000_000},
 		{"sms_exempt_phone_hours", p.SMSExemptPhoneHours, 1, 24 * year},
+		{"sms_cover_minutes_max", p.SMSCoverMinutesMax, 1, day},
 		{"sms_digits", p.SMSDigits, 4, 10},
 		{"sms_seconds", p.SMSSeconds, 30, 3_600},
 		{"sms_tries", p.SMSTries, 1, MaxSMSTries},
@@ -169,6 +172,9 @@ func (p *Policy) validateLists() error {
 			return &Invalid{"approval_rules", string(rule) + " is listed twice"}
 		}
 	}
+	if mode := p.OwnerSelfApproval; mode != "" && !slices.Contains(SelfApprovalModes(), mode) {
+		return &Invalid{"owner_self_approval", strconv.Quote(mode) + " is not one of " + strings.Join(SelfApprovalModes(), ", ")}
+	}
 	if mode := p.PayeeNotOnOrder; mode != "" && !slices.Contains(PayeeModes(), mode) {
 		return &Invalid{"payee_not_on_order", strconv.Quote(mode) + " is not one of " + strings.Join(PayeeModes(), ", ")}
 	}
@@ -203,6 +209,8 @@ func (p *Policy) validateTogether() error {
 		return &Invalid{"amount_min", "must not exceed amount_max"}
 	case (p.CustomerCountMax == 0) != (p.CustomerCountDays == 0):
 		return &Invalid{"customer_count_days", "must be set together with customer_count_max"}
+	case p.PayeeReviewMax != nil && p.PayeeCustomersMax == 0:
+		return &Invalid{"payee_review_max", "requires payee_customers_max"}
 	case p.ApprovalFloor != nil && p.ApprovalPercent == nil:
 		return &Invalid{"approval_floor", "requires approval_percent"}
 	case p.SMSPhoneHourMax > 0 && p.SMSPhoneDayMax > 0 && p.SMSPhoneHourMax > p.SMSPhoneDayMax:

@@ -41,6 +41,13 @@ type PayoutTerms struct {
 	// Claim is what the payout's claim link is for: account or receipt. It is absent if there is no
 	// link. The ledger sets it; it is not part of the request.
 	Claim ClaimKind `json:"claim,omitempty"`
+	// Session stands for the login session that sent the request. It is recorded only while the
+	// owner allows covers. The edge sets it; it is not part of the request.
+	Session string `json:"session,omitempty"`
+	// Administrator is sole or shared if the requester also administers the ledger, which has no
+	// other merchants or has some. It is recorded only where owner_self_approval applies. The edge
+	// sets it; it is not part of the request.
+	Administrator string `json:"administrator,omitempty"`
 }
 
 // Entries are the places where a payout can be asked for.
@@ -48,11 +55,12 @@ var Entries = []string{
 	"order_detail", "after_sales_detail", "app_order_detail", "app_after_sales_detail", "batch", "cli", "api", "backfill", "console",
 }
 
-// How a payout is confirmed. Approval comes before an SMS, not in its place.
+// How a payout is confirmed. Approval comes with an SMS code, not in its place.
 const (
 	ConfirmBySMS      = "sms"
 	ConfirmExempt     = "exempt"
 	ConfirmByApproval = "approval"
+	ConfirmByCover    = "cover" // by an earlier code of the session
 )
 
 // PayoutRequested reserves Money in the wallet, in the agent's quota of Day and
@@ -64,6 +72,12 @@ type PayoutRequested struct {
 	Day     string `json:"day"`   // local date for quota usage
 	Month   string `json:"month"` // local month for quota usage
 	Confirm string `json:"confirm"`
+	// Excess lists the limits that need approval, if the code comes first.
+	Excess *[]Failure `json:"excess,omitempty"`
+	// Cover is the ID of the challenge whose code covers the payout.
+	Cover string `json:"cover,omitempty"`
+	// Review is the rule that the owner reviews afterwards instead of approving: PAYEE_NOT_ON_ORDER.
+	Review Rule `json:"review,omitempty"`
 }
 
 // Labels are what a payout and its reason were called when it was requested.
@@ -103,6 +117,7 @@ func (c RequestPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if m.Payouts[no] != nil {
 		return nil, nil // this very command, again
 	}
+	c.dropUnusedCaller(m, meta.Actor)
 	r := m.request(&meta, &c.PayoutTerms)
 	defer r.done()
 	r.check(payoutRules[:])
@@ -116,21 +131,36 @@ func (c RequestPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 	r.checkApprovalShare()
 	r.checkPlatformApproval()
 	requested := PayoutRequested{Payout: no, PayoutTerms: c.PayoutTerms, Labels: labels, Day: r.day, Month: r.month}
-	switch {
+	if len(r.failures) == 0 && r.reviewSuffices() {
+		requested.Review = RulePayeeNotOnOrder
+	}
+	switch cover := r.covering(); {
 	case len(r.failures) > 0:
 		requested.Confirm = ConfirmByApproval
+		if c.Administrator != "" || r.policy.CodeBeforeApproval && cover == "" { // a self-approval takes a code of its own
+			requested.Excess = Several(r.failures)
+			break
+		}
+		if r.policy.CodeBeforeApproval {
+			requested.Cover = cover
+		}
 		return []Event{requested, ApprovalRequested{
 			Payout: no, Excess: r.failures, ExpiresAt: r.at.Add(r.policy.expireApproval()),
 		}}, nil
-	case r.exempt():
+	case requested.Review == "" && r.exempt():
 		requested.Confirm = ConfirmExempt
 		return m.appendClaim([]Event{requested, PayoutAuthorized{Payout: no, By: ConfirmExempt}}, no, c.Claim, r.at), nil
+	case cover != "":
+		requested.Confirm, requested.Cover = ConfirmByCover, cover
+		return m.appendClaim([]Event{requested, PayoutAuthorized{Payout: no, By: ConfirmByCover, Cover: cover}}, no, c.Claim, r.at), nil
+	default:
+		requested.Confirm = ConfirmBySMS
 	}
-	requested.Confirm = ConfirmBySMS
 	if c.Together {
 		return []Event{requested}, nil
 	}
 	challenge := issueChallenge(m, no, 1, r.account, r.at)
+	challenge.Cover = m.coverOffer(r.account, c.Session, c.Money, r.at)
 	if c.Account != nil {
 		challenge.Binding = Binding([]*Payout{requested.payout()})
 	}
@@ -174,6 +204,12 @@ func (t *PayoutTerms) check(m *Merchant) error {
 	}
 	if err := checkOptionalID("payee", t.Payee, MaxReferenceBytes); err != nil {
 		return err
+	}
+	if err := checkOptionalID("session", t.Session, MaxReferenceBytes); err != nil {
+		return err
+	}
+	if a := t.Administrator; a != "" && a != AdministratorSole && a != AdministratorShared {
+		return &Invalid{"administrator", "must be sole or shared"}
 	}
 	if err := checkText("buyer_note", t.BuyerNote, MaxBuyerNoteChars); err != nil {
 		return err
@@ -220,6 +256,9 @@ func (t *PayoutTerms) orderNo() string {
 	return t.OrderNo
 }
 
+// AwaitsCode reports whether an SMS code is the payout's next step.
+func (e PayoutRequested) AwaitsCode() bool { return e.Confirm == ConfirmBySMS || e.Excess != nil }
+
 // payout is the state that the event creates, apart from who requested it and when.
 func (e *PayoutRequested) payout() *Payout {
 	p := &Payout{
@@ -263,7 +302,8 @@ func (e PayoutRequested) apply(m *Merchant, meta Meta) {
 		m.changeCase(e.Earlier).FollowUp = p.No
 	}
 	m.reserve(p, e.PayoutTerms.Order)
-	if e.Confirm == ConfirmBySMS { // should no code be asked for, it does not hold the money for ever
+	m.noteClearance(p, &e)
+	if e.AwaitsCode() { // should no code be asked for, it does not hold the money for ever
 		m.setDeadline(p, meta.EffectiveAt.Add(m.Adopted.Policy.expireSMS()))
 	}
 }

@@ -19,6 +19,8 @@ func (w *world) checkTable(m *Merchant, c Command, meta Meta, events []Event) {
 		switch e := e.(type) {
 		case PayoutRefused:
 			want = e.Failures
+		case PayoutRequested:
+			want = Each(e.Excess)
 		case ApprovalRequested:
 			want = e.Excess
 		}

@@ -74,6 +74,11 @@ func checkPermission(r *request) {
 	}
 }
 
+// PermitsPaying reports whether an agent with these permissions has all that a payout request needs.
+func PermitsPaying(permissions []string) bool {
+	return missingPermissions(&Account{Permissions: permissions}) == ""
+}
+
 func missingPermissions(a *Account) string {
 	var missing []string
 	for _, p := range &allPermissions {

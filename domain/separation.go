@@ -4,7 +4,7 @@ package domain
 // A value is replaced, never changed.
 type Parties struct {
 	Requester     string `json:",omitempty"` // Meta.Person, if that is one human
-	ApproverPhone string `json:",omitempty"` // pseudonym of the owner's phone when the owner approved
+	ApproverPhone string `json:",omitempty"` // pseudonym of the approver's phone at the approval
 }
 
 // What requester and approver have in common, in Failure.Used of RuleApproverIsRequester. It is
@@ -35,10 +35,11 @@ func (a *Account) hasPhone(pseudonym string) bool { return pseudonym != "" && a.
 // noteApprover remembers the approver's phone. Approvals of earlier releases, which name no person,
 // fold as they always did.
 func (m *Merchant) noteApprover(p *Payout, meta *Meta) {
-	if meta.Person == "" || meta.Actor.Role != RoleOwner {
+	approver := m.account(meta.Actor)
+	if approver == nil || meta.Person == "" && meta.Actor.Role == RoleOwner {
 		return
 	}
-	parties := Parties{ApproverPhone: m.Owner.Phone.Pseudonym}
+	parties := Parties{ApproverPhone: approver.Phone.Pseudonym}
 	if p.Parties != nil {
 		parties.Requester = p.Parties.Requester
 	}

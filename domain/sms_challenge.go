@@ -22,6 +22,9 @@ type SMSChallengeIssued struct {
 	Total   *Money    `json:"total,omitempty"`   // total of all payouts that share the code
 	Binding string    `json:"binding,omitempty"` // see Binding; also of a single payout to an account
 	First   string    `json:"first_payout_no,omitempty"`
+
+	// Cover is how much the code also covers, if the session that requested the payout enters it.
+	Cover *CoverLimit `json:"cover,omitempty"`
 }
 
 // ChallengeID is a pure function of the payout and which code of it this is.
@@ -66,6 +69,13 @@ func (e SMSChallengeIssued) apply(m *Merchant, meta Meta) {
 	p.Challenge = &Challenge{
 		ID: e.Challenge, Send: e.Send, Texted: p.Challenge.texted(), Phone: e.Phone, Digits: e.Digits, IssuedAt: meta.EffectiveAt, ExpiresAt: e.ExpiresAt,
 		Common: e.common(m),
+	}
+	if p.Clearance != nil {
+		c := *p.Clearance
+		if c.Offer = (CoverLimit{}); e.Cover != nil {
+			c.Offer = *e.Cover
+		}
+		p.setClearance(c)
 	}
 	p.change(AwaitingSMS, meta.EffectiveAt)
 	m.setDeadline(p, meta.EffectiveAt.Add(m.Adopted.Policy.expireSMS()))

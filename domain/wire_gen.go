@@ -205,6 +205,12 @@ func appendPayoutRefused(b []byte, v *PayoutRefused, odd *bool) []byte {
 	if len(v.PayoutTerms.Claim) > 0 {
 		b = appendString(append(b, `,"claim":`...), string(v.PayoutTerms.Claim))
 	}
+	if len(v.PayoutTerms.Session) > 0 {
+		b = appendString(append(b, `,"session":`...), v.PayoutTerms.Session)
+	}
+	if len(v.PayoutTerms.Administrator) > 0 {
+		b = appendString(append(b, `,"administrator":`...), v.PayoutTerms.Administrator)
+	}
 	if len(v.Labels.Label) > 0 {
 		b = appendString(append(b, `,"label":`...), v.Labels.Label)
 	}
@@ -294,6 +300,12 @@ func (r *wireReader) readPayoutRefused(v *PayoutRefused) bool {
 	if r.lit(`,"claim":`) && !readText(r, &v.PayoutTerms.Claim) {
 		return false
 	}
+	if r.lit(`,"session":`) && !readText(r, &v.PayoutTerms.Session) {
+		return false
+	}
+	if r.lit(`,"administrator":`) && !readText(r, &v.PayoutTerms.Administrator) {
+		return false
+	}
 	if r.lit(`,"label":`) && !readText(r, &v.Labels.Label) {
 		return false
 	}
@@ -362,6 +374,12 @@ func appendPayoutRequested(b []byte, v *PayoutRequested, odd *bool) []byte {
 	if len(v.PayoutTerms.Claim) > 0 {
 		b = appendString(append(b, `,"claim":`...), string(v.PayoutTerms.Claim))
 	}
+	if len(v.PayoutTerms.Session) > 0 {
+		b = appendString(append(b, `,"session":`...), v.PayoutTerms.Session)
+	}
+	if len(v.PayoutTerms.Administrator) > 0 {
+		b = appendString(append(b, `,"administrator":`...), v.PayoutTerms.Administrator)
+	}
 	if len(v.Labels.Label) > 0 {
 		b = appendString(append(b, `,"label":`...), v.Labels.Label)
 	}
@@ -371,6 +389,27 @@ func appendPayoutRequested(b []byte, v *PayoutRequested, odd *bool) []byte {
 	b = appendString(append(b, `,"day":`...), v.Day)
 	b = appendString(append(b, `,"month":`...), v.Month)
 	b = appendString(append(b, `,"confirm":`...), v.Confirm)
+	if v.Excess != nil {
+		b = append(b, `,"excess":`...)
+		if (*v.Excess) == nil {
+			b = append(b, `null`...)
+		} else {
+			b = append(b, '[')
+			for i1 := range *v.Excess {
+				if i1 > 0 {
+					b = append(b, ',')
+				}
+				b = appendFailure(b, &(*v.Excess)[i1], odd)
+			}
+			b = append(b, ']')
+		}
+	}
+	if len(v.Cover) > 0 {
+		b = appendString(append(b, `,"cover":`...), v.Cover)
+	}
+	if len(v.Review) > 0 {
+		b = appendString(append(b, `,"review":`...), string(v.Review))
+	}
 	return append(b, '}')
 }
 
@@ -438,6 +477,12 @@ func (r *wireReader) readPayoutRequested(v *PayoutRequested) bool {
 	if r.lit(`,"claim":`) && !readText(r, &v.PayoutTerms.Claim) {
 		return false
 	}
+	if r.lit(`,"session":`) && !readText(r, &v.PayoutTerms.Session) {
+		return false
+	}
+	if r.lit(`,"administrator":`) && !readText(r, &v.PayoutTerms.Administrator) {
+		return false
+	}
 	if r.lit(`,"label":`) && !readText(r, &v.Labels.Label) {
 		return false
 	}
@@ -451,6 +496,36 @@ func (r *wireReader) readPayoutRequested(v *PayoutRequested) bool {
 		return false
 	}
 	if !r.lit(`,"confirm":`) || !readText(r, &v.Confirm) {
+		return false
+	}
+	if r.lit(`,"excess":`) {
+		if !r.lit(`null`) {
+			p1 := new([]Failure)
+			switch {
+			case r.lit(`null`):
+			case r.lit(`[]`):
+				(*p1) = []Failure{}
+			case r.lit(`[`):
+				for more := true; more; more = r.lit(`,`) {
+					var e2 Failure
+					if !r.readFailure(&e2) {
+						return false
+					}
+					(*p1) = append((*p1), e2)
+				}
+				if !r.lit(`]`) {
+					return false
+				}
+			default:
+				return false
+			}
+			v.Excess = p1
+		}
+	}
+	if r.lit(`,"cover":`) && !readText(r, &v.Cover) {
+		return false
+	}
+	if r.lit(`,"review":`) && !readText(r, &v.Review) {
 		return false
 	}
 	return r.lit(`}`)
@@ -486,6 +561,9 @@ func appendSMSChallengeIssued(b []byte, v *SMSChallengeIssued, odd *bool) []byte
 	}
 	if len(v.First) > 0 {
 		b = appendString(append(b, `,"first_payout_no":`...), v.First)
+	}
+	if v.Cover != nil {
+		b = appendCoverLimit(append(b, `,"cover":`...), v.Cover, odd)
 	}
 	return append(b, '}')
 }
@@ -547,6 +625,15 @@ func (r *wireReader) readSMSChallengeIssued(v *SMSChallengeIssued) bool {
 	}
 	if r.lit(`,"first_payout_no":`) && !readText(r, &v.First) {
 		return false
+	}
+	if r.lit(`,"cover":`) {
+		if !r.lit(`null`) {
+			p1 := new(CoverLimit)
+			if !r.readCoverLimit(p1) {
+				return false
+			}
+			v.Cover = p1
+		}
 	}
 	return r.lit(`}`)
 }
@@ -628,6 +715,9 @@ func (r *wireReader) readSMSConfirmed(v *SMSConfirmed) bool {
 func appendPayoutAuthorized(b []byte, v *PayoutAuthorized, odd *bool) []byte {
 	b = appendString(append(b, `{"payout_no":`...), v.Payout)
 	b = appendString(append(b, `,"by":`...), v.By)
+	if len(v.Cover) > 0 {
+		b = appendString(append(b, `,"cover":`...), v.Cover)
+	}
 	return append(b, '}')
 }
 
@@ -636,6 +726,9 @@ func (r *wireReader) readPayoutAuthorized(v *PayoutAuthorized) bool {
 		return false
 	}
 	if !r.lit(`,"by":`) || !readText(r, &v.By) {
+		return false
+	}
+	if r.lit(`,"cover":`) && !readText(r, &v.Cover) {
 		return false
 	}
 	return r.lit(`}`)
@@ -983,6 +1076,22 @@ func (r *wireReader) readFailure(v *Failure) bool {
 	return r.lit(`}`)
 }
 
+func appendCoverLimit(b []byte, v *CoverLimit, odd *bool) []byte {
+	b = v.Total.appendWire(append(b, `{"total":`...), odd)
+	b = strconv.AppendInt(append(b, `,"minutes":`...), int64(v.Minutes), 10)
+	return append(b, '}')
+}
+
+func (r *wireReader) readCoverLimit(v *CoverLimit) bool {
+	if !r.lit(`{"total":`) || !v.Total.readWire(r) {
+		return false
+	}
+	if !r.lit(`,"minutes":`) || !readInt(r, &v.Minutes) {
+		return false
+	}
+	return r.lit(`}`)
+}
+
 func appendOrderSupply(b []byte, v *OrderSupply, odd *bool) []byte {
 	b = appendString(append(b, `{"by":`...), v.By)
 	b = appendString(append(b, `,"upload":`...), v.Upload)
@@ -1019,6 +1128,10 @@ func (r *wireReader) readOrderSupply(v *OrderSupply) bool {
 
 // What does not compile here has other fields than when this file was made.
 var (
+	_ = struct {
+		Total   Money
+		Minutes int
+	}(CoverLimit{}) // changed? run: go generate ./domain
 	_ = struct {
 		Rule     Rule
 		Limit    string
@@ -1062,6 +1175,7 @@ var (
 	_ = struct {
 		Payout string
 		By     string
+		Cover  string
 	}(PayoutAuthorized{}) // changed? run: go generate ./domain
 	_ = struct {
 		Payout    string
@@ -1088,6 +1202,9 @@ var (
 		Day     string
 		Month   string
 		Confirm string
+		Excess  *[]Failure
+		Cover   string
+		Review  Rule
 	}(PayoutRequested{}) // changed? run: go generate ./domain
 	_ = struct {
 		Payout    string
@@ -1102,20 +1219,22 @@ var (
 		Debit     string
 	}(PayoutSubmitted{}) // changed? run: go generate ./domain
 	_ = struct {
-		Money        Money
-		Reason       string
-		Entry        string
-		OrderNo      string
-		Order        *OrderFacts
-		Customer     *Subject
-		Payee        string
-		Account      *PayeeAccount
-		Earlier      string
-		BuyerNote    string
-		RailNote     string
-		InternalNote string
-		External     string
-		Claim        ClaimKind
+		Money         Money
+		Reason        string
+		Entry         string
+		OrderNo       string
+		Order         *OrderFacts
+		Customer      *Subject
+		Payee         string
+		Account       *PayeeAccount
+		Earlier       string
+		BuyerNote     string
+		RailNote      string
+		InternalNote  string
+		External      string
+		Claim         ClaimKind
+		Session       string
+		Administrator string
 	}(PayoutTerms{}) // changed? run: go generate ./domain
 	_ = struct {
 		Payout    string
@@ -1134,6 +1253,7 @@ var (
 		Total     *Money
 		Binding   string
 		First     string
+		Cover     *CoverLimit
 	}(SMSChallengeIssued{}) // changed? run: go generate ./domain
 	_ = struct {
 		Payout    string

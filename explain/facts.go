@@ -24,11 +24,14 @@ func FactsOf(e domain.Event, actor domain.Actor) Facts {
 	case domain.ApprovalRequested:
 		f.Expires = e.ExpiresAt
 	case domain.PayoutApproved:
-		f.Why = e.Why
+		if f.Why = e.Why; e.Self {
+			f.Outcome = "self"
+		}
+	case domain.PayoutReviewed:
 	case domain.PayoutRejected:
 		f.Money, f.Why = e.Money, e.Why
 	case domain.PayoutAuthorized:
-		f.Confirm = e.By
+		f.Confirm, f.Reference = e.By, e.Cover
 	case domain.PayoutCancelled:
 		f.Money, f.Why = e.Money, e.Why
 	case domain.PayoutExpired:
@@ -117,6 +120,8 @@ func factsOfSMS(e domain.Event) (f Facts) {
 		f.Attempt = e.Attempt
 	case domain.SMSConfirmed:
 		f.Attempt = e.Attempt
+	case domain.SMSCoverOpened:
+		f.Money, f.Reference, f.Expires = e.Total, e.Challenge, e.ExpiresAt
 	case domain.SMSChallengeLocked:
 		f.Tries = e.Tries
 	default:
@@ -185,6 +190,8 @@ func factsOfMerchant(e domain.Event) (f Facts) {
 		f.Account = e.Agent
 	case domain.QuotaRemoved:
 		f.Account = e.Agent
+	case domain.SMSCoverSet:
+		f.Money, f.Minutes = e.Total, e.Minutes
 	case domain.SMSExemptionSet:
 		f.Money = e.Max
 	default:

@@ -93,7 +93,7 @@ func (t speaker) variant(f domain.Failure) string {
 	case domain.RuleReferenceBooked:
 		return base // its name is the user's reference, which selects no text
 	case domain.RuleLimitAbovePolicy:
-		if strings.Trim(f.Limit, "0.") == "" {
+		if strings.Trim(f.Limit, "0.") == "" && name != "sms_cover_max" {
 			name = "none"
 		}
 	case domain.RulePayoutStateForbidden:

@@ -30,6 +30,7 @@ type Facts struct {
 	Provider string // of SMS
 	Attempt  int    // which try of a code
 	Tries    int
+	Minutes  int    // that a code covers
 	Together int    // payouts that a code is for, where they are several
 	First    string // payout that a code was asked for together with
 
@@ -94,11 +95,11 @@ func (f Facts) variant() string {
 		return f.Type + ".together"
 	case f.is(domain.SMSChallengeIssued{}) && f.First != "":
 		return f.Type + ".shared"
-	case (f.is(domain.DisputeResolved{}) || f.is(domain.OrderUploadsSet{})) && f.Outcome != "":
+	case (f.is(domain.DisputeResolved{}) || f.is(domain.OrderUploadsSet{}) || f.is(domain.PayoutApproved{})) && f.Outcome != "":
 		return f.Type + "." + f.Outcome
 	case f.is(domain.FileAttached{}) && f.Kind == domain.AttachmentReceipt, f.Kind == domain.AttachmentStatementLine:
 		return f.Type + "." + f.Kind
-	case f.is(domain.SMSExemptionSet{}) && f.Money.Minor == 0:
+	case (f.is(domain.SMSExemptionSet{}) || f.is(domain.SMSCoverSet{})) && f.Money.Minor == 0:
 		return f.Type + ".off"
 	case f.is(domain.PermissionsGranted{}) && len(f.Permissions) == 0:
 		return f.Type + ".none"
@@ -139,6 +140,8 @@ func (t speaker) fact(f Facts, place string, zone *time.Location) string {
 		return number(f.Attempt)
 	case "tries":
 		return number(f.Tries)
+	case "minutes":
+		return number(f.Minutes)
 	case "together":
 		return number(f.Together)
 	case "first":

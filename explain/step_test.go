@@ -96,7 +96,7 @@ func TestStepsGolden(t *testing.T) {
 			checkLine(t, l, f.Type, Step(l, Facts{
 				Type: f.Type, Actor: domain.Actor{Role: domain.RoleOwner}, Confirm: f.Confirm, Outcome: f.Outcome,
 				Rail: "sandbox", Money: f.Money, Account: "amy", Name: "n", Finding: "F-7", About: "wallet", Permissions: f.Permissions,
-				Quota: f.Quota, Command: "AddAgent", State: f.State, Send: 1, Attempt: 1, Tries: 5, Version: "1", Refunded: f.Refunded,
+				Quota: f.Quota, Command: "AddAgent", State: f.State, Send: 1, Attempt: 1, Tries: 5, Minutes: f.Minutes, Version: "1", Refunded: f.Refunded,
 				Compensated: f.Compensated, Dispute: "D1", Reference: f.Reference, Break: "B1", Kind: "CURRENCY", Resolution: "our_error",
 				Statement: "S1", Day: "2026-03-02", Available: f.Available,
 			}, nil))
@@ -117,7 +117,7 @@ func TestStepsGolden(t *testing.T) {
 		show(f)
 		switch e.Name {
 		case "PayoutAuthorized":
-			for _, f.Confirm = range []string{domain.ConfirmBySMS, domain.ConfirmExempt, domain.ConfirmByApproval} {
+			for _, f.Confirm = range []string{domain.ConfirmBySMS, domain.ConfirmExempt, domain.ConfirmByApproval, domain.ConfirmByCover} {
 				show(f)
 			}
 		case "PayoutRequested":
@@ -145,7 +145,10 @@ func TestStepsGolden(t *testing.T) {
 		case "OrderUploadsSet":
 			f.Outcome = "off"
 			show(f)
-		case "SMSExemptionSet":
+		case "PayoutApproved":
+			f.Outcome = "self"
+			show(f)
+		case "SMSExemptionSet", "SMSCoverSet":
 			f.Money = domain.Money{}
 			show(f)
 		case "PermissionsGranted":

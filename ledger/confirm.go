@@ -36,7 +36,7 @@ func (l *Ledger) compare(ctx context.Context, t *task, c domain.ConfirmSMS, firs
 	second := l.newTask()
 	second.merchant, second.stream, second.meta = t.merchant, t.stream, meta
 	second.command = domain.CompareSMS{
-		Payout: attempted.Payout, Challenge: attempted.Challenge, Attempt: attempted.Attempt, Matched: matched, Orders: c.Orders,
+		Payout: attempted.Payout, Challenge: attempted.Challenge, Attempt: attempted.Attempt, Matched: matched, Orders: c.Orders, Session: c.Session,
 	}
 	l.observe(ctx, second)
 	res := l.carryOut(ctx, second)
@@ -112,6 +112,20 @@ func (l *Ledger) orderOfClaim(ctx context.Context, merchant, payout string) (*do
 	order := ""
 	err := l.view(ctx, merchant, func(m *domain.Merchant) {
 		if p := m.Payouts[payout]; p != nil {
+			order = p.Order
+		}
+	})
+	if err != nil || order == "" {
+		return nil, err
+	}
+	return l.orders(ctx, merchant, order)
+}
+
+// orderOfApproval looks up the order of a payout whose approval pays. Otherwise its code does that.
+func (l *Ledger) orderOfApproval(ctx context.Context, merchant, payout string) (*domain.OrderFacts, error) {
+	order := ""
+	err := l.view(ctx, merchant, func(m *domain.Merchant) {
+		if p := m.Payouts[payout]; p != nil && m.ApprovalPays(p) {
 			order = p.Order
 		}
 	})

@@ -152,6 +152,13 @@ func (l *Ledger) hand(ctx context.Context, r Request, then func(*task)) (*task, 
 		}
 		r.Command = c
 	}
+	if c, ok := r.Command.(domain.ApprovePayout); ok && l.orders != nil {
+		var err error
+		if c.Order, err = l.orderOfApproval(ctx, r.Merchant, c.Payout); err != nil {
+			return nil, err
+		}
+		r.Command = c
+	}
 	if err := l.checkZone(r.Command); err != nil {
 		return nil, err
 	}

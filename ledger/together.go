@@ -161,7 +161,7 @@ func needsCode(events []domain.Event) bool {
 		return false
 	}
 	last, ok := events[len(events)-1].(domain.PayoutRequested)
-	return ok && last.Confirm == domain.ConfirmBySMS
+	return ok && last.AwaitsCode()
 }
 
 // codeKey is a pure function of the payouts: whoever asks for their first code again

@@ -138,6 +138,9 @@ func drawPolicy(t *rapid.T) (string, domain.Policy) {
 	if p.CustomerCountMax == 0 || p.CustomerCountDays == 0 {
 		p.CustomerCountMax, p.CustomerCountDays = 0, 0
 	}
+	if p.PayeeCustomersMax == 0 {
+		p.PayeeReviewMax = nil
+	}
 	if p.ApprovalPercent == nil {
 		p.ApprovalFloor = nil
 	}

@@ -50,7 +50,7 @@ type Key struct {
 	BuiltIn int
 
 	field   func(*domain.Policy) any // a pointer to the field
-	choices func() []string          // the values that a text may have, the loosest first; nil: any
+	choices func() []string          // the values that a text may have, in order from the default; nil: any
 }
 
 // Keys lists every key, in the order of documents.

@@ -34,6 +34,13 @@ var payeeKeys = []Key{
 		field:   func(p *domain.Policy) any { return &p.PayeeCustomersDays },
 	},
 	{
+		Name: "payee_review_max", Section: sectionPayee, More: Looser, AbsentIsTightest: true, Example: `"50.00"`,
+		Meaning: "With require_approval, an agent's payout to an account that its order lacks needs no approval while the order's payouts total at most this amount " +
+			"and the account has received none for another customer within payee_customers_days. It needs an SMS code or a cover, and the owner reviews it afterwards. " +
+			"Requires payee_customers_max.",
+		field: func(p *domain.Policy) any { return &p.PayeeReviewMax },
+	},
+	{
 		Name: "platform_approval_above", Section: sectionPayee, More: Looser, Example: `"50.00"`,
 		Meaning: "A payout above this amount waits for the platform's approval if its account did not come from the platform: " +
 			"staff typed it, uploaded it with the order, named the customer who claims it, or saw the claim link. " +

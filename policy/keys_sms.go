@@ -30,13 +30,24 @@ var exemptionKeys = []Key{
 	},
 	{
 		Name: "sms_exempt_phone_hours", Section: sectionExemption, Unit: hours, More: Tighter,
-		Meaning: "How long the exemption is suspended after an account's phone number changes.",
+		Meaning: "How long the exemption and new covers are suspended after an account's phone number changes.",
 		Reason:  "changing the phone number is a common step in an account takeover",
 		field:   func(p *domain.Policy) any { return &p.SMSExemptPhoneHours },
 	},
 }
 
 var smsKeys = []Key{
+	{
+		Name: "sms_cover_max", Section: sectionSMS, More: Looser, AbsentIsTightest: true, Example: `"2000.00"`,
+		Meaning: "Largest total that an owner can let one code cover, for payouts from the login session that entered it. " +
+			"If omitted, a code confirms only the payouts that it was sent for.",
+		field: func(p *domain.Policy) any { return &p.SMSCoverMax },
+	},
+	{
+		Name: "sms_cover_minutes_max", Section: sectionSMS, Unit: minutes, More: Looser, BuiltIn: domain.DefaultSMSCoverMinutesMax, Example: "480",
+		Meaning: "Longest time that an owner can let one code cover. It has no effect without sms_cover_max.",
+		field:   func(p *domain.Policy) any { return &p.SMSCoverMinutesMax },
+	},
 	{
 		Name: "sms_digits", Section: sectionSMS, Unit: digits, More: Tighter, BuiltIn: domain.DefaultSMSDigits,
 		Meaning: "The length of a code.",

@@ -153,6 +153,17 @@ var limitKeys = []Key{
 		field:   func(p *domain.Policy) any { return &p.ApprovalRules },
 	},
 	{
+		Name: "code_before_approval", Section: sectionLimits, Example: "true",
+		Meaning: "Whether the requester enters the SMS code before the approval, so that approving pays. Otherwise the code is sent after the approval.",
+		field:   func(p *domain.Policy) any { return &p.CodeBeforeApproval },
+	},
+	{
+		Name: "owner_self_approval", Section: sectionLimits, More: Looser, Example: "sole_merchant", choices: domain.SelfApprovalModes,
+		Meaning: "When an owner whose login also administers the ledger confirms their own request with an SMS code in place of an approval: " +
+			"never, sole_merchant (while the ledger has no other merchant) or always. The record says that no second person approved. Defaults to never.",
+		field: func(p *domain.Policy) any { return &p.OwnerSelfApproval },
+	},
+	{
 		Name: "duplicate_minutes", Section: sectionLimits, Unit: minutes, More: Tighter,
 		Meaning: "A request for the same order and reason as an earlier payout, or for the same customer and amount within this many minutes, must refer to that payout to proceed.",
 		Reason:  "paying a customer twice is a common error",

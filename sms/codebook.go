@@ -82,7 +82,7 @@ func (b Codebook) Open(ctx context.Context, merchant string) ([]Message, error) 
 		over := ""
 		switch ev := decoded.(type) {
 		case domain.PayoutRequested:
-			if ev.Confirm != domain.ConfirmExempt { // after an approval comes a code too
+			if ev.Confirm != domain.ConfirmExempt && ev.Confirm != domain.ConfirmByCover { // after an approval comes a code too
 				requests[ev.Payout] = ev
 			}
 		case domain.SMSChallengeIssued:
@@ -98,7 +98,9 @@ func (b Codebook) Open(ctx context.Context, merchant string) ([]Message, error) 
 			open[ev.Payout] = m
 			order = append(order, ev.Payout)
 		case domain.SMSConfirmed:
-			over = ev.Payout
+			if delete(open, ev.Payout); requests[ev.Payout].Excess == nil { // else its approval may ask for another code
+				over = ev.Payout
+			}
 		case domain.SMSChallengeLocked:
 			delete(open, ev.Payout) // a new code may follow
 		case domain.PayoutCancelled:

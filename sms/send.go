@@ -70,8 +70,12 @@ func compose(codes *Codes, e *eventstore.Recorded, issued domain.SMSChallengeIss
 	if issued.Total != nil {
 		money = *issued.Total
 	}
+	var cover domain.CoverLimit
+	if issued.Cover != nil {
+		cover = *issued.Cover
+	}
 	return Message{
-		Reference: reference(issued.Challenge, issued.Send), Code: codes.Code(in),
+		Reference: reference(issued.Challenge, issued.Send), Code: codes.Code(in), Cover: cover,
 		Merchant: merchant, Payout: issued.Payout, Order: r.OrderNo, Money: money, Count: 1 + len(domain.Each(issued.Others)),
 		Challenge: issued.Challenge, Send: issued.Send, Phone: issued.Phone,
 		IssuedAt: meta.EffectiveAt, ExpiresAt: issued.ExpiresAt,

@@ -53,11 +53,21 @@ type Message struct {
 	Order     string       // that the payout is for; empty where the request names none
 	Money     domain.Money // what the code is good for: a text names it to the operator
 	Count     int          // of payouts that the code confirms together, which a text names too; 1 mostly
+	// Cover is not zero if the code also covers further payouts. An SMS then states its total.
+	Cover     domain.CoverLimit
 	Challenge string
 	Send      int    // 1 for a payout's first code
 	Phone     string // pseudonym of To
 	// IssuedAt and ExpiresAt are effective times: their difference is the code's life.
 	IssuedAt, ExpiresAt time.Time
+}
+
+// Authorized is the most that entering the code can pay.
+func (m Message) Authorized() domain.Money {
+	if m.Cover.Total.Minor > 0 {
+		return m.Cover.Total
+	}
+	return m.Money
 }
 
 // String is safe to log.

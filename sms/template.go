@@ -15,7 +15,7 @@ import (
 type Variable struct{ Name, Value string }
 
 // Values are what templates can say of a message.
-var Values = []string{"code", "amount", "order", "count", "minutes", "amount_number", "currency", "order_tail"}
+var Values = []string{"code", "amount", "order", "count", "minutes", "amount_number", "currency", "order_tail", "payout_amount", "cover_minutes"}
 
 // ParseVariables reads the variables of a template in their order, such as
 // "code, money=amount, order": a name of Values, or the template's own name and =.
@@ -37,18 +37,23 @@ func ParseVariables(text string) (all []Variable, err error) {
 }
 
 // Text is what a value is for a message. Of several payouts the amount is the sum, and the
-// order is that of the first one with how many there are.
+// order is that of the first one with how many there are. With a cover the amount is its total, so
+// that a template written before covers never understates what the code authorizes.
 func (m Message) Text(value string) string {
 	switch value {
 	case "code":
 		return m.Code
 	case "amount":
 		if m.Money.Currency == "CNY" {
-			return m.Money.Amount()
+			return m.Authorized().Amount()
 		}
-		return m.Money.Amount() + " " + string(m.Money.Currency)
+		return m.Authorized().Amount() + " " + string(m.Money.Currency)
 	case "amount_number":
+		return m.Authorized().Amount()
+	case "payout_amount":
 		return m.Money.Amount()
+	case "cover_minutes":
+		return strconv.Itoa(m.Cover.Minutes)
 	case "currency":
 		return string(m.Money.Currency)
 	case "order":

@@ -100,7 +100,7 @@ func TestDefaultIsDeny(t *testing.T) {
 			t.Errorf("%s needs a second factor of an owner, who may not use it", e.Operation)
 		}
 		reads := e.Command == "" && e.Scope == Merchant && slices.Contains(e.Roles, domain.RoleAgent)
-		if reads != (e.Permission != "") {
+		if reads != (e.Permission != "" && e.Permission != domain.PermissionApprove) {
 			t.Errorf("%s needs the permission %q of agents", e.Operation, e.Permission)
 		}
 	}

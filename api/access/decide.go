@@ -112,6 +112,9 @@ func (e Entry) Standing(m *domain.Merchant, actor domain.Actor) *Denial {
 		}
 	case domain.RoleAgent:
 		a := m.Agents[actor.ID]
+		if e.Permission == domain.PermissionApprove && (a == nil || !slices.Contains(a.Permissions, e.Permission)) { // the code that agents always got
+			return forbidden(string(domain.RuleRoleForbidden), "role agent needs the approve permission to use this operation")
+		}
 		if a == nil || a.Removed {
 			return forbidden(string(domain.RulePermissionMissing), "this account is not an agent of the merchant")
 		}

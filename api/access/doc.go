@@ -53,7 +53,7 @@ type Entry struct {
 	Roles     []domain.Role
 	// PlatformWide are those of Roles that need a token for all merchants.
 	PlatformWide []domain.Role
-	// Permission is what an agent must hold in the merchant's stream, for reads.
+	// Permission is what an agent must hold in the merchant's stream, for reads and approvals.
 	Permission string
 	// Command is what the domain decides, for writes that give the ledger a
 	// command. Its own rules come on top of this table.

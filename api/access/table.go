@@ -43,6 +43,12 @@ func reconciling(e Entry) Entry {
 	return e
 }
 
+// supervising opens an entry to agents who have the approve permission.
+func supervising(e Entry) Entry {
+	e.Roles, e.Permission = []domain.Role{domain.RoleOwner, domain.RoleAgent, domain.RolePlatform}, domain.PermissionApprove
+	return e
+}
+
 // disputants can act in a dispute. The domain limits which ones an owner can resolve.
 var disputants = []domain.Role{domain.RoleOwner, domain.RolePlatform, domain.RoleAuditor}
 
@@ -107,6 +113,7 @@ var entries = []Entry{
 	plain("get-agreement", Shared, anybody, noRight),
 	plain("get-sms-exemption", Merchant, readers, view),
 	command("set-sms-exemption", Merchant, owner, domain.SetSMSExemption{}, yes),
+	command("set-sms-cover", Merchant, owner, domain.SetSMSCover{}, yes),
 
 	// Accounts.
 	plain("list-agents", Merchant, readers, view),
@@ -179,8 +186,9 @@ var entries = []Entry{
 	command("show-claim-link", Merchant, spenders, domain.ShowClaimLink{}, not),
 	command("revoke-claim-link", Merchant, linkManagers, domain.RevokeClaimLink{}, not),
 	command("reissue-claim-link", Merchant, linkManagers, domain.ReissueClaimLink{}, not),
-	command("approve-payout", Merchant, both, domain.ApprovePayout{}, yes),
-	command("reject-payout", Merchant, both, domain.RejectPayout{}, not),
+	supervising(command("approve-payout", Merchant, both, domain.ApprovePayout{}, yes)),
+	supervising(command("reject-payout", Merchant, both, domain.RejectPayout{}, not)),
+	command("review-payouts", Merchant, owner, domain.ReviewPayouts{}, not),
 	command("open-dispute", Merchant, disputants, domain.OpenDispute{}, not),
 	command("reply-to-dispute", Merchant, disputants, domain.ReplyToDispute{}, not),
 	command("resolve-dispute", Merchant, disputants, domain.ResolveDispute{}, not),

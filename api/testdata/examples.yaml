@@ -33,4 +33,5 @@ bodies:
   rail-callback: {rail_id: r-1}
   reject-payout: {why: too much}
   set-order-uploads: {allowed: true}
+  set-sms-cover: {total: {amount: "0.00", currency: CNY}} # the template allows no other
   set-quota: {daily_count: 5}

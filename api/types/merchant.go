@@ -38,6 +38,7 @@ type Merchant struct {
 	OwnerPhoneSince *time.Time      `json:"owner_phone_since,omitempty" doc:"Time of the last phone number change. Omitted if it never changed"`
 	Agents          int             `json:"agents"`
 	Exemption       Money           `json:"sms_exemption" doc:"Payouts up to this amount skip SMS confirmation. Zero disables the exemption"`
+	SMSCover        *SMSCover       `json:"sms_cover,omitempty" doc:"How much one verification code covers. Omitted if covers are off"`
 	Available       Money           `json:"available"`
 	Held            Money           `json:"held"`
 	Arrears         Money           `json:"arrears"`
@@ -96,7 +97,7 @@ type AgentPut struct {
 
 // AgentPatch sets what an agent may do.
 type AgentPatch struct {
-	Permissions []string `json:"permissions" doc:"Complete set of permissions to grant: view, initiate, export" maxItems:"3" enum:"view,initiate,export"`
+	Permissions []string `json:"permissions" doc:"Complete set of permissions to grant: view, initiate, export, approve" maxItems:"4" enum:"view,initiate,export,approve"`
 }
 
 // Agent is a sub-account.

@@ -55,6 +55,7 @@ type PayoutReceipt struct {
 	Warnings    []string   `json:"warnings,omitempty" maxItems:"100"`
 	Payouts     []string   `json:"payouts,omitempty" doc:"All payouts that share the verification code. If present, money is their total" maxItems:"200"`
 	Unsent      *Unsent    `json:"unsent,omitempty" doc:"Why no verification code was sent, when one can be requested, and what else to try. The payout still awaits a code"`
+	Clearance   *Clearance `json:"clearance,omitempty" doc:"Present if a cover, a code before the approval or a review applies"`
 	Events      []Event    `json:"events" doc:"Events that the command produced" maxItems:"1000"`
 }
 
@@ -129,6 +130,7 @@ type Payout struct {
 	RailNote      string          `json:"rail_note,omitempty" doc:"Note shown on the transfer"`
 	InternalNote  string          `json:"internal_note,omitempty" doc:"Internal note"`
 	Waiting       *Waiting        `json:"waits_for,omitempty" doc:"Action required before the payout can be paid. Returned only by get-payout"`
+	Rejection     string          `json:"rejection,omitempty" doc:"Reason that the approver gave for a rejection. Returned only by get-payout"`
 	HeldBack      *[]Failure      `json:"held_back,omitempty" doc:"Why a confirmed payout has not been submitted to its rail. It resumes automatically when the cause is resolved. Returned only by get-payout" maxItems:"10"`
 }
 
@@ -148,8 +150,11 @@ type Waiting struct {
 	Unsent    *Unsent    `json:"unsent,omitempty" doc:"Why the verification code was not sent, was not delivered or is no longer valid"`
 	Over      []Failure  `json:"over,omitempty" doc:"Limits that the payout will exceed if approved" maxItems:"100"`
 	// BlockedBy and RequesterRemoved are set for a code or an approval.
-	BlockedBy        []Failure `json:"blocked_by,omitempty" doc:"Why none of the merchant's payouts can be confirmed now, such as a suspension" maxItems:"100"`
-	RequesterRemoved bool      `json:"requester_removed,omitempty" doc:"Whether the agent who requested the payout was removed, so that it cannot be confirmed"`
+	BlockedBy        []Failure  `json:"blocked_by,omitempty" doc:"Why none of the merchant's payouts can be confirmed now, such as a suspension" maxItems:"100"`
+	RequesterRemoved bool       `json:"requester_removed,omitempty" doc:"Whether the agent who requested the payout was removed, so that it cannot be confirmed"`
+	Clearance        *Clearance `json:"clearance,omitempty" doc:"For a code, what it covers and what follows it"`
+	ApprovalPays     bool       `json:"approval_pays,omitempty" doc:"Whether the code was entered already, so that approving pays"`
+	SelfApproval     bool       `json:"self_approval,omitempty" doc:"Whether the caller, as owner and administrator, may approve their own request"`
 	// OtherCustomers is set for an approval.
 	OtherCustomers int `json:"other_customers,omitempty" doc:"If the payee account is not the order's, the number of other customers whose payouts it received in the past year"`
 }

@@ -12,17 +12,17 @@ type Tasks struct {
 
 // Task is something that waits for somebody, or that somebody should know.
 type Task struct {
-	Kind        string     `json:"kind" enum:"approval,code,held_back,claim,customer,unknown,failed,dispute,refund,break,finding,low_balance,arrears,owed"`
+	Kind        string     `json:"kind" enum:"approval,code,held_back,claim,customer,unknown,failed,expired,rejected,review,dispute,refund,break,finding,low_balance,arrears,owed"`
 	Yours       bool       `json:"yours" doc:"Whether the caller can act on this task"`
 	ID          string     `json:"id,omitempty" doc:"ID of the break or finding"`
 	PayoutNo    string     `json:"payout_no,omitempty"`
 	OrderNo     string     `json:"order_no,omitempty"`
 	Money       *Money     `json:"money,omitempty" doc:"Payout amount, total refunded, amount owed or remaining balance, depending on the task"`
 	By          string     `json:"requested_by,omitempty" doc:"Requester of the payout" example:"agent/amy"`
-	Payee       string     `json:"payee,omitempty" doc:"For an approval, the masked payee account"`
-	PayeeOrigin string     `json:"payee_origin,omitempty" enum:"order,replaced,added,claimed" doc:"For an approval, the payout's payee_origin"`
+	Payee       string     `json:"payee,omitempty" doc:"For an approval or a review, the masked payee account"`
+	PayeeOrigin string     `json:"payee_origin,omitempty" enum:"order,replaced,added,claimed" doc:"For an approval or a review, the payout's payee_origin"`
 	OpenedBy    string     `json:"opened_by,omitempty" doc:"For a dispute, who opened it" example:"customer"`
-	Detail      string     `json:"detail,omitempty" doc:"Break kind, finding description or payment failure reason"`
+	Detail      string     `json:"detail,omitempty" doc:"Break kind, finding description, reason of a failure or rejection, or the status in which a payout expired"`
 	Since       *time.Time `json:"since,omitempty"`
 	Until       *time.Time `json:"until,omitempty" doc:"Expiry time, or the response deadline of a dispute"`
 }

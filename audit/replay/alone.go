@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/json"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -54,10 +55,14 @@ func OpenAlone(m *domain.Merchant, payout string, next []eventstore.Recorded) (*
 	// The fields are listed so that a new one stays out of evidence until somebody decides otherwise.
 	alone := &domain.Merchant{
 		ID: m.ID, Rev: m.Rev, At: m.At, Registered: m.Registered, Profile: m.Profile, Invited: m.Invited, Agreement: m.Agreement,
-		Service: m.Service, Suspension: m.Suspension, Adopted: m.Adopted, Exemption: m.Exemption, Owner: m.Owner, Agents: few.Agents,
+		Service: m.Service, Suspension: m.Suspension, Adopted: m.Adopted, Exemption: m.Exemption, CoverLimit: m.CoverLimit,
+		Owner: *withoutOtherPayouts(&m.Owner, next), Agents: maps.Clone(few.Agents),
 		Wallet: m.Wallet, Arrears: m.Arrears, MerchantDay: m.MerchantDay, OpenPayouts: m.OpenPayouts,
 		Payouts: map[string]*domain.Payout{}, Orders: map[string]*domain.Order{}, Customers: map[string]*domain.Customer{},
 		Disputes: map[string]*domain.PayoutDisputes{},
+	}
+	for id, a := range alone.Agents {
+		alone.Agents[id] = withoutOtherPayouts(a, next)
 	}
 	if p := few.Payouts[payout]; p != nil {
 		alone.Payouts[payout] = withoutSharedCode(p)
@@ -68,6 +73,19 @@ func OpenAlone(m *domain.Merchant, payout string, next []eventstore.Recorded) (*
 		keepOwn(alone, few, payout)
 	}
 	return openingOf(alone)
+}
+
+// withoutOtherPayouts keeps an account's cover only if the events name it, and of the payouts that
+// await review only how many there are.
+func withoutOtherPayouts(a *domain.Account, events []eventstore.Recorded) *domain.Account {
+	own := *a
+	if a.Cover != nil && placeholders(events)(a.Cover.Challenge) != a.Cover.Challenge {
+		own.Cover = nil
+	}
+	if a.Unreviewed != nil {
+		own.Unreviewed = slices.Repeat([]string{"other"}, len(a.Unreviewed))
+	}
+	return &own
 }
 
 func withoutSharedCode(p *domain.Payout) *domain.Payout {

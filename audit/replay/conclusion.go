@@ -28,6 +28,11 @@ type Conclusion struct {
 	Confirmed *Act `json:"confirmed,omitempty"` // with an SMS code
 	Exempt    bool `json:"exempt,omitempty"`    // authorized without a code
 
+	CoveredBy    string `json:"covered_by,omitempty"`    // the challenge whose code covers the payout
+	SelfApproved bool   `json:"self_approved,omitempty"` // by the requester, as owner and administrator
+	NeedsReview  bool   `json:"needs_review,omitempty"`  // in place of an approval of its account
+	Reviewed     *Act   `json:"reviewed,omitempty"`
+
 	// Separation is how the requester and the approver are connected: one of the Separation
 	// constants, or "" if the log shows no connection.
 	Separation string `json:"separation,omitempty"`
@@ -145,7 +150,7 @@ func Conclude(s *Story) Conclusion {
 			c.noteCredential(*b.Closed)
 		}
 	}
-	if c.Approved != nil {
+	if c.Approved != nil && !c.SelfApproved {
 		c.Separation = separation(&c.Requested, c.Approved)
 	}
 	c.AwaitsAccount = c.AwaitsAccount && c.Payee == nil && reference == ""
@@ -161,18 +166,29 @@ func (c *Conclusion) noteDecision(e domain.Event, step *Step) {
 	case domain.PayoutRequested:
 		c.noteRequest(&e.PayoutTerms, e.Labels, act)
 		c.Refusals, c.AwaitsAccount = nil, e.Claim == domain.ClaimAccount // a booking after a restore overrides a refused retry
+		c.Excess, c.CoveredBy, c.NeedsReview = domain.Each(e.Excess), e.Cover, e.Review != ""
 	case domain.PayoutRefused:
 		c.noteRequest(&e.PayoutTerms, e.Labels, act)
 		c.Refusals = e.Failures
 	case domain.ApprovalRequested:
-		c.Excess = append(c.Excess, e.Excess...)
+		if !slices.Equal(c.Excess, e.Excess) || c.Approved != nil { // else the request listed them
+			c.Excess = append(c.Excess, e.Excess...)
+		}
 		c.Approved = nil // an account from a claim link may need a second approval
 	case domain.PayoutApproved:
-		act.Why, c.Approved = e.Why, &act
+		act.Why, c.Approved, c.SelfApproved = e.Why, &act, e.Self
+	case domain.PayoutClaimed:
+		if e.Review != "" {
+			c.NeedsReview, c.Reviewed = true, nil
+		}
+	case domain.PayoutReviewed:
+		c.Reviewed = &act
+	case domain.SMSConfirmed:
+		c.Confirmed = &act
 	case domain.PayoutRejected:
 		act.Why, c.Rejected = e.Why, &act
 	case domain.PayoutAuthorized:
-		if c.Exempt = e.By == domain.ConfirmExempt; e.By == domain.ConfirmBySMS {
+		if c.Exempt = e.By == domain.ConfirmExempt; e.By == domain.ConfirmBySMS && c.Confirmed == nil {
 			c.Confirmed = &act
 		}
 	}

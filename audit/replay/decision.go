@@ -47,6 +47,9 @@ func (t *Teller) decide(m *domain.Merchant, e domain.Event, meta domain.Meta) er
 	if p := &adopted.Policy; terms.Claim != "" || p.ClaimLinksToStaff || p.ExpireClaimHours > 0 {
 		t.story.Form = FormClaim
 	}
+	if p := &adopted.Policy; p.SMSCoverMax != nil || p.SMSCoverMinutesMax > 0 || p.CodeBeforeApproval || p.OwnerSelfApproval != "" || p.PayeeReviewMax != nil {
+		t.story.Form = FormProvenance
+	}
 	t.story.Decision = Decision{
 		At: meta.EffectiveAt.UTC(), By: meta.Actor.String(), Entry: terms.Entry, Outcome: outcome,
 		Policy: Policy{Name: adopted.Name, Version: adopted.Version, Limits: adopted.Policy},

@@ -18,7 +18,8 @@ const FormPayee = 2
 // FormClaim is the form of a story that depends on claim links, for the same reason.
 const FormClaim = 3
 
-// FormProvenance is the form of a story that has breaks, people or their credentials, for the same reason.
+// FormProvenance is the form of a story that has breaks, people or their credentials, or whose policy
+// has covers, a code before approval, self-approval or review, for the same reason.
 const FormProvenance = 4
 
 // Story is what happened to a payout, or to a request that was refused. Amounts are
@@ -144,6 +145,7 @@ const (
 	OutcomeRefused  = "refused"
 	OutcomeSMS      = domain.ConfirmBySMS
 	OutcomeExempt   = domain.ConfirmExempt
+	OutcomeCover    = domain.ConfirmByCover
 	OutcomeApproval = domain.ConfirmByApproval
 )
 

@@ -200,7 +200,7 @@ func (w *WhatIf) again(rec *eventstore.Recorded, confirm string, terms *domain.P
 	var failing []domain.Failure
 	switch e := events[0].(type) {
 	case domain.PayoutRequested:
-		now = e.Confirm
+		now, failing = e.Confirm, domain.Each(e.Excess)
 		if len(events) > 1 {
 			if asked, ok := events[1].(domain.ApprovalRequested); ok {
 				failing = asked.Excess

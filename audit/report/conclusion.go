@@ -120,12 +120,18 @@ func (c *concluder) approval() (name, value string) {
 	switch {
 	case c.Rejected != nil:
 		return c.of("rejected_by"), c.act(c.Rejected)
+	case c.Approved != nil && c.SelfApproved:
+		return name, c.Say("replay.approval.self", "who", c.act(c.Approved))
 	case c.Approved != nil:
 		return name, c.act(c.Approved)
 	case len(c.Refusals) > 0:
 		return name, c.of("approval.refused")
 	case len(c.Excess) > 0:
 		return name, c.of("approval.missing")
+	case c.Reviewed != nil:
+		return name, c.Say("replay.approval.reviewed", "who", c.act(c.Reviewed))
+	case c.NeedsReview:
+		return name, c.of("approval.review")
 	case c.story.Decision.Outcome == domain.ConfirmRecovered:
 		return name, c.of("approval.lost")
 	}
@@ -136,6 +142,8 @@ func (c *concluder) confirmation() string {
 	switch {
 	case c.Confirmed != nil:
 		return c.act(c.Confirmed)
+	case c.CoveredBy != "":
+		return c.Say("replay.confirmation.cover", "code", c.CoveredBy)
 	case c.Exempt:
 		return c.of("confirmation.exempt")
 	}
@@ -211,6 +219,8 @@ func (c *concluder) rules() (all []string) {
 		return all
 	case c.story.Decision.Outcome == domain.ConfirmRecovered:
 		return []string{c.of("rule.recovered")}
+	case c.story.Decision.Outcome == replay.OutcomeCover:
+		return []string{c.of("rule.cover")}
 	case c.story.Decision.Outcome == replay.OutcomeExempt:
 		return []string{c.of("rule.exempt")}
 	}

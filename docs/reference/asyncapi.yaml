@@ -113,6 +113,8 @@ channels:
         $ref: '#/components/messages/io.amends.PayoutRequested.v1'
       io.amends.PayoutReturned.v1:
         $ref: '#/components/messages/io.amends.PayoutReturned.v1'
+      io.amends.PayoutReviewed.v1:
+        $ref: '#/components/messages/io.amends.PayoutReviewed.v1'
       io.amends.PayoutSubmitted.v1:
         $ref: '#/components/messages/io.amends.PayoutSubmitted.v1'
       io.amends.PermissionsGranted.v1:
@@ -167,6 +169,10 @@ channels:
         $ref: '#/components/messages/io.amends.SMSChallengeLocked.v1'
       io.amends.SMSConfirmed.v1:
         $ref: '#/components/messages/io.amends.SMSConfirmed.v1'
+      io.amends.SMSCoverOpened.v1:
+        $ref: '#/components/messages/io.amends.SMSCoverOpened.v1'
+      io.amends.SMSCoverSet.v1:
+        $ref: '#/components/messages/io.amends.SMSCoverSet.v1'
       io.amends.SMSDelivered.v1:
         $ref: '#/components/messages/io.amends.SMSDelivered.v1'
       io.amends.SMSExemptionSet.v1:
@@ -310,6 +316,8 @@ channels:
         $ref: '#/components/messages/io.amends.PayoutRequested.v1'
       io.amends.PayoutReturned.v1:
         $ref: '#/components/messages/io.amends.PayoutReturned.v1'
+      io.amends.PayoutReviewed.v1:
+        $ref: '#/components/messages/io.amends.PayoutReviewed.v1'
       io.amends.PayoutSubmitted.v1:
         $ref: '#/components/messages/io.amends.PayoutSubmitted.v1'
       io.amends.PermissionsGranted.v1:
@@ -364,6 +372,10 @@ channels:
         $ref: '#/components/messages/io.amends.SMSChallengeLocked.v1'
       io.amends.SMSConfirmed.v1:
         $ref: '#/components/messages/io.amends.SMSConfirmed.v1'
+      io.amends.SMSCoverOpened.v1:
+        $ref: '#/components/messages/io.amends.SMSCoverOpened.v1'
+      io.amends.SMSCoverSet.v1:
+        $ref: '#/components/messages/io.amends.SMSCoverSet.v1'
       io.amends.SMSDelivered.v1:
         $ref: '#/components/messages/io.amends.SMSDelivered.v1'
       io.amends.SMSExemptionSet.v1:
@@ -1736,6 +1748,33 @@ components:
             const: urn:amends:event:PayoutReturned:v1
           data:
             $ref: schemas/events/PayoutReturned.v1.json
+    io.amends.PayoutReviewed.v1:
+      name: PayoutReviewed
+      summary: PayoutReviewed records that the owner has looked at a payout that skipped approval.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.PayoutReviewed.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:PayoutReviewed:v1
+          data:
+            $ref: schemas/events/PayoutReviewed.v1.json
     io.amends.PayoutSubmitted.v1:
       name: PayoutSubmitted
       summary: PayoutSubmitted is stored durably before the rail is called. Reference is the payout number and is the same for every attempt. After a customer has corrected the account, it ends in R2 or R3.
@@ -2465,6 +2504,60 @@ components:
             const: urn:amends:event:SMSConfirmed:v1
           data:
             $ref: schemas/events/SMSConfirmed.v1.json
+    io.amends.SMSCoverOpened.v1:
+      name: SMSCoverOpened
+      summary: SMSCoverOpened records that a verified code covers further payouts of one session. It replaces the account's previous cover.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.SMSCoverOpened.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:SMSCoverOpened:v1
+          data:
+            $ref: schemas/events/SMSCoverOpened.v1.json
+    io.amends.SMSCoverSet.v1:
+      name: SMSCoverSet
+      summary: SMSCoverSet is the result of SetSMSCover. It ends all open covers. SetSMSCover sets how much one code may cover; a total of zero turns covers off. Only the owner can set it, up to the policy's sms_cover_max and sms_cover_minutes_max.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.SMSCoverSet.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:SMSCoverSet:v1
+          data:
+            $ref: schemas/events/SMSCoverSet.v1.json
     io.amends.SMSDelivered.v1:
       name: SMSDelivered
       summary: SMSDelivered records that the message was delivered.

@@ -409,14 +409,15 @@ components:
       additionalProperties: false
       properties:
         permissions:
-          description: "Complete set of permissions to grant: view, initiate, export"
+          description: "Complete set of permissions to grant: view, initiate, export, approve"
           items:
             enum:
               - view
               - initiate
               - export
+              - approve
             type: string
-          maxItems: 3
+          maxItems: 4
           type: array
       required:
         - permissions
@@ -1191,7 +1192,7 @@ components:
           maxItems: 1000
           type: array
         permissions:
-          description: "An agent's permissions: view, initiate, export"
+          description: "An agent's permissions: view, initiate, export, approve"
           items:
             type: string
           maxItems: 16
@@ -1703,6 +1704,31 @@ components:
       required:
         - type
         - data
+      type: object
+    Clearance:
+      additionalProperties: false
+      properties:
+        after_code:
+          description: "approval: the payout needs approval after its code. self_approval: the code takes the place of an approval"
+          enum:
+            - approval
+            - self_approval
+          type: string
+        covered_by:
+          description: ID of the challenge whose code covers the payout, so that it needs none of its own
+          type: string
+        covers:
+          $ref: "#/components/schemas/SMSCover"
+          description: What the payout's code also covers, if the session that requested the payout enters it
+        over:
+          description: Limits that after_code is about
+          items:
+            $ref: "#/components/schemas/Failure"
+          maxItems: 100
+          type: array
+        review:
+          description: Whether the owner reviews the payout afterwards instead of approving its account
+          type: boolean
       type: object
     ClosedDay:
       additionalProperties: false
@@ -2829,6 +2855,7 @@ components:
           PayoutRejected: "#/components/schemas/PayoutRejectedEvent"
           PayoutRequested: "#/components/schemas/PayoutRequestedEvent"
           PayoutReturned: "#/components/schemas/PayoutReturnedEvent"
+          PayoutReviewed: "#/components/schemas/PayoutReviewedEvent"
           PayoutSubmitted: "#/components/schemas/PayoutSubmittedEvent"
           PermissionsGranted: "#/components/schemas/PermissionsGrantedEvent"
           PersonalDataErased: "#/components/schemas/PersonalDataErasedEvent"
@@ -2856,6 +2883,8 @@ components:
           SMSChallengeIssued: "#/components/schemas/SMSChallengeIssuedEvent"
           SMSChallengeLocked: "#/components/schemas/SMSChallengeLockedEvent"
           SMSConfirmed: "#/components/schemas/SMSConfirmedEvent"
+          SMSCoverOpened: "#/components/schemas/SMSCoverOpenedEvent"
+          SMSCoverSet: "#/components/schemas/SMSCoverSetEvent"
           SMSDelivered: "#/components/schemas/SMSDeliveredEvent"
           SMSExemptionSet: "#/components/schemas/SMSExemptionSetEvent"
           SMSNotDelivered: "#/components/schemas/SMSNotDeliveredEvent"
@@ -2926,6 +2955,7 @@ components:
         - $ref: "#/components/schemas/PayoutRejectedEvent"
         - $ref: "#/components/schemas/PayoutRequestedEvent"
         - $ref: "#/components/schemas/PayoutReturnedEvent"
+        - $ref: "#/components/schemas/PayoutReviewedEvent"
         - $ref: "#/components/schemas/PayoutSubmittedEvent"
         - $ref: "#/components/schemas/PermissionsGrantedEvent"
         - $ref: "#/components/schemas/PersonalDataErasedEvent"
@@ -2953,6 +2983,8 @@ components:
         - $ref: "#/components/schemas/SMSChallengeIssuedEvent"
         - $ref: "#/components/schemas/SMSChallengeLockedEvent"
         - $ref: "#/components/schemas/SMSConfirmedEvent"
+        - $ref: "#/components/schemas/SMSCoverOpenedEvent"
+        - $ref: "#/components/schemas/SMSCoverSetEvent"
         - $ref: "#/components/schemas/SMSDeliveredEvent"
         - $ref: "#/components/schemas/SMSExemptionSetEvent"
         - $ref: "#/components/schemas/SMSNotDeliveredEvent"
@@ -4103,6 +4135,9 @@ components:
           type: integer
         service:
           $ref: "#/components/schemas/Service"
+        sms_cover:
+          $ref: "#/components/schemas/SMSCover"
+          description: How much one verification code covers. Omitted if covers are off
         sms_exemption:
           $ref: "#/components/schemas/Money"
           description: Payouts up to this amount skip SMS confirmation. Zero disables the exemption
@@ -5305,6 +5340,9 @@ components:
         reason_label:
           description: Label of the reason at the time of the request
           type: string
+        rejection:
+          description: Reason that the approver gave for a rejection. Returned only by get-payout
+          type: string
         requested_at:
           format: date-time
           type: string
@@ -5344,6 +5382,8 @@ components:
             - "null"
         payout_no:
           type: string
+        self:
+          type: boolean
         why:
           type: string
       required:
@@ -5380,6 +5420,8 @@ components:
       additionalProperties: true
       properties:
         by:
+          type: string
+        cover:
           type: string
         payout_no:
           type: string
@@ -5462,6 +5504,8 @@ components:
         rail:
           type: string
         reference:
+          type: string
+        review:
           type: string
       required:
         - payout_no
@@ -5720,6 +5764,9 @@ components:
     PayoutReceipt:
       additionalProperties: false
       properties:
+        clearance:
+          $ref: "#/components/schemas/Clearance"
+          description: Present if a cover, a code before the approval or a review applies
         dry_run:
           description: Whether this was a dry run, which records nothing
           type: boolean
@@ -5796,6 +5843,8 @@ components:
     PayoutRefusedData:
       additionalProperties: true
       properties:
+        administrator:
+          type: string
         buyer_note:
           type: string
         claim:
@@ -5837,6 +5886,8 @@ components:
         reason:
           type: string
         reason_label:
+          type: string
+        session:
           type: string
       required:
         - payout_no
@@ -6010,11 +6061,15 @@ components:
     PayoutRequestedData:
       additionalProperties: true
       properties:
+        administrator:
+          type: string
         buyer_note:
           type: string
         claim:
           type: string
         confirm:
+          type: string
+        cover:
           type: string
         customer:
           $ref: "#/components/schemas/StoredSubject"
@@ -6024,6 +6079,10 @@ components:
           type: string
         entry:
           type: string
+        excess:
+          items:
+            $ref: "#/components/schemas/StoredFailure"
+          type: array
         external:
           type: string
         internal_note:
@@ -6049,6 +6108,10 @@ components:
         reason:
           type: string
         reason_label:
+          type: string
+        review:
+          type: string
+        session:
           type: string
       required:
         - payout_no
@@ -6130,6 +6193,56 @@ components:
         type:
           enum:
             - io.amends.PayoutReturned.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PayoutReview:
+      additionalProperties: false
+      properties:
+        payouts:
+          description: Payout numbers. Those that await no review are ignored
+          items:
+            type: string
+          maxItems: 200
+          minItems: 1
+          type: array
+      required:
+        - payouts
+      type: object
+    PayoutReviewedData:
+      additionalProperties: true
+      properties:
+        agent:
+          type: string
+        payout_no:
+          type: string
+      required:
+        - payout_no
+        - agent
+      type: object
+    PayoutReviewedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PayoutReviewedData"
+        type:
+          enum:
+            - PayoutReviewed
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    PayoutReviewedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/PayoutReviewedData"
+        type:
+          enum:
+            - io.amends.PayoutReviewed.v1
           type: string
       required:
         - type
@@ -7058,7 +7171,7 @@ components:
       additionalProperties: false
       properties:
         detail:
-          description: Break kind, finding description or payment failure reason
+          description: Break kind, finding description, reason of a failure or rejection, or the status in which a payout expired
           type: string
         id:
           description: ID of the break or finding
@@ -7072,6 +7185,9 @@ components:
             - customer
             - unknown
             - failed
+            - expired
+            - rejected
+            - review
             - dispute
             - refund
             - break
@@ -7095,10 +7211,10 @@ components:
         order_no:
           type: string
         payee:
-          description: For an approval, the masked payee account
+          description: For an approval or a review, the masked payee account
           type: string
         payee_origin:
-          description: For an approval, the payout's payee_origin
+          description: For an approval or a review, the payout's payee_origin
           enum:
             - order
             - replaced
@@ -8386,6 +8502,8 @@ components:
           type: string
         challenge:
           type: string
+        cover:
+          $ref: "#/components/schemas/StoredCoverLimit"
         digits:
           format: int64
           type: integer
@@ -8518,6 +8636,109 @@ components:
         type:
           enum:
             - io.amends.SMSConfirmed.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    SMSCover:
+      additionalProperties: false
+      properties:
+        minutes:
+          description: How long a cover lasts after its code is entered
+          examples:
+            - 240
+          format: int64
+          maximum: 1440
+          minimum: 0
+          type: integer
+        total:
+          $ref: "#/components/schemas/Money"
+          description: Total of the payouts that one code covers, including the one that it was sent for. Zero turns covers off
+      required:
+        - total
+        - minutes
+      type: object
+    SMSCoverOpenedData:
+      additionalProperties: true
+      properties:
+        challenge:
+          type: string
+        expires_at:
+          format: date-time
+          type: string
+        payout_no:
+          type: string
+        session:
+          type: string
+        total:
+          $ref: "#/components/schemas/StoredMoney"
+      required:
+        - payout_no
+        - challenge
+        - session
+        - total
+        - expires_at
+      type: object
+    SMSCoverOpenedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/SMSCoverOpenedData"
+        type:
+          enum:
+            - SMSCoverOpened
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    SMSCoverOpenedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/SMSCoverOpenedData"
+        type:
+          enum:
+            - io.amends.SMSCoverOpened.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    SMSCoverSetData:
+      additionalProperties: true
+      properties:
+        minutes:
+          format: int64
+          type: integer
+        total:
+          $ref: "#/components/schemas/StoredMoney"
+      required:
+        - total
+        - minutes
+      type: object
+    SMSCoverSetEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/SMSCoverSetData"
+        type:
+          enum:
+            - SMSCoverSet
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    SMSCoverSetWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/SMSCoverSetData"
+        type:
+          enum:
+            - io.amends.SMSCoverSet.v1
           type: string
       required:
         - type
@@ -9901,6 +10122,18 @@ components:
           format: int64
           type: integer
       type: object
+    StoredCoverLimit:
+      additionalProperties: true
+      properties:
+        minutes:
+          format: int64
+          type: integer
+        total:
+          $ref: "#/components/schemas/StoredMoney"
+      required:
+        - total
+        - minutes
+      type: object
     StoredFailure:
       additionalProperties: true
       properties:
@@ -10112,6 +10345,8 @@ components:
           type: array
         claim_links_to_staff:
           type: boolean
+        code_before_approval:
+          type: boolean
         customer_count_days:
           format: int64
           type: integer
@@ -10175,6 +10410,8 @@ components:
         order_window_days:
           format: int64
           type: integer
+        owner_self_approval:
+          type: string
         payee_customers_days:
           format: int64
           type: integer
@@ -10183,6 +10420,8 @@ components:
           type: integer
         payee_not_on_order:
           type: string
+        payee_review_max:
+          $ref: "#/components/schemas/StoredMoney"
         payee_source:
           type: string
         platform_approval_above:
@@ -10206,6 +10445,11 @@ components:
           type: boolean
         self_after_sales_required:
           type: boolean
+        sms_cover_max:
+          $ref: "#/components/schemas/StoredMoney"
+        sms_cover_minutes_max:
+          format: int64
+          type: integer
         sms_digits:
           format: int64
           type: integer
@@ -10331,7 +10575,7 @@ components:
       additionalProperties: false
       properties:
         detail:
-          description: Break kind, finding description or payment failure reason
+          description: Break kind, finding description, reason of a failure or rejection, or the status in which a payout expired
           type: string
         id:
           description: ID of the break or finding
@@ -10345,6 +10589,9 @@ components:
             - customer
             - unknown
             - failed
+            - expired
+            - rejected
+            - review
             - dispute
             - refund
             - break
@@ -10364,10 +10611,10 @@ components:
         order_no:
           type: string
         payee:
-          description: For an approval, the masked payee account
+          description: For an approval or a review, the masked payee account
           type: string
         payee_origin:
-          description: For an approval, the payout's payee_origin
+          description: For an approval or a review, the payout's payee_origin
           enum:
             - order
             - replaced
@@ -10789,12 +11036,18 @@ components:
     Waiting:
       additionalProperties: false
       properties:
+        approval_pays:
+          description: Whether the code was entered already, so that approving pays
+          type: boolean
         blocked_by:
           description: Why none of the merchant's payouts can be confirmed now, such as a suspension
           items:
             $ref: "#/components/schemas/Failure"
           maxItems: 100
           type: array
+        clearance:
+          $ref: "#/components/schemas/Clearance"
+          description: For a code, what it covers and what follows it
         code_until:
           description: Time at which the verification code expires. Omitted if there is no valid code
           format: date-time
@@ -10840,6 +11093,9 @@ components:
           description: Earliest time at which a new code can be requested. Omitted if no wait applies
           format: date-time
           type: string
+        self_approval:
+          description: Whether the caller, as owner and administrator, may approve their own request
+          type: boolean
         unsent:
           $ref: "#/components/schemas/Unsent"
           description: Why the verification code was not sent, was not delivered or is no longer valid
@@ -11187,6 +11443,7 @@ components:
           io.amends.PayoutRejected.v1: "#/components/schemas/PayoutRejectedWebhook"
           io.amends.PayoutRequested.v1: "#/components/schemas/PayoutRequestedWebhook"
           io.amends.PayoutReturned.v1: "#/components/schemas/PayoutReturnedWebhook"
+          io.amends.PayoutReviewed.v1: "#/components/schemas/PayoutReviewedWebhook"
           io.amends.PayoutSubmitted.v1: "#/components/schemas/PayoutSubmittedWebhook"
           io.amends.PermissionsGranted.v1: "#/components/schemas/PermissionsGrantedWebhook"
           io.amends.PersonalDataErased.v1: "#/components/schemas/PersonalDataErasedWebhook"
@@ -11214,6 +11471,8 @@ components:
           io.amends.SMSChallengeIssued.v1: "#/components/schemas/SMSChallengeIssuedWebhook"
           io.amends.SMSChallengeLocked.v1: "#/components/schemas/SMSChallengeLockedWebhook"
           io.amends.SMSConfirmed.v1: "#/components/schemas/SMSConfirmedWebhook"
+          io.amends.SMSCoverOpened.v1: "#/components/schemas/SMSCoverOpenedWebhook"
+          io.amends.SMSCoverSet.v1: "#/components/schemas/SMSCoverSetWebhook"
           io.amends.SMSDelivered.v1: "#/components/schemas/SMSDeliveredWebhook"
           io.amends.SMSExemptionSet.v1: "#/components/schemas/SMSExemptionSetWebhook"
           io.amends.SMSNotDelivered.v1: "#/components/schemas/SMSNotDeliveredWebhook"
@@ -11285,6 +11544,7 @@ components:
         - $ref: "#/components/schemas/PayoutRejectedWebhook"
         - $ref: "#/components/schemas/PayoutRequestedWebhook"
         - $ref: "#/components/schemas/PayoutReturnedWebhook"
+        - $ref: "#/components/schemas/PayoutReviewedWebhook"
         - $ref: "#/components/schemas/PayoutSubmittedWebhook"
         - $ref: "#/components/schemas/PermissionsGrantedWebhook"
         - $ref: "#/components/schemas/PersonalDataErasedWebhook"
@@ -11312,6 +11572,8 @@ components:
         - $ref: "#/components/schemas/SMSChallengeIssuedWebhook"
         - $ref: "#/components/schemas/SMSChallengeLockedWebhook"
         - $ref: "#/components/schemas/SMSConfirmedWebhook"
+        - $ref: "#/components/schemas/SMSCoverOpenedWebhook"
+        - $ref: "#/components/schemas/SMSCoverSetWebhook"
         - $ref: "#/components/schemas/SMSDeliveredWebhook"
         - $ref: "#/components/schemas/SMSExemptionSetWebhook"
         - $ref: "#/components/schemas/SMSNotDeliveredWebhook"
@@ -13633,7 +13895,7 @@ paths:
       x-roles:
         - owner
     patch:
-      description: An agent needs the view, initiate and export permissions to request a payout.
+      description: An agent needs the view, initiate and export permissions to request a payout. With approve it can approve and reject other agents' payouts.
       operationId: grant-permissions
       parameters:
         - description: Merchant ID
@@ -18119,7 +18381,7 @@ paths:
         - agent
   /v1/merchants/{merchant}/payouts/{payout}:approve:
     post:
-      description: The approver must not be the requester.
+      description: The approver must not be the requester, unless the policy's owner_self_approval applies. If the code came first, approving pays.
       operationId: approve-payout
       parameters:
         - description: Merchant ID
@@ -18208,8 +18470,10 @@ paths:
       summary: Approve a payout that exceeds its limits
       tags:
         - payouts
+      x-permission: approve
       x-roles:
         - owner
+        - agent
         - platform
   /v1/merchants/{merchant}/payouts/{payout}:book:
     post:
@@ -18743,8 +19007,10 @@ paths:
       summary: Reject a payout that is awaiting approval
       tags:
         - payouts
+      x-permission: approve
       x-roles:
         - owner
+        - agent
         - platform
   /v1/merchants/{merchant}/payouts/{payout}:resend:
     post:
@@ -19426,6 +19692,89 @@ paths:
       x-roles:
         - owner
         - agent
+  /v1/merchants/{merchant}/payouts:review:
+    post:
+      description: Payouts that skipped approval under the policy's payee_review_max are tasks of the kind review until the owner marks them.
+      operationId: review-payouts
+      parameters:
+        - description: Merchant ID
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
+        - description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
+          in: header
+          name: Idempotency-Key
+          schema:
+            description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
+            maxLength: 128
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/PayoutReview"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Changed"
+          description: OK
+          headers:
+            Idempotency-Replayed:
+              schema:
+                description: true if this is the stored response to an earlier request with the same idempotency key or payment reference
+                type: string
+            Ledger-Position:
+              schema:
+                description: Position of the command's last event. Pass it as min_position to read your own write
+                format: int64
+                type: integer
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "408":
+          $ref: "#/components/responses/RequestTimeout"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "413":
+          $ref: "#/components/responses/RequestEntityTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Mark payouts as reviewed
+      tags:
+        - payouts
+      x-roles:
+        - owner
   /v1/merchants/{merchant}/people:erase:
     post:
       description: Affects this merchant only. Refused with ERASURE_HELD while the person has an open case or payout. Limits still apply if the person returns. If the request is interrupted, retry with the same Idempotency-Key to complete it.
@@ -21969,6 +22318,89 @@ paths:
         - service
       x-roles:
         - owner
+  /v1/merchants/{merchant}/sms-cover:
+    put:
+      description: A code then also covers further payouts of the login session that entered it, within the policy's sms_cover_max and sms_cover_minutes_max. A change ends all open covers. API tokens get no cover.
+      operationId: set-sms-cover
+      parameters:
+        - description: Merchant ID
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
+        - description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
+          in: header
+          name: Idempotency-Key
+          schema:
+            description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
+            maxLength: 128
+            type: string
+        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SMSCover"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Changed"
+          description: OK
+          headers:
+            Idempotency-Replayed:
+              schema:
+                description: true if this is the stored response to an earlier request with the same idempotency key or payment reference
+                type: string
+            Ledger-Position:
+              schema:
+                description: Position of the command's last event. Pass it as min_position to read your own write
+                format: int64
+                type: integer
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "408":
+          $ref: "#/components/responses/RequestTimeout"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "413":
+          $ref: "#/components/responses/RequestEntityTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Set how much one verification code covers
+      tags:
+        - sms-exemption
+      x-roles:
+        - owner
   /v1/merchants/{merchant}/sms-exemption:
     get:
       operationId: get-sms-exemption
@@ -22520,7 +22952,7 @@ paths:
         - platform
   /v1/merchants/{merchant}/tasks:
     get:
-      description: Includes pending approvals and verification codes, payouts awaiting the customer's claim or confirmation, unknown outcomes, recent failures, recent refunds after a payout, disputes, breaks, findings, a low balance and amounts owed. A claim whose link is revoked has the detail revoked, and a resolved dispute whose follow-up payout came back the detail unsettled. Agents see only their own payouts.
+      description: Includes pending approvals and verification codes, payouts awaiting the customer's claim or confirmation, unknown outcomes, recent failures, the caller's recently expired and rejected payouts, payouts to review, recent refunds after a payout, disputes, breaks, findings, a low balance and amounts owed. A claim whose link is revoked has the detail revoked, and a resolved dispute whose follow-up payout came back the detail unsettled. Agents see only their own payouts, and those that they can approve.
       operationId: list-tasks
       parameters:
         - description: Merchant ID

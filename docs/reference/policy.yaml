@@ -122,6 +122,15 @@ approval_floor: "20.00"
 # Why: exceptions to these amount limits can be justified; other rules always refuse.
 approval_rules: [AMOUNT_ABOVE_MAX, QUOTA_EXCEEDED, CUSTOMER_LIMIT_EXCEEDED]
 
+# Whether the requester enters the SMS code before the approval, so that approving pays. Otherwise
+# the code is sent after the approval.
+# code_before_approval: true
+
+# When an owner whose login also administers the ledger confirms their own request with an SMS code
+# in place of an approval: never, sole_merchant (while the ledger has no other merchant) or always.
+# The record says that no second person approved. Defaults to never.
+# owner_self_approval: sole_merchant
+
 # A request for the same order and reason as an earlier payout, or for the same customer and amount
 # within this many minutes, must refer to that payout to proceed.
 # A number of minutes, 1 to 1440.
@@ -173,6 +182,12 @@ payee_customers_max: 3
 # Why: about a month.
 payee_customers_days: 30
 
+# With require_approval, an agent's payout to an account that its order lacks needs no approval
+# while the order's payouts total at most this amount and the account has received none for another
+# customer within payee_customers_days. It needs an SMS code or a cover, and the owner reviews it
+# afterwards. Requires payee_customers_max.
+# payee_review_max: "50.00"
+
 # A payout above this amount waits for the platform's approval if its account did not come from the
 # platform: staff typed it, uploaded it with the order, named the customer who claims it, or saw the
 # claim link. This applies to the owner's requests too, and the owner cannot approve it.
@@ -210,12 +225,20 @@ sms_exempt_daily_count: 10
 # Why: a per-payout threshold alone can be bypassed by splitting a payout.
 sms_exempt_daily_amount: "100.00"
 
-# How long the exemption is suspended after an account's phone number changes.
+# How long the exemption and new covers are suspended after an account's phone number changes.
 # A number of hours, 1 to 8784.
 # Why: changing the phone number is a common step in an account takeover.
 sms_exempt_phone_hours: 24
 
 # ---- SMS codes ----
+
+# Largest total that an owner can let one code cover, for payouts from the login session that
+# entered it. If omitted, a code confirms only the payouts that it was sent for.
+# sms_cover_max: "2000.00"
+
+# Longest time that an owner can let one code cover. It has no effect without sms_cover_max.
+# A number of minutes, 1 to 1440. Defaults to 480.
+# sms_cover_minutes_max: 480
 
 # The length of a code.
 # A number of digits, 4 to 10. Defaults to 6.

@@ -170,7 +170,7 @@ func (r *Record) from(e *projections.Event) {
 func changes(body domain.Event) bool {
 	switch body.(type) {
 	case domain.SMSSent, domain.SMSSendFailed, domain.SMSDelivered, domain.SMSNotDelivered, domain.SMSAttempted, domain.SMSConfirmed, domain.SMSChallengeLocked,
-		domain.DisputeJoined, domain.DisputeReplied, domain.DisputeReminded:
+		domain.SMSCoverOpened, domain.PayoutReviewed, domain.DisputeJoined, domain.DisputeReplied, domain.DisputeReminded:
 		return false
 	}
 	return true

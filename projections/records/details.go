@@ -70,7 +70,9 @@ func DetailsOf(body domain.Event) Details {
 	case domain.SMSChallengeLocked:
 		return Details{Challenge: b.Challenge, Tries: b.Tries}
 	case domain.PayoutAuthorized:
-		return Details{Confirm: b.By}
+		return Details{Confirm: b.By, Challenge: b.Cover}
+	case domain.SMSCoverOpened:
+		return Details{Challenge: b.Challenge, ExpiresAt: b.ExpiresAt}
 	case domain.PayoutHeldBack:
 		return Details{Failures: b.Failures}
 	case domain.PayoutSubmitted:

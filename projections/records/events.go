@@ -20,6 +20,8 @@ var payoutEvents = []domain.Event{
 	domain.SMSNotDelivered{},
 	domain.SMSAttempted{},
 	domain.SMSConfirmed{},
+	domain.SMSCoverOpened{},
+	domain.PayoutReviewed{},
 	domain.SMSChallengeLocked{},
 	domain.ApprovalRequested{},
 	domain.PayoutApproved{},

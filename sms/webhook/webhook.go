@@ -67,8 +67,15 @@ func (s *Sender) Name() string { return Name }
 // Message is the body of a POST. Its webhook-id is the reference: a text that comes twice
 // need be sent once.
 type Message struct {
-	Type string `json:"type"` // sms.code
-	Data Code   `json:"data"`
+	Type  string `json:"type"` // sms.code
+	Data  Code   `json:"data"`
+	Cover *Cover `json:"cover,omitempty"`
+}
+
+// Cover says that the code also covers further payouts. Code.Amount is then the total that it covers.
+type Cover struct {
+	PayoutAmount string `json:"payout_amount"` // of the payout that the code is sent for
+	Minutes      int    `json:"minutes"`
 }
 
 // Code is a text to send.
@@ -88,10 +95,15 @@ type Code struct {
 // Send implements sms.Sender. A status of 2xx says that the text was taken, 422 that it
 // never will be; everything else is tried again.
 func (s *Sender) Send(ctx context.Context, m sms.Message) (string, error) {
-	body, err := json.Marshal(Message{"sms.code", Code{
+	code := Code{
 		Reference: m.Reference, Number: m.Number(), Code: m.Code, Merchant: m.Merchant, Payout: m.Payout, Order: m.Order,
-		Amount: m.Money.Amount(), Currency: string(m.Money.Currency), Count: max(1, m.Count), ExpiresAt: m.ExpiresAt.UTC(),
-	}})
+		Amount: m.Authorized().Amount(), Currency: string(m.Money.Currency), Count: max(1, m.Count), ExpiresAt: m.ExpiresAt.UTC(),
+	}
+	message := Message{Type: "sms.code", Data: code}
+	if m.Cover.Minutes > 0 {
+		message.Cover = &Cover{PayoutAmount: m.Money.Amount(), Minutes: m.Cover.Minutes}
+	}
+	body, err := json.Marshal(message)
 	if err != nil {
 		return "", err
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/users"
 )
 
 // callerRoutes tell a caller who it is: a page shows no button that would be refused.
@@ -66,10 +67,24 @@ func open(c *route.Call, m *domain.Merchant) []string {
 }
 
 // stands tells whether the account behind an actor is one that an operation is open to.
-// Of agents, commands take all permissions, but for the change of their own phone.
+// Of agents, commands take the permissions for paying, but for approvals and the change of their own phone.
 func stands(e *access.Entry, m *domain.Merchant, actor domain.Actor) bool {
 	if e.Standing(m, actor) != nil {
 		return false
 	}
-	return actor.Role != domain.RoleAgent || e.Command == "" || e.Command == domain.CommandName(domain.ChangePhone{}) || len(m.Agents[actor.ID].Permissions) == route.AllPermissions
+	return actor.Role != domain.RoleAgent || e.Command == "" || e.Permission != "" || e.Command == domain.CommandName(domain.ChangePhone{}) || domain.PermitsPaying(m.Agents[actor.ID].Permissions)
+}
+
+// Administers reports whether the caller's login is both this merchant's owner and an
+// administrator of the whole ledger.
+func (s *Handlers) Administers(ctx context.Context, c *route.Call) (bool, error) {
+	d, err := s.users(ctx)
+	if err != nil {
+		return false, err
+	}
+	_, roles, err := d.Session(c.Principal)
+	has := func(role domain.Role, merchant string) bool {
+		return slices.ContainsFunc(roles, func(g users.Grant) bool { return g.Role == role && g.Merchant == merchant })
+	}
+	return has(domain.RolePlatform, "") && has(domain.RoleOwner, c.Merchant), s.userProblem(err)
 }

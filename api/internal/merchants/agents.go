@@ -43,7 +43,7 @@ func (s *Handlers) agentRoutes() {
 	}, s.addAgent)
 	route.Add(s.router, huma.Operation{
 		OperationID: "grant-permissions", Method: http.MethodPatch, Path: path + "/{agent}", Summary: "Set an agent's permissions",
-		Description: "An agent needs the view, initiate and export permissions to request a payout.", Tags: []string{"agents"}, Errors: route.CommandErrors,
+		Description: "An agent needs the view, initiate and export permissions to request a payout. With approve it can approve and reject other agents' payouts.", Tags: []string{"agents"}, Errors: route.CommandErrors,
 	}, func(ctx context.Context, c *route.Call, in *agentChange[types.AgentPatch]) (*route.Written[types.Changed], error) {
 		return s.Change(ctx, c, in.Key, domain.GrantPermissions{Agent: in.Agent, Permissions: in.Body.Permissions})
 	})
@@ -79,7 +79,7 @@ func (s *Handlers) listAgents(ctx context.Context, c *route.Call, _ *route.OfMer
 					out.Quota = "enabled"
 				}
 			}
-			out.CanPay = len(out.Permissions) == route.AllPermissions && out.Quota == "enabled"
+			out.CanPay = domain.PermitsPaying(a.Permissions) && out.Quota == "enabled"
 			phones[a.ID] = a.Phone.Pseudonym
 			body.Agents = append(body.Agents, out)
 		}

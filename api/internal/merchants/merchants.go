@@ -154,6 +154,9 @@ func merchantOf(m *domain.Merchant) types.Merchant {
 		Exemption: route.Money(m.Exemption.Minor, currency), Available: route.Money(m.Wallet.Available, currency), Held: route.Money(m.Wallet.Held, currency),
 		Arrears: route.Money(m.Arrears, currency), Owed: query.Owed(m.Wallet.Owed, currency), OpenPayouts: m.OpenPayouts, Revision: m.Rev,
 	}
+	if c := m.CoverLimit; c.Total.Minor > 0 {
+		out.SMSCover = &types.SMSCover{Total: route.Money(c.Total.Minor, currency), Minutes: c.Minutes}
+	}
 	out.Service.SuspendedByPlatform, out.Service.SuspensionWhy = m.Suspension.Active, m.Suspension.Why
 	if m.Service == domain.ServiceIsNone {
 		out.Service.State = "none"

@@ -73,6 +73,15 @@ func (s *Handlers) ruleRoutes() {
 		return domain.SetSMSExemption{Max: m}, err
 	}))
 	route.Add(s.router, huma.Operation{
+		OperationID: "set-sms-cover", Method: http.MethodPut, Path: "/v1/merchants/{merchant}/sms-cover",
+		Summary: "Set how much one verification code covers", Tags: []string{"sms-exemption"}, Errors: route.CommandErrors,
+		Description: "A code then also covers further payouts of the login session that entered it, within the policy's sms_cover_max and sms_cover_minutes_max. " +
+			"A change ends all open covers. API tokens get no cover.",
+	}, route.Command(s.Commands, func(_ context.Context, _ *route.Call, b *types.SMSCover) (domain.Command, error) {
+		total, err := route.ParseMoney("total", b.Total)
+		return domain.SetSMSCover{CoverLimit: domain.CoverLimit{Total: total, Minutes: b.Minutes}}, err
+	}))
+	route.Add(s.router, huma.Operation{
 		OperationID: "list-policies", Method: http.MethodGet, Path: "/v1/policies",
 		Summary: "List the latest version of each policy", Tags: []string{"policies"},
 	}, func(ctx context.Context, _ *route.Call, _ *struct{}) (*route.Body[types.Policies], error) {

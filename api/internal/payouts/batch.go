@@ -310,7 +310,7 @@ func statusOf(events []domain.Event) string {
 	for _, e := range events {
 		switch e := e.(type) {
 		case domain.PayoutRequested:
-			if e.Confirm == domain.ConfirmBySMS { // its code is asked for with those of others
+			if e.AwaitsCode() { // its code is asked for with those of others
 				status = domain.AwaitingSMS
 			}
 		case domain.SMSChallengeIssued:

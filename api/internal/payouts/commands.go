@@ -10,7 +10,6 @@ import (
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/vault"
@@ -65,7 +64,7 @@ func (s *Handlers) payoutRoutes() {
 		confirmPayout)
 	s.payoutVerb("resend", "Resend a payout's verification code", "Sends a new code and invalidates the previous one.", func(no string, _ types.Deed) domain.Command { return domain.ResendSMS{Payout: no} })
 	s.togetherRoutes()
-	s.payoutVerb("approve", "Approve a payout that exceeds its limits", "The approver must not be the requester.", func(no string, d types.Deed) domain.Command { return domain.ApprovePayout{Payout: no, Why: d.Why} })
+	s.payoutVerb("approve", "Approve a payout that exceeds its limits", "The approver must not be the requester, unless the policy's owner_self_approval applies. If the code came first, approving pays.", func(no string, d types.Deed) domain.Command { return domain.ApprovePayout{Payout: no, Why: d.Why} })
 	s.payoutVerb("reject", "Reject a payout that is awaiting approval", "", func(no string, d types.Deed) domain.Command { return domain.RejectPayout{Payout: no, Why: d.Why} })
 	s.payoutVerb("cancel", "Cancel a payout that has not been submitted", "", func(no string, d types.Deed) domain.Command { return domain.CancelPayout{Payout: no, Why: d.Why} })
 }
@@ -89,7 +88,11 @@ func (s *Handlers) payoutVerb(verb, summary, description string, command func(no
 		if verb == "confirm" && deed.Code == "" && in.Key != "" { // the ledger says that the key is missing
 			return nil, route.BadRequest("body.code", "the verification code is required")
 		}
-		receipt, err := s.Do(ctx, c, in.Key, command(no, deed))
+		complete, err := s.withCaller(ctx, c, command(no, deed))
+		if err != nil {
+			return nil, err
+		}
+		receipt, err := s.Do(ctx, c, in.Key, complete)
 		if err != nil {
 			return nil, err
 		}
@@ -99,7 +102,7 @@ func (s *Handlers) payoutVerb(verb, summary, description string, command func(no
 
 // payoutAnswer makes the answer to a command about a payout, from its events alone.
 func (s *Handlers) payoutAnswer(ctx context.Context, status int, no string, receipt ledger.Receipt) (*route.Written[types.PayoutReceipt], error) {
-	body, err := s.payoutReceipt(ctx, route.CallOf(ctx).Lang, no, &receipt)
+	body, err := s.payoutReceipt(ctx, route.CallOf(ctx), no, &receipt)
 	if err != nil {
 		return nil, err
 	}
@@ -108,9 +111,10 @@ func (s *Handlers) payoutAnswer(ctx context.Context, status int, no string, rece
 }
 
 // payoutReceipt is the body of that answer, but for the events themselves.
-func (s *Handlers) payoutReceipt(ctx context.Context, lang explain.Lang, no string, receipt *ledger.Receipt) (types.PayoutReceipt, error) {
+func (s *Handlers) payoutReceipt(ctx context.Context, c *route.Call, no string, receipt *ledger.Receipt) (types.PayoutReceipt, error) {
 	body := types.PayoutReceipt{
 		PayoutNo: no, EffectiveAt: receipt.EffectiveAt, Position: int64(receipt.Position), Revision: receipt.Last,
+		Clearance: s.clearanceIn(ctx, c, receipt.Events),
 	}
 	var phone string
 	var confirmed []string
@@ -121,15 +125,19 @@ func (s *Handlers) payoutReceipt(ctx context.Context, lang explain.Lang, no stri
 		case domain.SMSChallengeIssued:
 			body.Status, body.ExpiresAt, phone = string(domain.AwaitingSMS), route.OptionalTime(e.ExpiresAt), e.Phone
 			if e.First == "" {
-				body.Unsent = s.unsentIn(ctx, lang, receipt, e)
+				body.Unsent = s.unsentIn(ctx, c.Lang, receipt, e)
 			}
 			if e.Total != nil {
 				body.Money, body.Payouts = route.WireMoney(*e.Total), append([]string{e.Payout}, domain.Each(e.Others)...)
 			}
 		case domain.ApprovalRequested:
-			body.Status, body.ExpiresAt = string(domain.AwaitingApproval), route.OptionalTime(e.ExpiresAt)
+			if no == "" || e.Payout == no { // payouts that share a code may go different ways
+				body.Status, body.ExpiresAt = string(domain.AwaitingApproval), route.OptionalTime(e.ExpiresAt)
+			}
 		case domain.PayoutAuthorized:
-			body.Status = string(domain.Authorized)
+			if no == "" || e.Payout == no {
+				body.Status = string(domain.Authorized)
+			}
 			confirmed = append(confirmed, e.Payout)
 		case domain.ClaimOpened:
 			body.ExpiresAt = route.OptionalTime(e.ExpiresAt)

@@ -57,11 +57,11 @@ func otherCustomers(m *domain.Merchant, p *domain.Payout, now time.Time) int {
 	return len(others)
 }
 
-// addPayees adds the masked account to the approvals among the tasks.
+// addPayees adds the masked account to the approvals and reviews among the tasks.
 func (s *Handlers) addPayees(ctx context.Context, merchant string, all []types.Task) error {
 	filter, approvals := records.Filter{Merchant: merchant}, map[string]*types.Task{}
 	for i := range all {
-		if t := &all[i]; t.Kind == "approval" {
+		if t := &all[i]; t.Kind == "approval" || t.Kind == "review" {
 			filter.Payouts, approvals[t.PayoutNo] = append(filter.Payouts, t.PayoutNo), t
 		}
 	}

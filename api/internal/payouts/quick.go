@@ -96,7 +96,7 @@ func (s *Handlers) payQuick(ctx context.Context, key string, c *route.Call, q *t
 	if receipt, err = s.Do(ctx, c, key, command); err != nil {
 		return receipt, nil, err
 	}
-	answer, err := s.payoutReceipt(ctx, c.Lang, receipt.Payout(), &receipt)
+	answer, err := s.payoutReceipt(ctx, c, receipt.Payout(), &receipt)
 	return receipt, &answer, err
 }
 

@@ -34,6 +34,9 @@ func appendReceipt(b []byte, body *types.PayoutReceipt, receipt *ledger.Receipt)
 	if body.Unsent != nil {
 		b = appendJSON(append(b, `,"unsent":`...), body.Unsent)
 	}
+	if body.Clearance != nil {
+		b = appendJSON(append(b, `,"clearance":`...), body.Clearance)
+	}
 	b = append(b, `,"events":[`...)
 	for n, e := range receipt.Events {
 		if n > 0 {

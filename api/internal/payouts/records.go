@@ -93,6 +93,12 @@ func (s *Handlers) recordRoutes() {
 		if err == nil {
 			body.Waiting, err = s.waiting(ctx, c, body.PayoutNo)
 		}
+		if body.Status == string(domain.Rejected) {
+			body.Rejection = page.Rows[0].FailureWhy
+		}
+		if w := body.Waiting; err == nil && w != nil && w.For == "approval" {
+			w.SelfApproval, err = s.mayApproveOwn(ctx, c, body.PayoutNo)
+		}
 		if w := body.Waiting; w != nil && w.For == "code" {
 			w.ResendAt = s.resendAt(ctx, c.Merchant, body.PayoutNo, body.RequestedBy)
 		}

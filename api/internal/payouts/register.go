@@ -20,6 +20,7 @@ type Deps struct {
 	Orders                workflow.Orders
 	ClaimURL              func(merchant, payout string, number int) string
 	NextSend, SendVerdict func(ctx context.Context, merchant string, issued domain.SMSChallengeIssued) (time.Time, error)
+	Administers           func(context.Context, *route.Call) (bool, error)
 	Texts                 interface {
 		sms.Listener
 		SentTo(ctx context.Context, number string) ([]domain.PhoneSendCounted, error)
@@ -40,6 +41,7 @@ func Register(router *route.Router, deps Deps) *Handlers {
 	s.recordRoutes()
 	s.claimLinkRoutes()
 	s.taskRoutes()
+	s.reviewRoutes()
 	s.queueRoutes()
 	return s
 }

@@ -39,6 +39,10 @@ func (s *Handlers) payoutCommand(ctx context.Context, c *route.Call, q *types.Pa
 		Money: m, Reason: q.Reason, Entry: q.Entry, OrderNo: q.OrderNo, Earlier: strings.ToUpper(q.Earlier), External: q.External,
 		BuyerNote: q.BuyerNote, RailNote: q.RailNote, InternalNote: q.InternalNote,
 	}
+	terms.Session = sessionOf(c)
+	if terms.Administrator, err = s.administrator(ctx, c); err != nil {
+		return nil, err
+	}
 	if terms.Entry == "" {
 		terms.Entry = defaultEntry
 	}

@@ -36,7 +36,7 @@ func (s *Handlers) taskRoutes() {
 	route.Add(s.router, huma.Operation{
 		OperationID: "list-tasks", Method: http.MethodGet, Path: "/v1/merchants/{merchant}/tasks",
 		Summary: "List tasks that need attention", Tags: []string{"payouts"},
-		Description: "Includes pending approvals and verification codes, payouts awaiting the customer's claim or confirmation, unknown outcomes, recent failures, recent refunds after a payout, disputes, breaks, findings, a low balance and amounts owed. A claim whose link is revoked has the detail revoked, and a resolved dispute whose follow-up payout came back the detail unsettled. Agents see only their own payouts.",
+		Description: "Includes pending approvals and verification codes, payouts awaiting the customer's claim or confirmation, unknown outcomes, recent failures, the caller's recently expired and rejected payouts, payouts to review, recent refunds after a payout, disputes, breaks, findings, a low balance and amounts owed. A claim whose link is revoked has the detail revoked, and a resolved dispute whose follow-up payout came back the detail unsettled. Agents see only their own payouts, and those that they can approve.",
 	}, s.listTasks)
 }
 
@@ -60,6 +60,12 @@ func (s *Handlers) listTasks(ctx context.Context, c *route.Call, in *struct {
 	if err == nil {
 		err = s.tasksOfRecords(ctx, c.Merchant, &t)
 	}
+	if err == nil {
+		err = s.tasksOfReviews(ctx, c.Merchant, &t)
+	}
+	if err == nil && t.may("request-payout") {
+		err = s.tasksOfUnpaid(ctx, c, &t)
+	}
 	if err == nil && t.role != domain.RoleAgent {
 		err = s.taskOfBalance(ctx, c.Merchant, zone, minor, available, &t)
 	}
@@ -82,6 +88,9 @@ type tasks struct {
 	id   string
 	all  []types.Task
 	out  types.Tasks
+
+	unreviewed []string // payout numbers
+	unlisted   int      // tasks that are counted but not in all
 }
 
 // may tells whether an operation is for the caller's role.
@@ -95,7 +104,8 @@ func (t *tasks) own(by domain.Actor) bool { return by.Role == t.role && by.ID ==
 func (t *tasks) ofState(m *domain.Merchant) {
 	currency, held := string(m.Profile.Currency), len(m.HeldBackBy()) > 0
 	for _, p := range m.Payouts { // what is open never leaves memory
-		if t.role == domain.RoleAgent && !t.own(p.By) {
+		supervised := p.State == domain.AwaitingApproval && m.Supervises(domain.Actor{Role: t.role, ID: t.id}, p)
+		if t.role == domain.RoleAgent && !t.own(p.By) && !supervised {
 			continue
 		}
 		one := types.Task{PayoutNo: p.No, OrderNo: p.Order, By: p.By.String(), Since: route.OptionalTime(p.RequestedAt), Until: route.OptionalTime(p.Deadline)}
@@ -123,6 +133,11 @@ func (t *tasks) ofState(m *domain.Merchant) {
 	}
 	if t.role == domain.RoleAgent {
 		return
+	}
+	if t.may("review-payouts") {
+		for _, a := range m.Agents {
+			t.unreviewed = append(t.unreviewed, a.Unreviewed...)
+		}
 	}
 	for id, b := range m.Breaks {
 		t.all = append(t.all, types.Task{Kind: "break", ID: id, PayoutNo: b.Payout, Detail: b.Kind, Yours: t.may("close-break")})
@@ -157,8 +172,8 @@ func (s *Handlers) tasksOfRecords(ctx context.Context, merchant string, t *tasks
 			if kind == "failed" && r.ChangedAt.Time().Before(now.Add(-failedLately)) {
 				continue
 			}
-			amount := route.Money(r.Amount, r.Currency)
-			one := types.Task{Kind: kind, PayoutNo: r.Payout, OrderNo: r.OrderNo, Money: &amount, By: r.RequestedBy, Detail: r.FailureCode, Since: query.OptionalTime(r.ChangedAt)}
+			one := taskOf(kind, &r)
+			one.Detail = r.FailureCode
 			if kind == "dispute" {
 				if err := s.describeDisputeTask(ctx, t, &r, &one); err != nil {
 					return err
@@ -206,7 +221,7 @@ func (t *tasks) list() types.Tasks {
 	for i := range t.all {
 		t.out.Yours += boolOrder(t.all[i].Yours)
 	}
-	t.out.Total = len(t.all)
+	t.out.Total, t.out.Yours = len(t.all)+t.unlisted, t.out.Yours+t.unlisted
 	t.out.Tasks = append([]types.Task{}, t.all[:min(len(t.all), tasksShown)]...)
 	return t.out
 }

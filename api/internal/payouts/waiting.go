@@ -30,16 +30,17 @@ func (s *Handlers) waiting(ctx context.Context, c *route.Call, no string) (out *
 		if p == nil {
 			return
 		}
+		ofRequest := about
+		if ofRequest.Order = p.Order; p.By.Role == domain.RoleAgent {
+			ofRequest.Agent = p.By.ID
+		}
 		switch p.State {
 		case domain.AwaitingApproval:
 			out = &types.Waiting{For: "approval", Until: route.OptionalTime(p.Deadline), OtherCustomers: otherCustomers(m, p, s.Clock.Now())}
 			noteBlocked(out, m, p, c.Lang, about)
-			about.Order = p.Order
-			if p.By.Role == domain.RoleAgent {
-				about.Agent = p.By.ID
-			}
+			out.ApprovalPays = m.ApprovalPays(p)
 			for _, f := range p.Excess {
-				out.Over = append(out.Over, route.Failure(c.Lang, f, about))
+				out.Over = append(out.Over, route.Failure(c.Lang, f, ofRequest))
 			}
 		case domain.Authorized:
 			if p.AwaitsClaim() {
@@ -52,6 +53,14 @@ func (s *Handlers) waiting(ctx context.Context, c *route.Call, no string) (out *
 		case domain.AwaitingSMS, domain.Requested:
 			out = &types.Waiting{For: "code", Until: route.OptionalTime(p.Deadline)}
 			noteBlocked(out, m, p, c.Lang, about)
+			var cleared domain.Clearance
+			if p.Clearance != nil {
+				cleared = *p.Clearance
+			}
+			if cleared.Session != sessionOf(c) {
+				cleared.Offer = domain.CoverLimit{}
+			}
+			out.Clearance = clearanceOf(c.Lang, ofRequest, cleared, p.Excess)
 			if p.State == domain.Requested {
 				return // its code was refused: it has to be asked for
 			}

@@ -220,7 +220,8 @@ func (s *Router) Standing(ctx context.Context, entry access.Entry, c *Call) erro
 			return p
 		}
 	}
-	if entry.Command != "" || entry.Scope != access.Merchant {
+	supervisor := entry.Permission != "" && c.Actor.Role == domain.RoleAgent
+	if entry.Command != "" && !supervisor || entry.Scope != access.Merchant {
 		return nil
 	}
 	var denial *access.Denial

@@ -203,9 +203,6 @@ func (s *Commands) visibleFailures(ctx context.Context, c *Call, all []domain.Fa
 	return all[:last+1], false
 }
 
-// AllPermissions is how many permissions there are; an agent needs them all to request payouts.
-const AllPermissions = 3
-
 // Failed makes the answer of an error, and logs what is a fault of ours.
 func (s *Commands) Failed(ctx context.Context, c *Call, err error) *Problem {
 	if no, ok := errors.AsType[*workflow.Refused](err); ok {

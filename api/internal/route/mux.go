@@ -11,7 +11,7 @@ import (
 // verbs are the last part of paths such as /payouts/P1:confirm. http.ServeMux knows
 // no wildcard within a segment, so that the verb is a segment of its own there.
 var verbs = []string{
-	"accept", "approve", "batch", "book", "cancel", "check", "close", "confirm", "disable", "enable", "erase", "rebuild", "reject", "renew", "replay", "resend", "resolve", "resume", "reveal",
+	"accept", "approve", "batch", "book", "cancel", "check", "close", "confirm", "disable", "enable", "erase", "rebuild", "reject", "renew", "replay", "resend", "resolve", "resume", "reveal", "review",
 	"fetch-receipt", "reissue-link", "revoke-link", "show-link",
 	"settle", "step-up", "suspend", "switch", "test", "verify",
 }

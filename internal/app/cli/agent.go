@@ -42,9 +42,9 @@ var allPermissions = []string{domain.PermissionView, domain.PermissionInitiate, 
 func (a *app) agentGrant() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "grant AGENT [PERMISSION,…]", Short: "Set an agent's permissions", Args: cobra.RangeArgs(1, 2),
-		Long: "Set an agent's permissions. The default is all three: view, initiate and export. Pass a\n" +
+		Long: "Set an agent's permissions. The default is view, initiate and export. Pass a\n" +
 			"comma-separated list to grant only those, or \"none\" to revoke all. An agent needs all three to\n" +
-			"request a payout.",
+			"request a payout. With approve, it can also approve and reject other agents' payouts.",
 	}
 	d := a.Action(cmd, domain.RoleOwner)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {

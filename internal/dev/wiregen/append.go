@@ -108,7 +108,7 @@ func (w *writer) variable(name string) string { return fmt.Sprint(name, w.depth)
 
 // address is the address of x, where x is not what a pointer points to already.
 func address(x string) string {
-	if p, ok := strings.CutPrefix(x, "(*"); ok {
+	if p, ok := strings.CutPrefix(x, "(*"); ok && strings.HasSuffix(p, ")") {
 		return strings.TrimSuffix(p, ")")
 	}
 	return "&" + x

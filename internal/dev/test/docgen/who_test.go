@@ -92,9 +92,13 @@ func newWorld(t *testing.T) *world {
 	w.do("uploads", platform, domain.SetOrderUploads{Allowed: true})
 	w.do("open", boss, domain.OpenService{Agreement: "1"})
 	w.do("amy", boss, domain.AddAgent{Agent: domain.Operator{ID: "amy", Phone: domain.Subject{Pseudonym: "ph-amy"}}})
-	w.do("grant", boss, domain.GrantPermissions{Agent: "amy", Permissions: []string{"view", "initiate", "export"}})
+	w.do("grant", boss, domain.GrantPermissions{Agent: "amy", Permissions: []string{"view", "initiate", "export", "approve"}})
 	w.do("quota", boss, domain.SetQuota{Agent: "amy", DailyCount: 100})
 	w.do("credit", platform, domain.CreditWallet{Money: cny(1_000_000)})
+	w.do("cat", boss, domain.AddAgent{Agent: domain.Operator{ID: "cat", Phone: domain.Subject{Pseudonym: "ph-cat"}}})
+	w.do("grant cat", boss, domain.GrantPermissions{Agent: "cat", Permissions: []string{"view", "initiate", "export"}})
+	w.do("quota cat", boss, domain.SetQuota{Agent: "cat", DailyCount: 100})
+	w.do("for a supervisor", domain.Actor{Role: domain.RoleAgent, ID: "cat"}, request(20_000))
 	w.do("awaiting approval", amy, request(20_000))
 	for _, name := range []string{"paid", "disputed", "submitted", "authorized"} {
 		w.do(name, amy, request(500))
@@ -150,7 +154,7 @@ func plausible() map[string]domain.Command {
 		domain.ClearArrears{},
 		domain.GoLive{SMSProvider: "aliyun"},
 		request(1),
-		domain.ApprovePayout{Payout: payout("awaiting approval")},
+		domain.ApprovePayout{Payout: payout("for a supervisor")},
 		domain.RejectPayout{Payout: payout("awaiting approval")},
 		domain.CancelPayout{Payout: sms},
 		domain.ClaimPayout{Payout: sms, Link: 1, Transfer: 1, Rail: "sandbox"},
@@ -181,6 +185,8 @@ func plausible() map[string]domain.Command {
 		domain.CorrectRefund{OrderNo: "refunded", Money: cny(2), Reference: "r"},
 		domain.CheckRefunded{OrderNo: "O", Total: cny(2), Refunded: cny(1)},
 		domain.SetOrderUploads{Allowed: true},
+		domain.SetSMSCover{CoverLimit: domain.CoverLimit{Total: cny(0)}},
+		domain.ReviewPayouts{Payouts: &[]string{payout("paid")}},
 		domain.RecordOrderChange{Upload: "u1", SHA256: "ab"},
 		domain.RecordWebhook{Webhook: "wh_1", NewHost: "example.com"},
 		domain.RecordExport{What: "payouts"},

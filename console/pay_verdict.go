@@ -1,0 +1,78 @@
+package console
+
+import (
+	"encoding/json"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/explain"
+)
+
+// verdict is what would become of a request.
+type verdict struct {
+	Status string
+	Claim  bool        // it would wait for the customer's claim
+	Limits []ruleBox   // limits for which it needs approval
+	No     *problemBox // why it would be refused
+
+	types.Clearance
+	Unsent *types.Unsent // why its code would not come
+	Retry  *moment       // when one can
+}
+
+// Button names the message that says what the form's button will do.
+func (p *payView) Button() string {
+	switch {
+	case p.Judged == nil:
+	case p.Judged.Status == string(domain.AwaitingApproval), p.Judged.AfterCode == "approval":
+		return "pay.go.approval"
+	case p.Judged.Status == string(domain.Authorized) && !p.Judged.Claim:
+		return "pay.menu"
+	}
+	return "pay.go"
+}
+
+// judge asks what would become of a request, and records nothing.
+func (p *payView) judge(v *visit, q types.PayoutRequest) error {
+	answer, err := v.merchant.CheckPayout(v.Context(), q)
+	if client.IsRefusal(err) {
+		p.earlierOf(err)
+		p.Judged = &verdict{No: v.problem(err)}
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	p.Judged = v.verdictOf(&q, &answer)
+	return nil
+}
+
+func (v *visit) verdictOf(q *types.PayoutRequest, answer *types.PayoutReceipt) *verdict {
+	out := &verdict{Status: answer.Status, Claim: opensClaim(answer), Unsent: answer.Unsent}
+	if answer.Unsent != nil {
+		out.Retry = v.at(answer.Unsent.RetryAt)
+	}
+	if answer.Clearance != nil {
+		out.Clearance = *answer.Clearance
+	}
+	for _, f := range out.Over {
+		out.Limits = append(out.Limits, v.rule(&f))
+	}
+	for _, f := range excess(answer) {
+		words := explain.Failure(v.lang, f, explain.Context{Merchant: v.merchant.ID(), Order: q.OrderNo, Agent: v.caller.Subject, Zone: v.zone})
+		out.Limits = append(out.Limits, ruleBox{What: capital(v.lang, amounts(words.What))})
+	}
+	return out
+}
+
+// excess are the limits that a request would exceed with an approval.
+func excess(r *types.PayoutReceipt) []domain.Failure {
+	for _, e := range r.Events {
+		var asked domain.ApprovalRequested
+		if e.Type == domain.TypeName(asked) && json.Unmarshal(e.Data, &asked) == nil {
+			return asked.Excess
+		}
+	}
+	return nil
+}

@@ -1,0 +1,104 @@
+package domain
+
+import "time"
+
+// Values of Policy.OwnerSelfApproval. A policy without one decides as with SelfApprovalNever.
+const (
+	SelfApprovalNever  = "never"
+	SelfApprovalSole   = "sole_merchant" // only while the ledger has no other merchant
+	SelfApprovalAlways = "always"
+)
+
+// SelfApprovalModes lists the values of Policy.OwnerSelfApproval, the default first.
+func SelfApprovalModes() []string {
+	return []string{SelfApprovalNever, SelfApprovalSole, SelfApprovalAlways}
+}
+
+// Values of PayoutTerms.Administrator: the owner also administers a ledger that has
+const (
+	AdministratorSole   = "sole"   // no other merchant
+	AdministratorShared = "shared" // other merchants too
+)
+
+// AllowsSelfApproval reports whether an owner with that PayoutTerms.Administrator needs no second person.
+func (p *Policy) AllowsSelfApproval(administrator string) bool {
+	return p.OwnerSelfApproval == SelfApprovalAlways && administrator != "" ||
+		p.OwnerSelfApproval == SelfApprovalSole && administrator == AdministratorSole
+}
+
+// Clearance is what a payout remembers about covers, a code before its approval, and review. A value
+// is replaced, never changed.
+type Clearance struct {
+	Session       string     `json:",omitempty"`
+	Administrator string     `json:",omitempty"` // set if the code is to take the place of an approval
+	Offer         CoverLimit `json:",omitzero"`  // of the latest code
+	Cover         string     `json:",omitempty"` // the challenge that covers the payout
+	Review        bool       `json:",omitempty"`
+
+	// The phone whose code, or cover, came before the approval, and when.
+	VerifiedPhone string    `json:",omitempty"`
+	VerifiedAt    time.Time `json:",omitzero"`
+}
+
+func (p *Payout) clearance() Clearance {
+	if p.Clearance == nil {
+		return Clearance{}
+	}
+	return *p.Clearance
+}
+
+func (p *Payout) setClearance(c Clearance) {
+	if p.Clearance = nil; c != (Clearance{}) {
+		p.Clearance = new(c)
+	}
+}
+
+// dropUnusedCaller removes what the edge said about the caller if no rule reads it, so that such
+// requests are recorded as they always were.
+func (t *PayoutTerms) dropUnusedCaller(m *Merchant, actor Actor) {
+	if t.Session != "" && m.coverLimit().Total.Minor == 0 {
+		t.Session = ""
+	}
+	if actor.Role != RoleOwner || !m.Adopted.Policy.AllowsSelfApproval(t.Administrator) {
+		t.Administrator = ""
+	}
+}
+
+// noteClearance folds the part of a request that Clearance keeps.
+func (m *Merchant) noteClearance(p *Payout, e *PayoutRequested) {
+	c := Clearance{Session: e.Session, Cover: e.Cover, Review: e.Review != ""}
+	if p.Excess = Each(e.Excess); p.Excess != nil {
+		c.Administrator = e.Administrator
+	}
+	if e.Cover != "" {
+		a := m.spender(p.By)
+		a.useCover(p.Money.Minor)
+		c.VerifiedPhone, c.VerifiedAt = a.Phone.Pseudonym, p.RequestedAt
+	}
+	p.setClearance(c)
+}
+
+// appendVerified appends what follows a payout's correct code.
+func (m *Merchant) appendVerified(events []Event, p *Payout, at time.Time) []Event {
+	policy := &m.Adopted.Policy
+	switch {
+	case p.Excess == nil:
+	case policy.AllowsSelfApproval(p.clearance().Administrator):
+		events = append(events, PayoutApproved{Payout: p.No, Excess: p.Excess, Self: true})
+	default:
+		return append(events, ApprovalRequested{Payout: p.No, Excess: p.Excess, ExpiresAt: at.Add(policy.expireApproval())})
+	}
+	return m.appendClaim(append(events, PayoutAuthorized{Payout: p.No, By: ConfirmBySMS}), p.No, p.claimKind(), at)
+}
+
+// ApprovalPays reports whether the payout awaits approval and has its code already. A change of the
+// requester's phone since then makes a new code necessary.
+func (m *Merchant) ApprovalPays(p *Payout) bool {
+	c, a := p.clearance(), m.spender(p.By)
+	return p.State == AwaitingApproval && !p.claimed() && a.hasPhone(c.VerifiedPhone) && !a.PhoneSince.After(c.VerifiedAt)
+}
+
+// MayApproveOwn reports whether the approver may approve a payout that they requested as the owner.
+func (m *Merchant) MayApproveOwn(p *Payout, approver Actor, administrator string) bool {
+	return p.By.Role == RoleOwner && approver.Role != RoleAgent && m.Adopted.Policy.AllowsSelfApproval(administrator)
+}

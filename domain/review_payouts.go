@@ -1,0 +1,72 @@
+package domain
+
+import "slices"
+
+// MaxUnreviewed limits an agent's payouts that await review. Beyond it they need approval again,
+// so an owner who never reviews does not leave the agent unchecked for good.
+const MaxUnreviewed = 200
+
+// ReviewPayouts marks payouts as reviewed that skipped approval under the policy's
+// payee_review_max. Payouts that await no review are ignored.
+type ReviewPayouts struct {
+	Payouts *[]string `json:"payouts"` // numbers of the payouts that the owner has looked at
+}
+
+// PayoutReviewed records that the owner has looked at a payout that skipped approval.
+type PayoutReviewed struct {
+	Payout string `json:"payout_no"`
+	Agent  string `json:"agent"` // who requested it
+}
+
+func (ReviewPayouts) spec() spec { return spec{name: "ReviewPayouts", kind: ordinary} }
+
+func (c ReviewPayouts) decide(m *Merchant, meta Meta) (events []Event, _ error) {
+	if n := len(Each(c.Payouts)); n < 1 || n > MaxUnreviewed {
+		return nil, &Invalid{"payouts", "must have 1 to " + itoa(MaxUnreviewed) + " entries"}
+	}
+	if failures := m.ownerOnly(meta); failures != nil {
+		return refuse(c, "", failures...), nil
+	}
+	agentOf := map[string]string{}
+	for _, a := range m.Agents {
+		for _, no := range a.Unreviewed {
+			agentOf[no] = a.ID
+		}
+	}
+	for _, no := range *c.Payouts {
+		if agent := agentOf[no]; agent != "" {
+			events = append(events, PayoutReviewed{Payout: no, Agent: agent})
+			delete(agentOf, no)
+		}
+	}
+	return events, nil
+}
+
+// reviewSuffices reports whether an agent's request to an account that its order lacks can be
+// reviewed afterwards instead of approved.
+func (r *request) reviewSuffices() bool {
+	return r.agent && r.terms.Order != nil && r.reviewable(r.account, r.orderUsed()+r.terms.Money.Minor)
+}
+
+// reviewable is the part of reviewSuffices that a claim shares. total is that of all the order's
+// payouts, so splitting does not help.
+func (r *request) reviewable(agent *Account, total int64) bool {
+	limit, account := r.policy.PayeeReviewMax, r.terms.Account
+	return limit != nil && total <= limit.Minor && r.policy.PayeeNotOnOrder == PayeeRequireApproval &&
+		account != nil && account.Origin == PayeeAdded && len(agent.Unreviewed) < MaxUnreviewed && len(r.otherCustomers()) == 0
+}
+
+func (m *Merchant) awaitReview(p *Payout) {
+	if a := m.spender(p.By); !slices.Contains(a.Unreviewed, p.No) { // a corrected claim may be listed already
+		a.Unreviewed = append(slices.Clip(a.Unreviewed), p.No)
+	}
+}
+
+func (e PayoutReviewed) spec() eventSpec { return eventSpec{"PayoutReviewed", 1, e.Payout} }
+
+func (e PayoutReviewed) apply(m *Merchant, _ Meta) {
+	if a := m.Agents[e.Agent]; a != nil {
+		rest := slices.DeleteFunc(slices.Clone(a.Unreviewed), func(no string) bool { return no == e.Payout })
+		a.Unreviewed = Each(Several(rest)) // nil when empty, as a snapshot restores it
+	}
+}
