@@ -14,13 +14,13 @@ import (
 // identifierFields are the JSON names of the string fields of commands that are stored as they are.
 // Add a new field here, unless people write prose into it: then name it as redact.FreeText expects.
 var identifierFields = strings.Fields(`
-	account agent agreement also bank_date break challenge claim commitment currency customer day dispute earlier entity_type entry expected
+	account administrator agent agreement also bank_date break challenge claim commitment currency customer day dispute earlier entity_type entry expected
 	external fields finding follow_up format fund_id head id kind link media_type merchant message_id mode name new_host number old_host order_no origin
-	others outcome payee payout_no payouts permissions policy provider pseudonym rail rail_id reference requested_by settings sha256 side sms_provider source
+	others outcome payee payout_no payouts permissions policy provider pseudonym rail rail_id reference requested_by session settings sha256 side sms_provider source
 	state statement text_hash version webhook what zone
 
 	agreement_version approval_rules eligible_entity_types eligible_modes ineligible_entity_types ineligible_modes label order_states
-	order_states_denied payee_not_on_order reason_labels reasons_allowed reasons_denied`)
+	order_states_denied owner_self_approval payee_not_on_order reason_labels reasons_allowed reasons_denied`)
 
 // domainTypes reads the types of package domain and the names of its commands from the source,
 // because it exports no list of them.
