@@ -72,7 +72,7 @@ func TestTypedAccounts(t *testing.T) {
 		{"bank", strings.Repeat("1", maxForm), "李四", "", ""},
 	} {
 		s := newSite(t)
-		got := s.browser("").post("do", "claim", "reviewed", "yes", "rail", "http", "kind", tt.kind, "account", tt.account, "name", tt.name)
+		got := s.browser("").post("do", "claim", "rail", "http", "kind", tt.kind, "account", tt.account, "name", tt.name)
 		s.wantBound(tt.want)
 		var invalid []string
 		for _, m := range regexp.MustCompile(`<input id="([\w-]+)"[^>]* aria-invalid`).FindAllStringSubmatch(got.body, -1) {
@@ -88,11 +88,11 @@ func TestTypedAccountIsReviewedFirst(t *testing.T) {
 	s := newSite(t)
 	for number, doubtful := range map[string]bool{"4111111111111111": false, "4111111111111112": true} {
 		fields := []string{"rail", "http", "kind", "bank", "account", number, "name", "李四"}
-		review := s.browser("").post(append(fields, "do", "claim")...).body
+		review := s.browser("").post(append(fields, "do", "review")...).body
 		if !strings.Contains(review, "<strong>"+number) || strings.Contains(review, `id="doubt"`) != doubtful {
 			t.Errorf("the review of %s: %s", number, review)
 		}
-		edit := s.browser("").post(append(fields, "do", "edit", "reviewed", "yes")...).body
+		edit := s.browser("").post(append(fields, "do", "edit")...).body
 		if !strings.Contains(edit, `id="bank-account" name="account" value="`+number) {
 			t.Errorf("the form lost %s: %s", number, edit)
 		}
@@ -109,7 +109,7 @@ func TestRefusedClaims(t *testing.T) {
 		errors.New("failed on " + token): http.StatusServiceUnavailable, // and stays out of the log
 	} {
 		s.with(func() { s.refusal = refusal })
-		if got := s.browser("").post("do", "claim", "reviewed", "yes", "rail", "http", "kind", "bank", "account", "6222", "name", "李四"); got.status != want {
+		if got := s.browser("").post("do", "claim", "rail", "http", "kind", "bank", "account", "6222", "name", "李四"); got.status != want {
 			t.Errorf("%v: got %d, want %d", refusal, got.status, want)
 		}
 	}

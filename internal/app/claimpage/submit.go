@@ -46,7 +46,7 @@ func (v *visit) submit() error {
 	}
 	_ = control.SetReadDeadline(time.Time{})
 	switch v.r.PostForm.Get("do") {
-	case "claim", "edit":
+	case "review", "edit", "claim":
 		return v.claim(view, false)
 	case "claim-identified":
 		return v.claim(view, true)
@@ -74,14 +74,14 @@ func (v *visit) claim(view claims.View, identified bool) error {
 		account = f.parse(s.Account, f.Kind == rails.KindWechat) // without a name WeChat issues no receipt
 	case f.Kind == rails.KindAlipay, f.Kind == rails.KindBank:
 		account = f.parse(f.Account, true)
-		f.review = !f.BadAccount && !f.BadName && values.Get("reviewed") == ""
 	case f.Kind != sandbox.Name || !slices.ContainsFunc(view.Rails, func(r claims.Rail) bool { return r.Name == rail && len(r.Kinds) == 0 }):
 		return v.redirect(v.path())
 	}
 	if f.BadAccount || f.BadName {
 		return v.showView(http.StatusUnprocessableEntity, view, f)
 	}
-	if f.review || values.Get("do") == "edit" {
+	if do := values.Get("do"); do == "review" || do == "edit" {
+		f.review = do == "review"
 		return v.showView(http.StatusOK, view, f)
 	}
 	_, err := v.o.Claims.Claim(v.r.Context(), v.token, rail, account)
