@@ -100,7 +100,7 @@ func (s *Handlers) runExport(ctx context.Context, run *jobs.Run, e exportData) (
 		limit = maxExportBytes
 	}
 	var manifest export.Manifest
-	write, err := s.exporter(ctx, &route.Call{Merchant: e.Merchant, Owned: e.Owned}, e.Request, query.Resumer{e.Reader, e.Epoch})
+	write, err := s.exporter(ctx, &route.Call{Merchant: e.Merchant, Owned: e.Owned}, e.Request, query.Resumer{Name: e.Reader, Epoch: e.Epoch})
 	if err == nil {
 		err = run.WriteFile(ctx, func(w io.Writer) (err error) {
 			manifest, err = write(ctx, &boundedWriter{w, limit}, &run.Done)
