@@ -35,6 +35,8 @@ type modelPayout struct {
 	exempt                             bool
 	state                              PayoutState
 	listed                             int // when it was put on its order's list last
+	disputed                           bool
+	followUp                           *modelPayout // of its open case
 }
 
 func newModel(zone *time.Location) *model {
@@ -98,6 +100,9 @@ func (d *model) apply(e Event, by Actor, at time.Time) {
 		if e.Customer != nil {
 			p.customer = e.Customer.Pseudonym
 		}
+		if earlier := d.followed(e.PayoutTerms); earlier != nil {
+			earlier.followUp = p
+		}
 		d.payouts = append(d.payouts, p)
 		d.list(p)
 	case SMSChallengeIssued:
@@ -129,8 +134,10 @@ func (d *model) apply(e Event, by Actor, at time.Time) {
 	case PayoutReturned:
 		d.find(e.Payout).state = Returned
 	case DisputeOpened:
-		d.find(e.Payout).disputes++
+		p := d.find(e.Payout)
+		p.disputes, p.disputed, p.followUp = p.disputes+1, true, nil
 	case DisputeResolved:
+		d.find(e.Payout).disputed = false
 		if e.Recovered != nil {
 			d.find(e.Payout).recovered += e.Recovered.Minor
 		}
@@ -233,8 +240,19 @@ func (d *model) overShare(share *Percent, t PayoutTerms, floor *Money) bool {
 	return (used+t.Money.Minor)*100*10_000 > base*int64(*share) // small numbers: no overflow here
 }
 
+// followed is the disputed payout that a request follows up, or nil. A case has one follow-up at a time.
+func (d *model) followed(t PayoutTerms) *modelPayout {
+	for _, p := range d.payouts {
+		free := p.followUp == nil || slices.Contains([]PayoutState{Failed, Cancelled, Rejected, Expired}, p.followUp.state)
+		if p.no == t.Earlier && p.disputed && p.order != "" && p.order == t.OrderNo && free {
+			return p
+		}
+	}
+	return nil
+}
+
 func (d *model) duplicates(t PayoutTerms, at time.Time, fail func(Rule, string)) {
-	if d.policy.DuplicateMinutes == 0 {
+	if d.policy.DuplicateMinutes == 0 || d.followed(t) != nil {
 		return
 	}
 	var sameOrder, sameAmount string
