@@ -24,6 +24,6 @@ func TestAuditorSeesAccess(t *testing.T) {
 	auditor := s.upToDate(apitest.Auditor)
 	auditor.get("/console/access").has(t, "fay-li · login:", link.Grants.Account, token.ID)
 	auditor.get("/console/access?show=logins").has(t, "fay-li", "login:")
-	auditor.get("/console/access?show=tokens").has(t, token.ID, "platform/market")
+	auditor.get("/console/access?show=tokens").has(t, token.ID, "Platform market")
 	s.upToDate(apitest.Owner).get("/console/access").has(t, "fay-li")
 }

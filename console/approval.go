@@ -6,6 +6,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
 )
 
 // orderHistory is what an approver should know about a payout's order.
@@ -36,4 +37,16 @@ func (v *visit) orderHistory(p *types.Payout) (*orderHistory, error) {
 	}
 	h.Others = v.recordRows(slices.DeleteFunc(page.Payouts, func(other types.Payout) bool { return other.PayoutNo == p.PayoutNo }))
 	return h, err
+}
+
+// needsPlatform reports whether a payout awaits an approval that only the platform can give.
+func needsPlatform(p *types.Payout) bool {
+	if p.Waiting == nil || p.Waiting.For != "approval" {
+		return false
+	}
+	waiting := domain.Payout{State: domain.AwaitingApproval}
+	for _, f := range p.Waiting.Over {
+		waiting.Excess = append(waiting.Excess, domain.Failure{Rule: domain.Rule(f.Rule), Name: f.Name})
+	}
+	return waiting.NeedsPlatform()
 }

@@ -49,6 +49,7 @@ type claimLinkView struct {
 	Form         *form
 	Until        *moment // the deadline for the claim
 	Show, Manage bool    // what the person may do
+	Locked       bool    // by the customer's open dispute
 	URL          string
 	QR           template.URL
 }
@@ -61,7 +62,8 @@ func (v *visit) claimLink() (*claimLinkView, error) {
 		return nil, err
 	}
 	view := &claimLinkView{Payout: p, Form: v.newForm(), Until: v.claimDeadline(&p)}
-	if p.ClaimLink != nil && (v.caller.Role != string(domain.RoleAgent) || p.RequestedBy == v.caller.Role+"/"+v.caller.Subject) {
+	view.Locked = p.ClaimLink != nil && p.ClaimLink.InDispute && v.caller.Role != string(domain.RolePlatform)
+	if p.ClaimLink != nil && !view.Locked && (v.caller.Role != string(domain.RoleAgent) || p.RequestedBy == v.caller.Role+"/"+v.caller.Subject) {
 		view.Show, view.Manage = p.ClaimLink.ToStaff && !p.ClaimLink.Revoked && v.can("show-claim-link"), v.can("reissue-claim-link")
 	}
 	return view, nil

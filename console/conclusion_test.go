@@ -79,6 +79,11 @@ func TestAuditorFindsAnAccountThatTheOwnerUploaded(t *testing.T) {
 	if c.Source != replay.SourceUpload || c.Supplied.By != "owner/boss" || c.Approved == nil || c.Approved.By != c.Supplied.By {
 		t.Errorf("%+v", c)
 	}
+	eve := s.session(apitest.Auditor)
+	warns(t, eve.get(Root+"/records/"+no), "supplied by staff in an order upload")
+	eve.get(Root+"/orders/o1").has(t, `href="/console/orders/o1/changes"`)
+	eve.get(Root+"/orders/o1/changes").has(t, english("order_changes.added"), english("order_changes.replaced"), "Owner boss", c.Supplied.Upload)
+	eve.get(Root+"/orders/o2/changes").lacks(t, "Owner boss")
 	s.auditorReads(t, no, "****9876", english("replay.source.upload", "who", "the owner (boss)", "upload", c.Supplied.Upload))
 }
 
@@ -94,11 +99,13 @@ func TestAuditorFindsOnePersonInTwoRoles(t *testing.T) {
 	boss := s.ownerLogin()
 	amy, _ := s.join(s.shownText(boss.post(Root+"/team/amy", "do", "invite"), "link"), "wang")
 	no := strings.TrimPrefix(amy.act(Root+"/pay", "ask", "order", "o1", "amount", "90.00", "reason", "shipping").at, Root+"/pay/")
+	warns(t, s.session(apitest.Platform).get(Root+"/pay/"+no), "agent amy and the owner share the login wang")
 	if got := boss.confirmed(boss.act(Root+"/pay/"+no, "approve", "payout", no)); got.status < http.StatusBadRequest {
 		t.Errorf("the requester's approval is answered with %d", got.status)
 	}
 
 	c := s.conclusion(no)
+	warns(t, s.session(apitest.Platform).get(Root+"/pay/"+no), "tried to approve it")
 	login, isLogin := strings.CutPrefix(c.Requested.Person, domain.PersonLogin)
 	if !isLogin || c.Approved != nil || len(c.SelfApprovals) != 1 || c.SelfApprovals[0].By != "owner/boss" {
 		t.Fatalf("%+v", c)
@@ -147,6 +154,7 @@ func TestConclusionStatesBreaksAndRecoveries(t *testing.T) {
 	}
 	amounts := []string{"CNY 8.10", "CNY 4.10"}
 	everywhere("", append(amounts, english("replay.summary.break", "money", "CNY 8.10", "order", "order-0", "state", "paid")), []string{"s1-B1"})
+	warns(t, eve.get(Root+"/records/"+no), amounts...)
 
 	closed, err := s.platform().CloseBreak(ctx, "s1-B1", types.BreakClose{Resolution: domain.ResolvedWrittenOff, Note: "note-mark"})
 	s.must(nil, err)
@@ -156,6 +164,7 @@ func TestConclusionStatesBreaksAndRecoveries(t *testing.T) {
 	}
 	admin.confirmed(admin.act(at, "uphold", "reason", "back", "recovered", "4", "repaid_by", "provider", "bank_reference", "bank-mark"))
 	everywhere(domain.ResolvedWrittenOff, amounts, []string{"note-mark", "written off", "repaid by: the provider", "bank-mark"})
+	eve.get(Root+"/records/"+no).lacks(t, `id="warnings"`)
 
 	seen, err := s.As(apitest.Agent).Merchant("m1").Replay(ctx, no, client.MinPosition(closed.Position))
 	s.must(nil, err)

@@ -40,6 +40,24 @@ func (v *visit) shopPolicy(currency domain.Currency, payeeSource string) domain.
 	return p
 }
 
+// publishFirstPolicy publishes the set-up's policy for a merchant if the ledger has none, because
+// its owner could not open the service without one.
+func (v *visit) publishFirstPolicy(profile types.MerchantProfile) error {
+	all, err := v.api.Policies(v.Context())
+	if err != nil || len(all.Policies) > 0 {
+		return err
+	}
+	return v.publishShopPolicy(profile, domain.PayeeSourceOrder)
+}
+
+func (v *visit) publishShopPolicy(profile types.MerchantProfile, payeeSource string) error {
+	document, err := json.Marshal(v.shopPolicy(domain.Currency(profile.Currency), payeeSource))
+	if err == nil {
+		_, err = v.api.PublishPolicy(v.Context(), profile.Policy, document, v.key("policy"))
+	}
+	return err
+}
+
 // startShop takes the steps that the ledger still lacks, so a form that failed halfway can be
 // sent again. It leads to the first payout if there are sample orders to pay.
 func (v *visit) startShop(s *setupView) (any, error) {
@@ -56,11 +74,7 @@ func (v *visit) startShop(s *setupView) (any, error) {
 		}
 	}
 	if s.AskPolicy {
-		document, err := json.Marshal(v.shopPolicy(domain.Currency(v.about.Profile.Currency), source))
-		if err == nil {
-			_, err = v.api.PublishPolicy(v.Context(), v.about.Profile.Policy, document, v.key("policy"))
-		}
-		if err != nil {
+		if err := v.publishShopPolicy(v.about.Profile, source); err != nil {
 			return nil, err
 		}
 	}

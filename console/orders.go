@@ -62,6 +62,7 @@ var orderPage = page{
 			return nil, err
 		}
 		view := &orderView{Order: o, Status: v.orderState(cmp.Or(o.StateRead, o.State)), Placed: v.at(o.PlacedAt), Completed: v.at(o.CompletedAt), Pay: v.open(&payPage), Edit: v.can("put-orders")}
+		view.Changes = v.open(&orderChangesPage)
 		unlisted := minorOf(types.Sum(o.Refunded))
 		for _, r := range o.Refunds {
 			view.Refunds = append(view.Refunds, refundRow{r.Reference, r.Money, v.at(r.At)})
@@ -89,6 +90,7 @@ type orderView struct {
 	Payouts           []orderPayout
 	Pager             *pager
 	Pay, Edit         bool // the person may
+	Changes           bool // the person may read who changed it
 }
 
 type refundRow struct {

@@ -43,6 +43,7 @@ func table() []page {
 		todoPage,
 		ordersPage,
 		orderPage,
+		orderChangesPage,
 		orderUploadPage,
 		orderEditPage,
 		recordsPage,

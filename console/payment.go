@@ -64,8 +64,8 @@ func (v *visit) actOnPayment(no string) (client.Answer[types.PayoutReceipt], err
 	if err := v.confirmPayout(no, c); err != nil {
 		return client.Answer[types.PayoutReceipt]{}, err
 	}
-	if v.administrator != nil && v.action() != "cancel" { // the administrator decides the owner's own request
-		if p, err := m.Payout(ctx, no, v.fresh()); err == nil && v.isCaller(p.RequestedBy) {
+	if v.administrator != nil && v.action() != "cancel" { // the administrator decides what the owner cannot
+		if p, err := m.Payout(ctx, no, v.fresh()); err == nil && (v.isCaller(p.RequestedBy) || needsPlatform(&p)) {
 			m = v.administrator.Merchant(m.ID())
 		}
 	}
@@ -105,10 +105,12 @@ type paymentView struct {
 
 	Blocked   []ruleBox // why it cannot be confirmed now
 	AfterCode string    // as in types.Clearance
+	Reserved  bool      // only the platform can approve, so the person can at most reject
 	ByOwner   bool      // the owner requested it
 
 	By       string        // the requester
 	History  *orderHistory // while it awaits approval
+	Warnings *warnings     // likewise
 	ResendIn int           // seconds until a new code can be requested
 
 	Message string // for the customer, once it is paid
@@ -170,6 +172,8 @@ func (v *visit) payment(no string) (*paymentView, error) {
 			view.ResendIn = max(0, int(math.Ceil(w.ResendAt.Sub(v.c.now()).Seconds())))
 		}
 		if w.For == "approval" {
+			view.Warnings = v.warnings(&p)
+			view.Reserved = needsPlatform(&p) && v.caller.Role != string(domain.RolePlatform) && v.administrator == nil && !w.SelfApproval
 			if view.History, err = v.orderHistory(&p); err != nil {
 				return nil, err
 			}

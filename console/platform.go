@@ -119,6 +119,9 @@ func (v *visit) register() (any, error) {
 	if err != nil {
 		return nil, err
 	}
+	if err := v.publishFirstPolicy(profile); err != nil {
+		return nil, err
+	}
 	if !v.can("invite-member") { // this server has no logins
 		return v.goTo(shopsPath+escape(id), answer.Position)
 	}

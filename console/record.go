@@ -28,6 +28,7 @@ type recordView struct {
 	By            string
 	RailID        string // the provider's reference
 	Ended         string // why no money went out
+	Warnings      *warnings
 	Steps         []storyStep
 	Dispute       string  // the open one
 	Due           *moment // to answer it
@@ -105,7 +106,7 @@ func (v *visit) recordView(no string) (*recordView, error) {
 			view.Dispute = ""
 		}
 	}
-	view.ClaimUntil = v.claimDeadline(&p)
+	view.ClaimUntil, view.Warnings = v.claimDeadline(&p), v.warnings(&p)
 	view.next(v)
 	if err := view.addCases(v); err != nil {
 		return nil, err

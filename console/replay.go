@@ -1,6 +1,7 @@
 package console
 
 import (
+	"context"
 	"encoding/json"
 	"strings"
 	"time"
@@ -32,8 +33,10 @@ func showReplay(v *visit) (any, error) {
 	return &replayView{view, no}, nil
 }
 
-func (v *visit) replay(no string) (*report.View, error) {
-	got, err := v.merchant.Replay(v.Context(), no, v.fresh())
+func (v *visit) replay(no string) (*report.View, error) { return v.replayWithin(v.Context(), no) }
+
+func (v *visit) replayWithin(ctx context.Context, no string) (*report.View, error) {
+	got, err := v.merchant.Replay(ctx, no, v.fresh())
 	if err != nil {
 		return nil, err
 	}

@@ -17,7 +17,8 @@ type ClaimLink struct {
 
 // ClaimLinkState describes a payout's current claim link without revealing it.
 type ClaimLinkState struct {
-	Revoked bool `json:"revoked"`
-	Shown   bool `json:"shown" doc:"Whether staff have seen the link"`
-	ToStaff bool `json:"available_to_staff" doc:"Whether the policy that the merchant last used lets staff see links"`
+	Revoked   bool `json:"revoked"`
+	Shown     bool `json:"shown" doc:"Whether staff have seen the link"`
+	ToStaff   bool `json:"available_to_staff" doc:"Whether the policy that the merchant last used lets staff see links"`
+	InDispute bool `json:"in_dispute,omitempty" doc:"Whether the customer has an open dispute, during which only the platform can see or change the link"`
 }

@@ -56,6 +56,17 @@ func (c *concluder) conclusion() (all facts) {
 	return all
 }
 
+// warnings are the lines of the conclusion that put the payout in doubt.
+func (c *concluder) warnings() facts {
+	all := c.people()
+	if c.Source == replay.SourceTyped || c.Source == replay.SourceUpload || c.Source == replay.SourceClaimSeen {
+		all.add(c.of("source"), c.source())
+	}
+	open := *c
+	open.Breaks = slices.DeleteFunc(slices.Clone(c.Breaks), func(b replay.Break) bool { return b.Closed != nil })
+	return append(all, open.breaks()...)
+}
+
 // disputes states the complaints and the outcome of each case.
 func (c *concluder) disputes() (all facts) {
 	amount := func(m *domain.Money) string {
@@ -153,8 +164,12 @@ func (c *concluder) confirmation() string {
 func (c *concluder) account() string {
 	p := c.Payee
 	switch {
+	case p == nil && (c.Source == replay.SourceClaim || c.Source == replay.SourceClaimSeen): // the log does not prove who that was
+		return c.Say("replay.account.claimed", "customer", cmp.Or(c.Options.Customer, c.Conclusion.Customer))
 	case c.AwaitsAccount:
 		return c.of("account.awaited")
+	case p != nil && p.Masked != "" && c.Source == replay.SourceClaimSeen: // the origin would credit the customer
+		return p.Masked
 	case p != nil && c.ForCustomer: // a pseudonym means nothing to a customer
 		return explain.Payee(c.Lang, p.Masked, p.Origin)
 	case p != nil:

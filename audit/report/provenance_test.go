@@ -98,3 +98,15 @@ func TestSeparation(t *testing.T) {
 		}
 	}
 }
+
+func TestClaimIsNotCalledTheCustomersOwnAccount(t *testing.T) {
+	s := withLink(t, shown, claimed)
+	s.Payee.Masked = "bank:****9876"
+	if got := strings.Join(report.Of(s, report.Options{}).Lines(), "\n"); !strings.Contains(got, "Payee: bank:****9876\n") {
+		t.Error(got)
+	}
+	s.Payee = nil // a sandbox claim names no account
+	if got := strings.Join(report.Of(s, report.Options{}).Lines(), "\n"); !strings.Contains(got, "Payee: whoever used the claim link") {
+		t.Error(got)
+	}
+}

@@ -40,6 +40,9 @@ type View struct {
 	Conclusion []Fact
 	// Disputes continues the conclusion with the complaints and the outcome of each case.
 	Disputes []Fact
+	// Warnings repeats the lines of Conclusion about weakened separation of duties, access from
+	// somebody else, an account from staff and open breaks.
+	Warnings []Fact
 }
 
 // Failed returns the checks that the request did not pass.
@@ -101,7 +104,7 @@ func Of(s *replay.Story, o Options) *View {
 	if o.ForCustomer {
 		return v
 	}
-	v.Disputes = lead.disputes()
+	v.Disputes, v.Warnings = lead.disputes(), lead.warnings()
 	if v.Decided = t.of("again"); !d.Again {
 		v.Decided = t.of("otherwise")
 	}

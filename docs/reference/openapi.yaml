@@ -1657,6 +1657,9 @@ components:
         available_to_staff:
           description: Whether the policy that the merchant last used lets staff see links
           type: boolean
+        in_dispute:
+          description: Whether the customer has an open dispute, during which only the platform can see or change the link
+          type: boolean
         revoked:
           type: boolean
         shown:

@@ -113,7 +113,7 @@ func (s *Handlers) loginsIn(ctx context.Context, c *route.Call, merchant string,
 	if merchant == "" || !c.May("list-members") || !bytes.Contains(story, []byte(domain.PersonLogin)) {
 		return nil, nil
 	}
-	names, err := s.LoginNames(ctx, merchant)
+	names, err := s.LoginNames(ctx, c.Principal.Merchant) // a caller for all merchants may also list the platform's staff
 	maps.DeleteFunc(names, func(person, _ string) bool { return !bytes.Contains(story, []byte(person)) })
 	return names, err
 }

@@ -2,7 +2,7 @@ package logins
 
 import "context"
 
-// Names returns the names of a merchant's logins by their person IDs.
+// Names returns the names of a merchant's logins by their person IDs; of all logins for "".
 func (s *Handlers) Names(ctx context.Context, merchant string) (map[string]string, error) {
 	if s.Users == nil {
 		return nil, nil

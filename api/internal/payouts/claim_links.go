@@ -154,6 +154,9 @@ func (s *Handlers) linkState(ctx context.Context, merchant, no string) (out *typ
 	err = s.Ledger.ViewPayouts(ctx, merchant, []string{no}, func(m *domain.Merchant) {
 		if p := m.Payouts[no]; p != nil && p.Claim != nil && p.Claim.Link > 0 && (p.IsOpen() || p.State == domain.Paid) {
 			out = &types.ClaimLinkState{Revoked: p.Claim.Revoked, Shown: p.Claim.ShownTo != "", ToStaff: m.Adopted.Policy.ClaimLinksToStaff}
+			if d := m.Disputes[no]; d != nil && d.Open != nil {
+				out.InDispute = d.Open.CustomerIsParty
+			}
 		}
 	})
 	return out, err

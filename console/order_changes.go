@@ -1,0 +1,67 @@
+package console
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+)
+
+// orderChangesPage lists who added or replaced an order's account. It is apart from the order's
+// page, and not live, because it reads the merchant's whole stream.
+var orderChangesPage = page{
+	name: "order_changes", path: "/orders/{order}/changes", needs: []string{"list-merchant-events"},
+	get: showOrderChanges,
+}
+
+type orderChangesView struct {
+	OrderNo string
+	Changes []orderChange // newest first
+	More    bool          // earlier ones are left out
+}
+
+type orderChange struct {
+	When             *moment
+	By, What, Upload string
+}
+
+func (o *orderChangesView) title(v *visit) string { return v.say("order_changes.of", "no", o.OrderNo) }
+
+func (o *orderChangesView) number() string { return o.OrderNo }
+
+func showOrderChanges(v *visit) (any, error) {
+	view := &orderChangesView{OrderNo: v.PathValue("order")}
+	for e, err := range v.merchant.Events(v.Context(), client.EventFilter{Types: []string{domain.TypeName(domain.OrdersChanged{})}}) {
+		if err != nil {
+			return nil, err
+		}
+		event, err := domain.Decode(e.Type, e.Version, e.Data)
+		if err != nil {
+			return nil, fmt.Errorf("read event %d: %w", e.Position, err)
+		}
+		changed, _ := event.(domain.OrdersChanged) // the filter admits no other
+		if what := changeOf(&changed, view.OrderNo); what != "" {
+			view.Changes = append(view.Changes, orderChange{v.at(e.EffectiveAt), e.Actor, v.say("order_changes." + what), changed.Upload})
+		}
+	}
+	slices.Reverse(view.Changes)
+	if view.More = len(view.Changes) > ordersShown; view.More {
+		view.Changes = view.Changes[:ordersShown]
+	}
+	return view, nil
+}
+
+// changeOf is what an event did to an order's account; "" if nothing. An event lists only its first
+// orders, so a longer list may include any order.
+func changeOf(e *domain.OrdersChanged, order string) string {
+	switch added, replaced := e.AccountsAdded, e.AccountsReplaced; {
+	case slices.Contains(replaced.Orders, order):
+		return "replaced"
+	case slices.Contains(added.Orders, order):
+		return "added"
+	case replaced.Count > len(replaced.Orders), added.Count > len(added.Orders):
+		return "unlisted"
+	}
+	return ""
+}
