@@ -50,7 +50,7 @@ func (p *Payout) reservedForPlatform(approver Actor) []Failure {
 	}
 	for _, f := range p.Excess {
 		if f.Rule == RulePayeeNotOnOrder && f.Name == platformApprovalKey {
-			return []Failure{f}
+			return []Failure{{Rule: RulePayeeNotOnOrder, Name: "platform_approval_above", Unit: f.Unit, Limit: f.Limit, Asked: f.Asked}}
 		}
 	}
 	return nil

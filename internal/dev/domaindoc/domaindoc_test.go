@@ -134,7 +134,7 @@ func TestTypes(t *testing.T) {
 	if got := d.Values("ServiceState"); !slices.Equal(got, []string{"", "open", "suspended", "closed"}) {
 		t.Errorf("service states %q", got)
 	}
-	if got := d.Constants("Confirm"); !slices.Equal(got, []string{"recovered", "sms", "exempt", "approval"}) {
+	if got := d.Constants("Confirm"); !slices.Equal(got, []string{"recovered", "sms", "exempt", "approval", "cover"}) {
 		t.Errorf("ways to confirm %q", got)
 	}
 	if len(d.Meta.Fields) < 5 {
