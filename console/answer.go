@@ -76,6 +76,9 @@ func (v *visit) handle() (any, error) {
 		return p.get(v)
 	case p.actions != nil && !slices.Contains(p.actions, v.action()):
 		view, err := p.get(v)
+		if _, elsewhere := view.(redirect); elsewhere {
+			return view, err
+		}
 		if v.ContentLength > maxForm { // no field could be read
 			return view, cmp.Or(err, v.wrong("problem.form.large", "size", pack.Bytes(maxUpload)))
 		}
