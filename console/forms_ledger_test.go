@@ -74,6 +74,7 @@ var ledgerStates = []ledgerState{
 	{"claim", (*formSite).awaitClaim},
 	{"busy", (*formSite).makeBusy},
 	{"case", (*formSite).followUpCase},
+	{"review", (*formSite).awaitReview},
 	{"logins", (*formSite).addLogins},
 	{"second factor", func(s *formSite) {
 		s.openShop()
@@ -212,6 +213,26 @@ func (s *formSite) followUpCase() {
 	s.must(nil, err)
 	s.payouts = append(s.payouts, asked.Value.PayoutNo)
 	s.awaitStatus(asked.Value.PayoutNo, asked.Position, "PAID")
+}
+
+// awaitReview publishes a policy with covers and reviews, and pays a small amount to a typed account.
+func (s *formSite) awaitReview() {
+	ctx, agent := s.t.Context(), s.As(apitest.Agent).Merchant("m1")
+	s.openShop()
+	p := domain.DefaultPolicy("CNY")
+	p.SMSCoverMax, p.PayeeReviewMax = &domain.Money{Minor: 200_000, Currency: "CNY"}, &domain.Money{Minor: 5_000, Currency: "CNY"}
+	document, err := json.Marshal(p)
+	s.must(nil, err)
+	s.must(s.As(apitest.Platform).PublishPolicy(ctx, "standard", document))
+	s.must(nil, s.Orders(ctx, "typed"))
+	asked, err := agent.RequestPayout(ctx, types.PayoutRequest{Money: apitest.CNY("12.00"), Reason: "shipping", OrderNo: "typed", Payee: "alipay:bea@example.com, Bea"})
+	s.must(nil, err)
+	no := asked.Value.PayoutNo
+	code, err := s.Code(ctx, no)
+	s.must(nil, err)
+	s.must(agent.Confirm(ctx, no, code))
+	s.payouts = append(s.payouts, no)
+	s.awaitStatus(no, asked.Position, "PAID")
 }
 
 // makeBusy adds a payout in each state that has a form, batches, breaks and findings.

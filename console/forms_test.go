@@ -34,7 +34,7 @@ var (
 		"/records/{payout}/link show", "/records/{payout}/link revoke", "/records/{payout}/link reissue",
 		"/cases/{case} reply", "/cases/{case} receipt", "/records/{payout} receipt", "/findings raise",
 		"/records/{payout} reveal", "/records/{payout}/evidence reveal", "/records/{payout}/evidence reveal_file", "/privacy export",
-		"/team add", "/team exempt", "/team phone", "/team/{agent} grant", "/team/{agent} quota", "/team/{agent} enable", "/team/{agent} disable", "/team/{agent} phone",
+		"/edit/order save", "/todo review", "/team cover", "/team add", "/team exempt", "/team phone", "/team/{agent} grant", "/team/{agent} quota", "/team/{agent} enable", "/team/{agent} disable", "/team/{agent} phone",
 		"/login ", "/logout ", "/join ", "/roles switch", "/account password", "/account confirm", "/account end", "/team invite", "/team/{agent} invite",
 		"/platform/people invite", "/platform/people renew", "/platform/people reset", "/platform/tokens issue",
 		"/service open", "/service suspend", "/service resume", "/platform/merchants/{id} profile",
@@ -53,8 +53,9 @@ var (
 	}
 	// previews change nothing, so Enter may pass them over.
 	previews = []string{"/upload/orders preview", "/upload/statement preview", "/pay check"}
-	// zeroIsStrictest are numeric fields that accept 0: TestZeroExemption shows what it means.
-	zeroIsStrictest = []string{"upto"}
+	// zeroIsStrictest are numeric fields that accept 0: it turns the exemption or the cover off, or
+	// says that nothing was refunded.
+	zeroIsStrictest = []string{"upto", "cover_total", "refunded"}
 )
 
 // TestForms crawls the console as every role, in ledger states that make every form appear,

@@ -9,6 +9,7 @@ import (
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
 )
 
 // trail leads to a confirmation page on a new site in the same state.
@@ -47,6 +48,9 @@ func (w trail) confirmTwice(t *testing.T) {
 	events := func() (n int) {
 		for e, err := range s.As(apitest.Auditor).Events(t.Context(), client.EventFilter{}) {
 			s.must(nil, err)
+			if strings.Contains(string(e.Data), string(domain.AccessInvited)) {
+				continue // a link is shown once, so a repeat replaces it with one that the last page shows
+			}
 			if role, _, _ := strings.Cut(string(w.as), ":"); strings.HasPrefix(e.Actor, role) {
 				n += 2 // so that an invitation beside it does not cancel it out
 			}

@@ -81,7 +81,7 @@ func comparePast(t *testing.T, p *Past, log eventstore.Store, stream string, ran
 			t.Fatal(err)
 		}
 		times = append(times, meta.EffectiveAt)
-		if no, err := domain.PayoutOf(e.Data); err == nil && replay.IsStep(&e, no) {
+		if no, err := domain.PayoutOf(e.Data); err == nil && no != "" { // its breaks too
 			steps[no] = append(steps[no], e.Revision)
 		}
 	}

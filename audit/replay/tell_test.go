@@ -77,7 +77,7 @@ func TestStories(t *testing.T) {
 			m.ID, _ = domain.MerchantOfStream(events[0].Stream)
 			for i := range events {
 				one := events[i : i+1]
-				if no, err := domain.PayoutOf(one[0].Data); err == nil && replay.IsStep(&one[0], no) {
+				if no, err := domain.PayoutOf(one[0].Data); err == nil && no != "" { // its breaks too
 					o, err := replay.Open(m, one)
 					if err != nil {
 						t.Fatal(err)

@@ -53,6 +53,7 @@ func (s *Story) PlayClaim() error {
 		s.do(p, owner, domain.ShowClaimLink{Payout: no}),
 		s.do(p, owner, domain.RevokeClaimLink{Payout: no, Why: "sent to the wrong chat"}),
 		s.do(p, owner, domain.ReissueClaimLink{Payout: no}),
+		s.do(p, customer, domain.OpenClaimLink{Payout: no, Link: 2}),
 		s.do(p, customer, claim(1, "closed")),
 		s.do(p, processor, domain.SubmitPayout{Payout: no, Rail: "bank"}),
 		s.do(p, processor, domain.RecordFailed{Payout: no, Code: "ACCOUNT_CLOSED", Correctable: true}),
@@ -66,5 +67,36 @@ func (s *Story) PlayClaim() error {
 		s.do(p, processor, domain.RecordNoReceipt{ReceiptUnavailable: domain.ReceiptUnavailable{
 			Payout: no, Kind: domain.AttachmentReceipt, Reason: domain.NoReceiptRailHasNone,
 		}}),
+	)
+}
+
+// PlayCover adds a merchant whose agent's code covers a second payout, and whose owner reviews both.
+func (s *Story) PlayCover() error {
+	policy, limit := &s.policy.Policy, domain.Money{Minor: 100_00, Currency: "CNY"}
+	policy.SMSCoverMax, policy.PayeeReviewMax, policy.PayeeNotOnOrder = &limit, &limit, domain.PayeeRequireApproval
+	if err := s.enter(len(s.cast), 1); err != nil {
+		return err
+	}
+	p, agent := s.cast[len(s.cast)-1], domain.Actor{Role: domain.RoleAgent, ID: "ann"}
+	request := func(order string) error {
+		return s.do(p, agent, domain.RequestPayout{PayoutTerms: domain.PayoutTerms{
+			Money: domain.Money{Minor: 6_00, Currency: "CNY"}, Reason: reasons[0], Entry: "api", Session: "s1", Customer: &domain.Subject{Pseudonym: "cu-" + order},
+			OrderNo: order, Order: &domain.OrderFacts{ID: order, Total: limit},
+			Payee: "pa-" + order, Account: &domain.PayeeAccount{Pseudonym: "pa-" + order, ID: order, Origin: domain.PayeeAdded},
+		}})
+	}
+	if err := errors.Join(
+		s.do(p, owner, domain.SetQuota{Agent: "ann", DailyAmount: &limit}),
+		s.do(p, owner, domain.SetSMSCover{CoverLimit: domain.CoverLimit{Total: limit, Minutes: 60}}),
+		request("first"),
+	); err != nil || len(p.open) == 0 {
+		return errors.Join(errors.New("the first covered payout was not requested"), err)
+	}
+	no := p.open[0]
+	return errors.Join(
+		s.do(p, agent, domain.ConfirmSMS{Payout: no, Code: "000000"}),
+		s.do(p, agent, domain.CompareSMS{Payout: no, Challenge: p.m.Payouts[no].Challenge.ID, Attempt: 1, Matched: true, Session: "s1"}),
+		request("second"),
+		s.do(p, owner, domain.ReviewPayouts{Payouts: domain.Several(p.open)}),
 	)
 }

@@ -120,11 +120,7 @@ func TestFirstCommandAfterUpgrade(t *testing.T) {
 			})
 		}
 		first("projections verify", func(t *testing.T, home string) { // which never builds a view, and says so
-			exit := problem.ExitNotFound
-			if release == "5d570760" { // its views are current
-				exit = problem.ExitOK
-			}
-			must(t, exit, "projections", "verify", "--home", home)
+			must(t, problem.ExitNotFound, "projections", "verify", "--home", home)
 		})
 		first("backup", func(t *testing.T, home string) {
 			backups, restored := filepath.Join(t.TempDir(), "backups"), filepath.Join(t.TempDir(), "restored")

@@ -33,6 +33,6 @@ var domainBugs = []bug{
 	{
 		name: "who asks approves",
 		dir:  "domain", test: "TestScripts/story_approval", says: inScript,
-		edits: []edit{{"domain/approve_payout.go", "if m.account(meta.Actor) == m.spender(p.By) {", "if false {"}},
+		edits: []edit{{"domain/approve_payout.go", "if same && !m.MayApproveOwn(p, meta.Actor, c.Administrator) {", "if false {"}},
 	},
 }
