@@ -57,6 +57,10 @@ func (v *visit) answer() {
 		http.Redirect(v.w, v.Request, withMerchant(string(to), v.pinnedMerchant()), http.StatusSeeOther)
 		return
 	}
+	if to, ok := view.(forward); ok && err == nil {
+		http.Redirect(v.w, v.Request, withMerchant(string(to), v.pinnedMerchant()), http.StatusTemporaryRedirect)
+		return
+	}
 	if err != nil && (view == nil || v.elsewhere(err)) {
 		v.fail(err)
 		return
@@ -72,7 +76,7 @@ func (v *visit) handle() (any, error) {
 		return p.get(v)
 	case p.post == nil:
 		return nil, &types.Problem{Status: http.StatusMethodNotAllowed, Code: "METHOD_NOT_ALLOWED"}
-	case v.wentBack():
+	case v.wentBack(), v.isForwarded():
 		return p.get(v)
 	case p.actions != nil && !slices.Contains(p.actions, v.action()):
 		view, err := p.get(v)
@@ -86,6 +90,12 @@ func (v *visit) handle() (any, error) {
 	}
 	return v.page.post(v)
 }
+
+// forward is a redirect that makes the browser send its form again. The next page can then show
+// what was typed without its being stored anywhere.
+type forward string
+
+func (v *visit) isForwarded() bool { return v.page.forwarded != "" && v.action() == v.page.forwarded }
 
 // action is the value of the button that was pressed.
 func (v *visit) action() string { return v.PostFormValue("do") }
@@ -203,7 +213,7 @@ func (v *visit) show(status int, name string, content any, err error) {
 	if v.c.o.Demo != nil {
 		s.Inbox = v.c.o.Demo.Inbox
 	}
-	if v.can("list-changes") && v.merchant.ID() != "" && v.Method != http.MethodPost {
+	if v.can("list-changes") && v.merchant.ID() != "" && (v.Method != http.MethodPost || v.isForwarded()) {
 		s.Position, s.MerchantID = v.horizon.before(v.caller.Position), v.merchant.ID()
 	}
 	if err != nil {

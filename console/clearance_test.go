@@ -151,6 +151,7 @@ func TestOneCodeCoversASession(t *testing.T) {
 	// A second customer's money to the same account waits for the owner, whose approval pays.
 	diverted := s.ask(s.amy, "6.00", account(1)...)
 	s.amy.expect(diverted, "/console/pay/", english("payment.approval.pays"))
+	diverted.has(t, `<li class="past"><span>`+english("payment.confirmed"))
 	s.wang.confirmed(s.wang.post(diverted.at, "key", client.NewKey(), "do", "approve"))
 	if c := s.conclusion(diverted); c.Approved == nil || c.CoveredBy == "" || c.NeedsReview || c.State == domain.AwaitingSMS {
 		t.Errorf("an approved payout: %+v", c)

@@ -30,6 +30,7 @@ type confirmation struct {
 	Facts   []keyValue      // those without a value are not shown
 	Rows    []judgedRow     // of a batch: those whose account is not the order's
 	Changes []policy.Change // of a policy
+	Warning string          // a further effect
 	Danger  bool            // the action stops a payout or takes something away
 	// NoAmount is set if an action on a payout is not about the payout's amount.
 	NoAmount bool

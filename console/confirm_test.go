@@ -76,7 +76,7 @@ func TestConfirmationLook(t *testing.T) {
 		b.as("owner")
 		b.open("/console/pay/" + toFriend.Value.PayoutNo)
 		b.press(`button[value="approve"]`)
-		b.sees("bank:****9876")
+		b.sees("银行卡 ****9876")
 		b.has("dd .badge.wait") // it is not the order's account
 		b.sound("confirm-approve")
 

@@ -27,6 +27,7 @@ type homeView struct {
 	Currencies []dayFigures
 	Available  *types.Money // of one merchant's wallet
 	Quota      *used        // of an agent, today
+	Latest     string       // see latestMonth
 	Pay        bool
 	Stopped    string // why the merchant cannot pay
 	Service    bool   // the person may open the Service page
@@ -76,6 +77,9 @@ func showHome(v *visit) (any, error) {
 	}
 	if err == nil {
 		err = view.addFigures(v, scope, profile)
+	}
+	if err == nil && !everywhere && v.open(&reportPage) {
+		view.Latest, err = v.latestMonth(v.c.now().In(v.zone).Format("2006-01"))
 	}
 	if err != nil {
 		return nil, err

@@ -2,6 +2,7 @@ package console
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
@@ -38,11 +39,29 @@ type orderRow struct {
 	Placed *moment
 	Status string
 	Pay    bool   // the person may
+	Closed bool   // its state allows no payout
 	Shop   string // its merchant, in a list of several
 }
 
 func (v *visit) orderRow(o types.StoredOrder) orderRow {
-	return orderRow{StoredOrder: o, Placed: v.at(o.PlacedAt), Status: v.orderState(o.State), Pay: v.caller.Merchant != "" && v.can("request-payout")}
+	row := orderRow{StoredOrder: o, Placed: v.at(o.PlacedAt), Status: v.orderState(o.State), Pay: v.caller.Merchant != "" && v.can("request-payout")}
+	row.Closed = row.Pay && v.stateDenied(o.State)
+	return row
+}
+
+// stateDenied reports whether the policy pays nothing for an order in a state. A state that only
+// the policy's own words explain is left to the request.
+func (v *visit) stateDenied(state string) bool {
+	p, err := v.nextPolicy()
+	if err != nil {
+		return false
+	}
+	for word := range p.OrderStates {
+		if domain.FoldWord(word) == domain.FoldWord(state) {
+			return false
+		}
+	}
+	return slices.Contains(p.OrderStatesDenied, domain.OrderState(state))
 }
 
 // orderState translates a state that the ledger knows, and leaves any other as the source wrote it.
@@ -62,7 +81,7 @@ var orderPage = page{
 			return nil, err
 		}
 		view := &orderView{Order: o, Status: v.orderState(cmp.Or(o.StateRead, o.State)), Placed: v.at(o.PlacedAt), Completed: v.at(o.CompletedAt), Pay: v.open(&payPage), Edit: v.can("put-orders")}
-		view.Changes = v.open(&orderChangesPage)
+		view.Changes, view.Pay = v.open(&orderChangesPage), view.Pay && !v.stateDenied(cmp.Or(o.StateRead, o.State))
 		unlisted := minorOf(types.Sum(o.Refunded))
 		for _, r := range o.Refunds {
 			view.Refunds = append(view.Refunds, refundRow{r.Reference, r.Money, v.at(r.At)})

@@ -28,6 +28,8 @@ type page struct {
 
 	// actions are the values of the field "do" that post accepts: one for each button.
 	actions []string
+	// forwarded is the action of another page's form that is forwarded here for get to show.
+	forwarded string
 	// get answers with what the template shows, post with what a form leads to: mostly
 	// visit.goTo. A view and an error together show the page again, with what is wrong
 	// above it.

@@ -77,7 +77,11 @@ func (p *payView) submit(v *visit) (to any, err error) {
 		p.earlierOf(err)
 		return nil, err
 	}
-	return v.goOn(Root+"/pay/"+asked.Value.PayoutNo, asked.Position)
+	to, err = v.goOn(Root+"/pay/"+asked.Value.PayoutNo, asked.Position)
+	if next, ok := to.(redirect); ok && q.Payee != "" && v.PostFormValue(confirmField) == "" { // no confirmation has shown the account
+		to = forward(next)
+	}
+	return to, err
 }
 
 // confirmExempt asks for confirmation of a payout that would go out at once. For any other,

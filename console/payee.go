@@ -1,8 +1,13 @@
 package console
 
 import (
+	"slices"
+	"strings"
+
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/rails"
 )
 
 // uncontrolled returns the name of a policy that does not set payee_not_on_order, for the
@@ -26,4 +31,12 @@ func (v *visit) uncontrolled(name string) (string, error) {
 		return "", err
 	}
 	return uncontrolled(&published)
+}
+
+// accountText shows an account with its kind in words.
+func accountText(lang explain.Lang, payee string) string {
+	if kind, rest, ok := strings.Cut(payee, ":"); ok && slices.Contains(rails.Kinds, kind) {
+		return say(lang, "account.kind."+kind) + " " + rest
+	}
+	return payee
 }

@@ -27,10 +27,10 @@ func TestPayeeIsShown(t *testing.T) {
 		t.Fatal(err)
 	}
 	owner := s.as(apitest.Owner)
-	owner.get(Root+"/records").has(t, english("records.other_account"), "bank:****9876, F**")
+	owner.get(Root+"/records").lacks(t, english("records.other_account")) // it replaces none
 	for _, path := range []string{"/pay/" + no, "/records/" + no} {
 		page := owner.get(Root + path).html
-		if !strings.Contains(page, `bank:****9876, F** <span class="badge wait">`) || strings.Contains(page, "Fu Friend") {
+		if !strings.Contains(page, `Bank ****9876, F** <span class="badge wait">`) || strings.Contains(page, "Fu Friend") {
 			t.Errorf("%s does not show the masked and marked account:\n%s", path, page)
 		}
 	}
@@ -40,7 +40,7 @@ func TestPayeeIsShown(t *testing.T) {
 	} else if lead, folded, _ := strings.Cut(page, "<details><summary>"); !strings.Contains(lead, "PAYEE_NOT_ON_ORDER") || !strings.Contains(folded, say("en", "requires.INSUFFICIENT_BALANCE")) {
 		t.Errorf("the replay does not lead with the deciding rule and fold the passed checks:\n%s", page)
 	}
-	if page := owner.post(Root+"/pay/"+no, "do", "approve", "payout", no).html; !strings.Contains(page, `id="effect"`) || !strings.Contains(page, `bank:****9876, F** <span class="badge wait">`) || strings.Count(page, "bank:****9876") != 1 {
+	if page := owner.post(Root+"/pay/"+no, "do", "approve", "payout", no).html; !strings.Contains(page, `id="effect"`) || !strings.Contains(page, `Bank ****9876, F** <span class="badge wait">`) || strings.Count(page, "****9876") != 1 {
 		t.Errorf("the confirmation of the approval does not show the account:\n%s", page)
 	}
 }
@@ -48,7 +48,7 @@ func TestPayeeIsShown(t *testing.T) {
 const (
 	orderCard     = "bank:6222020000001234, 王小明"
 	lookalikeCard = "bank:6222029999991234, 王大锤"
-	maskedCard    = "bank:****1234, 王**"
+	maskedCard    = "Bank ****1234, 王**"
 )
 
 var replacedMark = ` <span class="badge wait">` + heading("label.payee_origin.replaced") + "</span>"
@@ -77,6 +77,7 @@ func TestApproverComparesAccounts(t *testing.T) {
 	owner.get(Root+"/pay/"+no).has(t, want...)
 	owner.post(Root+"/pay/"+no, "do", "approve", "payout", no).has(t, want...)
 	owner.get(Root+"/todo").has(t, maskedCard+replacedMark)
+	owner.get(Root+"/records").has(t, english("records.other_account"))
 }
 
 func TestPayeeBeforePaying(t *testing.T) {
@@ -84,7 +85,7 @@ func TestPayeeBeforePaying(t *testing.T) {
 	owner.get(Root+"/pay?order=c1").has(t, maskedCard)
 	owner.post(Root+"/pay", "do", "ask", "order", "c1", "amount", "1.00", "reason", "shipping").has(t, `id="effect"`, "<dd>"+maskedCard+"</dd>")
 
-	added := `alipay:fri****@example.com, 李** <span class="badge wait">` + heading("label.payee_origin.added") + "</span>"
+	added := `Alipay fri****@example.com, 李** <span class="badge wait">` + heading("label.payee_origin.added") + "</span>"
 	table := "order_no\tamount\treason\tpayee\nc1\t1.00\tshipping\t\nc2\t2.00\tshipping\t" + lookalikeCard + "\no1\t3.00\tshipping\talipay:friendly@example.com, 李四\n"
 	judged := readDocument(t, owner.post(Root+"/several", "do", "judge", "table", table))
 	count := english("several.not_on_order") + "</dt><dd>2</dd>"

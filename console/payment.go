@@ -15,9 +15,10 @@ import (
 // paymentPage is one payout on its way: the code, the approval, and then when it was paid.
 var paymentPage = page{
 	name: "payment", path: "/pay/{payout}", needs: []string{"get-payout"},
-	does:    map[string]string{"resend": "/pay/{1}", "confirm": "/pay/{1}", "approve": "/pay/{1}", "payouts show": "/pay/{1}"},
-	actions: []string{"confirm", "resend", "cancel", "approve", "reject"},
-	get:     showPayment,
+	does:      map[string]string{"resend": "/pay/{1}", "confirm": "/pay/{1}", "approve": "/pay/{1}", "payouts show": "/pay/{1}"},
+	actions:   []string{"confirm", "resend", "cancel", "approve", "reject"},
+	forwarded: "ask",
+	get:       showPayment,
 	post: func(v *visit) (any, error) {
 		answer, err := v.actOnPayment(v.PathValue("payout"))
 		if err == nil {
@@ -116,13 +117,16 @@ type paymentView struct {
 	Message string // for the customer, once it is paid
 	PayNext bool   // the person requested it, so the next customer is theirs too
 
+	Typed []keyValue // the account as the Pay form has just sent it
+
 	SandboxCode string // of the simulated SMS
 }
 
 // stepDone is a part of the way to the customer.
 type stepDone struct {
 	Name string
-	At   *moment // nil: not yet
+	At   *moment // nil: not yet, unless Done
+	Done bool    // at a time that the record does not have
 }
 
 func (p *paymentView) title(v *visit) string { return v.say("payment.title", "no", p.Payout.PayoutNo) }
@@ -133,6 +137,9 @@ func showPayment(v *visit) (any, error) {
 	view, err := v.payment(v.PathValue("payout"))
 	if err != nil {
 		return nil, err // and no view that is nil
+	}
+	if v.isForwarded() && view.Wait != nil && v.isCaller(view.Payout.RequestedBy) {
+		view.Typed = []keyValue{v.entered("pay.payee.number", "payee"), v.entered("pay.payee.holder", "payee_name")}
 	}
 	return view, nil
 }
@@ -227,9 +234,9 @@ func (v *visit) payment(no string) (*paymentView, error) {
 		view.Why = v.say("payment.rejection", "why", p.Rejection)
 	}
 	view.Steps = []stepDone{
-		{v.say("payment.asked"), v.at(p.RequestedAt)},
-		{v.say("payment.confirmed"), v.later(p.RequestedAt, p.ConfirmedAt)},
-		{v.say("payment.paid"), v.later(p.RequestedAt, p.PaidAt)},
+		{v.say("payment.asked"), v.at(p.RequestedAt), false},
+		{v.say("payment.confirmed"), v.later(p.RequestedAt, p.ConfirmedAt), p.Waiting != nil && p.Waiting.ApprovalPays},
+		{v.say("payment.paid"), v.later(p.RequestedAt, p.PaidAt), false},
 	}
 	if to := v.pageFor([]string{"payouts", "show", p.PayoutNo}).Href; to != v.URL.Path {
 		view.Story = to

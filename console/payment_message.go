@@ -10,8 +10,11 @@ import (
 
 // customerMessage tells a customer of a paid payout, in words to paste into a chat.
 func (v *visit) customerMessage(p *types.Payout) string {
-	money, _ := showMoney(p.Money)             // the API wrote it
-	_, account, _ := strings.Cut(p.Payee, ":") // without its kind; nothing if it was erased
+	money, _ := showMoney(p.Money) // the API wrote it
+	account := ""
+	if strings.Contains(p.Payee, ":") { // not erased
+		account = accountText(v.lang, p.Payee)
+	}
 	when := ""
 	if at := v.at(p.PaidAt); at != nil {
 		when = at.Text

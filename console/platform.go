@@ -110,7 +110,11 @@ func (v *visit) profileTyped() types.MerchantProfile {
 // register adds a merchant, and shows the link that invites its owner.
 func (v *visit) register() (any, error) {
 	id, profile := v.text("id"), v.profileTyped()
-	if err := v.confirm(confirmation{Action: "register", Facts: []keyValue{
+	warning := ""
+	if v.administrator != nil { // see joinRoles
+		warning = v.say("platform.register.roles")
+	}
+	if err := v.confirm(confirmation{Action: "register", Warning: warning, Facts: []keyValue{
 		v.entered("platform.id", "id"), v.fact("name", profile.Name), v.fact("currency", profile.Currency), v.entered("platform.phone", "phone"),
 	}}); err != nil {
 		return nil, err

@@ -145,7 +145,7 @@ func showPolicy(v *visit, d *draft) (any, error) {
 		if err != nil {
 			return nil, err
 		}
-		view.Was, view.Changes = all.Policies[was].Version, policy.Diff(string(v.lang), before, now)
+		view.Was, view.Changes = all.Policies[was].Version, v.policyChanges(before, now)
 	}
 	view.Values = v.values(&now)
 	if v.can("publish-policy") {
@@ -242,7 +242,7 @@ func (v *visit) compareDraft(d *draft, p domain.Policy) error {
 		return err
 	}
 	now, err := policyIn(&published)
-	d.Against, d.Changes = published.Version, policy.Diff(string(v.lang), now, p)
+	d.Against, d.Changes = published.Version, v.policyChanges(now, p)
 	return err
 }
 

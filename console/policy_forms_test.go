@@ -39,6 +39,10 @@ func TestPolicyForms(t *testing.T) {
 	const reasons = "reasons reason shipping label.shipping Postage new_reason Late"
 	late := "custom_" + hashOf(hashOf(reasons))[:6]
 	want.ReasonsAllowed, want.ReasonLabels["shipping"], want.ReasonLabels[late] = []string{"shipping", late}, "Postage", "Late"
+	post(reasons).has(t, "Late", "Postage")
+	if page := post(reasons).html; strings.Contains(page, late) || strings.Contains(page, "price_difference") {
+		t.Errorf("the comparison shows codes: %s", page)
+	}
 	publish(reasons)
 	s.session(apitest.Agent).get(Root+"/pay?order=o1").has(t, `value="`+late+`"`, "Late")
 	for _, wrong := range []string{"reasons", "reasons reason shipping new_reason postage"} {

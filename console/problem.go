@@ -57,10 +57,7 @@ func (v *visit) problem(err error) *problemBox {
 		return &problemBox{Title: v.say("problem.away"), Detail: v.say("problem.away.detail")}
 	}
 	box := &problemBox{Title: v.say("problem.refused"), Request: p.RequestID}
-	for _, f := range p.Failures {
-		box.Rules = append(box.Rules, v.rule(&f))
-	}
-	if len(box.Rules) > 0 {
+	if box.Rules = v.refusalRules(p.Failures); len(box.Rules) > 0 {
 		box.Request = "" // it is a decision, not a fault
 		return box
 	}
@@ -80,6 +77,30 @@ func (v *visit) problem(err error) *problemBox {
 		}
 	}
 	return box
+}
+
+// refusalRules describes the failed rules. Those that an approval would have lifted come last,
+// because they are not why the request was refused.
+func (v *visit) refusalRules(failures []types.Failure) []ruleBox {
+	policy := &domain.Policy{}
+	if len(failures) > 1 && v.about.Profile.Policy != "" {
+		if next, err := v.nextPolicy(); err == nil { // the API's order is better than no page
+			policy = next
+		}
+	}
+	var final, approvable []ruleBox
+	for _, f := range failures {
+		switch box, rule := v.rule(&f), domain.Rule(f.Rule); {
+		case rule == domain.RulePayeeNotOnOrder && policy.PayeeNotOnOrder == domain.PayeeRequireApproval:
+			box.Try = nil // the account need not change
+			approvable = append(approvable, box)
+		case slices.Contains(policy.ApprovalRules, rule):
+			approvable = append(approvable, box)
+		default:
+			final = append(final, box)
+		}
+	}
+	return append(final, approvable...)
 }
 
 // rejectionTexts name the messages for client errors that are not about a field.

@@ -1,8 +1,10 @@
 package console
 
 import (
+	"cmp"
 	"encoding/json"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -10,6 +12,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/format/texts"
+	"github.com/amends-ledger/amends/policy"
 )
 
 // nextPolicy is the policy that decides the merchant's next request: the latest version, which
@@ -84,4 +87,37 @@ func (v *visit) typedReason(text string) string {
 		}
 	}
 	return reasonOf(text)
+}
+
+// reasonCode matches the codes in a list of reasons.
+var reasonCode = regexp.MustCompile(`[\w.-]+`)
+
+// policyChanges is policy.Diff with reasons named by their labels.
+func (v *visit) policyChanges(was, is domain.Policy) []policy.Change {
+	codes := slices.Concat(was.ReasonsAllowed, was.ReasonsDenied, is.ReasonsAllowed, is.ReasonsDenied)
+	label := func(word string) string {
+		if !slices.Contains(codes, word) {
+			return word
+		}
+		return reasonLabel(v.lang, word, cmp.Or(is.ReasonLabels[word], was.ReasonLabels[word]))
+	}
+	only := func(these, others map[string]string) string {
+		var labels []string
+		for _, code := range slices.Sorted(maps.Keys(these)) {
+			if these[code] != others[code] {
+				labels = append(labels, these[code])
+			}
+		}
+		return cmp.Or(strings.Join(labels, ", "), "–")
+	}
+	changes := policy.Diff(string(v.lang), was, is)
+	for i := range changes {
+		switch c := &changes[i]; c.Key {
+		case "reasons_allowed", "reasons_denied":
+			c.Was, c.Is = reasonCode.ReplaceAllStringFunc(c.Was, label), reasonCode.ReplaceAllStringFunc(c.Is, label)
+		case "reason_labels":
+			c.Was, c.Is = only(was.ReasonLabels, is.ReasonLabels), only(is.ReasonLabels, was.ReasonLabels)
+		}
+	}
+	return changes
 }

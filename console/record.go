@@ -112,7 +112,9 @@ func (v *visit) recordView(no string) (*recordView, error) {
 		return nil, err
 	}
 	if v.can("list-attachments") && (v.caller.Role != string(domain.RoleAgent) || v.isCaller(p.RequestedBy)) {
-		view.Files, err = v.attachments(p.PayoutNo, "", true)
+		if view.Files, err = v.attachments(p.PayoutNo, "", true); err == nil && view.Status == string(domain.Refused) {
+			view.Files.Fetch = false // no provider has heard of it
+		}
 	}
 	return view, err
 }

@@ -29,7 +29,8 @@ type recordsView struct {
 	Rows    []recordRow
 	Pager   *pager
 	Head    *tableHead
-	Pay     bool // the person may request a payout
+	Orders  []choice // whose numbers end with a search that found nothing
+	Pay     bool     // the person may request a payout
 }
 
 // recordRow is one payout.
@@ -100,9 +101,29 @@ func showRecords(v *visit) (any, error) {
 	if err != nil {
 		return view, err
 	}
+	if len(page.Payouts) == 0 {
+		if view.Orders = v.ordersEnding(*f); len(view.Orders) == 1 {
+			return redirect(view.Orders[0].Href), nil
+		}
+	}
 	view.Rows, view.Pager, view.Head = v.recordRows(page.Payouts), v.newPager(page.Next), v.totalsHead(page.Totals, payoutSums())
 	view.Head.Export = v.exportForm("payouts", f.Fields()...)
 	return view, nil
+}
+
+// ordersEnding links to the records of each order whose number ends with the filter's search.
+func (v *visit) ordersEnding(f recordFilter) (links []choice) {
+	ending := f.Search
+	if ending == "" || !v.can("search-orders") {
+		return nil
+	}
+	found, _ := v.merchant.SearchOrders(v.Context(), ending, client.Page{Limit: payMatches}, v.fresh()) // not every source of orders can search
+	for _, o := range found.Orders {
+		if f.Search = o.OrderNo; o.OrderNo != ending && strings.HasSuffix(o.OrderNo, ending) {
+			links = append(links, choice{Name: o.OrderNo, Href: v.URL.Path + f.query()})
+		}
+	}
+	return links
 }
 
 // agentsOffered is how many names the filter offers; others are typed.

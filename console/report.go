@@ -36,8 +36,9 @@ type reportView struct {
 	Formats    []string
 	Made       *moment
 	Zone       string
-	Empty      bool // nothing was requested or booked
-	Simulated  bool // the figures include payouts that the sandbox paid
+	Latest     string // see latestMonth
+	Empty      bool   // nothing was requested or booked
+	Simulated  bool   // the figures include payouts that the sandbox paid
 }
 
 // outcomeRow is what became of some requests.
@@ -87,7 +88,8 @@ func showReport(v *visit) (any, error) {
 	}
 	view.Outcomes, view.Empty = v.outcomes(reasons), len(reasons) == 0
 	if view.Empty {
-		return view, nil
+		view.Latest, err = v.latestMonth(view.Month)
+		return view, err
 	}
 	if view.Simulated, err = v.hasSimulated(view.Month); err != nil {
 		return nil, err
@@ -108,6 +110,18 @@ func showReport(v *visit) (any, error) {
 	view.ReasonBars = v.barChart("report.reasons", view.Reasons)
 	view.PeopleBars = v.barChart("report.people", view.People)
 	return view, nil
+}
+
+// latestMonth is the month of the merchant's newest request; "" unless it is before the given one.
+func (v *visit) latestMonth(before string) (string, error) {
+	page, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{}, client.Page{Limit: 1}, v.fresh())
+	if err != nil || len(page.Payouts) == 0 || page.Payouts[0].RequestedAt == nil {
+		return "", err
+	}
+	if month := page.Payouts[0].RequestedAt.In(v.zone).Format("2006-01"); month < before {
+		return month, nil
+	}
+	return "", nil
 }
 
 // groups are the sums of a month in the merchant's currency.

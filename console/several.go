@@ -2,6 +2,7 @@ package console
 
 import (
 	"crypto/sha256"
+	"encoding/csv"
 	"encoding/hex"
 	"errors"
 	"io"
@@ -13,7 +14,6 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/explain"
 )
 
 // severalPage pays several customers at once: a table is pasted or chosen, every row is
@@ -81,15 +81,16 @@ func (v *visit) severalView() *severalView {
 	return &severalView{Form: v.newForm(), Table: strings.ReplaceAll(v.PostFormValue("table"), "\r\n", "\n"), Reasons: strings.Join(labels, " / ")}
 }
 
-// sendBatchTemplate sends an empty table. Its byte order mark makes Excel read it as UTF-8.
+// sendBatchTemplate sends a table to fill in. Its byte order mark makes Excel read it as UTF-8.
 func (v *visit) sendBatchTemplate() (any, error) {
-	var headings []string
-	for _, key := range []string{"order_no", "amount", "reason", "customer_account", "payee", "buyer_note"} {
-		headings = append(headings, explain.Header(v.lang, "payouts", key))
-	}
 	v.w.Header().Set("Content-Type", "text/csv; charset=utf-8")
 	v.w.Header().Set("Content-Disposition", `attachment; filename="payouts.csv"`)
-	_, _ = io.WriteString(v.w, "\ufeff"+strings.Join(headings, ",")+"\r\n") // the client is gone
+	rows, out := v.batchTemplate(), csv.NewWriter(v.w)
+	rows[0][0], out.UseCRLF = "\ufeff"+rows[0][0], true
+	for i, text := range rows[1] { // a reason's label is a user's text, and must not become a formula
+		rows[1][i] = strings.TrimLeft(text, "=+-@\t\r ")
+	}
+	_ = out.WriteAll(rows) // the client is gone
 	return answered{}, nil
 }
 
@@ -152,6 +153,9 @@ func (s *severalView) judge(v *visit, t *tableRows) error {
 		if a.Problem != nil {
 			box := v.problem(a.Problem)
 			row.Status, row.Rules = "REFUSED", box.Rules
+			if box.Detail == v.say("problem.field.payee") { // which describes the API's single field
+				box.Detail = v.say("several.account")
+			}
 			if len(row.Rules) == 0 {
 				row.Rules = []ruleBox{{What: strings.TrimRight(box.Detail, ".。")}}
 			}

@@ -7,6 +7,7 @@ import (
 	"io"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
@@ -24,7 +25,9 @@ var payoutFields = []columns.Field{
 	payoutField("amount", columns.Amount, true),
 	payoutField("reason", columns.Text, true, "reason_label"),
 	payoutField("customer", columns.Text, false, "customer_account"),
-	payoutField("payee", columns.Text, false),
+	accountField(payoutField("payee", columns.Text, false), "pay.payee.number"),
+	accountField(columns.Field{Name: "payee_kind", Kind: columns.Text}, "pay.payee.kind"),
+	accountField(columns.Field{Name: "payee_name", Kind: columns.Text}, "pay.payee.holder"),
 	payoutField("earlier", columns.Text, false),
 	payoutField("external", columns.Text, false),
 	payoutField("buyer_note", columns.Text, false),
@@ -51,6 +54,7 @@ type tableRows struct {
 	rows     []types.BatchRequest
 	lines    []int // of the file, each
 	mistakes []string
+	kinds    func() []string // see railKinds
 
 	noHeader    bool // no column heading was recognized
 	headerAdded bool // the first line is the console's, not the user's
@@ -135,7 +139,7 @@ func (v *visit) readTable(table []byte, pasted bool) (*tableRows, error) {
 }
 
 func (v *visit) readRows(in io.Reader, headerAdded bool) (t *tableRows, err error) {
-	t = &tableRows{headerAdded: headerAdded}
+	t = &tableRows{headerAdded: headerAdded, kinds: sync.OnceValue(v.railKinds)}
 	layouts := slices.DeleteFunc(slices.Clone(columns.BuiltIn()), func(l *columns.Layout) bool { return l.For != columns.Payouts })
 	table, err := sheet.Open(in, sheet.Options{Fields: payoutFields, Layouts: layouts, MaxRows: client.MaxBatch, MaxBytes: maxForm})
 	defer func() { err = errors.Join(err, table.Close()) }()
@@ -157,6 +161,9 @@ func (v *visit) readRows(in io.Reader, headerAdded bool) (t *tableRows, err erro
 
 // add takes a row, or what is wrong with it.
 func (t *tableRows) add(v *visit, r *sheet.Row) {
+	if isExample(r.Text("order_no")) {
+		return
+	}
 	before := len(t.mistakes)
 	wrong := func(field string, err error) {
 		if err != nil {
@@ -180,13 +187,15 @@ func (t *tableRows) add(v *visit, r *sheet.Row) {
 	if r.Text("reason") == "" {
 		wrong("reason", errors.New(v.say("several.reason.missing")))
 	}
+	payee, err := t.payee(v, r)
+	wrong("payee", err)
 	if len(t.mistakes) > before {
 		return
 	}
 	t.lines = append(t.lines, t.line(r.Line))
 	t.rows = append(t.rows, types.BatchRequest{PayoutRequest: types.PayoutRequest{
 		Money: types.Money{Amount: m.Amount(), Currency: string(currency)}, OrderNo: order, Reason: v.typedReason(r.Text("reason")), Entry: "batch",
-		Customer: r.Text("customer"), Payee: r.Text("payee"), Earlier: r.Text("earlier"), External: r.Text("external"),
+		Customer: r.Text("customer"), Payee: payee, Earlier: r.Text("earlier"), External: r.Text("external"),
 		BuyerNote: r.Text("buyer_note"), RailNote: r.Text("rail_note"), InternalNote: r.Text("internal_note"),
 	}})
 }

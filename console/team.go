@@ -69,6 +69,9 @@ func (a *agentRow) Month() used {
 	return used{Money: a.Quota.ThisMonth.Used, Of: a.Quota.MonthlyAmount}
 }
 
+// Supervisor reports whether the agent approves the payouts of others.
+func (a *agentRow) Supervisor() bool { return slices.Contains(a.Permissions, domain.PermissionApprove) }
+
 // Idle tells why somebody can't pay: "permissions", "quota" or "" for who can.
 func (a *agentRow) Idle() string {
 	switch {

@@ -70,7 +70,7 @@ func TestValidationErrorsAreTranslated(t *testing.T) {
 				t.Errorf("%s, %s: the page says %q, want %q and no English", lang, name, got, c.want)
 			}
 		}
-		batch("order_no,amount,reason,payee\no1,1.00,shipping,622202666\n").has(t, strings.TrimSuffix(say(lang, "problem.field.payee"), "。"))
+		batch("order_no,amount,reason,payee\no1,1.00,shipping,622202666\n").has(t, say(lang, "several.account"))
 	}
 	owner.lang = string(explain.English)
 	if got := errorsOn(t, pay("payee", "622202666")); !englishPhrase.MatchString(got) {

@@ -43,6 +43,7 @@ type walletView struct {
 	Past                     bool // the person may look at earlier times
 	Books                    bool // the person may book money that came or went
 	Booking                  bool // the form for that is open
+	TopUp                    bool // and offers only a top-up
 }
 
 // entryRow is a movement.
@@ -73,7 +74,7 @@ func showWallet(v *visit) (any, error) {
 	view := &walletView{
 		Form: v.newForm(), Available: about.Available, Held: about.Held, Arrears: about.Arrears, Owed: about.Owed, Owes: !isZero(about.Arrears), OpenPayouts: about.OpenPayouts,
 		Kind: v.URL.Query().Get("kind"), Month: strings.TrimSpace(v.URL.Query().Get("month")), Past: v.can("get-past"), Books: v.can("credit-wallet"),
-		Booking: v.URL.Query().Has("book"),
+		Booking: v.URL.Query().Has("book"), TopUp: v.URL.Query().Get("book") == "credit",
 	}
 	filter := client.EntryFilter{On: client.Days{Month: view.Month}, Kinds: entryKinds[0].kinds, Totals: true}
 	for _, k := range entryKinds {

@@ -1,0 +1,97 @@
+package console
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/amends-ledger/amends/api"
+	"github.com/amends-ledger/amends/api/apitest"
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/rails"
+)
+
+func TestBatchAccountColumns(t *testing.T) {
+	for header, row := range map[string]string{"账户类型,收款账号": "支付宝,13812340001", "客户账号,收款账号": "13812340001"} {
+		s := newSiteWith(t, func(o *api.Options) {
+			if !strings.Contains(row, ",") {
+				o.PayeeKinds = func(string) []string { return []string{rails.KindAlipay} }
+			}
+		}, nil)
+		if err := s.Shop(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+		b := s.as(apitest.Owner)
+		b.lang = "zh-Hans"
+		template := b.get(Root + "/several?template")
+		template.has(t, header, "示例")
+		page := b.post(Root+"/several", "do", "judge", "table", template.html+"o1,3,补运费,,"+row+",张三,\n")
+		page.has(t, `value="ask"`, "支付宝 138****0001, 张**")
+		page.lacks(t, say("zh-Hans", "several.bad"))
+		b.post(Root+"/several", "do", "judge", "table", "订单号,金额,打款原因,收款账户\no1,3,补运费,支付宝 13812340001 张三").has(t, say("zh-Hans", "several.account"))
+	}
+}
+
+func TestCancelledOrderLeadsTheRefusal(t *testing.T) {
+	s := newFormSite(t, openShop)
+	s.must(nil, s.platform().PutOrder(t.Context(), "gone", types.OrderFacts{State: "cancelled", Customer: "lily", Total: apitest.CNY("80.00")}))
+	b := s.session(apitest.Agent)
+	page := b.act(Root+"/pay", "ask", "order", "gone", "amount", "5", "reason", "shipping", "payee", "alipay:13812340001, Li Lei").html
+	_, refusal, _ := strings.Cut(page, english("problem.refused"))
+	if state, payee := strings.Index(refusal, "cancelled"), strings.Index(refusal, fragment("refusal.PAYEE_NOT_ON_ORDER.what")[1:]); state < 0 || payee < state {
+		t.Errorf("the order's state is not first: %s", page)
+	}
+	for _, path := range []string{"/orders?q=gone", "/orders/gone", "/pay?order=lily"} {
+		b.get(Root+path).lacks(t, `href="/console/pay?order=gone`)
+	}
+}
+
+func TestRequesterChecksTypedAccount(t *testing.T) {
+	s := newClearingSite(t)
+	page := s.ask(s.amy, "6.00", "payee_kind", "alipay", "payee", "13812340001", "payee_name", "Li Lei")
+	page.has(t, "<dd>13812340001</dd>", "<dd>Li Lei</dd>", `name="code"`, "data-position")
+	for _, b := range []*browser{s.amy, s.wang} {
+		b.get(page.at).lacks(t, "13812340001")
+	}
+	s.wang.post(page.at, "do", "ask").lacks(t, `id="typed"`)
+	s.enterCode(s.amy, page)
+}
+
+func TestMessageNamesTheKindOfAccount(t *testing.T) {
+	v := &visit{lang: "zh-Hans"}
+	v.about.Profile.Name = "青禾"
+	if got := v.customerMessage(&types.Payout{Money: apitest.CNY("5.00"), Payee: "alipay:139****5678, 李**"}); !strings.Contains(got, "支付宝 139****5678") {
+		t.Error(got)
+	}
+}
+
+func TestOneShopHints(t *testing.T) {
+	s := newClearingSite(t)
+	s.wang.post(platformPath, "do", "register", "id", "m2").has(t, english("platform.register.roles"))
+	s.wang.get(Root+"/wallet").has(t, `id="top-up"`)
+	topUp := s.wang.get(Root + "/wallet?book=credit")
+	topUp.has(t, `value="credit"`)
+	topUp.lacks(t, `value="debit"`)
+	s.amy.get(Root+"/wallet").lacks(t, `id="top-up"`)
+}
+
+func TestRecordsFindLastDigits(t *testing.T) {
+	s := newFormSite(t, openShop)
+	for _, no := range []string{"2312117788", "2312227788"} {
+		s.must(nil, s.platform().PutOrder(t.Context(), no, types.OrderFacts{State: "completed", Customer: "buyer-" + no, Total: apitest.CNY("80.00")}))
+	}
+	no := s.refuse("2312117788")
+	b := s.session(apitest.Owner)
+	b.get(Root+"/records?search=17788").has(t, "/records/"+no, english("short.label.state.REFUSED"))
+	b.get(Root+"/records?search=7788").has(t, "search=2312117788", "search=2312227788")
+	b.get(Root+"/records/"+no).lacks(t, english("attachment.fetch"))
+	b.get(Root+"/report?month="+time.Now().AddDate(1, 0, 0).Format("2006-01")).has(t, `id="latest"`)
+}
+
+func TestTeamMarksSupervisors(t *testing.T) {
+	s := newSite(t)
+	b, mark := s.as(apitest.Owner), ">"+english("team.supervisor")+"<"
+	b.get(Root+"/team").lacks(t, mark)
+	b.act(Root+"/team/amy", "grant", "may", "view", "may", "approve")
+	b.get(Root+"/team").has(t, mark)
+}
