@@ -41,6 +41,8 @@ var decidesNothing = map[string][]string{
 var decides = map[string]func(*world, *exampleRequest){
 	"invite-member":          withAccount,
 	"invite-platform-member": withAccount,
+	"approve-payout":         asSupervisor,
+	"reject-payout":          asSupervisor,
 	"issue-token":            nil,
 	"record-access-change":   nil,
 	"enrol-second-factor":    nil,
@@ -113,6 +115,11 @@ var onlyCallers = map[string][]string{
 	// A platform's token is the trusted feed of orders, which is recorded only where it changes an account.
 	"put-order":  {domain.PersonOperator},
 	"put-orders": {asOwner, domain.PersonOperator},
+}
+
+func asSupervisor(w *world, q *exampleRequest) {
+	repeatCases["approve-payout"](w, q)
+	w.must(asOwner, "PATCH", m1+"/agents/amy", node{"permissions": []string{"view", "initiate", "export", "approve"}})
 }
 
 func withAccount(_ *world, q *exampleRequest) { q.fields["account"] = "accounting" }

@@ -16,6 +16,7 @@ import (
 	"golang.org/x/text/encoding/simplifiedchinese"
 
 	"github.com/amends-ledger/amends/api/apitest"
+	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 )
 
@@ -185,6 +186,10 @@ func TestAdministratorAllowsOwnUploads(t *testing.T) {
 	}
 	s := &formSite{site: newSiteWith(t, nil, nil)}
 	s.addLogins()
+	first, err := s.platform().Get(t.Context())
+	s.must(nil, err)
+	second := types.MerchantPut{Profile: first.Profile, Owner: &types.Operator{ID: "li", Phone: "+8613700137000"}}
+	s.must(s.As(apitest.Platform).Merchant("m2").Put(t.Context(), second)) // with one shop, the login has both roles at once
 	b := s.browser()
 	b.post(Root+"/login", "name", "wang", "password", testPassword)
 	page := b.post(Root+rolesPath, "do", "switch", "as", "owner/m1", "to", Root+ordersPath)

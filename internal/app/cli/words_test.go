@@ -19,7 +19,7 @@ func TestRemediesAreCommands(t *testing.T) {
 	}
 	t.Parallel()
 	home, file := shopHome(t), filepath.Join(t.TempDir(), "orders.csv")
-	if err := os.WriteFile(file, []byte("order_no,customer,total,currency,status,placed_at\no1,c1,10.00,CNY,paid,2026-01-01\n"), 0o600); err != nil {
+	if err := os.WriteFile(file, []byte("order_no,customer,total,currency,state,placed_at\no1,c1,10.00,CNY,paid,2026-01-01\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	values := map[string]string{
