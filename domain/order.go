@@ -48,7 +48,8 @@ func (o *OrderFacts) check(t *PayoutTerms) error {
 		{"order.customer", o.Customer},
 		{"order.payee", o.Payee},
 		{"order.version", o.Version},
-		{"order.supplied.by", o.Supplied.By}, {"order.supplied.upload", o.Supplied.Upload},
+		{"order.supplied.by", o.Supplied.By},
+		{"order.supplied.upload", o.Supplied.Upload},
 		{"order.supplied.account_upload", o.Supplied.AccountUpload},
 	} {
 		if err := checkOptionalID(f.field, f.value, MaxReferenceBytes); err != nil {
