@@ -60,7 +60,9 @@ func TestWorkerGetsNewToken(t *testing.T) {
 	poll.Until(t, "a third connection", func() bool { return connections.Load() >= 3 })
 	fresh, _, _ := strings.Cut(s.verb(problem.ExitOK, "token", "issue", "--role", "processor", "--subject", "worker-1"), "\n")
 	write("worker.token", fresh)
-	said.until(t, "(?s)token rejected.*reconnected.*rail http", wait)
+	// Two goroutines write these lines, in either order.
+	said.until(t, "(?s)token rejected.*reconnected", wait)
+	said.until(t, "(?s)token rejected.*started for rail http", wait)
 }
 
 // countingRelay forwards TCP connections to target, and returns its own address.
