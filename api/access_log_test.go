@@ -128,8 +128,10 @@ func TestWithoutTheLogOnlyRevocationsWork(t *testing.T) {
 	w.open()
 	token, session := w.issue("agent", "amy"), w.tokenIn(w.accept(w.invitation(asOwner, "finance", "fay"), "fay"))
 	code, id := w.invitation(asOwner, "agent", "amy"), w.accessChanges()[0].ID
-	if err := w.ledger.Close(); err != nil {
-		t.Fatal(err)
+	for _, node := range w.servers {
+		if err := node.o.Ledger.Close(); err != nil {
+			t.Fatal(err)
+		}
 	}
 	w.want(w.send(asPlatform, "POST", "/v1/tokens", types.AccessTokenIssue{Role: "auditor", Account: "x"}), 503, nil)
 	w.want(w.send(asPlatform, "POST", "/v1/members", types.MemberInvite{Role: "auditor", Account: "x"}), 503, nil)

@@ -98,15 +98,19 @@ func TestAdministratorsSeeLinksOnTheRecord(t *testing.T) {
 
 func TestOwnersCannotStopTheDeliveryOfLinks(t *testing.T) {
 	const path, address = m1 + "/webhooks", "https://market.example/links"
+	var shared Options                      // several nodes have one list of endpoints
 	w := newWorldWith(t, func(o *Options) { // the sender does not run: nobody is called
-		hooks, err := webhooks.Open(t.Context(), webhooks.Options{
-			Store: o.Store, File: ":memory:", Key: make([]byte, 32), ClaimAddress: address, ClaimURL: testClaimURL,
-		})
-		if err != nil {
-			t.Fatal(err)
+		if shared.Webhooks == nil {
+			hooks, err := webhooks.Open(t.Context(), webhooks.Options{
+				Store: o.Store, File: ":memory:", Key: make([]byte, 32), ClaimAddress: address, ClaimURL: testClaimURL,
+			})
+			if err != nil {
+				t.Fatal(err)
+			}
+			t.Cleanup(func() { hooks.Close() })
+			shared.Webhooks = hooks
 		}
-		t.Cleanup(func() { hooks.Close() })
-		o.Webhooks = hooks
+		o.Webhooks = shared.Webhooks
 	})
 	w.open()
 	var own, links types.Webhook
