@@ -16,6 +16,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/amends-ledger/amends/internal/app/server"
 	"github.com/schollz/progressbar/v3"
 	"github.com/spf13/cobra"
 
@@ -37,7 +38,7 @@ var otherSpreadsheets = []string{".xls", ".xlsb", ".xlsm", ".ods", ".et", ".numb
 
 // formats are those of this export, the default first.
 func (x *exportFlags) formats() []string {
-	tables := slices.Sorted(maps.Keys(call.ExportFormats))
+	tables := slices.Sorted(maps.Keys(server.ExportFormats))
 	if x.hledger {
 		return append([]string{hledgerFormat}, tables...)
 	}

@@ -20,6 +20,9 @@ const ports = 20
 // listen takes the address. Where somebody has it, it may be the process that has the
 // ledger as well: that is then the better thing to say.
 func (o *Options) listen(ctx context.Context) (net.Listener, error) {
+	if o.embedded() {
+		return newIdleListener(), nil
+	}
 	address := o.Listen
 	for range ports {
 		l, err := net.Listen("tcp", address)

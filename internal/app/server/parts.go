@@ -45,7 +45,9 @@ type parts struct {
 
 // observe sets up the log, metrics and traces of the process.
 func (o *Options) observe(ctx context.Context, log io.Writer) (*parts, error) {
-	callout.SetLogger(slog.New(o.logHandler(log)))
+	if !o.embedded() {
+		callout.SetLogger(slog.New(o.logHandler(log)))
+	}
 	sample, err := strconv.ParseFloat(o.Config.Text("trace.sample"), 64)
 	if err != nil {
 		return nil, problem.Usage("trace.sample: %v", err)

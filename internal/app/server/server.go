@@ -54,6 +54,9 @@ type Options struct {
 	Log           io.Writer
 	ExportFormats map[string]func(bom bool) export.Format
 
+	// Mount, if set, embeds the service in another program. That program keeps its signals, logger
+	// and runtime settings, and serves the handler that Mount receives in place of Listen.
+	Mount func(http.Handler)
 	// Front puts more in front of the API.
 	Front func(s *Service, api http.Handler) (http.Handler, error)
 	// Tell is called when requests are answered.
@@ -76,8 +79,11 @@ type Service struct {
 
 // Run serves until ctx ends, or a part of the node does.
 func Run(ctx context.Context, o Options) (err error) {
-	ctx, heed := endure(ctx, o.Terminal)
-	defer heed()
+	if !o.embedded() {
+		var heed func()
+		ctx, heed = endure(ctx, o.Terminal)
+		defer heed()
+	}
 	if err := o.Check(); err != nil {
 		return err
 	}
@@ -87,9 +93,11 @@ func Run(ctx context.Context, o Options) (err error) {
 	if err != nil {
 		return err
 	}
-	go tune.Follow(ctx)
-	go tune.WriteOut(ctx, string(o.Home))
-	o.warn()
+	if !o.embedded() {
+		go tune.Follow(ctx)
+		go tune.WriteOut(ctx, string(o.Home))
+		o.warn()
+	}
 	defer func() { // after everything that makes spans
 		drain, cancel := context.WithTimeout(context.WithoutCancel(ctx), drainExtra)
 		defer cancel()
@@ -103,6 +111,9 @@ func Run(ctx context.Context, o Options) (err error) {
 	}
 	defer listener.Close()
 	door := newDoor()
+	if o.embedded() {
+		o.Mount(door)
+	}
 	parts.conns = limit.NewConnections(mostConnections(openFiles()))
 	srv := o.httpServer(door)
 	srv.ConnState = parts.conns.State
@@ -179,6 +190,9 @@ func (o *Options) warn() {
 }
 
 func (o *Options) address(l net.Listener) string {
+	if _, idle := l.(*idleListener); idle {
+		return "" // only the embedding program knows
+	}
 	if o.Cert != "" {
 		return "https://" + l.Addr().String()
 	}

@@ -204,7 +204,7 @@ func because(ctx context.Context, err error) error {
 
 // DialNode calls fn with a session on a ledger that this process has open.
 func (c *Call) DialNode(ctx context.Context, m *node.Node, h node.Home, table *orders.File, fn func(context.Context, *Session) error) error {
-	api := server.Own(m, h, table, c.WallClock(), c.Build().Version, ExportFormats)
+	api := server.Own(m, h, table, c.WallClock(), c.Build().Version, server.ExportFormats)
 	m.AtEnd("exports", api.Close)
 	if table != nil { // without the orders, nobody can tell who still holds a person
 		if err := api.RepeatErasures(ctx); err != nil {

@@ -8,7 +8,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/amends-ledger/amends/console"
-	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
 	"github.com/amends-ledger/amends/internal/app/config"
 	"github.com/amends-ledger/amends/internal/app/node"
@@ -45,9 +44,9 @@ func (a *App) serving() server.Options {
 		Config: a.Settings, Version: a.Build().Version,
 		Listen: a.Settings.Text("serve.listen"), Cert: a.Settings.Text("serve.tls_cert"), Key: a.Settings.Text("serve.tls_key"),
 		Terminal: print.IsTerminal(a.In) || print.IsTerminal(a.Out) || print.IsTerminal(a.Err),
-		Out:      a.Out, Log: a.Err, ExportFormats: call.ExportFormats,
+		Out:      a.Out, Log: a.Err, ExportFormats: server.ExportFormats,
 		Front: func(_ *server.Service, api http.Handler) (http.Handler, error) {
-			return withConsole(api, a.Settings.File.Logins, nil)
+			return server.WithConsole(api, a.Settings.File.Logins, nil)
 		},
 		Tell: func(ctx context.Context, s *server.Service) error {
 			s.StartOne("statements", s.AfterRecovery(func(ctx context.Context) error {

@@ -1,4 +1,4 @@
-package operate
+package server
 
 import (
 	"log/slog"
@@ -8,8 +8,8 @@ import (
 	"github.com/amends-ledger/amends/internal/app/config"
 )
 
-// withConsole puts the web pages in front of the API that they are made of.
-func withConsole(api http.Handler, logins []config.Login, demo *console.Demo) (http.Handler, error) {
+// WithConsole puts the web pages in front of the API that they are made of.
+func WithConsole(api http.Handler, logins []config.Login, demo *console.Demo) (http.Handler, error) {
 	o := console.Options{API: api, Log: slog.Default(), Demo: demo}
 	for _, l := range logins {
 		o.Providers = append(o.Providers, console.Provider{

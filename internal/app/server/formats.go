@@ -1,4 +1,4 @@
-package call
+package server
 
 import (
 	"github.com/amends-ledger/amends/export"
