@@ -25,10 +25,11 @@ func (o *Options) checkClaimPages() error {
 	return o.overLoopback("claims.listen", listen)
 }
 
-// serveClaimPages puts the public pages in front of the main handler, or starts their own server,
-// which reports its end on ended. Either way no link reaches the API's log or traces.
-func (o *Options) serveClaimPages(s *Service, main http.Handler, own *http.Server, ended chan<- error) (http.Handler, error) {
+// serveClaimPages puts the public pages in front of the main handler, or starts their own server.
+// Either way no link reaches the API's log or traces.
+func (o *Options) serveClaimPages(s *Service, main http.Handler, h *host) (http.Handler, error) {
 	if s.Claims == nil {
+		h.claims.open(http.NotFoundHandler())
 		return claimpage.Hide(main), nil
 	}
 	pages, err := o.claimPages(s)
@@ -39,12 +40,16 @@ func (o *Options) serveClaimPages(s *Service, main http.Handler, own *http.Serve
 	if address == "" {
 		return pages.Before(main), nil
 	}
+	h.claims.open(pages)
+	if h.servesClaims {
+		return claimpage.Hide(main), nil
+	}
 	listener, err := net.Listen("tcp", address)
 	if err != nil {
 		return nil, &problem.Problem{Exit: problem.ExitUnavailable, Code: "ADDRESS_IN_USE", Message: err.Error(), Try: "another claims.listen"}
 	}
-	own.Handler = pages
-	go func() { ended <- fmt.Errorf("serve claim pages: %w", o.answer(own, listener)) }()
+	h.servesClaims = true
+	go func() { h.ended <- fmt.Errorf("serve claim pages: %w", o.answer(h.claims.server, listener)) }()
 	slog.Info("claim pages: serving", "address", o.address(listener))
 	return claimpage.Hide(main), nil
 }

@@ -1,9 +1,12 @@
 package server
 
 import (
+	"context"
 	"encoding/json"
 	"net/http"
+	"sync"
 	"sync/atomic"
+	"time"
 
 	"github.com/amends-ledger/amends/api/types"
 )
@@ -11,15 +14,90 @@ import (
 // door answers before the ledger is open and while it closes: alive, and not ready.
 // Opening takes longer after a crash or when views are built anew, and whoever starts
 // processes should neither send requests meanwhile nor kill it.
+// While the ledger is reopened, requests wait here.
 type door struct {
-	behind  atomic.Pointer[http.Handler]
 	leaving atomic.Bool
+
+	mu     sync.Mutex
+	behind *opening      // nil unless the ledger is served
+	held   chan struct{} // closed when a reopening ends; nil outside of one
+	last   *opening      // what was behind the door before the reopening
 }
+
+// opening is the handler of one opening of the ledger, with the requests that it is serving.
+type opening struct {
+	handler http.Handler
+	active  sync.WaitGroup
+}
+
+// maxHold is how long a request waits for a reopening before it is told to retry.
+const maxHold = time.Minute
 
 func newDoor() *door { return &door{} }
 
 // open lets requests through.
-func (d *door) open(h http.Handler) { d.behind.Store(&h) }
+func (d *door) open(h http.Handler) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if d.held != nil {
+		close(d.held)
+	}
+	d.behind, d.held, d.last = &opening{handler: h}, nil, nil
+}
+
+// hold makes new requests wait for the next open.
+func (d *door) hold() {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if d.behind != nil {
+		d.behind, d.held, d.last = nil, make(chan struct{}), d.behind
+	}
+}
+
+// drain waits for the requests that were let through before hold.
+func (d *door) drain(ctx context.Context) error {
+	d.mu.Lock()
+	last := d.last
+	d.mu.Unlock()
+	if last == nil {
+		return nil
+	}
+	done := make(chan struct{})
+	go func() { last.active.Wait(); close(done) }()
+	select {
+	case <-done:
+		return nil
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+}
+
+// enter returns the opening that counts the request as active, or nil if there is none in time.
+// Probes never wait.
+func (d *door) enter(r *http.Request) *opening {
+	var timeout <-chan time.Time
+	for {
+		d.mu.Lock()
+		behind, held := d.behind, d.held
+		if behind != nil {
+			behind.active.Add(1)
+		}
+		d.mu.Unlock()
+		if held == nil || r.URL.Path == "/healthz" || r.URL.Path == "/readyz" {
+			return behind
+		}
+		if timeout == nil {
+			timeout = time.After(maxHold)
+		}
+		select {
+		case <-held:
+		case <-timeout:
+			return nil
+		case <-r.Context().Done():
+			return nil
+		}
+	}
+}
 
 // leave says from now on that requests had better go elsewhere; those that come
 // nevertheless are answered as long as there is somebody to.
@@ -27,7 +105,10 @@ func (d *door) leave() { d.leaving.Store(true) }
 
 // ServeHTTP implements http.Handler.
 func (d *door) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	h := d.behind.Load()
+	h := d.enter(r)
+	if h != nil {
+		defer h.active.Done()
+	}
 	switch {
 	case h == nil && r.URL.Path == "/healthz":
 		w.Header().Set("Content-Type", "text/plain; charset=utf-8")
@@ -42,7 +123,7 @@ func (d *door) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case d.leaving.Load() && r.URL.Path == "/readyz":
 		notReady(w, "the server is shutting down")
 	default:
-		(*h).ServeHTTP(w, r)
+		h.handler.ServeHTTP(w, r)
 	}
 }
 

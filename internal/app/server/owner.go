@@ -6,7 +6,6 @@ import (
 	"io"
 	"log/slog"
 	"net"
-	"net/http"
 
 	"github.com/amends-ledger/amends/api"
 	"github.com/amends-ledger/amends/eventstore"
@@ -57,13 +56,6 @@ func OwnViews(store eventstore.Store, db *projections.DB, runner *projections.Ru
 		}
 	}
 	return api.New(o)
-}
-
-// serveOwner answers who has the ledger's folder, at the socket in it.
-func (o *Options) serveOwner(socket net.Listener, h http.Handler) *http.Server {
-	own := &http.Server{Handler: h, ReadHeaderTimeout: o.Config.Duration("serve.header_timeout"), ErrorLog: errorLog()}
-	go func() { _ = own.Serve(&verbs{socket}) }() // it ends with the socket
-	return own
 }
 
 // verbs takes connections of verbs.

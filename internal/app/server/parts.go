@@ -30,7 +30,6 @@ import (
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/app/receipts"
 	"github.com/amends-ledger/amends/internal/app/telemetry"
-	"github.com/amends-ledger/amends/internal/callout"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/ledger/timers"
 )
@@ -43,11 +42,8 @@ type parts struct {
 	owned   http.Handler // the API for who has the folder
 }
 
-// observe sets up the log, metrics and traces of the process.
-func (o *Options) observe(ctx context.Context, log io.Writer) (*parts, error) {
-	if !o.embedded() {
-		callout.SetLogger(slog.New(o.logHandler(log)))
-	}
+// observe sets up metrics and traces.
+func (o *Options) observe(ctx context.Context) (*parts, error) {
 	sample, err := strconv.ParseFloat(o.Config.Text("trace.sample"), 64)
 	if err != nil {
 		return nil, problem.Usage("trace.sample: %v", err)

@@ -16,12 +16,12 @@ import (
 	"strings"
 	"time"
 
-	"github.com/amends-ledger/amends/api/limit"
 	"github.com/amends-ledger/amends/export"
 	"github.com/amends-ledger/amends/internal/app/config"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/app/tune"
+	"github.com/amends-ledger/amends/internal/callout"
 	"github.com/amends-ledger/amends/orders"
 )
 
@@ -59,7 +59,7 @@ type Options struct {
 	Mount func(http.Handler)
 	// Front puts more in front of the API.
 	Front func(s *Service, api http.Handler) (http.Handler, error)
-	// Tell is called when requests are answered.
+	// Tell is called when requests are answered, and again after each Service.Reopen.
 	Tell func(ctx context.Context, s *Service) error
 }
 
@@ -74,6 +74,10 @@ type Service struct {
 	// SetUpPath creates the link for the first administrator; see api.Server.SetUpPath.
 	SetUpPath func(context.Context) (string, error)
 
+	// Reopened is false for the first opening of the process; see Reopen.
+	Reopened bool
+
+	host        *host
 	feedStopped func() error // nil without a feed
 }
 
@@ -89,14 +93,42 @@ func Run(ctx context.Context, o Options) (err error) {
 	}
 	log := newPatientLog(o.Log)
 	defer log.Close()
-	parts, err := o.observe(ctx, log)
-	if err != nil {
-		return err
-	}
 	if !o.embedded() {
+		callout.SetLogger(slog.New(o.logHandler(log)))
 		go tune.Follow(ctx)
 		go tune.WriteOut(ctx, string(o.Home))
 		o.warn()
+	}
+	listener, err := o.listen(ctx)
+	if err != nil {
+		return err
+	}
+	defer listener.Close()
+	h := o.newHost(listener)
+	defer h.close()
+	if o.embedded() {
+		o.Mount(h.main.door)
+	}
+	go func() { h.ended <- fmt.Errorf("serve HTTP: %w", o.answer(h.main.server, listener)) }() // says that it is not ready, until it is
+	for {
+		switch err := o.serveLedger(ctx, h); {
+		case h.opened && ctx.Err() != nil && errors.Is(err, context.Canceled): // stopped while it reopened
+			return nil
+		case !errors.Is(err, errReopen):
+			return err
+		}
+		h.runBetween(ctx)
+	}
+}
+
+// serveLedger opens the ledger and serves it, until the service ends or Service.Reopen is called.
+// It works on a copy of the options, so that every opening starts from the same ones.
+func (o Options) serveLedger(ctx context.Context, h *host) (err error) {
+	ctx, stop := context.WithCancel(ctx)
+	defer stop()
+	parts, err := o.observe(ctx)
+	if err != nil {
+		return err
 	}
 	defer func() { // after everything that makes spans
 		drain, cancel := context.WithTimeout(context.WithoutCancel(ctx), drainExtra)
@@ -105,23 +137,8 @@ func Run(ctx context.Context, o Options) (err error) {
 			slog.Warn("tracing: shutdown failed", "error", lost)
 		}
 	}()
-	listener, err := o.listen(ctx)
-	if err != nil {
-		return err
-	}
-	defer listener.Close()
-	door := newDoor()
-	if o.embedded() {
-		o.Mount(door)
-	}
-	parts.conns = limit.NewConnections(mostConnections(openFiles()))
-	srv := o.httpServer(door)
-	srv.ConnState = parts.conns.State
-	public := o.httpServer(nil) // for claim pages on a listener of their own
-	public.ConnState = parts.conns.State
-	defer public.Close()
-	ended := make(chan error, 2)
-	go func() { ended <- fmt.Errorf("serve HTTP: %w", o.answer(srv, listener)) }() // says that it is not ready, until it is
+	listener := h.listener
+	parts.conns = h.conns
 	o.Open.Watch, o.Open.Me = parts.watch, o.me(listener)
 	o.Open.Serves, o.Open.SandboxClaimURL = true, o.address(listener)
 	if o.ClaimsAtListener && o.Open.ClaimURL == "" {
@@ -129,44 +146,52 @@ func Run(ctx context.Context, o Options) (err error) {
 	}
 	m, err := o.openWithSecrets(ctx)
 	if err != nil {
-		return errors.Join(err, srv.Close())
+		return err
 	}
-	defer func() { err = errors.Join(err, m.Close()) }()
+	defer func() {
+		switch failed := m.Close(); {
+		case failed == nil:
+		case errors.Is(err, errReopen): // a part may still be running
+			err = failed
+		default:
+			err = errors.Join(err, failed)
+		}
+	}()
 	if err := o.shareSettings(ctx, m); err != nil {
-		return errors.Join(err, srv.Close())
+		return err
 	}
-	service := &Service{Node: m, Home: o.Home, Address: o.address(listener)}
+	service := &Service{Node: m, Home: o.Home, Address: o.address(listener), Reopened: h.opened, host: h}
 	handler, err := o.assemble(ctx, service, parts)
 	if err == nil {
-		handler, err = o.serveClaimPages(service, handler, public, ended)
+		handler, err = o.serveClaimPages(service, handler, h)
+	}
+	if err == nil {
+		err = h.open(o.Home, handler, parts.owned)
 	}
 	if err != nil {
-		return errors.Join(err, srv.Close())
+		return err
 	}
-	socket, err := o.Home.ListenSocket()
-	if err != nil {
-		return errors.Join(err, srv.Close())
-	}
-	ctx, unbind := m.Bound(ctx)
+	bound, unbind := m.Bound(ctx)
 	defer unbind()
-	door.open(handler)
-	own := o.serveOwner(socket, parts.owned)
-	defer own.Close()
 	slog.Info("serving", "home", o.Home, "address", service.Address, "version", o.Version)
-	if err := o.Tell(ctx, service); err != nil {
-		return errors.Join(err, srv.Close())
+	if err := o.Tell(bound, service); err != nil {
+		return err
 	}
 	select {
-	case err = <-ended:
-	case <-ctx.Done():
-		err = context.Cause(ctx)
+	case err = <-h.ended:
+	case <-bound.Done():
+		err = context.Cause(bound)
+	case <-h.reopen:
+		err = errReopen
 	}
-	// What was accepted is answered; then the listener and the ledger go.
-	door.leave()
+	// Accepted requests are answered; then the ledger is closed.
 	drain, cancel := context.WithTimeout(context.WithoutCancel(ctx), o.Config.Duration("serve.request_timeout")+drainExtra)
 	defer cancel()
-	unbind()
-	if down := errors.Join(public.Shutdown(drain), srv.Shutdown(drain), own.Shutdown(drain)); down != nil {
+	if errors.Is(err, errReopen) {
+		h.pause(drain, stop)
+		return err
+	}
+	if down := h.shutDown(drain, stop); down != nil {
 		err = errors.Join(err, fmt.Errorf("drain in-flight requests: %w", down))
 	}
 	if errors.Is(err, context.Canceled) { // it was told to stop, and did

@@ -33,6 +33,9 @@ func (a *App) openDemo(ctx context.Context, listen string) error {
 		return demo.WithCustomer(s.Node, s.Orders, demo.WithInbox(s.Node, pages)), err
 	}
 	o.Tell = func(ctx context.Context, s *server.Service) error {
+		if s.Reopened {
+			return nil
+		}
 		n, err := demo.NextOrder(ctx, s.Node)
 		if err != nil {
 			return err

@@ -54,6 +54,9 @@ func (a *App) serving() server.Options {
 				<-ctx.Done()
 				return ctx.Err()
 			}))
+			if s.Reopened {
+				return nil
+			}
 			a.Note("amends serves %s on %s", s.Home, s.Address)
 			a.Note("  web console    %s%s", s.Address, console.Root)
 			a.Note("  documentation  %s/docs", s.Address)

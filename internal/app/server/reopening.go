@@ -1,0 +1,152 @@
+package server
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"net"
+	"net/http"
+	"sync"
+
+	"github.com/amends-ledger/amends/api/limit"
+	"github.com/amends-ledger/amends/internal/app/node"
+)
+
+// errReopen ends one opening of the ledger, and not the service.
+var errReopen = errors.New("the ledger is being reopened")
+
+// Reopen closes the ledger and opens it again behind the same listeners, which is how a running
+// service takes new settings. It returns at once, so a request handler may call it: accepted
+// requests finish, and later ones wait for the new opening.
+//
+// between, unless nil, runs while nothing is open. The ledger is opened whatever it returns, and
+// the channel then receives its result. It receives nothing if the service ends first.
+func (s *Service) Reopen(between func(context.Context) error) <-chan error {
+	h, r := s.host, &reopening{between: between, done: make(chan error, 1)}
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.requested = append(h.requested, r)
+	h.hold()
+	select {
+	case h.reopen <- struct{}{}:
+	default:
+	}
+	return r.done
+}
+
+// reopening is one call of Reopen.
+type reopening struct {
+	between func(context.Context) error
+	result  error
+	done    chan error
+}
+
+// host is what outlives an opening of the ledger: the listeners and their servers.
+type host struct {
+	listener            net.Listener
+	conns               *limit.Connections
+	main, claims, owner entrance // claims is for claims.listen, and owner for the data directory's socket
+	ended               chan error
+	reopen              chan struct{}
+	opened              bool // the ledger has been served
+	servesClaims        bool
+	finished            []*reopening // wait for the next opening
+
+	mu        sync.Mutex
+	requested []*reopening
+}
+
+// entrance is an HTTP server with its door.
+type entrance struct {
+	*door
+	server *http.Server
+}
+
+func (o *Options) newHost(listener net.Listener) *host {
+	h := &host{
+		listener: listener, conns: limit.NewConnections(mostConnections(openFiles())),
+		ended: make(chan error, 2), reopen: make(chan struct{}, 1),
+	}
+	for _, e := range []*entrance{&h.main, &h.claims} {
+		e.door = newDoor()
+		e.server = o.httpServer(e.door)
+		e.server.ConnState = h.conns.State
+	}
+	h.owner.door = newDoor()
+	h.owner.server = &http.Server{Handler: h.owner.door, ReadHeaderTimeout: o.Config.Duration("serve.header_timeout"), ErrorLog: errorLog()}
+	return h
+}
+
+func (h *host) entrances() []entrance { return []entrance{h.claims, h.main, h.owner} }
+
+// open lets requests through. The caller holds the ledger's lock, which the socket needs.
+func (h *host) open(home node.Home, main, owned http.Handler) error {
+	h.owner.open(owned)
+	if !h.opened {
+		socket, err := home.ListenSocket()
+		if err != nil {
+			return err
+		}
+		go func() { _ = h.owner.server.Serve(&verbs{socket}) }() // it ends with the socket
+	}
+	h.main.open(main)
+	for _, r := range h.finished {
+		r.done <- r.result
+	}
+	h.opened, h.finished = true, nil
+	return nil
+}
+
+func (h *host) hold() {
+	for _, e := range h.entrances() {
+		e.hold()
+	}
+}
+
+// pause makes new requests wait, and waits for the accepted ones. stop ends event streams.
+func (h *host) pause(ctx context.Context, stop func()) {
+	slog.Info("reopening the ledger")
+	h.hold()
+	stop()
+	for _, e := range h.entrances() {
+		if e.drain(ctx) != nil {
+			slog.Warn("reopening the ledger: some requests did not finish in time")
+			return
+		}
+	}
+}
+
+// runBetween does what the callers of Reopen wanted done while the ledger is closed.
+func (h *host) runBetween(ctx context.Context) {
+	h.mu.Lock()
+	h.finished, h.requested = h.requested, nil
+	select {
+	case <-h.reopen: // of a call that this reopening serves as well
+	default:
+	}
+	h.mu.Unlock()
+	for _, r := range h.finished {
+		if r.between == nil {
+			continue
+		}
+		if r.result = r.between(context.WithoutCancel(ctx)); r.result != nil {
+			slog.Error("reopening the ledger: a change failed", "error", r.result)
+		}
+	}
+}
+
+// shutDown stops listening, and waits for the accepted requests. stop ends event streams.
+func (h *host) shutDown(ctx context.Context, stop func()) (err error) {
+	h.main.leave()
+	stop()
+	for _, e := range h.entrances() {
+		err = errors.Join(err, e.server.Shutdown(ctx))
+	}
+	return err
+}
+
+func (h *host) close() {
+	for _, e := range h.entrances() {
+		_ = e.server.Close() // the service ends either way
+	}
+}
