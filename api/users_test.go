@@ -27,7 +27,7 @@ const testPassword = "correct horse battery"
 type signedOrPlain struct{ signed Tokens }
 
 func (t signedOrPlain) Verify(ctx context.Context, token string) (identity.Principal, error) {
-	if strings.Count(token, ".") == 2 {
+	if strings.Count(token, ".") == 2 || strings.HasPrefix(token, "amk_") {
 		return t.signed.Verify(ctx, token)
 	}
 	return testTokens{}.Verify(ctx, token)

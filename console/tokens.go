@@ -3,8 +3,11 @@ package console
 import (
 	"net/http"
 	"strconv"
+	"strings"
 	"time"
 
+	"github.com/amends-ledger/amends/api/access"
+	"github.com/amends-ledger/amends/api/identity"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 )
@@ -26,19 +29,29 @@ type tokensView struct {
 	Pager  *pager
 	Roles  []string
 	Days   []int // lifetimes to choose from
+
+	Abilities []string
 }
 
 type tokenRow struct {
 	types.AccessToken
-	Value           string // see roleValue
-	Issued, Expires *moment
+	Value           string  // see roleValue
+	Issued, Expires *moment // Expires is nil for a key that lasts until it is revoked
+	Can             []string
+}
+
+func (v *visit) expiryOf(t *types.AccessToken) *moment {
+	if t.ExpiresAt.Equal(identity.Never) {
+		return nil
+	}
+	return v.at(&t.ExpiresAt)
 }
 
 func (v *visit) tokenRows() (rows []tokenRow, _ *pager, _ error) {
 	list, err := v.api.AccessTokens(v.Context())
 	tokens, pager := pageOf(v, list.Tokens)
 	for _, t := range tokens {
-		rows = append(rows, tokenRow{t, roleValue(t.Membership), v.at(&t.IssuedAt), v.at(&t.ExpiresAt)})
+		rows = append(rows, tokenRow{t, roleValue(t.Membership), v.at(&t.IssuedAt), v.expiryOf(&t), identity.Abilities(t.Abilities).Names()})
 	}
 	return rows, pager, err
 }
@@ -48,7 +61,7 @@ func showTokens(v *visit) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	view := &tokensView{Form: v.newForm(), Tokens: rows, Pager: pager, Days: []int{1, 7, 30, 90}}
+	view := &tokensView{Form: v.newForm(), Tokens: rows, Pager: pager, Days: []int{1, 7, 30, 90}, Abilities: access.AbilityNames()}
 	for _, r := range []domain.Role{domain.RolePlatform, domain.RoleFinance, domain.RoleAuditor, domain.RoleOwner, domain.RoleAgent, domain.RoleProcessor} {
 		view.Roles = append(view.Roles, string(r))
 	}
@@ -72,13 +85,20 @@ func (v *visit) actOnTokens() (any, error) {
 	if m.Merchant == "" && (m.Role == string(domain.RoleOwner) || m.Role == string(domain.RoleAgent)) {
 		return nil, v.wrongField("of", "people.merchant.needed")
 	}
+	abilities, err := access.ParseAbilities(domain.Role(m.Role), strings.Join(v.PostForm["can"], ","))
+	if err != nil {
+		return nil, v.wrongField("role", "tokens.can.role")
+	}
+	if abilities == "" && v.PostFormValue("days") == "0" {
+		return nil, v.wrongField("days", "tokens.lasting.needs")
+	}
 	days, _ := strconv.ParseUint(v.PostFormValue("days"), 10, 8) // anything else gets the default lifetime, or is rejected as too long
 	token, err := v.api.IssueToken(v.Context(), types.AccessTokenIssue{
-		Role: m.Role, Merchant: m.Merchant, Account: m.Account, Seconds: int64(days) * int64(24*time.Hour/time.Second),
+		Role: m.Role, Merchant: m.Merchant, Account: m.Account, Seconds: int64(days) * int64(24*time.Hour/time.Second), Abilities: string(abilities),
 	})
 	if err != nil {
 		return nil, v.membershipError(m, err)
 	}
-	v.show(http.StatusOK, "secret", &secretView{Kind: "token", Secret: token.Token, Facts: v.factsOf(token.Membership), Expires: v.at(&token.ExpiresAt), Back: back}, nil)
+	v.show(http.StatusOK, "secret", &secretView{Kind: "token", Secret: token.Token, Facts: v.factsOf(token.Membership), Expires: v.expiryOf(&token), Back: back}, nil)
 	return answered{}, nil
 }

@@ -3,6 +3,7 @@ package access
 import (
 	"net/http"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/amends-ledger/amends/api/identity"
@@ -42,8 +43,8 @@ func forbidden(code, why string) *Denial {
 // the path, "" if there is none. nil is yes.
 //
 // as is whom a platform acts for, an owner or an agent whom it has identified
-// itself; zero is the principal's own name. Only a platform that is bound to no
-// merchant may, and then the table is asked for that role.
+// itself; zero is the principal's own name. If the principal may (see CheckActing),
+// the table is asked for that role.
 func (e Entry) Decide(p identity.Principal, as domain.Actor, merchant string) *Denial {
 	if e.Scope == Open {
 		return nil
@@ -54,10 +55,13 @@ func (e Entry) Decide(p identity.Principal, as domain.Actor, merchant string) *D
 	if e.Scope == Merchant && p.Merchant != "" && p.Merchant != merchant {
 		return notFound
 	}
+	if denial := e.CheckAbilities(p); denial != nil {
+		return denial
+	}
 	role := p.Role
 	if as != (domain.Actor{}) {
-		if p.Role != domain.RolePlatform || p.Merchant != "" {
-			return forbidden(CodeActorForbidden, "only the platform role can act on behalf of others")
+		if denial := CheckActing(p); denial != nil {
+			return denial
 		}
 		if as.Role != domain.RoleOwner && (as.Role != domain.RoleAgent || as.ID == "") {
 			return forbidden(CodeActorForbidden, "a platform can act only on behalf of owners and agents")
@@ -68,13 +72,38 @@ func (e Entry) Decide(p identity.Principal, as domain.Actor, merchant string) *D
 		role = as.Role
 	}
 	if !slices.Contains(e.Roles, role) {
-		return forbidden(string(domain.RuleRoleForbidden), "role "+string(role)+" is not allowed to use this operation")
+		return forbidden(string(domain.RuleRoleForbidden), "role "+string(role)+" is not allowed to use this operation"+e.allowedRoles())
 	}
 	if e.Scope == Whole && p.Merchant != "" {
 		return forbidden(string(domain.RuleRoleForbidden), "this operation covers all merchants, but the token is restricted to one")
 	}
 	if p.Merchant != "" && slices.Contains(e.PlatformWide, role) {
 		return forbidden(string(domain.RuleRoleForbidden), "role "+string(role)+" needs a token for all merchants to use this operation")
+	}
+	return nil
+}
+
+// allowedRoles ends the denial of a role.
+func (e Entry) allowedRoles() string {
+	if len(e.Roles) == 0 {
+		return "; it is available only on the command line, with access to the data directory"
+	}
+	names := make([]string, len(e.Roles))
+	for i, role := range e.Roles {
+		names[i] = string(role)
+	}
+	return "; it needs the role " + strings.Join(names, " or ")
+}
+
+// CheckActing denies a principal that may not act on behalf of owners and agents.
+func CheckActing(p identity.Principal) *Denial {
+	switch {
+	case p.Role != domain.RolePlatform:
+		return forbidden(CodeActorForbidden, "only the platform role can act on behalf of others")
+	case p.Abilities != "":
+		return needsAbility(p, "acting on behalf of others", abilitiesWith(func(a Ability) bool { return a.ActsForOthers }))
+	case p.Merchant != "":
+		return forbidden(CodeActorForbidden, "a token for one merchant cannot act on behalf of others; use an API key with the ability "+RequestPayouts)
 	}
 	return nil
 }

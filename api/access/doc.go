@@ -9,6 +9,7 @@
 //	who                 by                                what
 //	signature, times    identity.Verifier                 401
 //	role, merchant      Entry.Decide, this package        403, or 404 for another's merchant
+//	abilities of a key  Entry.Decide, this package        403
 //	second factor       Entry.SecondFactorDue             403
 //	standing of reads   Entry.Standing, on folded state   403: agent removed, permission taken away
 //	commands            domain.Decide, in the stream      422: PERMISSION_MISSING, QUOTA_EXCEEDED, OWNER_ONLY …

@@ -22,15 +22,16 @@ tokens are always restricted to one merchant.
 - A valid token is never enough by itself. Agent permissions, the permissions that a [command](commands.md) requires, quotas and ownership
   are checked against the merchant's event stream on every request.
 - 2FA: an owner who has enrolled a second factor must have verified it in the last 10 minutes.
-- A platform token that is not restricted to a merchant can act on behalf of an owner or agent that the platform has authenticated.
-  That role's column then applies.
+- A platform token that is not restricted to a merchant, or a platform's API key with the ability request-payouts, can act on behalf of an owner
+  or agent that the platform has authenticated. That role's column then applies.
+- An [API key](../operating/security.md#api-keys) also needs one of the operation's abilities. Every key can use get-caller.
 
 `)
 	b.WriteString("| operation | scope |")
 	for _, r := range anybody {
 		b.WriteString(" " + string(r) + " |")
 	}
-	b.WriteString(" agent permission | 2FA | command |\n|---|---|" + strings.Repeat(":-:|", len(anybody)) + "---|:-:|---|\n")
+	b.WriteString(" agent permission | 2FA | command | abilities |\n|---|---|" + strings.Repeat(":-:|", len(anybody)) + "---|:-:|---|---|\n")
 	about := map[Scope]string{Open: "public, no token", Merchant: "one merchant", Whole: "all", Shared: "shared"}
 	for _, e := range entries {
 		fmt.Fprintf(&b, "| `%s` | %s |", e.Operation, about[e.Scope])
@@ -45,7 +46,7 @@ tokens are always restricted to one merchant.
 		if e.Command != "" {
 			link = "[" + e.Command + "](commands.md#" + strings.ToLower(e.Command) + ")"
 		}
-		fmt.Fprintf(&b, " %s |%s %s |\n", e.Permission, mark(e.SecondFactor), link)
+		fmt.Fprintf(&b, " %s |%s %s | %s |\n", e.Permission, mark(e.SecondFactor), link, strings.Join(e.Abilities(), ", "))
 	}
 	return []byte(b.String())
 }

@@ -2,8 +2,8 @@
 // Web Token (RFC 7519) of the built-in issuer (Ring), or of an identity provider
 // that speaks OpenID Connect (Provider).
 //
-// A token says as what somebody acts (the role) and for which merchant, and nothing
-// more. What the role may do is in package access. An agent's permissions and
+// A token says as what somebody acts (the role) and for which merchant; an API key also
+// has Abilities. What these allow is in package access. An agent's permissions and
 // quotas are in the merchant's stream and are read there when a command is
 // decided: a valid token alone never suffices, and a permission that was taken away
 // counts at once, however long the token still lives.
@@ -31,8 +31,8 @@ const (
 	// MaxTokenBytes bounds a token before anything of it is read. Providers that
 	// list a person's groups come to some 4 KB; servers take 8 KB of one header.
 	MaxTokenBytes = 8 << 10
-	// MaxTTL bounds the life of every token, whoever issued it: for so long must
-	// a revocation be remembered.
+	// MaxTTL bounds the life of every token, whoever issued it, except an API key that
+	// lasts until it is revoked. For so long must a revocation be remembered.
 	MaxTTL = 90 * 24 * time.Hour
 )
 
@@ -66,6 +66,8 @@ type Principal struct {
 	SecondFactorAt time.Time
 	// Person and Credential are written into events: see domain.Meta.
 	Person, Credential string
+	// Abilities limit an API key. Other tokens have none.
+	Abilities Abilities
 }
 
 // Actor is how the ledger knows the principal.

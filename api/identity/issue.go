@@ -34,20 +34,25 @@ type Grant struct {
 	TTL      time.Duration // 0 is DefaultTTL, at most MaxTTL
 	// Credential names who issues the token, for the events of its holder: see domain.Meta.
 	Credential string
+	// Abilities make the token an API key. With a TTL of 0, it lasts until it is revoked.
+	Abilities Abilities
 }
 
 // Issue makes a token. It is remembered, durably, before it is returned; the token
 // itself is nowhere but in the answer. A malformed grant is ErrGrant.
 func (r *Ring) Issue(ctx context.Context, g Grant) (token string, issued Issued, err error) {
-	if g.TTL == 0 {
+	if g.TTL == 0 && g.Abilities == "" {
 		g.TTL = DefaultTTL
 	}
-	if g.TTL < time.Second || g.TTL > MaxTTL {
+	if g.TTL != 0 && (g.TTL < time.Second || g.TTL > MaxTTL) {
 		return "", Issued{}, fmt.Errorf("issue token: %w: lifetime %v is out of range; the maximum is %v", ErrGrant, g.TTL, MaxTTL)
 	}
 	p := Principal{Subject: g.Subject, Role: g.Role, Merchant: g.Merchant}
 	if no := checkPrincipal(p); no != nil {
 		return "", Issued{}, fmt.Errorf("issue token: %w: %s", ErrGrant, no.Detail)
+	}
+	if g.Abilities != "" {
+		return r.issueAPIKey(ctx, g)
 	}
 	id, err := drawID(r.random, "t_")
 	if err != nil {
@@ -64,14 +69,19 @@ func (r *Ring) Issue(ctx context.Context, g Grant) (token string, issued Issued,
 		if token, err = sign(f.Issuer, key, issued, Principal{Credential: g.Credential}); err != nil {
 			return err
 		}
-		f.Tokens, err = makeRoom(f.Tokens, maxListed, func(t Issued) bool { return t.Expires.Add(Leeway).Before(now) })
-		f.Tokens = append(f.Tokens, issued)
-		return err
+		return f.list(issued)
 	})
 	if err != nil {
 		return "", Issued{}, fmt.Errorf("issue token: %w", err)
 	}
 	return token, issued, nil
+}
+
+// list records a new token.
+func (f *ringFile) list(issued Issued) (err error) {
+	f.Tokens, err = makeRoom(f.Tokens, maxListed, func(t Issued) bool { return t.Expires.Add(Leeway).Before(issued.Issued) })
+	f.Tokens = append(f.Tokens, issued)
+	return err
 }
 
 // after is now, or the second after the last instant up to which tokens of p were
@@ -127,6 +137,9 @@ func (r *Ring) StepUp(p Principal) (token string, expires time.Time, err error) 
 // sign writes the token. The order of members is fixed, so equal claims are equal
 // bytes. Of p it takes what Issued lacks: the second factor, the person and the credential.
 func sign(issuer string, key *ringKey, t Issued, p Principal) (string, error) {
+	if p.Abilities != "" {
+		return "", fmt.Errorf("%w: a signed token cannot be limited to abilities", ErrGrant)
+	}
 	claims := struct {
 		Issuer     string      `json:"iss"`
 		Audience   string      `json:"aud"`

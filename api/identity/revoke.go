@@ -18,6 +18,7 @@ func (r *Ring) change(ctx context.Context, change func(*ringFile) error) error {
 		if err != nil {
 			return nil, fmt.Errorf("read key ring: %w", err)
 		}
+		f.dropRevokedAPIKeys()
 		if err := change(f); err != nil {
 			return nil, err
 		}
@@ -186,8 +187,8 @@ func (r *Ring) Tokens() ([]Listed, error) {
 	all := make([]Listed, 0, len(s.file.Tokens))
 	for _, t := range s.file.Tokens {
 		l := Listed{Issued: t, State: "live"}
-		p := Principal{Subject: t.Subject, Role: t.Role, Merchant: t.Merchant, Method: MethodBuiltIn, IssuedAt: t.Issued, TokenID: t.ID}
-		if _, no := r.find(context.Background(), now, t.Key); no != nil || r.revoked(now, p) != nil {
+		p := t.principal()
+		if _, no := r.find(context.Background(), now, t.Key); no != nil && p.Abilities == "" || s.revoked(p) != nil {
 			l.State = "revoked"
 		} else if (lifetime{issued: t.Issued, expires: t.Expires}).check(now) != nil {
 			l.State = "expired"

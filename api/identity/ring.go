@@ -78,6 +78,8 @@ type ringState struct {
 	keys   map[string]*ringPublic
 	ids    map[string]bool
 	upTo   map[cutoffKey]time.Time
+
+	apiKeys map[string]Principal // by ID
 }
 
 type ringPublic struct {
@@ -168,7 +170,8 @@ func (s *ringState) of(raw []byte, err error) *ringState {
 	if err != nil {
 		return &ringState{err: fmt.Errorf("read key ring: %w", err)}
 	}
-	next := &ringState{raw: raw, file: f, keys: map[string]*ringPublic{}, ids: map[string]bool{}, upTo: map[cutoffKey]time.Time{}}
+	next := indexed(f)
+	next.raw = raw
 	for _, k := range f.Keys {
 		next.keys[k.ID] = &ringPublic{
 			publicKey: publicKey{kid: k.ID, algs: []string{ringAlgorithm}, raw: ed25519.PublicKey(k.Public)},
@@ -176,6 +179,18 @@ func (s *ringState) of(raw []byte, err error) *ringState {
 		}
 		if s != nil && s.keys[k.ID] != nil && s.keys[k.ID].same(next.keys[k.ID]) {
 			next.keys[k.ID] = s.keys[k.ID] // its tokens need not be verified again
+		}
+	}
+	return next
+}
+
+// indexed is the state of a file, still without its signing keys.
+func indexed(f *ringFile) *ringState {
+	next := &ringState{file: f, keys: map[string]*ringPublic{}, ids: map[string]bool{}, upTo: map[cutoffKey]time.Time{}, apiKeys: map[string]Principal{}}
+	for _, t := range f.Tokens {
+		if p := t.principal(); p.Abilities != "" {
+			p.Issuer = f.Issuer
+			next.apiKeys[t.ID] = p
 		}
 	}
 	for _, id := range f.Revoked {

@@ -209,5 +209,5 @@ type Issued struct {
 	Merchant string      `json:"merchant,omitempty"`
 	Issued   time.Time   `json:"issued"`
 	Expires  time.Time   `json:"expires"`
-	Key      string      `json:"key"`
+	Key      string      `json:"key"` // ID of the signing key; an API key has none, and keeps its abilities here
 }

@@ -84,6 +84,10 @@ func (r *Ring) revoked(now time.Time, p Principal) *Refusal {
 	if s.err != nil {
 		return &Refusal{Kind: Unavailable, Detail: "cannot read the revocation list", Err: s.err}
 	}
+	return s.revoked(p)
+}
+
+func (s *ringState) revoked(p Principal) *Refusal {
 	if p.TokenID != "" && s.ids[p.TokenID] {
 		return refuse(Revoked, "token %s", shown(p.TokenID))
 	}

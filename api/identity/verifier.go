@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
@@ -62,6 +63,9 @@ func NewVerifier(o Options) (*Verifier, error) {
 func (v *Verifier) Verify(ctx context.Context, token string) (Principal, error) {
 	if len(token) > MaxTokenBytes { // before it is hashed
 		return Principal{}, refuse(TooLarge, "%d bytes", len(token))
+	}
+	if strings.HasPrefix(token, apiKeyPrefix) {
+		return v.ring.verifyAPIKey(v.clock.Now(), token)
 	}
 	now, hash := v.clock.Now(), hashOf(token)
 	found := v.cache.get(hash)

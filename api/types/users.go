@@ -109,7 +109,9 @@ type AccessTokenIssue struct {
 	Role     string `json:"role" enum:"auditor,finance,platform,owner,agent,processor"`
 	Merchant string `json:"merchant,omitempty" doc:"Required for owners and agents. Restricts other roles to one merchant" maxLength:"128"`
 	Account  string `json:"account" doc:"The owner's or agent's ID, or any ID for other roles" minLength:"1" maxLength:"128" example:"back-office"`
-	Seconds  int64  `json:"ttl_seconds,omitempty" doc:"Lifetime. Defaults to 12 hours" minimum:"1" maximum:"7776000"`
+	Seconds  int64  `json:"ttl_seconds,omitempty" doc:"Lifetime. Defaults to 12 hours, or for an API key to no limit" minimum:"1" maximum:"7776000"`
+
+	Abilities string `json:"abilities,omitempty" doc:"Makes the token an API key that is limited to these comma-separated abilities, such as write-orders,request-payouts. Each operation lists those that include it in x-abilities" maxLength:"256"`
 }
 
 // AccessToken is a token of the built-in issuer.
@@ -118,7 +120,8 @@ type AccessToken struct {
 	Token string `json:"token,omitempty" doc:"Returned only when the token is issued"`
 	Membership
 	IssuedAt       time.Time `json:"issued_at"`
-	ExpiresAt      time.Time `json:"expires_at"`
+	ExpiresAt      time.Time `json:"expires_at" doc:"In the year 9999 for an API key that lasts until it is revoked"`
+	Abilities      string    `json:"abilities,omitempty" doc:"Comma-separated abilities of an API key"`
 	IssuedBy       string    `json:"issued_by,omitempty" example:"platform/admin" doc:"Actor who issued the token. Present in lists, except for tokens of earlier releases"`
 	IssuedByPerson string    `json:"issued_by_person,omitempty" doc:"Person ID behind issued_by"`
 }

@@ -258,12 +258,16 @@ components:
     AccessToken:
       additionalProperties: false
       properties:
+        abilities:
+          description: Comma-separated abilities of an API key
+          type: string
         account:
           description: Account ID, as it appears in events
           examples:
             - amy
           type: string
         expires_at:
+          description: In the year 9999 for an API key that lasts until it is revoked
           format: date-time
           type: string
         id:
@@ -299,6 +303,10 @@ components:
     AccessTokenIssue:
       additionalProperties: false
       properties:
+        abilities:
+          description: Makes the token an API key that is limited to these comma-separated abilities, such as write-orders,request-payouts. Each operation lists those that include it in x-abilities
+          maxLength: 256
+          type: string
         account:
           description: The owner's or agent's ID, or any ID for other roles
           examples:
@@ -320,7 +328,7 @@ components:
             - processor
           type: string
         ttl_seconds:
-          description: Lifetime. Defaults to 12 hours
+          description: Lifetime. Defaults to 12 hours, or for an API key to no limit
           format: int64
           maximum: 7776000
           minimum: 1
@@ -12795,6 +12803,8 @@ paths:
       summary: Stream all merchant and platform events in log order
       tags:
         - events
+      x-abilities:
+        - read-events
       x-roles:
         - platform
         - auditor
@@ -13350,6 +13360,8 @@ paths:
       summary: List merchants with their wallets
       tags:
         - merchants
+      x-abilities:
+        - read-records
       x-roles:
         - platform
         - auditor
@@ -13369,7 +13381,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -13414,6 +13426,10 @@ paths:
       summary: Retrieve a merchant
       tags:
         - merchants
+      x-abilities:
+        - write-orders
+        - request-payouts
+        - read-records
       x-permission: view
       x-roles:
         - owner
@@ -13620,7 +13636,7 @@ paths:
             maximum: 200
             minimum: 1
             type: integer
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -13683,7 +13699,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -13728,6 +13744,8 @@ paths:
       summary: List agents and their permissions
       tags:
         - agents
+      x-abilities:
+        - read-records
       x-permission: view
       x-roles:
         - owner
@@ -13755,7 +13773,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -13848,7 +13866,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -13928,7 +13946,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -14034,7 +14052,7 @@ paths:
             format: int64
             minimum: 0
             type: integer
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -14086,6 +14104,9 @@ paths:
       summary: List the payouts of a batch in row order
       tags:
         - payouts
+      x-abilities:
+        - request-payouts
+        - read-records
       x-permission: view
       x-roles:
         - owner
@@ -14107,7 +14128,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -14322,7 +14343,7 @@ paths:
             description: The Ledger-Epoch header of the response that returned the position, or current for one that was just read. Lets the server detect a restore
             maxLength: 64
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -14360,6 +14381,10 @@ paths:
       summary: Stream a merchant's change notifications
       tags:
         - events
+      x-abilities:
+        - request-payouts
+        - read-records
+        - read-events
       x-permission: view
       x-roles:
         - owner
@@ -14469,7 +14494,7 @@ paths:
             description: Return only patterns completed at or after this time
             format: date-time
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -14598,7 +14623,7 @@ paths:
             description: Payout number
             maxLength: 64
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -14686,7 +14711,7 @@ paths:
             description: Dispute number
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -14782,7 +14807,7 @@ paths:
           schema:
             description: Return the customer's copy
             type: boolean
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -14920,7 +14945,7 @@ paths:
             description: The Ledger-Epoch header of the response that returned the position, or current for one that was just read. Lets the server detect a restore
             maxLength: 64
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -14958,6 +14983,8 @@ paths:
       summary: Stream a merchant's events
       tags:
         - events
+      x-abilities:
+        - read-events
       x-roles:
         - owner
         - platform
@@ -14977,7 +15004,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -15022,6 +15049,8 @@ paths:
       summary: List exports, newest first
       tags:
         - exports
+      x-abilities:
+        - read-records
       x-permission: export
       x-roles:
         - owner
@@ -15043,7 +15072,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -15090,6 +15119,8 @@ paths:
       summary: Start an export
       tags:
         - exports
+      x-abilities:
+        - read-records
       x-permission: export
       x-roles:
         - owner
@@ -15119,7 +15150,7 @@ paths:
               - ex_4q2v7k9m
             maxLength: 64
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -15164,6 +15195,8 @@ paths:
       summary: Retrieve an export
       tags:
         - exports
+      x-abilities:
+        - read-records
       x-permission: export
       x-roles:
         - owner
@@ -15194,7 +15227,7 @@ paths:
               - ex_4q2v7k9m
             maxLength: 64
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -15285,6 +15318,8 @@ paths:
       summary: Download an export file
       tags:
         - exports
+      x-abilities:
+        - read-records
       x-permission: export
       x-roles:
         - owner
@@ -15306,7 +15341,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -15605,7 +15640,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -15672,7 +15707,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -15757,7 +15792,7 @@ paths:
               - accounting
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -15809,7 +15844,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -16003,7 +16038,7 @@ paths:
           schema:
             description: Return only orders with a suspected duplicate of a refund and a payout
             type: boolean
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -16055,6 +16090,8 @@ paths:
       summary: List orders with their payout and refund totals
       tags:
         - orders
+      x-abilities:
+        - read-records
       x-permission: view
       x-roles:
         - owner
@@ -16076,7 +16113,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -16123,6 +16160,8 @@ paths:
       summary: Create or update multiple orders
       tags:
         - orders
+      x-abilities:
+        - write-orders
       x-roles:
         - owner
         - platform
@@ -16159,7 +16198,7 @@ paths:
             format: int64
             minimum: 0
             type: integer
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -16211,6 +16250,9 @@ paths:
       summary: Retrieve an order with its refunds and payouts
       tags:
         - orders
+      x-abilities:
+        - write-orders
+        - read-records
       x-permission: view
       x-roles:
         - owner
@@ -16280,6 +16322,8 @@ paths:
       summary: Create or update an order
       tags:
         - orders
+      x-abilities:
+        - write-orders
       x-roles:
         - platform
   /v1/merchants/{merchant}/orders/{order}/refunds:
@@ -16376,6 +16420,8 @@ paths:
       summary: Record a refund on an order
       tags:
         - orders
+      x-abilities:
+        - write-orders
       x-roles:
         - platform
   /v1/merchants/{merchant}/orders/{order}/refunds:correct:
@@ -16518,7 +16564,7 @@ paths:
             description: An order number, or a customer account in any equivalent format. If neither matches, the last four or more characters of an order number. Required with - as the merchant
             maxLength: 256
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -16570,6 +16616,8 @@ paths:
       summary: List or search stored orders, newest first
       tags:
         - orders
+      x-abilities:
+        - read-records
       x-permission: view
       x-roles:
         - owner
@@ -16659,7 +16707,7 @@ paths:
           schema:
             description: Also return the changes since this time, in the same format as at
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -16930,7 +16978,7 @@ paths:
           schema:
             description: Also return the count and sums of all matching rows
             type: boolean
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -16982,6 +17030,8 @@ paths:
       summary: List payouts and refused requests, newest first
       tags:
         - payouts
+      x-abilities:
+        - read-records
       x-permission: view
       x-roles:
         - owner
@@ -17011,7 +17061,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -17070,6 +17120,8 @@ paths:
       summary: Request a payout
       tags:
         - payouts
+      x-abilities:
+        - request-payouts
       x-roles:
         - owner
         - agent
@@ -17106,7 +17158,7 @@ paths:
             format: int64
             minimum: 0
             type: integer
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -17158,6 +17210,9 @@ paths:
       summary: Retrieve a payout or refused request
       tags:
         - payouts
+      x-abilities:
+        - request-payouts
+        - read-records
       x-permission: view
       x-roles:
         - owner
@@ -17199,7 +17254,7 @@ paths:
             format: int64
             minimum: 0
             type: integer
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -17311,7 +17366,7 @@ paths:
           schema:
             description: The file may be shown to the customer
             type: boolean
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -17441,7 +17496,7 @@ paths:
             description: SHA-256 of the file
             maxLength: 64
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -17640,7 +17695,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -17748,7 +17803,7 @@ paths:
             description: Dispute number, or - for the open dispute
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -17852,7 +17907,7 @@ paths:
             description: Dispute number, or - for the open dispute
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -17948,7 +18003,7 @@ paths:
             format: int64
             minimum: 0
             type: integer
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -18000,6 +18055,9 @@ paths:
       summary: List a payout's events in order
       tags:
         - events
+      x-abilities:
+        - read-records
+        - read-events
       x-permission: view
       x-roles:
         - owner
@@ -18055,7 +18113,7 @@ paths:
           schema:
             description: Include the attachments that the caller may read. This is recorded in the log
             type: boolean
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -18249,7 +18307,7 @@ paths:
             format: int64
             minimum: 0
             type: integer
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -18333,7 +18391,7 @@ paths:
               - P2V7K9M4X1QRT8WY6ZJ3N
             maxLength: 64
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -18378,6 +18436,8 @@ paths:
       summary: Retrieve the simulated SMS of a payout that you requested
       tags:
         - operations
+      x-abilities:
+        - request-payouts
       x-permission: view
       x-roles:
         - owner
@@ -18415,7 +18475,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -18591,7 +18651,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -18649,6 +18709,8 @@ paths:
       summary: Cancel a payout that has not been submitted
       tags:
         - payouts
+      x-abilities:
+        - request-payouts
       x-roles:
         - owner
         - agent
@@ -18685,7 +18747,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -18743,6 +18805,8 @@ paths:
       summary: Confirm a payout with its verification code
       tags:
         - payouts
+      x-abilities:
+        - request-payouts
       x-roles:
         - owner
         - agent
@@ -18778,7 +18842,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -18858,7 +18922,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -18952,7 +19016,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -19048,7 +19112,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -19106,6 +19170,8 @@ paths:
       summary: Resend a payout's verification code
       tags:
         - payouts
+      x-abilities:
+        - request-payouts
       x-roles:
         - owner
         - agent
@@ -19231,7 +19297,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -19326,7 +19392,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -19367,6 +19433,8 @@ paths:
       summary: Show a payout's claim link to staff
       tags:
         - payouts
+      x-abilities:
+        - request-payouts
       x-roles:
         - owner
         - agent
@@ -19400,7 +19468,7 @@ paths:
           schema:
             description: Evaluate each row as if the earlier rows had been applied, without recording anything
             type: boolean
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -19447,6 +19515,8 @@ paths:
       summary: Request up to 1,000 payouts
       tags:
         - payouts
+      x-abilities:
+        - request-payouts
       x-roles:
         - owner
         - agent
@@ -19465,7 +19535,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -19522,6 +19592,8 @@ paths:
       summary: Check a payout request (dry run)
       tags:
         - payouts
+      x-abilities:
+        - request-payouts
       x-roles:
         - owner
         - agent
@@ -19548,7 +19620,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -19607,6 +19679,8 @@ paths:
       summary: Confirm multiple payouts with one verification code
       tags:
         - payouts
+      x-abilities:
+        - request-payouts
       x-roles:
         - owner
         - agent
@@ -19633,7 +19707,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -19692,6 +19766,8 @@ paths:
       summary: Send one verification code for multiple payouts
       tags:
         - payouts
+      x-abilities:
+        - request-payouts
       x-roles:
         - owner
         - agent
@@ -19717,7 +19793,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -20092,7 +20168,7 @@ paths:
             description: Pseudonym, as it appears in events and records
             maxLength: 64
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -20176,7 +20252,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -20252,7 +20328,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -20297,6 +20373,9 @@ paths:
       summary: Retrieve the policy used for the merchant's latest decision
       tags:
         - policies
+      x-abilities:
+        - request-payouts
+        - read-records
       x-permission: view
       x-roles:
         - owner
@@ -20400,7 +20479,7 @@ paths:
             maxLength: 10
             pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}$
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -20452,6 +20531,8 @@ paths:
       summary: List quota usage by account, day and month
       tags:
         - quotas
+      x-abilities:
+        - read-records
       x-permission: view
       x-roles:
         - owner
@@ -20501,7 +20582,7 @@ paths:
             description: "Pagination cursor: the next value from the previous page"
             maxLength: 2048
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -20553,6 +20634,8 @@ paths:
       summary: List quotas with used and remaining amounts
       tags:
         - quotas
+      x-abilities:
+        - read-records
       x-permission: view
       x-roles:
         - owner
@@ -20591,7 +20674,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -20679,7 +20762,7 @@ paths:
             format: int64
             minimum: 0
             type: integer
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -20731,6 +20814,8 @@ paths:
       summary: Retrieve an agent's quota and usage
       tags:
         - quotas
+      x-abilities:
+        - read-records
       x-permission: view
       x-roles:
         - owner
@@ -20768,7 +20853,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -20866,7 +20951,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -20965,7 +21050,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -21045,7 +21130,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -21108,7 +21193,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -21270,7 +21355,7 @@ paths:
               - agent/amy
             maxLength: 140
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -21322,6 +21407,8 @@ paths:
       summary: List refusal counts by rule, requester and day
       tags:
         - statistics
+      x-abilities:
+        - read-records
       x-permission: view
       x-roles:
         - owner
@@ -21420,7 +21507,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -21487,7 +21574,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -21660,7 +21747,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -21725,7 +21812,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -21791,7 +21878,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -21859,7 +21946,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -21949,7 +22036,7 @@ paths:
             description: Reason, recorded in the event log
             maxLength: 800
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -22018,7 +22105,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -22063,6 +22150,8 @@ paths:
       summary: Retrieve the service state
       tags:
         - service
+      x-abilities:
+        - read-records
       x-permission: view
       x-roles:
         - owner
@@ -22091,7 +22180,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -22180,7 +22269,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -22261,7 +22350,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -22343,7 +22432,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -22418,7 +22507,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -22491,7 +22580,7 @@ paths:
             description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -22573,7 +22662,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -22817,7 +22906,7 @@ paths:
             description: Start with the date that each merchant's own time zone has at this time. The current time selects every merchant's today
             format: date-time
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -22869,6 +22958,8 @@ paths:
       summary: Retrieve payout statistics by day, reason or requester
       tags:
         - statistics
+      x-abilities:
+        - read-records
       x-permission: view
       x-roles:
         - owner
@@ -22977,7 +23068,7 @@ paths:
             format: int64
             minimum: 0
             type: integer
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -23073,7 +23164,7 @@ paths:
             description: "Pagination cursor: the next value from the previous page"
             maxLength: 2048
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -23125,6 +23216,8 @@ paths:
       summary: Retrieve a merchant's balances
       tags:
         - wallet
+      x-abilities:
+        - read-records
       x-permission: view
       x-roles:
         - owner
@@ -23256,7 +23349,7 @@ paths:
             description: "Pagination cursor: the next value from the previous page"
             maxLength: 2048
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -23308,6 +23401,8 @@ paths:
       summary: List current and past arrears
       tags:
         - wallet
+      x-abilities:
+        - read-records
       x-permission: view
       x-roles:
         - owner
@@ -23684,7 +23779,7 @@ paths:
             maxLength: 10
             pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}$
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -23736,6 +23831,8 @@ paths:
       summary: List wallet entries, newest first
       tags:
         - wallet
+      x-abilities:
+        - read-records
       x-permission: view
       x-roles:
         - owner
@@ -23785,7 +23882,7 @@ paths:
             description: "Pagination cursor: the next value from the previous page"
             maxLength: 2048
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -23837,6 +23934,8 @@ paths:
       summary: List holds for open payouts, oldest first
       tags:
         - wallet
+      x-abilities:
+        - read-records
       x-permission: view
       x-roles:
         - owner
@@ -23905,7 +24004,7 @@ paths:
             maxLength: 10
             pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}$
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -23957,6 +24056,8 @@ paths:
       summary: Retrieve opening and closing balances and totals for a period
       tags:
         - wallet
+      x-abilities:
+        - read-records
       x-permission: view
       x-roles:
         - owner
@@ -24056,7 +24157,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -24105,6 +24206,8 @@ paths:
       summary: List webhook endpoints, oldest first
       tags:
         - webhooks
+      x-abilities:
+        - manage-webhooks
       x-roles:
         - owner
         - platform
@@ -24124,7 +24227,7 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -24175,6 +24278,8 @@ paths:
       summary: Create a webhook endpoint
       tags:
         - webhooks
+      x-abilities:
+        - manage-webhooks
       x-roles:
         - owner
         - platform
@@ -24200,7 +24305,7 @@ paths:
               - wh_5c2v7k9mq3r6t8w4
             maxLength: 64
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -24242,6 +24347,8 @@ paths:
       summary: Delete a webhook endpoint
       tags:
         - webhooks
+      x-abilities:
+        - manage-webhooks
       x-roles:
         - owner
         - platform
@@ -24266,7 +24373,7 @@ paths:
               - wh_5c2v7k9mq3r6t8w4
             maxLength: 64
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -24315,6 +24422,8 @@ paths:
       summary: Retrieve a webhook endpoint
       tags:
         - webhooks
+      x-abilities:
+        - manage-webhooks
       x-roles:
         - owner
         - platform
@@ -24342,7 +24451,7 @@ paths:
               - wh_5c2v7k9mq3r6t8w4
             maxLength: 64
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -24400,6 +24509,8 @@ paths:
       summary: Update a webhook endpoint's URL or event types
       tags:
         - webhooks
+      x-abilities:
+        - manage-webhooks
       x-roles:
         - owner
         - platform
@@ -24425,7 +24536,7 @@ paths:
               - wh_5c2v7k9mq3r6t8w4
             maxLength: 64
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -24474,6 +24585,8 @@ paths:
       summary: List recent webhook deliveries, newest first
       tags:
         - webhooks
+      x-abilities:
+        - manage-webhooks
       x-roles:
         - owner
         - platform
@@ -24502,7 +24615,7 @@ paths:
               - wh_5c2v7k9mq3r6t8w4
             maxLength: 64
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -24541,6 +24654,8 @@ paths:
       summary: Rotate a webhook endpoint's signing secret
       tags:
         - webhooks
+      x-abilities:
+        - manage-webhooks
       x-roles:
         - owner
         - platform
@@ -24567,7 +24682,7 @@ paths:
               - wh_5c2v7k9mq3r6t8w4
             maxLength: 64
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -24617,6 +24732,8 @@ paths:
       summary: Redeliver events to a webhook endpoint
       tags:
         - webhooks
+      x-abilities:
+        - manage-webhooks
       x-roles:
         - owner
         - platform
@@ -24642,7 +24759,7 @@ paths:
               - wh_5c2v7k9mq3r6t8w4
             maxLength: 64
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:
@@ -24681,6 +24798,8 @@ paths:
       summary: Send a WebhookTested event and return the result
       tags:
         - webhooks
+      x-abilities:
+        - manage-webhooks
       x-roles:
         - owner
         - platform
@@ -24737,7 +24856,7 @@ paths:
             maxLength: 10
             pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}$
             type: string
-        - description: "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
           schema:

@@ -97,6 +97,9 @@ func (s *Handlers) mayExport(c *route.Call, what string) error {
 	if (what == "events" || isJournal(what)) && c.Actor.Role == domain.RoleAgent {
 		return route.Denied(&access.Denial{Status: http.StatusForbidden, Code: string(domain.RuleRoleForbidden), Why: "agents cannot export " + what})
 	}
+	if denial := access.NeedsAbility(c.Principal, "an export of events", access.ReadEvents); denial != nil && what == "events" {
+		return route.Denied(denial)
+	}
 	return nil
 }
 

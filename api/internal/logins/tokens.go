@@ -8,6 +8,7 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
+	"github.com/amends-ledger/amends/api/access"
 	"github.com/amends-ledger/amends/api/identity"
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
@@ -64,7 +65,7 @@ func grantOfToken(t identity.Issued) users.Grant {
 }
 
 func accessToken(t identity.Issued, token string) types.AccessToken {
-	return types.AccessToken{ID: t.ID, Token: token, Membership: membership(grantOfToken(t)), IssuedAt: t.Issued, ExpiresAt: t.Expires}
+	return types.AccessToken{ID: t.ID, Token: token, Membership: membership(grantOfToken(t)), IssuedAt: t.Issued, ExpiresAt: t.Expires, Abilities: string(t.Abilities())}
 }
 
 func (s *Handlers) issueToken(ctx context.Context, c *route.Call, d *users.Directory, in *struct{ Body types.AccessTokenIssue }) (*route.Body[types.AccessToken], error) {
@@ -72,11 +73,15 @@ func (s *Handlers) issueToken(ctx context.Context, c *route.Call, d *users.Direc
 	if !route.Printable(g.Merchant) {
 		return nil, route.BadRequest("body.merchant", "contains a non-printable character")
 	}
+	abilities, err := access.ParseAbilities(g.Role, in.Body.Abilities)
+	if err != nil {
+		return nil, route.BadRequest("body.abilities", err.Error())
+	}
 	if err := s.checkGrant(ctx, &g); err != nil {
 		return nil, err
 	}
 	token, issued, err := d.Ring().Issue(ctx, identity.Grant{
-		Role: g.Role, Merchant: g.Merchant, Subject: g.Account, TTL: time.Duration(in.Body.Seconds) * time.Second,
+		Role: g.Role, Merchant: g.Merchant, Subject: g.Account, TTL: time.Duration(in.Body.Seconds) * time.Second, Abilities: abilities,
 		Credential: domain.Credential{Kind: domain.CredentialToken, Person: c.Principal.Person, By: c.Principal.Actor()}.String(),
 	})
 	if err != nil {

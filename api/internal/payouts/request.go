@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"strings"
 
+	"github.com/amends-ledger/amends/api/access"
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
@@ -164,6 +165,8 @@ func (s *Handlers) orderFacts(ctx context.Context, c *route.Call, q *types.Payou
 	switch {
 	case q.Order != nil && c.Principal.Role != domain.RolePlatform:
 		return nil, nil, route.NewProblem(http.StatusForbidden, "ORDER_FACTS_NOT_ALLOWED", "only the platform role can supply order details", "omit the order field")
+	case q.Order != nil && !c.Principal.Abilities.Has(access.WriteOrders):
+		return nil, nil, route.Denied(access.NeedsAbility(c.Principal, "the order field", access.WriteOrders))
 	case q.Order != nil && q.OrderNo == "":
 		return nil, nil, route.BadRequest("body.order_no", "required when order is given")
 	case q.OrderNo == "":

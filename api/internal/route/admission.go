@@ -153,8 +153,8 @@ func (s *Router) admit(r *http.Request, entry access.Entry, merchant string) (*C
 	}
 	if denial := entry.Decide(principal, as, c.Merchant); denial != nil {
 		p := Denied(denial)
-		if p.Status == http.StatusForbidden && principal.Role == domain.RolePlatform && as == (domain.Actor{}) && entry.Scope == access.Merchant {
-			p.Hint = "to act on behalf of an owner or agent that the platform has authenticated, send " + ActorHeader + ": agent/ID"
+		if as == (domain.Actor{}) && principal.Role == domain.RolePlatform {
+			p.Hint = actorHint(entry, principal, merchant)
 		}
 		return nil, p
 	}
@@ -165,6 +165,16 @@ func (s *Router) admit(r *http.Request, entry access.Entry, merchant string) (*C
 		return nil, s.Failed(r.Context(), c, err)
 	}
 	return c, nil
+}
+
+// actorHint tells a platform that was denied in its own name for whom it could act, if that would help.
+func actorHint(entry access.Entry, p identity.Principal, merchant string) string {
+	for _, as := range []domain.Actor{{Role: domain.RoleAgent, ID: "ID"}, {Role: domain.RoleOwner}} {
+		if entry.Decide(p, as, merchant) == nil {
+			return "to act on behalf of an " + string(as.Role) + " that the platform has authenticated, send " + ActorHeader + ": " + as.String()
+		}
+	}
+	return ""
 }
 
 // tooOften is the answer to who asks too often.

@@ -162,9 +162,10 @@ func (s *Commands) Zone(ctx context.Context, merchant string) *time.Location {
 
 // Some routes that agents may use are built from events or state that hold more than they may read.
 
-// May reports whether the caller's role is admitted to an operation.
+// May reports whether the caller's role and abilities are admitted to an operation.
 func (c *Call) May(operation string) bool {
-	return c.Owned || slices.Contains(access.Of(operation).Roles, c.Actor.Role)
+	entry := access.Of(operation)
+	return c.Owned || slices.Contains(entry.Roles, c.Actor.Role) && entry.CheckAbilities(c.Principal) == nil
 }
 
 // caseTexts are the fields of a case's events that people wrote.

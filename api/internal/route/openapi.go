@@ -67,6 +67,9 @@ func (s *Router) describeRoute(method, path string, op *huma.Operation) {
 		roles = append(roles, string(r))
 	}
 	op.Extensions = map[string]any{"x-roles": roles}
+	if names := entry.Abilities(); names != nil {
+		op.Extensions["x-abilities"] = names
+	}
 	if entry.Permission != "" {
 		op.Extensions["x-permission"] = entry.Permission
 	}
@@ -120,7 +123,7 @@ func describeCaller(entry access.Entry, op *huma.Operation) {
 		return
 	}
 	if slices.Contains(entry.Roles, domain.RoleOwner) || slices.Contains(entry.Roles, domain.RoleAgent) {
-		op.Parameters = append(op.Parameters, Header(ActorHeader, "For a platform-wide token: the account to act for, as owner, owner/ID or agent/ID. "+
+		op.Parameters = append(op.Parameters, Header(ActorHeader, "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. "+
 			"The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"))
 	}
 	if AllMerchantOperations[entry.Operation] {

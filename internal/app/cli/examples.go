@@ -190,6 +190,7 @@ var examples = map[string][]string{
 	"webhooks renew":       {"amends webhooks renew"},
 	"mappings show":        {"amends mappings show jd-orders > mapping.yaml"},
 	"token issue": {
+		"amends token issue --subject shop --merchant shop1 --can write-orders,request-payouts",
 		"amends token issue --role platform --subject backoffice",
 		"amends token issue --role agent --subject amy --merchant shop1 --ttl 8h > amy.token",
 	},

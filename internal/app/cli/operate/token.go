@@ -1,6 +1,7 @@
 package operate
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
@@ -13,6 +14,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/amends-ledger/amends/api/access"
 	"github.com/amends-ledger/amends/api/identity"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
@@ -58,10 +60,16 @@ type tokenFacts struct {
 	Expires  string `json:"expires_at" col:"expires"`
 	Key      string `json:"key,omitempty" col:"key,wide"`
 	State    string `json:"state" col:"state"`
+
+	Abilities string `json:"abilities,omitempty" col:"abilities"`
 }
 
 func factsOfToken(t identity.Issued, state string) tokenFacts {
-	return tokenFacts{t.ID, string(t.Role), t.Subject, t.Merchant, print.Moment(t.Issued), print.Moment(t.Expires), t.Key, state}
+	facts := tokenFacts{t.ID, string(t.Role), t.Subject, t.Merchant, print.Moment(t.Issued), print.Moment(t.Expires), t.Key, state, string(t.Abilities())}
+	if facts.Abilities != "" {
+		facts.Key = "" // an API key is not signed
+	}
+	return facts
 }
 
 func tokenChange(action domain.AccessAction, t identity.Issued) types.AccessRecord {
@@ -70,30 +78,45 @@ func tokenChange(action domain.AccessAction, t identity.Issued) types.AccessReco
 
 func (a *App) tokenIssue() *cobra.Command {
 	var g identity.Grant
-	var role string
+	var role, can string
 	cmd := &cobra.Command{
 		Use: "issue", Short: "Issue an access token", Args: cobra.NoArgs,
 		Long: "Issue an access token and print it. The token is not stored; if you lose it, issue a new one. It\n" +
 			"carries a role and, for owners and agents, a merchant. An agent's permissions and quota are still\n" +
 			"checked on every request. Tokens for other roles are limited to one merchant if you pass --merchant.\n" +
-			"Removing an agent or changing a phone revokes that account's tokens.",
+			"Removing an agent or changing a phone revokes that account's tokens.\n\n" +
+			"For a program, pass --can. The token is then an API key: it can do only what its abilities include,\n" +
+			"its role is platform unless you pass --role, and it lasts until it is revoked unless you pass --ttl.",
 	}
 	f := cmd.Flags()
 	f.StringVar(&role, "role", "", "`role`: platform, owner, agent, auditor, finance or processor")
 	f.StringVar(&g.Subject, "subject", "", "account `id`: the owner's or agent's ID, or any name for other roles")
+	f.StringVar(&can, "can", "", "comma-separated `abilities` of an API key: "+strings.Join(access.AbilityNames(), ", "))
 	f.DurationVar(&g.TTL, "ttl", identity.DefaultTTL, "token lifetime as a `duration`, at most "+shortDuration(identity.MaxTTL))
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		ctx, cancel := a.Bounded(cmd.Context())
 		defer cancel()
+		if can != "" {
+			role = cmp.Or(role, string(domain.RolePlatform))
+			if !f.Changed("ttl") {
+				g.TTL = 0
+			}
+		}
 		g.Role, g.Merchant = domain.Role(role), a.Merchant
 		within := g.Role == domain.RoleOwner || g.Role == domain.RoleAgent
 		switch {
+		case can == "" && f.Changed("can"): // an unset variable in a script must not yield a full token
+			return problem.Usage("--can needs at least one ability")
 		case role == "" || g.Subject == "":
 			return call.Required(cmd, "role", "subject")
 		case within && g.Merchant == "":
 			return problem.Usage("--merchant is required for the role %s", role)
 		case !within && !a.Given("merchant"):
 			g.Merchant = "" // what the surroundings name binds nobody
+		}
+		var err error
+		if g.Abilities, err = access.ParseAbilities(g.Role, can); err != nil {
+			return problem.Usage("--can: %v", err)
 		}
 		ring, err := a.openRing(ctx)
 		if err != nil {
@@ -115,8 +138,12 @@ func (a *App) tokenIssue() *cobra.Command {
 			return a.Facts(issuedToken{token, factsOfToken(issued, "live")})
 		}
 		fmt.Fprintln(a.Out, token)
+		until := print.Moment(issued.Expires)
+		if issued.Expires.Equal(identity.Never) {
+			until = "revoked"
+		}
 		a.Note("issued token %s for %s%s, valid until %s; revoke it with: amends token revoke %s", issued.ID,
-			domain.Actor{Role: g.Role, ID: problem.OneLine(g.Subject)}, inMerchant(g.Merchant), print.Moment(issued.Expires), issued.ID)
+			domain.Actor{Role: g.Role, ID: problem.OneLine(g.Subject)}, inMerchant(g.Merchant), until, issued.ID)
 		return nil
 	}
 	return cmd
@@ -199,7 +226,7 @@ func (a *App) tokenCheck() *cobra.Command {
 			if errors.As(err, &no) {
 				return &problem.Problem{Exit: problem.ExitNotAllowed, Code: "TOKEN_" + strings.ToUpper(string(no.Kind)), Message: "the token was rejected", Why: problem.OneLine(no.Detail)}
 			}
-			return a.Facts(tokenFacts{p.TokenID, string(p.Role), p.Subject, p.Merchant, print.Moment(p.IssuedAt), print.Moment(p.ExpiresAt), "", "live"})
+			return a.Facts(tokenFacts{p.TokenID, string(p.Role), p.Subject, p.Merchant, print.Moment(p.IssuedAt), print.Moment(p.ExpiresAt), "", "live", string(p.Abilities)})
 		},
 	}
 }

@@ -1,0 +1,114 @@
+package access
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/amends-ledger/amends/api/identity"
+	"github.com/amends-ledger/amends/domain"
+)
+
+// The abilities that an API key can have.
+const (
+	WriteOrders    = "write-orders"
+	RequestPayouts = "request-payouts"
+	ReadRecords    = "read-records"
+	ReadEvents     = "read-events"
+	ManageWebhooks = "manage-webhooks"
+)
+
+// CodeAbilityMissing denies an API key what none of its abilities includes.
+const CodeAbilityMissing = "ABILITY_MISSING"
+
+// Ability is a set of operations. A key can use those that its role allows too.
+type Ability struct {
+	Name       string
+	Operations []string // the main one first: a role that cannot use it cannot have the ability
+	// ActsForOthers lets a platform's key name an owner or agent as the actor, also if the key is
+	// restricted to one merchant.
+	ActsForOthers bool
+}
+
+var abilities = []Ability{
+	{Name: WriteOrders, Operations: []string{putOrders, "put-order", "get-order", "observe-refund", "get-merchant"}},
+	{Name: RequestPayouts, ActsForOthers: true, Operations: []string{
+		"request-payout", "check-payout", "batch-payouts", "confirm-payout", "confirm-payouts", "resend-payout", "resend-payouts",
+		"cancel-payout", "show-claim-link", "get-payout", "get-batch", "list-changes", "get-sandbox-code", "get-merchant", "get-merchant-policy",
+	}},
+	{Name: ReadRecords, Operations: []string{
+		"list-payouts", "get-payout", "get-batch", "list-payout-events", "list-changes", "get-statistics", "list-refusals",
+		"list-merchants", "get-merchant", "get-merchant-policy", "get-service", "list-agents", "list-quotas", "get-quota", "list-quota-uses",
+		"get-wallet", "list-wallet-entries", "get-wallet-period", "list-holds", "list-arrears", "get-order", "list-orders", "search-orders",
+		"create-export", "list-exports", "get-export", "get-export-file",
+	}},
+	{Name: ReadEvents, Operations: []string{"list-merchant-events", "list-events", "list-payout-events", "list-changes"}},
+	{Name: ManageWebhooks, Operations: []string{
+		"add-webhook", "list-webhooks", "get-webhook", "change-webhook", "remove-webhook", "renew-webhook", "replay-webhook", "test-webhook", "list-webhook-deliveries",
+	}},
+}
+
+// AbilityNames lists all abilities.
+func AbilityNames() []string { return abilitiesWith(func(Ability) bool { return true }) }
+
+func abilitiesWith(has func(Ability) bool) (names []string) {
+	for _, a := range abilities {
+		if has(a) {
+			names = append(names, a.Name)
+		}
+	}
+	return names
+}
+
+// Abilities lists the abilities that include the operation.
+func (e Entry) Abilities() []string {
+	return abilitiesWith(func(a Ability) bool { return slices.Contains(a.Operations, e.Operation) })
+}
+
+// CheckAbilities denies an API key an operation that none of its abilities includes. Every key can
+// ask who it is.
+func (e Entry) CheckAbilities(p identity.Principal) *Denial {
+	if p.Abilities == "" || e.Operation == "get-caller" {
+		return nil
+	}
+	return needsAbility(p, "this operation", e.Abilities())
+}
+
+// needsAbility denies a key that has none of the abilities.
+func needsAbility(p identity.Principal, what string, anyOf []string) *Denial {
+	switch {
+	case slices.ContainsFunc(anyOf, p.Abilities.Has):
+		return nil
+	case len(anyOf) == 0:
+		return forbidden(CodeAbilityMissing, "no ability includes "+what+"; use a token that is not limited to abilities")
+	}
+	return forbidden(CodeAbilityMissing, what+" needs the ability "+strings.Join(anyOf, " or ")+", but the key has only "+string(p.Abilities))
+}
+
+// NeedsAbility denies an API key without the ability. It is for the part of a request, named by
+// what, that needs more than its operation does.
+func NeedsAbility(p identity.Principal, what, ability string) *Denial {
+	return needsAbility(p, what, []string{ability})
+}
+
+// ParseAbilities checks the comma-separated abilities of a new key, and puts them in order.
+func ParseAbilities(role domain.Role, list string) (identity.Abilities, error) {
+	if list == "" {
+		return "", nil
+	}
+	names := strings.Split(strings.ReplaceAll(list, " ", ""), ",")
+	for _, name := range names {
+		i := slices.IndexFunc(abilities, func(a Ability) bool { return a.Name == name })
+		if i < 0 {
+			return "", fmt.Errorf("unknown ability %q; the abilities are %s", name, strings.Join(AbilityNames(), ", "))
+		}
+		if !abilities[i].suits(role) {
+			return "", fmt.Errorf("the role %s cannot have the ability %s", role, name)
+		}
+	}
+	return identity.Abilities(strings.Join(abilitiesWith(func(a Ability) bool { return slices.Contains(names, a.Name) }), ",")), nil
+}
+
+func (a Ability) suits(role domain.Role) bool {
+	return a.ActsForOthers && role == domain.RolePlatform || slices.Contains(Of(a.Operations[0]).Roles, role)
+}
