@@ -30,6 +30,8 @@ const (
 	startLook     = 200 * time.Millisecond
 	// maxPayload is more than the largest event makes as a CloudEvent.
 	maxPayload = 256 << 10
+	// maxControlLine leaves room in CONNECT for the 8 KB that the API allows a token.
+	maxControlLine = 12 << 10
 	// maxConnections bounds how many consumers are connected at once.
 	maxConnections = 256
 	// streamMemory bounds what the server holds in memory for its streams.
@@ -81,7 +83,7 @@ func Start(o Options) (*Server, error) {
 	s := &Server{secret: rand.Text(), dir: o.Dir, said: &logger{log: o.Log}}
 	c := &server.Options{
 		ServerName: "amends", DontListen: o.Listen == "", JetStream: true, StoreDir: o.Dir, JetStreamMaxMemory: streamMemory,
-		NoSigs: true, DisableJetStreamBanner: true, MaxPayload: maxPayload, MaxConn: maxConnections,
+		NoSigs: true, DisableJetStreamBanner: true, MaxPayload: maxPayload, MaxConn: maxConnections, MaxControlLine: maxControlLine,
 		TLSConfig: o.TLS, TLS: o.TLS != nil, TLSTimeout: startPatience.Seconds(),
 		NoSublistCache:             true, // every acknowledgement has a subject of its own, so a cache would only churn
 		CustomClientAuthentication: &door{Options: o, secret: s.secret, of: s},

@@ -1,15 +1,16 @@
 package embedded
 
 import (
+	"bufio"
 	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
 	"slices"
-	"strconv"
 	"strings"
 	"sync"
+	"time"
 
 	"github.com/nats-io/nats-server/v2/server"
 	"github.com/nats-io/nats.go"
@@ -26,9 +27,10 @@ const (
 type gateway struct {
 	conn   *nats.Conn // in the global account; it ends with the server
 	stream string
+	of     *Server
 
 	mu     sync.Mutex        // also held while a consumer is claimed
-	owners map[string]string // by consumer: a cache of their metadata, for pulls and acknowledgements
+	owners map[string]string // by consumer: a cache of their metadata, for acknowledgements
 }
 
 func openGateway(s *Server, stream string) (*gateway, error) {
@@ -38,7 +40,7 @@ func openGateway(s *Server, stream string) (*gateway, error) {
 	if err != nil {
 		return nil, fmt.Errorf("connect the gateway: %w", err)
 	}
-	return &gateway{conn: conn, stream: stream, owners: map[string]string{}}, nil
+	return &gateway{conn: conn, stream: stream, of: s, owners: map[string]string{}}, nil
 }
 
 // serve handles a user's requests, in the order in which they were sent.
@@ -145,17 +147,34 @@ func (g *gateway) acknowledge(r *request, consumer string) {
 	}
 }
 
+// pull asks the server and not the cache of owners, because the consumer may be gone.
 func (g *gateway) pull(r *request, consumer string) {
-	err := g.use(r.user, consumer)
-	if err == nil {
+	switch _, err := g.own(r.user, consumer); {
+	case err == nil:
 		g.forward(r)
+	case apiError(err).Code == http.StatusForbidden:
+		g.sendStatus(r, "409 "+apiError(err).Description)
+	default:
+		g.sendStatus(r, "503") // no responders, as for any missing consumer
+	}
+}
+
+// sendStatus responds with a status line. nats.go cannot publish one, so it is written to a
+// connection of its own.
+func (g *gateway) sendStatus(r *request, status string) {
+	if r.reply == "" {
 		return
 	}
-	status := nats.Header{"Status": {strconv.Itoa(http.StatusServiceUnavailable)}} // no responders, as for any missing consumer
-	if apiError(err).Code == http.StatusForbidden {
-		status = nats.Header{"Status": {strconv.Itoa(http.StatusConflict)}, "Description": {apiError(err).Description}}
+	conn, err := g.of.server.InProcessConn()
+	if err != nil {
+		return
 	}
-	_ = g.conn.PublishMsg(&nats.Msg{Subject: r.user.inbox(r.reply), Header: status})
+	defer conn.Close()
+	_ = conn.SetDeadline(time.Now().Add(askPatience))
+	lines, header := bufio.NewScanner(conn), "NATS/1.0 "+status+"\r\n\r\n"
+	lines.Scan() // the server's INFO
+	_, _ = fmt.Fprintf(conn, "CONNECT {\"verbose\":false,\"headers\":true,\"auth_token\":%q}\r\nHPUB %s %d %[3]d\r\n%s\r\nPING\r\n", g.of.secret, r.user.inbox(r.reply), len(header), header)
+	lines.Scan() // PONG: the message was delivered
 }
 
 func (g *gateway) delete(r *request, consumer string) {

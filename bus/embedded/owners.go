@@ -16,7 +16,7 @@ const (
 	maxRemembered = 4096
 )
 
-// use reports why the user cannot pull from or acknowledge a consumer. An entry of the cache may
+// use reports why the user cannot acknowledge messages of a consumer. An entry of the cache may
 // outlive its consumer, but whoever takes the name next replaces it.
 func (g *gateway) use(u user, consumer string) error {
 	g.mu.Lock()
