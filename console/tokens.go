@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/api/access"
-	"github.com/amends-ledger/amends/api/identity"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 )
@@ -41,7 +40,7 @@ type tokenRow struct {
 }
 
 func (v *visit) expiryOf(t *types.AccessToken) *moment {
-	if t.ExpiresAt.Equal(identity.Never) {
+	if t.LastsUntilRevoked() {
 		return nil
 	}
 	return v.at(&t.ExpiresAt)
@@ -51,7 +50,7 @@ func (v *visit) tokenRows() (rows []tokenRow, _ *pager, _ error) {
 	list, err := v.api.AccessTokens(v.Context())
 	tokens, pager := pageOf(v, list.Tokens)
 	for _, t := range tokens {
-		rows = append(rows, tokenRow{t, roleValue(t.Membership), v.at(&t.IssuedAt), v.expiryOf(&t), identity.Abilities(t.Abilities).Names()})
+		rows = append(rows, tokenRow{t, roleValue(t.Membership), v.at(&t.IssuedAt), v.expiryOf(&t), strings.Fields(strings.ReplaceAll(t.Abilities, ",", " "))})
 	}
 	return rows, pager, err
 }

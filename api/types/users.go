@@ -126,6 +126,9 @@ type AccessToken struct {
 	IssuedByPerson string    `json:"issued_by_person,omitempty" doc:"Person ID behind issued_by"`
 }
 
+// LastsUntilRevoked reports whether the token is an API key without an expiry.
+func (t AccessToken) LastsUntilRevoked() bool { return t.ExpiresAt.Year() == 9999 }
+
 // AccessTokens lists the valid tokens, newest first.
 type AccessTokens struct {
 	Tokens []AccessToken `json:"tokens" maxItems:"10000"`
