@@ -1,21 +1,24 @@
-// Package domain holds the rules of goodwill payouts (小額打款): what a merchant
-// may do, what an event means, and why a request is refused.
+// Package domain defines the commands, events and rules of goodwill payouts (小额打款).
 //
-// It is pure. It reads no clock, draws no random number and does no I/O: the
-// same state, command and Meta always decide the same events, years later too.
-// That is what makes a disputed payout replayable.
+// Use it to decode stored events, or to decide and replay commands without any storage. To run a
+// ledger, call amends.Open at the module's root.
 //
-//   - A Command asks; Decide answers with events, and does not change the state.
-//   - An Event is a fact; Apply folds it into a Merchant and cannot fail.
-//   - A business "no" is an event as well (PayoutRefused, CommandRefused) that
-//     lists every failing rule with its figures.
-//   - A malformed command (no key, an unknown currency) is an *Invalid error and
-//     leaves no trace.
+// Four commands lead to a payout:
 //
-// Each command has a file with its events. The rules of RequestPayout are the
-// table in rules.go; what leaves memory is in retire.go and needs.go, what expires
-// in timers.go, what must always hold in check_state.go.
+//   - [OpenService]: the owner accepts the agreement. It appends [AgreementAccepted] and [ServiceOpened].
+//   - [SetQuota]: the owner limits what an agent may pay. It appends [QuotaSet].
+//   - [RequestPayout]: an agent asks to pay a customer. It appends [PayoutRequested], which holds the
+//     money, and usually [SMSChallengeIssued]; or [PayoutRefused], with every rule that failed.
+//   - [ConfirmSMS]: the agent enters the code. It appends [SMSAttempted]. The ledger then compares
+//     the code, and a match appends [SMSConfirmed] and [PayoutAuthorized].
 //
-// Everything that one payout decision reads lives in one stream, the merchant's,
-// so that a decision is one append at one expected revision.
+// A rail's result follows as [PayoutPaid] or [PayoutFailed].
+//
+// [Decide] turns a command into events without changing the state, and [Apply] folds an event into a
+// [Merchant]. A business refusal is an event too. A malformed command is an *[Invalid] error, and
+// leaves no trace.
+//
+// The package reads no clock, draws no random numbers and does no I/O, so the same state, command and
+// [Meta] always produce the same events. A decision reads only the merchant's stream, and is stored
+// with one append at an expected revision.
 package domain

@@ -1,10 +1,9 @@
-// Package eventstore is the contract between the ledger and whatever keeps its
-// events: the embedded log (segment), EventStoreDB/KurrentDB (kurrent) or NATS
-// JetStream (jetstream).
+// Package eventstore defines [Store], the append-only log that holds a ledger's events.
 //
-// A store deals in bytes and knows no domain. Backends share no code, only the
-// conformance suite storetest: what this file promises, the suite tries on each
-// of them.
+// Use it to read or follow a log directly, or to implement a storage engine. The engines are the
+// subpackages segment (embedded files), kurrent (KurrentDB) and jetstream (NATS JetStream), and the
+// suite storetest checks each against this contract. A store holds bytes and knows nothing of
+// payouts: append a ledger's events only through package ledger.
 //
 // # Streams, revisions, positions
 //

@@ -3,6 +3,7 @@ package ledger
 import (
 	"context"
 	"crypto/subtle"
+	"errors"
 	"fmt"
 	"slices"
 
@@ -24,6 +25,9 @@ func (l *Ledger) compare(ctx context.Context, t *task, c domain.ConfirmSMS, firs
 	attempted, ok := first.Receipt.Events[len(first.Receipt.Events)-1].(domain.SMSAttempted)
 	if !ok {
 		return first // refused before anything was compared
+	}
+	if l.o.Codes == nil {
+		return Result{Err: errors.New("confirm a payout: the ledger was opened without Options.Codes")}
 	}
 	in, err := l.codeInput(ctx, t.merchant, attempted)
 	if err != nil {

@@ -1,16 +1,20 @@
-// Package ledger is the only way in: it routes a command to its stream, folds
-// the stream's state, lets domain decide, appends the events durably, and answers
-// with a receipt made from those events.
+// Package ledger decides commands and appends their events to an event store. It is the only
+// writer of events.
 //
-// Merchants are sharded over a few loops. A loop drains its queue, decides
-// everything it found against state in memory, appends it all in one call (one
-// sync for many commands), and answers only then. Nothing is answered before it
-// is durable, and a command that was answered is answered the same for ever.
+// Use it directly only to build your own assembly: it sends no SMS, pays nothing and keeps no views.
+// Most programs call amends.Open at the module's root, which adds those.
+//
+// [Ledger.Do] routes a command to its stream, lets package domain decide, and returns a [Receipt]
+// once the events are durable. A repeated idempotency key always gets the same receipt, and a
+// business refusal is a receipt too: see [Receipt.Refusal]. Merchants are sharded over a few loops,
+// each of which appends all its queued commands with one sync.
 package ledger
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"io"
 	"maps"
 	"runtime"
 	"sync"
@@ -21,6 +25,8 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/internal/vfs"
 	"github.com/amends-ledger/amends/ledger/keyindex"
 	"github.com/amends-ledger/amends/ledger/snapshot"
 )
@@ -46,17 +52,20 @@ type CodeInput struct {
 	Binding string
 }
 
-// Options are the parts of a Ledger. All that have no default are required.
+// Options are the parts of a Ledger. Only Store is required.
 type Options struct {
 	Store eventstore.Store
-	Keys  *keyindex.Index
+	// Keys indexes idempotency keys. The default is in memory, and Open rebuilds it from the whole log.
+	Keys *keyindex.Index
+	// Codes derives SMS codes; see sms.NewCodes. Without it, ConfirmSMS returns an error.
 	Codes Codes
-	Clock Clock
+	Clock Clock // default the system's
 	// Guard says whether the clock can be believed; nothing is stamped while it
 	// has an error, which callers get. Default none.
 	Guard func() error
 	// FingerprintKey keys the hash of a request's content, so that the log tells
-	// nothing of low-entropy values in it. 32 bytes.
+	// nothing of low-entropy values in it. Use the same 32 secret bytes for the life of
+	// a log. By default the hash has no key.
 	FingerprintKey []byte
 
 	// Snapshots of folded states, of domain.Shape. The default is in memory, for a
@@ -132,7 +141,7 @@ type Ledger struct {
 
 	orders Orders // nil: nobody looks
 
-	own *snapshot.Store // in memory, where none was given; nil otherwise
+	defaults []io.Closer // the in-memory parts that Open created
 
 	several *several // nil: nobody else writes to the store
 
@@ -147,7 +156,13 @@ type Ledger struct {
 
 // Open brings the key index up to the store's tail, folds the platform's
 // policies and starts the loops.
-func Open(ctx context.Context, o Options) (*Ledger, error) {
+func Open(ctx context.Context, o Options) (_ *Ledger, err error) {
+	if o.Store == nil {
+		return nil, errors.New("open ledger: Options.Store is required")
+	}
+	if o.Clock == nil {
+		o.Clock = clock.Real{}
+	}
 	if o.Zones == nil {
 		o.Zones = time.LoadLocation
 	}
@@ -174,12 +189,22 @@ func Open(ctx context.Context, o Options) (*Ledger, error) {
 	}
 	l := &Ledger{}
 	l.stampers.New = func() any { return newStamper(o.FingerprintKey) }
+	defer func() {
+		if err != nil {
+			_ = l.closeDefaults() // they are in memory
+		}
+	}()
+	if o.Keys == nil {
+		if o.Keys, err = keyindex.Open(keyindex.Options{FS: vfs.NewMem(), Dir: "/keys"}); err != nil {
+			return nil, fmt.Errorf("open ledger: %w", err)
+		}
+		l.defaults = append(l.defaults, o.Keys)
+	}
 	if o.Snapshots == nil {
-		var err error
 		if o.Snapshots, err = snapshot.OpenMemory(domain.Shape()); err != nil {
 			return nil, fmt.Errorf("open ledger: %w", err)
 		}
-		l.own = o.Snapshots
+		l.defaults = append(l.defaults, o.Snapshots)
 	}
 	l.o = o
 	if o.Store.Caps().Shared {
@@ -232,10 +257,14 @@ func (l *Ledger) Close() error {
 		}
 	})
 	l.drained.Wait()
-	if l.own != nil {
-		return l.own.Close()
+	return l.closeDefaults()
+}
+
+func (l *Ledger) closeDefaults() (err error) {
+	for _, part := range l.defaults {
+		err = errors.Join(err, part.Close())
 	}
-	return nil
+	return err
 }
 
 // Appended is the number of events that this ledger appended since Open.

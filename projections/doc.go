@@ -1,17 +1,14 @@
-// Package projections keeps what people query: rows in a database, made from
-// the events of the log and from nothing else.
+// Package projections maintains read models (views) in SQLite or PostgreSQL, built only from the
+// events of a log.
 //
-// A View is a folder of its own (wallet, quota, records): tables, what each
-// event does to their rows, and the queries. A Runner follows the store with one
-// subscription, decodes every event once, lets all views apply it, and commits
-// the rows together with the position that they stand at, in one transaction.
-// That makes an event count exactly once: after a crash anywhere the position
-// tells what the rows already hold.
+// Use it to query wallets, quotas or payout records from a log without running the service, or to
+// add a view of your own. A program that has a running ledger queries it through package client.
 //
-// Views are derived. They may be lost or late, never wrong: when the shape of a
-// view changes, a new generation of its tables is built from the log, and the
-// old one is dropped. Nothing migrates rows.
+// A [View] declares tables and how each event changes their rows; the subpackages wallet, quota and
+// records each have one, with its queries. A [Runner] follows the store and commits the rows together
+// with their log position, so each event counts exactly once, even after a crash. Views lag behind
+// the log: [Runner.WaitFor] waits for a position.
 //
-// Rows are written behind: within a batch a row is read once, changed in memory
-// by all its events, and written once.
+// Views can always be rebuilt. When a view's schema changes, new tables are built from the log and
+// the old ones are dropped; rows are never migrated.
 package projections

@@ -30,7 +30,7 @@ type Entry struct {
 // Options say where the index lives. FS and Dir are required; Dir is made if it
 // does not exist, and is the index's alone.
 type Options struct {
-	FS  vfs.FS
+	FS  vfs.FS // nil is the operating system's
 	Dir string
 	// MemEntries bounds the keys in memory, DefaultMemEntries if 0.
 	MemEntries int
@@ -54,6 +54,9 @@ type Index struct {
 // case. Dropped says what was removed and why. An error means that the directory
 // can't be read or written, not that its content is bad.
 func Open(o Options) (*Index, error) {
+	if o.FS == nil {
+		o.FS = vfs.OS
+	}
 	if o.MemEntries <= 0 {
 		o.MemEntries = DefaultMemEntries
 	}

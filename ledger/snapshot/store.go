@@ -28,7 +28,7 @@ var ErrClosed = errors.New("snapshot store is closed")
 // does not exist, and is the store's alone: one process at a time has it open. (In
 // the ledger's home the lock of the log sees to that.)
 type Options struct {
-	FS  vfs.FS
+	FS  vfs.FS // nil is the operating system's
 	Dir string
 	// Shape names what is put in Core and Data. What was written under another one
 	// is thrown away by Open.
@@ -46,6 +46,9 @@ type Options struct {
 }
 
 func (o Options) withDefaults() Options {
+	if o.FS == nil {
+		o.FS = vfs.OS
+	}
 	if o.MemBytes <= 0 {
 		o.MemBytes = DefaultMemBytes
 	}
