@@ -74,6 +74,15 @@ func TestOpenAPILint(t *testing.T) {
 	}
 }
 
+func TestOpenAPIListsEntries(t *testing.T) {
+	description := validatable().Components.Schemas.Map()["PayoutRequest"].Properties["entry"].Description
+	for _, entry := range domain.Entries {
+		if !strings.Contains(description, " "+entry) {
+			t.Errorf("entry %s is missing from %q", entry, description)
+		}
+	}
+}
+
 func TestOpenAPIDescribesCallers(t *testing.T) {
 	var forAll []string
 	for _, item := range New(Options{}).OpenAPI().Paths {

@@ -76,7 +76,7 @@ func TestEveryEntryHasARoute(t *testing.T) {
 			if (entry.Scope == access.Merchant) != strings.HasPrefix(op.Path, "/v1/merchants/{merchant}") {
 				t.Errorf("%s has the scope %s and the path %s", op.OperationID, entry.Scope, op.Path)
 			}
-			if op.Summary == "" || len(op.Tags) != 1 || !slices.ContainsFunc(doc.Tags, func(tag *huma.Tag) bool { return tag.Name == op.Tags[0] }) {
+			if op.Summary == "" || len(slices.DeleteFunc(slices.Clone(op.Tags), func(tag string) bool { return tag == "common" })) != 1 || !slices.ContainsFunc(doc.Tags, func(tag *huma.Tag) bool { return tag.Name == op.Tags[0] }) {
 				t.Errorf("%s has the summary %q and the tags %v", op.OperationID, op.Summary, op.Tags)
 			}
 		}

@@ -9,7 +9,7 @@ import (
 type PayoutRequest struct {
 	Money        Money  `json:"money"`
 	Reason       string `json:"reason" doc:"A reason code defined in the policy" minLength:"1" maxLength:"64" example:"shipping"`
-	Entry        string `json:"entry,omitempty" doc:"Entry point of the request, from the policy's entries. Defaults to api" maxLength:"64" example:"order_detail"`
+	Entry        string `json:"entry,omitempty" doc:"Where the payout was requested: order_detail, after_sales_detail, app_order_detail, app_after_sales_detail, batch, cli, api, backfill or console. Defaults to api" maxLength:"64" example:"order_detail"`
 	OrderNo      string `json:"order_no,omitempty" maxLength:"128" example:"2026030100017"`
 	Customer     string `json:"customer_account,omitempty" doc:"Customer account. Defaults to the order's customer. Never stored in the event log in plaintext" maxLength:"256" example:"buyer-1775"`
 	Payee        string `json:"payee,omitempty" doc:"Account to pay, for rails that require one: wechat:OPENID, alipay:2088…, alipay:PHONE, NAME or bank:NUMBER, NAME. Defaults to the order's payee, or to customer_account if that has one of these formats" maxLength:"240" example:"wechat:o-MYE42l80oelYMDE34nYD456Xoy"`

@@ -31,10 +31,11 @@ func (p *Problem) Schema(registry huma.Registry) *huma.Schema {
 func (s *Router) Describe() {
 	doc := s.api.OpenAPI()
 	doc.Components.Responses = map[string]*huma.Response{}
-	doc.Tags = tags()
+	doc.Tags = append([]*huma.Tag{describeCommonTag()}, tags()...)
 	for path, item := range doc.Paths {
 		for method, op := range Operations(item) {
 			s.describeRoute(method, path, op)
+			describeCommon(method, path, op)
 		}
 	}
 }

@@ -1,0 +1,61 @@
+package route
+
+import (
+	"encoding/json"
+	"slices"
+	"strings"
+
+	"github.com/danielgtaylor/huma/v2"
+)
+
+// commonTag groups the operations that most integrations need. It is their second tag, so that
+// generated clients keep each method where it is.
+const commonTag = "common"
+
+// commonOperation is an operation with a complete request.
+type commonOperation struct{ id, actor, body string }
+
+// commonOperations are in the order of docs/quickstart.md, whose test sends these bodies.
+var commonOperations = []commonOperation{
+	{"publish-policy", "", `{"order_required":true,"amount_max":{"amount":"200.00","currency":"CNY"}}`},
+	{"put-merchant", "", `{"profile":{"zone":"Asia/Shanghai","currency":"CNY","policy":"standard"},"owner":{"id":"boss","phone":"+8613800138000"}}`},
+	{"open-service", "owner", `{"agreement":"1.1"}`},
+	{"credit-wallet", "", `{"money":{"amount":"500.00","currency":"CNY"},"reference":"bank-1"}`},
+	{"add-webhook", "", `{"address":"https://shop.example/hooks","types":["PayoutPaid","PayoutFailed"]}`},
+	{"put-order", "", `{"state":"completed","customer_account":"buyer-1775","total":{"amount":"80.00","currency":"CNY"}}`},
+	{"request-payout", "owner", `{"order_no":"1001","reason":"shipping","money":{"amount":"12.30","currency":"CNY"}}`},
+	{"confirm-payout", "owner", `{"code":"123456"}`},
+	{"get-payout", "", ""},
+	{"list-merchant-events", "", ""},
+}
+
+func describeCommonTag() *huma.Tag {
+	var ids []string
+	for _, c := range commonOperations {
+		ids = append(ids, c.id)
+	}
+	return &huma.Tag{Name: commonTag, Description: "Start here. Most integrations need only these, in this order: " + strings.Join(ids, ", ") + "."}
+}
+
+// describeCommon gives a common operation its tag and its example request.
+func describeCommon(method, path string, op *huma.Operation) {
+	i := slices.IndexFunc(commonOperations, func(c commonOperation) bool { return c.id == op.OperationID })
+	if i < 0 {
+		return
+	}
+	c := commonOperations[i]
+	path = strings.NewReplacer("{policy}", "standard", "{merchant}", "m1", "{order}", "1001", "{payout}", "${PAYOUT}").Replace(path)
+	curl := []string{"curl -X " + method + ` "$URL` + path + `"`, `-H "Authorization: Bearer $TOKEN"`}
+	if c.actor != "" {
+		curl = append(curl, "-H '"+ActorHeader+": "+c.actor+"'")
+	}
+	if slices.Contains(KeyRequired, c.id) {
+		curl = append(curl, "-H 'Idempotency-Key: "+c.id+"-1'")
+	}
+	if c.body != "" {
+		curl = append(curl, "--json '"+c.body+"'")
+		op.RequestBody.Content["application/json"].Example = json.RawMessage(c.body)
+	}
+	op.Tags = append(slices.Clip(op.Tags), commonTag)
+	op.Description = strings.TrimSpace(op.Description + "\n\nWith a platform token:\n\n```sh\n" + strings.Join(curl, " \\\n  ") + "\n```")
+}
