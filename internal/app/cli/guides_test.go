@@ -69,7 +69,7 @@ func TestGuidesAreCovered(t *testing.T) {
 		if page == "docs/benchmarks.md" {
 			continue // its commands are the full benchmarks
 		}
-		if commands := guideCommands(t, page); len(commands) > 0 && guideRunners[page] == nil && !slices.Contains(readmePages, page) {
+		if commands := guideCommands(t, page); len(commands) > 0 && guideRunners[page] == nil && !slices.Contains(slices.Concat(readmePages, quickstartPages), page) {
 			t.Errorf("%s: no test runs %q; add the page to guideRunners", page, commands)
 		}
 	}

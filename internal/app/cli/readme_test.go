@@ -65,6 +65,8 @@ func TestReadmePage(t *testing.T) {
 			t.Errorf("%s has the commands %q, want %q", translation, got, lines)
 		}
 	}
+	curl := strings.Replace(lines[len(lines)-1], "http://127.0.0.1:8787", s.url, 1)
+	lines = lines[:len(lines)-1]
 	for _, line := range lines {
 		if !strings.Contains(s.out.String(), "\n"+line+"\n") {
 			t.Errorf("the demo does not say the README's line %s", line)
@@ -90,6 +92,9 @@ func TestReadmePage(t *testing.T) {
 	lines[last] = strings.Replace(lines[last], "PAYOUT CODE", code[1]+" "+code[2], 1)
 	if out := paste(append(lines[:1:1], lines[last:]...)...); !strings.Contains(out, code[1]) || !strings.Contains(out, "paid") {
 		t.Errorf("it is not paid:\n%s", out)
+	}
+	if out := paste(curl); !strings.Contains(out, `"status":"AWAITING_SMS"`) {
+		t.Errorf("curl requests no payout:\n%s", out)
 	}
 	t.Run("retail year", s.browseRetailYear)
 	t.Run("customer", s.playCustomer)

@@ -30,6 +30,9 @@ type Kind struct {
 	tell     func(v Values, client *http.Client) (notices.Channel, error)         // of what tells people
 }
 
+// Program is the kind of a rail that an embedding program supplies. It has no file and no settings.
+const Program = "program"
+
 // Kinds are all of them. A setting's name never changes.
 var Kinds = []Kind{
 	{
@@ -118,6 +121,9 @@ var Kinds = []Kind{
 
 // KindOf is a kind by its name, nil if there is none.
 func KindOf(name string) *Kind {
+	if name == Program {
+		return &Kind{Name: Program}
+	}
 	if k := kindOf(Kinds, name); k != nil {
 		return k
 	}

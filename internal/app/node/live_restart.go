@@ -106,7 +106,7 @@ func (m *Node) unappliedRails(now []connection.Connection) (all []Unapplied) {
 		}
 	}
 	for _, l := range m.rails.all {
-		if !slices.ContainsFunc(now, func(c connection.Connection) bool { return reflect.DeepEqual(c, l.Connection) }) {
+		if l.Kind != connection.Program && !slices.ContainsFunc(now, func(c connection.Connection) bool { return reflect.DeepEqual(c, l.Connection) }) {
 			all = append(all, Unapplied{Rail: &l.Connection, What: changedLate("rails/" + l.Name + ".yaml"), Fix: restartFix})
 		}
 	}

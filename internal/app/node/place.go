@@ -61,6 +61,9 @@ type Place struct {
 	// Rails has the connections of real rails; "": the demo rail pays. LegacyRails is the file in
 	// which earlier releases listed them.
 	Rails, LegacyRails string
+	// Rail and SMS are those of Options.
+	Rail rails.Rail
+	SMS  sms.Sender
 	// Views opens the read models; nil: nothing follows the log for readers.
 	Views     func() (*projections.DB, error)
 	ViewsStay bool // they are open for longer than the node
@@ -123,6 +126,10 @@ type Options struct {
 	Watch  *telemetry.Telemetry // nil: nobody asks
 	NoRail bool                 // tests: as if the process died before the payout dispatcher did anything
 
+	// Rail and SMS are the providers of a program that embeds the ledger; nil for none.
+	Rail rails.Rail
+	SMS  sms.Sender
+
 	ClaimURL string // public base URL of claim links; "" disables claims
 	// SandboxClaimURL stands in for it on the sandbox, where a policy asks for claim links.
 	SandboxClaimURL string
@@ -170,6 +177,7 @@ func (h Home) Open(ctx context.Context, o Options) (*Node, error) {
 		Rails:     h.Connections(), LegacyRails: h.legacyRails(), Texting: h.Texting(), Attachments: h.AttachmentsFile(),
 		Views:  func() (*projections.DB, error) { return h.OpenViews(ctx, o.Views, projections.Options{Renew: true}) },
 		Runner: runner,
+		Rail:   o.Rail, SMS: o.SMS,
 		Cursor: h.cursor, History: h.history(),
 		Clock: o.Clock, Confirmed: h.Confirmation,
 		NoRail: o.NoRail, Watch: o.Watch, Idle: o.Idle, Serves: o.Serves, ClaimURL: o.ClaimURL, SandboxClaimURL: o.SandboxClaimURL,

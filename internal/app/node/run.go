@@ -147,6 +147,9 @@ func OpenAt(ctx context.Context, p Place) (_ *Node, err error) {
 	if m.rails, err = connect(p.Rails); err != nil {
 		return nil, err
 	}
+	if err := errors.Join(m.rails.useProgramRail(p.Rail), m.useProgramSender(p.SMS)); err != nil {
+		return nil, err
+	}
 	if p.Checkpoints != nil {
 		if m.Checkpoints, err = p.Checkpoints(ctx, m.Store, s); err != nil {
 			return nil, err

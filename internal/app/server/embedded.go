@@ -3,7 +3,47 @@ package server
 import (
 	"context"
 	"net"
+	"net/http"
+	"runtime/debug"
+	"time"
+
+	"github.com/amends-ledger/amends/api/identity"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/app/config"
+	"github.com/amends-ledger/amends/internal/app/node"
 )
+
+// Embedded returns the options of a service inside another program. The caller adds Home, Mount and Tell.
+func Embedded(c *config.Config) Options {
+	store := node.Engine{Address: c.Text("store.url"), Credentials: c.Text("store.credentials"), CA: c.Text("store.ca")}
+	return Options{
+		Open:   node.Options{Store: store, Views: c.Text("views"), ClaimURL: c.Text("claims.url")},
+		Config: c, Version: libraryVersion(), ExportFormats: ExportFormats,
+		Listen: "127.0.0.1:0", Cert: c.Text("serve.tls_cert"), Key: c.Text("serve.tls_key"), // TLS is for nats.listen and claims.listen
+		Front: func(_ *Service, api http.Handler) (http.Handler, error) { return WithConsole(api, c.File.Logins, nil) },
+	}
+}
+
+// libraryVersion is the version of this module that the program was built with.
+func libraryVersion() string {
+	if info, ok := debug.ReadBuildInfo(); ok {
+		for _, module := range info.Deps {
+			if module.Path == "github.com/amends-ledger/amends" {
+				return module.Version
+			}
+		}
+	}
+	return "development"
+}
+
+// EmbeddedToken returns a platform token for the embedding program. With it the program is
+// authorized like a remote one, and not like the operator at the data directory's socket. The token
+// never leaves the process, so it is not listed.
+func (s *Service) EmbeddedToken() (string, error) {
+	const name = "embedded"
+	now := time.Now().Truncate(time.Second)
+	return s.ring.Sign(identity.Principal{Role: domain.RolePlatform, Subject: name, TokenID: name, IssuedAt: now, ExpiresAt: now.Add(time.Hour)})
+}
 
 func (o *Options) embedded() bool { return o.Mount != nil }
 

@@ -39,6 +39,8 @@ func (m messaging) SMSProvider() types.SMSProvider {
 		status.Trouble = err.Error()
 	} else if c != nil {
 		status.Kind = c.Kind
+	} else if own := m.node.ProgramSender(); own != nil {
+		status.Kind = own.Name()
 	}
 	return status
 }
@@ -52,12 +54,14 @@ func (m messaging) TestSMS(ctx context.Context, phone string, lang explain.Lang)
 	if err != nil {
 		return err
 	}
-	if c == nil {
-		return errors.New("no SMS provider is configured")
+	sender := m.node.ProgramSender()
+	if c != nil {
+		if sender, err = c.OpenSender(nil); err != nil {
+			return err
+		}
 	}
-	sender, err := c.OpenSender(nil)
-	if err != nil {
-		return err
+	if sender == nil {
+		return errors.New("no SMS provider is configured")
 	}
 	if _, err := connection.SendTestSMS(ctx, sender, phone, number); err != nil {
 		return errors.New(smscause.Explain(texts.In(string(lang)), err.Error()))

@@ -89,6 +89,7 @@ func (o *Options) assemble(ctx context.Context, s *Service, p *parts) (http.Hand
 	if err := m.RevokeRestoredTokens(ctx, ring); err != nil {
 		return nil, err
 	}
+	s.ring = ring
 	providers := o.Config.File.Providers
 	tokens, err := identity.NewVerifier(identity.Options{Ring: ring, Providers: providers, Clock: wall})
 	if err != nil {

@@ -142,6 +142,8 @@ func (h *host) shutDown(ctx context.Context, stop func()) (err error) {
 	for _, e := range h.entrances() {
 		err = errors.Join(err, e.server.Shutdown(ctx))
 	}
+	h.main.hold() // an embedding program's requests come through no server of ours
+	err = errors.Join(err, h.main.drain(ctx))
 	return err
 }
 

@@ -16,6 +16,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/amends-ledger/amends/api/identity"
 	"github.com/amends-ledger/amends/export"
 	"github.com/amends-ledger/amends/internal/app/config"
 	"github.com/amends-ledger/amends/internal/app/node"
@@ -78,6 +79,7 @@ type Service struct {
 	Reopened bool
 
 	host        *host
+	ring        *identity.Ring
 	feedStopped func() error // nil without a feed
 }
 

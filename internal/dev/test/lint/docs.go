@@ -194,6 +194,9 @@ func checkArchitecture(t *Tree) (out []Finding) {
 	}
 	var folders []string
 	for _, p := range t.Packages {
+		if p.Dir == "." {
+			continue // not a folder
+		}
 		parts := strings.Split(p.Dir, "/")
 		folders = append(folders, parts[0])
 		if parts[0] == "internal" && len(parts) > 2 {

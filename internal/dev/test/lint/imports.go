@@ -8,7 +8,7 @@ import (
 )
 
 // A layerRule forbids some imports. Its lists hold folders, separated by spaces: each stands for
-// itself and everything below it, and "." for the whole module.
+// itself and everything below it, "." for the whole module, and "root" for the package at its root.
 type layerRule struct {
 	from, except string // the packages that the rule applies to
 	deny, allow  string // what they may not import, and the exceptions
@@ -22,7 +22,8 @@ const adapters = "eventstore/segment eventstore/jetstream eventstore/kurrent " +
 var layerRules = []layerRule{
 	{from: "domain", deny: ".", why: "a decision must be replayable from the domain alone"},
 	{from: ".", except: "internal/dev", deny: "internal/dev", why: "development tools are not part of the product"},
-	{from: ".", except: "cmd internal/app internal/dev", deny: "internal/app", why: "libraries do not import the application"},
+	{from: ".", except: "internal/dev", deny: "root", why: "the root package is the entry point of other programs"},
+	{from: ".", except: "root cmd internal/app internal/dev", deny: "internal/app", why: "libraries do not import the application"},
 	{
 		from: "internal", except: "internal/app internal/dev internal/workflow", deny: ".", allow: "internal eventstore",
 		why: "storage, format and system packages know nothing of payouts",
@@ -77,6 +78,6 @@ func (r layerRule) forbids(importer, imported string) bool {
 
 func under(folders, dir string) bool {
 	return slices.ContainsFunc(strings.Fields(folders), func(folder string) bool {
-		return folder == "." || strings.HasPrefix(dir+"/", folder+"/")
+		return folder == "." || folder == "root" && dir == "." || strings.HasPrefix(dir+"/", folder+"/")
 	})
 }

@@ -1,0 +1,132 @@
+package amends
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"io"
+	"log/slog"
+	"net/http"
+	"os"
+	"sync/atomic"
+
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/internal/app/config"
+	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/server"
+	"github.com/amends-ledger/amends/internal/inprocess"
+	"github.com/amends-ledger/amends/rails"
+	"github.com/amends-ledger/amends/sms"
+)
+
+// Options configure a Ledger. The zero value is valid.
+type Options struct {
+	// Settings override amends.yaml in the data directory, by the names that amends config reference
+	// lists. For a remote store, set "store.url" and "views". Unlike amends serve, Open reads no
+	// AMENDS_ environment variables, and "nats.url" defaults to "off".
+	Settings map[string]string
+	// Rail pays for all merchants that have no rail of their own in the data directory. It takes the
+	// ledger live for good: the sandbox never pays in its place again.
+	Rail rails.Rail
+	// SMS sends verification codes. It too ends their simulation for good.
+	SMS sms.Sender
+}
+
+// Ledger is an open ledger. Its methods may be called concurrently.
+type Ledger struct {
+	client  *client.Client
+	door    http.Handler
+	service atomic.Pointer[server.Service] // replaced when new settings reopen the ledger
+
+	running context.Context
+	stop    context.CancelFunc
+	stopped chan struct{} // closed when err is set
+	err     error
+}
+
+var errClosed = errors.New("the ledger is closed")
+
+// Open opens the ledger in a data directory, or creates one there. Only one process can have a
+// directory open. ctx limits the opening; the ledger then runs until Close.
+func Open(ctx context.Context, dir string, o Options) (*Ledger, error) {
+	if dir == "" {
+		return nil, errors.New("open ledger: the data directory is required")
+	}
+	home := node.Home(dir)
+	settings, err := config.Embedded(home.Path(node.SettingsFile), o.Settings)
+	if err != nil {
+		return nil, err
+	}
+	l := &Ledger{stopped: make(chan struct{})}
+	l.client, err = client.New("http://localhost", client.Options{
+		Tokens: client.TokenFunc(l.token), Transport: &inprocess.Transport{Handler: l.Handler(), Log: slog.Default()},
+	})
+	if err != nil {
+		return nil, err
+	}
+	ready := make(chan struct{})
+	run := server.Embedded(settings)
+	run.Home, run.Out, run.Log = home, os.Stdout, io.Discard
+	run.Open.Rail, run.Open.SMS = o.Rail, o.SMS
+	run.Mount = func(door http.Handler) { l.door = door }
+	run.Tell = func(_ context.Context, s *server.Service) error {
+		if l.service.Swap(s) == nil {
+			close(ready)
+		}
+		return nil
+	}
+	l.running, l.stop = context.WithCancel(context.Background())
+	go l.run(run)
+	select {
+	case <-ready:
+		return l, nil
+	case <-l.stopped:
+		return nil, cmp.Or(l.err, errClosed)
+	case <-ctx.Done():
+		_ = l.Close() // it fails because it is interrupted
+		return nil, ctx.Err()
+	}
+}
+
+func (l *Ledger) run(o server.Options) {
+	defer close(l.stopped)
+	defer l.stop()
+	if l.err = server.Run(l.running, o); l.err != nil && l.service.Load() != nil {
+		slog.Error("amends: the ledger stopped", "error", l.err)
+	}
+}
+
+// token fails once the ledger has stopped, so that the client does not retry.
+func (l *Ledger) token(context.Context) (string, error) {
+	select {
+	case <-l.stopped:
+		return "", errors.Join(errClosed, l.err)
+	default:
+		return l.service.Load().EmbeddedToken()
+	}
+}
+
+// Client calls the ledger in memory, with the rights and rate limits of a platform token. Use
+// client.As to act for a merchant's owner or agent whom your program has authenticated.
+func (l *Ledger) Client() *client.Client { return l.client }
+
+// Handler serves what amends serve does: the HTTP API, the web console and the claim pages. Mount it
+// at the root of a host, behind TLS. Requests need their own tokens, except that /metrics, the
+// health checks and the documentation are public.
+func (l *Ledger) Handler() http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if l.running.Err() != nil {
+			http.Error(w, errClosed.Error(), http.StatusServiceUnavailable)
+			return
+		}
+		l.door.ServeHTTP(w, r)
+	})
+}
+
+// Close ends event subscriptions, waits for accepted requests and closes the ledger. Open payouts
+// resume at the next Open. If a failure stopped the ledger earlier, Close returns it.
+func (l *Ledger) Close() error {
+	l.stop()
+	<-l.stopped
+	return l.err
+}
