@@ -862,7 +862,7 @@ components:
           maxLength: 64
           type: string
         entry:
-          description: Entry point of the request, from the policy's entries. Defaults to api
+          description: "Where the payout was requested: order_detail, after_sales_detail, app_order_detail, app_after_sales_detail, batch, cli, api, backfill or console. Defaults to api"
           examples:
             - order_detail
           maxLength: 64
@@ -6025,7 +6025,7 @@ components:
           maxLength: 64
           type: string
         entry:
-          description: Entry point of the request, from the policy's entries. Defaults to api
+          description: "Where the payout was requested: order_detail, after_sales_detail, app_order_detail, app_after_sales_detail, batch, cli, api, backfill or console. Defaults to api"
           examples:
             - order_detail
           maxLength: 64
@@ -13521,6 +13521,14 @@ paths:
       x-roles:
         - platform
     put:
+      description: |-
+        With a platform token:
+
+        ```sh
+        curl -X PUT "$URL/v1/merchants/m1" \
+          -H "Authorization: Bearer $TOKEN" \
+          --json '{"profile":{"zone":"Asia/Shanghai","currency":"CNY","policy":"standard"},"owner":{"id":"boss","phone":"+8613800138000"}}'
+        ```
       operationId: put-merchant
       parameters:
         - description: Merchant ID
@@ -13548,6 +13556,14 @@ paths:
       requestBody:
         content:
           application/json:
+            example:
+              profile:
+                zone: Asia/Shanghai
+                currency: CNY
+                policy: standard
+              owner:
+                id: boss
+                phone: "+8613800138000"
             schema:
               $ref: "#/components/schemas/MerchantPut"
         required: true
@@ -13601,6 +13617,7 @@ paths:
       summary: Register a merchant or replace its profile
       tags:
         - merchants
+        - common
       x-roles:
         - platform
   /v1/merchants/{merchant}/access-changes:
@@ -14867,7 +14884,15 @@ paths:
         - finance
   /v1/merchants/{merchant}/events:
     get:
-      description: "Returns NDJSON, or Server-Sent Events with Accept: text/event-stream. SSE IDs are log positions: a client that reconnects with Last-Event-ID resumes without gaps or duplicates. An idle feed sends keep-alives: a comment in SSE, or in NDJSON a space that becomes part of the next event's line. If the position predates an event store migration, the Ledger-After response header gives the same event's current position. If a restore has lost its event, the response is 409 POSITION_LOST with last_common_position."
+      description: |-
+        Returns NDJSON, or Server-Sent Events with Accept: text/event-stream. SSE IDs are log positions: a client that reconnects with Last-Event-ID resumes without gaps or duplicates. An idle feed sends keep-alives: a comment in SSE, or in NDJSON a space that becomes part of the next event's line. If the position predates an event store migration, the Ledger-After response header gives the same event's current position. If a restore has lost its event, the response is 409 POSITION_LOST with last_common_position.
+
+        With a platform token:
+
+        ```sh
+        curl -X GET "$URL/v1/merchants/m1/events" \
+          -H "Authorization: Bearer $TOKEN"
+        ```
       operationId: list-merchant-events
       parameters:
         - description: Merchant ID
@@ -14983,6 +15008,7 @@ paths:
       summary: Stream a merchant's events
       tags:
         - events
+        - common
       x-abilities:
         - read-events
       x-roles:
@@ -16261,7 +16287,16 @@ paths:
         - auditor
         - finance
     put:
-      description: Order details come from the platform, never from the payout's requester. Each payout request stores the details it was decided on. Order numbers are scoped to the merchant. An update that is older than the stored order, by version or change time, is ignored. Only a newer update lowers a refund or revives an order; a change time in the future is not believed. An order from before its customer's erasure is stored without their accounts.
+      description: |-
+        Order details come from the platform, never from the payout's requester. Each payout request stores the details it was decided on. Order numbers are scoped to the merchant. An update that is older than the stored order, by version or change time, is ignored. Only a newer update lowers a refund or revives an order; a change time in the future is not believed. An order from before its customer's erasure is stored without their accounts.
+
+        With a platform token:
+
+        ```sh
+        curl -X PUT "$URL/v1/merchants/m1/orders/1001" \
+          -H "Authorization: Bearer $TOKEN" \
+          --json '{"state":"completed","customer_account":"buyer-1775","total":{"amount":"80.00","currency":"CNY"}}'
+        ```
       operationId: put-order
       parameters:
         - description: Merchant ID
@@ -16287,6 +16322,12 @@ paths:
       requestBody:
         content:
           application/json:
+            example:
+              state: completed
+              customer_account: buyer-1775
+              total:
+                amount: "80.00"
+                currency: CNY
             schema:
               $ref: "#/components/schemas/OrderFacts"
         required: true
@@ -16322,6 +16363,7 @@ paths:
       summary: Create or update an order
       tags:
         - orders
+        - common
       x-abilities:
         - write-orders
       x-roles:
@@ -17040,7 +17082,18 @@ paths:
         - auditor
         - finance
     post:
-      description: Checks all rules at once. Returns either a payout with its amount on hold, or a refusal that lists every failed rule. Both results are recorded.
+      description: |-
+        Checks all rules at once. Returns either a payout with its amount on hold, or a refusal that lists every failed rule. Both results are recorded.
+
+        With a platform token:
+
+        ```sh
+        curl -X POST "$URL/v1/merchants/m1/payouts" \
+          -H "Authorization: Bearer $TOKEN" \
+          -H 'Amends-Actor: owner' \
+          -H 'Idempotency-Key: request-payout-1' \
+          --json '{"order_no":"1001","reason":"shipping","money":{"amount":"12.30","currency":"CNY"}}'
+        ```
       operationId: request-payout
       parameters:
         - description: Merchant ID
@@ -17069,6 +17122,12 @@ paths:
       requestBody:
         content:
           application/json:
+            example:
+              order_no: "1001"
+              reason: shipping
+              money:
+                amount: "12.30"
+                currency: CNY
             schema:
               $ref: "#/components/schemas/PayoutRequest"
         required: true
@@ -17120,6 +17179,7 @@ paths:
       summary: Request a payout
       tags:
         - payouts
+        - common
       x-abilities:
         - request-payouts
       x-roles:
@@ -17127,6 +17187,13 @@ paths:
         - agent
   /v1/merchants/{merchant}/payouts/{payout}:
     get:
+      description: |-
+        With a platform token:
+
+        ```sh
+        curl -X GET "$URL/v1/merchants/m1/payouts/${PAYOUT}" \
+          -H "Authorization: Bearer $TOKEN"
+        ```
       operationId: get-payout
       parameters:
         - description: Merchant ID
@@ -17210,6 +17277,7 @@ paths:
       summary: Retrieve a payout or refused request
       tags:
         - payouts
+        - common
       x-abilities:
         - request-payouts
         - read-records
@@ -18716,7 +18784,18 @@ paths:
         - agent
   /v1/merchants/{merchant}/payouts/{payout}:confirm:
     post:
-      description: Each wrong code uses an attempt; the code is locked when none remain. An expired, locked or used code is reported without being compared.
+      description: |-
+        Each wrong code uses an attempt; the code is locked when none remain. An expired, locked or used code is reported without being compared.
+
+        With a platform token:
+
+        ```sh
+        curl -X POST "$URL/v1/merchants/m1/payouts/${PAYOUT}:confirm" \
+          -H "Authorization: Bearer $TOKEN" \
+          -H 'Amends-Actor: owner' \
+          -H 'Idempotency-Key: confirm-payout-1' \
+          --json '{"code":"123456"}'
+        ```
       operationId: confirm-payout
       parameters:
         - description: Merchant ID
@@ -18755,6 +18834,8 @@ paths:
       requestBody:
         content:
           application/json:
+            example:
+              code: "123456"
             schema:
               $ref: "#/components/schemas/Deed"
       responses:
@@ -18805,6 +18886,7 @@ paths:
       summary: Confirm a payout with its verification code
       tags:
         - payouts
+        - common
       x-abilities:
         - request-payouts
       x-roles:
@@ -22160,7 +22242,17 @@ paths:
         - auditor
         - finance
     put:
-      description: Records the accepted version, who accepted it and when.
+      description: |-
+        Records the accepted version, who accepted it and when.
+
+        With a platform token:
+
+        ```sh
+        curl -X PUT "$URL/v1/merchants/m1/service" \
+          -H "Authorization: Bearer $TOKEN" \
+          -H 'Amends-Actor: owner' \
+          --json '{"agreement":"1.1"}'
+        ```
       operationId: open-service
       parameters:
         - description: Merchant ID
@@ -22193,6 +22285,8 @@ paths:
       requestBody:
         content:
           application/json:
+            example:
+              agreement: "1.1"
             schema:
               $ref: "#/components/schemas/ServiceOpen"
         required: true
@@ -22246,6 +22340,7 @@ paths:
       summary: Accept the agreement and open the service
       tags:
         - service
+        - common
       x-roles:
         - owner
   /v1/merchants/{merchant}/service:resume:
@@ -23489,6 +23584,15 @@ paths:
         - platform
   /v1/merchants/{merchant}/wallet/credits:
     post:
+      description: |-
+        With a platform token:
+
+        ```sh
+        curl -X POST "$URL/v1/merchants/m1/wallet/credits" \
+          -H "Authorization: Bearer $TOKEN" \
+          -H 'Idempotency-Key: credit-wallet-1' \
+          --json '{"money":{"amount":"500.00","currency":"CNY"},"reference":"bank-1"}'
+        ```
       operationId: credit-wallet
       parameters:
         - description: Merchant ID
@@ -23512,6 +23616,11 @@ paths:
       requestBody:
         content:
           application/json:
+            example:
+              money:
+                amount: "500.00"
+                currency: CNY
+              reference: bank-1
             schema:
               $ref: "#/components/schemas/Movement"
         required: true
@@ -23563,6 +23672,7 @@ paths:
       summary: Credit a top-up that the platform has received
       tags:
         - wallet
+        - common
       x-roles:
         - platform
   /v1/merchants/{merchant}/wallet/debits:
@@ -24214,7 +24324,16 @@ paths:
         - auditor
         - finance
     post:
-      description: The endpoint receives new events as CloudEvents, signed according to Standard Webhooks. The signing secret is returned only in this response.
+      description: |-
+        The endpoint receives new events as CloudEvents, signed according to Standard Webhooks. The signing secret is returned only in this response.
+
+        With a platform token:
+
+        ```sh
+        curl -X POST "$URL/v1/merchants/m1/webhooks" \
+          -H "Authorization: Bearer $TOKEN" \
+          --json '{"address":"https://shop.example/hooks","types":["PayoutPaid","PayoutFailed"]}'
+        ```
       operationId: add-webhook
       parameters:
         - description: Merchant ID
@@ -24235,6 +24354,11 @@ paths:
       requestBody:
         content:
           application/json:
+            example:
+              address: https://shop.example/hooks
+              types:
+                - PayoutPaid
+                - PayoutFailed
             schema:
               $ref: "#/components/schemas/WebhookPut"
         required: true
@@ -24278,6 +24402,7 @@ paths:
       summary: Create a webhook endpoint
       tags:
         - webhooks
+        - common
       x-abilities:
         - manage-webhooks
       x-roles:
@@ -25161,7 +25286,16 @@ paths:
         - finance
         - processor
     put:
-      description: Send the complete policy. An omitted limit is not enforced.
+      description: |-
+        Send the complete policy. An omitted limit is not enforced.
+
+        With a platform token:
+
+        ```sh
+        curl -X PUT "$URL/v1/policies/standard" \
+          -H "Authorization: Bearer $TOKEN" \
+          --json '{"order_required":true,"amount_max":{"amount":"200.00","currency":"CNY"}}'
+        ```
       operationId: publish-policy
       parameters:
         - description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
@@ -25187,6 +25321,11 @@ paths:
       requestBody:
         content:
           application/json:
+            example:
+              order_required: true
+              amount_max:
+                amount: "200.00"
+                currency: CNY
             schema:
               additionalProperties: true
               description: A policy document. See the policy reference for its keys
@@ -25242,6 +25381,7 @@ paths:
       summary: Publish a new version of a policy
       tags:
         - policies
+        - common
       x-roles:
         - platform
   /v1/policies/{policy}/versions:
@@ -26846,6 +26986,8 @@ paths:
 servers:
   - url: /
 tags:
+  - description: "Start here. Most integrations need only these, in this order: publish-policy, put-merchant, open-service, credit-wallet, add-webhook, put-order, request-payout, confirm-payout, get-payout, list-merchant-events."
+    name: common
   - description: Request, confirm, approve and track payouts.
     name: payouts
   - description: Order details, refunds and the total returned per order.
