@@ -212,6 +212,20 @@ func (c *Checkpoints) SignTo(ctx context.Context, to eventstore.Position) (Check
 	return c.signTo(ctx, size, c.latest.Forks)
 }
 
+// SignCopy is SignTo without storing anything, so it also works on a full disk.
+func (c *Checkpoints) SignCopy(ctx context.Context, to eventstore.Position) (Checkpoint, error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if err := c.tree.Extend(ctx, -1); err != nil {
+		return Checkpoint{}, err
+	}
+	size, err := c.tree.sizeAt(ctx, to)
+	if err != nil {
+		return Checkpoint{}, err
+	}
+	return c.signed(ctx, size, c.latest.Forks)
+}
+
 // SignFork signs that checkpoint lost, which covers what this log does not have, was
 // given up. It is the only way past a Mismatch, and leaves this trace for ever.
 func (c *Checkpoints) SignFork(ctx context.Context, lost Checkpoint, at time.Time) (Checkpoint, error) {
@@ -272,14 +286,7 @@ func (c *Checkpoints) signTo(ctx context.Context, size int64, forks []Fork) (Che
 	if size == c.latest.Size && c.latest.Signed != nil && len(forks) == len(c.latest.Forks) {
 		return c.latest, nil
 	}
-	root, err := c.tree.Root(ctx, size)
-	if err != nil {
-		return Checkpoint{}, err
-	}
-	if err := c.extends(ctx, size); err != nil {
-		return Checkpoint{}, err
-	}
-	next, err := c.o.Key.SignCheckpoint(Checkpoint{Size: size, Root: root, Forks: forks})
+	next, err := c.signed(ctx, size, forks)
 	if err != nil || size < c.latest.Size {
 		return next, err
 	}
@@ -291,6 +298,18 @@ func (c *Checkpoints) signTo(ctx context.Context, size int64, forks []Fork) (Che
 	}
 	c.latest = next
 	return next, nil
+}
+
+// signed needs c.mu, and stores nothing.
+func (c *Checkpoints) signed(ctx context.Context, size int64, forks []Fork) (Checkpoint, error) {
+	root, err := c.tree.Root(ctx, size)
+	if err != nil {
+		return Checkpoint{}, err
+	}
+	if err := c.extends(ctx, size); err != nil {
+		return Checkpoint{}, err
+	}
+	return c.o.Key.SignCheckpoint(Checkpoint{Size: size, Root: root, Forks: forks})
 }
 
 // extends checks that the tree still begins with what was signed before.

@@ -164,15 +164,16 @@ type screenView struct {
 	Shops    []choice // see switcher
 	// Position is the log's end when the page was made, and MerchantID whose changes it
 	// follows from there; 0: it does not change by itself.
-	Position   int64
-	MerchantID string
-	Inbox      string
-	Sandbox    *sandboxNotice
-	Shortfall  bool // the last funds check found one
-	Problem    *problemBox
-	Search     bool   // the shell has the search box
-	Saved      string // confirms the form that led here
-	Content    any
+	Position    int64
+	MerchantID  string
+	Inbox       string
+	Sandbox     *sandboxNotice
+	BackupAlert string // see Options
+	Shortfall   bool   // the last funds check found one
+	Problem     *problemBox
+	Search      bool   // the shell has the search box
+	Saved       string // confirms the form that led here
+	Content     any
 
 	pinned    string          // see pinnedMerchant
 	submitted *submission     // to put back into its form; nil for none
@@ -267,6 +268,9 @@ func (c *Console) toLogin(w http.ResponseWriter, r *http.Request, why string) {
 // write writes a page, whole or not at all.
 func (c *Console) write(w http.ResponseWriter, r *http.Request, status int, s *screenView) {
 	s.Sandbox = c.sandboxNotice(r, s.about)
+	if c.o.BackupAlert != nil && s.Who != "" {
+		s.BackupAlert = c.o.BackupAlert()
+	}
 	var b bytes.Buffer
 	t, err := c.screens[string(s.Lang)+"/"+s.Page]()
 	if err == nil {

@@ -21,6 +21,9 @@ type Options struct {
 	// Providers let people in who have an account there.
 	Providers []Provider
 	Log       *slog.Logger // default slog.Default()
+	// BackupAlert, if not nil, names a problem of the continuous backup that every logged-in user
+	// sees: "overdue", "waiting", "replaced", or "" for none.
+	BackupAlert func() string
 }
 
 // Demo is what a demo has beside the console.

@@ -43,6 +43,9 @@ type Options struct {
 	// Claimed returns the name of the rail that a payout's customer chose, "" for none. It is asked
 	// when a payout that was held back resumes. nil: such a payout resumes only on the merchant's rail.
 	Claimed func(ctx context.Context, merchant, payout string) (string, error)
+	// BeforePay, if not nil, may delay or refuse each payment. It gets the position of the payout's
+	// PayoutSubmitted. An error that wraps ErrNotBegun records nothing, and the payment is tried again.
+	BeforePay func(ctx context.Context, submitted eventstore.Position) error
 
 	Now         func() time.Time // default time.Now: see Forgetful
 	Workers     int              // payouts worked on at once; default follow.DefaultWorkers
@@ -266,7 +269,7 @@ func (j job) submit(ctx context.Context, rail Rail, key string, w follow.Work, a
 			return
 		}
 		j.at = follow.AnsweredAt(receipt.EffectiveAt, receipt.RecordedAt)
-		w := follow.Work{Key: j.payout, Event: eventstore.Recorded{Event: eventstore.Event{RecordedAt: receipt.RecordedAt}}, Fresh: true}
+		w := follow.Work{Key: j.payout, Event: eventstore.Recorded{Event: eventstore.Event{RecordedAt: receipt.RecordedAt}, Position: receipt.Position}, Fresh: true}
 		go j.settle(ctx, submitted, w, func(a follow.Answer, err error) {
 			a.Also = receipt.Last
 			answer(a, err)

@@ -89,6 +89,12 @@ func (j job) rejected(ctx context.Context, rail Rail, e domain.PayoutSubmitted, 
 // pay sends the order. unsent says that no earlier order can have created a transfer: only then does
 // a payment that the rail cannot make fail.
 func (j job) pay(ctx context.Context, rail Rail, e domain.PayoutSubmitted, w follow.Work, unsent bool) (Result, error) {
+	if j.d.o.BeforePay != nil {
+		if err := j.d.o.BeforePay(ctx, w.Event.Position); err != nil {
+			j.d.unsent.set(j.payout, unsent)
+			return Result{}, err
+		}
+	}
 	p := PaymentOf(j.merchant, e)
 	if f, ok := As[Forgetful](rail); ok && j.d.o.Now().Sub(w.Event.RecordedAt) >= f.Remembers() {
 		return Result{}, &Trouble{Code: codeForgot, Do: "the payment is too old for the rail to report and will not be resent: find it in a statement and record the outcome"}

@@ -24,7 +24,7 @@ const leastFree = 1 << 30
 func Whole(h node.Home, found types.Checkup) []types.Checked {
 	all := append([]types.Checked{modes(h), room(h)}, found.Checks...)
 	at := 1 + slices.IndexFunc(all, func(c types.Checked) bool { return c.Check == "checkpoint" })
-	if at == 0 {
+	if at == 0 || slices.ContainsFunc(all, func(c types.Checked) bool { return c.Check == "backup" }) {
 		return all
 	}
 	return slices.Insert(all, at, lastBackup(h, found.Events))
@@ -70,14 +70,26 @@ func room(h node.Home) types.Checked {
 	return good("disk", fmt.Sprintf("%d GB are free", free>>30))
 }
 
+// backupProblem reports a continuous backup that fails. It is a warning while payouts continue.
+func backupProblem(s node.BackupState) []types.Checked {
+	switch {
+	case s.Problem() == "":
+		return nil
+	case s.Alert() == "replaced" || s.Alert() == "waiting":
+		return []types.Checked{bad("backup", s.Problem(), "see docs/operating/continuous-backup.md")}
+	}
+	return []types.Checked{{Check: "backup", OK: true, Warning: true, What: s.Problem()}}
+}
+
 // lastBackup: how old is it? events are those of the log, 0 if nobody could count them.
 func lastBackup(h node.Home, events int64) types.Checked {
 	l, ok, err := h.LastBackup()
+	state, _ := h.BackupState() // err covers the same file
 	switch {
 	case err != nil:
 		return bad("backup", err.Error(), "amends backup DEST")
-	case l.Error != "":
-		return types.Checked{Check: "backup", OK: true, Warning: true, What: "the continuous backup is failing: " + l.Error}
+	case state.Problem() != "":
+		return backupProblem(state)[0]
 	case !ok:
 		return types.Checked{Check: "backup", OK: true, Warning: true, What: "no backup yet: run amends backup DEST"}
 	}
@@ -88,6 +100,9 @@ func lastBackup(h node.Home, events int64) types.Checked {
 	what := fmt.Sprintf("last backup at %s,%s in %s", l.MadeAt.UTC().Format(time.RFC3339), behind, l.Folder)
 	if _, err := os.Stat(l.Folder); errors.Is(err, fs.ErrNotExist) && !bucket.IsURL(l.Folder) {
 		what += ", which is missing: check whether it was moved or its disk is not mounted"
+	}
+	if state.Versioned {
+		what += "; the bucket keeps old versions, so it needs a lifecycle rule that deletes them"
 	}
 	return good("backup", what)
 }

@@ -77,10 +77,12 @@ func TestContinuousBackup(t *testing.T) {
 	s := serveWithBackup(t, shopHome(t), address)
 	s.metricMatches("amends_backup_lag_events 0$")
 	server.SetDown(true)
-	payout := s.payOrder(1)
+	payout := s.request(1)
 	s.metricMatches("amends_backup_failures_total [1-9]")
 	s.metricMatches("amends_backup_lag_events [1-9]")
 	server.SetDown(false)
+	s.verb(problem.ExitOK, "confirm", payout, s.awaitCode(payout))
+	s.paid(payout)
 	killAndRestore(t, s, address, payout)
 	for name, content := range server.Objects() {
 		if name != "shop/ledger" && !bytes.HasPrefix(content, []byte("age-encryption.org/v1\n")) {
@@ -106,6 +108,32 @@ func TestContinuousBackup(t *testing.T) {
 	oldest := strings.Split(strings.Split(must(t, 0, "backup", "ls", address, "--secrets", secrets, "-o", "csv"), "\n")[1], ",")[1]
 	refused(problem.ExitIntegrity, "WOULD_LOSE", address, "--secrets", secrets, "--at", oldest)
 	must(t, 0, "restore", address, "--home", to, "--secrets", secrets, "--at", oldest, "--accept-loss")
+}
+
+// With an interval of an hour, every upload but the first is one that a payment asked for.
+func TestLonePayoutAddsOneUpload(t *testing.T) {
+	t.Parallel()
+	server, h := s3test.New(t), shopHome(t)
+	check(t, os.WriteFile(h.Path(node.SettingsFile), []byte("backup:\n  interval: 1h\n  strict: \"on\"\n"), 0o600))
+	s := serveHome(t, h, "--nats", "off", "--backup-to", server.Address("shop"))
+	uploads := func() (n int) {
+		for name := range server.Objects() {
+			n += strings.Count(name, "/data/")
+		}
+		return n
+	}
+	s.until("the first upload", func() bool { return uploads() == 1 })
+	payout := s.payOrder(1)
+	if n := uploads(); n != 2 {
+		t.Errorf("the payout added %d uploads", n-1)
+	}
+	s.stop(syscall.SIGKILL)
+	restored := filepath.Join(t.TempDir(), "restored")
+	must(t, 0, "restore", server.Address("shop"), "--home", restored, "--secrets", h.SecretsFile())
+	must(t, 0, "payouts", "show", payout, "--home", restored)
+	if state, err := node.Home(restored).BackupState(); err != nil || state.Restored == nil || state.Restored.UploadedFirst != "always" {
+		t.Errorf("the restored state is %+v, %v", state, err)
+	}
 }
 
 func TestContinuousBackupToRealS3(t *testing.T) {

@@ -18,6 +18,8 @@ const (
 	drillCallers = 4
 	// drillPace keeps twenty rounds within the size of one daily statement.
 	drillPace = 20 * time.Millisecond
+	// drillUploadDelay is the most that each write to the bucket is delayed.
+	drillUploadDelay = 200 * time.Millisecond
 	// drillMaxLoss is the most that a lost machine may cost. It depends on speed, so only the full drill checks it.
 	drillMaxLoss = 10 * time.Second
 )
@@ -62,7 +64,8 @@ func (d *drillLoad) count() int {
 }
 
 // TestDisasterDrill kills the service under load, deletes its directory, restores it from the bucket
-// and recovers. AMENDS_DRILL=full runs twenty rounds and limits the loss.
+// and resumes, with no file from the operator: every payment was uploaded first.
+// AMENDS_DRILL=full runs twenty rounds and limits the loss.
 func TestDisasterDrill(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: several processes")
@@ -72,7 +75,9 @@ func TestDisasterDrill(t *testing.T) {
 	if full {
 		rounds = 20
 	}
-	l, bucket := newBankedLedger(t, "100000.00"), s3test.New(t).Address("drill")
+	l, server := newBankedLedger(t, "100000.00"), s3test.New(t)
+	server.SetDelay(drillUploadDelay)
+	bucket := server.Address("drill")
 	secrets, err := os.ReadFile(l.path("home/secrets.json"))
 	check(t, err)
 	l.write("secrets.json", string(secrets))
@@ -96,16 +101,12 @@ func TestDisasterDrill(t *testing.T) {
 		check(t, os.RemoveAll(l.home))
 
 		l.run(0, "restore", bucket, "--secrets", l.path("secrets.json"))
-		var owners strings.Builder
-		owners.WriteString("merchant,idempotency_key,order_no\n")
-		for _, r := range load.sent {
-			fmt.Fprintf(&owners, "%s,%s,o-%s\n", r.merchant, r.key, r.key)
-		}
+		l.requireEveryPaymentKnown()
 		var report struct {
 			Since   time.Time
 			Actions []any
 		}
-		check(t, json.Unmarshal([]byte(l.run(0, "recover", "--payouts", l.write("owners.csv", owners.String()), "--resume", "-o", "json")), &report))
+		check(t, json.Unmarshal([]byte(l.run(0, "recover", "--resume", "-o", "json")), &report))
 		l.run(0, topUp...)
 		tokens, s = l.owners(), l.serve("--backup-to", bucket)
 		l.requireBalanced(s, tokens)
@@ -132,5 +133,29 @@ func TestDisasterDrill(t *testing.T) {
 	t.Logf("at most %.2f s of events were lost in %d rounds", worst.Seconds(), rounds)
 	if full && worst > drillMaxLoss {
 		t.Errorf("%v of events were lost, the limit is %v", worst, drillMaxLoss)
+	}
+}
+
+// requireEveryPaymentKnown checks that the log has each payment of the bank's book with its order.
+func (l *bankedLedger) requireEveryPaymentKnown() {
+	l.t.Helper()
+	orders := map[string]string{}
+	for _, merchant := range bankedMerchants {
+		for line := range strings.Lines(l.run(0, "payouts", "ls", "--merchant", merchant, "--limit", "100000", "-o", "jsonl")) {
+			var p struct {
+				Payout string `json:"payout_no"`
+				Order  string `json:"order_no"`
+			}
+			check(l.t, json.Unmarshal([]byte(line), &p))
+			orders[p.Payout] = p.Order
+		}
+	}
+	paid := map[string]bool{}
+	for reference := range bankBook(l.t, l.path("bank.jsonl")) {
+		order := orders[reference]
+		if order == "" || paid[order] {
+			l.t.Fatalf("payment %s has the order %q: unknown, or paid twice", reference, order)
+		}
+		paid[order] = true
 	}
 }

@@ -47,6 +47,7 @@ var Serving = []Setting{
 	{"webhooks.networks", "", "AMENDS_WEBHOOKS_NETWORKS", "", "comma-separated private networks that webhooks may also call, including over plain HTTP, such as 10.1.0.0/16. By default only public addresses are allowed", checkNetworks},
 	{"backup.to", "--backup-to", "AMENDS_BACKUP_TO", "", "destination of the continuous backup: a directory, or s3://BUCKET/PREFIX?endpoint=URL&region=REGION&credentials=FILE. The options default to the usual AWS environment variables", bucket.CheckAddress},
 	{"backup.interval", "", "AMENDS_BACKUP_INTERVAL", "2s", "how often the continuous backup uploads changes; a lost machine loses up to this much, plus the duration of an upload", atLeast(10 * time.Millisecond)},
+	{"backup.strict", "", "AMENDS_BACKUP_STRICT", "off", "if on, a payment waits for its upload to the continuous backup however long the bucket is unavailable; if off, for 10 seconds", oneOf("on", "off")},
 	{"backup.keep", "", "AMENDS_BACKUP_KEEP", "168h", "minimum retention period of the continuous backup's restore points", atLeast(time.Hour)},
 	{"audit.witnesses", "", "AMENDS_AUDIT_WITNESSES", "", "comma-separated witnesses that countersign checkpoints, each a URL and a public key, such as https://witness.example w1+0badc0de+BASE64", checkWitnesses},
 	{"audit.detect", "", "AMENDS_AUDIT_DETECT", "off", "if on, continuously raise findings for the patterns that amends audit detect reports. Reads the entire log at each start", oneOf("on", "off")},

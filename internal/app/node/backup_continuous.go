@@ -1,20 +1,27 @@
 package node
 
 import (
+	"bytes"
+	"cmp"
 	"context"
+	"encoding/json"
+	"errors"
 	"fmt"
 	"log/slog"
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/amends-ledger/amends/audit"
 	"github.com/amends-ledger/amends/backup"
+	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/internal/app/offsite"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/storage/bucket"
-	"github.com/amends-ledger/amends/internal/storage/epochs"
 )
 
 const (
@@ -24,6 +31,9 @@ const (
 	continuousBackupFile = "continuous-backup.json"
 	// noteEvery is how often that file is rewritten.
 	noteEvery = time.Minute
+	// clusterInterval is the longest interval in a cluster, and clusterPoll how often the other nodes
+	// read the progress.
+	clusterInterval, clusterPoll = time.Second, 200 * time.Millisecond
 	// settledAfter is the age from which a file's size and time identify its content: file times are coarse.
 	settledAfter = time.Minute
 )
@@ -59,38 +69,93 @@ type ContinuousBackup struct {
 	To             bucket.Bucket
 	Interval, Keep time.Duration
 	Now            func() time.Time
+	Strict         bool // payments wait for their upload however long it takes
 }
 
-// NewShipper returns the continuous backup of the ledger, not yet running.
-func (m *Node) NewShipper(ctx context.Context, h Home, o ContinuousBackup) (*offsite.Shipper, error) {
+// TestBucket checks that a bucket can hold the continuous backup of this ledger.
+func TestBucket(ctx context.Context, h Home, b bucket.Bucket) error {
+	archive, err := h.openArchive(b)
+	if err != nil {
+		return err
+	}
+	return archive.Test(ctx)
+}
+
+func (h Home) openArchive(b bucket.Bucket) (*offsite.Archive, error) {
 	secrets, err := h.ReadSecrets()
 	if err != nil {
 		return nil, err
 	}
-	archive, err := OpenArchive(o.To, secrets)
+	return OpenArchive(b, secrets)
+}
+
+// NewShipper returns the continuous backup of the ledger, not yet running.
+func (m *Node) NewShipper(ctx context.Context, h Home, o ContinuousBackup) (*offsite.Shipper, error) {
+	archive, err := h.openArchive(o.To)
 	if err != nil {
 		return nil, err
 	}
-	history, err := epochs.Read(ctx, m.Store)
+	recovery, err := m.Ledger.Recovery(ctx)
 	if err != nil {
 		return nil, err
 	}
-	// The nodes of a cluster continue each other's series, but not across a restore: a restored
-	// database still has the name of the original's.
-	owner := history.Current().ID
+	state := m.BackupState()
+	options := offsite.Options{
+		Store: m.Store, Databases: h.databases, Copy: h.copyDatabase,
+		Pin: func(ctx context.Context) (offsite.Pinned, error) { return m.pin(ctx, h) },
+		// The nodes of a cluster continue each other's series, but not across a restore: a restored
+		// database still has the name of the original's.
+		Owner: state.Epoch, Series: m.Cursor(h, seriesCursor), Report: m.backupReporter(h),
+		Resumed: recovery.StartedAt, TakeOver: m.backup.takeOver, UploadsFirst: offsite.UnlessOverdue,
+		Interval: o.Interval, Keep: o.Keep, Now: o.Now, Log: slog.Default(),
+	}
+	if o.Strict {
+		options.UploadsFirst = offsite.Always
+	}
+	if state.Restored != nil && !recovery.StartedAt.IsZero() { // exact, and by the original's clock
+		options.Resumed = state.Restored.LastActive
+	}
 	if m.Members == nil {
 		dir, err := filepath.Abs(string(h))
 		if err != nil {
 			return nil, err
 		}
-		owner += dir
+		options.Owner += dir
+		options.IsCopy = func(owner string) bool {
+			other, sameEpoch := strings.CutPrefix(owner, state.Epoch)
+			return sameEpoch && filepath.IsAbs(other) && other != dir
+		}
 	}
-	return offsite.NewShipper(archive, offsite.Options{
-		Store: m.Store, Databases: h.databases, Copy: h.copyDatabase,
-		Pin:   func(ctx context.Context) (offsite.Pinned, error) { return m.pin(ctx, h) },
-		Owner: owner, Series: m.Cursor(h, seriesCursor), Report: h.continuousBackupNoter(o),
-		Interval: o.Interval, Keep: o.Keep, Now: o.Now, Log: slog.Default(),
-	}), nil
+	return offsite.NewShipper(archive, options), nil
+}
+
+// StartBackup runs the continuous backup on one node, and lets payments on every node wait for it.
+func (m *Node) StartBackup(ctx context.Context, h Home, o ContinuousBackup) (*offsite.Shipper, error) {
+	if m.Members != nil { // other nodes cannot ask for an upload
+		o.Interval = min(o.Interval, clusterInterval)
+	}
+	shipper, err := m.NewShipper(ctx, h, o)
+	if err != nil {
+		return nil, err
+	}
+	g := &m.backup
+	g.update(func() {
+		if g.state.Folder != o.To.String() {
+			g.state.lastBackup = lastBackup{Folder: o.To.String()}
+		}
+		g.state.Strict, g.interval, g.hurry, g.ungated = o.Strict, o.Interval, shipper.Hurry, false
+	})
+	standBy := func(ctx context.Context) error { return m.followBackup(ctx, h) }
+	run := m.Members.Only("continuous backup", shipper.Run, standBy)
+	m.Start("continuous backup", m.AfterRecovery(func(ctx context.Context) error {
+		if g.replacedErr() != nil {
+			<-ctx.Done()
+			return ctx.Err()
+		}
+		g.update(func() { g.current = time.Now() })
+		return run(ctx)
+	}))
+	return shipper, nil
 }
 
 // pin signs the log at its end, and lists the files in the order that BackUp explains. The secrets
@@ -107,7 +172,7 @@ func (m *Node) pin(ctx context.Context, h Home) (p offsite.Pinned, err error) {
 	if w.position, err = m.Store.Tail(ctx); err != nil {
 		return p, err
 	}
-	if w.checkpoint, err = m.Checkpoints.SignTo(ctx, w.position); err != nil {
+	if w.checkpoint, err = m.Checkpoints.SignCopy(ctx, w.position); err != nil {
 		return p, err
 	}
 	if err := w.collect(false); err != nil {
@@ -122,28 +187,96 @@ func (m *Node) pin(ctx context.Context, h Home) (p offsite.Pinned, err error) {
 	return offsite.Pinned{Position: w.position, Events: w.checkpoint.Size, Checkpoint: w.checkpoint.Signed, Files: w.items}, nil
 }
 
-// continuousBackupNoter returns what keeps continuousBackupFile current.
-func (h Home) continuousBackupNoter(o ContinuousBackup) func(offsite.Status) {
-	note, _ := readState[lastBackup](h.Path(continuousBackupFile), continuousBackupFile) // a damaged one is replaced
-	if note.Folder != o.To.String() {
-		note = lastBackup{Folder: o.To.String()}
-	}
-	var written time.Time
+// sharedBackupState is where the node that uploads tells the others.
+func (m *Node) sharedBackupState() follow.Keeper {
+	return &cursor{db: m.shared, name: "backup-state", own: &follow.Memory{}}
+}
+
+// backupReporter returns what passes the result of each upload on to payments, other nodes and doctor.
+func (m *Node) backupReporter(h Home) func(offsite.Status) {
+	g, note := &m.backup, h.backupNoter()
 	return func(s offsite.Status) {
-		failed := note.Error != ""
-		if note.Error = ""; s.Err != nil {
-			note.Error = s.Err.Error()
+		g.update(func() {
+			if g.state.Error = ""; s.Err != nil {
+				g.state.Error = s.Err.Error()
+			}
+			if replaced, ok := errors.AsType[*offsite.ReplacedError](s.Err); ok {
+				g.state.ReplacedBy = replaced.Series
+			}
+			if s.Versioned && !g.state.Versioned {
+				g.state.Versioned = true
+				slog.Warn("backup: the bucket keeps old versions; add a lifecycle rule that deletes them", "to", g.state.Folder)
+			}
+			if s.Err == nil {
+				g.state.MadeAt, g.state.Position, g.state.Events, g.state.Restored = s.At.UTC(), uint64(s.Position), s.Events, nil
+				g.progress(s.Position)
+			}
+		})
+		state := m.BackupState()
+		if m.Members != nil {
+			text, err := json.Marshal(state)
+			if err = errors.Join(err, m.sharedBackupState().Save(text)); err != nil {
+				slog.Warn("backup: cannot tell the other nodes of an upload", "error", err)
+			}
 		}
-		if s.Complete {
-			note.MadeAt, note.Position, note.Events = s.At.UTC(), uint64(s.Position), s.Events
+		note(state)
+	}
+}
+
+// followBackup reads the progress of the node that uploads.
+func (m *Node) followBackup(ctx context.Context, h Home) error {
+	g, note := &m.backup, h.backupNoter()
+	var last []byte
+	for range clock.Ticks(ctx, clusterPoll) {
+		var s BackupState
+		text, err := m.sharedBackupState().Load()
+		if err != nil || bytes.Equal(text, last) || json.Unmarshal(text, &s) != nil || s.Epoch != m.BackupState().Epoch {
+			continue
 		}
-		if failed == (s.Err != nil) && o.Now().Sub(written) < noteEvery {
+		// The first reading may be left from an earlier run, with the positions of another store.
+		first := last == nil
+		if last = text; first {
+			continue
+		}
+		g.update(func() {
+			g.state.lastBackup, g.state.Versioned, g.state.ReplacedBy = s.lastBackup, s.Versioned, cmp.Or(g.state.ReplacedBy, s.ReplacedBy)
+			if s.Error == "" {
+				g.state.Restored = nil
+				g.progress(eventstore.Position(s.Position))
+			}
+		})
+		note(m.BackupState())
+	}
+	return ctx.Err()
+}
+
+// backupNoter returns what keeps continuousBackupFile current.
+func (h Home) backupNoter() func(BackupState) {
+	var written time.Time
+	var last BackupState
+	return func(s BackupState) {
+		if (last.Error == "") == (s.Error == "") && last.ReplacedBy == s.ReplacedBy && time.Since(written) < noteEvery {
 			return
 		}
-		if written = o.Now(); writeState(h.Path(continuousBackupFile), note) != nil {
+		if written, last = time.Now(), s; writeState(h.Path(continuousBackupFile), s) != nil {
 			slog.Warn("backup: cannot record the status for amends doctor", "file", h.Path(continuousBackupFile))
 		}
 	}
+}
+
+// NoBackup lets a service without a continuous backup pay. One that was replaced stays stopped.
+func (m *Node) NoBackup(ctx context.Context, h Home) error {
+	g := &m.backup
+	if g.replacedErr() != nil {
+		return nil
+	}
+	g.update(func() {
+		g.state.lastBackup, g.state.Strict, g.state.Versioned, g.ungated = lastBackup{}, false, false, true
+	})
+	if recovery, err := m.Ledger.Recovery(ctx); err != nil || recovery.Active { // amends recover still needs the file
+		return errors.Join(err, h.stopTrackingChanges(ctx))
+	}
+	return h.NoContinuousBackup(ctx)
 }
 
 // NoContinuousBackup removes the traces of a continuous backup that was turned off.

@@ -2,6 +2,7 @@ package node
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -52,7 +53,11 @@ func DownloadBackup(ctx context.Context, from bucket.Bucket, s Secrets, at, dest
 		return nil, nil, err
 	}
 	defer snap.Close()
-	items := LogItems(ctx, snap)
+	state, err := json.Marshal(BackupState{Restored: &d.Origin})
+	if err != nil {
+		return nil, nil, err
+	}
+	items := append(LogItems(ctx, snap), inMemory(continuousBackupFile, state)...)
 	for _, name := range slices.Concat(d.Databases, d.Files) {
 		items = append(items, backup.Item{Name: name, Open: func() (io.ReadCloser, error) { return os.Open(h.Path(name)) }})
 	}

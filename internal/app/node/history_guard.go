@@ -76,12 +76,13 @@ func (m *Node) openHistory(ctx context.Context, p Place) (err error) {
 	return nil
 }
 
-// HistoryErr is why the node has stopped paying: its log or shared database went back in time.
+// HistoryErr is why the node has stopped paying: its log or shared database went back in time, or
+// another copy has replaced it.
 func (m *Node) HistoryErr() error {
 	if err := m.guard.stop.Load(); err != nil {
 		return *err
 	}
-	return nil
+	return m.backup.replacedErr()
 }
 
 // stopOn stops the node if err is a mismatch. That is an ErrUnavailable too, so that callers try another node.

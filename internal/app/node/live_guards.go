@@ -24,6 +24,10 @@ func (m *Node) guardSubmit(ctx context.Context, r ledger.Request, then func(ledg
 		m.Ledger.DoLater(ctx, r, then)
 		return
 	}
+	if err := m.backup.held(); err != nil {
+		then(ledger.Receipt{}, err)
+		return
+	}
 	toSandbox := c.Rail == sandbox.Name
 	submit := func() {
 		var err error

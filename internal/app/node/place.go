@@ -73,6 +73,10 @@ type Place struct {
 	Cursor      func(name string) follow.Keeper
 	// History keeps what the node has seen of the log and the shared database; nil: it is kept in memory.
 	History follow.Keeper
+	// Backup reads the recorded state of the continuous backup; nil: there is none.
+	Backup   func() (BackupState, error)
+	BacksUp  bool   // see Options
+	TakeOver string // see Options
 	// Checkpoints opens what signs the log, and refuses one that is not what was
 	// signed; nil: nothing is signed.
 	Checkpoints func(context.Context, eventstore.Store, Secrets) (*audit.Checkpoints, error)
@@ -130,6 +134,11 @@ type Options struct {
 	Rail rails.Rail
 	SMS  sms.Sender
 
+	// BacksUp holds payments until StartBackup or NoBackup is called.
+	BacksUp bool
+	// TakeOver names a series of the continuous backup whose writer this ledger replaces.
+	TakeOver string
+
 	ClaimURL string // public base URL of claim links; "" disables claims
 	// SandboxClaimURL stands in for it on the sandbox, where a policy asks for claim links.
 	SandboxClaimURL string
@@ -179,6 +188,7 @@ func (h Home) Open(ctx context.Context, o Options) (*Node, error) {
 		Runner: runner,
 		Rail:   o.Rail, SMS: o.SMS,
 		Cursor: h.cursor, History: h.history(),
+		Backup: h.BackupState, BacksUp: o.BacksUp, TakeOver: o.TakeOver,
 		Clock: o.Clock, Confirmed: h.Confirmation,
 		NoRail: o.NoRail, Watch: o.Watch, Idle: o.Idle, Serves: o.Serves, ClaimURL: o.ClaimURL, SandboxClaimURL: o.SandboxClaimURL,
 	}

@@ -59,6 +59,7 @@ type Node struct {
 	rails        connected
 	live         *liveState
 	guard        *historyGuard
+	backup       backupGate
 	watch        settingsWatch
 	DB           *projections.DB
 	Runner       *projections.Runner
@@ -161,6 +162,9 @@ func OpenAt(ctx context.Context, p Place) (_ *Node, err error) {
 	if err := m.openHistory(ctx, p); err != nil {
 		return nil, err
 	}
+	if err := m.openBackupGate(ctx, p); err != nil {
+		return nil, err
+	}
 	codes := p.Codes
 	if codes == nil {
 		if codes, err = sms.NewCodes(s.SMS); err != nil {
@@ -206,6 +210,7 @@ func OpenAt(ctx context.Context, p Place) (_ *Node, err error) {
 		m.Start("checkpoint signer", m.Checkpoints.Run)
 	}
 	if !p.Idle {
+		m.backup.update(func() {}) // stops a replaced server, now that opening has written what it must
 		if err := m.announceRecovery(ctx, p.Serves); err != nil {
 			return nil, err
 		}
@@ -246,6 +251,7 @@ func (m *Node) dispatch(p Place, codes *sms.Codes) {
 	if m.demo != nil {
 		pays.Rail = guardedSandbox{m.demo, m.live}
 	}
+	pays.BeforePay = m.backup.await
 	m.pay(&pays, p.Watch)
 	if p.Watch != nil {
 		texts.Sender, texts.Wrap = p.Watch.Sender(texts.Sender), p.Watch.Work("sms")

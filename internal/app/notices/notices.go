@@ -63,6 +63,7 @@ const (
 	Rail      = "rail"      // a rail needs attention before it pays again
 	Statement = "statement" // a rail's daily statement is overdue
 	Funds     = "funds"     // a provider account holds less than the wallets that it backs
+	Backup    = "backup"    // the continuous backup is overdue, or another server has taken it over
 
 	Dispute    = "dispute"     // a dispute was opened, or has a further complaint
 	DisputeDue = "dispute_due" // the deadline of an open dispute is near
@@ -70,7 +71,7 @@ const (
 
 // Kinds are all of them.
 func Kinds() []string {
-	return []string{Approval, Failed, Balance, Break, Unknown, Rail, Statement, Funds, Dispute, DisputeDue}
+	return []string{Approval, Failed, Balance, Break, Unknown, Rail, Statement, Funds, Backup, Dispute, DisputeDue}
 }
 
 // Test is what amends notices test sends.

@@ -325,7 +325,7 @@ func (t *Teller) tell(ctx context.Context, kind string) {
 		err = nil
 	}
 	if err == nil {
-		if kind == Unknown || kind == Rail || kind == Statement || kind == Funds {
+		if kind == Unknown || kind == Rail || kind == Statement || kind == Funds || kind == Backup {
 			t.state.Quiet[kind] = time.Now().Add(quiet)
 		}
 		return

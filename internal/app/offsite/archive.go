@@ -14,6 +14,7 @@ import (
 	"strings"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	"filippo.io/age"
 	"github.com/klauspost/compress/zstd"
@@ -49,6 +50,7 @@ type Archive struct {
 	identity  *age.ScryptIdentity
 	encoders  sync.Pool
 	uploaded  atomic.Int64
+	relist    []time.Duration // pauses before a stream with a gap is listed again
 }
 
 // Open returns the backup of the ledger with this ID, encrypted with a key derived from secret.
@@ -58,6 +60,9 @@ func Open(b bucket.Bucket, ledger string, secret []byte) (*Archive, error) {
 		return nil, err
 	}
 	a := &Archive{bucket: b, ledger: ledger}
+	if bucket.IsURL(b.String()) { // a directory's listing is never late
+		a.relist = []time.Duration{time.Second, 2 * time.Second, 4 * time.Second, 8 * time.Second, 15 * time.Second}
+	}
 	if a.recipient, err = age.NewScryptRecipient(hex.EncodeToString(key)); err != nil {
 		return nil, err
 	}

@@ -2,6 +2,7 @@
 // downloads the ledger as of a restore point.
 //
 //	ledger                    the format and the ledger's ID, in plain text
+//	writer                    the series of the one server that may pay
 //	series/NAME/head          where the streams end, and the newest restore point
 //	series/NAME/log/…         stream of events
 //	series/NAME/data/…        stream of changed SQLite rows, changed files and restore points
@@ -11,6 +12,6 @@
 // objects. Writing the head commits them, so an interrupted upload leaves the previous restore
 // point intact. Events are kept forever. Personal data is only in the other streams, which expire.
 //
-// A series is one history of a ledger. A restored copy starts its own, and no process writes or
-// deletes anything outside its own series.
+// A series is one history of a ledger. A restored copy starts its own, and takes over as the
+// writer. A process writes to no other series, and deletes one only when it has expired.
 package offsite

@@ -31,6 +31,37 @@ type Download struct {
 	Later []eventstore.Recorded
 	// Newest is the checkpoint of the newest restore point of the series.
 	Newest []byte
+	Origin Origin
+}
+
+// Origin is what a restored ledger knows of the backup that it came from.
+type Origin struct {
+	// LastActive is when the backup had last changed. A later change means that the original still runs.
+	LastActive time.Time `json:"last_active"`
+	// UploadedFirst is "" unless the newest restore point was restored.
+	UploadedFirst Guarantee `json:"uploaded_first,omitempty"`
+}
+
+func (a *Archive) origin(ctx context.Context, restored head, p point) (Origin, error) {
+	o := Origin{LastActive: restored.lastActive()}
+	if p.MadeAt.Equal(o.LastActive) {
+		o.UploadedFirst = p.UploadedFirst
+	}
+	w, err := a.readWriter(ctx)
+	if err != nil || w.Series == "" || w.Series == restored.Series {
+		return o, err
+	}
+	h, err := a.readHead(ctx, w.Series)
+	if err != nil && !unreadable(err) {
+		return o, err
+	}
+	if err != nil || h.Point != nil { // a successor has paid
+		o.UploadedFirst = ""
+	}
+	if h.Series = w.Series; h.lastActive().After(o.LastActive) {
+		o.LastActive = h.lastActive()
+	}
+	return o, nil
 }
 
 // Download writes the files and databases of a restore point into dir, and passes its events to
@@ -41,6 +72,9 @@ func (a *Archive) Download(ctx context.Context, at, dir string, store func([]eve
 		return d, err
 	}
 	d = Download{MadeAt: p.MadeAt, Events: p.Events, Newest: []byte(h.Point.Checkpoint)}
+	if d.Origin, err = a.origin(ctx, h, p); err != nil {
+		return d, err
+	}
 	err = a.readStream(ctx, h.snapshotDir(snap), mark{}, snap.End, func(r record) error {
 		if r.kind == fileStartRecord {
 			d.Databases = append(d.Databases, r.name)

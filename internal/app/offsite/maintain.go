@@ -24,7 +24,7 @@ const (
 func (s *Shipper) Maintain(ctx context.Context) error {
 	s.mu.Lock()
 	n := s.session
-	if n == nil || n.next != nil {
+	if n == nil || n.next != nil || n.head.Point == nil {
 		s.mu.Unlock()
 		return nil
 	}
@@ -39,7 +39,12 @@ func (s *Shipper) Maintain(ctx context.Context) error {
 		return err
 	}
 	streams, unused, err := s.survey(ctx, &h)
-	if unreadable(err) {
+	before := s.lastGap
+	if s.lastGap = ""; unreadable(err) {
+		s.lastGap = err.Error()
+	}
+	// A late listing has a gap too, but not the same one at two checks.
+	if s.lastGap != "" && (s.lastGap == before || len(s.archive.relist) == 0) {
 		s.o.Log.Error("backup: objects are missing; abandoning the series", "error", err)
 		s.mu.Lock()
 		s.session, s.abandoned = nil, h.Series
@@ -55,7 +60,7 @@ func (s *Shipper) Maintain(ctx context.Context) error {
 			}
 		}
 	}
-	return errors.Join(s.deleteUnused(ctx, unused), s.contestReplacement(ctx, n, h), s.renewSnapshot(ctx, n, h, active))
+	return errors.Join(s.deleteUnused(ctx, unused), s.expireReplaced(ctx, h), s.renewSnapshot(ctx, n, h, active))
 }
 
 // survey lists the series. It returns the streams whose objects may be merged, with the data stream
@@ -147,21 +152,6 @@ func (s *Shipper) deleteUnused(ctx context.Context, unused []string) error {
 		}
 		if s.unusedSince[name] = since; err == nil && now.Sub(since) >= deleteAfter {
 			err = s.archive.bucket.Delete(ctx, name)
-		}
-	}
-	return err
-}
-
-// contestReplacement writes a restore point if a copy of this idle ledger has started a series:
-// otherwise a restore would take that copy for its successor.
-func (s *Shipper) contestReplacement(ctx context.Context, n *session, h head) error {
-	others, err := s.archive.allSeries(ctx)
-	for _, other := range others {
-		if other.head.Replaces[h.Series] == h.Revision {
-			s.o.Log.Warn("backup: another copy of this ledger writes to the same address", "series", other.Name)
-			s.mu.Lock()
-			n.dirty = true
-			s.mu.Unlock()
 		}
 	}
 	return err

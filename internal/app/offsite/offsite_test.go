@@ -160,40 +160,6 @@ func TestOtherLedgerAndWrongKey(t *testing.T) {
 	}
 }
 
-func TestCopyLeavesTheOriginalAlone(t *testing.T) {
-	for name, prepare := range map[string]func(copied, live *testLedger){
-		"restored":                  func(_, _ *testLedger) {},
-		"cloned, with other events": func(copied, live *testLedger) { must(0, copied.o.Series.Save([]byte(live.series()))) },
-		"same events, other owner": func(copied, live *testLedger) {
-			must(0, copied.o.Series.Save([]byte(live.series())))
-			copied.o.Store, copied.o.Owner, copied.state.Events = live.o.Store, "elsewhere", live.current().Events
-			copied.o.Pin = live.pin
-			copied.state.Files = live.state.Files
-		},
-	} {
-		t.Run(name, func(t *testing.T) {
-			b := newBucket()
-			live, copied := newLedger(t, b), newLedger(t, b)
-			want := live.step()
-			objects := maps.Clone(b.objects)
-			copied.change(1)
-			prepare(copied, live)
-			for range 3 {
-				copied.maintain(2 * keep)
-			}
-			for name, content := range objects {
-				if !bytes.Equal(content, b.objects[name]) {
-					t.Errorf("the copy changed %s", name)
-				}
-			}
-			copied.restores("", copied.current()) // as after a disaster: the original is silent
-			live.maintain(0)
-			live.refuses("", "BACKUP_AMBIGUOUS")
-			live.restores(live.series(), want)
-		})
-	}
-}
-
 func TestSchemaChangeTakesASnapshot(t *testing.T) {
 	l := newLedger(t, newBucket())
 	before, at := l.step(), l.now()

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
@@ -60,17 +61,43 @@ type point struct {
 	// Folders has the hash of each directory's folderRecord, so a point does not grow with the
 	// number of files.
 	Folders map[string]string `json:"folders"`
+
+	UploadedFirst Guarantee `json:"uploaded_first,omitempty"`
 }
+
+// Guarantee says whether a server uploaded every payment before it sent it. "" promises nothing.
+type Guarantee string
+
+// The guarantees of a server that holds payments for their upload.
+const (
+	Always        Guarantee = "always"
+	UnlessOverdue Guarantee = "unless-overdue" // the bucket cannot know of an outage just before the loss
+)
 
 const (
 	seriesDir      = "series/"
 	snapshotPrefix = "snapshot-"
+	seriesTime     = "20060102T150405Z"
 )
 
 var seriesName = regexp.MustCompile(`^\d{8}T\d{6}Z-[0-9a-f]{8}$`)
 
 func newSeriesName(now time.Time) string {
-	return fmt.Sprintf("%s-%08x", now.UTC().Format("20060102T150405Z"), uint32(randomID()))
+	return fmt.Sprintf("%s-%08x", now.UTC().Format(seriesTime), uint32(randomID()))
+}
+
+func seriesStart(name string) time.Time {
+	stamp, _, _ := strings.Cut(name, "-")
+	t, _ := time.Parse(seriesTime, stamp) // names come from newSeriesName
+	return t
+}
+
+// lastActive is when the series last changed, by its writer's clock.
+func (h *head) lastActive() time.Time {
+	if h.Point == nil {
+		return seriesStart(h.Series)
+	}
+	return h.Point.MadeAt
 }
 
 func (h *head) dir() string     { return seriesDir + h.Series + "/" }
@@ -114,7 +141,8 @@ type Series struct {
 	Replaced       bool  // a later series took over
 	Err            error // why it cannot be read
 
-	head head
+	head   head
+	writes bool
 }
 
 // allSeries includes those without a restore point.
@@ -123,12 +151,19 @@ func (a *Archive) allSeries(ctx context.Context) (all []Series, err error) {
 	if err != nil {
 		return nil, err
 	}
+	w, err := a.readWriter(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if w.Series != "" && !slices.Contains(names, w.Series) { // listings can lag
+		names = append(names, w.Series)
+	}
 	for _, name := range names {
 		h, err := a.readHead(ctx, name)
 		if err != nil && !unreadable(err) {
 			return nil, err
 		}
-		all = append(all, Series{Name: name, Err: err, head: h})
+		all = append(all, Series{Name: name, Err: err, head: h, writes: name == w.Series})
 	}
 	return all, nil
 }
@@ -151,5 +186,29 @@ func (a *Archive) List(ctx context.Context) (list []Series, err error) {
 		}
 		list = append(list, s)
 	}
+	// A replaced server may write once more before it notices. Only an older release, which does not
+	// know the writer object, can have replaced the writer.
+	if slices.ContainsFunc(list, func(s Series) bool { return s.writes && s.Err == nil && !s.Replaced }) {
+		for i := range list {
+			list[i].Replaced = !list[i].writes
+		}
+	}
 	return list, err
+}
+
+// deleteAll deletes the objects below dir, those of subdirectories first: a series keeps its head
+// until the end, so an interrupted deletion is repeated.
+func (a *Archive) deleteAll(ctx context.Context, dir string) error {
+	entries, err := a.bucket.List(ctx, dir)
+	for _, e := range entries {
+		if err == nil && strings.HasSuffix(e.Name, "/") {
+			err = a.deleteAll(ctx, dir+e.Name)
+		}
+	}
+	for _, e := range entries {
+		if err == nil && !strings.HasSuffix(e.Name, "/") {
+			err = a.bucket.Delete(ctx, dir+e.Name)
+		}
+	}
+	return err
 }

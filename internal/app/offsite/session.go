@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"time"
 
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/follow"
@@ -19,6 +20,7 @@ type session struct {
 	folders   map[string]string    // hashes of those that the data stream has
 	next      *snapshot            // uploaded, but not yet in the head
 	erased    bool                 // since the newest snapshot was started
+	checked   time.Time            // when the writer was last read; zero after a write
 	dirty     bool                 // write a restore point even if nothing has changed
 	active    bool                 // a restore point was written since the last Maintain
 }
@@ -29,10 +31,7 @@ func (s *Shipper) connect(ctx context.Context) (*session, error) {
 	if err != nil {
 		return nil, err
 	}
-	h, ok, err := s.ownSeries(ctx)
-	if err == nil && !ok {
-		h, err = s.startSeries(ctx, marked)
-	}
+	h, err := s.claim(ctx, marked)
 	if err != nil {
 		return nil, err
 	}
@@ -118,6 +117,6 @@ func (s *Shipper) commit(ctx context.Context, h head) error {
 	if err := s.archive.writeHead(ctx, &h); err != nil {
 		return err
 	}
-	s.session.head = h
+	s.session.head, s.session.checked = h, time.Time{}
 	return nil
 }

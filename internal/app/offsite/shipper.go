@@ -12,12 +12,18 @@ import (
 	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/storage/backoff"
+	"github.com/amends-ledger/amends/internal/storage/bucket"
 	"github.com/amends-ledger/amends/internal/storage/rowlog"
 )
 
 const (
 	// maxBackoff is the longest pause after failures, in intervals.
 	maxBackoff = 8
+	// uploadGap is the least time between two uploads, in which payments gather to share one. It is
+	// also Cloudflare R2's limit on writes to one object.
+	uploadGap = time.Second
+	// fullBatch is how many waiting payments end that gap, so that it does not limit throughput.
+	fullBatch = follow.DefaultWorkers / 2
 	// finalTimeout limits the last upload at shutdown.
 	finalTimeout = 5 * time.Second
 	// maintainEvery is how often objects are merged and expired.
@@ -41,7 +47,7 @@ type Pinned struct {
 	Files []backup.Item
 }
 
-// Options say what a Shipper backs up. All are required.
+// Options say what a Shipper backs up.
 type Options struct {
 	Store     eventstore.Store
 	Pin       func(context.Context) (Pinned, error)
@@ -50,6 +56,14 @@ type Options struct {
 	Copy func(context.Context, Database) backup.Item
 	// Owner identifies this copy of the ledger. Only its owner continues a series.
 	Owner string
+	// IsCopy, if not nil, reports whether an owner is this ledger in another place, without a restore.
+	IsCopy func(owner string) bool
+	// Resumed, if not zero, lets a ledger that was restored and resumed take over from a series that
+	// has not changed since then. TakeOver names a series that it may take over from in any case.
+	Resumed  time.Time
+	TakeOver string
+	// UploadsFirst is recorded in every restore point.
+	UploadsFirst Guarantee
 	// Series stores the name of the series across restarts.
 	Series follow.Keeper
 	// Report receives the status after every attempt of Run.
@@ -63,14 +77,15 @@ type Options struct {
 
 // Status is the progress of a Shipper.
 type Status struct {
-	Running  bool
-	Complete bool      // this process has seen the backup complete
-	At       time.Time // when it last was; until then, when Run started
-	Position eventstore.Position
-	Events   int64
-	Uploaded int64 // bytes
-	Failures int64
-	Err      error // of the last attempt
+	Running   bool
+	Complete  bool      // this process has seen the backup complete
+	At        time.Time // when it last was; until then, when Run started
+	Position  eventstore.Position
+	Events    int64
+	Uploaded  int64 // bytes
+	Failures  int64
+	Versioned bool  // the bucket keeps overwritten and deleted objects
+	Err       error // of the last attempt
 }
 
 // Shipper uploads the changes of a ledger.
@@ -84,6 +99,9 @@ type Shipper struct {
 	abandoned string // a series that must not be continued
 
 	unusedSince map[string]time.Time // only Maintain uses it
+	lastGap     string               // likewise
+
+	wanted, full chan struct{} // see Hurry
 
 	statusMu sync.Mutex
 	status   Status
@@ -91,7 +109,40 @@ type Shipper struct {
 
 // NewShipper makes no request.
 func NewShipper(a *Archive, o Options) *Shipper {
-	return &Shipper{archive: a, o: o, databases: map[string]*database{}}
+	return &Shipper{archive: a, o: o, databases: map[string]*database{}, wanted: make(chan struct{}, 1), full: make(chan struct{}, 1)}
+}
+
+// Hurry asks Run for an upload, for which this many payments wait.
+func (s *Shipper) Hurry(waiting int) {
+	signal := s.wanted
+	if waiting >= fullBatch {
+		signal = s.full
+	}
+	select {
+	case signal <- struct{}{}:
+	default:
+	}
+}
+
+// pause waits until an upload is due or wanted, and reports whether ctx has ended.
+func (s *Shipper) pause(ctx context.Context, due, earliest time.Time) (ended bool) {
+	timer := time.NewTimer(time.Until(due))
+	defer timer.Stop()
+	for {
+		select {
+		case <-s.wanted:
+			timer.Reset(min(time.Until(due), time.Until(earliest)))
+			continue
+		case <-s.full:
+		case <-timer.C:
+		case <-ctx.Done():
+		}
+		select {
+		case <-s.wanted: // this upload serves them too
+		default:
+		}
+		return ctx.Err() != nil
+	}
 }
 
 // Status never waits for an upload.
@@ -99,7 +150,7 @@ func (s *Shipper) Status() Status {
 	s.statusMu.Lock()
 	defer s.statusMu.Unlock()
 	status := s.status
-	status.Uploaded = s.archive.uploaded.Load()
+	status.Uploaded, status.Versioned = s.archive.uploaded.Load(), bucket.Versioned(s.archive.bucket)
 	return status
 }
 
@@ -109,8 +160,8 @@ func (s *Shipper) updateStatus(change func(*Status)) {
 	change(&s.status)
 }
 
-// Run uploads until ctx ends, and then once more. Failures are logged and retried: they never
-// stop the ledger.
+// Run uploads until ctx ends, and then once more. Failures are logged and retried. After a
+// *ReplacedError it only waits for ctx.
 func (s *Shipper) Run(ctx context.Context) error {
 	s.updateStatus(func(st *Status) { st.Running, st.Complete, st.At = true, false, s.o.Now() })
 	defer s.updateStatus(func(st *Status) { st.Running = false })
@@ -127,9 +178,19 @@ func (s *Shipper) Run(ctx context.Context) error {
 	work, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	defer cancel()
 	context.AfterFunc(ctx, func() { time.AfterFunc(finalTimeout, cancel) })
+	var earliest time.Time
 	for pause, last := s.o.Interval, false; ; {
-		started := time.Now()
-		switch err := s.Sync(work); {
+		started, before := time.Now(), s.archive.uploaded.Load()
+		err := s.Sync(work)
+		if _, replaced := errors.AsType[*ReplacedError](err); replaced {
+			s.o.Report(s.Status())
+			<-ctx.Done()
+			break
+		}
+		if err != nil || s.archive.uploaded.Load() != before {
+			earliest = time.Now().Add(uploadGap)
+		}
+		switch {
 		case err != nil && pause == s.o.Interval:
 			s.o.Log.Error("backup: upload failed; retrying", "to", s.archive.String(), "error", err)
 			fallthrough
@@ -143,20 +204,21 @@ func (s *Shipper) Run(ctx context.Context) error {
 		if last {
 			break
 		}
-		last = clock.Sleep(ctx, pause-time.Since(started)) != nil
+		last = s.pause(ctx, started.Add(pause), earliest)
 	}
 	maintenance.Wait()
 	return errors.Join(ctx.Err(), s.Close())
 }
 
-// Sync uploads what has changed, as a new restore point. If nothing has, it makes no request.
+// Sync uploads what has changed, as a new restore point. It fails with a *ReplacedError unless this
+// server is the writer. If nothing has changed, it writes nothing.
 func (s *Shipper) Sync(ctx context.Context) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	at, err := s.upload(ctx)
+	at, err := s.uploadAsWriter(ctx)
 	if errors.Is(err, errTakenOver) || errors.Is(err, rowlog.ErrReset) {
 		s.session = nil
-		at, err = s.upload(ctx)
+		at, err = s.uploadAsWriter(ctx)
 	}
 	if err != nil {
 		s.session = nil // the head may or may not have been written
@@ -168,6 +230,14 @@ func (s *Shipper) Sync(ctx context.Context) error {
 		st.Complete, st.At, st.Position, st.Events, st.Err = true, at, p.Position, p.Events, nil
 	})
 	return nil
+}
+
+func (s *Shipper) uploadAsWriter(ctx context.Context) (time.Time, error) {
+	at, err := s.upload(ctx)
+	if err == nil && s.o.Now().Sub(s.session.checked).Abs() >= writerEvery {
+		err = s.checkWriter(ctx)
+	}
+	return at, err
 }
 
 // Close closes the databases. The next Sync opens them again.

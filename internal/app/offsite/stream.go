@@ -9,6 +9,8 @@ import (
 	"fmt"
 	"io"
 	"slices"
+
+	"github.com/amends-ledger/amends/internal/clock"
 )
 
 // objectBytes is the uncompressed size at which an object is full. It is held in memory.
@@ -98,8 +100,21 @@ type stream struct {
 	unused   []string // merged, expired or uncommitted objects
 }
 
-// listStream finds the fewest objects that lead from one mark to another.
+// listStream finds the fewest objects that lead from one mark to another. It lists again before it
+// believes a gap: Tencent COS, for one, may omit an object that was just uploaded.
 func (a *Archive) listStream(ctx context.Context, dir string, from, to mark) (stream, error) {
+	for attempt := 0; ; attempt++ {
+		s, err := a.listOnce(ctx, dir, from, to)
+		if _, gap := a.intact(s); err != nil || gap == nil || attempt == len(a.relist) {
+			return s, err
+		}
+		if err := clock.Sleep(ctx, a.relist[attempt]); err != nil {
+			return s, err
+		}
+	}
+}
+
+func (a *Archive) listOnce(ctx context.Context, dir string, from, to mark) (stream, error) {
 	s := stream{dir: dir, from: from, to: to}
 	entries, err := a.bucket.List(ctx, dir)
 	if err != nil {

@@ -35,7 +35,7 @@ func (s *Shipper) upload(ctx context.Context) (at time.Time, err error) {
 	if err != nil {
 		return at, err
 	}
-	p := point{MadeAt: at.UTC().Truncate(time.Millisecond), Position: pinned.Position, Events: pinned.Events, Checkpoint: string(pinned.Checkpoint)}
+	p := point{MadeAt: at.UTC().Truncate(time.Millisecond), Position: pinned.Position, Events: pinned.Events, Checkpoint: string(pinned.Checkpoint), UploadedFirst: s.o.UploadsFirst}
 	if h.Point != nil && !p.MadeAt.After(h.Point.MadeAt) { // a time must name one point, whatever the clock does
 		p.MadeAt = h.Point.MadeAt.Add(time.Millisecond)
 	}
@@ -46,7 +46,8 @@ func (s *Shipper) upload(ctx context.Context) (at time.Time, err error) {
 		return at, err
 	}
 	s.rotateSnapshots(&h, p.MadeAt)
-	if !n.dirty && len(n.data.buffer) == 0 && n.data.end == h.Data && p.Position == h.Point.Position && maps.Equal(p.Folders, h.Point.Folders) {
+	if !n.dirty && len(n.data.buffer) == 0 && n.data.end == h.Data && p.Position == h.Point.Position && maps.Equal(p.Folders, h.Point.Folders) &&
+		p.UploadedFirst == h.Point.UploadedFirst {
 		return at, nil
 	}
 	if err := s.addEvents(ctx, &h); err != nil {

@@ -31,24 +31,24 @@ func (o *Options) backupBucket() (bucket.Bucket, error) {
 	return node.OpenBucket(address)
 }
 
-// continuousBackup starts the continuous backup, if it is configured. No payout waits for it.
+// continuousBackup starts the continuous backup, if it is configured.
 func (o *Options) continuousBackup(ctx context.Context, m *node.Node, h node.Home, metrics prometheus.Registerer) error {
 	to, err := o.backupBucket()
 	if err != nil {
 		return err
 	}
 	if to == nil {
-		return h.NoContinuousBackup(ctx)
+		return m.NoBackup(ctx, h)
 	}
 	wall := clock.Real{}
-	shipper, err := m.NewShipper(ctx, h, node.ContinuousBackup{
+	shipper, err := m.StartBackup(ctx, h, node.ContinuousBackup{
 		To: to, Interval: o.Config.Duration("backup.interval"), Keep: o.Config.Duration("backup.keep"), Now: wall.Now,
+		Strict: o.Config.Text("backup.strict") == "on",
 	})
 	if err != nil {
 		return err
 	}
 	metrics.MustRegister(backupMetrics{shipper, m.Store, wall})
-	m.StartOne("continuous backup", m.AfterRecovery(shipper.Run))
 	return nil
 }
 

@@ -9,8 +9,9 @@ import (
 )
 
 // WithConsole puts the web pages in front of the API that they are made of.
-func WithConsole(api http.Handler, logins []config.Login, demo *console.Demo) (http.Handler, error) {
+func (s *Service) WithConsole(api http.Handler, logins []config.Login, demo *console.Demo) (http.Handler, error) {
 	o := console.Options{API: api, Log: slog.Default(), Demo: demo}
+	o.BackupAlert = func() string { return s.BackupState().Alert() }
 	for _, l := range logins {
 		o.Providers = append(o.Providers, console.Provider{
 			Name: l.Name, Title: l.Title, Issuer: l.Issuer, ClientID: l.ClientID, Secret: l.Secret, Scopes: l.Scopes,

@@ -71,6 +71,9 @@ func (s conditionSource) ledgerWide() ([]notices.Condition, error) {
 		return nil, err
 	}
 	short, err := shortfalls(s.node.Funds(s.home))
+	if state := s.node.BackupState(); state.Alert() != "" {
+		missing = append(missing, notices.Condition{Kind: notices.Backup, Subject: state.Alert(), Detail: state.Problem()})
+	}
 	return append(missing, short...), err
 }
 

@@ -143,6 +143,7 @@ func (o Options) serveLedger(ctx context.Context, h *host) (err error) {
 	parts.conns = h.conns
 	o.Open.Watch, o.Open.Me = parts.watch, o.me(listener)
 	o.Open.Serves, o.Open.SandboxClaimURL = true, o.address(listener)
+	o.Open.BacksUp = true // until continuousBackup has read the settings
 	if o.ClaimsAtListener && o.Open.ClaimURL == "" {
 		o.Open.ClaimURL = o.address(listener)
 	}

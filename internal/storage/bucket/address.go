@@ -83,6 +83,9 @@ func parseAddress(address string, env func(string) string) (a s3Address, err err
 	if a.endpoint, err = url.Parse(endpoint); err != nil || a.endpoint.Path != "" {
 		return a, errors.New("endpoint: expected https://HOST or https://HOST:PORT, without a path")
 	}
+	if a.lookup == minio.BucketLookupAuto && strings.HasSuffix(a.endpoint.Hostname(), ".myqcloud.com") {
+		a.lookup = minio.BucketLookupDNS // Tencent COS forbids path style for new buckets
+	}
 	return a, nil
 }
 

@@ -8,7 +8,7 @@ import (
 )
 
 // Bucket is a set of objects whose names are slash-separated paths. Its methods may be called
-// concurrently, and a read sees every write that has returned.
+// concurrently. Get sees every write that has returned; List may lag behind.
 type Bucket interface {
 	// Put creates or replaces an object, atomically and durably.
 	Put(ctx context.Context, name string, content []byte) error
@@ -36,6 +36,8 @@ var (
 	ErrDenied = errors.New("access denied")
 	// ErrNoBucket reports that the S3 bucket does not exist.
 	ErrNoBucket = errors.New("the bucket does not exist")
+	// ErrAddress reports that the server wants the bucket addressed in another way.
+	ErrAddress = errors.New("wrong bucket address")
 	// ErrUnavailable reports any other failed request.
 	ErrUnavailable = errors.New("the bucket is unavailable")
 

@@ -4,11 +4,15 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"net/http"
+	"net/http/httptest"
 	"net/url"
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 
@@ -111,5 +115,34 @@ func TestInvalidAddresses(t *testing.T) {
 		if _, err := bucket.Open("s3://backups?endpoint=https://s3.example"+options, noEnv); err == nil {
 			t.Errorf("opened without credentials, with options %q", options)
 		}
+	}
+}
+
+// R2's limit: developers.cloudflare.com/r2/platform/limits. Amazon names the region in its redirect.
+func TestProviderResponses(t *testing.T) {
+	t.Parallel()
+	var first atomic.Pointer[time.Time]
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		now := time.Now()
+		first.CompareAndSwap(nil, &now)
+		switch {
+		case r.Method == http.MethodGet:
+			w.Header().Set("x-amz-bucket-region", "eu-west-2")
+			w.WriteHeader(http.StatusMovedPermanently)
+		case now.Sub(*first.Load()) < time.Second:
+			w.WriteHeader(http.StatusTooManyRequests)
+		default:
+			w.Header().Set("x-amz-version-id", "4_z27c88f1d")
+		}
+	}))
+	defer server.Close()
+	b := open(t, "s3://backups/a?endpoint="+server.URL, func(name string) string {
+		return map[string]string{"AWS_ACCESS_KEY_ID": "id", "AWS_SECRET_ACCESS_KEY": "secret"}[name]
+	})
+	if err := b.Put(t.Context(), "head", []byte("x")); err != nil || !bucket.Versioned(b) {
+		t.Errorf("a throttled write to a versioned bucket: %v, versioned %v", err, bucket.Versioned(b))
+	}
+	if _, err := b.Get(t.Context(), "head"); !errors.Is(err, bucket.ErrAddress) || !strings.Contains(err.Error(), "region=eu-west-2") {
+		t.Errorf("in another region: %v", err)
 	}
 }

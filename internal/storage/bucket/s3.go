@@ -12,10 +12,14 @@ import (
 	"io"
 	"io/fs"
 	"net/http"
+	"net/url"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"github.com/minio/minio-go/v7"
+
+	"github.com/amends-ledger/amends/internal/clock"
 )
 
 const (
@@ -25,11 +29,20 @@ const (
 	transferTimeout = 5 * time.Minute
 	// attempts of a request. Callers repeat their work, so a dead server is reported quickly.
 	attempts = 3
+	// throttlePause outlasts Cloudflare R2's limit of one write a second to an object.
+	throttlePause = time.Second
 )
 
 type s3 struct {
 	s3Address
-	client *minio.Core
+	client    *minio.Core
+	versioned atomic.Bool
+}
+
+// Versioned reports whether a write has shown that the bucket keeps old versions of objects.
+func Versioned(b Bucket) bool {
+	s, ok := b.(*s3)
+	return ok && s.versioned.Load()
 }
 
 func openS3(address string, env func(string) string) (Bucket, error) {
@@ -49,7 +62,7 @@ func openS3(address string, env func(string) string) (Bucket, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &s3{a, client}, nil
+	return &s3{s3Address: a, client: client}, nil
 }
 
 func (b *s3) String() string { return strings.TrimSuffix("s3://"+b.bucket+"/"+b.prefix, "/") }
@@ -60,9 +73,17 @@ func (b *s3) Put(ctx context.Context, name string, content []byte) error {
 	ctx, cancel := context.WithTimeout(ctx, transferTimeout)
 	defer cancel()
 	md, sha := md5.Sum(content), sha256.Sum256(content)
-	_, err := b.client.PutObject(ctx, b.bucket, b.prefix+name, bytes.NewReader(content), int64(len(content)),
-		base64.StdEncoding.EncodeToString(md[:]), hex.EncodeToString(sha[:]), minio.PutObjectOptions{DisableContentSha256: true})
-	return b.failure("upload", name, err)
+	for attempt := 1; ; attempt++ {
+		info, err := b.client.PutObject(ctx, b.bucket, b.prefix+name, bytes.NewReader(content), int64(len(content)),
+			base64.StdEncoding.EncodeToString(md[:]), hex.EncodeToString(sha[:]), minio.PutObjectOptions{DisableContentSha256: true})
+		if info.VersionID != "" && info.VersionID != "null" {
+			b.versioned.Store(true)
+		}
+		throttled := minio.ToErrorResponse(err).StatusCode == http.StatusTooManyRequests
+		if !throttled || attempt == attempts || clock.Sleep(ctx, throttlePause) != nil {
+			return b.failure("upload", name, err)
+		}
+	}
 }
 
 func (b *s3) Get(ctx context.Context, name string) ([]byte, error) {
@@ -115,6 +136,12 @@ func (b *s3) failure(action, name string, err error) error {
 		kind = fs.ErrNotExist
 	case response.Code == minio.NoSuchBucket:
 		kind = ErrNoBucket
+	case response.Region != "" && response.Region != b.region && (response.StatusCode == http.StatusMovedPermanently || response.StatusCode == http.StatusBadRequest):
+		kind = fmt.Errorf("%w: the bucket is in another region; set region=%.32s", ErrAddress, url.QueryEscape(response.Region))
+	case response.Code == "PathStyleDomainForbidden":
+		kind = fmt.Errorf("%w: set addressing=virtual", ErrAddress)
+	case response.Code == "PublicEndpointForbidden":
+		kind = fmt.Errorf("%w: use the region's internal endpoint", ErrAddress)
 	case response.StatusCode == http.StatusForbidden || response.Code == "AuthorizationHeaderMalformed": // the latter: wrong region
 		kind = ErrDenied
 	}

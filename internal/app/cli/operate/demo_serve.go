@@ -29,7 +29,7 @@ func (a *App) openDemo(ctx context.Context, listen string) error {
 	o := a.serving()
 	o.Listen, o.NextPort, o.ClaimsAtListener = listen, true, true
 	o.Front = func(s *server.Service, api http.Handler) (http.Handler, error) {
-		pages, err := server.WithConsole(api, a.Settings.File.Logins, demo.Pages(h, s.Node))
+		pages, err := s.WithConsole(api, a.Settings.File.Logins, demo.Pages(h, s.Node))
 		return demo.WithCustomer(s.Node, s.Orders, demo.WithInbox(s.Node, pages)), err
 	}
 	o.Tell = func(ctx context.Context, s *server.Service) error {

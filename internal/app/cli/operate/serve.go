@@ -16,6 +16,7 @@ import (
 
 // ServeCommand serves the ledger over HTTP.
 func (a *App) ServeCommand() *cobra.Command {
+	var takeOver string
 	cmd := &cobra.Command{
 		Use: "serve", Short: "Run the HTTP API server and web console", Args: cobra.NoArgs,
 		Long: "Run the HTTP API server and web console until SIGINT or SIGTERM. Accepted requests finish before\n" +
@@ -26,9 +27,14 @@ func (a *App) ServeCommand() *cobra.Command {
 			"Requests need a token from amends token issue or an identity provider, except for /healthz, /readyz,\n" +
 			"/metrics, /openapi.json and /docs. Without TLS, the server listens only on loopback addresses. Run\n" +
 			"amends config reference for all settings.",
-		RunE: func(cmd *cobra.Command, _ []string) error { return a.serve(cmd.Context(), a.serving()) },
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			o := a.serving()
+			o.Open.TakeOver = takeOver
+			return a.serve(cmd.Context(), o)
+		},
 	}
 	f := cmd.Flags()
+	f.StringVar(&takeOver, "take-over", "", "become the writer of the continuous backup in place of this `series`, whose server then stops paying")
 	for _, s := range config.Serving { // their values are in the configuration, with what the others say
 		if s.Flag != "" {
 			f.String(s.Flag[len("--"):], s.Default, s.Meaning)
@@ -45,8 +51,8 @@ func (a *App) serving() server.Options {
 		Listen: a.Settings.Text("serve.listen"), Cert: a.Settings.Text("serve.tls_cert"), Key: a.Settings.Text("serve.tls_key"),
 		Terminal: print.IsTerminal(a.In) || print.IsTerminal(a.Out) || print.IsTerminal(a.Err),
 		Out:      a.Out, Log: a.Err, ExportFormats: server.ExportFormats,
-		Front: func(_ *server.Service, api http.Handler) (http.Handler, error) {
-			return server.WithConsole(api, a.Settings.File.Logins, nil)
+		Front: func(s *server.Service, api http.Handler) (http.Handler, error) {
+			return s.WithConsole(api, a.Settings.File.Logins, nil)
 		},
 		Tell: func(ctx context.Context, s *server.Service) error {
 			s.StartOne("statements", s.AfterRecovery(func(ctx context.Context) error {

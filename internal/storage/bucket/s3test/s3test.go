@@ -12,6 +12,7 @@ import (
 	"fmt"
 	"io"
 	"maps"
+	"math/rand/v2"
 	"net/http"
 	"net/http/httptest"
 	"net/url"
@@ -21,8 +22,11 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
+
+	"github.com/amends-ledger/amends/internal/clock"
 )
 
 const (
@@ -44,6 +48,7 @@ type Server struct {
 	objects  map[string][]byte
 	down     bool
 	uploaded int64
+	delay    atomic.Int64 // see SetDelay
 }
 
 // New starts a server that stops with the test.
@@ -76,6 +81,9 @@ func (s *Server) SetDown(down bool) {
 	defer s.mu.Unlock()
 	s.down = down
 }
+
+// SetDelay delays each upload by a random time below limit. One whose client has gone is not stored.
+func (s *Server) SetDelay(limit time.Duration) { s.delay.Store(int64(limit)) }
 
 // Uploaded is the size of all accepted uploads.
 func (s *Server) Uploaded() int64 {
@@ -117,6 +125,9 @@ func (s *Server) handle(w http.ResponseWriter, r *http.Request) *apiError {
 	}
 	if failure := authenticate(r, body); failure != nil {
 		return failure
+	}
+	if limit := s.delay.Load(); limit > 0 && r.Method == http.MethodPut && clock.Sleep(r.Context(), time.Duration(rand.Int64N(limit))) != nil {
+		return fail(http.StatusBadRequest, "RequestTimeout")
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()

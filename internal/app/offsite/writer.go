@@ -1,0 +1,175 @@
+package offsite
+
+import (
+	"bufio"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/amends-ledger/amends/eventstore"
+)
+
+const (
+	writerObject = "writer"
+	// writerEvery is how soon an idle server learns that it was replaced.
+	writerEvery = 5 * time.Second
+)
+
+// writer names the series of the one server that may pay.
+//
+// A successor writes it and then reads its predecessor's head. A server writes its head and then
+// reads this object, before it pays. So one of the two always sees the other, without conditional
+// writes, which not every bucket has.
+type writer struct {
+	Series   string `json:"series"`
+	Owner    string `json:"owner"`
+	Previous string `json:"previous,omitempty"` // the series that it took over from
+}
+
+// ReplacedError reports that the backup belongs to another copy of the ledger.
+type ReplacedError struct{ Series string }
+
+func (e *ReplacedError) Error() string {
+	return "another copy of this ledger writes the continuous backup, as series " + e.Series
+}
+
+// readWriter returns the zero writer if the backup has none that is readable.
+func (a *Archive) readWriter(ctx context.Context) (w writer, err error) {
+	err = a.get(ctx, writerObject, func(r *bufio.Reader) error { return json.NewDecoder(r).Decode(&w) })
+	if unreadable(err) {
+		return writer{}, nil
+	}
+	return w, err
+}
+
+// inferWriter finds the writer of a backup that does not name one, as those of older releases.
+func (a *Archive) inferWriter(ctx context.Context, own string) (w writer, err error) {
+	all, err := a.List(ctx)
+	for _, s := range all {
+		if !s.Replaced && s.Err == nil && (w.Series == "" || w.Series != own) {
+			w = writer{Series: s.Name, Owner: s.head.Owner}
+		}
+	}
+	return w, err
+}
+
+// claim makes this server the writer, and returns the head of its series.
+func (s *Shipper) claim(ctx context.Context, marked bool) (head, error) {
+	h, continues, err := s.ownSeries(ctx)
+	if err != nil {
+		return h, err
+	}
+	stored, err := s.archive.readWriter(ctx)
+	w := stored
+	if err == nil && w.Series == "" {
+		w, err = s.archive.inferWriter(ctx, h.Series)
+	}
+	if err != nil {
+		return h, err
+	}
+	if !continues || w.Series != "" && w.Series != h.Series {
+		if err := s.mayFollow(ctx, w.Series, w.Owner); err != nil {
+			return h, err
+		}
+		if h, err = s.startSeries(ctx, marked); err != nil {
+			return h, err
+		}
+		w.Previous = w.Series
+		if w.Owner == s.o.Owner {
+			w.Previous = ""
+		}
+	}
+	if w.Series, w.Owner = h.Series, h.Owner; w != stored {
+		text, err := json.Marshal(w)
+		if err == nil {
+			_, err = s.archive.putBytes(ctx, writerObject, text)
+		}
+		if err != nil {
+			return h, err
+		}
+	}
+	if h.Point == nil { // the predecessor may have paid just before it could see the claim
+		err = s.mayFollow(ctx, w.Previous, "")
+	}
+	return h, err
+}
+
+// mayFollow returns a *ReplacedError unless this ledger may take over from a series.
+func (s *Shipper) mayFollow(ctx context.Context, series, owner string) error {
+	if series == "" || series == s.o.TakeOver {
+		return nil
+	}
+	h, err := s.archive.readHead(ctx, series)
+	if err != nil && !unreadable(err) {
+		return err
+	}
+	h.Series = series
+	switch {
+	case !s.o.Resumed.IsZero() && !h.lastActive().After(s.o.Resumed):
+		return nil
+	case h.LogEnd == 0 && owner == s.o.Owner: // its own, empty or damaged
+		return nil
+	case h.LogEnd > 0 && (s.o.IsCopy == nil || !s.o.IsCopy(h.Owner)):
+		if found, err := s.hasLastEvent(ctx, h); found || err != nil {
+			return err
+		}
+	}
+	return &ReplacedError{series}
+}
+
+// hasLastEvent scans the log if it must: a move to another store changes positions.
+func (s *Shipper) hasLastEvent(ctx context.Context, h head) (bool, error) {
+	e, err := eventstore.EventAt(ctx, s.o.Store, h.LogEnd)
+	if err == nil && e.ID == h.LastEvent || err != nil && !errors.Is(err, eventstore.ErrPosition) {
+		return err == nil, err
+	}
+	for e, err := range s.o.Store.ReadAll(ctx, 0, eventstore.Filter{}, 0) {
+		if err != nil || e.ID == h.LastEvent {
+			return err == nil, err
+		}
+	}
+	return false, nil
+}
+
+// checkWriter returns errTakenOver unless this server is still the writer.
+func (s *Shipper) checkWriter(ctx context.Context) error {
+	w, err := s.archive.readWriter(ctx)
+	if err != nil {
+		return err
+	}
+	if w.Series != s.session.head.Series {
+		return errTakenOver
+	}
+	s.session.checked = s.o.Now()
+	return nil
+}
+
+// expireReplaced deletes the series that this one replaced more than Keep ago: they hold personal
+// data that erasures do not reach.
+func (s *Shipper) expireReplaced(ctx context.Context, h head) error {
+	limit := s.o.Now().Add(-s.o.Keep)
+	if seriesStart(h.Series).After(limit) {
+		return nil
+	}
+	all, err := s.archive.List(ctx)
+	if err != nil {
+		return err
+	}
+	for _, other := range all {
+		if other.Name == h.Series && other.Replaced {
+			return nil
+		}
+	}
+	for _, other := range all {
+		if !other.Replaced || errors.Is(other.Err, errKey) || other.Newest.After(limit) {
+			continue
+		}
+		if err := s.archive.deleteAll(ctx, seriesDir+other.Name+"/"); err != nil {
+			return fmt.Errorf("delete the replaced series %s: %w", other.Name, err)
+		}
+		s.o.Log.Info("backup: replaced series deleted", "series", other.Name)
+	}
+	return nil
+}
