@@ -145,6 +145,10 @@ func (m *Node) StartBackup(ctx context.Context, h Home, o ContinuousBackup) (*of
 		}
 		g.state.Strict, g.interval, g.hurry, g.ungated = o.Strict, o.Interval, shipper.Hurry, false
 	})
+	m.AtEnd("backup gate", func() error {
+		g.update(func() { g.stopped = true })
+		return nil
+	})
 	standBy := func(ctx context.Context) error { return m.followBackup(ctx, h) }
 	run := m.Members.Only("continuous backup", shipper.Run, standBy)
 	m.Start("continuous backup", m.AfterRecovery(func(ctx context.Context) error {

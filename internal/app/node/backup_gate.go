@@ -34,11 +34,12 @@ type backupGate struct {
 	interval        time.Duration
 	lastUnprotected eventstore.Position
 	ungated         bool              // there is no continuous backup
+	stopped         bool              // the service is shutting down, and uploads no more
 	hurry           func(waiting int) // nil until the service has started the backup
 }
 
-// openBackupGate closes the gate of a service until it knows its settings, and that of a command for
-// good if the ledger has a continuous backup.
+// openBackupGate holds a service's payments until it knows its settings. A command uploads nothing,
+// so it sends no real payment if the ledger has a continuous backup.
 func (m *Node) openBackupGate(ctx context.Context, p Place) error {
 	g := &m.backup
 	g.changed, g.wait = make(chan struct{}), uploadWait
@@ -114,6 +115,8 @@ func (g *backupGate) await(ctx context.Context, at eventstore.Position) error {
 			return fmt.Errorf("%w: %w", rails.ErrNotBegun, errors.Join(err, ctx.Err()))
 		case g.ungated || g.uploaded >= at && g.uploaded > 0:
 			return nil
+		case g.stopped:
+			return rails.ErrNotBegun
 		case late && (g.state.Strict || g.hurry == nil):
 			g.state.Overdue = true
 			return rails.ErrNotBegun
