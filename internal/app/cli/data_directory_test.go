@@ -167,6 +167,8 @@ func newFullLedger(t *testing.T) *fullLedger {
 		return status == nil && series == nil
 	})
 	s.stop(syscall.SIGTERM)
+	l.scan()
+	check(t, h.NoContinuousBackup(t.Context())) // or only a service would pay
 	return l
 }
 
