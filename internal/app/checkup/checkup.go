@@ -78,6 +78,10 @@ func (o *Options) closed(ctx context.Context, h node.Home) (found types.Checkup)
 	var whole types.Checked
 	whole, found.Events = signed(ctx, h, store)
 	add(whole)
+	if err := h.CheckHistory(ctx, store, o.Views); err != nil {
+		return add(wrong("history", err)) // the views must not follow this log
+	}
+	add(recoveryMode(ctx, store)...)
 	add(o.views(ctx, h, store, tail)...)
 	return add(wallClock(ctx, h, store, o.Now))
 }
@@ -105,6 +109,7 @@ func Served(ctx context.Context, m *node.Node, h node.Home, now time.Time) types
 		all = append(all, unclaimable(ctx, m.DB)...)
 	}
 	all = append(all, sharedFiles(ctx, m)...)
+	all = append(all, recoveryMode(ctx, m.Store)...)
 	all = append(all, peers(m.Members.Live())...)
 	for _, c := range m.Ready(ctx) {
 		if c.Name == node.SecretsCheck {

@@ -27,7 +27,7 @@ import (
 // The last two therefore store a historyMark, which is compared with the log at the start and
 // while the node runs; see historyGuard. AcceptHistory is the way out of every mismatch.
 
-const rollbackPage = ": docs/operating/rollback.md"
+const rollbackPage = ": docs/operating/recover.md"
 
 var (
 	errLogBehind = problem.Sentinel("the log has lost events", problem.ExitIntegrity, "LOG_BEHIND",
@@ -55,7 +55,7 @@ type historyMark struct {
 	Ledger  string    `json:"ledger,omitempty"` // projections.Origin
 	Epoch   string    `json:"epoch,omitempty"`
 	Started time.Time `json:"epoch_started_at,omitzero"`
-	Event   eventMark `json:"event,omitzero"` // the newest; none for a local log, which its checkpoint covers
+	Event   eventMark `json:"event,omitzero"` // the newest
 	// Beat counts the checks of the shared database by all nodes. It grows without events, as
 	// revoking a token writes none.
 	Beat int64 `json:"beat,omitempty"`
@@ -213,4 +213,31 @@ func AppendEpoch(ctx context.Context, store eventstore.Store, id string, cause d
 		return fmt.Errorf("start a new epoch: %w", err)
 	}
 	return nil
+}
+
+// CheckHistory returns the mismatch that would keep a node from starting. views is as of OpenShared.
+func (h Home) CheckHistory(ctx context.Context, store eventstore.Store, views string) error {
+	own, err := loadMark(h.history())
+	if err != nil {
+		return err
+	}
+	log, err := identify(ctx, store)
+	if err != nil {
+		return err
+	}
+	if err := own.compare(ctx, store, log, errDirectoryEpoch); err != nil {
+		return err
+	}
+	if shares, err := h.Shares(); err != nil || !shares {
+		return err
+	}
+	db, err := h.OpenShared(ctx, views)
+	if err != nil {
+		return err
+	}
+	shared, found, err := readDatabaseMark(ctx, db)
+	if err == nil && found {
+		err = checkDatabase(ctx, store, log, own, shared)
+	}
+	return errors.Join(err, db.Close())
 }

@@ -5,12 +5,14 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"sync"
 	"sync/atomic"
 	"time"
 
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/pgsql"
 	"github.com/amends-ledger/amends/rails"
 )
@@ -40,6 +42,10 @@ type historyGuard struct {
 	newest  eventMark     // it advances only after the log was found to have it still
 
 	mark, saved historyMark // used by one poll at a time
+
+	local    bool       // the log is in the data directory, which stores a mark
+	noting   sync.Mutex // held by noteNewest
+	notedPay time.Time  // when a payment last stored the mark
 }
 
 // openHistory compares the data directory and the shared database with the log, and goes on doing so.
@@ -64,8 +70,17 @@ func (m *Node) openHistory(ctx context.Context, p Place) (err error) {
 		}
 	}
 	if g.db == nil && !g.store.Caps().Shared { // nothing can change under the process that holds the lock
+		g.mark.Event, g.local = g.saved.Event, p.History != nil
 		if !p.Idle {
 			g.save()
+		}
+		if g.local && p.Serves {
+			m.Start("history check", func(ctx context.Context) error {
+				for range clock.Ticks(ctx, historyEvery) {
+					g.noteNewest(ctx, false)
+				}
+				return ctx.Err()
+			})
 		}
 		return nil
 	}
@@ -198,6 +213,29 @@ func (g *historyGuard) save() {
 	g.saved = g.mark
 }
 
+// noteNewest stores the newest event of a local log, so that an older copy of the log is noticed
+// after a crash, when no checkpoint covers it yet. Payments do so at most once per historyEvery:
+// only a copy that was taken within that time before the crash passes.
+func (g *historyGuard) noteNewest(ctx context.Context, paying bool) {
+	g.noting.Lock()
+	defer g.noting.Unlock()
+	if paying {
+		if time.Since(g.notedPay) < historyEvery {
+			return
+		}
+		g.notedPay = time.Now()
+	}
+	last, err := eventstore.Last(ctx, g.store)
+	if err != nil || markOf(&last) == g.saved.Event {
+		return
+	}
+	if log, err := identify(ctx, g.store); err == nil { // else the older mark is still true
+		log.Event = markOf(&last)
+		g.mark = log
+		g.save()
+	}
+}
+
 // checkLog returns nil if the log has everything that the node had seen before the call.
 // Concurrent callers share a check.
 func (g *historyGuard) checkLog(ctx context.Context) error {
@@ -254,7 +292,7 @@ func (g *historyGuard) writer() eventstore.Store {
 
 // payments puts the guard before every rail of a dispatcher.
 func (g *historyGuard) payments(o rails.Options) rails.Options {
-	if g.db == nil && !g.store.Caps().Shared {
+	if g.db == nil && !g.store.Caps().Shared && !g.local {
 		return o
 	}
 	o.Rail = checkedRail{o.Rail, g}
@@ -280,6 +318,9 @@ func (r checkedRail) Unwrap() rails.Rail { return r.Rail }
 func (r checkedRail) Pay(ctx context.Context, p rails.Payment) (rails.Result, error) {
 	if err := r.guard.checkLog(ctx); err != nil {
 		return rails.Result{}, err
+	}
+	if r.guard.local {
+		r.guard.noteNewest(ctx, true)
 	}
 	return r.Rail.Pay(ctx, p)
 }

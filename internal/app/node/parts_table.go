@@ -136,6 +136,7 @@ func (h Home) Parts() []Part {
 		{Name: attemptsFile, Class: Temporary, About: "counts of failed logins", shared: true},
 		{Name: "logins", Class: Temporary, About: "tokens of `amends demo`"},
 		{Name: rel.ClockFile(), Class: Temporary, About: "the last `amends clock confirm`"},
+		{Name: recoveryFile, Class: Temporary, About: "what `amends recover` has shown so far"},
 		{Name: lastBackupFile, Class: Temporary, About: "the last backup, for `amends doctor`"},
 		{Name: continuousBackupFile, Class: Temporary, About: "the status of the continuous backup, for `amends doctor`"},
 		{Name: rel.cursorFile(seriesCursor), Class: Temporary, About: "the series of the continuous backup; without it, a new one starts"},

@@ -91,6 +91,11 @@ func (m *Node) announceRecovery(ctx context.Context, serves bool) error {
 	return err
 }
 
+const recoveryFile = "recovery.json"
+
+// RecoveryProgress stores what amends recover has shown and established so far.
+func (h Home) RecoveryProgress() follow.Keeper { return plainFile(h.Path(recoveryFile)) }
+
 const erasureCursor = "erasure"
 
 // LastErasure is api.Options.LastErasure. It is a file on every node, because the shared database

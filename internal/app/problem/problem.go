@@ -121,7 +121,7 @@ var kinds = []struct {
 	{backup.ErrBusy, ExitUnavailable, "BACKUP_BUSY", "only one backup can write to a directory at a time", "wait for the running backup to finish"},
 	{
 		audit.ErrMismatch, ExitIntegrity, "CHECKPOINT_MISMATCH", "the log does not extend its signed checkpoint, so it is an old copy or was modified",
-		"put the newest log back, or restore the newest backup into a new data directory: docs/operating/recover.md. If the event store lost events, see docs/operating/rollback.md. After a migration, run amends store copy again",
+		"put the newest log back, or restore the newest backup into a new data directory; if the event store lost events, run amends history accept: docs/operating/recover.md. After a migration, run amends store copy again",
 	},
 	{
 		audit.ErrSignature, ExitIntegrity, "CHECKPOINT_DAMAGED", "the checkpoint or secrets.json is corrupt or belongs to another ledger",
@@ -144,7 +144,7 @@ var kinds = []struct {
 	{projections.ErrCursor, ExitUsage, "BAD_CURSOR", "a cursor is valid only for the list, filter and sort order that returned it", "start again with --cursor ''"},
 	{
 		projections.ErrOtherEpoch, ExitIntegrity, "DATABASE_OTHER_EPOCH", "a restored copy must not replace the views of a ledger that may still be running; nothing was changed",
-		"use another schema; or, if this copy replaces the ledger, run amends history accept with the same --views: docs/operating/rollback.md",
+		"use another schema; or, if this copy replaces the ledger, run amends history accept with the same --views: docs/operating/recover.md",
 	},
 	{
 		projections.ErrOtherLedger, ExitConflict, "VIEWS_OF_ANOTHER_LEDGER", "two ledgers cannot share one schema; nothing was changed",

@@ -118,6 +118,9 @@ func (r *run) bookPayment(ctx context.Context, p *payment, payout *types.Payout)
 	if o.merchant = cmp.Or(o.merchant, p.merchant, r.session.Only, r.onlyMerchant(p.rail)); o.merchant == "" {
 		return "", false, r.leaveOpen(ctx, p, paid, "no merchant is known: name it in --payouts")
 	}
+	if !inLog && r.showFirst(paid, o.merchant) {
+		return "", false, nil
+	}
 	why, err := r.book(ctx, p.rail, p.evidence, paid, o)
 	if why != "" {
 		return "", false, r.leaveOpen(ctx, p, paid, why)

@@ -42,6 +42,7 @@ type Request struct {
 	Statements []string // RAIL=FILE, read instead of downloading the rail's statements
 	Events     []string // JSON Lines files, data directories or backups
 	Payouts    string   // a table of payouts and their owners
+	Appended   Appended // of Events, by AppendTails
 	DryRun     bool
 	Resume     bool // end recovery mode if nothing is unresolved
 	Force      bool // with Resume: end it in any case
@@ -67,6 +68,7 @@ type run struct {
 	keys      map[string]commandKey // by stream, while a source of events is read
 	payments  []*payment
 	booked    map[string]bool // payout numbers of this run
+	progress  progress
 	report    Report
 
 	statements []*importer.Statement // open until the run ends
@@ -79,8 +81,8 @@ func (s *Service) Run(ctx context.Context, request Request) (_ *Report, err erro
 	r := &run{o: s.o, request: request, session: s.o.Importer, owners: map[string]owner{}, booked: map[string]bool{}}
 	defer func() { err = errors.Join(err, r.closeStatements()) }()
 	for _, step := range []func(context.Context) error{
-		r.readLedger, r.readEvents, r.readOwners, r.readStatements, r.readBreaks,
-		r.storeStatements, r.repeatEvents, r.bookPayments, r.askRails, r.repeatCancellations, r.review, r.resume,
+		r.readLedger, r.loadProgress, r.readEvents, r.readOwners, r.readStatements, r.readBreaks,
+		r.storeStatements, r.repeatEvents, r.bookPayments, r.askRails, r.repeatCancellations, r.revokeLinks, r.review, r.saveProgress, r.resume,
 	} {
 		if err := step(ctx); err != nil {
 			return nil, err
@@ -109,9 +111,14 @@ func (r *run) readLedger(ctx context.Context) (err error) {
 	return nil
 }
 
+// resumes reports whether the run ends recovery mode, as far as it has come.
+func (r *run) resumes() bool {
+	return r.request.Resume && r.state.Active && (len(r.report.Unresolved) == 0 || r.request.Force)
+}
+
 func (r *run) resume(ctx context.Context) error {
 	unresolved := int64(len(r.report.Unresolved))
-	if !r.request.Resume || !r.state.Active || unresolved > 0 && !r.request.Force {
+	if !r.resumes() {
 		return nil
 	}
 	var resumption types.Resumption

@@ -17,6 +17,8 @@ type Report struct {
 	DryRun  bool       `json:"dry_run,omitempty"`
 	Since   *time.Time `json:"since,omitempty"`
 	Actions []Action   `json:"actions"`
+	// Appended counts the events that were taken whole from surviving logs.
+	Appended int `json:"appended_events,omitempty"`
 	// WithoutOrder counts the lost payouts that this run books without an order.
 	WithoutOrder int64 `json:"booked_without_order,omitempty"`
 	// Unresolved is what keeps the ledger from resuming, and Check what only a person can find out.
@@ -39,6 +41,7 @@ const (
 	actionReturned    = "return"
 	actionBreak       = "open_break"
 	actionCancelled   = "cancel"
+	actionLinkRevoked = "revoke_link"
 	actionCredited    = "credit"
 	actionDebited     = "debit"
 	actionReversed    = "reverse"
@@ -99,7 +102,7 @@ func (r *run) review(ctx context.Context) error {
 	}
 	var waiting int64
 	for _, p := range open {
-		if p.Status == string(domain.Authorized) && !r.booked[p.PayoutNo] {
+		if p.Status == string(domain.Authorized) && p.Claim != types.ClaimRequired && !r.booked[p.PayoutNo] {
 			waiting++
 		}
 	}

@@ -26,16 +26,27 @@ func (a *App) RecoverCommand() *cobra.Command {
 			"nothing and can be repeated.\n\n" +
 			"A payment belongs to the merchant named by --payouts, --events or the statement, or else to --merchant\n" +
 			"or the rail's only merchant. Any other payment opens a break.\n\n" +
-			"Pass --payouts or --events on the first run, and preview it with --dry-run: a payout that is booked\n" +
-			"without its order cannot get it later, so that order can be paid again.\n\n" +
-			"--resume then ends recovery mode. If a statement is unavailable or a payment could not be booked, the\n" +
-			"exit code is 3 and the ledger stays in recovery mode, unless you add --force.",
+			"If the old data directory survives, stop the service and pass it as --events: its log is appended whole.\n" +
+			"A payment that no input names is only shown by the first run, and booked by the next: a payout that is\n" +
+			"booked without its order cannot get it later, so that order can be paid again.\n\n" +
+			"--resume then ends recovery mode, and revokes open claim links unless the old log was appended. If a\n" +
+			"statement is unavailable or a payment is not booked, the exit code is 3 and the ledger stays in recovery\n" +
+			"mode, unless you add --force.",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			switch {
 			case o.Force && !o.Resume:
 				return problem.Usage("--force requires --resume")
 			case o.DryRun && o.Resume:
 				return problem.Usage("--dry-run cannot be combined with --resume")
+			}
+			folder, err := a.HomeFolder()
+			if err != nil {
+				return err
+			}
+			if there, err := node.Home(folder).Exists(); err == nil && there { // else Dial reports it
+				if o.Appended, err = recovery.AppendTails(cmd.Context(), node.Home(folder), o); err != nil {
+					return err
+				}
 			}
 			return a.Dial(cmd.Context(), call.Needs{Acts: true}, func(ctx context.Context, s *call.Session) error {
 				if !s.Own {
@@ -104,6 +115,11 @@ func (a *App) showRecovery(report *recovery.Report, resume bool) error {
 	}
 	if report.Since != nil {
 		a.Note("events after %s may be lost", print.Moment(*report.Since))
+	}
+	if events := problem.Counted(int64(report.Appended), "event"); report.Appended > 0 && report.DryRun {
+		a.Note("%s would be appended from the surviving log; these are the most important:", events)
+	} else if report.Appended > 0 {
+		a.Note("%s appended from the surviving log", events)
 	}
 	err := print.Listing[recovery.Action]{
 		Name: "recovery", Rows: print.Each(report.Actions), Empty: "nothing to book",

@@ -159,6 +159,10 @@ func (r *restorer) tell(made restored) error {
 	if made.recovering {
 		fmt.Fprintln(w, "! "+node.RecoveryNotice)
 	}
-	_, err = fmt.Fprintf(w, "  next: amends fsck --home %s\n", problem.Quoted(string(r.home)))
+	next := "fsck"
+	if made.recovering {
+		next = "recover"
+	}
+	_, err = fmt.Fprintf(w, "  next: amends %s --home %s\n", next, problem.Quoted(string(r.home)))
 	return err
 }

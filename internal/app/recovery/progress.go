@@ -1,0 +1,120 @@
+package recovery
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"time"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/problem"
+)
+
+// progress is what earlier runs of the same recovery have established. Without it a run shows
+// everything again, and revokes.
+type progress struct {
+	StartedAt time.Time       `json:"started_at"`
+	Shown     map[string]bool `json:"shown"` // references of the payments that only a rail knows of
+	Whole     bool            `json:"whole"` // the old log was appended, and no rail knows of a later payment
+}
+
+// Appended is the result of AppendTails.
+type Appended struct {
+	node.Tail
+	Skipped []string // why logs were not appended
+}
+
+// AppendTails appends the surviving logs among the request's events. The ledger must be closed.
+// What cannot be appended whole is left to Run, which applies its most important events again.
+func AppendTails(ctx context.Context, h node.Home, request Request) (all Appended, err error) {
+	for _, name := range request.Events {
+		if _, err := os.Stat(node.Home(name).Log()); err != nil {
+			continue
+		}
+		tail, err := h.AppendTail(ctx, node.Home(name), request.DryRun)
+		if errors.Is(err, node.ErrNoTail) {
+			all.Skipped = append(all.Skipped, fmt.Sprintf("--events %s: %v", name, err))
+			continue
+		}
+		if err != nil {
+			return all, err
+		}
+		all.Events, all.Whole = all.Events+tail.Events, all.Whole || tail.Whole
+	}
+	return all, nil
+}
+
+func (r *run) loadProgress(context.Context) error {
+	if !r.state.Active {
+		return nil
+	}
+	stored, err := r.o.Home.RecoveryProgress().Load()
+	if startedAt := timeOf(r.state.StartedAt); err != nil || json.Unmarshal(stored, &r.progress) != nil || !r.progress.StartedAt.Equal(startedAt) {
+		r.progress = progress{StartedAt: startedAt, Shown: map[string]bool{}}
+	}
+	tails := r.request.Appended
+	r.progress.Whole = r.progress.Whole || tails.Whole && !r.request.DryRun
+	r.report.Appended, r.report.Check = tails.Events, append(r.report.Check, tails.Skipped...)
+	return nil
+}
+
+func (r *run) saveProgress(context.Context) error {
+	if !r.state.Active {
+		return nil
+	}
+	stored, err := json.Marshal(r.progress)
+	if err != nil {
+		return err
+	}
+	return r.o.Home.RecoveryProgress().Save(stored)
+}
+
+// showFirst reports whether a lost payment has to wait for the next run, because no input of the
+// operator names it and no run has shown it. A booking is final.
+func (r *run) showFirst(paid domain.StatementLine, merchant string) bool {
+	r.progress.Whole = false // the old log does not have it
+	if !r.state.Active || r.ownerOf(paid.Reference).merchant != "" || r.progress.Shown[paid.Reference] {
+		return false
+	}
+	r.progress.Shown[paid.Reference] = true
+	if r.request.DryRun || r.request.Force {
+		return false
+	}
+	r.unresolved("payment %s of %s is not booked yet, because its order is unknown: supply it with --payouts or --events, "+
+		"or run amends recover again to book it for %s without one", paid.Reference, paid.Money, merchant)
+	return true
+}
+
+// revokeLinks revokes the links that can still be claimed, since the log may have lost their
+// revocation. That happens on resuming: until then no link works, and a surviving log may turn up.
+func (r *run) revokeLinks(ctx context.Context) error {
+	if !r.state.Active || r.progress.Whole || r.request.DryRun && r.request.Appended.Whole {
+		return nil
+	}
+	open, err := r.unsubmitted(ctx)
+	if err != nil {
+		return err
+	}
+	var waiting int64
+	for _, p := range open {
+		if p.Claim != types.ClaimRequired || p.Status != string(domain.Authorized) || r.booked[p.PayoutNo] {
+			continue
+		}
+		if !r.resumes() {
+			waiting++
+			continue
+		}
+		if _, err := r.o.Ledger.Merchant(p.Merchant).RevokeClaimLink(ctx, p.PayoutNo, "it may have been revoked in the period that a restore lost"); err != nil {
+			return err
+		}
+		r.did(Action{Action: actionLinkRevoked, Merchant: p.Merchant, Subject: p.PayoutNo, OrderNo: p.OrderNo})
+	}
+	if waiting > 0 {
+		r.report.Check = append(r.report.Check, "resuming revokes "+problem.Counted(waiting, "open claim link")+": reissue those that are still wanted")
+	}
+	return nil
+}
