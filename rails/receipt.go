@@ -35,6 +35,7 @@ type Receipt struct {
 type NoReceipt struct {
 	Reason string // such as domain.NoReceiptTooOld
 	Code   string // the provider's error code, if any
+	Detail string // the provider's explanation, if any, without account numbers
 }
 
 func (e *NoReceipt) Error() string { return "no receipt: " + e.Reason + " " + e.Code }

@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -65,6 +66,10 @@ func Connect(ctx context.Context, config *pgx.ConnConfig, begin string) (*pgx.Co
 	return conn, nil
 }
 
+// poolerRefusals are PgBouncer's messages that waiting does not clear. It reports them with the same
+// code, 08P01, as a server that is down or full.
+var poolerRefusals = []string{"unsupported startup parameter", "authentication failed", "no such database", "no such user", "SSL required", "login rejected"}
+
 // whyNot tells a server that says no from one that does not answer, or is only just
 // starting or full (https://www.postgresql.org/docs/current/errcodes-appendix.html).
 func whyNot(err error) error {
@@ -74,8 +79,7 @@ func whyNot(err error) error {
 		case "28", "3D", "42": // authorization, no such database, permission
 			return ErrUnusable
 		}
-		// What PgBouncer does not pass on; it has one code for all that it says.
-		if strings.Contains(said.Message, "unsupported startup parameter") {
+		if slices.ContainsFunc(poolerRefusals, func(text string) bool { return strings.Contains(said.Message, text) }) {
 			return ErrUnusable
 		}
 	}

@@ -104,7 +104,9 @@ func New(o Options) (*Rail, error) {
 		// number without a word, and Alipay would refuse every call.
 		*text, _ = pasted.PEM(*text)
 	}
-	client, err := alipay.New(o.App, o.Key, false, alipay.WithSandboxGateway(o.Address), alipay.WithHTTPClient(o.Client), alipay.WithTimeLocation(beijing))
+	// Alipay reads the charset before the body. Its own SDKs put it in the URL; the library has it only
+	// in Content-Type, and one release lost it there.
+	client, err := alipay.New(o.App, o.Key, false, alipay.WithSandboxGateway(o.Address+"?charset=utf-8"), alipay.WithHTTPClient(o.Client), alipay.WithTimeLocation(beijing))
 	if err != nil {
 		return fail("the application's private key is not an RSA key in PKCS #1 or #8 format")
 	}
@@ -222,6 +224,8 @@ type answer struct {
 	Bill      string  `json:"bill_download_url"` // of a statement
 	FileID    string  `json:"file_id"`           // of an application for a receipt
 	Download  string  `json:"download_url"`      // of a receipt
+
+	ReceiptError string `json:"error_message"`
 }
 
 // decimal is an amount, for which Alipay shows "12.30" in some answers and 12.3 in others.

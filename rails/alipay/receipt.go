@@ -14,21 +14,24 @@ import (
 
 var _ rails.Receipter = (*Rail)(nil)
 
+// businessFailed is the gateway's code for a valid call that the service refused.
+const businessFailed alipay.Code = "40004"
+
 // Receipt implements rails.Receipter. Alipay gives no hash of the file.
 func (r *Rail) Receipt(ctx context.Context, of rails.ReceiptRequest) (out rails.Receipt, err error) {
 	if out.Application = of.Application; out.Application == "" {
 		if out.Application, err = r.applyForReceipt(ctx, of); err != nil {
-			return out, receiptError(err)
+			return out, fmt.Errorf("receipt: %w", err)
 		}
 	}
 	a, err := r.askReceipt(ctx, alipay.NewPayload("alipay.data.bill.ereceipt.query").AddBizField("file_id", out.Application))
 	switch {
 	case err != nil:
-		return out, receiptError(err)
+		return out, fmt.Errorf("receipt: %w", err)
 	case a.Status == "INIT", a.Status == "PROCESS":
 		return out, nil
 	case a.Status != "SUCCESS":
-		return out, provider.ReceiptFailed(a.Status)
+		return out, provider.ReceiptRefused(a.Status, a.ReceiptError)
 	}
 	file, err := r.download(ctx, a.Download, domain.MaxAttachmentBytes) // at once: the link expires within half a minute
 	if err := provider.CheckReceipt(file, err); err != nil {
@@ -62,14 +65,11 @@ func (r *Rail) askReceipt(ctx context.Context, what alipay.Param) (*answer, erro
 	a, err := r.ask(ctx, what, rails.Account{})
 	if err == nil && a.Code != alipay.CodeSuccess {
 		err = a.refused(rails.Account{})
+		// Only a signed refusal of this receipt is final. A wrong clock, certificate or permission
+		// can be repaired, and an unsigned error may be a proxy's.
+		if t := rails.TroubleOf(err); t != nil && a.Code == businessFailed && t.Code != "SYSTEM_BUSY" {
+			err = provider.ReceiptRefused(t.Code, a.Message)
+		}
 	}
 	return a, err
-}
-
-// receiptError makes a refusal final, unless Alipay is only busy.
-func receiptError(err error) error {
-	if t := rails.TroubleOf(err); t != nil && t.Code != "SYSTEM_BUSY" {
-		return provider.ReceiptFailed(t.Code)
-	}
-	return fmt.Errorf("receipt: %w", err)
 }

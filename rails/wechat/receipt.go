@@ -11,6 +11,7 @@ import (
 	"hash"
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 	"time"
 
@@ -64,17 +65,21 @@ func (r *Rail) Receipt(ctx context.Context, of rails.ReceiptRequest) (rails.Rece
 	case state.State == "GENERATING":
 		return applied, nil
 	case state.State != "FINISHED":
-		return applied, provider.ReceiptFailed(cmp.Or(rails.CodeText(state.Fail), state.State))
+		return applied, provider.ReceiptRefused(cmp.Or(rails.CodeText(state.Fail), state.State), state.Fail)
 	}
 	file, err := r.downloadReceipt(ctx, &state)
 	applied.PDF = file
 	return applied, err
 }
 
-// receiptError makes a refusal final. WeChat says that repeating the application does not help.
+// passing are the refusals that end by themselves, or when the operator has repaired the set-up.
+var passing = []string{"SYSTEM_ERROR", "FREQUENCY_LIMIT", "SIGN_ERROR", "NO_AUTH"}
+
+// receiptError makes WeChat's own refusal final: it says that repeating the application does not
+// help. An unsigned one may be a proxy's.
 func receiptError(err error) error {
-	if refused, ok := errors.AsType[*refusal](err); ok && refused.code != "SYSTEM_ERROR" && refused.code != "FREQUENCY_LIMIT" {
-		return provider.ReceiptFailed(refused.code)
+	if refused, ok := errors.AsType[*refusal](err); ok && refused.signed && !slices.Contains(passing, refused.code) {
+		return provider.ReceiptRefused(refused.code, refused.message)
 	}
 	return fmt.Errorf("receipt: %w", err)
 }

@@ -24,18 +24,20 @@ func TestReceipt(t *testing.T) {
 		calls  int // until the result; maxCalls + 1: there is none
 		none   rails.NoReceipt
 	}{
-		"at once":      {calls: 1},
-		"later, SM3":   {fake: fakewechat.Receipts{Generating: 2, SM3: true}, calls: 3},
-		"busy":         {fake: fakewechat.Receipts{Errors: []string{"SYSTEM_ERROR", "FREQUENCY_LIMIT_EXCEED"}}, calls: 3},
-		"other file":   {fake: fakewechat.Receipts{Served: []byte("%PDF-1.4 forged")}, calls: maxCalls + 1},
-		"other, SM3":   {fake: fakewechat.Receipts{Served: []byte("%PDF-1.4 forged"), SM3: true}, calls: maxCalls + 1},
-		"too large":    {fake: fakewechat.Receipts{Served: make([]byte, domain.MaxAttachmentBytes+1)}, calls: 1, none: failed("FILE_TOO_LARGE")},
-		"foreign host": {fake: fakewechat.Receipts{Host: "localhost"}, calls: 1, none: failed("FOREIGN_DOWNLOAD_URL")},
-		"failed":       {fake: fakewechat.Receipts{Fail: "INTERNAL"}, calls: 1, none: failed("INTERNAL")},
-		"unknown":      {change: func(r *rails.ReceiptRequest) { r.Reference = "P2" }, calls: 1, none: failed("NOT_FOUND")},
-		"no name":      {change: func(r *rails.ReceiptRequest) { r.Named = false }, calls: 1, none: rails.NoReceipt{Reason: domain.NoReceiptNoName}},
-		"below 0.30":   {change: func(r *rails.ReceiptRequest) { r.Money.Minor = 29 }, calls: 1, none: rails.NoReceipt{Reason: domain.NoReceiptNoName}},
-		"too old":      {change: func(r *rails.ReceiptRequest) { r.PaidAt = r.PaidAt.AddDate(0, -6, -5) }, calls: 1, none: rails.NoReceipt{Reason: domain.NoReceiptTooOld}},
+		"at once":       {calls: 1},
+		"later, SM3":    {fake: fakewechat.Receipts{Generating: 2, SM3: true}, calls: 3},
+		"busy":          {fake: fakewechat.Receipts{Errors: []string{"SYSTEM_ERROR", "FREQUENCY_LIMIT_EXCEED"}}, calls: 3},
+		"our fault":     {fake: fakewechat.Receipts{Errors: []string{"SIGN_ERROR", "NO_AUTH"}}, calls: 3},
+		"with a reason": {fake: fakewechat.Receipts{Fail: "单据不支持"}, calls: 1, none: failed("FAILED")},
+		"other file":    {fake: fakewechat.Receipts{Served: []byte("%PDF-1.4 forged")}, calls: maxCalls + 1},
+		"other, SM3":    {fake: fakewechat.Receipts{Served: []byte("%PDF-1.4 forged"), SM3: true}, calls: maxCalls + 1},
+		"too large":     {fake: fakewechat.Receipts{Served: make([]byte, domain.MaxAttachmentBytes+1)}, calls: 1, none: failed("FILE_TOO_LARGE")},
+		"foreign host":  {fake: fakewechat.Receipts{Host: "localhost"}, calls: 1, none: failed("FOREIGN_DOWNLOAD_URL")},
+		"failed":        {fake: fakewechat.Receipts{Fail: "INTERNAL"}, calls: 1, none: failed("INTERNAL")},
+		"unknown":       {change: func(r *rails.ReceiptRequest) { r.Reference = "P2" }, calls: 1, none: failed("NOT_FOUND")},
+		"no name":       {change: func(r *rails.ReceiptRequest) { r.Named = false }, calls: 1, none: rails.NoReceipt{Reason: domain.NoReceiptNoName}},
+		"below 0.30":    {change: func(r *rails.ReceiptRequest) { r.Money.Minor = 29 }, calls: 1, none: rails.NoReceipt{Reason: domain.NoReceiptNoName}},
+		"too old":       {change: func(r *rails.ReceiptRequest) { r.PaidAt = r.PaidAt.AddDate(0, -6, -5) }, calls: 1, none: rails.NoReceipt{Reason: domain.NoReceiptTooOld}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f, r := connect(t, false)
@@ -62,7 +64,10 @@ func TestReceipt(t *testing.T) {
 					break
 				}
 			}
-			if calls != c.calls || *none != c.none {
+			if name == "with a reason" && !strings.Contains(none.Detail, c.fake.Fail) {
+				t.Errorf("the reason is lost: %+v", none)
+			}
+			if none.Detail = ""; calls != c.calls || *none != c.none {
 				t.Errorf("%+v after %d calls, want %+v after %d", *none, calls, c.none, c.calls)
 			}
 		})

@@ -44,6 +44,9 @@ func (j *job) attachReceipt(ctx context.Context) (pause time.Duration, err error
 	}
 	pdf, waited, err := j.ask(ctx, rail)
 	none, final := errors.AsType[*rails.NoReceipt](err)
+	if final && none.Detail != "" {
+		slog.Warn("receipts: the provider refused", "payout", h.Record.Payout, "rail", h.Record.Rail, "code", none.Code, "reason", none.Detail)
+	}
 	switch {
 	case pdf != nil:
 		return 0, j.attach(ctx, kind+":"+h.Record.Payout, kind, attachment.File{Name: "receipt-" + h.Record.Payout + ".pdf", Content: pdf})

@@ -28,6 +28,15 @@ func ReceiptFailed(code string) error {
 	return &rails.NoReceipt{Reason: domain.NoReceiptProviderFailed, Code: Truncate(rails.CodeText(code), domain.MaxIDBytes)}
 }
 
+// ReceiptRefused is ReceiptFailed with the provider's message.
+func ReceiptRefused(code, message string) error {
+	failed := ReceiptFailed(code).(*rails.NoReceipt)
+	if message != code && message != "" {
+		failed.Detail = Explain("the provider issued no receipt", message, rails.Account{})
+	}
+	return failed
+}
+
 // CheckReceipt judges the download of a receipt. Only its size is final: an expired link or an error
 // page is gone at the next try.
 func CheckReceipt(file []byte, err error) error {

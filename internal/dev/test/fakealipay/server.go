@@ -2,6 +2,7 @@
 package fakealipay
 
 import (
+	"cmp"
 	"crypto"
 	"crypto/rand"
 	"crypto/rsa"
@@ -13,6 +14,7 @@ import (
 	"fmt"
 	"io"
 	"maps"
+	"mime"
 	"net/http"
 	"net/http/httptest"
 	"net/url"
@@ -139,6 +141,12 @@ func (f *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	method := r.PostForm.Get("method")
+	// Without a charset in the URL or in Content-Type the gateway decodes the body otherwise, and the
+	// signature of Chinese text fails (github.com/smartwalle/alipay/issues/258).
+	_, media, _ := mime.ParseMediaType(r.Header.Get("Content-Type"))
+	if !strings.EqualFold(cmp.Or(r.URL.Query().Get("charset"), media["charset"]), "utf-8") {
+		r.PostForm.Set("sign", "")
+	}
 	body, signed := f.handle(method, r.PostForm)
 	if method == oauthToken && strings.Contains(body, "sub_code") {
 		method = "error"
