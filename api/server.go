@@ -158,6 +158,8 @@ type Options struct {
 	Rail func(name string) rails.Rail
 	// PayeeKinds lists the kinds of account that a merchant's rail pays. Optional: it pays any.
 	PayeeKinds func(merchant string) []string
+	// PublicURL is the scheme and host at which people reach the service. Optional.
+	PublicURL string
 	// ClaimURL derives the claim link with a number. Optional: claims are not enabled.
 	ClaimURL func(merchant, payout string, number int) string
 	// Texts reads what the provider of texts tells of them. Optional: it tells nothing.

@@ -271,14 +271,17 @@ func TestGuessingTokens(t *testing.T) {
 		}
 	}
 	for _, path := range []string{"/v1/merchants/m1", "/nowhere"} {
-		if got := from("192.0.2.1:2000", asOwner, path); got != 429 {
+		if got := from("192.0.2.1:2000", asOwner, path); got == 429 || got == 401 {
+			t.Errorf("after many guesses a valid token gets %d at %s", got, path)
+		}
+		if got := from("192.0.2.1:2000", "guess", path); got != 429 {
 			t.Errorf("after many guesses %s answers %d", path, got)
 		}
 	}
 	if got := from("192.0.2.2:1000", asOwner, "/v1/merchants/m1"); got != 200 {
 		t.Errorf("another address: %d", got)
 	}
-	if !regexp.MustCompile(`"request_id":"[^"]+","reason":`).MatchString(w.log.String()) {
+	if !regexp.MustCompile(`"request_id":"[^"]+","address":"192.0.2.1:1000","reason":`).MatchString(w.log.String()) {
 		t.Error("the log does not say which requests were refused")
 	}
 	for range 20 {

@@ -43,7 +43,7 @@ func keepSession(w http.ResponseWriter, r *http.Request, session types.SessionTo
 // dropCookies deletes those of the named cookies that the browser has.
 func dropCookies(w http.ResponseWriter, r *http.Request, names ...string) {
 	for _, name := range names {
-		if _, err := r.Cookie(name); err == nil {
+		if _, err := cookieOf(r, name); err == nil {
 			k := cookie(r, name, "")
 			k.MaxAge = -1
 			http.SetCookie(w, k)

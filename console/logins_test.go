@@ -35,7 +35,7 @@ func (s *site) shownText(page shown, id string) string {
 func (s *site) join(link, name string) (*browser, shown) {
 	s.t.Helper()
 	b, path := s.browser(), strings.TrimPrefix(link, s.URL)
-	if page := b.get(path); page.status != http.StatusOK || page.header.Get("Referrer-Policy") != "no-referrer" {
+	if page := b.get(path); page.status != http.StatusOK || page.header.Get("Referrer-Policy") != "same-origin" {
 		s.t.Fatalf("open the link: %d: %s", page.status, page.html)
 	}
 	_, code, _ := strings.Cut(path, "code=")

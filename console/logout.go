@@ -60,7 +60,7 @@ func (c *Console) logOut(w http.ResponseWriter, r *http.Request) {
 // providerLogout is the address that ends the provider's session, by OpenID Connect RP-Initiated
 // Logout 1.0; "" if the login had no provider or the provider has no such address.
 func (c *Console) providerLogout(r *http.Request) string {
-	k, err := r.Cookie(providerCookie)
+	k, err := cookieOf(r, providerCookie)
 	if err != nil {
 		return ""
 	}
@@ -87,6 +87,9 @@ func (c *Console) providerLogout(r *http.Request) string {
 	q := to.Query()
 	q.Set("client_id", c.gates[i].ClientID)
 	q.Set("post_logout_redirect_uri", originOf(r)+Root+"/login")
+	if issuer, err := url.Parse(c.gates[i].Issuer); err == nil && strings.Contains(issuer.Host, "cognito-idp.") {
+		q.Set("logout_uri", originOf(r)+Root+"/login") // Amazon Cognito ignores the standard parameter
+	}
 	if idToken != "" {
 		q.Set("id_token_hint", idToken)
 	}

@@ -67,7 +67,7 @@ func TestPages(t *testing.T) {
 func TestHeaders(t *testing.T) {
 	got := newSite(t).as(apitest.Agent).get("/console/pay")
 	for name, want := range map[string]string{
-		"Content-Security-Policy": contentPolicy, "X-Content-Type-Options": "nosniff", "Referrer-Policy": "no-referrer", "Cache-Control": "no-store",
+		"Content-Security-Policy": contentPolicy, "X-Content-Type-Options": "nosniff", "Referrer-Policy": "same-origin", "Cache-Control": "no-store",
 	} {
 		if got.header.Get(name) != want {
 			t.Errorf("%s: %q", name, got.header.Get(name))

@@ -178,7 +178,7 @@ func (c *Console) keepHandshake(w http.ResponseWriter, r *http.Request, h *hands
 
 // handshakeOf is the one that the browser kept; an empty one if it has none.
 func handshakeOf(r *http.Request) (h handshake) {
-	k, err := r.Cookie(handshakeCookie)
+	k, err := cookieOf(r, handshakeCookie)
 	if err != nil {
 		return h
 	}

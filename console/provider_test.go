@@ -82,7 +82,7 @@ func TestProvider(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, k := range b.Jar.Cookies(address) {
-			if k.Name == handshakeCookie {
+			if strings.HasPrefix(k.Name, handshakeCookie) {
 				t.Error("what the login began with is still there")
 			}
 		}

@@ -28,7 +28,7 @@ func (v *visit) noteSaved() {
 // takeSaved returns the pending confirmation, once; "" if there is none. The background
 // refresh of another tab leaves it alone.
 func (v *visit) takeSaved() string {
-	k, err := v.Cookie(savedCookie)
+	k, err := cookieOf(v.Request, savedCookie)
 	if err != nil || v.Header.Get("Amends-Position") != "" {
 		return ""
 	}

@@ -2,6 +2,7 @@ package console
 
 import (
 	"net/http"
+	"net/url"
 	"strconv"
 	"strings"
 	"time"
@@ -29,9 +30,23 @@ const (
 // cookie is one of ours, for the console alone.
 func cookie(r *http.Request, name, value string) *http.Cookie {
 	return &http.Cookie{
-		Name: name, Value: value, Path: Root, HttpOnly: true, SameSite: http.SameSiteLaxMode,
+		Name: cookieName(r, name), Value: value, Path: Root, HttpOnly: true, SameSite: http.SameSiteLaxMode,
 		Secure: overTLS(r),
 	}
+}
+
+// cookieName adds the port, if the address has one. Browsers share cookies among a host's ports, so
+// two ledgers there would otherwise end each other's logins.
+func cookieName(r *http.Request, name string) string {
+	if port := (&url.URL{Host: r.Host}).Port(); port != "" {
+		return name + "-" + port
+	}
+	return name
+}
+
+// cookieOf returns the browser's value of a cookie that cookie made.
+func cookieOf(r *http.Request, name string) (*http.Cookie, error) {
+	return r.Cookie(cookieName(r, name))
 }
 
 // overTLS tells whether the browser speaks TLS, to us or to a proxy. One that says so
@@ -43,12 +58,12 @@ func overTLS(r *http.Request) bool {
 // tokenOf is the token of a request, "" if it has none. One that says that a second
 // factor was proved goes first while it lives.
 func tokenOf(r *http.Request) string {
-	if proved, err := r.Cookie(provedCookie); err == nil && proved.Value != "" {
+	if proved, err := cookieOf(r, provedCookie); err == nil && proved.Value != "" {
 		return proved.Value
 	}
 	var token strings.Builder
 	for i := range tokenCookies {
-		part, err := r.Cookie(tokenPart(i))
+		part, err := cookieOf(r, tokenPart(i))
 		if err != nil {
 			break
 		}
@@ -70,7 +85,7 @@ func keepToken(w http.ResponseWriter, r *http.Request, token string, until *time
 	if len(token) > tokenCookies*cookieRoom {
 		return false
 	}
-	if _, err := r.Cookie(provedCookie); err == nil { // it was of the token before
+	if _, err := cookieOf(r, provedCookie); err == nil { // it was of the token before
 		k := cookie(r, provedCookie, "")
 		k.MaxAge = -1
 		http.SetCookie(w, k)
@@ -79,7 +94,7 @@ func keepToken(w http.ResponseWriter, r *http.Request, token string, until *time
 		part := token[:min(len(token), cookieRoom)]
 		token = token[len(part):]
 		if part == "" {
-			if _, err := r.Cookie(tokenPart(i)); err != nil {
+			if _, err := cookieOf(r, tokenPart(i)); err != nil {
 				continue // there is none to take back
 			}
 		}
@@ -96,7 +111,7 @@ func keepToken(w http.ResponseWriter, r *http.Request, token string, until *time
 
 // languageOf is what a person chose, else what the browser asks for.
 func languageOf(r *http.Request) explain.Lang {
-	if k, err := r.Cookie(languageCookie); err == nil {
+	if k, err := cookieOf(r, languageCookie); err == nil {
 		if lang, ok := explain.Parse(k.Value); ok {
 			return lang
 		}

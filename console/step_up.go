@@ -59,7 +59,7 @@ func (c *Console) stepUp(w http.ResponseWriter, r *http.Request) {
 	http.SetCookie(w, k)
 	next.Header.Del("Cookie")
 	for _, old := range r.Cookies() {
-		if old.Name != provedCookie {
+		if old.Name != k.Name {
 			next.AddCookie(old)
 		}
 	}

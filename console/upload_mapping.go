@@ -155,7 +155,7 @@ const mappingLife = 365 * 24 * 60 * 60
 // one with the same headings for the merchant. A cookie holds it, so every node has it.
 func (u *upload) recallMapping(v *visit, in *importer.Table) {
 	u.memory = "amends_mapping_" + hashOf(v.merchant.ID()+"\n"+columns.Headings(in.Header))
-	k, err := v.Cookie(u.memory)
+	k, err := cookieOf(v.Request, u.memory)
 	if err != nil || v.PostFormValue("content") != "" {
 		return
 	}

@@ -148,7 +148,7 @@ func (v *visit) postedMerchant() string {
 // what a live page was told of.
 func (v *visit) fresh() client.Option {
 	text := v.Header.Get("Amends-Position")
-	if k, err := v.Cookie(positionCookie); err == nil && text == "" {
+	if k, err := cookieOf(v.Request, positionCookie); err == nil && text == "" {
 		text = k.Value
 	}
 	n, _ := strconv.ParseInt(text, 10, 64) // what is no number is no wish

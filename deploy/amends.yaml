@@ -5,7 +5,11 @@
 home: /var/lib/amends
 
 serve:
-  # For use behind a local TLS proxy. A non-loopback address requires tls_cert and tls_key.
+  # Serves this name over HTTPS on ports 443 and 80, with a certificate from Let's Encrypt.
+  # domain: ledger.shop.example
+  # Or, behind a proxy, the address at which people reach it:
+  # url: https://ledger.shop.example
+  # For metrics and a local proxy. A non-loopback address requires tls_cert and tls_key.
   listen: 127.0.0.1:8787
   # tls_cert: /etc/amends/tls/fullchain.pem
   # tls_key: /etc/amends/tls/privkey.pem

@@ -45,15 +45,15 @@ var Defaults = Config{
 
 // Limits are the rates of a Config, kept. Its methods may be called concurrently.
 type Limits struct {
-	person, system, merchant, failed *Limiter
-	routes                           map[string]*Limiter
+	person, system, merchant, failed, invalid *Limiter
+	routes                                    map[string]*Limiter
 }
 
 // New makes limits of a configuration.
 func New(c Config) *Limits {
 	l := &Limits{
 		person: NewLimiter(c.Person, 0), system: NewLimiter(c.System, 0), merchant: NewLimiter(c.Merchant, 0),
-		failed: NewLimiter(c.Failed, 0), routes: map[string]*Limiter{},
+		failed: NewLimiter(c.Failed, 0), invalid: NewLimiter(c.Failed, 0), routes: map[string]*Limiter{},
 	}
 	for operation, rate := range c.Routes {
 		l.routes[operation] = NewLimiter(rate, 0)
@@ -115,13 +115,20 @@ const rowsOfOne = 20
 // BatchCost is the cost of a batch of so many rows.
 func BatchCost(rows int) int { return 1 + rows/rowsOfOne }
 
-// Refused is how long an address has to wait before another token of it is looked
-// at, 0 if it has not to. Ask before the token is verified.
+// InvalidToken counts a token that failed verification, and returns how long its address should
+// wait, or 0. The count is apart from that of CountRefused, so a program with a stale token does
+// not keep people at its address from logging in.
+func (l *Limits) InvalidToken(address string, now time.Time) time.Duration {
+	return l.invalid.Allow(network(address), 1, now)
+}
+
+// Refused is how long an address has to wait before another login from it is
+// checked, 0 if it has not to. Ask before the password is verified.
 func (l *Limits) Refused(address string, now time.Time) time.Duration {
 	return l.failed.Wait(network(address), now)
 }
 
-// CountRefused counts a token that was refused. Don't count those of kind
+// CountRefused counts a login that was refused. Don't count those of kind
 // unavailable: they are nobody's fault.
 func (l *Limits) CountRefused(address string, now time.Time) {
 	l.failed.Allow(network(address), 1, now)

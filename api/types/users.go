@@ -33,6 +33,7 @@ type MemberInvite struct {
 type Invitation struct {
 	Code      string      `json:"code,omitempty" doc:"The secret of the link. Returned only when the link is created"`
 	Path      string      `json:"path,omitempty" doc:"The link, relative to the console's origin. Returned only when the link is created"`
+	Origin    string      `json:"origin,omitempty" doc:"The server's public address, if it has one. Returned with path"`
 	Grants    *Membership `json:"grants,omitempty" doc:"Omitted for a password reset"`
 	User      string      `json:"user,omitempty" doc:"The existing login whose password the link can set"`
 	SetUp     bool        `json:"set_up,omitempty" doc:"Whether the link creates the first administrator"`

@@ -19,6 +19,8 @@ contents:
   - {src: "${SOURCE}/deploy/amends.yaml", dst: /etc/amends/amends.yaml, expand: true, type: "config|noreplace", file_info: {mode: 0640}}
   - {src: "${SOURCE}/deploy/prometheus-rules.yml", dst: /usr/share/amends/prometheus-rules.yml, expand: true, file_info: {mode: 0644}}
   - {src: "${SOURCE}/deploy/grafana-dashboard.json", dst: /usr/share/amends/grafana-dashboard.json, expand: true, file_info: {mode: 0644}}
+  - {src: "${SOURCE}/deploy/nginx.conf", dst: /usr/share/amends/nginx.conf, expand: true, file_info: {mode: 0644}}
+  - {src: "${SOURCE}/deploy/Caddyfile", dst: /usr/share/amends/Caddyfile, expand: true, file_info: {mode: 0644}}
   - {src: "${SOURCE}/LICENSE", dst: /usr/share/doc/amends/copyright, expand: true, file_info: {mode: 0644}}
 scripts:
   postinstall: deploy/package/postinstall.sh

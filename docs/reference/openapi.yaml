@@ -3804,6 +3804,9 @@ components:
         merchant_name:
           description: Name of the merchant in grants. Returned only when the link is checked
           type: string
+        origin:
+          description: The server's public address, if it has one. Returned with path
+          type: string
         path:
           description: The link, relative to the console's origin. Returned only when the link is created
           type: string

@@ -15,10 +15,11 @@ import (
 // Deps is what the routes need. A field named like one of api.Options has its meaning.
 type Deps struct {
 	*route.Commands
-	Store   eventstore.Store
-	Users   func(context.Context) (users.Stores, error)
-	Factors *totp.Guard
-	StepUp  func(identity.Principal) (token string, expires time.Time, err error)
+	Store     eventstore.Store
+	Users     func(context.Context) (users.Stores, error)
+	Factors   *totp.Guard
+	PublicURL string
+	StepUp    func(identity.Principal) (token string, expires time.Time, err error)
 }
 
 // Handlers serves the routes.

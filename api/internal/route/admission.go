@@ -122,14 +122,9 @@ func (s *Router) admit(r *http.Request, entry access.Entry, merchant string) (*C
 	if owned(r.Context()) {
 		return s.admitOwner(r, entry, merchant)
 	}
-	from := stranger(r)
-	if wait := s.mistrusts(from); wait > 0 {
-		return nil, tooOften(wait)
-	}
 	inprocess.Authorize(r, entry.Operation)
 	principal, err := s.Identify(r.Context(), r.Header)
 	if err != nil {
-		s.CountRefused(from, err)
 		return nil, s.unidentified(r, err)
 	}
 	if p := readable(r); p != nil {
@@ -183,8 +178,8 @@ func tooOften(wait time.Duration) *Problem {
 	return p.Retry(int((wait + time.Second - 1) / time.Second))
 }
 
-// mistrusts is how long no token of an address is looked at, for too many that were
-// none.
+// mistrusts is how long an address must wait after too many wrong passwords or links. Those can be
+// guessed, so the limit applies before they are checked.
 func (s *Router) mistrusts(address string) time.Duration {
 	if s.Limits == nil || address == "" {
 		return 0
@@ -192,8 +187,7 @@ func (s *Router) mistrusts(address string) time.Duration {
 	return s.Limits.Refused(address, s.Clock.Now())
 }
 
-// CountRefused counts a token that was refused, and not one that could not be looked
-// at.
+// CountRefused counts a password or link that was refused, and not one that could not be checked.
 func (s *Router) CountRefused(address string, err error) {
 	if s.Limits != nil && address != "" && identity.KindOf(err) != identity.Unavailable && !errors.Is(err, clock.ErrJumped) {
 		s.Limits.CountRefused(address, s.Clock.Now())
@@ -325,7 +319,14 @@ func (s *Router) unidentified(r *http.Request, err error) *Problem {
 	if identity.KindOf(err) == identity.Unavailable || errors.Is(err, context.DeadlineExceeded) {
 		return NewProblem(http.StatusServiceUnavailable, "TOKENS_UNAVAILABLE", identity.UnavailableText, "").Retry(5)
 	}
-	s.Log.InfoContext(r.Context(), "api: authentication failed", "request_id", r.Header.Get(RequestHeader), "reason", err)
+	// Only now is the limit applied: others at the same address may have valid tokens.
+	from := stranger(r)
+	if s.Limits != nil && from != "" {
+		if wait := s.Limits.InvalidToken(from, s.Clock.Now()); wait > 0 {
+			return tooOften(wait)
+		}
+	}
+	s.Log.InfoContext(r.Context(), "api: authentication failed", "request_id", r.Header.Get(RequestHeader), "address", from, "reason", err)
 	return NewProblem(http.StatusUnauthorized, "UNAUTHENTICATED", identity.PublicText, "send Authorization: Bearer TOKEN; create a token with amends token issue")
 }
 

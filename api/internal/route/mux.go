@@ -72,17 +72,11 @@ func cleaned(p string) string {
 // unknownRoute answers what no route takes; allowed are the methods that the path has.
 // Without a token nobody learns which paths and methods there are.
 func (s *Router) unknownRoute(w http.ResponseWriter, r *http.Request, allowed ...string) {
-	from := stranger(r)
-	if wait := s.mistrusts(from); wait > 0 {
-		tooOften(wait).Write(w)
-		return
-	}
 	if owned(r.Context()) { // a verb of another release
 		NewProblem(http.StatusNotFound, "NO_ROUTE", "no route for "+r.Method+" "+whole(r.URL.Path), "").Write(w)
 		return
 	}
 	if _, err := s.Identify(r.Context(), r.Header); err != nil {
-		s.CountRefused(from, err)
 		s.unidentified(r, err).Write(w)
 		return
 	}

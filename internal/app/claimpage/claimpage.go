@@ -97,6 +97,7 @@ func New(o Options) (*Pages, error) {
 		"GET " + root + "{token}/confirm":   (*visit).startConfirmation,
 		"GET " + callbackPath:               (*visit).callback,
 		"GET " + confirmPath:                (*visit).confirmation,
+		"POST " + confirmPath:               (*visit).bridgeFailed,
 		"GET " + returnPath:                 (*visit).endConfirmation,
 		"/":                                 func(*visit) error { return claims.ErrNotFound },
 	} {
@@ -213,16 +214,15 @@ func (v *visit) warn(event string, err error) {
 
 // lookup is the payout of the visit's token, within the rate limits.
 func (v *visit) lookup() (claims.View, error) {
-	client := clientOf(v.r)
-	if wait := v.limits.wrongLinks.Wait(client, v.now); wait > 0 {
-		return claims.View{}, rateLimited(wait)
-	}
 	if err := v.take(v.limits.reads); err != nil {
 		return claims.View{}, err
 	}
 	view, err := v.o.Claims.Lookup(v.r.Context(), v.token)
 	if errors.Is(err, claims.ErrNotFound) {
-		v.limits.wrongLinks.Allow(client, 1, v.now)
+		// A valid link is served whatever came from its address: many customers share a carrier's.
+		if wait := v.limits.wrongLinks.Allow(clientOf(v.r), 1, v.now); wait > 0 {
+			return view, rateLimited(wait)
+		}
 	}
 	return view, err
 }

@@ -168,8 +168,6 @@ func TestHeaders(t *testing.T) {
 func TestRateLimits(t *testing.T) {
 	s := newSite(t)
 	guesser, customer := s.browser(""), s.browser("")
-	guesser.header.Set("X-Forwarded-For", "198.51.100.1, 203.0.113.7")
-	customer.header.Set("X-Forwarded-For", "198.51.100.1")
 	count := func(n, status int, request func() reply) {
 		t.Helper()
 		for i := range n {
@@ -179,7 +177,8 @@ func TestRateLimits(t *testing.T) {
 		}
 	}
 	count(2*5, http.StatusNotFound, func() reply { return guesser.get(root + "wrong") }) // two nodes
-	count(2, http.StatusTooManyRequests, func() reply { return guesser.get(link) })
+	count(2, http.StatusTooManyRequests, func() reply { return guesser.get(root + "wrong") })
+	count(2, http.StatusOK, func() reply { return customer.get(link) }) // from the same address
 	count(2*20, http.StatusSeeOther, func() reply { return customer.post() })
 	count(2, http.StatusTooManyRequests, func() reply { return customer.post() })
 	s.clock.Advance(time.Minute)
@@ -188,7 +187,7 @@ func TestRateLimits(t *testing.T) {
 
 func TestClientAddress(t *testing.T) {
 	for peer, want := range map[string]string{
-		"127.0.0.1:1": "203.0.113.7", "10.0.0.2:1": "203.0.113.7", "198.51.100.1:1": "198.51.100.1", "[2001:db8::1:2]:1": "2001:db8::/64",
+		"10.0.0.2:1": "10.0.0.2", "198.51.100.1:1": "198.51.100.1", "[2001:db8::1:2]:1": "2001:db8::/64",
 	} {
 		if got := clientOf(&http.Request{RemoteAddr: peer, Header: http.Header{"X-Forwarded-For": {"192.0.2.1", "203.0.113.7"}}}); got != want {
 			t.Errorf("%s: got %s, want %s", peer, got, want)

@@ -65,6 +65,43 @@ func (v *visit) confirmation() error {
 	return nil
 }
 
+// bridgeFixes are what the operator does about the errors of WeChat's JS-SDK, and about "timeout".
+var bridgeFixes = [][2]string{
+	{"invalid url domain", "enter the claim pages' host as the service account's JS接口安全域名"},
+	{"invalid signature", "check the rail's appid and app_secret, and that the proxy does not change the address"},
+	{"permission denied", "the service account must be verified and bound to the merchant account"},
+	{"timeout", "WeChat's bridge did not answer; the customer should reopen the link in WeChat on a phone"},
+}
+
+// bridgeFailed logs why the dialog did not open, which only the customer's browser learns. The
+// text is the customer's, so only known ones are logged.
+func (v *visit) bridgeFailed() error {
+	if _, err := v.resume(); err != nil {
+		return err
+	}
+	view, err := v.lookup()
+	if err == nil {
+		err = v.take(v.limits.actions)
+	}
+	if err != nil {
+		return err
+	}
+	if v.needsBridge(view) {
+		reason, fix := "unknown", "open a link in WeChat, where the page shows the error"
+		for _, known := range bridgeFixes {
+			if strings.Contains(v.r.URL.Query().Get("error"), known[0]) {
+				reason, fix = known[0], known[1]
+			}
+		}
+		if reason == "invalid signature" {
+			v.o.OAuth[view.Rail].JSSDK.DoubtTicket(v.r.Context())
+		}
+		v.o.Log.Warn("claim page: WeChat did not open the confirmation", "rail", view.Rail, "reason", reason, "fix", fix)
+	}
+	v.w.WriteHeader(http.StatusNoContent)
+	return nil
+}
+
 // endConfirmation leads back to the link. WeChat's "ok" means only that the dialog was shown, so it
 // changes the wording and nothing else.
 func (v *visit) endConfirmation() error {

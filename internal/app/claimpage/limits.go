@@ -4,7 +4,6 @@ import (
 	"net/http"
 	"net/netip"
 	"strconv"
-	"strings"
 	"time"
 
 	"github.com/amends-ledger/amends/api/limit"
@@ -43,18 +42,11 @@ func (v *visit) take(l *limit.Limiter) error {
 	return nil
 }
 
-// clientOf is the client's address, or its /64 for IPv6. A loopback or private peer is taken for a
-// reverse proxy, which appends its own peer to X-Forwarded-For: otherwise one person's wrong links
-// would lock out every customer.
+// clientOf is the client's address, or its /64 for IPv6. The server has already looked behind
+// trusted proxies.
 func clientOf(r *http.Request) string {
 	peer, _ := netip.ParseAddrPort(r.RemoteAddr)
 	ip := peer.Addr().Unmap()
-	if ip.IsLoopback() || ip.IsPrivate() {
-		hops := strings.Join(r.Header.Values("X-Forwarded-For"), ",")
-		if last, err := netip.ParseAddr(strings.TrimSpace(hops[strings.LastIndexByte(hops, ',')+1:])); err == nil {
-			ip = last.Unmap()
-		}
-	}
 	if ip.Is6() {
 		return netip.PrefixFrom(ip.WithZone(""), 64).Masked().String()
 	}

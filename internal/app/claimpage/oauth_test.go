@@ -86,6 +86,12 @@ func TestConfirmation(t *testing.T) {
 	if got.attribute("data-call") == "" || strings.Contains(got.body, token) {
 		t.Errorf("want the bridge's page, without the token:\n%s", got.body)
 	}
+	b.send(http.MethodPost, confirmPath+"?error=config:invalid+url+domain+typed", "")
+	s.with(func() {
+		if log := s.log.String(); !strings.Contains(log, "JS接口安全域名") || strings.Contains(log, "typed") {
+			t.Errorf("want WeChat's reason in the log, and none of the browser's text: %s", log)
+		}
+	})
 	if got := b.get(b.get(returnPath + "?shown").location); got.attribute("data-state") != "shown" {
 		t.Errorf("after WeChat's ok the state is %s", got.attribute("data-state"))
 	}

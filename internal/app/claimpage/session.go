@@ -9,6 +9,7 @@ import (
 	"encoding/json"
 	"errors"
 	"net/http"
+	"net/url"
 	"strings"
 	"time"
 )
@@ -44,6 +45,9 @@ func cookieCipher(secret []byte) (cipher.AEAD, error) {
 // hosts of the domain from setting it.
 func (v *visit) cookie(name, value string, life time.Duration) *http.Cookie {
 	secure := strings.HasPrefix(v.o.Claims.BaseURL(), "https:")
+	if base, err := url.Parse(v.o.Claims.BaseURL()); err == nil && base.Port() != "" { // browsers share cookies among ports
+		name += "_" + base.Port()
+	}
 	if name = "amends_claim_" + name; secure {
 		name = "__Host-" + name
 	}

@@ -54,7 +54,7 @@ type linkFacts struct {
 // linkCommand completes a command that prints the link which create returns.
 func (a *app) linkCommand(cmd *cobra.Command, create func(context.Context, *call.Session, []string) (types.Invitation, error)) *cobra.Command {
 	var origin string
-	cmd.Flags().StringVar(&origin, "url", "", "`URL` at which people reach the server (default from the context or serve.listen)")
+	cmd.Flags().StringVar(&origin, "url", "", "`URL` at which people reach the server (default: its public address)")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		return a.dialUsers(cmd.Context(), func(ctx context.Context, s *call.Session) error {
 			invitation, err := create(ctx, s, args)
@@ -63,8 +63,12 @@ func (a *app) linkCommand(cmd *cobra.Command, create func(context.Context, *call
 			}
 			switch {
 			case origin != "":
+			case invitation.Origin != "":
+				origin = invitation.Origin
 			case a.AtServer():
 				origin = s.Address()
+			case a.PublicURL() != "":
+				origin = a.PublicURL()
 			case a.Settings.Text("serve.tls_cert") != "":
 				origin = "https://" + a.Settings.Text("serve.listen")
 			default:

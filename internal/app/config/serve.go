@@ -19,6 +19,12 @@ const (
 // Serving are those of amends serve.
 var Serving = []Setting{
 	{"serve.listen", "--listen", "AMENDS_SERVE_LISTEN", "127.0.0.1:8787", "address to listen on; port 0 selects a free port. Must be a loopback address without TLS", checkHostPort},
+	{"serve.domain", "--domain", "AMENDS_SERVE_DOMAIN", "", "public DNS name to serve over HTTPS, with a certificate from Let's Encrypt, whose terms you thereby accept. serve.listen remains, for metrics and local clients", checkDomain},
+	{"serve.url", "", "AMENDS_SERVE_URL", "", "public address behind a proxy, such as https://ledger.shop.example, without a path. Links, cookies and origin checks derive from it. Defaults to that of serve.domain", checkPublicURL},
+	{"serve.trusted_proxies", "", "AMENDS_SERVE_TRUSTED_PROXIES", "127.0.0.0/8,::1", "comma-separated addresses or networks of proxies whose X-Forwarded-For gives the client address for rate limits and logs, or none", checkProxies},
+	{"serve.https_listen", "", "AMENDS_SERVE_HTTPS_LISTEN", ":443", "address on which serve.domain is served", checkHostPort},
+	{"serve.http_listen", "", "AMENDS_SERVE_HTTP_LISTEN", ":80", "address on which HTTP for serve.domain is redirected", checkHostPort},
+	{"serve.acme_url", "", "AMENDS_SERVE_ACME_URL", "https://acme-v02.api.letsencrypt.org/directory", "ACME directory of the certificate authority for serve.domain", checkEndpoint},
 	{"serve.tls_cert", "--tls-cert", "AMENDS_SERVE_TLS_CERT", "", "PEM file with the TLS certificate and its chain", nil},
 	{"serve.tls_key", "--tls-key", "AMENDS_SERVE_TLS_KEY", "", "PEM file with the TLS private key", nil},
 	{"serve.peer", "", "AMENDS_SERVE_PEER", "", "URL that other nodes use to forward requests to this node, such as https://n1.example:8787. If unset, each node handles the requests it receives", checkPeer},

@@ -17,7 +17,7 @@ var aboutNotices = []Setting{
 	{Name: "about", Meaning: strings.Join(notices.Kinds(), ", ") + ": topics to notify about; default all"},
 	{Name: "low", Meaning: "low-balance threshold, such as 500 CNY; comma-separated for several currencies"},
 	{Name: "language", Meaning: "en, zh-Hans or zh-Hant"},
-	{Name: "console", Meaning: "URL of the console, such as https://ledger.example/console, for links"},
+	{Name: "console", Meaning: "URL of the console for links, if it is not at the server's public address"},
 }
 
 func robot(kind, short string, settings ...Setting) Kind {

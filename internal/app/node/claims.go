@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strings"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/claims"
@@ -18,6 +19,9 @@ import (
 func (m *Node) openClaims(p Place, s Secrets) {
 	if p.ClaimURL == "" && len(m.rails.all) == 0 {
 		p.ClaimURL = p.SandboxClaimURL
+	}
+	if p.ClaimURL == "" && strings.HasPrefix(p.PublicURL, "https://") {
+		p.ClaimURL = p.PublicURL
 	}
 	if p.ClaimURL == "" || m.Vault == nil {
 		return

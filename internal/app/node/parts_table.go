@@ -14,6 +14,8 @@ const (
 	SettingsFile = "amends.yaml"
 	// ChartFile has the chart of accounts for journals.
 	ChartFile = "accounts.yaml"
+	// CertificateCursors begins the names of the cursors that hold the certificate of serve.domain.
+	CertificateCursors = "tls-"
 	// socketName is where amends serve listens for verbs on the same home.
 	socketName = "serve.sock"
 	// FrozenPrefix begins the names of copies that fsck reads while the ledger is served.
@@ -140,6 +142,7 @@ func (h Home) Parts() []Part {
 		{Name: lastBackupFile, Class: Temporary, About: "the last backup, for `amends doctor`"},
 		{Name: continuousBackupFile, Class: Temporary, About: "the status of the continuous backup, for `amends doctor`"},
 		{Name: rel.cursorFile(seriesCursor), Class: Temporary, About: "the series of the continuous backup; without it, a new one starts"},
+		{Name: rel.cursorFile(CertificateCursors + "*"), Class: Temporary, About: "the certificate of `--domain`, encrypted with `secrets.json`; without it, a new one is issued"},
 		{Name: SyncFolder, Class: Temporary, About: "the versions of replicated files that this node last synchronized", preserved: true},
 		{Name: socketName, Class: Temporary, About: "the socket of the running service"},
 		{Name: MovedFolder, Class: Temporary, About: "files migrated to PostgreSQL; delete them once the database is backed up", preserved: true},

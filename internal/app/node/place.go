@@ -54,6 +54,8 @@ type Place struct {
 	ClaimURL string
 	// SandboxClaimURL stands in for it on the sandbox, where a policy asks for claim links.
 	SandboxClaimURL string
+	// PublicURL does so with real rails too, if it is HTTPS.
+	PublicURL string
 	// Notices is the directory of notification channels; "" for none.
 	Notices string
 	// Texting is the file that says what texts codes; "": the demo inbox.
@@ -142,6 +144,8 @@ type Options struct {
 	ClaimURL string // public base URL of claim links; "" disables claims
 	// SandboxClaimURL stands in for it on the sandbox, where a policy asks for claim links.
 	SandboxClaimURL string
+	// PublicURL does so with real rails too, if it is HTTPS.
+	PublicURL string
 }
 
 // Open opens the ledger in a folder, or begins one there.
@@ -190,7 +194,7 @@ func (h Home) Open(ctx context.Context, o Options) (*Node, error) {
 		Cursor: h.cursor, History: h.history(),
 		Backup: h.BackupState, BacksUp: o.BacksUp, TakeOver: o.TakeOver,
 		Clock: o.Clock, Confirmed: h.Confirmation,
-		NoRail: o.NoRail, Watch: o.Watch, Idle: o.Idle, Serves: o.Serves, ClaimURL: o.ClaimURL, SandboxClaimURL: o.SandboxClaimURL,
+		NoRail: o.NoRail, Watch: o.Watch, Idle: o.Idle, Serves: o.Serves, ClaimURL: o.ClaimURL, SandboxClaimURL: o.SandboxClaimURL, PublicURL: o.PublicURL,
 	}
 	if o.Idle {
 		p.Bank = nil

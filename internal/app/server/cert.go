@@ -56,3 +56,31 @@ func (c *renewedCert) read() error {
 	c.now, c.changed = &pair, changed
 	return nil
 }
+
+// Certificate is the status of a TLS certificate that the service presents.
+type Certificate struct {
+	Name     string    // the domain, or the file
+	NotAfter time.Time // zero until it is issued
+	Renews   bool      // the service renews it
+	Err      error     // why the last attempt to obtain or renew it failed
+}
+
+// Certificates returns those of serve.domain and serve.tls_cert.
+func (s *Service) Certificates() (all []Certificate) {
+	if c := s.host.issued; c != nil {
+		issued, refusal := c.state()
+		status := Certificate{Name: c.name, Renews: true, Err: refusal}
+		if issued {
+			if cert, err := c.current(); err == nil {
+				status.NotAfter = cert.Leaf.NotAfter
+			}
+		}
+		all = append(all, status)
+	}
+	if c := s.host.ownCert; c != nil {
+		if cert, _ := c.get(nil); cert != nil {
+			all = append(all, Certificate{Name: c.cert, NotAfter: cert.Leaf.NotAfter})
+		}
+	}
+	return all
+}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/amends-ledger/amends/console"
 	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/node"
@@ -14,7 +15,7 @@ import (
 
 // tellPeople starts what tells people of what waits for them. No payout needs it: what can't be
 // read, or whose secret is missing today, is a line in the log.
-func tellPeople(m *node.Node, h node.Home) {
+func tellPeople(m *node.Node, h node.Home, publicURL string) {
 	all, err := connection.ReadNotices(h.Notices())
 	if err != nil {
 		slog.Error("notifications disabled until restart", "error", err)
@@ -33,6 +34,9 @@ func tellPeople(m *node.Node, h node.Home) {
 		if err != nil {
 			slog.Error("notifications: channel disabled until restart", "channel", c.Name, "error", err)
 			continue
+		}
+		if o.Console == "" && publicURL != "" {
+			o.Console = publicURL + console.Root
 		}
 		o.Store, o.Moves, o.View, o.Log = m.Store, h.Moves(m.Store), m.Ledger.ViewPayouts, slog.Default()
 		o.Keeper, o.Conditions = m.Cursor(h, "notices-"+c.Name), source.ledgerWide

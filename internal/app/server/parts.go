@@ -128,7 +128,7 @@ func (o *Options) assemble(ctx context.Context, s *Service, p *parts) (http.Hand
 	if parts.Cluster, err = openCluster(ctx, m, h); err != nil {
 		return nil, err
 	}
-	parts.Witnesses = panel
+	parts.Witnesses, parts.PublicURL = panel, o.Config.PublicURL()
 	parts.Orders, parts.Tokens, parts.Factors, parts.StepUp = s.Orders, tokens, guard, ring.StepUp
 	parts.Users = func(ctx context.Context) (api.UserStores, error) {
 		stores, err := m.OpenUsers(ctx, h, ring)
@@ -159,7 +159,7 @@ func (o *Options) assemble(ctx context.Context, s *Service, p *parts) (http.Hand
 	p.owned = p.watch.HTTP(server.Owned())
 	m.AtEnd("exports", server.Close)
 	o.feed(s, server)
-	tellPeople(m, h)
+	tellPeople(m, h, o.Config.PublicURL())
 	o.detectors(m, h)
 	m.StartOne("receipts", m.AfterRecovery(func(ctx context.Context) error { return m.Receipts(h).Run(ctx, m.Cursor(h, receipts.Cursor)) }))
 	p.metrics.MustRegister(fundsGauges{m.Funds(h)})

@@ -45,7 +45,10 @@ type reopening struct {
 type host struct {
 	listener            net.Listener
 	conns               *limit.Connections
-	main, claims, owner entrance // claims is for claims.listen, and owner for the data directory's socket
+	main, claims, owner entrance       // claims is for claims.listen, and owner for the data directory's socket
+	public              []*http.Server // of serve.domain, in front of main
+	issued              *issuedCert    // nil without serve.domain
+	ownCert             *renewedCert   // nil without serve.tls_cert
 	ended               chan error
 	reopen              chan struct{}
 	opened              bool // the ledger has been served
@@ -65,12 +68,15 @@ type entrance struct {
 func (o *Options) newHost(listener net.Listener) *host {
 	h := &host{
 		listener: listener, conns: limit.NewConnections(mostConnections(openFiles())),
-		ended: make(chan error, 2), reopen: make(chan struct{}, 1),
+		ended: make(chan error, 4), reopen: make(chan struct{}, 1),
 	}
 	for _, e := range []*entrance{&h.main, &h.claims} {
 		e.door = newDoor()
-		e.server = o.httpServer(e.door)
+		e.server = o.httpServer(o.fromOutside(e.door))
 		e.server.ConnState = h.conns.State
+	}
+	if o.Cert != "" {
+		h.ownCert = &renewedCert{cert: o.Cert, key: o.Key}
 	}
 	h.owner.door = newDoor()
 	h.owner.server = &http.Server{Handler: h.owner.door, ReadHeaderTimeout: o.Config.Duration("serve.header_timeout"), ErrorLog: errorLog()}
@@ -139,6 +145,9 @@ func (h *host) runBetween(ctx context.Context) {
 func (h *host) shutDown(ctx context.Context, stop func()) (err error) {
 	h.main.leave()
 	stop()
+	for _, server := range h.public {
+		err = errors.Join(err, server.Shutdown(ctx))
+	}
 	for _, e := range h.entrances() {
 		err = errors.Join(err, e.server.Shutdown(ctx))
 	}
@@ -148,6 +157,9 @@ func (h *host) shutDown(ctx context.Context, stop func()) (err error) {
 }
 
 func (h *host) close() {
+	for _, server := range h.public {
+		_ = server.Close() // the service ends either way
+	}
 	for _, e := range h.entrances() {
 		_ = e.server.Close() // the service ends either way
 	}

@@ -3,6 +3,7 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"errors"
@@ -69,7 +70,7 @@ type Service struct {
 	*node.Node
 	Home    node.Home
 	Orders  *orders.File
-	Address string // such as http://127.0.0.1:8787
+	Address string // the public address, or else the listener's, such as http://127.0.0.1:8787
 	Events  string // where consumers of events connect, such as nats://127.0.0.1:4222; "" if nowhere
 
 	// SetUpPath creates the link for the first administrator; see api.Server.SetUpPath.
@@ -108,8 +109,11 @@ func Run(ctx context.Context, o Options) (err error) {
 	defer listener.Close()
 	h := o.newHost(listener)
 	defer h.close()
+	if err := o.serveDomain(h); err != nil {
+		return err
+	}
 	if o.embedded() {
-		o.Mount(h.main.door)
+		o.Mount(h.main.server.Handler)
 	}
 	go func() { h.ended <- fmt.Errorf("serve HTTP: %w", o.answer(h.main.server, listener)) }() // says that it is not ready, until it is
 	for {
@@ -126,6 +130,7 @@ func Run(ctx context.Context, o Options) (err error) {
 // serveLedger opens the ledger and serves it, until the service ends or Service.Reopen is called.
 // It works on a copy of the options, so that every opening starts from the same ones.
 func (o Options) serveLedger(ctx context.Context, h *host) (err error) {
+	process := ctx
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 	parts, err := o.observe(ctx)
@@ -142,10 +147,11 @@ func (o Options) serveLedger(ctx context.Context, h *host) (err error) {
 	listener := h.listener
 	parts.conns = h.conns
 	o.Open.Watch, o.Open.Me = parts.watch, o.me(listener)
-	o.Open.Serves, o.Open.SandboxClaimURL = true, o.address(listener)
 	o.Open.BacksUp = true // until continuousBackup has read the settings
+	address := cmp.Or(o.Config.PublicURL(), o.address(listener))
+	o.Open.Serves, o.Open.SandboxClaimURL, o.Open.PublicURL = true, address, o.Config.PublicURL()
 	if o.ClaimsAtListener && o.Open.ClaimURL == "" {
-		o.Open.ClaimURL = o.address(listener)
+		o.Open.ClaimURL = address
 	}
 	m, err := o.openWithSecrets(ctx)
 	if err != nil {
@@ -163,7 +169,10 @@ func (o Options) serveLedger(ctx context.Context, h *host) (err error) {
 	if err := o.shareSettings(ctx, m); err != nil {
 		return err
 	}
-	service := &Service{Node: m, Home: o.Home, Address: o.address(listener), Reopened: h.opened, host: h}
+	service := &Service{Node: m, Home: o.Home, Address: address, Reopened: h.opened, host: h}
+	if err := h.keepCertificate(process, service); err != nil {
+		return err
+	}
 	handler, err := o.assemble(ctx, service, parts)
 	if err == nil {
 		handler, err = o.serveClaimPages(service, handler, h)

@@ -42,6 +42,20 @@ func (c *Client) Sign(ctx context.Context, page string) (Config, error) {
 	return config, nil
 }
 
+// DoubtTicket has the ticket fetched again soon, after WeChat refused a signature. Not at once: the
+// report comes from a browser, and WeChat limits the calls of a day.
+func (c *Client) DoubtTicket(ctx context.Context) {
+	t := &c.ticket
+	select {
+	case t.turn <- struct{}{}:
+		if soon := t.now().Add(failurePause); soon.Before(t.until) {
+			t.until = soon
+		}
+		<-t.turn
+	case <-ctx.Done():
+	}
+}
+
 func signature(ticket, nonce string, timestamp int64, page string) string {
 	page, _, _ = strings.Cut(page, "#")
 	return fmt.Sprintf("%x", sha1.Sum(fmt.Appendf(nil, "jsapi_ticket=%s&noncestr=%s&timestamp=%d&url=%s", ticket, nonce, timestamp, page)))

@@ -40,21 +40,31 @@
         else show(/:cancel$/.test(message) ? 'cancel' : 'fail');
       });
     }
-    if (!window.wx) return show('error');
+    // Only this browser learns the reason, and the operator needs it.
+    function fail(reason) {
+      show('error');
+      section.querySelector('small').textContent = reason;
+      var request = new XMLHttpRequest();
+      request.open('POST', location.pathname + '?error=' + encodeURIComponent(reason.slice(0, 200)));
+      request.send();
+    }
+    if (!window.wx) return fail('script not loaded');
+    var timer = setTimeout(function () { fail('timeout'); }, 15000);
     button.addEventListener('click', open);
     call.config.jsApiList = ['requestMerchantTransfer'];
     wx.config(call.config);
-    wx.error(function () { refused = true; show('error'); });
+    wx.error(function (answer) { refused = true; clearTimeout(timer); fail(String(answer && answer.errMsg)); });
     wx.ready(function () {
       if (refused) return;
       wx.checkJsApi({
         jsApiList: ['requestMerchantTransfer'],
         success: function (answer) {
+          clearTimeout(timer);
           if (!answer.checkResult.requestMerchantTransfer) return show('old');
           button.disabled = false;
           open();
         },
-        fail: function () { show('old'); }
+        fail: function () { clearTimeout(timer); show('old'); }
       });
     });
   }

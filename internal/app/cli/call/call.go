@@ -55,6 +55,14 @@ func (c *Call) ClaimURL() string {
 	return c.Settings.Text("claims.url")
 }
 
+// PublicURL is the service's public address according to the settings; "" if they have none.
+func (c *Call) PublicURL() string {
+	if c.Settings == nil {
+		return ""
+	}
+	return c.Settings.PublicURL()
+}
+
 // Bounded applies --timeout.
 func (c *Call) Bounded(ctx context.Context) (context.Context, context.CancelFunc) {
 	if c.Timeout > 0 {
@@ -112,7 +120,7 @@ func (c *Call) Open(ctx context.Context) (*node.Node, error) {
 	if err != nil {
 		return nil, err
 	}
-	return node.Home(folder).Open(ctx, node.Options{Clock: c.Clock, Store: c.Engine(), Views: c.Views, Pours: c.Pours, NoRail: c.NoRail, ClaimURL: c.ClaimURL()})
+	return node.Home(folder).Open(ctx, node.Options{Clock: c.Clock, Store: c.Engine(), Views: c.Views, Pours: c.Pours, NoRail: c.NoRail, ClaimURL: c.ClaimURL(), PublicURL: c.PublicURL()})
 }
 
 // WallClock is this invocation's clock.

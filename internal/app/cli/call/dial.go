@@ -171,7 +171,7 @@ func (c *Call) dialHere(ctx context.Context, h node.Home, n Needs, fn func(conte
 		return h.None(node.CreateLedger)
 	}
 	m, err := node.InTurn(ctx, func(ctx context.Context) (*node.Node, error) {
-		return h.Open(ctx, node.Options{Clock: c.Clock, Store: c.Engine(), Views: c.Views, NoRail: c.NoRail, ClaimURL: c.ClaimURL(), Idle: !n.Acts})
+		return h.Open(ctx, node.Options{Clock: c.Clock, Store: c.Engine(), Views: c.Views, NoRail: c.NoRail, ClaimURL: c.ClaimURL(), PublicURL: c.PublicURL(), Idle: !n.Acts})
 	})
 	if err != nil {
 		return err

@@ -1,6 +1,7 @@
 package operate
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -65,7 +66,7 @@ func (a *App) examine(ctx context.Context, h node.Home) (all []types.Checked, er
 		return nil, err
 	}
 	if !served {
-		all = checkup.Closed(ctx, h, checkup.Options{Views: a.Views, Now: a.Now(), ClaimURL: a.ClaimURL(), BringUp: a.BringUp})
+		all = checkup.Closed(ctx, h, checkup.Options{Views: a.Views, Now: a.Now(), ClaimURL: cmp.Or(a.ClaimURL(), a.PublicURL()), BringUp: a.BringUp})
 	}
 	if !slices.ContainsFunc(all, func(c types.Checked) bool { return c.Check == "log" && !c.OK }) {
 		all = append(all, checkup.Kurrent(ctx, h)...)

@@ -23,6 +23,7 @@ func (a *App) ServeCommand() *cobra.Command {
 			"shutdown. SIGHUP and a closed log output do not stop the server; invalid configuration does, with\n" +
 			"exit code 78. While it runs, other amends commands from the same user with the same --home go\n" +
 			"through it.\n\n" +
+			"With --domain it serves that name over HTTPS, and obtains and renews the certificate.\n\n" +
 			"On an empty ledger it prints a single-use link that creates the first administrator.\n\n" +
 			"Requests need a token from amends token issue or an identity provider, except for /healthz, /readyz,\n" +
 			"/metrics, /openapi.json and /docs. Without TLS, the server listens only on loopback addresses. Run\n" +
