@@ -43,9 +43,14 @@ var decides = map[string]func(*world, *exampleRequest){
 	"invite-platform-member": withAccount,
 	"approve-payout":         asSupervisor,
 	"reject-payout":          asSupervisor,
-	"issue-token":            nil,
-	"record-access-change":   nil,
-	"enrol-second-factor":    nil,
+	"save-connection":        asVerifiedAdministrator,
+	"remove-connection":      asVerifiedAdministrator,
+	"download-recovery-key": func(w *world, q *exampleRequest) {
+		q.token, q.body = w.administrator(), types.AdministratorProof{Password: testPassword}
+	},
+	"issue-token":          nil,
+	"record-access-change": nil,
+	"enrol-second-factor":  nil,
 	"put-orders": func(w *world, _ *exampleRequest) {
 		w.must(asPlatform, "PUT", m1+"/order-uploads", node{"allowed": true})
 	},
@@ -108,10 +113,13 @@ var decides = map[string]func(*world, *exampleRequest){
 
 // onlyCallers replaces the roles of a route, and the operator.
 var onlyCallers = map[string][]string{
-	"accept-invitation": {domain.PersonLogin},
-	"change-password":   {domain.PersonLogin},
-	"assume-ownership":  {domain.PersonLogin},
-	"rail-callback":     {"processor::sandbox"},
+	"accept-invitation":     {domain.PersonLogin},
+	"change-password":       {domain.PersonLogin},
+	"assume-ownership":      {domain.PersonLogin},
+	"save-connection":       {domain.PersonLogin},
+	"remove-connection":     {domain.PersonLogin},
+	"download-recovery-key": {domain.PersonLogin},
+	"rail-callback":         {"processor::sandbox"},
 	// A platform's token is the trusted feed of orders, which is recorded only where it changes an account.
 	"put-order":  {domain.PersonOperator},
 	"put-orders": {asOwner, domain.PersonOperator},
@@ -177,7 +185,7 @@ func TestEveryDecisionNamesItsPerson(t *testing.T) {
 }
 
 func checkNamesPerson(t *testing.T, routes []operation, id, caller string) {
-	w := newWorldWith(t, func(o *Options) { o.Tokens = namedTokens{o.Tokens} })
+	w := newWorldWith(t, func(o *Options) { o.Tokens, o.Upkeep.Connections = namedTokens{o.Tokens}, recordedConnections{} })
 	w.open()
 	q := w.example(routes, id)
 	if prepare := decides[id]; prepare != nil {

@@ -48,6 +48,7 @@ func (s *Server) assemble() {
 	})
 
 	s.logins = logins.Register(router, logins.Deps{Commands: commands, PublicURL: o.PublicURL, Store: o.Store, Users: o.userStores(), Factors: o.Factors, StepUp: o.StepUp})
+	s.logins.ConnectionRoutes(upkeep.Connections)
 	merchants.Register(router, merchants.Deps{Commands: commands, Reader: reader, Logins: s.logins, Orders: o.Orders, Agreements: o.Agreements, Due: o.Due})
 	ordersapi.Register(router, ordersapi.Deps{Commands: commands, Reader: reader, Orders: o.Orders, PayeeKinds: o.PayeeKinds})
 	paying := payouts.Register(router, payouts.Deps{

@@ -49,6 +49,16 @@ type DemoRail interface {
 	Clear(context.Context) error
 }
 
+// Connections changes the providers that a running server uses. A method calls record before its
+// change takes effect, and changes nothing if that fails.
+type Connections interface {
+	List(ctx context.Context) (types.Connections, error)
+	// Save tests a connection, and saves it if the test passes.
+	Save(ctx context.Context, c types.ConnectionSave, lang explain.Lang, record func(id string) error) (types.ConnectionResult, error)
+	Remove(ctx context.Context, kind, name string, record func(id string) error) (types.ConnectionResult, error)
+	RecoveryKey(ctx context.Context, record func(id string) error) (types.RecoveryKey, error)
+}
+
 // Upkeep is what those who operate a server may ask of it beside its records. Each is optional:
 // without it the answer says that it is not there.
 type Upkeep struct {
@@ -66,6 +76,7 @@ type Upkeep struct {
 	CancelAtRail func(ctx context.Context, payout string) error
 	DemoRail     DemoRail
 	Messaging    Messaging
+	Connections  Connections
 	// SameAccount lists the other rails that pay from the account of a rail.
 	SameAccount func(rail string) []string
 	// Copy makes a copy of the ledger as of one moment, in the ledger's own folder, and tells

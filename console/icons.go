@@ -32,6 +32,7 @@ var icons = map[string]string{
 	"health":   `<path d="M3 10h3l2-5 4 10 2-5h3"/>`,
 
 	"providers":     `<path d="M7 3v4M13 3v4M5 7h10v2.5a5 5 0 01-10 0zM10 14.5V17"/>`,
+	"connections":   `<path d="M7 3v4M13 3v4M5 7h10v2.5a5 5 0 01-10 0zM10 14.5V17"/>`,
 	"notifications": `<path d="M4.5 14l1-2V8.5a4.5 4.5 0 019 0V12l1 2zM8.5 16.5h3"/>`,
 }
 

@@ -78,6 +78,8 @@ func table() []page {
 		peoplePage,
 		tokensPage,
 		accessPage,
+		connectionsPage,
+		connectPage,
 		healthPage,
 		notificationsPage,
 		exportsPage,

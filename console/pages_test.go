@@ -18,7 +18,7 @@ import (
 const maxPage = 100 << 10
 
 // sample fills the parts of a page's path. A page with a part of its own adds it here.
-var sample = strings.NewReplacer("{payout}", samplePayout, "{batch}", "none", "{order}", "o1", "{agent}", "amy", "{export}", "ex_none", "{id}", "m1", "{policy}", "standard", "{webhook}", "wh_none",
+var sample = strings.NewReplacer("{payout}", samplePayout, "{batch}", "none", "{order}", "o1", "{agent}", "amy", "{export}", "ex_none", "{id}", "m1", "{policy}", "standard", "{webhook}", "wh_none", "{kind}", "s3",
 	"{case}", samplePayout+"-D1", "{document}", "file", "{attachment}", strings.Repeat("0", 64))
 
 // samplePayout is the number of one that there is not.

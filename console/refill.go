@@ -71,7 +71,7 @@ func (s *submission) fill(form *html.Node) {
 	for _, n := range slices.Collect(form.Descendants()) {
 		name, kind := attribute(n, "name"), attribute(n, "type")
 		switch {
-		case kind == "hidden", kind == "file", kind == "password", attribute(n, "autocomplete") == "one-time-code":
+		case kind == "hidden", kind == "file", kind == "password", attribute(n, "autocomplete") == "one-time-code", attribute(n, "data-secret") != "":
 			// Hidden fields describe the new page, and secrets are never sent back.
 		case kind == "checkbox", kind == "radio":
 			setFlag(n, "checked", slices.Contains(s.values[name], attribute(n, "value")))

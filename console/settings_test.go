@@ -45,7 +45,7 @@ func (f *fakeMessaging) TestChannel(_ context.Context, name string) error {
 // withProviders gives the API providers that can be tested.
 func withProviders(o *api.Options, m *fakeMessaging) {
 	sandbox := o.Rails
-	o.Upkeep.Messaging = m
+	o.Upkeep.Messaging, o.Upkeep.Connections = m, listedConnections{}
 	o.Rails = func(ctx context.Context, book bool) ([]types.Rail, error) {
 		all, err := sandbox(ctx, book)
 		return append(all, types.Rail{Rail: "wechat", Kind: "wechat", OK: true}), err

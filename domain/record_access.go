@@ -27,12 +27,17 @@ const (
 	AccessAllRevoked      AccessAction = "all_tokens_revoked"
 	AccessKeyRotated      AccessAction = "key_rotated"
 	AccessKeyRevoked      AccessAction = "key_revoked"
+
+	AccessConnectionSaved   AccessAction = "connection_saved"
+	AccessConnectionRemoved AccessAction = "connection_removed"
+	AccessRecoveryKeyShown  AccessAction = "recovery_key_downloaded"
 )
 
 var accessActions = []AccessAction{
 	AccessInvited, AccessAccepted, AccessLoginCreated, AccessLoginRemoved, AccessRoleAssumed, AccessRoleRemoved,
 	AccessResetCreated, AccessPasswordReset, AccessPasswordChanged, AccessFactorStarted, AccessFactorEnrolled, AccessFactorRemoved,
 	AccessTokenIssued, AccessTokenRevoked, AccessAllRevoked, AccessKeyRotated, AccessKeyRevoked,
+	AccessConnectionSaved, AccessConnectionRemoved, AccessRecoveryKeyShown,
 }
 
 // maxAccessIDBytes fits the token IDs of identity providers.

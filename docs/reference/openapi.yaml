@@ -348,6 +348,17 @@ components:
       required:
         - tokens
       type: object
+    AdministratorProof:
+      additionalProperties: false
+      properties:
+        code:
+          description: "Instead of the password: a code of the second factor that the login has as an owner"
+          maxLength: 16
+          type: string
+        password:
+          maxLength: 256
+          type: string
+      type: object
     Agent:
       additionalProperties: false
       properties:
@@ -1818,6 +1829,199 @@ components:
       required:
         - type
         - data
+      type: object
+    Connection:
+      additionalProperties: false
+      properties:
+        claims_only:
+          description: The rail pays only customers who choose it on the claim page
+          type: boolean
+        closed:
+          description: The rail takes no new payouts, or the channel gets no notifications
+          type: boolean
+        kind:
+          examples:
+            - wecom
+          maxLength: 64
+          type: string
+        merchants:
+          description: Of a rail or a notification channel. Defaults to all
+          items:
+            type: string
+          maxItems: 1000
+          type: array
+        name:
+          description: Of a rail or a notification channel. Defaults to the kind
+          maxLength: 64
+          type: string
+        removable:
+          type: boolean
+        secrets:
+          description: Names of the secrets that are set
+          items:
+            type: string
+          type: array
+        settings:
+          additionalProperties:
+            type: string
+          description: Secrets are never returned. One that is left out keeps its value, unless an address changes
+          type: object
+        staged:
+          description: It is used once the ledger goes live
+          type: boolean
+        trouble:
+          type: string
+      required:
+        - staged
+        - removable
+        - kind
+      type: object
+    ConnectionKind:
+      additionalProperties: false
+      properties:
+        group:
+          enum:
+            - rails
+            - sms
+            - backup
+            - notices
+            - claims
+          type: string
+        kind:
+          examples:
+            - alipay
+          type: string
+        overridden:
+          description: The server's setting that applies instead, such as backup.to
+          type: string
+        settings:
+          items:
+            $ref: "#/components/schemas/ConnectionSetting"
+          type: array
+        several:
+          description: The group can have several connections, each with a name
+          type: boolean
+        staged:
+          description: A connection that is saved now is used once the ledger goes live
+          type: boolean
+      required:
+        - kind
+        - group
+        - several
+        - staged
+        - settings
+      type: object
+    ConnectionRemove:
+      additionalProperties: false
+      properties:
+        kind:
+          examples:
+            - wecom
+          maxLength: 64
+          type: string
+        name:
+          maxLength: 64
+          type: string
+        verification:
+          $ref: "#/components/schemas/AdministratorProof"
+      required:
+        - kind
+      type: object
+    ConnectionResult:
+      additionalProperties: false
+      properties:
+        changed:
+          type: boolean
+        findings:
+          items:
+            $ref: "#/components/schemas/RailTrial"
+          type: array
+      required:
+        - changed
+      type: object
+    ConnectionSave:
+      additionalProperties: false
+      properties:
+        claims_only:
+          description: The rail pays only customers who choose it on the claim page
+          type: boolean
+        clear:
+          description: Names of secrets to delete
+          items:
+            type: string
+          maxItems: 32
+          type: array
+        closed:
+          description: The rail takes no new payouts, or the channel gets no notifications
+          type: boolean
+        kind:
+          examples:
+            - wecom
+          maxLength: 64
+          type: string
+        merchants:
+          description: Of a rail or a notification channel. Defaults to all
+          items:
+            type: string
+          maxItems: 1000
+          type: array
+        name:
+          description: Of a rail or a notification channel. Defaults to the kind
+          maxLength: 64
+          type: string
+        phone:
+          description: Receives the test message of an SMS provider
+          maxLength: 64
+          type: string
+        replace:
+          description: Change the rail or channel of this name, instead of adding one
+          type: boolean
+        settings:
+          additionalProperties:
+            type: string
+          description: Secrets are never returned. One that is left out keeps its value, unless an address changes
+          type: object
+        verification:
+          $ref: "#/components/schemas/AdministratorProof"
+      required:
+        - kind
+      type: object
+    ConnectionSetting:
+      additionalProperties: false
+      properties:
+        document:
+          description: A key or a certificate
+          type: boolean
+        name:
+          type: string
+        required:
+          type: boolean
+        secret:
+          type: boolean
+        usual:
+          description: Not required, but most connections need it
+          type: boolean
+      required:
+        - name
+        - required
+        - usual
+        - secret
+        - document
+      type: object
+    Connections:
+      additionalProperties: false
+      properties:
+        connections:
+          items:
+            $ref: "#/components/schemas/Connection"
+          type: array
+        kinds:
+          items:
+            $ref: "#/components/schemas/ConnectionKind"
+          type: array
+      required:
+        - connections
+        - kinds
       type: object
     Consistency:
       additionalProperties: false
@@ -8067,6 +8271,15 @@ components:
         - type
         - data
       type: object
+    RecoveryKey:
+      additionalProperties: false
+      properties:
+        content:
+          description: Save it as a file, for amends restore --secrets
+          type: string
+      required:
+        - content
+      type: object
     RecoveryStartedData:
       additionalProperties: true
       properties:
@@ -12656,6 +12869,156 @@ paths:
       tags:
         - operations
       x-roles: []
+  /v1/connections:
+    get:
+      operationId: list-connections
+      parameters:
+        - description: ETag of a cached response. Returns 304 if the response is unchanged
+          in: header
+          name: If-None-Match
+          schema:
+            type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Connections"
+          description: OK
+          headers:
+            ETag:
+              description: Entity tag, for use in If-None-Match and If-Match
+              schema:
+                type: string
+        "304":
+          description: Not modified
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: List connections and their kinds
+      tags:
+        - operations
+      x-roles:
+        - platform
+  /v1/connections:remove:
+    post:
+      description: A rail or an SMS provider that is in use can only be closed or replaced. Needs the administrator in person, and is recorded as an access change.
+      operationId: remove-connection
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ConnectionRemove"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ConnectionResult"
+          description: OK
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "408":
+          $ref: "#/components/responses/RequestTimeout"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "413":
+          $ref: "#/components/responses/RequestEntityTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "501":
+          $ref: "#/components/responses/NotImplemented"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Remove a connection
+      tags:
+        - operations
+      x-roles:
+        - platform
+  /v1/connections:save:
+    post:
+      description: Nothing is saved unless the test passes. Needs the administrator in person, and is recorded as an access change.
+      operationId: save-connection
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ConnectionSave"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ConnectionResult"
+          description: OK
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "408":
+          $ref: "#/components/responses/RequestTimeout"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "413":
+          $ref: "#/components/responses/RequestEntityTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "501":
+          $ref: "#/components/responses/NotImplemented"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Test and save a connection
+      tags:
+        - operations
+      x-roles:
+        - platform
   /v1/copies:
     post:
       description: Available only over the Unix socket in the data directory. The copy is created in that directory and hard-links completed log segments, so it uses little disk space. Delete it after reading it; otherwise it is deleted after 24 hours.
@@ -26044,6 +26407,58 @@ paths:
         - platform
         - auditor
         - finance
+  /v1/recovery-key:
+    post:
+      description: A backup bucket can be saved only after this. Needs the administrator in person, and is recorded as an access change.
+      operationId: download-recovery-key
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/AdministratorProof"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecoveryKey"
+          description: OK
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "408":
+          $ref: "#/components/responses/RequestTimeout"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "413":
+          $ref: "#/components/responses/RequestEntityTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "501":
+          $ref: "#/components/responses/NotImplemented"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Download the recovery key
+      tags:
+        - operations
+      x-roles:
+        - platform
   /v1/recovery:resume:
     post:
       description: "Checks nothing: book the lost payouts first. Has no effect outside recovery mode."

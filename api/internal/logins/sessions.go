@@ -237,12 +237,21 @@ func (s *Handlers) describeSession(ctx context.Context, c *route.Call, out *type
 // no session is a program's, and is verified only if the request asks for it.
 func (s *Handlers) VerifyOwner(ctx context.Context, c *route.Call, proof *types.Verification) error {
 	p := c.Principal
+	if p.Role != domain.RoleOwner || proof == nil && !users.IsSession(p) {
+		return nil
+	}
+	return s.verifyPerson(ctx, c, proof, "the owner")
+}
+
+// verifyPerson is VerifyOwner for any role, and has no exception for programs.
+func (s *Handlers) verifyPerson(ctx context.Context, c *route.Call, proof *types.Verification, who string) error {
+	p := c.Principal
 	recent := s.Clock.Now().Add(-identity.StepUpTTL - identity.Leeway)
-	if p.Role != domain.RoleOwner || p.SecondFactorAt.After(recent) || proof == nil && !users.IsSession(p) {
+	if p.SecondFactorAt.After(recent) {
 		return nil
 	}
 	needed := func(hint string) error {
-		return route.NewProblem(http.StatusForbidden, "VERIFICATION_NEEDED", "this change requires verification of the owner", hint)
+		return route.NewProblem(http.StatusForbidden, "VERIFICATION_NEEDED", "this change requires verification of "+who, hint)
 	}
 	if !users.IsSession(p) {
 		return needed("verify a second factor, or log in with a password")

@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// checkClaimURL requires https outside this machine, since a claim link is cash.
-func checkClaimURL(text string) error {
+// CheckClaimURL requires https outside this machine, since a claim link is cash.
+func CheckClaimURL(text string) error {
 	u, err := url.Parse(text)
 	if err != nil || u.Hostname() == "" || u.Scheme+"://"+u.Host != strings.TrimSuffix(text, "/") {
 		return errors.New("must be a scheme and a host without a path, such as https://pay.shop.example")

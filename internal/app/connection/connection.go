@@ -1,12 +1,11 @@
-// Package connection is what a ledger is connected to: rails, what texts codes, and who gets
-// notices. Each has a file of settings in the ledger's folder. Secrets are not in it: a setting
-// names the file or the environment variable that has one, and it is read when it is opened.
+// Package connection declares what a ledger can be connected to: rails, an SMS provider,
+// notification channels and a backup bucket. Each has a settings file in the data directory. A
+// secret in it is either encrypted or a reference to a file or an environment variable.
 package connection
 
 import (
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"net/http"
 	"os"
@@ -15,8 +14,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/amends-ledger/amends/internal/format/pasted"
-	"github.com/amends-ledger/amends/internal/storage/safefile"
 	"github.com/amends-ledger/amends/internal/yamlnode"
 	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/rails/sandbox"
@@ -39,6 +36,11 @@ type Connection struct {
 	// Settings are those of its kind. file:PATH and env:NAME stand for what is there.
 	Settings map[string]string
 	File     string // where it stands
+	// SavedAt is when the console saved it; "" if it never did.
+	SavedAt string
+	// Networks is set if an address was entered in the console. It lists the networks that calls
+	// may reach: public, and the private ones that the operator allowed at the time.
+	Networks string
 }
 
 // Setting is a setting of a kind.
@@ -46,7 +48,10 @@ type Setting struct {
 	Name     string
 	Meaning  string
 	Required bool
-	Secret   bool // it is named by file: or env: alone
+	Secret   bool // it is stored encrypted, or named by file: or env:
+	Document bool // a key or a certificate
+	Usual    bool // not required, but most connections need it
+	outgoing bool // an address that the ledger calls
 	account  bool // it tells whose money a rail pays
 }
 
@@ -57,6 +62,8 @@ const (
 	claimsOnly  = "claims_only"
 	atOnce      = "at_once"
 	perSecond   = "per_second"
+	savedAt     = "saved_at"
+	networks    = "networks"
 )
 
 const (
@@ -144,12 +151,13 @@ func parse(file string, data []byte, mistakes *yamlnode.Mistakes, kinds []Kind, 
 		}
 		return c, false
 	}
-	keys = append(slices.Clip(keys), "kind")
+	keys = append(slices.Clip(keys), "kind", savedAt, networks)
 	for _, s := range kind.Settings {
 		keys = append(keys, s.Name)
 	}
 	m, _ = r.Mapping(root, at, "", keys)
 	c = Connection{Name: strings.TrimSuffix(filepath.Base(file), suffix), Kind: kind.Name, File: file, Settings: map[string]string{}}
+	c.SavedAt, c.Networks = m.Text(savedAt).Value, m.Text(networks).Value
 	for _, t := range m.List(ofMerchants) {
 		c.Merchants = append(c.Merchants, t.Value)
 	}
@@ -204,7 +212,7 @@ func (c *Connection) Check() error {
 		if s.Required && value == "" {
 			return fmt.Errorf("%s is missing: %s", s.Name, s.Meaning)
 		}
-		if s.Secret && value != "" && !strings.HasPrefix(value, fromFile) && !strings.HasPrefix(value, fromEnv) {
+		if s.Secret && value != "" && !isReference(value) && !strings.HasPrefix(value, encrypted) {
 			return fmt.Errorf("%s is a secret: give its source as %sPATH or %sNAME", s.Name, fromFile, fromEnv)
 		}
 	}
@@ -266,6 +274,15 @@ func (c *Connection) text() string {
 		}
 		fmt.Fprintf(&b, "merchants: [%s]\n", strings.Join(quoted, ", "))
 	}
+	if c.SavedAt != "" {
+		fmt.Fprintf(&b, "%s: %q\n", savedAt, c.SavedAt)
+	}
+	if c.Networks != "" {
+		fmt.Fprintf(&b, "%s: %q\n", networks, c.Networks)
+	}
+	if c.Closed {
+		fmt.Fprintf(&b, "%s: true\n", isClosed)
+	}
 	if c.ClaimsOnly {
 		fmt.Fprintf(&b, "%s: true\n", claimsOnly)
 	}
@@ -289,7 +306,7 @@ func (c *Connection) Open(client *http.Client) (rails.Rail, error) {
 	if err != nil {
 		return nil, fmt.Errorf("connect rail %s: %w", c.Name, err)
 	}
-	return kind.open(c.Name, values, client)
+	return kind.open(c.Name, values, c.client(client))
 }
 
 // SameAccount tells whether two rails pay from one account, which then has one statement for both.
@@ -308,65 +325,4 @@ func (c *Connection) SameAccount(other *Connection) bool {
 		}
 	}
 	return true
-}
-
-// Resolve reports the first file: or env: reference that cannot be read on this machine.
-func (c *Connection) Resolve() error {
-	_, _, err := c.values()
-	return err
-}
-
-// values are the settings as they are in use.
-func (c *Connection) values() (*Kind, Values, error) {
-	kind, values := KindOf(c.Kind), Values{}
-	for _, s := range kind.Settings {
-		value, err := c.read(s)
-		if err != nil {
-			return nil, nil, fmt.Errorf("%s: %w", s.Name, err)
-		}
-		values[s.Name] = value
-	}
-	return kind, values, nil
-}
-
-// read is the value of a setting, from where it says.
-func (c *Connection) read(s Setting) (string, error) {
-	value := c.Settings[s.Name]
-	if name, ok := strings.CutPrefix(value, fromEnv); ok {
-		if value = os.Getenv(name); value == "" {
-			return "", fmt.Errorf("environment variable %s is not set", name)
-		}
-		return pasted.Text(value), nil
-	}
-	name, ok := strings.CutPrefix(value, fromFile)
-	if !ok {
-		return value, nil
-	}
-	if !filepath.IsAbs(name) {
-		name = filepath.Join(filepath.Dir(c.File), name)
-	}
-	if info, err := os.Stat(name); err == nil && s.Secret && safefile.Exposed(name, info) {
-		return "", fmt.Errorf("%s is readable by other users: set its mode with chmod 600", name)
-	}
-	b, err := readBounded(name)
-	if err != nil {
-		return "", err
-	}
-	if value = pasted.Text(string(b)); value == "" {
-		return "", fmt.Errorf("%s is empty", name)
-	}
-	return value, nil
-}
-
-func readBounded(name string) ([]byte, error) {
-	f, err := os.Open(name)
-	if err != nil {
-		return nil, err
-	}
-	defer f.Close()
-	b, err := io.ReadAll(io.LimitReader(f, maxFile+1))
-	if err == nil && len(b) > maxFile {
-		err = fmt.Errorf("%s is longer than %d bytes", name, maxFile)
-	}
-	return b, err
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/internal/app/notices"
+	"github.com/amends-ledger/amends/internal/callout"
 	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/rails/alipay"
 	"github.com/amends-ledger/amends/rails/bank"
@@ -25,9 +26,9 @@ type Kind struct {
 	Name     string
 	Short    string
 	Settings []Setting
-	open     func(name string, v Values, client *http.Client) (rails.Rail, error) // of a rail
-	text     func(v Values, client *http.Client) (sms.Sender, error)              // of what texts codes
-	tell     func(v Values, client *http.Client) (notices.Channel, error)         // of what tells people
+	open     func(name string, v Values, client *http.Client) (rails.Rail, error)               // of a rail
+	text     func(v Values, client *http.Client) (sms.Sender, error)                            // of what texts codes
+	tell     func(v Values, client *http.Client, guard *callout.Guard) (notices.Channel, error) // of what tells people
 }
 
 // Program is the kind of a rail that an embedding program supplies. It has no file and no settings.
@@ -38,7 +39,7 @@ var Kinds = []Kind{
 	{
 		Name: bank.Name, Short: "a bank that offers the API of rails/bank/openapi.yaml",
 		Settings: []Setting{
-			{Name: "address", Meaning: "base URL of the bank's API; https, or http on localhost", Required: true, account: true},
+			{Name: "address", Meaning: "base URL of the bank's API; https, or http on localhost", Required: true, account: true, outgoing: true},
 			{Name: "token", Meaning: "bearer token that authenticates the ledger to the bank", Required: true, Secret: true, account: true},
 			{Name: "secret", Meaning: "secret with which the bank signs its webhooks, whsec_…", Secret: true},
 			{Name: "secret_before", Meaning: "previous webhook secret, during rotation", Secret: true},
@@ -61,20 +62,20 @@ var Kinds = []Kind{
 			{Name: "mchid", Meaning: "merchant ID at WeChat Pay", Required: true, account: true},
 			{Name: "appid", Meaning: "app ID bound to the merchant, whose openids are paid", Required: true},
 			{Name: "serial", Meaning: "serial number of the merchant's API certificate", Required: true},
-			{Name: "key", Meaning: "private key of that certificate, apiclient_key.pem", Required: true, Secret: true},
+			{Name: "key", Meaning: "private key of that certificate, apiclient_key.pem", Required: true, Secret: true, Document: true},
 			{Name: "api_key", Meaning: "the APIv3 key", Required: true, Secret: true},
-			{Name: "public_key_id", Meaning: "PUB_KEY_ID_…; omit if WeChat still signs with platform certificates"},
-			{Name: "public_key", Meaning: "WeChat's public key, as file:pub_key.pem"},
+			{Name: "public_key_id", Meaning: "PUB_KEY_ID_…; omit if WeChat still signs with platform certificates", Usual: true},
+			{Name: "public_key", Meaning: "WeChat's public key, as file:pub_key.pem", Document: true, Usual: true},
 			{Name: "notify", Meaning: "https callback URL for outcomes: …/v1/rails/NAME/callbacks of this ledger"},
 			{Name: "confirm", Meaning: "URL of your page on which customers confirm, with {package}, {payout}, {mchid} and {appid}"},
-			{Name: "scene", Meaning: "ID of the transfer scene that WeChat Pay has granted; default 1011 (企业赔付)"},
+			{Name: "scene", Meaning: "ID of the transfer scene that WeChat Pay has granted; default 1011 (企业赔付)", Usual: true},
 			{Name: "report", Meaning: "scene report, as 赔付原因=商品破损, fields separated by ;. Default: the payout's reason"},
 			{Name: "perception", Meaning: "title that customers see; in scene 1011 商家赔付 (default) or 退款"},
 			{Name: "remark", Meaning: "text that customers see if a payout has no note"},
-			{Name: "app_secret", Meaning: "AppSecret of the service account that appid names; lets customers claim and confirm on the claim page", Secret: true},
-			{Name: "domain_file", Meaning: "WeChat's domain verification file, as file:MP_verify_….txt; the claim pages serve it"},
-			{Name: "address", Meaning: "base URL of WeChat's API, for tests"},
-			{Name: "oauth_address", Meaning: "base URL of WeChat's web authorization and JS-SDK, for tests"},
+			{Name: "app_secret", Meaning: "AppSecret of the service account that appid names; lets customers claim and confirm on the claim page", Secret: true, Usual: true},
+			{Name: "domain_file", Meaning: "WeChat's domain verification file, as file:MP_verify_….txt; the claim pages serve it", Document: true, Usual: true},
+			{Name: "address", Meaning: "base URL of WeChat's API, for tests", outgoing: true},
+			{Name: "oauth_address", Meaning: "base URL of WeChat's web authorization and JS-SDK, for tests", outgoing: true},
 		},
 		open: func(name string, v Values, client *http.Client) (rails.Rail, error) {
 			o := wechat.Options{
@@ -93,17 +94,17 @@ var Kinds = []Kind{
 		Name: alipay.Name, Short: "Alipay, 转账到支付宝账户",
 		Settings: []Setting{
 			{Name: "app_id", Meaning: "application ID", Required: true, account: true},
-			{Name: "key", Meaning: "the application's private key", Required: true, Secret: true},
-			{Name: "app_cert", Meaning: "the application's certificate, as file:appCertPublicKey.crt"},
-			{Name: "alipay_cert", Meaning: "Alipay's certificate, as file:alipayCertPublicKey_RSA2.crt"},
-			{Name: "root_cert", Meaning: "Alipay's root certificate, as file:alipayRootCert.crt"},
-			{Name: "public_key", Meaning: "Alipay's public key instead of the three certificates; Alipay usually refuses transfers in this mode"},
-			{Name: "scene", Meaning: "transfer scene as declared in Alipay's console, usually 企业退款; some accounts are refused without one"},
+			{Name: "key", Meaning: "the application's private key", Required: true, Secret: true, Document: true},
+			{Name: "app_cert", Meaning: "the application's certificate, as file:appCertPublicKey.crt", Document: true, Usual: true},
+			{Name: "alipay_cert", Meaning: "Alipay's certificate, as file:alipayCertPublicKey_RSA2.crt", Document: true, Usual: true},
+			{Name: "root_cert", Meaning: "Alipay's root certificate, as file:alipayRootCert.crt", Document: true, Usual: true},
+			{Name: "public_key", Meaning: "Alipay's public key instead of the three certificates; Alipay usually refuses transfers in this mode", Document: true},
+			{Name: "scene", Meaning: "transfer scene as declared in Alipay's console, usually 企业退款; some accounts are refused without one", Usual: true},
 			{Name: "report", Meaning: "scene report, as 退款原因=商品破损, fields separated by ;. Default: the payout's reason"},
 			{Name: "title", Meaning: "text that customers see if a payout has no note"},
 			{Name: "oauth", Meaning: "on: the claim page identifies customers inside Alipay (auth_base); by default they enter login and name"},
-			{Name: "address", Meaning: "URL of Alipay's gateway, for its sandbox and tests"},
-			{Name: "oauth_address", Meaning: "base URL of Alipay's authorization page, for its sandbox and tests"},
+			{Name: "address", Meaning: "URL of Alipay's gateway, for its sandbox and tests", outgoing: true},
+			{Name: "oauth_address", Meaning: "base URL of Alipay's authorization page, for its sandbox and tests", outgoing: true},
 		},
 		open: func(name string, v Values, client *http.Client) (rails.Rail, error) {
 			o := alipay.Options{
@@ -124,13 +125,7 @@ func KindOf(name string) *Kind {
 	if name == Program {
 		return &Kind{Name: Program}
 	}
-	if k := kindOf(Kinds, name); k != nil {
-		return k
-	}
-	if k := kindOf(SenderKinds, name); k != nil {
-		return k
-	}
-	return kindOf(NoticeKinds, name)
+	return kindOf(GroupOf(name).Kinds, name)
 }
 
 func kindOf(kinds []Kind, name string) *Kind {

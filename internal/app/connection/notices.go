@@ -10,21 +10,22 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/app/notices"
+	"github.com/amends-ledger/amends/internal/callout"
 )
 
 // what every kind of notices has beside its own settings.
 var aboutNotices = []Setting{
 	{Name: "about", Meaning: strings.Join(notices.Kinds(), ", ") + ": topics to notify about; default all"},
-	{Name: "low", Meaning: "low-balance threshold, such as 500 CNY; comma-separated for several currencies"},
-	{Name: "language", Meaning: "en, zh-Hans or zh-Hant"},
+	{Name: "low", Meaning: "low-balance threshold, such as 500 CNY; comma-separated for several currencies", Usual: true},
+	{Name: "language", Meaning: "en, zh-Hans or zh-Hant", Usual: true},
 	{Name: "console", Meaning: "URL of the console for links, if it is not at the server's public address"},
 }
 
 func robot(kind, short string, settings ...Setting) Kind {
-	settings = append([]Setting{{Name: "address", Meaning: "the bot's webhook URL, as shown in its group", Required: true, Secret: true}}, settings...)
+	settings = append([]Setting{{Name: "address", Meaning: "the bot's webhook URL, as shown in its group", Required: true, Secret: true, outgoing: true}}, settings...)
 	return Kind{
 		Name: kind, Short: short, Settings: append(settings, aboutNotices...),
-		tell: func(v Values, client *http.Client) (notices.Channel, error) {
+		tell: func(v Values, client *http.Client, _ *callout.Guard) (notices.Channel, error) {
 			return notices.NewRobot(kind, v["address"], v["secret"], client, nil)
 		},
 	}
@@ -33,19 +34,19 @@ func robot(kind, short string, settings ...Setting) Kind {
 // NoticeKinds are what tells people of what waits for them. A setting's name never changes.
 var NoticeKinds = []Kind{
 	robot(notices.WeCom, "a group bot in WeCom, 企业微信"),
-	robot(notices.DingTalk, "a group bot in DingTalk, 钉钉", Setting{Name: "secret", Meaning: "signing secret, SEC…, if the bot requires signatures, 加签", Secret: true}),
-	robot(notices.Feishu, "a group bot in Feishu, 飞书, or Lark", Setting{Name: "secret", Meaning: "signing secret, if the bot requires signatures, 签名校验", Secret: true}),
+	robot(notices.DingTalk, "a group bot in DingTalk, 钉钉", Setting{Name: "secret", Meaning: "signing secret, SEC…, if the bot requires signatures, 加签", Secret: true, Usual: true}),
+	robot(notices.Feishu, "a group bot in Feishu, 飞书, or Lark", Setting{Name: "secret", Meaning: "signing secret, if the bot requires signatures, 签名校验", Secret: true, Usual: true}),
 	{
 		Name: "mail", Short: "email over SMTP",
 		Settings: append([]Setting{
-			{Name: "server", Meaning: "host, or host:port; default port 587", Required: true},
-			{Name: "user", Meaning: "SMTP user name"},
-			{Name: "password", Meaning: "SMTP password", Secret: true},
+			{Name: "server", Meaning: "host, or host:port; default port 587", Required: true, outgoing: true},
+			{Name: "user", Meaning: "SMTP user name", Usual: true},
+			{Name: "password", Meaning: "SMTP password", Secret: true, Usual: true},
 			{Name: "from", Meaning: "the sender's address", Required: true},
 			{Name: "to", Meaning: "comma-separated recipient addresses", Required: true},
 		}, aboutNotices...),
-		tell: func(v Values, _ *http.Client) (notices.Channel, error) {
-			return notices.NewMail(notices.MailOptions{Server: v["server"], User: v["user"], Password: v["password"], From: v["from"], To: list(v["to"])})
+		tell: func(v Values, _ *http.Client, guard *callout.Guard) (notices.Channel, error) {
+			return notices.NewMail(notices.MailOptions{Server: v["server"], User: v["user"], Password: v["password"], From: v["from"], To: list(v["to"]), Guard: guard})
 		},
 	},
 }
@@ -63,7 +64,8 @@ func (c *Connection) OpenNotices(client *http.Client) (o notices.Options, err er
 		o, err = told(values)
 	}
 	if err == nil {
-		o.Channel, err = kind.tell(values, client)
+		guard, _ := c.guard() // values has checked it
+		o.Channel, err = kind.tell(values, c.client(client), guard)
 	}
 	if err != nil {
 		return o, fmt.Errorf("connect %s: %w", c.Name, err)

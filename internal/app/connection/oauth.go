@@ -36,6 +36,7 @@ type OAuth struct {
 // OpenOAuth is nil for a rail that has none set up. Nobody is called. client is nil but for tests.
 func (c *Connection) OpenOAuth(client *http.Client) (*OAuth, error) {
 	_, v, err := c.values()
+	client = c.client(client)
 	var o *OAuth
 	switch {
 	case err != nil:
@@ -50,7 +51,10 @@ func (c *Connection) OpenOAuth(client *http.Client) (*OAuth, error) {
 	return o, nil
 }
 
-var domainFileName = regexp.MustCompile(`^MP_verify_[0-9A-Za-z]+\.txt$`)
+var (
+	domainFileName = regexp.MustCompile(`^MP_verify_[0-9A-Za-z]+\.txt$`)
+	domainToken    = regexp.MustCompile(`^[0-9A-Za-z]{16}$`)
+)
 
 // maxDomainText keeps a mistaken setting from publishing a key. WeChat's file has 16 bytes.
 const maxDomainText = 64
@@ -76,8 +80,11 @@ func (c *Connection) wechatOAuth(v Values, client *http.Client) (*OAuth, error) 
 	if v["domain_file"] != "" {
 		path, isFile := strings.CutPrefix(c.Settings["domain_file"], fromFile)
 		o.DomainFile, o.DomainText = filepath.Base(path), v["domain_file"]
+		if domainToken.MatchString(c.Settings["domain_file"]) { // pasted content, which WeChat also puts in the name
+			isFile, o.DomainFile = true, "MP_verify_"+o.DomainText+".txt"
+		}
 		if !isFile || !domainFileName.MatchString(o.DomainFile) || len(o.DomainText) > maxDomainText {
-			return nil, errors.New("domain_file must be the file that WeChat issued, under its own name, such as file:/etc/amends/MP_verify_AbCd1234.txt")
+			return nil, errors.New("domain_file must be the file that WeChat issued, under its own name, such as file:/etc/amends/MP_verify_AbCd1234.txt, or its content")
 		}
 	}
 	return o, nil

@@ -1,6 +1,14 @@
 package connection
 
-import "fmt"
+import (
+	"context"
+	"fmt"
+
+	"github.com/amends-ledger/amends/rails"
+)
+
+// Warning marks a finding that needs a look, but fails no test.
+const Warning = "warning"
 
 // A rail or a sender may review its settings without calling anybody.
 type (
@@ -21,6 +29,22 @@ func (c *Connection) CheckRail() (warnings []string, err error) {
 		return nil, err
 	}
 	return review(rail, "rail "+c.Name)
+}
+
+// ProbeRail tests a rail's keys, clock, permissions and balance. Nothing is paid.
+func (c *Connection) ProbeRail(ctx context.Context) []rails.Finding {
+	rail, err := c.Open(nil)
+	found := []rails.Finding{rails.Found("settings", "", err)}
+	if prober, ok := rails.As[rails.Prober](rail); err == nil && ok {
+		found = append(found, prober.Probe(ctx)...)
+	}
+	if err == nil {
+		found = append(found, c.ProbeOAuth(ctx)...)
+	}
+	for _, text := range Warnings(rail) {
+		found = append(found, rails.Finding{What: Warning, OK: true, Tell: text})
+	}
+	return found
 }
 
 // CheckSender is CheckRail for an SMS provider.

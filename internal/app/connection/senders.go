@@ -28,7 +28,7 @@ var SenderKinds = []Kind{
 	{
 		Name: webhook.Name, Short: "your own HTTP endpoint, which sends the SMS through any provider",
 		Settings: []Setting{
-			{Name: "address", Meaning: "URL that receives the codes; https, or http on localhost", Required: true},
+			{Name: "address", Meaning: "URL that receives the codes; https, or http on localhost", Required: true, outgoing: true},
 			{Name: "secret", Meaning: "signing secret, whsec_…", Required: true, Secret: true},
 		},
 		text: func(v Values, client *http.Client) (sms.Sender, error) {
@@ -44,7 +44,7 @@ var SenderKinds = []Kind{
 			{Name: "template", Meaning: "the template's code, SMS_…", Required: true},
 			variables,
 			receiptKey,
-			{Name: "address", Meaning: "default " + aliyun.Address},
+			{Name: "address", Meaning: "default " + aliyun.Address, outgoing: true},
 		},
 		text: func(v Values, client *http.Client) (sms.Sender, error) {
 			of, err := variablesOf(v)
@@ -67,7 +67,7 @@ var SenderKinds = []Kind{
 			variables,
 			receiptKey,
 			{Name: "region", Meaning: "default ap-guangzhou"},
-			{Name: "address", Meaning: "default " + tencent.Address},
+			{Name: "address", Meaning: "default " + tencent.Address, outgoing: true},
 		},
 		text: func(v Values, client *http.Client) (sms.Sender, error) {
 			of, err := variablesOf(v)
@@ -91,15 +91,20 @@ func variablesOf(v Values) ([]sms.Variable, error) {
 
 // ReadSender reads the file that says what texts codes; nil if there is none.
 func ReadSender(file string) (*Connection, error) {
+	return readOne(file, "the SMS provider", SenderKinds)
+}
+
+// readOne reads a connection of which a ledger has at most one; nil if there is none.
+func readOne(file, what string, kinds []Kind) (*Connection, error) {
 	data, err := readBounded(file)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	}
 	if err != nil {
-		return nil, fmt.Errorf("read the SMS provider's settings: %w", err)
+		return nil, fmt.Errorf("read %s's settings: %w", what, err)
 	}
 	mistakes := &yamlnode.Mistakes{}
-	c, _ := parse(file, data, mistakes, SenderKinds)
+	c, _ := parse(file, data, mistakes, kinds)
 	if mistakes.Count() > 0 {
 		return nil, mistakes
 	}
@@ -112,7 +117,7 @@ func (c *Connection) OpenSender(client *http.Client) (sms.Sender, error) {
 	if err != nil {
 		return nil, fmt.Errorf("connect %s: %w", c.Kind, err)
 	}
-	sender, err := kind.text(values, client)
+	sender, err := kind.text(values, c.client(client))
 	if err != nil {
 		return nil, fmt.Errorf("connect %s: %w", c.Kind, err)
 	}

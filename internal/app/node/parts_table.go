@@ -12,6 +12,8 @@ import (
 const (
 	// SettingsFile has the settings of a ledger.
 	SettingsFile = "amends.yaml"
+	// BucketFile has the backup bucket that was connected in the console.
+	BucketFile = "backup.yaml"
 	// ChartFile has the chart of accounts for journals.
 	ChartFile = "accounts.yaml"
 	// CertificateCursors begins the names of the cursors that hold the certificate of serve.domain.
@@ -108,9 +110,14 @@ func (h Home) Parts() []Part {
 		},
 		{Name: rel.SecretsFile(), Class: Secret, About: "the ledger's keys; neither the ledger nor a backup opens without them", Private: true, Check: "secrets"},
 
-		{Name: rel.Connections() + "/*.yaml", Class: Configuration, About: "real rails, without their secrets", replicated: true, validate: h.checkRails},
-		{Name: rel.Texting(), Class: Configuration, About: "the SMS provider, without its secret", replicated: true, validate: h.checkSMS},
-		{Name: rel.Notices() + "/*.yaml", Class: Configuration, About: "notification channels, without their secrets", replicated: true, validate: h.checkNotices},
+		{Name: rel.Connections() + "/*.yaml", Class: Configuration, About: "real rails; secrets are references, or encrypted with `secrets.json`", replicated: true, validate: h.checkRails},
+		{Name: rel.Texting(), Class: Configuration, About: "the SMS provider, likewise", replicated: true, validate: h.checkSMS},
+		{Name: rel.Notices() + "/*.yaml", Class: Configuration, About: "notification channels, likewise", replicated: true, validate: h.checkNotices},
+		{Name: BucketFile, Class: Configuration, About: "the backup bucket that was connected in the console", Excluded: "a restored copy must not write to the original's bucket", replicated: true},
+		{Name: "claims.yaml", Class: Configuration, About: "the address of claim links that was entered in the console", replicated: true},
+		{Name: "staged/rails/*.yaml", Class: Configuration, About: "rails that a sandbox uses once it goes live"},
+		{Name: "staged/sms.yaml", Class: Configuration, About: "the SMS provider, likewise"},
+		{Name: "staged/" + BucketFile, Class: Configuration, About: "the backup bucket, likewise", Excluded: "a restored copy must not write to the original's bucket"},
 		{Name: "mappings/*.yaml", Class: Configuration, About: "column mappings for imports", replicated: true},
 		{Name: ChartFile, Class: Configuration, About: "the chart of accounts for journals", replicated: true},
 		{Name: "agreements/*.md", Class: Configuration, About: "the platform's own agreements, as `VERSION.LANGUAGE.md`", replicated: true},

@@ -11,6 +11,7 @@ import (
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/eventstore/segment"
+	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/members"
 	"github.com/amends-ledger/amends/internal/app/telemetry"
 	"github.com/amends-ledger/amends/internal/clock"
@@ -156,6 +157,11 @@ func (h Home) Open(ctx context.Context, o Options) (*Node, error) {
 	}
 	for _, dir := range []string{string(h), h.Cursors(), h.Sandbox()} { // nobody else's business
 		if err := os.MkdirAll(dir, 0o700); err != nil {
+			return nil, err
+		}
+	}
+	if o.ClaimURL == "" {
+		if o.ClaimURL, err = connection.ClaimURL(string(h)); err != nil {
 			return nil, err
 		}
 	}

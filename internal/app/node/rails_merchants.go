@@ -1,10 +1,14 @@
 package node
 
 import (
+	"cmp"
 	"context"
+	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/app/connection"
@@ -78,4 +82,28 @@ func registered(ctx context.Context, store eventstore.Store, merchant string) (b
 		}
 	}
 	return false, nil
+}
+
+// CheckMerchants reports the first id that is no registered merchant's.
+func (m *Node) CheckMerchants(ctx context.Context, ids []string) error {
+	for _, id := range ids {
+		if known, err := registered(ctx, m.Store, id); err != nil || !known {
+			return cmp.Or(err, fmt.Errorf("no merchant has the id %q", id))
+		}
+	}
+	return nil
+}
+
+// CheckTakeover reports why a real rail must not start to pay for some merchants, or without any
+// for all: the sandbox pays one of them today, and its wallet has held the sandbox's money.
+func (m *Node) CheckTakeover(ctx context.Context, merchants []string) error {
+	if err := m.live.refresh(ctx); err != nil || m.Sandbox(everybody).Payouts == types.SandboxNone {
+		return err
+	}
+	return EachEvent(ctx, m.Store, "", func(merchant string, _ domain.Event, _ domain.Meta) error {
+		if len(merchants) > 0 && !slices.Contains(merchants, merchant) || m.Sandbox(merchant).Payouts == types.SandboxNone {
+			return nil
+		}
+		return fmt.Errorf("merchant %s was credited in the sandbox, and a real rail must not pay with that money: connect the rail for other merchants, or use a new ledger", merchant)
+	}, domain.WalletCredited{})
 }

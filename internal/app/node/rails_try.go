@@ -14,7 +14,7 @@ import (
 )
 
 // trialWarning marks a finding that needs a look, but fails no trial.
-const trialWarning = "warning"
+const trialWarning = connection.Warning
 
 // TryRails tries the connections of real rails as they stand in the folder, of all ("") or of
 // one: keys, clock, permissions and balance. Nothing is paid. The rails' unknown merchants are
@@ -25,17 +25,7 @@ func (h Home) TryRails(ctx context.Context, name string, unknown []UnknownMercha
 		if name != "" && c.Name != name {
 			continue
 		}
-		rail, err := c.Open(nil)
-		found := []rails.Finding{rails.Found("settings", "", err)}
-		if prober, ok := rails.As[rails.Prober](rail); err == nil && ok {
-			found = append(found, prober.Probe(ctx)...)
-		}
-		if err == nil {
-			found = append(found, c.ProbeOAuth(ctx)...)
-		}
-		for _, text := range connection.Warnings(rail) {
-			found = append(found, rails.Finding{What: trialWarning, OK: true, Tell: text})
-		}
+		found := c.ProbeRail(ctx)
 		for _, u := range unknown {
 			if u.Rail == c.Name {
 				found = append(found, rails.Finding{What: trialWarning, OK: true, Tell: u.String()})

@@ -5,6 +5,7 @@ import (
 	"crypto/tls"
 	"errors"
 	"fmt"
+	"net"
 	"strconv"
 	"strings"
 	"time"
@@ -23,6 +24,7 @@ type MailOptions struct {
 	User, Password string // none: the server asks for none
 	From           string
 	To             []string
+	Guard          *callout.Guard // limits the networks that Server may be in; nil for none
 }
 
 // Mail sends e-mail over SMTP, with TLS: STARTTLS, or from the beginning at port 465. A server
@@ -59,8 +61,19 @@ func NewMail(o MailOptions) (*Mail, error) {
 	default:
 		settings = append(settings, mail.WithTLSPolicy(mail.TLSMandatory))
 	}
+	auth := mail.SMTPAuthAutoDiscover
+	if o.Guard != nil {
+		dialer := &net.Dialer{Control: o.Guard.Control}
+		dial := dialer.DialContext
+		if port == mail.DefaultPortSSL {
+			// The library takes a connection that it did not dial for unencrypted, and would then
+			// discover no mechanism that sends the password.
+			dial, auth = (&tls.Dialer{NetDialer: dialer}).DialContext, mail.SMTPAuthLogin
+		}
+		settings = append(settings, mail.WithDialContextFunc(dial))
+	}
 	if o.User != "" {
-		settings = append(settings, mail.WithSMTPAuth(mail.SMTPAuthAutoDiscover), mail.WithUsername(o.User), mail.WithPassword(o.Password))
+		settings = append(settings, mail.WithSMTPAuth(auth), mail.WithUsername(o.User), mail.WithPassword(o.Password))
 	}
 	client, err := mail.NewClient(host, settings...)
 	if err != nil {

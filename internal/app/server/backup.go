@@ -7,6 +7,7 @@ import (
 
 	"github.com/amends-ledger/amends/backup"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/offsite"
 	"github.com/amends-ledger/amends/internal/app/problem"
@@ -31,9 +32,25 @@ func (o *Options) backupBucket() (bucket.Bucket, error) {
 	return node.OpenBucket(address)
 }
 
+// connectedBucket opens the bucket that was connected in the console; nil if there is none.
+func connectedBucket(h node.Home) (bucket.Bucket, error) {
+	c, err := connection.ReadBucket(h.Path(node.BucketFile))
+	if c == nil {
+		return nil, err
+	}
+	b, err := c.OpenBucket()
+	if err != nil {
+		return nil, problem.Usage("%s: %v", c.File, err)
+	}
+	return b, nil
+}
+
 // continuousBackup starts the continuous backup, if it is configured.
 func (o *Options) continuousBackup(ctx context.Context, m *node.Node, h node.Home, metrics prometheus.Registerer) error {
 	to, err := o.backupBucket()
+	if to == nil && err == nil {
+		to, err = connectedBucket(h)
+	}
 	if err != nil {
 		return err
 	}

@@ -30,7 +30,7 @@ func (o *Options) checkClaimPages() error {
 func (o *Options) serveClaimPages(s *Service, main http.Handler, h *host) (http.Handler, error) {
 	if s.Claims == nil {
 		h.claims.open(http.NotFoundHandler())
-		return claimpage.Hide(main), nil
+		return s.withLedgerCheck(claimpage.Hide(main)), nil
 	}
 	pages, err := o.claimPages(s)
 	if err != nil {
@@ -38,7 +38,7 @@ func (o *Options) serveClaimPages(s *Service, main http.Handler, h *host) (http.
 	}
 	address := o.Config.Text("claims.listen")
 	if address == "" {
-		return pages.Before(main), nil
+		return s.withLedgerCheck(pages.Before(main)), nil
 	}
 	h.claims.open(pages)
 	if h.servesClaims {

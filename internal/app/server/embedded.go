@@ -20,7 +20,9 @@ func Embedded(c *config.Config) Options {
 		Open:   node.Options{Store: store, Views: c.Text("views"), ClaimURL: c.Text("claims.url")},
 		Config: c, Version: libraryVersion(), ExportFormats: ExportFormats,
 		Listen: "127.0.0.1:0", Cert: c.Text("serve.tls_cert"), Key: c.Text("serve.tls_key"), // TLS is for nats.listen and claims.listen
-		Front: func(s *Service, api http.Handler) (http.Handler, error) { return s.WithConsole(api, c.File.Logins, nil) },
+		Front: func(s *Service, api http.Handler) (http.Handler, error) {
+			return s.WithConsole(api, c.File.Logins, nil)
+		},
 	}
 }
 

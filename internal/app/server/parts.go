@@ -142,6 +142,7 @@ func (o *Options) assemble(ctx context.Context, s *Service, p *parts) (http.Hand
 	parts.Log, parts.Version, parts.Timeout = slog.Default(), o.Version, o.Config.Duration("serve.request_timeout")
 	parts.ExportFormats = o.ExportFormats
 	parts.Upkeep.Checkup = func(ctx context.Context) types.Checkup { return checkup.Served(ctx, m, h, wall.Now()) }
+	parts.Upkeep.Connections = &connector{Service: s, config: o.Config}
 	parts.Upkeep.Copy = func(ctx context.Context, views bool) (string, error) {
 		name, err := m.FreezeWithin(ctx, h, views && o.Open.Views == "")
 		return name, problem.Saying(err)

@@ -153,6 +153,7 @@ func (o Options) serveLedger(ctx context.Context, h *host) (err error) {
 	if o.ClaimsAtListener && o.Open.ClaimURL == "" {
 		o.Open.ClaimURL = address
 	}
+	saved, _ := savedInConsole(o.Home) // before the node reads them; opening reports an invalid file
 	m, err := o.openWithSecrets(ctx)
 	if err != nil {
 		return err
@@ -173,6 +174,7 @@ func (o Options) serveLedger(ctx context.Context, h *host) (err error) {
 	if err := h.keepCertificate(process, service); err != nil {
 		return err
 	}
+	service.followConnections(saved)
 	handler, err := o.assemble(ctx, service, parts)
 	if err == nil {
 		handler, err = o.serveClaimPages(service, handler, h)

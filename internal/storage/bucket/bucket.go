@@ -51,7 +51,7 @@ func IsURL(address string) bool { return strings.Contains(address, "://") }
 // environment variables. Open makes no request and creates nothing.
 func Open(address string, env func(string) string) (Bucket, error) {
 	if IsURL(address) {
-		return openS3(address, env)
+		return OpenGuarded(address, env, nil)
 	}
 	return directory(address), nil
 }

@@ -11,6 +11,7 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"net"
 	"net/http"
 	"net/url"
 	"strings"
@@ -19,6 +20,7 @@ import (
 
 	"github.com/minio/minio-go/v7"
 
+	"github.com/amends-ledger/amends/internal/callout"
 	"github.com/amends-ledger/amends/internal/clock"
 )
 
@@ -45,7 +47,8 @@ func Versioned(b Bucket) bool {
 	return ok && s.versioned.Load()
 }
 
-func openS3(address string, env func(string) string) (Bucket, error) {
+// OpenGuarded is Open for an s3:// address whose server must pass a guard; nil admits any.
+func OpenGuarded(address string, env func(string) string, guard *callout.Guard) (Bucket, error) {
 	a, err := parseAddress(address, env)
 	if err != nil {
 		return nil, err
@@ -56,6 +59,9 @@ func openS3(address string, env func(string) string) (Bucket, error) {
 	}
 	transport := http.DefaultTransport.(*http.Transport).Clone()
 	transport.ResponseHeaderTimeout, transport.DisableCompression = responseTimeout, true
+	if guard != nil { // a proxy would resolve the name itself
+		transport.Proxy, transport.DialContext = nil, (&net.Dialer{Timeout: responseTimeout, Control: guard.Control}).DialContext
+	}
 	client, err := minio.NewCore(a.endpoint.Host, &minio.Options{
 		Creds: creds, Secure: a.endpoint.Scheme == "https", Region: a.region, BucketLookup: a.lookup, Transport: transport, MaxRetries: attempts,
 	})

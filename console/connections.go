@@ -1,0 +1,187 @@
+package console
+
+import (
+	"cmp"
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+
+	"github.com/amends-ledger/amends/api/types"
+)
+
+const (
+	connectionsPath = "/platform/connections"
+	settingPrefix   = "set." // of the form's field for a provider's setting
+)
+
+// connectionsPage lists the ledger's providers by purpose.
+var connectionsPage = page{
+	name: "connections", path: connectionsPath, settings: true, needs: []string{"list-connections"},
+	does: map[string]string{"rails add": connectionsPath, "sms add": connectionsPath, "notices add": connectionsPath},
+	get: func(v *visit) (any, error) {
+		all, err := v.api.Connections(v.Context())
+		var groups []*connectionGroup
+		byKind := map[string]*connectionGroup{}
+		for _, k := range all.Kinds {
+			if len(groups) == 0 || groups[len(groups)-1].Group != k.Group {
+				groups = append(groups, &connectionGroup{ConnectionKind: k})
+			}
+			g := groups[len(groups)-1]
+			g.Kinds, byKind[k.Kind] = append(g.Kinds, k.Kind), g
+		}
+		for _, c := range all.Connections {
+			byKind[c.Kind].Saved = append(byKind[c.Kind].Saved, c)
+		}
+		return groups, err
+	},
+}
+
+type connectionGroup struct {
+	types.ConnectionKind // the first
+	Kinds                []string
+	Saved                []types.Connection
+}
+
+// connectPage adds or changes a connection. Its form is made of the kind's declared settings.
+var connectPage = page{
+	name: "connect", path: connectionsPath + "/{kind}", needs: []string{"list-connections", "save-connection"},
+	actions: []string{"save", "remove", "recovery_key"},
+	get: func(v *visit) (any, error) {
+		view, err := v.connectForm()
+		if err != nil {
+			return nil, err
+		}
+		return view, nil
+	},
+	post: func(v *visit) (any, error) {
+		view, err := v.connectForm()
+		if err != nil {
+			return nil, err
+		}
+		var result types.ConnectionResult
+		switch v.action() {
+		case "recovery_key":
+			return v.downloadRecoveryKey(view)
+		case "remove":
+			result, err = v.api.RemoveConnection(v.Context(), types.ConnectionRemove{Kind: view.Kind, Name: view.Saved.Name, Verification: v.proof("remove_")})
+		default:
+			result, err = v.api.SaveConnection(v.Context(), v.enteredConnection(view))
+		}
+		view.Findings, view.Changed = result.Findings, result.Changed
+		switch {
+		case err != nil:
+			return view, err
+		case !result.Changed:
+			return view, v.wrong("connect.failed")
+		case slices.ContainsFunc(result.Findings, func(f types.RailTrial) bool { return f.What == "warning" }):
+			return view, nil
+		}
+		return v.goTo(Root+connectionsPath, 0)
+	},
+}
+
+type connectView struct {
+	types.ConnectionKind
+	Form        *form
+	Saved       types.Connection // zero for a new one
+	Checklist   []string
+	Usual, More []settingField
+	Findings    []types.RailTrial
+	Changed     bool // it was saved, with warnings
+	Password    bool // the person has one, and not an identity provider
+	Factor      bool // the person has a second factor
+}
+
+type settingField struct {
+	types.ConnectionSetting
+	Label, Help, Value string
+	Stored             bool // a secret that is set
+	Optional           bool
+}
+
+func (c *connectView) title(v *visit) string { return v.say("connect.kind." + c.Kind) }
+
+// connectForm is about the connection that the query names, or else the one named like its kind.
+func (v *visit) connectForm() (*connectView, error) {
+	all, err := v.api.Connections(v.Context())
+	if err != nil {
+		return nil, err
+	}
+	i := slices.IndexFunc(all.Kinds, func(k types.ConnectionKind) bool { return k.Kind == v.PathValue("kind") })
+	if i < 0 {
+		return nil, &types.Problem{Status: http.StatusNotFound, Code: "NOT_FOUND"}
+	}
+	view, query := &connectView{ConnectionKind: all.Kinds[i], Form: v.newForm(), Password: v.caller.User != ""}, v.URL.Query()
+	for _, c := range all.Connections {
+		if c.Kind == view.Kind && (!view.Several || !query.Has("new") && c.Name == cmp.Or(query.Get("name"), c.Kind)) {
+			view.Saved = c
+		}
+	}
+	if v.administrator != nil {
+		factor, err := v.merchant.SecondFactor(v.Context())
+		view.Factor = err == nil && factor.Enrolled // the password works in any case
+	}
+	for n := 1; hasText(fmt.Sprint("connect.step.", view.Kind, ".", n)); n++ {
+		view.Checklist = append(view.Checklist, v.say(fmt.Sprint("connect.step.", view.Kind, ".", n)))
+	}
+	for _, s := range view.Settings {
+		f := settingField{ConnectionSetting: s, Optional: !s.Required, Value: view.Saved.Settings[s.Name], Stored: slices.Contains(view.Saved.Secrets, s.Name)}
+		f.Label = v.say(settingLabel(view.Kind, s.Name))
+		if f.Stored {
+			f.Help, f.Required = v.say("connect.stored"), false
+		}
+		if s.Required || s.Usual {
+			view.Usual = append(view.Usual, f)
+		} else {
+			view.More = append(view.More, f)
+		}
+	}
+	return view, nil
+}
+
+// settingLabel names the message of a setting: the kind's own, or one that kinds share.
+func settingLabel(kind, setting string) string {
+	if own := "connect.set." + kind + "." + setting; hasText(own) {
+		return own
+	}
+	return "connect.set." + setting
+}
+
+// enteredConnection takes the secrets out of the form, so that no page can repeat them.
+func (v *visit) enteredConnection(view *connectView) types.ConnectionSave {
+	save := types.ConnectionSave{Replace: view.Saved.Kind != "", Phone: v.text("phone"), Verification: v.proof("")}
+	save.ConnectionSettings = types.ConnectionSettings{
+		Kind: view.Kind, Name: cmp.Or(view.Saved.Name, v.text("name")), Settings: map[string]string{},
+		ClaimsOnly: v.text("claims_only") != "", Closed: v.text("closed") != "",
+	}
+	save.Clear = v.PostForm["clear"]
+	for id := range strings.SplitSeq(v.text("merchants"), "\n") {
+		if id = strings.TrimSpace(id); id != "" {
+			save.Merchants = append(save.Merchants, id)
+		}
+	}
+	for _, s := range view.Settings {
+		save.Settings[s.Name] = v.text(settingPrefix + s.Name)
+		if s.Secret {
+			v.PostForm.Del(settingPrefix + s.Name)
+		}
+	}
+	return save
+}
+
+// proof reads the fields of the template "administrator-proof".
+func (v *visit) proof(prefix string) types.AdministratorProof {
+	return types.AdministratorProof{Password: v.PostFormValue(prefix + "password"), Code: v.text(prefix + "code")}
+}
+
+func (v *visit) downloadRecoveryKey(view *connectView) (any, error) {
+	key, err := v.api.RecoveryKey(v.Context(), v.proof("key_"))
+	if err != nil {
+		return view, err
+	}
+	v.w.Header().Set("Content-Type", "application/json")
+	v.w.Header().Set("Content-Disposition", `attachment; filename="amends-recovery-key.json"`)
+	_, _ = v.w.Write([]byte(key.Content)) // it can be downloaded again
+	return answered{}, nil
+}

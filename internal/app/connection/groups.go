@@ -1,0 +1,116 @@
+package connection
+
+import (
+	"cmp"
+	"net/url"
+	"path/filepath"
+
+	"github.com/amends-ledger/amends/internal/storage/bucket"
+)
+
+// Group is the kinds that serve one purpose.
+type Group struct {
+	Name    string // also that of its directory or file in the data directory
+	Kinds   []Kind
+	Several bool // a ledger can have several, each with a name
+}
+
+// The groups' names.
+const (
+	Rails   = "rails"
+	SMS     = "sms"
+	Notices = "notices"
+	Claims  = "claims"
+	Backup  = "backup"
+)
+
+var claimKinds = []Kind{{
+	Name: Claims, Short: "claim links",
+	Settings: []Setting{
+		{Name: "url", Meaning: "public base URL of the claim pages", Required: true, outgoing: true},
+	},
+}}
+
+var bucketKinds = []Kind{{
+	Name: "s3", Short: "an S3-compatible bucket for the continuous backup",
+	Settings: []Setting{
+		{Name: "bucket", Meaning: "the bucket's name", Required: true},
+		{Name: "endpoint", Meaning: "the provider's URL; default: Amazon S3", Usual: true, outgoing: true},
+		{Name: "region", Meaning: "the bucket's region", Usual: true, outgoing: true}, // it is part of Amazon's host name
+		{Name: "key_id", Meaning: "access key ID", Required: true},
+		{Name: "key_secret", Meaning: "secret access key", Required: true, Secret: true},
+		{Name: "prefix", Meaning: "directory in the bucket"},
+		{Name: "addressing", Meaning: "path or virtual"},
+	},
+}}
+
+// Groups lists all groups, in the order in which a ledger is set up.
+func Groups() []Group {
+	return []Group{{Rails, Kinds, true}, {SMS, SenderKinds, false}, {Backup, bucketKinds, false}, {Notices, NoticeKinds, true}, {Claims, claimKinds, false}}
+}
+
+// GroupOf is the group of a kind; the zero value for an unknown one.
+func GroupOf(kind string) Group {
+	for _, g := range Groups() {
+		if kindOf(g.Kinds, kind) != nil {
+			return g
+		}
+	}
+	return Group{}
+}
+
+// File is where a connection of the group is in a data directory.
+func (g Group) File(home, name string) string {
+	if g.Several {
+		return filepath.Join(home, g.Name, name+suffix)
+	}
+	return filepath.Join(home, g.Name+suffix)
+}
+
+// Read reads the group's connections in a data directory.
+func (g Group) Read(home string) ([]Connection, error) {
+	switch g.Name {
+	case Rails:
+		return Read(filepath.Join(home, g.Name))
+	case Notices:
+		return ReadNotices(filepath.Join(home, g.Name))
+	}
+	c, err := readOne(g.File(home, ""), g.Name, g.Kinds)
+	if c == nil {
+		return nil, err
+	}
+	return []Connection{*c}, nil
+}
+
+// ReadBucket reads the backup bucket's file; nil if there is none.
+func ReadBucket(file string) (*Connection, error) {
+	return readOne(file, "the backup bucket", bucketKinds)
+}
+
+// ClaimURL is the address of the claim pages that was entered in the console; "" if none was.
+func ClaimURL(home string) (string, error) {
+	c, err := readOne(GroupOf(Claims).File(home, ""), "the claim page", claimKinds)
+	if c == nil {
+		return "", err
+	}
+	return c.Settings["url"], nil
+}
+
+// OpenBucket opens the backup bucket without a request. The server's own AWS variables and files
+// play no part.
+func (c *Connection) OpenBucket() (bucket.Bucket, error) {
+	_, v, err := c.values()
+	if err != nil {
+		return nil, err
+	}
+	options := url.Values{}
+	for _, name := range []string{"endpoint", "region", "addressing"} {
+		if v[name] != "" {
+			options.Set(name, v[name])
+		}
+	}
+	address := url.URL{Scheme: "s3", Host: v["bucket"], Path: "/" + cmp.Or(v["prefix"], "amends"), RawQuery: options.Encode()}
+	keys := map[string]string{"AWS_ACCESS_KEY_ID": v["key_id"], "AWS_SECRET_ACCESS_KEY": v["key_secret"]}
+	guard, _ := c.guard() // values has checked it
+	return bucket.OpenGuarded(address.String(), func(name string) string { return keys[name] }, guard)
+}
