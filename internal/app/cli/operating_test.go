@@ -26,6 +26,8 @@ func TestOperatingPages(t *testing.T) {
 		t.Fatal(err)
 	}
 	deployed, total := deployedBlocks(t), 0
+	// As written it would call the real certificate authority; TestServeDomain runs it against Pebble.
+	deployed[guideBlock{"install.md", "## On your domain", 1}] = true
 	for _, file := range pages {
 		page := filepath.Base(file)
 		for _, section := range guideSections(t, file) {
