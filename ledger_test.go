@@ -170,3 +170,27 @@ func TestInvalidOptions(t *testing.T) {
 		}
 	}
 }
+
+func TestOwnRailNeverSpendsSandboxMoney(t *testing.T) {
+	t.Parallel()
+	own := amends.Options{Rail: &provider{name: "own"}}
+	for _, first := range []amends.Options{{}, own} {
+		ctx, dir := t.Context(), t.TempDir()
+		ledger := must(amends.Open(ctx, dir, first))
+		shop := ledger.Client().Merchant("m1")
+		must(ledger.Client().PublishPolicy(ctx, "standard", types.Policy(`{}`)))
+		profile := types.MerchantProfile{Zone: "Asia/Shanghai", Currency: "CNY", Policy: "standard"}
+		must(shop.Put(ctx, types.MerchantPut{Profile: profile, Owner: &types.Operator{ID: "boss", Phone: "13800138000"}}))
+		must(shop.Credit(ctx, types.Movement{Money: types.Money{Amount: "500.00", Currency: "CNY"}, Reference: "bank-1"}))
+		if err := ledger.Close(); err != nil {
+			t.Fatal(err)
+		}
+		ledger, err := amends.Open(ctx, dir, own)
+		if err == nil {
+			err = ledger.Close()
+		}
+		if sandbox := first.Rail == nil; sandbox != (err != nil) || sandbox && !strings.Contains(err.Error(), "sandbox") {
+			t.Errorf("credited in the sandbox: %v; opening with a rail: %v", sandbox, err)
+		}
+	}
+}

@@ -32,6 +32,9 @@ func (m *Node) openLive(ctx context.Context, p Place) (err error) {
 		searched = p.Cursor(liveCursor)
 	}
 	m.live, err = readLive(ctx, m.Store, configured(rails, sms), p.LegacyRails, searched)
+	if err == nil && p.Rail != nil {
+		err = m.checkNoSandboxMoney(ctx)
+	}
 	return err
 }
 
