@@ -10,6 +10,7 @@ import (
 	"os"
 	"sync/atomic"
 
+	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/internal/app/config"
 	"github.com/amends-ledger/amends/internal/app/node"
@@ -30,6 +31,11 @@ type Options struct {
 	Rail rails.Rail
 	// SMS sends verification codes. It too ends their simulation for good.
 	SMS sms.Sender
+	// Orders returns a merchant's order as it is now, or nil if there is none. It is called
+	// concurrently, at a payout's request and again before its confirmation, and must return when ctx
+	// ends. After an error nothing is paid, and the call can be retried. Without it, put orders
+	// through the client.
+	Orders func(ctx context.Context, merchant, orderNo string) (*types.OrderFacts, error)
 }
 
 // Ledger is an open ledger. Its methods may be called concurrently.
@@ -67,7 +73,7 @@ func Open(ctx context.Context, dir string, o Options) (*Ledger, error) {
 	ready := make(chan struct{})
 	run := server.Embedded(settings)
 	run.Home, run.Out, run.Log = home, os.Stdout, io.Discard
-	run.Open.Rail, run.Open.SMS = o.Rail, o.SMS
+	run.Open.Rail, run.Open.SMS, run.OrderSource = o.Rail, o.SMS, o.Orders
 	run.Mount = func(door http.Handler) { l.door = door }
 	run.Tell = func(_ context.Context, s *server.Service) error {
 		if l.service.Swap(s) == nil {

@@ -50,10 +50,13 @@ func (s *Server) assemble() {
 	s.logins = logins.Register(router, logins.Deps{Commands: commands, PublicURL: o.PublicURL, Store: o.Store, Users: o.userStores(), Factors: o.Factors, StepUp: o.StepUp})
 	s.logins.ConnectionRoutes(upkeep.Connections)
 	merchants.Register(router, merchants.Deps{Commands: commands, Reader: reader, Logins: s.logins, Orders: o.Orders, Agreements: o.Agreements, Due: o.Due})
-	ordersapi.Register(router, ordersapi.Deps{Commands: commands, Reader: reader, Orders: o.Orders, PayeeKinds: o.PayeeKinds})
+	ordering := ordersapi.Register(router, ordersapi.Deps{Commands: commands, Reader: reader, Orders: o.Orders, OrderSource: o.OrderSource, PayeeKinds: o.PayeeKinds})
+	if o.OrderSource != nil {
+		o.Ledger.LookAgain(ordering.Recheck)
+	}
 	paying := payouts.Register(router, payouts.Deps{
 		Commands: commands, Reader: reader, Orders: o.Orders, ClaimURL: o.ClaimURL, NextSend: o.NextSend, SendVerdict: o.SendVerdict, Texts: o.Texts,
-		Administers: s.logins.Administers,
+		Administers: s.logins.Administers, CurrentOrder: ordering.Current,
 	})
 	booking := books.Register(router, books.Deps{
 		Commands: commands, Reader: reader, Books: statements.Books{Ledger: o.Ledger, Reader: views, Clock: o.Clock}, Originals: originals,

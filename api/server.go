@@ -94,6 +94,10 @@ type Options struct {
 	Vault       *vault.Vault
 	Orders      Orders
 	Tokens      Tokens
+	// OrderSource returns an order as it is now, or nil if there is none. It is asked when an order is
+	// read, at a payout's request and before its confirmation, in place of the ledger's LookAgain.
+	// Its answers are stored in Orders. Optional: the stored orders are used.
+	OrderSource func(ctx context.Context, merchant, orderNo string) (*types.OrderFacts, error)
 	// Users opens the stores of logins, sessions and tokens, on first use. Optional: nobody logs in
 	// with a password, and removing an agent or changing a phone revokes no token.
 	Users func(context.Context) (UserStores, error)

@@ -134,8 +134,11 @@ type OrdersStored struct {
 	FirstTotalKept    string `json:"first_total_kept,omitempty" doc:"Number of the first such order"`
 	Protected         int    `json:"protected,omitempty" doc:"Number of orders that kept a stored refund, total or state, because the update is not newer or comes from staff"`
 	FirstProtected    string `json:"first_protected,omitempty" doc:"Number of the first such order"`
-	Erased            int    `json:"erased,omitempty" doc:"Number of orders from before their customer's or payee's erasure, which were stored without those accounts"`
-	Returned          int    `json:"returned,omitempty" doc:"Number of orders placed after their customer's or payee's erasure, which store that person again"`
+
+	OtherCurrency      int    `json:"other_currency,omitempty" doc:"Number of orders that cannot be paid because they are not in the merchant's currency"`
+	FirstOtherCurrency string `json:"first_other_currency,omitempty" doc:"Number of the first such order"`
+	Erased             int    `json:"erased,omitempty" doc:"Number of orders from before their customer's or payee's erasure, which were stored without those accounts"`
+	Returned           int    `json:"returned,omitempty" doc:"Number of orders placed after their customer's or payee's erasure, which store that person again"`
 }
 
 // Refund reports that an order was refunded.

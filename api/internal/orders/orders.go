@@ -35,7 +35,7 @@ func (s *Handlers) orderRoutes() {
 	const path = "/v1/merchants/{merchant}/orders/{order}"
 	route.Add(s.router, huma.Operation{
 		OperationID: "put-order", Method: http.MethodPut, Path: path,
-		Summary: "Create or update an order", Tags: []string{"orders"},
+		Summary: "Create or update an order", Tags: []string{"orders"}, DefaultStatus: http.StatusNoContent,
 		Description: "Order details come from the platform, never from the payout's requester. Each payout request stores the details it was decided on. " +
 			"Order numbers are scoped to the merchant. " +
 			"An update that is older than the stored order, by version or change time, is ignored. Only a newer update lowers a refund or revives an order; a change time in the future is not believed. " +
@@ -44,20 +44,8 @@ func (s *Handlers) orderRoutes() {
 		OfOrder
 		Body types.OrderFacts
 	},
-	) (*struct{ Status int }, error) {
-		defer s.Privacy.HoldErasures()()
-		patches, _, err := s.orderPatches(ctx, c, []types.OrderPut{{OrderNo: in.Order, OrderFacts: in.Body}})
-		if errors.Is(err, vault.ErrInvalid) {
-			return nil, route.BadRequest("body.order.customer_account", "not a valid customer identifier")
-		}
-		if err != nil {
-			return nil, err
-		}
-		if _, err := s.store(ctx, c, patches); err != nil {
-			return nil, err
-		}
-		s.warnOfRefunds(ctx, c, patches)
-		return &struct{ Status int }{http.StatusNoContent}, nil
+	) (*orderStored, error) {
+		return s.put(ctx, c, in.Order, &in.Body)
 	})
 	route.Add(s.router, huma.Operation{
 		OperationID: "put-orders", Method: http.MethodPost, Path: "/v1/merchants/{merchant}/orders", MaxBodyBytes: maxOrdersBytes,
@@ -109,6 +97,9 @@ func (s *Handlers) withFacts(ctx context.Context, o *exposure.Order) (*domain.Or
 func (s *Handlers) getOrder(ctx context.Context, c *route.Call, in *orderRead) (*query.Result[types.Order], error) {
 	if err := s.Wait(ctx, in.Fresh, exposure.Name, records.Name); err != nil {
 		return nil, err
+	}
+	if s.OrderSource != nil { // a page can show the stored order; a payout reports the failure
+		_, _ = s.Current(ctx, c.Merchant, in.Order)
 	}
 	story, err := exposure.Show(ctx, s.Views, c.Merchant, in.Order)
 	untouched := errors.Is(err, exposure.ErrNotFound)

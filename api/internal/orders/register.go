@@ -6,6 +6,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/internal/query"
 	"github.com/amends-ledger/amends/api/internal/route"
+	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow"
 )
@@ -19,7 +20,8 @@ type Deps struct {
 		workflow.Orders
 		Put(ctx context.Context, merchant string, facts ...domain.OrderFacts) (replaced int, err error)
 	}
-	PayeeKinds func(merchant string) []string
+	OrderSource func(ctx context.Context, merchant, orderNo string) (*types.OrderFacts, error)
+	PayeeKinds  func(merchant string) []string
 }
 
 // Handlers serves the routes.
@@ -29,7 +31,8 @@ type Handlers struct {
 }
 
 // Register adds the routes.
-func Register(router *route.Router, deps Deps) {
+func Register(router *route.Router, deps Deps) *Handlers {
 	s := &Handlers{Deps: deps, router: router}
 	s.orderRoutes()
+	return s
 }

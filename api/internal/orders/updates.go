@@ -1,9 +1,14 @@
 package orders
 
 import (
+	"cmp"
 	"context"
+	"fmt"
 	"net/http"
 	"slices"
+	"strconv"
+	"strings"
+	"unicode"
 
 	"github.com/danielgtaylor/huma/v2"
 
@@ -45,6 +50,10 @@ func (s *Handlers) putOrders(ctx context.Context, c *route.Call, in *route.BodyI
 	if err != nil {
 		return nil, err
 	}
+	currency, err := s.currency(ctx, c)
+	if err != nil {
+		return nil, err
+	}
 	done, err := s.store(ctx, c, patches)
 	if err != nil {
 		return nil, err
@@ -64,7 +73,26 @@ func (s *Handlers) putOrders(ctx context.Context, c *route.Call, in *route.BodyI
 	if out.Protected = len(done.Protected); out.Protected > 0 {
 		out.FirstProtected = done.Protected[0]
 	}
+	// A shop's export may mix currencies, and its other orders are payable.
+	for i := range patches {
+		if p := &patches[i]; currency != "" && p.Facts.Total.Currency != currency && !slices.Contains(p.Keep, "total") {
+			out.OtherCurrency, out.FirstOtherCurrency = out.OtherCurrency+1, cmp.Or(out.FirstOtherCurrency, p.Facts.ID)
+		}
+	}
 	return route.OK(out), nil
+}
+
+// checkPayable rejects an order for which every payout request would be malformed.
+func checkPayable(o *domain.OrderFacts) error {
+	if o.Refunded.Currency != o.Total.Currency {
+		return route.BadRequest("body.order.refunded.currency", "the refund of order "+strconv.Quote(o.ID)+" is not in the currency of its total")
+	}
+	for _, f := range [...]struct{ name, value string }{{"order_no", o.ID}, {"state", o.State}, {"version", o.Version}} {
+		if len(f.value) > domain.MaxReferenceBytes || strings.ContainsFunc(f.value, unicode.IsControl) {
+			return route.BadRequest("body.order."+f.name, fmt.Sprintf("the %s of order %q has a control character or more than %d bytes", f.name, o.ID, domain.MaxReferenceBytes))
+		}
+	}
+	return nil
 }
 
 // orderPatches reads the orders of a body. Pseudonyms are issued together: one by one, each
@@ -101,6 +129,9 @@ func (s *Handlers) orderPatches(ctx context.Context, c *route.Call, all []types.
 // readPatch reads an order, except for its customer and payee.
 func (s *Handlers) readPatch(ctx context.Context, c *route.Call, o *types.OrderPut, p *orders.Patch) error {
 	facts, err := route.ImpersonalFacts(o.OrderNo, &o.OrderFacts)
+	if err == nil && o.Merge == nil { // a merge is checked against the stored order
+		err = checkPayable(facts)
+	}
 	if err != nil {
 		return err
 	}

@@ -53,8 +53,13 @@ func (s *Handlers) payoutCommand(ctx context.Context, c *route.Call, q *types.Pa
 	c.Veto = nil
 	if err = s.lookUpParties(ctx, c, q, &terms, issue); errors.Is(err, privacy.ErrErased) {
 		c.Veto = personErased() // the key may have an answer from before the erasure
+	} else if errors.Is(err, route.ErrOrderSource) {
+		c.Veto = err
 	} else if err != nil {
 		return nil, err
+	}
+	if o := terms.Order; q.Order == nil && o != nil && o.Total.Currency != m.Currency {
+		c.Veto = route.BadRequest("body.order_no", "the order is in "+string(o.Total.Currency)+", but the payout is in "+string(m.Currency)+"; both must be in the merchant's currency")
 	}
 	if q.Payee != "" {
 		said := *c.Said + "\x00" + q.Payee // both were looked up
@@ -172,7 +177,7 @@ func (s *Handlers) orderFacts(ctx context.Context, c *route.Call, q *types.Payou
 	case q.OrderNo == "":
 		return nil, nil, nil
 	}
-	known, err := s.Orders.Order(ctx, c.Merchant, q.OrderNo)
+	known, err := s.CurrentOrder(ctx, c.Merchant, q.OrderNo)
 	if err == nil && known != nil {
 		err = s.Privacy.CheckNotErased(ctx, c.Merchant, known.Customer)
 	}

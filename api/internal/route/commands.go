@@ -221,7 +221,7 @@ func (s *Commands) Failed(ctx context.Context, c *Call, err error) *Problem {
 
 // passing are codes of faults that mend themselves and may come in numbers: metrics
 // count them.
-var passing = []string{"BUSY", "CLOSING", "OVERLOADED", "TIMEOUT", "VIEW_BEHIND", "NOT_CONFIGURED"}
+var passing = []string{"BUSY", "CLOSING", "OVERLOADED", "TIMEOUT", "VIEW_BEHIND", "NOT_CONFIGURED", "ORDER_SOURCE_UNAVAILABLE"}
 
 // RecordExport stores who receives personal data in bulk. Call it before sending the data, and send
 // nothing if it fails. A call about no merchant is recorded as covering all of them.

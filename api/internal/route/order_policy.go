@@ -2,10 +2,14 @@ package route
 
 import (
 	"context"
+	"errors"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow"
 )
+
+// ErrOrderSource means that nobody can tell what an order is now.
+var ErrOrderSource = errors.New("the order source is unavailable")
 
 // OrderPolicy returns the policy that reads the states of the call's orders. It is nil if the call
 // is about no registered merchant.

@@ -140,7 +140,7 @@ func (o *Options) assemble(ctx context.Context, s *Service, p *parts) (http.Hand
 	}
 	p.metrics.MustRegister(healthGauges{m: m, home: h, ready: parts.Ready, hooks: hooks})
 	parts.Log, parts.Version, parts.Timeout = slog.Default(), o.Version, o.Config.Duration("serve.request_timeout")
-	parts.ExportFormats = o.ExportFormats
+	parts.ExportFormats, parts.OrderSource = o.ExportFormats, o.OrderSource
 	parts.Upkeep.Checkup = func(ctx context.Context) types.Checkup { return checkup.Served(ctx, m, h, wall.Now()) }
 	parts.Upkeep.Connections = &connector{Service: s, config: o.Config}
 	parts.Upkeep.Copy = func(ctx context.Context, views bool) (string, error) {

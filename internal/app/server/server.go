@@ -18,6 +18,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/api/identity"
+	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/export"
 	"github.com/amends-ledger/amends/internal/app/config"
 	"github.com/amends-ledger/amends/internal/app/node"
@@ -59,6 +60,8 @@ type Options struct {
 	// Mount, if set, embeds the service in another program. That program keeps its signals, logger
 	// and runtime settings, and serves the handler that Mount receives in place of Listen.
 	Mount func(http.Handler)
+	// OrderSource is that of an embedding program: see api.Options.
+	OrderSource func(ctx context.Context, merchant, orderNo string) (*types.OrderFacts, error)
 	// Front puts more in front of the API.
 	Front func(s *Service, api http.Handler) (http.Handler, error)
 	// Tell is called when requests are answered, and again after each Service.Reopen.

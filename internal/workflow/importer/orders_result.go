@@ -30,6 +30,9 @@ type OrderResult struct {
 	Unregistered string `json:"unregistered_merchant,omitempty"` // the merchant, if it is not registered
 
 	firstAssumed, firstOver, firstUnknown, firstKept, firstProtected string // order numbers, as examples
+
+	otherCurrency      int // orders that cannot be paid for that reason
+	firstOtherCurrency string
 }
 
 func (r *OrderResult) add(u types.OrdersStored) {
@@ -42,6 +45,7 @@ func (r *OrderResult) add(u types.OrdersStored) {
 	r.UnknownOrders, r.firstUnknown = r.UnknownOrders+u.Unknown, cmp.Or(r.firstUnknown, u.FirstUnknown)
 	r.TotalKept, r.firstKept = r.TotalKept+u.TotalKept, cmp.Or(r.firstKept, u.FirstTotalKept)
 	r.Protected, r.firstProtected = r.Protected+u.Protected, cmp.Or(r.firstProtected, u.FirstProtected)
+	r.otherCurrency, r.firstOtherCurrency = r.otherCurrency+u.OtherCurrency, cmp.Or(r.firstOtherCurrency, u.FirstOtherCurrency)
 }
 
 // note counts what the user should know about an order.
@@ -100,6 +104,9 @@ func (r *OrderResult) Warnings(in *Table) (all []string) {
 	}
 	if r.TotalKept > 0 {
 		all = append(all, in.Say("orders.total_kept", "n", r.TotalKept, "order", r.firstKept, "heading", "退款金额"))
+	}
+	if r.otherCurrency > 0 {
+		all = append(all, in.Say("orders.other_currency", "n", r.otherCurrency, "order", r.firstOtherCurrency))
 	}
 	if r.Protected > 0 {
 		all = append(all, in.Say("orders.protected", "n", r.Protected, "order", r.firstProtected))
