@@ -48,6 +48,15 @@ type CloudEvent struct {
 	Via          string          `json:"via,omitempty"` // the platform account that acted on behalf of Actor
 	RecordedAt   time.Time       `json:"recordedat"`
 	Data         json.RawMessage `json:"data"`
+
+	// Events about a payout also have these facts of its request, and their own booking day.
+	OrderNo    string `json:"orderno,omitempty"`
+	External   string `json:"external,omitempty"` // the requester's own reference
+	Amount     string `json:"amount,omitempty"`   // such as 12.30
+	Currency   string `json:"currency,omitempty"`
+	Reason     string `json:"reason,omitempty"`
+	Requester  string `json:"requester,omitempty"`  // such as agent/amy
+	BookingDay string `json:"bookingday,omitempty"` // the merchant's day of Time, such as 2026-03-02
 }
 
 // common are texts that all events of a stream and type have: where they are published, and

@@ -20,6 +20,8 @@ import (
 	"github.com/amends-ledger/amends/internal/storage/consumer"
 	"github.com/amends-ledger/amends/internal/storage/epochs"
 	"github.com/amends-ledger/amends/internal/storage/moves"
+	"github.com/amends-ledger/amends/internal/workflow/published"
+	"github.com/amends-ledger/amends/projections"
 )
 
 // Stream is the name of the stream that has the events.
@@ -65,6 +67,8 @@ type Options struct {
 	Log   *slog.Logger // default: none
 	// Moves translates a cursor that an earlier release stored before the log was moved. Optional.
 	Moves *moves.Table
+	// Views speed up finding the request of a payout. Optional: the log is searched.
+	Views *projections.DB
 	// Demand, if set, delays publishing until it is closed; until then the feed only creates and
 	// checks the stream. Such a feed skips events that are beyond Keep or Bytes when it gets to them.
 	Demand <-chan struct{}
@@ -188,6 +192,7 @@ func (f *Feed) follow(ctx context.Context, stop context.CancelCauseFunc, conn *n
 		return err
 	}
 	waiting, sent := newGathering(), make(chan sending, asked)
+	payouts := published.New(f.o.Store, f.o.Views)
 	subscribed, ended := context.WithCancel(ctx)
 	defer ended()
 	var working sync.WaitGroup
@@ -201,7 +206,11 @@ func (f *Feed) follow(ctx context.Context, stop context.CancelCauseFunc, conn *n
 		switch n.Kind {
 		case eventstore.EventNotice:
 			after = n.Event.Position
-			return waiting.add(ctx, &n.Event)
+			attributes, err := payouts.Attributes(ctx, &n.Event)
+			if err != nil {
+				return err
+			}
+			return waiting.add(ctx, &n.Event, attributes)
 		case eventstore.CaughtUpNotice:
 			f.endBacklog(after)
 		}

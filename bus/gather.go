@@ -5,6 +5,7 @@ import (
 	"sync"
 
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/workflow/published"
 )
 
 // bundleMessages and bundleBytes bound what goes out together. At most asked+2 bundles are
@@ -55,7 +56,7 @@ func newGathering() *gathering {
 }
 
 // add waits for room if need be. It has one caller at a time.
-func (g *gathering) add(ctx context.Context, rec *eventstore.Recorded) error {
+func (g *gathering) add(ctx context.Context, rec *eventstore.Recorded, attributes []byte) error {
 	for g.full() {
 		select {
 		case <-g.room:
@@ -70,6 +71,7 @@ func (g *gathering) add(ctx context.Context, rec *eventstore.Recorded) error {
 	if err != nil {
 		return err
 	}
+	text = published.Extend(text, attributes)
 	m := outgoing{subject: c.subject, end: len(text), position: rec.Position}
 	appendID(m.id[:0], rec.ID)
 	g.next.text, g.next.messages = text, append(g.next.messages, m)

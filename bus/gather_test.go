@@ -31,7 +31,7 @@ func TestGathering(t *testing.T) {
 	go func() {
 		var err error
 		for n := 0; n < events && err == nil; n++ {
-			err = g.add(t.Context(), rec(n))
+			err = g.add(t.Context(), rec(n), nil)
 		}
 		added <- err
 	}()
@@ -63,7 +63,7 @@ func TestGathering(t *testing.T) {
 	stopped := errors.New("the server is away")
 	stop(stopped)
 	for n := 0; ; n++ {
-		if err := g.add(ctx, rec(n)); err != nil {
+		if err := g.add(ctx, rec(n), nil); err != nil {
 			if !errors.Is(err, stopped) || n == 0 {
 				t.Errorf("event %d: %v", n, err)
 			}

@@ -16,15 +16,15 @@ import (
 	"github.com/amends-ledger/amends/internal/storage/moves"
 )
 
-// published names the event of a message. Its sequence may be from before the log was moved.
-type published struct {
+// publishedEvent names the event of a message. Its sequence may be from before the log was moved.
+type publishedEvent struct {
 	ID         uuid.UUID `json:"id"`
 	Stream     string    `json:"partitionkey"`
 	Revision   int64     `json:"revision"`
 	RecordedAt time.Time `json:"recordedat"`
 }
 
-func publishedOf(body []byte) (p published, err error) {
+func publishedOf(body []byte) (p publishedEvent, err error) {
 	if err := json.Unmarshal(body, &p); err != nil {
 		return p, err
 	}
@@ -33,7 +33,7 @@ func publishedOf(body []byte) (p published, err error) {
 
 // find returns the event's position, or eventstore.ErrPosition. The time tells it from the event
 // of a request that was retried after a restore.
-func (p published) find(ctx context.Context, store eventstore.Store) (eventstore.Position, error) {
+func (p publishedEvent) find(ctx context.Context, store eventstore.Store) (eventstore.Position, error) {
 	found, err := moves.Bookmark{Stream: p.Stream, Revision: p.Revision, ID: p.ID}.Find(ctx, store, nil)
 	if err != nil {
 		return 0, err
@@ -47,7 +47,7 @@ func (p published) find(ctx context.Context, store eventstore.Store) (eventstore
 
 // afterLoss is where publishing resumes when the stream's last event is not in the log: after the
 // last event that survived the first restore since.
-func (f *Feed) afterLoss(ctx context.Context, conn *nats.Conn, info *jetstream.StreamInfo, last published, restores epochs.List) (eventstore.Position, error) {
+func (f *Feed) afterLoss(ctx context.Context, conn *nats.Conn, info *jetstream.StreamInfo, last publishedEvent, restores epochs.List) (eventstore.Position, error) {
 	for _, e := range restores {
 		if e.Lossless || e.StartedAt.Before(last.RecordedAt) {
 			continue

@@ -1,11 +1,13 @@
 package webhooks
 
 import (
+	"context"
 	"encoding/json"
 
 	"github.com/amends-ledger/amends/bus"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/workflow/published"
 )
 
 // DeliversLinks reports whether an endpoint with this URL receives claim links.
@@ -21,9 +23,13 @@ func (s *Sender) DeliversLinks(address string) bool {
 
 // encode returns the body of a delivery. A claim link is cash and owners can add endpoints, so only
 // the address that the operator has named gets it, as the CloudEvents attribute claimurl.
-func (s *Sender) encode(address, merchant string, e *eventstore.Recorded) ([]byte, error) {
+func (s *Sender) encode(ctx context.Context, address, merchant string, e *eventstore.Recorded) ([]byte, error) {
 	body, err := bus.Encode(e)
-	if err != nil || e.Type != domain.TypeName(domain.ClaimLinkIssued{}) || !s.DeliversLinks(address) {
+	if err != nil {
+		return nil, err
+	}
+	attributes, err := s.payouts.Attributes(ctx, e)
+	if body = published.Extend(body, attributes); err != nil || e.Type != domain.TypeName(domain.ClaimLinkIssued{}) || !s.DeliversLinks(address) {
 		return body, err
 	}
 	event, err := domain.Decode(e.Type, e.Version, e.Data)
@@ -32,6 +38,5 @@ func (s *Sender) encode(address, merchant string, e *eventstore.Recorded) ([]byt
 	}
 	issued := event.(domain.ClaimLinkIssued)
 	url, err := json.Marshal(s.o.ClaimURL(merchant, issued.Payout, issued.Link))
-	body = append(body[:len(body)-len("}")], `,"claimurl":`...)
-	return append(append(body, url...), '}'), err
+	return published.Extend(body, append([]byte(`,"claimurl":`), url...)), err
 }

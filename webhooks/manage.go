@@ -17,6 +17,7 @@ import (
 	"github.com/amends-ledger/amends/bus"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
 )
 
 // testTimeout bounds a test, for which somebody waits.
@@ -47,17 +48,11 @@ func (s *Sender) checked(w Wanted) (Wanted, error) {
 	if err != nil {
 		return w, fmt.Errorf("%w: address: %w", ErrInvalid, err)
 	}
-	known := domain.EventNames()
-	var types []string
-	for _, t := range w.Types {
-		i := slices.IndexFunc(known, func(name string) bool { return strings.EqualFold(name, strings.TrimSpace(t)) })
-		if i < 0 {
-			return w, fmt.Errorf("%w: unknown event type %q", ErrInvalid, t)
-		}
-		types = append(types, known[i])
+	types, unknown := eventtypes.Parse(w.Types)
+	if len(unknown) > 0 {
+		return w, fmt.Errorf("%w: unknown event type %q", ErrInvalid, unknown[0])
 	}
-	slices.Sort(types)
-	w.Address, w.Types = address, slices.Compact(types)
+	w.Address, w.Types = address, types
 	return w, nil
 }
 

@@ -241,7 +241,7 @@ func (s *Sender) deliver(ctx context.Context, h *hook, j *job, which int, e *eve
 		d.Try = j.place.Aside[which].Tries + 1
 	}
 	var r result
-	body, err := s.encode(j.address, h.merchant, e)
+	body, err := s.encode(ctx, j.address, h.merchant, e)
 	if err != nil {
 		r = result{status: 500, err: err.Error()} // others go on
 	} else {

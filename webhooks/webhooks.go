@@ -25,6 +25,8 @@ import (
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/pgsql"
 	"github.com/amends-ledger/amends/internal/storage/epochs"
+	"github.com/amends-ledger/amends/internal/workflow/published"
+	"github.com/amends-ledger/amends/projections"
 )
 
 const (
@@ -102,6 +104,8 @@ type Options struct {
 	Guard  *callout.Guard // says who may be called; default the public internet alone
 	Clock  clock.Clock    // default the machine's
 	Log    *slog.Logger   // default none
+	// Views speed up finding the request of a payout. Optional: the log is searched.
+	Views *projections.DB
 	// Client calls; default the guard's.
 	Client *http.Client
 	// ClaimURL derives the claim link with a number, and ClaimAddress is the only endpoint URL that
@@ -115,6 +119,7 @@ type Sender struct {
 	o        Options
 	table    kept
 	seal     sealer
+	payouts  *published.Describer
 	restores epochs.List
 	slots    chan struct{}
 	first    chan struct{} // has a value when there may be a first webhook
@@ -174,6 +179,7 @@ func Open(ctx context.Context, o Options) (*Sender, error) {
 		return nil, fmt.Errorf("open webhooks %s: %w", o.File, err)
 	}
 	s := &Sender{o: o, table: t, seal: seal, restores: restores, slots: make(chan struct{}, atOnce), first: make(chan struct{}, 1), hooks: map[string]*hook{}, streams: map[string][]*hook{}}
+	s.payouts = published.New(o.Store, o.Views)
 	all, err := t.all(ctx, "")
 	if err != nil {
 		return nil, fmt.Errorf("open webhooks %s: %w", o.File, errors.Join(err, t.close()))

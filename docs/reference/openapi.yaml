@@ -5310,6 +5310,9 @@ components:
           description: Number of orders from before their customer's or payee's erasure, which were stored without those accounts
           format: int64
           type: integer
+        first_other_currency:
+          description: Number of the first such order
+          type: string
         first_over_refunded:
           description: Number of the first such order
           type: string
@@ -5324,6 +5327,10 @@ components:
           type: string
         older:
           description: Number of orders skipped because a newer version is stored
+          format: int64
+          type: integer
+        other_currency:
+          description: Number of orders that cannot be paid because they are not in the merchant's currency
           format: int64
           type: integer
         over_refunded:
@@ -11824,6 +11831,12 @@ components:
       properties:
         actor:
           type: string
+        amount:
+          type: string
+        bookingday:
+          type: string
+        currency:
+          type: string
         data:
           additionalProperties: true
           type: object
@@ -11831,12 +11844,20 @@ components:
           type: string
         dataschema:
           type: string
+        external:
+          type: string
         id:
+          type: string
+        orderno:
           type: string
         partitionkey:
           type: string
+        reason:
+          type: string
         recordedat:
           format: date-time
+          type: string
+        requester:
           type: string
         revision:
           format: int64
@@ -13080,12 +13101,12 @@ paths:
             format: int64
             minimum: 0
             type: integer
-        - description: Return only these event types
+        - description: Return only these event types, such as PayoutPaid or io.amends.PayoutPaid.v1. PayoutEnded selects every way that a payout can end
           explode: false
           in: query
           name: type
           schema:
-            description: Return only these event types
+            description: Return only these event types, such as PayoutPaid or io.amends.PayoutPaid.v1. PayoutEnded selects every way that a payout can end
             items:
               type: string
             maxItems: 60
@@ -13135,6 +13156,15 @@ paths:
           schema:
             description: The Ledger-Epoch header of the response that returned the position, or current for one that was just read. Lets the server detect a restore
             maxLength: 64
+            type: string
+        - description: "cloudevents returns each event exactly as NATS and webhooks deliver it: see the schema WebhookEvent"
+          explode: false
+          in: query
+          name: format
+          schema:
+            description: "cloudevents returns each event exactly as NATS and webhooks deliver it: see the schema WebhookEvent"
+            enum:
+              - cloudevents
             type: string
       responses:
         "200":
@@ -14670,12 +14700,12 @@ paths:
             format: int64
             minimum: 0
             type: integer
-        - description: Return only these event types
+        - description: Return only these event types, such as PayoutPaid or io.amends.PayoutPaid.v1. PayoutEnded selects every way that a payout can end
           explode: false
           in: query
           name: type
           schema:
-            description: Return only these event types
+            description: Return only these event types, such as PayoutPaid or io.amends.PayoutPaid.v1. PayoutEnded selects every way that a payout can end
             items:
               type: string
             maxItems: 60
@@ -15280,12 +15310,12 @@ paths:
             format: int64
             minimum: 0
             type: integer
-        - description: Return only these event types
+        - description: Return only these event types, such as PayoutPaid or io.amends.PayoutPaid.v1. PayoutEnded selects every way that a payout can end
           explode: false
           in: query
           name: type
           schema:
-            description: Return only these event types
+            description: Return only these event types, such as PayoutPaid or io.amends.PayoutPaid.v1. PayoutEnded selects every way that a payout can end
             items:
               type: string
             maxItems: 60
@@ -15335,6 +15365,15 @@ paths:
           schema:
             description: The Ledger-Epoch header of the response that returned the position, or current for one that was just read. Lets the server detect a restore
             maxLength: 64
+            type: string
+        - description: "cloudevents returns each event exactly as NATS and webhooks deliver it: see the schema WebhookEvent"
+          explode: false
+          in: query
+          name: format
+          schema:
+            description: "cloudevents returns each event exactly as NATS and webhooks deliver it: see the schema WebhookEvent"
+            enum:
+              - cloudevents
             type: string
         - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
@@ -16700,6 +16739,15 @@ paths:
       responses:
         "204":
           description: No Content
+          headers:
+            Order-Result:
+              schema:
+                description: "ignored: the stored order is newer. protected: applied, except that the order keeps a refund or state that only a newer update can undo"
+                enum:
+                  - applied
+                  - ignored
+                  - protected
+                type: string
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":

@@ -185,6 +185,12 @@ func Zone(ctx context.Context, db *projections.DB, merchant string) (string, err
 	return projections.ZoneIn(ctx, db, Name, merchants, merchant)
 }
 
+// ZoneUnchanged returns the position up to which a merchant is known to have kept its first time
+// zone, or 0.
+func ZoneUnchanged(ctx context.Context, db *projections.DB, merchant string) (eventstore.Position, error) {
+	return projections.ZoneUnchangedIn(ctx, db, Name, merchants, merchant)
+}
+
 // Story is a record with its history, the first event first.
 type Story struct {
 	Record

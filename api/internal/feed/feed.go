@@ -3,7 +3,6 @@ package feed
 import (
 	"bytes"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -22,6 +21,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/storage/epochs"
+	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
 )
 
 const (
@@ -33,6 +33,12 @@ const (
 	feedPing = 20 * time.Second
 )
 
+// EventsInput chooses events and their format.
+type EventsInput struct {
+	query.FeedFilter
+	Format string `query:"format" enum:"cloudevents" doc:"cloudevents returns each event exactly as NATS and webhooks deliver it: see the schema WebhookEvent"`
+}
+
 // feedRoutes are the events, as they are stored.
 func (s *Handlers) feedRoutes() {
 	description := "Returns NDJSON, or Server-Sent Events with Accept: text/event-stream. SSE IDs are log positions: " +
@@ -41,16 +47,16 @@ func (s *Handlers) feedRoutes() {
 		"If the position predates an event store migration, the Ledger-After response header gives the same event's current position. " +
 		"If a restore has lost its event, the response is 409 POSITION_LOST with last_common_position."
 	route.Add(s.router, s.feedOperation("list-events", "/v1/events", "Stream all merchant and platform events in log order", description),
-		func(ctx context.Context, c *route.Call, in *query.FeedFilter) (*huma.StreamResponse, error) {
+		func(ctx context.Context, c *route.Call, in *EventsInput) (*huma.StreamResponse, error) {
 			return s.feed(ctx, c, in, "", "list-events")
 		})
 	route.Add(s.router, s.feedOperation("list-merchant-events", "/v1/merchants/{merchant}/events", "Stream a merchant's events", description),
 		func(ctx context.Context, c *route.Call, in *struct {
 			route.OfMerchant
-			query.FeedFilter
+			EventsInput
 		},
 		) (*huma.StreamResponse, error) {
-			return s.feed(ctx, c, &in.FeedFilter, domain.MerchantStream(c.Merchant), "list-merchant-events")
+			return s.feed(ctx, c, &in.EventsInput, domain.MerchantStream(c.Merchant), "list-merchant-events")
 		})
 	route.Add(s.router, s.feedOperation("list-changes", "/v1/merchants/{merchant}/changes", "Stream a merchant's change notifications",
 		"The merchant's event feed with only the payout number as data, for callers that may view payouts but not read events. Use it to decide what to refresh. "+description),
@@ -59,7 +65,7 @@ func (s *Handlers) feedRoutes() {
 			query.FeedFilter
 		},
 		) (*huma.StreamResponse, error) {
-			return s.feed(ctx, c, &in.FeedFilter, domain.MerchantStream(c.Merchant), "list-changes")
+			return s.feed(ctx, c, &EventsInput{FeedFilter: in.FeedFilter}, domain.MerchantStream(c.Merchant), "list-changes")
 		})
 	route.Add(s.router, huma.Operation{
 		OperationID: "list-payout-events", Method: http.MethodGet, Path: "/v1/merchants/{merchant}/payouts/{payout}/events",
@@ -84,9 +90,14 @@ func (s *Handlers) feedOperation(id, path, summary, description string) huma.Ope
 const EventStream = "text/event-stream"
 
 // feed answers with events for as long as the caller wants and may.
-func (s *Handlers) feed(ctx context.Context, c *route.Call, in *query.FeedFilter, stream, operation string) (*huma.StreamResponse, error) {
+func (s *Handlers) feed(ctx context.Context, c *route.Call, in *EventsInput, stream, operation string) (*huma.StreamResponse, error) {
+	// Beside known types, an unknown one may be of a newer release.
+	wanted, unknown := eventtypes.Parse(in.Type)
+	if len(wanted) == 0 && len(unknown) > 0 {
+		return nil, route.BadRequest("query.type", "names no known event type; use one such as PayoutPaid or "+eventtypes.Ended)
+	}
 	who := query.ResumerOf(c, operation)
-	after, given, err := s.FeedStart(ctx, who, in, operation == "list-changes")
+	after, given, err := s.FeedStart(ctx, who, &in.FeedFilter, operation == "list-changes")
 	if err != nil {
 		return nil, err
 	}
@@ -95,8 +106,8 @@ func (s *Handlers) feed(ctx context.Context, c *route.Call, in *query.FeedFilter
 		return nil, err
 	}
 	f := feed{
-		server: s, call: c, entry: access.Of(operation), filter: eventstore.Filter{StreamPrefix: stream, Types: in.Type}, stream: stream, after: after, tail: given.Tail,
-		limit: in.Limit, bare: operation == "list-changes", sse: strings.Contains(in.Accept, EventStream),
+		server: s, call: c, entry: access.Of(operation), filter: eventstore.Filter{StreamPrefix: stream, Types: append(wanted, unknown...)}, stream: stream, after: after, tail: given.Tail,
+		limit: in.Limit, cloudEvents: in.Format != "", bare: operation == "list-changes", sse: strings.Contains(in.Accept, EventStream),
 	}
 	if f.epochs = all; len(all) > 0 && who.Epoch == "" && !given.Identified {
 		f.reader = who.Name
@@ -132,8 +143,9 @@ type feed struct {
 	sse    bool
 	bare   bool // events tell the payout that they are about, and no more
 
-	epochs epochs.List
-	reader string // whose record notes the positions that are sent; "" if the caller needs none
+	cloudEvents bool
+	epochs      epochs.List
+	reader      string // whose record notes the positions that are sent; "" if the caller needs none
 
 	request *http.Request
 
@@ -283,19 +295,7 @@ func (f *feed) event(rec *eventstore.Recorded) error {
 	if f.revoked() {
 		return errFeedRevoked
 	}
-	e, err := route.StoredEvent(rec)
-	if err != nil {
-		return err
-	}
-	if f.call.Owned {
-		e.Meta = rec.Meta
-	}
-	if f.bare {
-		if e.Data, err = aboutPayout(rec.Data); err != nil {
-			return err
-		}
-	}
-	line, err := json.Marshal(e)
+	line, err := f.encode(rec)
 	if err != nil {
 		return err
 	}
@@ -315,14 +315,6 @@ func (f *feed) event(rec *eventstore.Recorded) error {
 		return errFeedEnds
 	}
 	return nil
-}
-
-// aboutPayout is what remains of an event's data where only the payout is told.
-func aboutPayout(data []byte) (json.RawMessage, error) {
-	no, _ := domain.PayoutOf(data) // many events are about none
-	return json.Marshal(struct {
-		Payout string `json:"payout_no,omitempty"`
-	}{no})
 }
 
 // write sends bytes, with a deadline for a reader that takes none.

@@ -4,6 +4,7 @@ package feed
 import (
 	"github.com/amends-ledger/amends/api/internal/query"
 	"github.com/amends-ledger/amends/api/internal/route"
+	"github.com/amends-ledger/amends/internal/workflow/published"
 	"github.com/amends-ledger/amends/webhooks"
 )
 
@@ -18,13 +19,14 @@ type Deps struct {
 // Handlers serves the routes.
 type Handlers struct {
 	Deps
-	router *route.Router
-	Feeds  *feeds
+	router  *route.Router
+	Feeds   *feeds
+	payouts *published.Describer
 }
 
 // Register adds the routes.
 func Register(router *route.Router, deps Deps) *Handlers {
-	s := &Handlers{Deps: deps, router: router, Feeds: newFeeds()}
+	s := &Handlers{Deps: deps, router: router, Feeds: newFeeds(), payouts: published.New(deps.Store, deps.Views)}
 	s.feedRoutes()
 	s.webhookRoutes()
 	return s

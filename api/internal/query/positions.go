@@ -192,7 +192,7 @@ func (s *Reader) ResumeAt(ctx context.Context, who Resumer, position int64, even
 // FeedFilter chooses events of a feed.
 type FeedFilter struct {
 	After  int64    `query:"after" minimum:"0" doc:"Return only events after this position"`
-	Type   []string `query:"type" maxItems:"60" doc:"Return only these event types"`
+	Type   []string `query:"type" maxItems:"60" doc:"Return only these event types, such as PayoutPaid or io.amends.PayoutPaid.v1. PayoutEnded selects every way that a payout can end"`
 	Limit  int      `query:"limit" minimum:"1" maximum:"100000" doc:"NDJSON only: maximum number of events. By default the response ends at the last event stored when the request arrived"`
 	Follow bool     `query:"follow" doc:"NDJSON only: keep the connection open and stream new events"`
 	LastID string   `header:"Last-Event-ID" maxLength:"57" doc:"SSE only: ID of the last event received before a disconnect. Overrides after"`

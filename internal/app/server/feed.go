@@ -28,7 +28,7 @@ import (
 // that is away is a line in the log and a figure that grows. A feed that has stopped fails readiness.
 func (o *Options) feed(s *Service, door *api.Server) {
 	feed := bus.Options{
-		Store: s.Store, Keeper: follow.File(filepath.Join(s.Home.Cursors(), "feed.cursor")), Moves: s.Home.Moves(s.Store), Log: slog.Default(),
+		Store: s.Store, Views: s.DB, Keeper: follow.File(filepath.Join(s.Home.Cursors(), "feed.cursor")), Moves: s.Home.Moves(s.Store), Log: slog.Default(),
 		Keep: o.Config.Duration("nats.keep"), Bytes: int64(o.Config.Count("nats.megabytes")) << 20,
 	}
 	switch where := o.Config.Text("nats.url"); where {

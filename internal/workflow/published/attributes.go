@@ -1,0 +1,115 @@
+// Package published adds to an event about a payout what its consumer would otherwise have to look
+// up. The attributes are derived from the log alone, so an event gets the same ones on every node,
+// on every channel and at any time.
+package published
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"sync"
+
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/projections"
+)
+
+// attributes are those of a payout's request, named as in bus.CloudEvent.
+type attributes struct {
+	OrderNo   string `json:"orderno,omitempty"`
+	External  string `json:"external,omitempty"`
+	Amount    string `json:"amount"`
+	Currency  string `json:"currency"`
+	Reason    string `json:"reason"`
+	Requester string `json:"requester"`
+}
+
+// Describer derives the attributes. Its methods may be called concurrently.
+type Describer struct {
+	store eventstore.Store
+	views *projections.DB
+
+	mu           sync.Mutex
+	merchants    map[string]*merchant
+	recent, past map[payoutKey]request // see remember
+}
+
+// New returns a Describer. views may be nil: they only spare it long reads of the log, and it
+// never waits for them.
+func New(store eventstore.Store, views *projections.DB) *Describer {
+	return &Describer{store: store, views: views, merchants: map[string]*merchant{}, recent: map[payoutKey]request{}}
+}
+
+// Attributes returns JSON object members, each with a leading comma, or nothing if the event is
+// not about a payout.
+func (d *Describer) Attributes(ctx context.Context, rec *eventstore.Recorded) (members []byte, err error) {
+	id, ok := domain.MerchantOfStream(rec.Stream)
+	if !ok {
+		return nil, nil
+	}
+	payout, err := domain.PayoutOf(rec.Data)
+	if err != nil { // it names none
+		return nil, nil
+	}
+	if members, err = d.describe(ctx, d.merchant(id), payout, rec); err != nil {
+		return nil, fmt.Errorf("describe event %d of payout %s: %w", rec.Position, payout, err)
+	}
+	return members, nil
+}
+
+func (d *Describer) describe(ctx context.Context, m *merchant, payout string, rec *eventstore.Recorded) ([]byte, error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if err := d.advance(ctx, m, rec); err != nil {
+		return nil, err
+	}
+	requested, err := d.request(ctx, m, payout, rec)
+	if err != nil || requested == "" {
+		return nil, err
+	}
+	meta, _, err := domain.DecodeMeta(rec.Meta)
+	if err != nil {
+		return nil, err
+	}
+	return []byte(requested + `,"bookingday":"` + m.day(rec.Revision, meta.EffectiveAt) + `"`), nil
+}
+
+// Extend adds members to the JSON object that ends text.
+func Extend(text, members []byte) []byte {
+	return append(append(text[:len(text)-len("}")], members...), '}')
+}
+
+// membersOf returns the attributes of a PayoutRequested or PayoutRefused.
+func (m *merchant) membersOf(rec *eventstore.Recorded) (string, error) {
+	event, meta, err := decode(rec)
+	if err != nil {
+		return "", err
+	}
+	var t domain.PayoutTerms
+	switch e := event.(type) {
+	case domain.PayoutRequested:
+		t = e.PayoutTerms
+	case domain.PayoutRefused:
+		t = e.PayoutTerms
+	}
+	if t.OrderNo == "" && t.Order != nil {
+		t.OrderNo = t.Order.ID
+	}
+	if meta.Actor == (domain.Actor{Role: domain.RoleOwner}) { // as the statistics name the owner
+		meta.Actor.ID = m.owner
+	}
+	object, err := json.Marshal(attributes{t.OrderNo, t.External, t.Money.Amount(), string(t.Money.Currency), t.Reason, meta.Actor.String()})
+	if err != nil {
+		return "", err
+	}
+	return "," + string(object[1:len(object)-1]), nil
+}
+
+func decode(rec *eventstore.Recorded) (domain.Event, domain.Meta, error) {
+	meta, _, err := domain.DecodeMeta(rec.Meta)
+	if err != nil {
+		return nil, meta, err
+	}
+	event, err := domain.Decode(rec.Type, rec.Version, rec.Data)
+	return event, meta, err
+}

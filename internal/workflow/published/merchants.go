@@ -1,0 +1,128 @@
+package published
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/clock/localday"
+	"github.com/amends-ledger/amends/projections/records"
+)
+
+var (
+	registeredType = domain.TypeName(domain.MerchantRegistered{})
+	profileType    = domain.TypeName(domain.MerchantProfileChanged{})
+)
+
+// merchant is what is known of a merchant's stream before the revision next.
+type merchant struct {
+	mu    sync.Mutex
+	id    string
+	next  int64
+	owner string
+	zones []zoneChange
+
+	calendar localday.Calendar // after the first applied of zones
+	applied  int
+}
+
+type zoneChange struct {
+	revision int64
+	zone     string
+	at       time.Time
+}
+
+func (d *Describer) merchant(id string) *merchant {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	m := d.merchants[id]
+	if m == nil {
+		m = &merchant{id: id}
+		d.merchants[id] = m
+	}
+	return m
+}
+
+// advance makes m cover all events up to rec.
+func (d *Describer) advance(ctx context.Context, m *merchant, rec *eventstore.Recorded) error {
+	if m.next == 0 {
+		if err := d.read(ctx, m, 1); err != nil {
+			return err
+		}
+		if err := d.skipUnchanged(ctx, m); err != nil {
+			return err
+		}
+	}
+	if m.next < rec.Revision {
+		if err := d.read(ctx, m, int(rec.Revision-m.next)); err != nil {
+			return err
+		}
+	}
+	m.next = max(m.next, rec.Revision+1) // an event about a payout changes no zone
+	return nil
+}
+
+// read takes the owner and the zones from the next n events.
+func (d *Describer) read(ctx context.Context, m *merchant, n int) error {
+	for rec, err := range d.store.ReadStream(ctx, domain.MerchantStream(m.id), m.next, eventstore.ReadOptions{Limit: n}) {
+		if err != nil {
+			return err
+		}
+		if rec.Type == registeredType || rec.Type == profileType {
+			event, meta, err := decode(&rec)
+			if err != nil {
+				return err
+			}
+			change := zoneChange{revision: rec.Revision, at: meta.EffectiveAt}
+			switch e := event.(type) {
+			case domain.MerchantRegistered:
+				m.owner, change.zone = e.Owner.ID, e.Zone
+			case domain.MerchantProfileChanged:
+				change.zone = e.Zone
+			}
+			m.zones = append(m.zones, change)
+		}
+		m.next = rec.Revision + 1
+	}
+	return nil
+}
+
+// skipUnchanged skips the events in which the records view has seen no change of zone. For nearly
+// all merchants, that is their whole history.
+func (d *Describer) skipUnchanged(ctx context.Context, m *merchant) error {
+	if d.views == nil {
+		return nil
+	}
+	through, err := records.ZoneUnchanged(ctx, d.views, m.id)
+	if err != nil || through == 0 { // the log has the answer too
+		return nil
+	}
+	stream := domain.MerchantStream(m.id)
+	head, err := d.store.Head(ctx, stream)
+	if err != nil {
+		return err
+	}
+	for rec, err := range d.store.ReadStream(ctx, stream, head, eventstore.ReadOptions{Backwards: true}) {
+		if err != nil {
+			return err
+		}
+		if rec.Position <= through {
+			m.next = rec.Revision + 1
+			break
+		}
+	}
+	return nil
+}
+
+// day is the merchant's day of the event with a revision, as the views book it.
+func (m *merchant) day(revision int64, at time.Time) string {
+	if m.applied > 0 && m.zones[m.applied-1].revision > revision { // a reader of older events
+		m.calendar, m.applied = localday.Calendar{}, 0
+	}
+	for ; m.applied < len(m.zones) && m.zones[m.applied].revision < revision; m.applied++ {
+		m.calendar.SetZone(m.id, m.zones[m.applied].zone, m.zones[m.applied].at)
+	}
+	return m.calendar.Day(m.id, at)
+}
