@@ -27,6 +27,9 @@ var ErrUnreachable = errors.New("database is unavailable")
 // least is the oldest server that the tests run on.
 const least = 15
 
+// readOnlyCode is the SQLSTATE with which a standby refuses a write.
+const readOnlyCode = "25006"
+
 // connectTimeout bounds one try to connect where the address names no other.
 const connectTimeout = 10 * time.Second
 
@@ -42,6 +45,13 @@ func Config(address string) (config *pgx.ConnConfig, begin string, err error) {
 	if config.ConnectTimeout == 0 {
 		config.ConnectTimeout = connectTimeout
 	}
+	if config.ValidateConnect == nil { // after a failover, an address may lead to a standby for a while
+		config.ValidateConnect = pgconn.ValidateConnectTargetSessionAttrsReadWrite
+	}
+	fatal := config.OnPgError
+	config.OnPgError = func(conn *pgconn.PgConn, err *pgconn.PgError) bool { // false closes the connection
+		return err.Code != readOnlyCode && fatal(conn, err)
+	}
 	config.DefaultQueryExecMode = pgx.QueryExecModeCacheDescribe
 	config.StatementCacheCapacity = 0
 	path, named := config.RuntimeParams["search_path"]
@@ -56,6 +66,9 @@ func Config(address string) (config *pgx.ConnConfig, begin string, err error) {
 // are ErrUnusable or ErrUnreachable, and never tell a password.
 func Connect(ctx context.Context, config *pgx.ConnConfig, begin string) (*pgx.Conn, error) {
 	conn, err := pgx.ConnectConfig(ctx, config)
+	if errors.Is(err, pgconn.ErrReadOnlyConnection) {
+		return nil, fmt.Errorf("at %s: %w: database %s is read-only", config.Host, ErrUnusable, config.Database)
+	}
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", whyNot(err), oneLine{err})
 	}

@@ -299,12 +299,12 @@ func passing(err error) bool {
 	var said *pgconn.PgError
 	if errors.As(err, &said) {
 		switch said.Code {
-		case "57P01", "57P02", "57P03", "53300", "25006", "25P03": // shutdown, crash, starting, too many connections, read only, LimitIdle
+		case "57P01", "57P02", "57P03", "53300", readOnlyCode, "25P03": // shutdown, crash, starting, too many connections, read only, LimitIdle
 			return true
 		}
 		return strings.HasPrefix(said.Code, "08")
 	}
 	var network net.Error
 	return errors.As(err, &network) || errors.Is(err, ErrUnsure) || errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) ||
-		errors.Is(err, pgconn.ErrConnClosed) || errors.Is(err, context.DeadlineExceeded) || pgconn.SafeToRetry(err)
+		errors.Is(err, pgconn.ErrConnClosed) || errors.Is(err, pgconn.ErrReadOnlyConnection) || errors.Is(err, context.DeadlineExceeded) || pgconn.SafeToRetry(err)
 }
