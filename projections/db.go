@@ -18,12 +18,13 @@ const rollbackTimeout = 5 * time.Second
 // DB is the database of the views. Queries may run concurrently with each other
 // and with the one write transaction.
 type DB struct {
-	dialect dialect
-	read    readers
-	open    func(ctx context.Context) (engine, error)
-	queried func(sql string, args []any)    // Options.Query
-	damage  chan error                      // what readers met of it
-	replace func(ctx context.Context) error // puts an empty database in the place; nil where that is not ours to do
+	dialect  dialect
+	read     readers
+	open     func(ctx context.Context) (engine, error)
+	queried  func(sql string, args []any)    // Options.Query
+	damage   chan error                      // what readers met of it
+	replace  func(ctx context.Context) error // puts an empty database in the place; nil where that is not ours to do
+	versions sync.Map                        // by view: the version that this release's queries are written for
 
 	mu     sync.Mutex // held by the write transaction
 	engine engine     // nil before the first write and after a broken connection

@@ -17,9 +17,10 @@ var ErrNoView = errors.New("view is not built yet")
 
 // Reader is one consistent look at the views: all its queries see the same rows.
 type Reader struct {
-	ctx context.Context
-	s   session
-	d   dialect
+	ctx     context.Context
+	s       session
+	d       dialect
+	version int64 // of the view
 	// AsOf is the position of the view's last event in these rows.
 	AsOf eventstore.Position
 	// Stopped tells why the view applies no more events; empty if it does.
@@ -32,6 +33,10 @@ func (db *DB) Read(ctx context.Context, view string, fn func(r *Reader) error) e
 	err := db.look(ctx, func(r *Reader) error {
 		if err := r.open(view); err != nil {
 			return err
+		}
+		want, known := db.versions.Load(view)
+		if known && want != r.version {
+			r.s = outdated{r.s}
 		}
 		return fn(r)
 	})
@@ -65,6 +70,17 @@ func (h heard) rows(ctx context.Context, query string, args, fields []any, next 
 	return h.session.rows(ctx, query, args, fields, next)
 }
 
+// outdated is a session on a view of another release, which may lack what a query reads.
+type outdated struct{ session }
+
+func (o outdated) rows(ctx context.Context, query string, args, fields []any, next func() bool) error {
+	err := o.session.rows(ctx, query, args, fields, next)
+	if err != nil && ctx.Err() == nil {
+		return fmt.Errorf("%w in this release's version (%s)", ErrNoView, err.Error())
+	}
+	return err
+}
+
 func (r *Reader) open(view string) error {
 	there, err := r.hasState()
 	if err != nil {
@@ -74,8 +90,8 @@ func (r *Reader) open(view string) error {
 		return ErrNoView
 	}
 	position := int64(-1)
-	err = r.s.rows(r.ctx, "SELECT position, stopped FROM projection_generations WHERE view_name = ? AND is_current = 1",
-		[]any{view}, []any{&position, &r.Stopped}, func() bool { return false })
+	err = r.s.rows(r.ctx, "SELECT position, stopped, version FROM projection_generations WHERE view_name = ? AND is_current = 1",
+		[]any{view}, []any{&position, &r.Stopped, &r.version}, func() bool { return false })
 	if err == nil && position < 0 {
 		return ErrNoView
 	}

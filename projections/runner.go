@@ -51,6 +51,8 @@ type RunnerOptions struct {
 // Runner keeps views up to date with a store. Make one with NewRunner and call
 // Run once; all other methods may be called concurrently, also before Run.
 type Runner struct {
+	foreign map[string]bool // under mu: the views that StandBy last saw in another version
+
 	store eventstore.Store
 	db    *DB
 	views []*View
@@ -89,10 +91,11 @@ func NewRunner(store eventstore.Store, db *DB, views []*View, o RunnerOptions) (
 	}
 	r := &Runner{
 		store: store, db: db, views: views, o: o, kinds: map[string]int{},
-		tracks: map[string]*track{}, builds: map[string]*track{}, changed: make(chan struct{}), nudge: make(chan struct{}, 1),
+		tracks: map[string]*track{}, builds: map[string]*track{}, foreign: map[string]bool{}, changed: make(chan struct{}), nudge: make(chan struct{}, 1),
 	}
 	names := map[string]bool{}
 	for _, v := range views {
+		db.versions.Store(v.Name, int64(v.Version))
 		for _, n := range append(v.tableNames(), "view "+v.Name) {
 			if names[n] {
 				return nil, fmt.Errorf("create view runner: two views use %q", n)

@@ -57,7 +57,10 @@ func (r *Runner) watch(ctx context.Context) error {
 	r.failure, r.end, r.joined = nil, mark{}, nil
 	for _, v := range r.views {
 		for _, g := range all {
-			if g.view != v.Name || !g.current || g.version != int64(v.Version) {
+			if g.view != v.Name || !g.current {
+				continue
+			}
+			if r.foreign[v.Name] = g.version != int64(v.Version); r.foreign[v.Name] {
 				continue
 			}
 			t := r.tracks[v.Name]

@@ -21,16 +21,17 @@ const (
 
 // Status tells where a view is.
 type Status struct {
-	View       string
-	Version    int
-	Generation int64
-	State      State
-	Position   eventstore.Position // of the last event in the rows
-	Tail       eventstore.Position // of the last event in the log
-	Behind     time.Duration       // since the last event in the rows was recorded; 0 at the tail
-	Rate       float64             // events per second that the runner applied lately
-	Rebuilt    eventstore.Position // how far a rebuild beside it is; 0 if there is none
-	Why        string              // a view that stopped: at which event and why; else the last fault
+	View         string
+	Version      int
+	Generation   int64
+	State        State
+	Position     eventstore.Position // of the last event in the rows
+	Tail         eventstore.Position // of the last event in the log
+	Behind       time.Duration       // since the last event in the rows was recorded; 0 at the tail
+	Rate         float64             // events per second that the runner applied lately
+	Rebuilt      eventstore.Position // how far a rebuild beside it is; 0 if there is none
+	OtherVersion bool                // another process maintains the view, in a version that this one cannot read
+	Why          string              // a view that stopped: at which event and why; else the last fault
 
 	caps eventstore.Caps
 }
@@ -70,6 +71,7 @@ func (r *Runner) Status(ctx context.Context) ([]Status, error) {
 				s.State = CatchingUp
 			}
 		}
+		s.OtherVersion = r.standby.Load() && r.foreign[v.Name]
 		if b := r.builds[v.Name]; b != nil {
 			s.Rebuilt = b.generation.position
 		}
