@@ -55,9 +55,13 @@ func Decide(m *Merchant, cmd Command, meta Meta, policy *PolicyPublished) ([]Eve
 
 // hasAdopted tells whether p is what m decides under. A policy of another name
 // replaces the adopted one (the platform moved the merchant); an older version
-// of the same name does not.
+// of the same name does not. The same version is compared by content, because an
+// older release adopts it without the keys that it does not know.
 func (m *Merchant) hasAdopted(p *PolicyPublished) bool {
-	return p.Name == m.Adopted.Name && p.Version <= m.Adopted.Version
+	if p.Name == m.Adopted.Name && p.Version == m.Adopted.Version {
+		return p.Policy.equal(&m.Adopted.Policy)
+	}
+	return p.Name == m.Adopted.Name && p.Version < m.Adopted.Version
 }
 
 // Apply folds an event into m. rev is its revision in the stream.

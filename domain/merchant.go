@@ -41,6 +41,7 @@ type Merchant struct {
 	Customers map[string]*Customer // by pseudonym; also accounts that orders do not name, by PayeeAccount.ID
 
 	Policies map[string]PolicyPublished // platform stream: latest version of each name
+	Level    int                        `json:",omitempty"` // platform stream: see NewerReleaseRequired
 
 	PhoneSends []PhoneSend // phone's stream: the last 24 hours
 

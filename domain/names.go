@@ -18,6 +18,7 @@ var eventTypes = map[string]func([]byte) (Event, error){
 	"MerchantReinstated/1":     decodeEvent[MerchantReinstated],
 	"PolicyPublished/1":        decodeEvent[PolicyPublished],
 	"EpochStarted/1":           decodeEvent[EpochStarted],
+	"NewerReleaseRequired/1":   decodeEvent[NewerReleaseRequired],
 	"PolicyAdopted/1":          decodeEvent[PolicyAdopted],
 	"RailWentLive/1":           decodeEvent[RailWentLive],
 	"SMSWentLive/1":            decodeEvent[SMSWentLive],

@@ -187,6 +187,9 @@ func (lp *loop) decideNew(ctx context.Context, r *round, t *task) error {
 	if err := lp.l.freshPolicies(ctx); err != nil {
 		return err
 	}
+	if err := lp.l.checkLevel(); err != nil {
+		return err
+	}
 	t.meta.Zone = st.zone
 	events, meta, err := lp.l.decide(m, t.command, t.meta)
 	if err != nil {
@@ -195,12 +198,22 @@ func (lp *loop) decideNew(ctx context.Context, r *round, t *task) error {
 		}
 		return fmt.Errorf("decide %s: %w", t.name(), err)
 	}
+	if !t.dry {
+		if err := lp.l.permit(ctx, events); err != nil {
+			return err
+		}
+	}
 	t.decided = decision{st: st, meta: meta, events: events, first: st.m.Rev + 1}
 	t.booked = false
 	if len(events) == 0 && !t.dry {
 		t.earlier, t.booked = m.Booked(t.command)
 		if t.bindKey && !t.booked { // a booked reference has its answer for ever
-			t.decided.events = []domain.Event{domain.NothingChanged{Command: domain.CommandName(t.command)}}
+			marker := []domain.Event{domain.NothingChanged{Command: domain.CommandName(t.command)}}
+			if err = lp.l.permit(ctx, marker); err == nil {
+				t.decided.events = marker
+			} else if !errors.Is(err, ErrUpgradePending) { // else the key stays unbound, as on the older nodes
+				return err
+			}
 		}
 	}
 	return nil

@@ -86,6 +86,10 @@ type Options struct {
 	// ClaimsAt restricts Claims to the merchants for which it is true. nil: all.
 	ClaimsAt func(ctx context.Context, merchant string) (bool, error)
 
+	// Permit may refuse decided events before they are stored. It is called on a loop, and only
+	// while the ledger is below domain.Level. Default: all are permitted.
+	Permit func(ctx context.Context, events []domain.Event) error
+
 	Zones          func(name string) (*time.Location, error) // default time.LoadLocation
 	Loops          int                                       // default GOMAXPROCS
 	QueueLength    int                                       // per loop, default DefaultQueueLength
@@ -132,6 +136,7 @@ type Ledger struct {
 	o        Options
 	loops    []*loop
 	policies atomic.Pointer[map[string]*domain.PolicyPublished]
+	level    atomic.Int64
 	appended atomic.Int64 // events appended since Open
 	zones    sync.Map     // name → *time.Location
 	// calendars has the zone's name for each stream of a merchant that is in memory.
@@ -223,6 +228,9 @@ func Open(ctx context.Context, o Options) (_ *Ledger, err error) {
 		return nil, fmt.Errorf("open ledger: %w", err)
 	}
 	l.adopt(platform.m)
+	if err := l.checkLevel(); err != nil {
+		return nil, err
+	}
 	if err := l.readRecovery(ctx); err != nil {
 		return nil, fmt.Errorf("open ledger: %w", err)
 	}
@@ -310,6 +318,7 @@ func (l *Ledger) adopt(platform *domain.Merchant) {
 	for name, p := range maps.All(platform.Policies) {
 		latest[name] = &p
 	}
+	l.level.Store(int64(platform.Level))
 	l.policies.Store(&latest)
 }
 

@@ -79,6 +79,8 @@ channels:
         $ref: '#/components/messages/io.amends.MerchantReinstated.v1'
       io.amends.MerchantSuspended.v1:
         $ref: '#/components/messages/io.amends.MerchantSuspended.v1'
+      io.amends.NewerReleaseRequired.v1:
+        $ref: '#/components/messages/io.amends.NewerReleaseRequired.v1'
       io.amends.NothingChanged.v1:
         $ref: '#/components/messages/io.amends.NothingChanged.v1'
       io.amends.OrderUploadsSet.v1:
@@ -282,6 +284,8 @@ channels:
         $ref: '#/components/messages/io.amends.MerchantReinstated.v1'
       io.amends.MerchantSuspended.v1:
         $ref: '#/components/messages/io.amends.MerchantSuspended.v1'
+      io.amends.NewerReleaseRequired.v1:
+        $ref: '#/components/messages/io.amends.NewerReleaseRequired.v1'
       io.amends.NothingChanged.v1:
         $ref: '#/components/messages/io.amends.NothingChanged.v1'
       io.amends.OrderUploadsSet.v1:
@@ -1289,6 +1293,33 @@ components:
             const: urn:amends:event:MerchantSuspended:v1
           data:
             $ref: schemas/events/MerchantSuspended.v1.json
+    io.amends.NewerReleaseRequired.v1:
+      name: NewerReleaseRequired
+      summary: 'NewerReleaseRequired records that releases below a level may no longer write to the ledger. It is stored in the platform''s stream, which every release reads before it decides: those that do not know this event stop at it.'
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.NewerReleaseRequired.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:NewerReleaseRequired:v1
+          data:
+            $ref: schemas/events/NewerReleaseRequired.v1.json
     io.amends.NothingChanged.v1:
       name: NothingChanged
       summary: NothingChanged records that a command had nothing to do. It binds the caller's idempotency key, so that a retry has no effect even after the state has changed.

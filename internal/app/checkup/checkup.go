@@ -16,6 +16,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/audit"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/app/config"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/clock"
@@ -221,7 +222,7 @@ func (o *Options) views(ctx context.Context, h node.Home, store eventstore.Store
 	}
 	if err == nil {
 		all := []types.Checked{good("views", fmt.Sprintf("all are up to date at position %d", tail))}
-		if o.ClaimURL == "" {
+		if stored, _ := config.ReadLedger(h.Path(node.LedgerSettingsFile)); o.ClaimURL == "" && stored["claims.url"] == "" {
 			all = append(all, unclaimable(ctx, db)...)
 		}
 		return all

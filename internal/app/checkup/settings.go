@@ -16,6 +16,9 @@ func unapplied(m *node.Node) (found []types.Checked) {
 	if err != nil {
 		found = append(found, bad(node.ProvidersCheck, "the service would fail to restart with its current settings: "+err.Error(), "correct the file, and restart"))
 	}
+	if _, err := m.SettingsChanged(); err != nil {
+		found = append(found, wrong("settings", err))
+	}
 	for _, u := range all {
 		found = append(found, types.Checked{Check: node.ProvidersCheck, OK: !u.New, Warning: !u.New, What: u.What, Try: u.Fix})
 	}

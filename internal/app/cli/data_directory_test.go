@@ -70,7 +70,7 @@ func TestDataDirectoryContract(t *testing.T) {
 	must(t, 0, "wallet", "credit", "1", "--reference", "moved", "--store", l.nats, "--home", string(h))
 	l.scan()
 	// These need PostgreSQL, an earlier release, a restore, or a long history.
-	unwritten := []string{"shared.json", "moved", "cluster.yaml", "sync", "cursors/rails.json", "cursors/reader-*.cursor", "past"}
+	unwritten := []string{"shared.json", "moved", "cluster.yaml", "ledger.yaml", "sync", "cursors/rails.json", "cursors/reader-*.cursor", "past"}
 	written := slices.Collect(maps.Values(l.files))
 	for _, p := range h.Parts() {
 		if !slices.Contains(unwritten, p.Name) && !slices.ContainsFunc(written, func(w node.Part) bool { return w.Name == p.Name }) {

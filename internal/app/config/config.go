@@ -55,6 +55,7 @@ type Config struct {
 	values *koanf.Koanf
 	Source map[string]string // by name; none: the default
 	File   File
+	Own    map[string]Given // what this node itself sets of the ledger's settings
 }
 
 // layer is what one source says, by name.
@@ -102,6 +103,7 @@ func New(file File, env func(string) string, flag func(name string) (value strin
 			return nil, fmt.Errorf("load configuration: %w", err)
 		}
 	}
+	c.Own = c.givenLedger()
 	return c, nil
 }
 

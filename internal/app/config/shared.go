@@ -127,5 +127,5 @@ func (s Shared) Format() ([]byte, error) {
 		top[section][key] = value
 	}
 	text, err := yaml.Marshal(top)
-	return append([]byte("# Settings of all nodes. A node's own amends.yaml, environment and flags override them.\n"), text...), err
+	return append([]byte("# Settings of all nodes: see docs/operating/configure.md.\n"), text...), err
 }

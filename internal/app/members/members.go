@@ -26,6 +26,7 @@ import (
 type Member struct {
 	ID      string
 	Address string // where the others reach it, "" if they can't
+	Level   int    // of its release: see domain.Level
 	// Standby says that the node can do only part of the work: it gets some only while no other
 	// node can do all of it.
 	Standby bool

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"math"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"github.com/amends-ledger/amends/audit"
@@ -244,20 +245,21 @@ func (a *acceptance) lastCommon(ctx context.Context) (common eventstore.Recorded
 			return common, err
 		}
 	}
-	recoveryStarted := domain.TypeName(domain.RecoveryStarted{})
+	own := []string{domain.TypeName(domain.RecoveryStarted{}), domain.TypeName(domain.NewerReleaseRequired{})}
 	if lostAt == 0 {
-		if last, err := eventstore.Last(ctx, a.store); err != nil || last.Type != recoveryStarted {
+		if last, err := eventstore.Last(ctx, a.store); err != nil || !slices.Contains(own, last.Type) {
 			return last, err
 		}
 		lostAt = math.MaxInt64
 	}
 	for e, err := range a.store.ReadAll(ctx, 0, eventstore.Filter{}, 0) {
+		if err == nil && slices.Contains(own, e.Type) { // a raised level is younger than the command that follows it
+			continue
+		}
 		if err != nil || e.RecordedAt.UnixNano() > lostAt {
 			return common, err
 		}
-		if e.Type != recoveryStarted {
-			common = e
-		}
+		common = e
 	}
 	return common, nil
 }

@@ -67,9 +67,12 @@ func (m *Node) Cursor(h Home, name string) follow.Keeper {
 	return &cursor{db: m.shared, name: name, own: own}
 }
 
-// A node is on standby while its row in standby has its current beat.
-const nodesTables = `CREATE TABLE IF NOT EXISTS ~nodes (id text COLLATE "C" PRIMARY KEY, address text NOT NULL, beat bigint NOT NULL);
+// A node's rows in standby and levels count while they have its current beat. Releases before level 2
+// write no level. Theirs is inferred once, in unlisted_level, from the table that level 1 introduced.
+const nodesTables = `CREATE TABLE IF NOT EXISTS ~unlisted_level AS SELECT (to_regclass($name$~standby$name$) IS NOT NULL)::int AS level;
+CREATE TABLE IF NOT EXISTS ~nodes (id text COLLATE "C" PRIMARY KEY, address text NOT NULL, beat bigint NOT NULL);
 CREATE TABLE IF NOT EXISTS ~standby (id text COLLATE "C" PRIMARY KEY REFERENCES ~nodes ON DELETE CASCADE, beat bigint NOT NULL);
+CREATE TABLE IF NOT EXISTS ~levels (id text COLLATE "C" PRIMARY KEY REFERENCES ~nodes ON DELETE CASCADE, beat bigint NOT NULL, level int NOT NULL);
 CREATE TABLE IF NOT EXISTS ~cursors (name text COLLATE "C" PRIMARY KEY, place bytea NOT NULL)`
 
 // cursor is a place that whoever goes on finds. Any older one is as right, and only slower.
@@ -114,8 +117,10 @@ type board struct{ db *pgsql.Shared }
 func (b board) Renew(ctx context.Context, me members.Member) (all []members.Entry, err error) {
 	err = b.db.Repeat(ctx, func(ctx context.Context, l pgsql.Look) error {
 		if !me.Observer {
-			if _, err := l.Exec(ctx, `INSERT INTO ~nodes AS n (id, address, beat) VALUES ($1, $2, 1)
-				ON CONFLICT (id) DO UPDATE SET address = excluded.address, beat = n.beat + 1`, me.ID, me.Address); err != nil {
+			if _, err := l.Exec(ctx, `WITH renewed AS (INSERT INTO ~nodes AS n (id, address, beat) VALUES ($1, $2, 1)
+					ON CONFLICT (id) DO UPDATE SET address = excluded.address, beat = n.beat + 1 RETURNING id, beat)
+				INSERT INTO ~levels SELECT id, beat, $3::int FROM renewed
+				ON CONFLICT (id) DO UPDATE SET beat = excluded.beat, level = excluded.level`, me.ID, me.Address, me.Level); err != nil {
 				return err
 			}
 		}
@@ -127,8 +132,9 @@ func (b board) Renew(ctx context.Context, me members.Member) (all []members.Entr
 		}
 		all = nil
 		var e members.Entry
-		return l.Each(ctx, []any{&e.ID, &e.Address, &e.Beat, &e.Standby}, func() error { all = append(all, e); return nil },
-			`SELECT id, address, beat, s.id IS NOT NULL FROM ~nodes LEFT JOIN ~standby s USING (id, beat)`)
+		return l.Each(ctx, []any{&e.ID, &e.Address, &e.Beat, &e.Standby, &e.Level}, func() error { all = append(all, e); return nil },
+			`SELECT id, address, beat, s.id IS NOT NULL, coalesce(l.level, (SELECT level FROM ~unlisted_level))
+				FROM ~nodes LEFT JOIN ~standby s USING (id, beat) LEFT JOIN ~levels l USING (id, beat)`)
 	})
 	return all, err
 }
@@ -154,7 +160,7 @@ func (m *Node) join(ctx context.Context, me members.Member) error {
 		}
 		me.ID = fmt.Sprintf("%s, process %d", host, os.Getpid())
 	}
-	me.Observer = len(m.unresolved) > 0
+	me.Observer, me.Level = len(m.unresolved) > 0, domain.Level
 	err := m.shared.Make(ctx, nodesTables)
 	if err != nil {
 		return err

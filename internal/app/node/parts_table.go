@@ -122,6 +122,7 @@ func (h Home) Parts() []Part {
 		{Name: ChartFile, Class: Configuration, About: "the chart of accounts for journals", replicated: true},
 		{Name: "agreements/*.md", Class: Configuration, About: "the platform's own agreements, as `VERSION.LANGUAGE.md`", replicated: true},
 		{Name: SettingsFile, Class: Configuration, About: "settings", Excluded: passwords},
+		{Name: LedgerSettingsFile, Class: Configuration, About: "the settings of the ledger: claims and retention", replicated: true, validate: h.checkLedgerSettings},
 		{Name: ClusterSettingsFile, Class: Configuration, About: "the settings of all nodes", Excluded: passwords, replicated: true, validate: h.checkClusterSettings},
 		{Name: engineFile, Class: Configuration, About: "the address of the log, from `--store`", Excluded: passwords},
 		{Name: sharedFile, Class: Configuration, About: "the address of the shared database, from `--views`", Excluded: passwords},

@@ -49,6 +49,10 @@ type Place struct {
 	Me         members.Member
 	// JoinFiles fetches the files that a cluster's nodes share, before any is read.
 	JoinFiles func(*Node, Secrets) error
+	// Settings reads the ledger's settings, after JoinFiles; nil: it has none.
+	Settings func(*Node) error
+	// Leveled says that other releases may open the ledger, so that it has to record its level.
+	Leveled bool
 	// Attachments is the database of attached files, unless nodes share one; "" for none.
 	Attachments string
 	// ClaimURL is the public base URL of claim links; "" disables claims.
@@ -141,6 +145,8 @@ type Options struct {
 	BacksUp bool
 	// TakeOver names a series of the continuous backup whose writer this ledger replaces.
 	TakeOver string
+	// ExportSettings lets a service store its values of the ledger's settings, before they are read.
+	ExportSettings func(cluster bool) error
 
 	ClaimURL string // public base URL of claim links; "" disables claims
 	// SandboxClaimURL stands in for it on the sandbox, where a policy asks for claim links.
@@ -189,8 +195,9 @@ func (h Home) Open(ctx context.Context, o Options) (*Node, error) {
 		},
 		Shared:     func() *pgsql.Shared { return shared },
 		SharedBook: func(ctx context.Context) (*sandbox.Shared, error) { return h.sharedBook(ctx, shared) },
-		Me:         o.Me, ViewsShared: o.Views != "",
+		Me:         o.Me, ViewsShared: o.Views != "", Leveled: true,
 		JoinFiles: func(m *Node, s Secrets) error { return h.joinFiles(ctx, m, s, o.Idle) },
+		Settings:  func(m *Node) error { return h.openSettings(ctx, m, o.ExportSettings) },
 		Notices:   h.Notices(),
 		Bank:      h.openBook,
 		Rails:     h.Connections(), LegacyRails: h.legacyRails(), Texting: h.Texting(), Attachments: h.AttachmentsFile(),

@@ -45,6 +45,9 @@ func (m *Node) Ready(ctx context.Context) []types.Check {
 	if state, err := m.Ledger.Recovery(ctx); err == nil && state.Active { // reads are served, so the node is ready
 		checks = append(checks, types.Check{Name: "recovery", OK: true, Detail: RecoveryNotice})
 	}
+	if changed, _ := m.SettingsChanged(); changed { // doctor reports an invalid file
+		checks = append(checks, types.Check{Name: "settings", Detail: "this node does not apply the current " + LedgerSettingsFile + " yet"})
+	}
 	if m.Members.Lost() { // the rest would wait for the same
 		return append(checks, types.Check{Name: "nodes", Detail: "the log or the shared database is unreachable: other nodes take over this node's work"})
 	}
@@ -61,6 +64,9 @@ func (m *Node) Ready(ctx context.Context) []types.Check {
 		c := types.Check{Name: "view " + s.View, OK: s.State != projections.Stopped && s.Lag() < readyLag}
 		if !c.OK {
 			c.Detail = fmt.Sprintf("%s, %s behind: %s", s.State, problem.Counted(s.Lag(), "event"), s.Why)
+		}
+		if s.OtherVersion {
+			c.OK, c.Detail = false, "a node of another release maintains this view: continue the upgrade"
 		}
 		checks = append(checks, c)
 	}

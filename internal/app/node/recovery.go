@@ -13,6 +13,7 @@ import (
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/internal/app/connection"
+	"github.com/amends-ledger/amends/internal/app/level"
 	"github.com/amends-ledger/amends/internal/clock"
 )
 
@@ -44,6 +45,9 @@ func StartRecovery(ctx context.Context, store eventstore.Store, since, now time.
 		_, err = store.Append(ctx, eventstore.Write{Stream: domain.RecoveryStream, Expect: eventstore.At(head), Events: []eventstore.Event{{
 			ID: meta.ID, Type: stored.Type, Version: stored.Version, RecordedAt: meta.RecordedAt, Data: stored.Data, Meta: stored.Meta,
 		}}})
+	}
+	if err == nil { // the oldest releases would ignore the mode
+		_, err = level.Raise(ctx, store, now)
 	}
 	if err != nil {
 		return false, fmt.Errorf("start recovery mode: %w", err)

@@ -60,6 +60,8 @@ type Node struct {
 	live         *liveState
 	guard        *historyGuard
 	backup       backupGate
+	settings     ledgerSettings
+	level        levelState
 	watch        settingsWatch
 	DB           *projections.DB
 	Runner       *projections.Runner
@@ -138,6 +140,12 @@ func OpenAt(ctx context.Context, p Place) (_ *Node, err error) {
 		if err := p.JoinFiles(m, s); err != nil {
 			return nil, err
 		}
+	}
+	if p.Settings != nil {
+		if err := p.Settings(m); err != nil {
+			return nil, err
+		}
+		p.ClaimURL = cmp.Or(m.settings.values["claims.url"], p.ClaimURL)
 	}
 	if err := m.openAttachments(p, s); err != nil {
 		return nil, err
@@ -300,6 +308,9 @@ func (m *Node) openLedger(ctx context.Context, p Place, fingerprint []byte, code
 		if p.ClaimURL == "" {
 			o.ClaimsAt = m.rehearsesClaims
 		}
+	}
+	if p.Leveled {
+		m.level.clock, o.Permit = p.Clock, m.permit
 	}
 	if p.Watch != nil {
 		o.Observer = p.Watch

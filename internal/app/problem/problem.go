@@ -180,6 +180,8 @@ var kinds = []struct {
 	{safefile.ErrExposed, ExitNotAllowed, "EXPOSED", "", "chmod 600 the file; then run amends token keys rotate, and amends token keys revoke with the old key"},
 	{safefile.ErrOwner, ExitNotAllowed, "NOT_ALLOWED", "", "run the command as the user that the server runs as"},
 	{ledger.ErrBusy, ExitUnavailable, "BUSY", "", "rerun the command"},
+	{ledger.ErrUpgradePending, ExitUnavailable, "UPGRADE_PENDING", "all nodes must apply the same rules", "upgrade or stop that node, then repeat the command"},
+	{ledger.ErrReleaseTooOld, ExitConflict, "RELEASE_TOO_OLD", "this release would ignore some of the ledger's rules", "install the release that last served the ledger"},
 	{ledger.ErrRecovering, ExitUnavailable, "RECOVERING", "wallets may still hold money that was paid out", "amends recover"},
 	{ledger.ErrClosed, ExitUnavailable, "CLOSED", "", "rerun the command"},
 	{eventstore.ErrUnavailable, ExitUnavailable, "LOG_UNAVAILABLE", "", "rerun the command"},

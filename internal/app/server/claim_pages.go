@@ -19,7 +19,7 @@ func (o *Options) checkClaimPages() error {
 	switch {
 	case listen == "":
 		return nil
-	case o.Config.Text("claims.url") == "" && !o.ClaimsAtListener:
+	case o.Config.Text("claims.url") == "" && !o.ClaimsAtListener && !o.mayInheritClaims():
 		return problem.Usage("claims.listen needs claims.url, the address at which customers reach it")
 	}
 	return o.overLoopback("claims.listen", listen)

@@ -40,8 +40,8 @@ func (o *Options) openWithSecrets(ctx context.Context) (*node.Node, error) {
 // shareSettings gives the cluster what changed in this node's settings file, and takes from the
 // cluster what this node does not set.
 func (o *Options) shareSettings(ctx context.Context, m *node.Node) error {
-	if m.Members == nil {
-		return nil
+	if err := o.Config.UseLedger(o.Home.Path(node.LedgerSettingsFile)); err != nil || m.Members == nil {
+		return err
 	}
 	if err := exportSettings(o.Home, o.Config.File.Name); err != nil {
 		return err

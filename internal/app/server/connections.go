@@ -148,6 +148,9 @@ func (s *connector) Save(ctx context.Context, in types.ConnectionSave, lang expl
 	if slices.ContainsFunc(out.Findings, func(f types.RailTrial) bool { return !f.OK }) {
 		return out, nil
 	}
+	if err := s.RequireLevel(ctx, "connecting a provider in the console"); err != nil { // older nodes cannot decrypt its secrets
+		return out, err
+	}
 	if err := record(c.Kind + "/" + c.Name); err != nil {
 		return out, err
 	}

@@ -157,6 +157,7 @@ func (o Options) serveLedger(ctx context.Context, h *host) (err error) {
 		o.Open.ClaimURL = address
 	}
 	saved, _ := savedInConsole(o.Home) // before the node reads them; opening reports an invalid file
+	o.Open.ExportSettings = func(cluster bool) error { return exportLedgerSettings(o.Home, o.Config, cluster) }
 	m, err := o.openWithSecrets(ctx)
 	if err != nil {
 		return err
@@ -183,6 +184,8 @@ func (o Options) serveLedger(ctx context.Context, h *host) (err error) {
 		handler, err = o.serveClaimPages(service, handler, h)
 	}
 	if err == nil {
+		m.RaiseLevel(ctx)
+		followLedgerSettings(service)
 		err = h.open(o.Home, handler, parts.owned)
 	}
 	if err != nil {

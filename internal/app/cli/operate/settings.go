@@ -84,6 +84,9 @@ func (a *App) configShow() *cobra.Command {
 			if err == nil {
 				err = a.Settings.Inherit(cluster)
 			}
+			if cluster, _ := node.Home(folder).Shares(); err == nil && (cluster || len(a.Settings.Own) == 0) { // a single node stores its own values when it starts
+				err = a.Settings.UseLedger(node.Home(folder).Path(node.LedgerSettingsFile))
+			}
 			if err != nil {
 				return err
 			}

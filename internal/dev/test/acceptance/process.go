@@ -2,6 +2,7 @@ package acceptance
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"io"
@@ -30,11 +31,13 @@ type installation struct {
 	t    *testing.T
 	dir  string
 	home string
+
+	release string // the binary of an earlier release; "" for this one
 }
 
 func install(t *testing.T) *installation {
 	dir := t.TempDir()
-	return &installation{t, dir, filepath.Join(dir, "home")}
+	return &installation{t: t, dir: dir, home: filepath.Join(dir, "home")}
 }
 
 func (in *installation) must(err error) {
@@ -56,7 +59,7 @@ func (in *installation) command(ctx context.Context, args ...string) *exec.Cmd {
 	in.t.Helper()
 	self, err := os.Executable()
 	in.must(err)
-	cmd := exec.CommandContext(ctx, self, args...)
+	cmd := exec.CommandContext(ctx, cmp.Or(in.release, self), args...)
 	cmd.Args[0], cmd.Dir = program, in.dir
 	cmd.Env = []string{"HOME=" + in.dir, "TMPDIR=" + in.dir, "AMENDS_HOME=" + in.home, "AMENDS_LANG=en", asProgram + "=1"}
 	for _, name := range []string{"SSL_CERT_FILE", "SSL_CERT_DIR"} {

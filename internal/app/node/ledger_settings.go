@@ -1,0 +1,46 @@
+package node
+
+import (
+	"context"
+	"maps"
+
+	"github.com/amends-ledger/amends/internal/app/config"
+)
+
+// LedgerSettingsFile has the settings that belong to the ledger: all nodes and backups have it.
+const LedgerSettingsFile = "ledger.yaml"
+
+// ledgerSettings are those that a node was opened with.
+type ledgerSettings struct {
+	file   string // "" without a data directory
+	values map[string]string
+}
+
+func (h Home) checkLedgerSettings() error {
+	_, err := config.ReadLedger(h.Path(LedgerSettingsFile))
+	return err
+}
+
+// openSettings is Place.Settings.
+func (h Home) openSettings(ctx context.Context, m *Node, export func(cluster bool) error) (err error) {
+	if export != nil {
+		if err = export(m.files != nil); err == nil && m.files != nil {
+			err = syncFiles(ctx, m.files)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	m.settings.file = h.Path(LedgerSettingsFile)
+	m.settings.values, err = config.ReadLedger(m.settings.file)
+	return err
+}
+
+// SettingsChanged reports whether the ledger's settings differ from those that the node applies.
+func (m *Node) SettingsChanged() (bool, error) {
+	if m.settings.file == "" {
+		return false, nil
+	}
+	now, err := config.ReadLedger(m.settings.file)
+	return err == nil && !maps.Equal(now, m.settings.values), err
+}
