@@ -45,6 +45,9 @@ var decides = map[string]func(*world, *exampleRequest){
 	"reject-payout":          asSupervisor,
 	"save-connection":        asVerifiedAdministrator,
 	"remove-connection":      asVerifiedAdministrator,
+	"go-live": func(w *world, q *exampleRequest) {
+		q.token, q.body = w.administrator(), types.AdministratorProof{Password: testPassword}
+	},
 	"download-recovery-key": func(w *world, q *exampleRequest) {
 		q.token, q.body = w.administrator(), types.AdministratorProof{Password: testPassword}
 	},
@@ -119,6 +122,7 @@ var onlyCallers = map[string][]string{
 	"save-connection":       {domain.PersonLogin},
 	"remove-connection":     {domain.PersonLogin},
 	"download-recovery-key": {domain.PersonLogin},
+	"go-live":               {domain.PersonLogin},
 	"rail-callback":         {"processor::sandbox"},
 	// A platform's token is the trusted feed of orders, which is recorded only where it changes an account.
 	"put-order":  {domain.PersonOperator},

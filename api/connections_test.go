@@ -26,6 +26,10 @@ func (recordedConnections) RecoveryKey(_ context.Context, record func(string) er
 	return types.RecoveryKey{}, record("key")
 }
 
+func (recordedConnections) GoLive(_ context.Context, record func(string) error) (types.ConnectionResult, error) {
+	return types.ConnectionResult{Changed: true}, record("go-live")
+}
+
 func (w *world) administrator() string {
 	var link types.Invitation
 	w.want(w.must(asPlatform, "POST", "/v1/members", types.MemberInvite{Role: "platform", Account: "admin"}), 201, &link)
@@ -67,9 +71,10 @@ func TestConnectionsNeedThePerson(t *testing.T) {
 		{admin, types.AdministratorProof{Password: testPassword}, 200},
 	} {
 		for path, body := range map[string]any{
-			"/v1/recovery-key":       tt.proof,
-			"/v1/connections:save":   node{"kind": "wecom", "verification": tt.proof},
-			"/v1/connections:remove": node{"kind": "wecom", "verification": tt.proof},
+			"/v1/connections:go-live": tt.proof,
+			"/v1/recovery-key":        tt.proof,
+			"/v1/connections:save":    node{"kind": "wecom", "verification": tt.proof},
+			"/v1/connections:remove":  node{"kind": "wecom", "verification": tt.proof},
 		} {
 			if got := w.send(tt.token, "POST", path, body); got.StatusCode != tt.status {
 				t.Errorf("%s with %+v: %d, want %d: %s", path, tt.proof, got.StatusCode, tt.status, got.body)

@@ -77,7 +77,7 @@ func (s *Server) assemble() {
 	})
 	s.ops = ops.Register(router, ops.Deps{
 		Commands: commands, Reader: reader, Shared: cluster.jobs, Metrics: o.Metrics, Ready: o.Ready, Projections: o.Projections, Rails: o.Rails,
-		Simulated: o.Simulated, Texted: o.Texted, Checkup: upkeep.Checkup, TryRails: upkeep.TryRails, CancelAtRail: upkeep.CancelAtRail,
+		Simulated: o.Simulated, Texted: o.Texted, Checkup: upkeep.Checkup, Health: upkeep.Health, Version: o.Version, TryRails: upkeep.TryRails, CancelAtRail: upkeep.CancelAtRail,
 		Copy: upkeep.Copy, Backfill: upkeep.Backfill, DemoRail: upkeep.DemoRail, Messaging: upkeep.Messaging,
 	})
 

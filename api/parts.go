@@ -57,6 +57,8 @@ type Connections interface {
 	Save(ctx context.Context, c types.ConnectionSave, lang explain.Lang, record func(id string) error) (types.ConnectionResult, error)
 	Remove(ctx context.Context, kind, name string, record func(id string) error) (types.ConnectionResult, error)
 	RecoveryKey(ctx context.Context, record func(id string) error) (types.RecoveryKey, error)
+	// GoLive replaces a sandbox with a live ledger that has its set-up and the staged connections.
+	GoLive(ctx context.Context, record func(id string) error) (types.ConnectionResult, error)
 }
 
 // Upkeep is what those who operate a server may ask of it beside its records. Each is optional:
@@ -64,6 +66,8 @@ type Connections interface {
 type Upkeep struct {
 	// Checkup looks whether the ledger's parts are as they should be.
 	Checkup func(context.Context) types.Checkup
+	// Health reports the backup, certificates and limits that need an administrator.
+	Health func(context.Context) (types.Health, error)
 	// TryRails tries the connections of real rails, of all ("") or of one: keys, clock and
 	// balance. Nothing is paid.
 	TryRails func(ctx context.Context, rail string) ([]types.RailTrial, error)

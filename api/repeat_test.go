@@ -26,6 +26,7 @@ var notRepeatable = map[string]string{
 	"test-notification-channel": "it sends a message each time",
 	"save-connection":           "connections are outside the log, and each save is tested and recorded",
 	"remove-connection":         "connections are outside the log",
+	"go-live":                   "it happens once, and replaces the log",
 	"download-recovery-key":     "every download is recorded",
 	"reveal-personal-data":      "a used key shows nothing (409): every look is recorded",
 	"reveal-evidence":           "a used key shows nothing (409): every look is recorded",

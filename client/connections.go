@@ -26,3 +26,9 @@ func (c *Client) RemoveConnection(ctx context.Context, remove types.ConnectionRe
 func (c *Client) RecoveryKey(ctx context.Context, proof types.AdministratorProof, opts ...Option) (types.RecoveryKey, error) {
 	return ask[types.RecoveryKey](ctx, c, newCall("download recovery key", http.MethodPost, "/v1/recovery-key", opts).json(proof).atMostOnce())
 }
+
+// GoLive replaces the sandbox with a live ledger that has its set-up and the staged connections.
+// Connections reports the result.
+func (c *Client) GoLive(ctx context.Context, proof types.AdministratorProof, opts ...Option) (types.ConnectionResult, error) {
+	return ask[types.ConnectionResult](ctx, c, newCall("go live", http.MethodPost, "/v1/connections:go-live", opts).json(proof).atMostOnce())
+}

@@ -53,3 +53,9 @@ func (c *Client) Checkup(ctx context.Context, opts ...Option) (types.Checkup, er
 func (c *Client) Caller(ctx context.Context, opts ...Option) (types.Caller, error) {
 	return ask[types.Caller](ctx, c, newCall("get caller", http.MethodGet, "/v1/caller", opts))
 }
+
+// Health returns the server's version, the age of its backup, its certificates and the limits that
+// are above a provider's.
+func (c *Client) Health(ctx context.Context, opts ...Option) (types.Health, error) {
+	return ask[types.Health](ctx, c, newCall("get health", http.MethodGet, "/v1/health", opts))
+}

@@ -41,7 +41,7 @@ var (
 		"/setup start", "/platform/merchants/{id} owner", "/webhooks add", "/webhooks/{webhook} test", "/webhooks/{webhook} resume", "/webhooks/{webhook} change",
 		"/platform/health test_rails", "/platform/health test_sms", "/platform/notifications test",
 		// The password is the confirmation.
-		"/platform/connections/{kind} save", "/platform/connections/{kind} remove", "/platform/connections/{kind} recovery_key",
+		"/platform/connections/{kind} save", "/platform/connections/{kind} remove", "/platform/connections/{kind} recovery_key", "/platform/live go_live",
 	}
 	// withoutAmount buttons are confirmed, but are not about an amount.
 	withoutAmount = []string{

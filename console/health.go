@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/amends-ledger/amends/api/types"
 )
@@ -12,7 +13,7 @@ import (
 // healthPage tells whether the service works as it should: the rails and the SMS provider, which
 // it can test, how far the lists are behind the log, and what is not ready.
 var healthPage = page{
-	name: "health", path: "/platform/health", settings: true, needs: []string{"list-rails", "get-funds", "list-projections", "get-sms-provider"},
+	name: "health", path: "/platform/health", settings: true, needs: []string{"list-rails", "get-funds", "list-projections", "get-sms-provider", "get-health"},
 	does:    map[string]string{"rails ls": "/platform/health", "funds show": "/platform/health", "projections ls": "/platform/health"},
 	actions: []string{"test_rails", "test_sms"},
 	get:     func(v *visit) (any, error) { return showHealth(v, &healthView{}) },
@@ -51,6 +52,11 @@ func showHealth(v *visit, view *healthView) (any, error) {
 			view.Missing = append(view.Missing, c)
 		}
 	}
+	if view.Health, err = v.api.Health(ctx); err != nil {
+		return nil, err
+	}
+	view.BackupOld = v.c.now().Sub(view.BackupAt) > backupOldAfter
+	view.Warns = view.BackupError != "" || len(view.ExcessLimits) > 0 || slices.ContainsFunc(view.Certificates, func(c types.Certificate) bool { return c.Expiring })
 	rails, err := v.api.Rails(ctx, view.Book)
 	if err != nil {
 		return nil, err
@@ -78,7 +84,14 @@ func showHealth(v *visit, view *healthView) (any, error) {
 	return view, err
 }
 
+// backupOldAfter allows for a nightly backup that runs late.
+const backupOldAfter = 26 * time.Hour
+
 type healthView struct {
+	types.Health
+	BackupOld bool
+	Warns     bool // something needs attention, though the service is ready
+
 	Ready   bool
 	Missing []types.Check // what is not ready
 	Rails   []types.Rail

@@ -80,6 +80,7 @@ func table() []page {
 		accessPage,
 		connectionsPage,
 		connectPage,
+		goLivePage,
 		healthPage,
 		notificationsPage,
 		exportsPage,

@@ -49,10 +49,9 @@ type setupView struct {
 	Text               template.HTML
 	Samples            bool // sample orders and sandbox money are on offer
 
-	Steps     []setupStep // listed once the form is done with
-	Owner     string      // where the merchant's owner is invited; "" if the person has no need to
-	Sandbox   types.Sandbox
-	TestMoney bool // the wallet was topped up while payouts are simulated
+	Steps   []setupStep // listed once the form is done with
+	Owner   string      // where the merchant's owner is invited; "" if the person has no need to
+	Sandbox types.Sandbox
 
 	policy *types.PolicyVersion // that the shop is or will be under; nil if none is published
 }
@@ -110,7 +109,7 @@ func showSetup(v *visit) (*setupView, error) {
 		return view, err
 	}
 	simulated := view.Sandbox.Payouts == types.SandboxAll
-	view.AskShop, view.AskPolicy, view.Samples, view.TestMoney = !done["merchant"], !done["policy"], simulated && !done["funds"], simulated && done["funds"]
+	view.AskShop, view.AskPolicy, view.Samples = !done["merchant"], !done["policy"], simulated && !done["funds"]
 	if done["merchant"] && v.administrator == nil {
 		view.Owner = shopsPath + escape(v.merchant.ID())
 	}

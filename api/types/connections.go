@@ -4,6 +4,7 @@ package types
 type Connections struct {
 	Connections []Connection     `json:"connections"`
 	Kinds       []ConnectionKind `json:"kinds"`
+	Live        GoingLive        `json:"live"`
 }
 
 // ConnectionKind is a provider, with the settings of its form.

@@ -33,6 +33,14 @@ func (r *Rail) Probe(ctx context.Context) []rails.Finding {
 	return append(all, rails.Finding{What: "not tested", OK: true, Tell: untested})
 }
 
+// CertificateExpiries returns when the certificates in use expire, by the name of their setting.
+func (r *Rail) CertificateExpiries() map[string]time.Time {
+	if r.certs == nil {
+		return nil
+	}
+	return map[string]time.Time{"app_cert": parseCertificates([]byte(r.o.AppCert))[0].NotAfter, "alipay_cert": r.certs.newest().NotAfter}
+}
+
 func expiry(setting string, cert *x509.Certificate) rails.Finding {
 	day := cert.NotAfter.In(rails.China).Format(time.DateOnly)
 	if time.Until(cert.NotAfter) < expiryNotice {

@@ -20,6 +20,7 @@ type connections interface {
 	Save(ctx context.Context, c types.ConnectionSave, lang explain.Lang, record func(id string) error) (types.ConnectionResult, error)
 	Remove(ctx context.Context, kind, name string, record func(id string) error) (types.ConnectionResult, error)
 	RecoveryKey(ctx context.Context, record func(id string) error) (types.RecoveryKey, error)
+	GoLive(ctx context.Context, record func(id string) error) (types.ConnectionResult, error)
 }
 
 // ConnectionRoutes adds the routes that change the providers' credentials. all may be nil.
@@ -65,6 +66,16 @@ func (s *Handlers) ConnectionRoutes(all connections) {
 				return nil, err
 			}
 			result, err := all.Remove(ctx, in.Body.Kind, in.Body.Name, record)
+			return route.OK(result), err
+		})
+	route.Add(s.router, op("go-live", "/v1/connections:go-live", "Go live with the staged connections",
+		"Replaces the sandbox with a ledger that has its set-up and real orders, and none of its money or payouts. Later requests wait for the switch; list-connections shows its result."),
+		func(ctx context.Context, c *route.Call, in *struct{ Body types.AdministratorProof }) (*route.Body[types.ConnectionResult], error) {
+			record, err := admit(ctx, c, in.Body, domain.AccessConnectionSaved)
+			if err != nil {
+				return nil, err
+			}
+			result, err := all.GoLive(ctx, record)
 			return route.OK(result), err
 		})
 	route.Add(s.router, op("download-recovery-key", "/v1/recovery-key", "Download the recovery key", "A backup bucket can be saved only after this."),

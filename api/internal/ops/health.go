@@ -12,6 +12,7 @@ import (
 	"github.com/swaggest/swgui/v5emb"
 
 	"github.com/amends-ledger/amends/api/access"
+	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/audit/bundle"
 )
@@ -31,6 +32,19 @@ func (s *Handlers) PublicRoutes() {
 	docs := v5emb.New("Amends", "/openapi.json", DocsPath)
 	mux.Handle("GET "+DocsPath, docs)
 	mux.Handle("GET /docs", http.RedirectHandler(DocsPath, http.StatusMovedPermanently))
+}
+
+func (s *Handlers) healthRoutes() {
+	route.Add(s.router, huma.Operation{
+		OperationID: "get-health", Method: http.MethodGet, Path: "/v1/health", Tags: []string{"operations"},
+		Summary: "Retrieve the version, the age of the backup, certificates and limits above a provider's",
+	}, func(ctx context.Context, _ *route.Call, _ *struct{}) (*route.Body[types.Health], error) {
+		if s.Health == nil {
+			return route.OK(types.Health{Version: s.Version}), nil
+		}
+		health, err := s.Health(ctx)
+		return route.OK(health), err
+	})
 }
 
 // verifierPath is where the page is that checks evidence.

@@ -28,6 +28,8 @@ type Deps struct {
 	Simulated    func(context.Context) (bool, error)
 	Texted       func(ctx context.Context, merchant string) ([]types.Texted, error)
 	Checkup      func(context.Context) types.Checkup
+	Health       func(context.Context) (types.Health, error)
+	Version      string
 	TryRails     func(ctx context.Context, rail string) ([]types.RailTrial, error)
 	CancelAtRail func(ctx context.Context, payout string) error
 	Copy         func(ctx context.Context, views bool) (string, error)
@@ -55,6 +57,7 @@ func Register(router *route.Router, deps Deps) *Handlers {
 	s.messagingRoutes()
 	s.sandboxRoutes()
 	s.upkeepRoutes()
+	s.healthRoutes()
 	s.projectionRoutes()
 	s.jobRoutes()
 	s.startJobs()

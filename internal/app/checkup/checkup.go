@@ -105,6 +105,7 @@ func Served(ctx context.Context, m *node.Node, h node.Home, now time.Time) types
 	all = append(all, fundsResults(m.Funds(h).Last())...)
 	all = append(all, policies(ctx, m.Store)...)
 	all = append(all, providers(m.Missing())...)
+	all = append(all, providerWarnings(ctx, m, h, now)...)
 	all = append(append(all, unapplied(m)...), unknownMerchants(ctx, h, m.Store)...)
 	if m.Claims == nil {
 		all = append(all, unclaimable(ctx, m.DB)...)

@@ -2,6 +2,8 @@ package checkup
 
 import (
 	"context"
+	"fmt"
+	"time"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/eventstore"
@@ -39,6 +41,24 @@ func unknownMerchants(ctx context.Context, h node.Home, store eventstore.Store) 
 	all, _ := h.UnknownMerchants(ctx, store) // other checks report unreadable settings and an unreadable log
 	for _, u := range all {
 		found = append(found, types.Checked{Check: node.ProvidersCheck, OK: true, Warning: true, What: u.What, Try: u.Fix})
+	}
+	return found
+}
+
+// providerWarnings reports rails' certificates that expire soon, and limits that a provider refuses.
+func providerWarnings(ctx context.Context, m *node.Node, h node.Home, now time.Time) (found []types.Checked) {
+	warn := func(what, try string) {
+		found = append(found, types.Checked{Check: node.ProvidersCheck, OK: true, Warning: true, What: what, Try: try})
+	}
+	for _, c := range m.RailCertificates(now) {
+		if c.Expiring {
+			warn("certificate "+c.Name+" is valid only until "+c.ExpiresAt.UTC().Format(time.DateOnly), "renew it at the provider, and replace it in the rail's settings")
+		}
+	}
+	limits, _ := m.ExcessLimits(ctx, h) // other checks report an unreadable log
+	for _, l := range limits {
+		warn(fmt.Sprintf("%s of policy %s is above %s %s, the default limit of rail %s", l.Key, problem.Quoted(l.Policy), l.Allowed.Currency, l.Allowed.Amount, l.Rail),
+			"lower it, unless the provider has raised its limit")
 	}
 	return found
 }

@@ -237,6 +237,9 @@ func (h Home) isSigned(ctx context.Context, l eventstore.Store) (err error) {
 
 // OpenLog opens the log of a ledger that is there.
 func (h Home) OpenLog(ctx context.Context) (Log, error) {
+	if err := h.finishGoingLive(ctx); err != nil {
+		return nil, err
+	}
 	was, err := h.readEngine()
 	if err != nil {
 		return nil, err

@@ -199,7 +199,7 @@ func readState[T any](path, what string) (state T, err error) {
 
 // Exists tells whether there is a ledger here.
 func (h Home) Exists() (bool, error) {
-	for _, name := range []string{h.Log(), filepath.Join(string(h), engineFile)} {
+	for _, name := range []string{h.Log(), h.Path(goingLiveDir), filepath.Join(string(h), engineFile)} {
 		if _, err := os.Stat(name); !errors.Is(err, fs.ErrNotExist) {
 			return err == nil, err
 		}

@@ -152,6 +152,8 @@ func (h Home) Parts() []Part {
 		{Name: rel.cursorFile(seriesCursor), Class: Temporary, About: "the series of the continuous backup; without it, a new one starts"},
 		{Name: rel.cursorFile(CertificateCursors + "*"), Class: Temporary, About: "the certificate of `--domain`, encrypted with `secrets.json`; without it, a new one is issued"},
 		{Name: SyncFolder, Class: Temporary, About: "the versions of replicated files that this node last synchronized", preserved: true},
+		{Name: goingLiveDir, Class: Temporary, About: "the live ledger while it replaces the sandbox; the next start completes that, so do not delete it"},
+		{Name: archiveDir, Class: Temporary, About: "the sandbox's log and checkpoints, from going live; you may delete them", preserved: true},
 		{Name: socketName, Class: Temporary, About: "the socket of the running service"},
 		{Name: MovedFolder, Class: Temporary, About: "files migrated to PostgreSQL; delete them once the database is backed up", preserved: true},
 	}

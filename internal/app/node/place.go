@@ -157,6 +157,9 @@ type Options struct {
 
 // Open opens the ledger in a folder, or begins one there.
 func (h Home) Open(ctx context.Context, o Options) (*Node, error) {
+	if err := h.finishGoingLive(ctx); err != nil {
+		return nil, err
+	}
 	had, err := h.had()
 	if err != nil {
 		return nil, err

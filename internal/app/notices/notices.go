@@ -65,13 +65,15 @@ const (
 	Funds     = "funds"     // a provider account holds less than the wallets that it backs
 	Backup    = "backup"    // the continuous backup is overdue, or another server has taken it over
 
+	Certificate = "certificate" // a certificate of the server or of a rail expires soon
+
 	Dispute    = "dispute"     // a dispute was opened, or has a further complaint
 	DisputeDue = "dispute_due" // the deadline of an open dispute is near
 )
 
 // Kinds are all of them.
 func Kinds() []string {
-	return []string{Approval, Failed, Balance, Break, Unknown, Rail, Statement, Funds, Backup, Dispute, DisputeDue}
+	return []string{Approval, Failed, Balance, Break, Unknown, Rail, Statement, Funds, Backup, Certificate, Dispute, DisputeDue}
 }
 
 // Test is what amends notices test sends.

@@ -27,6 +27,8 @@ type connector struct {
 	*Service
 	config *config.Config
 	mu     sync.Mutex // one change at a time, since each is checked against the others
+
+	leavesSandbox bool // GoLive has asked for the reopening
 }
 
 // overrides are the server's settings that apply instead of a group's connection.
@@ -114,7 +116,9 @@ func (s *connector) List(ctx context.Context) (types.Connections, error) {
 			out.Connections = append(out.Connections, one)
 		}
 	}
-	return out, nil
+	live, err := s.goingLive(ctx)
+	out.Live = live
+	return out, err
 }
 
 // refusal is the result of a change that was not made.

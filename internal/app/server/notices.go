@@ -5,8 +5,10 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/amends-ledger/amends/console"
+	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/node"
@@ -15,13 +17,13 @@ import (
 
 // tellPeople starts what tells people of what waits for them. No payout needs it: what can't be
 // read, or whose secret is missing today, is a line in the log.
-func tellPeople(m *node.Node, h node.Home, publicURL string) {
+func tellPeople(m *node.Node, h node.Home, publicURL string, certificates func(time.Time) []types.Certificate) {
 	all, err := connection.ReadNotices(h.Notices())
 	if err != nil {
 		slog.Error("notifications disabled until restart", "error", err)
 		return
 	}
-	source := conditionSource{node: m, home: h, merchants: map[string][]string{}}
+	source := conditionSource{node: m, home: h, certificates: certificates, merchants: map[string][]string{}}
 	connected, _ := connection.Read(h.Connections()) // the node does not start with unreadable rails
 	for _, c := range connected {
 		source.merchants[c.Name] = c.Merchants
@@ -56,6 +58,8 @@ type conditionSource struct {
 	node      *node.Node
 	home      node.Home
 	merchants map[string][]string // by rail
+
+	certificates func(time.Time) []types.Certificate
 }
 
 func (s conditionSource) railTroubles() (all []notices.Condition, _ error) {
@@ -78,7 +82,8 @@ func (s conditionSource) ledgerWide() ([]notices.Condition, error) {
 	if state := s.node.BackupState(); state.Alert() != "" {
 		missing = append(missing, notices.Condition{Kind: notices.Backup, Subject: state.Alert(), Detail: state.Problem()})
 	}
-	return append(missing, short...), err
+	now := time.Now()
+	return slices.Concat(missing, short, expiringCertificates(s.certificates(now), now)), err
 }
 
 // missingStatements leaves out the reason, which can quote a statement's contents.

@@ -143,6 +143,7 @@ func (o *Options) assemble(ctx context.Context, s *Service, p *parts) (http.Hand
 	parts.ExportFormats, parts.OrderSource = o.ExportFormats, o.OrderSource
 	parts.Upkeep.Checkup = func(ctx context.Context) types.Checkup { return checkup.Served(ctx, m, h, wall.Now()) }
 	parts.Upkeep.Connections = &connector{Service: s, config: o.Config}
+	parts.Upkeep.Health = func(ctx context.Context) (types.Health, error) { return s.health(ctx, o.Version, wall.Now()) }
 	parts.Upkeep.Copy = func(ctx context.Context, views bool) (string, error) {
 		name, err := m.FreezeWithin(ctx, h, views && o.Open.Views == "")
 		return name, problem.Saying(err)
@@ -160,7 +161,7 @@ func (o *Options) assemble(ctx context.Context, s *Service, p *parts) (http.Hand
 	p.owned = p.watch.HTTP(server.Owned())
 	m.AtEnd("exports", server.Close)
 	o.feed(s, server)
-	tellPeople(m, h, o.Config.PublicURL())
+	tellPeople(m, h, o.Config.PublicURL(), s.allCertificates)
 	o.detectors(m, h)
 	m.StartOne("receipts", m.AfterRecovery(func(ctx context.Context) error { return m.Receipts(h).Run(ctx, m.Cursor(h, receipts.Cursor)) }))
 	p.metrics.MustRegister(fundsGauges{m.Funds(h)})

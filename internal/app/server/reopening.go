@@ -7,6 +7,7 @@ import (
 	"net"
 	"net/http"
 	"sync"
+	"sync/atomic"
 
 	"github.com/amends-ledger/amends/api/limit"
 	"github.com/amends-ledger/amends/internal/app/node"
@@ -53,7 +54,8 @@ type host struct {
 	reopen              chan struct{}
 	opened              bool // the ledger has been served
 	servesClaims        bool
-	finished            []*reopening // wait for the next opening
+	finished            []*reopening           // wait for the next opening
+	liveFailure         atomic.Pointer[string] // why going live failed
 
 	mu        sync.Mutex
 	requested []*reopening

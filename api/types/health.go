@@ -1,0 +1,44 @@
+package types
+
+import "time"
+
+// Health has what an administrator must know before it stops payouts.
+type Health struct {
+	Version      string        `json:"version"`
+	BackupAt     time.Time     `json:"backup_at,omitzero" required:"false" doc:"Time of the newest backup. Omitted if there is none"`
+	BackupError  string        `json:"backup_error,omitempty" doc:"Why the continuous backup is failing"`
+	Certificates []Certificate `json:"certificates,omitempty"`
+	ExcessLimits []ExcessLimit `json:"excess_limits,omitempty"`
+}
+
+// Certificate is a TLS certificate of the server, or one that a rail depends on.
+type Certificate struct {
+	Name      string    `json:"name" example:"alipay app_cert"`
+	ExpiresAt time.Time `json:"expires_at,omitzero" required:"false" doc:"Omitted until it is issued"`
+	Expiring  bool      `json:"expiring" doc:"It has expired or will soon, and needs attention"`
+	Error     string    `json:"error,omitempty" doc:"Why the automatic renewal failed"`
+}
+
+// ExcessLimit is a limit of a policy that allows more than a provider does by default.
+type ExcessLimit struct {
+	Rail    string `json:"rail"`
+	Policy  string `json:"policy"`
+	Key     string `json:"key" example:"amount_max"`
+	Allowed Money  `json:"allowed" doc:"The provider's default limit"`
+}
+
+// GoingLive says whether a sandbox can go live.
+type GoingLive struct {
+	Obstacle string `json:"obstacle,omitempty" enum:"live,cluster,demo,backup_in_use,no_rail,no_sms" doc:"Omitted if the ledger can go live"`
+	Failure  string `json:"failure,omitempty" doc:"Why the last attempt failed"`
+}
+
+// Values of GoingLive.Obstacle.
+const (
+	LiveAlready     = "live"
+	LiveCluster     = "cluster" // the log or the database is on other servers
+	LiveDemo        = "demo"
+	LiveBackupInUse = "backup_in_use" // the backup address holds the sandbox's log
+	LiveNoRail      = "no_rail"
+	LiveNoSMS       = "no_sms"
+)

@@ -1,0 +1,45 @@
+package console
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/amends-ledger/amends/api/types"
+)
+
+// goLivePage replaces the sandbox with a live ledger, and afterwards says what to do first.
+var goLivePage = page{
+	name: "golive", path: "/platform/live", needs: []string{"list-connections"},
+	actions: []string{"go_live"},
+	get:     showGoLive,
+	post: func(v *visit) (any, error) {
+		_, err := v.api.GoLive(v.Context(), types.AdministratorProof{Password: v.PostFormValue("password")})
+		if err == nil { // the next request waits for the switch, and the page shows how it ended
+			return v.goOn(Root+"/platform/live", everything)
+		}
+		view, failed := showGoLive(v)
+		return view, cmp.Or(err, failed)
+	},
+}
+
+type goLiveView struct {
+	types.GoingLive
+	Form              *form
+	Password          bool // the person has one, and not an identity provider
+	Rail, SMS, Backup bool // are connected
+}
+
+func showGoLive(v *visit) (any, error) {
+	all, err := v.api.Connections(v.Context())
+	if err != nil {
+		return nil, err
+	}
+	connected := map[string]bool{}
+	for _, k := range all.Kinds {
+		connected[k.Group] = connected[k.Group] || slices.ContainsFunc(all.Connections, func(c types.Connection) bool { return c.Kind == k.Kind && !c.Closed })
+	}
+	return &goLiveView{
+		GoingLive: all.Live, Form: v.newForm(), Password: v.caller.User != "",
+		Rail: connected["rails"], SMS: connected["sms"], Backup: connected["backup"],
+	}, nil
+}

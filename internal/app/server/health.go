@@ -1,0 +1,52 @@
+package server
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/internal/app/notices"
+)
+
+// lastCertificateNotice is when an expiring certificate is reported a second time.
+const lastCertificateNotice = 7 * 24 * time.Hour
+
+func (s *Service) health(ctx context.Context, version string, now time.Time) (types.Health, error) {
+	out := types.Health{Version: version, Certificates: s.allCertificates(now)}
+	last, _, unreadable := s.Home.LastBackup()
+	if out.BackupAt, out.BackupError = last.MadeAt, last.Error; unreadable != nil {
+		out.BackupError = unreadable.Error()
+	}
+	elsewhere, err := s.ClusterBackupAt(ctx)
+	if elsewhere.After(out.BackupAt) {
+		out.BackupAt = elsewhere
+	}
+	limits, limitsErr := s.ExcessLimits(ctx, s.Home)
+	out.ExcessLimits = limits
+	return out, errors.Join(err, limitsErr)
+}
+
+func (s *Service) allCertificates(now time.Time) []types.Certificate {
+	return s.RailCertificates(now)
+}
+
+// expiringCertificates has a new subject in the last week and after the expiry, so each is reported.
+func expiringCertificates(certificates []types.Certificate, now time.Time) (all []notices.Condition) {
+	for _, c := range certificates {
+		if !c.Expiring {
+			continue
+		}
+		subject := c.ExpiresAt.UTC().Format(time.DateOnly)
+		switch left := c.ExpiresAt.Sub(now); {
+		case c.ExpiresAt.IsZero():
+			subject = "NOT_ISSUED"
+		case left <= 0:
+			subject += " EXPIRED"
+		case left < lastCertificateNotice:
+			subject += " LAST_WEEK"
+		}
+		all = append(all, notices.Condition{Kind: notices.Certificate, Rail: c.Name, Subject: subject, Detail: c.Error})
+	}
+	return all
+}

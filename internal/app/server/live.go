@@ -1,0 +1,49 @@
+package server
+
+import (
+	"context"
+	"errors"
+	"os"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/internal/app/node"
+)
+
+func (s *connector) goingLive(ctx context.Context) (status types.GoingLive, err error) {
+	if failure := s.host.liveFailure.Load(); failure != nil {
+		status.Failure = *failure
+	}
+	status.Obstacle, err = s.LiveObstacle(ctx, s.Home)
+	if status.Obstacle == "" {
+		// An address holds one ledger, and the live ledger is a new one.
+		if _, absent := os.Stat(s.Home.Path(node.BucketFile)); absent == nil || s.config.Text("backup.to") != "" {
+			status.Obstacle = types.LiveBackupInUse
+		}
+	}
+	return status, err
+}
+
+// GoLive replaces the sandbox once the requests in flight have finished. Later requests wait for it.
+func (s *connector) GoLive(ctx context.Context, record func(string) error) (out types.ConnectionResult, err error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	status, err := s.goingLive(ctx)
+	switch {
+	case err != nil || s.leavesSandbox || status.Obstacle == types.LiveAlready:
+		return out, err
+	case status.Obstacle != "":
+		return refusal("", errors.New("the ledger cannot go live ("+status.Obstacle+"): see docs/operating/live.md")), nil
+	}
+	if err := record("go-live"); err != nil {
+		return out, err
+	}
+	s.leavesSandbox = true
+	s.Reopen(func(ctx context.Context) error {
+		err := s.Home.GoLive(ctx)
+		if err != nil {
+			s.host.liveFailure.Store(new(err.Error()))
+		}
+		return err
+	})
+	return types.ConnectionResult{Changed: true}, nil
+}
