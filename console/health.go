@@ -55,6 +55,10 @@ func showHealth(v *visit, view *healthView) (any, error) {
 	if view.Health, err = v.api.Health(ctx); err != nil {
 		return nil, err
 	}
+	view.Backup = v.at(&view.BackupAt)
+	for _, c := range view.Certificates {
+		view.Expiries = append(view.Expiries, certificateRow{c, v.at(&c.ExpiresAt)})
+	}
 	view.BackupOld = v.c.now().Sub(view.BackupAt) > backupOldAfter
 	view.Warns = view.BackupError != "" || len(view.ExcessLimits) > 0 || slices.ContainsFunc(view.Certificates, func(c types.Certificate) bool { return c.Expiring })
 	rails, err := v.api.Rails(ctx, view.Book)
@@ -89,6 +93,8 @@ const backupOldAfter = 26 * time.Hour
 
 type healthView struct {
 	types.Health
+	Backup    *moment // nil: there is none
+	Expiries  []certificateRow
 	BackupOld bool
 	Warns     bool // something needs attention, though the service is ready
 
@@ -104,6 +110,11 @@ type healthView struct {
 	TestsRails, TestsSMS bool // there is a real provider, and the person may test it
 	RailTests            []types.RailTrial
 	SMSTest              *types.TestResult
+}
+
+type certificateRow struct {
+	types.Certificate
+	Expires *moment
 }
 
 // viewRow is a list's source, and how far it is behind.

@@ -1252,6 +1252,27 @@ components:
         - as_of_position
         - operations
       type: object
+    Certificate:
+      additionalProperties: false
+      properties:
+        error:
+          description: Why the automatic renewal failed
+          type: string
+        expires_at:
+          description: Omitted until it is issued
+          format: date-time
+          type: string
+        expiring:
+          description: It has expired or will soon, and needs attention
+          type: boolean
+        name:
+          examples:
+            - alipay app_cert
+          type: string
+      required:
+        - name
+        - expiring
+      type: object
     Change:
       additionalProperties: false
       description: A notification that an event was stored
@@ -2019,9 +2040,12 @@ components:
           items:
             $ref: "#/components/schemas/ConnectionKind"
           type: array
+        live:
+          $ref: "#/components/schemas/GoingLive"
       required:
         - connections
         - kinds
+        - live
       type: object
     Consistency:
       additionalProperties: false
@@ -3298,6 +3322,26 @@ components:
         - events
         - as_of_position
       type: object
+    ExcessLimit:
+      additionalProperties: false
+      properties:
+        allowed:
+          $ref: "#/components/schemas/Money"
+          description: The provider's default limit
+        key:
+          examples:
+            - amount_max
+          type: string
+        policy:
+          type: string
+        rail:
+          type: string
+      required:
+        - rail
+        - policy
+        - key
+        - allowed
+      type: object
     Exemption:
       additionalProperties: false
       properties:
@@ -3941,6 +3985,46 @@ components:
             - wechat
           maxLength: 64
           type: string
+      type: object
+    GoingLive:
+      additionalProperties: false
+      properties:
+        failure:
+          description: Why the last attempt failed
+          type: string
+        obstacle:
+          description: Omitted if the ledger can go live
+          enum:
+            - live
+            - cluster
+            - demo
+            - backup_in_use
+            - no_rail
+            - no_sms
+          type: string
+      type: object
+    Health:
+      additionalProperties: false
+      properties:
+        backup_at:
+          description: Time of the newest backup. Omitted if there is none
+          format: date-time
+          type: string
+        backup_error:
+          description: Why the continuous backup is failing
+          type: string
+        certificates:
+          items:
+            $ref: "#/components/schemas/Certificate"
+          type: array
+        excess_limits:
+          items:
+            $ref: "#/components/schemas/ExcessLimit"
+          type: array
+        version:
+          type: string
+      required:
+        - version
       type: object
     Hold:
       additionalProperties: false
@@ -12936,6 +13020,58 @@ paths:
         - operations
       x-roles:
         - platform
+  /v1/connections:go-live:
+    post:
+      description: Replaces the sandbox with a ledger that has its set-up and real orders, and none of its money or payouts. Later requests wait for the switch; list-connections shows its result. Needs the administrator in person, and is recorded as an access change.
+      operationId: go-live
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/AdministratorProof"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ConnectionResult"
+          description: OK
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "408":
+          $ref: "#/components/responses/RequestTimeout"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "413":
+          $ref: "#/components/responses/RequestEntityTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "501":
+          $ref: "#/components/responses/NotImplemented"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Go live with the staged connections
+      tags:
+        - operations
+      x-roles:
+        - platform
   /v1/connections:remove:
     post:
       description: A rail or an SMS provider that is in use can only be closed or replaced. Needs the administrator in person, and is recorded as an access change.
@@ -13301,6 +13437,54 @@ paths:
         - rails
       x-roles:
         - platform
+  /v1/health:
+    get:
+      operationId: get-health
+      parameters:
+        - description: ETag of a cached response. Returns 304 if the response is unchanged
+          in: header
+          name: If-None-Match
+          schema:
+            type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Health"
+          description: OK
+          headers:
+            ETag:
+              description: Entity tag, for use in If-None-Match and If-Match
+              schema:
+                type: string
+        "304":
+          description: Not modified
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Retrieve the version, the age of the backup, certificates and limits above a provider's
+      tags:
+        - operations
+      x-roles:
+        - platform
+        - auditor
+        - finance
   /v1/invitations:accept:
     post:
       operationId: accept-invitation

@@ -3,9 +3,11 @@ package server
 import (
 	"context"
 	"errors"
+	"path/filepath"
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/notices"
 )
 
@@ -27,8 +29,17 @@ func (s *Service) health(ctx context.Context, version string, now time.Time) (ty
 	return out, errors.Join(err, limitsErr)
 }
 
-func (s *Service) allCertificates(now time.Time) []types.Certificate {
-	return s.RailCertificates(now)
+// allCertificates lists those of TLS and of the rails. One that renews itself needs attention only if that fails.
+func (s *Service) allCertificates(now time.Time) (all []types.Certificate) {
+	for _, c := range s.Certificates() {
+		one := types.Certificate{Name: filepath.Base(c.Name), ExpiresAt: c.NotAfter}
+		if c.Err != nil {
+			one.Error = c.Err.Error()
+		}
+		one.Expiring = c.NotAfter.Sub(now) < node.CertificateNotice && (!c.Renews || c.Err != nil)
+		all = append(all, one)
+	}
+	return append(all, s.RailCertificates(now)...)
 }
 
 // expiringCertificates has a new subject in the last week and after the expiry, so each is reported.

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/amends-ledger/amends/console"
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/console"
 	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/node"

@@ -53,7 +53,7 @@ func TestShopRunsFromTheBrowserOnThreeNodes(t *testing.T) {
 	runShop(t, proxy.URL, path)
 }
 
-var setUpLink = regexp.MustCompile(`set up +http://[^/]+(/\S+)\n`)
+var setUpLink = regexp.MustCompile(`set up +https?://[^/]+(/\S+)\n`)
 
 // setUpPath is the link that the service prints on an empty ledger, without its host.
 func (s *service) setUpPath() (path string) {

@@ -25,7 +25,7 @@ type screen struct{ width, height int64 }
 var desk, phone = screen{1280, 900}, screen{390, 844}
 
 // startChromium runs a browser until the test ends, or skips the test.
-func startChromium(t *testing.T) context.Context {
+func startChromium(t *testing.T, flags ...chromedp.ExecAllocatorOption) context.Context {
 	t.Helper()
 	for _, name := range []string{"chromium", "chromium-browser", "google-chrome", "headless-shell"} {
 		path, err := exec.LookPath(name)
@@ -35,7 +35,7 @@ func startChromium(t *testing.T) context.Context {
 		options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(path), chromedp.NoSandbox, chromedp.DisableGPU, chromedp.WSURLReadTimeout(hangTimeout),
 			// No page can reach a host but this machine.
 			chromedp.Flag("no-proxy-server", true), chromedp.Flag("host-resolver-rules", "MAP * ~NOTFOUND, EXCLUDE localhost, EXCLUDE 127.0.0.1"))
-		ctx, stop := chromedp.NewExecAllocator(context.Background(), options...)
+		ctx, stop := chromedp.NewExecAllocator(context.Background(), append(options, flags...)...)
 		t.Cleanup(stop)
 		ctx, end := chromedp.NewContext(ctx)
 		t.Cleanup(end)
