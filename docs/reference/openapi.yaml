@@ -26811,7 +26811,7 @@ paths:
         - finance
         - processor
     post:
-      description: Returns a token for the user's first role. After five failures a name is locked for 1 to 15 minutes, whether or not it exists.
+      description: Returns a token for the user's first role. After five failures a name is locked at the caller's address for 1 to 15 minutes, whether or not it exists.
       operationId: log-in
       requestBody:
         content:

@@ -33,7 +33,7 @@ func (s *Handlers) sessionRoutes() {
 		}
 	}
 	route.Add(s.router, op("log-in", http.MethodPost, "/v1/sessions", http.StatusCreated, "Start a session",
-		"Returns a token for the user's first role. After five failures a name is locked for 1 to 15 minutes, whether or not it exists."), withUsers(s, s.logIn))
+		"Returns a token for the user's first role. After five failures a name is locked at the caller's address for 1 to 15 minutes, whether or not it exists."), withUsers(s, s.logIn))
 	route.Add(s.router, op("check-invitation", http.MethodPost, "/v1/invitations:check", http.StatusOK, "Retrieve an invitation without using it up", ""),
 		withUsers(s, func(ctx context.Context, c *route.Call, d *users.Directory, in *struct{ Body types.InvitationCode }) (*route.Body[types.Invitation], error) {
 			out, err := s.checkInvitation(ctx, c, d, in.Body.Code)

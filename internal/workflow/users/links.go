@@ -210,7 +210,7 @@ func (d *Directory) Accept(ctx context.Context, code, name, password string, fro
 	sets := c.setsPassword(l, name)
 	if sets {
 		hash, err = d.newPassword(ctx, name, password)
-	} else if hash, err = d.authenticate(ctx, name, password); errors.Is(err, ErrCredentials) {
+	} else if hash, err = d.authenticate(ctx, name, password, from.source()); errors.Is(err, ErrCredentials) {
 		err = ErrNameTaken
 	}
 	if err != nil {
@@ -241,7 +241,7 @@ func (d *Directory) Accept(ctx context.Context, code, name, password string, fro
 	if err != nil {
 		return Token{}, err
 	}
-	if err := d.clearAttempts(ctx, name); err != nil {
+	if err := d.clearAttempts(ctx, name, from.source(), true); err != nil {
 		return Token{}, err
 	}
 	return d.startSession(ctx, name, hash, l.Grant, from)

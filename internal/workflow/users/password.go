@@ -135,7 +135,7 @@ func (d *Directory) newPassword(ctx context.Context, name, password string) (str
 
 // authenticate checks a login's password, subject to throttling, and returns the stored hash. For
 // an unknown name it does the same work and returns the same errors.
-func (d *Directory) authenticate(ctx context.Context, name, password string) (string, error) {
+func (d *Directory) authenticate(ctx context.Context, name, password string, from source) (string, error) {
 	release, err := d.hasher.acquire(ctx)
 	if err != nil {
 		return "", err
@@ -147,24 +147,24 @@ func (d *Directory) authenticate(ctx context.Context, name, password string) (st
 	}
 	stored := c.Passwords[name]
 	// Counting first keeps concurrent guesses, on any node, within the limit.
-	if err := d.countAttempt(ctx, name, stored != ""); err != nil {
+	if err := d.countAttempt(ctx, name, from, stored != ""); err != nil {
 		return "", err
 	}
 	if !d.hasher.matches(stored, password) {
 		return "", ErrCredentials
 	}
-	return stored, d.clearAttempts(ctx, name)
+	return stored, d.clearAttempts(ctx, name, from, false)
 }
 
 // CheckPassword verifies the password of somebody who is logged in, before a sensitive change.
 func (d *Directory) CheckPassword(ctx context.Context, s Session, password string) error {
-	_, err := d.authenticate(ctx, s.User, password)
+	_, err := d.authenticate(ctx, s.User, password, source{session: s.ID})
 	return err
 }
 
 // ChangePassword replaces the password of a session's login, and ends its other sessions.
 func (d *Directory) ChangePassword(ctx context.Context, s Session, current, next string) error {
-	old, err := d.authenticate(ctx, s.User, current)
+	old, err := d.authenticate(ctx, s.User, current, source{session: s.ID})
 	if err != nil {
 		return err
 	}

@@ -69,7 +69,7 @@ func IsSession(p identity.Principal) bool {
 // LogIn starts a session in the login's first role.
 func (d *Directory) LogIn(ctx context.Context, name, password string, from Origin) (Token, error) {
 	name = canonicalName(name)
-	hash, err := d.authenticate(ctx, name, password)
+	hash, err := d.authenticate(ctx, name, password, from.source())
 	if err != nil {
 		return Token{}, err
 	}
