@@ -1,6 +1,7 @@
 package alipay
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"net/http"
@@ -303,6 +304,32 @@ func TestProbe(t *testing.T) {
 		t.Errorf("%+v", x)
 	}
 }
+
+// The fake must be as strict as the gateway, or no test would notice a request without the charset.
+func TestFakeRequiresCharset(t *testing.T) {
+	f, o := newFake(t)
+	next, query := cmp.Or(o.Client.Transport, http.DefaultTransport), ""
+	o.Client.Transport = roundTripFunc(func(r *http.Request) (*http.Response, error) {
+		r = r.Clone(r.Context())
+		r.URL.RawQuery = query
+		r.Header.Set("Content-Type", "application/x-www-form-urlencoded")
+		return next.RoundTrip(r)
+	})
+	r, err := New(o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for booked, q := range []string{"", "charset=utf-8"} {
+		query = q
+		if _, err := r.Pay(t.Context(), payTo(500, "alipay:"+user)); len(f.Book) != booked {
+			t.Errorf("query %q: %d transfers, want %d (%v)", q, len(f.Book), booked, err)
+		}
+	}
+}
+
+type roundTripFunc func(*http.Request) (*http.Response, error)
+
+func (f roundTripFunc) RoundTrip(r *http.Request) (*http.Response, error) { return f(r) }
 
 func TestOptions(t *testing.T) {
 	_, good := newFake(t)
