@@ -88,11 +88,14 @@ func (r *Ring) issueAPIKey(ctx context.Context, g Grant) (key string, issued Iss
 
 // verifyAPIKey is Verifier.Verify for an API key.
 func (r *Ring) verifyAPIKey(now time.Time, key string) (Principal, error) {
-	s := r.look(now)
+	id, s := apiKeyID(key), r.look(now)
+	if _, listed := s.apiKeys[id]; !listed {
+		s = r.readSince(now) // another process may have issued it a moment ago
+	}
 	if s.err != nil {
 		return Principal{}, &Refusal{Kind: Unavailable, Detail: "cannot read the key ring", Err: s.err}
 	}
-	p, listed := s.apiKeys[apiKeyID(key)]
+	p, listed := s.apiKeys[id]
 	if !listed {
 		return Principal{}, refuse(Revoked, "the API key is not on record: it was revoked, mistyped or issued by another ledger")
 	}
@@ -103,6 +106,21 @@ func (r *Ring) verifyAPIKey(now time.Time, key string) (Principal, error) {
 		return Principal{}, no
 	}
 	return p, nil
+}
+
+// readSince returns the ring as of a read that began after a time. Callers that wait together share
+// one read, so that a flood of unknown keys does not multiply them.
+func (r *Ring) readSince(since time.Time) *ringState {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	last, now := r.latest.Load(), r.clock.Now()
+	if last.looked.After(since) {
+		return last
+	}
+	s := last.of(r.file.Read())
+	s.looked = now
+	r.latest.Store(s)
+	return s
 }
 
 // dropRevokedAPIKeys runs before every change. A full list forgets revocations that are older than

@@ -43,3 +43,12 @@ func TestAPIKeyLastsUntilRevoked(t *testing.T) {
 	must(t, err)
 	w.refused(key, Revoked)
 }
+
+func TestAPIKeyOfAnotherProcessWorksAtOnce(t *testing.T) {
+	w := newWorld(t)
+	w.refused(apiKeyPrefix+"unknown", Revoked) // the ring has just been read
+	key, _, err := w.openRing().Issue(ctx, Grant{Subject: "shop", Role: domain.RolePlatform, Abilities: "write-orders"})
+	must(t, err)
+	_, err = w.verifier.Verify(ctx, key)
+	must(t, err)
+}
