@@ -88,7 +88,7 @@ func TestConsumerWithoutStateEqualsStatistics(t *testing.T) {
 	if paid := w.cloudEvents("type=io.amends.PayoutPaid.v1"); len(paid) != 3 || paid[0].BookingDay != events[0].BookingDay {
 		t.Errorf("by the delivered type name: %+v", paid)
 	}
-	w.want(w.send(asAuditor, "GET", "/v1/events?type=PayoutPayed", nil), 400, nil)
+	w.want(w.send(asAuditor, "GET", "/v1/events?type=PayoutPaid,PayoutCanceled", nil), 400, nil)
 }
 
 func minorOf(t *testing.T, amount string) int64 {

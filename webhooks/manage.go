@@ -50,7 +50,7 @@ func (s *Sender) checked(w Wanted) (Wanted, error) {
 	}
 	types, unknown := eventtypes.Parse(w.Types)
 	if len(unknown) > 0 {
-		return w, fmt.Errorf("%w: unknown event type %q", ErrInvalid, unknown[0])
+		return w, fmt.Errorf("%w: unknown event type %q; use types such as PayoutPaid, or %s", ErrInvalid, unknown[0], eventtypes.Ended)
 	}
 	w.Address, w.Types = address, types
 	return w, nil

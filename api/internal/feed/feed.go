@@ -91,10 +91,9 @@ const EventStream = "text/event-stream"
 
 // feed answers with events for as long as the caller wants and may.
 func (s *Handlers) feed(ctx context.Context, c *route.Call, in *EventsInput, stream, operation string) (*huma.StreamResponse, error) {
-	// Beside known types, an unknown one may be of a newer release.
 	wanted, unknown := eventtypes.Parse(in.Type)
-	if len(wanted) == 0 && len(unknown) > 0 {
-		return nil, route.BadRequest("query.type", "names no known event type; use one such as PayoutPaid or "+eventtypes.Ended)
+	if len(unknown) > 0 { // it would silently select nothing
+		return nil, route.BadRequest("query.type", "unknown event type "+strconv.Quote(unknown[0])+"; use types such as PayoutPaid, or "+eventtypes.Ended)
 	}
 	who := query.ResumerOf(c, operation)
 	after, given, err := s.FeedStart(ctx, who, &in.FeedFilter, operation == "list-changes")
@@ -106,7 +105,7 @@ func (s *Handlers) feed(ctx context.Context, c *route.Call, in *EventsInput, str
 		return nil, err
 	}
 	f := feed{
-		server: s, call: c, entry: access.Of(operation), filter: eventstore.Filter{StreamPrefix: stream, Types: append(wanted, unknown...)}, stream: stream, after: after, tail: given.Tail,
+		server: s, call: c, entry: access.Of(operation), filter: eventstore.Filter{StreamPrefix: stream, Types: wanted}, stream: stream, after: after, tail: given.Tail,
 		limit: in.Limit, cloudEvents: in.Format != "", bare: operation == "list-changes", sse: strings.Contains(in.Accept, EventStream),
 	}
 	if f.epochs = all; len(all) > 0 && who.Epoch == "" && !given.Identified {
