@@ -164,12 +164,16 @@ func (s *Router) admit(r *http.Request, entry access.Entry, merchant string) (*C
 
 // actorHint tells a platform that was denied in its own name for whom it could act, if that would help.
 func actorHint(entry access.Entry, p identity.Principal, merchant string) string {
+	var actors []string
 	for _, as := range []domain.Actor{{Role: domain.RoleAgent, ID: "ID"}, {Role: domain.RoleOwner}} {
 		if entry.Decide(p, as, merchant) == nil {
-			return "to act on behalf of an " + string(as.Role) + " that the platform has authenticated, send " + ActorHeader + ": " + as.String()
+			actors = append(actors, ActorHeader+": "+as.String())
 		}
 	}
-	return ""
+	if actors == nil {
+		return ""
+	}
+	return "to act on behalf of someone whom the platform has authenticated, send " + strings.Join(actors, " or ")
 }
 
 // tooOften is the answer to who asks too often.
