@@ -3077,6 +3077,7 @@ components:
           MerchantRegistered: "#/components/schemas/MerchantRegisteredEvent"
           MerchantReinstated: "#/components/schemas/MerchantReinstatedEvent"
           MerchantSuspended: "#/components/schemas/MerchantSuspendedEvent"
+          NewerReleaseRequired: "#/components/schemas/NewerReleaseRequiredEvent"
           NothingChanged: "#/components/schemas/NothingChangedEvent"
           OrderUploadsSet: "#/components/schemas/OrderUploadsSetEvent"
           OrdersChanged: "#/components/schemas/OrdersChangedEvent"
@@ -3177,6 +3178,7 @@ components:
         - $ref: "#/components/schemas/MerchantRegisteredEvent"
         - $ref: "#/components/schemas/MerchantReinstatedEvent"
         - $ref: "#/components/schemas/MerchantSuspendedEvent"
+        - $ref: "#/components/schemas/NewerReleaseRequiredEvent"
         - $ref: "#/components/schemas/NothingChangedEvent"
         - $ref: "#/components/schemas/OrderUploadsSetEvent"
         - $ref: "#/components/schemas/OrdersChangedEvent"
@@ -4843,6 +4845,41 @@ components:
       required:
         - money
         - reference
+      type: object
+    NewerReleaseRequiredData:
+      additionalProperties: true
+      properties:
+        level:
+          format: int64
+          type: integer
+      required:
+        - level
+      type: object
+    NewerReleaseRequiredEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/NewerReleaseRequiredData"
+        type:
+          enum:
+            - NewerReleaseRequired
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    NewerReleaseRequiredWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/NewerReleaseRequiredData"
+        type:
+          enum:
+            - io.amends.NewerReleaseRequired.v1
+          type: string
+      required:
+        - type
+        - data
       type: object
     NothingChangedData:
       additionalProperties: true
@@ -11744,6 +11781,7 @@ components:
           io.amends.MerchantRegistered.v1: "#/components/schemas/MerchantRegisteredWebhook"
           io.amends.MerchantReinstated.v1: "#/components/schemas/MerchantReinstatedWebhook"
           io.amends.MerchantSuspended.v1: "#/components/schemas/MerchantSuspendedWebhook"
+          io.amends.NewerReleaseRequired.v1: "#/components/schemas/NewerReleaseRequiredWebhook"
           io.amends.NothingChanged.v1: "#/components/schemas/NothingChangedWebhook"
           io.amends.OrderUploadsSet.v1: "#/components/schemas/OrderUploadsSetWebhook"
           io.amends.OrdersChanged.v1: "#/components/schemas/OrdersChangedWebhook"
@@ -11845,6 +11883,7 @@ components:
         - $ref: "#/components/schemas/MerchantRegisteredWebhook"
         - $ref: "#/components/schemas/MerchantReinstatedWebhook"
         - $ref: "#/components/schemas/MerchantSuspendedWebhook"
+        - $ref: "#/components/schemas/NewerReleaseRequiredWebhook"
         - $ref: "#/components/schemas/NothingChangedWebhook"
         - $ref: "#/components/schemas/OrderUploadsSetWebhook"
         - $ref: "#/components/schemas/OrdersChangedWebhook"
