@@ -24,7 +24,7 @@ func isSampleOrder(no string) bool {
 // stay behind, so that a new kind of money movement never carries over by accident.
 func carriesOver(e domain.Event) bool {
 	switch e := e.(type) {
-	case domain.PolicyPublished, domain.PolicyAdopted,
+	case domain.PolicyPublished, domain.PolicyAdopted, domain.NewerReleaseRequired,
 		domain.MerchantRegistered, domain.MerchantProfileChanged, domain.MerchantInvited, domain.MerchantSuspended, domain.MerchantReinstated,
 		domain.AgreementAccepted, domain.ServiceOpened, domain.ServiceSuspended, domain.ServiceResumed, domain.ServiceClosed,
 		domain.AgentAdded, domain.PermissionsGranted, domain.AgentRemoved, domain.PhoneChanged, domain.AccessChanged,
