@@ -60,10 +60,12 @@ var connectPage = page{
 			return nil, err
 		}
 		var result types.ConnectionResult
+		password := "password"
 		switch v.action() {
 		case "recovery_key":
 			return v.downloadRecoveryKey(view)
 		case "remove":
+			password = "remove_password"
 			result, err = v.api.RemoveConnection(v.Context(), types.ConnectionRemove{Kind: view.Kind, Name: view.Saved.Name, Verification: v.proof("remove_")})
 		default:
 			result, err = v.api.SaveConnection(v.Context(), v.enteredConnection(view))
@@ -71,7 +73,7 @@ var connectPage = page{
 		view.Findings, view.Changed = result.Findings, result.Changed
 		switch {
 		case err != nil:
-			return view, err
+			return view, v.passwordError(password, err)
 		case !result.Changed:
 			return view, v.wrong("connect.failed")
 		case slices.ContainsFunc(result.Findings, func(f types.RailTrial) bool { return f.What == "warning" }):
@@ -88,6 +90,7 @@ type connectView struct {
 	Checklist   []string
 	Usual, More []settingField
 	Findings    []types.RailTrial
+	NameTaken   bool // a new connection of this kind cannot have the default name
 	Changed     bool // it was saved, with warnings
 	Password    bool // the person has one, and not an identity provider
 	Factor      bool // the person has a second factor
@@ -117,6 +120,7 @@ func (v *visit) connectForm() (*connectView, error) {
 		if c.Kind == view.Kind && (!view.Several || !query.Has("new") && c.Name == cmp.Or(query.Get("name"), c.Kind)) {
 			view.Saved = c
 		}
+		view.NameTaken = view.NameTaken || c.Kind == view.Kind && c.Name == c.Kind
 	}
 	if v.administrator != nil {
 		factor, err := v.merchant.SecondFactor(v.Context())
@@ -128,10 +132,13 @@ func (v *visit) connectForm() (*connectView, error) {
 	for _, s := range view.Settings {
 		f := settingField{ConnectionSetting: s, Optional: !s.Required, Value: view.Saved.Settings[s.Name], Stored: slices.Contains(view.Saved.Secrets, s.Name)}
 		f.Label = v.say(settingLabel(view.Kind, s.Name))
-		if f.Stored {
+		switch {
+		case s.Secret && v.text(settingPrefix+s.Name) != "": // a refused form comes back without it
+			f.Help, f.Required = v.say("connect.again"), true
+		case f.Stored:
 			f.Help, f.Required = v.say("connect.stored"), false
 		}
-		if s.Required || s.Usual {
+		if f.Required || s.Required || s.Usual {
 			view.Usual = append(view.Usual, f)
 		} else {
 			view.More = append(view.More, f)
@@ -178,7 +185,7 @@ func (v *visit) proof(prefix string) types.AdministratorProof {
 func (v *visit) downloadRecoveryKey(view *connectView) (any, error) {
 	key, err := v.api.RecoveryKey(v.Context(), v.proof("key_"))
 	if err != nil {
-		return view, err
+		return view, v.passwordError("key_password", err)
 	}
 	v.w.Header().Set("Content-Type", "application/json")
 	v.w.Header().Set("Content-Disposition", `attachment; filename="amends-recovery-key.json"`)

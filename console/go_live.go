@@ -18,7 +18,7 @@ var goLivePage = page{
 			return v.goOn(Root+"/platform/live", everything)
 		}
 		view, failed := showGoLive(v)
-		return view, cmp.Or(err, failed)
+		return view, cmp.Or(v.passwordError("password", err), failed)
 	},
 }
 

@@ -66,6 +66,9 @@ func showHealth(v *visit, view *healthView) (any, error) {
 		return nil, err
 	}
 	view.Rails = rails.Rails
+	if view.BackupOld && slices.ContainsFunc(view.Rails, func(r types.Rail) bool { return r.Kind != "" }) { // real money, and no recent backup
+		view.Warns = true
+	}
 	view.TestsRails = v.can("test-rails") && slices.ContainsFunc(view.Rails, func(r types.Rail) bool { return r.Kind != "" })
 	if view.SMS, err = v.api.SMSProvider(ctx); err != nil {
 		return nil, err

@@ -14,6 +14,7 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -181,6 +182,11 @@ func TestConnectInConsole(t *testing.T) {
 	c.submit("alipay", `id="save"`, "do", "unknown", "set.key", pem)
 	c.submit("http", connected, bank...)
 	c.submit("http", connected, "set.address", provider+"/bank") // the token is kept
+	// An empty field would now keep the old token unnoticed.
+	refused := c.submit("http", `id="e-password"`, append(bank, "password", "not the password")...)
+	if !regexp.MustCompile(`<input id="f-set.token"[^>]* required`).MatchString(refused) {
+		t.Error("a secret that was not saved need not be entered again")
+	}
 	c.submit("http", "enter this secret again", "set.address", provider+"/elsewhere")
 	c.submit("webhook", connected, "set.address", provider+"/sms", "set.secret", "whsec_"+signing, "phone", "+8613800138000")
 
