@@ -14,6 +14,8 @@ func (m *Merchant) AppendAffected(keys []ColdKey, e Event) []ColdKey {
 		keys = appendDisputes(keys, e.spec().payout)
 	case DisputeResolved:
 		keys = appendDisputes(appendDisputes(keys, e.Payout), e.FollowUp)
+	case LostOrderNamed:
+		return appendAffected(keys, e.Payout, e.OrderNo)
 	case PayoutClaimed:
 		return appendAffected(keys, e.Payout, "", e.Account.id())
 	case TransferRejected: // afterwards the payout does not lead to the account

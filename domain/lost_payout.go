@@ -14,7 +14,8 @@ const (
 // BookLostPayout books a payment that a rail made and that the log lost in a restore. No rule
 // applies, since the money has gone: the wallet owes what it lacks. The payout counts for the
 // account that the command is issued as, and for the order and customer if they are known. A payout
-// whose request survived and that was not yet submitted becomes paid.
+// whose request survived and that was not yet submitted becomes paid. One that was booked without
+// its order gets it from a later command.
 type BookLostPayout struct {
 	Payout   string      `json:"payout_no"` // the reference that the rail paid under
 	Money    Money       `json:"money"`
@@ -106,6 +107,9 @@ func (c BookLostPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 		},
 		paid,
 	}
+	if terms.orderNo() == "" {
+		events = append(events, LostOrderAwaited{Payout: c.Payout, Money: c.Money})
+	}
 	line := BreakOpened{Kind: BreakMissingHere, Outcome: LinePaid, RailID: c.RailID, Theirs: c.Money}
 	said := reference + " " + line.said()
 	for id, b := range m.Breaks {
@@ -121,6 +125,9 @@ func (c BookLostPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 func (c BookLostPayout) payKnown(m *Merchant, p *Payout) ([]Event, error) {
 	if p.Money != c.Money {
 		return nil, &Invalid{"money", "differs from the " + p.Money.String() + " of payout " + p.No}
+	}
+	if _, awaited := m.Orderless[p.No]; awaited {
+		return c.nameOrder(p), nil
 	}
 	if !p.isAhead() {
 		return nil, nil

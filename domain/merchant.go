@@ -51,6 +51,8 @@ type Merchant struct {
 
 	Findings map[string]Finding // that are open
 
+	Orderless map[string]Orderless `json:",omitempty"` // by payout number
+
 	Statements map[string]*Statement `json:",omitempty"` // of rails, that were imported
 	Breaks     map[string]Break      `json:",omitempty"` // between them and our book, that are open
 	Explained  []string              `json:",omitempty"` // lines without a payout whose breaks were closed, the latest maxExplained

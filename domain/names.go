@@ -87,6 +87,8 @@ var eventTypes = map[string]func([]byte) (Event, error){
 	"RecoveryStarted/1":        decodeEvent[RecoveryStarted],
 	"RecoveryEnded/1":          decodeEvent[RecoveryEnded],
 	"LostPayoutAssigned/1":     decodeEvent[LostPayoutAssigned],
+	"LostOrderAwaited/1":       decodeEvent[LostOrderAwaited],
+	"LostOrderNamed/1":         decodeEvent[LostOrderNamed],
 	"StatementSealed/1":        decodeEvent[StatementSealed],
 	"ReturnAwaited/1":          decodeEvent[ReturnAwaited],
 	"ReturnNoted/1":            decodeEvent[ReturnNoted],

@@ -169,6 +169,7 @@ func (e PayoutReturned) apply(m *Merchant, meta Meta) {
 	p := m.Payouts[e.Payout]
 	m.Wallet.giveBack(p.Money.Minor)
 	m.Counts.Returned++
+	m.forgetOrderless(p.No)
 	p.addTransfer(returnOf(e.RailID, e.Evidence))
 	m.uncompensate(p, p.Money.Minor)
 	p.State, p.ChangedAt = Returned, meta.EffectiveAt

@@ -1,6 +1,9 @@
 package domain
 
-import "time"
+import (
+	"cmp"
+	"time"
+)
 
 func checkAmountMin(r *request) {
 	if limit := r.policy.AmountMin; limit != nil && r.terms.Money.Minor < limit.Minor {
@@ -25,10 +28,14 @@ func checkAmountMax(r *request) {
 // passes). A request that references the earlier payout passes.
 func checkDuplicate(r *request) {
 	minutes := r.policy.DuplicateMinutes
-	if minutes == 0 || r.m.followedCase(r.terms) != nil {
+	if r.m.followedCase(r.terms) != nil {
 		return
 	}
-	sameOrder := r.order.latest(r.terms.Reason)
+	if minutes == 0 {
+		checkOrderless(r)
+		return
+	}
+	sameOrder := cmp.Or(r.order.latest(r.terms.Reason), r.order.latest("")) // see LostOrderNamed.Reason
 	sameAmount := ""
 	window := time.Duration(minutes) * time.Minute
 	recent := r.customer.since(r.at.Add(-window))
@@ -46,4 +53,5 @@ func checkDuplicate(r *request) {
 	if sameAmount != "" && sameAmount != sameOrder {
 		r.fail(Failure{Rule: RuleDuplicateSuspected, Name: "customer_and_amount", Earlier: sameAmount})
 	}
+	checkOrderless(r)
 }

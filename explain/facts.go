@@ -28,6 +28,8 @@ func FactsOf(e domain.Event, actor domain.Actor) Facts {
 			f.Outcome = "self"
 		}
 	case domain.PayoutReviewed:
+	case domain.LostOrderNamed:
+		f.Reference = e.OrderNo
 	case domain.PayoutRejected:
 		f.Money, f.Why = e.Money, e.Why
 	case domain.PayoutAuthorized:

@@ -11,11 +11,55 @@ import (
 
 // BookLostPayout books a payment that the log lost, once, and closes the unassigned breaks about it.
 // requester is the account that the payout counts for; an agent that the merchant does not have is
-// replaced by the platform. A refusal is returned in the receipt and not recorded.
+// replaced by the platform. A refusal is returned in the receipt and not recorded. A later
+// call can supply the order that the booking lacked.
 //
 // The caller must make sure that no other merchant's stream has a request with this number.
 func (l *Ledger) BookLostPayout(ctx context.Context, merchant string, requester domain.Actor, c domain.BookLostPayout) (Receipt, error) {
-	return l.bookLostPayout(ctx, withPersonOf(ctx, Request{Merchant: merchant, Actor: requester}), c)
+	by := withPersonOf(ctx, Request{Merchant: merchant, Actor: requester})
+	booked, err := l.bookLostPayout(ctx, by, c)
+	if err != nil || !booked.Repeated {
+		return booked, err
+	}
+	receipt, err := l.nameLostOrder(ctx, by, c)
+	switch order := namedOrder(receipt); {
+	case err != nil:
+		return Receipt{}, err
+	case order == "":
+		return booked, nil
+	case order != c.OrderNo:
+		return Receipt{}, &domain.Invalid{Field: "order_no", Why: "differs from order " + order + " of payout " + c.Payout}
+	}
+	return receipt, nil
+}
+
+// nameLostOrder gives a booked payout the command's order, if it awaits one.
+func (l *Ledger) nameLostOrder(ctx context.Context, by Request, c domain.BookLostPayout) (Receipt, error) {
+	if c.OrderNo == "" {
+		return Receipt{}, nil
+	}
+	r := Request{Merchant: by.Merchant, Key: "lost-order:" + c.Payout, Actor: byPlatform, Via: by.Via, Person: by.Person, Credential: by.Credential, Command: c}
+	stream := domain.MerchantStream(by.Merchant)
+	receipt, err := l.Lookup(ctx, stream, r.Key)
+	if err != nil || receipt.Repeated {
+		return receipt, err
+	}
+	if receipt, err = l.Check(ctx, r); err != nil || namedOrder(receipt) == "" {
+		return Receipt{}, err
+	}
+	if receipt, err = l.Do(ctx, r); errors.Is(err, ErrKeyReused) { // a concurrent call was first
+		return l.Lookup(ctx, stream, r.Key)
+	}
+	return receipt, err
+}
+
+func namedOrder(r Receipt) string {
+	for _, e := range r.Events {
+		if named, ok := e.(domain.LostOrderNamed); ok {
+			return named.OrderNo
+		}
+	}
+	return ""
 }
 
 func (l *Ledger) bookLostPayout(ctx context.Context, by Request, c domain.BookLostPayout) (Receipt, error) {
@@ -120,10 +164,14 @@ func (l *Ledger) admit(ctx context.Context, r *Request) (answer *Receipt, err er
 	case paid.Money != c.Money || paid.Merchant != "" && paid.Merchant != r.Merchant:
 		return nil, fmt.Errorf("key %q: %w", r.Key, ErrKeyReused)
 	}
-	booked, err := l.bookLostPayout(ctx, *r, domain.BookLostPayout{
+	booking := domain.BookLostPayout{
 		Payout: paid.Number, Money: paid.Money, Rail: paid.Rail, RailID: paid.RailID, Evidence: "the rail's record, and a retry of the request",
 		Reason: c.Reason, OrderNo: c.OrderNo, Order: c.Order, Customer: c.Customer,
-	})
+	}
+	booked, err := l.bookLostPayout(ctx, *r, booking)
+	if err == nil && booked.Repeated {
+		_, err = l.nameLostOrder(ctx, *r, booking)
+	}
 	switch {
 	case err != nil:
 		return nil, err

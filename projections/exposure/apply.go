@@ -34,7 +34,7 @@ func (w *writer) Caches() []projections.Cache {
 // Apply loads payouts first: they name the orders of the events after them.
 func (w *writer) Apply(tx *projections.Tx, events []projections.Event) error {
 	for i := range events {
-		if b, ok := events[i].Body.(domain.PayoutRequested); ok {
+		if b, ok := counted(events[i].Body).(domain.PayoutRequested); ok {
 			if orderOf(&b.PayoutTerms) != "" {
 				projections.WantRequest(w.payouts, &events[i], b.Payout)
 			}
@@ -60,7 +60,7 @@ func (w *writer) Apply(tx *projections.Tx, events []projections.Event) error {
 }
 
 func (w *writer) wantOrder(e *projections.Event) {
-	switch b := e.Body.(type) {
+	switch b := counted(e.Body).(type) {
 	case domain.PayoutRequested:
 		if no := orderOf(&b.PayoutTerms); no != "" {
 			w.orders.Want(orderKey{e.Merchant, no})
@@ -79,6 +79,14 @@ func (w *writer) wantOrder(e *projections.Event) {
 			}
 		}
 	}
+}
+
+// counted turns the late order of a lost payout into the request that it stands for.
+func counted(body domain.Event) domain.Event {
+	if b, ok := body.(domain.LostOrderNamed); ok {
+		return domain.PayoutRequested{Payout: b.Payout, PayoutTerms: domain.PayoutTerms{Money: b.Money, OrderNo: b.OrderNo, Order: b.Order}}
+	}
+	return body
 }
 
 // orderOf is the number under which the ledger counts payouts on the order.
@@ -123,7 +131,7 @@ func changeOf(body domain.Event) (change, bool) {
 }
 
 func (w *writer) apply(e *projections.Event) error {
-	switch b := e.Body.(type) {
+	switch b := counted(e.Body).(type) {
 	case domain.PayoutRequested:
 		return w.count(e, &b)
 	case domain.RefundObserved:

@@ -22,7 +22,7 @@ func View() *projections.View {
 		Name: Name, Version: version,
 		Types: eventtypes.Of(
 			domain.PayoutRequested{}, domain.PayoutPaid{}, domain.PayoutFailed{}, domain.PayoutCancelled{},
-			domain.PayoutRejected{}, domain.PayoutExpired{}, domain.PayoutReturned{},
+			domain.PayoutRejected{}, domain.PayoutExpired{}, domain.PayoutReturned{}, domain.LostOrderNamed{},
 			domain.DisputeResolved{}, domain.WalletDebited{}, domain.RefundObserved{}, domain.RefundCorrected{}, domain.DuplicateSuspected{},
 		),
 		Tables: []*projections.Schema{orders, payouts, refunds, suspicions},

@@ -19,6 +19,7 @@ func newSimple() *simple {
 }
 
 func (s *simple) Add(e projections.Event) {
+	e.Body = counted(e.Body)
 	k := [2]string{e.Merchant}
 	switch b := e.Body.(type) {
 	case domain.PayoutRequested:

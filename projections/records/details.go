@@ -105,6 +105,8 @@ func DetailsOf(body domain.Event) Details {
 		return Details{Dispute: b.Reference, Recovered: &b.Money}
 	case domain.DisputeOpened:
 		return Details{Dispute: b.Dispute, Why: b.Why}
+	case domain.LostOrderNamed:
+		return Details{Reference: b.OrderNo}
 	case domain.DisputeJoined:
 		return Details{Dispute: b.Dispute}
 	case domain.DisputeReplied: // the text is only in the case, which fewer roles may read

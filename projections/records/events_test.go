@@ -12,7 +12,7 @@ import (
 // TestPayoutEventsAreComplete fails for a new event of a payout that the view does not read.
 func TestPayoutEventsAreComplete(t *testing.T) {
 	// These name a payout, but are not steps in its history.
-	omitted := eventtypes.Of(domain.BreakOpened{}, domain.BreakClosed{}, domain.PhoneSendCounted{}, domain.PhoneSendUncounted{})
+	omitted := eventtypes.Of(domain.BreakOpened{}, domain.BreakClosed{}, domain.PhoneSendCounted{}, domain.PhoneSendUncounted{}, domain.LostOrderAwaited{})
 	for _, name := range domain.EventNames() {
 		e, err := domain.Decode(name, 1, []byte("{}"))
 		if err != nil {

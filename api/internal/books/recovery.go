@@ -67,7 +67,7 @@ func (s *Handlers) recoveryRoutes() {
 		OperationID: "book-lost-payout", Method: http.MethodPost, Path: "/v1/merchants/{merchant}/payouts/{payout}:book", Tags: tags, Errors: route.CommandErrors,
 		Summary: "Book a payout that a restore lost",
 		Description: "Records the payout as paid without checking any rule; the wallet owes what it lacks. A payout number is booked once, and a retry of " +
-			"the lost request returns this booking. A payout that survived and was not yet submitted becomes paid. For a transfer to a corrected account, give its reference (ending in R2 or R3) as the payout.",
+			"the lost request returns this booking. A later call can supply the order that the booking lacked. A payout that survived and was not yet submitted becomes paid. For a transfer to a corrected account, give its reference (ending in R2 or R3) as the payout.",
 	}, func(ctx context.Context, c *route.Call, in *struct {
 		route.OfPayout
 		Body types.LostPayout

@@ -93,9 +93,6 @@ func (r *run) bookPayment(ctx context.Context, p *payment, payout *types.Payout)
 	onlyPaid := len(p.lines) == 1 && paid.Outcome == domain.LinePaid
 	o := r.ownerOf(p.number)
 	inLog := payout != nil && payout.Status != string(domain.Refused)
-	if inLog && payout.OrderNo == "" && o.orderNo != "" {
-		r.report.Check = append(r.report.Check, fmt.Sprintf("payout %s is booked without its order %s, which can be paid again", p.number, o.orderNo))
-	}
 	switch {
 	case inLog:
 		same := i >= 0 && payout.Money == importer.WireMoney(paid.Money)

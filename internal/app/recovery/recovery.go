@@ -82,7 +82,7 @@ func (s *Service) Run(ctx context.Context, request Request) (_ *Report, err erro
 	defer func() { err = errors.Join(err, r.closeStatements()) }()
 	for _, step := range []func(context.Context) error{
 		r.readLedger, r.loadProgress, r.readEvents, r.readOwners, r.readStatements, r.readBreaks,
-		r.storeStatements, r.repeatEvents, r.bookPayments, r.askRails, r.repeatCancellations, r.revokeLinks, r.review, r.saveProgress, r.resume,
+		r.storeStatements, r.repeatEvents, r.bookPayments, r.nameOrders, r.askRails, r.repeatCancellations, r.revokeLinks, r.review, r.saveProgress, r.resume,
 	} {
 		if err := step(ctx); err != nil {
 			return nil, err

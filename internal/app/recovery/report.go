@@ -37,6 +37,7 @@ type Action struct {
 
 const (
 	actionBooked      = "book"
+	actionOrderNamed  = "name_order"
 	actionFailed      = "fail"
 	actionReturned    = "return"
 	actionBreak       = "open_break"

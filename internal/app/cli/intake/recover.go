@@ -28,7 +28,7 @@ func (a *App) RecoverCommand() *cobra.Command {
 			"or the rail's only merchant. Any other payment opens a break.\n\n" +
 			"If the old data directory survives, stop the service and pass it as --events: its log is appended whole.\n" +
 			"A payment that no input names is only shown by the first run, and booked by the next: a payout that is\n" +
-			"booked without its order cannot get it later, so that order can be paid again.\n\n" +
+			"booked without its order blocks that amount at its merchant until --payouts supplies the order.\n\n" +
 			"--resume then ends recovery mode, and revokes open claim links unless the old log was appended. If a\n" +
 			"statement is unavailable or a payment is not booked, the exit code is 3 and the ledger stays in recovery\n" +
 			"mode, unless you add --force.",
@@ -132,10 +132,10 @@ func (a *App) showRecovery(report *recovery.Report, resume bool) error {
 		},
 	}.Show(&a.Printer)
 	if payouts := problem.Counted(report.WithoutOrder, "payout"); report.WithoutOrder > 0 && report.DryRun {
-		a.Note("! %s would be booked without an order. That is final, and the same orders could be paid again: "+
+		a.Note("! %s would be booked without an order. Each blocks its amount at its merchant: "+
 			"first supply order_no, agent and reason with --payouts or --events", payouts)
 	} else if report.WithoutOrder > 0 {
-		a.Note("! %s booked without an order. This is final: the ledger will not refuse a second payout for the same orders, so tell the merchants", payouts)
+		a.Note("! %s booked without an order. Each blocks its amount at its merchant until --payouts supplies the order", payouts)
 	}
 	for _, what := range report.Unresolved {
 		a.Note("! %s", problem.OneLine(what))

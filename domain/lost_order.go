@@ -1,0 +1,97 @@
+package domain
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+)
+
+// LostOrderAwaited records that a lost payout was booked without its order. Until LostOrderNamed,
+// any request for its amount may repeat it, and is a suspected duplicate.
+type LostOrderAwaited struct {
+	Payout string `json:"payout_no"`
+	Money  Money  `json:"money"`
+}
+
+// LostOrderNamed records the order of a lost payout that was booked without one. The payout counts
+// for that order from now on.
+type LostOrderNamed struct {
+	Payout  string      `json:"payout_no"`
+	Money   Money       `json:"money"` // less what disputes have recovered
+	OrderNo string      `json:"order_no"`
+	Order   *OrderFacts `json:"order,omitempty"`
+	Reason  string      `json:"reason,omitempty"` // if absent, any further payout for the order is a suspected duplicate
+}
+
+// Orderless is a lost payout that awaits its order.
+type Orderless struct {
+	Amount   int64  // minor units
+	Customer string // pseudonym; "" if unknown
+}
+
+// nameOrder decides BookLostPayout for a payout that awaits its order.
+func (c BookLostPayout) nameOrder(p *Payout) []Event {
+	terms := c.terms()
+	if terms.orderNo() == "" {
+		return nil
+	}
+	named := LostOrderNamed{Payout: p.No, Money: Money{p.Money.Minor - p.Recovered, p.Money.Currency}, OrderNo: terms.orderNo(), Order: c.Order}
+	if reason := cmp.Or(c.Reason, p.Reason); reason != reasonUnknown {
+		named.Reason = reason
+	}
+	return []Event{named}
+}
+
+// checkOrderless applies whatever the policy says of duplicates: no limit of an order can see these
+// payouts. As with any duplicate, a request that references one of them passes.
+func checkOrderless(r *request) {
+	earlier := ""
+	for no, lost := range r.m.Orderless {
+		if lost.Amount != r.terms.Money.Minor || lost.Customer != "" && r.hasCustomer() && !r.terms.Customer.knownAs(lost.Customer) {
+			continue
+		}
+		if no == r.terms.Earlier {
+			return
+		}
+		if earlier == "" || no < earlier {
+			earlier = no
+		}
+	}
+	if earlier != "" {
+		r.fail(Failure{Rule: RuleDuplicateSuspected, Name: "lost_payout", Earlier: earlier})
+	}
+}
+
+func (s *Subject) knownAs(pseudonym string) bool {
+	return s.Pseudonym == pseudonym || slices.Contains(strings.Fields(s.Also), pseudonym)
+}
+
+func (m *Merchant) forgetOrderless(no string) {
+	if delete(m.Orderless, no); len(m.Orderless) == 0 {
+		m.Orderless = nil // as a snapshot restores it
+	}
+}
+
+func (e LostOrderAwaited) spec() eventSpec { return eventSpec{"LostOrderAwaited", 1, e.Payout} }
+func (e LostOrderNamed) spec() eventSpec   { return eventSpec{"LostOrderNamed", 1, e.Payout} }
+
+func (e LostOrderAwaited) apply(m *Merchant, _ Meta) {
+	if m.Orderless == nil {
+		m.Orderless = map[string]Orderless{}
+	}
+	m.Orderless[e.Payout] = Orderless{e.Money.Minor, m.Payouts[e.Payout].Customer.Pseudonym}
+}
+
+func (e LostOrderNamed) apply(m *Merchant, _ Meta) {
+	m.forgetOrderless(e.Payout)
+	p, o := m.Payouts[e.Payout], m.order(e.OrderNo)
+	p.Order, p.Reason = e.OrderNo, cmp.Or(e.Reason, p.Reason)
+	o.Count++
+	o.Amount += e.Money.Minor
+	o.Payouts = append(o.Payouts, OrderPayout{p.No, e.Reason})
+	o.state(e.Order)
+	m.idle(ColdPayout, p.No, &p.resident)
+	if o.Open == 0 {
+		m.idle(ColdOrder, p.Order, &o.resident)
+	}
+}
