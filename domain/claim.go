@@ -127,7 +127,7 @@ func (m *Merchant) appendClaim(events []Event, no string, kind ClaimKind, at tim
 		events = append(events, m.openClaim(no, at))
 	}
 	if kind != "" {
-		events = append(events, ClaimLinkIssued{Payout: no, Link: 1})
+		events = append(events, ClaimLinkIssued{Payout: no, Link: m.LinkBase + 1})
 	}
 	return events
 }

@@ -124,15 +124,16 @@ func (m *Merchant) linked(no string, by Actor) (*Payout, []Failure) {
 }
 
 // nextLink is the event that replaces a payout's link.
-func (p *Payout) nextLink(by Actor, why string) (Event, error) {
+func (m *Merchant) nextLink(p *Payout, by Actor, why string) (Event, error) {
 	limit := maxLinks
 	if by.Role == RolePlatform {
 		limit *= 2
 	}
-	if p.Claim.Link >= limit {
+	issued := p.Claim.Link % linkBlock
+	if issued >= limit {
 		return nil, &Invalid{"payout_no", "has reached the limit of " + itoa(limit) + " claim links"}
 	}
-	return ClaimLinkIssued{Payout: p.No, Link: p.Claim.Link + 1, Why: why}, nil
+	return ClaimLinkIssued{Payout: p.No, Link: m.LinkBase + issued + 1, Why: why}, nil
 }
 
 func (c ReissueClaimLink) spec() spec {
@@ -163,7 +164,7 @@ func (c ReissueClaimLink) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if failures != nil {
 		return refuse(c, c.Payout, failures...), nil
 	}
-	issued, err := p.nextLink(meta.Actor, c.Why)
+	issued, err := m.nextLink(p, meta.Actor, c.Why)
 	if err != nil {
 		return nil, err
 	}
@@ -185,7 +186,7 @@ func (c RevokeClaimLink) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if meta.Actor.Role == RolePlatform || p.AwaitsClaim() {
 		return []Event{revoked}, nil
 	}
-	issued, err := p.nextLink(meta.Actor, "")
+	issued, err := m.nextLink(p, meta.Actor, "")
 	if err != nil {
 		return nil, err
 	}

@@ -24,6 +24,7 @@ type Merchant struct {
 	CoverLimit CoverLimit    `json:",omitzero"` // what the owner lets one code cover
 
 	OrderUploads bool `json:",omitempty"` // the owner may store orders
+	LinkBase     int  `json:",omitempty"` // see ClaimLinksRenumbered
 
 	Owner  Account
 	Agents map[string]*Account

@@ -116,13 +116,37 @@ func (l *Ledger) Resume(ctx context.Context, note string) error {
 	}
 	s := &l.recovery
 	s.mu.RLock()
-	active, started := s.latest.Active, s.started
+	latest, started := s.latest, s.started
 	s.mu.RUnlock()
-	if !active {
+	if !latest.Active {
 		return nil
+	}
+	if err := l.renumberLinks(ctx, latest.StartedAt); err != nil {
+		return err
 	}
 	_, err := l.doOnce(ctx, "resume:"+strconv.FormatInt(started, 10), byPlatform, domain.EndRecovery{Note: note})
 	return err
+}
+
+// renumberLinks keeps every merchant from issuing a claim link that the lost period had.
+func (l *Ledger) renumberLinks(ctx context.Context, restoredAt time.Time) error {
+	var merchants []string
+	for rec, err := range l.o.Store.ReadAll(ctx, 0, eventstore.Filter{Types: []string{domain.TypeName(domain.MerchantRegistered{})}}, 0) {
+		if err != nil {
+			return fmt.Errorf("list the merchants: %w", err)
+		}
+		if merchant, ok := domain.MerchantOfStream(rec.Stream); ok {
+			merchants = append(merchants, merchant)
+		}
+	}
+	key := "renumber-links:" + strconv.FormatInt(restoredAt.UnixNano(), 10)
+	for _, merchant := range merchants {
+		r := Request{Merchant: merchant, Key: key, Actor: byPlatform, Command: domain.RenumberClaimLinks{RestoredAt: restoredAt}}
+		if _, err := l.Do(ctx, withPersonOf(ctx, r)); err != nil {
+			return fmt.Errorf("renumber the claim links of merchant %s: %w", merchant, err)
+		}
+	}
+	return nil
 }
 
 // UnassignedBreaks returns the open breaks that belong to no merchant, ordered by ID.

@@ -4,6 +4,8 @@ import (
 	"crypto/hmac"
 	"crypto/sha256"
 	"encoding/base64"
+	"encoding/binary"
+	"math"
 
 	"github.com/amends-ledger/amends/domain"
 )
@@ -14,6 +16,8 @@ const PathPrefix = "/claim/"
 const (
 	macBytes    = 16 // 128 bits
 	payoutBytes = 21 // the length of a payout number
+	// A number that does not fit one byte is written as a zero byte and wideBytes more.
+	wideBytes = 4
 )
 
 // tokenText is strict, so that a link has one spelling.
@@ -44,13 +48,17 @@ func (s signer) mac(fields []byte) []byte {
 
 // token starts with the MAC, so that two links differ at a glance.
 func (s signer) token(l link) string {
-	fields := append([]byte{byte(l.number)}, l.payout+l.merchant...)
+	fields := []byte{byte(l.number)}
+	if l.number < 1 || l.number > math.MaxUint8 {
+		fields = binary.BigEndian.AppendUint32([]byte{0}, uint32(l.number))
+	}
+	fields = append(fields, l.payout+l.merchant...)
 	return tokenText.EncodeToString(append(s.mac(fields), fields...))
 }
 
 func (s signer) verify(token string) (l link, ok bool) {
 	const shortest = macBytes + 1 + payoutBytes + 1
-	if len(token) > tokenText.EncodedLen(shortest+domain.MaxIDBytes) {
+	if len(token) > tokenText.EncodedLen(shortest+wideBytes+domain.MaxIDBytes) {
 		return l, false
 	}
 	raw, err := tokenText.DecodeString(token)
@@ -58,6 +66,12 @@ func (s signer) verify(token string) (l link, ok bool) {
 	if err != nil || len(raw) < shortest || tokenText.EncodedLen(len(raw)) != len(token) || !hmac.Equal(raw[:macBytes], s.mac(raw[macBytes:])) {
 		return l, false
 	}
-	fields := raw[macBytes:]
-	return link{number: int(fields[0]), payout: string(fields[1 : 1+payoutBytes]), merchant: string(fields[1+payoutBytes:])}, true
+	number, fields := int(raw[macBytes]), raw[macBytes+1:]
+	if number == 0 {
+		if len(raw) < shortest+wideBytes {
+			return l, false
+		}
+		number, fields = int(binary.BigEndian.Uint32(fields)), fields[wideBytes:]
+	}
+	return link{number: number, payout: string(fields[:payoutBytes]), merchant: string(fields[payoutBytes:])}, true
 }

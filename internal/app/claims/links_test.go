@@ -30,3 +30,13 @@ func TestTokens(t *testing.T) {
 		}
 	}
 }
+
+func TestRenumberedLinksKeepTheirNumber(t *testing.T) {
+	s := newSigner([]byte("secret"))
+	for _, number := range []int{1, 255, 256, 257, 1_000_000_040} {
+		want := link{"m1", "P0123456789ABCDEFGHJK", number}
+		if got, ok := s.verify(s.token(want)); !ok || got != want {
+			t.Errorf("link %d is read as %+v, %v", number, got, ok)
+		}
+	}
+}

@@ -65,6 +65,13 @@ func TestRecoveryErrsOnTheSafeSide(t *testing.T) {
 		t.Errorf("want a booking and a revoked link: %s", out)
 	}
 
+	// The lost period may have issued and revoked any of the following links.
+	l.run(0, "payouts", "link", claim, "--reissue", "--merchant", "m1")
+	issued := regexp.MustCompile(`"link_no":(\d+)`).FindAllStringSubmatch(l.run(0, "events", "ls", "-o", "jsonl"), -1)
+	if number := issued[len(issued)-1][1]; len(number) < len("100") {
+		t.Errorf("the reissued link has the number %s", number)
+	}
+
 	// An older copy of the log is noticed after a crash, when no checkpoint covers the payment.
 	l.home = l.path("crashed")
 	check(t, os.RemoveAll(filepath.Join(l.home, "log")))

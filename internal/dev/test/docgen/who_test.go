@@ -201,6 +201,7 @@ func plausible() map[string]domain.Command {
 		domain.CloseBreak{Break: "S-B1", Resolution: "our_error"},
 		domain.StartRecovery{},
 		domain.EndRecovery{},
+		domain.RenumberClaimLinks{},
 		domain.OpenUnassignedBreak{Rail: "http", Line: domain.StatementLine{Reference: "r", Outcome: domain.LinePaid}},
 		domain.CloseUnassignedBreak{Break: "U-1", Resolution: "our_error"},
 		domain.AssignLostPayout{Number: payout("lost"), Merchant: "m", Money: cny(1), Rail: "http"},
