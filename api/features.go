@@ -59,7 +59,8 @@ func (s *Server) assemble() {
 		Administers: s.logins.Administers, CurrentOrder: ordering.Current,
 	})
 	booking := books.Register(router, books.Deps{
-		Commands: commands, Reader: reader, Books: statements.Books{Ledger: o.Ledger, Reader: views, Clock: o.Clock}, Originals: originals,
+		LockLogins: s.logins.LockAll,
+		Commands:   commands, Reader: reader, Books: statements.Books{Ledger: o.Ledger, Reader: views, Clock: o.Clock}, Originals: originals,
 		Orders: o.Orders, Metrics: o.Metrics, Rail: o.Rail, Rails: o.Rails,
 		DemoRail: upkeep.DemoRail, SameAccount: upkeep.SameAccount, Funds: upkeep.Funds, CheckFunds: upkeep.CheckFunds,
 	})

@@ -15,6 +15,8 @@ type RecoveryStarted StartRecovery
 // EndRecovery resumes a ledger that is in recovery mode.
 type EndRecovery struct {
 	Note string `json:"note,omitempty"` // what was left unresolved
+	// VoidAccess stops the webhook endpoints from before the restore, and records that passwords were locked.
+	VoidAccess bool `json:"void_access,omitempty"`
 }
 
 // RecoveryEnded records that an operator resumed the ledger. It is stored in the recovery stream.

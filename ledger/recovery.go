@@ -22,9 +22,10 @@ var ErrRecovering = errors.New("the ledger was restored and is in recovery mode"
 
 // Recovery is the state of the latest recovery. It is zero if there was none.
 type Recovery struct {
-	Active    bool      // the ledger is in recovery mode
-	Since     time.Time // events after this time may be lost
-	StartedAt time.Time
+	Active     bool      // the ledger is in recovery mode
+	Since      time.Time // events after this time may be lost
+	StartedAt  time.Time
+	VoidAccess bool // see domain.EndRecovery
 }
 
 // recoveryState is the fold of the recovery stream.
@@ -75,7 +76,7 @@ func (s *recoveryState) apply(e domain.Event, rec *eventstore.Recorded) {
 		}
 		s.latest, s.started = Recovery{Active: true, Since: e.Since, StartedAt: rec.RecordedAt.UTC()}, rec.Revision
 	case domain.RecoveryEnded:
-		s.latest.Active = false
+		s.latest.Active, s.latest.VoidAccess = false, e.VoidAccess
 	case domain.BreakOpened:
 		s.breaks[e.Reference], s.ofBreak[e.Break] = append(s.breaks[e.Reference], e), e.Reference
 	case domain.BreakClosed:
@@ -111,6 +112,11 @@ func (s *recoveryState) state() Recovery {
 
 // Resume ends recovery mode, if the ledger is in it.
 func (l *Ledger) Resume(ctx context.Context, note string) error {
+	return l.EndRecovery(ctx, domain.EndRecovery{Note: note})
+}
+
+// EndRecovery is Resume with all fields of the command.
+func (l *Ledger) EndRecovery(ctx context.Context, c domain.EndRecovery) error {
 	if err := l.readRecovery(ctx); err != nil {
 		return err
 	}
@@ -124,7 +130,7 @@ func (l *Ledger) Resume(ctx context.Context, note string) error {
 	if err := l.renumberLinks(ctx, latest.StartedAt); err != nil {
 		return err
 	}
-	_, err := l.doOnce(ctx, "resume:"+strconv.FormatInt(started, 10), byPlatform, domain.EndRecovery{Note: note})
+	_, err := l.doOnce(ctx, "resume:"+strconv.FormatInt(started, 10), byPlatform, c)
 	return err
 }
 

@@ -36,6 +36,8 @@ type place struct {
 	Took  time.Time `json:"took,omitzero"` // when it took an event last
 	Ended State     `json:"ended,omitempty"`
 	Why   string    `json:"why,omitempty"`
+	// Restored is the time of the latest restore that stopped the webhook.
+	Restored time.Time `json:"restored,omitzero"`
 }
 
 // aside is an event that was refused, while later ones go on.
@@ -146,7 +148,7 @@ func (p *place) failed(key string, which int, revision int64, r *result, now tim
 // from sets the place anew.
 func (p *place) from(next int64) {
 	kept := slices.DeleteFunc(slices.Clone(p.Aside), func(a aside) bool { return a.Revision >= next })
-	*p = place{Next: next, Aside: kept, Took: p.Took}
+	*p = place{Next: next, Aside: kept, Took: p.Took, Restored: p.Restored}
 }
 
 // now lets everything that waits have its turn, and all of the receiver's patience again: somebody
@@ -156,5 +158,5 @@ func (p *place) now(at time.Time) {
 	for i := range all {
 		all[i].Due, all[i].Since = time.Time{}, at
 	}
-	*p = place{Next: p.Next, Aside: all, Took: p.Took}
+	*p = place{Next: p.Next, Aside: all, Took: p.Took, Restored: p.Restored}
 }

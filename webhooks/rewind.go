@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"time"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
@@ -77,6 +78,28 @@ func RewindLost(ctx context.Context, o Options, common eventstore.Position) (err
 		}
 		h.place.from(next)
 		if err := t.put(ctx, h); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// StopRestored stops the webhooks from before a restore, which may have lost their removal. Each is
+// stopped once for that restore, and continues without a gap when somebody replays it.
+func (s *Sender) StopRestored(ctx context.Context, restoredAt time.Time) error {
+	all, err := s.table.all(ctx, "")
+	if err != nil {
+		return fmt.Errorf("stop restored webhooks: %w", err)
+	}
+	for _, stored := range all {
+		if stored.created.After(restoredAt) || stored.place.Restored.Equal(restoredAt) {
+			continue
+		}
+		_, err := s.change(ctx, stored.merchant, stored.id, func(h *hook) {
+			h.place.Ended, h.place.Why, h.place.Restored = Stopped, "the ledger was restored: replay the endpoint if it is still wanted", restoredAt
+			h.epoch++
+		})
+		if err != nil && !errors.Is(err, ErrUnknown) {
 			return err
 		}
 	}

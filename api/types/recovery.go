@@ -27,7 +27,8 @@ type UnassignedBreakOpened struct {
 
 // Resumption ends recovery mode.
 type Resumption struct {
-	Note string `json:"note,omitempty" doc:"What was left unresolved; recorded in the log" maxLength:"200"`
+	Note       string `json:"note,omitempty" doc:"What was left unresolved; recorded in the log" maxLength:"200"`
+	VoidAccess bool   `json:"void_access,omitempty" doc:"Lock every login until its password is reset, and stop every restored webhook endpoint until it is replayed"`
 }
 
 // LostPayout is a payment that a rail made and that the log lost.

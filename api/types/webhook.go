@@ -13,7 +13,7 @@ type Webhook struct {
 	ID        string     `json:"id" example:"wh_5c2v7k9mq3r6t8w4"`
 	Address   string     `json:"address" example:"https://shop.example/hooks"`
 	Types     []string   `json:"types,omitempty" doc:"Event types to deliver. Defaults to all" maxItems:"100"`
-	State     string     `json:"state" doc:"retrying: the last delivery failed and will be retried. gone: the endpoint returned 410. stopped: no delivery succeeded for five days. Use :replay to resume a gone or stopped endpoint" enum:"active,retrying,gone,stopped"`
+	State     string     `json:"state" doc:"retrying: the last delivery failed and will be retried. gone: the endpoint returned 410. stopped: no delivery succeeded for five days, or the ledger was restored. Use :replay to resume a gone or stopped endpoint" enum:"active,retrying,gone,stopped"`
 	Why       string     `json:"why,omitempty" doc:"Error of the last failed delivery"`
 	RetryAt   *time.Time `json:"retry_at,omitempty"`
 	Next      int64      `json:"next_revision" doc:"Revision of the next event to process in the merchant's stream"`

@@ -33,7 +33,7 @@ func (s *Handlers) recoveryRoutes() {
 		OperationID: "resume-ledger", Method: http.MethodPost, Path: "/v1/recovery:resume", Summary: "End recovery mode", Tags: tags,
 		Description: "Checks nothing: book the lost payouts first. Has no effect outside recovery mode.",
 	}, func(ctx context.Context, c *route.Call, in *struct{ Body types.Resumption }) (*route.Body[types.Recovery], error) {
-		if err := s.Ledger.Resume(c.WithPerson(ctx), in.Body.Note); err != nil {
+		if err := s.resume(c.WithPerson(ctx), in.Body); err != nil {
 			return nil, err
 		}
 		return s.recovery(ctx)
@@ -84,6 +84,17 @@ func (s *Handlers) recoveryRoutes() {
 			Payout: no, Transfer: transfer, Money: paid, Rail: b.Rail, RailID: b.RailID, Evidence: b.Evidence, Reason: b.Reason, OrderNo: b.OrderNo,
 		})
 	})
+}
+
+func (s *Handlers) resume(ctx context.Context, r types.Resumption) error {
+	state, err := s.Ledger.Recovery(ctx)
+	if err == nil && state.Active && r.VoidAccess {
+		err = s.LockLogins(ctx)
+	}
+	if err != nil {
+		return err
+	}
+	return s.Ledger.EndRecovery(ctx, domain.EndRecovery{Note: r.Note, VoidAccess: r.VoidAccess})
 }
 
 func (s *Handlers) recovery(ctx context.Context) (*route.Body[types.Recovery], error) {

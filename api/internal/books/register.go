@@ -29,6 +29,7 @@ type Deps struct {
 	Rails       func(ctx context.Context, book bool) ([]types.Rail, error)
 	DemoRail    any // only its optional interfaces are used
 	SameAccount func(rail string) []string
+	LockLogins  func(context.Context) error
 	Funds       func() ([]types.FundsAccount, error)
 	CheckFunds  func(ctx context.Context, rail string, entered *domain.Money, by string) ([]types.FundsAccount, error)
 }

@@ -213,3 +213,15 @@ func (s *Handlers) inUse(ctx context.Context) (bool, error) {
 	}
 	return false, nil
 }
+
+// LockAll is users.Directory.LockAll, if the server stores logins.
+func (s *Handlers) LockAll(ctx context.Context) error {
+	if s.Users == nil {
+		return nil
+	}
+	d, err := s.users(ctx)
+	if err != nil {
+		return err
+	}
+	return d.LockAll(ctx)
+}

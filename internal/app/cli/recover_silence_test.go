@@ -120,6 +120,19 @@ func (l *messagingLedger) resume() {
 func (l *messagingLedger) awaitPending() {
 	l.t.Helper()
 	poll.For(l.t, func() error {
+		if out := l.run(0, "webhooks", "ls", "-o", "json"); !strings.Contains(out, `"stopped"`) {
+			return fmt.Errorf("the restored endpoint is not stopped: %s", out)
+		}
+		return nil
+	})
+	l.mu.Lock()
+	early := l.received["/webhook"]
+	l.mu.Unlock()
+	if early != "" {
+		l.t.Errorf("the endpoint received a message before it was confirmed: %s", early)
+	}
+	l.run(0, "webhooks", "replay")
+	poll.For(l.t, func() error {
 		l.mu.Lock()
 		defer l.mu.Unlock()
 		for path, want := range l.pending {

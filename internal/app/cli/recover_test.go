@@ -295,11 +295,35 @@ func TestRecoveryOfALiveLedger(t *testing.T) {
 		t.Errorf("the bank received %d orders in recovery mode", l.orders.Load()-orders)
 	}
 
-	l.run(0, "recover", "--resume")
-	_, err := l.request(m1, "new", "1.00")
+	l.run(0, "agent", "add", "amy", "--phone", "13800138001", "--merchant", "m1")
+	l.run(0, "quota", "set", "amy", "--per-payout", "5", "--merchant", "m1")
+	anonymous, err := client.New(s.url, client.Options{Tries: 1, Patience: patience, TryTimeout: patience})
 	check(t, err)
-	if n := l.requireBalanced(s, tokens); n != 6 || l.orders.Load() != orders+2 {
-		t.Errorf("%d payments and %d new orders, want 6 and those of %s and the new request", n, l.orders.Load()-orders, unsent)
+	login := types.Login{Name: "amy", Password: "a long phrase of amy"}
+	accept := func(link string) {
+		_, code, _ := strings.Cut(link, "code=")
+		_, err := anonymous.AcceptInvitation(t.Context(), types.InvitationAccept{Code: code, Name: login.Name, Password: login.Password})
+		check(t, err)
+	}
+	invitation, err := m1.InviteMember(t.Context(), types.MemberInvite{Role: "agent", Account: "amy"})
+	check(t, err)
+	accept(invitation.Path)
+	if out := l.run(0, "recover", "-o", "jsonl"); !strings.Contains(out, `"actions":[]`) || !strings.Contains(out, unsent) || !strings.Contains(out, "1 quota of m1") {
+		t.Errorf("what resuming voids is not shown first: %s", out)
+	}
+	if out := l.run(0, "recover", "--resume", "-o", "csv"); !strings.Contains(out, "cancel,m2,"+unsent) || !strings.Contains(out, "disable_quota,m1,amy") {
+		t.Errorf("want a cancelled payout and a disabled quota: %s", out)
+	}
+	if _, err := anonymous.LogIn(t.Context(), login); err == nil {
+		t.Error("a password from before resuming is valid")
+	}
+	accept(l.run(0, "user", "reset", login.Name))
+	_, err = anonymous.LogIn(t.Context(), login)
+	check(t, err)
+	_, err = l.request(m1, "new", "1.00")
+	check(t, err)
+	if n := l.requireBalanced(s, tokens); n != 5 || l.orders.Load() != orders+1 {
+		t.Errorf("%d payments and %d new orders, want 5 and that of the new request", n, l.orders.Load()-orders)
 	}
 	if open := l.run(0, "breaks", "ls", "-o", "jsonl"); open != "" {
 		t.Errorf("open breaks: %s", open)

@@ -22,7 +22,6 @@ func (r *run) repeatEvents(ctx context.Context) error {
 	others := map[string]int{}
 	for _, e := range r.lost {
 		m, key := r.o.Ledger.Merchant(e.merchant), client.WithKey("recover:"+e.id)
-		asOwner := client.As(string(domain.RoleOwner))
 		action := Action{Merchant: e.merchant}
 		var send func() (client.Answer[types.Changed], error)
 		move := func(name string, of domain.CreditWallet, do func(context.Context, types.Movement, ...client.Option) (client.Answer[types.Changed], error)) {
@@ -128,7 +127,7 @@ func (r *run) repeatCancellations(ctx context.Context) error {
 		}
 		err := r.repeat(Action{Action: actionCancelled, Merchant: e.merchant, Subject: cancelled.Payout, Money: cancelled.Money.String()},
 			func() (client.Answer[types.Changed], error) {
-				_, err := r.o.Ledger.Merchant(e.merchant).Cancel(ctx, cancelled.Payout, cancelled.Why, client.As(string(domain.RoleOwner)))
+				_, err := r.o.Ledger.Merchant(e.merchant).Cancel(ctx, cancelled.Payout, cancelled.Why, asOwner)
 				return client.Answer[types.Changed]{}, err
 			})
 		if err != nil {

@@ -8,10 +8,8 @@ import (
 	"os"
 	"time"
 
-	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/node"
-	"github.com/amends-ledger/amends/internal/app/problem"
 )
 
 // progress is what earlier runs of the same recovery have established. Without it a run shows
@@ -87,34 +85,4 @@ func (r *run) showFirst(paid domain.StatementLine, merchant string) bool {
 	r.unresolved("payment %s of %s is not booked yet, because its order is unknown: supply it with --payouts or --events, "+
 		"or run amends recover again to book it for %s without one", paid.Reference, paid.Money, merchant)
 	return true
-}
-
-// revokeLinks revokes the links that can still be claimed, since the log may have lost their
-// revocation. That happens on resuming: until then no link works, and a surviving log may turn up.
-func (r *run) revokeLinks(ctx context.Context) error {
-	if !r.state.Active || r.progress.Whole || r.request.DryRun && r.request.Appended.Whole {
-		return nil
-	}
-	open, err := r.unsubmitted(ctx)
-	if err != nil {
-		return err
-	}
-	var waiting int64
-	for _, p := range open {
-		if p.Claim != types.ClaimRequired || p.Status != string(domain.Authorized) || r.booked[p.PayoutNo] {
-			continue
-		}
-		if !r.resumes() {
-			waiting++
-			continue
-		}
-		if _, err := r.o.Ledger.Merchant(p.Merchant).RevokeClaimLink(ctx, p.PayoutNo, "it may have been revoked in the period that a restore lost"); err != nil {
-			return err
-		}
-		r.did(Action{Action: actionLinkRevoked, Merchant: p.Merchant, Subject: p.PayoutNo, OrderNo: p.OrderNo})
-	}
-	if waiting > 0 {
-		r.report.Check = append(r.report.Check, "resuming revokes "+problem.Counted(waiting, "open claim link")+": reissue those that are still wanted")
-	}
-	return nil
 }

@@ -68,6 +68,7 @@ type run struct {
 	keys      map[string]commandKey // by stream, while a source of events is read
 	payments  []*payment
 	booked    map[string]bool // payout numbers of this run
+	unsent    map[string]bool // payouts that every rail of their merchant has denied paying
 	progress  progress
 	report    Report
 
@@ -82,7 +83,8 @@ func (s *Service) Run(ctx context.Context, request Request) (_ *Report, err erro
 	defer func() { err = errors.Join(err, r.closeStatements()) }()
 	for _, step := range []func(context.Context) error{
 		r.readLedger, r.loadProgress, r.readEvents, r.readOwners, r.readStatements, r.readBreaks,
-		r.storeStatements, r.repeatEvents, r.bookPayments, r.nameOrders, r.askRails, r.repeatCancellations, r.revokeLinks, r.review, r.saveProgress, r.resume,
+		r.storeStatements, r.repeatEvents, r.bookPayments, r.nameOrders, r.askRails, r.repeatCancellations, r.voidPayouts, r.voidAccess,
+		r.review, r.saveProgress, r.resume,
 	} {
 		if err := step(ctx); err != nil {
 			return nil, err
@@ -121,7 +123,7 @@ func (r *run) resume(ctx context.Context) error {
 	if !r.resumes() {
 		return nil
 	}
-	var resumption types.Resumption
+	resumption := types.Resumption{VoidAccess: r.voids()}
 	if unresolved > 0 {
 		resumption.Note = "forced with " + problem.Counted(unresolved, "unresolved item")
 	}

@@ -93,9 +93,10 @@ func TestResumeNeedsCompletenessOrForce(t *testing.T) {
 		incomplete bool
 	}{
 		"not asked":  {request: Request{}},
-		"complete":   {request: Request{Resume: true}, want: []types.Resumption{{}}},
+		"complete":   {request: Request{Resume: true}, want: []types.Resumption{{VoidAccess: true}}},
+		"whole log":  {request: Request{Resume: true, Appended: Appended{Tail: node.Tail{Whole: true}}}, want: []types.Resumption{{}}},
 		"incomplete": {request: Request{Resume: true, Events: unrepeatable}, incomplete: true},
-		"forced":     {request: Request{Resume: true, Force: true, Events: unrepeatable}, want: []types.Resumption{{Note: "forced with 1 unresolved item"}}},
+		"forced":     {request: Request{Resume: true, Force: true, Events: unrepeatable}, want: []types.Resumption{{Note: "forced with 1 unresolved item", VoidAccess: true}}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s, l := newService(t)

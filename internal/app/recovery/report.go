@@ -2,12 +2,10 @@ package recovery
 
 import (
 	"context"
-	"fmt"
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/app/problem"
 )
 
 // Report is the result of a run. Its JSON form is the output of amends recover.
@@ -36,19 +34,20 @@ type Action struct {
 }
 
 const (
-	actionBooked      = "book"
-	actionOrderNamed  = "name_order"
-	actionFailed      = "fail"
-	actionReturned    = "return"
-	actionBreak       = "open_break"
-	actionCancelled   = "cancel"
-	actionLinkRevoked = "revoke_link"
-	actionCredited    = "credit"
-	actionDebited     = "debit"
-	actionReversed    = "reverse"
-	actionErased      = "erase"
-	actionRemoved     = "remove_agent"
-	actionPermissions = "set_permissions"
+	actionBooked        = "book"
+	actionOrderNamed    = "name_order"
+	actionFailed        = "fail"
+	actionReturned      = "return"
+	actionBreak         = "open_break"
+	actionCancelled     = "cancel"
+	actionLinkRevoked   = "revoke_link"
+	actionCredited      = "credit"
+	actionDebited       = "debit"
+	actionReversed      = "reverse"
+	actionErased        = "erase"
+	actionRemoved       = "remove_agent"
+	actionQuotaDisabled = "disable_quota"
+	actionPermissions   = "set_permissions"
 )
 
 func (r *run) did(a Action) {
@@ -77,39 +76,25 @@ func (r *run) didReconcile(merchant string, events []types.Event) {
 var unknowable = []string{
 	"top-ups, debits and reversals: compare your bank account and enter them again with their original references or idempotency keys",
 	"erasures, removed agents, changed permissions, phones and quotas: repeat those that --events did not cover",
-	"orders, refunds, disputes, new merchants, policies, webhook endpoints and second factors",
+	"orders, refunds, disputes, new merchants, policies, logins, webhook endpoints and second factors",
 	"tokens issued before the restore are invalid: issue new ones with amends token issue",
 }
 
 // review adds what the operator has to check.
 func (r *run) review(ctx context.Context) error {
-	open, err := r.unsubmitted(ctx)
-	if err != nil {
+	if err := r.catchUp(ctx); err != nil {
 		return err
-	}
-	check := func(format string, args ...any) {
-		r.report.Check = append(r.report.Check, fmt.Sprintf(format, args...))
 	}
 	for m, err := range r.o.Ledger.Merchants(ctx, r.session.Fresh) {
 		if err != nil {
 			return err
 		}
 		if m.Owed != nil {
-			check("the wallet of %s owes %s %s: a top-up was probably lost", m.Merchant, m.Owed.Amount, m.Owed.Currency)
+			r.check("the wallet of %s owes %s %s: a top-up was probably lost", m.Merchant, m.Owed.Amount, m.Owed.Currency)
 		}
 	}
-	if !r.state.Active {
-		return nil
+	if r.state.Active {
+		r.report.Check = append(r.report.Check, unknowable...)
 	}
-	var waiting int64
-	for _, p := range open {
-		if p.Status == string(domain.Authorized) && p.Claim != types.ClaimRequired && !r.booked[p.PayoutNo] {
-			waiting++
-		}
-	}
-	if waiting > 0 {
-		check("%s will be paid on resuming, even if cancelled in the gap: amends payouts ls --status AUTHORIZED", problem.Counted(waiting, "authorized payout"))
-	}
-	r.report.Check = append(r.report.Check, unknowable...)
 	return nil
 }

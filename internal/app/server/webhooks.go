@@ -40,7 +40,16 @@ func (o *Options) webhooks(ctx context.Context, m *node.Node, h node.Home, ring 
 		return nil, nil
 	}
 	m.AtEnd("file of webhooks", func() error { return errors.Join(h.NoteWebhooks(context.Background()), sender.Close()) })
-	m.StartOne(webhooksPart, m.AfterRecovery(sender.Run))
+	m.StartOne(webhooksPart, m.AfterRecovery(func(ctx context.Context) error {
+		state, err := m.Ledger.Recovery(ctx)
+		if err == nil && state.VoidAccess {
+			err = sender.StopRestored(ctx, state.StartedAt)
+		}
+		if err != nil {
+			return err
+		}
+		return sender.Run(ctx)
+	}))
 	return sender, nil
 }
 

@@ -29,7 +29,8 @@ func (a *App) RecoverCommand() *cobra.Command {
 			"If the old data directory survives, stop the service and pass it as --events: its log is appended whole.\n" +
 			"A payment that no input names is only shown by the first run, and booked by the next: a payout that is\n" +
 			"booked without its order blocks that amount at its merchant until --payouts supplies the order.\n\n" +
-			"--resume then ends recovery mode, and revokes open claim links unless the old log was appended. If a\n" +
+			"--resume then ends recovery mode, and voids what may have been withdrawn, unless the old log was appended:\n" +
+			"open claim links, authorized payouts, quotas, console passwords and webhook endpoints. If a\n" +
 			"statement is unavailable or a payment is not booked, the exit code is 3 and the ledger stays in recovery\n" +
 			"mode, unless you add --force.",
 		RunE: func(cmd *cobra.Command, _ []string) error {

@@ -1,0 +1,97 @@
+package recovery
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/app/problem"
+)
+
+// voids reports whether the log may lack withdrawals. What they could concern becomes void on
+// resuming: until then nothing is paid or sent, and a surviving log may turn up.
+func (r *run) voids() bool {
+	return r.state.Active && !r.progress.Whole && !(r.request.DryRun && r.request.Appended.Whole)
+}
+
+// voidPayouts revokes the links that can still be claimed, and cancels what would be paid without
+// anybody's further confirmation.
+func (r *run) voidPayouts(ctx context.Context) error {
+	if !r.voids() {
+		return nil
+	}
+	open, err := r.unsubmitted(ctx)
+	if err != nil {
+		return err
+	}
+	var links int64
+	for _, p := range open {
+		m := r.o.Ledger.Merchant(p.Merchant)
+		action := Action{Merchant: p.Merchant, Subject: p.PayoutNo, OrderNo: p.OrderNo}
+		switch {
+		case p.Status != string(domain.Authorized) || r.booked[p.PayoutNo]:
+		case p.Claim == types.ClaimRequired && !r.resumes():
+			links++
+		case p.Claim == types.ClaimRequired:
+			if _, err := m.RevokeClaimLink(ctx, p.PayoutNo, "it may have been revoked in the period that a restore lost"); err != nil {
+				return err
+			}
+			action.Action = actionLinkRevoked
+			r.did(action)
+		case !r.unsent[p.PayoutNo]: // cancelling a payment that may be under way would free its order
+			r.check("payout %s will be paid on resuming, even if it was cancelled in the gap: its rail has not confirmed that it is unsent", p.PayoutNo)
+		case !r.resumes():
+			r.check("resuming cancels the authorized payout %s of %s (%s %s): request it again if it is still wanted", p.PayoutNo, p.Merchant, p.Money.Currency, p.Money.Amount)
+		default:
+			if _, err := m.Cancel(ctx, p.PayoutNo, "it may have been cancelled in the period that a restore lost; request it again if it is still wanted", asOwner); err != nil {
+				return err
+			}
+			action.Action, action.Money = actionCancelled, p.Money.Currency+" "+p.Money.Amount
+			r.did(action)
+		}
+	}
+	if links > 0 {
+		r.check("resuming revokes %s: reissue those that are still wanted", problem.Counted(links, "open claim link"))
+	}
+	return nil
+}
+
+// voidAccess disables the agents' quotas, and announces what the resumption does to logins and webhooks.
+func (r *run) voidAccess(ctx context.Context) error {
+	if !r.voids() {
+		return nil
+	}
+	for _, merchant := range r.merchants {
+		m := r.o.Ledger.Merchant(merchant)
+		all, err := m.Agents(ctx)
+		if err != nil {
+			return err
+		}
+		var waiting int64
+		for _, a := range all.Agents {
+			switch {
+			case a.Quota != "enabled":
+			case !r.resumes():
+				waiting++
+			default:
+				if _, err := m.DisableQuota(ctx, a.ID, asOwner); err != nil {
+					return err
+				}
+				r.did(Action{Action: actionQuotaDisabled, Merchant: merchant, Subject: a.ID})
+			}
+		}
+		if waiting > 0 {
+			r.check("resuming disables %s of %s: the owner enables those that are still wanted", problem.Counted(waiting, "quota"), merchant)
+		}
+	}
+	r.check("resuming locks all console logins and stops all webhook endpoints: confirm each with amends user reset or amends webhooks replay")
+	return nil
+}
+
+var asOwner = client.As(string(domain.RoleOwner))
+
+func (r *run) check(format string, args ...any) {
+	r.report.Check = append(r.report.Check, fmt.Sprintf(format, args...))
+}
