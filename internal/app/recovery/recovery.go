@@ -12,6 +12,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/offsite"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/workflow/importer"
 	"github.com/amends-ledger/amends/rails"
@@ -72,6 +73,8 @@ type run struct {
 	progress  progress
 	report    Report
 
+	uploadedFirst offsite.Guarantee // of the restored log
+
 	statements []*importer.Statement // open until the run ends
 	tempDirs   []string              // of the downloaded ones
 }
@@ -82,7 +85,7 @@ func (s *Service) Run(ctx context.Context, request Request) (_ *Report, err erro
 	r := &run{o: s.o, request: request, session: s.o.Importer, owners: map[string]owner{}, booked: map[string]bool{}}
 	defer func() { err = errors.Join(err, r.closeStatements()) }()
 	for _, step := range []func(context.Context) error{
-		r.readLedger, r.loadProgress, r.readEvents, r.readOwners, r.readStatements, r.readBreaks,
+		r.readLedger, r.readOrigin, r.loadProgress, r.readEvents, r.readOwners, r.readStatements, r.readBreaks,
 		r.storeStatements, r.repeatEvents, r.bookPayments, r.nameOrders, r.askRails, r.repeatCancellations, r.voidPayouts, r.voidAccess,
 		r.review, r.saveProgress, r.resume,
 	} {

@@ -13,6 +13,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/connection"
+	"github.com/amends-ledger/amends/internal/app/offsite"
 	"github.com/amends-ledger/amends/internal/workflow/importer"
 	"github.com/amends-ledger/amends/rails"
 )
@@ -70,7 +71,7 @@ func (r *run) connection(rail string) *connection.Connection {
 func (r *run) download(ctx context.Context, c connection.Connection) error {
 	biller, err := r.o.Biller(c.Name)
 	if err != nil {
-		r.unresolved("rail %s: cannot download statements (%v): pass --statement %s=FILE", c.Name, err, c.Name)
+		r.lacksStatement(false, "rail %s: cannot download statements (%v): pass --statement %s=FILE", c.Name, err, c.Name)
 		return nil
 	}
 	dir, err := os.MkdirTemp("", "amends-recover-")
@@ -90,7 +91,7 @@ func (r *run) download(ctx context.Context, c connection.Connection) error {
 		}
 		if err != nil {
 			if !begin.After(*r.state.StartedAt) { // later days only have payments that were pending
-				r.unresolved("rail %s: the statement of %s is unavailable (%v): retry later, or pass --statement %s=FILE", c.Name, day.Format(time.DateOnly), err, c.Name)
+				r.lacksStatement(biller.Ready(day).After(now), "rail %s: the statement of %s is unavailable (%v): retry later, or pass --statement %s=FILE", c.Name, day.Format(time.DateOnly), err, c.Name)
 			}
 			continue
 		}
@@ -103,6 +104,32 @@ func (r *run) download(ctx context.Context, c connection.Connection) error {
 		}
 	}
 	return nil
+}
+
+// readOrigin finds out whether the restored log has every payment that was sent.
+func (r *run) readOrigin(context.Context) error {
+	state, err := r.o.Home.BackupState()
+	if err != nil {
+		r.check("the origin of the restored log is unknown, so every statement is needed: %v", err)
+		return nil
+	}
+	// A later loss in the same directory is not covered. Restore points have whole milliseconds.
+	if from := state.Restored; from != nil && r.state.Since != nil && !r.state.Since.Truncate(time.Millisecond).After(from.LastActive) {
+		r.uploadedFirst = from.UploadedFirst
+	}
+	return nil
+}
+
+// lacksStatement leaves the recovery incomplete, unless payments were uploaded first. Without
+// backup.strict that is likely but not proven, so only a statement that cannot exist yet is waived.
+func (r *run) lacksStatement(unpublished bool, format string, args ...any) {
+	switch {
+	case r.uploadedFirst == offsite.Always:
+	case r.uploadedFirst == offsite.UnlessOverdue && unpublished:
+		r.check("the log has every payment unless the backup was overdue, so run amends recover again tomorrow: "+format, args...)
+	default:
+		r.unresolved(format, args...)
+	}
 }
 
 // readStatement collects the lines of a file that fall into the gap.

@@ -1,0 +1,53 @@
+package recovery
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"os"
+	"testing"
+	"time"
+
+	"github.com/amends-ledger/amends/internal/app/connection"
+	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/offsite"
+	"github.com/amends-ledger/amends/rails"
+)
+
+// silentBiller has no statement, and publishes that of a day after delay.
+type silentBiller struct {
+	rails.Biller
+	delay time.Duration
+}
+
+func (b silentBiller) Ready(day time.Time) time.Time { return day.Add(b.delay) }
+
+func (silentBiller) Bill(context.Context, time.Time) (string, []byte, error) {
+	return "", nil, errors.New("unavailable")
+}
+
+func TestUploadingFirstReplacesStatements(t *testing.T) {
+	const tomorrow = 34 * time.Hour
+	for name, test := range map[string]struct {
+		origin     *offsite.Origin
+		delay      time.Duration
+		unresolved int
+	}{
+		"manual backup":        {nil, tomorrow, 1},
+		"earlier point":        {&offsite.Origin{LastActive: backedUp}, tomorrow, 1},
+		"strict":               {&offsite.Origin{LastActive: backedUp, UploadedFirst: offsite.Always}, 0, 0},
+		"default, unpublished": {&offsite.Origin{LastActive: backedUp, UploadedFirst: offsite.UnlessOverdue}, tomorrow, 0},
+		"default, published":   {&offsite.Origin{LastActive: backedUp, UploadedFirst: offsite.UnlessOverdue}, 0, 1},
+		"a later loss":         {&offsite.Origin{LastActive: backedUp.Add(-time.Minute), UploadedFirst: offsite.Always}, 0, 1},
+	} {
+		s, _ := newService(t)
+		s.o.Biller = func(string) (rails.Biller, error) { return silentBiller{delay: test.delay}, nil }
+		state, err := json.Marshal(node.BackupState{Restored: test.origin})
+		r := &run{o: s.o, session: s.o.Importer}
+		err = errors.Join(err, os.WriteFile(s.o.Home.Path("continuous-backup.json"), state, 0o600),
+			r.readLedger(t.Context()), r.readOrigin(t.Context()), r.download(t.Context(), connection.Connection{Name: "alipay"}), r.closeStatements())
+		if err != nil || len(r.report.Unresolved) != test.unresolved {
+			t.Errorf("%s: unresolved %q, error %v; want %d", name, r.report.Unresolved, err, test.unresolved)
+		}
+	}
+}
