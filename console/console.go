@@ -22,7 +22,7 @@ type Options struct {
 	Providers []Provider
 	Log       *slog.Logger // default slog.Default()
 	// BackupAlert, if not nil, names a problem of the continuous backup that every logged-in user
-	// sees: "overdue", "waiting", "replaced", or "" for none.
+	// sees: "overdue", "waiting", "replaced", "recovering", or "" for none.
 	BackupAlert func() string
 }
 

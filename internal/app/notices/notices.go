@@ -64,6 +64,7 @@ const (
 	Statement = "statement" // a rail's daily statement is overdue
 	Funds     = "funds"     // a provider account holds less than the wallets that it backs
 	Backup    = "backup"    // the continuous backup is overdue, or another server has taken it over
+	Recovery  = "recovery"  // the ledger is in recovery mode
 
 	Certificate = "certificate" // a certificate of the server or of a rail expires soon
 
@@ -73,7 +74,7 @@ const (
 
 // Kinds are all of them.
 func Kinds() []string {
-	return []string{Approval, Failed, Balance, Break, Unknown, Rail, Statement, Funds, Backup, Certificate, Dispute, DisputeDue}
+	return []string{Approval, Failed, Balance, Break, Unknown, Rail, Statement, Funds, Backup, Recovery, Certificate, Dispute, DisputeDue}
 }
 
 // Test is what amends notices test sends.

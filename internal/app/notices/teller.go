@@ -145,7 +145,7 @@ func (t *Teller) run(ctx context.Context) error {
 	defer telling.Wait()
 	defer cancel()
 	defer context.AfterFunc(ctx, t.room.Broadcast)()
-	if slices.Equal(t.o.About, []string{Rail}) { // nothing in the log is of interest
+	if slices.Equal(t.o.About, []string{Rail}) || slices.Equal(t.o.About, []string{Recovery}) { // nothing in the log is of interest
 		<-ctx.Done()
 		return ctx.Err()
 	}

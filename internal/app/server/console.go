@@ -11,7 +11,12 @@ import (
 // WithConsole puts the web pages in front of the API that they are made of.
 func (s *Service) WithConsole(api http.Handler, logins []config.Login, demo *console.Demo) (http.Handler, error) {
 	o := console.Options{API: api, Log: slog.Default(), Demo: demo}
-	o.BackupAlert = func() string { return s.BackupState().Alert() }
+	o.BackupAlert = func() string {
+		if len(recoveryConditions(s.Node)) > 0 {
+			return "recovering"
+		}
+		return s.BackupState().Alert()
+	}
 	for _, l := range logins {
 		o.Providers = append(o.Providers, console.Provider{
 			Name: l.Name, Title: l.Title, Issuer: l.Issuer, ClientID: l.ClientID, Secret: l.Secret, Scopes: l.Scopes,

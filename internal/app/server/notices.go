@@ -1,6 +1,7 @@
 package server
 
 import (
+	"context"
 	"log/slog"
 	"path/filepath"
 	"slices"
@@ -44,6 +45,14 @@ func tellPeople(m *node.Node, h node.Home, publicURL string, certificates func(t
 		o.Keeper, o.Conditions = m.Cursor(h, "notices-"+c.Name), source.ledgerWide
 		m.StartOne("notices to "+c.Name, m.AfterRecovery(notices.New(o).Run))
 
+		// The one message that recovery mode lets out. The mode starts only while no node runs.
+		if len(recoveryConditions(m)) > 0 && (len(o.About) == 0 || slices.Contains(o.About, notices.Recovery)) {
+			o := o
+			o.About, o.Keeper = []string{notices.Recovery}, m.Cursor(h, "recovery-notices-"+c.Name)
+			o.Conditions = func() ([]notices.Condition, error) { return recoveryConditions(m), nil }
+			m.StartOne("recovery notices to "+c.Name, notices.New(o).Run)
+		}
+
 		// Only the node that met a rail's trouble knows of it, so every node reports its own.
 		if len(o.About) == 0 || slices.Contains(o.About, notices.Rail) {
 			o.About, o.Conditions = []string{notices.Rail}, source.railTroubles
@@ -51,6 +60,15 @@ func tellPeople(m *node.Node, h node.Home, publicURL string, certificates func(t
 			m.Start("rail notices to "+c.Name, m.AfterRecovery(notices.New(o).Run))
 		}
 	}
+}
+
+// recoveryConditions has one element in recovery mode. A log that cannot be read has its own alerts.
+func recoveryConditions(m *node.Node) []notices.Condition {
+	state, err := m.Ledger.Recovery(context.Background())
+	if err != nil || !state.Active {
+		return nil
+	}
+	return []notices.Condition{{Kind: notices.Recovery, Subject: state.StartedAt.Format(time.RFC3339)}}
 }
 
 // conditionSource finds the problems that notifications report and the event log does not have.

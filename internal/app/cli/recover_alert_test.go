@@ -1,0 +1,62 @@
+package cli
+
+import (
+	"fmt"
+	"io"
+	"net/http"
+	"net/http/cookiejar"
+	"net/url"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/eventstore/follow"
+	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/dev/test/poll"
+)
+
+func TestRecoveryModeIsAnnounced(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
+	l := newMessagingLedger(t)
+	l.phase.Store(resumeBegun) // the receivers may be called
+	receiver := l.path("wecom.address")
+	l.run(0, "notices", "add", "wecom", "--name", "ops", "--set", "address=file:"+receiver, "--set", "about=recovery")
+	s := l.serve()
+	poll.For(t, func() error { // a message waits a minute for others of its kind
+		queued, err := follow.File(filepath.Join(node.Home(l.home).Cursors(), "recovery-notices-ops.cursor")).Load()
+		if err == nil && !strings.Contains(string(queued), `"groups":{"recovery"`) {
+			err = fmt.Errorf("no notification is queued: %s", queued)
+		}
+		return err
+	})
+
+	const password = "a long administrator phrase"
+	anonymous, err := client.New(s.url, client.Options{})
+	check(t, err)
+	jar, err := cookiejar.New(nil)
+	check(t, err)
+	hasBanner := func(link string) bool {
+		_, code, _ := strings.Cut(link, "code=")
+		_, err := anonymous.AcceptInvitation(t.Context(), types.InvitationAccept{Code: code, Name: "boss", Password: password})
+		check(t, err)
+		response, err := (&http.Client{Jar: jar}).PostForm(s.url+"/console/login", url.Values{"name": {"boss"}, "password": {password}})
+		check(t, err)
+		page, err := io.ReadAll(response.Body)
+		check(t, err, response.Body.Close())
+		if response.StatusCode != http.StatusOK {
+			t.Fatalf("logging in: %s", response.Status)
+		}
+		return strings.Contains(string(page), `id="backup-alert"`)
+	}
+	if !hasBanner(l.run(0, "user", "invite", "owner", "--merchant", "m1")) {
+		t.Error("the console has no banner in recovery mode")
+	}
+	l.resume()
+	if hasBanner(l.run(0, "user", "reset", "boss")) {
+		t.Error("the console has a banner after resuming")
+	}
+}
