@@ -43,6 +43,8 @@ channels:
         $ref: '#/components/messages/io.amends.ClaimLinkRevoked.v1'
       io.amends.ClaimLinkShown.v1:
         $ref: '#/components/messages/io.amends.ClaimLinkShown.v1'
+      io.amends.ClaimLinksRenumbered.v1:
+        $ref: '#/components/messages/io.amends.ClaimLinksRenumbered.v1'
       io.amends.ClaimOpened.v1:
         $ref: '#/components/messages/io.amends.ClaimOpened.v1'
       io.amends.CommandRefused.v1:
@@ -67,6 +69,10 @@ channels:
         $ref: '#/components/messages/io.amends.FindingClosed.v1'
       io.amends.FindingRaised.v1:
         $ref: '#/components/messages/io.amends.FindingRaised.v1'
+      io.amends.LostOrderAwaited.v1:
+        $ref: '#/components/messages/io.amends.LostOrderAwaited.v1'
+      io.amends.LostOrderNamed.v1:
+        $ref: '#/components/messages/io.amends.LostOrderNamed.v1'
       io.amends.LostPayoutAssigned.v1:
         $ref: '#/components/messages/io.amends.LostPayoutAssigned.v1'
       io.amends.MerchantInvited.v1:
@@ -248,6 +254,8 @@ channels:
         $ref: '#/components/messages/io.amends.ClaimLinkRevoked.v1'
       io.amends.ClaimLinkShown.v1:
         $ref: '#/components/messages/io.amends.ClaimLinkShown.v1'
+      io.amends.ClaimLinksRenumbered.v1:
+        $ref: '#/components/messages/io.amends.ClaimLinksRenumbered.v1'
       io.amends.ClaimOpened.v1:
         $ref: '#/components/messages/io.amends.ClaimOpened.v1'
       io.amends.CommandRefused.v1:
@@ -272,6 +280,10 @@ channels:
         $ref: '#/components/messages/io.amends.FindingClosed.v1'
       io.amends.FindingRaised.v1:
         $ref: '#/components/messages/io.amends.FindingRaised.v1'
+      io.amends.LostOrderAwaited.v1:
+        $ref: '#/components/messages/io.amends.LostOrderAwaited.v1'
+      io.amends.LostOrderNamed.v1:
+        $ref: '#/components/messages/io.amends.LostOrderNamed.v1'
       io.amends.LostPayoutAssigned.v1:
         $ref: '#/components/messages/io.amends.LostPayoutAssigned.v1'
       io.amends.MerchantInvited.v1:
@@ -807,6 +819,33 @@ components:
             const: urn:amends:event:ClaimLinkShown:v1
           data:
             $ref: schemas/events/ClaimLinkShown.v1.json
+    io.amends.ClaimLinksRenumbered.v1:
+      name: ClaimLinksRenumbered
+      summary: ClaimLinksRenumbered records where the numbers of new claim links start. Existing links stay valid.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.ClaimLinksRenumbered.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:ClaimLinksRenumbered:v1
+          data:
+            $ref: schemas/events/ClaimLinksRenumbered.v1.json
     io.amends.ClaimOpened.v1:
       name: ClaimOpened
       summary: ClaimOpened records that an authorized payout waits for the customer's account. Its money stays reserved, and its status is AUTHORIZED.
@@ -1131,6 +1170,60 @@ components:
             const: urn:amends:event:FindingRaised:v1
           data:
             $ref: schemas/events/FindingRaised.v1.json
+    io.amends.LostOrderAwaited.v1:
+      name: LostOrderAwaited
+      summary: LostOrderAwaited records that a lost payout was booked without its order. Until LostOrderNamed, any request for its amount may repeat it, and is a suspected duplicate.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.LostOrderAwaited.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:LostOrderAwaited:v1
+          data:
+            $ref: schemas/events/LostOrderAwaited.v1.json
+    io.amends.LostOrderNamed.v1:
+      name: LostOrderNamed
+      summary: LostOrderNamed records the order of a lost payout that was booked without one. The payout counts for that order from now on.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.LostOrderNamed.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:LostOrderNamed:v1
+          data:
+            $ref: schemas/events/LostOrderNamed.v1.json
     io.amends.LostPayoutAssigned.v1:
       name: LostPayoutAssigned
       summary: LostPayoutAssigned records which merchant a lost payout is booked for. It is stored in the recovery stream. AssignLostPayout reserves the number of a lost payout for one merchant, so that the payment is charged to one wallet only. The ledger issues it before BookLostPayout.

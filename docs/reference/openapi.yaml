@@ -1710,6 +1710,41 @@ components:
         - shown
         - available_to_staff
       type: object
+    ClaimLinksRenumberedData:
+      additionalProperties: true
+      properties:
+        base:
+          format: int64
+          type: integer
+      required:
+        - base
+      type: object
+    ClaimLinksRenumberedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/ClaimLinksRenumberedData"
+        type:
+          enum:
+            - ClaimLinksRenumbered
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    ClaimLinksRenumberedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/ClaimLinksRenumberedData"
+        type:
+          enum:
+            - io.amends.ClaimLinksRenumbered.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
     ClaimOpenedData:
       additionalProperties: true
       properties:
@@ -3059,6 +3094,7 @@ components:
           ClaimLinkOpened: "#/components/schemas/ClaimLinkOpenedEvent"
           ClaimLinkRevoked: "#/components/schemas/ClaimLinkRevokedEvent"
           ClaimLinkShown: "#/components/schemas/ClaimLinkShownEvent"
+          ClaimLinksRenumbered: "#/components/schemas/ClaimLinksRenumberedEvent"
           ClaimOpened: "#/components/schemas/ClaimOpenedEvent"
           CommandRefused: "#/components/schemas/CommandRefusedEvent"
           DisputeJoined: "#/components/schemas/DisputeJoinedEvent"
@@ -3071,6 +3107,8 @@ components:
           FileAttached: "#/components/schemas/FileAttachedEvent"
           FindingClosed: "#/components/schemas/FindingClosedEvent"
           FindingRaised: "#/components/schemas/FindingRaisedEvent"
+          LostOrderAwaited: "#/components/schemas/LostOrderAwaitedEvent"
+          LostOrderNamed: "#/components/schemas/LostOrderNamedEvent"
           LostPayoutAssigned: "#/components/schemas/LostPayoutAssignedEvent"
           MerchantInvited: "#/components/schemas/MerchantInvitedEvent"
           MerchantProfileChanged: "#/components/schemas/MerchantProfileChangedEvent"
@@ -3160,6 +3198,7 @@ components:
         - $ref: "#/components/schemas/ClaimLinkOpenedEvent"
         - $ref: "#/components/schemas/ClaimLinkRevokedEvent"
         - $ref: "#/components/schemas/ClaimLinkShownEvent"
+        - $ref: "#/components/schemas/ClaimLinksRenumberedEvent"
         - $ref: "#/components/schemas/ClaimOpenedEvent"
         - $ref: "#/components/schemas/CommandRefusedEvent"
         - $ref: "#/components/schemas/DisputeJoinedEvent"
@@ -3172,6 +3211,8 @@ components:
         - $ref: "#/components/schemas/FileAttachedEvent"
         - $ref: "#/components/schemas/FindingClosedEvent"
         - $ref: "#/components/schemas/FindingRaisedEvent"
+        - $ref: "#/components/schemas/LostOrderAwaitedEvent"
+        - $ref: "#/components/schemas/LostOrderNamedEvent"
         - $ref: "#/components/schemas/LostPayoutAssignedEvent"
         - $ref: "#/components/schemas/MerchantInvitedEvent"
         - $ref: "#/components/schemas/MerchantProfileChangedEvent"
@@ -4229,6 +4270,87 @@ components:
           description: A token of an identity provider, which may map to several roles
           maxLength: 8192
           type: string
+      type: object
+    LostOrderAwaitedData:
+      additionalProperties: true
+      properties:
+        money:
+          $ref: "#/components/schemas/StoredMoney"
+        payout_no:
+          type: string
+      required:
+        - payout_no
+        - money
+      type: object
+    LostOrderAwaitedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/LostOrderAwaitedData"
+        type:
+          enum:
+            - LostOrderAwaited
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    LostOrderAwaitedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/LostOrderAwaitedData"
+        type:
+          enum:
+            - io.amends.LostOrderAwaited.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    LostOrderNamedData:
+      additionalProperties: true
+      properties:
+        money:
+          $ref: "#/components/schemas/StoredMoney"
+        order:
+          $ref: "#/components/schemas/StoredOrderFacts"
+        order_no:
+          type: string
+        payout_no:
+          type: string
+        reason:
+          type: string
+      required:
+        - payout_no
+        - money
+        - order_no
+      type: object
+    LostOrderNamedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/LostOrderNamedData"
+        type:
+          enum:
+            - LostOrderNamed
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    LostOrderNamedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/LostOrderNamedData"
+        type:
+          enum:
+            - io.amends.LostOrderNamed.v1
+          type: string
+      required:
+        - type
+        - data
       type: object
     LostPayout:
       additionalProperties: false
@@ -8372,6 +8494,8 @@ components:
       properties:
         note:
           type: string
+        void_access:
+          type: boolean
       type: object
     RecoveryEndedEvent:
       additionalProperties: true
@@ -8651,6 +8775,9 @@ components:
           description: What was left unresolved; recorded in the log
           maxLength: 200
           type: string
+        void_access:
+          description: Lock every login until its password is reset, and stop every restored webhook endpoint until it is replayed
+          type: boolean
       type: object
     ReturnAwaitedData:
       additionalProperties: true
@@ -11587,7 +11714,7 @@ components:
             - whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw
           type: string
         state:
-          description: "retrying: the last delivery failed and will be retried. gone: the endpoint returned 410. stopped: no delivery succeeded for five days. Use :replay to resume a gone or stopped endpoint"
+          description: "retrying: the last delivery failed and will be retried. gone: the endpoint returned 410. stopped: no delivery succeeded for five days, or the ledger was restored. Use :replay to resume a gone or stopped endpoint"
           enum:
             - active
             - retrying
@@ -11763,6 +11890,7 @@ components:
           io.amends.ClaimLinkOpened.v1: "#/components/schemas/ClaimLinkOpenedWebhook"
           io.amends.ClaimLinkRevoked.v1: "#/components/schemas/ClaimLinkRevokedWebhook"
           io.amends.ClaimLinkShown.v1: "#/components/schemas/ClaimLinkShownWebhook"
+          io.amends.ClaimLinksRenumbered.v1: "#/components/schemas/ClaimLinksRenumberedWebhook"
           io.amends.ClaimOpened.v1: "#/components/schemas/ClaimOpenedWebhook"
           io.amends.CommandRefused.v1: "#/components/schemas/CommandRefusedWebhook"
           io.amends.DisputeJoined.v1: "#/components/schemas/DisputeJoinedWebhook"
@@ -11775,6 +11903,8 @@ components:
           io.amends.FileAttached.v1: "#/components/schemas/FileAttachedWebhook"
           io.amends.FindingClosed.v1: "#/components/schemas/FindingClosedWebhook"
           io.amends.FindingRaised.v1: "#/components/schemas/FindingRaisedWebhook"
+          io.amends.LostOrderAwaited.v1: "#/components/schemas/LostOrderAwaitedWebhook"
+          io.amends.LostOrderNamed.v1: "#/components/schemas/LostOrderNamedWebhook"
           io.amends.LostPayoutAssigned.v1: "#/components/schemas/LostPayoutAssignedWebhook"
           io.amends.MerchantInvited.v1: "#/components/schemas/MerchantInvitedWebhook"
           io.amends.MerchantProfileChanged.v1: "#/components/schemas/MerchantProfileChangedWebhook"
@@ -11865,6 +11995,7 @@ components:
         - $ref: "#/components/schemas/ClaimLinkOpenedWebhook"
         - $ref: "#/components/schemas/ClaimLinkRevokedWebhook"
         - $ref: "#/components/schemas/ClaimLinkShownWebhook"
+        - $ref: "#/components/schemas/ClaimLinksRenumberedWebhook"
         - $ref: "#/components/schemas/ClaimOpenedWebhook"
         - $ref: "#/components/schemas/CommandRefusedWebhook"
         - $ref: "#/components/schemas/DisputeJoinedWebhook"
@@ -11877,6 +12008,8 @@ components:
         - $ref: "#/components/schemas/FileAttachedWebhook"
         - $ref: "#/components/schemas/FindingClosedWebhook"
         - $ref: "#/components/schemas/FindingRaisedWebhook"
+        - $ref: "#/components/schemas/LostOrderAwaitedWebhook"
+        - $ref: "#/components/schemas/LostOrderNamedWebhook"
         - $ref: "#/components/schemas/LostPayoutAssignedWebhook"
         - $ref: "#/components/schemas/MerchantInvitedWebhook"
         - $ref: "#/components/schemas/MerchantProfileChangedWebhook"
@@ -19245,7 +19378,7 @@ paths:
         - platform
   /v1/merchants/{merchant}/payouts/{payout}:book:
     post:
-      description: Records the payout as paid without checking any rule; the wallet owes what it lacks. A payout number is booked once, and a retry of the lost request returns this booking. A payout that survived and was not yet submitted becomes paid. For a transfer to a corrected account, give its reference (ending in R2 or R3) as the payout.
+      description: Records the payout as paid without checking any rule; the wallet owes what it lacks. A payout number is booked once, and a retry of the lost request returns this booking. A later call can supply the order that the booking lacked. A payout that survived and was not yet submitted becomes paid. For a transfer to a corrected account, give its reference (ending in R2 or R3) as the payout.
       operationId: book-lost-payout
       parameters:
         - description: Merchant ID
