@@ -25102,7 +25102,7 @@ paths:
         ```sh
         curl -X POST "$URL/v1/merchants/m1/webhooks" \
           -H "Authorization: Bearer $TOKEN" \
-          --json '{"address":"https://shop.example/hooks","types":["PayoutPaid","PayoutFailed"]}'
+          --json '{"address":"https://shop.example/hooks","types":["PayoutEnded"]}'
         ```
       operationId: add-webhook
       parameters:

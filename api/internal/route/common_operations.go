@@ -21,7 +21,7 @@ var commonOperations = []commonOperation{
 	{"put-merchant", "", `{"profile":{"zone":"Asia/Shanghai","currency":"CNY","policy":"standard"},"owner":{"id":"boss","phone":"+8613800138000"}}`},
 	{"open-service", "owner", `{"agreement":"1.1"}`},
 	{"credit-wallet", "", `{"money":{"amount":"500.00","currency":"CNY"},"reference":"bank-1"}`},
-	{"add-webhook", "", `{"address":"https://shop.example/hooks","types":["PayoutPaid","PayoutFailed"]}`},
+	{"add-webhook", "", `{"address":"https://shop.example/hooks","types":["PayoutEnded"]}`},
 	{"put-order", "", `{"state":"completed","customer_account":"buyer-1775","total":{"amount":"80.00","currency":"CNY"}}`},
 	{"request-payout", "owner", `{"order_no":"1001","reason":"shipping","money":{"amount":"12.30","currency":"CNY"}}`},
 	{"confirm-payout", "owner", `{"code":"123456"}`},
