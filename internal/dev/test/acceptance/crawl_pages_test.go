@@ -18,7 +18,7 @@ var (
 )
 
 // pageValues fill the parameters of pages that name nothing planted.
-var pageValues = map[string]string{"policy": "standard", "export": "none", "document": "file"}
+var pageValues = map[string]string{"policy": "standard", "export": "none", "document": "file", "kind": "http"}
 
 // consolePages reads the paths of the console's table from its source, since no page links to all.
 func (c *crawl) consolePages() (patterns []string) {
