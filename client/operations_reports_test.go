@@ -177,7 +177,7 @@ func lostPayouts(ctx context.Context, t *testing.T, market *client.Client) {
 	must(t, err)
 	took(market.CloseUnassignedBreak(ctx, recovery.Breaks[0].Break, types.BreakClose{Resolution: "our_error"}))(t)
 	booked := took(m.BookLostPayout(ctx, lost.Line.Reference, types.LostPayout{Money: cny("1.00"), Rail: "sandbox", Evidence: "a letter"}))(t)
-	equal(t, len(booked.Value.Events), 2)
+	equal(t, len(booked.Value.Events), 3) // requested, paid, and awaiting its order
 	recovery, err = market.ResumeLedger(ctx, types.Resumption{})
 	must(t, err)
 	equal(t, len(recovery.Breaks), 0)

@@ -230,6 +230,7 @@ var without = map[string]string{
 	"RecordMismatch": "the payout dispatcher and rail-callback give it",
 	"StartRecovery":  "a restore gives it", "EndRecovery": "the ledger gives it for resume-ledger",
 	"AssignLostPayout": "the ledger gives it for book-lost-payout", "BookLostPayout": "the ledger gives it for book-lost-payout",
+	"RenumberClaimLinks":  "the ledger gives it for resume-ledger",
 	"OpenUnassignedBreak": "the ledger gives it for open-unassigned-break", "CloseUnassignedBreak": "the ledger gives it for close-unassigned-break",
 	"RecordFailed": "resolve-payout and rail-callback give it too", "RecordReturned": "resolve-payout and rail-callback give it too",
 }

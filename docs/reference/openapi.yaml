@@ -25127,8 +25127,7 @@ paths:
             example:
               address: https://shop.example/hooks
               types:
-                - PayoutPaid
-                - PayoutFailed
+                - PayoutEnded
             schema:
               $ref: "#/components/schemas/WebhookPut"
         required: true
