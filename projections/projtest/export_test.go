@@ -100,3 +100,12 @@ func (s *Story) PlayCover() error {
 		s.do(p, owner, domain.ReviewPayouts{Payouts: domain.Several(p.open)}),
 	)
 }
+
+// PlayLostOrder books a lost payout without its order, and names the order afterwards.
+func (s *Story) PlayLostOrder() error {
+	lost := domain.BookLostPayout{Payout: "P0123456789ABCDEFGHJK", Money: domain.Money{Minor: 3_00, Currency: "CNY"}, Rail: "bank", Evidence: "statement"}
+	named := lost
+	named.OrderNo = "lost"
+	p := s.cast[len(s.cast)-1]
+	return errors.Join(s.do(p, platform, lost), s.do(p, platform, named))
+}

@@ -61,7 +61,7 @@ func TestPostgresSaysWhyNot(t *testing.T) {
 	}
 }
 
-// answering is the address of a server that says which one it is, and no more.
+// answering is the address of a server that says which one it is and that it can write, and no more.
 func answering(t *testing.T, version, encoding string) string {
 	t.Helper()
 	l, err := net.Listen("tcp", "127.0.0.1:0")
@@ -85,8 +85,16 @@ func answering(t *testing.T, version, encoding string) string {
 		}
 		server.Send(&pgproto3.ParameterStatus{Name: "server_encoding", Value: encoding})
 		server.Send(&pgproto3.ReadyForQuery{TxStatus: 'I'})
-		if server.Flush() == nil {
-			server.Receive() // the goodbye
+		for server.Flush() == nil {
+			message, _ := server.Receive()
+			if _, asks := message.(*pgproto3.Query); !asks { // the goodbye
+				return
+			}
+			// The only query is whether the server is read-only.
+			server.Send(&pgproto3.RowDescription{Fields: []pgproto3.FieldDescription{{Name: []byte("transaction_read_only")}}})
+			server.Send(&pgproto3.DataRow{Values: [][]byte{[]byte("off")}})
+			server.Send(&pgproto3.CommandComplete{CommandTag: []byte("SHOW")})
+			server.Send(&pgproto3.ReadyForQuery{TxStatus: 'I'})
 		}
 	}()
 	return "postgres://amends@" + l.Addr().String() + "/x?sslmode=disable"

@@ -199,8 +199,8 @@ func fakeProviders(t *testing.T, codes chan<- webhook.Code) (address string) {
 	return server.URL
 }
 
-// restoreTraces matches the events that a restore adds, and the positions that they shift.
-var restoreTraces = regexp.MustCompile(`(?m)^.*"stream":"(epochs|recovery)".*\n|"position":\d+`)
+// restoreTraces matches the events that a restore adds, and the positions and revisions that they shift.
+var restoreTraces = regexp.MustCompile(`(?m)^.*("stream":"(epochs|recovery)"|"type":"ClaimLinksRenumbered").*\n|"(position|revision)":\d+`)
 
 // auxiliary matches what SQLite, locks and atomic writes add to a file's name.
 var auxiliary = regexp.MustCompile(`(-wal|-shm|-journal|\.lock|\.new|\.tmp|/LOCK)$`)

@@ -68,12 +68,12 @@ var guideSetups = map[string]func(*guideShell){
 		g.start("amends serve", g.serving)
 		g.replace("http://127.0.0.1:8787", g.url)
 	},
-	"notices.md/Add a channel": func(g *guideShell) {
+	"notices.md/From the command line": func(g *guideShell) {
 		g.write("wecom.address", g.fakeProvider()+"/wecom?key=693a91f6")
 		g.write("mail.password", "password")
 		g.replace("server=smtp.qq.com:465", "server="+fakeMailServer(g.t))
 	},
-	"rails.md/Connect a rail": func(g *guideShell) {
+	"rails.md/From the command line": func(g *guideShell) {
 		g.writeRailKeys()
 		g.env = append(g.env, "WECHAT_API_KEY="+strings.Repeat("k", 32))
 		// The guide's three rails are alternatives, so each replaces the one before.
@@ -104,7 +104,7 @@ var guideSetups = map[string]func(*guideShell){
 			return err == nil && info.NumWaiting > 0
 		}
 	},
-	"sms.md/Connect a provider": func(g *guideShell) {
+	"sms.md/From the command line": func(g *guideShell) {
 		g.write("sms.secret", "secret")
 		g.replace("sms add aliyun", "sms add aliyun --set address="+g.fakeProvider())
 	},
