@@ -32,7 +32,9 @@ import (
 var guideSetups = map[string]func(*guideShell){
 	"capacity.md/Throughput": func(*guideShell) {},
 	"continuous-backup.md/Turn it on": func(g *guideShell) {
-		g.replace("s3://backups/amends", "'"+s3test.New(g.t).Address("amends")+"'")
+		address := "'" + s3test.New(g.t).Address("amends") + "'"
+		g.replace("'s3://backups/amends?region=us-east-1'", address)
+		g.replace("s3://backups/amends", address)
 	},
 	"continuous-backup.md/Restore": func(g *guideShell) {
 		address := "'" + s3test.New(g.t).Address("amends") + "'"

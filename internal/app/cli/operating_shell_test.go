@@ -64,6 +64,9 @@ func (g *guideShell) follow(command string) {
 		g.t.Fatalf("%q could reach a real host: add a fake to guideSetups", command)
 	}
 	command = strings.NewReplacer(g.fakes...).Replace(command)
+	if strings.Contains(command, "''s3://") { // the shell would cut the address before its endpoint
+		g.t.Fatalf("%q could reach a real host: replace the whole quoted address in guideSetups", command)
+	}
 	switch {
 	case strings.HasPrefix(command, "amends serve"):
 		g.start(command, g.serving)()

@@ -144,6 +144,9 @@ func (j *judge) answer(o operation, a attempt, res *http.Response, body []byte) 
 	switch {
 	case strings.Contains(kind, "ndjson"):
 		ref, _ := contents[kind].(node)["schema"].(node)["$ref"].(string)
+		if a.request.URL.Query().Get("format") == "cloudevents" { // OpenAPI can say so only in the parameter's description
+			ref = "WebhookEvent"
+		}
 		schema := j.model.Components.Schemas.GetOrZero(ref[strings.LastIndex(ref, "/")+1:]).Schema()
 		for line := range bytes.Lines(body) {
 			if ok, found := j.schemas.ValidateSchemaBytes(schema, line); !ok {
