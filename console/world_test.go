@@ -14,8 +14,10 @@ import (
 	"github.com/amends-ledger/amends/api"
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/internal/dev/test/roundrobin"
 	"github.com/amends-ledger/amends/internal/pgsql"
+	"github.com/amends-ledger/amends/internal/workflow"
 )
 
 // site is a console on a whole service, at an address of its own, or several behind a round-robin proxy.
@@ -23,7 +25,8 @@ type site struct {
 	*apitest.World
 	*httptest.Server
 	t        testing.TB
-	consoles []*Console // one for each server
+	consoles []*Console        // one for each server
+	views    []workflow.Reader // likewise
 }
 
 // newSite has merchant m1 with all that it needs to pay.
@@ -43,11 +46,17 @@ func newSiteWith(t testing.TB, of func(*api.Options), change func(*Options)) *si
 	if roundrobin.Enabled() {
 		nodes, db = roundrobin.Nodes, roundrobin.Database(t)
 	}
-	w, err := apitest.OpenCluster(t.Context(), nodes, db, of)
+	var views []workflow.Reader
+	w, err := apitest.OpenCluster(t.Context(), nodes, db, func(o *api.Options) {
+		views = append(views, workflow.Reader{Store: o.Store, Runner: o.Runner})
+		if of != nil {
+			of(o)
+		}
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := &site{World: w, t: t}
+	s := &site{World: w, t: t, views: views}
 	var handlers []http.Handler
 	for _, server := range w.Servers {
 		c := newConsole(t, server, change)
@@ -114,8 +123,13 @@ type shown struct {
 	header http.Header
 }
 
+// do waits for the views first, because tests prepare their data through the API and no person
+// clicks that fast. Redirects do not wait: there the console must read its own write.
 func (b *browser) do(r *http.Request) shown {
 	b.s.t.Helper()
+	for _, views := range b.s.views {
+		poll.For(b.s.t, func() error { return views.WaitForTail(r.Context()) })
+	}
 	r.Header.Set("Accept-Language", b.lang)
 	res, err := b.Do(r)
 	if err != nil {
