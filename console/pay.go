@@ -119,6 +119,7 @@ type payView struct {
 	Placed  *moment
 	Status  string // of the order
 
+	External string // the ticket that the payout is for
 	Customer string // typed, for an order that names none
 
 	Matches     []orderRow // where OrderNo is the end of a number, or a customer
@@ -148,7 +149,7 @@ func (v *visit) payView() *payView {
 		Form: v.newForm(), OrderNo: strings.TrimSpace(v.FormValue("order")), Entry: v.FormValue("entry"), Amount: strings.TrimSpace(v.FormValue("amount")),
 		Reason: v.FormValue("reason"), BuyerNote: v.FormValue("buyer_note"), InternalNote: v.FormValue("internal_note"), Earlier: v.FormValue("earlier"),
 		Customer: strings.TrimSpace(v.FormValue("customer_account")), Again: v.FormValue("again") != "", Several: v.can("batch-payouts"), Sent: v.Method == http.MethodPost,
-		MayAdd: v.can("put-orders"),
+		MayAdd: v.can("put-orders"), External: strings.TrimSpace(v.FormValue("external")),
 	}
 	if id := v.FormValue("case"); domain.IsPayoutNo(domain.PayoutOfDispute(id)) {
 		view.Case = id
@@ -220,7 +221,7 @@ func (p *payView) prepare(v *visit) error {
 func (p *payView) request(v *visit) (types.PayoutRequest, error) {
 	q := types.PayoutRequest{
 		OrderNo: p.OrderNo, Entry: p.Entry, Reason: p.Reason, BuyerNote: p.BuyerNote, InternalNote: p.InternalNote,
-		Earlier: domain.PayoutOfDispute(p.Case),
+		Earlier: domain.PayoutOfDispute(p.Case), External: p.External,
 	}
 	if p.Again {
 		q.Earlier = p.Earlier

@@ -30,7 +30,11 @@ func (p *payView) find(v *visit) (only string, err error) {
 	case len(found.Orders) == 0:
 		return "", v.wrongField("order", "pay.unknown", "order", p.OrderNo)
 	case len(found.Orders) == 1 && v.FormValue("find") != "":
-		return Root + "/pay?" + url.Values{"order": {found.Orders[0].OrderNo}, "entry": {p.Entry}}.Encode(), nil
+		query := url.Values{"order": {found.Orders[0].OrderNo}, "entry": {p.Entry}}
+		if p.External != "" {
+			query.Set("external", p.External)
+		}
+		return Root + "/pay?" + query.Encode(), nil
 	}
 	for _, o := range found.Orders {
 		p.Matches = append(p.Matches, v.orderRow(o))

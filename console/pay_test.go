@@ -86,3 +86,18 @@ func TestAmountHintIncludesApproval(t *testing.T) {
 		b.post("/console/pay", "key", "k", "order", "o1", "amount", amount, "reason", "shipping", "do", "check").has(t, say(explain.English, want))
 	}
 }
+
+func TestPayKeepsTheTicket(t *testing.T) {
+	s := newSite(t)
+	if err := s.Orders(t.Context(), "A-770012"); err != nil {
+		t.Fatal(err)
+	}
+	b := s.as(apitest.Agent)
+	b.get("/console/pay?external=T-1").has(t, `name="external" value="T-1"`)
+	b.get("/console/pay?order=0012&external=T-1").has(t, "&amp;external=T-1")
+	form := b.get("/console/pay?order=0012&find=yes&external=T-1")
+	asked := b.pressOn(form, "ask", "amount", "12.30", "reason", "shipping")
+	if found := listed(b.get("/console/records?search=T-1")); len(found) != 1 {
+		t.Errorf("the ticket finds %v after %d at %s", found, asked.status, asked.at)
+	}
+}
