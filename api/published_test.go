@@ -35,7 +35,7 @@ func TestConsumerWithoutStateEqualsStatistics(t *testing.T) {
 	w.must(asPlatform, "PATCH", m1, node{"zone": "Etc/GMT+12"})
 	first, second := w.submitted("o1", "sandbox"), w.submitted("o2", "sandbox")
 	q := w.payoutOf("o3", "7.00")
-	q.Reason, q.External = "price_difference", "TICKET-77"
+	q.Reason, q.External, q.Entry = "price_difference", "TICKET-77", "after_sales_detail"
 	var third types.PayoutReceipt
 	w.want(w.must(asOwner, "POST", m1+"/payouts", q), 201, &third)
 	code, err := w.inbox.Code(t.Context(), "m1", third.PayoutNo)
@@ -58,7 +58,7 @@ func TestConsumerWithoutStateEqualsStatistics(t *testing.T) {
 	end := w.must(asAgent, "POST", m1+"/payouts/"+cancelled+":cancel", types.Deed{}).Header.Get("Ledger-Position")
 
 	events := w.cloudEvents(fmt.Sprint("type=PayoutEnded&after=", middle))
-	if len(events) != 5 || events[2].OrderNo != "o3" || events[2].External != "TICKET-77" || events[4].OrderNo != "o4" {
+	if len(events) != 5 || events[2].OrderNo != "o3" || events[2].External != "TICKET-77" || events[2].Entry != q.Entry || events[4].OrderNo != "o4" {
 		t.Fatalf("the ends of the payouts: %+v", events)
 	}
 	for by, groups := range map[string]func(bus.CloudEvent) string{

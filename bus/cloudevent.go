@@ -52,6 +52,7 @@ type CloudEvent struct {
 	// Events about a payout also have these facts of its request, and their own booking day.
 	OrderNo    string `json:"orderno,omitempty"`
 	External   string `json:"external,omitempty"` // the requester's own reference
+	Entry      string `json:"entry,omitempty"`    // where it was requested, such as after_sales_detail
 	Amount     string `json:"amount,omitempty"`   // such as 12.30
 	Currency   string `json:"currency,omitempty"`
 	Reason     string `json:"reason,omitempty"`

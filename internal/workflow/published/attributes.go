@@ -18,6 +18,7 @@ import (
 type attributes struct {
 	OrderNo   string `json:"orderno,omitempty"`
 	External  string `json:"external,omitempty"`
+	Entry     string `json:"entry,omitempty"`
 	Amount    string `json:"amount"`
 	Currency  string `json:"currency"`
 	Reason    string `json:"reason"`
@@ -98,7 +99,7 @@ func (m *merchant) membersOf(rec *eventstore.Recorded) (string, error) {
 	if meta.Actor == (domain.Actor{Role: domain.RoleOwner}) { // as the statistics name the owner
 		meta.Actor.ID = m.owner
 	}
-	object, err := json.Marshal(attributes{t.OrderNo, t.External, t.Money.Amount(), string(t.Money.Currency), t.Reason, meta.Actor.String()})
+	object, err := json.Marshal(attributes{t.OrderNo, t.External, t.Entry, t.Money.Amount(), string(t.Money.Currency), t.Reason, meta.Actor.String()})
 	if err != nil {
 		return "", err
 	}
