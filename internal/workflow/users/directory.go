@@ -59,6 +59,9 @@ type content struct {
 	// Provenance grants nothing, and is outside Sum so that nodes of an earlier release can still read
 	// the document during an upgrade.
 	Provenance provenance `json:"provenance,omitzero"`
+	// Panels is outside Sum for the same reason. What a panel grants is in its code, which a damaged
+	// hash no longer matches.
+	Panels []storedPanel `json:"panels,omitempty"`
 }
 
 // member gives a role to a login.
@@ -68,7 +71,7 @@ type member struct {
 }
 
 func (c content) sum() (string, error) {
-	c.Sum, c.Provenance = "", provenance{}
+	c.Sum, c.Provenance, c.Panels = "", provenance{}, nil
 	b, err := json.Marshal(c)
 	h := sha256.Sum256(b)
 	return hex.EncodeToString(h[:8]), err
@@ -191,6 +194,7 @@ func (c *content) prune(now time.Time) {
 	}
 	c.Links = slices.DeleteFunc(c.Links, func(l Link) bool { return !active[l.User] || !now.Before(l.Expires) })
 	c.Sessions = slices.DeleteFunc(c.Sessions, func(s Session) bool { return !active[s.User] || !now.Before(s.Expires) })
+	c.Panels = slices.DeleteFunc(c.Panels, func(p storedPanel) bool { return !now.Before(p.Expires) })
 }
 
 // issueTime dates a new link or session after every revocation of the roles.

@@ -8,14 +8,14 @@ const lockedPassword = "locked"
 // LockAll invalidates every password, session and link, after a restore that may have lost their
 // removal. Logins keep their roles, and Reset unlocks one.
 func (d *Directory) LockAll(ctx context.Context) error {
-	if c, err := d.read(0); err != nil || len(c.Passwords)+len(c.Links)+len(c.Sessions) == 0 {
+	if c, err := d.read(0); err != nil || len(c.Passwords)+len(c.Links)+len(c.Sessions)+len(c.Panels) == 0 {
 		return err
 	}
 	return d.change(ctx, func(c *content) error {
 		for name := range c.Passwords {
 			c.Passwords[name] = lockedPassword
 		}
-		c.Links, c.Sessions = nil, nil
+		c.Links, c.Sessions, c.Panels = nil, nil, nil
 		return nil
 	})
 }
