@@ -25,7 +25,7 @@ var decidesNothing = map[string][]string{
 		"check-payout", "ask-what-if", "find-person", "check-invitation", "check-funds", "verify-projection",
 		"test-rails", "test-webhook", "test-sms-provider", "test-notification-channel",
 	},
-	"it uses access that the caller already has":      {"log-in", "end-session", "switch-role", "step-up"},
+	"it uses access that the caller already has":      {"log-in", "end-session", "switch-role", "step-up", "create-panel-link"},
 	"it maintains derived data or copies":             {"rebuild-projection", "stop-job", "create-export", "make-copy", "export-person", "fetch-receipt"},
 	"it changes who is notified":                      {"add-webhook", "change-webhook", "remove-webhook", "renew-webhook", "replay-webhook"},
 	"a stored file counts only once it is imported":   {"store-statement-chunk", "store-statement-file"},

@@ -19,6 +19,7 @@ import (
 	"github.com/amends-ledger/amends/api/internal/query"
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/internal/workflow"
+	"github.com/amends-ledger/amends/internal/workflow/panel"
 	"github.com/amends-ledger/amends/internal/workflow/privacy"
 	"github.com/amends-ledger/amends/internal/workflow/statements"
 	"github.com/amends-ledger/amends/internal/workflow/users"
@@ -45,9 +46,12 @@ func (s *Server) assemble() {
 		VerifySession: func(ctx context.Context, p identity.Principal) (identity.Principal, error) {
 			return s.logins.VerifySession(ctx, p)
 		},
+		VerifyPanel: func(ctx context.Context, k *panel.Credential) error { return s.logins.VerifyPanel(ctx, k) },
 	})
 
-	s.logins = logins.Register(router, logins.Deps{Commands: commands, PublicURL: o.PublicURL, Store: o.Store, Users: o.userStores(), Factors: o.Factors, StepUp: o.StepUp})
+	s.logins = logins.Register(router, logins.Deps{
+		Commands: commands, PublicURL: o.PublicURL, Store: o.Store, Users: o.userStores(), Factors: o.Factors, StepUp: o.StepUp, PanelOrigins: o.PanelOrigins,
+	})
 	s.logins.ConnectionRoutes(upkeep.Connections)
 	merchants.Register(router, merchants.Deps{Commands: commands, Reader: reader, Logins: s.logins, Orders: o.Orders, Agreements: o.Agreements, Due: o.Due})
 	ordering := ordersapi.Register(router, ordersapi.Deps{Commands: commands, Reader: reader, Orders: o.Orders, OrderSource: o.OrderSource, PayeeKinds: o.PayeeKinds})

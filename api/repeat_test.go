@@ -63,6 +63,7 @@ var notRepeatable = map[string]string{
 	"log-in":                 "its token is shown once",
 	"check-invitation":       "it only reads",
 	"accept-invitation":      "a link works once",
+	"create-panel-link":      "its link is shown once",
 	"end-session":            "a session ends once",
 	"switch-role":            "it stores nothing",
 	"change-password":        "it needs the current password",

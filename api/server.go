@@ -164,6 +164,8 @@ type Options struct {
 	PayeeKinds func(merchant string) []string
 	// PublicURL is the scheme and host at which people reach the service. Optional.
 	PublicURL string
+	// PanelOrigins are the sites for which links to the pay panel are issued, as browsers write them. Optional.
+	PanelOrigins []string
 	// ClaimURL derives the claim link with a number. Optional: claims are not enabled.
 	ClaimURL func(merchant, payout string, number int) string
 	// Texts reads what the provider of texts tells of them. Optional: it tells nothing.

@@ -2,6 +2,7 @@ package client_test
 
 import (
 	"context"
+	"strings"
 	"testing"
 
 	"github.com/amends-ledger/amends/api/types"
@@ -53,6 +54,10 @@ func logins(ctx context.Context, t *testing.T, as func(client.Token) *client.Cli
 	members, err = market.Members(ctx)
 	must(t, err)
 	equal(t, len(members.Members), 2)
+
+	panel, err := shop.CreatePanelLink(ctx, types.PanelLinkRequest{OrderNo: "o1", Origin: "https://desk.shop.example"}, client.As("owner"))
+	must(t, err)
+	equal(t, strings.HasPrefix(panel.URL, "/console/panel#"), true)
 
 	token, err := market.IssueToken(ctx, types.AccessTokenIssue{Role: "auditor", Account: "reports", Seconds: 3600})
 	must(t, err)

@@ -182,6 +182,7 @@ var entries = []Entry{
 	command("confirm-payouts", Merchant, spenders, domain.ConfirmSMS{}, not),
 	command("resend-payouts", Merchant, spenders, domain.ResendSMS{}, not),
 	command("cancel-payout", Merchant, spenders, domain.CancelPayout{}, not),
+	plain("create-panel-link", Merchant, spenders, view),
 	plain("get-claim-link", Merchant, platform, noRight),
 	command("show-claim-link", Merchant, spenders, domain.ShowClaimLink{}, not),
 	command("revoke-claim-link", Merchant, linkManagers, domain.RevokeClaimLink{}, not),

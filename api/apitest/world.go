@@ -156,7 +156,7 @@ func OpenCluster(ctx context.Context, servers int, db *pgsql.Shared, change func
 	past := ledger.NewPast(log, fs, "/past")
 	w.later(past.Close)
 	o := api.Options{
-		Webhooks: hooks, Past: past,
+		Webhooks: hooks, Past: past, PanelOrigins: []string{"https://desk.shop.example"},
 		Ledger: book, Store: log, Views: views, Runner: runner, Vault: persons, Orders: facts, Version: "test", Log: quiet,
 		Factors: guard, Exports: filepath.Join(w.folder, "exports"),
 		Rails: func(context.Context, bool) ([]types.Rail, error) {

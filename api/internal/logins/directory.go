@@ -55,7 +55,7 @@ func (s *Handlers) configured(operations []string) []string {
 
 var userManagement = []string{
 	"list-members", "invite-member", "remove-member", "assume-ownership", "list-all-members", "invite-platform-member", "remove-platform-member",
-	"reset-password", "list-tokens", "issue-token", "revoke-token",
+	"reset-password", "list-tokens", "issue-token", "revoke-token", "create-panel-link",
 }
 
 // withUsers makes the handler of an operation on the directory.

@@ -20,6 +20,8 @@ type Deps struct {
 	Factors   *totp.Guard
 	PublicURL string
 	StepUp    func(identity.Principal) (token string, expires time.Time, err error)
+
+	PanelOrigins []string
 }
 
 // Handlers serves the routes.
@@ -34,6 +36,7 @@ func Register(router *route.Router, deps Deps) *Handlers {
 	s := &Handlers{Deps: deps, router: router}
 	s.factorRoutes()
 	s.sessionRoutes()
+	s.panelRoutes()
 	s.memberRoutes()
 	s.accessTokenRoutes()
 	s.accessLogRoutes()

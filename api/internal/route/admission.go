@@ -19,6 +19,7 @@ import (
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/inprocess"
 	"github.com/amends-ledger/amends/internal/workflow"
+	"github.com/amends-ledger/amends/internal/workflow/panel"
 	"github.com/amends-ledger/amends/internal/workflow/users"
 	"github.com/amends-ledger/amends/ledger"
 )
@@ -133,6 +134,9 @@ func (s *Router) admit(r *http.Request, entry access.Entry, merchant string) (*C
 	c := &Call{
 		Principal: principal, Actor: principal.Actor(), Merchant: merchant, Interface: interfaceOf(r),
 		Lang: language(r.Header.Get("Accept-Language")), RequestID: r.Header.Get(RequestHeader),
+	}
+	if k := panel.CredentialOf(r.Context()); k != nil {
+		c.Via = k.Link.Via
 	}
 	var as domain.Actor
 	if text := r.Header.Get(ActorHeader); text != "" {
@@ -296,8 +300,11 @@ func NameSpan(r *http.Request, operation string) {
 	}
 }
 
-// Identify is the principal of a request's header.
+// Identify is the principal of a request's header, or of the pay panel that the console asks for.
 func (s *Router) Identify(ctx context.Context, h http.Header) (identity.Principal, error) {
+	if k := panel.CredentialOf(ctx); k != nil {
+		return k.Link.Principal(), s.VerifyPanel(ctx, k)
+	}
 	token, err := identity.Bearer(h)
 	if err != nil {
 		return identity.Principal{}, err

@@ -20,6 +20,7 @@ import (
 	"github.com/amends-ledger/amends/api/limit"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/storage/epochs"
+	"github.com/amends-ledger/amends/internal/workflow/panel"
 )
 
 // Options are the parts of a Router. A field named like one of api.Options has its meaning.
@@ -34,6 +35,8 @@ type Options struct {
 	}
 	// VerifySession refuses the token of a session that has ended, and adds the person behind it.
 	VerifySession func(context.Context, identity.Principal) (identity.Principal, error)
+	// VerifyPanel refuses the credential of a pay panel that is not valid.
+	VerifyPanel func(context.Context, *panel.Credential) error
 	// Lock takes a lock that all servers of the ledger respect.
 	Lock    func(ctx context.Context, name string) (release func(), err error)
 	Limits  *limit.Limits
