@@ -104,7 +104,7 @@ func (v *visit) pageFor(args []string) step {
 			if !ok {
 				continue
 			}
-			if !v.open(p) {
+			if !v.open(p) || v.panel != nil {
 				return step{}
 			}
 			name := v.say(p.name + ".title")

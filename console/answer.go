@@ -22,6 +22,10 @@ const maxForm = 8 << 20
 // visit answers a request for a page.
 func (c *Console) visit(w http.ResponseWriter, r *http.Request, p *page) {
 	r.Body = http.MaxBytesReader(w, r.Body, maxForm)
+	if r.Header.Get(panelHeader) != "" {
+		c.visitPanel(w, r, p)
+		return
+	}
 	token := tokenOf(r)
 	if token == "" {
 		c.toLogin(w, r, "")
@@ -119,6 +123,8 @@ func (v *visit) elsewhere(err error) bool {
 func (v *visit) fail(err error) {
 	p, _ := errors.AsType[*types.Problem](err)
 	switch {
+	case p != nil && p.Status == http.StatusUnauthorized && v.panel != nil:
+		v.c.endPanel(v.w, v.Request)
 	case p != nil && p.Status == http.StatusUnauthorized:
 		keepToken(v.w, v.Request, "", nil)
 		v.c.toLogin(v.w, v.Request, "over")
@@ -173,8 +179,10 @@ type screenView struct {
 	Problem     *problemBox
 	Search      bool   // the shell has the search box
 	Saved       string // confirms the form that led here
+	HostOrigin  string // of the page that frames the pay panel
 	Content     any
 
+	layout    string          // the template around the content; "" for the shell
 	pinned    string          // see pinnedMerchant
 	submitted *submission     // to put back into its form; nil for none
 	invalid   *formErrors     // to show beside their fields; nil for none
@@ -201,6 +209,9 @@ func (v *visit) show(status int, name string, content any, err error) {
 	}
 	if v.administrator != nil {
 		s.Role = string(domain.RoleOwner)
+	}
+	if v.panel != nil {
+		s.layout, s.HostOrigin = "panel", v.panel.Origin
 	}
 	if t, ok := content.(titled); ok {
 		s.Title = t.title(v)
@@ -274,7 +285,7 @@ func (c *Console) write(w http.ResponseWriter, r *http.Request, status int, s *s
 	var b bytes.Buffer
 	t, err := c.screens[string(s.Lang)+"/"+s.Page]()
 	if err == nil {
-		err = t.Execute(&b, s)
+		err = t.ExecuteTemplate(&b, cmp.Or(s.layout, t.Name()), s)
 	}
 	body := pinMerchant(b.Bytes(), s.pinned)
 	if err == nil && (s.submitted != nil || s.invalid != nil) {

@@ -50,6 +50,7 @@ type claimLinkView struct {
 	Until        *moment // the deadline for the claim
 	Show, Manage bool    // what the person may do
 	Locked       bool    // by the customer's open dispute
+	InPanel      bool
 	URL          string
 	QR           template.URL
 }
@@ -61,7 +62,7 @@ func (v *visit) claimLink() (*claimLinkView, error) {
 	if err != nil {
 		return nil, err
 	}
-	view := &claimLinkView{Payout: p, Form: v.newForm(), Until: v.claimDeadline(&p)}
+	view := &claimLinkView{Payout: p, Form: v.newForm(), Until: v.claimDeadline(&p), InPanel: v.panel != nil}
 	view.Locked = p.ClaimLink != nil && p.ClaimLink.InDispute && v.caller.Role != string(domain.RolePlatform)
 	if p.ClaimLink != nil && !view.Locked && (v.caller.Role != string(domain.RoleAgent) || p.RequestedBy == v.caller.Role+"/"+v.caller.Subject) {
 		view.Show, view.Manage = p.ClaimLink.ToStaff && !p.ClaimLink.Revoked && v.can("show-claim-link"), v.can("reissue-claim-link")

@@ -7,6 +7,8 @@ import (
 	"net/http"
 	"strings"
 	"time"
+
+	"github.com/amends-ledger/amends/internal/workflow/panel"
 )
 
 // Root is where the console is, and everything of it below.
@@ -24,6 +26,8 @@ type Options struct {
 	// BackupAlert, if not nil, names a problem of the continuous backup that every logged-in user
 	// sees: "overdue", "waiting", "replaced", "recovering", or "" for none.
 	BackupAlert func() string
+	// PanelOrigins are the sites that may frame the pay panel: the same as in api.Options.
+	PanelOrigins []string
 }
 
 // Demo is what a demo has beside the console.
@@ -91,6 +95,7 @@ func (c *Console) routes() {
 	c.mux.HandleFunc("GET "+Root+"/login/{provider}/back", c.fromProvider)
 	c.mux.HandleFunc("GET "+Root+joinPath, c.join)
 	c.mux.HandleFunc("GET "+Root+"/demo", c.demoLogin)
+	c.mux.HandleFunc("GET "+panel.Path, c.panelFrame)
 	for i := range c.pages {
 		p := &c.pages[i]
 		c.mux.HandleFunc("GET "+Root+p.path, func(w http.ResponseWriter, r *http.Request) { c.visit(w, r, p) })
@@ -113,9 +118,12 @@ func (c *Console) postRoutes() map[string]http.HandlerFunc {
 	return all
 }
 
-// policy lets a page load and reach nothing but what is ours.
-const contentPolicy = "default-src 'none'; style-src 'self'; script-src 'self'; img-src 'self' data:; connect-src 'self'; " +
-	"form-action 'self'; base-uri 'none'; frame-ancestors 'none'"
+// ownContent lets a page load and reach nothing but what is ours.
+const ownContent = "default-src 'none'; style-src 'self'; script-src 'self'; img-src 'self' data:; connect-src 'self'; " +
+	"form-action 'self'; base-uri 'none'; "
+
+// contentPolicy is that of every page but the pay panel.
+const contentPolicy = ownContent + "frame-ancestors 'none'"
 
 // ServeHTTP implements http.Handler.
 func (c *Console) ServeHTTP(w http.ResponseWriter, r *http.Request) {

@@ -141,6 +141,9 @@ type payView struct {
 	Lately  []types.Payout // nobody has looked for an order yet
 	Several bool           // whether several at once are open to the person
 	Try     string         // an order to try with, in a demo
+
+	InPanel bool
+	History []recordRow // of the order, in the panel
 }
 
 // payView is what the address and the form say.
@@ -149,7 +152,7 @@ func (v *visit) payView() *payView {
 		Form: v.newForm(), OrderNo: strings.TrimSpace(v.FormValue("order")), Entry: v.FormValue("entry"), Amount: strings.TrimSpace(v.FormValue("amount")),
 		Reason: v.FormValue("reason"), BuyerNote: v.FormValue("buyer_note"), InternalNote: v.FormValue("internal_note"), Earlier: v.FormValue("earlier"),
 		Customer: strings.TrimSpace(v.FormValue("customer_account")), Again: v.FormValue("again") != "", Several: v.can("batch-payouts"), Sent: v.Method == http.MethodPost,
-		MayAdd: v.can("put-orders"), External: strings.TrimSpace(v.FormValue("external")),
+		MayAdd: v.can("put-orders"), External: strings.TrimSpace(v.FormValue("external")), InPanel: v.panel != nil,
 	}
 	if id := v.FormValue("case"); domain.IsPayoutNo(domain.PayoutOfDispute(id)) {
 		view.Case = id
@@ -194,6 +197,9 @@ func (p *payView) prepare(v *visit) error {
 	}
 	order, err := v.merchant.Order(ctx, p.OrderNo, v.fresh())
 	if err != nil {
+		if client.IsNotFound(err) && p.InPanel {
+			return v.wrong("panel.unknown", "order", p.OrderNo)
+		}
 		if client.IsNotFound(err) {
 			return errNoOrder
 		}
@@ -201,6 +207,11 @@ func (p *payView) prepare(v *visit) error {
 	}
 	p.Order, p.Placed, p.Status = &order, v.at(order.PlacedAt), v.orderState(cmp.Or(order.StateRead, order.State))
 	p.Account, p.Unit = v.accountFields(order.PayeeKinds), &types.Money{Amount: "0", Currency: v.about.Profile.Currency}
+	if p.InPanel {
+		if p.History, err = v.panelHistory(); err != nil {
+			return err
+		}
+	}
 	reasons, err := v.allowedReasons()
 	if err != nil {
 		return err

@@ -120,6 +120,7 @@ type paymentView struct {
 	Typed []keyValue // the account as the Pay form has just sent it
 
 	SandboxCode string // of the simulated SMS
+	PanelResult string // JSON for the host page; "" outside the panel
 }
 
 // stepDone is a part of the way to the customer.
@@ -178,9 +179,9 @@ func (v *visit) payment(no string) (*paymentView, error) {
 		if w.ResendAt != nil {
 			view.ResendIn = max(0, int(math.Ceil(w.ResendAt.Sub(v.c.now()).Seconds())))
 		}
-		if w.For == "approval" {
+		view.Reserved = needsPlatform(&p) && v.caller.Role != string(domain.RolePlatform) && v.administrator == nil && !w.SelfApproval
+		if w.For == "approval" && v.panel == nil {
 			view.Warnings = v.warnings(&p)
-			view.Reserved = needsPlatform(&p) && v.caller.Role != string(domain.RolePlatform) && v.administrator == nil && !w.SelfApproval
 			if view.History, err = v.orderHistory(&p); err != nil {
 				return nil, err
 			}
@@ -220,7 +221,7 @@ func (v *visit) payment(no string) (*paymentView, error) {
 	if p.Status == string(domain.Paid) {
 		view.Paid, view.Message = v.at(p.PaidAt), v.customerMessage(&p)
 	}
-	view.PayNext = own && v.open(&payPage)
+	view.PayNext = own && v.open(&payPage) && v.panel == nil
 	for _, f := range domain.Each(p.HeldBack) {
 		view.Held = append(view.Held, v.rule(&f))
 	}
@@ -241,5 +242,8 @@ func (v *visit) payment(no string) (*paymentView, error) {
 	if to := v.pageFor([]string{"payouts", "show", p.PayoutNo}).Href; to != v.URL.Path {
 		view.Story = to
 	}
-	return view, nil
+	if v.panel != nil {
+		view.PanelResult, err = panelResultOf(&p)
+	}
+	return view, err
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/format/texts"
 	"github.com/amends-ledger/amends/internal/inprocess"
+	"github.com/amends-ledger/amends/internal/workflow/panel"
 )
 
 // visit is one request for a page, by somebody who is logged in.
@@ -25,6 +26,8 @@ type visit struct {
 	w    http.ResponseWriter
 	page *page
 	lang explain.Lang
+	// panel limits a visit from the pay panel; nil for any other.
+	panel *panel.Link
 
 	// api is the API as this person: what it refuses them, the page refuses.
 	api     *client.Client
@@ -147,6 +150,9 @@ func (v *visit) postedMerchant() string {
 // fresh makes a question wait until its answer holds what the person has just done, or
 // what a live page was told of.
 func (v *visit) fresh() client.Option {
+	if v.panel != nil { // no cookie remembers its last write
+		return client.MinPosition(v.caller.Position)
+	}
 	text := v.Header.Get("Amends-Position")
 	if k, err := cookieOf(v.Request, positionCookie); err == nil && text == "" {
 		text = k.Value

@@ -1,6 +1,9 @@
 // Pages work without this script. It saves people the reload button, and a second click.
 'use strict';
 
+// fetchPage requests the page that is shown. The pay panel replaces it.
+let fetchPage = (options) => fetch(location.href, options);
+
 // A form is sent once, however often its button is pressed. One for a file leaves the page
 // where it is, and may be sent for the next.
 document.addEventListener('submit', (e) => {
@@ -12,10 +15,11 @@ document.addEventListener('submit', (e) => {
 });
 // The back button shows the page as it was left: then the form may be sent again. Its key
 // is the same, so nothing is done twice.
-addEventListener('pageshow', () => document.querySelectorAll('form[data-sent]').forEach((form) => {
+const unlockForms = () => document.querySelectorAll('form[data-sent]').forEach((form) => {
   delete form.dataset.sent;
   form.querySelectorAll('[aria-busy]').forEach((b) => b.removeAttribute('aria-busy'));
-}));
+});
+addEventListener('pageshow', unlockForms);
 
 // A file over the limit is refused before it is sent.
 document.querySelectorAll('input[data-max-bytes]').forEach((input) => input.addEventListener('change', () => {
@@ -28,17 +32,18 @@ document.querySelectorAll('input[data-send]').forEach((input) => input.addEventL
 
 // While somebody types, the form's own button for a check is pressed for them, and what it
 // says is put in its place.
-document.querySelectorAll('form[data-judge]').forEach((form) => {
+const checkWhileTyping = (form) => {
   const button = form.querySelector('.judge');
   let timer, asked = 0;
   button.hidden = true;
   form.addEventListener('input', () => {
     clearTimeout(timer);
     timer = setTimeout(async () => {
+      if (!form.isConnected || form.dataset.sent) return;
       const mine = ++asked, fields = new URLSearchParams(new FormData(form));
       if (!form.checkValidity()) return form.querySelectorAll(`#${form.dataset.judge} .judged`).forEach((stale) => stale.remove());
       fields.set(button.name, button.value);
-      const answer = await fetch(location.href, { method: 'POST', body: fields }).catch(() => {});
+      const answer = await fetchPage({ method: 'POST', body: fields }).catch(() => {});
       const page = new DOMParser().parseFromString(await answer?.text() ?? '', 'text/html');
       const old = document.getElementById(form.dataset.judge), now = page.getElementById(form.dataset.judge);
       if (!old || !now || mine !== asked) return;
@@ -49,7 +54,7 @@ document.querySelectorAll('form[data-judge]').forEach((form) => {
       form.querySelector('.main').textContent = page.querySelector('form[data-judge] .main').textContent;
     }, 300);
   });
-});
+};
 
 // The clipboard API needs HTTPS or localhost, so other addresses copy a selection.
 const copyText = async (text) => {
@@ -89,6 +94,7 @@ const countDown = (button) => {
 const served = new Map();
 document.querySelectorAll('[data-live]').forEach((part) => served.set(part.id, part.outerHTML));
 const enhance = (root) => {
+  root.querySelectorAll('form[data-judge]').forEach(checkWhileTyping);
   root.querySelectorAll('[data-copy]').forEach(addCopyButton);
   root.querySelectorAll('button[data-wait]').forEach(countDown);
 };
@@ -97,7 +103,7 @@ enhance(document);
 // refresh puts the parts of a newer page marked data-live in the place of the old ones,
 // but for one that somebody is typing in.
 const refresh = async (position) => {
-  const answer = await fetch(location.href, { headers: { 'Amends-Position': position } });
+  const answer = await fetchPage({ headers: { 'Amends-Position': position } });
   if (answer.redirected) return; // to log in, which a reload will show
   if (!answer.ok) throw new Error(answer.status);
   const page = new DOMParser().parseFromString(await answer.text(), 'text/html');

@@ -47,6 +47,7 @@ var Serving = []Setting{
 	{"nats.keep", "", "AMENDS_NATS_KEEP", "168h", "retention period of published events; 0s keeps them forever", atLeast(0)},
 	{"nats.megabytes", "", "AMENDS_NATS_MEGABYTES", "1024", "maximum disk space for published events; the oldest are deleted first", checkCount},
 	{"console.references", "", "AMENDS_CONSOLE_REFERENCES", "", "comma-separated references that an administrator may enter for a secret in the console: env:NAME, file:PATH, or file:DIRECTORY/ for the files in it. By default none, because a connection can send the secret to any public address", nil},
+	{"panel.origins", "", "AMENDS_PANEL_ORIGINS", "", "comma-separated origins of the sites that may frame the pay panel, such as https://desk.shop.example", checkOrigins},
 	{"claims.url", "", "AMENDS_CLAIMS_URL", "", "public base URL of the claim pages, such as https://pay.shop.example; the same on all nodes. If set, every new payout gets a claim link, and one without an account waits for the customer's", CheckClaimURL},
 	{"claims.listen", "", "AMENDS_CLAIMS_LISTEN", "", "address of a separate listener that serves only the claim pages; must be a loopback address without TLS. By default serve.listen serves them", checkHostPort},
 	{"claims.webhook", "", "AMENDS_CLAIMS_WEBHOOK", "", "URL of the platform's webhook endpoint that delivers claim links. Only endpoints with this URL receive them, as the attribute claimurl of ClaimLinkIssued", nil},

@@ -16,7 +16,7 @@ import (
 )
 
 // sharedSections describe the ledger and not a machine, so all nodes of a cluster have the same.
-var sharedSections = []string{"audit", "backup", "identity", "limits", "nats", "webhooks"}
+var sharedSections = []string{"audit", "backup", "identity", "limits", "nats", "panel", "webhooks"}
 
 // isShared reports whether a setting applies to all nodes.
 func isShared(name string) bool {

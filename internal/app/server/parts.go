@@ -129,6 +129,7 @@ func (o *Options) assemble(ctx context.Context, s *Service, p *parts) (http.Hand
 		return nil, err
 	}
 	parts.Witnesses, parts.PublicURL = panel, o.Config.PublicURL()
+	parts.PanelOrigins = s.panelOrigins
 	parts.Orders, parts.Tokens, parts.Factors, parts.StepUp = s.Orders, tokens, guard, ring.StepUp
 	parts.Users = func(ctx context.Context) (api.UserStores, error) {
 		stores, err := m.OpenUsers(ctx, h, ring)

@@ -52,6 +52,8 @@ type Options struct {
 	Terminal  bool   // it was started at one, and ends with it
 	// ClaimsAtListener enables claims with links to the address that is listened on, unless claims.url is set.
 	ClaimsAtListener bool
+	// OwnOrigins, if set, adds to panel.origins those of pages that Front serves at the address.
+	OwnOrigins func(address string) []string
 
 	Out           io.Writer // of traces that are printed
 	Log           io.Writer
@@ -85,6 +87,8 @@ type Service struct {
 	host        *host
 	ring        *identity.Ring
 	feedStopped func() error // nil without a feed
+
+	panelOrigins []string
 }
 
 // Run serves until ctx ends, or a part of the node does.
@@ -175,6 +179,10 @@ func (o Options) serveLedger(ctx context.Context, h *host) (err error) {
 		return err
 	}
 	service := &Service{Node: m, Home: o.Home, Address: address, Reopened: h.opened, host: h}
+	service.panelOrigins = o.Config.PanelOrigins()
+	if o.OwnOrigins != nil {
+		service.panelOrigins = append(service.panelOrigins, o.OwnOrigins(address)...)
+	}
 	if err := h.keepCertificate(process, service); err != nil {
 		return err
 	}
