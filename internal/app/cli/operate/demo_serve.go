@@ -28,8 +28,10 @@ func (a *App) openDemo(ctx context.Context, listen string) error {
 	}
 	o := a.serving()
 	o.Listen, o.NextPort, o.ClaimsAtListener = listen, true, true
+	o.OwnOrigins = demo.Origins
 	o.Front = func(s *server.Service, api http.Handler) (http.Handler, error) {
 		pages, err := s.WithConsole(api, a.Settings.File.Logins, demo.Pages(h, s.Node))
+		pages = demo.WithAfterSales(h, s.Node, s.Address, pages)
 		return demo.WithCustomer(s.Node, s.Orders, demo.WithInbox(s.Node, pages)), err
 	}
 	o.Tell = func(ctx context.Context, s *server.Service) error {
@@ -59,6 +61,7 @@ func (a *App) tellService(h node.Home, address, wanted string, order int) {
 	say("  Browse the retail year    %splatform&to=%s", login, retailRecords)
 	say("  Run a sample shop         %sowner", login)
 	say("  Pay as its agent          %sagent", login)
+	say("  Pay from a ticket         %s%s", address, demo.AfterSalesPath)
 	say("  Claim as its customer     %s%s", address, demo.CustomerPath)
 	say("\n%s", paint.Bold("Or pay from another terminal, in this directory"))
 	for _, line := range payLines(h, order) {
