@@ -50,6 +50,7 @@ func startChromium() {
 		return
 	}
 	options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(path), chromedp.NoSandbox, chromedp.DisableGPU, chromedp.Flag("hide-scrollbars", true))
+	options = append(options, chromedp.Flag("disable-site-isolation-trials", true)) // so that a tab can drive another site's frame
 	ctx, stop := chromedp.NewExecAllocator(context.Background(), options...)
 	ctx, end := chromedp.NewContext(ctx)
 	chromium.ctx, chromium.stop = ctx, []func(){stop, end}
