@@ -27,6 +27,7 @@ var guideRunners = map[string]func(*tutorialShell, []string){
 	"docs/books.md":            runGuide,
 	"docs/disputes.md":         runGuide,
 	"docs/events.md":           runGuide,
+	"docs/pay-panel.md":        runPanelGuide,
 	"docs/webhooks.md":         runWebhooksGuide,
 	"docs/reference/client.md": runClientGuide,
 	"docs/reference/files.md":  runGuide,

@@ -98,6 +98,7 @@ func TestReadmePage(t *testing.T) {
 	}
 	t.Run("retail year", s.browseRetailYear)
 	t.Run("customer", s.playCustomer)
+	t.Run("after-sales", s.openAfterSales)
 	t.Run("inbox", s.inboxIsLocal)
 	t.Run("twice", func(t *testing.T) {
 		cmd := exec.Command(binary, "demo")
