@@ -5638,6 +5638,54 @@ components:
         - outcome
         - evidence
       type: object
+    PanelLink:
+      additionalProperties: false
+      properties:
+        expires_at:
+          description: Time until which the link can be opened
+          format: date-time
+          type: string
+        url:
+          description: Source of the frame. Relative to the server if it has no public address
+          type: string
+      required:
+        - url
+        - expires_at
+      type: object
+    PanelLinkRequest:
+      additionalProperties: false
+      properties:
+        entry:
+          description: Kind of the host page. Defaults to after_sales_detail with a ticket, and to order_detail without
+          enum:
+            - order_detail
+            - after_sales_detail
+            - app_order_detail
+            - app_after_sales_detail
+          type: string
+        external:
+          description: Ticket number, which every payout of the panel records
+          examples:
+            - AS-1042
+          maxLength: 128
+          type: string
+        order_no:
+          examples:
+            - "2026030100017"
+          maxLength: 128
+          minLength: 1
+          type: string
+        origin:
+          description: Origin of the host page, which receives the result. Must be listed in the setting panel.origins
+          examples:
+            - https://desk.shop.example
+          maxLength: 256
+          minLength: 1
+          type: string
+      required:
+        - order_no
+        - origin
+      type: object
     PasswordChange:
       additionalProperties: false
       properties:
@@ -12100,6 +12148,8 @@ components:
           type: string
         dataschema:
           type: string
+        entry:
+          type: string
         external:
           type: string
         id:
@@ -17488,6 +17538,78 @@ paths:
         - users
       x-roles:
         - platform
+  /v1/merchants/{merchant}/panel-links:
+    post:
+      description: The link opens once, within five minutes. For an hour, the panel then lets the actor pay on this order and ticket, and do nothing else.
+      operationId: create-panel-link
+      parameters:
+        - description: Merchant ID
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/PanelLinkRequest"
+        required: true
+      responses:
+        "201":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PanelLink"
+          description: Created
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "408":
+          $ref: "#/components/responses/RequestTimeout"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "413":
+          $ref: "#/components/responses/RequestEntityTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "501":
+          $ref: "#/components/responses/NotImplemented"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Create a link to the pay panel
+      tags:
+        - payouts
+      x-abilities:
+        - request-payouts
+      x-permission: view
+      x-roles:
+        - owner
+        - agent
   /v1/merchants/{merchant}/past:
     get:
       description: Returns the wallet, accounts, quotas and usage, policy and open payouts as they were at that time. With since, also returns the changes since then.
