@@ -35,6 +35,9 @@ var (
 // heifBrands identify the photos of phones, after "ftyp" in the first box (ISO/IEC 23008-12).
 var heifBrands = []string{"heic", "heix", "heim", "heis", "hevc", "hevx", "mif1", "msf1"}
 
+// pdfHeaderWithin is how many bytes PDF readers search for the header.
+const pdfHeaderWithin = 1024
+
 // MediaTypeOf detects the type of a file by its signature; "" if it is none that can be attached.
 func MediaTypeOf(content []byte) string {
 	if t := http.DetectContentType(content); extensions[t] != nil {
@@ -42,6 +45,11 @@ func MediaTypeOf(content []byte) string {
 	}
 	if bytes.HasPrefix(content, []byte("{")) {
 		return JSON
+	}
+	// Markup and archives that merely contain a PDF are none.
+	lead, _, found := bytes.Cut(content[:min(len(content), pdfHeaderWithin)], []byte("%PDF-"))
+	if t := http.DetectContentType(lead); found && !bytes.Contains(lead, []byte("<")) && (strings.HasPrefix(t, "text/plain") || t == "application/octet-stream") {
+		return PDF
 	}
 	return ""
 }

@@ -195,6 +195,13 @@ func TestCheckUpload(t *testing.T) {
 		"<html>%PDF-1.7": ErrType,
 		`{"statement": "looks like the ledger's own"}`: ErrType,
 		"PK\x03\x04": ErrType,
+
+		"\xef\xbb\xbf%PDF-1.4":              PDF,
+		"\r\n\x00%PDF-1.4":                  PDF,
+		"Content-Length: 8\r\n\r\n%PDF-1.4": PDF,
+		"PK\x03\x04a.pdf%PDF-1.4":           ErrType,
+		"<svg>%PDF-1.4":                     ErrType,
+		strings.Repeat(" ", 1024) + "%PDF-": ErrType,
 	} {
 		if got, err := CheckUpload([]byte(content)); got != want && err != want {
 			t.Errorf("%q: got %q, %v; want %v", content, got, err, want)
