@@ -4,12 +4,12 @@ import (
 	"context"
 	"errors"
 	"net/url"
-	"os"
 	"strings"
 	"time"
 
 	"github.com/nats-io/nats.go"
 
+	"github.com/amends-ledger/amends/internal/namedfile"
 	"github.com/amends-ledger/amends/internal/storage/backoff"
 )
 
@@ -38,11 +38,9 @@ func (c Cluster) Check() error {
 		if file == "" {
 			continue
 		}
-		f, err := os.Open(file)
-		if err != nil {
+		if _, err := namedfile.Read(file, namedfile.Small); err != nil {
 			return err
 		}
-		_ = f.Close() // nothing was written
 	}
 	return nil
 }

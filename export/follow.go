@@ -5,8 +5,9 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"os"
 	"reflect"
+
+	"github.com/amends-ledger/amends/internal/namedfile"
 )
 
 // ErrNotBefore says that an export does not go on where another one ended: together
@@ -16,7 +17,7 @@ var ErrNotBefore = errors.New("cannot continue from this manifest")
 // ReadManifest reads the manifest beside a file. Its Filter is what JSON made of it.
 func ReadManifest(path string) (Manifest, error) {
 	var m Manifest
-	b, err := os.ReadFile(path)
+	b, err := namedfile.Read(path, namedfile.Small)
 	if err != nil {
 		return m, err
 	}

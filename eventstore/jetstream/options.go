@@ -12,6 +12,7 @@ import (
 
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/distant"
+	"github.com/amends-ledger/amends/internal/namedfile"
 )
 
 const (
@@ -111,6 +112,11 @@ func (o Options) withDefaults() (Options, error) {
 		urls[i] = u.String()
 	}
 	o.Connect = func(options ...nats.Option) (*nats.Conn, error) {
+		for _, file := range []string{o.Credentials, o.CA} { // the client reads them without a limit
+			if _, err := namedfile.Read(file, namedfile.Small); errors.Is(err, namedfile.ErrTooLarge) || errors.Is(err, namedfile.ErrDirectory) {
+				return nil, err
+			}
+		}
 		if o.Credentials != "" {
 			options = append(options, nats.UserCredentials(o.Credentials))
 		}

@@ -5,12 +5,12 @@ import (
 	"crypto/x509"
 	"fmt"
 	"net/url"
-	"os"
 	"strings"
 
 	"github.com/EventStore/EventStore-Client-Go/v4/esdb"
 
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/namedfile"
 )
 
 // IsAddress reports whether an address has a scheme of KurrentDB or EventStoreDB.
@@ -85,7 +85,7 @@ func tlsConfig(c *esdb.Configuration, ca string) (*tls.Config, error) {
 	}
 	t := &tls.Config{MinVersion: tls.VersionTLS12, InsecureSkipVerify: c.SkipCertificateVerification, RootCAs: c.RootCAs}
 	if ca != "" {
-		pem, err := os.ReadFile(ca)
+		pem, err := namedfile.Read(ca, namedfile.Small)
 		if err != nil { // not wrapped: to callers, fs.ErrNotExist means that there is no log
 			return nil, fmt.Errorf("store.ca: %v: %w", err, eventstore.ErrInvalid)
 		}
@@ -95,7 +95,7 @@ func tlsConfig(c *esdb.Configuration, ca string) (*tls.Config, error) {
 		}
 	}
 	if c.UserCertFile != "" {
-		cert, err := tls.LoadX509KeyPair(c.UserCertFile, c.UserKeyFile)
+		cert, err := namedfile.KeyPair(c.UserCertFile, c.UserKeyFile)
 		if err != nil {
 			return nil, fmt.Errorf("userCertFile and userKeyFile: %v: %w", err, eventstore.ErrInvalid)
 		}

@@ -21,6 +21,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/namedfile"
 	"github.com/amends-ledger/amends/projections/records"
 )
 
@@ -164,7 +165,7 @@ func (a *app) auditWitnesses() *cobra.Command {
 
 // keysIn reads a file of public keys: the ledger's, and then those of witnesses.
 func (a *app) keysIn(name string) (ledger audit.Public, witnesses []*witness.Key, err error) {
-	b, err := os.ReadFile(name)
+	b, err := namedfile.Read(name, namedfile.Small)
 	if err != nil {
 		return ledger, nil, problem.Usage("--key: %v", err)
 	}
@@ -194,7 +195,7 @@ func (a *app) readEvidence(name string) ([]byte, error) {
 	if name == "-" {
 		return io.ReadAll(io.LimitReader(a.In, 2*bundle.MaxBytes))
 	}
-	b, err := os.ReadFile(name)
+	b, err := namedfile.Read(name, 2*bundle.MaxBytes)
 	if err != nil {
 		return nil, problem.Usage("%v", err)
 	}

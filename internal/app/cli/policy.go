@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"os"
 	"slices"
 
 	"github.com/spf13/cobra"
@@ -18,6 +17,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/cli/print"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/namedfile"
 	"github.com/amends-ledger/amends/policy"
 )
 
@@ -126,7 +126,7 @@ func (a *app) printPolicy(found types.PolicyVersion, err error) error {
 
 // readPolicy reads a document; mistakes in it are an error.
 func readPolicy(file string) (name string, p domain.Policy, err error) {
-	data, err := os.ReadFile(file)
+	data, err := namedfile.Read(file, namedfile.Small)
 	if errors.Is(err, fs.ErrNotExist) {
 		return "", p, problem.Usage("file %s not found", file)
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/amends-ledger/amends/audit"
 	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/namedfile"
 	"github.com/amends-ledger/amends/projections"
 )
 
@@ -56,7 +57,7 @@ func (f *inspection) compareTree(ctx context.Context, tree *audit.Tree, seals *a
 	if f.o.Checkpoint == "" {
 		return nil
 	}
-	b, err := os.ReadFile(f.o.Checkpoint)
+	b, err := namedfile.Read(f.o.Checkpoint, namedfile.Small)
 	if err != nil {
 		return err
 	}

@@ -13,6 +13,7 @@ import (
 
 	"github.com/amends-ledger/amends/audit"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/namedfile"
 	"github.com/amends-ledger/amends/internal/storage/safefile"
 	"github.com/amends-ledger/amends/internal/vfs"
 )
@@ -150,7 +151,7 @@ func (h Home) ReadSecrets() (s Secrets, err error) { return ReadSecretsFile(h.Se
 
 // ReadSecretsFile reads secrets from anywhere.
 func ReadSecretsFile(name string) (s Secrets, err error) {
-	b, err := os.ReadFile(name)
+	b, err := namedfile.Read(name, namedfile.Small)
 	if err != nil {
 		return s, fmt.Errorf("read secrets: %w", err)
 	}

@@ -18,6 +18,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/internal/namedfile"
 	"github.com/amends-ledger/amends/internal/pgsql"
 	"github.com/amends-ledger/amends/internal/storage/bucket"
 	"github.com/amends-ledger/amends/internal/storage/safefile"
@@ -213,6 +214,8 @@ func Of(err error) *Problem {
 		}
 	case errors.As(err, &p):
 		return p
+	case errors.Is(err, namedfile.ErrDirectory), errors.Is(err, namedfile.ErrTooLarge):
+		return Of(Usage("%v", err))
 	case errors.As(err, &mistakes):
 		p = &Problem{Exit: ExitUsage, Code: "BAD_INPUT", Message: "the input has errors; nothing was written", More: mistakes.More}
 		for _, m := range mistakes.First {

@@ -6,6 +6,8 @@ import (
 	"os"
 	"sync"
 	"time"
+
+	"github.com/amends-ledger/amends/internal/namedfile"
 )
 
 // certEvery is how often somebody looks whether the certificate was renewed.
@@ -49,7 +51,7 @@ func (c *renewedCert) read() error {
 	if changed == c.changed {
 		return nil
 	}
-	pair, err := tls.LoadX509KeyPair(c.cert, c.key)
+	pair, err := namedfile.KeyPair(c.cert, c.key)
 	if err != nil {
 		return err
 	}

@@ -25,6 +25,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/app/tune"
 	"github.com/amends-ledger/amends/internal/callout"
+	"github.com/amends-ledger/amends/internal/namedfile"
 	"github.com/amends-ledger/amends/orders"
 )
 
@@ -261,7 +262,7 @@ func (o *Options) Check() error {
 		return err
 	}
 	if o.Cert != "" {
-		if _, err := tls.LoadX509KeyPair(o.Cert, o.Key); err != nil {
+		if _, err := namedfile.KeyPair(o.Cert, o.Key); err != nil {
 			return problem.Usage("load the TLS certificate: %v", err)
 		}
 	}

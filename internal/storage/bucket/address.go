@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"net/url"
-	"os"
 	"path"
 	"slices"
 	"strings"
@@ -15,6 +14,7 @@ import (
 	"github.com/minio/minio-go/v7/pkg/s3utils"
 
 	"github.com/amends-ledger/amends/internal/callout"
+	"github.com/amends-ledger/amends/internal/namedfile"
 )
 
 // s3Address is a parsed s3:// address.
@@ -93,7 +93,7 @@ func parseAddress(address string, env func(string) string) (a s3Address, err err
 // an instance metadata service or to files in the home directory.
 func (a s3Address) credentials(env func(string) string) (*credentials.Credentials, error) {
 	if a.credentialsFile != "" {
-		text, err := os.ReadFile(a.credentialsFile)
+		text, err := namedfile.Read(a.credentialsFile, namedfile.Small)
 		if err != nil {
 			return nil, fmt.Errorf("read credentials: %v", err) // not wrapped: fs.ErrNotExist means a missing object
 		}

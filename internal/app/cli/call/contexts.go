@@ -16,6 +16,7 @@ import (
 
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/namedfile"
 	"github.com/amends-ledger/amends/internal/storage/safefile"
 	"github.com/amends-ledger/amends/internal/vfs"
 )
@@ -168,7 +169,7 @@ func (s Server) Client(o client.Options, now func() time.Time) (*client.Client, 
 
 // certificates are the authorities in a PEM file, and no others.
 func certificates(name string) (*x509.CertPool, error) {
-	b, err := os.ReadFile(name)
+	b, err := namedfile.Read(name, namedfile.Small)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, problem.Usage("file %s not found", name)
 	}

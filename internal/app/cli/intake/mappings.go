@@ -18,6 +18,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/format/sheet/columns"
+	"github.com/amends-ledger/amends/internal/namedfile"
 	"github.com/amends-ledger/amends/internal/workflow/importer"
 )
 
@@ -54,7 +55,7 @@ func (a *App) keptMappings() (all []*columns.Layout, err error) {
 }
 
 func readMapping(name string) (*columns.Layout, error) {
-	text, err := os.ReadFile(name)
+	text, err := namedfile.Read(name, namedfile.Small)
 	if err != nil {
 		return nil, problem.Usage("read %s: %v", name, errors.Unwrap(err))
 	}

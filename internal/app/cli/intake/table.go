@@ -3,7 +3,6 @@ package intake
 import (
 	"errors"
 	"fmt"
-	"os"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -11,6 +10,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/format/sheet/codepage"
+	"github.com/amends-ledger/amends/internal/namedfile"
 	"github.com/amends-ledger/amends/internal/workflow/importer"
 )
 
@@ -34,7 +34,7 @@ func (a *App) take(name string, form importer.Form, said tableFlags) (*importer.
 	if err != nil {
 		return nil, err
 	}
-	file, err := os.Open(name)
+	file, err := namedfile.Open(name)
 	if err != nil {
 		return nil, problem.Usage("read %s: %v", name, errors.Unwrap(err))
 	}

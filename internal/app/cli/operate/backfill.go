@@ -21,6 +21,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/cli/print"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/format/sheet/codepage"
+	"github.com/amends-ledger/amends/internal/namedfile"
 )
 
 // BackfillCommand sends the payouts of the past through the ledger.
@@ -82,7 +83,7 @@ func (a *App) planFiles(plan, data, encoding string) backfill.Files {
 	return backfill.Files{Open: openFile, Plan: plan, Data: data, Encoding: encoding, Lang: string(a.Lang())}
 }
 
-func openFile(name string) (io.ReadCloser, error) { return os.Open(name) }
+func openFile(name string) (io.ReadCloser, error) { return namedfile.Open(name) }
 
 // backfill sends a plan through the ledger, by the process that serves it if there is one.
 func (a *App) backfill(ctx context.Context, files backfill.Files) error {

@@ -20,6 +20,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/offsite"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/namedfile"
 	"github.com/amends-ledger/amends/internal/storage/overlay"
 )
 
@@ -238,7 +239,7 @@ func publicKeyOf(s *backup.Set, keyFile string) (audit.Public, error) {
 	if keyFile == "" {
 		return audit.ParsePublic(s.Key)
 	}
-	b, err := os.ReadFile(keyFile)
+	b, err := namedfile.Read(keyFile, namedfile.Small)
 	if err != nil {
 		return audit.Public{}, err
 	}

@@ -17,6 +17,7 @@ import (
 	"github.com/amends-ledger/amends/eventstore/segment"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/namedfile"
 	"github.com/amends-ledger/amends/internal/storage/overlay"
 	"github.com/amends-ledger/amends/internal/vfs"
 )
@@ -256,7 +257,7 @@ func (r *restorer) findBounds(dest string) error {
 	if err := r.boundByNewest(); err != nil || r.o.checkpoint == "" {
 		return err
 	}
-	b, err := os.ReadFile(r.o.checkpoint)
+	b, err := namedfile.Read(r.o.checkpoint, namedfile.Small)
 	if err != nil {
 		return err
 	}

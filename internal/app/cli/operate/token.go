@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"slices"
 	"strings"
 	"time"
@@ -23,6 +22,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/cli/print"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/namedfile"
 )
 
 // The files below are the API's, and no part of the ledger: verbs on them work
@@ -236,7 +236,7 @@ func (a *App) tokenCheck() *cobra.Command {
 func (a *App) tokenFrom(name string) (string, error) {
 	in := a.In
 	if name != "-" {
-		f, err := os.Open(name)
+		f, err := namedfile.Open(name)
 		if err != nil {
 			return "", problem.Usage("%v", err)
 		}

@@ -21,6 +21,7 @@ import (
 	"github.com/amends-ledger/amends/audit/witness"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/callout"
+	"github.com/amends-ledger/amends/internal/namedfile"
 	"github.com/amends-ledger/amends/internal/storage/safefile"
 	"github.com/amends-ledger/amends/internal/vfs"
 )
@@ -86,9 +87,14 @@ func (a *App) runWitness(ctx context.Context, o *witnessOptions) error {
 	case o.cert == "" && !callout.Loopback(host):
 		return problem.Usage("--listen %s is not a loopback address, and ledgers connect only over HTTPS: add --tls-cert and --tls-key, or listen on loopback behind a TLS proxy", o.listen)
 	}
+	if o.cert != "" {
+		if _, err := namedfile.KeyPair(o.cert, o.key); err != nil {
+			return problem.Usage("load the TLS certificate: %v", err)
+		}
+	}
 	var logs []audit.Public
 	for _, name := range o.ledgers {
-		b, err := os.ReadFile(name)
+		b, err := namedfile.Read(name, namedfile.Small)
 		if err != nil {
 			return problem.Usage("--ledger: %v", err)
 		}

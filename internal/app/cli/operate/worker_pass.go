@@ -3,12 +3,13 @@ package operate
 import (
 	"errors"
 	"log/slog"
-	"os"
 	"strings"
 	"sync"
 	"time"
 
 	"github.com/nats-io/nats.go"
+
+	"github.com/amends-ledger/amends/internal/namedfile"
 )
 
 // workersPass is what lets a worker in at the service's NATS server. A token lives for hours and
@@ -34,7 +35,7 @@ func (p *workersPass) read() error {
 	if p.file == "" {
 		return nil
 	}
-	text, err := os.ReadFile(p.file)
+	text, err := namedfile.Read(p.file, namedfile.Small)
 	if err != nil {
 		return err
 	}
