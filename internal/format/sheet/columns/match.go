@@ -169,7 +169,7 @@ func columnsNamed(row cell.Row, names []string, heading string, exact bool) []in
 		if names[i] == name {
 			same = append(same, i)
 		}
-		if row[i].Text == heading {
+		if row[i].Text == heading && names[i] == name { // an ignored column has no name
 			spelled = append(spelled, i)
 		}
 	}
