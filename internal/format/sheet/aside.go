@@ -58,6 +58,13 @@ func (t *Table) aside(row cell.Row, used []usedColumn) int {
 	return aRow
 }
 
+// report passes a row to Skipped.
+func (t *Table) report(row cell.Row) {
+	if t.Skipped != nil && !row.Empty() {
+		t.Skipped(row)
+	}
+}
+
 // usedColumn is a column that a field is read from.
 type usedColumn struct {
 	index   int

@@ -13,7 +13,7 @@ func (t *Table) EachRaw(row func(cell.Row)) error {
 	if t.source == nil {
 		return nil
 	}
-	rows, err := t.source.begin()
+	rows, err := t.begin()
 	if err != nil {
 		return err
 	}

@@ -1,8 +1,10 @@
 package sheet
 
 import (
+	"strconv"
 	"strings"
 	"time"
+	"unicode"
 
 	"github.com/amends-ledger/amends/internal/format/sheet/cell"
 	"github.com/amends-ledger/amends/internal/format/sheet/columns"
@@ -66,6 +68,25 @@ func (r *Row) Text(field string) string {
 	return said
 }
 
+// CheckControls rejects a control character within a field's text. A note may have tabs and line breaks.
+func (r *Row) CheckControls(field string, note bool) error {
+	text := r.Text(field)
+	if strings.ContainsFunc(text, func(c rune) bool { return unicode.IsControl(c) && (!note || !unicode.IsSpace(c)) }) {
+		return fault.New("cell.control", "text", strconv.Quote(text))
+	}
+	return nil
+}
+
+// Texts are the texts of all columns of a field that are not empty, in order of preference.
+func (r *Row) Texts(field string) (all []string) {
+	for _, i := range r.Table.match.Index[field] {
+		if text, _ := r.Cells[i].Said(); !r.nothing(r.Cells[i]) {
+			all = append(all, text)
+		}
+	}
+	return all
+}
+
 // Reference is a field that names something by its digits and letters.
 func (r *Row) Reference(field string) (string, error) {
 	text, err := r.Table.habits.names[field].Reference(r.Cell(field))
@@ -76,6 +97,11 @@ func (r *Row) Reference(field string) (string, error) {
 func (r *Row) Amount(field, currency string, decimals int) (cell.Amount, error) {
 	a, err := r.Table.habits.numbers.Amount(r.Cell(field), currency, decimals)
 	return a, r.Table.noteDoubt(err)
+}
+
+// AmountIn reads an amount outside the columns, such as in a title, with the file's decimal separator.
+func (t *Table) AmountIn(text string) (cell.Amount, error) {
+	return t.habits.numbers.Amount(cell.Cell{Text: text}, "", 2)
 }
 
 // Time is a field that is a time, in zone where it has no offset. wall is what the cell

@@ -35,11 +35,12 @@ type Options struct {
 
 // Passed counts what was passed over.
 type Passed struct {
-	Titles  int      // rows above the header that say something
-	Totals  int      // rows of sums
-	Remarks int      // other rows that are no part of the table
-	Hidden  int      // rows that a filter of a workbook hides: they are read
-	Unused  []string // headings of columns that nobody asked for
+	Titles    int      // rows above the header that say something
+	Totals    int      // rows of sums
+	Remarks   int      // other rows that are no part of the table
+	Continued int      // rows that were joined to the row above
+	Hidden    int      // rows that a filter of a workbook hides: they are read
+	Unused    []string // headings of columns that nobody asked for
 }
 
 // Table is a table whose header was found. It can be read as often as needed.
@@ -54,6 +55,10 @@ type Table struct {
 	// Lenient makes Each accept rows that differ from the header in empty cells at their end, and
 	// texts with lost characters: banks cut remarks in the middle of a character.
 	Lenient bool
+	// Continued is the field whose text may continue on the following rows, if any.
+	Continued string
+	// Skipped, if set, receives the titles, totals and remarks that Each passes over.
+	Skipped func(cell.Row)
 
 	o       Options
 	content *pack.Content
@@ -224,7 +229,7 @@ func (t *Table) Each(row func(*Row) error, wrong func(Mistake)) error {
 
 // EachUntil is Each with a wrong that can end the reading too, by returning an error.
 func (t *Table) EachUntil(row func(*Row) error, wrong func(Mistake) error) error {
-	rows, err := t.source.begin()
+	rows, err := t.begin()
 	if err != nil {
 		return err
 	}
@@ -248,10 +253,17 @@ func (t *Table) EachUntil(row func(*Row) error, wrong func(Mistake) error) error
 			}
 			return nil
 		}
+		if read < t.skip-1 {
+			t.report(cells)
+		}
 		if read < t.skip || cells.Empty() {
 			continue
 		}
-		switch t.aside(cells, used) {
+		kind := t.aside(cells, used)
+		if kind != aRow {
+			t.report(cells)
+		}
+		switch kind {
 		case aTotal:
 			t.Passed.Totals++
 			continue
@@ -298,6 +310,7 @@ func (t *Table) rest(rows reading) error {
 			return nil
 		}
 		if !cells.Empty() {
+			t.report(cells)
 			t.Passed.Remarks++
 		}
 	}
