@@ -187,6 +187,11 @@ func (t *tableRows) add(v *visit, r *sheet.Row) {
 	if r.Text("reason") == "" {
 		wrong("reason", errors.New(v.say("several.reason.missing")))
 	}
+	for _, f := range payoutFields {
+		if f.Kind == columns.Text {
+			wrong(f.Name, r.CheckControls(f.Name, strings.HasSuffix(f.Name, "_note")))
+		}
+	}
 	payee, err := t.payee(v, r)
 	wrong("payee", err)
 	if len(t.mistakes) > before {

@@ -14,10 +14,13 @@ func TestPastedTable(t *testing.T) {
 	owner.lang = string(lang)
 	check := func(table string) shown { return owner.post(Root+"/several", "do", "judge", "table", table) }
 	for table, want := range map[string]string{
-		"o1,5,补运费\no2,abc,补差价": say(lang, "fault.amount.not", "text", ""),
-		"o1,5,补运费\no2,5":       say(lang, "several.columns"),
-		"o1,5,补运费\no2,5,":      say(lang, "several.reason.missing"),
-		"\no2，0，补差价":           say(lang, "pay.amount.positive"),
+		"o1,5,补运费\no2,abc,补差价":                              say(lang, "fault.amount.not", "text", ""),
+		"o1,5,补运费\no2,5":                                    say(lang, "several.columns"),
+		"order_no,amount,reason,customer\no1,5,补运费,a\x1bb":  say(lang, "fault.cell.control", "text", ""),
+		"order_no,amount,reason,rail_note\no1,5,补运费,a\x1bb": say(lang, "fault.cell.control", "text", ""),
+
+		"o1,5,补运费\no2,5,": say(lang, "several.reason.missing"),
+		"\no2，0，补差价":      say(lang, "pay.amount.positive"),
 	} {
 		got := errorsOn(t, check(table))
 		if !strings.Contains(got, say(lang, "several.line", "line", 2)) || !strings.Contains(got, want) {

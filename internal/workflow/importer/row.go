@@ -2,9 +2,7 @@ package importer
 
 import (
 	"strconv"
-	"strings"
 	"time"
-	"unicode"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
@@ -53,11 +51,14 @@ func (r Row) tooLong(field string) {
 // OneLine is a text of one line, such as a customer's account: one with a character that can't
 // be seen would be another person's.
 func (r Row) OneLine(field string) string {
-	said := r.Text(field)
-	if strings.ContainsFunc(said, unicode.IsControl) {
-		r.fault(field, fault.New("cell.control", "text", strconv.Quote(said)))
-	}
-	return said
+	r.fault(field, r.CheckControls(field, false))
+	return r.Text(field)
+}
+
+// Note is free text, which may have several lines.
+func (r Row) Note(field string) string {
+	r.fault(field, r.CheckControls(field, true))
+	return r.Text(field)
 }
 
 // signed is an amount, and whether it has a sign that says less than nothing.

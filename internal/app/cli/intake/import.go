@@ -169,7 +169,7 @@ func requestsIn(s *call.Session, in *importer.Table, rows []importer.Row) ([]typ
 func requestOf(r importer.Row, currency domain.Currency) types.PayoutRequest {
 	q := types.PayoutRequest{
 		OrderNo: r.ID("order_no"), Customer: r.OneLine("customer"), Payee: r.Payee(), Entry: batchEntry, Earlier: strings.ToUpper(r.OneLine("earlier")), External: r.OneLine("external"),
-		BuyerNote: r.Text("buyer_note"), RailNote: r.Text("rail_note"), InternalNote: r.Text("internal_note"),
+		BuyerNote: r.Note("buyer_note"), RailNote: r.Note("rail_note"), InternalNote: r.Note("internal_note"),
 	}
 	q.Reason, _ = importer.Coded(explain.Reason, r.OneLine("reason"), importer.Reasons...)
 	if no := r.Text("payout_no"); no != "" && r.Text("status") != string(domain.Refused) && r.Text("status") != "FAULT" {

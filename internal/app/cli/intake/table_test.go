@@ -57,6 +57,8 @@ func TestMistakesHavePlaces(t *testing.T) {
 	for _, test := range []struct{ name, text, want string }{
 		{"behind wide characters", "order_no,amount,reason\n訂單一,\"1,000.0.0\",shipping\n", `2:5: amount: "1,000\.0\.0"`},
 		{"behind a line break in a cell", "order_no,buyer_note,amount,reason\no1,\"謝\n謝您\",$5,shipping\n", `3:5: amount: "\$5".*USD.*CNY`},
+		{"DEL in an order number", "order_no,amount,reason\no\x7f1,3.00,shipping\n", `2:1: order_no: "o\\x7f1"`},
+		{"an escape sequence in a note", "order_no,amount,reason,rail_note\no1,3.00,shipping,a\x1b[2J\n", `2:18: rail_note: "a\\x1b`},
 		{"less than nothing", "order_no,amount,reason\no1,-3.00,shipping\n", `2:4: amount: "-3\.00"`},
 		{"a row that was asked for", "payout_no,order_no,amount,reason,status\nP1,o1,3.00,shipping,PAID\nP2,o1,3.00,shipping,REFUSED\n", `2:1: payout_no: .*P1`},
 		{"an amount of another currency", "order_no,amount,reason,currency\no1,3.00,shipping,eur\n", `2:18: currency: EUR.*CNY`},

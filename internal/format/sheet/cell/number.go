@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+	"unicode"
 
 	"github.com/amends-ledger/amends/internal/format/sheet/fault"
 )
@@ -29,7 +30,7 @@ func (c Cell) Reference() (string, error) {
 	if err := notValue(s); err != nil {
 		return "", err
 	}
-	if strings.ContainsFunc(s, func(r rune) bool { return r < ' ' }) {
+	if strings.ContainsFunc(s, unicode.IsControl) {
 		return "", fault.New("cell.control", "text", strconv.Quote(s))
 	}
 	if shortened.MatchString(s) && (!meant || strings.Contains(s, ".")) {
