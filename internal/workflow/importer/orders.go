@@ -8,11 +8,13 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode"
 	"unicode/utf8"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/person"
 	"github.com/amends-ledger/amends/internal/format/sheet"
 	"github.com/amends-ledger/amends/internal/format/sheet/columns"
 	"github.com/amends-ledger/amends/internal/format/sheet/fault"
@@ -180,6 +182,9 @@ func (r *Orders) read(row Row, before *fileOrder) (o fileOrder, ok bool) {
 		return o, false
 	case part && row.Text("total") == "": // Shopify says the order's own only once
 		before.addItem(row.Text("item"))
+		if before.account == "" {
+			before.account = row.customer()
+		}
 		return o, false
 	}
 	currency := row.Currency(r.Currency, "total")
@@ -195,9 +200,9 @@ func (r *Orders) read(row Row, before *fileOrder) (o fileOrder, ok bool) {
 	if !row.namesCurrency() {
 		o.keep = append(o.keep, "currency")
 	}
-	o.account, o.payee, o.Version = row.OneLine("customer"), row.Payee(), row.Text("version")
+	o.account, o.payee, o.Version = row.customer(), row.Payee(), row.OneLine("version")
 	o.addItem(row.Text("item"))
-	o.State = row.Text("state") // a policy may map the source's own words
+	o.State = row.OneLine("state") // a policy may map the source's own words
 	if at := row.Text("cancelled_at"); at != "" && !slices.Contains(notCancelled, domain.FoldWord(at)) {
 		o.State = domain.OrderCancelled
 	}
@@ -212,6 +217,23 @@ func (r *Orders) read(row Row, before *fileOrder) (o fileOrder, ok bool) {
 		row.Errorf("order_no", "%s", r.in.Say("order.twice", "order", o.ID, "line", before.line))
 	}
 	return o, false
+}
+
+// customer is the first of the row's customer columns that identifies someone, or else a masked name.
+func (r Row) customer() string {
+	const none = "null" // Taobao's empty Alipay account
+	first := r.OneLine("customer")
+	if first == none {
+		return ""
+	}
+	if person.Masked(first) {
+		for _, text := range r.Texts("customer") {
+			if !person.Masked(text) && text != none && !strings.ContainsFunc(text, unicode.IsControl) {
+				return text
+			}
+		}
+	}
+	return first
 }
 
 // notCancelled are what a yes-or-no column under the heading "Cancelled" says of a live order.
@@ -236,6 +258,10 @@ func (o *fileOrder) addItem(text string) {
 // are parts of it, or say the same.
 func (o *fileOrder) join(part fileOrder, together string) bool {
 	o.account, o.payee = cmp.Or(o.account, part.account), cmp.Or(o.payee, part.payee)
+	if o.State == "" && (together == columns.Same || !part.dead) { // one cancelled item does not cancel the order
+		o.State = part.State
+	}
+	o.PlacedAt, o.CompletedAt = cmp.Or(o.PlacedAt, part.PlacedAt), cmp.Or(o.CompletedAt, part.CompletedAt)
 	o.addItem(part.item)
 	switch together {
 	case columns.Same:

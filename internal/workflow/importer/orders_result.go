@@ -27,6 +27,12 @@ type OrderResult struct {
 	Erased        int `json:"erased_customers"`     // orders from before their customer's erasure, stored without the accounts
 	Returned      int `json:"returned_customers"`   // orders placed after their customer's erasure
 
+	// Orders for which the file lacks a fact that a rule needs.
+	NoCustomer int `json:"without_customer"`
+	NoDate     int `json:"without_date"`
+	NoState    int `json:"without_state"`
+	NoRefunds  int `json:"without_refunds"`
+
 	Unregistered string `json:"unregistered_merchant,omitempty"` // the merchant, if it is not registered
 
 	firstAssumed, firstOver, firstUnknown, firstKept, firstProtected string // order numbers, as examples
@@ -59,6 +65,22 @@ func (r *OrderResult) note(o fileOrder, policies []domain.Policy) {
 	}
 }
 
+// noteMissing counts the facts that an order lacks. In a file that shows refunds, an empty cell means none.
+func (r *OrderResult) noteMissing(o fileOrder, showsRefunds bool) {
+	if o.account == "" {
+		r.NoCustomer++
+	}
+	if o.PlacedAt.IsZero() && o.CompletedAt.IsZero() {
+		r.NoDate++
+	}
+	if o.State == "" {
+		r.NoState++
+	}
+	if !showsRefunds {
+		r.NoRefunds++
+	}
+}
+
 // maxUnknown is how many words an import names: a column with more holds something else.
 const maxUnknown = 20
 
@@ -87,15 +109,18 @@ func (r *OrderResult) Warnings(in *Table) (all []string) {
 		}
 		all = append(all, in.Say("orders.unknown", "states", strings.Join(quoted, ", ")))
 	}
-	if r.Masked > 0 {
-		all = append(all, in.Say("orders.masked", "n", r.Masked))
+	count := func(key string, n int) {
+		if n > 0 {
+			all = append(all, in.Say(key, "n", n))
+		}
 	}
-	if r.Erased > 0 {
-		all = append(all, in.Say("orders.erased", "n", r.Erased))
-	}
-	if r.Returned > 0 {
-		all = append(all, in.Say("orders.returned", "n", r.Returned))
-	}
+	count("orders.masked", r.Masked)
+	count("orders.no_customer", r.NoCustomer)
+	count("orders.no_date", r.NoDate)
+	count("orders.no_state", r.NoState)
+	count("orders.no_refunds", r.NoRefunds)
+	count("orders.erased", r.Erased)
+	count("orders.returned", r.Returned)
 	if r.Assumed > 0 {
 		all = append(all, in.Say("orders.assumed", "n", r.Assumed, "order", r.firstAssumed))
 	}

@@ -95,8 +95,10 @@ func (b *batches) receive() error {
 // requests calls send once for each order, and notes in done what the user should know of it.
 func (r *Orders) requests(done *OrderResult, send func(types.OrderPut) error) error {
 	missing := r.missingFacts()
+	showsRefunds := r.in.RefundRows() || slices.ContainsFunc([]string{"refunded", "refund_items", "refund_state"}, r.in.Has)
 	add := func(o fileOrder) error {
 		done.note(o, r.policies)
+		done.noteMissing(o, showsRefunds)
 		request := r.request(o, missing)
 		delete(r.refunds, o.ID)
 		return send(request)

@@ -78,6 +78,8 @@ func (r Row) understood(zone *time.Location, currency domain.Currency) (all []Pr
 			switch f.Name {
 			case "currency":
 				u.Taken = c.Currency()
+			case "customer":
+				u.Taken = r.customer()
 			case "state":
 				u.Taken = domain.OrderState(u.Taken)
 			case "reason":

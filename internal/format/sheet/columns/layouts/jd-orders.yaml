@@ -8,7 +8,7 @@ columns:
   total: 应付金额
   item: 商品名称
   state: 订单状态
-  placed_at: 下单时间
+  placed_at: [下单时间, 付款确认时间]
   completed_at: 订单完成时间
 fixed: {currency: CNY}
 rows: same

@@ -9,7 +9,7 @@ columns:
   state: 订单状态
   refunded: 退款金额(元)
   refund_state: 售后状态
-  placed_at: 订单成交时间
+  placed_at: [订单成交时间, 支付时间]
   completed_at: 确认收货时间
 fixed: {currency: CNY}
 zone: Asia/Shanghai

@@ -10,7 +10,7 @@ columns:
   state: 订单状态
   refunded: 退款金额
   refund_state: 退款状态
-  placed_at: 订单创建时间
+  placed_at: [订单创建时间, 订单付款时间]
   completed_at: 确认收货时间
 fixed: {currency: CNY}
 rows: add

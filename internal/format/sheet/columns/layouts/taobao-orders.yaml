@@ -4,12 +4,12 @@ for: orders
 marks: [订单编号, 买家实际支付金额]
 columns:
   order_no: 订单编号
-  customer: 买家会员名
+  customer: [买家会员名, 买家昵称, 买家支付宝账号]
   total: 买家实际支付金额
   item: [宝贝标题, 商品标题]
   state: 订单状态
   refunded: 退款金额
-  placed_at: 订单创建时间
+  placed_at: [订单创建时间, 订单付款时间]
   completed_at: 确认收货时间
 fixed: {currency: CNY}
 zone: Asia/Shanghai

@@ -4,13 +4,13 @@ for: orders
 marks: [order_id, order_number, order_date, order_total]
 columns:
   order_no: [order_number, order_id]
-  customer: [customer_email, billing_email]
+  customer: [customer_email, billing_email, billing_phone]
   total: order_total
   currency: order_currency
-  state: status
+  state: [status, order_status]
   refunded: refunded_total
   refund_items: refund_items
-  placed_at: order_date
+  placed_at: [order_date, paid_date]
   completed_at: completed_date
 rows: same
 # In github.com/tristaneason/grizzlytargets, Sample_Order.csv of the plugin
