@@ -146,8 +146,14 @@ func (r *run) readStatement(ctx context.Context, b *importer.Statement, name str
 	if b.IsTradeBill() {
 		return inputError("%s is a trade bill, which lists no transfers: use the account's statement of funds", name)
 	}
-	if err := b.Resolve(ctx, &r.session); err != nil || len(b.Rows) == 0 {
+	if err := b.Resolve(ctx, &r.session); err != nil {
 		return err
+	}
+	for _, note := range b.SkippedPayouts() {
+		r.report.Check = append(r.report.Check, filepath.Base(name)+": "+note)
+	}
+	if len(b.Rows) == 0 {
+		return nil
 	}
 	merchant := r.session.Only
 	if c := r.connection(b.Rail); c != nil && len(c.Merchants) > 0 && slices.Contains(r.merchants, c.Merchants[0]) {

@@ -58,6 +58,8 @@ var StatementForm = Form{
 		{Name: "fee", Kind: columns.Amount},
 		{Name: "balance", Kind: columns.Amount},
 		{Name: "balance_change", Kind: columns.Amount}, // the signed change of the balance, where it differs from amount
+		{Name: "balance_impact"},                       // "Memo" if the row moves no money
+		{Name: "own_account"},                          // where a file has the balances of several
 	},
 }
 
@@ -83,6 +85,7 @@ type Statement struct {
 	totals     *totals                 // of an account statement; else nil
 	unsure     map[string]bool         // numbers whose rows can only be judged with the ledger; see Resolve
 	known      map[string]domain.Money // the payouts among those
+	skipped    map[skipReason][]string // the skipped rows that name a payout, for a message
 	unassigned []unassignedRow
 }
 

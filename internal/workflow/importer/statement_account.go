@@ -51,36 +51,59 @@ func (b *Statement) readAccount() error {
 		b.File.AddMistake(sheet.Mistake{Line: b.File.Header[0].Line, Col: 1, Err: fault.New("statement.amount")})
 		return nil
 	}
-	b.File.Lenient = true
+	b.File.Lenient, b.File.Continued = true, "reference"
 	signs, err := signsOf(b.File)
 	if err != nil {
 		return err
 	}
-	b.Rows, b.unsure, b.totals = nil, map[string]bool{}, &totals{}
+	b.totals = newTotals()
 	var lines []StatementRow
-	rows, err := b.File.Hold(true, func(r Row) bool { // an account has days without transactions
-		if r.Text("status") == bank.ClosingBalance {
-			b.totals.addClosingBalance(r)
-			return false
+	rows, err := b.hold(true, func(r Row) bool { // an account has days without transactions
+		line := b.readTransaction(r, signs)
+		if line.reference != "" {
+			lines = append(lines, line)
 		}
-		m := signs.movement(r)
-		b.totals.add(r, m)
-		if m.outcome == "" && m.err == nil || m.fee || b.IsTradeBill() && m.outcome == domain.LineReturned {
-			return false
-		}
-		no := b.payoutOf(r, m.outcome == domain.LineReturned)
-		if no == "" {
-			return false
-		}
-		r.fault(m.field, m.err)
-		lines = append(lines, StatementRow{reference: no, outcome: m.outcome, amount: m.field})
-		return true
+		return line.reference != ""
 	})
 	for i, r := range rows {
 		lines[i].Row = r
 	}
 	b.Rows = b.withoutFees(lines[:len(rows)])
+	if err == nil && b.File.Mistakes.Count() == 0 { // else a difference only repeats the error
+		b.totals.prove(b.File)
+	}
 	return err
+}
+
+// readTransaction accounts for one row. The result has no reference unless it is a payout's line.
+func (b *Statement) readTransaction(r Row, signs signs) StatementRow {
+	switch r.Text("status") {
+	case bank.ClosingBalance:
+		b.totals.addClosingBalance(r)
+		return StatementRow{}
+	case bank.Difference:
+		if heading := b.File.Heading("balance_change"); heading != "" {
+			b.File.AddMistake(balanceMistake(r.Line, heading, r.Text("balance_change"), r.Text("amount")))
+		}
+		return StatementRow{}
+	}
+	m, no, reason := signs.movement(r), "", asOther
+	switch {
+	case m.outcome == "" && m.err == nil:
+		reason = asUnsettled
+	case m.fee:
+		reason = asFee
+	case !b.IsTradeBill() || m.outcome != domain.LineReturned:
+		no = b.payoutOf(r, m.outcome == domain.LineReturned)
+	}
+	b.totals.add(r, m, no != "")
+	if no != "" || reason != asOther || b.IsTradeBill() { // else payoutOf has searched the row
+		b.skip(r, reason, no)
+	}
+	if no != "" {
+		r.fault(m.field, m.err)
+	}
+	return StatementRow{reference: no, outcome: m.outcome, amount: m.field}
 }
 
 // withoutFees drops the fees that only their text identifies. Since a payout's note may mention a
@@ -99,6 +122,7 @@ func (b *Statement) withoutFees(rows []StatementRow) (rest []StatementRow) {
 		}
 		if mentions[i] && (plain[transfer{r.reference, r.outcome}] || b.cannotBePayment(r)) {
 			b.totals.addFee(r)
+			b.noteSkipped(r.Line, r.reference, asFee)
 			continue
 		}
 		rest = append(rest, r)

@@ -98,8 +98,8 @@ func TestAccountStatements(t *testing.T) {
 		"statuses": {
 			"交易日期,借贷,交易金额,交易状态,摘要\n2026-12-01,借,12.30,处理中,$P\n2026-12-01,借,12.30,X9,$P\n", []string{"! line 3 交易状态"},
 		},
-		"a balance that does not add up is not reported": {
-			signed + "2026-12-01,-12.30,87.70,$P\n2026-12-02,-1.00,50.00,rent\n", []string{paid, "-13.30 +0.00 fees 0.00"},
+		"a balance that does not add up": {
+			signed + "2026-12-01,-12.30,87.70,$P\n2026-12-02,-1.00,50.00,rent\n", []string{"! line 3 余额"},
 		},
 		"a fee on another day": {signed + "2026-12-02,-0.50,,Fee for $P\n", []string{"-0.50 +0.00 fees 0.50"}},
 		"a note that mentions a fee": {

@@ -46,7 +46,7 @@ func Excerpt(file io.Reader, payout string) (lines []ExcerptLine, err error) {
 	}
 	var header cell.Row
 	if recognized {
-		header = t.Header
+		header, t.Continued = t.Header, "reference"
 	}
 	err = t.EachRaw(func(cells cell.Row) {
 		r := Row{Row: &sheet.Row{Table: t, Cells: cells}}

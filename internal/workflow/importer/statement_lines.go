@@ -24,6 +24,7 @@ func (b *Statement) Read() error {
 	if b.File.Mistakes.Count() > 0 {
 		return b.File.Err(noStatement)
 	}
+	b.Rows, b.unsure, b.skipped = nil, map[string]bool{}, map[skipReason][]string{}
 	read := b.readOutcomes
 	if b.File.IsAccount() {
 		read = b.readAccount
@@ -51,7 +52,7 @@ func (b *Statement) checkTransactionIDs() {
 
 // readOutcomes reads a table of payouts and their outcomes.
 func (b *Statement) readOutcomes() error {
-	rows, err := b.File.Hold(b.fetched(), nil)
+	rows, err := b.hold(b.fetched(), nil)
 	constant, negative := !slices.Contains(b.File.Named(), "outcome"), map[bool]bool{}
 	for _, r := range rows {
 		line := StatementRow{Row: r, reference: r.ownReference(), outcome: r.outcome(), amount: "amount"}

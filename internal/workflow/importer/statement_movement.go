@@ -16,11 +16,13 @@ import (
 
 // movement is what a row of an account statement does to the account.
 type movement struct {
-	outcome string // LinePaid for a debit, LineReturned for a credit; "" if no money moved
-	amount  cell.Amount
-	fee     bool   // its transaction type says so
-	field   string // that has the amount, or the error
-	err     error  // why the row cannot be read, which matters only if it is about a payout
+	outcome   string      // LinePaid for a debit, LineReturned for a credit; "" if no money moved
+	amount    cell.Amount // negative for a debit
+	unsettled bool        // its status does not say that money moved
+	memo      bool        // it never moves money, whatever its status
+	fee       bool        // its transaction type says so
+	field     string      // that has the amount, or the error
+	err       error       // why the row cannot be read, which matters only if it is about a payout
 }
 
 // Values of the direction field, as columns.Fold leaves them.
@@ -40,6 +42,8 @@ var (
 	unsettled = regexp.MustCompile(`(?i)^(?:PDNG|INFO|FUTR|CHANGE)$|pending|processing|transit|fail|denied|cancel|closed|unclaimed|removed|expired|held|hold|placed|void|blocked|reversed|returned|refunded|失败|不成功|关闭|撤销|冲正|退还|未|待|中$`)
 	settled   = regexp.MustCompile(`(?i)^(?:BOOK|booked|completed|success|succeeded|paid|posted|processed|cleared|settled|正常)$|成功|已`)
 	reversal  = regexp.MustCompile(`(?i)冲正|冲账|冲销|抹账|沖正|reversal|storno`)
+	// memoKind matches PayPal's memo rows in a download without the column Balance Impact.
+	memoKind = regexp.MustCompile(`^(?:Shopping Cart Item|(?:General |Void of )?Authorization|(?:Invoice|Request) (?:Sent|Received))$`)
 )
 
 // signs is how a file uses signs, which single rows do not show.
@@ -98,6 +102,20 @@ func (r Row) blank(field string) bool {
 
 func isZero(a cell.Amount) bool { return strings.Trim(a.Text, "0.") == "" }
 
+// isReversal reports whether a bank's text marks a row as one. In a provider's bill, such words
+// are an item's name or a note.
+func (r Row) isReversal() bool {
+	return !providerLayout.MatchString(r.Table.Layout.Name) && reversal.MatchString(r.allText())
+}
+
+// scale is the number of decimals of the row's currency.
+func (r Row) scale() int {
+	if scale, known := domain.Currency(r.Cell("currency").Currency()).Scale(); known {
+		return scale
+	}
+	return 2
+}
+
 // movement reads a row.
 func (s signs) movement(r Row) movement {
 	field, direction := r.side()
@@ -105,11 +123,10 @@ func (s signs) movement(r Row) movement {
 	if field == "in" && r.blank(field) {
 		return m
 	}
-	scale, known := domain.Currency(r.Cell("currency").Currency()).Scale()
-	if !known {
-		scale = 2
+	if impact := r.Text("balance_impact"); strings.EqualFold(impact, "memo") || impact == "" && memoKind.MatchString(r.Text("kind")) {
+		return movement{memo: true, unsettled: true}
 	}
-	if m.amount, m.err = r.Amount(field, "", scale); m.err != nil || isZero(m.amount) {
+	if m.amount, m.err = r.Amount(field, "", r.scale()); m.err != nil || isZero(m.amount) {
 		return m
 	}
 	debit := m.amount.Negative
@@ -120,21 +137,23 @@ func (s signs) movement(r Row) movement {
 	case direction == stripePayout || direction == stripeReversal:
 		debit = direction == stripePayout
 	case slices.Contains(debitWords, direction):
-		debit = !m.amount.Negative || !s.positiveDebits && !reversal.MatchString(r.allText())
+		debit = !m.amount.Negative || !s.positiveDebits && !r.isReversal()
 	case !slices.Contains(creditWords, direction):
 		m.field, m.err = "direction", fault.New("statement.direction", "text", strconv.Quote(r.Text("direction")))
 	}
+	m.amount.Negative = debit
 	if m.outcome = domain.LineReturned; debit {
 		m.outcome = domain.LinePaid
 	}
 	switch status := r.Text("status"); {
 	case status == "" || direction == stripeReversal: // whose status is that of the failed payout
 	case direction == stripePayout && (strings.EqualFold(status, "failed") || strings.EqualFold(status, "canceled")):
-		m.outcome = domain.LineFailed
+		m.outcome, m.unsettled = domain.LineFailed, true
 	case status == "BOOK":
 	case unsettled.MatchString(status):
-		return movement{}
+		return movement{amount: m.amount, unsettled: true}
 	case !settled.MatchString(status):
+		m.unsettled = true
 		m.field, m.err = "status", fault.New("statement.status", "text", strconv.Quote(status))
 	}
 	return m

@@ -24,6 +24,8 @@ func (b *Statement) withoutOthers(ctx context.Context, s *Session) error {
 		}
 		if p == nil || !slices.Contains(b.Besides, p.Rail) {
 			own = append(own, r)
+		} else {
+			b.noteSkipped(r.Line, r.reference, asOther)
 		}
 	}
 	b.Rows = own

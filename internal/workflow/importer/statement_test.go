@@ -19,8 +19,8 @@ func TestLongBill(t *testing.T) {
 	}
 	const (
 		head = "记账时间,微信支付业务单号,资金流水单号,业务名称,业务类型,收支类型,收支金额(元),账户结余(元),资金变更提交申请人,备注,业务凭证号\n"
-		sale = "`2026-12-01 09:00:00,`42,`43,`交易,`交易,`收入,`9.90,`99.00,`system,`,`ORDER-7\n"
-		paid = "`2026-12-01 10:00:00,`13,`44,`商家转账,`商家转账,`支出,`12.30,`86.70,`system,`,`P0123456789ABCDEFGHJK\n"
+		sale = "`2026-12-01 09:00:00,`42,`43,`交易,`交易,`收入,`9.90,`,`system,`,`ORDER-7\n"
+		paid = "`2026-12-01 10:00:00,`13,`44,`商家转账,`商家转账,`支出,`12.30,`,`system,`,`P0123456789ABCDEFGHJK\n"
 	)
 	tooMany := fmt.Sprintf(`:%d:1: .*\b%d\b`, MaxStatementRows+2, MaxStatementRows)
 	for _, test := range []struct {

@@ -6,7 +6,6 @@ import (
 	"math/big"
 	"slices"
 	"strings"
-	"time"
 	"unicode"
 
 	"github.com/amends-ledger/amends/api/types"
@@ -18,22 +17,39 @@ import (
 // figures. Nothing is booked from them.
 type totals struct {
 	byCurrency map[string]*currencyTotals // "" if the file names no currency
-	rows       int                        // transactions
-	unread     int                        // rows that are left out
+
+	// Each row is counted in one of these.
+	moved     int // transactions, including those of payouts
+	unsettled int // pending, failed, memos and those without an amount
+	summaries int // see isSummary
+	unread    int // the amount, direction or status is unclear
+
+	unchecked        int       // rows whose balance is unreadable
+	accounts         []account // in the order of the file
+	running          map[account]*runningBalance
+	opening, closing statedBalance
+}
+
+func newTotals() *totals {
+	return &totals{byCurrency: map[string]*currencyTotals{}, running: map[account]*runningBalance{}}
 }
 
 type currencyTotals struct {
-	debits, credits big.Rat
-	feeRows         big.Rat
-	feeColumn       big.Rat  // providers differ in its sign
-	closing         *big.Rat // as the file states it
-	first, last     *runningBalance
+	turnover
+	feeRows   big.Rat
+	feeColumn big.Rat    // providers differ in its sign
+	closing   *big.Rat   // as camt or MT940 states it
+	accounts  []*big.Rat // the closing balances in a table; nil where unknown
 }
 
-// runningBalance is the balance around one row.
-type runningBalance struct {
-	before, after *big.Rat
-	at            time.Time
+type turnover struct{ debits, credits big.Rat }
+
+func (t *turnover) add(change *big.Rat) {
+	if change.Sign() < 0 {
+		t.debits.Sub(&t.debits, change)
+	} else {
+		t.credits.Add(&t.credits, change)
+	}
 }
 
 func (t *totals) of(r Row, a cell.Amount) *currencyTotals {
@@ -42,9 +58,6 @@ func (t *totals) of(r Row, a cell.Amount) *currencyTotals {
 		currency = a.Currency
 	} else if _, known := domain.Currency(currency).Scale(); !known {
 		currency = ""
-	}
-	if t.byCurrency == nil {
-		t.byCurrency = map[string]*currencyTotals{}
 	}
 	if t.byCurrency[currency] == nil {
 		t.byCurrency[currency] = &currencyTotals{}
@@ -64,49 +77,71 @@ func decimal(a cell.Amount) *big.Rat {
 	return v
 }
 
-// isSummary reports whether a row has no date, like the bank's own totals below the transactions.
-func (r Row) isSummary() bool {
-	return r.Table.Has("settled_at") && !strings.ContainsFunc(r.Text("settled_at"), unicode.IsDigit)
+// decimalText has at least scale decimals.
+func decimalText(v *big.Rat, scale int) string {
+	digits, _ := v.FloatPrec()
+	return v.FloatString(max(scale, digits))
 }
 
-func (t *totals) add(r Row, m movement) {
-	if r.isSummary() {
+// isSummary reports whether a row only states a balance, or has no date, like the bank's own
+// totals. One amount with a balance is a transaction: some banks write each date only once.
+func (r Row) isSummary() bool {
+	date := r.Text("settled_at")
+	if !r.Table.Has("settled_at") || strings.ContainsFunc(date, unicode.IsDigit) {
+		return balanceRow.MatchString(r.Text("reference"))
+	}
+	oneAmount := r.blank("out") != r.blank("in") || !r.blank("amount")
+	return date != "" || !oneAmount || r.Text("balance") == "" && r.Text("balance_change") == ""
+}
+
+// add counts a row. used is true if it is a line of a payout.
+func (t *totals) add(r Row, m movement, used bool) {
+	if !used && r.isSummary() {
+		t.addSummary(r)
 		return
 	}
-	t.rows++
-	if m.outcome == "" && m.err == nil || m.outcome == domain.LineFailed {
-		return
+	change, moved := m.amount, m.outcome != "" && m.outcome != domain.LineFailed
+	if r.Text("balance_change") != "" && (moved || !m.unsettled) {
+		change, m.err = r.Amount("balance_change", "", r.scale())
+		moved = moved || !isZero(change)
 	}
-	change := m.amount
-	change.Negative = m.outcome == domain.LinePaid
-	if r.Text("balance_change") != "" {
-		change, m.err = r.Amount("balance_change", "", 2)
-	}
-	if m.err != nil {
+	switch {
+	case used || moved && m.err == nil:
+		t.moved++
+	case m.err != nil:
 		t.unread++
+	default:
+		t.unsettled++
+	}
+	if m.memo || !moved && r.Text("balance") == "" {
 		return
 	}
-	c, v := t.of(r, change), decimal(change)
-	if change.Negative {
-		c.debits.Sub(&c.debits, v)
-	} else {
-		c.credits.Add(&c.credits, v)
-	}
-	if m.fee {
-		c.feeRows.Sub(&c.feeRows, v)
-	}
+	c, s := t.of(r, change), step{change: decimal(change), fee: new(big.Rat), optional: m.unsettled}
 	if r.Text("fee") != "" {
-		fee, _ := r.Amount("fee", "", 2)
-		c.feeColumn.Add(&c.feeColumn, decimal(fee))
+		fee, _ := r.Amount("fee", "", r.scale())
+		s.fee = decimal(fee)
 	}
-	if r.Text("balance") == "" {
+	t.follow(r, c, s)
+	if !moved || m.err != nil {
 		return
 	}
-	if balance, err := r.Amount("balance", "", 2); err == nil {
-		c.last = &runningBalance{before: new(big.Rat).Sub(decimal(balance), v), after: decimal(balance)}
-		c.last.at, _, _ = r.Time("settled_at", time.UTC)
-		c.first = cmp.Or(c.first, c.last)
+	c.add(s.change)
+	c.feeColumn.Add(&c.feeColumn, s.fee)
+	if m.fee {
+		c.feeRows.Sub(&c.feeRows, s.change)
 	}
+}
+
+// addSummary counts a row that is no transaction. If it states the opening or closing balance, the
+// running balance must agree.
+func (t *totals) addSummary(r Row) {
+	t.summaries++
+	if !balanceRow.MatchString(r.Text("reference")) || r.Text("balance") == "" || r.Table.Has("currency") && r.Text("currency") == "" {
+		t.findBalances(r)
+		return
+	}
+	balance, _ := r.Amount("balance", "", r.scale())
+	t.follow(r, t.of(r, balance), step{change: new(big.Rat), fee: new(big.Rat)})
 }
 
 // addFee counts a row that was added already as a fee.
@@ -124,23 +159,16 @@ func (t *totals) addClosingBalance(r Row) {
 	}
 }
 
-// closingBalance is nil unless the file states it, or its running balance agrees with its
-// transactions. Banks list the oldest or the newest first.
+// closingBalance is the sum of all accounts, or nil if one of them is unknown.
 func (c *currencyTotals) closingBalance() *big.Rat {
-	if c.closing != nil || c.first == nil {
+	if c.closing != nil || len(c.accounts) == 0 || slices.Contains(c.accounts, nil) {
 		return c.closing
 	}
-	net := new(big.Rat).Sub(&c.credits, &c.debits)
-	leads := func(from, to *runningBalance) bool {
-		return !to.at.Before(from.at) && new(big.Rat).Add(from.before, net).Cmp(to.after) == 0
+	sum := new(big.Rat)
+	for _, balance := range c.accounts {
+		sum.Add(sum, balance)
 	}
-	switch forward, backward := leads(c.first, c.last), leads(c.last, c.first); {
-	case forward && (!backward || c.first.after.Cmp(c.last.after) == 0):
-		return c.last.after
-	case backward && !forward:
-		return c.first.after
-	}
-	return nil
+	return sum
 }
 
 // list returns the totals by currency. t may be nil.
@@ -156,8 +184,7 @@ func (t *totals) list() []types.StatementTotals {
 				return ""
 			}
 			scale, _ := domain.Currency(cmp.Or(currency, "CNY")).Scale()
-			digits, _ := v.FloatPrec()
-			return v.FloatString(max(scale, digits))
+			return decimalText(v, scale)
 		}
 		fees := new(big.Rat).Abs(&c.feeColumn)
 		all = append(all, types.StatementTotals{
@@ -172,7 +199,7 @@ func (b *Statement) otherRows() int {
 	if b.totals == nil {
 		return b.File.Rows - len(b.Rows)
 	}
-	return b.totals.rows - len(b.Rows)
+	return b.totals.moved - len(b.Rows)
 }
 
 // Totals returns the totals of an account statement, by currency.
@@ -181,8 +208,18 @@ func (b *Statement) Totals() []types.StatementTotals { return b.totals.list() }
 // Notes describes what was skipped, and the account's totals.
 func (b *Statement) Notes() []string {
 	notes := b.File.Notes()
-	if n := b.otherRows(); n > 0 {
-		notes = append(notes, b.File.Say("bill.other", "n", n))
+	count := func(key string, n int) {
+		if n > 0 {
+			notes = append(notes, b.File.Say(key, "n", n))
+		}
+	}
+	count("passed.continued", b.File.Passed.Continued)
+	count("bill.other", b.otherRows())
+	if t := b.totals; t != nil {
+		count("bill.unsettled", t.unsettled)
+		count("bill.summaries", t.summaries)
+		count("bill.unread", t.unread)
+		count("bill.unchecked", t.unchecked)
 	}
 	for _, t := range b.totals.list() {
 		money := func(amount string) string {
@@ -194,8 +231,5 @@ func (b *Statement) Notes() []string {
 		}
 		notes = append(notes, b.File.Say(key, "debits", money(t.Debits), "credits", money(t.Credits), "fees", money(t.Fees), "balance", money(t.ClosingBalance)))
 	}
-	if b.totals != nil && b.totals.unread > 0 {
-		notes = append(notes, b.File.Say("bill.unread", "n", b.totals.unread))
-	}
-	return notes
+	return append(notes, b.SkippedPayouts()...)
 }

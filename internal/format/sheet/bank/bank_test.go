@@ -92,6 +92,7 @@ func TestStatements(t *testing.T) {
 			"NONREF\ndetails of the bank|177\nTRANSFER\nEREF+PAY\n-1\nSVWZ+sorry|B1|5.00|EUR|DBIT|BOOK|2026-12-01||||-5.00 EUR",
 			"PAY-1|||5|EUR|CRDT|BOOK|2026-12-02||||5 EUR",
 			"NONREF|Goodwill\nPAY-2||5|EUR|DBIT|BOOK|2026-12-02||||-5 EUR",
+			"|||95.00 EUR|||DIFF|||||100.00 EUR",
 			"||||||CLBD|2026-12-02||||100.00 EUR",
 		}},
 		{"MT940 as banks write it", mt940Of(

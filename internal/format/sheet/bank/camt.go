@@ -141,11 +141,14 @@ type camtRows struct {
 
 	account  account
 	balances balances
+
+	running, closing *sum // of the current statement
+	closingAt        int  // line
 }
 
 func newCamt(r io.Reader) *camtRows {
 	in := pack.NewXML(r)
-	return &camtRows{in: in, d: xml.NewTokenDecoder(in), balances: balances{}}
+	return &camtRows{in: in, d: xml.NewTokenDecoder(in), balances: balances{}, running: &sum{}, closing: &sum{}}
 }
 
 func (c *camtRows) Read() (cell.Row, error) {
@@ -165,6 +168,10 @@ func (c *camtRows) Read() (cell.Row, error) {
 		if start, ok := token.(xml.StartElement); ok {
 			err = c.element(start)
 		}
+		if end, ok := token.(xml.EndElement); ok && (end.Name.Local == "Stmt" || end.Name.Local == "Rpt") {
+			c.left, c.at = c.running.compare(c.closing), cmp.Or(c.closingAt, c.at)
+			c.running, c.closing = &sum{}, &sum{}
+		}
 		if err != nil {
 			return nil, c.broken(err)
 		}
@@ -182,14 +189,24 @@ func (c *camtRows) element(start xml.StartElement) (err error) {
 		err = c.d.DecodeElement(&c.account, &start)
 	case "Bal":
 		var b balance
+		at, _ := c.in.At()
 		if err = c.d.DecodeElement(&b, &start); b.Type == ClosingBalance {
 			c.balances.set(c.account.IBAN+c.account.Other, b.Day.text(), b.Direction, b.Amount)
+		}
+		switch stated := sumOf(b.Amount, strings.TrimSpace(b.Direction)); {
+		case (b.Type == "OPBD" || b.Type == "PRCD") && c.running.currency == "":
+			c.running = stated
+		case b.Type == ClosingBalance && (c.closing.currency == "" || stated.currency == c.running.currency):
+			c.closing, c.closingAt = stated, at
 		}
 	case "Ntry":
 		c.at, _ = c.in.At()
 		var e entry
 		err = c.d.DecodeElement(&e, &start)
-		c.left = e.lines()
+		if c.left = e.lines(); c.left[0].isBooked() {
+			c.running.add(e.Amount, e.Direction)
+			c.left = append(c.left, e.compareDetails(c.left)...)
+		}
 	}
 	return err
 }

@@ -2,6 +2,7 @@ package bank
 
 import (
 	"bufio"
+	"cmp"
 	"errors"
 	"io"
 	"regexp"
@@ -18,8 +19,8 @@ var (
 	// movement is field 61: value date, entry date, direction, funds code, amount, type,
 	// customer reference, bank reference. Banks omit the amount's comma, and pad with blanks.
 	movement = regexp.MustCompile(`^([0-9]{6})([0-9]{4}| {4})?\s*([RE]?[DC])([A-Z])?\s*([0-9]{1,15}(?:[,.][0-9]*)?|,[0-9]+)\s*(?:([A-Z][A-Z0-9 ]{0,3})(.*?))?(?://(.*))?$`)
-	// balanceField is field 60 or 62: direction, date, currency, amount.
-	balanceField = regexp.MustCompile(`^([DC])([0-9]{6})([A-Z]{3})\s*([0-9,.]*)`)
+	// balanceField is field 60 or 62: direction, date, currency, amount. Some banks omit the currency in 62.
+	balanceField = regexp.MustCompile(`^([DC])([0-9]{6})([A-Z]{3})?\s*([0-9,.]*)`)
 	// feeType matches the types of field 61 for charges and commissions.
 	feeType = regexp.MustCompile(`^[NF]?(CHG|COM)$`)
 	// subfield numbers the parts of field 86, as banks in Germany (?), Poland (~, <) and Austria write it.
@@ -39,11 +40,12 @@ type mt940Rows struct {
 	currency string
 	account  string
 	balances balances
+	running  *sum   // of the current statement
 	left     []line // balances that follow the last entry
 }
 
 func newMT940(r io.Reader) *mt940Rows {
-	return &mt940Rows{in: bufio.NewReaderSize(r, cell.MaxText), balances: balances{}}
+	return &mt940Rows{in: bufio.NewReaderSize(r, cell.MaxText), balances: balances{}, running: &sum{}}
 }
 
 // field reads one field with the lines that continue it.
@@ -125,9 +127,16 @@ func (m *mt940Rows) Read() (cell.Row, error) {
 		case name == "34F" && len(text) >= len("EUR"): // MT942 has no balances
 			m.currency = text[:len("EUR")]
 		case p != nil && strings.HasPrefix(name, "60"):
-			m.currency = p[3]
+			m.currency = cmp.Or(p[3], m.currency)
+			m.running = sumOf(swiftMoney(m.currency, p[4]), directions[p[1]])
 		case p != nil && strings.HasPrefix(name, "62"):
-			m.balances.set(m.account, bookingDate(p[2], ""), directions[p[1]], swiftMoney(p[3], p[4]))
+			closing := swiftMoney(cmp.Or(p[3], m.currency), p[4])
+			m.balances.set(m.account, bookingDate(p[2], ""), directions[p[1]], closing)
+			differences := m.running.compare(sumOf(closing, directions[p[1]]))
+			m.running = &sum{}
+			if len(differences) > 0 {
+				return differences[0].row(at), nil
+			}
 		}
 	}
 	next := m.left[0]
@@ -161,6 +170,8 @@ func (m *mt940Rows) entry(text string, at int) (cell.Row, error) {
 	l.change = paid.signed(l.direction)
 	if p[3][0] == 'E' {
 		l.status = "PDNG"
+	} else {
+		m.running.add(paid, l.direction)
 	}
 	if feeType.MatchString(p[6]) {
 		l.kind = feeKind

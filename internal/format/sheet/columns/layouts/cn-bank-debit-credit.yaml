@@ -13,6 +13,7 @@ columns:
   currency: [记账币种, 币种, 货币, 币别]
   kind: [交易类型, 交易名称]
   status: 交易状态
+  own_account: [本方账号, 本方账户]
   balance: [余额, 账户余额, 本次余额, 交易后余额]
   settled_at: [记账日期, 入账日期, 会计日期, 交易日期, 交易日, 交易时间]
 zone: Asia/Shanghai

@@ -10,5 +10,7 @@ columns:
   status: Status
   kind: Type
   fee: Fee
+  balance: Balance
+  balance_impact: Balance Impact
   settled_at: Date
 fixed: {direction: signed}

@@ -1,0 +1,70 @@
+package importer
+
+import (
+	"strconv"
+	"strings"
+
+	"github.com/amends-ledger/amends/internal/format/sheet"
+	"github.com/amends-ledger/amends/internal/format/sheet/cell"
+	"github.com/amends-ledger/amends/internal/format/sheet/fault"
+)
+
+// skipReason is why a row that names a payout is not one of its lines, as the key of a message.
+type skipReason string
+
+const (
+	asComment   skipReason = "bill.named.comment"
+	asUnsettled skipReason = "bill.named.unsettled"
+	asOther     skipReason = "bill.named.other"
+	asFee       skipReason = "bill.named.fee"
+)
+
+// maxSkipped allows several fees or memos for each payout of the longest statement.
+const maxSkipped = 4 * MaxStatementRows
+
+// skip notes the payouts that a row names, except the one that it is used for. A number that may
+// be something else, such as a sale's order number, counts only if the ledger has it.
+func (b *Statement) skip(r Row, reason skipReason, used string) {
+	seen := map[string]bool{used: true}
+	for _, c := range candidates(r.allText()) {
+		switch _, known := b.known[c.no]; {
+		case seen[c.no]:
+		case !known && (c.doubtful || reason == asOther):
+			b.unsure[c.no] = true
+		default:
+			seen[c.no] = true
+			b.noteSkipped(r.Line, c.no, reason)
+		}
+	}
+}
+
+func (b *Statement) noteSkipped(line int, payout string, reason skipReason) {
+	if len(b.skipped[reason]) == maxSkipped {
+		b.File.AddMistake(sheet.Mistake{Line: line, Col: 1, Err: fault.New("file.rows", "most", strconv.Itoa(maxSkipped))})
+		return
+	}
+	b.skipped[reason] = append(b.skipped[reason], b.File.Say("bill.named", "line", strconv.Itoa(line), "payout", payout))
+}
+
+// hold is Table.Hold, and also examines the titles, totals and comments.
+func (b *Statement) hold(none bool, about func(Row) bool) ([]Row, error) {
+	b.File.Skipped = func(cells cell.Row) {
+		r := Row{&sheet.Row{Table: b.File.Table, Line: cells[0].Line, Cells: cells}, b.File}
+		b.skip(r, asComment, "")
+		if b.totals != nil {
+			b.totals.findBalances(r)
+		}
+	}
+	defer func() { b.File.Skipped = nil }()
+	return b.File.Hold(none, about)
+}
+
+// SkippedPayouts describes the skipped rows that name a payout, by reason.
+func (b *Statement) SkippedPayouts() (notes []string) {
+	for _, reason := range []skipReason{asFee, asOther, asUnsettled, asComment} {
+		if rows := b.skipped[reason]; len(rows) > 0 {
+			notes = append(notes, b.File.Say(string(reason), "rows", strings.Join(rows, ", ")))
+		}
+	}
+	return notes
+}
