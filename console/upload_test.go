@@ -125,6 +125,19 @@ func TestUploadOrders(t *testing.T) {
 	}
 }
 
+func TestUploadsAccountForEveryRow(t *testing.T) {
+	b := newSite(t).as(apitest.Platform)
+	b.pressOn(b.upload(ordersPath, "o.csv", []byte("order_no,total,customer\nA,1.00,bea\nB,1.00,\n")), "import").has(t, english("orders.no_customer", "n", 1)[1:])
+
+	const payout = "P2V7K9M4X1QRT8WY6ZJ3N"
+	file := "记账日期,交易金额,余额,摘要\n2026-03-01,-1.00,9.00,\n2026-03-02,-1.25,5.00,\nsee " + payout + "\n"
+	page := b.upload("/upload/statement", "s.csv", []byte(file), "rail", types.SandboxRail, "from", "2026-03-01", "to", "2026-03-02")
+	if page.has(t, "7.75"); page.status != http.StatusUnprocessableEntity {
+		t.Errorf("a balance that does not add up gives %d", page.status)
+	}
+	b.pressOn(page, "preview", "column_balance", unused).has(t, english("bill.named", "line", 4, "payout", payout))
+}
+
 func TestUploadLimitsAndPermission(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: large input")
