@@ -18,6 +18,7 @@ import (
 	"sync/atomic"
 	"syscall"
 	"testing"
+	"time"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
@@ -246,9 +247,10 @@ func TestRecoveryOfALiveLedger(t *testing.T) {
 	s.stop(syscall.SIGTERM)
 	l.home = l.path("image")
 	unsent := authorize("unsent")
-	l.bankDown.Store(true) // the command runs the dispatcher while it has the ledger open
-	l.run(0, "backup", l.path("sets"), "--with-secrets")
-	l.bankDown.Store(false)
+	image, err := node.Home(l.home).Open(t.Context(), node.Options{NoRail: true}) // amends backup might submit them first
+	check(t, err)
+	_, err = image.BackUp(t.Context(), node.Home(l.home), l.path("sets"), node.BackupOptions{Now: time.Now(), WithSecrets: true})
+	check(t, err, image.Close())
 
 	l.home = l.path("restored")
 	l.run(0, "restore", l.path("sets"))
