@@ -42,6 +42,8 @@ type PayoutApproved struct {
 	Why    string    `json:"why,omitempty"`
 	// Self is set if no second person approved: the requester is both owner and administrator.
 	Self bool `json:"self,omitempty"`
+	// Order is the order as it was checked again, if approving pays and it came from an order source.
+	Order *OrderFacts `json:"order,omitempty"`
 }
 
 // PayoutRejected records a rejection and releases what PayoutRequested reserved.
@@ -115,8 +117,11 @@ func (c ApprovePayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if failures := p.reservedForPlatform(meta.Actor); failures != nil && !same {
 		return refuse(c, c.Payout, failures...), nil
 	}
-	approved := PayoutApproved{Payout: p.No, Excess: p.Excess, Why: c.Why, Self: same}
+	approved := PayoutApproved{Payout: p.No, Excess: p.Excess, Why: c.Why, Self: same, Order: c.Order.ifFetched()}
 	if p.claimed() { // its code was entered before the claim
+		if failures := m.request(&meta, nil).recheckClaimed(p, c.Order); len(failures) > 0 {
+			return refuse(c, c.Payout, failures...), nil
+		}
 		return []Event{approved, ClaimAccepted{Payout: p.No, Rail: p.Claim.Rail}}, nil
 	}
 	r := m.request(&meta, nil)

@@ -2,6 +2,7 @@ package domain
 
 import (
 	"cmp"
+	"slices"
 	"time"
 )
 
@@ -73,6 +74,7 @@ type PayoutClaimed struct {
 	Reference string        `json:"reference"`               // reference that the rail will be given
 	Account   *PayeeAccount `json:"payee_account,omitempty"` // absent for a rail that pays without one
 	Review    Rule          `json:"review,omitempty"`        // as in PayoutRequested
+	Order     *OrderFacts   `json:"order,omitempty"`         // as in SMSConfirmed
 }
 
 // ClaimAccepted records that a claimed payout can be submitted to its rail.
@@ -201,7 +203,7 @@ func (c ClaimPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 	case p.Claim.ShownTo != "" && m.Adopted.Policy.PayeeNotOnOrder == PayeeForbid:
 		return refuse(c, c.Payout, Failure{Rule: RulePayeeNotOnOrder, Name: string(PayeeAdded)}), nil
 	}
-	claimed := PayoutClaimed{Payout: p.No, Rail: c.Rail, Reference: TransferReference(p.No, c.Transfer)}
+	claimed := PayoutClaimed{Payout: p.No, Rail: c.Rail, Reference: TransferReference(p.No, c.Transfer), Order: c.Order.ifFetched()}
 	if c.Account != nil {
 		account := *c.Account
 		if account.Origin = PayeeClaimed; p.Claim.ShownTo != "" {
@@ -239,6 +241,15 @@ func (c ClaimPayout) review(m *Merchant, p *Payout, meta *Meta) (excess []Failur
 	r.limitCustomers(orDefault(r.policy.PayeeCustomersMax, DefaultClaimCustomersMax))
 	r.recheckOrder(p, []*OrderFacts{c.Order}) // days may have passed since the request
 	return r.failures, afterwards
+}
+
+// recheckClaimed returns what has gone wrong with the order since the claim. The approver was shown
+// the rest, and decides on it.
+func (r *request) recheckClaimed(p *Payout, order *OrderFacts) []Failure {
+	r.recheckOrder(p, []*OrderFacts{order})
+	return slices.DeleteFunc(r.failures, func(f Failure) bool {
+		return slices.ContainsFunc(p.Excess, func(shown Failure) bool { return shown.Rule == f.Rule && shown.Name == f.Name })
+	})
 }
 
 func (e ClaimOpened) spec() eventSpec   { return eventSpec{"ClaimOpened", 1, e.Payout} }

@@ -56,6 +56,8 @@ type SMSConfirmed struct {
 	Payout    string `json:"payout_no"`
 	Challenge string `json:"challenge"`
 	Attempt   int    `json:"attempt"`
+	// Order is the order as it was checked again, if it came from an order source.
+	Order *OrderFacts `json:"order,omitempty"`
 }
 
 // SMSChallengeLocked locks a challenge after too many wrong codes.
@@ -151,7 +153,7 @@ func (c CompareSMS) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if c.Matched {
 		events := make([]Event, 0, 2*len(group))
 		for _, q := range group {
-			events = append(events, SMSConfirmed{Payout: q.No, Challenge: c.Challenge, Attempt: c.Attempt})
+			events = append(events, SMSConfirmed{Payout: q.No, Challenge: c.Challenge, Attempt: c.Attempt, Order: q.orderAmong(Each(c.Orders)).ifFetched()})
 			events = m.appendVerified(m.appendCover(events, q, c.Session, &meta), q, r.at)
 		}
 		return events, nil
@@ -246,15 +248,19 @@ func (r *request) recheckAll(group []*Payout, orders []*OrderFacts) (of string, 
 // recheckOrder: between request and code an order may have been cancelled or refunded.
 // What an approval let pass, or is yet to decide, stays passed.
 func (r *request) recheckOrder(p *Payout, orders []*OrderFacts) {
-	at := slices.IndexFunc(orders, func(o *OrderFacts) bool { return o != nil && o.ID == p.Order })
-	if at < 0 {
+	order := p.orderAmong(orders)
+	if order == nil {
 		return
 	}
-	r.room = PayoutTerms{Money: p.Money, OrderNo: p.Order, Order: orders[at]}
+	r.room = PayoutTerms{Money: p.Money, OrderNo: p.Order, Order: order}
 	r.terms, r.order = &r.room, r.m.Orders[p.Order]
 	checkOrderState(r)
+	if order.ifFetched() != nil { // any other stored state may be older than the one that the request stated
+		checkOrderStateKnown(r)
+	}
 	percent, asked := r.policy.OrderPercentMax, p.Money.Minor
-	if percent == nil || p.Approved || slices.ContainsFunc(p.Excess, func(f Failure) bool { return f.Name == "order_percent_max" }) {
+	lifted := p.Approved && slices.Contains(r.policy.ApprovalRules, RuleOrderAmountExceeded)
+	if percent == nil || lifted || slices.ContainsFunc(p.Excess, func(f Failure) bool { return f.Name == "order_percent_max" }) {
 		return
 	}
 	if base, used := r.orderBase(), r.orderUsed(); percent.Exceeds(used, base) { // it is among what is used

@@ -15,6 +15,9 @@ type OrderFacts struct {
 	CompletedAt time.Time `json:"completed_at,omitzero"`
 	Version     string    `json:"version,omitempty"`   // version of these details in the source
 	ChangedAt   time.Time `json:"changed_at,omitzero"` // time of the last change in the source
+	// FetchedAt is when the merchant's order source was asked for these details. It is omitted if
+	// they were sent or imported.
+	FetchedAt time.Time `json:"fetched_at,omitzero"`
 	// Supplied is set if the merchant's staff supplied any of these details. It is omitted if all
 	// of them came from the platform.
 	Supplied OrderSupply `json:"supplied,omitzero"`
@@ -30,6 +33,25 @@ type OrderSupply struct {
 	AccountUpload string      `json:"account_upload,omitempty"` // the upload that supplied the account; it may precede upload
 	// Customer is added or replaced, in the same sense, if the order's customer came from staff.
 	Customer PayeeOrigin `json:"customer,omitempty"`
+}
+
+// orderAmong returns the facts of a payout's order, or nil.
+func (p *Payout) orderAmong(orders []*OrderFacts) *OrderFacts {
+	for _, o := range orders {
+		if o != nil && o.ID == p.Order {
+			return o
+		}
+	}
+	return nil
+}
+
+// ifFetched returns facts that an order source supplied, and nil for others. An event that was
+// decided on them stores them, because the next response replaces them everywhere else.
+func (o *OrderFacts) ifFetched() *OrderFacts {
+	if o == nil || o.FetchedAt.IsZero() {
+		return nil
+	}
+	return o
 }
 
 // check requires facts about the order that was named, in the payout's currency.

@@ -696,6 +696,9 @@ func appendSMSConfirmed(b []byte, v *SMSConfirmed, odd *bool) []byte {
 	b = appendString(append(b, `{"payout_no":`...), v.Payout)
 	b = appendString(append(b, `,"challenge":`...), v.Challenge)
 	b = strconv.AppendInt(append(b, `,"attempt":`...), int64(v.Attempt), 10)
+	if v.Order != nil {
+		b = appendOrderFacts(append(b, `,"order":`...), v.Order, odd)
+	}
 	return append(b, '}')
 }
 
@@ -708,6 +711,15 @@ func (r *wireReader) readSMSConfirmed(v *SMSConfirmed) bool {
 	}
 	if !r.lit(`,"attempt":`) || !readInt(r, &v.Attempt) {
 		return false
+	}
+	if r.lit(`,"order":`) {
+		if !r.lit(`null`) {
+			p1 := new(OrderFacts)
+			if !r.readOrderFacts(p1) {
+				return false
+			}
+			v.Order = p1
+		}
 	}
 	return r.lit(`}`)
 }
@@ -929,6 +941,9 @@ func appendOrderFacts(b []byte, v *OrderFacts, odd *bool) []byte {
 	if !v.ChangedAt.IsZero() {
 		b = appendTime(append(b, `,"changed_at":`...), v.ChangedAt, odd)
 	}
+	if !v.FetchedAt.IsZero() {
+		b = appendTime(append(b, `,"fetched_at":`...), v.FetchedAt, odd)
+	}
 	if v.Supplied != (OrderSupply{}) {
 		b = appendOrderSupply(append(b, `,"supplied":`...), &v.Supplied, odd)
 	}
@@ -964,6 +979,9 @@ func (r *wireReader) readOrderFacts(v *OrderFacts) bool {
 		return false
 	}
 	if r.lit(`,"changed_at":`) && !r.time(&v.ChangedAt) {
+		return false
+	}
+	if r.lit(`,"fetched_at":`) && !r.time(&v.FetchedAt) {
 		return false
 	}
 	if r.lit(`,"supplied":`) && !r.readOrderSupply(&v.Supplied) {
@@ -1157,6 +1175,7 @@ var (
 		CompletedAt time.Time
 		Version     string
 		ChangedAt   time.Time
+		FetchedAt   time.Time
 		Supplied    OrderSupply
 	}(OrderFacts{}) // changed? run: go generate ./domain
 	_ = struct {
@@ -1259,6 +1278,7 @@ var (
 		Payout    string
 		Challenge string
 		Attempt   int
+		Order     *OrderFacts
 	}(SMSConfirmed{}) // changed? run: go generate ./domain
 	_ = struct {
 		Payout    string

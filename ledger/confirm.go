@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/google/uuid"
+	"golang.org/x/sync/errgroup"
 
 	"github.com/amends-ledger/amends/domain"
 )
@@ -82,6 +83,9 @@ type Orders func(ctx context.Context, merchant, orderNo string) (*domain.OrderFa
 // have been cancelled or refunded since. Call it before the first command, if at all.
 func (l *Ledger) LookAgain(orders Orders) { l.orders = orders }
 
+// ordersAtOnce limits concurrent lookups for one code, which can confirm hundreds of remote orders.
+const ordersAtOnce = 16
+
 // ordersOf looks up what is known now of the orders whose payouts a code confirms.
 func (l *Ledger) ordersOf(ctx context.Context, merchant string, c domain.ConfirmSMS) (facts []*domain.OrderFacts, err error) {
 	var orders []string
@@ -99,16 +103,19 @@ func (l *Ledger) ordersOf(ctx context.Context, merchant string, c domain.Confirm
 	}, c); err != nil {
 		return nil, err
 	}
-	for _, no := range orders {
-		now, err := l.orders(ctx, merchant, no)
-		if err != nil {
-			return nil, fmt.Errorf("recheck order %s: %w", no, err)
-		}
-		if now != nil {
-			facts = append(facts, now)
-		}
+	facts = make([]*domain.OrderFacts, len(orders))
+	lookups, ctx := errgroup.WithContext(ctx)
+	lookups.SetLimit(ordersAtOnce)
+	for i, no := range orders {
+		lookups.Go(func() (err error) {
+			if facts[i], err = l.orders(ctx, merchant, no); err != nil {
+				return fmt.Errorf("recheck order %s: %w", no, err)
+			}
+			return nil
+		})
 	}
-	return facts, nil
+	err = lookups.Wait()
+	return slices.DeleteFunc(facts, func(o *domain.OrderFacts) bool { return o == nil }), err
 }
 
 // orderOfClaim looks up what is known now of the order of a payout that is being claimed.
@@ -129,7 +136,7 @@ func (l *Ledger) orderOfClaim(ctx context.Context, merchant, payout string) (*do
 func (l *Ledger) orderOfApproval(ctx context.Context, merchant, payout string) (*domain.OrderFacts, error) {
 	order := ""
 	err := l.view(ctx, merchant, func(m *domain.Merchant) {
-		if p := m.Payouts[payout]; p != nil && m.ApprovalPays(p) {
+		if p := m.Payouts[payout]; p != nil && (m.ApprovalPays(p) || awaitsApprovalOfClaim(p)) {
 			order = p.Order
 		}
 	})
@@ -137,6 +144,10 @@ func (l *Ledger) orderOfApproval(ctx context.Context, merchant, payout string) (
 		return nil, err
 	}
 	return l.orders(ctx, merchant, order)
+}
+
+func awaitsApprovalOfClaim(p *domain.Payout) bool {
+	return p.State == domain.AwaitingApproval && p.Claim != nil && p.Claim.Rail != ""
 }
 
 // join makes one receipt of the two steps.

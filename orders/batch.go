@@ -63,6 +63,12 @@ func (b *batch) apply(known []entry, p *Patch) (out outcome, err error) {
 	if b.Staff == "" {
 		rival = stored.ofPlatform()
 	}
+	if rival != nil && !p.Facts.FetchedAt.IsZero() && b.older(&p.Facts, &rival.OrderFacts) {
+		// A fetched order is current whatever its date: a refund does not move every shop's change
+		// time. As a tie it applies, but undoes no refund.
+		p = new(*p)
+		p.Facts.Version, p.Facts.ChangedAt = rival.Version, rival.ChangedAt
+	}
 	switch {
 	case stored == nil && p.keeps("total"):
 		m.Unknown = append(m.Unknown, no)

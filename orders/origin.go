@@ -60,6 +60,6 @@ func (r *record) orderFacts() *domain.OrderFacts {
 // details are the facts without their origin.
 func (r *record) details() domain.OrderFacts {
 	facts := r.OrderFacts
-	facts.Supplied = domain.OrderSupply{}
+	facts.Supplied, facts.FetchedAt = domain.OrderSupply{}, time.Time{}
 	return facts
 }
