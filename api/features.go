@@ -54,13 +54,13 @@ func (s *Server) assemble() {
 	})
 	s.logins.ConnectionRoutes(upkeep.Connections)
 	merchants.Register(router, merchants.Deps{Commands: commands, Reader: reader, Logins: s.logins, Orders: o.Orders, Agreements: o.Agreements, Due: o.Due})
-	ordering := ordersapi.Register(router, ordersapi.Deps{Commands: commands, Reader: reader, Orders: o.Orders, OrderSource: o.OrderSource, PayeeKinds: o.PayeeKinds})
-	if o.OrderSource != nil {
+	ordering := ordersapi.Register(router, ordersapi.Deps{Commands: commands, Reader: reader, Orders: o.Orders, OrderSource: o.OrderSource, Shop: o.Shop, PayeeKinds: o.PayeeKinds})
+	if o.OrderSource != nil || o.Shop != nil {
 		o.Ledger.LookAgain(ordering.Recheck)
 	}
 	paying := payouts.Register(router, payouts.Deps{
 		Commands: commands, Reader: reader, Orders: o.Orders, ClaimURL: o.ClaimURL, NextSend: o.NextSend, SendVerdict: o.SendVerdict, Texts: o.Texts,
-		Administers: s.logins.Administers, CurrentOrder: ordering.Current,
+		Administers: s.logins.Administers, CurrentOrder: ordering.Current, Sources: ordering,
 	})
 	booking := books.Register(router, books.Deps{
 		LockLogins: s.logins.LockAll,

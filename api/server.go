@@ -30,6 +30,7 @@ import (
 	"github.com/amends-ledger/amends/internal/storage/moves"
 	"github.com/amends-ledger/amends/internal/workflow/attachment"
 	"github.com/amends-ledger/amends/internal/workflow/privacy"
+	"github.com/amends-ledger/amends/internal/workflow/shop"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/rails"
@@ -98,6 +99,9 @@ type Options struct {
 	// read, at a payout's request and before its confirmation, in place of the ledger's LookAgain.
 	// Its answers are stored in Orders. Optional: the stored orders are used.
 	OrderSource func(ctx context.Context, merchant, orderNo string) (*types.OrderFacts, error)
+	// Shop returns the shop that is connected for a merchant, or nil. It takes the place of
+	// OrderSource for that merchant. Optional.
+	Shop func(merchant string) (*shop.Shop, error)
 	// Users opens the stores of logins, sessions and tokens, on first use. Optional: nobody logs in
 	// with a password, and removing an agent or changing a phone revokes no token.
 	Users func(context.Context) (UserStores, error)

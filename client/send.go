@@ -150,7 +150,10 @@ func judge(a *answer) verdict {
 	case http.StatusTooManyRequests, http.StatusRequestTimeout: // or it was not whole in time
 		v.again = true
 	case http.StatusServiceUnavailable, http.StatusInsufficientStorage:
-		v.again, v.maybe = true, !untaken[p.Code]
+		// The server has already waited for the shop, so the caller decides whether to wait longer.
+		if p.Code != "ORDER_SOURCE_UNAVAILABLE" {
+			v.again, v.maybe = true, !untaken[p.Code]
+		}
 	case http.StatusConflict:
 		// In flight: an earlier try with this key is still on its way.
 		v.again, v.maybe, v.final = p.Retryable, p.Retryable, !p.Retryable

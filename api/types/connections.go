@@ -10,7 +10,7 @@ type Connections struct {
 // ConnectionKind is a provider, with the settings of its form.
 type ConnectionKind struct {
 	Kind       string              `json:"kind" example:"alipay"`
-	Group      string              `json:"group" enum:"rails,sms,backup,notices,claims"`
+	Group      string              `json:"group" enum:"rails,sms,backup,notices,claims,shops"`
 	Several    bool                `json:"several" doc:"The group can have several connections, each with a name"`
 	Staged     bool                `json:"staged" doc:"A connection that is saved now is used once the ledger goes live"`
 	Overridden string              `json:"overridden,omitempty" doc:"The server's setting that applies instead, such as backup.to"`
@@ -29,10 +29,10 @@ type ConnectionSetting struct {
 // ConnectionSettings are the parts of a connection that are entered.
 type ConnectionSettings struct {
 	Kind       string            `json:"kind" maxLength:"64" example:"wecom"`
-	Name       string            `json:"name,omitempty" maxLength:"64" doc:"Of a rail or a notification channel. Defaults to the kind"`
-	Merchants  []string          `json:"merchants,omitempty" maxItems:"1000" doc:"Of a rail or a notification channel. Defaults to all"`
+	Name       string            `json:"name,omitempty" maxLength:"64" doc:"Of a rail, a notification channel or a shop. Defaults to the kind"`
+	Merchants  []string          `json:"merchants,omitempty" maxItems:"1000" doc:"Of a rail, a notification channel or a shop. Defaults to all"`
 	ClaimsOnly bool              `json:"claims_only,omitempty" doc:"The rail pays only customers who choose it on the claim page"`
-	Closed     bool              `json:"closed,omitempty" doc:"The rail takes no new payouts, or the channel gets no notifications"`
+	Closed     bool              `json:"closed,omitempty" doc:"The rail takes no new payouts, the channel gets no notifications, or the shop is not asked"`
 	Settings   map[string]string `json:"settings,omitempty" doc:"Secrets are never returned. One that is left out keeps its value, unless an address changes"`
 }
 

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"net/http"
 	"strings"
+	"time"
 	"unicode/utf8"
 
 	"github.com/danielgtaylor/huma/v2"
@@ -45,7 +46,7 @@ func (s *Handlers) orderRoutes() {
 		Body types.OrderFacts
 	},
 	) (*orderStored, error) {
-		return s.put(ctx, c, in.Order, &in.Body)
+		return s.put(ctx, c, in.Order, &in.Body, time.Time{})
 	})
 	route.Add(s.router, huma.Operation{
 		OperationID: "put-orders", Method: http.MethodPost, Path: "/v1/merchants/{merchant}/orders", MaxBodyBytes: maxOrdersBytes,
@@ -55,7 +56,8 @@ func (s *Handlers) orderRoutes() {
 	}, s.putOrders)
 	route.Add(s.router, huma.Operation{
 		OperationID: "get-order", Method: http.MethodGet, Path: path,
-		Summary: "Retrieve an order with its refunds and payouts", Tags: []string{"orders"},
+		Summary: "Retrieve an order with its refunds and payouts", Tags: []string{"orders"}, Errors: []int{http.StatusUnprocessableEntity},
+		Description: "If the merchant has an order source, the order is fetched from it.",
 	}, s.getOrder)
 	s.orderSearchRoute()
 	s.orderUploadRoutes()
@@ -66,7 +68,9 @@ func (s *Handlers) orderRoutes() {
 	}, query.List(s.Reader, exposure.Name, func(ctx context.Context, c *route.Call, in *OrdersInput) (projections.Page[exposure.Order], error) {
 		page, err := exposure.Orders(ctx, s.Views, exposure.Filter{Merchant: c.Merchant, Order: in.Order, Over: in.Over, Suspicious: in.Suspicious}, in.Page())
 		for i := 0; err == nil && i < len(page.Rows); i++ {
-			_, err = s.withFacts(ctx, &page.Rows[i])
+			var stored *domain.OrderFacts
+			stored, err = s.Orders.Order(ctx, page.Rows[i].Merchant, page.Rows[i].OrderNo)
+			applyFacts(&page.Rows[i], stored)
 		}
 		return page, err
 	}, costOf, func(p types.Paging, all []types.OrderCost) types.Orders { return types.Orders{Orders: all, Paging: p} }))
@@ -78,12 +82,11 @@ type orderRead struct {
 	query.Fresh
 }
 
-// withFacts gives a row of the view its order's stored facts, and returns them; nil if there
-// are none. The view has the facts as of the last payout request, and none if there was no request.
-func (s *Handlers) withFacts(ctx context.Context, o *exposure.Order) (*domain.OrderFacts, error) {
-	facts, err := s.Orders.Order(ctx, o.Merchant, o.OrderNo)
-	if err != nil || facts == nil {
-		return nil, err
+// applyFacts gives a row of the view its order's facts, which may be nil. The view has the facts as
+// of the last payout request, and none if there was no request.
+func applyFacts(o *exposure.Order, facts *domain.OrderFacts) {
+	if facts == nil {
+		return
 	}
 	if o.Currency == "" {
 		o.Currency = string(facts.Total.Currency)
@@ -91,15 +94,15 @@ func (s *Handlers) withFacts(ctx context.Context, o *exposure.Order) (*domain.Or
 	if o.Currency == string(facts.Total.Currency) {
 		o.Paid, o.Stated = facts.Total.Minor, facts.Refunded.Minor
 	}
-	return facts, nil
 }
 
 func (s *Handlers) getOrder(ctx context.Context, c *route.Call, in *orderRead) (*query.Result[types.Order], error) {
 	if err := s.Wait(ctx, in.Fresh, exposure.Name, records.Name); err != nil {
 		return nil, err
 	}
-	if s.OrderSource != nil { // a page can show the stored order; a payout reports the failure
-		_, _ = s.Current(ctx, c.Merchant, in.Order)
+	facts, err := s.lookUp(ctx, c.Merchant, in.Order)
+	if err != nil {
+		return nil, err
 	}
 	story, err := exposure.Show(ctx, s.Views, c.Merchant, in.Order)
 	untouched := errors.Is(err, exposure.ErrNotFound)
@@ -108,10 +111,7 @@ func (s *Handlers) getOrder(ctx context.Context, c *route.Call, in *orderRead) (
 	} else if err != nil {
 		return nil, err
 	}
-	facts, err := s.withFacts(ctx, &story.Order)
-	if err != nil {
-		return nil, err
-	}
+	applyFacts(&story.Order, facts)
 	if untouched && facts == nil {
 		return nil, route.NotFound("order " + in.Order + " not found")
 	}

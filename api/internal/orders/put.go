@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"strings"
+	"time"
 
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
@@ -12,8 +13,8 @@ import (
 	"github.com/amends-ledger/amends/vault"
 )
 
-// put checks and stores the facts of one order.
-func (s *Handlers) put(ctx context.Context, c *route.Call, orderNo string, facts *types.OrderFacts) (*orderStored, error) {
+// put checks and stores the facts of one order. fetchedAt is zero unless they are from its source.
+func (s *Handlers) put(ctx context.Context, c *route.Call, orderNo string, facts *types.OrderFacts, fetchedAt time.Time) (*orderStored, error) {
 	currency, err := s.currency(ctx, c)
 	if err != nil {
 		return nil, err
@@ -29,6 +30,7 @@ func (s *Handlers) put(ctx context.Context, c *route.Call, orderNo string, facts
 	if err != nil {
 		return nil, err
 	}
+	patches[0].Facts.FetchedAt = fetchedAt
 	done, err := s.store(ctx, c, patches)
 	if err != nil {
 		return nil, err

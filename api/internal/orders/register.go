@@ -3,12 +3,16 @@ package orders
 
 import (
 	"context"
+	"sync"
+
+	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/amends-ledger/amends/api/internal/query"
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow"
+	"github.com/amends-ledger/amends/internal/workflow/shop"
 )
 
 // Deps is what the routes need. A field named like one of api.Options has its meaning.
@@ -21,18 +25,22 @@ type Deps struct {
 		Put(ctx context.Context, merchant string, facts ...domain.OrderFacts) (replaced int, err error)
 	}
 	OrderSource func(ctx context.Context, merchant, orderNo string) (*types.OrderFacts, error)
+	Shop        func(merchant string) (*shop.Shop, error)
 	PayeeKinds  func(merchant string) []string
 }
 
 // Handlers serves the routes.
 type Handlers struct {
 	Deps
-	router *route.Router
+	router      *route.Router
+	calls       *sourceCalls
+	orderSchema func() *huma.Schema
 }
 
 // Register adds the routes.
 func Register(router *route.Router, deps Deps) *Handlers {
-	s := &Handlers{Deps: deps, router: router}
+	s := &Handlers{Deps: deps, router: router, calls: newSourceCalls()}
+	s.orderSchema = sync.OnceValue(func() *huma.Schema { return router.Schema(types.OrderPut{}) })
 	s.orderRoutes()
 	return s
 }

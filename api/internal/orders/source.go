@@ -2,48 +2,160 @@ package orders
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"net/http"
 	"time"
 
 	"github.com/amends-ledger/amends/api/internal/route"
+	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/shop"
+	"github.com/amends-ledger/amends/orders"
 )
 
-// sourceTimeout limits one call of the order source: a person is waiting.
-const sourceTimeout = 5 * time.Second
-
-// sourceActor is who the log names when an answer of the order source redirects an order.
+// sourceActor is who the log names when a response of the order source redirects an order. It has
+// the platform's rank, because only the operator and administrators can connect a source.
 var sourceActor = domain.Actor{Role: domain.RolePlatform, ID: "order-source"}
 
-// Current returns the facts to decide on, or nil if there is no such order. The order source, if
-// there is one, is asked first, and its answer is stored like an update from the platform.
+// source is where a merchant's orders are fetched: a connected shop, or the embedding program.
+type source struct {
+	order  func(ctx context.Context, merchant, orderNo string) (*types.OrderFacts, error)
+	maxAge time.Duration // see shop.Shop
+}
+
+// sourceOf returns the zero source for a merchant that has only stored orders.
+func (s *Handlers) sourceOf(merchant string) (source, error) {
+	if s.Shop == nil {
+		return source{order: s.OrderSource}, nil
+	}
+	connected, err := s.Shop(merchant)
+	if connected == nil {
+		return source{order: s.OrderSource}, err
+	}
+	return source{maxAge: connected.MaxAge, order: func(ctx context.Context, merchant, orderNo string) (*types.OrderFacts, error) {
+		body, err := connected.Fetch(ctx, merchant, orderNo)
+		if body == nil {
+			return nil, err
+		}
+		return s.readResponse(body, orderNo)
+	}}, nil
+}
+
+// HasSource reports whether a merchant's orders are fetched.
+func (s *Handlers) HasSource(merchant string) bool {
+	from, err := s.sourceOf(merchant)
+	return from.order != nil || err != nil
+}
+
+// Current returns the facts to decide a request on, or nil if there is no such order.
 func (s *Handlers) Current(ctx context.Context, merchant, orderNo string) (*domain.OrderFacts, error) {
-	if s.OrderSource == nil {
+	facts, err := s.lookUp(ctx, merchant, orderNo)
+	if err != nil || facts != nil || !s.HasSource(merchant) {
+		return facts, err
+	}
+	// A policy that needs no order would accept the request, and Recheck would then refuse its code.
+	policy, err := s.OrderPolicy(ctx, &route.Call{Merchant: merchant})
+	if err == nil && policy != nil && !policy.OrderRequired {
+		err = missingAtSource(orderNo, "check the order number")
+	}
+	return nil, err
+}
+
+// Recheck is Current for a payout that was already requested. The ledger would keep the request's
+// facts of an order that is not found, so one that its source has dropped is an error here.
+func (s *Handlers) Recheck(ctx context.Context, merchant, orderNo string) (*domain.OrderFacts, error) {
+	facts, err := s.lookUp(ctx, merchant, orderNo)
+	if err == nil && facts == nil && s.HasSource(merchant) {
+		err = missingAtSource(orderNo, "cancel the payout")
+	}
+	return facts, err
+}
+
+// lookUp asks the merchant's source, if there is one, and otherwise returns the stored order.
+func (s *Handlers) lookUp(ctx context.Context, merchant, orderNo string) (*domain.OrderFacts, error) {
+	from, err := s.sourceOf(merchant)
+	if err != nil {
+		s.logFailure(ctx, merchant, err)
+		return nil, invalidAtSource("the connection's settings cannot be read; see Settings > Connections")
+	}
+	if from.order == nil {
 		return s.Orders.Order(ctx, merchant, orderNo)
 	}
-	asking, cancel := context.WithTimeout(ctx, sourceTimeout)
-	defer cancel()
-	facts, err := s.OrderSource(asking, merchant, orderNo)
-	if err != nil {
-		s.Log.WarnContext(ctx, "api: order source failed", "merchant", merchant, "order", orderNo, "error", route.SafeDetail(err.Error()))
-		return nil, fmt.Errorf("order %s: %w", orderNo, route.ErrOrderSource)
+	if batch, ok := ctx.Value(prefetchKey{}).(prefetched); ok {
+		return batch.order(orderNo)
 	}
-	if facts == nil {
-		return nil, nil
+	// In whole seconds, so that the several lookups of one page mostly write once.
+	asked := s.Clock.Now().UTC().Truncate(time.Second)
+	var facts *types.OrderFacts
+	err = s.calls.do(ctx, merchant, func(ctx context.Context) (err error) {
+		facts, err = from.order(ctx, merchant, orderNo)
+		return err
+	})
+	switch {
+	case ctx.Err() != nil:
+		return nil, ctx.Err()
+	case errors.Is(err, errSourceBusy): // no fallback, or a flood of requests could hide a refund
+		return nil, sourceUnavailable(err.Error())
+	case err != nil:
+		return s.fallBack(ctx, merchant, orderNo, from.maxAge, err)
+	case facts == nil:
+		return nil, s.forgetFetch(ctx, merchant, orderNo)
 	}
-	if _, err := s.put(ctx, &route.Call{Merchant: merchant, Actor: sourceActor}, orderNo, facts); err != nil {
+	_, err = s.put(ctx, &route.Call{Merchant: merchant, Actor: sourceActor}, orderNo, facts, asked)
+	if p, ok := errors.AsType[*route.Problem](err); ok && len(p.Errors) > 0 {
+		return nil, invalidAtSource(mistakeIn(p))
+	} else if err != nil {
 		return nil, err
 	}
 	return s.Orders.Order(ctx, merchant, orderNo)
 }
 
-// Recheck is Current for a payout that was already requested. The ledger would keep the request's
-// facts of an order that is not found, so that is an error here.
-func (s *Handlers) Recheck(ctx context.Context, merchant, orderNo string) (*domain.OrderFacts, error) {
-	facts, err := s.Current(ctx, merchant, orderNo)
-	if err == nil && facts == nil {
-		err = route.NewProblem(http.StatusUnprocessableEntity, string(domain.RuleOrderMissing), "the order source no longer has order "+orderNo, "cancel the payout")
+// fallBack returns the stored order if the failure is temporary and the order was fetched recently.
+func (s *Handlers) fallBack(ctx context.Context, merchant, orderNo string, maxAge time.Duration, failure error) (*domain.OrderFacts, error) {
+	s.logFailure(ctx, merchant, failure)
+	e, ok := errors.AsType[*shop.Error](failure)
+	if !ok { // an embedding program's error is not for staff to read
+		return nil, sourceUnavailable("see the server log")
 	}
-	return facts, err
+	if !e.Temporary {
+		return nil, invalidAtSource(e.Cause)
+	}
+	stored, err := s.Orders.Order(ctx, merchant, orderNo)
+	if err != nil || stored != nil && s.Clock.Now().Sub(stored.FetchedAt).Abs() < maxAge {
+		return stored, err
+	}
+	return nil, sourceUnavailable(e.Cause)
 }
+
+// forgetFetch keeps fallBack from reviving an order that its source has dropped.
+func (s *Handlers) forgetFetch(ctx context.Context, merchant, orderNo string) error {
+	stored, err := s.Orders.Order(ctx, merchant, orderNo)
+	if err != nil || stored == nil || stored.FetchedAt.IsZero() {
+		return err
+	}
+	stored.FetchedAt = time.Time{}
+	_, err = s.store(ctx, &route.Call{Merchant: merchant, Actor: sourceActor}, []orders.Patch{{Facts: *stored}})
+	return err
+}
+
+// logFailure omits the order number: on the pay page it may be a customer's account.
+func (s *Handlers) logFailure(ctx context.Context, merchant string, err error) {
+	s.Log.WarnContext(ctx, "api: order source failed", "merchant", merchant, "error", route.SafeDetail(err.Error()))
+}
+
+func sourceUnavailable(cause string) error {
+	return sourceError(route.NewProblem(http.StatusServiceUnavailable, "ORDER_SOURCE_UNAVAILABLE", "the order source is unavailable: "+cause,
+		"the request had no effect; retry with the same Idempotency-Key").Retry(int(sourcePause / time.Second)))
+}
+
+func invalidAtSource(cause string) error {
+	return sourceError(route.NewProblem(http.StatusUnprocessableEntity, "ORDER_SOURCE_INVALID", "the order source gave no usable order: "+cause,
+		"the request had no effect; ask the administrator to correct the order source"))
+}
+
+func missingAtSource(orderNo, hint string) error {
+	return sourceError(route.NewProblem(http.StatusUnprocessableEntity, string(domain.RuleOrderMissing), "the order source has no order "+orderNo, hint))
+}
+
+func sourceError(p *route.Problem) error { return fmt.Errorf("%w: %w", route.ErrOrderSource, p) }

@@ -183,6 +183,7 @@ func (s *Handlers) readBatch(ctx context.Context, c *route.Call, key string, bod
 			rows[i].problem = s.Failed(ctx, c, err)
 		}
 	}
+	ctx = s.prefetchOrders(ctx, c, key, rows)
 	issue := s.issueTogether(ctx, c, rows)
 	for i := range rows {
 		row := &rows[i]

@@ -19,6 +19,7 @@ type Deps struct {
 
 	Orders                workflow.Orders
 	CurrentOrder          func(ctx context.Context, merchant, orderNo string) (*domain.OrderFacts, error)
+	Sources               orderSources
 	ClaimURL              func(merchant, payout string, number int) string
 	NextSend, SendVerdict func(ctx context.Context, merchant string, issued domain.SMSChallengeIssued) (time.Time, error)
 	Administers           func(context.Context, *route.Call) (bool, error)

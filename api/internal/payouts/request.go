@@ -31,7 +31,7 @@ func (s *Handlers) requestPayout(ctx context.Context, c *route.Call, q *types.Pa
 
 // payoutCommand is requestPayout with pseudonyms from wherever the caller has them.
 func (s *Handlers) payoutCommand(ctx context.Context, c *route.Call, q *types.PayoutRequest, issue issue) (domain.Command, error) {
-	q = withoutMaskedCustomer(q)
+	q = withoutMaskedCustomer(s.withoutStatedOrder(c, q))
 	m, err := route.ParseMoney("money", q.Money)
 	if err != nil {
 		return nil, err

@@ -8,8 +8,8 @@ import (
 	"github.com/amends-ledger/amends/internal/workflow"
 )
 
-// ErrOrderSource means that nobody can tell what an order is now.
-var ErrOrderSource = errors.New("the order source is unavailable")
+// ErrOrderSource marks the Problem of an order that its source did not supply.
+var ErrOrderSource = errors.New("fetch order")
 
 // OrderPolicy returns the policy that reads the states of the call's orders. It is nil if the call
 // is about no registered merchant.

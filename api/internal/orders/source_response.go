@@ -1,0 +1,47 @@
+package orders
+
+import (
+	"net/http"
+	"strings"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"github.com/amends-ledger/amends/api/internal/route"
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/internal/workflow/shop"
+)
+
+// readResponse reads a shop's order as strictly as one of put-orders: a misspelt field could be
+// the refund.
+func (s *Handlers) readResponse(body []byte, orderNo string) (*types.OrderFacts, error) {
+	var untyped any
+	if err := route.StrictJSON(body, &untyped); err != nil {
+		return nil, &shop.Error{Cause: "invalid JSON: " + err.Error()}
+	}
+	var checked huma.ValidateResult
+	path := huma.NewPathBuffer(nil, 0)
+	path.Push("body")
+	huma.Validate(s.router.OpenAPI().Components.Schemas, s.orderSchema(), path, huma.ModeWriteToServer, untyped, &checked)
+	if len(checked.Errors) > 0 {
+		return nil, &shop.Error{Cause: mistakeIn(route.FromHuma(http.StatusBadRequest, route.InvalidRequest, checked.Errors...).(*route.Problem))}
+	}
+	var order types.OrderPut
+	switch err := route.StrictJSON(body, &order); {
+	case err != nil:
+		return nil, &shop.Error{Cause: err.Error()}
+	case order.OrderNo != orderNo: // under two spellings, one order would have its limits twice
+		return nil, &shop.Error{Cause: "order_no: differs from the number that was requested"}
+	case order.Merge != nil:
+		return nil, &shop.Error{Cause: "merge: not allowed; return the whole order"}
+	}
+	return &order.OrderFacts, nil
+}
+
+// mistakeIn describes the first validation error of a response.
+func mistakeIn(p *route.Problem) string {
+	if len(p.Errors) == 0 {
+		return p.Detail
+	}
+	field := strings.TrimPrefix(strings.TrimPrefix(p.Errors[0].Location, "body."), "order.")
+	return field + ": " + p.Errors[0].Message
+}

@@ -1,0 +1,46 @@
+package payouts
+
+import (
+	"cmp"
+	"context"
+
+	"github.com/amends-ledger/amends/api/internal/route"
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+)
+
+// orderSources is implemented by the handlers of orders.
+type orderSources interface {
+	HasSource(merchant string) bool
+	Prefetch(ctx context.Context, merchant string, orderNos []string) context.Context
+}
+
+// withoutStatedOrder drops the platform's copy of an order that will be fetched.
+func (s *Handlers) withoutStatedOrder(c *route.Call, q *types.PayoutRequest) *types.PayoutRequest {
+	if q.Order == nil || q.OrderNo == "" || c.Principal.Role != domain.RolePlatform || !s.Sources.HasSource(c.Merchant) {
+		return q
+	}
+	request := *q
+	request.Order = nil
+	return &request
+}
+
+// prefetchOrders skips the rows that are decided already, so that each retry of a batch that was
+// too large for its source gets further.
+func (s *Handlers) prefetchOrders(ctx context.Context, c *route.Call, key string, rows []batchRow) context.Context {
+	if !s.Sources.HasSource(c.Merchant) {
+		return ctx
+	}
+	var orderNos []string
+	for i := range rows {
+		row := &rows[i]
+		if row.problem != nil || row.OrderNo == "" {
+			continue
+		}
+		before, err := s.Ledger.Lookup(ctx, domain.MerchantStream(c.Merchant), cmp.Or(row.Key, rowKey(key, i+1)))
+		if err != nil || !before.Repeated {
+			orderNos = append(orderNos, row.OrderNo)
+		}
+	}
+	return s.Sources.Prefetch(ctx, c.Merchant, orderNos)
+}
