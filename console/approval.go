@@ -28,7 +28,7 @@ func (v *visit) orderHistory(p *types.Payout) (*orderHistory, error) {
 	order, err := v.merchant.Order(v.Context(), p.OrderNo, v.fresh())
 	if err == nil {
 		h.Order = &order
-	} else if !client.IsNotFound(err) {
+	} else if !client.IsNotFound(err) && !fromOrderSource(err) { // rejecting needs no shop
 		return nil, err
 	}
 	page, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{OrderNo: p.OrderNo}, client.Page{Limit: historyShown + 1}, v.fresh())

@@ -63,6 +63,9 @@ func (v *visit) problem(err error) *problemBox {
 	}
 	if name := "problem." + p.Code; hasText(name) {
 		box.Title, box.Detail = v.say(name), v.say(name+".detail")
+		if fromOrderSource(err) {
+			box.Notes = []string{p.Detail}
+		}
 		return box
 	}
 	switch {
@@ -77,6 +80,12 @@ func (v *visit) problem(err error) *problemBox {
 		}
 	}
 	return box
+}
+
+// fromOrderSource reports whether the merchant's shop failed to supply an order.
+func fromOrderSource(err error) bool {
+	p, ok := errors.AsType[*types.Problem](err)
+	return ok && (p.Code == "ORDER_SOURCE_UNAVAILABLE" || p.Code == "ORDER_SOURCE_INVALID")
 }
 
 // refusalRules describes the failed rules. Those that an approval would have lifted come last,

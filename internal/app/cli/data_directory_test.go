@@ -72,7 +72,7 @@ func TestDataDirectoryContract(t *testing.T) {
 	// These need PostgreSQL, an earlier release, a restore, or a long history.
 	unwritten := []string{"shared.json", "moved", "cluster.yaml", "ledger.yaml", "sync", "cursors/rails.json", "cursors/reader-*.cursor", "past", "recovery.json"}
 	// These need the console or a certificate authority: see TestGoLiveInBrowser in package acceptance.
-	unwritten = append(unwritten, "backup.yaml", "claims.yaml", "staged/rails/*.yaml", "staged/sms.yaml", "staged/backup.yaml", "cursors/tls-*.cursor", "going-live", "archive")
+	unwritten = append(unwritten, "backup.yaml", "claims.yaml", "shops/*.yaml", "staged/rails/*.yaml", "staged/sms.yaml", "staged/backup.yaml", "cursors/tls-*.cursor", "going-live", "archive")
 	written := slices.Collect(maps.Values(l.files))
 	for _, p := range h.Parts() {
 		if !slices.Contains(unwritten, p.Name) && !slices.ContainsFunc(written, func(w node.Part) bool { return w.Name == p.Name }) {

@@ -1,6 +1,6 @@
 // Package connection declares what a ledger can be connected to: rails, an SMS provider,
-// notification channels and a backup bucket. Each has a settings file in the data directory. A
-// secret in it is either encrypted or a reference to a file or an environment variable.
+// notification channels, shops and a backup bucket. Each has a settings file in the data directory.
+// A secret in it is either encrypted or a reference to a file or an environment variable.
 package connection
 
 import (

@@ -21,6 +21,7 @@ const (
 	SMS     = "sms"
 	Notices = "notices"
 	Claims  = "claims"
+	Shops   = "shops"
 	Backup  = "backup"
 )
 
@@ -46,7 +47,7 @@ var bucketKinds = []Kind{{
 
 // Groups lists all groups, in the order in which a ledger is set up.
 func Groups() []Group {
-	return []Group{{Rails, Kinds, true}, {SMS, SenderKinds, false}, {Backup, bucketKinds, false}, {Notices, NoticeKinds, true}, {Claims, claimKinds, false}}
+	return []Group{{Rails, Kinds, true}, {SMS, SenderKinds, false}, {Backup, bucketKinds, false}, {Notices, NoticeKinds, true}, {Claims, claimKinds, false}, {Shops, shopKinds, true}}
 }
 
 // GroupOf is the group of a kind; the zero value for an unknown one.
@@ -72,6 +73,8 @@ func (g Group) Read(home string) ([]Connection, error) {
 	switch g.Name {
 	case Rails:
 		return Read(filepath.Join(home, g.Name))
+	case Shops:
+		return ReadShops(filepath.Join(home, g.Name))
 	case Notices:
 		return ReadNotices(filepath.Join(home, g.Name))
 	}

@@ -54,6 +54,9 @@ func (h Home) Webhooks() string { return filepath.Join(string(h), "webhooks.db")
 // Notices has who is told of what waits for them, a file each.
 func (h Home) Notices() string { return filepath.Join(string(h), "notices") }
 
+// Shops has the settings of order sources.
+func (h Home) Shops() string { return filepath.Join(string(h), "shops") }
+
 // Cursors says how far the dispatchers are.
 func (h Home) Cursors() string { return filepath.Join(string(h), "cursors") }
 

@@ -113,6 +113,7 @@ func (h Home) Parts() []Part {
 		{Name: rel.Connections() + "/*.yaml", Class: Configuration, About: "real rails; secrets are references, or encrypted with `secrets.json`", replicated: true, validate: h.checkRails},
 		{Name: rel.Texting(), Class: Configuration, About: "the SMS provider, likewise", replicated: true, validate: h.checkSMS},
 		{Name: rel.Notices() + "/*.yaml", Class: Configuration, About: "notification channels, likewise", replicated: true, validate: h.checkNotices},
+		{Name: rel.Shops() + "/*.yaml", Class: Configuration, About: "order sources, likewise", replicated: true, validate: h.checkShops},
 		{Name: BucketFile, Class: Configuration, About: "the backup bucket that was connected in the console", Excluded: "a restored copy must not write to the original's bucket", replicated: true},
 		{Name: "claims.yaml", Class: Configuration, About: "the address of claim links that was entered in the console", replicated: true},
 		{Name: "staged/rails/*.yaml", Class: Configuration, About: "rails that a sandbox uses once it goes live"},

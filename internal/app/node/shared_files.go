@@ -50,6 +50,11 @@ func (h Home) checkNotices() error {
 	return err
 }
 
+func (h Home) checkShops() error {
+	_, err := connection.ReadShops(h.Shops())
+	return err
+}
+
 func (h Home) checkClusterSettings() error {
 	_, err := config.ReadShared(h.Path(ClusterSettingsFile), nil)
 	return err

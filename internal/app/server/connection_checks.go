@@ -52,6 +52,8 @@ func (s *connector) test(ctx context.Context, c *connection.Connection, phone st
 		if b, err = c.OpenBucket(); err == nil {
 			err = node.TestBucket(ctx, s.Home, b)
 		}
+	case connection.Shops:
+		err = testShop(ctx, c)
 	case connection.Claims:
 		err = s.testClaimURL(ctx, c)
 	}

@@ -44,7 +44,7 @@ func (s *connector) overridden(g connection.Group) string {
 // target is the directory that a group's connections are saved in now. A sandbox uses no real rail,
 // SMS provider or bucket, so these wait for it to go live.
 func (s *connector) target(ctx context.Context, g connection.Group) (node.Home, error) {
-	if g.Name == connection.Notices || g.Name == connection.Claims {
+	if g.Name == connection.Notices || g.Name == connection.Claims || g.Name == connection.Shops {
 		return s.Home, nil
 	}
 	if staged, err := s.Stages(ctx); err != nil || staged {
@@ -86,7 +86,7 @@ func (s *connector) isStaged(c *connection.Connection) bool {
 // removable excludes what payouts may depend on, and what the operator wrote.
 func (s *connector) removable(c *connection.Connection) bool {
 	group := connection.GroupOf(c.Kind).Name
-	return s.isStaged(c) || c.SavedAt != "" && (group == connection.Notices || group == connection.Backup)
+	return s.isStaged(c) || c.SavedAt != "" && (group == connection.Notices || group == connection.Backup || group == connection.Shops)
 }
 
 func (s *connector) List(ctx context.Context) (types.Connections, error) {
@@ -110,6 +110,10 @@ func (s *connector) List(ctx context.Context) (types.Connections, error) {
 			one.Settings, one.Secrets = c.Shown()
 			if err := c.Resolve(); err != nil {
 				one.Trouble = err.Error()
+			} else if g.Name == connection.Shops {
+				if _, err := c.OpenShop(); err != nil {
+					one.Trouble = err.Error()
+				}
 			} else if g.Name == connection.Rails && !one.Staged {
 				one.Trouble = c.Redact(troubles[c.Name])
 			}
@@ -198,6 +202,8 @@ func (s *connector) enter(ctx context.Context, c *connection.Connection, in *typ
 			return err
 		}
 		return s.CheckTakeover(ctx, c.Merchants)
+	case connection.Shops:
+		return c.CheckShopBeside(others)
 	case connection.Backup:
 		return s.checkRecoveryKey(ctx)
 	}

@@ -313,6 +313,7 @@ func TestConnectIsGuarded(t *testing.T) {
 	c.submit("http", refused, "set.address", provider+"/bank", "set.token", "token-1")
 	c.submit("wecom", refused, "set.address", provider+"/bot")
 	c.submit("claims", refused, "set.url", provider)
+	c.submit("shop", refused, "set.address", provider, "set.secret", shopSecret)
 	c.submit("mail", refused, "set.server", strings.TrimPrefix(provider, "http://"), "set.from", "a@shop.example", "set.to", "b@shop.example")
 	c.submit("s3", `"vault"`, "do", "recovery_key", "key_password", adminPassword)
 	c.submit("s3", refused, "set.bucket", "backups", "set.endpoint", provider, "set.key_id", "id", "set.key_secret", "secret-1")

@@ -24,7 +24,7 @@ func Own(m *node.Node, h node.Home, table *orders.File, wall clock.Clock, versio
 	o.Version, o.ExportFormats, o.Log = version, formats, slog.New(slog.DiscardHandler) // answers say what is wrong
 	o.Brief = true
 	if table != nil {
-		o.Orders = table
+		o.Orders, o.Shop = table, shopsOf(h)
 	}
 	if m.HasRing(h) {
 		o.Users = func(ctx context.Context) (api.UserStores, error) {
