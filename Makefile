@@ -29,7 +29,7 @@ PAYOUTS ?= 100000
 RELEASE ?= 5d570760
 ROUNDS ?= 5
 
-.PHONY: help build build-pgo profile demo test test-all test-long test-race test-nodes test-s3 vet race lint compat fuzz sim torture planted bench bench-compare growth screenshots release deployed clean skipped kurrent-test
+.PHONY: help build build-pgo profile demo test test-all test-long test-race test-nodes test-s3 test-interop vet race lint compat fuzz sim torture planted bench bench-compare growth screenshots release deployed clean skipped kurrent-test
 
 ## help: this list
 help:
@@ -83,6 +83,10 @@ test-nodes:
 test-s3:
 	@weed=$$(command -v $(or $(WEED),weed)) || { echo "make test-s3 needs SeaweedFS (conda-forge's seaweedfs)"; exit 1; }; \
 	AMENDS_TEST_SEAWEEDFS=$$(realpath "$$weed") $(GO) test -vet=off -count=1 -timeout 30m -p 1 -v -run 'RealS3$$' ./internal/storage/bucket ./internal/app/cli
+
+## test-interop: against third-party programs, which it installs with npm; needs Node 22
+test-interop:
+	AMENDS_TEST_INTEROP=1 $(GO) test -vet=off -count=1 -timeout 30m -p 1 -v ./internal/dev/test/interop/...
 
 skipped:
 	@[ -n "$$AMENDS_TEST_POSTGRES" ] || ls /usr/lib/postgresql/*/bin/postgres >/dev/null 2>&1 || command -v postgres >/dev/null || \
