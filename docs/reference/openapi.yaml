@@ -1893,7 +1893,7 @@ components:
           description: The rail pays only customers who choose it on the claim page
           type: boolean
         closed:
-          description: The rail takes no new payouts, or the channel gets no notifications
+          description: The rail takes no new payouts, the channel gets no notifications, or the shop is not asked
           type: boolean
         kind:
           examples:
@@ -1901,13 +1901,13 @@ components:
           maxLength: 64
           type: string
         merchants:
-          description: Of a rail or a notification channel. Defaults to all
+          description: Of a rail, a notification channel or a shop. Defaults to all
           items:
             type: string
           maxItems: 1000
           type: array
         name:
-          description: Of a rail or a notification channel. Defaults to the kind
+          description: Of a rail, a notification channel or a shop. Defaults to the kind
           maxLength: 64
           type: string
         removable:
@@ -1942,6 +1942,7 @@ components:
             - backup
             - notices
             - claims
+            - shops
           type: string
         kind:
           examples:
@@ -2008,7 +2009,7 @@ components:
           maxItems: 32
           type: array
         closed:
-          description: The rail takes no new payouts, or the channel gets no notifications
+          description: The rail takes no new payouts, the channel gets no notifications, or the shop is not asked
           type: boolean
         kind:
           examples:
@@ -2016,13 +2017,13 @@ components:
           maxLength: 64
           type: string
         merchants:
-          description: Of a rail or a notification channel. Defaults to all
+          description: Of a rail, a notification channel or a shop. Defaults to all
           items:
             type: string
           maxItems: 1000
           type: array
         name:
-          description: Of a rail or a notification channel. Defaults to the kind
+          description: Of a rail, a notification channel or a shop. Defaults to the kind
           maxLength: 64
           type: string
         phone:
@@ -5896,6 +5897,8 @@ components:
           type:
             - array
             - "null"
+        order:
+          $ref: "#/components/schemas/StoredOrderFacts"
         payout_no:
           type: string
         self:
@@ -6013,6 +6016,8 @@ components:
     PayoutClaimedData:
       additionalProperties: true
       properties:
+        order:
+          $ref: "#/components/schemas/StoredOrderFacts"
         payee_account:
           $ref: "#/components/schemas/StoredPayeeAccount"
         payout_no:
@@ -9138,6 +9143,8 @@ components:
           type: integer
         challenge:
           type: string
+        order:
+          $ref: "#/components/schemas/StoredOrderFacts"
         payout_no:
           type: string
       required:
@@ -10769,6 +10776,9 @@ components:
           format: date-time
           type: string
         customer:
+          type: string
+        fetched_at:
+          format: date-time
           type: string
         id:
           type: string
@@ -17004,6 +17014,7 @@ paths:
         - platform
   /v1/merchants/{merchant}/orders/{order}:
     get:
+      description: If the merchant has an order source, the order is fetched from it.
       operationId: get-order
       parameters:
         - description: Merchant ID
