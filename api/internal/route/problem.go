@@ -17,6 +17,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/internal/storage/epochs"
 	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/projections"
@@ -154,6 +155,7 @@ var faults = []struct {
 	{clock.ErrJumped, http.StatusServiceUnavailable, "CLOCK_JUMPED", "ask the operator to check the server's clock, then retry with the same Idempotency-Key", 60},
 	{totp.ErrLost, http.StatusServiceUnavailable, "SECOND_FACTOR_LOST", "ask the operator to restore the second factors from a backup, or to remove this one", 60},
 	{totp.ErrDamaged, http.StatusServiceUnavailable, "SECOND_FACTOR_LOST", "ask the operator to restore the second factors from a backup", 60},
+	{epochs.ErrReplaced, http.StatusServiceUnavailable, "REPLACED", "the request had no effect; send it with the same Idempotency-Key to the server that took over", 60},
 	{eventstore.ErrUnavailable, http.StatusServiceUnavailable, "LOG_UNAVAILABLE", "retry with the same Idempotency-Key", 5},
 	{projections.ErrUnreachable, http.StatusServiceUnavailable, "DATABASE_UNREACHABLE", "retry with the same Idempotency-Key", 5},
 	{projections.ErrCursor, http.StatusBadRequest, "CURSOR_INVALID", "use a cursor only with the filters of the request that returned it", 0},

@@ -67,6 +67,7 @@ func (s Secrets) signingKey() (*audit.Key, error) {
 // ContinuousBackup says where and how a ledger is backed up continuously.
 type ContinuousBackup struct {
 	To             bucket.Bucket
+	Address        string // of To, if it comes from backup.to
 	Interval, Keep time.Duration
 	Now            func() time.Time
 	Strict         bool // payments wait for their upload however long it takes
@@ -143,6 +144,7 @@ func (m *Node) StartBackup(ctx context.Context, h Home, o ContinuousBackup) (*of
 		if g.state.Folder != o.To.String() {
 			g.state.lastBackup = lastBackup{Folder: o.To.String()}
 		}
+		g.state.Address = o.Address
 		g.state.Strict, g.interval, g.hurry, g.ungated = o.Strict, o.Interval, shipper.Hurry, false
 	})
 	m.AtEnd("backup gate", func() error {
@@ -271,6 +273,15 @@ func (h Home) backupNoter() func(BackupState) {
 // NoBackup lets a service without a continuous backup pay. One that was replaced stays stopped.
 func (m *Node) NoBackup(ctx context.Context, h Home) error {
 	g := &m.backup
+	if last := m.BackupState(); last.Address != "" && last.ReplacedBy == "" {
+		slog.Warn("backup: turned off, because backup.to is not set", "was", last.Folder)
+		if series, err := m.successorAt(ctx, h, last.Address); err != nil {
+			slog.Warn("backup: cannot check whether another server has taken over", "error", err)
+		} else if series != "" {
+			g.update(func() { g.state.ReplacedBy = series })
+			h.backupNoter()(m.BackupState())
+		}
+	}
 	if g.replacedErr() != nil {
 		return nil
 	}
@@ -281,6 +292,26 @@ func (m *Node) NoBackup(ctx context.Context, h Home) error {
 		return errors.Join(err, h.stopTrackingChanges(ctx))
 	}
 	return h.NoContinuousBackup(ctx)
+}
+
+// successorAt returns the series of another server that writes the backup at an address, or "".
+func (m *Node) successorAt(ctx context.Context, h Home, address string) (string, error) {
+	b, err := OpenBucket(address)
+	if err != nil {
+		return "", err
+	}
+	archive, err := h.openArchive(b)
+	if err != nil {
+		return "", err
+	}
+	ctx, cancel := context.WithTimeout(ctx, uploadWait)
+	defer cancel()
+	series, err := archive.Writer(ctx)
+	own, _ := m.Cursor(h, seriesCursor).Load() // without it, any writer is another
+	if series == string(own) || series == m.backup.takeOver {
+		return "", err
+	}
+	return series, err
 }
 
 // NoContinuousBackup removes the traces of a continuous backup that was turned off.

@@ -51,7 +51,7 @@ func (m *Node) openBackupGate(ctx context.Context, p Place) error {
 		return err
 	}
 	if epoch := history.Current().ID; g.state.Epoch != epoch {
-		g.state.Epoch, g.state.ReplacedBy = epoch, ""
+		g.state.Epoch, g.state.ReplacedBy, g.state.Address = epoch, "", ""
 	}
 	if g.state.ReplacedBy == p.TakeOver {
 		g.state.ReplacedBy = ""
@@ -72,7 +72,7 @@ func (g *backupGate) update(change func()) {
 	change()
 	if g.state.ReplacedBy != "" && g.replaced.Load() == nil {
 		p := replacedProblem(g.state.ReplacedBy)
-		err := fmt.Errorf("%w (%w)", p, eventstore.ErrUnavailable)
+		err := fmt.Errorf("%w (%w: %w)", p, eventstore.ErrUnavailable, epochs.ErrReplaced)
 		g.replaced.Store(&err)
 		slog.Error("backup: payouts are stopped", "code", p.Code, "error", p.Message, "fix", p.Try)
 	}

@@ -12,6 +12,9 @@ import (
 type BackupState struct {
 	lastBackup // Folder is "" without a continuous backup
 
+	// Address is backup.to, so that a service that is started without it can look for a successor.
+	Address string `json:"address,omitempty"`
+
 	Strict    bool `json:"strict,omitempty"`
 	Versioned bool `json:"versioned,omitempty"` // the bucket keeps what is deleted
 	// ReplacedBy is the series of the writer that stopped this server. It holds for the log's Epoch.

@@ -44,6 +44,12 @@ func (a *Archive) readWriter(ctx context.Context) (w writer, err error) {
 	return w, err
 }
 
+// Writer returns the series of the server that may pay; "" if the backup names none.
+func (a *Archive) Writer(ctx context.Context) (string, error) {
+	w, err := a.readWriter(ctx)
+	return w.Series, err
+}
+
 // inferWriter finds the writer of a backup that does not name one, as those of older releases.
 func (a *Archive) inferWriter(ctx context.Context, own string) (w writer, err error) {
 	all, err := a.List(ctx)

@@ -32,6 +32,9 @@ func serverProblem(err error) *Problem {
 		if errors.As(err, &said) {
 			p.Code = said.Code
 		}
+		if p.Code == "REPLACED" { // it will not become available
+			p.Try = "run the command on the server that took over"
+		}
 		return p
 	case errors.As(err, &redirected):
 		return &Problem{

@@ -2,6 +2,7 @@ package server
 
 import (
 	"context"
+	"path/filepath"
 
 	"github.com/prometheus/client_golang/prometheus"
 
@@ -57,10 +58,16 @@ func (o *Options) continuousBackup(ctx context.Context, m *node.Node, h node.Hom
 	if to == nil {
 		return m.NoBackup(ctx, h)
 	}
+	address := o.Config.Text("backup.to")
+	if address != "" && !bucket.IsURL(address) {
+		if address, err = filepath.Abs(address); err != nil {
+			return err
+		}
+	}
 	wall := clock.Real{}
 	shipper, err := m.StartBackup(ctx, h, node.ContinuousBackup{
 		To: to, Interval: o.Config.Duration("backup.interval"), Keep: o.Config.Duration("backup.keep"), Now: wall.Now,
-		Strict: o.Config.Text("backup.strict") == "on",
+		Strict: o.Config.Text("backup.strict") == "on", Address: address,
 	})
 	if err != nil {
 		return err
