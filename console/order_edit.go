@@ -42,6 +42,7 @@ type orderEditView struct {
 	Item     string
 	Customer string // masked
 	State    selectField
+	Account  accountFields
 }
 
 func (o *orderEditView) title(v *visit) string {
@@ -57,13 +58,15 @@ func showOrderEdit(v *visit) (any, error) {
 	}
 	view := &orderEditView{
 		Form: v.newForm(), OrderNo: v.URL.Query().Get("order"), Sample: &types.Money{Amount: "0", Currency: v.about.Profile.Currency},
-		Was: map[string]string{"total": "", "refunded": "", "state": domain.OrderCompleted, "placed": v.c.now().In(v.zone).Format(time.DateOnly)},
+		Was:     map[string]string{"total": "", "refunded": "", "state": domain.OrderCompleted, "placed": v.c.now().In(v.zone).Format(time.DateOnly)},
+		Account: v.accountFields(nil),
 	}
 	if view.OrderNo != "" {
 		o, err := v.merchant.Order(v.Context(), view.OrderNo, v.fresh())
 		if err != nil {
 			return nil, err
 		}
+		view.Account = v.accountFields(o.PayeeKinds)
 		view.Item, view.Customer, view.Sample = o.Item, o.Customer, cmp.Or(o.Paid, view.Sample)
 		view.Was = map[string]string{"total": view.Sample.Amount, "refunded": o.Refunded.Amount, "state": o.State, "placed": ""}
 		if o.PlacedAt != nil {
@@ -109,7 +112,7 @@ func (o *orderEditView) save(v *visit) (string, error) {
 
 // update is the form as an update that keeps whatever was not changed.
 func (o *orderEditView) update(v *visit) (put types.OrderPut, err error) {
-	put = types.OrderPut{OrderNo: cmp.Or(o.OrderNo, v.text("order_no")), Merge: &types.OrderMerge{Keep: []string{"payee", "completed_at", "version"}}}
+	put = types.OrderPut{OrderNo: cmp.Or(o.OrderNo, v.text("order_no")), Merge: &types.OrderMerge{Keep: []string{"completed_at", "version"}}}
 	put.Total, put.State, put.Item, put.Customer = *o.Sample, v.text("state"), v.text("item"), v.text("customer_account")
 	switch {
 	case put.OrderNo == "":
@@ -118,6 +121,11 @@ func (o *orderEditView) update(v *visit) (put types.OrderPut, err error) {
 		return put, v.wrongField("customer_account", "pay.customer.missing")
 	case put.Customer == "":
 		put.Merge.Keep = append(put.Merge.Keep, "customer")
+	}
+	if put.Payee, err = o.Account.payee(v); err != nil {
+		return put, err
+	} else if put.Payee == "" {
+		put.Merge.Keep = append(put.Merge.Keep, "payee")
 	}
 	changed := func(field, fact string) bool {
 		same := o.OrderNo != "" && v.text(field) == o.Was[field]

@@ -14,13 +14,14 @@ func TestOrderByHand(t *testing.T) {
 	want := func(total, refunded, state string) {
 		t.Helper()
 		o, err := m.Order(t.Context(), "H1")
-		if err != nil || o.Paid.Amount != total || o.Refunded.Amount != refunded || o.State != state || o.Item != "Mug" || o.Customer == "" || o.PlacedAt == nil {
+		if err != nil || o.Paid.Amount != total || o.Refunded.Amount != refunded || o.State != state || o.Item != "Mug" || o.Customer == "" || !strings.Contains(o.Payee, "1111") || o.PlacedAt == nil {
 			t.Fatalf("got %+v, %v; want %s, %s refunded, %s", o, err, total, refunded, state)
 		}
 	}
 	add := b.get(Root + "/edit/order?merchant=m1")
 	b.pressOn(add, "save", "order_no", "o1", "total", "80").has(t, `id="e-order_no"`)
-	b.pressOn(add, "save", "order_no", "H1", "total", "80", "item", "Mug", "customer_account", "lily")
+	b.pressOn(add, "save", "order_no", "H1", "total", "80", "item", "Mug", "customer_account", "lily",
+		"payee_kind", "bank", "payee", "4111111111111111", "payee_name", "Lily Chen")
 	want("80.00", "0.00", "completed")
 
 	edit := b.get(Root + "/edit/order?merchant=m1&order=H1")
