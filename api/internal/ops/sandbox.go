@@ -67,7 +67,7 @@ func (s *Handlers) sandboxRoutes() {
 func (s *Handlers) sandboxCode(ctx context.Context, c *route.Call, in *route.OfPayout) (*route.Body[types.Texted], error) {
 	none, no := route.NotFound("you have no simulated code for this payout"), strings.ToUpper(in.Payout)
 	if now := s.SandboxOf(""); s.Texted == nil || s.Simulated == nil || now.Payouts != types.SandboxAll || !now.SMS {
-		return nil, none
+		return nil, route.NotFound("codes are not shown once the ledger has a real provider; without an SMS provider, the operator reads them with amends inbox")
 	}
 	requester := false
 	if err := s.View(ctx, c, func(m *domain.Merchant) {

@@ -34,7 +34,7 @@ func (a *App) connect(ctx context.Context, c connection.Connection, settings []s
 	if there, err := h.Exists(); err != nil {
 		return err
 	} else if !there {
-		return h.None(a.Hint("policy show --template"))
+		return h.None(node.CreateLedger)
 	}
 	c.Name = cmp.Or(c.Name, c.Kind)
 	if err := given(&c, how.kinds, settings); err != nil {

@@ -53,6 +53,7 @@ func (a *App) RailsAdd() *cobra.Command {
 
 // railAdded warns about a service that needs a restart, and about merchants that are not registered.
 func (a *App) railAdded(ctx context.Context, h node.Home, name string, merchants []string) {
+	a.Note("%s", a.Words.Say("connect.top_ups"))
 	served, listed := a.notifyService(ctx, h, a.Words.Say("connect.restart.rail"))
 	for _, r := range listed {
 		if at := strings.Index(r.Trouble, node.CodeNoMerchant); r.Rail == name && at >= 0 {
