@@ -24,7 +24,7 @@ type GrantPermissions struct {
 type PermissionsGranted GrantPermissions
 
 // RemoveAgent revokes an agent's access. Its unconfirmed payouts can then only be
-// cancelled.
+// cancelled; those of an automated agent are cancelled with it.
 type RemoveAgent struct {
 	Agent string `json:"agent"`
 }
@@ -47,11 +47,11 @@ func (c AddAgent) decide(m *Merchant, meta Meta) ([]Event, error) {
 		return refuse(c, "", failures...), nil
 	}
 	old := m.Agents[c.Agent.ID]
-	if c.Agent.ID == m.Owner.ID || old != nil && !old.Removed {
+	if c.Agent.ID == m.Owner.ID || old != nil && !old.Removed || old.Automated() {
 		return refuse(c, "", Failure{Rule: RuleAgentExists, Name: c.Agent.ID}), nil
 	}
 	if old == nil && len(m.Agents) >= MaxAgents {
-		return nil, &Invalid{"agent", "exceeds the limit of " + itoa(MaxAgents) + " agents per merchant, including removed ones"}
+		return nil, tooManyAgents()
 	}
 	var events []Event
 	if old != nil && !c.Agent.Phone.Is(old.Phone.Pseudonym) {
@@ -61,6 +61,10 @@ func (c AddAgent) decide(m *Merchant, meta Meta) ([]Event, error) {
 		return nil, &Invalid{"agent", "has more than " + itoa(maxCloseCancels) + " unconfirmed payouts from before its removal; cancel them or choose another ID"}
 	}
 	return append(events, AgentAdded(c)), nil
+}
+
+func tooManyAgents() error {
+	return &Invalid{"agent", "exceeds the limit of " + itoa(MaxAgents) + " agents per merchant, including removed ones"}
 }
 
 // cancelUnconfirmed cancels an agent's payouts that are not authorized yet. Otherwise a successor with
@@ -93,6 +97,9 @@ func (c GrantPermissions) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if slices.Equal(a.Permissions, c.Permissions) {
 		return nil, nil
 	}
+	if a.Automated() {
+		return nil, &Invalid{"permissions", "of an automated agent cannot be changed; disable its quota or remove it"}
+	}
 	return []Event{PermissionsGranted(c)}, nil
 }
 
@@ -105,6 +112,9 @@ func (c RemoveAgent) decide(m *Merchant, meta Meta) ([]Event, error) {
 		return refuse(c, "", Failure{Rule: RuleAgentMissing, Name: c.Agent}), nil
 	case a.Removed:
 		return nil, nil
+	case a.Automated(): // stopping it must not fail, so what does not fit into one write is left to expire
+		cancelled := m.cancelUnconfirmed(a)
+		return append(cancelled[:min(len(cancelled), maxCloseCancels)], AgentRemoved(c)), nil
 	}
 	return []Event{AgentRemoved(c)}, nil
 }

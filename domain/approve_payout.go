@@ -60,6 +60,9 @@ func (r *request) approvable() bool {
 		if rule == RulePayeeNotOnOrder && r.policy.PayeeNotOnOrder == PayeeRequireApproval {
 			continue
 		}
+		if r.account.Automated() { // or its waiting requests could hold the whole wallet
+			return false
+		}
 		if rule == RuleOrderCountExceeded && r.mayExceedOrderCount() {
 			continue
 		}
@@ -135,7 +138,11 @@ func (c ApprovePayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 		}
 		return m.appendClaim([]Event{approved, authorized}, p.No, p.claimKind(), r.at), nil
 	}
-	challenge := issueChallenge(m, p.No, p.Challenge.Send+1, m.spender(p.By), r.at)
+	confirmer := m.confirmer(p)
+	if m.ownerConfirms(p, meta.Actor) {
+		confirmer = &m.Owner
+	}
+	challenge := issueChallenge(m, p.No, p.Challenge.Send+1, confirmer, r.at)
 	challenge.Binding = Binding([]*Payout{p})
 	return []Event{approved, challenge}, nil
 }
@@ -172,6 +179,9 @@ func (m *Merchant) approvalOf(payout string, meta Meta) (*Payout, []Failure) {
 // Supervises reports whether the actor is an agent who may decide on the payout. The owner's payouts
 // are excluded, or an owner could approve them through an agent of their own making.
 func (m *Merchant) Supervises(actor Actor, p *Payout) bool {
+	if requester := m.spender(p.By); requester.Automated() && actor != m.ApproverOf(requester) {
+		return false
+	}
 	a := m.account(actor)
 	return actor.Role == RoleAgent && p.By.Role == RoleAgent && a != nil && a.holds(PermissionApprove)
 }
@@ -190,6 +200,11 @@ func (e ApprovalRequested) apply(m *Merchant, meta Meta) {
 func (e PayoutApproved) apply(m *Merchant, meta Meta) {
 	p := m.Payouts[e.Payout]
 	p.Approved, p.Excess, p.ChangedAt = true, nil, meta.EffectiveAt
+	if m.ownerConfirms(p, meta.Actor) {
+		c := p.clearance()
+		c.OwnerConfirms = true
+		p.setClearance(c)
+	}
 	if !e.Self {
 		m.noteApprover(p, &meta)
 	}

@@ -37,6 +37,9 @@ func (c ChangePhone) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if by := m.account(meta.Actor); by != account && by != &m.Owner {
 		return refuse(c, "", Failure{Rule: RuleOwnerOnly, Name: meta.Actor.String()}), nil
 	}
+	if account.Automated() {
+		return nil, &Invalid{"account", "is an automated agent, which has no phone"}
+	}
 	if c.Phone.Is(account.Phone.Pseudonym) {
 		return nil, nil
 	}
@@ -54,9 +57,9 @@ func (e PhoneChanged) apply(m *Merchant, meta Meta) {
 	a.Phone, a.PhoneSince, a.Cover = e.Phone, meta.EffectiveAt, nil
 }
 
-// CodePhoneChanged reports whether the payout's code is void because its requester's phone has
+// CodePhoneChanged reports whether the payout's code is void because its Confirmer's phone has
 // changed since it was issued, even if it was changed back.
 func (m *Merchant) CodePhoneChanged(p *Payout) bool {
-	a, c := m.spender(p.By), p.Challenge
+	a, c := m.confirmer(p), p.Challenge
 	return p.State == AwaitingSMS && (!a.Phone.Is(c.Phone) || c.IssuedAt.Before(a.PhoneSince))
 }

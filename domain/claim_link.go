@@ -111,7 +111,8 @@ func (m *Merchant) linked(no string, by Actor) (*Payout, []Failure) {
 	switch {
 	case failures != nil:
 		return nil, failures
-	case by.Role != RolePlatform && !m.actsFor(by, p):
+	case by.Role != RolePlatform && !m.actsFor(by, p),
+		by.Role == RoleAgent && m.spender(p.By).Automated(): // its approver could claim the money and approve that claim
 		return nil, []Failure{{Rule: RulePermissionMissing, Name: by.String()}}
 	case p.Claim == nil || p.Claim.Link == 0:
 		return nil, []Failure{{Rule: RuleClaimLinkMissing}}

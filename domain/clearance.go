@@ -34,6 +34,7 @@ type Clearance struct {
 	Offer         CoverLimit `json:",omitzero"`  // of the latest code
 	Cover         string     `json:",omitempty"` // the challenge that covers the payout
 	Review        bool       `json:",omitempty"`
+	OwnerConfirms bool       `json:",omitempty"` // the owner approved it for an automated agent
 
 	// The phone whose code, or cover, came before the approval, and when.
 	VerifiedPhone string    `json:",omitempty"`

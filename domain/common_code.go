@@ -82,7 +82,7 @@ func issueTogether(m *Merchant, group []*Payout, at time.Time) []Event {
 	for i, p := range group {
 		send, total.Minor, numbers[i] = max(send, p.Challenge.Send), total.Minor+p.Money.Minor, p.No
 	}
-	first := issueChallenge(m, numbers[0], send+1, m.spender(group[0].By), at)
+	first := issueChallenge(m, numbers[0], send+1, m.confirmer(group[0]), at)
 	next := first // as long as it is only the first's
 	first.Binding = Binding(group)
 	if p := group[0]; len(group) == 1 {

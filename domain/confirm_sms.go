@@ -259,7 +259,7 @@ func (r *request) recheckOrder(p *Payout, orders []*OrderFacts) {
 		checkOrderStateKnown(r)
 	}
 	percent, asked := r.policy.OrderPercentMax, p.Money.Minor
-	lifted := p.Approved && slices.Contains(r.policy.ApprovalRules, RuleOrderAmountExceeded)
+	lifted := p.Approved && slices.Contains(r.policy.ApprovalRules, RuleOrderAmountExceeded) && !r.m.spender(p.By).Automated()
 	if percent == nil || lifted || slices.ContainsFunc(p.Excess, func(f Failure) bool { return f.Name == "order_percent_max" }) {
 		return
 	}

@@ -78,7 +78,7 @@ func (c BookLostPayout) terms() PayoutTerms {
 
 func (c BookLostPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 	terms := c.terms()
-	if err := cmp.Or(checkLost(c.Payout, c.Rail, c.RailID), checkTransfer(c.Transfer), terms.check(m), checkText("evidence", c.Evidence, MaxWhyChars)); err != nil {
+	if err := cmp.Or(checkLost(c.Payout, c.Rail, c.RailID), checkTransfer(c.Transfer), terms.check(m, false), checkText("evidence", c.Evidence, MaxWhyChars)); err != nil {
 		return nil, err
 	}
 	if c.Evidence == "" {

@@ -179,18 +179,18 @@ func TestOrderFactsAreChecked(t *testing.T) {
 		terms := w.terms("1.00")
 		change(&terms)
 		var invalid *Invalid
-		if err := terms.check(w.m); !errors.As(err, &invalid) || invalid.Field != field {
+		if err := terms.check(w.m, false); !errors.As(err, &invalid) || invalid.Field != field {
 			t.Errorf("a wrong %s: %v", field, err)
 		}
 	}
 	terms := w.terms("1.00")
 	terms.OrderNo = "another"
 	var invalid *Invalid
-	if err := terms.check(w.m); !errors.As(err, &invalid) || invalid.Field != "order.id" {
+	if err := terms.check(w.m, false); !errors.As(err, &invalid) || invalid.Field != "order.id" {
 		t.Errorf("facts of another order: %v", err)
 	}
 	terms = w.terms("1.00")
-	if err := terms.check(w.m); err != nil {
+	if err := terms.check(w.m, false); err != nil {
 		t.Errorf("good facts: %v", err)
 	}
 }

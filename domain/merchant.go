@@ -122,6 +122,8 @@ type Account struct {
 	// Removed accounts can do nothing but stay: what they used is not forgotten
 	// when the same id is added again.
 	Removed bool
+	// Approver is set only for an automated agent: see ApproverOf.
+	Approver string `json:",omitempty"`
 }
 
 // Quota bounds what an agent may pay (打款配額). Absent values do not limit.

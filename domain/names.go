@@ -28,6 +28,7 @@ var eventTypes = map[string]func([]byte) (Event, error){
 	"ServiceResumed/1":         decodeEvent[ServiceResumed],
 	"ServiceClosed/1":          decodeEvent[ServiceClosed],
 	"AgentAdded/1":             decodeEvent[AgentAdded],
+	"AgentAutomated/1":         decodeEvent[AgentAutomated],
 	"PermissionsGranted/1":     decodeEvent[PermissionsGranted],
 	"AgentRemoved/1":           decodeEvent[AgentRemoved],
 	"PhoneChanged/1":           decodeEvent[PhoneChanged],
@@ -112,6 +113,7 @@ var eventTypes = map[string]func([]byte) (Event, error){
 // commandTypes lists every command, by name. Its properties are beside its type: see Command.
 var commandTypes = byName(
 	command[AddAgent](),
+	command[AddAutomatedAgent](),
 	command[ApprovePayout](),
 	command[AssignLostPayout](),
 	command[AttachFile](),

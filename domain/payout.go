@@ -151,8 +151,8 @@ func (m *Merchant) recalledBoth(p *Payout) error {
 	return m.recalledOrder(p)
 }
 
-// actsFor tells whether the actor may act on the payout: its requester or the owner.
+// actsFor tells whether the actor may act on the payout: its Confirmer or the owner.
 func (m *Merchant) actsFor(a Actor, p *Payout) bool {
 	account := m.account(a)
-	return account != nil && (account == &m.Owner || account == m.spender(p.By))
+	return account != nil && (account == &m.Owner || account == m.confirmer(p))
 }

@@ -43,6 +43,8 @@ const (
 	RulePayeeLimitExceeded    Rule = "PAYEE_LIMIT_EXCEEDED"
 	RuleInsufficientBalance   Rule = "INSUFFICIENT_BALANCE"
 	RuleArrearsOutstanding    Rule = "ARREARS_OUTSTANDING"
+	RuleAutomationForbidden   Rule = "AUTOMATION_FORBIDDEN"
+	RulePersonRequired        Rule = "PERSON_REQUIRED" // never a refusal: the payout waits for approval
 )
 
 // Rules of other commands.

@@ -19,7 +19,7 @@ type RequestPayout struct {
 type PayoutTerms struct {
 	Money    Money       `json:"money"`
 	Reason   string      `json:"reason"`
-	Entry    string      `json:"entry"` // where it was asked: one of Entries
+	Entry    string      `json:"entry"` // where it was asked: one of Entries, or EntryAutomated
 	OrderNo  string      `json:"order_no,omitempty"`
 	Order    *OrderFacts `json:"order,omitempty"` // from the trusted source; nil: it has no such order
 	Customer *Subject    `json:"customer,omitempty"`
@@ -110,7 +110,11 @@ func (c RequestPayout) withLookup(s Subject) Command {
 func (c RequestPayout) person() Subject { return c.customerOrZero() }
 
 func (c RequestPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
-	if err := c.PayoutTerms.check(m); err != nil {
+	automated := m.spender(meta.Actor).Automated()
+	if automated {
+		c.Entry, c.Session = EntryAutomated, ""
+	}
+	if err := c.PayoutTerms.check(m, automated); err != nil {
 		return nil, err
 	}
 	no := PayoutNo(meta.ID)
@@ -121,6 +125,7 @@ func (c RequestPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 	r := m.request(&meta, &c.PayoutTerms)
 	defer r.done()
 	r.check(payoutRules[:])
+	r.checkAutomated()
 	labels := Labels{r.policy.Label, r.policy.ReasonLabels[c.Reason]}
 	if !r.approvable() {
 		return []Event{PayoutRefused{Payout: no, PayoutTerms: c.PayoutTerms, Labels: labels, Failures: r.failures}}, nil
@@ -130,6 +135,7 @@ func (c RequestPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 	}
 	r.checkApprovalShare()
 	r.checkPlatformApproval()
+	r.checkUnattended()
 	requested := PayoutRequested{Payout: no, PayoutTerms: c.PayoutTerms, Labels: labels, Day: r.day, Month: r.month}
 	if len(r.failures) == 0 && r.reviewSuffices() {
 		requested.Review = RulePayeeNotOnOrder
@@ -137,7 +143,7 @@ func (c RequestPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 	switch cover := r.covering(); {
 	case len(r.failures) > 0:
 		requested.Confirm = ConfirmByApproval
-		if c.Administrator != "" || r.policy.CodeBeforeApproval && cover == "" { // a self-approval takes a code of its own
+		if c.Administrator != "" || r.policy.CodeBeforeApproval && cover == "" && !automated { // a self-approval takes a code of its own
 			requested.Excess = Several(r.failures)
 			break
 		}
@@ -180,14 +186,14 @@ func (r *request) bounds() error {
 }
 
 // check is about shape alone, and about sums that would not fit.
-func (t *PayoutTerms) check(m *Merchant) error {
+func (t *PayoutTerms) check(m *Merchant, automated bool) error {
 	if err := checkPositive("money", t.Money, m.Profile.Currency); err != nil {
 		return err
 	}
 	if m.Wallet.Paid+m.Wallet.Held+t.Money.Minor > MaxMinor {
 		return &Invalid{"money", "the merchant's total payouts would exceed the maximum amount"}
 	}
-	if !slices.Contains(Entries, t.Entry) {
+	if !automated && !slices.Contains(Entries, t.Entry) {
 		return &Invalid{"entry", "is not a valid entry point; use one of: " + strings.Join(Entries, ", ")}
 	}
 	if err := checkID("reason", t.Reason, MaxReasonBytes); err != nil {

@@ -52,7 +52,7 @@ func (c ResendSMS) decide(m *Merchant, meta Meta) ([]Event, error) {
 		if !m.actsFor(meta.Actor, q) {
 			return refuse(c, q.No, Failure{Rule: RulePermissionMissing, Name: meta.Actor.String()}), nil
 		}
-		if m.spender(q.By).Phone.Pseudonym != m.spender(p.By).Phone.Pseudonym {
+		if m.confirmer(q).Phone.Pseudonym != m.confirmer(p).Phone.Pseudonym {
 			return nil, &Invalid{"payouts", p.No + " and " + q.No + " are confirmed by different phones"}
 		}
 		r.checkResend(q)
@@ -73,7 +73,7 @@ func (p *Payout) awaitsCode() bool { return p.State == AwaitingSMS || p.State ==
 // checkResend: not too soon, not too often, and not before the phone's limits
 // allow the next message.
 func (r *request) checkResend(p *Payout) {
-	c, phone := p.Challenge, r.m.spender(p.By).Phone.Pseudonym
+	c, phone := p.Challenge, r.m.confirmer(p).Phone.Pseudonym
 	r.checkApproverPhone(p)
 	// The wait is for a text that may be on its way: not one that no provider took, nor one to
 	// another phone.

@@ -39,6 +39,7 @@ func PayoutChecks(m *Merchant, terms *PayoutTerms, meta Meta, policy *PolicyPubl
 		}
 		table = appendChecks(table, payoutRules[i].name, r.failures[before:], r.measure(payoutRules[i].name))
 	}
+	table = r.appendIfAutomated(table, RuleAutomationForbidden, r.checkAutomated)
 	if r.approvable() { // else nobody asks whether the share needs approval
 		before := len(r.failures)
 		r.checkApprovalShare()
@@ -48,8 +49,19 @@ func PayoutChecks(m *Merchant, terms *PayoutTerms, meta Meta, policy *PolicyPubl
 			r.checkPlatformApproval()
 			table = appendChecks(table, RulePayeeNotOnOrder, r.failures[before:], measured)
 		}
+		table = r.appendIfAutomated(table, RulePersonRequired, r.checkUnattended)
 	}
 	return table
+}
+
+// appendIfAutomated adds the rows of a rule that only automated agents have.
+func (r *request) appendIfAutomated(table []Check, rule Rule, check func()) []Check {
+	if !r.account.Automated() {
+		return table
+	}
+	before := len(r.failures)
+	check()
+	return appendChecks(table, rule, r.failures[before:], nil)
 }
 
 // appendChecks adds what failed of a rule and what it measured besides. A rule without

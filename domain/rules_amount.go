@@ -31,7 +31,7 @@ func checkDuplicate(r *request) {
 	if r.m.followedCase(r.terms) != nil {
 		return
 	}
-	if minutes == 0 {
+	if minutes == 0 && !r.account.Automated() { // a program may retry under a new key
 		checkOrderless(r)
 		return
 	}

@@ -10,7 +10,7 @@ var allRules = [...]Rule{
 	RuleOrderMissing, RuleOrderCustomerMismatch, RulePayeeNotOnOrder, RuleOrderStateForbidden, RuleOrderStateUnknown, RuleReasonNotAllowed, RuleOrderWindowClosed,
 	RuleAmountBelowMin, RuleAmountAboveMax, RuleOrderCountExceeded, RuleOrderAmountExceeded, RuleDuplicateSuspected,
 	RuleQuotaMissing, RuleQuotaDisabled, RuleQuotaExceeded, RuleMerchantLimitExceeded, RuleCustomerLimitExceeded,
-	RulePayeeLimitExceeded, RuleInsufficientBalance, RuleArrearsOutstanding,
+	RulePayeeLimitExceeded, RuleInsufficientBalance, RuleArrearsOutstanding, RuleAutomationForbidden, RulePersonRequired,
 
 	RuleRoleForbidden, RuleMerchantExists, RuleAgentExists, RuleAgentMissing, RuleLimitAbovePolicy,
 	RuleSMSWrong, RuleSMSExpired, RuleSMSLocked, RuleSMSResendTooSoon, RuleSMSLimitExceeded, RuleSMSVoid,

@@ -18,7 +18,7 @@ func checkCustomerGiven(r *request) {
 // checkOrderKnown: an unknown order is reported first, because the customer could not be
 // determined from it.
 func checkOrderKnown(r *request) {
-	if !r.policy.OrderRequired || r.terms.Order != nil {
+	if !r.policy.OrderRequired && !r.account.Automated() || r.terms.Order != nil {
 		return
 	}
 	r.fail(Failure{Rule: RuleOrderMissing, Name: r.orderNo})
@@ -28,10 +28,10 @@ func checkOrderKnown(r *request) {
 }
 
 // checkOrderCustomer: the customer must be the one who placed the order. Checked only if
-// both are known.
+// both are known, but an automated agent cannot supply a customer that the order lacks.
 func checkOrderCustomer(r *request) {
 	o := r.terms.Order
-	if o != nil && o.Customer != "" && r.hasCustomer() && !r.terms.Customer.Is(o.Customer) {
+	if o != nil && (o.Customer != "" || r.account.Automated()) && r.hasCustomer() && !r.terms.Customer.Is(o.Customer) {
 		r.fail(Failure{Rule: RuleOrderCustomerMismatch, Name: r.orderNo})
 	}
 }

@@ -25,6 +25,9 @@ func (c SetQuota) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if _, failures := m.agent(c.Agent); failures != nil {
 		return refuse(c, "", failures...), nil
 	}
+	if err := c.checkCumulative(); err != nil && m.Agents[c.Agent].Automated() {
+		return nil, err
+	}
 	return []Event{QuotaSet(c)}, nil
 }
 

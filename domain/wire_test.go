@@ -173,7 +173,7 @@ func zeroFields(v reflect.Value, path string) (out []string) {
 // sampleTexts make examples read like events; other fields hold their own names.
 var sampleTexts = map[string]string{
 	"payout_no": "P2V7K9M4X1QRT8WY6ZJ3N", "challenge": "P2V7K9M4X1QRT8WY6ZJ3N-1", "dispute": "P2V7K9M4X1QRT8WY6ZJ3N-D1",
-	"earlier": "PC0FJ5H8B3S6E2DGA7K4M", "reference": "bank-2026-0302-17", "merchant": "m_8", "agent": "amy", "account": "amy",
+	"earlier": "PC0FJ5H8B3S6E2DGA7K4M", "reference": "bank-2026-0302-17", "merchant": "m_8", "agent": "amy", "approver": "boss", "account": "amy",
 	"currency": "CNY", "reason": "shipping", "entry": "order_detail", "order_no": "2026030100017", "external": "CLAIM-77",
 	"pseudonym": "cu_8d1f03", "commitment": "b3cQb6p0yqkY5vJx2m1VY3c0yXl8GkK0p1v2u3w4x5Y", "customer": "cu_8d1f03",
 	"payee": "cu_8d1f03", "link": "https://pay.shop.example/confirm/1", "phone": "ph_5e77aa", "buyer_note": "with apologies", "rail_note": "shipping", "note": "shipping",

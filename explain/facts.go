@@ -175,6 +175,8 @@ func factsOfMerchant(e domain.Event) (f Facts) {
 		f.Why = e.Why
 	case domain.AgentAdded:
 		f.Account = e.Agent.ID
+	case domain.AgentAutomated:
+		f.Account, f.Name = e.Agent, e.Approver
 	case domain.AgentRemoved:
 		f.Account = e.Agent
 	case domain.PermissionsGranted:

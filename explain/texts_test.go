@@ -101,7 +101,7 @@ func TestEveryCodeHasALabel(t *testing.T) {
 		Reason:         d.Constants("Reason"),
 		State:          d.Values("PayoutState"),
 		ServiceState:   d.Values("ServiceState"),
-		Entry:          append(slices.Clone(domain.Entries), "recovery"), // which no request may name
+		Entry:          append(slices.Clone(domain.Entries), "recovery", domain.EntryAutomated), // which no request may name
 		Confirm:        d.Constants("Confirm"),
 		Role:           d.Values("Role"),
 		Permission:     d.Constants("Permission"),

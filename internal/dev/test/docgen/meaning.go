@@ -156,7 +156,7 @@ var special = map[string]string{
 
 // instead are fields whose comments speak to readers of the source.
 var instead = map[string]string{
-	"entry":      "entry point of the request: `" + strings.Join(domain.Entries, "`, `") + "`",
+	"entry":      "entry point of the request: `" + strings.Join(domain.Entries, "`, `") + "`; for an automated agent always `" + domain.EntryAutomated + "`",
 	"order":      "order details from the trusted source; omitted if the order is unknown",
 	"earlier":    "number of an earlier payout that this one intentionally repeats",
 	"buyer_note": "note shown to the customer, ≤ 60 characters",
@@ -213,6 +213,7 @@ var who = []struct {
 	}},
 	{"Agents, phones and quotas", []asked{
 		{domain.AddAgent{}, "owner", ""},
+		{domain.AddAutomatedAgent{}, "owner", ""},
 		{domain.GrantPermissions{}, "owner", ""},
 		{domain.RemoveAgent{}, "owner", ""},
 		{domain.ChangePhone{}, "owner agent", "An agent can change only its own phone number."},

@@ -139,6 +139,7 @@ func plausible() map[string]domain.Command {
 		domain.ResumeService{},
 		domain.CloseService{},
 		domain.AddAgent{Agent: domain.Operator{ID: "bob"}},
+		domain.AddAutomatedAgent{Agent: "bot", DailyAmount: &domain.Money{Minor: 100, Currency: "CNY"}},
 		domain.GrantPermissions{Agent: "amy"},
 		domain.RemoveAgent{Agent: "amy"},
 		domain.ChangePhone{Account: "amy", Phone: domain.Subject{Pseudonym: "ph-2"}},
