@@ -92,6 +92,7 @@ func (b *book) take(c *Checker, s *step, body domain.Event) {
 	switch v := body.(type) {
 	case domain.MerchantRegistered:
 		b.currency, b.owner = v.Currency, v.Owner.ID
+		b.account("").phone = v.Owner.Phone.Pseudonym
 	case domain.WalletCredited:
 		b.same(s, v.Money)
 		b.credited, b.available = b.credited+v.Money.Minor, b.available+v.Money.Minor
@@ -318,6 +319,7 @@ func (b *book) challenge(s *step, v domain.SMSChallengeIssued) {
 	if p.phase == awaitingApproval && !p.approved || p.phase >= authorized {
 		s.fail(I5, "payout %s is issued a code while %v", v.Payout, p.phase)
 	}
+	b.challengeAutomated(s, p, v)
 	p.phase, p.challenge, p.tried, p.first = awaitingSMS, v.Challenge, 0, v.First
 	p.confirmed, p.offer = false, v.Cover
 }

@@ -90,7 +90,8 @@ func (b *book) checkApprover(s *step, p *payout, v domain.PayoutApproved) {
 	by, mode := s.meta.Actor, b.policy.OwnerSelfApproval
 	switch {
 	case by.Role == domain.RoleAgent:
-		if v.Self || p.account == "" || p.account == by.ID || !slices.Contains(b.account(by.ID).permissions, domain.PermissionApprove) {
+		named := cmp.Or(b.account(p.account).approver, by.ID) // any supervisor approves for a person
+		if v.Self || p.account == "" || p.account == by.ID || named != by.ID || !slices.Contains(b.account(by.ID).permissions, domain.PermissionApprove) {
 			s.fail(I4, "agent %s approves payout %s without the right to", by.ID, v.Payout)
 		}
 	case v.Self:

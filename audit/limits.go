@@ -70,6 +70,7 @@ type account struct {
 
 	permissions []string
 	cover       *cover
+	approver    string // set only for an automated agent
 }
 
 type order struct {
@@ -117,6 +118,8 @@ func (b *book) set(c *Checker, s *step, body domain.Event) {
 			a.phoneSince = s.meta.EffectiveAt
 		}
 		a.phone, a.removed = v.Agent.Phone.Pseudonym, false
+	case domain.AgentAutomated:
+		b.account(v.Agent).approver = v.Approver
 	case domain.AgentRemoved:
 		a := b.account(v.Agent)
 		a.removed, a.quota, a.permissions, a.cover = true, nil, nil, nil
@@ -212,6 +215,7 @@ func (b *book) ask(c *Checker, s *step, p *payout, v *domain.PayoutRequested) {
 	b.askOrder(p, v, over)
 	b.askCustomer(c, p, v.Customer, over)
 	b.askPayee(c, s, p, v, over)
+	b.askAutomated(s, p, a, v)
 	if len(p.over) > 0 && v.Confirm != domain.ConfirmByApproval {
 		s.fail(I4, "payout %s exceeds %v, but no approval was requested", v.Payout, p.over)
 	}

@@ -19,6 +19,7 @@ type StatisticsGroup struct {
 	Rejected  Tally  `json:"rejected"`
 	Expired   Tally  `json:"expired"`
 	Returned  Tally  `json:"returned"`
+	Automated Tally  `json:"automated" doc:"Part of accepted that automated agents requested"`
 
 	Booked Booked `json:"booked" doc:"Money that moved on the selected days, whenever it was requested. Equals the wallet's totals, and never changes once a day is over. The other fields are the current status of the requests made on those days"`
 }

@@ -194,6 +194,9 @@ func (w *writer) apply(e *projections.Event, day string) error {
 		d := w.day(e, keyOf(e, day, &b.PayoutTerms))
 		d.Accepted.add(b.Money.Minor)
 		d.Open.add(b.Money.Minor)
+		if b.Entry == domain.EntryAutomated {
+			d.Automated.add(b.Money.Minor)
+		}
 	case domain.PayoutRefused:
 		w.day(e, keyOf(e, day, &b.PayoutTerms)).Refused.add(b.Money.Minor)
 	case domain.PayoutReturned:

@@ -17,7 +17,7 @@ import (
 const Name = "statistics"
 
 // version of the tables; another one is built anew.
-const version = 6
+const version = 7
 
 // View describes the view.
 func View() *projections.View {
@@ -63,6 +63,8 @@ type Day struct {
 	// What was booked on this day, whenever it was requested. These never change once the day
 	// is over, and equal the wallet's entries of the same category.
 	BookedPaid, BookedReturned, BookedRecovered Tally
+
+	Automated Tally // the part of Accepted that automated agents requested
 }
 
 // BookedNet is paid − returned − recovered, of what was booked.
@@ -83,14 +85,14 @@ func (d *Day) Add(other Day) {
 func (d *Day) outcomes() []*Tally {
 	return []*Tally{
 		&d.Accepted, &d.Refused, &d.Open, &d.Paid, &d.Failed, &d.Cancelled, &d.Rejected, &d.Expired, &d.Returned,
-		&d.BookedPaid, &d.BookedReturned, &d.BookedRecovered,
+		&d.BookedPaid, &d.BookedReturned, &d.BookedRecovered, &d.Automated,
 	}
 }
 
 // outcomeColumns are their names; each has a column _count and one _amount.
 var outcomeColumns = []string{
 	"accepted", "refused", "open", "paid", "failed", "cancelled", "rejected", "expired", "returned",
-	"booked_paid", "booked_returned", "booked_recovered",
+	"booked_paid", "booked_returned", "booked_recovered", "automated",
 }
 
 var days = &projections.Schema{

@@ -18,6 +18,7 @@ type simple struct {
 type request struct {
 	merchant, day, reason, by, currency, outcome string
 	minor, asked, position                       int64 // asked: position of the request
+	automated                                    bool
 }
 
 func newSimple() *simple {
@@ -42,6 +43,7 @@ func (s *simple) Add(e projections.Event) {
 		s.order = append(s.order, key)
 		s.requests[key] = &request{
 			e.Merchant, day, t.Reason, e.Actor.String(), string(t.Money.Currency), outcome, t.Money.Minor, int64(e.Position), int64(e.Position),
+			t.Entry == domain.EntryAutomated,
 		}
 	}
 	switch b := e.Body.(type) {
@@ -111,6 +113,9 @@ func (s *simple) Rows() map[string][]projections.Row {
 		count(q, q.outcome)
 		if q.outcome != "refused" {
 			count(q, "accepted")
+		}
+		if q.outcome != "refused" && q.automated {
+			count(q, "automated")
 		}
 		if q.outcome != "refused" && q.outcome != "returned" {
 			out["statistics_payouts"] = append(out["statistics_payouts"], projections.Row{

@@ -67,7 +67,7 @@ func (s *Handlers) getStatistics(ctx context.Context, c *route.Call, in *struct 
 		out.Body.Groups[i] = types.StatisticsGroup{
 			Group:    d.Day + d.Reason + d.RequestedBy + d.Merchant, // the one that is grouped by
 			Accepted: of(d.Accepted), Refused: of(d.Refused), Open: of(d.Open), Paid: of(d.Paid), Failed: of(d.Failed),
-			Cancelled: of(d.Cancelled), Rejected: of(d.Rejected), Expired: of(d.Expired), Returned: of(d.Returned),
+			Cancelled: of(d.Cancelled), Rejected: of(d.Rejected), Expired: of(d.Expired), Returned: of(d.Returned), Automated: of(d.Automated),
 			Booked: types.Booked{
 				Paid: of(d.BookedPaid), Returned: of(d.BookedReturned), Recovered: of(d.BookedRecovered), Net: types.Sum(route.Money(d.BookedNet(), d.Currency)),
 			},

@@ -28,6 +28,7 @@ type outcomeCount struct {
 	Expired   tally  `json:"expired"`
 	Returned  tally  `json:"returned"`
 	Booked    booked `json:"booked"`
+	Automated tally  `json:"automated"`
 }
 
 // booked is the money that moved on the selected days, whenever it was requested.
@@ -81,7 +82,9 @@ func outcomeColumns(by string) []print.Column[outcomeCount] {
 	add("booked_paid", "paid", amountOnly, func(c outcomeCount) tally { return c.Booked.Paid })
 	add("booked_returned", "returned", amountOnly, func(c outcomeCount) tally { return c.Booked.Returned })
 	add("booked_recovered", "recovered", amountOnly, func(c outcomeCount) tally { return c.Booked.Recovered })
-	return append(all, column{Key: "booked_net", Title: "net", Right: true, Value: func(c outcomeCount) string { return c.Booked.Net }})
+	all = append(all, column{Key: "booked_net", Title: "net", Right: true, Value: func(c outcomeCount) string { return c.Booked.Net }})
+	add("automated", "automated", countOnly, func(c outcomeCount) tally { return c.Automated })
+	return all
 }
 
 // groupings are what statistics can be added up by, as the command line calls them.
@@ -142,6 +145,6 @@ func outcomeCountOf(g *types.StatisticsGroup) outcomeCount {
 	return outcomeCount{
 		Group: g.Group, Currency: g.Accepted.Sum.Currency, Accepted: t(g.Accepted), Refused: t(g.Refused), Open: t(g.Open), Paid: t(g.Paid),
 		Failed: t(g.Failed), Cancelled: t(g.Cancelled), Rejected: t(g.Rejected), Expired: t(g.Expired), Returned: t(g.Returned),
-		Booked: booked{t(g.Booked.Paid), t(g.Booked.Returned), t(g.Booked.Recovered), g.Booked.Net.Amount},
+		Booked: booked{t(g.Booked.Paid), t(g.Booked.Returned), t(g.Booked.Recovered), g.Booked.Net.Amount}, Automated: t(g.Automated),
 	}
 }
