@@ -74,6 +74,7 @@ var notRepeatable = map[string]string{
 	"remove-platform-member": "a role is removed once",
 	"assume-ownership":       "a login has a role once",
 	"issue-token":            "its token is shown once",
+	"add-automated-agent":    "its key is shown once",
 	"record-access-change":   "every change is recorded",
 	"revoke-token":           "a token is revoked once",
 

@@ -18,6 +18,11 @@ func (m Merchant) AddAgent(ctx context.Context, agent types.Operator, opts ...Op
 	return give[types.Changed](ctx, m.c, m.call("add agent", http.MethodPost, opts, fixed("/agents")).json(agent))
 }
 
+// AddAutomatedAgent adds an agent that is a program. Its key is returned only once. RemoveAgent stops it.
+func (m Merchant) AddAutomatedAgent(ctx context.Context, agent types.AutomatedAgent, opts ...Option) (types.AutomatedAgentKey, error) {
+	return ask[types.AutomatedAgentKey](ctx, m.c, m.call("add automated agent", http.MethodPost, opts, fixed("/automated-agents")).json(agent).atMostOnce())
+}
+
 // GrantPermissions sets all that an agent may do: it needs view, initiate and export
 // before it can ask for a payout.
 func (m Merchant) GrantPermissions(ctx context.Context, agent string, permissions []string, opts ...Option) (Answer[types.Changed], error) {

@@ -320,6 +320,10 @@ func money(ctx context.Context, t *testing.T, market, boss client.Merchant, bega
 func house(ctx context.Context, t *testing.T, boss client.Merchant, market *client.Client) {
 	t.Helper()
 	took(boss.AddAgent(ctx, types.Operator{ID: "bob", Phone: "+8613900139002"}))(t)
+	bot, err := boss.AddAutomatedAgent(ctx, types.AutomatedAgent{ID: "bot", Quota: types.QuotaPut{DailyAmount: new(cny("50.00"))}})
+	must(t, err)
+	equal(t, bot.MCPPath, "/v1/merchants/m1/mcp")
+	took(boss.RemoveAgent(ctx, "bot"))(t)
 	took(boss.GrantPermissions(ctx, "bob", nil))(t)
 	took(boss.ChangePhone(ctx, types.Phone{Phone: "+8613800138001"}))(t)
 	most := cny("9.00")

@@ -16,6 +16,8 @@ const (
 	ReadRecords    = "read-records"
 	ReadEvents     = "read-events"
 	ManageWebhooks = "manage-webhooks"
+	// AutomatedAgent is the only ability of an automated agent's key, and no other key can have it.
+	AutomatedAgent = "automated-agent"
 )
 
 // CodeAbilityMissing denies an API key what none of its abilities includes.
@@ -29,6 +31,9 @@ type Ability struct {
 	// restricted to one merchant.
 	ActsForOthers bool
 }
+
+// automatedOperations are all that an automated agent can use, whatever its credential.
+var automatedOperations = []string{"request-payout", "check-payout", "batch-payouts", "get-payout"}
 
 var abilities = []Ability{
 	{Name: WriteOrders, Operations: []string{putOrders, "put-order", "get-order", "observe-refund", "get-merchant"}},
@@ -49,7 +54,7 @@ var abilities = []Ability{
 	}},
 }
 
-// AbilityNames lists all abilities.
+// AbilityNames lists the abilities that can be chosen for a key.
 func AbilityNames() []string { return abilitiesWith(func(Ability) bool { return true }) }
 
 func abilitiesWith(has func(Ability) bool) (names []string) {
@@ -72,7 +77,17 @@ func (e Entry) CheckAbilities(p identity.Principal) *Denial {
 	if p.Abilities == "" || e.Operation == "get-caller" {
 		return nil
 	}
+	if p.Abilities == AutomatedAgent {
+		return e.checkAutomated()
+	}
 	return needsAbility(p, "this operation", e.Abilities())
+}
+
+func (e Entry) checkAutomated() *Denial {
+	if slices.Contains(automatedOperations, e.Operation) {
+		return nil
+	}
+	return forbidden(CodeAbilityMissing, "an automated agent can only check and request payouts, and retrieve its own")
 }
 
 // needsAbility denies a key that has none of the abilities.

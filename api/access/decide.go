@@ -147,6 +147,9 @@ func (e Entry) Standing(m *domain.Merchant, actor domain.Actor) *Denial {
 		if a == nil || a.Removed {
 			return forbidden(string(domain.RulePermissionMissing), "this account is not an agent of the merchant")
 		}
+		if a.Automated() {
+			return e.checkAutomated()
+		}
 		if e.Permission != "" && !slices.Contains(a.Permissions, e.Permission) {
 			return forbidden(string(domain.RulePermissionMissing), "the agent does not have the "+e.Permission+" permission")
 		}

@@ -25,6 +25,7 @@ tokens are always restricted to one merchant.
 - A platform token that is not restricted to a merchant, or a platform's API key with the ability request-payouts, can act on behalf of an owner
   or agent that the platform has authenticated. That role's column then applies.
 - An [API key](../operating/security.md#api-keys) also needs one of the operation's abilities. Every key can use get-caller.
+- An [automated agent](../automated-agents.md) can use only ` + strings.Join(automatedOperations, ", ") + ` and the MCP endpoint.
 
 `)
 	b.WriteString("| operation | scope |")

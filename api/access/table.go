@@ -118,6 +118,7 @@ var entries = []Entry{
 	// Accounts.
 	plain("list-agents", Merchant, readers, view),
 	command("add-agent", Merchant, owner, domain.AddAgent{}, yes),
+	command("add-automated-agent", Merchant, owner, domain.AddAutomatedAgent{}, yes),
 	command("grant-permissions", Merchant, owner, domain.GrantPermissions{}, yes),
 	command("remove-agent", Merchant, owner, domain.RemoveAgent{}, not),
 	command("change-phone", Merchant, spenders, domain.ChangePhone{}, yes),

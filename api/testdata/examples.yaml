@@ -21,6 +21,7 @@ parameters:
 # Fields are added to the document's, or replace them. A string is sent as it is.
 bodies:
   add-agent: {id: ned, phone: "+8613700137000"}
+  add-automated-agent: {quota: {daily_amount: {amount: "100.00", currency: CNY}}}
   attach-file: "%PDF-1.4\n%%EOF\n"
   change-merchant: {name: One}
   change-phone: {phone: "+8613700137000"}

@@ -108,6 +108,7 @@ type Agent struct {
 	Quota       string     `json:"quota" enum:"none,enabled,disabled"`
 	Phone       string     `json:"phone,omitempty" doc:"Masked phone number"`
 	PhoneSince  *time.Time `json:"phone_since,omitempty"`
+	Approver    string     `json:"approver,omitempty" doc:"Present only for an automated agent: ID of the person who approves and confirms for it"`
 }
 
 // Agents lists the agents of a merchant.

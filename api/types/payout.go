@@ -115,7 +115,7 @@ type Payout struct {
 	ConfirmedAt   *time.Time      `json:"confirmed_at,omitempty"`
 	PaidAt        *time.Time      `json:"paid_at,omitempty"`
 	RequestedBy   string          `json:"requested_by"`
-	Entry         string          `json:"entry"`
+	Entry         string          `json:"entry" doc:"Where the payout was requested; automated if an automated agent requested it"`
 	ConfirmMethod string          `json:"confirm_method,omitempty"`
 	Rail          string          `json:"rail,omitempty"`
 	RailRef       string          `json:"rail_ref,omitempty"`
@@ -155,6 +155,7 @@ type Waiting struct {
 	Clearance        *Clearance `json:"clearance,omitempty" doc:"For a code, what it covers and what follows it"`
 	ApprovalPays     bool       `json:"approval_pays,omitempty" doc:"Whether the code was entered already, so that approving pays"`
 	SelfApproval     bool       `json:"self_approval,omitempty" doc:"Whether the caller, as owner and administrator, may approve their own request"`
+	Approver         string     `json:"approver,omitempty" doc:"For a payout of an automated agent, who approves it and receives its code" example:"owner/boss"`
 	// OtherCustomers is set for an approval.
 	OtherCustomers int `json:"other_customers,omitempty" doc:"If the payee account is not the order's, the number of other customers whose payouts it received in the past year"`
 }

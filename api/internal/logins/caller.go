@@ -72,6 +72,13 @@ func stands(e *access.Entry, m *domain.Merchant, actor domain.Actor) bool {
 	if e.Standing(m, actor) != nil {
 		return false
 	}
+	if slices.Contains([]string{"confirm-payout", "resend-payout", "cancel-payout"}, e.Operation) {
+		for _, a := range m.Agents { // an automated agent's approver need not be able to request payouts
+			if a.Automated() && m.ApproverOf(a) == actor {
+				return true
+			}
+		}
+	}
 	return actor.Role != domain.RoleAgent || e.Command == "" || e.Permission != "" || e.Command == domain.CommandName(domain.ChangePhone{}) || domain.PermitsPaying(m.Agents[actor.ID].Permissions)
 }
 

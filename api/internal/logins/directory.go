@@ -55,7 +55,7 @@ func (s *Handlers) configured(operations []string) []string {
 
 var userManagement = []string{
 	"list-members", "invite-member", "remove-member", "assume-ownership", "list-all-members", "invite-platform-member", "remove-platform-member",
-	"reset-password", "list-tokens", "issue-token", "revoke-token", "create-panel-link",
+	"reset-password", "list-tokens", "issue-token", "revoke-token", "create-panel-link", "add-automated-agent",
 }
 
 // withUsers makes the handler of an operation on the directory.
@@ -138,6 +138,8 @@ func (s *Handlers) checkGrant(ctx context.Context, g *users.Grant) error {
 				invalid = route.BadRequest("body.account", "the merchant's owner is "+m.Owner.ID)
 			case g.Role == domain.RoleAgent && (agent == nil || agent.Removed):
 				invalid = route.BadRequest("body.account", "the merchant has no such agent; add the agent first")
+			case g.Role == domain.RoleAgent && agent.Automated():
+				invalid = route.BadRequest("body.account", "an automated agent has only the key that it got when it was added")
 			}
 		}); err != nil {
 			return err

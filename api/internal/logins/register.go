@@ -39,6 +39,7 @@ func Register(router *route.Router, deps Deps) *Handlers {
 	s.panelRoutes()
 	s.memberRoutes()
 	s.accessTokenRoutes()
+	s.automatedAgentRoutes()
 	s.accessLogRoutes()
 	s.callerRoutes()
 	return s

@@ -80,18 +80,24 @@ func (s *Handlers) issueToken(ctx context.Context, c *route.Call, d *users.Direc
 	if err := s.checkGrant(ctx, &g); err != nil {
 		return nil, err
 	}
+	token, err := s.issue(ctx, c, d, g, abilities, time.Duration(in.Body.Seconds)*time.Second)
+	return route.OK(token), err
+}
+
+// issue creates a token or an API key, and records who did.
+func (s *Handlers) issue(ctx context.Context, c *route.Call, d *users.Directory, g users.Grant, abilities identity.Abilities, ttl time.Duration) (types.AccessToken, error) {
 	token, issued, err := d.Ring().Issue(ctx, identity.Grant{
-		Role: g.Role, Merchant: g.Merchant, Subject: g.Account, TTL: time.Duration(in.Body.Seconds) * time.Second, Abilities: abilities,
+		Role: g.Role, Merchant: g.Merchant, Subject: g.Account, TTL: ttl, Abilities: abilities,
 		Credential: domain.Credential{Kind: domain.CredentialToken, Person: c.Principal.Person, By: c.Principal.Actor()}.String(),
 	})
 	if err != nil {
-		return nil, err
+		return types.AccessToken{}, err
 	}
 	if err := s.record(ctx, c, accessChange(domain.AccessTokenIssued, g, "", issued.ID)); err != nil {
 		_, _ = d.Ring().RevokeToken(context.WithoutCancel(ctx), issued.ID) // only tidies the list: nobody has the token
-		return nil, err
+		return types.AccessToken{}, err
 	}
-	return route.OK(accessToken(issued, token)), nil
+	return accessToken(issued, token), nil
 }
 
 func (s *Handlers) revokeToken(ctx context.Context, c *route.Call, d *users.Directory, in *struct {

@@ -79,6 +79,9 @@ func (s *Handlers) listAgents(ctx context.Context, c *route.Call, _ *route.OfMer
 					out.Quota = "enabled"
 				}
 			}
+			if a.Automated() {
+				out.Approver = m.ApproverOf(a).ID
+			}
 			out.CanPay = domain.PermitsPaying(a.Permissions) && out.Quota == "enabled"
 			phones[a.ID] = a.Phone.Pseudonym
 			body.Agents = append(body.Agents, out)
@@ -159,20 +162,9 @@ func (s *Handlers) quotaVerb(method, id, path, summary string, command func(agen
 }
 
 func (s *Handlers) setQuota(ctx context.Context, c *route.Call, in *agentChange[types.QuotaPut]) (*route.Written[types.Changed], error) {
-	command := domain.SetQuota{Agent: in.Agent, DailyCount: in.Body.DailyCount}
-	for _, limit := range []struct {
-		name string
-		from *types.Money
-		to   **domain.Money
-	}{
-		{"per_payout", in.Body.PerPayout, &command.PerPayout},
-		{"daily_amount", in.Body.DailyAmount, &command.DailyAmount},
-		{"monthly_amount", in.Body.MonthlyAmount, &command.MonthlyAmount},
-	} {
-		var err error
-		if *limit.to, err = route.ParseOptionalMoney(limit.name, limit.from); err != nil {
-			return nil, err
-		}
+	command, err := route.ParseQuota(in.Agent, &in.Body)
+	if err != nil {
+		return nil, err
 	}
 	return s.Change(ctx, c, in.Key, command)
 }

@@ -71,8 +71,10 @@ func (s *Handlers) sandboxCode(ctx context.Context, c *route.Call, in *route.OfP
 	}
 	requester := false
 	if err := s.View(ctx, c, func(m *domain.Merchant) {
-		p := m.Payouts[no] // open payouts are always in memory
-		requester = p != nil && p.By.Role == c.Actor.Role && (p.By.ID == c.Actor.ID || c.Actor.Role == domain.RoleOwner)
+		if p := m.Payouts[no]; p != nil { // open payouts are always in memory
+			to := m.Confirmer(p)
+			requester = to.Role == c.Actor.Role && (to.ID == c.Actor.ID || c.Actor.Role == domain.RoleOwner)
+		}
 	}); err != nil {
 		return nil, err
 	}

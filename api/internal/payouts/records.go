@@ -1,6 +1,7 @@
 package payouts
 
 import (
+	"cmp"
 	"context"
 	"net/http"
 	"strings"
@@ -86,12 +87,23 @@ func (s *Handlers) recordRoutes() {
 		if err != nil {
 			return nil, err
 		}
-		if len(page.Rows) == 0 {
+		automated, err := s.actsAsProgram(ctx, c)
+		if err != nil {
+			return nil, err
+		}
+		// A refused request may have the details of another customer's order.
+		if len(page.Rows) == 0 || automated && (page.Rows[0].RequestedBy != c.Actor.String() || page.Rows[0].Status == string(domain.Refused)) {
 			return nil, route.NotFound("payout " + in.Payout + " not found")
 		}
 		body, err := s.Payout(ctx, &page.Rows[0])
 		if err == nil {
 			body.Waiting, err = s.waiting(ctx, c, body.PayoutNo)
+		}
+		if automated {
+			if w := body.Waiting; w != nil { // without the customer's link and the approver's phone
+				body.Waiting = &types.Waiting{For: w.For, Until: w.Until}
+			}
+			return &query.Result[types.Payout]{Position: int64(page.AsOf), Body: body}, err
 		}
 		if body.Status == string(domain.Rejected) {
 			body.Rejection = page.Rows[0].FailureWhy
@@ -100,7 +112,7 @@ func (s *Handlers) recordRoutes() {
 			w.SelfApproval, err = s.mayApproveOwn(ctx, c, body.PayoutNo)
 		}
 		if w := body.Waiting; w != nil && w.For == "code" {
-			w.ResendAt = s.resendAt(ctx, c.Merchant, body.PayoutNo, body.RequestedBy)
+			w.ResendAt = s.resendAt(ctx, c.Merchant, body.PayoutNo, cmp.Or(w.Approver, body.RequestedBy))
 		}
 		if err == nil && body.PayeeOrigin == string(domain.PayeeReplaced) {
 			body.OrderPayee, err = s.orderPayee(ctx, c.Merchant, body.PayoutNo)

@@ -32,6 +32,9 @@ func (s *Handlers) requestPayout(ctx context.Context, c *route.Call, q *types.Pa
 // payoutCommand is requestPayout with pseudonyms from wherever the caller has them.
 func (s *Handlers) payoutCommand(ctx context.Context, c *route.Call, q *types.PayoutRequest, issue issue) (domain.Command, error) {
 	q = withoutMaskedCustomer(s.withoutStatedOrder(c, q))
+	if c.Automated() && q.Customer == "" {
+		return nil, route.BadRequest("body.customer_account", "an automated agent must name the customer whom it has verified")
+	}
 	m, err := route.ParseMoney("money", q.Money)
 	if err != nil {
 		return nil, err
@@ -89,6 +92,7 @@ func (s *Handlers) lookUpParties(ctx context.Context, c *route.Call, q *types.Pa
 		}
 	}
 	switch {
+	case q.Payee == "" && c.Automated(): // its spelling of the customer must not choose the account
 	case q.Payee == "" && *c.Said != "" && (terms.Order == nil || terms.Order.Payee == ""):
 		terms.Payee, err = s.payeeAsTyped(ctx, c, *c.Said, terms)
 	case mistypedIBAN(q.Payee):

@@ -105,7 +105,7 @@ func (t *tasks) ofState(m *domain.Merchant) {
 	currency, held := string(m.Profile.Currency), len(m.HeldBackBy()) > 0
 	for _, p := range m.Payouts { // what is open never leaves memory
 		supervised := p.State == domain.AwaitingApproval && m.Supervises(domain.Actor{Role: t.role, ID: t.id}, p)
-		if t.role == domain.RoleAgent && !t.own(p.By) && !supervised {
+		if t.role == domain.RoleAgent && !t.own(m.Confirmer(p)) && !supervised {
 			continue
 		}
 		one := types.Task{PayoutNo: p.No, OrderNo: p.Order, By: p.By.String(), Since: route.OptionalTime(p.RequestedAt), Until: route.OptionalTime(p.Deadline)}
@@ -113,7 +113,7 @@ func (t *tasks) ofState(m *domain.Merchant) {
 		case p.State == domain.AwaitingApproval:
 			one.Kind, one.Yours = "approval", t.may("approve-payout") && !t.own(p.By) && (t.role == domain.RolePlatform || !p.NeedsPlatform())
 		case p.State == domain.AwaitingSMS, p.State == domain.Requested:
-			one.Kind, one.Yours = "code", t.own(p.By) || t.role == domain.RoleOwner
+			one.Kind, one.Yours = "code", t.own(m.Confirmer(p)) || t.role == domain.RoleOwner
 		case p.AwaitsClaim() && p.Claim.Revoked:
 			one.Kind, one.Detail, one.Yours = "claim", "revoked", t.may("reissue-claim-link")
 		case p.AwaitsClaim():

@@ -36,7 +36,7 @@ func (s *Handlers) waiting(ctx context.Context, c *route.Call, no string) (out *
 		}
 		switch p.State {
 		case domain.AwaitingApproval:
-			out = &types.Waiting{For: "approval", Until: route.OptionalTime(p.Deadline), OtherCustomers: otherCustomers(m, p, s.Clock.Now())}
+			out = &types.Waiting{For: "approval", Approver: approverOf(m, p), Until: route.OptionalTime(p.Deadline), OtherCustomers: otherCustomers(m, p, s.Clock.Now())}
 			noteBlocked(out, m, p, c.Lang, about)
 			out.ApprovalPays = m.ApprovalPays(p)
 			for _, f := range p.Excess {
@@ -51,7 +51,7 @@ func (s *Handlers) waiting(ctx context.Context, c *route.Call, no string) (out *
 				out = &types.Waiting{For: "customer", Link: p.Asked}
 			}
 		case domain.AwaitingSMS, domain.Requested:
-			out = &types.Waiting{For: "code", Until: route.OptionalTime(p.Deadline)}
+			out = &types.Waiting{For: "code", Approver: approverOf(m, p), Until: route.OptionalTime(p.Deadline)}
 			noteBlocked(out, m, p, c.Lang, about)
 			var cleared domain.Clearance
 			if p.Clearance != nil {

@@ -168,6 +168,9 @@ func (c *Call) May(operation string) bool {
 	return c.Owned || slices.Contains(entry.Roles, c.Actor.Role) && entry.CheckAbilities(c.Principal) == nil
 }
 
+// Automated reports whether the caller has the key of an automated agent.
+func (c *Call) Automated() bool { return c.Principal.Abilities == access.AutomatedAgent }
+
 // caseTexts are the fields of a case's events that people wrote.
 var caseTexts = []string{"why", "text", "reason", "repaid_by", "bank_reference"}
 
@@ -193,6 +196,13 @@ func (c *Call) VisibleData(eventType string, data json.RawMessage) (json.RawMess
 // permission check name the balance, the order's total and earlier payouts, so an agent who may not
 // read those is told no more than that. The log has them all.
 func (s *Commands) visibleFailures(ctx context.Context, c *Call, all []domain.Failure) (visible []domain.Failure, readsRecords bool) {
+	if c.Automated() { // it learns nothing about an order that is not its customer's
+		for _, f := range all {
+			if f.Rule == domain.RuleOrderMissing || f.Rule == domain.RuleOrderCustomerMismatch {
+				return []domain.Failure{f}, false
+			}
+		}
+	}
 	last := slices.IndexFunc(all, func(f domain.Failure) bool { return f.Rule == domain.RulePermissionMissing })
 	if last < 0 || c.Owned {
 		return all, true

@@ -131,3 +131,23 @@ func OptionalTime(t time.Time) *time.Time {
 	t = t.UTC()
 	return &t
 }
+
+// ParseQuota reads the limits of an agent's quota.
+func ParseQuota(agent string, q *types.QuotaPut) (domain.SetQuota, error) {
+	command := domain.SetQuota{Agent: agent, DailyCount: q.DailyCount}
+	for _, limit := range []struct {
+		name string
+		from *types.Money
+		to   **domain.Money
+	}{
+		{"per_payout", q.PerPayout, &command.PerPayout},
+		{"daily_amount", q.DailyAmount, &command.DailyAmount},
+		{"monthly_amount", q.MonthlyAmount, &command.MonthlyAmount},
+	} {
+		var err error
+		if *limit.to, err = ParseOptionalMoney(limit.name, limit.from); err != nil {
+			return command, err
+		}
+	}
+	return command, nil
+}

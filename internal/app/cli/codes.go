@@ -197,7 +197,7 @@ func waitingPayouts(ctx context.Context, s *call.Session, as string, shared bool
 	}
 	var confirmed []string // by the code of those that were found
 	for _, p := range slices.Backward(page.Payouts) {
-		if as != "" && s.Own && as != p.RequestedBy || slices.Contains(confirmed, p.PayoutNo) {
+		if as != "" && s.Own && as != call.DefaultActor(&p).String() || slices.Contains(confirmed, p.PayoutNo) {
 			continue
 		}
 		if shared {
@@ -213,7 +213,7 @@ func waitingPayouts(ctx context.Context, s *call.Session, as string, shared bool
 			}
 			confirmed = one.Waiting.Payouts
 		}
-		who := domain.ParseActor(p.RequestedBy)
+		who := call.DefaultActor(&p)
 		if len(all) > 0 && who != by && s.Own {
 			return nil, by, problem.Usage("%s and %s each have payouts awaiting a code: select one with --as", by, who)
 		}

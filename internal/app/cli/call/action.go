@@ -191,7 +191,7 @@ func (s *Session) AtPayout(ctx context.Context, no string) (string, domain.Actor
 		if p == nil {
 			return "", domain.Actor{}, cmp.Or(err, noPayout(no))
 		}
-		return no, domain.ParseActor(p.RequestedBy), s.At(ctx, p.Merchant)
+		return no, DefaultActor(p), s.At(ctx, p.Merchant)
 	}
 	if err := s.AtNamed(ctx); err != nil || !s.Own {
 		return no, domain.Actor{}, err
@@ -200,7 +200,15 @@ func (s *Session) AtPayout(ctx context.Context, no string) (string, domain.Actor
 	if client.IsNotFound(err) {
 		return no, domain.Actor{}, nil
 	}
-	return no, domain.ParseActor(p.RequestedBy), err
+	return no, DefaultActor(&p), err
+}
+
+// DefaultActor is the payout's requester, unless that is a program, which can do nothing further.
+func DefaultActor(p *types.Payout) domain.Actor {
+	if p.Entry == domain.EntryAutomated {
+		return domain.Actor{Role: domain.RoleOwner}
+	}
+	return domain.ParseActor(p.RequestedBy)
 }
 
 func noPayout(no string) error {
