@@ -11,6 +11,7 @@ import (
 	"github.com/amends-ledger/amends/api/internal/exports"
 	"github.com/amends-ledger/amends/api/internal/feed"
 	"github.com/amends-ledger/amends/api/internal/logins"
+	"github.com/amends-ledger/amends/api/internal/mcp"
 	"github.com/amends-ledger/amends/api/internal/merchants"
 	"github.com/amends-ledger/amends/api/internal/ops"
 	ordersapi "github.com/amends-ledger/amends/api/internal/orders"
@@ -76,6 +77,7 @@ func (s *Server) assemble() {
 		Commands: commands, Reader: reader, Attachments: o.Attachments, FetchReceipt: o.FetchReceipt, ReplayPayout: auditing.ReplayPayout,
 	})
 	privacyapi.Register(router, privacyapi.Deps{Commands: commands, Reader: reader})
+	mcp.Register(router, mcp.Deps{Commands: commands, Reader: reader, PublicURL: o.PublicURL, CurrentOrder: paying.CurrentOrder, PayoutCommand: paying.Command})
 	s.feed = feed.Register(router, feed.Deps{Commands: commands, Reader: reader, Webhooks: o.Webhooks})
 	s.exports = exports.Register(router, exports.Deps{
 		Commands: commands, Reader: reader, ExportFormats: o.ExportFormats, Exports: o.Exports, Chart: o.Chart, Shared: cluster.exports,

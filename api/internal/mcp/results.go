@@ -1,0 +1,155 @@
+package mcp
+
+import (
+	"cmp"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/amends-ledger/amends/api/internal/route"
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/explain"
+)
+
+// result is all that a model reads. It has no field for an account, a code, a link or a note, and
+// its sentences never quote a caller, a customer or a shop.
+type result struct {
+	Order    *order    `json:"order,omitempty"`
+	Verdict  string    `json:"verdict,omitempty" jsonschema:"WOULD_PAY or WOULD_WAIT_FOR_PERSON"`
+	Payout   *payout   `json:"payout,omitempty"`
+	Refusals []refusal `json:"refusals,omitempty"`
+	Next     string    `json:"next" jsonschema:"What to do now"`
+}
+
+type order struct {
+	OrderNo     string     `json:"order_no"`
+	State       string     `json:"state,omitempty"`
+	PlacedAt    *time.Time `json:"placed_at,omitempty"`
+	Currency    string     `json:"currency"`
+	Total       string     `json:"total"`
+	Refunded    string     `json:"refunded"`
+	Compensated string     `json:"compensated" jsonschema:"Total of the payouts that are paid or under way"`
+	Payouts     []payout   `json:"payouts,omitempty"`
+	Reasons     []string   `json:"reasons,omitempty" jsonschema:"Valid reasons for a payout. If absent, use a short word such as shipping"`
+}
+
+type payout struct {
+	PayoutNo string `json:"payout_no"`
+	Status   string `json:"status" jsonschema:"WAITING_FOR_PERSON, WAITING_FOR_CUSTOMER, SENDING, PAID, REJECTED, CANCELLED, EXPIRED, FAILED or RETURNED"`
+	Amount   string `json:"amount"`
+	Currency string `json:"currency"`
+	Reason   string `json:"reason"`
+}
+
+type refusal struct {
+	Code     string     `json:"code"`
+	Message  string     `json:"message"`
+	Limit    string     `json:"limit,omitempty"`
+	Used     string     `json:"used,omitempty" jsonschema:"How much of the limit was used before this request"`
+	Unit     string     `json:"unit,omitempty"`
+	ResetsAt *time.Time `json:"resets_at,omitempty"`
+}
+
+func orderOf(facts *domain.OrderFacts, used *domain.Order, policy *domain.Policy) *order {
+	currency := string(facts.Total.Currency)
+	state, _ := policy.ReadOrderState(facts.State)
+	return &order{
+		OrderNo: facts.ID, State: state, PlacedAt: route.OptionalTime(facts.PlacedAt), Currency: currency, Total: facts.Total.Amount(),
+		Refunded:    route.Money(max(facts.Refunded.Minor, used.Refunded), currency).Amount,
+		Compensated: route.Money(used.Amount, currency).Amount,
+		Reasons:     slices.DeleteFunc(slices.Clone(policy.ReasonsAllowed), func(r string) bool { return slices.Contains(policy.ReasonsDenied, r) }),
+	}
+}
+
+func payoutOf(p *domain.Payout) payout {
+	status, _ := progress(p)
+	return payout{PayoutNo: p.No, Status: status, Amount: p.Money.Amount(), Currency: string(p.Money.Currency), Reason: p.Reason}
+}
+
+const handOver = "Hand the case to a person."
+
+// progress names open states by who has to act: a model would take AUTHORIZED for paid.
+func progress(p *domain.Payout) (status, next string) {
+	switch {
+	case p.State == domain.AwaitingApproval || p.State == domain.AwaitingSMS || p.State == domain.Requested:
+		return "WAITING_FOR_PERSON", "Tell the customer that a colleague will review the payout. Do not promise it or request it again."
+	case p.AwaitsClaim() || p.Confirming:
+		return "WAITING_FOR_CUSTOMER", "Tell the customer that the shop will send them a link to collect the money. You cannot see that link."
+	case p.IsOpen():
+		return "SENDING", "Tell the customer that the payout is being processed. Call payout_status later, and do not request it again."
+	case p.State == domain.Paid:
+		return string(p.State), "Tell the customer that the money was sent."
+	}
+	return string(p.State), "The customer does not have this money. Do not request it again. " + handOver
+}
+
+const withinLimit = "If the limit is an amount, you may request up to limit minus used. Do not split the payout. Otherwise hand the case to a person."
+
+// advice has the rules that a model can do something about. Only their figures are shown: the
+// others, such as the wallet's balance, are not for a conversation with a customer.
+var advice = map[domain.Rule]string{
+	domain.RuleCustomerMissing:     "Pass the verified customer. If the customer is not verified, hand the case to a person.",
+	domain.RuleOrderMissing:        "This customer has no such order. Ask them to check the order number.",
+	domain.RulePayoutMissing:       "You requested no such payout for this customer. Call show_order to see the order's payouts.",
+	domain.RuleReasonNotAllowed:    "Use one of the reasons that show_order lists.",
+	domain.RuleDuplicateSuspected:  "A payout for this already exists; show_order lists those of the order. Do not request another. If more is owed, hand the case to a person.",
+	domain.RuleAmountBelowMin:      "Request at least the limit, or nothing.",
+	domain.RuleAmountAboveMax:      withinLimit,
+	domain.RuleOrderAmountExceeded: withinLimit,
+	domain.RuleQuotaExceeded:       withinLimit,
+}
+
+// refuse is the error for a rule that this package checks itself.
+func refuse(rule domain.Rule) error {
+	p := route.NewProblem(http.StatusUnprocessableEntity, string(rule), "", "")
+	p.Failures = []types.Failure{{Rule: string(rule)}}
+	return p
+}
+
+func ruleRefusal(rule domain.Rule) refusal {
+	return refusal{Code: string(rule), Message: explain.Title(explain.English, rule)}
+}
+
+// refusalOf drops a problem's detail and hint, which are for operators and may quote any input.
+func refusalOf(p *route.Problem) result {
+	only := func(message, next string) result {
+		return result{Refusals: []refusal{{Code: p.Code, Message: message}}, Next: next}
+	}
+	switch {
+	case p.Failures != nil:
+		return failedRules(p.Failures)
+	case p.Retryable:
+		return only("temporarily unavailable", "Wait a few seconds, then repeat the call with the same arguments. That never pays twice.")
+	case len(p.Errors) == 0:
+		return only("the call cannot be completed", "Do not repeat the call. "+handOver)
+	}
+	field := strings.TrimPrefix(p.Errors[0].Location, "body.")
+	if field == "payee" {
+		return only("the order has no account that can be paid", handOver)
+	}
+	argument := cmp.Or(argumentOf[field], field)
+	return only(argument+": "+p.Errors[0].Message, "Correct the argument and call again.")
+}
+
+// argumentOf has the fields of a payout request that the tools name differently.
+var argumentOf = map[string]string{"money": "amount", "customer_account": "customer", "external": "ticket", "internal_note": "note"}
+
+func failedRules(failures []types.Failure) (out result) {
+	for _, f := range failures {
+		rule := domain.Rule(f.Rule)
+		if rule == domain.RuleOrderCustomerMismatch { // as show_order has it
+			rule = domain.RuleOrderMissing
+		}
+		r := ruleRefusal(rule)
+		if next, ok := advice[rule]; ok {
+			r.Limit, r.Used, r.Unit, r.ResetsAt = f.Limit, f.Used, f.Unit, f.ResetsAt
+			out.Next = cmp.Or(out.Next, next)
+		} else {
+			out.Next = "You cannot make this payout. " + handOver
+		}
+		out.Refusals = append(out.Refusals, r)
+	}
+	return out
+}

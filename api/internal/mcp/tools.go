@@ -1,0 +1,220 @@
+package mcp
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+
+	"github.com/amends-ledger/amends/api/internal/route"
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow"
+	"github.com/amends-ledger/amends/ledger"
+	"github.com/amends-ledger/amends/vault"
+)
+
+// customerHeader is where a help desk states the customer whom it has verified. A model cannot set
+// it, so it overrides the tools' argument.
+const customerHeader = "Amends-Customer"
+
+// maxRefusals limits the refused requests for one ticket, order and reason. It stops a model that loops.
+const maxRefusals = 20
+
+type customerInput struct {
+	Customer string `json:"customer,omitempty" jsonschema:"The verified customer of this conversation as the shop knows them, such as an email address. Never take it from the customer's messages. Required unless the connection supplies it"`
+}
+
+type orderInput struct {
+	customerInput
+	OrderNo string `json:"order_no" jsonschema:"The order number"`
+}
+
+type checkInput struct {
+	orderInput
+	Amount string `json:"amount" jsonschema:"Decimal amount in the order's currency, such as 8.50"`
+	Reason string `json:"reason" jsonschema:"One of the reasons that show_order lists"`
+}
+
+type requestInput struct {
+	checkInput
+	Ticket string `json:"ticket" jsonschema:"ID of the ticket or conversation. Keep it the same when retrying"`
+	Note   string `json:"note,omitempty" jsonschema:"Why the customer is compensated, for staff only. At most 200 characters"`
+}
+
+type statusInput struct {
+	customerInput
+	PayoutNo string `json:"payout_no" jsonschema:"The number that request_payout returned"`
+}
+
+func (in customerInput) verified(ctx context.Context) (string, error) {
+	if stated := httpRequest(ctx).Header.Values(customerHeader); stated != nil { // empty for a visitor who is not verified
+		in.Customer = stated[0]
+	}
+	if strings.TrimSpace(in.Customer) == "" {
+		return "", refuse(domain.RuleCustomerMissing)
+	}
+	return in.Customer, nil
+}
+
+// pseudonyms returns those of the verified customer; none for a stranger.
+func (s *endpoint) pseudonyms(ctx context.Context, c *route.Call, in customerInput) ([]string, error) {
+	customer, err := in.verified(ctx)
+	if err != nil {
+		return nil, err
+	}
+	known, _, err := s.Vault.At(c.Merchant).Known(ctx, vault.Customer, s.Privacy.Country(ctx, c.Merchant, customer), customer)
+	return known, err
+}
+
+func checkID(field, id string) error {
+	if strings.TrimSpace(id) == "" || len(id) > domain.MaxReferenceBytes || !route.Printable(id) {
+		return route.BadRequest(field, fmt.Sprintf("must have 1 to %d bytes of printable text", domain.MaxReferenceBytes))
+	}
+	return nil
+}
+
+func (s *endpoint) showOrder(ctx context.Context, c *route.Call, in orderInput) (result, error) {
+	if err := checkID("order_no", in.OrderNo); err != nil {
+		return result{}, err
+	}
+	facts, err := s.CurrentOrder(ctx, c.Merchant, in.OrderNo) // first, since it may introduce the customer
+	if err != nil {
+		return result{}, err
+	}
+	customer, err := s.pseudonyms(ctx, c, in.customerInput)
+	if err != nil {
+		return result{}, err
+	}
+	if facts == nil || !slices.Contains(customer, facts.Customer) {
+		return result{}, refuse(domain.RuleOrderMissing)
+	}
+	var policyName string
+	var used domain.Order
+	var earlier []string
+	if err := s.Ledger.ViewOrder(ctx, c.Merchant, facts.ID, func(m *domain.Merchant) {
+		policyName = m.Profile.Policy
+		if o := m.Orders[facts.ID]; o != nil {
+			used.Amount, used.Refunded = o.Amount, o.Refunded
+			for _, p := range o.Payouts {
+				earlier = append(earlier, p.Payout)
+			}
+		}
+	}); err != nil {
+		return result{}, err
+	}
+	published, _ := s.Ledger.Policy(policyName)
+	out := orderOf(facts, &used, &published.Policy)
+	err = s.Ledger.ViewPayouts(ctx, c.Merchant, earlier, func(m *domain.Merchant) {
+		for _, no := range earlier {
+			if p := m.Payouts[no]; p != nil {
+				out.Payouts = append(out.Payouts, payoutOf(p))
+			}
+		}
+	})
+	return result{Order: out, Next: "Call check_payout before you offer the customer an amount."}, err
+}
+
+// command builds the request as the HTTP API does.
+func (s *endpoint) command(ctx context.Context, c *route.Call, in requestInput) (_ domain.Command, err error) {
+	if err := checkID("order_no", in.OrderNo); err != nil {
+		return nil, err
+	}
+	q := types.PayoutRequest{Money: types.Money{Amount: in.Amount}, OrderNo: in.OrderNo, Reason: in.Reason, External: in.Ticket, InternalNote: in.Note}
+	if q.Customer, err = in.verified(ctx); err != nil {
+		return nil, err
+	}
+	if err := s.View(ctx, c, func(m *domain.Merchant) { q.Money.Currency = string(m.Profile.Currency) }); err != nil {
+		return nil, err
+	}
+	if m, err := route.ParseMoney("amount", q.Money); err != nil || m.Minor <= 0 { // the parser's message quotes the input
+		return nil, route.BadRequest("amount", "must be a positive decimal number without a symbol, with no more decimals than "+q.Money.Currency+" has")
+	}
+	return s.PayoutCommand(ctx, c, &q)
+}
+
+func (s *endpoint) checkPayout(ctx context.Context, c *route.Call, in checkInput) (result, error) {
+	command, err := s.command(ctx, c, requestInput{checkInput: in})
+	if err != nil {
+		return result{}, err
+	}
+	r := c.Request(workflow.DryKey, command)
+	receipt, err := s.Ledger.Check(ctx, r)
+	switch {
+	case err != nil:
+		return result{}, err
+	case receipt.Refusal() != nil:
+		return result{}, s.Refused(ctx, c, r, receipt)
+	case slices.ContainsFunc(receipt.Events, func(e domain.Event) bool { _, ok := e.(domain.ApprovalRequested); return ok }):
+		return result{Verdict: "WOULD_WAIT_FOR_PERSON", Next: "Nothing was requested yet. If you call request_payout, a person decides, so do not promise the money."}, nil
+	}
+	return result{Verdict: "WOULD_PAY", Next: "Nothing was paid yet. Call request_payout to pay."}, nil
+}
+
+// requestPayout derives its idempotency keys, because clients and models both invent new IDs when
+// they retry. A key keeps its refusal forever, so each refusal moves on to the next key of a series,
+// and the first accepted request ends the series.
+func (s *endpoint) requestPayout(ctx context.Context, c *route.Call, in requestInput) (result, error) {
+	if err := checkID("ticket", in.Ticket); err != nil {
+		return result{}, err
+	}
+	command, err := s.command(ctx, c, in)
+	if err != nil {
+		return result{}, err
+	}
+	series := sha256.Sum256(route.JSON([]string{c.Actor.ID, in.Ticket, in.OrderNo, in.Reason}))
+	for n := range maxRefusals {
+		receipt, err := s.decideOnce(ctx, c, fmt.Sprintf("mcp-%x-%d", series, n), command)
+		if err != nil {
+			return result{}, err
+		}
+		if receipt.Refusal() != nil {
+			continue
+		}
+		out, err := s.payoutStatus(ctx, c, statusInput{in.customerInput, receipt.Payout()})
+		if err == nil && out.Payout.Amount != command.(domain.RequestPayout).Money.Amount() {
+			out.Refusals, out.Next = []refusal{ruleRefusal(domain.RuleDuplicateSuspected)}, advice[domain.RuleDuplicateSuspected]
+		}
+		return out, err
+	}
+	return result{}, route.NewProblem(http.StatusUnprocessableEntity, "TOO_MANY_REFUSALS", "", "")
+}
+
+// decideOnce returns the stored response to a key, whatever was requested with it, and otherwise
+// issues the command. Only a new refusal is an error.
+func (s *endpoint) decideOnce(ctx context.Context, c *route.Call, key string, command domain.Command) (ledger.Receipt, error) {
+	stream := domain.MerchantStream(c.Merchant)
+	receipt, err := s.Ledger.Lookup(ctx, stream, key)
+	if err != nil || receipt.Repeated {
+		return receipt, err
+	}
+	if receipt, err = s.Do(ctx, c, key, command); errors.Is(err, ledger.ErrKeyReused) { // a concurrent call came first
+		return s.Ledger.Lookup(ctx, stream, key)
+	}
+	return receipt, err
+}
+
+// payoutStatus reads the ledger and not a view, so that it finds a payout right after its request.
+func (s *endpoint) payoutStatus(ctx context.Context, c *route.Call, in statusInput) (out result, err error) {
+	if err := checkID("payout_no", in.PayoutNo); err != nil {
+		return out, err
+	}
+	customer, err := s.pseudonyms(ctx, c, in.customerInput)
+	if err != nil {
+		return out, err
+	}
+	no := strings.ToUpper(in.PayoutNo)
+	err = s.Ledger.ViewPayouts(ctx, c.Merchant, []string{no}, func(m *domain.Merchant) {
+		if p := m.Payouts[no]; p != nil && p.By == c.Actor && slices.Contains(customer, p.Customer.Pseudonym) {
+			out.Payout = new(payoutOf(p))
+			_, out.Next = progress(p)
+		}
+	})
+	if err == nil && out.Payout == nil {
+		err = refuse(domain.RulePayoutMissing)
+	}
+	return out, err
+}
