@@ -11,6 +11,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/policy"
 )
@@ -126,12 +127,14 @@ func (v *visit) confirmPayout(no string, c confirmation) error {
 		c.Action = "approve_claim"
 	} else if c.Action == "approve" && p.Waiting != nil && p.Waiting.ApprovalPays {
 		c.Action = "approve_pays"
+	} else if c.Action == "approve" && p.Entry == domain.EntryAutomated {
+		c.Action = "approve_automated"
 	}
 	if c.Payout = &p; !c.NoAmount {
 		c.Amount = cmp.Or(c.Amount, &p.Money)
 	}
 	c.Facts = append([]keyValue{
-		v.fact("payout_no", p.PayoutNo), v.fact("order_no", p.OrderNo), v.fact("customer_account", p.Customer), v.fact("requested_by", v.who(p.RequestedBy)),
+		v.fact("payout_no", p.PayoutNo), v.fact("order_no", p.OrderNo), v.fact("customer_account", p.Customer), v.fact("requested_by", v.requester(&p)),
 	}, c.Facts...)
 	return v.confirm(c)
 }

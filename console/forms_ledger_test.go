@@ -70,6 +70,7 @@ var ledgerStates = []ledgerState{
 	{"suspended", func(s *formSite) {
 		s.openShop()
 		s.must(s.owner().SuspendService(s.t.Context(), "holiday"))
+		s.must(s.owner().AddAutomatedAgent(s.t.Context(), types.AutomatedAgent{ID: "bot", Quota: types.QuotaPut{DailyAmount: new(apitest.CNY("50.00"))}}))
 	}},
 	{"claim", (*formSite).awaitClaim},
 	{"busy", (*formSite).makeBusy},

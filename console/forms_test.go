@@ -34,7 +34,7 @@ var (
 		"/records/{payout}/link show", "/records/{payout}/link revoke", "/records/{payout}/link reissue",
 		"/cases/{case} reply", "/cases/{case} receipt", "/records/{payout} receipt", "/findings raise",
 		"/records/{payout} reveal", "/records/{payout}/evidence reveal", "/records/{payout}/evidence reveal_file", "/privacy export",
-		"/edit/order save", "/todo review", "/team cover", "/team add", "/team exempt", "/team phone", "/team/{agent} grant", "/team/{agent} quota", "/team/{agent} enable", "/team/{agent} disable", "/team/{agent} phone",
+		"/edit/order save", "/todo review", "/team cover", "/team add", "/team add_automated", "/team exempt", "/team phone", "/team/{agent} grant", "/team/{agent} quota", "/team/{agent} enable", "/team/{agent} disable", "/team/{agent} phone",
 		"/login ", "/logout ", "/join ", "/roles switch", "/account password", "/account confirm", "/account end", "/team invite", "/team/{agent} invite",
 		"/platform/people invite", "/platform/people renew", "/platform/people reset", "/platform/tokens issue",
 		"/service open", "/service suspend", "/service resume", "/platform/merchants/{id} profile",
@@ -47,7 +47,7 @@ var (
 	withoutAmount = []string{
 		"/todo finding", "/todo break", "/team/{agent} delete_quota", "/team/{agent} remove", "/platform register", "/platform/merchants/{id} invite",
 		"/cases/{case} uphold", "/cases/{case} dismiss", "/findings finding", "/privacy erase", "/finance break", "/upload/orders allow",
-		"/team remove", "/platform/people remove", "/platform/tokens revoke",
+		"/team remove", "/team stop_agent", "/platform/people remove", "/platform/tokens revoke",
 		"/platform/policies publish", "/platform/policies/{policy} publish",
 		"/platform/policies/{policy} limits", "/platform/policies/{policy} reasons", "/platform/policies/{policy} payee", "/platform/policies/{policy} eligibility",
 		"/platform/merchants/{id} suspend", "/platform/merchants/{id} reinstate",

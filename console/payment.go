@@ -169,7 +169,7 @@ func (v *visit) payment(no string) (*paymentView, error) {
 	if err != nil {
 		return nil, err
 	}
-	view := &paymentView{Form: v.newForm(), Payout: p, Wait: p.Waiting, Total: p.Money, By: v.who(p.RequestedBy)}
+	view := &paymentView{Form: v.newForm(), Payout: p, Wait: p.Waiting, Total: p.Money, By: v.requester(&p)}
 	if v.c.o.Demo != nil {
 		view.Inbox = v.c.o.Demo.Inbox
 	}
@@ -198,16 +198,16 @@ func (v *visit) payment(no string) (*paymentView, error) {
 				view.Over = append(view.Over, v.rule(&f))
 			}
 		}
-		mine := own || v.caller.Role == string(domain.RoleOwner)
+		mine := own || v.isApprover(w) || v.caller.Role == string(domain.RoleOwner)
 		for _, f := range w.BlockedBy {
 			view.Blocked = append(view.Blocked, v.rule(&f))
 		}
 		blocked := w.RequesterRemoved || len(w.BlockedBy) > 0
 		view.ByOwner = strings.HasPrefix(p.RequestedBy, string(domain.RoleOwner))
 		view.Confirm = w.For == "code" && !blocked && mine && v.can("confirm-payout")
-		view.Approve = w.For == "approval" && !w.RequesterRemoved && ((!own || w.SelfApproval) || v.administrator != nil) && v.can("approve-payout") && (!view.ByOwner || v.caller.Role != string(domain.RoleAgent))
+		view.Approve = w.For == "approval" && !v.waitsForAnother(w) && !w.RequesterRemoved && ((!own || w.SelfApproval) || v.administrator != nil) && v.can("approve-payout") && (!view.ByOwner || v.caller.Role != string(domain.RoleAgent))
 		view.Several = len(w.Payouts) > 1 && !blocked // blocked payouts are cancelled one by one
-		if view.Confirm && own {
+		if view.Confirm && (own || v.isApprover(w)) {
 			view.SandboxCode = v.sandboxCode(p.PayoutNo)
 		}
 		if view.Several && view.Confirm {

@@ -80,7 +80,7 @@ func (v *visit) recordView(no string) (*recordView, error) {
 		return nil, err
 	}
 	view := &recordView{
-		Payout: p, Form: v.newForm(), Asked: v.at(p.RequestedAt), PaidAt: v.at(p.PaidAt), By: v.who(p.RequestedBy),
+		Payout: p, Form: v.newForm(), Asked: v.at(p.RequestedAt), PaidAt: v.at(p.PaidAt), By: v.requester(&p),
 	}
 	for i := range happened.Events {
 		step, event, err := v.step(&happened.Events[i], &p)
@@ -145,14 +145,14 @@ func (r *recordView) addCases(v *visit) (err error) {
 // next says what the person can do about it.
 func (r *recordView) next(v *visit) {
 	own := v.isCaller(r.RequestedBy)
-	mine := own || v.caller.Role == string(domain.RoleOwner)
+	mine := own || v.isApprover(r.Waiting) || v.caller.Role == string(domain.RoleOwner)
 	switch domain.PayoutState(r.Status) {
 	case domain.AwaitingSMS:
 		if mine && v.can("confirm-payout") {
 			r.Go = v.say("record.confirm")
 		}
 	case domain.AwaitingApproval:
-		if (!own || v.administrator != nil) && v.can("approve-payout") {
+		if (!own || v.administrator != nil) && !v.waitsForAnother(r.Waiting) && v.can("approve-payout") {
 			r.Go = v.say("record.decide")
 		} else if mine && v.can("cancel-payout") {
 			r.Go = v.say("record.cancel")

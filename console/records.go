@@ -44,7 +44,7 @@ type recordRow struct {
 
 func (v *visit) recordRows(payouts []types.Payout) (rows []recordRow) {
 	for _, p := range payouts {
-		rows = append(rows, recordRow{Payout: p, Asked: v.at(p.RequestedAt), By: v.who(p.RequestedBy), Href: Root + "/records/" + escape(p.PayoutNo)})
+		rows = append(rows, recordRow{Payout: p, Asked: v.at(p.RequestedAt), By: v.requester(&p), Href: Root + "/records/" + escape(p.PayoutNo)})
 	}
 	return rows
 }

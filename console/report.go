@@ -103,7 +103,7 @@ func showReport(v *visit) (any, error) {
 		return nil, err
 	}
 	view.Reasons = v.rows(reasons, v.reason)
-	view.People = v.rows(people, v.who)
+	view.People = v.rows(people, v.requesters(people))
 	view.Days = v.rows(days, func(day string) string { return day })
 	slices.SortFunc(view.Days, func(a, b groupRow) int { return strings.Compare(a.Name, b.Name) })
 	view.DayChart = v.monthChart(month, days)

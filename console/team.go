@@ -15,7 +15,7 @@ import (
 var teamPage = page{
 	name: "team", path: "/team", settings: true, needs: []string{"list-agents", "list-quotas"},
 	does:    map[string]string{"agent ls": "/team", "agent add": "/team", "sms-exempt set": "/team"},
-	actions: []string{"add", "exempt", "cover", "phone", "invite", "remove"},
+	actions: []string{"add", "exempt", "cover", "phone", "invite", "remove", "add_automated", "stop_agent"},
 	get:     showTeam,
 	post:    func(v *visit) (any, error) { return v.orShow(showTeam)(v.actOnTeam()) },
 }
@@ -39,6 +39,8 @@ type teamView struct {
 	Suggested suggestedQuota
 	ExemptMax *types.Money // the policy's ceiling for the exemption
 	Finance   *staffLogins
+	Approvers []string // for a new automated agent
+	Stops     bool
 }
 
 // agentRow is an agent with the quota that it has.
@@ -104,7 +106,7 @@ func showTeam(v *visit) (any, error) {
 	view := &teamView{
 		Form: v.newForm(), Owner: v.about.Owner, Phone: v.about.OwnerPhone, Exemption: v.about.Exemption, Exempt: !isZero(v.about.Exemption),
 		Add: v.can("add-agent"), Exempts: v.can("set-sms-exemption"), Rings: v.can("change-phone") && v.caller.Role == string(domain.RoleOwner),
-		Suggested: v.suggestedQuota(),
+		Suggested: v.suggestedQuota(), Approvers: v.approvers(list.Agents), Stops: v.can("remove-agent"),
 	}
 	if p, err := v.nextPolicy(); err == nil && p.SMSExemptMax != nil { // the page works without the hint
 		view.ExemptMax = new(minor(p.SMSExemptMax.Minor, p.SMSExemptMax.Currency))
@@ -172,6 +174,10 @@ func (v *visit) actOnTeam() (_ any, err error) {
 			return nil, err
 		}
 		return v.goTo(to, position)
+	case "add_automated":
+		return v.addAutomatedAgent()
+	case "stop_agent":
+		return v.stopAutomatedAgent()
 	case "exempt":
 		upTo := types.Money{Amount: "0", Currency: v.about.Profile.Currency}
 		if text := strings.TrimSpace(v.PostFormValue("upto")); strings.Trim(text, "0.") != "" {
