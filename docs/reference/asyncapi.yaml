@@ -19,6 +19,8 @@ channels:
         $ref: '#/components/messages/io.amends.AccessChanged.v1'
       io.amends.AgentAdded.v1:
         $ref: '#/components/messages/io.amends.AgentAdded.v1'
+      io.amends.AgentAutomated.v1:
+        $ref: '#/components/messages/io.amends.AgentAutomated.v1'
       io.amends.AgentRemoved.v1:
         $ref: '#/components/messages/io.amends.AgentRemoved.v1'
       io.amends.AgreementAccepted.v1:
@@ -230,6 +232,8 @@ channels:
         $ref: '#/components/messages/io.amends.AccessChanged.v1'
       io.amends.AgentAdded.v1:
         $ref: '#/components/messages/io.amends.AgentAdded.v1'
+      io.amends.AgentAutomated.v1:
+        $ref: '#/components/messages/io.amends.AgentAutomated.v1'
       io.amends.AgentRemoved.v1:
         $ref: '#/components/messages/io.amends.AgentRemoved.v1'
       io.amends.AgreementAccepted.v1:
@@ -495,9 +499,36 @@ components:
             const: urn:amends:event:AgentAdded:v1
           data:
             $ref: schemas/events/AgentAdded.v1.json
+    io.amends.AgentAutomated.v1:
+      name: AgentAutomated
+      summary: AgentAutomated records that the agent that was just added is a program.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.AgentAutomated.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:AgentAutomated:v1
+          data:
+            $ref: schemas/events/AgentAutomated.v1.json
     io.amends.AgentRemoved.v1:
       name: AgentRemoved
-      summary: AgentRemoved records that an agent's access was revoked. The agent's quota usage is kept. RemoveAgent revokes an agent's access. Its unconfirmed payouts can then only be cancelled.
+      summary: AgentRemoved records that an agent's access was revoked. The agent's quota usage is kept. RemoveAgent revokes an agent's access. Its unconfirmed payouts can then only be cancelled; those of an automated agent are cancelled with it.
       payload:
         type: object
         required:

@@ -362,6 +362,9 @@ components:
     Agent:
       additionalProperties: false
       properties:
+        approver:
+          description: "Present only for an automated agent: ID of the person who approves and confirms for it"
+          type: string
         can_pay:
           description: Whether the agent has all permissions and an enabled quota
           type: boolean
@@ -419,6 +422,43 @@ components:
         type:
           enum:
             - io.amends.AgentAdded.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    AgentAutomatedData:
+      additionalProperties: true
+      properties:
+        agent:
+          type: string
+        approver:
+          type: string
+      required:
+        - agent
+        - approver
+      type: object
+    AgentAutomatedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/AgentAutomatedData"
+        type:
+          enum:
+            - AgentAutomated
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    AgentAutomatedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/AgentAutomatedData"
+        type:
+          enum:
+            - io.amends.AgentAutomated.v1
           type: string
       required:
         - type
@@ -737,6 +777,47 @@ components:
         - attachments
         - receipt
         - statement_line
+      type: object
+    AutomatedAgent:
+      additionalProperties: false
+      properties:
+        approver:
+          description: ID of the owner or supervisor who approves and confirms what the agent cannot pay on its own. Defaults to the owner
+          maxLength: 128
+          type: string
+        id:
+          description: Agent ID
+          examples:
+            - assistant
+          maxLength: 128
+          minLength: 1
+          type: string
+        quota:
+          $ref: "#/components/schemas/QuotaPut"
+          description: Must have a daily or monthly amount
+      required:
+        - id
+        - quota
+      type: object
+    AutomatedAgentKey:
+      additionalProperties: false
+      properties:
+        key:
+          description: API key. It is returned only once, and is valid until the agent is removed
+          type: string
+        mcp_path:
+          description: Path of the MCP endpoint on this server
+          examples:
+            - /v1/merchants/m1/mcp
+          type: string
+        position:
+          description: Position of the last event that added the agent
+          format: int64
+          type: integer
+      required:
+        - key
+        - mcp_path
+        - position
       type: object
     Backfill:
       additionalProperties: false
@@ -3083,6 +3164,7 @@ components:
         mapping:
           AccessChanged: "#/components/schemas/AccessChangedEvent"
           AgentAdded: "#/components/schemas/AgentAddedEvent"
+          AgentAutomated: "#/components/schemas/AgentAutomatedEvent"
           AgentRemoved: "#/components/schemas/AgentRemovedEvent"
           AgreementAccepted: "#/components/schemas/AgreementAcceptedEvent"
           ApprovalRequested: "#/components/schemas/ApprovalRequestedEvent"
@@ -3187,6 +3269,7 @@ components:
       oneOf:
         - $ref: "#/components/schemas/AccessChangedEvent"
         - $ref: "#/components/schemas/AgentAddedEvent"
+        - $ref: "#/components/schemas/AgentAutomatedEvent"
         - $ref: "#/components/schemas/AgentRemovedEvent"
         - $ref: "#/components/schemas/AgreementAcceptedEvent"
         - $ref: "#/components/schemas/ApprovalRequestedEvent"
@@ -5787,6 +5870,7 @@ components:
           description: Masked phone number
           type: string
         entry:
+          description: Where the payout was requested; automated if an automated agent requested it
           type: string
         event_id:
           type: string
@@ -10585,6 +10669,9 @@ components:
       properties:
         accepted:
           $ref: "#/components/schemas/Tally"
+        automated:
+          $ref: "#/components/schemas/Tally"
+          description: Part of accepted that automated agents requested
         booked:
           $ref: "#/components/schemas/Booked"
           description: Money that moved on the selected days, whenever it was requested. Equals the wallet's totals, and never changes once a day is over. The other fields are the current status of the requests made on those days
@@ -10619,6 +10706,7 @@ components:
         - rejected
         - expired
         - returned
+        - automated
         - booked
       type: object
     SteppedUp:
@@ -11579,6 +11667,11 @@ components:
         approval_pays:
           description: Whether the code was entered already, so that approving pays
           type: boolean
+        approver:
+          description: For a payout of an automated agent, who approves it and receives its code
+          examples:
+            - owner/boss
+          type: string
         blocked_by:
           description: Why none of the merchant's payouts can be confirmed now, such as a suspension
           items:
@@ -11936,6 +12029,7 @@ components:
         mapping:
           io.amends.AccessChanged.v1: "#/components/schemas/AccessChangedWebhook"
           io.amends.AgentAdded.v1: "#/components/schemas/AgentAddedWebhook"
+          io.amends.AgentAutomated.v1: "#/components/schemas/AgentAutomatedWebhook"
           io.amends.AgentRemoved.v1: "#/components/schemas/AgentRemovedWebhook"
           io.amends.AgreementAccepted.v1: "#/components/schemas/AgreementAcceptedWebhook"
           io.amends.ApprovalRequested.v1: "#/components/schemas/ApprovalRequestedWebhook"
@@ -12041,6 +12135,7 @@ components:
       oneOf:
         - $ref: "#/components/schemas/AccessChangedWebhook"
         - $ref: "#/components/schemas/AgentAddedWebhook"
+        - $ref: "#/components/schemas/AgentAutomatedWebhook"
         - $ref: "#/components/schemas/AgentRemovedWebhook"
         - $ref: "#/components/schemas/AgreementAcceptedWebhook"
         - $ref: "#/components/schemas/ApprovalRequestedWebhook"
@@ -14832,6 +14927,74 @@ paths:
       security:
         - token: []
       summary: Set an agent's permissions
+      tags:
+        - agents
+      x-roles:
+        - owner
+  /v1/merchants/{merchant}/automated-agents:
+    post:
+      description: Returns the agent's key, only once. remove-agent stops it. To replace its key or its approver, remove it and add it again.
+      operationId: add-automated-agent
+      parameters:
+        - description: Merchant ID
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/AutomatedAgent"
+        required: true
+      responses:
+        "201":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AutomatedAgentKey"
+          description: Created
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "408":
+          $ref: "#/components/responses/RequestTimeout"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "413":
+          $ref: "#/components/responses/RequestEntityTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "501":
+          $ref: "#/components/responses/NotImplemented"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Add an agent that is a program
       tags:
         - agents
       x-roles:
