@@ -4,7 +4,7 @@ import "time"
 
 // SealStatement closes a day in a merchant's books. It ties the balances at a revision to
 // the hash of the whole log, so that neither can be changed later without the other. The
-// clock issues it once for each completed day; days without activity are not sealed.
+// clock issues it once for each completed day; it skips days without activity.
 type SealStatement struct {
 	Day string `json:"day"` // on the merchant's calendar
 	// The hash of the log up to Position, as a string of at most 128 bytes, computed by the
@@ -34,6 +34,8 @@ type StatementSealed struct {
 	Open      int    `json:"open_payouts,omitempty"` // number of open payouts
 	Counts    Counts `json:"counts"`
 	Early     bool   `json:"early,omitempty"` // the day was not over, so the next seal covers the rest of it
+	// Unsealed is set if there was activity after the day: the time from which the next seal is due.
+	Unsealed time.Time `json:"unsealed_since,omitzero"`
 }
 
 // Seal is the last one of a merchant.
@@ -63,10 +65,12 @@ func (c SealStatement) decide(m *Merchant, meta Meta) ([]Event, error) {
 		zone = time.UTC
 	}
 	early := c.Early && c.Day == meta.Day(meta.EffectiveAt)
-	if ends := (Use{Period: c.Day}).ends(zone); meta.EffectiveAt.Before(ends) && !early {
+	ends := Use{Period: c.Day}.ends(zone)
+	if meta.EffectiveAt.Before(ends) && !early {
 		return refuse(c, "", Failure{Rule: RuleDayNotOver, Name: c.Day, ResetsAt: ends}), nil
 	}
-	if c.Day <= m.Sealed.Day || m.Sealed.Since.IsZero() || meta.Day(m.Sealed.Since) > c.Day {
+	idle := m.Sealed.Since.IsZero() || meta.Day(m.Sealed.Since) > c.Day
+	if c.Day <= m.Sealed.Day || idle && meta.Actor.Role == RoleClock {
 		return nil, nil
 	}
 	w, money := &m.Wallet, func(minor int64) Money { return Money{minor, m.Profile.Currency} }
@@ -77,6 +81,11 @@ func (c SealStatement) decide(m *Merchant, meta Meta) ([]Event, error) {
 	}
 	if w.Owed > 0 {
 		sealed.Owed = money(w.Owed)
+	}
+	if idle {
+		sealed.Unsealed = m.Sealed.Since
+	} else if !m.At.Before(ends) {
+		sealed.Unsealed = ends.UTC()
 	}
 	return []Event{sealed}, nil
 }
@@ -97,4 +106,4 @@ func (m *Merchant) SealDue(now time.Time, zone *time.Location) (day string, ok b
 
 func (StatementSealed) spec() eventSpec { return eventSpec{"StatementSealed", 1, ""} }
 
-func (e StatementSealed) apply(m *Merchant, _ Meta) { m.Sealed = Seal{Day: e.Day} }
+func (e StatementSealed) apply(m *Merchant, _ Meta) { m.Sealed = Seal{Day: e.Day, Since: e.Unsealed} }
