@@ -102,6 +102,8 @@ func (b *book) take(c *Checker, s *step, body domain.Event) {
 		if v.Payout != "" {
 			b.recover(c, v.Payout, -v.Money.Minor)
 		}
+	case domain.WalletAdjusted:
+		b.adjust(s, v)
 	case domain.TopUpReversed:
 		b.same(s, v.TopUp)
 		if v.Money.Minor < 0 || v.Money.Minor > v.TopUp.Minor {

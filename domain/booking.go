@@ -94,6 +94,9 @@ func (m *Merchant) book(what, reference string, minor int64) {
 	if id == "" || m.Bookings[id] != nil {
 		return
 	}
+	if what == bookedCredit || what == bookedDebit {
+		m.withdrawSettlement(reference)
+	}
 	b := &Booking{Minor: minor, Revision: m.Rev}
 	put(&m.Bookings, id, b)
 	m.idle(ColdBooking, id, &b.resident)

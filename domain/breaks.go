@@ -57,6 +57,9 @@ type Break struct {
 	Kind, Payout string
 	Said         string `json:",omitempty"` // the line, where it names no payout of ours
 	Reference    string `json:",omitempty"` // of the transfer, where that is not the payout's current one
+	// Moved is what the rail reported, in minor units, negative for money out. It is zero if the
+	// break offers no settlement.
+	Moved int64 `json:",omitempty"`
 }
 
 // BreakID is a pure function of the statement, or the payout that a rail reported,
@@ -107,6 +110,7 @@ func (e BreakOpened) apply(m *Merchant, meta Meta) {
 	if p != nil && p.Claim != nil && e.Reference != p.Reference() {
 		b.Reference = e.Reference
 	}
+	b.Moved = e.moved(p, m.Profile.Currency, meta.Actor)
 	m.Breaks[e.Break] = b
 	if p == nil {
 		return
@@ -120,9 +124,14 @@ func (e BreakOpened) apply(m *Merchant, meta Meta) {
 		m.stopAwaiting(p)
 	case BreakDuplicateLine:
 		if e.Theirs == (Money{}) || e.Theirs == p.Money {
-			p.addTransfer(Transfer{Channel: e.channel(meta.Actor), RailID: e.RailID, Break: e.Break}.withEntry(e.Entry))
+			p.addTransfer(e.duplicate(meta.Actor))
 		}
 	}
+}
+
+// duplicate is the further payment that a DUPLICATE_LINE break reports.
+func (e *BreakOpened) duplicate(by Actor) Transfer {
+	return Transfer{Channel: e.channel(by), RailID: e.RailID, Break: e.Break}.withEntry(e.Entry)
 }
 
 // channel is how the break's other side was learned.

@@ -6,7 +6,7 @@ import (
 )
 
 // CloseBreak closes a break with an explanation. It changes no balance; corrections are
-// separate commands (RecordReturned, CreditWallet, …).
+// separate commands (RecordReturned, AdjustWallet, …).
 type CloseBreak struct {
 	Break      string `json:"break"`
 	Resolution string `json:"resolution"`
@@ -33,7 +33,10 @@ const (
 	ResolvedWrittenOff    = "written_off"    // somebody bears it
 )
 
-// Resolutions lists them.
+// ResolvedAdjusted is the resolution of a break that AdjustWallet settled.
+const ResolvedAdjusted = "adjusted"
+
+// Resolutions lists those that a person chooses from.
 var Resolutions = []string{ResolvedMatchedLater, ResolvedRailCorrected, ResolvedOurError, ResolvedWrittenOff}
 
 func (CloseBreak) spec() spec { return spec{name: "CloseBreak", kind: ordinary} }

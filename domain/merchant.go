@@ -59,6 +59,8 @@ type Merchant struct {
 	Explained  []string              `json:",omitempty"` // lines without a payout whose breaks were closed, the latest maxExplained
 	Counts     Counts
 	Sealed     Seal
+	Fees       int64 `json:",omitempty"` // booked, less their refunds
+	Overpaid   int64 `json:",omitempty"` // overpayments that are neither repaid nor written off
 
 	closed retirees // what may leave memory, in order of time
 	timers timers   // what expires

@@ -76,6 +76,7 @@ const (
 	RuleDayNotOver           Rule = "DAY_NOT_OVER"
 	RuleTopUpMissing         Rule = "TOP_UP_MISSING"
 	RuleTopUpReversed        Rule = "TOP_UP_REVERSED"
+	RuleAdjustmentExceeded   Rule = "ADJUSTMENT_EXCEEDED"
 	RuleReferenceBooked      Rule = "REFERENCE_BOOKED"
 	RuleClaimLinkMissing     Rule = "CLAIM_LINK_MISSING"
 	RuleClaimLinkForbidden   Rule = "CLAIM_LINK_FORBIDDEN" // the policy hides links from staff

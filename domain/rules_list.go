@@ -18,7 +18,7 @@ var allRules = [...]Rule{
 	RuleProviderDisagrees, RuleProviderSilent,
 	RuleDisputeMissing, RuleDisputeNotYours, RuleFollowUpInvalid,
 	RuleFindingMissing, RuleErasureHeld, RuleStatementExists, RuleBreakMissing, RuleDayNotOver,
-	RuleTopUpMissing, RuleTopUpReversed,
+	RuleTopUpMissing, RuleTopUpReversed, RuleAdjustmentExceeded,
 	RuleReferenceBooked,
 	RuleClaimLinkMissing, RuleClaimLinkForbidden, RuleClaimLinkInCase,
 }

@@ -81,7 +81,7 @@ func defaultActor(c Command) Actor {
 	switch c.(type) {
 	case RegisterMerchant, UpdateMerchantProfile, InviteMerchant, SuspendMerchant, ReinstateMerchant, PublishPolicy, GoLive,
 		StartRecovery, EndRecovery, OpenUnassignedBreak, CloseUnassignedBreak, AssignLostPayout, BookLostPayout,
-		CreditWallet, DebitWallet, ReverseTopUp, RecordArrears, ClearArrears, ObserveRefund, CorrectRefund, CheckRefunded, SetOrderUploads, ImportStatement, CloseBreak:
+		CreditWallet, DebitWallet, ReverseTopUp, AdjustWallet, RecordArrears, ClearArrears, ObserveRefund, CorrectRefund, CheckRefunded, SetOrderUploads, ImportStatement, CloseBreak:
 		return byPlatform
 	case SubmitPayout, RecordPaid, RecordFailed, RecordUnknown, RecordPayeeAsked, RecordMismatch, RecordReturned:
 		return byProcessor

@@ -9,7 +9,7 @@ import (
 
 // StateVersion is raised when the fields of Merchant, or what they mean, change.
 // A snapshot of another version is thrown away and folded again from the events.
-const StateVersion = 3
+const StateVersion = 4
 
 // MarshalState writes the whole state as JSON, to compare or copy it. Records that left memory
 // (Retire) are not in it. The same state gives the same bytes.

@@ -210,6 +210,8 @@ func factsOfBooks(e domain.Event) (f Facts) {
 		f.Money, f.Reference = e.Money, e.Reference
 	case domain.WalletDebited:
 		f.Money, f.Reference = e.Money, e.Reference
+	case domain.WalletAdjusted:
+		f.Money, f.Reference, f.Kind = e.Money, e.Reference, e.Category
 	case domain.TopUpReversed:
 		f.Money, f.Reference, f.Why = e.Money, e.Reference, e.Why
 	case domain.ArrearsRecorded:

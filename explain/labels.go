@@ -28,7 +28,7 @@ const (
 	DisputeEntry   Kind = "dispute_entry"   // type of an entry in a dispute's history
 	QuotaState     Kind = "quota"           // none, enabled, disabled
 	WalletEntry    Kind = "wallet_entry"    // credit, debit, hold, release, pay, retake, return
-	WalletCategory Kind = "wallet_category" // top_up, reversal, withdrawal, paid, returned, recovered, recovery_reversal, hold, release
+	WalletCategory Kind = "wallet_category" // of a wallet entry or a voucher, such as top_up, paid or fee
 	CommandName    Kind = "command"         // domain.CommandName
 	BreakKind      Kind = "break"           // domain.BreakKinds
 	Resolution     Kind = "resolution"      // of a break; an open list

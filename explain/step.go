@@ -208,6 +208,8 @@ func (t speaker) statementFact(f Facts, place string) string {
 		return f.Break
 	case "kind":
 		return t.label(BreakKind, f.Kind)
+	case "category":
+		return t.label(WalletCategory, f.Kind)
 	case "ours":
 		return money(f.Money)
 	case "theirs":
@@ -220,10 +222,6 @@ func (t speaker) statementFact(f Facts, place string) string {
 		return t.label(Resolution, f.Resolution)
 	case "revision":
 		return strconv.FormatInt(f.Revision, 10)
-	case "available":
-		return money(f.Available)
-	case "held":
-		return money(f.Money)
 	}
 	panic("explain: a sentence has a place that stands for nothing: " + place)
 }

@@ -98,27 +98,29 @@ func TestEveryCodeHasALabel(t *testing.T) {
 		commandNames = append(commandNames, c.Name)
 	}
 	for kind, codes := range map[Kind][]string{
-		Reason:         d.Constants("Reason"),
-		State:          d.Values("PayoutState"),
-		ServiceState:   d.Values("ServiceState"),
-		Entry:          append(slices.Clone(domain.Entries), "recovery", domain.EntryAutomated), // which no request may name
-		Confirm:        d.Constants("Confirm"),
-		Role:           d.Values("Role"),
-		Permission:     d.Constants("Permission"),
-		OrderState:     d.Constants("Order"),
-		Mode:           d.Constants("Mode"),
-		EntityType:     d.Constants("Entity"),
-		Outcome:        {domain.DisputeUpheld, domain.DisputeDismissed, "open"},
-		DisputeKind:    domain.DisputeKinds,
-		DisputeSide:    {domain.SideCustomer, domain.SideMerchant, domain.SidePlatform},
-		DisputeEntry:   {"opened", "joined", "replied", "reminded", "resolved", "recovery_corrected", "follow_up_returned"},
-		CommandName:    commandNames,
-		BreakKind:      domain.BreakKinds,
-		Resolution:     domain.Resolutions,
-		LineOutcome:    append(d.Constants("Line"), string(domain.ProviderPending)),
-		QuotaState:     {"none", "enabled", "disabled"},
-		WalletEntry:    {"credit", "debit", "hold", "release", "pay", "retake", "return"},
-		WalletCategory: {"top_up", "reversal", "withdrawal", "paid", "returned", "recovered", "recovery_reversal", "hold", "release"},
+		Reason:       d.Constants("Reason"),
+		State:        d.Values("PayoutState"),
+		ServiceState: d.Values("ServiceState"),
+		Entry:        append(slices.Clone(domain.Entries), "recovery", domain.EntryAutomated), // which no request may name
+		Confirm:      d.Constants("Confirm"),
+		Role:         d.Values("Role"),
+		Permission:   d.Constants("Permission"),
+		OrderState:   d.Constants("Order"),
+		Mode:         d.Constants("Mode"),
+		EntityType:   d.Constants("Entity"),
+		Outcome:      {domain.DisputeUpheld, domain.DisputeDismissed, "open"},
+		DisputeKind:  domain.DisputeKinds,
+		DisputeSide:  {domain.SideCustomer, domain.SideMerchant, domain.SidePlatform},
+		DisputeEntry: {"opened", "joined", "replied", "reminded", "resolved", "recovery_corrected", "follow_up_returned"},
+		CommandName:  commandNames,
+		BreakKind:    domain.BreakKinds,
+		Resolution:   append([]string{domain.ResolvedAdjusted}, domain.Resolutions...),
+		LineOutcome:  append(d.Constants("Line"), string(domain.ProviderPending)),
+		QuotaState:   {"none", "enabled", "disabled"},
+		WalletEntry:  {"credit", "debit", "hold", "release", "pay", "retake", "return"},
+		WalletCategory: append([]string{
+			"top_up", "reversal", "withdrawal", "paid", "returned", "recovered", "recovery_reversal", "hold", "release", "arrears", "arrears_cleared",
+		}, domain.AdjustmentCategories...),
 	} {
 		if len(codes) < 2 {
 			t.Errorf("%s: only %v found: the test does not see them", kind, codes)

@@ -158,7 +158,7 @@ func (t *Teller) run(ctx context.Context) error {
 	}
 	if t.watchesLow() {
 		types = append(types, eventtypes.Of(
-			domain.PayoutRequested{}, domain.WalletDebited{}, domain.TopUpReversed{}, domain.WalletCredited{},
+			domain.PayoutRequested{}, domain.WalletDebited{}, domain.TopUpReversed{}, domain.WalletAdjusted{}, domain.WalletCredited{},
 			domain.ArrearsRecorded{}, domain.PayoutPaid{}, domain.PayoutCancelled{}, domain.PayoutExpired{},
 			domain.PayoutRejected{}, domain.PayoutReturned{}, domain.DisputeResolved{},
 		)...)

@@ -66,6 +66,7 @@ var (
 		domain.RuleAmountBelowMin:        {"0.10", "", "0.05"},
 		domain.RuleAmountAboveMax:        {"200.00", "", "250.00"},
 		domain.RuleInsufficientBalance:   {"20.00", "", "50.00"},
+		domain.RuleAdjustmentExceeded:    {"20.00", "", "50.00"},
 		domain.RuleArrearsOutstanding:    {"0.00", "35.00", ""},
 		domain.RuleReferenceBooked:       {"", "500.00", "50.00"},
 		domain.RuleLimitAbovePolicy:      {"20.00", "", "30.00"},

@@ -228,6 +228,7 @@ var who = []struct {
 		{domain.CreditWallet{}, "platform", ""},
 		{domain.DebitWallet{}, "platform", ""},
 		{domain.ReverseTopUp{}, "platform", ""},
+		{domain.AdjustWallet{}, "platform finance", ""},
 		{domain.RecordArrears{}, "platform", ""},
 		{domain.ClearArrears{}, "platform", ""},
 	}},

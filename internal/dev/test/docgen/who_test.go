@@ -151,6 +151,7 @@ func plausible() map[string]domain.Command {
 		domain.CreditWallet{Money: cny(1)},
 		domain.DebitWallet{Money: cny(1)},
 		domain.ReverseTopUp{Money: cny(1), Reference: "bank-1"},
+		domain.AdjustWallet{Category: domain.AdjustFee, Money: cny(1), Reference: "fee-1"},
 		domain.RecordArrears{Money: cny(1)},
 		domain.ClearArrears{},
 		domain.GoLive{SMSProvider: "aliyun"},
