@@ -48,6 +48,7 @@ var payoutColumns = []Column{
 	{"returned_day", ID},
 	{"bank_date", ID},
 	{"recovered", Amount},
+	{"rail_id", ID},
 }
 
 // Payouts writes payout records, refused requests among them, to w: one row
@@ -112,6 +113,7 @@ func payouts(o Options) *table[records.Record] {
 				text(payee), text(r.PayeeOrigin), text(payeeID),
 				text(r.RequestedDay), text(r.PaidDay), text(r.ReturnedDay), text(r.BankDate),
 				{Int: r.Recovered, Currency: currency},
+				text(r.RailID),
 			})
 		},
 	}

@@ -25,7 +25,7 @@ var (
 		Only: []string{
 			"requested_position", "payout_no", "merchant", "status", "failure_code", "order_no", "customer", "reason", "reason_label",
 			"currency", "amount", "order_total", "order_refunded", "requested_at", "confirmed_at", "paid_at", "requested_by", "entry",
-			"confirm_method", "rail", "rail_ref", "external", "revision", "event_id", "position",
+			"confirm_method", "rail", "rail_ref", "rail_id", "external", "revision", "event_id", "position",
 			"buyer_note", "rail_note", "internal_note", "payee", "payee_origin", "claim",
 			"requested_day", "paid_day", "returned_day", "bank_date", "recovered",
 		},
@@ -33,7 +33,7 @@ var (
 			return []any{
 				&r.RequestedPosition, &r.Payout, &r.Merchant, &r.Status, &r.FailureCode, &r.OrderNo, &r.Customer, &r.Reason, &r.ReasonLabel,
 				&r.Currency, &r.Amount, &r.OrderTotal, &r.OrderRefunded, &r.RequestedAt, &r.ConfirmedAt, &r.PaidAt, &r.RequestedBy, &r.Entry,
-				&r.ConfirmMethod, &r.Rail, &r.RailRef, &r.External, &r.Revision, &r.EventID, &r.Position,
+				&r.ConfirmMethod, &r.Rail, &r.RailRef, &r.RailID, &r.External, &r.Revision, &r.EventID, &r.Position,
 				&r.BuyerNote, &r.RailNote, &r.InternalNote, &r.Payee, &r.PayeeOrigin, &r.Claim,
 				&r.RequestedDay, &r.PaidDay, &r.ReturnedDay, &r.BankDate, &r.Recovered,
 			}
