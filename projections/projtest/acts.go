@@ -197,7 +197,11 @@ func (s *Story) manage(p *player) error {
 		}
 		return s.do(p, platform, domain.ReverseTopUp{Money: topUp.Money, Reference: topUp.Reference})
 	case 3:
-		return s.do(p, platform, domain.DebitWallet{Money: money(20_00), Reference: s.reference("fee")})
+		debit := domain.DebitWallet{Money: money(20_00), Reference: s.reference("fee")}
+		if n := int(debit.Money.Minor % 14); n < len(domain.AdjustmentCategories) {
+			return s.do(p, platform, domain.AdjustWallet{Category: domain.AdjustmentCategories[n], Money: debit.Money, Reference: debit.Reference})
+		}
+		return s.do(p, platform, debit)
 	case 4, 5:
 		return s.do(p, owner, s.quota(agent))
 	case 6:

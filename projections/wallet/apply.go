@@ -21,6 +21,8 @@ type writer struct {
 	breakLog   *projections.Log[breakEvent]
 	books      *projections.Log[bookRow]
 	rails      *projections.Table[usedRail, usedRail]
+	accruals   *projections.Log[Entry]
+	allBreaks  *projections.Table[breakKey, knownBreak]
 }
 
 func newWriter() *writer {
@@ -40,11 +42,14 @@ func newWriter() *writer {
 		books:    projections.NewLog(books, (*bookRow).fields),
 		rails: projections.NewTable(usedRails, (*usedRail).fields, usedRails.Key,
 			func(k usedRail) []any { return []any{k.merchant, k.rail} }),
+		accruals: projections.NewLog(accruals, accrualFields),
+		allBreaks: projections.NewTable(allBreaks, (*knownBreak).fields, allBreaks.Key,
+			func(k breakKey) []any { return []any{k.merchant, k.id} }),
 	}
 }
 
 func (w *writer) Caches() []projections.Cache {
-	return []projections.Cache{w.balances, w.entries, w.holds, w.arrears, w.calendar, w.shops, w.recoveries, w.breaks, w.breakLog, w.books, w.rails}
+	return []projections.Cache{w.balances, w.entries, w.holds, w.arrears, w.calendar, w.shops, w.recoveries, w.breaks, w.breakLog, w.books, w.rails, w.accruals, w.allBreaks}
 }
 
 func (w *writer) Apply(tx *projections.Tx, events []projections.Event) error {
@@ -64,6 +69,9 @@ func (w *writer) Apply(tx *projections.Tx, events []projections.Event) error {
 		return err
 	}
 	if err := w.breaks.Load(tx); err != nil {
+		return err
+	}
+	if err := w.allBreaks.Load(tx); err != nil {
 		return err
 	}
 	if err := w.rails.Load(tx); err != nil {
@@ -94,6 +102,10 @@ func (w *writer) Apply(tx *projections.Tx, events []projections.Event) error {
 func (w *writer) want(e *projections.Event) {
 	w.calendar.Want(e.Merchant)
 	balance := func(m domain.Money) { w.balances.Want(balanceKey{e.Merchant, string(m.Currency)}) }
+	booking := func(m domain.Money, reference string) {
+		balance(m)
+		w.allBreaks.Want(breakKey{e.Merchant, reference})
+	}
 	switch b := e.Body.(type) {
 	case domain.MerchantRegistered:
 		w.balances.Want(balanceKey{e.Merchant, string(b.Currency)})
@@ -101,6 +113,7 @@ func (w *writer) want(e *projections.Event) {
 	case domain.MerchantProfileChanged, domain.ServiceOpened, domain.ServiceSuspended, domain.ServiceResumed, domain.ServiceClosed:
 		w.shops.Want(e.Merchant)
 	case domain.BreakOpened:
+		w.allBreaks.Want(breakKey{e.Merchant, b.Break})
 		w.breaks.Want(breakKey{e.Merchant, b.Break})
 	case domain.BreakClosed:
 		w.breaks.Want(breakKey{e.Merchant, b.Break})
@@ -109,12 +122,14 @@ func (w *writer) want(e *projections.Event) {
 	case domain.DisputeResolved:
 		w.recoveries.Want(e.Merchant)
 	case domain.WalletCredited:
-		balance(b.Money)
+		booking(b.Money, b.Reference)
 		w.recoveries.Want(e.Merchant)
 	case domain.TopUpReversed:
-		balance(b.Money)
+		booking(b.Money, b.Reference)
 	case domain.WalletDebited:
-		balance(b.Money)
+		booking(b.Money, b.Reference)
+	case domain.WalletAdjusted:
+		booking(b.Money, b.Reference)
 	case domain.ArrearsRecorded:
 		balance(b.Money)
 		w.arrears.Want(e.Merchant)
@@ -181,25 +196,33 @@ func (w *writer) apply(e *projections.Event) error {
 		if r := w.recoveries.Get(e.Merchant); r != nil && r.Revision+1 == e.Revision {
 			credit.category, credit.payout = CategoryRecovered, r.Payout
 		}
-		return w.move(e, credit)
+		return w.book(e, credit)
 	case domain.TopUpReversed:
 		if b.Money.Minor > 0 {
-			return w.move(e, movement{category: CategoryReversal, money: b.Money, reference: b.Reference})
+			return w.book(e, movement{category: CategoryReversal, money: b.Money, reference: b.Reference})
 		}
 	case domain.WalletDebited:
 		debit := movement{category: CategoryWithdrawal, money: b.Money, payout: b.Payout, reference: b.Reference}
 		if b.Payout != "" {
 			debit.category = CategoryRecoveryReversal
 		}
-		return w.move(e, debit)
+		return w.book(e, debit)
+	case domain.WalletAdjusted:
+		if b.Category == domain.AdjustWriteOff {
+			return w.accrue(e, b.Category, b.Money, b.Reference)
+		}
+		return w.book(e, movement{category: b.Category, money: b.Money, reference: b.Reference})
 	case domain.ArrearsRecorded:
 		d := w.arrears.Ensure(e.Merchant, Debt{Merchant: e.Merchant, Currency: string(b.Money.Currency)})
 		d.Amount += b.Money.Minor
 		w.noteArrears(e, d, b.Reference)
+		return w.accrue(e, CategoryArrears, b.Money, b.Reference)
 	case domain.ArrearsCleared:
 		if d := w.arrears.Change(e.Merchant); d != nil {
+			cleared := domain.Money{Minor: d.Amount, Currency: domain.Currency(d.Currency)}
 			d.Amount = 0
 			w.noteArrears(e, d, b.Reference)
+			return w.accrue(e, CategoryArrearsCleared, cleared, b.Reference)
 		}
 	case domain.PayoutRequested:
 		return w.reserve(e, b.Payout, b.Money)

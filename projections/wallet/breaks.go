@@ -1,6 +1,7 @@
 package wallet
 
 import (
+	"cmp"
 	"context"
 
 	"github.com/amends-ledger/amends/domain"
@@ -56,6 +57,29 @@ type breakEvent struct {
 
 func (b *breakEvent) fields() []any { return []any{&b.merchant, &b.payout, &b.revision} }
 
+// allBreaks has closed breaks too, to recognize money that is booked under a break's ID.
+var allBreaks = &projections.Schema{
+	Name: "wallet_break_ids",
+	Columns: []projections.Column{
+		{Name: "merchant", Type: projections.Text},
+		{Name: "break_id", Type: projections.Text},
+		{Name: "payout_no", Type: projections.Text},
+	},
+	Key: []string{"merchant", "break_id"},
+}
+
+type knownBreak struct{ merchant, id, payout string }
+
+func (b *knownBreak) fields() []any { return []any{&b.merchant, &b.id, &b.payout} }
+
+// book is move for a credit or debit, whose reference may be the ID of a break.
+func (w *writer) book(e *projections.Event, of movement) error {
+	if b := w.allBreaks.Get(breakKey{e.Merchant, of.reference}); b != nil {
+		of.category, of.payout = cmp.Or(underBreak[of.category], of.category), b.payout
+	}
+	return w.move(e, of)
+}
+
 // payoutOfBreak is the payout that a break's event names; "" for any other event.
 func payoutOfBreak(body domain.Event) string {
 	switch b := body.(type) {
@@ -83,6 +107,7 @@ func (w *writer) applyBreak(e *projections.Event) {
 	}
 	switch b := e.Body.(type) {
 	case domain.BreakOpened:
+		w.allBreaks.Insert(breakKey{e.Merchant, b.Break}, knownBreak{e.Merchant, b.Break, b.Payout})
 		money := b.Ours
 		if money.Currency == "" {
 			money = b.Theirs

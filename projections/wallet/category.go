@@ -1,8 +1,10 @@
 package wallet
 
+import "github.com/amends-ledger/amends/domain"
+
 // Categories of an Entry. Its Kind is the effect on the balances; its Category is what it
 // means in the books. Every total of a period is a sum over one category, except that
-// recovered is net of its reversals.
+// recovered is net of its reversals. Those of domain.AdjustmentCategories are categories too.
 const (
 	CategoryTopUp            = "top_up"
 	CategoryReversal         = "reversal"          // of a top-up
@@ -19,6 +21,23 @@ const (
 var kinds = map[string]string{
 	CategoryTopUp: Credit, CategoryRecovered: Credit, CategoryReversal: Debit, CategoryWithdrawal: Debit, CategoryRecoveryReversal: Debit,
 	CategoryPaid: Pay, CategoryReturned: Return, CategoryHold: Hold, CategoryRelease: Release,
+	domain.AdjustFee: Debit, domain.AdjustOverpayment: Debit, domain.AdjustLoss: Debit,
+	domain.AdjustFeeRefund: Credit, domain.AdjustRepayment: Credit, domain.AdjustSurplus: Credit,
+}
+
+// underBreak is what a plain credit or debit means if its reference is the ID of a break: no money
+// came from the merchant's bank account or went to it.
+var underBreak = map[string]string{CategoryTopUp: domain.AdjustSurplus, CategoryWithdrawal: domain.AdjustLoss, CategoryReversal: domain.AdjustLoss}
+
+// Change is the entry's effect on the wallet's total.
+func (e Entry) Change() int64 {
+	switch kinds[e.Category] {
+	case Credit, Return:
+		return e.Amount
+	case Debit, Pay:
+		return -e.Amount
+	}
+	return 0
 }
 
 // Net is the entry's share of paid − returned − recovered.

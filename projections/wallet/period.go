@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/projections"
 )
@@ -16,12 +17,16 @@ import (
 type Period struct {
 	Currency         string
 	Opening, Closing Stand
-	Credited         int64 // top-ups and recoveries
-	Debited          int64 // withdrawals, and reversals of top-ups and recoveries
+	Credited         int64 // top-ups, recoveries and adjustments
+	Debited          int64 // withdrawals, adjustments, and reversals of top-ups and recoveries
 	Returned         int64
 	Paid             int64
 
 	ToppedUp, Recovered, Withdrawn, Reversed int64 // Recovered is net of its reversals, and can be negative
+
+	Fees        int64 // less their refunds
+	Differences int64 // overpayments and losses, less repayments and surpluses
+	Arrears     int64 // at the end
 }
 
 // Net is what payouts cost in the period: paid, less what was returned or recovered.
@@ -59,21 +64,26 @@ func During(ctx context.Context, db *projections.DB, merchant string, s projecti
 			category string
 			amount   int64
 		}
-		var unrecovered int64
+		of := map[string]int64{}
 		fields := func(s *sum) []any { return []any{&s.category, &s.amount} }
 		for row, err := range projections.Select(r, fields, "SELECT category, CAST(SUM(amount) AS BIGINT) FROM "+entries.Name+w.String()+" GROUP BY category", w.Args...) {
 			if err != nil {
 				return err
 			}
-			*map[string]*int64{
-				CategoryTopUp: &p.ToppedUp, CategoryRecovered: &p.Recovered, CategoryWithdrawal: &p.Withdrawn,
-				CategoryReversal: &p.Reversed, CategoryReturned: &p.Returned, CategoryRecoveryReversal: &unrecovered,
-			}[row.category] = row.amount
+			of[row.category] = row.amount
+			switch kinds[row.category] {
+			case Credit:
+				p.Credited += row.amount
+			case Debit:
+				p.Debited += row.amount
+			}
 		}
-		p.Credited, p.Debited = p.ToppedUp+p.Recovered, p.Withdrawn+p.Reversed+unrecovered
-		p.Recovered -= unrecovered
+		p.ToppedUp, p.Reversed, p.Withdrawn, p.Returned = of[CategoryTopUp], of[CategoryReversal], of[CategoryWithdrawal], of[CategoryReturned]
+		p.Recovered, p.Fees = of[CategoryRecovered]-of[CategoryRecoveryReversal], of[domain.AdjustFee]-of[domain.AdjustFeeRefund]
+		p.Differences = of[domain.AdjustOverpayment] + of[domain.AdjustLoss] - of[domain.AdjustRepayment] - of[domain.AdjustSurplus]
 		p.Paid = p.Opening.Total() + p.Credited + p.Returned - p.Debited - p.Closing.Total()
-		return nil
+		p.Arrears, err = arrearsAfter(r, EntryFilter{Merchant: merchant, To: s.To, LocalTo: s.LocalTo})
+		return err
 	})
 	if err != nil {
 		return Period{}, 0, fmt.Errorf("sum wallet of %s: %w", merchant, err)

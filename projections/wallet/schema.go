@@ -16,7 +16,7 @@ import (
 const Name = "wallet"
 
 // version of the tables; another one is built anew.
-const version = 12
+const version = 13
 
 // View describes the view.
 func View() *projections.View {
@@ -24,14 +24,14 @@ func View() *projections.View {
 		Name: Name, Version: version,
 		Types: eventtypes.Of(
 			domain.MerchantRegistered{}, domain.MerchantProfileChanged{}, domain.WalletCredited{}, domain.WalletDebited{},
-			domain.TopUpReversed{}, domain.ArrearsRecorded{}, domain.ArrearsCleared{},
+			domain.TopUpReversed{}, domain.WalletAdjusted{}, domain.ArrearsRecorded{}, domain.ArrearsCleared{},
 			domain.PayoutRequested{}, domain.PayoutPaid{}, domain.PayoutFailed{}, domain.PayoutCancelled{},
 			domain.PayoutRejected{}, domain.PayoutExpired{}, domain.PayoutReturned{},
 			domain.DisputeResolved{}, domain.ServiceOpened{}, domain.ServiceSuspended{}, domain.ServiceResumed{},
 			domain.ServiceClosed{}, domain.BreakOpened{}, domain.BreakClosed{},
 			domain.PayoutSubmitted{}, domain.StatementImported{}, domain.StatementSealed{},
 		),
-		Tables: []*projections.Schema{balances, entries, holds, arrears, merchants, shops, recoveries, openBreaks, breakEvents, books, usedRails},
+		Tables: []*projections.Schema{balances, entries, holds, arrears, merchants, shops, recoveries, openBreaks, breakEvents, books, usedRails, accruals, allBreaks},
 		New:    func() projections.Writer { return newWriter() },
 		Simple: func() projections.Evaluator { return newSimple() },
 	}

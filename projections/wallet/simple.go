@@ -23,6 +23,8 @@ type simple struct {
 	breakLog  []projections.Row
 	books     []projections.Row
 	rails     map[[2]string]bool
+	breakIDs  map[[2]string]string // the payout of each break, closed ones included
+	accruals  []projections.Row
 }
 
 type simpleMove struct {
@@ -39,7 +41,7 @@ type simpleMove struct {
 func newSimple() *simple {
 	return &simple{
 		wallets: map[[2]string]projections.Event{}, shops: map[string]projections.Row{}, recovered: map[string]projections.Event{},
-		breaks: map[[2]string]projections.Row{}, rails: map[[2]string]bool{},
+		breaks: map[[2]string]projections.Row{}, rails: map[[2]string]bool{}, breakIDs: map[[2]string]string{},
 	}
 }
 
@@ -60,6 +62,9 @@ func (s *simple) Add(e projections.Event) {
 		if m.category == "" {
 			m.category = m.kind
 		}
+		if payout, ok := s.breakIDs[[2]string{e.Merchant, m.ref}]; ok && m.credited+m.debited > 0 {
+			m.category, m.payout, m.toppedUp, m.reversed = cmp.Or(underBreak[m.category], m.category), payout, 0, 0
+		}
 		key := [2]string{e.Merchant, string(m.money.Currency)}
 		if _, ok := s.wallets[key]; !ok {
 			s.wallets[key] = e
@@ -73,6 +78,7 @@ func (s *simple) Add(e projections.Event) {
 		s.calendar.SetZone(e.Merchant, b.Zone, e.EffectiveAt)
 		s.wallets[[2]string{e.Merchant, string(b.Currency)}] = e
 	case domain.BreakOpened:
+		s.breakIDs[[2]string{e.Merchant, b.Break}] = b.Payout
 		money := cmp.Or(b.Ours, b.Theirs)
 		s.breaks[[2]string{e.Merchant, b.Break}] = projections.Row{
 			"merchant": e.Merchant, "break_id": b.Break, "kind": b.Kind, "payout_no": b.Payout, "currency": string(money.Currency), "amount": money.Minor,
@@ -130,9 +136,31 @@ func (s *simple) Add(e projections.Event) {
 	case domain.PayoutReturned:
 		n := b.Money.Minor
 		add(simpleMove{kind: "return", category: "returned", rail: b.Rail, bankDate: b.BankDate, payout: b.Payout, ref: b.RailID, money: b.Money, toAvailable: n, cameIn: n})
-	case domain.ArrearsRecorded, domain.ArrearsCleared:
+	case domain.WalletAdjusted:
+		switch n := b.Money.Minor; b.Category {
+		case "fee", "overpayment", "loss":
+			add(simpleMove{kind: "debit", category: b.Category, ref: b.Reference, money: b.Money, toAvailable: -n, debited: n})
+		case "write_off":
+			s.accrue(e, b.Category, b.Reference, string(b.Money.Currency), n)
+		default:
+			add(simpleMove{kind: "credit", category: b.Category, ref: b.Reference, money: b.Money, toAvailable: n, credited: n})
+		}
+	case domain.ArrearsRecorded:
+		s.accrue(e, "arrears", b.Reference, string(b.Money.Currency), b.Money.Minor)
+		s.debts = append(s.debts, e)
+	case domain.ArrearsCleared:
+		if owed := s.arrears()[e.Merchant]; owed != nil {
+			s.accrue(e, "arrears_cleared", b.Reference, owed["currency"].(string), owed["amount"].(int64))
+		}
 		s.debts = append(s.debts, e)
 	}
+}
+
+func (s *simple) accrue(e projections.Event, category, reference, currency string, minor int64) {
+	s.accruals = append(s.accruals, projections.Row{
+		"merchant": e.Merchant, "position": int64(e.Position), "category": category, "currency": currency, "amount": minor, "reference": reference,
+		"effective_at": e.EffectiveAt.UnixNano(), "utc_offset": s.calendar.Offset(e.Merchant, e.EffectiveAt), "day": s.calendar.Day(e.Merchant, e.EffectiveAt),
+	})
 }
 
 // addShop keeps the newest word on each merchant.
@@ -220,6 +248,12 @@ func (s *simple) Rows() map[string][]projections.Row {
 	}
 	for _, r := range s.books {
 		add("wallet_books", r)
+	}
+	for _, r := range s.accruals {
+		add("wallet_accruals", r)
+	}
+	for key, payout := range s.breakIDs {
+		add("wallet_break_ids", projections.Row{"merchant": key[0], "break_id": key[1], "payout_no": payout})
 	}
 	for used := range s.rails {
 		add("wallet_rails", projections.Row{"merchant": used[0], "rail": used[1]})
