@@ -40,6 +40,7 @@ type ExportRequest struct {
 
 	Translate bool `json:"translate,omitempty" doc:"Write statuses, reasons and other codes as labels in the chosen language, for people to read. Applies to CSV and XLSX. Labels can change between releases; programs should leave this off"`
 
+	ByDay bool   `json:"by_day,omitempty" doc:"Sum a journal's vouchers by day, merchant and category. Not for hledger"`
 	Chart string `json:"chart,omitempty" doc:"Chart of accounts in YAML, for journal and trial-balance exports. Defaults to the server's" maxLength:"16384"`
 }
 

@@ -4,10 +4,20 @@ import "time"
 
 // StatementFileInfo describes the original file of a statement.
 type StatementFileInfo struct {
-	Name       string            `json:"name" doc:"Name of the file when it was imported" minLength:"1" maxLength:"255" example:"bill.csv"`
-	Rail       string            `json:"rail" minLength:"1" maxLength:"128" example:"sandbox"`
-	Statements []string          `json:"statements" doc:"IDs of the statements that were read from the file" maxItems:"1000"`
-	Totals     []StatementTotals `json:"totals" doc:"Totals of an account statement, by currency" maxItems:"200"`
+	Name       string              `json:"name" doc:"Name of the file when it was imported" minLength:"1" maxLength:"255" example:"bill.csv"`
+	Rail       string              `json:"rail" minLength:"1" maxLength:"128" example:"sandbox"`
+	Statements []string            `json:"statements" doc:"IDs of the statements that were read from the file" maxItems:"1000"`
+	Totals     []StatementTotals   `json:"totals" doc:"Totals of an account statement, by currency" maxItems:"200"`
+	Movements  []StatementMovement `json:"movements,omitempty" doc:"All transactions of an account statement with a closing balance, for the bank reconciliation. Not returned" maxItems:"100000"`
+}
+
+// StatementMovement is a change of an account's balance.
+type StatementMovement struct {
+	Day       string `json:"day" doc:"Date in the bank's calendar" maxLength:"10" example:"2026-03-02"`
+	Amount    string `json:"amount" doc:"Decimal, negative for money out" maxLength:"64" example:"-12.30"`
+	Currency  string `json:"currency,omitempty" doc:"As in the totals" maxLength:"3"`
+	Reference string `json:"reference,omitempty" doc:"The payout number that the row contains" maxLength:"128"`
+	Fee       bool   `json:"fee,omitempty"`
 }
 
 // StatementTotals adds up all transactions of an account statement in one currency. Amounts are decimals.

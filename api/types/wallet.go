@@ -15,13 +15,21 @@ type Reversal struct {
 	Why       string `json:"why,omitempty" maxLength:"512"`
 }
 
+// Adjustment is a fee, a payment difference or a write-off.
+type Adjustment struct {
+	Category  string `json:"category" doc:"fee, overpayment and loss debit the wallet; fee_refund, repayment and surplus credit it; write_off gives up an overpayment" enum:"fee,fee_refund,overpayment,repayment,write_off,loss,surplus" example:"fee"`
+	Money     Money  `json:"money"`
+	Reference string `json:"reference" doc:"Booked once per category. A break's ID takes one debit and one credit of any category" minLength:"1" maxLength:"128" example:"fees-2026-03"`
+	Settles   bool   `json:"settles,omitempty" doc:"The reference is an open break that offers this settlement. Closes the break"`
+}
+
 // Balance is a wallet.
 type Balance struct {
 	Merchant  string     `json:"merchant"`
 	Available Money      `json:"available" doc:"Amount available for payouts"`
 	Held      Money      `json:"held" doc:"Amount on hold for open payouts"`
-	Credited  Money      `json:"credited" doc:"Top-ups plus recoveries"`
-	Debited   Money      `json:"debited" doc:"Withdrawals plus reversed top-ups"`
+	Credited  Money      `json:"credited" doc:"Top-ups, recoveries and adjustments that add money"`
+	Debited   Money      `json:"debited" doc:"Withdrawals, reversals and adjustments that deduct money"`
 	Paid      Money      `json:"paid" doc:"All payments, including those returned or recovered later"`
 	Returned  Money      `json:"returned"`
 	Owed      *Money     `json:"owed,omitempty" doc:"Amount spent beyond the balance, settled by the next incoming funds. Excludes arrears. Omitted if zero"`
@@ -52,8 +60,8 @@ type Wallet struct {
 type Period struct {
 	Opening  Stand `json:"opening" doc:"Balances before the first entry"`
 	Closing  Stand `json:"closing" doc:"Balances after the last entry"`
-	Credited Sum   `json:"credited" doc:"Top-ups plus recoveries"`
-	Debited  Sum   `json:"debited" doc:"Withdrawals plus reversed top-ups"`
+	Credited Sum   `json:"credited" doc:"Top-ups, recoveries and adjustments that add money"`
+	Debited  Sum   `json:"debited" doc:"Withdrawals, reversals and adjustments that deduct money"`
 	Returned Sum   `json:"returned"`
 	Paid     Sum   `json:"paid"`
 	Position int64 `json:"as_of_position" doc:"The view includes all events up to this position"`
@@ -63,6 +71,10 @@ type Period struct {
 	Withdrawn Sum `json:"withdrawn"`
 	Recovered Sum `json:"recovered" doc:"Recovered from customers through disputes, less corrections"`
 	Net       Sum `json:"net" doc:"Paid minus returned minus recovered. Can be negative"`
+
+	Fees        Sum `json:"fees" doc:"Fees minus their refunds"`
+	Differences Sum `json:"differences" doc:"Overpayments and losses, minus repayments and surpluses"`
+	Arrears     Sum `json:"arrears" doc:"Arrears that were not cleared at the end of the period"`
 }
 
 // Stand is a wallet at one moment.
@@ -89,7 +101,7 @@ type Entry struct {
 	Revision    int64      `json:"revision"`
 
 	Day      string `json:"day" doc:"The merchant's day on which the entry was booked. It never changes" example:"2026-03-02"`
-	Category string `json:"category" doc:"What the entry means in the books; kind is its effect on the balance" enum:"top_up,reversal,withdrawal,paid,returned,recovered,recovery_reversal,hold,release"`
+	Category string `json:"category" doc:"What the entry means in the books; kind is its effect on the balance" enum:"top_up,reversal,withdrawal,paid,returned,recovered,recovery_reversal,hold,release,fee,fee_refund,overpayment,repayment,loss,surplus"`
 	Rail     string `json:"rail,omitempty" doc:"Rail of a payment or return"`
 	BankDate string `json:"bank_date,omitempty" doc:"Date of a return as the bank reported it" example:"2026-03-02"`
 }

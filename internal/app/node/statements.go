@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/storage/archive"
+	"github.com/amends-ledger/amends/internal/workflow/statements"
 )
 
 // StatementFiles is the directory with the original files of statements.
@@ -18,11 +18,11 @@ func verifyStatementFiles(_ context.Context, v Verification) (string, error) {
 	dir := archive.Dir(v.Path)
 	records, err := dir.Records()
 	for _, r := range records {
-		var f types.StatementFile
+		var f statements.FileRecord
 		if err := json.Unmarshal(r.Content, &f); err != nil {
 			return "", err
 		}
-		for _, hash := range f.Chunks {
+		for _, hash := range slices.Concat(f.Chunks, f.MovementChunks) {
 			if err := dir.Check(hash); err != nil {
 				return "", fmt.Errorf("statement file %q: %w", f.Name, err)
 			}

@@ -75,10 +75,12 @@ func (o Originals) PutChunk(ctx context.Context, content []byte) (hash string, e
 	return hash, o.sync(ctx)
 }
 
-// statementRecord is a file's record in the archive, which adds the time.
-type statementRecord struct {
+// FileRecord is a file's record in the archive, which adds the time.
+type FileRecord struct {
 	types.StatementFileUpload
 	Bytes int64 `json:"bytes"`
+	// MovementChunks hold the movements as JSON, so that they are encrypted and the record stays small.
+	MovementChunks []string `json:"movement_chunks,omitempty"`
 }
 
 // Put stores a file whose chunks are stored already.
@@ -87,7 +89,7 @@ func (o Originals) Put(ctx context.Context, upload types.StatementFileUpload, no
 	if err != nil {
 		return file, err
 	}
-	record := statementRecord{StatementFileUpload: upload}
+	record := FileRecord{StatementFileUpload: upload}
 	for _, hash := range upload.Chunks {
 		size, err := dir.Size(hash)
 		if errors.Is(err, fs.ErrNotExist) {
@@ -98,6 +100,9 @@ func (o Originals) Put(ctx context.Context, upload types.StatementFileUpload, no
 		}
 		record.Bytes += size
 	}
+	if err := record.storeMovements(dir); err != nil {
+		return file, err
+	}
 	content, err := json.Marshal(record)
 	if err != nil {
 		return file, err
@@ -106,7 +111,7 @@ func (o Originals) Put(ctx context.Context, upload types.StatementFileUpload, no
 	if err != nil {
 		return file, err
 	}
-	return types.StatementFile{StatementFileUpload: upload, Bytes: record.Bytes, StoredAt: stored.StoredAt}, o.sync(ctx)
+	return types.StatementFile{StatementFileUpload: record.StatementFileUpload, Bytes: record.Bytes, StoredAt: stored.StoredAt}, o.sync(ctx)
 }
 
 // List returns all files.

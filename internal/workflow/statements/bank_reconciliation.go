@@ -1,0 +1,106 @@
+package statements
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/projections"
+	"github.com/amends-ledger/amends/projections/wallet"
+)
+
+// BankQuery selects a bank reconciliation.
+type BankQuery struct {
+	Day         string // the last one that counts
+	Currency    domain.Currency
+	SameAccount func(rail string) []string // other rails that pay from its account; may be nil
+}
+
+func (q BankQuery) sum(minor int64) types.Sum {
+	return types.Sum{Amount: domain.Money{Minor: minor, Currency: q.Currency}.Amount(), Currency: string(q.Currency)}
+}
+
+// ReconcileBank compares the balances of the stored statements with all wallets of a currency.
+// Matching starts with the first statement, so an item stays listed until its other side appears.
+func (b Books) ReconcileBank(ctx context.Context, files Originals, q BankQuery) (out types.BankReconciliation, err error) {
+	day, err := projections.SpanText{Day: q.Day}.Read()
+	if err != nil {
+		return out, &domain.Invalid{Field: "day", Why: "is not a date, such as 2026-03-02"}
+	}
+	if _, known := q.Currency.Scale(); !known {
+		return out, &domain.Invalid{Field: "currency", Why: "is not a currency code, such as CNY"}
+	}
+	accounts, err := files.accounts(ctx, q)
+	if err != nil {
+		return out, err
+	}
+	return q.reconcile(accounts, func(each func(wallet.Entry) error) error {
+		if len(accounts) == 0 {
+			return nil
+		}
+		if err := b.Reader.WaitForTail(ctx, wallet.Name); err != nil {
+			return err
+		}
+		moving := []string{wallet.Credit, wallet.Debit, wallet.Pay, wallet.Retake, wallet.Return}
+		_, err := wallet.EachEntry(ctx, b.Reader.Views, wallet.EntryFilter{Currency: string(q.Currency), Kinds: moving, LocalTo: day.LocalTo}, each)
+		return err
+	})
+}
+
+func (q BankQuery) reconcile(accounts map[string]*account, entries func(each func(wallet.Entry) error) error) (types.BankReconciliation, error) {
+	out := types.BankReconciliation{Accounts: []types.AccountBalance{}}
+	m, first := matcher{index: map[itemKey]int{}}, q.Day
+	var statement, books, gap int64
+	for _, rail := range slices.Sorted(maps.Keys(accounts)) {
+		a := accounts[rail]
+		out.Accounts = append(out.Accounts, types.AccountBalance{Rail: rail, Day: a.last, Balance: q.sum(a.closing)})
+		statement, gap, first = statement+a.closing, gap+a.opening, min(first, a.first)
+		for _, day := range slices.Sorted(maps.Keys(a.days)) {
+			for _, it := range a.days[day] {
+				m.add(it, "")
+			}
+		}
+	}
+	if err := entries(func(e wallet.Entry) error {
+		if books += e.Change(); e.Day < first {
+			gap -= e.Change()
+		} else {
+			m.add(entryItem(e), e.Merchant)
+		}
+		return nil
+	}); err != nil {
+		return out, err
+	}
+	var explained, unknown []item
+	unexplained := statement - books
+	for _, it := range m.unmatched(gap) {
+		if it.kind == unknownDebit {
+			unknown = append(unknown, it)
+		} else {
+			explained, unexplained = append(explained, it), unexplained-it.minor
+		}
+	}
+	out.Statement, out.Books, out.Unexplained = q.sum(statement), q.sum(books), q.sum(unexplained)
+	out.Items, out.Unknown = q.list(explained), q.list(unknown)
+	return out, nil
+}
+
+// itemsListed keeps the result readable if a statement is missing. Further items are summed by kind.
+const itemsListed = 200
+
+func (q BankQuery) list(items []item) []types.ReconcilingItem {
+	all, rest := []types.ReconcilingItem{}, map[itemKind]int64{}
+	for i, it := range items {
+		if i < itemsListed {
+			all = append(all, types.ReconcilingItem{Kind: string(it.kind), Day: it.day, Reference: it.reference, Amount: q.sum(it.minor)})
+		} else {
+			rest[it.kind] += it.minor
+		}
+	}
+	for _, kind := range slices.Sorted(maps.Keys(rest)) {
+		all = append(all, types.ReconcilingItem{Kind: string(kind), Amount: q.sum(rest[kind])})
+	}
+	return all
+}
