@@ -121,7 +121,12 @@ func (b *Statement) StoreOriginal(ctx context.Context, s *Session, parts []Part)
 			about.Statements = append(about.Statements, id)
 		}
 	}
+	about.Movements = b.movements(parts)
 	_, err := s.StoreStatementFile(ctx, about, b.File.Original(), s.As...)
+	if about.Movements != nil && rejectsMovements(err) {
+		about.Movements = nil
+		_, err = s.StoreStatementFile(ctx, about, b.File.Original(), s.As...)
+	}
 	if said, ok := errors.AsType[*client.Problem](err); ok && len(parts) > 0 && !s.Own {
 		switch {
 		case said.Status == http.StatusForbidden: // the ledger refuses the import too, and records that

@@ -17,6 +17,7 @@ import (
 // figures. Nothing is booked from them.
 type totals struct {
 	byCurrency map[string]*currencyTotals // "" if the file names no currency
+	booked     []bookedRow
 
 	// Each row is counted in one of these.
 	moved     int // transactions, including those of payouts
@@ -126,6 +127,7 @@ func (t *totals) add(r Row, m movement, used bool) {
 		return
 	}
 	c.add(s.change)
+	t.keep(r, m, c, s.change)
 	c.feeColumn.Add(&c.feeColumn, s.fee)
 	if m.fee {
 		c.feeRows.Sub(&c.feeRows, s.change)
