@@ -16,3 +16,11 @@ func (c *Client) Funds(ctx context.Context, opts ...Option) (types.Funds, error)
 func (c *Client) CheckFunds(ctx context.Context, check types.FundsCheck, opts ...Option) (types.Funds, error) {
 	return ask[types.Funds](ctx, c, newCall("check funds", http.MethodPost, "/v1/funds:check", opts).json(check))
 }
+
+// BankReconciliation compares the statements' balances with all wallets of a currency at the end of a day.
+func (c *Client) BankReconciliation(ctx context.Context, day, currency string, opts ...Option) (types.BankReconciliation, error) {
+	call := newCall("get bank reconciliation", http.MethodGet, "/v1/bank-reconciliation", opts)
+	call.set("day", day)
+	call.set("currency", currency)
+	return ask[types.BankReconciliation](ctx, c, call)
+}

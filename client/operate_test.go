@@ -48,6 +48,9 @@ func operate(ctx context.Context, t *testing.T, market, eve *client.Client) {
 	trials, err := market.TestRails(ctx, "")
 	must(t, err)
 	equal(t, len(trials.Trials), 0)
+	if bank, err := eve.BankReconciliation(ctx, "2026-03-31", "CNY"); err != nil || len(bank.Accounts) > 0 {
+		t.Errorf("without a statement: %+v, %v", bank, err)
+	}
 	funds, err := eve.Funds(ctx)
 	must(t, err)
 	equal(t, len(funds.Accounts), 0)

@@ -251,6 +251,8 @@ func money(ctx context.Context, t *testing.T, market, boss client.Merchant, bega
 	took(market.Debit(ctx, of))(t)
 	took(market.Credit(ctx, types.Movement{Money: cny("70.00"), Reference: "bank-10"}))(t)
 	took(market.ReverseTopUp(ctx, types.Reversal{Money: cny("70.00"), Reference: "bank-10", Why: "mistyped"}))(t)
+	took(market.Adjust(ctx, types.Adjustment{Category: "fee", Money: cny("0.10"), Reference: "fee-1"}))(t)
+	took(market.Adjust(ctx, types.Adjustment{Category: "fee_refund", Money: cny("0.10"), Reference: "fee-1"}))(t)
 	period, err := boss.WalletPeriod(ctx, client.Days{Month: "2001-01"})
 	must(t, err)
 	equal(t, period.Closing.Total, types.Sum(cny("0.00")))
@@ -258,13 +260,13 @@ func money(ctx context.Context, t *testing.T, market, boss client.Merchant, bega
 	last := took(market.ClearArrears(ctx, "paid-1"))(t)
 	wallet, err := boss.Wallet(ctx, client.MinPosition(last.Position))
 	must(t, err)
-	equal(t, wallet.Balances[0].Credited.Amount+" "+wallet.Balances[0].Debited.Amount, "1075.00 75.00")
+	equal(t, wallet.Balances[0].Credited.Amount+" "+wallet.Balances[0].Debited.Amount, "1075.10 75.10")
 	got := ""
 	for e, err := range boss.WalletEntries(ctx, client.EntryFilter{Kinds: []string{"credit", "debit"}}) {
 		must(t, err)
 		got += e.Kind + " " + e.Money.Amount + ", "
 	}
-	equal(t, got, "debit 70.00, credit 70.00, debit 5.00, credit 5.00, credit 1000.00, ")
+	equal(t, got, "credit 0.10, debit 0.10, debit 70.00, credit 70.00, debit 5.00, credit 5.00, credit 1000.00, ")
 	refund := took(market.ObserveRefund(ctx, "o1", types.Refund{Money: cny("1.00"), Reference: "r-1"}))(t)
 	unknown := took(market.ObserveRefund(ctx, "o9", types.Refund{Money: cny("20.00"), Reference: "r-9"}))(t)
 	equal(t, unknown.Value.Warnings[0], types.WarningRefundOrderUnknown)

@@ -28,7 +28,7 @@ type EntryFilter struct {
 	From, To time.Time // effective at From or later, and before To
 	On       Days      // in place of From and To
 
-	Categories []string // top_up, reversal, withdrawal, paid, returned, recovered, recovery_reversal, hold or release
+	Categories []string // top_up, reversal, withdrawal, paid, returned, recovered, recovery_reversal, hold, release, or that of an adjustment
 	Totals     bool     // a page also has the count and sums of all pages
 }
 
@@ -88,6 +88,11 @@ func (m Merchant) Debit(ctx context.Context, movement types.Movement, opts ...Op
 // ReverseTopUp cancels a top-up. Its reference can then be credited with a different amount.
 func (m Merchant) ReverseTopUp(ctx context.Context, reversal types.Reversal, opts ...Option) (Answer[types.Changed], error) {
 	return give[types.Changed](ctx, m.c, m.call("reverse top-up", http.MethodPost, opts, fixed("/wallet/reversals")).json(reversal))
+}
+
+// Adjust books a fee, a payment difference or a write-off.
+func (m Merchant) Adjust(ctx context.Context, adjustment types.Adjustment, opts ...Option) (Answer[types.Changed], error) {
+	return give[types.Changed](ctx, m.c, m.call("adjust wallet", http.MethodPost, opts, fixed("/wallet/adjustments")).json(adjustment))
 }
 
 // RecordArrears says that the merchant owes more: payouts are blocked.

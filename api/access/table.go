@@ -213,6 +213,8 @@ var entries = []Entry{
 	plain("get-sandbox-statement", Merchant, keepers, noRight),
 	plain("list-breaks", Merchant, keepers, noRight),
 	reconciling(command("close-break", Merchant, closers, domain.CloseBreak{}, not)),
+	reconciling(command("adjust-wallet", Merchant, closers, domain.AdjustWallet{}, not)),
+	plain("get-bank-reconciliation", Whole, watchers, noRight), // an account has the money of all merchants
 	plain("get-recovery", Whole, watchers, noRight),
 	plain("resume-ledger", Whole, platform, noRight),
 	plain("open-unassigned-break", Whole, closers, noRight),

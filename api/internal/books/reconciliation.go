@@ -13,6 +13,8 @@ import (
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/statements"
+	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/wallet"
 )
 
@@ -31,10 +33,21 @@ func (s *Handlers) reconciliationRoutes() {
 	route.Add(s.router, huma.Operation{
 		OperationID: "close-day", Method: http.MethodPost, Path: "/v1/merchants/{merchant}/days:close",
 		Summary: "Close a day, or a month by its last day", Tags: tags, Errors: route.CommandErrors,
-		Description: "Seals the day: records the current balances, tied to the Merkle root of the whole log. Does nothing if earlier seals cover all activity up to that day.",
+		Description: "Closes the books through the day, and ties them to the Merkle root of the whole log. Does nothing if that day or a later one is closed.",
 	}, func(ctx context.Context, c *route.Call, in *route.ChangeInput[types.DayClose]) (*route.Written[types.Changed], error) {
 		receipt, err := s.Books.CloseDay(ctx, c.Request(in.Key, nil), domain.SealStatement{Day: in.Body.Day, Early: in.Body.Early})
 		return route.Respond(http.StatusOK, receipt, route.Changed(receipt)), err
+	})
+	route.Add(s.router, huma.Operation{
+		OperationID: "get-bank-reconciliation", Method: http.MethodGet, Path: "/v1/bank-reconciliation",
+		Summary: "Compare the statements' balances with the wallets at the end of a day", Tags: tags,
+	}, func(ctx context.Context, _ *route.Call, in *struct {
+		Day      string `query:"day" required:"true" minLength:"10" maxLength:"10" example:"2026-03-31" doc:"Last day of the period"`
+		Currency string `query:"currency" required:"true" maxLength:"3" example:"CNY" doc:"Currency of the wallets"`
+	},
+	) (*route.Body[types.BankReconciliation], error) {
+		out, err := s.Books.ReconcileBank(ctx, s.Originals, statements.BankQuery{Day: in.Day, Currency: domain.Currency(in.Currency), SameAccount: s.SameAccount})
+		return route.OK(out), err
 	})
 	s.sandboxStatementRoute()
 	route.Add(s.router, huma.Operation{
@@ -80,12 +93,15 @@ func (s *Handlers) getReconciliation(ctx context.Context, c *route.Call, _ *rout
 			BreakLine: breakLine(e), Statement: e.Statement, Rail: e.Rail, RailID: e.RailID, SettledAt: route.OptionalTime(e.SettledAt), OpenedAt: b.EffectiveAt.Time(),
 		})
 	}
+	if err := s.offerSettlements(ctx, c.Merchant, out.Breaks); err != nil {
+		return nil, err
+	}
 	for _, b := range books.Seals {
-		e, currency := &b.Event, string(b.Event.Available.Currency)
-		out.ClosedDays = append(out.ClosedDays, types.ClosedDay{
-			Day: e.Day, Early: e.Early, Available: route.Money(e.Available.Minor, currency), Held: route.Money(e.Held.Minor, currency),
-			ClosedAt: b.EffectiveAt.Time(), ClosedBy: b.Actor,
-		})
+		day, err := s.closedDay(ctx, c.Merchant, b)
+		if err != nil {
+			return nil, err
+		}
+		out.ClosedDays = append(out.ClosedDays, day)
 	}
 	registered := now
 	if books.RegisteredAt != 0 {
@@ -97,10 +113,40 @@ func (s *Handlers) getReconciliation(ctx context.Context, c *route.Call, _ *rout
 	return route.OK(out), err
 }
 
+// offerSettlements adds to each break the adjustment that settles it.
+func (s *Handlers) offerSettlements(ctx context.Context, merchant string, breaks []types.OpenBreak) error {
+	var payouts []string
+	for _, b := range breaks {
+		if b.Kind == domain.BreakAmountDiffers {
+			payouts = append(payouts, b.PayoutNo)
+		}
+	}
+	return s.Books.Ledger.ViewPayouts(ctx, merchant, payouts, func(m *domain.Merchant) {
+		for i := range breaks {
+			if money, categories := m.Settlement(breaks[i].Break); categories != nil {
+				breaks[i].Settlement = &types.Settlement{Money: route.Money(money.Minor, string(money.Currency)), Categories: categories}
+			}
+		}
+	})
+}
+
+// closedDay has the balances at the day's end. Those in the event are of the moment of closing.
+func (s *Handlers) closedDay(ctx context.Context, merchant string, b wallet.Booked[domain.StatementSealed]) (types.ClosedDay, error) {
+	e, currency := &b.Event, string(b.Event.Available.Currency)
+	day, err := projections.SpanText{Day: e.Day}.Read()
+	if err != nil {
+		return types.ClosedDay{}, err
+	}
+	p, _, err := wallet.During(ctx, s.Views, merchant, day)
+	return types.ClosedDay{
+		Day: e.Day, Early: e.Early, Available: route.Money(p.Closing.Available, currency), Held: route.Money(p.Closing.Held, currency),
+		ClosedAt: b.EffectiveAt.Time(), ClosedBy: b.Actor,
+	}, err
+}
+
 // bookMonths lists the months from now back to first. Both are in the merchant's time zone.
 func bookMonths(first, now time.Time, sealed domain.Seal) (all []types.BookMonth) {
 	const layout = "2006-01"
-	unsealed := sealed.Since.In(now.Location()).Format(time.DateOnly)
 	for back := range monthsListed {
 		end := time.Date(now.Year(), now.Month()+1-time.Month(back), 0, 0, 0, 0, 0, time.UTC)
 		m := types.BookMonth{Month: end.Format(layout), LastDay: end.Format(time.DateOnly), State: "closed"}
@@ -109,7 +155,7 @@ func bookMonths(first, now time.Time, sealed domain.Seal) (all []types.BookMonth
 			m.State = "running"
 		case m.Month < first.Format(layout):
 			return all
-		case m.LastDay > sealed.Day && !sealed.Since.IsZero() && unsealed <= m.LastDay:
+		case m.LastDay > sealed.Day:
 			m.State = "due"
 		}
 		all = append(all, m)

@@ -18,8 +18,8 @@ func TestBookMonths(t *testing.T) {
 	}{
 		{domain.Seal{Since: day(1, 5).UTC()}, "running due due"},
 		{domain.Seal{Day: "2026-01-31", Since: day(2, 1).UTC()}, "running due closed"},
-		{domain.Seal{Day: "2026-01-20"}, "running closed closed"}, // nothing has happened since
-		{domain.Seal{Day: "2026-02-27", Since: day(3, 1).UTC()}, "running closed closed"},
+		{domain.Seal{Day: "2026-01-20"}, "running due due"}, // nothing has happened since
+		{domain.Seal{Day: "2026-02-27", Since: day(3, 1).UTC()}, "running due closed"},
 		{domain.Seal{Day: "2026-02-28", Since: day(2, 28).UTC()}, "running closed closed"}, // closed early
 	} {
 		var states, ends []string

@@ -12,6 +12,9 @@ import (
 	"github.com/amends-ledger/amends/internal/storage/archive"
 )
 
+// maxFileRecordBytes leaves each of the 100,000 movements of a file 120 bytes.
+const maxFileRecordBytes = 12 << 20
+
 // statementFileRoutes store the originals of statements. Files travel in chunks, so that no request
 // is large and any node of a cluster can take the next one.
 func (s *Handlers) statementFileRoutes() {
@@ -25,7 +28,7 @@ func (s *Handlers) statementFileRoutes() {
 		return route.OK(types.StatementChunkHash{SHA256: hash}), err
 	})
 	route.Add(s.router, huma.Operation{
-		OperationID: "store-statement-file", Method: http.MethodPost, Path: files, DefaultStatus: http.StatusCreated, MaxBodyBytes: maxStatementBytes,
+		OperationID: "store-statement-file", Method: http.MethodPost, Path: files, DefaultStatus: http.StatusCreated, MaxBodyBytes: maxFileRecordBytes,
 		Summary: "Store the original file of a statement as evidence", Tags: tags,
 		Description: "Upload its chunks first. Stored files cannot be changed or deleted, and a retry changes nothing.",
 	}, func(ctx context.Context, _ *route.Call, in *struct{ Body types.StatementFileUpload }) (*route.Body[types.StatementFile], error) {

@@ -46,6 +46,10 @@ func (s *Handlers) walletRoutes() {
 		OperationID: "reverse-top-up", Method: http.MethodPost, Path: path + "/reversals", DefaultStatus: http.StatusCreated,
 		Summary: "Reverse a top-up, so that it can be booked again with the correct amount", Tags: []string{"wallet"}, Errors: route.CommandErrors,
 	}, s.reverseTopUp)
+	route.Add(s.router, huma.Operation{
+		OperationID: "adjust-wallet", Method: http.MethodPost, Path: path + "/adjustments", DefaultStatus: http.StatusCreated,
+		Summary: "Book a fee, a payment difference or a write-off, or settle a break", Tags: []string{"wallet"}, Errors: route.CommandErrors,
+	}, s.adjustWallet)
 	s.movement("record-arrears", path+"/arrears", "Record arrears, which block payouts", func(m domain.Money, ref string) domain.Command {
 		return domain.RecordArrears{Money: m, Reference: ref}
 	})
@@ -100,12 +104,20 @@ func (s *Handlers) reverseTopUp(ctx context.Context, c *route.Call, in *route.Ch
 	return s.Commit(ctx, c, http.StatusCreated, in.Key, domain.ReverseTopUp{Money: m, Reference: c.Reference(in.Body.Reference), Why: in.Body.Why})
 }
 
+func (s *Handlers) adjustWallet(ctx context.Context, c *route.Call, in *route.ChangeInput[types.Adjustment]) (*route.Written[types.Changed], error) {
+	m, err := route.ParseMoney("money", in.Body.Money)
+	if err != nil {
+		return nil, err
+	}
+	return s.Commit(ctx, c, http.StatusCreated, in.Key, domain.AdjustWallet{Category: in.Body.Category, Money: m, Reference: in.Body.Reference, Settles: in.Body.Settles})
+}
+
 func (s *Handlers) listEntries(ctx context.Context, c *route.Call, in *struct {
 	route.OfMerchant
 	query.Paged
 	query.AsOf
 	Kind     []string `query:"kind" maxItems:"7" enum:"credit,debit,hold,release,pay,retake,return"`
-	Category []string `query:"category" maxItems:"9" enum:"top_up,reversal,withdrawal,paid,returned,recovered,recovery_reversal,hold,release"`
+	Category []string `query:"category" maxItems:"15" enum:"top_up,reversal,withdrawal,paid,returned,recovered,recovery_reversal,hold,release,fee,fee_refund,overpayment,repayment,loss,surplus"`
 	Payout   string   `query:"payout_no" maxLength:"64"`
 	Totals   bool     `query:"totals" doc:"Also return the count and sums of all matching rows"`
 	query.During
@@ -174,6 +186,7 @@ func (s *Handlers) walletPeriod(ctx context.Context, c *route.Call, in *struct {
 	return &query.Result[types.Period]{Position: int64(asOf), Body: types.Period{
 		Opening: stand(p.Opening), Closing: stand(p.Closing), Credited: of(p.Credited), Debited: of(p.Debited), Returned: of(p.Returned), Paid: of(p.Paid), Position: int64(asOf),
 		ToppedUp: of(p.ToppedUp), Reversed: of(p.Reversed), Withdrawn: of(p.Withdrawn), Recovered: of(p.Recovered), Net: of(p.Net()),
+		Fees: of(p.Fees), Differences: of(p.Differences), Arrears: of(p.Arrears),
 	}}, nil
 }
 

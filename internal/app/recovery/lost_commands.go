@@ -52,6 +52,11 @@ func (r *run) repeatEvents(ctx context.Context) error {
 			move(actionCredited, domain.CreditWallet(event), m.Credit)
 		case domain.WalletDebited:
 			move(actionDebited, domain.CreditWallet{Money: event.Money, Reference: event.Reference}, m.Debit)
+		case domain.WalletAdjusted:
+			action.Action, action.Subject, action.Money = actionAdjusted, event.Reference, event.Money.String()
+			send = func() (client.Answer[types.Changed], error) {
+				return m.Adjust(ctx, types.Adjustment{Category: event.Category, Money: importer.WireMoney(event.Money), Reference: event.Reference})
+			}
 		case domain.TopUpReversed:
 			action.Action, action.Subject, action.Money = actionReversed, event.Reference, event.TopUp.String()
 			send = func() (client.Answer[types.Changed], error) {

@@ -44,6 +44,7 @@ const (
 	actionCredited      = "credit"
 	actionDebited       = "debit"
 	actionReversed      = "reverse"
+	actionAdjusted      = "adjust"
 	actionErased        = "erase"
 	actionRemoved       = "remove_agent"
 	actionQuotaDisabled = "disable_quota"
