@@ -194,7 +194,7 @@ func (s *Handlers) exporter(ctx context.Context, c *route.Call, q *types.ExportR
 			m, err = export.Quota(ctx, s.Views, w, uses, o)
 		case journal.Journal, journal.TrialBalance:
 			books.Options = o
-			m, err = books.Write(ctx, s.Views, w)
+			m, err = s.writeJournal(ctx, books, w)
 		default:
 			m, err = export.Events(ctx, s.zones, w, events, o)
 		}
@@ -223,6 +223,7 @@ func exportChoice(q *types.ExportRequest) error {
 		},
 		{q.Currency != "", of["payouts"] || of["wallet"] || isJournal(q.What), "body.currency", "does not apply to quota and events exports"},
 		{q.Chart != "", isJournal(q.What), "body.chart", "applies only to journal and trial-balance exports"},
+		{q.ByDay, of[journal.Journal] && q.Format != journal.Hledger, "body.by_day", "applies only to a journal's vouchers"},
 		{q.PayoutNo != "", of["wallet"], "body.payout_no", "applies only to wallet exports"},
 		{len(q.Kind) > 0, of["wallet"] || of["quota"] && len(q.Kind) == 1, "body.kind", "applies only to wallet exports, or with a single value to quota exports"},
 		{len(q.Type) > 0, of["events"], "body.type", "applies only to events exports"},

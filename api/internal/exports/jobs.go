@@ -16,6 +16,7 @@ import (
 	"github.com/amends-ledger/amends/api/internal/query"
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/export"
 	"github.com/amends-ledger/amends/internal/storage/jobs"
 	"github.com/amends-ledger/amends/ledger"
@@ -100,7 +101,7 @@ func (s *Handlers) runExport(ctx context.Context, run *jobs.Run, e exportData) (
 		limit = maxExportBytes
 	}
 	var manifest export.Manifest
-	write, err := s.exporter(ctx, &route.Call{Merchant: e.Merchant, Owned: e.Owned}, e.Request, query.Resumer{Name: e.Reader, Epoch: e.Epoch})
+	write, err := s.exporter(ctx, &route.Call{Merchant: e.Merchant, Owned: e.Owned, Actor: domain.ParseActor(e.By)}, e.Request, query.Resumer{Name: e.Reader, Epoch: e.Epoch})
 	if err == nil {
 		err = run.WriteFile(ctx, func(w io.Writer) (err error) {
 			manifest, err = write(ctx, &boundedWriter{w, limit}, &run.Done)

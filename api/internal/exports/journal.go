@@ -1,6 +1,8 @@
 package exports
 
 import (
+	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -11,14 +13,17 @@ import (
 	"github.com/amends-ledger/amends/api/internal/journal"
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/export"
 	"github.com/amends-ledger/amends/projections"
+	"github.com/amends-ledger/amends/projections/records"
+	"github.com/amends-ledger/amends/projections/wallet"
 )
 
 func isJournal(what string) bool { return what == journal.Journal || what == journal.TrialBalance }
 
 // journalRequest validates the request for a journal or a trial balance.
 func (s *Handlers) journalRequest(c *route.Call, q *types.ExportRequest, span projections.Span) (r journal.Request, err error) {
-	r = journal.Request{What: q.What, Filter: journal.Filter{Merchant: c.Merchant, Currency: q.Currency}, Language: q.Language}
+	r = journal.Request{What: q.What, Filter: journal.Filter{Merchant: c.Merchant, Currency: q.Currency}, Language: q.Language, ByDay: q.ByDay, Preparer: cmp.Or(c.Actor.ID, string(c.Actor.Role))}
 	switch {
 	case !r.Filter.During(span):
 		return r, route.BadRequest("body.from", "a journal or trial balance covers whole days: give a month, a day, or dates without a time")
@@ -38,6 +43,18 @@ func (s *Handlers) journalRequest(c *route.Call, q *types.ExportRequest, span pr
 		return r, route.BadRequest("body.chart", err.Error())
 	}
 	return r, nil
+}
+
+// writeJournal waits until both views that a journal joins have the same events.
+func (s *Handlers) writeJournal(ctx context.Context, r journal.Request, w io.Writer) (export.Manifest, error) {
+	tail, err := s.Store.Tail(ctx)
+	if err == nil {
+		err = s.WaitForTail(ctx, wallet.Name, records.Name)
+	}
+	if err != nil {
+		return export.Manifest{}, err
+	}
+	return r.Write(ctx, s.Views, tail, w)
 }
 
 // readChart returns nothing for a file that does not exist, and enough of a large one to reject it.

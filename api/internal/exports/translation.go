@@ -39,7 +39,7 @@ func (t *translator) Begin(name string, columns []export.Column, headers []strin
 	shown := make([]string, len(columns))
 	for i, c := range columns {
 		t.translate[i], shown[i] = t.column(name+"."+c.Name), headers[i]
-		if header, ok := messages.In(string(t.lang)).Text("header.translated." + c.Name); ok {
+		if header, ok := messages.In(string(t.lang)).Text("header.translated." + c.Name); ok && name+"."+c.Name != "journal.reason_label" { // a voucher has only one reason
 			shown[i] = header
 		}
 	}

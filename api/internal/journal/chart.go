@@ -1,31 +1,48 @@
 package journal
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
 
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/format/texts"
 	"github.com/amends-ledger/amends/internal/yamlnode"
 	"github.com/amends-ledger/amends/projections/wallet"
 )
 
-// MaxChartBytes limits a chart's file, which has fewer than ten accounts.
+// MaxChartBytes limits a chart's file, which has fewer than twenty accounts.
 const MaxChartBytes = 16 << 10
 
 // Keys of a chart besides the categories of wallet entries.
 const (
 	walletKey  = "wallet"
 	openingKey = "opening"
+	chargesKey = "charges" // what arrears are owed for
 )
 
-// categories have an account in the chart. The reversal of a recovery posts to the recovery's.
+// categories have an account in the chart.
 var categories = []string{
 	wallet.CategoryTopUp, wallet.CategoryReversal, wallet.CategoryWithdrawal, wallet.CategoryPaid, wallet.CategoryReturned, wallet.CategoryRecovered,
+	domain.AdjustFee, domain.AdjustOverpayment, domain.AdjustWriteOff, domain.AdjustLoss, domain.AdjustSurplus, wallet.CategoryArrears, wallet.CategoryArrearsCleared,
+}
+
+// postsTo has the categories that always use the account of another.
+var postsTo = map[string]string{
+	wallet.CategoryRecoveryReversal: wallet.CategoryRecovered, domain.AdjustFeeRefund: domain.AdjustFee, domain.AdjustRepayment: domain.AdjustOverpayment,
 }
 
 type account struct{ code, name string }
+
+// posted is an account with its placeholders filled in.
+type posted struct {
+	account
+	key string // in the chart
+	// In tables a code names one account, the title. The merchant of a default wallet is its detail (辅助核算).
+	title, detail string
+}
 
 // Chart is a chart of accounts: the wallet's account, and the contra account of each category.
 type Chart struct {
@@ -33,6 +50,9 @@ type Chart struct {
 	// sign is 1 in a merchant's books, where the wallet is an asset, and -1 in the platform's, where
 	// it is a liability.
 	sign int64
+
+	voucherType, preparer string // empty: the default
+	namesWallet           bool   // the wallet's account is the user's, and is written as given
 }
 
 // defaultAccounts have a message key for a name, and a code of the Chinese accounting standards
@@ -41,12 +61,17 @@ var defaultAccounts = map[string]map[string]account{
 	"merchant": {
 		walletKey: {"1012", "wallet"}, openingKey: {"", "opening"},
 		wallet.CategoryTopUp: {"1002", "bank"}, wallet.CategoryReversal: {"1002", "bank"}, wallet.CategoryWithdrawal: {"1002", "bank"},
-		wallet.CategoryPaid: {"6601", "paid"}, wallet.CategoryReturned: {"6601", "returned"}, wallet.CategoryRecovered: {"6601", "recovered"},
+		wallet.CategoryPaid: {"660101", "paid"}, wallet.CategoryReturned: {"660102", "returned"}, wallet.CategoryRecovered: {"660103", "recovered"},
+		domain.AdjustFee: {"660301", "fees"}, domain.AdjustOverpayment: {"122101", "overpaid"}, domain.AdjustWriteOff: {"671101", "written_off"},
+		domain.AdjustLoss: {"671102", "losses"}, domain.AdjustSurplus: {"630101", "surplus"},
+		wallet.CategoryArrears: {"224101", "payable"}, chargesKey: {"660104", "charges"}, wallet.CategoryArrearsCleared: {"1002", "bank"},
 	},
 	"platform": {
 		walletKey: {"2241", "wallets"}, openingKey: {"", "opening"},
 		wallet.CategoryTopUp: {"1012", "provider"}, wallet.CategoryReversal: {"1012", "provider"}, wallet.CategoryWithdrawal: {"1012", "provider"},
 		wallet.CategoryPaid: {"1012", "provider"}, wallet.CategoryReturned: {"1012", "provider"}, wallet.CategoryRecovered: {"1012", "provider"},
+		domain.AdjustFee: {"1012", "provider"}, domain.AdjustOverpayment: {"1012", "provider"}, domain.AdjustLoss: {"1012", "provider"}, domain.AdjustSurplus: {"1012", "provider"},
+		wallet.CategoryArrears: {"122102", "receivable"}, chargesKey: {"605101", "charged"}, wallet.CategoryArrearsCleared: {"1002", "bank"},
 	},
 }
 
@@ -86,14 +111,16 @@ func ParseChart(file string, data []byte, language string) (Chart, error) {
 		return c, mistakes
 	}
 	r := yamlnode.Reader{File: file, Whole: "the chart of accounts", Mistakes: mistakes}
-	keys := slices.Concat([]string{walletKey, openingKey}, categories)
+	keys := slices.Concat([]string{walletKey, openingKey, chargesKey}, categories)
 	if root := r.Parse(data); root != nil {
-		m, _ := r.Mapping(root, start, "", append(keys, "books"))
+		m, _ := r.Mapping(root, start, "", append(keys, "books", "voucher_type", "preparer"))
 		if books := m.Text("books"); defaultAccounts[books.Value] != nil {
 			c = defaultChart(books.Value, language)
 		} else if books.Given() {
 			mistakes.Add(books.Place, "books must be merchant or platform")
 		}
+		c.voucherType, c.preparer = m.Text("voucher_type").Value, m.Text("preparer").Value
+		c.namesWallet = m.Has(walletKey)
 		for _, key := range keys {
 			if !m.Has(key) {
 				continue
@@ -105,6 +132,11 @@ func ParseChart(file string, data []byte, language string) (Chart, error) {
 		for key, original := range undoes {
 			if m.Has(original) && !m.Has(key) {
 				c.follow(key, original)
+			}
+		}
+		for _, key := range likeTopUp[c.sign] {
+			if m.Has(wallet.CategoryTopUp) && !m.Has(key) {
+				c.follow(key, wallet.CategoryTopUp)
 			}
 		}
 		for _, key := range keys[1:] {
@@ -122,6 +154,12 @@ func ParseChart(file string, data []byte, language string) (Chart, error) {
 // undoes maps a category to the one that it undoes, whose account it shares unless it has its own.
 var undoes = map[string]string{
 	wallet.CategoryReversal: wallet.CategoryTopUp, wallet.CategoryReturned: wallet.CategoryPaid, wallet.CategoryRecovered: wallet.CategoryPaid,
+}
+
+// likeTopUp has, by Chart.sign, the categories whose money passes through the account of top-ups.
+var likeTopUp = map[int64][]string{
+	1:  {wallet.CategoryArrearsCleared},
+	-1: {domain.AdjustFee, domain.AdjustOverpayment, domain.AdjustLoss, domain.AdjustSurplus},
 }
 
 // follow gives key the account of original. A recovery has no rail, so it omits levels with one.
@@ -165,16 +203,14 @@ func validName(name string) bool {
 }
 
 // account fills in the placeholders. Payouts of early releases may name no rail.
-func (c Chart) account(key, merchant, rail string) account {
-	if key == wallet.CategoryRecoveryReversal {
-		key = wallet.CategoryRecovered
-	}
-	a := c.accounts[key]
+func (c Chart) account(key, merchant, rail string) posted {
+	key = cmp.Or(postsTo[key], key)
+	a := posted{account: c.accounts[key], key: key}
 	if strings.Contains(a.name, "{") {
-		if rail == "" {
-			rail = "unknown"
-		}
-		a.name = strings.ReplaceAll(strings.ReplaceAll(a.name, "{merchant}", escape(merchant)), "{rail}", escape(rail))
+		a.name = strings.ReplaceAll(strings.ReplaceAll(a.name, "{merchant}", escape(merchant)), "{rail}", escape(cmp.Or(rail, "unknown")))
+	}
+	if a.title = a.name; key == walletKey && a.code != "" && !c.namesWallet {
+		a.title, a.detail = strings.TrimSuffix(c.accounts[key].name, ":{merchant}"), merchant
 	}
 	return a
 }

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/format/texts"
 	"github.com/amends-ledger/amends/projections/wallet"
 )
@@ -32,10 +33,11 @@ type walletID struct{ merchant, currency string }
 // walletHistory has balances from the wallet view. The assertions therefore compare the postings
 // with the ledger, and not with themselves.
 type walletHistory struct {
-	account  account
+	account  posted
 	firstDay string
 	opening  int64
 	closing  map[string]int64 // by month, for months with a transaction
+	carried  map[string]int64 // the postings before the period, by the chart's key
 }
 
 func newHledger(w io.Writer, q Request, words *texts.Language, written func()) *hledger {
@@ -47,8 +49,8 @@ func newHledger(w io.Writer, q Request, words *texts.Language, written func()) *
 	return h
 }
 
-// declare declares a currency and the account of a chart's key, unless they are declared.
-func (h *hledger) declare(currency, key string, a account) {
+// declare declares a currency and an account, unless they are declared.
+func (h *hledger) declare(currency string, a posted) {
 	if !h.currencies[currency] {
 		h.currencies[currency] = true
 		sample := money(0, currency).Amount()
@@ -61,7 +63,7 @@ func (h *hledger) declare(currency, key string, a account) {
 		return
 	}
 	h.accounts[a.name] = true
-	tags := "type:" + h.accountType(key, a.name)
+	tags := "type:" + h.accountType(a.key, a.name)
 	if a.code != "" {
 		tags = "code:" + a.code + ", " + tags
 	}
@@ -72,30 +74,27 @@ func (h *hledger) declare(currency, key string, a account) {
 // names once any account declares it, so every account needs its tag.
 var typeByName = map[string]string{"assets": "C", "liabilities": "L", "equity": "E", "income": "R", "revenues": "R", "expenses": "X"}
 
-// accountType is the type by which hledger's balance sheet and income statement find an account:
-// Equity, Liability, Revenue, eXpense, or Cash, which is an asset.
-func (h *hledger) accountType(key, name string) string {
-	top, _, _ := strings.Cut(strings.ToLower(name), ":")
-	if byName, ok := typeByName[top]; ok {
-		return byName
-	}
-	platform := h.Chart.sign < 0
-	switch key {
-	case openingKey:
-		return "E"
-	case walletKey:
-		if platform {
-			return "L"
-		}
-	case wallet.CategoryPaid, wallet.CategoryReturned, wallet.CategoryRecovered, wallet.CategoryRecoveryReversal:
-		if !platform {
-			return "X"
-		}
-	}
-	return "C"
+// typeByKey has, by Chart.sign, the types of the default accounts that are not cash.
+var typeByKey = map[int64]map[string]string{
+	1: {
+		openingKey: "E", wallet.CategoryPaid: "X", wallet.CategoryReturned: "X", wallet.CategoryRecovered: "X", chargesKey: "X", wallet.CategoryArrears: "L",
+		domain.AdjustFee: "X", domain.AdjustOverpayment: "A", domain.AdjustWriteOff: "X", domain.AdjustLoss: "X", domain.AdjustSurplus: "R",
+	},
+	-1: {openingKey: "E", walletKey: "L", chargesKey: "R", wallet.CategoryArrears: "A"},
 }
 
-func (h *hledger) postings(debit, credit account, minor int64, currency string) error {
+// accountType is the type by which hledger's balance sheet and income statement find an account:
+// Asset, Equity, Liability, Revenue, eXpense, or Cash, which is an asset too.
+func (h *hledger) accountType(key, name string) string {
+	top, _, _ := strings.Cut(strings.ToLower(name), ":")
+	byKey := typeByKey[h.Chart.sign][key]
+	if top == "assets" && byKey == "A" { // a receivable is not cash
+		return byKey
+	}
+	return cmp.Or(typeByName[top], byKey, "C")
+}
+
+func (h *hledger) postings(debit, credit posted, minor int64, currency string) error {
 	_, err := fmt.Fprintf(h.w, "    %s  %s %s\n    %s  %s %[3]s\n", debit.name, money(minor, currency).Amount(), currency, credit.name, money(-minor, currency).Amount())
 	return err
 }
@@ -104,18 +103,25 @@ func (h *hledger) add(t *transaction) error {
 	id := walletID{t.Merchant, t.Currency}
 	history := h.wallets[id]
 	if history == nil {
-		history = &walletHistory{account: t.wallet, firstDay: t.Day, closing: map[string]int64{}}
+		history = &walletHistory{account: t.wallet, firstDay: t.Day, closing: map[string]int64{}, carried: map[string]int64{}}
 		h.wallets[id] = history
 	}
 	h.lastDay = max(h.lastDay, t.Day)
-	if t.earlier {
+	switch {
+	case t.Change() == 0: // an accrual has no balance
+	case t.earlier:
 		history.opening = t.balance
+	default:
+		history.closing[t.Day[:len(monthLayout)]] = t.balance
+	}
+	if t.earlier {
+		history.carried[t.debit.key] += t.Amount
+		history.carried[t.credit.key] -= t.Amount
 		return nil
 	}
-	history.closing[t.Day[:len(monthLayout)]] = t.balance
-	debit, credit := t.sides()
-	h.declare(t.Currency, walletKey, t.wallet)
-	h.declare(t.Currency, t.Category, t.contra)
+	for _, a := range []posted{t.wallet, t.debit, t.credit} {
+		h.declare(t.Currency, a)
+	}
 	fmt.Fprintf(h.w, "\n%s (%d) %s  ; category:%s", t.Day, t.voucher, summary(h.words, t, escape), t.Category)
 	for _, tag := range [][2]string{{"merchant", t.Merchant}, {"payout", t.Payout}, {"reference", t.Reference}, {"rail", t.Rail}} {
 		if tag[1] != "" {
@@ -124,7 +130,7 @@ func (h *hledger) add(t *transaction) error {
 	}
 	fmt.Fprintln(h.w)
 	h.written()
-	return h.postings(debit, credit, t.Amount, t.Currency)
+	return h.postings(t.debit, t.credit, t.Amount, t.Currency)
 }
 
 const monthLayout = "2006-01"
@@ -137,14 +143,8 @@ func (h *hledger) end() error {
 	for _, id := range ids {
 		history := h.wallets[id]
 		first = min(first, history.firstDay)
-		h.declare(id.currency, walletKey, history.account)
-		if history.opening == 0 {
-			continue
-		}
-		opening := h.Chart.account(openingKey, id.merchant, "")
-		h.declare(id.currency, openingKey, opening)
-		fmt.Fprintf(h.w, "\n%s %s  ; category:opening, merchant:%s\n", h.Filter.From, h.words.Say("journal.summary.opening"), escape(id.merchant))
-		if err := h.postings(history.account, opening, history.opening, id.currency); err != nil {
+		h.declare(id.currency, history.account)
+		if err := h.open(id, history); err != nil {
 			return err
 		}
 	}
@@ -154,6 +154,27 @@ func (h *hledger) end() error {
 		}
 	}
 	return h.w.Flush()
+}
+
+// open posts the opening balances of a wallet, and of what its merchant owes and is owed.
+func (h *hledger) open(id walletID, history *walletHistory) error {
+	balances := map[string]int64{walletKey: history.opening, wallet.CategoryArrears: history.carried[wallet.CategoryArrears]}
+	if h.Chart.sign > 0 {
+		balances[domain.AdjustOverpayment] = history.carried[domain.AdjustOverpayment]
+	}
+	for _, key := range slices.Sorted(maps.Keys(balances)) {
+		if balances[key] == 0 {
+			continue
+		}
+		a, opening := h.Chart.account(key, id.merchant, ""), h.Chart.account(openingKey, id.merchant, "")
+		h.declare(id.currency, a)
+		h.declare(id.currency, opening)
+		fmt.Fprintf(h.w, "\n%s %s  ; category:opening, merchant:%s\n", h.Filter.From, h.words.Say("journal.summary.opening"), escape(id.merchant))
+		if err := h.postings(a, opening, balances[key], id.currency); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // assertMonths asserts every wallet account at the end of every month of the period, and on its

@@ -4,17 +4,15 @@
 package journal
 
 import (
-	"context"
+	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
 	"errors"
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/export"
 	"github.com/amends-ledger/amends/internal/format/texts"
 	"github.com/amends-ledger/amends/projections"
@@ -54,39 +52,18 @@ type Request struct {
 	Chart    Chart
 	Language string
 	Options  export.Options // a Format named Hledger needs no Open
+	ByDay    bool           // one voucher per day, merchant and pair of accounts
+	Preparer string         // unless the chart names one
 }
 
-// source yields wallet entries in log order, from the first one to the end of the period.
-type source func(each func(wallet.Entry) error) (eventstore.Position, error)
-
-// Write streams the export to w. It also reads the entries before the period, for opening balances
-// and voucher numbers.
-func (q Request) Write(ctx context.Context, db *projections.DB, w io.Writer) (export.Manifest, error) {
-	f := wallet.EntryFilter{Merchant: q.Filter.Merchant, Currency: q.Filter.Currency, Categories: slices.Concat(categories, []string{wallet.CategoryRecoveryReversal})}
-	if q.Filter.To != "" {
-		f.LocalTo = projections.Local(q.Filter.To + midnight)
-	}
-	return q.write(w, func(each func(wallet.Entry) error) (eventstore.Position, error) {
-		return wallet.EachEntry(ctx, db, f, each)
-	})
-}
-
-// transaction is a wallet entry as two postings.
+// transaction is an entry as two postings.
 type transaction struct {
-	wallet.Entry
-	voucher        int64 // counts the month's transactions from 1
-	wallet, contra account
-	change         int64 // of the wallet's account: positive for a debit
-	balance        int64 // of this wallet afterwards, as the view has it, with the same sign
-	earlier        bool  // before the period
-}
-
-// sides returns the accounts that are debited and credited.
-func (t *transaction) sides() (debit, credit account) {
-	if t.change > 0 {
-		return t.wallet, t.contra
-	}
-	return t.contra, t.wallet
+	booking
+	voucher       int64 // counts the month's transactions from 1
+	wallet        posted
+	debit, credit posted
+	balance       int64 // of the wallet's account afterwards, as the view has it: positive for a debit
+	earlier       bool  // before the period
 }
 
 // sink writes transactions in one form.
@@ -118,7 +95,10 @@ func (q Request) write(w io.Writer, from source) (export.Manifest, error) {
 			defer c.Close()
 		}
 		columns := voucherColumns
-		out = vouchers{t, words}
+		v := vouchers{t, words, cmp.Or(q.Chart.voucherType, words.Say("journal.voucher_type")), cmp.Or(q.Chart.preparer, q.Preparer)}
+		if out = v; q.ByDay {
+			out = &dailyVouchers{v, map[dailyKey]*dailyTotal{}}
+		}
 		if q.What == TrialBalance {
 			columns, out = trialColumns, &trial{t, words, map[trialKey]*trialRow{}}
 		}
@@ -129,7 +109,10 @@ func (q Request) write(w io.Writer, from source) (export.Manifest, error) {
 	}
 	books := bookkeeper{Request: q, vouchers: map[string]int64{}, isWallet: map[string]bool{}}
 	total, period := map[string]int64{}, map[string]int64{}
-	position, err := from(func(e wallet.Entry) error {
+	position, err := from(func(e booking) error {
+		if e.Category == domain.AdjustWriteOff && q.Chart.sign < 0 { // the merchant's claim is not in the platform's books
+			return nil
+		}
 		t, err := books.post(e)
 		if err != nil {
 			return err
@@ -159,26 +142,41 @@ type bookkeeper struct {
 	isWallet map[string]bool  // by account name
 }
 
-func (b *bookkeeper) post(e wallet.Entry) (transaction, error) {
+func (b *bookkeeper) post(e booking) (transaction, error) {
 	month := e.Day[:len("2006-01")]
 	b.vouchers[month]++
 	t := transaction{
-		Entry: e, voucher: b.vouchers[month], earlier: e.Day < b.Filter.From,
-		wallet: b.Chart.account(walletKey, e.Merchant, ""), contra: b.Chart.account(e.Category, e.Merchant, e.Rail),
-		change: b.Chart.sign * e.Amount, balance: b.Chart.sign * wallet.Stand{Available: e.Available, Held: e.Held, Owed: e.Owed}.Total(),
+		booking: e, voucher: b.vouchers[month], earlier: e.Day < b.Filter.From, wallet: b.Chart.account(walletKey, e.Merchant, ""),
+		balance: b.Chart.sign * wallet.Stand{Available: e.Available, Held: e.Held, Owed: e.Owed}.Total(),
 	}
-	switch e.Category {
-	case wallet.CategoryReversal, wallet.CategoryWithdrawal, wallet.CategoryPaid, wallet.CategoryRecoveryReversal:
-		t.change = -t.change
+	debit, credit := sides(e.Entry)
+	if b.Chart.sign < 0 {
+		debit, credit = credit, debit
 	}
+	t.debit, t.credit = b.Chart.account(debit, e.Merchant, e.Rail), b.Chart.account(credit, e.Merchant, e.Rail)
 	// A merchant's ID must not make its wallet one with another account, such as assets:bank.
-	for i, a := range []account{t.wallet, t.contra, b.Chart.account(openingKey, e.Merchant, "")} {
-		if isWallet, seen := b.isWallet[a.name]; seen && isWallet != (i == 0) {
+	for _, a := range []posted{t.debit, t.credit, b.Chart.account(openingKey, e.Merchant, "")} {
+		if isWallet, seen := b.isWallet[a.name]; seen && isWallet != (a.key == walletKey) {
 			return t, fmt.Errorf("%w, %s: change the chart of accounts", ErrAccountClash, a.name)
 		}
-		b.isWallet[a.name] = i == 0
+		b.isWallet[a.name] = a.key == walletKey
 	}
 	return t, nil
+}
+
+// sides returns the chart's keys that an entry debits and credits in a merchant's books.
+func sides(e wallet.Entry) (debit, credit string) {
+	switch {
+	case e.Category == wallet.CategoryArrears:
+		return chargesKey, e.Category
+	case e.Category == wallet.CategoryArrearsCleared:
+		return wallet.CategoryArrears, e.Category
+	case e.Category == domain.AdjustWriteOff:
+		return e.Category, domain.AdjustOverpayment
+	case e.Change() > 0:
+		return walletKey, e.Category
+	}
+	return e.Category, walletKey
 }
 
 func money(minor int64, currency string) domain.Money {

@@ -53,6 +53,9 @@ func history() []wallet.Entry {
 
 var november = Filter{From: "2026-11-01", To: "2026-12-01"}
 
+// dailyCSV is the format by which tests ask for vouchers that are summed by day.
+const dailyCSV = "daily"
+
 func tryWrite(what, format, chart, language string, f Filter, entries []wallet.Entry) (string, error) {
 	c, err := ParseChart("chart.yaml", []byte(chart), language)
 	if err != nil {
@@ -61,10 +64,10 @@ func tryWrite(what, format, chart, language string, f Filter, entries []wallet.E
 	o := export.Options{Format: export.CSVFormat(false), Now: time.Date(2027, 2, 1, 0, 0, 0, 0, time.UTC), Headers: export.Headers(language)}
 	o.Format.Name = format
 	var b bytes.Buffer
-	_, err = Request{what, f, c, language, o}.write(&b, func(each func(wallet.Entry) error) (eventstore.Position, error) {
+	_, err = Request{What: what, Filter: f, Chart: c, Language: language, Options: o, ByDay: format == dailyCSV, Preparer: "fay"}.write(&b, func(each func(booking) error) (eventstore.Position, error) {
 		for _, e := range entries {
 			if f.To == "" || e.Day < f.To {
-				if err := each(e); err != nil {
+				if err := each(booking{Entry: e}); err != nil {
 					return 0, err
 				}
 			}
@@ -206,7 +209,7 @@ func TestCorrectionsFollowTheirAccount(t *testing.T) {
 		{"recovered: {name: own}", wallet.CategoryRecoveryReversal, account{"", "own"}},
 	} {
 		parsed, err := ParseChart("chart.yaml", []byte(chart+c.more), "en")
-		if got := parsed.account(c.key, "a", "bank"); err != nil || got != c.want {
+		if got := parsed.account(c.key, "a", "bank").account; err != nil || got != c.want {
 			t.Errorf("%v: %v, %v", c, got, err)
 		}
 	}

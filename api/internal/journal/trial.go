@@ -19,6 +19,7 @@ var trialColumns = []export.Column{
 	{Name: "credit", Kind: export.Amount},
 	{Name: "closing_debit", Kind: export.Amount},
 	{Name: "closing_credit", Kind: export.Amount},
+	{Name: "sub_account", Kind: export.ID},
 }
 
 // trial writes a trial balance (试算平衡表): a row per account, then a total per currency.
@@ -28,23 +29,20 @@ type trial struct {
 	rows  map[trialKey]*trialRow
 }
 
-type trialKey struct {
-	account
-	currency string
-}
+type trialKey struct{ code, name, detail, currency string }
 
 // trialRow has an opening balance that is positive for a debit.
 type trialRow struct{ opening, debit, credit int64 }
 
 func (b *trial) add(t *transaction) error {
-	row := func(a account) *trialRow {
-		key := trialKey{a, t.Currency}
+	row := func(a posted) *trialRow {
+		key := trialKey{a.code, a.title, a.detail, t.Currency}
 		if b.rows[key] == nil {
 			b.rows[key] = &trialRow{}
 		}
 		return b.rows[key]
 	}
-	debit, credit := t.sides()
+	debit, credit := t.debit, t.credit
 	if t.earlier {
 		row(debit).opening += t.Amount
 		row(credit).opening -= t.Amount
@@ -60,7 +58,7 @@ type figures [6]int64
 
 func (b *trial) end() error {
 	keys := slices.SortedFunc(maps.Keys(b.rows), func(x, y trialKey) int {
-		return cmp.Or(cmp.Compare(x.currency, y.currency), cmp.Compare(x.code, y.code), cmp.Compare(x.name, y.name))
+		return cmp.Or(cmp.Compare(x.currency, y.currency), cmp.Compare(x.code, y.code), cmp.Compare(x.name, y.name), cmp.Compare(x.detail, y.detail))
 	})
 	var total figures
 	for i, key := range keys {
@@ -74,7 +72,7 @@ func (b *trial) end() error {
 			total[n] += f[n]
 		}
 		if i+1 == len(keys) || keys[i+1].currency != key.currency {
-			if err := b.write(trialKey{account{name: b.words.Say("journal.total")}, key.currency}, total); err != nil {
+			if err := b.write(trialKey{name: b.words.Say("journal.total"), currency: key.currency}, total); err != nil {
 				return err
 			}
 			total = figures{}
@@ -88,5 +86,5 @@ func (b *trial) write(key trialKey, f figures) error {
 	for _, minor := range f {
 		cells = append(cells, amount(minor, key.currency))
 	}
-	return b.row(cells...)
+	return b.row(append(cells, text(key.detail))...)
 }

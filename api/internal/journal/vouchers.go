@@ -53,29 +53,39 @@ var voucherColumns = []export.Column{
 	{Name: "payout_no", Kind: export.ID},
 	{Name: "reference", Kind: export.ID},
 	{Name: "position", Kind: export.Integer},
+	{Name: "voucher_type", Kind: export.Text},
+	{Name: "preparer", Kind: export.ID},
+	{Name: "order_no", Kind: export.ID},
+	{Name: "reason_label", Kind: export.Text},
+	{Name: "sub_account", Kind: export.ID},
 }
 
 // vouchers writes two rows per transaction, the debit first.
 type vouchers struct {
 	table
-	words *texts.Language
+	words                 *texts.Language
+	voucherType, preparer string // 凭证字 and 制单人
 }
 
 func (v vouchers) add(t *transaction) error {
+	plain := summary(v.words, t, func(s string) string { return s })
+	return v.write(t, v.words.Say("journal.summary.payout", "summary", plain, "order", t.order, "reason", t.reason))
+}
+
+func (v vouchers) write(t *transaction, description string) error {
 	if t.earlier {
 		return nil
 	}
-	description := summary(v.words, t, func(s string) string { return s })
-	line := func(n int64, a account, debit, credit export.Cell) error {
-		return v.row(text(t.Day), export.Cell{Int: t.voucher}, export.Cell{Int: n}, text(description), text(a.code), text(a.name), debit, credit,
-			text(t.Currency), text(t.Merchant), text(t.Category), text(t.Payout), text(t.Reference), export.Cell{Int: t.Position})
+	line := func(n int64, a posted, debit, credit export.Cell) error {
+		return v.row(text(t.Day), export.Cell{Int: t.voucher}, export.Cell{Int: n}, text(description), text(a.code), text(a.title), debit, credit,
+			text(t.Currency), text(t.Merchant), text(t.Category), text(t.Payout), text(t.Reference), export.Cell{Int: t.Position},
+			text(v.voucherType), text(v.preparer), text(t.order), text(t.reason), text(a.detail))
 	}
-	debit, credit := t.sides()
 	sum, none := amount(t.Amount, t.Currency), export.Cell{None: true}
-	if err := line(1, debit, sum, none); err != nil {
+	if err := line(1, t.debit, sum, none); err != nil {
 		return err
 	}
-	return line(2, credit, none, sum)
+	return line(2, t.credit, none, sum)
 }
 
 func (v vouchers) end() error { return v.End() }

@@ -1,0 +1,97 @@
+package journal
+
+import (
+	"cmp"
+	"context"
+	"io"
+	"time"
+
+	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/export"
+	"github.com/amends-ledger/amends/projections"
+	"github.com/amends-ledger/amends/projections/records"
+	"github.com/amends-ledger/amends/projections/wallet"
+)
+
+// booking is a wallet entry or an accrual, with the order and the reason of its payout.
+type booking struct {
+	wallet.Entry
+	order, reason string
+}
+
+// source yields bookings in log order, from the first one to the end of the period.
+type source func(each func(booking) error) (eventstore.Position, error)
+
+const (
+	// lookupBatch is the number of entries whose payouts one query finds.
+	lookupBatch = 200
+	// lookupTimeout ends the wait for a second connection, which a repair of the database withholds
+	// until the export has released its first.
+	lookupTimeout = time.Minute
+)
+
+// Write streams the export to w, as of a position that the wallet and records views have reached.
+// It also reads the entries before the period, for opening balances and voucher numbers.
+func (q Request) Write(ctx context.Context, db *projections.DB, asOf eventstore.Position, w io.Writer) (export.Manifest, error) {
+	f := wallet.EntryFilter{
+		Merchant: q.Filter.Merchant, Currency: q.Filter.Currency, AsOf: asOf,
+		Kinds: []string{wallet.Credit, wallet.Debit, wallet.Pay, wallet.Retake, wallet.Return},
+	}
+	if q.Filter.To != "" {
+		f.LocalTo = projections.Local(q.Filter.To + midnight)
+	}
+	return q.write(w, func(each func(booking) error) (eventstore.Position, error) {
+		accruals, err := wallet.Accruals(ctx, db, f)
+		if err != nil {
+			return 0, err
+		}
+		var batch []wallet.Entry
+		if _, err := wallet.EachEntry(ctx, db, f, func(e wallet.Entry) (err error) {
+			for len(accruals) > 0 && accruals[0].Position < e.Position {
+				batch, accruals = append(batch, accruals[0]), accruals[1:]
+			}
+			if batch = append(batch, e); len(batch) >= lookupBatch {
+				err = q.describe(ctx, db, batch, each)
+				batch = batch[:0]
+			}
+			return err
+		}); err != nil {
+			return 0, err
+		}
+		return asOf, q.describe(ctx, db, append(batch, accruals...), each)
+	})
+}
+
+// describe yields entries with their orders and reasons, where the export shows them.
+func (q Request) describe(ctx context.Context, db *projections.DB, entries []wallet.Entry, each func(booking) error) error {
+	var f records.Filter
+	for _, e := range entries {
+		if e.Payout != "" && e.Day >= q.Filter.From {
+			f.Payouts = append(f.Payouts, e.Payout)
+		}
+	}
+	found := map[string]booking{}
+	if len(f.Payouts) > 0 && q.What == Journal && !q.ByDay && q.Options.Format.Name != Hledger {
+		ctx, cancel := context.WithTimeout(ctx, lookupTimeout)
+		defer cancel()
+		if _, err := records.EachBrief(ctx, db, f, func(r records.Record) error {
+			reason := explain.Label(explain.Lang(q.Language), explain.Reason, r.Reason)
+			if reason == r.Reason { // one that the policy defines
+				reason = cmp.Or(r.ReasonLabel, reason)
+			}
+			found[r.Payout] = booking{order: r.OrderNo, reason: reason}
+			return nil
+		}); err != nil {
+			return err
+		}
+	}
+	for _, e := range entries {
+		b := found[e.Payout]
+		b.Entry = e
+		if err := each(b); err != nil {
+			return err
+		}
+	}
+	return nil
+}
