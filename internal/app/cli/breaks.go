@@ -120,7 +120,7 @@ func (a *app) breaksClose() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "close BREAK", Short: "Close a break with a resolution", Args: cobra.ExactArgs(1),
 		Long: "Close a break with a resolution. This changes no balance: correct the money first, for example with\n" +
-			"amends payouts resolve or amends wallet credit.",
+			"amends payouts resolve. The console's Finance page books a difference and closes its break in one step.",
 	}
 	f := cmd.Flags()
 	f.StringVar(&resolution, "resolution", "", "resolution `code`: "+strings.Join(domain.Resolutions, ", ")+", or your own")

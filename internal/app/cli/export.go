@@ -52,6 +52,8 @@ func (a *app) exportCommand() *cobra.Command {
 
 // exportFlags are the flags of every export.
 type exportFlags struct {
+	joins []string // further views that the export reads
+
 	file, format, since string
 	bom, translate      bool
 	after               uint64
@@ -131,7 +133,7 @@ func (a *app) export(cmd *cobra.Command, view, leaves string, x *exportFlags, co
 	if err := x.check(a); err != nil {
 		return err
 	}
-	return a.Dial(cmd.Context(), call.Needs{Views: []string{view}}, func(ctx context.Context, s *call.Session) error {
+	return a.Dial(cmd.Context(), call.Needs{Views: append(x.joins, view)}, func(ctx context.Context, s *call.Session) error {
 		m, err := s.Chosen(ctx)
 		if err != nil {
 			return err

@@ -14,6 +14,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/projections/records"
 	"github.com/amends-ledger/amends/projections/wallet"
 )
 
@@ -28,7 +29,7 @@ const chartHelp = "\n" +
 func (a *app) exportJournal() *cobra.Command {
 	return a.exportBooks(&exportFlags{hledger: true}, &cobra.Command{
 		Use: "journal", Short: "Export a double-entry journal for hledger or as vouchers",
-		Long: "Export a double-entry journal of top-ups, reversals, withdrawals, payments, returns and recoveries.\n" +
+		Long: "Export a double-entry journal of top-ups, withdrawals, payouts, corrections, fees and arrears.\n" +
 			"The hledger format has opening balances, and asserts each wallet's balance at the end of every month.\n" +
 			"The other formats have voucher rows (记账凭证): a debit and a credit row per transaction.\n" + chartHelp,
 	})
@@ -52,6 +53,10 @@ func (a *app) exportBooks(x *exportFlags, cmd *cobra.Command) *cobra.Command {
 	when.CalendarFlags(cmd, "")
 	flags.StringVar(&q.Currency, "currency", "", "filter by `currency`")
 	flags.StringVar(&chart, "chart", "", "chart of accounts, a YAML `file`")
+	if x.hledger {
+		flags.BoolVar(&q.ByDay, "by-day", false, "sum the vouchers by day, merchant and category")
+	}
+	x.joins = []string{records.Name}
 	x.fileFlags(cmd)
 	cmd.Args = cobra.NoArgs
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {

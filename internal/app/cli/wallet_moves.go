@@ -110,7 +110,7 @@ func (a *app) walletEntries() *cobra.Command {
 	when.Flags(cmd, "")
 	f.StringVar(&payout, "payout", "", "filter by payout `number`")
 	f.StringSliceVar(&kinds, "kind", nil, "filter by entry `kind`: credit, debit, hold, release, pay, retake or return")
-	f.StringSliceVar(&categories, "category", nil, "filter by `category`: top_up, reversal, withdrawal, paid, returned, recovered, recovery_reversal, hold or release")
+	f.StringSliceVar(&categories, "category", nil, "filter by `category`: top_up, reversal, withdrawal, paid, returned, recovered, recovery_reversal, fee, fee_refund, overpayment, repayment, loss, surplus, hold or release")
 	p.flags(cmd, "entries", true)
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		if _, err := when.Span(); err != nil {

@@ -23,6 +23,9 @@ type periodTotals struct {
 	Recovered string `json:"recovered" col:"recovered,right"`
 	Net       string `json:"net" col:"net,right"`
 	Closing   string `json:"closing" col:"closing,right"`
+
+	Fees        string `json:"fees" col:"fees,right"`
+	Differences string `json:"differences" col:"differences,right"`
 }
 
 func (a *app) walletPeriod() *cobra.Command {
@@ -51,6 +54,7 @@ func (a *app) walletPeriod() *cobra.Command {
 					Merchant: s.ThisMerchant.ID(), Currency: p.Paid.Currency, Opening: p.Opening.Total.Amount, Closing: p.Closing.Total.Amount,
 					ToppedUp: p.ToppedUp.Amount, Reversed: p.Reversed.Amount, Withdrawn: p.Withdrawn.Amount,
 					Paid: p.Paid.Amount, Returned: p.Returned.Amount, Recovered: p.Recovered.Amount, Net: p.Net.Amount,
+					Fees: p.Fees.Amount, Differences: p.Differences.Amount,
 				}),
 			}.Show(&a.Printer)
 		})

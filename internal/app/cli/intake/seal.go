@@ -12,13 +12,14 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
+	"github.com/amends-ledger/amends/projections/wallet"
 )
 
 // sealFacts is a sealed day as scripts read it.
 type sealFacts struct {
 	Merchant  string        `json:"merchant" col:"merchant"`
 	Day       string        `json:"day" col:"day"`
-	Revision  int64         `json:"revision" col:"revision,right"` // the last event that the figures cover
+	Revision  int64         `json:"revision" col:"revision,right"` // the last event before the seal; Open and Counts are as of it
 	Available string        `json:"available" col:"available,right"`
 	Held      string        `json:"held" col:"held,right"`
 	Credited  string        `json:"credited" col:"credited,right,wide"`
@@ -37,19 +38,28 @@ type sealFacts struct {
 
 func sealOf(merchant string, s domain.StatementSealed, at time.Time) sealFacts {
 	return sealFacts{
-		Merchant: merchant, Day: s.Day, Revision: s.Revision, Available: s.Available.Amount(), Held: s.Held.Amount(),
-		Credited: s.Credited.Amount(), Debited: s.Debited.Amount(), Paid: s.Paid.Amount(), Returned: s.Returned.Amount(),
-		Arrears: s.Arrears.Amount(), Currency: string(s.Paid.Currency), Open: s.Open, Counts: s.Counts,
+		Merchant: merchant, Day: s.Day, Revision: s.Revision, Currency: string(s.Paid.Currency), Open: s.Open, Counts: s.Counts,
 		Head: s.Head, Position: s.Position, SealedAt: at.Format(time.RFC3339),
-		Owed: domain.Money{Minor: s.Owed.Minor, Currency: s.Paid.Currency}.Amount(),
 	}
+}
+
+// addAmounts sets the amounts at the end of the day. Those in the event are of the moment of sealing.
+func (f *sealFacts) addAmounts(ctx context.Context, s *call.Session) error {
+	day, err := time.Parse(time.DateOnly, f.Day)
+	if err != nil {
+		return err
+	}
+	p, err := s.Client.Merchant(f.Merchant).WalletPeriod(ctx, client.Days{To: day.AddDate(0, 0, 1).Format(time.DateOnly)}, s.Fresh)
+	f.Available, f.Held, f.Owed, f.Arrears = p.Closing.Available.Amount, p.Closing.Held.Amount, p.Closing.Owed.Amount, p.Arrears.Amount
+	f.Credited, f.Debited, f.Paid, f.Returned = p.Credited.Amount, p.Debited.Amount, p.Paid.Amount, p.Returned.Amount
+	return err
 }
 
 func (a *App) statementSeals() *cobra.Command {
 	return &cobra.Command{
 		Use: "seals", Short: "List sealed days, newest first", Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			return a.Dial(cmd.Context(), call.Needs{}, func(ctx context.Context, s *call.Session) error {
+			return a.Dial(cmd.Context(), call.Needs{Views: []string{wallet.Name}}, func(ctx context.Context, s *call.Session) error {
 				var all []sealFacts
 				if err := s.Importer().EachEvent(ctx, func(merchant string, e domain.Event, of *types.Event) error {
 					sealed, _ := e.(domain.StatementSealed)
@@ -59,25 +69,29 @@ func (a *App) statementSeals() *cobra.Command {
 					return err
 				}
 				slices.Reverse(all)
-				return a.showSeals(all)
+				return a.showSeals(ctx, s, all)
 			})
 		},
 	}
 }
 
-func (a *App) showSeals(all []sealFacts) error {
+func (a *App) showSeals(ctx context.Context, s *call.Session, all []sealFacts) error {
+	for i := range all {
+		if err := all[i].addAmounts(ctx, s); err != nil {
+			return err
+		}
+	}
 	return print.Listing[sealFacts]{Name: "seals", Rows: print.Each(all), Empty: a.Words.Say("none.seals")}.Show(&a.Printer)
 }
 
 func (a *App) statementSeal() *cobra.Command {
 	return &cobra.Command{
 		Use: "seal", Short: "Seal each merchant's last completed day (end-of-day close)", Args: cobra.NoArgs,
-		Long: "Seal each merchant's last completed day: record the current balances together with the Merkle root\n" +
+		Long: "Seal each merchant's last completed day: close the books through it, and tie them to the Merkle root\n" +
 			"of the log. A day that is already sealed or had no activity is skipped, so the command is safe to\n" +
-			"rerun. Run it daily soon after midnight in the merchant's time zone, because the totals include\n" +
-			"everything up to the moment it runs.",
+			"rerun. The amounts shown are those at the end of the day.",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			return a.Dial(cmd.Context(), call.Needs{Acts: true}, func(ctx context.Context, s *call.Session) error {
+			return a.Dial(cmd.Context(), call.Needs{Acts: true, Views: []string{wallet.Name}}, func(ctx context.Context, s *call.Session) error {
 				m, err := s.Chosen(ctx)
 				if err == nil && s.Node != nil { // what waited too long expires first
 					err = s.SeeEach(ctx, func(context.Context, *call.Session) error { return nil })
@@ -98,7 +112,7 @@ func (a *App) statementSeal() *cobra.Command {
 						}
 					}
 				}
-				return a.showSeals(all)
+				return a.showSeals(ctx, s, all)
 			})
 		},
 	}
@@ -109,7 +123,7 @@ func (a *App) statementClose() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "close DAY", Short: "Seal a given day of a merchant, or a month by its last day", Args: cobra.ExactArgs(1),
 		Long: "Seal a given day of a merchant, and with it all earlier days. DAY is a date such as 2026-11-30, in the\n" +
-			"merchant's time zone. The recorded balances are the current ones.",
+			"merchant's time zone. amends statement seals shows the balances at its end.",
 	}
 	cmd.Flags().BoolVar(&early, "early", false, "allow the current day; the next seal covers what is booked afterwards")
 	d := a.Action(cmd, domain.RolePlatform)
