@@ -53,8 +53,9 @@ var exportPage = page{
 // exportsPath is the address of the list.
 const exportsPath = Root + "/exports"
 
-// exportFormats are those for people.
-var exportFormats = []string{"csv", "xlsx"}
+// exportFormats are those for people. The workbook is first, because a spreadsheet rounds the long
+// numbers of a CSV file.
+var exportFormats = []string{"xlsx", "csv"}
 
 // exportSoon is how long the browser waits for a file. One that takes longer is fetched
 // from the list.
@@ -86,6 +87,7 @@ func makeExport(v *visit) (any, error) {
 		q, err = f.export(v, format)
 	default:
 		q = types.ExportRequest{What: what, Format: format, BOM: format == "csv", Language: string(v.lang), Month: v.PostFormValue("month")}
+		q.ByDay = v.PostFormValue("by_day") != ""
 		q.Kind = strings.Fields(v.PostFormValue("kind"))
 	}
 	if err != nil {

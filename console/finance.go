@@ -16,11 +16,14 @@ import (
 var financePage = page{
 	name: "finance", path: "/finance", needs: []string{"get-reconciliation", "list-statements"},
 	does:    map[string]string{"statement ls": "/finance"},
-	actions: []string{"break", "close"},
+	actions: []string{"break", "settle", "adjust", "close"},
 	get:     showFinance,
 	post: func(v *visit) (any, error) {
 		act := v.closeDay
-		if v.action() == "break" {
+		switch v.action() {
+		case "settle", "adjust":
+			act = v.adjust
+		case "break":
 			act = v.closeTask
 			if v.PostFormValue("unassigned") != "" {
 				act = v.closeUnassignedBreak
@@ -28,7 +31,7 @@ var financePage = page{
 		}
 		position, err := act()
 		if err == nil {
-			return v.goTo(Root+"/finance", position)
+			return v.goTo(financePath(cmp.Or(v.PostFormValue("day"), v.URL.Query().Get("through"))), position)
 		}
 		view, failed := showFinance(v)
 		if failed != nil {
@@ -49,6 +52,8 @@ type financeView struct {
 	Days       []closedDayRow
 	Statements []statementRow
 	Pager      *pager
+	Closing    *closingView
+	Categories []string // of adjustments; none if the person may book none
 
 	Upload, CloseBreaks, CloseDays, Export, Report bool // the person may
 }
@@ -83,6 +88,14 @@ func showFinance(v *visit) (any, error) {
 	}
 	for _, d := range books.ClosedDays[:min(len(books.ClosedDays), closedDaysShown)] {
 		view.Days = append(view.Days, closedDayRow{d, v.at(&d.ClosedAt), v.who(d.ClosedBy)})
+	}
+	if v.can("adjust-wallet") {
+		view.Categories = domain.AdjustmentCategories
+	}
+	if day := v.URL.Query().Get("through"); day != "" {
+		if view.Closing, err = v.closing(day); err != nil {
+			return view, err
+		}
 	}
 	return view, cmp.Or(view.listBreaks(v), view.listStatements(v))
 }
@@ -129,11 +142,23 @@ func (v *visit) closeDay() (int64, error) {
 	if err != nil {
 		return 0, err
 	}
-	c := confirmation{Action: "close_day", Amount: &v.about.Available, Facts: []keyValue{
+	closing, err := v.closing(day.Day)
+	if err != nil {
+		return 0, err
+	}
+	available := types.Money(closing.Period.Closing.Available)
+	c := confirmation{Action: "close_day", Amount: &available, Facts: []keyValue{
 		{v.say("finance.through"), day.Day},
 		{v.say("finance.breaks"), strconv.Itoa(len(breaks.Breaks))},
 		v.fact("open_payouts", strconv.Itoa(v.about.OpenPayouts)),
 	}}
+	if bank := closing.Bank; bank != nil && len(bank.Accounts) > 0 {
+		rest, err := showMoney(bank.Unexplained)
+		if err != nil {
+			return 0, err
+		}
+		c.Facts = append(c.Facts, keyValue{v.say("finance.bank.unexplained"), rest})
+	}
 	if day.Early {
 		c.Action = "close_today"
 	}
@@ -141,6 +166,22 @@ func (v *visit) closeDay() (int64, error) {
 		return 0, err
 	}
 	answer, err := v.merchant.CloseDay(v.Context(), day, v.key(day.Day))
+	return answer.Position, err
+}
+
+// adjust books a fee, a difference or a write-off, or the entry that settles a break.
+func (v *visit) adjust() (int64, error) {
+	amount, err := v.money(v.PostFormValue("amount"))
+	if err != nil {
+		return 0, err
+	}
+	a := types.Adjustment{Category: v.PostFormValue("category"), Money: amount, Reference: strings.TrimSpace(v.PostFormValue("reference")), Settles: v.action() == "settle"}
+	if err := v.confirm(confirmation{Action: v.action(), Amount: &amount, Facts: []keyValue{
+		{v.say("finance.category"), v.label(explain.WalletCategory, a.Category)}, v.entered("wallet.reference", "reference"),
+	}}); err != nil {
+		return 0, err
+	}
+	answer, err := v.merchant.Adjust(v.Context(), a, v.key(hashOf(a.Reference)))
 	return answer.Position, err
 }
 

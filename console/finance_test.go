@@ -139,7 +139,7 @@ func TestLookOfUploads(t *testing.T) {
 	check("upload-preview")
 	b.press("button[value=import]")
 	check("upload-done")
-	upload("/upload/statement", "reference,outcome,amount,settled_at\n"+no+",paid,13.20,"+time.Now().Format(time.RFC3339)+"\n")
+	upload("/upload/statement", "交易日期,摘要,借方发生额,贷方发生额,余额\n"+time.Now().UTC().Format(time.DateOnly)+","+no+",13.20,,986.80\n")
 	check("statement-preview")
 	b.press("button[value=import]")
 	b.open(Root + "/finance")

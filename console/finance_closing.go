@@ -1,0 +1,40 @@
+package console
+
+import (
+	"net/url"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+)
+
+// closingView is the end of a day: its balances and its bank reconciliation.
+type closingView struct {
+	Day        string
+	Period     types.Period
+	Bank       *types.BankReconciliation // nil if the person may not see it
+	Reconciled bool
+}
+
+// financePath is the Finance page, with the end of a day unless that is empty.
+func financePath(day string) string {
+	if day == "" {
+		return Root + "/finance"
+	}
+	return Root + "/finance?through=" + url.QueryEscape(day)
+}
+
+func (v *visit) closing(day string) (*closingView, error) {
+	period, err := v.merchant.WalletPeriod(v.Context(), client.Days{Day: day}, v.fresh())
+	if err != nil {
+		return nil, err
+	}
+	c := &closingView{Day: day, Period: period}
+	if v.can("get-bank-reconciliation") {
+		bank, err := v.api.BankReconciliation(v.Context(), day, period.Paid.Currency)
+		if err != nil {
+			return nil, err
+		}
+		c.Bank, c.Reconciled = &bank, isZero(types.Money(bank.Unexplained)) && len(bank.Unknown) == 0
+	}
+	return c, nil
+}
