@@ -72,10 +72,13 @@ func (m monthly) book(merchant, day, category string, minor int64) {
 	}
 }
 
-// ownerTokens accepts a merchant's ID as the token of its owner.
+// ownerTokens accepts a merchant's ID as the token of its owner, and "finance" for that role.
 type ownerTokens struct{}
 
 func (ownerTokens) Verify(_ context.Context, token string) (identity.Principal, error) {
+	if token == "finance" {
+		return identity.Principal{Role: domain.RoleFinance, Subject: "fay"}, nil
+	}
 	return identity.Principal{Role: domain.RoleOwner, Merchant: token, Subject: "boss"}, nil
 }
 
@@ -90,6 +93,17 @@ var booksMerchants = []string{"m1", "m2"}
 
 // openBooks runs no dispatcher, so the seed alone decides when a payout is paid.
 func openBooks(t *testing.T, seed uint64) *books {
+	b := emptyBooks(t, seed)
+	for _, id := range booksMerchants {
+		b.trade(t, &trader{id: id, now: booksStart})
+	}
+	b.serve(t)
+	return b
+}
+
+var booksStart = time.Date(2024, 1, 31, 6, 0, 0, 0, time.UTC)
+
+func emptyBooks(t *testing.T, seed uint64) *books {
 	b := &books{log: projtest.NewLog(), rand: rand.New(rand.NewPCG(seed, 0)), want: monthly{}, closes: map[month]int64{}, cases: map[string]int{}}
 	key := []byte("thirty-two bytes are a good key!")
 	keys, err := keyindex.Open(keyindex.Options{Dir: "/keys", FS: vfs.NewMem()})
@@ -101,13 +115,13 @@ func openBooks(t *testing.T, seed uint64) *books {
 	check(t, err)
 	t.Cleanup(func() { b.ledger.Close() })
 
-	start := time.Date(2024, 1, 31, 6, 0, 0, 0, time.UTC)
 	exempt := cny(50_00)
-	b.do(t, &trader{now: start}, domain.RolePlatform, domain.PublishPolicy{Name: "p", Policy: domain.Policy{SMSExemptMax: &exempt}})
-	for _, id := range booksMerchants {
-		b.trade(t, &trader{id: id, now: start})
-	}
+	b.do(t, &trader{now: booksStart}, domain.RolePlatform, domain.PublishPolicy{Name: "p", Policy: domain.Policy{SMSExemptMax: &exempt}})
+	return b
+}
 
+func (b *books) serve(t *testing.T) {
+	key := []byte("thirty-two bytes are a good key!")
 	b.views = projtest.SQLite(t)(t, projections.Options{})
 	projtest.Run(t, b.log, b.views, allViews(), projections.RunnerOptions{})
 	runner, stop := projtest.Start(t, b.log, b.views, allViews(), projections.RunnerOptions{})
@@ -121,7 +135,7 @@ func openBooks(t *testing.T, seed uint64) *books {
 	quiet := slog.New(slog.DiscardHandler)
 	server := api.New(api.Options{
 		Ledger: b.ledger, Store: b.log, Views: b.views, Runner: runner, Vault: persons, Tokens: ownerTokens{},
-		Log: quiet, Exports: t.TempDir(), ExportFormats: formats,
+		Log: quiet, Exports: t.TempDir(), ExportFormats: formats, StatementFiles: t.TempDir(), StatementKey: key,
 	})
 	t.Cleanup(func() { server.Close() })
 	pages, err := console.New(console.Options{API: server, Log: quiet})
@@ -129,7 +143,6 @@ func openBooks(t *testing.T, seed uint64) *books {
 	site := httptest.NewServer(pages.Before(server))
 	t.Cleanup(site.Close)
 	b.url = site.URL
-	return b
 }
 
 func (b *books) client(t *testing.T, merchant string) client.Merchant {
