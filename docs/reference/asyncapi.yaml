@@ -211,6 +211,8 @@ channels:
         $ref: '#/components/messages/io.amends.TopUpReversed.v1'
       io.amends.TransferRejected.v1:
         $ref: '#/components/messages/io.amends.TransferRejected.v1'
+      io.amends.WalletAdjusted.v1:
+        $ref: '#/components/messages/io.amends.WalletAdjusted.v1'
       io.amends.WalletCredited.v1:
         $ref: '#/components/messages/io.amends.WalletCredited.v1'
       io.amends.WalletDebited.v1:
@@ -424,6 +426,8 @@ channels:
         $ref: '#/components/messages/io.amends.TopUpReversed.v1'
       io.amends.TransferRejected.v1:
         $ref: '#/components/messages/io.amends.TransferRejected.v1'
+      io.amends.WalletAdjusted.v1:
+        $ref: '#/components/messages/io.amends.WalletAdjusted.v1'
       io.amends.WalletCredited.v1:
         $ref: '#/components/messages/io.amends.WalletCredited.v1'
       io.amends.WalletDebited.v1:
@@ -3091,6 +3095,33 @@ components:
             const: urn:amends:event:TransferRejected:v1
           data:
             $ref: schemas/events/TransferRejected.v1.json
+    io.amends.WalletAdjusted.v1:
+      name: WalletAdjusted
+      summary: WalletAdjusted is the result of AdjustWallet. AdjustWallet books a fee, a payment difference or a write-off. The money has already moved, so the wallet owes what it cannot cover.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.WalletAdjusted.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:WalletAdjusted:v1
+          data:
+            $ref: schemas/events/WalletAdjusted.v1.json
     io.amends.WalletCredited.v1:
       name: WalletCredited
       summary: WalletCredited adds to the available balance. CreditWallet records a top-up (充值) reported by the platform.

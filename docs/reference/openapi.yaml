@@ -348,6 +348,56 @@ components:
       required:
         - tokens
       type: object
+    AccountBalance:
+      additionalProperties: false
+      properties:
+        balance:
+          $ref: "#/components/schemas/Sum"
+        day:
+          description: Date of the last transaction that the balance includes
+          examples:
+            - "2026-03-31"
+          type: string
+        rail:
+          type: string
+      required:
+        - rail
+        - day
+        - balance
+      type: object
+    Adjustment:
+      additionalProperties: false
+      properties:
+        category:
+          description: fee, overpayment and loss debit the wallet; fee_refund, repayment and surplus credit it; write_off gives up an overpayment
+          enum:
+            - fee
+            - fee_refund
+            - overpayment
+            - repayment
+            - write_off
+            - loss
+            - surplus
+          examples:
+            - fee
+          type: string
+        money:
+          $ref: "#/components/schemas/Money"
+        reference:
+          description: Booked once per category. A break's ID takes one debit and one credit of any category
+          examples:
+            - fees-2026-03
+          maxLength: 128
+          minLength: 1
+          type: string
+        settles:
+          description: The reference is an open break that offers this settlement. Closes the break
+          type: boolean
+      required:
+        - category
+        - money
+        - reference
+      type: object
     AdministratorProof:
       additionalProperties: false
       properties:
@@ -867,10 +917,10 @@ components:
           type: string
         credited:
           $ref: "#/components/schemas/Money"
-          description: Top-ups plus recoveries
+          description: Top-ups, recoveries and adjustments that add money
         debited:
           $ref: "#/components/schemas/Money"
-          description: Withdrawals plus reversed top-ups
+          description: Withdrawals, reversals and adjustments that deduct money
         entries:
           format: int64
           type: integer
@@ -935,6 +985,44 @@ components:
         - net
         - arrears
         - total_owed
+      type: object
+    BankReconciliation:
+      additionalProperties: false
+      properties:
+        accounts:
+          description: Empty if no statement with balances begins by that day; nothing is compared then
+          items:
+            $ref: "#/components/schemas/AccountBalance"
+          maxItems: 1000
+          type: array
+        books:
+          $ref: "#/components/schemas/Sum"
+          description: "Sum of the wallets: available plus held, minus owed"
+        items:
+          description: Oldest first. Beyond the first 200, items are summed by kind
+          items:
+            $ref: "#/components/schemas/ReconcilingItem"
+          maxItems: 1000
+          type: array
+        statement:
+          $ref: "#/components/schemas/Sum"
+          description: Sum of the accounts' balances
+        unexplained:
+          $ref: "#/components/schemas/Sum"
+          description: Statement minus books minus items. Zero if the books are reconciled
+        unknown:
+          description: Debits on the statements that match nothing. They are part of unexplained
+          items:
+            $ref: "#/components/schemas/ReconcilingItem"
+          maxItems: 1000
+          type: array
+      required:
+        - accounts
+        - statement
+        - books
+        - items
+        - unexplained
+        - unknown
       type: object
     BatchRequest:
       additionalProperties: false
@@ -1055,7 +1143,7 @@ components:
             - 2026-03
           type: string
         state:
-          description: A month is due when it is over and has activity that no close covers
+          description: A month is due when it is over and the books are not closed through its last day
           enum:
             - running
             - due
@@ -3031,6 +3119,12 @@ components:
             - recovery_reversal
             - hold
             - release
+            - fee
+            - fee_refund
+            - overpayment
+            - repayment
+            - loss
+            - surplus
           type: string
         day:
           description: The merchant's day on which the entry was booked. It never changes
@@ -3260,6 +3354,7 @@ components:
           StatementSealed: "#/components/schemas/StatementSealedEvent"
           TopUpReversed: "#/components/schemas/TopUpReversedEvent"
           TransferRejected: "#/components/schemas/TransferRejectedEvent"
+          WalletAdjusted: "#/components/schemas/WalletAdjustedEvent"
           WalletCredited: "#/components/schemas/WalletCreditedEvent"
           WalletDebited: "#/components/schemas/WalletDebitedEvent"
           WebhookAdded: "#/components/schemas/WebhookAddedEvent"
@@ -3365,6 +3460,7 @@ components:
         - $ref: "#/components/schemas/StatementSealedEvent"
         - $ref: "#/components/schemas/TopUpReversedEvent"
         - $ref: "#/components/schemas/TransferRejectedEvent"
+        - $ref: "#/components/schemas/WalletAdjustedEvent"
         - $ref: "#/components/schemas/WalletCreditedEvent"
         - $ref: "#/components/schemas/WalletDebitedEvent"
         - $ref: "#/components/schemas/WebhookAddedEvent"
@@ -3629,6 +3725,9 @@ components:
           type: string
         bom:
           description: Start a CSV file with a byte order mark, which some spreadsheet programs require
+          type: boolean
+        by_day:
+          description: Sum a journal's vouchers by day, merchant and category. Not for hledger
           type: boolean
         chart:
           description: Chart of accounts in YAML, for journal and trial-balance exports. Defaults to the server's
@@ -5198,6 +5297,9 @@ components:
           description: Time according to the rail
           format: date-time
           type: string
+        settlement:
+          $ref: "#/components/schemas/Settlement"
+          description: Omitted if no adjustment settles the break, or its payout must be resolved first
         statement:
           description: Omitted if the rail reported the difference outside a statement
           type: string
@@ -6952,6 +7054,9 @@ components:
     Period:
       additionalProperties: false
       properties:
+        arrears:
+          $ref: "#/components/schemas/Sum"
+          description: Arrears that were not cleared at the end of the period
         as_of_position:
           description: The view includes all events up to this position
           format: int64
@@ -6961,10 +7066,16 @@ components:
           description: Balances after the last entry
         credited:
           $ref: "#/components/schemas/Sum"
-          description: Top-ups plus recoveries
+          description: Top-ups, recoveries and adjustments that add money
         debited:
           $ref: "#/components/schemas/Sum"
-          description: Withdrawals plus reversed top-ups
+          description: Withdrawals, reversals and adjustments that deduct money
+        differences:
+          $ref: "#/components/schemas/Sum"
+          description: Overpayments and losses, minus repayments and surpluses
+        fees:
+          $ref: "#/components/schemas/Sum"
+          description: Fees minus their refunds
         net:
           $ref: "#/components/schemas/Sum"
           description: Paid minus returned minus recovered. Can be negative
@@ -6998,6 +7109,9 @@ components:
         - withdrawn
         - recovered
         - net
+        - fees
+        - differences
+        - arrears
       type: object
     PermissionsGrantedData:
       additionalProperties: true
@@ -8602,6 +8716,35 @@ components:
         - today
         - today_closed
       type: object
+    ReconcilingItem:
+      additionalProperties: false
+      properties:
+        amount:
+          $ref: "#/components/schemas/Sum"
+          description: What the statements have more than the books
+        day:
+          description: Omitted for a sum of several items
+          examples:
+            - "2026-03-31"
+          type: string
+        kind:
+          description: An outstanding item is booked but on no statement; an unbooked one is the opposite
+          enum:
+            - outstanding_top_up
+            - outstanding_payout
+            - outstanding_entry
+            - unbooked_credit
+            - unbooked_fee
+            - payout_difference
+            - unknown_debit
+          type: string
+        reference:
+          description: Payout number, or the reference of a wallet entry
+          type: string
+      required:
+        - kind
+        - amount
+      type: object
     Recovery:
       additionalProperties: false
       properties:
@@ -10058,6 +10201,21 @@ components:
       required:
         - sessions
       type: object
+    Settlement:
+      additionalProperties: false
+      properties:
+        categories:
+          description: The categories to choose from, the usual one first
+          items:
+            type: string
+          maxItems: 7
+          type: array
+        money:
+          $ref: "#/components/schemas/Money"
+      required:
+        - money
+        - categories
+      type: object
     Setup:
       additionalProperties: false
       properties:
@@ -10216,6 +10374,12 @@ components:
           maxItems: 4096
           minItems: 1
           type: array
+        movements:
+          description: All transactions of an account statement with a closing balance, for the bank reconciliation. Not returned
+          items:
+            $ref: "#/components/schemas/StatementMovement"
+          maxItems: 100000
+          type: array
         name:
           description: Name of the file when it was imported
           examples:
@@ -10268,6 +10432,12 @@ components:
             type: string
           maxItems: 4096
           minItems: 1
+          type: array
+        movements:
+          description: All transactions of an account statement with a closing balance, for the bank reconciliation. Not returned
+          items:
+            $ref: "#/components/schemas/StatementMovement"
+          maxItems: 100000
           type: array
         name:
           description: Name of the file when it was imported
@@ -10480,6 +10650,35 @@ components:
         - money
         - outcome
       type: object
+    StatementMovement:
+      additionalProperties: false
+      properties:
+        amount:
+          description: Decimal, negative for money out
+          examples:
+            - "-12.30"
+          maxLength: 64
+          type: string
+        currency:
+          description: As in the totals
+          maxLength: 3
+          type: string
+        day:
+          description: Date in the bank's calendar
+          examples:
+            - "2026-03-02"
+          maxLength: 10
+          type: string
+        fee:
+          type: boolean
+        reference:
+          description: The payout number that the row contains
+          maxLength: 128
+          type: string
+      required:
+        - day
+        - amount
+      type: object
     StatementRail:
       additionalProperties: false
       properties:
@@ -10571,6 +10770,9 @@ components:
         revision:
           format: int64
           type: integer
+        unsealed_since:
+          format: date-time
+          type: string
       required:
         - day
         - revision
@@ -11758,6 +11960,46 @@ components:
         - balances
         - as_of_position
       type: object
+    WalletAdjustedData:
+      additionalProperties: true
+      properties:
+        category:
+          type: string
+        money:
+          $ref: "#/components/schemas/StoredMoney"
+        reference:
+          type: string
+      required:
+        - category
+        - money
+        - reference
+      type: object
+    WalletAdjustedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/WalletAdjustedData"
+        type:
+          enum:
+            - WalletAdjusted
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    WalletAdjustedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/WalletAdjustedData"
+        type:
+          enum:
+            - io.amends.WalletAdjusted.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
     WalletCreditedData:
       additionalProperties: true
       properties:
@@ -12125,6 +12367,7 @@ components:
           io.amends.StatementSealed.v1: "#/components/schemas/StatementSealedWebhook"
           io.amends.TopUpReversed.v1: "#/components/schemas/TopUpReversedWebhook"
           io.amends.TransferRejected.v1: "#/components/schemas/TransferRejectedWebhook"
+          io.amends.WalletAdjusted.v1: "#/components/schemas/WalletAdjustedWebhook"
           io.amends.WalletCredited.v1: "#/components/schemas/WalletCreditedWebhook"
           io.amends.WalletDebited.v1: "#/components/schemas/WalletDebitedWebhook"
           io.amends.WebhookAdded.v1: "#/components/schemas/WebhookAddedWebhook"
@@ -12231,6 +12474,7 @@ components:
         - $ref: "#/components/schemas/StatementSealedWebhook"
         - $ref: "#/components/schemas/TopUpReversedWebhook"
         - $ref: "#/components/schemas/TransferRejectedWebhook"
+        - $ref: "#/components/schemas/WalletAdjustedWebhook"
         - $ref: "#/components/schemas/WalletCreditedWebhook"
         - $ref: "#/components/schemas/WalletDebitedWebhook"
         - $ref: "#/components/schemas/WebhookAddedWebhook"
@@ -13021,6 +13265,77 @@ paths:
       tags:
         - operations
       x-roles: []
+  /v1/bank-reconciliation:
+    get:
+      operationId: get-bank-reconciliation
+      parameters:
+        - description: Last day of the period
+          explode: false
+          in: query
+          name: day
+          required: true
+          schema:
+            description: Last day of the period
+            examples:
+              - "2026-03-31"
+            maxLength: 10
+            minLength: 10
+            type: string
+        - description: Currency of the wallets
+          explode: false
+          in: query
+          name: currency
+          required: true
+          schema:
+            description: Currency of the wallets
+            examples:
+              - CNY
+            maxLength: 3
+            type: string
+        - description: ETag of a cached response. Returns 304 if the response is unchanged
+          in: header
+          name: If-None-Match
+          schema:
+            type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/BankReconciliation"
+          description: OK
+          headers:
+            ETag:
+              description: Entity tag, for use in If-None-Match and If-Match
+              schema:
+                type: string
+        "304":
+          description: Not modified
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Compare the statements' balances with the wallets at the end of a day
+      tags:
+        - statements
+      x-roles:
+        - platform
+        - auditor
+        - finance
   /v1/breaks:
     post:
       description: Each transaction opens one break, however often it is reported.
@@ -15386,7 +15701,7 @@ paths:
         - finance
   /v1/merchants/{merchant}/days:close:
     post:
-      description: "Seals the day: records the current balances, tied to the Merkle root of the whole log. Does nothing if earlier seals cover all activity up to that day."
+      description: Closes the books through the day, and ties them to the Merkle root of the whole log. Does nothing if that day or a later one is closed.
       operationId: close-day
       parameters:
         - description: Merchant ID
@@ -24386,6 +24701,85 @@ paths:
         - platform
         - auditor
         - finance
+  /v1/merchants/{merchant}/wallet/adjustments:
+    post:
+      operationId: adjust-wallet
+      parameters:
+        - description: Merchant ID
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
+        - description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
+          in: header
+          name: Idempotency-Key
+          required: true
+          schema:
+            description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
+            maxLength: 128
+            type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/Adjustment"
+        required: true
+      responses:
+        "201":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Changed"
+          description: Created
+          headers:
+            Idempotency-Replayed:
+              schema:
+                description: true if this is the stored response to an earlier request with the same idempotency key or payment reference
+                type: string
+            Ledger-Position:
+              schema:
+                description: Position of the command's last event. Pass it as min_position to read your own write
+                format: int64
+                type: integer
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "408":
+          $ref: "#/components/responses/RequestTimeout"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "413":
+          $ref: "#/components/responses/RequestEntityTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Book a fee, a payment difference or a write-off, or settle a break
+      tags:
+        - wallet
+      x-roles:
+        - platform
+        - finance
   /v1/merchants/{merchant}/wallet/arrears:
     delete:
       operationId: clear-arrears
@@ -24901,8 +25295,14 @@ paths:
                 - recovery_reversal
                 - hold
                 - release
+                - fee
+                - fee_refund
+                - overpayment
+                - repayment
+                - loss
+                - surplus
               type: string
-            maxItems: 9
+            maxItems: 15
             type: array
         - explode: false
           in: query
