@@ -200,11 +200,10 @@ func (e ApprovalRequested) apply(m *Merchant, meta Meta) {
 func (e PayoutApproved) apply(m *Merchant, meta Meta) {
 	p := m.Payouts[e.Payout]
 	p.Approved, p.Excess, p.ChangedAt = true, nil, meta.EffectiveAt
-	if m.ownerConfirms(p, meta.Actor) {
-		c := p.clearance()
-		c.OwnerConfirms = true
-		p.setClearance(c)
-	}
+	c := p.clearance()
+	c.OwnerConfirms = c.OwnerConfirms || m.ownerConfirms(p, meta.Actor)
+	c.AboveOrder = c.AboveOrder || exceedsOrder(e.Excess)
+	p.setClearance(c)
 	if !e.Self {
 		m.noteApprover(p, &meta)
 	}

@@ -35,6 +35,7 @@ type Clearance struct {
 	Cover         string     `json:",omitempty"` // the challenge that covers the payout
 	Review        bool       `json:",omitempty"`
 	OwnerConfirms bool       `json:",omitempty"` // the owner approved it for an automated agent
+	AboveOrder    bool       `json:",omitempty"` // an approver let it exceed order_percent_max
 
 	// The phone whose code, or cover, came before the approval, and when.
 	VerifiedPhone string    `json:",omitempty"`

@@ -245,6 +245,10 @@ func (r *request) recheckAll(group []*Payout, orders []*OrderFacts) (of string, 
 	return of, r.failures
 }
 
+func exceedsOrder(excess []Failure) bool {
+	return slices.ContainsFunc(excess, func(f Failure) bool { return f.Name == "order_percent_max" })
+}
+
 // recheckOrder: between request and code an order may have been cancelled or refunded.
 // What an approval let pass, or is yet to decide, stays passed.
 func (r *request) recheckOrder(p *Payout, orders []*OrderFacts) {
@@ -259,8 +263,7 @@ func (r *request) recheckOrder(p *Payout, orders []*OrderFacts) {
 		checkOrderStateKnown(r)
 	}
 	percent, asked := r.policy.OrderPercentMax, p.Money.Minor
-	lifted := p.Approved && slices.Contains(r.policy.ApprovalRules, RuleOrderAmountExceeded) && !r.m.spender(p.By).Automated()
-	if percent == nil || lifted || slices.ContainsFunc(p.Excess, func(f Failure) bool { return f.Name == "order_percent_max" }) {
+	if percent == nil || p.clearance().AboveOrder || exceedsOrder(p.Excess) {
 		return
 	}
 	if base, used := r.orderBase(), r.orderUsed(); percent.Exceeds(used, base) { // it is among what is used
