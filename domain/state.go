@@ -7,9 +7,9 @@ import (
 	"slices"
 )
 
-// StateVersion is raised when the fields of Merchant, or what they mean, change.
-// A snapshot of another version is thrown away and folded again from the events.
-const StateVersion = 4
+// StateVersion is raised when a field of Merchant changes its meaning. Evidence bundles of
+// another version cannot be replayed, so a new field does not raise it: Shape discards the snapshots.
+const StateVersion = 3
 
 // MarshalState writes the whole state as JSON, to compare or copy it. Records that left memory
 // (Retire) are not in it. The same state gives the same bytes.
