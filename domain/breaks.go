@@ -120,6 +120,7 @@ func (e BreakOpened) apply(m *Merchant, meta Meta) {
 	switch e.Kind {
 	case BreakAmountDiffers, BreakCurrency, BreakRecordDiffers:
 		p.Mismatched = true
+		p.Listed = p.Listed || e.Statement != "" && e.Outcome == LinePaid && b.Reference == ""
 	case BreakNotReturned:
 		m.stopAwaiting(p)
 	case BreakDuplicateLine:

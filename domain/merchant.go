@@ -204,6 +204,8 @@ type Payout struct {
 	Locked bool `json:",omitempty"`
 	// Mismatched: the provider's record under its reference differs from the order.
 	Mismatched bool `json:",omitempty"`
+	// Listed: a statement shows its payment, but with another amount or currency.
+	Listed bool `json:",omitempty"`
 	// Unconfirmed: a person failed it, and the provider had not reported a failure.
 	Unconfirmed bool `json:",omitempty"`
 	// Transfers are its duplicate payments and its returns.

@@ -24,6 +24,7 @@ type modelBooks struct {
 	due        map[string]time.Time // failed payout → when its locked money has to be back
 	away       map[string]string    // open break that a failed payout's return closes → payout
 	twice      map[string]string    // open break DUPLICATE_LINE → payout
+	listed     []string             // payouts that a statement shows as paid with other money
 	moves      []modelMove
 	credits    []MatchedEntry // that matched a recovery
 }
@@ -155,6 +156,9 @@ func (b *modelBooks) apply(e Event, by Actor, at time.Time) {
 			}
 		case BreakAmountDiffers, BreakCurrency, BreakRecordDiffers:
 			b.differs[e.Payout] = true
+			if e.Statement != "" && e.Outcome == LinePaid {
+				b.listed = append(b.listed, e.Payout)
+			}
 		case BreakNotReturned:
 			delete(b.due, e.Payout)
 			b.away[e.Break] = e.Payout

@@ -153,9 +153,11 @@ func (d *model) statement(c ImportStatement, at time.Time, returnDays int) (out 
 			switch {
 			case i != payment && (payment < 0 || l.RailID == "" || l.RailID != paid[payment].RailID):
 				differs(BreakDuplicateLine, l)
-			case agrees(l) && i == payment && missing[no] != "":
-				tell("close %s", missing[no])
-				delete(missing, no)
+			default:
+				if agrees(l); i == payment && missing[no] != "" {
+					tell("close %s", missing[no])
+					delete(missing, no)
+				}
 			}
 		}
 		if elsewhere {
@@ -222,7 +224,7 @@ func (d *model) statement(c ImportStatement, at time.Time, returnDays int) (out 
 		_, s := state(no)
 		paid := d.books.paidAt[no]
 		if (s == Paid || s == Returned) && d.books.rails[no] == c.Rail && !listed[no] && d.books.shownBy[no] == "" && missing[no] == "" && !d.books.otherMoney(no) &&
-			!paid.Before(c.From) && paid.Before(c.To) {
+			!slices.Contains(d.books.listed, no) && !paid.Before(c.From) && paid.Before(c.To) {
 			tell("break MISSING_THERE")
 			listed[no] = true
 		}

@@ -275,6 +275,8 @@ func (r *reconciliation) paid(p *Payout, payment *numbered, lines []numbered) tr
 			if l.entry != "" && p.debit().Entry == "" {
 				r.sum.Entries = append(r.sum.Entries, MatchedEntry{Payout: p.No, Entry: l.entry, Mark: markOf(l.RailID)})
 			}
+		case l.n == payment.n: // its amount has a break of its own
+			r.closeMissing(p)
 		}
 	}
 	return known
@@ -322,6 +324,10 @@ func (r *reconciliation) settled(p *Payout, railID string) {
 		}
 		r.sum.Marks[p.No] = markOf(railID)
 	}
+	r.closeMissing(p)
+}
+
+func (r *reconciliation) closeMissing(p *Payout) {
 	if id, ok := r.late[p.No]; ok {
 		delete(r.late, p.No)
 		r.events = append(r.events, BreakClosed{Payout: p.No, Break: id, Resolution: ResolvedMatchedLater, Note: evidenceOf(r.c.Statement)})
@@ -338,7 +344,7 @@ func (r *reconciliation) expect(no string) {
 	case p.ClosedAt.Before(r.c.From) || !p.ClosedAt.Before(r.c.To):
 		return
 	}
-	if _, open := r.late[no]; open || p.shownAsOther() { // said already, or there was a line
+	if _, open := r.late[no]; open || p.Listed || p.shownAsOther() { // said already, or there was a line
 		return
 	}
 	r.lined[no] = true
