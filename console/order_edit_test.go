@@ -26,7 +26,7 @@ func TestOrderByHand(t *testing.T) {
 
 	edit := b.get(Root + "/edit/order?merchant=m1&order=H1")
 	refund := apitest.CNY("30.00") // arrives while the form is open
-	update := types.OrderPut{OrderNo: "H1", OrderFacts: types.OrderFacts{Total: refund, Refunded: &refund}, Merge: &types.OrderMerge{Keep: []string{"total", "state", "customer", "placed_at"}}}
+	update := types.OrderPut{OrderNo: "H1", OrderFacts: types.OrderFacts{Total: refund, Refunded: &refund}, Merge: &types.OrderMerge{Keep: []string{"total", "state", "customer", "payee", "placed_at"}}}
 	if _, err := m.PutOrders(t.Context(), []types.OrderPut{update}); err != nil {
 		t.Fatal(err)
 	}
