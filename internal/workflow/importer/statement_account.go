@@ -96,6 +96,7 @@ func (b *Statement) readTransaction(r Row, signs signs) StatementRow {
 	case !b.IsTradeBill() || m.outcome != domain.LineReturned:
 		no = b.payoutOf(r, m.outcome == domain.LineReturned)
 	}
+	m.fee = m.fee || no == "" && m.outcome == domain.LinePaid && !b.IsTradeBill() && feeText.MatchString(r.allText())
 	b.totals.add(r, m, no != "")
 	if no != "" || reason != asOther || b.IsTradeBill() { // else payoutOf has searched the row
 		b.skip(r, reason, no)
