@@ -5,6 +5,7 @@ import (
 	"errors"
 	"math/big"
 	"net/http"
+	"slices"
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
@@ -46,7 +47,7 @@ func (t *totals) keep(r Row, m movement, of *currencyTotals, change *big.Rat) {
 	add(change, r.Number, m.fee || change.Sign() < 0 && feeText.MatchString(r.allText()))
 }
 
-// movements are those of the currencies with a closing balance; none if a row has no date.
+// movements are those of the currencies with a closing balance, oldest first; none if a row has no date.
 func (b *Statement) movements(parts []Part) (all []types.StatementMovement) {
 	if b.totals == nil || len(b.totals.booked) > maxMovements {
 		return nil
@@ -71,6 +72,9 @@ func (b *Statement) movements(parts []Part) (all []types.StatementMovement) {
 			r.Currency, r.Reference = currency, payouts[r.number]
 			all = append(all, r.StatementMovement)
 		}
+	}
+	if b.totals.newestFirst {
+		slices.Reverse(all)
 	}
 	return all
 }

@@ -98,6 +98,7 @@ func (t *totals) prove(file *Table) {
 				report(t.compareStated(fit[0]), "")
 			}
 		}
+		t.newestFirst = t.newestFirst || fit[0].newestFirst
 		c := a.currency
 		c.debits.Add(&c.debits, &fit[0].optional.debits)
 		c.credits.Add(&c.credits, &fit[0].optional.credits)

@@ -16,8 +16,9 @@ import (
 // totals adds up all rows of an account statement, so that it can be compared with the bank's own
 // figures. Nothing is booked from them.
 type totals struct {
-	byCurrency map[string]*currencyTotals // "" if the file names no currency
-	booked     []bookedRow
+	byCurrency  map[string]*currencyTotals // "" if the file names no currency
+	booked      []bookedRow
+	newestFirst bool // as a running balance has shown
 
 	// Each row is counted in one of these.
 	moved     int // transactions, including those of payouts

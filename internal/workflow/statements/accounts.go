@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -49,24 +50,28 @@ func loadRecord(dir archive.Store, stored archive.Record) (r FileRecord, err err
 	return r, err
 }
 
-// account is what statements show of a paying account.
-type account struct {
-	first, last      string // days of its movements
+// account is what statements show of a paying account, by day.
+type account map[string]accountDay
+
+// accountDay has a day's movements, oldest first, and the balances around them.
+type accountDay struct {
 	opening, closing int64
-	days             map[string][]item
+	items            []item
 }
+
+func (a account) days() []string { return slices.Sorted(maps.Keys(a)) }
 
 // through returns what a file shows up to the end of a day. It is nil if the file has no such
 // movement in the currency, no balance or an unreadable value: files cannot be deleted, so one of
 // them must not block every reconciliation.
-func (r *FileRecord) through(day string, currency domain.Currency) *account {
+func (r *FileRecord) through(day string, currency domain.Currency) account {
 	fits := func(code string) bool { return code == "" || code == string(currency) }
 	i := slices.IndexFunc(r.Totals, func(t types.StatementTotals) bool { return fits(t.Currency) && t.ClosingBalance != "" })
 	if i < 0 {
 		return nil
 	}
 	balance, ok := signedMinor(r.Totals[i].ClosingBalance, currency)
-	a := &account{first: day, opening: balance, closing: balance, days: map[string][]item{}}
+	a := account{}
 	for _, m := range r.Movements {
 		if !fits(m.Currency) {
 			continue
@@ -75,16 +80,19 @@ func (r *FileRecord) through(day string, currency domain.Currency) *account {
 		if _, err := time.Parse(time.DateOnly, m.Day); err != nil || !readable {
 			return nil
 		}
-		a.opening -= minor
-		if m.Day > day {
-			a.closing -= minor
-			continue
+		if balance -= minor; m.Day <= day {
+			a[m.Day] = accountDay{items: append(a[m.Day].items, statementItem(m, minor))}
 		}
-		a.first, a.last = min(a.first, m.Day), max(a.last, m.Day)
-		a.days[m.Day] = append(a.days[m.Day], statementItem(m, minor))
 	}
-	if !ok || len(a.days) == 0 {
+	if !ok || len(a) == 0 {
 		return nil
+	}
+	for _, day := range a.days() {
+		opening := balance
+		for _, it := range a[day].items {
+			balance += it.minor
+		}
+		a[day] = accountDay{opening, balance, a[day].items}
 	}
 	return a
 }
@@ -101,24 +109,41 @@ func signedMinor(amount string, currency domain.Currency) (minor int64, ok bool)
 	return m.Minor, err == nil
 }
 
-// extend adds the days that only an older file has.
-func (a *account) extend(older *account) {
-	if older.first < a.first {
-		a.first, a.opening = older.first, older.opening
-	}
-	if older.last > a.last {
-		a.last, a.closing = older.last, older.closing
-	}
-	for day, items := range older.days {
-		if a.days[day] == nil {
-			a.days[day] = items
+// extend adds what only an older file has: whole days, and the start or the end of a day.
+func (a account) extend(older account) {
+	for day, old := range older {
+		d, shared := a[day]
+		if !shared {
+			a[day] = old
+			continue
 		}
+		// Where neither file leads to the other's balance, the newer one is a correction.
+		if n := old.reaches(d.opening); n >= 0 && d.reaches(old.opening) < 0 {
+			d.opening, d.items = old.opening, slices.Concat(old.items[:n], d.items)
+		}
+		if n := old.reaches(d.closing); n >= 0 && d.reaches(old.closing) < 0 {
+			d.closing, d.items = old.closing, slices.Concat(d.items, old.items[n:])
+		}
+		a[day] = d
+	}
+}
+
+// reaches returns after how many movements the account first has a balance, or -1.
+func (d accountDay) reaches(balance int64) int {
+	for n, at := 0, d.opening; ; n++ {
+		if at == balance {
+			return n
+		}
+		if n == len(d.items) {
+			return -1
+		}
+		at += d.items[n].minor
 	}
 }
 
 // accounts joins the stored files of each account, under the name of one of its rails.
-func (o Originals) accounts(ctx context.Context, q BankQuery) (map[string]*account, error) {
-	all := map[string]*account{}
+func (o Originals) accounts(ctx context.Context, q BankQuery) (map[string]account, error) {
+	all := map[string]account{}
 	if o.Dir == "" {
 		return all, nil
 	}

@@ -49,16 +49,18 @@ func (b Books) ReconcileBank(ctx context.Context, files Originals, q BankQuery) 
 	})
 }
 
-func (q BankQuery) reconcile(accounts map[string]*account, entries func(each func(wallet.Entry) error) error) (types.BankReconciliation, error) {
+func (q BankQuery) reconcile(accounts map[string]account, entries func(each func(wallet.Entry) error) error) (types.BankReconciliation, error) {
 	out := types.BankReconciliation{Accounts: []types.AccountBalance{}}
 	m, first := matcher{index: map[itemKey]int{}}, q.Day
 	var statement, books, gap int64
 	for _, rail := range slices.Sorted(maps.Keys(accounts)) {
 		a := accounts[rail]
-		out.Accounts = append(out.Accounts, types.AccountBalance{Rail: rail, Day: a.last, Balance: q.sum(a.closing)})
-		statement, gap, first = statement+a.closing, gap+a.opening, min(first, a.first)
-		for _, day := range slices.Sorted(maps.Keys(a.days)) {
-			for _, it := range a.days[day] {
+		days := a.days()
+		last := days[len(days)-1]
+		out.Accounts = append(out.Accounts, types.AccountBalance{Rail: rail, Day: last, Balance: q.sum(a[last].closing)})
+		statement, gap, first = statement+a[last].closing, gap+a[days[0]].opening, min(first, days[0])
+		for _, day := range days {
+			for _, it := range a[day].items {
 				m.add(it, "")
 			}
 		}
