@@ -102,7 +102,12 @@ func showOrderUpload(v *visit) (_ any, err error) {
 	if in.TotalAfterRefunds() {
 		view.Notes = append(view.Notes, v.say("order_upload.after_refunds"))
 	}
-	if err := view.preview(v, in, orders); err != nil || !view.confirmed(v) {
+	if err := view.preview(v, in, orders); err != nil {
+		return view, err
+	}
+	if !view.confirmed(v) {
+		missing, err := orders.MissingFacts()
+		view.Notes = append(view.Notes, missing...)
 		return view, err
 	}
 	view.rememberMapping(v)

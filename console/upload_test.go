@@ -222,6 +222,7 @@ func TestPreviewJoinsTheRowsOfAnOrder(t *testing.T) {
 	if got := wordsAt(t, page, "preview"); !strings.Contains(got, "A ¥100.00 ¥40.00 B ¥7.00 ¥0.00") || strings.Contains(got, "¥50.00") {
 		t.Errorf("the preview shows %q", got)
 	}
+	page.has(t, english("orders.no_date", "n", 2))
 	if b.pressOn(page, "import"); s.storedOrder("A") != "100.00 40.00 <nil>" {
 		t.Errorf("stored %s", s.storedOrder("A"))
 	}

@@ -24,6 +24,15 @@ func (r *Orders) Store(ctx context.Context, to client.Merchant, progress func(st
 	return b.done, err
 }
 
+// MissingFacts returns the warnings about facts that the file lacks, for a preview. It uses up
+// the refund rows, so Store must not follow.
+func (r *Orders) MissingFacts() ([]string, error) {
+	var done OrderResult
+	err := r.requests(&done, func(types.OrderPut) error { return nil })
+	missing := OrderResult{NoCustomer: done.NoCustomer, NoDate: done.NoDate, NoState: done.NoState, NoRefunds: done.NoRefunds}
+	return missing.Warnings(r.in), err
+}
+
 // batchesAtOnce lets the server decode one batch and store its customers while it stores the
 // orders of the other. No order is in two batches, so their sequence does not matter.
 const batchesAtOnce = 2

@@ -76,6 +76,11 @@ func importOrders(ctx context.Context, s *call.Session, in *importer.Table, dry 
 	}
 	printNotes(c, in.Notes())
 	if dry {
+		missing, err := orders.MissingFacts()
+		if err != nil {
+			return err
+		}
+		printNotes(c, missing)
 		return preview(c, in, orders.Zone, orders.Currency)
 	}
 	progress, over := c.Progress(orders.Count, "orders")
