@@ -69,19 +69,19 @@ func (a *App) statementSeals() *cobra.Command {
 					return err
 				}
 				slices.Reverse(all)
-				return a.showSeals(ctx, s, all)
+				return a.showSeals(ctx, s, all, a.Words.Say("none.sealed"))
 			})
 		},
 	}
 }
 
-func (a *App) showSeals(ctx context.Context, s *call.Session, all []sealFacts) error {
+func (a *App) showSeals(ctx context.Context, s *call.Session, all []sealFacts, empty string) error {
 	for i := range all {
 		if err := all[i].addAmounts(ctx, s); err != nil {
 			return err
 		}
 	}
-	return print.Listing[sealFacts]{Name: "seals", Rows: print.Each(all), Empty: a.Words.Say("none.seals")}.Show(&a.Printer)
+	return print.Listing[sealFacts]{Name: "seals", Rows: print.Each(all), Empty: empty}.Show(&a.Printer)
 }
 
 func (a *App) statementSeal() *cobra.Command {
@@ -112,7 +112,7 @@ func (a *App) statementSeal() *cobra.Command {
 						}
 					}
 				}
-				return a.showSeals(ctx, s, all)
+				return a.showSeals(ctx, s, all, a.Words.Say("none.seals"))
 			})
 		},
 	}
