@@ -128,10 +128,14 @@ type panelResult struct {
 	Simulated bool        `json:"simulated"`
 }
 
-func panelResultOf(p *types.Payout) (string, error) {
+func (v *visit) panelResultOf(p *types.Payout) (string, error) {
+	sandbox, err := v.merchant.Sandbox(v.Context()) // a record is marked only on a live ledger
+	if err != nil {
+		return "", err
+	}
 	b, err := json.Marshal(panelResult{
 		Type: "amends:payout", PayoutNo: p.PayoutNo, Status: p.Status, Ended: !slices.Contains(openStates(), p.Status),
-		Money: p.Money, OrderNo: p.OrderNo, External: p.External, Simulated: p.Simulated,
+		Money: p.Money, OrderNo: p.OrderNo, External: p.External, Simulated: p.Simulated || sandbox.Payouts == types.SandboxAll,
 	})
 	return string(b), err
 }

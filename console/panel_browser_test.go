@@ -167,6 +167,7 @@ func TestPanelRetriesAndConfirms(t *testing.T) {
 	b.clickInFrame(`[value=cancel]`)
 	b.clickInFrame(`.danger[name=confirmation]`)
 	b.inFrame(`JSON.parse(document.getElementById('payment').dataset.result).status === 'CANCELLED'`)
+	b.inFrame(`JSON.parse(document.getElementById('payment').dataset.result).simulated`)
 }
 
 func TestPanelRefusalsInABrowser(t *testing.T) {

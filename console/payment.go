@@ -243,7 +243,7 @@ func (v *visit) payment(no string) (*paymentView, error) {
 		view.Story = to
 	}
 	if v.panel != nil {
-		view.PanelResult, err = panelResultOf(&p)
+		view.PanelResult, err = v.panelResultOf(&p)
 	}
 	return view, err
 }

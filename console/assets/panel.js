@@ -9,7 +9,7 @@ history.replaceState(null, '', location.pathname);
 addEventListener('hashchange', () => location.reload());
 
 const firstPoll = 500, slowestPoll = 5000; // milliseconds
-let address = '/console/pay', hostOrigin, lastResult, edited;
+let address = '/console/pay', hostOrigin, lastResult, edited, ready;
 let navigation = new AbortController();
 
 fetchPage = (options, url = address) => fetch(url, {
@@ -39,6 +39,8 @@ const show = ({ main, url, expired }) => {
   scrollTo(0, 0);
   if (focused) main.querySelector('[autofocus]')?.focus();
   if (expired) postToHost({ type: 'amends:expired' });
+  // A first page with only an error has no form for the host to prefill.
+  if (!ready && (ready = !!main.querySelector('form.payout'))) postToHost({ type: 'amends:ready' });
 };
 
 // stateOf leaves out the controls, so that a poll keeps a half-typed code and its error message.
@@ -110,5 +112,4 @@ addEventListener('message', ({ source, origin, data }) => {
 
 (async () => {
   while (!await go(address)) await wait(slowestPoll);
-  postToHost({ type: 'amends:ready' });
 })();
