@@ -2,11 +2,13 @@ package console
 
 import (
 	"net/url"
+	"slices"
 	"strings"
 	"unicode"
 
 	"golang.org/x/text/width"
 
+	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/rails"
 )
@@ -29,6 +31,8 @@ func (p *payView) find(v *visit) (only string, err error) {
 		return "", err
 	case len(found.Orders) == 0:
 		return "", v.wrongField("order", "pay.unknown", "order", p.OrderNo)
+	case slices.ContainsFunc(found.Orders, func(o types.StoredOrder) bool { return o.OrderNo == p.OrderNo }):
+		return "", v.wrongField("order", "pay.not_at_shop", "order", p.OrderNo)
 	case len(found.Orders) == 1 && v.FormValue("find") != "":
 		query := url.Values{"order": {found.Orders[0].OrderNo}, "entry": {p.Entry}}
 		if p.External != "" {

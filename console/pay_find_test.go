@@ -1,6 +1,7 @@
 package console
 
 import (
+	"context"
 	"net/url"
 	"strings"
 	"testing"
@@ -78,4 +79,14 @@ func TestBatchTemplateAndReasons(t *testing.T) {
 			t.Errorf("the unknown reason lists no valid ones: %s", page.html)
 		}
 	}
+}
+
+func TestStoredOrderThatTheShopLacks(t *testing.T) {
+	s := newSiteWith(t, func(o *api.Options) {
+		o.OrderSource = func(context.Context, string, string) (*types.OrderFacts, error) { return nil, nil }
+	}, nil)
+	if err := s.Shop(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	s.as(apitest.Agent).get(Root+"/pay?order=o1").has(t, english("pay.not_at_shop", "order", "o1"))
 }
