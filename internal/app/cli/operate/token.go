@@ -131,8 +131,8 @@ func (a *App) tokenIssue() *cobra.Command {
 			_, _ = ring.RevokeToken(context.WithoutCancel(ctx), issued.ID) // only tidies the list: nobody has the token
 			return err
 		}
-		if g.Role == domain.RoleAgent {
-			defer a.warnOfUnknownAgent(ctx, g)
+		if g.Role == domain.RoleAgent || g.Merchant != "" && can != "" {
+			defer a.warnOfUnknownID(ctx, g)
 		}
 		if a.Format != print.AsTable {
 			return a.Facts(issuedToken{token, factsOfToken(issued, "live")})
@@ -152,14 +152,18 @@ func (a *App) tokenIssue() *cobra.Command {
 // agentLookupTimeout keeps token issue quick on a ledger that is busy or slow to open.
 const agentLookupTimeout = 5 * time.Second
 
-// warnOfUnknownAgent warns of a mistyped ID. It is no error, because scripts issue tokens before
+// warnOfUnknownID warns of a mistyped ID. It is no error, because scripts issue tokens before
 // they add the agent, and it is silent if the ledger cannot be read.
-func (a *App) warnOfUnknownAgent(ctx context.Context, g identity.Grant) {
+func (a *App) warnOfUnknownID(ctx context.Context, g identity.Grant) {
 	ctx, cancel := context.WithTimeout(ctx, agentLookupTimeout)
 	defer cancel()
 	_ = a.Dial(ctx, call.Needs{}, func(ctx context.Context, s *call.Session) error {
 		all, err := s.Merchant(g.Merchant).Agents(ctx)
-		if (err == nil || client.IsNotFound(err)) && !slices.ContainsFunc(all.Agents, func(agent types.Agent) bool { return agent.ID == g.Subject }) {
+		if g.Role != domain.RoleAgent {
+			if client.IsNotFound(err) {
+				a.Note("warning: there is no merchant %s; check the ID with amends merchant ls", problem.OneLine(g.Merchant))
+			}
+		} else if (err == nil || client.IsNotFound(err)) && !slices.ContainsFunc(all.Agents, func(agent types.Agent) bool { return agent.ID == g.Subject }) {
 			a.Note("warning: there is no agent %s%s; check the ID, or add the agent and issue a new token", problem.OneLine(g.Subject), inMerchant(g.Merchant))
 		}
 		return nil
