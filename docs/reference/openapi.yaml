@@ -10375,7 +10375,7 @@ components:
           minItems: 1
           type: array
         movements:
-          description: All transactions of an account statement with a closing balance, for the bank reconciliation. Not returned
+          description: All transactions of an account statement with a closing balance, oldest first, for the bank reconciliation. Not returned
           items:
             $ref: "#/components/schemas/StatementMovement"
           maxItems: 100000
@@ -10434,7 +10434,7 @@ components:
           minItems: 1
           type: array
         movements:
-          description: All transactions of an account statement with a closing balance, for the bank reconciliation. Not returned
+          description: All transactions of an account statement with a closing balance, oldest first, for the bank reconciliation. Not returned
           items:
             $ref: "#/components/schemas/StatementMovement"
           maxItems: 100000
