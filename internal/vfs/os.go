@@ -96,7 +96,7 @@ func (osFS) Lock(name, holder string) (io.Closer, error) {
 		f.Close()
 		return nil, fmt.Errorf("lock %s: %w", name, err)
 	}
-	return f, nil
+	return heldLock{f}, nil
 }
 
 // lockDir locks a directory itself. A file system that makes flock out of locks of
@@ -114,7 +114,15 @@ func lockDir(name string) (io.Closer, error) {
 		d.Close()
 		return nil, fmt.Errorf("lock %s: %w", name, err)
 	}
-	return d, nil
+	return heldLock{d}, nil
+}
+
+type heldLock struct{ f *os.File }
+
+// Close unlocks first. A child process shares the open file until its exec, and would keep the lock.
+func (l heldLock) Close() error {
+	_ = syscall.Flock(int(l.f.Fd()), syscall.LOCK_UN) // closing releases it too
+	return l.f.Close()
 }
 
 func flock(f *os.File) error {
