@@ -18,6 +18,7 @@ import (
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/limit"
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/internal/dev/test/roundrobin"
 	"github.com/amends-ledger/amends/projections"
@@ -133,7 +134,10 @@ func TestInFlight(t *testing.T) {
 	}
 	r.Header = http.Header{"Authorization": {"Bearer " + asPlatform}, "Content-Type": {"application/json"}, "Idempotency-Key": {"slow"}}
 	held := httptest.NewRecorder()
-	hasty.ServeHTTP(held, r)
+	// The merchant's loop is busy meanwhile, so the result cannot arrive before the timeout is noticed.
+	if err := w.ledger.View(t.Context(), "m1", func(*domain.Merchant) { hasty.ServeHTTP(held, r) }); err != nil {
+		t.Fatal(err)
+	}
 	var p types.Problem
 	if err := json.Unmarshal(held.Body.Bytes(), &p); err != nil {
 		t.Fatal(err)
