@@ -1,14 +1,19 @@
 package follow
 
-import "context"
+import (
+	"context"
+
+	"github.com/amends-ledger/amends/internal/storage/consumer"
+)
 
 // begin is the one worker of a Beginner: it hands out work until Workers pieces are under way.
 func (f *Follower) begin(ctx context.Context, b Beginner) {
+	ctx = consumer.WithYield(ctx, f.yield)
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	for !f.stopping {
 		var it *item
-		if f.begun < f.o.Workers {
+		if f.begun+f.resuming < f.o.Workers {
 			it = f.set.begin()
 		}
 		if it == nil {
@@ -24,11 +29,40 @@ func (f *Follower) begin(ctx context.Context, b Beginner) {
 			f.mu.Lock()
 			defer f.mu.Unlock()
 			f.end(ctx, it, answer)
-			if f.begun--; len(f.set.queue) > 0 {
-				f.work.Signal()
-			}
+			f.freeSlot()
 		})
 		f.mu.Lock()
+	}
+}
+
+// freeSlot needs the lock.
+func (f *Follower) freeSlot() {
+	f.begun--
+	f.slot.Signal()
+	if len(f.set.queue) > 0 && f.begun+f.resuming < f.o.Workers {
+		f.work.Signal()
+	}
+}
+
+// yield implements consumer.Yield. Work that resumes gets a slot before new work does.
+func (f *Follower) yield() (resume func()) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if f.yielded == consumer.MaxYielded {
+		return func() {}
+	}
+	f.yielded++
+	f.freeSlot()
+	return func() {
+		f.mu.Lock()
+		defer f.mu.Unlock()
+		f.resuming++
+		for f.begun >= f.o.Workers {
+			f.slot.Wait()
+		}
+		f.resuming--
+		f.yielded--
+		f.begun++
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
+	"github.com/amends-ledger/amends/internal/storage/consumer"
 )
 
 // starter is a desk that works on each piece beside its caller.
@@ -68,6 +69,40 @@ func TestBeginner(t *testing.T) {
 		close(letGo)
 		s.wait(t, 1)
 		poll.Until(t, "nothing is open", func() bool { return f.Stats().Active == 0 })
+		stop()
+	})
+}
+
+// Many jobs share a wait, and afterwards no more of them run at once than there are workers.
+func TestYield(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const keys, workers = consumer.MaxYielded + 20, 4
+		store, shared, finish := newStore(t), make(chan struct{}), make(chan struct{})
+		var running atomic.Int64
+		s := &starter{desk: newDesk(func(ctx context.Context, _ Work) (Answer, error) {
+			resume := consumer.Yield(ctx)
+			<-shared
+			resume()
+			running.Add(1)
+			<-finish
+			running.Add(-1)
+			return Answer{}, nil
+		})}
+		for k := range keys {
+			add(t, store, "s", asked, fmt.Sprint(k))
+		}
+		_, stop := start(t, Options{Store: store, Workers: workers}, s)
+		if synctest.Wait(); s.under.Load() != consumer.MaxYielded+workers {
+			t.Errorf("%d jobs share the wait", s.under.Load())
+		}
+		close(shared)
+		for left := int64(keys); left > 0; left-- {
+			if synctest.Wait(); running.Load() != min(left, workers) {
+				t.Errorf("%d of %d jobs run", running.Load(), left)
+			}
+			finish <- struct{}{}
+			s.wait(t, 1)
+		}
 		stop()
 	})
 }

@@ -21,6 +21,7 @@ type Follower struct {
 	mu       sync.Mutex
 	work     sync.Cond // a worker may find something in the queue
 	room     sync.Cond // the reader may open more
+	slot     sync.Cond // yielded work may resume
 	set      *openSet
 	position eventstore.Position
 	last     lastEvent
@@ -28,7 +29,9 @@ type Follower struct {
 	stopping bool
 	workers  int // goroutines
 	resting  int // of them, those that wait
-	begun    int // pieces of work that a Beginner has
+	begun    int // pieces of work that a Beginner has in its slots
+	yielded  int // those that have given up their slot
+	resuming int // of these, those that wait for one
 	done     sync.WaitGroup
 	alarm    *time.Timer // for what waits to be tried again; nil before there is any
 
@@ -50,7 +53,7 @@ func New(o Options, h Handler) *Follower {
 		o.Log = slog.New(slog.DiscardHandler)
 	}
 	f := &Follower{o: o, h: h, cursor: consumer.Cursor{Store: o.Store, Keeper: o.Keeper}, set: newOpenSet(nil), dirty: make(chan struct{}, 1)}
-	f.work.L, f.room.L = &f.mu, &f.mu
+	f.work.L, f.room.L, f.slot.L = &f.mu, &f.mu, &f.mu
 	return f
 }
 

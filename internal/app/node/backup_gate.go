@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/storage/consumer"
 	"github.com/amends-ledger/amends/internal/storage/epochs"
 	"github.com/amends-ledger/amends/rails"
 )
@@ -33,9 +34,9 @@ type backupGate struct {
 	wait            time.Duration
 	interval        time.Duration
 	lastUnprotected eventstore.Position
-	ungated         bool              // there is no continuous backup
-	stopped         bool              // the service is shutting down, and uploads no more
-	hurry           func(waiting int) // nil until the service has started the backup
+	ungated         bool   // there is no continuous backup
+	stopped         bool   // the service is shutting down, and uploads no more
+	hurry           func() // nil until the service has started the backup
 }
 
 // openBackupGate holds a service's payments until it knows its settings. A command uploads nothing,
@@ -98,21 +99,41 @@ func (g *backupGate) held() error {
 // await implements rails.Options.BeforePay.
 func (g *backupGate) await(ctx context.Context, at eventstore.Position) error {
 	g.mu.Lock()
-	defer g.mu.Unlock()
-	if g.ungated && g.held() == nil {
-		return nil
+	ungated := g.ungated
+	g.mu.Unlock()
+	if !ungated {
+		resume := consumer.Yield(ctx) // so that more payments share the upload than may call a rail at once
+		err := g.awaitUpload(ctx, at)
+		resume()
+		if err != nil {
+			return err
+		}
 	}
+	return g.interrupted(ctx)
+}
+
+// interrupted is why a payment must not be sent now, whatever has been uploaded.
+func (g *backupGate) interrupted(ctx context.Context) error {
+	if err := errors.Join(g.held(), ctx.Err()); err != nil {
+		return fmt.Errorf("%w: %w", rails.ErrNotBegun, err)
+	}
+	return nil
+}
+
+func (g *backupGate) awaitUpload(ctx context.Context, at eventstore.Position) error {
+	g.mu.Lock()
+	defer g.mu.Unlock()
 	g.state.Waiting++
 	defer func() { g.state.Waiting-- }()
 	if g.hurry != nil && g.uploaded < at {
-		g.hurry(g.state.Waiting)
+		g.hurry()
 	}
 	limit := time.NewTimer(g.wait)
 	defer limit.Stop()
 	for late := false; ; {
-		switch err := g.held(); {
-		case err != nil || ctx.Err() != nil:
-			return fmt.Errorf("%w: %w", rails.ErrNotBegun, errors.Join(err, ctx.Err()))
+		switch err := g.interrupted(ctx); {
+		case err != nil:
+			return err
 		case g.ungated || g.uploaded >= at && g.uploaded > 0:
 			return nil
 		case g.stopped:

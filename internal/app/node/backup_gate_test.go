@@ -7,13 +7,14 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/storage/consumer"
 	"github.com/amends-ledger/amends/rails"
 )
 
 func testGate(strict bool) *Node {
 	m := &Node{}
 	g := &m.backup
-	g.changed, g.wait, g.hurry, g.state.Strict = make(chan struct{}), uploadWait, func(int) {}, strict
+	g.changed, g.wait, g.hurry, g.state.Strict = make(chan struct{}), uploadWait, func() {}, strict
 	return m
 }
 
@@ -59,5 +60,14 @@ func TestGateOfAReplacedServer(t *testing.T) {
 	g.update(func() { g.progress(9); g.state.ReplacedBy = "other" })
 	if err := g.await(t.Context(), 1); !errors.Is(err, rails.ErrNotBegun) {
 		t.Errorf("an uploaded payment: %v", err)
+	}
+}
+
+func TestGateRefusesIfReplacedWhileWaitingForASlot(t *testing.T) {
+	g := &testGate(false).backup
+	g.update(func() { g.progress(9) })
+	resume := func() { g.update(func() { g.state.ReplacedBy = "other" }) }
+	if err := g.await(consumer.WithYield(t.Context(), func() func() { return resume }), 1); !errors.Is(err, rails.ErrNotBegun) {
+		t.Errorf("got %v", err)
 	}
 }

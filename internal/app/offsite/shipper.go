@@ -5,6 +5,7 @@ import (
 	"errors"
 	"log/slog"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/amends-ledger/amends/backup"
@@ -13,6 +14,7 @@ import (
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/storage/backoff"
 	"github.com/amends-ledger/amends/internal/storage/bucket"
+	"github.com/amends-ledger/amends/internal/storage/consumer"
 	"github.com/amends-ledger/amends/internal/storage/rowlog"
 )
 
@@ -23,7 +25,7 @@ const (
 	// also Cloudflare R2's limit on writes to one object.
 	uploadGap = time.Second
 	// fullBatch is how many waiting payments end that gap, so that it does not limit throughput.
-	fullBatch = follow.DefaultWorkers / 2
+	fullBatch = consumer.MaxYielded
 	// finalTimeout limits the last upload at shutdown.
 	finalTimeout = 5 * time.Second
 	// maintainEvery is how often objects are merged and expired.
@@ -102,6 +104,7 @@ type Shipper struct {
 	lastGap     string               // likewise
 
 	wanted, full chan struct{} // see Hurry
+	waiting      atomic.Int64  // calls of Hurry since the last upload began
 
 	statusMu sync.Mutex
 	status   Status
@@ -112,10 +115,10 @@ func NewShipper(a *Archive, o Options) *Shipper {
 	return &Shipper{archive: a, o: o, databases: map[string]*database{}, wanted: make(chan struct{}, 1), full: make(chan struct{}, 1)}
 }
 
-// Hurry asks Run for an upload, for which this many payments wait.
-func (s *Shipper) Hurry(waiting int) {
+// Hurry asks Run for an upload, for which one more payment waits.
+func (s *Shipper) Hurry() {
 	signal := s.wanted
-	if waiting >= fullBatch {
+	if s.waiting.Add(1) == fullBatch {
 		signal = s.full
 	}
 	select {
@@ -141,6 +144,7 @@ func (s *Shipper) pause(ctx context.Context, due, earliest time.Time) (ended boo
 		case <-s.wanted: // this upload serves them too
 		default:
 		}
+		s.waiting.Store(0)
 		return ctx.Err() != nil
 	}
 }
