@@ -148,10 +148,10 @@ planted:
 bench:
 	$(GO) test -pgo=$(PROFILE) -run '^$$' -bench . -benchmem ./eventstore/... ./ledger/... ./domain/...
 
-# RELEASE may also name a binary, and TREE one of the working tree. ARGS=-h lists the sizes that can be set.
+# RELEASE may also name a binary, and TREE one of the working tree. ARGS='-args -h' lists the sizes that can be set.
 ## bench-compare: RELEASE against the working tree, in ROUNDS alternating rounds; ONLY=service_hot,idle selects
 bench-compare:
-	$(GO) run ./internal/dev/compare -release '$(RELEASE)' -tree '$(TREE)' -rounds $(ROUNDS) -only '$(ONLY)' $(ARGS)
+	$(GO) test ./internal/dev/compare -run '^$$' -bench Compare -benchtime 1x -timeout 0 -release '$(RELEASE)' -tree '$(TREE)' -rounds $(ROUNDS) -only '$(ONLY)' $(ARGS)
 
 # PAYOUTS=10000 is a quick look; with the usual 100,000, and a million in the end, it
 # takes half an hour and 5 GB of disk.

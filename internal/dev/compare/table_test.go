@@ -1,47 +1,97 @@
-package main
+package compare
 
 import (
+	"fmt"
+	"io"
 	"math"
-	"os"
-	"path/filepath"
-	"testing"
+	"slices"
+	"strconv"
+	"strings"
+	"text/tabwriter"
 )
 
-func TestVerdict(t *testing.T) {
-	for _, c := range []struct {
-		name, unit    string
-		release, tree []float64
-		ratio, noise  float64
-		verdict       string
-	}{
-		{"a higher rate", "payouts/s", []float64{100, 90, 110}, []float64{150, 150, 150}, 1.5, 0.2 / 3, "better"},
-		{"a lower rate", "rows/s", []float64{100, 100, 100}, []float64{80, 80, 80}, 0.8, 0, "**worse**"},
-		{"a longer time", "s", []float64{2, 2, 2}, []float64{3, 3, 3}, 1.5, 0, "**worse**"},
-		{"fewer bytes", "bytes", []float64{4, 4, 4, 4}, []float64{1, 1, 3, 3}, 0.5, 0.5, "within noise"},
-		{"a shorter time", "ms", []float64{4, 4, 4}, []float64{1, 1, 1}, 0.25, 0, "better"},
-		{"one round", "ms", []float64{4}, []float64{8}, 2, 0, "too few rounds"},
-	} {
-		var results table
-		for i := range c.release {
-			results.add([]figure{{"f", c.release[i], c.unit}}, []figure{{"f", c.tree[i], c.unit}})
+// The indexes of the two sides.
+const release, tree = 0, 1
+
+// figure is one measured value. More is better if its unit is a rate, such as payouts/s.
+type figure struct {
+	name  string
+	value float64
+	unit  string
+}
+
+// row holds a figure's values of all rounds, for each side.
+type row struct {
+	name, unit string
+	values     [2][]float64
+}
+
+type table []*row
+
+// add records a round of one benchmark. Both sides have the same figures in the same order.
+func (t *table) add(ofRelease, ofTree []figure) {
+	for i, f := range ofRelease {
+		at := slices.IndexFunc(*t, func(r *row) bool { return r.name == f.name })
+		if at < 0 {
+			at, *t = len(*t), append(*t, &row{name: f.name, unit: f.unit})
 		}
-		if r := results[0]; len(results) != 1 || r.ratio() != c.ratio || math.Abs(r.noise()-c.noise) > 1e-9 || r.verdict() != c.verdict {
-			t.Errorf("%s: ratio %v, noise %v, %s; want %v, %v, %s", c.name, r.ratio(), r.noise(), r.verdict(), c.ratio, c.noise, c.verdict)
-		}
+		r := (*t)[at]
+		r.values[release], r.values[tree] = append(r.values[release], f.value), append(r.values[tree], ofTree[i].value)
 	}
 }
 
-func TestDiskBytesOmitsPreallocation(t *testing.T) {
-	dir := t.TempDir()
-	if err := os.Mkdir(filepath.Join(dir, "log"), 0o700); err != nil {
-		t.Fatal(err)
+// print writes a Markdown table.
+func (t *table) print(out io.Writer) {
+	if len(*t) == 0 {
+		return
 	}
-	for _, name := range []string{"log/1.seg", "views.db"} {
-		if err := os.WriteFile(filepath.Join(dir, name), []byte("a\x00b\x00\x00"), 0o600); err != nil {
-			t.Fatal(err)
+	w := tabwriter.NewWriter(out, 0, 0, 1, ' ', 0)
+	fmt.Fprintln(w, "| Figure\t| Release\t| Tree\t| Unit\t| Ratio\t| Noise\t| Verdict\t|")
+	fmt.Fprintln(w, "|---\t|--:\t|--:\t|---\t|--:\t|--:\t|---\t|")
+	for _, r := range *t {
+		fmt.Fprintf(w, "| `%s`\t| %s\t| %s\t| %s\t| %.2f\t| %.0f %%\t| %s\t|\n",
+			r.name, rounded(median(r.values[release])), rounded(median(r.values[tree])), r.unit, r.ratio(), 100*r.noise(), r.verdict())
+	}
+	w.Flush()
+}
+
+func (r *row) ratio() float64 { return median(r.values[tree]) / median(r.values[release]) }
+
+// noise is the sum of both sides' mean deviations from their medians, as shares of the medians.
+func (r *row) noise() (share float64) {
+	for _, values := range r.values {
+		middle := median(values)
+		for _, v := range values {
+			share += math.Abs(v-middle) / middle / float64(len(values))
 		}
 	}
-	if got, err := diskBytes(dir); got != 3+5 || err != nil {
-		t.Errorf("got %d bytes, %v; want 8", got, err)
+	return share
+}
+
+// leastRounds is how many rounds it takes to tell a difference from noise.
+const leastRounds = 3
+
+func (r *row) verdict() string {
+	switch change := r.ratio() - 1; {
+	case len(r.values[tree]) < leastRounds:
+		return "too few rounds"
+	case !(math.Abs(change) > r.noise()): // also if a median is 0
+		return "within noise"
+	case (change > 0) == strings.HasSuffix(r.unit, "/s"):
+		return "better"
 	}
+	return "**worse**"
+}
+
+func median(of []float64) float64 {
+	sorted := slices.Sorted(slices.Values(of))
+	return (sorted[(len(sorted)-1)/2] + sorted[len(sorted)/2]) / 2
+}
+
+// rounded keeps three digits, and all that are before the decimal point.
+func rounded(v float64) string {
+	if v >= 100 {
+		return strconv.FormatFloat(v, 'f', 0, 64)
+	}
+	return strconv.FormatFloat(v, 'g', 3, 64)
 }

@@ -1,4 +1,4 @@
-package main
+package compare
 
 import (
 	"bytes"
@@ -9,6 +9,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
+	"testing"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -20,6 +21,7 @@ import (
 
 // side is one of the two binaries.
 type side struct {
+	tb        testing.TB // owns the fake providers
 	name, dir string
 	binary    string
 	token     string // of the platform role, in the template and its copies

@@ -1,8 +1,4 @@
-// Command compare benchmarks two binaries of amends, a release and the working tree, and prints
-// medians, ratios and noise: `make bench-compare`. The binaries run alternately under one driver,
-// so a slow minute of the machine affects both. Each run has a ledger of its own, which that
-// binary created.
-package main
+package compare
 
 import (
 	"context"
@@ -15,6 +11,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"testing"
 	"time"
 )
 
@@ -35,8 +32,9 @@ type sizes struct {
 	plans     string // directory
 }
 
-func main() {
-	var o options
+var o options
+
+func init() {
 	flag.StringVar(&o.release, "release", "5d570760", "`commit` to build, or a binary")
 	flag.StringVar(&o.tree, "tree", "", "`binary` to compare with it (default: build the working tree)")
 	flag.StringVar(&o.dir, "dir", "", "`directory` on the disk to measure (default: the temporary directory)")
@@ -47,16 +45,18 @@ func main() {
 	flag.IntVar(&o.orders, "orders", 60_000, "rows of the order import")
 	flag.Int64Var(&o.payouts, "payouts", 90_000, "payouts of the disk benchmark; the memory benchmark has a third")
 	flag.StringVar(&o.plans, "plans", "testdata/plans", "`directory` of the backfill plans")
-	flag.Parse()
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
+}
+
+func BenchmarkCompare(b *testing.B) {
+	b.Chdir("../../..")
+	ctx, stop := signal.NotifyContext(b.Context(), os.Interrupt)
 	defer stop()
-	if err := run(ctx, o, os.Stdout, os.Stderr); err != nil {
-		fmt.Fprintln(os.Stderr, "compare:", err)
-		os.Exit(1)
+	if err := run(ctx, b, os.Stdout, os.Stderr); err != nil {
+		b.Fatal(err)
 	}
 }
 
-func run(ctx context.Context, o options, out, progress io.Writer) (err error) {
+func run(ctx context.Context, tb testing.TB, out, progress io.Writer) (err error) {
 	chosen, err := choose(o.only)
 	if err != nil {
 		return err
@@ -74,7 +74,7 @@ func run(ctx context.Context, o options, out, progress io.Writer) (err error) {
 	}
 	var sides [2]*side
 	for i, source := range []string{o.release, o.tree} {
-		s := &side{name: []string{"release", "tree"}[i], sizes: o.sizes}
+		s := &side{tb: tb, name: []string{"release", "tree"}[i], sizes: o.sizes}
 		s.dir = filepath.Join(dir, s.name)
 		fmt.Fprintln(progress, "preparing the", s.name)
 		if err := s.prepare(ctx, source); err != nil {
