@@ -149,7 +149,7 @@ bench:
 	$(GO) test -pgo=$(PROFILE) -run '^$$' -bench . -benchmem ./eventstore/... ./ledger/... ./domain/...
 
 # RELEASE may also name a binary, and TREE one of the working tree. ARGS='-args -h' lists the sizes that can be set.
-## bench-compare: RELEASE against the working tree, in ROUNDS alternating rounds; ONLY=service_hot,idle selects
+## bench-compare: RELEASE against the working tree, by CPU time and allocations, in ROUNDS rounds; ONLY=service_hot,idle selects
 bench-compare:
 	$(GO) test ./internal/dev/compare -run '^$$' -bench Compare -benchtime 1x -timeout 0 -release '$(RELEASE)' -tree '$(TREE)' -rounds $(ROUNDS) -only '$(ONLY)' $(ARGS)
 

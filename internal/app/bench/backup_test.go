@@ -18,35 +18,6 @@ import (
 	"github.com/amends-ledger/amends/vault"
 )
 
-// backupRoundTime spans several uploads.
-const backupRoundTime = 6 * time.Second
-
-// BenchmarkBackupThroughput compares the whole service without and with a continuous backup, on a
-// new ledger each. The CPU time includes the client and the fake S3 server. Use -benchtime 5x.
-func BenchmarkBackupThroughput(b *testing.B) {
-	var off, on Result
-	measure := func(total *Result, to string) {
-		s, stop := serveInProcess(b, 1, map[string]string{"AMENDS_BACKUP_TO": to})
-		r, err := s.Run(b.Context(), Load{For: backupRoundTime, Merchants: 1})
-		if stop(); err != nil {
-			b.Fatal(err)
-		}
-		total.Acks, total.Elapsed, total.CPU = total.Acks+r.Acks, total.Elapsed+r.Elapsed, total.CPU+r.CPU
-	}
-	for round := 0; b.Loop(); round++ {
-		server := s3test.New(b)
-		_ = inTurn(round, func() error { measure(&off, ""); return nil }, func() error { measure(&on, server.Address("bench")); return nil }) // they fail b
-		if len(server.Objects()) == 0 {
-			b.Fatal("nothing was backed up")
-		}
-	}
-	b.ReportMetric(off.PerSecond(), "off-payouts/s")
-	b.ReportMetric(on.PerSecond(), "on-payouts/s")
-	b.ReportMetric(100*(1-on.PerSecond()/off.PerSecond()), "cost-%")
-	b.ReportMetric(microseconds(off.CPUPerAck()), "off-cpu-µs/payout")
-	b.ReportMetric(microseconds(on.CPUPerAck()), "on-cpu-µs/payout")
-}
-
 // BenchmarkBackupBytes measures the upload per new payout at two sizes of the ledger. Every payout
 // has a new customer and an imported order with a random number: the worst case for indexes.
 func BenchmarkBackupBytes(b *testing.B) {

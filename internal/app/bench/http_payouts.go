@@ -19,6 +19,7 @@ type httpLoad struct {
 	run    string
 	placed string
 	ended  string
+	alipay bool // the orders name Alipay accounts
 	bufs   []loadBuffers
 }
 
@@ -91,7 +92,11 @@ func (l *httpLoad) appendPayout(b []byte, n int64, order []byte) []byte {
 	b = append(b, `","currency":"CNY"},"reason":"shipping","entry":"after_sales_detail","order_no":"`...)
 	b = append(b, order...)
 	b = append(b, `","order":{"state":"completed","customer_account":"buyer-`...)
-	b = strconv.AppendInt(append(b, l.run...), n/payoutsPerCustomer-turn*customersBetween, 10) // the first ones are below zero
+	customer := n/payoutsPerCustomer - turn*customersBetween // the first ones are below zero
+	b = strconv.AppendInt(append(b, l.run...), customer, 10)
+	if l.alipay {
+		b = strconv.AppendInt(append(b, `","payee":"alipay:`...), 2088_5000_0000_0000+customer, 10)
+	}
 	b = append(b, `","total":{"amount":"99.00","currency":"CNY"},"placed_at":"`...)
 	b = append(append(b, l.placed...), `","completed_at":"`...)
 	return append(append(b, l.ended...), `"}}`...)

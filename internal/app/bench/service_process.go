@@ -121,6 +121,8 @@ type Load struct {
 	Merchants int     // who are asked in turn
 	Callers   int     // default 64
 	PerSecond float64 // default: as many as are answered
+	Batch     int     // if set, each request is a batch of this many payouts of the first merchant
+	Alipay    bool    // the orders name Alipay accounts
 	// Consumed returns the position that a consumer of the event feed has reached. If it is set, Run
 	// also waits for the consumer.
 	Consumed func() (int64, error)
@@ -144,6 +146,11 @@ func (s *Service) Run(ctx context.Context, l Load) (r Served, err error) {
 		return r, err
 	}
 	defer load.close()
+	load.alipay = l.Alipay
+	do := load.do
+	if l.Batch > 0 {
+		do = (&batchLoad{load, l.Batch, [][]byte{payoutHead(":batch", s.Token, MerchantName(0), AgentName(0))}}).do
+	}
 	before, err := s.figures(ctx)
 	if err != nil {
 		return r, err
@@ -151,9 +158,9 @@ func (s *Service) Run(ctx context.Context, l Load) (r Served, err error) {
 	began := time.Now()
 	watched := s.watch(ctx, l.For)
 	if l.PerSecond > 0 {
-		r.Result, err = Paced(callers, l.PerSecond, l.For, load.do)
+		r.Result, err = Paced(callers, l.PerSecond, l.For, do)
 	} else {
-		r.Result, err = Run(callers, l.For, load.do)
+		r.Result, err = Run(callers, l.For, do)
 	}
 	most, fault := watched()
 	if err = errors.Join(err, fault); err != nil {
@@ -170,6 +177,7 @@ func (s *Service) Run(ctx context.Context, l Load) (r Served, err error) {
 		return consumed >= now.position, err
 	})
 	r.Elapsed, r.CPU = time.Since(began), now.cpu-before.cpu
+	r.Acks, r.Allocs, r.Bytes = r.Acks*int64(max(l.Batch, 1)), now.allocs-before.allocs, now.bytes-before.bytes
 	return r, err
 }
 
@@ -225,6 +233,8 @@ func (s *Service) watch(ctx context.Context, load time.Duration) (over func() (s
 // serviceFigures are what the service tells of itself.
 type serviceFigures struct {
 	cpu      time.Duration
+	allocs   uint64
+	bytes    uint64        // allocated
 	behind   float64       // events that views or dispatchers have not seen, and payouts that are open
 	lag      time.Duration // of the view that is furthest behind
 	open     float64       // payouts
@@ -251,6 +261,10 @@ func (s *Service) figures(ctx context.Context) (f serviceFigures, err error) {
 		switch name, _, _ = strings.Cut(name, "{"); name {
 		case "process_cpu_seconds_total":
 			f.cpu = time.Duration(value * float64(time.Second))
+		case "go_memstats_mallocs_total":
+			f.allocs = uint64(value)
+		case "go_memstats_alloc_bytes_total":
+			f.bytes = uint64(value)
 		case "amends_view_lag_seconds":
 			f.lag = max(f.lag, time.Duration(value*float64(time.Second)))
 		case "amends_log_position":

@@ -3,7 +3,6 @@ package bench
 import (
 	"context"
 	"io"
-	"maps"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -25,7 +24,7 @@ func BenchmarkService(b *testing.B) { benchmarkService(b, 1) }
 func BenchmarkServiceMany(b *testing.B) { benchmarkService(b, serviceWallets) }
 
 func benchmarkService(b *testing.B, merchants int) {
-	s, stop := serveInProcess(b, merchants, nil)
+	s, stop := serveInProcess(b, merchants)
 	defer stop()
 	for b.Loop() {
 		r, err := s.Run(b.Context(), Load{For: benchmarkTime, Merchants: merchants})
@@ -38,8 +37,8 @@ func benchmarkService(b *testing.B, merchants int) {
 	}
 }
 
-// serveInProcess serves a new ledger with more environment variables, until the function is called.
-func serveInProcess(b *testing.B, merchants int, more map[string]string) (*Service, func()) {
+// serveInProcess serves a new ledger until the function is called.
+func serveInProcess(b *testing.B, merchants int) (*Service, func()) {
 	s := &Service{Home: filepath.Join(b.TempDir(), "home")}
 	if err := s.prepare(b.Context(), merchants); err != nil {
 		b.Fatal(err)
@@ -47,7 +46,6 @@ func serveInProcess(b *testing.B, merchants int, more map[string]string) (*Servi
 	settings := map[string]string{
 		"AMENDS_LIMITS_PERSON": "none", "AMENDS_LIMITS_MERCHANT": "none", "AMENDS_LIMITS_SYSTEM": "none", "AMENDS_NATS_LISTEN": "127.0.0.1:0",
 	}
-	maps.Copy(settings, more)
 	conf, err := config.New(config.File{}, func(name string) string { return settings[name] }, func(string) (string, bool) { return "", false })
 	if err != nil {
 		b.Fatal(err)

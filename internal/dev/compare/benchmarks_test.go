@@ -20,44 +20,45 @@ type benchmark struct {
 	name    string
 	measure func(*side, context.Context) ([]figure, error)
 	once    bool // it is slow, so it runs in the last round only, unless -only names it
+	alone   bool // it measures elapsed time, so the sides take turns
 }
 
 var benchmarks = []benchmark{
-	{name: "service_hot", measure: (*side).serviceHot},
-	{name: "service_many", measure: (*side).serviceMany},
-	{name: "consumer_hot", measure: (*side).consumerHot},
-	{name: "consumer_many", measure: (*side).consumerMany},
-	{name: "idle", measure: (*side).idle},
+	costOf("service_hot", load{}),
+	costOf("service_many", load{many: true}),
+	costOf("batch", load{batch: 100}),
+	costOf("consumer_hot", load{consumer: true}),
+	costOf("consumer_many", load{many: true, consumer: true}),
+	{name: "alipay", measure: (*side).alipayRail},
+	{name: "backup", measure: (*side).backup},
+	{name: "idle", measure: (*side).idle, alone: true},
+	{name: "throughput", measure: (*side).throughput, alone: true},
 	{name: "order_import", measure: (*side).orderImport},
 	{name: "backfill", measure: (*side).backfill, once: true},
 	{name: "disk", measure: (*side).disk, once: true},
 	{name: "memory", measure: (*side).memory, once: true},
 }
 
-func (s *side) serviceHot(ctx context.Context) ([]figure, error) {
-	r, err := s.underLoad(ctx, load{merchants: 1})
-	return r.figures("service_hot"), err
+func costOf(name string, l load) benchmark {
+	return benchmark{name: name, measure: func(s *side, ctx context.Context) ([]figure, error) {
+		r, err := s.underLoad(ctx, l)
+		return r.costs(name), err
+	}}
 }
 
-func (s *side) serviceMany(ctx context.Context) ([]figure, error) {
-	r, err := s.underLoad(ctx, load{merchants: s.merchants})
-	return r.figures("service_many"), err
-}
-
-func (s *side) consumerHot(ctx context.Context) ([]figure, error) {
-	r, err := s.underLoad(ctx, load{merchants: 1, consumer: true})
-	return []figure{r.throughput("consumer_hot")}, err
-}
-
-func (s *side) consumerMany(ctx context.Context) ([]figure, error) {
-	r, err := s.underLoad(ctx, load{merchants: s.merchants, consumer: true})
-	return []figure{r.throughput("consumer_many")}, err
+func (s *side) throughput(ctx context.Context) ([]figure, error) {
+	r, err := s.underLoad(ctx, load{})
+	return []figure{
+		{"throughput", r.PerSecond(), "payouts/s"},
+		{"request_p99", milliseconds(r.Latencies.Quantile(0.99)), "ms"},
+		{"view_lag", milliseconds(r.Lag), "ms"},
+	}, err
 }
 
 // memory gives the service the settings that it would choose in a container of 512 MiB: see
 // package tune. On a larger machine it uses more memory to collect garbage less often.
 func (s *side) memory(ctx context.Context) ([]figure, error) {
-	r, err := s.underLoad(ctx, load{merchants: s.merchants, consumer: true, payouts: s.payouts / 3, env: []string{"GOMEMLIMIT=307MiB", "GOGC=400"}})
+	r, err := s.underLoad(ctx, load{many: true, consumer: true, payouts: s.payouts / 3, env: []string{"GOMEMLIMIT=307MiB", "GOGC=400"}})
 	return []figure{{"serve_peak_memory", r.peak, "MiB"}}, err
 }
 
@@ -133,11 +134,11 @@ func (s *side) orderImport(ctx context.Context) ([]figure, error) {
 	if err := errors.Join(w.Flush(), file.Close()); err != nil {
 		return nil, err
 	}
-	done, err := s.command(ctx, s.home(), "orders", "import", name, "--merchant", bench.MerchantName(0))
+	done, err := s.timed(ctx, "orders", "import", name, "--merchant", bench.MerchantName(0))
 	if err != nil {
 		return nil, err
 	}
-	return []figure{{"order_import", float64(s.orders) / done.seconds, "rows/s"}, {"order_import_peak_memory", peakMiB(done.process), "MiB"}}, nil
+	return []figure{{"order_import_cpu", 1e6 * done.cpuSeconds() / float64(s.orders), "µs"}, {"order_import_peak_memory", peakMiB(done.process), "MiB"}}, nil
 }
 
 // backfill runs each plan into an empty ledger. The last of these has the same events on both sides,
@@ -145,24 +146,24 @@ func (s *side) orderImport(ctx context.Context) ([]figure, error) {
 func (s *side) backfill(ctx context.Context) (figures []figure, err error) {
 	plans, err := filepath.Glob(filepath.Join(s.plans, "*.yaml"))
 	if err != nil || len(plans) == 0 {
-		return nil, fmt.Errorf("no backfill plans in %s: run from the repository's root, or set -plans", s.plans)
+		return nil, fmt.Errorf("no backfill plans in %s: set -plans", s.plans)
 	}
 	for _, plan := range plans {
 		if err := os.RemoveAll(s.home()); err != nil {
 			return nil, err
 		}
-		done, err := s.command(ctx, s.home(), "backfill", plan)
+		done, err := s.timed(ctx, "backfill", plan)
 		if err != nil {
 			return nil, err
 		}
-		figures = append(figures, figure{"backfill_" + strings.TrimSuffix(filepath.Base(plan), ".yaml"), done.seconds, "s"})
+		figures = append(figures, figure{"backfill_" + strings.TrimSuffix(filepath.Base(plan), ".yaml"), done.cpuSeconds(), "CPU s"})
 	}
-	fsck, err := s.command(ctx, s.home(), "fsck")
+	fsck, err := s.timed(ctx, "fsck")
 	if err != nil {
 		return nil, err
 	}
-	rebuild, err := s.command(ctx, s.home(), "projections", "rebuild")
-	return append(figures, figure{"fsck", fsck.seconds, "s"}, figure{"views_rebuild", rebuild.seconds, "s"}), err
+	rebuild, err := s.timed(ctx, "projections", "rebuild")
+	return append(figures, figure{"fsck", fsck.cpuSeconds(), "CPU s"}, figure{"views_rebuild", rebuild.cpuSeconds(), "CPU s"}), err
 }
 
 func milliseconds(d time.Duration) float64 { return d.Seconds() * 1000 }

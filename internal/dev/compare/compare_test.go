@@ -13,6 +13,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"golang.org/x/sync/errgroup"
 )
 
 type options struct {
@@ -40,7 +42,7 @@ func init() {
 	flag.StringVar(&o.dir, "dir", "", "`directory` on the disk to measure (default: the temporary directory)")
 	flag.IntVar(&o.rounds, "rounds", 5, "how often each binary runs each benchmark")
 	flag.StringVar(&o.only, "only", "", "comma-separated `benchmarks` to run, of "+names(benchmarks))
-	flag.DurationVar(&o.load, "load", 3*time.Second, "duration of each load on the service")
+	flag.DurationVar(&o.load, "load", 6*time.Second, "duration of each load on the service")
 	flag.IntVar(&o.merchants, "merchants", 1_000, "merchants of service_many")
 	flag.IntVar(&o.orders, "orders", 60_000, "rows of the order import")
 	flag.Int64Var(&o.payouts, "payouts", 90_000, "payouts of the disk benchmark; the memory benchmark has a third")
@@ -90,17 +92,44 @@ func run(ctx context.Context, tb testing.TB, out, progress io.Writer) (err error
 				continue
 			}
 			began := time.Now()
-			var figures [2][]figure
-			for _, i := range []int{round % 2, 1 - round%2} { // neither always inherits the other's dirty pages
-				if figures[i], err = sides[i].measure(ctx, b); err != nil {
-					return fmt.Errorf("%s of the %s: %w", b.name, sides[i].name, err)
-				}
+			figures, err := measureBoth(ctx, sides, b, round)
+			if err != nil {
+				return err
 			}
 			results.add(figures[release], figures[tree])
 			fmt.Fprintf(progress, "round %d of %d: %s took %.1f s\n", round+1, o.rounds, b.name, time.Since(began).Seconds())
 		}
 	}
 	return nil
+}
+
+// measureBoth runs both sides at the same moment, so that whatever slows the machine slows both.
+func measureBoth(ctx context.Context, sides [2]*side, b benchmark, round int) (figures [2][]figure, err error) {
+	group, ctx := errgroup.WithContext(ctx)
+	meeting := make(chan struct{})
+	if b.alone {
+		group.SetLimit(1)
+	}
+	for _, i := range []int{round % 2, 1 - round%2} { // neither is always first
+		sides[i].meet = func() {
+			if b.alone {
+				return
+			}
+			select {
+			case meeting <- struct{}{}:
+			case <-meeting:
+			case <-ctx.Done():
+			}
+		}
+		group.Go(func() (err error) {
+			if figures[i], err = sides[i].measure(ctx, b); err != nil {
+				return fmt.Errorf("%s of the %s: %w", b.name, sides[i].name, err)
+			}
+			return nil
+		})
+	}
+	err = group.Wait()
+	return figures, err
 }
 
 // choose returns the benchmarks of a comma-separated list, or all for an empty one.

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/internal/app/bench"
 )
 
@@ -22,7 +23,7 @@ func (s *side) disk(ctx context.Context) ([]figure, error) {
 	if err != nil {
 		return nil, err
 	}
-	r, err := s.underLoad(ctx, load{merchants: 1, payouts: s.payouts})
+	r, err := s.underLoad(ctx, load{payouts: s.payouts})
 	if err != nil {
 		return nil, err
 	}
@@ -30,8 +31,8 @@ func (s *side) disk(ctx context.Context) ([]figure, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := s.compressLog(ctx); err != nil {
-		return nil, fmt.Errorf("wait for the log's compression: %w", err)
+	if err := s.settle(ctx); err != nil {
+		return nil, fmt.Errorf("wait for background work: %w", err)
 	}
 	compressed, err := diskBytes(s.home())
 	perPayout := func(size int64) float64 { return float64(size-before) / float64(r.payouts) }
@@ -41,11 +42,20 @@ func (s *side) disk(ctx context.Context) ([]figure, error) {
 // compressedSegment is half of a full log file, and more than twice a compressed one.
 const compressedSegment = 32 << 20
 
-// compressLog runs the idle service until it has compressed the full log files.
-func (s *side) compressLog(ctx context.Context) (err error) {
+// settle runs the idle service until it has built the replay points and compressed the full log files.
+func (s *side) settle(ctx context.Context) (err error) {
 	service := &bench.Service{Home: s.home(), Token: s.token}
 	defer func() { err = errors.Join(err, service.Stop()) }()
-	if err := service.Start(ctx, s.binary); err != nil {
+	c, err := s.start(ctx, service)
+	if err != nil {
+		return err
+	}
+	m := c.Merchant(bench.MerchantName(0))
+	newest, err := m.PayoutsPage(ctx, client.PayoutFilter{}, client.Page{})
+	if err != nil {
+		return err
+	}
+	if _, err := m.Replay(ctx, newest.Payouts[0].PayoutNo); err != nil {
 		return err
 	}
 	ctx, cancel := context.WithTimeout(ctx, idleTimeout)

@@ -20,10 +20,11 @@ import (
 
 // load is as many payout requests as the service answers.
 type load struct {
-	merchants int
-	consumer  bool  // reads the event feed meanwhile
-	payouts   int64 // if set, short loads follow each other until there are so many
-	env       []string
+	many     bool  // for all merchants, not for one
+	batch    int   // payouts in each request, if not one
+	consumer bool  // reads the event feed meanwhile
+	payouts  int64 // if set, short loads follow each other until there are so many
+	env      []string
 }
 
 // loaded is the result of a load.
@@ -33,14 +34,17 @@ type loaded struct {
 	peak    float64 // MiB
 }
 
-func (r loaded) throughput(name string) figure { return figure{name, r.PerSecond(), "payouts/s"} }
-
-func (r loaded) figures(name string) []figure {
-	return []figure{r.throughput(name), {name + "_cpu", r.CPUPerAck().Seconds() * 1e6, "µs"}, {name + "_view_lag", milliseconds(r.Lag), "ms"}}
+// costs are those of the server, per payout.
+func (r loaded) costs(name string) []figure {
+	return []figure{
+		{name + "_cpu", r.CPUPerAck().Seconds() * 1e6, "µs"},
+		{name + "_allocations", float64(r.Allocs) / float64(r.Acks), "objects"},
+		{name + "_allocated", float64(r.Bytes) / float64(r.Acks), "bytes"},
+	}
 }
 
 // warmUp is long enough to load every merchant's state.
-const warmUp = 400 * time.Millisecond
+const warmUp = time.Second
 
 // underLoad starts the service, measures a load and stops it.
 func (s *side) underLoad(ctx context.Context, l load) (r loaded, err error) {
@@ -58,7 +62,13 @@ func (s *side) underLoad(ctx context.Context, l load) (r loaded, err error) {
 	if err := service.Start(ctx, s.binary); err != nil {
 		return r, err
 	}
-	requests := bench.Load{For: min(warmUp, s.load), Merchants: l.merchants}
+	requests := bench.Load{For: min(warmUp, s.load), Merchants: 1, Batch: l.batch, Alipay: s.alipay}
+	if l.many {
+		requests.Merchants = s.merchants
+	}
+	if l.batch > 0 {
+		requests.Callers = 2
+	}
 	if l.consumer {
 		conn, err := nats.Connect("nats://"+feed.Address(), nats.Token(s.token), nats.Timeout(idleTimeout), nats.NoReconnect())
 		if err != nil {
@@ -76,6 +86,7 @@ func (s *side) underLoad(ctx context.Context, l load) (r loaded, err error) {
 	if requests.For = s.load; l.payouts > 0 {
 		requests.For = min(s.load, time.Second)
 	}
+	s.meet()
 	for r.payouts = warm.Acks; ; {
 		r.Served, err = service.Run(ctx, requests)
 		if r.payouts += r.Acks; err != nil || r.payouts >= l.payouts {

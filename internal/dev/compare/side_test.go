@@ -25,6 +25,8 @@ type side struct {
 	name, dir string
 	binary    string
 	token     string // of the platform role, in the template and its copies
+	alipay    bool   // payouts go to Alipay accounts
+	meet      func() // waits for the other side
 	sizes
 }
 
@@ -46,7 +48,7 @@ func (s *side) prepare(ctx context.Context, source string) (err error) {
 	if err != nil {
 		return err
 	}
-	return s.createTemplate(ctx)
+	return s.createLedger(ctx, s.template(), s.merchants)
 }
 
 // build uses no CPU profile for either side: one that was recorded for other code would favor the
@@ -94,20 +96,23 @@ const plenty = "1000000000.00"
 // setupCallers share the syncs of registering merchants.
 const setupCallers = 32
 
-func (s *side) createTemplate(ctx context.Context) (err error) {
+// createLedger runs the setup commands before it registers the merchants.
+func (s *side) createLedger(ctx context.Context, home string, merchants int, setup ...[]string) (err error) {
 	file := filepath.Join(s.dir, "policy.yaml")
 	if err := os.WriteFile(file, []byte(policy), 0o600); err != nil {
 		return err
 	}
-	if _, err := s.command(ctx, s.template(), "policy", "publish", file); err != nil {
-		return err
+	for _, args := range append([][]string{{"policy", "publish", file}}, setup...) {
+		if _, err := s.command(ctx, home, args...); err != nil {
+			return err
+		}
 	}
-	issued, err := s.command(ctx, s.template(), "token", "issue", "--role", "platform", "--subject", "market", "--ttl", "240h")
+	issued, err := s.command(ctx, home, "token", "issue", "--role", "platform", "--subject", "market", "--ttl", "240h")
 	if err != nil {
 		return err
 	}
 	s.token = strings.TrimSpace(issued.out)
-	service := &bench.Service{Home: s.template(), Token: s.token}
+	service := &bench.Service{Home: home, Token: s.token}
 	defer func() { err = errors.Join(err, service.Stop()) }()
 	c, err := s.start(ctx, service)
 	if err != nil {
@@ -115,14 +120,14 @@ func (s *side) createTemplate(ctx context.Context) (err error) {
 	}
 	group, registering := errgroup.WithContext(ctx)
 	group.SetLimit(setupCallers)
-	for i := range s.merchants {
+	for i := range merchants {
 		group.Go(func() error { return register(registering, c.Merchant(bench.MerchantName(i))) })
 	}
 	if err := group.Wait(); err != nil {
 		return err
 	}
 	// One payout of the first merchant: Run returns when the views and dispatchers have caught up.
-	_, err = service.Run(ctx, bench.Load{For: time.Nanosecond, Merchants: 1, Callers: 1})
+	_, err = service.Run(ctx, bench.Load{For: time.Nanosecond, Merchants: 1, Callers: 1, Alipay: s.alipay})
 	return err
 }
 
@@ -165,8 +170,17 @@ func (s *side) measure(ctx context.Context, b benchmark) (_ []figure, err error)
 // finished is a command that succeeded.
 type finished struct {
 	out     string
-	seconds float64
 	process *os.ProcessState
+}
+
+func (f finished) cpuSeconds() float64 {
+	return (f.process.UserTime() + f.process.SystemTime()).Seconds()
+}
+
+// timed runs a subcommand while the other side runs it too.
+func (s *side) timed(ctx context.Context, args ...string) (finished, error) {
+	s.meet()
+	return s.command(ctx, s.home(), args...)
 }
 
 // command runs a subcommand on a data directory.
@@ -174,9 +188,8 @@ func (s *side) command(ctx context.Context, home string, args ...string) (finish
 	cmd := exec.CommandContext(ctx, s.binary, append(args, "--home", home)...)
 	var out, errs bytes.Buffer
 	cmd.Stdout, cmd.Stderr, cmd.Env = &out, &errs, append(os.Environ(), "AMENDS_CONTEXT=")
-	began := time.Now()
 	if err := cmd.Run(); err != nil {
 		return finished{}, fmt.Errorf("amends %s: %w\n%s%s", strings.Join(args, " "), err, &out, &errs)
 	}
-	return finished{out.String(), time.Since(began).Seconds(), cmd.ProcessState}, nil
+	return finished{out.String(), cmd.ProcessState}, nil
 }

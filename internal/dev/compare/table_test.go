@@ -55,17 +55,23 @@ func (t *table) print(out io.Writer) {
 	w.Flush()
 }
 
-func (r *row) ratio() float64 { return median(r.values[tree]) / median(r.values[release]) }
-
-// noise is the sum of both sides' mean deviations from their medians, as shares of the medians.
-func (r *row) noise() (share float64) {
-	for _, values := range r.values {
-		middle := median(values)
-		for _, v := range values {
-			share += math.Abs(v-middle) / middle / float64(len(values))
-		}
+// ratios compares the sides within each round, in which they had the same machine.
+func (r *row) ratios() (ratios []float64) {
+	for i, v := range r.values[tree] {
+		ratios = append(ratios, v/r.values[release][i])
 	}
-	return share
+	return ratios
+}
+
+func (r *row) ratio() float64 { return median(r.ratios()) }
+
+// noise is twice the mean deviation of the rounds' ratios from their median.
+func (r *row) noise() (sum float64) {
+	ratios := r.ratios()
+	for _, v := range ratios {
+		sum += math.Abs(v - median(ratios))
+	}
+	return 2 * sum / float64(len(ratios))
 }
 
 // leastRounds is how many rounds it takes to tell a difference from noise.

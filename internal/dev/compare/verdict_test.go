@@ -14,7 +14,7 @@ func TestVerdict(t *testing.T) {
 		ratio, noise  float64
 		verdict       string
 	}{
-		{"a higher rate", "payouts/s", []float64{100, 90, 110}, []float64{150, 150, 150}, 1.5, 0.2 / 3, "better"},
+		{"a higher rate on an unsteady machine", "payouts/s", []float64{100, 50, 200}, []float64{150, 75, 300}, 1.5, 0, "better"},
 		{"a lower rate", "rows/s", []float64{100, 100, 100}, []float64{80, 80, 80}, 0.8, 0, "**worse**"},
 		{"a longer time", "s", []float64{2, 2, 2}, []float64{3, 3, 3}, 1.5, 0, "**worse**"},
 		{"fewer bytes", "bytes", []float64{4, 4, 4, 4}, []float64{1, 1, 3, 3}, 0.5, 0.5, "within noise"},
