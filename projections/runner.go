@@ -20,11 +20,7 @@ import (
 // are some 150 ms, and 10 MB of memory.
 const DefaultBatch = 8_192
 
-// DefaultGather is the least time between two commits while events keep coming
-// and nobody waits for them. The cost of a commit is the pages it touches, nearly
-// one for each row, so fewer commits leave more of the machine to others; at
-// 20,000 events a second rows were 60 ms late with this, 99 % of them less than
-// 200 ms, and with twice as much 110 and 240 ms.
+// DefaultGather is the longest pause between two commits while readers may be waiting for them.
 const DefaultGather = 50 * time.Millisecond
 
 // A runner whose database or store fails tries again after 100 ms, then twice as
@@ -40,7 +36,7 @@ type RunnerOptions struct {
 	// Batch is the most events in a transaction; 0 is DefaultBatch. Four times as many
 	// go while views catch up with what the log had when the runner began.
 	Batch int
-	// Gather is the least time between commits; 0 is DefaultGather, less is none.
+	// Gather is the least time between commits; 0 follows the load, less is none.
 	Gather time.Duration
 	// Applied is told of every batch of the log's end when it is in the views, and
 	// when work on it began, for metrics and traces. It must return soon and keep
@@ -67,6 +63,7 @@ type Runner struct {
 	claimed atomic.Bool   // the database says that the views are this log's
 	standby atomic.Bool   // from StandBy until Run has opened the views
 	waiting atomic.Int64  // readers in WaitFor
+	waited  atomic.Int64  // when the last of them began to wait, in Unix nanoseconds
 	nudge   chan struct{} // says that a reader began to wait, or that the writer's channel is full
 
 	mu      sync.Mutex
@@ -85,9 +82,6 @@ func NewRunner(store eventstore.Store, db *DB, views []*View, o RunnerOptions) (
 	}
 	if o.Batch <= 0 {
 		o.Batch = DefaultBatch
-	}
-	if o.Gather == 0 {
-		o.Gather = DefaultGather
 	}
 	r := &Runner{
 		store: store, db: db, views: views, o: o, kinds: map[string]int{},

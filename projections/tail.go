@@ -37,10 +37,10 @@ func (r *Runner) tail(ctx context.Context, events chan<- Event) error {
 // Events up to history were in the log when the session began.
 func (r *Runner) write(ctx context.Context, events <-chan Event, history eventstore.Position) error {
 	batch := make([]Event, 0, r.o.Batch)
-	var last time.Time
+	var due time.Time
 	for {
 		var err error
-		if batch, err = r.gather(ctx, events, batch[:0], last, history); err != nil {
+		if batch, err = r.gather(ctx, events, batch[:0], due, history); err != nil {
 			return err
 		}
 		r.applying.Lock()
@@ -53,7 +53,7 @@ func (r *Runner) write(ctx context.Context, events <-chan Event, history eventst
 		if err != nil {
 			return err
 		}
-		last = time.Now()
+		due = time.Now().Add(r.pause(len(batch)))
 		if r.o.Applied != nil {
 			r.o.Applied(batch, began)
 		}
@@ -63,11 +63,35 @@ func (r *Runner) write(ctx context.Context, events <-chan Event, history eventst
 	}
 }
 
+// A commit costs the pages that it touches, so larger batches are cheaper per event. Above 1,000
+// events a second, each pause collects a larger batch than the last, up to maxPause.
+const (
+	quietBatch    = 8 // events of one payout, SMS included
+	pausePerEvent = time.Millisecond
+	maxPause      = 200 * time.Millisecond
+	readerMemory  = 10 * time.Second // for how long after a reader has waited another is expected
+)
+
+// pause returns the time from the commit of so many events to the next. It stays short where
+// readers are expected: they wait for the whole batch, and those of other nodes cannot end a pause.
+func (r *Runner) pause(events int) time.Duration {
+	limit := maxPause
+	switch {
+	case r.o.Gather != 0:
+		return r.o.Gather
+	case events <= quietBatch:
+		return 0
+	case r.db.dialect.shared || time.Since(time.Unix(0, r.waited.Load())) < readerMemory:
+		limit = DefaultGather
+	}
+	return min(time.Duration(events)*pausePerEvent, limit)
+}
+
 // gather waits for an event and takes what else is there. If the last commit is
 // only just over and no reader waits, it takes what comes until it is time for
 // the next one. Of history it takes a large batch: it is sure to come, and who waits
 // waits for the end of it.
-func (r *Runner) gather(ctx context.Context, events <-chan Event, batch []Event, last time.Time, history eventstore.Position) ([]Event, error) {
+func (r *Runner) gather(ctx context.Context, events <-chan Event, batch []Event, due time.Time, history eventstore.Position) ([]Event, error) {
 	for {
 		select {
 		case e := <-events:
@@ -88,7 +112,7 @@ func (r *Runner) gather(ctx context.Context, events <-chan Event, batch []Event,
 	if batch = r.drain(events, batch); len(batch) == r.o.Batch {
 		return batch, nil
 	}
-	pause := r.o.Gather - time.Since(last)
+	pause := time.Until(due)
 	if pause <= 0 || r.waiting.Load() > 0 {
 		return batch, nil
 	}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/amends-ledger/amends/eventstore"
 )
@@ -41,6 +42,7 @@ func (r *Runner) WaitFor(ctx context.Context, position eventstore.Position, view
 	if lag == nil || lag.Cause != nil {
 		return lag.err()
 	}
+	r.waited.Store(time.Now().UnixNano())
 	r.waiting.Add(1)
 	defer r.waiting.Add(-1)
 	r.hurry()
