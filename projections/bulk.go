@@ -55,7 +55,7 @@ func Bulk(ctx context.Context, db *DB, views []*View, rows iter.Seq2[*Schema, []
 		if len(batch) == 0 {
 			return nil
 		}
-		err := db.write(ctx, func(tx *Tx) error { return tx.of(tables[of]).insert(of, batch) })
+		err := db.write(ctx, func(tx *Tx) error { return tx.of(tables[of]).insert(of.stored(), batch) })
 		written += len(batch)
 		batch = batch[:0]
 		return err
@@ -67,7 +67,7 @@ func Bulk(ctx context.Context, db *DB, views []*View, rows iter.Seq2[*Schema, []
 			}
 			of = s
 		}
-		batch = append(batch, values)
+		batch = append(batch, append(slices.Clip(values), make([]any, len(s.Private))...))
 	}
 	return written, flush()
 }

@@ -19,6 +19,7 @@ type dialect struct {
 	snapshot  sql.TxOptions // of a Reader
 	shared    bool          // several ledgers can reach it: see Tx.claim
 	words     bool          // an index of random values is slow to fill row by row: see words.go
+	packs     bool          // it stores Schema.Packed in short forms
 	replaces  bool          // it puts another query behind an SQL view, and knows what was built on one
 	// oneOf says that a column has one of a query's values, in a form that looks each of them up.
 	oneOf string
@@ -39,7 +40,7 @@ func (d dialect) typeOf(t ColumnType) string {
 
 var sqliteDialect = dialect{
 	name: "sqlite", text: "TEXT", integer: "BIGINT",
-	number: "INTEGER", clustered: " WITHOUT ROWID", words: true,
+	number: "INTEGER", clustered: " WITHOUT ROWID", words: true, packs: true,
 	oneOf:       "%s IN (%s)",
 	tableExists: "SELECT count(*) FROM sqlite_master WHERE type = 'table' AND name = ?",
 	snapshot:    sql.TxOptions{ReadOnly: true}, // every WAL reader sees one snapshot

@@ -174,7 +174,7 @@ func (r *Runner) fill(ctx context.Context, t *track) (more bool, err error) {
 // checkBuild compares the generation with the evaluator.
 func (r *Runner) checkBuild(ctx context.Context, t *track) error {
 	return r.db.look(ctx, func(rd *Reader) error {
-		got := rd.rows(t.view, func(s *Schema) string { return s.physical(t.generation.number) })
+		got := rd.rows(t.view, func(s *Schema) string { return "(" + s.query(t.generation.number, rd.d) + ") AS built" })
 		d := newDigester(t.view)
 		was, err := d.of(got)
 		if err != nil {

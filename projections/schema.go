@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/amends-ledger/amends/projections/internal/packed"
 )
 
 // ColumnType is the type of a column.
@@ -41,13 +43,23 @@ type Schema struct {
 	Unique  [][]string
 	Indexes [][]string
 	Partial []PartialIndex
-	// Found are Fixed texts by which single rows are looked up. Where an engine has words for
+	// Found are texts by which single rows are looked up. Where an engine has words for
 	// them, it makes no index that begins with one; the key is a position in the log then.
 	Found []string
 	// Facets are columns that lists are filtered by: texts that many rows share, and at most one
 	// number that is never negative. They are indexed without the list's order, which costs a
 	// row little; see Where.Sift. The table needs a column "merchant" and a key as for Found.
 	Facets []string
+
+	// Private are nullable columns that follow Columns in the rows of a Table. Queries do not see them.
+	Private []Column
+	// Implied are rows that queries see but that are not stored. Each is a list of SQL expressions
+	// over a row of ImpliedBy, and stands for no row where its key is NULL. ImpliedBy must follow
+	// this table in the View, which is the order in which every release drops them.
+	Implied   []string
+	ImpliedBy *Schema
+	// Packed are the columns that SQLite stores in a short form.
+	Packed packed.Columns
 }
 
 // PartialIndex holds the few rows that a condition chooses. Engines use it for queries
@@ -108,8 +120,11 @@ func (s *Schema) create(generation int64, d dialect) []string {
 	// thing, so that rows in order of position are appended, not searched for.
 	numbered := len(s.Key) == 1 && s.Columns[s.index(s.Key[0])].Type.number()
 	var parts []string
-	for _, c := range s.Columns {
-		part := c.Name + " " + d.typeOf(c.Type)
+	for _, c := range s.stored().Columns {
+		part := c.Name
+		if _, ok := s.Packed[c.Name]; !ok || !d.packs { // a type would convert the short forms
+			part += " " + d.typeOf(c.Type)
+		}
 		if numbered && c.Name == s.Key[0] {
 			part = c.Name + " " + d.number + " PRIMARY KEY"
 		} else if !c.Nullable {
@@ -167,7 +182,7 @@ func (s *Schema) publish(generation int64, d dialect, again bool) []string {
 	if again && d.replaces {
 		create, out = "CREATE OR REPLACE VIEW ", nil
 	}
-	out = append(out, fmt.Sprintf("%s%s AS SELECT %s FROM %s", create, s.Name, strings.Join(s.names(), ", "), s.physical(generation)))
+	out = append(out, create+s.Name+" AS "+s.query(generation, d))
 	if d.report == nil {
 		return out
 	}

@@ -135,7 +135,8 @@ const together = 16
 // insert needs no journal of a statement that fails halfway (FAIL): the whole batch is taken
 // back then.
 func (e *sqliteEngine) insert(_ context.Context, table string, s *Schema, rows [][]any) error {
-	e.words.add(s, rows)
+	e.words.add(s, rows, false)
+	pack := s.packer()
 	into := "INSERT OR FAIL INTO " + table + " (" + strings.Join(s.names(), ", ") + ") VALUES "
 	row := "(?" + strings.Repeat(", ?", len(s.Columns)-1) + ")"
 	if len(rows) >= together {
@@ -151,9 +152,7 @@ func (e *sqliteEngine) insert(_ context.Context, table string, s *Schema, rows [
 			}
 			e.args = e.args[:0]
 			for _, r := range rows[:together] {
-				for _, f := range r {
-					e.args = append(e.args, argument(f))
-				}
+				e.args = pack(e.args, r)
 			}
 			switch n, err := stmt.Exec(e.args...); {
 			case err != nil:
@@ -165,7 +164,7 @@ func (e *sqliteEngine) insert(_ context.Context, table string, s *Schema, rows [
 			e.yield()
 		}
 	}
-	return e.each(into+row, rows, nil)
+	return e.each(into+row, pack, rows, nil)
 }
 
 // yieldEvery is how long the writer keeps a processor from payout requests. It is a time, not a
@@ -181,20 +180,20 @@ func (e *sqliteEngine) yield() {
 }
 
 func (e *sqliteEngine) update(_ context.Context, table string, s *Schema, rows [][]any) error {
-	e.words.addFacets(s, rows, true)
+	e.words.add(s, rows, true)
 	changing := s.changing()
 	sql := "UPDATE " + table + " SET " + strings.Join(changing, " = ?, ") + " = ? WHERE " + strings.Join(s.Key, " = ? AND ") + " = ?"
-	return e.each(sql, rows, s.places(append(changing, s.Key...)))
+	return e.each(sql, s.packer(), rows, s.places(append(changing, s.Key...)))
 }
 
 func (e *sqliteEngine) remove(_ context.Context, table string, s *Schema, rows [][]any) error {
-	return e.each("DELETE FROM "+table+" WHERE "+strings.Join(s.Key, " = ? AND ")+" = ?", rows, s.places(s.Key))
+	return e.each("DELETE FROM "+table+" WHERE "+strings.Join(s.Key, " = ? AND ")+" = ?", s.packer(), rows, s.places(s.Key))
 }
 
 // each runs a statement for every row, with the fields at places, or all, as its
 // arguments. It must change one row each time: another number means that somebody
 // else wrote to the table.
-func (e *sqliteEngine) each(sql string, rows [][]any, places []int) error {
+func (e *sqliteEngine) each(sql string, pack func(args, row []any) []any, rows [][]any, places []int) error {
 	s, err := e.prepare(sql)
 	if err != nil {
 		return err
@@ -205,13 +204,14 @@ func (e *sqliteEngine) each(sql string, rows [][]any, places []int) error {
 		if err := e.statement(sql); err != nil {
 			return err
 		}
-		if places != nil {
+		e.args = pack(e.args[:0], row)
+		if row = e.args; places != nil {
 			for i, p := range places {
 				some[i] = row[p]
 			}
 			row = some
 		}
-		switch n, err := s.Exec(e.bind(row)...); {
+		switch n, err := s.Exec(row...); {
 		case err != nil:
 			return err
 		case n != 1:
@@ -226,7 +226,7 @@ func (e *sqliteEngine) lookup(ctx context.Context, table string, s *Schema, by [
 	if len(by) == 1 && s.worded(by) {
 		return e.lookupByWord(ctx, table, s, by[0], keys, dest)
 	}
-	sql := "SELECT " + strings.Join(s.names(), ", ") + " FROM " + table + " WHERE " + strings.Join(by, " = ? AND ") + " = ?"
+	sql := "SELECT " + strings.Join(s.names(), ", ") + " FROM " + s.source(table, sqliteDialect) + " WHERE " + strings.Join(by, " = ? AND ") + " = ?"
 	stmt, err := e.prepare(sql)
 	if err != nil {
 		return err

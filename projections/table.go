@@ -30,9 +30,10 @@ type Table[K comparable, R any] struct {
 
 type row[R any] struct {
 	value  R
-	exists bool // for readers: false before Insert, and after Delete
-	stored bool // in the database
-	fresh  bool // exists in place of a stored row that was deleted since
+	fields []any // of value, once it has been updated: such rows tend to change in every batch
+	exists bool  // for readers: false before Insert, and after Delete
+	stored bool  // in the database
+	fresh  bool  // exists in place of a stored row that was deleted since
 	dirty  bool
 }
 
@@ -40,7 +41,7 @@ type row[R any] struct {
 // order of the schema's columns, lookup names the columns that K stands for
 // (unique together), and args gives K's values in that order.
 func NewTable[K comparable, R any](s *Schema, fields func(*R) []any, lookup []string, args func(K) []any) *Table[K, R] {
-	t := &Table[K, R]{schema: s, fields: fields, lookup: lookup, args: args}
+	t := &Table[K, R]{schema: s.stored(), fields: fields, lookup: lookup, args: args}
 	t.Reset()
 	return t
 }
@@ -170,13 +171,16 @@ func (t *Table[K, R]) row(k K) *row[R] {
 func (t *Table[K, R]) Flush(tx *Tx) error {
 	var insert, update, remove [][]any
 	for _, r := range t.dirty {
-		fields := t.fields(&r.value)
+		fields := r.fields
+		if fields == nil {
+			fields = t.fields(&r.value)
+		}
 		if r.stored && (r.fresh || !r.exists) {
 			remove = append(remove, fields)
 		}
 		switch {
 		case r.exists && r.stored && !r.fresh:
-			update = append(update, fields)
+			update, r.fields = append(update, fields), fields
 		case r.exists:
 			insert = append(insert, fields)
 		}

@@ -74,15 +74,16 @@ type entry struct {
 	words []byte
 }
 
-// add notes the words of a table's new rows.
-func (e *entries) add(s *Schema, rows [][]any) {
-	e.addFacets(s, rows, false)
+// add notes the words of a table's new or updated rows.
+func (e *entries) add(s *Schema, rows [][]any, updated bool) {
+	e.addFacets(s, rows, updated)
 	if len(s.Found) == 0 {
 		return
 	}
-	key, found := s.index(s.Key[0]), s.places(s.Found)
+	key := s.index(s.Key[0])
+	found := slices.DeleteFunc(s.places(s.Found), func(p int) bool { return updated && s.Columns[p].Fixed })
 	for _, row := range rows {
-		var to *entry // most rows of a history have no word
+		var to *entry
 		for _, p := range found {
 			text := textIn(row[p])
 			if text == "" {
