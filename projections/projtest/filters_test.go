@@ -68,12 +68,10 @@ type scanned struct {
 	visits func(q asked) int
 }
 
-// otherTables fills the tables that have no samples. The odd payouts changed last.
+// otherTables fills the tables that have no samples.
 func otherTables(tb testing.TB, raw *sql.DB, n int) {
 	series := fmt.Sprintf("WITH RECURSIVE s (n) AS (SELECT 0 UNION ALL SELECT n + 1 FROM s WHERE n + 1 < %d) ", n)
 	for _, statement := range []string{
-		`INSERT INTO records_history_g1 SELECT 8*n + 1, 8*n + 1, '', '', '', 1, 1, 1, '', '' FROM s`,
-		fmt.Sprintf(`INSERT INTO records_history_g1 SELECT %d + n, 8*n + 1, '', '', '', 1, 1, 1, '', '' FROM s WHERE n < %d`, 8*n+1, odd),
 		fmt.Sprintf(`INSERT INTO wallet_entries_g1 SELECT n, 'm', 'CNY', CASE WHEN n < %[1]d THEN 'release' ELSE 'pay' END, 1, 1, 1, '', '', n + 1, 1, n, 0, 0, '',
 			CASE WHEN n < %[1]d THEN 'release' ELSE 'paid' END, '', '' FROM s`, odd),
 		`INSERT INTO exposure_orders_g1 SELECT ` + orderColumns() + ` FROM s`,
@@ -142,9 +140,9 @@ func scannedSQLite(tb testing.TB, n int) *scanned {
 	s.db, err = projections.OpenSQLite(path, s.options())
 	raw := s.fill(tb, err, "sqlite", path, n)
 	for table, key := range map[string]string{
-		"records_payouts": "requested_position", "records_history": "position", "wallet_entries": "position", "exposure_orders": "merchant",
+		"records_payouts": "requested_position", "wallet_entries": "position", "exposure_orders": "merchant",
 	} {
-		if _, err := raw.Exec(fmt.Sprintf("CREATE TEMP VIEW %[1]s AS SELECT * FROM %[1]s_g1 WHERE visit(%s)", table, key)); err != nil {
+		if _, err := raw.Exec(fmt.Sprintf("CREATE TEMP VIEW %[1]s AS SELECT * FROM main.%[1]s WHERE visit(%s)", table, key)); err != nil {
 			tb.Fatal(err)
 		}
 	}
@@ -182,7 +180,7 @@ func scannedPostgres(tb testing.TB, n int) *scanned {
 	var err error
 	s.db, err = projections.OpenPostgres(tb.Context(), address, s.options())
 	raw := s.fill(tb, err, "pgx", address, n)
-	if _, err := raw.Exec("ANALYZE records_payouts_g1, records_history_g1, wallet_entries_g1, exposure_orders_g1"); err != nil {
+	if _, err := raw.Exec("ANALYZE records_payouts_g1, wallet_entries_g1, exposure_orders_g1"); err != nil {
 		tb.Fatal(err)
 	}
 	s.visits = func(q asked) int {

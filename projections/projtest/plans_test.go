@@ -48,6 +48,17 @@ var lookups = []struct {
 		_, err := records.Show(ctx, db, "m", "P1")
 		return ignoreMissing(err)
 	}},
+	{"a payout's steps", "requested_position", func(ctx context.Context, db *projections.DB) error {
+		_, err := records.Show(ctx, db, "", "P00000000000000000000") // the first sample
+		return err
+	}},
+	{"an analyst's join with the history", "requested_position", func(ctx context.Context, db *projections.DB) error {
+		return db.Read(ctx, records.Name, func(r *projections.Reader) error {
+			_, err := projections.Collect(projections.Select(r, func(s *string) []any { return []any{s} },
+				"SELECT h.type FROM records_history h JOIN records_payouts p USING (requested_position) WHERE p.position = 8"))
+			return err
+		})
+	}},
 	{"a merchant's disputes", "merchant", findDisputes(records.DisputeFilter{Merchant: "m"})},
 	{"all open disputes", "state", findDisputes(records.DisputeFilter{State: records.DisputeOpen})},
 	{"a merchant's open disputes of a kind", "kind", findDisputes(records.DisputeFilter{Merchant: "m", State: records.DisputeOpen, Kind: "other"})},
@@ -167,7 +178,7 @@ func TestLookupsHaveAnIndex(t *testing.T) {
 				return worded || strings.Contains(plan, by+"=?") || strings.Contains(plan, by+">?")
 			},
 			func(plan string) bool {
-				return strings.Contains(plan, "SCAN records_history") || strings.Contains(strings.ReplaceAll(plan, "SCAN projection_words", ""), "SCAN ") && !strings.Contains(plan, "_p")
+				return strings.Contains(plan, "SCAN records_history") || strings.Contains(plan, "SCAN records_payouts_g1\n") || strings.Contains(strings.ReplaceAll(plan, "SCAN projection_words", ""), "SCAN ") && !strings.Contains(plan, "_p")
 			})
 	})
 	t.Run("PostgreSQL", func(t *testing.T) {
@@ -188,8 +199,8 @@ func TestLookupsHaveAnIndex(t *testing.T) {
 		defer raw.Close()
 		raw.SetMaxOpenConns(1)
 		const movements = `INSERT INTO wallet_entries_g1 SELECT n, 'm', 'CNY', 'hold', 1, 1, 1, 'P' || n, '', n, n, n, 0, 0, '', 'hold', '', '' FROM generate_series(1, 20000) n`
-		const steps = `INSERT INTO records_history_g1 SELECT n, n, 'PayoutPaid', 'PAID', '', n, n, n, '{}', 'R' || n FROM generate_series(1, 20000) n`
-		for _, s := range []string{movements, steps, "ANALYZE", "SET enable_seqscan = off"} { // tables without rows would rather be gone through
+		const references = `INSERT INTO records_references_g1 SELECT n, 'R' || n, 'P' || n FROM generate_series(1, 20000) n`
+		for _, s := range []string{movements, references, "ANALYZE", "SET enable_seqscan = off"} { // tables without rows would rather be gone through
 			if _, err := raw.Exec(s); err != nil {
 				t.Fatal(err)
 			}

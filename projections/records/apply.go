@@ -9,25 +9,28 @@ import (
 )
 
 type writer struct {
-	payouts  *projections.Table[string, Record]
-	history  *projections.Log[Step]
-	calendar *projections.Calendar
-	disputes disputeWriter
+	payouts    *projections.Table[string, storedRecord]
+	history    *projections.Log[Step]
+	calendar   *projections.Calendar
+	disputes   disputeWriter
+	references *projections.Log[reference]
+	rest       Details // scratch space of implies
 }
 
 func newWriter() *writer {
 	w := &writer{
-		payouts: projections.NewTable(payouts, (*Record).fields, []string{"payout_no"},
+		payouts: projections.NewTable(payouts, (*storedRecord).fields, []string{"payout_no"},
 			func(k string) []any { return []any{k} }),
-		history:  projections.NewLog(history, (*Step).fields),
-		calendar: projections.NewCalendar(merchants),
+		history:    projections.NewLog(history, (*Step).fields),
+		references: projections.NewLog(references, (*reference).fields),
+		calendar:   projections.NewCalendar(merchants),
 	}
 	w.disputes = newDisputeWriter(w.payouts)
 	return w
 }
 
 func (w *writer) Caches() []projections.Cache {
-	return []projections.Cache{w.payouts, w.history, w.calendar, w.disputes.cases, w.disputes.followUps, w.disputes.entries}
+	return []projections.Cache{w.payouts, w.history, w.references, w.calendar, w.disputes.cases, w.disputes.followUps, w.disputes.entries}
 }
 
 func (w *writer) Apply(tx *projections.Tx, events []projections.Event) error {
@@ -75,10 +78,7 @@ func (w *writer) apply(e *projections.Event) error {
 		return nil
 	case domain.PayoutRequested:
 		if b.Confirm == domain.ConfirmRecovered && w.payouts.Get(no) != nil { // a retry was refused before the payment was known
-			r := w.payouts.Change(no)
-			r.Status, r.ConfirmMethod = string(domain.Requested), b.Confirm
-			r.from(e)
-			return w.step(e, r)
+			return w.update(e, w.payouts.Change(no))
 		}
 		return w.begin(e, b.Payout, &b.PayoutTerms, Record{
 			Status: string(domain.Requested), ConfirmMethod: b.Confirm, Label: b.Label, ReasonLabel: b.ReasonLabel,
@@ -111,14 +111,29 @@ func (w *writer) apply(e *projections.Event) error {
 	if r == nil || r.Merchant != e.Merchant {
 		return fmt.Errorf("payout %s of merchant %q was never requested", no, e.Merchant)
 	}
-	if changes(e.Body) {
-		r = w.payouts.Change(no)
-		if err := r.change(e, w.calendar); err != nil {
-			return err
-		}
-		r.from(e)
+	if err := w.disputes.apply(e, &r.Record); err != nil {
+		return err
 	}
-	if err := w.disputes.apply(e, r); err != nil {
+	if changes(e.Body) {
+		return w.update(e, w.payouts.Change(no))
+	}
+	return w.step(e, r)
+}
+
+// update applies an event that changes its record.
+func (w *writer) update(e *projections.Event, r *storedRecord) error {
+	before, railID := r.facts(), r.RailID
+	if _, replaces := e.Body.(domain.PayoutPaid); !replaces {
+		railID = DetailsOf(e.Body).RailID
+	}
+	if railID != "" {
+		w.references.Add(reference{int64(e.Position), railID, r.Payout})
+	}
+	if err := r.change(e, w.calendar); err != nil {
+		return err
+	}
+	r.from(e)
+	if err := w.keepSteps(r, before); err != nil {
 		return err
 	}
 	return w.step(e, r)
@@ -153,7 +168,7 @@ func (w *writer) begin(e *projections.Event, no string, t *domain.PayoutTerms, r
 	if r.RequestedDay, err = w.calendar.Day(e); err != nil {
 		return err
 	}
-	if !w.payouts.Insert(no, r) {
+	if !w.payouts.Insert(no, storedRecord{Record: r}) {
 		return fmt.Errorf("payout %s was already requested", no)
 	}
 	return w.step(e, w.payouts.Get(no))
@@ -180,6 +195,8 @@ func changes(body domain.Event) bool {
 func (r *Record) change(e *projections.Event, calendar *projections.Calendar) (err error) {
 	at := projections.InstantOf(e.EffectiveAt)
 	switch b := e.Body.(type) {
+	case domain.PayoutRequested:
+		r.Status, r.ConfirmMethod = string(domain.Requested), b.Confirm
 	case domain.SMSChallengeIssued:
 		r.Status = string(domain.AwaitingSMS)
 	case domain.ApprovalRequested:
@@ -249,19 +266,4 @@ func marshal(into *string, v any) error {
 	b, err := json.Marshal(v)
 	*into = string(b)
 	return err
-}
-
-// step adds an event to the history of its record.
-func (w *writer) step(e *projections.Event, r *Record) error {
-	d := DetailsOf(e.Body)
-	details, err := json.Marshal(d)
-	if err != nil {
-		return fmt.Errorf("write the details of %s: %w", r.Payout, err)
-	}
-	w.history.Add(Step{
-		RequestedPosition: r.RequestedPosition, Position: int64(e.Position), Type: e.Type, Status: r.Status,
-		Actor: e.Actor.String(), EffectiveAt: projections.InstantOf(e.EffectiveAt),
-		RecordedAt: projections.InstantOf(e.RecordedAt), Revision: e.Revision, Details: string(details), RailID: d.RailID,
-	})
-	return nil
 }

@@ -13,10 +13,10 @@ type disputeWriter struct {
 	cases     *projections.Table[string, Dispute]
 	followUps *projections.Table[string, followUp]
 	entries   *projections.Log[DisputeEntry]
-	payouts   *projections.Table[string, Record] // the writer's
+	payouts   *projections.Table[string, storedRecord] // the writer's
 }
 
-func newDisputeWriter(payouts *projections.Table[string, Record]) disputeWriter {
+func newDisputeWriter(payouts *projections.Table[string, storedRecord]) disputeWriter {
 	key := func(k string) []any { return []any{k} }
 	return disputeWriter{
 		cases:     projections.NewTable(disputes, (*Dispute).fields, []string{"dispute"}, key),

@@ -130,8 +130,7 @@ func (f Filter) where() projections.Where {
 	}
 	if f.After > 0 {
 		w.And("position > ?", int64(f.After))
-		// Every change is a step, and the history is stored in the order of the log.
-		w.Among("SELECT requested_position FROM "+history.Name+" WHERE position > ? ORDER BY position", int64(f.After))
+		w.Among("SELECT requested_position FROM "+payouts.Name+" WHERE position > ? ORDER BY position", int64(f.After))
 	}
 	if f.AsOf > 0 {
 		w.And("requested_position <= ?", int64(f.AsOf))

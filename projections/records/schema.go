@@ -8,20 +8,21 @@ import (
 
 	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
 	"github.com/amends-ledger/amends/projections"
+	"github.com/amends-ledger/amends/projections/internal/packed"
 )
 
 // Name of the view.
 const Name = "records"
 
 // version of the tables; another one is built anew.
-const version = 13
+const version = 14
 
 // View describes the view.
 func View() *projections.View {
 	return &projections.View{
 		Name: Name, Version: version,
 		Types:  slices.Concat(projections.CalendarTypes, eventtypes.Of(payoutEvents...)),
-		Tables: []*projections.Schema{payouts, history, merchants, disputes, disputeEntries, followUps},
+		Tables: []*projections.Schema{history, payouts, references, merchants, disputes, disputeEntries, followUps},
 		New:    func() projections.Writer { return newWriter() },
 		Simple: func() projections.Evaluator { return newSimple() },
 	}
@@ -156,14 +157,39 @@ var payouts = &projections.Schema{
 		{Name: "returned_day", Type: projections.Text},
 		{Name: "bank_date", Type: projections.Text},
 	},
+	Private: originColumns(),
+	Packed: packed.Columns{
+		"entry":          {OneOf: []string{"order_detail", "after_sales_detail", "app_order_detail", "app_after_sales_detail", "console"}},
+		"reason":         {OneOf: []string{"price_difference", "shipping", "activity", "quality", "other"}},
+		"confirm_method": {OneOf: []string{"sms", "exempt"}},
+		"rail_ref":       {Like: "payout_no"},
+		"confirmed_at":   {Like: "requested_at"},
+		"paid_at":        {Like: "changed_at"},
+		"recorded_at":    {Like: "changed_at"},
+		"requested_day":  {Date: true},
+		"paid_day":       {Date: true},
+
+		"request_position":          {Like: "requested_position"},
+		"request_recorded_at":       {Like: "requested_at"},
+		"request_actor":             {Like: "requested_by"},
+		"authorization_recorded_at": {Like: "requested_at"},
+		"authorization_actor":       {Like: "requested_by"},
+		"submission_recorded_at":    {Like: "submitted_at"},
+		"submission_actor":          {OneOf: []string{"processor"}},
+		"payment_position":          {Like: "position"},
+		"payment_revision":          {Like: "revision"},
+		"payment_recorded_at":       {Like: "changed_at"},
+		"payment_actor":             {OneOf: []string{"processor"}},
+	},
 	Key:    []string{"requested_position"},
-	Found:  []string{"payout_no", "order_no", "customer", "external"},
+	Found:  []string{"payout_no", "order_no", "customer", "external", "rail_id"},
 	Unique: [][]string{{"payout_no"}},
 	Indexes: [][]string{
 		{"merchant", "requested_at", "requested_position"},
 		{"requested_at", "requested_position"},
 		{"order_no"}, // few payouts have the same, and those are sorted as they are read
 		{"customer", "merchant", "requested_at", "requested_position"},
+		{"position"},
 	},
 	Facets: []string{"failure_code", "reason", "entry", "rail", "requested_by", "amount", "currency"},
 	// Nearly all payouts are paid in the end; who asks for others asks for few.
@@ -173,11 +199,14 @@ var payouts = &projections.Schema{
 		{Columns: []string{"merchant", "requested_at", "requested_position"}, Where: disputed},
 		{Columns: []string{"external"}, Where: numbered},
 		{Columns: []string{"requested_at", "requested_position"}, Where: disputed},
+		{Columns: []string{"rail_id"}, Where: hasRailID},
 	},
 }
 
-func (r *Record) fields() []any {
-	return []any{
+func (r *Record) fields() []any { return r.appendFields(nil) }
+
+func (r *Record) appendFields(fields []any) []any {
+	return append(fields,
 		&r.RequestedPosition, &r.Payout, &r.Merchant, &r.NamedMerchant,
 		&r.Status, &r.FailureCode, &r.FailureWhy, &r.Failures, &r.HeldBack, &r.Excess,
 		&r.OrderNo, &r.Customer, &r.Reason, &r.Label, &r.ReasonLabel, &r.Currency, &r.Amount, &r.OrderTotal, &r.OrderRefunded,
@@ -186,7 +215,7 @@ func (r *Record) fields() []any {
 		&r.External, &r.Earlier, &r.BuyerNote, &r.RailNote, &r.InternalNote,
 		&r.Revision, &r.EventID, &r.Position, &r.RecordedAt, &r.UTCOffset, &r.Payee, &r.PayeeOrigin, &r.Claim,
 		&r.RequestedDay, &r.PaidDay, &r.ReturnedDay, &r.BankDate,
-	}
+	)
 }
 
 // merchants have the zone that days are counted in.
@@ -206,9 +235,7 @@ type Step struct {
 	RailID            string // the provider's reference of a payment or return
 }
 
-// history is kept in order of the log: a row is added behind all others, which is
-// the cheapest there is, and only a small entry of the index finds its place among
-// those of its record.
+// history stores the steps that their records do not imply: see usualStep.
 var history = &projections.Schema{
 	Name: "records_history",
 	Columns: []projections.Column{
@@ -223,10 +250,10 @@ var history = &projections.Schema{
 		{Name: "details", Type: projections.Text},
 		{Name: "rail_id", Type: projections.Text, Fixed: true},
 	},
-	Key:     []string{"position"},
-	Found:   []string{"rail_id"},
-	Indexes: [][]string{{"requested_position"}},
-	Partial: []projections.PartialIndex{{Columns: []string{"rail_id"}, Where: hasRailID}},
+	Key:       []string{"position"},
+	Indexes:   [][]string{{"requested_position"}},
+	Implied:   impliedSteps(),
+	ImpliedBy: payouts,
 }
 
 func (s *Step) fields() []any {

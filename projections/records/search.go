@@ -12,7 +12,27 @@ import (
 // their transfers uniquely, so more than one is a coincidence between providers.
 const maxReferenced = 100
 
-var referencing = projections.List[Step]{View: Name, Table: history, Fields: (*Step).fields, Sort: []string{"position"}}
+// references has the providers' references that are not a record's rail_id: those of returns, and
+// any that a later payment has replaced.
+var references = &projections.Schema{
+	Name: "records_references",
+	Columns: []projections.Column{
+		{Name: "position", Type: projections.Integer},
+		{Name: "rail_id", Type: projections.Text},
+		{Name: "payout_no", Type: projections.Text},
+	},
+	Key:     []string{"position"},
+	Indexes: [][]string{{"rail_id"}},
+}
+
+type reference struct {
+	position       int64
+	railID, payout string
+}
+
+func (r *reference) fields() []any { return []any{&r.position, &r.railID, &r.payout} }
+
+var referencing = projections.List[reference]{View: Name, Table: references, Fields: (*reference).fields, Sort: references.Key}
 
 // condition is where with the search, which needs a lookup of its own.
 func (f Filter) condition(ctx context.Context, db *projections.DB) (projections.Where, error) {
@@ -20,40 +40,16 @@ func (f Filter) condition(ctx context.Context, db *projections.DB) (projections.
 	if f.Search == "" {
 		return w, nil
 	}
-	referenced, err := payoutsWithRailID(ctx, db, f.Search)
-	var number, order, external, customer projections.Where
-	number.In("payout_no", slices.Compact(append([]string{f.Search, strings.ToUpper(f.Search)}, referenced...)))
+	var number, order, external, customer, railID projections.Where
+	numbers := []string{f.Search, strings.ToUpper(f.Search)}
+	railID.And(hasRailID)
+	railID.Is("rail_id", f.Search)
+	err := referencing.First(ctx, db, railID, maxReferenced, func(r reference) { numbers = append(numbers, r.payout) })
+	number.In("payout_no", slices.Compact(numbers))
 	order.Is("order_no", f.Search)
 	external.And(numbered)
 	external.Is("external", f.Search)
 	customer.In("customer", f.SearchCustomers)
-	w.Any(number, order, external, customer)
+	w.Any(number, order, external, customer, railID)
 	return w, err
-}
-
-// payoutsWithRailID returns the payouts whose payment or return has a provider's reference.
-// It reads the history because its rows never change, which the word index requires.
-func payoutsWithRailID(ctx context.Context, db *projections.DB, id string) (payouts []string, err error) {
-	var w projections.Where
-	w.And(hasRailID)
-	w.Is("rail_id", id)
-	page, err := referencing.Page(ctx, db, w, projections.PageOptions{Limit: maxReferenced})
-	if err != nil || len(page.Rows) == 0 {
-		return nil, err
-	}
-	err = db.Read(ctx, Name, func(r *projections.Reader) error {
-		for _, step := range page.Rows {
-			var of projections.Where
-			of.And("requested_position = ?", step.RequestedPosition)
-			record, found, err := asLogged.One(r, of)
-			if err != nil {
-				return err
-			}
-			if found {
-				payouts = append(payouts, record.Payout)
-			}
-		}
-		return nil
-	})
-	return payouts, err
 }

@@ -66,6 +66,16 @@ func (s *simple) Rows() map[string][]projections.Row {
 		maps.Copy(row, s.days[no])
 		out["records_payouts"] = append(out["records_payouts"], row)
 		out["records_history"] = append(out["records_history"], steps...)
+		var paidAs any = ""
+		for _, step := range steps {
+			id := step["rail_id"]
+			if step["type"] == domain.TypeName(domain.PayoutPaid{}) {
+				id, paidAs = paidAs, id
+			}
+			if id != "" {
+				out["records_references"] = append(out["records_references"], projections.Row{"position": step["position"], "rail_id": id, "payout_no": no})
+			}
+		}
 		s.disputeRows(out, row, s.events[no])
 	}
 	return out

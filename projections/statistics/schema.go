@@ -11,13 +11,14 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
 	"github.com/amends-ledger/amends/projections"
+	"github.com/amends-ledger/amends/projections/internal/packed"
 )
 
 // Name of the view.
 const Name = "statistics"
 
 // version of the tables; another one is built anew.
-const version = 7
+const version = 8
 
 // View describes the view.
 func View() *projections.View {
@@ -148,6 +149,7 @@ var payouts = &projections.Schema{
 	},
 	Key:    []string{"position"},
 	Unique: [][]string{{"payout_no"}},
+	Packed: packed.Columns{"day": {Date: true}},
 	Found:  []string{"payout_no"},
 }
 

@@ -71,7 +71,7 @@ func TestProjectionsVerifyFindsTheRow(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, change := range []string{
-		"UPDATE wallet_balances_g1 SET available = available + 1", "DELETE FROM records_history_g1 WHERE type = 'PayoutPaid'",
+		"UPDATE wallet_balances_g1 SET available = available + 1", "UPDATE records_payouts_g1 SET payment_position = NULL",
 	} {
 		if _, err := db.Exec(change); err != nil {
 			t.Fatal(err)
