@@ -1,13 +1,11 @@
 package wallet
 
 import (
-	"context"
-
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/projections"
 )
 
-// Categories that only Accruals returns, like domain.AdjustWriteOff.
+// Categories that only accruals have, like domain.AdjustWriteOff.
 const (
 	CategoryArrears        = "arrears"
 	CategoryArrearsCleared = "arrears_cleared"
@@ -48,18 +46,8 @@ func (w *writer) accrue(e *projections.Event, category string, m domain.Money, r
 		return err
 	}
 	w.accruals.Add(row)
+	w.unsummed = append(w.unsummed, daySum{dayKey{row.Merchant, row.Day, row.Currency, category, ""}, row.Amount})
 	return nil
-}
-
-// Accruals returns arrears and write-offs in the order of the log, as entries without a kind or
-// balances. It ignores the filter's payout, kinds and categories.
-func Accruals(ctx context.Context, db *projections.DB, f EntryFilter) (all []Entry, err error) {
-	f.Payout, f.Kinds, f.Categories = "", nil, nil
-	_, err = accrualList.Each(ctx, db, f.where(), func(e Entry) error {
-		all = append(all, e)
-		return nil
-	})
-	return all, err
 }
 
 // arrearsAfter is what the merchant owed after the accruals that f selects.

@@ -23,6 +23,8 @@ type writer struct {
 	rails      *projections.Table[usedRail, usedRail]
 	accruals   *projections.Log[Entry]
 	allBreaks  *projections.Table[breakKey, knownBreak]
+	days       *projections.Table[dayKey, daySum]
+	unsummed   []daySum // what the batch adds to days
 }
 
 func newWriter() *writer {
@@ -42,6 +44,7 @@ func newWriter() *writer {
 		books:    projections.NewLog(books, (*bookRow).fields),
 		rails: projections.NewTable(usedRails, (*usedRail).fields, usedRails.Key,
 			func(k usedRail) []any { return []any{k.merchant, k.rail} }),
+		days:     projections.NewTable(days, (*daySum).fields, days.Key, dayKey.args),
 		accruals: projections.NewLog(accruals, accrualFields),
 		allBreaks: projections.NewTable(allBreaks, (*knownBreak).fields, allBreaks.Key,
 			func(k breakKey) []any { return []any{k.merchant, k.id} }),
@@ -49,10 +52,11 @@ func newWriter() *writer {
 }
 
 func (w *writer) Caches() []projections.Cache {
-	return []projections.Cache{w.balances, w.entries, w.holds, w.arrears, w.calendar, w.shops, w.recoveries, w.breaks, w.breakLog, w.books, w.rails, w.accruals, w.allBreaks}
+	return []projections.Cache{w.balances, w.entries, w.holds, w.arrears, w.calendar, w.shops, w.recoveries, w.breaks, w.breakLog, w.books, w.rails, w.accruals, w.allBreaks, w.days}
 }
 
 func (w *writer) Apply(tx *projections.Tx, events []projections.Event) error {
+	w.unsummed = w.unsummed[:0]
 	for i := range events {
 		w.want(&events[i])
 	}
@@ -96,7 +100,7 @@ func (w *writer) Apply(tx *projections.Tx, events []projections.Event) error {
 			return err
 		}
 	}
-	return nil
+	return w.sumDays(tx)
 }
 
 func (w *writer) want(e *projections.Event) {
@@ -326,6 +330,9 @@ func (w *writer) move(e *projections.Event, of movement) error {
 	b.Available, b.Owed = max(left, 0), max(-left, 0)
 	b.Entries++
 	b.Revision, b.Position, b.EffectiveAt = e.Revision, int64(e.Position), projections.InstantOf(e.EffectiveAt)
+	if kind != Hold && kind != Release {
+		w.unsummed = append(w.unsummed, daySum{dayKey{k.merchant, day, k.currency, of.category, of.rail}, m.Minor})
+	}
 	w.entries.Add(Entry{
 		Position: b.Position, Merchant: k.merchant, Currency: k.currency, Kind: kind, Amount: m.Minor,
 		Available: b.Available, Held: b.Held, Payout: of.payout, Reference: of.reference,

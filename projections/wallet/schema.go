@@ -10,13 +10,14 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
 	"github.com/amends-ledger/amends/projections"
+	"github.com/amends-ledger/amends/projections/internal/packed"
 )
 
 // Name of the view.
 const Name = "wallet"
 
 // version of the tables; another one is built anew.
-const version = 13
+const version = 14
 
 // View describes the view.
 func View() *projections.View {
@@ -31,7 +32,7 @@ func View() *projections.View {
 			domain.ServiceClosed{}, domain.BreakOpened{}, domain.BreakClosed{},
 			domain.PayoutSubmitted{}, domain.StatementImported{}, domain.StatementSealed{},
 		),
-		Tables: []*projections.Schema{balances, entries, holds, arrears, merchants, shops, recoveries, openBreaks, breakEvents, books, usedRails, accruals, allBreaks},
+		Tables: []*projections.Schema{balances, entries, holds, arrears, merchants, shops, recoveries, openBreaks, breakEvents, books, usedRails, accruals, allBreaks, days},
 		New:    func() projections.Writer { return newWriter() },
 		Simple: func() projections.Evaluator { return newSimple() },
 	}
@@ -151,6 +152,11 @@ var entries = &projections.Schema{
 		{Name: "category", Type: projections.Text},
 		{Name: "rail", Type: projections.Text},
 		{Name: "bank_date", Type: projections.Text},
+	},
+	Packed: packed.Columns{
+		"recorded_at": {Like: "effective_at"},
+		"day":         {Date: true},
+		"category":    {OneOf: []string{CategoryHold, CategoryPaid}},
 	},
 	Key:     []string{"position"},
 	Found:   []string{"payout_no"},

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"maps"
+	"slices"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/clock/localday"
@@ -277,7 +278,21 @@ func (s *simple) Rows() map[string][]projections.Row {
 	for merchant, e := range s.recovered {
 		add("wallet_last_recovery", projections.Row{"merchant": merchant, "payout_no": e.Body.(domain.DisputeResolved).Payout, "revision": e.Revision})
 	}
+	out["wallet_days"] = sumsByDay(slices.Concat(out["wallet_entries"], s.accruals))
 	return out
+}
+
+func sumsByDay(booked []projections.Row) (rows []projections.Row) {
+	sums := map[[5]any]int64{}
+	for _, r := range booked {
+		if r["kind"] != "hold" && r["kind"] != "release" {
+			sums[[5]any{r["merchant"], r["day"], r["currency"], r["category"], cmp.Or(r["rail"], "")}] += r["amount"].(int64)
+		}
+	}
+	for k, amount := range sums {
+		rows = append(rows, projections.Row{"merchant": k[0], "day": k[1], "currency": k[2], "category": k[3], "rail": k[4], "amount": amount})
+	}
+	return rows
 }
 
 func (s *simple) arrears() map[string]projections.Row {

@@ -20,7 +20,7 @@ type booking struct {
 	order, reason string
 }
 
-// source yields bookings in log order, from the first one to the end of the period.
+// source yields bookings from the first one to the end of the period.
 type source func(each func(booking) error) (eventstore.Position, error)
 
 const (
@@ -31,9 +31,68 @@ const (
 	lookupTimeout = time.Minute
 )
 
-// Write streams the export to w, as of a position that the wallet and records views have reached.
-// It also reads the entries before the period, for opening balances and voucher numbers.
+// Write streams the export to w. A journal is as of a position that the wallet and records views
+// have reached; a trial balance is as of the wallet view's own position.
 func (q Request) Write(ctx context.Context, db *projections.DB, asOf eventstore.Position, w io.Writer) (export.Manifest, error) {
+	if q.What == TrialBalance {
+		return q.write(w, q.sums(ctx, db))
+	}
+	return q.write(w, q.entries(ctx, db, asOf))
+}
+
+// where selects rows of the wallet view from the first day to the end of the period.
+func (f Filter) where() (w projections.Where) {
+	w.Is("merchant", f.Merchant)
+	w.Is("currency", f.Currency)
+	if f.To != "" {
+		w.And("day < ?", f.To)
+	}
+	return w
+}
+
+// sums yields one booking for all that have the same accounts, before the period and in it.
+func (q Request) sums(ctx context.Context, db *projections.DB) source {
+	w := q.Filter.where()
+	query := "SELECT merchant, currency, category, rail, min(day), CAST(sum(amount) AS BIGINT) FROM wallet_days" + w.String() +
+		" GROUP BY merchant, currency, category, rail, day < ?"
+	fields := func(b *booking) []any {
+		return []any{&b.Merchant, &b.Currency, &b.Category, &b.Rail, &b.Day, &b.Amount}
+	}
+	return func(each func(booking) error) (asOf eventstore.Position, err error) {
+		err = db.Read(ctx, wallet.Name, func(r *projections.Reader) error {
+			asOf = r.AsOf
+			for b, err := range projections.Select(r, fields, query, append(w.Args, q.Filter.From)...) {
+				if err == nil {
+					err = each(b)
+				}
+				if err != nil {
+					return err
+				}
+			}
+			return nil
+		})
+		return asOf, err
+	}
+}
+
+// accruals returns arrears and write-offs in log order, as entries without a kind or balances.
+func (q Request) accruals(ctx context.Context, db *projections.DB, asOf eventstore.Position) (all []wallet.Entry, err error) {
+	w := q.Filter.where()
+	w.And("position <= ?", int64(asOf))
+	query := "SELECT merchant, position, category, currency, amount, reference, effective_at, utc_offset, day FROM wallet_accruals" + w.String() + " ORDER BY position"
+	fields := func(e *wallet.Entry) []any {
+		return []any{&e.Merchant, &e.Position, &e.Category, &e.Currency, &e.Amount, &e.Reference, &e.EffectiveAt, &e.UTCOffset, &e.Day}
+	}
+	err = db.Read(ctx, wallet.Name, func(r *projections.Reader) error {
+		all, err = projections.Collect(projections.Select(r, fields, query, w.Args...))
+		return err
+	})
+	return all, err
+}
+
+// entries yields every booking in log order. Those before the period give opening balances and
+// voucher numbers.
+func (q Request) entries(ctx context.Context, db *projections.DB, asOf eventstore.Position) source {
 	f := wallet.EntryFilter{
 		Merchant: q.Filter.Merchant, Currency: q.Filter.Currency, AsOf: asOf,
 		Kinds: []string{wallet.Credit, wallet.Debit, wallet.Pay, wallet.Retake, wallet.Return},
@@ -41,8 +100,8 @@ func (q Request) Write(ctx context.Context, db *projections.DB, asOf eventstore.
 	if q.Filter.To != "" {
 		f.LocalTo = projections.Local(q.Filter.To + midnight)
 	}
-	return q.write(w, func(each func(booking) error) (eventstore.Position, error) {
-		accruals, err := wallet.Accruals(ctx, db, f)
+	return func(each func(booking) error) (eventstore.Position, error) {
+		accruals, err := q.accruals(ctx, db, asOf)
 		if err != nil {
 			return 0, err
 		}
@@ -60,7 +119,7 @@ func (q Request) Write(ctx context.Context, db *projections.DB, asOf eventstore.
 			return 0, err
 		}
 		return asOf, q.describe(ctx, db, append(batch, accruals...), each)
-	})
+	}
 }
 
 // describe yields entries with their orders and reasons, where the export shows them.
@@ -72,7 +131,7 @@ func (q Request) describe(ctx context.Context, db *projections.DB, entries []wal
 		}
 	}
 	found := map[string]booking{}
-	if len(f.Payouts) > 0 && q.What == Journal && !q.ByDay && q.Options.Format.Name != Hledger {
+	if len(f.Payouts) > 0 && !q.ByDay && q.Options.Format.Name != Hledger {
 		ctx, cancel := context.WithTimeout(ctx, lookupTimeout)
 		defer cancel()
 		if _, err := records.EachBrief(ctx, db, f, func(r records.Record) error {
