@@ -20,7 +20,7 @@ import (
 // are some 150 ms, and 10 MB of memory.
 const DefaultBatch = 8_192
 
-// DefaultGather is the longest pause between two commits while readers may be waiting for them.
+// DefaultGather is the pause between two commits under load. It grows only if no reader is expected.
 const DefaultGather = 50 * time.Millisecond
 
 // A runner whose database or store fails tries again after 100 ms, then twice as

@@ -75,16 +75,15 @@ const (
 // pause returns the time from the commit of so many events to the next. It stays short where
 // readers are expected: they wait for the whole batch, and those of other nodes cannot end a pause.
 func (r *Runner) pause(events int) time.Duration {
-	limit := maxPause
 	switch {
 	case r.o.Gather != 0:
 		return r.o.Gather
 	case events <= quietBatch:
 		return 0
 	case r.db.dialect.shared || time.Since(time.Unix(0, r.waited.Load())) < readerMemory:
-		limit = DefaultGather
+		return DefaultGather
 	}
-	return min(time.Duration(events)*pausePerEvent, limit)
+	return min(max(time.Duration(events)*pausePerEvent, DefaultGather), maxPause)
 }
 
 // gather waits for an event and takes what else is there. If the last commit is

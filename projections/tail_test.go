@@ -15,7 +15,8 @@ func TestPauseFollowsLoad(t *testing.T) {
 		gather, want time.Duration
 	}{
 		{name: "lone payout", events: 4},
-		{name: "light load", events: 20, want: 20 * time.Millisecond},
+		{name: "light load", events: 20, want: DefaultGather},
+		{name: "growing load", events: 80, want: 80 * time.Millisecond},
 		{name: "heavy load", events: 5_000, want: maxPause},
 		{name: "after a reader", events: 5_000, reader: true, want: DefaultGather},
 		{name: "readers on other nodes", events: 5_000, dialect: postgresDialect, want: DefaultGather},
