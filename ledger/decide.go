@@ -71,7 +71,7 @@ func (lp *loop) decideOne(ctx context.Context, r *round, t *task) (answered bool
 	if t.dry || len(d.events) == 0 {
 		return lp.decline(ctx, r, t, nil)
 	}
-	if err := r.add(t); err != nil {
+	if err := r.add(lp.l, t); err != nil {
 		return lp.decline(ctx, r, t, err)
 	}
 	lp.changed(st)

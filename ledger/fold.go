@@ -16,6 +16,7 @@ type state struct {
 	stream string
 	m      *domain.Merchant
 	kept   kept
+	points recorder
 	weight int // records in memory, as the loop counted them
 	zone   *time.Location
 
@@ -212,6 +213,7 @@ func (l *Ledger) foldEvent(f *folder, st *state, rec *eventstore.Recorded) (err 
 			}
 		}
 	}
+	l.recordPoint(st, e)
 	domain.Apply(st.m, e, meta, rec.Revision)
 	if _, ok := e.(domain.MerchantRegistered); ok {
 		st.born = rec.Position

@@ -26,6 +26,8 @@ type harness struct {
 	idle  int // 0: the default
 	batch int // the same
 
+	points int64 // events between two points; the same
+
 	every     int // events behind a snapshot; 0: the default
 	snapBytes int // of snapshots in memory; the same
 }
@@ -56,7 +58,7 @@ func (h *harness) open() {
 	}
 	h.Ledger, err = Open(ctx, Options{
 		Store: h.store, Keys: h.keys, Snapshots: h.snaps, Codes: testCodes{}, Clock: testClock{},
-		FingerprintKey: []byte("a key of thirty-two bytes, or so"), Loops: 2, IdleRecords: h.idle, SnapshotEvery: h.every, batch: h.batch,
+		FingerprintKey: []byte("a key of thirty-two bytes, or so"), Loops: 2, IdleRecords: h.idle, SnapshotEvery: h.every, batch: h.batch, pointEvery: h.points,
 	})
 	if err != nil {
 		h.t.Fatal(err)

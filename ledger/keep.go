@@ -77,6 +77,7 @@ type keeping struct {
 	stream  string
 	snap    snapshot.Snapshot
 	changed *domain.Keeping
+	points  []snapshot.Record
 	rest    bool
 
 	mu   sync.Mutex // while it is put into the store
@@ -95,8 +96,9 @@ func (l *Ledger) beginKeep(st *state) *keeping {
 	if k.generation == 0 {
 		k.generation, k.place = l.o.Snapshots.NewGeneration(st.stream)
 	}
+	st.points.endPart(st.m.Rev)
 	k.next = &keeping{
-		stream: st.stream, changed: st.m.Keep(), rest: k.rest, done: make(chan struct{}),
+		stream: st.stream, changed: st.m.Keep(), points: st.points.ended, rest: k.rest, done: make(chan struct{}),
 		snap: snapshot.Snapshot{
 			Generation: k.generation, Revision: st.m.Rev, EventID: k.event, RecordedAt: k.recordedAt,
 			Open: k.open, Core: st.m.AppendCore(make([]byte, 0, k.core+k.core/4+512)),
@@ -121,6 +123,9 @@ func (k *keeping) write(s *snapshot.Store) {
 			k.snap.Open--
 		}
 		batch.Add(&snapshot.Record{Kind: r.Kind, ID: r.ID, Data: r.Data, Open: r.Open, WasOpen: r.WasOpen})
+	}
+	for i := range k.points {
+		batch.Add(&k.points[i])
 	}
 	k.snap.Rest = k.rest
 	k.mu.Lock()
@@ -160,6 +165,7 @@ func (l *Ledger) endKeep(st *state) error {
 		return next.err
 	}
 	st.m.EndKeep()
+	st.points.ended = append([]snapshot.Record(nil), st.points.ended[len(next.points):]...)
 	k := &st.kept
 	k.next, k.revision, k.open, k.rest, k.core = nil, next.snap.Revision, next.snap.Open, next.rest, len(next.snap.Core)
 	k.retire = st.m.Idle() - l.o.IdleRecords

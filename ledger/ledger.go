@@ -104,6 +104,8 @@ type Options struct {
 	Yield func()
 
 	batch int // of commands at once, default maxBatch; tests have less
+
+	pointEvery int64 // 0 but in tests
 }
 
 const (

@@ -1,157 +1,159 @@
 package ledger
 
 import (
+	"cmp"
 	"context"
 	"encoding/binary"
 	"errors"
-	"fmt"
+	"slices"
+	"strconv"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/ledger/snapshot"
 )
 
-// point is being made while the events behind it are folded: a record is written down
-// before the first of them that reads or changes it.
-type point struct {
-	since   int64
-	core    []byte
-	records []byte
+// A point has what it takes to fold the next pointEvery events of a stream: the state's core, and
+// each record as it was before the first of them read or changed it. Whoever folds a stream records
+// its points, and stores them with its snapshots. A snapshot therefore has all points up to its
+// revision, and they are valid if it is.
+//
+// Snapshots cut a point into parts. A part is a record named by its first revision. It has its last
+// revision in 8 bytes, the length and bytes of the core (empty except in the first part), and records
+// as Merchant.AppendRecord writes them.
+const (
+	// pointEvery weighs the events that a replay folds against disk: each point copies the open
+	// payouts and the returning customers.
+	pointEvery = 16 * PastEvery
+	partKind   = "point"
+	partHeader = 8
+)
+
+func partName(first int64) string { return strconv.FormatInt(first, 10) }
+
+func (l *Ledger) pointEvery() int64 { return cmp.Or(l.o.pointEvery, pointEvery) }
+
+// recorder has the points of a state that are not in its snapshot yet.
+type recorder struct {
+	ended   []snapshot.Record
+	part    []byte // in progress; empty if there is none
+	first   int64  // revision of part
 	seen    map[domain.ColdKey]bool
+	hasOpen bool // all open payouts are among seen
 }
 
-func (pt *point) begin(m *domain.Merchant, open map[string]bool) {
-	pt.since, pt.core, pt.records = m.Rev+1, m.AppendCore(pt.core[:0]), pt.records[:0]
-	clear(pt.seen)
-	if len(open) <= PastOpen {
-		for no := range open {
-			pt.see(m, domain.ColdKey{Kind: domain.ColdPayout, ID: no})
-		}
+// recordPoint must precede applying e to the state.
+func (l *Ledger) recordPoint(st *state, e domain.Event) {
+	r, m, every := &st.points, st.m, l.pointEvery()
+	if m.Rev+1 < every { // folded from the first event
+		return
+	}
+	var core []byte
+	if (m.Rev+1)%every == 0 {
+		r.endPart(m.Rev)
+		clear(r.seen)
+		core, r.hasOpen = m.AppendCore(nil), false
+	}
+	if len(r.part) == 0 {
+		r.first, r.part = m.Rev+1, append(binary.AppendUvarint(make([]byte, partHeader), uint64(len(core))), core...)
+	}
+	if !r.hasOpen && m.OpenPayouts <= PastOpen {
+		r.addOpen(m)
+	}
+	if l.addAffected(st, e) != nil {
+		r.part = nil // a command must not fail for this: Past notices the gap, and folds the stream itself
 	}
 }
 
-func (pt *point) see(m *domain.Merchant, k domain.ColdKey) {
-	if !pt.seen[k] {
-		pt.seen[k] = true
-		pt.records, _ = m.AppendRecord(pt.records, k) // one that is not there yet is made by the events
-	}
-}
-
-func (pt *point) put(s *snapshot.Store, st *state) error {
-	if pt.since == 0 || st.m.Rev < pt.since {
-		return nil
-	}
-	if s.Ready() != nil {
-		if err := s.Flush(); err != nil {
-			return err
-		}
-	}
-	body := append(binary.AppendUvarint(make([]byte, 0, len(pt.core)+len(pt.records)+8), uint64(len(pt.core))), pt.core...)
-	name := pointName(st.stream, pt.since)
-	return s.Put(name, snapshot.Snapshot{
-		Generation: 1, Revision: st.m.Rev, EventID: st.kept.event, RecordedAt: st.kept.recordedAt, Core: append(body, pt.records...),
-	}, nil)
-}
-
-// build makes the points that a stream lacks, up to its last event.
-func (p *Past) build(ctx context.Context, stream string) error {
-	turn := &p.turns[shardOf(stream)%uint32(len(p.turns))]
-	turn.Lock()
-	defer turn.Unlock()
-	head, err := p.l.o.Store.Head(ctx, stream)
-	if err != nil {
+// addAffected adds the records that an event reads or changes.
+func (l *Ledger) addAffected(st *state, e domain.Event) error {
+	var room [8]domain.ColdKey
+	// Payouts come first, because they name their order and customer.
+	payouts := slices.DeleteFunc(st.m.AppendAffected(room[:0], e), func(k domain.ColdKey) bool { return k.Kind != domain.ColdPayout })
+	if err := l.recall(st, payouts); err != nil {
 		return err
 	}
-	for try := 0; ; try++ {
-		st, err := p.l.fromSnapshot(ctx, stream)
-		if err == nil {
-			err = p.buildTail(ctx, st, head)
-		}
-		if !errors.Is(err, snapshot.ErrDamaged) || try == maxTries {
-			if err == nil {
-				p.known.Store(stream, st.m.Rev)
-			}
-			return err
-		}
-		if err := p.l.o.Snapshots.Drop(stream); err != nil {
-			return err
-		}
+	unseen := slices.DeleteFunc(appendRead(st.m.AppendAffected(room[:0], e), e), func(k domain.ColdKey) bool { return st.points.seen[k] })
+	if err := l.recall(st, unseen); err != nil {
+		return err
 	}
+	for _, k := range unseen {
+		st.points.add(st.m, k)
+	}
+	return nil
 }
 
-// buildTail folds the events behind a state that stands at a point, as foldTail does, and
-// makes points on the way. A state is kept at points alone, so that the next time begins
-// at one.
-func (p *Past) buildTail(ctx context.Context, st *state, head int64) error {
-	f := folders.Get().(*folder)
-	defer folders.Put(f)
-	pt := &point{seen: map[domain.ColdKey]bool{}}
-	open := map[string]bool{}
-	for no, payout := range st.m.Payouts {
-		if payout.IsOpen() {
-			open[no] = true
+func (r *recorder) add(m *domain.Merchant, k domain.ColdKey) {
+	if r.seen == nil {
+		r.seen = map[domain.ColdKey]bool{}
+	}
+	r.seen[k] = true
+	r.part, _ = m.AppendRecord(r.part, k) // one that does not exist yet is created by the events
+}
+
+func (r *recorder) addOpen(m *domain.Merchant) {
+	var open []string
+	for no, payout := range m.Payouts {
+		if payout.IsOpen() && !r.seen[domain.ColdKey{Kind: domain.ColdPayout, ID: no}] {
+			open = append(open, no)
 		}
 	}
-	checked := st.m.Rev < 0
-	for rec, err := range p.l.o.Store.ReadStream(ctx, st.stream, max(st.m.Rev, 0), eventstore.ReadOptions{}) {
+	slices.Sort(open) // a simulation must write the same files each time
+	for _, no := range open {
+		r.add(m, domain.ColdKey{Kind: domain.ColdPayout, ID: no})
+	}
+	r.hasOpen = true
+}
+
+// parts returns the ended parts and a copy of the one in progress, which reaches up to last.
+func (r *recorder) parts(last int64) []snapshot.Record {
+	if len(r.part) == 0 {
+		return r.ended
+	}
+	binary.LittleEndian.PutUint64(r.part, uint64(last))
+	return append(slices.Clip(r.ended), snapshot.Record{Kind: partKind, ID: partName(r.first), Data: slices.Clone(r.part)})
+}
+
+func (r *recorder) endPart(last int64) { r.ended, r.part = r.parts(last), nil }
+
+// newFolding returns a ledger without loops, which only folds streams into snapshots.
+func newFolding(store eventstore.Store, snapshots *snapshot.Store) *Ledger {
+	return &Ledger{o: Options{Store: store, Snapshots: snapshots, IdleRecords: pastIdle, SnapshotEvery: DefaultSnapshotEvery}}
+}
+
+// snapshotOf brings a stream's snapshot up to date.
+func (l *Ledger) snapshotOf(ctx context.Context, stream string) (*state, error) {
+	st, err := l.fold(ctx, stream)
+	if err != nil || st.tail() == 0 {
+		return st, err
+	}
+	if l.o.Snapshots.Ready() != nil {
+		if err := l.o.Snapshots.Flush(); err != nil {
+			return nil, err
+		}
+	}
+	return st, l.keep(st)
+}
+
+// BuildSnapshots takes a snapshot of each merchant with a long stream, so that neither its first
+// command nor its first replay has to fold it. No ledger may use the snapshots meanwhile.
+func BuildSnapshots(ctx context.Context, store eventstore.Store, snapshots *snapshot.Store) (failed error) {
+	streams := []string{domain.UnroutedStream}
+	for e, err := range store.ReadAll(ctx, 0, eventstore.Filter{Types: []string{domain.TypeName(domain.MerchantRegistered{})}}, 0) {
 		if err != nil {
 			return err
 		}
-		if !checked {
-			if rec.ID != st.kept.event || !rec.RecordedAt.Equal(st.kept.recordedAt) {
-				return fmt.Errorf("history snapshots of %s belong to another log: %w", st.stream, snapshot.ErrDamaged)
-			}
-			checked = true
-			continue
-		}
-		if rec.Revision%p.every == 0 {
-			if err := pt.put(p.l.o.Snapshots, st); err != nil {
-				return err
-			}
-			if st.m.Marked() >= pastIdle || rec.Revision+p.every > head && st.tail() >= p.every {
-				if err := p.l.keep(st); err != nil {
-					return err
-				}
-			}
-			pt.begin(st.m, open)
-		}
-		if err := p.buildEvent(f, st, pt, open, &rec); err != nil {
-			return err
-		}
+		streams = append(streams, e.Stream)
 	}
-	if !checked {
-		return fmt.Errorf("history snapshots of %s are ahead of the log: %w", st.stream, snapshot.ErrDamaged)
-	}
-	return pt.put(p.l.o.Snapshots, st)
-}
-
-func (p *Past) buildEvent(f *folder, st *state, pt *point, open map[string]bool, rec *eventstore.Recorded) error {
-	e, meta, err := f.decode(st.m, rec)
-	if err != nil {
-		return err
-	}
-	for range 2 { // again for what only the payout tells
-		f.keys = appendRead(st.m.AppendAffected(f.keys[:0], e), e)
-		if err := p.l.recall(st, f.keys); err != nil {
-			return err
+	l := newFolding(store, snapshots)
+	for _, stream := range streams {
+		head, err := store.Head(ctx, stream)
+		if err == nil && head >= pointEvery {
+			_, err = l.snapshotOf(ctx, stream)
 		}
+		failed = cmp.Or(failed, err)
 	}
-	for _, k := range f.keys {
-		pt.see(st.m, k)
-	}
-	domain.Apply(st.m, e, meta, rec.Revision)
-	st.change(e, rec.ID, rec.RecordedAt)
-	for _, k := range f.keys {
-		if k.Kind != domain.ColdPayout {
-			continue
-		}
-		if payout := st.m.Payouts[k.ID]; payout != nil && payout.IsOpen() {
-			open[k.ID] = true
-		} else {
-			delete(open, k.ID)
-		}
-	}
-	return nil
+	return errors.Join(failed, snapshots.Flush())
 }
 
 // appendRead appends what somebody reads who looks at how an event came about, besides what it

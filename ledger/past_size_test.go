@@ -2,115 +2,138 @@ package ledger
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"iter"
 	"math/rand/v2"
 	"os"
 	"slices"
 	"strconv"
+	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/amends-ledger/amends/audit/replay"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/eventstore/segment"
 	"github.com/amends-ledger/amends/internal/vfs"
-	"github.com/amends-ledger/amends/ledger/keyindex"
-	"github.com/amends-ledger/amends/ledger/snapshot"
 )
 
-// The history of a payout folds a bounded number of events while its merchant's stream grows
-// tenfold.
+// The first history of a payout reads a bounded number of events while its merchant's stream grows
+// tenfold, after a load and after a restore.
 func TestPastOfManyEvents(t *testing.T) {
 	if testing.Short() {
 		t.Skip("SKIPPED: with -short there are no many events")
 	}
-	grow := growingPast(t)
-	for _, size := range []int{manyEvents() / 10, manyEvents()} {
-		history := grow(size)
-		for range 500 {
-			if folded, _ := history(); folded > 4*PastEvery {
-				t.Fatalf("a history among %d events folds %d", size, folded)
+	h, log := countingHarness(t)
+	stream, payouts, most := domain.MerchantStream("m"), 0, map[string]int64{}
+	for _, size := range []int64{manyEvents() / 10, manyEvents()} {
+		for h.head(stream) < size {
+			payouts = h.manyPayouts(payouts, 128)
+		}
+		// The worst case: just before the last point.
+		no, revisions := somePayout(t, h.store, stream, size/pointEvery*pointEvery-500)
+		for _, after := range []string{"load", "restore"} {
+			if after == "restore" {
+				h.restore()
 			}
+			log.read.Store(0)
+			tellPaid(t, h.past(), no, revisions)
+			read := log.read.Load()
+			t.Logf("%d events, after a %s: %d read", size, after, read)
+			if most[after] == 0 {
+				most[after] = 2 * read
+			}
+			if read == 0 || read > min(most[after], pointEvery+PastEvery) {
+				t.Errorf("after a %s, the first history among %d events reads %d", after, size, read)
+			}
+		}
+	}
+}
+
+// readCounter counts the events that are read from streams.
+type readCounter struct {
+	eventstore.Store
+	read atomic.Int64
+}
+
+func (c *readCounter) ReadStream(ctx context.Context, stream string, from int64, o eventstore.ReadOptions) iter.Seq2[eventstore.Recorded, error] {
+	return func(yield func(eventstore.Recorded, error) bool) {
+		for e, err := range c.Store.ReadStream(ctx, stream, from, o) {
+			if c.read.Add(1); !yield(e, err) {
+				return
+			}
+		}
+	}
+}
+
+func countingHarness(t testing.TB) (*harness, *readCounter) {
+	log := &readCounter{}
+	h := &harness{t: t, fs: vfs.NewMem(), wrap: func(s eventstore.Store) eventstore.Store { log.Store = s; return log }}
+	h.open()
+	t.Cleanup(h.shut)
+	h.merchant("m", 9_000_000_000_00, 1_000_00)
+	return h, log
+}
+
+// past returns a new Past, without files, that follows the ledger.
+func (h *harness) past() *Past {
+	p := NewPast(h.store, vfs.NewMem(), "/past")
+	p.l.o.pointEvery = h.points
+	p.Follow(h.Ledger)
+	h.t.Cleanup(func() { _ = p.Close() })
+	return p
+}
+
+// restore restarts the ledger with only the snapshot of merchant m that a restore builds.
+func (h *harness) restore() {
+	h.reopen()
+	if err := errors.Join(h.snaps.Drop(domain.MerchantStream("m")), BuildSnapshots(h.t.Context(), h.store, h.snaps)); err != nil {
+		h.t.Fatal(err)
+	}
+	h.reopen()
+}
+
+func tellPaid(t testing.TB, past *Past, no string, revisions []int64) {
+	t.Helper()
+	teller := replay.NewTeller(no, replay.Options{})
+	if err := past.Visit(t.Context(), domain.MerchantStream("m"), revisions, teller.Fold); err != nil {
+		t.Fatal(err)
+	}
+	story, err := teller.Story()
+	if err != nil || story.State != domain.Paid || len(story.Steps) != len(revisions) {
+		t.Fatalf("%s: %+v, %v", no, story, err)
+	}
+	for _, step := range story.Steps {
+		if want := step.Revision / PastEvery * PastEvery; step.Since != want {
+			t.Errorf("revision %d is since %d, want %d", step.Revision, step.Since, want)
 		}
 	}
 }
 
 // BenchmarkPastOfManyEvents is the latency of a payout's history in a long stream.
 func BenchmarkPastOfManyEvents(b *testing.B) {
-	history := growingPast(b)(manyEvents())
+	h, _ := countingHarness(b)
+	stream, past, random := domain.MerchantStream("m"), h.past(), rand.New(rand.NewPCG(1, 1))
+	for n := 0; h.head(stream) < manyEvents(); {
+		n = h.manyPayouts(n, 1000)
+	}
 	var latencies []time.Duration
 	for b.Loop() {
-		_, took := history()
-		latencies = append(latencies, took)
+		no, revisions := somePayout(b, h.store, stream, random.Int64N(manyEvents()-10))
+		began := time.Now()
+		tellPaid(b, past, no, revisions)
+		latencies = append(latencies, time.Since(began))
 	}
 	slices.Sort(latencies)
 	b.ReportMetric(latencies[len(latencies)/2].Seconds()*1000, "median-ms")
 	b.ReportMetric(latencies[len(latencies)*99/100].Seconds()*1000, "p99-ms")
 }
 
-// manyEvents is the length of a long stream: ten million with AMENDS_TORTURE=1.
-func manyEvents() int {
+// manyEvents is the length of a long stream: a million with AMENDS_TORTURE=1.
+func manyEvents() int64 {
 	share, _ := strconv.ParseFloat(os.Getenv("AMENDS_TORTURE"), 64) // unset is 0
-	return max(40_000, int(10_000_000*share))
-}
-
-// historyFunc reads the history of a random payout.
-type historyFunc func() (folded int, took time.Duration)
-
-// growingPast opens a ledger with one merchant. grow extends its stream to a number of events.
-func growingPast(t testing.TB) (grow func(size int) historyFunc) {
-	ctx, dir := context.Background(), t.TempDir()
-	must := func(err error) {
-		t.Helper()
-		if err != nil {
-			t.Fatal(err)
-		}
-	}
-	store, err := segment.Open(ctx, segment.Options{Dir: dir + "/log"})
-	must(err)
-	keys, err := keyindex.Open(keyindex.Options{FS: vfs.OS, Dir: dir + "/keys"})
-	must(err)
-	snaps, err := snapshot.Open(snapshot.Options{FS: vfs.OS, Dir: dir + "/snapshots", Shape: domain.Shape()})
-	must(err)
-	l, err := Open(ctx, Options{
-		Store: store, Keys: keys, Snapshots: snaps, Codes: testCodes{}, Clock: testClock{}, FingerprintKey: []byte("a key of thirty-two bytes, or so"),
-	})
-	must(err)
-	h := &harness{t: t, store: store, Ledger: l}
-	h.merchant("m", 9_000_000_000_00, 1_000_00)
-	past := NewPast(store, vfs.OS, dir+"/past")
-	t.Cleanup(func() {
-		for _, close := range []func() error{past.Close, l.Close, snaps.Close, keys.Close, store.Close} {
-			must(close())
-		}
-	})
-
-	stream := domain.MerchantStream("m")
-	random := rand.New(rand.NewPCG(1, 1))
-	n := 0
-	return func(size int) historyFunc {
-		for h.head(stream) < int64(size) {
-			n = h.manyPayouts(n, min(1000, size))
-		}
-		must(past.open())
-		must(past.build(ctx, stream))
-		return func() (folded int, took time.Duration) {
-			no, revisions := somePayout(t, store, stream, random.Int64N(int64(size)-10))
-			began := time.Now()
-			teller := replay.NewTeller(no, replay.Options{})
-			must(past.Visit(ctx, stream, revisions, func(m *domain.Merchant, since int64, e *eventstore.Recorded) error {
-				folded++
-				return teller.Fold(m, since, e)
-			}))
-			story, err := teller.Story()
-			must(err)
-			if story.State != domain.Paid || len(story.Steps) != len(revisions) {
-				t.Fatalf("%s is %s after %d steps", no, story.State, len(story.Steps))
-			}
-			return folded, time.Since(began)
-		}
-	}
+	return max(20*pointEvery, int64(1_000_000*share))
 }
 
 // manyPayouts pays n payouts behind those that there are, a thousand at a time on their way:

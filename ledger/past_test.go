@@ -2,6 +2,8 @@ package ledger
 
 import (
 	"encoding/json"
+	"errors"
+	"fmt"
 	"maps"
 	"math/rand/v2"
 	"slices"
@@ -14,6 +16,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/vfs"
+	"github.com/amends-ledger/amends/ledger/snapshot"
 	"github.com/amends-ledger/amends/projections/projtest"
 )
 
@@ -31,7 +34,7 @@ func TestPast(t *testing.T) {
 	open := func(store eventstore.Store) *Past {
 		t.Helper()
 		p := NewPast(store, fs, "/past")
-		p.every, p.l.o.IdleRecords = 16, 8 // so that records leave memory all the time
+		p.l.o.pointEvery, p.l.o.IdleRecords = 16, 8 // so that records leave memory all the time
 		return p
 	}
 	p := open(log)
@@ -62,6 +65,64 @@ func TestPast(t *testing.T) {
 	p = open(other)
 	for _, m := range again.Merchants() {
 		comparePast(t, p, other, domain.MerchantStream(m.ID), random)
+	}
+}
+
+// The points that a working ledger records give what a fold of the whole stream gives, whether
+// they are in memory or stored, and wherever snapshots and restarts cut them.
+func TestPastOfLedger(t *testing.T) {
+	h := &harness{t: t, fs: vfs.NewMem(), points: 64, idle: 8, every: 20}
+	h.open()
+	t.Cleanup(h.shut)
+	h.merchant("m", 9_000_000_00, 1_000_00)
+	stream, random, n := domain.MerchantStream("m"), rand.New(rand.NewPCG(3, 1)), 0
+	for round := range 8 {
+		n = h.manyPayouts(n, 5+random.IntN(20))
+		h.do(payout("m", fmt.Sprint("open", round), 100))
+		if round%2 == 0 {
+			h.reopen()
+		}
+		refused := payout("m", fmt.Sprint("refused", round), 9_000_000_00) // reads records without changing them
+		c := refused.Command.(domain.RequestPayout)
+		c.OrderNo, c.Customer = "o0", &domain.Subject{Pseudonym: "c0"}
+		refused.Command = c
+		if receipt, err := h.Do(t.Context(), refused); err != nil || receipt.Refusal() == nil {
+			t.Fatalf("not refused: %v", err)
+		}
+		p := h.past()
+		if comparePast(t, p, h.store, stream, random); p.l.o.Snapshots != nil {
+			t.Fatalf("round %d: the past folded the stream itself", round)
+		}
+	}
+
+	h.reopen()
+	snap, _, _, err := h.snaps.Load(stream)
+	if err == nil {
+		err = h.snaps.Put(stream, snap, []snapshot.Record{{Kind: partKind, ID: partName(256), Data: []byte("damaged point")}})
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	p := h.past()
+	if comparePast(t, p, h.store, stream, random); p.l.o.Snapshots == nil {
+		t.Error("a damaged point was not replaced")
+	}
+}
+
+func TestReleasedPointsAreDeleted(t *testing.T) {
+	h := newHarness(t)
+	old, err := snapshot.Open(snapshot.Options{FS: h.fs, Dir: "/past/points", Shape: domain.Shape() + 1})
+	if err == nil {
+		err = errors.Join(old.Put("a point", snapshot.Snapshot{Generation: 1}, nil), old.Close())
+	}
+	if files, _ := h.fs.List("/past/points"); err != nil || len(files) == 0 {
+		t.Fatalf("nothing was written: %v", err)
+	}
+	p := NewPast(h.store, h.fs, "/past")
+	defer p.Close()
+	p.Follow(h.Ledger)
+	if files, err := h.fs.List("/past/points"); err != nil || len(files) > 0 {
+		t.Errorf("%v are left: %v", files, err)
 	}
 }
 

@@ -67,7 +67,7 @@ func (r *round) empty() bool { return len(r.tasks)+len(r.idle)+len(r.again) == 0
 
 // add encodes t's events as the next write of its stream and folds them into the
 // state, where the next task of the stream finds them.
-func (r *round) add(t *task) error {
+func (r *round) add(l *Ledger, t *task) error {
 	d := &t.decided
 	begin := len(r.events)
 	for n, e := range d.events {
@@ -86,6 +86,7 @@ func (r *round) add(t *task) error {
 		Follows: d.st.round == r.number,
 	})
 	for n, e := range d.events {
+		l.recordPoint(d.st, e)
 		domain.Apply(d.st.m, e, d.meta, d.first+int64(n))
 		if _, ok := e.(domain.MerchantRegistered); ok {
 			d.st.born = unsettled

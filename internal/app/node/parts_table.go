@@ -130,9 +130,9 @@ func (h Home) Parts() []Part {
 
 		{Name: historyFile, Class: Derived, About: "the ledger's identity and epoch, and the newest event that this node has seen, to detect a rollback"},
 		{Name: rel.Merkle(), Class: Derived, About: "the Merkle tree over the log", positional: true, Check: "Merkle tree", Verify: verifyMerkle, Repair: rebuild},
-		{Name: rel.Snapshots(), Class: Derived, About: "folded states of merchants", positional: true, Check: "snapshots", Verify: verifySnapshots, Repair: rebuild},
+		{Name: rel.Snapshots(), Class: Derived, About: "folded states of merchants, now and at earlier times", positional: true, Check: "snapshots", Verify: verifySnapshots, Repair: rebuild},
 		{Name: rel.Keys(), Class: Derived, About: "the index of idempotency keys", positional: true, Check: "key index"},
-		{Name: "past", Class: Derived, About: "folded states at earlier times"},
+		{Name: "past", Class: Derived, About: "working files of replays"},
 		{Name: rel.Views(), Class: Derived, About: "the views that listings read", Check: "views"},
 		{Name: rel.cursorFile("sms"), Class: Derived, About: "open work of the SMS dispatcher", positional: true, Check: "cursors"},
 		{Name: rel.cursorFile("rails"), Class: Derived, About: "open work of the payout dispatcher", positional: true, Check: "cursors"},

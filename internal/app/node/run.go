@@ -320,6 +320,7 @@ func (m *Node) openLedger(ctx context.Context, p Place, fingerprint []byte, code
 	}
 	m.Closing.Add("ledger", m.Ledger.Close)
 	m.Past = ledger.NewPast(m.Store, p.Snaps.FS, filepath.Join(filepath.Dir(p.Snaps.Dir), "past"))
+	m.Past.Follow(m.Ledger)
 	m.Closing.Add("past", m.Past.Close)
 	return nil
 }

@@ -169,7 +169,6 @@ func (o *Options) assemble(ctx context.Context, s *Service, p *parts) (http.Hand
 	if len(m.Funds(h).Accounts) > 0 {
 		m.StartOne("funds check", m.AfterRecovery(m.Funds(h).Run))
 	}
-	m.Start("past", func(ctx context.Context) error { return m.Past.Run(ctx, m.Ledger) })
 	context.AfterFunc(ctx, server.Drain) // feeds last for minutes; an orderly end does not wait for them
 	door := forwarding(m.Members, tokens, peerPatience, p.watch.HTTP(server))
 	if o.Front == nil {
