@@ -13,9 +13,12 @@ import (
 	"github.com/amends-ledger/amends/api/totp"
 	"github.com/amends-ledger/amends/audit"
 	"github.com/amends-ledger/amends/backup"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/storage/lite"
+	"github.com/amends-ledger/amends/ledger"
+	"github.com/amends-ledger/amends/ledger/snapshot"
 	"github.com/amends-ledger/amends/vault"
 )
 
@@ -57,6 +60,39 @@ func TestOriginalRejectsTokensOfRestoredCopy(t *testing.T) {
 		}
 		must(t, 0, "token", "keys", "rotate", "--home", string(original))
 		check(t, os.Remove(restored.IdentityFile()), node.CopyPlain(original.IdentityFile(), restored.IdentityFile()))
+	}
+}
+
+func TestRestoreBuildsSnapshots(t *testing.T) {
+	t.Parallel()
+	h, restored, dest := shopAt(t), node.Home(filepath.Join(t.TempDir(), "restored")), t.TempDir()
+	at, err := time.Parse(time.RFC3339, morning)
+	check(t, err)
+	m, err := h.Open(t.Context(), node.Options{Clock: clock.NewManual(at)})
+	check(t, err)
+	var last ledger.Receipt
+	for batch := range 9 { // more events than a replay folds
+		credits := make([]ledger.Request, 500)
+		for i := range credits {
+			key := fmt.Sprint(batch, "-", i)
+			credits[i] = ledger.Request{
+				Merchant: "m1", Key: key, Actor: domain.Actor{Role: domain.RolePlatform},
+				Command: domain.CreditWallet{Money: domain.Money{Minor: 1, Currency: "CNY"}, Reference: key},
+			}
+		}
+		for _, result := range m.Ledger.DoBatch(t.Context(), credits) {
+			check(t, result.Err)
+			last = result.Receipt
+		}
+	}
+	check(t, m.Close())
+	must(t, 0, "backup", dest, "--with-secrets", "--home", string(h))
+	must(t, 0, "restore", dest, "--home", string(restored))
+	snapshots, err := snapshot.Open(snapshot.Options{Dir: restored.Snapshots(), Shape: domain.Shape()})
+	check(t, err)
+	defer snapshots.Close()
+	if got, _, _, err := snapshots.Load(domain.MerchantStream("m1")); err != nil || got.Revision < last.Last {
+		t.Errorf("the snapshot is at revision %d, want %d: %v", got.Revision, last.Last, err)
 	}
 }
 

@@ -372,5 +372,8 @@ func (r *restorer) check(ctx context.Context, h node.Home) (made restored, err e
 	if made.recovering, err = node.StartRecovery(ctx, store, last.RecordedAt, r.a.Now(), h, r.home); err != nil {
 		return made, err
 	}
-	return made, c.Tree().Sync()
+	if err := h.BuildSnapshots(ctx, store); err != nil && ctx.Err() == nil {
+		r.a.Note("! cannot build snapshots, so each merchant's first request will: %v", err)
+	}
+	return made, errors.Join(ctx.Err(), c.Tree().Sync())
 }
