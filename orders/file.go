@@ -3,7 +3,6 @@ package orders
 import (
 	"context"
 	"database/sql"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"path/filepath"
@@ -81,7 +80,7 @@ func (f *sqliteTable) ready() (err error) {
 		return err
 	}
 	f.some.Store(some)
-	f.find, err = f.db.Prepare(`SELECT merchant, facts, sum FROM orders
+	f.find, err = f.db.Prepare(`SELECT * FROM orders
 		WHERE order_no = ? AND merchant IN ('', ?) ORDER BY merchant DESC LIMIT 1`)
 	return err
 }
@@ -103,33 +102,19 @@ func (f *File) Order(ctx context.Context, merchant, orderNo string) (*domain.Ord
 }
 
 func (f *sqliteTable) order(ctx context.Context, merchant, orderNo string) (*record, error) {
-	var owner, text string
-	var sum int64
 	if !f.some.Load() {
 		return nil, nil
 	}
-	row := f.find.QueryRowContext(ctx, orderNo, merchant)
-	switch err := row.Scan(&owner, &text, &sum); {
+	var r row
+	switch err := f.find.QueryRowContext(ctx, orderNo, merchant).Scan(r.fields()...); {
 	case errors.Is(err, sql.ErrNoRows):
 		return nil, nil
 	case err != nil:
 		return nil, fmt.Errorf("look up order %s: %w", orderNo, err)
 	}
-	facts, err := readRow(orderNo, owner, text, sum)
+	facts, err := r.record()
 	if err != nil {
 		return nil, fmt.Errorf("read order %s: %w", orderNo, err)
 	}
 	return facts, nil
-}
-
-// readRow reads the facts of a row that is as it was stored.
-func readRow(orderNo, merchant, text string, sum int64) (*record, error) {
-	if err := checkRow(orderNo, merchant, text, sum); err != nil {
-		return nil, err
-	}
-	var facts record
-	if err := json.Unmarshal([]byte(text), &facts); err != nil {
-		return nil, err
-	}
-	return &facts, nil
 }

@@ -9,8 +9,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 )
 
-// A table of the first release, which had no checksums, opens, is read, and gets a
-// checksum with each order that is stored from then on.
+// A table of the first release, which had no checksums, opens and is read.
 func TestFirstReleaseOpens(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "orders.db")
 	old, err := sql.Open("sqlite", "file:"+path)
@@ -61,7 +60,7 @@ func TestDamagedOrder(t *testing.T) {
 	if _, err := f.Put(t.Context(), "m", domain.OrderFacts{ID: "o1", Total: domain.Money{Minor: 300, Currency: "CNY"}}); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := f.kept.(*sqliteTable).db.Exec(`UPDATE orders SET facts = replace(facts, '3.00', '9.00')`); err != nil {
+	if _, err := f.kept.(*sqliteTable).db.Exec(`UPDATE orders SET total = 900`); err != nil {
 		t.Fatal(err)
 	}
 	if o, err := f.Order(t.Context(), "m", "o1"); err == nil || !strings.Contains(err.Error(), "checksum mismatch") {

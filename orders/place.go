@@ -12,7 +12,7 @@ import (
 type entry struct {
 	merchant string
 	facts    *record // nil: damaged
-	text     string  // of the stored row, if that is intact and has a checksum
+	text     string  // of a JSON row, if that is intact and has a checksum
 }
 
 // storedEntry is the entry of a row. A damaged one has no facts, and is replaced.

@@ -1,65 +1,121 @@
 package orders
 
 import (
+	"context"
 	"database/sql"
-	"errors"
 	"fmt"
-	"hash/crc32"
 )
 
-// The facts are kept as JSON: they go into events as they are.
-const schema = `(
-	order_no TEXT NOT NULL,
-	merchant TEXT NOT NULL, -- '' is anybody's
-	facts    TEXT NOT NULL,
-	sum      INTEGER NOT NULL DEFAULT 0, -- see checksum; 0: stored by the first release, which had none
+// schema is the table of a file. A fact that is not known is an empty string.
+const schema = `CREATE TABLE IF NOT EXISTS orders (
+	order_no        TEXT NOT NULL,
+	merchant        TEXT NOT NULL, -- '' is anybody's
+	customer        TEXT NOT NULL,
+	payee           TEXT NOT NULL,
+	state           TEXT NOT NULL,
+	version         TEXT NOT NULL,
+	item            TEXT NOT NULL,
+	currency        TEXT NOT NULL,
+	total           INTEGER NOT NULL, -- minor units
+	refund_currency TEXT NOT NULL,
+	refunded        INTEGER NOT NULL,
+	placed          INTEGER NOT NULL, -- Unix microseconds: a short sort key for the indexes
+	placed_at       TEXT NOT NULL,    -- RFC 3339, as the next three: events get offset and precision unchanged
+	completed_at    TEXT NOT NULL,
+	changed_at      TEXT NOT NULL,
+	fetched_at      TEXT NOT NULL,
+	rare            TEXT NOT NULL,    -- JSON
+	sum             INTEGER NOT NULL,
 	PRIMARY KEY (order_no, merchant)
-) WITHOUT ROWID, STRICT;`
+) WITHOUT ROWID, STRICT`
 
-// prepare makes the table, or brings one of an earlier release up to date: of the first,
-// which had no checksums, or of those in which a number was the order of one merchant.
+// prepare creates the table, or migrates one of an earlier release, which stored orders as JSON. The
+// migration is one transaction, so a crash leaves the old table.
 func prepare(db *sql.DB) error {
-	if _, err := db.Exec(`CREATE TABLE IF NOT EXISTS orders ` + schema); err != nil {
+	if _, err := db.Exec(schema); err != nil {
 		return err
 	}
-	var keys, sums int
-	if err := db.QueryRow(`SELECT count(*) FILTER (WHERE pk > 0), count(*) FILTER (WHERE name = 'sum') FROM pragma_table_info('orders')`).Scan(&keys, &sums); err != nil || keys == 2 {
+	if old, err := hasColumn(db, "facts"); err != nil || !old {
 		return err
 	}
-	sum := "sum"
-	if sums == 0 {
-		sum = "0"
+	if err := migrate(db); err != nil {
+		return fmt.Errorf("migrate the table: %w", err)
 	}
+	return nil
+}
+
+func hasColumn(db *sql.DB, name string) (has bool, err error) {
+	err = db.QueryRow(`SELECT count(*) FROM pragma_table_info('orders') WHERE name = ?`, name).Scan(&has)
+	return has, err
+}
+
+func migrate(db *sql.DB) error {
 	tx, err := db.Begin()
 	if err != nil {
 		return err
 	}
 	defer tx.Rollback() // nothing to do after the commit
-	for _, step := range [...]string{
-		`CREATE TABLE orders_of_merchants ` + schema,
-		`INSERT INTO orders_of_merchants SELECT order_no, merchant, facts, ` + sum + ` FROM orders`,
-		`DROP TABLE orders`,
-		`ALTER TABLE orders_of_merchants RENAME TO orders`,
-	} {
-		if _, err := tx.Exec(step); err != nil {
-			return fmt.Errorf("migrate the table: %w", err)
-		}
+	// The new table reuses the pages of the old indexes.
+	if _, err := tx.Exec(`DROP INDEX IF EXISTS orders_by_time; DROP INDEX IF EXISTS orders_by_customer;
+		ALTER TABLE orders RENAME TO json_orders;` + schema); err != nil {
+		return err
+	}
+	insert, err := tx.Prepare(insertRow)
+	if err != nil {
+		return err
+	}
+	err = eachRow(context.Background(), tx, func(r *row) error {
+		_, err := insert.Exec(r.fields()...)
+		return err
+	}, `SELECT * FROM json_orders`)
+	if err != nil {
+		return err
+	}
+	if _, err := tx.Exec(`DROP TABLE json_orders`); err != nil {
+		return err
 	}
 	return tx.Commit()
 }
 
-var castagnoli = crc32.MakeTable(crc32.Castagnoli)
-
-// checksum of a row, never 0: SQLite has none of its own, and what an order says
-// decides how much may be paid.
-func checksum(orderNo, merchant, facts string) int64 {
-	return max(1, int64(crc32.Checksum([]byte(orderNo+"\x00"+merchant+"\x00"+facts), castagnoli)))
+type querier interface {
+	QueryContext(ctx context.Context, query string, args ...any) (*sql.Rows, error)
 }
 
-// checkRow tells whether a row is as it was stored.
-func checkRow(orderNo, merchant, facts string, sum int64) error {
-	if sum != 0 && sum != checksum(orderNo, merchant, facts) {
-		return errors.New("checksum mismatch: import the order again")
+// eachRow runs a query for all columns of a file's table, of any release.
+func eachRow(ctx context.Context, db querier, visit func(*row) error, query string, args ...any) error {
+	rows, err := db.QueryContext(ctx, query, args...)
+	if err != nil {
+		return err
 	}
-	return nil
+	defer rows.Close()
+	columns, err := rows.Columns()
+	for err == nil && rows.Next() {
+		var r row
+		if len(columns) == rowColumns {
+			err = rows.Scan(r.fields()...)
+		} else {
+			r, err = scanJSON(rows, len(columns))
+		}
+		if err == nil {
+			err = visit(&r)
+		}
+	}
+	if err != nil {
+		return err
+	}
+	return rows.Err()
+}
+
+// scanJSON converts a row of an earlier release; the first had no checksum. A damaged row stays so,
+// and keeps its text.
+func scanJSON(rows *sql.Rows, columns int) (row, error) {
+	var no, merchant, text string
+	var sum int64
+	if err := rows.Scan([]any{&no, &merchant, &text, &sum}[:min(4, columns)]...); err != nil {
+		return row{}, err
+	}
+	if o, err := readRow(no, merchant, text, sum); err == nil && o.ID == no {
+		return newRow(merchant, o)
+	}
+	return row{no: no, merchant: merchant, rare: text, sum: damaged}, nil
 }

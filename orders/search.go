@@ -1,12 +1,14 @@
 package orders
 
 import (
+	"cmp"
 	"context"
-	"errors"
 	"fmt"
+	"net/url"
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/pgsql"
@@ -34,28 +36,43 @@ type Found struct {
 	Item     string // see Patch
 }
 
-// dialect has the expressions that the indexes cover. They are computed from the stored facts, so
-// that they also hold for rows written by an earlier release, and tolerate a corrupt row.
+// dialect has the expressions that the indexes cover. PostgreSQL's are computed from the stored facts,
+// so that they also hold for rows written by an earlier release, and tolerate a corrupt row.
 type dialect struct {
 	table    string
+	columns  string
 	customer string
-	sortKey  string // time of placing (UTC), number and merchant
-	ending   string // format of the last %d characters of the number
-	marker   string // before the number of a parameter
+	sortKey  []string               // time of placing, number and merchant
+	position func(key string) []any // values of sortKey for a Found.Key
+	ending   string                 // format of the last %d characters of the number
+	marker   string                 // before the number of a parameter
 }
+
+const postgresKey = `(coalesce(substring(facts COLLATE "C" FROM '"placed_at":"([^"]*)"'), '') || ' ' || order_no || ' ' || merchant)`
 
 var (
 	sqlite = dialect{
-		table: "orders", marker: "?", ending: `substr(order_no, -%d)`,
-		customer: `(CASE WHEN json_valid(facts) THEN json_extract(facts, '$.customer') END)`,
-		sortKey:  `(coalesce(CASE WHEN json_valid(facts) THEN json_extract(facts, '$.placed_at') END, '') || ' ' || order_no || ' ' || merchant)`,
+		table: "orders", marker: "?", ending: `substr(order_no, -%d)`, columns: "*", customer: "customer",
+		sortKey: []string{"placed", "order_no", "merchant"}, position: splitKey,
 	}
 	postgres = dialect{
-		table: "~orders", marker: "$", ending: `right(order_no, %d)`,
+		table: "~orders", marker: "$", ending: `right(order_no, %d)`, columns: "order_no, merchant, facts, sum, " + postgresKey,
 		customer: `(substring(facts COLLATE "C" FROM '"customer":"([^"]*)"'))`,
-		sortKey:  `(coalesce(substring(facts COLLATE "C" FROM '"placed_at":"([^"]*)"'), '') || ' ' || order_no || ' ' || merchant)`,
+		sortKey:  []string{postgresKey}, position: func(key string) []any { return []any{key} },
 	}
 )
+
+// key has the form of postgresKey, in which earlier releases handed out cursors.
+func (r *row) key() string { return r.times[0] + " " + r.no + " " + url.PathEscape(r.merchant) }
+
+// splitKey reverses row.key. Any other string is some position too.
+func splitKey(key string) []any {
+	text, rest, _ := strings.Cut(key, " ")
+	placed, _ := time.Parse(time.RFC3339, text)
+	end := strings.LastIndexByte(rest, ' ')
+	merchant, _ := url.PathUnescape(rest[end+1:])
+	return []any{placed.UnixMicro(), rest[:max(end, 0)], merchant}
+}
 
 // endingIndex is created last, so its presence shows that all exist.
 const endingIndex = "orders_by_ending"
@@ -64,11 +81,11 @@ const endingIndex = "orders_by_ending"
 // quote. A longer ending is looked for among the orders that share them.
 const indexedEnding = 4
 
-// indexes creates the indexes that are missing.
+// indexes creates the indexes that are missing. SQLite appends the rest of its sort key, the primary key.
 func (d dialect) indexes() string {
-	return `CREATE INDEX IF NOT EXISTS orders_by_time ON ` + d.table + ` (merchant, ` + d.sortKey + `);
-		CREATE INDEX IF NOT EXISTS orders_by_customer ON ` + d.table + ` (` + d.customer + `, ` + d.sortKey + `);
-		CREATE INDEX IF NOT EXISTS ` + endingIndex + ` ON ` + d.table + ` (` + fmt.Sprintf(d.ending, indexedEnding) + `, ` + d.sortKey + `)`
+	return `CREATE INDEX IF NOT EXISTS orders_by_time ON ` + d.table + ` (merchant, ` + d.sortKey[0] + `);
+		CREATE INDEX IF NOT EXISTS orders_by_customer ON ` + d.table + ` (` + d.customer + `, ` + d.sortKey[0] + `);
+		CREATE INDEX IF NOT EXISTS ` + endingIndex + ` ON ` + d.table + ` (` + fmt.Sprintf(d.ending, indexedEnding) + `, ` + d.sortKey[0] + `)`
 }
 
 // lookup is a statement that reads one range of one index.
@@ -83,7 +100,7 @@ func (d dialect) lookups(q Query) (all []lookup) {
 	byEnding := fmt.Sprintf(d.ending, indexedEnding)
 	add := func(column, value string) {
 		l := lookup{}
-		arg := func(v string) string {
+		arg := func(v any) string {
 			l.args = append(l.args, v)
 			return d.marker + strconv.Itoa(len(l.args))
 		}
@@ -102,9 +119,13 @@ func (d dialect) lookups(q Query) (all []lookup) {
 			where += " AND " + visible
 		}
 		if q.After != "" {
-			where += " AND " + d.sortKey + " < " + arg(q.After)
+			var after []string
+			for _, v := range d.position(q.After) {
+				after = append(after, arg(v))
+			}
+			where += " AND (" + strings.Join(d.sortKey, ", ") + ") < (" + strings.Join(after, ", ") + ")"
 		}
-		l.sql = fmt.Sprintf("SELECT order_no, merchant, facts, sum, %s FROM %s o WHERE %s ORDER BY 5 DESC LIMIT %d", d.sortKey, d.table, where, q.Limit)
+		l.sql = fmt.Sprintf("SELECT %s FROM %s o WHERE %s ORDER BY %s DESC LIMIT %d", d.columns, d.table, where, strings.Join(d.sortKey, " DESC, "), q.Limit)
 		all = append(all, l)
 	}
 	if q.Number != "" {
@@ -125,11 +146,11 @@ func (d dialect) lookups(q Query) (all []lookup) {
 
 // foundRow is a row of a lookup.
 type foundRow struct {
-	no, merchant, facts, key string
-	sum                      int64
+	no, merchant, key string
+	placed            int64 // with rank, it sorts rows as their database does
+	rank              string
+	read              func() (*record, error)
 }
-
-func (r *foundRow) fields() []any { return []any{&r.no, &r.merchant, &r.facts, &r.sum, &r.key} }
 
 // Search returns up to q.Limit orders, the most recently placed first. It reads only the index
 // ranges that match, never the whole table.
@@ -138,12 +159,14 @@ func (f *File) Search(ctx context.Context, q Query) ([]Found, error) {
 	if err != nil {
 		return nil, fmt.Errorf("search orders: %w", err)
 	}
-	slices.SortFunc(rows, func(a, b foundRow) int { return strings.Compare(b.key, a.key) })
-	rows = slices.Compact(rows)
+	slices.SortFunc(rows, func(a, b foundRow) int {
+		return cmp.Or(cmp.Compare(b.placed, a.placed), strings.Compare(b.rank, a.rank))
+	})
+	rows = slices.CompactFunc(rows, func(a, b foundRow) bool { return a.no == b.no && a.merchant == b.merchant })
 	all := make([]Found, min(len(rows), q.Limit))
 	for i := range all {
 		r := &rows[i]
-		stored, err := readRow(r.no, r.merchant, r.facts, r.sum)
+		stored, err := r.read()
 		if err != nil {
 			return nil, fmt.Errorf("read order %s: %w", r.no, err)
 		}
@@ -154,16 +177,11 @@ func (f *File) Search(ctx context.Context, q Query) ([]Found, error) {
 
 func (f *sqliteTable) search(ctx context.Context, q Query) (all []foundRow, err error) {
 	for _, l := range sqlite.lookups(q) {
-		rows, err := f.db.QueryContext(ctx, l.sql, l.args...)
+		err := eachRow(ctx, f.db, func(r *row) error {
+			all = append(all, foundRow{no: r.no, merchant: r.merchant, key: r.key(), placed: r.placed, rank: r.no + "\x00" + r.merchant, read: r.record})
+			return nil
+		}, l.sql, l.args...)
 		if err != nil {
-			return nil, err
-		}
-		for err == nil && rows.Next() {
-			var r foundRow
-			err = rows.Scan(r.fields()...)
-			all = append(all, r)
-		}
-		if err := errors.Join(err, rows.Err(), rows.Close()); err != nil {
 			return nil, err
 		}
 	}
@@ -174,8 +192,14 @@ func (s *shared) search(ctx context.Context, q Query) (all []foundRow, err error
 	err = s.db.Read(ctx, func(ctx context.Context, look pgsql.Look) error {
 		all = nil // the function is called again after a lost connection
 		for _, l := range postgres.lookups(q) {
-			var r foundRow
-			if err := look.Each(ctx, r.fields(), func() error { all = append(all, r); return nil }, l.sql, l.args...); err != nil {
+			var no, merchant, text, key string
+			var sum int64
+			err := look.Each(ctx, []any{&no, &merchant, &text, &sum, &key}, func() error {
+				facts, err := readRow(no, merchant, text, sum)
+				all = append(all, foundRow{no: no, merchant: merchant, key: key, rank: key, read: func() (*record, error) { return facts, err }})
+				return nil
+			}, l.sql, l.args...)
+			if err != nil {
 				return err
 			}
 		}

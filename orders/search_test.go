@@ -55,6 +55,10 @@ func execute(t testing.TB, f *File, statement string) {
 func fill(t testing.TB, f *File, from, to int) {
 	const chunk = 100_000 // within the time limit of a transaction
 	for ; from < to; from += chunk {
+		if file, ok := f.kept.(*sqliteTable); ok {
+			fillFile(t, file, from, min(from+chunk, to))
+			continue
+		}
 		execute(t, f, fmt.Sprintf(`WITH RECURSIVE n(i) AS (SELECT %d UNION ALL SELECT i + 1 FROM n WHERE i + 1 < %d)
 			INSERT INTO ~orders SELECT 'o' || (10000000 + i), CASE WHEN i %% 10 = 0 THEN '' ELSE 'm' || (i %% 2) END,
 			'{"id":"o' || (10000000 + i) || '","customer":"cu_' || (i / 4) || '","total":{"amount":"1.00","currency":"CNY"}' ||
@@ -62,6 +66,25 @@ func fill(t testing.TB, f *File, from, to int) {
 	}
 	if _, ok := f.kept.(*shared); ok { // as autovacuum would
 		execute(t, f, "ANALYZE ~orders")
+	}
+}
+
+func fillFile(t testing.TB, file *sqliteTable, from, to int) {
+	patches := map[string][]Patch{}
+	for i := from; i < to; i++ {
+		o, merchant := domain.OrderFacts{ID: fmt.Sprint("o", 10000000+i), Customer: fmt.Sprint("cu_", i/4), Total: domain.Money{Minor: 100, Currency: "CNY"}}, ""
+		if i%10 != 0 {
+			merchant = fmt.Sprint("m", i%2)
+		}
+		if i%3 != 0 {
+			o.PlacedAt = time.Date(2026, 1, 1, 0, 0, 0, 10*(10000000+i), time.UTC)
+		}
+		patches[merchant] = append(patches[merchant], Patch{Facts: o})
+	}
+	for merchant, all := range patches {
+		if _, err := file.update(t.Context(), merchant, Origin{}, all); err != nil {
+			t.Fatal(err)
+		}
 	}
 }
 
@@ -96,6 +119,9 @@ func TestSearch(t *testing.T) {
 				{"m1", "3", "cu_c", 3},
 				{"m1", "4", "cu_a", 0},
 				{"m1", "5", "", 3},
+				{"m 3", "a b", "", 3},
+				{"m 3", "a c", "", 3},
+				{"m 3", "a d", "", 3},
 				{"m2", "3", "cu_a", 4},
 				{"m1", `"customer":"cu_a"`, "", 0},
 			} {
@@ -112,6 +138,8 @@ func TestSearch(t *testing.T) {
 				want string
 			}{
 				{Query{Merchant: "m1"}, `m1/2 m1/5 m1/3 /1 m1/4 m1/"customer":"cu_a"`},
+				{Query{Merchant: "m 3"}, "m 3/a d m 3/a c m 3/a b /2 /1"},
+				{Query{Merchant: "m1", After: "2026-01-03T00:00:00Z 5 m1"}, `m1/3 /1 m1/4 m1/"customer":"cu_a"`}, // a released cursor
 				{Query{Merchant: "m2"}, "m2/3 /2 /1"},
 				{Query{Merchant: "m1", Number: "2"}, "m1/2"},
 				{Query{Merchant: "m2", Number: "2"}, "/2"},
@@ -145,7 +173,10 @@ func TestIndexesAreAdded(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			open := place(t)
 			old := open()
-			execute(t, old, "DROP INDEX ~orders_by_time; DROP INDEX ~orders_by_customer; DROP INDEX ~orders_by_ending; INSERT INTO ~orders VALUES ('x', 'm9', '{', 1)")
+			execute(t, old, "DROP INDEX ~orders_by_time; DROP INDEX ~orders_by_customer; DROP INDEX ~orders_by_ending")
+			if name == "PostgreSQL" {
+				execute(t, old, "INSERT INTO ~orders VALUES ('x', 'm9', '{', 1)")
+			}
 			fill(t, old, 0, map[string]int{"SQLite": 100, "PostgreSQL": 10_000}[name]) // the latter scans small tables
 			if err := old.Close(); err != nil {
 				t.Fatal(err)
@@ -178,7 +209,7 @@ func checkPlans(t *testing.T, f *File) {
 		test.q.Limit = 51
 		for _, plan := range plans(t, f, test.q) {
 			sorts := test.indexes[0] == "orders_by_time" && (strings.Contains(plan, "TEMP B-TREE") || strings.Contains(plan, "Sort"))
-			seeks := test.q.After == "" || strings.Contains(plan, "<expr><?") || regexp.MustCompile(`Index Cond: .* < `).MatchString(plan)
+			seeks := test.q.After == "" || strings.Contains(plan, ")<(?,?") || regexp.MustCompile(`Index Cond: .* < `).MatchString(plan)
 			if sorts || !seeks || strings.Contains(plan, "SCAN ") || strings.Contains(plan, "Seq Scan") ||
 				!slices.ContainsFunc(test.indexes, func(index string) bool { return strings.Contains(plan, index) }) {
 				t.Errorf("%+v has the plan\n%s", test.q, plan)

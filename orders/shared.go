@@ -2,6 +2,7 @@ package orders
 
 import (
 	"context"
+	"database/sql"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -10,14 +11,16 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/pgsql"
+	"github.com/amends-ledger/amends/internal/storage/lite"
 )
 
 const (
+	// The facts are JSON, because nodes of earlier releases use the table during an upgrade.
 	sharedTables = `CREATE TABLE IF NOT EXISTS ~orders (
 	order_no text COLLATE "C",
 	merchant text COLLATE "C", -- '' is anybody's
 	facts    text NOT NULL,
-	sum      bigint NOT NULL, -- as in a file, which may bring rows without one
+	sum      bigint NOT NULL, -- see checksum
 	PRIMARY KEY (order_no, merchant)
 )`
 	sharedPart = "orders"
@@ -213,15 +216,15 @@ func (r *rows) store(ctx context.Context, l pgsql.Look) error {
 
 // take takes over what a file has.
 func (s *shared) take(ctx context.Context, path string) error {
-	from, err := openLite(path) // one of an earlier release is brought up to date
+	from, err := lite.OpenDB(path, lite.Create) // unchanged: its checksums identify it, also to an earlier release
 	if err != nil {
 		return fmt.Errorf("migrate %s: %w", path, err)
 	}
-	defer from.close()
-	var n, sums int64
-	if err = from.db.QueryRowContext(ctx, `SELECT count(*), coalesce(sum(sum), 0) FROM orders`).Scan(&n, &sums); err == nil && n > 0 {
+	defer from.Close()
+	n, sums, err := fingerprint(ctx, from)
+	if err == nil && n > 0 {
 		err = s.db.Take(ctx, sharedPart, fmt.Sprint(n, " ", sums), func(ctx context.Context, l pgsql.Look, after int64) (int64, bool, error) {
-			some, err := from.rowsAfter(ctx, after)
+			some, err := rowsAfter(ctx, from, after)
 			if err != nil || len(some.numbers) == 0 {
 				return after, err == nil, err
 			}
@@ -234,21 +237,32 @@ func (s *shared) take(ctx context.Context, path string) error {
 	return nil
 }
 
-// rowsAfter are the next rows behind so many.
-func (f *sqliteTable) rowsAfter(ctx context.Context, after int64) (some rows, err error) {
-	found, err := f.db.QueryContext(ctx, `SELECT order_no, merchant, facts, sum FROM orders ORDER BY order_no, merchant LIMIT ? OFFSET ?`, takenAtOnce, after)
-	if err != nil {
-		return some, err
+// fingerprint returns the number of a file's rows and the sum of their checksums.
+func fingerprint(ctx context.Context, file *sql.DB) (n, sums int64, err error) {
+	if _, err := file.ExecContext(ctx, schema); err != nil {
+		return 0, 0, err
 	}
-	defer found.Close()
-	for found.Next() {
-		var k key
-		var facts string
-		var sum int64
-		if err := found.Scan(&k.no, &k.merchant, &facts, &sum); err != nil {
-			return some, err
+	query := `SELECT count(*), 0 FROM orders`
+	if has, err := hasColumn(file, "sum"); err != nil {
+		return 0, 0, err
+	} else if has {
+		query = `SELECT count(*), coalesce(sum(sum), 0) FROM orders`
+	}
+	err = file.QueryRowContext(ctx, query).Scan(&n, &sums)
+	return n, sums, err
+}
+
+// rowsAfter are the next rows of a file behind so many.
+func rowsAfter(ctx context.Context, file *sql.DB, after int64) (some rows, err error) {
+	err = eachRow(ctx, file, func(r *row) error {
+		o, err := r.record()
+		if err != nil {
+			some.add(key{r.no, r.merchant}, "", damaged)
+			return nil
 		}
-		some.add(k, facts, sum)
-	}
-	return some, found.Err()
+		text, err := json.Marshal(o)
+		some.add(key{r.no, r.merchant}, string(text), checksum(r.no, r.merchant, string(text)))
+		return err
+	}, `SELECT * FROM orders ORDER BY order_no, merchant LIMIT ? OFFSET ?`, takenAtOnce, after)
+	return some, err
 }

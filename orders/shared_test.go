@@ -73,8 +73,7 @@ func TestNodesShareOrders(t *testing.T) {
 	}
 }
 
-// Orders of a file go on in a database, those without a checksum too, and no other file's come
-// to them.
+// Orders of a file go on in a database, and no other file's come to them.
 func TestTakeOver(t *testing.T) {
 	path, other := filepath.Join(t.TempDir(), "orders.db"), filepath.Join(t.TempDir(), "orders.db")
 	for at, most := range map[string]int{path: takenAtOnce + 5, other: 3} {
@@ -84,9 +83,6 @@ func TestTakeOver(t *testing.T) {
 			all[i] = facts(fmt.Sprint(i), int64(i)+1)
 		}
 		if _, err := f.Put(t.Context(), "a", all...); err != nil {
-			t.Fatal(err)
-		}
-		if _, err := f.kept.(*sqliteTable).db.Exec(`UPDATE orders SET sum = 0 WHERE order_no = '1'`); err != nil {
 			t.Fatal(err)
 		}
 		if err := f.Close(); err != nil {

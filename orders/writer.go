@@ -2,7 +2,6 @@ package orders
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 
@@ -46,11 +45,9 @@ func openWriter(path string) (*writer, error) {
 		to  **lite.Stmt
 		sql string
 	}{
-		{&w.find, `SELECT merchant, facts, sum FROM orders WHERE order_no = ?`},
+		{&w.find, `SELECT * FROM orders WHERE order_no = ?`},
 		{&w.remove, `DELETE FROM orders WHERE order_no = ? AND merchant = ?`},
-		// OR FAIL needs no journal of the statement: any error undoes the whole transaction.
-		{&w.store, `INSERT OR FAIL INTO orders (order_no, merchant, facts, sum) VALUES (?, ?, ?, ?)
-			ON CONFLICT (order_no, merchant) DO UPDATE SET facts = excluded.facts, sum = excluded.sum`},
+		{&w.store, insertRow},
 	} {
 		if *s.to, err = conn.Prepare(s.sql); err != nil {
 			return nil, errors.Join(err, w.close())
@@ -121,7 +118,7 @@ func (w *writer) update(ctx context.Context, merchant string, from Origin, patch
 
 func (w *writer) put(b *batch, p *Patch) error {
 	no := p.Facts.ID
-	known, err := w.known(no)
+	rows, known, err := w.known(no)
 	if err != nil {
 		return err
 	}
@@ -135,34 +132,42 @@ func (w *writer) put(b *batch, p *Patch) error {
 			return err
 		}
 	}
-	encoded, err := json.Marshal(next.facts)
-	if err != nil {
-		return err
-	}
-	text := string(encoded)
+	r, err := newRow(next.merchant, next.facts)
 	switch {
+	case err != nil:
+		return err
 	case i < 0:
-	case known[i].holds(next.merchant, text):
+	case rows[i] == r: // as for most rows of exports that overlap
 		return nil
-	case known[i].merchant != next.merchant:
-		if _, err := w.remove.Exec(no, known[i].merchant); err != nil {
+	default:
+		if _, err := w.remove.Exec(no, rows[i].merchant); err != nil {
 			return err
 		}
 	}
-	_, err = w.store.Exec(no, next.merchant, text, checksum(no, next.merchant, text))
+	_, err = w.store.Exec(r.fields()...)
 	return err
 }
 
-// known returns the entries of a number.
-func (w *writer) known(orderNo string) (all []entry, err error) {
+// known returns the rows of a number, and their entries.
+func (w *writer) known(orderNo string) (rows []row, all []entry, err error) {
 	defer w.find.Reset()
 	if err := w.find.Bind(orderNo); err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	for {
 		if more, err := w.find.Next(); err != nil || !more {
-			return all, err
+			return rows, all, err
 		}
-		all = append(all, storedEntry(orderNo, string(w.find.Bytes(0)), string(w.find.Bytes(1)), w.find.Int(2)))
+		var r row
+		for i, field := range r.fields() {
+			switch v := field.(type) {
+			case *string:
+				*v = string(w.find.Bytes(i))
+			case *int64:
+				*v = w.find.Int(i)
+			}
+		}
+		facts, _ := r.record() // a damaged row has none, and is replaced
+		rows, all = append(rows, r), append(all, entry{merchant: r.merchant, facts: facts})
 	}
 }
