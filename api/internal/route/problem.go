@@ -79,6 +79,9 @@ func FromHuma(status int, message string, errs ...error) huma.StatusError {
 			return p
 		}
 	}
+	if n := len(errs); n > 0 && strings.HasPrefix(mistakeOf(errs[n-1]).Message, huma.ErrUnknownContentType.Error()) {
+		status = http.StatusUnsupportedMediaType // huma does not notice it for a BulkBody
+	}
 	code, hint := "", ""
 	switch status {
 	case http.StatusUnprocessableEntity, http.StatusBadRequest:
