@@ -79,7 +79,7 @@ func (w *writer) findOrAdd(missing map[string]*entry) error {
 	if err != nil {
 		return err
 	}
-	var rows [][6]string
+	var rows [][]any
 	for _, d := range all {
 		e, ok := missing[d.lookup]
 		if !ok || taken[d.pseudonym] || w.v.name(d.pseudonym) != nil {
@@ -90,17 +90,23 @@ func (w *writer) findOrAdd(missing map[string]*entry) error {
 			return err
 		}
 		w.added = append(w.added, e)
-		rows = append(rows, [6]string{d.pseudonym, string(e.kind), d.lookup, e.value, d.salt, e.form})
+		rows = append(rows, []any{d.pseudonym, string(e.kind), d.lookup, e.value, d.salt, e.form})
 	}
 	if len(rows) == 0 {
 		return nil
 	}
-	text, err := json.Marshal(rows)
+	tx, err := w.v.write.Begin()
 	if err != nil {
 		return err
 	}
-	_, err = w.v.insert.Exec(string(text)) // a transaction of its own: durable, all or nothing
-	return err
+	defer tx.Rollback() // nothing to do after the commit
+	insert := tx.Stmt(w.v.insert)
+	for _, values := range rows {
+		if _, err := insert.Exec(values...); err != nil {
+			return err
+		}
+	}
+	return tx.Commit()
 }
 
 // find moves the rows that have places from missing to w.rows, and tells which
@@ -111,6 +117,7 @@ func (w *writer) find(missing map[string]*entry, all []drawn) (taken map[string]
 	for _, d := range all {
 		keys = append(keys, d.pseudonym[len(d.pseudonym)-10:], d.lookup[:11]) // as placesAfter cuts them
 	}
+	slices.Sort(keys) // neighbours share a page
 	text, err := json.Marshal(keys)
 	if err != nil {
 		return nil, err

@@ -42,10 +42,9 @@ const (
 	placesAfter = `SELECT substr(pseudonym, -10) AS key, id FROM persons WHERE id > ?1 UNION ALL
 		SELECT substr(lookup, 1, 11), id FROM persons WHERE id > ?1 AND lookup IS NOT NULL`
 	lastRow = `SELECT coalesce(max(id), 0) FROM persons`
-	addRows = `INSERT INTO persons (pseudonym, kind, lookup, value, salt, form)
-		SELECT value->>'$[0]', value->>'$[1]', value->>'$[2]', value->>'$[3]', value->>'$[4]', nullif(value->>'$[5]', value->>'$[3]') FROM jsonb_each(?)`
-	byName = `FROM places CROSS JOIN persons USING (id) WHERE key = substr(?1, -10) AND pseudonym = ?1`
-	byKeys = `SELECT r.id, pseudonym, lookup, r.value, salt FROM json_each(?) AS j CROSS JOIN places AS p ON p.key = j.value CROSS JOIN persons AS r ON r.id = p.id`
+	addRow  = `INSERT OR FAIL INTO persons (pseudonym, kind, lookup, value, salt, form) VALUES (?1, ?2, ?3, ?4, ?5, nullif(?6, ?4))`
+	byName  = `FROM places CROSS JOIN persons USING (id) WHERE key = substr(?1, -10) AND pseudonym = ?1`
+	byKeys  = `SELECT r.id, pseudonym, lookup, r.value, salt FROM json_each(?) AS j CROSS JOIN places AS p ON p.key = j.value CROSS JOIN persons AS r ON r.id = p.id`
 )
 
 // upgrades bring a vault of an older version to this one, but for the forms. Version 1 had
@@ -128,7 +127,7 @@ func (v *file) prepare() error {
 	if v.find, err = v.write.Prepare(byKeys); err != nil {
 		return err
 	}
-	if v.insert, err = v.write.Prepare(addRows); err != nil {
+	if v.insert, err = v.write.Prepare(addRow); err != nil {
 		return err
 	}
 	if _, err := v.write.Exec(`CREATE TEMP TABLE turn (nr INTEGER PRIMARY KEY, key TEXT NOT NULL, id INTEGER NOT NULL)`); err != nil {

@@ -33,7 +33,9 @@ func (v *file) writeLoop() {
 		for _, t := range batch {
 			t.done <- v.outcome(t, err)
 		}
-		v.placeSome()
+		if !slices.ContainsFunc(batch, func(t *task) bool { return len(t.values) > maxCachedAtOnce }) {
+			v.placeSome() // an import outruns the stretches, and writeBatch would sort its rows again
+		}
 	}
 }
 
