@@ -12,3 +12,12 @@ func Of(events ...domain.Event) []string {
 	}
 	return names
 }
+
+// Rare are the events that are searched for in the whole log, and that few payouts have.
+func Rare() []string {
+	return Of(
+		domain.MerchantRegistered{}, domain.MerchantProfileChanged{}, domain.AgentAdded{}, domain.PhoneChanged{},
+		domain.StatementImported{}, domain.StatementSealed{}, domain.BreakOpened{}, domain.BreakClosed{},
+		domain.FindingRaised{}, domain.FindingClosed{}, domain.FileAttached{},
+	)
+}
