@@ -31,6 +31,10 @@ CREATE TABLE IF NOT EXISTS payments (
 	why       TEXT NOT NULL
 ) STRICT;`
 
+// merchantIndex orders each block of 1,024 payments by merchant. An index on the merchant alone
+// would make a commit write a page for each of its merchants.
+const merchantIndex = `CREATE INDEX IF NOT EXISTS payments_of_merchant ON payments (no >> 10, merchant);`
+
 // upgrade brings a book of an earlier release to this form: its rows stood in the order of their
 // references.
 const upgrade = `
@@ -128,7 +132,7 @@ func (b *Bank) prepare() error {
 		return err
 	}
 	defer tx.Rollback() // nothing to do after the commit
-	if _, err := tx.Exec(steps); err != nil {
+	if _, err := tx.Exec(steps + merchantIndex); err != nil {
 		return err
 	}
 	if err := tx.Commit(); err != nil {
@@ -197,8 +201,18 @@ func settled(paid bool) (state, code string) {
 // Entries yields the book in the order of booking. The iteration ends after the
 // first error.
 func (b *Bank) Entries(ctx context.Context) iter.Seq2[Entry, error] {
+	return b.entries(ctx, selectEntry+` ORDER BY no`)
+}
+
+// EntriesOf is Entries for one merchant.
+func (b *Bank) EntriesOf(ctx context.Context, merchant string) iter.Seq2[Entry, error] {
+	const blocks = `WITH RECURSIVE blocks (n) AS (SELECT max(no) >> 10 FROM payments UNION ALL SELECT n - 1 FROM blocks WHERE n > 0) `
+	return b.entries(ctx, blocks+selectEntry+` INDEXED BY payments_of_merchant WHERE no >> 10 IN blocks AND merchant = ? ORDER BY no >> 10, no`, merchant)
+}
+
+func (b *Bank) entries(ctx context.Context, query string, args ...any) iter.Seq2[Entry, error] {
 	return func(yield func(Entry, error) bool) {
-		rows, err := b.read.QueryContext(ctx, selectEntry+` ORDER BY no`)
+		rows, err := b.read.QueryContext(ctx, query, args...)
 		if err != nil {
 			yield(Entry{}, fmt.Errorf("read book: %w", err))
 			return

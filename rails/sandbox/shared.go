@@ -42,6 +42,9 @@ func OpenShared(ctx context.Context, db *pgsql.Shared, from string) (*Shared, er
 	if err == nil {
 		err = db.Make(ctx, sharedFaultTables)
 	}
+	if err == nil {
+		err = db.MakeIndexes(ctx, "demo_rail_merchant", `CREATE INDEX IF NOT EXISTS demo_rail_merchant ON ~demo_rail (merchant)`)
+	}
 	if err == nil && from != "" {
 		err = s.take(ctx, from)
 	}
@@ -145,12 +148,21 @@ func find(ctx context.Context, l pgsql.Look, reference string, e *Entry) (bool, 
 
 // Entries yields the book in the order of booking. The iteration ends after the first error.
 func (s *Shared) Entries(ctx context.Context) iter.Seq2[Entry, error] {
+	return s.entries(ctx, "")
+}
+
+// EntriesOf is Entries for one merchant.
+func (s *Shared) EntriesOf(ctx context.Context, merchant string) iter.Seq2[Entry, error] {
+	return s.entries(ctx, ` WHERE merchant = $1`, merchant)
+}
+
+func (s *Shared) entries(ctx context.Context, where string, args ...any) iter.Seq2[Entry, error] {
 	return func(yield func(Entry, error) bool) {
 		var all []Entry // a query that breaks off begins anew
 		err := s.db.Read(ctx, func(ctx context.Context, l pgsql.Look) error {
 			var e Entry
 			all = all[:0]
-			return l.Each(ctx, e.fields(), func() error { all = append(all, e); return nil }, sharedColumns+` ORDER BY no`)
+			return l.Each(ctx, e.fields(), func() error { all = append(all, e); return nil }, sharedColumns+where+` ORDER BY no`, args...)
 		})
 		if err != nil {
 			yield(Entry{}, fmt.Errorf("read book: %w", err))

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"iter"
 	"os"
 	"testing"
 
@@ -88,5 +89,36 @@ func TestSharedMeetsFaultsLikeBank(t *testing.T) {
 	got := meetFaults(t, func() faultyRail { a, b = b, a; return a })
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("(-bank +two nodes):\n%s", diff)
+	}
+}
+
+func TestEntriesOfOneMerchant(t *testing.T) {
+	type book interface {
+		rails.Rail
+		EntriesOf(context.Context, string) iter.Seq2[Entry, error]
+	}
+	check := func(b book, err error) {
+		for i := 0; err == nil && i < 6; i++ {
+			_, err = b.Pay(t.Context(), rails.Payment{Reference: fmt.Sprint("P", 9-i), Merchant: fmt.Sprint("m", i%2), Money: domain.Money{Minor: 1, Currency: "CNY"}})
+		}
+		if bank, ok := b.(*Bank); ok && err == nil { // over several blocks of the index
+			_, err = bank.write.Exec(`UPDATE payments SET no = no * 512`)
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		got := ""
+		for e, readErr := range b.EntriesOf(t.Context(), "m0") {
+			got, err = got+e.Reference, readErr
+		}
+		if got != "P9P7P5" || err != nil {
+			t.Errorf("%T: %s, %v", b, got, err)
+		}
+	}
+	bank, err := OpenMemory()
+	check(bank, err)
+	defer bank.Close()
+	if !testing.Short() {
+		check(OpenShared(t.Context(), roundrobin.Database(t), ""))
 	}
 }
