@@ -17,7 +17,7 @@ import (
 	"github.com/amends-ledger/amends/internal/storage/moves"
 )
 
-// Live has the detectors look at a log as it grows. All fields but Moves are required.
+// Live has the detectors look at a log as it grows. All fields but Moves and Snapshot are required.
 type Live struct {
 	Store  eventstore.Store
 	Keeper follow.Keeper // of the place up to which hits were raised
@@ -27,6 +27,8 @@ type Live struct {
 	Log   *slog.Logger
 	// Moves translates a cursor that an earlier release stored before the log was moved.
 	Moves *moves.Table
+	// Snapshot stores what the detectors remember, up to tens of megabytes.
+	Snapshot follow.Keeper
 }
 
 const (
@@ -34,11 +36,13 @@ const (
 	retryFirst, retryMax = 100 * time.Millisecond, time.Minute
 	// saveEvery is how old the place may get while nothing is found.
 	saveEvery = 10 * time.Second
+	// snapshotEvery limits the events that are read again after a crash.
+	snapshotEvery = 100_000
 )
 
-// Run looks until ctx ends or the log closes. It begins with the whole log, since that is
-// what the detectors remember, and raises what is complete behind the place where the last
-// run ended. The first run raises nothing of history.
+// Run looks until ctx ends or the log closes. It begins at the snapshot or, without one, with the
+// whole log, and raises what is complete behind the place where the last run ended. The first run
+// raises nothing of history.
 func (l *Live) Run(ctx context.Context) error {
 	return consumer.Runner{
 		Name: "detectors", First: retryFirst, Max: retryMax, ResetAfter: retryMax,
@@ -55,11 +59,18 @@ func (l *Live) run(ctx context.Context) error {
 		return err
 	}
 	raised := start.Position
-	watch, saved := New(Defaults(), nil), time.Now()
+	watch, seen := l.loadSnapshot(ctx)
+	saved, unsaved, busy := time.Now(), 0, false
+	defer func() {
+		if unsaved > 0 && !busy { // else the snapshot would skip a hit that was not raised
+			l.saveSnapshot(watch, seen)
+		}
+	}()
 	filter := eventstore.Filter{StreamPrefix: domain.MerchantStream(""), Types: Types()}
-	return l.Store.Subscribe(ctx, 0, filter, func(ctx context.Context, n eventstore.Notice) error {
+	return l.Store.Subscribe(ctx, seen.Position, filter, func(ctx context.Context, n eventstore.Notice) error {
 		found := false
 		if n.Kind == eventstore.EventNotice {
+			busy = true
 			hits, err := watch.See(&n.Event)
 			if err != nil {
 				return err
@@ -72,6 +83,10 @@ func (l *Live) run(ctx context.Context) error {
 					return err
 				}
 				found = true
+			}
+			seen, unsaved, busy = moves.Mark(&n.Event), (unsaved+1)%snapshotEvery, false
+			if unsaved == 0 {
+				l.saveSnapshot(watch, seen)
 			}
 		}
 		if n.Position <= raised || !found && time.Since(saved) < saveEvery {

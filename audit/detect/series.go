@@ -7,18 +7,18 @@ import (
 
 // mark is one payout, or what stands for it, in a series.
 type mark struct {
-	at     time.Time
-	payout string
-	who    string // account or merchant
-	amount int64
-	total  int64 // of its order
+	At     time.Time
+	Payout string
+	Who    string // account or merchant
+	Amount int64
+	Total  int64 // of its order
 }
 
 // series is what happened lately about one thing.
 type series struct {
-	key   string
-	marks []mark
-	quiet time.Time // nothing is told before: it was told already
+	Key   string
+	Marks []mark
+	Quiet time.Time // nothing is told before: it was told already
 }
 
 // memory has the series that were touched last.
@@ -36,19 +36,19 @@ func newMemory(max int) *memory {
 func (m *memory) add(key string, k mark, within time.Duration) *series {
 	s := m.get(key)
 	if s == nil {
-		s = &series{key: key}
+		s = &series{Key: key}
 		m.by[key] = m.last.PushFront(s)
 		if m.last.Len() > m.max {
 			oldest := m.last.Back()
-			delete(m.by, oldest.Value.(*series).key)
+			delete(m.by, oldest.Value.(*series).Key)
 			m.last.Remove(oldest)
 		}
 	}
-	s.drop(k.at.Add(-within))
-	if len(s.marks) == maxMarks {
-		s.marks = append(s.marks[:0], s.marks[1:]...)
+	s.drop(k.At.Add(-within))
+	if len(s.Marks) == maxMarks {
+		s.Marks = append(s.Marks[:0], s.Marks[1:]...)
 	}
-	s.marks = append(s.marks, k)
+	s.Marks = append(s.Marks, k)
 	return s
 }
 
@@ -64,32 +64,32 @@ func (m *memory) get(key string) *series {
 
 func (s *series) drop(before time.Time) {
 	n := 0
-	for n < len(s.marks) && s.marks[n].at.Before(before) {
+	for n < len(s.Marks) && s.Marks[n].At.Before(before) {
 		n++
 	}
-	s.marks = append(s.marks[:0], s.marks[n:]...)
+	s.Marks = append(s.Marks[:0], s.Marks[n:]...)
 }
 
 // tell says whether a hit is news, and keeps quiet about the same for as long as it lasts.
 func (s *series) tell(at time.Time, within time.Duration) bool {
-	if at.Before(s.quiet) {
+	if at.Before(s.Quiet) {
 		return false
 	}
-	s.quiet = at.Add(within)
+	s.Quiet = at.Add(within)
 	return true
 }
 
 func (s *series) payouts() []string {
-	all := make([]string, len(s.marks))
-	for i := range s.marks {
-		all[i] = s.marks[i].payout
+	all := make([]string, len(s.Marks))
+	for i := range s.Marks {
+		all[i] = s.Marks[i].Payout
 	}
 	return all
 }
 
 func (s *series) sum() (minor int64) {
-	for i := range s.marks {
-		minor += s.marks[i].amount
+	for i := range s.Marks {
+		minor += s.Marks[i].Amount
 	}
 	return minor
 }
@@ -97,8 +97,8 @@ func (s *series) sum() (minor int64) {
 // whos is how many different accounts or merchants the marks name.
 func (s *series) whos() int {
 	seen := map[string]bool{}
-	for i := range s.marks {
-		seen[s.marks[i].who] = true
+	for i := range s.Marks {
+		seen[s.Marks[i].Who] = true
 	}
 	return len(seen)
 }

@@ -45,9 +45,10 @@ type Watch struct {
 // settings are what of a merchant the detectors compare with.
 type settings struct {
 	zone      *time.Location
-	exemption int64
-	max       int64            // of a payout
-	perPayout map[string]int64 // by agent
+	ZoneName  string
+	Exemption int64
+	Max       int64            // of a payout
+	PerPayout map[string]int64 // by agent
 }
 
 // New begins before the first event. zones is time.LoadLocation, if nil.
@@ -75,7 +76,7 @@ func (w *Watch) See(rec *eventstore.Recorded) ([]Hit, error) {
 	}
 	s := w.merchants[merchant]
 	if s == nil {
-		s = &settings{zone: time.UTC, perPayout: map[string]int64{}}
+		s = &settings{zone: time.UTC, PerPayout: map[string]int64{}}
 		w.merchants[merchant] = s
 	}
 	switch e := e.(type) {
@@ -84,19 +85,19 @@ func (w *Watch) See(rec *eventstore.Recorded) ([]Hit, error) {
 	case domain.MerchantProfileChanged:
 		err = w.locate(s, e.Zone)
 	case domain.PolicyAdopted:
-		s.max = 0
+		s.Max = 0
 		if e.Policy.AmountMax != nil {
-			s.max = e.Policy.AmountMax.Minor
+			s.Max = e.Policy.AmountMax.Minor
 		}
 	case domain.SMSExemptionSet:
-		s.exemption = e.Max.Minor
+		s.Exemption = e.Max.Minor
 	case domain.QuotaSet:
-		delete(s.perPayout, e.Agent)
+		delete(s.PerPayout, e.Agent)
 		if e.PerPayout != nil {
-			s.perPayout[e.Agent] = e.PerPayout.Minor
+			s.PerPayout[e.Agent] = e.PerPayout.Minor
 		}
 	case domain.QuotaRemoved:
-		delete(s.perPayout, e.Agent)
+		delete(s.PerPayout, e.Agent)
 	case domain.PayoutRequested:
 		w.payout(merchant, s, &e, meta)
 	case domain.RefundObserved:
@@ -111,6 +112,7 @@ func (w *Watch) See(rec *eventstore.Recorded) ([]Hit, error) {
 
 func (w *Watch) locate(s *settings, name string) (err error) {
 	if name != "" {
+		s.ZoneName = name
 		s.zone, err = w.zones(name)
 	}
 	return err
@@ -124,7 +126,7 @@ func (w *Watch) hit(detector, merchant string, s *series, at time.Time, format s
 // payout runs the detectors that look at requests which were accepted.
 func (w *Watch) payout(merchant string, s *settings, e *domain.PayoutRequested, meta domain.Meta) {
 	t, at, by := &w.t, meta.EffectiveAt, meta.Actor.String()
-	m := mark{at: at, payout: e.Payout, who: by, amount: e.Money.Minor}
+	m := mark{At: at, Payout: e.Payout, Who: by, Amount: e.Money.Minor}
 	money := func(minor int64) domain.Money { return domain.Money{Minor: minor, Currency: e.Money.Currency} }
 	customer := ""
 	if e.Customer != nil {
@@ -137,8 +139,8 @@ func (w *Watch) payout(merchant string, s *settings, e *domain.PayoutRequested, 
 
 	if name, limit := s.near(meta.Actor, e.Money.Minor, t.NearLimitPercent); name != "" {
 		of := w.memory.add(key(NearLimit, merchant, by, name), m, t.NearLimitWithin)
-		if len(of.marks) >= t.NearLimitCount && of.tell(at, t.NearLimitWithin) {
-			w.hit(NearLimit, merchant, of, at, "%s requested %d payouts just below %s of %s within %s", by, len(of.marks), name, money(limit), days(t.NearLimitWithin))
+		if len(of.Marks) >= t.NearLimitCount && of.tell(at, t.NearLimitWithin) {
+			w.hit(NearLimit, merchant, of, at, "%s requested %d payouts just below %s of %s within %s", by, len(of.Marks), name, money(limit), days(t.NearLimitWithin))
 		}
 	}
 	if e.Confirm == domain.ConfirmExempt {
@@ -147,19 +149,19 @@ func (w *Watch) payout(merchant string, s *settings, e *domain.PayoutRequested, 
 				continue
 			}
 			of := w.memory.add(key(Splitting, merchant, to.what, to.id), m, t.SplittingWithin)
-			if len(of.marks) >= t.SplittingCount && of.sum() > s.exemption && of.tell(at, t.SplittingWithin) {
-				w.hit(Splitting, merchant, of, at, "%d payouts without SMS to one %s total %s within %s; the SMS exemption limit is %s", len(of.marks), to.what, money(of.sum()), days(t.SplittingWithin), money(s.exemption))
+			if len(of.Marks) >= t.SplittingCount && of.sum() > s.Exemption && of.tell(at, t.SplittingWithin) {
+				w.hit(Splitting, merchant, of, at, "%d payouts without SMS to one %s total %s within %s; the SMS exemption limit is %s", len(of.Marks), to.what, money(of.sum()), days(t.SplittingWithin), money(s.Exemption))
 				break
 			}
 		}
 	}
 	if customer != "" {
 		of := w.memory.add(key(Pair, merchant, customer), m, t.PairWithin)
-		if meta.Actor.Role == domain.RoleAgent && len(of.marks) >= t.PairCount && of.whos() == 1 && of.tell(at, t.PairWithin) {
-			w.hit(Pair, merchant, of, at, "only %s paid this customer: %d payouts within %s, totaling %s", by, len(of.marks), days(t.PairWithin), money(of.sum()))
+		if meta.Actor.Role == domain.RoleAgent && len(of.Marks) >= t.PairCount && of.whos() == 1 && of.tell(at, t.PairWithin) {
+			w.hit(Pair, merchant, of, at, "only %s paid this customer: %d payouts within %s, totaling %s", by, len(of.Marks), days(t.PairWithin), money(of.sum()))
 		}
 		shop := m
-		shop.who = merchant
+		shop.Who = merchant
 		of = w.memory.add(key(ManyShops, customer), shop, t.ManyShopsWithin)
 		if n := of.whos(); n >= t.ManyShopsCount && of.tell(at, t.ManyShopsWithin) {
 			w.hit(ManyShops, merchant, of, at, "%d merchants paid one customer within %s", n, days(t.ManyShopsWithin))
@@ -167,7 +169,7 @@ func (w *Watch) payout(merchant string, s *settings, e *domain.PayoutRequested, 
 	}
 	if e.Account != nil && t.SharedAccountCount > 0 {
 		collected := m
-		collected.who = cmp.Or(customer, order, e.Payout)
+		collected.Who = cmp.Or(customer, order, e.Payout)
 		of := w.memory.add(key(SharedAccount, merchant, e.Account.ID), collected, t.SharedAccountWithin)
 		if n := of.whos(); n >= t.SharedAccountCount && of.tell(at, t.SharedAccountWithin) {
 			w.hit(SharedAccount, merchant, of, at, "payouts for %d customers were requested to account %s within %s, totaling %s", n, e.Account.ID, days(t.SharedAccountWithin), money(of.sum()))
@@ -175,12 +177,12 @@ func (w *Watch) payout(merchant string, s *settings, e *domain.PayoutRequested, 
 	}
 	if hour := at.In(s.zone).Hour(); hour >= t.AfterHoursFrom || hour < t.AfterHoursTo {
 		of := w.memory.add(key(AfterHours, merchant, by), m, t.AfterHoursWithin)
-		if len(of.marks) >= t.AfterHoursCount && of.tell(at, t.AfterHoursWithin) {
-			w.hit(AfterHours, merchant, of, at, "%s requested %d payouts between %02d:00 and %02d:00 within %s", by, len(of.marks), t.AfterHoursFrom, t.AfterHoursTo, days(t.AfterHoursWithin))
+		if len(of.Marks) >= t.AfterHoursCount && of.tell(at, t.AfterHoursWithin) {
+			w.hit(AfterHours, merchant, of, at, "%s requested %d payouts between %02d:00 and %02d:00 within %s", by, len(of.Marks), t.AfterHoursFrom, t.AfterHoursTo, days(t.AfterHoursWithin))
 		}
 	}
 	if order != "" && e.Order != nil {
-		m.total = e.Order.Total.Minor // what a refund is compared with
+		m.Total = e.Order.Total.Minor // what a refund is compared with
 		w.memory.add(key(RefundAfter, merchant, order), m, t.RefundAfterWithin)
 	}
 }
@@ -189,12 +191,12 @@ func (w *Watch) payout(merchant string, s *settings, e *domain.PayoutRequested, 
 func (s *settings) near(by domain.Actor, minor int64, percent int) (name string, limit int64) {
 	of := func(limit int64) bool { return limit > 0 && minor <= limit && minor*100 >= limit*int64(100-percent) }
 	switch {
-	case of(s.exemption):
-		return "the SMS exemption", s.exemption
-	case by.Role == domain.RoleAgent && of(s.perPayout[by.ID]):
-		return "the quota for a payout", s.perPayout[by.ID]
-	case of(s.max):
-		return "the policy's largest amount", s.max
+	case of(s.Exemption):
+		return "the SMS exemption", s.Exemption
+	case by.Role == domain.RoleAgent && of(s.PerPayout[by.ID]):
+		return "the quota for a payout", s.PerPayout[by.ID]
+	case of(s.Max):
+		return "the policy's largest amount", s.Max
 	}
 	return "", 0
 }
@@ -206,10 +208,10 @@ func (w *Watch) refund(merchant string, e *domain.RefundObserved, at time.Time) 
 		return
 	}
 	of.drop(at.Add(-w.t.RefundAfterWithin))
-	if len(of.marks) == 0 {
+	if len(of.Marks) == 0 {
 		return
 	}
-	total, back := of.marks[len(of.marks)-1].total, of.sum()+e.Money.Minor
+	total, back := of.Marks[len(of.Marks)-1].Total, of.sum()+e.Money.Minor
 	if total > 0 && back*100 > total*int64(w.t.RefundAfterPercent) && of.tell(at, w.t.RefundAfterWithin) {
 		money := func(minor int64) domain.Money { return domain.Money{Minor: minor, Currency: e.Money.Currency} }
 		w.hit(RefundAfter, merchant, of, at, "%s was refunded on an order that had %s in payouts: more than the %s that the customer paid", e.Money, money(of.sum()), money(total))
