@@ -1,6 +1,7 @@
 package importer
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -92,9 +93,13 @@ func (s *Session) soleMerchant(ctx context.Context) (string, error) {
 
 // FindPayout returns the payout with this number, of any merchant; nil if there is none.
 func (s *Session) FindPayout(ctx context.Context, no string) (*types.Payout, error) {
-	const candidates = 20             // the search also matches order numbers and refused requests
 	no, _ = domain.ParseReference(no) // a statement may name the transfer to a corrected account
-	page, err := s.AllMerchants().PayoutsPage(ctx, client.PayoutFilter{Search: no}, client.Page{Limit: candidates}, s.Fresh)
+	return s.findPayout(ctx, "", no, s.Fresh)
+}
+
+func (s *Session) findPayout(ctx context.Context, merchant, no string, fresh client.Option) (*types.Payout, error) {
+	const candidates = 20 // the search also matches order numbers and refused requests
+	page, err := s.scope(merchant).PayoutsPage(ctx, client.PayoutFilter{Search: no}, client.Page{Limit: candidates}, fresh)
 	for i := range page.Payouts {
 		if p := &page.Payouts[i]; p.PayoutNo == no && p.Merchant != "" {
 			return p, nil
@@ -125,9 +130,42 @@ func (s *Session) EachEvent(ctx context.Context, fn func(merchant string, e doma
 	return nil
 }
 
-func timeOf(t *time.Time) time.Time {
-	if t == nil {
-		return time.Time{}
+// EachPaid calls fn with the payments that a rail made in a period, of a merchant or for "" of all.
+// Each merchant's latest comes first.
+func (s *Session) EachPaid(ctx context.Context, merchant, rail string, from, to time.Time, fn func(*types.Entry)) error {
+	current, err := s.current(ctx)
+	if err != nil {
+		return err
 	}
-	return *t
+	for e, err := range s.scope(merchant).WalletEntries(ctx, client.EntryFilter{From: from, To: to}, current) {
+		paid := e.Kind == "pay" || e.Kind == "retake"
+		if paid && e.Category == "" { // a server of an earlier release, whose entries name no rail
+			var p types.Payout
+			p, err = s.Merchant(cmp.Or(merchant, e.Merchant)).Payout(ctx, e.PayoutNo)
+			e.Rail = p.Rail
+		}
+		if err != nil {
+			return err
+		}
+		if paid && e.Rail == rail {
+			fn(&e)
+		}
+	}
+	return nil
+}
+
+// current makes a query include all events so far, also those of other callers.
+func (s *Session) current(ctx context.Context) (client.Option, error) {
+	now, err := s.Caller(ctx)
+	if hasStatus(err, http.StatusNotFound) { // a server of the first release
+		return s.Fresh, nil
+	}
+	return client.MinPosition(now.Position), err
+}
+
+func (s *Session) scope(merchant string) client.Merchant {
+	if merchant == "" {
+		return s.AllMerchants()
+	}
+	return s.Merchant(merchant)
 }

@@ -153,16 +153,38 @@ func (b *Statement) Resolve(ctx context.Context, s *Session) error {
 		return nil
 	}
 	b.known = map[string]domain.Money{}
-	err := s.EachEvent(ctx, func(_ string, e domain.Event, _ *types.Event) error {
-		if p, ok := e.(domain.PayoutRequested); ok && b.unsure[p.Payout] {
-			b.known[p.Payout] = p.Money
-		}
-		return nil
-	}, domain.PayoutRequested{})
-	if err != nil || len(b.known) == 0 {
+	if err := b.findUnsure(ctx, s); err != nil || len(b.known) == 0 {
 		return err
 	}
 	return b.Read()
+}
+
+// maxLookups limits the requests for single payouts, which count against the rate limit.
+const maxLookups = 500
+
+func (b *Statement) findUnsure(ctx context.Context, s *Session) error {
+	if len(b.unsure) > maxLookups {
+		return s.EachEvent(ctx, func(_ string, e domain.Event, _ *types.Event) error {
+			if p, ok := e.(domain.PayoutRequested); ok && b.unsure[p.Payout] {
+				b.known[p.Payout] = p.Money
+			}
+			return nil
+		}, domain.PayoutRequested{})
+	}
+	current, err := s.current(ctx)
+	if err != nil {
+		return err
+	}
+	for no := range b.unsure {
+		p, err := s.findPayout(ctx, s.Only, no, current)
+		if p != nil && p.Status != string(domain.Refused) {
+			b.known[no], err = domain.ParseMoney(p.Money.Amount, domain.Currency(p.Money.Currency))
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // transactionID is the provider's ID of a row, without the placeholders that banks write for

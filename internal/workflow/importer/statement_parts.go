@@ -48,7 +48,7 @@ func statementParts(ctx context.Context, s *Session, b *Statement) ([]Part, erro
 		if err != nil {
 			return nil, err
 		}
-		mine, err := partsOf(ctx, m, b, byMerchant[name])
+		mine, err := partsOf(ctx, s, m, b, byMerchant[name])
 		if err != nil {
 			return nil, err
 		}
@@ -61,7 +61,7 @@ func statementParts(ctx context.Context, s *Session, b *Statement) ([]Part, erro
 }
 
 // partsOf reads the rows of one merchant.
-func partsOf(ctx context.Context, m merchant, b *Statement, rows []StatementRow) ([]Part, error) {
+func partsOf(ctx context.Context, s *Session, m merchant, b *Statement, rows []StatementRow) ([]Part, error) {
 	currency := m.currency
 	zone, err := b.File.Zone(m.zone)
 	if err != nil {
@@ -93,10 +93,11 @@ func partsOf(ctx context.Context, m merchant, b *Statement, rows []StatementRow)
 			r.fault("settled_at", fault.New("statement.outside", "at", local(at), "from", local(whole.From), "to", local(whole.To)))
 		}
 	}
-	expected, err := paidBetween(ctx, m.Merchant, b.Rail, whole.From, whole.To)
-	if err != nil {
+	var expected []string
+	if err := s.EachPaid(ctx, m.ID(), b.Rail, whole.From, whole.To, func(e *types.Entry) { expected = append(expected, e.PayoutNo) }); err != nil {
 		return nil, err
 	}
+	slices.Reverse(expected)
 	parts := domain.StatementParts(lines, expected)
 	content, firstContent := b.content(), b.firstContent()
 	var all []Part

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 )
 
@@ -29,6 +30,10 @@ func (b *Statement) checkRail(ctx context.Context, s *Session) error {
 		known[r.Rail] = true
 	}
 	if known[b.Rail] {
+		return nil
+	}
+	used, err := s.scope(s.Only).PayoutsPage(ctx, client.PayoutFilter{Rail: b.Rail}, client.Page{Limit: 1}, s.Fresh)
+	if err == nil && len(used.Payouts) > 0 && used.Payouts[0].Rail == b.Rail {
 		return nil
 	}
 	err = s.EachEvent(ctx, func(_ string, e domain.Event, _ *types.Event) error {

@@ -3,11 +3,8 @@ package importer
 import (
 	"context"
 	"slices"
-	"time"
 
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/client"
-	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/format/sheet/fault"
 )
 
@@ -87,13 +84,7 @@ func routed(ctx context.Context, s *Session, b *Statement) (map[string][]Stateme
 // paidThatDay adds the merchants whose payouts the rail paid on the day that was fetched: the
 // statement must list those too, also where it has no line of the merchant.
 func (b *Statement) paidThatDay(ctx context.Context, s *Session, to map[string][]StatementRow) error {
-	return s.EachEvent(ctx, func(merchant string, e domain.Event, of *types.Event) error {
-		at := timeOf(of.EffectiveAt)
-		if p, ok := e.(domain.PayoutPaid); ok && p.Rail == b.Rail && !at.Before(b.Begin) && at.Before(b.End) {
-			to[merchant] = nil
-		}
-		return nil
-	}, domain.PayoutPaid{})
+	return s.EachPaid(ctx, s.Only, b.Rail, b.Begin, b.End, func(e *types.Entry) { to[e.Merchant] = nil })
 }
 
 // nothing says that no row is about a payout, as in the statement of another account.
@@ -102,23 +93,4 @@ func (b *Statement) nothing() string {
 		return "no row of the statement refers to a payout: if it is for the right account"
 	}
 	return "the statement has no lines: if the account had no activity"
-}
-
-// paidBetween are the merchant's payouts that a rail paid in a period, as its stream has
-// them: a statement of the period must list each.
-func paidBetween(ctx context.Context, m client.Merchant, rail string, from, to time.Time) (payouts []string, err error) {
-	for e, err := range m.Events(ctx, client.EventFilter{Types: []string{domain.TypeName(domain.PayoutPaid{})}}) {
-		if err != nil {
-			return nil, err
-		}
-		if at := timeOf(e.EffectiveAt); at.Before(from) || !at.Before(to) {
-			continue
-		}
-		for _, paid := range decoded(e) {
-			if p, ok := paid.(domain.PayoutPaid); ok && p.Rail == rail {
-				payouts = append(payouts, p.Payout)
-			}
-		}
-	}
-	return payouts, nil
 }
