@@ -19,7 +19,10 @@ import (
 	privacyapi "github.com/amends-ledger/amends/api/internal/privacy"
 	"github.com/amends-ledger/amends/api/internal/query"
 	"github.com/amends-ledger/amends/api/internal/route"
+	"github.com/amends-ledger/amends/eventstore/follow"
+	"github.com/amends-ledger/amends/internal/storage/logindex"
 	"github.com/amends-ledger/amends/internal/workflow"
+	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
 	"github.com/amends-ledger/amends/internal/workflow/panel"
 	"github.com/amends-ledger/amends/internal/workflow/privacy"
 	"github.com/amends-ledger/amends/internal/workflow/statements"
@@ -30,7 +33,8 @@ import (
 // assemble builds the workflows, and registers each feature with the parts that it needs.
 func (s *Server) assemble() {
 	o, upkeep, cluster := &s.o, &s.o.Upkeep, cmp.Or(s.o.Cluster, &Cluster{})
-	views := workflow.Reader{Store: o.Store, Views: o.Views, Runner: o.Runner}
+	index := cmp.Or(o.Index, logindex.New(o.Store, &follow.Memory{}, eventtypes.Rare()))
+	views := workflow.Reader{Store: index, Views: o.Views, Runner: o.Runner}
 	originals := statements.Originals{Dir: o.StatementFiles, Key: o.StatementKey, Sync: o.SyncFiles}
 	s.privacy = privacy.New(privacy.Options{
 		Reader: views, Ledger: o.Ledger, Vault: o.Vault, Orders: o.Orders, Attachments: o.Attachments, Statements: originals,
@@ -63,9 +67,11 @@ func (s *Server) assemble() {
 		Commands: commands, Reader: reader, Orders: o.Orders, ClaimURL: o.ClaimURL, NextSend: o.NextSend, SendVerdict: o.SendVerdict, Texts: o.Texts,
 		Administers: s.logins.Administers, CurrentOrder: ordering.Current, Sources: ordering,
 	})
+	signer, _ := o.Checkpoints.(statements.Signer)
 	booking := books.Register(router, books.Deps{
 		LockLogins: s.logins.LockAll,
-		Commands:   commands, Reader: reader, Books: statements.Books{Ledger: o.Ledger, Reader: views, Clock: o.Clock}, Originals: originals,
+		Commands:   commands, Reader: reader, Originals: originals,
+		Books:  statements.Books{Ledger: o.Ledger, Reader: views, Clock: o.Clock, Signer: signer, Bank: &statements.BankCache{}},
 		Orders: o.Orders, Metrics: o.Metrics, Rail: o.Rail, Rails: o.Rails,
 		DemoRail: upkeep.DemoRail, SameAccount: upkeep.SameAccount, Funds: upkeep.Funds, CheckFunds: upkeep.CheckFunds,
 	})

@@ -27,6 +27,7 @@ import (
 	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/export"
 	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/internal/storage/logindex"
 	"github.com/amends-ledger/amends/internal/storage/moves"
 	"github.com/amends-ledger/amends/internal/workflow/attachment"
 	"github.com/amends-ledger/amends/internal/workflow/privacy"
@@ -121,6 +122,8 @@ type Options struct {
 	Countersigned func() (audit.Checkpoint, bool, error)
 	// Moves translates positions from before the log was moved. Optional: it never was.
 	Moves *moves.Table
+	// Index finds rare events in Store. Optional: it is built in memory on first use.
+	Index *logindex.Index
 	// Readers stores, by name, what each reader has received since a restore. Optional: it is kept in memory.
 	Readers func(name string) follow.Keeper
 	// LastErasure stores the latest erasure outside the vault; see RepeatErasures. Optional: erasures

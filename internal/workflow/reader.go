@@ -2,11 +2,13 @@ package workflow
 
 import (
 	"context"
+	"iter"
 	"slices"
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/storage/logindex"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/records"
 	"github.com/amends-ledger/amends/projections/wallet"
@@ -119,10 +121,35 @@ func (r Reader) EachStep(ctx context.Context, story *records.Story, visit func(*
 	return nil
 }
 
-// EachEvent visits a merchant's events of one type, in order. It reads the whole stream.
+// EachEvent visits a merchant's events of one type, in order. Unless the type is rare, it reads the whole stream.
 func EachEvent[E domain.Event](ctx context.Context, store eventstore.Store, merchant string, visit func(e E, revision int64, effectiveAt time.Time)) error {
+	return decodeEach(logindex.Read(ctx, store, domain.MerchantStream(merchant), 0, []string{domain.TypeName(*new(E))}), visit)
+}
+
+// EachEventBetween is EachEvent for the period [from, to), and reads only that part of the stream:
+// effective times never decrease within it.
+func EachEventBetween[E domain.Event](ctx context.Context, store eventstore.Store, merchant string, from, to time.Time, visit func(e E, revision int64, effectiveAt time.Time)) error {
+	stream := domain.MerchantStream(merchant)
+	firstAt := func(t time.Time) (int64, error) {
+		return logindex.Search(ctx, store, stream, func(e *eventstore.Recorded) (bool, error) {
+			meta, _, err := domain.DecodeMeta(e.Meta)
+			return !meta.EffectiveAt.Before(t), err
+		})
+	}
+	end, err := firstAt(to) // first, so that an event that arrives between the searches is left out
+	if err != nil {
+		return err
+	}
+	start, err := firstAt(from)
+	if err != nil || start >= end {
+		return err
+	}
+	return decodeEach(store.ReadStream(ctx, stream, start, eventstore.ReadOptions{Limit: int(end - start)}), visit)
+}
+
+func decodeEach[E domain.Event](events iter.Seq2[eventstore.Recorded, error], visit func(E, int64, time.Time)) error {
 	name := domain.TypeName(*new(E))
-	for rec, err := range store.ReadStream(ctx, domain.MerchantStream(merchant), 0, eventstore.ReadOptions{}) {
+	for rec, err := range events {
 		if err != nil {
 			return err
 		}

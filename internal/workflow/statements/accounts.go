@@ -34,20 +34,19 @@ func (r *FileRecord) storeMovements(dir archive.Store) error {
 	return nil
 }
 
-func loadRecord(dir archive.Store, stored archive.Record) (r FileRecord, err error) {
-	if err := json.Unmarshal(stored.Content, &r); err != nil || len(r.MovementChunks) == 0 {
-		return r, err
+func (r *FileRecord) loadMovements(dir archive.Store) error {
+	if len(r.MovementChunks) == 0 {
+		return nil
 	}
 	var content []byte
 	for _, hash := range r.MovementChunks {
 		chunk, err := dir.Chunk(hash)
 		if err != nil {
-			return r, fmt.Errorf("statement file %q: %w", r.Name, err)
+			return fmt.Errorf("statement file %q: %w", r.Name, err)
 		}
 		content = append(content, chunk...)
 	}
-	err = json.Unmarshal(content, &r.Movements)
-	return r, err
+	return json.Unmarshal(content, &r.Movements)
 }
 
 // account is what statements show of a paying account, by day.
@@ -61,10 +60,10 @@ type accountDay struct {
 
 func (a account) days() []string { return slices.Sorted(maps.Keys(a)) }
 
-// through returns what a file shows up to the end of a day. It is nil if the file has no such
+// account returns what a file shows. It is nil if the file has no
 // movement in the currency, no balance or an unreadable value: files cannot be deleted, so one of
 // them must not block every reconciliation.
-func (r *FileRecord) through(day string, currency domain.Currency) account {
+func (r *FileRecord) account(currency domain.Currency) account {
 	fits := func(code string) bool { return code == "" || code == string(currency) }
 	i := slices.IndexFunc(r.Totals, func(t types.StatementTotals) bool { return fits(t.Currency) && t.ClosingBalance != "" })
 	if i < 0 {
@@ -80,9 +79,8 @@ func (r *FileRecord) through(day string, currency domain.Currency) account {
 		if _, err := time.Parse(time.DateOnly, m.Day); err != nil || !readable {
 			return nil
 		}
-		if balance -= minor; m.Day <= day {
-			a[m.Day] = accountDay{items: append(a[m.Day].items, statementItem(m, minor))}
-		}
+		balance -= minor
+		a[m.Day] = accountDay{items: append(a[m.Day].items, statementItem(m, minor))}
 	}
 	if !ok || len(a) == 0 {
 		return nil
@@ -142,28 +140,36 @@ func (d accountDay) reaches(balance int64) int {
 }
 
 // accounts joins the stored files of each account, under the name of one of its rails.
-func (o Originals) accounts(ctx context.Context, q BankQuery) (map[string]account, error) {
-	all := map[string]account{}
-	if o.Dir == "" {
-		return all, nil
+// It skips the files that were seen, adds the others to them, and counts both.
+func (o Originals) accounts(ctx context.Context, q BankQuery, seen map[string]bool) (all map[string]account, files int, err error) {
+	if all = map[string]account{}; o.Dir == "" {
+		return all, 0, nil
 	}
 	dir, err := o.open(ctx)
 	if err != nil {
-		return nil, err
+		return nil, 0, err
 	}
 	newestFirst, err := dir.Records()
 	if err != nil {
-		return nil, err
+		return nil, 0, err
 	}
 	for _, stored := range newestFirst {
-		r, err := loadRecord(dir, stored)
-		if err != nil {
-			return nil, err
+		var r FileRecord
+		if err := json.Unmarshal(stored.Content, &r); err != nil {
+			return nil, 0, err
 		}
 		if q.SameAccount != nil {
 			r.Rail = slices.Min(append([]string{r.Rail}, q.SameAccount(r.Rail)...))
 		}
-		switch a := r.through(q.Day, q.Currency); {
+		id := fmt.Sprintln(r.Rail, stored.StoredAt, archive.Hash(stored.Content))
+		if seen[id] {
+			continue
+		}
+		seen[id] = true
+		if err := r.loadMovements(dir); err != nil {
+			return nil, 0, err
+		}
+		switch a := r.account(q.Currency); {
 		case a == nil:
 		case all[r.Rail] == nil:
 			all[r.Rail] = a
@@ -171,5 +177,5 @@ func (o Originals) accounts(ctx context.Context, q BankQuery) (map[string]accoun
 			all[r.Rail].extend(a)
 		}
 	}
-	return all, nil
+	return all, len(newestFirst), nil
 }

@@ -4,10 +4,11 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"time"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/projections"
+	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/projections/wallet"
 )
 
@@ -25,55 +26,48 @@ func (q BankQuery) sum(minor int64) types.Sum {
 // ReconcileBank compares the balances of the stored statements with all wallets of a currency.
 // Matching starts with the first statement, so an item stays listed until its other side appears.
 func (b Books) ReconcileBank(ctx context.Context, files Originals, q BankQuery) (out types.BankReconciliation, err error) {
-	day, err := projections.SpanText{Day: q.Day}.Read()
-	if err != nil {
+	if _, err := time.Parse(time.DateOnly, q.Day); err != nil {
 		return out, &domain.Invalid{Field: "day", Why: "is not a date, such as 2026-03-02"}
 	}
 	if _, known := q.Currency.Scale(); !known {
 		return out, &domain.Invalid{Field: "currency", Why: "is not a currency code, such as CNY"}
 	}
-	accounts, err := files.accounts(ctx, q)
-	if err != nil {
-		return out, err
-	}
-	return q.reconcile(accounts, func(each func(wallet.Entry) error) error {
-		if len(accounts) == 0 {
-			return nil
-		}
+	return b.Bank.reconcile(ctx, files, q, func(after eventstore.Position, each func(wallet.Entry) error) (eventstore.Position, error) {
 		if err := b.Reader.WaitForTail(ctx, wallet.Name); err != nil {
-			return err
+			return 0, err
 		}
 		moving := []string{wallet.Credit, wallet.Debit, wallet.Pay, wallet.Retake, wallet.Return}
-		_, err := wallet.EachEntry(ctx, b.Reader.Views, wallet.EntryFilter{Currency: string(q.Currency), Kinds: moving, LocalTo: day.LocalTo}, each)
-		return err
+		return wallet.EachEntry(ctx, b.Reader.Views, wallet.EntryFilter{Currency: string(q.Currency), Kinds: moving, After: after}, each)
 	})
 }
 
-func (q BankQuery) reconcile(accounts map[string]account, entries func(each func(wallet.Entry) error) error) (types.BankReconciliation, error) {
+func (q BankQuery) reconcile(s *sides) types.BankReconciliation {
 	out := types.BankReconciliation{Accounts: []types.AccountBalance{}}
-	m, first := matcher{index: map[itemKey]int{}}, q.Day
+	m := matcher{index: map[itemKey]int{}}
 	var statement, books, gap int64
-	for _, rail := range slices.Sorted(maps.Keys(accounts)) {
-		a := accounts[rail]
-		days := a.days()
+	for _, rail := range slices.Sorted(maps.Keys(s.accounts)) {
+		a := s.accounts[rail]
+		days := slices.DeleteFunc(a.days(), func(day string) bool { return day > q.Day })
+		if len(days) == 0 {
+			continue
+		}
 		last := days[len(days)-1]
 		out.Accounts = append(out.Accounts, types.AccountBalance{Rail: rail, Day: last, Balance: q.sum(a[last].closing)})
-		statement, gap, first = statement+a[last].closing, gap+a[days[0]].opening, min(first, days[0])
+		statement, gap = statement+a[last].closing, gap+a[days[0]].opening
 		for _, day := range days {
 			for _, it := range a[day].items {
 				m.add(it, "")
 			}
 		}
 	}
-	if err := entries(func(e wallet.Entry) error {
-		if books += e.Change(); e.Day < first {
-			gap -= e.Change()
-		} else {
-			m.add(entryItem(e), e.Merchant)
+	if len(out.Accounts) > 0 {
+		books, gap = s.opening+s.settled, gap-s.opening
+	}
+	for _, e := range s.entries {
+		if e.day <= q.Day {
+			books -= e.minor
+			m.add(e.item, e.merchant)
 		}
-		return nil
-	}); err != nil {
-		return out, err
 	}
 	var explained, unknown []item
 	unexplained := statement - books
@@ -86,7 +80,7 @@ func (q BankQuery) reconcile(accounts map[string]account, entries func(each func
 	}
 	out.Statement, out.Books, out.Unexplained = q.sum(statement), q.sum(books), q.sum(unexplained)
 	out.Items, out.Unknown = q.list(explained), q.list(unknown)
-	return out, nil
+	return out
 }
 
 // itemsListed keeps the result readable if a statement is missing. Further items are summed by kind.

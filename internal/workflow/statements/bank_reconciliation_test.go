@@ -1,13 +1,18 @@
 package statements
 
 import (
+	"errors"
 	"fmt"
+	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/google/go-cmp/cmp"
+
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/projections/wallet"
 )
 
@@ -27,19 +32,15 @@ func reconcileMarch(t *testing.T, entries string, files ...string) types.BankRec
 			t.Fatal(err)
 		}
 	}
-	accounts, err := stored.accounts(t.Context(), q)
-	if err != nil {
-		t.Fatal(err)
-	}
-	out, err := q.reconcile(accounts, func(each func(wallet.Entry) error) error {
+	out, err := new(BankCache).reconcile(t.Context(), stored, q, func(_ eventstore.Position, each func(wallet.Entry) error) (eventstore.Position, error) {
 		for row := range strings.SplitSeq(entries, ";") {
 			f := append(strings.Fields(row), "")
 			minor, _ := signedMinor(f[2], q.Currency)
 			if err := each(wallet.Entry{Merchant: "m1", Day: "2026-03-" + f[0], Category: f[1], Amount: minor, Payout: f[3], Reference: f[0]}); err != nil {
-				return err
+				return 0, err
 			}
 		}
-		return nil
+		return 1, nil
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -80,5 +81,60 @@ func TestManyItemsAreSummed(t *testing.T) {
 	out := reconcileMarch(t, "01 top_up 100", "40100"+strings.Repeat("; 02 1", 40_000))
 	if n := len(out.Items); n != itemsListed+1 || out.Items[n-1].Amount.Amount != "39800.00" || out.Unexplained.Amount != "0.00" {
 		t.Errorf("%d items, %s unexplained", n, out.Unexplained.Amount)
+	}
+}
+
+// Daily reconciliations with a cache equal those from all files and entries, also after late
+// returns, backdated entries and files that repeat a day.
+func TestCacheChangesNoResult(t *testing.T) {
+	const days = 40
+	date := func(n int) string { return time.Date(2026, 3, 1+n, 0, 0, 0, 0, time.UTC).Format(time.DateOnly) }
+	for seed := range uint64(4) {
+		random, files, cache, restarts := rand.New(rand.NewPCG(seed, 1)), Originals{Dir: t.TempDir()}, &BankCache{}, 0
+		entries := []wallet.Entry{{Day: date(-20), Category: wallet.CategoryTopUp, Amount: 900_00}}
+		source := func(after eventstore.Position, each func(wallet.Entry) error) (_ eventstore.Position, err error) {
+			for _, e := range entries[after:] {
+				err = errors.Join(err, each(e))
+			}
+			return eventstore.Position(len(entries)), err
+		}
+		for n := range days {
+			info := types.StatementFileInfo{Rail: "bank", Totals: []types.StatementTotals{{ClosingBalance: fmt.Sprint(895 - 5*n)}}}
+			list := func(day int, amount, payout string) {
+				info.Movements = append(info.Movements, types.StatementMovement{Day: date(day), Amount: amount, Reference: payout})
+			}
+			book := func(day int, category, payout string) {
+				entries = append(entries, wallet.Entry{Day: date(day), Category: category, Amount: 5_00, Payout: payout})
+			}
+			list(n, "-5", fmt.Sprint("P", n))
+			book(n-random.IntN(2), wallet.CategoryPaid, fmt.Sprint("P", n))
+			asked := n
+			switch earlier := random.IntN(n+3) - 2; random.IntN(16) {
+			case 0:
+				list(n, "5", fmt.Sprint("P", earlier))
+			case 1:
+				book(n, wallet.CategoryReturned, fmt.Sprint("P", earlier))
+			case 2:
+				book(earlier, wallet.CategoryPaid, fmt.Sprint("Q", n))
+			case 3:
+				list(earlier, "-5", "")
+			case 4:
+				asked = earlier
+			}
+			_, putErr := files.Put(t.Context(), types.StatementFileUpload{StatementFileInfo: info}, time.Unix(int64(n+1), 0))
+			q, before := BankQuery{Day: date(asked), Currency: "CNY"}, cache.sides["CNY"]
+			got, err := cache.reconcile(t.Context(), files, q, source)
+			whole := &sides{files: map[string]bool{}, accounts: map[string]account{}}
+			_, wholeErr := whole.update(t.Context(), files, q, source)
+			if diff, err := cmp.Diff(q.reconcile(whole), got), errors.Join(putErr, err, wholeErr); diff != "" || err != nil {
+				t.Fatalf("seed %d, day %d: %v\n%s", seed, n, err, diff)
+			}
+			if cache.sides["CNY"] != before {
+				restarts++
+			}
+		}
+		if restarts > days/2 {
+			t.Errorf("seed %d: the cache was rebuilt %d times in %d days", seed, restarts, days)
+		}
 	}
 }

@@ -60,21 +60,38 @@ func (b Books) CloseDue(ctx context.Context, merchant string) (all []ledger.Rece
 	return all, nil
 }
 
+// Signer keeps the log's Merkle tree, as *audit.Checkpoints does.
+type Signer interface {
+	Tree() *audit.Tree
+	Latest() (audit.Checkpoint, bool)
+}
+
 // logHead is the Merkle root of the log, in hexadecimal, and the position of the
 // last event that it covers.
 func (b Books) logHead(ctx context.Context) (string, eventstore.Position, error) {
-	tree := audit.NewTree(b.Reader.Store)
-	for e, err := range b.Reader.Store.ReadAll(ctx, 0, eventstore.Filter{}, 0) {
-		if err == nil {
-			err = tree.Add(&e)
-		}
-		if err != nil {
-			return "", 0, fmt.Errorf("read the log's tree head: %w", err)
+	if b.Signer != nil {
+		// The root stays in the log for good, so a stored tree counts only while it has the signed root.
+		tree := b.Signer.Tree()
+		signed, _ := b.Signer.Latest()
+		if head, position, err := headOf(ctx, tree); err == nil && (signed.Size == 0 || tree.Matches(ctx, signed) == nil) {
+			return head, position, nil
 		}
 	}
-	root, err := tree.Root(ctx, tree.Size())
+	return headOf(ctx, audit.NewTree(b.Reader.Store))
+}
+
+// headOf extends a tree to the end of the log. Others may extend it further meanwhile.
+func headOf(ctx context.Context, tree *audit.Tree) (head string, position eventstore.Position, err error) {
+	if err := tree.Extend(ctx, -1); err != nil {
+		return "", 0, fmt.Errorf("read the log's tree head: %w", err)
+	}
+	size := tree.Size()
+	root, err := tree.Root(ctx, size)
+	if err == nil && size > 0 {
+		_, position, err = tree.Leaf(ctx, size-1)
+	}
 	if err != nil {
 		return "", 0, fmt.Errorf("read the log's tree head: %w", err)
 	}
-	return hex.EncodeToString(root[:]), tree.Position(), nil
+	return hex.EncodeToString(root[:]), position, nil
 }

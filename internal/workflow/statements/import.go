@@ -18,6 +18,8 @@ type Books struct {
 	Ledger *ledger.Ledger
 	Reader workflow.Reader
 	Clock  clock.Clock
+	Signer Signer // nil: closing a day hashes the whole log
+	Bank   *BankCache
 }
 
 // Import is a request to import a statement.
@@ -88,8 +90,8 @@ func (b Books) split(ctx context.Context, in *Import) ([]domain.StatementPart, e
 		return nil, err
 	}
 	var expected []string
-	err = workflow.EachEvent(ctx, b.Reader.Store, merchant, func(paid domain.PayoutPaid, revision int64, at time.Time) {
-		if later := first.Repeated && revision >= first.First; paid.Rail == s.Rail && !later && !at.Before(s.From) && at.Before(s.To) {
+	err = workflow.EachEventBetween(ctx, b.Reader.Store, merchant, s.From, s.To, func(paid domain.PayoutPaid, revision int64, _ time.Time) {
+		if later := first.Repeated && revision >= first.First; paid.Rail == s.Rail && !later {
 			expected = append(expected, paid.Payout)
 		}
 	})

@@ -32,6 +32,14 @@ type item struct {
 
 func (it item) ofPayout() bool { return it.kind == outstandingPayout || it.kind == payoutDifference }
 
+// payout is the number of the item's payout, or "".
+func (it item) payout() string {
+	if it.ofPayout() {
+		return it.reference
+	}
+	return ""
+}
+
 func statementItem(m types.StatementMovement, minor int64) item {
 	it := item{kind: unknownDebit, day: m.Day, minor: minor}
 	switch {

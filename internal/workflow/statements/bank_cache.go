@@ -1,0 +1,161 @@
+package statements
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/projections/wallet"
+)
+
+const (
+	// settleDays is how long a matched payout stays cached, since most returns come within days.
+	settleDays = 7
+	// maxCached limits the items of a currency, of about 150 bytes each.
+	maxCached = 300_000
+)
+
+// BankCache lets a bank reconciliation continue from the one before. The zero value is empty.
+type BankCache struct {
+	mu    sync.Mutex
+	sides map[domain.Currency]*sides
+}
+
+// entrySource visits the wallet entries that moved money after a position, and returns how far it read.
+type entrySource func(after eventstore.Position, each func(wallet.Entry) error) (eventstore.Position, error)
+
+// sides are the statements and the books of a currency, less what is settled.
+type sides struct {
+	files    map[string]bool // that accounts has
+	accounts map[string]account
+	first    string // day of the first statement
+
+	position eventstore.Position
+	opening  int64     // the books before first
+	entries  []booking // from first on
+
+	settled        int64  // the change of the books by payouts that were dropped from both sides
+	settledThrough string // none of them has a later day
+}
+
+// booking is a wallet entry.
+type booking struct {
+	item
+	merchant string
+	payment  bool // a payout has only one
+}
+
+func (c *BankCache) reconcile(ctx context.Context, files Originals, q BankQuery, source entrySource) (out types.BankReconciliation, err error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	s := c.sides[q.Currency]
+	delete(c.sides, q.Currency) // an error leaves it half updated
+	valid := s != nil && q.Day >= s.settledThrough
+	if valid {
+		valid, err = s.update(ctx, files, q, source)
+	}
+	if !valid && err == nil {
+		s = &sides{files: map[string]bool{}, accounts: map[string]account{}}
+		_, err = s.update(ctx, files, q, source)
+	}
+	if err != nil {
+		return out, err
+	}
+	day, _ := time.Parse(time.DateOnly, q.Day) // the caller has checked it
+	if s.settle(day.AddDate(0, 0, -settleDays).Format(time.DateOnly)) <= maxCached {
+		if c.sides == nil {
+			c.sides = map[domain.Currency]*sides{}
+		}
+		c.sides[q.Currency] = s
+	}
+	return q.reconcile(s), nil
+}
+
+// update adds the new files and entries. It reports false if they may concern what was dropped.
+func (s *sides) update(ctx context.Context, files Originals, q BankQuery, source entrySource) (valid bool, err error) {
+	added, count, err := files.accounts(ctx, q, s.files)
+	if err != nil || count < len(s.files) { // a file is gone, or belongs to another account now
+		return false, err
+	}
+	named := map[string]bool{} // payouts
+	for rail, a := range added {
+		for day, d := range a {
+			if _, overlaps := s.accounts[rail][day]; overlaps || s.position > 0 && day < s.first {
+				return false, nil
+			}
+			if s.first == "" || day < s.first {
+				s.first = day
+			}
+			for _, it := range d.items {
+				named[it.payout()] = true
+			}
+		}
+		maps.Copy(a, s.accounts[rail])
+		s.accounts[rail] = a
+	}
+	if len(s.accounts) == 0 {
+		return true, nil
+	}
+	s.position, err = source(s.position, func(e wallet.Entry) error {
+		if e.Day < s.first {
+			s.opening += e.Change()
+		} else {
+			s.entries, named[e.Payout] = append(s.entries, booking{entryItem(e), e.Merchant, e.Category == wallet.CategoryPaid}), true
+		}
+		return nil
+	})
+	delete(named, "")
+	for _, e := range s.entries {
+		if e.payment { // so its payout was not dropped
+			delete(named, e.reference)
+		}
+	}
+	return len(named) == 0, err
+}
+
+// settle drops the paid payouts on which both sides have agreed since a day, and counts what is left.
+func (s *sides) settle(through string) (left int) {
+	type payout struct {
+		difference   int64
+		paid, recent bool
+	}
+	all := map[string]payout{}
+	add := func(it item, payment bool) {
+		if p := all[it.reference]; it.ofPayout() {
+			all[it.reference] = payout{p.difference + it.minor, p.paid || payment, p.recent || it.day > through}
+		}
+	}
+	settled := func(it item) bool { return all[it.payout()] == payout{paid: true} }
+	for _, e := range s.entries {
+		add(e.item, e.payment)
+	}
+	for _, a := range s.accounts {
+		for _, d := range a {
+			for _, it := range d.items {
+				add(it, false)
+			}
+		}
+	}
+	// What is left is copied, to release the memory of the rest.
+	for _, a := range s.accounts {
+		for day, d := range a {
+			d.items = slices.Clone(slices.DeleteFunc(d.items, settled))
+			a[day], left = d, left+len(d.items)
+		}
+	}
+	var entries []booking
+	for _, e := range s.entries {
+		if settled(e.item) {
+			s.settled, s.settledThrough = s.settled-e.minor, max(s.settledThrough, through)
+		} else {
+			entries = append(entries, e)
+		}
+	}
+	s.entries = entries
+	return left + len(entries)
+}
