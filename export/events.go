@@ -10,6 +10,7 @@ import (
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/clock/localday"
 	"github.com/amends-ledger/amends/internal/format/redact"
+	"github.com/amends-ledger/amends/internal/storage/logindex"
 	"github.com/amends-ledger/amends/projections"
 )
 
@@ -68,28 +69,26 @@ var eventTable = table[eventRow]{
 // but with the free text of earlier releases masked. It ends with the log's last event as of the call; the manifest's
 // position is the Filter.After of the next export.
 func Events(ctx context.Context, store eventstore.Store, w io.Writer, f EventFilter, o Options) (Manifest, error) {
-	filter := eventstore.Filter{Types: f.Types}
+	stream := ""
 	if f.Merchant != "" {
-		filter.StreamPrefix = domain.MerchantStream(f.Merchant)
+		stream = domain.MerchantStream(f.Merchant)
 	}
 	return eventTable.write(w, func(each func(eventRow) error) (eventstore.Position, error) {
 		tail, err := store.Tail(ctx)
 		if err != nil {
 			return 0, err
 		}
-		changes, err := zoneChanges(ctx, store, filter.StreamPrefix)
+		changes, err := zoneChanges(ctx, store, stream)
 		if err != nil {
 			return 0, err
 		}
 		var calendar localday.Calendar
-		for e, err := range store.ReadAll(ctx, f.After, filter, 0) {
+		for e, err := range logindex.Read(ctx, store, stream, f.After, f.Types) {
 			switch {
 			case err != nil:
 				return 0, err
 			case e.Position > tail:
 				return tail, nil
-			case f.Merchant != "" && e.Stream != filter.StreamPrefix: // another merchant whose name begins alike
-				continue
 			}
 			e.Data, e.Meta = bytes.Clone(e.Data), bytes.Clone(e.Meta) // they outlive the iteration's step
 			for ; len(changes) > 0 && changes[0].position <= e.Position; changes = changes[1:] {
@@ -116,8 +115,8 @@ type zoneChange struct {
 
 // zoneChanges reads from the start of the log, since the filter of an export may exclude them.
 // An event that cannot be decoded is skipped: it must not prevent exporting a damaged log.
-func zoneChanges(ctx context.Context, store eventstore.Store, streamPrefix string) (all []zoneChange, err error) {
-	for r, err := range store.ReadAll(ctx, 0, eventstore.Filter{StreamPrefix: streamPrefix, Types: projections.CalendarTypes}, 0) {
+func zoneChanges(ctx context.Context, store eventstore.Store, stream string) (all []zoneChange, err error) {
+	for r, err := range logindex.Read(ctx, store, stream, 0, projections.CalendarTypes) {
 		if err != nil {
 			return nil, err
 		}

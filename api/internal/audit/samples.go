@@ -13,7 +13,7 @@ import (
 	"github.com/amends-ledger/amends/audit"
 	"github.com/amends-ledger/amends/audit/detect"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/storage/logindex"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/records"
 )
@@ -28,7 +28,7 @@ func (s *Handlers) sampleRoutes() {
 	route.Add(s.router, huma.Operation{
 		OperationID: "list-detections", Method: http.MethodGet, Path: "/v1/merchants/{merchant}/detections",
 		Summary: "List suspicious payout patterns", Tags: []string{"audit"},
-		Description: "Detects patterns such as amounts just below a limit and split payouts. Reads the entire log.",
+		Description: "Detects patterns such as amounts just below a limit and split payouts. Reads all of the merchant's events.",
 	}, s.listDetections)
 }
 
@@ -120,21 +120,18 @@ func (s *Handlers) listDetections(ctx context.Context, c *route.Call, in *struct
 ) (*route.Body[types.Detections], error) {
 	watch := detect.New(detect.Defaults(), nil)
 	body := types.Detections{Hits: []types.Detection{}}
-	filter := eventstore.Filter{Types: detect.Types(), StreamPrefix: domain.MerchantStream("")}
+	stream := ""
 	if c.Merchant != "" {
-		filter.StreamPrefix = domain.MerchantStream(c.Merchant)
+		stream = domain.MerchantStream(c.Merchant)
 	}
 	tail, err := s.Store.Tail(ctx)
 	if err != nil {
 		return nil, err
 	}
 	body.Position = int64(tail)
-	for e, err := range s.Store.ReadAll(ctx, 0, filter, 0) {
+	for e, err := range logindex.Read(ctx, s.Store, stream, 0, detect.Types()) {
 		if err != nil {
 			return nil, err
-		}
-		if c.Merchant != "" && e.Stream != filter.StreamPrefix { // another's name begins with this one's
-			continue
 		}
 		hits, err := watch.See(&e)
 		if err != nil {

@@ -196,7 +196,7 @@ func (s *Handlers) exporter(ctx context.Context, c *route.Call, q *types.ExportR
 			books.Options = o
 			m, err = s.writeJournal(ctx, books, w)
 		default:
-			m, err = export.Events(ctx, s.zones, w, events, o)
+			m, err = export.Events(ctx, s.Store, w, events, o)
 		}
 		if err == nil && m.Position > 0 {
 			var last eventstore.Recorded

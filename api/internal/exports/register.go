@@ -23,12 +23,11 @@ type Handlers struct {
 	Deps
 	router *route.Router
 	Queues route.Queues[exportData]
-	zones  *zoneCache
 }
 
 // Register adds the routes.
 func Register(router *route.Router, deps Deps) *Handlers {
-	s := &Handlers{Deps: deps, router: router, zones: &zoneCache{Store: deps.Store}}
+	s := &Handlers{Deps: deps, router: router}
 	s.exportRoutes()
 	s.Start()
 	return s

@@ -21,6 +21,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/storage/epochs"
+	"github.com/amends-ledger/amends/internal/storage/logindex"
 	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
 )
 
@@ -239,7 +240,7 @@ func (f *feed) send(ctx context.Context) error {
 
 // sendPast sends what the log held when the request came.
 func (f *feed) sendPast(ctx context.Context) error {
-	for rec, err := range f.server.Store.ReadAll(ctx, f.after, f.filter, 0) {
+	for rec, err := range logindex.Read(ctx, f.server.Store, f.stream, f.after, f.filter.Types) {
 		if err != nil {
 			return err
 		}

@@ -66,7 +66,7 @@ func (o *Options) closed(ctx context.Context, h node.Home) (found types.Checkup)
 	}
 	found.Position = int64(tail)
 	add(good("log", fmt.Sprintf("readable; the last event is at position %d", tail)), secrets(ctx, h, o.Views))
-	add(parts(ctx, h, o.Views, store)...)
+	add(parts(ctx, h, o.Views, h.Index(store))...)
 	add(missingStatements(h, nil)...)
 	add(policies(ctx, store)...)
 	if missing, err := h.MissingProviders(ctx, store); err != nil {
@@ -99,7 +99,7 @@ func Served(ctx context.Context, m *node.Node, h node.Home, now time.Time) types
 		good("log", fmt.Sprintf("open; the last event is at position %d", tail)), servedSecrets(h),
 	}
 	whole, events := signed(ctx, h, m.Store)
-	all = append(append(all, parts(ctx, h, "", m.Store)...), whole)
+	all = append(append(all, parts(ctx, h, "", m.Index)...), whole)
 	all = append(all, backupProblem(m.BackupState())...) // a full disk keeps it from the file
 	all = append(all, missingStatements(h, m)...)
 	all = append(all, fundsResults(m.Funds(h).Last())...)

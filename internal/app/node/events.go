@@ -6,7 +6,23 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/eventstore/follow"
+	"github.com/amends-ledger/amends/internal/storage/logindex"
+	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
 )
+
+const (
+	indexCursor       = "index"
+	detectorsSnapshot = "detectors-snapshot"
+)
+
+// Index is Node.Index for a log that no node has open.
+func (h Home) Index(store eventstore.Store) *logindex.Index {
+	return logindex.New(store, h.cursor(indexCursor), eventtypes.Rare())
+}
+
+// DetectorsSnapshot stores what the detectors remember. It is too large to share between nodes.
+func (h Home) DetectorsSnapshot() follow.Keeper { return h.cursor(detectorsSnapshot) }
 
 // EachEvent calls fn with every event of the given types of a merchant, or of all
 // ("").

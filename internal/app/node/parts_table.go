@@ -139,6 +139,8 @@ func (h Home) Parts() []Part {
 		{Name: rel.cursorFile("timers"), Class: Derived, About: "pending timers", positional: true, Check: "cursors"},
 		{Name: rel.cursorFile(receipts.Cursor), Class: Derived, About: "electronic receipts and statement lines to fetch", positional: true, Check: "cursors"},
 		{Name: rel.cursorFile(liveCursor), Class: Derived, About: "how far the log was searched for real providers", positional: true, Check: "cursors"},
+		{Name: rel.cursorFile(indexCursor), Class: Derived, About: "an index of rare events, such as statements and changes of staff", Check: "cursors"},
+		{Name: rel.cursorFile(detectorsSnapshot), Class: Derived, About: "the recent payouts that the detectors remember", Check: "cursors"},
 		{Name: rel.BookFile() + "-references", Class: Derived, About: "an index of `sandbox/book.db`"},
 		{Name: rel.cursorFile("reader-*"), Class: Derived, About: "what API readers have received since a restore; without it they resume from the restore"},
 		{Name: "nats", Class: Derived, About: "the streams of the embedded NATS server; its consumers start again without it"},

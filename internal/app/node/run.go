@@ -24,7 +24,9 @@ import (
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/pgsql"
 	"github.com/amends-ledger/amends/internal/storage/filesync"
+	"github.com/amends-ledger/amends/internal/storage/logindex"
 	"github.com/amends-ledger/amends/internal/workflow/attachment"
+	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/ledger/keyindex"
 	"github.com/amends-ledger/amends/ledger/snapshot"
@@ -66,6 +68,7 @@ type Node struct {
 	DB           *projections.DB
 	Runner       *projections.Runner
 
+	Index       *logindex.Index    // Store, with an index of rare events
 	Members     *members.Group     // the nodes at work; nil: there can be no other
 	Checkpoints *audit.Checkpoints // nil: the log is in memory
 	Followers   []Follower         // the dispatchers at work
@@ -116,7 +119,7 @@ func OpenAt(ctx context.Context, p Place) (_ *Node, err error) {
 		}
 		return nil, err
 	}
-	m.Store = store
+	m.Store, m.Index = store, logindex.New(store, p.Cursor(indexCursor), eventtypes.Rare())
 	m.Closing.Add("log", m.Store.Close)
 	tail, err := m.Store.Tail(ctx)
 	if err != nil {

@@ -17,7 +17,7 @@ func (o *Options) detectors(m *node.Node, h node.Home) {
 		return
 	}
 	live := &detect.Live{
-		Store: m.Store, Keeper: m.Cursor(h, "detectors"), Moves: h.Moves(m.Store), Log: slog.Default(),
+		Store: m.Store, Keeper: m.Cursor(h, "detectors"), Snapshot: h.DetectorsSnapshot(), Moves: h.Moves(m.Store), Log: slog.Default(),
 		Raise: func(ctx context.Context, hit *detect.Hit) error {
 			_, err := m.Ledger.Do(ctx, ledger.Request{
 				Merchant: hit.Merchant, Key: "detect:" + hit.Finding(), Actor: domain.Actor{Role: domain.RoleAuditor, ID: "detectors"},

@@ -169,6 +169,7 @@ func (o *Options) assemble(ctx context.Context, s *Service, p *parts) (http.Hand
 	if len(m.Funds(h).Accounts) > 0 {
 		m.StartOne("funds check", m.AfterRecovery(m.Funds(h).Run))
 	}
+	m.Start("event index", m.Index.Run)
 	context.AfterFunc(ctx, server.Drain) // feeds last for minutes; an orderly end does not wait for them
 	door := forwarding(m.Members, tokens, peerPatience, p.watch.HTTP(server))
 	if o.Front == nil {
@@ -192,7 +193,7 @@ func openCluster(ctx context.Context, m *node.Node, h node.Home) (*api.Cluster, 
 // partsOf are the parts of a node that its API works with, wherever it is.
 func partsOf(m *node.Node, h node.Home, wall clock.Clock) api.Options {
 	o := api.Options{
-		Ledger: m.Ledger, Past: m.Past, Store: m.Store, Views: m.DB, Runner: m.Runner, Vault: m.Vault, Rails: m.Rails, Rail: m.Rail, Texted: m.Texted, Sandbox: m.Sandbox,
+		Ledger: m.Ledger, Past: m.Past, Store: m.Store, Index: m.Index, Views: m.DB, Runner: m.Runner, Vault: m.Vault, Rails: m.Rails, Rail: m.Rail, Texted: m.Texted, Sandbox: m.Sandbox,
 		Exports: filepath.Join(string(h), "exports"), Jumped: m.Clock, Clock: wall, Checkpoints: signedBy(m), Agreements: agreement.New(os.DirFS(filepath.Join(string(h), "agreements"))),
 	}
 	o.StatementFiles, o.StatementKey, o.SyncFiles = h.StatementFiles(), m.StatementKey, m.SyncFiles

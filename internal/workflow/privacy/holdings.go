@@ -130,7 +130,7 @@ func (s *Service) eachEventOf(ctx context.Context, r *records.Record, visit func
 	return s.o.EachStep(ctx, &story, func(_ *records.Step, rec *eventstore.Recorded) error { return visit(rec) })
 }
 
-// addPhones reads the log, since no view has the phones that were replaced.
+// addPhones reads events, all of them eventtypes.Rare, since no view has the phones that were replaced.
 func (s *Service) addPhones(ctx context.Context, h *holdings) error {
 	filter := eventstore.Filter{Types: []string{
 		domain.TypeName(domain.MerchantRegistered{}), domain.TypeName(domain.AgentAdded{}), domain.TypeName(domain.PhoneChanged{}),
