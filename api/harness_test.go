@@ -65,7 +65,8 @@ type world struct {
 	servers  []*Server     // the first is server
 	replicas []*replica.Node
 
-	textsFail atomic.Bool // the provider of texts takes none
+	clock     earlierClock // of the ledger
+	textsFail atomic.Bool  // the provider of texts takes none
 }
 
 // key32 is a key of the right length.
@@ -131,6 +132,12 @@ func newWorldWith(t testing.TB, change func(*Options)) *world {
 // openWorld calls change, which may be nil, for each server.
 func openWorld(t testing.TB, several bool, change func(*Options)) *world {
 	t.Helper()
+	return openMetered(t, several, change, nil)
+}
+
+// openMetered counts what the server and the ledger read, unless m is nil.
+func openMetered(t testing.TB, several bool, change func(*Options), m *meter) *world {
+	t.Helper()
 	if change == nil {
 		change = func(*Options) {}
 	}
@@ -151,14 +158,20 @@ func openWorld(t testing.TB, several bool, change func(*Options)) *world {
 	if w.store = log; several {
 		w.store = replica.SharedLog{Log: log}
 	}
+	background := w.store
+	if m == nil {
+		w.views, err = projections.OpenMemory(projections.Options{})
+	} else {
+		m.Log, w.store = log, m
+		w.views, err = projections.OpenSQLite(m.views, projections.Options{Query: m.query})
+	}
+	must(err)
 	w.vault, err = vault.OpenMemory(key32, nil)
 	must(err)
 	w.openLedger()
 	codes, err := sms.NewCodes(key32)
 	must(err)
-	w.views, err = projections.OpenMemory(projections.Options{})
-	must(err)
-	w.runner, err = projections.NewRunner(w.store, w.views, []*projections.View{
+	w.runner, err = projections.NewRunner(background, w.views, []*projections.View{
 		wallet.View(), quota.View(), records.View(), exposure.View(), refusals.View(), statistics.View(),
 	}, projections.RunnerOptions{})
 	must(err)
@@ -166,7 +179,7 @@ func openWorld(t testing.TB, several bool, change func(*Options)) *world {
 	must(err)
 	w.inbox = inbox.New(sms.Codebook{Store: w.store, Codes: codes}, 0)
 	sender := sms.NewDispatcher(sms.Options{
-		Ledger: w.ledger, Store: w.store, Keeper: &follow.Memory{}, Sender: texter{w.inbox, &w.textsFail}, Codes: codes, Phones: w.vault, Log: slog.New(slog.DiscardHandler),
+		Ledger: w.ledger, Store: background, Keeper: &follow.Memory{}, Sender: texter{w.inbox, &w.textsFail}, Codes: codes, Phones: w.vault, Log: slog.New(slog.DiscardHandler),
 	})
 	run, stop := context.WithCancel(context.Background())
 	var ended sync.WaitGroup
@@ -235,9 +248,12 @@ func (w *world) texted(no string) {
 	})
 }
 
-type realClock struct{}
+// earlierClock is some days behind.
+type earlierClock struct{ days atomic.Int64 }
 
-func (realClock) Now() time.Time { return time.Now() }
+func (c *earlierClock) Now() time.Time {
+	return time.Now().Add(time.Duration(c.days.Load()) * -24 * time.Hour)
+}
 
 // open makes merchant m1 with owner boss and agent amy, who may pay.
 func (w *world) open() {
@@ -320,7 +336,7 @@ func (w *world) openLedger() {
 		w.t.Fatal(err)
 	}
 	if w.ledger, err = ledger.Open(w.t.Context(), ledger.Options{
-		Store: w.store, Keys: w.keys, Codes: codes, Clock: realClock{}, FingerprintKey: key32,
+		Store: w.store, Keys: w.keys, Codes: codes, Clock: &w.clock, FingerprintKey: key32,
 	}); err != nil {
 		w.t.Fatal(err)
 	}

@@ -276,6 +276,11 @@ func (s *Stmt) Next() (bool, error) {
 // Reset ends a run of the statement, so that it can run again.
 func (s *Stmt) Reset() { sqlite3.Xsqlite3_reset(s.c.tls, s.p) }
 
+// Steps is how many instructions the statement has run: a measure of work that load does not affect.
+func (s *Stmt) Steps() int {
+	return int(sqlite3.Xsqlite3_stmt_status(s.c.tls, s.p, sqlite3.SQLITE_STMTSTATUS_VM_STEP, 0))
+}
+
 // Null tells whether column i, from 0, of the row is NULL.
 func (s *Stmt) Null(i int) bool {
 	return sqlite3.Xsqlite3_column_type(s.c.tls, s.p, int32(i)) == sqlite3.SQLITE_NULL
