@@ -15780,7 +15780,7 @@ paths:
         - finance
   /v1/merchants/{merchant}/detections:
     get:
-      description: Detects patterns such as amounts just below a limit and split payouts. Reads the entire log.
+      description: Detects patterns such as amounts just below a limit and split payouts. Reads all of the merchant's events.
       operationId: list-detections
       parameters:
         - description: Merchant ID, or - for all merchants if the token is not restricted to one
