@@ -74,8 +74,13 @@ func (r *writer) Write(ctx context.Context) (remotelog.Attempt, error) {
 	if err != nil || end == r.Done {
 		return remotelog.Misfit, err
 	}
-	// The server appends to a deleted or truncated stream without complaint.
-	if err := s.checkRetained(ctx, r.Stream); err != nil {
+	// The server appends to a deleted or truncated stream without complaint. After an exact
+	// revision the events still get the right ones, but a first append would continue the old stream.
+	length := r.head + 1
+	if length == 0 {
+		length = uncached
+	}
+	if err := s.checkRetained(ctx, r.Stream, length); err != nil {
 		return 0, err
 	}
 	position, sent, err := s.send(ctx, r.Stream, r.head, events)
@@ -97,6 +102,8 @@ func (r *writer) Write(ctx context.Context) (remotelog.Attempt, error) {
 	}
 	r.head, r.Done = r.head+int64(len(events)), end
 	s.heads.won(r.Stream, r.head)
+	s.retention.observe(wire{stream: s.prefix + r.Stream, revision: r.head})
+	s.recent.expect(position)
 	return remotelog.Stored, nil
 }
 
@@ -108,7 +115,7 @@ func (s *Store) writableHead(ctx context.Context, stream string) (int64, error) 
 		return -1, err
 	}
 	if len(page) == 0 {
-		return -1, s.checkRetained(ctx, stream)
+		return -1, s.checkRetained(ctx, stream, 0)
 	}
 	r, ours, err := s.decode(ctx, page[0])
 	if err == nil && !ours {

@@ -162,12 +162,12 @@ func (r *remote) readAll(ctx context.Context, from uint64, backwards bool, count
 	return err
 }
 
-// subscribe passes the records after a position to each, for ever. The position must be known to
-// exist: the server accepts one past the end of its log, and then skips events.
+// subscribe passes the events and metadata after a position to each, for ever. The position must be
+// known to exist: the server accepts one past the end of its log, and then skips events.
 func (r *remote) subscribe(ctx context.Context, after uint64, prefix string, each func(wire) bool) error {
 	o := reading(false, 0)
 	o.CountOption = &streams.ReadReq_Options_Subscription{Subscription: &streams.ReadReq_Options_SubscriptionOptions{}}
-	return r.read(ctx, subscriptionLane, allStream, selectAll(o, after, []string{prefix}), each)
+	return r.read(ctx, subscriptionLane, allStream, selectAll(o, after, []string{prefix, metadataPrefix + prefix}), each)
 }
 
 func (r *remote) read(ctx context.Context, l lane, stream string, o *streams.ReadReq_Options, each func(wire) bool) error {

@@ -27,7 +27,7 @@ type Health struct {
 // permissions that the ledger needs. It stores nothing. ReadAll cannot replace it: $all shows the
 // events of a deleted stream until the server scavenges them.
 func (s *Store) Check(ctx context.Context) (h Health, err error) {
-	all, err := s.survey(ctx)
+	all, err := s.survey(ctx, 0, s.prefix, metadataPrefix+s.prefix)
 	if err != nil {
 		return h, fmt.Errorf("check the streams: %w", err)
 	}
@@ -83,13 +83,13 @@ func (v *surveyed) problem(name string) error {
 }
 
 // survey reads $all without skipping gaps, since metadata lies in them.
-func (s *Store) survey(ctx context.Context) (map[string]*surveyed, error) {
+func (s *Store) survey(ctx context.Context, after uint64, prefixes ...string) (map[string]*surveyed, error) {
 	end, _, err := s.recordAt(ctx, endOfAll)
 	if err != nil {
 		return nil, err
 	}
 	all := map[string]*surveyed{}
-	c := &cursor{store: s, prefixes: []string{s.prefix, metadataPrefix + s.prefix}, count: pageEvents}
+	c := &cursor{store: s, at: after, prefixes: prefixes, count: pageEvents}
 	for c.at < end.position {
 		page, err := c.next(ctx)
 		if err != nil || len(page) == 0 {
@@ -102,6 +102,7 @@ func (s *Store) survey(ctx context.Context) (map[string]*surveyed, error) {
 			}
 			if isMetadata {
 				all[name].metadata = w.data
+				s.retention.observe(w)
 			} else if err := s.note(ctx, all[name], w); err != nil {
 				return nil, err
 			}
@@ -122,7 +123,7 @@ func (s *Store) note(ctx context.Context, v *surveyed, w wire) error {
 		}
 	case err != nil:
 		return err
-	case w.typ == "$streamDeleted":
+	case w.typ == tombstoneType:
 		v.tombstoned = true
 	default:
 		v.intruded = true

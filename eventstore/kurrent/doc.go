@@ -17,9 +17,10 @@
 //
 // Records that the ledger did not write are ignored, also under its prefix (foreign.go). The
 // stream NAME.gaps remembers which parts of the server's log have none of the ledger's events, so
-// that they are searched once (gaps.go); it is derived, and may be deleted. Before each append the
-// stream's metadata is read, because the server accepts appends to a deleted or truncated stream
-// (retention.go). Such a stream is read from $all, so that a backup is still possible (salvage.go).
+// that they are searched once (gaps.go); it is derived, and may be deleted. The server accepts
+// appends to a deleted or truncated stream, so a stream's metadata is read before the first one, and
+// then followed by the subscription; without one it is read before each append (retention.go).
+// Such a stream is read from $all, so that a backup is still possible (salvage.go).
 //
 // # The connection
 //

@@ -4,11 +4,11 @@ import (
 	"bytes"
 	"context"
 	"errors"
-	"fmt"
 	"strings"
 	"sync"
 
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/storage/remotelog"
 )
 
 // decode reads a record of $all. One that the ledger did not write is not ours and no error: a
@@ -18,6 +18,9 @@ import (
 // that fails verification is damaged if it has both, or if it has one and its stream is the
 // ledger's.
 func (s *Store) decode(ctx context.Context, w wire) (r eventstore.Recorded, ours bool, err error) {
+	if strings.HasPrefix(strings.TrimPrefix(w.stream, metadataPrefix), s.prefix) {
+		s.retention.observe(w)
+	}
 	if !strings.HasPrefix(w.stream, s.prefix) {
 		return r, false, nil
 	}
@@ -58,7 +61,7 @@ func (s *Store) isLedgerStream(ctx context.Context, name string) (bool, error) {
 }
 
 func intrusionError(name string) error {
-	return fmt.Errorf("stream %s has an event of another application, so the ledger cannot append to it: %w", name, eventstore.ErrCorrupt)
+	return &remotelog.StreamDamage{Stream: name, Cause: "has an event of another application, so the ledger cannot append to it"}
 }
 
 // maxNames limits a nameSet. A forgotten name costs two reads.

@@ -68,7 +68,13 @@ func (s *Store) eventPage(ctx context.Context, stream string, from int64, backwa
 	}
 	// A soft-deleted stream looks like one that never existed, and a truncated one starts late.
 	if n := len(page); err == nil && (n == 0 || !backwards && page[0].revision != from || backwards && n < count && page[n-1].revision != 0) {
-		if err = s.checkRetained(ctx, stream); errors.Is(err, eventstore.ErrCorrupt) {
+		length := from
+		if n > 0 {
+			length = uncached
+		} else if backwards {
+			length = 0
+		}
+		if err = s.checkRetained(ctx, stream, length); errors.Is(err, eventstore.ErrCorrupt) {
 			return s.salvagePage(ctx, name, from, backwards, count, nil) // a scavenge keeps its last event, if it had any
 		}
 	}
@@ -110,6 +116,25 @@ func (s *Store) EventAt(ctx context.Context, at eventstore.Position) (r eventsto
 		return eventstore.Recorded{}, fmt.Errorf("read position %d: %w", at, err)
 	}
 	return r, nil
+}
+
+// spanRecords limits what Span reads of $all, other applications' records included.
+const spanRecords = 64
+
+// Span reads the events from one position to another, both included, in one call. It is for
+// positions that are close together: it may end early, and it omits damaged events.
+func (s *Store) Span(ctx context.Context, from, to eventstore.Position) (events []eventstore.Recorded, err error) {
+	err = s.patiently(ctx, func(ctx context.Context) error {
+		events = nil
+		return s.remote.readAll(ctx, uint64(from), false, spanRecords, nil, func(w wire) bool {
+			r, damage := s.fromWire(w)
+			if damage == nil && r.Position <= to {
+				events = append(events, r)
+			}
+			return w.position < uint64(to)
+		})
+	})
+	return events, err
 }
 
 // recordAt reads the record of $all that starts exactly at a position, or the last one for

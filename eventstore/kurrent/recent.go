@@ -13,12 +13,14 @@ const (
 	maxRecent = 8192
 	// arrivalTimeout is how long a write waits for the subscription before it reads its events back.
 	arrivalTimeout = 20 * time.Millisecond
+	// maxLag is how long a subscription may take to deliver a write before it counts as behind.
+	maxLag = time.Second
 )
 
 // recent has the positions of the events that live subscriptions received last, by their ids on
 // the server.
 type recent struct {
-	timeout time.Duration
+	timeout, maxLag time.Duration
 
 	mu            sync.Mutex
 	subscriptions int
@@ -26,12 +28,15 @@ type recent struct {
 	through       uint64        // the position of the last event received
 	missed        uint64        // a position that did not arrive in time: nobody waits until it has
 	arrived       chan struct{} // closed by the next event; nil if nobody waits
+	expected      uint64        // the position of a write by which the lag is measured
+	expectedAt    time.Time
 }
 
 func (r *recent) attach() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.subscriptions++
+	r.expected = 0
 }
 
 // detach forgets all positions, since the server may come back with an older log.
@@ -61,6 +66,21 @@ func (r *recent) wake() {
 		close(r.arrived)
 		r.arrived = nil
 	}
+}
+
+// expect notes an acknowledged write, unless an earlier one is still to arrive.
+func (r *recent) expect(position uint64) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.through >= r.expected {
+		r.expected, r.expectedAt = position, time.Now()
+	}
+}
+
+func (r *recent) behind() bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.through < r.expected && time.Since(r.expectedAt) >= r.maxLag
 }
 
 // position is 0 for an event that is not known.

@@ -44,7 +44,8 @@ type Store struct {
 	recent  *recent
 	salvage *salvage
 	// foreign has the names of streams under the prefix that belong to other applications.
-	foreign *nameSet
+	foreign   *nameSet
+	retention *retention
 
 	life *distant.Life
 }
@@ -68,7 +69,8 @@ func Open(ctx context.Context, o Options) (*Store, error) {
 	}
 	s := &Store{
 		o: o, prefix: name + "-", remote: r, heads: newHeads(), ids: distant.NewIDs(), life: distant.NewLife(),
-		gaps: newGaps(name), recent: &recent{timeout: arrivalTimeout}, foreign: new(nameSet), salvage: newSalvage(),
+		gaps: newGaps(name), recent: &recent{timeout: arrivalTimeout, maxLag: maxLag}, foreign: new(nameSet), salvage: newSalvage(),
+		retention: &retention{changes: map[string]change{}, missed: endOfAll},
 	}
 	first, cancel := context.WithTimeout(ctx, openPatience)
 	defer cancel()

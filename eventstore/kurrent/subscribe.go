@@ -12,13 +12,14 @@ import (
 
 // Subscribe implements eventstore.Store. It goes on by itself when servers were away.
 func (s *Store) Subscribe(ctx context.Context, after eventstore.Position, f eventstore.Filter, h eventstore.Handler) error {
-	u := &subscription{store: s, Teller: distant.NewTeller(s.life, after, f, h)}
+	u := &subscription{store: s, watched: after, Teller: distant.NewTeller(s.life, after, f, h)}
 	return distant.Ended(ctx, after, remotelog.Resubscribe(ctx, s.life, u.follow))
 }
 
 type subscription struct {
 	*distant.Teller
-	store *Store
+	store   *Store
+	watched eventstore.Position // metadata after it may not have been received
 }
 
 // follow delivers the history by pages, and then new events by a subscription.
@@ -38,6 +39,8 @@ func (u *subscription) follow(ctx context.Context) error {
 	defer unbind()
 	s.recent.attach()
 	defer s.recent.detach()
+	s.retention.attach(uint64(u.watched))
+	defer s.retention.detach()
 	var failed error
 	err = s.remote.subscribe(bound, end.Until, s.prefix, func(w wire) bool {
 		if w.position <= uint64(u.At) {
@@ -53,6 +56,7 @@ func (u *subscription) follow(ctx context.Context) error {
 		}
 		return failed == nil
 	})
+	u.watched = u.At
 	return errors.Join(failed, err)
 }
 

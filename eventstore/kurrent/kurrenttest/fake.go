@@ -52,6 +52,8 @@ type Fake struct {
 	version string
 	counts  Counts
 	lag     int // the number of stream reads that still miss the newest record
+
+	reads, metadataReads int
 }
 
 // Counts is the work that a fake has done since it started.
@@ -67,6 +69,14 @@ func (f *Fake) Counts() Counts {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	return f.counts
+}
+
+// Reads counts the requests to read a stream or $all, without subscriptions, and those among
+// them for a stream's metadata.
+func (f *Fake) Reads() (all, metadata int) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return f.reads, f.metadataReads
 }
 
 // Node is one server of a fake.

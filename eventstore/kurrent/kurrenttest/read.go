@@ -30,6 +30,10 @@ func (n *Node) Read(q *streams.ReadReq, call streams.Streams_ReadServer) error {
 	var responses []*streams.ReadResp
 	var err error
 	n.fake.mu.Lock()
+	n.fake.reads++
+	if strings.HasPrefix(stream, "$$") {
+		n.fake.metadataReads++
+	}
 	if o.GetStream() != nil {
 		responses, err = n.fake.readStream(ctx, stream, o)
 	} else {
