@@ -159,22 +159,32 @@ func (s *Store) readAll(ctx context.Context, after eventstore.Position, last uin
 }
 
 // EventAt implements eventstore.Locator. It reads the one message that the position names.
-func (s *Store) EventAt(ctx context.Context, at eventstore.Position) (found eventstore.Recorded, err error) {
-	seq := sequence(at)
-	last, err := s.lastSequence(ctx)
-	if err == nil && seq > 0 && seq <= last {
-		err = s.streams.frames(ctx, scan{from: seq, upTo: seq, batch: 1}, func(f *frame) bool {
-			if first := position(seq, 0, len(f.events)); at >= first {
-				found = f.recorded(int(at - first))
-			}
-			return false
-		})
-	}
-	if err == nil && found.Position == 0 {
+func (s *Store) EventAt(ctx context.Context, at eventstore.Position) (eventstore.Recorded, error) {
+	events, err := s.Span(ctx, at, at)
+	if err == nil && len(events) == 0 {
 		err = eventstore.ErrPosition
 	}
 	if err != nil {
 		return eventstore.Recorded{}, fmt.Errorf("read position %d: %w", at, err)
 	}
-	return found, nil
+	return events[0], nil
+}
+
+// Span reads the events from one position to another, both included. It is for positions that
+// are close together.
+func (s *Store) Span(ctx context.Context, from, to eventstore.Position) (events []eventstore.Recorded, err error) {
+	last, err := s.lastSequence(ctx)
+	first, last := max(sequence(from), 1), min(sequence(to), last)
+	if err != nil || first > last {
+		return nil, err
+	}
+	err = s.streams.frames(ctx, scan{from: first, upTo: last, batch: int(min(last-first+1, batchMessages))}, func(f *frame) bool {
+		for i := range f.events {
+			if at := position(f.seq, i, len(f.events)); from <= at && at <= to {
+				events = append(events, f.recorded(i))
+			}
+		}
+		return true
+	})
+	return events, err
 }

@@ -36,9 +36,12 @@ func (m *Node) Behind() bool {
 }
 
 func (m *Node) farBehind() bool {
-	tail, err := m.Store.Tail(context.Background())
-	if err != nil {
-		return false
+	tail := m.guard.acks.position() // of a remote store: under load it is close to the tail, and costs no round trip
+	if tail == 0 {
+		var err error
+		if tail, err = m.Store.Tail(context.Background()); err != nil {
+			return false
+		}
 	}
 	s := m.Payer.Stats()
 	const each = 3 // events of a payout that its dispatcher has not read yet

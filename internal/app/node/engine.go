@@ -119,16 +119,19 @@ func asStore[S eventstore.Store](s S, err error) (eventstore.Store, error) {
 
 // elsewhere is a log that servers keep. It never fails for good.
 type elsewhere struct {
-	eventstore.Store
+	*fanout.Store
 	lock io.Closer
 }
 
 func (*elsewhere) Err() error              { return nil }
 func (*elsewhere) Failed() <-chan struct{} { return nil }
 
-// EventAt implements eventstore.Locator.
-func (l *elsewhere) EventAt(ctx context.Context, at eventstore.Position) (eventstore.Recorded, error) {
-	return eventstore.EventAt(ctx, l.Store, at)
+// remoteEngine is the adapter of a log that servers keep, or nil.
+func remoteEngine(log eventstore.Store) eventstore.Store {
+	if l, ok := log.(*elsewhere); ok {
+		return l.Store.Store
+	}
+	return nil
 }
 
 // Close lets the next process in.

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"encoding/json"
@@ -8,6 +9,7 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
+	"slices"
 	"time"
 
 	"github.com/google/uuid"
@@ -98,6 +100,35 @@ func (m eventMark) find(ctx context.Context, store eventstore.Store) (eventMark,
 	}
 	return m, fmt.Errorf("%w: event %s of %s, seen at position %d, is missing",
 		errLogBehind, m.ID, time.Unix(0, m.RecordedAt).UTC().Format(time.RFC3339), m.Position)
+}
+
+// spanReader is a remote store that reads neighbouring events together, and from no cache.
+type spanReader interface {
+	Span(ctx context.Context, from, to eventstore.Position) ([]eventstore.Recorded, error)
+}
+
+// maxSpan is about how many events cost as much to read as another round trip.
+const maxSpan = 32
+
+// findAll returns errLogBehind unless the log has all marks. It overwrites the slice.
+func findAll(ctx context.Context, store eventstore.Store, marks []eventMark) error {
+	slices.SortFunc(marks, func(a, b eventMark) int { return cmp.Compare(a.Position, b.Position) })
+	from, to := marks[0].Position, marks[len(marks)-1].Position
+	if remote, ok := remoteEngine(store).(spanReader); ok && from > 0 && store.Caps().Between(from, to) <= maxSpan {
+		events, err := remote.Span(ctx, from, to)
+		if errors.Is(err, eventstore.ErrUnavailable) { // find explains any other failure
+			return err
+		}
+		for _, e := range events {
+			marks = slices.DeleteFunc(marks, func(m eventMark) bool { return m == markOf(&e) })
+		}
+	}
+	for _, m := range marks {
+		if _, err := m.find(ctx, store); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // identify returns the ledger and the epoch of a log.

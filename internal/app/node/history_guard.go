@@ -237,7 +237,7 @@ func (g *historyGuard) noteNewest(ctx context.Context, paying bool) {
 }
 
 // checkLog returns nil if the log has everything that the node had seen before the call.
-// Concurrent callers share a check.
+// Concurrent callers share a check that begins after each of their calls.
 func (g *historyGuard) checkLog(ctx context.Context) error {
 	if err := g.stop.Load(); err != nil {
 		return *err
@@ -262,13 +262,10 @@ func (g *historyGuard) advance(ctx context.Context, last eventMark) (eventMark, 
 	if g.checked <= begun {
 		n := g.checks.Add(1)
 		unchecked := g.acks.unchecked()
-		if _, err := g.newest.find(ctx, g.store); err != nil {
+		if err := findAll(ctx, g.store, append([]eventMark{g.newest}, unchecked...)); err != nil {
 			return eventMark{}, err
 		}
 		for _, m := range unchecked {
-			if _, err := m.find(ctx, g.store); err != nil {
-				return eventMark{}, err
-			}
 			if m.Position > g.newest.Position {
 				g.newest = m
 			}

@@ -1,14 +1,18 @@
 package node
 
 import (
+	"context"
 	"errors"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/google/uuid"
 
+	"github.com/amends-ledger/amends/bus/natstest"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/follow"
+	"github.com/amends-ledger/amends/eventstore/kurrent/kurrenttest"
 	"github.com/amends-ledger/amends/eventstore/segment"
 	"github.com/amends-ledger/amends/internal/vfs"
 )
@@ -59,6 +63,73 @@ func TestGuardResumesAfterStaleRead(t *testing.T) {
 		g.check(t.Context())
 		if err := g.checkLog(t.Context()); (err != nil) != writesToStale {
 			t.Errorf("wrote to the stale log: %t; with the current log back: %v", writesToStale, err)
+		}
+	}
+}
+
+// heldReads is a remote store whose reads return what the test sends.
+type heldReads struct {
+	failover
+	responses chan eventstore.Recorded
+}
+
+func (h *heldReads) EventAt(context.Context, eventstore.Position) (eventstore.Recorded, error) {
+	return <-h.responses, nil
+}
+
+func TestPaymentsShareOnlyALaterCheck(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		e := eventstore.Recorded{Stream: "s", Position: 1}
+		store := &heldReads{responses: make(chan eventstore.Recorded)}
+		g := &historyGuard{store: store, turn: make(chan struct{}, 1), newest: markOf(&e)}
+		passed := make(chan struct{}, 10)
+		for range cap(passed) { // all but the first become ready during its check
+			go func() {
+				if g.checkLog(t.Context()) == nil {
+					passed <- struct{}{}
+				}
+			}()
+			synctest.Wait()
+		}
+		for _, want := range []int{1, cap(passed)} {
+			store.responses <- e
+			if synctest.Wait(); len(passed) != want {
+				t.Fatalf("%d payments have passed, want %d", len(passed), want)
+			}
+		}
+	})
+}
+
+// Reading marks together must not let a newer event vouch for an older one that was replaced.
+func TestEveryMarkIsChecked(t *testing.T) {
+	t.Parallel()
+	for engine, address := range map[string]string{"JetStream": natstest.New(t).URL, "KurrentDB": kurrenttest.New(t, 1).URL()} {
+		log, err := Home(t.TempDir()).openElsewhere(t.Context(), Engine{Address: address}, false)
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer log.Close()
+		var marks [3]eventMark
+		for i, stream := range []string{"a", "b", "c"} {
+			e := eventstore.Event{ID: uuid.New(), Type: "Noted", Version: 1, RecordedAt: time.Unix(1, 0).UTC(), Data: []byte("{}")}
+			c, err := log.Append(t.Context(), eventstore.Write{Stream: stream, Events: []eventstore.Event{e}})
+			if err != nil {
+				t.Fatal(err)
+			}
+			marks[i] = markOf(&eventstore.Recorded{Event: e, Stream: stream, Position: c.Position})
+		}
+		if events, err := remoteEngine(log).(spanReader).Span(t.Context(), marks[0].Position, marks[1].Position); err != nil || len(events) != 2 {
+			t.Errorf("%s: a span of two events has %d, %v", engine, len(events), err)
+		}
+		for i := range marks {
+			seen := marks
+			seen[i].RecordedAt++
+			if err := findAll(t.Context(), log, seen[:]); !errors.Is(err, errLogBehind) {
+				t.Errorf("%s: with event %d replaced: %v", engine, i, err)
+			}
+		}
+		if err := findAll(t.Context(), log, marks[:]); err != nil {
+			t.Errorf("%s: %v", engine, err)
 		}
 	}
 }

@@ -29,11 +29,15 @@ func (m *Node) guardSubmit(ctx context.Context, r ledger.Request, then func(ledg
 		return
 	}
 	toSandbox := c.Rail == sandbox.Name
+	clustered := m.Members != nil // else no other node could take the payout, and guardedSandbox suffices
 	submit := func() {
 		var err error
 		if !toSandbox {
 			err = m.live.record(ctx, m.Ledger)
-		} else if err = m.live.refresh(ctx); err == nil {
+		} else if clustered {
+			err = m.live.refresh(ctx)
+		}
+		if toSandbox && err == nil {
 			err = m.live.sandboxBarred(r.Merchant)
 		}
 		if err != nil {
@@ -42,7 +46,7 @@ func (m *Node) guardSubmit(ctx context.Context, r ledger.Request, then func(ledg
 		}
 		m.Ledger.DoLater(ctx, r, then)
 	}
-	if toSandbox && m.Store.Caps().Shared || !toSandbox && m.live.unrecorded.Load() {
+	if toSandbox && clustered || !toSandbox && m.live.unrecorded.Load() {
 		go submit() // it waits for the store, and the caller must not
 		return
 	}
