@@ -96,7 +96,8 @@ func (s *Handlers) recordRoutes() {
 			return nil, route.NotFound("payout " + in.Payout + " not found")
 		}
 		body, err := s.Payout(ctx, &page.Rows[0])
-		if err == nil {
+		// A payout that has ended waits for nothing, which saves a read of a remote store.
+		if state := domain.PayoutState(body.Status); err == nil && state != domain.Paid && !state.GaveBack() {
 			body.Waiting, err = s.waiting(ctx, c, body.PayoutNo)
 		}
 		if automated {

@@ -1,6 +1,7 @@
 package payouts
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strconv"
@@ -22,9 +23,11 @@ import (
 func (s *Handlers) waiting(ctx context.Context, c *route.Call, no string) (out *types.Waiting, err error) {
 	var phone string
 	var issued domain.SMSChallengeIssued
-	var lost explain.Facts   // why its text is not on the phone
-	var spent domain.Failure // why its code counts no more
-	about := explain.Context{Merchant: c.Merchant, Payout: no, Zone: s.Zone(ctx, c.Merchant)}
+	var lost explain.Facts                    // why its text is not on the phone
+	var spent domain.Failure                  // why its code counts no more
+	name, _ := s.Ledger.Zone(ctx, c.Merchant) // cached, unlike s.Zone; View reports a failure
+	zone, _ := time.LoadLocation(name)
+	about := explain.Context{Merchant: c.Merchant, Payout: no, Zone: cmp.Or(zone, time.UTC)}
 	err = s.Ledger.View(ctx, c.Merchant, func(m *domain.Merchant) {
 		p := m.Payouts[no] // what waits never leaves memory
 		if p == nil {

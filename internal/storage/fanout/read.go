@@ -27,6 +27,16 @@ func (s *Store) ReadAll(ctx context.Context, after eventstore.Position, f events
 	}
 }
 
+// Received reports whether the window has an event at a position. It never calls the store.
+func (s *Store) Received(at eventstore.Position) (found bool) {
+	if w := s.window.Load(); w != nil {
+		w.mu.RLock()
+		defer w.mu.RUnlock()
+		_, found = w.search(at)
+	}
+	return found
+}
+
 // recent yields the events after a position that the window has at the time of the call. It
 // stops early if they are evicted, or if ctx or the store ends: the store reports that.
 func (s *Store) recent(ctx context.Context, after eventstore.Position) iter.Seq[*eventstore.Recorded] {
