@@ -59,7 +59,10 @@ func onServers(t *testing.T, name, address string, sets bool) {
 		}
 		return string(out), string(errs)
 	}
-	result, _ := run("backfill", plan, "--store", address, "-o", "json")
+	result, advice := run("backfill", plan, "--store", address, "-o", "json")
+	if !strings.Contains(advice, "amends store copy") {
+		t.Errorf("backfill does not name the faster way: %q", advice)
+	}
 	if diff := compareExpected(want, []byte(result)); diff != "" {
 		t.Errorf("figures (-want +got):\n%s", diff)
 	}

@@ -102,6 +102,10 @@ func (a *App) backfill(ctx context.Context, files backfill.Files) error {
 	if err != nil {
 		return err
 	}
+	remote, _ := node.Home(folder).LogElsewhere() // opening the ledger reports an unreadable file
+	if address := a.Engine().Address; address != node.OwnFolder && (remote || address != "") {
+		a.Note("! a backfill is several times slower on a remote event store: for a new ledger, run it with --store folder in a new data directory, then run amends store copy --to URL")
+	}
 	ctx, cancel := a.Bounded(ctx)
 	defer cancel()
 	var result *backfill.Result
