@@ -18,6 +18,7 @@ import (
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/storage/epochs"
+	"github.com/amends-ledger/amends/internal/storage/remotelog"
 	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/projections"
@@ -200,6 +201,13 @@ func problemOf(err error) *Problem {
 			}
 			return p
 		}
+	}
+	if errors.Is(err, eventstore.ErrCorrupt) {
+		detail := "stored events are missing or damaged"
+		if damage, ok := errors.AsType[*remotelog.StreamDamage](err); ok { // its name may be another merchant's
+			detail = "a stream of the event store " + damage.Cause
+		}
+		return NewProblem(http.StatusInternalServerError, "LOG_CORRUPT", detail, "ask the operator to run amends doctor now; after the repair, retry with the same Idempotency-Key")
 	}
 	if projections.IsFull(err) { // of a file beside the log: second factors, orders, personal values
 		return NewProblem(http.StatusInsufficientStorage, "DISK_FULL", "the server's disk is full", "ask the operator to free disk space, then retry with the same Idempotency-Key").Retry(30)

@@ -58,8 +58,8 @@ func TestKurrentDeletedStream(t *testing.T) {
 
 	stream := "amends-" + domain.MerchantStream("m1")
 	f.Delete(stream)
-	register(problem.ExitFault, "m1")
-	run(problem.ExitFault, "wallet", "credit", "1.00", "--reference", "bank-2", "--merchant", "m1")
+	register(problem.ExitIntegrity, "m1")
+	run(problem.ExitIntegrity, "wallet", "credit", "1.00", "--reference", "bank-2", "--merchant", "m1")
 	run(problem.ExitOK, "wallet", "credit", "1.00", "--reference", "bank-3", "--merchant", "m2")
 	if failed := failedChecks(problem.ExitIntegrity); len(failed) != 1 || failed[0] != "streams" {
 		t.Errorf("doctor failed the checks %v", failed)

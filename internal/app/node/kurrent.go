@@ -3,8 +3,14 @@ package node
 import (
 	"context"
 	"errors"
+	"log/slog"
+	"maps"
+	"slices"
+	"sync/atomic"
+	"time"
 
 	"github.com/amends-ledger/amends/eventstore/kurrent"
+	"github.com/amends-ledger/amends/internal/clock"
 )
 
 // RescueStreams is what to do about a stream that is damaged on KurrentDB.
@@ -23,4 +29,26 @@ func (h Home) CheckKurrent(ctx context.Context) (*kurrent.Health, error) {
 	}
 	health, err := s.(*kurrent.Store).Check(ctx)
 	return &health, errors.Join(err, s.Close())
+}
+
+// WatchStreams logs each stream that is deleted or truncated on KurrentDB, until the node closes.
+// The result lists those that are damaged now.
+func (m *Node) WatchStreams() (damaged func() []string) {
+	var reported atomic.Pointer[map[string]error]
+	reported.Store(new(map[string]error))
+	if store, ok := remoteEngine(m.Store).(*kurrent.Store); ok {
+		m.Start("stream watch", func(ctx context.Context) error {
+			for range clock.Ticks(ctx, time.Second) {
+				losses, _ := store.Losses(ctx) // other parts report an outage, and the next call catches up
+				before := *reported.Swap(&losses)
+				for stream, loss := range losses {
+					if before[stream] == nil {
+						slog.Error("event store: a stream was deleted or truncated", "stream", stream, "error", loss, "fix", RescueStreams)
+					}
+				}
+			}
+			return ctx.Err()
+		})
+	}
+	return func() []string { return slices.Sorted(maps.Keys(*reported.Load())) }
 }

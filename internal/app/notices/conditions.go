@@ -8,7 +8,7 @@ import (
 
 // Condition is a lasting problem of a rail that is not in the event log, so it is polled.
 type Condition struct {
-	Kind      string   // Rail, Statement, Funds, Backup or Recovery
+	Kind      string   // Rail, Statement, Funds, Backup, Recovery or Store
 	Rail      string   // its name
 	Merchants []string // whom the rail pays for; none: everybody
 	Subject   string   // identifies it within the rail: an error code or a date

@@ -65,6 +65,7 @@ const (
 	Funds     = "funds"     // a provider account holds less than the wallets that it backs
 	Backup    = "backup"    // the continuous backup is overdue, or another server has taken it over
 	Recovery  = "recovery"  // the ledger is in recovery mode
+	Store     = "store"     // a stream of the event store was deleted or truncated
 
 	Certificate = "certificate" // a certificate of the server or of a rail expires soon
 
@@ -74,7 +75,7 @@ const (
 
 // Kinds are all of them.
 func Kinds() []string {
-	return []string{Approval, Failed, Balance, Break, Unknown, Rail, Statement, Funds, Backup, Recovery, Certificate, Dispute, DisputeDue}
+	return []string{Approval, Failed, Balance, Break, Unknown, Rail, Statement, Funds, Backup, Recovery, Store, Certificate, Dispute, DisputeDue}
 }
 
 // Test is what amends notices test sends.

@@ -134,3 +134,12 @@ func TestConditionsByChannel(t *testing.T) {
 		})
 	}
 }
+
+func TestDamagedStreamIsNotBatched(t *testing.T) {
+	inShop(t, func(s *shop) {
+		s.poll()(notices.Condition{Kind: notices.Store, Subject: "amends-merchant-m1"})
+		defer s.run()()
+		s.wantLines(35*time.Second, []string{"amends-merchant-m1"})
+		s.wantLines(3 * time.Hour)
+	})
+}

@@ -228,6 +228,9 @@ func (t *Teller) add(kind string, of about, line string) {
 	g := t.state.Groups[kind]
 	if g == nil {
 		g = &group{Merchant: of.Merchant, Payout: of.Payout, Due: time.Now().Add(together)}
+		if kind == Store { // a scavenge may start at any moment
+			g.Due = time.Now()
+		}
 		t.state.Groups[kind] = g
 	} else {
 		g.Payout = ""

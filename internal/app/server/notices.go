@@ -19,12 +19,13 @@ import (
 // tellPeople starts what tells people of what waits for them. No payout needs it: what can't be
 // read, or whose secret is missing today, is a line in the log.
 func tellPeople(m *node.Node, h node.Home, publicURL string, certificates func(time.Time) []types.Certificate) {
+	damaged := m.WatchStreams() // it logs, also without a channel
 	all, err := connection.ReadNotices(h.Notices())
 	if err != nil {
 		slog.Error("notifications disabled until restart", "error", err)
 		return
 	}
-	source := conditionSource{node: m, home: h, certificates: certificates, merchants: map[string][]string{}}
+	source := conditionSource{node: m, home: h, certificates: certificates, damaged: damaged, merchants: map[string][]string{}}
 	connected, _ := connection.Read(h.Connections()) // the node does not start with unreadable rails
 	for _, c := range connected {
 		source.merchants[c.Name] = c.Merchants
@@ -78,6 +79,7 @@ type conditionSource struct {
 	merchants map[string][]string // by rail
 
 	certificates func(time.Time) []types.Certificate
+	damaged      func() []string // streams of the event store
 }
 
 func (s conditionSource) railTroubles() (all []notices.Condition, _ error) {
@@ -99,6 +101,9 @@ func (s conditionSource) ledgerWide() ([]notices.Condition, error) {
 	short, err := shortfalls(s.node.Funds(s.home))
 	if state := s.node.BackupState(); state.Alert() != "" {
 		missing = append(missing, notices.Condition{Kind: notices.Backup, Subject: state.Alert(), Detail: state.Problem()})
+	}
+	for _, stream := range s.damaged() {
+		missing = append(missing, notices.Condition{Kind: notices.Store, Subject: stream})
 	}
 	now := time.Now()
 	return slices.Concat(missing, short, expiringCertificates(s.certificates(now), now)), err

@@ -1,0 +1,53 @@
+package server
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/eventstore/kurrent/kurrenttest"
+	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/notices"
+	"github.com/amends-ledger/amends/internal/dev/test/poll"
+)
+
+func shoppingOnKurrent(t *testing.T) (*shopping, *kurrenttest.Fake) {
+	fake := kurrenttest.NewWithoutTLS(t, 1)
+	s := startShopping(t, node.Options{Store: node.Engine{Address: fake.URL()}})
+	s.set("1", "completed")
+	return s, fake
+}
+
+// The one read makes a permission that another node has revoked count at once.
+func TestCallsOfAStatusQuery(t *testing.T) {
+	s, fake := shoppingOnKurrent(t)
+	no := s.request(payoutOn("1"))
+	fresh := client.MinPosition(valueOf(s.confirm(no)).Position)
+	poll.For(t, func() error { // periodic checks add their reads to some queries
+		before, _ := fake.Reads()
+		payout, err := s.m1.Payout(t.Context(), no, fresh)
+		if after, _ := fake.Reads(); err != nil || payout.Status != "PAID" || after-before > 1 {
+			return fmt.Errorf("status %s after %d reads, %v", payout.Status, after-before, err)
+		}
+		return nil
+	})
+}
+
+func TestDeletedStreamIsReported(t *testing.T) {
+	const stream = "amends-merchant-m1"
+	s, fake := shoppingOnKurrent(t)
+	service := s.service.Load()
+	source := conditionSource{
+		node: service.Node, home: service.Home, damaged: service.WatchStreams(),
+		certificates: func(time.Time) []types.Certificate { return nil },
+	}
+	fake.Delete(stream)
+	poll.Until(t, "the condition, without a request", func() bool {
+		return slices.ContainsFunc(valueOf(source.ledgerWide()), func(c notices.Condition) bool { return c.Kind == notices.Store && c.Subject == stream })
+	})
+	s.refuses("LOG_CORRUPT", "was deleted")(s.m1.RequestPayout(t.Context(), payoutOn("1"), asOwner))
+	valueOf(s.m2.Credit(t.Context(), types.Movement{Money: yuan("1.00"), Reference: "bank-2"}))
+}
