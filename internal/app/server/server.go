@@ -107,7 +107,6 @@ func Run(ctx context.Context, o Options) (err error) {
 	if !o.embedded() {
 		callout.SetLogger(slog.New(o.logHandler(log)))
 		go tune.Follow(ctx)
-		go tune.WriteOut(ctx, string(o.Home))
 		o.warn()
 	}
 	listener, err := o.listen(ctx)
