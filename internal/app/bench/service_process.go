@@ -23,7 +23,8 @@ import (
 )
 
 const (
-	// serviceLook is how often somebody looks whether everything is caught up.
+	// serviceLook is the shortest pause between checks whether everything has caught up. It grows
+	// to 2 % of the run, since each check costs the service CPU time.
 	serviceLook = 20 * time.Millisecond
 	// servicePatience bounds a start and a catching up.
 	servicePatience = 5 * time.Minute
@@ -192,7 +193,7 @@ func caughtUp(ctx context.Context, began time.Time, look func() (bool, error)) e
 			return errors.New("the service did not catch up")
 		}
 		select {
-		case <-time.After(serviceLook):
+		case <-time.After(max(serviceLook, time.Since(began)/50)):
 		case <-ctx.Done():
 			return ctx.Err()
 		}
@@ -235,7 +236,7 @@ type serviceFigures struct {
 	cpu      time.Duration
 	allocs   uint64
 	bytes    uint64        // allocated
-	behind   float64       // events that views or dispatchers have not seen, and payouts that are open
+	behind   float64       // events that views, dispatchers or the backup have not seen, and payouts that are open
 	lag      time.Duration // of the view that is furthest behind
 	open     float64       // payouts
 	position int64         // of the log's last event
@@ -246,6 +247,7 @@ func (s *Service) figures(ctx context.Context) (f serviceFigures, err error) {
 	if err != nil {
 		return f, err
 	}
+	r.Header.Set("Accept-Encoding", "identity") // compression would count as the payouts' CPU time
 	answer, err := http.DefaultClient.Do(r)
 	if err != nil {
 		return f, err
@@ -272,7 +274,7 @@ func (s *Service) figures(ctx context.Context) (f serviceFigures, err error) {
 		case "amends_open_payouts":
 			f.open += value
 			f.behind += value
-		case "amends_view_lag_events", "amends_dispatcher_lag_events":
+		case "amends_view_lag_events", "amends_dispatcher_lag_events", "amends_backup_lag_events":
 			f.behind += value
 		}
 	}

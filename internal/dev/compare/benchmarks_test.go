@@ -50,6 +50,7 @@ func (s *side) throughput(ctx context.Context) ([]figure, error) {
 	r, err := s.underLoad(ctx, load{})
 	return []figure{
 		{"throughput", r.PerSecond(), "payouts/s"},
+		{"throughput_cpu", r.CPUPerAck().Seconds() * 1e6, "µs"},
 		{"request_p99", milliseconds(r.Latencies.Quantile(0.99)), "ms"},
 		{"view_lag", milliseconds(r.Lag), "ms"},
 	}, err
