@@ -25,7 +25,8 @@ const (
 	// also Cloudflare R2's limit on writes to one object.
 	uploadGap = time.Second
 	// fullBatch is how many waiting payments end that gap, so that it does not limit throughput.
-	fullBatch = consumer.MaxYielded
+	// It leaves room for those that arrive during the upload.
+	fullBatch = consumer.MaxYielded / 4
 	// finalTimeout limits the last upload at shutdown.
 	finalTimeout = 5 * time.Second
 	// maintainEvery is how often objects are merged and expired.

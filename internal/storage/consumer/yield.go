@@ -3,7 +3,7 @@ package consumer
 import "context"
 
 // MaxYielded is how many jobs of one consumer may wait without a worker slot. Further ones keep theirs.
-const MaxYielded = 1024
+const MaxYielded = 4096
 
 type yieldKey struct{}
 
