@@ -55,7 +55,7 @@ func (l *Ledger) recordPoint(st *state, e domain.Event) {
 		core, r.hasOpen = m.AppendCore(nil), false
 	}
 	if len(r.part) == 0 {
-		r.first, r.part = m.Rev+1, append(binary.AppendUvarint(make([]byte, partHeader), uint64(len(core))), core...)
+		r.first, r.part = m.Rev+1, append(binary.AppendUvarint(append(r.part, make([]byte, partHeader)...), uint64(len(core))), core...)
 	}
 	if !r.hasOpen && m.OpenPayouts <= PastOpen {
 		r.addOpen(m)
@@ -114,7 +114,7 @@ func (r *recorder) parts(last int64) []snapshot.Record {
 	return append(slices.Clip(r.ended), snapshot.Record{Kind: partKind, ID: partName(r.first), Data: slices.Clone(r.part)})
 }
 
-func (r *recorder) endPart(last int64) { r.ended, r.part = r.parts(last), nil }
+func (r *recorder) endPart(last int64) { r.ended, r.part = r.parts(last), r.part[:0] }
 
 // newFolding returns a ledger without loops, which only folds streams into snapshots.
 func newFolding(store eventstore.Store, snapshots *snapshot.Store) *Ledger {

@@ -12,10 +12,10 @@ func (l *Ledger) payable(ctx context.Context, r *Request) error {
 	if l.o.Payable == nil && l.o.Claims == nil && r.Veto == nil {
 		return nil
 	}
-	c, ok := r.Command.(domain.RequestPayout)
-	if !ok || r.Merchant == "" {
+	if _, ok := r.Command.(domain.RequestPayout); !ok || r.Merchant == "" {
 		return nil
 	}
+	c := r.Command.(domain.RequestPayout) // declared late, since it escapes to the heap
 	err, claims := r.Veto, l.o.Claims != nil
 	if err == nil && claims && l.o.ClaimsAt != nil {
 		claims, err = l.o.ClaimsAt(ctx, r.Merchant)

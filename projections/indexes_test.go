@@ -68,7 +68,7 @@ func TestIndexesAreThere(t *testing.T) {
 		ctx, kill := context.WithCancel(t.Context())
 		updates := 0
 		db := open(t, projections.Options{Statement: func(sql string) error {
-			if strings.HasPrefix(sql, "UPDATE toy_sums") {
+			if strings.HasPrefix(sql, "UPDATE OR FAIL toy_sums") {
 				updates++
 			}
 			if updates == 2 { // the first batch inserts the row

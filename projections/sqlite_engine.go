@@ -182,7 +182,7 @@ func (e *sqliteEngine) yield() {
 func (e *sqliteEngine) update(_ context.Context, table string, s *Schema, rows [][]any) error {
 	e.words.add(s, rows, true)
 	changing := s.changing()
-	sql := "UPDATE " + table + " SET " + strings.Join(changing, " = ?, ") + " = ? WHERE " + strings.Join(s.Key, " = ? AND ") + " = ?"
+	sql := "UPDATE OR FAIL " + table + " SET " + strings.Join(changing, " = ?, ") + " = ? WHERE " + strings.Join(s.Key, " = ? AND ") + " = ?"
 	return e.each(sql, s.packer(), rows, s.places(append(changing, s.Key...)))
 }
 
