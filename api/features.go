@@ -45,6 +45,7 @@ func (s *Server) assemble() {
 	reader := &query.Reader{
 		Reader: views, Vault: o.Vault, Privacy: s.privacy, Moves: o.Moves, Sandbox: o.Sandbox, Restores: query.NewRestores(o.Store, o.Readers, o.Log),
 	}
+	reader.Remote, _ = o.Store.(query.SubscribedStore)
 	router := route.New(route.Options{
 		Commands: commands, Store: o.Store, Tokens: o.Tokens, SecondFactors: o.SecondFactors, Lock: o.Cluster.lock,
 		Limits: o.Limits, Gate: o.Gate, Behind: o.Behind, Jumped: o.Jumped, Metrics: o.Metrics, Version: o.Version, Brief: o.Brief, Timeout: o.Timeout,

@@ -128,15 +128,15 @@ func (s *Reader) ResolveAsOf(ctx context.Context, in AsOf) (eventstore.Position,
 	return g.bound()
 }
 
-// subscribedStore is a remote store that confirms recent positions without a round trip.
-type subscribedStore interface {
+// SubscribedStore is a remote store that confirms recent positions without a round trip.
+type SubscribedStore interface {
 	Received(eventstore.Position) bool
 }
 
 // minPosition resolves min_position. Waiting for the latest meaning satisfies all of them.
 func (s *Reader) minPosition(ctx context.Context, position int64) (latest eventstore.Position, err error) {
 	at := eventstore.Position(position)
-	if remote, ok := s.Store.(subscribedStore); ok && remote.Received(at) {
+	if s.Remote != nil && s.Remote.Received(at) {
 		if former, err := s.Moves.Former(ctx, at); err != nil || len(former) == 0 {
 			return at, err
 		}

@@ -27,6 +27,7 @@ type Reader struct {
 	Moves    *moves.Table
 	Sandbox  func(merchant string) types.Sandbox
 	Restores *Restores
+	Remote   SubscribedStore // nil for a local log
 }
 
 // PayoutInput is the request for something about one payout.
