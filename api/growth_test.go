@@ -17,10 +17,6 @@ type allowance struct {
 
 // mayGrow is by operation ID, or by the name in growthJobs. Keep docs/operating/capacity.md in step.
 var mayGrow = map[string]allowance{
-	// Pending: remove each of these when it no longer grows.
-	"export trial balance": {why: "it adds up all earlier entries"},
-	"first replay":         {ownOnly: true, why: "it folds the stream if no earlier states are stored"},
-
 	"export all events":              {ownOnly: true, why: "they are its result"},
 	"ask-what-if":                    {ownOnly: true, why: "it decides the merchant's history again"},
 	"list-detections":                {ownOnly: true, why: "whether a hit is new depends on all hits before it"},
@@ -31,6 +27,7 @@ var mayGrow = map[string]allowance{
 
 	"replay-payout": fromStoredState, "get-past": fromStoredState, "get-dispute-document": fromStoredState,
 	"get-evidence": fromStoredState, "reveal-evidence": fromStoredState,
+	"first replay": fromStoredState, // TestPastOfManyEvents in package ledger has larger ledgers
 }
 
 var fromStoredState = allowance{ownOnly: true, why: "it folds from a stored state; their distance is limited, but longer than the smaller ledger"}
