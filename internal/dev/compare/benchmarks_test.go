@@ -29,8 +29,9 @@ var benchmarks = []benchmark{
 	costOf("batch", load{batch: 100}),
 	costOf("consumer_hot", load{consumer: true}),
 	costOf("consumer_many", load{many: true, consumer: true}),
-	{name: "alipay", measure: (*side).alipayRail},
-	{name: "backup", measure: (*side).backup},
+	costOf("backup", load{backup: true}),
+	costOf("alipay", load{alipay: true}),
+	costOf("alipay_backup", load{alipay: true, backup: true}),
 	{name: "idle", measure: (*side).idle, alone: true},
 	{name: "throughput", measure: (*side).throughput, alone: true},
 	{name: "order_import", measure: (*side).orderImport},
@@ -41,7 +42,11 @@ var benchmarks = []benchmark{
 
 func costOf(name string, l load) benchmark {
 	return benchmark{name: name, measure: func(s *side, ctx context.Context) ([]figure, error) {
-		r, err := s.underLoad(ctx, l)
+		run := s.underLoad
+		if l.alipay {
+			run = s.throughAlipay
+		}
+		r, err := run(ctx, l)
 		return r.costs(name), err
 	}}
 }

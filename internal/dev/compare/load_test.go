@@ -16,12 +16,15 @@ import (
 	"github.com/amends-ledger/amends/bus"
 	"github.com/amends-ledger/amends/internal/app/bench"
 	"github.com/amends-ledger/amends/internal/port"
+	"github.com/amends-ledger/amends/internal/storage/bucket/s3test"
 )
 
 // load is as many payout requests as the service answers.
 type load struct {
 	many     bool  // for all merchants, not for one
 	batch    int   // payouts in each request, if not one
+	alipay   bool  // instead of the sandbox rail
+	backup   bool  // continuous, to a fake S3 server
 	consumer bool  // reads the event feed meanwhile
 	payouts  int64 // if set, short loads follow each other until there are so many
 	env      []string
@@ -53,6 +56,15 @@ func (s *side) underLoad(ctx context.Context, l load) (r loaded, err error) {
 		return r, err
 	}
 	defer feed.Close()
+	if l.backup {
+		bucket := s3test.New(s.tb)
+		l.env = append(l.env, "AMENDS_BACKUP_TO="+bucket.Address("compare"))
+		defer func() {
+			if err == nil && bucket.Uploaded() == 0 {
+				err = errors.New("nothing was uploaded")
+			}
+		}()
+	}
 	service := &bench.Service{Home: s.home(), Token: s.token, Env: append(l.env, "AMENDS_NATS_LISTEN="+feed.Address())}
 	defer func() {
 		if err = errors.Join(err, service.Stop()); err == nil {

@@ -8,45 +8,34 @@ import (
 	"path/filepath"
 
 	"github.com/amends-ledger/amends/internal/dev/test/fakealipay"
-	"github.com/amends-ledger/amends/internal/storage/bucket/s3test"
 )
 
-// alipayRail pays through the Alipay adapter. The fake completes a transfer when it is queried, so
+// throughAlipay is underLoad with the Alipay adapter. The fake completes a transfer when it is queried, so
 // each payout has two signed calls.
-func (s *side) alipayRail(ctx context.Context) ([]figure, error) {
+func (s *side) throughAlipay(ctx context.Context, l load) (loaded, error) {
 	roots, err := os.ReadFile("rails/alipay/testdata/alipayRootCert.crt")
 	if err := errors.Join(err, os.RemoveAll(s.home())); err != nil { // the template is a sandbox ledger
-		return nil, err
+		return loaded{}, err
 	}
 	fake := fakealipay.New(s.tb, string(roots))
 	args := []string{"rails", "add", "alipay", "--set", "app_id=" + fakealipay.App, "--set", "address=" + fake.URL + "/gateway.do"}
 	for setting, content := range map[string]string{"key": fake.Key, "app_cert": fake.AppChain, "alipay_cert": fake.Chain, "root_cert": fake.Roots} {
 		file := filepath.Join(s.dir, setting+".pem")
 		if err := os.WriteFile(file, []byte(content), 0o600); err != nil {
-			return nil, err
+			return loaded{}, err
 		}
 		args = append(args, "--set", setting+"=file:"+file)
 	}
 	live := *s
 	live.alipay, live.load = true, s.load/20 // requests are accepted far faster than they are paid
 	if err := live.createLedger(ctx, s.home(), 1, args); err != nil {
-		return nil, err
+		return loaded{}, err
 	}
-	r, err := live.underLoad(ctx, load{})
+	r, err := live.underLoad(ctx, l)
 	fake.Mu.Lock()
 	defer fake.Mu.Unlock()
 	if err == nil && int64(len(fake.Book)) < r.payouts {
 		err = fmt.Errorf("the provider has %d transfers for %d payouts", len(fake.Book), r.payouts)
 	}
-	return r.costs("alipay"), err
-}
-
-// backup is service_hot with a continuous backup.
-func (s *side) backup(ctx context.Context) ([]figure, error) {
-	bucket := s3test.New(s.tb)
-	r, err := s.underLoad(ctx, load{env: []string{"AMENDS_BACKUP_TO=" + bucket.Address("compare")}})
-	if err == nil && bucket.Uploaded() == 0 {
-		err = errors.New("nothing was uploaded")
-	}
-	return r.costs("backup"), err
+	return r, err
 }
