@@ -15,6 +15,7 @@ import (
 	"github.com/amends-ledger/amends/audit"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/eventstore/kurrent"
 	"github.com/amends-ledger/amends/eventstore/segment"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/ledger"
@@ -47,6 +48,9 @@ func OpenAnywhere(ctx context.Context, e Engine, mustExist bool) (eventstore.Sto
 // CopyLog copies the events that to lacks, in their order, and returns how many there were. It
 // goes on where an earlier copy has stopped. told learns of events as they are copied.
 func CopyLog(ctx context.Context, from, to eventstore.Store, told func(int64)) (added int64, err error) {
+	if err := checkDestination(ctx, to); err != nil {
+		return 0, err
+	}
 	for try := 1; ; try++ {
 		after, err := lastCopied(ctx, from, to)
 		if err != nil {
@@ -60,6 +64,23 @@ func CopyLog(ctx context.Context, from, to eventstore.Store, told func(int64)) (
 	}
 }
 
+// checkDestination refuses a log with a deleted or truncated stream. Until the next scavenge it would
+// compare as equal.
+func checkDestination(ctx context.Context, to eventstore.Store) error {
+	store, ok := to.(*kurrent.Store)
+	if !ok {
+		return nil
+	}
+	health, err := store.Check(ctx)
+	if len(health.Damaged) > 0 {
+		return &problem.Problem{
+			Exit: problem.ExitIntegrity, Code: "LOG_CORRUPT", Message: "the destination is damaged: " + health.Damaged[0].Error(),
+			Try: "copy to a new name, as in --to kurrentdb://HOST:2113/NAME",
+		}
+	}
+	return err
+}
+
 // lastCopied is where the last event of a copy is in the log that it was made from.
 func lastCopied(ctx context.Context, from, to eventstore.Store) (eventstore.Position, error) {
 	last, err := eventstore.Last(ctx, to)
@@ -70,7 +91,7 @@ func lastCopied(ctx context.Context, from, to eventstore.Store) (eventstore.Posi
 		if err != nil {
 			return 0, err
 		}
-		if e.ID == last.ID {
+		if audit.LeafHash(&e) == audit.LeafHash(&last) { // IDs derive from keys, so two ledgers can share one
 			return e.Position, nil
 		}
 	}
