@@ -4,8 +4,6 @@ import (
 	"context"
 	"errors"
 	"log/slog"
-	"maps"
-	"slices"
 	"sync/atomic"
 	"time"
 
@@ -14,7 +12,7 @@ import (
 )
 
 // RescueStreams is what to do about a stream that is damaged on KurrentDB.
-const RescueStreams = "amends backup, before the server's next scavenge; then see docs/operating/cluster.md, \"A deleted or truncated stream\""
+const RescueStreams = "amends backup DEST, before the server's next scavenge; then see docs/operating/cluster.md, \"A deleted or truncated stream\""
 
 // CheckKurrent examines the ledger's streams and permissions on its KurrentDB servers. The result
 // is nil if the log is elsewhere. It has a connection of its own, so the ledger may be served.
@@ -32,23 +30,25 @@ func (h Home) CheckKurrent(ctx context.Context) (*kurrent.Health, error) {
 }
 
 // WatchStreams logs each stream that is deleted or truncated on KurrentDB, until the node closes.
-// The result lists those that are damaged now.
-func (m *Node) WatchStreams() (damaged func() []string) {
-	var reported atomic.Pointer[map[string]error]
-	reported.Store(new(map[string]error))
+// The result has those that are damaged now, each with the time at which that was noticed.
+func (m *Node) WatchStreams() (damaged func() map[string]time.Time) {
+	var reported atomic.Pointer[map[string]time.Time]
+	reported.Store(new(map[string]time.Time))
 	if store, ok := remoteEngine(m.Store).(*kurrent.Store); ok {
 		m.Start("stream watch", func(ctx context.Context) error {
 			for range clock.Ticks(ctx, time.Second) {
 				losses, _ := store.Losses(ctx) // other parts report an outage, and the next call catches up
-				before := *reported.Swap(&losses)
+				before, since := *reported.Load(), map[string]time.Time{}
 				for stream, loss := range losses {
-					if before[stream] == nil {
+					if since[stream] = before[stream]; since[stream].IsZero() {
+						since[stream] = time.Now()
 						slog.Error("event store: a stream was deleted or truncated", "stream", stream, "error", loss, "fix", RescueStreams)
 					}
 				}
+				reported.Store(&since)
 			}
 			return ctx.Err()
 		})
 	}
-	return func() []string { return slices.Sorted(maps.Keys(*reported.Load())) }
+	return func() map[string]time.Time { return *reported.Load() }
 }

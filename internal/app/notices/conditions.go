@@ -8,14 +8,21 @@ import (
 
 // Condition is a lasting problem of a rail that is not in the event log, so it is polled.
 type Condition struct {
-	Kind      string   // Rail, Statement, Funds, Backup, Recovery or Store
-	Rail      string   // its name
-	Merchants []string // whom the rail pays for; none: everybody
-	Subject   string   // identifies it within the rail: an error code or a date
-	Detail    string   // what to do; may be empty
+	Kind      string    // Rail, Statement, Funds, Backup, Recovery or Store
+	Rail      string    // its name
+	Merchants []string  // whom the rail pays for; none: everybody
+	Subject   string    // identifies it within the rail: an error code or a date
+	Detail    string    // what to do; may be empty
+	Since     time.Time // if set, a recurrence is reported however soon it comes
 }
 
-func (c Condition) key() string { return c.Kind + " " + c.Rail + " " + c.Subject }
+func (c Condition) key() string {
+	key := c.Kind + " " + c.Rail + " " + c.Subject
+	if !c.Since.IsZero() {
+		key += " " + c.Since.UTC().Format(time.RFC3339)
+	}
+	return key
+}
 
 const (
 	// pollEvery is the number of looks between two polls of the conditions.

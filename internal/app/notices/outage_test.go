@@ -143,3 +143,14 @@ func TestDamagedStreamIsNotBatched(t *testing.T) {
 		s.wantLines(3 * time.Hour)
 	})
 }
+
+func TestSecondDamageOfAStreamIsReported(t *testing.T) {
+	inShop(t, func(s *shop) {
+		present := s.poll()
+		defer s.run()()
+		for range 2 {
+			present(notices.Condition{Kind: notices.Store, Subject: "amends-merchant-m1", Since: time.Now()})
+			s.wantLines(35*time.Second, []string{"amends-merchant-m1"})
+		}
+	})
+}

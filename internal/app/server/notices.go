@@ -79,7 +79,7 @@ type conditionSource struct {
 	merchants map[string][]string // by rail
 
 	certificates func(time.Time) []types.Certificate
-	damaged      func() []string // streams of the event store
+	damaged      func() map[string]time.Time // streams of the event store
 }
 
 func (s conditionSource) railTroubles() (all []notices.Condition, _ error) {
@@ -102,8 +102,8 @@ func (s conditionSource) ledgerWide() ([]notices.Condition, error) {
 	if state := s.node.BackupState(); state.Alert() != "" {
 		missing = append(missing, notices.Condition{Kind: notices.Backup, Subject: state.Alert(), Detail: state.Problem()})
 	}
-	for _, stream := range s.damaged() {
-		missing = append(missing, notices.Condition{Kind: notices.Store, Subject: stream})
+	for stream, since := range s.damaged() {
+		missing = append(missing, notices.Condition{Kind: notices.Store, Subject: stream, Since: since})
 	}
 	now := time.Now()
 	return slices.Concat(missing, short, expiringCertificates(s.certificates(now), now)), err
