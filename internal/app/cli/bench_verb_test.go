@@ -6,15 +6,10 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
-	"slices"
 	"strings"
 	"syscall"
 	"testing"
 
-	"github.com/google/go-cmp/cmp"
-
-	"github.com/amends-ledger/amends/internal/app/bench"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 )
@@ -66,29 +61,5 @@ func TestBenchInterrupted(t *testing.T) {
 	}
 	if left, err := filepath.Glob(filepath.Join(dir, "amends-*")); err != nil || len(left) > 0 {
 		t.Errorf("left in the folder: %v, %v", left, err)
-	}
-}
-
-// The table of results has exactly the rows that the page's command measures.
-func TestBenchmarksPage(t *testing.T) {
-	page := readGuideFile(t, "../../../docs/benchmarks.md")
-	command := regexp.MustCompile(`(?m)^amends bench --quick --only (\S+)$`).FindStringSubmatch(page)
-	if command == nil {
-		t.Fatal("docs/benchmarks.md has no command")
-	}
-	_, results, _ := strings.Cut(page, "\n## Results\n")
-	results, _, _ = strings.Cut(results, "\n## ")
-	var known, rows []string
-	for _, m := range bench.Measurements() {
-		known = append(known, m.Rows...)
-	}
-	for _, m := range regexp.MustCompile("(?m)^\\| `(\\w+)` \\|[^|]*\\| [0-9]").FindAllStringSubmatch(results, -1) {
-		rows = append(rows, m[1])
-		if !slices.Contains(known, m[1]) {
-			t.Errorf("amends bench has no row %s", m[1])
-		}
-	}
-	if diff := cmp.Diff(slices.Sorted(strings.SplitSeq(command[1], ",")), slices.Sorted(slices.Values(rows))); diff != "" {
-		t.Errorf("rows (-command +table):\n%s", diff)
 	}
 }

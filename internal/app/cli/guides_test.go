@@ -67,9 +67,6 @@ func TestGuidesAreCovered(t *testing.T) {
 		pages = append(pages, found...)
 	}
 	for _, page := range pages {
-		if page == "docs/benchmarks.md" {
-			continue // its commands are the full benchmarks
-		}
 		if commands := guideCommands(t, page); len(commands) > 0 && guideRunners[page] == nil && !slices.Contains(slices.Concat(readmePages, quickstartPages), page) {
 			t.Errorf("%s: no test runs %q; add the page to guideRunners", page, commands)
 		}

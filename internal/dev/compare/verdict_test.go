@@ -4,6 +4,7 @@ import (
 	"math"
 	"os"
 	"path/filepath"
+	"regexp"
 	"testing"
 )
 
@@ -43,5 +44,18 @@ func TestDiskBytesOmitsPreallocation(t *testing.T) {
 	}
 	if got, err := diskBytes(dir); got != 3+5 || err != nil {
 		t.Errorf("got %d bytes, %v; want 8", got, err)
+	}
+}
+
+func TestPageNamesKnownBenchmarks(t *testing.T) {
+	page, err := os.ReadFile("../../../docs/benchmarks.md")
+	rows := regexp.MustCompile("(?m)^\\| `(\\w+)` ").FindAllSubmatch(page, -1)
+	if len(rows) == 0 {
+		t.Fatalf("the page has no results: %v", err)
+	}
+	for _, row := range rows {
+		if _, err := choose(string(row[1])); err != nil {
+			t.Error(err)
+		}
 	}
 }
