@@ -22,6 +22,7 @@ var mayGrow = map[string]allowance{
 	"list-detections":                {ownOnly: true, why: "whether a hit is new depends on all hits before it"},
 	"get-sandbox-statement":          {ownOnly: true, why: "it lists the payments of any age that the ledger has not booked"},
 	"export journal":                 {why: "opening balances and voucher numbers come from earlier entries"},
+	"export trial balance":           {why: "it adds up a sum for each earlier day; TestTrialBalanceReadsFewRows varies the payouts"},
 	"list-quota-uses":                {why: "a day is picked from all days of the merchant's accounts"},
 	"reconcile the bank, first time": {why: "an item stays listed until its other side appears"},
 
