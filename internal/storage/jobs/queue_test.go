@@ -161,10 +161,12 @@ func TestOutcomeSurvivesOutage(t *testing.T) {
 	simulate(t, func(t *testing.T, _ string, a, b *node) {
 		id := a.submit(t, "", "rows")
 		time.Sleep(2 * heartbeatEvery)
+		synctest.Wait() // for the heartbeat of this instant, which could else store the outcome
 		a.cut.Store(true)
 		b.cut.Store(true)
 		close(a.proceed)
 		time.Sleep(5 * lease)
+		synctest.Wait()
 		b.cut.Store(false)
 		b.expect(t, 2*heartbeatEvery, id, Running, "rows")
 		a.cut.Store(false)
