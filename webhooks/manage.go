@@ -160,12 +160,13 @@ func (s *Sender) changeOnce(ctx context.Context, merchant, id string, change fun
 	if err != nil {
 		h.address, h.types, h.secrets, h.place, h.epoch = address, types, keys, at, epoch
 	}
+	changed := h.describe() // before a delivery can move it on
 	h.mu.Unlock()
 	if err != nil {
 		return Webhook{}, err
 	}
 	s.rouse(h)
-	return h.tell(), nil
+	return changed, nil
 }
 
 // Change sends a webhook's events elsewhere, or other ones. What waited is sent at once.

@@ -263,6 +263,11 @@ func (s *Sender) Get(merchant, id string) (Webhook, error) {
 func (h *hook) tell() Webhook {
 	h.mu.Lock()
 	defer h.mu.Unlock()
+	return h.describe()
+}
+
+// describe is tell for a caller that holds h.mu.
+func (h *hook) describe() Webhook {
 	w := Webhook{
 		ID: h.id, Merchant: h.merchant, Address: h.address, Types: h.types, CreatedAt: h.created,
 		State: cmp.Or(h.place.Ended, Active), Why: h.place.Why, Next: h.place.Next, Aside: len(h.place.Aside),
