@@ -139,7 +139,8 @@ func TestNewVersionIsBuiltAnew(t *testing.T) {
 	if got, want := totals(t, db, changed), map[string]int64{"a": 6, "b": 5}; !cmp.Equal(got, want) {
 		t.Errorf("got %v, want %v", got, want)
 	}
-	if s := statusOf(t, r, "toy"); s.Generation != 2 || s.Version != 2 || s.State != projections.Live {
+	awaitLive(t, r, "toy")
+	if s := statusOf(t, r, "toy"); s.Generation != 2 || s.Version != 2 {
 		t.Errorf("status: %+v", s)
 	}
 	if s := statusOf(t, r, "other"); s.Generation != 1 {
@@ -171,9 +172,7 @@ func TestViewsJoin(t *testing.T) {
 	if err := r.WaitFor(wait(t), tail); err != nil {
 		t.Fatal(err)
 	}
-	if s := statusOf(t, r, "second"); s.State != projections.Live {
-		t.Errorf("status: %+v", s)
-	}
+	awaitLive(t, r, "second")
 	stop()
 	projtest.Same(t, log, db, []*projections.View{first, second})
 }

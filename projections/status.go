@@ -54,9 +54,9 @@ func (r *Runner) Status(ctx context.Context) ([]Status, error) {
 	for _, t := range r.joined {
 		joined[t] = true
 	}
-	r.applying.Unlock()
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	r.applying.Unlock() // only now, or a retry or a rebuild could replace the tracks in between
 	now := time.Now()
 	var out []Status
 	for _, v := range r.views {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/projtest"
 )
@@ -172,4 +173,10 @@ func statusOf(t testing.TB, r *projections.Runner, view string) projections.Stat
 	}
 	t.Fatalf("no status of view %s", view)
 	return projections.Status{}
+}
+
+// awaitLive waits for a view that was behind: it can have the last event before it joins the tail.
+func awaitLive(t testing.TB, r *projections.Runner, view string) {
+	t.Helper()
+	poll.Until(t, "view "+view+" is live", func() bool { return statusOf(t, r, view).State == projections.Live })
 }
