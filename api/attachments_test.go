@@ -22,7 +22,9 @@ func attachmentsOf(no string) string { return m1 + "/payouts/" + no + "/attachme
 func TestAttachmentIsServedAsAFileAndErased(t *testing.T) {
 	w := newWorld(t)
 	w.open()
-	path := attachmentsOf(w.newPayout("o1", "1.00"))
+	no := w.newPayout("o1", "1.00")
+	w.texted(no) // or that event could move the tail below
+	path := attachmentsOf(no)
 	upload := func() reply {
 		return w.send(asAgent, "POST", path+"?customer_visible=true", screenshot, "Content-Type", "text/html", "Amends-File-Name", url.PathEscape("../王小茶 13900000077.html"))
 	}

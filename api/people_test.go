@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"net/http/httptest"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -94,8 +95,10 @@ func TestErasureAffectsOneMerchant(t *testing.T) {
 	w.refusedWith(w.send(asAuditor, "POST", m1+"/people:export", beaRequest), 404, "NOT_FOUND")
 	w.refusedWith(w.send(asAuditor, "POST", m1+"/personal-data/"+person.Pseudonyms[0]+":reveal", types.Reason{Why: "x"}), 404, "NOT_FOUND")
 	w.refusedWith(w.payBea("o1", "k1"), 409, "PERSON_ERASED")
+	seconds := regexp.MustCompile(`:\d\d\.\d+`) // their fraction can contain any four digits
 	for _, path := range []string{"/orders/o1", "/orders:search?q=" + bea, "/orders:search"} {
-		if body := w.want(w.send(asOwner, "GET", m1+path, nil), 200, nil).body; bytes.Contains(body, []byte("example.com")) || bytes.Contains(body, []byte("3445")) {
+		body := seconds.ReplaceAll(w.want(w.send(asOwner, "GET", m1+path, nil), 200, nil).body, nil)
+		if bytes.Contains(body, []byte("example.com")) || bytes.Contains(body, []byte("3445")) {
 			t.Errorf("%s shows %s", path, body)
 		}
 	}

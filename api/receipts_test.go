@@ -50,9 +50,7 @@ func TestReceiptsOfSharedCode(t *testing.T) {
 		}
 		numbers, challenge = append(numbers, row.PayoutNo), row.Challenge
 	}
-	if _, err := w.inbox.Code(t.Context(), "m1", numbers[0]); err != nil { // it was texted
-		t.Fatal(err)
-	}
+	w.texted(numbers[0])
 	tell := func(r sms.Receipt) reply {
 		return w.send("", "POST", payouts.ReceiptsPath, []sms.Receipt{r}, "Signature", "good")
 	}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"net/url"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -244,7 +245,8 @@ func TestErrorsNameNobody(t *testing.T) {
 				return slices.Contains([]string{"PayoutOutcomeUnknown", "PayoutFailed"}, story[len(story)-1])
 			})
 			stop()
-			said := w.Log.String()
+			// The numbers in a stack trace can contain any four digits.
+			said := regexp.MustCompile(`0x[0-9a-f]+|goroutine \d+`).ReplaceAllString(w.Log.String(), "")
 			for e, err := range w.Store.ReadStream(t.Context(), domain.MerchantStream("m"), 1, eventstore.ReadOptions{}) {
 				if err != nil {
 					t.Fatal(err)
