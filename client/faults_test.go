@@ -104,10 +104,17 @@ func TestOneEffect(t *testing.T) {
 		t.Run(fmt.Sprint(plan), func(t *testing.T) {
 			t.Parallel()
 			var n atomic.Int64
+			firstEnded := make(chan struct{})
 			front := w.front(t, func(rw http.ResponseWriter, r *http.Request, behind http.Handler) {
 				f := pass
-				if at := int(n.Add(1)) - 1; at < len(plan) {
+				at := int(n.Add(1)) - 1
+				if at < len(plan) {
 					f = plan[at]
+				}
+				if at == 0 {
+					defer close(firstEnded)
+				} else {
+					<-firstEnded // a retry must not overtake a try that timed out before it was taken
 				}
 				meet(f, rw, r, behind)
 			})

@@ -95,7 +95,8 @@ func TestGoOnIsBounded(t *testing.T) {
 	letGo := make(chan struct{})
 	f, stop := start(t, Options{Store: store, MaxOpen: bound, Workers: 1}, stuck{d, letGo})
 	d.wait(t, keys)
-	if early.Load() != bound || f.Stats().Active != 0 {
+	poll.Until(t, "the last answer is taken", func() bool { return f.Stats().Active == 0 })
+	if early.Load() != bound {
 		t.Errorf("%d answers are kept, not %d; open is %+v", early.Load(), bound, f.Stats())
 	}
 	close(letGo)

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 )
@@ -48,25 +49,28 @@ func TestRunAgainAfterAnother(t *testing.T) {
 
 // Of several followers each does its own, and what another leaves behind becomes its own.
 func TestOthersWork(t *testing.T) {
-	store := newStore(t)
-	var gone atomic.Bool
-	desks := [2]*desk{newDesk(done), newDesk(done)}
-	for i, d := range desks {
-		f, _ := start(t, Options{Store: store, Mine: func(stream string) bool {
-			return stream == fmt.Sprint(i) || i == 1 && gone.Load()
-		}}, d)
-		poll.Until(t, "live", func() bool { return isLive(f) })
-	}
-	add(t, store, "0", asked, "a")
-	add(t, store, "1", asked, "b")
-	desks[0].wait(t, 1)
-	desks[1].wait(t, 1)
-	gone.Store(true)
-	desks[1].wait(t, 1) // nothing in the log says that a was done
-	if got, want := desks[0].list(), []string{"Asked/a/true/0"}; !slices.Equal(got, want) {
-		t.Errorf("the first did %v, want %v", got, want)
-	}
-	if got := desks[1].list(); len(got) != 2 || got[0] != "Asked/b/true/0" || !strings.HasPrefix(got[1], "Asked/a/true/") || strings.HasSuffix(got[1], "/0") {
-		t.Errorf("the second did %v", got)
-	}
+	synctest.Test(t, func(t *testing.T) {
+		store := newStore(t)
+		var gone atomic.Bool
+		desks := [2]*desk{newDesk(done), newDesk(done)}
+		for i, d := range desks {
+			f, _ := start(t, Options{Store: store, Mine: func(stream string) bool {
+				return stream == fmt.Sprint(i) || i == 1 && gone.Load()
+			}}, d)
+			poll.Until(t, "live", func() bool { return isLive(f) })
+		}
+		add(t, store, "0", asked, "a")
+		add(t, store, "1", asked, "b")
+		desks[0].wait(t, 1)
+		desks[1].wait(t, 1)
+		synctest.Wait() // until the second has passed over a
+		gone.Store(true)
+		desks[1].wait(t, 1) // nothing in the log says that a was done
+		if got, want := desks[0].list(), []string{"Asked/a/true/0"}; !slices.Equal(got, want) {
+			t.Errorf("the first did %v, want %v", got, want)
+		}
+		if got := desks[1].list(); len(got) != 2 || got[0] != "Asked/b/true/0" || !strings.HasPrefix(got[1], "Asked/a/true/") || strings.HasSuffix(got[1], "/0") {
+			t.Errorf("the second did %v", got)
+		}
+	})
 }
