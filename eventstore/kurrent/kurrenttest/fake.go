@@ -26,6 +26,7 @@ import (
 
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/internal/dev/test/selfsigned"
+	"github.com/amends-ledger/amends/internal/port"
 )
 
 // The fake's users. Both have the same password.
@@ -126,7 +127,7 @@ func start(t testing.TB, nodes int, ca string, creds credentials.TransportCreden
 	t.Helper()
 	f := &Fake{t: t, CA: ca, creds: creds, log: newLog(), grown: make(chan struct{}), version: "26.1.0"}
 	for range nodes {
-		n := &Node{fake: f}
+		n := &Node{fake: f, port: port.Of(t).Port} // held, so that no other server gets it during a Stop
 		f.Nodes = append(f.Nodes, n)
 		n.Start()
 	}
@@ -180,7 +181,6 @@ func (n *Node) Start() {
 		l, err = net.Listen("tcp", fmt.Sprintf("127.0.0.1:%d", n.port))
 		return err
 	})
-	n.port = l.Addr().(*net.TCPAddr).Port
 	n.conns = &conns{Listener: l}
 	n.server = grpc.NewServer(
 		grpc.Creds(n.fake.creds), grpc.MaxConcurrentStreams(maxCalls),
