@@ -37,7 +37,7 @@ func listening(t *testing.T, o *server.Options) (dial func(context.Context) (*na
 		t.Fatal("NATS takes no connections")
 	}
 	return func(context.Context) (*nats.Conn, error) {
-		return nats.Connect(s.ClientURL(), nats.NoReconnect(), nats.UserInfo("amends", "right"))
+		return nats.Connect(s.ClientURL(), nats.Timeout(poll.Timeout), nats.NoReconnect(), nats.UserInfo("amends", "right"))
 	}
 }
 

@@ -53,7 +53,7 @@ func TestReaders(t *testing.T) {
 			t.Error("somebody without a good token was let in")
 		}
 	}
-	conn, err := nats.Connect(s.URL(), nats.UserInfo("anybody", "good"), nats.ErrorHandler(func(*nats.Conn, *nats.Subscription, error) {}))
+	conn, err := nats.Connect(s.URL(), nats.UserInfo("anybody", "good"), nats.Timeout(poll.Timeout), nats.ErrorHandler(func(*nats.Conn, *nats.Subscription, error) {}))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -135,7 +135,7 @@ func TestWorkers(t *testing.T) {
 		t.Fatal(err)
 	}
 	connect := func(token string) *nats.Conn {
-		conn, err := nats.Connect(s.URL(), nats.Token(token), nats.CustomInboxPrefix("_WORKERS"), nats.ErrorHandler(func(*nats.Conn, *nats.Subscription, error) {}))
+		conn, err := nats.Connect(s.URL(), nats.Token(token), nats.Timeout(poll.Timeout), nats.CustomInboxPrefix("_WORKERS"), nats.ErrorHandler(func(*nats.Conn, *nats.Subscription, error) {}))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -144,6 +144,9 @@ func TestWorkers(t *testing.T) {
 	}
 	worker, reader := connect("worker"), connect("reader")
 	if _, err := service.Subscribe("amends.calls.http", func(m *nats.Msg) { _ = m.Respond([]byte("an account")) }); err != nil {
+		t.Fatal(err)
+	}
+	if err := service.FlushTimeout(poll.Timeout); err != nil { // or the request below can overtake the subscription
 		t.Fatal(err)
 	}
 	heard := make(chan *nats.Msg, 10)

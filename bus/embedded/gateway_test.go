@@ -59,7 +59,7 @@ func startUsersServer(t *testing.T, dir string) *usersServer {
 
 func (s *usersServer) connect(token string) jetstream.JetStream {
 	s.t.Helper()
-	conn := must(nats.Connect(s.URL(), nats.Token(token), nats.NoReconnect(), nats.ErrorHandler(func(*nats.Conn, *nats.Subscription, error) {})))(s.t)
+	conn := must(nats.Connect(s.URL(), nats.Token(token), nats.Timeout(poll.Timeout), nats.NoReconnect(), nats.ErrorHandler(func(*nats.Conn, *nats.Subscription, error) {})))(s.t)
 	s.t.Cleanup(conn.Close)
 	return must(jetstream.New(conn, jetstream.WithDefaultTimeout(poll.Timeout)))(s.t)
 }

@@ -73,7 +73,7 @@ func (c *Cluster) try() error {
 // cluster survives the loss of one server, not of one while another is late.
 func (c *Cluster) Leader(stream string) *Server {
 	c.t.Helper()
-	conn, err := nats.Connect(c.URL())
+	conn, err := nats.Connect(c.URL(), nats.Timeout(poll.Timeout))
 	if err != nil {
 		c.t.Fatal(err)
 	}

@@ -173,5 +173,5 @@ func (s *Server) Kill() {
 
 // Dial connects to the server.
 func (s *Server) Dial(context.Context) (*nats.Conn, error) {
-	return nats.Connect(s.URL, nats.NoReconnect())
+	return nats.Connect(s.URL, nats.Timeout(poll.Timeout), nats.NoReconnect())
 }

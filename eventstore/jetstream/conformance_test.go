@@ -105,7 +105,7 @@ func (h *harness) limit(t *testing.T, bytes func(*jetstream.StreamInfo) int64) {
 
 func admin(t *testing.T, url string, do func(context.Context, jetstream.JetStream) error) {
 	t.Helper()
-	conn, err := nats.Connect(url)
+	conn, err := nats.Connect(url, nats.Timeout(poll.Timeout))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -172,7 +172,7 @@ func namesDamage(h Health) bool {
 // lead makes a server the stream's leader.
 func lead(t *testing.T, c *natstest.Cluster, n int) {
 	t.Helper()
-	conn, err := nats.Connect(c.URL())
+	conn, err := nats.Connect(c.URL(), nats.Timeout(poll.Timeout))
 	if err != nil {
 		t.Fatal(err)
 	}

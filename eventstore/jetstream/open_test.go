@@ -193,7 +193,7 @@ func TestDamagedMessage(t *testing.T) {
 	if _, err := s.Append(t.Context(), write("s", -1, 1, 2)); err != nil {
 		t.Fatal(err)
 	}
-	conn, err := nats.Connect(url)
+	conn, err := nats.Connect(url, nats.Timeout(poll.Timeout))
 	if err != nil {
 		t.Fatal(err)
 	}
