@@ -2,6 +2,7 @@ package console
 
 import (
 	"context"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -13,6 +14,7 @@ import (
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/cdproto/network"
+	"github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/chromedp"
 
 	"github.com/amends-ledger/amends/client"
@@ -175,7 +177,7 @@ func (b *tab) logIn(as client.Token) {
 // pasteToken submits the login page's form for tokens, which starts collapsed.
 func (b *tab) pasteToken(as client.Token) {
 	b.t.Helper()
-	b.run(chromedp.Click(chromedp.CSS(`details.card summary`)))
+	b.choose(`details.card summary`)
 	b.fill("token", string(as))
 	b.press(`details form[action="/console/login"] button`)
 }
@@ -189,16 +191,39 @@ func (b *tab) as(role string) {
 // fill types into a field of a form, in place of what is there.
 func (b *tab) fill(name, text string) {
 	b.t.Helper()
-	field := chromedp.CSS(`[name="` + name + `"]:not([type=hidden])`)
-	b.run(chromedp.Focus(field))
-	ask[bool](b, `document.activeElement.select() === undefined`)
-	b.run(chromedp.SendKeys(field, text))
+	field := `[name="` + name + `"]:not([type=hidden])`
+	b.awaitVisible(field)
+	// A live refresh may replace the field until it has the focus.
+	focus := fmt.Sprintf(`document.querySelector(%q).focus(), document.activeElement.select()`, field)
+	b.run(chromedp.Evaluate[chromedp.Void](focus), chromedp.KeyEvent(text))
+}
+
+func (b *tab) awaitVisible(selector string) {
+	b.t.Helper()
+	b.watchdog.Reset(stepTimeout)
+	b.await(selector, func() bool {
+		return ask[bool](b, fmt.Sprintf(`!!document.querySelector(%q)?.checkVisibility()`, selector))
+	})
+}
+
+// click finds an element and clicks it in one step, and fails where a person could not. chromedp.Click
+// takes several steps, between which the page may replace or move the element.
+func click(selector string) chromedp.Action[chromedp.Void] {
+	return chromedp.Evaluate[chromedp.Void](fmt.Sprintf(`{
+		const target = document.querySelector(%q);
+		target.scrollIntoView({block: 'center'});
+		const box = target.getClientRects()[0], hit = document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2);
+		if (target.disabled || !target.contains(hit)) throw new Error('disabled or covered: ' + target.outerHTML);
+		target.focus();
+		target.click();
+	}`, selector), func(p *runtime.EvaluateParams) { p.UserGesture = new(true) })
 }
 
 // press clicks something and waits for the page that it leads to.
 func (b *tab) press(selector string) {
 	b.t.Helper()
-	if _, err := chromedp.RunResponse(b, chromedp.Click(chromedp.CSS(selector))); err != nil {
+	b.awaitVisible(selector)
+	if _, err := chromedp.RunResponse(b, click(selector)); err != nil {
 		b.picture("failed")
 		b.t.Fatalf("press %s: %v", selector, err)
 	}

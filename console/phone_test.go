@@ -78,6 +78,7 @@ func TestCountdownAndCopy(t *testing.T) {
 	b.choose("h1 .copy button")
 	b.await("the copied number", func() bool { return ask[string](b, `window.copied ?? ''`) == p.PayoutNo })
 
-	ask[bool](b, `(() => { const now = Date.now; Date.now = () => now() + 2 * 3600e3; return true; })()`)
+	// Each reading is two hours later, because a live refresh starts the countdown again.
+	ask[bool](b, `(() => { let now = Date.now(); Date.now = () => now += 2 * 3600e3; return true; })()`)
 	b.has(`button[value="resend"]:enabled`)
 }

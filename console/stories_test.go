@@ -45,11 +45,8 @@ func (b *tab) await(what string, there func() bool) {
 // choose clicks something that leads nowhere.
 func (b *tab) choose(selector string) {
 	b.t.Helper()
-	click := chromedp.Click(chromedp.CSS(selector))
-	b.watchdog.Reset(stepTimeout)
-	if chromedp.Do(b, click) != nil { // a live refresh may have replaced the element after it was found
-		b.run(click)
-	}
+	b.awaitVisible(selector)
+	b.run(click(selector))
 }
 
 // payoutNo is the one whose page is open.
