@@ -100,6 +100,13 @@ const enhance = (root) => {
 };
 enhance(document);
 
+// typedIn is the field with the focus, or an edited one whose button has it, as in the middle of a click.
+const typedIn = () => {
+  const focused = document.activeElement;
+  if (focused.matches('input, select, textarea')) return focused;
+  return [...focused.form?.querySelectorAll('input, textarea') ?? []].find((field) => field.value !== field.defaultValue);
+};
+
 // refresh puts the parts of a newer page marked data-live in the place of the old ones,
 // but for one that somebody is typing in.
 const refresh = async (position) => {
@@ -110,8 +117,8 @@ const refresh = async (position) => {
   document.querySelectorAll('[data-live]').forEach((old) => {
     const now = page.getElementById(old.id);
     if (!now || now.outerHTML === served.get(old.id)) return;
-    const typing = old.contains(document.activeElement) && document.activeElement.matches('input, select, textarea');
-    if (typing && now.querySelector('[name="' + CSS.escape(document.activeElement.name) + '"]')) return;
+    const field = typedIn();
+    if (field && old.contains(field) && now.querySelector('[name="' + CSS.escape(field.name) + '"]')) return;
     served.set(old.id, now.outerHTML);
     if (old.id !== 'menu') now.classList.add('fresh');
     old.replaceWith(now);
