@@ -61,6 +61,8 @@ type Console struct {
 	mux     *http.ServeMux
 	guard   *http.CrossOriginProtection
 	now     func() time.Time // tests set it, so that they do not depend on the time of day
+
+	exportSoon, warningsTimeout time.Duration // tests raise them, so that they do not depend on speed
 }
 
 // New makes a console.
@@ -72,6 +74,7 @@ func New(o Options) (*Console, error) {
 		o.Log = slog.Default()
 	}
 	c := &Console{o: o, pages: table(), mux: http.NewServeMux(), guard: http.NewCrossOriginProtection(), now: time.Now}
+	c.exportSoon, c.warningsTimeout = exportSoon, warningsTimeout
 	var err error
 	if c.gates, err = newGates(o.Providers); err != nil {
 		return nil, err

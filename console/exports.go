@@ -98,7 +98,7 @@ func makeExport(v *visit) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	soon, cancel := context.WithTimeout(v.Context(), exportSoon)
+	soon, cancel := context.WithTimeout(v.Context(), v.c.exportSoon)
 	defer cancel()
 	if e, err = v.merchant.AwaitExport(soon, e.ID); err != nil || e.State != "done" {
 		if err != nil && !errors.Is(err, context.DeadlineExceeded) {

@@ -26,7 +26,7 @@ func (v *visit) warnings(p *types.Payout) *warnings {
 	if !v.can("replay-payout") {
 		return nil
 	}
-	ctx, cancel := context.WithTimeout(v.Context(), warningsTimeout)
+	ctx, cancel := context.WithTimeout(v.Context(), v.c.warningsTimeout)
 	defer cancel()
 	w := &warnings{Payout: p.PayoutNo}
 	view, err := v.replayWithin(ctx, p.PayoutNo)

@@ -87,6 +87,7 @@ func newConsole(t testing.TB, server *api.Server, change func(*Options)) *Consol
 	if err != nil {
 		t.Fatal(err)
 	}
+	c.exportSoon, c.warningsTimeout = poll.Timeout, poll.Timeout
 	return c
 }
 
