@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"fmt"
 	"io"
-	"net"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -15,6 +14,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/bus/natstest"
+	"github.com/amends-ledger/amends/internal/port"
 	"github.com/amends-ledger/amends/projections/projtest"
 )
 
@@ -24,15 +24,8 @@ func TestRollingUpgrade(t *testing.T) {
 	if len(releases) == 0 {
 		t.Skip("AMENDS_TEST_RELEASES names no binary of an earlier release")
 	}
-	var addresses [2]string // the same in every run, since they decide which node maintains the views
-	for i := range addresses {
-		l, err := net.Listen("tcp", "127.0.0.1:0")
-		if err != nil {
-			t.Fatal(err)
-		}
-		addresses[i] = l.Addr().String()
-		l.Close()
-	}
+	// The same in every run, since they decide which node maintains the views.
+	addresses := [2]string{port.Of(t).Address(), port.Of(t).Address()}
 	for _, release := range releases {
 		for first := range addresses {
 			t.Run(fmt.Sprint(filepath.Base(release), "/", first), func(t *testing.T) { rollingUpgrade(t, release, addresses, first) })

@@ -23,6 +23,7 @@ import (
 	"golang.org/x/net/dns/dnsmessage"
 
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
+	"github.com/amends-ledger/amends/internal/port"
 )
 
 // Domain is the name to serve. The authority's resolver gives 127.0.0.1 for it.
@@ -105,13 +106,10 @@ func Start(t testing.TB) *CA {
 	}
 }
 
-// FreePorts returns different loopback ports, for programs that cannot choose their own.
+// FreePorts holds loopback ports until the test ends, for programs that cannot choose their own.
 func FreePorts(t testing.TB, n int) (ports []int) {
 	for range n {
-		l, err := net.Listen("tcp", "127.0.0.1:0")
-		check(t, err)
-		defer l.Close()
-		ports = append(ports, l.Addr().(*net.TCPAddr).Port)
+		ports = append(ports, port.Of(t).Port)
 	}
 	return ports
 }
