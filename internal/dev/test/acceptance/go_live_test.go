@@ -151,8 +151,10 @@ func TestGoLiveInBrowser(t *testing.T) {
 	boss.picture("health")
 
 	// The payout took all that was topped up, so nothing of the sandbox's money is there to spend.
-	if balance := string(in.run("wallet", "show", "--merchant", "shop", "-o", "json")); strings.Contains(balance, "994") || strings.Contains(balance, "1000") || !strings.Contains(balance, `"0.00"`) {
-		t.Errorf("the wallet: %s", balance)
+	type wallet struct{ Available, Held, Credited, Paid string }
+	var wallets []wallet
+	if in.decode(&wallets, "wallet", "show", "--merchant", "shop"); len(wallets) != 1 || wallets[0] != (wallet{"0.00", "0.00", "12.30", "12.30"}) {
+		t.Errorf("wallets: %+v", wallets)
 	}
 	in.run("fsck")
 	var key, own struct{ Checkpoint, Vault string }
