@@ -187,10 +187,14 @@ func (p *person) contains(selector string, texts ...string) {
 	}
 }
 
-// unfold opens a details element.
+// unfold opens a details element, and again whenever a live refresh replaces it with a closed one.
 func (p *person) unfold(selector string) {
 	p.t.Helper()
-	p.call(`(selector) => (document.querySelector(selector + " summary").click(), "")`, selector)
+	p.call(`(selector) => {
+		document.querySelector(selector + " summary").click();
+		new MutationObserver(() => document.querySelector(selector + ":not([open]) > summary")?.click()).observe(document.body, {childList: true, subtree: true});
+		return "";
+	}`, selector)
 }
 
 // choose puts a file into the page's file field.
@@ -220,14 +224,15 @@ func (p *person) save(action string, pairs ...string) string {
 	})
 	p.must(err)
 	p.call(pressScript, `main button[name=do][value="`+action+`"]`, append([]string{}, pairs...))
-	var files []os.DirEntry
+	var content []byte
 	poll.Until(p.t, "the download is complete", func() bool {
-		files, err = os.ReadDir(dir)
+		files, err := os.ReadDir(dir)
 		p.must(err)
-		return len(files) == 1 && filepath.Ext(files[0].Name()) == ".txt"
+		if len(files) == 1 && filepath.Ext(files[0].Name()) == ".txt" {
+			content, err = os.ReadFile(filepath.Join(dir, files[0].Name()))
+		}
+		return err == nil && len(content) > 0 // an empty file reserves the name
 	})
-	content, err := os.ReadFile(filepath.Join(dir, files[0].Name()))
-	p.must(err)
 	return string(content)
 }
 
