@@ -20,6 +20,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/dev/test/kurrentreads"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/ledger/ledgertest"
 	"github.com/amends-ledger/amends/projections/projtest"
@@ -183,6 +184,7 @@ func TestRails(t *testing.T) {
 
 func TestMain(m *testing.M) {
 	natstest.Serve()
+	kurrentreads.Install()
 	slog.SetDefault(slog.New(slog.DiscardHandler))
 	code := m.Run()
 	projtest.StopPostgres()

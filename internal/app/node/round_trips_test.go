@@ -11,6 +11,7 @@ import (
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/kurrent/kurrenttest"
 	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/dev/test/kurrentreads"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
 )
@@ -40,17 +41,18 @@ func TestCallsOfALonePayout(t *testing.T) {
 			}
 			s, fake, paid := onKurrent(t, h)
 			s.shops("m0", "m1")
-			poll.For(t, func() error { // periodic checks add their reads to some payouts
-				n, appends := paid.Load(), fake.Counts().Appends
-				before, _ := fake.Reads()
+			reads := kurrentreads.Median(func(n int) {
+				before := fake.Counts().Appends
 				s.payout(t, fmt.Sprint("m", n%2), fmt.Sprint("p", n))
-				poll.Until(t, "the payment", func() bool { return paid.Load() > n })
-				after, _ := fake.Reads()
-				if appends = fake.Counts().Appends - appends; appends != 3 || after-before != wantReads {
-					return fmt.Errorf("%d appends and %d reads, want 3 and %d", appends, after-before, wantReads)
+				poll.Until(t, "the payment", func() bool { return paid.Load() > int64(n) })
+				// The first payment may also record that the ledger is live.
+				if appends := fake.Counts().Appends - before; n > 0 && appends != 3 {
+					t.Errorf("payout %d: %d appends, want 3", n, appends)
 				}
-				return nil
 			})
+			if reads != wantReads {
+				t.Errorf("%d reads, want %d", reads, wantReads)
+			}
 		})
 	}
 }
@@ -60,26 +62,26 @@ func TestCallsOfConcurrentPayouts(t *testing.T) {
 		t.Skip("long: 1,000 payouts")
 	}
 	const payouts, merchants, atOnce = 1000, 100, 64
-	s, fake, paid := onKurrent(t, node.Home(t.TempDir()))
+	s, _, paid := onKurrent(t, node.Home(t.TempDir()))
 	var wg sync.WaitGroup
 	for m := range merchants {
 		wg.Go(func() { s.shops(fmt.Sprint("m", m)) })
 	}
 	wg.Wait()
-	before, _ := fake.Reads()
-	for worker := range atOnce {
-		wg.Go(func() {
-			for n := worker; n < payouts; n += atOnce {
-				if r, err := s.request(fmt.Sprint("m", n%merchants), fmt.Sprint("p", n), ""); err != nil || r.Refusal() != nil {
-					t.Errorf("payout %d: %v, %v", n, err, r.Refusal())
+	reads := kurrentreads.During(func() {
+		for worker := range atOnce {
+			wg.Go(func() {
+				for n := worker; n < payouts; n += atOnce {
+					if r, err := s.request(fmt.Sprint("m", n%merchants), fmt.Sprint("p", n), ""); err != nil || r.Refusal() != nil {
+						t.Errorf("payout %d: %v, %v", n, err, r.Refusal())
+					}
 				}
-			}
-		})
-	}
-	wg.Wait()
-	poll.Until(t, "all payments", func() bool { return paid.Load() == payouts })
-	after, _ := fake.Reads()
-	if t.Logf("%d reads, periodic checks included", after-before); after-before > payouts {
+			})
+		}
+		wg.Wait()
+		poll.Until(t, "all payments", func() bool { return paid.Load() == payouts })
+	})
+	if t.Logf("%d reads", reads); reads > payouts {
 		t.Error("more than one read for each payout")
 	}
 }

@@ -28,6 +28,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/config"
 	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/dev/test/kurrentreads"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/internal/storage/bucket/s3test"
 	"github.com/amends-ledger/amends/projections/projtest"
@@ -35,6 +36,7 @@ import (
 
 func TestMain(m *testing.M) {
 	natstest.Serve()
+	kurrentreads.Install()
 	code := m.Run()
 	projtest.StopPostgres()
 	os.Exit(code)

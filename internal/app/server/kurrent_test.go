@@ -1,7 +1,6 @@
 package server
 
 import (
-	"fmt"
 	"slices"
 	"testing"
 	"time"
@@ -11,6 +10,7 @@ import (
 	"github.com/amends-ledger/amends/eventstore/kurrent/kurrenttest"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/notices"
+	"github.com/amends-ledger/amends/internal/dev/test/kurrentreads"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 )
 
@@ -23,17 +23,13 @@ func shoppingOnKurrent(t *testing.T) (*shopping, *kurrenttest.Fake) {
 
 // The one read makes a permission that another node has revoked count at once.
 func TestCallsOfAStatusQuery(t *testing.T) {
-	s, fake := shoppingOnKurrent(t)
+	s, _ := shoppingOnKurrent(t)
 	no := s.request(payoutOn("1"))
 	fresh := client.MinPosition(valueOf(s.confirm(no)).Position)
-	poll.For(t, func() error { // periodic checks add their reads to some queries
-		before, _ := fake.Reads()
-		payout, err := s.m1.Payout(t.Context(), no, fresh)
-		if after, _ := fake.Reads(); err != nil || payout.Status != "PAID" || after-before > 1 {
-			return fmt.Errorf("status %s after %d reads, %v", payout.Status, after-before, err)
-		}
-		return nil
-	})
+	valueOf(s.m1.AwaitPayout(t.Context(), no))
+	if reads := kurrentreads.Median(func(int) { valueOf(s.m1.Payout(t.Context(), no, fresh)) }); reads != 1 {
+		t.Errorf("%d reads, want 1", reads)
+	}
 }
 
 func TestDeletedStreamIsReported(t *testing.T) {
