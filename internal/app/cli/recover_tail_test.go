@@ -32,11 +32,7 @@ func TestRecoveryErrsOnTheSafeSide(t *testing.T) {
 	s.until("the bank has paid", func() bool { return len(bankBook(t, l.path("bank.jsonl"))) == 1 })
 	s.stop(syscall.SIGKILL)
 	check(t, os.Remove(filepath.Join(old, "serve.sock")))
-	// The killed server's statement download may still be closing the databases.
-	for err = os.ErrNotExist; os.IsNotExist(err); err = copyFolder(l.path("crashed"), old) {
-		check(t, os.RemoveAll(l.path("crashed")))
-	}
-	check(t, err)
+	check(t, copyFolder(l.path("crashed"), old))
 	l.run(0, "service", "suspend", "--merchant", "m2")
 	restore := func(name string) {
 		l.home = l.path(name)

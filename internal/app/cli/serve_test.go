@@ -69,6 +69,7 @@ type running struct {
 	out     output // what it writes on standard output
 	errs    output
 	stopped sync.Once
+	alive   *os.File // if set, a pipe that the process and its children hold open
 }
 
 // output collects what a process writes.
@@ -97,9 +98,10 @@ func serveHome(t *testing.T, h node.Home, args ...string) *running {
 	s := &running{t: t, home: h}
 	s.cmd = exec.Command("amends", append([]string{"serve", "--home", string(h), "--listen", "127.0.0.1:0"}, args...)...)
 	s.cmd.Stdout, s.cmd.Stderr = &s.out, &s.errs
-	if err := s.cmd.Start(); err != nil {
-		t.Fatal(err)
-	}
+	alive, inherited, err := os.Pipe()
+	check(t, err)
+	s.alive, s.cmd.ExtraFiles = alive, []*os.File{inherited}
+	check(t, s.cmd.Start(), inherited.Close())
 	t.Cleanup(func() { s.stop(syscall.SIGTERM) })
 	s.until("it serves", func() bool {
 		if m := servesOn.FindStringSubmatch(s.errs.String()); m != nil {
@@ -128,6 +130,15 @@ func (s *running) stop(signal syscall.Signal) int {
 		killer := time.AfterFunc(patience, func() { s.cmd.Process.Kill() })
 		defer killer.Stop()
 		_ = s.cmd.Wait() // the exit code tells
+		if s.alive == nil {
+			return
+		}
+		// A statement download outlives a killed server, and then opens the data directory itself.
+		defer s.alive.Close()
+		check(s.t, s.alive.SetReadDeadline(time.Now().Add(patience)))
+		if _, err := io.ReadAll(s.alive); err != nil {
+			s.t.Errorf("a child of the server is still running: %v", err)
+		}
 	})
 	return s.cmd.ProcessState.ExitCode()
 }
