@@ -185,7 +185,7 @@ func (c *crowd) kill(s *served) {
 func (c *crowd) live() {
 	c.t.Helper()
 	s := c.start()
-	if c.rng.IntN(6) == 0 { // while it recovers
+	if c.rng.IntN(6) == 0 && c.all.serving.Load() > 0 { // while it recovers, but not in every life of a short run
 		time.Sleep(time.Duration(c.rng.Int64N(int64(killWithin))))
 		c.kill(s)
 		c.all.starting.Add(1)

@@ -219,6 +219,7 @@ func TestRecoveryOfALiveLedger(t *testing.T) {
 	t.Parallel()
 	l := newBankedLedger(t, "20.00")
 	old := l.owners()
+	issued := time.Now().Unix()
 	// Two payouts are authorized when the backup is taken. One is paid afterwards, and one never reaches the bank.
 	authorize := func(key string) string {
 		m, err := node.Home(l.home).Open(t.Context(), node.Options{NoRail: true})
@@ -252,6 +253,8 @@ func TestRecoveryOfALiveLedger(t *testing.T) {
 	_, err = image.BackUp(t.Context(), node.Home(l.home), l.path("sets"), node.BackupOptions{Now: time.Now(), WithSecrets: true})
 	check(t, err, image.Close())
 
+	// A restore keeps the tokens of its own second valid.
+	poll.Until(t, "the next second", func() bool { return time.Now().Unix() > issued })
 	l.home = l.path("restored")
 	l.run(0, "restore", l.path("sets"))
 	orders := l.orders.Load()

@@ -37,6 +37,12 @@ func (s *running) tell(want int, path, body string, header http.Header) {
 	}
 }
 
+// awaitSMSSent waits for the event, which is written after the code can be read.
+func (s *running) awaitSMSSent(payout string) {
+	s.t.Helper()
+	s.until("the SMS is recorded", func() bool { return strings.Contains(s.verb(problem.ExitOK, "payouts", "show", payout), "SMSSent") })
+}
+
 // A text that did not arrive is told with the payout, with what helps, and one that did as well:
 // by the program that texts, signed like what it got.
 func TestReceiptsOfTexts(t *testing.T) {
@@ -60,6 +66,7 @@ func TestReceiptsOfTexts(t *testing.T) {
 	s := serveHome(t, home)
 	payout := s.request(1)
 	m := <-texts
+	s.awaitSMSSent(payout)
 
 	key, err := standardwebhooks.NewWebhook(shared)
 	if err != nil {
@@ -130,7 +137,7 @@ func TestReceiptsByNumber(t *testing.T) {
 	s := serveHome(t, home)
 	payout := s.request(1)
 	number := strings.TrimPrefix(<-texts, "+86")
-	s.until("the text is recorded", func() bool { return strings.Contains(s.verb(problem.ExitOK, "payouts", "show", payout), "SMSSent") })
+	s.awaitSMSSent(payout)
 	body := fmt.Sprintf(`[{"nationcode":"86","mobile":"13900000000","report_status":"FAIL","errmsg":"X","sid":"2019:7"},
 		{"nationcode":"86","mobile":%[1]q,"report_status":"SUCCESS","errmsg":"DELIVRD","sid":"2019:6"},
 		{"user_receive_time":"2026-10-17 08:03:04","nationcode":"86","mobile":%[1]q,"report_status":"FAIL","errmsg":"MK:0001","description":"空号 %[1]s","sid":"2019:7"}]`, number)

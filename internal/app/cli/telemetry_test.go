@@ -73,6 +73,7 @@ func TestTelemetry(t *testing.T) {
 	s.metricMatches("amends_backup_lag_events 0$")
 	const trace = "4bf92f3577b34da6a3ce929d0e0e4736"
 	asked := s.request(1, "traceparent", "00-"+trace+"-00f067aa0ba902b7-01")
+	s.awaitSMSSent(asked)
 	code := s.code(asked)
 	wrong := wrongCode(code)
 	if status, b := s.ask("agent", "POST", shopPayouts+"/"+asked+":confirm", "wrong-1", fmt.Sprintf(`{"code":%q}`, wrong)); status != 422 {

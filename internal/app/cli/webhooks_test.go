@@ -94,6 +94,7 @@ func TestWebhooksDamaged(t *testing.T) {
 	if code, _, errs := amends(t, 0, "webhooks", "ls", "--home", string(home)); code == problem.ExitOK || !strings.Contains(string(errs), "amends serve") {
 		t.Errorf("it exits with %d: %s", code, errs)
 	}
+	s.stop(syscall.SIGTERM) // completes the log
 	if log := s.errs.String(); !strings.Contains(log, "webhooks disabled") || !strings.Contains(log, "webhooks.db") {
 		t.Errorf("the log says %s", log)
 	}
@@ -113,10 +114,10 @@ func TestWebhooksLost(t *testing.T) {
 		}
 		s = serveHome(t, home)
 		s.verb(problem.ExitIntegrity, "doctor")
+		s.stop(syscall.SIGTERM) // completes the log
 		if log := s.errs.String(); !strings.Contains(log, "webhooks disabled") || !strings.Contains(log, node.ErrWebhooksLost.Error()) {
 			t.Errorf("%s: the log says %s", how, log)
 		}
-		s.stop(syscall.SIGTERM)
 		for _, step := range []struct {
 			code int
 			says string
