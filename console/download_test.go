@@ -8,13 +8,12 @@ import (
 	"strings"
 	"testing"
 
-	cdpbrowser "github.com/chromedp/cdproto/browser"
-	"github.com/chromedp/chromedp"
 	"github.com/xuri/excelize/v2"
 
 	"github.com/amends-ledger/amends/api"
 	"github.com/amends-ledger/amends/export"
 	"github.com/amends-ledger/amends/export/xlsx"
+	"github.com/amends-ledger/amends/internal/dev/test/download"
 )
 
 // Who keeps the books finds a payout, opens its story, and downloads the month for a
@@ -41,9 +40,7 @@ func TestStoryExport(t *testing.T) {
 			t.Errorf("the story has %d steps", steps)
 		}
 		b.open("/console/records?status=PAID")
-		folder := b.downloads()
-		b.choose(`[data-file] button[value="csv"]`)
-		file, err := os.ReadFile(b.downloaded(folder, "csv"))
+		file, err := os.ReadFile(b.export("csv"))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -54,8 +51,7 @@ func TestStoryExport(t *testing.T) {
 		rows, err := csv.NewReader(bytes.NewReader(file)).ReadAll()
 		wants(t, rows, err, first, second)
 
-		b.choose(`[data-file] button[value="xlsx"]`)
-		book, err := excelize.OpenFile(b.downloaded(folder, "xlsx"))
+		book, err := excelize.OpenFile(b.export("xlsx"))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -84,25 +80,12 @@ func wants(t *testing.T, rows [][]string, err error, payouts ...string) {
 	}
 }
 
-// downloads makes the browser keep files in a folder.
-func (b *tab) downloads() string {
+// export presses the button of a file format, and returns the path of the downloaded file.
+func (b *tab) export(format string) string {
 	b.t.Helper()
-	folder := b.t.TempDir()
-	if _, err := chromedp.CallBrowser(b, cdpbrowser.SetDownloadBehavior, cdpbrowser.SetDownloadBehaviorParams{
-		Behavior: cdpbrowser.SetDownloadBehaviorBehaviorAllow, BrowserContextID: chromedp.FromContext(b).BrowserContextID, DownloadPath: folder,
-	}); err != nil {
-		b.t.Fatal(err)
+	path := download.File(b, b.t, func() { b.choose(`[data-file] button[value="` + format + `"]`) })
+	if filepath.Ext(path) != "."+format {
+		b.t.Errorf("the %s export is named %s", format, filepath.Base(path))
 	}
-	return folder
-}
-
-// downloaded is a file of a kind, when it is whole.
-func (b *tab) downloaded(folder, kind string) string {
-	b.t.Helper()
-	var found []string
-	b.await("a "+kind+" file", func() bool {
-		found, _ = filepath.Glob(filepath.Join(folder, "*."+kind)) // no pattern of ours is wrong
-		return len(found) > 0
-	})
-	return found[0]
+	return path
 }

@@ -11,11 +11,11 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/chromedp/cdproto/browser"
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/chromedp"
 
+	"github.com/amends-ledger/amends/internal/dev/test/download"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 )
 
@@ -218,21 +218,10 @@ func (p *person) attach(name, content string) {
 // save presses the button of an action that downloads a text file, and returns the file.
 func (p *person) save(action string, pairs ...string) string {
 	p.t.Helper()
-	dir := p.t.TempDir()
-	_, err := chromedp.CallBrowser(p.ctx, browser.SetDownloadBehavior, browser.SetDownloadBehaviorParams{
-		Behavior: browser.SetDownloadBehaviorBehaviorAllow, BrowserContextID: chromedp.FromContext(p.ctx).BrowserContextID, DownloadPath: dir,
-	})
+	content, err := os.ReadFile(download.File(p.ctx, p.t, func() {
+		p.call(pressScript, `main button[name=do][value="`+action+`"]`, append([]string{}, pairs...))
+	}))
 	p.must(err)
-	p.call(pressScript, `main button[name=do][value="`+action+`"]`, append([]string{}, pairs...))
-	var content []byte
-	poll.Until(p.t, "the download is complete", func() bool {
-		files, err := os.ReadDir(dir)
-		p.must(err)
-		if len(files) == 1 && filepath.Ext(files[0].Name()) == ".txt" {
-			content, err = os.ReadFile(filepath.Join(dir, files[0].Name()))
-		}
-		return err == nil && len(content) > 0 // an empty file reserves the name
-	})
 	return string(content)
 }
 
