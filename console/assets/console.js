@@ -107,6 +107,9 @@ const typedIn = () => {
   return [...focused.form?.querySelectorAll('input, textarea') ?? []].find((field) => field.value !== field.defaultValue);
 };
 
+// sectionKey recognizes a collapsible section in a newer page. In a list, only its row tells it apart.
+const sectionKey = (details) => details.id || details.textContent + details.parentElement.textContent;
+
 // refresh puts the parts of a newer page marked data-live in the place of the old ones,
 // but for one that somebody is typing in.
 const refresh = async (position) => {
@@ -121,8 +124,10 @@ const refresh = async (position) => {
     if (field && old.contains(field) && now.querySelector('[name="' + CSS.escape(field.name) + '"]')) return;
     served.set(old.id, now.outerHTML);
     if (old.id !== 'menu') now.classList.add('fresh');
+    const opened = [...old.querySelectorAll('details[open]')].map(sectionKey);
     old.replaceWith(now);
     enhance(now);
+    now.querySelectorAll('details').forEach((details) => { details.open ||= opened.includes(sectionKey(details)); });
   });
 };
 

@@ -187,14 +187,10 @@ func (p *person) contains(selector string, texts ...string) {
 	}
 }
 
-// unfold opens a details element, and again whenever a live refresh replaces it with a closed one.
+// unfold opens a details element.
 func (p *person) unfold(selector string) {
 	p.t.Helper()
-	p.call(`(selector) => {
-		document.querySelector(selector + " summary").click();
-		new MutationObserver(() => document.querySelector(selector + ":not([open]) > summary")?.click()).observe(document.body, {childList: true, subtree: true});
-		return "";
-	}`, selector)
+	p.call(`(selector) => (document.querySelector(selector + " summary").click(), "")`, selector)
 }
 
 // choose puts a file into the page's file field.
