@@ -128,9 +128,7 @@ type shown struct {
 // clicks that fast. Redirects do not wait: there the console must read its own write.
 func (b *browser) do(r *http.Request) shown {
 	b.s.t.Helper()
-	for _, views := range b.s.views {
-		poll.For(b.s.t, func() error { return views.WaitForTail(r.Context()) })
-	}
+	b.s.awaitViews()
 	r.Header.Set("Accept-Language", b.lang)
 	res, err := b.Do(r)
 	if err != nil {
@@ -167,4 +165,12 @@ func (b *browser) post(path string, pairs ...string) shown {
 	r.Header.Set("Content-Type", "application/x-www-form-urlencoded")
 	r.Header.Set("Sec-Fetch-Site", "same-origin")
 	return b.do(r)
+}
+
+// awaitViews waits until pages show what the test did outside the browser.
+func (s *site) awaitViews() {
+	s.t.Helper()
+	for _, views := range s.views {
+		poll.For(s.t, func() error { return views.WaitForTail(s.t.Context()) })
+	}
 }
