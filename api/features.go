@@ -56,7 +56,8 @@ func (s *Server) assemble() {
 	})
 
 	s.logins = logins.Register(router, logins.Deps{
-		Commands: commands, PublicURL: o.PublicURL, Store: o.Store, Users: o.userStores(), Factors: o.Factors, StepUp: o.StepUp, PanelOrigins: o.PanelOrigins,
+		Commands: commands, PublicURL: o.PublicURL, ListenURL: o.ListenURL,
+		Store: o.Store, Users: o.userStores(), Factors: o.Factors, StepUp: o.StepUp, PanelOrigins: o.PanelOrigins,
 	})
 	s.logins.ConnectionRoutes(upkeep.Connections)
 	merchants.Register(router, merchants.Deps{Commands: commands, Reader: reader, Logins: s.logins, Orders: o.Orders, Agreements: o.Agreements, Due: o.Due})

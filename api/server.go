@@ -171,6 +171,8 @@ type Options struct {
 	PayeeKinds func(merchant string) []string
 	// PublicURL is the scheme and host at which people reach the service. Optional.
 	PublicURL string
+	// ListenURL is where the server listens. Without a PublicURL, links created through Owned use it.
+	ListenURL string
 	// PanelOrigins are the sites for which links to the pay panel are issued, as browsers write them. Optional.
 	PanelOrigins []string
 	// ClaimURL derives the claim link with a number. Optional: claims are not enabled.

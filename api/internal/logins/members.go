@@ -98,7 +98,7 @@ func (s *Handlers) invite(ctx context.Context, c *route.Call, d *users.Directory
 	if err := s.record(ctx, c, accessChange(domain.AccessInvited, g, "", link.ID())); err != nil {
 		return nil, err // nobody learns the code
 	}
-	return route.OK(s.invitation(link, code)), nil
+	return route.OK(s.invitation(c, link, code)), nil
 }
 
 func issuerOf(c *route.Call) users.Issuer {
@@ -106,10 +106,13 @@ func issuerOf(c *route.Call) users.Issuer {
 }
 
 // invitation describes a link. code is empty unless the link was just created.
-func (s *Handlers) invitation(l users.Link, code string) types.Invitation {
+func (s *Handlers) invitation(c *route.Call, l users.Link, code string) types.Invitation {
 	out := types.Invitation{User: l.User, SetUp: l.SetUp, ExpiresAt: l.Expires}
 	if code != "" {
 		out.Code, out.Path, out.Origin = code, JoinPath+code, s.PublicURL
+		if out.Origin == "" && c.Owned { // other callers know by which address they came
+			out.Origin = s.ListenURL
+		}
 	}
 	if l.User == "" {
 		out.Grants = new(membership(l.Grant))
@@ -182,7 +185,7 @@ func (s *Handlers) resetPassword(ctx context.Context, c *route.Call, d *users.Di
 			return nil, err // nobody learns the code
 		}
 	}
-	return route.OK(s.invitation(link, code)), nil
+	return route.OK(s.invitation(c, link, code)), nil
 }
 
 // SetUpPath returns the path of a new single-use link that creates the first administrator. It

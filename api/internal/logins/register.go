@@ -19,6 +19,7 @@ type Deps struct {
 	Users     func(context.Context) (users.Stores, error)
 	Factors   *totp.Guard
 	PublicURL string
+	ListenURL string
 	StepUp    func(identity.Principal) (token string, expires time.Time, err error)
 
 	PanelOrigins []string

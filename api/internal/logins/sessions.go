@@ -143,7 +143,7 @@ func (s *Handlers) checkInvitation(ctx context.Context, c *route.Call, d *users.
 	if errors.Is(err, users.ErrLink) {
 		s.router.CountRefused(c.Remote, err)
 	}
-	out := s.invitation(link, "")
+	out := s.invitation(c, link, "")
 	out.User = user
 	return out, err
 }

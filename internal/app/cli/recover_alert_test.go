@@ -40,6 +40,9 @@ func TestRecoveryModeIsAnnounced(t *testing.T) {
 	jar, err := cookiejar.New(nil)
 	check(t, err)
 	hasBanner := func(link string) bool {
+		if !strings.HasPrefix(link, s.url+"/") {
+			t.Errorf("the link %s does not lead to the running server, %s", link, s.url)
+		}
 		_, code, _ := strings.Cut(link, "code=")
 		_, err := anonymous.AcceptInvitation(t.Context(), types.InvitationAccept{Code: code, Name: "boss", Password: password})
 		check(t, err)

@@ -128,7 +128,7 @@ func (o *Options) assemble(ctx context.Context, s *Service, p *parts) (http.Hand
 	if parts.Cluster, err = openCluster(ctx, m, h); err != nil {
 		return nil, err
 	}
-	parts.Witnesses, parts.PublicURL = panel, o.Config.PublicURL()
+	parts.Witnesses, parts.PublicURL, parts.ListenURL = panel, o.Config.PublicURL(), o.address(s.host.listener)
 	parts.PanelOrigins = s.panelOrigins
 	parts.Orders, parts.Tokens, parts.Factors, parts.StepUp = s.Orders, tokens, guard, ring.StepUp
 	parts.Users = func(ctx context.Context) (api.UserStores, error) {
