@@ -98,6 +98,9 @@ func lastBackup(h node.Home, events int64) types.Checked {
 		behind = " " + problem.Counted(max(0, events-l.Events), "event") + " behind,"
 	}
 	what := fmt.Sprintf("last backup at %s,%s in %s", l.MadeAt.UTC().Format(time.RFC3339), behind, l.Folder)
+	if l.Folder == state.Folder && events > l.Events {
+		what += " (recorded once a minute, so the bucket may have more)"
+	}
 	if _, err := os.Stat(l.Folder); errors.Is(err, fs.ErrNotExist) && !bucket.IsURL(l.Folder) {
 		what += ", which is missing: check whether it was moved or its disk is not mounted"
 	}
