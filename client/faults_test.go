@@ -343,6 +343,9 @@ type cutter struct {
 }
 
 func (c *cutter) Write(b []byte) (int, error) {
+	if c.left < 0 { // the compressor is closed during the panic, and its last bytes would follow a gap
+		return 0, net.ErrClosed
+	}
 	if c.left -= len(b); c.left < 0 {
 		_, _ = c.ResponseWriter.Write(b[:len(b)/2])
 		_ = http.NewResponseController(c.ResponseWriter).Flush()
