@@ -50,7 +50,7 @@ func backupBytes(b *testing.B, size int) float64 {
 	check(err)
 	to, err := node.OpenBucket(server.Address("bench"))
 	check(err)
-	shipper, err := m.NewShipper(ctx, h, node.ContinuousBackup{To: to, Keep: time.Hour, Now: time.Now})
+	shipper, err := m.Uploader(h).NewShipper(ctx, node.ContinuousBackup{To: to, Keep: time.Hour, Now: time.Now})
 	check(err)
 	defer shipper.Close()
 	paid := 0

@@ -100,7 +100,7 @@ func Served(ctx context.Context, m *node.Node, h node.Home, now time.Time) types
 	}
 	whole, events := signed(ctx, h, m.Store)
 	all = append(append(all, parts(ctx, h, "", m.Index)...), whole)
-	all = append(all, backupProblem(m.BackupState())...) // a full disk keeps it from the file
+	all = append(all, backupProblem(m.BackupGate.State())...) // a full disk keeps it from the file
 	all = append(all, missingStatements(h, m)...)
 	all = append(all, fundsResults(m.Funds(h).Last())...)
 	all = append(all, policies(ctx, m.Store)...)

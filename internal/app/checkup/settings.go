@@ -50,7 +50,7 @@ func providerWarnings(ctx context.Context, m *node.Node, h node.Home, now time.T
 	warn := func(what, try string) {
 		found = append(found, types.Checked{Check: node.ProvidersCheck, OK: true, Warning: true, What: what, Try: try})
 	}
-	for _, c := range m.RailCertificates(now) {
+	for _, c := range m.Connected.Certificates(now) {
 		if c.Expiring {
 			warn("certificate "+c.Name+" is valid only until "+c.ExpiresAt.UTC().Format(time.DateOnly), "renew it at the provider, and replace it in the rail's settings")
 		}

@@ -173,7 +173,7 @@ func TestContinuousBackupUnderWriters(t *testing.T) {
 		t.Fatal(err)
 	}
 	points := clock.NewManual(at)
-	shipper, err := m.NewShipper(t.Context(), h, node.ContinuousBackup{To: to, Keep: time.Hour, Now: points.Now})
+	shipper, err := m.Uploader(h).NewShipper(t.Context(), node.ContinuousBackup{To: to, Keep: time.Hour, Now: points.Now})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -99,7 +99,7 @@ func TestBackupUnderWriters(t *testing.T) {
 			}
 			return totals["CNY"].Payments >= 12*(round+1)
 		})
-		made, err := m.BackUp(t.Context(), h, dest, node.BackupOptions{Now: at, WithSecrets: true})
+		made, err := m.Backups(h).BackUp(t.Context(), dest, node.BackupOptions{Now: at, WithSecrets: true})
 		if err != nil {
 			t.Fatal(err)
 		}

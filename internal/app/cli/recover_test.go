@@ -250,7 +250,7 @@ func TestRecoveryOfALiveLedger(t *testing.T) {
 	unsent := authorize("unsent")
 	image, err := node.Home(l.home).Open(t.Context(), node.Options{NoRail: true}) // amends backup might submit them first
 	check(t, err)
-	_, err = image.BackUp(t.Context(), node.Home(l.home), l.path("sets"), node.BackupOptions{Now: time.Now(), WithSecrets: true})
+	_, err = image.Backups(node.Home(l.home)).BackUp(t.Context(), l.path("sets"), node.BackupOptions{Now: time.Now(), WithSecrets: true})
 	check(t, err, image.Close())
 
 	// A restore keeps the tokens of its own second valid.

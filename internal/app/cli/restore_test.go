@@ -110,7 +110,7 @@ func TestRestoredVaultHasNoStrayCopies(t *testing.T) {
 	}
 	_, err = m.Vault.Issue(t.Context(), vault.Customer, addresses...)
 	check(t, err)
-	made, err := m.BackUp(t.Context(), h, t.TempDir(), node.BackupOptions{Now: at, WithSecrets: true})
+	made, err := m.Backups(h).BackUp(t.Context(), t.TempDir(), node.BackupOptions{Now: at, WithSecrets: true})
 	check(t, err, m.Close())
 	mostCopies := func(path string) (most int) {
 		file, err := os.ReadFile(path)

@@ -29,7 +29,7 @@ func WithCustomer(m *node.Node, table *orders.File, next http.Handler) http.Hand
 			return
 		}
 		w.Header().Set("Cache-Control", "no-store")
-		if simulated := m.Sandbox(Shop); !local(r.RemoteAddr) || !localName(r.Host) || simulated.Payouts != types.SandboxAll || !simulated.SMS {
+		if simulated := m.Live.Sandbox(Shop); !local(r.RemoteAddr) || !localName(r.Host) || simulated.Payouts != types.SandboxAll || !simulated.SMS {
 			http.Error(w, "the demo's customer is available only from localhost, and only in the sandbox", http.StatusForbidden)
 			return
 		}

@@ -29,7 +29,7 @@ func WithInbox(m *node.Node, next http.Handler) http.Handler {
 				http.Error(w, "the demo inbox is available only from localhost", http.StatusForbidden)
 				return
 			}
-			if !m.Sandbox("").SMS {
+			if !m.Live.Sandbox("").SMS {
 				http.Error(w, "the ledger is live: codes are sent by SMS, and there is no demo inbox", http.StatusNotFound)
 				return
 			}

@@ -51,7 +51,7 @@ func TestSharedVault(t *testing.T) {
 	})
 	look := func() *Report {
 		t.Helper()
-		name, err := m.FreezeWithin(t.Context(), h, false)
+		name, err := m.Backups(h).FreezeWithin(t.Context(), false)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -36,7 +36,7 @@ func (m *Node) Behind() bool {
 }
 
 func (m *Node) farBehind() bool {
-	tail := m.guard.acks.position() // of a remote store: under load it is close to the tail, and costs no round trip
+	tail := m.guard.Acknowledged() // of a remote store: under load it is close to the tail, and costs no round trip
 	if tail == 0 {
 		var err error
 		if tail, err = m.Store.Tail(context.Background()); err != nil {

@@ -20,6 +20,13 @@ import (
 // lastBackupFile tells doctor when the last backup was made, and where.
 const lastBackupFile = "last-backup.json"
 
+// backupSource is an open ledger, as a backup reads it.
+type backupSource struct {
+	Home        Home
+	Store       eventstore.Store
+	Checkpoints *audit.Checkpoints
+}
+
 // BackupOptions say how a set is made.
 type BackupOptions struct {
 	Now         time.Time
@@ -49,12 +56,12 @@ type MadeBackup struct {
 // submitted behind the pinned position, durably, before the book had it; so those
 // are taken out of the copy again. Cursors must not claim work that the pinned log lacks
 // either, so they are read before it.
-func (m *Node) BackUp(ctx context.Context, h Home, dest string, o BackupOptions) (made MadeBackup, err error) {
-	log, own := m.Store.(*segment.Log)
+func (s backupSource) BackUp(ctx context.Context, dest string, o BackupOptions) (made MadeBackup, err error) {
+	log, own := s.Store.(*segment.Log)
 	if !own {
-		return m.backUpFetched(ctx, h, dest, o)
+		return s.backUpFetched(ctx, dest, o)
 	}
-	work := &backupWork{store: m.Store, key: m.Checkpoints.Key(), h: h, dest: dest, ctx: ctx, secrets: o.WithSecrets}
+	work := &backupWork{store: s.Store, key: s.Checkpoints.Key(), h: s.Home, dest: dest, ctx: ctx, secrets: o.WithSecrets}
 	if err := work.collect(true); err != nil {
 		return made, err
 	}
@@ -63,24 +70,24 @@ func (m *Node) BackUp(ctx context.Context, h Home, dest string, o BackupOptions)
 		return made, err
 	}
 	defer snap.Close()
-	if made.Checkpoint, err = m.Checkpoints.SignTo(ctx, snap.Position); err != nil {
+	if made.Checkpoint, err = s.Checkpoints.SignTo(ctx, snap.Position); err != nil {
 		return made, err
 	}
-	return made, work.write(h, m.Store, snap, &made, o)
+	return made, work.write(s.Home, s.Store, snap, &made, o)
 }
 
 // backUpFetched makes a set of a ledger whose log servers keep: of files that are made of it
 // first, in the ledger's folder.
-func (m *Node) backUpFetched(ctx context.Context, h Home, dest string, o BackupOptions) (made MadeBackup, err error) {
-	dir, err := os.MkdirTemp(string(h), FrozenPrefix)
+func (s backupSource) backUpFetched(ctx context.Context, dest string, o BackupOptions) (made MadeBackup, err error) {
+	dir, err := os.MkdirTemp(string(s.Home), FrozenPrefix)
 	if err != nil {
 		return made, err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
-	if err := m.Freeze(ctx, h, Home(dir), false); err != nil {
+	if err := s.Freeze(ctx, Home(dir), false); err != nil {
 		return made, err
 	}
-	return BackUpFrozen(ctx, Home(dir), h, dest, o)
+	return BackUpFrozen(ctx, Home(dir), s.Home, dest, o)
 }
 
 // BackUpFrozen makes a set of a ledger that is served, of the copy that its service froze:

@@ -18,17 +18,16 @@ import (
 	"github.com/amends-ledger/amends/backup"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/follow"
+	"github.com/amends-ledger/amends/internal/app/members"
 	"github.com/amends-ledger/amends/internal/app/offsite"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/storage/bucket"
+	"github.com/amends-ledger/amends/ledger"
 )
 
 const (
-	// seriesCursor stores the name of the backup series that the ledger writes.
-	seriesCursor = "backup"
-	// continuousBackupFile is lastBackupFile for the continuous backup.
-	continuousBackupFile = "continuous-backup.json"
+
 	// noteEvery is how often that file is rewritten.
 	noteEvery = time.Minute
 	// clusterInterval is the longest interval in a cluster, and clusterPoll how often the other nodes
@@ -90,24 +89,35 @@ func (h Home) openArchive(b bucket.Bucket) (*offsite.Archive, error) {
 	return OpenArchive(b, secrets)
 }
 
+// Uploader runs the continuous backup of an open ledger.
+type Uploader struct {
+	backupSource
+	Gate       *backupGate
+	Ledger     *ledger.Ledger
+	HistoryErr func() error   // why the log must not be uploaded
+	Series     follow.Keeper  // the name of the series that the ledger writes
+	Members    *members.Group // nil without a cluster
+	Progress   follow.Keeper  // where the node that uploads reports to the others
+}
+
 // NewShipper returns the continuous backup of the ledger, not yet running.
-func (m *Node) NewShipper(ctx context.Context, h Home, o ContinuousBackup) (*offsite.Shipper, error) {
-	archive, err := h.openArchive(o.To)
+func (u Uploader) NewShipper(ctx context.Context, o ContinuousBackup) (*offsite.Shipper, error) {
+	archive, err := u.Home.openArchive(o.To)
 	if err != nil {
 		return nil, err
 	}
-	recovery, err := m.Ledger.Recovery(ctx)
+	recovery, err := u.Ledger.Recovery(ctx)
 	if err != nil {
 		return nil, err
 	}
-	state := m.BackupState()
+	state := u.Gate.State()
 	options := offsite.Options{
-		Store: m.Store, Databases: h.databases, Copy: h.copyDatabase,
-		Pin: func(ctx context.Context) (offsite.Pinned, error) { return m.pin(ctx, h) },
+		Store: u.Store, Databases: u.Home.databases, Copy: u.Home.copyDatabase,
+		Pin: func(ctx context.Context) (offsite.Pinned, error) { return u.pin(ctx) },
 		// The nodes of a cluster continue each other's series, but not across a restore: a restored
 		// database still has the name of the original's.
-		Owner: state.Epoch, Series: m.Cursor(h, seriesCursor), Report: m.backupReporter(h),
-		Resumed: recovery.StartedAt, TakeOver: m.backup.takeOver, UploadsFirst: offsite.UnlessOverdue,
+		Owner: state.Epoch, Series: u.Series, Report: u.backupReporter(),
+		Resumed: recovery.StartedAt, TakeOver: u.Gate.takeOver, UploadsFirst: offsite.UnlessOverdue,
 		Interval: o.Interval, Keep: o.Keep, Now: o.Now, Log: slog.Default(),
 	}
 	if o.Strict {
@@ -116,8 +126,8 @@ func (m *Node) NewShipper(ctx context.Context, h Home, o ContinuousBackup) (*off
 	if state.Restored != nil && !recovery.StartedAt.IsZero() { // exact, and by the original's clock
 		options.Resumed = state.Restored.LastActive
 	}
-	if m.Members == nil {
-		dir, err := filepath.Abs(string(h))
+	if u.Members == nil {
+		dir, err := filepath.Abs(string(u.Home))
 		if err != nil {
 			return nil, err
 		}
@@ -130,16 +140,17 @@ func (m *Node) NewShipper(ctx context.Context, h Home, o ContinuousBackup) (*off
 	return offsite.NewShipper(archive, options), nil
 }
 
-// StartBackup runs the continuous backup on one node, and lets payments on every node wait for it.
-func (m *Node) StartBackup(ctx context.Context, h Home, o ContinuousBackup) (*offsite.Shipper, error) {
-	if m.Members != nil { // other nodes cannot ask for an upload
+// Prepare lets payments on every node wait for the continuous backup. The function that it returns
+// uploads on one node, and follows that node on the others.
+func (u Uploader) Prepare(ctx context.Context, o ContinuousBackup) (*offsite.Shipper, func(context.Context) error, error) {
+	if u.Members != nil { // other nodes cannot ask for an upload
 		o.Interval = min(o.Interval, clusterInterval)
 	}
-	shipper, err := m.NewShipper(ctx, h, o)
+	shipper, err := u.NewShipper(ctx, o)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	g := &m.backup
+	g := u.Gate
 	g.update(func() {
 		if g.state.Folder != o.To.String() {
 			g.state.lastBackup = lastBackup{Folder: o.To.String()}
@@ -147,38 +158,33 @@ func (m *Node) StartBackup(ctx context.Context, h Home, o ContinuousBackup) (*of
 		g.state.Address = o.Address
 		g.state.Strict, g.interval, g.hurry, g.ungated = o.Strict, o.Interval, shipper.Hurry, false
 	})
-	m.AtEnd("backup gate", func() error {
-		g.update(func() { g.stopped = true })
-		return nil
-	})
-	standBy := func(ctx context.Context) error { return m.followBackup(ctx, h) }
-	run := m.Members.Only("continuous backup", shipper.Run, standBy)
-	m.Start("continuous backup", m.AfterRecovery(func(ctx context.Context) error {
+	standBy := func(ctx context.Context) error { return u.followBackup(ctx) }
+	run := u.Members.Only("continuous backup", shipper.Run, standBy)
+	return shipper, func(ctx context.Context) error {
 		if g.replacedErr() != nil {
 			<-ctx.Done()
 			return ctx.Err()
 		}
 		g.update(func() { g.current = time.Now() })
 		return run(ctx)
-	}))
-	return shipper, nil
+	}, nil
 }
 
 // pin signs the log at its end, and lists the files in the order that BackUp explains. The secrets
 // are included, since only their owner can decrypt the backup.
-func (m *Node) pin(ctx context.Context, h Home) (p offsite.Pinned, err error) {
-	if err := m.HistoryErr(); err != nil { // a log that went back in time must not replace its backup
+func (u Uploader) pin(ctx context.Context) (p offsite.Pinned, err error) {
+	if err := u.HistoryErr(); err != nil { // a log that went back in time must not replace its backup
 		return p, err
 	}
-	w := &backupWork{store: m.Store, key: m.Checkpoints.Key(), h: h, ctx: ctx, secrets: true, continuous: true}
+	w := &backupWork{store: u.Store, key: u.Checkpoints.Key(), h: u.Home, ctx: ctx, secrets: true, continuous: true}
 	settled := time.Now().Add(-settledAfter)
 	if err := w.collect(true); err != nil {
 		return p, err
 	}
-	if w.position, err = m.Store.Tail(ctx); err != nil {
+	if w.position, err = u.Store.Tail(ctx); err != nil {
 		return p, err
 	}
-	if w.checkpoint, err = m.Checkpoints.SignCopy(ctx, w.position); err != nil {
+	if w.checkpoint, err = u.Checkpoints.SignCopy(ctx, w.position); err != nil {
 		return p, err
 	}
 	if err := w.collect(false); err != nil {
@@ -186,21 +192,16 @@ func (m *Node) pin(ctx context.Context, h Home) (p offsite.Pinned, err error) {
 	}
 	for i, it := range w.items {
 		w.items[i] = backup.Item{Name: filepath.ToSlash(it.Name), Open: it.Open}
-		if info, err := os.Stat(h.Path(it.Name)); err == nil && info.ModTime().Before(settled) {
+		if info, err := os.Stat(u.Home.Path(it.Name)); err == nil && info.ModTime().Before(settled) {
 			w.items[i].Tag = fmt.Sprint(info.Size(), " ", info.ModTime().UnixNano())
 		}
 	}
 	return offsite.Pinned{Position: w.position, Events: w.checkpoint.Size, Checkpoint: w.checkpoint.Signed, Files: w.items}, nil
 }
 
-// sharedBackupState is where the node that uploads tells the others.
-func (m *Node) sharedBackupState() follow.Keeper {
-	return &cursor{db: m.shared, name: "backup-state", own: &follow.Memory{}}
-}
-
 // backupReporter returns what passes the result of each upload on to payments, other nodes and doctor.
-func (m *Node) backupReporter(h Home) func(offsite.Status) {
-	g, note := &m.backup, h.backupNoter()
+func (u Uploader) backupReporter() func(offsite.Status) {
+	g, note := u.Gate, u.Home.backupNoter()
 	return func(s offsite.Status) {
 		g.update(func() {
 			if g.state.Error = ""; s.Err != nil {
@@ -218,10 +219,10 @@ func (m *Node) backupReporter(h Home) func(offsite.Status) {
 				g.progress(s.Position)
 			}
 		})
-		state := m.BackupState()
-		if m.Members != nil {
+		state := u.Gate.State()
+		if u.Members != nil {
 			text, err := json.Marshal(state)
-			if err = errors.Join(err, m.sharedBackupState().Save(text)); err != nil {
+			if err = errors.Join(err, u.Progress.Save(text)); err != nil {
 				slog.Warn("backup: cannot tell the other nodes of an upload", "error", err)
 			}
 		}
@@ -230,13 +231,13 @@ func (m *Node) backupReporter(h Home) func(offsite.Status) {
 }
 
 // followBackup reads the progress of the node that uploads.
-func (m *Node) followBackup(ctx context.Context, h Home) error {
-	g, note := &m.backup, h.backupNoter()
+func (u Uploader) followBackup(ctx context.Context) error {
+	g, note := u.Gate, u.Home.backupNoter()
 	var last []byte
 	for range clock.Ticks(ctx, clusterPoll) {
 		var s BackupState
-		text, err := m.sharedBackupState().Load()
-		if err != nil || bytes.Equal(text, last) || json.Unmarshal(text, &s) != nil || s.Epoch != m.BackupState().Epoch {
+		text, err := u.Progress.Load()
+		if err != nil || bytes.Equal(text, last) || json.Unmarshal(text, &s) != nil || s.Epoch != u.Gate.State().Epoch {
 			continue
 		}
 		// The first reading may be left from an earlier run, with the positions of another store.
@@ -251,7 +252,7 @@ func (m *Node) followBackup(ctx context.Context, h Home) error {
 				g.progress(eventstore.Position(s.Position))
 			}
 		})
-		note(m.BackupState())
+		note(u.Gate.State())
 	}
 	return ctx.Err()
 }
@@ -270,16 +271,16 @@ func (h Home) backupNoter() func(BackupState) {
 	}
 }
 
-// NoBackup lets a service without a continuous backup pay. One that was replaced stays stopped.
-func (m *Node) NoBackup(ctx context.Context, h Home) error {
-	g := &m.backup
-	if last := m.BackupState(); last.Address != "" && last.ReplacedBy == "" {
+// TurnOff lets a service without a continuous backup pay. One that was replaced stays stopped.
+func (u Uploader) TurnOff(ctx context.Context) error {
+	g := u.Gate
+	if last := u.Gate.State(); last.Address != "" && last.ReplacedBy == "" {
 		slog.Warn("backup: turned off, because backup.to is not set", "was", last.Folder)
-		if series, err := m.successorAt(ctx, h, last.Address); err != nil {
+		if series, err := u.successorAt(ctx, last.Address); err != nil {
 			slog.Warn("backup: cannot check whether another server has taken over", "error", err)
 		} else if series != "" {
 			g.update(func() { g.state.ReplacedBy = series })
-			h.backupNoter()(m.BackupState())
+			u.Home.backupNoter()(u.Gate.State())
 		}
 	}
 	if g.replacedErr() != nil {
@@ -288,27 +289,27 @@ func (m *Node) NoBackup(ctx context.Context, h Home) error {
 	g.update(func() {
 		g.state.lastBackup, g.state.Strict, g.state.Versioned, g.ungated = lastBackup{}, false, false, true
 	})
-	if recovery, err := m.Ledger.Recovery(ctx); err != nil || recovery.Active { // amends recover still needs the file
-		return errors.Join(err, h.stopTrackingChanges(ctx))
+	if recovery, err := u.Ledger.Recovery(ctx); err != nil || recovery.Active { // amends recover still needs the file
+		return errors.Join(err, u.Home.stopTrackingChanges(ctx))
 	}
-	return h.NoContinuousBackup(ctx)
+	return u.Home.NoContinuousBackup(ctx)
 }
 
 // successorAt returns the series of another server that writes the backup at an address, or "".
-func (m *Node) successorAt(ctx context.Context, h Home, address string) (string, error) {
+func (u Uploader) successorAt(ctx context.Context, address string) (string, error) {
 	b, err := OpenBucket(address)
 	if err != nil {
 		return "", err
 	}
-	archive, err := h.openArchive(b)
+	archive, err := u.Home.openArchive(b)
 	if err != nil {
 		return "", err
 	}
 	ctx, cancel := context.WithTimeout(ctx, uploadWait)
 	defer cancel()
 	series, err := archive.Writer(ctx)
-	own, _ := m.Cursor(h, seriesCursor).Load() // without it, any writer is another
-	if series == string(own) || series == m.backup.takeOver {
+	own, _ := u.Series.Load() // without it, any writer is another
+	if series == string(own) || series == u.Gate.takeOver {
 		return "", err
 	}
 	return series, err

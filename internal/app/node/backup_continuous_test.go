@@ -15,7 +15,7 @@ import (
 // shipEvent adds an event, and uploads it.
 func shipEvent(t *testing.T, m *Node, h Home, to bucket.Bucket, name string) {
 	t.Helper()
-	shipper, err := m.NewShipper(t.Context(), h, ContinuousBackup{To: to, Keep: time.Hour, Now: time.Now})
+	shipper, err := m.Uploader(h).NewShipper(t.Context(), ContinuousBackup{To: to, Keep: time.Hour, Now: time.Now})
 	if err != nil {
 		t.Fatal(err)
 	}

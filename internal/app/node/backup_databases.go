@@ -16,10 +16,6 @@ import (
 
 // sqlitePart says how a part that is a SQLite database is backed up.
 type sqlitePart struct {
-	// adjust, if not nil, takes a copy back to the pinned position.
-	adjust func(w *backupWork, copied string) error
-
-	// For the continuous backup.
 	tables   rowlog.Options
 	rebuild  string // SQL that makes a restored copy rebuild its ignored tables
 	personal bool
@@ -31,11 +27,17 @@ var (
 		rebuild: `DELETE FROM places; UPDATE vault SET placed = 0`,
 	}
 	ordersDatabase   = &sqlitePart{}
-	webhooksDatabase = &sqlitePart{adjust: (*backupWork).rewind}
-	bookDatabase     = &sqlitePart{adjust: (*backupWork).trim, tables: rowlog.Options{Growing: []string{"payments"}}}
+	webhooksDatabase = &sqlitePart{}
+	bookDatabase     = &sqlitePart{tables: rowlog.Options{Growing: []string{"payments"}}}
 
 	attachmentsDatabase = &sqlitePart{personal: true}
 )
+
+// adjustments take the copy of a database back to the pinned position.
+var adjustments = map[string]func(w *backupWork, copied string) error{
+	Relative.Webhooks(): (*backupWork).rewind,
+	Relative.BookFile(): (*backupWork).trim,
+}
 
 // sqliteSnapshot copies a database that is in use.
 func (w *backupWork) sqliteSnapshot(p Part) ([]backup.Item, error) {
@@ -45,7 +47,7 @@ func (w *backupWork) sqliteSnapshot(p Part) ([]backup.Item, error) {
 	if gone, err := Emptied(w.h.Path(p.Name)); err != nil || gone {
 		return nil, err
 	}
-	return []backup.Item{{Name: p.Name, Open: w.database(w.h.Path(p.Name), p.sqlite.adjust)}}, nil
+	return []backup.Item{{Name: p.Name, Open: w.database(w.h.Path(p.Name), adjustments[p.Name])}}, nil
 }
 
 // databases are the SQLite parts that exist in the data directory and are backed up.

@@ -77,8 +77,8 @@ func (h Home) finishDatabases(ctx context.Context, names []string, later []event
 		if p.sqlite.rebuild != "" {
 			err = lite.Exec(ctx, h.Path(p.Name), p.sqlite.rebuild)
 		}
-		if err == nil && p.sqlite.adjust != nil {
-			err = p.sqlite.adjust(w, h.Path(p.Name))
+		if err == nil && adjustments[p.Name] != nil {
+			err = adjustments[p.Name](w, h.Path(p.Name))
 		}
 		if err != nil {
 			return fmt.Errorf("restore %s: %w", p.Name, err)

@@ -24,7 +24,7 @@ var errNoUploads = errors.New("the ledger has a continuous backup, so only its s
 type backupGate struct {
 	replaced atomic.Pointer[error]
 	refusal  error  // why this process sends no payment
-	takeOver string // see Options.TakeOver
+	takeOver string // see GateOptions
 
 	mu              sync.Mutex
 	state           BackupState
@@ -39,30 +39,43 @@ type backupGate struct {
 	hurry           func() // nil until the service has started the backup
 }
 
+// GateOptions describe the process whose payments a gate holds.
+type GateOptions struct {
+	Recorded     BackupState // by the last service
+	BacksUp      bool        // payments wait for Uploader.Prepare or Uploader.TurnOff
+	TakeOver     string      // the series whose writer this ledger replaces
+	PaysUnserved bool        // a command, and not a service, has real rails
+}
+
 // openBackupGate holds a service's payments until it knows its settings. A command uploads nothing,
 // so it sends no real payment if the ledger has a continuous backup.
-func (m *Node) openBackupGate(ctx context.Context, p Place) error {
-	g := &m.backup
-	g.changed, g.wait = make(chan struct{}), uploadWait
-	if p.Backup != nil {
-		g.state, _ = p.Backup() // doctor reports a damaged file, and the next upload replaces it
-	}
-	history, err := epochs.Read(ctx, m.Store)
+func openBackupGate(ctx context.Context, store eventstore.Store, o GateOptions) (*backupGate, error) {
+	g := &backupGate{changed: make(chan struct{}), wait: uploadWait, state: o.Recorded}
+	history, err := epochs.Read(ctx, store)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	if epoch := history.Current().ID; g.state.Epoch != epoch {
 		g.state.Epoch, g.state.ReplacedBy, g.state.Address = epoch, "", ""
 	}
-	if g.state.ReplacedBy == p.TakeOver {
+	if g.state.ReplacedBy == o.TakeOver {
 		g.state.ReplacedBy = ""
 	}
-	g.takeOver = p.TakeOver
+	g.takeOver = o.TakeOver
 	used := g.state.Folder != "" || g.state.Restored != nil
-	g.ungated = !p.BacksUp
-	if !p.Serves && used && len(m.rails.all) > 0 {
+	g.ungated = !o.BacksUp
+	if o.PaysUnserved && used {
 		g.refusal = errNoUploads
 	}
+	return g, nil
+}
+
+// Enforce stops a server that is recorded as replaced.
+func (g *backupGate) Enforce() { g.update(func() {}) }
+
+// Close refuses the payments that wait, because nothing more is uploaded.
+func (g *backupGate) Close() error {
+	g.update(func() { g.stopped = true })
 	return nil
 }
 
@@ -169,9 +182,8 @@ func (g *backupGate) progress(to eventstore.Position) {
 	g.state.Unprotected, g.state.Overdue = 0, to < g.lastUnprotected
 }
 
-// BackupState is the current state of the continuous backup, whichever node runs it.
-func (m *Node) BackupState() BackupState {
-	g := &m.backup
+// State is the current state of the continuous backup, whichever node runs it.
+func (g *backupGate) State() BackupState {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	s := g.state

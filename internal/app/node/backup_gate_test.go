@@ -11,27 +11,26 @@ import (
 	"github.com/amends-ledger/amends/rails"
 )
 
-func testGate(strict bool) *Node {
-	m := &Node{}
-	g := &m.backup
-	g.changed, g.wait, g.hurry, g.state.Strict = make(chan struct{}), uploadWait, func() {}, strict
-	return m
+func testGate(strict bool) *backupGate {
+	return &backupGate{changed: make(chan struct{}), wait: uploadWait, hurry: func() {}, state: BackupState{Strict: strict}}
 }
 
 func TestGateWaitsForTheUpload(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		m := testGate(false)
-		g, passed := &m.backup, make(chan error, 2)
+		g := testGate(false)
+		passed := make(chan error, 2)
 		for _, at := range []eventstore.Position{5, 6} {
 			go func() { passed <- g.await(t.Context(), at) }()
 		}
 		g.update(func() { g.progress(4) })
-		if synctest.Wait(); m.BackupState().Waiting != 2 {
-			t.Fatalf("before the upload: %+v", m.BackupState())
+		if synctest.Wait(); g.State().Waiting != 2 {
+			t.Fatalf("before the upload: %+v", g.State())
 		}
 		g.update(func() { g.progress(6) })
-		noError(t, <-passed, <-passed)
-		if s := m.BackupState(); s.Unprotected != 0 || s.Alert() != "" {
+		if err := errors.Join(<-passed, <-passed); err != nil {
+			t.Fatal(err)
+		}
+		if s := g.State(); s.Unprotected != 0 || s.Alert() != "" {
 			t.Errorf("after one shared upload: %+v", s)
 		}
 	})
@@ -39,24 +38,26 @@ func TestGateWaitsForTheUpload(t *testing.T) {
 
 func TestGateDuringAnOutage(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		m, start := testGate(false), time.Now()
-		noError(t, m.backup.await(t.Context(), 1), m.backup.await(t.Context(), 2))
-		if s := m.BackupState(); time.Since(start) != uploadWait || s.Unprotected != 2 || s.Alert() != "overdue" {
+		g, start := testGate(false), time.Now()
+		if err := errors.Join(g.await(t.Context(), 1), g.await(t.Context(), 2)); err != nil {
+			t.Fatal(err)
+		}
+		if s := g.State(); time.Since(start) != uploadWait || s.Unprotected != 2 || s.Alert() != "overdue" {
 			t.Errorf("after %v: %+v", time.Since(start), s)
 		}
-		if m.backup.update(func() { m.backup.progress(2) }); m.BackupState().Alert() != "" {
-			t.Errorf("after the outage: %+v", m.BackupState())
+		if g.update(func() { g.progress(2) }); g.State().Alert() != "" {
+			t.Errorf("after the outage: %+v", g.State())
 		}
 
-		m = testGate(true)
-		if err := m.backup.await(t.Context(), 1); !errors.Is(err, rails.ErrNotBegun) || m.BackupState().Alert() != "waiting" {
-			t.Errorf("strict: %v, %+v", err, m.BackupState())
+		g = testGate(true)
+		if err := g.await(t.Context(), 1); !errors.Is(err, rails.ErrNotBegun) || g.State().Alert() != "waiting" {
+			t.Errorf("strict: %v, %+v", err, g.State())
 		}
 	})
 }
 
 func TestGateOfAReplacedServer(t *testing.T) {
-	g := &testGate(false).backup
+	g := testGate(false)
 	g.update(func() { g.progress(9); g.state.ReplacedBy = "other" })
 	if err := g.await(t.Context(), 1); !errors.Is(err, rails.ErrNotBegun) {
 		t.Errorf("an uploaded payment: %v", err)
@@ -64,7 +65,7 @@ func TestGateOfAReplacedServer(t *testing.T) {
 }
 
 func TestGateRefusesIfReplacedWhileWaitingForASlot(t *testing.T) {
-	g := &testGate(false).backup
+	g := testGate(false)
 	g.update(func() { g.progress(9) })
 	resume := func() { g.update(func() { g.state.ReplacedBy = "other" }) }
 	if err := g.await(consumer.WithYield(t.Context(), func() func() { return resume }), 1); !errors.Is(err, rails.ErrNotBegun) {

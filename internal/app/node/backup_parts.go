@@ -53,21 +53,32 @@ func (w *backupWork) collect(beforeLog bool) error {
 		if !p.BackedUp(w.secrets) || p.beforeLog != beforeLog || shares && p.shared {
 			continue
 		}
-		var items []backup.Item
-		switch {
-		case p.sqlite != nil:
-			items, err = w.sqliteSnapshot(p)
-		case p.snapshot != nil:
-			items, err = p.snapshot(w, p.Name)
-		default:
-			items, err = w.files(p)
-		}
+		items, err := w.snapshot(p)
 		if err != nil {
 			return err
 		}
 		w.items = append(w.items, items...)
 	}
 	return nil
+}
+
+func (w *backupWork) snapshot(p Part) ([]backup.Item, error) {
+	switch p.Name {
+	case Relative.Log():
+		return w.log, nil
+	case "checkpoints/" + audit.LatestFile:
+		return inMemory(p.Name, w.checkpoint.Signed), nil
+	case "checkpoints/" + audit.PublicFile:
+		return inMemory(p.Name, []byte(w.key.Public.String()+"\n")), nil
+	case Relative.HadPath():
+		return w.hadAndFactors(p.Name)
+	case Relative.FactorsFile():
+		return nil, nil // hadAndFactors includes it
+	}
+	if p.sqlite != nil {
+		return w.sqliteSnapshot(p)
+	}
+	return w.files(p)
 }
 
 // files are the existing files of a part.
@@ -93,16 +104,6 @@ func inMemory(name string, content []byte) []backup.Item {
 	return []backup.Item{{Name: name, Open: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(content)), nil }}}
 }
 
-func (w *backupWork) logFiles(string) ([]backup.Item, error) { return w.log, nil }
-
-func (w *backupWork) latest(name string) ([]backup.Item, error) {
-	return inMemory(name, w.checkpoint.Signed), nil
-}
-
-func (w *backupWork) publicKey(name string) ([]backup.Item, error) {
-	return inMemory(name, []byte(w.key.Public.String()+"\n")), nil
-}
-
 // hadAndFactors reads what the ledger has had and the second factors so that they agree: the
 // first is the same before and after the second was read.
 func (w *backupWork) hadAndFactors(name string) (items []backup.Item, err error) {
@@ -125,9 +126,6 @@ func (w *backupWork) hadAndFactors(name string) (items []backup.Item, err error)
 	}
 	return append(inMemory(name, had), items...), err
 }
-
-// withHad is the snapshot of the part that hadAndFactors includes.
-func withHad(*backupWork, string) ([]backup.Item, error) { return nil, nil }
 
 // database copies a database when it is its turn. change may change the copy.
 func (w *backupWork) database(path string, change func(w *backupWork, copied string) error) func() (io.ReadCloser, error) {

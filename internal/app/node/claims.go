@@ -17,7 +17,7 @@ import (
 // openClaims starts the back end of claim links, if the operator has enabled them or no real
 // rail can pay.
 func (m *Node) openClaims(p Place, s Secrets) {
-	if p.ClaimURL == "" && len(m.rails.all) == 0 {
+	if p.ClaimURL == "" && len(m.Connected.all) == 0 {
 		p.ClaimURL = p.SandboxClaimURL
 	}
 	if p.ClaimURL == "" && strings.HasPrefix(p.PublicURL, "https://") {
@@ -82,22 +82,22 @@ func (m *Node) claimKind(ctx context.Context, t *domain.PayoutTerms) (domain.Cla
 // offeredRails are the rails that a merchant's customers choose from. A merchant with a rail of its
 // own is never paid for by the default ones.
 func (m *Node) offeredRails(merchant string) (all []rails.Rail) {
-	own := slices.ContainsFunc(m.rails.all, func(l link) bool { return !l.Closed && slices.Contains(l.Merchants, merchant) })
-	for _, l := range m.rails.all {
+	own := slices.ContainsFunc(m.Connected.all, func(l link) bool { return !l.Closed && slices.Contains(l.Merchants, merchant) })
+	for _, l := range m.Connected.all {
 		_, missing := l.rail.(unconnected)
 		if !l.Closed && !missing && (slices.Contains(l.Merchants, merchant) || !own && len(l.Merchants) == 0) {
 			all = append(all, l.rail)
 		}
 	}
-	if len(m.realRails(merchant)) == 0 && m.demo != nil && m.live.sandboxBarred(merchant) == nil {
+	if len(m.Connected.realRails(merchant)) == 0 && m.demo != nil && m.Live.sandboxBarred(merchant) == nil {
 		all = append(all, m.demo)
 	}
 	return all
 }
 
 // realRails are the real rails that pay or may have paid for a merchant.
-func (m *Node) realRails(merchant string) (all []rails.Rail) {
-	for _, l := range m.rails.all {
+func (c *connected) realRails(merchant string) (all []rails.Rail) {
+	for _, l := range c.all {
 		if len(l.Merchants) == 0 || slices.Contains(l.Merchants, merchant) {
 			all = append(all, l.rail)
 		}
@@ -106,7 +106,7 @@ func (m *Node) realRails(merchant string) (all []rails.Rail) {
 }
 
 func (m *Node) usedRails(merchant string) []rails.Rail {
-	all := m.realRails(merchant)
+	all := m.Connected.realRails(merchant)
 	if len(all) == 0 && m.demo != nil {
 		all = append(all, m.demo)
 	}

@@ -126,13 +126,8 @@ type elsewhere struct {
 func (*elsewhere) Err() error              { return nil }
 func (*elsewhere) Failed() <-chan struct{} { return nil }
 
-// remoteEngine is the adapter of a log that servers keep, or nil.
-func remoteEngine(log eventstore.Store) eventstore.Store {
-	if l, ok := log.(*elsewhere); ok {
-		return l.Store.Store
-	}
-	return nil
-}
+// Remote is the adapter behind the shared subscription.
+func (l *elsewhere) Remote() eventstore.Store { return l.Store.Store }
 
 // Close lets the next process in.
 func (l *elsewhere) Close() error { return errors.Join(l.Store.Close(), l.lock.Close()) }
@@ -243,18 +238,7 @@ func (h Home) OpenLog(ctx context.Context) (Log, error) {
 	if err := h.finishGoingLive(ctx); err != nil {
 		return nil, err
 	}
-	was, err := h.readEngine()
-	if err != nil {
-		return nil, err
-	}
-	if was.Address != "" {
-		return h.openElsewhere(ctx, was.Engine, true)
-	}
-	l, err := segment.Open(ctx, segment.Options{Dir: h.Log(), MustExist: true})
-	if err != nil {
-		return nil, err
-	}
-	return l, nil
+	return h.OpenUnchecked(ctx, Engine{})
 }
 
 // LogElsewhere tells whether the log is not in the ledger's folder, but on servers.
@@ -269,8 +253,24 @@ const restartPause = time.Second
 // goesOn tells whether a part that has ended is begun again: servers may come back, which
 // files do not.
 func (m *Node) goesOn(ctx context.Context, err error) bool {
-	if _, is := m.Store.(*elsewhere); !is || ctx.Err() != nil || !errors.Is(err, eventstore.ErrUnavailable) {
+	if remoteEngine(m.Store) == nil || ctx.Err() != nil || !errors.Is(err, eventstore.ErrUnavailable) {
 		return false
 	}
 	return clock.Sleep(ctx, restartPause) == nil
+}
+
+// OpenUnchecked opens an existing log without comparing it with the data directory.
+func (h Home) OpenUnchecked(ctx context.Context, asked Engine) (Log, error) {
+	is, _, err := h.engine(asked)
+	if err != nil {
+		return nil, err
+	}
+	if is.Address != "" {
+		return h.openElsewhere(ctx, is, true)
+	}
+	l, err := segment.Open(ctx, segment.Options{Dir: h.Log(), MustExist: true})
+	if err != nil {
+		return nil, err
+	}
+	return l, nil
 }

@@ -20,7 +20,7 @@ import (
 
 // Fill sends a plan through the ledger. progress may be nil.
 func (m *Node) Fill(ctx context.Context, in *backfill.Input, progress func(done int)) (*backfill.Result, error) {
-	if err := m.DemoOnly(); err != nil {
+	if err := m.Live.DemoOnly(); err != nil {
 		return nil, err
 	}
 	ctx, cancel := m.Bound(ctx)

@@ -28,12 +28,12 @@ func (h Home) NewCopies() (string, error) {
 }
 
 // FreezeWithin freezes the ledger into a folder within its own, and tells the folder's name.
-func (m *Node) FreezeWithin(ctx context.Context, h Home, views bool) (string, error) {
-	dir, err := h.NewCopies()
+func (s backupSource) FreezeWithin(ctx context.Context, views bool) (string, error) {
+	dir, err := s.Home.NewCopies()
 	if err != nil {
 		return "", err
 	}
-	if err := m.Freeze(ctx, h, Home(dir), views); err != nil {
+	if err := s.Freeze(ctx, Home(dir), views); err != nil {
 		return "", errors.Join(err, os.RemoveAll(dir))
 	}
 	return filepath.Base(dir), nil
@@ -60,20 +60,20 @@ func (h Home) DropFrozen(before time.Time) error {
 
 // Freeze makes a ledger of its own in a folder that is there. The views come first, and
 // what belongs to the log behind it: see BackUp.
-func (m *Node) Freeze(ctx context.Context, h, to Home, views bool) (err error) {
-	work := &backupWork{store: m.Store, key: m.Checkpoints.Key(), h: h, dest: string(to), ctx: ctx, secrets: true}
+func (s backupSource) Freeze(ctx context.Context, to Home, views bool) (err error) {
+	work := &backupWork{store: s.Store, key: s.Checkpoints.Key(), h: s.Home, dest: string(to), ctx: ctx, secrets: true}
 	if views {
-		if err := take(to, backup.Item{Name: "views.db", Open: work.database(h.Views(), nil)}); err != nil {
+		if err := take(to, backup.Item{Name: "views.db", Open: work.database(s.Home.Views(), nil)}); err != nil {
 			return err
 		}
 	}
 	if err := work.collect(true); err != nil {
 		return err
 	}
-	if work.position, err = m.freezeLog(ctx, h, to); err != nil {
+	if work.position, err = s.freezeLog(ctx, to); err != nil {
 		return err
 	}
-	if work.checkpoint, err = m.Checkpoints.SignTo(ctx, work.position); err != nil {
+	if work.checkpoint, err = s.Checkpoints.SignTo(ctx, work.position); err != nil {
 		return err
 	}
 	if err := work.collect(false); err != nil {
@@ -88,13 +88,13 @@ func (m *Node) Freeze(ctx context.Context, h, to Home, views bool) (err error) {
 }
 
 // freezeLog copies the log as it is now, and returns where it ended.
-func (m *Node) freezeLog(ctx context.Context, h, to Home) (eventstore.Position, error) {
+func (s backupSource) freezeLog(ctx context.Context, to Home) (eventstore.Position, error) {
 	if err := os.MkdirAll(to.Log(), 0o700); err != nil {
 		return 0, err
 	}
-	log, own := m.Store.(*segment.Log)
+	log, own := s.Store.(*segment.Log)
 	if !own {
-		return fetchLog(ctx, m.Store, to)
+		return fetchLog(ctx, s.Store, to)
 	}
 	snap, err := log.Snapshot(ctx)
 	if err != nil {
@@ -102,7 +102,7 @@ func (m *Node) freezeLog(ctx context.Context, h, to Home) (eventstore.Position, 
 	}
 	defer snap.Close()
 	for _, f := range snap.Files {
-		if f.Tag != "" && os.Link(filepath.Join(h.Log(), f.Name), filepath.Join(to.Log(), f.Name)) == nil {
+		if f.Tag != "" && os.Link(filepath.Join(s.Home.Log(), f.Name), filepath.Join(to.Log(), f.Name)) == nil {
 			continue
 		}
 		if err := take(to, backup.Item{Name: "log/" + f.Name, Open: func() (io.ReadCloser, error) { return snap.Open(f) }}); err != nil {

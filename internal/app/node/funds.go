@@ -12,7 +12,7 @@ import (
 func (m *Node) Funds(h Home) *funds.Checker {
 	m.fundsOnce.Do(func() {
 		m.funds = &funds.Checker{
-			Accounts: m.rails.accounts(), Books: funds.Views{Store: m.Store, DB: m.DB, Runner: m.Runner}, Results: m.Cursor(h, funds.Cursor), Now: time.Now,
+			Accounts: m.Connected.accounts(), Books: funds.Views{Store: m.Store, DB: m.DB, Runner: m.Runner}, Results: m.Cursor(h, funds.Cursor), Now: time.Now,
 		}
 	})
 	return m.funds

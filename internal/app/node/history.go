@@ -272,3 +272,11 @@ func (h Home) CheckHistory(ctx context.Context, store eventstore.Store, views st
 	}
 	return errors.Join(err, db.Close())
 }
+
+// remoteEngine is the adapter of a log that servers keep, or nil.
+func remoteEngine(log eventstore.Store) eventstore.Store {
+	if l, ok := log.(interface{ Remote() eventstore.Store }); ok {
+		return l.Remote()
+	}
+	return nil
+}

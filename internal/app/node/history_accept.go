@@ -13,7 +13,6 @@ import (
 	"github.com/amends-ledger/amends/audit"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/eventstore/segment"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/pgsql"
@@ -39,6 +38,14 @@ type Accepted struct {
 	Directory bool              // the data directory did
 }
 
+// AcceptOptions say where the ledger's log and database are.
+type AcceptOptions struct {
+	Store Engine
+	Views string
+	Now   time.Time
+	Pause func(context.Context) error // nil: long enough for a running node to beat
+}
+
 // acceptance is one AcceptHistory under way.
 type acceptance struct {
 	h     Home
@@ -56,26 +63,22 @@ type acceptance struct {
 // AcceptHistory makes the log, as it is now, the ledger's history. If the log or the shared
 // database has lost something, it starts an epoch; then it moves the database and the data
 // directory to the log's epoch. The data directory goes last, so an interrupted run can be repeated.
-func (h Home) AcceptHistory(ctx context.Context, o Options, now time.Time) (Accepted, error) {
-	return h.acceptHistory(ctx, o, now, func(ctx context.Context) error { return clock.Sleep(ctx, quietFor) })
+func (h Home) AcceptHistory(ctx context.Context, o AcceptOptions) (Accepted, error) {
+	store, err := h.OpenUnchecked(ctx, o.Store)
+	if err != nil {
+		return Accepted{}, err
+	}
+	done, err := h.AcceptLog(ctx, store, o)
+	return done, errors.Join(err, store.Close())
 }
 
-func (h Home) acceptHistory(ctx context.Context, o Options, now time.Time, pause func(context.Context) error) (done Accepted, err error) {
-	a := &acceptance{h: h, now: now, pause: pause}
-	is, _, err := h.engine(o.Store)
-	if err != nil {
-		return done, err
+// AcceptLog is AcceptHistory for a log that is open.
+func (h Home) AcceptLog(ctx context.Context, store eventstore.Store, o AcceptOptions) (done Accepted, err error) {
+	a := &acceptance{h: h, store: store, now: o.Now, pause: o.Pause}
+	if a.pause == nil {
+		a.pause = func(ctx context.Context) error { return clock.Sleep(ctx, quietFor) }
 	}
-	if is.Address == "" {
-		a.store, err = asStore(segment.Open(ctx, segment.Options{Dir: h.Log(), MustExist: true}))
-	} else {
-		a.store, err = h.openElsewhere(ctx, is, true)
-	}
-	if err != nil {
-		return done, err
-	}
-	defer func() { err = errors.Join(err, a.store.Close()) }()
-	address, err := h.sharedAt(o, false)
+	address, err := h.sharedAt(o.Store, o.Views, false, false)
 	if err != nil {
 		return done, err
 	}

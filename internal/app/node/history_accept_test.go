@@ -56,9 +56,7 @@ func TestInterruptedAcceptEndsInRecoveryMode(t *testing.T) {
 			noError(t, err)
 			common, err := log.Tail(t.Context())
 			noError(t, err)
-			a := &acceptance{h: h, store: &crashingStore{log, appends}, now: time.Now()}
-			noError(t, a.examine(t.Context()))
-			if _, err := a.apply(t.Context(), ""); !errors.Is(err, errCrashed) {
+			if _, err := h.AcceptLog(t.Context(), &crashingStore{log, appends}, AcceptOptions{Now: time.Now()}); !errors.Is(err, errCrashed) {
 				t.Errorf("the first run ended with %v", err)
 			}
 			noError(t, log.Close())

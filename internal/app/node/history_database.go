@@ -7,6 +7,7 @@ import (
 	"fmt"
 
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/internal/pgsql"
 )
 
@@ -115,8 +116,8 @@ func checkDatabase(ctx context.Context, store eventstore.Store, log, own, db his
 
 // sameEpoch keeps subcommands that do not open the log out of a database that a restored ledger
 // has taken over.
-func (h Home) sameEpoch(ctx context.Context, db *pgsql.Shared) error {
-	own, err := loadMark(h.history())
+func sameEpoch(ctx context.Context, directory follow.Keeper, db *pgsql.Shared) error {
+	own, err := loadMark(directory)
 	if err != nil || own.Ledger == "" {
 		return err
 	}

@@ -48,57 +48,66 @@ type historyGuard struct {
 	notedPay time.Time  // when a payment last stored the mark
 }
 
-// openHistory compares the data directory and the shared database with the log, and goes on doing so.
-func (m *Node) openHistory(ctx context.Context, p Place) (err error) {
-	g := &historyGuard{store: m.Store, db: m.shared, keeper: p.History, turn: make(chan struct{}, 1)}
-	if m.guard = g; g.keeper == nil {
+// GuardOptions name what a guard compares.
+type GuardOptions struct {
+	Store        eventstore.Store
+	DB           *pgsql.Shared // nil: there is none
+	Keeper       follow.Keeper // of the data directory's mark; nil: it is kept in memory
+	Idle, Serves bool          // the process only reads, or is a service
+}
+
+// openGuard compares the data directory and the shared database with the log. run, unless nil, keeps doing so.
+func openGuard(ctx context.Context, o GuardOptions) (g *historyGuard, run func(context.Context) error, err error) {
+	g = &historyGuard{store: o.Store, db: o.DB, keeper: o.Keeper, turn: make(chan struct{}, 1)}
+	if g.keeper == nil {
 		g.keeper = &follow.Memory{}
 	}
 	if g.saved, err = loadMark(g.keeper); err != nil {
-		return err
+		return nil, nil, err
 	}
 	if g.mark, err = identify(ctx, g.store); err != nil {
-		return err
+		return nil, nil, err
 	}
 	if err := g.saved.compare(ctx, g.store, g.mark, errDirectoryEpoch); err != nil {
-		return err
+		return nil, nil, err
 	}
 	if g.db != nil {
 		g.mark.Beat = g.saved.Beat
 		if err := g.db.Make(ctx, historyTable); err != nil {
-			return err
+			return nil, nil, err
 		}
 	}
 	if g.db == nil && !g.store.Caps().Shared { // nothing can change under the process that holds the lock
-		g.mark.Event, g.local = g.saved.Event, p.History != nil
-		if !p.Idle {
+		g.mark.Event, g.local = g.saved.Event, o.Keeper != nil
+		if !o.Idle {
 			g.save()
 		}
-		if g.local && p.Serves {
-			m.Start("history check", func(ctx context.Context) error {
+		if g.local && o.Serves {
+			run = func(ctx context.Context) error {
 				for range clock.Ticks(ctx, historyEvery) {
 					g.noteNewest(ctx, false)
 				}
 				return ctx.Err()
-			})
+			}
 		}
-		return nil
+		return g, run, nil
 	}
 	if err := g.poll(ctx); err != nil {
-		return err
+		return nil, nil, err
 	}
-	m.Start("history check", g.run)
+	return g, g.run, nil
+}
+
+// Err is the mismatch that has stopped the node, or nil.
+func (g *historyGuard) Err() error {
+	if err := g.stop.Load(); err != nil {
+		return *err
+	}
 	return nil
 }
 
-// HistoryErr is why the node has stopped paying: its log or shared database went back in time, or
-// another copy has replaced it.
-func (m *Node) HistoryErr() error {
-	if err := m.guard.stop.Load(); err != nil {
-		return *err
-	}
-	return m.backup.replacedErr()
-}
+// Acknowledged is the position of the node's newest write to a remote store, or 0.
+func (g *historyGuard) Acknowledged() eventstore.Position { return g.acks.position() }
 
 // stopOn stops the node if err is a mismatch. That is an ErrUnavailable too, so that callers try another node.
 func (g *historyGuard) stopOn(err error) error {

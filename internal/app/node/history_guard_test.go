@@ -12,6 +12,8 @@ import (
 	"github.com/amends-ledger/amends/bus/natstest"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/follow"
+	"github.com/amends-ledger/amends/eventstore/jetstream"
+	"github.com/amends-ledger/amends/eventstore/kurrent"
 	"github.com/amends-ledger/amends/eventstore/kurrent/kurrenttest"
 	"github.com/amends-ledger/amends/eventstore/segment"
 	"github.com/amends-ledger/amends/internal/vfs"
@@ -100,14 +102,19 @@ func TestPaymentsShareOnlyALaterCheck(t *testing.T) {
 	})
 }
 
+type remoteLog struct{ eventstore.Store }
+
+func (l remoteLog) Remote() eventstore.Store { return l.Store }
+
 // Reading marks together must not let a newer event vouch for an older one that was replaced.
 func TestEveryMarkIsChecked(t *testing.T) {
 	t.Parallel()
-	for engine, address := range map[string]string{"JetStream": natstest.New(t).URL, "KurrentDB": kurrenttest.New(t, 1).URL()} {
-		log, err := Home(t.TempDir()).openElsewhere(t.Context(), Engine{Address: address}, false)
-		if err != nil {
-			t.Fatal(err)
-		}
+	onNATS, natsErr := jetstream.Open(t.Context(), jetstream.Options{Address: natstest.New(t).URL})
+	onKurrent, kurrentErr := kurrent.Open(t.Context(), kurrent.Options{Address: kurrenttest.New(t, 1).URL()})
+	if err := errors.Join(natsErr, kurrentErr); err != nil {
+		t.Fatal(err)
+	}
+	for engine, log := range map[string]remoteLog{"JetStream": {onNATS}, "KurrentDB": {onKurrent}} {
 		defer log.Close()
 		var marks [3]eventMark
 		for i, stream := range []string{"a", "b", "c"} {

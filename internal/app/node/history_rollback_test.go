@@ -55,11 +55,11 @@ func TestLogRolledBackUnderNode(t *testing.T) {
 		t.Errorf("the bank has paid %d payouts, want 2", len(bank.paid))
 	}
 
-	done, err := h.AcceptHistory(t.Context(), o, time.Now())
+	done, err := h.AcceptHistory(t.Context(), node.AcceptOptions{Store: o.Store, Views: o.Views, Now: time.Now()})
 	if err != nil || done.Cause != domain.EpochLogRolledBack || done.Epoch.Common != common {
 		t.Fatalf("accept: %+v, %v; want a new epoch after position %d", done, err, common)
 	}
-	if again, err := h.AcceptHistory(t.Context(), o, time.Now()); err != nil || again != (node.Accepted{Epoch: done.Epoch}) {
+	if again, err := h.AcceptHistory(t.Context(), node.AcceptOptions{Store: o.Store, Views: o.Views, Now: time.Now()}); err != nil || again != (node.Accepted{Epoch: done.Epoch}) {
 		t.Errorf("accept again: %+v, %v", again, err)
 	}
 	if err := open(t, h, o).HistoryErr(); err != nil {

@@ -8,12 +8,17 @@ import (
 	"testing"
 	"time"
 
+	"github.com/google/uuid"
+
 	"github.com/amends-ledger/amends/bus/natstest"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/eventstore/segment"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/internal/pgsql"
+	"github.com/amends-ledger/amends/internal/storage/moves"
+	"github.com/amends-ledger/amends/internal/vfs"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/projtest"
 )
@@ -55,7 +60,7 @@ func (h Home) refuses(t *testing.T, o Options, code string) {
 // acceptStopped is AcceptHistory where no node runs, so there is nothing to wait for.
 func (h Home) acceptStopped(t *testing.T, o Options) Accepted {
 	t.Helper()
-	done, err := h.acceptHistory(t.Context(), o, time.Now(), func(context.Context) error { return nil })
+	done, err := h.AcceptHistory(t.Context(), AcceptOptions{Store: o.Store, Views: o.Views, Now: time.Now(), Pause: func(context.Context) error { return nil }})
 	noError(t, err)
 	return done
 }
@@ -112,7 +117,7 @@ func TestRestoredCopyBesideCluster(t *testing.T) {
 	h.with(t, cluster, func(m *Node) {
 		noError(t, publish(m, "later"))
 		restored.refuses(t, alone, "DATABASE_OTHER_EPOCH")
-		_, err := restored.acceptHistory(t.Context(), alone, time.Now(), func(ctx context.Context) error {
+		_, err := restored.AcceptHistory(t.Context(), AcceptOptions{Store: alone.Store, Views: alone.Views, Now: time.Now(), Pause: func(ctx context.Context) error {
 			before, _, err := readDatabaseMark(ctx, m.shared)
 			poll.For(t, func() error {
 				if now, _, err := readDatabaseMark(ctx, m.shared); err != nil || now.Beat == before.Beat {
@@ -121,8 +126,8 @@ func TestRestoredCopyBesideCluster(t *testing.T) {
 				return nil
 			})
 			return err
-		})
-		if !errors.Is(err, errDatabaseInUse) {
+		}})
+		if err == nil || problem.Of(err).Code != "DATABASE_IN_USE" {
 			t.Errorf("accept beside a running node: %v", err)
 		}
 		noError(t, publish(m, "last"))
@@ -235,18 +240,21 @@ func TestRestoredCopyAndViews(t *testing.T) {
 // and a retry of a lost command does not stand in for it.
 func TestLastCommonEvent(t *testing.T) {
 	t.Parallel()
-	h := Home(t.TempDir())
-	h.with(t, Options{}, func(m *Node) {
-		noError(t, publish(m, "kept"))
-		kept, err := eventstore.Last(t.Context(), m.Store)
-		noError(t, err, publish(m, "retried"))
-		retried, err := eventstore.Last(t.Context(), m.Store)
-		noError(t, err)
-		lost := markOf(&retried)
-		lost.RecordedAt = kept.RecordedAt.UnixNano()
-		a := acceptance{store: m.Store, own: historyMark{Event: lost}}
-		if common, err := a.lastCommon(t.Context()); err != nil || common.ID != kept.ID {
-			t.Errorf("the last common event is at %d (%v), want %d", common.Position, err, kept.Position)
-		}
-	})
+	log, err := segment.Open(t.Context(), segment.Options{Dir: "/log", FS: vfs.NewMem()})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer log.Close()
+	kept := eventstore.Event{ID: uuid.New(), Type: "Noted", Version: 1, RecordedAt: time.Unix(1, 0).UTC(), Data: []byte("{}")}
+	retried := kept
+	retried.ID, retried.RecordedAt = uuid.New(), time.Unix(2, 0).UTC()
+	commit, err := log.Append(t.Context(), eventstore.Write{Stream: "s", Events: []eventstore.Event{kept, retried}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	lost := eventMark{Bookmark: moves.Mark(&eventstore.Recorded{Event: retried, Stream: "s", Revision: commit.Revision, Position: commit.Position}), RecordedAt: kept.RecordedAt.UnixNano()}
+	a := acceptance{store: log, own: historyMark{Event: lost}}
+	if common, err := a.lastCommon(t.Context()); err != nil || common.ID != kept.ID {
+		t.Errorf("the last common event is at %d (%v), want the first", common.Position, err)
+	}
 }

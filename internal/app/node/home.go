@@ -21,6 +21,9 @@ import (
 // Home is a ledger's data directory; Parts declares its contents.
 type Home string
 
+// Relative returns paths that are relative to any data directory.
+const Relative Home = ""
+
 // Path is the path of a file or directory in it.
 func (h Home) Path(name string) string { return filepath.Join(string(h), name) }
 

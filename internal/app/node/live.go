@@ -15,6 +15,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/follow"
+	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/ledger"
 )
 
@@ -35,6 +36,8 @@ type liveState struct {
 		sms   bool
 	}
 
+	reported sync.Map // the missing providers that were logged
+
 	unrecorded atomic.Bool   // known has, or the legacy file may have, more than the log
 	turn       chan struct{} // held by the one caller who reads or appends to the stream
 	reads      atomic.Int64  // how many reads of the stream have begun
@@ -51,7 +54,8 @@ const railsPerCommand = eventstore.MaxEventsPerWrite - 1
 // Earlier releases recorded nothing either, so a log without the stream is searched for real
 // providers. searched remembers a search that found none; losing it costs only another search.
 // It is nil where no earlier release can have written the log.
-func readLive(ctx context.Context, store eventstore.Store, settings *providers, legacy string, searched follow.Keeper) (*liveState, error) {
+func readLive(ctx context.Context, store eventstore.Store, rails []connection.Connection, sms, legacy string, searched follow.Keeper) (*liveState, error) {
+	settings := configured(rails, sms)
 	l := &liveState{store: store, settings: settings, legacy: legacy, turn: make(chan struct{}, 1)}
 	l.awaited.rails = &providers{}
 	if err := l.read(ctx); err != nil {
@@ -77,6 +81,16 @@ func readLive(ctx context.Context, store eventstore.Store, settings *providers, 
 	l.known.add(settings)
 	l.unrecorded.Store(!inferred.empty() || len(l.commands()) > 0)
 	return l, nil
+}
+
+// Unrecorded reports whether the log may lack a provider that is known.
+func (l *liveState) Unrecorded() bool { return l.unrecorded.Load() }
+
+// Await bars the sandbox and the demo inbox for the providers whose files are in the data directory now.
+func (l *liveState) Await(rails []connection.Connection, sms bool) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.awaited.rails, l.awaited.sms = configured(rails, ""), sms
 }
 
 // take waits for the turn, which the caller gives back.
@@ -170,7 +184,7 @@ func (l *liveState) sandboxBarred(merchant string) error {
 	l.mu.RLock()
 	defer l.mu.RUnlock()
 	if name := l.awaited.rails.rail(merchant); name != "" && l.settings.rail(merchant) == "" {
-		return Missing{Rail: name, What: connectedLate("rail "+name, "the sandbox does not pay"), Fix: restartFix}
+		return Missing{Rail: name, What: connectedLate(name), Fix: restartFix}
 	}
 	if name := l.known.rail(merchant); name != "" {
 		return missingRail(name, merchant)
@@ -184,7 +198,7 @@ func (l *liveState) inboxBarred() error {
 	defer l.mu.RUnlock()
 	switch {
 	case l.awaited.sms:
-		return Missing{What: unappliedSMS(true).What, Fix: restartFix}
+		return Missing{What: connectedLate(""), Fix: restartFix}
 	case l.known.sms != "":
 		return missingSMS(l.known.sms)
 	}
@@ -241,4 +255,16 @@ func (l *liveState) missing() (all []Missing) {
 		all = append(all, missingSMS(l.known.sms))
 	}
 	return all
+}
+
+// restartFix is what applies a settings file that was written by hand.
+const restartFix = "restart amends serve"
+
+// connectedLate describes a rail, or the SMS provider (""), that waits for a restart.
+func connectedLate(rail string) string {
+	const late = " was connected after the service started and is not in use yet; "
+	if rail == "" {
+		return "the SMS provider" + late + "no code goes to the demo inbox in its place"
+	}
+	return "rail " + rail + late + "the sandbox does not pay in its place"
 }

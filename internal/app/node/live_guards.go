@@ -14,43 +14,45 @@ import (
 // says that the ledger is live before a real provider is used, and from then on no node uses the
 // sandbox or the demo inbox in its place. They read the log each time, since another node may go
 // live at any moment. A provider that is connected while the service runs bars them as well: see
-// CompareSettings.
+// State.Await.
 
-// guardSubmit is Ledger.DoLater for the payout dispatcher. A submission that is rejected is
+// GuardSubmit returns Ledger.DoLater for the payout dispatcher. A submission that is rejected is
 // tried again, so its payout stays authorized until a node with the rail takes it.
-func (m *Node) guardSubmit(ctx context.Context, r ledger.Request, then func(ledger.Receipt, error)) {
-	c, submits := r.Command.(domain.SubmitPayout)
-	if !submits {
-		m.Ledger.DoLater(ctx, r, then)
-		return
-	}
-	if err := m.backup.held(); err != nil {
-		then(ledger.Receipt{}, err)
-		return
-	}
-	toSandbox := c.Rail == sandbox.Name
-	clustered := m.Members != nil // else no other node could take the payout, and guardedSandbox suffices
-	submit := func() {
-		var err error
-		if !toSandbox {
-			err = m.live.record(ctx, m.Ledger)
-		} else if clustered {
-			err = m.live.refresh(ctx)
+// held is why nothing may be submitted. Unless clustered, no other node could take the payout, and guardedSandbox suffices.
+func (l *liveState) GuardSubmit(to *ledger.Ledger, held func() error, clustered bool) func(context.Context, ledger.Request, func(ledger.Receipt, error)) {
+	return func(ctx context.Context, r ledger.Request, then func(ledger.Receipt, error)) {
+		c, submits := r.Command.(domain.SubmitPayout)
+		if !submits {
+			to.DoLater(ctx, r, then)
+			return
 		}
-		if toSandbox && err == nil {
-			err = m.live.sandboxBarred(r.Merchant)
-		}
-		if err != nil {
+		if err := held(); err != nil {
 			then(ledger.Receipt{}, err)
 			return
 		}
-		m.Ledger.DoLater(ctx, r, then)
+		toSandbox := c.Rail == sandbox.Name
+		submit := func() {
+			var err error
+			if !toSandbox {
+				err = l.record(ctx, to)
+			} else if clustered {
+				err = l.refresh(ctx)
+			}
+			if toSandbox && err == nil {
+				err = l.sandboxBarred(r.Merchant)
+			}
+			if err != nil {
+				then(ledger.Receipt{}, err)
+				return
+			}
+			to.DoLater(ctx, r, then)
+		}
+		if toSandbox && clustered || !toSandbox && l.unrecorded.Load() {
+			go submit() // it waits for the store, and the caller must not
+			return
+		}
+		submit()
 	}
-	if toSandbox && clustered || !toSandbox && m.live.unrecorded.Load() {
-		go submit() // it waits for the store, and the caller must not
-		return
-	}
-	submit()
 }
 
 // codeWentLive is the failure of a payout that was submitted to the sandbox and had not reached
@@ -62,7 +64,7 @@ const codeWentLive = "SANDBOX_CLOSED"
 // that follows RailWentLive in the log, whatever the node knew when it submitted.
 type guardedSandbox struct {
 	rails.Rail
-	live *liveState
+	State *liveState
 }
 
 // Unwrap lets rails.As find what the sandbox offers.
@@ -70,10 +72,10 @@ func (g guardedSandbox) Unwrap() rails.Rail { return g.Rail }
 
 // Pay implements rails.Rail.
 func (g guardedSandbox) Pay(ctx context.Context, p rails.Payment) (rails.Result, error) {
-	if err := g.live.refresh(ctx); err != nil {
+	if err := g.State.refresh(ctx); err != nil {
 		return rails.Result{}, err
 	}
-	if g.live.sandboxBarred(p.Merchant) == nil {
+	if g.State.sandboxBarred(p.Merchant) == nil {
 		return g.Rail.Pay(ctx, p)
 	}
 	if before, err := g.Query(ctx, p.Reference); err != nil || before.State != rails.NotFound {
@@ -87,20 +89,21 @@ func (g guardedSandbox) Pay(ctx context.Context, p rails.Payment) (rails.Result,
 // guardedSender is the SMS provider, or the demo inbox, behind its guard.
 type guardedSender struct {
 	sms.Sender
-	node *Node
+	State    *liveState
+	Ledger   *ledger.Ledger
+	CheckLog func(context.Context) error // fails after a rollback
 }
 
 // Send implements sms.Sender. An error is tried again for some seconds, in which another node
 // takes over the merchant if there is one.
 func (g guardedSender) Send(ctx context.Context, message sms.Message) (id string, err error) {
-	m := g.node
-	if err := m.guard.checkLog(ctx); err != nil {
+	if err := g.CheckLog(ctx); err != nil {
 		return "", err
 	}
-	if m.texter != nil {
-		err = m.live.record(ctx, m.Ledger)
-	} else if err = m.live.refresh(ctx); err == nil {
-		err = m.live.inboxBarred()
+	if g.State.settings.sms != "" {
+		err = g.State.record(ctx, g.Ledger)
+	} else if err = g.State.refresh(ctx); err == nil {
+		err = g.State.inboxBarred()
 	}
 	if err != nil {
 		return "", err

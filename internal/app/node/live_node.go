@@ -20,7 +20,7 @@ func (h Home) legacyRails() string { return filepath.Join(h.Cursors(), "rails.js
 // openLive finds out for whom the ledger is live.
 func (m *Node) openLive(ctx context.Context, p Place) (err error) {
 	var rails []connection.Connection
-	for _, l := range m.rails.all {
+	for _, l := range m.Connected.all {
 		rails = append(rails, l.Connection)
 	}
 	sms := ""
@@ -31,9 +31,9 @@ func (m *Node) openLive(ctx context.Context, p Place) (err error) {
 	if p.Rails != "" {
 		searched = p.Cursor(liveCursor)
 	}
-	m.live, err = readLive(ctx, m.Store, configured(rails, sms), p.LegacyRails, searched)
+	m.Live, err = readLive(ctx, m.Store, rails, sms, p.LegacyRails, searched)
 	if err == nil && p.Rail != nil {
-		err = m.checkNoSandboxMoney(ctx)
+		err = m.Live.checkNoSandboxMoney(ctx)
 	}
 	return err
 }
@@ -43,14 +43,14 @@ func (m *Node) openLive(ctx context.Context, p Place) (err error) {
 // first use of one, which is why a failure here stops nothing.
 func (m *Node) goLive(ctx context.Context, p Place, tail eventstore.Position) {
 	record := func(ctx context.Context) {
-		if err := m.live.record(ctx, m.Ledger); err != nil {
+		if err := m.Live.record(ctx, m.Ledger); err != nil {
 			slog.Warn("going live is postponed until a provider is first used", "error", err)
 		}
 	}
 	switch {
 	case p.Serves:
 		record(ctx)
-	case m.live.unrecorded.Load() && !m.Store.Caps().Shared: // on a shared store, others change the log as well
+	case m.Live.Unrecorded() && !m.Store.Caps().Shared: // on a shared store, others change the log as well
 		m.Closing.Add("live state", func() error {
 			ctx := context.WithoutCancel(ctx)
 			now, err := m.Store.Tail(ctx)
@@ -60,15 +60,15 @@ func (m *Node) goLive(ctx context.Context, p Place, tail eventstore.Position) {
 			return err
 		})
 	}
-	m.reportMissing()
+	m.Live.reportMissing()
 }
 
 // Missing lists the providers that the ledger is live with and that this node cannot use: their
 // settings are not here, or cannot be opened.
 func (m *Node) Missing() []Missing {
 	const fix = "correct its settings, and restart"
-	all := m.live.missing()
-	for _, l := range m.rails.all {
+	all := m.Live.missing()
+	for _, l := range m.Connected.all {
 		if u, is := l.rail.(unconnected); is {
 			all = append(all, Missing{Rail: l.Name, Merchants: l.Merchants, What: "rail " + l.Name + " cannot be opened: " + u.why.Error(), Fix: fix})
 		}
@@ -80,9 +80,9 @@ func (m *Node) Missing() []Missing {
 }
 
 // reportMissing logs each provider without settings once.
-func (m *Node) reportMissing() {
-	for _, lack := range m.live.missing() {
-		if _, before := m.reported.LoadOrStore(lack.What, true); !before {
+func (l *liveState) reportMissing() {
+	for _, lack := range l.missing() {
+		if _, before := l.reported.LoadOrStore(lack.What, true); !before {
 			slog.Error("provider settings are missing", "problem", lack.What, "fix", lack.Fix)
 		}
 	}
@@ -103,7 +103,7 @@ func (h Home) MissingProviders(ctx context.Context, store eventstore.Store) ([]M
 	if sender != nil {
 		sms = sender.Kind
 	}
-	l, err := readLive(ctx, store, configured(rails, sms), h.legacyRails(), h.cursor(liveCursor))
+	l, err := readLive(ctx, store, rails, sms, h.legacyRails(), h.cursor(liveCursor))
 	if err != nil {
 		return nil, err
 	}
@@ -111,10 +111,10 @@ func (h Home) MissingProviders(ctx context.Context, store eventstore.Store) ([]M
 }
 
 // Sandbox reports what is only simulated for a merchant, or in the whole ledger ("").
-func (m *Node) Sandbox(merchant string) types.Sandbox {
-	m.live.mu.RLock()
-	defer m.live.mu.RUnlock()
-	known, awaited := &m.live.known, m.live.awaited
+func (l *liveState) Sandbox(merchant string) types.Sandbox {
+	l.mu.RLock()
+	defer l.mu.RUnlock()
+	known, awaited := &l.known, l.awaited
 	s := types.Sandbox{Payouts: types.SandboxAll, SMS: known.sms == "" && !awaited.sms}
 	switch {
 	case known.rail(merchant) != "" || awaited.rails.rail(merchant) != "":
@@ -128,9 +128,9 @@ func (m *Node) Sandbox(merchant string) types.Sandbox {
 // Simulated reports whether the whole ledger is a sandbox, after catching up with other nodes and
 // with the settings files. A settings file that cannot be read may name a provider.
 func (m *Node) Simulated(ctx context.Context) (bool, error) {
-	if err := m.live.refresh(ctx); err != nil {
+	if err := m.Live.refresh(ctx); err != nil {
 		return false, err
 	}
 	_, unreadable := m.CompareSettings()
-	return unreadable == nil && m.Sandbox(everybody) == types.Sandbox{Payouts: types.SandboxAll, SMS: true}, nil
+	return unreadable == nil && m.Live.Sandbox(everybody) == types.Sandbox{Payouts: types.SandboxAll, SMS: true}, nil
 }

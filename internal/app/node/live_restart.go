@@ -18,7 +18,6 @@ const (
 	settingsInterval = 2 * time.Second
 
 	codeRestart = "RESTART_NEEDED"
-	restartFix  = "restart amends serve"
 )
 
 // Unapplied is a provider whose settings file differs from what the service started with.
@@ -36,6 +35,8 @@ type settingsWatch struct {
 
 	mu        sync.Mutex // held during a comparison, so that an older one never overwrites a newer one
 	unapplied []Unapplied
+	rails     []connection.Connection
+	sms       bool
 }
 
 // watchSettings makes a service notice providers that are connected while it runs.
@@ -71,18 +72,18 @@ func (m *Node) CompareSettings() ([]Unapplied, error) {
 			all = append(all, u)
 		}
 	}
-	m.live.mu.Lock()
+
 	if railsErr == nil {
 		all = append(all, m.unappliedRails(rails)...)
-		m.live.awaited.rails = configured(rails, "")
+		w.rails = rails
 	}
 	if smsErr == nil {
-		m.live.awaited.sms = sender != nil
+		w.sms = sender != nil
 		if !reflect.DeepEqual(sender, m.smsSettings) {
 			all = append(all, unappliedSMS(m.smsSettings == nil))
 		}
 	}
-	m.live.mu.Unlock()
+	m.Live.Await(w.rails, w.sms)
 	for _, u := range all {
 		if !slices.ContainsFunc(w.unapplied, func(old Unapplied) bool { return old.What == u.What }) {
 			slog.Warn("provider settings are not applied", "problem", u.What, "fix", u.Fix)
@@ -101,11 +102,11 @@ func (w *settingsWatch) newRails() []Unapplied {
 
 func (m *Node) unappliedRails(now []connection.Connection) (all []Unapplied) {
 	for _, c := range now {
-		if m.Rail(c.Name) == nil {
-			all = append(all, Unapplied{Rail: &c, New: true, What: connectedLate("rail "+c.Name, "the sandbox does not pay"), Fix: restartFix})
+		if m.Connected.Rail(c.Name) == nil {
+			all = append(all, Unapplied{Rail: &c, New: true, What: connectedLate(c.Name), Fix: restartFix})
 		}
 	}
-	for _, l := range m.rails.all {
+	for _, l := range m.Connected.all {
 		if l.Kind != connection.Program && !slices.ContainsFunc(now, func(c connection.Connection) bool { return reflect.DeepEqual(c, l.Connection) }) {
 			all = append(all, Unapplied{Rail: &l.Connection, What: changedLate("rails/" + l.Name + ".yaml"), Fix: restartFix})
 		}
@@ -115,13 +116,9 @@ func (m *Node) unappliedRails(now []connection.Connection) (all []Unapplied) {
 
 func unappliedSMS(isNew bool) Unapplied {
 	if isNew {
-		return Unapplied{New: true, What: connectedLate("the SMS provider", "no code goes to the demo inbox"), Fix: restartFix}
+		return Unapplied{New: true, What: connectedLate(""), Fix: restartFix}
 	}
 	return Unapplied{What: changedLate("sms.yaml"), Fix: restartFix}
-}
-
-func connectedLate(provider, meanwhile string) string {
-	return provider + " was connected after the service started and is not in use yet; " + meanwhile + " in its place"
 }
 
 func changedLate(file string) string {

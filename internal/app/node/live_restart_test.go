@@ -19,7 +19,7 @@ func TestConnectedWhileServing(t *testing.T) {
 	bank := connectBank(t, h, "merchants: [m1]")
 	connectSMS(t, h)
 	s.Eventually(func() string { return "the service to notice the files" }, func() bool {
-		return s.Sandbox("m1") == types.Sandbox{Payouts: types.SandboxNone}
+		return s.Live.Sandbox("m1") == types.Sandbox{Payouts: types.SandboxNone}
 	})
 	refused := func() {
 		t.Helper()

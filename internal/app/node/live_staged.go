@@ -11,9 +11,9 @@ func (h Home) Staged() Home { return Home(h.Path("staged")) }
 
 // Stages reports whether a real provider that is connected now must wait in Home.Staged: the ledger
 // is a sandbox, and its log is one that going live can replace.
-func (m *Node) Stages(ctx context.Context) (bool, error) {
-	if err := m.live.refresh(ctx); err != nil {
+func (l *liveState) Stages(ctx context.Context) (bool, error) {
+	if err := l.refresh(ctx); err != nil {
 		return false, err
 	}
-	return !m.Store.Caps().Shared && m.Sandbox(everybody).Payouts == types.SandboxAll, nil
+	return !l.store.Caps().Shared && l.Sandbox(everybody).Payouts == types.SandboxAll, nil
 }

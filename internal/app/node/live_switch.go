@@ -29,19 +29,19 @@ const (
 	archiveDir   = "archive"
 )
 
-// LiveObstacle is why the ledger cannot go live now, as in types.GoingLive; "" if it can.
-func (m *Node) LiveObstacle(ctx context.Context, h Home) (string, error) {
-	if err := m.live.refresh(ctx); err != nil {
+// Obstacle is why the ledger cannot go live now, as in types.GoingLive; "" if it can.
+func (l *liveState) Obstacle(ctx context.Context, h Home, shared bool) (string, error) {
+	if err := l.refresh(ctx); err != nil {
 		return "", err
 	}
-	m.live.mu.RLock()
-	live := len(m.live.known.rails) > 0
-	m.live.mu.RUnlock()
-	_, local := m.Store.(*segment.Log)
+	l.mu.RLock()
+	live := len(l.known.rails) > 0
+	l.mu.RUnlock()
+	_, local := l.store.(*segment.Log)
 	switch {
 	case live:
 		return types.LiveAlready, nil
-	case !local || m.shared != nil:
+	case !local || shared:
 		return types.LiveCluster, nil
 	case exists(h.Path("logins")):
 		return types.LiveDemo, nil

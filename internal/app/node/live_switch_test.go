@@ -20,7 +20,7 @@ func TestGoLiveSurvivesCrashes(t *testing.T) {
 	s := open(t, tried, node.Options{Serves: true})
 	wantObstacle := func(s *served, h node.Home, want string) {
 		t.Helper()
-		if got, err := s.LiveObstacle(ctx, h); got != want || err != nil {
+		if got, err := s.Live.Obstacle(ctx, h, false); got != want || err != nil {
 			t.Errorf("obstacle %q, %v; want %q", got, err, want)
 		}
 	}
@@ -48,7 +48,7 @@ func TestGoLiveSurvivesCrashes(t *testing.T) {
 		left, err = h.GoLiveUntil(ctx, steps)
 		check(t, err)
 		live := open(t, h, node.Options{Serves: true})
-		wantObstacle(live, h, types.LiveAlready)
+		wantObstacle(live, h, false, types.LiveAlready)
 		check(t, live.Node.Ledger.ViewPayouts(ctx, "m1", nil, func(m *domain.Merchant) {
 			got := []any{m.Service, m.Exemption, m.Wallet, len(m.Payouts)}
 			if diff := cmp.Diff([]any{domain.ServiceIsOpen, ledgertest.CNY(100_00), domain.Wallet{}, 0}, got); diff != "" {

@@ -126,7 +126,7 @@ func (s *served) recorded(t *testing.T) int64 {
 
 func (s *served) wantSandbox(t *testing.T, merchant, payouts string, sms bool) {
 	t.Helper()
-	if got, want := s.Sandbox(merchant), (types.Sandbox{Payouts: payouts, SMS: sms}); got != want {
+	if got, want := s.Live.Sandbox(merchant), (types.Sandbox{Payouts: payouts, SMS: sms}); got != want {
 		t.Errorf("the sandbox of %q is %+v, want %+v", merchant, got, want)
 	}
 }
@@ -154,7 +154,7 @@ func TestLiveWithoutSettings(t *testing.T) {
 	if err != nil || len(missing) != 1 || missing[0].Rail != "http" || !slices.Equal(missing[0].Merchants, []string{"m1"}) {
 		t.Errorf("missing are %+v, %v", missing, err)
 	}
-	if s.DemoOnly() == nil {
+	if s.Live.DemoOnly() == nil {
 		t.Error("a backfill may run")
 	}
 	check(t, s.Node.Close())

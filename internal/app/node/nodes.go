@@ -172,16 +172,17 @@ func (m *Node) join(ctx context.Context, me members.Member) error {
 		if _, err := m.Store.Tail(ctx); err != nil {
 			return err
 		}
-		return m.live.refresh(ctx)
+		return m.Live.refresh(ctx)
 	}
 	standby := func() bool {
-		m.reportMissing()
+		m.Live.reportMissing()
 		return len(m.Missing()) > 0
 	}
 	m.Members, err = members.Join(ctx, members.Options{Board: board{m.shared}, Me: me, Log: slog.Default(), Fit: fit, Standby: standby})
 	if err != nil {
 		return fmt.Errorf("join the cluster: %w", err)
 	}
+	m.Level.Members = m.Members
 	m.Start("membership", m.Members.Run)
 	return nil
 }

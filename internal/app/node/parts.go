@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/amends-ledger/amends/backup"
 	"github.com/amends-ledger/amends/eventstore"
 )
 
@@ -29,11 +28,10 @@ type Part struct {
 	Private  bool   // doctor checks that only its owner can read it
 	Excluded string // why backups omit it, if its class is backed up
 
-	snapshot   func(w *backupWork, name string) ([]backup.Item, error) // nil: its files are copied
-	sqlite     *sqlitePart                                             // nil: it is not a SQLite database
-	beforeLog  bool                                                    // records progress, so a backup reads it before the log
-	preserved  bool                                                    // restore keeps an existing copy, which may be newer
-	positional bool                                                    // holds positions of one copy of the log
+	sqlite     *sqlitePart // nil: it is not a SQLite database
+	beforeLog  bool        // records progress, so a backup reads it before the log
+	preserved  bool        // restore keeps an existing copy, which may be newer
+	positional bool        // holds positions of one copy of the log
 
 	// Lost reports whether the ledger had the part and it is gone; nil if that cannot be known.
 	Lost     func(context.Context, eventstore.Store) (bool, error)

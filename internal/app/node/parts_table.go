@@ -18,6 +18,10 @@ const (
 	ChartFile = "accounts.yaml"
 	// CertificateCursors begins the names of the cursors that hold the certificate of serve.domain.
 	CertificateCursors = "tls-"
+	// seriesCursor stores the name of the backup series that the ledger writes.
+	seriesCursor = "backup"
+	// continuousBackupFile is lastBackupFile for the continuous backup.
+	continuousBackupFile = "continuous-backup.json"
 	// socketName is where amends serve listens for verbs on the same home.
 	socketName = "serve.sock"
 	// FrozenPrefix begins the names of copies that fsck reads while the ledger is served.
@@ -29,20 +33,20 @@ const (
 // TestDataDirectoryContract shows that the ledger rebuilds it.
 func (h Home) Parts() []Part {
 	const (
-		rel       = Home("") // whose paths are relative
+		rel       = Relative
 		passwords = "it may contain passwords"
 		rebuild   = "stop the service and delete the directory: it is rebuilt from the log"
 	)
 	return []Part{
-		{Name: rel.Log(), Class: SourceOfTruth, About: "the events", snapshot: (*backupWork).logFiles, Check: "log"},
+		{Name: rel.Log(), Class: SourceOfTruth, About: "the events", Check: "log"},
 		{
 			Name: "checkpoints/" + audit.LatestFile, Class: SourceOfTruth, About: "the newest signed checkpoint of the log",
-			snapshot: (*backupWork).latest, Check: "checkpoint",
+			Check: "checkpoint",
 			Reset: Reset{"checkpoints", "any earlier truncation of the log or loss of second factors goes undetected", h.resetCheckpoints},
 		},
-		{Name: "checkpoints/" + audit.PublicFile, Class: SourceOfTruth, About: "the public key of checkpoints", snapshot: (*backupWork).publicKey},
+		{Name: "checkpoints/" + audit.PublicFile, Class: SourceOfTruth, About: "the public key of checkpoints"},
 		{Name: "checkpoints/" + witness.File, Class: SourceOfTruth, About: "the newest checkpoint that witnesses cosigned", beforeLog: true, preserved: true},
-		{Name: rel.HadPath(), Class: SourceOfTruth, About: "which parts the ledger has had, to detect their loss", snapshot: (*backupWork).hadAndFactors, preserved: true},
+		{Name: rel.HadPath(), Class: SourceOfTruth, About: "which parts the ledger has had, to detect their loss", preserved: true},
 		{
 			Name: rel.Vault(), Class: SourceOfTruth, About: "personal data behind the log's pseudonyms, **unencrypted**", Private: true,
 			sqlite: vaultDatabase, Lost: h.lostVault, ErrLost: errVaultLost, Check: "vault",
@@ -78,7 +82,7 @@ func (h Home) Parts() []Part {
 		},
 		{
 			Name: rel.FactorsFile(), Class: SourceOfTruth, About: "owners' second factors, encrypted with `identity.json`", Private: true,
-			snapshot: withHad, preserved: true, Lost: h.LostFactors, ErrLost: totp.ErrLost, optional: true, Check: "factors",
+			preserved: true, Lost: h.LostFactors, ErrLost: totp.ErrLost, optional: true, Check: "factors",
 			Reset:  Reset{rel.FactorsFile(), "owners whose second factors were lost have none until they enrol again", h.resetFactors},
 			shared: true, migrate: (*migration).factors,
 		},

@@ -62,8 +62,8 @@ func (c *connected) paying(merchant string) rails.Rail {
 }
 
 // PayeeKinds lists the kinds of account that a merchant's rail pays; none if it pays any.
-func (m *Node) PayeeKinds(merchant string) []string {
-	if rail := m.rails.paying(merchant); rail != nil {
+func (c *connected) PayeeKinds(merchant string) []string {
+	if rail := c.paying(merchant); rail != nil {
 		if checker, ok := rails.As[rails.Checker](rail); ok {
 			return checker.Accounts()
 		}
@@ -78,9 +78,9 @@ func (m *Node) payable() func(context.Context, string, *domain.PayoutTerms) erro
 		if t.Claim == domain.ClaimAccount && len(m.offeredRails(merchant)) > 0 {
 			return nil // the account is checked when the customer supplies it
 		}
-		rail := m.rails.paying(merchant)
+		rail := m.Connected.paying(merchant)
 		if rail == nil {
-			if err := m.live.sandboxBarred(merchant); err != nil {
+			if err := m.Live.sandboxBarred(merchant); err != nil {
 				return &domain.Invalid{Field: "payee", Why: "can't be paid: " + err.Error()}
 			}
 			return m.payableInSandbox(ctx, merchant, t)

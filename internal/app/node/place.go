@@ -141,7 +141,7 @@ type Options struct {
 	Rail rails.Rail
 	SMS  sms.Sender
 
-	// BacksUp holds payments until StartBackup or NoBackup is called.
+	// BacksUp holds payments until StartBackup or Uploader.TurnOff is called.
 	BacksUp bool
 	// TakeOver names a series of the continuous backup whose writer this ledger replaces.
 	TakeOver string
@@ -208,7 +208,7 @@ func (h Home) Open(ctx context.Context, o Options) (*Node, error) {
 		Runner: runner,
 		Rail:   o.Rail, SMS: o.SMS,
 		Cursor: h.cursor, History: h.history(),
-		Backup: h.BackupState, BacksUp: o.BacksUp, TakeOver: o.TakeOver,
+		Backup: func() (BackupState, error) { return h.BackupState() }, BacksUp: o.BacksUp, TakeOver: o.TakeOver,
 		Clock: o.Clock, Confirmed: h.Confirmation,
 		NoRail: o.NoRail, Watch: o.Watch, Idle: o.Idle, Serves: o.Serves, ClaimURL: o.ClaimURL, SandboxClaimURL: o.SandboxClaimURL, PublicURL: o.PublicURL,
 	}

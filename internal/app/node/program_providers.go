@@ -35,12 +35,12 @@ func (c *connected) useProgramRail(rail rails.Rail) error {
 
 // checkNoSandboxMoney keeps a program's rail from paying out what was credited in the sandbox. It
 // reads the log only until a default rail is recorded.
-func (m *Node) checkNoSandboxMoney(ctx context.Context) error {
-	recorded := &m.live.recorded
+func (l *liveState) checkNoSandboxMoney(ctx context.Context) error {
+	recorded := &l.recorded
 	if recorded.rail(everybody) != "" {
 		return nil
 	}
-	return EachEvent(ctx, m.Store, everybody, func(merchant string, _ domain.Event, _ domain.Meta) error {
+	return EachEvent(ctx, l.store, everybody, func(merchant string, _ domain.Event, _ domain.Meta) error {
 		if recorded.rail(merchant) != "" {
 			return nil
 		}

@@ -17,9 +17,9 @@ import (
 // CertificateNotice leaves time to renew a certificate by hand.
 const CertificateNotice = 30 * 24 * time.Hour
 
-// RailCertificates lists the certificates that the rails depend on.
-func (m *Node) RailCertificates(now time.Time) (all []types.Certificate) {
-	for _, l := range m.rails.all {
+// Certificates lists the certificates that the rails depend on.
+func (c *connected) Certificates(now time.Time) (all []types.Certificate) {
+	for _, l := range c.all {
 		rail, ok := rails.As[interface{ CertificateExpiries() map[string]time.Time }](l.rail)
 		if !ok {
 			continue
@@ -38,7 +38,7 @@ func (m *Node) RailCertificates(now time.Time) (all []types.Certificate) {
 // Source: https://pay.weixin.qq.com/doc/v3/merchant/4013747667
 func (m *Node) ExcessLimits(ctx context.Context, h Home) (all []types.ExcessLimit, err error) {
 	connected, _ := connection.Read(h.Staged().Connections()) // the list of connections reports unreadable ones
-	for _, l := range m.rails.all {
+	for _, l := range m.Connected.all {
 		connected = append(connected, l.Connection)
 	}
 	for _, c := range connected {

@@ -68,8 +68,8 @@ func connect(folder string) (c connected, err error) {
 
 // ShareCalls lets workers make calls of the real rails that this process has no place for. It
 // returns the names of these rails.
-func (m *Node) ShareCalls(q workers.Queue) (names []string, err error) {
-	for _, l := range m.rails.all {
+func (c *connected) ShareCalls(q workers.Queue) (names []string, err error) {
+	for _, l := range c.all {
 		if shared, ok := l.rail.(*workers.Shared); ok {
 			names = append(names, l.Name)
 			err = errors.Join(err, shared.With(q))
@@ -109,7 +109,7 @@ func (u unconnected) Check(rails.Payment) error {
 // pay gives the dispatcher its rails: the demo rail, unless there is another one. It keeps
 // those that payouts may have gone to earlier.
 func (m *Node) pay(o *rails.Options, watch *telemetry.Telemetry) {
-	if len(m.rails.all) == 0 {
+	if len(m.Connected.all) == 0 {
 		return
 	}
 	seen := func(r rails.Rail) rails.Rail {
@@ -122,25 +122,25 @@ func (m *Node) pay(o *rails.Options, watch *telemetry.Telemetry) {
 		o.Payees = allPayees{payees{m.Vault}, m.Vault}
 	}
 	o.Own = map[string]rails.Rail{}
-	for merchant, rail := range m.rails.own {
+	for merchant, rail := range m.Connected.own {
 		o.Own[merchant] = seen(rail)
 	}
-	for _, l := range m.rails.all {
+	for _, l := range m.Connected.all {
 		if l.Closed || l.ClaimsOnly {
 			o.Others = append(o.Others, seen(l.rail))
 		}
 	}
-	if m.rails.new != nil {
+	if m.Connected.new != nil {
 		if o.Rail != nil {
 			o.Others = append(o.Others, seen(o.Rail))
 		}
-		o.Rail = m.rails.new
+		o.Rail = m.Connected.new
 	}
 }
 
 // Rail is a real rail by its name, nil if there is none: for what its provider tells.
-func (m *Node) Rail(name string) rails.Rail {
-	for _, l := range m.rails.all {
+func (c *connected) Rail(name string) rails.Rail {
+	for _, l := range c.all {
 		if l.Name == name {
 			return l.rail
 		}
@@ -154,7 +154,7 @@ func (m *Node) Troubles() map[string]string {
 	if m.demo != nil {
 		all[sandbox.Name] = "" // it never needs anybody
 	}
-	for _, l := range m.rails.all {
+	for _, l := range m.Connected.all {
 		all[l.Name] = ""
 		if missing, is := l.rail.(unconnected); is {
 			all[l.Name] = missing.trouble().Error()
@@ -164,7 +164,7 @@ func (m *Node) Troubles() map[string]string {
 			}
 		}
 	}
-	for _, lack := range m.live.missing() {
+	for _, lack := range m.Live.missing() {
 		if lack.Rail != "" {
 			all[lack.Rail] = unconnected{lack.Rail, lack}.trouble().Error()
 		}
@@ -188,7 +188,7 @@ func (m *Node) Rails(ctx context.Context, book bool) ([]types.Rail, error) {
 	var all []types.Rail
 	unapplied, _ := m.CompareSettings() // doctor reports a file that cannot be read
 	troubles := m.Troubles()
-	for _, l := range m.rails.all {
+	for _, l := range m.Connected.all {
 		_, missing := l.rail.(unconnected)
 		all = append(all, types.Rail{Rail: l.Name, Kind: l.Kind, OK: !missing, Merchants: l.Merchants, Closed: l.Closed, Trouble: troubles[l.Name]})
 	}
@@ -202,13 +202,13 @@ func (m *Node) Rails(ctx context.Context, book bool) ([]types.Rail, error) {
 			addTrouble(&all[index(c.Name)], u.trouble())
 		}
 	}
-	for _, lack := range m.live.missing() {
+	for _, lack := range m.Live.missing() {
 		if lack.Rail != "" && index(lack.Rail) < 0 {
 			all = append(all, types.Rail{Rail: lack.Rail, Merchants: lack.Merchants, Closed: true, Trouble: troubles[lack.Rail]})
 		}
 	}
 	if m.demo != nil {
-		all = append(all, types.Rail{Rail: sandbox.Name, OK: true, Closed: m.live.sandboxBarred(everybody) != nil})
+		all = append(all, types.Rail{Rail: sandbox.Name, OK: true, Closed: m.Live.sandboxBarred(everybody) != nil})
 	}
 	for i, r := range all {
 		unknown, err := unknownMerchants(ctx, m.Store, r.Rail, r.Merchants)
@@ -237,7 +237,7 @@ func (m *Node) Rails(ctx context.Context, book bool) ([]types.Rail, error) {
 		return all, nil
 	}
 	var err error
-	all[index(sandbox.Name)].Book, err = m.demoBook(ctx)
+	all[index(sandbox.Name)].Book, err = demoBook(ctx, m.demo)
 	return all, err
 }
 
@@ -260,8 +260,8 @@ func pays(r types.Rail) int {
 }
 
 // demoBook is what the demo rail paid, by currency.
-func (m *Node) demoBook(ctx context.Context) (book []types.RailTotal, err error) {
-	totals, err := m.demo.Totals(ctx)
+func demoBook(ctx context.Context, demo demoRail) (book []types.RailTotal, err error) {
+	totals, err := demo.Totals(ctx)
 	for currency, t := range totals {
 		paid := types.Sum{Amount: domain.Money{Minor: t.Minor, Currency: currency}.Amount(), Currency: string(currency)}
 		book = append(book, types.RailTotal{Payments: t.Payments, Paid: paid})
@@ -274,7 +274,7 @@ func (m *Node) demoBook(ctx context.Context) (book []types.RailTotal, err error)
 // confirmed it.
 func (m *Node) CancelAtRail(ctx context.Context, no string) error {
 	var all []rails.Rail
-	for _, l := range m.rails.all {
+	for _, l := range m.Connected.all {
 		all = append(all, l.rail)
 	}
 	if m.demo != nil {
@@ -301,8 +301,8 @@ func (m *Node) CancelAtRail(ctx context.Context, no string) error {
 
 // DemoOnly is an error on a ledger that has or had a real rail or SMS provider: history must
 // neither be paid nor texted again.
-func (m *Node) DemoOnly() error {
-	if m.Sandbox(everybody) == (types.Sandbox{Payouts: types.SandboxAll, SMS: true}) {
+func (l *liveState) DemoOnly() error {
+	if l.Sandbox(everybody) == (types.Sandbox{Payouts: types.SandboxAll, SMS: true}) {
 		return nil
 	}
 	return &problem.Problem{

@@ -85,9 +85,9 @@ func registered(ctx context.Context, store eventstore.Store, merchant string) (b
 }
 
 // CheckMerchants reports the first id that is no registered merchant's.
-func (m *Node) CheckMerchants(ctx context.Context, ids []string) error {
+func CheckMerchants(ctx context.Context, store eventstore.Store, ids []string) error {
 	for _, id := range ids {
-		if known, err := registered(ctx, m.Store, id); err != nil || !known {
+		if known, err := registered(ctx, store, id); err != nil || !known {
 			return cmp.Or(err, fmt.Errorf("no merchant has the id %q", id))
 		}
 	}
@@ -96,12 +96,12 @@ func (m *Node) CheckMerchants(ctx context.Context, ids []string) error {
 
 // CheckTakeover reports why a real rail must not start to pay for some merchants, or without any
 // for all: the sandbox pays one of them today, and its wallet has held the sandbox's money.
-func (m *Node) CheckTakeover(ctx context.Context, merchants []string) error {
-	if err := m.live.refresh(ctx); err != nil || m.Sandbox(everybody).Payouts == types.SandboxNone {
+func (l *liveState) CheckTakeover(ctx context.Context, merchants []string) error {
+	if err := l.refresh(ctx); err != nil || l.Sandbox(everybody).Payouts == types.SandboxNone {
 		return err
 	}
-	return EachEvent(ctx, m.Store, "", func(merchant string, _ domain.Event, _ domain.Meta) error {
-		if len(merchants) > 0 && !slices.Contains(merchants, merchant) || m.Sandbox(merchant).Payouts == types.SandboxNone {
+	return EachEvent(ctx, l.store, "", func(merchant string, _ domain.Event, _ domain.Meta) error {
+		if len(merchants) > 0 && !slices.Contains(merchants, merchant) || l.Sandbox(merchant).Payouts == types.SandboxNone {
 			return nil
 		}
 		return fmt.Errorf("merchant %s was credited in the sandbox, and a real rail must not pay with that money: connect the rail for other merchants, or use a new ledger", merchant)

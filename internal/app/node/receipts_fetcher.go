@@ -15,12 +15,12 @@ import (
 func (m *Node) Receipts(h Home) *receipts.Fetcher {
 	m.receiptsOnce.Do(func() {
 		m.receipts = &receipts.Fetcher{
-			Ledger: m.Ledger, Store: m.Store, Views: m.DB, Runner: m.Runner, Files: m.Attachments, Payee: m.paidAccount,
+			Ledger: m.Ledger, Store: m.Store, Views: m.DB, Runner: m.Runner, Files: m.Attachments, Payee: allPayees{all: m.Vault}.paidAccount,
 			Rail: func(name string) rails.Rail {
 				if name == sandbox.Name && m.demo != nil {
 					return m.demo
 				}
-				return m.Rail(name)
+				return m.Connected.Rail(name)
 			},
 			Statements: func(ctx context.Context) (archive.Store, error) {
 				return archive.Dir(h.StatementFiles()).Encrypted(m.StatementKey), m.SyncFiles(ctx)
@@ -31,13 +31,13 @@ func (m *Node) Receipts(h Home) *receipts.Fetcher {
 }
 
 // paidAccount is the account that a payout went to, and whether it or the customer was erased.
-func (m *Node) paidAccount(ctx context.Context, r *records.Record) (account rails.Account, erased bool, err error) {
+func (p allPayees) paidAccount(ctx context.Context, r *records.Record) (account rails.Account, erased bool, err error) {
 	for _, pseudonym := range []string{r.Customer, r.Payee} { // without a payee, the customer is the account
 		if pseudonym == "" {
 			continue
 		}
 		var wrong error
-		if account, wrong, err = (payees{m.Vault.At(r.Merchant)}).read(ctx, pseudonym); err != nil || errors.Is(wrong, rails.ErrForgotten) {
+		if account, wrong, err = (payees{p.all.At(r.Merchant)}).read(ctx, pseudonym); err != nil || errors.Is(wrong, rails.ErrForgotten) {
 			return rails.Account{}, err == nil, err
 		}
 	}

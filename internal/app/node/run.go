@@ -1,5 +1,5 @@
-// Package node is one ledger at work: its parts, how they start and end, and the folder that
-// they keep their things in. The service, the verbs and the simulation all start this one.
+// Package node opens, starts and closes the components of a ledger. The service, the commands and
+// the simulation all run one.
 package node
 
 import (
@@ -19,6 +19,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/claims"
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/funds"
+	"github.com/amends-ledger/amends/internal/app/level"
 	"github.com/amends-ledger/amends/internal/app/members"
 	"github.com/amends-ledger/amends/internal/app/receipts"
 	"github.com/amends-ledger/amends/internal/clock"
@@ -58,12 +59,12 @@ type Node struct {
 	Payer        *rails.Dispatcher // nil: nothing is paid
 	Bank         *sandbox.Bank     // nil: nobody has one, or all nodes the same
 	demo         demoRail          // whichever it is
-	rails        connected
-	live         *liveState
+	Connected    connected
+	Live         *liveState
 	guard        *historyGuard
-	backup       backupGate
+	BackupGate   *backupGate
 	settings     ledgerSettings
-	level        levelState
+	Level        level.Gate
 	watch        settingsWatch
 	DB           *projections.DB
 	Runner       *projections.Runner
@@ -84,8 +85,7 @@ type Node struct {
 	receipts     *receipts.Fetcher
 	receiptsOnce sync.Once
 
-	backlog  backlog
-	reported sync.Map // the missing providers that were logged
+	backlog backlog
 
 	Closing Closers
 	failed  chan struct{} // closed when a part has ended by itself
@@ -156,10 +156,10 @@ func OpenAt(ctx context.Context, p Place) (_ *Node, err error) {
 	if m.texter, m.smsSettings, err = texter(p.Texting); err != nil {
 		return nil, err
 	}
-	if m.rails, err = connect(p.Rails); err != nil {
+	if m.Connected, err = connect(p.Rails); err != nil {
 		return nil, err
 	}
-	if err := errors.Join(m.rails.useProgramRail(p.Rail), m.useProgramSender(p.SMS)); err != nil {
+	if err := errors.Join(m.Connected.useProgramRail(p.Rail), m.useProgramSender(p.SMS)); err != nil {
 		return nil, err
 	}
 	if p.Checkpoints != nil {
@@ -170,10 +170,7 @@ func OpenAt(ctx context.Context, p Place) (_ *Node, err error) {
 			m.Closing.Add("checkpoints", m.Checkpoints.Close) // behind everybody who writes
 		}
 	}
-	if err := m.openHistory(ctx, p); err != nil {
-		return nil, err
-	}
-	if err := m.openBackupGate(ctx, p); err != nil {
+	if err := m.openGuards(ctx, p); err != nil {
 		return nil, err
 	}
 	codes := p.Codes
@@ -221,7 +218,7 @@ func OpenAt(ctx context.Context, p Place) (_ *Node, err error) {
 		m.Start("checkpoint signer", m.Checkpoints.Run)
 	}
 	if !p.Idle {
-		m.backup.update(func() {}) // stops a replaced server, now that opening has written what it must
+		m.BackupGate.Enforce() // stops a replaced server, now that opening has written what it must
 		if err := m.announceRecovery(ctx, p.Serves); err != nil {
 			return nil, err
 		}
@@ -250,19 +247,19 @@ func (m *Node) dispatch(p Place, codes *sms.Codes) {
 	texts := sms.Options{
 		Ledger: m.Ledger, Store: m.Store, Keeper: p.Cursor("sms"), Mine: m.Mine(), Sender: m.inbox, Codes: codes, Log: slog.Default(),
 	}
-	pays := rails.Options{Ledger: m.Ledger, Later: m.guardSubmit, Claimed: m.claimedRail, Store: m.Store, Keeper: p.Cursor("rails"), Mine: m.Mine(), Log: slog.Default()}
+	pays := rails.Options{Ledger: m.Ledger, Later: m.Live.GuardSubmit(m.Ledger, m.BackupGate.held, m.Members != nil), Claimed: m.claimedRail, Store: m.Store, Keeper: p.Cursor("rails"), Mine: m.Mine(), Log: slog.Default()}
 	if m.texter != nil {
 		texts.Sender = m.texter
 		_, texts.CountAll = m.texter.(sms.Listener)
 	}
-	texts.Sender = guardedSender{texts.Sender, m}
+	texts.Sender = guardedSender{Sender: texts.Sender, State: m.Live, Ledger: m.Ledger, CheckLog: m.guard.checkLog}
 	if m.Vault != nil {
 		texts.Phones = m.Vault
 	}
 	if m.demo != nil {
-		pays.Rail = guardedSandbox{m.demo, m.live}
+		pays.Rail = guardedSandbox{Rail: m.demo, State: m.Live}
 	}
-	pays.BeforePay = m.backup.await
+	pays.BeforePay = m.BackupGate.await
 	m.pay(&pays, p.Watch)
 	if p.Watch != nil {
 		texts.Sender, texts.Wrap = p.Watch.Sender(texts.Sender), p.Watch.Work("sms")
@@ -313,7 +310,7 @@ func (m *Node) openLedger(ctx context.Context, p Place, fingerprint []byte, code
 		}
 	}
 	if p.Leveled {
-		m.level.clock, o.Permit = p.Clock, m.permit
+		m.Level.Clock, m.Level.Store, m.Level.Keys, o.Permit = p.Clock, o.Store, keys, m.Level.Permit
 	}
 	if p.Watch != nil {
 		o.Observer = p.Watch
@@ -321,6 +318,7 @@ func (m *Node) openLedger(ctx context.Context, p Place, fingerprint []byte, code
 	if m.Ledger, err = ledger.Open(ctx, tuned(o, p.Tune.Ledger)); err != nil {
 		return err
 	}
+	m.Level.Ledger = m.Ledger
 	m.Closing.Add("ledger", m.Ledger.Close)
 	m.Past = ledger.NewPast(m.Store, p.Snaps.FS, filepath.Join(filepath.Dir(p.Snaps.Dir), "past"))
 	m.Past.Follow(m.Ledger)

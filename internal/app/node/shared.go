@@ -72,25 +72,25 @@ func (h Home) readShared() (sharedNote, error) {
 // sharedAt is the address of the database that has what nodes share; "" if the folder has it.
 // That begins when the log is on servers and the views are in a database. A folder that was
 // restored has its log, and no vault.
-func (h Home) sharedAt(o Options, logIsEmpty bool) (string, error) {
+func (h Home) sharedAt(store Engine, views string, idle, logIsEmpty bool) (string, error) {
 	note, err := h.readShared()
-	if err != nil || o.Views == "" {
+	if err != nil || views == "" {
 		return note.Database, err
 	}
 	if note.Database != "" {
-		return o.Views, nil // which may have another password by now, or have moved
+		return views, nil // which may have another password by now, or have moved
 	}
-	is, _, err := h.engine(o.Store)
+	is, _, err := h.engine(store)
 	if err != nil {
 		return "", err
 	}
-	if is.Address != "" && !o.Idle {
-		return o.Views, nil
+	if is.Address != "" && !idle {
+		return views, nil
 	}
 	if shares, err := h.Shares(); err != nil || !shares || logIsEmpty {
 		return "", err
 	}
-	return o.Views, nil
+	return views, nil
 }
 
 // OpenShared opens the database that has what the ledger's nodes share; nil if the folder has
@@ -113,7 +113,7 @@ func (h Home) OpenShared(ctx context.Context, views string) (*pgsql.Shared, erro
 	if err != nil {
 		return nil, err
 	}
-	if err := h.sameEpoch(ctx, db); err != nil {
+	if err := sameEpoch(ctx, h.history(), db); err != nil {
 		return nil, errors.Join(err, db.Close())
 	}
 	return db, nil
@@ -125,7 +125,7 @@ func (m *Node) Shared() *pgsql.Shared { return m.shared }
 // openVault opens the vault of a node, and the database that it is in; nil: in the folder. Who
 // closes the vault closes the database.
 func (h Home) openVault(ctx context.Context, o Options, log Log, key []byte, logIsEmpty bool) (*vault.Vault, *pgsql.Shared, error) {
-	address, err := h.sharedAt(o, logIsEmpty)
+	address, err := h.sharedAt(o.Store, o.Views, o.Idle, logIsEmpty)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -64,7 +64,7 @@ func TestEmptyNodeTakesOver(t *testing.T) {
 	a.shops("m1")
 	a.shopWithCodes(t, "coded")
 	madeAt := time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC)
-	_, err := a.BackUp(t.Context(), c.first, t.TempDir(), node.BackupOptions{Now: madeAt})
+	_, err := a.Backups(c.first).BackUp(t.Context(), t.TempDir(), node.BackupOptions{Now: madeAt})
 	check(t, err, a.Node.Close())
 
 	h := c.emptyHome()

@@ -165,7 +165,7 @@ func TestHandOver(t *testing.T) {
 	// So has a copy of the folder, as a backup is one, where the log is in files again.
 	var copied Home
 	h.with(t, servers, func(m *Node) {
-		name, err := m.FreezeWithin(t.Context(), h, false)
+		name, err := m.Backups(h).FreezeWithin(t.Context(), false)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -19,7 +19,7 @@ func (m *Node) findUnresolved(noticesFolder string) {
 			slog.Error("cluster: cannot resolve a secret; this node takes no work", "of", what, "error", err, "fix", SecretsFix)
 		}
 	}
-	for _, l := range m.rails.all {
+	for _, l := range m.Connected.all {
 		check("rail "+l.Name, &l.Connection)
 	}
 	if m.smsSettings != nil {

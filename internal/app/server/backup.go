@@ -56,7 +56,7 @@ func (o *Options) continuousBackup(ctx context.Context, m *node.Node, h node.Hom
 		return err
 	}
 	if to == nil {
-		return m.NoBackup(ctx, h)
+		return m.Uploader(h).TurnOff(ctx)
 	}
 	address := o.Config.Text("backup.to")
 	if address != "" && !bucket.IsURL(address) {

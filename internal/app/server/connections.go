@@ -47,7 +47,7 @@ func (s *connector) target(ctx context.Context, g connection.Group) (node.Home, 
 	if g.Name == connection.Notices || g.Name == connection.Claims || g.Name == connection.Shops {
 		return s.Home, nil
 	}
-	if staged, err := s.Stages(ctx); err != nil || staged {
+	if staged, err := s.Live.Stages(ctx); err != nil || staged {
 		return s.Home.Staged(), err
 	}
 	return s.Home, nil
@@ -156,7 +156,7 @@ func (s *connector) Save(ctx context.Context, in types.ConnectionSave, lang expl
 	if slices.ContainsFunc(out.Findings, func(f types.RailTrial) bool { return !f.OK }) {
 		return out, nil
 	}
-	if err := s.RequireLevel(ctx, "connecting a provider in the console"); err != nil { // older nodes cannot decrypt its secrets
+	if err := s.Level.Require(ctx, "connecting a provider in the console"); err != nil { // older nodes cannot decrypt its secrets
 		return out, err
 	}
 	if err := record(c.Kind + "/" + c.Name); err != nil {
@@ -193,7 +193,7 @@ func (s *connector) enter(ctx context.Context, c *connection.Connection, in *typ
 	if err := c.Enter(entry, old); err != nil {
 		return err
 	}
-	if err := s.CheckMerchants(ctx, c.Merchants); err != nil && !c.Closed {
+	if err := node.CheckMerchants(ctx, s.Store, c.Merchants); err != nil && !c.Closed {
 		return err
 	}
 	switch g.Name {
@@ -201,7 +201,7 @@ func (s *connector) enter(ctx context.Context, c *connection.Connection, in *typ
 		if err := c.CheckBeside(others, old != nil && !s.isStaged(old)); err != nil || s.isStaged(c) {
 			return err
 		}
-		return s.CheckTakeover(ctx, c.Merchants)
+		return s.Live.CheckTakeover(ctx, c.Merchants)
 	case connection.Shops:
 		return c.CheckShopBeside(others)
 	case connection.Backup:
@@ -235,7 +235,7 @@ func (s *connector) Remove(ctx context.Context, kind, name string, record func(s
 // recoveryKey is the secrets of the ledger that a bucket connected now will hold.
 func (s *connector) recoveryKey(ctx context.Context) (node.Secrets, error) {
 	secrets, err := s.Home.ReadSecrets()
-	staged, unknown := s.Stages(ctx)
+	staged, unknown := s.Live.Stages(ctx)
 	if err := errors.Join(err, unknown); err != nil || !staged || s.config.Text("backup.to") != "" {
 		return secrets, err
 	}

@@ -300,7 +300,7 @@ func TestConnectOnCluster(t *testing.T) {
 	a.submit("http", "credited in the sandbox", bank...)
 	a.submit("http", "no merchant has the id", append(bank, "merchants", "nwe")...)
 	a.submit("http", connected, append(bank, "merchants", "new")...)
-	poll.Until(t, "the other node has the rail", func() bool { return b.service.Load().Rail("http") != nil })
+	poll.Until(t, "the other node has the rail", func() bool { return b.service.Load().Connected.Rail("http") != nil })
 	if trouble := b.service.Load().Troubles()["http"]; trouble != "" {
 		t.Errorf("the other node cannot use the rail: %s", trouble)
 	}

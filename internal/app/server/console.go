@@ -15,7 +15,7 @@ func (s *Service) WithConsole(api http.Handler, logins []config.Login, demo *con
 		if len(recoveryConditions(s.Node)) > 0 {
 			return "recovering"
 		}
-		return s.BackupState().Alert()
+		return s.BackupGate.State().Alert()
 	}
 	for _, l := range logins {
 		o.Providers = append(o.Providers, console.Provider{

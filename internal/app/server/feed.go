@@ -87,7 +87,7 @@ func (o *Options) share(s *Service, connect func(...nats.Option) (*nats.Conn, er
 	queue, err := workers.OverNATS(conn, slog.Default())
 	if err == nil {
 		var rails []string
-		if rails, err = s.ShareCalls(queue); len(rails) > 0 {
+		if rails, err = s.Connected.ShareCalls(queue); len(rails) > 0 {
 			go queue.Keep(rails) // until the connection is closed
 		}
 	}

@@ -39,7 +39,7 @@ func (s *Service) allCertificates(now time.Time) (all []types.Certificate) {
 		one.Expiring = c.NotAfter.Sub(now) < node.CertificateNotice && (!c.Renews || c.Err != nil)
 		all = append(all, one)
 	}
-	return append(all, s.RailCertificates(now)...)
+	return append(all, s.Connected.Certificates(now)...)
 }
 
 // expiringCertificates has a new subject in the last week and after the expiry, so each is reported.

@@ -13,7 +13,7 @@ func (s *connector) goingLive(ctx context.Context) (status types.GoingLive, err 
 	if failure := s.host.liveFailure.Load(); failure != nil {
 		status.Failure = *failure
 	}
-	status.Obstacle, err = s.LiveObstacle(ctx, s.Home)
+	status.Obstacle, err = s.Live.Obstacle(ctx, s.Home, s.Shared() != nil)
 	if status.Obstacle == "" {
 		// An address holds one ledger, and the live ledger is a new one.
 		if _, absent := os.Stat(s.Home.Path(node.BucketFile)); absent == nil || s.config.Text("backup.to") != "" {

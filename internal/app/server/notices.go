@@ -99,7 +99,7 @@ func (s conditionSource) ledgerWide() ([]notices.Condition, error) {
 		return nil, err
 	}
 	short, err := shortfalls(s.node.Funds(s.home))
-	if state := s.node.BackupState(); state.Alert() != "" {
+	if state := s.node.BackupGate.State(); state.Alert() != "" {
 		missing = append(missing, notices.Condition{Kind: notices.Backup, Subject: state.Alert(), Detail: state.Problem()})
 	}
 	for stream, since := range s.damaged() {

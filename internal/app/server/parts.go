@@ -146,7 +146,7 @@ func (o *Options) assemble(ctx context.Context, s *Service, p *parts) (http.Hand
 	parts.Upkeep.Connections = &connector{Service: s, config: o.Config}
 	parts.Upkeep.Health = func(ctx context.Context) (types.Health, error) { return s.health(ctx, o.Version, wall.Now()) }
 	parts.Upkeep.Copy = func(ctx context.Context, views bool) (string, error) {
-		name, err := m.FreezeWithin(ctx, h, views && o.Open.Views == "")
+		name, err := m.Backups(h).FreezeWithin(ctx, views && o.Open.Views == "")
 		return name, problem.Saying(err)
 	}
 	parts.Upkeep.Backfill = func(ctx context.Context, plan types.Backfill, told func(done, of int)) (json.RawMessage, error) {
@@ -193,7 +193,7 @@ func openCluster(ctx context.Context, m *node.Node, h node.Home) (*api.Cluster, 
 // partsOf are the parts of a node that its API works with, wherever it is.
 func partsOf(m *node.Node, h node.Home, wall clock.Clock) api.Options {
 	o := api.Options{
-		Ledger: m.Ledger, Past: m.Past, Store: m.Store, Index: m.Index, Views: m.DB, Runner: m.Runner, Vault: m.Vault, Rails: m.Rails, Rail: m.Rail, Texted: m.Texted, Sandbox: m.Sandbox,
+		Ledger: m.Ledger, Past: m.Past, Store: m.Store, Index: m.Index, Views: m.DB, Runner: m.Runner, Vault: m.Vault, Rails: m.Rails, Rail: m.Connected.Rail, Texted: m.Texted, Sandbox: m.Live.Sandbox,
 		Exports: filepath.Join(string(h), "exports"), Jumped: m.Clock, Clock: wall, Checkpoints: signedBy(m), Agreements: agreement.New(os.DirFS(filepath.Join(string(h), "agreements"))),
 	}
 	o.StatementFiles, o.StatementKey, o.SyncFiles = h.StatementFiles(), m.StatementKey, m.SyncFiles
@@ -207,11 +207,11 @@ func partsOf(m *node.Node, h node.Home, wall clock.Clock) api.Options {
 	if texts, ok := m.Texts(); ok {
 		o.Texts = texts
 	}
-	o.Simulated, o.PayeeKinds = m.Simulated, m.PayeeKinds
+	o.Simulated, o.PayeeKinds = m.Simulated, m.Connected.PayeeKinds
 	o.Upkeep = api.Upkeep{CancelAtRail: m.CancelAtRail, Messaging: messaging{m, h}}
 	o.Upkeep.TryRails = func(ctx context.Context, rail string) ([]types.RailTrial, error) { return m.TryRails(ctx, h, rail) }
 	o.Upkeep.Funds, o.Upkeep.CheckFunds = m.Funds(h).Last, m.Funds(h).Check
-	o.Upkeep.SameAccount = h.SameAccount
+	o.Upkeep.SameAccount = func(rail string) []string { return h.SameAccount(rail) }
 	if m.Bank != nil {
 		o.Upkeep.DemoRail = node.DemoRail{Bank: m.Bank}
 	} else if shared, ok := m.SharedDemoRail(); ok {

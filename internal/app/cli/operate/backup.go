@@ -80,5 +80,5 @@ func (a *App) makeSet(ctx context.Context, h node.Home, dest string, o node.Back
 	defer func() { err = errors.Join(err, m.Close()) }()
 	ctx, unbind := m.Bound(ctx)
 	defer unbind()
-	return m.BackUp(ctx, h, dest, o)
+	return m.Backups(h).BackUp(ctx, dest, o)
 }

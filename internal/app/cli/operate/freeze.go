@@ -34,7 +34,7 @@ func (a *App) fetched(ctx context.Context, h node.Home) (still node.Home, err er
 	defer func() { err = errors.Join(err, m.Close()) }()
 	ctx, unbind := m.Bound(ctx)
 	defer unbind()
-	name, err := m.FreezeWithin(ctx, h, false)
+	name, err := m.Backups(h).FreezeWithin(ctx, false)
 	return node.Home(filepath.Join(string(h), name)), err
 }
 

@@ -41,7 +41,7 @@ func (a *App) historyAccept() *cobra.Command {
 				return err
 			}
 			done, err := node.InTurn(ctx, func(ctx context.Context) (node.Accepted, error) {
-				return h.AcceptHistory(ctx, node.Options{Store: a.Engine(), Views: a.Views}, a.Now())
+				return h.AcceptHistory(ctx, node.AcceptOptions{Store: a.Engine(), Views: a.Views, Now: a.Now()})
 			})
 			switch {
 			case err != nil:
