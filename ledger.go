@@ -13,7 +13,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/internal/app/config"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/server"
 	"github.com/amends-ledger/amends/internal/inprocess"
 	"github.com/amends-ledger/amends/rails"
@@ -58,8 +58,8 @@ func Open(ctx context.Context, dir string, o Options) (*Ledger, error) {
 	if dir == "" {
 		return nil, errors.New("open ledger: the data directory is required")
 	}
-	home := node.Home(dir)
-	settings, err := config.Embedded(home.Path(node.SettingsFile), o.Settings)
+	home := datadir.Home(dir)
+	settings, err := config.Embedded(home.Path(datadir.SettingsFile), o.Settings)
 	if err != nil {
 		return nil, err
 	}

@@ -23,7 +23,7 @@ import (
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/internal/app/checkup"
-	app "github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	messages "github.com/amends-ledger/amends/internal/format/texts"
 	"github.com/amends-ledger/amends/internal/storage/logindex"
@@ -102,7 +102,7 @@ func (w *agedWorld) addParts(o *Options) {
 	bank, err := sandbox.OpenMemory()
 	w.check(err)
 	w.t.Cleanup(func() { w.check(bank.Close()) })
-	o.Checkpoints, o.Upkeep.DemoRail = w.signer, app.DemoRail{Bank: bank}
+	o.Checkpoints, o.Upkeep.DemoRail = w.signer, node.DemoRail{Bank: bank}
 	o.Index = logindex.New(o.Store, &follow.Memory{}, eventtypes.Rare())
 	o.Rails = func(context.Context, bool) ([]types.Rail, error) { return nil, nil }
 }
@@ -229,11 +229,11 @@ var growthJobs = map[string]func(w *agedWorld) func(){
 		return start
 	},
 	"doctor": func(w *agedWorld) func() {
-		ctx, home, fs := w.t.Context(), app.Home(w.t.TempDir()), vfs.NewMem()
-		n, err := app.OpenAt(ctx, app.Place{
+		ctx, home, fs := w.t.Context(), datadir.Home(w.t.TempDir()), vfs.NewMem()
+		n, err := node.OpenAt(ctx, node.Place{
 			Idle: true, Keys: keyindex.Options{Dir: "/keys", FS: fs}, Snaps: snapshot.Options{Dir: "/snapshots", FS: fs},
-			Store:   func(context.Context) (app.Log, error) { return borrowedLog{w.meter}, nil },
-			Secrets: func(bool) (app.Secrets, error) { return home.LoadSecrets(true) },
+			Store:   func(context.Context) (datadir.Log, error) { return borrowedLog{w.meter}, nil },
+			Secrets: func(bool) (datadir.Secrets, error) { return home.LoadSecrets(true) },
 			Views: func() (*projections.DB, error) {
 				return projections.OpenMemory(projections.Options{Query: w.meter.query})
 			},

@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/app/backups"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/internal/storage/bucket/s3test"
@@ -35,22 +37,22 @@ func BenchmarkBackupBytes(b *testing.B) {
 // backupBytes includes the merging of small objects.
 func backupBytes(b *testing.B, size int) float64 {
 	const points, perPoint, fillBatch = 64, 20, 500
-	ctx, h, server := b.Context(), node.Home(filepath.Join(b.TempDir(), "home")), s3test.New(b)
+	ctx, h, server := b.Context(), datadir.Home(filepath.Join(b.TempDir(), "home")), s3test.New(b)
 	check := func(err error) {
 		b.Helper()
 		if err != nil {
 			b.Fatal(err)
 		}
 	}
-	m, err := h.Open(ctx, node.Options{Pours: true})
+	m, err := node.Open(ctx, h, node.Options{Pours: true})
 	check(err)
 	defer m.Close()
 	check(prepare(ctx, m.Ledger, 1, true))
 	table, err := m.OpenOrders(ctx, h)
 	check(err)
-	to, err := node.OpenBucket(server.Address("bench"))
+	to, err := backups.OpenBucket(server.Address("bench"))
 	check(err)
-	shipper, err := m.Uploader(h).NewShipper(ctx, node.ContinuousBackup{To: to, Keep: time.Hour, Now: time.Now})
+	shipper, err := m.Uploader(h).NewShipper(ctx, backups.Continuous{To: to, Keep: time.Hour, Now: time.Now})
 	check(err)
 	defer shipper.Close()
 	paid := 0

@@ -18,6 +18,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/identity"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/clock"
 )
@@ -47,8 +48,8 @@ type Service struct {
 
 // prepare makes the ledger, before anybody serves it.
 func (s *Service) prepare(ctx context.Context, wallets int) (err error) {
-	h := node.Home(s.Home)
-	m, err := h.Open(ctx, node.Options{})
+	h := datadir.Home(s.Home)
+	m, err := node.Open(ctx, h, node.Options{})
 	if err != nil {
 		return err
 	}

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/internal/app/config"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/server"
 )
 
@@ -55,7 +55,7 @@ func serveInProcess(b *testing.B, merchants int) (*Service, func()) {
 	listens, ended := make(chan string, 1), make(chan error, 1)
 	go func() {
 		ended <- server.Run(ctx, server.Options{
-			Home: node.Home(s.Home), Config: conf, Listen: "127.0.0.1:0", Out: io.Discard, Log: io.Discard,
+			Home: datadir.Home(s.Home), Config: conf, Listen: "127.0.0.1:0", Out: io.Discard, Log: io.Discard,
 			Tell: func(_ context.Context, s *server.Service) error {
 				listens <- s.Address
 				return nil

@@ -17,8 +17,11 @@ import (
 	"github.com/amends-ledger/amends/audit"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/app/config"
+	"github.com/amends-ledger/amends/internal/app/datadir"
+	"github.com/amends-ledger/amends/internal/app/live"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/app/rollback"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/vault"
@@ -39,11 +42,11 @@ type Options struct {
 }
 
 // Closed looks at a ledger that nobody serves. What can't be opened is a finding.
-func Closed(ctx context.Context, h node.Home, o Options) []types.Checked {
+func Closed(ctx context.Context, h datadir.Home, o Options) []types.Checked {
 	return Whole(h, o.closed(ctx, h))
 }
 
-func (o *Options) closed(ctx context.Context, h node.Home) (found types.Checkup) {
+func (o *Options) closed(ctx context.Context, h datadir.Home) (found types.Checkup) {
 	store, err := h.OpenLog(ctx)
 	if errors.Is(err, fs.ErrNotExist) {
 		err = h.None("")
@@ -69,17 +72,17 @@ func (o *Options) closed(ctx context.Context, h node.Home) (found types.Checkup)
 	add(parts(ctx, h, o.Views, h.Index(store))...)
 	add(missingStatements(h, nil)...)
 	add(policies(ctx, store)...)
-	if missing, err := h.MissingProviders(ctx, store); err != nil {
+	if missing, err := live.MissingProviders(ctx, h, store); err != nil {
 		add(wrong(node.ProvidersCheck, err))
 	} else {
 		add(providers(missing)...)
 		add(unknownMerchants(ctx, h, store)...)
-		add(fundsResults(h.LastFundsCheck())...)
+		add(fundsResults(node.LastFundsCheck(h))...)
 	}
 	var whole types.Checked
 	whole, found.Events = signed(ctx, h, store)
 	add(whole)
-	if err := h.CheckHistory(ctx, store, o.Views); err != nil {
+	if err := rollback.Check(ctx, h, store, o.Views); err != nil {
 		return add(wrong("history", err)) // the views must not follow this log
 	}
 	add(recoveryMode(ctx, store)...)
@@ -89,7 +92,7 @@ func (o *Options) closed(ctx context.Context, h node.Home) (found types.Checkup)
 
 // Served looks at a ledger that this process serves: its parts are open, and so fit each
 // other, or the service would not have begun. Whole adds the rest.
-func Served(ctx context.Context, m *node.Node, h node.Home, now time.Time) types.Checkup {
+func Served(ctx context.Context, m *node.Node, h datadir.Home, now time.Time) types.Checkup {
 	tail, err := m.Store.Tail(ctx)
 	if err != nil {
 		return types.Checkup{Checks: []types.Checked{bad("log", err.Error(), "")}}
@@ -128,7 +131,7 @@ func Served(ctx context.Context, m *node.Node, h node.Home, now time.Time) types
 }
 
 // providers reports the rails and the SMS provider that a live ledger cannot use here.
-func providers(missing []node.Missing) (all []types.Checked) {
+func providers(missing []live.Missing) (all []types.Checked) {
 	for _, m := range missing {
 		all = append(all, bad(node.ProvidersCheck, m.What, m.Fix))
 	}
@@ -149,7 +152,7 @@ func wrong(check string, err error) types.Checked {
 
 // secrets opens the vault with its key: a wrong one is found here, not when a code does not
 // match.
-func secrets(ctx context.Context, h node.Home, views string) types.Checked {
+func secrets(ctx context.Context, h datadir.Home, views string) types.Checked {
 	s, err := h.LoadSecrets(false)
 	if err == nil {
 		var v *vault.Vault
@@ -164,7 +167,7 @@ func secrets(ctx context.Context, h node.Home, views string) types.Checked {
 }
 
 // servedSecrets: they fitted when the service began, but the file may have gone since.
-func servedSecrets(h node.Home) types.Checked {
+func servedSecrets(h datadir.Home) types.Checked {
 	if _, err := h.ReadSecrets(); err != nil {
 		lost := wrong("secrets", err)
 		lost.Try = "restore secrets.json before the service restarts"
@@ -175,13 +178,13 @@ func servedSecrets(h node.Home) types.Checked {
 
 // parts looks for parts that the ledger had and has lost, also while it is served, and reads
 // keys and second factors.
-func parts(ctx context.Context, h node.Home, views string, store eventstore.Store) (all []types.Checked) {
+func parts(ctx context.Context, h datadir.Home, views string, store eventstore.Store) (all []types.Checked) {
 	lost, err := h.Lost(ctx, store)
 	if err != nil {
 		all = append(all, wrong("parts", err))
 	}
 	for _, p := range lost {
-		all = append(all, wrong(p.Name, node.LostError(h.Path(p.Name), p.ErrLost, nil)))
+		all = append(all, wrong(p.Name, datadir.LostError(h.Path(p.Name), p.ErrLost, nil)))
 	}
 	if b, err := os.ReadFile(h.IdentityFile()); err == nil {
 		if err = identity.Inspect(b); err != nil {
@@ -199,7 +202,7 @@ func parts(ctx context.Context, h node.Home, views string, store eventstore.Stor
 
 // shared tells where the parts are that the ledger's nodes share, and what is left of their
 // files: personal values that no erasure reaches.
-func shared(ctx context.Context, h node.Home, views string) types.Checked {
+func shared(ctx context.Context, h datadir.Home, views string) types.Checked {
 	db, err := h.OpenShared(ctx, views)
 	if err == nil {
 		err = db.Close()
@@ -207,15 +210,15 @@ func shared(ctx context.Context, h node.Home, views string) types.Checked {
 	if err != nil {
 		return wrong("shared", err)
 	}
-	found := good("shared", node.SharedParts+" are in the shared database (--views): back it up separately, because amends backup does not include them")
-	moved := filepath.Join(string(h), node.MovedFolder)
+	found := good("shared", datadir.SharedParts+" are in the shared database (--views): back it up separately, because amends backup does not include them")
+	moved := filepath.Join(string(h), datadir.MovedFolder)
 	if _, err := os.Stat(moved); err == nil {
 		found.What += "; " + moved + " still contains the files from before the migration, which erasure does not cover: delete it once the database has a backup"
 	}
 	return found
 }
 
-func (o *Options) views(ctx context.Context, h node.Home, store eventstore.Store, tail eventstore.Position) []types.Checked {
+func (o *Options) views(ctx context.Context, h datadir.Home, store eventstore.Store, tail eventstore.Position) []types.Checked {
 	db, err := h.OpenViews(ctx, o.Views, projections.Options{})
 	if err == nil {
 		defer db.Close()
@@ -223,7 +226,7 @@ func (o *Options) views(ctx context.Context, h node.Home, store eventstore.Store
 	}
 	if err == nil {
 		all := []types.Checked{good("views", fmt.Sprintf("all are up to date at position %d", tail))}
-		if stored, _ := config.ReadLedger(h.Path(node.LedgerSettingsFile)); o.ClaimURL == "" && stored["claims.url"] == "" {
+		if stored, _ := config.ReadLedger(h.Path(datadir.LedgerSettingsFile)); o.ClaimURL == "" && stored["claims.url"] == "" {
 			all = append(all, unclaimable(ctx, db)...)
 		}
 		return all
@@ -237,8 +240,8 @@ func (o *Options) views(ctx context.Context, h node.Home, store eventstore.Store
 
 // wallClock: business time never goes back, so a clock behind the log would put everything at
 // the time of its last event.
-func wallClock(ctx context.Context, h node.Home, store eventstore.Store, now time.Time) types.Checked {
-	last, tail, err := node.LastRecorded(ctx, store)
+func wallClock(ctx context.Context, h datadir.Home, store eventstore.Store, now time.Time) types.Checked {
+	last, tail, err := datadir.LastRecorded(ctx, store)
 	if err != nil {
 		found := wrong("clock", err)
 		found.What, found.Try = err.Error(), ""
@@ -255,7 +258,7 @@ func wallClock(ctx context.Context, h node.Home, store eventstore.Store, now tim
 }
 
 // signed: does the log go on from its checkpoint? It also tells how many events the log has.
-func signed(ctx context.Context, h node.Home, store eventstore.Store) (types.Checked, int64) {
+func signed(ctx context.Context, h datadir.Home, store eventstore.Store) (types.Checked, int64) {
 	s, err := h.ReadSecrets()
 	if err == nil && s.Checkpoint == "" {
 		return good("checkpoint", "no checkpoint yet: the next command that changes the ledger signs one"), 0

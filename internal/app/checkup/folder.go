@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/internal/app/backups"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/storage/bucket"
@@ -21,7 +23,7 @@ const leastFree = 1 << 30
 
 // Whole adds to what a service found what whoever asks sees better: a service may have another
 // /tmp, and no people's homes.
-func Whole(h node.Home, found types.Checkup) []types.Checked {
+func Whole(h datadir.Home, found types.Checkup) []types.Checked {
 	all := append([]types.Checked{modes(h), room(h)}, found.Checks...)
 	at := 1 + slices.IndexFunc(all, func(c types.Checked) bool { return c.Check == "checkpoint" })
 	if at == 0 || slices.ContainsFunc(all, func(c types.Checked) bool { return c.Check == "backup" }) {
@@ -31,7 +33,7 @@ func Whole(h node.Home, found types.Checkup) []types.Checked {
 }
 
 // modes: the folder holds personal values and keys.
-func modes(h node.Home) types.Checked {
+func modes(h datadir.Home) types.Checked {
 	private := []string{string(h)}
 	for _, p := range h.Parts() {
 		if p.Private {
@@ -57,7 +59,7 @@ func modes(h node.Home) types.Checked {
 	return good("permissions", "only the owner can read secrets and personal data")
 }
 
-func room(h node.Home) types.Checked {
+func room(h datadir.Home) types.Checked {
 	free, err := node.FreeBytes(string(h))
 	switch {
 	case errors.Is(err, errors.ErrUnsupported):
@@ -71,7 +73,7 @@ func room(h node.Home) types.Checked {
 }
 
 // backupProblem reports a continuous backup that fails. It is a warning while payouts continue.
-func backupProblem(s node.BackupState) []types.Checked {
+func backupProblem(s backups.State) []types.Checked {
 	switch {
 	case s.Problem() == "":
 		return nil
@@ -82,9 +84,9 @@ func backupProblem(s node.BackupState) []types.Checked {
 }
 
 // lastBackup: how old is it? events are those of the log, 0 if nobody could count them.
-func lastBackup(h node.Home, events int64) types.Checked {
-	l, ok, err := h.LastBackup()
-	state, _ := h.BackupState() // err covers the same file
+func lastBackup(h datadir.Home, events int64) types.Checked {
+	l, ok, err := backups.Last(h)
+	state, _ := backups.ReadState(h) // err covers the same file
 	switch {
 	case err != nil:
 		return bad("backup", err.Error(), "amends backup DEST")

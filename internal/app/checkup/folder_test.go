@@ -5,12 +5,12 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 )
 
 // After a crash, the recorded state of a continuous backup is older than the bucket's.
 func TestContinuousBackupLagIsAnUpperBound(t *testing.T) {
-	h := node.Home(t.TempDir())
+	h := datadir.Home(t.TempDir())
 	state := `{"folder":"s3://backups/shop","made_at":"2026-01-02T03:04:05Z","events":10}`
 	if err := os.WriteFile(h.Path("continuous-backup.json"), []byte(state), 0o600); err != nil {
 		t.Fatal(err)

@@ -6,12 +6,12 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/eventstore/jetstream"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 )
 
 // JetStream checks each running replica of the ledger's stream. It has no findings for another
 // engine. It reads the whole log, so it is no part of Served, which responds to a request.
-func JetStream(ctx context.Context, h node.Home) []types.Checked {
+func JetStream(ctx context.Context, h datadir.Home) []types.Checked {
 	health, err := h.CheckJetStream(ctx)
 	if err != nil {
 		return []types.Checked{wrong("replicas", err)}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/members"
 	"github.com/amends-ledger/amends/internal/app/node"
 )
@@ -13,7 +14,7 @@ import (
 // Kurrent checks the version of the ledger's KurrentDB server, the user's permissions and the
 // streams. It has no findings for another engine. It reads the whole log, so it is no part of
 // Served, which responds to a request.
-func Kurrent(ctx context.Context, h node.Home) (all []types.Checked) {
+func Kurrent(ctx context.Context, h datadir.Home) (all []types.Checked) {
 	health, err := h.CheckKurrent(ctx)
 	if err != nil {
 		return []types.Checked{wrong("server", err)}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
 )
@@ -37,8 +38,8 @@ func sharedFiles(ctx context.Context, m *node.Node) []types.Checked {
 }
 
 // unknownMerchants warns about rails for merchants that are not registered, or not yet.
-func unknownMerchants(ctx context.Context, h node.Home, store eventstore.Store) (found []types.Checked) {
-	all, _ := h.UnknownMerchants(ctx, store) // other checks report unreadable settings and an unreadable log
+func unknownMerchants(ctx context.Context, h datadir.Home, store eventstore.Store) (found []types.Checked) {
+	all, _ := node.FindUnknownMerchants(ctx, h, store) // other checks report unreadable settings and an unreadable log
 	for _, u := range all {
 		found = append(found, types.Checked{Check: node.ProvidersCheck, OK: true, Warning: true, What: u.What, Try: u.Fix})
 	}
@@ -46,7 +47,7 @@ func unknownMerchants(ctx context.Context, h node.Home, store eventstore.Store) 
 }
 
 // providerWarnings reports rails' certificates that expire soon, and limits that a provider refuses.
-func providerWarnings(ctx context.Context, m *node.Node, h node.Home, now time.Time) (found []types.Checked) {
+func providerWarnings(ctx context.Context, m *node.Node, h datadir.Home, now time.Time) (found []types.Checked) {
 	warn := func(what, try string) {
 		found = append(found, types.Checked{Check: node.ProvidersCheck, OK: true, Warning: true, What: what, Try: try})
 	}

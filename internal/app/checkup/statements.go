@@ -4,13 +4,14 @@ import (
 	"fmt"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 )
 
 // missingStatements has a finding for each daily statement that the service still retries. One
 // that is only a little late passes. m is nil if the ledger is not served.
-func missingStatements(h node.Home, m *node.Node) (found []types.Checked) {
-	missing, err := h.MissingStatements(m)
+func missingStatements(h datadir.Home, m *node.Node) (found []types.Checked) {
+	missing, err := node.MissingStatements(h, m)
 	if err != nil {
 		return []types.Checked{bad("statements", err.Error(), "amends fsck")}
 	}

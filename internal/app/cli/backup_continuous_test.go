@@ -14,6 +14,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/amends-ledger/amends/internal/app/backups"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/clock"
@@ -46,9 +48,9 @@ func (s *running) awaitCode(payout string) string {
 	return s.code(payout)
 }
 
-func serveWithBackup(t *testing.T, h node.Home, address string) *running {
+func serveWithBackup(t *testing.T, h datadir.Home, address string) *running {
 	t.Helper()
-	if err := os.WriteFile(h.Path(node.SettingsFile), []byte("backup:\n  interval: 100ms\n"), 0o600); err != nil {
+	if err := os.WriteFile(h.Path(datadir.SettingsFile), []byte("backup:\n  interval: 100ms\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	return serveHome(t, h, "--nats", "off", "--backup-to", address)
@@ -90,7 +92,7 @@ func TestContinuousBackup(t *testing.T) {
 		}
 	}
 
-	other := node.Home(t.TempDir())
+	other := datadir.Home(t.TempDir())
 	if _, err := other.LoadSecrets(true); err != nil {
 		t.Fatal(err)
 	}
@@ -114,7 +116,7 @@ func TestContinuousBackup(t *testing.T) {
 func TestLonePayoutAddsOneUpload(t *testing.T) {
 	t.Parallel()
 	server, h := s3test.New(t), shopHome(t)
-	check(t, os.WriteFile(h.Path(node.SettingsFile), []byte("backup:\n  interval: 1h\n  strict: \"on\"\n"), 0o600))
+	check(t, os.WriteFile(h.Path(datadir.SettingsFile), []byte("backup:\n  interval: 1h\n  strict: \"on\"\n"), 0o600))
 	s := serveHome(t, h, "--nats", "off", "--backup-to", server.Address("shop"))
 	uploads := func() (n int) {
 		for name := range server.Objects() {
@@ -131,7 +133,7 @@ func TestLonePayoutAddsOneUpload(t *testing.T) {
 	restored := filepath.Join(t.TempDir(), "restored")
 	must(t, 0, "restore", server.Address("shop"), "--home", restored, "--secrets", h.SecretsFile())
 	must(t, 0, "payouts", "show", payout, "--home", restored)
-	if state, err := node.Home(restored).BackupState(); err != nil || state.Restored == nil || state.Restored.UploadedFirst != "always" {
+	if state, err := backups.ReadState(datadir.Home(restored)); err != nil || state.Restored == nil || state.Restored.UploadedFirst != "always" {
 		t.Errorf("the restored state is %+v, %v", state, err)
 	}
 }
@@ -163,17 +165,17 @@ func TestContinuousBackupUnderWriters(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	m, err := h.Open(t.Context(), node.Options{Clock: clock.NewManual(at)})
+	m, err := node.Open(t.Context(), h, node.Options{Clock: clock.NewManual(at)})
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer m.Close()
-	to, err := node.OpenBucket(dest)
+	to, err := backups.OpenBucket(dest)
 	if err != nil {
 		t.Fatal(err)
 	}
 	points := clock.NewManual(at)
-	shipper, err := m.Uploader(h).NewShipper(t.Context(), node.ContinuousBackup{To: to, Keep: time.Hour, Now: points.Now})
+	shipper, err := m.Uploader(h).NewShipper(t.Context(), backups.Continuous{To: to, Keep: time.Hour, Now: points.Now})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -198,14 +200,14 @@ func TestContinuousBackupUnderWriters(t *testing.T) {
 	}
 	stop()
 	for _, when := range times {
-		restored := node.Home(filepath.Join(t.TempDir(), "restored"))
+		restored := datadir.Home(filepath.Join(t.TempDir(), "restored"))
 		must(t, 0, "restore", dest, "--home", string(restored), "--secrets", h.SecretsFile(), "--at", when, "--accept-loss")
 		must(t, 0, "fsck", "--home", string(restored))
 		must(t, 0, "request", "--order", "o1", "--amount", "0.10", "--reason", "quality", "--home", string(restored))
 		must(t, 0, "fsck", "--home", string(restored))
 	}
 	readChanges := func() error { return lite.Exec(t.Context(), h.Vault(), `SELECT 1 FROM backup_changes`) }
-	if err := errors.Join(readChanges(), h.NoContinuousBackup(t.Context())); err != nil || readChanges() == nil {
+	if err := errors.Join(readChanges(), backups.NoContinuousBackup(t.Context(), h)); err != nil || readChanges() == nil {
 		t.Errorf("turning the backup off does not end the tracking of changes: %v", err)
 	}
 }

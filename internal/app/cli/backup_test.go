@@ -19,6 +19,8 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/segment"
+	"github.com/amends-ledger/amends/internal/app/backups"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/clock"
@@ -30,7 +32,7 @@ import (
 )
 
 // shopAt is a home of its own that is ready to pay, up to CNY 20.00 without SMS.
-func shopAt(t *testing.T) node.Home {
+func shopAt(t *testing.T) datadir.Home {
 	t.Helper()
 	folder := t.TempDir()
 	file := func(name, content string) string {
@@ -59,7 +61,7 @@ func shopAt(t *testing.T) node.Home {
 	} {
 		must(t, 0, append(line, "--home", h)...)
 	}
-	return node.Home(h)
+	return datadir.Home(h)
 }
 
 // Backups are made while callers pay; each is then restored, and is a sound ledger
@@ -78,7 +80,7 @@ func TestBackupUnderWriters(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	m, err := h.Open(t.Context(), node.Options{Clock: clock.NewManual(at)})
+	m, err := node.Open(t.Context(), h, node.Options{Clock: clock.NewManual(at)})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -99,7 +101,7 @@ func TestBackupUnderWriters(t *testing.T) {
 			}
 			return totals["CNY"].Payments >= 12*(round+1)
 		})
-		made, err := m.Backups(h).BackUp(t.Context(), dest, node.BackupOptions{Now: at, WithSecrets: true})
+		made, err := m.Backups(h).BackUp(t.Context(), dest, backups.Options{Now: at, WithSecrets: true})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -122,7 +124,7 @@ func TestBackupUnderWriters(t *testing.T) {
 		must(t, 0, "fsck", "--home", to)
 		must(t, 0, "request", "--order", "o1", "--amount", "0.10", "--reason", "quality", "--home", to) // it works
 		must(t, 0, "fsck", "--home", to)
-		store, err := segment.Open(t.Context(), segment.Options{Dir: node.Home(to).Log()})
+		store, err := segment.Open(t.Context(), segment.Options{Dir: datadir.Home(to).Log()})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -166,7 +168,7 @@ func TestBackupOfDamage(t *testing.T) {
 	if err := os.WriteFile(name, b, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	for _, it := range node.LogItems(t.Context(), snap) {
+	for _, it := range backups.LogItems(t.Context(), snap) {
 		if _, err := it.Open(); !errors.Is(err, eventstore.ErrCorrupt) {
 			t.Errorf("%s is copied: %v", it.Name, err)
 		}
@@ -261,7 +263,7 @@ func TestRestoreKilled(t *testing.T) {
 		if code != problem.ExitOK && code != killed {
 			t.Fatalf("restore exits with %d: %s", code, errs)
 		}
-		if there, err := node.Home(to).Exists(); err != nil {
+		if there, err := datadir.Home(to).Exists(); err != nil {
 			t.Fatal(err)
 		} else if !there {
 			must(t, 0, "restore", dest, "--home", to)
@@ -320,7 +322,7 @@ func TestOtherHistoryIsRefused(t *testing.T) {
 	}
 	must(t, 0, "wallet", "credit", "1", "--reference", "this", "--home", string(h))
 	must(t, 0, "wallet", "credit", "1", "--reference", "that", "--home", other)
-	if err := errors.Join(os.RemoveAll(h.Log()), copyFolder(h.Log(), node.Home(other).Log())); err != nil {
+	if err := errors.Join(os.RemoveAll(h.Log()), copyFolder(h.Log(), datadir.Home(other).Log())); err != nil {
 		t.Fatal(err)
 	}
 	code, _, errs := here(t, "wallet", "show", "--home", string(h))

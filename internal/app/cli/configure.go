@@ -12,8 +12,8 @@ import (
 
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/app/config"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/demo"
-	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/format/texts"
 )
@@ -78,7 +78,7 @@ func (a *app) readConfigFile(cmd *cobra.Command) (file config.File, err error) {
 		if err != nil {
 			return file, nil //nolint:nilerr // a verb that needs the folder says so
 		}
-		name = filepath.Join(folder, node.SettingsFile)
+		name = filepath.Join(folder, datadir.SettingsFile)
 		if _, err := os.Lstat(name); err != nil {
 			return file, nil //nolint:nilerr // there is none
 		}

@@ -20,6 +20,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/amends-ledger/amends/bus/natstest"
+	"github.com/amends-ledger/amends/internal/app/backups"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/demo"
 	"github.com/amends-ledger/amends/internal/app/fsck"
 	"github.com/amends-ledger/amends/internal/app/node"
@@ -32,22 +34,22 @@ func TestDataDirectoryContract(t *testing.T) {
 	t.Setenv(testClock, morning)
 	l := newFullLedger(t)
 	h, dir := l.home, t.TempDir()
-	clone := func(name string) node.Home {
+	clone := func(name string) datadir.Home {
 		t.Helper()
 		check(t, copyFolder(filepath.Join(dir, name), string(h)))
-		return node.Home(filepath.Join(dir, name))
+		return datadir.Home(filepath.Join(dir, name))
 	}
 
 	must(t, 0, "backup", filepath.Join(dir, "stopped"), "--with-secrets", "--home", string(h))
 	l.scan()
-	copies := map[string]node.Home{"without derived parts": clone("bare")}
+	copies := map[string]datadir.Home{"without derived parts": clone("bare")}
 	for _, p := range h.Parts() {
-		if p.Class == node.Derived || p.Class == node.Temporary {
+		if p.Class == datadir.Derived || p.Class == datadir.Temporary {
 			check(t, os.RemoveAll(copies["without derived parts"].Path(p.Name)))
 		}
 	}
 	for name, backups := range map[string]string{"stopped": filepath.Join(dir, "stopped"), "served": l.servedBackup} {
-		restored := node.Home(filepath.Join(dir, "restored-"+name))
+		restored := datadir.Home(filepath.Join(dir, "restored-"+name))
 		must(t, 0, "restore", backups, "--home", string(restored))
 		for file, p := range l.files {
 			if _, err := os.Stat(restored.Path(file)); p.BackedUp(true) && err != nil {
@@ -75,7 +77,7 @@ func TestDataDirectoryContract(t *testing.T) {
 	unwritten = append(unwritten, "backup.yaml", "claims.yaml", "shops/*.yaml", "staged/rails/*.yaml", "staged/sms.yaml", "staged/backup.yaml", "cursors/tls-*.cursor", "going-live", "archive")
 	written := slices.Collect(maps.Values(l.files))
 	for _, p := range h.Parts() {
-		if !slices.Contains(unwritten, p.Name) && !slices.ContainsFunc(written, func(w node.Part) bool { return w.Name == p.Name }) {
+		if !slices.Contains(unwritten, p.Name) && !slices.ContainsFunc(written, func(w datadir.Part) bool { return w.Name == p.Name }) {
 			t.Errorf("%s is declared, but newFullLedger does not write it", p.Name)
 		}
 		if p.Check != "" && !slices.ContainsFunc(report.Checks, func(c fsck.Check) bool { return c.Check == p.Check }) {
@@ -94,16 +96,16 @@ func check(t *testing.T, errs ...error) {
 // fullLedger has used every feature that stores something, against local fakes.
 type fullLedger struct {
 	t            *testing.T
-	home         node.Home
-	files        map[string]node.Part // all that scan has seen
-	pending      webhook.Code         // of a payout that is not confirmed yet
+	home         datadir.Home
+	files        map[string]datadir.Part // all that scan has seen
+	pending      webhook.Code            // of a payout that is not confirmed yet
 	servedBackup string
 	nats         string // has a copy of the log
 }
 
 func newFullLedger(t *testing.T) *fullLedger {
 	h, dir := shopAt(t), t.TempDir()
-	l := &fullLedger{t: t, home: h, files: map[string]node.Part{}, servedBackup: filepath.Join(dir, "backups"), nats: natstest.New(t).URL}
+	l := &fullLedger{t: t, home: h, files: map[string]datadir.Part{}, servedBackup: filepath.Join(dir, "backups"), nats: natstest.New(t).URL}
 	file := func(name, content string) string {
 		t.Helper()
 		check(t, os.MkdirAll(filepath.Dir(name), 0o700), os.WriteFile(name, []byte(content), 0o600))
@@ -138,11 +140,11 @@ func newFullLedger(t *testing.T) *fullLedger {
 	enrol(t, h)
 	check(t, demo.WriteLogins(t.Context(), h, nil))
 	file(h.Path("agreements/2.en.md"), "# Agreement\n")
-	file(h.Path(node.ChartFile), "books: platform\n")
+	file(h.Path(datadir.ChartFile), "books: platform\n")
 	countersigned(t, h)
-	settings, err := os.ReadFile(h.Path(node.SettingsFile))
+	settings, err := os.ReadFile(h.Path(datadir.SettingsFile))
 	check(t, err)
-	file(h.Path(node.SettingsFile), string(settings)+"  detect: \"on\"\nwebhooks:\n  networks: 127.0.0.1\n")
+	file(h.Path(datadir.SettingsFile), string(settings)+"  detect: \"on\"\nwebhooks:\n  networks: 127.0.0.1\n")
 	l.scan()
 
 	s := serveHome(t, h)
@@ -170,7 +172,7 @@ func newFullLedger(t *testing.T) *fullLedger {
 	})
 	s.stop(syscall.SIGTERM)
 	l.scan()
-	check(t, h.NoContinuousBackup(t.Context())) // or only a service would pay
+	check(t, backups.NoContinuousBackup(t.Context(), h)) // or only a service would pay
 	return l
 }
 
@@ -228,7 +230,7 @@ func (l *fullLedger) scan() {
 }
 
 // decisions runs commands that depend on what the ledger has stored, and returns their results.
-func (l *fullLedger) decisions(h node.Home) (results []string) {
+func (l *fullLedger) decisions(h datadir.Home) (results []string) {
 	l.t.Helper()
 	for _, c := range []struct {
 		exit    int
@@ -256,7 +258,7 @@ func (l *fullLedger) decisions(h node.Home) (results []string) {
 		out = restoreTraces.ReplaceAllString(out, "")
 		results = append(results, strings.Split(strings.ReplaceAll(out, string(h), "HOME"), "\n")...)
 	}
-	missing, err := h.MissingStatements(nil)
+	missing, err := node.MissingStatements(h, nil)
 	if err != nil || len(missing) == 0 {
 		l.t.Fatalf("%s has no missing statement: %v", h, err)
 	}

@@ -24,7 +24,7 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 
 	"github.com/amends-ledger/amends/bus/natstest"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/pgsql"
 	"github.com/amends-ledger/amends/internal/storage/archive"
@@ -61,7 +61,7 @@ type erasureSearch struct {
 
 func searchAfterErasure(t *testing.T, database string) {
 	e := &erasureSearch{dir: t.TempDir(), database: database, nats: natstest.New(t).URL}
-	home, args := node.Home(filepath.Join(t.TempDir(), "home")), []string{"--nats", e.nats}
+	home, args := datadir.Home(filepath.Join(t.TempDir(), "home")), []string{"--nats", e.nats}
 	if database != "" {
 		args = append(args, "--store", e.nats, "--views", database)
 	}

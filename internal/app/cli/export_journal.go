@@ -12,7 +12,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/internal/app/cli/call"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/projections/records"
 	"github.com/amends-ledger/amends/projections/wallet"
@@ -22,7 +22,7 @@ import (
 const hledgerFormat = "hledger"
 
 const chartHelp = "\n" +
-	"Accounts come from --chart, else from " + node.ChartFile + " in the ledger's data directory, else from the\n" +
+	"Accounts come from --chart, else from " + datadir.ChartFile + " in the ledger's data directory, else from the\n" +
 	"default chart in the language of --lang. A manifest, FILE.manifest.json, records the filter, total,\n" +
 	"SHA-256 and log position."
 

@@ -23,8 +23,8 @@ import (
 	"github.com/amends-ledger/amends/eventstore/segment"
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/fsck"
-	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/dev/test/torture"
@@ -301,7 +301,7 @@ func harmlessFlip(r *fsck.Report, name string, rows map[string]string) bool {
 		}
 	}
 	if filepath.Base(name) == "secrets.json" { // a digit in capitals is the same digit
-		s, err := node.ReadSecretsFile(name)
+		s, err := datadir.ReadSecretsFile(name)
 		return err == nil && s.Sum == s.Checksum()
 	}
 	return filepath.Base(name) == "latest"

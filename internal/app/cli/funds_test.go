@@ -13,12 +13,12 @@ import (
 	"testing"
 
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
 )
 
 // runInHome runs the real binary, which has the real clock, and checks its exit code.
-func runInHome(t *testing.T, h node.Home, exit int, args ...string) string {
+func runInHome(t *testing.T, h datadir.Home, exit int, args ...string) string {
 	t.Helper()
 	code, out, errs := amends(t, 0, append(args, "--home", string(h))...)
 	if code != exit {
@@ -29,7 +29,7 @@ func runInHome(t *testing.T, h node.Home, exit int, args ...string) string {
 
 // fundedBank connects a bank for merchant "funded", whose wallet holds 1,863.40. The bank reports
 // the returned balance, and fails while that is empty.
-func fundedBank(t *testing.T, h node.Home) *atomic.Value {
+func fundedBank(t *testing.T, h datadir.Home) *atomic.Value {
 	t.Helper()
 	var balance atomic.Value
 	balance.Store("1863.40")

@@ -13,7 +13,7 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
 )
 
@@ -120,7 +120,7 @@ type tutorialShell struct {
 	t    *testing.T
 	dir  string
 	env  []string
-	home node.Home
+	home datadir.Home
 }
 
 func followStartGuide(t *testing.T) *tutorialShell {
@@ -130,7 +130,7 @@ func followStartGuide(t *testing.T) *tutorialShell {
 	out := g.run(append(guideCommands(t, "docs/command-line.md"), `printf '\n%s\n%s' "$AMENDS_HOME" "$PAYOUT"`)...)
 	lines := strings.Split(out, "\n")
 	home, payout := lines[len(lines)-2], lines[len(lines)-1]
-	g.home = node.Home(home)
+	g.home = datadir.Home(home)
 	g.env = append(g.env, "AMENDS_HOME="+home, "PAYOUT="+payout)
 	return g
 }

@@ -8,7 +8,7 @@ import (
 
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
 )
 
@@ -41,7 +41,7 @@ func (a *app) inboxShow(ctx context.Context, s *call.Session) error {
 	if err != nil {
 		return err
 	}
-	if _, err := os.Stat(node.Home(folder).Texting()); err == nil {
+	if _, err := os.Stat(datadir.Home(folder).Texting()); err == nil {
 		return problem.NotFound("this ledger has no demo inbox: codes are sent through an SMS provider", a.Hint("sms show"))
 	}
 	open, err := s.Codes(ctx, a.Merchant)

@@ -16,13 +16,13 @@ import (
 	"github.com/amends-ledger/amends/api/totp"
 	"github.com/amends-ledger/amends/backup"
 	"github.com/amends-ledger/amends/bus/natstest"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/projections/projtest"
 )
 
 // enrolled is a shop whose owner has a second factor, and a payout to an order.
-func enrolled(t *testing.T) node.Home {
+func enrolled(t *testing.T) datadir.Home {
 	t.Helper()
 	h := shopAt(t)
 	must(t, 0, "request", "--order", "o1", "--amount", "5", "--reason", "shipping", "--home", string(h))
@@ -30,7 +30,7 @@ func enrolled(t *testing.T) node.Home {
 	return h
 }
 
-func enrol(t *testing.T, h node.Home) {
+func enrol(t *testing.T, h datadir.Home) {
 	t.Helper()
 	var e struct{ Secret string }
 	if err := json.Unmarshal([]byte(must(t, 0, "totp", "enroll", "--merchant", "m1", "-o", "json", "--home", string(h))), &e); err != nil {
@@ -82,7 +82,7 @@ func TestLostParts(t *testing.T) {
 	} {
 		for how, lose := range tampered {
 			t.Run(how+" "+part.name, func(t *testing.T) {
-				h := node.Home(filepath.Join(t.TempDir(), "home"))
+				h := datadir.Home(filepath.Join(t.TempDir(), "home"))
 				if err := copyFolder(string(h), string(shop)); err != nil {
 					t.Fatal(err)
 				}
@@ -132,7 +132,7 @@ func TestLostParts(t *testing.T) {
 func TestRestoreSecondFactors(t *testing.T) {
 	h, dest := enrolled(t), filepath.Join(t.TempDir(), "backups")
 	must(t, 0, "backup", dest, "--home", string(h))
-	to := node.Home(filepath.Join(t.TempDir(), "restored"))
+	to := datadir.Home(filepath.Join(t.TempDir(), "restored"))
 	out := must(t, 0, "restore", dest, "--secrets", h.SecretsFile(), "--home", string(to))
 	if !strings.Contains(out, "encrypted with identity.json") {
 		t.Errorf("restore says\n%s", out)
@@ -141,7 +141,7 @@ func TestRestoreSecondFactors(t *testing.T) {
 	if code != problem.ExitIntegrity || !strings.Contains(errs, "IDENTITY_LOST") {
 		t.Errorf("new keys are drawn: exit %d\n%s", code, errs)
 	}
-	if err := node.CopyPlain(h.IdentityFile(), to.IdentityFile()); err != nil {
+	if err := datadir.CopyPlain(h.IdentityFile(), to.IdentityFile()); err != nil {
 		t.Fatal(err)
 	}
 	if got := must(t, 0, "totp", "ls", "--home", string(to)); !strings.Contains(got, "enrolled") {
@@ -153,8 +153,8 @@ func TestRestoreSecondFactors(t *testing.T) {
 	// stays, though the set has one too.
 	must(t, 0, "backup", dest, "--with-secrets", "--home", string(h))
 	must(t, 0, "token", "revoke", "--subject", "owner", "--home", string(h))
-	left := node.Home(filepath.Join(t.TempDir(), "left"))
-	if err := errors.Join(os.MkdirAll(string(left), 0o700), node.CopyPlain(h.IdentityFile(), left.IdentityFile())); err != nil {
+	left := datadir.Home(filepath.Join(t.TempDir(), "left"))
+	if err := errors.Join(os.MkdirAll(string(left), 0o700), datadir.CopyPlain(h.IdentityFile(), left.IdentityFile())); err != nil {
 		t.Fatal(err)
 	}
 	must(t, 0, "restore", dest, "--home", string(left))
@@ -181,7 +181,7 @@ func TestLostCheckpoints(t *testing.T) {
 	}
 	for _, verb := range []string{"serve", "doctor", "fsck"} { // doctor leaves nothing that looks like a checkpoint
 		code, out, errs := amends(t, patience, verb, "--home", string(h))
-		if code != problem.ExitIntegrity || !strings.Contains(string(out)+string(errs), node.ErrCheckpointsLost.Error()) {
+		if code != problem.ExitIntegrity || !strings.Contains(string(out)+string(errs), datadir.ErrCheckpointsLost.Error()) {
 			t.Errorf("%s exits with %d\n%s%s", verb, code, out, errs)
 		}
 	}

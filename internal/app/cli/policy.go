@@ -15,7 +15,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/namedfile"
 	"github.com/amends-ledger/amends/policy"
@@ -176,7 +176,7 @@ func (a *app) policyCheck() *cobra.Command {
 // ledger at all.
 func (a *app) inForce(ctx context.Context, name string) (out publishedPolicy, err error) {
 	if folder, err := a.HomeFolder(); !a.AtServer() {
-		there, wrong := node.Home(folder).Exists()
+		there, wrong := datadir.Home(folder).Exists()
 		if err = errors.Join(err, wrong); err != nil || !there {
 			return out, err
 		}

@@ -13,8 +13,8 @@ import (
 	"syscall"
 	"testing"
 
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/demo"
-	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
 )
 
@@ -46,7 +46,7 @@ func TestReadmePage(t *testing.T) {
 	if err := os.Symlink(binary, filepath.Join(tmp, "bin", "amends")); err != nil {
 		t.Fatal(err)
 	}
-	s := &running{t: t, home: node.Home(filepath.Join(tmp, "demo-data")), cmd: exec.Command("bin/amends", "demo", "--serve")}
+	s := &running{t: t, home: datadir.Home(filepath.Join(tmp, "demo-data")), cmd: exec.Command("bin/amends", "demo", "--serve")}
 	s.cmd.Dir, s.cmd.Stdout, s.cmd.Stderr = tmp, &s.out, &s.errs
 	s.cmd.Path = binary
 	if err := s.cmd.Start(); err != nil {

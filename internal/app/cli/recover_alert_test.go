@@ -13,7 +13,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/eventstore/follow"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 )
 
@@ -27,7 +27,7 @@ func TestRecoveryModeIsAnnounced(t *testing.T) {
 	l.run(0, "notices", "add", "wecom", "--name", "ops", "--set", "address=file:"+receiver, "--set", "about=recovery")
 	s := l.serve()
 	poll.For(t, func() error { // a message waits a minute for others of its kind
-		queued, err := follow.File(filepath.Join(node.Home(l.home).Cursors(), "recovery-notices-ops.cursor")).Load()
+		queued, err := follow.File(filepath.Join(datadir.Home(l.home).Cursors(), "recovery-notices-ops.cursor")).Load()
 		if err == nil && !strings.Contains(string(queued), `"groups":{"recovery"`) {
 			err = fmt.Errorf("no notification is queued: %s", queued)
 		}

@@ -10,7 +10,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/connection"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/rails"
 )
 
@@ -29,7 +29,7 @@ func TestRecoveryOfClaims(t *testing.T) {
 	}
 	l.run(0, "backup", l.path("sets"), "--with-secrets")
 
-	connected, err := connection.Read(node.Home(l.home).Connections())
+	connected, err := connection.Read(datadir.Home(l.home).Connections())
 	check(t, err)
 	bank, err := connected[0].Open(nil)
 	check(t, err)

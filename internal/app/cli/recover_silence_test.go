@@ -17,6 +17,8 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore/follow"
+	"github.com/amends-ledger/amends/internal/app/backups"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/ledger"
@@ -58,7 +60,7 @@ func (l *messagingLedger) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 
 func (l *messagingLedger) serve() *running {
 	l.t.Helper()
-	return serveHome(l.t, node.Home(l.home), "--nats", "off", "--config", l.write("amends.yaml", "webhooks:\n  networks: 127.0.0.1\n"))
+	return serveHome(l.t, datadir.Home(l.home), "--nats", "off", "--config", l.write("amends.yaml", "webhooks:\n  networks: 127.0.0.1\n"))
 }
 
 func newMessagingLedger(t *testing.T) *messagingLedger {
@@ -72,7 +74,7 @@ func newMessagingLedger(t *testing.T) *messagingLedger {
 	l.run(0, "sms", "add", "webhook", "--set", "address="+receiver.URL+"/sms", "--set", "secret=file:"+l.write("sms.secret", "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw"))
 	l.run(0, "notices", "add", "wecom", "--set", "address=file:"+l.write("wecom.address", receiver.URL+"/notification"), "--set", "about=balance", "--set", "low=9000000 CNY")
 
-	s, cursor := l.serve(), follow.File(filepath.Join(node.Home(l.home).Cursors(), "notices-wecom.cursor"))
+	s, cursor := l.serve(), follow.File(filepath.Join(datadir.Home(l.home).Cursors(), "notices-wecom.cursor"))
 	awaitCursor := func(field string) (state []byte) {
 		poll.For(t, func() (err error) {
 			if state, err = cursor.Load(); !strings.Contains(string(state), field) {
@@ -92,13 +94,13 @@ func newMessagingLedger(t *testing.T) *messagingLedger {
 	l.run(0, "wallet", "credit", "1", "--reference", "undelivered")
 
 	// A command would try to send the code before it made the backup.
-	m, err := node.Home(l.home).Open(t.Context(), node.Options{Idle: true})
+	m, err := node.Open(t.Context(), datadir.Home(l.home), node.Options{Idle: true})
 	check(t, err)
 	receipt, err := m.Ledger.Do(t.Context(), ledger.Request{Merchant: "m1", Key: "k", Actor: domain.Actor{Role: domain.RoleOwner}, Command: domain.RequestPayout{
 		PayoutTerms: domain.PayoutTerms{Money: domain.Money{Minor: 25_00, Currency: "CNY"}, Reason: "shipping", Entry: "api", OrderNo: "o-1"},
 	}})
 	check(t, err, m.Close())
-	_, err = node.BackUpFrozen(t.Context(), node.Home(l.home), node.Home(l.home), l.path("sets"), node.BackupOptions{Now: time.Now(), WithSecrets: true})
+	_, err = backups.BackUpFrozen(t.Context(), datadir.Home(l.home), datadir.Home(l.home), l.path("sets"), backups.Options{Now: time.Now(), WithSecrets: true})
 	check(t, err)
 	if receipt.Refusal() != nil {
 		t.Fatal(receipt.Refusal())

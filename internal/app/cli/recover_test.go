@@ -23,6 +23,8 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/app/backups"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
@@ -112,7 +114,7 @@ func (l *bankedLedger) run(want int, args ...string) string {
 func (l *bankedLedger) serve(args ...string) *running {
 	l.t.Helper()
 	config := l.write("amends.yaml", "limits:\n  person: none\n  merchant: none\n")
-	return serveHome(l.t, node.Home(l.home), append(args, "--nats", "off", "--config", config)...)
+	return serveHome(l.t, datadir.Home(l.home), append(args, "--nats", "off", "--config", config)...)
 }
 
 // owners issues a token for each merchant's owner.
@@ -222,7 +224,7 @@ func TestRecoveryOfALiveLedger(t *testing.T) {
 	issued := time.Now().Unix()
 	// Two payouts are authorized when the backup is taken. One is paid afterwards, and one never reaches the bank.
 	authorize := func(key string) string {
-		m, err := node.Home(l.home).Open(t.Context(), node.Options{NoRail: true})
+		m, err := node.Open(t.Context(), datadir.Home(l.home), node.Options{NoRail: true})
 		check(t, err)
 		payee, err := m.Vault.IssuePayee(t.Context(), "", "bank:6222021234567890123")
 		check(t, err)
@@ -248,9 +250,9 @@ func TestRecoveryOfALiveLedger(t *testing.T) {
 	s.stop(syscall.SIGTERM)
 	l.home = l.path("image")
 	unsent := authorize("unsent")
-	image, err := node.Home(l.home).Open(t.Context(), node.Options{NoRail: true}) // amends backup might submit them first
+	image, err := node.Open(t.Context(), datadir.Home(l.home), node.Options{NoRail: true}) // amends backup might submit them first
 	check(t, err)
-	_, err = image.Backups(node.Home(l.home)).BackUp(t.Context(), l.path("sets"), node.BackupOptions{Now: time.Now(), WithSecrets: true})
+	_, err = image.Backups(datadir.Home(l.home)).BackUp(t.Context(), l.path("sets"), backups.Options{Now: time.Now(), WithSecrets: true})
 	check(t, err, image.Close())
 
 	// A restore keeps the tokens of its own second valid.

@@ -14,6 +14,8 @@ import (
 	"github.com/amends-ledger/amends/audit"
 	"github.com/amends-ledger/amends/backup"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/app/backups"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/storage/lite"
@@ -24,20 +26,20 @@ import (
 
 func TestOriginalRejectsTokensOfRestoredCopy(t *testing.T) {
 	t.Parallel()
-	original, restored, dest := shopAt(t), node.Home(filepath.Join(t.TempDir(), "restored")), t.TempDir()
+	original, restored, dest := shopAt(t), datadir.Home(filepath.Join(t.TempDir(), "restored")), t.TempDir()
 	// issue returns a file with a new token.
-	issue := func(h node.Home) string {
+	issue := func(h datadir.Home) string {
 		file := filepath.Join(t.TempDir(), "token")
 		token := must(t, 0, "token", "issue", "--role", "platform", "--subject", "ops", "--home", string(h))
 		check(t, os.WriteFile(file, []byte(token), 0o600))
 		return file
 	}
-	accepts := func(h node.Home, token string) bool {
+	accepts := func(h datadir.Home, token string) bool {
 		code, _, _ := here(t, "token", "check", token, "--home", string(h))
 		return code == 0
 	}
 	// inspect returns the number of signing keys and the key of second factors.
-	inspect := func(h node.Home) (int, []byte) {
+	inspect := func(h datadir.Home) (int, []byte) {
 		ring, err := identity.OpenRing(t.Context(), identity.RingOptions{Path: h.IdentityFile()})
 		check(t, err)
 		keys, err := ring.Keys()
@@ -59,16 +61,16 @@ func TestOriginalRejectsTokensOfRestoredCopy(t *testing.T) {
 			t.Errorf("identity.json %s: %d signing keys, want %d and the same key for second factors", ring, keys, n+1)
 		}
 		must(t, 0, "token", "keys", "rotate", "--home", string(original))
-		check(t, os.Remove(restored.IdentityFile()), node.CopyPlain(original.IdentityFile(), restored.IdentityFile()))
+		check(t, os.Remove(restored.IdentityFile()), datadir.CopyPlain(original.IdentityFile(), restored.IdentityFile()))
 	}
 }
 
 func TestRestoreBuildsSnapshots(t *testing.T) {
 	t.Parallel()
-	h, restored, dest := shopAt(t), node.Home(filepath.Join(t.TempDir(), "restored")), t.TempDir()
+	h, restored, dest := shopAt(t), datadir.Home(filepath.Join(t.TempDir(), "restored")), t.TempDir()
 	at, err := time.Parse(time.RFC3339, morning)
 	check(t, err)
-	m, err := h.Open(t.Context(), node.Options{Clock: clock.NewManual(at)})
+	m, err := node.Open(t.Context(), h, node.Options{Clock: clock.NewManual(at)})
 	check(t, err)
 	var last ledger.Receipt
 	for batch := range 9 { // more events than a replay folds
@@ -102,7 +104,7 @@ func TestRestoredVaultHasNoStrayCopies(t *testing.T) {
 	h, earlier := shopAt(t), t.TempDir()
 	at, err := time.Parse(time.RFC3339, morning)
 	check(t, err)
-	m, err := h.Open(t.Context(), node.Options{Clock: clock.NewManual(at)})
+	m, err := node.Open(t.Context(), h, node.Options{Clock: clock.NewManual(at)})
 	check(t, err)
 	var addresses []string
 	for i := range 60 { // more than one page
@@ -110,7 +112,7 @@ func TestRestoredVaultHasNoStrayCopies(t *testing.T) {
 	}
 	_, err = m.Vault.Issue(t.Context(), vault.Customer, addresses...)
 	check(t, err)
-	made, err := m.Backups(h).BackUp(t.Context(), t.TempDir(), node.BackupOptions{Now: at, WithSecrets: true})
+	made, err := m.Backups(h).BackUp(t.Context(), t.TempDir(), backups.Options{Now: at, WithSecrets: true})
 	check(t, err, m.Close())
 	mostCopies := func(path string) (most int) {
 		file, err := os.ReadFile(path)
@@ -120,7 +122,7 @@ func TestRestoredVaultHasNoStrayCopies(t *testing.T) {
 		}
 		return most
 	}
-	copied := node.Home(made.Set.Dir).Vault()
+	copied := datadir.Home(made.Set.Dir).Vault()
 	if n := mostCopies(copied); n != 1 {
 		t.Errorf("the backup has an address %d times", n)
 	}
@@ -143,7 +145,7 @@ func TestRestoredVaultHasNoStrayCopies(t *testing.T) {
 	_, _, err = backup.Write(t.Context(), earlier, manifest, items, key.Sign, nil)
 	check(t, err)
 
-	restored := node.Home(filepath.Join(t.TempDir(), "restored"))
+	restored := datadir.Home(filepath.Join(t.TempDir(), "restored"))
 	must(t, 0, "restore", earlier, "--home", string(restored))
 	if n := mostCopies(restored.Vault()); n != 1 {
 		t.Errorf("the restored vault has an address %d times", n)

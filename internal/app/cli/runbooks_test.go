@@ -16,7 +16,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/amends-ledger/amends/bus/natstest"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/internal/postgres"
@@ -155,7 +155,7 @@ func newDrill(t *testing.T, server string) *drill {
 		d.run(0, "store", "copy", "--to", d.nats.URL)
 		args = append(args, "--store", d.nats.URL, "--views", d.database())
 	}
-	d.service = serveHome(t, node.Home(d.home), args...)
+	d.service = serveHome(t, datadir.Home(d.home), args...)
 	d.tokens = d.owners()
 	d.pay("before-dump")
 	d.follow(runbookPrepare)
@@ -195,7 +195,7 @@ func (d *drill) payAfterLastBackup() {
 	d.t.Helper()
 	d.service.until("the backup has all events", func() bool { return d.metric(d.service, "amends_backup_lag_events") == 0 })
 	d.service.stop(syscall.SIGKILL)
-	d.service = serveHome(d.t, node.Home(d.home), "--nats", "off", "--backup-to", d.path("lost with the machine"))
+	d.service = serveHome(d.t, datadir.Home(d.home), "--nats", "off", "--backup-to", d.path("lost with the machine"))
 	d.pay("lost")
 	d.service.stop(syscall.SIGKILL)
 	d.shell.write("requests.csv", "merchant,idempotency_key,order_no,agent,reason\nm1,after-dump,o-after-dump,,shipping\nm1,lost,o-lost,,shipping\n")

@@ -8,7 +8,7 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
 )
 
@@ -23,7 +23,7 @@ func TestFilesThatTheServiceCantSee(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	h, mine := node.Home(filepath.Join(t.TempDir(), "home")), t.TempDir()
+	h, mine := datadir.Home(filepath.Join(t.TempDir(), "home")), t.TempDir()
 	if err := copyFolder(string(h), filepath.Join(shop, "home")); err != nil {
 		t.Fatal(err)
 	}
@@ -56,7 +56,7 @@ func TestFilesThatTheServiceCantSee(t *testing.T) {
 	}
 	s.verb(problem.ExitUsage, "orders", "import", file("none.csv"), "--merchant", "m1")
 	s.verb(problem.ExitUsage, "export", "wallet", "-f", mine)
-	if left, err := filepath.Glob(filepath.Join(string(h), node.FrozenPrefix+"*")); err != nil || len(left) > 0 {
+	if left, err := filepath.Glob(filepath.Join(string(h), datadir.FrozenPrefix+"*")); err != nil || len(left) > 0 {
 		t.Errorf("copies are left: %v, %v", left, err)
 	}
 }

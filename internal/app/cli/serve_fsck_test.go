@@ -9,8 +9,8 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/demo"
-	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
 )
 
@@ -32,7 +32,7 @@ func TestFsckBesideService(t *testing.T) {
 	})
 	for range 3 {
 		code, out, errs := amends(t, 0, "fsck", "--home", string(h))
-		if code != problem.ExitOK || !strings.Contains(string(out), "✓ views") || !strings.Contains(string(out), "✓ rail book") || strings.Contains(string(out), node.FrozenPrefix) {
+		if code != problem.ExitOK || !strings.Contains(string(out), "✓ views") || !strings.Contains(string(out), "✓ rail book") || strings.Contains(string(out), datadir.FrozenPrefix) {
 			t.Fatalf("exit %d\n%s%s", code, out, errs)
 		}
 	}
@@ -48,7 +48,7 @@ func TestFsckBesideService(t *testing.T) {
 	if code != problem.ExitIntegrity || !strings.Contains(string(out), "where: "+h.FactorsFile()) {
 		t.Errorf("exit %d\n%s%s", code, out, errs)
 	}
-	if left, err := filepath.Glob(filepath.Join(string(h), node.FrozenPrefix+"*")); err != nil || left != nil {
+	if left, err := filepath.Glob(filepath.Join(string(h), datadir.FrozenPrefix+"*")); err != nil || left != nil {
 		t.Errorf("left are %v, %v", left, err)
 	}
 }

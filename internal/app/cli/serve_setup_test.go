@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 )
 
 // The set-up link creates the administrator, and the operator can let them back in from the shell.
@@ -15,7 +15,7 @@ func TestServeSetUpLink(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: starts a server")
 	}
-	s := serveHome(t, node.Home(filepath.Join(t.TempDir(), "ledger")), "--nats", "off")
+	s := serveHome(t, datadir.Home(filepath.Join(t.TempDir(), "ledger")), "--nats", "off")
 	link := regexp.MustCompile(`/console/join\?code=(\S+)\n`)
 	s.until("the link is printed", func() bool { return link.MatchString(s.errs.String()) })
 	post := func(path, body string, want int) {

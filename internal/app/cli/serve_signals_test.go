@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
 )
 
@@ -22,7 +22,7 @@ func TestServeSurvivesHangup(t *testing.T) {
 		t.Skip("long: several processes")
 	}
 	t.Parallel()
-	s := serveHome(t, node.Home(filepath.Join(t.TempDir(), "home")), "--log-format", "json")
+	s := serveHome(t, datadir.Home(filepath.Join(t.TempDir(), "home")), "--log-format", "json")
 	for range 2 {
 		if err := s.cmd.Process.Signal(syscall.SIGHUP); err != nil {
 			t.Fatal(err)

@@ -22,6 +22,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/demo"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
@@ -37,8 +38,8 @@ var liveShop = sync.OnceValues(func() (folder string, err error) {
 		return "", err
 	}
 	ctx := context.Background()
-	h := node.Home(filepath.Join(folder, "home"))
-	m, err := h.Open(ctx, node.Options{})
+	h := datadir.Home(filepath.Join(folder, "home"))
+	m, err := node.Open(ctx, h, node.Options{})
 	if err != nil {
 		return folder, err
 	}
@@ -47,13 +48,13 @@ var liveShop = sync.OnceValues(func() (folder string, err error) {
 })
 
 // shopHome is a copy of the live shop.
-func shopHome(t *testing.T) node.Home {
+func shopHome(t *testing.T) datadir.Home {
 	t.Helper()
 	folder, err := liveShop()
 	if err != nil {
 		t.Fatal(err)
 	}
-	h := node.Home(filepath.Join(t.TempDir(), "home"))
+	h := datadir.Home(filepath.Join(t.TempDir(), "home"))
 	if err := copyFolder(string(h), filepath.Join(folder, "home")); err != nil {
 		t.Fatal(err)
 	}
@@ -63,7 +64,7 @@ func shopHome(t *testing.T) node.Home {
 // server is amends serve as a process of its own.
 type running struct {
 	t       *testing.T
-	home    node.Home
+	home    datadir.Home
 	url     string
 	cmd     *exec.Cmd
 	out     output // what it writes on standard output
@@ -93,7 +94,7 @@ func (o *output) String() string {
 var servesOn = regexp.MustCompile(`(?m)^amends serves .* on (https?://\S+)$`)
 
 // serveHome starts amends serve and waits until it answers.
-func serveHome(t *testing.T, h node.Home, args ...string) *running {
+func serveHome(t *testing.T, h datadir.Home, args ...string) *running {
 	t.Helper()
 	s := &running{t: t, home: h}
 	s.cmd = exec.Command("amends", append([]string{"serve", "--home", string(h), "--listen", "127.0.0.1:0"}, args...)...)

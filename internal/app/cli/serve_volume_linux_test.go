@@ -11,7 +11,7 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
 )
 
@@ -46,7 +46,7 @@ func TestServeOnKubernetesVolume(t *testing.T) {
 	}
 	for range 3 {
 		mount(t, volume, group)
-		s := &running{t: t, home: node.Home(volume), cmd: run("serve", "--listen", "127.0.0.1:0")}
+		s := &running{t: t, home: datadir.Home(volume), cmd: run("serve", "--listen", "127.0.0.1:0")}
 		s.cmd.Stderr = &s.errs
 		if err := s.cmd.Start(); err != nil {
 			t.Fatal(err)

@@ -17,8 +17,8 @@ import (
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
 
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/demo"
-	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/dev/test/idp"
 	"github.com/amends-ledger/amends/internal/dev/test/selfsigned"
@@ -47,7 +47,7 @@ func TestServeIdentityProvider(t *testing.T) {
 limits:
   routes: {get-payout: 1/h burst 1}
 `, p.URL)
-	if err := os.WriteFile(filepath.Join(string(h), node.SettingsFile), []byte(settings), 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(string(h), datadir.SettingsFile), []byte(settings), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	s := serveHome(t, h)
@@ -108,7 +108,7 @@ func TestServeProviderLogin(t *testing.T) {
     client_secret_file: %s
     title: Our Shop
 `, p.URL, idp.ClientID, secret)
-	if err := os.WriteFile(filepath.Join(string(h), node.SettingsFile), []byte(settings), 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(string(h), datadir.SettingsFile), []byte(settings), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	s := serveHome(t, h)
@@ -145,7 +145,7 @@ func TestServeProviderAway(t *testing.T) {
 	h, p := shopHome(t), houseProvider(t)
 	p.Close()
 	settings := "identity: {providers: [{name: house, issuer: '" + p.URL + "', audience: a, roles: {a: owner}}]}\n"
-	if err := os.WriteFile(filepath.Join(string(h), node.SettingsFile), []byte(settings), 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(string(h), datadir.SettingsFile), []byte(settings), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	s := serveHome(t, h)

@@ -14,13 +14,13 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
 )
 
 // homeWithBank is a shop whose bank pays at once, and has no statement unless hasFailed says that
 // the request for that day fails.
-func homeWithBank(t *testing.T, hasFailed func(day string) bool) node.Home {
+func homeWithBank(t *testing.T, hasFailed func(day string) bool) datadir.Home {
 	t.Helper()
 	mux := http.NewServeMux()
 	mux.HandleFunc("POST /payments", func(w http.ResponseWriter, r *http.Request) {

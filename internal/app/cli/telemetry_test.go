@@ -15,6 +15,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/demo"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
@@ -144,9 +145,9 @@ func wrongCode(code string) string {
 }
 
 // changePhone gives the shop's agent and its orders values that can be looked for.
-func changePhone(t *testing.T, h node.Home) {
+func changePhone(t *testing.T, h datadir.Home) {
 	t.Helper()
-	m, err := h.Open(t.Context(), node.Options{})
+	m, err := node.Open(t.Context(), h, node.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

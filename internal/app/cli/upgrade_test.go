@@ -19,7 +19,7 @@ import (
 
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/clock"
 )
@@ -137,7 +137,7 @@ func TestServeAfterUpgrade(t *testing.T) {
 	t.Setenv(testClock, afterReleases)
 	for release := range releases {
 		home := released(t, release, "home")
-		s := serveHome(t, node.Home(home))
+		s := serveHome(t, datadir.Home(home))
 		s.verb(0, "fsck")
 		requireListing(t, release, "wallet", list(t, home, "wallet"))
 		if release == "8e65822" {
@@ -197,7 +197,7 @@ func TestReleasedAttachmentAndLogin(t *testing.T) {
 			t.Parallel()
 			home := released(t, release, "home")
 			if source != "home" {
-				secrets := node.Home(home).SecretsFile()
+				secrets := datadir.Home(home).SecretsFile()
 				home = filepath.Join(t.TempDir(), "restored")
 				succeeds(t, home, "restore", released(t, release, source), "--secrets", secrets)
 			}
@@ -214,7 +214,7 @@ func TestReleasedAttachmentAndLogin(t *testing.T) {
 func TestReleasedContinuousBackup(t *testing.T) {
 	t.Parallel()
 	const release = "5d570760"
-	address, secrets := released(t, release, "continuous"), node.Home(released(t, release, "home")).SecretsFile()
+	address, secrets := released(t, release, "continuous"), datadir.Home(released(t, release, "home")).SecretsFile()
 	home := filepath.Join(t.TempDir(), "restored")
 	succeeds(t, home, "backup", "verify", address, "--secrets", secrets)
 	succeeds(t, home, "restore", address, "--secrets", secrets)

@@ -11,7 +11,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
 )
 
@@ -26,7 +26,7 @@ func (a *app) dialUsers(ctx context.Context, fn func(context.Context, *call.Sess
 		if err != nil {
 			return err
 		}
-		if _, err := node.Home(folder).OpenRing(ctx, a.Clock); err != nil {
+		if _, err := datadir.Home(folder).OpenRing(ctx, a.Clock); err != nil {
 			return err
 		}
 	}

@@ -12,7 +12,7 @@ import (
 
 	standardwebhooks "github.com/standard-webhooks/standard-webhooks/libraries/go"
 
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
 )
 
@@ -115,7 +115,7 @@ func TestWebhooksLost(t *testing.T) {
 		s = serveHome(t, home)
 		s.verb(problem.ExitIntegrity, "doctor")
 		s.stop(syscall.SIGTERM) // completes the log
-		if log := s.errs.String(); !strings.Contains(log, "webhooks disabled") || !strings.Contains(log, node.ErrWebhooksLost.Error()) {
+		if log := s.errs.String(); !strings.Contains(log, "webhooks disabled") || !strings.Contains(log, datadir.ErrWebhooksLost.Error()) {
 			t.Errorf("%s: the log says %s", how, log)
 		}
 		for _, step := range []struct {

@@ -9,12 +9,12 @@ import (
 
 	"github.com/amends-ledger/amends/audit"
 	"github.com/amends-ledger/amends/audit/witness"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/vfs"
 )
 
 // countersigned gives a ledger a witness on this machine, and returns the witness's key.
-func countersigned(t *testing.T, h node.Home) *witness.Key {
+func countersigned(t *testing.T, h datadir.Home) *witness.Key {
 	t.Helper()
 	secrets, err := h.ReadSecrets()
 	if err != nil {
@@ -39,7 +39,7 @@ func countersigned(t *testing.T, h node.Home) *witness.Key {
 	server := httptest.NewServer(w)
 	t.Cleanup(server.Close)
 	settings := "audit:\n  witnesses: " + server.URL + " " + signer.Key.String() + "\n"
-	if err := os.WriteFile(filepath.Join(string(h), node.SettingsFile), []byte(settings), 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(string(h), datadir.SettingsFile), []byte(settings), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	return signer.Key

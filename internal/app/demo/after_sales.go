@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/demo/aftersales"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/inprocess"
@@ -23,7 +24,7 @@ func Origins(address string) []string {
 
 // WithAfterSales serves AfterSalesPath in front of next, which has the API. Like the demo's logins,
 // it is for this machine alone.
-func WithAfterSales(h node.Home, m *node.Node, address string, next http.Handler) http.Handler {
+func WithAfterSales(h datadir.Home, m *node.Node, address string, next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch {
 		case r.URL.Path != AfterSalesPath || r.Method != http.MethodGet:
@@ -38,7 +39,7 @@ func WithAfterSales(h node.Home, m *node.Node, address string, next http.Handler
 	})
 }
 
-func serveTicket(w http.ResponseWriter, r *http.Request, h node.Home, m *node.Node, address string, api http.Handler) error {
+func serveTicket(w http.ResponseWriter, r *http.Request, h datadir.Home, m *node.Node, address string, api http.Handler) error {
 	n, err := strconv.Atoi(r.FormValue("ticket"))
 	if err != nil { // the number goes into the URL, so that a reload shows the same order
 		if n, err = NextOrder(r.Context(), m); err == nil {

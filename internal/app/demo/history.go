@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/rails/sandbox"
@@ -25,7 +26,7 @@ const (
 
 // StockWithHistory is Stock, and gives a new shop four weeks of sample payouts, a pending
 // approval, a break and a dispute. A shop that exists keeps the history that it has.
-func StockWithHistory(ctx context.Context, h node.Home, m *node.Node) error {
+func StockWithHistory(ctx context.Context, h datadir.Home, m *node.Node) error {
 	exists := false
 	if err := m.Ledger.View(ctx, Shop, func(shop *domain.Merchant) { exists = shop.Registered }); err != nil {
 		return err
@@ -69,7 +70,7 @@ var (
 
 func yuan(minor int64) domain.Money { return domain.Money{Minor: minor, Currency: currency} }
 
-func (s *sampler) write(ctx context.Context, h node.Home, opened time.Time) error {
+func (s *sampler) write(ctx context.Context, h datadir.Home, opened time.Time) error {
 	all, err := s.placeOrders(ctx, h)
 	if err != nil {
 		return err
@@ -110,7 +111,7 @@ func (s *sampler) write(ctx context.Context, h node.Home, opened time.Time) erro
 
 // placeOrders stores an order for each sample and returns the samples, oldest first. The last
 // one is above the agent's quota, on the order of the one before it.
-func (s *sampler) placeOrders(ctx context.Context, h node.Home) (all []sample, err error) {
+func (s *sampler) placeOrders(ctx context.Context, h datadir.Home) (all []sample, err error) {
 	var accounts []string
 	for ago := historyDays - 1; ago >= 0; ago-- {
 		for left := samplesPerDay[(ago+1)%len(samplesPerDay)]; left > 0; left-- {

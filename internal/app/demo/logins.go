@@ -11,6 +11,7 @@ import (
 	"github.com/amends-ledger/amends/api/identity"
 	"github.com/amends-ledger/amends/console"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/clock"
 )
@@ -24,7 +25,7 @@ type Login struct {
 }
 
 // Logins are one of each role that people have.
-func Logins(h node.Home) []Login {
+func Logins(h datadir.Home) []Login {
 	all := []Login{
 		{name: "agent", grant: identity.Grant{Role: domain.RoleAgent, Subject: Agent, Merchant: Shop}},
 		{name: "owner", grant: identity.Grant{Role: domain.RoleOwner, Subject: Owner, Merchant: Shop}},
@@ -38,7 +39,7 @@ func Logins(h node.Home) []Login {
 }
 
 // LoginFolder holds the file of each login.
-func LoginFolder(h node.Home) string { return filepath.Join(string(h), "logins") }
+func LoginFolder(h datadir.Home) string { return filepath.Join(string(h), "logins") }
 
 const (
 	// enough is how long a token of an earlier demo must still live to be kept.
@@ -49,7 +50,7 @@ const (
 
 // WriteLogins makes sure that every login has a token that lives for a while. No clock is the
 // machine's.
-func WriteLogins(ctx context.Context, h node.Home, by clock.Clock) error {
+func WriteLogins(ctx context.Context, h datadir.Home, by clock.Clock) error {
 	ring, err := h.OpenRing(ctx, by)
 	if err != nil {
 		return err
@@ -86,7 +87,7 @@ func WriteLogins(ctx context.Context, h node.Home, by clock.Clock) error {
 
 // Pages are who can log in with one click, in the demo and on this machine alone, and which
 // order can be paid for next.
-func Pages(h node.Home, m *node.Node) *console.Demo {
+func Pages(h datadir.Home, m *node.Node) *console.Demo {
 	demo := &console.Demo{
 		Inbox: InboxPath, Sample: Shop,
 		Local: func(r *http.Request) bool { return local(r.RemoteAddr) && localName(r.Host) },

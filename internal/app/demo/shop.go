@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/vault"
@@ -35,12 +36,12 @@ const (
 
 // Stock makes the demo's shop, or what of it is not there yet, and says again that
 // its orders are of yesterday: an order that is too old gets no payout.
-func Stock(ctx context.Context, h node.Home, m *node.Node) error {
+func Stock(ctx context.Context, h datadir.Home, m *node.Node) error {
 	return stock(ctx, h, m, time.Time{})
 }
 
 // stock is Stock for a shop that opened at a time; zero is now.
-func stock(ctx context.Context, h node.Home, m *node.Node, opened time.Time) error {
+func stock(ctx context.Context, h datadir.Home, m *node.Node, opened time.Time) error {
 	phones, err := m.Vault.Issue(ctx, vault.Phone, "13800138000", "13900139001")
 	if err != nil {
 		return err
@@ -78,7 +79,7 @@ func stock(ctx context.Context, h node.Home, m *node.Node, opened time.Time) err
 	return placeOrders(ctx, h, m)
 }
 
-func placeOrders(ctx context.Context, h node.Home, m *node.Node) (err error) {
+func placeOrders(ctx context.Context, h datadir.Home, m *node.Node) (err error) {
 	var accounts []string // one each: who gets the same amount twice is asked about
 	for i := range Orders {
 		accounts = append(accounts, fmt.Sprintf("buyer-%d@example.com", i+1))

@@ -9,7 +9,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/identity"
 	"github.com/amends-ledger/amends/api/totp"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
 )
 
@@ -24,7 +24,7 @@ func (f *inspection) checkIdentity(ctx context.Context) error {
 	case errors.Is(err, fs.ErrNotExist):
 		if err = f.home.KeepsIdentity(ctx); err == nil {
 			if f.of.LostKeys() {
-				f.found(Check{"identity", Noted, f.home.IdentityFile(), node.KeysLost, "restore the file from a copy"})
+				f.found(Check{"identity", Noted, f.home.IdentityFile(), datadir.KeysLost, "restore the file from a copy"})
 			}
 			return nil
 		}
@@ -58,7 +58,7 @@ func (f *inspection) checkFactors(ctx context.Context) error {
 	b, err := os.ReadFile(f.home.FactorsFile())
 	if errors.Is(err, fs.ErrNotExist) {
 		if len(known) > 0 {
-			return wrong(fmt.Errorf("the file is missing, but %s had a second factor", node.SomeOf(known)), try)
+			return wrong(fmt.Errorf("the file is missing, but %s had a second factor", datadir.SomeOf(known)), try)
 		}
 		if _, err := os.Stat(f.home.FactorsFile() + ".lock"); err == nil { // which is never taken away
 			f.found(Check{"factors", Noted, f.home.FactorsFile(), "the file is missing, but its lock file exists: owners may have had second factors", "if they had, restore totp.json from a copy"})
@@ -77,7 +77,7 @@ func (f *inspection) checkFactors(ctx context.Context) error {
 		return wrong(err, try)
 	}
 	if lost := without(known, there); len(lost) > 0 {
-		return wrong(fmt.Errorf("the file is an outdated copy: it lacks the second factor of %s", node.SomeOf(lost)), try)
+		return wrong(fmt.Errorf("the file is an outdated copy: it lacks the second factor of %s", datadir.SomeOf(lost)), try)
 	}
 	f.sound("factors", problem.Counted(len(there), "second factor")+" can be decrypted")
 	return nil

@@ -11,7 +11,7 @@ import (
 	"github.com/google/uuid"
 
 	"github.com/amends-ledger/amends/audit"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/ledger/keyindex"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/rails/sandbox"
@@ -67,7 +67,7 @@ func (b *otherBooks) openVault(ctx context.Context, f *inspection) error {
 		f.found(Check{"vault", Damaged, f.home.Vault(), what, try})
 		return nil
 	}
-	path, err := node.SettledSQLite(ctx, f.home.Vault(), f.temp)
+	path, err := datadir.SettledSQLite(ctx, f.home.Vault(), f.temp)
 	subjects := audit.NewSubjects("cu_", "ph_")
 	if err == nil {
 		err = vault.Inspect(ctx, path, f.secrets.Vault, b.know(subjects))
@@ -99,7 +99,7 @@ func (b *otherBooks) know(subjects *audit.Subjects) func(vault.Known) error {
 // the log names.
 func (b *otherBooks) openShared(ctx context.Context, f *inspection) error {
 	db, err := f.of.OpenShared(ctx, f.o.Views)
-	if errors.Is(err, node.ErrSharedWhere) {
+	if errors.Is(err, datadir.ErrSharedWhere) {
 		f.found(Check{"vault", Noted, "", err.Error(), "amends fsck --views postgres://…"})
 		return nil
 	}
@@ -134,7 +134,7 @@ func (b *otherBooks) openRail(ctx context.Context, f *inspection) error {
 		}
 		return err
 	}
-	path, err := node.SettledSQLite(ctx, b.railFile, f.temp)
+	path, err := datadir.SettledSQLite(ctx, b.railFile, f.temp)
 	if err == nil {
 		for _, entryErr := range sandbox.Inspect(ctx, path) {
 			if err = entryErr; err != nil {

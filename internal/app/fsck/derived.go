@@ -11,6 +11,7 @@ import (
 
 	"github.com/amends-ledger/amends/audit"
 	"github.com/amends-ledger/amends/eventstore/follow"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/namedfile"
 	"github.com/amends-ledger/amends/projections"
@@ -45,7 +46,7 @@ func (f *inspection) compareTree(ctx context.Context, tree *audit.Tree, seals *a
 		if lost, err := f.home.LostCheckpoints(ctx, f.store); err != nil {
 			return err
 		} else if lost {
-			f.found(Check{"checkpoint", Damaged, where, node.ErrCheckpointsLost.Error(), "restore the newest copy of the checkpoint; or run amends anew checkpoints, which signs the log in its current state"})
+			f.found(Check{"checkpoint", Damaged, where, datadir.ErrCheckpointsLost.Error(), "restore the newest copy of the checkpoint; or run amends anew checkpoints, which signs the log in its current state"})
 			break
 		}
 		f.found(Check{"checkpoint", Noted, where, "no checkpoint: truncation of the log would go undetected", ""})
@@ -132,7 +133,7 @@ func (f *inspection) openViews(ctx context.Context) (*projections.DB, error) {
 	if _, err := os.Stat(f.home.Views()); errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	}
-	path, err := node.CopiedSQLite(ctx, f.home.Views(), f.temp)
+	path, err := datadir.CopiedSQLite(ctx, f.home.Views(), f.temp)
 	if err != nil {
 		return nil, err
 	}

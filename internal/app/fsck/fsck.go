@@ -12,7 +12,7 @@ import (
 
 	"github.com/amends-ledger/amends/audit"
 	"github.com/amends-ledger/amends/eventstore/segment"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/storage/overlay"
 )
@@ -63,16 +63,16 @@ type Options struct {
 // inspection is one run over a folder.
 type inspection struct {
 	o     Options
-	home  node.Home // that is read
-	of    node.Home // that it is of: another one, if a copy is read
-	apart string    // why a copy is read, if one is
+	home  datadir.Home // that is read
+	of    datadir.Home // that it is of: another one, if a copy is read
+	apart string       // why a copy is read, if one is
 	// elsewhere says that the log is on servers, where its events have other positions than in the copy.
 	elsewhere bool
 	temp      string      // folder for copies of databases, removed at the end
 	files     *overlay.FS // what is written while the log is opened stays in memory
 
-	shares  bool          // a database has what nodes share, and the folder does not
-	secrets *node.Secrets // nil: they can't be read
+	shares  bool             // a database has what nodes share, and the folder does not
+	secrets *datadir.Secrets // nil: they can't be read
 	key     *audit.Key
 	store   *segment.Log
 	tree    *audit.Tree // of the log
@@ -81,7 +81,7 @@ type inspection struct {
 
 // Inspect reads everything in a ledger's folder, and changes nothing there. of is
 // the folder that it is a copy of, else the same.
-func Inspect(ctx context.Context, h, of node.Home, o Options) (report *Report, err error) {
+func Inspect(ctx context.Context, h, of datadir.Home, o Options) (report *Report, err error) {
 	if o.Progress == nil {
 		o.Progress = func(int64) (func(int64), func()) { return func(int64) {}, func() {} }
 	}
@@ -136,7 +136,7 @@ func (f *inspection) run(ctx context.Context) error {
 }
 
 // verify checks a part that can be verified by itself.
-func (f *inspection) verify(ctx context.Context, p node.Part) (err error) {
+func (f *inspection) verify(ctx context.Context, p datadir.Part) (err error) {
 	if p.Verify == nil {
 		return nil
 	}
@@ -145,14 +145,14 @@ func (f *inspection) verify(ctx context.Context, p node.Part) (err error) {
 		lost, err = p.Lost(ctx, f.store)
 	}
 	if lost || err != nil {
-		err = node.LostError(p.Check, p.ErrLost, err)
+		err = datadir.LostError(p.Check, p.ErrLost, err)
 	} else if !absent(path) {
-		summary, err = p.Verify(ctx, node.Verification{Path: path, Files: f.files, Temp: f.temp, Tree: f.tree, Store: f.store})
+		summary, err = p.Verify(ctx, datadir.Verification{Path: path, Files: f.files, Temp: f.temp, Tree: f.tree, Store: f.store})
 	}
 	switch obstacle := keptFrom(ctx, err); {
 	case obstacle != nil:
 		return obstacle
-	case err != nil && p.Class == node.Derived:
+	case err != nil && p.Class == datadir.Derived:
 		f.found(Check{p.Check, Spoilt, path, err.Error(), p.Repair})
 	case err != nil:
 		f.found(Check{p.Check, Damaged, path, err.Error(), p.Repair})
@@ -198,7 +198,7 @@ func (f *inspection) checkSecrets() {
 	s, err := f.home.ReadSecrets()
 	if err == nil && s.Checkpoint != "" {
 		if f.key, err = audit.ParseKey(s.Checkpoint); err != nil {
-			err = errors.Join(node.ErrSecretsDamaged, err)
+			err = errors.Join(datadir.ErrSecretsDamaged, err)
 		}
 	}
 	if err != nil {

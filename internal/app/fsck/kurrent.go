@@ -4,13 +4,14 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 )
 
 // KurrentStreams reports the ledger's streams that are deleted, truncated or damaged on KurrentDB;
 // for another engine the report has no checks. Inspect cannot see them: a copy of the log still has
 // the events of a deleted stream.
-func KurrentStreams(ctx context.Context, h node.Home) (*Report, error) {
+func KurrentStreams(ctx context.Context, h datadir.Home) (*Report, error) {
 	health, err := h.CheckKurrent(ctx)
 	if err != nil || health == nil {
 		return &Report{OK: true}, err

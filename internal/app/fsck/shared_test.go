@@ -9,6 +9,7 @@ import (
 
 	"github.com/amends-ledger/amends/bus/natstest"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/pgsql"
 	"github.com/amends-ledger/amends/ledger"
@@ -31,8 +32,8 @@ func TestSharedVault(t *testing.T) {
 		t.Skip("long: large input")
 	}
 	address := projtest.PostgresURL(t)
-	h := node.Home(t.TempDir())
-	m, err := h.Open(t.Context(), node.Options{Store: node.Engine{Address: natstest.New(t).URL}, Views: address})
+	h := datadir.Home(t.TempDir())
+	m, err := node.Open(t.Context(), h, node.Options{Store: datadir.Engine{Address: natstest.New(t).URL}, Views: address})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -55,7 +56,7 @@ func TestSharedVault(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		r, err := Inspect(t.Context(), node.Home(string(h)+"/"+name), h, Options{Quick: true})
+		r, err := Inspect(t.Context(), datadir.Home(string(h)+"/"+name), h, Options{Quick: true})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -86,7 +87,7 @@ func TestSharedVault(t *testing.T) {
 		if !slices.Contains([]string{"vault.db", "orders.db", "webhooks.db", "totp.json", "identity.json"}, part.Name) {
 			continue
 		}
-		if err := h.Reinitialize(t.Context(), part); !errors.Is(err, node.ErrShared) {
+		if err := h.Reinitialize(t.Context(), part); !errors.Is(err, datadir.ErrShared) {
 			t.Errorf("%s is begun anew: %v", part.Name, err)
 		}
 	}

@@ -8,14 +8,18 @@ import (
 	"github.com/amends-ledger/amends/bus/natstest"
 	"github.com/amends-ledger/amends/eventstore/kurrent/kurrenttest"
 	"github.com/amends-ledger/amends/eventstore/segment"
+	"github.com/amends-ledger/amends/internal/app/backups"
+	"github.com/amends-ledger/amends/internal/app/datadir"
+	"github.com/amends-ledger/amends/internal/app/logcopy"
+	"github.com/amends-ledger/amends/internal/app/rollback"
 	"github.com/amends-ledger/amends/internal/storage/bucket"
 	"github.com/amends-ledger/amends/projections/projtest"
 )
 
 // shipEvent adds an event, and uploads it.
-func shipEvent(t *testing.T, m *Node, h Home, to bucket.Bucket, name string) {
+func shipEvent(t *testing.T, m *Node, h datadir.Home, to bucket.Bucket, name string) {
 	t.Helper()
-	shipper, err := m.Uploader(h).NewShipper(t.Context(), ContinuousBackup{To: to, Keep: time.Hour, Now: time.Now})
+	shipper, err := m.Uploader(h).NewShipper(t.Context(), backups.Continuous{To: to, Keep: time.Hour, Now: time.Now})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -25,7 +29,7 @@ func shipEvent(t *testing.T, m *Node, h Home, to bucket.Bucket, name string) {
 }
 
 // checkShipped requires one series, whose log equals the node's.
-func checkShipped(t *testing.T, m *Node, h Home, from bucket.Bucket) {
+func checkShipped(t *testing.T, m *Node, h datadir.Home, from bucket.Bucket) {
 	t.Helper()
 	ctx := t.Context()
 	secrets, err := h.ReadSecrets()
@@ -35,16 +39,16 @@ func checkShipped(t *testing.T, m *Node, h Home, from bucket.Bucket) {
 	if series, err := from.List(ctx, "series/"); err != nil || len(series) != 1 {
 		t.Errorf("series: %v, %v", series, err)
 	}
-	set, _, err := DownloadBackup(ctx, from, secrets, "", t.TempDir())
+	set, _, err := backups.Download(ctx, from, secrets, "", t.TempDir())
 	if err != nil {
 		t.Fatal(err)
 	}
-	log, err := segment.Open(ctx, segment.Options{Dir: Home(set.Dir).Log(), MustExist: true})
+	log, err := segment.Open(ctx, segment.Options{Dir: datadir.Home(set.Dir).Log(), MustExist: true})
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer log.Close()
-	if same, err := CompareLogs(ctx, m.Store, log, func(int64) {}); err != nil || same.Events != set.Events || same.Events < 2 {
+	if same, err := logcopy.Compare(ctx, m.Store, log, func(int64) {}); err != nil || same.Events != set.Events || same.Events < 2 {
 		t.Errorf("the backup has %d events, %d in common: %v", set.Events, same.Events, err)
 	}
 }
@@ -53,12 +57,12 @@ func checkShipped(t *testing.T, m *Node, h Home, from bucket.Bucket) {
 // database, so only the epoch tells the histories apart.
 func TestNewEpochStartsABackupSeries(t *testing.T) {
 	t.Parallel()
-	h := Home(t.TempDir())
-	to, err := OpenBucket(t.TempDir())
+	h := datadir.Home(t.TempDir())
+	to, err := backups.OpenBucket(t.TempDir())
 	noError(t, err)
 	ship := func(name string, want int) {
 		t.Helper()
-		h.with(t, Options{}, func(m *Node) { shipEvent(t, m, h, to, name) })
+		with(t, h, Options{}, func(m *Node) { shipEvent(t, m, h, to, name) })
 		if series, err := to.List(t.Context(), "series/"); err != nil || len(series) != want {
 			t.Fatalf("after event %q the series are %v (%v), want %d", name, series, err, want)
 		}
@@ -67,7 +71,7 @@ func TestNewEpochStartsABackupSeries(t *testing.T) {
 	ship("restarted", 1)
 	log, err := segment.Open(t.Context(), segment.Options{Dir: h.Log(), MustExist: true})
 	noError(t, err)
-	noError(t, h.StartEpoch(t.Context(), log, time.Now()), log.Close())
+	noError(t, rollback.StartEpoch(t.Context(), h, log, time.Now()), log.Close())
 	ship("restored", 2)
 	ship("restarted-again", 2)
 }
@@ -78,13 +82,13 @@ func TestContinuousBackupOfRemoteLog(t *testing.T) {
 	}
 	for engine, address := range map[string]string{"jetstream": natstest.New(t).URL, "kurrent": kurrenttest.New(t, 1).URL()} {
 		t.Run(engine, func(t *testing.T) {
-			h, o := Home(t.TempDir()), Options{Store: Engine{Address: address}}
-			to, err := OpenBucket(t.TempDir())
+			h, o := datadir.Home(t.TempDir()), Options{Store: datadir.Engine{Address: address}}
+			to, err := backups.OpenBucket(t.TempDir())
 			if err != nil {
 				t.Fatal(err)
 			}
-			h.with(t, o, func(m *Node) { shipEvent(t, m, h, to, "one") })
-			h.with(t, o, func(m *Node) {
+			with(t, h, o, func(m *Node) { shipEvent(t, m, h, to, "one") })
+			with(t, h, o, func(m *Node) {
 				shipEvent(t, m, h, to, "two")
 				checkShipped(t, m, h, to)
 			})
@@ -96,15 +100,15 @@ func TestContinuousBackupFailsOver(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: starts servers")
 	}
-	o := Options{Views: projtest.PostgresURL(t), Store: Engine{Address: natstest.New(t).URL}}
-	first, second := Home(t.TempDir()), Home(t.TempDir())
-	to, err := OpenBucket(t.TempDir())
+	o := Options{Views: projtest.PostgresURL(t), Store: datadir.Engine{Address: natstest.New(t).URL}}
+	first, second := datadir.Home(t.TempDir()), datadir.Home(t.TempDir())
+	to, err := backups.OpenBucket(t.TempDir())
 	if err != nil {
 		t.Fatal(err)
 	}
-	first.with(t, o, func(m *Node) { shipEvent(t, m, first, to, "one") })
+	with(t, first, o, func(m *Node) { shipEvent(t, m, first, to, "one") })
 	joins(t, first, second)
-	second.with(t, o, func(m *Node) {
+	with(t, second, o, func(m *Node) {
 		shipEvent(t, m, second, to, "two")
 		checkShipped(t, m, second, to)
 	})

@@ -8,6 +8,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/claims"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/workflow/attachment"
 	"github.com/amends-ledger/amends/projections/records"
@@ -16,7 +17,7 @@ import (
 
 // openClaims starts the back end of claim links, if the operator has enabled them or no real
 // rail can pay.
-func (m *Node) openClaims(p Place, s Secrets) {
+func (m *Node) openClaims(p Place, s datadir.Secrets) {
 	if p.ClaimURL == "" && len(m.Connected.all) == 0 {
 		p.ClaimURL = p.SandboxClaimURL
 	}
@@ -89,7 +90,7 @@ func (m *Node) offeredRails(merchant string) (all []rails.Rail) {
 			all = append(all, l.rail)
 		}
 	}
-	if len(m.Connected.realRails(merchant)) == 0 && m.demo != nil && m.Live.sandboxBarred(merchant) == nil {
+	if len(m.Connected.realRails(merchant)) == 0 && m.demo != nil && m.Live.SandboxBarred(merchant) == nil {
 		all = append(all, m.demo)
 	}
 	return all

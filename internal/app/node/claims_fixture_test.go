@@ -16,6 +16,7 @@ import (
 	"github.com/amends-ledger/amends/audit"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/claims"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/ledger/ledgertest"
@@ -42,7 +43,7 @@ type claimBank struct {
 	at func(step string) bool
 }
 
-func connectClaimBank(t *testing.T, h node.Home, name, more string) *claimBank {
+func connectClaimBank(t *testing.T, h datadir.Home, name, more string) *claimBank {
 	t.Helper()
 	b := &claimBank{t: t, book: map[string]string{}, at: func(string) bool { return true }}
 	server := httptest.NewServer(b)
@@ -94,7 +95,7 @@ func (b *claimBank) paid() map[string]string {
 	return all
 }
 
-func serveClaims(t *testing.T, h node.Home) *served {
+func serveClaims(t *testing.T, h datadir.Home) *served {
 	t.Helper()
 	return open(t, h, node.Options{Serves: true, ClaimURL: claimURL})
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/amends-ledger/amends/internal/app/claims"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 )
@@ -28,7 +29,7 @@ func TestClaimsSurviveKills(t *testing.T) {
 	if home := os.Getenv(killedHomeEnv); home != "" {
 		step := os.Getenv(killedStepEnv)
 		// Without a dispatcher, the process is sure to die between the claim and the submission.
-		s := open(t, node.Home(home), node.Options{Serves: true, ClaimURL: claimURL, NoRail: step == "claimed "+closedAccount})
+		s := open(t, datadir.Home(home), node.Options{Serves: true, ClaimURL: claimURL, NoRail: step == "claimed "+closedAccount})
 		s.claimUntilPaid(func(reached string) {
 			if reached == step {
 				fmt.Println(reached)
@@ -45,7 +46,7 @@ func TestClaimsSurviveKills(t *testing.T) {
 		"claimed " + goodAccount, "ordered " + goodAccount, "booked " + goodAccount, "paid",
 	} {
 		t.Run(step, func(t *testing.T) {
-			h := node.Home(t.TempDir())
+			h := datadir.Home(t.TempDir())
 			bank := connectClaimBank(t, h, "http", "")
 			killAt(t, h, bank, step)
 			s := serveClaims(t, h)
@@ -59,7 +60,7 @@ func TestClaimsSurviveKills(t *testing.T) {
 }
 
 // killAt runs the customer's story in another process, and kills it when it or the bank reaches a step.
-func killAt(t *testing.T, h node.Home, bank *claimBank, step string) {
+func killAt(t *testing.T, h datadir.Home, bank *claimBank, step string) {
 	cmd := exec.CommandContext(t.Context(), os.Args[0], "-test.run=^TestClaimsSurviveKills$")
 	cmd.Env = append(os.Environ(), killedHomeEnv+"="+string(h), killedStepEnv+"="+step)
 	_, err := cmd.StdinPipe()

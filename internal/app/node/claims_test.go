@@ -17,7 +17,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/claims"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/ledger/ledgertest"
 	"github.com/amends-ledger/amends/rails"
@@ -25,7 +25,7 @@ import (
 
 // A customer chooses a rail, corrects a rejected account, reads the receipt and disputes it.
 func TestClaimCorrectAndDispute(t *testing.T) {
-	ctx, h := t.Context(), node.Home(t.TempDir())
+	ctx, h := t.Context(), datadir.Home(t.TempDir())
 	first, second := connectClaimBank(t, h, "first", ""), connectClaimBank(t, h, "second", "claims_only: true\n")
 	connectClaimBank(t, h, "foreign", "claims_only: true\nmerchants: [m2]\n")
 	s := serveClaims(t, h)
@@ -114,7 +114,7 @@ func TestClaimCorrectAndDispute(t *testing.T) {
 
 // Whatever meets a claim, the provider pays at most once and nothing stays reserved.
 func TestClaimRaces(t *testing.T) {
-	ctx, h := t.Context(), node.Home(t.TempDir())
+	ctx, h := t.Context(), datadir.Home(t.TempDir())
 	bank := connectClaimBank(t, h, "http", "")
 	s := serveClaims(t, h)
 	s.openShop()
@@ -168,7 +168,7 @@ func TestClaimRaces(t *testing.T) {
 
 // A restore loses a claim that was paid. The link must not pay again, on any rail.
 func TestClaimAfterRestore(t *testing.T) {
-	ctx, h := t.Context(), node.Home(t.TempDir())
+	ctx, h := t.Context(), datadir.Home(t.TempDir())
 	first, second := connectClaimBank(t, h, "first", ""), connectClaimBank(t, h, "second", "claims_only: true\n")
 	s := serveClaims(t, h)
 	s.openShop()
@@ -201,7 +201,7 @@ func TestClaimAfterRestore(t *testing.T) {
 
 // A customer whose claim is rejected still has a page, with the number to quote.
 func TestClaimRejected(t *testing.T) {
-	h := node.Home(t.TempDir())
+	h := datadir.Home(t.TempDir())
 	connectClaimBank(t, h, "bank", "")
 	s := serveClaims(t, h)
 	s.openShop()
@@ -221,7 +221,7 @@ func TestClaimRejected(t *testing.T) {
 // The sandbox needs no account, and a known account needs no claim. A retry keeps its answer when
 // the setting changes.
 func TestClaimKinds(t *testing.T) {
-	ctx, h := t.Context(), node.Home(t.TempDir())
+	ctx, h := t.Context(), datadir.Home(t.TempDir())
 	s := serveClaims(t, h)
 	s.openShop()
 	_, token := s.offer("bea")

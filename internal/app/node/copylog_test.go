@@ -9,13 +9,15 @@ import (
 
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/kurrent/kurrenttest"
+	"github.com/amends-ledger/amends/internal/app/datadir"
+	"github.com/amends-ledger/amends/internal/app/logcopy"
 	"github.com/amends-ledger/amends/internal/app/problem"
 )
 
 // logWith opens a log, and appends an event with each data to one stream. Their IDs are the same in every log.
 func logWith(t *testing.T, address string, data ...string) eventstore.Store {
 	t.Helper()
-	log, err := OpenAnywhere(t.Context(), Engine{Address: address}, false)
+	log, err := datadir.OpenAnywhere(t.Context(), datadir.Engine{Address: address}, false)
 	noError(t, err)
 	t.Cleanup(func() { noError(t, log.Close()) })
 	for i, d := range data {
@@ -29,7 +31,7 @@ func logWith(t *testing.T, address string, data ...string) eventstore.Store {
 
 func TestCopyRefusesAnotherLogWithTheSameIDs(t *testing.T) {
 	from, to := logWith(t, t.TempDir(), `{"n":1}`, `{"n":2}`), logWith(t, t.TempDir(), `{"n":9}`)
-	if added, err := CopyLog(t.Context(), from, to, func(int64) {}); added != 0 || !errors.Is(err, errOtherLog) {
+	if added, err := logcopy.Copy(t.Context(), from, to, func(int64) {}); added != 0 || err == nil || problem.Of(err).Code != "OTHER_LOG" {
 		t.Errorf("added %d events, %v", added, err)
 	}
 }
@@ -37,10 +39,10 @@ func TestCopyRefusesAnotherLogWithTheSameIDs(t *testing.T) {
 func TestCopyRefusesADamagedDestination(t *testing.T) {
 	fake := kurrenttest.NewWithoutTLS(t, 1)
 	from, to := logWith(t, t.TempDir(), `{"n":1}`), logWith(t, fake.URL())
-	_, err := CopyLog(t.Context(), from, to, func(int64) {})
+	_, err := logcopy.Copy(t.Context(), from, to, func(int64) {})
 	noError(t, err)
 	fake.Delete("amends-s")
-	_, err = CopyLog(t.Context(), from, to, func(int64) {})
+	_, err = logcopy.Copy(t.Context(), from, to, func(int64) {})
 	if p, ok := errors.AsType[*problem.Problem](err); !ok || p.Code != "LOG_CORRUPT" {
 		t.Errorf("got %v", err)
 	}

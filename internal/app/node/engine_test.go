@@ -15,6 +15,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/kurrent/kurrenttest"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/ledger"
@@ -51,8 +52,8 @@ func TestLogAway(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			address, stop, start := engine(t)
-			h := Home(t.TempDir())
-			m, err := h.Open(t.Context(), Options{Store: Engine{Address: address}})
+			h := datadir.Home(t.TempDir())
+			m, err := Open(t.Context(), h, Options{Store: datadir.Engine{Address: address}})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -97,8 +98,8 @@ func TestWrongStores(t *testing.T) {
 		t.Fatal(err)
 	}
 	fake := kurrenttest.New(t, 1)
-	used := Home(t.TempDir())
-	m, err := used.Open(t.Context(), Options{Store: Engine{Address: server.URL}})
+	used := datadir.Home(t.TempDir())
+	m, err := Open(t.Context(), used, Options{Store: datadir.Engine{Address: server.URL}})
 	if err == nil {
 		err = errors.Join(publish(m, "one"), m.Close())
 	}
@@ -107,7 +108,7 @@ func TestWrongStores(t *testing.T) {
 	}
 	for name, c := range map[string]struct {
 		address, code string
-		home          Home
+		home          datadir.Home
 	}{
 		"nobody there":           {"nats://127.0.0.1:1", "STORE_UNREACHABLE", ""},
 		"somebody else's stream": {server.URL + "/OTHER", "STORE_UNFIT", ""},
@@ -117,9 +118,9 @@ func TestWrongStores(t *testing.T) {
 	} {
 		h := c.home
 		if h == "" {
-			h = Home(t.TempDir())
+			h = datadir.Home(t.TempDir())
 		}
-		m, err := h.Open(t.Context(), Options{Store: Engine{Address: c.address}})
+		m, err := Open(t.Context(), h, Options{Store: datadir.Engine{Address: c.address}})
 		if err == nil {
 			m.Close()
 			t.Errorf("%s: it was opened", name)
@@ -129,7 +130,7 @@ func TestWrongStores(t *testing.T) {
 			t.Errorf("%s: got %s (%v), want %s", name, got.Code, err, c.code)
 		}
 	}
-	if m, err = used.Open(t.Context(), Options{}); err != nil { // and what was refused has changed nothing
+	if m, err = Open(t.Context(), used, Options{}); err != nil { // and what was refused has changed nothing
 		t.Fatal(err)
 	}
 	if err := m.Close(); err != nil {

@@ -4,14 +4,16 @@ import (
 	"context"
 
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/app/datadir"
+	"github.com/amends-ledger/amends/internal/app/live"
 )
 
 // GoLiveUntil is GoLive as far as a crash after some steps lets it get. It reports whether steps are left.
-func (h Home) GoLiveUntil(ctx context.Context, steps int) (left bool, err error) {
-	if err := h.withLog(ctx, func(log eventstore.Store) error { return h.prepareLive(ctx, log) }); err != nil {
+func GoLiveUntil(ctx context.Context, h datadir.Home, steps int) (left bool, err error) {
+	if err := h.WithLog(ctx, func(log eventstore.Store) error { return live.Prepare(ctx, h, log) }); err != nil {
 		return false, err
 	}
-	all := h.liveSteps(ctx)
+	all := h.LiveSteps(ctx)
 	for _, step := range all[:steps] {
 		if err := step(); err != nil {
 			return false, err

@@ -8,6 +8,7 @@ import (
 	"github.com/amends-ledger/amends/bus/natstest"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/kurrent/kurrenttest"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 )
 
 // With 256 feeds open a command succeeds, each feed gets its event, and the server has one
@@ -18,7 +19,7 @@ func TestFeedsShareOneSubscription(t *testing.T) {
 	fake := kurrenttest.New(t, 1)
 	for name, address := range map[string]string{"JetStream": natstest.New(t).URL, "a fake of KurrentDB": fake.URL()} {
 		t.Run(name, func(t *testing.T) {
-			m, err := Home(t.TempDir()).Open(t.Context(), Options{Store: Engine{Address: address}})
+			m, err := Open(t.Context(), datadir.Home(t.TempDir()), Options{Store: datadir.Engine{Address: address}})
 			if err != nil {
 				t.Fatal(err)
 			}

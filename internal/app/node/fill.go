@@ -14,6 +14,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/backfill"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/format/sheet/cell"
 )
@@ -33,8 +34,8 @@ func (m *Node) Fill(ctx context.Context, in *backfill.Input, progress func(done 
 }
 
 // FillFrom is Fill for who has put copies of the plan and its data into the ledger's folder.
-func (m *Node) FillFrom(ctx context.Context, h Home, p types.Backfill, told func(done, of int)) (json.RawMessage, error) {
-	if !strings.HasPrefix(p.Folder, FrozenPrefix) || filepath.Base(p.Folder) != p.Folder {
+func (m *Node) FillFrom(ctx context.Context, h datadir.Home, p types.Backfill, told func(done, of int)) (json.RawMessage, error) {
+	if !strings.HasPrefix(p.Folder, datadir.FrozenPrefix) || filepath.Base(p.Folder) != p.Folder {
 		return nil, problem.Usage("%q is not a valid directory for copies", p.Folder)
 	}
 	in, err := backfill.Load(backfill.Files{

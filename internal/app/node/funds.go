@@ -5,11 +5,12 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/funds"
 )
 
 // Funds is the node's funds check.
-func (m *Node) Funds(h Home) *funds.Checker {
+func (m *Node) Funds(h datadir.Home) *funds.Checker {
 	m.fundsOnce.Do(func() {
 		m.funds = &funds.Checker{
 			Accounts: m.Connected.accounts(), Books: funds.Views{Store: m.Store, DB: m.DB, Runner: m.Runner}, Results: m.Cursor(h, funds.Cursor), Now: time.Now,
@@ -19,12 +20,12 @@ func (m *Node) Funds(h Home) *funds.Checker {
 }
 
 // LastFundsCheck is the stored result of a ledger that is not open.
-func (h Home) LastFundsCheck() ([]types.FundsAccount, error) {
+func LastFundsCheck(h datadir.Home) ([]types.FundsAccount, error) {
 	c, err := connect(h.Connections())
 	if err != nil {
 		return nil, err
 	}
-	checker := funds.Checker{Accounts: c.accounts(), Results: h.cursor(funds.Cursor), Now: time.Now}
+	checker := funds.Checker{Accounts: c.accounts(), Results: h.Cursor(funds.Cursor), Now: time.Now}
 	return checker.Last()
 }
 

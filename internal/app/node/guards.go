@@ -3,25 +3,52 @@ package node
 import (
 	"cmp"
 	"context"
+
+	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/app/backups"
+	"github.com/amends-ledger/amends/internal/app/datadir"
+	"github.com/amends-ledger/amends/internal/app/history"
+	"github.com/amends-ledger/amends/internal/clock"
 )
 
 // openGuards opens what stops payments after a rollback, and what holds them for their upload.
 func (m *Node) openGuards(ctx context.Context, p Place) error {
-	guard, run, err := openGuard(ctx, GuardOptions{Store: m.Store, DB: m.shared, Keeper: p.History, Idle: p.Idle, Serves: p.Serves})
+	guard, run, err := history.OpenGuard(ctx, history.GuardOptions{Store: m.Store, DB: m.shared, Keeper: p.History, Idle: p.Idle, Serves: p.Serves})
 	if err != nil {
 		return err
 	}
 	if m.guard = guard; run != nil {
 		m.Start("history check", run)
 	}
-	o := GateOptions{BacksUp: p.BacksUp, TakeOver: p.TakeOver, PaysUnserved: !p.Serves && len(m.Connected.all) > 0}
+	o := backups.GateOptions{BacksUp: p.BacksUp, TakeOver: p.TakeOver, PaysUnserved: !p.Serves && len(m.Connected.all) > 0}
 	if p.Backup != nil {
 		o.Recorded, _ = p.Backup() // doctor reports a damaged file, and the next upload replaces it
 	}
-	m.BackupGate, err = openBackupGate(ctx, m.Store, o)
+	m.BackupGate, err = backups.OpenGate(ctx, m.Store, o)
 	return err
 }
 
 // HistoryErr is why the node has stopped paying: its log or shared database went back in time, or
 // another copy has replaced it.
-func (m *Node) HistoryErr() error { return cmp.Or(m.guard.Err(), m.BackupGate.replacedErr()) }
+func (m *Node) HistoryErr() error { return cmp.Or(m.guard.Err(), m.BackupGate.ReplacedErr()) }
+
+// guardClock begins to watch the machine's clock: against the monotonic one, and
+// against what the log recorded last.
+func guardClock(ctx context.Context, store eventstore.Store, p Place) (*clock.Guard, error) {
+	o := clock.GuardOptions{Clock: p.Clock, Elapsed: p.Elapsed, Confirmed: func() string { return p.Confirmed().ID }}
+	if p.Confirmed == nil {
+		o.Confirmed = nil
+	}
+	if _, real := p.Clock.(clock.Real); real && o.Elapsed == nil {
+		o.Elapsed = clock.Monotonic()
+	}
+	g := clock.NewGuard(o)
+	last, tail, err := datadir.LastRecorded(ctx, store)
+	if err != nil {
+		return nil, err
+	}
+	if tail > 0 && (p.Confirmed == nil || p.Confirmed().Position != tail) {
+		g.Behind(last)
+	}
+	return g, nil
+}

@@ -14,6 +14,8 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/segment"
+	"github.com/amends-ledger/amends/internal/app/datadir"
+	"github.com/amends-ledger/amends/internal/app/rollback"
 )
 
 var errCrashed = errors.New("crashed")
@@ -33,16 +35,16 @@ func (s *crashingStore) Append(ctx context.Context, w eventstore.Write) (eventst
 }
 
 // rolledBackLiveLedger returns a live ledger whose log has lost its last event.
-func rolledBackLiveLedger(t *testing.T) Home {
+func rolledBackLiveLedger(t *testing.T) datadir.Home {
 	t.Helper()
-	h, earlier := Home(t.TempDir()), filepath.Join(t.TempDir(), "log")
+	h, earlier := datadir.Home(t.TempDir()), filepath.Join(t.TempDir(), "log")
 	provider := httptest.NewServer(http.NotFoundHandler())
 	t.Cleanup(provider.Close)
 	noError(t, os.WriteFile(h.Path("sms.secret"), []byte("whsec_MDEyMzQ1Njc4OTAxMjM0NTY3ODkwMTIzNDU2Nzg5MDE="), 0o600),
 		os.WriteFile(h.Texting(), []byte("kind: webhook\naddress: "+provider.URL+"\nsecret: file:"+h.Path("sms.secret")+"\n"), 0o600))
-	h.with(t, Options{}, func(m *Node) { noError(t, publish(m, "kept")) })
+	with(t, h, Options{}, func(m *Node) { noError(t, publish(m, "kept")) })
 	noError(t, os.CopyFS(earlier, os.DirFS(h.Log())))
-	h.with(t, Options{}, func(m *Node) { noError(t, publish(m, "lost")) })
+	with(t, h, Options{}, func(m *Node) { noError(t, publish(m, "lost")) })
 	noError(t, os.RemoveAll(h.Log()), os.Rename(earlier, h.Log()))
 	return h
 }
@@ -56,16 +58,16 @@ func TestInterruptedAcceptEndsInRecoveryMode(t *testing.T) {
 			noError(t, err)
 			common, err := log.Tail(t.Context())
 			noError(t, err)
-			if _, err := h.AcceptLog(t.Context(), &crashingStore{log, appends}, AcceptOptions{Now: time.Now()}); !errors.Is(err, errCrashed) {
+			if _, err := rollback.AcceptLog(t.Context(), h, &crashingStore{log, appends}, rollback.Options{Now: time.Now()}); !errors.Is(err, errCrashed) {
 				t.Errorf("the first run ended with %v", err)
 			}
 			noError(t, log.Close())
-			h.refuses(t, Options{}, "CHECKPOINT_MISMATCH")
+			refuses(t, h, Options{}, "CHECKPOINT_MISMATCH")
 
-			if epoch := h.acceptStopped(t, Options{}).Epoch; epoch.Cause != string(domain.EpochLogRolledBack) || epoch.Common != common {
+			if epoch := acceptStopped(t, h, Options{}).Epoch; epoch.Cause != string(domain.EpochLogRolledBack) || epoch.Common != common {
 				t.Errorf("the epoch is %+v, want a rollback to position %d", epoch, common)
 			}
-			h.with(t, Options{}, func(m *Node) {
+			with(t, h, Options{}, func(m *Node) {
 				if state, err := m.Ledger.Recovery(t.Context()); err != nil || !state.Active {
 					t.Errorf("the ledger is not in recovery mode: %+v, %v", state, err)
 				}

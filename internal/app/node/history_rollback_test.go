@@ -10,8 +10,10 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/bus/natstest"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/app/rollback"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 )
 
@@ -22,8 +24,8 @@ func TestLogRolledBackUnderNode(t *testing.T) {
 		t.Skip("long: restarts a NATS server")
 	}
 	t.Parallel()
-	server, h, earlier := natstest.NewDurable(t), node.Home(t.TempDir()), filepath.Join(t.TempDir(), "earlier")
-	o := node.Options{Store: node.Engine{Address: server.URL}, Serves: true}
+	server, h, earlier := natstest.NewDurable(t), datadir.Home(t.TempDir()), filepath.Join(t.TempDir(), "earlier")
+	o := node.Options{Store: datadir.Engine{Address: server.URL}, Serves: true}
 	bank := connectBank(t, h, "")
 	s := open(t, h, o)
 	s.shops("m")
@@ -48,18 +50,18 @@ func TestLogRolledBackUnderNode(t *testing.T) {
 		t.Errorf("a payout after the rollback: %v", err)
 	}
 	_ = s.Node.Close() // the checkpoint cannot be signed
-	if _, err := h.Open(t.Context(), o); err == nil || problem.Of(err).Exit != problem.ExitIntegrity {
+	if _, err := node.Open(t.Context(), h, o); err == nil || problem.Of(err).Exit != problem.ExitIntegrity {
 		t.Fatalf("a restart after the rollback: %v", err)
 	}
 	if len(bank.paid) != 2 {
 		t.Errorf("the bank has paid %d payouts, want 2", len(bank.paid))
 	}
 
-	done, err := h.AcceptHistory(t.Context(), node.AcceptOptions{Store: o.Store, Views: o.Views, Now: time.Now()})
+	done, err := rollback.Accept(t.Context(), h, rollback.Options{Store: o.Store, Views: o.Views, Now: time.Now()})
 	if err != nil || done.Cause != domain.EpochLogRolledBack || done.Epoch.Common != common {
 		t.Fatalf("accept: %+v, %v; want a new epoch after position %d", done, err, common)
 	}
-	if again, err := h.AcceptHistory(t.Context(), node.AcceptOptions{Store: o.Store, Views: o.Views, Now: time.Now()}); err != nil || again != (node.Accepted{Epoch: done.Epoch}) {
+	if again, err := rollback.Accept(t.Context(), h, rollback.Options{Store: o.Store, Views: o.Views, Now: time.Now()}); err != nil || again != (rollback.Accepted{Epoch: done.Epoch}) {
 		t.Errorf("accept again: %+v, %v", again, err)
 	}
 	if err := open(t, h, o).HistoryErr(); err != nil {

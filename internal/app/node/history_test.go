@@ -8,25 +8,24 @@ import (
 	"testing"
 	"time"
 
-	"github.com/google/uuid"
-
 	"github.com/amends-ledger/amends/bus/natstest"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/eventstore/segment"
+	"github.com/amends-ledger/amends/internal/app/datadir"
+	"github.com/amends-ledger/amends/internal/app/history"
+	"github.com/amends-ledger/amends/internal/app/logcopy"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/app/rollback"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/internal/pgsql"
-	"github.com/amends-ledger/amends/internal/storage/moves"
-	"github.com/amends-ledger/amends/internal/vfs"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/projtest"
 )
 
 // MarkIsCurrent is a condition: the data directory's mark has the log's last event.
-func (m *Node) MarkIsCurrent(h Home) func() error {
+func (m *Node) MarkIsCurrent(h datadir.Home) func() error {
 	return func() error {
-		mark, err := loadMark(h.history())
+		mark, err := history.LoadMark(h.History())
 		if err != nil {
 			return err
 		}
@@ -45,9 +44,9 @@ func noError(t *testing.T, errs ...error) {
 	}
 }
 
-func (h Home) refuses(t *testing.T, o Options, code string) {
+func refuses(t *testing.T, h datadir.Home, o Options, code string) {
 	t.Helper()
-	m, err := h.Open(t.Context(), o)
+	m, err := Open(t.Context(), h, o)
 	if err == nil {
 		m.Close()
 		t.Fatalf("the ledger opened, want %s", code)
@@ -57,35 +56,35 @@ func (h Home) refuses(t *testing.T, o Options, code string) {
 	}
 }
 
-// acceptStopped is AcceptHistory where no node runs, so there is nothing to wait for.
-func (h Home) acceptStopped(t *testing.T, o Options) Accepted {
+// acceptStopped is rollback.Accept where no node runs, so there is nothing to wait for.
+func acceptStopped(t *testing.T, h datadir.Home, o Options) rollback.Accepted {
 	t.Helper()
-	done, err := h.AcceptHistory(t.Context(), AcceptOptions{Store: o.Store, Views: o.Views, Now: time.Now(), Pause: func(context.Context) error { return nil }})
+	done, err := rollback.Accept(t.Context(), h, rollback.Options{Store: o.Store, Views: o.Views, Now: time.Now(), Pause: func(context.Context) error { return nil }})
 	noError(t, err)
 	return done
 }
 
 // restoredCopy is what amends restore makes of a stopped ledger whose log is at an address.
-func restoredCopy(t *testing.T, of Home, address string) Home {
+func restoredCopy(t *testing.T, of datadir.Home, address string) datadir.Home {
 	t.Helper()
-	h := Home(t.TempDir())
+	h := datadir.Home(t.TempDir())
 	joins(t, of, h)
-	from, err := OpenAnywhere(t.Context(), Engine{Address: address}, true)
+	from, err := datadir.OpenAnywhere(t.Context(), datadir.Engine{Address: address}, true)
 	noError(t, err)
-	to, err := OpenAnywhere(t.Context(), Engine{Address: string(h)}, false)
+	to, err := datadir.OpenAnywhere(t.Context(), datadir.Engine{Address: string(h)}, false)
 	noError(t, err)
-	_, err = CopyLog(t.Context(), from, to, func(int64) {})
-	noError(t, err, h.StartEpoch(t.Context(), to, time.Now()), from.Close(), to.Close())
-	for _, name := range []string{"checkpoints/" + HadFile, "vault.db"} {
+	_, err = logcopy.Copy(t.Context(), from, to, func(int64) {})
+	noError(t, err, rollback.StartEpoch(t.Context(), h, to, time.Now()), from.Close(), to.Close())
+	for _, name := range []string{"checkpoints/" + datadir.HadFile, "vault.db"} {
 		if _, err := os.Stat(of.Path(name)); err == nil {
-			noError(t, CopyPlain(of.Path(name), h.Path(name)))
+			noError(t, datadir.CopyPlain(of.Path(name), h.Path(name)))
 		}
 	}
 	return h
 }
 
 // tokenKey is the ID of the key that signs a new token.
-func (h Home) tokenKey(t *testing.T) string {
+func tokenKey(t *testing.T, h datadir.Home) string {
 	t.Helper()
 	ring, err := h.OpenRing(t.Context(), nil)
 	noError(t, err)
@@ -107,20 +106,20 @@ func TestRestoredCopyBesideCluster(t *testing.T) {
 		t.Skip("long: starts NATS and PostgreSQL")
 	}
 	t.Parallel()
-	h, store := Home(t.TempDir()), Engine{Address: natstest.New(t).URL}
+	h, store := datadir.Home(t.TempDir()), datadir.Engine{Address: natstest.New(t).URL}
 	cluster := Options{Store: store, Views: projtest.PostgresURL(t)}
-	h.with(t, cluster, func(m *Node) { noError(t, publish(m, "kept")) })
-	h.with(t, cluster, func(*Node) {})
-	originalKey := h.tokenKey(t)
+	with(t, h, cluster, func(m *Node) { noError(t, publish(m, "kept")) })
+	with(t, h, cluster, func(*Node) {})
+	originalKey := tokenKey(t, h)
 	restored, alone := restoredCopy(t, h, store.Address), Options{Views: cluster.Views}
 
-	h.with(t, cluster, func(m *Node) {
+	with(t, h, cluster, func(m *Node) {
 		noError(t, publish(m, "later"))
-		restored.refuses(t, alone, "DATABASE_OTHER_EPOCH")
-		_, err := restored.AcceptHistory(t.Context(), AcceptOptions{Store: alone.Store, Views: alone.Views, Now: time.Now(), Pause: func(ctx context.Context) error {
-			before, _, err := readDatabaseMark(ctx, m.shared)
+		refuses(t, restored, alone, "DATABASE_OTHER_EPOCH")
+		_, err := rollback.Accept(t.Context(), restored, rollback.Options{Store: alone.Store, Views: alone.Views, Now: time.Now(), Pause: func(ctx context.Context) error {
+			before, _, err := history.ReadDatabaseMark(ctx, m.shared)
 			poll.For(t, func() error {
-				if now, _, err := readDatabaseMark(ctx, m.shared); err != nil || now.Beat == before.Beat {
+				if now, _, err := history.ReadDatabaseMark(ctx, m.shared); err != nil || now.Beat == before.Beat {
 					return errors.Join(err, errors.New("no beat yet"))
 				}
 				return nil
@@ -136,30 +135,30 @@ func TestRestoredCopyBesideCluster(t *testing.T) {
 	})
 
 	// The cluster is gone, and the copy replaces it. The old log can no longer use the database.
-	if done := restored.acceptStopped(t, alone); done.Cause != "" || !done.Database {
+	if done := acceptStopped(t, restored, alone); done.Cause != "" || !done.Database {
 		t.Errorf("accept: %+v", done)
 	}
-	restored.with(t, alone, func(m *Node) {
+	with(t, restored, alone, func(m *Node) {
 		noError(t, publish(m, "restored"))
 		tail, err := m.Store.Tail(t.Context())
 		noError(t, err, m.Runner.WaitFor(t.Context(), tail))
 	})
-	if restored.tokenKey(t) == originalKey {
+	if tokenKey(t, restored) == originalKey {
 		t.Error("the restored ledger signs tokens with the original's key")
 	}
-	h.refuses(t, cluster, "LOG_BEHIND")
-	if _, err := h.OpenShared(t.Context(), ""); !errors.Is(err, errDirectoryEpoch) {
+	refuses(t, h, cluster, "LOG_BEHIND")
+	if _, err := h.OpenShared(t.Context(), ""); !errors.Is(err, history.ErrDirectoryEpoch) {
 		t.Errorf("a subcommand on the old node: %v", err)
 	}
 
 	// The old directory joins the restored log on a new stream.
 	cluster.Store.Address += "/RESTORED"
 	copyTo(t, restored, cluster.Store.Address)
-	h.refuses(t, cluster, "CHECKPOINT_MISMATCH")
-	if done := h.acceptStopped(t, cluster); done.Cause != "" || done.Database || !done.Directory {
+	refuses(t, h, cluster, "CHECKPOINT_MISMATCH")
+	if done := acceptStopped(t, h, cluster); done.Cause != "" || done.Database || !done.Directory {
 		t.Errorf("accept on the old node: %+v", done)
 	}
-	h.with(t, cluster, func(m *Node) {
+	with(t, h, cluster, func(m *Node) {
 		noError(t, publish(m, "rejoined"))
 		if c, _ := m.Checkpoints.Latest(); len(c.Forks) != 1 {
 			t.Errorf("the checkpoint records %d losses, want 1", len(c.Forks))
@@ -172,23 +171,23 @@ func TestDatabaseRolledBack(t *testing.T) {
 		t.Skip("long: starts NATS and PostgreSQL")
 	}
 	t.Parallel()
-	a, b := Home(t.TempDir()), Home(t.TempDir())
-	o := Options{Store: Engine{Address: natstest.New(t).URL}, Views: projtest.PostgresURL(t)}
-	a.with(t, o, func(m *Node) { noError(t, publish(m, "one")) })
+	a, b := datadir.Home(t.TempDir()), datadir.Home(t.TempDir())
+	o := Options{Store: datadir.Engine{Address: natstest.New(t).URL}, Views: projtest.PostgresURL(t)}
+	with(t, a, o, func(m *Node) { noError(t, publish(m, "one")) })
 
 	// Earlier releases left no marks.
 	db, err := pgsql.OpenShared(t.Context(), o.Views)
-	noError(t, err, os.Remove(a.Path(historyFile)))
+	noError(t, err, os.Remove(a.Path(history.File)))
 	defer db.Close()
 	exec(t, db, `DROP TABLE ~history`)
-	restoredCopy(t, a, o.Store.Address).refuses(t, Options{Views: o.Views}, "DATABASE_OTHER_EPOCH")
+	refuses(t, restoredCopy(t, a, o.Store.Address), Options{Views: o.Views}, "DATABASE_OTHER_EPOCH")
 	joins(t, a, b)
-	b.with(t, o, func(*Node) {})
+	with(t, b, o, func(*Node) {})
 
-	a.with(t, o, func(m *Node) {
+	with(t, a, o, func(m *Node) {
 		exec(t, db, `UPDATE ~history SET beat = 0`)
 		poll.For(t, func() error {
-			if err := m.HistoryErr(); !errors.Is(err, errDatabaseBehind) {
+			if err := m.HistoryErr(); !errors.Is(err, history.ErrDatabaseBehind) {
 				return fmt.Errorf("the node reports %v", err)
 			}
 			return nil
@@ -197,16 +196,16 @@ func TestDatabaseRolledBack(t *testing.T) {
 			t.Errorf("a command after the rollback: %v", err)
 		}
 	})
-	a.refuses(t, o, "DATABASE_BEHIND")
-	if done := a.acceptStopped(t, o); done.Cause != domain.EpochDatabaseRestored || !done.Epoch.Lossless {
+	refuses(t, a, o, "DATABASE_BEHIND")
+	if done := acceptStopped(t, a, o); done.Cause != domain.EpochDatabaseRestored || !done.Epoch.Lossless {
 		t.Errorf("accept: %+v", done)
 	}
-	a.with(t, o, func(m *Node) {
-		b.refuses(t, o, "DIRECTORY_OTHER_EPOCH")
-		if done := b.acceptStopped(t, o); done.Cause != "" || done.Database || !done.Directory {
+	with(t, a, o, func(m *Node) {
+		refuses(t, b, o, "DIRECTORY_OTHER_EPOCH")
+		if done := acceptStopped(t, b, o); done.Cause != "" || done.Database || !done.Directory {
 			t.Errorf("accept on the second node: %+v", done)
 		}
-		b.with(t, o, func(m *Node) { noError(t, publish(m, "two")) })
+		with(t, b, o, func(m *Node) { noError(t, publish(m, "two")) })
 		noError(t, m.HistoryErr())
 	})
 }
@@ -217,44 +216,21 @@ func TestRestoredCopyAndViews(t *testing.T) {
 		t.Skip("long: starts PostgreSQL")
 	}
 	t.Parallel()
-	h, o := Home(t.TempDir()), Options{Views: projtest.PostgresURL(t)}
+	h, o := datadir.Home(t.TempDir()), Options{Views: projtest.PostgresURL(t)}
 	update := func(m *Node) {
 		tail, err := m.Store.Tail(t.Context())
 		noError(t, err, m.Runner.WaitFor(t.Context(), tail))
 	}
-	h.with(t, o, func(m *Node) { noError(t, publish(m, "one")); update(m) })
+	with(t, h, o, func(m *Node) { noError(t, publish(m, "one")); update(m) })
 	restored := restoredCopy(t, h, string(h))
-	restored.with(t, o, func(m *Node) {
+	with(t, restored, o, func(m *Node) {
 		<-m.failed
 		if !errors.Is(m.Failure(), projections.ErrOtherEpoch) {
 			t.Errorf("the copy ends with %v", m.Failure())
 		}
 	})
-	if done := restored.acceptStopped(t, o); !done.Database {
+	if done := acceptStopped(t, restored, o); !done.Database {
 		t.Errorf("accept: %+v", done)
 	}
-	restored.with(t, o, update)
-}
-
-// Commands that a node appended before it noticed a rollback are not part of the common history,
-// and a retry of a lost command does not stand in for it.
-func TestLastCommonEvent(t *testing.T) {
-	t.Parallel()
-	log, err := segment.Open(t.Context(), segment.Options{Dir: "/log", FS: vfs.NewMem()})
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer log.Close()
-	kept := eventstore.Event{ID: uuid.New(), Type: "Noted", Version: 1, RecordedAt: time.Unix(1, 0).UTC(), Data: []byte("{}")}
-	retried := kept
-	retried.ID, retried.RecordedAt = uuid.New(), time.Unix(2, 0).UTC()
-	commit, err := log.Append(t.Context(), eventstore.Write{Stream: "s", Events: []eventstore.Event{kept, retried}})
-	if err != nil {
-		t.Fatal(err)
-	}
-	lost := eventMark{Bookmark: moves.Mark(&eventstore.Recorded{Event: retried, Stream: "s", Revision: commit.Revision, Position: commit.Position}), RecordedAt: kept.RecordedAt.UnixNano()}
-	a := acceptance{store: log, own: historyMark{Event: lost}}
-	if common, err := a.lastCommon(t.Context()); err != nil || common.ID != kept.ID {
-		t.Errorf("the last common event is at %d (%v), want the first", common.Position, err)
-	}
+	with(t, restored, o, update)
 }

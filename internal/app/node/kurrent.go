@@ -2,39 +2,24 @@ package node
 
 import (
 	"context"
-	"errors"
 	"log/slog"
 	"sync/atomic"
 	"time"
 
 	"github.com/amends-ledger/amends/eventstore/kurrent"
+	"github.com/amends-ledger/amends/internal/app/history"
 	"github.com/amends-ledger/amends/internal/clock"
 )
 
 // RescueStreams is what to do about a stream that is damaged on KurrentDB.
 const RescueStreams = "amends backup DEST, before the server's next scavenge; then see docs/operating/cluster.md, \"A deleted or truncated stream\""
 
-// CheckKurrent examines the ledger's streams and permissions on its KurrentDB servers. The result
-// is nil if the log is elsewhere. It has a connection of its own, so the ledger may be served.
-func (h Home) CheckKurrent(ctx context.Context) (*kurrent.Health, error) {
-	n, err := h.readEngine()
-	if err != nil || !kurrent.IsAddress(n.Address) {
-		return nil, err
-	}
-	s, err := OpenEngine(ctx, n.Engine, true)
-	if err != nil {
-		return nil, err
-	}
-	health, err := s.(*kurrent.Store).Check(ctx)
-	return &health, errors.Join(err, s.Close())
-}
-
 // WatchStreams logs each stream that is deleted or truncated on KurrentDB, until the node closes.
 // The result has those that are damaged now, each with the time at which that was noticed.
 func (m *Node) WatchStreams() (damaged func() map[string]time.Time) {
 	var reported atomic.Pointer[map[string]time.Time]
 	reported.Store(new(map[string]time.Time))
-	if store, ok := remoteEngine(m.Store).(*kurrent.Store); ok {
+	if store, ok := history.RemoteEngine(m.Store).(*kurrent.Store); ok {
 		m.Start("stream watch", func(ctx context.Context) error {
 			for range clock.Ticks(ctx, time.Second) {
 				losses, _ := store.Losses(ctx) // other parts report an outage, and the next call catches up

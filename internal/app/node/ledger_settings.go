@@ -5,10 +5,9 @@ import (
 	"maps"
 
 	"github.com/amends-ledger/amends/internal/app/config"
+	"github.com/amends-ledger/amends/internal/app/datadir"
+	"github.com/amends-ledger/amends/internal/app/replication"
 )
-
-// LedgerSettingsFile has the settings that belong to the ledger: all nodes and backups have it.
-const LedgerSettingsFile = "ledger.yaml"
 
 // ledgerSettings are those that a node was opened with.
 type ledgerSettings struct {
@@ -16,22 +15,17 @@ type ledgerSettings struct {
 	values map[string]string
 }
 
-func (h Home) checkLedgerSettings() error {
-	_, err := config.ReadLedger(h.Path(LedgerSettingsFile))
-	return err
-}
-
 // openSettings is Place.Settings.
-func (h Home) openSettings(ctx context.Context, m *Node, export func(cluster bool) error) (err error) {
+func openSettings(ctx context.Context, h datadir.Home, m *Node, export func(cluster bool) error) (err error) {
 	if export != nil {
 		if err = export(m.files != nil); err == nil && m.files != nil {
-			err = syncFiles(ctx, m.files)
+			err = replication.Sync(ctx, m.files)
 		}
 		if err != nil {
 			return err
 		}
 	}
-	m.settings.file = h.Path(LedgerSettingsFile)
+	m.settings.file = h.Path(datadir.LedgerSettingsFile)
 	m.settings.values, err = config.ReadLedger(m.settings.file)
 	return err
 }

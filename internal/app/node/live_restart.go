@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/internal/app/connection"
+	"github.com/amends-ledger/amends/internal/app/live"
 	"github.com/amends-ledger/amends/internal/clock"
 )
 
@@ -103,12 +104,12 @@ func (w *settingsWatch) newRails() []Unapplied {
 func (m *Node) unappliedRails(now []connection.Connection) (all []Unapplied) {
 	for _, c := range now {
 		if m.Connected.Rail(c.Name) == nil {
-			all = append(all, Unapplied{Rail: &c, New: true, What: connectedLate(c.Name), Fix: restartFix})
+			all = append(all, Unapplied{Rail: &c, New: true, What: live.ConnectedLate(c.Name), Fix: live.RestartFix})
 		}
 	}
 	for _, l := range m.Connected.all {
 		if l.Kind != connection.Program && !slices.ContainsFunc(now, func(c connection.Connection) bool { return reflect.DeepEqual(c, l.Connection) }) {
-			all = append(all, Unapplied{Rail: &l.Connection, What: changedLate("rails/" + l.Name + ".yaml"), Fix: restartFix})
+			all = append(all, Unapplied{Rail: &l.Connection, What: changedLate("rails/" + l.Name + ".yaml"), Fix: live.RestartFix})
 		}
 	}
 	return all
@@ -116,9 +117,9 @@ func (m *Node) unappliedRails(now []connection.Connection) (all []Unapplied) {
 
 func unappliedSMS(isNew bool) Unapplied {
 	if isNew {
-		return Unapplied{New: true, What: connectedLate(""), Fix: restartFix}
+		return Unapplied{New: true, What: live.ConnectedLate(""), Fix: live.RestartFix}
 	}
-	return Unapplied{What: changedLate("sms.yaml"), Fix: restartFix}
+	return Unapplied{What: changedLate("sms.yaml"), Fix: live.RestartFix}
 }
 
 func changedLate(file string) string {

@@ -7,13 +7,14 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 )
 
 // Providers that are connected while the service runs bar the sandbox and the demo inbox, until their
 // files are deleted. Other merchants stay on the sandbox.
 func TestConnectedWhileServing(t *testing.T) {
-	h := node.Home(t.TempDir())
+	h := datadir.Home(t.TempDir())
 	s := open(t, h, node.Options{Serves: true})
 	s.shops("m1", "m2")
 	bank := connectBank(t, h, "merchants: [m1]")
@@ -53,7 +54,7 @@ func TestConnectedWhileServing(t *testing.T) {
 }
 
 func TestChangedWhileServing(t *testing.T) {
-	h := node.Home(t.TempDir())
+	h := datadir.Home(t.TempDir())
 	connectBank(t, h, "merchants: [M1]")
 	connectSMS(t, h)
 	s := open(t, h, node.Options{Serves: true})

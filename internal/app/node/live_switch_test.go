@@ -10,15 +10,17 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/app/datadir"
+	"github.com/amends-ledger/amends/internal/app/live"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/ledger/ledgertest"
 )
 
 // Wherever the switch is interrupted, the next start has the set-up and none of the sandbox's money.
 func TestGoLiveSurvivesCrashes(t *testing.T) {
-	ctx, tried := t.Context(), node.Home(t.TempDir())
+	ctx, tried := t.Context(), datadir.Home(t.TempDir())
 	s := open(t, tried, node.Options{Serves: true})
-	wantObstacle := func(s *served, h node.Home, want string) {
+	wantObstacle := func(s *served, h datadir.Home, want string) {
 		t.Helper()
 		if got, err := s.Live.Obstacle(ctx, h, false); got != want || err != nil {
 			t.Errorf("obstacle %q, %v; want %q", got, err, want)
@@ -43,38 +45,38 @@ func TestGoLiveSurvivesCrashes(t *testing.T) {
 		if testing.Short() && steps%4 != 0 && steps < 11 {
 			continue
 		}
-		h := node.Home(t.TempDir())
+		h := datadir.Home(t.TempDir())
 		check(t, os.CopyFS(string(h), os.DirFS(string(tried))), os.Chmod(h.SecretsFile(), 0o600), os.Chmod(h.HadPath(), 0o600))
-		left, err = h.GoLiveUntil(ctx, steps)
+		left, err = node.GoLiveUntil(ctx, h, steps)
 		check(t, err)
-		live := open(t, h, node.Options{Serves: true})
-		wantObstacle(live, h, false, types.LiveAlready)
-		check(t, live.Node.Ledger.ViewPayouts(ctx, "m1", nil, func(m *domain.Merchant) {
+		opened := open(t, h, node.Options{Serves: true})
+		wantObstacle(opened, h, types.LiveAlready)
+		check(t, opened.Node.Ledger.ViewPayouts(ctx, "m1", nil, func(m *domain.Merchant) {
 			got := []any{m.Service, m.Exemption, m.Wallet, len(m.Payouts)}
 			if diff := cmp.Diff([]any{domain.ServiceIsOpen, ledgertest.CNY(100_00), domain.Wallet{}, 0}, got); diff != "" {
 				t.Errorf("after %d steps (-want +got):\n%s", steps, diff)
 			}
 		}))
-		table, err := live.OpenOrders(ctx, h)
+		table, err := opened.OpenOrders(ctx, h)
 		check(t, err)
 		for no, want := range map[string]bool{"SAMPLE-1001": false, "real": true} {
 			if order, err := table.Order(ctx, "m1", no); err != nil || (order != nil) != want {
 				t.Errorf("after %d steps, order %s: %v, %v", steps, no, order, err)
 			}
 		}
-		check(t, live.Node.Close())
+		check(t, opened.Node.Close())
 		archived, _ := filepath.Glob(h.Path("archive/sandbox-*/log"))
 		if strangers, err := h.Strangers(); len(archived) != 1 || len(strangers) > 0 || err != nil {
 			t.Errorf("after %d steps: archives %v, unknown files %v, %v", steps, archived, strangers, err)
 		}
-		if err := h.GoLive(ctx); err == nil {
+		if err := live.Switch(ctx, h); err == nil {
 			t.Fatal("a live ledger was replaced")
 		}
 	}
 }
 
 func TestExcessLimits(t *testing.T) {
-	h := node.Home(t.TempDir())
+	h := datadir.Home(t.TempDir())
 	s := open(t, h, node.Options{})
 	s.World.Open("within", "ph_1", domain.Policy{AmountMax: new(ledgertest.CNY(200_00))})
 	write(t, h, "staged/rails/wechat.yaml", "kind: wechat\nmchid: \"1\"\nappid: wx1\nserial: A\nkey: env:KEY\napi_key: env:KEY\n")

@@ -19,6 +19,8 @@ import (
 	"github.com/amends-ledger/amends/bus/natstest"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/app/datadir"
+	"github.com/amends-ledger/amends/internal/app/live"
 	"github.com/amends-ledger/amends/internal/app/members"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/ledger/ledgertest"
@@ -35,28 +37,28 @@ func check(t *testing.T, errs ...error) {
 	}
 }
 
-func open(t *testing.T, h node.Home, o node.Options) *served {
+func open(t *testing.T, h datadir.Home, o node.Options) *served {
 	t.Helper()
-	m, err := h.Open(t.Context(), o)
+	m, err := node.Open(t.Context(), h, o)
 	check(t, err)
 	t.Cleanup(func() { m.Close() })
 	return &served{&ledgertest.World{T: t, Ledger: m.Ledger, Store: m.Store}, m}
 }
 
-func write(t *testing.T, h node.Home, name, text string) {
+func write(t *testing.T, h datadir.Home, name, text string) {
 	t.Helper()
 	file := filepath.Join(string(h), name)
 	check(t, os.MkdirAll(filepath.Dir(file), 0o700), os.WriteFile(file, []byte(text), 0o600))
 }
 
 // lose deletes the settings of all providers, and everything under cursors/.
-func lose(t *testing.T, h node.Home) {
+func lose(t *testing.T, h datadir.Home) {
 	t.Helper()
 	check(t, os.RemoveAll(h.Connections()), os.RemoveAll(h.Texting()), os.RemoveAll(h.Cursors()))
 }
 
 // connectBank writes the settings of the rail http, whose bank pays at once.
-func connectBank(t *testing.T, h node.Home, more string) *fakeBank {
+func connectBank(t *testing.T, h datadir.Home, more string) *fakeBank {
 	t.Helper()
 	bank := &fakeBank{paid: map[string]string{}, confirmed: true}
 	server := httptest.NewServer(bank)
@@ -66,7 +68,7 @@ func connectBank(t *testing.T, h node.Home, more string) *fakeBank {
 	return bank
 }
 
-func connectSMS(t *testing.T, h node.Home) {
+func connectSMS(t *testing.T, h datadir.Home) {
 	t.Helper()
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { io.WriteString(w, `{"id":"1"}`) }))
 	t.Cleanup(server.Close)
@@ -106,7 +108,7 @@ func first[E domain.Event](t *testing.T, s *served, merchant string) (first E) {
 	t.Helper()
 	found := false
 	s.Eventually(func() string { return domain.TypeName(first) }, func() bool {
-		check(t, node.EachEvent(t.Context(), s.Node.Store, merchant, func(_ string, e domain.Event, _ domain.Meta) error {
+		check(t, datadir.EachEvent(t.Context(), s.Node.Store, merchant, func(_ string, e domain.Event, _ domain.Meta) error {
 			if !found {
 				first, found = e.(E), true
 			}
@@ -134,7 +136,7 @@ func (s *served) wantSandbox(t *testing.T, merchant, payouts string, sms bool) {
 // The log alone keeps a ledger live. What was authorized waits for the rail, and merchants that
 // never had one stay on the sandbox.
 func TestLiveWithoutSettings(t *testing.T) {
-	h := node.Home(t.TempDir())
+	h := datadir.Home(t.TempDir())
 	connectBank(t, h, "merchants: [m1]")
 	s := open(t, h, node.Options{Serves: true, NoRail: true})
 	s.shops("m1", "m2")
@@ -150,7 +152,7 @@ func TestLiveWithoutSettings(t *testing.T) {
 		t.Errorf("a new payout: %v", err)
 	}
 	s.Wait("m2", s.payout(t, "m2", "sandbox"), "PayoutPaid")
-	missing, err := h.MissingProviders(t.Context(), s.Node.Store)
+	missing, err := live.MissingProviders(t.Context(), h, s.Node.Store)
 	if err != nil || len(missing) != 1 || missing[0].Rail != "http" || !slices.Equal(missing[0].Merchants, []string{"m1"}) {
 		t.Errorf("missing are %+v, %v", missing, err)
 	}
@@ -169,7 +171,7 @@ func TestLiveWithoutSettings(t *testing.T) {
 
 // A rail that paid everybody does not hand merchants to the sandbox by listing fewer.
 func TestNarrowedRail(t *testing.T) {
-	h := node.Home(t.TempDir())
+	h := datadir.Home(t.TempDir())
 	connectBank(t, h, "")
 	check(t, serve(t, h).Node.Close())
 	connectBank(t, h, "merchants: [m1]")
@@ -181,7 +183,7 @@ func TestNarrowedRail(t *testing.T) {
 }
 
 func TestLiveWithoutSMSSettings(t *testing.T) {
-	h := node.Home(t.TempDir())
+	h := datadir.Home(t.TempDir())
 	connectSMS(t, h)
 	check(t, serve(t, h).Node.Close())
 	lose(t, h)
@@ -196,7 +198,7 @@ func TestLiveWithoutSMSSettings(t *testing.T) {
 
 // Looking at a ledger does not take it live. Changing it does.
 func TestSubcommandsGoLive(t *testing.T) {
-	h := node.Home(t.TempDir())
+	h := datadir.Home(t.TempDir())
 	s := serve(t, h)
 	s.shops("m1")
 	check(t, s.Node.Close())
@@ -222,7 +224,7 @@ func TestRecordedBeforeFirstUse(t *testing.T) {
 		"rail": func(s *served) { s.shops("m1"); s.Wait("m1", s.payout(t, "m1", "p"), "PayoutPaid") },
 		"SMS":  func(s *served) { s.shopWithCodes(t, "m1"); s.Wait("m1", s.payout(t, "m1", "p"), "SMSSent") },
 	} {
-		h := node.Home(t.TempDir())
+		h := datadir.Home(t.TempDir())
 		connectBank(t, h, "")
 		connectSMS(t, h)
 		s := open(t, h, node.Options{})
@@ -235,7 +237,7 @@ func TestRecordedBeforeFirstUse(t *testing.T) {
 
 // submitByHand leaves a payout of m1 submitted to a rail that was never called, and no record that
 // the ledger is live: that is what an earlier release may leave.
-func submitByHand(t *testing.T, h node.Home, rail string) string {
+func submitByHand(t *testing.T, h datadir.Home, rail string) string {
 	t.Helper()
 	s := open(t, h, node.Options{NoRail: true})
 	s.shops("m1", "m2")
@@ -247,7 +249,7 @@ func submitByHand(t *testing.T, h node.Home, rail string) string {
 
 func TestInferredFromEarlierRelease(t *testing.T) {
 	t.Run("list of rails", func(t *testing.T) {
-		h := node.Home(t.TempDir())
+		h := datadir.Home(t.TempDir())
 		submitByHand(t, h, sandbox.Name)
 		write(t, h, "cursors/rails.json", `[{"rail":"http","merchants":["m2"]}]`)
 		check(t, serve(t, h).Node.Close())
@@ -259,7 +261,7 @@ func TestInferredFromEarlierRelease(t *testing.T) {
 		s.wantSandbox(t, "m2", types.SandboxNone, true)
 	})
 	t.Run("payout through a rail that is gone", func(t *testing.T) {
-		h := node.Home(t.TempDir())
+		h := datadir.Home(t.TempDir())
 		submitByHand(t, h, "http")
 		s := serve(t, h)
 		s.wantSandbox(t, "m2", types.SandboxNone, true)
@@ -268,7 +270,7 @@ func TestInferredFromEarlierRelease(t *testing.T) {
 		}
 	})
 	t.Run("payout through a rail that goes after a look", func(t *testing.T) {
-		h := node.Home(t.TempDir())
+		h := datadir.Home(t.TempDir())
 		submitByHand(t, h, "http")
 		connectBank(t, h, "merchants: [m1]")
 		s := open(t, h, node.Options{Idle: true})
@@ -277,7 +279,7 @@ func TestInferredFromEarlierRelease(t *testing.T) {
 		serve(t, h).wantSandbox(t, "m1", types.SandboxNone, true)
 	})
 	t.Run("SMS", func(t *testing.T) {
-		h := node.Home(t.TempDir())
+		h := datadir.Home(t.TempDir())
 		s := serve(t, h)
 		s.shopWithCodes(t, "m1")
 		s.Wait("m1", s.payout(t, "m1", "inbox"), "SMSSent")
@@ -306,12 +308,12 @@ func (s *scans) ReadAll(ctx context.Context, after eventstore.Position, f events
 }
 
 func TestLogIsSearchedOnce(t *testing.T) {
-	h := node.Home(t.TempDir())
+	h := datadir.Home(t.TempDir())
 	submitByHand(t, h, sandbox.Name)
 	store := &scans{Store: open(t, h, node.Options{Idle: true}).Node.Store}
 	for _, want := range []int{0, 1} { // the start has searched; then its checkpoint is lost
 		for range 2 {
-			_, err := h.MissingProviders(t.Context(), store)
+			_, err := live.MissingProviders(t.Context(), h, store)
 			check(t, err)
 		}
 		if store.n != want {
@@ -323,7 +325,7 @@ func TestLogIsSearchedOnce(t *testing.T) {
 
 // The sandbox pays nothing new once the ledger is live, also if the submission is older.
 func TestSubmittedToSandboxBeforeLive(t *testing.T) {
-	h := node.Home(t.TempDir())
+	h := datadir.Home(t.TempDir())
 	no := submitByHand(t, h, sandbox.Name)
 	connectBank(t, h, "")
 	s := serve(t, h)
@@ -339,9 +341,9 @@ func TestSubmittedToSandboxBeforeLive(t *testing.T) {
 // codes, and the other one gets all the work.
 func TestNodeWithoutProviders(t *testing.T) {
 	t.Parallel()
-	store, views := node.Engine{Address: natstest.New(t).URL}, projtest.PostgresURL(t)
-	stale, complete := node.Home(t.TempDir()), node.Home(t.TempDir())
-	join := func(h node.Home, id string) *served {
+	store, views := datadir.Engine{Address: natstest.New(t).URL}, projtest.PostgresURL(t)
+	stale, complete := datadir.Home(t.TempDir()), datadir.Home(t.TempDir())
+	join := func(h datadir.Home, id string) *served {
 		return open(t, h, node.Options{Store: store, Views: views, Me: members.Member{ID: id}, Serves: true})
 	}
 	merchants := []string{"m1", "m2", "m3", "m4", "m5", "m6"}

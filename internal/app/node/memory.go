@@ -1,6 +1,8 @@
 package node
 
-import "github.com/amends-ledger/amends/ledger"
+import (
+	"github.com/amends-ledger/amends/ledger"
+)
 
 // What the service keeps of the ledger's records in memory: a quarter of what the package does
 // by itself. To get one back from disk takes microseconds, but the garbage collector looks at

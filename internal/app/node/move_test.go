@@ -10,6 +10,8 @@ import (
 	"github.com/amends-ledger/amends/bus/natstest"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/kurrent/kurrenttest"
+	"github.com/amends-ledger/amends/internal/app/datadir"
+	"github.com/amends-ledger/amends/internal/app/logcopy"
 )
 
 // A node on which the copy was not run records the move itself, and keeps the cursors that the
@@ -22,11 +24,11 @@ func TestNodeAfterMove(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	h := Home(t.TempDir())
+	h := datadir.Home(t.TempDir())
 	kept, stale := filepath.Join(h.Cursors(), "notices-ops.cursor"), filepath.Join(h.Cursors(), "timers.cursor")
-	m, err := h.Open(t.Context(), Options{})
+	m, err := Open(t.Context(), h, Options{})
 	must(err)
-	for _, to := range []Engine{{Address: natstest.New(t).URL}, {Address: kurrenttest.New(t, 1).URL()}, {Address: OwnFolder}} {
+	for _, to := range []datadir.Engine{{Address: natstest.New(t).URL}, {Address: kurrenttest.New(t, 1).URL()}, {Address: datadir.OwnFolder}} {
 		must(publish(m, "before-"+to.Address[:4]), os.WriteFile(kept, nil, 0o600), os.WriteFile(stale, nil, 0o600))
 		last, err := eventstore.Last(t.Context(), m.Store)
 		must(err, m.Close())
@@ -34,15 +36,15 @@ func TestNodeAfterMove(t *testing.T) {
 		from, err := h.OpenLog(t.Context())
 		must(err)
 		place := to
-		if to.Address == OwnFolder {
+		if to.Address == datadir.OwnFolder {
 			place.Address = string(h)
 		}
-		target, err := OpenAnywhere(t.Context(), place, false)
+		target, err := datadir.OpenAnywhere(t.Context(), place, false)
 		must(err)
-		_, err = CopyLog(t.Context(), from, target, func(int64) {})
+		_, err = logcopy.Copy(t.Context(), from, target, func(int64) {})
 		must(err, from.Close(), target.Close())
 
-		m, err = h.Open(t.Context(), Options{Store: to})
+		m, err = Open(t.Context(), h, Options{Store: to})
 		must(err)
 		former, err := h.Moves(m.Store).Former(t.Context(), last.Position)
 		if err != nil || len(former) != 1 || former[0].ID != last.ID {

@@ -8,11 +8,11 @@ import (
 	"iter"
 	"log/slog"
 	"os"
-	"path/filepath"
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore/follow"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/members"
 	"github.com/amends-ledger/amends/internal/pgsql"
 	"github.com/amends-ledger/amends/rails"
@@ -22,7 +22,7 @@ import (
 // What nodes of one ledger share besides shared.go's: the demo rail's book, how far dispatchers are,
 // and who is at work.
 
-// openBook opens the demo rail.
+// OpenBook opens the demo rail.
 func (m *Node) openBook(ctx context.Context, p Place) (err error) {
 	switch {
 	case p.Bank == nil:
@@ -44,23 +44,9 @@ type demoRail interface {
 	Totals(context.Context) (map[domain.Currency]sandbox.Total, error)
 }
 
-// sharedBook is the demo rail's in the database, after the folder's was handed over.
-func (h Home) sharedBook(ctx context.Context, db *pgsql.Shared) (*sandbox.Shared, error) {
-	from, err := unlessEmptied(h.BookFile())
-	if err != nil {
-		return nil, err
-	}
-	return sandbox.OpenShared(ctx, db, from)
-}
-
-// cursor keeps a checkpoint in the data directory.
-func (h Home) cursor(name string) follow.Keeper { return follow.File(h.cursorFile(name)) }
-
-func (h Home) cursorFile(name string) string { return filepath.Join(h.Cursors(), name+".cursor") }
-
 // Cursor keeps the place of a part that one node at a time runs.
-func (m *Node) Cursor(h Home, name string) follow.Keeper {
-	own := h.cursor(name)
+func (m *Node) Cursor(h datadir.Home, name string) follow.Keeper {
+	own := h.Cursor(name)
 	if m.Members == nil {
 		return own
 	}
@@ -172,10 +158,10 @@ func (m *Node) join(ctx context.Context, me members.Member) error {
 		if _, err := m.Store.Tail(ctx); err != nil {
 			return err
 		}
-		return m.Live.refresh(ctx)
+		return m.Live.Refresh(ctx)
 	}
 	standby := func() bool {
-		m.Live.reportMissing()
+		m.Live.ReportMissing()
 		return len(m.Missing()) > 0
 	}
 	m.Members, err = members.Join(ctx, members.Options{Board: board{m.shared}, Me: me, Log: slog.Default(), Fit: fit, Standby: standby})

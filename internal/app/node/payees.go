@@ -80,7 +80,7 @@ func (m *Node) payable() func(context.Context, string, *domain.PayoutTerms) erro
 		}
 		rail := m.Connected.paying(merchant)
 		if rail == nil {
-			if err := m.Live.sandboxBarred(merchant); err != nil {
+			if err := m.Live.SandboxBarred(merchant); err != nil {
 				return &domain.Invalid{Field: "payee", Why: "can't be paid: " + err.Error()}
 			}
 			return m.payableInSandbox(ctx, merchant, t)

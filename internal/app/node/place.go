@@ -11,7 +11,9 @@ import (
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/eventstore/segment"
+	"github.com/amends-ledger/amends/internal/app/backups"
 	"github.com/amends-ledger/amends/internal/app/connection"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/members"
 	"github.com/amends-ledger/amends/internal/app/telemetry"
 	"github.com/amends-ledger/amends/internal/clock"
@@ -33,10 +35,10 @@ type Opener func(context.Context) (*Node, error)
 // Place is where the parts of a node keep their things, and what they work with.
 type Place struct {
 	Log     segment.Options
-	Store   func(context.Context) (Log, error) // opens the log where it is not files; nil: Log says where
+	Store   func(context.Context) (datadir.Log, error) // opens the log where it is not files; nil: Log says where
 	Keys    keyindex.Options
 	Snaps   snapshot.Options
-	Secrets func(logIsEmpty bool) (Secrets, error)
+	Secrets func(logIsEmpty bool) (datadir.Secrets, error)
 	Codes   *sms.Codes // nil: those of the secrets
 	// Vault opens the personal values; nil: Tune gives phones to who texts.
 	Vault func(key []byte, logIsEmpty bool) (*vault.Vault, error)
@@ -48,7 +50,7 @@ type Place struct {
 	SharedBook func(context.Context) (*sandbox.Shared, error)
 	Me         members.Member
 	// JoinFiles fetches the files that a cluster's nodes share, before any is read.
-	JoinFiles func(*Node, Secrets) error
+	JoinFiles func(*Node, datadir.Secrets) error
 	// Settings reads the ledger's settings, after JoinFiles; nil: it has none.
 	Settings func(*Node) error
 	// Leveled says that other releases may open the ledger, so that it has to record its level.
@@ -81,21 +83,21 @@ type Place struct {
 	// History keeps what the node has seen of the log and the shared database; nil: it is kept in memory.
 	History follow.Keeper
 	// Backup reads the recorded state of the continuous backup; nil: there is none.
-	Backup   func() (BackupState, error)
+	Backup   func() (backups.State, error)
 	BacksUp  bool   // see Options
 	TakeOver string // see Options
 	// Checkpoints opens what signs the log, and refuses one that is not what was
 	// signed; nil: nothing is signed.
-	Checkpoints func(context.Context, eventstore.Store, Secrets) (*audit.Checkpoints, error)
+	Checkpoints func(context.Context, eventstore.Store, datadir.Secrets) (*audit.Checkpoints, error)
 
-	Clock     clock.Clock          // nil: the machine's
-	Elapsed   func() time.Duration // what the clock is compared with; nil: the machine's, if the clock is
-	Confirmed func() Confirmation  // of the clock; nil: nobody can
-	NoRail    bool                 // tests: as if the process died before the payout dispatcher did anything
-	Idle      bool                 // codes and payouts wait
-	Serves    bool                 // see Options
-	Watch     *telemetry.Telemetry // nil: nobody asks
-	Patience  time.Duration        // with the end of each part; 0: half a minute
+	Clock     clock.Clock                 // nil: the machine's
+	Elapsed   func() time.Duration        // what the clock is compared with; nil: the machine's, if the clock is
+	Confirmed func() datadir.Confirmation // of the clock; nil: nobody can
+	NoRail    bool                        // tests: as if the process died before the payout dispatcher did anything
+	Idle      bool                        // codes and payouts wait
+	Serves    bool                        // see Options
+	Watch     *telemetry.Telemetry        // nil: nobody asks
+	Patience  time.Duration               // with the end of each part; 0: half a minute
 	Tune      Tune
 }
 
@@ -114,7 +116,7 @@ func tuned[O any](o O, tune func(*O)) O {
 	return o
 }
 
-func (p *Place) openLog(ctx context.Context) (Log, error) {
+func (p *Place) openLog(ctx context.Context) (datadir.Log, error) {
 	if p.Store != nil {
 		return p.Store(ctx)
 	}
@@ -128,7 +130,7 @@ func (p *Place) openLog(ctx context.Context) (Log, error) {
 // Options are what a node needs to know beside its folder.
 type Options struct {
 	Clock  clock.Clock          // nil: the machine's
-	Store  Engine               // where the log is; none: where the folder says
+	Store  datadir.Engine       // where the log is; none: where the folder says
 	Views  string               // the address of a PostgreSQL database; "" is a file in the folder
 	Me     members.Member       // who this is among the ledger's nodes, if it may have several
 	Pours  bool                 // events come as fast as they can be decided, and nobody reads
@@ -156,11 +158,11 @@ type Options struct {
 }
 
 // Open opens the ledger in a folder, or begins one there.
-func (h Home) Open(ctx context.Context, o Options) (*Node, error) {
-	if err := h.finishGoingLive(ctx); err != nil {
+func Open(ctx context.Context, h datadir.Home, o Options) (*Node, error) {
+	if err := h.FinishGoingLive(ctx); err != nil {
 		return nil, err
 	}
-	had, err := h.had()
+	had, err := h.HadLedger()
 	if err != nil {
 		return nil, err
 	}
@@ -175,7 +177,7 @@ func (h Home) Open(ctx context.Context, o Options) (*Node, error) {
 		}
 	}
 	var shared *pgsql.Shared
-	var log Log
+	var log datadir.Log
 	// Of a thousand merchants each has rows of its own to change: while views are behind, fewer
 	// and larger batches get more done.
 	runner := projections.RunnerOptions{Batch: 2 * projections.DefaultBatch}
@@ -185,36 +187,36 @@ func (h Home) Open(ctx context.Context, o Options) (*Node, error) {
 	runner.Log = slog.Default()
 	p := Place{
 		Log: segment.Options{Dir: h.Log(), MustExist: had},
-		Store: func(ctx context.Context) (_ Log, err error) {
-			log, err = h.openLog(ctx, o.Store, had)
+		Store: func(ctx context.Context) (_ datadir.Log, err error) {
+			log, err = h.OpenOrCreateLog(ctx, o.Store, had)
 			return log, err
 		},
-		Secrets: h.LoadSecrets, Checkpoints: h.openCheckpoints,
+		Secrets: h.LoadSecrets, Checkpoints: h.OpenCheckpoints,
 		Keys:  keyindex.Options{FS: vfs.OS, Dir: h.Keys()},
 		Snaps: snapshot.Options{FS: vfs.OS, Dir: h.Snapshots()},
 		Vault: func(key []byte, logIsEmpty bool) (v *vault.Vault, err error) {
-			v, shared, err = h.openVault(ctx, o, log, key, logIsEmpty)
+			v, shared, err = openVault(ctx, h, o, log, key, logIsEmpty)
 			return v, err
 		},
 		Shared:     func() *pgsql.Shared { return shared },
-		SharedBook: func(ctx context.Context) (*sandbox.Shared, error) { return h.sharedBook(ctx, shared) },
+		SharedBook: func(ctx context.Context) (*sandbox.Shared, error) { return h.SharedBook(ctx, shared) },
 		Me:         o.Me, ViewsShared: o.Views != "", Leveled: true,
-		JoinFiles: func(m *Node, s Secrets) error { return h.joinFiles(ctx, m, s, o.Idle) },
-		Settings:  func(m *Node) error { return h.openSettings(ctx, m, o.ExportSettings) },
+		JoinFiles: func(m *Node, s datadir.Secrets) error { return joinFiles(ctx, h, m, s, o.Idle) },
+		Settings:  func(m *Node) error { return openSettings(ctx, h, m, o.ExportSettings) },
 		Notices:   h.Notices(),
-		Bank:      h.openBook,
-		Rails:     h.Connections(), LegacyRails: h.legacyRails(), Texting: h.Texting(), Attachments: h.AttachmentsFile(),
+		Bank:      h.OpenBook,
+		Rails:     h.Connections(), LegacyRails: h.LegacyRails(), Texting: h.Texting(), Attachments: h.AttachmentsFile(),
 		Views:  func() (*projections.DB, error) { return h.OpenViews(ctx, o.Views, projections.Options{Renew: true}) },
 		Runner: runner,
 		Rail:   o.Rail, SMS: o.SMS,
-		Cursor: h.cursor, History: h.history(),
-		Backup: func() (BackupState, error) { return h.BackupState() }, BacksUp: o.BacksUp, TakeOver: o.TakeOver,
+		Cursor: h.Cursor, History: h.History(),
+		Backup: func() (backups.State, error) { return backups.ReadState(h) }, BacksUp: o.BacksUp, TakeOver: o.TakeOver,
 		Clock: o.Clock, Confirmed: h.Confirmation,
 		NoRail: o.NoRail, Watch: o.Watch, Idle: o.Idle, Serves: o.Serves, ClaimURL: o.ClaimURL, SandboxClaimURL: o.SandboxClaimURL, PublicURL: o.PublicURL,
 	}
 	if o.Idle {
 		p.Bank = nil
-		p.Checkpoints = func(ctx context.Context, store eventstore.Store, s Secrets) (*audit.Checkpoints, error) {
+		p.Checkpoints = func(ctx context.Context, store eventstore.Store, s datadir.Secrets) (*audit.Checkpoints, error) {
 			return nil, h.CompareLog(ctx, store, s)
 		}
 	}
@@ -222,7 +224,7 @@ func (h Home) Open(ctx context.Context, o Options) (*Node, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := h.replicate(ctx, m); err != nil {
+	if err := replicate(ctx, h, m); err != nil {
 		return nil, errors.Join(err, m.Close())
 	}
 	return m, nil
@@ -236,7 +238,7 @@ func OpenMemory(ctx context.Context) (*Node, error) {
 		Log:     segment.Options{Dir: "/log", FS: fs},
 		Keys:    keyindex.Options{Dir: "/keys", FS: fs},
 		Snaps:   snapshot.Options{Dir: "/snapshots", FS: fs},
-		Secrets: func(bool) (Secrets, error) { return newSecrets(), nil },
+		Secrets: func(bool) (datadir.Secrets, error) { return datadir.NewSecrets(), nil },
 		Vault:   func(key []byte, _ bool) (*vault.Vault, error) { return vault.OpenMemory(key, nil) },
 		Bank:    func(context.Context, eventstore.Store) (*sandbox.Bank, error) { return sandbox.OpenMemory() },
 		Views:   func() (*projections.DB, error) { return projections.OpenMemory(projections.Options{}) },

@@ -1,10 +1,8 @@
 package node
 
 import (
-	"context"
 	"fmt"
 
-	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/rails/sandbox"
@@ -31,21 +29,6 @@ func (c *connected) useProgramRail(rail rails.Rail) error {
 	}
 	c.all, c.new = append(c.all, own), rail
 	return nil
-}
-
-// checkNoSandboxMoney keeps a program's rail from paying out what was credited in the sandbox. It
-// reads the log only until a default rail is recorded.
-func (l *liveState) checkNoSandboxMoney(ctx context.Context) error {
-	recorded := &l.recorded
-	if recorded.rail(everybody) != "" {
-		return nil
-	}
-	return EachEvent(ctx, l.store, everybody, func(merchant string, _ domain.Event, _ domain.Meta) error {
-		if recorded.rail(merchant) != "" {
-			return nil
-		}
-		return fmt.Errorf("the program's rail must not pay with the money that merchant %s was credited in the sandbox: use a new data directory", merchant)
-	}, domain.WalletCredited{})
 }
 
 // useProgramSender makes an embedding program's sender, if any, the SMS provider.

@@ -10,6 +10,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/app/connection"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/rails/wechat"
 )
@@ -36,7 +37,7 @@ func (c *connected) Certificates(now time.Time) (all []types.Certificate) {
 // ExcessLimits lists the policies' limits that are above WeChat Pay's defaults for a company, also
 // for a rail that is staged. Other providers' limits are set by contract.
 // Source: https://pay.weixin.qq.com/doc/v3/merchant/4013747667
-func (m *Node) ExcessLimits(ctx context.Context, h Home) (all []types.ExcessLimit, err error) {
+func (m *Node) ExcessLimits(ctx context.Context, h datadir.Home) (all []types.ExcessLimit, err error) {
 	connected, _ := connection.Read(h.Staged().Connections()) // the list of connections reports unreadable ones
 	for _, l := range m.Connected.all {
 		connected = append(connected, l.Connection)

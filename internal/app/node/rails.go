@@ -11,7 +11,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/connection"
-	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/app/live"
 	"github.com/amends-ledger/amends/internal/app/telemetry"
 	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/rails/sandbox"
@@ -164,7 +164,7 @@ func (m *Node) Troubles() map[string]string {
 			}
 		}
 	}
-	for _, lack := range m.Live.missing() {
+	for _, lack := range m.Live.Missing() {
 		if lack.Rail != "" {
 			all[lack.Rail] = unconnected{lack.Rail, lack}.trouble().Error()
 		}
@@ -202,13 +202,13 @@ func (m *Node) Rails(ctx context.Context, book bool) ([]types.Rail, error) {
 			addTrouble(&all[index(c.Name)], u.trouble())
 		}
 	}
-	for _, lack := range m.Live.missing() {
+	for _, lack := range m.Live.Missing() {
 		if lack.Rail != "" && index(lack.Rail) < 0 {
 			all = append(all, types.Rail{Rail: lack.Rail, Merchants: lack.Merchants, Closed: true, Trouble: troubles[lack.Rail]})
 		}
 	}
 	if m.demo != nil {
-		all = append(all, types.Rail{Rail: sandbox.Name, OK: true, Closed: m.Live.sandboxBarred(everybody) != nil})
+		all = append(all, types.Rail{Rail: sandbox.Name, OK: true, Closed: m.Live.SandboxBarred(live.Everybody) != nil})
 	}
 	for i, r := range all {
 		unknown, err := unknownMerchants(ctx, m.Store, r.Rail, r.Merchants)
@@ -297,16 +297,4 @@ func (m *Node) CancelAtRail(ctx context.Context, no string) error {
 		}
 	}
 	return errors.New("payout " + no + " is not waiting at a rail for the customer's confirmation")
-}
-
-// DemoOnly is an error on a ledger that has or had a real rail or SMS provider: history must
-// neither be paid nor texted again.
-func (l *liveState) DemoOnly() error {
-	if l.Sandbox(everybody) == (types.Sandbox{Payouts: types.SandboxAll, SMS: true}) {
-		return nil
-	}
-	return &problem.Problem{
-		Exit: problem.ExitConflict, Code: "RAIL_CONNECTED", Message: "this ledger has a real rail or SMS provider, which would pay or send codes again for past payouts",
-		Try: "use a ledger without them, before running amends rails add and amends sms add",
-	}
 }

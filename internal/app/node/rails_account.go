@@ -4,11 +4,12 @@ import (
 	"slices"
 
 	"github.com/amends-ledger/amends/internal/app/connection"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 )
 
 // SameAccount lists the other rails that pay from the account of a rail; none if the settings
 // cannot be read.
-func (h Home) SameAccount(rail string) (names []string) {
+func SameAccount(h datadir.Home, rail string) (names []string) {
 	known, err := connection.Read(h.Connections())
 	i := slices.IndexFunc(known, func(c connection.Connection) bool { return c.Name == rail })
 	if err != nil || i < 0 {

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/ledger/ledgertest"
 )
 
@@ -20,7 +20,7 @@ import (
 type banked struct {
 	*served
 	t     *testing.T
-	home  node.Home
+	home  datadir.Home
 	token string
 	banks []*fakeBank
 	at    []string // their addresses
@@ -28,7 +28,7 @@ type banked struct {
 
 func newBanked(t *testing.T, banks int) *banked {
 	t.Helper()
-	b := &banked{t: t, home: node.Home(t.TempDir()), token: filepath.Join(t.TempDir(), "token")}
+	b := &banked{t: t, home: datadir.Home(t.TempDir()), token: filepath.Join(t.TempDir(), "token")}
 	if err := os.WriteFile(b.token, []byte("t0ken\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}

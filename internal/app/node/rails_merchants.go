@@ -4,14 +4,13 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"slices"
 	"strconv"
 	"strings"
 
-	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/app/connection"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 )
 
 // CodeNoMerchant begins the report of UnknownMerchants.
@@ -26,8 +25,8 @@ type UnknownMerchants struct {
 
 func (u UnknownMerchants) String() string { return u.What + ": " + u.Fix }
 
-// UnknownMerchants checks the merchants in the rails' files against the log.
-func (h Home) UnknownMerchants(ctx context.Context, store eventstore.Store) (all []UnknownMerchants, err error) {
+// FindUnknownMerchants checks the merchants in the rails' files against the log.
+func FindUnknownMerchants(ctx context.Context, h datadir.Home, store eventstore.Store) (all []UnknownMerchants, err error) {
 	rails, err := connection.Read(h.Connections())
 	if err != nil {
 		return nil, err
@@ -92,18 +91,4 @@ func CheckMerchants(ctx context.Context, store eventstore.Store, ids []string) e
 		}
 	}
 	return nil
-}
-
-// CheckTakeover reports why a real rail must not start to pay for some merchants, or without any
-// for all: the sandbox pays one of them today, and its wallet has held the sandbox's money.
-func (l *liveState) CheckTakeover(ctx context.Context, merchants []string) error {
-	if err := l.refresh(ctx); err != nil || l.Sandbox(everybody).Payouts == types.SandboxNone {
-		return err
-	}
-	return EachEvent(ctx, l.store, "", func(merchant string, _ domain.Event, _ domain.Meta) error {
-		if len(merchants) > 0 && !slices.Contains(merchants, merchant) || l.Sandbox(merchant).Payouts == types.SandboxNone {
-			return nil
-		}
-		return fmt.Errorf("merchant %s was credited in the sandbox, and a real rail must not pay with that money: connect the rail for other merchants, or use a new ledger", merchant)
-	}, domain.WalletCredited{})
 }

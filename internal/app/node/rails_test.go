@@ -19,6 +19,7 @@ import (
 	"github.com/amends-ledger/amends/bus/natstest"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/connection"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/dev/test/kurrentreads"
 	"github.com/amends-ledger/amends/ledger"
@@ -72,7 +73,7 @@ type served struct {
 	*node.Node
 }
 
-func serve(t *testing.T, home node.Home) *served {
+func serve(t *testing.T, home datadir.Home) *served {
 	t.Helper()
 	return open(t, home, node.Options{Serves: true})
 }
@@ -95,7 +96,7 @@ func (s *served) request(merchant, key, payee string) (ledger.Receipt, error) {
 // Merchants are paid for by the rail that is theirs, what the demo rail has is finished there,
 // and nobody is asked to pay who can't.
 func TestRails(t *testing.T) {
-	home, token := node.Home(t.TempDir()), filepath.Join(t.TempDir(), "token")
+	home, token := datadir.Home(t.TempDir()), filepath.Join(t.TempDir(), "token")
 	if err := os.WriteFile(token, []byte("t0ken\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}

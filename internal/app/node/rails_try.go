@@ -9,6 +9,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/connection"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/rails/sandbox"
 )
@@ -19,7 +20,7 @@ const trialWarning = connection.Warning
 // TryRails tries the connections of real rails as they stand in the folder, of all ("") or of
 // one: keys, clock, permissions and balance. Nothing is paid. The rails' unknown merchants are
 // reported as warnings.
-func (h Home) TryRails(ctx context.Context, name string, unknown []UnknownMerchants) (all []types.RailTrial, err error) {
+func TryRails(ctx context.Context, h datadir.Home, name string, unknown []UnknownMerchants) (all []types.RailTrial, err error) {
 	known, err := connection.Read(h.Connections())
 	for _, c := range known {
 		if name != "" && c.Name != name {
@@ -39,13 +40,13 @@ func (h Home) TryRails(ctx context.Context, name string, unknown []UnknownMercha
 }
 
 // TryRails is Home.TryRails for an open ledger. It also reports settings that need a restart.
-func (m *Node) TryRails(ctx context.Context, h Home, name string) ([]types.RailTrial, error) {
-	unknown, err := h.UnknownMerchants(ctx, m.Store)
+func (m *Node) TryRails(ctx context.Context, h datadir.Home, name string) ([]types.RailTrial, error) {
+	unknown, err := FindUnknownMerchants(ctx, h, m.Store)
 	if err != nil {
 		return nil, err
 	}
 	unapplied, _ := m.CompareSettings() // the rails' files were readable a moment ago
-	all, err := h.TryRails(ctx, name, unknown)
+	all, err := TryRails(ctx, h, name, unknown)
 	for _, u := range unapplied {
 		if u.Rail != nil && slices.ContainsFunc(all, func(t types.RailTrial) bool { return t.Rail == u.Rail.Name }) {
 			all = append(all, types.RailTrial{Rail: u.Rail.Name, What: trialWarning, OK: true, Tell: u.trouble()})

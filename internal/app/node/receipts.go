@@ -1,6 +1,8 @@
 package node
 
-import "github.com/amends-ledger/amends/sms"
+import (
+	"github.com/amends-ledger/amends/sms"
+)
 
 // Texts reads what the provider of texts tells of them.
 type Texts struct {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/receipts"
 	"github.com/amends-ledger/amends/internal/storage/archive"
 	"github.com/amends-ledger/amends/projections/records"
@@ -12,7 +13,7 @@ import (
 )
 
 // Receipts fetches electronic receipts and statement lines. It is not running.
-func (m *Node) Receipts(h Home) *receipts.Fetcher {
+func (m *Node) Receipts(h datadir.Home) *receipts.Fetcher {
 	m.receiptsOnce.Do(func() {
 		m.receipts = &receipts.Fetcher{
 			Ledger: m.Ledger, Store: m.Store, Views: m.DB, Runner: m.Runner, Files: m.Attachments, Payee: allPayees{all: m.Vault}.paidAccount,

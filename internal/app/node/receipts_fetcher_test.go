@@ -10,6 +10,7 @@ import (
 
 	"github.com/amends-ledger/amends/bus/natstest"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/members"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/workflow/attachment"
@@ -54,7 +55,7 @@ func (s *served) files(t *testing.T, no string) *attachment.History {
 
 func TestReceiptOutcomes(t *testing.T) {
 	t.Parallel()
-	home := node.Home(t.TempDir())
+	home := datadir.Home(t.TempDir())
 	s := open(t, home, node.Options{NoRail: true})
 	s.openShop()
 	fetcher, processor := s.Receipts(home), domain.Actor{Role: domain.RoleProcessor}
@@ -132,8 +133,8 @@ func TestNodesShareAttachments(t *testing.T) {
 		t.Skip("starts NATS and PostgreSQL")
 	}
 	t.Parallel()
-	store, views := node.Engine{Address: natstest.New(t).URL}, projtest.PostgresURL(t)
-	first, second, ctx := node.Home(t.TempDir()), node.Home(t.TempDir()), t.Context()
+	store, views := datadir.Engine{Address: natstest.New(t).URL}, projtest.PostgresURL(t)
+	first, second, ctx := datadir.Home(t.TempDir()), datadir.Home(t.TempDir()), t.Context()
 	alone, file := open(t, first, node.Options{Store: store}), attachment.File{Name: "chat.pdf", Content: []byte("%PDF-chat")}
 	alone.openShop()
 	no, _ := alone.requestFor(t, "Bea")
@@ -146,7 +147,7 @@ func TestNodesShareAttachments(t *testing.T) {
 		t.Errorf("the other node has %q: %v", got.Name, err)
 	}
 	var both sync.WaitGroup
-	for home, s := range map[node.Home]*served{first: a, second: b} {
+	for home, s := range map[datadir.Home]*served{first: a, second: b} {
 		both.Go(func() {
 			if err := s.Receipts(home).Fetch(ctx, "m1", no); err != nil {
 				t.Error(err)

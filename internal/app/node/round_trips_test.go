@@ -10,6 +10,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/kurrent/kurrenttest"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/dev/test/kurrentreads"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
@@ -17,9 +18,9 @@ import (
 )
 
 // onKurrent serves a ledger on a fake. paid counts its paid payouts without reading the store.
-func onKurrent(t *testing.T, h node.Home) (_ *served, _ *kurrenttest.Fake, paid *atomic.Int64) {
+func onKurrent(t *testing.T, h datadir.Home) (_ *served, _ *kurrenttest.Fake, paid *atomic.Int64) {
 	fake, paid := kurrenttest.NewWithoutTLS(t, 1), new(atomic.Int64)
-	s := open(t, h, node.Options{Store: node.Engine{Address: fake.URL()}, Serves: true})
+	s := open(t, h, node.Options{Store: datadir.Engine{Address: fake.URL()}, Serves: true})
 	s.Start("count", func(ctx context.Context) error {
 		return s.Node.Store.Subscribe(ctx, 0, eventstore.Filter{Types: eventtypes.Of(domain.PayoutPaid{})}, func(_ context.Context, n eventstore.Notice) error {
 			if n.Kind == eventstore.EventNotice {
@@ -35,7 +36,7 @@ func onKurrent(t *testing.T, h node.Home) (_ *served, _ *kurrenttest.Fake, paid 
 func TestCallsOfALonePayout(t *testing.T) {
 	for rail, wantReads := range map[string]int{"bank": 1, "sandbox": 2} {
 		t.Run(rail, func(t *testing.T) {
-			h := node.Home(t.TempDir())
+			h := datadir.Home(t.TempDir())
 			if rail == "bank" {
 				connectBank(t, h, "")
 			}
@@ -62,7 +63,7 @@ func TestCallsOfConcurrentPayouts(t *testing.T) {
 		t.Skip("long: 1,000 payouts")
 	}
 	const payouts, merchants, atOnce = 1000, 100, 64
-	s, _, paid := onKurrent(t, node.Home(t.TempDir()))
+	s, _, paid := onKurrent(t, datadir.Home(t.TempDir()))
 	var wg sync.WaitGroup
 	for m := range merchants {
 		wg.Go(func() { s.shops(fmt.Sprint("m", m)) })

@@ -11,15 +11,21 @@ import (
 	"log/slog"
 	"path/filepath"
 	"sync"
+	"time"
 
 	"github.com/amends-ledger/amends/audit"
 	"github.com/amends-ledger/amends/backfill"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/follow"
+	"github.com/amends-ledger/amends/internal/app/backups"
 	"github.com/amends-ledger/amends/internal/app/claims"
 	"github.com/amends-ledger/amends/internal/app/connection"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/funds"
+	"github.com/amends-ledger/amends/internal/app/history"
 	"github.com/amends-ledger/amends/internal/app/level"
+	"github.com/amends-ledger/amends/internal/app/live"
 	"github.com/amends-ledger/amends/internal/app/members"
 	"github.com/amends-ledger/amends/internal/app/receipts"
 	"github.com/amends-ledger/amends/internal/clock"
@@ -42,7 +48,7 @@ import (
 // Node is a ledger at work: this file lists what the product is made of, and
 // in which order it starts. It ends in the opposite order.
 type Node struct {
-	Store  Log
+	Store  datadir.Log
 	Ledger *ledger.Ledger
 	Past   *ledger.Past // of merchants
 	Keys   *keyindex.Index
@@ -60,9 +66,9 @@ type Node struct {
 	Bank         *sandbox.Bank     // nil: nobody has one, or all nodes the same
 	demo         demoRail          // whichever it is
 	Connected    connected
-	Live         *liveState
-	guard        *historyGuard
-	BackupGate   *backupGate
+	Live         *live.State
+	guard        *history.Guard
+	BackupGate   *backups.Gate
 	settings     ledgerSettings
 	Level        level.Gate
 	watch        settingsWatch
@@ -115,11 +121,11 @@ func OpenAt(ctx context.Context, p Place) (_ *Node, err error) {
 	store, err := p.openLog(ctx)
 	if err != nil {
 		if errors.Is(err, fs.ErrNotExist) {
-			err = fmt.Errorf("open %s: %w", p.Log.Dir, errLogLost)
+			err = fmt.Errorf("open %s: %w", p.Log.Dir, datadir.ErrLogLost)
 		}
 		return nil, err
 	}
-	m.Store, m.Index = store, logindex.New(store, p.Cursor(indexCursor), eventtypes.Rare())
+	m.Store, m.Index = store, logindex.New(store, p.Cursor(datadir.IndexCursor), eventtypes.Rare())
 	m.Closing.Add("log", m.Store.Close)
 	tail, err := m.Store.Tail(ctx)
 	if err != nil {
@@ -247,19 +253,19 @@ func (m *Node) dispatch(p Place, codes *sms.Codes) {
 	texts := sms.Options{
 		Ledger: m.Ledger, Store: m.Store, Keeper: p.Cursor("sms"), Mine: m.Mine(), Sender: m.inbox, Codes: codes, Log: slog.Default(),
 	}
-	pays := rails.Options{Ledger: m.Ledger, Later: m.Live.GuardSubmit(m.Ledger, m.BackupGate.held, m.Members != nil), Claimed: m.claimedRail, Store: m.Store, Keeper: p.Cursor("rails"), Mine: m.Mine(), Log: slog.Default()}
+	pays := rails.Options{Ledger: m.Ledger, Later: m.Live.GuardSubmit(m.Ledger, m.BackupGate.Held, m.Members != nil), Claimed: m.claimedRail, Store: m.Store, Keeper: p.Cursor("rails"), Mine: m.Mine(), Log: slog.Default()}
 	if m.texter != nil {
 		texts.Sender = m.texter
 		_, texts.CountAll = m.texter.(sms.Listener)
 	}
-	texts.Sender = guardedSender{Sender: texts.Sender, State: m.Live, Ledger: m.Ledger, CheckLog: m.guard.checkLog}
+	texts.Sender = live.GuardedSender{Sender: texts.Sender, State: m.Live, Ledger: m.Ledger, CheckLog: m.guard.CheckLog}
 	if m.Vault != nil {
 		texts.Phones = m.Vault
 	}
 	if m.demo != nil {
-		pays.Rail = guardedSandbox{Rail: m.demo, State: m.Live}
+		pays.Rail = live.GuardedSandbox{Rail: m.demo, State: m.Live}
 	}
-	pays.BeforePay = m.BackupGate.await
+	pays.BeforePay = m.BackupGate.Await
 	m.pay(&pays, p.Watch)
 	if p.Watch != nil {
 		texts.Sender, texts.Wrap = p.Watch.Sender(texts.Sender), p.Watch.Work("sms")
@@ -271,7 +277,7 @@ func (m *Node) dispatch(p Place, codes *sms.Codes) {
 	if p.NoRail {
 		return
 	}
-	m.Payer = rails.NewDispatcher(m.guard.payments(tuned(pays, p.Tune.Rails)))
+	m.Payer = rails.NewDispatcher(m.guard.Payments(tuned(pays, p.Tune.Rails)))
 	m.Followers = append(m.Followers, Follower{"rails", m.Payer.Stats, ""})
 	m.Start("payout dispatcher", m.AfterRecovery(m.Payer.Run))
 }
@@ -299,7 +305,7 @@ func (m *Node) openLedger(ctx context.Context, p Place, fingerprint []byte, code
 	m.Clock = guard.Check
 	o := ledger.Options{
 		Guard: func() error { return cmp.Or(m.HistoryErr(), m.Clock()) },
-		Store: m.guard.writer(), Keys: keys, Snapshots: snapshots, Codes: codes, Clock: p.Clock, FingerprintKey: fingerprint,
+		Store: m.guard.Writer(), Keys: keys, Snapshots: snapshots, Codes: codes, Clock: p.Clock, FingerprintKey: fingerprint,
 		CachedRecords: cachedRecords, IdleRecords: idleRecords,
 	}
 	if m.Vault != nil {
@@ -400,4 +406,16 @@ func (m *Node) Parts(progress func(int)) backfill.Parts {
 	return backfill.Parts{
 		Store: m.Store, Ledger: m.Ledger, Subjects: m.Vault, Inbox: m.inbox, Books: books{m}, Progress: progress,
 	}
+}
+
+// restartPause is between two tries of a part whose log is away.
+const restartPause = time.Second
+
+// goesOn tells whether a part that has ended is begun again: servers may come back, which
+// files do not.
+func (m *Node) goesOn(ctx context.Context, err error) bool {
+	if history.RemoteEngine(m.Store) == nil || ctx.Err() != nil || !errors.Is(err, eventstore.ErrUnavailable) {
+		return false
+	}
+	return clock.Sleep(ctx, restartPause) == nil
 }

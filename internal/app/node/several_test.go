@@ -9,6 +9,7 @@ import (
 
 	"github.com/amends-ledger/amends/bus/natstest"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/members"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
@@ -22,10 +23,10 @@ import (
 // TestTwoNodes has a second node join a ledger whose first one had everything in its folder.
 func TestTwoNodes(t *testing.T) {
 	t.Parallel()
-	store, views := node.Engine{Address: natstest.New(t).URL}, projtest.PostgresURL(t)
-	first, second := node.Home(t.TempDir()), node.Home(t.TempDir())
-	open := func(h node.Home, views, name string) (*served, error) {
-		m, err := h.Open(t.Context(), node.Options{Store: store, Views: views, Me: members.Member{ID: name}})
+	store, views := datadir.Engine{Address: natstest.New(t).URL}, projtest.PostgresURL(t)
+	first, second := datadir.Home(t.TempDir()), datadir.Home(t.TempDir())
+	open := func(h datadir.Home, views, name string) (*served, error) {
+		m, err := node.Open(t.Context(), h, node.Options{Store: store, Views: views, Me: members.Member{ID: name}})
 		if err != nil {
 			return nil, err
 		}
@@ -92,7 +93,7 @@ func TestTwoNodes(t *testing.T) {
 		if err != nil || !again.Repeated || again.Payout() != before.Payout() {
 			t.Errorf("%s: the first payout again: %+v, %v", name, again, err)
 		}
-		common, err := s.OpenRing(t.Context(), map[string]node.Home{"a": first, "b": second}[name], nil)
+		common, err := s.OpenRing(t.Context(), map[string]datadir.Home{"a": first, "b": second}[name], nil)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -101,7 +102,7 @@ func TestTwoNodes(t *testing.T) {
 		}
 	}
 	tables := map[*served]*orders.File{}
-	for s, h := range map[*served]node.Home{a: first, b: second} {
+	for s, h := range map[*served]datadir.Home{a: first, b: second} {
 		if tables[s], err = s.OpenOrders(t.Context(), h); err != nil {
 			t.Fatal(err)
 		}

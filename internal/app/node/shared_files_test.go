@@ -14,23 +14,26 @@ import (
 	"github.com/amends-ledger/amends/audit"
 	"github.com/amends-ledger/amends/bus/natstest"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/app/backups"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/members"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/app/replication"
 	"github.com/amends-ledger/amends/internal/pgsql"
 	"github.com/amends-ledger/amends/projections/projtest"
 )
 
 type cluster struct {
 	t     *testing.T
-	store node.Engine
+	store datadir.Engine
 	views string
-	first node.Home
+	first datadir.Home
 }
 
 func newCluster(t *testing.T) *cluster {
 	t.Parallel()
-	return &cluster{t, node.Engine{Address: natstest.New(t).URL}, projtest.PostgresURL(t), node.Home(t.TempDir())}
+	return &cluster{t, datadir.Engine{Address: natstest.New(t).URL}, projtest.PostgresURL(t), datadir.Home(t.TempDir())}
 }
 
 func (c *cluster) options(id string) node.Options {
@@ -38,13 +41,13 @@ func (c *cluster) options(id string) node.Options {
 }
 
 // emptyHome has nothing but the ledger's secrets.
-func (c *cluster) emptyHome() node.Home {
-	h := node.Home(filepath.Join(c.t.TempDir(), "new"))
+func (c *cluster) emptyHome() datadir.Home {
+	h := datadir.Home(filepath.Join(c.t.TempDir(), "new"))
 	check(c.t, h.UseSecrets(c.first.SecretsFile()))
 	return h
 }
 
-func read(t *testing.T, h node.Home, name string) string {
+func read(t *testing.T, h datadir.Home, name string) string {
 	t.Helper()
 	content, err := os.ReadFile(h.Path(name))
 	check(t, err)
@@ -64,7 +67,7 @@ func TestEmptyNodeTakesOver(t *testing.T) {
 	a.shops("m1")
 	a.shopWithCodes(t, "coded")
 	madeAt := time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC)
-	_, err := a.Backups(c.first).BackUp(t.Context(), t.TempDir(), node.BackupOptions{Now: madeAt})
+	_, err := a.Backups(c.first).BackUp(t.Context(), t.TempDir(), backups.Options{Now: madeAt})
 	check(t, err, a.Node.Close())
 
 	h := c.emptyHome()
@@ -92,7 +95,7 @@ func TestEmptyNodeTakesOver(t *testing.T) {
 	// The checkpoint also keeps a new node off a stream that is not the ledger's.
 	mistyped := c.options("c")
 	mistyped.Store.Address += "/OTHER"
-	if m, err := c.emptyHome().Open(t.Context(), mistyped); err == nil {
+	if m, err := node.Open(t.Context(), c.emptyHome(), mistyped); err == nil {
 		m.Close()
 		t.Error("a new node started on an empty stream")
 	} else if !errors.Is(err, audit.ErrMismatch) && problem.Of(err).Exit != problem.ExitIntegrity {
@@ -106,11 +109,11 @@ func TestNodesWithOwnFilesMigrate(t *testing.T) {
 	connectBank(t, c.first, "")
 	check(t, open(t, c.first, c.options("a")).Node.Close())
 	same, different := c.emptyHome(), c.emptyHome()
-	for _, h := range []node.Home{same, different} {
+	for _, h := range []datadir.Home{same, different} {
 		check(t, open(t, h, c.options("b")).Node.Close())
 	}
-	for _, h := range []node.Home{c.first, same, different} {
-		check(t, os.RemoveAll(h.Path(node.SyncFolder)))
+	for _, h := range []datadir.Home{c.first, same, different} {
+		check(t, os.RemoveAll(h.Path(datadir.SyncFolder)))
 	}
 	db, err := pgsql.OpenShared(t.Context(), c.views)
 	check(t, err)
@@ -126,8 +129,8 @@ func TestNodesWithOwnFilesMigrate(t *testing.T) {
 
 	a := open(t, c.first, c.options("a"))
 	check(t, open(t, same, c.options("b")).Node.Close())
-	_, err = different.Open(t.Context(), c.options("c"))
-	if p := problem.Of(err); err == nil || p.Code != node.CodeSettingsDiffer || !strings.Contains(p.Message, rail) {
+	_, err = node.Open(t.Context(), different, c.options("c"))
+	if p := problem.Of(err); err == nil || p.Code != datadir.CodeSettingsDiffer || !strings.Contains(p.Message, rail) {
 		t.Fatalf("a node with another rail: %v", err)
 	}
 	check(t, a.SyncFiles(t.Context()))
@@ -135,7 +138,7 @@ func TestNodesWithOwnFilesMigrate(t *testing.T) {
 		t.Error("the refused node changed a file")
 	}
 
-	check(t, different.PushFile(t.Context(), rail))
+	check(t, replication.Push(t.Context(), different, rail))
 	open(t, different, c.options("c"))
 	a.Eventually(func() string { return "the running node to get the file" }, func() bool { return read(t, c.first, rail) == edited })
 	if unapplied, err := a.CompareSettings(); err != nil || len(unapplied) != 1 {
@@ -176,8 +179,8 @@ func TestNodeWithoutSecret(t *testing.T) {
 
 func TestSecretsOfAnotherLedger(t *testing.T) {
 	t.Parallel()
-	one, other := node.Home(t.TempDir()), node.Home(t.TempDir())
-	for _, h := range []node.Home{one, other} {
+	one, other := datadir.Home(t.TempDir()), datadir.Home(t.TempDir())
+	for _, h := range []datadir.Home{one, other} {
 		_, err := h.LoadSecrets(true)
 		check(t, err)
 	}

@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/audit"
+	"github.com/amends-ledger/amends/internal/app/backups"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/pgsql"
 	"github.com/amends-ledger/amends/internal/storage/safefile"
 	"github.com/amends-ledger/amends/internal/vfs"
@@ -25,7 +27,7 @@ const latestTable = `CREATE TABLE IF NOT EXISTS ~latest (
 
 // publisher stores a node's checkpoint and the time of its last backup when they change.
 type publisher struct {
-	home Home
+	home datadir.Home
 	node *Node
 
 	done       bool
@@ -38,7 +40,7 @@ func (p *publisher) publish(ctx context.Context) error {
 		return err
 	}
 	latest, _ := p.node.Checkpoints.Latest()
-	last, made, _ := p.home.LastBackup() // doctor reports an unreadable note
+	last, made, _ := backups.Last(p.home) // doctor reports an unreadable note
 	if p.done && bytes.Equal(latest.Signed, p.checkpoint) && last.MadeAt.Equal(p.backupAt) {
 		return nil
 	}
@@ -61,7 +63,7 @@ func (p *publisher) publish(ctx context.Context) error {
 
 // fetchCheckpoint gives a directory without a checkpoint that of the cluster, against which the
 // log is then verified.
-func (h Home) fetchCheckpoint(ctx context.Context, db *pgsql.Shared, s Secrets) error {
+func fetchCheckpoint(ctx context.Context, h datadir.Home, db *pgsql.Shared, s datadir.Secrets) error {
 	if err := db.Make(ctx, latestTable); err != nil {
 		return err
 	}
@@ -80,7 +82,7 @@ func (h Home) fetchCheckpoint(ctx context.Context, db *pgsql.Shared, s Secrets) 
 	}
 	key, err := audit.ParseKey(s.Checkpoint)
 	if err != nil {
-		return fmt.Errorf("read secrets in %s: %w: %w", h.SecretsFile(), ErrSecretsDamaged, err)
+		return fmt.Errorf("read secrets in %s: %w: %w", h.SecretsFile(), datadir.ErrSecretsDamaged, err)
 	}
 	if err := os.MkdirAll(h.Checkpoints(), 0o700); err != nil {
 		return err

@@ -15,6 +15,8 @@ import (
 	"github.com/amends-ledger/amends/api/totp"
 	"github.com/amends-ledger/amends/bus/natstest"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/app/datadir"
+	"github.com/amends-ledger/amends/internal/app/logcopy"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/projections/projtest"
@@ -32,7 +34,7 @@ type held struct {
 	Order    *domain.OrderFacts
 }
 
-func heldBy(t *testing.T, m *Node, h Home) (all held) {
+func heldBy(t *testing.T, m *Node, h datadir.Home) (all held) {
 	t.Helper()
 	ctx := t.Context()
 	subjects, err := m.Vault.Issue(ctx, vault.Customer, "bea")
@@ -77,9 +79,9 @@ func heldBy(t *testing.T, m *Node, h Home) (all held) {
 	return all
 }
 
-func (h Home) with(t *testing.T, o Options, fn func(*Node)) {
+func with(t *testing.T, h datadir.Home, o Options, fn func(*Node)) {
 	t.Helper()
-	m, err := h.Open(t.Context(), o)
+	m, err := Open(t.Context(), h, o)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -95,9 +97,9 @@ func TestHandOver(t *testing.T) {
 	t.Parallel()
 	views := projtest.PostgresURL(t)
 	server := natstest.New(t)
-	h := Home(t.TempDir())
+	h := datadir.Home(t.TempDir())
 	var before held
-	h.with(t, Options{}, func(m *Node) {
+	with(t, h, Options{}, func(m *Node) {
 		if err := publish(m, "one"); err != nil {
 			t.Fatal(err)
 		}
@@ -115,7 +117,7 @@ func TestHandOver(t *testing.T) {
 		if _, _, err := ring.Issue(t.Context(), identity.Grant{Subject: "ops", Role: domain.RolePlatform}); err != nil {
 			t.Fatal(err)
 		}
-		if err := os.WriteFile(h.Path(usersFile), []byte("the migration copies it unread"), 0o600); err != nil {
+		if err := os.WriteFile(h.Path(datadir.UsersFile), []byte("the migration copies it unread"), 0o600); err != nil {
 			t.Fatal(err)
 		}
 		guard, err := m.OpenFactors(t.Context(), h, clock.Real{})
@@ -130,10 +132,10 @@ func TestHandOver(t *testing.T) {
 		}
 		before = heldBy(t, m, h)
 	})
-	servers := Options{Store: Engine{Address: server.URL}, Views: views}
+	servers := Options{Store: datadir.Engine{Address: server.URL}, Views: views}
 	copyTo(t, h, server.URL)
 	for range 2 {
-		h.with(t, servers, func(m *Node) {
+		with(t, h, servers, func(m *Node) {
 			if diff := cmp.Diff(before, heldBy(t, m, h)); diff != "" {
 				t.Errorf("(-files +database):\n%s", diff)
 			}
@@ -142,42 +144,42 @@ func TestHandOver(t *testing.T) {
 			}
 		})
 	}
-	for _, name := range []string{"vault.db", "orders.db", "webhooks.db", "totp.json", "identity.json", usersFile} {
+	for _, name := range []string{"vault.db", "orders.db", "webhooks.db", "totp.json", "identity.json", datadir.UsersFile} {
 		if _, err := os.Stat(filepath.Join(string(h), name)); err == nil {
 			t.Errorf("%s is still there", name)
 		}
-		if _, err := os.Stat(filepath.Join(string(h), MovedFolder, name)); err != nil {
+		if _, err := os.Stat(filepath.Join(string(h), datadir.MovedFolder, name)); err != nil {
 			t.Errorf("%s was not kept: %v", name, err)
 		}
 	}
-	h.with(t, Options{}, func(m *Node) {
+	with(t, h, Options{}, func(m *Node) {
 		if diff := cmp.Diff(before, heldBy(t, m, h)); diff != "" {
 			t.Errorf("without --views (-files +database):\n%s", diff)
 		}
 	})
-	second := Home(t.TempDir())
+	second := datadir.Home(t.TempDir())
 	joins(t, h, second)
-	second.with(t, servers, func(m *Node) {
+	with(t, second, servers, func(m *Node) {
 		if diff := cmp.Diff(before, heldBy(t, m, second)); diff != "" {
 			t.Errorf("the second node (-files +database):\n%s", diff)
 		}
 	})
 	// So has a copy of the folder, as a backup is one, where the log is in files again.
-	var copied Home
-	h.with(t, servers, func(m *Node) {
+	var copied datadir.Home
+	with(t, h, servers, func(m *Node) {
 		name, err := m.Backups(h).FreezeWithin(t.Context(), false)
 		if err != nil {
 			t.Fatal(err)
 		}
-		copied = Home(filepath.Join(string(h), name))
+		copied = datadir.Home(filepath.Join(string(h), name))
 	})
-	if _, err := copied.Open(t.Context(), Options{}); !errors.Is(err, ErrSharedWhere) {
+	if _, err := Open(t.Context(), copied, Options{}); !errors.Is(err, datadir.ErrSharedWhere) {
 		t.Errorf("a copy that knows no database: %v", err)
 	}
-	if _, err := copied.OpenRing(t.Context(), clock.Real{}); !errors.Is(err, ErrSharedWhere) {
+	if _, err := copied.OpenRing(t.Context(), clock.Real{}); !errors.Is(err, datadir.ErrSharedWhere) {
 		t.Errorf("its tokens: %v", err)
 	}
-	copied.with(t, Options{Views: views}, func(m *Node) {
+	with(t, copied, Options{Views: views}, func(m *Node) {
 		if diff := cmp.Diff(before, heldBy(t, m, copied)); diff != "" {
 			t.Errorf("a copy (-files +database):\n%s", diff)
 		}
@@ -191,32 +193,32 @@ func TestHandOver(t *testing.T) {
 	}
 
 	// Where neither has a vault, none is begun.
-	third := Home(t.TempDir())
+	third := datadir.Home(t.TempDir())
 	joins(t, h, third)
 	elsewhere, err := url.Parse(projtest.PostgresURL(t))
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, err = third.Open(t.Context(), Options{Store: servers.Store, Views: elsewhere.String()})
-	if !errors.Is(err, errNotShared) || problem.Of(err).Code != "VAULT_LOST" {
+	_, err = Open(t.Context(), third, Options{Store: servers.Store, Views: elsewhere.String()})
+	if !errors.Is(err, datadir.ErrNotShared) || problem.Of(err).Code != "VAULT_LOST" {
 		t.Errorf("a database without the vault: %v", err)
 	}
 }
 
 // copyTo copies the log of a folder to a server.
-func copyTo(t *testing.T, h Home, address string) {
+func copyTo(t *testing.T, h datadir.Home, address string) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
-	from, err := OpenAnywhere(ctx, Engine{Address: string(h)}, true)
+	from, err := datadir.OpenAnywhere(ctx, datadir.Engine{Address: string(h)}, true)
 	if err != nil {
 		t.Fatal(err)
 	}
-	to, err := OpenAnywhere(ctx, Engine{Address: address}, false)
+	to, err := datadir.OpenAnywhere(ctx, datadir.Engine{Address: address}, false)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := CopyLog(ctx, from, to, func(int64) {}); err != nil {
+	if _, err := logcopy.Copy(ctx, from, to, func(int64) {}); err != nil {
 		t.Fatal(err)
 	}
 	if err := errors.Join(from.Close(), to.Close()); err != nil {
@@ -225,13 +227,13 @@ func copyTo(t *testing.T, h Home, address string) {
 }
 
 // joins gives a new folder what a node of the ledger begins with.
-func joins(t *testing.T, of, h Home) {
+func joins(t *testing.T, of, h datadir.Home) {
 	t.Helper()
 	if err := os.MkdirAll(h.Checkpoints(), 0o700); err != nil {
 		t.Fatal(err)
 	}
 	for _, name := range []string{"secrets.json", "checkpoints/latest", "checkpoints/public-key"} {
-		if err := CopyPlain(filepath.Join(string(of), name), filepath.Join(string(h), name)); err != nil {
+		if err := datadir.CopyPlain(filepath.Join(string(of), name), filepath.Join(string(h), name)); err != nil {
 			t.Fatal(err)
 		}
 	}

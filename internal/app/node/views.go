@@ -1,11 +1,8 @@
 package node
 
 import (
-	"context"
-	"fmt"
 	"time"
 
-	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/exposure"
 	"github.com/amends-ledger/amends/projections/quota"
@@ -20,18 +17,6 @@ func Views() []*projections.View {
 	return []*projections.View{
 		wallet.View(), quota.View(), records.View(), exposure.View(), refusals.View(), statistics.View(),
 	}
-}
-
-// OpenViews opens the views: in a PostgreSQL database, else in a file of the folder.
-func (h Home) OpenViews(ctx context.Context, address string, o projections.Options) (*projections.DB, error) {
-	if address == "" {
-		db, err := projections.OpenSQLite(h.Views(), o)
-		if problem.DamagedSQLite(err) {
-			err = fmt.Errorf("%w: %w", errViewsDamaged, err)
-		}
-		return db, err
-	}
-	return projections.OpenPostgres(ctx, address, o)
 }
 
 // pouring are the options of the views while events pour in and nobody reads: rows

@@ -9,7 +9,8 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
+	"github.com/amends-ledger/amends/internal/app/rollback"
 )
 
 // progress is what earlier runs of the same recovery have established. Without it a run shows
@@ -22,19 +23,19 @@ type progress struct {
 
 // Appended is the result of AppendTails.
 type Appended struct {
-	node.Tail
+	rollback.Tail
 	Skipped []string // why logs were not appended
 }
 
 // AppendTails appends the surviving logs among the request's events. The ledger must be closed.
 // What cannot be appended whole is left to Run, which applies its most important events again.
-func AppendTails(ctx context.Context, h node.Home, request Request) (all Appended, err error) {
+func AppendTails(ctx context.Context, h datadir.Home, request Request) (all Appended, err error) {
 	for _, name := range request.Events {
-		if _, err := os.Stat(node.Home(name).Log()); err != nil {
+		if _, err := os.Stat(datadir.Home(name).Log()); err != nil {
 			continue
 		}
-		tail, err := h.AppendTail(ctx, node.Home(name), request.DryRun)
-		if errors.Is(err, node.ErrNoTail) {
+		tail, err := rollback.AppendTail(ctx, h, datadir.Home(name), request.DryRun)
+		if errors.Is(err, rollback.ErrNoTail) {
 			all.Skipped = append(all.Skipped, fmt.Sprintf("--events %s: %v", name, err))
 			continue
 		}

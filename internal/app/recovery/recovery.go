@@ -11,7 +11,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/internal/app/connection"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/offsite"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/workflow/importer"
@@ -30,7 +30,7 @@ type Options struct {
 	Ledger Ledger
 	// Importer imports statement lines into the same ledger. Its Only is the default owner of lost payouts.
 	Importer importer.Session
-	Home     node.Home // has the rails' settings
+	Home     datadir.Home // has the rails' settings
 	Now      func() time.Time
 	// OpenTable opens an input file. The table is closed even if there is an error.
 	OpenTable func(name string, form importer.Form) (*importer.Table, error)

@@ -18,7 +18,8 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
+	"github.com/amends-ledger/amends/internal/app/rollback"
 	"github.com/amends-ledger/amends/internal/workflow/importer"
 )
 
@@ -69,7 +70,7 @@ func newService(t *testing.T, log ...types.Event) (*Service, *restoredLedger) {
 	}
 	l := &restoredLedger{Client: c, log: log}
 	return New(Options{
-		Ledger: l, Importer: importer.Session{Client: c, Fresh: client.MinPosition(0)}, Home: node.Home(t.TempDir()), Now: func() time.Time { return restored },
+		Ledger: l, Importer: importer.Session{Client: c, Fresh: client.MinPosition(0)}, Home: datadir.Home(t.TempDir()), Now: func() time.Time { return restored },
 	}), l
 }
 
@@ -94,7 +95,7 @@ func TestResumeNeedsCompletenessOrForce(t *testing.T) {
 	}{
 		"not asked":  {request: Request{}},
 		"complete":   {request: Request{Resume: true}, want: []types.Resumption{{VoidAccess: true}}},
-		"whole log":  {request: Request{Resume: true, Appended: Appended{Tail: node.Tail{Whole: true}}}, want: []types.Resumption{{}}},
+		"whole log":  {request: Request{Resume: true, Appended: Appended{Tail: rollback.Tail{Whole: true}}}, want: []types.Resumption{{}}},
 		"incomplete": {request: Request{Resume: true, Events: unrepeatable}, incomplete: true},
 		"forced":     {request: Request{Resume: true, Force: true, Events: unrepeatable}, want: []types.Resumption{{Note: "forced with 1 unresolved item", VoidAccess: true}}},
 	} {

@@ -12,6 +12,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/app/backups"
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/offsite"
 	"github.com/amends-ledger/amends/internal/workflow/importer"
@@ -108,7 +109,7 @@ func (r *run) download(ctx context.Context, c connection.Connection) error {
 
 // readOrigin finds out whether the restored log has every payment that was sent.
 func (r *run) readOrigin(context.Context) error {
-	state, err := r.o.Home.BackupState()
+	state, err := backups.ReadState(r.o.Home)
 	if err != nil {
 		r.check("the origin of the restored log is unknown, so every statement is needed: %v", err)
 		return nil

@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/amends-ledger/amends/internal/app/backups"
 	"github.com/amends-ledger/amends/internal/app/connection"
-	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/offsite"
 	"github.com/amends-ledger/amends/rails"
 )
@@ -42,7 +42,7 @@ func TestUploadingFirstReplacesStatements(t *testing.T) {
 	} {
 		s, _ := newService(t)
 		s.o.Biller = func(string) (rails.Biller, error) { return silentBiller{delay: test.delay}, nil }
-		state, err := json.Marshal(node.BackupState{Restored: test.origin})
+		state, err := json.Marshal(backups.State{Restored: test.origin})
 		r := &run{o: s.o, session: s.o.Importer}
 		err = errors.Join(err, os.WriteFile(s.o.Home.Path("continuous-backup.json"), state, 0o600),
 			r.readLedger(t.Context()), r.readOrigin(t.Context()), r.download(t.Context(), connection.Connection{Name: "alipay"}), r.closeStatements())

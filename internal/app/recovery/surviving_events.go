@@ -18,7 +18,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/segment"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/offsite"
 	"github.com/amends-ledger/amends/internal/storage/overlay"
 )
@@ -69,7 +69,7 @@ func (r *run) readEvents(ctx context.Context) error {
 		case err != nil:
 			return inputError("read %s: %v", name, errors.Unwrap(err))
 		case info.IsDir():
-			err = r.readLog(ctx, node.Home(name))
+			err = r.readLog(ctx, datadir.Home(name))
 		default:
 			err = r.readEventLines(ctx, name)
 		}
@@ -100,7 +100,7 @@ func (r *run) readEvents(ctx context.Context) error {
 }
 
 // readLog reads the log of a data directory or a backup without changing it.
-func (r *run) readLog(ctx context.Context, h node.Home) (err error) {
+func (r *run) readLog(ctx context.Context, h datadir.Home) (err error) {
 	store, err := segment.Open(ctx, segment.Options{Dir: h.Log(), FS: overlay.New(), MustExist: true, SealAfter: -1, Uncompressed: true})
 	if err != nil {
 		return inputError("--events %s: cannot open its log: %v", h, err)

@@ -14,6 +14,7 @@ import (
 	"golang.org/x/crypto/acme/autocert"
 
 	"github.com/amends-ledger/amends/eventstore/follow"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 )
 
@@ -26,7 +27,7 @@ type certCache struct {
 	cipher cipher.AEAD
 }
 
-func (c *certCache) use(m *node.Node, h node.Home) error {
+func (c *certCache) use(m *node.Node, h datadir.Home) error {
 	secrets, err := h.ReadSecrets()
 	if err != nil {
 		return err
@@ -45,7 +46,7 @@ func (c *certCache) use(m *node.Node, h node.Home) error {
 		if strings.HasSuffix(name, "+http-01") { // named by a random token; one entry serves them all
 			name = "http-01"
 		}
-		return m.Cursor(h, node.CertificateCursors+strings.ReplaceAll(name, "/", "_"))
+		return m.Cursor(h, datadir.CertificateCursors+strings.ReplaceAll(name, "/", "_"))
 	}
 	c.cipher, err = cipher.NewGCMWithRandomNonce(block)
 	return err

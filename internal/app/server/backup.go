@@ -8,7 +8,9 @@ import (
 
 	"github.com/amends-ledger/amends/backup"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/app/backups"
 	"github.com/amends-ledger/amends/internal/app/connection"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/offsite"
 	"github.com/amends-ledger/amends/internal/app/problem"
@@ -30,12 +32,12 @@ func (o *Options) backupBucket() (bucket.Bucket, error) {
 			return nil, problem.Usage("backup.to: %s contains backups made by amends backup: choose another directory", address)
 		}
 	}
-	return node.OpenBucket(address)
+	return backups.OpenBucket(address)
 }
 
 // connectedBucket opens the bucket that was connected in the console; nil if there is none.
-func connectedBucket(h node.Home) (bucket.Bucket, error) {
-	c, err := connection.ReadBucket(h.Path(node.BucketFile))
+func connectedBucket(h datadir.Home) (bucket.Bucket, error) {
+	c, err := connection.ReadBucket(h.Path(datadir.BucketFile))
 	if c == nil {
 		return nil, err
 	}
@@ -47,7 +49,7 @@ func connectedBucket(h node.Home) (bucket.Bucket, error) {
 }
 
 // continuousBackup starts the continuous backup, if it is configured.
-func (o *Options) continuousBackup(ctx context.Context, m *node.Node, h node.Home, metrics prometheus.Registerer) error {
+func (o *Options) continuousBackup(ctx context.Context, m *node.Node, h datadir.Home, metrics prometheus.Registerer) error {
 	to, err := o.backupBucket()
 	if to == nil && err == nil {
 		to, err = connectedBucket(h)
@@ -65,7 +67,7 @@ func (o *Options) continuousBackup(ctx context.Context, m *node.Node, h node.Hom
 		}
 	}
 	wall := clock.Real{}
-	shipper, err := m.StartBackup(ctx, h, node.ContinuousBackup{
+	shipper, err := m.StartBackup(ctx, h, backups.Continuous{
 		To: to, Interval: o.Config.Duration("backup.interval"), Keep: o.Config.Duration("backup.keep"), Now: wall.Now,
 		Strict: o.Config.Text("backup.strict") == "on", Address: address,
 	})

@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/internal/app/config"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/storage/safefile"
@@ -40,7 +41,7 @@ func (o *Options) openWithSecrets(ctx context.Context) (*node.Node, error) {
 // shareSettings gives the cluster what changed in this node's settings file, and takes from the
 // cluster what this node does not set.
 func (o *Options) shareSettings(ctx context.Context, m *node.Node) error {
-	if err := o.Config.UseLedger(o.Home.Path(node.LedgerSettingsFile)); err != nil || m.Members == nil {
+	if err := o.Config.UseLedger(o.Home.Path(datadir.LedgerSettingsFile)); err != nil || m.Members == nil {
 		return err
 	}
 	if err := exportSettings(o.Home, o.Config.File.Name); err != nil {
@@ -49,7 +50,7 @@ func (o *Options) shareSettings(ctx context.Context, m *node.Node) error {
 	if err := m.SyncFiles(ctx); err != nil {
 		return err
 	}
-	cluster, err := config.ReadShared(o.Home.Path(node.ClusterSettingsFile), o.Open.Clock)
+	cluster, err := config.ReadShared(o.Home.Path(datadir.ClusterSettingsFile), o.Open.Clock)
 	if err != nil {
 		return err
 	}
@@ -61,8 +62,8 @@ func (o *Options) shareSettings(ctx context.Context, m *node.Node) error {
 
 // exportSettings applies to the cluster's file the changes made to a node's own file ("" for none)
 // since its last start. A node that restarts with an outdated file therefore reverts nothing.
-func exportSettings(h node.Home, ownFile string) error {
-	clusterFile, exportedFile := h.Path(node.ClusterSettingsFile), filepath.Join(h.Path(node.SyncFolder), "exported.yaml")
+func exportSettings(h datadir.Home, ownFile string) error {
+	clusterFile, exportedFile := h.Path(datadir.ClusterSettingsFile), filepath.Join(h.Path(datadir.SyncFolder), "exported.yaml")
 	own, err := config.ExtractShared(ownFile)
 	if err != nil {
 		return err
@@ -96,7 +97,7 @@ func exportSettings(h node.Home, ownFile string) error {
 	if len(differ) > 0 {
 		slices.Sort(differ)
 		return &problem.Problem{
-			Exit: problem.ExitConflict, Code: node.CodeSettingsDiffer,
+			Exit: problem.ExitConflict, Code: datadir.CodeSettingsDiffer,
 			Message: ownFile + " differs from the cluster's settings in " + strings.Join(differ, ", "),
 			Why:     "these settings apply to all nodes",
 			Try:     "remove them from that file to use the cluster's values, or change them in " + clusterFile,

@@ -9,7 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/amends-ledger/amends/internal/app/config"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
 )
 
@@ -22,7 +22,7 @@ func TestExportSettings(t *testing.T) {
 	}{
 		"first node":             {before: none, own: on + "nats: {listen: 'localhost:1'}\nserve: {peer: 'https://n1'}\n", want: config.Shared{"audit.detect": "on"}},
 		"same on both":           {before: none, cluster: on, own: on, want: config.Shared{"audit.detect": "on"}},
-		"different on both":      {before: none, cluster: on, own: off, want: config.Shared{"audit.detect": "on"}, code: node.CodeSettingsDiffer},
+		"different on both":      {before: none, cluster: on, own: off, want: config.Shared{"audit.detect": "on"}, code: datadir.CodeSettingsDiffer},
 		"added":                  {before: none, cluster: on, own: "nats: {url: off}\n", want: config.Shared{"audit.detect": "on", "nats.url": "off"}},
 		"edited":                 {before: on, cluster: on, own: off, want: config.Shared{"audit.detect": "off"}},
 		"outdated node restarts": {before: on, cluster: off, own: on, want: config.Shared{"audit.detect": "off"}},
@@ -31,9 +31,9 @@ func TestExportSettings(t *testing.T) {
 		"file deleted":           {before: on, cluster: on, own: none, want: config.Shared{"audit.detect": "on"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			h := node.Home(t.TempDir())
-			own, cluster := h.Path(node.SettingsFile), h.Path(node.ClusterSettingsFile)
-			err := os.Mkdir(h.Path(node.SyncFolder), 0o700)
+			h := datadir.Home(t.TempDir())
+			own, cluster := h.Path(datadir.SettingsFile), h.Path(datadir.ClusterSettingsFile)
+			err := os.Mkdir(h.Path(datadir.SyncFolder), 0o700)
 			if c.before != none {
 				err = errors.Join(err, os.WriteFile(own, []byte(c.before), 0o600), exportSettings(h, own), os.Remove(own))
 			}
@@ -57,8 +57,8 @@ func TestExportSettings(t *testing.T) {
 
 // A node without a settings file gets the first node's, except for what its environment sets.
 func TestInheritSettings(t *testing.T) {
-	h, own := node.Home(t.TempDir()), filepath.Join(t.TempDir(), "amends.yaml")
-	err := errors.Join(os.Mkdir(h.Path(node.SyncFolder), 0o700), os.WriteFile(own, []byte(`
+	h, own := datadir.Home(t.TempDir()), filepath.Join(t.TempDir(), "amends.yaml")
+	err := errors.Join(os.Mkdir(h.Path(datadir.SyncFolder), 0o700), os.WriteFile(own, []byte(`
 audit: {detect: on}
 nats: {megabytes: 7}
 limits: {routes: {confirm-payout: 3/m burst 2}}
@@ -69,7 +69,7 @@ identity:
 	if err != nil {
 		t.Fatal(err)
 	}
-	cluster, err := config.ReadShared(h.Path(node.ClusterSettingsFile), nil)
+	cluster, err := config.ReadShared(h.Path(datadir.ClusterSettingsFile), nil)
 	if err != nil {
 		t.Fatal(err)
 	}

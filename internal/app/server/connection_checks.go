@@ -14,9 +14,9 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/app/backups"
 	"github.com/amends-ledger/amends/internal/app/config"
 	"github.com/amends-ledger/amends/internal/app/connection"
-	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/notices"
 	"github.com/amends-ledger/amends/internal/callout"
 	"github.com/amends-ledger/amends/internal/format/person"
@@ -50,7 +50,7 @@ func (s *connector) test(ctx context.Context, c *connection.Connection, phone st
 	case connection.Backup:
 		var b bucket.Bucket
 		if b, err = c.OpenBucket(); err == nil {
-			err = node.TestBucket(ctx, s.Home, b)
+			err = backups.TestBucket(ctx, s.Home, b)
 		}
 	case connection.Shops:
 		err = testShop(ctx, c)

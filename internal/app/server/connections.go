@@ -17,7 +17,9 @@ import (
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/app/config"
 	"github.com/amends-ledger/amends/internal/app/connection"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/replication"
 	"github.com/amends-ledger/amends/internal/clock"
 )
 
@@ -43,7 +45,7 @@ func (s *connector) overridden(g connection.Group) string {
 
 // target is the directory that a group's connections are saved in now. A sandbox uses no real rail,
 // SMS provider or bucket, so these wait for it to go live.
-func (s *connector) target(ctx context.Context, g connection.Group) (node.Home, error) {
+func (s *connector) target(ctx context.Context, g connection.Group) (datadir.Home, error) {
 	if g.Name == connection.Notices || g.Name == connection.Claims || g.Name == connection.Shops {
 		return s.Home, nil
 	}
@@ -229,11 +231,11 @@ func (s *connector) Remove(ctx context.Context, kind, name string, record func(s
 		return types.ConnectionResult{Changed: true}, os.Remove(c.File)
 	}
 	defer s.Reopen(nil)
-	return types.ConnectionResult{Changed: true}, s.Home.RemoveFile(ctx, filepath.ToSlash(g.File("", c.Name)))
+	return types.ConnectionResult{Changed: true}, replication.Remove(ctx, s.Home, filepath.ToSlash(g.File("", c.Name)))
 }
 
 // recoveryKey is the secrets of the ledger that a bucket connected now will hold.
-func (s *connector) recoveryKey(ctx context.Context) (node.Secrets, error) {
+func (s *connector) recoveryKey(ctx context.Context) (datadir.Secrets, error) {
 	secrets, err := s.Home.ReadSecrets()
 	staged, unknown := s.Live.Stages(ctx)
 	if err := errors.Join(err, unknown); err != nil || !staged || s.config.Text("backup.to") != "" {
@@ -259,7 +261,7 @@ const connectionsInterval = time.Second
 
 // savedInConsole changes whenever the console changes a connection that is in use. Files that the
 // operator writes take effect at the next start, so that they can be tested first.
-func savedInConsole(h node.Home) (version string, err error) {
+func savedInConsole(h datadir.Home) (version string, err error) {
 	for _, g := range connection.Groups() {
 		all, err := g.Read(string(h))
 		if err != nil {

@@ -27,6 +27,7 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/config"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/dev/test/kurrentreads"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
@@ -64,7 +65,7 @@ func startService(t *testing.T, env map[string]string, open node.Options) *conne
 	c.must(settings.Set("log.level", "debug"))
 	served, ended := make(chan struct{}), make(chan error, 1)
 	o := Options{
-		Home: node.Home(t.TempDir()), Open: open, Config: settings, Listen: "127.0.0.1:0", Log: &c.log,
+		Home: datadir.Home(t.TempDir()), Open: open, Config: settings, Listen: "127.0.0.1:0", Log: &c.log,
 		Front: func(s *Service, api http.Handler) (http.Handler, error) { return s.WithConsole(api, nil, nil) },
 		Tell: func(_ context.Context, s *Service) error {
 			if c.service.Swap(s) == nil {
@@ -194,7 +195,7 @@ func TestConnectInConsole(t *testing.T) {
 
 	bucket := []string{"set.bucket", s3.Host, "set.endpoint", s3.Query().Get("endpoint"), "set.key_id", "test-access-key", "set.key_secret", bucketKey}
 	c.submit("s3", "download the recovery key first", bucket...)
-	var key node.Secrets
+	var key datadir.Secrets
 	c.must(json.Unmarshal([]byte(c.submit("s3", `"vault"`, "do", "recovery_key", "key_password", adminPassword)), &key))
 	c.submit("s3", connected, bucket...)
 	own, err := home.ReadSecrets()
@@ -212,7 +213,7 @@ func TestConnectInConsole(t *testing.T) {
 	}
 
 	c.must(<-c.service.Load().Reopen(func(context.Context) (err error) {
-		for _, name := range []string{"rails", "sms.yaml", node.BucketFile} {
+		for _, name := range []string{"rails", "sms.yaml", datadir.BucketFile} {
 			if err == nil {
 				err = os.Rename(home.Staged().Path(name), home.Path(name))
 			}
@@ -277,7 +278,7 @@ func TestConnectInConsole(t *testing.T) {
 
 // Another node takes the connection over, and no real rail gets a wallet that the sandbox has filled.
 func TestConnectOnCluster(t *testing.T) {
-	open := node.Options{Store: node.Engine{Address: natstest.New(t).URL}, Views: projtest.PostgresURL(t)}
+	open := node.Options{Store: datadir.Engine{Address: natstest.New(t).URL}, Views: projtest.PostgresURL(t)}
 	a := startConnecting(t, map[string]string{"AMENDS_WEBHOOKS_NETWORKS": "127.0.0.1"}, open)
 	b := startService(t, map[string]string{"AMENDS_SERVE_LEDGER_KEYS": a.service.Load().Home.SecretsFile()}, open)
 	ctx := t.Context()

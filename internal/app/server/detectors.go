@@ -7,12 +7,13 @@ import (
 
 	"github.com/amends-ledger/amends/audit/detect"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/ledger"
 )
 
 // detectors starts what raises findings while payouts are made, if the settings say so.
-func (o *Options) detectors(m *node.Node, h node.Home) {
+func (o *Options) detectors(m *node.Node, h datadir.Home) {
 	if o.Config.Text("audit.detect") != "on" {
 		return
 	}

@@ -19,14 +19,14 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/config"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/ledger"
 )
 
 func TestStoppedFeedFailsReadiness(t *testing.T) {
-	h := node.Home(t.TempDir())
+	h := datadir.Home(t.TempDir())
 	must := func(err error) {
 		t.Helper()
 		if err != nil {
@@ -69,7 +69,7 @@ func TestStoppedFeedFailsReadiness(t *testing.T) {
 
 // Without a consumer the feed publishes nothing, and neither readiness nor the lag metric minds.
 func TestFeedIsIdleWithoutConsumer(t *testing.T) {
-	h := node.Home(t.TempDir())
+	h := datadir.Home(t.TempDir())
 	must := func(err error) {
 		t.Helper()
 		if err != nil {

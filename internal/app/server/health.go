@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/internal/app/backups"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/notices"
 )
@@ -16,7 +17,7 @@ const lastCertificateNotice = 7 * 24 * time.Hour
 
 func (s *Service) health(ctx context.Context, version string, now time.Time) (types.Health, error) {
 	out := types.Health{Version: version, Certificates: s.allCertificates(now)}
-	last, _, unreadable := s.Home.LastBackup()
+	last, _, unreadable := backups.Last(s.Home)
 	if out.BackupAt, out.BackupError = last.MadeAt, last.Error; unreadable != nil {
 		out.BackupError = unreadable.Error()
 	}

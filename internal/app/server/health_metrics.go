@@ -9,6 +9,8 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/internal/app/backups"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/webhooks"
@@ -17,7 +19,7 @@ import (
 // healthGauges are the metrics from which alerts judge a cluster as a whole.
 type healthGauges struct {
 	m     *node.Node
-	home  node.Home
+	home  datadir.Home
 	ready func(context.Context) []types.Check
 	hooks *webhooks.Sender // nil if webhooks are disabled
 }
@@ -49,7 +51,7 @@ func (g healthGauges) Collect(out chan<- prometheus.Metric) {
 
 	backupAt, err := g.m.ClusterBackupAt(ctx)
 	gauge(databaseUp, one(err == nil && viewsReachable(ctx, g.m.DB)))
-	if last, made, err := g.home.LastBackup(); err == nil && made && last.MadeAt.After(backupAt) {
+	if last, made, err := backups.Last(g.home); err == nil && made && last.MadeAt.After(backupAt) {
 		backupAt = last.MadeAt
 	}
 	if !backupAt.IsZero() {

@@ -8,6 +8,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/eventstore/kurrent/kurrenttest"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/notices"
 	"github.com/amends-ledger/amends/internal/dev/test/kurrentreads"
@@ -16,7 +17,7 @@ import (
 
 func shoppingOnKurrent(t *testing.T) (*shopping, *kurrenttest.Fake) {
 	fake := kurrenttest.NewWithoutTLS(t, 1)
-	s := startShopping(t, node.Options{Store: node.Engine{Address: fake.URL()}})
+	s := startShopping(t, node.Options{Store: datadir.Engine{Address: fake.URL()}})
 	s.set("1", "completed")
 	return s, fake
 }

@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/internal/app/config"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/storage/safefile"
@@ -27,8 +27,8 @@ const ledgerSettingsInterval = time.Second
 // exportLedgerSettings stores in the ledger what the node's own configuration sets of its settings.
 // In a cluster only a change since the node's last start replaces a value, so that a node with an
 // outdated configuration reverts nothing.
-func exportLedgerSettings(h node.Home, c *config.Config, cluster bool) error {
-	file, memory := h.Path(node.LedgerSettingsFile), filepath.Join(h.Path(node.SyncFolder), "given.json")
+func exportLedgerSettings(h datadir.Home, c *config.Config, cluster bool) error {
+	file, memory := h.Path(datadir.LedgerSettingsFile), filepath.Join(h.Path(datadir.SyncFolder), "given.json")
 	stored, err := config.ReadLedger(file)
 	if err != nil {
 		return err
@@ -48,7 +48,7 @@ func exportLedgerSettings(h node.Home, c *config.Config, cluster bool) error {
 			next[name] = own
 		case before == nil: // neither value is known to be newer
 			return &problem.Problem{
-				Exit: problem.ExitConflict, Code: node.CodeSettingsDiffer, Message: "this node's " + name + " differs from the ledger's, " + stored[name],
+				Exit: problem.ExitConflict, Code: datadir.CodeSettingsDiffer, Message: "this node's " + name + " differs from the ledger's, " + stored[name],
 				Why: "this setting applies to all nodes", Try: "remove it from this node's configuration, or change it in " + file,
 			}
 		case before[name].Value != own:
@@ -95,6 +95,6 @@ func followLedgerSettings(s *Service) {
 
 // mayInheritClaims reports whether the ledger has claims.url, or a new node cannot know yet.
 func (o *Options) mayInheritClaims() bool {
-	stored, _ := config.ReadLedger(o.Home.Path(node.LedgerSettingsFile)) // opening the ledger reports it
+	stored, _ := config.ReadLedger(o.Home.Path(datadir.LedgerSettingsFile)) // opening the ledger reports it
 	return stored["claims.url"] != "" || o.Config.Text("serve.ledger_keys") != ""
 }

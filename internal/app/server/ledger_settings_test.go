@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/amends-ledger/amends/internal/app/config"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
 )
 
@@ -18,7 +18,7 @@ func TestLedgerSettings(t *testing.T) {
 	}{
 		"first node":             {own: short, want: "30"},
 		"new node":               {stored: short, want: "30"},
-		"new node that differs":  {stored: short, own: long, want: "30", code: node.CodeSettingsDiffer},
+		"new node that differs":  {stored: short, own: long, want: "30", code: datadir.CodeSettingsDiffer},
 		"single node":            {stored: short, own: long, alone: true, want: "90"},
 		"edited":                 {before: short, stored: short, own: long, want: "90"},
 		"outdated node restarts": {before: short, stored: long, own: short, want: "90"},
@@ -31,7 +31,7 @@ func TestLedgerSettings(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
-			h := node.Home(t.TempDir())
+			h := datadir.Home(t.TempDir())
 			start := func(own string) (*config.Config, error) {
 				var file config.File
 				var err error
@@ -47,12 +47,12 @@ func TestLedgerSettings(t *testing.T) {
 				_, err := start(c.before)
 				must(err)
 			}
-			must(os.WriteFile(h.Path(node.LedgerSettingsFile), []byte(c.stored), 0o600))
+			must(os.WriteFile(h.Path(datadir.LedgerSettingsFile), []byte(c.stored), 0o600))
 			settings, err := start(c.own)
 			if (err != nil) != (c.code != "") || err != nil && problem.Of(err).Code != c.code {
 				t.Errorf("got %v, want the code %q", err, c.code)
 			}
-			must(settings.UseLedger(h.Path(node.LedgerSettingsFile)))
+			must(settings.UseLedger(h.Path(datadir.LedgerSettingsFile)))
 			if got := settings.Text("privacy.retention_days"); got != c.want {
 				t.Errorf("the node uses %s, want %s", got, c.want)
 			}

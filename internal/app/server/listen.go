@@ -10,6 +10,7 @@ import (
 	"syscall"
 
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
 )
@@ -51,8 +52,8 @@ func (o *Options) open(ctx context.Context) (*node.Node, error) {
 	waiting, giveUp := context.WithCancel(ctx)
 	defer giveUp()
 	var logged bool
-	return node.InTurn(waiting, func(context.Context) (*node.Node, error) {
-		m, err := o.Home.Open(ctx, o.Open)
+	return datadir.InTurn(waiting, func(context.Context) (*node.Node, error) {
+		m, err := node.Open(ctx, o.Home, o.Open)
 		if !errors.Is(err, eventstore.ErrLocked) {
 			return m, err
 		}
@@ -68,7 +69,7 @@ func (o *Options) open(ctx context.Context) (*node.Node, error) {
 }
 
 // held is the error that names the process that has the ledger, nil if none has.
-func held(ctx context.Context, h node.Home) error {
+func held(ctx context.Context, h datadir.Home) error {
 	log, err := h.OpenLog(ctx)
 	if err == nil {
 		_ = log.Close() // nothing was written

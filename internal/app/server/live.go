@@ -6,7 +6,8 @@ import (
 	"os"
 
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
+	"github.com/amends-ledger/amends/internal/app/live"
 )
 
 func (s *connector) goingLive(ctx context.Context) (status types.GoingLive, err error) {
@@ -16,7 +17,7 @@ func (s *connector) goingLive(ctx context.Context) (status types.GoingLive, err 
 	status.Obstacle, err = s.Live.Obstacle(ctx, s.Home, s.Shared() != nil)
 	if status.Obstacle == "" {
 		// An address holds one ledger, and the live ledger is a new one.
-		if _, absent := os.Stat(s.Home.Path(node.BucketFile)); absent == nil || s.config.Text("backup.to") != "" {
+		if _, absent := os.Stat(s.Home.Path(datadir.BucketFile)); absent == nil || s.config.Text("backup.to") != "" {
 			status.Obstacle = types.LiveBackupInUse
 		}
 	}
@@ -39,7 +40,7 @@ func (s *connector) GoLive(ctx context.Context, record func(string) error) (out 
 	}
 	s.leavesSandbox = true
 	s.Reopen(func(ctx context.Context) error {
-		err := s.Home.GoLive(ctx)
+		err := live.Switch(ctx, s.Home)
 		if err != nil {
 			s.host.liveFailure.Store(new(err.Error()))
 		}

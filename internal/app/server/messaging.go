@@ -8,6 +8,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/app/connection"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/notices"
 	"github.com/amends-ledger/amends/internal/format/person"
@@ -19,7 +20,7 @@ import (
 // settings can be tested before the restart that applies them.
 type messaging struct {
 	node *node.Node
-	home node.Home
+	home datadir.Home
 }
 
 func (m messaging) SMSProvider() types.SMSProvider {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/limit"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/projections"
 )
@@ -18,7 +19,7 @@ import (
 // gauges are the machine's figures, read when they are asked for.
 type gauges struct {
 	m     *node.Node
-	home  node.Home
+	home  datadir.Home
 	gate  *limit.Gate
 	conns *limit.Connections
 

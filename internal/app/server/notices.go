@@ -12,13 +12,14 @@ import (
 	"github.com/amends-ledger/amends/console"
 	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/internal/app/connection"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/notices"
 )
 
 // tellPeople starts what tells people of what waits for them. No payout needs it: what can't be
 // read, or whose secret is missing today, is a line in the log.
-func tellPeople(m *node.Node, h node.Home, publicURL string, certificates func(time.Time) []types.Certificate) {
+func tellPeople(m *node.Node, h datadir.Home, publicURL string, certificates func(time.Time) []types.Certificate) {
 	damaged := m.WatchStreams() // it logs, also without a channel
 	all, err := connection.ReadNotices(h.Notices())
 	if err != nil {
@@ -75,7 +76,7 @@ func recoveryConditions(m *node.Node) []notices.Condition {
 // conditionSource finds the problems that notifications report and the event log does not have.
 type conditionSource struct {
 	node      *node.Node
-	home      node.Home
+	home      datadir.Home
 	merchants map[string][]string // by rail
 
 	certificates func(time.Time) []types.Certificate
@@ -111,7 +112,7 @@ func (s conditionSource) ledgerWide() ([]notices.Condition, error) {
 
 // missingStatements leaves out the reason, which can quote a statement's contents.
 func (s conditionSource) missingStatements() (all []notices.Condition, _ error) {
-	missing, err := s.home.MissingStatements(s.node)
+	missing, err := node.MissingStatements(s.home, s.node)
 	for _, b := range missing {
 		if b.Overdue {
 			all = append(all, notices.Condition{Kind: notices.Statement, Rail: b.Rail, Merchants: s.merchants[b.Rail], Subject: b.Date()})

@@ -26,6 +26,7 @@ import (
 	"github.com/amends-ledger/amends/audit/witness"
 	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/internal/app/checkup"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/app/receipts"
@@ -80,7 +81,7 @@ func (o *Options) assemble(ctx context.Context, s *Service, p *parts) (http.Hand
 		return nil, err
 	}
 	if h.LostKeys() {
-		slog.Warn(node.KeysLost)
+		slog.Warn(datadir.KeysLost)
 	}
 	ring, err := m.OpenRing(ctx, h, wall)
 	if err != nil {
@@ -179,7 +180,7 @@ func (o *Options) assemble(ctx context.Context, s *Service, p *parts) (http.Hand
 }
 
 // openCluster opens what the APIs of all nodes share; nil if there can be no other node.
-func openCluster(ctx context.Context, m *node.Node, h node.Home) (*api.Cluster, error) {
+func openCluster(ctx context.Context, m *node.Node, h datadir.Home) (*api.Cluster, error) {
 	if m.Members == nil {
 		return nil, nil
 	}
@@ -191,7 +192,7 @@ func openCluster(ctx context.Context, m *node.Node, h node.Home) (*api.Cluster, 
 }
 
 // partsOf are the parts of a node that its API works with, wherever it is.
-func partsOf(m *node.Node, h node.Home, wall clock.Clock) api.Options {
+func partsOf(m *node.Node, h datadir.Home, wall clock.Clock) api.Options {
 	o := api.Options{
 		Ledger: m.Ledger, Past: m.Past, Store: m.Store, Index: m.Index, Views: m.DB, Runner: m.Runner, Vault: m.Vault, Rails: m.Rails, Rail: m.Connected.Rail, Texted: m.Texted, Sandbox: m.Live.Sandbox,
 		Exports: filepath.Join(string(h), "exports"), Jumped: m.Clock, Clock: wall, Checkpoints: signedBy(m), Agreements: agreement.New(os.DirFS(filepath.Join(string(h), "agreements"))),
@@ -200,7 +201,7 @@ func partsOf(m *node.Node, h node.Home, wall clock.Clock) api.Options {
 	o.Attachments, o.FetchReceipt = m.Attachments, m.Receipts(h).Fetch
 	o.Readers = func(name string) follow.Keeper { return m.Cursor(h, name) }
 	o.LastErasure = h.LastErasure()
-	o.Moves, o.Chart = h.Moves(m.Store), h.Path(node.ChartFile)
+	o.Moves, o.Chart = h.Moves(m.Store), h.Path(datadir.ChartFile)
 	if m.Claims != nil {
 		o.ClaimURL = m.Claims.URL
 	}
@@ -211,7 +212,7 @@ func partsOf(m *node.Node, h node.Home, wall clock.Clock) api.Options {
 	o.Upkeep = api.Upkeep{CancelAtRail: m.CancelAtRail, Messaging: messaging{m, h}}
 	o.Upkeep.TryRails = func(ctx context.Context, rail string) ([]types.RailTrial, error) { return m.TryRails(ctx, h, rail) }
 	o.Upkeep.Funds, o.Upkeep.CheckFunds = m.Funds(h).Last, m.Funds(h).Check
-	o.Upkeep.SameAccount = func(rail string) []string { return h.SameAccount(rail) }
+	o.Upkeep.SameAccount = func(rail string) []string { return node.SameAccount(h, rail) }
 	if m.Bank != nil {
 		o.Upkeep.DemoRail = node.DemoRail{Bank: m.Bank}
 	} else if shared, ok := m.SharedDemoRail(); ok {
@@ -239,7 +240,7 @@ func noneLost(ctx context.Context, guard *totp.Guard) error {
 	if err != nil || len(lost) == 0 {
 		return err
 	}
-	return fmt.Errorf("%w: affects %s", totp.ErrLost, node.SomeOf(lost))
+	return fmt.Errorf("%w: affects %s", totp.ErrLost, datadir.SomeOf(lost))
 }
 
 // signedBy is what signs the log; nil where nothing does.

@@ -10,7 +10,7 @@ import (
 	"sync/atomic"
 
 	"github.com/amends-ledger/amends/api/limit"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 )
 
 // errReopen ends one opening of the ledger, and not the service.
@@ -88,7 +88,7 @@ func (o *Options) newHost(listener net.Listener) *host {
 func (h *host) entrances() []entrance { return []entrance{h.claims, h.main, h.owner} }
 
 // open lets requests through. The caller holds the ledger's lock, which the socket needs.
-func (h *host) open(home node.Home, main, owned http.Handler) error {
+func (h *host) open(home datadir.Home, main, owned http.Handler) error {
 	h.owner.open(owned)
 	if !h.opened {
 		socket, err := home.ListenSocket()

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/amends-ledger/amends/internal/app/config"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 )
 
 // A request that reopens the ledger is answered by the old opening, and the next by the new one.
@@ -19,7 +19,7 @@ func TestReopen(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	home, refused := node.Home(t.TempDir()), errors.New("refused")
+	home, refused := datadir.Home(t.TempDir()), errors.New("refused")
 	served, results := make(chan *Service, 2), make(chan (<-chan error), 1)
 	o := Options{
 		Home: home, Config: settings, Listen: "127.0.0.1:0", Log: io.Discard,

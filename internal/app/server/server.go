@@ -21,6 +21,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/export"
 	"github.com/amends-ledger/amends/internal/app/config"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/app/tune"
@@ -42,7 +43,7 @@ const (
 
 // Options say what is served, where, and for whom.
 type Options struct {
-	Home    node.Home
+	Home    datadir.Home
 	Open    node.Options // Watch is the service's own
 	Config  *config.Config
 	Version string
@@ -74,7 +75,7 @@ type Options struct {
 // Service is a ledger that is served.
 type Service struct {
 	*node.Node
-	Home    node.Home
+	Home    datadir.Home
 	Orders  *orders.File
 	Address string // the public address, or else the listener's, such as http://127.0.0.1:8787
 	Events  string // where consumers of events connect, such as nats://127.0.0.1:4222; "" if nowhere

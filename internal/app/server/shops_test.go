@@ -11,6 +11,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/bus/natstest"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/projections/projtest"
@@ -177,7 +178,7 @@ func TestShopSettings(t *testing.T) {
 }
 
 func TestShopOnCluster(t *testing.T) {
-	open := node.Options{Store: node.Engine{Address: natstest.New(t).URL}, Views: projtest.PostgresURL(t)}
+	open := node.Options{Store: datadir.Engine{Address: natstest.New(t).URL}, Views: projtest.PostgresURL(t)}
 	s := startShopping(t, open)
 	other := startService(t, map[string]string{"AMENDS_SERVE_LEDGER_KEYS": s.service.Load().Home.SecretsFile()}, open)
 	s.set("a", "paid")

@@ -6,6 +6,7 @@ import (
 	"log/slog"
 
 	"github.com/amends-ledger/amends/api/identity"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/callout"
@@ -18,7 +19,7 @@ const webhooksPart = "webhooks"
 
 // webhooks starts what tells merchants' programs. No payout needs it: where its file is damaged
 // the service goes on without, and says so.
-func (o *Options) webhooks(ctx context.Context, m *node.Node, h node.Home, ring *identity.Ring, wall clock.Clock) (*webhooks.Sender, error) {
+func (o *Options) webhooks(ctx context.Context, m *node.Node, h datadir.Home, ring *identity.Ring, wall clock.Clock) (*webhooks.Sender, error) {
 	guard, err := callout.NewGuard(o.Config.Text("webhooks.networks"))
 	if err != nil {
 		return nil, problem.Usage("webhooks.networks: %v", err)
@@ -54,9 +55,9 @@ func (o *Options) webhooks(ctx context.Context, m *node.Node, h node.Home, ring 
 }
 
 // openWebhooks opens the file of webhooks, or begins it where there never was one.
-func openWebhooks(ctx context.Context, h node.Home, o webhooks.Options) (*webhooks.Sender, error) {
+func openWebhooks(ctx context.Context, h datadir.Home, o webhooks.Options) (*webhooks.Sender, error) {
 	if lost, err := h.LostWebhooks(); err != nil || lost {
-		return nil, node.LostError(h.Webhooks(), node.ErrWebhooksLost, err)
+		return nil, datadir.LostError(h.Webhooks(), datadir.ErrWebhooksLost, err)
 	}
 	sender, err := webhooks.Open(ctx, o)
 	if err != nil {

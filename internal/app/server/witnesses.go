@@ -8,12 +8,13 @@ import (
 
 	"github.com/amends-ledger/amends/audit/witness"
 	"github.com/amends-ledger/amends/internal/app/config"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
 )
 
 // witnesses starts what offers the checkpoints to others. No payout waits for them.
-func (o *Options) witnesses(m *node.Node, h node.Home, metrics prometheus.Registerer) (*witness.Panel, error) {
+func (o *Options) witnesses(m *node.Node, h datadir.Home, metrics prometheus.Registerer) (*witness.Panel, error) {
 	all, err := config.ParseWitnesses(o.Config.Text("audit.witnesses"))
 	if err != nil {
 		return nil, problem.Usage("audit.witnesses: %v", err)

@@ -15,6 +15,7 @@ import (
 
 	"github.com/amends-ledger/amends/internal/app/cli/print"
 	"github.com/amends-ledger/amends/internal/app/config"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/clock"
@@ -120,7 +121,7 @@ func (c *Call) Open(ctx context.Context) (*node.Node, error) {
 	if err != nil {
 		return nil, err
 	}
-	return node.Home(folder).Open(ctx, node.Options{Clock: c.Clock, Store: c.Engine(), Views: c.Views, Pours: c.Pours, NoRail: c.NoRail, ClaimURL: c.ClaimURL(), PublicURL: c.PublicURL()})
+	return node.Open(ctx, datadir.Home(folder), node.Options{Clock: c.Clock, Store: c.Engine(), Views: c.Views, Pours: c.Pours, NoRail: c.NoRail, ClaimURL: c.ClaimURL(), PublicURL: c.PublicURL()})
 }
 
 // WallClock is this invocation's clock.
@@ -140,9 +141,9 @@ func (c *Call) Now() time.Time {
 }
 
 // Engine is where the settings say that the log is; none: where the folder says.
-func (c *Call) Engine() node.Engine {
+func (c *Call) Engine() datadir.Engine {
 	if c.Settings == nil { // no settings were read
-		return node.Engine{}
+		return datadir.Engine{}
 	}
-	return node.Engine{Address: c.Settings.Text("store.url"), Credentials: c.Settings.Text("store.credentials"), CA: c.Settings.Text("store.ca")}
+	return datadir.Engine{Address: c.Settings.Text("store.url"), Credentials: c.Settings.Text("store.credentials"), CA: c.Settings.Text("store.ca")}
 }

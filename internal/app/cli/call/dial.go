@@ -13,6 +13,7 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/app/server"
@@ -66,16 +67,16 @@ func (c *Call) DialHome(ctx context.Context, n Needs, fn func(context.Context, *
 	if err != nil {
 		return err
 	}
-	if served, err := c.DialServed(ctx, node.Home(folder), fn); served || err != nil {
+	if served, err := c.DialServed(ctx, datadir.Home(folder), fn); served || err != nil {
 		return err
 	}
-	return c.dialHere(ctx, node.Home(folder), n, fn)
+	return c.dialHere(ctx, datadir.Home(folder), n, fn)
 }
 
 // DialOthers calls fn with a session where another process has the ledger open: at the server
 // of a context, or with the process that serves the home folder. false: nobody does, and fn was
 // not called.
-func (c *Call) DialOthers(ctx context.Context, fn func(context.Context, *Session) error) (h node.Home, served bool, err error) {
+func (c *Call) DialOthers(ctx context.Context, fn func(context.Context, *Session) error) (h datadir.Home, served bool, err error) {
 	if c.server != nil {
 		return "", true, c.talk(ctx, &Session{Client: c.server.client, Call: c}, fn)
 	}
@@ -83,14 +84,14 @@ func (c *Call) DialOthers(ctx context.Context, fn func(context.Context, *Session
 	if err != nil {
 		return "", false, err
 	}
-	h = node.Home(folder)
+	h = datadir.Home(folder)
 	served, err = c.DialServed(ctx, h, fn)
 	return h, served, err
 }
 
 // DialServed calls fn with a session at the process that serves a home. false: none does, and
 // fn was not called.
-func (c *Call) DialServed(ctx context.Context, h node.Home, fn func(context.Context, *Session) error) (served bool, err error) {
+func (c *Call) DialServed(ctx context.Context, h datadir.Home, fn func(context.Context, *Session) error) (served bool, err error) {
 	conn, err := h.DialSocket(ctx)
 	if conn == nil || err != nil {
 		return false, err
@@ -164,14 +165,14 @@ func (c *Call) talk(ctx context.Context, s *Session, fn func(context.Context, *S
 
 // dialHere opens the ledger for the verb. Only one that begins may be the first of a ledger:
 // any other in an empty folder is a slip.
-func (c *Call) dialHere(ctx context.Context, h node.Home, n Needs, fn func(context.Context, *Session) error) (err error) {
+func (c *Call) dialHere(ctx context.Context, h datadir.Home, n Needs, fn func(context.Context, *Session) error) (err error) {
 	if there, err := h.Exists(); err != nil {
 		return err
 	} else if !there && !n.Begins {
-		return h.None(node.CreateLedger)
+		return h.None(datadir.CreateLedger)
 	}
-	m, err := node.InTurn(ctx, func(ctx context.Context) (*node.Node, error) {
-		return h.Open(ctx, node.Options{Clock: c.Clock, Store: c.Engine(), Views: c.Views, NoRail: c.NoRail, ClaimURL: c.ClaimURL(), PublicURL: c.PublicURL(), Idle: !n.Acts})
+	m, err := datadir.InTurn(ctx, func(ctx context.Context) (*node.Node, error) {
+		return node.Open(ctx, h, node.Options{Clock: c.Clock, Store: c.Engine(), Views: c.Views, NoRail: c.NoRail, ClaimURL: c.ClaimURL(), PublicURL: c.PublicURL(), Idle: !n.Acts})
 	})
 	if err != nil {
 		return err
@@ -203,7 +204,7 @@ func because(ctx context.Context, err error) error {
 }
 
 // DialNode calls fn with a session on a ledger that this process has open.
-func (c *Call) DialNode(ctx context.Context, m *node.Node, h node.Home, table *orders.File, fn func(context.Context, *Session) error) error {
+func (c *Call) DialNode(ctx context.Context, m *node.Node, h datadir.Home, table *orders.File, fn func(context.Context, *Session) error) error {
 	api := server.Own(m, h, table, c.WallClock(), c.Build().Version, server.ExportFormats)
 	m.AtEnd("exports", api.Close)
 	if table != nil { // without the orders, nobody can tell who still holds a person

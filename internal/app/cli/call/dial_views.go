@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"log/slog"
 
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/app/server"
@@ -22,9 +23,9 @@ func (c *Call) DialViews(ctx context.Context, work bool, fn func(context.Context
 	if served || err != nil {
 		return err
 	}
-	store, err := node.InTurn(ctx, h.OpenLog)
+	store, err := datadir.InTurn(ctx, h.OpenLog)
 	if errors.Is(err, fs.ErrNotExist) {
-		return h.None(node.CreateLedger)
+		return h.None(datadir.CreateLedger)
 	}
 	if err != nil {
 		return err

@@ -15,8 +15,9 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/app/replication"
 	"github.com/amends-ledger/amends/internal/format/sheet/columns"
 	"github.com/amends-ledger/amends/internal/namedfile"
 	"github.com/amends-ledger/amends/internal/workflow/importer"
@@ -193,7 +194,7 @@ func (a *App) mappingsRemove() *cobra.Command {
 			if args[0] == "" || strings.ContainsAny(args[0], `/\.`) {
 				return problem.NotFound("mapping "+args[0]+" not found", "amends mappings ls")
 			}
-			if err := node.Home(folder).RemoveFile(cmd.Context(), "mappings/"+args[0]+".yaml"); errors.Is(err, fs.ErrNotExist) {
+			if err := replication.Remove(cmd.Context(), datadir.Home(folder), "mappings/"+args[0]+".yaml"); errors.Is(err, fs.ErrNotExist) {
 				return problem.NotFound("saved mapping "+args[0]+" not found", "amends mappings ls")
 			} else if err != nil {
 				return err

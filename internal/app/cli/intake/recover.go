@@ -8,7 +8,7 @@ import (
 
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/app/recovery"
 	"github.com/amends-ledger/amends/internal/workflow/importer"
@@ -44,8 +44,8 @@ func (a *App) RecoverCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			if there, err := node.Home(folder).Exists(); err == nil && there { // else Dial reports it
-				if o.Appended, err = recovery.AppendTails(cmd.Context(), node.Home(folder), o); err != nil {
+			if there, err := datadir.Home(folder).Exists(); err == nil && there { // else Dial reports it
+				if o.Appended, err = recovery.AppendTails(cmd.Context(), datadir.Home(folder), o); err != nil {
 					return err
 				}
 			}
@@ -73,7 +73,7 @@ func (a *App) runRecovery(ctx context.Context, s *call.Session, request recovery
 		return err
 	}
 	report, err := recovery.New(recovery.Options{
-		Ledger: s.Client, Importer: *s.Importer(), Home: node.Home(folder), Now: a.Now, Biller: a.biller,
+		Ledger: s.Client, Importer: *s.Importer(), Home: datadir.Home(folder), Now: a.Now, Biller: a.biller,
 		OpenTable: func(name string, form importer.Form) (*importer.Table, error) {
 			return a.take(name, form, tableFlags{})
 		},

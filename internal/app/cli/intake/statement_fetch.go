@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/amends-ledger/amends/internal/app/connection"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/workflow/importer"
@@ -98,7 +99,7 @@ func (a *App) besides(rail string) []string {
 	if err != nil {
 		return nil
 	}
-	return node.Home(folder).SameAccount(rail)
+	return node.SameAccount(datadir.Home(folder), rail)
 }
 
 // biller is a rail that is connected and offers statements.
@@ -110,7 +111,7 @@ func (a *App) biller(name string) (rails.Biller, error) {
 	if err != nil {
 		return nil, err
 	}
-	known, err := connection.Read(node.Home(folder).Connections())
+	known, err := connection.Read(datadir.Home(folder).Connections())
 	if err != nil {
 		return nil, problem.Usage("%v", err)
 	}

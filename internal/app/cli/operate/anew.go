@@ -6,7 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
 )
 
@@ -15,7 +15,7 @@ func (a *App) AnewCommand() *cobra.Command {
 	var names []string
 	long := "Reinitialize a lost data file that has no backup. The ledger never does this automatically, because\n" +
 		"the log shows that the file held data. An existing file is never touched. What you lose:\n"
-	for _, p := range node.Home("").Parts() {
+	for _, p := range datadir.Home("").Parts() {
 		if p.Reset.Name != "" {
 			names = append(names, p.Reset.Name)
 			long += fmt.Sprintf("\n  %-14s %s", p.Reset.Name, p.Reset.Cost)

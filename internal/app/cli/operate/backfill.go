@@ -19,6 +19,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/format/sheet/codepage"
 	"github.com/amends-ledger/amends/internal/namedfile"
@@ -102,15 +103,15 @@ func (a *App) backfill(ctx context.Context, files backfill.Files) error {
 	if err != nil {
 		return err
 	}
-	remote, _ := node.Home(folder).LogElsewhere() // opening the ledger reports an unreadable file
-	if address := a.Engine().Address; address != node.OwnFolder && (remote || address != "") {
+	remote, _ := datadir.Home(folder).LogElsewhere() // opening the ledger reports an unreadable file
+	if address := a.Engine().Address; address != datadir.OwnFolder && (remote || address != "") {
 		a.Note("! a backfill is several times slower on a remote event store: for a new ledger, run it with --store folder in a new data directory, then run amends store copy --to URL")
 	}
 	ctx, cancel := a.Bounded(ctx)
 	defer cancel()
 	var result *backfill.Result
-	served, err := a.DialServed(ctx, node.Home(folder), func(ctx context.Context, s *call.Session) (err error) {
-		result, err = backfillServed(ctx, s, node.Home(folder), files, read, in.Currency)
+	served, err := a.DialServed(ctx, datadir.Home(folder), func(ctx context.Context, s *call.Session) (err error) {
+		result, err = backfillServed(ctx, s, datadir.Home(folder), files, read, in.Currency)
 		return err
 	})
 	if !served && err == nil {
@@ -124,7 +125,7 @@ func (a *App) backfill(ctx context.Context, files backfill.Files) error {
 
 // backfillServed hands a plan to the service. It may not see the files, which may be larger than a
 // request: both see the ledger's folder, so they are copied there.
-func backfillServed(ctx context.Context, s *call.Session, h node.Home, files backfill.Files, read []string, currency domain.Currency) (result *backfill.Result, err error) {
+func backfillServed(ctx context.Context, s *call.Session, h datadir.Home, files backfill.Files, read []string, currency domain.Currency) (result *backfill.Result, err error) {
 	dir, err := h.NewCopies()
 	if err != nil {
 		return nil, err

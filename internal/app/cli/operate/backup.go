@@ -7,8 +7,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/amends-ledger/amends/internal/app/backups"
 	"github.com/amends-ledger/amends/internal/app/cli/call"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/offsite"
 	"github.com/amends-ledger/amends/internal/app/problem"
 )
@@ -34,17 +35,17 @@ func (a *App) BackupCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			if there, err := node.Home(folder).Exists(); err != nil || !there {
-				return errors.Join(err, node.Home(folder).None("set the data directory with --home"))
+			if there, err := datadir.Home(folder).Exists(); err != nil || !there {
+				return errors.Join(err, datadir.Home(folder).None("set the data directory with --home"))
 			}
 			dest := args[0]
 			if offsite.IsAt(ctx, dest) {
 				return problem.Usage("the destination is a URL or holds a continuous backup, which only amends serve --backup-to writes: choose a directory of its own")
 			}
-			if node.Home(folder).Contains(dest) {
+			if datadir.Home(folder).Contains(dest) {
 				return problem.Usage("%s is inside the data directory and would be lost with it: choose a destination outside", dest)
 			}
-			return a.backUp(ctx, node.Home(folder), dest, withSecrets)
+			return a.backUp(ctx, datadir.Home(folder), dest, withSecrets)
 		},
 	}
 	cmd.Flags().BoolVar(&withSecrets, "with-secrets", false, "include the secrets; anyone who has the backup then has full access")
@@ -52,8 +53,8 @@ func (a *App) BackupCommand() *cobra.Command {
 	return cmd
 }
 
-func (a *App) backUp(ctx context.Context, h node.Home, dest string, withSecrets bool) (err error) {
-	made, err := a.makeSet(ctx, h, dest, node.BackupOptions{Now: a.Now(), WithSecrets: withSecrets, Progress: a.byteProgress})
+func (a *App) backUp(ctx context.Context, h datadir.Home, dest string, withSecrets bool) (err error) {
+	made, err := a.makeSet(ctx, h, dest, backups.Options{Now: a.Now(), WithSecrets: withSecrets, Progress: a.byteProgress})
 	if err != nil {
 		return err
 	}
@@ -66,14 +67,14 @@ func (a *App) backUp(ctx context.Context, h node.Home, dest string, withSecrets 
 
 // makeSet makes a set of a ledger, or, if it is served, of a copy that its service makes:
 // the service may not see the folder that was named, or be another user's.
-func (a *App) makeSet(ctx context.Context, h node.Home, dest string, o node.BackupOptions) (made node.MadeBackup, err error) {
+func (a *App) makeSet(ctx context.Context, h datadir.Home, dest string, o backups.Options) (made backups.Result, err error) {
 	if still, err := a.frozen(ctx, h, false); err != nil {
 		return made, err
 	} else if still != "" {
 		defer func() { err = errors.Join(err, os.RemoveAll(string(still))) }()
-		return node.BackUpFrozen(ctx, still, h, dest, o)
+		return backups.BackUpFrozen(ctx, still, h, dest, o)
 	}
-	m, err := node.InTurn(ctx, a.Open)
+	m, err := datadir.InTurn(ctx, a.Open)
 	if err != nil {
 		return made, err
 	}

@@ -8,8 +8,9 @@ import (
 	"os"
 
 	"github.com/amends-ledger/amends/backup"
+	"github.com/amends-ledger/amends/internal/app/backups"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/offsite"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/storage/bucket"
@@ -27,13 +28,13 @@ const (
 
 // openContinuous opens the address of a continuous backup, and reads its key from secretsFile, or
 // else from the data directory.
-func (a *App) openContinuous(address, secretsFile string) (bucket.Bucket, node.Secrets, error) {
-	b, err := node.OpenBucket(address)
+func (a *App) openContinuous(address, secretsFile string) (bucket.Bucket, datadir.Secrets, error) {
+	b, err := backups.OpenBucket(address)
 	if err != nil {
-		return nil, node.Secrets{}, err
+		return nil, datadir.Secrets{}, err
 	}
 	home, _ := a.HomeFolder() // without one, the error below asks for --secrets
-	secrets, err := node.ReadSecretsFile(cmp.Or(secretsFile, node.Home(home).SecretsFile()))
+	secrets, err := datadir.ReadSecretsFile(cmp.Or(secretsFile, datadir.Home(home).SecretsFile()))
 	if secretsFile == "" && errors.Is(err, fs.ErrNotExist) {
 		err = problem.Usage("%s is encrypted: pass the ledger's secrets.json with --secrets FILE", b)
 	}
@@ -41,7 +42,7 @@ func (a *App) openContinuous(address, secretsFile string) (bucket.Bucket, node.S
 }
 
 // restoreFrom restores from a directory of sets, or from a continuous backup.
-func (a *App) restoreFrom(ctx context.Context, h node.Home, address string, o restoreOptions) (err error) {
+func (a *App) restoreFrom(ctx context.Context, h datadir.Home, address string, o restoreOptions) (err error) {
 	if !offsite.IsAt(ctx, address) {
 		return a.restore(ctx, h, address, o)
 	}
@@ -62,7 +63,7 @@ func (a *App) restoreFrom(ctx context.Context, h node.Home, address string, o re
 	if err := errors.Join(os.RemoveAll(dir), os.MkdirAll(dir, 0o700)); err != nil {
 		return err
 	}
-	if _, o.newest, err = node.DownloadBackup(ctx, b, secrets, o.set, dir); err != nil {
+	if _, o.newest, err = backups.Download(ctx, b, secrets, o.set, dir); err != nil {
 		return err
 	}
 	o.set = ""
@@ -92,7 +93,7 @@ func (a *App) verifyContinuous(ctx context.Context, address, secretsFile, at, ke
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
-	set, _, err := node.DownloadBackup(ctx, b, secrets, at, dir)
+	set, _, err := backups.Download(ctx, b, secrets, at, dir)
 	if err != nil {
 		return err
 	}
@@ -113,7 +114,7 @@ func (a *App) listContinuous(ctx context.Context, address, secretsFile string) e
 	if err != nil {
 		return err
 	}
-	archive, err := node.OpenArchive(b, secrets)
+	archive, err := backups.OpenArchive(b, secrets)
 	if err != nil {
 		return err
 	}

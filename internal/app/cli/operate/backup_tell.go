@@ -16,8 +16,9 @@ import (
 	"github.com/amends-ledger/amends/backup"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/segment"
+	"github.com/amends-ledger/amends/internal/app/backups"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/offsite"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/namedfile"
@@ -46,7 +47,7 @@ type backupFacts struct {
 	SetsGone bool `json:"sets_gone,omitempty"`
 }
 
-func (a *App) tellBackup(h node.Home, made node.MadeBackup, strangers []string) error {
+func (a *App) tellBackup(h datadir.Home, made backups.Result, strangers []string) error {
 	s := made.Set
 	for _, name := range strangers {
 		a.Note("! %s is not a ledger file and was not backed up", filepath.Join(string(h), name))
@@ -58,14 +59,14 @@ func (a *App) tellBackup(h node.Home, made node.MadeBackup, strangers []string) 
 	if shares, err := h.Shares(); err != nil {
 		return err
 	} else if shares {
-		elsewhere = node.SharedParts
+		elsewhere = datadir.SharedParts
 		a.Note("! %s are in the shared database and were not backed up: back up that database next", elsewhere)
 	}
 	if made.First {
 		a.Note("! the earlier backups in %s are missing: check that its disk is mounted", filepath.Dir(s.Dir))
 	}
-	if _, err := os.Stat(filepath.Join(string(h), node.SettingsFile)); err == nil {
-		a.Note("! the configuration (%s) was not backed up because it may contain passwords: keep a copy elsewhere", node.SettingsFile)
+	if _, err := os.Stat(filepath.Join(string(h), datadir.SettingsFile)); err == nil {
+		a.Note("! the configuration (%s) was not backed up because it may contain passwords: keep a copy elsewhere", datadir.SettingsFile)
 	}
 	if !s.Secrets {
 		a.Note("! the secrets (%s) were not backed up: keep a copy elsewhere, because backups are unusable without them", strings.Join(h.SecretsThere(), ", "))

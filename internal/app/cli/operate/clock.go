@@ -11,7 +11,7 @@ import (
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/storage/safefile"
 	"github.com/amends-ledger/amends/internal/vfs"
 )
@@ -36,15 +36,15 @@ func (a *App) clockConfirm() *cobra.Command {
 			"the last event. Check the clock and correct it first. A running server resumes within a second or\n" +
 			"two.",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			h, err := a.existingHome(node.CreateLedger)
+			h, err := a.existingHome(datadir.CreateLedger)
 			if err != nil {
 				return err
 			}
 			ctx, cancel := a.Bounded(cmd.Context())
 			defer cancel()
-			c := node.Confirmation{ID: uuid.NewString(), At: a.Now().UTC()}
+			c := datadir.Confirmation{ID: uuid.NewString(), At: a.Now().UTC()}
 			f := confirmedFacts{ConfirmedAt: print.Moment(c.At)}
-			last, tail, err := node.LastOfLog(ctx, h)
+			last, tail, err := datadir.LastOfLog(ctx, h)
 			switch {
 			case errors.Is(err, eventstore.ErrLocked): // a process that runs has it, and takes the confirmation
 			case err != nil:

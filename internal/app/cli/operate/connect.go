@@ -11,16 +11,17 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/connection"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/app/replication"
 )
 
 // connecting is how something is connected.
 type connecting struct {
 	kinds []connection.Kind
 	open  func(*connection.Connection) (warnings []string, err error) // calls nobody: a key that is none is better known now
-	write func(*connection.Connection, node.Home) error               // its file
-	after func(node.Home)                                             // optional: runs when the file is written
+	write func(*connection.Connection, datadir.Home) error            // its file
+	after func(datadir.Home)                                          // optional: runs when the file is written
 	try   string                                                      // the verb that tries it
 }
 
@@ -30,11 +31,11 @@ func (a *App) connect(ctx context.Context, c connection.Connection, settings []s
 	if err != nil {
 		return err
 	}
-	h := node.Home(folder)
+	h := datadir.Home(folder)
 	if there, err := h.Exists(); err != nil {
 		return err
 	} else if !there {
-		return h.None(node.CreateLedger)
+		return h.None(datadir.CreateLedger)
 	}
 	c.Name = cmp.Or(c.Name, c.Kind)
 	if err := given(&c, how.kinds, settings); err != nil {
@@ -44,13 +45,13 @@ func (a *App) connect(ctx context.Context, c connection.Connection, settings []s
 	if err != nil {
 		return problem.Usage("%v", err)
 	}
-	if err := h.SyncFiles(ctx); err != nil { // another node may have added the same
+	if err := replication.SyncDirectory(ctx, h); err != nil { // another node may have added the same
 		return err
 	}
 	if err := how.write(&c, h); err != nil {
 		return problem.Usage("%v", err)
 	}
-	if err := h.SyncFiles(ctx); err != nil {
+	if err := replication.SyncDirectory(ctx, h); err != nil {
 		return fmt.Errorf("%s is saved, but other nodes do not have it yet: %w", c.File, err)
 	}
 	_, err = fmt.Fprintf(a.Out, "%s %s\n", a.Painter(a.Out).Good("✓"), c.File)
@@ -69,7 +70,7 @@ func (a *App) warn(text string) { a.Note("%s %s", a.Painter(a.Err).Bad("!"), tex
 // notifyService makes a running service look at a new provider's file, and warns that it needs a
 // restart. meanwhile describes what happens until then. The file is written,
 // so a service that does not answer is no error.
-func (a *App) notifyService(ctx context.Context, h node.Home, meanwhile string) (served bool, rails []types.Rail) {
+func (a *App) notifyService(ctx context.Context, h datadir.Home, meanwhile string) (served bool, rails []types.Rail) {
 	ctx, cancel := a.Bounded(ctx)
 	defer cancel()
 	served, err := a.DialServed(ctx, h, func(ctx context.Context, s *call.Session) error {

@@ -22,6 +22,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
 	"github.com/amends-ledger/amends/internal/app/cli/story"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/demo"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
@@ -81,7 +82,7 @@ func (a *App) demo(ctx context.Context, tables bool) error {
 	defer cancel()
 	var tell demoReport
 	result, err := a.run(ctx, in, a.Open, func(ctx context.Context, m *node.Node) (err error) {
-		h := node.Home(a.Home)
+		h := datadir.Home(a.Home)
 		if tables {
 			if err := a.DialNode(ctx, m, h, nil, func(ctx context.Context, s *call.Session) error {
 				tell, err = gatherReport(ctx, s)

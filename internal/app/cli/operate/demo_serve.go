@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/console"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/demo"
-	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/app/server"
 )
@@ -17,7 +17,7 @@ import (
 // openDemo serves the demo's ledger until it is told to stop. It is for this machine
 // alone, as serve is without TLS.
 func (a *App) openDemo(ctx context.Context, listen string) error {
-	h := node.Home(a.Home)
+	h := datadir.Home(a.Home)
 	if err := demo.WriteLogins(ctx, h, a.Clock); err != nil {
 		return err
 	}
@@ -53,7 +53,7 @@ func (a *App) openDemo(ctx context.Context, listen string) error {
 const retailRecords = console.Root + "/records?merchant=United%2BKingdom"
 
 // tellService says where the service is and what to paste.
-func (a *App) tellService(h node.Home, address, wanted string, order int) {
+func (a *App) tellService(h datadir.Home, address, wanted string, order int) {
 	paint := a.Painter(a.Out)
 	say := func(format string, args ...any) { fmt.Fprintf(a.Out, format+"\n", args...) }
 	login := address + console.Root + "/demo?as="
@@ -78,7 +78,7 @@ func (a *App) tellService(h node.Home, address, wanted string, order int) {
 
 // payLines are the lines that pay something. The README has those of the first order; a
 // test compares them.
-func payLines(h node.Home, order int) []string {
+func payLines(h datadir.Home, order int) []string {
 	return []string{
 		"export AMENDS_HOME=" + problem.Quoted(string(h)) + " AMENDS_MERCHANT=" + demo.Shop,
 		"bin/amends request --order " + demo.Order(order) + " --amount 12.30 --reason shipping",

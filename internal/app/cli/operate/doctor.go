@@ -13,7 +13,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/checkup"
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
 )
 
@@ -42,7 +42,7 @@ func (a *App) DoctorCommand() *cobra.Command {
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			ctx, cancel := a.Bounded(cmd.Context())
 			defer cancel()
-			h, err := a.existingHome(node.CreateLedger)
+			h, err := a.existingHome(datadir.CreateLedger)
 			if err != nil {
 				return err
 			}
@@ -56,7 +56,7 @@ func (a *App) DoctorCommand() *cobra.Command {
 }
 
 // examine lets the process that serves the ledger look at what it has open, and else opens it.
-func (a *App) examine(ctx context.Context, h node.Home) (all []types.Checked, err error) {
+func (a *App) examine(ctx context.Context, h datadir.Home) (all []types.Checked, err error) {
 	served, err := a.DialServed(ctx, h, func(ctx context.Context, s *call.Session) error {
 		found, err := s.Checkup(ctx)
 		all = checkup.Whole(h, found)
@@ -115,12 +115,12 @@ func (a *App) tellHealth(found []types.Checked) error {
 }
 
 // existingHome returns the data directory, or an error with a hint if it has no ledger.
-func (a *App) existingHome(hint string) (node.Home, error) {
+func (a *App) existingHome(hint string) (datadir.Home, error) {
 	folder, err := a.HomeFolder()
 	if err != nil {
 		return "", err
 	}
-	h := node.Home(folder)
+	h := datadir.Home(folder)
 	if there, err := h.Exists(); err != nil || !there {
 		return h, errors.Join(err, h.None(hint))
 	}

@@ -7,27 +7,27 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/internal/app/cli/call"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
 )
 
 // frozen lets the process that serves the home freeze the ledger, which else changes while it
 // is read. No folder and no error: nobody serves it.
-func (a *App) frozen(ctx context.Context, h node.Home, views bool) (still node.Home, err error) {
+func (a *App) frozen(ctx context.Context, h datadir.Home, views bool) (still datadir.Home, err error) {
 	_, err = a.DialServed(ctx, h, func(ctx context.Context, s *call.Session) error {
 		made, err := s.Copy(ctx, types.CopyRequest{Views: views})
 		if err != nil {
 			return notFrozen(problem.Of(problem.Here(err)))
 		}
-		still = node.Home(filepath.Join(string(h), made.Folder))
+		still = datadir.Home(filepath.Join(string(h), made.Folder))
 		return nil
 	})
 	return still, err
 }
 
 // fetched makes a copy of a ledger that nobody serves, with files of a log that is on servers.
-func (a *App) fetched(ctx context.Context, h node.Home) (still node.Home, err error) {
-	m, err := node.InTurn(ctx, a.Open)
+func (a *App) fetched(ctx context.Context, h datadir.Home) (still datadir.Home, err error) {
+	m, err := datadir.InTurn(ctx, a.Open)
 	if err != nil {
 		return "", err
 	}
@@ -35,7 +35,7 @@ func (a *App) fetched(ctx context.Context, h node.Home) (still node.Home, err er
 	ctx, unbind := m.Bound(ctx)
 	defer unbind()
 	name, err := m.Backups(h).FreezeWithin(ctx, false)
-	return node.Home(filepath.Join(string(h), name)), err
+	return datadir.Home(filepath.Join(string(h), name)), err
 }
 
 func notFrozen(p *problem.Problem) error {

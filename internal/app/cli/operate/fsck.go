@@ -12,8 +12,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/amends-ledger/amends/internal/app/cli/print"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/fsck"
-	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
 )
 
@@ -41,9 +41,9 @@ func (a *App) FsckCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			there, err := node.Home(folder).Exists()
+			there, err := datadir.Home(folder).Exists()
 			if err == nil && !there { // its log may be what is gone
-				_, err = os.Stat(node.Home(folder).SecretsFile())
+				_, err = os.Stat(datadir.Home(folder).SecretsFile())
 				if there = err == nil; errors.Is(err, fs.ErrNotExist) {
 					err = nil
 				}
@@ -52,7 +52,7 @@ func (a *App) FsckCommand() *cobra.Command {
 				return errors.Join(err, problem.NotFound("no ledger found in "+folder, "set the data directory with --home"))
 			}
 			o.Views, o.Progress = a.Views, a.eventProgress
-			return a.fsck(ctx, node.Home(folder), o)
+			return a.fsck(ctx, datadir.Home(folder), o)
 		},
 	}
 	cmd.Flags().BoolVar(&o.Quick, "quick", false, "skip comparing the views, which holds all their rows in memory")
@@ -61,7 +61,7 @@ func (a *App) FsckCommand() *cobra.Command {
 }
 
 // fsck looks at a ledger, or at a copy: if it is served meanwhile, or its log is on servers.
-func (a *App) fsck(ctx context.Context, h node.Home, o fsck.Options) (err error) {
+func (a *App) fsck(ctx context.Context, h datadir.Home, o fsck.Options) (err error) {
 	elsewhere, err := h.LogElsewhere()
 	if err != nil {
 		return err

@@ -7,7 +7,8 @@ import (
 
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
+	"github.com/amends-ledger/amends/internal/app/rollback"
 )
 
 // HistoryCommand is the way out when the log, the shared database and the data directory disagree.
@@ -40,8 +41,8 @@ func (a *App) historyAccept() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			done, err := node.InTurn(ctx, func(ctx context.Context) (node.Accepted, error) {
-				return h.AcceptHistory(ctx, node.AcceptOptions{Store: a.Engine(), Views: a.Views, Now: a.Now()})
+			done, err := datadir.InTurn(ctx, func(ctx context.Context) (rollback.Accepted, error) {
+				return rollback.Accept(ctx, h, rollback.Options{Store: a.Engine(), Views: a.Views, Now: a.Now()})
 			})
 			switch {
 			case err != nil:

@@ -10,7 +10,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
 	"github.com/amends-ledger/amends/internal/app/connection"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/notices"
 	"github.com/amends-ledger/amends/internal/app/problem"
 )
@@ -50,7 +50,7 @@ func (a *App) noticesAdd() *cobra.Command {
 				_, err := c.OpenNotices(nil)
 				return nil, err
 			},
-			write: func(c *connection.Connection, h node.Home) error { return c.WriteInto(h.Notices()) },
+			write: func(c *connection.Connection, h datadir.Home) error { return c.WriteInto(h.Notices()) },
 		})
 	}
 	return cmd
@@ -71,7 +71,7 @@ func (a *App) whoGetsNotices() ([]connection.Connection, error) {
 	if err != nil {
 		return nil, err
 	}
-	all, err := connection.ReadNotices(node.Home(folder).Notices())
+	all, err := connection.ReadNotices(datadir.Home(folder).Notices())
 	if err != nil {
 		return nil, problem.Usage("%v", err)
 	}

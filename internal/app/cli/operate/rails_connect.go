@@ -11,6 +11,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
 	"github.com/amends-ledger/amends/internal/app/connection"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
 )
@@ -18,7 +19,7 @@ import (
 // connections is the folder with the settings of real rails.
 func (a *App) connections() (string, error) {
 	folder, err := a.HomeFolder()
-	return node.Home(folder).Connections(), err
+	return datadir.Home(folder).Connections(), err
 }
 
 // RailsAdd connects a real rail.
@@ -44,15 +45,15 @@ func (a *App) RailsAdd() *cobra.Command {
 		return a.connect(cmd.Context(), connection.Connection{Name: name, Kind: args[0], Merchants: merchants, ClaimsOnly: claimsOnly}, settings, connecting{
 			kinds: connection.Kinds, try: "rails test NAME",
 			open:  (*connection.Connection).CheckRail,
-			after: func(h node.Home) { a.railAdded(cmd.Context(), h, cmp.Or(name, args[0]), merchants) },
-			write: func(c *connection.Connection, h node.Home) error { return c.Write(h.Connections()) },
+			after: func(h datadir.Home) { a.railAdded(cmd.Context(), h, cmp.Or(name, args[0]), merchants) },
+			write: func(c *connection.Connection, h datadir.Home) error { return c.Write(h.Connections()) },
 		})
 	}
 	return cmd
 }
 
 // railAdded warns about a service that needs a restart, and about merchants that are not registered.
-func (a *App) railAdded(ctx context.Context, h node.Home, name string, merchants []string) {
+func (a *App) railAdded(ctx context.Context, h datadir.Home, name string, merchants []string) {
 	a.Note("%s", a.Words.Say("connect.top_ups"))
 	served, listed := a.notifyService(ctx, h, a.Words.Say("connect.restart.rail"))
 	for _, r := range listed {
@@ -72,7 +73,7 @@ func (a *App) railAdded(ctx context.Context, h node.Home, name string, merchants
 
 // unknownMerchants checks the rails of a ledger that is not served. It reports nothing where the
 // log does not open: a worker's data directory has none.
-func (a *App) unknownMerchants(ctx context.Context, h node.Home) []node.UnknownMerchants {
+func (a *App) unknownMerchants(ctx context.Context, h datadir.Home) []node.UnknownMerchants {
 	ctx, cancel := a.Bounded(ctx)
 	defer cancel()
 	store, err := h.OpenLog(ctx)
@@ -80,7 +81,7 @@ func (a *App) unknownMerchants(ctx context.Context, h node.Home) []node.UnknownM
 		return nil
 	}
 	defer store.Close()
-	all, _ := h.UnknownMerchants(ctx, store) // the caller reports unreadable settings
+	all, _ := node.FindUnknownMerchants(ctx, h, store) // the caller reports unreadable settings
 	return all
 }
 
@@ -136,7 +137,7 @@ func (a *App) tryRails(ctx context.Context, name string) (all []types.RailTrial,
 	if served || err != nil {
 		return all, err
 	}
-	if all, err = h.TryRails(ctx, name, a.unknownMerchants(ctx, h)); err != nil {
+	if all, err = node.TryRails(ctx, h, name, a.unknownMerchants(ctx, h)); err != nil {
 		return nil, problem.Usage("%v", err)
 	}
 	return all, nil

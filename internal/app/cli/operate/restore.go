@@ -15,8 +15,10 @@ import (
 	"github.com/amends-ledger/amends/backup"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/segment"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/backups"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/app/rollback"
 	"github.com/amends-ledger/amends/internal/namedfile"
 	"github.com/amends-ledger/amends/internal/storage/overlay"
 	"github.com/amends-ledger/amends/internal/vfs"
@@ -55,7 +57,7 @@ func (a *App) RestoreCommand() *cobra.Command {
 			if a.Home == "" { // the default may be a ledger in use
 				return problem.Usage("--home is required: give the directory to restore into")
 			}
-			return a.restoreFrom(ctx, node.Home(a.Home), args[0], o)
+			return a.restoreFrom(ctx, datadir.Home(a.Home), args[0], o)
 		},
 	}
 	f := cmd.Flags()
@@ -70,7 +72,7 @@ func (a *App) RestoreCommand() *cobra.Command {
 type restorer struct {
 	a      *App
 	o      restoreOptions
-	home   node.Home
+	home   datadir.Home
 	set    *backup.Set
 	public audit.Public
 	key    *audit.Key // only of the public half where there are no secrets
@@ -83,7 +85,7 @@ type bound struct {
 	audit.Checkpoint
 }
 
-func (a *App) restore(ctx context.Context, h node.Home, dest string, o restoreOptions) (err error) {
+func (a *App) restore(ctx context.Context, h datadir.Home, dest string, o restoreOptions) (err error) {
 	r := &restorer{a: a, o: o, home: h}
 	if err := r.choose(dest); err != nil {
 		return err
@@ -122,17 +124,17 @@ func (a *App) restore(ctx context.Context, h node.Home, dest string, o restoreOp
 	if err != nil {
 		return err
 	}
-	made, err := r.check(ctx, node.Home(work))
+	made, err := r.check(ctx, datadir.Home(work))
 	if err != nil {
 		return err
 	}
-	if err := node.Home(work).ScrubDatabases(ctx); err != nil {
+	if err := backups.ScrubDatabases(ctx, datadir.Home(work)); err != nil {
 		return err
 	}
-	if made.revoked, err = r.revokeTokens(ctx, made, node.Home(work)); err != nil {
+	if made.revoked, err = r.revokeTokens(ctx, made, datadir.Home(work)); err != nil {
 		return err
 	}
-	if err := r.place(node.Home(work)); err != nil {
+	if err := r.place(datadir.Home(work)); err != nil {
 		return err
 	}
 	return r.tell(made)
@@ -208,13 +210,13 @@ func (r *restorer) findKey() error {
 	if file == "" {
 		return nil
 	}
-	s, err := node.ReadSecretsFile(file)
+	s, err := datadir.ReadSecretsFile(file)
 	if err != nil {
 		return err
 	}
 	key, err := audit.ParseKey(s.Checkpoint)
 	if err != nil {
-		return fmt.Errorf("read secrets in %s: %w: %w", file, node.ErrSecretsDamaged, err)
+		return fmt.Errorf("read secrets in %s: %w: %w", file, datadir.ErrSecretsDamaged, err)
 	}
 	if key.Public.String() != r.public.String() {
 		return &problem.Problem{
@@ -324,7 +326,7 @@ type restored struct {
 
 // check compares the copied log with every checkpoint, and signs a loss that was
 // accepted.
-func (r *restorer) check(ctx context.Context, h node.Home) (made restored, err error) {
+func (r *restorer) check(ctx context.Context, h datadir.Home) (made restored, err error) {
 	store, err := segment.Open(ctx, segment.Options{Dir: h.Log(), MustExist: true})
 	if err != nil {
 		return made, err
@@ -366,10 +368,10 @@ func (r *restorer) check(ctx context.Context, h node.Home) (made restored, err e
 		}
 		made.fork = &signed.Forks[len(signed.Forks)-1]
 	}
-	if err := h.StartEpoch(ctx, store, r.a.Now()); err != nil {
+	if err := rollback.StartEpoch(ctx, h, store, r.a.Now()); err != nil {
 		return made, err
 	}
-	if made.recovering, err = node.StartRecovery(ctx, store, last.RecordedAt, r.a.Now(), h, r.home); err != nil {
+	if made.recovering, err = rollback.StartRecovery(ctx, store, last.RecordedAt, r.a.Now(), h, r.home); err != nil {
 		return made, err
 	}
 	if err := h.BuildSnapshots(ctx, store); err != nil && ctx.Err() == nil {

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/internal/app/cli/print"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/vfs"
@@ -17,12 +18,12 @@ import (
 
 // place moves everything to where it belongs, the log last: a folder without a log
 // is no ledger, and an interrupted restore can be repeated.
-func (r *restorer) place(from node.Home) error {
+func (r *restorer) place(from datadir.Home) error {
 	if r.o.secrets != "" {
 		if err := os.RemoveAll(from.SecretsFile()); err != nil {
 			return err
 		}
-		if err := node.CopyPlain(r.o.secrets, from.SecretsFile()); err != nil {
+		if err := datadir.CopyPlain(r.o.secrets, from.SecretsFile()); err != nil {
 			return err
 		}
 	}
@@ -39,7 +40,7 @@ func (r *restorer) place(from node.Home) error {
 }
 
 // move moves the entries of a directory, except the log, into the new data directory.
-func (r *restorer) move(from node.Home, dir string) error {
+func (r *restorer) move(from datadir.Home, dir string) error {
 	entries, err := os.ReadDir(from.Path(dir))
 	if err = errors.Join(err, os.MkdirAll(r.home.Path(dir), 0o700)); err != nil {
 		return err
@@ -92,7 +93,7 @@ type restoreFacts struct {
 // knows.
 func (r *restorer) missing() (all []string, err error) {
 	if shares, err := r.home.Shares(); err != nil || shares {
-		return []string{node.SharedParts + " are in the shared database: stop its nodes, or copy it for a drill, then run amends history accept --views URL"}, err
+		return []string{datadir.SharedParts + " are in the shared database: stop its nodes, or copy it for a drill, then run amends history accept --views URL"}, err
 	}
 	ctx := context.Background()
 	lost, err := r.home.LostFactors(ctx, nil)
@@ -104,7 +105,7 @@ func (r *restorer) missing() (all []string, err error) {
 	}
 	if p, err := r.home.ReadHad(); err != nil {
 		return nil, err
-	} else if gone, err := node.Emptied(r.home.OrdersFile()); err != nil || gone && p.Orders {
+	} else if gone, err := datadir.Emptied(r.home.OrdersFile()); err != nil || gone && p.Orders {
 		all = append(all, "orders were imported, but the backup has no orders.db: put the newest copy into "+string(r.home))
 	}
 	if gone, err := r.home.LostWebhooks(); err != nil || gone {
@@ -115,7 +116,7 @@ func (r *restorer) missing() (all []string, err error) {
 	if errors.Is(hadErr, fs.ErrNotExist) && errors.Is(factorsErr, fs.ErrNotExist) {
 		all = append(all, "the backup has no second factors and does not record whether any were enrolled: if so, put totp.json and identity.json into "+string(r.home)+" before starting the server")
 	}
-	if err := r.home.KeepsIdentity(ctx); errors.Is(err, node.ErrIdentityLost) {
+	if err := r.home.KeepsIdentity(ctx); errors.Is(err, datadir.ErrIdentityLost) {
 		all = append(all, "owners' second factors are encrypted with identity.json: put that file into "+string(r.home))
 	} else if err != nil {
 		return nil, err

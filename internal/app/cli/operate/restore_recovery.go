@@ -7,7 +7,7 @@ import (
 	"os"
 
 	"github.com/amends-ledger/amends/api/identity"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 )
 
 // undoneByRestore is what a restore says of the changes that take something away.
@@ -15,11 +15,11 @@ const undoneByRestore = "any erasure, agent removal or token revocation since th
 
 // revokeTokens revokes all tokens in the restored directory if revocations may be lost: the ledger is in
 // recovery mode, or events were discarded. It reports whether it did.
-func (r *restorer) revokeTokens(ctx context.Context, made restored, work node.Home) (revoked bool, err error) {
+func (r *restorer) revokeTokens(ctx context.Context, made restored, work datadir.Home) (revoked bool, err error) {
 	if !made.recovering && made.fork == nil {
 		return false, nil
 	}
-	for _, h := range []node.Home{work, r.home} { // the directory's own key ring is kept if it has one
+	for _, h := range []datadir.Home{work, r.home} { // the directory's own key ring is kept if it has one
 		if _, err := os.Stat(h.IdentityFile()); errors.Is(err, fs.ErrNotExist) {
 			continue
 		}

@@ -10,6 +10,7 @@ import (
 	"github.com/amends-ledger/amends/console"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
 	"github.com/amends-ledger/amends/internal/app/config"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/server"
 )
@@ -90,6 +91,6 @@ func (a *App) serve(ctx context.Context, o server.Options) error {
 	if err != nil {
 		return err
 	}
-	o.Home = node.Home(folder)
+	o.Home = datadir.Home(folder)
 	return server.Run(ctx, o)
 }

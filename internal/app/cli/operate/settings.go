@@ -12,7 +12,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
 	"github.com/amends-ledger/amends/internal/app/config"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
 )
 
@@ -75,17 +75,17 @@ func (a *App) configShow() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "show", Short: "List settings and their values", Args: cobra.NoArgs,
 		Long: "List settings and their values. Flags override environment variables, which override the\n" +
-			"configuration file (--config, or " + node.SettingsFile + " in the data directory), which overrides the defaults.",
+			"configuration file (--config, or " + datadir.SettingsFile + " in the data directory), which overrides the defaults.",
 	}
 	cmd.Flags().BoolVar(&source, "source", false, "show where each value comes from")
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		if folder, err := a.HomeFolder(); err == nil {
-			cluster, err := config.ReadShared(node.Home(folder).Path(node.ClusterSettingsFile), a.Clock)
+			cluster, err := config.ReadShared(datadir.Home(folder).Path(datadir.ClusterSettingsFile), a.Clock)
 			if err == nil {
 				err = a.Settings.Inherit(cluster)
 			}
-			if cluster, _ := node.Home(folder).Shares(); err == nil && (cluster || len(a.Settings.Own) == 0) { // a single node stores its own values when it starts
-				err = a.Settings.UseLedger(node.Home(folder).Path(node.LedgerSettingsFile))
+			if cluster, _ := datadir.Home(folder).Shares(); err == nil && (cluster || len(a.Settings.Own) == 0) { // a single node stores its own values when it starts
+				err = a.Settings.UseLedger(datadir.Home(folder).Path(datadir.LedgerSettingsFile))
 			}
 			if err != nil {
 				return err

@@ -9,8 +9,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/app/replication"
 	"github.com/amends-ledger/amends/internal/storage/filesync"
 )
 
@@ -18,9 +19,9 @@ func (a *App) configPush() *cobra.Command {
 	return &cobra.Command{
 		Use: "push FILE", Short: "Publish this node's version of a settings file to all nodes", Args: cobra.ExactArgs(1),
 		Long: "Publish this node's version of a settings file to all nodes, replacing theirs. Use it after the error\n" +
-			node.CodeSettingsDiffer + "; other edits are shared automatically. FILE is relative to the data directory.",
+			datadir.CodeSettingsDiffer + "; other edits are shared automatically. FILE is relative to the data directory.",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return a.changeSharedFile(cmd.Context(), args[0], node.Home.PushFile, "config.pushed")
+			return a.changeSharedFile(cmd.Context(), args[0], replication.Push, "config.pushed")
 		},
 	}
 }
@@ -31,22 +32,22 @@ func (a *App) configRemove() *cobra.Command {
 		Long: "Remove a settings file, such as that of a notification channel, from all nodes. In a cluster, a file\n" +
 			"that is only deleted locally is downloaded again. FILE is relative to the data directory.",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return a.changeSharedFile(cmd.Context(), args[0], node.Home.RemoveFile, "config.removed")
+			return a.changeSharedFile(cmd.Context(), args[0], replication.Remove, "config.removed")
 		},
 	}
 }
 
-func (a *App) changeSharedFile(ctx context.Context, name string, change func(node.Home, context.Context, string) error, done string) error {
+func (a *App) changeSharedFile(ctx context.Context, name string, change func(context.Context, datadir.Home, string) error, done string) error {
 	folder, err := a.HomeFolder()
 	if err != nil {
 		return err
 	}
 	ctx, cancel := a.Bounded(ctx)
 	defer cancel()
-	h, name := node.Home(folder), filepath.ToSlash(filepath.Clean(name))
-	switch err := change(h, ctx, name); {
+	h, name := datadir.Home(folder), filepath.ToSlash(filepath.Clean(name))
+	switch err := change(ctx, h, name); {
 	case errors.Is(err, filesync.ErrNotShared):
-		return problem.Usage("%v; FILE must match one of %s", err, strings.Join(h.ReplicatedFiles(), ", "))
+		return problem.Usage("%v; FILE must match one of %s", err, strings.Join(replication.Patterns(h), ", "))
 	case errors.Is(err, fs.ErrNotExist):
 		return problem.NotFound(name+" not found in "+folder, "give the path relative to the data directory, such as rails/bank.yaml")
 	case err != nil:

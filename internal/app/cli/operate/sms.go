@@ -11,7 +11,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
 	"github.com/amends-ledger/amends/internal/app/connection"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/format/person"
 	"github.com/amends-ledger/amends/internal/format/smscause"
@@ -25,7 +25,7 @@ func (a *App) SMSCommand() *cobra.Command {
 // texting is the file that says what texts codes.
 func (a *App) texting() (string, error) {
 	folder, err := a.HomeFolder()
-	return node.Home(folder).Texting(), err
+	return datadir.Home(folder).Texting(), err
 }
 
 func (a *App) smsAdd() *cobra.Command {
@@ -43,8 +43,8 @@ func (a *App) smsAdd() *cobra.Command {
 		return a.connect(cmd.Context(), connection.Connection{Kind: args[0]}, settings, connecting{
 			kinds: connection.SenderKinds, try: "sms test YOUR-NUMBER",
 			open:  (*connection.Connection).CheckSender,
-			after: func(h node.Home) { a.notifyService(cmd.Context(), h, a.Words.Say("connect.restart.sms")) },
-			write: func(c *connection.Connection, h node.Home) error { return c.WriteTo(h.Texting()) },
+			after: func(h datadir.Home) { a.notifyService(cmd.Context(), h, a.Words.Say("connect.restart.sms")) },
+			write: func(c *connection.Connection, h datadir.Home) error { return c.WriteTo(h.Texting()) },
 		})
 	}
 	return cmd

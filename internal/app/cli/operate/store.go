@@ -11,7 +11,8 @@ import (
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/config"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
+	"github.com/amends-ledger/amends/internal/app/logcopy"
 	"github.com/amends-ledger/amends/internal/app/problem"
 )
 
@@ -50,9 +51,9 @@ func (a *App) copyStore(ctx context.Context, from, to string) (err error) {
 	if isMistypedAddress(to) {
 		return problem.Usage("--to is not a valid server address: use nats://HOST:PORT or kurrentdb://HOST:PORT, or ./NAME for a directory")
 	}
-	at := func(where string) node.Engine {
+	at := func(where string) datadir.Engine {
 		e := a.Engine()
-		if e.Address = where; where == node.OwnFolder {
+		if e.Address = where; where == datadir.OwnFolder {
 			e.Address = folder
 		} else if config.CheckStore(where) != nil { // a folder
 			e.Address = where
@@ -61,15 +62,15 @@ func (a *App) copyStore(ctx context.Context, from, to string) (err error) {
 	}
 	var source eventstore.Store
 	if from == "" {
-		source, err = node.Home(folder).OpenLog(ctx)
+		source, err = datadir.Home(folder).OpenLog(ctx)
 	} else {
-		source, err = node.OpenAnywhere(ctx, at(from), true)
+		source, err = datadir.OpenAnywhere(ctx, at(from), true)
 	}
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, source.Close()) }()
-	target, err := node.OpenAnywhere(ctx, at(to), false)
+	target, err := datadir.OpenAnywhere(ctx, at(to), false)
 	if err != nil {
 		return err
 	}
@@ -79,14 +80,14 @@ func (a *App) copyStore(ctx context.Context, from, to string) (err error) {
 		return err
 	}
 	told, over := a.eventProgress(2 * int64(source.Caps().Between(0, tail))) // copied, and compared
-	added, err := node.CopyLog(ctx, source, target, told)
+	added, err := logcopy.Copy(ctx, source, target, told)
 	if err == nil {
-		var same node.SameLog
-		if same, err = node.CompareLogs(ctx, source, target, told); err == nil {
-			if to != node.OwnFolder && config.CheckStore(to) != nil { // the ledger goes on in that folder
+		var same logcopy.SameLog
+		if same, err = logcopy.Compare(ctx, source, target, told); err == nil {
+			if to != datadir.OwnFolder && config.CheckStore(to) != nil { // the ledger goes on in that folder
 				folder = to
 			}
-			err = node.Home(folder).RecordMove(ctx, source, target)
+			err = datadir.Home(folder).RecordMove(ctx, source, target)
 		}
 		if err == nil {
 			over()

@@ -20,7 +20,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/namedfile"
 )
@@ -34,7 +34,7 @@ func (a *App) openRing(ctx context.Context) (*identity.Ring, error) {
 	if err != nil {
 		return nil, err
 	}
-	return node.Home(folder).OpenRing(ctx, a.Clock)
+	return datadir.Home(folder).OpenRing(ctx, a.Clock)
 }
 
 // TokenCommand gives and takes access to the API.

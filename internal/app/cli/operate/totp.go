@@ -10,7 +10,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
 )
 
@@ -20,7 +20,7 @@ func (a *App) factors(ctx context.Context) (*totp.Guard, error) {
 	if err != nil {
 		return nil, err
 	}
-	return node.Home(folder).OpenFactors(ctx, a.Clock)
+	return datadir.Home(folder).OpenFactors(ctx, a.Clock)
 }
 
 // TOTPCommand is about owners' second factors.

@@ -17,7 +17,7 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/dev/test/torture"
 	"github.com/amends-ledger/amends/internal/pgsql"
 	"github.com/amends-ledger/amends/rails/sandbox"
@@ -228,7 +228,7 @@ func (d *demand) end() {
 // judge compares what callers were told with the log, and the log with the rail's book.
 func (d *demand) judge() {
 	t := d.l.t
-	store, err := node.OpenEngine(t.Context(), node.Engine{Address: d.l.store}, true)
+	store, err := datadir.OpenEngine(t.Context(), datadir.Engine{Address: d.l.store}, true)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -20,6 +20,7 @@ import (
 	"github.com/amends-ledger/amends/api/identity"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/dev/test/selfsigned"
@@ -39,7 +40,9 @@ type ledger struct {
 	tokens       map[string]string // of each merchant's owner
 }
 
-func (l *ledger) home(i int) node.Home { return node.Home(filepath.Join(l.dir, fmt.Sprint("node", i))) }
+func (l *ledger) home(i int) datadir.Home {
+	return datadir.Home(filepath.Join(l.dir, fmt.Sprint("node", i)))
+}
 
 // newLedger starts servers and nodes, and opens some merchants.
 func newLedger(t testing.TB, hosts int, merchants []string) *ledger {
@@ -98,7 +101,7 @@ func startPostgres(t testing.TB) string {
 // begin makes the ledger, and gives each node what it begins with.
 func (l *ledger) begin(merchants []string) {
 	t := l.t
-	m, err := l.home(0).Open(t.Context(), node.Options{Store: node.Engine{Address: l.store}, Views: l.views})
+	m, err := node.Open(t.Context(), l.home(0), node.Options{Store: datadir.Engine{Address: l.store}, Views: l.views})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -18,6 +18,9 @@ type layerRule struct {
 const adapters = "eventstore/segment eventstore/jetstream eventstore/kurrent " +
 	"rails/sandbox rails/alipay rails/bank rails/wechat sms/aliyun sms/tencent sms/webhook sms/inbox"
 
+const components = "internal/app/backups internal/app/claims internal/app/datadir internal/app/history internal/app/level internal/app/live " +
+	"internal/app/logcopy internal/app/replication internal/app/rollback internal/app/settings"
+
 // layerRules are the layers of docs/internals/architecture.md. The first rule that an import breaks is reported.
 var layerRules = []layerRule{
 	{from: "domain", deny: ".", why: "a decision must be replayable from the domain alone"},
@@ -28,6 +31,7 @@ var layerRules = []layerRule{
 		from: "internal", except: "internal/app internal/dev internal/workflow", deny: ".", allow: "internal eventstore",
 		why: "storage, format and system packages know nothing of payouts",
 	},
+	{from: components, deny: "internal/app/node internal/app/server internal/app/cli", why: "a node assembles its components, which know nothing of it"},
 	{from: "internal/workflow", deny: "api console", allow: "api/types api/identity api/totp", why: "a workflow knows nothing of its callers"},
 	{from: "eventstore", deny: ".", allow: "eventstore internal", why: "an event store deals in bytes"},
 	{from: "ledger", deny: ".", allow: "ledger domain eventstore internal", why: "the ledger does not depend on what reads or reports to it"},

@@ -9,6 +9,7 @@ import (
 	"github.com/amends-ledger/amends/audit"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/segment"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/ledger"
@@ -48,14 +49,14 @@ func (p *process) open(ctx context.Context, e Env, s settings, codes *sms.Codes)
 		Snaps: snapshot.Options{
 			FS: e.FS, Dir: snapshotsDir, MemBytes: s.SnapshotBytes, FlushEvery: s.SnapshotEvery, Inline: s.Loops == 1, Random: e.Rand,
 		},
-		Secrets: func(bool) (node.Secrets, error) { return node.Secrets{Fingerprint: []byte(fingerprintKey)}, nil },
+		Secrets: func(bool) (datadir.Secrets, error) { return datadir.Secrets{Fingerprint: []byte(fingerprintKey)}, nil },
 		Codes:   codes,
-		Checkpoints: func(ctx context.Context, store eventstore.Store, _ node.Secrets) (*audit.Checkpoints, error) {
+		Checkpoints: func(ctx context.Context, store eventstore.Store, _ datadir.Secrets) (*audit.Checkpoints, error) {
 			return audit.Open(ctx, audit.Options{Store: store, FS: e.FS, Dir: checkDir, Tree: treeDir, Key: e.Key, Log: e.Log})
 		},
 		Runner: projections.RunnerOptions{Gather: s.Gather},
 		Cursor: e.cursor,
-		Clock:  e.Clock, Elapsed: clock.Monotonic(), Confirmed: func() node.Confirmation { return node.Confirmation{ID: e.Confirmed()} },
+		Clock:  e.Clock, Elapsed: clock.Monotonic(), Confirmed: func() datadir.Confirmation { return datadir.Confirmation{ID: e.Confirmed()} },
 		Patience: closeLimit,
 		Tune: node.Tune{
 			Ledger: func(o *ledger.Options) {

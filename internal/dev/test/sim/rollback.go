@@ -13,8 +13,10 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/follow"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/app/rollback"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/storage/epochs"
 	"github.com/amends-ledger/amends/internal/vfs"
@@ -106,10 +108,10 @@ func (r *rollbacks) run() error {
 func (r *rollbacks) start() (err error) {
 	disk := vfs.NewMem()
 	r.node, err = node.OpenAt(context.Background(), node.Place{
-		Store:   func(context.Context) (node.Log, error) { return r.store, nil },
+		Store:   func(context.Context) (datadir.Log, error) { return r.store, nil },
 		Keys:    keyindex.Options{FS: disk, Dir: keysDir},
 		Snaps:   snapshot.Options{FS: disk, Dir: snapshotsDir},
-		Secrets: func(bool) (node.Secrets, error) { return node.Secrets{Fingerprint: []byte(fingerprintKey)}, nil },
+		Secrets: func(bool) (datadir.Secrets, error) { return datadir.Secrets{Fingerprint: []byte(fingerprintKey)}, nil },
 		Codes:   r.w.codes, History: r.mark,
 		Cursor: func(string) follow.Keeper { return &follow.Memory{} },
 		Clock:  clock.Real{}, Elapsed: clock.Monotonic(),
@@ -282,7 +284,7 @@ func (r *rollbacks) refusesStart(code string) error {
 
 func (r *rollbacks) accept(cause domain.EpochCause, common *eventstore.Recorded) error {
 	r.w.trace.add("an epoch starts after position %d: %s", common.Position, cause)
-	err := node.AppendEpoch(context.Background(), r.store, fmt.Sprint("epoch-", r.keys), cause, common, time.Now())
+	err := rollback.AppendEpoch(context.Background(), r.store, fmt.Sprint("epoch-", r.keys), cause, common, time.Now())
 	r.base = r.store.writes()
 	return err
 }

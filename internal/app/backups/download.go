@@ -1,0 +1,103 @@
+package backups
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"iter"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/amends-ledger/amends/backup"
+	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/eventstore/segment"
+	"github.com/amends-ledger/amends/internal/app/datadir"
+	"github.com/amends-ledger/amends/internal/app/logcopy"
+	"github.com/amends-ledger/amends/internal/storage/bucket"
+	"github.com/amends-ledger/amends/internal/storage/lite"
+)
+
+// Download turns a restore point of a continuous backup into an ordinary set in the directory
+// dest. at is as for offsite.Archive.Download. newest is the checkpoint of the newest restore point.
+func Download(ctx context.Context, from bucket.Bucket, s datadir.Secrets, at, dest string) (set *backup.Set, newest []byte, err error) {
+	archive, err := OpenArchive(from, s)
+	if err != nil {
+		return nil, nil, err
+	}
+	key, err := s.SigningKey()
+	if err != nil {
+		return nil, nil, err
+	}
+	dir, err := os.MkdirTemp(dest, ".download-")
+	if err != nil {
+		return nil, nil, err
+	}
+	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
+	h := datadir.Home(dir)
+	log, err := segment.Open(ctx, segment.Options{Dir: h.Log()})
+	if err != nil {
+		return nil, nil, err
+	}
+	defer func() { err = errors.Join(err, log.Close()) }()
+	d, err := archive.Download(ctx, at, dir, func(events []eventstore.Recorded) error { return logcopy.Import(ctx, log, events) })
+	if err != nil {
+		return nil, nil, err
+	}
+	if err := finishDatabases(ctx, h, d.Databases, d.Later); err != nil {
+		return nil, nil, err
+	}
+	snap, err := log.Snapshot(ctx)
+	if err != nil {
+		return nil, nil, err
+	}
+	defer snap.Close()
+	state, err := json.Marshal(State{Restored: &d.Origin})
+	if err != nil {
+		return nil, nil, err
+	}
+	items := append(LogItems(ctx, snap), inMemory(datadir.ContinuousBackupFile, state)...)
+	for _, name := range slices.Concat(d.Databases, d.Files) {
+		items = append(items, backup.Item{Name: name, Open: func() (io.ReadCloser, error) { return os.Open(h.Path(name)) }})
+	}
+	set, _, err = backup.Write(ctx, dest, backup.Manifest{
+		Ledger: key.Public.Origin(), Key: key.Public.String(), MadeAt: d.MadeAt, Position: uint64(snap.Position), Events: d.Events, Secrets: true,
+	}, items, key.Sign, nil)
+	return set, d.Newest, err
+}
+
+// finishDatabases does to downloaded databases what a manual backup does to its copies.
+func finishDatabases(ctx context.Context, h datadir.Home, names []string, later []eventstore.Recorded) (err error) {
+	w := &collector{ctx: ctx, store: laterEvents(later)}
+	for _, p := range h.Parts() {
+		if p.SQLite == nil || !slices.Contains(names, filepath.ToSlash(p.Name)) {
+			continue
+		}
+		if p.SQLite.Rebuild != "" {
+			err = lite.Exec(ctx, h.Path(p.Name), p.SQLite.Rebuild)
+		}
+		if err == nil && adjustments[p.Name] != nil {
+			err = adjustments[p.Name](w, h.Path(p.Name))
+		}
+		if err != nil {
+			return fmt.Errorf("restore %s: %w", p.Name, err)
+		}
+	}
+	return nil
+}
+
+// laterEvents are the events after a pinned position, from a source that has no others.
+type laterEvents []eventstore.Recorded
+
+func (l laterEvents) ReadAll(_ context.Context, _ eventstore.Position, f eventstore.Filter, _ int) iter.Seq2[eventstore.Recorded, error] {
+	return func(yield func(eventstore.Recorded, error) bool) {
+		for _, e := range l {
+			if strings.HasPrefix(e.Stream, f.StreamPrefix) && (len(f.Types) == 0 || slices.Contains(f.Types, e.Type)) && !yield(e, nil) {
+				return
+			}
+		}
+	}
+}

@@ -1,0 +1,74 @@
+package backups
+
+import (
+	"errors"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/storage/consumer"
+	"github.com/amends-ledger/amends/rails"
+)
+
+func testGate(strict bool) *Gate {
+	return &Gate{changed: make(chan struct{}), wait: uploadWait, hurry: func() {}, state: State{Strict: strict}}
+}
+
+func TestGateWaitsForTheUpload(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g := testGate(false)
+		passed := make(chan error, 2)
+		for _, at := range []eventstore.Position{5, 6} {
+			go func() { passed <- g.Await(t.Context(), at) }()
+		}
+		g.update(func() { g.progress(4) })
+		if synctest.Wait(); g.State().Waiting != 2 {
+			t.Fatalf("before the upload: %+v", g.State())
+		}
+		g.update(func() { g.progress(6) })
+		if err := errors.Join(<-passed, <-passed); err != nil {
+			t.Fatal(err)
+		}
+		if s := g.State(); s.Unprotected != 0 || s.Alert() != "" {
+			t.Errorf("after one shared upload: %+v", s)
+		}
+	})
+}
+
+func TestGateDuringAnOutage(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g, start := testGate(false), time.Now()
+		if err := errors.Join(g.Await(t.Context(), 1), g.Await(t.Context(), 2)); err != nil {
+			t.Fatal(err)
+		}
+		if s := g.State(); time.Since(start) != uploadWait || s.Unprotected != 2 || s.Alert() != "overdue" {
+			t.Errorf("after %v: %+v", time.Since(start), s)
+		}
+		if g.update(func() { g.progress(2) }); g.State().Alert() != "" {
+			t.Errorf("after the outage: %+v", g.State())
+		}
+
+		g = testGate(true)
+		if err := g.Await(t.Context(), 1); !errors.Is(err, rails.ErrNotBegun) || g.State().Alert() != "waiting" {
+			t.Errorf("strict: %v, %+v", err, g.State())
+		}
+	})
+}
+
+func TestGateOfAReplacedServer(t *testing.T) {
+	g := testGate(false)
+	g.update(func() { g.progress(9); g.state.ReplacedBy = "other" })
+	if err := g.Await(t.Context(), 1); !errors.Is(err, rails.ErrNotBegun) {
+		t.Errorf("an uploaded payment: %v", err)
+	}
+}
+
+func TestGateRefusesIfReplacedWhileWaitingForASlot(t *testing.T) {
+	g := testGate(false)
+	g.update(func() { g.progress(9) })
+	resume := func() { g.update(func() { g.state.ReplacedBy = "other" }) }
+	if err := g.Await(consumer.WithYield(t.Context(), func() func() { return resume }), 1); !errors.Is(err, rails.ErrNotBegun) {
+		t.Errorf("got %v", err)
+	}
+}

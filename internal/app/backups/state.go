@@ -1,0 +1,80 @@
+package backups
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/amends-ledger/amends/internal/app/datadir"
+	"github.com/amends-ledger/amends/internal/app/offsite"
+	"github.com/amends-ledger/amends/internal/app/problem"
+)
+
+// State is the state of the continuous backup, and the content of ContinuousBackupFile.
+type State struct {
+	lastBackup // Folder is "" without a continuous backup
+
+	// Address is backup.to, so that a service that is started without it can look for a successor.
+	Address string `json:"address,omitempty"`
+
+	Strict    bool `json:"strict,omitempty"`
+	Versioned bool `json:"versioned,omitempty"` // the bucket keeps what is deleted
+	// ReplacedBy is the series of the writer that stopped this server. It holds for the log's Epoch.
+	ReplacedBy string `json:"replaced_by,omitempty"`
+	Epoch      string `json:"epoch,omitempty"`
+	// Restored is set from a restore until the first upload.
+	Restored *offsite.Origin `json:"restored,omitempty"`
+
+	// Only an open node knows these.
+	Waiting     int  `json:"-"` // payments that wait for an upload now
+	Unprotected int  `json:"-"` // payments sent without an upload since the last one
+	Overdue     bool `json:"-"` // uploads have failed or lagged for longer than a payment waits
+}
+
+// ReadState is the state that the service last recorded.
+func ReadState(h datadir.Home) (State, error) {
+	return datadir.ReadState[State](h.Path(datadir.ContinuousBackupFile), datadir.ContinuousBackupFile)
+}
+
+// Alert names what people must know: "overdue", "waiting", "replaced", or "" for nothing.
+func (s State) Alert() string {
+	switch {
+	case s.ReplacedBy != "":
+		return "replaced"
+	case !s.Overdue:
+		return ""
+	case s.Strict:
+		return "waiting"
+	}
+	return "overdue"
+}
+
+// Problem describes what is wrong, or is "".
+func (s State) Problem() string {
+	why := "it has not completed an upload"
+	if s.Error != "" {
+		why = s.Error
+	} else if !s.MadeAt.IsZero() {
+		why = "its last upload was at " + s.MadeAt.UTC().Format(time.RFC3339)
+	}
+	switch s.Alert() {
+	case "replaced":
+		p := replacedProblem(s.ReplacedBy)
+		return p.Message + ": " + p.Try
+	case "waiting":
+		return "payouts wait for the continuous backup: " + why
+	case "overdue":
+		return fmt.Sprintf("the continuous backup is failing, and lacks %s: %s", problem.Counted(int64(s.Unprotected), "sent payment"), why)
+	}
+	if s.Error != "" {
+		return "the continuous backup is failing: " + s.Error
+	}
+	return ""
+}
+
+func replacedProblem(series string) *problem.Problem {
+	return &problem.Problem{
+		Exit: problem.ExitConflict, Code: "REPLACED", Message: (&offsite.ReplacedError{Series: series}).Error(),
+		Why: "two copies of a ledger would spend the same wallets",
+		Try: "use the other copy; or stop it, and restore from the backup again; or, if it has paid nothing that this one lacks, run amends serve --take-over " + series,
+	}
+}

@@ -1,0 +1,317 @@
+package backups
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/amends-ledger/amends/backup"
+	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/eventstore/follow"
+	"github.com/amends-ledger/amends/internal/app/datadir"
+	"github.com/amends-ledger/amends/internal/app/members"
+	"github.com/amends-ledger/amends/internal/app/offsite"
+	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/internal/storage/bucket"
+	"github.com/amends-ledger/amends/ledger"
+)
+
+const (
+
+	// noteEvery is how often that file is rewritten.
+	noteEvery = time.Minute
+	// clusterInterval is the longest interval in a cluster, and clusterPoll how often the other nodes
+	// read the progress.
+	clusterInterval, clusterPoll = time.Second, 200 * time.Millisecond
+	// settledAfter is the age from which a file's size and time identify its content: file times are coarse.
+	settledAfter = time.Minute
+)
+
+// OpenBucket opens a backup address. It makes no request.
+func OpenBucket(address string) (bucket.Bucket, error) {
+	b, err := bucket.Open(address, os.Getenv)
+	if err != nil {
+		return nil, problem.Usage("backup address: %v", err)
+	}
+	return b, nil
+}
+
+// OpenArchive opens the continuous backup of the ledger with these secrets.
+func OpenArchive(b bucket.Bucket, s datadir.Secrets) (*offsite.Archive, error) {
+	key, err := s.SigningKey()
+	if err != nil {
+		return nil, err
+	}
+	return offsite.Open(b, key.Public.Origin(), slices.Concat(s.Fingerprint, s.Vault, s.SMS))
+}
+
+// Continuous says where and how a ledger is backed up continuously.
+type Continuous struct {
+	To             bucket.Bucket
+	Address        string // of To, if it comes from backup.to
+	Interval, Keep time.Duration
+	Now            func() time.Time
+	Strict         bool // payments wait for their upload however long it takes
+}
+
+// TestBucket checks that a bucket can hold the continuous backup of this ledger.
+func TestBucket(ctx context.Context, h datadir.Home, b bucket.Bucket) error {
+	archive, err := openArchive(h, b)
+	if err != nil {
+		return err
+	}
+	return archive.Test(ctx)
+}
+
+func openArchive(h datadir.Home, b bucket.Bucket) (*offsite.Archive, error) {
+	secrets, err := h.ReadSecrets()
+	if err != nil {
+		return nil, err
+	}
+	return OpenArchive(b, secrets)
+}
+
+// Uploader runs the continuous backup of an open ledger.
+type Uploader struct {
+	Source
+	Gate       *Gate
+	Ledger     *ledger.Ledger
+	HistoryErr func() error   // why the log must not be uploaded
+	Series     follow.Keeper  // the name of the series that the ledger writes
+	Members    *members.Group // nil without a cluster
+	Progress   follow.Keeper  // where the node that uploads reports to the others
+}
+
+// NewShipper returns the continuous backup of the ledger, not yet running.
+func (u Uploader) NewShipper(ctx context.Context, o Continuous) (*offsite.Shipper, error) {
+	archive, err := openArchive(u.Home, o.To)
+	if err != nil {
+		return nil, err
+	}
+	recovery, err := u.Ledger.Recovery(ctx)
+	if err != nil {
+		return nil, err
+	}
+	state := u.Gate.State()
+	options := offsite.Options{
+		Store: u.Store, Databases: func() ([]offsite.Database, error) { return databasesOf(u.Home) },
+		Copy: func(ctx context.Context, d offsite.Database) backup.Item { return copyDatabase(ctx, u.Home, d) },
+		Pin:  func(ctx context.Context) (offsite.Pinned, error) { return u.pin(ctx) },
+		// The nodes of a cluster continue each other's series, but not across a restore: a restored
+		// database still has the name of the original's.
+		Owner: state.Epoch, Series: u.Series, Report: u.backupReporter(),
+		Resumed: recovery.StartedAt, TakeOver: u.Gate.takeOver, UploadsFirst: offsite.UnlessOverdue,
+		Interval: o.Interval, Keep: o.Keep, Now: o.Now, Log: slog.Default(),
+	}
+	if o.Strict {
+		options.UploadsFirst = offsite.Always
+	}
+	if state.Restored != nil && !recovery.StartedAt.IsZero() { // exact, and by the original's clock
+		options.Resumed = state.Restored.LastActive
+	}
+	if u.Members == nil {
+		dir, err := filepath.Abs(string(u.Home))
+		if err != nil {
+			return nil, err
+		}
+		options.Owner += dir
+		options.IsCopy = func(owner string) bool {
+			other, sameEpoch := strings.CutPrefix(owner, state.Epoch)
+			return sameEpoch && filepath.IsAbs(other) && other != dir
+		}
+	}
+	return offsite.NewShipper(archive, options), nil
+}
+
+// Prepare lets payments on every node wait for the continuous backup. The function that it returns
+// uploads on one node, and follows that node on the others.
+func (u Uploader) Prepare(ctx context.Context, o Continuous) (*offsite.Shipper, func(context.Context) error, error) {
+	if u.Members != nil { // other nodes cannot ask for an upload
+		o.Interval = min(o.Interval, clusterInterval)
+	}
+	shipper, err := u.NewShipper(ctx, o)
+	if err != nil {
+		return nil, nil, err
+	}
+	g := u.Gate
+	g.update(func() {
+		if g.state.Folder != o.To.String() {
+			g.state.lastBackup = lastBackup{Folder: o.To.String()}
+		}
+		g.state.Address = o.Address
+		g.state.Strict, g.interval, g.hurry, g.ungated = o.Strict, o.Interval, shipper.Hurry, false
+	})
+	standBy := func(ctx context.Context) error { return u.followBackup(ctx) }
+	run := u.Members.Only("continuous backup", shipper.Run, standBy)
+	return shipper, func(ctx context.Context) error {
+		if g.ReplacedErr() != nil {
+			<-ctx.Done()
+			return ctx.Err()
+		}
+		g.update(func() { g.current = time.Now() })
+		return run(ctx)
+	}, nil
+}
+
+// pin signs the log at its end, and lists the files in the order that BackUp explains. The secrets
+// are included, since only their owner can decrypt the backup.
+func (u Uploader) pin(ctx context.Context) (p offsite.Pinned, err error) {
+	if err := u.HistoryErr(); err != nil { // a log that went back in time must not replace its backup
+		return p, err
+	}
+	w := &collector{store: u.Store, key: u.Checkpoints.Key(), h: u.Home, ctx: ctx, secrets: true, continuous: true}
+	settled := time.Now().Add(-settledAfter)
+	if err := w.collect(true); err != nil {
+		return p, err
+	}
+	if w.position, err = u.Store.Tail(ctx); err != nil {
+		return p, err
+	}
+	if w.checkpoint, err = u.Checkpoints.SignCopy(ctx, w.position); err != nil {
+		return p, err
+	}
+	if err := w.collect(false); err != nil {
+		return p, err
+	}
+	for i, it := range w.items {
+		w.items[i] = backup.Item{Name: filepath.ToSlash(it.Name), Open: it.Open}
+		if info, err := os.Stat(u.Home.Path(it.Name)); err == nil && info.ModTime().Before(settled) {
+			w.items[i].Tag = fmt.Sprint(info.Size(), " ", info.ModTime().UnixNano())
+		}
+	}
+	return offsite.Pinned{Position: w.position, Events: w.checkpoint.Size, Checkpoint: w.checkpoint.Signed, Files: w.items}, nil
+}
+
+// backupReporter returns what passes the result of each upload on to payments, other nodes and doctor.
+func (u Uploader) backupReporter() func(offsite.Status) {
+	g, note := u.Gate, backupNoter(u.Home)
+	return func(s offsite.Status) {
+		g.update(func() {
+			if g.state.Error = ""; s.Err != nil {
+				g.state.Error = s.Err.Error()
+			}
+			if replaced, ok := errors.AsType[*offsite.ReplacedError](s.Err); ok {
+				g.state.ReplacedBy = replaced.Series
+			}
+			if s.Versioned && !g.state.Versioned {
+				g.state.Versioned = true
+				slog.Warn("backup: the bucket keeps old versions; add a lifecycle rule that deletes them", "to", g.state.Folder)
+			}
+			if s.Err == nil {
+				g.state.MadeAt, g.state.Position, g.state.Events, g.state.Restored = s.At.UTC(), uint64(s.Position), s.Events, nil
+				g.progress(s.Position)
+			}
+		})
+		state := u.Gate.State()
+		if u.Members != nil {
+			text, err := json.Marshal(state)
+			if err = errors.Join(err, u.Progress.Save(text)); err != nil {
+				slog.Warn("backup: cannot tell the other nodes of an upload", "error", err)
+			}
+		}
+		note(state)
+	}
+}
+
+// followBackup reads the progress of the node that uploads.
+func (u Uploader) followBackup(ctx context.Context) error {
+	g, note := u.Gate, backupNoter(u.Home)
+	var last []byte
+	for range clock.Ticks(ctx, clusterPoll) {
+		var s State
+		text, err := u.Progress.Load()
+		if err != nil || bytes.Equal(text, last) || json.Unmarshal(text, &s) != nil || s.Epoch != u.Gate.State().Epoch {
+			continue
+		}
+		// The first reading may be left from an earlier run, with the positions of another store.
+		first := last == nil
+		if last = text; first {
+			continue
+		}
+		g.update(func() {
+			g.state.lastBackup, g.state.Versioned, g.state.ReplacedBy = s.lastBackup, s.Versioned, cmp.Or(g.state.ReplacedBy, s.ReplacedBy)
+			if s.Error == "" {
+				g.state.Restored = nil
+				g.progress(eventstore.Position(s.Position))
+			}
+		})
+		note(u.Gate.State())
+	}
+	return ctx.Err()
+}
+
+// backupNoter returns what keeps ContinuousBackupFile current.
+func backupNoter(h datadir.Home) func(State) {
+	var written time.Time
+	var last State
+	return func(s State) {
+		if (last.Error == "") == (s.Error == "") && last.ReplacedBy == s.ReplacedBy && time.Since(written) < noteEvery {
+			return
+		}
+		if written, last = time.Now(), s; datadir.WriteState(h.Path(datadir.ContinuousBackupFile), s) != nil {
+			slog.Warn("backup: cannot record the status for amends doctor", "file", h.Path(datadir.ContinuousBackupFile))
+		}
+	}
+}
+
+// TurnOff lets a service without a continuous backup pay. One that was replaced stays stopped.
+func (u Uploader) TurnOff(ctx context.Context) error {
+	g := u.Gate
+	if last := u.Gate.State(); last.Address != "" && last.ReplacedBy == "" {
+		slog.Warn("backup: turned off, because backup.to is not set", "was", last.Folder)
+		if series, err := u.successorAt(ctx, last.Address); err != nil {
+			slog.Warn("backup: cannot check whether another server has taken over", "error", err)
+		} else if series != "" {
+			g.update(func() { g.state.ReplacedBy = series })
+			backupNoter(u.Home)(u.Gate.State())
+		}
+	}
+	if g.ReplacedErr() != nil {
+		return nil
+	}
+	g.update(func() {
+		g.state.lastBackup, g.state.Strict, g.state.Versioned, g.ungated = lastBackup{}, false, false, true
+	})
+	if recovery, err := u.Ledger.Recovery(ctx); err != nil || recovery.Active { // amends recover still needs the file
+		return errors.Join(err, stopTrackingChanges(ctx, u.Home))
+	}
+	return NoContinuousBackup(ctx, u.Home)
+}
+
+// successorAt returns the series of another server that writes the backup at an address, or "".
+func (u Uploader) successorAt(ctx context.Context, address string) (string, error) {
+	b, err := OpenBucket(address)
+	if err != nil {
+		return "", err
+	}
+	archive, err := openArchive(u.Home, b)
+	if err != nil {
+		return "", err
+	}
+	ctx, cancel := context.WithTimeout(ctx, uploadWait)
+	defer cancel()
+	series, err := archive.Writer(ctx)
+	own, _ := u.Series.Load() // without it, any writer is another
+	if series == string(own) || series == u.Gate.takeOver {
+		return "", err
+	}
+	return series, err
+}
+
+// NoContinuousBackup removes the traces of a continuous backup that was turned off.
+func NoContinuousBackup(ctx context.Context, h datadir.Home) error {
+	if err := os.RemoveAll(h.Path(datadir.ContinuousBackupFile)); err != nil {
+		return err
+	}
+	return stopTrackingChanges(ctx, h)
+}

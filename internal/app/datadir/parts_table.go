@@ -1,0 +1,194 @@
+package datadir
+
+import (
+	"github.com/amends-ledger/amends/api/totp"
+	"github.com/amends-ledger/amends/audit"
+	"github.com/amends-ledger/amends/audit/witness"
+	"github.com/amends-ledger/amends/internal/app/connection"
+	"github.com/amends-ledger/amends/internal/app/funds"
+	"github.com/amends-ledger/amends/internal/app/history"
+	"github.com/amends-ledger/amends/internal/app/receipts"
+)
+
+const (
+	// SettingsFile has the settings of a ledger.
+	SettingsFile = "amends.yaml"
+	// BucketFile has the backup bucket that was connected in the console.
+	BucketFile = "backup.yaml"
+	// ChartFile has the chart of accounts for journals.
+	ChartFile = "accounts.yaml"
+	// CertificateCursors begins the names of the cursors that hold the certificate of serve.domain.
+	CertificateCursors = "tls-"
+	// SeriesCursor stores the name of the backup series that the ledger writes.
+	SeriesCursor = "backup"
+	// ContinuousBackupFile is LastBackupFile for the continuous backup.
+	ContinuousBackupFile = "continuous-backup.json"
+	// socketName is where amends serve listens for verbs on the same home.
+	socketName = "serve.sock"
+	// FrozenPrefix begins the names of copies that fsck reads while the ledger is served.
+	FrozenPrefix = ".fsck-"
+)
+
+// Parts declares everything that is stored in a data directory. Backup, restore, fsck, doctor,
+// anew, the migration to PostgreSQL and the reference page follow it. A part is Derived only if
+// TestDataDirectoryContract shows that the ledger rebuilds it.
+func (h Home) Parts() []Part {
+	const (
+		rel       = Relative
+		passwords = "it may contain passwords"
+		rebuild   = "stop the service and delete the directory: it is rebuilt from the log"
+	)
+	return []Part{
+		{Name: rel.Log(), Class: SourceOfTruth, About: "the events", Check: "log"},
+		{
+			Name: "checkpoints/" + audit.LatestFile, Class: SourceOfTruth, About: "the newest signed checkpoint of the log",
+			Check: "checkpoint",
+			Reset: Reset{"checkpoints", "any earlier truncation of the log or loss of second factors goes undetected", h.resetCheckpoints},
+		},
+		{Name: "checkpoints/" + audit.PublicFile, Class: SourceOfTruth, About: "the public key of checkpoints"},
+		{Name: "checkpoints/" + witness.File, Class: SourceOfTruth, About: "the newest checkpoint that witnesses cosigned", BeforeLog: true, preserved: true},
+		{Name: rel.HadPath(), Class: SourceOfTruth, About: "which parts the ledger has had, to detect their loss", preserved: true},
+		{
+			Name: rel.Vault(), Class: SourceOfTruth, About: "personal data behind the log's pseudonyms, **unencrypted**", Private: true,
+			SQLite: vaultDatabase, Lost: h.lostVault, ErrLost: errVaultLost, Check: "vault",
+			Reset:  Reset{rel.Vault(), "every customer gets a new pseudonym, and their limits are reset", h.resetVault},
+			Shared: true, migrate: (*migration).vault,
+		},
+		{
+			Name: rel.OrdersFile(), Class: SourceOfTruth, About: "imported orders", Private: true,
+			SQLite: ordersDatabase, Lost: h.LostOrders, ErrLost: ErrOrdersLost,
+			Check: "orders", Verify: verifyOrders, Repair: "restore orders.db from a backup; or run amends anew orders.db and import the orders again",
+			Reset:  Reset{rel.OrdersFile(), "orders must be imported again", h.resetOrders},
+			Shared: true, migrate: (*migration).orders,
+		},
+		{
+			Name: rel.AttachmentsFile(), Class: SourceOfTruth, About: "files attached to payouts and disputes, **unencrypted**", Private: true,
+			SQLite: attachmentsDatabase, Lost: h.lostAttachments, ErrLost: errAttachmentsLost,
+			Check: "attachments", Verify: verifyAttachments, Repair: repairAttachments,
+			Reset:  Reset{rel.AttachmentsFile(), "attachments whose files are missing are shown as erased", h.resetAttachments},
+			Shared: true, migrate: (*migration).attachments,
+		},
+		{
+			Name: rel.Webhooks(), Class: SourceOfTruth, About: "webhook endpoints; their secrets are encrypted with `identity.json`",
+			SQLite: webhooksDatabase, Lost: h.lostWebhooks, ErrLost: ErrWebhooksLost, Check: "webhooks", Verify: verifyWebhooks,
+			Repair: "restore webhooks.db from a backup; or move it away, run amends anew webhooks.db and have merchants register their endpoints again",
+			Reset:  Reset{rel.Webhooks(), "merchants must register their webhook endpoints again", h.resetWebhooks},
+			Shared: true, migrate: (*migration).webhooks,
+		},
+		{
+			Name: rel.BookFile(), Class: SourceOfTruth, About: "the payments of the sandbox rail",
+			SQLite: bookDatabase, Lost: h.LostBook, ErrLost: errBookLost, Check: "rail book",
+			Reset:  Reset{rel.Sandbox(), "the sandbox rail loses its record of past payments", h.resetBook},
+			Shared: true, // migrated when the rail is opened; see SharedBook
+		},
+		{
+			Name: rel.FactorsFile(), Class: SourceOfTruth, About: "owners' second factors, encrypted with `identity.json`", Private: true,
+			preserved: true, Lost: h.LostFactors, ErrLost: totp.ErrLost, Optional: true, Check: "factors",
+			Reset:  Reset{rel.FactorsFile(), "owners whose second factors were lost have none until they enrol again", h.resetFactors},
+			Shared: true, migrate: (*migration).factors,
+		},
+		{
+			Name: UsersFile, Class: SourceOfTruth, About: "console logins: password hashes, roles, invitations and sessions", Private: true, preserved: true,
+			Check: "users", Verify: verifyUsers, Repair: "restore users.json from a backup; or move it away and invite everybody again with amends user invite",
+			Shared: true, migrate: (*migration).users,
+		},
+		{Name: positionsFolder + "/*.positions", Class: SourceOfTruth, About: "positions that events had before the log moved to another engine", preserved: true, Replicated: true},
+		{
+			Name: rel.StatementFiles() + "/*", Class: SourceOfTruth, About: "the original files of statements, encrypted with `secrets.json`", preserved: true, Replicated: true,
+			Check: "statement files", Verify: verifyStatementFiles, Repair: "copy the file from a backup, or import the original statement again",
+		},
+		// The first of these advances past a missing day only after the second lists it, so a backup reads them in this order.
+		{Name: "cursors/statements-*", Class: SourceOfTruth, About: "the last daily statement fetched from each rail", BeforeLog: true},
+		{Name: rel.cursorFile(connection.MissingBillsCursor), Class: SourceOfTruth, About: "daily statements to fetch again", BeforeLog: true},
+		{Name: rel.cursorFile("*notices-*"), Class: SourceOfTruth, About: "notifications that were sent or are pending", BeforeLog: true},
+		{Name: rel.cursorFile("detectors"), Class: SourceOfTruth, About: "the last event that the detectors examined", BeforeLog: true},
+		{Name: rel.cursorFile(funds.Cursor), Class: SourceOfTruth, About: "the last funds check, with entered balances", BeforeLog: true},
+		{Name: rel.cursorFile("feed"), Class: SourceOfTruth, About: "the last event published to NATS", BeforeLog: true},
+		{Name: rel.cursorFile(erasureCursor), Class: SourceOfTruth, About: "the latest erasure, to detect a vault that is older than the log", BeforeLog: true},
+		{Name: rel.LegacyRails(), Class: SourceOfTruth, About: "real rails that an earlier release used, until the log records them", BeforeLog: true},
+
+		{
+			Name: rel.IdentityFile(), Class: Secret, About: "the keys that sign tokens, and revocations", Private: true,
+			Lost: h.lostIdentity, ErrLost: ErrIdentityLost, Optional: true, Check: "identity",
+			Reset:  Reset{rel.IdentityFile(), "all tokens must be reissued, and owners must enroll again", h.resetIdentity},
+			Shared: true, migrate: (*migration).identity,
+		},
+		{Name: rel.SecretsFile(), Class: Secret, About: "the ledger's keys; neither the ledger nor a backup opens without them", Private: true, Check: "secrets"},
+
+		{Name: rel.Connections() + "/*.yaml", Class: Configuration, About: "real rails; secrets are references, or encrypted with `secrets.json`", Replicated: true, Validate: h.checkRails},
+		{Name: rel.Texting(), Class: Configuration, About: "the SMS provider, likewise", Replicated: true, Validate: h.checkSMS},
+		{Name: rel.Notices() + "/*.yaml", Class: Configuration, About: "notification channels, likewise", Replicated: true, Validate: h.checkNotices},
+		{Name: rel.Shops() + "/*.yaml", Class: Configuration, About: "order sources, likewise", Replicated: true, Validate: h.checkShops},
+		{Name: BucketFile, Class: Configuration, About: "the backup bucket that was connected in the console", Excluded: "a restored copy must not write to the original's bucket", Replicated: true},
+		{Name: "claims.yaml", Class: Configuration, About: "the address of claim links that was entered in the console", Replicated: true},
+		{Name: "staged/rails/*.yaml", Class: Configuration, About: "rails that a sandbox uses once it goes live"},
+		{Name: "staged/sms.yaml", Class: Configuration, About: "the SMS provider, likewise"},
+		{Name: "staged/" + BucketFile, Class: Configuration, About: "the backup bucket, likewise", Excluded: "a restored copy must not write to the original's bucket"},
+		{Name: "mappings/*.yaml", Class: Configuration, About: "column mappings for imports", Replicated: true},
+		{Name: ChartFile, Class: Configuration, About: "the chart of accounts for journals", Replicated: true},
+		{Name: "agreements/*.md", Class: Configuration, About: "the platform's own agreements, as `VERSION.LANGUAGE.md`", Replicated: true},
+		{Name: SettingsFile, Class: Configuration, About: "settings", Excluded: passwords},
+		{Name: LedgerSettingsFile, Class: Configuration, About: "the settings of the ledger: claims and retention", Replicated: true, Validate: h.checkLedgerSettings},
+		{Name: ClusterSettingsFile, Class: Configuration, About: "the settings of all nodes", Excluded: passwords, Replicated: true, Validate: h.checkClusterSettings},
+		{Name: engineFile, Class: Configuration, About: "the address of the log, from `--store`", Excluded: passwords},
+		{Name: sharedFile, Class: Configuration, About: "the address of the shared database, from `--views`", Excluded: passwords},
+
+		{Name: history.File, Class: Derived, About: "the ledger's identity and epoch, and the newest event that this node has seen, to detect a rollback"},
+		{Name: rel.Merkle(), Class: Derived, About: "the Merkle tree over the log", positional: true, Check: "Merkle tree", Verify: verifyMerkle, Repair: rebuild},
+		{Name: rel.Snapshots(), Class: Derived, About: "folded states of merchants, now and at earlier times", positional: true, Check: "snapshots", Verify: verifySnapshots, Repair: rebuild},
+		{Name: rel.Keys(), Class: Derived, About: "the index of idempotency keys", positional: true, Check: "key index"},
+		{Name: "past", Class: Derived, About: "working files of replays"},
+		{Name: rel.Views(), Class: Derived, About: "the views that listings read", Check: "views"},
+		{Name: rel.cursorFile("sms"), Class: Derived, About: "open work of the SMS dispatcher", positional: true, Check: "cursors"},
+		{Name: rel.cursorFile("rails"), Class: Derived, About: "open work of the payout dispatcher", positional: true, Check: "cursors"},
+		{Name: rel.cursorFile("timers"), Class: Derived, About: "pending timers", positional: true, Check: "cursors"},
+		{Name: rel.cursorFile(receipts.Cursor), Class: Derived, About: "electronic receipts and statement lines to fetch", positional: true, Check: "cursors"},
+		{Name: rel.cursorFile(LiveCursor), Class: Derived, About: "how far the log was searched for real providers", positional: true, Check: "cursors"},
+		{Name: rel.cursorFile(IndexCursor), Class: Derived, About: "an index of rare events, such as statements and changes of staff", Check: "cursors"},
+		{Name: rel.cursorFile(detectorsSnapshot), Class: Derived, About: "the recent payouts that the detectors remember", Check: "cursors"},
+		{Name: rel.BookFile() + "-references", Class: Derived, About: "an index of `sandbox/book.db`"},
+		{Name: rel.cursorFile("reader-*"), Class: Derived, About: "what API readers have received since a restore; without it they resume from the restore"},
+		{Name: "nats", Class: Derived, About: "the streams of the embedded NATS server; its consumers start again without it"},
+
+		{Name: "exports", Class: Temporary, About: "exports of the running service"},
+		{Name: AttemptsFile, Class: Temporary, About: "counts of failed logins", Shared: true},
+		{Name: "logins", Class: Temporary, About: "tokens of `amends demo`"},
+		{Name: rel.ClockFile(), Class: Temporary, About: "the last `amends clock confirm`"},
+		{Name: recoveryFile, Class: Temporary, About: "what `amends recover` has shown so far"},
+		{Name: LastBackupFile, Class: Temporary, About: "the last backup, for `amends doctor`"},
+		{Name: ContinuousBackupFile, Class: Temporary, About: "the status of the continuous backup, for `amends doctor`"},
+		{Name: rel.cursorFile(SeriesCursor), Class: Temporary, About: "the series of the continuous backup; without it, a new one starts"},
+		{Name: rel.cursorFile(CertificateCursors + "*"), Class: Temporary, About: "the certificate of `--domain`, encrypted with `secrets.json`; without it, a new one is issued"},
+		{Name: SyncFolder, Class: Temporary, About: "the versions of replicated files that this node last synchronized", preserved: true},
+		{Name: GoingLiveDir, Class: Temporary, About: "the live ledger while it replaces the sandbox; the next start completes that, so do not delete it"},
+		{Name: archiveDir, Class: Temporary, About: "the sandbox's log and checkpoints, from going live; you may delete them", preserved: true},
+		{Name: socketName, Class: Temporary, About: "the socket of the running service"},
+		{Name: MovedFolder, Class: Temporary, About: "files migrated to PostgreSQL; delete them once the database is backed up", preserved: true},
+	}
+}
+
+// LastBackupFile tells doctor when the last backup was made, and where.
+const LastBackupFile = "last-backup.json"
+
+// LedgerSettingsFile has the settings that belong to the ledger: all nodes and backups have it.
+const LedgerSettingsFile = "ledger.yaml"
+
+// LiveCursor names the checkpoint of the search for providers; see Read.
+const LiveCursor = "live"
+
+const recoveryFile = "recovery.json"
+
+const erasureCursor = "erasure"
+
+// In a cluster, the parts that are declared as replicated are stored in the shared database, and
+// each data directory has a copy that the rest of the program reads and writes as a plain file.
+
+const (
+	// ClusterSettingsFile has the settings that apply to all nodes.
+	ClusterSettingsFile = "cluster.yaml"
+	// SyncFolder has what a node remembers of its last synchronization.
+	SyncFolder = "sync"
+
+	// CodeSettingsDiffer is the error code for a node whose settings conflict with the cluster's.
+	CodeSettingsDiffer = "SETTINGS_DIFFER"
+)

@@ -1,0 +1,21 @@
+package datadir
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/projections"
+)
+
+// OpenViews opens the views: in a PostgreSQL database, else in a file of the folder.
+func (h Home) OpenViews(ctx context.Context, address string, o projections.Options) (*projections.DB, error) {
+	if address == "" {
+		db, err := projections.OpenSQLite(h.Views(), o)
+		if problem.DamagedSQLite(err) {
+			err = fmt.Errorf("%w: %w", errViewsDamaged, err)
+		}
+		return db, err
+	}
+	return projections.OpenPostgres(ctx, address, o)
+}

@@ -1,0 +1,101 @@
+package history
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+
+	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/eventstore/follow"
+	"github.com/amends-ledger/amends/internal/pgsql"
+)
+
+// Table has one row: the shared database's Mark.
+const Table = `CREATE TABLE IF NOT EXISTS ~history (
+	one   boolean PRIMARY KEY DEFAULT true CHECK (one),
+	epoch text NOT NULL,
+	beat  bigint NOT NULL,
+	mark  text NOT NULL
+)`
+
+// vaultPart is the part that a database receives last when a ledger moves in.
+const vaultPart = "vault"
+
+// ReadDatabaseMark changes nothing, not even by creating the table.
+func ReadDatabaseMark(ctx context.Context, db *pgsql.Shared) (m Mark, found bool, err error) {
+	var text string
+	var beat int64
+	err = db.Read(ctx, func(ctx context.Context, l pgsql.Look) error {
+		if found, err = l.Has(ctx, "history"); err != nil || !found {
+			return err
+		}
+		found, err = l.One(ctx, []any{&text, &beat}, `SELECT mark, beat FROM ~history`)
+		return err
+	})
+	if err == nil && found {
+		err = json.Unmarshal([]byte(text), &m)
+	}
+	if m.Beat = beat; err != nil {
+		err = fmt.Errorf("read the epoch of the shared database: %w", err)
+	}
+	return m, found, err
+}
+
+// WriteDatabaseMark stores m and returns the new beat. It returns 0 and stores nothing if the
+// database is not in the epoch was, or has not reached m.Beat.
+func WriteDatabaseMark(ctx context.Context, db *pgsql.Shared, was string, m Mark) (beat int64, err error) {
+	reached := m.Beat
+	m.Beat = 0
+	text, err := json.Marshal(m)
+	if err != nil {
+		return 0, err
+	}
+	err = db.Repeat(ctx, func(ctx context.Context, l pgsql.Look) error {
+		beat = 0
+		_, err := l.One(ctx, []any{&beat}, `INSERT INTO ~history AS h (epoch, beat, mark) VALUES ($1, 1, $2)
+			ON CONFLICT (one) DO UPDATE SET epoch = $1, beat = h.beat + 1, mark = $2 WHERE h.epoch = $3 AND h.beat >= $4 RETURNING beat`,
+			m.Epoch, string(text), was, reached)
+		return err
+	})
+	return beat, err
+}
+
+// DatabaseMark is the mark of a database that a log is about to use. One without a mark that has
+// a ledger's data was written by an earlier release, before any restore.
+func DatabaseMark(ctx context.Context, db *pgsql.Shared, log Mark) (m Mark, found bool, err error) {
+	if m, found, err = ReadDatabaseMark(ctx, db); err != nil || found {
+		return m, found, err
+	}
+	if err = db.Has(ctx, vaultPart); errors.Is(err, pgsql.ErrMissing) {
+		return m, false, nil
+	}
+	return Mark{Ledger: log.Ledger}, err == nil, err
+}
+
+// CheckDatabase compares the database's mark with the log and with the data directory's.
+func CheckDatabase(ctx context.Context, store eventstore.Store, log, own, db Mark) error {
+	err := db.Compare(ctx, store, log, errDatabaseEpoch)
+	used := own.Beat > 0 && own.Epoch == log.Epoch // this node has used the database with this log
+	if used && (errors.Is(err, errDatabaseEpoch) || err == nil && db.Beat < own.Beat) {
+		return fmt.Errorf("%w: it is older than when this node last used it", ErrDatabaseBehind)
+	}
+	return err
+}
+
+// SameEpoch keeps subcommands that do not open the log out of a database that a restored ledger
+// has taken over.
+func SameEpoch(ctx context.Context, directory follow.Keeper, db *pgsql.Shared) error {
+	own, err := LoadMark(directory)
+	if err != nil || own.Ledger == "" {
+		return err
+	}
+	m, _, err := ReadDatabaseMark(ctx, db)
+	switch {
+	case err != nil || m.Ledger != own.Ledger || m.Epoch == own.Epoch:
+		return err
+	case m.Started.After(own.Started):
+		return ErrDirectoryEpoch
+	}
+	return errDatabaseEpoch
+}

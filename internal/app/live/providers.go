@@ -1,0 +1,148 @@
+package live
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"slices"
+
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/app/connection"
+	"github.com/amends-ledger/amends/internal/app/datadir"
+	"github.com/amends-ledger/amends/rails/sandbox"
+	"github.com/amends-ledger/amends/sms/inbox"
+)
+
+// Everybody stands for the merchant of a rail that pays all who have no rail of their own.
+const Everybody = ""
+
+// providers is a set of real rails, each with whom it pays, and of a real SMS provider.
+type providers struct {
+	rails  []domain.RailWentLive // in the order in which they were added
+	has    map[domain.RailWentLive]bool
+	railOf map[string]string // the latest rail, by merchant or everybody
+	sms    string
+}
+
+// addRail adds a rail for some merchants; without any, for everybody.
+func (p *providers) addRail(name string, merchants ...string) {
+	if p.has == nil {
+		p.has, p.railOf = map[domain.RailWentLive]bool{}, map[string]string{}
+	}
+	if len(merchants) == 0 {
+		merchants = []string{Everybody}
+	}
+	for _, merchant := range merchants {
+		r := domain.RailWentLive{Rail: name, Merchant: merchant}
+		if !p.has[r] && len(merchant) <= domain.MaxIDBytes { // a longer id is no merchant's
+			p.rails, p.has[r], p.railOf[merchant] = append(p.rails, r), true, name
+		}
+	}
+}
+
+func (p *providers) add(other *providers) {
+	for _, r := range other.rails {
+		p.addRail(r.Rail, r.Merchant)
+	}
+	p.sms = cmp.Or(other.sms, p.sms)
+}
+
+// rail names a real rail that pays a merchant, "" if there is none.
+func (p *providers) rail(merchant string) string {
+	return cmp.Or(p.railOf[merchant], p.railOf[Everybody])
+}
+
+func (p *providers) empty() bool { return len(p.rails) == 0 && p.sms == "" }
+
+// configured returns the providers that have a settings file, closed rails included.
+func configured(rails []connection.Connection, sms string) *providers {
+	p := &providers{sms: sms}
+	for _, c := range rails {
+		p.addRail(c.Name, c.Merchants...)
+	}
+	return p
+}
+
+// readRecorded adds what the log records from a revision on, and returns the next revision.
+func (p *providers) readRecorded(ctx context.Context, store eventstore.Store, from int64) (next int64, err error) {
+	head, err := store.Head(ctx, domain.LiveStream)
+	if err != nil || head < from {
+		return from, err
+	}
+	next = from
+	for rec, err := range store.ReadStream(ctx, domain.LiveStream, from, eventstore.ReadOptions{}) {
+		if err != nil {
+			return from, err
+		}
+		e, err := domain.Decode(rec.Type, rec.Version, rec.Data)
+		if err != nil {
+			return from, err
+		}
+		switch e := e.(type) {
+		case domain.RailWentLive:
+			p.addRail(e.Rail, e.Merchant)
+		case domain.SMSWentLive:
+			p.sms = e.Provider
+		}
+		next = rec.Revision + 1
+	}
+	return next, nil
+}
+
+// readLegacy adds the rails in the file where earlier releases listed them.
+func (p *providers) readLegacy(file string) error {
+	data, err := os.ReadFile(file)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	var listed []struct {
+		Rail      string   `json:"rail"`
+		Merchants []string `json:"merchants"`
+	}
+	if err == nil && len(data) > 0 {
+		err = json.Unmarshal(data, &listed)
+	}
+	if err != nil {
+		return fmt.Errorf("read the list of former rails in %s (delete it if they are all in rails/): %w", file, err)
+	}
+	for _, r := range listed {
+		p.addRail(r.Rail, r.Merchants...)
+	}
+	return nil
+}
+
+// readHistory adds the providers that payouts and codes went through. It reads the whole log.
+// A payout does not say whom else its rail was for: that is taken from p or the settings, and a
+// rail that neither lists counts for everybody.
+func (p *providers) readHistory(ctx context.Context, store eventstore.Store, settings *providers) error {
+	merchantsOf := map[string][]string{}
+	for _, r := range slices.Concat(p.rails, settings.rails) {
+		merchantsOf[r.Rail] = append(merchantsOf[r.Rail], r.Merchant)
+	}
+	used := map[string]bool{}
+	return datadir.EachEvent(ctx, store, "", func(merchant string, e domain.Event, _ domain.Meta) error {
+		switch e := e.(type) {
+		case domain.SMSSent:
+			if e.Provider != inbox.Name {
+				p.sms = cmp.Or(e.Provider, p.sms)
+			}
+		case domain.PayoutSubmitted:
+			if e.Rail == sandbox.Name {
+				break
+			}
+			if !used[e.Rail] {
+				used[e.Rail] = true
+				p.addRail(e.Rail, merchantsOf[e.Rail]...)
+			}
+			if p.rail(merchant) == "" { // it was taken off the rail's list since
+				p.addRail(e.Rail, merchant)
+			}
+		}
+		return nil
+	}, domain.PayoutSubmitted{}, domain.SMSSent{})
+}

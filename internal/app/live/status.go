@@ -1,0 +1,127 @@
+package live
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"slices"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/app/connection"
+	"github.com/amends-ledger/amends/internal/app/datadir"
+	"github.com/amends-ledger/amends/internal/app/problem"
+)
+
+// Stages reports whether a real provider that is connected now must wait in Home.Staged: the ledger
+// is a sandbox, and its log is one that going live can replace.
+func (l *State) Stages(ctx context.Context) (bool, error) {
+	if err := l.Refresh(ctx); err != nil {
+		return false, err
+	}
+	return !l.store.Caps().Shared && l.Sandbox(Everybody).Payouts == types.SandboxAll, nil
+}
+
+// ReportMissing logs each provider without settings once.
+func (l *State) ReportMissing() {
+	for _, lack := range l.Missing() {
+		if _, before := l.reported.LoadOrStore(lack.What, true); !before {
+			slog.Error("provider settings are missing", "problem", lack.What, "fix", lack.Fix)
+		}
+	}
+}
+
+// MissingProviders lists the providers that a ledger is live with and whose settings are not in
+// the data directory. It is for a ledger that no node has open.
+func MissingProviders(ctx context.Context, h datadir.Home, store eventstore.Store) ([]Missing, error) {
+	rails, err := connection.Read(h.Connections())
+	if err != nil {
+		return nil, err
+	}
+	sender, err := connection.ReadSender(h.Texting())
+	if err != nil {
+		return nil, err
+	}
+	sms := ""
+	if sender != nil {
+		sms = sender.Kind
+	}
+	l, err := Read(ctx, store, rails, sms, h.LegacyRails(), h.Cursor(datadir.LiveCursor))
+	if err != nil {
+		return nil, err
+	}
+	return l.Missing(), nil
+}
+
+// Sandbox reports what is only simulated for a merchant, or in the whole ledger ("").
+func (l *State) Sandbox(merchant string) types.Sandbox {
+	l.mu.RLock()
+	defer l.mu.RUnlock()
+	known, awaited := &l.known, l.awaited
+	s := types.Sandbox{Payouts: types.SandboxAll, SMS: known.sms == "" && !awaited.sms}
+	switch {
+	case known.rail(merchant) != "" || awaited.rails.rail(merchant) != "":
+		s.Payouts = types.SandboxNone
+	case merchant == Everybody && len(known.rails)+len(awaited.rails.rails) > 0:
+		s.Payouts = types.SandboxSome
+	}
+	return s
+}
+
+// CheckNoSandboxMoney keeps a program's rail from paying out what was credited in the sandbox. It
+// reads the log only until a default rail is recorded.
+func (l *State) CheckNoSandboxMoney(ctx context.Context) error {
+	recorded := &l.recorded
+	if recorded.rail(Everybody) != "" {
+		return nil
+	}
+	return datadir.EachEvent(ctx, l.store, Everybody, func(merchant string, _ domain.Event, _ domain.Meta) error {
+		if recorded.rail(merchant) != "" {
+			return nil
+		}
+		return fmt.Errorf("the program's rail must not pay with the money that merchant %s was credited in the sandbox: use a new data directory", merchant)
+	}, domain.WalletCredited{})
+}
+
+// DemoOnly is an error on a ledger that has or had a real rail or SMS provider: history must
+// neither be paid nor texted again.
+func (l *State) DemoOnly() error {
+	if l.Sandbox(Everybody) == (types.Sandbox{Payouts: types.SandboxAll, SMS: true}) {
+		return nil
+	}
+	return &problem.Problem{
+		Exit: problem.ExitConflict, Code: "RAIL_CONNECTED", Message: "this ledger has a real rail or SMS provider, which would pay or send codes again for past payouts",
+		Try: "use a ledger without them, before running amends rails add and amends sms add",
+	}
+}
+
+// CheckTakeover reports why a real rail must not start to pay for some merchants, or without any
+// for all: the sandbox pays one of them today, and its wallet has held the sandbox's money.
+func (l *State) CheckTakeover(ctx context.Context, merchants []string) error {
+	if err := l.Refresh(ctx); err != nil || l.Sandbox(Everybody).Payouts == types.SandboxNone {
+		return err
+	}
+	return datadir.EachEvent(ctx, l.store, "", func(merchant string, _ domain.Event, _ domain.Meta) error {
+		if len(merchants) > 0 && !slices.Contains(merchants, merchant) || l.Sandbox(merchant).Payouts == types.SandboxNone {
+			return nil
+		}
+		return fmt.Errorf("merchant %s was credited in the sandbox, and a real rail must not pay with that money: connect the rail for other merchants, or use a new ledger", merchant)
+	}, domain.WalletCredited{})
+}
+
+func HasProviders(ctx context.Context, store eventstore.Store, settings []datadir.Home) (bool, error) {
+	var known providers
+	if next, err := known.readRecorded(ctx, store, 0); err != nil || next > 0 {
+		return next > 0, err
+	}
+	for _, h := range settings {
+		rails, railsErr := connection.Read(h.Connections())
+		sender, smsErr := connection.ReadSender(h.Texting())
+		if len(rails) > 0 || sender != nil || railsErr != nil || smsErr != nil { // unreadable settings are a provider's too
+			return true, nil
+		}
+	}
+	err := known.readHistory(ctx, store, &providers{}) // earlier releases did not record going live
+	return !known.empty(), err
+}
