@@ -24,6 +24,7 @@ import (
 	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/internal/app/checkup"
 	"github.com/amends-ledger/amends/internal/app/datadir"
+	app "github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	messages "github.com/amends-ledger/amends/internal/format/texts"
 	"github.com/amends-ledger/amends/internal/storage/logindex"
@@ -102,7 +103,7 @@ func (w *agedWorld) addParts(o *Options) {
 	bank, err := sandbox.OpenMemory()
 	w.check(err)
 	w.t.Cleanup(func() { w.check(bank.Close()) })
-	o.Checkpoints, o.Upkeep.DemoRail = w.signer, node.DemoRail{Bank: bank}
+	o.Checkpoints, o.Upkeep.DemoRail = w.signer, app.DemoRail{Bank: bank}
 	o.Index = logindex.New(o.Store, &follow.Memory{}, eventtypes.Rare())
 	o.Rails = func(context.Context, bool) ([]types.Rail, error) { return nil, nil }
 }
@@ -230,7 +231,7 @@ var growthJobs = map[string]func(w *agedWorld) func(){
 	},
 	"doctor": func(w *agedWorld) func() {
 		ctx, home, fs := w.t.Context(), datadir.Home(w.t.TempDir()), vfs.NewMem()
-		n, err := node.OpenAt(ctx, node.Place{
+		n, err := app.OpenAt(ctx, app.Place{
 			Idle: true, Keys: keyindex.Options{Dir: "/keys", FS: fs}, Snaps: snapshot.Options{Dir: "/snapshots", FS: fs},
 			Store:   func(context.Context) (datadir.Log, error) { return borrowedLog{w.meter}, nil },
 			Secrets: func(bool) (datadir.Secrets, error) { return home.LoadSecrets(true) },

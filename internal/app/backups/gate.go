@@ -94,6 +94,7 @@ func (g *Gate) update(change func()) {
 	g.changed = make(chan struct{})
 }
 
+// ReplacedErr is not nil once another copy of the ledger writes the backup.
 func (g *Gate) ReplacedErr() error {
 	if err := g.replaced.Load(); err != nil {
 		return *err

@@ -12,6 +12,7 @@ import (
 )
 
 const (
+	// IndexCursor stores the index of rare events.
 	IndexCursor       = "index"
 	detectorsSnapshot = "detectors-snapshot"
 )

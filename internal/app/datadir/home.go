@@ -101,6 +101,7 @@ func (h Home) Contains(path string) bool {
 	}
 }
 
+// History stores the directory's history.Mark.
 func (h Home) History() follow.Keeper { return plainFile(h.Path(history.File)) }
 
 // LegacyRails is the file in which earlier releases listed the real rails that a ledger has had.

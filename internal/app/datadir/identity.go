@@ -75,6 +75,7 @@ func (h Home) OpenFactors(ctx context.Context, c clock.Clock) (*totp.Guard, erro
 	return h.FactorsIn(ctx, db, c)
 }
 
+// FactorsIn opens the second factors in the shared database, or in the data directory if db is nil.
 func (h Home) FactorsIn(ctx context.Context, db *pgsql.Shared, c clock.Clock) (*totp.Guard, error) {
 	ring, err := h.RingIn(ctx, db, c)
 	if err != nil {

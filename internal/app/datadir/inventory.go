@@ -36,6 +36,7 @@ type Had struct {
 	Sum     string      `json:"sum"`
 }
 
+// HadVersion is the format of HadFile.
 const HadVersion = 1
 
 // errHadDamaged says that the file is not what was written.
@@ -56,6 +57,7 @@ func (p Had) sum() string {
 	return hex.EncodeToString(s[:8])
 }
 
+// Encode returns the content of HadFile.
 func (p Had) Encode() []byte {
 	p.Sum = p.sum()
 	b, err := json.MarshalIndent(p, "", " ")

@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -107,23 +108,33 @@ func MoveDurably(from, to string) error {
 // removeSandboxParts deletes what describes the sandbox's log and payouts. None of it is archived,
 // since erasure would not reach the personal data there.
 func (h Home) removeSandboxParts() error {
-	const rel = Home("")
-	ofSandbox := []string{
-		rel.Cursors(), rel.Sandbox(), rel.AttachmentsFile(), rel.StatementFiles(), rel.ClockFile(), positionsFolder, "exports", LastBackupFile, ContinuousBackupFile,
+	parts := h.Parts()
+	spared := func(name string) bool {
+		return slices.ContainsFunc(parts, func(p Part) bool {
+			matches, _ := filepath.Match(p.Name, name) // the patterns are constants
+			return p.Live != Deleted && (matches || p.top() == name)
+		})
 	}
-	for _, p := range h.Parts() {
-		if p.Class == Derived {
-			ofSandbox = append(ofSandbox, p.top())
+	for _, p := range parts {
+		if p.Live != Deleted {
+			continue
 		}
-	}
-	for _, name := range ofSandbox {
-		for _, suffix := range SidecarSuffixes {
-			if err := os.RemoveAll(h.Path(name + suffix)); err != nil {
+		names := []string{p.top()}
+		if spared(p.top()) { // it shares a directory with a part that stays
+			names, _ = fs.Glob(os.DirFS(string(h)), p.top()+"/*")
+		}
+		for _, name := range slices.DeleteFunc(names, spared) {
+			for _, suffix := range SidecarSuffixes {
+				if err := os.RemoveAll(h.Path(name + suffix)); err != nil {
+					return err
+				}
+			}
+			if err := vfs.SyncDir(filepath.Dir(h.Path(name))); err != nil {
 				return err
 			}
 		}
 	}
-	return vfs.SyncDir(string(h))
+	return nil
 }
 
 func (h Home) removeSampleOrders(ctx context.Context) error {

@@ -20,10 +20,21 @@ const (
 	Temporary     Class = "temporary"       // concerns only this machine or process
 )
 
+// Fate is what going live does with a part. Every part states one.
+type Fate string
+
+const (
+	Kept     Fate = "kept"
+	Deleted  Fate = "deleted"  // it describes the sandbox's log or payouts
+	Replaced Fate = "replaced" // by the one that live.Prepare builds
+	Applied  Fate = "applied"  // it moves out of Home.Staged
+)
+
 // Part declares a file or a directory of the data directory; see Home.Parts.
 type Part struct {
 	Name     string // relative to the data directory; may be a pattern of path.Match
 	Class    Class
+	Live     Fate
 	About    string // for docs/reference/data-directory.md
 	Private  bool   // doctor checks that only its owner can read it
 	Excluded string // why backups omit it, if its class is backed up

@@ -1,8 +1,10 @@
 package datadir
 
 import (
+	"errors"
 	"fmt"
 	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 )
@@ -23,8 +25,8 @@ These are the files in the directory that ` + "`--home`" + ` names. ` + "`amends
 
 When [several nodes](../operating/cluster.md) share a PostgreSQL database, the parts marked "yes" in the last column are stored there, and only the database's own backup has them. Of those marked "replicated", each node also has a copy.
 
-| path | class | contents | in a backup | check of ` + "`fsck`" + ` | PostgreSQL |
-|---|---|---|---|---|---|
+| path | class | contents | in a backup | on going live | check of ` + "`fsck`" + ` | PostgreSQL |
+|---|---|---|---|---|---|---|
 `
 
 func partsPage() string {
@@ -45,7 +47,7 @@ func partsPage() string {
 		if p.Replicated {
 			shared = "replicated"
 		}
-		fmt.Fprintf(&parts, "| `%s` | %s | %s | %s | %s | %s |\n", p.Name, p.Class, p.About, backedUp, p.Check, shared)
+		fmt.Fprintf(&parts, "| `%s` | %s | %s | %s | %s | %s | %s |\n", p.Name, p.Class, p.About, backedUp, p.Live, p.Check, shared)
 		if p.Reset.Name != "" {
 			fmt.Fprintf(&resets, "| `amends anew %s` | %s |\n", p.Reset.Name, p.Reset.Cost)
 		}
@@ -63,5 +65,31 @@ func TestDataDirectoryPage(t *testing.T) {
 	}
 	if got, err := os.ReadFile(name); err != nil || string(got) != want {
 		t.Errorf("%s is stale (%v): AMENDS_UPDATE=1 go test ./internal/app/datadir -run DataDirectoryPage", name, err)
+	}
+}
+
+func TestEveryPartStatesItsFate(t *testing.T) {
+	for _, p := range Relative.Parts() {
+		if p.Live == "" || p.Class == Derived && p.Live != Deleted {
+			t.Errorf("%s has Live %q: state what going live does with it; a derived part is Deleted", p.Name, p.Live)
+		}
+	}
+}
+
+func TestGoingLiveDeletesWhatTheTableStates(t *testing.T) {
+	h := Home(t.TempDir())
+	file := func(p Part) string { return h.Path(strings.ReplaceAll(p.Name, "*", "x")) }
+	for _, p := range h.Parts() {
+		if err := errors.Join(os.MkdirAll(filepath.Dir(file(p)), 0o700), os.WriteFile(file(p), nil, 0o600)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if err := h.removeSandboxParts(); err != nil {
+		t.Fatal(err)
+	}
+	for _, p := range h.Parts() {
+		if exists := PathExists(file(p)); exists == (p.Live == Deleted) {
+			t.Errorf("%s is %s, but exists: %t", p.Name, p.Live, exists)
+		}
 	}
 }

@@ -18,6 +18,7 @@ import (
 	"github.com/amends-ledger/amends/internal/namedfile"
 )
 
+// SigningKey signs checkpoints and backups.
 func (s Secrets) SigningKey() (*audit.Key, error) {
 	key, err := audit.ParseKey(s.Checkpoint)
 	if err != nil {
@@ -53,6 +54,7 @@ func (k *key) UnmarshalText(text []byte) error {
 	return nil
 }
 
+// NewSecrets generates the keys of a new ledger.
 func NewSecrets() Secrets {
 	draw := func() key {
 		b := make([]byte, keyBytes)

@@ -41,6 +41,7 @@ const (
 const SharedParts = "personal values, orders, webhooks, tokens and second factors"
 
 var (
+	// ErrNotShared means that no node has migrated the vault.
 	ErrNotShared = problem.Sentinel("the ledger has events, but its vault is in neither the data directory nor the --views database", problem.ExitIntegrity, "VAULT_LOST",
 		"the vault holds customers' accounts and phone numbers, and their limits are tracked by the pseudonyms that it issued",
 		"first start the node whose data directory has vault.db; or restore the database, or vault.db, from a backup: docs/operating/cluster.md")
@@ -67,6 +68,7 @@ type sharedNote struct {
 	Database string `json:"database"`
 }
 
+// ReadShared returns the recorded address of the shared database.
 func (h Home) ReadShared() (sharedNote, error) {
 	return ReadState[sharedNote](h.Path(sharedFile), "the shared database location")
 }

@@ -3,6 +3,7 @@ package history
 import (
 	"context"
 	"errors"
+	"os"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -16,6 +17,7 @@ import (
 	"github.com/amends-ledger/amends/eventstore/kurrent"
 	"github.com/amends-ledger/amends/eventstore/kurrent/kurrenttest"
 	"github.com/amends-ledger/amends/eventstore/segment"
+	"github.com/amends-ledger/amends/internal/dev/test/kurrentreads"
 	"github.com/amends-ledger/amends/internal/vfs"
 )
 
@@ -139,4 +141,10 @@ func TestEveryMarkIsChecked(t *testing.T) {
 			t.Errorf("%s: %v", engine, err)
 		}
 	}
+}
+
+func TestMain(m *testing.M) {
+	natstest.Serve()
+	kurrentreads.Install()
+	os.Exit(m.Run())
 }

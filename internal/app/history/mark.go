@@ -22,8 +22,10 @@ import (
 // The last two therefore store a Mark, which is compared with the log at the start and
 // while the node runs; see Guard. rollback.Accept is the way out of every mismatch.
 
+// SeeManual ends the advice for a mismatch.
 const SeeManual = ": docs/operating/recover.md"
 
+// The mismatches of a log with a mark.
 var (
 	ErrLogBehind = problem.Sentinel("the log has lost events", problem.ExitIntegrity, "LOG_BEHIND",
 		"the lost events may include paid payouts, whose money would be spent again",
@@ -163,6 +165,7 @@ func IsMismatch(err error) bool {
 	return false
 }
 
+// LoadMark returns the zero Mark if none is stored.
 func LoadMark(k follow.Keeper) (m Mark, err error) {
 	b, err := k.Load()
 	if err != nil || b == nil {
@@ -177,6 +180,7 @@ func LoadMark(k follow.Keeper) (m Mark, err error) {
 	return m, nil
 }
 
+// SaveMark stores a mark as readable JSON.
 func SaveMark(k follow.Keeper, m Mark) error {
 	b, err := json.MarshalIndent(m, "", "  ")
 	if err != nil {

@@ -19,9 +19,8 @@ func isSampleOrder(no string) bool {
 	return len(no) == len(datadir.SampleOrderPrefix)+1 && strings.HasPrefix(no, datadir.SampleOrderPrefix)
 }
 
-// carriesOver reports whether a sandbox's event is also true of the live ledger. Unlisted events
-// stay behind, so that a new kind of money movement never carries over by accident.
-func carriesOver(e domain.Event) bool {
+// carriesOver reports whether a sandbox's event is also true of the live ledger. Every event type is listed.
+func carriesOver(e domain.Event) (bool, error) {
 	switch e := e.(type) {
 	case domain.PolicyPublished, domain.PolicyAdopted, domain.NewerReleaseRequired,
 		domain.MerchantRegistered, domain.MerchantProfileChanged, domain.MerchantInvited, domain.MerchantSuspended, domain.MerchantReinstated,
@@ -29,16 +28,35 @@ func carriesOver(e domain.Event) bool {
 		domain.AgentAdded, domain.AgentAutomated, domain.PermissionsGranted, domain.AgentRemoved, domain.PhoneChanged, domain.AccessChanged,
 		domain.QuotaSet, domain.QuotaEnabled, domain.QuotaDisabled, domain.QuotaRemoved, domain.SMSExemptionSet, domain.SMSCoverSet,
 		domain.WebhookAdded, domain.WebhookChanged, domain.WebhookRemoved, domain.OrderUploadsSet, domain.SMSWentLive, domain.PersonalDataErased:
-		return true
+		return true, nil
 	case domain.OrdersChanged:
 		listed := e.AccountsAdded.Orders
-		return len(listed) != e.Added || e.Replaced > 0 || slices.ContainsFunc(listed, func(no string) bool { return !isSampleOrder(no) })
+		return len(listed) != e.Added || e.Replaced > 0 || slices.ContainsFunc(listed, func(no string) bool { return !isSampleOrder(no) }), nil
 	case domain.RefundObserved: // a real order's refund limits its payouts
-		return !isSampleOrder(e.OrderNo)
+		return !isSampleOrder(e.OrderNo), nil
 	case domain.RefundCorrected:
-		return !isSampleOrder(e.OrderNo)
+		return !isSampleOrder(e.OrderNo), nil
+	case domain.EpochStarted, domain.RailWentLive, domain.RecoveryStarted, domain.RecoveryEnded, domain.LostPayoutAssigned, domain.LostOrderAwaited,
+		domain.LostOrderNamed:
+		return false, nil // the history of the sandbox's log
+	case domain.SMSChallengeIssued, domain.SMSSent, domain.SMSSendFailed, domain.SMSAttempted, domain.SMSCoverOpened, domain.SMSConfirmed,
+		domain.SMSChallengeLocked, domain.PhoneSendCounted, domain.PhoneSendUncounted, domain.ClaimOpened, domain.PayoutClaimed, domain.ClaimAccepted,
+		domain.ClaimLinkIssued, domain.ClaimLinksRenumbered, domain.ClaimLinkRevoked, domain.ClaimLinkOpened, domain.ClaimLinkShown, domain.SMSDelivered,
+		domain.SMSNotDelivered:
+		return false, nil // codes and links
+	case domain.WalletCredited, domain.WalletDebited, domain.TopUpReversed, domain.WalletAdjusted, domain.ArrearsRecorded, domain.ArrearsCleared,
+		domain.PayoutReturned, domain.StatementImported, domain.BreakOpened, domain.BreakClosed, domain.StatementSealed, domain.ReturnAwaited,
+		domain.ReturnNoted:
+		return false, nil // simulated money and its reconciliation
+	case domain.PersonalDataExported, domain.PayoutRefused, domain.NothingChanged, domain.CommandRefused, domain.PayoutRequested, domain.PayoutAuthorized,
+		domain.PayoutCancelled, domain.PayoutHeldBack, domain.PayoutSubmitted, domain.PayoutPaid, domain.PayoutFailed, domain.PayoutOutcomeUnknown,
+		domain.ApprovalRequested, domain.PayoutReviewed, domain.PayoutApproved, domain.PayoutRejected, domain.PayoutExpired, domain.DuplicateSuspected,
+		domain.DisputeJoined, domain.DisputeOpened, domain.DisputeReminded, domain.DisputeReplied, domain.DisputeResolved, domain.FindingRaised,
+		domain.FindingClosed, domain.PersonalDataRevealed, domain.PayeeAsked, domain.TransferRejected, domain.FileAttached, domain.ReceiptRequested,
+		domain.ReceiptUnavailable:
+		return false, nil // simulated payouts, and what was done about them
 	}
-	return false
+	return false, fmt.Errorf("event %s does not state whether it carries over on going live", domain.TypeName(e))
 }
 
 // copySetUp copies the events that carry over into an empty log, with their authors and times.
@@ -82,7 +100,9 @@ func setUpOf(command []eventstore.Recorded) (kept []eventstore.Recorded, err err
 		if err != nil {
 			return nil, err
 		}
-		if carriesOver(e) {
+		if carries, err := carriesOver(e); err != nil {
+			return nil, err
+		} else if carries {
 			kept = append(kept, rec)
 		}
 	}

@@ -110,6 +110,7 @@ func (l *State) CheckTakeover(ctx context.Context, merchants []string) error {
 	}, domain.WalletCredited{})
 }
 
+// HasProviders reports whether the log, or one of the directories, names a real provider.
 func HasProviders(ctx context.Context, store eventstore.Store, settings []datadir.Home) (bool, error) {
 	var known providers
 	if next, err := known.readRecorded(ctx, store, 0); err != nil || next > 0 {

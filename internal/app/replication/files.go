@@ -29,6 +29,7 @@ func fileGroups(h datadir.Home) (groups []filesync.Group) {
 	return groups
 }
 
+// Open connects a data directory with the files in the shared database.
 func Open(ctx context.Context, h datadir.Home, db *pgsql.Shared, s datadir.Secrets) (*filesync.Dir, error) {
 	seal, err := pgsql.NewSeal(s.Vault, "files")
 	if err != nil {
