@@ -147,6 +147,7 @@ planted:
 ## bench: Go benchmarks of the hot parts
 bench:
 	$(GO) test -pgo=$(PROFILE) -run '^$$' -bench . -benchmem ./eventstore/... ./ledger/... ./domain/...
+	$(GO) test -pgo=$(PROFILE) -run '^$$' -bench 'RequestPayout|ShareOfCeiling|FoldAll' -benchmem ./internal/app/bench
 
 # RELEASE may also name a binary, and TREE one of the working tree. ARGS='-args -h' lists the sizes that can be set.
 ## bench-compare: RELEASE against the working tree, by CPU time and allocations, in ROUNDS rounds; ONLY=service_hot,idle selects

@@ -1,4 +1,4 @@
-package evidence_test
+package bench_test
 
 import (
 	"fmt"
@@ -21,9 +21,9 @@ import (
 // paid is a payout with the places of its events.
 type paid = evidence.Payout
 
-// lifecycles brings exempt payouts, of four events each, through a ledger until it has so
+// samplePayouts brings exempt payouts, of four events each, through a ledger until it has so
 // many events, and returns some of them, spread over all.
-func lifecycles(b *testing.B, r *bench.Rig, events, merchants int) (some []paid) {
+func samplePayouts(b *testing.B, r *bench.Rig, events, merchants int) (some []paid) {
 	b.Helper()
 	const batch = 500
 	p := bench.NewPayouts(r, bench.Many, merchants, 1)
@@ -80,15 +80,8 @@ func BenchmarkBundle(b *testing.B) {
 		b.Fatal(err)
 	}
 	defer r.Close()
-	some := lifecycles(b, r, events, merchants)
-	secret, err := audit.NewKey(rand.NewChaCha8([32]byte{1}))
-	if err != nil {
-		b.Fatal(err)
-	}
-	key, err := audit.ParseKey(secret)
-	if err != nil {
-		b.Fatal(err)
-	}
+	some := samplePayouts(b, r, events, merchants)
+	key := newKey(b)
 	signed, err := audit.Open(b.Context(), audit.Options{Store: r.Store, FS: vfs.OS, Dir: dir + "/checkpoints", Tree: dir + "/merkle", Key: key})
 	if err == nil {
 		_, err = signed.Sign(b.Context())
@@ -163,4 +156,17 @@ func verify(b *testing.B, file []byte, key audit.Public) int {
 		b.Fatal(err, c.Story.Why)
 	}
 	return c.Events
+}
+
+func newKey(b *testing.B) *audit.Key {
+	b.Helper()
+	secret, err := audit.NewKey(rand.NewChaCha8([32]byte{1}))
+	if err != nil {
+		b.Fatal(err)
+	}
+	key, err := audit.ParseKey(secret)
+	if err != nil {
+		b.Fatal(err)
+	}
+	return key
 }

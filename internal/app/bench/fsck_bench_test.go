@@ -1,4 +1,4 @@
-package audit_test
+package bench_test
 
 import (
 	"context"
