@@ -89,6 +89,24 @@ func (s *Router) Latency(operation string, status int) prometheus.Observer {
 // Add adds a route. Who may use it stands in package access under its operation
 // id; a route that has no entry there can't be made.
 func Add[I, O any](s *Router, op huma.Operation, handle func(context.Context, *Call, *I) (*O, error)) {
+	op = s.withAdmission(op, reflect.TypeFor[I]())
+	s.route(op, func(api huma.API) {
+		huma.Register(api, op, func(ctx context.Context, in *I) (*O, error) {
+			c := CallOf(ctx)
+			ctx, cancel := s.bounded(ctx)
+			defer cancel()
+			out, err := handle(ctx, c, in)
+			if err != nil {
+				return nil, s.Failed(ctx, c, err)
+			}
+			return out, nil
+		})
+	})
+}
+
+// withAdmission adds what all routes share to an operation. It is not part of Add, which is compiled
+// again for each route.
+func (s *Router) withAdmission(op huma.Operation, input reflect.Type) huma.Operation {
 	entry := access.Of(op.OperationID)
 	op.Security = []map[string][]string{{"token": {}}}
 	if entry.Scope == access.Open {
@@ -100,7 +118,7 @@ func Add[I, O any](s *Router, op huma.Operation, handle func(context.Context, *C
 	op.BodyReadTimeout = -1 // it is there by then, see holdBody
 	op.Errors = append(op.Errors, http.StatusBadRequest, http.StatusUnauthorized, http.StatusForbidden, http.StatusNotFound,
 		http.StatusTooManyRequests, http.StatusServiceUnavailable, http.StatusInsufficientStorage)
-	lists := sync.OnceValue(func() []string { return listParameters(reflect.TypeFor[I]()) })
+	lists := sync.OnceValue(func() []string { return listParameters(input) })
 	op.Middlewares = append(op.Middlewares, func(hc huma.Context, next func(huma.Context)) {
 		began := time.Now()
 		defer func() {
@@ -122,18 +140,7 @@ func Add[I, O any](s *Router, op huma.Operation, handle func(context.Context, *C
 		c.Epoch = hc.Header(epochs.Header)
 		next(huma.WithValue(hc, callKey{}, c))
 	})
-	s.route(op, func(api huma.API) {
-		huma.Register(api, op, func(ctx context.Context, in *I) (*O, error) {
-			c := CallOf(ctx)
-			ctx, cancel := s.bounded(ctx)
-			defer cancel()
-			out, err := handle(ctx, c, in)
-			if err != nil {
-				return nil, s.Failed(ctx, c, err)
-			}
-			return out, nil
-		})
-	})
+	return op
 }
 
 // route makes a route, with make, for its operation: see Options.Brief.

@@ -35,38 +35,47 @@ type Column[R any] struct {
 	Value func(R) string
 }
 
+type column = Column[any]
+
 // Heading is the title in the chosen language, or else in English. listing tells columns with the
 // same key apart.
 func (c Column[R]) Heading(p *Printer, listing string) string {
-	if p.Lang() == explain.English || c.Title == "" {
-		return c.Title
+	return p.columnHeading(listing, c.Key, c.Title)
+}
+
+func (p *Printer) columnHeading(listing, key, english string) string {
+	if p.Lang() == explain.English || english == "" {
+		return english
 	}
-	if title := explain.Column(p.Lang(), listing, c.Key); title != c.Key {
+	if title := explain.Column(p.Lang(), listing, key); title != key {
 		return title
 	}
-	return c.Title
+	return english
 }
 
 // Cell is a row's value in a table: times in the merchant's zone, codes translated, and without
 // control characters, which could break the table or steer the terminal.
 func (c Column[R]) Cell(p *Printer, merchant string, row R) string {
-	value := c.Value(row)
+	return p.tableCell(c.Key, c.Kind, merchant, c.Value(row))
+}
+
+func (p *Printer) tableCell(key string, kind explain.Kind, merchant, value string) string {
 	switch {
-	case c.Kind != "":
-		value = p.Label(c.Kind, value)
-	case strings.HasSuffix(c.Key, "_at") || c.Key == "since" || strings.HasSuffix(c.Key, "_resets"):
+	case kind != "":
+		value = p.Label(kind, value)
+	case strings.HasSuffix(key, "_at") || key == "since" || strings.HasSuffix(key, "_resets"):
 		value = p.Time(merchant, value)
 	}
 	return problem.OneLine(value)
 }
 
-// columns returns the columns of R's tags and then l.Columns, except where After moves one.
+// columns returns the columns of the row's tags and then l.Columns, except where After moves one.
 // It panics on an invalid declaration.
-func (l Listing[R]) columns(p *Printer) []Column[R] {
-	var declared, ordered []Column[R]
-	for _, field := range reflect.VisibleFields(reflect.TypeFor[R]()) {
+func (l listing) columns(p *Printer) []column {
+	var declared, ordered []column
+	for _, field := range reflect.VisibleFields(l.rowType) {
 		if tag, ok := field.Tag.Lookup("col"); ok {
-			declared = append(declared, taggedColumn[R](p, field, tag))
+			declared = append(declared, taggedColumn(p, field, tag))
 		}
 	}
 	declared = append(declared, l.Columns...)
@@ -81,15 +90,15 @@ func (l Listing[R]) columns(p *Printer) []Column[R] {
 	}
 	addAfter("")
 	if len(ordered) != len(declared) {
-		panic(fmt.Sprintf("print: a column of %v follows one that does not exist", reflect.TypeFor[R]()))
+		panic(fmt.Sprintf("print: a column of %v follows one that does not exist", l.rowType))
 	}
 	return ordered
 }
 
-func taggedColumn[R any](p *Printer, field reflect.StructField, tag string) Column[R] {
+func taggedColumn(p *Printer, field reflect.StructField, tag string) column {
 	key, _, _ := strings.Cut(field.Tag.Get("json"), ",")
 	options := strings.Split(tag, ",")
-	c := Column[R]{Key: cmp.Or(key, field.Name), Title: options[0]}
+	c := column{Key: cmp.Or(key, field.Name), Title: options[0]}
 	cell, omitZero := plainCell, false
 	for _, option := range options[1:] {
 		var err error
@@ -121,7 +130,7 @@ func taggedColumn[R any](p *Printer, field reflect.StructField, tag string) Colu
 			panic(fmt.Sprintf("print: column %s has the invalid option %q", c.Key, option))
 		}
 	}
-	c.Value = func(row R) string {
+	c.Value = func(row any) string {
 		if v := reflect.ValueOf(row).FieldByIndex(field.Index); !omitZero || !v.IsZero() {
 			return cell(v)
 		}

@@ -86,7 +86,7 @@ func TestTagsOfAllCommands(t *testing.T) {
 		source, err := os.ReadFile(path)
 		for _, tag := range tags.FindAllStringSubmatch(string(source), -1) {
 			found++
-			taggedColumn[struct{}](p, reflect.StructField{Name: path}, tag[1]) // panics on an invalid option
+			taggedColumn(p, reflect.StructField{Name: path}, tag[1]) // panics on an invalid option
 			for _, m := range references.FindAllStringSubmatch(tag[1], -1) {
 				exists := slices.ContainsFunc(labels, func(name string) bool { return strings.HasPrefix(name, "label."+m[2]+".") })
 				if m[1] == "after" {

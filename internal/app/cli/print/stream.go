@@ -13,15 +13,8 @@ import (
 	"github.com/jedib0t/go-pretty/v6/text"
 )
 
-// Follow returns a function that writes one row at once, for a listing without an end. It writes
-// JSON as JSON lines, and a table in the widths of its columns. l.Rows is not used.
-func (l Listing[R]) Follow(p *Printer) func(R) error {
-	write, flush := l.rowWriter(p)
-	return func(row R) error { return cmp.Or(write(row), flush()) }
-}
-
 // stream writes the rows without holding them in memory.
-func (l Listing[R]) stream(p *Printer) (err error) {
+func (l listing) stream(p *Printer) (err error) {
 	write, flush := l.rowWriter(p)
 	defer func() { err = cmp.Or(err, flush()) }()
 	empty := true
@@ -40,7 +33,7 @@ func (l Listing[R]) stream(p *Printer) (err error) {
 	return err
 }
 
-func (l Listing[R]) rowWriter(p *Printer) (write func(R) error, flush func() error) {
+func (l listing) rowWriter(p *Printer) (write func(any) error, flush func() error) {
 	if p.Format == AsCSV {
 		return csvWriter(p.Out, l.columns(p))
 	}
@@ -50,14 +43,14 @@ func (l Listing[R]) rowWriter(p *Printer) (write func(R) error, flush func() err
 	}
 	enc := json.NewEncoder(w)
 	enc.SetEscapeHTML(false)
-	return func(row R) error { return enc.Encode(row) }, w.Flush
+	return func(row any) error { return enc.Encode(row) }, w.Flush
 }
 
-func csvWriter[R any](w io.Writer, columns []Column[R]) (write func(R) error, flush func() error) {
+func csvWriter(w io.Writer, columns []column) (write func(any) error, flush func() error) {
 	out := csv.NewWriter(w)
-	_ = out.Write(cells(columns, func(c Column[R]) string { return c.Key })) // flush reports the error
-	write = func(row R) error {
-		return out.Write(cells(columns, func(c Column[R]) string {
+	_ = out.Write(cells(columns, func(c column) string { return c.Key })) // flush reports the error
+	write = func(row any) error {
+		return out.Write(cells(columns, func(c column) string {
 			if c.Right {
 				return c.Value(row)
 			}
@@ -80,11 +73,11 @@ func harmless(s string) string {
 }
 
 // lineWriter writes a table whose widths are fixed beforehand. The headings come with the first row.
-func (l Listing[R]) lineWriter(p *Printer, w io.Writer) func(R) error {
+func (l listing) lineWriter(p *Printer, w io.Writer) func(any) error {
 	columns := l.columns(p)
 	shown := narrow(columns)
-	line := func(cell func(Column[R]) string) string {
-		padded := cells(shown, func(c Column[R]) string {
+	line := func(cell func(column) string) string {
+		padded := cells(shown, func(c column) string {
 			s := cell(c)
 			if c.Right {
 				return strings.Repeat(" ", max(0, c.Width-text.StringWidth(s))) + s
@@ -93,10 +86,10 @@ func (l Listing[R]) lineWriter(p *Printer, w io.Writer) func(R) error {
 		})
 		return strings.TrimRight(strings.Join(padded, between), " ")
 	}
-	headings := p.Painter(p.Out).Bold(line(func(c Column[R]) string { return c.Heading(p, l.Name) })) + "\n"
-	return func(row R) error {
+	headings := p.Painter(p.Out).Bold(line(func(c column) string { return c.Heading(p, l.Name) })) + "\n"
+	return func(row any) error {
 		merchant := merchantOf(columns, row)
-		_, err := fmt.Fprintln(w, headings+line(func(c Column[R]) string { return c.Cell(p, merchant, row) }))
+		_, err := fmt.Fprintln(w, headings+line(func(c column) string { return c.Cell(p, merchant, row) }))
 		headings = ""
 		return err
 	}

@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"iter"
 	"slices"
 	"strings"
 
@@ -16,18 +15,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 )
 
-// Listing is what a command lists: rows of R, which are themselves the JSON, and whose columns
-// make the tables and CSV.
-type Listing[R any] struct {
-	Name    string      // that headings of the same key are told apart by; "" needs none
-	Columns []Column[R] // besides those that the tags of R declare
-	Rows    iter.Seq2[R, error]
-	Empty   string // for people, instead of a table without rows
-}
-
-// Show writes the listing in the format that was asked for. JSON, JSON lines and
-// CSV are streamed; a table must know all its rows to line them up.
-func (l Listing[R]) Show(p *Printer) error {
+func (l listing) show(p *Printer) error {
 	w := bufio.NewWriter(p.Out)
 	var err error
 	switch columns := l.columns(p); {
@@ -41,7 +29,7 @@ func (l Listing[R]) Show(p *Printer) error {
 	return cmp.Or(err, w.Flush())
 }
 
-func (l Listing[R]) json(w io.Writer) error {
+func (l listing) json(w io.Writer) error {
 	before := "[\n"
 	for row, err := range l.Rows {
 		if err != nil {
@@ -64,7 +52,7 @@ func (l Listing[R]) json(w io.Writer) error {
 	return err
 }
 
-func (l Listing[R]) table(p *Printer, w io.Writer, columns []Column[R]) error {
+func (l listing) table(p *Printer, w io.Writer, columns []column) error {
 	shown := narrow(columns)
 	var rows [][]string
 	for row, err := range l.Rows {
@@ -72,13 +60,13 @@ func (l Listing[R]) table(p *Printer, w io.Writer, columns []Column[R]) error {
 			return err
 		}
 		merchant := merchantOf(columns, row)
-		rows = append(rows, cells(shown, func(c Column[R]) string { return c.Cell(p, merchant, row) }))
+		rows = append(rows, cells(shown, func(c column) string { return c.Cell(p, merchant, row) }))
 	}
 	if len(rows) == 0 && l.Empty != "" {
 		_, err := fmt.Fprintln(w, l.Empty)
 		return err
 	}
-	titles := cells(shown, func(c Column[R]) string { return c.Heading(p, l.Name) })
+	titles := cells(shown, func(c column) string { return c.Heading(p, l.Name) })
 	fit := fitting(append(rows, titles), p.LineWidth())
 	t := NewTable(p.Painter(p.Out))
 	t.AppendHeader(tableRow(titles[:fit]))
@@ -132,11 +120,11 @@ func tableRow(cells []string) table.Row {
 }
 
 // narrow returns the columns that tables show.
-func narrow[R any](columns []Column[R]) []Column[R] {
-	return slices.DeleteFunc(slices.Clone(columns), func(c Column[R]) bool { return c.Wide })
+func narrow(columns []column) []column {
+	return slices.DeleteFunc(slices.Clone(columns), func(c column) bool { return c.Wide })
 }
 
-func cells[R any](columns []Column[R], cell func(Column[R]) string) []string {
+func cells(columns []column, cell func(column) string) []string {
 	all := make([]string, len(columns))
 	for i, c := range columns {
 		all[i] = cell(c)
@@ -145,7 +133,7 @@ func cells[R any](columns []Column[R], cell func(Column[R]) string) []string {
 }
 
 // merchantOf is whose row it is; "" if it does not say.
-func merchantOf[R any](columns []Column[R], row R) string {
+func merchantOf(columns []column, row any) string {
 	for _, c := range columns {
 		switch c.Key {
 		case "merchant":
@@ -172,20 +160,4 @@ func NewTable(paint Painter) table.Writer {
 	t.SetStyle(style)
 	t.SuppressTrailingSpaces()
 	return t
-}
-
-// Only is one row.
-func Only[R any](r R) iter.Seq2[R, error] {
-	return func(yield func(R, error) bool) { yield(r, nil) }
-}
-
-// Each is rows that are in memory already.
-func Each[R any](rows []R) iter.Seq2[R, error] {
-	return func(yield func(R, error) bool) {
-		for _, r := range rows {
-			if !yield(r, nil) {
-				return
-			}
-		}
-	}
 }
