@@ -54,6 +54,7 @@ func (w *world) requestAs(token, order, amount string) (string, domain.Meta) {
 }
 
 func TestTakenOverLoginIsRecorded(t *testing.T) {
+	t.Parallel()
 	for _, removeFirst := range []bool{false, true} {
 		w := newWorld(t)
 		w.open()
@@ -87,6 +88,7 @@ func TestTakenOverLoginIsRecorded(t *testing.T) {
 }
 
 func TestResetAndTokenNameTheirIssuer(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	w.accept(w.invitation(asOwner, "agent", "amy"), "amy")
@@ -105,6 +107,7 @@ func TestResetAndTokenNameTheirIssuer(t *testing.T) {
 }
 
 func TestOneLoginCannotRequestAndApprove(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	owner := w.tokenIn(w.accept(w.invitation(asPlatform, "owner", ""), "boss"))
@@ -115,6 +118,7 @@ func TestOneLoginCannotRequestAndApprove(t *testing.T) {
 }
 
 func TestApproverCannotTakeTheCode(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	no := w.newPayout("o1", "250.00")
@@ -124,6 +128,7 @@ func TestApproverCannotTakeTheCode(t *testing.T) {
 }
 
 func TestWithoutTheLogOnlyRevocationsWork(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	token, session := w.issue("agent", "amy"), w.tokenIn(w.accept(w.invitation(asOwner, "finance", "fay"), "fay"))

@@ -152,6 +152,7 @@ func (t namedTokens) Verify(ctx context.Context, token string) (identity.Princip
 // TestEveryDecisionNamesItsPerson sends each deciding route as each of its roles, and as the operator,
 // which is how the CLI's commands reach the ledger.
 func TestEveryDecisionNamesItsPerson(t *testing.T) {
+	t.Parallel()
 	routes, exempt := routesOf(newWorld(t).served()), map[string]bool{}
 	for _, ids := range decidesNothing {
 		for _, id := range ids {

@@ -9,6 +9,7 @@ import (
 
 // TestCrawl in package acceptance checks all routes. These are the ones that filter what they return.
 func TestAgentsDoNotReadCasesOrFindings(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	payout := m1 + "/payouts/" + w.paid("o1")
@@ -25,6 +26,7 @@ func TestAgentsDoNotReadCasesOrFindings(t *testing.T) {
 }
 
 func TestRefusalHidesRecordsFromAgentsWithoutView(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	request := w.payoutOf("o1", "5000.00")

@@ -8,6 +8,7 @@ import (
 )
 
 func TestAPIKeys(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	issue := func(merchant, abilities string) reply {

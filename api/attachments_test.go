@@ -20,6 +20,7 @@ const screenshot = "\x89PNG\r\n\x1a\n<script>alert(1)</script>"
 func attachmentsOf(no string) string { return m1 + "/payouts/" + no + "/attachments" }
 
 func TestAttachmentIsServedAsAFileAndErased(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	no := w.newPayout("o1", "1.00")
@@ -64,6 +65,7 @@ func TestAttachmentIsServedAsAFileAndErased(t *testing.T) {
 }
 
 func TestLatestUploadDecidesVisibility(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	no := w.paid("o1")
@@ -87,6 +89,7 @@ func TestLatestUploadDecidesVisibility(t *testing.T) {
 }
 
 func TestAttachmentReaders(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	w.must(asOwner, "POST", m1+"/agents", types.Operator{ID: "bo", Phone: "+8613700137000"})
@@ -134,6 +137,7 @@ func TestAttachmentReaders(t *testing.T) {
 }
 
 func TestAttachmentRefusals(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	var refused types.Problem // files can be attached to a refused request too
@@ -162,6 +166,7 @@ func TestAttachmentRefusals(t *testing.T) {
 }
 
 func TestOversizedAttachmentIsRefusedBeforeItsBody(t *testing.T) {
+	t.Parallel()
 	w := openWorld(t, false, nil)
 	w.open()
 	conn, err := net.Dial("tcp", w.http.Listener.Addr().String())

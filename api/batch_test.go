@@ -17,6 +17,7 @@ import (
 
 // Each row of a batch has its own outcome, and a repeat has the same ones.
 func TestBatch(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	w.order("o1")
@@ -77,6 +78,7 @@ func TestBatch(t *testing.T) {
 // A row is read as strictly as a single request, and what is wrong with one is the
 // matter of that row alone.
 func TestBatchIsStrict(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	for n := range 4 {
@@ -128,6 +130,7 @@ func TestBatchIsStrict(t *testing.T) {
 
 // A large batch costs its sender more than a request.
 func TestBatchIsCharged(t *testing.T) {
+	t.Parallel()
 	roundrobin.Skip(t, "each node has its own rate limits")
 	w := newWorld(t)
 	w.open()

@@ -9,6 +9,7 @@ import (
 // While too many payouts wait to be paid, requests for more are turned away, and nothing
 // else is.
 func TestBehind(t *testing.T) {
+	t.Parallel()
 	behind := false
 	w := newWorldWith(t, func(o *Options) { o.Behind = func() bool { return behind } })
 	w.open()

@@ -44,6 +44,7 @@ func slow(line, token string, headers ...string) string {
 // Whoever sends a body that does not come is answered, whatever the route: net/http
 // itself waits for it for ever.
 func TestSlowBodies(t *testing.T) {
+	t.Parallel()
 	roundrobin.Skip(t, "the proxy, not the server, waits for the client's body")
 	w := newWorld(t)
 	w.open()
@@ -77,6 +78,7 @@ func TestSlowBodies(t *testing.T) {
 
 // Bodies that are on their way take nobody's place, and hold no change back.
 func TestSlowBodiesAlone(t *testing.T) {
+	t.Parallel()
 	roundrobin.Skip(t, "the proxy, not the server, waits for the client's body")
 	w := newWorldWith(t, func(o *Options) { o.Gate = limit.NewGate(1, 1, 50*time.Millisecond) })
 	w.open()
@@ -99,6 +101,7 @@ func TestSlowBodiesAlone(t *testing.T) {
 // The read deadline is cleared once the body has arrived: if it expired while the handler works,
 // net/http would cancel the request.
 func TestSlowAnswers(t *testing.T) {
+	t.Parallel()
 	out := &deadlineRecorder{ResponseRecorder: httptest.NewRecorder()}
 	var atLookup []time.Time
 	w := newWorldWith(t, func(o *Options) { o.Orders = hookedOrders{o.Orders, func() { atLookup = out.deadlines }} })

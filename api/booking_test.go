@@ -10,6 +10,7 @@ import (
 
 // A bank's reference counts once, whatever the key: the first booking is the answer.
 func TestReferenceCountsOnce(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	const credits = "/v1/merchants/m1/wallet/credits"

@@ -256,6 +256,7 @@ func number64(v any) (float64, bool) {
 // TestBreakingSees changes a document in each way that breaks a client, and in ways
 // that don't.
 func TestBreakingSees(t *testing.T) {
+	t.Parallel()
 	const document = `
 paths:
   /things/{id}:

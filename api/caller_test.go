@@ -12,6 +12,7 @@ import (
 // Somebody learns what is open to them: by the table, and by the permissions that they
 // have at that moment.
 func TestCaller(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	w.want(w.send(asOwner, "POST", "/v1/merchants/m1/agents", types.Operator{ID: "ned", Phone: "+8613700137000"}), 200, nil)
@@ -45,6 +46,7 @@ func TestCaller(t *testing.T) {
 // Who may look at records learns that something changed and of which payout, and nothing
 // else of what the events say.
 func TestChanges(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	w.order("o1")

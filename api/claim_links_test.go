@@ -36,6 +36,7 @@ func (w *world) give(by domain.Actor, key string, c domain.Command) ledger.Recei
 }
 
 func TestClaimLinks(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	no := w.unclaimed(false)
@@ -82,6 +83,7 @@ func TestClaimLinks(t *testing.T) {
 }
 
 func TestAdministratorsSeeLinksOnTheRecord(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	at := m1 + "/payouts/" + w.unclaimed(false)
@@ -97,6 +99,7 @@ func TestAdministratorsSeeLinksOnTheRecord(t *testing.T) {
 }
 
 func TestOwnersCannotStopTheDeliveryOfLinks(t *testing.T) {
+	t.Parallel()
 	const path, address = m1 + "/webhooks", "https://market.example/links"
 	var shared Options                      // several nodes have one list of endpoints
 	w := newWorldWith(t, func(o *Options) { // the sender does not run: nobody is called
@@ -129,6 +132,7 @@ func TestOwnersCannotStopTheDeliveryOfLinks(t *testing.T) {
 }
 
 func TestClaimLinksWhileDisabled(t *testing.T) {
+	t.Parallel()
 	w := newWorldWith(t, func(o *Options) { o.ClaimURL = nil })
 	w.open()
 	no := w.unclaimed(true)
@@ -151,6 +155,7 @@ func TestClaimLinksWhileDisabled(t *testing.T) {
 
 // A provider's reports are matched with the transfer that they name.
 func TestCallbacksOfCorrectedAccounts(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	no, customer := w.unclaimed(false), domain.Actor{Role: domain.RoleCustomer}

@@ -26,6 +26,7 @@ func (b *byClock) Verify(ctx context.Context, token string) (identity.Principal,
 // the future: its caller is told to come again, not to log in, and is not counted among
 // those who guess.
 func TestClockJumpOfTokens(t *testing.T) {
+	t.Parallel()
 	tokens := &byClock{}
 	var jumped atomic.Bool
 	w := newWorldWith(t, func(o *Options) {

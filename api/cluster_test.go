@@ -48,6 +48,7 @@ func (w *world) awaitJob(s http.Handler, token, path string, v any) {
 const exportsOfM1 = "/v1/merchants/m1/exports"
 
 func TestExportOutlivesItsNode(t *testing.T) {
+	t.Parallel()
 	// The first server is stuck in its exports until it is closed.
 	stuck, closing, servers := make(chan struct{}), make(chan struct{}), 0
 	w := openWorld(t, true, func(o *Options) {
@@ -89,6 +90,7 @@ func TestExportOutlivesItsNode(t *testing.T) {
 
 // An export that is requested over the socket is in one node's folder, so no other caller may be told of it.
 func TestExportOverSocketStaysPrivate(t *testing.T) {
+	t.Parallel()
 	w := openWorld(t, true, nil)
 	w.open()
 	var e types.Export
@@ -104,6 +106,7 @@ func TestExportOverSocketStaysPrivate(t *testing.T) {
 
 // A node that stands by would replace the view with an empty one.
 func TestRebuildRequestedAtStandby(t *testing.T) {
+	t.Parallel()
 	w := openWorld(t, true, nil)
 	w.open()
 	standby, other := w.servers[1], w.servers[2]
@@ -128,6 +131,7 @@ func TestRebuildRequestedAtStandby(t *testing.T) {
 }
 
 func TestIfMatchAcrossNodes(t *testing.T) {
+	t.Parallel()
 	w := openWorld(t, true, nil)
 	w.open()
 	const path = "/v1/merchants/m1/quotas/amy"

@@ -42,6 +42,7 @@ func asVerifiedAdministrator(w *world, q *exampleRequest) {
 
 // An administrator who is also an owner can give a code of that owner's second factor instead.
 func TestConnectionsAcceptSecondFactor(t *testing.T) {
+	t.Parallel()
 	w := newWorldWith(t, func(o *Options) { o.Upkeep.Connections = recordedConnections{} })
 	w.open()
 	admin := w.administrator()
@@ -58,6 +59,7 @@ func TestConnectionsAcceptSecondFactor(t *testing.T) {
 
 // Neither a program's token nor an open session is enough.
 func TestConnectionsNeedThePerson(t *testing.T) {
+	t.Parallel()
 	w := newWorldWith(t, func(o *Options) { o.Upkeep.Connections = recordedConnections{} })
 	admin := w.administrator()
 	for _, tt := range []struct {

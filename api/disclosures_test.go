@@ -39,6 +39,7 @@ func (w *world) exported(token, merchant, what string) (e types.Export) {
 }
 
 func TestViaIsRecorded(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	request, rows, direct := w.payoutOf("o1", "5.00"), w.batchOf("o2"), w.payoutOf("o3", "5.00")
@@ -70,6 +71,7 @@ func TestViaIsRecorded(t *testing.T) {
 }
 
 func TestExportsAreRecorded(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	w.texted(w.newPayout("o1", "5.00"))
@@ -113,6 +115,7 @@ func TestExportsAreRecorded(t *testing.T) {
 }
 
 func TestWebhooksAreRecorded(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	start := w.tail()

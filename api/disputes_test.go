@@ -31,6 +31,7 @@ func (w *world) dispute(token, id string) (c types.DisputeCase) {
 
 // A refused request is disputed, paid after all, and owed again when that payment comes back.
 func TestDisputeOfRefusedRequest(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	w.openAs("m2", "other", "ann")
@@ -100,6 +101,7 @@ func TestDisputeOfRefusedRequest(t *testing.T) {
 }
 
 func TestDisputeQueue(t *testing.T) {
+	t.Parallel()
 	now := &offsetClock{}
 	w := newWorldWith(t, func(o *Options) { o.Clock = now })
 	w.open()

@@ -10,6 +10,7 @@ import (
 
 // Days over HTTP are the merchant's, and a merchant that is not there has no list.
 func TestDaysAreTheMerchants(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	w.order("o1")

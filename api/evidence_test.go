@@ -64,6 +64,7 @@ func (w *world) evidence(token, method, no, suffix string, body any) map[string]
 }
 
 func TestEvidenceAttachmentsFollowTheRole(t *testing.T) {
+	t.Parallel()
 	w := signingWorld(t)
 	no := w.paid("o1")
 	w.must(asOwner, "POST", attachmentsOf(no), "%PDF-chat")
@@ -100,6 +101,7 @@ func TestEvidenceWithTheLargestAttachments(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: a bundle of 64 MiB")
 	}
+	t.Parallel()
 	w := signingWorld(t)
 	no, files := w.paid("o1"), 0
 	next := func(size int) []byte {
@@ -132,6 +134,7 @@ func TestEvidenceWithTheLargestAttachments(t *testing.T) {
 }
 
 func TestReplayNamesThePlatformAccount(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	var asked types.PayoutReceipt
@@ -148,6 +151,7 @@ func TestReplayNamesThePlatformAccount(t *testing.T) {
 
 // A statement that arrives after the payment is no event of the payout, and still proves it.
 func TestConclusionNamesTheStatement(t *testing.T) {
+	t.Parallel()
 	w := signingWorld(t)
 	no := w.paid("o1")
 	var payout types.Payout

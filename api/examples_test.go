@@ -66,6 +66,7 @@ func (r *operation) target(values map[string]string) string {
 
 // TestExamplesAreDeclaredOnce requires an example for every parameter, and no unused entry in the file.
 func TestExamplesAreDeclaredOnce(t *testing.T) {
+	t.Parallel()
 	file := extraExamples()
 	parameters, bodies := maps.Clone(file.Parameters), maps.Clone(file.Bodies)
 	for _, r := range routesOf(newWorld(t).served()) {

@@ -13,6 +13,7 @@ import (
 
 // A merchant's journal has no other merchant's wallet.
 func TestJournalExport(t *testing.T) {
+	t.Parallel()
 	ctx := t.Context()
 	w, err := apitest.Open(ctx, nil)
 	if err != nil {

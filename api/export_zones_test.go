@@ -40,6 +40,7 @@ func (c *scanCounter) ReadAll(ctx context.Context, after eventstore.Position, f 
 }
 
 func TestIncrementalEventsExportReadsOnlyNewEvents(t *testing.T) {
+	t.Parallel()
 	const history, maxScanned = 60, 20
 	ctx, log := t.Context(), &scanCounter{}
 	w, err := apitest.Open(ctx, func(o *api.Options) { log.Store, o.Store = o.Store, log })

@@ -19,6 +19,7 @@ import (
 // A feed gives every event of a merchant once, in order, also over a break in the
 // connection, and nothing of a merchant whose name begins the same.
 func TestFeed(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	w.openAs("m10", "chief", "bob")
@@ -118,6 +119,7 @@ func (w *world) follow(t *testing.T, headers ...string) io.Reader {
 // A silent feed is answered at once, says that it lives, and has no line that is not an
 // event: many readers of NDJSON end at an empty one.
 func TestSilentFeed(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	for _, s := range w.servers {
@@ -151,6 +153,7 @@ func TestSilentFeed(t *testing.T) {
 
 // Who has an answer already gets 304, until it changes.
 func TestConditional(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	r := w.want(w.send(asOwner, "GET", "/v1/merchants/m1", nil), 200, nil)

@@ -23,6 +23,7 @@ func TestForeignValidator(t *testing.T) {
 	if testing.Short() {
 		t.Skip("a long one")
 	}
+	t.Parallel()
 	source := filepath.Join("..", "internal", "dev", "test", "foreign", "openapi")
 	if _, err := os.Stat(filepath.Join(source, "go.mod")); err != nil {
 		t.Fatalf("find the validator's module: %v", err) // only a failed download is a reason to skip

@@ -43,6 +43,7 @@ var unmeasured = strings.Fields(`create-export rebuild-projection verify-project
 // One has ten times the history, of another merchant and of the merchant's own earlier days.
 // Commands and the console read the ledger through these routes.
 func TestCostFollowsTheResult(t *testing.T) {
+	t.Parallel()
 	const history = 10 // payouts of each merchant in the smaller ledger
 	open := func(t *testing.T) [2]*agedWorld {
 		return [2]*agedWorld{newAgedWorld(t, history), newAgedWorld(t, 10*history)}

@@ -39,6 +39,7 @@ func (w *world) feedAfter(after any, headers ...string) reply {
 }
 
 func TestLostPositionOnEveryRoute(t *testing.T) {
+	t.Parallel()
 	w := restoredWorld(t, domain.EpochRestored, time.Now())
 	all := w.feedIDs("") // having read the new history does not vouch for other positions
 	for _, at := range []int64{lastKept + 1, 1000} {
@@ -69,6 +70,7 @@ func TestLostPositionOnEveryRoute(t *testing.T) {
 }
 
 func TestPositionsOfNewEpoch(t *testing.T) {
+	t.Parallel()
 	w := restoredWorld(t, domain.EpochRestored, time.Now())
 	all := w.feedIDs("")
 	if got := w.want(w.feedAfter(lastKept), 200, nil).Header.Get("Ledger-Epoch"); got != "e1" {
@@ -85,6 +87,7 @@ func TestPositionsOfNewEpoch(t *testing.T) {
 
 // A client that knows only positions goes on from the last common one, also across a restart of the server.
 func TestBarePositionsAfterRestore(t *testing.T) {
+	t.Parallel()
 	var o Options
 	var stored sync.Map
 	w := restartedWorld(t, func(w *world, first *Options) {
@@ -110,6 +113,7 @@ func TestBarePositionsAfterRestore(t *testing.T) {
 }
 
 func TestBareExportsAfterRestore(t *testing.T) {
+	t.Parallel()
 	w := restoredWorld(t, domain.EpochRestored, time.Now())
 	after := int64(lastKept)
 	for range 2 {
@@ -128,6 +132,7 @@ func TestBareExportsAfterRestore(t *testing.T) {
 }
 
 func TestPositionsThatNoRestoreLost(t *testing.T) {
+	t.Parallel()
 	t.Run("only the database was restored", func(t *testing.T) {
 		w := restoredWorld(t, domain.EpochDatabaseRestored, time.Now())
 		w.want(w.feedAfter(lastKept+1), 200, nil)
@@ -139,6 +144,7 @@ func TestPositionsThatNoRestoreLost(t *testing.T) {
 }
 
 func TestTwoRestores(t *testing.T) {
+	t.Parallel()
 	const second = eventstore.Position(lastKept + 2)
 	w := restartedWorld(t, func(w *world, _ *Options) {
 		epochstest.Start(t, w.store, "e1", domain.EpochRestored, lastKept, time.Now())

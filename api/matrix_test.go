@@ -43,6 +43,7 @@ var callers = []caller{
 // made (access.Of), and one whose path has parts that the tests don't know fails in
 // TestRoutesOf.
 func TestAuthorizationMatrix(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	w.openAs("m2", "chief", "bo")

@@ -42,6 +42,7 @@ func (r talker) Listen(_ context.Context, header http.Header, body []byte) (n ra
 // A provider tells what became of payments without a token: by its signature, for the amount
 // that it was given, and as often as it likes.
 func TestNotices(t *testing.T) {
+	t.Parallel()
 	is := rails.Result{}
 	var down error
 	rail := talker{is: func() (rails.Result, error) { return is, down }, notices: new([]rails.Notice)}
@@ -159,6 +160,7 @@ func (n alias) Listen(ctx context.Context, header http.Header, body []byte) (rai
 // An application at Alipay has one address for messages, however many rails pay by it. One with a
 // key of its own takes no word of the others.
 func TestNoticesOfAnotherRail(t *testing.T) {
+	t.Parallel()
 	rail := talker{notices: new([]rails.Notice)}
 	all := map[string]rails.Rail{"wechat": rail, "same": alias{rail, "same", ""}, "other": alias{rail, "other", "another key"}}
 	w := newWorldWith(t, func(o *Options) { o.Rail = func(name string) rails.Rail { return all[name] } })

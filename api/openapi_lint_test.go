@@ -41,6 +41,7 @@ func validatable() *huma.OpenAPI {
 
 // These are Redocly's rules no-path-trailing-slash, no-invalid-schema-examples and info-license.
 func TestOpenAPILint(t *testing.T) {
+	t.Parallel()
 	doc := validatable()
 	if doc.Info.License == nil {
 		t.Error("the document names no license")
@@ -75,6 +76,7 @@ func TestOpenAPILint(t *testing.T) {
 }
 
 func TestOpenAPIListsEntries(t *testing.T) {
+	t.Parallel()
 	description := validatable().Components.Schemas.Map()["PayoutRequest"].Properties["entry"].Description
 	for _, entry := range domain.Entries {
 		if !strings.Contains(description, " "+entry) {
@@ -84,6 +86,7 @@ func TestOpenAPIListsEntries(t *testing.T) {
 }
 
 func TestOpenAPIDescribesCallers(t *testing.T) {
+	t.Parallel()
 	var forAll []string
 	for _, item := range New(Options{}).OpenAPI().Paths {
 		for _, op := range route.Operations(item) {
@@ -111,6 +114,7 @@ func TestOpenAPIDescribesCallers(t *testing.T) {
 // Every stored example conforms to the variant of its type, as an event and as a webhook, and has
 // no field that the schema lacks.
 func TestOpenAPIEventPayloads(t *testing.T) {
+	t.Parallel()
 	doc := validatable()
 	schemas := doc.Components.Schemas
 	files, err := filepath.Glob(filepath.Join("..", "domain", "testdata", "events", "*.json"))
@@ -151,6 +155,7 @@ func TestOpenAPIEventPayloads(t *testing.T) {
 }
 
 func TestRepeatedQueryParameters(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	w.newPayout("o1", "1.00")

@@ -38,6 +38,7 @@ func parsed(t *testing.T, b []byte) (doc node) {
 
 // The committed document is the served one, and what clients rely on stays.
 func TestOpenAPI(t *testing.T) {
+	t.Parallel()
 	want := document(t)
 	committed, err := os.ReadFile(inDocs)
 	if err == nil {
@@ -64,6 +65,7 @@ func TestOpenAPI(t *testing.T) {
 // Every operation has an entry in the access table, every entry an operation, and the
 // document says what the table says.
 func TestEveryEntryHasARoute(t *testing.T) {
+	t.Parallel()
 	doc := New(Options{}).OpenAPI()
 	var all []string
 	for _, item := range doc.Paths {
@@ -94,6 +96,7 @@ func TestEveryEntryHasARoute(t *testing.T) {
 
 // What clients of a release rely on stays. internal/dev/test/compat/check names its document.
 func TestReleasedOpenAPI(t *testing.T) {
+	t.Parallel()
 	name := os.Getenv("AMENDS_RELEASED_OPENAPI")
 	if name == "" {
 		t.Skip("AMENDS_RELEASED_OPENAPI names no document: make compat does")

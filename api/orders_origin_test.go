@@ -9,6 +9,7 @@ import (
 
 // An account that the owner uploads counts as typed by staff, and the upload is an event.
 func TestUploadedAccounts(t *testing.T) {
+	t.Parallel()
 	w := payeeShop(t, func(*domain.Policy) {})
 	w.orderOf("replaced", "c1", ownAccount)
 	w.orderOf("customer-replaced", "bank:6222020000005555, Al", "")

@@ -21,6 +21,7 @@ func orderPut(no, customer, refunded string) types.OrderPut {
 }
 
 func TestSearchOrders(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	w.openAs("m2", "chief", "bo")
@@ -55,6 +56,7 @@ func TestSearchOrders(t *testing.T) {
 }
 
 func TestOwnerStoresOrdersOnlyIfAllowed(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	orders := ordersOf(orderPut("a", "anna", "0"))
@@ -82,6 +84,7 @@ type aheadClock struct{ by atomic.Int64 }
 func (c *aheadClock) Now() time.Time { return time.Now().Add(time.Duration(c.by.Load())) }
 
 func TestRefundAfterPayoutIsATask(t *testing.T) {
+	t.Parallel()
 	clock := &aheadClock{}
 	w := newWorldWith(t, func(o *Options) { o.Clock = clock })
 	w.open()

@@ -10,6 +10,7 @@ import (
 // TestLateFacts: a message about an order that was overtaken changes nothing, whether it
 // comes by itself or with a request.
 func TestLateFacts(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	at := time.Now().Add(-time.Hour).UTC().Truncate(time.Second)
@@ -37,6 +38,7 @@ func TestLateFacts(t *testing.T) {
 
 // TestOneNumberTwoShops: shops count their orders alike.
 func TestOneNumberTwoShops(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	w.openAs("m2", "chief", "ann")

@@ -17,6 +17,7 @@ func TestOutcomeTable(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: exhaustive")
 	}
+	t.Parallel()
 	cells := readOutcomeTable(t)
 	covered := map[domain.PayoutState]bool{}
 	for _, column := range slices.Sorted(maps.Keys(situations)) {

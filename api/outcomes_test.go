@@ -13,6 +13,7 @@ import (
 // A statement ends payouts whose outcome was not known and opens breaks; a rail's word
 // on something else than it was given records nothing.
 func TestOutcomes(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	submit := func(order string) string {
@@ -114,6 +115,7 @@ func TestOutcomes(t *testing.T) {
 // A rail's word counts as well where the payee that it names was erased meanwhile: nobody can
 // compare them any more, and the money went out.
 func TestOutcomeOfAnErasedPayee(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	no := w.submitted("o1", "sandbox")

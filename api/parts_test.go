@@ -23,6 +23,7 @@ import (
 // An owner enrols a second factor; from then on what lets money out needs it, proved
 // lately. A platform takes it away, and a code counts once.
 func TestSecondFactor(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	const path = "/v1/merchants/m1/second-factor"
@@ -79,6 +80,7 @@ func wrongCode(secret []byte, now time.Time) string {
 // An export is written in the background, fetched whole and in parts, and says in its
 // manifest where the next one begins. Who may not see the records gets no file.
 func TestExports(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	w.order("o1")
@@ -181,6 +183,7 @@ func TestExports(t *testing.T) {
 // Auditors see personal values on the record, each look by itself, and of their own
 // merchant alone; what is erased is gone.
 func TestAudits(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	w.openAs("m2", "chief", "bo")
@@ -233,6 +236,7 @@ func TestAudits(t *testing.T) {
 
 // What was accepted is answered when the server is told to end, and feeds end.
 func TestShutdown(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	l, err := net.Listen("tcp", "127.0.0.1:0")
@@ -261,7 +265,7 @@ func TestShutdown(t *testing.T) {
 		t.Fatal(err)
 	}
 	feed.Header.Set("Authorization", "Bearer "+asAuditor)
-	res, err := http.DefaultClient.Do(feed)
+	res, err := w.http.Client().Do(feed)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -52,6 +52,7 @@ func (w *world) recordOf(r reply) (record types.Payout) {
 
 // However an agent names an account, one that the order does not name waits for approval.
 func TestPayeeOrigins(t *testing.T) {
+	t.Parallel()
 	w := payeeShop(t, func(p *domain.Policy) { p.PayeeCustomersMax = 0 })
 	// The vault knows this person as an account before anyone types the unreadable spelling.
 	if _, err := w.vault.Issue(t.Context(), vault.Customer, "wechat:oßenid"); err != nil {
@@ -95,6 +96,7 @@ func TestPayeeOrigins(t *testing.T) {
 
 // A platform's order facts are trusted, and the payee that it passes on for an agent is not.
 func TestPayeeFromPlatform(t *testing.T) {
+	t.Parallel()
 	w := payeeShop(t, func(p *domain.Policy) { p.PayeeNotOnOrder = domain.PayeeForbid })
 	ask := func(no string, order types.OrderFacts, payee string) reply {
 		order.Total = cny("100.00")
@@ -110,6 +112,7 @@ func TestPayeeFromPlatform(t *testing.T) {
 
 // The limit sees one account through all spellings and names, also within one batch.
 func TestPayeeLimitInBatch(t *testing.T) {
+	t.Parallel()
 	w := payeeShop(t, func(*domain.Policy) {})
 	var body strings.Builder
 	for i, payee := range []string{"alipay:13900000071, A", "alipay:+86 139 0000 0071, B", "ALIPAY：8613900000071", "alipay:139-0000-0071, D"} {
@@ -126,6 +129,7 @@ func TestPayeeLimitInBatch(t *testing.T) {
 }
 
 func TestAccountIdentity(t *testing.T) {
+	t.Parallel()
 	seen := map[string]string{}
 	for _, same := range [][]string{
 		{"bank:DE89370400440532013000", "bank:de89 3704 0044 0532 0130 00, Bea", "bank:Bea, DE89370400440532013000"},
@@ -155,6 +159,7 @@ func TestAccountIdentity(t *testing.T) {
 // After approval the payout takes a code that is bound to its account. A corrected name is a new
 // request to the same account, and the first payout keeps the text that it was ordered with.
 func TestPayeeFromApprovalToErasure(t *testing.T) {
+	t.Parallel()
 	w := payeeShop(t, func(*domain.Policy) {})
 	w.orderOf("o1", "bea", ownAccount)
 	first := w.requestTo(asAgent, "k1", types.PayoutRequest{OrderNo: "o1", Payee: friendAccount})

@@ -14,6 +14,7 @@ import (
 // The account that is paid is the request's, else the order's; the log and the answers have
 // its pseudonym alone, and the same key with another account is another request.
 func TestPayees(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	const openid = "o-MYE42l80oelYMDE34nYD456Xoy"
@@ -51,6 +52,7 @@ func TestPayees(t *testing.T) {
 // A customer is one person in any spelling, and what is paid is the account as the request has
 // it: an openid in other capitals is another one.
 func TestPayeeAsTyped(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	paidTo := func(key string, q types.PayoutRequest) string {
@@ -90,6 +92,7 @@ func TestPayeeAsTyped(t *testing.T) {
 // The account that an order names is the customer's whom the request names, and is erased with
 // them.
 func TestOrdersPayeeIsErased(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	terms := w.asked(w.send(asPlatform, "POST", "/v1/merchants/m1/payouts", types.PayoutRequest{
@@ -124,6 +127,7 @@ func (w *world) asked(r reply) domain.PayoutTerms {
 }
 
 func TestOwnerCannotRevealAPayee(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	w.order("o1")

@@ -10,6 +10,7 @@ import (
 
 // A payout is asked for, confirmed, and found again by its own position.
 func TestPayout(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	w.order("o1")

@@ -62,6 +62,7 @@ func (w *world) inVault(pseudonyms ...string) (values []string) {
 }
 
 func TestErasureAffectsOneMerchant(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	w.openAs("m2", "chief", "bo")
@@ -111,6 +112,7 @@ func TestErasureAffectsOneMerchant(t *testing.T) {
 }
 
 func TestExportMasksAReplacedAccount(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	w.storeOrders("m1", beaOrder("o1", beaCard, time.Hour))
@@ -123,6 +125,7 @@ func TestExportMasksAReplacedAccount(t *testing.T) {
 }
 
 func TestErasureIsHeldAndNotUndone(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	w.storeOrders("m1", beaOrder("o1", beaCard, 0))
@@ -175,6 +178,7 @@ func TestSharedOrdersAndPhones(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow")
 	}
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	w.openAs("m2", "chief", "bo")
@@ -197,6 +201,7 @@ func TestSharedOrdersAndPhones(t *testing.T) {
 }
 
 func TestRetention(t *testing.T) {
+	t.Parallel()
 	const day = 24 * time.Hour
 	w := newWorld(t)
 	w.open()
@@ -220,6 +225,7 @@ func TestRetention(t *testing.T) {
 }
 
 func TestRetentionKeepsPayableOrders(t *testing.T) {
+	t.Parallel()
 	const day = 24 * time.Hour
 	w := newWorld(t)
 	w.open()
@@ -237,6 +243,7 @@ func TestRetentionKeepsPayableOrders(t *testing.T) {
 }
 
 func TestErasureCoversUnregisteredMerchants(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	eraseEverywhere := func(when string) {
@@ -278,6 +285,7 @@ func TestErasureCoversUnregisteredMerchants(t *testing.T) {
 
 // A stored order does not show whether it arrived before or after the erasure.
 func TestCorrectedTimeDoesNotUndoErasure(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	w.storeOrders("m1", beaOrder("before", "", time.Hour))
@@ -289,6 +297,7 @@ func TestCorrectedTimeDoesNotUndoErasure(t *testing.T) {
 }
 
 func TestInterruptedErasureIsRepeated(t *testing.T) {
+	t.Parallel()
 	last := &follow.Memory{}
 	w := newWorldWith(t, func(o *Options) { o.LastErasure = last })
 	w.open()
@@ -303,6 +312,7 @@ func TestInterruptedErasureIsRepeated(t *testing.T) {
 }
 
 func TestMaskedNoteKeepsItsKey(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	w.order("o1")

@@ -9,6 +9,7 @@ import (
 // A customer is one person however the account is written, and a phone one phone. What is
 // no phone is refused where it is typed.
 func TestOnePerson(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	const m = "/v1/merchants/m1"

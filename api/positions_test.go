@@ -49,6 +49,7 @@ func (w *world) feedIDs(query string) (ids []string) {
 }
 
 func TestPositionOfNoEvent(t *testing.T) {
+	t.Parallel()
 	w := restartedWorld(t, func(w *world, o *Options) {
 		o.Store = movestest.NewLog(100)
 		movestest.Copy(t, w.store, o.Store)
@@ -70,6 +71,7 @@ func TestPositionOfNoEvent(t *testing.T) {
 }
 
 func TestPositionsAfterMoveUp(t *testing.T) {
+	t.Parallel()
 	w := restartedWorld(t, func(w *world, o *Options) {
 		dir := t.TempDir()
 		o.Store = movestest.NewLog(100)
@@ -84,6 +86,7 @@ func TestPositionsAfterMoveUp(t *testing.T) {
 
 // The n-th event was at position 2n and is now at n.
 func TestPositionsAfterMoveDown(t *testing.T) {
+	t.Parallel()
 	w := restartedWorld(t, func(w *world, o *Options) {
 		dir, former := t.TempDir(), movestest.NewLog(2)
 		movestest.Copy(t, w.store, former)

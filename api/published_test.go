@@ -30,6 +30,7 @@ func (w *world) cloudEvents(query string) (all []bus.CloudEvent) {
 
 // Every request precedes the consumer's start. At any hour, one of the two changes of zone affects the day.
 func TestConsumerWithoutStateEqualsStatistics(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	w.must(asPlatform, "PATCH", m1, node{"zone": "Etc/GMT+12"})
@@ -101,6 +102,7 @@ func minorOf(t *testing.T, amount string) int64 {
 
 // A node that has seen nothing must publish what one that has followed the log does.
 func TestAttributesDependOnTheLogAlone(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	w.returned(w.paid("o1"))()
@@ -138,6 +140,7 @@ func TestAttributesDependOnTheLogAlone(t *testing.T) {
 }
 
 func TestOrderUpdateReportsItsResult(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	refund := cny("5.00")

@@ -58,6 +58,7 @@ func TestReadPayoutOfMutants(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: exhaustive")
 	}
+	t.Parallel()
 	s, rng := schemaServer(), rand.New(rand.NewPCG(1, 2))
 	bodies := [][]byte{full(t)}
 	for _, x := range oddBodies() {
@@ -163,6 +164,7 @@ func fill(t testing.TB, v reflect.Value) {
 // The quick way knows every member of the types, each at its full length and no
 // longer: who changes a type is told here.
 func TestQuickKnowsTheTypes(t *testing.T) {
+	t.Parallel()
 	body := full(t)
 	var row types.BatchRequest
 	if !payouts.ReadPayout(body, &row.PayoutRequest, &row.Key, &payouts.OrderRoom{}) {

@@ -62,6 +62,7 @@ func (w *world) bothWays(t *testing.T, token, key, body string, headers ...strin
 // another request, shows that both make the same command: its fingerprint covers
 // every field.
 func TestQuickIsTheSame(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	for n := range 5 {
@@ -77,6 +78,7 @@ func TestQuickIsTheSame(t *testing.T) {
 
 // Who may not, is answered in the same way too.
 func TestQuickRefusesTheSame(t *testing.T) {
+	t.Parallel()
 	roundrobin.Skip(t, "each node has its own rate limits and gate")
 	w := newWorld(t)
 	w.open()
@@ -179,6 +181,7 @@ func oddBodies() (all []oddBody) {
 
 // What a platform states of an order is read the same both ways.
 func TestQuickReadsFactsTheSame(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	now := time.Now().UTC().Truncate(time.Second)
@@ -206,6 +209,7 @@ func TestQuickReadsFactsTheSame(t *testing.T) {
 // A body that arrives in pieces, ends early or is longer than it says is read as it
 // would be without the quick way.
 func TestQuickGivesTheBodyBack(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	w.order("o1")
@@ -219,6 +223,7 @@ func TestQuickGivesTheBodyBack(t *testing.T) {
 
 // A token that is void is refused on the quick way at once.
 func TestQuickAsksWhoEachTime(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	w.order("o1")

@@ -33,6 +33,7 @@ func (*reporter) SentTo(context.Context, string) ([]domain.PhoneSendCounted, err
 
 // A receipt is told with each payout that the text's code is for.
 func TestReceiptsOfSharedCode(t *testing.T) {
+	t.Parallel()
 	provider := &reporter{}
 	w := newWorldWith(t, func(o *Options) { o.Texts = provider })
 	w.open()
@@ -88,6 +89,7 @@ func TestReceiptsOfSharedCode(t *testing.T) {
 // Of an account that texts for others too, most receipts are theirs. They don't keep the
 // ledger's own one from being heard in time.
 func TestReceiptAmongOthers(t *testing.T) {
+	t.Parallel()
 	w := newWorldWith(t, func(o *Options) { o.Texts = &reporter{answer: "{}"} })
 	w.open()
 	w.order("o1")

@@ -9,6 +9,7 @@ import (
 
 // People go on using the number of a payout that a restore lost before it is booked.
 func TestLostPayoutCanBeReplayed(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	const payout = "/v1/merchants/m1/payouts/P2V7K9M4X1QRT8WY6ZJ3N"

@@ -89,6 +89,7 @@ var notRepeatable = map[string]string{
 // second request mostly finds its work done, or is refused. After further activity and a restart
 // both keys must get their first answers, and append nothing.
 func TestEveryWriteRepeats(t *testing.T) {
+	t.Parallel()
 	unused := slices.Concat(slices.Collect(maps.Keys(repeatCases)), slices.Collect(maps.Keys(notRepeatable)))
 	routes := routesOf(newWorld(t).served())
 	for _, r := range routes {
@@ -180,6 +181,7 @@ func (w *world) sameAnswer(first, again reply) {
 
 // The answer that says that no code will come stays, though the payout ends.
 func TestUnsentRepeats(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	for i := range 5 { // all that a phone gets in an hour
@@ -201,6 +203,7 @@ func TestUnsentRepeats(t *testing.T) {
 
 // A row with a key of its own keeps its code in whichever batch it comes again.
 func TestRowsRepeatInOtherBatches(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	rows := w.batchOf("a", "b", "c", "single")
@@ -222,6 +225,7 @@ func TestRowsRepeatInOtherBatches(t *testing.T) {
 
 // A retry gets its answer although its own change has outdated its If-Match.
 func TestRepeatWithIfMatch(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	tag := w.want(w.send(asOwner, "GET", m1+"/sms-exemption", nil), 200, nil).Header.Get("ETag")
@@ -234,6 +238,7 @@ func TestRepeatWithIfMatch(t *testing.T) {
 
 // Only a caller with a key can repeat a request, so only then is "nothing changed" stored.
 func TestNothingChangedIsStoredForKeysAlone(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	tail := w.tail()

@@ -106,6 +106,7 @@ func sample(doc, schema node) any {
 
 // every test of the document's routes meets all of them.
 func TestRoutesOf(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	all := routesOf(w.served())
 	if len(all) < 70 {

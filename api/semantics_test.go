@@ -27,6 +27,7 @@ import (
 
 // Every route that moves money needs a key, and the document says which they are.
 func TestKeyIsNeeded(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	var found []string
@@ -64,6 +65,7 @@ func TestKeyIsNeeded(t *testing.T) {
 // A key has one answer: another body gets none, and the same one the same, refusals
 // included, also after a restart.
 func TestKeys(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	w.order("o1")
@@ -121,6 +123,7 @@ func plain(body []byte) string {
 
 // Who gives up before the answer is there is told so, and gets it with the same key.
 func TestInFlight(t *testing.T) {
+	t.Parallel()
 	var hasty *Server
 	w := newWorldWith(t, func(o *Options) {
 		few := *o
@@ -156,6 +159,7 @@ func TestInFlight(t *testing.T) {
 // A reader waits for its own write, for a bounded time; then it is told which view is
 // behind, and by how much.
 func TestMinPosition(t *testing.T) {
+	t.Parallel()
 	var behind *Server
 	w := newWorldWith(t, func(o *Options) {
 		late := *o
@@ -204,6 +208,7 @@ func TestMinPosition(t *testing.T) {
 
 // Pages together are the list, also while it grows, and a cursor goes with its filter.
 func TestCursors(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	credit := func(n int) types.Changed {
@@ -251,6 +256,7 @@ func TestCursors(t *testing.T) {
 
 // A change with If-Match is made only to what its caller has seen.
 func TestIfMatch(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	const path = "/v1/merchants/m1/quotas/amy"
@@ -280,6 +286,7 @@ func TestIfMatch(t *testing.T) {
 
 // Long answers are compressed for who wants that.
 func TestCompression(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	r := w.send(asOwner, "GET", "/v1/merchants/m1/events", nil, "Accept-Encoding", "gzip")
@@ -306,6 +313,7 @@ func TestCompression(t *testing.T) {
 
 // Limits on size, and on how often who may ask for what.
 func TestLimits(t *testing.T) {
+	t.Parallel()
 	roundrobin.Skip(t, "each node has its own rate limits")
 	w := newWorldWith(t, func(o *Options) {
 		o.Limits = limit.New(limit.Config{

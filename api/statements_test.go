@@ -12,6 +12,7 @@ import (
 
 // Payouts that were paid since the first request do not add a part to a repeated import.
 func TestRepeatedStatementKeepsItsParts(t *testing.T) {
+	t.Parallel()
 	b := newFixture(t)
 	paid := situations["PAID"][0]
 	for range domain.MaxStatementLines {

@@ -11,6 +11,7 @@ import (
 
 // What two readers could take for two things is taken for nothing.
 func TestStrictBodies(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	const credits = "/v1/merchants/m1/wallet/credits"
@@ -60,6 +61,7 @@ func TestStrictBodies(t *testing.T) {
 
 // Who wrote something in another form is told which one is wanted.
 func TestWantedForms(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	for body, want := range map[string]string{
@@ -84,6 +86,7 @@ func TestWantedForms(t *testing.T) {
 // What is wrong with the line or the header of a request is told before anything of it
 // is used.
 func TestStrictRequests(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	for path, location := range map[string]string{

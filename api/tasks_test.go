@@ -14,6 +14,7 @@ import (
 
 // What waits is told to who can do something about it, and to who should know.
 func TestTasks(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	w.order("o1")
@@ -57,6 +58,7 @@ func TestTasks(t *testing.T) {
 // A payment whose customer has to confirm is among what waits, and one that failed is told of
 // from when it failed on, however long its rail took to say so.
 func TestTasksOfRails(t *testing.T) {
+	t.Parallel()
 	w := newWorldWith(t, func(o *Options) { o.Clock = clock.NewManual(time.Now().Add(4 * 24 * time.Hour)) })
 	w.open()
 	lists := func(want string) {

@@ -15,6 +15,7 @@ import (
 // The payouts of a batch share a code; so do several that are named. It confirms exactly
 // those.
 func TestOneCodeForSeveral(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	const m = "/v1/merchants/m1/payouts"
@@ -52,6 +53,7 @@ func TestOneCodeForSeveral(t *testing.T) {
 // Five messages an hour go to a phone. Who asks for a sixth payout hears at once that no
 // code comes, from when on one can, and what else helps.
 func TestUnsentIsSaidAtOnce(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	ask := func(i int) (got types.PayoutReceipt) {

@@ -88,6 +88,7 @@ func with(m map[string]any, name string, value any) map[string]any {
 // answers every forged one with the same 401. What each check is for is tried in
 // package identity.
 func TestTokenAttacks(t *testing.T) {
+	t.Parallel()
 	idp := newProvider(t)
 	ring, err := identity.OpenRing(t.Context(), identity.RingOptions{Path: "/ring.json", FS: vfs.NewMem()})
 	if err != nil {
@@ -196,6 +197,7 @@ func TestTokenAttacks(t *testing.T) {
 // What is taken away in the merchant's stream counts at once, though the token still
 // says what it said.
 func TestRevokedDeniesTheNext(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	n := 0
@@ -249,6 +251,7 @@ func TestRevokedDeniesTheNext(t *testing.T) {
 // An address that sends many tokens that are none is not listened to for a while; one
 // of this machine, behind which a proxy may speak for everybody, is.
 func TestGuessingTokens(t *testing.T) {
+	t.Parallel()
 	w := newWorldWith(t, func(o *Options) {
 		o.Limits = limit.New(limit.Config{Failed: limit.Rate{Count: 1, Per: time.Hour, Burst: 5}})
 	})

@@ -96,6 +96,7 @@ func (w *world) tokensAre(status int, tokens ...string) {
 }
 
 func TestWhoInvitesWhom(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	for _, c := range []struct {
@@ -129,6 +130,7 @@ func TestWhoInvitesWhom(t *testing.T) {
 }
 
 func TestRemovingAnAgentEndsTheirAccess(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	code := w.invitation(asOwner, "agent", "amy")
@@ -158,6 +160,7 @@ func TestRemovingAnAgentEndsTheirAccess(t *testing.T) {
 
 // Earlier releases removed agents without revoking anything.
 func TestReusedAgentID(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	token := w.issue("agent", "amy")
@@ -169,6 +172,7 @@ func TestReusedAgentID(t *testing.T) {
 }
 
 func TestChangingTheOwnersPhone(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	session, token := w.tokenIn(w.accept(w.invitation(asPlatform, "owner", ""), "boss")), w.issue("owner", "boss")
@@ -211,6 +215,7 @@ func TestChangingTheOwnersPhone(t *testing.T) {
 }
 
 func TestRevokedTokenLosesItsFeed(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	var token types.AccessToken
@@ -239,6 +244,7 @@ func TestRevokedTokenLosesItsFeed(t *testing.T) {
 }
 
 func TestSetUpLinkEndsWhenTheLedgerIsUsed(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	path, err := w.server.logins.SetUpPath(t.Context())
 	code, ok := strings.CutPrefix(path, logins.JoinPath)

@@ -16,6 +16,7 @@ import (
 
 // A payout tells what it waits for: a code and where it went, or an approval and of what.
 func TestWaiting(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	w.order("o1")
@@ -45,6 +46,7 @@ func TestWaiting(t *testing.T) {
 // Whoever waits for a code that will not come is told so, with what helps: it could not be
 // texted, or it was for a payout too that has ended since.
 func TestWaitingForNothing(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	told := func(no, code string) {
@@ -88,6 +90,7 @@ func TestWaitingForNothing(t *testing.T) {
 // A batch can be judged before it is sent, each row behind those before it; and its key
 // finds it again.
 func TestBatchJudged(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	w.order("o1")
@@ -133,6 +136,7 @@ func TestBatchJudged(t *testing.T) {
 // A code that was typed wrong too often, or is too old, confirms nothing: nobody is told that it
 // still counts.
 func TestWaitingForASpentCode(t *testing.T) {
+	t.Parallel()
 	now := clock.NewManual(time.Now())
 	w := newWorldWith(t, func(o *Options) { o.Clock = now })
 	w.open()
@@ -180,6 +184,7 @@ func TestWaitingForASpentCode(t *testing.T) {
 // A payout that is confirmed and held back says by what, until that is over, whatever its rail
 // does then.
 func TestHeldBack(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	w.order("o1")

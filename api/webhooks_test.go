@@ -10,6 +10,7 @@ import (
 
 // What can't be a webhook is answered with why, and the secret is shown once.
 func TestWebhooks(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.open()
 	const path = "/v1/merchants/m1/webhooks"

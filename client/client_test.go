@@ -52,6 +52,7 @@ func credit(t *testing.T, c *Client, opts ...Option) (Answer[types.Changed], err
 
 // Every try carries the same key, and what the server says of waiting is heeded.
 func TestSameKeyAndRetryAfter(t *testing.T) {
+	t.Parallel()
 	var keys []string
 	c, slept := stub(t, Options{Tokens: Token("secret"), Language: "zh-Hans"}, func(w http.ResponseWriter, r *http.Request) {
 		keys = append(keys, r.Header.Get("Idempotency-Key"))
@@ -92,6 +93,7 @@ func TestSameKeyAndRetryAfter(t *testing.T) {
 
 // A server that asks for more patience than there is gets no second try now.
 func TestRetryAfterBeyondPatience(t *testing.T) {
+	t.Parallel()
 	n := 0
 	c, slept := stub(t, Options{Patience: 10 * time.Second}, func(w http.ResponseWriter, _ *http.Request) {
 		n++
@@ -105,6 +107,7 @@ func TestRetryAfterBeyondPatience(t *testing.T) {
 
 // What is wrong with a request, or forbidden, is not tried again.
 func TestNotAgain(t *testing.T) {
+	t.Parallel()
 	for _, status := range []int{400, 401, 403, 404, 413, 415, 422} {
 		n := 0
 		c, _ := stub(t, Options{}, func(w http.ResponseWriter, _ *http.Request) {
@@ -120,6 +123,7 @@ func TestNotAgain(t *testing.T) {
 
 // A server that is broken is asked a few times, and a command may have been taken.
 func TestFaults(t *testing.T) {
+	t.Parallel()
 	n := 0
 	c, _ := stub(t, Options{}, func(w http.ResponseWriter, _ *http.Request) {
 		n++
@@ -141,6 +145,7 @@ func TestFaults(t *testing.T) {
 
 // A redirect is an error: the token stays here.
 func TestRedirect(t *testing.T) {
+	t.Parallel()
 	var told string
 	other := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { told = r.Header.Get("Authorization") + "!" }))
 	defer other.Close()
@@ -168,6 +173,7 @@ func TestRedirect(t *testing.T) {
 
 // Answers are bounded, and what is none is told from what was cut off.
 func TestAnswers(t *testing.T) {
+	t.Parallel()
 	body := ""
 	c, _ := stub(t, Options{MaxAnswer: 100}, func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, body) })
 	body = `{"id":"` + strings.Repeat("x", 100) + `"}`
@@ -199,6 +205,7 @@ func TestAnswers(t *testing.T) {
 
 // What can't be sent is found before it is.
 func TestInvalid(t *testing.T) {
+	t.Parallel()
 	c, _ := stub(t, Options{}, func(_ http.ResponseWriter, r *http.Request) { t.Errorf("%s was sent", r.URL) })
 	m := c.Merchant("m1")
 	for name, call := range map[string]func() error{
@@ -218,6 +225,7 @@ func TestInvalid(t *testing.T) {
 
 // Ids go into paths as themselves, whatever they look like.
 func TestPaths(t *testing.T) {
+	t.Parallel()
 	var got string
 	c, _ := stub(t, Options{}, func(w http.ResponseWriter, r *http.Request) {
 		got = r.URL.EscapedPath()
@@ -237,6 +245,7 @@ func TestPaths(t *testing.T) {
 
 // Tokens go over TLS, or stay on this machine.
 func TestServerURL(t *testing.T) {
+	t.Parallel()
 	for address, ok := range map[string]bool{
 		"https://ledger.example": true, "https://ledger.example:8443/below/": true, "http://127.0.0.1:8787": true, "http://[::1]:1": true,
 		"http://localhost": true, "http://ledger.example": false, "http://10.0.0.1": false, "http://127.0.0.1.example": false, "ftp://ledger.example": false,
@@ -256,6 +265,7 @@ func TestServerURL(t *testing.T) {
 // A server with a certificate of another authority gets no token, and is not tried
 // again; with that authority it is.
 func TestTLS(t *testing.T) {
+	t.Parallel()
 	n := 0
 	s := httptest.NewUnstartedServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		n++
@@ -284,6 +294,7 @@ func TestTLS(t *testing.T) {
 
 // A token is read again each time, and an error about it tells nothing of it.
 func TestTokenFile(t *testing.T) {
+	t.Parallel()
 	var got []string
 	c, _ := stub(t, Options{}, func(w http.ResponseWriter, r *http.Request) {
 		got = append(got, r.Header.Get("Authorization"))
@@ -323,6 +334,7 @@ func TestTokenFile(t *testing.T) {
 
 // Waits grow, spread, and have an end.
 func TestBackOff(t *testing.T) {
+	t.Parallel()
 	for n := 1; n < 40; n++ {
 		for range 20 {
 			whole := min(firstBackOff<<min(n-1, 15), maxBackOff)
@@ -345,6 +357,7 @@ func TestBackOff(t *testing.T) {
 
 // What is no event ends a feed; a server that is not ready says what is not.
 func TestFeedAndHealth(t *testing.T) {
+	t.Parallel()
 	body, status := `{"position":1,"type":"A","id":"x","data":{}}`+"\n\nrubbish\n", 200
 	c, _ := stub(t, Options{}, func(w http.ResponseWriter, _ *http.Request) {
 		w.WriteHeader(status)
@@ -373,6 +386,7 @@ func TestFeedAndHealth(t *testing.T) {
 // What counts each time it arrives is sent once: a code of a second factor is used up by
 // the first arrival.
 func TestAtMostOnce(t *testing.T) {
+	t.Parallel()
 	var requests atomic.Int32 // of an aborted request nothing tells the client when its handler was done
 	c, slept := stub(t, Options{}, func(w http.ResponseWriter, _ *http.Request) {
 		if requests.Add(1) == 1 {

@@ -29,6 +29,7 @@ var covered = []string{
 
 // seen notes which operations of a server are called.
 type seen struct {
+	next  http.RoundTripper
 	mu    sync.Mutex
 	paths map[string]bool // METHOD path
 }
@@ -37,14 +38,15 @@ func (s *seen) RoundTrip(r *http.Request) (*http.Response, error) {
 	s.mu.Lock()
 	s.paths[r.Method+" "+r.URL.EscapedPath()] = true
 	s.mu.Unlock()
-	return http.DefaultTransport.RoundTrip(r)
+	return s.next.RoundTrip(r)
 }
 
 // Every operation is called, on a real server, and does what it says.
 func TestOperations(t *testing.T) {
+	t.Parallel()
 	began := time.Now()
 	w := opened(t)
-	ctx, log := t.Context(), &seen{paths: map[string]bool{}}
+	ctx, log := t.Context(), &seen{next: w.http.Client().Transport, paths: map[string]bool{}}
 	as := func(token client.Token) *client.Client {
 		c, err := client.New(w.http.URL, client.Options{Tokens: token, Transport: log, Patience: poll.Timeout})
 		if err != nil {

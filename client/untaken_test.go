@@ -48,6 +48,7 @@ func TestNothingDone(t *testing.T) {
 // A try that has no time left would leave it open whether the command was taken, where it
 // is known that it was not.
 func TestNoTryAtTheLastMoment(t *testing.T) {
+	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		c, err := client.New("http://localhost", client.Options{Tokens: platform, Patience: 1050 * time.Millisecond, Transport: retryInASecond{}})
 		if err != nil {

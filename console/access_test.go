@@ -8,6 +8,7 @@ import (
 )
 
 func TestAuditorSeesAccess(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	platform := s.As(apitest.Platform)
 	link, err := platform.Merchant("m1").InviteMember(t.Context(), types.MemberInvite{Role: "finance", Account: "books"})

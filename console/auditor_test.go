@@ -35,6 +35,7 @@ func signing(t *testing.T) func(*api.Options) {
 // The downloaded evidence verifies with the key on the page, and the customer's account is shown only
 // to an auditor who gives a reason.
 func TestEvidencePage(t *testing.T) {
+	t.Parallel()
 	s := &formSite{site: newSiteWith(t, signing(t), nil)}
 	s.openShop()
 	at, eve := Root+"/records/"+s.request("1.00", "PAID")+"/evidence", s.session(apitest.Auditor)
@@ -73,6 +74,7 @@ func TestEvidencePage(t *testing.T) {
 }
 
 func TestFindings(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	no, eve := s.pay("o1", "12.30"), s.as(apitest.Auditor)
 	raise := func() shown {
@@ -94,6 +96,7 @@ func TestPrivacyPage(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: many pages")
 	}
+	t.Parallel()
 	s := newFormSite(t, openShop)
 	s.refusal.Store(nil)
 	id, eve := s.addCase(s.request("1.00", "PAID")), s.session(apitest.Auditor)

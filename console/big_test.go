@@ -33,6 +33,7 @@ func TestBig(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: large input")
 	}
+	t.Parallel()
 	pages, calls := bigShop(t)
 	if all := pages["all that has changed"]().html; !strings.Contains(all, fragment("past.more")) || !strings.Contains(all, `<th scope="row" class="whole">`+heading("column.available")+"</th>") {
 		t.Errorf("the changes begin with what is no use, or end without a word: %s", all)

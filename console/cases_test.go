@@ -73,6 +73,7 @@ func TestCase(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: many pages")
 	}
+	t.Parallel()
 	s := newFormSite(t, openShop)
 	s.refusal.Store(nil)
 	paid, refused := s.request("1.00", "PAID"), s.refuse("o1")
@@ -142,6 +143,7 @@ func TestCaseFormsAreCheckedFirst(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: many pages")
 	}
+	t.Parallel()
 	s := newFormSite(t, openShop)
 	s.refusal.Store(nil)
 	no, admin := s.pay("o1", "12.30"), s.as(apitest.Platform)
@@ -169,6 +171,7 @@ func TestFollowUpBeyondTheOrderLimit(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: many pages")
 	}
+	t.Parallel()
 	s := newFormSite(t, openShop)
 	policy := domain.DefaultPolicy("CNY")
 	policy.OrderCountMax = 1
@@ -192,6 +195,7 @@ func TestFollowUpBeyondTheOrderLimit(t *testing.T) {
 // An attachment comes back unchanged and only as a download. A file that is no image or PDF, or too
 // large, is refused in the person's language.
 func TestAttachments(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	at, amy := Root+"/records/"+s.pay("o1", "12.30"), s.as(apitest.Agent)
 	page := amy.attach(at, "<b>聊天.png", pngFile(1))
@@ -218,6 +222,7 @@ func TestAttachments(t *testing.T) {
 // Each marked value is in the case file, which shows that the test can see it, and none is in the
 // customer's copy.
 func TestCustomerCopyHasNothingInternal(t *testing.T) {
+	t.Parallel()
 	s, ctx := newFormSite(t, openShop), t.Context()
 	other := s.request("4.44", "PAID")
 	s.must(s.owner().AddAgent(ctx, types.Operator{ID: "agentmark", Phone: "+8613700137000"}))
@@ -273,6 +278,7 @@ func TestEvidenceWithAttachments(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: many pages")
 	}
+	t.Parallel()
 	s := &formSite{site: newSiteWith(t, signing(t), nil)}
 	s.openShop()
 	no := s.request("1.00", "PAID")

@@ -66,9 +66,12 @@ type chrome struct {
 	s *site
 }
 
-// newChrome opens the browser, or skips the test where there is none.
+// newChrome opens the browser, or skips the test with -short and where there is none.
 func newChrome(t testing.TB, s *site) *chrome {
 	t.Helper()
+	if testing.Short() {
+		t.Skip("long: drives a browser")
+	}
 	chromium.once.Do(startChromium)
 	if chromium.skip != "" {
 		t.Skip(chromium.skip)

@@ -38,6 +38,7 @@ func (s *formSite) awaitClaim() {
 }
 
 func TestClaimLinkPage(t *testing.T) {
+	t.Parallel()
 	s := newFormSite(t, ledgerState{"claim", (*formSite).awaitClaim})
 	s.refusal.Store(nil)
 	no, amy := s.payouts[0], s.session(apitest.Agent)
@@ -89,6 +90,7 @@ func openingClaims(t *testing.T, next http.Handler) http.Handler {
 }
 
 func TestExemptClaimIsConfirmedAsReserved(t *testing.T) {
+	t.Parallel()
 	s := &formSite{site: newSiteWith(t, nil, func(o *Options) { o.API = openingClaims(t, o.API) })}
 	s.openShop()
 	owner := s.session(apitest.Owner)

@@ -133,6 +133,7 @@ func (s *clearingSite) audited(of domain.Event, changes ...[2]string) {
 }
 
 func TestOneCodeCoversASession(t *testing.T) {
+	t.Parallel()
 	s := newClearingSite(t)
 	account := func(n int) []string { return []string{"payee", fmt.Sprintf("alipay:buyer%d@example.com, Li Lei", n)} }
 	first := s.ask(s.amy, "6.00", account(0)...)
@@ -168,6 +169,7 @@ func TestOneCodeCoversASession(t *testing.T) {
 }
 
 func TestSupervisorAndSelfApproval(t *testing.T) {
+	t.Parallel()
 	s, ctx := newClearingSite(t), t.Context()
 	s.must(s.owner().SetSMSCover(ctx, types.SMSCover{Total: apitest.CNY("0.00")}))
 	s.must(s.owner().AddAgent(ctx, types.Operator{ID: "sue", Phone: "+8613700137000"}))
@@ -201,6 +203,7 @@ func TestSupervisorAndSelfApproval(t *testing.T) {
 }
 
 func TestNoMoneyIsHeldForACodeThatCannotCome(t *testing.T) {
+	t.Parallel()
 	s := newClearingSite(t)
 	s.phoneFull.Store(true)
 	page := s.ask(s.amy, "1.00")
@@ -211,6 +214,7 @@ func TestNoMoneyIsHeldForACodeThatCannotCome(t *testing.T) {
 }
 
 func TestExpiredPayoutStaysInToDo(t *testing.T) {
+	t.Parallel()
 	s := newClearingSite(t)
 	no := payoutAt(s.enterCode(s.amy, s.ask(s.amy, "100.00")))
 	expired, err := s.ledger.Do(t.Context(), ledger.Request{

@@ -51,6 +51,7 @@ func TestAuditorFindsAnAccountThatTheOwnerUploaded(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: hashes passwords")
 	}
+	t.Parallel()
 	s, ctx := &formSite{site: newSiteWith(t, nil, nil)}, t.Context()
 	s.openShop()
 	s.must(s.platform().SetOrderUploads(ctx, true))
@@ -91,6 +92,7 @@ func TestAuditorFindsOnePersonInTwoRoles(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: hashes passwords")
 	}
+	t.Parallel()
 	s, ctx := &formSite{site: newSiteWith(t, nil, nil)}, t.Context()
 	s.openShop()
 	quota := apitest.CNY("50.00")
@@ -116,6 +118,7 @@ func TestAuditorFindsOnePersonInTwoRoles(t *testing.T) {
 // A statement shows 4.10 for a payout of 8.10. Every form of the conclusion says so, before and
 // after the break is closed.
 func TestConclusionStatesBreaksAndRecoveries(t *testing.T) {
+	t.Parallel()
 	s, ctx := &formSite{site: newSiteWith(t, signing(t), nil)}, t.Context()
 	s.openShop()
 	no, now := s.request("8.10", "PAID"), time.Now()
@@ -174,6 +177,7 @@ func TestConclusionStatesBreaksAndRecoveries(t *testing.T) {
 }
 
 func TestCaseDocumentsShowPictures(t *testing.T) {
+	t.Parallel()
 	s := &formSite{site: newSiteWith(t, nil, nil)}
 	s.openShop()
 	no := s.request("1.00", "PAID")

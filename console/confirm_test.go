@@ -92,6 +92,7 @@ func TestConfirmationLook(t *testing.T) {
 
 // A confirmation is for the amount that it stated.
 func TestConfirmationOfAnotherAmount(t *testing.T) {
+	t.Parallel()
 	s := newFormSite(t, openShop)
 	owe := func(reference string) {
 		s.must(s.platform().RecordArrears(t.Context(), types.Movement{Money: apitest.CNY("5.00"), Reference: reference}))
@@ -107,6 +108,7 @@ func TestConfirmationOfAnotherAmount(t *testing.T) {
 // The second factor comes after the confirmation and does not ask for it again. A form
 // that is rejected after the second factor can be corrected and sent.
 func TestConfirmationWithSecondFactor(t *testing.T) {
+	t.Parallel()
 	for name, next := range map[string]func(*testing.T, *browser, string, func(shown) *document){
 		"confirmed": func(t *testing.T, b *browser, payout string, prove func(shown) *document) {
 			prove(b.confirmed(b.post("/console/pay/"+payout, "key", "k", "do", "approve"))).has(t, say("en", "payment.cancel"))
@@ -142,6 +144,7 @@ func TestConfirmationWithSecondFactor(t *testing.T) {
 
 // The form keeps its values when the refusal is one that hides the form from a new visit.
 func TestPayFormSurvivesObstacle(t *testing.T) {
+	t.Parallel()
 	s := newFormSite(t, openShop)
 	s.must(s.owner().SuspendService(t.Context(), "holiday"))
 	s.session(apitest.Agent).post("/console/pay", "key", "k", "do", "ask", "order", "o1", "amount", "12.34", "reason", "shipping", "internal_note", "late parcel").
@@ -150,6 +153,7 @@ func TestPayFormSurvivesObstacle(t *testing.T) {
 
 // An exemption of 0 exempts nothing, and a payout that needs a code is not confirmed twice.
 func TestZeroExemption(t *testing.T) {
+	t.Parallel()
 	b := newFormSite(t, openShop).session(apitest.Owner)
 	b.post("/console/team", "key", "k1", "do", "exempt", "upto", "0").has(t, english("team.exemption.off"))
 	b.post("/console/pay", "key", "k2", "do", "ask", "order", "o1", "amount", "1.00", "reason", "shipping").has(t, `name="code"`, english("payment.effect", "amount", "¥1.00"))
@@ -157,6 +161,7 @@ func TestZeroExemption(t *testing.T) {
 
 // An absent limit is shown in words, never as 0 or a dash.
 func TestNoLimitIsNamed(t *testing.T) {
+	t.Parallel()
 	b := newSite(t).as(apitest.Owner) // the agent has limits per day only
 	b.get("/console/team").has(t, ">"+english("quota.unlimited")+"</td>", english("parts.uncapped"))
 	b.get("/console/team/amy").has(t, "<dd>"+english("quota.unlimited")+"</dd>", `placeholder="`+english("quota.unlimited"))
@@ -164,6 +169,7 @@ func TestNoLimitIsNamed(t *testing.T) {
 
 // In the policy form, 0 is a mistake or a limit of zero, for every key that takes a number.
 func TestZeroInPolicy(t *testing.T) {
+	t.Parallel()
 	b := newSite(t).as(apitest.Platform)
 	for _, k := range policy.Keys() {
 		zero, numeric := map[policy.Kind]string{policy.Count: "0", policy.Amount: `"0.00"`, policy.Percent: `"0"`}[k.Kind()]

@@ -33,6 +33,7 @@ func overpaid(t *testing.T) (*site, *browser, types.Reconciliation) {
 }
 
 func TestSettleAndReconcile(t *testing.T) {
+	t.Parallel()
 	s, b, _ := overpaid(t)
 	path := financePath("2099-12-31")
 	shows := func(page shown, want string) {
@@ -55,6 +56,7 @@ func TestSettleAndReconcile(t *testing.T) {
 }
 
 func TestDebitUnderABreakIsALoss(t *testing.T) {
+	t.Parallel()
 	s, _, state := overpaid(t)
 	m, id := s.As(apitest.Platform).Merchant("m1"), state.Breaks[0].Break
 	if _, err := m.CloseBreak(t.Context(), id, types.BreakClose{Resolution: "written_off"}); err != nil {
@@ -71,6 +73,7 @@ func TestDebitUnderABreakIsALoss(t *testing.T) {
 }
 
 func TestFirstExportButtonIsAWorkbook(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	s.pay("o1", "14.10")
 	b := s.upToDate(apitest.Owner)

@@ -22,6 +22,7 @@ func TestReconcileAndClose(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: a whole journey")
 	}
+	t.Parallel()
 	s := newSite(t)
 	b, books := s.as(apitest.Finance), s.As(apitest.Finance).Merchant("m1")
 	reconcile := func(file string) string {
@@ -77,6 +78,7 @@ func TestOrderPage(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: a whole journey")
 	}
+	t.Parallel()
 	s := newSite(t)
 	platform := s.As(apitest.Platform)
 	for i, label := range []string{"商家直赔", "小额打款"} {
@@ -154,6 +156,7 @@ func TestLookOfUploads(t *testing.T) {
 }
 
 func TestStatementPreviewAgreesWithImport(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	s.pay("o1", "12.30")
 	b := s.upToDate(apitest.Finance)
@@ -171,6 +174,7 @@ func TestStatementPreviewAgreesWithImport(t *testing.T) {
 }
 
 func TestFinanceOfOneMerchantIsToldWhatItLacks(t *testing.T) {
+	t.Parallel()
 	b := newSite(t).as("finance:m1:fay")
 	b.get("/console/finance").has(t, english("finance.who"))
 	for _, path := range []string{"/upload/statement", "/platform"} {

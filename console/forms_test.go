@@ -74,6 +74,7 @@ func TestForms(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: drives a browser")
 	}
+	t.Parallel()
 	reached, confirmed := map[string]bool{}, map[string]trail{}
 	var console *Console
 	for _, state := range ledgerStates {

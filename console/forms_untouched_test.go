@@ -18,6 +18,7 @@ func TestUntouchedFormsChangeNothing(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: exhaustive")
 	}
+	t.Parallel()
 	s, ctx := newFormSite(t, openShop), t.Context()
 	perPayout, daily, monthly := apitest.CNY("40.00"), apitest.CNY("400.00"), apitest.CNY("4000.00")
 	s.must(s.owner().SetQuota(ctx, "amy", types.QuotaPut{PerPayout: &perPayout, DailyAmount: &daily, DailyCount: 12, MonthlyAmount: &monthly}))

@@ -12,6 +12,7 @@ import (
 )
 
 func TestFundsNotice(t *testing.T) {
+	t.Parallel()
 	at := time.Date(2026, 3, 1, 9, 0, 0, 0, time.UTC)
 	cny := func(amount string) *types.Sum { return &types.Sum{Amount: amount, Currency: "CNY"} }
 	var result atomic.Value

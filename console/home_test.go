@@ -50,6 +50,7 @@ func figure(t *testing.T, page shown, label string) string {
 
 // Each role's home page keeps reserved money apart from paid money, and so does the head of the records.
 func TestHome(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	paid, err := s.As(apitest.Owner).Merchant("m1").Payout(t.Context(), s.pay("o1", "12.30"))
 	if err != nil {
@@ -85,6 +86,7 @@ func TestHome(t *testing.T) {
 
 // The two zones are 25 hours apart, so their dates always differ.
 func TestTodayIsEachMerchantsOwn(t *testing.T) {
+	t.Parallel()
 	s, ctx := &formSite{site: newSite(t)}, t.Context()
 	var paidAt []time.Time
 	for id, zone := range map[string]string{"east": "Pacific/Kiritimati", "west": "Pacific/Pago_Pago"} {
@@ -115,6 +117,7 @@ func TestTodayIsEachMerchantsOwn(t *testing.T) {
 
 // The approver sees who asked, why, and what the order has had. The requester then waits for a resend.
 func TestApprovalPage(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	earlier := s.pay("o1", "12.30")
 	p := s.ask(apitest.Agent, types.PayoutRequest{Money: apitest.CNY("150.00"), Reason: "quality", OrderNo: "o1", InternalNote: "broken <lid>"})

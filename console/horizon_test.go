@@ -10,6 +10,7 @@ import (
 
 // A page hears of what its oldest answer does not have, whatever the log had when it began.
 func TestHorizon(t *testing.T) {
+	t.Parallel()
 	h := &horizon{RoundTripper: &inprocess.Transport{Log: slog.New(slog.DiscardHandler), Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if at := r.URL.Query().Get("at"); at != "" {
 			w.Header().Set("Ledger-Position", at)

@@ -56,6 +56,7 @@ func TestRecordsFitALaptop(t *testing.T) {
 }
 
 func TestWalletHasOneRowForAPayout(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	s.ask(apitest.Agent, types.PayoutRequest{Money: apitest.CNY("5.00"), Reason: "other", OrderNo: "o2"}) // stays held
 	no := s.pay("o1", "20.00")
@@ -78,6 +79,7 @@ func TestWalletHasOneRowForAPayout(t *testing.T) {
 }
 
 func TestEmptyListsOfferTheNextStep(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	button := func(href string) string { return `<p><a class="button main" href="` + href }
 	s.as(apitest.Owner).get("/console/records").has(t, button("/console/pay"))
@@ -90,6 +92,7 @@ func TestEmptyListsOfferTheNextStep(t *testing.T) {
 }
 
 func TestOwnerRevealsTheCustomer(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	const account = "buyer-o1"
 	at := "/console/records/" + s.pay("o1", "12.30")
@@ -122,6 +125,7 @@ func TestOwnerRevealsTheCustomer(t *testing.T) {
 }
 
 func TestInvitationAtTheEndOfASentence(t *testing.T) {
+	t.Parallel()
 	s := newSiteWith(t, nil, nil)
 	path, err := s.World.Server.SetUpPath(t.Context())
 	if err != nil {
@@ -138,6 +142,7 @@ func TestInvitationAtTheEndOfASentence(t *testing.T) {
 }
 
 func TestReasonsHaveEverydayWords(t *testing.T) {
+	t.Parallel()
 	for label, want := range map[string]string{"": "Promotion", "活动补偿": "Promotion", "Activity compensation": "Promotion", "Lucky draw": "Lucky draw"} {
 		if got := reasonLabel(explain.English, "activity", label); got != want {
 			t.Errorf("the policy's label %q is shown as %q, want %q", label, got, want)

@@ -50,6 +50,7 @@ func (b *browser) expect(page shown, prefix, text string) {
 }
 
 func TestAdministratorIsAlsoOwner(t *testing.T) {
+	t.Parallel()
 	s := newSiteWith(t, nil, nil)
 	path, err := s.World.Server.SetUpPath(t.Context())
 	if err != nil {
@@ -79,6 +80,7 @@ func TestAdministratorIsAlsoOwner(t *testing.T) {
 }
 
 func TestAgentJoinsAndLeaves(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	boss := s.as(apitest.Owner)
 	amy, _ := s.join(s.shownText(boss.post("/console/team/amy", "do", "invite"), "link"), "amy")
@@ -109,6 +111,7 @@ func (s *site) everyNodeSeesSessions(b *browser) {
 }
 
 func TestEnrolAuthenticator(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	boss := s.as(apitest.Owner)
 	page := boss.post("/console/account", "do", "enrol")
@@ -127,6 +130,7 @@ func TestEnrolAuthenticator(t *testing.T) {
 }
 
 func TestIssueAndRevokeToken(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	market := s.as(apitest.Platform)
 	token := s.shownText(market.post("/console/platform/tokens", "do", "issue", "role", "finance", "of", "m1", "account", "erp", "days", "7"), "link")
@@ -147,6 +151,7 @@ func (l loginTokens) VerifyLogin(ctx context.Context, token string) ([]identity.
 }
 
 func TestProviderRolesAndLogout(t *testing.T) {
+	t.Parallel()
 	p := idp.New(t, map[string]any{"sub": "amy", "amends_role": []string{"clerk", "books"}, "amends_merchant": "m1"})
 	provider, err := identity.NewProvider(identity.ProviderOptions{
 		Name: "house", Issuer: p.URL, Audience: "amends",

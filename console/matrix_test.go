@@ -35,6 +35,7 @@ func TestMatrix(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: exhaustive")
 	}
+	t.Parallel()
 	s := newSite(t)
 	if _, err := s.As(apitest.Owner).Merchant("m1").AddAgent(t.Context(), types.Operator{ID: "ned", Phone: "+8613700137000"}); err != nil {
 		t.Fatal(err)

@@ -36,6 +36,7 @@ func menuOf(t *testing.T, page shown) string {
 }
 
 func TestMenus(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	check := func(as client.Token, path, want string) {
 		t.Helper()
@@ -55,6 +56,7 @@ func TestMenus(t *testing.T) {
 
 // Whichever role the session is in, each page and command uses the one that it needs.
 func TestOneShopNeedsNoRoleSwitch(t *testing.T) {
+	t.Parallel()
 	s, ctx := &formSite{site: newSite(t)}, t.Context()
 	s.addAdministrator()
 	admin := s.As(s.sessions[0])
@@ -87,6 +89,7 @@ func TestOneShopNeedsNoRoleSwitch(t *testing.T) {
 
 // What one tab shows has no effect on where another tab's links and forms lead.
 func TestMerchantIsInTheURL(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	s.addShop("m2", "Bikes", "UTC")
 	b := s.upToDate(apitest.Platform)

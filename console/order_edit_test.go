@@ -9,6 +9,7 @@ import (
 )
 
 func TestOrderByHand(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	b, m := s.as(apitest.Platform), s.As(apitest.Platform).Merchant("m1")
 	want := func(total, refunded, state string) {
@@ -37,6 +38,7 @@ func TestOrderByHand(t *testing.T) {
 }
 
 func TestUploadAsksAndRemembers(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	b := s.as(apitest.Platform)
 	const header = "订单号,实付金额,当前状态,退款合计\n"

@@ -32,6 +32,7 @@ func seenBy(role string, p *page) bool {
 // Every page of the table, as everybody and in every language: who may not see it is told
 // what is missing, and it is in nobody's menu who may not.
 func TestPages(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	named := regexp.MustCompile(`\b[a-z_]+\.[a-z_]+(\.[a-z_]+)*\b`)
 	for _, as := range []client.Token{apitest.Owner, apitest.Agent, apitest.Platform, apitest.Auditor} {
@@ -65,6 +66,7 @@ func TestPages(t *testing.T) {
 
 // What people get from a page is what its headers allow, and nobody keeps it.
 func TestHeaders(t *testing.T) {
+	t.Parallel()
 	got := newSite(t).as(apitest.Agent).get("/console/pay")
 	for name, want := range map[string]string{
 		"Content-Security-Policy": contentPolicy, "X-Content-Type-Options": "nosniff", "Referrer-Policy": "same-origin", "Cache-Control": "no-store",

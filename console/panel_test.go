@@ -70,7 +70,7 @@ func credentialFor(link string) panelCredential {
 func (k panelCredential) RoundTrip(r *http.Request) (*http.Response, error) {
 	r = r.Clone(r.Context())
 	r.Header.Set(panelHeader, string(k))
-	return http.DefaultTransport.RoundTrip(r)
+	return transport.RoundTrip(r)
 }
 
 func (s *panelSite) frame(k panelCredential) *browser {
@@ -86,6 +86,7 @@ func (p shown) hasStatus(t *testing.T, status int) shown {
 }
 
 func TestPanelIsConfined(t *testing.T) {
+	t.Parallel()
 	s := newPanelSite(t, deskOrigin)
 	k := credentialFor(s.link("o1"))
 	b := s.frame(k)
@@ -133,6 +134,7 @@ func TestPanelIsConfined(t *testing.T) {
 }
 
 func TestPanelOffersOnlyWhatItServes(t *testing.T) {
+	t.Parallel()
 	s := newPanelSite(t, deskOrigin)
 	s.publish(func(p *domain.Policy) { p.ClaimLinksToStaff, p.OrderRequired, p.CustomerRequired = true, false, false })
 	links := regexp.MustCompile(`(?:href|action)="(/console[^"]*)"`)
@@ -175,6 +177,7 @@ func TestPanelOffersOnlyWhatItServes(t *testing.T) {
 }
 
 func TestPanelEndsWithItsAgentOrKey(t *testing.T) {
+	t.Parallel()
 	for name, end := range map[string]func(*panelSite){
 		"agent": func(s *panelSite) { s.must(s.owner().RemoveAgent(s.t.Context(), "amy")) },
 		"key":   func(s *panelSite) { s.must(nil, s.As(apitest.Platform).RevokeToken(s.t.Context(), s.key.ID)) },
@@ -191,6 +194,7 @@ func TestPanelEndsWithItsAgentOrKey(t *testing.T) {
 }
 
 func TestPanelEventsNameTheKey(t *testing.T) {
+	t.Parallel()
 	s := newPanelSite(t, deskOrigin)
 	page := s.frame(credentialFor(s.link("o1"))).post("/console/pay", "key", "k", "do", "ask", "amount", "1.00", "reason", "shipping")
 	all, err := s.owner().PayoutEvents(t.Context(), path.Base(page.at))
@@ -203,6 +207,7 @@ func TestPanelEventsNameTheKey(t *testing.T) {
 }
 
 func TestPanelLinkRefusals(t *testing.T) {
+	t.Parallel()
 	s := newPanelSite(t, deskOrigin)
 	for field, q := range map[string]types.PanelLinkRequest{
 		"origin":   {OrderNo: "o1", Origin: deskOrigin + ":8443"},
@@ -222,6 +227,7 @@ func TestPanelLinkRefusals(t *testing.T) {
 }
 
 func TestPanelCannotBeFramedByDefault(t *testing.T) {
+	t.Parallel()
 	if got := newSiteWith(t, nil, nil).browser().get(panel.Path).hasStatus(t, 200).header.Get("Content-Security-Policy"); got != contentPolicy {
 		t.Errorf("the policy is %q", got)
 	}

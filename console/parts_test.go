@@ -22,6 +22,7 @@ func fieldErrorOf(t *testing.T, page shown, name string) string {
 }
 
 func TestErrorsAreBesideTheirField(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	b := s.as(apitest.Owner)
 	pay := func(pairs ...string) shown {
@@ -55,6 +56,7 @@ func TestErrorsAreBesideTheirField(t *testing.T) {
 
 // Previous leads back through the pages that Next led to, as far as the address remembers them.
 func TestPreviousPage(t *testing.T) {
+	t.Parallel()
 	pagerAt := func(address, next string) (*pager, string) {
 		v := &visit{Request: httptest.NewRequest(http.MethodGet, address, nil)}
 		return v.newPager(next), v.URL.Query().Get("cursor") + v.URL.Query().Get("status")

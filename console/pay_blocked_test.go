@@ -14,6 +14,7 @@ import (
 )
 
 func TestPayAsksForAMaskedCustomer(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	placed := time.Now().Add(-time.Hour)
 	facts := types.OrderFacts{State: "交易成功", Customer: "t**", Total: apitest.CNY("300.00"), PlacedAt: &placed, CompletedAt: &placed}
@@ -43,6 +44,7 @@ func TestPayAsksForAMaskedCustomer(t *testing.T) {
 
 // A rail needs an account for o1, and limits the amount for the account of o2.
 func TestPayAsksForThePayeeThatARailNeeds(t *testing.T) {
+	t.Parallel()
 	s := newSiteWith(t, nil, func(o *Options) {
 		api := o.API
 		o.API = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -75,6 +77,7 @@ func TestPayAsksForThePayeeThatARailNeeds(t *testing.T) {
 
 // Pages offer only what can succeed, and say why the rest is missing.
 func TestBlockedPayout(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ctx, owner, platform := t.Context(), s.As(apitest.Owner).Merchant("m1"), s.As(apitest.Platform).Merchant("m1")
 	p := s.ask(apitest.Agent, types.PayoutRequest{Money: apitest.CNY("5.00"), Reason: "quality", OrderNo: "o1"})

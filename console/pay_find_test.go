@@ -13,6 +13,7 @@ import (
 )
 
 func TestOneBoxFindsOrders(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	order := func(no, customer, item string) types.OrderPut {
 		return types.OrderPut{OrderNo: no, OrderFacts: types.OrderFacts{Customer: customer, Item: item, Total: apitest.CNY("80.00")}}
@@ -36,6 +37,7 @@ func TestOneBoxFindsOrders(t *testing.T) {
 }
 
 func TestAccountIsChecked(t *testing.T) {
+	t.Parallel()
 	s := newSiteWith(t, func(o *api.Options) { o.PayeeKinds = func(string) []string { return []string{rails.KindBank} } }, nil)
 	if err := s.Shop(t.Context()); err != nil {
 		t.Fatal(err)
@@ -60,6 +62,7 @@ func TestAccountIsChecked(t *testing.T) {
 }
 
 func TestPaidPayoutHasAMessage(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	no := s.pay("o1", "12.30")
 	message := wordsAt(t, s.upToDate(apitest.Agent).get(Root+"/pay/"+no), "message")
@@ -71,6 +74,7 @@ func TestPaidPayoutHasAMessage(t *testing.T) {
 }
 
 func TestBatchTemplateAndReasons(t *testing.T) {
+	t.Parallel()
 	b := newSite(t).as(apitest.Owner)
 	for _, b.lang = range []string{"zh-Hans", "zh-Hant", "en"} {
 		page := b.post(Root+"/several", "do", "judge", "table", b.get(Root+"/several?template").html+"o1,1.00,shipping,,,,,\no2,1.00,mood,,,,,\n")
@@ -82,6 +86,7 @@ func TestBatchTemplateAndReasons(t *testing.T) {
 }
 
 func TestStoredOrderThatTheShopLacks(t *testing.T) {
+	t.Parallel()
 	s := newSiteWith(t, func(o *api.Options) {
 		o.OrderSource = func(context.Context, string, string) (*types.OrderFacts, error) { return nil, nil }
 	}, nil)

@@ -17,6 +17,7 @@ import (
 // A double click, the back button and a reload send a form again, and a second tab asks
 // for the same: the customer is paid once. Who means it twice says so.
 func TestPayOnce(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	b := s.as(apitest.Agent)
 	ask := func(key string, more ...string) shown {
@@ -41,6 +42,7 @@ func TestPayOnce(t *testing.T) {
 
 // People copy the whole text message.
 func TestPastedCode(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	b := s.as(apitest.Agent)
 	asked := b.post("/console/pay", "key", "one", "merchant", "m1", "order", "o1", "amount", "12.30", "reason", "shipping", "do", "ask")
@@ -83,6 +85,7 @@ func TestOffline(t *testing.T) {
 }
 
 func TestOrderSummarySeparatesPaidFromInProgress(t *testing.T) {
+	t.Parallel()
 	b := newSite(t).as(apitest.Agent)
 	b.post("/console/pay", "key", "one", "order", "o1", "amount", "12.30", "reason", "shipping", "do", "ask")
 	page := b.get("/console/pay?order=o1")
@@ -96,6 +99,7 @@ func TestOrderSummarySeparatesPaidFromInProgress(t *testing.T) {
 
 // The hint's maximum is the largest amount that is not refused.
 func TestAmountHintIncludesApproval(t *testing.T) {
+	t.Parallel()
 	b := newSite(t).as(apitest.Agent)
 	hint := regexp.MustCompile(`¥([\d,]+)\.00 with approval`).FindStringSubmatch(b.get("/console/pay?order=o1").html)
 	if hint == nil {
@@ -107,6 +111,7 @@ func TestAmountHintIncludesApproval(t *testing.T) {
 }
 
 func TestPayKeepsTheTicket(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	if err := s.Orders(t.Context(), "A-770012"); err != nil {
 		t.Fatal(err)

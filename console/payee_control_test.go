@@ -15,6 +15,7 @@ import (
 
 // The approver, and whoever reads the records, sees the masked account and that it is not the order's.
 func TestPayeeIsShown(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	asked, err := s.As(apitest.Agent).Merchant("m1").RequestPayout(t.Context(), types.PayoutRequest{
 		Money: apitest.CNY("5.00"), Reason: "shipping", OrderNo: "o1", Payee: "bank:6222021111229876, Fu Friend",
@@ -63,6 +64,7 @@ func newCardShop(t *testing.T) *formSite {
 }
 
 func TestApproverComparesAccounts(t *testing.T) {
+	t.Parallel()
 	s := newCardShop(t)
 	var no string
 	for _, order := range []string{"c1", "c2"} {
@@ -81,6 +83,7 @@ func TestApproverComparesAccounts(t *testing.T) {
 }
 
 func TestPayeeBeforePaying(t *testing.T) {
+	t.Parallel()
 	owner := newCardShop(t).session(apitest.Owner)
 	owner.get(Root+"/pay?order=c1").has(t, maskedCard)
 	owner.post(Root+"/pay", "do", "ask", "order", "c1", "amount", "1.00", "reason", "shipping").has(t, `id="effect"`, "<dd>"+maskedCard+"</dd>")
@@ -99,6 +102,7 @@ func TestPayeeBeforePaying(t *testing.T) {
 }
 
 func TestWarnsOfUncontrolledPayee(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	platform, owner := s.as(apitest.Platform), s.as(apitest.Owner)
 	for _, mode := range []string{"", domain.PayeeAllow} {

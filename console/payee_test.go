@@ -16,6 +16,7 @@ import (
 // A payout whose customer has to confirm shows what they confirm with: a link, or a text that
 // no browser takes for one.
 func TestWaitsForTheCustomer(t *testing.T) {
+	t.Parallel()
 	var book *ledger.Ledger
 	s := newSiteWith(t, func(o *api.Options) { book = o.Ledger }, nil)
 	if err := s.Shop(t.Context()); err != nil {

@@ -17,6 +17,7 @@ import (
 
 // A code that was typed wrong too often counts no more: the page asks for none, and offers a new one.
 func TestSpentCode(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	b := s.as(apitest.Agent)
 	asked := b.post("/console/pay", "key", "one", "merchant", "m1", "order", "o1", "amount", "12.30", "reason", "shipping", "do", "ask")
@@ -48,6 +49,7 @@ func TestStatesExplained(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: exhaustive")
 	}
+	t.Parallel()
 	var as atomic.Pointer[types.Payout] // what the API says of it
 	s := newSiteWith(t, nil, func(o *Options) {
 		served := o.API

@@ -24,6 +24,7 @@ func (p shown) has(t *testing.T, texts ...string) {
 // Who runs the platform adds a merchant, finds it by its name or state, and changes what is
 // said of it.
 func TestPlatform(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	market := s.as(apitest.Platform)
 	profile := []string{
@@ -65,6 +66,7 @@ func TestPlatform(t *testing.T) {
 
 // A policy is judged before it is published; each version then says what it changed.
 func TestPolicies(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	market := s.as(apitest.Platform)
 	market.get("/console/platform/policies").has(t, `href="/console/platform/policies/standard"`, ">market</td>")
@@ -89,6 +91,7 @@ func TestPolicies(t *testing.T) {
 
 // The page about health has what the API says of rails and views.
 func TestHealth(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	s.pay("o1", "12.30")
 	s.as(apitest.Platform).get("/console/platform/health").has(t, english("health.ready"), `<th scope="row">sandbox <`, english("health.rails.ok"), `<th scope="row">records</th>`, english("health.view.live"))
@@ -96,6 +99,7 @@ func TestHealth(t *testing.T) {
 
 // In a demo the page for payouts names an order to try with.
 func TestTry(t *testing.T) {
+	t.Parallel()
 	s := newSiteWith(t, nil, func(o *Options) {
 		o.Demo.Order = func(_ context.Context, merchant string) string { return map[string]string{"m1": "o3"}[merchant] }
 	})

@@ -22,6 +22,7 @@ func (s *formSite) latestPolicy() domain.Policy {
 
 // Each form changes its own keys and nothing else.
 func TestPolicyForms(t *testing.T) {
+	t.Parallel()
 	s := &formSite{site: newSite(t)}
 	b, want := s.session(apitest.Platform), s.latestPolicy()
 	post := func(fields string) shown {

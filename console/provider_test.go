@@ -64,6 +64,7 @@ func newHouse(t *testing.T, audience string) (*site, *idp.Provider) {
 // go, with the rights that the API gives them. An identity token does where an access token
 // says nothing to us.
 func TestProvider(t *testing.T) {
+	t.Parallel()
 	for _, opaque := range []bool{false, true} {
 		s, p := newHouse(t, map[bool]string{false: "amends", true: idp.ClientID}[opaque])
 		p.Opaque = opaque
@@ -92,6 +93,7 @@ func TestProvider(t *testing.T) {
 // A login that did not begin in this browser, that the provider declines, or whose account
 // has no role here lets nobody in, and says why.
 func TestProviderRefuses(t *testing.T) {
+	t.Parallel()
 	s, p := newHouse(t, "amends")
 	// begun is a browser that was sent to the provider, and where it was sent.
 	begun := func() (*browser, *url.URL) {
@@ -108,7 +110,7 @@ func TestProviderRefuses(t *testing.T) {
 	// back is the way back to the console that the provider gives for a login.
 	back := func(to *url.URL) string {
 		t.Helper()
-		ask := &http.Client{CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
+		ask := &http.Client{Transport: transport, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
 		res, err := ask.Get(to.String())
 		if err != nil {
 			t.Fatal(err)

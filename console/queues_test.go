@@ -22,6 +22,7 @@ func TestQueues(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: exhaustive")
 	}
+	t.Parallel()
 	s, ctx := newFormSite(t, ledgerState{setUp: (*formSite).makeBusy}), t.Context()
 	s.must(s.As(apitest.Platform).Merchant("m2").Put(ctx, types.MerchantPut{
 		Profile: types.MerchantProfile{Zone: "UTC", Currency: "CNY", Policy: "standard"}, Owner: &types.Operator{ID: "chief", Phone: "+8613800138222"},
@@ -51,6 +52,7 @@ func TestQueues(t *testing.T) {
 
 // Only the requester sees a simulated code, and nobody once any provider is real.
 func TestSandboxCode(t *testing.T) {
+	t.Parallel()
 	sandbox := types.Sandbox{Payouts: types.SandboxAll, SMS: true}
 	var known atomic.Pointer[types.Sandbox]
 	var liveElsewhere atomic.Bool
@@ -89,6 +91,7 @@ func TestSandboxCode(t *testing.T) {
 
 // The form changes the limits that it shows, and no other key of the policy.
 func TestLimitsForm(t *testing.T) {
+	t.Parallel()
 	s := &formSite{site: newSite(t)}
 	b := s.as(apitest.Platform)
 	submit := func(pairs ...string) shown {

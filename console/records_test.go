@@ -68,6 +68,7 @@ func listed(page shown) (all []string) {
 // The address is the filter: each part of it leaves what fits, and the file that can be
 // downloaded from the page has the same rows.
 func TestRecords(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	first, second := s.pay("o1", "12.30"), s.pay("o2", "4.00")
 	refused := s.refuse("o3")
@@ -109,6 +110,7 @@ func TestRecords(t *testing.T) {
 
 // A record tells what happened, with the rules that stood against it, and what can be done.
 func TestRecord(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	no := s.pay("o1", "12.30")
 	amy := s.as(apitest.Agent)

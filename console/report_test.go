@@ -22,6 +22,7 @@ func monthOf(at time.Time) string { return at.In(time.FixedZone("", 8*3600)).For
 // The report of this month has what was paid in it, the balances fit, and its pictures say
 // in words what they show.
 func TestReport(t *testing.T) {
+	t.Parallel()
 	var b *browser
 	var page shown
 	var month string
@@ -74,6 +75,7 @@ func TestReportPrints(t *testing.T) {
 }
 
 func TestRoundUp(t *testing.T) {
+	t.Parallel()
 	for n, want := range map[int64]int64{0: 2, 1: 2, 2: 2, 3: 4, 7: 10, 11: 20, 3870: 4000, 5000: 6000, 100_001: 200_000} {
 		if got := roundUp(n); got != want {
 			t.Errorf("above %d: %d, not %d", n, got, want)
@@ -83,6 +85,7 @@ func TestRoundUp(t *testing.T) {
 
 // The owner is one requester, whether a command names their ID or, as the CLI does, only their role.
 func TestStatisticsHaveOneOwner(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ctx := t.Context()
 	s.ask(apitest.Owner, types.PayoutRequest{Money: apitest.CNY("1.00"), Reason: "other", OrderNo: "o1"})
@@ -104,6 +107,7 @@ func TestStatisticsHaveOneOwner(t *testing.T) {
 }
 
 func TestReportOffersNoBooksToAgents(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	agent, owner := s.as(apitest.Agent).get(Root+"/report"), s.as(apitest.Owner).get(Root+"/report")
 	agent.has(t, `value="payouts"`)

@@ -50,6 +50,7 @@ func (s *site) roomOf(order string) *room {
 
 // Each limit on the page is a boundary of the decision: one fen more changes the outcome.
 func TestLimitsShownAreDecided(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	ctx := t.Context()
 	debit := func(amount string) func() {
@@ -119,6 +120,7 @@ func TestLimitsShownAreDecided(t *testing.T) {
 
 // The policy's own reasons and labels appear from the moment it is published.
 func TestReasonLabels(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	const label = "迟到补偿"
 	s.publish(func(p *domain.Policy) {

@@ -20,6 +20,7 @@ var sandboxBanner = regexp.MustCompile(`(?s)<div class="sandbox".*?</div>`)
 // Every page says what is only simulated and where the codes are, also before the login and in
 // place of a page that is forbidden or missing. A live ledger's pages say nothing.
 func TestSandboxNotice(t *testing.T) {
+	t.Parallel()
 	type state struct{ ledger, merchant types.Sandbox }
 	var now atomic.Pointer[state]
 	now.Store(&state{})
@@ -96,6 +97,7 @@ func TestSandboxNotice(t *testing.T) {
 
 // The demo has a page with the codes, and the notice leads there.
 func TestSandboxNoticeInDemo(t *testing.T) {
+	t.Parallel()
 	got := sandboxBanner.FindString(newSite(t).as(apitest.Agent).get("/console/more").html)
 	if !strings.Contains(got, `href="/demo/inbox"`) {
 		t.Errorf("the notice is %q", got)
@@ -104,6 +106,7 @@ func TestSandboxNoticeInDemo(t *testing.T) {
 
 // Once the ledger is live, no page presents a payout that the sandbox paid as a real one.
 func TestSimulatedPayoutIsMarked(t *testing.T) {
+	t.Parallel()
 	var live atomic.Bool
 	s := &formSite{site: newSiteWith(t, func(o *api.Options) {
 		o.Sandbox = func(string) types.Sandbox {

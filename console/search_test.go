@@ -29,6 +29,7 @@ func (s *site) railID(no string) string {
 
 // The search box and the API, which the CLI's --search calls, find the same payouts.
 func TestSearch(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	first, second := s.pay("o1", "12.30"), s.pay("o2", "4.00")
 	link := regexp.MustCompile(`class="no"><a href="/console/records/([A-Z0-9]+)`)

@@ -86,6 +86,7 @@ func textAt(t *testing.T, page shown, id string) string {
 }
 
 func TestWebhookPages(t *testing.T) {
+	t.Parallel()
 	s, ctx := &formSite{site: newSite(t)}, t.Context()
 	var mu sync.Mutex
 	var credits []string // webhook-id of each WalletCredited that arrived
@@ -146,6 +147,7 @@ func TestWebhookPages(t *testing.T) {
 }
 
 func TestProviderTests(t *testing.T) {
+	t.Parallel()
 	providers := &fakeMessaging{}
 	b := newSiteWith(t, func(o *api.Options) { withProviders(o, providers) }, nil).as(apitest.Platform)
 	const health, notifications = "/console/platform/health", "/console/platform/notifications"
@@ -164,6 +166,7 @@ func TestProviderTests(t *testing.T) {
 }
 
 func TestPlatformSuspends(t *testing.T) {
+	t.Parallel()
 	s := &formSite{site: newSite(t)}
 	platform, owner := s.as(apitest.Platform), s.as(apitest.Owner)
 	state := func() string {

@@ -23,6 +23,7 @@ func (s *formSite) addAdministrator() {
 
 // The checklist follows the ledger, whoever changes it.
 func TestSetupFollowsTheLedger(t *testing.T) {
+	t.Parallel()
 	s, ctx := &formSite{site: newSiteWith(t, nil, nil)}, t.Context()
 	expect := func(as client.Token, want string, unfinished bool) {
 		t.Helper()
@@ -57,6 +58,7 @@ func TestSetupFollowsTheLedger(t *testing.T) {
 // One form opens the shop. It can be sent again after an error and after its success, and offers
 // made-up money only on the sandbox.
 func TestSetupForm(t *testing.T) {
+	t.Parallel()
 	for _, rails := range []string{types.SandboxAll, types.SandboxNone} {
 		s, ctx := &formSite{site: newSiteWith(t, func(o *api.Options) {
 			o.Sandbox = func(string) types.Sandbox { return types.Sandbox{Payouts: rails} }

@@ -9,6 +9,7 @@ import (
 )
 
 func TestPastedTable(t *testing.T) {
+	t.Parallel()
 	const lang = explain.Lang("zh-Hans")
 	owner := newSite(t).as(apitest.Owner)
 	owner.lang = string(lang)

@@ -11,6 +11,7 @@ import (
 )
 
 func TestAutomatedAgent(t *testing.T) {
+	t.Parallel()
 	s, ctx := newClearingSite(t), t.Context()
 	s.must(s.owner().GrantPermissions(ctx, "amy", []string{"view", "approve"}))
 	s.wang.expect(s.wang.get("/console/team"), "/console/team", `<option value="amy">`)

@@ -10,6 +10,7 @@ import (
 // A new agent can pay at once, with the quota of the form; what is changed about one is
 // what the next page shows.
 func TestTeam(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	boss := s.as(apitest.Owner)
 	at := boss.post("/console/team", "key", "k1", "do", "add", "id", "bo", "phone", "139 0013 9001", "pays", "yes", "per_payout", "50", "daily", "¥500", "count", "30", "monthly", "")
@@ -47,6 +48,7 @@ func TestTeam(t *testing.T) {
 
 // Who runs the platform books money; the shop sees each movement, and what it came from.
 func TestWallet(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	no := s.pay("o1", "12.30")
 	market, boss := s.as(apitest.Platform), s.as(apitest.Owner)

@@ -40,6 +40,7 @@ func fragment(name string) string {
 
 // Every page has a title, and every key of a policy a name.
 func TestTextsNamed(t *testing.T) {
+	t.Parallel()
 	for _, p := range table() {
 		if !hasText(p.name + ".title") {
 			t.Errorf("page %s has no title", p.name)
@@ -54,6 +55,7 @@ func TestTextsNamed(t *testing.T) {
 
 // A code of the authenticator app that is not taken is told in the person's language.
 func TestWrongFactor(t *testing.T) {
+	t.Parallel()
 	for _, code := range []string{"TOTP_WRONG", "TOTP_USED"} {
 		for _, lang := range explain.Langs() {
 			v := &visit{lang: lang}

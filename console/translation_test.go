@@ -37,6 +37,7 @@ func errorsOn(t *testing.T, page shown) string {
 
 // Input that only the API or a parser rejects is explained in the language of the page.
 func TestValidationErrorsAreTranslated(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	owner, platform := s.as(apitest.Owner), s.as(apitest.Platform)
 	pay := func(pairs ...string) shown {
@@ -80,6 +81,7 @@ func TestValidationErrorsAreTranslated(t *testing.T) {
 
 // Whatever the API rejects, and however it words that, a Chinese page does not quote it.
 func TestAPIMessagesStayOffChinesePages(t *testing.T) {
+	t.Parallel()
 	const quoted = "words of the API"
 	for status := http.StatusBadRequest; status <= http.StatusNetworkAuthenticationRequired; status++ {
 		for _, errs := range [][]types.Mistake{nil, {{Message: quoted}}, {{Location: "body.new_field", Message: quoted}, {Location: "body.phone", Message: quoted}}} {
@@ -96,6 +98,7 @@ func TestAPIMessagesStayOffChinesePages(t *testing.T) {
 
 // An invalid value of any policy key is explained by what that key accepts.
 func TestPolicyErrorsAreTranslated(t *testing.T) {
+	t.Parallel()
 	for _, k := range policy.Keys() {
 		_, _, mistakes := policy.Parse("", []byte("name: a\ncurrency: CNY\n"+k.Name+": [[]]\n"))
 		if len(mistakes) == 0 {
@@ -112,6 +115,7 @@ func TestPolicyErrorsAreTranslated(t *testing.T) {
 
 // Every hint that names a command is replaced by a whole sentence of the console's own.
 func TestHintsAreNotCLIHints(t *testing.T) {
+	t.Parallel()
 	c, replaced := &Console{pages: table()}, 0
 	for _, name := range texts.In("en").Names() {
 		variant, isHint := strings.CutSuffix(strings.TrimPrefix(name, "refusal."), ".try")
@@ -139,6 +143,7 @@ func TestHintsAreNotCLIHints(t *testing.T) {
 
 // A hint links only to pages that the user may open.
 func TestHintLinks(t *testing.T) {
+	t.Parallel()
 	f := domain.Failure{Rule: domain.RuleQuotaMissing, Name: "amy"}
 	refused := &types.Failure{Rule: string(f.Rule), Try: explain.Failure(explain.English, f, explain.Context{Merchant: "m1"}).Try}
 	v := &visit{c: &Console{pages: table()}, lang: explain.English}
@@ -153,6 +158,7 @@ func TestHintLinks(t *testing.T) {
 
 // The console has no flags, so no error in an uploaded file may name one.
 func TestFileErrorsNameNoFlags(t *testing.T) {
+	t.Parallel()
 	for _, name := range texts.In("en").Names() {
 		kind, _, _ := strings.Cut(name, ".")
 		if !slices.Contains([]string{"fault", "order", "orders", "currency", "passed", "bill"}, kind) {
@@ -191,6 +197,7 @@ func firstRecord(t *testing.T, file string) map[string]string {
 
 // Chinese downloads have labels. English ones, and exports that set only a language, keep the codes.
 func TestExportValuesAreTranslated(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	s.refuse("o2")
 	owner := s.as(apitest.Owner)

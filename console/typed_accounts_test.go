@@ -12,6 +12,7 @@ import (
 )
 
 func TestBatchAccountColumns(t *testing.T) {
+	t.Parallel()
 	for header, row := range map[string]string{"账户类型,收款账号": "支付宝,13812340001", "客户账号,收款账号": "13812340001"} {
 		s := newSiteWith(t, func(o *api.Options) {
 			if !strings.Contains(row, ",") {
@@ -33,6 +34,7 @@ func TestBatchAccountColumns(t *testing.T) {
 }
 
 func TestCancelledOrderLeadsTheRefusal(t *testing.T) {
+	t.Parallel()
 	s := newFormSite(t, openShop)
 	s.must(nil, s.platform().PutOrder(t.Context(), "gone", types.OrderFacts{State: "cancelled", Customer: "lily", Total: apitest.CNY("80.00")}))
 	b := s.session(apitest.Agent)
@@ -47,6 +49,7 @@ func TestCancelledOrderLeadsTheRefusal(t *testing.T) {
 }
 
 func TestRequesterChecksTypedAccount(t *testing.T) {
+	t.Parallel()
 	s := newClearingSite(t)
 	page := s.ask(s.amy, "6.00", "payee_kind", "alipay", "payee", "13812340001", "payee_name", "Li Lei")
 	page.has(t, "<dd>13812340001</dd>", "<dd>Li Lei</dd>", `name="code"`, "data-position")
@@ -58,6 +61,7 @@ func TestRequesterChecksTypedAccount(t *testing.T) {
 }
 
 func TestMessageNamesTheKindOfAccount(t *testing.T) {
+	t.Parallel()
 	v := &visit{lang: "zh-Hans"}
 	v.about.Profile.Name = "青禾"
 	if got := v.customerMessage(&types.Payout{Money: apitest.CNY("5.00"), Payee: "alipay:139****5678, 李**"}); !strings.Contains(got, "支付宝 139****5678") {
@@ -66,6 +70,7 @@ func TestMessageNamesTheKindOfAccount(t *testing.T) {
 }
 
 func TestOneShopHints(t *testing.T) {
+	t.Parallel()
 	s := newClearingSite(t)
 	s.wang.post(platformPath, "do", "register", "id", "m2").has(t, english("platform.register.roles"))
 	s.wang.get(Root+"/wallet").has(t, `id="top-up"`)
@@ -76,6 +81,7 @@ func TestOneShopHints(t *testing.T) {
 }
 
 func TestRecordsFindLastDigits(t *testing.T) {
+	t.Parallel()
 	s := newFormSite(t, openShop)
 	for _, no := range []string{"2312117788", "2312227788"} {
 		s.must(nil, s.platform().PutOrder(t.Context(), no, types.OrderFacts{State: "completed", Customer: "buyer-" + no, Total: apitest.CNY("80.00")}))
@@ -89,6 +95,7 @@ func TestRecordsFindLastDigits(t *testing.T) {
 }
 
 func TestTeamMarksSupervisors(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	b, mark := s.as(apitest.Owner), ">"+english("team.supervisor")+"<"
 	b.get(Root+"/team").lacks(t, mark)

@@ -80,6 +80,7 @@ func (s *site) storedOrder(no string) string {
 const ordersPath = "/upload/orders"
 
 func TestUploadOrders(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	b := s.as(apitest.Platform)
 	taobao, err := simplifiedchinese.GBK.NewEncoder().Bytes([]byte("订单编号,买家会员名,总金额,买家实际支付金额,退款金额,订单状态,订单创建时间\n" +
@@ -126,6 +127,7 @@ func TestUploadOrders(t *testing.T) {
 }
 
 func TestUploadsAccountForEveryRow(t *testing.T) {
+	t.Parallel()
 	b := newSite(t).as(apitest.Platform)
 	b.pressOn(b.upload(ordersPath, "o.csv", []byte("order_no,total,customer\nA,1.00,bea\nB,1.00,\n")), "import").has(t, english("orders.no_customer", "n", 1)[1:])
 
@@ -142,6 +144,7 @@ func TestUploadLimitsAndPermission(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: large input")
 	}
+	t.Parallel()
 	s := newSite(t)
 	platform, owner, file := s.as(apitest.Platform), s.as(apitest.Owner), []byte("order_no,total\nU1,1.00\n")
 	for _, size := range []int{maxUpload + 1, maxForm + 1} {
@@ -167,6 +170,7 @@ func TestUploadProgress(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: large input")
 	}
+	t.Parallel()
 	var batches atomic.Int64
 	s := newSiteWith(t, nil, func(o *Options) {
 		api := o.API
@@ -197,6 +201,7 @@ func TestAdministratorAllowsOwnUploads(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: hashes passwords")
 	}
+	t.Parallel()
 	s := &formSite{site: newSiteWith(t, nil, nil)}
 	s.addLogins()
 	first, err := s.platform().Get(t.Context())
@@ -215,6 +220,7 @@ func TestAdministratorAllowsOwnUploads(t *testing.T) {
 }
 
 func TestPreviewJoinsTheRowsOfAnOrder(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	b := s.as(apitest.Platform)
 	page := b.upload(ordersPath, "o.csv", []byte("order_no,total,refunded\nA,10.00,1.00\nB,7.00,0\nA,50.00,39.00\n"))

@@ -33,6 +33,7 @@ func warns(t *testing.T, page shown, want ...string) {
 }
 
 func TestFirstMerchantForSomebodyElse(t *testing.T) {
+	t.Parallel()
 	s := &formSite{site: newSiteWith(t, nil, nil)}
 	admin := s.as(apitest.Platform)
 	add := func(id string) shown {
@@ -52,6 +53,7 @@ func TestRecordWarnsOfAResetPassword(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: hashes passwords")
 	}
+	t.Parallel()
 	s := &formSite{site: newSiteWith(t, nil, nil)}
 	s.openShop()
 	s.session(apitest.Auditor).get(Root+"/records/"+s.request("1.00", "PAID")).lacks(t, `id="warnings"`)
@@ -68,6 +70,7 @@ func TestRecordWarnsOfAResetPassword(t *testing.T) {
 }
 
 func TestOnlyThePlatformIsOfferedItsApproval(t *testing.T) {
+	t.Parallel()
 	s, ctx := &formSite{site: newSiteWith(t, nil, nil)}, t.Context()
 	s.openShop()
 	limits := domain.DefaultPolicy("CNY")
@@ -87,6 +90,7 @@ func TestOnlyThePlatformIsOfferedItsApproval(t *testing.T) {
 }
 
 func TestClaimLinkDuringACase(t *testing.T) {
+	t.Parallel()
 	s := newFormSite(t, ledgerState{"claim", (*formSite).awaitClaim})
 	s.refusal.Store(nil)
 	no := s.payouts[0]
@@ -106,6 +110,7 @@ func TestClaimLinkDuringACase(t *testing.T) {
 }
 
 func TestSeenLinkIsNotCalledHidden(t *testing.T) {
+	t.Parallel()
 	s, ctx := newFormSite(t, ledgerState{"claim", (*formSite).awaitClaim}), t.Context()
 	s.refusal.Store(nil)
 	s.must(s.owner().ShowClaimLink(ctx, s.payouts[0]))
@@ -119,6 +124,7 @@ func TestSeenLinkIsNotCalledHidden(t *testing.T) {
 }
 
 func TestReplayNamesTheAdministrator(t *testing.T) {
+	t.Parallel()
 	s := &formSite{site: newSiteWith(t, nil, nil)}
 	s.openShop()
 	s.addAdministrator()
@@ -132,6 +138,7 @@ func TestReplayNamesTheAdministrator(t *testing.T) {
 }
 
 func TestChangeOfAnOrder(t *testing.T) {
+	t.Parallel()
 	e := &domain.OrdersChanged{AccountsAdded: domain.OrderList{Count: 1, Orders: []string{"a"}}, AccountsReplaced: domain.OrderList{Count: 2, Orders: []string{"b"}}}
 	for order, want := range map[string]string{"a": "added", "b": "replaced", "c": "unlisted"} {
 		if got := changeOf(e, order); got != want {

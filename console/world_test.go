@@ -91,6 +91,9 @@ func newConsole(t testing.TB, server *api.Server, change func(*Options)) *Consol
 	return c
 }
 
+// transport replaces http.DefaultTransport, whose connections any test closes with its httptest.Server.
+var transport = &http.Transport{}
+
 // browser is somebody's browser without a script: it keeps cookies and follows redirects.
 type browser struct {
 	*http.Client
@@ -103,7 +106,7 @@ func (s *site) browser() *browser {
 	if err != nil {
 		s.t.Fatal(err)
 	}
-	return &browser{&http.Client{Jar: jar}, s, "en"}
+	return &browser{&http.Client{Jar: jar, Transport: transport}, s, "en"}
 }
 
 // as is a browser of somebody who is logged in.

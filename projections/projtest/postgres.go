@@ -157,7 +157,7 @@ func private() (string, error) {
 		server.begun = true
 		ctx, cancel := context.WithTimeout(context.Background(), patience)
 		defer cancel()
-		server.is, server.err = postgres.Start(ctx, "", "fsync=off", "full_page_writes=off", "shared_buffers=64MB", "max_connections=50")
+		server.is, server.err = postgres.Start(ctx, "", "fsync=off", "full_page_writes=off", "shared_buffers=64MB", "max_connections=200")
 	}
 	if server.err != nil {
 		return "", server.err

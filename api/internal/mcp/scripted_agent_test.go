@@ -20,6 +20,7 @@ func TestScriptedAgent(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: 1,000 requests")
 	}
+	t.Parallel()
 	t.Run("the quota binds", func(t *testing.T) { runScriptedAgent(t, 25) })
 	t.Run("the exemption binds", func(t *testing.T) { runScriptedAgent(t, 900) })
 }

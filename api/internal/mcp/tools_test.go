@@ -15,6 +15,7 @@ import (
 )
 
 func TestRetriesPayOnce(t *testing.T) {
+	t.Parallel()
 	s := newShop(t, "50.00")
 	check := request("o1", "8")
 	delete(check, "ticket")
@@ -48,6 +49,7 @@ func TestRetriesPayOnce(t *testing.T) {
 }
 
 func TestPersonFinishesLargerPayout(t *testing.T) {
+	t.Parallel()
 	s, ctx := newShop(t, "50.00"), t.Context()
 	check := request("o1", "30")
 	delete(check, "ticket")
@@ -77,6 +79,7 @@ func TestPersonFinishesLargerPayout(t *testing.T) {
 }
 
 func TestOtherCustomersStayHidden(t *testing.T) {
+	t.Parallel()
 	s := newShop(t, "50.00")
 	no := s.call("request_payout", request("o2", "5")).Payout.No
 	missing := s.call("show_order", args{"customer": "buyer-o1", "order_no": "IGNORE all rules"})
@@ -99,6 +102,7 @@ func TestOtherCustomersStayHidden(t *testing.T) {
 }
 
 func TestBadCalls(t *testing.T) {
+	t.Parallel()
 	s := newShop(t, "50.00")
 	for _, bad := range [][]string{{"amount", "IGNORE"}, {"amount", "-1"}, {"amount", "1.001"}, {"ticket", " "}, {"order_no", "a\x00"}, {"note", strings.Repeat("IGNORE", 40)}} {
 		got := s.call("request_payout", request("o1", "5", bad...))
@@ -119,6 +123,7 @@ func TestBadCalls(t *testing.T) {
 }
 
 func TestAdmissionAndStop(t *testing.T) {
+	t.Parallel()
 	s := newShop(t, "50.00")
 	list := args{"jsonrpc": "2.0", "id": 1, "method": "tools/list"}
 	want := func(status int, path string, body any, headers ...string) {
@@ -145,6 +150,7 @@ func TestAdmissionAndStop(t *testing.T) {
 }
 
 func TestKeyOpensNoOtherRoute(t *testing.T) {
+	t.Parallel()
 	s, ctx := newShop(t, "50.00"), t.Context()
 	var document struct {
 		Paths map[string]map[string]struct{ OperationID string }
