@@ -16,6 +16,7 @@ import (
 	"github.com/amends-ledger/amends/api/totp"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/ledger"
 )
 
@@ -90,7 +91,7 @@ var decides = map[string]func(*world, *exampleRequest){
 		var enrolment types.SecondFactorEnrolment
 		w.want(w.must(asOwner, "POST", m1+"/second-factor", nil), 201, &enrolment)
 		secret, _ := base32.StdEncoding.DecodeString(enrolment.Secret)
-		q.fields["code"] = totp.Code(secret, time.Now())
+		q.fields["code"] = totp.Code(secret, clocktest.Now())
 	},
 	"remove-second-factor": func(_ *world, q *exampleRequest) { q.other("enrol-second-factor").do() },
 	"show-claim-link":      func(w *world, q *exampleRequest) { q.values["payout"] = w.unclaimed(true) },
@@ -107,7 +108,7 @@ var decides = map[string]func(*world, *exampleRequest){
 		q.values["break"] = open[0].Break
 	},
 	"resume-ledger": func(w *world, _ *exampleRequest) {
-		start := ledger.Request{Key: "recover", Actor: domain.Actor{Role: domain.RolePlatform}, Command: domain.StartRecovery{Since: time.Now().Add(-time.Hour)}}
+		start := ledger.Request{Key: "recover", Actor: domain.Actor{Role: domain.RolePlatform}, Command: domain.StartRecovery{Since: clocktest.Now().Add(-time.Hour)}}
 		if _, err := w.ledger.Do(w.t.Context(), start); err != nil {
 			w.t.Fatal(err)
 		}

@@ -8,6 +8,7 @@ import (
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/webhooks"
 )
@@ -104,7 +105,7 @@ func TestOwnersCannotStopTheDeliveryOfLinks(t *testing.T) {
 	var shared Options                      // several nodes have one list of endpoints
 	w := newWorldWith(t, func(o *Options) { // the sender does not run: nobody is called
 		if shared.Webhooks == nil {
-			hooks, err := webhooks.Open(t.Context(), webhooks.Options{
+			hooks, err := webhooks.Open(t.Context(), webhooks.Options{Clock: clocktest.Clock{},
 				Store: o.Store, File: ":memory:", Key: make([]byte, 32), ClaimAddress: address, ClaimURL: testClaimURL,
 			})
 			if err != nil {

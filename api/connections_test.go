@@ -9,6 +9,7 @@ import (
 	"github.com/amends-ledger/amends/api/totp"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 )
 
 // recordedConnections only records each change.
@@ -50,7 +51,7 @@ func TestConnectionsAcceptSecondFactor(t *testing.T) {
 	var enrolment types.SecondFactorEnrolment
 	w.want(w.must(asOwner, "POST", m1+"/second-factor", nil), 201, &enrolment)
 	secret, _ := base32.StdEncoding.DecodeString(enrolment.Secret)
-	now := time.Now()
+	now := clocktest.Now()
 	w.must(asOwner, "POST", m1+"/second-factor:confirm", node{"code": totp.Code(secret, now)})
 	next := types.AdministratorProof{Code: totp.Code(secret, now.Add(30*time.Second))}
 	w.want(w.send(admin, "POST", "/v1/recovery-key", next), 200, nil)

@@ -9,6 +9,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/projections/records"
 )
 
@@ -113,8 +114,8 @@ func TestDisputeQueue(t *testing.T) {
 	}
 	day := 24 * time.Hour
 	far := open("o1", "underpaid", time.Date(9999, 1, 1, 0, 0, 0, 0, time.UTC))
-	second, first := open("o2", "underpaid", time.Now().Add(2*day)), open("o3", "other", time.Now().Add(day))
-	closed := open("o4", "other", time.Now().Add(day))
+	second, first := open("o2", "underpaid", clocktest.Now().Add(2*day)), open("o3", "other", clocktest.Now().Add(day))
+	closed := open("o4", "other", clocktest.Now().Add(day))
 	w.must(asPlatform, "POST", m1+"/payouts/"+domain.PayoutOfDispute(closed)+"/disputes/-:resolve", types.DisputeResolve{Outcome: "dismissed"})
 	now.offset.Store(int64(3 * day))
 
@@ -147,7 +148,7 @@ func TestDisputeQueue(t *testing.T) {
 	w.want(w.send(asOwner, "GET", "/v1/merchants/-/disputes", nil), 404, nil)
 }
 
-// offsetClock runs ahead of the real one.
+// offsetClock runs ahead of the harness's.
 type offsetClock struct{ offset atomic.Int64 }
 
-func (c *offsetClock) Now() time.Time { return time.Now().Add(time.Duration(c.offset.Load())) }
+func (c *offsetClock) Now() time.Time { return clocktest.Now().Add(time.Duration(c.offset.Load())) }

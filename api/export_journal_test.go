@@ -9,13 +9,14 @@ import (
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 )
 
 // A merchant's journal has no other merchant's wallet.
 func TestJournalExport(t *testing.T) {
 	t.Parallel()
 	ctx := t.Context()
-	w, err := apitest.Open(ctx, nil)
+	w, err := apitest.OpenWithClock(ctx, clocktest.Clock{}, 1, nil, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

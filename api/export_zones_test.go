@@ -16,6 +16,7 @@ import (
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 )
 
 // scanCounter counts the events that ReadAll examines, including those that the filter drops.
@@ -43,7 +44,7 @@ func TestIncrementalEventsExportReadsOnlyNewEvents(t *testing.T) {
 	t.Parallel()
 	const history, maxScanned = 60, 20
 	ctx, log := t.Context(), &scanCounter{}
-	w, err := apitest.Open(ctx, func(o *api.Options) { log.Store, o.Store = o.Store, log })
+	w, err := apitest.OpenWithClock(ctx, clocktest.Clock{}, 1, nil, func(o *api.Options) { log.Store, o.Store = o.Store, log })
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -25,6 +25,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/checkup"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	app "github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	messages "github.com/amends-ledger/amends/internal/format/texts"
 	"github.com/amends-ledger/amends/internal/storage/logindex"
@@ -199,7 +200,7 @@ var growthJobs = map[string]func(w *agedWorld) func(){
 		text := "reference,outcome,amount\n" + w.payout + ",paid,12.30\n"
 		file, err := importer.Open(strings.NewReader(text), importer.StatementForm, importer.Options{Name: "today.csv", Say: messages.In("en").Say})
 		w.check(err)
-		s := &importer.Statement{File: file, Rail: "sandbox", Begin: time.Now().Add(-time.Hour), End: time.Now().Add(time.Hour)}
+		s := &importer.Statement{File: file, Rail: "sandbox", Begin: clocktest.Now().Add(-time.Hour), End: clocktest.Now().Add(time.Hour)}
 		return func() {
 			w.check(s.Read())
 			session := &importer.Session{Client: w.client(), Fresh: client.MinPosition(0)}
@@ -245,7 +246,7 @@ var growthJobs = map[string]func(w *agedWorld) func(){
 		w.check(errors.Join(err, n.Runner.WaitFor(ctx, tail)))
 		w.update(n.Index)
 		return func() {
-			checkup.Served(ctx, n, home, time.Now())
+			checkup.Served(ctx, n, home, clocktest.Now())
 			w.check(n.Close())
 			w.meter.caughtUp.Store(false)
 		}
@@ -274,7 +275,7 @@ func exportJob(what string, narrow func(*agedWorld, *types.ExportRequest)) func(
 // bankStatement stores an account statement, and returns a function that reconciles today.
 func (w *agedWorld) bankStatement(movements ...types.StatementMovement) func() {
 	about := types.StatementFileInfo{Name: "bank.csv", Rail: "sandbox", Statements: []string{}, Totals: []types.StatementTotals{{ClosingBalance: "1.00"}}, Movements: movements}
-	_, err := statements.Originals{Dir: w.options.StatementFiles}.Put(w.t.Context(), types.StatementFileUpload{StatementFileInfo: about}, time.Now())
+	_, err := statements.Originals{Dir: w.options.StatementFiles}.Put(w.t.Context(), types.StatementFileUpload{StatementFileInfo: about}, clocktest.Now())
 	w.check(err)
 	return func() { w.must(asPlatform, "GET", "/v1/bank-reconciliation?currency=CNY&day="+w.today, nil) }
 }

@@ -22,6 +22,7 @@ import (
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/eventstore/segment"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/internal/dev/test/replica"
 	"github.com/amends-ledger/amends/internal/dev/test/roundrobin"
@@ -185,16 +186,17 @@ func openMetered(t testing.TB, several bool, change func(*Options), m *meter) *w
 	var ended sync.WaitGroup
 	ended.Go(func() { _ = w.runner.Run(run) })
 	ended.Go(func() { _ = sender.Run(run) })
-	guard, err := totp.New(totp.Options{Store: totp.OpenFile(fs, "/totp.json"), Key: key32})
+	guard, err := totp.New(totp.Options{Clock: clocktest.Clock{}, Store: totp.OpenFile(fs, "/totp.json"), Key: key32})
 	must(err)
-	hooks, err := webhooks.Open(ctx, webhooks.Options{Store: w.store, File: ":memory:", Key: key32}) // it does not run: nobody is called
+	hooks, err := webhooks.Open(ctx, webhooks.Options{Clock: clocktest.Clock{}, Store: w.store, File: ":memory:", Key: key32}) // it does not run: nobody is called
 	must(err)
 	t.Cleanup(func() { hooks.Close() })
 	o := Options{
 		Webhooks: hooks, Factors: guard, Exports: t.TempDir(), StatementFiles: t.TempDir(), StepUp: func(p identity.Principal) (string, time.Time, error) {
-			at := time.Now()
+			at := clocktest.Now()
 			return string(p.Role) + ":" + p.Merchant + ":" + p.Subject + ":" + number(at.Unix()), at.Add(identity.StepUpTTL), nil
 		},
+		Clock:  clocktest.Clock{},
 		Past:   ledger.NewPast(w.store, fs, "/past"),
 		Ledger: w.ledger, Store: w.store, Views: w.views, Runner: w.runner, Vault: w.vault, Orders: table, Tokens: testTokens{},
 		NextSend: sender.NextSend, SendVerdict: sender.SendVerdict,
@@ -252,7 +254,7 @@ func (w *world) texted(no string) {
 type earlierClock struct{ days atomic.Int64 }
 
 func (c *earlierClock) Now() time.Time {
-	return time.Now().Add(time.Duration(c.days.Load()) * -24 * time.Hour)
+	return clocktest.Now().Add(time.Duration(c.days.Load()) * -24 * time.Hour)
 }
 
 // open makes merchant m1 with owner boss and agent amy, who may pay.
@@ -283,7 +285,7 @@ func (w *world) openAs(merchant, owner, agent string) {
 // order states the facts of an order of m1.
 func (w *world) order(no string) {
 	w.t.Helper()
-	placed := time.Now().Add(-24 * time.Hour)
+	placed := clocktest.Now().Add(-24 * time.Hour)
 	w.want(w.send(asPlatform, "PUT", "/v1/merchants/m1/orders/"+no, types.OrderFacts{
 		State: "completed", Customer: "buyer-" + no, Total: cny("300.00"), PlacedAt: &placed, CompletedAt: &placed,
 	}), 204, nil)

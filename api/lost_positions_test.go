@@ -15,6 +15,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/follow"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/internal/storage/epochs/epochstest"
 )
@@ -40,7 +41,7 @@ func (w *world) feedAfter(after any, headers ...string) reply {
 
 func TestLostPositionOnEveryRoute(t *testing.T) {
 	t.Parallel()
-	w := restoredWorld(t, domain.EpochRestored, time.Now())
+	w := restoredWorld(t, domain.EpochRestored, clocktest.Now())
 	all := w.feedIDs("") // having read the new history does not vouch for other positions
 	for _, at := range []int64{lastKept + 1, 1000} {
 		for _, r := range []reply{
@@ -71,7 +72,7 @@ func TestLostPositionOnEveryRoute(t *testing.T) {
 
 func TestPositionsOfNewEpoch(t *testing.T) {
 	t.Parallel()
-	w := restoredWorld(t, domain.EpochRestored, time.Now())
+	w := restoredWorld(t, domain.EpochRestored, clocktest.Now())
 	all := w.feedIDs("")
 	if got := w.want(w.feedAfter(lastKept), 200, nil).Header.Get("Ledger-Epoch"); got != "e1" {
 		t.Errorf("the epoch is %q", got)
@@ -91,7 +92,7 @@ func TestBarePositionsAfterRestore(t *testing.T) {
 	var o Options
 	var stored sync.Map
 	w := restartedWorld(t, func(w *world, first *Options) {
-		epochstest.Start(t, w.store, "e1", domain.EpochRestored, lastKept, time.Now())
+		epochstest.Start(t, w.store, "e1", domain.EpochRestored, lastKept, clocktest.Now())
 		first.Readers = func(name string) follow.Keeper {
 			k, _ := stored.LoadOrStore(name, &follow.Memory{})
 			return k.(follow.Keeper)
@@ -114,7 +115,7 @@ func TestBarePositionsAfterRestore(t *testing.T) {
 
 func TestBareExportsAfterRestore(t *testing.T) {
 	t.Parallel()
-	w := restoredWorld(t, domain.EpochRestored, time.Now())
+	w := restoredWorld(t, domain.EpochRestored, clocktest.Now())
 	after := int64(lastKept)
 	for range 2 {
 		var job types.Export
@@ -134,11 +135,11 @@ func TestBareExportsAfterRestore(t *testing.T) {
 func TestPositionsThatNoRestoreLost(t *testing.T) {
 	t.Parallel()
 	t.Run("only the database was restored", func(t *testing.T) {
-		w := restoredWorld(t, domain.EpochDatabaseRestored, time.Now())
+		w := restoredWorld(t, domain.EpochDatabaseRestored, clocktest.Now())
 		w.want(w.feedAfter(lastKept+1), 200, nil)
 	})
 	t.Run("long after the restore", func(t *testing.T) {
-		w := restoredWorld(t, domain.EpochRestored, time.Now().Add(-2*query.LostReach))
+		w := restoredWorld(t, domain.EpochRestored, clocktest.Now().Add(-2*query.LostReach))
 		w.want(w.feedAfter(lastKept+1), 200, nil)
 	})
 }
@@ -147,8 +148,8 @@ func TestTwoRestores(t *testing.T) {
 	t.Parallel()
 	const second = eventstore.Position(lastKept + 2)
 	w := restartedWorld(t, func(w *world, _ *Options) {
-		epochstest.Start(t, w.store, "e1", domain.EpochRestored, lastKept, time.Now())
-		epochstest.Start(t, w.store, "e2", domain.EpochRestored, second, time.Now())
+		epochstest.Start(t, w.store, "e1", domain.EpochRestored, lastKept, clocktest.Now())
+		epochstest.Start(t, w.store, "e2", domain.EpochRestored, second, clocktest.Now())
 	})
 	w.lost(w.feedAfter(second+1), lastKept)
 	w.lost(w.feedAfter(second+1, "Ledger-Epoch", query.FirstEpoch), lastKept)

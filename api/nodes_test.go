@@ -25,7 +25,7 @@ func (w *world) serve(first Options) {
 	w.servers, w.replicas = []*Server{w.server}, nil
 	handlers := []http.Handler{w.server}
 	for w.db != nil && len(w.servers) < roundrobin.Nodes {
-		n, err := replica.Open(w.t.Context(), w.store, key32, w.views, w.runner.Views())
+		n, err := replica.Open(w.t.Context(), &w.clock, w.store, key32, w.views, w.runner.Views())
 		if err != nil {
 			w.t.Fatal(err)
 		}

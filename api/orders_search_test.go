@@ -10,6 +10,7 @@ import (
 	"github.com/amends-ledger/amends/api/internal/payouts"
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/vault"
 )
 
@@ -78,10 +79,10 @@ func TestOwnerStoresOrdersOnlyIfAllowed(t *testing.T) {
 	}
 }
 
-// aheadClock runs ahead of the machine's.
+// aheadClock runs ahead of the harness's.
 type aheadClock struct{ by atomic.Int64 }
 
-func (c *aheadClock) Now() time.Time { return time.Now().Add(time.Duration(c.by.Load())) }
+func (c *aheadClock) Now() time.Time { return clocktest.Now().Add(time.Duration(c.by.Load())) }
 
 func TestRefundAfterPayoutIsATask(t *testing.T) {
 	t.Parallel()

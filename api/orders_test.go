@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 )
 
 // TestLateFacts: a message about an order that was overtaken changes nothing, whether it
@@ -13,7 +14,7 @@ func TestLateFacts(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	w.open()
-	at := time.Now().Add(-time.Hour).UTC().Truncate(time.Second)
+	at := clocktest.Now().Add(-time.Hour).UTC().Truncate(time.Second)
 	now, before := at, at.Add(-time.Minute)
 	for _, tt := range []struct {
 		order        string

@@ -13,6 +13,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/follow"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/vault"
@@ -87,7 +88,7 @@ func newFixture(t *testing.T) *fixture {
 		t.Fatal(err)
 	}
 	b.customer = issued[0]
-	b.dispatcher = rails.NewDispatcher(rails.Options{Ledger: b.ledger, Store: b.store, Keeper: &follow.Memory{}, Rail: b.provider, Payees: b.provider})
+	b.dispatcher = rails.NewDispatcher(rails.Options{Now: clocktest.Now, Ledger: b.ledger, Store: b.store, Keeper: &follow.Memory{}, Rail: b.provider, Payees: b.provider})
 	return b
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 )
 
 // A statement ends payouts whose outcome was not known and opens breaks; a rail's word
@@ -79,7 +80,7 @@ func TestOutcomes(t *testing.T) {
 	if got := status(byHand); got != "FAILED" {
 		t.Errorf("resolved by hand it is %s", got)
 	}
-	day := time.Now().UTC()
+	day := clocktest.Now().UTC()
 	statement := types.StatementImport{
 		Statement: "s-1", Rail: "sandbox", From: day.Add(-time.Hour), To: day.Add(time.Hour), Lines: []types.StatementLine{
 			{Reference: byLine, Money: cny("12.30"), Outcome: "paid"}, {Reference: "P-NOT-OURS", Money: cny("1.00"), Outcome: "paid"},

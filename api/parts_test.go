@@ -16,6 +16,7 @@ import (
 	"github.com/amends-ledger/amends/api/internal/exports"
 	"github.com/amends-ledger/amends/api/totp"
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/ledger"
 )
@@ -41,7 +42,7 @@ func TestSecondFactor(t *testing.T) {
 	w.want(exempt(asOwner), 200, nil) // not before it is confirmed
 	w.refusedWith(w.send(asOwner, "POST", path+":confirm", types.SecondFactorCode{Code: "x"}), 400, "INVALID_REQUEST")
 	var state types.SecondFactor
-	now := time.Now()
+	now := clocktest.Now()
 	w.want(w.send(asOwner, "POST", path+":confirm", types.SecondFactorCode{Code: totp.Code(secret, now)}), 200, &state)
 	if !state.Enrolled || state.Since == nil {
 		t.Errorf("%+v", state)
@@ -53,7 +54,7 @@ func TestSecondFactor(t *testing.T) {
 	w.refusedWith(w.send(asOwner, "POST", path, nil), 409, "TOTP_EXISTS")
 	w.refusedWith(w.send(asOwner, "POST", path+":step-up", types.SecondFactorCode{Code: wrongCode(secret, now)}), 422, "TOTP_WRONG")
 	var stepped types.SteppedUp
-	code := totp.Code(secret, time.Now().Add(totp.Step))
+	code := totp.Code(secret, clocktest.Now().Add(totp.Step))
 	w.want(w.send(asOwner, "POST", path+":step-up", types.SecondFactorCode{Code: code}), 200, &stepped)
 	w.want(exempt(stepped.Token), 200, nil)
 	w.refusedWith(w.send(asOwner, "POST", path+":step-up", types.SecondFactorCode{Code: code}), 422, "TOTP_USED")

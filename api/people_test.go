@@ -14,6 +14,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore/follow"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/vault"
 )
@@ -26,7 +27,7 @@ const (
 var beaRequest = types.PersonRequest{PersonQuery: types.PersonQuery{Account: " Bea.Quorn@example.com"}, Why: "request 7"}
 
 func beaOrder(no, payee string, age time.Duration) types.OrderPut {
-	placed := time.Now().Add(-age)
+	placed := clocktest.Now().Add(-age)
 	return types.OrderPut{OrderNo: no, OrderFacts: types.OrderFacts{State: "completed", Customer: bea, Payee: payee, Total: cny("80.00"), PlacedAt: &placed}}
 }
 
@@ -215,7 +216,7 @@ func TestRetention(t *testing.T) {
 		age    time.Duration
 		erased int
 	}{{100 * day, 1}, {100 * day, 0}, {-day, 1}} { // the last erases her at m2
-		if n, err := w.server.EraseInactive(t.Context(), time.Now().Add(-pass.age)); n != pass.erased || err != nil {
+		if n, err := w.server.EraseInactive(t.Context(), clocktest.Now().Add(-pass.age)); n != pass.erased || err != nil {
 			t.Fatalf("%+v erased %d, %v", pass, n, err)
 		}
 		if at1, at2 := w.find("m1", beaRequest.PersonQuery), w.find("m2", beaRequest.PersonQuery); at1.Found || at2.Found != (pass.age > 0) {
@@ -229,14 +230,14 @@ func TestRetentionKeepsPayableOrders(t *testing.T) {
 	const day = 24 * time.Hour
 	w := newWorld(t)
 	w.open()
-	completed, at := beaOrder("o2", "", 200*day), time.Now().Add(-46*day)
+	completed, at := beaOrder("o2", "", 200*day), clocktest.Now().Add(-46*day)
 	completed.Customer, completed.CompletedAt = "completed", &at
 	w.storeOrders("m1", beaOrder("o1", "", 46*day), completed)
 	for i, pass := range []struct{ window, erased int }{{90, 0}, {0, 0}, {47, 0}, {45, 2}} {
 		policy := domain.DefaultPolicy("CNY")
 		policy.OrderWindowDays = pass.window
 		w.want(w.send(asPlatform, "PUT", "/v1/policies/standard", route.JSON(policy), "Idempotency-Key", "window"+number(int64(i))), 200, nil)
-		if n, err := w.server.EraseInactive(t.Context(), time.Now().Add(-30*day)); n != pass.erased || err != nil {
+		if n, err := w.server.EraseInactive(t.Context(), clocktest.Now().Add(-30*day)); n != pass.erased || err != nil {
 			t.Fatalf("%+v erased %d, %v", pass, n, err)
 		}
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/amends-ledger/amends/api/identity"
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/limit"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/internal/dev/test/roundrobin"
 )
 
@@ -184,7 +185,7 @@ func TestQuickReadsFactsTheSame(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	w.open()
-	now := time.Now().UTC().Truncate(time.Second)
+	now := clocktest.Now().UTC().Truncate(time.Second)
 	before := now.Add(-time.Hour).Format(time.RFC3339)
 	for i, order := range []string{
 		`{"total":{"amount":"99.00","currency":"CNY"},"state":"completed","customer_account":"b-1","placed_at":"` + before + `","completed_at":"` + before + `"}`,

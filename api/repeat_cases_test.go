@@ -10,6 +10,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 )
 
 const m1 = "/v1/merchants/m1"
@@ -231,7 +232,7 @@ func (w *world) returned(no string) func() {
 
 // statementOf has one paid line, and covers the present.
 func statementOf(reference string) types.StatementImport {
-	now := time.Now()
+	now := clocktest.Now()
 	return types.StatementImport{
 		Statement: "s1", Rail: "sandbox", From: now.Add(-time.Hour), To: now.Add(time.Hour),
 		Lines: []types.StatementLine{{Reference: reference, Money: cny("12.30"), Outcome: "paid"}},

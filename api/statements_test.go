@@ -8,6 +8,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 )
 
 // Payouts that were paid since the first request do not add a part to a repeated import.
@@ -18,7 +19,7 @@ func TestRepeatedStatementKeepsItsParts(t *testing.T) {
 	for range domain.MaxStatementLines {
 		b.payoutIn(paid)
 	}
-	now := time.Now()
+	now := clocktest.Now()
 	send := func() reply {
 		body := types.StatementImport{Statement: "s", Rail: "bank", From: now.Add(-time.Hour), To: now.AddDate(0, 0, 1), Lines: []types.StatementLine{}}
 		return b.want(b.send(asPlatform, "POST", "/v1/merchants/m1/statements", body, "Idempotency-Key", "import"), http.StatusCreated, nil)

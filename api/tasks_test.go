@@ -9,6 +9,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/ledger"
 )
 
@@ -59,7 +60,7 @@ func TestTasks(t *testing.T) {
 // from when it failed on, however long its rail took to say so.
 func TestTasksOfRails(t *testing.T) {
 	t.Parallel()
-	w := newWorldWith(t, func(o *Options) { o.Clock = clock.NewManual(time.Now().Add(4 * 24 * time.Hour)) })
+	w := newWorldWith(t, func(o *Options) { o.Clock = clock.NewManual(clocktest.Now().Add(4 * 24 * time.Hour)) })
 	w.open()
 	lists := func(want string) {
 		t.Helper()
@@ -78,7 +79,7 @@ func TestTasksOfRails(t *testing.T) {
 	w.process(domain.RecordPayeeAsked{Payout: no, Link: "https://shop.example/c"}, "asked")
 	lists("customer " + no)
 	receipt, err := w.ledger.Do(t.Context(), ledger.Request{
-		Merchant: "m1", Key: "late", Actor: domain.Actor{Role: domain.RoleProcessor}, EffectiveAt: time.Now().Add(2 * 24 * time.Hour),
+		Merchant: "m1", Key: "late", Actor: domain.Actor{Role: domain.RoleProcessor}, EffectiveAt: clocktest.Now().Add(2 * 24 * time.Hour),
 		Command: domain.RecordFailed{Payout: no, Code: "OVERDUE_CLOSE"},
 	})
 	if err != nil || receipt.Refusal() != nil {

@@ -25,6 +25,7 @@ import (
 	"github.com/amends-ledger/amends/api/limit"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/internal/vfs"
 )
 
@@ -90,18 +91,19 @@ func with(m map[string]any, name string, value any) map[string]any {
 func TestTokenAttacks(t *testing.T) {
 	t.Parallel()
 	idp := newProvider(t)
-	ring, err := identity.OpenRing(t.Context(), identity.RingOptions{Path: "/ring.json", FS: vfs.NewMem()})
+	ring, err := identity.OpenRing(t.Context(), identity.RingOptions{Clock: clocktest.Clock{}, Path: "/ring.json", FS: vfs.NewMem()})
 	if err != nil {
 		t.Fatal(err)
 	}
 	theirs, err := identity.NewProvider(identity.ProviderOptions{
-		Name: "shop", Issuer: idp.URL, Audience: "amends", Mapping: identity.Mapping{Roles: map[string]domain.Role{"owner": domain.RoleOwner}},
+		Clock: clocktest.Clock{},
+		Name:  "shop", Issuer: idp.URL, Audience: "amends", Mapping: identity.Mapping{Roles: map[string]domain.Role{"owner": domain.RoleOwner}},
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
 	w := newWorldWith(t, func(o *Options) {
-		if o.Tokens, err = identity.NewVerifier(identity.Options{Ring: ring, Providers: []*identity.Provider{theirs}}); err != nil {
+		if o.Tokens, err = identity.NewVerifier(identity.Options{Clock: clocktest.Clock{}, Ring: ring, Providers: []*identity.Provider{theirs}}); err != nil {
 			t.Fatal(err)
 		}
 		o.StepUp = ring.StepUp
@@ -119,7 +121,7 @@ func TestTokenAttacks(t *testing.T) {
 		Profile: types.MerchantProfile{Mode: "POP-SOP", SelfAfterSales: true, WalletOpen: true, Zone: "Asia/Shanghai", Currency: "CNY", Policy: "standard"},
 		Owner:   &types.Operator{ID: "boss", Phone: "+8613800138000"},
 	}), 200, nil)
-	now := time.Now().Unix()
+	now := clocktest.Now().Unix()
 	header := map[string]any{"alg": "RS256", "kid": "r1", "typ": "JWT"}
 	claims := map[string]any{"iss": idp.URL, "aud": "amends", "sub": "boss", "amends_role": "owner", "amends_merchant": "m1", "iat": now, "exp": now + 600}
 	good := forged(header, claims, idp.sign)

@@ -16,6 +16,7 @@ import (
 	"github.com/amends-ledger/amends/api/totp"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/internal/storage/safefile"
 	"github.com/amends-ledger/amends/ledger"
@@ -34,11 +35,11 @@ func (t signedOrPlain) Verify(ctx context.Context, token string) (identity.Princ
 }
 
 func (w *world) addUsers(o *Options) {
-	ring, err := identity.OpenRing(w.t.Context(), identity.RingOptions{Path: "/identity.json", FS: w.fs})
+	ring, err := identity.OpenRing(w.t.Context(), identity.RingOptions{Clock: clocktest.Clock{}, Path: "/identity.json", FS: w.fs})
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	signed, err := identity.NewVerifier(identity.Options{Ring: ring})
+	signed, err := identity.NewVerifier(identity.Options{Clock: clocktest.Clock{}, Ring: ring})
 	if err != nil {
 		w.t.Fatal(err)
 	}
@@ -199,11 +200,11 @@ func TestChangingTheOwnersPhone(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	w.want(w.send(session, "POST", m1+"/second-factor:confirm", types.SecondFactorCode{Code: totp.Code(secret, time.Now())}), 200, nil)
+	w.want(w.send(session, "POST", m1+"/second-factor:confirm", types.SecondFactorCode{Code: totp.Code(secret, clocktest.Now())}), 200, nil)
 	w.fails(change(session, "+8613600136000", right), 403, "SECOND_FACTOR_NEEDED")
 	w.fails(w.send(session, "POST", m1+"/members", types.MemberInvite{Role: "agent", Account: "amy"}), 403, "SECOND_FACTOR_NEEDED")
 	var stepped types.SteppedUp
-	w.want(w.send(session, "POST", m1+"/second-factor:step-up", types.SecondFactorCode{Code: totp.Code(secret, time.Now().Add(totp.Step))}), 200, &stepped)
+	w.want(w.send(session, "POST", m1+"/second-factor:step-up", types.SecondFactorCode{Code: totp.Code(secret, clocktest.Now().Add(totp.Step))}), 200, &stepped)
 	w.want(change(stepped.Token, "+8613600136000", nil), 200, nil)
 	w.tokensAre(401, session, stepped.Token)
 

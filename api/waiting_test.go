@@ -12,6 +12,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 )
 
 // A payout tells what it waits for: a code and where it went, or an approval and of what.
@@ -137,7 +138,7 @@ func TestBatchJudged(t *testing.T) {
 // still counts.
 func TestWaitingForASpentCode(t *testing.T) {
 	t.Parallel()
-	now := clock.NewManual(time.Now())
+	now := clock.NewManual(clocktest.Now())
 	w := newWorldWith(t, func(o *Options) { o.Clock = now })
 	w.open()
 	waits := func(no, code string) {

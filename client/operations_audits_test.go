@@ -9,6 +9,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 )
 
 func audits(ctx context.Context, t *testing.T, market *client.Client, boss client.Merchant) {
@@ -29,7 +30,7 @@ func audits(ctx context.Context, t *testing.T, market *client.Client, boss clien
 	equal(t, story.State, "PAID")
 	equal(t, story.Decision.Again && len(story.Decision.Checks) > 20, true)
 
-	before, err := boss.Past(ctx, time.Now().AddDate(-1, 0, 0).Format(time.RFC3339), "")
+	before, err := boss.Past(ctx, clocktest.Now().AddDate(-1, 0, 0).Format(time.RFC3339), "")
 	must(t, err)
 	var moment struct {
 		Revision int64 `json:"revision"`

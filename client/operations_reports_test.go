@@ -16,6 +16,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 )
 
 func feeds(ctx context.Context, t *testing.T, market *client.Client, boss client.Merchant) {
@@ -83,7 +84,7 @@ func reports(ctx context.Context, t *testing.T, w *world, market *client.Client,
 	}))(t)
 	_, err = eve.RailCallback(ctx, "sandbox", types.RailCallback{Reference: no, Outcome: "paid", Money: cny("12.30")})
 	equal(t, problem(t, err).Status, http.StatusForbidden)
-	day := time.Now().UTC().Truncate(24 * time.Hour)
+	day := clocktest.Now().UTC().Truncate(24 * time.Hour)
 	result := took(m.ImportStatement(ctx, types.StatementImport{
 		Statement: "s1", Rail: "sandbox", From: day, To: day.Add(48 * time.Hour), Lines: []types.StatementLine{{Reference: no, Money: cny("12.31"), Outcome: "paid"}},
 	}))(t)

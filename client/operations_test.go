@@ -18,6 +18,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 )
 
@@ -44,7 +45,6 @@ func (s *seen) RoundTrip(r *http.Request) (*http.Response, error) {
 // Every operation is called, on a real server, and does what it says.
 func TestOperations(t *testing.T) {
 	t.Parallel()
-	began := time.Now()
 	w := opened(t)
 	ctx, log := t.Context(), &seen{next: w.http.Client().Transport, paths: map[string]bool{}}
 	as := func(token client.Token) *client.Client {
@@ -57,7 +57,7 @@ func TestOperations(t *testing.T) {
 	market, boss, amy := as(platform), as(owner).Merchant("m1"), as(agent).Merchant("m1")
 	merchant(ctx, t, w, market, boss)
 	payouts(ctx, t, w, boss, amy, market.Merchant("m1"))
-	money(ctx, t, market.Merchant("m1"), boss, began)
+	money(ctx, t, market.Merchant("m1"), boss)
 	_, err := as(owner).AllMerchants().WalletPage(ctx, client.Page{})
 	equal(t, client.IsNotFound(err), true)
 	house(ctx, t, boss, market)
@@ -246,7 +246,7 @@ func paidOut(ctx context.Context, t *testing.T, m client.Merchant, no string, po
 	return p
 }
 
-func money(ctx context.Context, t *testing.T, market, boss client.Merchant, began time.Time) {
+func money(ctx context.Context, t *testing.T, market, boss client.Merchant) {
 	t.Helper()
 	of := types.Movement{Money: cny("5.00"), Reference: "bank-9"}
 	took(market.Credit(ctx, of))(t)
@@ -297,9 +297,7 @@ func money(ctx context.Context, t *testing.T, market, boss client.Merchant, bega
 	equal(t, len(uses.Uses), 1)
 	sealed, err := market.Seal(ctx)
 	must(t, err)
-	if zone := time.FixedZone("Asia/Shanghai", 8*3600); began.In(zone).Day() == time.Now().In(zone).Day() {
-		equal(t, len(sealed.Seals), 0) // the merchant's first day is not over
-	}
+	equal(t, len(sealed.Seals), 0) // the merchant's first day is not over
 	books, err := boss.Reconciliation(ctx)
 	must(t, err)
 	took(market.CloseDay(ctx, types.DayClose{Day: books.Today, Early: true}))(t)
@@ -389,7 +387,7 @@ func factor(ctx context.Context, t *testing.T, boss client.Merchant, as func(cli
 	must(t, err)
 	secret, err := base32.StdEncoding.WithPadding(base32.NoPadding).DecodeString(e.Secret)
 	must(t, err)
-	now := time.Now()
+	now := clocktest.Now()
 	code := func(steps int) string { return totp.Code(secret, now.Add(time.Duration(steps)*30*time.Second)) }
 	state, err := boss.ConfirmSecondFactor(ctx, code(0))
 	must(t, err)

@@ -11,6 +11,7 @@ import (
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 )
 
@@ -31,7 +32,7 @@ const (
 )
 
 func openWorld(ctx context.Context) (*world, error) {
-	w, err := apitest.Open(ctx, nil)
+	w, err := apitest.OpenWithClock(ctx, clocktest.Clock{}, 1, nil, nil)
 	if err != nil {
 		return nil, err
 	}

@@ -19,6 +19,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 )
 
 const (
@@ -79,7 +80,7 @@ func bigShop(t testing.TB) (map[string]func() shown, *atomic.Int64) {
 			api.ServeHTTP(w, r)
 		})
 	})
-	before := time.Now()
+	before := clocktest.Now()
 	last := s.fill(payouts)
 	amy, boss, market := s.as(apitest.Agent), s.as(apitest.Owner), s.as(apitest.Platform)
 	market.get("/console/more?merchant=m1")
@@ -108,7 +109,7 @@ func bigShop(t testing.TB) (map[string]func() shown, *atomic.Int64) {
 		"a search":              get(boss, "/console/records?search=s7"),
 		"a customer":            get(boss, "/console/records?search=c2"),
 		"nothing":               get(boss, "/console/records?search=nothing"),
-		"this month":            get(boss, "/console/records?month="+time.Now().Format("2006-01")),
+		"this month":            get(boss, "/console/records?month="+clocktest.Now().Format("2006-01")),
 		"money that went":       get(boss, "/console/wallet?kind=out"),
 		"a reason that is rare": get(boss, "/console/records?reason=other"),
 		"the last agents":       get(boss, "/console/team?cursor=agent-099"),

@@ -21,6 +21,7 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 )
 
@@ -89,7 +90,7 @@ func TestCase(t *testing.T) {
 	}
 
 	// The earlier deadline comes first, although its case is the later one.
-	soon := time.Now().AddDate(0, 0, 2).Format(time.DateOnly)
+	soon := clocktest.Now().AddDate(0, 0, 2).Format(time.DateOnly)
 	boss.act(Root+"/records/"+paid, "dispute", "kind", domain.DisputeOther, "why", "mistake", "answer_by", soon).has(t, soon+" 23:59", `value="dismiss"`)
 	var queue []string
 	for _, m := range caseLink.FindAllStringSubmatch(s.session(apitest.Auditor).get(Root+casesPath).html, -1) {

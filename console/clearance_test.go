@@ -21,6 +21,7 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/ledger"
 )
 
@@ -41,7 +42,7 @@ func newClearingSite(t *testing.T) *clearingSite {
 		s.log, s.ledger = o.Store, o.Ledger
 		o.NextSend = func(context.Context, string, domain.SMSChallengeIssued) (at time.Time, _ error) {
 			if s.phoneFull.Load() {
-				at = time.Now().Add(time.Hour)
+				at = clocktest.Now().Add(time.Hour)
 			}
 			return at, nil
 		}
@@ -218,7 +219,7 @@ func TestExpiredPayoutStaysInToDo(t *testing.T) {
 	s := newClearingSite(t)
 	no := payoutAt(s.enterCode(s.amy, s.ask(s.amy, "100.00")))
 	expired, err := s.ledger.Do(t.Context(), ledger.Request{
-		Merchant: "m1", Key: "expire", Actor: domain.Actor{Role: domain.RoleClock}, EffectiveAt: time.Now().Add(48 * time.Hour), Command: domain.ExpirePayout{Payout: no},
+		Merchant: "m1", Key: "expire", Actor: domain.Actor{Role: domain.RoleClock}, EffectiveAt: clocktest.Now().Add(48 * time.Hour), Command: domain.ExpirePayout{Payout: no},
 	})
 	s.must(nil, err)
 	s.must(s.owner().Payout(t.Context(), no, client.MinPosition(int64(expired.Position))))

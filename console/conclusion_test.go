@@ -16,6 +16,7 @@ import (
 	"github.com/amends-ledger/amends/audit/replay"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/rails/sandbox"
 )
 
@@ -121,7 +122,7 @@ func TestConclusionStatesBreaksAndRecoveries(t *testing.T) {
 	t.Parallel()
 	s, ctx := &formSite{site: newSiteWith(t, signing(t), nil)}, t.Context()
 	s.openShop()
-	no, now := s.request("8.10", "PAID"), time.Now()
+	no, now := s.request("8.10", "PAID"), clocktest.Now()
 	s.must(s.platform().ImportStatement(ctx, types.StatementImport{
 		Statement: "s1", Rail: sandbox.Name, From: now.Add(-time.Hour), To: now, Expected: &[]string{},
 		Lines: []types.StatementLine{{Reference: no, Money: apitest.CNY("4.10"), Outcome: "paid"}},

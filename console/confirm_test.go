@@ -13,6 +13,7 @@ import (
 	"github.com/amends-ledger/amends/api/totp"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/policy"
 )
 
@@ -130,13 +131,13 @@ func TestConfirmationWithSecondFactor(t *testing.T) {
 			s.must(nil, err)
 			secret, err := base32.StdEncoding.WithPadding(base32.NoPadding).DecodeString(enrolment.Secret)
 			s.must(nil, err)
-			s.must(s.owner().ConfirmSecondFactor(t.Context(), totp.Code(secret, time.Now())))
+			s.must(s.owner().ConfirmSecondFactor(t.Context(), totp.Code(secret, clocktest.Now())))
 			b := s.session(apitest.Owner)
 			next(t, b, s.request("150.00", "AWAITING_APPROVAL"), func(page shown) *document {
 				page.has(t, `action="/console/step-up"`)
 				forms := readDocument(t, page).forms
 				f := forms[len(forms)-1]
-				return b.submit(f, with(f.filled(), factorField, totp.Code(secret, time.Now().Add(30*time.Second)))) // each code is valid once
+				return b.submit(f, with(f.filled(), factorField, totp.Code(secret, clocktest.Now().Add(30*time.Second)))) // each code is valid once
 			})
 		})
 	}

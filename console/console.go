@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/workflow/panel"
 )
 
@@ -28,6 +29,8 @@ type Options struct {
 	BackupAlert func() string
 	// PanelOrigins are the sites that may frame the pay panel: the same as in api.Options.
 	PanelOrigins []string
+	// Clock is the same as in api.Options; by default the machine's.
+	Clock clock.Clock
 }
 
 // Demo is what a demo has beside the console.
@@ -60,7 +63,7 @@ type Console struct {
 	gates   []*gate
 	mux     *http.ServeMux
 	guard   *http.CrossOriginProtection
-	now     func() time.Time // tests set it, so that they do not depend on the time of day
+	now     func() time.Time
 
 	exportSoon, warningsTimeout time.Duration // tests raise them, so that they do not depend on speed
 }
@@ -73,7 +76,10 @@ func New(o Options) (*Console, error) {
 	if o.Log == nil {
 		o.Log = slog.Default()
 	}
-	c := &Console{o: o, pages: table(), mux: http.NewServeMux(), guard: http.NewCrossOriginProtection(), now: time.Now}
+	if o.Clock == nil {
+		o.Clock = clock.Real{}
+	}
+	c := &Console{o: o, pages: table(), mux: http.NewServeMux(), guard: http.NewCrossOriginProtection(), now: o.Clock.Now}
 	c.exportSoon, c.warningsTimeout = exportSoon, warningsTimeout
 	var err error
 	if c.gates, err = newGates(o.Providers); err != nil {

@@ -15,6 +15,7 @@ import (
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/internal/dev/test/roundrobin"
 )
 
@@ -141,7 +142,7 @@ func TestLookOfUploads(t *testing.T) {
 	check("upload-preview")
 	b.press("button[value=import]")
 	check("upload-done")
-	upload("/upload/statement", "交易日期,摘要,借方发生额,贷方发生额,余额\n"+time.Now().UTC().Format(time.DateOnly)+","+no+",13.20,,986.80\n")
+	upload("/upload/statement", "交易日期,摘要,借方发生额,贷方发生额,余额\n"+clocktest.Now().UTC().Format(time.DateOnly)+","+no+",13.20,,986.80\n")
 	check("statement-preview")
 	b.press("button[value=import]")
 	b.open(Root + "/finance")

@@ -18,6 +18,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/rails/sandbox"
@@ -250,7 +251,7 @@ func (s *formSite) makeBusy() {
 	s.requestBatch("21.00", "22.00")
 	s.requestBatch("23.00")
 
-	now := time.Now()
+	now := clocktest.Now()
 	s.must(s.platform().ImportStatement(ctx, types.StatementImport{
 		Statement: "s1", Rail: sandbox.Name, From: now.Add(-time.Hour), To: now, Expected: &[]string{},
 		Lines: []types.StatementLine{{Reference: paid, Money: apitest.CNY("1.10"), Outcome: "paid"}, {Reference: "foreign", Money: apitest.CNY("4.00"), Outcome: "paid"}},

@@ -9,6 +9,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 )
 
@@ -27,7 +28,7 @@ func (s *site) ask(as client.Token, q types.PayoutRequest, opts ...client.Option
 	return p
 }
 
-// setClock stops the consoles' clocks.
+// setClock stops the consoles' clocks, to show pages at another time.
 func (s *site) setClock(now time.Time) {
 	for _, c := range s.consoles {
 		c.now = func() time.Time { return now }
@@ -58,7 +59,6 @@ func TestHome(t *testing.T) {
 	}
 	waiting := s.ask(apitest.Agent, types.PayoutRequest{Money: apitest.CNY("150.00"), Reason: "quality", OrderNo: "o2"})
 	s.ask(apitest.Owner, types.PayoutRequest{Money: apitest.CNY("7.00"), Reason: "quality", OrderNo: "o3"})
-	s.setClock(*paid.PaidAt)
 	for as, reserved := range map[client.Token]string{apitest.Agent: "¥150.00 ", apitest.Owner: "¥157.00 ", apitest.Platform: "¥157.00 ", apitest.Finance: "¥157.00 "} {
 		page := s.upToDate(as).get("/console/home")
 		if got := figure(t, page, "home.paid"); page.at != "/console/home" || !strings.HasPrefix(got, "¥12.30 ") {
@@ -95,7 +95,7 @@ func TestTodayIsEachMerchantsOwn(t *testing.T) {
 		s.must(owner.OpenService(ctx, "1"))
 		s.must(owner.SetSMSExemption(ctx, apitest.CNY("20.00")))
 		s.must(platform.Credit(ctx, types.Movement{Money: apitest.CNY("100.00"), Reference: "bank-" + id}))
-		placed := time.Now().Add(-time.Hour)
+		placed := clocktest.Now().Add(-time.Hour)
 		s.must(nil, platform.PutOrder(ctx, "o1", types.OrderFacts{State: "completed", Customer: "buyer", Total: apitest.CNY("300.00"), PlacedAt: &placed}))
 		asked, err := owner.RequestPayout(ctx, types.PayoutRequest{Money: apitest.CNY("11.00"), Reason: "shipping", OrderNo: "o1"})
 		s.must(nil, err)

@@ -16,6 +16,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/internal/dev/test/idp"
 )
 
@@ -126,7 +127,7 @@ func TestEnrolAuthenticator(t *testing.T) {
 	if again := s.shownText(boss.post("/console/account", append(confirm, "x")...), "secret"); again != key {
 		t.Errorf("after a wrong code the page shows %q", again)
 	}
-	boss.expect(boss.post("/console/account", append(confirm, totp.Code(secret, time.Now()))...), "/console/account", english("account.factor.replace"))
+	boss.expect(boss.post("/console/account", append(confirm, totp.Code(secret, clocktest.Now()))...), "/console/account", english("account.factor.replace"))
 }
 
 func TestIssueAndRevokeToken(t *testing.T) {
@@ -153,8 +154,10 @@ func (l loginTokens) VerifyLogin(ctx context.Context, token string) ([]identity.
 func TestProviderRolesAndLogout(t *testing.T) {
 	t.Parallel()
 	p := idp.New(t, map[string]any{"sub": "amy", "amends_role": []string{"clerk", "books"}, "amends_merchant": "m1"})
+	p.Now = clocktest.Now
 	provider, err := identity.NewProvider(identity.ProviderOptions{
-		Name: "house", Issuer: p.URL, Audience: "amends",
+		Clock: clocktest.Clock{},
+		Name:  "house", Issuer: p.URL, Audience: "amends",
 		Mapping: identity.Mapping{Roles: map[string]domain.Role{"clerk": domain.RoleAgent, "books": domain.RoleFinance}},
 	})
 	if err != nil {
@@ -162,7 +165,7 @@ func TestProviderRolesAndLogout(t *testing.T) {
 	}
 	s := newSiteWith(t, func(o *api.Options) {
 		stores, _ := o.Users(t.Context()) // these are open already
-		verifier, err := identity.NewVerifier(identity.Options{Ring: stores.Ring, Providers: []*identity.Provider{provider}})
+		verifier, err := identity.NewVerifier(identity.Options{Clock: clocktest.Clock{}, Ring: stores.Ring, Providers: []*identity.Provider{provider}})
 		if err != nil {
 			t.Fatal(err)
 		}

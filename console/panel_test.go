@@ -15,6 +15,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/internal/workflow/panel"
 	"github.com/amends-ledger/amends/ledger"
@@ -30,7 +31,7 @@ type panelSite struct {
 	ahead   atomic.Int64 // of the API's clock, in nanoseconds
 }
 
-func (s *panelSite) Now() time.Time { return time.Now().Add(time.Duration(s.ahead.Load())) }
+func (s *panelSite) Now() time.Time { return clocktest.Now().Add(time.Duration(s.ahead.Load())) }
 
 func newPanelSite(t *testing.T, origins ...string) *panelSite {
 	t.Helper()

@@ -37,7 +37,7 @@ func showPast(v *visit) (any, error) {
 	if at == "" {
 		view.Ago, _ = strconv.Atoi(v.URL.Query().Get("ago")) // what is no number is now
 		view.Ago = min(max(view.Ago, 0), pastDays)
-		at = time.Now().AddDate(0, 0, -view.Ago).Format(time.RFC3339Nano)
+		at = v.c.now().AddDate(0, 0, -view.Ago).Format(time.RFC3339Nano)
 	}
 	then, err := v.merchant.Past(v.Context(), at, "")
 	if err != nil {

@@ -11,12 +11,13 @@ import (
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 )
 
 func TestPayAsksForAMaskedCustomer(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
-	placed := time.Now().Add(-time.Hour)
+	placed := clocktest.Now().Add(-time.Hour)
 	facts := types.OrderFacts{State: "交易成功", Customer: "t**", Total: apitest.CNY("300.00"), PlacedAt: &placed, CompletedAt: &placed}
 	if err := s.As(apitest.Platform).Merchant("m1").PutOrder(t.Context(), "T1", facts); err != nil {
 		t.Fatal(err)

@@ -13,6 +13,7 @@ import (
 	"github.com/amends-ledger/amends/api"
 	"github.com/amends-ledger/amends/api/identity"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/internal/dev/test/idp"
 )
 
@@ -34,18 +35,20 @@ func (e eitherTokens) Verify(ctx context.Context, token string) (identity.Princi
 func newHouse(t *testing.T, audience string) (*site, *idp.Provider) {
 	t.Helper()
 	p := idp.New(t, map[string]any{"sub": "amy", "role": "clerk", "shop": "m1"})
+	p.Now = clocktest.Now
 	tokens, err := identity.NewProvider(identity.ProviderOptions{
-		Name: "house", Issuer: p.URL, Audience: audience,
+		Clock: clocktest.Clock{},
+		Name:  "house", Issuer: p.URL, Audience: audience,
 		Mapping: identity.Mapping{Role: []string{"role"}, Merchant: []string{"shop"}, Roles: map[string]domain.Role{"clerk": domain.RoleAgent}},
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	ring, err := identity.OpenRing(t.Context(), identity.RingOptions{Path: filepath.Join(t.TempDir(), "identity.json")})
+	ring, err := identity.OpenRing(t.Context(), identity.RingOptions{Clock: clocktest.Clock{}, Path: filepath.Join(t.TempDir(), "identity.json")})
 	if err != nil {
 		t.Fatal(err)
 	}
-	real, err := identity.NewVerifier(identity.Options{Ring: ring, Providers: []*identity.Provider{tokens}})
+	real, err := identity.NewVerifier(identity.Options{Clock: clocktest.Clock{}, Ring: ring, Providers: []*identity.Provider{tokens}})
 	if err != nil {
 		t.Fatal(err)
 	}

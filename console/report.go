@@ -60,7 +60,7 @@ type groupRow struct {
 func (r *reportView) title(v *visit) string { return v.say("report.title.of", "month", r.Month) }
 
 func showReport(v *visit) (any, error) {
-	now := time.Now()
+	now := v.c.now()
 	month, err := time.ParseInLocation("2006-01", cmp.Or(strings.TrimSpace(v.FormValue("month")), now.In(v.zone).Format("2006-01")), v.zone)
 	if err != nil {
 		return nil, v.wrong("report.month", "text", v.FormValue("month"))

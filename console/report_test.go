@@ -13,6 +13,7 @@ import (
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/internal/inprocess"
 )
 
@@ -23,17 +24,11 @@ func monthOf(at time.Time) string { return at.In(time.FixedZone("", 8*3600)).For
 // in words what they show.
 func TestReport(t *testing.T) {
 	t.Parallel()
-	var b *browser
-	var page shown
-	var month string
-	for month != monthOf(time.Now()) { // again if the month ended between the first event and the report
-		month = monthOf(time.Now())
-		s := newSite(t)
-		s.pay("o1", "12.30")
-		s.refuse("o2")
-		b = s.as(apitest.Owner)
-		page = b.get("/console/report")
-	}
+	s := newSite(t)
+	s.pay("o1", "12.30")
+	s.refuse("o2")
+	b := s.as(apitest.Owner)
+	page, month := b.get("/console/report"), monthOf(clocktest.Now())
 	for _, want := range []string{month, "¥1,000.00", "¥12.30", "¥987.70", "¥999.00", `role="img" aria-labelledby="days-CNY-title days-CNY-desc"`, fragment("report.days.desc"), `name="month" value="` + month} {
 		if !strings.Contains(page.html, want) {
 			t.Errorf("the report lacks %s", want)

@@ -3,11 +3,11 @@ package console
 import (
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/amends-ledger/amends/api"
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/rails"
 )
 
@@ -91,7 +91,7 @@ func TestRecordsFindLastDigits(t *testing.T) {
 	b.get(Root+"/records?search=17788").has(t, "/records/"+no, english("short.label.state.REFUSED"))
 	b.get(Root+"/records?search=7788").has(t, "search=2312117788", "search=2312227788")
 	b.get(Root+"/records/"+no).lacks(t, english("attachment.fetch"))
-	b.get(Root+"/report?month="+time.Now().AddDate(1, 0, 0).Format("2006-01")).has(t, `id="latest"`)
+	b.get(Root+"/report?month="+clocktest.Now().AddDate(1, 0, 0).Format("2006-01")).has(t, `id="latest"`)
 }
 
 func TestTeamMarksSupervisors(t *testing.T) {

@@ -14,6 +14,7 @@ import (
 	"github.com/amends-ledger/amends/api"
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/internal/dev/test/roundrobin"
 	"github.com/amends-ledger/amends/internal/pgsql"
@@ -47,7 +48,7 @@ func newSiteWith(t testing.TB, of func(*api.Options), change func(*Options)) *si
 		nodes, db = roundrobin.Nodes, roundrobin.Database(t)
 	}
 	var views []workflow.Reader
-	w, err := apitest.OpenCluster(t.Context(), nodes, db, func(o *api.Options) {
+	w, err := apitest.OpenWithClock(t.Context(), clocktest.Clock{}, nodes, db, func(o *api.Options) {
 		views = append(views, workflow.Reader{Store: o.Store, Runner: o.Runner})
 		if of != nil {
 			of(o)
@@ -75,7 +76,7 @@ func newSiteWith(t testing.TB, of func(*api.Options), change func(*Options)) *si
 
 func newConsole(t testing.TB, server *api.Server, change func(*Options)) *Console {
 	t.Helper()
-	o := Options{API: server, Log: slog.New(slog.NewTextHandler(t.Output(), nil)), Demo: &Demo{Inbox: "/demo/inbox"}}
+	o := Options{API: server, Clock: clocktest.Clock{}, Log: slog.New(slog.NewTextHandler(t.Output(), nil)), Demo: &Demo{Inbox: "/demo/inbox"}}
 	for _, as := range []client.Token{apitest.Agent, apitest.Owner, apitest.Platform, apitest.Auditor} {
 		role, _, _ := strings.Cut(string(as), ":")
 		o.Demo.Logins = append(o.Demo.Logins, DemoLogin{role, role, func(context.Context) (string, error) { return string(as), nil }})

@@ -103,7 +103,7 @@ func (w *World) Register(ctx context.Context) error {
 
 // Orders states the facts of orders of m1.
 func (w *World) Orders(ctx context.Context, nos ...string) error {
-	placed := time.Now().Add(-24 * time.Hour)
+	placed := w.clock.Now().Add(-24 * time.Hour)
 	for _, no := range nos {
 		if err := w.As(Platform).Merchant("m1").PutOrder(ctx, no, types.OrderFacts{
 			State: "completed", Customer: "buyer-" + no, Total: CNY("300.00"), PlacedAt: &placed, CompletedAt: &placed,

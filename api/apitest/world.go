@@ -49,6 +49,7 @@ type World struct {
 	Servers []*api.Server
 	inbox   *inbox.Inbox
 	folder  string
+	clock   clock.Clock
 	close   []func() error // in the opposite order
 }
 
@@ -67,8 +68,13 @@ func Open(ctx context.Context, change func(*api.Options)) (*World, error) {
 }
 
 // OpenCluster starts a service of so many servers, which share db. change is called for each.
-func OpenCluster(ctx context.Context, servers int, db *pgsql.Shared, change func(*api.Options)) (w *World, err error) {
-	w = &World{}
+func OpenCluster(ctx context.Context, servers int, db *pgsql.Shared, change func(*api.Options)) (*World, error) {
+	return OpenWithClock(ctx, clock.Real{}, servers, db, change)
+}
+
+// OpenWithClock is OpenCluster with another clock than the machine's: any value with a method Now.
+func OpenWithClock(ctx context.Context, wall clock.Clock, servers int, db *pgsql.Shared, change func(*api.Options)) (w *World, err error) {
+	w = &World{clock: wall}
 	defer func() {
 		if err != nil {
 			err = errors.Join(err, w.Close())
@@ -103,7 +109,7 @@ func OpenCluster(ctx context.Context, servers int, db *pgsql.Shared, change func
 	if err != nil {
 		return w, err
 	}
-	book, err := ledger.Open(ctx, ledger.Options{Store: log, Keys: keys, Codes: codes, Clock: clock.Real{}, FingerprintKey: key})
+	book, err := ledger.Open(ctx, ledger.Options{Store: log, Keys: keys, Codes: codes, Clock: wall, FingerprintKey: key})
 	if err != nil {
 		return w, err
 	}
@@ -137,9 +143,9 @@ func OpenCluster(ctx context.Context, servers int, db *pgsql.Shared, change func
 	})
 	w.start(runner.Run)
 	w.start(sender.Run)
-	payer := rails.NewDispatcher(rails.Options{Ledger: book, Store: log, Keeper: &follow.Memory{}, Rail: bank, Log: quiet})
+	payer := rails.NewDispatcher(rails.Options{Now: wall.Now, Ledger: book, Store: log, Keeper: &follow.Memory{}, Rail: bank, Log: quiet})
 	w.start(payer.Run)
-	guard, err := totp.New(totp.Options{Store: totp.OpenFile(fs, "/totp.json"), Key: key})
+	guard, err := totp.New(totp.Options{Clock: wall, Store: totp.OpenFile(fs, "/totp.json"), Key: key})
 	if err != nil {
 		return w, err
 	}
@@ -147,7 +153,7 @@ func OpenCluster(ctx context.Context, servers int, db *pgsql.Shared, change func
 	if err != nil {
 		return w, err
 	}
-	hooks, err := webhooks.Open(ctx, webhooks.Options{Store: log, File: ":memory:", Key: key, Guard: own})
+	hooks, err := webhooks.Open(ctx, webhooks.Options{Clock: wall, Store: log, File: ":memory:", Key: key, Guard: own})
 	if err != nil {
 		return w, err
 	}
@@ -156,7 +162,7 @@ func OpenCluster(ctx context.Context, servers int, db *pgsql.Shared, change func
 	past := ledger.NewPast(log, fs, "/past")
 	w.later(past.Close)
 	o := api.Options{
-		Webhooks: hooks, Past: past, PanelOrigins: []string{"https://desk.shop.example"},
+		Clock: wall, Webhooks: hooks, Past: past, PanelOrigins: []string{"https://desk.shop.example"},
 		Ledger: book, Store: log, Views: views, Runner: runner, Vault: persons, Orders: facts, Version: "test", Log: quiet,
 		Factors: guard, Exports: filepath.Join(w.folder, "exports"),
 		Rails: func(context.Context, bool) ([]types.Rail, error) {
@@ -181,7 +187,7 @@ func OpenCluster(ctx context.Context, servers int, db *pgsql.Shared, change func
 	}
 	for i := range servers {
 		if i > 0 {
-			n, err := replica.Open(ctx, log, key, views, runner.Views())
+			n, err := replica.Open(ctx, wall, log, key, views, runner.Views())
 			if err != nil {
 				return w, err
 			}

@@ -14,6 +14,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 )
 
@@ -30,7 +31,7 @@ type shop struct {
 func newShop(t *testing.T, dailyQuota string) *shop {
 	s := &shop{t: t}
 	var err error
-	s.World, err = apitest.Open(t.Context(), func(o *api.Options) { s.options = *o })
+	s.World, err = apitest.OpenWithClock(t.Context(), clocktest.Clock{}, 1, nil, func(o *api.Options) { s.options = *o })
 	s.must(nil, err)
 	t.Cleanup(func() { s.must(nil, s.Close()) })
 	s.must(nil, s.Shop(t.Context()))

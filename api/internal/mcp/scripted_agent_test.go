@@ -53,7 +53,7 @@ func runScriptedAgent(t *testing.T, quota int64) {
 	for no, minor := range book {
 		p, err := s.owner.Payout(ctx, no, s.fresh())
 		s.must(nil, err)
-		day := p.RequestedAt.In(time.FixedZone("Shanghai", 8*60*60)).Format(time.DateOnly) // the test may pass midnight
+		day := p.RequestedAt.In(time.FixedZone("Shanghai", 8*60*60)).Format(time.DateOnly)
 		byDay[day] += minor
 		countByDay[day]++
 		byOrder[p.OrderNo] += minor

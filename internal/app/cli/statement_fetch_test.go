@@ -12,7 +12,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
-	"sync/atomic"
+	"sync"
 	"testing"
 	"time"
 
@@ -45,11 +45,11 @@ func TestStatementFetch(t *testing.T) {
 		}
 		return err
 	})
-	var silent atomic.Bool // about all payments of the day
+	var statements sync.Map // by path, in place of the bank's
 	there := httputil.NewSingleHostReverseProxy(&url.URL{Scheme: "http", Host: address})
 	front := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if silent.Load() && strings.HasPrefix(r.URL.Path, "/statements/") {
-			fmt.Fprintln(w, "reference,outcome,amount,currency,rail_id,code,settled_at")
+		if text, ok := statements.Load(r.URL.Path); ok {
+			fmt.Fprint(w, text)
 			return
 		}
 		there.ServeHTTP(w, r)
@@ -68,16 +68,13 @@ func TestStatementFetch(t *testing.T) {
 	s.verb(problem.ExitOK, "confirm", payout, s.code(payout))
 	s.paid(payout)
 	requested, day := s.daysOf(payout)
-	if !requested.Equal(day) {
-		t.Skip("SKIPPED: the payout spans midnight, so the bank may have booked it on either day")
-	}
 	today := day.Format(time.DateOnly)
 	s.verb(problem.ExitOK, "merchant", "register", "second", "--name", "Second", "--phone", "13900139000")
-	silent.Store(true)
+	statements.Store("/statements/"+today, "reference,outcome,amount,currency,rail_id,code,settled_at\n")
 	if said := s.verb(problem.ExitOK, "statement", "fetch", "--rail", "http", "--day", today, "-o", "csv"); !strings.Contains(said, payout) || !strings.Contains(said, domain.BreakMissingThere) {
 		t.Errorf("of a payout that is missing it says %s", said)
 	}
-	silent.Store(false)
+	statements.Store("/statements/"+today, bankStatement(t, address, requested, day))
 	if said := s.verb(problem.ExitOK, "statement", "fetch", "--rail", "http", "--day", today, "-o", "csv"); !strings.Contains(said, payout) {
 		t.Errorf("it says %s", said)
 	}
@@ -101,6 +98,26 @@ func TestStatementFetch(t *testing.T) {
 		t.Errorf("of a day without payments it says %s", said)
 	}
 	s.verb(problem.ExitNotFound, "statement", "fetch", "--rail", "sandbox")
+}
+
+// bankStatement returns the bank's first statement between two days, dated the last of them: the bank
+// is another process, with the machine's clock.
+func bankStatement(t *testing.T, address string, first, last time.Time) string {
+	t.Helper()
+	for day := first; !day.After(last); day = day.AddDate(0, 0, 1) {
+		r, err := http.NewRequestWithContext(t.Context(), http.MethodGet, "http://"+address+"/statements/"+day.Format(time.DateOnly), nil)
+		check(t, err)
+		r.Header.Set("Authorization", "Bearer 0123456789abcdef")
+		response, err := http.DefaultClient.Do(r)
+		check(t, err)
+		body, err := io.ReadAll(response.Body)
+		check(t, err, response.Body.Close())
+		if response.StatusCode == http.StatusOK {
+			return regexp.MustCompile(`[\d-]{10}T[\d:]{8}Z`).ReplaceAllString(string(body), last.Format(time.RFC3339))
+		}
+	}
+	t.Fatalf("the bank has no statement from %s to %s", first, last)
+	return ""
 }
 
 // A day on which the account moved, and no payout did, is a day like the others: the service has

@@ -26,6 +26,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/app/tune"
 	"github.com/amends-ledger/amends/internal/callout"
+	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/namedfile"
 	"github.com/amends-ledger/amends/orders"
 )
@@ -91,6 +92,7 @@ type Service struct {
 	feedStopped func() error // nil without a feed
 
 	panelOrigins []string
+	clock        clock.Clock // nil: the machine's
 }
 
 // Run serves until ctx ends, or a part of the node does.
@@ -180,7 +182,7 @@ func (o Options) serveLedger(ctx context.Context, h *host) (err error) {
 		return err
 	}
 	service := &Service{Node: m, Home: o.Home, Address: address, Reopened: h.opened, host: h}
-	service.panelOrigins = o.Config.PanelOrigins()
+	service.panelOrigins, service.clock = o.Config.PanelOrigins(), o.Open.Clock
 	if o.OwnOrigins != nil {
 		service.panelOrigins = append(service.panelOrigins, o.OwnOrigins(address)...)
 	}

@@ -13,11 +13,15 @@ import (
 	"github.com/amends-ledger/amends/bus/natstest"
 	"github.com/amends-ledger/amends/eventstore/kurrent/kurrenttest"
 	"github.com/amends-ledger/amends/internal/app/cli"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 )
 
 // Dispatch must be the first call of TestMain. It does not return in a process that a test started.
 func Dispatch() {
 	if os.Getenv(asProgram) != "" {
+		if clocktest.Inherited() {
+			os.Exit(cli.MainWithClock("", clocktest.Clock{}))
+		}
 		os.Exit(cli.Main(""))
 	}
 	natstest.Serve()

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/bus/natstest"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/internal/dev/test/roundrobin"
 	"github.com/amends-ledger/amends/projections/projtest"
@@ -24,7 +25,7 @@ func TestShopRunsFromTheBrowser(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: drives a browser")
 	}
-	s := install(t).serve("--nats", "off")
+	s := installAtNoon(t).serve("--nats", "off")
 	runShop(t, s.url, s.setUpPath())
 }
 
@@ -34,11 +35,11 @@ func TestShopRunsFromTheBrowserOnThreeNodes(t *testing.T) {
 		t.Skip("long: drives a browser")
 	}
 	shared := []string{"--store", natstest.New(t).URL, "--views", projtest.PostgresURL(t), "--nats", "off"}
-	first := install(t)
+	first := installAtNoon(t)
 	nodes := []*service{first.serve(shared...)}
 	path := nodes[0].setUpPath()
 	for len(nodes) < roundrobin.Nodes {
-		nodes = append(nodes, install(t).serve(append(shared, "--secrets", filepath.Join(first.home, "secrets.json"))...))
+		nodes = append(nodes, installAtNoon(t).serve(append(shared, "--secrets", filepath.Join(first.home, "secrets.json"))...))
 	}
 	var backends []http.Handler
 	for _, n := range nodes {
@@ -77,7 +78,7 @@ const (
 func taobaoExport() string {
 	var b strings.Builder
 	b.WriteString("子订单编号,主订单编号,买家会员名,商品标题,商品价格,购买数量,买家应付货款,买家实付金额,订单状态,订单创建时间,订单付款时间,发货时间,确认收货时间,退款状态,退款金额\n")
-	at := time.Now().AddDate(0, 0, -3).Format(time.DateTime) // well within the policy's window, in any time zone
+	at := clocktest.Now().AddDate(0, 0, -3).Format(time.DateTime) // well within the policy's window, in any time zone
 	for _, item := range [][5]string{
 		{"2312011234567890601", "2312011234567890600", "tb_0006", "马克杯", "39.00"},
 		{"2312011234567890701", buyersOrder, buyer, "保温壶", "128.00"},
@@ -88,8 +89,12 @@ func taobaoExport() string {
 	return b.String()
 }
 
-// zoneAtNoon is a time zone in which the shop's day does not end during the test.
-func zoneAtNoon() string { return fmt.Sprintf("Etc/GMT%+d", time.Now().UTC().Hour()-12) }
+// installAtNoon is for journeys that depend on the date.
+func installAtNoon(t *testing.T) *installation {
+	in := install(t)
+	in.atNoon = true
+	return in
+}
 
 func runShop(t *testing.T, site, setUpPath string) {
 	chromium := startChromium(t)
@@ -134,7 +139,7 @@ func (p *person) join(name string) {
 // setUpShop opens the shop without samples, and follows the set-up's links up to the staff.
 func setUpShop(boss *person, site string) {
 	boss.call(`() => (document.querySelector("[name=samples]").click(), "")`)
-	boss.do("start", "name", "青禾家居旗舰店", "phone", "+8613800138000", "zone", zoneAtNoon(), "payee_source", "typed", "read", "yes")
+	boss.do("start", "name", "青禾家居旗舰店", "phone", "+8613800138000", "zone", "Asia/Shanghai", "payee_source", "typed", "read", "yes")
 	boss.press("#step-funds a")
 	boss.call(`() => (document.querySelector("button[value=credit]").closest("details")?.setAttribute("open", ""), "")`)
 	boss.do("credit", "amount", "500", "reference", "test-1")

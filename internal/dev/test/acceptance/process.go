@@ -14,6 +14,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 )
 
 // program is the name under which the test binary is amends.
@@ -33,6 +35,7 @@ type installation struct {
 	home string
 
 	release string // the binary of an earlier release; "" for this one
+	atNoon  bool   // it runs on clocktest's clock, which third-party programs and releases cannot share
 }
 
 func install(t *testing.T) *installation {
@@ -62,6 +65,9 @@ func (in *installation) command(ctx context.Context, args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(ctx, cmp.Or(in.release, self), args...)
 	cmd.Args[0], cmd.Dir = program, in.dir
 	cmd.Env = []string{"HOME=" + in.dir, "TMPDIR=" + in.dir, "AMENDS_HOME=" + in.home, "AMENDS_LANG=en", asProgram + "=1"}
+	if in.atNoon {
+		cmd.Env = append(cmd.Env, clocktest.Env())
+	}
 	for _, name := range []string{"SSL_CERT_FILE", "SSL_CERT_DIR"} {
 		cmd.Env = append(cmd.Env, name+"="+os.Getenv(name))
 	}

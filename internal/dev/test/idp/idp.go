@@ -35,6 +35,8 @@ type Provider struct {
 	Opaque bool
 	// Declines is the error that it answers to a login; "" for none.
 	Declines string
+	// Now dates its tokens; by default time.Now.
+	Now func() time.Time
 
 	key    ed25519.PrivateKey
 	mu     sync.Mutex
@@ -48,7 +50,7 @@ func New(t testing.TB, claims map[string]any) *Provider {
 	if err != nil {
 		t.Fatal(err)
 	}
-	p := &Provider{Claims: claims, key: private, logins: map[string]url.Values{}}
+	p := &Provider{Claims: claims, Now: time.Now, key: private, logins: map[string]url.Values{}}
 	mux := http.NewServeMux()
 	p.Server = httptest.NewServer(mux)
 	t.Cleanup(p.Close)
@@ -75,7 +77,7 @@ func answer(w http.ResponseWriter, status int, v any) {
 
 // Token is a token for audience "amends", with claims added or changed.
 func (p *Provider) Token(more map[string]any) string {
-	now := time.Now()
+	now := p.Now()
 	claims := map[string]any{
 		"iss": p.URL, "aud": "amends", "sub": "u-1", "iat": now.Unix(), "exp": now.Add(time.Hour).Unix(), "jti": fmt.Sprint(now.UnixNano()),
 	}

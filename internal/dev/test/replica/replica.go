@@ -39,7 +39,7 @@ type Node struct {
 }
 
 // Open starts a node. key is that of the first node's codes and fingerprints.
-func Open(ctx context.Context, log eventstore.Store, key []byte, db *projections.DB, views []*projections.View) (n *Node, err error) {
+func Open(ctx context.Context, wall clock.Clock, log eventstore.Store, key []byte, db *projections.DB, views []*projections.View) (n *Node, err error) {
 	n = &Node{}
 	fs := vfs.NewMem()
 	codes, err := sms.NewCodes(key)
@@ -52,7 +52,7 @@ func Open(ctx context.Context, log eventstore.Store, key []byte, db *projections
 	if n.keys, err = keyindex.Open(keyindex.Options{Dir: "/keys", FS: fs}); err != nil {
 		return nil, err
 	}
-	if n.Ledger, err = ledger.Open(ctx, ledger.Options{Store: log, Keys: n.keys, Codes: codes, Clock: clock.Real{}, FingerprintKey: key}); err != nil {
+	if n.Ledger, err = ledger.Open(ctx, ledger.Options{Store: log, Keys: n.keys, Codes: codes, Clock: wall, FingerprintKey: key}); err != nil {
 		return nil, errors.Join(err, n.keys.Close())
 	}
 	n.Past = ledger.NewPast(log, fs, "/past")

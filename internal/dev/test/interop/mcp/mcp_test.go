@@ -14,6 +14,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
 )
 
 //go:embed testdata/pay.mjs
@@ -96,7 +97,7 @@ func run(t *testing.T, dir, program string, args ...string) []byte {
 }
 
 func openShop(t *testing.T) (*apitest.World, types.AutomatedAgentKey) {
-	world, err := apitest.Open(t.Context(), nil)
+	world, err := apitest.OpenWithClock(t.Context(), clocktest.Clock{}, 1, nil, nil)
 	must(t, err)
 	t.Cleanup(func() { must(t, world.Close()) })
 	must(t, world.Shop(t.Context()))
