@@ -126,7 +126,7 @@ func (v *visit) fail(err error) {
 	case p != nil && p.Status == http.StatusUnauthorized && v.panel != nil:
 		v.c.endPanel(v.w, v.Request)
 	case p != nil && p.Status == http.StatusUnauthorized:
-		keepToken(v.w, v.Request, "", nil)
+		v.c.keepToken(v.w, v.Request, "", nil)
 		v.c.toLogin(v.w, v.Request, "over")
 	case p != nil && p.Code == secondFactorNeeded && v.Method == http.MethodPost:
 		v.askFactor(nil)

@@ -37,7 +37,7 @@ func (c *Console) join(w http.ResponseWriter, r *http.Request) {
 		var session types.SessionToken
 		session, err = api.AcceptInvitation(r.Context(), types.InvitationAccept{Code: code, Name: view.Name, Password: r.PostFormValue("password"), Device: deviceOf(r)})
 		if err == nil {
-			keepSession(w, r, session)
+			c.keepSession(w, r, session)
 			to := Root
 			if link.SetUp {
 				to += "/setup"

@@ -87,7 +87,7 @@ func (c *Console) admit(w http.ResponseWriter, r *http.Request, token string) (w
 		return "unknown"
 	case err != nil:
 		return "away"
-	case !keepToken(w, r, token, caller.ExpiresAt):
+	case !c.keepToken(w, r, token, caller.ExpiresAt):
 		return "long"
 	}
 	return ""

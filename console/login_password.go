@@ -23,7 +23,7 @@ func (c *Console) logInByPassword(w http.ResponseWriter, r *http.Request) {
 	session, err := api.LogIn(r.Context(), types.Login{Name: r.PostFormValue("name"), Password: r.PostFormValue("password"), Device: deviceOf(r)})
 	switch code := problemCode(err); {
 	case err == nil:
-		keepSession(w, r, session)
+		c.keepSession(w, r, session)
 		http.Redirect(w, r, afterLogin(session, inside(r.PostFormValue("to"))), http.StatusSeeOther)
 	case code == "LOGIN_FAILED", code == "INVALID_REQUEST":
 		c.login(w, r, "failed")
@@ -35,9 +35,9 @@ func (c *Console) logInByPassword(w http.ResponseWriter, r *http.Request) {
 }
 
 // keepSession gives the browser a new session, in place of any earlier login.
-func keepSession(w http.ResponseWriter, r *http.Request, session types.SessionToken) {
+func (c *Console) keepSession(w http.ResponseWriter, r *http.Request, session types.SessionToken) {
 	dropProvider(w, r)
-	keepToken(w, r, session.Token, &session.ExpiresAt)
+	c.keepToken(w, r, session.Token, &session.ExpiresAt)
 }
 
 // dropCookies deletes those of the named cookies that the browser has.

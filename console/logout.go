@@ -43,7 +43,7 @@ func (c *Console) logOut(w http.ResponseWriter, r *http.Request) {
 			c.o.Log.WarnContext(r.Context(), "console: cannot end the session", "error", err)
 		}
 	}
-	keepToken(w, r, "", nil)
+	c.keepToken(w, r, "", nil)
 	dropCookies(w, r, positionCookie)
 	dropProvider(w, r)
 	to := c.providerLogout(r)

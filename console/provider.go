@@ -234,7 +234,7 @@ func (c *Console) admitFromProvider(w http.ResponseWriter, r *http.Request, toke
 	session, err := api.LogIn(r.Context(), types.Login{ProviderToken: token, Device: deviceOf(r)})
 	switch code := problemCode(err); {
 	case err == nil:
-		keepToken(w, r, session.Token, &session.ExpiresAt)
+		c.keepToken(w, r, session.Token, &session.ExpiresAt)
 		return afterLogin(session, to), ""
 	case code == "NOT_CONFIGURED": // the API has no sessions, and takes the token itself
 		return to, c.admit(w, r, token)

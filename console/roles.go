@@ -131,7 +131,7 @@ func roleIn(value string) types.Membership {
 func (v *visit) useRole(m types.Membership) error {
 	session, err := v.api.SwitchRole(v.Context(), types.RoleSwitch(m))
 	if err == nil {
-		keepToken(v.w, v.Request, session.Token, &session.ExpiresAt)
+		v.c.keepToken(v.w, v.Request, session.Token, &session.ExpiresAt)
 	}
 	return err
 }

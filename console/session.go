@@ -79,9 +79,14 @@ func tokenPart(i int) string {
 	return tokenCookie + "_" + strconv.Itoa(i)
 }
 
+// expireAt also states the remaining time, because the browser's clock may differ from the server's.
+func (c *Console) expireAt(k *http.Cookie, at time.Time) {
+	k.Expires, k.MaxAge = at, int(at.Sub(c.now())/time.Second)
+}
+
 // keepToken gives the browser a token until it ends; "" takes it back. It is false for
 // one that no browser keeps.
-func keepToken(w http.ResponseWriter, r *http.Request, token string, until *time.Time) bool {
+func (c *Console) keepToken(w http.ResponseWriter, r *http.Request, token string, until *time.Time) bool {
 	if len(token) > tokenCookies*cookieRoom {
 		return false
 	}
@@ -102,7 +107,7 @@ func keepToken(w http.ResponseWriter, r *http.Request, token string, until *time
 		if part == "" {
 			k.MaxAge = -1
 		} else if until != nil {
-			k.Expires = *until
+			c.expireAt(k, *until)
 		}
 		http.SetCookie(w, k)
 	}

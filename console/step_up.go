@@ -55,7 +55,7 @@ func (c *Console) stepUp(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	k := cookie(r, provedCookie, proved.Token)
-	k.Expires = proved.ExpiresAt.Add(-aheadOfEnd)
+	c.expireAt(k, proved.ExpiresAt.Add(-aheadOfEnd))
 	http.SetCookie(w, k)
 	next.Header.Del("Cookie")
 	for _, old := range r.Cookies() {

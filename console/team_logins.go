@@ -63,6 +63,6 @@ func (v *visit) changeOwnPhone() (any, error) {
 	if !slices.ContainsFunc(answer.Value.Events, func(e types.Event) bool { return e.Type == domain.TypeName(domain.PhoneChanged{}) }) {
 		return v.goTo(Root+"/team", answer.Position)
 	}
-	keepToken(v.w, v.Request, "", nil)
+	v.c.keepToken(v.w, v.Request, "", nil)
 	return v.goOn(Root+"/login?why=phone&to="+Root+"/team", answer.Position)
 }
