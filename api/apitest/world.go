@@ -153,7 +153,8 @@ func OpenWithClock(ctx context.Context, wall clock.Clock, servers int, db *pgsql
 	if err != nil {
 		return w, err
 	}
-	hooks, err := webhooks.Open(ctx, webhooks.Options{Clock: wall, Store: log, File: ":memory:", Key: key, Guard: own})
+	// Webhooks keep the machine's clock: receivers check the signatures' time against it.
+	hooks, err := webhooks.Open(ctx, webhooks.Options{Store: log, File: ":memory:", Key: key, Guard: own})
 	if err != nil {
 		return w, err
 	}
