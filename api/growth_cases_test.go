@@ -22,10 +22,8 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/follow"
-	"github.com/amends-ledger/amends/internal/app/checkup"
-	"github.com/amends-ledger/amends/internal/app/datadir"
-	app "github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/clock/clocktest"
+	"github.com/amends-ledger/amends/internal/dev/test/idlenode"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	messages "github.com/amends-ledger/amends/internal/format/texts"
 	"github.com/amends-ledger/amends/internal/storage/logindex"
@@ -34,8 +32,6 @@ import (
 	"github.com/amends-ledger/amends/internal/workflow/importer"
 	"github.com/amends-ledger/amends/internal/workflow/statements"
 	"github.com/amends-ledger/amends/ledger"
-	"github.com/amends-ledger/amends/ledger/keyindex"
-	"github.com/amends-ledger/amends/ledger/snapshot"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/rails/sandbox"
 )
@@ -104,7 +100,7 @@ func (w *agedWorld) addParts(o *Options) {
 	bank, err := sandbox.OpenMemory()
 	w.check(err)
 	w.t.Cleanup(func() { w.check(bank.Close()) })
-	o.Checkpoints, o.Upkeep.DemoRail = w.signer, app.DemoRail{Bank: bank}
+	o.Checkpoints, o.Upkeep.DemoRail = w.signer, idlenode.DemoRail{Bank: bank}
 	o.Index = logindex.New(o.Store, &follow.Memory{}, eventtypes.Rare())
 	o.Rails = func(context.Context, bool) ([]types.Rail, error) { return nil, nil }
 }
@@ -231,22 +227,14 @@ var growthJobs = map[string]func(w *agedWorld) func(){
 		return start
 	},
 	"doctor": func(w *agedWorld) func() {
-		ctx, home, fs := w.t.Context(), datadir.Home(w.t.TempDir()), vfs.NewMem()
-		n, err := app.OpenAt(ctx, app.Place{
-			Idle: true, Keys: keyindex.Options{Dir: "/keys", FS: fs}, Snaps: snapshot.Options{Dir: "/snapshots", FS: fs},
-			Store:   func(context.Context) (datadir.Log, error) { return borrowedLog{w.meter}, nil },
-			Secrets: func(bool) (datadir.Secrets, error) { return home.LoadSecrets(true) },
-			Views: func() (*projections.DB, error) {
-				return projections.OpenMemory(projections.Options{Query: w.meter.query})
-			},
-			Cursor: func(string) follow.Keeper { return &follow.Memory{} },
-		})
+		ctx := w.t.Context()
+		n, err := idlenode.Open(ctx, w.t.TempDir(), borrowedLog{w.meter}, projections.Options{Query: w.meter.query})
 		w.check(err)
 		tail, err := w.store.Tail(ctx)
 		w.check(errors.Join(err, n.Runner.WaitFor(ctx, tail)))
 		w.update(n.Index)
 		return func() {
-			checkup.Served(ctx, n, home, clocktest.Now())
+			n.Doctor(ctx)
 			w.check(n.Close())
 			w.meter.caughtUp.Store(false)
 		}

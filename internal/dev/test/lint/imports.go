@@ -12,6 +12,7 @@ import (
 type layerRule struct {
 	from, except string // the packages that the rule applies to
 	deny, allow  string // what they may not import, and the exceptions
+	tests        bool   // it applies to test files too
 	why          string
 }
 
@@ -23,10 +24,10 @@ const components = "internal/app/backups internal/app/claims internal/app/datadi
 
 // layerRules are the layers of docs/internals/architecture.md. The first rule that an import breaks is reported.
 var layerRules = []layerRule{
-	{from: "domain", deny: ".", why: "a decision must be replayable from the domain alone"},
+	{from: "domain", deny: ".", tests: true, why: "a decision must be replayable from the domain alone"},
 	{from: ".", except: "internal/dev", deny: "internal/dev", why: "development tools are not part of the product"},
 	{from: ".", except: "internal/dev", deny: "root", why: "the root package is the entry point of other programs"},
-	{from: ".", except: "root cmd internal/app internal/dev", deny: "internal/app", why: "libraries do not import the application"},
+	{from: ".", except: "root cmd internal/app internal/dev", deny: "internal/app", tests: true, why: "libraries do not import the application"},
 	{
 		from: "internal", except: "internal/app internal/dev internal/workflow", deny: ".", allow: "internal eventstore",
 		why: "storage, format and system packages know nothing of payouts",
@@ -47,27 +48,23 @@ var layerRules = []layerRule{
 	},
 }
 
-// checkImports applies layerRules. Tests and test helper packages (NAMEtest) may import anything,
-// except that the domain's tests need nothing but the domain.
+// checkImports applies layerRules. Test helper packages (NAMEtest) may import anything.
 func checkImports(t *Tree) (out []Finding) {
 	for _, p := range t.Packages {
-		if strings.HasSuffix(path.Base(p.Dir), "test") {
-			continue
-		}
 		for _, f := range p.Files {
-			if f.Test() && p.Dir != "domain" {
+			if strings.HasSuffix(path.Base(p.Dir), "test") && !f.Test() {
 				continue
 			}
 			for _, spec := range f.Go.Imports {
 				imported, _ := strconv.Unquote(spec.Path.Value)
-				if under("internal/workflow", p.Dir) && under("github.com/danielgtaylor/huma github.com/spf13/cobra", imported) {
+				if !f.Test() && under("internal/workflow", p.Dir) && under("github.com/danielgtaylor/huma github.com/spf13/cobra", imported) {
 					out = append(out, t.at(spec.Pos(), "%s may not import %s: a workflow knows neither HTTP nor the command line", p.Dir, imported))
 				}
 				dir, ours := t.ours(imported)
 				if !ours || dir == p.Dir {
 					continue
 				}
-				if i := slices.IndexFunc(layerRules, func(r layerRule) bool { return r.forbids(p.Dir, dir) }); i >= 0 {
+				if i := slices.IndexFunc(layerRules, func(r layerRule) bool { return (r.tests || !f.Test()) && r.forbids(p.Dir, dir) }); i >= 0 {
 					out = append(out, t.at(spec.Pos(), "%s may not import %s: %s", p.Dir, dir, layerRules[i].why))
 				}
 			}

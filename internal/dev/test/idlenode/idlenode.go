@@ -1,0 +1,43 @@
+// Package idlenode opens a node on a test's own log, so that the API's growth test can count what
+// the application reads. The node pays nothing.
+package idlenode
+
+import (
+	"context"
+
+	"github.com/amends-ledger/amends/eventstore/follow"
+	"github.com/amends-ledger/amends/internal/app/checkup"
+	"github.com/amends-ledger/amends/internal/app/datadir"
+	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/clock/clocktest"
+	"github.com/amends-ledger/amends/internal/vfs"
+	"github.com/amends-ledger/amends/ledger/keyindex"
+	"github.com/amends-ledger/amends/ledger/snapshot"
+	"github.com/amends-ledger/amends/projections"
+)
+
+// DemoRail is the sandbox as a node gives it to the API.
+type DemoRail = node.DemoRail
+
+// Node has only its secrets on disk. Close it.
+type Node struct {
+	*node.Node
+	home datadir.Home
+}
+
+// Open starts a node with new views. Closing the node closes log.
+func Open(ctx context.Context, dir string, log datadir.Log, views projections.Options) (Node, error) {
+	home, fs := datadir.Home(dir), vfs.NewMem()
+	n, err := node.OpenAt(ctx, node.Place{
+		Idle: true, Clock: clocktest.Clock{},
+		Keys: keyindex.Options{Dir: "/keys", FS: fs}, Snaps: snapshot.Options{Dir: "/snapshots", FS: fs},
+		Store:   func(context.Context) (datadir.Log, error) { return log, nil },
+		Secrets: func(bool) (datadir.Secrets, error) { return home.LoadSecrets(true) },
+		Views:   func() (*projections.DB, error) { return projections.OpenMemory(views) },
+		Cursor:  func(string) follow.Keeper { return &follow.Memory{} },
+	})
+	return Node{n, home}, err
+}
+
+// Doctor runs the checks of amends doctor, and discards their results.
+func (n Node) Doctor(ctx context.Context) { checkup.Served(ctx, n.Node, n.home, clocktest.Now()) }
