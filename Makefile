@@ -7,6 +7,17 @@ GO ?= go
 # compiler on the machine.
 export CGO_ENABLED := 0
 
+# Debug information is a large part of compiling and linking; stack traces do not need it. Exported,
+# so that the programs that tests build reuse the compiled packages. Releases have their own flags.
+BUILDFLAGS := -trimpath -gcflags=all=-dwarf=false -ldflags=-w
+export GOFLAGS := $(strip $(filter-out $(BUILDFLAGS),$(shell $(GO) env GOFLAGS)) $(BUILDFLAGS))
+
+# The compiler, the linker and vet collect garbage less often. Tests keep the default.
+TOOLEXEC := -toolexec 'env GOGC=400'
+
+# Suites that make test does not build. The linters see them all.
+TAGS := acceptance,interop,long
+
 # A CPU profile of the service under load, for profile-guided optimization (PGO) of releases and
 # benchmarks. Other builds do without it, so that they share compiled packages with the tests;
 # for the same reason it is not named default.pgo.
@@ -15,30 +26,33 @@ PROFILE := cmd/amends/service.pgo
 # The race detector needs cgo and a C compiler, and makes code 5 to 10 times slower. It runs
 # with -short on the packages that are concurrent.
 RACE := ./api/limit ./audit ./client ./eventstore/... ./ledger/... ./projections ./vault/... ./rails/... ./sms/... ./internal/storage/bloom/... ./internal/clock/... ./internal/storage/fanout ./internal/storage/jobs ./internal/app/notices ./internal/storage/runs ./internal/app/telemetry ./internal/vfs/... ./webhooks
+# SQLite keeps its data outside Go's heap, where the detector sees nothing.
+RACEFLAGS := -race '-gcflags=modernc.org/sqlite/lib=-race=false -d=checkptr=0 -dwarf=false'
 HAS_C = printf '%s\n' '\#include <stdlib.h>' 'int main(void) { return 0; }' | $$($(GO) env CC) -x c -o /dev/null - 2>/dev/null
 
 # make vet checks more than go test would. Many tests wait for servers, so more packages run at
 # once than there are CPUs on a small machine. The timeout, per package, only ends a hang.
-TESTFLAGS = -vet=off -timeout 30m -p $$(($$(getconf _NPROCESSORS_ONLN) + 2))
+JOBS ?= $$(($$(getconf _NPROCESSORS_ONLN) + 2))
+TESTFLAGS = $(TOOLEXEC) -vet=off -timeout 30m -p $(JOBS)
 FUZZTIME ?= 5s
 SEEDS ?= 200
 VERSION ?= 0.0.0
 TARGETS ?= linux/amd64,linux/arm64,darwin/amd64,darwin/arm64
 FROM ?= 1
 PAYOUTS ?= 100000
-RELEASE ?= 5d570760
+RELEASE ?= 47fad20e
 ROUNDS ?= 5
 
-.PHONY: help build build-pgo profile demo test test-all test-long test-race test-nodes test-s3 test-interop vet race lint compat fuzz sim torture planted bench bench-compare growth screenshots release deployed clean skipped kurrent-test
+.PHONY: help build build-pgo profile demo test test-all test-long test-race test-nodes test-s3 test-interop vet race lint analyze compat fuzz sim torture planted bench bench-compare growth screenshots release deployed clean skipped kurrent-test
 
 ## help: this list
 help:
 	@echo "make TARGET, where TARGET is one of"
-	@sed -n 's/^## \([a-z-]*\): /  \1\t/p' $(MAKEFILE_LIST) | expand -t 14
+	@sed -n 's/^## \([a-z0-9-]*\): /  \1\t/p' $(MAKEFILE_LIST) | expand -t 17
 
 ## build: bin/amends
 build:
-	$(GO) build -o bin/amends ./cmd/amends
+	$(GO) build $(TOOLEXEC) -o bin/amends ./cmd/amends
 
 ## build-pgo: bin/amends optimized as a release is, for amends bench
 build-pgo:
@@ -62,22 +76,21 @@ test:
 test-all:
 	@$(MAKE) --no-print-directory -k test vet test-long test-race test-nodes
 
-## test-long: the tests that make test skips or shrinks: simulations, crashes, several processes
+## test-long: the tests that make test skips or shrinks: browsers, simulations, crashes, several processes
 test-long:
-	GO=$(GO) internal/dev/test/long $(TESTFLAGS)
+	GO=$(GO) JOBS=$(JOBS) internal/dev/test/long $(TESTFLAGS)
 
 vet:
-	$(GO) vet ./...
-	$(GO) vet -tags acceptance ./eventstore/kurrent
+	$(GO) vet $(TOOLEXEC) -tags $(TAGS) ./...
 
 ## test-race: the concurrent packages under the race detector, where there is a C compiler
 test-race:
-	@if $(HAS_C); then set -x; CGO_ENABLED=1 $(GO) test $(TESTFLAGS) -race -short $(RACE); \
+	@if $(HAS_C); then set -x; CGO_ENABLED=1 $(GO) test $(TESTFLAGS) $(RACEFLAGS) -short $(RACE); \
 	else echo "skipped: the race detector, which needs a C compiler (gcc and libc6-dev, or clang)"; fi
 
 ## test-nodes: the API and console suites on three servers behind a round-robin proxy
 test-nodes:
-	AMENDS_TEST_ROUND_ROBIN=1 $(GO) test $(TESTFLAGS) ./api ./console
+	AMENDS_TEST_ROUND_ROBIN=1 $(GO) test $(TESTFLAGS) -parallel 4 ./api ./console
 
 ## test-s3: the continuous backup on a real S3 server; needs SeaweedFS's weed in PATH, or WEED=file
 test-s3:
@@ -86,7 +99,7 @@ test-s3:
 
 ## test-interop: against third-party programs, which it installs with npm; needs Node 22
 test-interop:
-	AMENDS_TEST_INTEROP=1 $(GO) test -vet=off -count=1 -timeout 30m -p 1 -v ./internal/dev/test/interop/...
+	AMENDS_TEST_INTEROP=1 $(GO) test -tags interop -vet=off -count=1 -timeout 30m -p 1 -v ./internal/dev/test/interop/...
 
 skipped:
 	@[ -n "$$AMENDS_TEST_POSTGRES" ] || ls /usr/lib/postgresql/*/bin/postgres >/dev/null 2>&1 || command -v postgres >/dev/null || \
@@ -109,10 +122,13 @@ race:
 TOOL = $(GO) tool -modfile=internal/dev/tools/go.mod
 
 ## lint: the house rules: formatting, vet, staticcheck, imports, names, docs, links
-lint: vet
+lint: analyze
 	$(GO) test -vet=off -count=1 ./internal/dev/test/lint
+
+# The part of lint that make test does not cover.
+analyze: vet
 	@test -z "$$($(TOOL) gofumpt -l . | tee /dev/stderr)" || { echo "not formatted: run $(TOOL) gofumpt -w ."; exit 1; }
-	$(TOOL) staticcheck ./...
+	GOGC=200 $(TOOL) staticcheck -tags $(TAGS) ./...
 
 ## compat: whether programs written against the releases still work
 compat:
@@ -138,7 +154,7 @@ sim:
 # test results does not always see.
 ## torture: the crash and damage tests at full size, hours of a processor; AMENDS_TORTURE=0.1 tries a tenth
 torture:
-	AMENDS_TORTURE=$(or $(AMENDS_TORTURE),1) $(GO) test -count=1 -timeout 3h ./eventstore/... ./ledger/... ./projections/... ./rails/... ./sms/... ./internal/storage/runs ./internal/vfs/... ./audit/... ./backfill ./internal/dev/test/sim ./internal/dev/test/cluster ./internal/dev/test/planted ./internal/app/cli
+	AMENDS_TORTURE=$(or $(AMENDS_TORTURE),1) $(GO) test -tags long -count=1 -timeout 3h ./eventstore/... ./ledger/... ./projections/... ./rails/... ./sms/... ./internal/storage/runs ./internal/vfs/... ./audit/... ./backfill ./internal/dev/test/sim ./internal/dev/test/cluster ./internal/dev/test/planted ./internal/app/cli
 
 ## planted: plant known bugs, one at a time, and see that a test notices each
 planted:

@@ -8,6 +8,8 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
+	"strconv"
 	"strings"
 	"sync"
 	"testing"
@@ -43,15 +45,18 @@ func TestProgramInAnotherModule(t *testing.T) {
 		}
 	}
 	dir := t.TempDir()
-	// With this module's requirements, everything is in the module cache and already compiled.
-	goMod := strings.Replace(string(must(os.ReadFile("go.mod"))), "module "+module, "module shop.example/pay", 1) +
-		"require " + module + " v0.0.0\nreplace " + module + " => \"" + filepath.ToSlash(must(os.Getwd())) + "\"\n"
-	for name, text := range map[string]string{"main.go": program, "go.mod": goMod, "go.sum": string(must(os.ReadFile("go.sum")))} {
+	// In a workspace this module has no version, so the packages that are already compiled are reused.
+	goLine := regexp.MustCompile(`(?m)^go .*\n`).FindString(string(must(os.ReadFile("go.mod"))))
+	for name, text := range map[string]string{
+		"main.go": program,
+		"go.mod":  "module shop.example/pay\n" + goLine,
+		"go.work": goLine + "use .\nuse " + strconv.Quote(must(os.Getwd())) + "\n",
+	} {
 		must(0, os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600))
 	}
 	run := func(name string, args ...string) string {
 		cmd := exec.CommandContext(t.Context(), name, args...)
-		cmd.Dir, cmd.Env = dir, append(os.Environ(), "GOPROXY=off", "GOWORK=off")
+		cmd.Dir, cmd.Env = dir, append(os.Environ(), "GOPROXY=off", "GOWORK="+filepath.Join(dir, "go.work"))
 		out, err := cmd.CombinedOutput()
 		if err != nil {
 			t.Fatalf("%s: %v\n%s", name, err, out)

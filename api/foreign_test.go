@@ -29,8 +29,8 @@ func TestForeignValidator(t *testing.T) {
 		t.Fatalf("find the validator's module: %v", err) // only a failed download is a reason to skip
 	}
 	program := filepath.Join(t.TempDir(), "openapi")
-	build := exec.CommandContext(t.Context(), "go", "build", "-C", source, "-ldflags=-s -w", "-o", program, ".")
-	build.Env = append(os.Environ(), "CGO_ENABLED=0", "GOFLAGS=-buildvcs=false", "GOWORK=off")
+	build := exec.CommandContext(t.Context(), "go", "build", "-C", source, "-buildvcs=false", "-ldflags=-s -w", "-o", program, ".")
+	build.Env = append(os.Environ(), "CGO_ENABLED=0", "GOWORK=off")
 	if out, err := build.CombinedOutput(); err != nil {
 		if bytes.Contains(out, []byte(".go:")) { // our own mistake
 			t.Fatalf("%v: %s", err, out)

@@ -34,8 +34,8 @@ var workshop string
 // build makes a program of another module, which has what it needs for itself.
 func build(module string, env ...string) (program string, err error) {
 	program = filepath.Join(workshop, filepath.Base(module))
-	cmd := exec.Command("go", "build", "-C", filepath.Join("..", "..", module), "-o", program, ".")
-	cmd.Env = append(append(os.Environ(), "GOFLAGS=-buildvcs=false", "GOWORK=off"), env...)
+	cmd := exec.Command("go", "build", "-C", filepath.Join("..", "..", module), "-buildvcs=false", "-o", program, ".")
+	cmd.Env = append(append(os.Environ(), "GOWORK=off"), env...)
 	if out, err := cmd.CombinedOutput(); err != nil {
 		return "", fmt.Errorf("build %s: %w: %s", module, err, out)
 	}
