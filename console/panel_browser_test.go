@@ -20,7 +20,7 @@ import (
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/explain"
-	"github.com/amends-ledger/amends/internal/app/demo/aftersales"
+	"github.com/amends-ledger/amends/internal/sample/aftersales"
 )
 
 // newHost serves a site at localhost, which to a browser is another site than the console's

@@ -9,9 +9,9 @@ import (
 
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/internal/app/datadir"
-	"github.com/amends-ledger/amends/internal/app/demo/aftersales"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/inprocess"
+	"github.com/amends-ledger/amends/internal/sample/aftersales"
 )
 
 // AfterSalesPath is the sample page that embeds the pay panel.

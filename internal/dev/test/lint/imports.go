@@ -29,7 +29,7 @@ var layerRules = []layerRule{
 	{from: ".", except: "internal/dev", deny: "root", why: "the root package is the entry point of other programs"},
 	{from: ".", except: "root cmd internal/app internal/dev", deny: "internal/app", tests: true, why: "libraries do not import the application"},
 	{
-		from: "internal", except: "internal/app internal/dev internal/workflow", deny: ".", allow: "internal eventstore",
+		from: "internal", except: "internal/app internal/dev internal/sample internal/workflow", deny: ".", allow: "internal eventstore",
 		why: "storage, format and system packages know nothing of payouts",
 	},
 	{from: components, deny: "internal/app/node internal/app/server internal/app/cli", why: "a node assembles its components, which know nothing of it"},
