@@ -82,7 +82,7 @@ func New(o Options) (*Console, error) {
 	c := &Console{o: o, pages: table(), mux: http.NewServeMux(), guard: http.NewCrossOriginProtection(), now: o.Clock.Now}
 	c.exportSoon, c.warningsTimeout = exportSoon, warningsTimeout
 	var err error
-	if c.gates, err = newGates(o.Providers); err != nil {
+	if c.gates, err = newGates(o.Providers, c.now); err != nil {
 		return nil, err
 	}
 	if c.assets, err = loadAssets(); err != nil {

@@ -50,13 +50,14 @@ const (
 type gate struct {
 	Provider
 	client *http.Client
+	now    func() time.Time
 
 	mu       sync.Mutex
 	document *oidc.Provider
 	asked    time.Time
 }
 
-func newGates(all []Provider) (gates []*gate, err error) {
+func newGates(all []Provider, now func() time.Time) (gates []*gate, err error) {
 	for _, p := range all {
 		if p.Name == "" || url.PathEscape(p.Name) != p.Name || strings.ContainsAny(p.Name, ".") || p.Issuer == "" || p.ClientID == "" {
 			return nil, fmt.Errorf("console: provider %q needs a URL-safe name, an issuer and a client ID", p.Name)
@@ -73,7 +74,7 @@ func newGates(all []Provider) (gates []*gate, err error) {
 		}
 		client.Timeout = providerPatience
 		client.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse } // it could lead anywhere
-		gates = append(gates, &gate{Provider: p, client: &client})
+		gates = append(gates, &gate{Provider: p, client: &client, now: now})
 	}
 	return gates, nil
 }
@@ -261,7 +262,7 @@ func (g *gate) exchange(r *http.Request, h *handshake) ([]string, error) {
 		return nil, err
 	}
 	raw, _ := answer.Extra("id_token").(string) // one that is missing is none
-	id, err := document.Verifier(&oidc.Config{ClientID: g.ClientID}).Verify(ctx, raw)
+	id, err := document.Verifier(&oidc.Config{ClientID: g.ClientID, Now: g.now}).Verify(ctx, raw)
 	if err != nil {
 		return nil, err
 	}
