@@ -12,9 +12,9 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
-	"github.com/amends-ledger/amends/internal/app/config"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/server"
+	"github.com/amends-ledger/amends/internal/app/settings"
 	"github.com/amends-ledger/amends/internal/inprocess"
 	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/sms"
@@ -59,7 +59,7 @@ func Open(ctx context.Context, dir string, o Options) (*Ledger, error) {
 		return nil, errors.New("open ledger: the data directory is required")
 	}
 	home := datadir.Home(dir)
-	settings, err := config.Embedded(home.Path(datadir.SettingsFile), o.Settings)
+	cfg, err := settings.Embedded(home.Path(datadir.SettingsFile), o.Settings)
 	if err != nil {
 		return nil, err
 	}
@@ -71,7 +71,7 @@ func Open(ctx context.Context, dir string, o Options) (*Ledger, error) {
 		return nil, err
 	}
 	ready := make(chan struct{})
-	run := server.Embedded(settings)
+	run := server.Embedded(cfg)
 	run.Home, run.Out, run.Log = home, os.Stdout, io.Discard
 	run.Open.Rail, run.Open.SMS, run.OrderSource = o.Rail, o.SMS, o.Orders
 	run.Mount = func(door http.Handler) { l.door = door }

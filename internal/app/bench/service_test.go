@@ -8,9 +8,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/amends-ledger/amends/internal/app/config"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/server"
+	"github.com/amends-ledger/amends/internal/app/settings"
 )
 
 // benchmarkTime is long enough for a profile to have all that goes on.
@@ -43,10 +43,10 @@ func serveInProcess(b *testing.B, merchants int) (*Service, func()) {
 	if err := s.prepare(b.Context(), merchants); err != nil {
 		b.Fatal(err)
 	}
-	settings := map[string]string{
+	cfg := map[string]string{
 		"AMENDS_LIMITS_PERSON": "none", "AMENDS_LIMITS_MERCHANT": "none", "AMENDS_LIMITS_SYSTEM": "none", "AMENDS_NATS_LISTEN": "127.0.0.1:0",
 	}
-	conf, err := config.New(config.File{}, func(name string) string { return settings[name] }, func(string) (string, bool) { return "", false })
+	conf, err := settings.New(settings.File{}, func(name string) string { return cfg[name] }, func(string) (string, bool) { return "", false })
 	if err != nil {
 		b.Fatal(err)
 	}

@@ -16,12 +16,12 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/audit"
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/internal/app/config"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/live"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/app/rollback"
+	"github.com/amends-ledger/amends/internal/app/settings"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/vault"
@@ -226,7 +226,7 @@ func (o *Options) views(ctx context.Context, h datadir.Home, store eventstore.St
 	}
 	if err == nil {
 		all := []types.Checked{good("views", fmt.Sprintf("all are up to date at position %d", tail))}
-		if stored, _ := config.ReadLedger(h.Path(datadir.LedgerSettingsFile)); o.ClaimURL == "" && stored["claims.url"] == "" {
+		if stored, _ := settings.ReadLedger(h.Path(datadir.LedgerSettingsFile)); o.ClaimURL == "" && stored["claims.url"] == "" {
 			all = append(all, unclaimable(ctx, db)...)
 		}
 		return all

@@ -11,10 +11,10 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/amends-ledger/amends/explain"
-	"github.com/amends-ledger/amends/internal/app/config"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/demo"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/app/settings"
 	"github.com/amends-ledger/amends/internal/format/texts"
 )
 
@@ -26,14 +26,14 @@ var noConfig = []string{"help", "version", "completion", "man", "__complete", "_
 func (a *app) configure(cmd *cobra.Command) (err error) {
 	flags := cmd.Flags()
 	flags.Visit(func(f *pflag.Flag) { a.Flags = append(a.Flags, f.Name) })
-	var file config.File
+	var file settings.File
 	if !slices.Contains(noConfig, topVerb(cmd)) {
 		a.warnOfEnvironment(cmd)
 		if file, err = a.readConfigFile(cmd); err != nil {
 			return err
 		}
 	}
-	a.Settings, err = config.New(file, a.Env, func(name string) (string, bool) {
+	a.Settings, err = settings.New(file, a.Env, func(name string) (string, bool) {
 		f := flags.Lookup(name)
 		if f == nil || !f.Changed {
 			return "", false
@@ -43,7 +43,7 @@ func (a *app) configure(cmd *cobra.Command) (err error) {
 	if err != nil {
 		return err
 	}
-	for _, s := range config.All {
+	for _, s := range settings.All {
 		flag := flags.Lookup(strings.TrimPrefix(s.Flag, "--"))
 		if a.Settings.Source[s.Name] == "" || s.Flag == "" || flag == nil || flag.Changed || s.Name == "home" {
 			continue
@@ -61,13 +61,13 @@ func (a *app) warnOfEnvironment(cmd *cobra.Command) {
 	if verb := topVerb(cmd); verb == "serve" || verb == "config" && cmd.Name() == "check" {
 		return
 	}
-	for _, line := range config.EnvWarnings(os.Environ()) {
+	for _, line := range settings.EnvWarnings(os.Environ()) {
 		a.Note("! %s", problem.OneLine(line))
 	}
 }
 
 // readConfigFile reads the file that is named, or that of the ledger if it has one.
-func (a *app) readConfigFile(cmd *cobra.Command) (file config.File, err error) {
+func (a *app) readConfigFile(cmd *cobra.Command) (file settings.File, err error) {
 	name := cmp.Or(a.config, a.Env("AMENDS_CONFIG"))
 	named := name != ""
 	if !named {
@@ -83,7 +83,7 @@ func (a *app) readConfigFile(cmd *cobra.Command) (file config.File, err error) {
 			return file, nil //nolint:nilerr // there is none
 		}
 	}
-	return config.Read(name, named, a.WallClock())
+	return settings.Read(name, named, a.WallClock())
 }
 
 func (a *app) chooseLanguage() error {
@@ -92,7 +92,7 @@ func (a *app) chooseLanguage() error {
 	} else {
 		lang, ok := explain.Parse(a.Language)
 		if !ok {
-			return problem.Usage("unsupported --lang %s: supported languages are %s", a.Language, config.Spoken())
+			return problem.Usage("unsupported --lang %s: supported languages are %s", a.Language, settings.Spoken())
 		}
 		a.Language = string(lang)
 	}

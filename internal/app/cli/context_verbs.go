@@ -12,14 +12,14 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
-	"github.com/amends-ledger/amends/internal/app/config"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/app/settings"
 )
 
 // askToken takes a token from the surroundings, else from the input, where no list of
 // processes shows it.
 func (a *app) askToken() (string, error) {
-	if token := strings.TrimSpace(a.Env(config.TokenEnv)); token != "" {
+	if token := strings.TrimSpace(a.Env(settings.TokenEnv)); token != "" {
 		return token, checkToken(token)
 	}
 	if print.IsTerminal(a.In) {
@@ -33,7 +33,7 @@ func (a *app) askToken() (string, error) {
 	if token == "" {
 		return "", &problem.Problem{
 			Exit: problem.ExitUsage, Code: "USAGE", Message: "no access token given",
-			Why: "the server authenticates every request", Try: "pass --token-file FILE, pipe the token to standard input, or set " + config.TokenEnv + "; create a token with amends token issue on the server",
+			Why: "the server authenticates every request", Try: "pass --token-file FILE, pipe the token to standard input, or set " + settings.TokenEnv + "; create a token with amends token issue on the server",
 		}
 	}
 	return token, checkToken(token)
@@ -83,7 +83,7 @@ func (a *app) contextAdd() *cobra.Command {
 	var replace, choose bool
 	cmd := &cobra.Command{
 		Use: "add NAME", Short: "Add a remote server and its access token", Args: cobra.ExactArgs(1),
-		Long: "Add a remote server and its access token. The token is read from standard input or from\n" + config.TokenEnv + " and stored. With --token-file it is not stored, and the file is read on every use.\n" +
+		Long: "Add a remote server and its access token. The token is read from standard input or from\n" + settings.TokenEnv + " and stored. With --token-file it is not stored, and the file is read on every use.\n" +
 			"--merchant sets the default merchant. The server is not contacted: test the connection with\n" +
 			"amends service status.",
 	}

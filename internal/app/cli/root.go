@@ -11,9 +11,9 @@ import (
 	"github.com/amends-ledger/amends/internal/app/cli/intake"
 	"github.com/amends-ledger/amends/internal/app/cli/operate"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
-	"github.com/amends-ledger/amends/internal/app/config"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/app/settings"
 )
 
 // app is an invocation with the verbs.
@@ -115,7 +115,7 @@ func (a *app) begin(cmd *cobra.Command) error {
 	if a.Timeout < 0 {
 		return problem.Usage("invalid --timeout %v: must not be negative", a.Timeout)
 	}
-	if err := config.CheckViewsAddress(a.Views); err != nil {
+	if err := settings.CheckViewsAddress(a.Views); err != nil {
 		return err
 	}
 	a.running = true

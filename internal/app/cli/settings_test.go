@@ -13,8 +13,8 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/api/limit"
-	"github.com/amends-ledger/amends/internal/app/config"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/app/settings"
 )
 
 // configured runs a verb with a settings file and a bare surrounding.
@@ -210,7 +210,7 @@ func TestExampleSettings(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, word := range strings.FieldsFunc(string(text), func(r rune) bool { return r != '_' && (r < 'A' || r > 'Z') }) {
-			if strings.HasPrefix(word, config.EnvPrefix) && len(config.Unknown([]string{word + "=x"})) > 0 {
+			if strings.HasPrefix(word, settings.EnvPrefix) && len(settings.Unknown([]string{word + "=x"})) > 0 {
 				t.Errorf("%s names %s, which is no setting", file, word)
 			}
 		}
@@ -242,16 +242,16 @@ func TestRates(t *testing.T) {
 		"5/15m burst 1":  {Count: 5, Per: 15 * time.Minute, Burst: 1},
 		"1/h":            {Count: 1, Per: time.Hour, Burst: 1},
 	} {
-		got, err := config.ParseRate(text)
+		got, err := settings.ParseRate(text)
 		if err != nil || got != want {
 			t.Errorf("%s: %+v, %v", text, got, err)
 		}
-		if again, err := config.ParseRate(config.RateText(got)); err != nil || again != want {
-			t.Errorf("%s is written as %s: %+v, %v", text, config.RateText(got), again, err)
+		if again, err := settings.ParseRate(settings.RateText(got)); err != nil || again != want {
+			t.Errorf("%s is written as %s: %+v, %v", text, settings.RateText(got), again, err)
 		}
 	}
 	for _, text := range []string{"", "20", "20/", "/s", "20/s burst", "20/s burst 0", "0/s", "-1/s", "20/s 100", "20/fortnight", "20/1us", "20/100h", "9999999/s", "20/s burst 1 2"} {
-		if got, err := config.ParseRate(text); err == nil {
+		if got, err := settings.ParseRate(text); err == nil {
 			t.Errorf("%q is %+v", text, got)
 		}
 	}

@@ -1,12 +1,12 @@
 package datadir
 
 import (
-	"github.com/amends-ledger/amends/internal/app/config"
 	"github.com/amends-ledger/amends/internal/app/connection"
+	"github.com/amends-ledger/amends/internal/app/settings"
 )
 
 func (h Home) checkLedgerSettings() error {
-	_, err := config.ReadLedger(h.Path(LedgerSettingsFile))
+	_, err := settings.ReadLedger(h.Path(LedgerSettingsFile))
 	return err
 }
 
@@ -31,6 +31,6 @@ func (h Home) checkShops() error {
 }
 
 func (h Home) checkClusterSettings() error {
-	_, err := config.ReadShared(h.Path(ClusterSettingsFile), nil)
+	_, err := settings.ReadShared(h.Path(ClusterSettingsFile), nil)
 	return err
 }

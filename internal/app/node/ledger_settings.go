@@ -4,9 +4,9 @@ import (
 	"context"
 	"maps"
 
-	"github.com/amends-ledger/amends/internal/app/config"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/replication"
+	"github.com/amends-ledger/amends/internal/app/settings"
 )
 
 // ledgerSettings are those that a node was opened with.
@@ -26,7 +26,7 @@ func openSettings(ctx context.Context, h datadir.Home, m *Node, export func(clus
 		}
 	}
 	m.settings.file = h.Path(datadir.LedgerSettingsFile)
-	m.settings.values, err = config.ReadLedger(m.settings.file)
+	m.settings.values, err = settings.ReadLedger(m.settings.file)
 	return err
 }
 
@@ -35,6 +35,6 @@ func (m *Node) SettingsChanged() (bool, error) {
 	if m.settings.file == "" {
 		return false, nil
 	}
-	now, err := config.ReadLedger(m.settings.file)
+	now, err := settings.ReadLedger(m.settings.file)
 	return err == nil && !maps.Equal(now, m.settings.values), err
 }

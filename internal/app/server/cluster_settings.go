@@ -12,10 +12,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/amends-ledger/amends/internal/app/config"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/app/settings"
 	"github.com/amends-ledger/amends/internal/storage/safefile"
 	"github.com/amends-ledger/amends/internal/vfs"
 )
@@ -50,7 +50,7 @@ func (o *Options) shareSettings(ctx context.Context, m *node.Node) error {
 	if err := m.SyncFiles(ctx); err != nil {
 		return err
 	}
-	cluster, err := config.ReadShared(o.Home.Path(datadir.ClusterSettingsFile), o.Open.Clock)
+	cluster, err := settings.ReadShared(o.Home.Path(datadir.ClusterSettingsFile), o.Open.Clock)
 	if err != nil {
 		return err
 	}
@@ -64,19 +64,19 @@ func (o *Options) shareSettings(ctx context.Context, m *node.Node) error {
 // since its last start. A node that restarts with an outdated file therefore reverts nothing.
 func exportSettings(h datadir.Home, ownFile string) error {
 	clusterFile, exportedFile := h.Path(datadir.ClusterSettingsFile), filepath.Join(h.Path(datadir.SyncFolder), "exported.yaml")
-	own, err := config.ExtractShared(ownFile)
+	own, err := settings.ExtractShared(ownFile)
 	if err != nil {
 		return err
 	}
-	exported, err := config.ExtractShared(exportedFile)
+	exported, err := settings.ExtractShared(exportedFile)
 	if err != nil {
 		return err
 	}
-	cluster, err := config.ExtractShared(clusterFile)
+	cluster, err := settings.ExtractShared(clusterFile)
 	if err != nil {
 		return err
 	}
-	next := config.Shared{}
+	next := settings.Shared{}
 	maps.Copy(next, cluster)
 	var changed, differ []string
 	for name, value := range own {
@@ -113,8 +113,8 @@ func exportSettings(h datadir.Home, ownFile string) error {
 	return writeSettings(exportedFile, own)
 }
 
-func writeSettings(file string, settings config.Shared) error {
-	text, err := settings.Format()
+func writeSettings(file string, cfg settings.Shared) error {
+	text, err := cfg.Format()
 	if err != nil {
 		return err
 	}

@@ -8,27 +8,27 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/amends-ledger/amends/internal/app/config"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/app/settings"
 )
 
 func TestExportSettings(t *testing.T) {
 	const on, off, none = "audit: {detect: on}\n", "audit: {detect: off}\n", "(no file)"
 	for name, c := range map[string]struct {
 		before, cluster, own string // the node's file at its last start, the cluster's, and the node's now
-		want                 config.Shared
+		want                 settings.Shared
 		code                 string
 	}{
-		"first node":             {before: none, own: on + "nats: {listen: 'localhost:1'}\nserve: {peer: 'https://n1'}\n", want: config.Shared{"audit.detect": "on"}},
-		"same on both":           {before: none, cluster: on, own: on, want: config.Shared{"audit.detect": "on"}},
-		"different on both":      {before: none, cluster: on, own: off, want: config.Shared{"audit.detect": "on"}, code: datadir.CodeSettingsDiffer},
-		"added":                  {before: none, cluster: on, own: "nats: {url: off}\n", want: config.Shared{"audit.detect": "on", "nats.url": "off"}},
-		"edited":                 {before: on, cluster: on, own: off, want: config.Shared{"audit.detect": "off"}},
-		"outdated node restarts": {before: on, cluster: off, own: on, want: config.Shared{"audit.detect": "off"}},
-		"removed":                {before: on, cluster: on, own: "log: {level: warn}\n", want: config.Shared{}},
-		"outdated value removed": {before: on, cluster: off, own: "log: {level: warn}\n", want: config.Shared{"audit.detect": "off"}},
-		"file deleted":           {before: on, cluster: on, own: none, want: config.Shared{"audit.detect": "on"}},
+		"first node":             {before: none, own: on + "nats: {listen: 'localhost:1'}\nserve: {peer: 'https://n1'}\n", want: settings.Shared{"audit.detect": "on"}},
+		"same on both":           {before: none, cluster: on, own: on, want: settings.Shared{"audit.detect": "on"}},
+		"different on both":      {before: none, cluster: on, own: off, want: settings.Shared{"audit.detect": "on"}, code: datadir.CodeSettingsDiffer},
+		"added":                  {before: none, cluster: on, own: "nats: {url: off}\n", want: settings.Shared{"audit.detect": "on", "nats.url": "off"}},
+		"edited":                 {before: on, cluster: on, own: off, want: settings.Shared{"audit.detect": "off"}},
+		"outdated node restarts": {before: on, cluster: off, own: on, want: settings.Shared{"audit.detect": "off"}},
+		"removed":                {before: on, cluster: on, own: "log: {level: warn}\n", want: settings.Shared{}},
+		"outdated value removed": {before: on, cluster: off, own: "log: {level: warn}\n", want: settings.Shared{"audit.detect": "off"}},
+		"file deleted":           {before: on, cluster: on, own: none, want: settings.Shared{"audit.detect": "on"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			h := datadir.Home(t.TempDir())
@@ -47,8 +47,8 @@ func TestExportSettings(t *testing.T) {
 			if err := exportSettings(h, own); (err != nil) != (c.code != "") || err != nil && problem.Of(err).Code != c.code {
 				t.Errorf("got %v, want the code %q", err, c.code)
 			}
-			got, err := config.ExtractShared(cluster)
-			if _, invalid := config.ReadShared(cluster, nil); err != nil || invalid != nil || !cmp.Equal(got, c.want) {
+			got, err := settings.ExtractShared(cluster)
+			if _, invalid := settings.ReadShared(cluster, nil); err != nil || invalid != nil || !cmp.Equal(got, c.want) {
 				t.Errorf("the cluster has %v (%v, %v), want %v", got, err, invalid, c.want)
 			}
 		})
@@ -69,12 +69,12 @@ identity:
 	if err != nil {
 		t.Fatal(err)
 	}
-	cluster, err := config.ReadShared(h.Path(datadir.ClusterSettingsFile), nil)
+	cluster, err := settings.ReadShared(h.Path(datadir.ClusterSettingsFile), nil)
 	if err != nil {
 		t.Fatal(err)
 	}
 	env := map[string]string{"AMENDS_NATS_MEGABYTES": "9"}
-	c, err := config.New(config.File{}, func(name string) string { return env[name] }, func(string) (string, bool) { return "", false })
+	c, err := settings.New(settings.File{}, func(name string) string { return env[name] }, func(string) (string, bool) { return "", false })
 	if err == nil {
 		err = c.Inherit(cluster)
 	}
@@ -84,7 +84,7 @@ identity:
 	if c.Text("audit.detect") != "on" || c.Count("nats.megabytes") != 9 || c.Rates().Routes["confirm-payout"].Burst != 2 || len(c.File.Providers) != 1 {
 		t.Errorf("detect %s, megabytes %s, file %+v", c.Text("audit.detect"), c.Text("nats.megabytes"), c.File)
 	}
-	if _, err := config.ReadShared(writeTemp(t, "serve: {listen: 'localhost:1'}\n"), nil); err == nil {
+	if _, err := settings.ReadShared(writeTemp(t, "serve: {listen: 'localhost:1'}\n"), nil); err == nil {
 		t.Error("a node's own setting was accepted for the cluster")
 	}
 }

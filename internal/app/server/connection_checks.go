@@ -15,9 +15,9 @@ import (
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/app/backups"
-	"github.com/amends-ledger/amends/internal/app/config"
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/notices"
+	"github.com/amends-ledger/amends/internal/app/settings"
 	"github.com/amends-ledger/amends/internal/callout"
 	"github.com/amends-ledger/amends/internal/format/person"
 	"github.com/amends-ledger/amends/internal/format/smscause"
@@ -131,7 +131,7 @@ func (s *Service) withLedgerCheck(next http.Handler) http.Handler {
 
 // testClaimURL makes sure that links, which are cash, lead to this ledger and not to a mistyped host.
 func (s *connector) testClaimURL(ctx context.Context, c *connection.Connection) error {
-	if err := config.CheckClaimURL(c.Settings["url"]); err != nil {
+	if err := settings.CheckClaimURL(c.Settings["url"]); err != nil {
 		return fmt.Errorf("url: %w", err)
 	}
 	address := strings.TrimSuffix(c.Settings["url"], "/")

@@ -15,11 +15,11 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/explain"
-	"github.com/amends-ledger/amends/internal/app/config"
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/replication"
+	"github.com/amends-ledger/amends/internal/app/settings"
 	"github.com/amends-ledger/amends/internal/clock"
 )
 
@@ -27,7 +27,7 @@ import (
 // replicates, and takes effect by Service.Reopen.
 type connector struct {
 	*Service
-	config *config.Config
+	config *settings.Config
 	mu     sync.Mutex // one change at a time, since each is checked against the others
 
 	leavesSandbox bool // GoLive has asked for the reopening

@@ -26,9 +26,9 @@ import (
 	"github.com/amends-ledger/amends/bus/natstest"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/app/config"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/settings"
 	"github.com/amends-ledger/amends/internal/dev/test/kurrentreads"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/internal/storage/bucket/s3test"
@@ -58,14 +58,14 @@ type connecting struct {
 
 // startService starts a service that nobody is logged in to.
 func startService(t *testing.T, env map[string]string, open node.Options) *connecting {
-	env["AMENDS_NATS"] = config.NATSOff
-	settings, err := config.New(config.File{}, func(name string) string { return env[name] }, func(string) (string, bool) { return "", false })
+	env["AMENDS_NATS"] = settings.NATSOff
+	cfg, err := settings.New(settings.File{}, func(name string) string { return env[name] }, func(string) (string, bool) { return "", false })
 	c := &connecting{t: t}
 	c.must(err)
-	c.must(settings.Set("log.level", "debug"))
+	c.must(cfg.Set("log.level", "debug"))
 	served, ended := make(chan struct{}), make(chan error, 1)
 	o := Options{
-		Home: datadir.Home(t.TempDir()), Open: open, Config: settings, Listen: "127.0.0.1:0", Log: &c.log,
+		Home: datadir.Home(t.TempDir()), Open: open, Config: cfg, Listen: "127.0.0.1:0", Log: &c.log,
 		Front: func(s *Service, api http.Handler) (http.Handler, error) { return s.WithConsole(api, nil, nil) },
 		Tell: func(_ context.Context, s *Service) error {
 			if c.service.Swap(s) == nil {

@@ -5,11 +5,11 @@ import (
 	"net/http"
 
 	"github.com/amends-ledger/amends/console"
-	"github.com/amends-ledger/amends/internal/app/config"
+	"github.com/amends-ledger/amends/internal/app/settings"
 )
 
 // WithConsole puts the web pages in front of the API that they are made of.
-func (s *Service) WithConsole(api http.Handler, logins []config.Login, demo *console.Demo) (http.Handler, error) {
+func (s *Service) WithConsole(api http.Handler, logins []settings.Login, demo *console.Demo) (http.Handler, error) {
 	o := console.Options{API: api, Log: slog.Default(), Demo: demo, PanelOrigins: s.panelOrigins, Clock: s.clock}
 	o.BackupAlert = func() string {
 		if len(recoveryConditions(s.Node)) > 0 {

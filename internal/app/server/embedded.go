@@ -9,13 +9,13 @@ import (
 
 	"github.com/amends-ledger/amends/api/identity"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/app/config"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/settings"
 )
 
 // Embedded returns the options of a service inside another program. The caller adds Home, Mount and Tell.
-func Embedded(c *config.Config) Options {
+func Embedded(c *settings.Config) Options {
 	store := datadir.Engine{Address: c.Text("store.url"), Credentials: c.Text("store.credentials"), CA: c.Text("store.ca")}
 	return Options{
 		Open:   node.Options{Store: store, Views: c.Text("views"), ClaimURL: c.Text("claims.url")},

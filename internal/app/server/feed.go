@@ -19,8 +19,8 @@ import (
 	"github.com/amends-ledger/amends/bus"
 	"github.com/amends-ledger/amends/bus/embedded"
 	"github.com/amends-ledger/amends/eventstore/follow"
-	"github.com/amends-ledger/amends/internal/app/config"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/app/settings"
 	"github.com/amends-ledger/amends/rails/workers"
 )
 
@@ -32,9 +32,9 @@ func (o *Options) feed(s *Service, door *api.Server) {
 		Keep: o.Config.Duration("nats.keep"), Bytes: int64(o.Config.Count("nats.megabytes")) << 20,
 	}
 	switch where := o.Config.Text("nats.url"); where {
-	case config.NATSOff:
+	case settings.NATSOff:
 		return
-	case config.NATSEmbedded:
+	case settings.NATSEmbedded:
 		server, err := o.embedNATS(s, door)
 		if err != nil {
 			slog.Error("event feed disabled until restart", "error", err)
@@ -49,7 +49,7 @@ func (o *Options) feed(s *Service, door *api.Server) {
 		o.share(s, server.Connect)
 	default:
 		cluster := o.cluster()
-		s.Events, feed.Dial, feed.Keeper = config.NATSShown(where), cluster.Dial, s.Cursor(s.Home, "feed")
+		s.Events, feed.Dial, feed.Keeper = settings.NATSShown(where), cluster.Dial, s.Cursor(s.Home, "feed")
 		o.share(s, cluster.Stay)
 		f := bus.New(feed)
 		s.feedStopped = f.Stopped
@@ -136,8 +136,8 @@ func (o *Options) embedNATS(s *Service, door *api.Server) (*embedded.Server, err
 // checkNATS is what is wrong with its settings, before anything is opened.
 func (o *Options) checkNATS() error {
 	switch o.Config.Text("nats.url") {
-	case config.NATSOff:
-	case config.NATSEmbedded:
+	case settings.NATSOff:
+	case settings.NATSEmbedded:
 		return o.overLoopback("--nats-listen", o.Config.Text("nats.listen"))
 	default:
 		if err := o.cluster().Check(); err != nil {

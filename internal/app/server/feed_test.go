@@ -18,8 +18,8 @@ import (
 	"github.com/amends-ledger/amends/bus/embedded"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/app/config"
 	"github.com/amends-ledger/amends/internal/app/datadir"
+	"github.com/amends-ledger/amends/internal/app/settings"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/ledger"
@@ -46,8 +46,8 @@ func TestStoppedFeedFailsReadiness(t *testing.T) {
 	conn.Close()
 	must(errors.Join(err, nats.Close()))
 
-	settings := map[string]string{"AMENDS_NATS_LISTEN": "127.0.0.1:0"}
-	conf, err := config.New(config.File{}, func(name string) string { return settings[name] }, func(string) (string, bool) { return "", false })
+	cfg := map[string]string{"AMENDS_NATS_LISTEN": "127.0.0.1:0"}
+	conf, err := settings.New(settings.File{}, func(name string) string { return cfg[name] }, func(string) (string, bool) { return "", false })
 	must(err)
 	checked := errors.New("checked")
 	err = Run(t.Context(), Options{
@@ -76,8 +76,8 @@ func TestFeedIsIdleWithoutConsumer(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	settings := map[string]string{"AMENDS_NATS_LISTEN": "127.0.0.1:0"}
-	conf, err := config.New(config.File{}, func(name string) string { return settings[name] }, func(string) (string, bool) { return "", false })
+	cfg := map[string]string{"AMENDS_NATS_LISTEN": "127.0.0.1:0"}
+	conf, err := settings.New(settings.File{}, func(name string) string { return cfg[name] }, func(string) (string, bool) { return "", false })
 	must(err)
 	checked := errors.New("checked")
 	err = Run(t.Context(), Options{

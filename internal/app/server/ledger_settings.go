@@ -13,9 +13,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/amends-ledger/amends/internal/app/config"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/app/settings"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/storage/safefile"
 	"github.com/amends-ledger/amends/internal/vfs"
@@ -27,13 +27,13 @@ const ledgerSettingsInterval = time.Second
 // exportLedgerSettings stores in the ledger what the node's own configuration sets of its settings.
 // In a cluster only a change since the node's last start replaces a value, so that a node with an
 // outdated configuration reverts nothing.
-func exportLedgerSettings(h datadir.Home, c *config.Config, cluster bool) error {
+func exportLedgerSettings(h datadir.Home, c *settings.Config, cluster bool) error {
 	file, memory := h.Path(datadir.LedgerSettingsFile), filepath.Join(h.Path(datadir.SyncFolder), "given.json")
-	stored, err := config.ReadLedger(file)
+	stored, err := settings.ReadLedger(file)
 	if err != nil {
 		return err
 	}
-	var before map[string]config.Given
+	var before map[string]settings.Given
 	text, err := os.ReadFile(memory)
 	if err == nil {
 		err = json.Unmarshal(text, &before)
@@ -63,11 +63,11 @@ func exportLedgerSettings(h datadir.Home, c *config.Config, cluster bool) error 
 		}
 	}
 	if !maps.Equal(next, stored) {
-		settings := config.Shared{}
+		cfg := settings.Shared{}
 		for name, value := range next {
-			settings[name] = value
+			cfg[name] = value
 		}
-		if err := writeSettings(file, settings); err != nil {
+		if err := writeSettings(file, cfg); err != nil {
 			return err
 		}
 	}
@@ -95,6 +95,6 @@ func followLedgerSettings(s *Service) {
 
 // mayInheritClaims reports whether the ledger has claims.url, or a new node cannot know yet.
 func (o *Options) mayInheritClaims() bool {
-	stored, _ := config.ReadLedger(o.Home.Path(datadir.LedgerSettingsFile)) // opening the ledger reports it
+	stored, _ := settings.ReadLedger(o.Home.Path(datadir.LedgerSettingsFile)) // opening the ledger reports it
 	return stored["claims.url"] != "" || o.Config.Text("serve.ledger_keys") != ""
 }

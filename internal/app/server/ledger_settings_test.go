@@ -4,9 +4,9 @@ import (
 	"os"
 	"testing"
 
-	"github.com/amends-ledger/amends/internal/app/config"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/app/settings"
 )
 
 func TestLedgerSettings(t *testing.T) {
@@ -32,28 +32,28 @@ func TestLedgerSettings(t *testing.T) {
 				}
 			}
 			h := datadir.Home(t.TempDir())
-			start := func(own string) (*config.Config, error) {
-				var file config.File
+			start := func(own string) (*settings.Config, error) {
+				var file settings.File
 				var err error
 				if own != "" {
-					file, err = config.Read(writeTemp(t, own), true, nil)
+					file, err = settings.Read(writeTemp(t, own), true, nil)
 					must(err)
 				}
-				settings, err := config.New(file, func(string) string { return "" }, func(string) (string, bool) { return "", false })
+				cfg, err := settings.New(file, func(string) string { return "" }, func(string) (string, bool) { return "", false })
 				must(err)
-				return settings, exportLedgerSettings(h, settings, !c.alone)
+				return cfg, exportLedgerSettings(h, cfg, !c.alone)
 			}
 			if c.before != "" {
 				_, err := start(c.before)
 				must(err)
 			}
 			must(os.WriteFile(h.Path(datadir.LedgerSettingsFile), []byte(c.stored), 0o600))
-			settings, err := start(c.own)
+			cfg, err := start(c.own)
 			if (err != nil) != (c.code != "") || err != nil && problem.Of(err).Code != c.code {
 				t.Errorf("got %v, want the code %q", err, c.code)
 			}
-			must(settings.UseLedger(h.Path(datadir.LedgerSettingsFile)))
-			if got := settings.Text("privacy.retention_days"); got != c.want {
+			must(cfg.UseLedger(h.Path(datadir.LedgerSettingsFile)))
+			if got := cfg.Text("privacy.retention_days"); got != c.want {
 				t.Errorf("the node uses %s, want %s", got, c.want)
 			}
 		})

@@ -8,13 +8,13 @@ import (
 	"net/http"
 	"testing"
 
-	"github.com/amends-ledger/amends/internal/app/config"
 	"github.com/amends-ledger/amends/internal/app/datadir"
+	"github.com/amends-ledger/amends/internal/app/settings"
 )
 
 // A request that reopens the ledger is answered by the old opening, and the next by the new one.
 func TestReopen(t *testing.T) {
-	settings, err := config.New(config.File{}, func(name string) string { return map[string]string{"AMENDS_NATS": config.NATSOff}[name] },
+	cfg, err := settings.New(settings.File{}, func(name string) string { return map[string]string{"AMENDS_NATS": settings.NATSOff}[name] },
 		func(string) (string, bool) { return "", false })
 	if err != nil {
 		t.Fatal(err)
@@ -22,7 +22,7 @@ func TestReopen(t *testing.T) {
 	home, refused := datadir.Home(t.TempDir()), errors.New("refused")
 	served, results := make(chan *Service, 2), make(chan (<-chan error), 1)
 	o := Options{
-		Home: home, Config: settings, Listen: "127.0.0.1:0", Log: io.Discard,
+		Home: home, Config: cfg, Listen: "127.0.0.1:0", Log: io.Discard,
 		Front: func(s *Service, _ http.Handler) (http.Handler, error) {
 			return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 				if r.URL.Path == "/reopen" {

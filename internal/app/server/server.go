@@ -20,10 +20,10 @@ import (
 	"github.com/amends-ledger/amends/api/identity"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/export"
-	"github.com/amends-ledger/amends/internal/app/config"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/app/settings"
 	"github.com/amends-ledger/amends/internal/app/tune"
 	"github.com/amends-ledger/amends/internal/callout"
 	"github.com/amends-ledger/amends/internal/clock"
@@ -46,7 +46,7 @@ const (
 type Options struct {
 	Home    datadir.Home
 	Open    node.Options // Watch is the service's own
-	Config  *config.Config
+	Config  *settings.Config
 	Version string
 
 	Listen    string
@@ -237,7 +237,7 @@ func (o *Options) warn() {
 	if memory := tune.Memory(); memory > 0 && memory < leastMemory {
 		slog.Warn("low memory: the service may be killed", "mb", memory>>20, "needed_mb", leastMemory>>20)
 	}
-	if unknown := config.Unknown(os.Environ()); len(unknown) > 0 {
+	if unknown := settings.Unknown(os.Environ()); len(unknown) > 0 {
 		slog.Warn("unknown environment variables ignored", "names", strings.Join(unknown, " "))
 	}
 	if o.Config.File.Empty {

@@ -7,15 +7,15 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/amends-ledger/amends/audit/witness"
-	"github.com/amends-ledger/amends/internal/app/config"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/app/settings"
 )
 
 // witnesses starts what offers the checkpoints to others. No payout waits for them.
 func (o *Options) witnesses(m *node.Node, h datadir.Home, metrics prometheus.Registerer) (*witness.Panel, error) {
-	all, err := config.ParseWitnesses(o.Config.Text("audit.witnesses"))
+	all, err := settings.ParseWitnesses(o.Config.Text("audit.witnesses"))
 	if err != nil {
 		return nil, problem.Usage("audit.witnesses: %v", err)
 	}

@@ -14,10 +14,10 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/internal/app/cli/print"
-	"github.com/amends-ledger/amends/internal/app/config"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/app/settings"
 	"github.com/amends-ledger/amends/internal/clock"
 )
 
@@ -35,8 +35,8 @@ type Call struct {
 	Timeout  time.Duration
 	Views    string // "" is a file in the folder
 
-	Flags    []string       // names of those on the command line
-	Settings *config.Config // what they are, and where from
+	Flags    []string         // names of those on the command line
+	Settings *settings.Config // what they are, and where from
 
 	Pours  bool // the verb sends events as fast as they can be decided
 	NoRail bool // payouts wait for a rail that is not there

@@ -9,10 +9,10 @@ import (
 
 	"github.com/amends-ledger/amends/console"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
-	"github.com/amends-ledger/amends/internal/app/config"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/server"
+	"github.com/amends-ledger/amends/internal/app/settings"
 )
 
 // ServeCommand serves the ledger over HTTP.
@@ -37,7 +37,7 @@ func (a *App) ServeCommand() *cobra.Command {
 	}
 	f := cmd.Flags()
 	f.StringVar(&takeOver, "take-over", "", "become the writer of the continuous backup in place of this `series`, whose server then stops paying")
-	for _, s := range config.Serving { // their values are in the configuration, with what the others say
+	for _, s := range settings.Serving { // their values are in the configuration, with what the others say
 		if s.Flag != "" {
 			f.String(s.Flag[len("--"):], s.Default, s.Meaning)
 		}

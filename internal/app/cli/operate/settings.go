@@ -11,14 +11,14 @@ import (
 
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
-	"github.com/amends-ledger/amends/internal/app/config"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/app/settings"
 )
 
 // valueOf is a setting's value in this invocation and where it comes from. A password
 // in it is not shown.
-func (a *App) valueOf(s config.Setting) (value, source string) {
+func (a *App) valueOf(s settings.Setting) (value, source string) {
 	value, source = a.Settings.Text(s.Name), a.Settings.Source[s.Name]
 	if source == "" {
 		source = "default"
@@ -39,11 +39,11 @@ func (a *App) valueOf(s config.Setting) (value, source string) {
 		}
 		return name, source
 	case "views":
-		return config.ViewsShown(value), source
+		return settings.ViewsShown(value), source
 	case "nats.url":
-		return config.NATSShown(value), source
+		return settings.NATSShown(value), source
 	case "store.url":
-		return config.StoreShown(value), source
+		return settings.StoreShown(value), source
 	case "lang":
 		if source != "default" {
 			return a.Language, source
@@ -60,7 +60,7 @@ func (a *App) valueOf(s config.Setting) (value, source string) {
 
 // inForce is a setting with its value.
 type inForce struct {
-	config.Setting
+	settings.Setting
 	Value  string `json:"value"`
 	Source string `json:"source,omitempty"`
 }
@@ -80,7 +80,7 @@ func (a *App) configShow() *cobra.Command {
 	cmd.Flags().BoolVar(&source, "source", false, "show where each value comes from")
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		if folder, err := a.HomeFolder(); err == nil {
-			cluster, err := config.ReadShared(datadir.Home(folder).Path(datadir.ClusterSettingsFile), a.Clock)
+			cluster, err := settings.ReadShared(datadir.Home(folder).Path(datadir.ClusterSettingsFile), a.Clock)
 			if err == nil {
 				err = a.Settings.Inherit(cluster)
 			}
@@ -92,7 +92,7 @@ func (a *App) configShow() *cobra.Command {
 			}
 		}
 		var all []inForce
-		for _, s := range config.All {
+		for _, s := range settings.All {
 			one := inForce{Setting: s}
 			value, from := a.valueOf(s)
 			if one.Value = value; source {
@@ -123,16 +123,16 @@ func (a *App) configShow() *cobra.Command {
 }
 
 // moreOf are the settings that a file alone can have.
-func moreOf(f *config.File) (all []inForce) {
+func moreOf(f *settings.File) (all []inForce) {
 	for _, operation := range slices.Sorted(maps.Keys(f.Routes)) {
-		all = append(all, inForce{Setting: config.Setting{Name: "limits.routes." + operation}, Value: config.RateText(f.Routes[operation]), Source: f.Name})
+		all = append(all, inForce{Setting: settings.Setting{Name: "limits.routes." + operation}, Value: settings.RateText(f.Routes[operation]), Source: f.Name})
 	}
 	var names []string
 	for _, p := range f.Providers {
 		names = append(names, p.Name())
 	}
 	if len(names) > 0 {
-		all = append(all, inForce{Setting: config.Setting{Name: "identity.providers"}, Value: strings.Join(names, ", "), Source: f.Name})
+		all = append(all, inForce{Setting: settings.Setting{Name: "identity.providers"}, Value: strings.Join(names, ", "), Source: f.Name})
 	}
 	return all
 }
@@ -140,11 +140,11 @@ func moreOf(f *config.File) (all []inForce) {
 func (a *App) configCheck() *cobra.Command {
 	return &cobra.Command{
 		Use: "check", Short: "Validate the configuration", Args: cobra.NoArgs,
-		Long: "Validate the configuration: every key in the file, every " + config.EnvPrefix + " environment variable and the TLS\n" +
+		Long: "Validate the configuration: every key in the file, every " + settings.EnvPrefix + " environment variable and the TLS\n" +
 			"certificate. Errors in the file are reported as FILE:LINE:COL. Nothing is started and no network\n" +
 			"connection is made.",
 		RunE: func(_ *cobra.Command, _ []string) error {
-			if unknown := config.Unknown(os.Environ()); len(unknown) > 0 {
+			if unknown := settings.Unknown(os.Environ()); len(unknown) > 0 {
 				return problem.Usage("unknown environment variables: %s", strings.Join(unknown, ", "))
 			}
 			s := a.serving()
@@ -164,15 +164,15 @@ func (a *App) configReference() *cobra.Command {
 	return &cobra.Command{
 		Use: "reference", Short: "Describe every setting", Args: cobra.NoArgs,
 		RunE: func(_ *cobra.Command, _ []string) error {
-			all := append(append([]config.Setting{}, config.All...), config.FileOnly...)
-			return print.Listing[config.Setting]{
+			all := append(append([]settings.Setting{}, settings.All...), settings.FileOnly...)
+			return print.Listing[settings.Setting]{
 				Name: "config", Rows: print.Each(all),
-				Columns: []print.Column[config.Setting]{
-					{Key: "name", Title: "setting", Value: func(s config.Setting) string { return s.Name }},
-					{Key: "flag", Title: "flag", Value: func(s config.Setting) string { return s.Flag }},
-					{Key: "env", Title: "environment variable", Value: func(s config.Setting) string { return s.Env }},
-					{Key: "default", Title: "default", Value: func(s config.Setting) string { return s.Default }},
-					{Key: "meaning", Title: "description", Value: func(s config.Setting) string { return s.Meaning }},
+				Columns: []print.Column[settings.Setting]{
+					{Key: "name", Title: "setting", Value: func(s settings.Setting) string { return s.Name }},
+					{Key: "flag", Title: "flag", Value: func(s settings.Setting) string { return s.Flag }},
+					{Key: "env", Title: "environment variable", Value: func(s settings.Setting) string { return s.Env }},
+					{Key: "default", Title: "default", Value: func(s settings.Setting) string { return s.Default }},
+					{Key: "meaning", Title: "description", Value: func(s settings.Setting) string { return s.Meaning }},
 				},
 			}.Show(&a.Printer)
 		},

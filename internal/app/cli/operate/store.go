@@ -10,10 +10,10 @@ import (
 
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/app/cli/call"
-	"github.com/amends-ledger/amends/internal/app/config"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/logcopy"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/app/settings"
 )
 
 // StoreCommand moves the log to another engine.
@@ -55,7 +55,7 @@ func (a *App) copyStore(ctx context.Context, from, to string) (err error) {
 		e := a.Engine()
 		if e.Address = where; where == datadir.OwnFolder {
 			e.Address = folder
-		} else if config.CheckStore(where) != nil { // a folder
+		} else if settings.CheckStore(where) != nil { // a folder
 			e.Address = where
 		}
 		return e
@@ -84,7 +84,7 @@ func (a *App) copyStore(ctx context.Context, from, to string) (err error) {
 	if err == nil {
 		var same logcopy.SameLog
 		if same, err = logcopy.Compare(ctx, source, target, told); err == nil {
-			if to != datadir.OwnFolder && config.CheckStore(to) != nil { // the ledger goes on in that folder
+			if to != datadir.OwnFolder && settings.CheckStore(to) != nil { // the ledger goes on in that folder
 				folder = to
 			}
 			err = datadir.Home(folder).RecordMove(ctx, source, target)
@@ -92,7 +92,7 @@ func (a *App) copyStore(ctx context.Context, from, to string) (err error) {
 		if err == nil {
 			over()
 			a.Note("copied %s, %d in total; both logs have the Merkle root %s and fold to the same %d states", problem.Counted(added, "event"), same.Events, same.Root, same.Streams)
-			a.Note("to switch to the copy, run: %s", a.Hint("serve", "--store", config.StoreShown(to)))
+			a.Note("to switch to the copy, run: %s", a.Hint("serve", "--store", settings.StoreShown(to)))
 			return nil
 		}
 	}
@@ -105,7 +105,7 @@ var addressLike = regexp.MustCompile(`^[^/]+(://|:\d+(/|\?|$))`)
 
 // isMistypedAddress reports whether a copy would go into a new directory that is named like a server.
 func isMistypedAddress(to string) bool {
-	if config.CheckStore(to) == nil || !addressLike.MatchString(to) {
+	if settings.CheckStore(to) == nil || !addressLike.MatchString(to) {
 		return false
 	}
 	_, err := os.Stat(to)

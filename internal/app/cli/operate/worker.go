@@ -10,9 +10,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/amends-ledger/amends/bus"
-	"github.com/amends-ledger/amends/internal/app/config"
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/app/settings"
 	"github.com/amends-ledger/amends/internal/callout"
 	"github.com/amends-ledger/amends/rails/workers"
 )
@@ -27,7 +27,7 @@ func (a *App) WorkerCommand() *cobra.Command {
 			"reach the server's NATS endpoint and the rail.\n\n" +
 			"A worker needs no ledger. It needs the rail's file (rails/NAME.yaml) in its --home, the secrets that\n" +
 			"file refers to, and a processor token (amends token issue --role processor) in a file or in\n" +
-			config.TokenEnv + ". The file is reread on every connection, so you can replace an expired token without\na restart.",
+			settings.TokenEnv + ". The file is reread on every connection, so you can replace an expired token without\na restart.",
 	}
 	f := cmd.Flags()
 	f.StringVar(&rail, "rail", "", "`name` of the rail")
@@ -62,18 +62,18 @@ func (a *App) WorkerCommand() *cobra.Command {
 // workersLine connects to the service's NATS server, whenever it is there.
 func (a *App) workersLine(tokenFile string) (*nats.Conn, error) {
 	to := bus.Cluster{URLs: a.Settings.Text("nats.url"), Credentials: a.Settings.Text("nats.credentials"), CA: a.Settings.Text("nats.ca")}
-	if to.URLs == config.NATSEmbedded {
+	if to.URLs == settings.NATSEmbedded {
 		to.URLs = "nats://" + a.Settings.Text("nats.listen")
 	}
 	if err := to.Check(); err != nil {
 		return nil, problem.Usage("--nats: %v", err)
 	}
-	p := &workersPass{file: tokenFile, token: strings.TrimSpace(a.Env(config.TokenEnv))}
+	p := &workersPass{file: tokenFile, token: strings.TrimSpace(a.Env(settings.TokenEnv))}
 	if err := p.read(); err != nil {
 		return nil, problem.Usage("--token-file: %v", err)
 	}
 	if p.token == "" && to.Credentials == "" {
-		return nil, problem.Usage("a processor token is required: pass --token-file FILE or set %s", config.TokenEnv)
+		return nil, problem.Usage("a processor token is required: pass --token-file FILE or set %s", settings.TokenEnv)
 	}
 	return to.Stay(append(p.options(to.URLs), nats.CustomInboxPrefix(workers.Inbox))...)
 }

@@ -1,4 +1,4 @@
-package config
+package settings
 
 import "github.com/amends-ledger/amends/internal/callout"
 

@@ -1,6 +1,5 @@
-// Package config has the settings: what they are, what is wrong with a value, and what a
-// settings file, the environment and the flags say of them.
-package config
+// Package settings declares every setting in one table, and loads, merges, watches and saves them.
+package settings
 
 import (
 	"errors"
