@@ -59,7 +59,7 @@ func Open(ctx context.Context, dir string, o Options) (*Ledger, error) {
 		return nil, errors.New("open ledger: the data directory is required")
 	}
 	home := datadir.Home(dir)
-	cfg, err := settings.Embedded(home.Path(datadir.SettingsFile), o.Settings)
+	cfg, err := settings.Embedded(home.Path(settings.NodeFile), o.Settings)
 	if err != nil {
 		return nil, err
 	}

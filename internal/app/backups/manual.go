@@ -16,6 +16,7 @@ import (
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/segment"
 	"github.com/amends-ledger/amends/internal/app/datadir"
+	"github.com/amends-ledger/amends/internal/storage/jsonfile"
 	"github.com/amends-ledger/amends/internal/vfs"
 )
 
@@ -206,7 +207,7 @@ func noteBackup(h datadir.Home, s *backup.Set) error {
 // setsGone tells whether the last backup was made to dest, which has no set now: a disk
 // that is not mounted looks like that.
 func setsGone(h datadir.Home, dest string) (bool, error) {
-	last, err := datadir.ReadState[lastBackup](h.Path(datadir.LastBackupFile), datadir.LastBackupFile)
+	last, err := jsonfile.Read[lastBackup](h.Path(datadir.LastBackupFile), datadir.LastBackupFile)
 	if err != nil || last.Folder == "" {
 		return false, nil //nolint:nilerr // doctor tells
 	}
@@ -223,8 +224,8 @@ func setsGone(h datadir.Home, dest string) (bool, error) {
 // Last describes the newest backup, manual or continuous; false if there was none yet. Its
 // Error is set in either case.
 func Last(h datadir.Home) (lastBackup, bool, error) {
-	l, err := datadir.ReadState[lastBackup](h.Path(datadir.LastBackupFile), datadir.LastBackupFile)
-	continuous, continuousErr := datadir.ReadState[lastBackup](h.Path(datadir.ContinuousBackupFile), datadir.ContinuousBackupFile)
+	l, err := jsonfile.Read[lastBackup](h.Path(datadir.LastBackupFile), datadir.LastBackupFile)
+	continuous, continuousErr := jsonfile.Read[lastBackup](h.Path(datadir.ContinuousBackupFile), datadir.ContinuousBackupFile)
 	if continuous.MadeAt.After(l.MadeAt) {
 		l = continuous
 	}

@@ -7,6 +7,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/offsite"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/storage/jsonfile"
 )
 
 // State is the state of the continuous backup, and the content of ContinuousBackupFile.
@@ -32,7 +33,7 @@ type State struct {
 
 // ReadState is the state that the service last recorded.
 func ReadState(h datadir.Home) (State, error) {
-	return datadir.ReadState[State](h.Path(datadir.ContinuousBackupFile), datadir.ContinuousBackupFile)
+	return jsonfile.Read[State](h.Path(datadir.ContinuousBackupFile), datadir.ContinuousBackupFile)
 }
 
 // Alert names what people must know: "overdue", "waiting", "replaced", or "" for nothing.

@@ -23,6 +23,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/storage/bucket"
+	"github.com/amends-ledger/amends/internal/storage/jsonfile"
 	"github.com/amends-ledger/amends/ledger"
 )
 
@@ -258,7 +259,7 @@ func backupNoter(h datadir.Home) func(State) {
 		if (last.Error == "") == (s.Error == "") && last.ReplacedBy == s.ReplacedBy && time.Since(written) < noteEvery {
 			return
 		}
-		if written, last = time.Now(), s; datadir.WriteState(h.Path(datadir.ContinuousBackupFile), s) != nil {
+		if written, last = time.Now(), s; jsonfile.Write(h.Path(datadir.ContinuousBackupFile), s) != nil {
 			slog.Warn("backup: cannot record the status for amends doctor", "file", h.Path(datadir.ContinuousBackupFile))
 		}
 	}

@@ -226,7 +226,7 @@ func (o *Options) views(ctx context.Context, h datadir.Home, store eventstore.St
 	}
 	if err == nil {
 		all := []types.Checked{good("views", fmt.Sprintf("all are up to date at position %d", tail))}
-		if stored, _ := settings.ReadLedger(h.Path(datadir.LedgerSettingsFile)); o.ClaimURL == "" && stored["claims.url"] == "" {
+		if address, _ := settings.Load(string(h)).ClaimURL(o.ClaimURL); address == "" {
 			all = append(all, unclaimable(ctx, db)...)
 		}
 		return all

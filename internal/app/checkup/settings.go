@@ -15,11 +15,11 @@ import (
 // unapplied reports provider settings that the service does not use until it is restarted. A new
 // provider is a failure, because its payouts or codes cannot go out meanwhile.
 func unapplied(m *node.Node) (found []types.Checked) {
-	all, err := m.CompareSettings()
+	all, err := m.Settings.Unapplied()
 	if err != nil {
 		found = append(found, bad(node.ProvidersCheck, "the service would fail to restart with its current settings: "+err.Error(), "correct the file, and restart"))
 	}
-	if _, err := m.SettingsChanged(); err != nil {
+	if _, err := m.Settings.LedgerChanged(); err != nil {
 		found = append(found, wrong("settings", err))
 	}
 	for _, u := range all {

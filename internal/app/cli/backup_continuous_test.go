@@ -18,6 +18,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/app/settings"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/internal/storage/bucket/s3test"
@@ -50,7 +51,7 @@ func (s *running) awaitCode(payout string) string {
 
 func serveWithBackup(t *testing.T, h datadir.Home, address string) *running {
 	t.Helper()
-	if err := os.WriteFile(h.Path(datadir.SettingsFile), []byte("backup:\n  interval: 100ms\n"), 0o600); err != nil {
+	if err := os.WriteFile(h.Path(settings.NodeFile), []byte("backup:\n  interval: 100ms\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	return serveHome(t, h, "--nats", "off", "--backup-to", address)
@@ -116,7 +117,7 @@ func TestContinuousBackup(t *testing.T) {
 func TestLonePayoutAddsOneUpload(t *testing.T) {
 	t.Parallel()
 	server, h := s3test.New(t), shopHome(t)
-	check(t, os.WriteFile(h.Path(datadir.SettingsFile), []byte("backup:\n  interval: 1h\n  strict: \"on\"\n"), 0o600))
+	check(t, os.WriteFile(h.Path(settings.NodeFile), []byte("backup:\n  interval: 1h\n  strict: \"on\"\n"), 0o600))
 	s := serveHome(t, h, "--nats", "off", "--backup-to", server.Address("shop"))
 	uploads := func() (n int) {
 		for name := range server.Objects() {

@@ -11,7 +11,6 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/amends-ledger/amends/explain"
-	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/demo"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/app/settings"
@@ -78,7 +77,7 @@ func (a *app) readConfigFile(cmd *cobra.Command) (file settings.File, err error)
 		if err != nil {
 			return file, nil //nolint:nilerr // a verb that needs the folder says so
 		}
-		name = filepath.Join(folder, datadir.SettingsFile)
+		name = filepath.Join(folder, settings.NodeFile)
 		if _, err := os.Lstat(name); err != nil {
 			return file, nil //nolint:nilerr // there is none
 		}

@@ -25,6 +25,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/demo"
 	"github.com/amends-ledger/amends/internal/app/fsck"
 	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/settings"
 	"github.com/amends-ledger/amends/sms/webhook"
 )
 
@@ -142,9 +143,9 @@ func newFullLedger(t *testing.T) *fullLedger {
 	file(h.Path("agreements/2.en.md"), "# Agreement\n")
 	file(h.Path(datadir.ChartFile), "books: platform\n")
 	countersigned(t, h)
-	settings, err := os.ReadFile(h.Path(datadir.SettingsFile))
+	config, err := os.ReadFile(h.Path(settings.NodeFile))
 	check(t, err)
-	file(h.Path(datadir.SettingsFile), string(settings)+"  detect: \"on\"\nwebhooks:\n  networks: 127.0.0.1\n")
+	file(h.Path(settings.NodeFile), string(config)+"  detect: \"on\"\nwebhooks:\n  networks: 127.0.0.1\n")
 	l.scan()
 
 	s := serveHome(t, h)

@@ -11,7 +11,6 @@ import (
 	"github.com/amends-ledger/amends/internal/app/cli/intake"
 	"github.com/amends-ledger/amends/internal/app/cli/operate"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
-	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/app/settings"
 )
@@ -60,7 +59,7 @@ func (a *app) root() *cobra.Command {
 	f := root.PersistentFlags()
 	f.StringVar(&a.Home, "home", "", "data `directory` (default $AMENDS_HOME, else "+call.ShortHome(a.Env)+")")
 	f.StringVar(&a.Context, "context", "", "run against the remote server with this context `name` (default the selected context)")
-	f.StringVar(&a.config, "config", "", "configuration `file` (default "+datadir.SettingsFile+" in the data directory)")
+	f.StringVar(&a.config, "config", "", "configuration `file` (default "+settings.NodeFile+" in the data directory)")
 	f.StringVarP(&a.Format, "output", "o", print.AsTable, "output `format`: table, json, jsonl or csv")
 	f.StringVar(&a.Merchant, "merchant", "", "merchant `id` (default all merchants in lists, otherwise the only merchant)")
 	f.StringVar(&a.Language, "lang", "", "output `language`: en, zh-Hans or zh-Hant (default from the locale)")

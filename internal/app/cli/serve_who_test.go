@@ -17,9 +17,9 @@ import (
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
 
-	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/demo"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/app/settings"
 	"github.com/amends-ledger/amends/internal/dev/test/idp"
 	"github.com/amends-ledger/amends/internal/dev/test/selfsigned"
 )
@@ -36,7 +36,7 @@ func houseProvider(t *testing.T) *idp.Provider {
 func TestServeIdentityProvider(t *testing.T) {
 	t.Parallel()
 	h, p := shopHome(t), houseProvider(t)
-	settings := fmt.Sprintf(`identity:
+	config := fmt.Sprintf(`identity:
   providers:
   - name: house
     issuer: %s
@@ -47,7 +47,7 @@ func TestServeIdentityProvider(t *testing.T) {
 limits:
   routes: {get-payout: 1/h burst 1}
 `, p.URL)
-	if err := os.WriteFile(filepath.Join(string(h), datadir.SettingsFile), []byte(settings), 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(string(h), settings.NodeFile), []byte(config), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	s := serveHome(t, h)
@@ -96,7 +96,7 @@ func TestServeProviderLogin(t *testing.T) {
 	if err := os.WriteFile(secret, []byte(idp.ClientSecret+"\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	settings := fmt.Sprintf(`identity:
+	config := fmt.Sprintf(`identity:
   providers:
   - name: house
     issuer: %s
@@ -108,7 +108,7 @@ func TestServeProviderLogin(t *testing.T) {
     client_secret_file: %s
     title: Our Shop
 `, p.URL, idp.ClientID, secret)
-	if err := os.WriteFile(filepath.Join(string(h), datadir.SettingsFile), []byte(settings), 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(string(h), settings.NodeFile), []byte(config), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	s := serveHome(t, h)
@@ -144,8 +144,8 @@ func TestServeProviderAway(t *testing.T) {
 	t.Parallel()
 	h, p := shopHome(t), houseProvider(t)
 	p.Close()
-	settings := "identity: {providers: [{name: house, issuer: '" + p.URL + "', audience: a, roles: {a: owner}}]}\n"
-	if err := os.WriteFile(filepath.Join(string(h), datadir.SettingsFile), []byte(settings), 0o600); err != nil {
+	config := "identity: {providers: [{name: house, issuer: '" + p.URL + "', audience: a, roles: {a: owner}}]}\n"
+	if err := os.WriteFile(filepath.Join(string(h), settings.NodeFile), []byte(config), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	s := serveHome(t, h)

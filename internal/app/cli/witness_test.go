@@ -10,6 +10,7 @@ import (
 	"github.com/amends-ledger/amends/audit"
 	"github.com/amends-ledger/amends/audit/witness"
 	"github.com/amends-ledger/amends/internal/app/datadir"
+	"github.com/amends-ledger/amends/internal/app/settings"
 	"github.com/amends-ledger/amends/internal/vfs"
 )
 
@@ -38,8 +39,8 @@ func countersigned(t *testing.T, h datadir.Home) *witness.Key {
 	}
 	server := httptest.NewServer(w)
 	t.Cleanup(server.Close)
-	settings := "audit:\n  witnesses: " + server.URL + " " + signer.Key.String() + "\n"
-	if err := os.WriteFile(filepath.Join(string(h), datadir.SettingsFile), []byte(settings), 0o600); err != nil {
+	config := "audit:\n  witnesses: " + server.URL + " " + signer.Key.String() + "\n"
+	if err := os.WriteFile(filepath.Join(string(h), settings.NodeFile), []byte(config), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	return signer.Key

@@ -6,7 +6,6 @@ package connection
 import (
 	"errors"
 	"fmt"
-	"io/fs"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -219,41 +218,12 @@ func (c *Connection) Check() error {
 	return nil
 }
 
-// Write adds a rail to a folder. It replaces none.
-func (c *Connection) Write(folder string) error {
-	if err := c.Check(); err != nil {
+// Create writes the connection's file, unless it exists.
+func (c *Connection) Create() error {
+	if err := errors.Join(c.Check(), os.MkdirAll(filepath.Dir(c.File), 0o700)); err != nil {
 		return err
 	}
-	others, err := Read(folder)
-	if err != nil {
-		return err
-	}
-	// A name that is taken is the better error, and WriteInto reports it.
-	taken := slices.ContainsFunc(others, func(o Connection) bool { return o.Name == c.Name })
-	if err := agree(append(others, *c)); err != nil && !taken {
-		return err
-	}
-	return c.WriteInto(folder)
-}
-
-// WriteInto adds the connection's file to a folder. It replaces none.
-func (c *Connection) WriteInto(folder string) error {
-	if err := os.MkdirAll(folder, 0o700); err != nil {
-		return err
-	}
-	return c.WriteTo(filepath.Join(folder, c.Name+suffix))
-}
-
-// WriteTo writes the connection into a file that is not there yet.
-func (c *Connection) WriteTo(file string) error {
-	if err := c.Check(); err != nil {
-		return err
-	}
-	c.File = file
 	f, err := os.OpenFile(c.File, os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o600)
-	if errors.Is(err, fs.ErrExist) {
-		return fmt.Errorf("the connection already exists: edit %s, or remove it with amends config rm", c.File)
-	}
 	if err != nil {
 		return err
 	}

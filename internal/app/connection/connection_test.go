@@ -26,7 +26,7 @@ func TestWriteAndOpen(t *testing.T) {
 		Name: "http-m7", Kind: "http", Merchants: []string{"m7", `"odd", one`},
 		Settings: map[string]string{"address": "https://bank.example/api", "token": "env:BANK_TOKEN", "secret": "file:" + write(t, filepath.Join(dir, "secret"), "\ufeffwhsec_"+strings.Repeat("QUFB", 8)+"\n", 0o600)},
 	}
-	if err := c.Write(folder); err != nil {
+	if err := c.createIn(folder); err != nil {
 		t.Fatal(err)
 	}
 	all, err := Read(folder)
@@ -41,7 +41,7 @@ func TestWriteAndOpen(t *testing.T) {
 	if err != nil || rail.Name() != "http-m7" {
 		t.Errorf("%v, %v", rail, err)
 	}
-	if err := c.Write(folder); err == nil {
+	if err := c.createIn(folder); err == nil {
 		t.Error("a connection is replaced without a word")
 	}
 	for _, step := range []struct {
@@ -92,7 +92,7 @@ func TestMistakes(t *testing.T) {
 	}
 	for _, name := range []string{"sandbox", "A", "", "a b", "../x"} {
 		c := Connection{Name: name, Kind: "http", Settings: map[string]string{"address": "https://x.example", "token": "env:T"}}
-		if err := c.Write(t.TempDir()); err == nil {
+		if err := c.createIn(t.TempDir()); err == nil {
 			t.Errorf("a rail is called %q", name)
 		}
 	}
@@ -113,5 +113,24 @@ func TestKeysOfRailsAlone(t *testing.T) {
 	file := write(t, filepath.Join(folder, "sms.yaml"), "kind: webhook\naddress: https://x.example\nsecret: env:T\nper_second: 5\n", 0o600)
 	if c, err := ReadSender(file); err == nil || !strings.Contains(err.Error(), `4:1: unknown key "per_second"`) {
 		t.Errorf("%+v, %v", c, err)
+	}
+}
+
+func (c *Connection) createIn(folder string) error {
+	c.File = filepath.Join(folder, c.Name+suffix)
+	return c.Create()
+}
+
+func TestRecordID(t *testing.T) {
+	t.Setenv("BOT", "https://user:password@bot.example/send?key=secret")
+	for want, c := range map[string]Connection{
+		"wecom/a@bot.example":     {Kind: "wecom", Settings: map[string]string{"address": "env:BOT"}},
+		"mail/a@smtp.example:465": {Kind: "mail", Settings: map[string]string{"server": "smtp.example:465"}},
+		"s3/a":                    {Kind: "s3", Settings: map[string]string{"region": "eu-west-1", "key_secret": "env:BOT"}},
+		"shop/a@" + strings.Repeat("x", 80) + ".example": {Kind: "shop", Settings: map[string]string{"address": "https://" + strings.Repeat("x", 240) + ".example"}},
+	} {
+		if c.Name = "a"; c.RecordID() != want {
+			t.Errorf("got %s, want %s", c.RecordID(), want)
+		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"net/url"
 	"os"
 	"path/filepath"
 	"slices"
@@ -142,10 +143,29 @@ func (c *Connection) CheckBeside(others []Connection, inUse bool) error {
 	return nil
 }
 
-// Save creates or replaces the connection's file atomically.
-func (c *Connection) Save() error {
+// Replace creates or replaces the connection's file atomically.
+func (c *Connection) Replace() error {
 	if err := os.MkdirAll(filepath.Dir(c.File), 0o700); err != nil {
 		return err
 	}
 	return safefile.Write(vfs.OS, c.File, []byte(c.text()))
+}
+
+// maxRecordedHost lets two hosts fit into the ID of an access change. The end of a name tells whose it is.
+const maxRecordedHost = 88
+
+// RecordID names the connection in the log: KIND/NAME, and @HOST for each address in its settings.
+// The rest of an address may be secret.
+func (c *Connection) RecordID() string {
+	id := c.Kind + "/" + c.Name
+	for _, s := range KindOf(c.Kind).Settings {
+		address, _ := c.read(s) // an unresolved reference names no host
+		if s.Name == "server" {
+			address = "//" + address
+		}
+		if u, err := url.Parse(address); s.outgoing && err == nil && u.Host != "" {
+			id += "@" + strings.ToValidUTF8(u.Host[max(0, len(u.Host)-maxRecordedHost):], "")
+		}
+	}
+	return id
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"net/url"
 	"path/filepath"
+	"slices"
 
 	"github.com/amends-ledger/amends/internal/storage/bucket"
 )
@@ -60,6 +61,19 @@ func GroupOf(kind string) Group {
 	return Group{}
 }
 
+// GroupNamed is the group with one of the names above.
+func GroupNamed(name string) Group {
+	return Groups()[slices.IndexFunc(Groups(), func(g Group) bool { return g.Name == name })]
+}
+
+// NameOf is the name that a connection of the group gets.
+func (g Group) NameOf(kind, asked string) string {
+	if g.Several {
+		return cmp.Or(asked, kind)
+	}
+	return g.Name
+}
+
 // File is where a connection of the group is in a data directory.
 func (g Group) File(home, name string) string {
 	if g.Several {
@@ -83,20 +97,6 @@ func (g Group) Read(home string) ([]Connection, error) {
 		return nil, err
 	}
 	return []Connection{*c}, nil
-}
-
-// ReadBucket reads the backup bucket's file; nil if there is none.
-func ReadBucket(file string) (*Connection, error) {
-	return readOne(file, "the backup bucket", bucketKinds)
-}
-
-// ClaimURL is the address of the claim pages that was entered in the console; "" if none was.
-func ClaimURL(home string) (string, error) {
-	c, err := readOne(GroupOf(Claims).File(home, ""), "the claim page", claimKinds)
-	if c == nil {
-		return "", err
-	}
-	return c.Settings["url"], nil
 }
 
 // OpenBucket opens the backup bucket without a request. The server's own AWS variables and files

@@ -56,7 +56,7 @@ func TestEveryKindOpens(t *testing.T) {
 	}
 	for _, kind := range Kinds {
 		c := Connection{Name: kind.Name + "-2", Kind: kind.Name, Settings: settings[kind.Name]}
-		if err := c.Write(filepath.Join(dir, kind.Name)); err != nil {
+		if err := c.createIn(filepath.Join(dir, kind.Name)); err != nil {
 			t.Errorf("%s: %v", kind.Name, err)
 			continue
 		}

@@ -20,6 +20,7 @@ import (
 	"github.com/amends-ledger/amends/eventstore/segment"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/storage/fanout"
+	"github.com/amends-ledger/amends/internal/storage/jsonfile"
 	"github.com/amends-ledger/amends/internal/vfs"
 )
 
@@ -61,14 +62,14 @@ type engineNote struct {
 }
 
 func (h Home) readEngine() (engineNote, error) {
-	return ReadState[engineNote](h.Path(engineFile), "the event store location")
+	return jsonfile.Read[engineNote](h.Path(engineFile), "the event store location")
 }
 
 func (h Home) writeEngine(n engineNote) error {
 	if n.Address == "" {
 		return os.RemoveAll(h.Path(engineFile))
 	}
-	return WriteState(h.Path(engineFile), n)
+	return jsonfile.Write(h.Path(engineFile), n)
 }
 
 // engine is where the log is: what is asked for, or else what the folder remembers.

@@ -10,6 +10,7 @@ import (
 
 	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/internal/app/history"
+	"github.com/amends-ledger/amends/internal/app/settings"
 )
 
 // Home is a ledger's data directory; Parts declares its contents.
@@ -108,7 +109,7 @@ func (h Home) History() follow.Keeper { return plainFile(h.Path(history.File)) }
 func (h Home) LegacyRails() string { return filepath.Join(h.Cursors(), "rails.json") }
 
 // Staged has the connections that the ledger uses once it goes live, laid out like a data directory.
-func (h Home) Staged() Home { return Home(h.Path("staged")) }
+func (h Home) Staged() Home { return Home(h.Path(settings.StagedDir)) }
 
 // BookFile is the demo rail's own book.
 func (h Home) BookFile() string { return filepath.Join(h.Sandbox(), "book.db") }

@@ -1,6 +1,8 @@
 package datadir
 
 import (
+	"slices"
+
 	"github.com/amends-ledger/amends/api/totp"
 	"github.com/amends-ledger/amends/audit"
 	"github.com/amends-ledger/amends/audit/witness"
@@ -8,13 +10,10 @@ import (
 	"github.com/amends-ledger/amends/internal/app/funds"
 	"github.com/amends-ledger/amends/internal/app/history"
 	"github.com/amends-ledger/amends/internal/app/receipts"
+	"github.com/amends-ledger/amends/internal/app/settings"
 )
 
 const (
-	// SettingsFile has the settings of a ledger.
-	SettingsFile = "amends.yaml"
-	// BucketFile has the backup bucket that was connected in the console.
-	BucketFile = "backup.yaml"
 	// ChartFile has the chart of accounts for journals.
 	ChartFile = "accounts.yaml"
 	// CertificateCursors begins the names of the cursors that hold the certificate of serve.domain.
@@ -34,11 +33,10 @@ const (
 // TestDataDirectoryContract shows that the ledger rebuilds it.
 func (h Home) Parts() []Part {
 	const (
-		rel       = Relative
-		passwords = "it may contain passwords"
-		rebuild   = "stop the service and delete the directory: it is rebuilt from the log"
+		rel     = Relative
+		rebuild = "stop the service and delete the directory: it is rebuilt from the log"
 	)
-	return []Part{
+	return append([]Part{
 		{Name: rel.Log(), Class: SourceOfTruth, Live: Replaced, About: "the events", Check: "log"},
 		{
 			Name: "checkpoints/" + audit.LatestFile, Class: SourceOfTruth, Live: Replaced, About: "the newest signed checkpoint of the log",
@@ -115,21 +113,9 @@ func (h Home) Parts() []Part {
 		},
 		{Name: rel.SecretsFile(), Class: Secret, Live: Replaced, About: "the ledger's keys; neither the ledger nor a backup opens without them", Private: true, Check: "secrets"},
 
-		{Name: rel.Connections() + "/*.yaml", Class: Configuration, Live: Kept, About: "real rails; secrets are references, or encrypted with `secrets.json`", Replicated: true, Validate: h.checkRails},
-		{Name: rel.Texting(), Class: Configuration, Live: Kept, About: "the SMS provider, likewise", Replicated: true, Validate: h.checkSMS},
-		{Name: rel.Notices() + "/*.yaml", Class: Configuration, Live: Kept, About: "notification channels, likewise", Replicated: true, Validate: h.checkNotices},
-		{Name: rel.Shops() + "/*.yaml", Class: Configuration, Live: Kept, About: "order sources, likewise", Replicated: true, Validate: h.checkShops},
-		{Name: BucketFile, Class: Configuration, Live: Kept, About: "the backup bucket that was connected in the console", Excluded: "a restored copy must not write to the original's bucket", Replicated: true},
-		{Name: "claims.yaml", Class: Configuration, Live: Kept, About: "the address of claim links that was entered in the console", Replicated: true},
-		{Name: "staged/rails/*.yaml", Class: Configuration, Live: Applied, About: "rails that a sandbox uses once it goes live"},
-		{Name: "staged/sms.yaml", Class: Configuration, Live: Applied, About: "the SMS provider, likewise"},
-		{Name: "staged/" + BucketFile, Class: Configuration, Live: Applied, About: "the backup bucket, likewise", Excluded: "a restored copy must not write to the original's bucket"},
 		{Name: "mappings/*.yaml", Class: Configuration, Live: Kept, About: "column mappings for imports", Replicated: true},
 		{Name: ChartFile, Class: Configuration, Live: Kept, About: "the chart of accounts for journals", Replicated: true},
 		{Name: "agreements/*.md", Class: Configuration, Live: Kept, About: "the platform's own agreements, as `VERSION.LANGUAGE.md`", Replicated: true},
-		{Name: SettingsFile, Class: Configuration, Live: Kept, About: "settings", Excluded: passwords},
-		{Name: LedgerSettingsFile, Class: Configuration, Live: Kept, About: "the settings of the ledger: claims and retention", Replicated: true, Validate: h.checkLedgerSettings},
-		{Name: ClusterSettingsFile, Class: Configuration, Live: Kept, About: "the settings of all nodes", Excluded: passwords, Replicated: true, Validate: h.checkClusterSettings},
 		{Name: engineFile, Class: Configuration, Live: Kept, About: "the address of the log, from `--store`", Excluded: passwords},
 		{Name: sharedFile, Class: Configuration, Live: Kept, About: "the address of the shared database, from `--views`", Excluded: passwords},
 
@@ -159,19 +145,16 @@ func (h Home) Parts() []Part {
 		{Name: ContinuousBackupFile, Class: Temporary, Live: Deleted, About: "the status of the continuous backup, for `amends doctor`"},
 		{Name: rel.cursorFile(SeriesCursor), Class: Temporary, Live: Deleted, About: "the series of the continuous backup; without it, a new one starts"},
 		{Name: rel.cursorFile(CertificateCursors + "*"), Class: Temporary, Live: Deleted, About: "the certificate of `--domain`, encrypted with `secrets.json`; without it, a new one is issued"},
-		{Name: SyncFolder, Class: Temporary, Live: Kept, About: "the versions of replicated files that this node last synchronized", preserved: true},
+		{Name: settings.SyncDir, Class: Temporary, Live: Kept, About: "the versions of replicated files that this node last synchronized", preserved: true},
 		{Name: GoingLiveDir, Class: Temporary, Live: Kept, About: "the live ledger while it replaces the sandbox; the next start completes that, so do not delete it"},
 		{Name: archiveDir, Class: Temporary, Live: Kept, About: "the sandbox's log and checkpoints, from going live; you may delete them", preserved: true},
 		{Name: socketName, Class: Temporary, Live: Kept, About: "the socket of the running service"},
 		{Name: MovedFolder, Class: Temporary, Live: Kept, About: "files migrated to PostgreSQL; delete them once the database is backed up", preserved: true},
-	}
+	}, h.settingsParts()...)
 }
 
 // LastBackupFile tells doctor when the last backup was made, and where.
 const LastBackupFile = "last-backup.json"
-
-// LedgerSettingsFile has the settings that belong to the ledger: all nodes and backups have it.
-const LedgerSettingsFile = "ledger.yaml"
 
 // LiveCursor names the checkpoint of the search for providers; see Read.
 const LiveCursor = "live"
@@ -183,12 +166,27 @@ const erasureCursor = "erasure"
 // In a cluster, the parts that are declared as replicated are stored in the shared database, and
 // each data directory has a copy that the rest of the program reads and writes as a plain file.
 
-const (
-	// ClusterSettingsFile has the settings that apply to all nodes.
-	ClusterSettingsFile = "cluster.yaml"
-	// SyncFolder has what a node remembers of its last synchronization.
-	SyncFolder = "sync"
+const passwords = "it may contain passwords"
 
-	// CodeSettingsDiffer is the error code for a node whose settings conflict with the cluster's.
-	CodeSettingsDiffer = "SETTINGS_DIFFER"
-)
+// settingsParts are the files of settings.Table.
+func (h Home) settingsParts() (parts []Part) {
+	for _, s := range settings.Table {
+		if slices.ContainsFunc(parts, func(p Part) bool { return p.Name == s.File }) {
+			continue
+		}
+		p := Part{Name: s.File, Class: Configuration, Live: Kept, About: "the settings of the " + string(s.Scope)}
+		if s.Applies == settings.OnSave {
+			p.About = s.Meaning
+		}
+		if !s.BackedUp {
+			p.Excluded = passwords
+		}
+		if s.Scope != settings.Node {
+			p.Replicated, p.Validate = true, func() error { return s.Validate(string(h)) }
+		}
+		if parts = append(parts, p); s.Staged {
+			parts = append(parts, Part{Name: settings.StagedDir + "/" + s.File, Class: Configuration, Live: Applied, About: p.About + ", until going live", Excluded: p.Excluded})
+		}
+	}
+	return parts
+}

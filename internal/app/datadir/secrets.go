@@ -16,6 +16,7 @@ import (
 	"github.com/amends-ledger/amends/audit"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/namedfile"
+	"github.com/amends-ledger/amends/internal/storage/jsonfile"
 )
 
 // SigningKey signs checkpoints and backups.
@@ -136,7 +137,7 @@ func ReadSecretsFile(name string) (s Secrets, err error) {
 // else does the same.
 func (h Home) WriteSecrets(s Secrets) error {
 	s.Sum = s.Checksum()
-	return WriteState(h.SecretsFile(), s)
+	return jsonfile.Write(h.SecretsFile(), s)
 }
 
 // checkpointKeySeed is more random bytes than audit.NewKey reads.

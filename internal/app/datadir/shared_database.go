@@ -16,6 +16,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/history"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/pgsql"
+	"github.com/amends-ledger/amends/internal/storage/jsonfile"
 	"github.com/amends-ledger/amends/internal/vfs"
 	"github.com/amends-ledger/amends/orders"
 	"github.com/amends-ledger/amends/rails/sandbox"
@@ -70,7 +71,7 @@ type sharedNote struct {
 
 // ReadShared returns the recorded address of the shared database.
 func (h Home) ReadShared() (sharedNote, error) {
-	return ReadState[sharedNote](h.Path(sharedFile), "the shared database location")
+	return jsonfile.Read[sharedNote](h.Path(sharedFile), "the shared database location")
 }
 
 // SharedAt is the address of the database that has what nodes share; "" if the folder has it.
@@ -229,7 +230,7 @@ func (m *migration) document(ctx context.Context, name, path string, take func(c
 // noteShared remembers where everything is, and puts the files aside that were handed over.
 func (h Home) noteShared(ctx context.Context, address string) error {
 	if was, err := h.ReadShared(); err != nil || was.Database != address {
-		if err = errors.Join(err, WriteState(h.Path(sharedFile), sharedNote{address})); err != nil {
+		if err = errors.Join(err, jsonfile.Write(h.Path(sharedFile), sharedNote{address})); err != nil {
 			return err
 		}
 	}

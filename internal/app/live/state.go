@@ -17,6 +17,7 @@ import (
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/internal/app/connection"
+	"github.com/amends-ledger/amends/internal/app/settings"
 	"github.com/amends-ledger/amends/ledger"
 )
 
@@ -185,7 +186,7 @@ func (l *State) SandboxBarred(merchant string) error {
 	l.mu.RLock()
 	defer l.mu.RUnlock()
 	if name := l.awaited.rails.rail(merchant); name != "" && l.settings.rail(merchant) == "" {
-		return Missing{Rail: name, What: ConnectedLate(name), Fix: RestartFix}
+		return Missing{Rail: name, What: settings.ConnectedLate(name), Fix: settings.RestartFix}
 	}
 	if name := l.known.rail(merchant); name != "" {
 		return missingRail(name, merchant)
@@ -199,7 +200,7 @@ func (l *State) inboxBarred() error {
 	defer l.mu.RUnlock()
 	switch {
 	case l.awaited.sms:
-		return Missing{What: ConnectedLate(""), Fix: RestartFix}
+		return Missing{What: settings.ConnectedLate(""), Fix: settings.RestartFix}
 	case l.known.sms != "":
 		return missingSMS(l.known.sms)
 	}
@@ -256,16 +257,4 @@ func (l *State) Missing() (all []Missing) {
 		all = append(all, missingSMS(l.known.sms))
 	}
 	return all
-}
-
-// RestartFix is what applies a settings file that was written by hand.
-const RestartFix = "restart amends serve"
-
-// ConnectedLate describes a rail, or the SMS provider (""), that waits for a restart.
-func ConnectedLate(rail string) string {
-	const late = " was connected after the service started and is not in use yet; "
-	if rail == "" {
-		return "the SMS provider" + late + "no code goes to the demo inbox in its place"
-	}
-	return "rail " + rail + late + "the sandbox does not pay in its place"
 }

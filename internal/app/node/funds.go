@@ -7,6 +7,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/funds"
+	"github.com/amends-ledger/amends/internal/app/settings"
 )
 
 // Funds is the node's funds check.
@@ -21,7 +22,7 @@ func (m *Node) Funds(h datadir.Home) *funds.Checker {
 
 // LastFundsCheck is the stored result of a ledger that is not open.
 func LastFundsCheck(h datadir.Home) ([]types.FundsAccount, error) {
-	c, err := connect(h.Connections())
+	c, err := connect(settings.Load(string(h)))
 	if err != nil {
 		return nil, err
 	}

@@ -23,7 +23,7 @@ func (m *Node) openLive(ctx context.Context, p Place) (err error) {
 		sms = m.texter.Name()
 	}
 	var searched follow.Keeper
-	if p.Rails != "" {
+	if p.Settings != nil {
 		searched = p.Cursor(datadir.LiveCursor)
 	}
 	m.Live, err = live.Read(ctx, m.Store, rails, sms, p.LegacyRails, searched)
@@ -80,6 +80,6 @@ func (m *Node) Simulated(ctx context.Context) (bool, error) {
 	if err := m.Live.Refresh(ctx); err != nil {
 		return false, err
 	}
-	_, unreadable := m.CompareSettings()
+	_, unreadable := m.Settings.Unapplied()
 	return unreadable == nil && m.Live.Sandbox(live.Everybody) == types.Sandbox{Payouts: types.SandboxAll, SMS: true}, nil
 }

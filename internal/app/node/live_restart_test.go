@@ -37,13 +37,13 @@ func TestConnectedWhileServing(t *testing.T) {
 	}
 
 	write(t, h, "rails/broken.yaml", "kind: none")
-	if all, err := s.CompareSettings(); err == nil || len(all) != 2 {
+	if all, err := s.Settings.Unapplied(); err == nil || len(all) != 2 {
 		t.Errorf("beside an invalid file: %+v, %v", all, err)
 	}
 	refused()
 
 	check(t, os.RemoveAll(h.Connections()), os.Remove(h.Texting()))
-	if all, err := s.CompareSettings(); err != nil || len(all) != 0 || s.recorded(t) != 0 {
+	if all, err := s.Settings.Unapplied(); err != nil || len(all) != 0 || s.recorded(t) != 0 {
 		t.Errorf("after deleting the files: %+v, %v, %d records", all, err, s.recorded(t))
 	}
 	s.wantSandbox(t, "m1", types.SandboxAll, true)
@@ -59,12 +59,12 @@ func TestChangedWhileServing(t *testing.T) {
 	connectSMS(t, h)
 	s := open(t, h, node.Options{Serves: true})
 	s.shops("m1")
-	if all, err := s.CompareSettings(); err != nil || len(all) != 0 {
+	if all, err := s.Settings.Unapplied(); err != nil || len(all) != 0 {
 		t.Errorf("with unchanged files: %+v, %v", all, err)
 	}
 	connectBank(t, h, "merchants: [m1]")
 	connectSMS(t, h)
-	if all, err := s.CompareSettings(); err != nil || len(all) != 2 || all[0].New || all[1].New {
+	if all, err := s.Settings.Unapplied(); err != nil || len(all) != 2 || all[0].New || all[1].New {
 		t.Errorf("with changed files: %+v, %v", all, err)
 	}
 	if _, err := s.request("m1", "refused", "bank:6222"); err == nil || !strings.Contains(err.Error(), "restart") {

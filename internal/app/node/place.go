@@ -12,9 +12,9 @@ import (
 	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/eventstore/segment"
 	"github.com/amends-ledger/amends/internal/app/backups"
-	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/members"
+	"github.com/amends-ledger/amends/internal/app/settings"
 	"github.com/amends-ledger/amends/internal/app/telemetry"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/pgsql"
@@ -52,7 +52,8 @@ type Place struct {
 	// JoinFiles fetches the files that a cluster's nodes share, before any is read.
 	JoinFiles func(*Node, datadir.Secrets) error
 	// Settings reads the ledger's settings, after JoinFiles; nil: it has none.
-	Settings func(*Node) error
+	Settings func(*Node) (*settings.Snapshot, error)
+	Reopen   func() // see Options
 	// Leveled says that other releases may open the ledger, so that it has to record its level.
 	Leveled bool
 	// Attachments is the database of attached files, unless nodes share one; "" for none.
@@ -63,13 +64,8 @@ type Place struct {
 	SandboxClaimURL string
 	// PublicURL does so with real rails too, if it is HTTPS.
 	PublicURL string
-	// Notices is the directory of notification channels; "" for none.
-	Notices string
-	// Texting is the file that says what texts codes; "": the demo inbox.
-	Texting string
-	// Rails has the connections of real rails; "": the demo rail pays. LegacyRails is the file in
-	// which earlier releases listed them.
-	Rails, LegacyRails string
+	// LegacyRails is the file in which earlier releases listed the real rails.
+	LegacyRails string
 	// Rail and SMS are those of Options.
 	Rail rails.Rail
 	SMS  sms.Sender
@@ -147,8 +143,11 @@ type Options struct {
 	BacksUp bool
 	// TakeOver names a series of the continuous backup whose writer this ledger replaces.
 	TakeOver string
-	// ExportSettings lets a service store its values of the ledger's settings, before they are read.
-	ExportSettings func(cluster bool) error
+	// Config is a service's own configuration, which opening merges with the shared settings.
+	Config *settings.Config
+	// Reopen is called when a setting changes that applies without a restart. The next opening passes the old snapshot as Reopens.
+	Reopen  func()
+	Reopens *settings.Snapshot
 
 	ClaimURL string // public base URL of claim links; "" disables claims
 	// SandboxClaimURL stands in for it on the sandbox, where a policy asks for claim links.
@@ -168,11 +167,6 @@ func Open(ctx context.Context, h datadir.Home, o Options) (*Node, error) {
 	}
 	for _, dir := range []string{string(h), h.Cursors(), h.Sandbox()} { // nobody else's business
 		if err := os.MkdirAll(dir, 0o700); err != nil {
-			return nil, err
-		}
-	}
-	if o.ClaimURL == "" {
-		if o.ClaimURL, err = connection.ClaimURL(string(h)); err != nil {
 			return nil, err
 		}
 	}
@@ -202,10 +196,9 @@ func Open(ctx context.Context, h datadir.Home, o Options) (*Node, error) {
 		SharedBook: func(ctx context.Context) (*sandbox.Shared, error) { return h.SharedBook(ctx, shared) },
 		Me:         o.Me, ViewsShared: o.Views != "", Leveled: true,
 		JoinFiles: func(m *Node, s datadir.Secrets) error { return joinFiles(ctx, h, m, s, o.Idle) },
-		Settings:  func(m *Node) error { return openSettings(ctx, h, m, o.ExportSettings) },
-		Notices:   h.Notices(),
-		Bank:      h.OpenBook,
-		Rails:     h.Connections(), LegacyRails: h.LegacyRails(), Texting: h.Texting(), Attachments: h.AttachmentsFile(),
+		Settings:  func(m *Node) (*settings.Snapshot, error) { return loadSettings(ctx, h, m, o) }, Reopen: o.Reopen,
+		Bank:        h.OpenBook,
+		LegacyRails: h.LegacyRails(), Attachments: h.AttachmentsFile(),
 		Views:  func() (*projections.DB, error) { return h.OpenViews(ctx, o.Views, projections.Options{Renew: true}) },
 		Runner: runner,
 		Rail:   o.Rail, SMS: o.SMS,

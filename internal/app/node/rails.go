@@ -12,6 +12,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/live"
+	"github.com/amends-ledger/amends/internal/app/settings"
 	"github.com/amends-ledger/amends/internal/app/telemetry"
 	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/rails/sandbox"
@@ -33,11 +34,8 @@ type link struct {
 
 // connect opens the rails of a folder. One whose keys are missing today pays nothing until
 // they are there, and says so: nobody else must pay in its place.
-func connect(folder string) (c connected, err error) {
-	if folder == "" {
-		return c, nil
-	}
-	all, err := connection.Read(folder)
+func connect(s *settings.Snapshot) (c connected, err error) {
+	all, err := s.All(connection.Rails)
 	if err != nil {
 		return c, fmt.Errorf("connect rails: %w", err)
 	}
@@ -169,8 +167,10 @@ func (m *Node) Troubles() map[string]string {
 			all[lack.Rail] = unconnected{lack.Rail, lack}.trouble().Error()
 		}
 	}
-	for _, u := range m.watch.newRails() {
-		all[u.Rail.Name] = u.trouble()
+	for _, u := range m.Settings.LastUnapplied() {
+		if u.New && u.Rail != nil {
+			all[u.Rail.Name] = u.Trouble()
+		}
 	}
 	if m.Payer != nil {
 		for _, name := range m.Payer.Troubled() {
@@ -186,7 +186,7 @@ func (m *Node) Troubles() map[string]string {
 // paid. The figures of what waits are those of all rails together, on the first.
 func (m *Node) Rails(ctx context.Context, book bool) ([]types.Rail, error) {
 	var all []types.Rail
-	unapplied, _ := m.CompareSettings() // doctor reports a file that cannot be read
+	unapplied, _ := m.Settings.Unapplied() // doctor reports a file that cannot be read
 	troubles := m.Troubles()
 	for _, l := range m.Connected.all {
 		_, missing := l.rail.(unconnected)
@@ -197,9 +197,9 @@ func (m *Node) Rails(ctx context.Context, book bool) ([]types.Rail, error) {
 		switch c := u.Rail; {
 		case c == nil:
 		case u.New:
-			all = append(all, types.Rail{Rail: c.Name, Kind: c.Kind, Merchants: c.Merchants, Closed: c.Closed, Trouble: u.trouble()})
+			all = append(all, types.Rail{Rail: c.Name, Kind: c.Kind, Merchants: c.Merchants, Closed: c.Closed, Trouble: u.Trouble()})
 		default:
-			addTrouble(&all[index(c.Name)], u.trouble())
+			addTrouble(&all[index(c.Name)], u.Trouble())
 		}
 	}
 	for _, lack := range m.Live.Missing() {

@@ -128,7 +128,8 @@ func TestRails(t *testing.T) {
 		server := httptest.NewServer(banks[i])
 		t.Cleanup(server.Close)
 		c.Settings = map[string]string{"address": server.URL, "token": "file:" + []string{token, token + "-m2"}[i]}
-		if err := c.Write(home.Connections()); err != nil {
+		c.File = filepath.Join(home.Connections(), c.Name+".yaml")
+		if err := c.Create(); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -45,11 +45,11 @@ func (m *Node) TryRails(ctx context.Context, h datadir.Home, name string) ([]typ
 	if err != nil {
 		return nil, err
 	}
-	unapplied, _ := m.CompareSettings() // the rails' files were readable a moment ago
+	unapplied, _ := m.Settings.Unapplied() // the rails' files were readable a moment ago
 	all, err := TryRails(ctx, h, name, unknown)
 	for _, u := range unapplied {
 		if u.Rail != nil && slices.ContainsFunc(all, func(t types.RailTrial) bool { return t.Rail == u.Rail.Name }) {
-			all = append(all, types.RailTrial{Rail: u.Rail.Name, What: trialWarning, OK: true, Tell: u.trouble()})
+			all = append(all, types.RailTrial{Rail: u.Rail.Name, What: trialWarning, OK: true, Tell: u.Trouble()})
 		}
 	}
 	return all, err

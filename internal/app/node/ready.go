@@ -5,8 +5,8 @@ import (
 	"fmt"
 
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/app/settings"
 	"github.com/amends-ledger/amends/projections"
 )
 
@@ -46,8 +46,8 @@ func (m *Node) Ready(ctx context.Context) []types.Check {
 	if state, err := m.Ledger.Recovery(ctx); err == nil && state.Active { // reads are served, so the node is ready
 		checks = append(checks, types.Check{Name: "recovery", OK: true, Detail: RecoveryNotice})
 	}
-	if changed, _ := m.SettingsChanged(); changed { // doctor reports an invalid file
-		checks = append(checks, types.Check{Name: "settings", Detail: "this node does not apply the current " + datadir.LedgerSettingsFile + " yet"})
+	if changed, _ := m.Settings.LedgerChanged(); changed { // doctor reports an invalid file
+		checks = append(checks, types.Check{Name: "settings", Detail: "this node does not apply the current " + settings.LedgerFile + " yet"})
 	}
 	if m.Members.Lost() { // the rest would wait for the same
 		return append(checks, types.Check{Name: "nodes", Detail: "the log or the shared database is unreachable: other nodes take over this node's work"})

@@ -25,6 +25,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/live"
 	"github.com/amends-ledger/amends/internal/app/members"
 	"github.com/amends-ledger/amends/internal/app/receipts"
+	"github.com/amends-ledger/amends/internal/app/settings"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/pgsql"
 	"github.com/amends-ledger/amends/internal/storage/filesync"
@@ -66,9 +67,8 @@ type Node struct {
 	Live         *live.State
 	guard        *history.Guard
 	BackupGate   *backups.Gate
-	settings     ledgerSettings
+	Settings     settings.Watcher
 	Level        level.Gate
-	watch        settingsWatch
 	DB           *projections.DB
 	Runner       *projections.Runner
 
@@ -137,19 +137,21 @@ func OpenAt(ctx context.Context, p Place) (_ *Node, err error) {
 			return nil, err
 		}
 	}
-	if p.Settings != nil {
-		if err := p.Settings(m); err != nil {
+	if m.Settings.Snapshot = new(settings.Snapshot); p.Settings != nil {
+		if m.Settings.Snapshot, err = p.Settings(m); err != nil {
 			return nil, err
 		}
-		p.ClaimURL = cmp.Or(m.settings.values["claims.url"], p.ClaimURL)
+	}
+	if p.ClaimURL, err = m.Settings.ClaimURL(p.ClaimURL); err != nil {
+		return nil, err
 	}
 	if err := m.openAttachments(p, s); err != nil {
 		return nil, err
 	}
-	if m.texter, m.smsSettings, err = texter(p.Texting); err != nil {
+	if m.texter, m.smsSettings, err = texter(m.Settings.Snapshot); err != nil {
 		return nil, err
 	}
-	if m.Connected, err = connect(p.Rails); err != nil {
+	if m.Connected, err = connect(m.Settings.Snapshot); err != nil {
 		return nil, err
 	}
 	if err := errors.Join(m.Connected.useProgramRail(p.Rail), m.useProgramSender(p.SMS)); err != nil {
@@ -183,7 +185,7 @@ func OpenAt(ctx context.Context, p Place) (_ *Node, err error) {
 	}
 	if m.shared != nil && m.Store.Caps().Shared && !p.Idle {
 		if p.Serves {
-			m.findUnresolved(p.Notices)
+			m.findUnresolved()
 		}
 		if err := m.join(ctx, p.Me); err != nil {
 			return nil, err
@@ -215,7 +217,11 @@ func OpenAt(ctx context.Context, p Place) (_ *Node, err error) {
 		if err := m.announceRecovery(ctx, p.Serves); err != nil {
 			return nil, err
 		}
-		m.watchSettings(p)
+		if p.Serves && p.Settings != nil {
+			m.Settings.Await = m.Live.Await
+			_, _ = m.Settings.Unapplied() // bars the sandbox before the dispatchers start
+			m.Start("settings watcher", func(ctx context.Context) error { return m.Settings.Run(ctx, m.Members != nil, p.Reopen) })
+		}
 		m.dispatch(p, codes)
 	}
 	return m, nil

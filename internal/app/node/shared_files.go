@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"time"
 
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/replication"
@@ -44,7 +45,7 @@ func replicate(ctx context.Context, h datadir.Home, m *Node) error {
 	}
 	m.Start("file replication", func(ctx context.Context) error {
 		reported := ""
-		for range clock.Ticks(ctx, settingsInterval) {
+		for range clock.Ticks(ctx, syncInterval) {
 			switch err := errors.Join(published.publish(ctx), m.SyncFiles(ctx)); {
 			case err == nil:
 				reported = ""
@@ -53,10 +54,13 @@ func replicate(ctx context.Context, h datadir.Home, m *Node) error {
 				slog.Warn("cluster: cannot synchronize files", "error", err)
 			}
 		}
-		last, cancel := context.WithTimeout(context.WithoutCancel(ctx), settingsInterval)
+		last, cancel := context.WithTimeout(context.WithoutCancel(ctx), syncInterval)
 		defer cancel()
 		_ = errors.Join(published.publish(last), m.SyncFiles(last)) // else the next start does it
 		return nil
 	})
 	return nil
 }
+
+// syncInterval is how often a node exchanges files with its cluster.
+const syncInterval = 2 * time.Second

@@ -20,6 +20,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/app/replication"
+	"github.com/amends-ledger/amends/internal/app/settings"
 	"github.com/amends-ledger/amends/internal/pgsql"
 	"github.com/amends-ledger/amends/projections/projtest"
 )
@@ -113,7 +114,7 @@ func TestNodesWithOwnFilesMigrate(t *testing.T) {
 		check(t, open(t, h, c.options("b")).Node.Close())
 	}
 	for _, h := range []datadir.Home{c.first, same, different} {
-		check(t, os.RemoveAll(h.Path(datadir.SyncFolder)))
+		check(t, os.RemoveAll(h.Path(settings.SyncDir)))
 	}
 	db, err := pgsql.OpenShared(t.Context(), c.views)
 	check(t, err)
@@ -130,7 +131,7 @@ func TestNodesWithOwnFilesMigrate(t *testing.T) {
 	a := open(t, c.first, c.options("a"))
 	check(t, open(t, same, c.options("b")).Node.Close())
 	_, err = node.Open(t.Context(), different, c.options("c"))
-	if p := problem.Of(err); err == nil || p.Code != datadir.CodeSettingsDiffer || !strings.Contains(p.Message, rail) {
+	if p := problem.Of(err); err == nil || p.Code != settings.CodeDiffer || !strings.Contains(p.Message, rail) {
 		t.Fatalf("a node with another rail: %v", err)
 	}
 	check(t, a.SyncFiles(t.Context()))
@@ -141,7 +142,7 @@ func TestNodesWithOwnFilesMigrate(t *testing.T) {
 	check(t, replication.Push(t.Context(), different, rail))
 	open(t, different, c.options("c"))
 	a.Eventually(func() string { return "the running node to get the file" }, func() bool { return read(t, c.first, rail) == edited })
-	if unapplied, err := a.CompareSettings(); err != nil || len(unapplied) != 1 {
+	if unapplied, err := a.Settings.Unapplied(); err != nil || len(unapplied) != 1 {
 		t.Errorf("the running node asks for a restart for %v, %v", unapplied, err)
 	}
 }

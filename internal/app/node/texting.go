@@ -6,17 +6,15 @@ import (
 	"log/slog"
 
 	"github.com/amends-ledger/amends/internal/app/connection"
+	"github.com/amends-ledger/amends/internal/app/settings"
 	"github.com/amends-ledger/amends/sms"
 )
 
 // texter is what texts codes, by the file that says it: nil where nothing is connected, and
 // codes go to the demo inbox. One whose keys are missing today texts nothing until they are
 // there: codes must not turn up in an inbox in its place.
-func texter(file string) (sms.Sender, *connection.Connection, error) {
-	if file == "" {
-		return nil, nil, nil
-	}
-	c, err := connection.ReadSender(file)
+func texter(s *settings.Snapshot) (sms.Sender, *connection.Connection, error) {
+	c, err := s.One(connection.SMS)
 	if err != nil {
 		return nil, nil, fmt.Errorf("connect the SMS provider: %w", err)
 	}

@@ -12,7 +12,7 @@ const SecretsFix = "give this node the file or the environment variable, and res
 // findUnresolved notes the open providers and channels whose file: or env: references cannot be
 // resolved here. Settings are shared by all nodes and secrets are not, so such a node must leave
 // all work to the others.
-func (m *Node) findUnresolved(noticesFolder string) {
+func (m *Node) findUnresolved() {
 	check := func(what string, c *connection.Connection) {
 		if err := c.Resolve(); err != nil && !c.Closed {
 			m.unresolved = append(m.unresolved, what+": "+err.Error())
@@ -25,10 +25,7 @@ func (m *Node) findUnresolved(noticesFolder string) {
 	if m.smsSettings != nil {
 		check("SMS provider "+m.smsSettings.Kind, m.smsSettings)
 	}
-	if noticesFolder == "" {
-		return
-	}
-	channels, _ := connection.ReadNotices(noticesFolder) // the service reports invalid files
+	channels, _ := m.Settings.All(connection.Notices) // the service reports invalid files
 	for _, c := range channels {
 		check("notification channel "+c.Name, &c)
 	}

@@ -13,6 +13,7 @@ import (
 
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/app/settings"
 	"github.com/amends-ledger/amends/internal/pgsql"
 	"github.com/amends-ledger/amends/internal/storage/filesync"
 )
@@ -35,7 +36,7 @@ func Open(ctx context.Context, h datadir.Home, db *pgsql.Shared, s datadir.Secre
 	if err != nil {
 		return nil, err
 	}
-	return filesync.Open(ctx, filesync.Options{DB: db, Seal: seal, Dir: string(h), State: h.Path(datadir.SyncFolder), Groups: fileGroups(h)})
+	return filesync.Open(ctx, filesync.Options{DB: db, Seal: seal, Dir: string(h), State: h.Path(settings.SyncDir), Groups: fileGroups(h)})
 }
 
 // withFiles is for subcommands. It returns errNoCluster unless the directory has joined one.
@@ -71,7 +72,7 @@ func Sync(ctx context.Context, files *filesync.Dir) error {
 		return nil
 	}
 	return &problem.Problem{
-		Exit: problem.ExitConflict, Code: datadir.CodeSettingsDiffer,
+		Exit: problem.ExitConflict, Code: settings.CodeDiffer,
 		Message: "this node's files differ from the cluster's: " + strings.Join(r.Conflicts, ", "),
 		Why:     "all nodes must use the same settings, or a payout would depend on the node that handles it",
 		Try: "compare each file with that of another node; move it out of the data directory to use the cluster's version, or run amends config push " +

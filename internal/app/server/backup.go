@@ -36,8 +36,8 @@ func (o *Options) backupBucket() (bucket.Bucket, error) {
 }
 
 // connectedBucket opens the bucket that was connected in the console; nil if there is none.
-func connectedBucket(h datadir.Home) (bucket.Bucket, error) {
-	c, err := connection.ReadBucket(h.Path(datadir.BucketFile))
+func connectedBucket(m *node.Node) (bucket.Bucket, error) {
+	c, err := m.Settings.One(connection.Backup)
 	if c == nil {
 		return nil, err
 	}
@@ -52,7 +52,7 @@ func connectedBucket(h datadir.Home) (bucket.Bucket, error) {
 func (o *Options) continuousBackup(ctx context.Context, m *node.Node, h datadir.Home, metrics prometheus.Registerer) error {
 	to, err := o.backupBucket()
 	if to == nil && err == nil {
-		to, err = connectedBucket(h)
+		to, err = connectedBucket(m)
 	}
 	if err != nil {
 		return err

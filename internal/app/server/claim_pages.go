@@ -10,6 +10,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/claimpage"
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/app/settings"
 	"github.com/amends-ledger/amends/internal/clock"
 )
 
@@ -56,7 +57,7 @@ func (o *Options) serveClaimPages(s *Service, main http.Handler, h *host) (http.
 
 func (o *Options) claimPages(s *Service) (*claimpage.Pages, error) {
 	secrets, err := s.Home.ReadSecrets()
-	connected, unreadable := connection.Read(s.Home.Connections())
+	connected, unreadable := s.Settings.All(connection.Rails)
 	if err := errors.Join(err, unreadable); err != nil {
 		return nil, err
 	}
@@ -76,4 +77,10 @@ func (o *Options) claimPages(s *Service) (*claimpage.Pages, error) {
 		}
 	}
 	return claimpage.New(options)
+}
+
+// mayInheritClaims reports whether the ledger has an address for claim links, or a new node cannot know yet.
+func (o *Options) mayInheritClaims() bool {
+	stored, _ := settings.Load(string(o.Home)).ClaimURL("") // opening the ledger reports it
+	return stored != "" || o.Config.Text("serve.ledger_keys") != ""
 }

@@ -1,7 +1,6 @@
 package server
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -9,9 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 	"sync"
-	"time"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/explain"
@@ -20,7 +17,6 @@ import (
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/replication"
 	"github.com/amends-ledger/amends/internal/app/settings"
-	"github.com/amends-ledger/amends/internal/clock"
 )
 
 // connector implements api.Connections. A change is a file in the data directory, which a cluster
@@ -33,52 +29,11 @@ type connector struct {
 	leavesSandbox bool // GoLive has asked for the reopening
 }
 
-// overrides are the server's settings that apply instead of a group's connection.
-var overrides = map[string]string{connection.Backup: "backup.to", connection.Claims: "claims.url"}
-
 func (s *connector) overridden(g connection.Group) string {
-	if name := overrides[g.Name]; name != "" && s.config.Text(name) != "" {
+	if name := settings.Named(g.Name).Overridden; name != "" && s.config.Text(name) != "" {
 		return name
 	}
 	return ""
-}
-
-// target is the directory that a group's connections are saved in now. A sandbox uses no real rail,
-// SMS provider or bucket, so these wait for it to go live.
-func (s *connector) target(ctx context.Context, g connection.Group) (datadir.Home, error) {
-	if g.Name == connection.Notices || g.Name == connection.Claims || g.Name == connection.Shops {
-		return s.Home, nil
-	}
-	if staged, err := s.Live.Stages(ctx); err != nil || staged {
-		return s.Home.Staged(), err
-	}
-	return s.Home, nil
-}
-
-// read returns a group's connections. A staged one hides the one in use that it will replace.
-func (s *connector) read(g connection.Group) ([]connection.Connection, error) {
-	all, err := g.Read(string(s.Home.Staged()))
-	inUse, unreadable := g.Read(string(s.Home))
-	for _, c := range inUse {
-		if named(all, c.Name) == nil {
-			all = append(all, c)
-		}
-	}
-	return all, errors.Join(err, unreadable)
-}
-
-func named(all []connection.Connection, name string) *connection.Connection {
-	if i := slices.IndexFunc(all, func(c connection.Connection) bool { return c.Name == name }); i >= 0 {
-		return &all[i]
-	}
-	return nil
-}
-
-func nameIn(g connection.Group, kind, name string) string {
-	if g.Several {
-		return cmp.Or(name, kind)
-	}
-	return g.Name
 }
 
 func (s *connector) isStaged(c *connection.Connection) bool {
@@ -93,14 +48,14 @@ func (s *connector) removable(c *connection.Connection) bool {
 
 func (s *connector) List(ctx context.Context) (types.Connections, error) {
 	out, troubles := types.Connections{Connections: []types.Connection{}}, s.Troubles()
+	stages, err := s.Live.Stages(ctx)
 	for _, g := range connection.Groups() {
-		to, err := s.target(ctx, g)
-		all, unreadable := s.read(g)
+		all, unreadable := settings.WithStaged(string(s.Home), g)
 		if err := errors.Join(err, unreadable); err != nil {
 			return out, err
 		}
 		for _, k := range g.Kinds {
-			kind := types.ConnectionKind{Kind: k.Name, Group: g.Name, Several: g.Several, Staged: to != s.Home, Overridden: s.overridden(g)}
+			kind := types.ConnectionKind{Kind: k.Name, Group: g.Name, Several: g.Several, Staged: stages && settings.Named(g.Name).Staged, Overridden: s.overridden(g)}
 			for _, f := range k.Settings {
 				kind.Settings = append(kind.Settings, types.ConnectionSetting{Name: f.Name, Required: f.Required, Usual: f.Usual, Secret: f.Secret, Document: f.Document})
 			}
@@ -139,55 +94,45 @@ func (s *connector) Save(ctx context.Context, in types.ConnectionSave, lang expl
 	if g.Name == "" {
 		return refusal(in.Name, fmt.Errorf("unknown kind %q", in.Kind)), nil
 	}
-	if err := s.SyncFiles(ctx); err != nil { // another node may have changed the same
+	stages, err := s.Live.Stages(ctx)
+	if err != nil {
 		return out, err
 	}
-	to, err := s.target(ctx, g)
-	others, unreadable := s.read(g)
-	if err := errors.Join(err, unreadable); err != nil {
-		return out, err
-	}
-	c := &connection.Connection{Name: nameIn(g, in.Kind, in.Name), Kind: in.Kind, SavedAt: time.Now().UTC().Format(time.RFC3339Nano)}
-	c.File = g.File(string(to), c.Name)
-	if err := s.enter(ctx, c, &in, others); err != nil {
+	c, staged := &connection.Connection{Name: in.Name, Kind: in.Kind}, stages && settings.Named(g.Name).Staged
+	err = settings.Save(ctx, c, settings.Change{
+		Dir: string(s.Home), Console: true, Staged: staged, Replace: in.Replace || !g.Several, Sync: s.SyncFiles,
+		Prepare: func(old *connection.Connection) error { return s.enter(ctx, c, old, &in) },
+		Test: func() error {
+			if out.Findings = s.test(ctx, c, in.Phone, lang); slices.ContainsFunc(out.Findings, func(f types.RailTrial) bool { return !f.OK }) {
+				return errors.New("the test failed")
+			}
+			return nil
+		},
+		Record: func(id string) (err error) {
+			if err = s.Level.Require(ctx, "connecting a provider in the console"); err == nil { // older nodes cannot decrypt its secrets
+				err = record(id)
+			}
+			out.Changed = err == nil
+			return err
+		},
+	})
+	switch refused := errors.As(err, new(settings.Refused)); {
+	case refused && out.Findings == nil:
 		return refusal(c.Name, err), nil
-	}
-	if !c.Closed { // a provider that fails must not prevent its own closing
-		out.Findings = s.test(ctx, c, in.Phone, lang)
-	}
-	if slices.ContainsFunc(out.Findings, func(f types.RailTrial) bool { return !f.OK }) {
+	case refused:
 		return out, nil
+	case out.Changed && !staged:
+		s.Reopen(nil)
 	}
-	if err := s.Level.Require(ctx, "connecting a provider in the console"); err != nil { // older nodes cannot decrypt its secrets
-		return out, err
-	}
-	if err := record(c.Kind + "/" + c.Name); err != nil {
-		return out, err
-	}
-	if err := c.Save(); err != nil {
-		return out, err
-	}
-	out.Changed = true
-	if to != s.Home {
-		return out, nil
-	}
-	defer s.Reopen(nil)
-	if old := named(others, c.Name); old != nil && s.isStaged(old) { // the ledger went live without it
-		err = os.Remove(old.File)
-	}
-	return out, errors.Join(err, s.SyncFiles(ctx))
+	return out, err
 }
 
 // enter completes a connection from a request, or says why it cannot be saved.
-func (s *connector) enter(ctx context.Context, c *connection.Connection, in *types.ConnectionSave, others []connection.Connection) error {
-	g, old := connection.GroupOf(c.Kind), named(others, c.Name)
+func (s *connector) enter(ctx context.Context, c, old *connection.Connection, in *types.ConnectionSave) error {
+	g := connection.GroupOf(c.Kind)
 	switch {
 	case s.overridden(g) != "":
 		return fmt.Errorf("the server's setting %s applies instead: have the operator change or remove it", s.overridden(g))
-	case strings.ContainsAny(c.Name, `/\.`):
-		return errors.New("invalid name: use lowercase letters, digits and hyphens")
-	case g.Several && old != nil && !in.Replace:
-		return fmt.Errorf("the name %s is in use: choose another", c.Name)
 	case g.Several:
 		c.Merchants, c.Closed, c.ClaimsOnly = in.Merchants, in.Closed, in.ClaimsOnly && g.Name == connection.Rails
 	}
@@ -198,15 +143,10 @@ func (s *connector) enter(ctx context.Context, c *connection.Connection, in *typ
 	if err := node.CheckMerchants(ctx, s.Store, c.Merchants); err != nil && !c.Closed {
 		return err
 	}
-	switch g.Name {
-	case connection.Rails:
-		if err := c.CheckBeside(others, old != nil && !s.isStaged(old)); err != nil || s.isStaged(c) {
-			return err
-		}
+	switch {
+	case g.Name == connection.Rails && !s.isStaged(c):
 		return s.Live.CheckTakeover(ctx, c.Merchants)
-	case connection.Shops:
-		return c.CheckShopBeside(others)
-	case connection.Backup:
+	case g.Name == connection.Backup:
 		return s.checkRecoveryKey(ctx)
 	}
 	return nil
@@ -216,15 +156,15 @@ func (s *connector) Remove(ctx context.Context, kind, name string, record func(s
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	g := connection.GroupOf(kind)
-	all, err := s.read(g)
+	all, err := settings.WithStaged(string(s.Home), g)
 	if err != nil {
 		return out, err
 	}
-	c := named(all, nameIn(g, kind, name))
+	c := settings.Find(all, g.NameOf(kind, name))
 	if c == nil || !s.removable(c) {
 		return refusal(name, errors.New("no removable connection has this name: close or replace one that is in use")), nil
 	}
-	if err := record(c.Kind + "/" + c.Name); err != nil {
+	if err := record(c.RecordID()); err != nil {
 		return out, err
 	}
 	if s.isStaged(c) {
@@ -254,38 +194,4 @@ func (s *connector) RecoveryKey(ctx context.Context, record func(string) error) 
 	}
 	content, err := json.MarshalIndent(secrets, "", "  ")
 	return types.RecoveryKey{Content: string(content) + "\n"}, err
-}
-
-// connectionsInterval is how soon a node notices a connection that replication brought.
-const connectionsInterval = time.Second
-
-// savedInConsole changes whenever the console changes a connection that is in use. Files that the
-// operator writes take effect at the next start, so that they can be tested first.
-func savedInConsole(h datadir.Home) (version string, err error) {
-	for _, g := range connection.Groups() {
-		all, err := g.Read(string(h))
-		if err != nil {
-			return "", err
-		}
-		for _, c := range all {
-			version += c.SavedAt
-		}
-	}
-	return version, nil
-}
-
-// followConnections reopens a cluster's node when another node has changed a connection.
-func (s *Service) followConnections(opened string) {
-	if s.Members == nil {
-		return
-	}
-	s.Start("connection watcher", func(ctx context.Context) error {
-		for range clock.Ticks(ctx, connectionsInterval) {
-			if now, err := savedInConsole(s.Home); err == nil && now != opened {
-				opened = now
-				s.Reopen(nil)
-			}
-		}
-		return nil
-	})
 }

@@ -26,6 +26,7 @@ import (
 	"github.com/amends-ledger/amends/bus/natstest"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/settings"
@@ -62,7 +63,7 @@ func startService(t *testing.T, env map[string]string, open node.Options) *conne
 	cfg, err := settings.New(settings.File{}, func(name string) string { return env[name] }, func(string) (string, bool) { return "", false })
 	c := &connecting{t: t}
 	c.must(err)
-	c.must(cfg.Set("log.level", "debug"))
+	cfg.Set("log.level", "debug")
 	served, ended := make(chan struct{}), make(chan error, 1)
 	o := Options{
 		Home: datadir.Home(t.TempDir()), Open: open, Config: cfg, Listen: "127.0.0.1:0", Log: &c.log,
@@ -213,7 +214,7 @@ func TestConnectInConsole(t *testing.T) {
 	}
 
 	c.must(<-c.service.Load().Reopen(func(context.Context) (err error) {
-		for _, name := range []string{"rails", "sms.yaml", datadir.BucketFile} {
+		for _, name := range []string{"rails", "sms.yaml", "backup.yaml"} {
 			if err == nil {
 				err = os.Rename(home.Staged().Path(name), home.Path(name))
 			}
@@ -244,9 +245,11 @@ func TestConnectInConsole(t *testing.T) {
 		recorded = append(recorded, change.Action+" "+change.ID)
 	}
 	const saved = "connection_saved "
+	at := func(address string) string { return "@" + strings.TrimPrefix(address, "http://") }
+	host, claimHost := at(provider), at(strings.Replace(c.service.Load().Address, "127.0.0.1", "localhost", 1))
 	if diff := cmp.Diff([]string{
-		"connection_removed wecom/wecom", saved + "http/http", saved + "claims/claims", saved + "wecom/wecom", saved + "s3/backup",
-		"recovery_key_downloaded " + key.Sum, saved + "webhook/sms", saved + "http/http", saved + "http/http",
+		"connection_removed wecom/wecom" + host, saved + "http/http" + host, saved + "claims/claims" + claimHost, saved + "wecom/wecom" + host, saved + "s3/backup" + at(s3.Query().Get("endpoint")),
+		"recovery_key_downloaded " + key.Sum, saved + "webhook/sms" + host, saved + "http/http" + host, saved + "http/http" + host,
 	}, recorded); diff != "" {
 		t.Errorf("recorded (-want +got):\n%s", diff)
 	}
@@ -336,5 +339,22 @@ func TestConnectIsGuarded(t *testing.T) {
 	c.submit("http", "not allowed: paste", "set.address", "file:"+allowed+"/token", "set.token", "token-1")
 	if calls.Load() != 0 {
 		t.Errorf("the provider was called %d times", calls.Load())
+	}
+}
+
+// Saving in the console reopens the ledger, which must not take it live with a rail that was added by hand.
+func TestReopeningKeepsTheSandbox(t *testing.T) {
+	c := startConnecting(t, map[string]string{"AMENDS_WEBHOOKS_NETWORKS": "127.0.0.1"}, node.Options{})
+	provider, _ := newProvider(t, "token")
+	t.Setenv("BANK_TOKEN", "token")
+	rail := connection.Connection{
+		Name: "http", Kind: "http", File: c.service.Load().Home.Path("rails/http.yaml"), Settings: map[string]string{"address": provider + "/bank", "token": "env:BANK_TOKEN"},
+	}
+	c.must(rail.Create())
+	c.submit("wecom", connected, "set.address", provider+"/bot")
+	poll.Until(t, "the ledger has reopened", func() bool { return c.service.Load().Reopened })
+	s := c.service.Load()
+	if head, err := s.Store.Head(t.Context(), domain.LiveStream); err != nil || head >= 0 || !strings.HasPrefix(s.Troubles()["http"], "RESTART_NEEDED") {
+		t.Errorf("the live stream is at %d (%v), and the rail reports %q", head, err, s.Troubles()["http"])
 	}
 }

@@ -6,8 +6,9 @@ import (
 	"os"
 
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/internal/app/datadir"
+	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/live"
+	"github.com/amends-ledger/amends/internal/app/settings"
 )
 
 func (s *connector) goingLive(ctx context.Context) (status types.GoingLive, err error) {
@@ -17,7 +18,7 @@ func (s *connector) goingLive(ctx context.Context) (status types.GoingLive, err 
 	status.Obstacle, err = s.Live.Obstacle(ctx, s.Home, s.Shared() != nil)
 	if status.Obstacle == "" {
 		// An address holds one ledger, and the live ledger is a new one.
-		if _, absent := os.Stat(s.Home.Path(datadir.BucketFile)); absent == nil || s.config.Text("backup.to") != "" {
+		if _, absent := os.Stat(s.Home.Path(settings.Named(connection.Backup).File)); absent == nil || s.config.Text("backup.to") != "" {
 			status.Obstacle = types.LiveBackupInUse
 		}
 	}

@@ -24,7 +24,7 @@ type messaging struct {
 }
 
 func (m messaging) SMSProvider() types.SMSProvider {
-	unapplied, _ := m.node.CompareSettings() // ReadSender reports an invalid file below
+	unapplied, _ := m.node.Settings.Unapplied() // ReadSender reports an invalid file below
 	status := types.SMSProvider{Simulated: m.node.Live.Sandbox("").SMS}
 	for _, u := range unapplied {
 		if u.Rail == nil {

@@ -21,13 +21,13 @@ import (
 // read, or whose secret is missing today, is a line in the log.
 func tellPeople(m *node.Node, h datadir.Home, publicURL string, certificates func(time.Time) []types.Certificate) {
 	damaged := m.WatchStreams() // it logs, also without a channel
-	all, err := connection.ReadNotices(h.Notices())
+	all, err := m.Settings.All(connection.Notices)
 	if err != nil {
 		slog.Error("notifications disabled until restart", "error", err)
 		return
 	}
 	source := conditionSource{node: m, home: h, certificates: certificates, damaged: damaged, merchants: map[string][]string{}}
-	connected, _ := connection.Read(h.Connections()) // the node does not start with unreadable rails
+	connected, _ := m.Settings.All(connection.Rails) // the node does not start with unreadable rails
 	for _, c := range connected {
 		source.merchants[c.Name] = c.Merchants
 	}

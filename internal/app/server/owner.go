@@ -25,7 +25,7 @@ func Own(m *node.Node, h datadir.Home, table *orders.File, wall clock.Clock, ver
 	o.Version, o.ExportFormats, o.Log = version, formats, slog.New(slog.DiscardHandler) // answers say what is wrong
 	o.Brief = true
 	if table != nil {
-		o.Orders, o.Shop = table, shopsOf(h)
+		o.Orders, o.Shop = table, shopsOf(m)
 	}
 	if m.HasRing(h) {
 		o.Users = func(ctx context.Context) (api.UserStores, error) {

@@ -142,7 +142,7 @@ func (o *Options) assemble(ctx context.Context, s *Service, p *parts) (http.Hand
 	}
 	p.metrics.MustRegister(healthGauges{m: m, home: h, ready: parts.Ready, hooks: hooks})
 	parts.Log, parts.Version, parts.Timeout = slog.Default(), o.Version, o.Config.Duration("serve.request_timeout")
-	parts.ExportFormats, parts.OrderSource, parts.Shop = o.ExportFormats, o.OrderSource, shopsOf(h)
+	parts.ExportFormats, parts.OrderSource, parts.Shop = o.ExportFormats, o.OrderSource, shopsOf(m)
 	parts.Upkeep.Checkup = func(ctx context.Context) types.Checkup { return checkup.Served(ctx, m, h, wall.Now()) }
 	parts.Upkeep.Connections = &connector{Service: s, config: o.Config}
 	parts.Upkeep.Health = func(ctx context.Context) (types.Health, error) { return s.health(ctx, o.Version, wall.Now()) }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/limit"
 	"github.com/amends-ledger/amends/internal/app/datadir"
+	"github.com/amends-ledger/amends/internal/app/settings"
 )
 
 // errReopen ends one opening of the ledger, and not the service.
@@ -23,7 +24,11 @@ var errReopen = errors.New("the ledger is being reopened")
 // between, unless nil, runs while nothing is open. The ledger is opened whatever it returns, and
 // the channel then receives its result. It receives nothing if the service ends first.
 func (s *Service) Reopen(between func(context.Context) error) <-chan error {
-	h, r := s.host, &reopening{between: between, done: make(chan error, 1)}
+	return s.host.request(between)
+}
+
+func (h *host) request(between func(context.Context) error) <-chan error {
+	r := &reopening{between: between, done: make(chan error, 1)}
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.requested = append(h.requested, r)
@@ -54,6 +59,7 @@ type host struct {
 	reopen              chan struct{}
 	opened              bool // the ledger has been served
 	servesClaims        bool
+	applied             *settings.Snapshot     // by the last opening
 	finished            []*reopening           // wait for the next opening
 	liveFailure         atomic.Pointer[string] // why going live failed
 
@@ -139,6 +145,8 @@ func (h *host) runBetween(ctx context.Context) {
 		}
 		if r.result = r.between(context.WithoutCancel(ctx)); r.result != nil {
 			slog.Error("reopening the ledger: a change failed", "error", r.result)
+		} else {
+			h.applied = nil // going live applies every provider
 		}
 	}
 }

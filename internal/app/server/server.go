@@ -163,8 +163,7 @@ func (o Options) serveLedger(ctx context.Context, h *host) (err error) {
 	if o.ClaimsAtListener && o.Open.ClaimURL == "" {
 		o.Open.ClaimURL = address
 	}
-	saved, _ := savedInConsole(o.Home) // before the node reads them; opening reports an invalid file
-	o.Open.ExportSettings = func(cluster bool) error { return exportLedgerSettings(o.Home, o.Config, cluster) }
+	o.Open.Config, o.Open.Reopens, o.Open.Reopen = o.Config, h.applied, func() { h.request(nil) }
 	m, err := o.openWithSecrets(ctx)
 	if err != nil {
 		return err
@@ -178,8 +177,10 @@ func (o Options) serveLedger(ctx context.Context, h *host) (err error) {
 			err = errors.Join(err, failed)
 		}
 	}()
-	if err := o.shareSettings(ctx, m); err != nil {
-		return err
+	if h.applied = m.Settings.Snapshot; m.Members != nil {
+		if err := o.Check(); err != nil { // with the inherited settings
+			return err
+		}
 	}
 	service := &Service{Node: m, Home: o.Home, Address: address, Reopened: h.opened, host: h}
 	service.panelOrigins, service.clock = o.Config.PanelOrigins(), o.Open.Clock
@@ -189,14 +190,12 @@ func (o Options) serveLedger(ctx context.Context, h *host) (err error) {
 	if err := h.keepCertificate(process, service); err != nil {
 		return err
 	}
-	service.followConnections(saved)
 	handler, err := o.assemble(ctx, service, parts)
 	if err == nil {
 		handler, err = o.serveClaimPages(service, handler, h)
 	}
 	if err == nil {
 		m.RaiseLevel(ctx)
-		followLedgerSettings(service)
 		err = h.open(o.Home, handler, parts.owned)
 	}
 	if err != nil {

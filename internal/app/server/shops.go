@@ -5,14 +5,14 @@ import (
 	"fmt"
 
 	"github.com/amends-ledger/amends/internal/app/connection"
-	"github.com/amends-ledger/amends/internal/app/datadir"
+	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/workflow/shop"
 )
 
 // shopsOf is api.Options.Shop for the connected shops; nil if there are none. Settings that cannot
 // be read stop payouts, which would otherwise be decided on stale orders unnoticed.
-func shopsOf(h datadir.Home) func(merchant string) (*shop.Shop, error) {
-	all, err := connection.ReadShops(h.Shops())
+func shopsOf(m *node.Node) func(merchant string) (*shop.Shop, error) {
+	all, err := m.Settings.All(connection.Shops)
 	if err != nil {
 		return func(string) (*shop.Shop, error) { return nil, err }
 	}

@@ -2,46 +2,14 @@
 package settings
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
-
-	"github.com/knadh/koanf/maps"
-	"github.com/knadh/koanf/v2"
+	"sync"
 
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/app/problem"
 )
-
-// Setting is something that the settings file, the surroundings or a flag can say; of
-// several the last one counts.
-type Setting struct {
-	Name    string `json:"name"` // also its key in the file, with a dot between levels
-	Flag    string `json:"flag"`
-	Env     string `json:"env"`
-	Default string `json:"default"`
-	Meaning string `json:"meaning"`
-
-	check func(string) error // what is wrong with a value; nil takes any
-}
-
-// All lists them all: those of every verb here, those of serve beside what they
-// are for.
-var All = slices.Concat([]Setting{
-	{Name: "config", Flag: "--config", Env: "AMENDS_CONFIG", Meaning: "configuration file; defaults to amends.yaml in the data directory, if it exists"},
-	{Name: "home", Flag: "--home", Env: "AMENDS_HOME", Meaning: "data directory; amends demo ignores the environment variable"},
-	{Name: "context", Flag: "--context", Env: "AMENDS_CONTEXT", Meaning: "remote server to run commands against, as named in amends context add; defaults to the selected context. '' means the local ledger; --home overrides it"},
-	{Name: "merchant", Flag: "--merchant", Env: "AMENDS_MERCHANT", Meaning: "merchant to act on; if unset, lists cover all merchants and other commands use the only merchant"},
-	{Name: "lang", Flag: "--lang", Env: "AMENDS_LANG", Meaning: "language: en, zh-Hans or zh-Hant; defaults to LC_ALL, LC_MESSAGES or LANG", check: checkLang},
-	{Name: "output", Flag: "--output", Env: "AMENDS_OUTPUT", Default: "table", Meaning: "output format: table, json, jsonl or csv", check: oneOf("table", "json", "jsonl", "csv")},
-	{Name: "color", Flag: "--color", Env: "AMENDS_COLOR", Default: "auto", Meaning: "colored output: auto, always or never; respects NO_COLOR", check: oneOf("auto", "always", "never")},
-	{Name: "views", Flag: "--views", Env: "AMENDS_VIEWS", Meaning: "database for views: postgres://USER@HOST/DATABASE (PostgreSQL 15 or later, one schema per ledger); defaults to views.db in the data directory. With a remote event store, nodes also share the vault, orders, webhooks, tokens and second factors there", check: CheckViewsAddress},
-	{Name: "store.url", Flag: "--store", Env: "AMENDS_STORE", Meaning: "event store: nats://HOST:PORT/STREAM (NATS JetStream), kurrentdb://USER:PASSWORD@HOST:2113 or esdb://… (KurrentDB), or folder; defaults to the store last used, or the data directory for a new ledger", check: CheckStore},
-	{Name: "store.credentials", Env: "AMENDS_STORE_CREDENTIALS", Meaning: "credentials file for a NATS event store, in nsc format"},
-	{Name: "store.ca", Env: "AMENDS_STORE_CA", Meaning: "PEM file with the CA certificates for the event store; defaults to the system roots"},
-	{Name: "timeout", Flag: "--timeout", Env: "AMENDS_TIMEOUT", Default: "0s", Meaning: "command timeout; 0s means none, but a command waits at most 30s for work that it started", check: checkDuration},
-}, Serving)
 
 // EnvPrefix begins every name in the surroundings that is ours.
 const EnvPrefix = "AMENDS_"
@@ -51,63 +19,59 @@ const TokenEnv = EnvPrefix + "TOKEN"
 
 // Config is what the settings are in this invocation, and who says so.
 type Config struct {
-	values *koanf.Koanf
+	mu     sync.RWMutex // of values, which a reopening changes while requests are served
+	values map[string]string
 	Source map[string]string // by name; none: the default
 	File   File
-	Own    map[string]Given // what this node itself sets of the ledger's settings
+	own    map[string]given // what this node itself sets of the ledger's settings
 }
 
-// layer is what one source says, by name.
-type layer map[string]any
-
-// ReadBytes implements koanf.Provider, which asks for one of two.
-func (l layer) ReadBytes() ([]byte, error) { return nil, errors.ErrUnsupported }
-
-// Read implements koanf.Provider.
-func (l layer) Read() (map[string]any, error) { return maps.Unflatten(l, "."), nil }
-
 // Text is a setting's value.
-func (c *Config) Text(name string) string { return c.values.String(name) }
+func (c *Config) Text(name string) string {
+	c.mu.RLock()
+	defer c.mu.RUnlock()
+	return c.values[name]
+}
 
 // New puts the settings together: of default, file, environment and flag the
 // last one that says something counts. flag tells what a flag was given.
 func New(file File, env func(string) string, flag func(name string) (value string, given bool)) (*Config, error) {
-	c := &Config{values: koanf.New("."), Source: map[string]string{}, File: file}
-	defaults, written, around, given := layer{}, layer{}, layer{}, layer{}
+	c := &Config{values: map[string]string{}, own: map[string]given{}, Source: map[string]string{}, File: file}
 	for _, s := range All {
-		defaults[s.Name] = s.Default
-	}
-	for name, v := range file.Values {
-		written[name], c.Source[name] = v.Value, fmt.Sprintf("%s:%d", v.File, v.Line)
-	}
-	for _, s := range All {
+		c.values[s.Name] = s.Default
+		if v, ok := file.Values[s.Name]; ok {
+			c.give(s, v.Value, fmt.Sprintf("%s:%d", v.File, v.Line))
+		}
 		if value := env(s.Env); value != "" {
 			if err := s.verify(value); err != nil {
 				return nil, problem.Usage("%s: %v", s.Env, err)
 			}
-			around[s.Name], c.Source[s.Name] = value, s.Env
+			c.give(s, value, s.Env)
 		}
-		if s.Flag == "" {
-			continue
-		}
-		if value, ok := flag(strings.TrimPrefix(s.Flag, "--")); ok {
+		if value, ok := flag(strings.TrimPrefix(s.Flag, "--")); ok && s.Flag != "" {
 			if err := s.verify(value); err != nil {
 				return nil, problem.Usage("%s: %v", s.Flag, err)
 			}
-			given[s.Name], c.Source[s.Name] = value, "flag"
+			c.give(s, value, "flag")
 		}
 	}
-	for _, l := range []layer{defaults, written, around, given} {
-		if err := c.values.Load(l, nil); err != nil {
-			return nil, fmt.Errorf("load configuration: %w", err)
-		}
-	}
-	c.Own = c.givenLedger()
 	return c, nil
 }
 
 // Set overrules what was said of a setting.
-func (c *Config) Set(name, value string) error { return c.values.Set(name, value) }
+func (c *Config) Set(name, value string) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.values[name] = value
+}
+
+// give sets a value of the node's own configuration.
+func (c *Config) give(s Setting, value, source string) {
+	c.values[s.Name], c.Source[s.Name] = value, source
+	if s.Scope == Ledger && value != "" {
+		c.own[s.Name] = given{value, c.File.Values[s.Name].Value == value}
+	}
+}
 
 func (s *Setting) verify(value string) error {
 	if s.check == nil || value == "" {

@@ -32,13 +32,10 @@ func Embedded(fileName string, overrides map[string]string) (c *Config, err erro
 		if err := All[i].verify(overrides[name]); err != nil {
 			return nil, problem.Usage("setting %s: %v", name, err)
 		}
-		if err := c.Set(name, overrides[name]); err != nil {
-			return nil, err
-		}
-		c.Source[name] = "Options.Settings"
+		c.give(All[i], overrides[name], "Options.Settings")
 	}
 	if c.Source["nats.url"] == "" { // a library opens no port unasked
-		err = c.Set("nats.url", NATSOff)
+		c.Set("nats.url", NATSOff)
 	}
-	return c, err
+	return c, nil
 }

@@ -34,6 +34,7 @@ type File struct {
 	Routes    map[string]limit.Rate
 	Providers []*identity.Provider
 	Logins    []Login
+	plain     map[string]any // see plainSettings
 }
 
 // settingsReader reads one settings file.
@@ -57,7 +58,8 @@ func Read(name string, named bool, c clock.Clock) (File, error) {
 	if blank(data) {
 		return r.out, nil
 	}
-	if root := r.Parse(data); root != nil {
+	root := r.Parse(data)
+	if root != nil {
 		r.top(root, named, exposed)
 	}
 	if r.Mistakes.Count() > 0 {
@@ -67,6 +69,7 @@ func Read(name string, named bool, c clock.Clock) (File, error) {
 		}
 		return File{}, p
 	}
+	r.out.plain = plainSettings(root)
 	return r.out, nil
 }
 

@@ -21,6 +21,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/offsite"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/app/settings"
 	"github.com/amends-ledger/amends/internal/namedfile"
 	"github.com/amends-ledger/amends/internal/storage/overlay"
 )
@@ -65,8 +66,8 @@ func (a *App) tellBackup(h datadir.Home, made backups.Result, strangers []string
 	if made.First {
 		a.Note("! the earlier backups in %s are missing: check that its disk is mounted", filepath.Dir(s.Dir))
 	}
-	if _, err := os.Stat(filepath.Join(string(h), datadir.SettingsFile)); err == nil {
-		a.Note("! the configuration (%s) was not backed up because it may contain passwords: keep a copy elsewhere", datadir.SettingsFile)
+	if _, err := os.Stat(filepath.Join(string(h), settings.NodeFile)); err == nil {
+		a.Note("! the configuration (%s) was not backed up because it may contain passwords: keep a copy elsewhere", settings.NodeFile)
 	}
 	if !s.Secrets {
 		a.Note("! the secrets (%s) were not backed up: keep a copy elsewhere, because backups are unusable without them", strings.Join(h.SecretsThere(), ", "))

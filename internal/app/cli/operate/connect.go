@@ -3,30 +3,32 @@ package operate
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/app/replication"
+	"github.com/amends-ledger/amends/internal/app/settings"
 )
 
 // connecting is how something is connected.
 type connecting struct {
 	kinds []connection.Kind
 	open  func(*connection.Connection) (warnings []string, err error) // calls nobody: a key that is none is better known now
-	write func(*connection.Connection, datadir.Home) error            // its file
 	after func(datadir.Home)                                          // optional: runs when the file is written
 	try   string                                                      // the verb that tries it
 }
 
 // connect writes the file of a connection with the settings that were typed.
-func (a *App) connect(ctx context.Context, c connection.Connection, settings []string, how connecting) error {
+func (a *App) connect(ctx context.Context, c connection.Connection, typed []string, how connecting) error {
 	folder, err := a.HomeFolder()
 	if err != nil {
 		return err
@@ -38,21 +40,22 @@ func (a *App) connect(ctx context.Context, c connection.Connection, settings []s
 		return h.None(datadir.CreateLedger)
 	}
 	c.Name = cmp.Or(c.Name, c.Kind)
-	if err := given(&c, how.kinds, settings); err != nil {
+	if err := given(&c, how.kinds, typed); err != nil {
 		return err
 	}
-	warnings, err := how.open(&c)
-	if err != nil {
+	var warnings []string
+	err = settings.Save(ctx, &c, settings.Change{
+		Dir: folder, Sync: func(ctx context.Context) error { return replication.SyncDirectory(ctx, h) },
+		Prepare: func(*connection.Connection) (err error) {
+			warnings, err = how.open(&c)
+			return err
+		},
+		Record: func(id string) error { return a.recordSaved(ctx, id) },
+	})
+	if errors.As(err, new(settings.Refused)) {
 		return problem.Usage("%v", err)
-	}
-	if err := replication.SyncDirectory(ctx, h); err != nil { // another node may have added the same
+	} else if err != nil {
 		return err
-	}
-	if err := how.write(&c, h); err != nil {
-		return problem.Usage("%v", err)
-	}
-	if err := replication.SyncDirectory(ctx, h); err != nil {
-		return fmt.Errorf("%s is saved, but other nodes do not have it yet: %w", c.File, err)
 	}
 	_, err = fmt.Fprintf(a.Out, "%s %s\n", a.Painter(a.Out).Good("✓"), c.File)
 	for _, text := range warnings {
@@ -63,6 +66,12 @@ func (a *App) connect(ctx context.Context, c connection.Connection, settings []s
 	}
 	a.Note("%s", a.Hint(strings.ReplaceAll(how.try, "NAME", c.Name)))
 	return err
+}
+
+func (a *App) recordSaved(ctx context.Context, id string) error {
+	ctx, cancel := a.Bounded(ctx)
+	defer cancel()
+	return a.record(ctx, types.AccessRecord{Action: string(domain.AccessConnectionSaved), ID: id})
 }
 
 func (a *App) warn(text string) { a.Note("%s %s", a.Painter(a.Err).Bad("!"), text) }

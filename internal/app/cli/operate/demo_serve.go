@@ -22,9 +22,7 @@ func (a *App) openDemo(ctx context.Context, listen string) error {
 		return err
 	}
 	if a.Settings.Source["log.level"] == "" { // what is normal needs no line between the demo's
-		if err := a.Settings.Set("log.level", "warn"); err != nil {
-			return err
-		}
+		a.Settings.Set("log.level", "warn")
 	}
 	o := a.serving()
 	o.Listen, o.NextPort, o.ClaimsAtListener = listen, true, true

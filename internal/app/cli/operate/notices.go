@@ -50,7 +50,6 @@ func (a *App) noticesAdd() *cobra.Command {
 				_, err := c.OpenNotices(nil)
 				return nil, err
 			},
-			write: func(c *connection.Connection, h datadir.Home) error { return c.WriteInto(h.Notices()) },
 		})
 	}
 	return cmd

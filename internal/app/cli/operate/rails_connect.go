@@ -46,7 +46,6 @@ func (a *App) RailsAdd() *cobra.Command {
 			kinds: connection.Kinds, try: "rails test NAME",
 			open:  (*connection.Connection).CheckRail,
 			after: func(h datadir.Home) { a.railAdded(cmd.Context(), h, cmp.Or(name, args[0]), merchants) },
-			write: func(c *connection.Connection, h datadir.Home) error { return c.Write(h.Connections()) },
 		})
 	}
 	return cmd

@@ -22,7 +22,7 @@ import (
 // a large file is none of the service's memory, and one that nobody can read none of its
 // trouble.
 func (a *App) billing(ctx context.Context, s *server.Service) {
-	known, err := connection.Read(s.Home.Connections())
+	known, err := s.Settings.All(connection.Rails)
 	if err != nil {
 		return // the service has said so
 	}

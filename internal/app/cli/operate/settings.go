@@ -23,6 +23,9 @@ func (a *App) valueOf(s settings.Setting) (value, source string) {
 	if source == "" {
 		source = "default"
 	}
+	if s.Secret {
+		value = s.Redact(value)
+	}
 	switch s.Name {
 	case "home":
 		folder, err := a.HomeFolder()
@@ -38,12 +41,6 @@ func (a *App) valueOf(s settings.Setting) (value, source string) {
 			return "", err.Error()
 		}
 		return name, source
-	case "views":
-		return settings.ViewsShown(value), source
-	case "nats.url":
-		return settings.NATSShown(value), source
-	case "store.url":
-		return settings.StoreShown(value), source
 	case "lang":
 		if source != "default" {
 			return a.Language, source
@@ -75,19 +72,13 @@ func (a *App) configShow() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "show", Short: "List settings and their values", Args: cobra.NoArgs,
 		Long: "List settings and their values. Flags override environment variables, which override the\n" +
-			"configuration file (--config, or " + datadir.SettingsFile + " in the data directory), which overrides the defaults.",
+			"configuration file (--config, or " + settings.NodeFile + " in the data directory), which overrides the defaults.",
 	}
 	cmd.Flags().BoolVar(&source, "source", false, "show where each value comes from")
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		if folder, err := a.HomeFolder(); err == nil {
-			cluster, err := settings.ReadShared(datadir.Home(folder).Path(datadir.ClusterSettingsFile), a.Clock)
-			if err == nil {
-				err = a.Settings.Inherit(cluster)
-			}
-			if cluster, _ := datadir.Home(folder).Shares(); err == nil && (cluster || len(a.Settings.Own) == 0) { // a single node stores its own values when it starts
-				err = a.Settings.UseLedger(datadir.Home(folder).Path(datadir.LedgerSettingsFile))
-			}
-			if err != nil {
+			cluster, _ := datadir.Home(folder).Shares()
+			if err := a.Settings.Inherit(settings.Load(folder), cluster, a.Clock); err != nil {
 				return err
 			}
 		}

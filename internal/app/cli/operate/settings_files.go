@@ -9,9 +9,12 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/app/replication"
+	"github.com/amends-ledger/amends/internal/app/settings"
 	"github.com/amends-ledger/amends/internal/storage/filesync"
 )
 
@@ -19,9 +22,9 @@ func (a *App) configPush() *cobra.Command {
 	return &cobra.Command{
 		Use: "push FILE", Short: "Publish this node's version of a settings file to all nodes", Args: cobra.ExactArgs(1),
 		Long: "Publish this node's version of a settings file to all nodes, replacing theirs. Use it after the error\n" +
-			datadir.CodeSettingsDiffer + "; other edits are shared automatically. FILE is relative to the data directory.",
+			settings.CodeDiffer + "; other edits are shared automatically. FILE is relative to the data directory.",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return a.changeSharedFile(cmd.Context(), args[0], replication.Push, "config.pushed")
+			return a.changeSharedFile(cmd.Context(), args[0], replication.Push, domain.AccessConnectionSaved, "config.pushed")
 		},
 	}
 }
@@ -32,12 +35,12 @@ func (a *App) configRemove() *cobra.Command {
 		Long: "Remove a settings file, such as that of a notification channel, from all nodes. In a cluster, a file\n" +
 			"that is only deleted locally is downloaded again. FILE is relative to the data directory.",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return a.changeSharedFile(cmd.Context(), args[0], replication.Remove, "config.removed")
+			return a.changeSharedFile(cmd.Context(), args[0], replication.Remove, domain.AccessConnectionRemoved, "config.removed")
 		},
 	}
 }
 
-func (a *App) changeSharedFile(ctx context.Context, name string, change func(context.Context, datadir.Home, string) error, done string) error {
+func (a *App) changeSharedFile(ctx context.Context, name string, change func(context.Context, datadir.Home, string) error, action domain.AccessAction, done string) error {
 	folder, err := a.HomeFolder()
 	if err != nil {
 		return err
@@ -45,6 +48,7 @@ func (a *App) changeSharedFile(ctx context.Context, name string, change func(con
 	ctx, cancel := a.Bounded(ctx)
 	defer cancel()
 	h, name := datadir.Home(folder), filepath.ToSlash(filepath.Clean(name))
+	id := settings.RecordID(folder, name)
 	switch err := change(ctx, h, name); {
 	case errors.Is(err, filesync.ErrNotShared):
 		return problem.Usage("%v; FILE must match one of %s", err, strings.Join(replication.Patterns(h), ", "))
@@ -52,6 +56,8 @@ func (a *App) changeSharedFile(ctx context.Context, name string, change func(con
 		return problem.NotFound(name+" not found in "+folder, "give the path relative to the data directory, such as rails/bank.yaml")
 	case err != nil:
 		return err
+	case id != "": // afterwards, since these commands repair a ledger that does not open
+		a.recordDone(ctx, types.AccessRecord{Action: string(action), ID: id})
 	}
 	return a.Done("%s", a.Words.Say(done, "file", name))
 }

@@ -44,7 +44,6 @@ func (a *App) smsAdd() *cobra.Command {
 			kinds: connection.SenderKinds, try: "sms test YOUR-NUMBER",
 			open:  (*connection.Connection).CheckSender,
 			after: func(h datadir.Home) { a.notifyService(cmd.Context(), h, a.Words.Say("connect.restart.sms")) },
-			write: func(c *connection.Connection, h datadir.Home) error { return c.WriteTo(h.Texting()) },
 		})
 	}
 	return cmd
