@@ -130,32 +130,34 @@ func (w *collector) hadAndFactors(name string) (items []backup.Item, err error) 
 
 // database copies a database when it is its turn. change may change the copy.
 func (w *collector) database(path string, change func(w *collector, copied string) error) func() (io.ReadCloser, error) {
-	return func() (_ io.ReadCloser, err error) {
-		dir, err := os.MkdirTemp(w.dest, ".partial-db-") // what a crash leaves goes with the next backup
-		if err != nil {
-			return nil, err
-		}
-		copied := &temporaryFile{dir: dir}
-		defer func() {
-			if err != nil {
-				err = errors.Join(err, copied.Close())
+	return func() (io.ReadCloser, error) {
+		newDir := func() (string, error) { return os.MkdirTemp(w.dest, ".partial-db-") } // what a crash leaves goes with the next backup
+		return openCopy(w.ctx, path, newDir, func(copied string) error {
+			if err := rowlog.Remove(w.ctx, copied); err != nil || change == nil {
+				return err
 			}
-		}()
-		to := filepath.Join(dir, filepath.Base(path))
-		if err := datadir.CopySQLite(w.ctx, path, to); err != nil {
-			return nil, err
-		}
-		if err := rowlog.Remove(w.ctx, to); err != nil {
-			return nil, err
-		}
-		if change != nil {
-			if err := change(w, to); err != nil {
-				return nil, err
-			}
-		}
-		copied.File, err = os.Open(to)
-		return copied, err
+			return change(w, copied)
+		})
 	}
+}
+
+// openCopy copies a database into a new directory, which closing the copy deletes.
+func openCopy(ctx context.Context, path string, newDir func() (string, error), change func(copied string) error) (io.ReadCloser, error) {
+	dir, err := newDir()
+	if err != nil {
+		return nil, err
+	}
+	copied, to := &temporaryFile{dir: dir}, filepath.Join(dir, filepath.Base(path))
+	if err = datadir.CopySQLite(ctx, path, to); err == nil {
+		err = change(to)
+	}
+	if err == nil {
+		copied.File, err = os.Open(to)
+	}
+	if err != nil {
+		return nil, errors.Join(err, os.RemoveAll(dir))
+	}
+	return copied, nil
 }
 
 // trim takes out of a copy of the demo rail's book what the log up to the pinned
@@ -185,10 +187,4 @@ type temporaryFile struct {
 	dir string
 }
 
-func (t *temporaryFile) Close() error {
-	var err error
-	if t.File != nil {
-		err = t.File.Close()
-	}
-	return errors.Join(err, os.RemoveAll(t.dir))
-}
+func (t *temporaryFile) Close() error { return errors.Join(t.File.Close(), os.RemoveAll(t.dir)) }

@@ -59,19 +59,8 @@ func databasesOf(h datadir.Home) (all []offsite.Database, err error) {
 
 // copyDatabase copies a database within the data directory, until the item is closed.
 func copyDatabase(ctx context.Context, h datadir.Home, d offsite.Database) backup.Item {
-	return backup.Item{Name: d.Name, Open: func() (_ io.ReadCloser, err error) {
-		copied := &temporaryFile{}
-		if copied.dir, err = h.NewCopies(); err != nil {
-			return nil, err
-		}
-		to := filepath.Join(copied.dir, filepath.Base(d.Path))
-		if err = datadir.CopySQLite(ctx, d.Path, to); err == nil {
-			copied.File, err = os.Open(to)
-		}
-		if err != nil {
-			return nil, errors.Join(err, copied.Close())
-		}
-		return copied, nil
+	return backup.Item{Name: d.Name, Open: func() (io.ReadCloser, error) {
+		return openCopy(ctx, d.Path, h.NewCopies, func(string) error { return nil })
 	}}
 }
 

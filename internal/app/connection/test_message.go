@@ -8,6 +8,7 @@ import (
 	"github.com/google/uuid"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/app/notices"
 	"github.com/amends-ledger/amends/sms"
 )
 
@@ -28,4 +29,13 @@ func SendTestSMS(ctx context.Context, sender sms.Sender, typed, e164 string) (id
 		return "", errors.New(sms.Redact(m, err.Error()))
 	}
 	return id, nil
+}
+
+// SendTestNotice sends a test notification to the channel.
+func (c *Connection) SendTestNotice(ctx context.Context) error {
+	o, err := c.OpenNotices(nil)
+	if err != nil {
+		return err
+	}
+	return o.Channel.Send(ctx, notices.Test(o.Language))
 }

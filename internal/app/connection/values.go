@@ -7,7 +7,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -15,6 +14,7 @@ import (
 
 	"github.com/amends-ledger/amends/internal/callout"
 	"github.com/amends-ledger/amends/internal/format/pasted"
+	"github.com/amends-ledger/amends/internal/namedfile"
 	"github.com/amends-ledger/amends/internal/pgsql"
 	"github.com/amends-ledger/amends/internal/storage/safefile"
 )
@@ -82,18 +82,7 @@ func (c *Connection) read(s Setting) (string, error) {
 	return value, nil
 }
 
-func readBounded(name string) ([]byte, error) {
-	f, err := os.Open(name)
-	if err != nil {
-		return nil, err
-	}
-	defer f.Close()
-	b, err := io.ReadAll(io.LimitReader(f, maxFile+1))
-	if err == nil && len(b) > maxFile {
-		err = fmt.Errorf("%s is longer than %d bytes", name, maxFile)
-	}
-	return b, err
-}
+func readBounded(name string) ([]byte, error) { return namedfile.Read(name, maxFile) }
 
 // seal has the key of the data directory that the connection's file is in.
 func (c *Connection) seal() (pgsql.Seal, error) {

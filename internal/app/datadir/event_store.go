@@ -163,10 +163,7 @@ func (h Home) OpenOrCreateLog(ctx context.Context, asked Engine, had bool) (Log,
 	}
 	var l Log
 	if is.Address == "" {
-		var own *segment.Log
-		if own, err = segment.Open(ctx, segment.Options{Dir: h.Log(), MustExist: had}); err == nil {
-			l = own
-		}
+		l, err = OpenSegments(ctx, segment.Options{Dir: h.Log(), MustExist: had})
 	} else {
 		// A ledger that moves finds its copy; one that is new has secrets and no stream for a moment.
 		l, err = h.openElsewhere(ctx, is, had && was.Event != uuid.Nil)
@@ -257,11 +254,7 @@ func (h Home) OpenUnchecked(ctx context.Context, asked Engine) (Log, error) {
 	if is.Address != "" {
 		return h.openElsewhere(ctx, is, true)
 	}
-	l, err := segment.Open(ctx, segment.Options{Dir: h.Log(), MustExist: true})
-	if err != nil {
-		return nil, err
-	}
-	return l, nil
+	return OpenSegments(ctx, segment.Options{Dir: h.Log(), MustExist: true})
 }
 
 // OpenAnywhere opens a log by its address, or the one in the folder of a ledger.
@@ -270,4 +263,13 @@ func OpenAnywhere(ctx context.Context, e Engine, mustExist bool) (eventstore.Sto
 		return OpenEngine(ctx, e, mustExist)
 	}
 	return asStore(segment.Open(ctx, segment.Options{Dir: Home(e.Address).Log(), MustExist: mustExist}))
+}
+
+// OpenSegments opens a log in files.
+func OpenSegments(ctx context.Context, o segment.Options) (Log, error) {
+	l, err := segment.Open(ctx, o)
+	if err != nil {
+		return nil, err
+	}
+	return l, nil
 }

@@ -11,6 +11,8 @@ import (
 	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/internal/app/history"
 	"github.com/amends-ledger/amends/internal/app/settings"
+	"github.com/amends-ledger/amends/internal/storage/safefile"
+	"github.com/amends-ledger/amends/internal/vfs"
 )
 
 // Home is a ledger's data directory; Parts declares its contents.
@@ -131,3 +133,18 @@ func (h Home) LastErasure() follow.Keeper { return h.Cursor(erasureCursor) }
 
 // StatementFiles is the directory with the original files of statements.
 func (h Home) StatementFiles() string { return h.Path("statements") }
+
+// plainFile is a follow.Keeper whose file people can read.
+type plainFile string
+
+// Load implements follow.Keeper.
+func (f plainFile) Load() ([]byte, error) {
+	b, err := os.ReadFile(string(f))
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, nil
+	}
+	return b, err
+}
+
+// Save implements follow.Keeper.
+func (f plainFile) Save(b []byte) error { return safefile.Write(vfs.OS, string(f), b) }

@@ -1,6 +1,7 @@
 package live
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"log/slog"
@@ -12,6 +13,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/app/settings"
 )
 
 // Stages reports whether a real provider that is connected now must wait in Home.Staged: the ledger
@@ -35,12 +37,10 @@ func (l *State) ReportMissing() {
 // MissingProviders lists the providers that a ledger is live with and whose settings are not in
 // the data directory. It is for a ledger that no node has open.
 func MissingProviders(ctx context.Context, h datadir.Home, store eventstore.Store) ([]Missing, error) {
-	rails, err := connection.Read(h.Connections())
-	if err != nil {
-		return nil, err
-	}
-	sender, err := connection.ReadSender(h.Texting())
-	if err != nil {
+	s := settings.Load(string(h))
+	rails, err := s.All(connection.Rails)
+	sender, unreadable := s.One(connection.SMS)
+	if err := cmp.Or(err, unreadable); err != nil {
 		return nil, err
 	}
 	sms := ""
@@ -111,12 +111,12 @@ func (l *State) CheckTakeover(ctx context.Context, merchants []string) error {
 }
 
 // HasProviders reports whether the log, or one of the directories, names a real provider.
-func HasProviders(ctx context.Context, store eventstore.Store, settings []datadir.Home) (bool, error) {
+func HasProviders(ctx context.Context, store eventstore.Store, dirs []datadir.Home) (bool, error) {
 	var known providers
 	if next, err := known.readRecorded(ctx, store, 0); err != nil || next > 0 {
 		return next > 0, err
 	}
-	for _, h := range settings {
+	for _, h := range dirs {
 		rails, railsErr := connection.Read(h.Connections())
 		sender, smsErr := connection.ReadSender(h.Texting())
 		if len(rails) > 0 || sender != nil || railsErr != nil || smsErr != nil { // unreadable settings are a provider's too

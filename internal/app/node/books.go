@@ -53,7 +53,7 @@ func (b books) Records(ctx context.Context, each func(backfill.Record) error) er
 }
 
 func (b books) Settled(ctx context.Context, each func(string, domain.Money) error) error {
-	for e, err := range b.m.demo.Entries(ctx) {
+	for e, err := range b.m.Demo.Entries(ctx) {
 		if err != nil {
 			return err
 		}

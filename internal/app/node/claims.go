@@ -90,8 +90,8 @@ func (m *Node) offeredRails(merchant string) (all []rails.Rail) {
 			all = append(all, l.rail)
 		}
 	}
-	if len(m.Connected.realRails(merchant)) == 0 && m.demo != nil && m.Live.SandboxBarred(merchant) == nil {
-		all = append(all, m.demo)
+	if len(m.Connected.realRails(merchant)) == 0 && m.Demo != nil && m.Live.SandboxBarred(merchant) == nil {
+		all = append(all, m.Demo)
 	}
 	return all
 }
@@ -108,8 +108,8 @@ func (c *connected) realRails(merchant string) (all []rails.Rail) {
 
 func (m *Node) usedRails(merchant string) []rails.Rail {
 	all := m.Connected.realRails(merchant)
-	if len(all) == 0 && m.demo != nil {
-		all = append(all, m.demo)
+	if len(all) == 0 && m.Demo != nil {
+		all = append(all, m.Demo)
 	}
 	return all
 }

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/funds"
 	"github.com/amends-ledger/amends/internal/app/settings"
@@ -50,4 +51,20 @@ func (c *connected) accounts() []funds.Account {
 		}
 	}
 	return slices.DeleteFunc(all, func(a funds.Account) bool { return !a.Default && len(a.Merchants) == 0 })
+}
+
+// SameAccount lists the other rails that pay from the account of a rail; none if the settings
+// cannot be read.
+func SameAccount(h datadir.Home, rail string) (names []string) {
+	known, err := connection.Read(h.Connections())
+	i := slices.IndexFunc(known, func(c connection.Connection) bool { return c.Name == rail })
+	if err != nil || i < 0 {
+		return nil
+	}
+	for n := range known {
+		if n != i && known[n].SameAccount(&known[i]) {
+			names = append(names, known[n].Name)
+		}
+	}
+	return names
 }

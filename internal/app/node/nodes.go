@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"iter"
 	"log/slog"
 	"os"
 	"time"
@@ -15,8 +14,6 @@ import (
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/members"
 	"github.com/amends-ledger/amends/internal/pgsql"
-	"github.com/amends-ledger/amends/rails"
-	"github.com/amends-ledger/amends/rails/sandbox"
 )
 
 // What nodes of one ledger share besides shared.go's: the demo rail's book, how far dispatchers are,
@@ -27,21 +24,14 @@ func (m *Node) openBook(ctx context.Context, p Place) (err error) {
 	switch {
 	case p.Bank == nil:
 	case m.shared != nil:
-		m.demo, err = p.SharedBook(ctx)
+		m.Demo, err = p.SharedBook(ctx)
 	default:
 		if m.Bank, err = p.Bank(ctx, m.Store); err == nil {
-			m.demo = m.Bank
+			m.Demo = m.Bank
 			m.Closing.Add("sandbox book", m.Bank.Close)
 		}
 	}
 	return err
-}
-
-// demoRail is the sandbox rail, with its book.
-type demoRail interface {
-	rails.Rail
-	Entries(context.Context) iter.Seq2[sandbox.Entry, error]
-	Totals(context.Context) (map[domain.Currency]sandbox.Total, error)
 }
 
 // Cursor keeps the place of a part that one node at a time runs.

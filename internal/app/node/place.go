@@ -34,6 +34,7 @@ type Opener func(context.Context) (*Node, error)
 
 // Place is where the parts of a node keep their things, and what they work with.
 type Place struct {
+	Options
 	Log     segment.Options
 	Store   func(context.Context) (datadir.Log, error) // opens the log where it is not files; nil: Log says where
 	Keys    keyindex.Options
@@ -45,54 +46,32 @@ type Place struct {
 	// Bank opens the demo rail; nil: Tune gives another one.
 	Bank func(context.Context, eventstore.Store) (*sandbox.Bank, error)
 	// Shared is where the vault is, if several nodes have it, and SharedBook opens the demo rail's book
-	// there. Me is who this node is among them.
+	// there.
 	Shared     func() *pgsql.Shared
 	SharedBook func(context.Context) (*sandbox.Shared, error)
-	Me         members.Member
-	// JoinFiles fetches the files that a cluster's nodes share, before any is read.
-	JoinFiles func(*Node, datadir.Secrets) error
-	// Settings reads the ledger's settings, after JoinFiles; nil: it has none.
-	Settings func(*Node) (*settings.Snapshot, error)
-	Reopen   func() // see Options
+	// Settings reads the ledger's settings; nil: it has none.
+	Settings func(*Node, datadir.Secrets) (*settings.Snapshot, error)
 	// Leveled says that other releases may open the ledger, so that it has to record its level.
 	Leveled bool
 	// Attachments is the database of attached files, unless nodes share one; "" for none.
 	Attachments string
-	// ClaimURL is the public base URL of claim links; "" disables claims.
-	ClaimURL string
-	// SandboxClaimURL stands in for it on the sandbox, where a policy asks for claim links.
-	SandboxClaimURL string
-	// PublicURL does so with real rails too, if it is HTTPS.
-	PublicURL string
 	// LegacyRails is the file in which earlier releases listed the real rails.
 	LegacyRails string
-	// Rail and SMS are those of Options.
-	Rail rails.Rail
-	SMS  sms.Sender
 	// Views opens the read models; nil: nothing follows the log for readers.
 	Views     func() (*projections.DB, error)
-	ViewsStay bool // they are open for longer than the node
-	// ViewsShared: all nodes have the same, and one of them keeps them up to date.
-	ViewsShared bool
-	Runner      projections.RunnerOptions // of the views
-	Cursor      func(name string) follow.Keeper
+	ViewsStay bool                      // they are open for longer than the node
+	Runner    projections.RunnerOptions // of the views
+	Cursor    func(name string) follow.Keeper
 	// History keeps what the node has seen of the log and the shared database; nil: it is kept in memory.
 	History follow.Keeper
 	// Backup reads the recorded state of the continuous backup; nil: there is none.
-	Backup   func() (backups.State, error)
-	BacksUp  bool   // see Options
-	TakeOver string // see Options
+	Backup func() (backups.State, error)
 	// Checkpoints opens what signs the log, and refuses one that is not what was
 	// signed; nil: nothing is signed.
 	Checkpoints func(context.Context, eventstore.Store, datadir.Secrets) (*audit.Checkpoints, error)
 
-	Clock     clock.Clock                 // nil: the machine's
 	Elapsed   func() time.Duration        // what the clock is compared with; nil: the machine's, if the clock is
 	Confirmed func() datadir.Confirmation // of the clock; nil: nobody can
-	NoRail    bool                        // tests: as if the process died before the payout dispatcher did anything
-	Idle      bool                        // codes and payouts wait
-	Serves    bool                        // see Options
-	Watch     *telemetry.Telemetry        // nil: nobody asks
 	Patience  time.Duration               // with the end of each part; 0: half a minute
 	Tune      Tune
 }
@@ -116,11 +95,7 @@ func (p *Place) openLog(ctx context.Context) (datadir.Log, error) {
 	if p.Store != nil {
 		return p.Store(ctx)
 	}
-	l, err := segment.Open(ctx, p.Log)
-	if err != nil {
-		return nil, err
-	}
-	return l, nil
+	return datadir.OpenSegments(ctx, p.Log)
 }
 
 // Options are what a node needs to know beside its folder.
@@ -194,18 +169,15 @@ func Open(ctx context.Context, h datadir.Home, o Options) (*Node, error) {
 		},
 		Shared:     func() *pgsql.Shared { return shared },
 		SharedBook: func(ctx context.Context) (*sandbox.Shared, error) { return h.SharedBook(ctx, shared) },
-		Me:         o.Me, ViewsShared: o.Views != "", Leveled: true,
-		JoinFiles: func(m *Node, s datadir.Secrets) error { return joinFiles(ctx, h, m, s, o.Idle) },
-		Settings:  func(m *Node) (*settings.Snapshot, error) { return loadSettings(ctx, h, m, o) }, Reopen: o.Reopen,
+		Options:    o, Leveled: true,
+		Settings:    func(m *Node, s datadir.Secrets) (*settings.Snapshot, error) { return loadSettings(ctx, h, m, s, o) },
 		Bank:        h.OpenBook,
 		LegacyRails: h.LegacyRails(), Attachments: h.AttachmentsFile(),
 		Views:  func() (*projections.DB, error) { return h.OpenViews(ctx, o.Views, projections.Options{Renew: true}) },
 		Runner: runner,
-		Rail:   o.Rail, SMS: o.SMS,
 		Cursor: h.Cursor, History: h.History(),
-		Backup: func() (backups.State, error) { return backups.ReadState(h) }, BacksUp: o.BacksUp, TakeOver: o.TakeOver,
-		Clock: o.Clock, Confirmed: h.Confirmation,
-		NoRail: o.NoRail, Watch: o.Watch, Idle: o.Idle, Serves: o.Serves, ClaimURL: o.ClaimURL, SandboxClaimURL: o.SandboxClaimURL, PublicURL: o.PublicURL,
+		Backup:    func() (backups.State, error) { return backups.ReadState(h) },
+		Confirmed: h.Confirmation,
 	}
 	if o.Idle {
 		p.Bank = nil

@@ -149,7 +149,7 @@ func (c *connected) Rail(name string) rails.Rail {
 // Troubles tells of each rail what somebody has to do before it pays again, "" for nothing.
 func (m *Node) Troubles() map[string]string {
 	all := map[string]string{}
-	if m.demo != nil {
+	if m.Demo != nil {
 		all[sandbox.Name] = "" // it never needs anybody
 	}
 	for _, l := range m.Connected.all {
@@ -207,7 +207,7 @@ func (m *Node) Rails(ctx context.Context, book bool) ([]types.Rail, error) {
 			all = append(all, types.Rail{Rail: lack.Rail, Merchants: lack.Merchants, Closed: true, Trouble: troubles[lack.Rail]})
 		}
 	}
-	if m.demo != nil {
+	if m.Demo != nil {
 		all = append(all, types.Rail{Rail: sandbox.Name, OK: true, Closed: m.Live.SandboxBarred(live.Everybody) != nil})
 	}
 	for i, r := range all {
@@ -233,11 +233,11 @@ func (m *Node) Rails(ctx context.Context, book bool) ([]types.Rail, error) {
 		s := m.Payer.Stats()
 		all[0].OK, all[0].Open, all[0].HeldBack, all[0].Lag = all[0].OK && !m.Behind(), s.Active, s.Parked, int64(m.Store.Caps().Between(s.Position, tail))
 	}
-	if !book || m.demo == nil {
+	if !book || m.Demo == nil {
 		return all, nil
 	}
 	var err error
-	all[index(sandbox.Name)].Book, err = demoBook(ctx, m.demo)
+	all[index(sandbox.Name)].Book, err = demoBook(ctx, m.Demo)
 	return all, err
 }
 
@@ -260,7 +260,7 @@ func pays(r types.Rail) int {
 }
 
 // demoBook is what the demo rail paid, by currency.
-func demoBook(ctx context.Context, demo demoRail) (book []types.RailTotal, err error) {
+func demoBook(ctx context.Context, demo Bank) (book []types.RailTotal, err error) {
 	totals, err := demo.Totals(ctx)
 	for currency, t := range totals {
 		paid := types.Sum{Amount: domain.Money{Minor: t.Minor, Currency: currency}.Amount(), Currency: string(currency)}
@@ -277,8 +277,8 @@ func (m *Node) CancelAtRail(ctx context.Context, no string) error {
 	for _, l := range m.Connected.all {
 		all = append(all, l.rail)
 	}
-	if m.demo != nil {
-		all = append(all, m.demo)
+	if m.Demo != nil {
+		all = append(all, m.Demo)
 	}
 	for _, rail := range all {
 		canceller, ok := rails.As[rails.Canceller](rail)

@@ -2,16 +2,12 @@ package node
 
 import (
 	"context"
-	"errors"
-	"fmt"
 	"slices"
 
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/rails"
-	"github.com/amends-ledger/amends/rails/sandbox"
 )
 
 // trialWarning marks a finding that needs a look, but fails no trial.
@@ -53,127 +49,4 @@ func (m *Node) TryRails(ctx context.Context, h datadir.Home, name string) ([]typ
 		}
 	}
 	return all, err
-}
-
-// DemoRail is the demo rail as the API tells it what payments shall meet.
-type DemoRail struct{ *sandbox.Bank }
-
-// demoFaults are what can be ordered for a payment, by the names that the API has for them.
-var demoFaults = []struct {
-	name string
-	kind sandbox.FaultKind
-}{
-	{"fail", sandbox.Fail},
-	{"hold", sandbox.Hold},
-	{"confirm", sandbox.Ask},
-	{"timeout", sandbox.LosePaid},
-	{"timeout-failed", sandbox.LoseFailed},
-	{"lost", sandbox.LoseRequest},
-}
-
-// Faults implements api.DemoRail.
-func (d DemoRail) Faults() types.RailFaults { return faultsOf(d.Orders()) }
-
-func faultsOf(standing []sandbox.Standing, silent []string) types.RailFaults {
-	out := types.RailFaults{Faults: make([]types.RailFault, len(standing)), Silent: append([]string{}, silent...)}
-	for i, s := range standing {
-		out.Faults[i] = faultOf(s)
-	}
-	return out
-}
-
-// Order implements api.DemoRail.
-func (d DemoRail) Order(ctx context.Context, f types.RailFault) (types.RailFault, error) {
-	return orderFault(ctx, d.Bank, f)
-}
-
-// faultyRail is what a sandbox.Bank and a sandbox.Shared have in common.
-type faultyRail interface {
-	Order(context.Context, sandbox.Standing) (sandbox.Standing, error)
-	Speak(ctx context.Context, reference string) (bool, error)
-	Settle(ctx context.Context, reference string, paid bool) (bool, error)
-}
-
-func orderFault(ctx context.Context, rail faultyRail, f types.RailFault) (types.RailFault, error) {
-	i := slices.IndexFunc(demoFaults, func(known struct {
-		name string
-		kind sandbox.FaultKind
-	},
-	) bool {
-		return known.name == f.Fault
-	})
-	if i < 0 {
-		return f, errors.New("unknown sandbox rail fault: " + f.Fault)
-	}
-	s := sandbox.Standing{
-		Reference: f.PayoutNo, Merchant: f.Merchant, Times: f.Times, Silent: f.Silent, Fault: sandbox.Fault{Kind: demoFaults[i].kind, Code: f.Code, Why: f.Why},
-	}
-	if f.Money != nil {
-		var err error
-		if s.Money, err = domain.ParseMoney(f.Money.Amount, domain.Currency(f.Money.Currency)); err != nil {
-			return f, err
-		}
-	}
-	kept, err := rail.Order(ctx, s)
-	return faultOf(kept), err
-}
-
-func faultOf(s sandbox.Standing) types.RailFault {
-	f := types.RailFault{
-		No: s.No, Fault: fmt.Sprint(s.Fault.Kind), PayoutNo: s.Reference, Merchant: s.Merchant, Times: s.Times, Code: s.Fault.Code, Why: s.Fault.Why, Silent: s.Silent,
-	}
-	for _, known := range demoFaults {
-		if known.kind == s.Fault.Kind {
-			f.Fault = known.name
-		}
-	}
-	if s.Money != (domain.Money{}) {
-		f.Money = &types.Money{Amount: s.Money.Amount(), Currency: string(s.Money.Currency)}
-	}
-	return f
-}
-
-// Settle implements api.DemoRail.
-func (d DemoRail) Settle(ctx context.Context, payout string, paid bool) (bool, error) {
-	return settleAt(ctx, d.Bank, payout, paid)
-}
-
-func settleAt(ctx context.Context, rail faultyRail, payout string, paid bool) (bool, error) {
-	spoke, err := rail.Speak(ctx, payout)
-	if err != nil {
-		return false, err
-	}
-	decided, err := rail.Settle(ctx, payout, paid)
-	return spoke || decided, err
-}
-
-// SharedDemoRail is DemoRail for a ledger that has several nodes.
-type SharedDemoRail struct{ *sandbox.Shared }
-
-// SharedDemoRail returns the demo rail, if it is in the database that nodes share.
-func (m *Node) SharedDemoRail() (SharedDemoRail, bool) {
-	shared, ok := m.demo.(*sandbox.Shared)
-	return SharedDemoRail{shared}, ok
-}
-
-// ListFaults is what the API calls instead of Faults.
-func (d SharedDemoRail) ListFaults(ctx context.Context) (types.RailFaults, error) {
-	standing, silent, err := d.Orders(ctx)
-	return faultsOf(standing, silent), err
-}
-
-// Faults implements api.DemoRail. It is empty while the database is unavailable.
-func (d SharedDemoRail) Faults() types.RailFaults {
-	faults, _ := d.ListFaults(context.Background())
-	return faults
-}
-
-// Order implements api.DemoRail.
-func (d SharedDemoRail) Order(ctx context.Context, f types.RailFault) (types.RailFault, error) {
-	return orderFault(ctx, d.Shared, f)
-}
-
-// Settle implements api.DemoRail.
-func (d SharedDemoRail) Settle(ctx context.Context, payout string, paid bool) (bool, error) {
-	return settleAt(ctx, d.Shared, payout, paid)
 }

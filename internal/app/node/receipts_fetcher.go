@@ -18,8 +18,8 @@ func (m *Node) Receipts(h datadir.Home) *receipts.Fetcher {
 		m.receipts = &receipts.Fetcher{
 			Ledger: m.Ledger, Store: m.Store, Views: m.DB, Runner: m.Runner, Files: m.Attachments, Payee: allPayees{all: m.Vault}.paidAccount,
 			Rail: func(name string) rails.Rail {
-				if name == sandbox.Name && m.demo != nil {
-					return m.demo
+				if name == sandbox.Name && m.Demo != nil {
+					return m.Demo
 				}
 				return m.Connected.Rail(name)
 			},

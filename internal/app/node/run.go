@@ -62,7 +62,7 @@ type Node struct {
 	Sender       *sms.Dispatcher
 	Payer        *rails.Dispatcher // nil: nothing is paid
 	Bank         *sandbox.Bank     // nil: nobody has one, or all nodes the same
-	demo         demoRail          // whichever it is
+	Demo         Bank              // whichever it is
 	Connected    connected
 	Live         *live.State
 	guard        *history.Guard
@@ -132,13 +132,8 @@ func OpenAt(ctx context.Context, p Place) (_ *Node, err error) {
 			m.shared = p.Shared()
 		}
 	}
-	if m.shared != nil && p.JoinFiles != nil {
-		if err := p.JoinFiles(m, s); err != nil {
-			return nil, err
-		}
-	}
 	if m.Settings.Snapshot = new(settings.Snapshot); p.Settings != nil {
-		if m.Settings.Snapshot, err = p.Settings(m); err != nil {
+		if m.Settings.Snapshot, err = p.Settings(m, s); err != nil {
 			return nil, err
 		}
 	}
@@ -204,7 +199,7 @@ func OpenAt(ctx context.Context, p Place) (_ *Node, err error) {
 	m.inbox = inbox.New(m.Book, 0)
 	switch {
 	case m.Runner == nil:
-	case p.ViewsShared:
+	case p.Options.Views != "": // all nodes have the same, and one of them keeps them up to date
 		m.Start("views", m.Members.Only("views", m.Runner.Run, m.Runner.StandBy))
 	default:
 		m.Start("views", m.Runner.Run)
@@ -255,8 +250,8 @@ func (m *Node) dispatch(p Place, codes *sms.Codes) {
 	if m.Vault != nil {
 		texts.Phones = m.Vault
 	}
-	if m.demo != nil {
-		pays.Rail = live.GuardedSandbox{Rail: m.demo, State: m.Live}
+	if m.Demo != nil {
+		pays.Rail = live.GuardedSandbox{Rail: m.Demo, State: m.Live}
 	}
 	pays.BeforePay = m.BackupGate.Await
 	m.pay(&pays, p.Watch)
@@ -331,3 +326,12 @@ func (m *Node) Parts(progress func(int)) backfill.Parts {
 		Store: m.Store, Ledger: m.Ledger, Subjects: m.Vault, Inbox: m.inbox, Books: books{m}, Progress: progress,
 	}
 }
+
+// What the service keeps of the ledger's records in memory: a quarter of what the package does
+// by itself. To get one back from disk takes microseconds, but the garbage collector looks at
+// whatever stays again and again, and requests wait for processors then. With 512 MB of memory
+// a service of ten busy merchants gets a fifth more done so.
+const (
+	cachedRecords = ledger.DefaultCachedRecords / 4
+	idleRecords   = ledger.DefaultIdleRecords / 4
+)

@@ -9,7 +9,12 @@ import (
 )
 
 // loadSettings is Place.Settings. A service first shares its own values, and then inherits the others.
-func loadSettings(ctx context.Context, h datadir.Home, m *Node, o Options) (s *settings.Snapshot, err error) {
+func loadSettings(ctx context.Context, h datadir.Home, m *Node, secrets datadir.Secrets, o Options) (s *settings.Snapshot, err error) {
+	if m.shared != nil {
+		if err := joinFiles(ctx, h, m, secrets, o.Idle); err != nil {
+			return nil, err
+		}
+	}
 	cluster := m.files != nil && m.Store.Caps().Shared
 	if o.Config != nil {
 		if err = o.Config.Export(string(h), cluster); err == nil && m.files != nil {

@@ -16,7 +16,6 @@ import (
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/app/backups"
 	"github.com/amends-ledger/amends/internal/app/connection"
-	"github.com/amends-ledger/amends/internal/app/notices"
 	"github.com/amends-ledger/amends/internal/app/settings"
 	"github.com/amends-ledger/amends/internal/callout"
 	"github.com/amends-ledger/amends/internal/format/person"
@@ -43,10 +42,7 @@ func (s *connector) test(ctx context.Context, c *connection.Connection, phone st
 	case connection.SMS:
 		found, err = testSender(ctx, c, phone, lang)
 	case connection.Notices:
-		var o notices.Options
-		if o, err = c.OpenNotices(nil); err == nil {
-			err = o.Channel.Send(ctx, notices.Test(o.Language))
-		}
+		err = c.SendTestNotice(ctx)
 	case connection.Backup:
 		var b bucket.Bucket
 		if b, err = c.OpenBucket(); err == nil {

@@ -10,7 +10,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
-	"github.com/amends-ledger/amends/internal/app/notices"
+	"github.com/amends-ledger/amends/internal/app/settings"
 	"github.com/amends-ledger/amends/internal/format/person"
 	"github.com/amends-ledger/amends/internal/format/smscause"
 	"github.com/amends-ledger/amends/internal/format/texts"
@@ -88,15 +88,8 @@ func (m messaging) TestChannel(ctx context.Context, name string) error {
 	if err != nil {
 		return err
 	}
-	for _, c := range all {
-		if c.Name != name {
-			continue
-		}
-		o, err := c.OpenNotices(nil)
-		if err != nil {
-			return err
-		}
-		return o.Channel.Send(ctx, notices.Test(o.Language))
+	if c := settings.Find(all, name); c != nil {
+		return c.SendTestNotice(ctx)
 	}
 	return fmt.Errorf("notification channel %s was removed", name)
 }

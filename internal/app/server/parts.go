@@ -213,10 +213,8 @@ func partsOf(m *node.Node, h datadir.Home, wall clock.Clock) api.Options {
 	o.Upkeep.TryRails = func(ctx context.Context, rail string) ([]types.RailTrial, error) { return m.TryRails(ctx, h, rail) }
 	o.Upkeep.Funds, o.Upkeep.CheckFunds = m.Funds(h).Last, m.Funds(h).Check
 	o.Upkeep.SameAccount = func(rail string) []string { return node.SameAccount(h, rail) }
-	if m.Bank != nil {
-		o.Upkeep.DemoRail = node.DemoRail{Bank: m.Bank}
-	} else if shared, ok := m.SharedDemoRail(); ok {
-		o.Upkeep.DemoRail = shared
+	if m.Demo != nil {
+		o.Upkeep.DemoRail = node.DemoRail{Bank: m.Demo}
 	}
 	if m.Checkpoints != nil {
 		o.Countersigned = func() (audit.Checkpoint, bool, error) {

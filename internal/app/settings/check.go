@@ -94,11 +94,6 @@ func checkEndpoint(text string) error {
 	return nil
 }
 
-func checkRate(text string) error {
-	_, err := ParseRate(text)
-	return err
-}
-
 // ParseRate reads a rate, such as "20/s burst 100", "30/m" or "none".
 func ParseRate(text string) (r limit.Rate, err error) {
 	if text == "none" {
@@ -141,4 +136,12 @@ func RateText(r limit.Rate) string {
 		per = per[1:]
 	}
 	return fmt.Sprintf("%d/%s burst %d", r.Count, per, r.Burst)
+}
+
+// parses accepts what a parser accepts.
+func parses[T any](parse func(string) (T, error)) func(string) error {
+	return func(text string) error {
+		_, err := parse(text)
+		return err
+	}
 }

@@ -1,12 +1,13 @@
 package settings
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"strings"
 
+	"github.com/amends-ledger/amends/internal/namedfile"
 	"github.com/amends-ledger/amends/internal/storage/safefile"
 	"github.com/amends-ledger/amends/internal/yamlnode"
 )
@@ -26,24 +27,15 @@ func (l *Login) Secret() (string, error) {
 	if l.SecretFile == "" {
 		return "", nil
 	}
-	f, err := os.Open(l.SecretFile)
+	b, err := namedfile.Read(l.SecretFile, maxSecret)
 	if err != nil {
 		return "", err
 	}
-	defer f.Close()
-	info, err := f.Stat()
-	if err != nil {
-		return "", err
-	}
-	if safefile.Exposed(l.SecretFile, info) {
-		return "", fmt.Errorf("%s is readable by other users; restrict it with chmod 600", l.SecretFile)
-	}
-	b, err := io.ReadAll(io.LimitReader(f, maxSecret+1))
-	if err != nil {
-		return "", err
+	if info, err := os.Stat(l.SecretFile); err != nil || safefile.Exposed(l.SecretFile, info) {
+		return "", cmp.Or(err, fmt.Errorf("%s is readable by other users; restrict it with chmod 600", l.SecretFile))
 	}
 	secret := strings.TrimSpace(string(b))
-	if secret == "" || len(b) > maxSecret {
+	if secret == "" {
 		return "", errors.New("client secret file " + l.SecretFile + " is empty")
 	}
 	return secret, nil

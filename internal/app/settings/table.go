@@ -9,7 +9,9 @@ import (
 	"github.com/amends-ledger/amends/api/limit"
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/telemetry"
+	"github.com/amends-ledger/amends/internal/callout"
 	"github.com/amends-ledger/amends/internal/storage/bucket"
+	"github.com/amends-ledger/amends/internal/workflow/panel"
 )
 
 // The files of settings in a data directory.
@@ -115,7 +117,7 @@ var Serving = []Setting{
 	{"serve.listen", ofNode, "--listen", "AMENDS_SERVE_LISTEN", "127.0.0.1:8787", "address to listen on; port 0 selects a free port. Must be a loopback address without TLS", checkHostPort},
 	{"serve.domain", ofNode, "--domain", "AMENDS_SERVE_DOMAIN", "", "public DNS name to serve over HTTPS, with a certificate from Let's Encrypt, whose terms you thereby accept. serve.listen remains, for metrics and local clients", checkDomain},
 	{"serve.url", ofNode, "", "AMENDS_SERVE_URL", "", "public address behind a proxy, such as https://ledger.shop.example, without a path. Links, cookies and origin checks derive from it. Defaults to that of serve.domain", checkPublicURL},
-	{"serve.trusted_proxies", ofNode, "", "AMENDS_SERVE_TRUSTED_PROXIES", "127.0.0.0/8,::1", "comma-separated addresses or networks of proxies whose X-Forwarded-For gives the client address for rate limits and logs, or none", checkProxies},
+	{"serve.trusted_proxies", ofNode, "", "AMENDS_SERVE_TRUSTED_PROXIES", "127.0.0.0/8,::1", "comma-separated addresses or networks of proxies whose X-Forwarded-For gives the client address for rate limits and logs, or none", parses(parseProxies)},
 	{"serve.https_listen", ofNode, "", "AMENDS_SERVE_HTTPS_LISTEN", ":443", "address on which serve.domain is served", checkHostPort},
 	{"serve.http_listen", ofNode, "", "AMENDS_SERVE_HTTP_LISTEN", ":80", "address on which HTTP for serve.domain is redirected", checkHostPort},
 	{"serve.acme_url", ofNode, "", "AMENDS_SERVE_ACME_URL", "https://acme-v02.api.letsencrypt.org/directory", "ACME directory of the certificate authority for serve.domain", checkEndpoint},
@@ -129,11 +131,11 @@ var Serving = []Setting{
 	{"gate.in_flight", ofNode, "", "AMENDS_GATE_IN_FLIGHT", strconv.Itoa(limit.DefaultInFlight), "maximum number of concurrent requests", checkCount},
 	{"gate.waiting", ofNode, "", "AMENDS_GATE_WAITING", strconv.Itoa(limit.DefaultWaiting), "maximum number of queued requests; further requests get 503", checkCount},
 	{"gate.wait", ofNode, "", "AMENDS_GATE_WAIT", limit.DefaultWait.String(), "maximum time that a request waits in the queue", atLeast(time.Millisecond)},
-	{"limits.person", ofCluster, "", "AMENDS_LIMITS_PERSON", RateText(limit.Defaults.Person), "rate limit per owner or agent; further requests get 429", checkRate},
-	{"limits.system", ofCluster, "", "AMENDS_LIMITS_SYSTEM", RateText(limit.Defaults.System), "rate limit per platform, auditor or processor", checkRate},
-	{"limits.merchant", ofCluster, "", "AMENDS_LIMITS_MERCHANT", RateText(limit.Defaults.Merchant), "rate limit per merchant, across all callers", checkRate},
-	{"limits.failed_tokens", ofCluster, "", "AMENDS_LIMITS_FAILED_TOKENS", RateText(limit.Defaults.Failed), "rate limit for failed authentications per client address", checkRate},
-	{"limits.claim_links", ofCluster, "", "AMENDS_LIMITS_CLAIM_LINKS", RateText(limit.Defaults.Failed), "rate limit for invalid claim links per client address", checkRate},
+	{"limits.person", ofCluster, "", "AMENDS_LIMITS_PERSON", RateText(limit.Defaults.Person), "rate limit per owner or agent; further requests get 429", parses(ParseRate)},
+	{"limits.system", ofCluster, "", "AMENDS_LIMITS_SYSTEM", RateText(limit.Defaults.System), "rate limit per platform, auditor or processor", parses(ParseRate)},
+	{"limits.merchant", ofCluster, "", "AMENDS_LIMITS_MERCHANT", RateText(limit.Defaults.Merchant), "rate limit per merchant, across all callers", parses(ParseRate)},
+	{"limits.failed_tokens", ofCluster, "", "AMENDS_LIMITS_FAILED_TOKENS", RateText(limit.Defaults.Failed), "rate limit for failed authentications per client address", parses(ParseRate)},
+	{"limits.claim_links", ofCluster, "", "AMENDS_LIMITS_CLAIM_LINKS", RateText(limit.Defaults.Failed), "rate limit for invalid claim links per client address", parses(ParseRate)},
 	{"nats.url", ofCluster.secret(NATSShown), "--nats", "AMENDS_NATS", NATSEmbedded, "where to publish events: embedded (an in-process NATS server), nats://HOST:PORT or tls://HOST:PORT (comma-separated for a cluster), or off", checkNATS},
 	{"nats.listen", ofNode, "--nats-listen", "AMENDS_NATS_LISTEN", "127.0.0.1:4222", "address on which the embedded NATS server accepts consumers; must be a loopback address without TLS. If the default port is in use, the next free port is used", checkHostPort},
 	{"nats.credentials", ofCluster, "", "AMENDS_NATS_CREDENTIALS", "", "credentials file for nats.url, in nsc format", nil},
@@ -141,17 +143,17 @@ var Serving = []Setting{
 	{"nats.keep", ofCluster, "", "AMENDS_NATS_KEEP", "168h", "retention period of published events; 0s keeps them forever", atLeast(0)},
 	{"nats.megabytes", ofCluster, "", "AMENDS_NATS_MEGABYTES", "1024", "maximum disk space for published events; the oldest are deleted first", checkCount},
 	{"console.references", ofNode, "", "AMENDS_CONSOLE_REFERENCES", "", "comma-separated references that an administrator may enter for a secret in the console: env:NAME, file:PATH, or file:DIRECTORY/ for the files in it. By default none, because a connection can send the secret to any public address", nil},
-	{"panel.origins", ofCluster, "", "AMENDS_PANEL_ORIGINS", "", "comma-separated origins of the sites that may frame the pay panel, such as https://desk.shop.example", checkOrigins},
+	{"panel.origins", ofCluster, "", "AMENDS_PANEL_ORIGINS", "", "comma-separated origins of the sites that may frame the pay panel, such as https://desk.shop.example", parses(panel.ParseOrigins)},
 	{"claims.url", ofLedger, "", "AMENDS_CLAIMS_URL", "", "public base URL of the claim pages, such as https://pay.shop.example; the same on all nodes. If set, every new payout gets a claim link, and one without an account waits for the customer's", CheckClaimURL},
 	{"claims.listen", ofNode, "", "AMENDS_CLAIMS_LISTEN", "", "address of a separate listener that serves only the claim pages; must be a loopback address without TLS. By default serve.listen serves them", checkHostPort},
 	{"claims.webhook", ofLedger, "", "AMENDS_CLAIMS_WEBHOOK", "", "URL of the platform's webhook endpoint that delivers claim links. Only endpoints with this URL receive them, as the attribute claimurl of ClaimLinkIssued", nil},
 	{"privacy.retention_days", ofLedger, "", "AMENDS_PRIVACY_RETENTION_DAYS", "0", "erase a customer at a merchant after this many days without a change to their orders or payouts there, once their orders are past the policy's order window; 0 never erases", checkRetention},
-	{"webhooks.networks", ofCluster, "", "AMENDS_WEBHOOKS_NETWORKS", "", "comma-separated private networks that webhooks and addresses entered in the console may also call, including over plain HTTP, such as 10.1.0.0/16. By default only public addresses are allowed", checkNetworks},
+	{"webhooks.networks", ofCluster, "", "AMENDS_WEBHOOKS_NETWORKS", "", "comma-separated private networks that webhooks and addresses entered in the console may also call, including over plain HTTP, such as 10.1.0.0/16. By default only public addresses are allowed", parses(callout.NewGuard)},
 	{"backup.to", ofCluster, "--backup-to", "AMENDS_BACKUP_TO", "", "destination of the continuous backup: a directory, or s3://BUCKET/PREFIX?endpoint=URL&region=REGION&credentials=FILE. The options default to the usual AWS environment variables", bucket.CheckAddress},
 	{"backup.interval", ofCluster, "", "AMENDS_BACKUP_INTERVAL", "2s", "how often the continuous backup uploads changes; a lost machine loses up to this much, plus the duration of an upload", atLeast(10 * time.Millisecond)},
 	{"backup.strict", ofCluster, "", "AMENDS_BACKUP_STRICT", "off", "if on, a payment waits for its upload to the continuous backup however long the bucket is unavailable; if off, for 10 seconds", oneOf("on", "off")},
 	{"backup.keep", ofCluster, "", "AMENDS_BACKUP_KEEP", "168h", "minimum retention period of the continuous backup's restore points", atLeast(time.Hour)},
-	{"audit.witnesses", ofCluster, "", "AMENDS_AUDIT_WITNESSES", "", "comma-separated witnesses that countersign checkpoints, each a URL and a public key, such as https://witness.example w1+0badc0de+BASE64", checkWitnesses},
+	{"audit.witnesses", ofCluster, "", "AMENDS_AUDIT_WITNESSES", "", "comma-separated witnesses that countersign checkpoints, each a URL and a public key, such as https://witness.example w1+0badc0de+BASE64", parses(ParseWitnesses)},
 	{"audit.detect", ofCluster, "", "AMENDS_AUDIT_DETECT", "off", "if on, continuously raise findings for the patterns that amends audit detect reports. Reads the entire log at each start", oneOf("on", "off")},
 	{"log.level", ofNode, "--log-level", "AMENDS_LOG_LEVEL", "info", "log level: debug (logs every request), info, warn or error", oneOf("debug", "info", "warn", "error")},
 	{"log.format", ofNode, "--log-format", "AMENDS_LOG_FORMAT", "text", "log format: text or json", oneOf("text", "json")},

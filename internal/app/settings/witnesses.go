@@ -7,11 +7,6 @@ import (
 	"github.com/amends-ledger/amends/audit/witness"
 )
 
-func checkWitnesses(text string) error {
-	_, err := ParseWitnesses(text)
-	return err
-}
-
 // ParseWitnesses reads who countersigns checkpoints: an address and a key for each.
 func ParseWitnesses(text string) (all []*witness.Asker, err error) {
 	for one := range strings.SplitSeq(text, ",") {

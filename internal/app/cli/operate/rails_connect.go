@@ -16,12 +16,6 @@ import (
 	"github.com/amends-ledger/amends/internal/app/problem"
 )
 
-// connections is the folder with the settings of real rails.
-func (a *App) connections() (string, error) {
-	folder, err := a.HomeFolder()
-	return datadir.Home(folder).Connections(), err
-}
-
 // RailsAdd connects a real rail.
 func (a *App) RailsAdd() *cobra.Command {
 	var settings, merchants []string

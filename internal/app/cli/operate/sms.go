@@ -13,6 +13,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/app/settings"
 	"github.com/amends-ledger/amends/internal/format/person"
 	"github.com/amends-ledger/amends/internal/format/smscause"
 )
@@ -20,12 +21,6 @@ import (
 // SMSCommand connects what texts codes.
 func (a *App) SMSCommand() *cobra.Command {
 	return call.Group("sms", "Manage SMS providers", a.smsAdd(), a.smsShow(), a.smsTest())
-}
-
-// texting is the file that says what texts codes.
-func (a *App) texting() (string, error) {
-	folder, err := a.HomeFolder()
-	return datadir.Home(folder).Texting(), err
 }
 
 func (a *App) smsAdd() *cobra.Command {
@@ -59,56 +54,52 @@ func (a *App) smsShow() *cobra.Command {
 	return &cobra.Command{
 		Use: "show", Short: "Show the configured SMS provider", Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			file, err := a.texting()
+			c, err := a.smsProvider(cmd.Context())
 			if err != nil {
 				return err
-			}
-			c, err := connection.ReadSender(file)
-			if err != nil {
-				return problem.Usage("%v", err)
 			}
 			facts := textingFacts{Kind: "inbox"}
 			if c != nil {
 				facts = textingFacts{c.Kind, c.File}
-			} else if err := a.smsSettingsLost(cmd.Context()); err != nil {
-				return err
 			}
 			return print.Listing[textingFacts]{Name: "sms", Rows: print.Each([]textingFacts{facts})}.Show(&a.Printer)
 		},
 	}
 }
 
-// smsSettingsLost is an error if a ledger without sms.yaml is known to be live, and so has no demo
-// inbox either. These subcommands are about the file, and work without a ledger that opens.
-func (a *App) smsSettingsLost(ctx context.Context) error {
+// smsProvider is nil for the demo inbox. It fails if a ledger without sms.yaml is known to be live.
+// These subcommands are about the file, and work without a ledger that opens.
+func (a *App) smsProvider(ctx context.Context) (*connection.Connection, error) {
+	folder, err := a.HomeFolder()
+	if err != nil {
+		return nil, err
+	}
+	if c, err := settings.Load(folder).One(connection.SMS); err != nil {
+		return nil, problem.Usage("%v", err)
+	} else if c != nil {
+		return c, nil
+	}
 	var simulated types.Sandbox
-	err := a.Dial(ctx, call.Needs{}, func(ctx context.Context, s *call.Session) (err error) {
+	err = a.Dial(ctx, call.Needs{}, func(ctx context.Context, s *call.Session) (err error) {
 		simulated, err = s.Sandbox(ctx)
 		return err
 	})
 	if err == nil && !simulated.SMS {
-		return problem.NotFound("the ledger is live with an SMS provider, but sms.yaml is missing on this node",
+		return nil, problem.NotFound("the ledger is live with an SMS provider, but sms.yaml is missing on this node",
 			"copy sms.yaml from a backup or another node, or run "+a.Hint("sms add"))
 	}
-	return nil
+	return nil, nil
 }
 
 func (a *App) smsTest() *cobra.Command {
 	return &cobra.Command{
 		Use: "test NUMBER", Short: "Send a test SMS with the dummy code " + connection.TestCode, Args: cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			file, err := a.texting()
+			c, err := a.smsProvider(cmd.Context())
 			if err != nil {
 				return err
 			}
-			c, err := connection.ReadSender(file)
-			if err != nil {
-				return problem.Usage("%v", err)
-			}
 			if c == nil {
-				if err := a.smsSettingsLost(cmd.Context()); err != nil {
-					return err
-				}
 				return problem.NotFound("no SMS provider is configured: codes go to the demo inbox", a.Hint("sms add"))
 			}
 			number, err := person.Phone(args[0], "")

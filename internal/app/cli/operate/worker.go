@@ -37,11 +37,11 @@ func (a *App) WorkerCommand() *cobra.Command {
 		if rail == "" {
 			return problem.Usage("--rail is required")
 		}
-		folder, err := a.connections()
+		folder, err := a.HomeFolder()
 		if err != nil {
 			return err
 		}
-		known, err := connection.Read(folder)
+		known, err := settings.Load(folder).All(connection.Rails)
 		if err != nil {
 			return problem.Usage("%v", err)
 		}

@@ -29,8 +29,8 @@ type Node struct {
 func Open(ctx context.Context, dir string, log datadir.Log, views projections.Options) (Node, error) {
 	home, fs := datadir.Home(dir), vfs.NewMem()
 	n, err := node.OpenAt(ctx, node.Place{
-		Idle: true, Clock: clocktest.Clock{},
-		Keys: keyindex.Options{Dir: "/keys", FS: fs}, Snaps: snapshot.Options{Dir: "/snapshots", FS: fs},
+		Options: node.Options{Idle: true, Clock: clocktest.Clock{}},
+		Keys:    keyindex.Options{Dir: "/keys", FS: fs}, Snaps: snapshot.Options{Dir: "/snapshots", FS: fs},
 		Store:   func(context.Context) (datadir.Log, error) { return log, nil },
 		Secrets: func(bool) (datadir.Secrets, error) { return home.LoadSecrets(true) },
 		Views:   func() (*projections.DB, error) { return projections.OpenMemory(views) },

@@ -54,9 +54,9 @@ func (p *process) open(ctx context.Context, e Env, s settings, codes *sms.Codes)
 		Checkpoints: func(ctx context.Context, store eventstore.Store, _ datadir.Secrets) (*audit.Checkpoints, error) {
 			return audit.Open(ctx, audit.Options{Store: store, FS: e.FS, Dir: checkDir, Tree: treeDir, Key: e.Key, Log: e.Log})
 		},
-		Runner: projections.RunnerOptions{Gather: s.Gather},
-		Cursor: e.cursor,
-		Clock:  e.Clock, Elapsed: clock.Monotonic(), Confirmed: func() datadir.Confirmation { return datadir.Confirmation{ID: e.Confirmed()} },
+		Runner:  projections.RunnerOptions{Gather: s.Gather},
+		Cursor:  e.cursor,
+		Options: node.Options{Clock: e.Clock}, Elapsed: clock.Monotonic(), Confirmed: func() datadir.Confirmation { return datadir.Confirmation{ID: e.Confirmed()} },
 		Patience: closeLimit,
 		Tune: node.Tune{
 			Ledger: func(o *ledger.Options) {

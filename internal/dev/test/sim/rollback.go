@@ -113,8 +113,8 @@ func (r *rollbacks) start() (err error) {
 		Snaps:   snapshot.Options{FS: disk, Dir: snapshotsDir},
 		Secrets: func(bool) (datadir.Secrets, error) { return datadir.Secrets{Fingerprint: []byte(fingerprintKey)}, nil },
 		Codes:   r.w.codes, History: r.mark,
-		Cursor: func(string) follow.Keeper { return &follow.Memory{} },
-		Clock:  clock.Real{}, Elapsed: clock.Monotonic(),
+		Cursor:  func(string) follow.Keeper { return &follow.Memory{} },
+		Options: node.Options{Clock: clock.Real{}}, Elapsed: clock.Monotonic(),
 		Tune: node.Tune{Rails: func(o *rails.Options) { o.Rail, o.Log = r, slog.New(slog.DiscardHandler) }},
 	})
 	synctest.Wait()

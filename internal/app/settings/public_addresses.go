@@ -9,6 +9,8 @@ import (
 	"strings"
 
 	"golang.org/x/net/idna"
+
+	"github.com/amends-ledger/amends/internal/workflow/panel"
 )
 
 // PublicURL is the scheme and host at which people reach the service; "" if the operator has set none.
@@ -57,11 +59,6 @@ func checkPublicURL(text string) error {
 	return nil
 }
 
-func checkProxies(text string) error {
-	_, err := parseProxies(text)
-	return err
-}
-
 func parseProxies(text string) (networks []netip.Prefix, _ error) {
 	if text == "" || text == "none" {
 		return nil, nil
@@ -77,4 +74,32 @@ func parseProxies(text string) (networks []netip.Prefix, _ error) {
 		}
 	}
 	return networks, nil
+}
+
+// PanelOrigins are the sites that may frame the pay panel.
+func (c *Config) PanelOrigins() []string {
+	origins, _ := panel.ParseOrigins(c.Text("panel.origins")) // it was checked
+	return origins
+}
+
+// CheckClaimURL requires https outside this machine, since a claim link is cash.
+func CheckClaimURL(text string) error {
+	u, err := url.Parse(text)
+	if err != nil || u.Hostname() == "" || u.Scheme+"://"+u.Host != strings.TrimSuffix(text, "/") {
+		return errors.New("must be a scheme and a host without a path, such as https://pay.shop.example")
+	}
+	loopback := u.Hostname() == "localhost" || net.ParseIP(u.Hostname()).IsLoopback()
+	if u.Scheme != "https" && (u.Scheme != "http" || !loopback) {
+		return errors.New("must use https, except on a loopback address")
+	}
+	return nil
+}
+
+// checkPeer is about the address alone: nobody need listen there yet.
+func checkPeer(address string) error {
+	u, err := url.Parse(address)
+	if err != nil || u.Scheme != "https" && u.Scheme != "http" || u.Host == "" || u.Path != "" && u.Path != "/" || u.RawQuery != "" || u.User != nil {
+		return errors.New("must be https://HOST:PORT, or http://127.0.0.1:PORT for a node on the same machine")
+	}
+	return nil
 }

@@ -2,9 +2,14 @@ package datadir
 
 import (
 	"context"
+	"errors"
 	"fmt"
 
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/ledger"
+	"github.com/amends-ledger/amends/ledger/snapshot"
 	"github.com/amends-ledger/amends/projections"
 )
 
@@ -18,4 +23,13 @@ func (h Home) OpenViews(ctx context.Context, address string, o projections.Optio
 		return db, err
 	}
 	return projections.OpenPostgres(ctx, address, o)
+}
+
+// BuildSnapshots builds the snapshots of a restored log. The ledger must not be open.
+func (h Home) BuildSnapshots(ctx context.Context, store eventstore.Store) error {
+	snapshots, err := snapshot.Open(snapshot.Options{Dir: h.Snapshots(), Shape: domain.Shape()})
+	if err != nil {
+		return err
+	}
+	return errors.Join(ledger.BuildSnapshots(ctx, store, snapshots), snapshots.Close())
 }

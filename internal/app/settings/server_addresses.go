@@ -1,0 +1,97 @@
+package settings
+
+import (
+	"net/url"
+	"slices"
+	"strings"
+
+	"github.com/amends-ledger/amends/bus"
+	"github.com/amends-ledger/amends/internal/app/problem"
+)
+
+// storeSchemes are how an address of --store may begin.
+var storeSchemes = []string{"nats://", "tls://", "ws://", "wss://", "kurrentdb://", "kurrentdb+discover://", "esdb://", "esdb+discover://"}
+
+// CheckStore is about the address alone: whether there is a server is found out when the log
+// is opened.
+func CheckStore(address string) error {
+	if address == "" || address == "folder" {
+		return nil
+	}
+	for _, scheme := range storeSchemes {
+		if strings.HasPrefix(address, scheme) {
+			return nil
+		}
+	}
+	return problem.Usage("--store: must be nats://HOST:PORT, kurrentdb://USER:PASSWORD@HOST:2113, or folder for the data directory")
+}
+
+// StoreShown is an address as it may be shown: without its password.
+func StoreShown(address string) string {
+	scheme, rest, ok := strings.Cut(address, "://")
+	if !ok {
+		return address
+	}
+	if at := strings.LastIndex(rest, "@"); at >= 0 { // a password may have a comma: what is before the last user goes with him
+		rest = "xxxxx" + rest[at:]
+	}
+	return scheme + "://" + rest
+}
+
+// viewsSchemes are how an address of --views may begin.
+var viewsSchemes = []string{"postgres://", "postgresql://"}
+
+// CheckViewsAddress is about the address alone: whether there is a server is found
+// out when the views are opened.
+func CheckViewsAddress(address string) error {
+	known := func(scheme string) bool { return strings.HasPrefix(address, scheme) }
+	if address == "" || slices.ContainsFunc(viewsSchemes, known) {
+		return nil
+	}
+	return problem.Usage("--views: must be postgres://USER@HOST/DATABASE, or empty for a file in the data directory")
+}
+
+// ViewsShown is an address as it may be shown: without its password.
+func ViewsShown(address string) string {
+	u, err := url.Parse(address)
+	if err != nil {
+		return "(invalid URL)"
+	}
+	q := u.Query()
+	for _, key := range []string{"password", "sslpassword"} {
+		if q.Has(key) {
+			q.Set(key, "xxxxx")
+			u.RawQuery = q.Encode()
+		}
+	}
+	return u.Redacted()
+}
+
+// Values of nats.url that are no address.
+const (
+	NATSEmbedded = "embedded"
+	NATSOff      = "off"
+)
+
+func checkNATS(text string) error {
+	if text == NATSEmbedded || text == NATSOff {
+		return nil
+	}
+	return bus.Cluster{URLs: text}.Check()
+}
+
+// NATSShown are addresses as they may be shown: without their passwords.
+func NATSShown(urls string) string {
+	var shown []string
+	for one := range strings.SplitSeq(urls, ",") {
+		u, err := url.Parse(strings.TrimSpace(one))
+		if err != nil {
+			return "(invalid URL)"
+		}
+		if u.User != nil { // a token stands where a name does
+			u.User = url.User("xxxxx")
+		}
+		shown = append(shown, u.String())
+	}
+	return strings.Join(shown, ",")
+}
