@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"net/http"
 	"net/http/httptest"
-	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -203,9 +202,7 @@ func TestEverySettingKeepsItsPromise(t *testing.T) {
 			check(t, live.Switch(t.Context(), h))
 			made, err := start("after going live", h, single, own(), applies).Backups(h).BackUp(t.Context(), t.TempDir(), backups.Options{Now: time.Now(), WithSecrets: true})
 			check(t, err)
-			restored := datadir.Home(t.TempDir())
-			check(t, os.CopyFS(string(restored), os.DirFS(made.Set.Dir)))
-			start("from a backup", restored, single, none(), func(s settings.Setting) bool { return s.Scope == settings.Ledger })
+			start("from a backup", datadir.Home(made.Set.Dir), single, none(), func(s settings.Setting) bool { return s.Scope == settings.Ledger })
 		})
 	}
 }
