@@ -129,3 +129,14 @@ func TestSMSAddReviewsSettings(t *testing.T) {
 		}
 	}
 }
+
+func TestRecordingAConnectionKeepsTheSandbox(t *testing.T) {
+	t.Parallel()
+	address, secret := mockProvider(t)
+	home := string(shopHome(t))
+	amends(t, 0, "rails", "add", "http", "--home", home, "--set", address, "--set", "token="+secret)
+	amends(t, 0, "sms", "add", "webhook", "--home", home, "--set", address, "--set", "secret="+secret)
+	if _, log, _ := amends(t, 0, "events", "ls", "-o", "jsonl", "--home", home); bytes.Count(log, []byte("connection_saved")) != 2 || bytes.Contains(log, []byte("WentLive")) {
+		t.Errorf("want two saved connections in a sandbox:\n%s", log)
+	}
+}

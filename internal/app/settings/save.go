@@ -30,7 +30,7 @@ type Change struct {
 	Record  func(id string) error                  // appends the change to the log
 }
 
-// Save checks a connection against the others, records it and writes it. It writes nothing that is not recorded.
+// Save checks a connection against the others, records it and writes it. It writes nothing if Record fails.
 func Save(ctx context.Context, c *connection.Connection, ch Change) error {
 	if err := ch.Sync(ctx); err != nil { // another node may have changed the same
 		return err

@@ -68,10 +68,14 @@ func (a *App) connect(ctx context.Context, c connection.Connection, typed []stri
 	return err
 }
 
+// recordSaved only warns if the log is unavailable: the operator may be repairing the ledger, and could write the file anyway.
 func (a *App) recordSaved(ctx context.Context, id string) error {
 	ctx, cancel := a.Bounded(ctx)
 	defer cancel()
-	return a.record(ctx, types.AccessRecord{Action: string(domain.AccessConnectionSaved), ID: id})
+	if err := a.record(ctx, types.AccessRecord{Action: string(domain.AccessConnectionSaved), ID: id}); err != nil {
+		fmt.Fprintf(a.Err, "warning: the change is not in the event log: %s\n", problem.OneLine(err.Error()))
+	}
+	return nil
 }
 
 func (a *App) warn(text string) { a.Note("%s %s", a.Painter(a.Err).Bad("!"), text) }
