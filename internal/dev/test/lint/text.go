@@ -7,6 +7,7 @@ import (
 	"go/format"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 )
 
@@ -101,6 +102,9 @@ var traces = regexp.MustCompile(strings.Join([]string{
 	`\bproxy\.golang\b`, `\bregistry\.npmjs\b`, `\bdeb\.debian\b`, `\bpypi\.org\b`,
 }, "|"))
 
+// traceHints has a part of each trace. Looking for these first saves most of the lint's time.
+var traceHints = []string{"/home", "Users", "root/", "proxy.go", ".npmjs", ".debian", "pypi."}
+
 // checkMachine: a clone stands anywhere, so no file may name the place it was
 // written at.
 func checkMachine(t *Tree) (out []Finding) {
@@ -113,7 +117,11 @@ func checkMachine(t *Tree) (out []Finding) {
 		if strings.HasPrefix(f.Name, ownExamples) {
 			continue
 		}
+		hinted := slices.ContainsFunc(traceHints, func(hint string) bool { return bytes.Contains(f.Text, []byte(hint)) })
 		for _, r := range patterns {
+			if r == traces && !hinted {
+				continue
+			}
 			out = append(out, f.grep(r, "\"%s\" is a path or a host of some machine: write it so that it holds on any")...)
 		}
 	}
