@@ -97,15 +97,18 @@ func TestEveryEntryHasARoute(t *testing.T) {
 // What clients of a release rely on stays. internal/dev/test/compat/check names its document.
 func TestReleasedOpenAPI(t *testing.T) {
 	t.Parallel()
-	name := os.Getenv("AMENDS_RELEASED_OPENAPI")
-	if name == "" {
+	names := filepath.SplitList(os.Getenv("AMENDS_RELEASED_OPENAPI"))
+	if len(names) == 0 {
 		t.Skip("AMENDS_RELEASED_OPENAPI names no document: make compat does")
 	}
-	released, err := os.ReadFile(name)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if found := breaking(parsed(t, released), parsed(t, document(t))); len(found) > 0 {
-		t.Errorf("clients of the released API break:\n  %s", strings.Join(found, "\n  "))
+	current := parsed(t, document(t))
+	for _, name := range names {
+		released, err := os.ReadFile(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if found := breaking(parsed(t, released), current); len(found) > 0 {
+			t.Errorf("clients of %s break:\n  %s", name, strings.Join(found, "\n  "))
+		}
 	}
 }
