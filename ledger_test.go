@@ -32,6 +32,9 @@ func goBlock(page string) string {
 
 // The manual's program builds in another module, offline, and runs twice on one directory.
 func TestProgramInAnotherModule(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: builds a program")
+	}
 	t.Parallel()
 	program := goBlock("docs/library.md")
 	if lines, imports := strings.Count(program, "\n"), strings.Count(program, module); lines > 40 || imports > 3 {

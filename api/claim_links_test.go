@@ -105,7 +105,8 @@ func TestOwnersCannotStopTheDeliveryOfLinks(t *testing.T) {
 	var shared Options                      // several nodes have one list of endpoints
 	w := newWorldWith(t, func(o *Options) { // the sender does not run: nobody is called
 		if shared.Webhooks == nil {
-			hooks, err := webhooks.Open(t.Context(), webhooks.Options{Clock: clocktest.Clock{},
+			hooks, err := webhooks.Open(t.Context(), webhooks.Options{
+				Clock: clocktest.Clock{},
 				Store: o.Store, File: ":memory:", Key: make([]byte, 32), ClaimAddress: address, ClaimURL: testClaimURL,
 			})
 			if err != nil {

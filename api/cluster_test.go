@@ -48,6 +48,9 @@ func (w *world) awaitJob(s http.Handler, token, path string, v any) {
 const exportsOfM1 = "/v1/merchants/m1/exports"
 
 func TestExportOutlivesItsNode(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several servers")
+	}
 	t.Parallel()
 	// The first server is stuck in its exports until it is closed.
 	stuck, closing, servers := make(chan struct{}), make(chan struct{}), 0
@@ -90,6 +93,9 @@ func TestExportOutlivesItsNode(t *testing.T) {
 
 // An export that is requested over the socket is in one node's folder, so no other caller may be told of it.
 func TestExportOverSocketStaysPrivate(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several servers")
+	}
 	t.Parallel()
 	w := openWorld(t, true, nil)
 	w.open()
@@ -106,6 +112,9 @@ func TestExportOverSocketStaysPrivate(t *testing.T) {
 
 // A node that stands by would replace the view with an empty one.
 func TestRebuildRequestedAtStandby(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several servers")
+	}
 	t.Parallel()
 	w := openWorld(t, true, nil)
 	w.open()
@@ -131,6 +140,9 @@ func TestRebuildRequestedAtStandby(t *testing.T) {
 }
 
 func TestIfMatchAcrossNodes(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several servers")
+	}
 	t.Parallel()
 	w := openWorld(t, true, nil)
 	w.open()

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"net/http"
 	"os"
+	"runtime/debug"
 	"testing"
 
 	"github.com/amends-ledger/amends/internal/dev/test/replica"
@@ -12,6 +13,7 @@ import (
 )
 
 func TestMain(m *testing.M) {
+	debug.SetGCPercent(400) // each test builds a service and discards it
 	code := m.Run()
 	projtest.StopPostgres()
 	os.Exit(code)

@@ -89,6 +89,9 @@ var notRepeatable = map[string]string{
 // second request mostly finds its work done, or is refused. After further activity and a restart
 // both keys must get their first answers, and append nothing.
 func TestEveryWriteRepeats(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: opens a ledger for each route")
+	}
 	t.Parallel()
 	unused := slices.Concat(slices.Collect(maps.Keys(repeatCases)), slices.Collect(maps.Keys(notRepeatable)))
 	routes := routesOf(newWorld(t).served())

@@ -242,6 +242,9 @@ timezone: Asia/Shanghai
 
 // The plans that the repository carries.
 func TestLoadCarriedPlans(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: real data sets")
+	}
 	for name, want := range map[string]struct{ rows, orders, merchants, topUps int }{
 		"retail-c": {4679, 19959, 38, 0},
 		"retail-d": {4679, 19959, 38, 13},

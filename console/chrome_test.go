@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime/debug"
 	"slices"
 	"sync"
 	"testing"
@@ -31,6 +32,7 @@ var chromium struct {
 }
 
 func TestMain(m *testing.M) {
+	debug.SetGCPercent(400) // each test builds a service and discards it
 	code := m.Run()
 	for _, stop := range slices.Backward(chromium.stop) {
 		stop()

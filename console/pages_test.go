@@ -32,6 +32,9 @@ func seenBy(role string, p *page) bool {
 // Every page of the table, as everybody and in every language: who may not see it is told
 // what is missing, and it is in nobody's menu who may not.
 func TestPages(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: opens every page in every language")
+	}
 	t.Parallel()
 	s := newSite(t)
 	named := regexp.MustCompile(`\b[a-z_]+\.[a-z_]+(\.[a-z_]+)*\b`)

@@ -20,6 +20,9 @@ var sandboxBanner = regexp.MustCompile(`(?s)<div class="sandbox".*?</div>`)
 // Every page says what is only simulated and where the codes are, also before the login and in
 // place of a page that is forbidden or missing. A live ledger's pages say nothing.
 func TestSandboxNotice(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: opens every page in every language")
+	}
 	t.Parallel()
 	type state struct{ ledger, merchant types.Sandbox }
 	var now atomic.Pointer[state]

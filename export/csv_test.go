@@ -85,6 +85,9 @@ func FuzzCSVText(f *testing.F) {
 
 // Memory does not grow with the rows.
 func TestConstantMemory(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: many rows")
+	}
 	const rows = 200_000
 	for _, format := range []Format{CSVFormat(false), JSONLFormat()} {
 		var start, now runtime.MemStats

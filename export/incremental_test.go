@@ -87,6 +87,9 @@ func lines(t *testing.T, b []byte) (rows []map[string]any) {
 // Exports on top of each other while several writers are at work and the views follow:
 // no version of a row is written twice, and together they are the whole.
 func TestIncrementalProperty(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: many rows")
+	}
 	all := []*projections.View{records.View(), wallet.View(), quota.View()}
 	log, story, db := played(t, 50)
 	ctx, o := t.Context(), export.Options{Format: export.JSONLFormat()}

@@ -175,6 +175,9 @@ func TestAnalystsBoth(t *testing.T) {
 // Every query of the page, as a user who may only read; a rebuild takes away neither
 // the right nor what was built on top.
 func TestAnalystsPostgres(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: starts PostgreSQL")
+	}
 	s := openShop(t)
 	there := openServer(t, s.log)
 	queries := append(blocks(t, "postgres"), blocks(t, "postgres-only")...)
@@ -211,6 +214,9 @@ func TestAnalystsPostgres(t *testing.T) {
 // A release that changes the shape of a view takes away what was built on it, and
 // starts; who was given the default privileges can read the new tables.
 func TestAnalystsAfterUpgrade(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: starts PostgreSQL")
+	}
 	s := openShop(t)
 	there := openServer(t, s.log)
 	if _, err := there.owner.Exec(t.Context(), "CREATE VIEW mine AS SELECT payout_no FROM records_payouts_report"); err != nil {

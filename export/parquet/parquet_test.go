@@ -110,6 +110,9 @@ const maxGrowth = 512 << 10
 
 // TestConstantMemory: more rows need no more memory than a group or two do.
 func TestConstantMemory(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: many rows")
+	}
 	most := func(rows int) uint64 {
 		var size counted
 		w := Format().Open(&size)

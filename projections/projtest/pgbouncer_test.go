@@ -14,6 +14,9 @@ import (
 // Behind a pool of transactions, where no two need to meet the same process of the
 // server, the views are the same, also while others read them.
 func TestPgBouncer(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: starts PostgreSQL")
+	}
 	open := projtest.PgBouncer(t)
 	db := open(t, projections.Options{})
 	log, _ := story(t, 5, 3, 400)
@@ -51,6 +54,9 @@ func TestPgBouncer(t *testing.T) {
 
 // What PgBouncer does not pass on is said, and is no reason to try again.
 func TestPgBouncerSaysWhyNot(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: starts PostgreSQL")
+	}
 	dsn := projtest.PgBouncerURL(t) + "&statement_timeout=5s"
 	_, err := projections.OpenPostgres(t.Context(), dsn, projections.Options{})
 	if !errors.Is(err, projections.ErrUnusable) || !strings.Contains(err.Error(), "unsupported startup parameter: statement_timeout") {

@@ -20,6 +20,9 @@ import (
 // Each reason why a database can't have the views is told in words, and never with
 // the password.
 func TestPostgresSaysWhyNot(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: starts PostgreSQL")
+	}
 	good := projtest.PostgresURL(t)
 	with := func(edit func(u *url.URL, q url.Values)) string {
 		u, err := url.Parse(good)
@@ -102,6 +105,9 @@ func answering(t *testing.T, version, encoding string) string {
 
 // Two ledgers do not take each other's views away.
 func TestPostgresOtherLedger(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: starts PostgreSQL")
+	}
 	open := projtest.Postgres(t)
 	db := open(t, projections.Options{})
 	log, _ := story(t, 1, 1, 40)

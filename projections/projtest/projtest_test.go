@@ -45,6 +45,9 @@ func TestMain(m *testing.M) {
 }
 
 func TestPostgresIncremental(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: starts PostgreSQL")
+	}
 	projtest.Postgres(t) // skip before the story is told
 	log, _ := story(t, 1, 3, 1000)
 	projtest.Incremental(t, log, views(), projtest.Postgres, 1)
@@ -52,6 +55,9 @@ func TestPostgresIncremental(t *testing.T) {
 
 // The same queries, the same pages, the same cursors.
 func TestPostgresAnswersAsSQLite(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: starts PostgreSQL")
+	}
 	postgres := projtest.Postgres(t)(t, projections.Options{})
 	log, s := story(t, 2, 3, 800)
 	sqlite := projtest.SQLite(t)(t, projections.Options{})
@@ -156,6 +162,9 @@ func same[R any](t *testing.T, what string, sqlite, postgres *projections.DB, li
 
 // A server that cuts its connections stops nothing for good.
 func TestPostgresConnectionLoss(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: starts PostgreSQL")
+	}
 	db := projtest.Postgres(t)(t, projections.Options{})
 	log, s := story(t, 3, 2, 100)
 	r, stop := projtest.Start(t, log, db, views(), projections.RunnerOptions{Gather: -1, Batch: 5})
@@ -177,6 +186,9 @@ func TestPostgresConnectionLoss(t *testing.T) {
 
 // What analysts' tools see: amounts with their decimal point, times as times.
 func TestPostgresReports(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: starts PostgreSQL")
+	}
 	db := projtest.Postgres(t)(t, projections.Options{})
 	log, _ := story(t, 2, 3, 400)
 	projtest.Run(t, log, db, views(), projections.RunnerOptions{})
@@ -232,6 +244,9 @@ func TestPostgresReports(t *testing.T) {
 }
 
 func TestPostgresKill(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: starts PostgreSQL")
+	}
 	projtest.Postgres(t)
 	log, _ := story(t, 7, 1, 150)
 	projtest.Kill(t, log, views(), projtest.Postgres, 7, kills(1))
@@ -294,6 +309,9 @@ func TestPostgresKillRebuild(t *testing.T) {
 
 // Who reads for long holds up a rebuild, but neither other readers nor the tail.
 func TestPostgresRebuildBesideALongReader(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: starts PostgreSQL")
+	}
 	db := projtest.Postgres(t)(t, projections.Options{})
 	log, s := story(t, 8, 1, 120)
 	r, stop := projtest.Start(t, log, db, views(), projections.RunnerOptions{})

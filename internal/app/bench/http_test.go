@@ -11,6 +11,9 @@ import (
 // Every row of HTTP can be measured, or says why not, and leaves nothing behind. How
 // fast it was is not for a test.
 func TestHTTPRows(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: runs a benchmark")
+	}
 	dir := t.TempDir()
 	rep, err := Suite(context.Background(), httpMeasurements(), Options{Dir: dir, Size: Tiny})
 	if err != nil {

@@ -11,6 +11,9 @@ import (
 // An opponent that forgets something is no measure: of each payout there must be all that
 // the product keeps, and every sum must agree with the records.
 func TestSQLServiceKeepsAll(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: runs a benchmark")
+	}
 	s := opponent(t, 3)
 	r, err := s.run(t.Context(), 100*time.Millisecond, 3)
 	if err != nil {

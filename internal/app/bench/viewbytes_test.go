@@ -14,6 +14,9 @@ const mostViewBytes = 6_000
 
 // What a payout takes in PostgreSQL decides how long a large ledger can keep its views.
 func TestViewBytesInPostgres(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: runs a benchmark")
+	}
 	server, stop, why := startPostgres(t.Context(), t.TempDir())
 	if why != "" {
 		t.Skip("SKIPPED: " + why)

@@ -9,6 +9,9 @@ import (
 // Every row of views and exports can be measured, in a folder that is empty
 // afterwards. How fast it was is not for a test.
 func TestViewRows(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: runs a benchmark")
+	}
 	dir := t.TempDir()
 	rep, err := Suite(context.Background(), viewsMeasurements(), Options{Dir: dir, Size: Tiny})
 	if err != nil {

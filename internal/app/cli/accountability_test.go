@@ -47,6 +47,9 @@ var commandsOutsideTheLog = map[string][]string{
 }
 
 func TestEveryAccessCommandNamesTheOperator(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	var listed []string
 	for _, names := range commandsOutsideTheLog {
 		listed = append(listed, names...)

@@ -51,7 +51,7 @@ func clockedMain() {
 }
 
 // everydayStories are those that go test -short runs.
-var everydayStories = []string{"approval", "batch", "duplicate", "refund", "refused", "statement_bank", "unknown", "wrong_code"}
+var everydayStories = []string{"approval", "refused"}
 
 // The stories in testdata/acting run a merchant's back office. Every line is a
 // process of its own, so each story crosses a restart at every step.

@@ -74,6 +74,9 @@ func killAndRestore(t *testing.T, s *running, address string, payouts ...string)
 }
 
 func TestContinuousBackup(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Parallel()
 	server := s3test.New(t)
 	address := server.Address("shop")
@@ -115,6 +118,9 @@ func TestContinuousBackup(t *testing.T) {
 
 // With an interval of an hour, every upload but the first is one that a payment asked for.
 func TestLonePayoutAddsOneUpload(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Parallel()
 	server, h := s3test.New(t), shopHome(t)
 	check(t, os.WriteFile(h.Path(settings.NodeFile), []byte("backup:\n  interval: 1h\n  strict: \"on\"\n"), 0o600))
@@ -140,6 +146,9 @@ func TestLonePayoutAddsOneUpload(t *testing.T) {
 }
 
 func TestContinuousBackupToRealS3(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	address := s3test.Real(t)("shop")
 	s := serveWithBackup(t, shopHome(t), address)
 	s.metricMatches("amends_backup_lag_events 0$")

@@ -39,6 +39,9 @@ func TestBenchUsage(t *testing.T) {
 
 // A signal ends it in order, and nothing is left on the disk.
 func TestBenchInterrupted(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	dir := t.TempDir()
 	cmd := exec.CommandContext(t.Context(), "amends", "bench", "--quick", "--only", "many_64", "--dir", dir)
 	cmd.Env = []string{"PATH=" + os.Getenv("PATH"), "HOME=" + dir}

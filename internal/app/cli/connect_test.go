@@ -27,6 +27,9 @@ func mockProvider(t *testing.T) (address, secret string) {
 }
 
 func TestConnectWhileServing(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Parallel()
 	s := serveHome(t, shopHome(t))
 	address, secret := mockProvider(t)
@@ -131,6 +134,9 @@ func TestSMSAddReviewsSettings(t *testing.T) {
 }
 
 func TestRecordingAConnectionKeepsTheSandbox(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Parallel()
 	address, secret := mockProvider(t)
 	home := string(shopHome(t))

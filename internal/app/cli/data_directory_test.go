@@ -32,6 +32,9 @@ import (
 // Every file that a fully configured ledger writes is declared in Home.Parts, and neither deleting
 // the derived parts nor backup and restore changes a decision.
 func TestDataDirectoryContract(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Setenv(testClock, morning)
 	l := newFullLedger(t)
 	h, dir := l.home, t.TempDir()

@@ -22,6 +22,9 @@ import (
 // memory, and under torture all of them to what is expected. What is backed up, checked and
 // copied from there is the same ledger, and it goes on from a copy of its log in its own folder.
 func TestEngines(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Parallel()
 	plans := []string{"retail-d"}
 	if torture.Share > 0 {

@@ -40,6 +40,9 @@ func holding(t *testing.T, folder string, texts ...string) (names []string) {
 // TestErasedIsNowhere: after an erasure no file of the ledger has the value, while the service
 // runs and after it; what was exported before goes on to be proved.
 func TestErasedIsNowhere(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Parallel()
 	h := shopHome(t)
 	s := serveHome(t, h)

@@ -58,6 +58,9 @@ func fundedBank(t *testing.T, h datadir.Home) *atomic.Value {
 }
 
 func TestFundsCheck(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Parallel()
 	h := shopHome(t)
 	balance := fundedBank(t, h)

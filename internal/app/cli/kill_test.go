@@ -44,6 +44,9 @@ const (
 // with the same answer; what it did not answer gets one then. AMENDS_KILLS says how
 // often.
 func TestKillsUnderLoad(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Parallel()
 	cycles := torture.Of(killsInTest, killsInTorture)
 	if text := os.Getenv("AMENDS_KILLS"); text != "" {
@@ -52,8 +55,6 @@ func TestKillsUnderLoad(t *testing.T) {
 			t.Fatalf("AMENDS_KILLS: %v", err)
 		}
 		cycles = n
-	} else if testing.Short() {
-		cycles = 5
 	}
 	var all killTally
 	var homes sync.WaitGroup

@@ -85,6 +85,9 @@ func TestKurrentDeletedStream(t *testing.T) {
 }
 
 func TestUnknownVariableIsNamed(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Parallel()
 	var errs bytes.Buffer
 	cmd := exec.Command("amends", "config", "reference", "--home", t.TempDir())

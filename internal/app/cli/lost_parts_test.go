@@ -175,6 +175,9 @@ func TestRestoreSecondFactors(t *testing.T) {
 // Whoever copied only some of a ledger's folder has lost the checkpoints together with what
 // tells of second factors.
 func TestLostCheckpoints(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	h := enrolled(t)
 	if err := errors.Join(os.RemoveAll(h.Checkpoints()), os.Remove(h.FactorsFile())); err != nil {
 		t.Fatal(err)
@@ -287,6 +290,9 @@ func TestOlderHomeWithFactors(t *testing.T) {
 // A newest set that can't be read is named by everything that reads sets, and an older
 // one is restored only when it is asked for.
 func TestNewestSetDamaged(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: opens a ledger many times")
+	}
 	h := shopAt(t)
 	for i := range 5 { // the test's clock stands still, and names go by their digits then
 		must(t, 0, "wallet", "credit", "1", "--reference", fmt.Sprint("bank-", 2+i), "--home", string(h))

@@ -45,7 +45,12 @@ func (t tidied) Run() int {
 
 // The stories in testdata run the program as people do: a process of its own, with
 // its own files, and nothing in its surroundings that tells it otherwise.
-func TestStories(t *testing.T) { runScripts(t, "testdata") }
+func TestStories(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
+	runScripts(t, "testdata")
+}
 
 func TestLongStories(t *testing.T) {
 	if testing.Short() {

@@ -14,6 +14,9 @@ import (
 // A program of the first release sends a service its command line, in frames: a letter, four
 // bytes of length, the text. It hears in frames that nobody runs it.
 func TestFirstReleaseBesideService(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Parallel()
 	s := serveHome(t, shopHome(t))
 	conn, err := s.home.DialSocket(t.Context())
@@ -37,6 +40,9 @@ func TestFirstReleaseBesideService(t *testing.T) {
 
 // A service of the first release reads frames alone, and hangs up on anything else.
 func TestBesideServiceOfFirstRelease(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Parallel()
 	h := shopHome(t)
 	l, err := h.ListenSocket()

@@ -13,6 +13,9 @@ import (
 // The story of a payout that waits ends with what it waits for now: arrears that hold it back, or
 // another code, since a payout that shared its code has ended.
 func TestShowSaysWhatNext(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: opens a ledger many times")
+	}
 	t.Parallel()
 	var home, held string
 	keepShop(t, func(ctx context.Context, s *shopkeeper) {

@@ -13,6 +13,9 @@ import (
 
 // Tables mark what the sandbox paid once the ledger is live. Output for scripts stays as it is.
 func TestSimulatedPayoutIsMarked(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: opens a ledger many times")
+	}
 	t.Parallel()
 	bank := httptest.NewServer(http.NotFoundHandler())
 	defer bank.Close()

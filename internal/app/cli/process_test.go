@@ -128,6 +128,9 @@ func TestKilledRunGoesOn(t *testing.T) {
 
 // TestTorture kills a run of each plan at many moments, each in a new folder.
 func TestTorture(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	if torture.Share == 0 {
 		t.Skip("AMENDS_TORTURE is not set: some ten minutes of killing")
 	}
@@ -195,6 +198,9 @@ func requireExit(t *testing.T, want int, code string, args ...string) {
 
 // A rail whose book tells something else than the ledger is not passed over.
 func TestBooksThatDisagree(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Parallel()
 	for name, change := range map[string]string{
 		"another amount": `UPDATE payments SET amount = amount + 1 WHERE no = 2`,
@@ -219,6 +225,9 @@ func TestBooksThatDisagree(t *testing.T) {
 
 // A log with one wrong bit is refused, by everything that reads it.
 func TestDamagedLog(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Parallel()
 	plan, home := small(t)
 	file := filepath.Join(home, "log", "00000001.seg")

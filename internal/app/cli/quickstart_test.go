@@ -22,6 +22,9 @@ var quickstartPages = []string{"docs/quickstart.md", "docs/zh/quickstart.md"}
 
 // TestQuickstart pastes the quickstart into one shell. Only the ports differ from the page.
 func TestQuickstart(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Parallel()
 	check := func(err error) {
 		t.Helper()

@@ -15,6 +15,9 @@ import (
 
 // The stories in testdata/released go on with ledgers that an earlier release wrote.
 func TestReleasedLedgers(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Parallel()
 	cmds := maps.Clone(actingCmds)
 	folder, err := filepath.Abs(filepath.Join("testdata", "released"))

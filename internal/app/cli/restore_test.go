@@ -100,6 +100,9 @@ func TestRestoreBuildsSnapshots(t *testing.T) {
 
 // An erasure overwrites a row, so a vault must have no second copy of it in unused space.
 func TestRestoredVaultHasNoStrayCopies(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: opens a ledger many times")
+	}
 	t.Parallel()
 	h, earlier := shopAt(t), t.TempDir()
 	at, err := time.Parse(time.RFC3339, morning)

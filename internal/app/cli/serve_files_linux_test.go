@@ -15,6 +15,9 @@ import (
 // A service whose unit hides people's folders from it: what a verb names is read and written
 // all the same, since the verb's own process does it.
 func TestFilesThatTheServiceCantSee(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Parallel()
 	if os.Geteuid() != 0 {
 		t.Skip("only root can hide a folder from a process")

@@ -19,6 +19,9 @@ import (
 // is mounted, that group gets every file in it. The service begins a ledger there, and
 // opens it again.
 func TestServeOnKubernetesVolume(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Parallel()
 	if os.Geteuid() != 0 {
 		t.Skip("only root can mount as Kubernetes does")

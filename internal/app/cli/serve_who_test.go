@@ -34,6 +34,9 @@ func houseProvider(t *testing.T) *idp.Provider {
 // Tokens of the identity provider that the settings file names count, as the roles that
 // it maps; and readiness tells whether they can be checked.
 func TestServeIdentityProvider(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Parallel()
 	h, p := shopHome(t), houseProvider(t)
 	config := fmt.Sprintf(`identity:
@@ -89,6 +92,9 @@ limits:
 // People log in to the web pages at the provider, with the client that the settings name; the
 // file with its secret is for the service alone.
 func TestServeProviderLogin(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Parallel()
 	h, p := shopHome(t), houseProvider(t)
 	p.Claims["sub"] = demo.Agent
@@ -159,6 +165,9 @@ func TestServeProviderAway(t *testing.T) {
 
 // With a certificate it speaks TLS, 1.2 or later, and nothing else.
 func TestServeTLS(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Parallel()
 	dir := t.TempDir()
 	cert, key := filepath.Join(dir, "cert.pem"), filepath.Join(dir, "key.pem")

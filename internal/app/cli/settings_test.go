@@ -40,6 +40,9 @@ func configured(t *testing.T, file, content string, env []string, args ...string
 // Of flag, surroundings, file and default the first that says something counts, and
 // config show tells which that is.
 func TestSettingsLayers(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Parallel()
 	const file = `lang: zh-Hant
 serve:
@@ -161,6 +164,9 @@ func provider(more, issuer string) string {
 
 // Passwords are not shown, and not kept where others read.
 func TestSettingsSecrets(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Parallel()
 	const content = "views: postgres://u:SECRET@127.0.0.1/x?sslpassword=SECRET\n"
 	code, out, errs := configured(t, "a.yaml", content, nil, "config", "show", "--source", "-o", "json", "--config", "a.yaml")
@@ -192,6 +198,9 @@ func TestSettingsSecrets(t *testing.T) {
 
 // The example has the default where it shows one, and is right.
 func TestExampleSettings(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Parallel()
 	text, err := os.ReadFile("../../../deploy/amends.yaml")
 	if err != nil {

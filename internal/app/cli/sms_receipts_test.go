@@ -46,6 +46,9 @@ func (s *running) awaitSMSSent(payout string) {
 // A text that did not arrive is told with the payout, with what helps, and one that did as well:
 // by the program that texts, signed like what it got.
 func TestReceiptsOfTexts(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Parallel()
 	texts := make(chan webhook.Code, 10)
 	provider := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {

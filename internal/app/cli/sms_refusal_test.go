@@ -17,6 +17,9 @@ import (
 
 // A provider's daily limit is not retried, and every place that reports it names the fix.
 func TestSMSRefusalIsExplained(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Parallel()
 	const code = "LimitExceeded.PhoneNumberDailyLimit"
 	var calls atomic.Int32

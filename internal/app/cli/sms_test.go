@@ -18,6 +18,9 @@ import (
 // Codes go to the program that was connected, in place of the demo inbox, and confirm what
 // they are for.
 func TestTexting(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Parallel()
 	texts := make(chan webhook.Code, 10)
 	provider := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
@@ -70,6 +73,9 @@ func TestTexting(t *testing.T) {
 // A live ledger that lost sms.yaml has no demo inbox, and says what is missing. Trying a provider
 // and looking at the ledger leave it a sandbox.
 func TestSMSSettingsLost(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: opens a ledger many times")
+	}
 	t.Parallel()
 	provider := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}))
 	defer provider.Close()

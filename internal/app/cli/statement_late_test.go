@@ -103,6 +103,9 @@ func TestMissingStatementIsVisible(t *testing.T) {
 
 // "No statement" for a day on which the ledger paid means late, unless another statement has the payout.
 func TestNoStatementOnDayOfPayment(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Parallel()
 	s := serveHome(t, homeWithBank(t, func(string) bool { return false }))
 	_, body := s.ask("owner", "POST", shopPayouts, "paid", strings.Replace(payoutBody(1, "12.30"), "{", `{"payee":"bank:6222021234567890123",`, 1))

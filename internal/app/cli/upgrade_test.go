@@ -92,6 +92,9 @@ func list(t *testing.T, home, name string) string {
 
 // Any command may be the first after an upgrade.
 func TestFirstCommandAfterUpgrade(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: opens a ledger many times")
+	}
 	t.Parallel()
 	for release, payout := range releases {
 		first := func(name string, run func(t *testing.T, home string)) {
@@ -134,6 +137,9 @@ func TestFirstCommandAfterUpgrade(t *testing.T) {
 
 // The service is the first command after an upgrade, and fsck reads the ledger through it.
 func TestServeAfterUpgrade(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Setenv(testClock, afterReleases)
 	for release := range releases {
 		home := released(t, release, "home")
@@ -169,6 +175,9 @@ func TestServeAfterUpgrade(t *testing.T) {
 var epochEvent = regexp.MustCompile(`(?m)^.*"type":"EpochStarted".*\n`)
 
 func TestReleasedBackupAndEvidence(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: opens a ledger many times")
+	}
 	t.Parallel()
 	for release := range releases {
 		backups, home := released(t, release, "backup"), filepath.Join(t.TempDir(), "home")
@@ -212,6 +221,9 @@ func TestReleasedAttachmentAndLogin(t *testing.T) {
 }
 
 func TestReleasedContinuousBackup(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: opens a ledger many times")
+	}
 	t.Parallel()
 	const release = "5d570760"
 	address, secrets := released(t, release, "continuous"), datadir.Home(released(t, release, "home")).SecretsFile()

@@ -63,6 +63,9 @@ func succeed(t *testing.T, env []string, args ...string) string {
 
 // A row that somebody changed behind the ledger's back is found, and told where.
 func TestProjectionsVerifyFindsTheRow(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Parallel()
 	home := filepath.Join(t.TempDir(), "h")
 	succeed(t, nil, "backfill", viewsPlan(t), "--home", home)

@@ -19,6 +19,9 @@ import (
 // A service tells a merchant's program that was added by a verb what happens, where the setting
 // allows its network, and only there.
 func TestWebhookVerbs(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Setenv("AMENDS_WEBHOOKS_NETWORKS", "127.0.0.1")
 	type post struct {
 		header http.Header
@@ -103,6 +106,9 @@ func TestWebhooksDamaged(t *testing.T) {
 // A file of webhooks that was lost is not begun anew in silence: its loss is told, until somebody
 // gives it up.
 func TestWebhooksLost(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several processes")
+	}
 	t.Setenv("AMENDS_WEBHOOKS_NETWORKS", "127.0.0.1")
 	home := shopHome(t)
 	for _, how := range []string{"missing", "empty"} {

@@ -38,6 +38,9 @@ func publishWithin(m *Node, name string, timeout time.Duration) error {
 // The servers of a log go away and come back: nothing ends, and the ledger takes commands again
 // by itself.
 func TestLogAway(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several servers")
+	}
 	t.Parallel()
 	for name, engine := range map[string]func(*testing.T) (address string, stop, start func()){
 		"JetStream": func(t *testing.T) (string, func(), func()) {
@@ -83,6 +86,9 @@ func TestLogAway(t *testing.T) {
 
 // What can't be a ledger's log is refused within seconds, with what to do about it.
 func TestWrongStores(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several servers")
+	}
 	t.Parallel()
 	server := natstest.New(t)
 	conn, err := nats.Connect(server.URL)

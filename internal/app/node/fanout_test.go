@@ -14,6 +14,9 @@ import (
 // With 256 feeds open a command succeeds, each feed gets its event, and the server has one
 // subscription for the feeds and all parts of the node.
 func TestFeedsShareOneSubscription(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several servers")
+	}
 	t.Parallel()
 	const feeds = 256
 	fake := kurrenttest.New(t, 1)

@@ -340,6 +340,9 @@ func TestSubmittedToSandboxBeforeLive(t *testing.T) {
 // A node that was running when another one went live neither pays through the sandbox nor keeps
 // codes, and the other one gets all the work.
 func TestNodeWithoutProviders(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several servers")
+	}
 	t.Parallel()
 	store, views := datadir.Engine{Address: natstest.New(t).URL}, projtest.PostgresURL(t)
 	stale, complete := datadir.Home(t.TempDir()), datadir.Home(t.TempDir())

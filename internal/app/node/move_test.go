@@ -17,6 +17,9 @@ import (
 // A node on which the copy was not run records the move itself, and keeps the cursors that the
 // log cannot rebuild.
 func TestNodeAfterMove(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several servers")
+	}
 	t.Parallel()
 	must := func(errs ...error) {
 		t.Helper()

@@ -22,6 +22,9 @@ import (
 
 // TestTwoNodes has a second node join a ledger whose first one had everything in its folder.
 func TestTwoNodes(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several servers")
+	}
 	t.Parallel()
 	store, views := datadir.Engine{Address: natstest.New(t).URL}, projtest.PostgresURL(t)
 	first, second := datadir.Home(t.TempDir()), datadir.Home(t.TempDir())

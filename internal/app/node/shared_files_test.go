@@ -57,6 +57,9 @@ func read(t *testing.T, h datadir.Home, name string) string {
 
 // A node with an empty directory takes over from one that is gone, with its rail and SMS provider.
 func TestEmptyNodeTakesOver(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several servers")
+	}
 	c := newCluster(t)
 	bank := connectBank(t, c.first, "")
 	connectSMS(t, c.first)
@@ -106,6 +109,9 @@ func TestEmptyNodeTakesOver(t *testing.T) {
 
 // In release 8e65822 each node had its own files, and the database none.
 func TestNodesWithOwnFilesMigrate(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several servers")
+	}
 	c := newCluster(t)
 	connectBank(t, c.first, "")
 	check(t, open(t, c.first, c.options("a")).Node.Close())
@@ -148,6 +154,9 @@ func TestNodesWithOwnFilesMigrate(t *testing.T) {
 }
 
 func TestNodeWithoutSecret(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several servers")
+	}
 	c := newCluster(t)
 	write(t, c.first, "rails/token", "t0ken")
 	write(t, c.first, "rails/http.yaml", "kind: http\naddress: http://127.0.0.1:1\nmerchants: [real]\ntoken: file:token\n")

@@ -94,6 +94,9 @@ func with(t *testing.T, h datadir.Home, o Options, fn func(*Node)) {
 // A ledger that had everything in files hands it over when its log is on servers and its views
 // in a database. Another node has the same then, and so have verbs that name no database.
 func TestHandOver(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several servers")
+	}
 	t.Parallel()
 	views := projtest.PostgresURL(t)
 	server := natstest.New(t)

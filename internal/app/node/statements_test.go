@@ -12,6 +12,9 @@ import (
 
 // A node with an empty directory has the originals that another one stored, but no partial write.
 func TestStatementFilesAreShared(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several servers")
+	}
 	c := newCluster(t)
 	a, dir := open(t, c.first, c.options("a")), archive.Dir(c.first.StatementFiles())
 	hash, err := dir.PutChunk([]byte("original"))

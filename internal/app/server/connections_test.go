@@ -281,6 +281,9 @@ func TestConnectInConsole(t *testing.T) {
 
 // Another node takes the connection over, and no real rail gets a wallet that the sandbox has filled.
 func TestConnectOnCluster(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several servers")
+	}
 	open := node.Options{Store: datadir.Engine{Address: natstest.New(t).URL}, Views: projtest.PostgresURL(t)}
 	a := startConnecting(t, map[string]string{"AMENDS_WEBHOOKS_NETWORKS": "127.0.0.1"}, open)
 	b := startService(t, map[string]string{"AMENDS_SERVE_LEDGER_KEYS": a.service.Load().Home.SecretsFile()}, open)

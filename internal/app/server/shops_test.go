@@ -178,6 +178,9 @@ func TestShopSettings(t *testing.T) {
 }
 
 func TestShopOnCluster(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several servers")
+	}
 	open := node.Options{Store: datadir.Engine{Address: natstest.New(t).URL}, Views: projtest.PostgresURL(t)}
 	s := startShopping(t, open)
 	other := startService(t, map[string]string{"AMENDS_SERVE_LEDGER_KEYS": s.service.Load().Home.SecretsFile()}, open)
