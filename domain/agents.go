@@ -24,7 +24,8 @@ type GrantPermissions struct {
 type PermissionsGranted GrantPermissions
 
 // RemoveAgent revokes an agent's access. Its unconfirmed payouts can then only be
-// cancelled; those of an automated agent are cancelled with it.
+// cancelled; those of an automated agent are cancelled with it. Unclaimed links that the agent
+// has seen are replaced.
 type RemoveAgent struct {
 	Agent string `json:"agent"`
 }
@@ -116,7 +117,7 @@ func (c RemoveAgent) decide(m *Merchant, meta Meta) ([]Event, error) {
 		cancelled := m.cancelUnconfirmed(a)
 		return append(cancelled[:min(len(cancelled), maxCloseCancels)], AgentRemoved(c)), nil
 	}
-	return []Event{AgentRemoved(c)}, nil
+	return append(m.replaceSeenLinks(Actor{RoleAgent, c.Agent}), AgentRemoved(c)), nil
 }
 
 func (AgentAdded) spec() eventSpec         { return eventSpec{"AgentAdded", 1, ""} }

@@ -12,11 +12,14 @@ import (
 // Approval does not stand in for the SMS: the code goes out once it is given, or before it
 // under Policy.CodeBeforeApproval.
 
-// ApprovalRequested records that a payout needs approval, and which limits it exceeds.
+// ApprovalRequested records that a payout needs approval, and which limits it exceeds. It is
+// repeated if a later step finds a new or larger excess.
 type ApprovalRequested struct {
 	Payout    string    `json:"payout_no"`
 	Excess    []Failure `json:"excess"`
 	ExpiresAt time.Time `json:"expires_at"`
+	// Order is as in SMSConfirmed, if an attempt to approve found the excess.
+	Order *OrderFacts `json:"order,omitempty"`
 }
 
 // ApprovePayout allows a payout to exceed its limits.
@@ -25,7 +28,7 @@ type ApprovePayout struct {
 	Why    string `json:"why,omitempty"`
 
 	Administrator string `json:"-"` // as in PayoutTerms, for the approver
-	// Order is the payout's order as it is now. The ledger looks it up if approving pays.
+	// Order is the payout's order as it is now. The ledger looks it up.
 	Order *OrderFacts `json:"-"`
 }
 
@@ -42,7 +45,7 @@ type PayoutApproved struct {
 	Why    string    `json:"why,omitempty"`
 	// Self is set if no second person approved: the requester is both owner and administrator.
 	Self bool `json:"self,omitempty"`
-	// Order is the order as it was checked again, if approving pays and it came from an order source.
+	// Order is as in SMSConfirmed.
 	Order *OrderFacts `json:"order,omitempty"`
 }
 
@@ -51,44 +54,15 @@ type PayoutRejected struct {
 	Payout string `json:"payout_no"`
 	Money  Money  `json:"money"`
 	Why    string `json:"why,omitempty"`
+	// Failures is set if no person rejected the payout: it failed these rules after it was held back
+	// or delayed.
+	Failures *[]Failure  `json:"failures,omitempty"`
+	Order    *OrderFacts `json:"order,omitempty"` // as in SMSConfirmed
 }
 
-// approvable tells whether the policy lets approval override every rule that failed.
-func (r *request) approvable() bool {
-	for i := range r.failures {
-		rule := r.failures[i].Rule
-		if rule == RulePayeeNotOnOrder && r.policy.PayeeNotOnOrder == PayeeRequireApproval {
-			continue
-		}
-		if r.account.Automated() { // or its waiting requests could hold the whole wallet
-			return false
-		}
-		if rule == RuleOrderCountExceeded && r.mayExceedOrderCount() {
-			continue
-		}
-		if !slices.Contains(r.policy.ApprovalRules, rule) {
-			return false
-		}
-	}
-	return true
-}
-
-// checkApprovalShare asks for approval where payouts on the order come to more
-// than a share of what the customer paid and was not refunded, and to more than
-// the floor. All payouts of the order count, so splitting does not help.
-func (r *request) checkApprovalShare() {
-	percent := r.policy.ApprovalPercent
-	if percent == nil || r.terms.Order == nil {
-		return
-	}
-	base, used, asked := r.orderBase(), r.orderUsed(), r.terms.Money.Minor
-	limit := percent.Of(base)
-	if floor := r.policy.ApprovalFloor; floor != nil {
-		limit = max(limit, floor.Minor)
-	}
-	if used+asked > limit && percent.Exceeds(used+asked, base) {
-		r.failLimit(RuleOrderAmountExceeded, "approval_percent", limit, used, asked, time.Time{})
-	}
+// askApproval makes a payout wait for approval from now on.
+func (m *Merchant) askApproval(no string, excess []Failure, at time.Time) ApprovalRequested {
+	return ApprovalRequested{Payout: no, Excess: excess, ExpiresAt: at.Add(m.Adopted.Policy.expireApproval())}
 }
 
 func (c ApprovePayout) spec() spec {
@@ -120,29 +94,34 @@ func (c ApprovePayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if failures := p.reservedForPlatform(meta.Actor); failures != nil && !same {
 		return refuse(c, c.Payout, failures...), nil
 	}
-	approved := PayoutApproved{Payout: p.No, Excess: p.Excess, Why: c.Why, Self: same, Order: c.Order.ifFetched()}
-	if p.claimed() { // its code was entered before the claim
-		if failures := m.request(&meta, nil).recheckClaimed(p, c.Order); len(failures) > 0 {
-			return refuse(c, c.Payout, failures...), nil
-		}
-		return []Event{approved, ClaimAccepted{Payout: p.No, Rail: p.Claim.Rail}}, nil
+	at := atApproval
+	if p.claimed() {
+		at = atClaimApproval
 	}
-	r := m.request(&meta, nil)
-	if _, failures := r.recheckAll([]*Payout{p}, []*OrderFacts{c.Order}); failures != nil {
-		return refuse(c, c.Payout, failures...), nil
+	v := m.reevaluate(at, p, meta, c.Order, nil)
+	if v.refused {
+		return refuse(c, c.Payout, v.failures...), nil
+	}
+	if v.failures != nil { // the approver sees them now, and can approve again
+		again := ApprovalRequested{Payout: p.No, Excess: mergeFailures(p.Excess, v.failures), ExpiresAt: p.Deadline, Order: v.order}
+		return append([]Event{again}, refuse(c, c.Payout, v.failures...)...), nil
+	}
+	approved := PayoutApproved{Payout: p.No, Excess: p.Excess, Why: c.Why, Self: same, Order: v.order}
+	if p.claimed() { // its code was entered before the claim
+		return []Event{approved, ClaimAccepted{Payout: p.No, Rail: p.Claim.Rail}}, nil
 	}
 	if m.ApprovalPays(p) {
 		authorized := PayoutAuthorized{Payout: p.No, By: ConfirmBySMS, Cover: p.Clearance.Cover}
 		if authorized.Cover != "" {
 			authorized.By = ConfirmByCover
 		}
-		return m.appendClaim([]Event{approved, authorized}, p.No, p.claimKind(), r.at), nil
+		return m.appendClaim([]Event{approved, authorized}, p.No, p.claimKind(), meta.EffectiveAt), nil
 	}
 	confirmer := m.confirmer(p)
 	if m.ownerConfirms(p, meta.Actor) {
 		confirmer = &m.Owner
 	}
-	challenge := issueChallenge(m, p.No, p.Challenge.Send+1, confirmer, r.at)
+	challenge := issueChallenge(m, p.No, p.Challenge.Send+1, confirmer, meta.EffectiveAt)
 	challenge.Binding = Binding([]*Payout{p})
 	return []Event{approved, challenge}, nil
 }
@@ -192,6 +171,9 @@ func (e PayoutRejected) spec() eventSpec    { return eventSpec{"PayoutRejected",
 
 func (e ApprovalRequested) apply(m *Merchant, meta Meta) {
 	p := m.Payouts[e.Payout]
+	if p.State == AwaitingSMS { // its code was just verified
+		p.noteVerified(meta.EffectiveAt)
+	}
 	p.Excess = e.Excess
 	p.change(AwaitingApproval, meta.EffectiveAt)
 	m.setDeadline(p, e.ExpiresAt)
@@ -202,7 +184,8 @@ func (e PayoutApproved) apply(m *Merchant, meta Meta) {
 	p.Approved, p.Excess, p.ChangedAt = true, nil, meta.EffectiveAt
 	c := p.clearance()
 	c.OwnerConfirms = c.OwnerConfirms || m.ownerConfirms(p, meta.Actor)
-	c.AboveOrder = c.AboveOrder || exceedsOrder(e.Excess)
+	c.AboveOrder = c.AboveOrder || slices.ContainsFunc(e.Excess, func(f Failure) bool { return f.Name == "order_percent_max" })
+	c.Granted = Several(mergeFailures(Each(c.Granted), e.Excess))
 	p.setClearance(c)
 	if !e.Self {
 		m.noteApprover(p, &meta)

@@ -79,7 +79,10 @@ func (m *Merchant) automatedAgents() (n int) {
 
 func (AgentAutomated) spec() eventSpec { return eventSpec{"AgentAutomated", 1, ""} }
 
-func (e AgentAutomated) apply(m *Merchant, _ Meta) { m.Agents[e.Agent].Approver = e.Approver }
+func (e AgentAutomated) apply(m *Merchant, meta Meta) {
+	a := m.Agents[e.Agent]
+	a.Approver, a.KeyHolder = e.Approver, individual(meta.Person)
+}
 
 // Automated reports whether the account is a program's. It is false for nil.
 func (a *Account) Automated() bool { return a != nil && a.Approver != "" }
@@ -120,8 +123,8 @@ func (m *Merchant) ownerConfirms(p *Payout, approver Actor) bool {
 
 // checkAutomated: an automated agent cannot name the account to pay, and cannot override the
 // duplicate check.
-func (r *request) checkAutomated() {
-	if !r.account.Automated() {
+func checkAutomated(r *request) {
+	if !r.appliesIf(r.account.Automated()) {
 		return
 	}
 	if r.terms.Payee != "" {
@@ -132,14 +135,14 @@ func (r *request) checkAutomated() {
 	}
 }
 
-// checkUnattended: an automated agent needs a person for whatever is not exempt from SMS. All
-// payouts of the order count toward the exemption, so splitting does not help.
-func (r *request) checkUnattended() {
-	if !r.account.Automated() {
-		return
-	}
-	total := r.orderUsed() + r.terms.Money.Minor
-	if !r.exempt() || r.reviewSuffices() || total > min(r.m.Exemption.Minor, r.policy.SMSExemptMax.Minor) {
+// checkUnattended: an automated agent needs a person for whatever is not exempt from SMS, counting
+// all payouts of the order, and for any payout on an order on which one was rejected.
+func checkUnattended(r *request) {
+	switch {
+	case !r.appliesIf(r.account.Automated()):
+	case !r.exempt() || r.reviewSuffices() || r.earlier+r.terms.Money.Minor > min(r.m.Exemption.Minor, r.policy.SMSExemptMax.Minor):
 		r.fail(Failure{Rule: RulePersonRequired})
+	case r.order != nil && r.order.Declined:
+		r.fail(Failure{Rule: RulePersonRequired, Name: "rejected"})
 	}
 }

@@ -2,7 +2,6 @@ package domain
 
 import (
 	"cmp"
-	"slices"
 	"time"
 )
 
@@ -24,13 +23,15 @@ type Claim struct {
 	Kind ClaimKind
 	Note string // for the buyer
 
-	Link    int  // number of the latest link, from 1; 0 before the payout is authorized
-	Revoked bool // the latest link was revoked
-	ShownTo Role // the least trusted member of staff who has seen the latest link; "" for nobody
-	Opened  bool `json:",omitempty"` // somebody has opened the latest link
+	Link    int      // number of the latest link, from 1; 0 before the payout is authorized
+	Revoked bool     // the latest link was revoked
+	ShownTo Role     // the least trusted member of staff who has seen the latest link; "" for nobody
+	Viewers []string `json:",omitempty"` // the actors and persons who have seen it
+	Opened  bool     `json:",omitempty"` // somebody has opened the latest link
 
-	Rail string    // chosen by the customer; "" while the payout waits for an account
-	At   time.Time // of the latest claim
+	Rail        string    // chosen by the customer; "" while the payout waits for an account
+	At          time.Time // of the latest claim
+	ShownBefore Role      `json:",omitempty"` // ShownTo at that time
 
 	// Transfer is the number of the transfer that the payout's other fields describe, from 1.
 	Transfer  int
@@ -203,53 +204,24 @@ func (c ClaimPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 	case p.Claim.ShownTo != "" && m.Adopted.Policy.PayeeNotOnOrder == PayeeForbid:
 		return refuse(c, c.Payout, Failure{Rule: RulePayeeNotOnOrder, Name: string(PayeeAdded)}), nil
 	}
-	claimed := PayoutClaimed{Payout: p.No, Rail: c.Rail, Reference: TransferReference(p.No, c.Transfer), Order: c.Order.ifFetched()}
+	v := m.reevaluate(atClaim, p, meta, c.Order, c.Account)
+	claimed := PayoutClaimed{Payout: p.No, Rail: c.Rail, Reference: TransferReference(p.No, c.Transfer), Review: v.review, Order: v.order}
 	if c.Account != nil {
 		account := *c.Account
-		if account.Origin = PayeeClaimed; p.Claim.ShownTo != "" {
-			account.Origin = PayeeAdded
-		}
-		claimed.Account = &account
+		account.Origin, claimed.Account = claimOrigin(p.Claim.ShownTo), &account
 	}
-	excess, reviewed := c.review(m, p, &meta)
-	if excess != nil {
-		return []Event{claimed, ApprovalRequested{Payout: p.No, Excess: excess, ExpiresAt: meta.EffectiveAt.Add(m.Adopted.Policy.expireApproval())}}, nil
+	if v.failures != nil { // a person decides: the customer could do nothing about a refusal
+		return []Event{claimed, m.askApproval(p.No, v.failures, meta.EffectiveAt)}, nil
 	}
-	claimed.Review = reviewed
 	return []Event{claimed, ClaimAccepted{Payout: p.No, Rail: c.Rail}}, nil
 }
 
-// review returns why a claim needs approval, and what the owner can review afterwards instead. None
-// of it refuses the claim: the customer could do nothing about it.
-func (c ClaimPayout) review(m *Merchant, p *Payout, meta *Meta) (excess []Failure, afterwards Rule) {
-	terms := PayoutTerms{Money: p.Money, OrderNo: p.Order, Customer: &p.Customer}
-	if c.Account != nil {
-		terms.Account = &PayeeAccount{ID: c.Account.ID, Origin: PayeeAdded}
+// claimOrigin: an account counts as typed by staff if they have seen the link that it came through.
+func claimOrigin(shownTo Role) PayeeOrigin {
+	if shownTo != "" {
+		return PayeeAdded
 	}
-	r := m.request(meta, &terms)
-	defer r.done()
-	if p.Claim.ShownTo == RoleAgent && r.policy.PayeeNotOnOrder == PayeeRequireApproval {
-		if p.By.Role == RoleAgent && !p.Exempt && p.Order != "" && r.reviewable(m.spender(p.By), r.orderUsed()) {
-			afterwards = RulePayeeNotOnOrder
-		} else {
-			r.fail(Failure{Rule: RulePayeeNotOnOrder, Name: string(PayeeAdded)})
-		}
-	}
-	if p.Claim.ShownTo != "" { // the account counts as typed by staff
-		r.limitWithoutPlatform()
-	}
-	r.limitCustomers(orDefault(r.policy.PayeeCustomersMax, DefaultClaimCustomersMax))
-	r.recheckOrder(p, []*OrderFacts{c.Order}) // days may have passed since the request
-	return r.failures, afterwards
-}
-
-// recheckClaimed returns what has gone wrong with the order since the claim. The approver was shown
-// the rest, and decides on it.
-func (r *request) recheckClaimed(p *Payout, order *OrderFacts) []Failure {
-	r.recheckOrder(p, []*OrderFacts{order})
-	return slices.DeleteFunc(r.failures, func(f Failure) bool {
-		return slices.ContainsFunc(p.Excess, func(shown Failure) bool { return shown.Rule == f.Rule && shown.Name == f.Name })
-	})
+	return PayeeClaimed
 }
 
 func (e ClaimOpened) spec() eventSpec   { return eventSpec{"ClaimOpened", 1, e.Payout} }
@@ -262,6 +234,7 @@ func (e PayoutClaimed) apply(m *Merchant, meta Meta) {
 	p := m.Payouts[e.Payout]
 	_, p.Claim.Transfer = ParseReference(e.Reference)
 	p.Claim.Rail, p.Claim.At, p.ChangedAt = e.Rail, meta.EffectiveAt, meta.EffectiveAt
+	p.Claim.ShownBefore = p.Claim.ShownTo
 	if e.Review != "" {
 		m.awaitReview(p)
 	}

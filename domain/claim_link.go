@@ -1,6 +1,9 @@
 package domain
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
 // A claim link is derived from a secret key, the merchant, the payout and the link's number.
 // Events carry only the number.
@@ -137,6 +140,29 @@ func (m *Merchant) nextLink(p *Payout, by Actor, why string) (Event, error) {
 	return ClaimLinkIssued{Payout: p.No, Link: m.LinkBase + issued + 1, Why: why}, nil
 }
 
+// replaceSeenLinks replaces the unclaimed links that an agent has seen. Removing an agent must not
+// fail, so it skips what it cannot replace; see checkLinkHolder.
+func (m *Merchant) replaceSeenLinks(agent Actor) (events []Event) {
+	for _, no := range m.LinksSeenBy(agent, "") {
+		if issued, err := m.nextLink(m.Payouts[no], Actor{Role: RolePlatform}, "agent removed"); err == nil && len(events) < maxCloseCancels {
+			events = append(events, issued)
+		}
+	}
+	return events
+}
+
+// LinksSeenBy returns the payouts that can be claimed with a link that the actor or the person
+// (see Meta.Person) has seen.
+func (m *Merchant) LinksSeenBy(actor Actor, person string) (payouts []string) {
+	for no, p := range m.Payouts {
+		if p.AwaitsClaim() && !p.Claim.Revoked && (slices.Contains(p.Claim.Viewers, actor.String()) || slices.Contains(p.Claim.Viewers, person)) {
+			payouts = append(payouts, no)
+		}
+	}
+	slices.Sort(payouts)
+	return payouts
+}
+
 func (c ReissueClaimLink) spec() spec {
 	return spec{name: "ReissueClaimLink", kind: ordinary, payout: c.Payout}
 }
@@ -237,7 +263,7 @@ func (e ClaimLinkShown) spec() eventSpec   { return eventSpec{"ClaimLinkShown", 
 
 func (e ClaimLinkIssued) apply(m *Merchant, _ Meta) {
 	c := m.claimOf(e.Payout)
-	c.Link, c.Revoked, c.ShownTo, c.Opened = e.Link, false, "", false
+	c.Link, c.Revoked, c.ShownTo, c.Viewers, c.Opened = e.Link, false, "", nil, false
 }
 
 func (e ClaimLinkRevoked) apply(m *Merchant, _ Meta) { m.claimOf(e.Payout).Revoked = true }
@@ -245,7 +271,13 @@ func (e ClaimLinkRevoked) apply(m *Merchant, _ Meta) { m.claimOf(e.Payout).Revok
 func (e ClaimLinkOpened) apply(m *Merchant, _ Meta) { m.claimOf(e.Payout).Opened = true }
 
 func (e ClaimLinkShown) apply(m *Merchant, meta Meta) {
-	if c := m.claimOf(e.Payout); c.ShownTo == "" || c.ShownTo == RolePlatform || meta.Actor.Role == RoleAgent {
+	c := m.claimOf(e.Payout)
+	for _, viewer := range [...]string{meta.Actor.String(), individual(meta.Person)} {
+		if viewer != "" && !slices.Contains(c.Viewers, viewer) {
+			c.Viewers = append(slices.Clip(c.Viewers), viewer)
+		}
+	}
+	if c.ShownTo == "" || c.ShownTo == RolePlatform || meta.Actor.Role == RoleAgent {
 		c.ShownTo = meta.Actor.Role
 	}
 }

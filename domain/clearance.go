@@ -36,6 +36,7 @@ type Clearance struct {
 	Review        bool       `json:",omitempty"`
 	OwnerConfirms bool       `json:",omitempty"` // the owner approved it for an automated agent
 	AboveOrder    bool       `json:",omitempty"` // an approver let it exceed order_percent_max
+	Granted       *[]Failure `json:",omitempty"` // what approvers let it exceed
 
 	// The phone whose code, or cover, came before the approval, and when.
 	VerifiedPhone string    `json:",omitempty"`
@@ -80,15 +81,20 @@ func (m *Merchant) noteClearance(p *Payout, e *PayoutRequested) {
 	p.setClearance(c)
 }
 
+func (p *Payout) noteVerified(at time.Time) {
+	c := p.clearance()
+	c.VerifiedPhone, c.VerifiedAt = p.Challenge.Phone, at
+	p.setClearance(c)
+}
+
 // appendVerified appends what follows a payout's correct code.
-func (m *Merchant) appendVerified(events []Event, p *Payout, at time.Time) []Event {
-	policy := &m.Adopted.Policy
+func (m *Merchant) appendVerified(events []Event, p *Payout, v verdict, at time.Time) []Event {
 	switch {
-	case p.Excess == nil:
-	case policy.AllowsSelfApproval(p.clearance().Administrator):
-		events = append(events, PayoutApproved{Payout: p.No, Excess: p.Excess, Self: true})
+	case p.Excess == nil && v.failures == nil:
+	case v.failures == nil && m.Adopted.Policy.AllowsSelfApproval(p.clearance().Administrator):
+		events = append(events, PayoutApproved{Payout: p.No, Excess: p.Excess, Self: true, Order: v.order})
 	default:
-		return append(events, ApprovalRequested{Payout: p.No, Excess: p.Excess, ExpiresAt: at.Add(policy.expireApproval())})
+		return append(events, m.askApproval(p.No, mergeFailures(p.Excess, v.failures), at))
 	}
 	return m.appendClaim(append(events, PayoutAuthorized{Payout: p.No, By: ConfirmBySMS}), p.No, p.claimKind(), at)
 }
@@ -102,5 +108,5 @@ func (m *Merchant) ApprovalPays(p *Payout) bool {
 
 // MayApproveOwn reports whether the approver may approve a payout that they requested as the owner.
 func (m *Merchant) MayApproveOwn(p *Payout, approver Actor, administrator string) bool {
-	return p.By.Role == RoleOwner && approver.Role != RoleAgent && m.Adopted.Policy.AllowsSelfApproval(administrator)
+	return m.CountsAsOwners(p) && approver.Role != RoleAgent && m.Adopted.Policy.AllowsSelfApproval(administrator)
 }

@@ -10,9 +10,9 @@ import (
 // recorded durably before the code is compared (CompareSMS).
 //
 // Every check that does not need the code runs before an attempt is counted: an unknown
-// payout, a wrong actor or state, a locked or expired challenge, and the re-checks
-// (permission, quota enabled, service open, no arrears). These refusals therefore reveal
-// nothing about the code, and after a failed re-check the code stays valid until it
+// payout, a wrong actor or state, a locked or expired challenge, and the payout's
+// rules on current facts. These refusals therefore reveal
+// nothing about the code, and after a failed rule the code stays valid until it
 // expires. Input with letters or of the wrong length is a validation error and does not
 // count as an attempt.
 //
@@ -56,7 +56,8 @@ type SMSConfirmed struct {
 	Payout    string `json:"payout_no"`
 	Challenge string `json:"challenge"`
 	Attempt   int    `json:"attempt"`
-	// Order is the order as it was checked again, if it came from an order source.
+	// Order is the order as it was checked again, if it came from an order source or differs from
+	// that of the request.
 	Order *OrderFacts `json:"order,omitempty"`
 }
 
@@ -104,10 +105,11 @@ func (c ConfirmSMS) decide(m *Merchant, meta Meta) ([]Event, error) {
 	}
 	p = group[0] // it counts the tries
 	r := m.request(&meta, nil)
+	defer r.done()
 	if f, ok := r.codeUsable(p); !ok {
 		return refuse(c, c.Payout, f), nil
 	}
-	if of, failures := r.recheckAll(group, Each(c.Orders)); failures != nil {
+	if of, failures := m.refusalOfCode(group, meta, Each(c.Orders)); failures != nil {
 		return refuse(c, cmp.Or(of, c.Payout), failures...), nil
 	}
 	if _, ok := TypedCode(c.Code, p.Challenge.Digits); !ok {
@@ -134,6 +136,7 @@ func (c CompareSMS) decide(m *Merchant, meta Meta) ([]Event, error) {
 	}
 	// As in ConfirmSMS, and before Matched is looked at, for the same reason.
 	r := m.request(&meta, nil)
+	defer r.done()
 	if p.State != AwaitingSMS {
 		return c.refuse(p.wrongState()), nil
 	}
@@ -147,14 +150,15 @@ func (c CompareSMS) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if changed != "" || slices.ContainsFunc(group, m.CodePhoneChanged) {
 		return c.refuse(Failure{Rule: RuleSMSVoid, Name: changed}), nil
 	}
-	if _, failures := r.recheckAll(group, Each(c.Orders)); failures != nil {
+	if _, failures := m.refusalOfCode(group, meta, Each(c.Orders)); failures != nil {
 		return c.refuse(failures...), nil
 	}
 	if c.Matched {
 		events := make([]Event, 0, 2*len(group))
 		for _, q := range group {
-			events = append(events, SMSConfirmed{Payout: q.No, Challenge: c.Challenge, Attempt: c.Attempt, Order: q.orderAmong(Each(c.Orders)).ifFetched()})
-			events = m.appendVerified(m.appendCover(events, q, c.Session, &meta), q, r.at)
+			v := m.reevaluate(atCode, q, meta, q.orderAmong(Each(c.Orders)), nil)
+			events = append(events, SMSConfirmed{Payout: q.No, Challenge: c.Challenge, Attempt: c.Attempt, Order: v.order})
+			events = m.appendVerified(m.appendCover(events, q, c.Session, &meta), q, v, r.at)
 		}
 		return events, nil
 	}
@@ -209,66 +213,18 @@ func (r *request) lockedFailure(p *Payout) Failure {
 	}
 }
 
-// confirmRules are checked again for who requested the payout. Its amounts are
-// reserved already.
-var confirmRules = [...]rule{
-	{RuleServiceNotOpen, checkServiceOpen},
-	{RulePermissionMissing, checkPermission},
-	{RuleQuotaMissing, checkQuotaMissing},
-	{RuleQuotaDisabled, checkQuotaDisabled},
-	{RuleArrearsOutstanding, checkArrears},
-}
-
-func (r *request) recheck(p *Payout) []Failure {
-	r.actor, r.account = p.By, r.m.account(p.By)
-	r.agent = r.account != nil && r.account != &r.m.Owner
-	r.check(confirmRules[:])
-	return r.failures
-}
-
-// recheckAll is recheck of payouts that share a code, and of their orders. of is the first
-// payout whose order is in the way: without it the others can go on.
-func (r *request) recheckAll(group []*Payout, orders []*OrderFacts) (of string, failures []Failure) {
-	for i, p := range group {
-		if i == 0 || p.By != group[i-1].By {
-			r.recheck(p)
-		}
-		before := len(r.failures)
-		if r.recheckOrder(p, orders); len(r.failures) > before {
-			of = p.No
-			break
+// refusalOfCode returns why the rules refuse a code for these payouts, or nil. of names the payout if
+// the cause is its own, so that the others can go on without it.
+func (m *Merchant) refusalOfCode(group []*Payout, meta Meta, orders []*OrderFacts) (of string, failures []Failure) {
+	for _, p := range group {
+		if v := m.reevaluate(atCode, p, meta, p.orderAmong(orders), nil); v.refused {
+			if len(v.failures) > len(m.reevaluate(atResend, p, meta, nil, nil).failures) {
+				of = p.No
+			}
+			return of, v.failures
 		}
 	}
-	if len(group) > 1 {
-		return of, latest(r.failures)
-	}
-	return of, r.failures
-}
-
-func exceedsOrder(excess []Failure) bool {
-	return slices.ContainsFunc(excess, func(f Failure) bool { return f.Name == "order_percent_max" })
-}
-
-// recheckOrder: between request and code an order may have been cancelled or refunded.
-// What an approval let pass, or is yet to decide, stays passed.
-func (r *request) recheckOrder(p *Payout, orders []*OrderFacts) {
-	order := p.orderAmong(orders)
-	if order == nil {
-		return
-	}
-	r.room = PayoutTerms{Money: p.Money, OrderNo: p.Order, Order: order}
-	r.terms, r.order = &r.room, r.m.Orders[p.Order]
-	checkOrderState(r)
-	if order.ifFetched() != nil { // any other stored state may be older than the one that the request stated
-		checkOrderStateKnown(r)
-	}
-	percent, asked := r.policy.OrderPercentMax, p.Money.Minor
-	if percent == nil || p.clearance().AboveOrder || exceedsOrder(p.Excess) {
-		return
-	}
-	if base, used := r.orderBase(), r.orderUsed(); percent.Exceeds(used, base) { // it is among what is used
-		r.failLimit(RuleOrderAmountExceeded, "order_percent_max", max(0, percent.Of(base)), used-asked, asked, time.Time{})
-	}
+	return "", nil
 }
 
 func (e SMSAttempted) spec() eventSpec       { return eventSpec{"SMSAttempted", 1, e.Payout} }
@@ -295,9 +251,7 @@ func (e SMSConfirmed) apply(m *Merchant, meta Meta) {
 		c.Common = usedTogether
 	}
 	if p.Excess != nil {
-		cleared := p.clearance()
-		cleared.VerifiedPhone, cleared.VerifiedAt = c.Phone, meta.EffectiveAt
-		p.setClearance(cleared)
+		p.noteVerified(meta.EffectiveAt)
 	}
 }
 

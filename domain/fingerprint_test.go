@@ -24,7 +24,7 @@ var unfingerprinted = []string{
 	"RecordPaid.Transfer", "RecordFailed.Transfer", "RecordReturned.Transfer", // looked up where there is evidence, as here
 	"SealStatement.Head", "SealStatement.Position", // another one by the next try
 	"ErasePersonalData.Others", "ErasePersonalData.Payouts", // looked up
-	".Session", ".Administrator", "ApprovePayout.Order.", // what the edge and the ledger look up
+	".Session", ".Administrator", "ApprovePayout.Order.", "SubmitPayout.Order.", "SubmitPayout.Late", // what the edge and the ledger look up
 	"DebitWallet.Payout", // must be empty
 }
 

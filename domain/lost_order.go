@@ -87,6 +87,7 @@ func (e LostOrderNamed) apply(m *Merchant, _ Meta) {
 	p, o := m.Payouts[e.Payout], m.order(e.OrderNo)
 	p.Order, p.Reason = e.OrderNo, cmp.Or(e.Reason, p.Reason)
 	o.Count++
+	o.Undecided++
 	o.Amount += e.Money.Minor
 	o.Payouts = append(o.Payouts, OrderPayout{p.No, e.Reason})
 	o.state(e.Order)

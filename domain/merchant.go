@@ -126,6 +126,8 @@ type Account struct {
 	Removed bool
 	// Approver is set only for an automated agent: see ApproverOf.
 	Approver string `json:",omitempty"`
+	// KeyHolder is the Meta.Person who added an automated agent and got its key, if that is one human.
+	KeyHolder string `json:",omitempty"`
 }
 
 // Quota bounds what an agent may pay (打款配額). Absent values do not limit.
@@ -215,6 +217,8 @@ type Payout struct {
 	Breaks int       `json:",omitempty"`
 	Said   *[]string `json:",omitempty"` // see Several: few have any, and all payouts are in memory
 
+	// Basis is nil once the payout is closed.
+	Basis *Basis `json:",omitempty"`
 	// Parties is nil unless one of them is known.
 	Parties *Parties `json:",omitempty"`
 	// Clearance is nil unless one of its rules applies.

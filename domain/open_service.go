@@ -16,15 +16,6 @@ type AgreementAccepted struct {
 // ServiceOpened records that payouts can be requested.
 type ServiceOpened struct{}
 
-// openRules are checked before the service can be opened; the agreement is what
-// the command itself brings.
-var openRules = [...]rule{
-	{RuleMerchantNotEligible, checkEligible},
-	{RuleRolloutNotInvited, checkInvited},
-	{RuleSelfAfterSalesOff, checkSelfAfterSales},
-	{RuleWalletNotOpen, checkWalletOpen},
-}
-
 func (OpenService) spec() spec { return spec{name: "OpenService", kind: underPolicy} }
 
 // decide: an open service whose owner accepts a newer agreement stays open. One
@@ -37,7 +28,7 @@ func (c OpenService) decide(m *Merchant, meta Meta) ([]Event, error) {
 		return nil, err
 	}
 	r := m.request(&meta, nil)
-	r.check(openRules[:])
+	r.evaluate(atOpening)
 	if !m.Registered {
 		return refuse(c, "", r.failures...), nil
 	}

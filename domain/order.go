@@ -1,6 +1,9 @@
 package domain
 
-import "time"
+import (
+	"fmt"
+	"time"
+)
 
 // OrderFacts are an order's details from a trusted source at the time of a request. They
 // are stored in PayoutRequested, so a replay decides on the same facts.
@@ -18,10 +21,18 @@ type OrderFacts struct {
 	// FetchedAt is when the merchant's order source was asked for these details. It is omitted if
 	// they were sent or imported.
 	FetchedAt time.Time `json:"fetched_at,omitzero"`
+	// Source is the host of that order source. It is omitted if an embedding program is the source.
+	Source string `json:"source,omitempty"`
+	// Supersedes identifies the stored details, if a request stated others. Later steps ignore the
+	// stored details until they change.
+	Supersedes string `json:"supersedes,omitempty"`
 	// Supplied is set if the merchant's staff supplied any of these details. It is omitted if all
 	// of them came from the platform.
 	Supplied OrderSupply `json:"supplied,omitzero"`
 }
+
+// maxSourceBytes fits any host name with a port.
+const maxSourceBytes = 260
 
 // OrderSupply says who of a merchant's staff supplied an order's details, and in which upload.
 type OrderSupply struct {
@@ -45,13 +56,25 @@ func (p *Payout) orderAmong(orders []*OrderFacts) *OrderFacts {
 	return nil
 }
 
-// ifFetched returns facts that an order source supplied, and nil for others. An event that was
-// decided on them stores them, because the next response replaces them everywhere else.
-func (o *OrderFacts) ifFetched() *OrderFacts {
-	if o == nil || o.FetchedAt.IsZero() {
-		return nil
+// Supersede notes that these details take precedence over the stored ones, if the two differ.
+func (o *OrderFacts) Supersede(stored *OrderFacts) {
+	if o.decisive() != stored.decisive() {
+		o.Supersedes = stored.mark()
 	}
-	return o
+}
+
+func (o *OrderFacts) mark() string {
+	return markOf(fmt.Sprintf("%q %q %q %d %d %q %d", o.State, o.Customer, o.Payee, o.Total.Minor, o.Refunded.Minor, o.Version, o.ChangedAt.Unix()))
+}
+
+// decisiveFacts are the details of an order that rules read after the request.
+type decisiveFacts struct {
+	State, Customer, Payee string
+	Total, Refunded        int64
+}
+
+func (o *OrderFacts) decisive() decisiveFacts {
+	return decisiveFacts{o.State, o.Customer, o.Payee, o.Total.Minor, o.Refunded.Minor}
 }
 
 // check requires facts about the order that was named, in the payout's currency.
@@ -70,6 +93,7 @@ func (o *OrderFacts) check(t *PayoutTerms) error {
 		{"order.customer", o.Customer},
 		{"order.payee", o.Payee},
 		{"order.version", o.Version},
+		{"order.supersedes", o.Supersedes},
 		{"order.supplied.by", o.Supplied.By},
 		{"order.supplied.upload", o.Supplied.Upload},
 		{"order.supplied.account_upload", o.Supplied.AccountUpload},
@@ -77,6 +101,9 @@ func (o *OrderFacts) check(t *PayoutTerms) error {
 		if err := checkOptionalID(f.field, f.value, MaxReferenceBytes); err != nil {
 			return err
 		}
+	}
+	if err := checkOptionalID("order.source", o.Source, maxSourceBytes); err != nil {
+		return err
 	}
 	for _, origin := range [...]PayeeOrigin{o.Supplied.Account, o.Supplied.Customer} {
 		if origin != "" && !origin.NotOnOrder() {

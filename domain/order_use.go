@@ -12,6 +12,11 @@ type Order struct {
 	Payouts  []OrderPayout // that are in Count, in order of time
 	Open     int           // of them not yet closed
 
+	// Undecided counts the payments that were added without a decision: by late proof or after a restore.
+	Undecided int `json:",omitempty"`
+	// Declined is set once a payout was rejected, or one of an automated agent was cancelled.
+	Declined bool `json:",omitempty"`
+
 	resident // cache bookkeeping
 }
 

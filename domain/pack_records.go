@@ -34,6 +34,7 @@ var (
 	excessPacking    = packingOf(reflect.TypeFor[[]Failure]())
 	transfersPacking = packingOf(reflect.TypeFor[[]Transfer]())
 	clearancePacking = packingOf(reflect.TypeFor[Clearance]())
+	basisPacking     = packingOf(reflect.TypeFor[Basis]())
 	claimPacking     = packingOf(reflect.TypeFor[Claim]())
 	disputesPacking  = packingOf(reflect.TypeFor[PayoutDisputes]())
 )
@@ -51,9 +52,12 @@ func (p *Payout) pack(b []byte) []byte {
 	if p.Excess != nil {
 		b = excessPacking.put(b, reflect.ValueOf(p.Excess))
 	}
-	b = packInts(b, packFlags(p.Confirming, p.Locked, p.Mismatched, p.Unconfirmed, p.Transfers != nil, p.Claim != nil, p.Parties != nil, p.Clearance != nil))
+	b = packInts(b, packFlags(p.Confirming, p.Locked, p.Mismatched, p.Unconfirmed, p.Transfers != nil, p.Claim != nil, p.Parties != nil, p.Clearance != nil, p.Basis != nil))
 	if p.Clearance != nil {
 		b = clearancePacking.put(b, reflect.ValueOf(p.Clearance).Elem())
+	}
+	if p.Basis != nil {
+		b = basisPacking.put(b, reflect.ValueOf(p.Basis).Elem())
 	}
 	if p.Claim != nil {
 		b = claimPacking.put(b, reflect.ValueOf(p.Claim).Elem())
@@ -93,10 +97,14 @@ func (p *Payout) unpack(r *unpacker) {
 	if excess {
 		excessPacking.get(r, reflect.ValueOf(&p.Excess).Elem())
 	}
-	var transfers, claim, parties, clearance bool
-	if r.flags(&p.Confirming, &p.Locked, &p.Mismatched, &p.Unconfirmed, &transfers, &claim, &parties, &clearance); clearance {
+	var transfers, claim, parties, clearance, basis bool
+	if r.flags(&p.Confirming, &p.Locked, &p.Mismatched, &p.Unconfirmed, &transfers, &claim, &parties, &clearance, &basis); clearance {
 		p.Clearance = new(Clearance)
 		clearancePacking.get(r, reflect.ValueOf(p.Clearance).Elem())
+	}
+	if basis {
+		p.Basis = new(Basis)
+		basisPacking.get(r, reflect.ValueOf(p.Basis).Elem())
 	}
 	if claim {
 		p.Claim = new(Claim)
@@ -135,7 +143,7 @@ func (r *unpacker) commonCode() *CommonCode {
 }
 
 func (o *Order) pack(b []byte) []byte {
-	b = packInts(b, int64(o.Count), o.Amount, o.Refunded, o.Total, o.Stated, int64(o.Open))
+	b = packInts(b, int64(o.Count), o.Amount, o.Refunded, o.Total, o.Stated, int64(o.Open), int64(o.Undecided), packFlags(o.Declined))
 	b = packLength(b, len(o.Refunds), o.Refunds == nil)
 	b = packStrings(b, o.Refunds...)
 	b = packLength(b, len(o.Payouts), o.Payouts == nil)
@@ -147,6 +155,8 @@ func (o *Order) pack(b []byte) []byte {
 
 func (o *Order) unpack(r *unpacker) {
 	o.Count, o.Amount, o.Refunded, o.Total, o.Stated, o.Open = int(r.varint()), r.varint(), r.varint(), r.varint(), r.varint(), int(r.varint())
+	o.Undecided = int(r.varint())
+	r.flags(&o.Declined)
 	if n, ok := r.lengthOf(); ok {
 		o.Refunds = make([]string, n)
 	}

@@ -90,16 +90,40 @@ func (a *PayeeAccount) check(t *PayoutTerms) error {
 	return checkID("payee_account.id", a.ID, MaxReferenceBytes)
 }
 
+// payeeFacts is what the rules read of the account to pay.
+type payeeFacts struct {
+	origin    PayeeOrigin
+	counted   string // see countedAccount
+	byAgent   bool   // if staff chose the account, an agent did
+	fromStaff bool   // staff chose who is paid
+	outdated  bool   // it followed from the order, which has changed it since
+}
+
 // checkPayeeOnOrder fails if the payee account is not the order's. Under
 // PayeeRequireApproval the failure can be approved, and the owner's own request passes
 // because the owner is the approver.
 func checkPayeeOnOrder(r *request) {
 	mode := r.policy.PayeeNotOnOrder
-	if mode != PayeeForbid && (mode != PayeeRequireApproval || !r.agent) {
+	if !r.appliesIf(mode != "") || mode != PayeeForbid && (mode != PayeeRequireApproval || !r.payee.byAgent) {
 		return
 	}
-	if origin := r.terms.PayeeOrigin(); origin.NotOnOrder() && !r.reviewSuffices() {
-		r.fail(Failure{Rule: RulePayeeNotOnOrder, Name: string(origin)})
+	if r.payee.origin.NotOnOrder() && !r.reviewSuffices() {
+		r.fail(Failure{Rule: RulePayeeNotOnOrder, Name: string(r.payee.origin)})
+	}
+}
+
+// checkAccountUnchanged: a payout that relied on the order for its account stops if the order names
+// another one, under any policy.
+func checkAccountUnchanged(r *request) {
+	if r.payee.outdated {
+		r.fail(Failure{Rule: RulePayeeNotOnOrder, Name: "account_changed"})
+	}
+}
+
+// checkLinkHolder: a claim needs approval if an agent who may no longer pay has seen its link.
+func checkLinkHolder(r *request) {
+	if a := r.account; r.payee.byAgent && (a == nil || missingPermissions(a) != "" || a.Quota == nil || !a.Quota.Enabled) {
+		r.fail(Failure{Rule: RulePayeeNotOnOrder, Name: "seen_by_former_agent"})
 	}
 }
 
@@ -134,17 +158,22 @@ func (p *Payout) beneficiary() string { return cmp.Or(p.Customer.Pseudonym, p.Or
 
 // checkPayeeLimit limits the number of customers whose payouts one account receives.
 func checkPayeeLimit(r *request) {
-	if limit := r.policy.PayeeCustomersMax; limit > 0 {
-		r.limitCustomers(limit)
+	limit := r.policy.PayeeCustomersMax
+	if r.step == atClaim {
+		limit = orDefault(limit, DefaultClaimCustomersMax)
 	}
-}
-
-func (r *request) limitCustomers(limit int) {
-	if others := r.otherCustomers(); len(others) >= limit {
-		// There is room again when all but limit-1 of them have left the window.
-		r.fail(Failure{
+	if !r.appliesIf(limit > 0) || r.payee.counted == "" {
+		return
+	}
+	others := r.otherCustomers()
+	if over := len(others) >= limit; r.needsFigures(over) {
+		var resets time.Time
+		if over { // there is room again when all but limit-1 of them have left the window
+			resets = others[limit-1].Add(r.policy.payeeWindow())
+		}
+		r.report(over, Failure{
 			Rule: RulePayeeLimitExceeded, Name: "payee_customers_max", Unit: UnitCustomers,
-			Limit: itoa(limit), Used: itoa(len(others)), Asked: "1", ResetsAt: others[limit-1].Add(r.policy.payeeWindow()),
+			Limit: itoa(limit), Used: itoa(len(others)), Asked: "1", ResetsAt: resets,
 		})
 	}
 }
@@ -152,16 +181,12 @@ func (r *request) limitCustomers(limit int) {
 // otherCustomers returns, for each other customer that the request's account collected for
 // within the window, the time of the latest payout, newest first.
 func (r *request) otherCustomers() (latest []time.Time) {
-	id := r.terms.countedAccount()
-	if id == "" {
-		return nil
-	}
 	self := Subject{Pseudonym: r.orderNo}
 	if r.hasCustomer() {
 		self = *r.terms.Customer
 	}
 	seen := map[string]bool{}
-	for _, p := range slices.Backward(r.m.Customers[id].since(r.at.Add(-r.policy.payeeWindow()))) {
+	for _, p := range slices.Backward(r.m.Customers[r.payee.counted].since(r.at.Add(-r.policy.payeeWindow()))) {
 		if !seen[p.For] && !self.Is(p.For) {
 			seen[p.For] = true
 			latest = append(latest, p.At)
@@ -172,10 +197,4 @@ func (r *request) otherCustomers() (latest []time.Time) {
 
 func (p *Policy) payeeWindow() time.Duration {
 	return time.Duration(orDefault(p.PayeeCustomersDays, DefaultPayeeCustomersDays)) * day24
-}
-
-// omits reports whether a rule has no row in the table of checks. Evidence bundles contain that
-// table and are compared with it, so a policy from before the payee rules keeps its old table.
-func (p *Policy) omits(rule Rule) bool {
-	return rule == RulePayeeNotOnOrder && p.PayeeNotOnOrder == "" || rule == RulePayeeLimitExceeded && p.PayeeCustomersMax == 0
 }

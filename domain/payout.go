@@ -7,8 +7,8 @@ import (
 
 // reserve takes what a new payout needs: of the wallet, of the account's quota
 // and the day's limits, of its order's and its customer's room. facts are the order's,
-// or nil.
-func (m *Merchant) reserve(p *Payout, facts *OrderFacts) {
+// or nil. It returns the payout's order, or nil.
+func (m *Merchant) reserve(p *Payout, facts *OrderFacts) (o *Order) {
 	if m.Payouts == nil {
 		m.Payouts = map[string]*Payout{}
 	}
@@ -25,7 +25,7 @@ func (m *Merchant) reserve(p *Payout, facts *OrderFacts) {
 		a.ExemptDay.add(p.Day, minor)
 	}
 	if p.Order != "" {
-		o := m.order(p.Order)
+		o = m.order(p.Order)
 		o.add(p)
 		o.state(facts)
 	}
@@ -34,6 +34,7 @@ func (m *Merchant) reserve(p *Payout, facts *OrderFacts) {
 			m.customer(key).add(p, key)
 		}
 	}
+	return o
 }
 
 // release gives back what reserve took when p ends without money going out. What
@@ -46,7 +47,9 @@ func (m *Merchant) release(p *Payout, state PayoutState, at time.Time) {
 	a.Day.giveBack(p.Day, minor)
 	a.Month.giveBack(p.Month, minor)
 	if p.Order != "" {
-		m.Orders[p.Order].remove(p)
+		o := m.Orders[p.Order]
+		o.remove(p)
+		o.Declined = o.Declined || state == Rejected || state == Cancelled && a.Automated()
 	}
 	for _, key := range p.windows() {
 		if key != "" {
@@ -69,6 +72,7 @@ func (m *Merchant) reopen(p *Payout) {
 	a.Month.takeAgain(p.Month, minor)
 	if p.Order != "" {
 		m.Orders[p.Order].add(p)
+		m.Orders[p.Order].Undecided++
 	}
 	for _, key := range p.windows() {
 		if key != "" {
@@ -80,7 +84,7 @@ func (m *Merchant) reopen(p *Payout) {
 // close ends a payout's life as an open one.
 func (m *Merchant) close(p *Payout, state PayoutState, at time.Time) {
 	p.State, p.ChangedAt, p.ClosedAt, p.HeldBack = state, at, at, false
-	p.Asked, p.Confirming = "", false
+	p.Asked, p.Confirming, p.Basis = "", false, nil
 	m.setDeadline(p, time.Time{})
 	m.OpenPayouts--
 	m.Counts.closed(state)

@@ -1,7 +1,5 @@
 package domain
 
-import "time"
-
 // platformApprovalKey is the policy key, and the name of the failure that it causes.
 const platformApprovalKey = "platform_approval_above"
 
@@ -14,30 +12,12 @@ func (t *PayoutTerms) fromStaff() bool {
 	return t.Order == nil || t.Order.Customer == "" || t.Order.Supplied.Account != ""
 }
 
-// checkPlatformApproval asks for the platform's approval of a large payout to an account that did
-// not come from the platform, whoever requests it.
-func (r *request) checkPlatformApproval() {
-	if r.policy.PlatformApprovalAbove != nil && r.terms.fromStaff() {
-		r.limitWithoutPlatform()
+// checkPlatformApproval: a payout to an account that did not come from the platform needs the
+// platform's approval if the order's payouts total more than platform_approval_above.
+func checkPlatformApproval(r *request) {
+	if limit := r.policy.PlatformApprovalAbove; r.appliesIf(limit != nil && r.payee.fromStaff) {
+		r.limitThreshold(RulePayeeNotOnOrder, platformApprovalKey, limit.Minor, r.earlier)
 	}
-}
-
-func (r *request) limitWithoutPlatform() {
-	if limit := r.policy.PlatformApprovalAbove; limit != nil && r.terms.Money.Minor > limit.Minor {
-		r.fail(Failure{
-			Rule: RulePayeeNotOnOrder, Name: "platform_approval_above", Unit: string(limit.Currency),
-			Limit: limit.Amount(), Asked: r.terms.Money.Amount(),
-		})
-	}
-}
-
-// measurePlatformApproval is the row of checkPlatformApproval in the table of checks.
-func (r *request) measurePlatformApproval() []Failure {
-	limit := r.policy.PlatformApprovalAbove
-	if limit == nil || !r.terms.fromStaff() {
-		return nil
-	}
-	return []Failure{figures(RulePayeeNotOnOrder, platformApprovalKey, string(limit.Currency), limit.Amount(), "", r.terms.Money.Amount(), time.Time{})}
 }
 
 // NeedsPlatform reports whether the payout awaits an approval that only the platform can give.
@@ -50,7 +30,7 @@ func (p *Payout) reservedForPlatform(approver Actor) []Failure {
 	}
 	for _, f := range p.Excess {
 		if f.Rule == RulePayeeNotOnOrder && f.Name == platformApprovalKey {
-			return []Failure{{Rule: RulePayeeNotOnOrder, Name: "platform_approval_above", Unit: f.Unit, Limit: f.Limit, Asked: f.Asked}}
+			return []Failure{f}
 		}
 	}
 	return nil

@@ -8,13 +8,6 @@ import (
 	"strings"
 )
 
-// Overridable are the rules that approval may override. Who may pay, what a
-// wallet holds and what is owed can't be approved away.
-var Overridable = []Rule{
-	RuleOrderWindowClosed, RuleAmountAboveMax, RuleOrderCountExceeded, RuleOrderAmountExceeded,
-	RuleDuplicateSuspected, RuleQuotaExceeded, RuleMerchantLimitExceeded, RuleCustomerLimitExceeded, RulePayeeLimitExceeded,
-}
-
 // Validate tells with an *Invalid error which field of a policy can't be. Whether
 // a limit is wise is not its business.
 func (p *Policy) Validate() error {

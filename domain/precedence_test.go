@@ -229,7 +229,9 @@ func TestScenePasses(t *testing.T) {
 func TestRulesInOrder(t *testing.T) {
 	var table, broken []Rule
 	for _, r := range payoutRules {
-		table = append(table, r.name)
+		if r.steps&atRequest != 0 && r.override < byApprover && r.name != RuleAutomationForbidden { // it can refuse a person
+			table = append(table, r.name)
+		}
 	}
 	for _, b := range breakers {
 		broken = append(broken, b.rule)

@@ -124,53 +124,54 @@ func (c RequestPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 	c.dropUnusedCaller(m, meta.Actor)
 	r := m.request(&meta, &c.PayoutTerms)
 	defer r.done()
-	r.check(payoutRules[:])
-	r.checkAutomated()
+	r.evaluate(atRequest)
 	labels := Labels{r.policy.Label, r.policy.ReasonLabels[c.Reason]}
-	if !r.approvable() {
+	if r.refused {
 		return []Event{PayoutRefused{Payout: no, PayoutTerms: c.PayoutTerms, Labels: labels, Failures: r.failures}}, nil
 	}
 	if err := r.bounds(); err != nil {
 		return nil, err
 	}
-	r.checkApprovalShare()
-	r.checkPlatformApproval()
-	r.checkUnattended()
-	requested := PayoutRequested{Payout: no, PayoutTerms: c.PayoutTerms, Labels: labels, Day: r.day, Month: r.month}
-	if len(r.failures) == 0 && r.reviewSuffices() {
-		requested.Review = RulePayeeNotOnOrder
-	}
-	switch cover := r.covering(); {
+	requested := PayoutRequested{Payout: no, PayoutTerms: c.PayoutTerms, Labels: labels, Day: r.day, Month: r.month, Review: r.review()}
+	r.chooseNextStep(&requested)
+	return r.emit(&requested, c.Together), nil
+}
+
+// chooseNextStep sets how an accepted request is confirmed.
+func (r *request) chooseNextStep(e *PayoutRequested) {
+	switch cover, codeFirst := r.covering(), r.policy.CodeBeforeApproval; {
 	case len(r.failures) > 0:
-		requested.Confirm = ConfirmByApproval
-		if c.Administrator != "" || r.policy.CodeBeforeApproval && cover == "" && !automated { // a self-approval takes a code of its own
-			requested.Excess = Several(r.failures)
-			break
+		e.Confirm = ConfirmByApproval
+		if e.Administrator != "" || codeFirst && cover == "" && !r.account.Automated() { // a self-approval takes a code of its own
+			e.Excess = Several(r.failures)
+		} else if codeFirst {
+			e.Cover = cover
 		}
-		if r.policy.CodeBeforeApproval {
-			requested.Cover = cover
-		}
-		return []Event{requested, ApprovalRequested{
-			Payout: no, Excess: r.failures, ExpiresAt: r.at.Add(r.policy.expireApproval()),
-		}}, nil
-	case requested.Review == "" && r.exempt():
-		requested.Confirm = ConfirmExempt
-		return m.appendClaim([]Event{requested, PayoutAuthorized{Payout: no, By: ConfirmExempt}}, no, c.Claim, r.at), nil
+	case e.Review == "" && r.exempt():
+		e.Confirm = ConfirmExempt
 	case cover != "":
-		requested.Confirm, requested.Cover = ConfirmByCover, cover
-		return m.appendClaim([]Event{requested, PayoutAuthorized{Payout: no, By: ConfirmByCover, Cover: cover}}, no, c.Claim, r.at), nil
+		e.Confirm, e.Cover = ConfirmByCover, cover
 	default:
-		requested.Confirm = ConfirmBySMS
+		e.Confirm = ConfirmBySMS
 	}
-	if c.Together {
-		return []Event{requested}, nil
+}
+
+// emit returns an accepted request with the events that start its next step.
+func (r *request) emit(e *PayoutRequested, together bool) []Event {
+	switch code := e.AwaitsCode(); {
+	case code && together:
+		return []Event{*e}
+	case code:
+		challenge := issueChallenge(r.m, e.Payout, 1, r.account, r.at)
+		challenge.Cover = r.m.coverOffer(r.account, e.Session, e.Money, r.at)
+		if e.Account != nil {
+			challenge.Binding = Binding([]*Payout{e.payout()})
+		}
+		return []Event{*e, challenge}
+	case e.Confirm == ConfirmByApproval:
+		return []Event{*e, r.m.askApproval(e.Payout, r.failures, r.at)}
 	}
-	challenge := issueChallenge(m, no, 1, r.account, r.at)
-	challenge.Cover = m.coverOffer(r.account, c.Session, c.Money, r.at)
-	if c.Account != nil {
-		challenge.Binding = Binding([]*Payout{requested.payout()})
-	}
-	return []Event{requested, challenge}, nil
+	return r.m.appendClaim([]Event{*e, PayoutAuthorized{Payout: e.Payout, By: e.Confirm, Cover: e.Cover}}, e.Payout, e.Claim, r.at)
 }
 
 // bounds keeps the state from growing without end. They are not the policy's and
@@ -307,7 +308,11 @@ func (e PayoutRequested) apply(m *Merchant, meta Meta) {
 	if m.followedCase(&e.PayoutTerms) != nil {
 		m.changeCase(e.Earlier).FollowUp = p.No
 	}
-	m.reserve(p, e.PayoutTerms.Order)
+	order := m.reserve(p, e.PayoutTerms.Order)
+	if order != nil && e.Confirm == ConfirmRecovered {
+		order.Undecided++
+	}
+	p.Basis = newBasis(&e.PayoutTerms, order)
 	m.noteClearance(p, &e)
 	if e.AwaitsCode() { // should no code be asked for, it does not hold the money for ever
 		m.setDeadline(p, meta.EffectiveAt.Add(m.Adopted.Policy.expireSMS()))

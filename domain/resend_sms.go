@@ -57,7 +57,7 @@ func (c ResendSMS) decide(m *Merchant, meta Meta) ([]Event, error) {
 		}
 		r.checkResend(q)
 		if i == 0 || q.By != group[i-1].By {
-			r.recheck(q)
+			r.failures = append(r.failures, m.reevaluate(atResend, q, meta, nil, nil).failures...)
 		}
 	}
 	if r.failures != nil {

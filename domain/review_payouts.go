@@ -42,18 +42,31 @@ func (c ReviewPayouts) decide(m *Merchant, meta Meta) (events []Event, _ error) 
 	return events, nil
 }
 
-// reviewSuffices reports whether an agent's request to an account that its order lacks can be
-// reviewed afterwards instead of approved.
+// reviewSuffices reports whether an account that an agent added to an order can be reviewed afterwards
+// instead of approved. The order's other payouts count, so splitting does not help.
 func (r *request) reviewSuffices() bool {
-	return r.agent && r.terms.Order != nil && r.reviewable(r.account, r.orderUsed()+r.terms.Money.Minor)
+	limit, onOrder := r.policy.PayeeReviewMax, r.terms.Order != nil || r.orderNo != "" && r.byClaim()
+	if limit == nil || !onOrder || r.policy.PayeeNotOnOrder != PayeeRequireApproval ||
+		!r.payee.byAgent || r.payee.origin != PayeeAdded || r.payee.counted == "" {
+		return false
+	}
+	total := r.earlier + r.terms.Money.Minor
+	switch r.step {
+	case atRequest:
+	case atClaim:
+		total = r.orderUsed()
+	default: // what came after the account was named does not count against it
+		return total <= limit.Minor
+	}
+	return total <= limit.Minor && len(r.m.spender(r.actor).Unreviewed) < MaxUnreviewed && len(r.otherCustomers()) == 0
 }
 
-// reviewable is the part of reviewSuffices that a claim shares. total is that of all the order's
-// payouts, so splitting does not help.
-func (r *request) reviewable(agent *Account, total int64) bool {
-	limit, account := r.policy.PayeeReviewMax, r.terms.Account
-	return limit != nil && total <= limit.Minor && r.policy.PayeeNotOnOrder == PayeeRequireApproval &&
-		account != nil && account.Origin == PayeeAdded && len(agent.Unreviewed) < MaxUnreviewed && len(r.otherCustomers()) == 0
+// review is the rule that the owner reviews afterwards, or "". An approval replaces the review.
+func (r *request) review() Rule {
+	if len(r.failures) == 0 && r.reviewSuffices() {
+		return RulePayeeNotOnOrder
+	}
+	return ""
 }
 
 func (m *Merchant) awaitReview(p *Payout) {

@@ -1,6 +1,7 @@
 package domain
 
 import (
+	"slices"
 	"sync"
 	"time"
 )
@@ -23,9 +24,24 @@ type request struct {
 	day      string    // local, at
 	month    string
 
-	failures []Failure
+	payout *Payout // nil until it is requested
+	payee  payeeFacts
+	// earlier is the total of the order's other payouts that counts toward a threshold, and shared
+	// that which counts toward a share of the order. They differ only at later steps.
+	earlier, shared int64
 
-	room PayoutTerms // backs terms
+	step     step
+	failures []Failure
+	refused  bool // no approval can override one of the failures
+
+	table   []Check // nil unless the caller wants the rules that hold too
+	holding []Check // of the current rule
+	omitted bool    // the current rule has no row in table
+
+	// These back terms, which saves allocations.
+	room         PayoutTerms
+	orderRoom    OrderFacts
+	customerRoom Subject
 }
 
 // requests are used again: one is half of what deciding a payout would allocate.
@@ -35,47 +51,6 @@ var requests = sync.Pool{New: func() any { return new(request) }}
 func (r *request) done() {
 	*r = request{}
 	requests.Put(r)
-}
-
-// rule is one rule of RequestPayout. check adds a failure for each of its
-// limits that does not hold. A rule whose inputs are missing, because an earlier
-// one failed or the policy has no such limit, adds none.
-type rule struct {
-	name  Rule
-	check func(*request)
-}
-
-// payoutRules are checked in this order, all of them: the first failure is the
-// outcome, and the answer lists every one.
-var payoutRules = [...]rule{
-	{RuleMerchantNotEligible, checkEligible},
-	{RuleRolloutNotInvited, checkInvited},
-	{RuleSelfAfterSalesOff, checkSelfAfterSales},
-	{RuleWalletNotOpen, checkWalletOpen},
-	{RuleAgreementRequired, checkAgreement},
-	{RuleServiceNotOpen, checkServiceOpen},
-	{RulePermissionMissing, checkPermission},
-	{RuleCustomerMissing, checkCustomerGiven},
-	{RuleOrderMissing, checkOrderKnown},
-	{RuleOrderCustomerMismatch, checkOrderCustomer},
-	{RulePayeeNotOnOrder, checkPayeeOnOrder},
-	{RuleOrderStateForbidden, checkOrderState},
-	{RuleOrderStateUnknown, checkOrderStateKnown},
-	{RuleReasonNotAllowed, checkReason},
-	{RuleOrderWindowClosed, checkOrderWindow},
-	{RuleAmountBelowMin, checkAmountMin},
-	{RuleAmountAboveMax, checkAmountMax},
-	{RuleOrderCountExceeded, checkOrderCount},
-	{RuleOrderAmountExceeded, checkOrderAmount},
-	{RuleDuplicateSuspected, checkDuplicate},
-	{RuleQuotaMissing, checkQuotaMissing},
-	{RuleQuotaDisabled, checkQuotaDisabled},
-	{RuleQuotaExceeded, checkQuota},
-	{RuleMerchantLimitExceeded, checkMerchantLimit},
-	{RuleCustomerLimitExceeded, checkCustomerLimit},
-	{RulePayeeLimitExceeded, checkPayeeLimit},
-	{RuleInsufficientBalance, checkBalance},
-	{RuleArrearsOutstanding, checkArrears},
 }
 
 // request prepares a decision. A merchant that is not known fails
@@ -100,41 +75,136 @@ func (m *Merchant) request(meta *Meta, terms *PayoutTerms) *request {
 	if r.orderNo = terms.orderNo(); r.orderNo != "" {
 		r.order = m.Orders[r.orderNo]
 	}
+	r.earlier, r.shared = r.orderUsed(), r.orderUsed()
+	r.payee = payeeFacts{origin: terms.PayeeOrigin(), counted: terms.countedAccount(), byAgent: r.agent, fromStaff: terms.fromStaff()}
 	if r.hasCustomer() {
 		r.customer = m.customerOf(terms.Customer, r.day)
 	}
 	return r
 }
 
-func (r *request) check(rules []rule) {
-	if !r.m.Registered {
+// evaluate checks the rules of a step. Failures that an approver has seen are left out.
+func (r *request) evaluate(at step) {
+	if r.step = at; !r.m.Registered {
 		r.fail(Failure{Rule: RuleMerchantMissing})
+		r.refused = true
 		return
 	}
-	for i := range rules {
-		rules[i].check(r)
+	for i := range payoutRules {
+		row := &payoutRules[i]
+		// A refusal need not say what would take an approval. A claim goes to a person instead.
+		if row.steps&at == 0 || r.refused && row.override >= byApprover && at != atClaim {
+			continue
+		}
+		before := len(r.failures)
+		row.check(r)
+		if len(r.failures) > before {
+			unseen := slices.DeleteFunc(r.failures[before:], func(f Failure) bool { return r.seen(row, f) })
+			r.failures = r.failures[:before+len(unseen)]
+			r.refused = r.refused || len(unseen) > 0 && !r.overridable(row)
+		}
+		if r.table != nil {
+			r.tabulate(row, len(r.failures) > before)
+		}
 	}
 }
 
-func (r *request) fail(f Failure) { r.failures = append(r.failures, f) }
-
-// failLimit reports an amount over a limit. What was not used does not reset.
-func (r *request) failLimit(rule Rule, name string, limit, used, asked int64, resets time.Time) {
-	if used == 0 {
-		resets = time.Time{}
+// overridable reports whether an approval can let this payout pass the rule.
+func (r *request) overridable(row *rule) bool {
+	switch row.override {
+	case byNobody:
+		return false
+	case ifPayeeMode:
+		return r.policy.PayeeNotOnOrder == PayeeRequireApproval
+	case ifListed: // not for a program, or its waiting requests could hold the whole wallet
+		return !r.account.Automated() &&
+			(slices.Contains(r.policy.ApprovalRules, row.name) || row.name == RuleOrderCountExceeded && r.mayExceedOrderCount())
 	}
-	c := r.m.Profile.Currency
-	r.fail(Failure{
-		Rule: rule, Name: name, Unit: string(c),
-		Limit: Money{limit, c}.Amount(), Used: Money{used, c}.Amount(), Asked: Money{asked, c}.Amount(),
-		ResetsAt: resets,
-	})
+	return true
 }
 
-// failCount reports one payout more than a limit allows.
-func (r *request) failCount(rule Rule, name string, limit, used int, resets time.Time) {
-	r.fail(Failure{
-		Rule: rule, Name: name, Unit: UnitPayouts,
-		Limit: itoa(limit), Used: itoa(used), Asked: "1", ResetsAt: resets,
-	})
+// tabulate adds the limits of a rule that hold, after those that failed. Evidence files contain the
+// table and are compared with it, so the rows and their order must not change.
+func (r *request) tabulate(row *rule, failed bool) {
+	if !failed && !r.omitted && r.holding == nil {
+		r.report(false, Failure{Rule: row.name})
+	}
+	r.table, r.holding, r.omitted = append(r.table, r.holding...), nil, false
+}
+
+// appliesIf returns its argument. A rule that does not apply has no row in the table of checks.
+func (r *request) appliesIf(applies bool) bool {
+	r.omitted = !applies
+	return applies
+}
+
+func (r *request) fail(f Failure) {
+	if r.failures = append(r.failures, f); r.table != nil {
+		r.table = append(r.table, Check{f, false})
+	}
+}
+
+// needsFigures reports whether a limit is to be reported. Formatting its figures allocates.
+func (r *request) needsFigures(failed bool) bool { return failed || r.table != nil }
+
+func (r *request) report(failed bool, f Failure) {
+	if failed {
+		r.fail(f)
+	} else {
+		r.holding = append(r.holding, Check{f, true})
+	}
+}
+
+func (r *request) unit() string { return string(r.m.Profile.Currency) }
+
+func (r *request) amount(minor int64) string { return Money{minor, r.m.Profile.Currency}.Amount() }
+
+// limitAmount checks that the payout fits into what is left of a limit.
+func (r *request) limitAmount(rule Rule, name string, limit, used int64) {
+	if over := used+r.terms.Money.Minor > limit; r.needsFigures(over) {
+		r.report(over, Failure{Rule: rule, Name: name, Unit: r.unit(), Limit: r.amount(limit), Used: r.amount(used), Asked: r.terms.Money.Amount()})
+	}
+}
+
+// limitThreshold is limitAmount for a limit that reports no usage for an order's first payout.
+func (r *request) limitThreshold(rule Rule, name string, limit, earlier int64) {
+	if over := earlier+r.terms.Money.Minor > limit; r.needsFigures(over) {
+		used := ""
+		if earlier > 0 {
+			used = r.amount(earlier)
+		}
+		r.report(over, Failure{Rule: rule, Name: name, Unit: r.unit(), Limit: r.amount(limit), Used: used, Asked: r.terms.Money.Amount()})
+	}
+}
+
+// limitPeriod is limitAmount for a day or a month. What was not used does not reset.
+func (r *request) limitPeriod(rule Rule, name string, limit *Money, use Use) {
+	if limit == nil {
+		return
+	}
+	if over := use.Amount+r.terms.Money.Minor > limit.Minor; r.needsFigures(over) {
+		var resets time.Time
+		if use.Amount != 0 {
+			resets = use.ends(r.zone)
+		}
+		r.report(over, Failure{
+			Rule: rule, Name: name, Unit: r.unit(), Limit: r.amount(limit.Minor), Used: r.amount(use.Amount), Asked: r.terms.Money.Amount(), ResetsAt: resets,
+		})
+	}
+}
+
+// limitCount checks that a limit allows one more payout.
+func (r *request) limitCount(rule Rule, name string, limit, used int, resets time.Time) {
+	if over := used >= limit; r.needsFigures(over) {
+		r.report(over, Failure{Rule: rule, Name: name, Unit: UnitPayouts, Limit: itoa(limit), Used: itoa(used), Asked: "1", ResetsAt: resets})
+	}
+}
+
+// splitOff is what counts toward a limit per payout besides the payout itself. If approval lifts the
+// limit, it is a threshold, and splitting an amount must not avoid that approval.
+func (r *request) splitOff(rule Rule) int64 {
+	if r.earlier > 0 && slices.Contains(r.policy.ApprovalRules, rule) {
+		return r.earlier
+	}
+	return 0
 }

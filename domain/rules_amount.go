@@ -2,24 +2,24 @@ package domain
 
 import (
 	"cmp"
+	"slices"
 	"time"
 )
 
 func checkAmountMin(r *request) {
-	if limit := r.policy.AmountMin; limit != nil && r.terms.Money.Minor < limit.Minor {
-		r.fail(Failure{
-			Rule: RuleAmountBelowMin, Name: "amount_min", Unit: string(limit.Currency),
-			Limit: limit.Amount(), Asked: r.terms.Money.Amount(),
-		})
+	limit := r.policy.AmountMin
+	if limit == nil {
+		return
+	}
+	if below := r.terms.Money.Minor < limit.Minor; r.needsFigures(below) {
+		r.report(below, Failure{Rule: RuleAmountBelowMin, Name: "amount_min", Unit: r.unit(), Limit: limit.Amount(), Asked: r.terms.Money.Amount()})
 	}
 }
 
+// checkAmountMax: if approval can lift the maximum, the order's earlier payouts count toward it.
 func checkAmountMax(r *request) {
-	if limit := r.policy.AmountMax; limit != nil && r.terms.Money.Minor > limit.Minor {
-		r.fail(Failure{
-			Rule: RuleAmountAboveMax, Name: "amount_max", Unit: string(limit.Currency),
-			Limit: limit.Amount(), Asked: r.terms.Money.Amount(),
-		})
+	if limit := r.policy.AmountMax; limit != nil {
+		r.limitThreshold(RuleAmountAboveMax, "amount_max", limit.Minor, r.splitOff(RuleAmountAboveMax))
 	}
 }
 
@@ -54,4 +54,18 @@ func checkDuplicate(r *request) {
 		r.fail(Failure{Rule: RuleDuplicateSuspected, Name: "customer_and_amount", Earlier: sameAmount})
 	}
 	checkOrderless(r)
+}
+
+// checkPaidMeanwhile: a waiting payout needs approval if another one for the same order and reason
+// turns out to be paid, after it had failed or a restore had lost it.
+func checkPaidMeanwhile(r *request) {
+	if !r.paidMeanwhile() || r.policy.DuplicateMinutes == 0 && !r.account.Automated() {
+		return
+	}
+	for _, other := range slices.Backward(r.order.Payouts) {
+		if other.Payout != r.payout.No && (other.Reason == r.terms.Reason || other.Reason == "") {
+			r.fail(Failure{Rule: RuleDuplicateSuspected, Name: "paid_meanwhile", Earlier: other.Payout})
+			return
+		}
+	}
 }

@@ -24,6 +24,9 @@ func checkOrderKnown(r *request) {
 	r.fail(Failure{Rule: RuleOrderMissing, Name: r.orderNo})
 	if n := len(r.failures); r.orderNo != "" && n > 1 && r.failures[n-2].Rule == RuleCustomerMissing {
 		r.failures[n-2], r.failures[n-1] = r.failures[n-1], r.failures[n-2]
+		if r.table != nil {
+			slices.Reverse(r.table[len(r.table)-2:])
+		}
 	}
 }
 
@@ -87,17 +90,20 @@ func checkOrderWindow(r *request) {
 	if from.IsZero() {
 		return
 	}
-	if age := r.at.Sub(from); age > time.Duration(days)*day24 {
-		r.fail(Failure{
-			Rule: RuleOrderWindowClosed, Unit: UnitDays, Limit: itoa(days) + "d", Used: daysBegun(age),
-		})
+	age := max(0, r.at.Sub(from))
+	if closed := age > time.Duration(days)*day24; r.needsFigures(closed) {
+		r.report(closed, Failure{Rule: RuleOrderWindowClosed, Unit: UnitDays, Limit: itoa(days) + "d", Used: daysBegun(age)})
 	}
 }
 
 // checkOrderCount counts the order's open and paid payouts from all requesters.
 func checkOrderCount(r *request) {
-	if limit := r.policy.OrderCountMax; limit > 0 && r.order != nil && r.order.Count >= limit {
-		r.failCount(RuleOrderCountExceeded, "order_count_max", limit, r.order.Count, time.Time{})
+	if limit := r.policy.OrderCountMax; limit > 0 && r.orderNo != "" {
+		used := 0
+		if r.order != nil {
+			used = r.order.Count
+		}
+		r.limitCount(RuleOrderCountExceeded, "order_count_max", limit, used, time.Time{})
 	}
 }
 
@@ -105,14 +111,23 @@ func checkOrderCount(r *request) {
 // customer paid minus refunds. The comparison is exact; the reported limit is the largest
 // amount that passes.
 func checkOrderAmount(r *request) {
-	percent := r.policy.OrderPercentMax
-	if percent == nil || r.terms.Order == nil {
+	if percent := r.policy.OrderPercentMax; r.appliesIf(percent != nil && r.terms.Order != nil) {
+		r.limitAmount(RuleOrderAmountExceeded, "order_percent_max", percent.Of(r.orderBase()), r.shared)
+	}
+}
+
+// checkApprovalShare: a payout needs approval if the order's payouts total more than both
+// approval_percent of that amount and approval_floor.
+func checkApprovalShare(r *request) {
+	percent := r.policy.ApprovalPercent
+	if !r.appliesIf(percent != nil && r.terms.Order != nil) {
 		return
 	}
-	base, used := r.orderBase(), r.orderUsed()
-	if asked := r.terms.Money.Minor; percent.Exceeds(used+asked, base) {
-		r.failLimit(RuleOrderAmountExceeded, "order_percent_max", percent.Of(base), used, asked, time.Time{})
+	limit := percent.Of(r.orderBase())
+	if floor := r.policy.ApprovalFloor; floor != nil {
+		limit = max(limit, floor.Minor)
 	}
+	r.limitAmount(RuleOrderAmountExceeded, "approval_percent", limit, r.shared)
 }
 
 // orderBase is what the customer paid less what was refunded: as the facts say,

@@ -1,7 +1,5 @@
 package domain
 
-import "time"
-
 // Quotas bind agents. The owner needs none.
 
 func checkQuotaMissing(r *request) {
@@ -22,18 +20,13 @@ func checkQuota(r *request) {
 	if !r.agent || r.account.Quota == nil {
 		return
 	}
-	q, asked := r.account.Quota, r.terms.Money.Minor
-	day, month := r.account.Day.in(r.day), r.account.Month.in(r.month)
-	if limit := q.PerPayout; limit != nil && asked > limit.Minor {
-		r.failLimit(RuleQuotaExceeded, "per_payout", limit.Minor, 0, asked, time.Time{})
+	q, day := r.account.Quota, r.account.Day.in(r.day)
+	if limit := q.PerPayout; limit != nil {
+		r.limitAmount(RuleQuotaExceeded, "per_payout", limit.Minor, r.splitOff(RuleQuotaExceeded))
 	}
-	if limit := q.DailyAmount; limit != nil && day.Amount+asked > limit.Minor {
-		r.failLimit(RuleQuotaExceeded, "daily_amount", limit.Minor, day.Amount, asked, day.ends(r.zone))
+	r.limitPeriod(RuleQuotaExceeded, "daily_amount", q.DailyAmount, day)
+	if q.DailyCount > 0 && r.needsFigures(day.Count >= q.DailyCount) {
+		r.limitCount(RuleQuotaExceeded, "daily_count", q.DailyCount, day.Count, day.ends(r.zone))
 	}
-	if q.DailyCount > 0 && day.Count >= q.DailyCount {
-		r.failCount(RuleQuotaExceeded, "daily_count", q.DailyCount, day.Count, day.ends(r.zone))
-	}
-	if limit := q.MonthlyAmount; limit != nil && month.Amount+asked > limit.Minor {
-		r.failLimit(RuleQuotaExceeded, "monthly_amount", limit.Minor, month.Amount, asked, month.ends(r.zone))
-	}
+	r.limitPeriod(RuleQuotaExceeded, "monthly_amount", q.MonthlyAmount, r.account.Month.in(r.month))
 }

@@ -1,30 +1,23 @@
 package domain
 
-import "time"
-
 // The wallet's checks, in the order in which people meet them: balance, then
 // arrears. Either blocks.
 
 func checkBalance(r *request) {
-	if available, asked := r.m.Wallet.Available, r.terms.Money.Minor; asked > available {
-		r.failLimit(RuleInsufficientBalance, "available", available, 0, asked, time.Time{})
-	}
+	r.limitAmount(RuleInsufficientBalance, "available", r.m.Wallet.Available, 0)
 }
 
 // checkArrears: an amount owed blocks new payouts. A payout that already has a hold
 // continues.
 func checkArrears(r *request) {
-	r.failOwed("arrears", r.m.Arrears)
-	if r.terms != nil {
-		r.failOwed("wallet", r.m.Wallet.Owed)
+	r.limitOwed("arrears", r.m.Arrears)
+	if r.step == atRequest {
+		r.limitOwed("wallet", r.m.Wallet.Owed)
 	}
 }
 
-func (r *request) failOwed(name string, minor int64) {
-	if minor > 0 {
-		c := r.m.Profile.Currency
-		r.fail(Failure{
-			Rule: RuleArrearsOutstanding, Name: name, Unit: string(c), Limit: Money{0, c}.Amount(), Used: Money{minor, c}.Amount(),
-		})
+func (r *request) limitOwed(name string, minor int64) {
+	if owes := minor > 0; r.needsFigures(owes) {
+		r.report(owes, Failure{Rule: RuleArrearsOutstanding, Name: name, Unit: r.unit(), Limit: r.amount(0), Used: r.amount(minor)})
 	}
 }

@@ -1,5 +1,7 @@
 package domain
 
+import "slices"
+
 // Parties is what separation of duties needs to know of a payout besides its requester's account.
 // A value is replaced, never changed.
 type Parties struct {
@@ -12,19 +14,35 @@ type Parties struct {
 const (
 	samePerson = "person"
 	samePhone  = "phone"
+	sameKey    = "key" // of an automated agent
 )
+
+// CountsAsOwners reports whether the owner is the payout's requester for separation of duties. The
+// owner holds the key of an automated agent, and so approves for it only what the owner could pay alone.
+func (m *Merchant) CountsAsOwners(p *Payout) bool {
+	return p.By.Role == RoleOwner || m.spender(p.By).Automated() && slices.ContainsFunc(p.Excess, func(f Failure) bool {
+		return f.Rule != RulePersonRequired && (f.Rule != RulePayeeNotOnOrder || !PayeeOrigin(f.Name).NotOnOrder())
+	})
+}
 
 // selfApproval reports whether the actor is the payout's requester: by account, by person or by phone.
 func (m *Merchant) selfApproval(p *Payout, meta *Meta) (Failure, bool) {
 	f := Failure{Rule: RuleApproverIsRequester, Name: meta.Actor.String()}
 	approver, requester := m.account(meta.Actor), m.spender(p.By)
+	keyHolder, codePhone := requester.KeyHolder, p.Challenge.Phone
+	if requester.Automated() {
+		if !m.CountsAsOwners(p) {
+			return Failure{}, false
+		}
+		requester, codePhone = &m.Owner, "" // its codes go to its approver
+	}
 	switch {
-	case requester.Automated(): // it never approves, and the phone of its code is the approver's
-		return Failure{}, false
+	case approver == requester && p.By.Role != meta.Actor.Role:
+		f.Used = sameKey
 	case approver == requester:
-	case p.Parties != nil && meta.Person != "" && p.Parties.Requester == meta.Person:
+	case meta.Person != "" && (meta.Person == keyHolder || p.Parties != nil && p.Parties.Requester == meta.Person):
 		f.Used = samePerson
-	case approver != nil && (approver.hasPhone(requester.Phone.Pseudonym) || requester.hasPhone(approver.Phone.Pseudonym) || approver.hasPhone(p.Challenge.Phone)):
+	case approver != nil && (approver.hasPhone(requester.Phone.Pseudonym) || requester.hasPhone(approver.Phone.Pseudonym) || approver.hasPhone(codePhone)):
 		f.Used = samePhone
 	default:
 		return Failure{}, false

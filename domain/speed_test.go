@@ -33,7 +33,7 @@ func hotWorld(t testing.TB) (*Merchant, Meta, *PolicyPublished, RequestPayout) {
 func TestRulesDoNotAllocate(t *testing.T) {
 	m, meta, _, c := hotWorld(t)
 	r := m.request(&meta, &c.PayoutTerms)
-	if n := testing.AllocsPerRun(100, func() { r.check(payoutRules[:]) }); n != 0 {
+	if n := testing.AllocsPerRun(100, func() { r.evaluate(atRequest) }); n != 0 {
 		t.Errorf("checking all rules allocates %v times", n)
 	}
 	if r.failures != nil {

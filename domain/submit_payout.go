@@ -14,6 +14,11 @@ type SubmitPayout struct {
 	// encoding.
 	Settings string `json:"settings,omitempty"`
 	Locks    bool   `json:"locks,omitempty"` // the provider debits the account when it accepts the order
+
+	// Late says that the payout has waited since its last decision. The ledger then looks up Order,
+	// and the payout is evaluated again under the latest policy.
+	Late  bool        `json:"-"`
+	Order *OrderFacts `json:"-"` // as it is now
 }
 
 // PayoutSubmitted is stored durably before the rail is called. Reference is the payout
@@ -32,19 +37,25 @@ type PayoutSubmitted struct {
 	Settings string `json:"settings,omitempty"`
 	Reason   string `json:"reason,omitempty"` // label of the payout's reason, if the order has settings
 	Debit    string `json:"debit,omitempty"`  // "on_order" if the provider debits the account when it accepts the order
+	// Order is as in SMSConfirmed, if the payout was held back or delayed.
+	Order *OrderFacts `json:"order,omitempty"`
 }
 
 const debitOnOrder = "on_order"
 
 // PayoutHeldBack records, once, why an authorised payout cannot be submitted yet. The
-// payout resumes on ArrearsCleared or ServiceResumed, not through retries.
+// payout is evaluated again when the merchant's arrears, service, profile or policy change.
 type PayoutHeldBack struct {
 	Payout   string    `json:"payout_no"`
 	Failures []Failure `json:"failures"`
 }
 
 func (c SubmitPayout) spec() spec {
-	return spec{name: "SubmitPayout", kind: ordinary, payout: c.Payout}
+	s := spec{name: "SubmitPayout", kind: ordinary, payout: c.Payout}
+	if c.Late {
+		s.kind = underPolicy
+	}
+	return s
 }
 
 // decide: once submitted, with the outcome known or not, there is nothing to add
@@ -80,37 +91,38 @@ func (c SubmitPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if p.State != Authorized {
 		return refuse(c, c.Payout, p.wrongState()), nil
 	}
-	held := m.HeldBackBy()
-	switch {
-	case len(held) == 0:
-		submitted := PayoutSubmitted{
-			Payout: p.No, Rail: c.Rail, Reference: p.Reference(), Money: p.Money, Payee: cmp.Or(p.Payee, p.Customer.Pseudonym), Note: p.Note, Source: c.Source,
-			Settings: c.Settings,
+	if held := m.HeldBackBy(); held != nil {
+		if p.HeldBack {
+			return nil, nil // recorded already
 		}
-		if c.Locks {
-			submitted.Debit = debitOnOrder
-		}
-		if c.Settings != "" {
-			submitted.Reason = cmp.Or(m.Adopted.Policy.ReasonLabels[p.Reason], p.Reason)
-		}
-		return []Event{submitted}, nil
-	case p.HeldBack:
-		return nil, nil // said already
+		return []Event{PayoutHeldBack{Payout: p.No, Failures: held}}, nil
 	}
-	return []Event{PayoutHeldBack{Payout: p.No, Failures: held}}, nil
+	var v verdict
+	if c.Late || p.HeldBack {
+		v = m.reevaluate(atLateSubmission, p, meta, c.Order, nil)
+	}
+	if v.failures != nil {
+		return []Event{PayoutRejected{Payout: p.No, Money: p.Money, Why: string(v.failures[0].Rule), Failures: Several(v.failures), Order: v.order}}, nil
+	}
+	submitted := PayoutSubmitted{
+		Payout: p.No, Rail: c.Rail, Reference: p.Reference(), Money: p.Money, Payee: cmp.Or(p.Payee, p.Customer.Pseudonym), Note: p.Note, Source: c.Source,
+		Settings: c.Settings, Order: v.order,
+	}
+	if c.Locks {
+		submitted.Debit = debitOnOrder
+	}
+	if c.Settings != "" {
+		submitted.Reason = cmp.Or(m.Adopted.Policy.ReasonLabels[p.Reason], p.Reason)
+	}
+	return []Event{submitted}, nil
 }
 
 // HeldBackBy is why payouts that are confirmed are not handed to their rails now; nothing for none.
 func (m *Merchant) HeldBackBy() []Failure {
 	r := m.request(&Meta{EffectiveAt: m.At}, nil)
-	r.check(submitRules[:])
+	defer r.done()
+	r.evaluate(atSubmission)
 	return r.failures
-}
-
-// submitRules are checked again right before money moves.
-var submitRules = [...]rule{
-	{RuleServiceNotOpen, checkServiceOpen},
-	{RuleArrearsOutstanding, checkArrears},
 }
 
 func (e PayoutSubmitted) spec() eventSpec { return eventSpec{"PayoutSubmitted", 1, e.Payout} }

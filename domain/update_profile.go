@@ -7,7 +7,7 @@ type UpdateMerchantProfile struct {
 }
 
 // MerchantProfileChanged records a merchant's new profile. A profile that makes the
-// merchant ineligible blocks new payouts; open payouts continue.
+// merchant ineligible stops every payout that is not yet submitted.
 type MerchantProfileChanged struct {
 	Profile
 }

@@ -769,6 +769,9 @@ func appendPayoutSubmitted(b []byte, v *PayoutSubmitted, odd *bool) []byte {
 	if len(v.Debit) > 0 {
 		b = appendString(append(b, `,"debit":`...), v.Debit)
 	}
+	if v.Order != nil {
+		b = appendOrderFacts(append(b, `,"order":`...), v.Order, odd)
+	}
 	return append(b, '}')
 }
 
@@ -802,6 +805,15 @@ func (r *wireReader) readPayoutSubmitted(v *PayoutSubmitted) bool {
 	}
 	if r.lit(`,"debit":`) && !readText(r, &v.Debit) {
 		return false
+	}
+	if r.lit(`,"order":`) {
+		if !r.lit(`null`) {
+			p1 := new(OrderFacts)
+			if !r.readOrderFacts(p1) {
+				return false
+			}
+			v.Order = p1
+		}
 	}
 	return r.lit(`}`)
 }
@@ -944,6 +956,12 @@ func appendOrderFacts(b []byte, v *OrderFacts, odd *bool) []byte {
 	if !v.FetchedAt.IsZero() {
 		b = appendTime(append(b, `,"fetched_at":`...), v.FetchedAt, odd)
 	}
+	if len(v.Source) > 0 {
+		b = appendString(append(b, `,"source":`...), v.Source)
+	}
+	if len(v.Supersedes) > 0 {
+		b = appendString(append(b, `,"supersedes":`...), v.Supersedes)
+	}
 	if v.Supplied != (OrderSupply{}) {
 		b = appendOrderSupply(append(b, `,"supplied":`...), &v.Supplied, odd)
 	}
@@ -982,6 +1000,12 @@ func (r *wireReader) readOrderFacts(v *OrderFacts) bool {
 		return false
 	}
 	if r.lit(`,"fetched_at":`) && !r.time(&v.FetchedAt) {
+		return false
+	}
+	if r.lit(`,"source":`) && !readText(r, &v.Source) {
+		return false
+	}
+	if r.lit(`,"supersedes":`) && !readText(r, &v.Supersedes) {
 		return false
 	}
 	if r.lit(`,"supplied":`) && !r.readOrderSupply(&v.Supplied) {
@@ -1176,6 +1200,8 @@ var (
 		Version     string
 		ChangedAt   time.Time
 		FetchedAt   time.Time
+		Source      string
+		Supersedes  string
 		Supplied    OrderSupply
 	}(OrderFacts{}) // changed? run: go generate ./domain
 	_ = struct {
@@ -1236,6 +1262,7 @@ var (
 		Settings  string
 		Reason    string
 		Debit     string
+		Order     *OrderFacts
 	}(PayoutSubmitted{}) // changed? run: go generate ./domain
 	_ = struct {
 		Money         Money

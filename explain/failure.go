@@ -168,6 +168,11 @@ func (t speaker) values(f domain.Failure, c Context) func(string) string {
 			return t.figure(f.Limit, f.Unit)
 		case "used":
 			return t.figure(f.Used, f.Unit)
+		case "split": // of the order's payouts, if any count toward a limit per payout
+			if strings.Trim(f.Used, "0.") == "" {
+				return ""
+			}
+			return t.figure(f.Used, f.Unit)
 		case "asked":
 			return t.figure(f.Asked, f.Unit)
 		case "left":

@@ -532,7 +532,7 @@ components:
             $ref: schemas/events/AgentAutomated.v1.json
     io.amends.AgentRemoved.v1:
       name: AgentRemoved
-      summary: AgentRemoved records that an agent's access was revoked. The agent's quota usage is kept. RemoveAgent revokes an agent's access. Its unconfirmed payouts can then only be cancelled; those of an automated agent are cancelled with it.
+      summary: AgentRemoved records that an agent's access was revoked. The agent's quota usage is kept. RemoveAgent revokes an agent's access. Its unconfirmed payouts can then only be cancelled; those of an automated agent are cancelled with it. Unclaimed links that the agent has seen are replaced.
       payload:
         type: object
         required:
@@ -586,7 +586,7 @@ components:
             $ref: schemas/events/AgreementAccepted.v1.json
     io.amends.ApprovalRequested.v1:
       name: ApprovalRequested
-      summary: ApprovalRequested records that a payout needs approval, and which limits it exceeds.
+      summary: ApprovalRequested records that a payout needs approval, and which limits it exceeds. It is repeated if a later step finds a new or larger excess.
       payload:
         type: object
         required:
@@ -1315,7 +1315,7 @@ components:
             $ref: schemas/events/MerchantInvited.v1.json
     io.amends.MerchantProfileChanged.v1:
       name: MerchantProfileChanged
-      summary: MerchantProfileChanged records a merchant's new profile. A profile that makes the merchant ineligible blocks new payouts; open payouts continue.
+      summary: MerchantProfileChanged records a merchant's new profile. A profile that makes the merchant ineligible stops every payout that is not yet submitted.
       payload:
         type: object
         required:
@@ -1720,7 +1720,7 @@ components:
             $ref: schemas/events/PayoutFailed.v1.json
     io.amends.PayoutHeldBack.v1:
       name: PayoutHeldBack
-      summary: PayoutHeldBack records, once, why an authorised payout cannot be submitted yet. The payout resumes on ArrearsCleared or ServiceResumed, not through retries.
+      summary: PayoutHeldBack records, once, why an authorised payout cannot be submitted yet. The payout is evaluated again when the merchant's arrears, service, profile or policy change.
       payload:
         type: object
         required:

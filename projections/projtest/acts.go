@@ -166,7 +166,11 @@ func (s *Story) after(p *player, no string) error {
 		}
 		return s.do(p, platform, r)
 	case s.rand.IntN(2) == 0:
-		return s.do(p, owner, domain.OpenDispute{Payout: no, Why: "not mine"})
+		err := s.do(p, owner, domain.OpenDispute{Payout: no, Why: "not mine"})
+		if invalid, ok := errors.AsType[*domain.Invalid](err); ok && invalid.Field == "dispute" { // its open case is full
+			return nil
+		}
+		return err
 	case payout.Order != "" && s.rand.IntN(2) == 0:
 		refund := domain.ObserveRefund{
 			OrderNo: payout.Order, Money: domain.Money{Minor: 1 + s.rand.Int64N(20_00), Currency: "CNY"}, Reference: fmt.Sprintf("rf-%d", s.n),

@@ -92,7 +92,7 @@ func DetailsOf(body domain.Event) Details {
 	case domain.PayoutApproved:
 		return Details{Failures: b.Excess, Why: b.Why}
 	case domain.PayoutRejected:
-		return Details{Why: b.Why}
+		return Details{Why: b.Why, Failures: domain.Each(b.Failures)}
 	case domain.PayoutExpired:
 		return Details{State: string(b.State)}
 	case domain.PayoutReturned:

@@ -58,15 +58,15 @@ func TestFailures(t *testing.T) {
 		"ARREARS_OUTSTANDING": { // owed to the platform, or by the wallet
 			{Name: "arrears", Limit: true, Used: true, Unit: "currency"}, {Name: "wallet", Limit: true, Used: true, Unit: "currency"},
 		},
-		"AMOUNT_ABOVE_MAX": {{Name: "amount_max", Limit: true, Asked: true, Unit: "currency"}},
+		"AMOUNT_ABOVE_MAX": {{Name: "amount_max", Limit: true, Used: true, Asked: true, Unit: "currency"}},
 		"QUOTA_EXCEEDED": { // by functions that are told
 			{Name: "daily_amount", Limit: true, Used: true, Asked: true, Resets: true, Unit: "currency"},
 			{Name: "daily_count", Limit: true, Used: true, Asked: true, Resets: true, Unit: "payouts"},
 			{Name: "monthly_amount", Limit: true, Used: true, Asked: true, Resets: true, Unit: "currency"},
-			{Name: "per_payout", Limit: true, Asked: true, Unit: "currency"}, // nothing was used, ever
+			{Name: "per_payout", Limit: true, Used: true, Asked: true, Unit: "currency"},
 		},
 		"ORDER_COUNT_EXCEEDED": {{Name: "order_count_max", Limit: true, Used: true, Asked: true, Unit: "payouts"}}, // never resets
-		"DUPLICATE_SUSPECTED":  {{Name: "customer_and_amount", Earlier: true}, {Name: "lost_payout", Earlier: true}, {Name: "order_and_reason", Earlier: true}},
+		"DUPLICATE_SUSPECTED":  {{Name: "customer_and_amount", Earlier: true}, {Name: "lost_payout", Earlier: true}, {Name: "order_and_reason", Earlier: true}, {Name: "paid_meanwhile", Earlier: true}},
 		"SMS_RESEND_TOO_SOON":  {{Name: "sms_resend_seconds", Resets: true}},
 		"ORDER_WINDOW_CLOSED":  {{Limit: true, Used: true, Unit: "days"}},
 	} {
@@ -214,7 +214,7 @@ func TestLoadSaysWhatIsWrong(t *testing.T) {
 		"no Go":     {"package domain\nfunc {\n", "expected"},
 		"no rules":  {"package domain\n", "no constants of type Rule"},
 		"no table":  {"package domain\ntype Rule string\nconst RuleA Rule = \"A\"\n", "there is no table payoutRules"},
-		"no events": {"package domain\ntype Rule string\ntype rule struct{n Rule; f func()}\nconst RuleA Rule = \"A\"\nfunc f() {}\nvar payoutRules = []rule{{RuleA, f}}\n", "there is no list eventTypes"},
+		"no events": {"package domain\ntype Rule string\ntype step int\ntype rule struct{n Rule; f func(); s step; o int}\nconst RuleA Rule = \"A\"\nfunc f() {}\nvar payoutRules = []rule{{RuleA, f, 1, 0}}\n", "there is no list eventTypes"},
 		"a rule that is none": {
 			"package domain\ntype Rule string\ntype Failure struct{Rule Rule}\nconst RuleA Rule = \"A\"\nfunc f() { _ = Failure{Rule: \"B\"} }\n",
 			`refuses with "B", which is no rule`,

@@ -26,6 +26,7 @@ import (
 
 // Domain is what the source says.
 type Domain struct {
+	Table    []Row
 	Rules    []Rule // in the order of refusal.go
 	Commands []Type // by name
 	Events   []Type // by name

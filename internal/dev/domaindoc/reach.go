@@ -14,6 +14,7 @@ import (
 type reach struct {
 	events map[string]bool
 	rules  map[string]bool
+	steps  []string // at which it evaluates the table of rules
 }
 
 // readReach tells of each command which events and refusals it can lead to. It
@@ -31,9 +32,14 @@ func (d *Domain) readReach() error {
 		if d.source.method(c.Name, "spec") == nil {
 			return fmt.Errorf("command %s has no method spec", c.Name)
 		}
-		r := reach{map[string]bool{}, map[string]bool{}}
+		r := reach{events: map[string]bool{}, rules: map[string]bool{}}
 		if err := d.source.follow(d.source.method(c.Name, "decide"), events, &r, map[ast.Node]bool{}); err != nil {
 			return err
+		}
+		for _, row := range d.Table {
+			if slices.ContainsFunc(row.Steps, func(step string) bool { return slices.Contains(r.steps, step) }) {
+				r.rules[row.Code] = true
+			}
 		}
 		c.Events = slices.Sorted(maps.Keys(r.events))
 		if d.source.underPolicy(c.Name) { // Decide itself puts this event first
@@ -102,15 +108,20 @@ func (s *source) follow(n ast.Node, events map[string]bool, r *reach, seen map[a
 					r.event(s.info.Types[element].Type, events)
 				}
 			}
+		case *ast.BinaryExpr:
+			return s.stepsIn(n.Y) == nil // comparing with a step does not evaluate it
+		case *ast.CaseClause:
+			return len(n.List) == 0 || s.stepsIn(n.List[0]) == nil
 		case *ast.CallExpr: // a conversion, such as AgentAdded(c)
 			if tv := s.info.Types[n.Fun]; tv.IsType() {
 				r.event(tv.Type, events)
 			}
 		case *ast.Ident:
 			obj := s.info.Uses[n]
+			r.steps = append(r.steps, s.stepsIn(n)...)
 			if fn := s.funcs[obj]; fn != nil {
 				err = firstErr(err, s.follow(fn, events, r, seen))
-			} else if v, ok := s.vars[obj]; ok {
+			} else if v, ok := s.vars[obj]; ok && n.Name != "payoutRules" {
 				err = firstErr(err, s.follow(v, events, r, seen))
 			}
 		}

@@ -5,7 +5,9 @@ import (
 	"errors"
 	"fmt"
 	"go/ast"
+	"go/constant"
 	"go/types"
+	"math/bits"
 	"slices"
 	"strings"
 
@@ -20,6 +22,31 @@ type Rule struct {
 	Checks   []string  // comments of the functions that RequestPayout checks it with
 	Failures []Failure // by name, each combination of name and figures once
 	Commands []string  // that can be refused with it
+}
+
+// Row is a row of the domain's table of rules. Steps and Override are names of its constants.
+type Row struct {
+	Code     string
+	Failures []Failure
+	Steps    []string
+	Override string
+}
+
+// stepsIn names the single steps in a constant set of them.
+func (s *source) stepsIn(e ast.Expr) (names []string) {
+	tv := s.info.Types[e]
+	if tv.Value == nil || tv.Type != s.pkg.Scope().Lookup("step").Type() {
+		return nil
+	}
+	set, _ := constant.Uint64Val(tv.Value)
+	for _, name := range s.pkg.Scope().Names() {
+		if c, ok := s.pkg.Scope().Lookup(name).(*types.Const); ok && c.Type() == tv.Type {
+			if bit, _ := constant.Uint64Val(c.Val()); bits.OnesCount64(bit) == 1 && set&bit != 0 {
+				names = append(names, name)
+			}
+		}
+	}
+	return names
 }
 
 // Failure is one shape of a refusal.
@@ -96,15 +123,21 @@ func (d *Domain) readChecks(index map[string]int) error {
 	}
 	for _, row := range table.Elts {
 		pair, ok := row.(*ast.CompositeLit)
-		if !ok || len(pair.Elts) != 2 {
-			return fmt.Errorf("%s: a row of payoutRules is not a rule and a function", s.at(row))
+		if !ok || len(pair.Elts) != 4 {
+			return fmt.Errorf("%s: a row of payoutRules is not a rule, a function, steps and an override", s.at(row))
 		}
 		code, _ := s.text(pair.Elts[0])
 		check, ok := pair.Elts[1].(*ast.Ident)
 		if !ok {
 			return fmt.Errorf("%s: a row of payoutRules names no function", s.at(row))
 		}
-		if doc := sentence(s.funcs[s.info.Uses[check]].Doc); doc != "" {
+		fn := s.funcs[s.info.Uses[check]]
+		failures, err := s.failuresOf(fn)
+		if err != nil {
+			return err
+		}
+		d.Table = append(d.Table, Row{Code: code, Failures: failures, Steps: s.stepsIn(pair.Elts[2]), Override: types.ExprString(pair.Elts[3])})
+		if doc := sentence(fn.Doc); doc != "" {
 			r := &d.Rules[index[code]]
 			r.Checks = append(r.Checks, plain(doc, check.Name))
 		}

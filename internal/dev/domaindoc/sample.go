@@ -52,19 +52,19 @@ var varying = map[domain.Rule][]string{
 // figures are limit, used and asked: by the limit's name, else by rule, else by unit.
 var (
 	figuresOfName = map[string][3]string{
-		"per_payout":              {"40.00", "", "50.00"},
+		"per_payout":              {"40.00", "0.00", "50.00"},
 		"daily_count":             {"30", "30", "1"},
 		"monthly_amount":          {"5000.00", "4980.00", "50.00"},
 		"customer_daily_amount":   {"2000.00", "1980.00", "50.00"},
 		"sms_phone_failures_max":  {"20", "20", "1"},
 		"sms_phone_hour_max":      {"5", "5", "1"},
 		"sms_phone_day_max":       {"10", "10", "1"},
-		"platform_approval_above": {"30.00", "", "50.00"},
+		"platform_approval_above": {"30.00", "10.00", "50.00"},
 		"open":                    {"900", "1200", ""},
 	}
 	figuresOfRule = map[domain.Rule][3]string{
 		domain.RuleAmountBelowMin:        {"0.10", "", "0.05"},
-		domain.RuleAmountAboveMax:        {"200.00", "", "250.00"},
+		domain.RuleAmountAboveMax:        {"200.00", "10.00", "250.00"},
 		domain.RuleInsufficientBalance:   {"20.00", "", "50.00"},
 		domain.RuleAdjustmentExceeded:    {"20.00", "", "50.00"},
 		domain.RuleArrearsOutstanding:    {"0.00", "35.00", ""},

@@ -24,6 +24,9 @@ func writeRefusals(in *input, pages map[string][]byte) error {
 			"currency code, `payouts`, `days`, `tries` or `sends`. `name` identifies the limit or the disallowed value. `resets_at` is when "+
 			"`used` resets or decreases; it is omitted if waiting does not help.",
 		"The example messages are for a request by agent amy of merchant m_8, in the Asia/Shanghai time zone.")
+	if err := p.ruleTable(in.Table); err != nil {
+		return err
+	}
 	p.heading(2, "Payout request rules, in evaluation order")
 	request := true
 	for _, r := range in.Rules {

@@ -12,13 +12,13 @@ import (
 // (I6); an end comes once (I3).
 var before = map[string][]domain.PayoutState{
 	domain.TypeName(domain.SMSChallengeIssued{}):   {domain.Requested, domain.AwaitingSMS, domain.AwaitingApproval},
-	domain.TypeName(domain.ApprovalRequested{}):    {domain.Requested},
+	domain.TypeName(domain.ApprovalRequested{}):    {domain.Requested, domain.AwaitingSMS, domain.AwaitingApproval},
 	domain.TypeName(domain.PayoutApproved{}):       {domain.AwaitingApproval},
 	domain.TypeName(domain.PayoutRejected{}):       {domain.AwaitingApproval},
 	domain.TypeName(domain.SMSAttempted{}):         {domain.AwaitingSMS},
 	domain.TypeName(domain.SMSConfirmed{}):         {domain.AwaitingSMS},
 	domain.TypeName(domain.SMSChallengeLocked{}):   {domain.AwaitingSMS},
-	domain.TypeName(domain.PayoutAuthorized{}):     {domain.Requested, domain.AwaitingSMS},
+	domain.TypeName(domain.PayoutAuthorized{}):     {domain.Requested, domain.AwaitingSMS, domain.AwaitingApproval},
 	domain.TypeName(domain.ClaimOpened{}):          {domain.Authorized},
 	domain.TypeName(domain.ClaimAccepted{}):        {domain.Authorized, domain.AwaitingApproval},
 	domain.TypeName(domain.TransferRejected{}):     {domain.Submitted, domain.Unknown},
@@ -46,6 +46,9 @@ func (b *books) payout(no string, e domain.Event) *paper {
 		states = []domain.PayoutState{paid.After}
 	}
 	if _, is := e.(domain.ApprovalRequested); is && p.claim != nil && p.claim.bound {
+		states = []domain.PayoutState{domain.Authorized, domain.AwaitingApproval}
+	}
+	if rejected, is := e.(domain.PayoutRejected); is && rejected.Failures != nil {
 		states = []domain.PayoutState{domain.Authorized}
 	}
 	if ok && !slices.Contains(states, p.state) {
@@ -211,7 +214,8 @@ func (b *books) applyPayout(e domain.Event, meta domain.Meta) {
 		b.papers, b.byNo[p.no] = append(b.papers, p), p
 		b.list(p)
 	case domain.ApprovalRequested:
-		to(e.Payout, domain.AwaitingApproval).excess = e.Excess
+		p := to(e.Payout, domain.AwaitingApproval)
+		p.excess, p.approved = e.Excess, false
 	case domain.PayoutApproved:
 		b.payout(e.Payout, e).approved = true
 	case domain.SMSChallengeIssued:

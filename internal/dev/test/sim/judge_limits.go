@@ -34,14 +34,14 @@ func (b *books) broken(by domain.Actor, t *domain.PayoutTerms, at time.Time) map
 		if !agent.granted {
 			out[domain.RulePermissionMissing] = true
 		}
-		b.quota(out, by.ID, agent, asked, at)
+		b.quota(out, by.ID, agent, asked, b.split(domain.RuleQuotaExceeded, t), at)
 	default:
 		out[domain.RulePermissionMissing] = true
 	}
 	if p.AmountMin != nil && asked < p.AmountMin.Minor {
 		out[domain.RuleAmountBelowMin] = true
 	}
-	over(domain.RuleAmountAboveMax, p.AmountMax, 0)
+	over(domain.RuleAmountAboveMax, p.AmountMax, b.split(domain.RuleAmountAboveMax, t))
 	if _, n := b.sum(func(q *paper) bool { return q.order != "" && q.order == orderOf(t) }); p.OrderCountMax > 0 && n >= p.OrderCountMax {
 		out[domain.RuleOrderCountExceeded] = true
 	}
@@ -72,7 +72,7 @@ func orderOf(t *domain.PayoutTerms) string {
 	return t.OrderNo
 }
 
-func (b *books) quota(out map[domain.Rule]bool, id string, a *clerk, asked int64, at time.Time) {
+func (b *books) quota(out map[domain.Rule]bool, id string, a *clerk, asked, split int64, at time.Time) {
 	q := a.quota
 	if q == nil {
 		out[domain.RuleQuotaMissing] = true
@@ -83,7 +83,7 @@ func (b *books) quota(out map[domain.Rule]bool, id string, a *clerk, asked int64
 	}
 	day, n := b.sum(func(p *paper) bool { return p.agent == id && b.day(p.at) == b.day(at) })
 	month, _ := b.sum(func(p *paper) bool { return p.agent == id && b.month(p.at) == b.month(at) })
-	if q.PerPayout != nil && asked > q.PerPayout.Minor || q.DailyAmount != nil && day+asked > q.DailyAmount.Minor ||
+	if q.PerPayout != nil && split+asked > q.PerPayout.Minor || q.DailyAmount != nil && day+asked > q.DailyAmount.Minor ||
 		q.DailyCount > 0 && n >= q.DailyCount || q.MonthlyAmount != nil && month+asked > q.MonthlyAmount.Minor {
 		out[domain.RuleQuotaExceeded] = true
 	}
@@ -102,18 +102,30 @@ func (b *books) customer(out map[domain.Rule]bool, id string, asked int64, at ti
 	}
 }
 
+func (b *books) onOrder(t *domain.PayoutTerms) (used int64) {
+	for _, q := range b.papers {
+		if q.counts() && q.state != domain.Returned && q.order != "" && q.order == orderOf(t) {
+			used += q.minor - q.recovered
+		}
+	}
+	return used
+}
+
+// split: a limit per payout that approval can lift counts the order's other payouts.
+func (b *books) split(rule domain.Rule, t *domain.PayoutTerms) int64 {
+	if !slices.Contains(b.policy.ApprovalRules, rule) {
+		return 0
+	}
+	return b.onOrder(t)
+}
+
 // overShare: what went out on the order, with this, is more than a share of what
 // the customer paid and was not given back.
 func (b *books) overShare(share *domain.Percent, t *domain.PayoutTerms) bool {
 	if share == nil || t.Order == nil {
 		return false
 	}
-	var used int64
-	for _, q := range b.papers {
-		if q.counts() && q.state != domain.Returned && q.order == orderOf(t) {
-			used += q.minor - q.recovered
-		}
-	}
+	used := b.onOrder(t)
 	base := max(t.Order.Total.Minor-max(t.Order.Refunded.Minor, b.refunded[orderOf(t)]), 0)
 	return (used+t.Money.Minor)*1_000_000 > base*int64(*share) // Percent counts ten-thousandths of a hundredth
 }

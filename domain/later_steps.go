@@ -1,0 +1,162 @@
+package domain
+
+import (
+	"cmp"
+	"slices"
+)
+
+// Basis is what an open payout's request was decided on, so that later steps can tell what has
+// changed. A value is never changed.
+type Basis struct {
+	Order      decisiveFacts
+	Supersedes string // as in OrderFacts
+	Origin     PayeeOrigin
+
+	// The order at the request: the total of its other payouts, Order.Refunded and Order.Undecided.
+	Earlier, Observed int64
+	Undecided         int
+
+	HasOrder  bool
+	FromStaff bool // staff chose who is paid
+}
+
+// newBasis takes the order with the payout already on it, or nil.
+func newBasis(t *PayoutTerms, o *Order) *Basis {
+	b := &Basis{Origin: t.PayeeOrigin(), FromStaff: t.fromStaff()}
+	if t.Order != nil {
+		b.HasOrder, b.Order, b.Supersedes = true, t.Order.decisive(), t.Order.Supersedes
+	}
+	if o != nil {
+		b.Earlier, b.Observed, b.Undecided = o.Amount-t.Money.Minor, o.Refunded, o.Undecided
+	}
+	return b
+}
+
+// news returns the current details of the order if they were fetched or differ from the request's.
+// Otherwise it returns nil, and those of the request stand.
+func (b *Basis) news(current *OrderFacts) *OrderFacts {
+	if current != nil && current.FetchedAt.IsZero() &&
+		(b.HasOrder && current.decisive() == b.Order || b.Supersedes != "" && b.Supersedes == current.mark()) {
+		return nil
+	}
+	return current
+}
+
+// verdict is the result of evaluating a payout at a step after its request.
+type verdict struct {
+	failures []Failure   // that are new, or larger than an approver saw; nil for none
+	refused  bool        // no approval can override one of them
+	review   Rule        // as in PayoutRequested
+	order    *OrderFacts // for the step's event: see Basis.news
+}
+
+// reevaluate checks an open payout against the rules of a step, on behalf of its requester. current
+// is its order, if that was looked up, and claimed the account of a claim that is being decided.
+func (m *Merchant) reevaluate(at step, p *Payout, meta Meta, current *OrderFacts, claimed *PayeeAccount) verdict {
+	meta.Actor = p.By
+	r := m.request(&meta, nil)
+	defer r.done()
+	b := p.Basis
+	if b == nil { // a state that an earlier release marshalled
+		b = &Basis{}
+		known := *p
+		known.Basis, p = b, &known
+	}
+	news := b.news(current)
+	r.payout, r.step = p, at
+	r.restoreTerms(news)
+	r.countOtherPayouts()
+	r.describePayee(claimed)
+	r.evaluate(at)
+	if len(r.failures) == 0 {
+		return verdict{review: r.review(), order: news}
+	}
+	return verdict{failures: r.failures, refused: r.refused, order: news}
+}
+
+func (r *request) restoreTerms(order *OrderFacts) {
+	p, was := r.payout, &r.payout.Basis.Order
+	if order == nil && p.Basis.HasOrder {
+		r.orderRoom = OrderFacts{State: was.State, Customer: was.Customer, Payee: was.Payee, Total: Money{Minor: was.Total}, Refunded: Money{Minor: was.Refunded}}
+		order = &r.orderRoom
+	}
+	r.customerRoom = Subject{Pseudonym: p.Customer.Pseudonym, Also: was.Customer} // the request matched the two
+	r.room = PayoutTerms{Money: p.Money, Reason: p.Reason, OrderNo: p.Order, Order: order, Customer: &r.customerRoom}
+	r.terms, r.orderNo, r.order = &r.room, p.Order, r.m.Orders[p.Order]
+}
+
+// countOtherPayouts leaves out the order's later payouts, because their decisions counted this one.
+// That no longer suffices once the order is worth less, or has a payment that nobody decided on.
+func (r *request) countOtherPayouts() {
+	b, others := r.payout.Basis, max(0, r.orderUsed()-r.terms.Money.Minor)
+	if r.earlier = min(b.Earlier, others); r.paidMeanwhile() {
+		r.earlier = others
+	}
+	r.shared = r.earlier
+	if r.terms.Order != nil && (!b.HasOrder || r.orderBase() < b.Order.Total-max(b.Order.Refunded, b.Observed)) {
+		r.shared = others
+	}
+}
+
+func (r *request) paidMeanwhile() bool {
+	return r.order != nil && r.order.Undecided > r.payout.Basis.Undecided
+}
+
+// byClaim reports whether the account to pay comes from a claim.
+func (r *request) byClaim() bool { return r.step == atClaim || r.payout != nil && r.payout.claimed() }
+
+func (r *request) describePayee(claimed *PayeeAccount) {
+	p, b := r.payout, r.payout.Basis
+	r.payee = payeeFacts{origin: b.Origin, counted: p.countedAccount(), byAgent: p.By.Role == RoleAgent, fromStaff: b.FromStaff}
+	paid := cmp.Or(p.Payee, p.Customer.Pseudonym)
+	if r.byClaim() {
+		shownTo := p.Claim.ShownBefore
+		if r.step == atClaim {
+			shownTo, r.payee.counted = p.Claim.ShownTo, claimed.id()
+		}
+		if claimed != nil {
+			paid = claimed.Pseudonym
+		}
+		r.payee.origin, r.payee.byAgent, r.payee.fromStaff = claimOrigin(shownTo), shownTo == RoleAgent, b.FromStaff || shownTo != ""
+	}
+	switch o := r.terms.Order; {
+	case o == nil || o.Payee == b.Order.Payee || o.Payee == paid:
+	case !b.Origin.NotOnOrder() || paid == b.Order.Payee:
+		r.payee.outdated = true
+	case o.Payee != "": // the request named its own account
+		r.payee.origin = PayeeReplaced
+	}
+}
+
+// seen reports whether a failure is no larger than one that was approved or awaits approval.
+func (r *request) seen(row *rule, f Failure) bool {
+	switch {
+	case r.payout == nil:
+		return false
+	case r.step == atClaim && (f.Rule == RulePayeeLimitExceeded || f.Rule == RulePayeeNotOnOrder && r.payee.origin.NotOnOrder()):
+		return false // nobody has seen this account
+	case !r.overridable(row) && (!r.byClaim() || row.override == ifPayeeMode):
+		return false // the policy has changed; only the approver of a claim decides on other rules too
+	}
+	covers := func(shown Failure) bool { return shown.sameLimit(f) && shown.overrun() >= f.overrun() }
+	return slices.ContainsFunc(r.payout.Excess, covers) || slices.ContainsFunc(Each(r.payout.clearance().Granted), covers)
+}
+
+func (f Failure) sameLimit(g Failure) bool {
+	return f.Rule == g.Rule && f.Name == g.Name && f.Earlier == g.Earlier
+}
+
+// overrun is the amount by which a limit is exceeded, or 0 for a failure without amounts.
+func (f Failure) overrun() int64 {
+	minor := func(amount string) int64 {
+		m, _ := ParseMoney(amount, Currency(f.Unit))
+		return m.Minor
+	}
+	return minor(f.Used) + minor(f.Asked) - minor(f.Limit)
+}
+
+// mergeFailures returns both lists as one, with the newer figures of each limit.
+func mergeFailures(older, newer []Failure) []Failure {
+	replaced := func(f Failure) bool { return slices.ContainsFunc(newer, f.sameLimit) }
+	return append(slices.DeleteFunc(slices.Clone(older), replaced), newer...)
+}
