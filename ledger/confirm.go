@@ -5,10 +5,8 @@ import (
 	"crypto/subtle"
 	"errors"
 	"fmt"
-	"slices"
 
 	"github.com/google/uuid"
-	"golang.org/x/sync/errgroup"
 
 	"github.com/amends-ledger/amends/domain"
 )
@@ -74,80 +72,6 @@ func (l *Ledger) codeInput(ctx context.Context, merchant string, a domain.SMSAtt
 		err = fmt.Errorf("compare code of payout %s: it is not in the state of merchant %s", a.Payout, merchant)
 	}
 	return in, err
-}
-
-// Orders is a trusted source of order facts: nil for an order that it does not have.
-type Orders func(ctx context.Context, merchant, orderNo string) (*domain.OrderFacts, error)
-
-// LookAgain has the order of a payout looked at again before its code is accepted: it may
-// have been cancelled or refunded since. Call it before the first command, if at all.
-func (l *Ledger) LookAgain(orders Orders) { l.orders = orders }
-
-// ordersAtOnce limits concurrent lookups for one code, which can confirm hundreds of remote orders.
-const ordersAtOnce = 16
-
-// ordersOf looks up what is known now of the orders whose payouts a code confirms.
-func (l *Ledger) ordersOf(ctx context.Context, merchant string, c domain.ConfirmSMS) (facts []*domain.OrderFacts, err error) {
-	var orders []string
-	if err := l.view(ctx, merchant, func(m *domain.Merchant) {
-		p := m.Payouts[c.Payout]
-		if p == nil || p.State != domain.AwaitingSMS {
-			return
-		}
-		all, _ := m.Sharing(p)
-		for _, q := range all {
-			if q.Order != "" && !slices.Contains(orders, q.Order) {
-				orders = append(orders, q.Order)
-			}
-		}
-	}, c); err != nil {
-		return nil, err
-	}
-	facts = make([]*domain.OrderFacts, len(orders))
-	lookups, ctx := errgroup.WithContext(ctx)
-	lookups.SetLimit(ordersAtOnce)
-	for i, no := range orders {
-		lookups.Go(func() (err error) {
-			if facts[i], err = l.orders(ctx, merchant, no); err != nil {
-				return fmt.Errorf("recheck order %s: %w", no, err)
-			}
-			return nil
-		})
-	}
-	err = lookups.Wait()
-	return slices.DeleteFunc(facts, func(o *domain.OrderFacts) bool { return o == nil }), err
-}
-
-// orderOfClaim looks up what is known now of the order of a payout that is being claimed.
-func (l *Ledger) orderOfClaim(ctx context.Context, merchant, payout string) (*domain.OrderFacts, error) {
-	order := ""
-	err := l.view(ctx, merchant, func(m *domain.Merchant) {
-		if p := m.Payouts[payout]; p != nil {
-			order = p.Order
-		}
-	})
-	if err != nil || order == "" {
-		return nil, err
-	}
-	return l.orders(ctx, merchant, order)
-}
-
-// orderOfApproval looks up the order of a payout whose approval pays. Otherwise its code does that.
-func (l *Ledger) orderOfApproval(ctx context.Context, merchant, payout string) (*domain.OrderFacts, error) {
-	order := ""
-	err := l.view(ctx, merchant, func(m *domain.Merchant) {
-		if p := m.Payouts[payout]; p != nil && (m.ApprovalPays(p) || awaitsApprovalOfClaim(p)) {
-			order = p.Order
-		}
-	})
-	if err != nil || order == "" {
-		return nil, err
-	}
-	return l.orders(ctx, merchant, order)
-}
-
-func awaitsApprovalOfClaim(p *domain.Payout) bool {
-	return p.State == domain.AwaitingApproval && p.Claim != nil && p.Claim.Rail != ""
 }
 
 // join makes one receipt of the two steps.

@@ -61,6 +61,9 @@ func (l *Ledger) DoBatch(ctx context.Context, rs []Request) []Result {
 // Check is the dry run: the same decision on the same state, and nothing is
 // recorded. The receipt has no position.
 func (l *Ledger) Check(ctx context.Context, r Request) (Receipt, error) {
+	if err := l.addCurrentOrders(ctx, &r); err != nil {
+		return Receipt{}, err
+	}
 	if err := l.payable(ctx, &r); err != nil {
 		return Receipt{}, err
 	}
@@ -137,27 +140,8 @@ func (l *Ledger) view(ctx context.Context, merchant string, look func(*domain.Me
 
 // hand stamps a request and gives it to its loop. then gets the task back; nil: it is waited for.
 func (l *Ledger) hand(ctx context.Context, r Request, then func(*task)) (*task, error) {
-	if c, ok := r.Command.(domain.ConfirmSMS); ok && l.orders != nil {
-		now, err := l.ordersOf(ctx, r.Merchant, c)
-		if err != nil {
-			return nil, err
-		}
-		c.Orders = domain.Several(now)
-		r.Command = c
-	}
-	if c, ok := r.Command.(domain.ClaimPayout); ok && l.orders != nil {
-		var err error
-		if c.Order, err = l.orderOfClaim(ctx, r.Merchant, c.Payout); err != nil {
-			return nil, err
-		}
-		r.Command = c
-	}
-	if c, ok := r.Command.(domain.ApprovePayout); ok && l.orders != nil {
-		var err error
-		if c.Order, err = l.orderOfApproval(ctx, r.Merchant, c.Payout); err != nil {
-			return nil, err
-		}
-		r.Command = c
+	if err := l.addCurrentOrders(ctx, &r); err != nil {
+		return nil, err
 	}
 	if err := l.checkZone(r.Command); err != nil {
 		return nil, err

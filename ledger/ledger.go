@@ -146,7 +146,7 @@ type Ledger struct {
 
 	writing sync.Mutex // held while a snapshot is written beside the loops
 
-	orders Orders // nil: nobody looks
+	orders atomic.Pointer[Orders] // see LookAgain
 
 	defaults []io.Closer // the in-memory parts that Open created
 

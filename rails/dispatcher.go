@@ -43,6 +43,8 @@ type Options struct {
 	// Claimed returns the name of the rail that a payout's customer chose, "" for none. It is asked
 	// when a payout that was held back resumes. nil: such a payout resumes only on the merchant's rail.
 	Claimed func(ctx context.Context, merchant, payout string) (string, error)
+	// OrdersReady, if not nil, is closed once the ledger can look orders up. Late submissions wait for it.
+	OrdersReady <-chan struct{}
 	// BeforePay, if not nil, may delay or refuse each payment. It gets the position of the payout's
 	// PayoutSubmitted. An error that wraps ErrNotBegun records nothing, and the payment is tried again.
 	BeforePay func(ctx context.Context, submitted eventstore.Position) error
@@ -88,6 +90,9 @@ const (
 	// ledgerTimeout bounds a command that is waited for. One that takes longer is given again
 	// under the same key.
 	ledgerTimeout = 30 * time.Second
+	// lateAfter is how long the facts of a decision count as current. A backlog rarely lasts as long,
+	// and looking its orders up would make it worse.
+	lateAfter = time.Minute
 )
 
 // processor is whom the dispatcher acts as.
@@ -107,8 +112,8 @@ var processor = domain.Actor{Role: domain.RoleProcessor}
 //   - after it: the rail may have been called. The next process asks it first,
 //     and pays only under the same reference, which a rail pays once.
 //
-// A payout that is held back waits, as a pointer into the log, for ArrearsCleared
-// or ServiceResumed of its merchant. One that waits for its customer's account is no work
+// A payout that is held back waits, as a pointer into the log, for a change of its merchant's
+// arrears, service, profile or policy. One that waits for its customer's account is no work
 // from ClaimOpened until ClaimAccepted, which names its rail.
 //
 // Handle does the work of one event and keeps nothing between calls, so it can
@@ -208,7 +213,7 @@ func (d *Dispatcher) Begin(ctx context.Context, w follow.Work, answer func(follo
 	case typeAuthorized:
 		j.submit(ctx, j.rail(), "submit:"+w.Key, w, answer)
 		return
-	case typeAccepted, typeCleared, typeResumed:
+	case typeAccepted, typeCleared, typeResumed, typeProfile, typePolicy:
 		j.submitAfter(ctx, w, answer)
 		return
 	}
@@ -250,6 +255,23 @@ func (j job) submit(ctx context.Context, rail Rail, key string, w follow.Work, a
 	if locker, ok := As[Locker](rail); ok {
 		submit.Locks = locker.LocksOnOrder()
 	}
+	resumed := w.Event.Type != typeAuthorized && w.Event.Type != typeAccepted
+	if submit.Late = resumed || j.d.o.Now().Sub(w.Event.RecordedAt) > lateAfter; submit.Late {
+		go j.sendSubmit(ctx, key, submit, w.GoOn, answer) // the ledger looks the order up, and the caller must not wait
+		return
+	}
+	j.sendSubmit(ctx, key, submit, w.GoOn, answer)
+}
+
+func (j job) sendSubmit(ctx context.Context, key string, submit domain.SubmitPayout, goOn bool, answer func(follow.Answer, error)) {
+	if ready := j.d.o.OrdersReady; submit.Late && ready != nil {
+		select {
+		case <-ready:
+		case <-ctx.Done():
+			answer(follow.Answer{}, ctx.Err())
+			return
+		}
+	}
 	j.do(ctx, key, submit, func(receipt ledger.Receipt, err error) {
 		switch {
 		case errors.Is(err, ledger.ErrKeyReused): // submitted already, to the rail that was in use then
@@ -264,7 +286,7 @@ func (j job) submit(ctx context.Context, rail Rail, key string, w follow.Work, a
 		}
 		last := len(receipt.Events) - 1
 		submitted, ok := receipt.Events[last].(domain.PayoutSubmitted)
-		if !ok || receipt.Repeated || !w.GoOn { // refused, since it was cancelled meanwhile; or somebody may have called the rail
+		if !ok || receipt.Repeated || !goOn { // cancelled meanwhile, held back or rejected; or somebody may have called the rail
 			answer(follow.Answer{}, nil)
 			return
 		}

@@ -18,13 +18,16 @@ var (
 	typeExpired    = domain.TypeName(domain.PayoutExpired{})
 	typeOpened     = domain.TypeName(domain.ClaimOpened{})
 	typeAccepted   = domain.TypeName(domain.ClaimAccepted{})
+	typeRejected   = domain.TypeName(domain.PayoutRejected{})
+	typeProfile    = domain.TypeName(domain.MerchantProfileChanged{})
+	typePolicy     = domain.TypeName(domain.PolicyAdopted{})
 	typeCleared    = domain.TypeName(domain.ArrearsCleared{})
 	typeResumed    = domain.TypeName(domain.ServiceResumed{})
 
 	// followed are the types that Read knows.
 	followed = []string{
 		typeAuthorized, typeHeldBack, typeSubmitted, typeAsked, typeUnknown, typePaid, typeFailed, typeCancelled, typeExpired, typeCleared, typeResumed,
-		typeOpened, typeAccepted,
+		typeOpened, typeAccepted, typeRejected, typeProfile, typePolicy,
 	}
 )
 
@@ -42,9 +45,9 @@ func (d *Dispatcher) Read(e *eventstore.Recorded) (follow.Change, error) {
 		return follow.Change{}, err
 	case typeHeldBack:
 		op = follow.Park
-	case typePaid, typeFailed, typeCancelled, typeExpired, typeOpened: // a claim is the next work
+	case typePaid, typeFailed, typeCancelled, typeExpired, typeRejected, typeOpened: // a claim is the next work
 		op = follow.Close
-	case typeCleared, typeResumed:
+	case typeCleared, typeResumed, typeProfile, typePolicy:
 		return follow.Change{Op: follow.Release}, nil
 	default:
 		return follow.Change{}, nil

@@ -116,6 +116,8 @@ type Options struct {
 
 	// BacksUp holds payments until StartBackup or Uploader.TurnOff is called.
 	BacksUp bool
+	// AwaitsOrders holds late submissions until OrdersReady is called.
+	AwaitsOrders bool
 	// TakeOver names a series of the continuous backup whose writer this ledger replaces.
 	TakeOver string
 	// Config is a service's own configuration, which opening merges with the shared settings.

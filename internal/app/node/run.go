@@ -61,6 +61,7 @@ type Node struct {
 	Book         sms.Codebook // of the codes that were texted
 	Sender       *sms.Dispatcher
 	Payer        *rails.Dispatcher // nil: nothing is paid
+	ordersReady  func()            // nil unless late submissions wait for it
 	Bank         *sandbox.Bank     // nil: nobody has one, or all nodes the same
 	Demo         Bank              // whichever it is
 	Connected    connected
@@ -264,6 +265,10 @@ func (m *Node) dispatch(p Place, codes *sms.Codes) {
 	m.Start("SMS dispatcher", m.AfterRecovery(m.Sender.Run))
 	if p.NoRail {
 		return
+	}
+	if p.AwaitsOrders {
+		ready := make(chan struct{})
+		pays.OrdersReady, m.ordersReady = ready, sync.OnceFunc(func() { close(ready) })
 	}
 	m.Payer = rails.NewDispatcher(m.guard.Payments(tuned(pays, p.Tune.Rails)))
 	m.Followers = append(m.Followers, Follower{"rails", m.Payer.Stats, ""})

@@ -108,3 +108,11 @@ func (m *Node) HasRing(h datadir.Home) bool {
 	_, err := os.Stat(h.IdentityFile())
 	return m.shared != nil || !errors.Is(err, fs.ErrNotExist)
 }
+
+// OrdersReady reports that the ledger can look orders up, also at their sources. The dispatcher
+// starts earlier, and must not send what has waited through a restart without that.
+func (m *Node) OrdersReady() {
+	if m.ordersReady != nil {
+		m.ordersReady()
+	}
+}

@@ -52,6 +52,7 @@ func (o *Options) open(ctx context.Context) (*node.Node, error) {
 	waiting, giveUp := context.WithCancel(ctx)
 	defer giveUp()
 	var logged bool
+	o.Open.AwaitsOrders = true
 	return datadir.InTurn(waiting, func(context.Context) (*node.Node, error) {
 		m, err := node.Open(ctx, o.Home, o.Open)
 		if !errors.Is(err, eventstore.ErrLocked) {

@@ -26,6 +26,7 @@ func Own(m *node.Node, h datadir.Home, table *orders.File, wall clock.Clock, ver
 	o.Brief = true
 	if table != nil {
 		o.Orders, o.Shop = table, shopsOf(m)
+		defer m.OrdersReady()
 	}
 	if m.HasRing(h) {
 		o.Users = func(ctx context.Context) (api.UserStores, error) {

@@ -155,6 +155,7 @@ func (o *Options) assemble(ctx context.Context, s *Service, p *parts) (http.Hand
 		return result, problem.Saying(err)
 	}
 	server := api.New(parts)
+	m.OrdersReady()
 	if err := server.RepeatErasures(ctx); err != nil {
 		return nil, errors.Join(err, server.Close())
 	}

@@ -246,7 +246,7 @@ func (s *Session) stands(ans *answer, p *Progress) {
 		key += ".claim"
 	case p.state == domain.Authorized && p.heldBack:
 		key += ".held"
-		why = s.holds()
+		why = p.holds()
 	case p.state == domain.AwaitingSMS && p.unsent:
 		key += ".unsent"
 	case p.state == domain.Submitted && p.asked != "":
@@ -266,17 +266,11 @@ func (s *Session) stands(ans *answer, p *Progress) {
 	s.troubled(ans, p)
 }
 
-// holds is what holds a merchant's payouts back; "" for nothing.
-func (s *Session) holds() string {
-	if s.Profile == nil {
-		return ""
-	}
+// holds names the rules that hold the payout back; "" for none.
+func (p *Progress) holds() string {
 	var all []string
-	if s.Profile.Service.State != string(domain.ServiceIsOpen) {
-		all = append(all, string(domain.RuleServiceNotOpen))
-	}
-	if s.owes() {
-		all = append(all, string(domain.RuleArrearsOutstanding)+" "+s.Profile.Arrears.Currency+" "+s.Profile.Arrears.Amount)
+	for _, f := range p.obstacles {
+		all = append(all, strings.TrimSpace(f.Rule+" "+f.Unit+" "+f.Used))
 	}
 	return strings.Join(all, ", ")
 }

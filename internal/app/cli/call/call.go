@@ -121,7 +121,7 @@ func (c *Call) Open(ctx context.Context) (*node.Node, error) {
 	if err != nil {
 		return nil, err
 	}
-	return node.Open(ctx, datadir.Home(folder), node.Options{Clock: c.Clock, Store: c.Engine(), Views: c.Views, Pours: c.Pours, NoRail: c.NoRail, ClaimURL: c.ClaimURL(), PublicURL: c.PublicURL()})
+	return node.Open(ctx, datadir.Home(folder), node.Options{Clock: c.Clock, Store: c.Engine(), Views: c.Views, Pours: c.Pours, AwaitsOrders: !c.Pours, NoRail: c.NoRail, ClaimURL: c.ClaimURL(), PublicURL: c.PublicURL()})
 }
 
 // WallClock is this invocation's clock.

@@ -58,6 +58,7 @@ type Progress struct {
 	shown                bool // in the demo inbox, and on no phone
 	retry, deadline      time.Time
 	heldBack             bool
+	obstacles            []types.Failure // that hold it back now
 	unclaimed            bool            // it waits for the customer's account
 	revoked              bool            // its claim link
 	over                 []types.Failure // limits that it may exceed once it is approved
@@ -68,6 +69,7 @@ func progressOf(r *types.Payout, events []types.Event) (*Progress, error) {
 	m, err := domain.ParseMoney(r.Money.Amount, domain.Currency(r.Money.Currency))
 	p := &Progress{no: r.PayoutNo, Order: r.OrderNo, rail: r.Rail, state: domain.PayoutState(r.Status), by: domain.ParseActor(r.RequestedBy), Money: m}
 	p.payee, p.origin = r.Payee, domain.PayeeOrigin(r.PayeeOrigin)
+	p.obstacles = domain.Each(r.HeldBack)
 	p.revoked = r.ClaimLink != nil && r.ClaimLink.Revoked
 	if w := r.Waiting; w != nil {
 		p.Phone, p.over, p.unclaimed = w.Phone, w.Over, w.For == "claim"
@@ -102,7 +104,7 @@ func (s *Session) waits(p *Progress) string {
 	case p.state == domain.AwaitingSMS && !p.sent && !p.unsent && !p.locked:
 		return "waits.sms"
 	case p.unclaimed: // a customer may take days
-	case p.state == domain.Authorized && (!p.heldBack || s.holds() == ""): // nothing holds it back any more
+	case p.state == domain.Authorized && (!p.heldBack || p.holds() == ""): // nothing holds it back any more
 		return "waits.submission"
 	case p.state == domain.Submitted && p.asked == "": // a customer may take a day
 		return "waits.rail"
@@ -167,11 +169,11 @@ func (s *Session) Follow(ctx context.Context, no string, position int64, heard f
 			}
 		}
 		if p.heldBack { // what holds it back may be gone by now
-			m, err := s.ThisMerchant.Get(ctx)
+			now, err := s.ThisMerchant.Payout(ctx, no)
 			if err != nil {
 				return false, err
 			}
-			s.Profile = &m
+			p.obstacles = domain.Each(now.HeldBack)
 		}
 		return s.waits(p) == "" && (heard == nil || p.state != domain.Unknown && p.state != domain.Requested && (p.asked == "" || p.state != domain.Submitted)), nil
 	})

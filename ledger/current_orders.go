@@ -1,0 +1,88 @@
+package ledger
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"golang.org/x/sync/errgroup"
+
+	"github.com/amends-ledger/amends/domain"
+)
+
+// Orders is a trusted source of order facts: nil for an order that it does not have.
+type Orders func(ctx context.Context, merchant, orderNo string) (*domain.OrderFacts, error)
+
+// LookAgain has a payout's order looked up at its code, approval and claim, and before a late
+// submission: it may have changed since the request. Call it before the first command, if at all.
+func (l *Ledger) LookAgain(orders Orders) { l.orders.Store(&orders) }
+
+// ordersAtOnce limits concurrent lookups for one code, which can confirm hundreds of remote orders.
+const ordersAtOnce = 16
+
+// addCurrentOrders completes a command that evaluates a payout again.
+func (l *Ledger) addCurrentOrders(ctx context.Context, r *Request) (err error) {
+	source := l.orders.Load()
+	if source == nil || *source == nil {
+		return nil
+	}
+	one := func(payout string, state domain.PayoutState) (*domain.OrderFacts, error) {
+		facts, err := l.ordersOf(ctx, *source, r.Merchant, payout, state)
+		if len(facts) == 0 {
+			return nil, err
+		}
+		return facts[0], err
+	}
+	switch c := r.Command.(type) {
+	case domain.ConfirmSMS:
+		var facts []*domain.OrderFacts
+		facts, err = l.ordersOf(ctx, *source, r.Merchant, c.Payout, domain.AwaitingSMS)
+		c.Orders = domain.Several(facts)
+		r.Command = c
+	case domain.ApprovePayout:
+		c.Order, err = one(c.Payout, domain.AwaitingApproval)
+		r.Command = c
+	case domain.ClaimPayout:
+		c.Order, err = one(c.Payout, domain.Authorized)
+		r.Command = c
+	case domain.SubmitPayout:
+		if c.Late {
+			c.Order, err = one(c.Payout, domain.Authorized)
+			r.Command = c
+		}
+	}
+	return err
+}
+
+// ordersOf looks up the orders of a payout and of those that share its code. A payout in another
+// state needs none, so a retry gets its stored response while the source is unavailable.
+func (l *Ledger) ordersOf(ctx context.Context, source Orders, merchant, payout string, state domain.PayoutState) ([]*domain.OrderFacts, error) {
+	var orders []string
+	if err := l.view(ctx, merchant, func(m *domain.Merchant) {
+		p := m.Payouts[payout] // an open payout is always in memory
+		if p == nil || p.State != state {
+			return
+		}
+		all, _ := m.Sharing(p)
+		for _, q := range all {
+			if q.Order != "" && !slices.Contains(orders, q.Order) {
+				orders = append(orders, q.Order)
+			}
+		}
+	}); err != nil {
+		return nil, err
+	}
+	facts := make([]*domain.OrderFacts, len(orders))
+	lookups, ctx := errgroup.WithContext(ctx)
+	lookups.SetLimit(ordersAtOnce)
+	for i, no := range orders {
+		lookups.Go(func() (err error) {
+			if facts[i], err = source(ctx, merchant, no); err != nil {
+				return fmt.Errorf("recheck order %s: %w", no, err)
+			}
+			return nil
+		})
+	}
+	err := lookups.Wait()
+	return slices.DeleteFunc(facts, func(o *domain.OrderFacts) bool { return o == nil }), err
+}
