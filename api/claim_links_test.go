@@ -192,3 +192,22 @@ func TestCallbacksOfCorrectedAccounts(t *testing.T) {
 		t.Errorf("the tasks are %+v", tasks.Tasks)
 	}
 }
+
+func TestRemovingALoginReplacesTheLinksThatItSaw(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.open()
+	seen, unseen := w.unclaimed(false), w.unclaimed(true)
+	var invited struct{ Code string }
+	w.want(w.send(asPlatform, "POST", "/v1/members", map[string]string{"role": "platform", "account": "wen"}), 201, &invited)
+	w.want(w.send(w.tokenIn(w.accept(invited.Code, "wen")), "GET", m1+"/payouts/"+seen+"/claim-link", nil), 200, nil)
+	w.must(asAgent, "POST", m1+"/payouts/"+unseen+":show-link", nil)
+	w.want(w.send(asPlatform, "POST", "/v1/members", map[string]string{"role": "platform", "account": "yan"}), 201, &invited)
+	w.want(w.send(w.tokenIn(w.accept(invited.Code, "yan")), "DELETE", "/v1/members/platform/wen", nil), 204, nil)
+	for no, number := range map[string]int{seen: 2, unseen: 1} {
+		var link types.ClaimLink
+		if w.want(w.send(asPlatform, "GET", m1+"/payouts/"+no+"/claim-link", nil), 200, &link); link.URL != testClaimURL("m1", no, number) {
+			t.Errorf("got the link %s, want number %d", link.URL, number)
+		}
+	}
+}

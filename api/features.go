@@ -69,6 +69,7 @@ func (s *Server) assemble() {
 		Commands: commands, Reader: reader, Orders: o.Orders, ClaimURL: o.ClaimURL, NextSend: o.NextSend, SendVerdict: o.SendVerdict, Texts: o.Texts,
 		Administers: s.logins.Administers, CurrentOrder: ordering.Current, Sources: ordering,
 	})
+	s.logins.ReplaceSeenLinks = paying.ReplaceSeenLinks
 	signer, _ := o.Checkpoints.(statements.Signer)
 	booking := books.Register(router, books.Deps{
 		LockLogins: s.logins.LockAll,

@@ -39,8 +39,8 @@ func (v *visit) orderHistory(p *types.Payout) (*orderHistory, error) {
 	return h, err
 }
 
-// needsPlatform reports whether a payout awaits an approval that only the platform can give.
-func needsPlatform(p *types.Payout) bool {
+// needsPlatform reports whether a payout awaits an approval that the caller must leave to the platform.
+func (v *visit) needsPlatform(p *types.Payout) bool {
 	if p.Waiting == nil || p.Waiting.For != "approval" {
 		return false
 	}
@@ -48,5 +48,5 @@ func needsPlatform(p *types.Payout) bool {
 	for _, f := range p.Waiting.Over {
 		waiting.Excess = append(waiting.Excess, domain.Failure{Rule: domain.Rule(f.Rule), Name: f.Name})
 	}
-	return waiting.NeedsPlatform()
+	return waiting.NeedsPlatform() || p.Waiting.CountsAsOwners && !p.Waiting.SelfApproval && v.caller.Role == string(domain.RoleOwner)
 }

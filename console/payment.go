@@ -66,7 +66,7 @@ func (v *visit) actOnPayment(no string) (client.Answer[types.PayoutReceipt], err
 		return client.Answer[types.PayoutReceipt]{}, err
 	}
 	if v.administrator != nil && v.action() != "cancel" { // the administrator decides what the owner cannot
-		if p, err := m.Payout(ctx, no, v.fresh()); err == nil && (v.isCaller(p.RequestedBy) || needsPlatform(&p)) {
+		if p, err := m.Payout(ctx, no, v.fresh()); err == nil && (v.isCaller(p.RequestedBy) || v.needsPlatform(&p)) {
 			m = v.administrator.Merchant(m.ID())
 		}
 	}
@@ -179,7 +179,7 @@ func (v *visit) payment(no string) (*paymentView, error) {
 		if w.ResendAt != nil {
 			view.ResendIn = max(0, int(math.Ceil(w.ResendAt.Sub(v.c.now()).Seconds())))
 		}
-		view.Reserved = needsPlatform(&p) && v.caller.Role != string(domain.RolePlatform) && v.administrator == nil && !w.SelfApproval
+		view.Reserved = v.needsPlatform(&p) && v.caller.Role != string(domain.RolePlatform) && v.administrator == nil && !w.SelfApproval
 		if w.For == "approval" && v.panel == nil {
 			view.Warnings = v.warnings(&p)
 			if view.History, err = v.orderHistory(&p); err != nil {

@@ -201,6 +201,8 @@ func (v *visit) step(e *types.Event, about *types.Payout) (storyStep, domain.Eve
 		if event.Self { // no request for approval has listed them
 			failed = event.Excess
 		}
+	case domain.PayoutRejected:
+		failed = domain.Each(event.Failures)
 	case domain.PayoutHeldBack:
 		failed, step.Tone = event.Failures, "wait"
 	case domain.PayeeAsked, domain.ClaimOpened:

@@ -156,6 +156,7 @@ type Waiting struct {
 	ApprovalPays     bool       `json:"approval_pays,omitempty" doc:"Whether the code was entered already, so that approving pays"`
 	SelfApproval     bool       `json:"self_approval,omitempty" doc:"Whether the caller, as owner and administrator, may approve their own request"`
 	Approver         string     `json:"approver,omitempty" doc:"For a payout of an automated agent, who approves it and receives its code" example:"owner/boss"`
+	CountsAsOwners   bool       `json:"counts_as_owners,omitempty" doc:"Whether an automated agent's payout needs another approver than the owner, who holds its key"`
 	// OtherCustomers is set for an approval.
 	OtherCustomers int `json:"other_customers,omitempty" doc:"If the payee account is not the order's, the number of other customers whose payouts it received in the past year"`
 }

@@ -649,6 +649,8 @@ components:
         expires_at:
           format: date-time
           type: string
+        order:
+          $ref: "#/components/schemas/StoredOrderFacts"
         payout_no:
           type: string
       required:
@@ -6632,8 +6634,14 @@ components:
     PayoutRejectedData:
       additionalProperties: true
       properties:
+        failures:
+          items:
+            $ref: "#/components/schemas/StoredFailure"
+          type: array
         money:
           $ref: "#/components/schemas/StoredMoney"
+        order:
+          $ref: "#/components/schemas/StoredOrderFacts"
         payout_no:
           type: string
         why:
@@ -6964,6 +6972,8 @@ components:
           $ref: "#/components/schemas/StoredMoney"
         note:
           type: string
+        order:
+          $ref: "#/components/schemas/StoredOrderFacts"
         payee:
           type: string
         payout_no:
@@ -11079,7 +11089,11 @@ components:
           type: string
         refunded:
           $ref: "#/components/schemas/StoredMoney"
+        source:
+          type: string
         state:
+          type: string
+        supersedes:
           type: string
         supplied:
           $ref: "#/components/schemas/StoredOrderSupply"
@@ -11887,6 +11901,9 @@ components:
           description: Time at which the verification code expires. Omitted if there is no valid code
           format: date-time
           type: string
+        counts_as_owners:
+          description: Whether an automated agent's payout needs another approver than the owner, who holds its key
+          type: boolean
         digits:
           description: Number of digits in the verification code
           format: int64

@@ -281,19 +281,25 @@ func (s *Handlers) whatIf(ctx context.Context, merchant string, policy domain.Po
 	})
 }
 
-// whatIfPayout decides one request again, as things stood then.
+// whatIfPayout decides one payout again, as things stood then.
 func (s *Handlers) whatIfPayout(ctx context.Context, merchant, payout string, policy domain.Policy) (*types.WhatIfPayout, error) {
 	record, err := s.Story(ctx, merchant, payout)
 	if err != nil {
 		return nil, err
 	}
 	var turn *replay.Under
-	at := record.Steps[0].Revision
-	err = s.Past.Visit(ctx, domain.MerchantStream(record.Merchant), []int64{at}, func(m *domain.Merchant, _ int64, e *eventstore.Recorded) (err error) {
-		if e.Revision == at {
-			if turn, err = replay.DecideUnder(m, e, policy, nil); err != nil {
-				return err
-			}
+	var revisions []int64
+	for _, step := range record.Steps {
+		revisions = append(revisions, step.Revision)
+	}
+	err = s.Past.Visit(ctx, domain.MerchantStream(record.Merchant), revisions, func(m *domain.Merchant, _ int64, e *eventstore.Recorded) (err error) {
+		if e.Revision == revisions[0] {
+			turn, err = replay.DecideUnder(m, e, policy, nil)
+		} else if slices.Contains(revisions, e.Revision) {
+			err = turn.Follow(m, e)
+		}
+		if err != nil {
+			return err
 		}
 		return replay.Fold(m, e)
 	})

@@ -133,6 +133,7 @@ func (s *Handlers) removeMember(ctx context.Context, c *route.Call, d *users.Dir
 		return err
 	}
 	s.recordDone(ctx, c, changes...)
+	s.endLinks(ctx, changes)
 	hadLogin := len(changes) > 0 && changes[0].Login != ""
 	if g.Role != domain.RoleOwner || !hadLogin || s.directory.factors == nil {
 		return nil

@@ -8,6 +8,7 @@ import (
 	"github.com/amends-ledger/amends/api/identity"
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/totp"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/workflow/users"
 )
@@ -23,6 +24,8 @@ type Deps struct {
 	StepUp    func(identity.Principal) (token string, expires time.Time, err error)
 
 	PanelOrigins []string
+	// ReplaceSeenLinks is called when a login has lost a role.
+	ReplaceSeenLinks func(context.Context, domain.RecordAccess) error
 }
 
 // Handlers serves the routes.

@@ -3,6 +3,7 @@ package logins
 import (
 	"context"
 	"slices"
+	"time"
 
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/domain"
@@ -37,6 +38,23 @@ func (s *Handlers) Forget(ctx context.Context, c *route.Call, d *users.Directory
 	return nil
 }
 
+// linksTimeout limits how long a removal waits for claim links to be replaced.
+const linksTimeout = 20 * time.Second
+
+// endLinks replaces the claim links that removed logins have seen. The removal stands if that fails.
+func (s *Handlers) endLinks(ctx context.Context, changes []domain.RecordAccess) {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), linksTimeout)
+	defer cancel()
+	for _, change := range changes {
+		if change.Action != domain.AccessRoleRemoved || change.Login == "" {
+			continue
+		}
+		if err := s.ReplaceSeenLinks(ctx, change); err != nil {
+			s.Log.ErrorContext(ctx, "api: claim links of a removed login not replaced", "person", change.Login, "error", route.SafeDetail(err.Error()))
+		}
+	}
+}
+
 // recordUse records what the use of a link is about to change, in the name of the login that uses it.
 func (s *Handlers) recordUse(ctx context.Context, c *route.Call, d *users.Directory, u users.Use) error {
 	for _, g := range u.Roles {
@@ -60,6 +78,7 @@ func (s *Handlers) recordUse(ctx context.Context, c *route.Call, d *users.Direct
 		if err := s.record(ctx, &as, changes...); err != nil {
 			return err
 		}
+		s.endLinks(ctx, changes)
 	}
 	return nil
 }

@@ -22,6 +22,7 @@ var sourceActor = domain.Actor{Role: domain.RolePlatform, ID: "order-source"}
 type source struct {
 	order  func(ctx context.Context, merchant, orderNo string) (*types.OrderFacts, error)
 	maxAge time.Duration // see shop.Shop
+	host   string
 }
 
 // sourceOf returns the zero source for a merchant that has only stored orders.
@@ -33,7 +34,7 @@ func (s *Handlers) sourceOf(merchant string) (source, error) {
 	if connected == nil {
 		return source{order: s.OrderSource}, err
 	}
-	return source{maxAge: connected.MaxAge, order: func(ctx context.Context, merchant, orderNo string) (*types.OrderFacts, error) {
+	return source{maxAge: connected.MaxAge, host: connected.Host(), order: func(ctx context.Context, merchant, orderNo string) (*types.OrderFacts, error) {
 		body, err := connected.Fetch(ctx, merchant, orderNo)
 		if body == nil {
 			return nil, err
@@ -85,10 +86,21 @@ func (s *Handlers) lookUp(ctx context.Context, merchant, orderNo string) (*domai
 	if batch, ok := ctx.Value(prefetchKey{}).(prefetched); ok {
 		return batch.order(orderNo)
 	}
+	facts, err := s.fetch(ctx, from, merchant, orderNo)
+	if facts == nil {
+		return nil, err
+	}
+	named := *facts
+	named.Source = from.host
+	return &named, err
+}
+
+// fetch stores the source's response, and returns the order as it is then.
+func (s *Handlers) fetch(ctx context.Context, from source, merchant, orderNo string) (*domain.OrderFacts, error) {
 	// In whole seconds, so that the several lookups of one page mostly write once.
 	asked := s.Clock.Now().UTC().Truncate(time.Second)
 	var facts *types.OrderFacts
-	err = s.calls.do(ctx, merchant, func(ctx context.Context) (err error) {
+	err := s.calls.do(ctx, merchant, func(ctx context.Context) (err error) {
 		facts, err = from.order(ctx, merchant, orderNo)
 		return err
 	})

@@ -194,7 +194,9 @@ func (s *Handlers) orderFacts(ctx context.Context, c *route.Call, q *types.Payou
 	}
 	customer, err := s.statedParties(ctx, c, q, stated, issue)
 	if err == nil && known != nil {
-		stated, err = s.latestFacts(ctx, c, stated, known)
+		if stated, err = s.latestFacts(ctx, c, stated, known); err == nil {
+			stated.Supersede(known)
+		}
 	}
 	return stated, customer, err
 }

@@ -111,7 +111,8 @@ func (t *tasks) ofState(m *domain.Merchant) {
 		one := types.Task{PayoutNo: p.No, OrderNo: p.Order, By: p.By.String(), Since: route.OptionalTime(p.RequestedAt), Until: route.OptionalTime(p.Deadline)}
 		switch {
 		case p.State == domain.AwaitingApproval:
-			one.Kind, one.Yours = "approval", t.may("approve-payout") && !t.own(p.By) && (t.role == domain.RolePlatform || !p.NeedsPlatform())
+			one.Kind, one.Yours = "approval", t.may("approve-payout") && !t.own(p.By) && (t.role == domain.RolePlatform || !p.NeedsPlatform()) &&
+				(t.role != domain.RoleOwner || !m.CountsAsOwners(p))
 		case p.State == domain.AwaitingSMS, p.State == domain.Requested:
 			one.Kind, one.Yours = "code", t.own(m.Confirmer(p)) || t.role == domain.RoleOwner
 		case p.AwaitsClaim() && p.Claim.Revoked:

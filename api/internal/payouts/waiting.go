@@ -41,7 +41,7 @@ func (s *Handlers) waiting(ctx context.Context, c *route.Call, no string) (out *
 		case domain.AwaitingApproval:
 			out = &types.Waiting{For: "approval", Approver: approverOf(m, p), Until: route.OptionalTime(p.Deadline), OtherCustomers: otherCustomers(m, p, s.Clock.Now())}
 			noteBlocked(out, m, p, c.Lang, about)
-			out.ApprovalPays = m.ApprovalPays(p)
+			out.ApprovalPays, out.CountsAsOwners = m.ApprovalPays(p), p.By.Role == domain.RoleAgent && m.CountsAsOwners(p)
 			for _, f := range p.Excess {
 				out.Over = append(out.Over, route.Failure(c.Lang, f, ofRequest))
 			}
@@ -132,7 +132,7 @@ func noteBlocked(w *types.Waiting, m *domain.Merchant, p *domain.Payout, lang ex
 	for _, f := range m.HeldBackBy() {
 		w.BlockedBy = append(w.BlockedBy, route.Failure(lang, f, about))
 	}
-	if agent := m.Agents[p.By.ID]; p.By.Role == domain.RoleAgent && agent != nil {
+	if agent := m.Agents[p.By.ID]; p.By.Role == domain.RoleAgent && agent != nil && (p.Claim == nil || p.Claim.Rail == "") { // a claim outlasts its requester
 		w.RequesterRemoved = agent.Removed
 	}
 }

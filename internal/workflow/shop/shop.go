@@ -46,6 +46,12 @@ type Shop struct {
 	client  *http.Client
 }
 
+// Host names the shop in the log. The rest of its address may contain a secret.
+func (s *Shop) Host() string {
+	u, _ := url.Parse(s.address) // New has checked it
+	return u.Host
+}
+
 // New checks a shop's settings, without calling it.
 func New(address, secret string, client *http.Client) (*Shop, error) {
 	if _, err := callout.Address(address); err != nil {
