@@ -1,6 +1,7 @@
 package bundle_test
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
 	"strings"
@@ -34,5 +35,22 @@ func TestReleasedBundles(t *testing.T) {
 		if err != nil || c.Story.Story == nil || c.Story.State != state || c.Replayed {
 			t.Errorf("%s: %v, %+v", name, err, c)
 		}
+	}
+}
+
+// Release 47fad20e applied the quota per payout to each of an order's payouts alone.
+func TestBundleDecidedByEarlierRules(t *testing.T) {
+	file, err := os.ReadFile("testdata/47fad20e/split.txt")
+	public, keyErr := os.ReadFile("testdata/47fad20e/audit.key")
+	key, parseErr := audit.ParsePublic(strings.TrimSpace(string(public)))
+	if err = errors.Join(err, keyErr, parseErr); err != nil {
+		t.Fatal(err)
+	}
+	b, err := bundle.Open(file, key)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if c, err := b.Check(); err != nil || c.Story.State != domain.Paid || c.Story.Decision.Again {
+		t.Errorf("%v, %+v", err, c)
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/amends-ledger/amends/audit/replay"
 	"github.com/amends-ledger/amends/domain"
@@ -26,11 +27,15 @@ func (b *Bundle) retell(c *Checked) error {
 		Payee     replay.Payee        `json:"payee"`
 		State     *domain.PayoutState `json:"state"`
 		Statement string              `json:"statement"`
+		Decision  struct {
+			Checks []domain.Check `json:"checks"`
+			Again  bool           `json:"decided_again"`
+		} `json:"decision"`
 	}
 	if json.Unmarshal(b.Story, &said) != nil {
 		return wrong("the payout history cannot be parsed")
 	}
-	if said.Form > replay.FormProvenance || errors.Is(err, replay.ErrOpening) {
+	if said.Form > replay.FormOrderHistory || errors.Is(err, replay.ErrOpening) {
 		c.Story.Why = fmt.Errorf("the payout history was written by release %s, and this release cannot reproduce it", b.Release)
 		return nil
 	}
@@ -40,6 +45,7 @@ func (b *Bundle) retell(c *Checked) error {
 	if story.Payee != nil {
 		story.Payee.Masked = said.Payee.Masked // the ledger's word; Claims prefers a proved value
 	}
+	earlierRules := story.Form == replay.FormOrderHistory && said.Form < story.Form
 	if said.Form >= replay.Form { // an earlier release told less about the same events
 		story.Form = min(story.Form, said.Form)
 	}
@@ -48,6 +54,9 @@ func (b *Bundle) retell(c *Checked) error {
 		story.Skip(e.Revision, e.Type)
 	}
 	compared := *story
+	if earlierRules {
+		compared.Decision.Checks, compared.Decision.Again = asEarlierReleases(story.Decision.Checks, said.Decision.Checks), said.Decision.Again
+	}
 	if said.State != nil && *said.State == "" && story.State == domain.Refused {
 		compared.State = "" // earlier releases lost this state at the next event
 	}
@@ -64,6 +73,23 @@ func (b *Bundle) retell(c *Checked) error {
 		c.Since = max(c.Since, s.Since)
 	}
 	return nil
+}
+
+// asEarlierReleases returns the file's table of checks if it differs from ours only in the limits
+// that earlier releases applied to each payout alone. Readers are shown ours in either case.
+func asEarlierReleases(ours, file []domain.Check) []domain.Check {
+	changed := func(c domain.Check) bool {
+		return c.Rule == domain.RulePersonRequired || slices.Contains([]string{"amount_max", "per_payout", "platform_approval_above"}, c.Name) ||
+			c.Name == "approval_percent" && len(ours) < len(file) // it has no row once one of those refuses
+	}
+	rest := func(all []domain.Check) []byte {
+		text, _ := json.Marshal(slices.DeleteFunc(slices.Clone(all), changed)) // both have been JSON
+		return text
+	}
+	if says(rest(ours), rest(file)) {
+		return file
+	}
+	return ours
 }
 
 // tell is the story that the events tell.

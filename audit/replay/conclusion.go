@@ -21,9 +21,12 @@ type Conclusion struct {
 	ReasonLabel  string             `json:"reason_label,omitempty"`
 	BuyerNote    string             `json:"buyer_note,omitempty"`
 	InternalNote string             `json:"internal_note,omitempty"`
+	Ticket       string             `json:"ticket,omitempty"` // the request's external field
+
+	Decisions []Ruling `json:"decisions,omitempty"` // oldest first
 
 	Requested Act  `json:"requested"`
-	Approved  *Act `json:"approved,omitempty"`
+	Approved  *Act `json:"approved,omitempty"` // the latest approval; Decisions has all
 	Rejected  *Act `json:"rejected,omitempty"`
 	Confirmed *Act `json:"confirmed,omitempty"` // with an SMS code
 	Exempt    bool `json:"exempt,omitempty"`    // authorized without a code
@@ -54,7 +57,7 @@ type Conclusion struct {
 	// NoReceipt is the reason why the provider's receipt is unavailable, if it was requested in vain.
 	NoReceipt string `json:"no_receipt,omitempty"`
 
-	// Refusals are the rules that refused the request, the deciding one first. Excess are those
+	// Refusals are the rules that refused the request or its submission, the deciding one first. Excess are those
 	// that made it need approval. With neither, every check passed.
 	Refusals []domain.Failure `json:"refusals,omitempty"`
 	Excess   []domain.Failure `json:"excess,omitempty"`
@@ -129,7 +132,7 @@ type Proof struct {
 // Conclude reads the conclusion from a story. It skips events that this release does not know.
 func Conclude(s *Story) Conclusion {
 	c := Conclusion{State: s.State, Currency: s.Currency, Amount: s.Amount, Payee: s.Payee, Proofs: []Proof{}, Breaks: s.Breaks}
-	reference := ""
+	reference, decisions := "", newRulings(&s.Decision.Policy)
 	for i := range s.Steps {
 		step := &s.Steps[i]
 		e, err := domain.Decode(step.Type, step.Version, step.Said)
@@ -139,6 +142,7 @@ func Conclude(s *Story) Conclusion {
 		if submitted, ok := e.(domain.PayoutSubmitted); ok {
 			reference = submitted.Reference
 		}
+		decisions.note(e, step)
 		c.noteDecision(e, step)
 		c.notePerson(e, step)
 		c.noteSource(e, step)
@@ -150,9 +154,7 @@ func Conclude(s *Story) Conclusion {
 			c.noteCredential(*b.Closed)
 		}
 	}
-	if c.Approved != nil && !c.SelfApproved {
-		c.Separation = separation(&c.Requested, c.Approved)
-	}
+	c.Decisions = decisions.all
 	c.AwaitsAccount = c.AwaitsAccount && c.Payee == nil && reference == ""
 	if s.Statement != "" {
 		c.Proofs = append(c.Proofs, Proof{Kind: ProofStatement, Outcome: domain.Paid, Statement: s.Statement})
@@ -171,12 +173,17 @@ func (c *Conclusion) noteDecision(e domain.Event, step *Step) {
 		c.noteRequest(&e.PayoutTerms, e.Labels, act)
 		c.Refusals = e.Failures
 	case domain.ApprovalRequested:
-		if !slices.Equal(c.Excess, e.Excess) || c.Approved != nil { // else the request listed them
-			c.Excess = append(c.Excess, e.Excess...)
+		for _, f := range e.Excess {
+			if c.Approved != nil || !slices.Contains(c.Excess, f) { // else it has been waiting already
+				c.Excess = append(c.Excess, f)
+			}
 		}
 		c.Approved = nil // an account from a claim link may need a second approval
 	case domain.PayoutApproved:
 		act.Why, c.Approved, c.SelfApproved = e.Why, &act, e.Self
+		if !e.Self {
+			c.Separation = cmp.Or(separation(&c.Requested, &act), c.Separation)
+		}
 	case domain.PayoutClaimed:
 		if e.Review != "" {
 			c.NeedsReview, c.Reviewed = true, nil
@@ -186,7 +193,7 @@ func (c *Conclusion) noteDecision(e domain.Event, step *Step) {
 	case domain.SMSConfirmed:
 		c.Confirmed = &act
 	case domain.PayoutRejected:
-		act.Why, c.Rejected = e.Why, &act
+		act.Why, c.Rejected, c.Refusals = e.Why, &act, domain.Each(e.Failures)
 	case domain.PayoutAuthorized:
 		if c.Exempt = e.By == domain.ConfirmExempt; e.By == domain.ConfirmBySMS && c.Confirmed == nil {
 			c.Confirmed = &act
@@ -199,7 +206,7 @@ func (c *Conclusion) noteRequest(t *domain.PayoutTerms, labels domain.Labels, ac
 	if c.Source = sourceOf(t); t.Order != nil {
 		c.Supplied = t.Order.Supplied
 	}
-	c.BuyerNote, c.InternalNote = t.BuyerNote, t.InternalNote
+	c.BuyerNote, c.InternalNote, c.Ticket = t.BuyerNote, t.InternalNote, t.External
 	if t.Customer != nil {
 		c.Customer = t.Customer.Pseudonym
 	}

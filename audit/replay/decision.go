@@ -50,6 +50,9 @@ func (t *Teller) decide(m *domain.Merchant, e domain.Event, meta domain.Meta) er
 	if p := &adopted.Policy; p.SMSCoverMax != nil || p.SMSCoverMinutesMax > 0 || p.CodeBeforeApproval || p.OwnerSelfApproval != "" || p.PayeeReviewMax != nil {
 		t.story.Form = FormProvenance
 	}
+	if o := m.Orders[orderOf(terms)]; o != nil && (o.Amount > 0 || o.Declined) {
+		t.story.Form = FormOrderHistory
+	}
 	t.story.Decision = Decision{
 		At: meta.EffectiveAt.UTC(), By: meta.Actor.String(), Entry: terms.Entry, Outcome: outcome,
 		Policy: Policy{Name: adopted.Name, Version: adopted.Version, Limits: adopted.Policy},

@@ -22,6 +22,10 @@ const FormClaim = 3
 // has covers, a code before approval, self-approval or review, for the same reason.
 const FormProvenance = 4
 
+// FormOrderHistory is the form of a story whose checks depend on the order's other payouts, or whose
+// policy changed between its steps, for the same reason.
+const FormOrderHistory = 5
+
 // Story is what happened to a payout, or to a request that was refused. Amounts are
 // decimal strings of Currency; people are pseudonyms.
 type Story struct {
@@ -69,6 +73,8 @@ type Step struct {
 	Said        json.RawMessage `json:"said"` // the event's data, as it is in the log
 	Before      Standing        `json:"before"`
 	After       Standing        `json:"after"`
+	// Policy is the name and version of the policy in force, if it is not that of the request.
+	Policy string `json:"policy,omitempty"`
 	// Since is the revision of the first event that the figures follow from: 0 where
 	// they follow from the whole stream, and else what was before it is the ledger's word.
 	Since int64 `json:"since"`

@@ -136,6 +136,9 @@ func (t *Teller) Fold(m *domain.Merchant, since int64, rec *eventstore.Recorded)
 		EffectiveAt: meta.EffectiveAt.UTC(), RecordedAt: rec.RecordedAt.UTC(), Said: slices.Clone(rec.Data),
 		Before: standing(m, t.payout, counted), Since: since,
 	}
+	if was, now := &t.story.Decision.Policy, &m.Adopted; now.Name != was.Name || now.Version != was.Version {
+		step.Policy, t.story.Form = fmt.Sprint(now.Name, " ", now.Version), FormOrderHistory
+	}
 	domain.Apply(m, e, meta, rec.Revision)
 	t.followClaim(e)
 	step.After = standing(m, t.payout, counted)
@@ -199,7 +202,7 @@ func (t *Teller) Story() (*Story, error) {
 		return nil, fmt.Errorf("payout %s: %w", t.payout, ErrMissing)
 	}
 	if t.story.hasProvenance() {
-		t.story.Form = FormProvenance
+		t.story.Form = max(t.story.Form, FormProvenance)
 	}
 	return &t.story, nil
 }

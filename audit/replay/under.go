@@ -13,6 +13,38 @@ type Under struct {
 	At            time.Time
 	Before, After string // the first failing rule, or how it was and would be confirmed
 	Checks        []domain.Check
+
+	policy  domain.PolicyAdopted
+	later   laterSteps
+	granted *[]domain.Failure // what approvers would have seen
+}
+
+// Follow takes a later event of the payout, and the state before it. If the request is decided as it
+// was, Before and After become those of the first claim or approval that is not.
+func (u *Under) Follow(m *domain.Merchant, rec *eventstore.Recorded) error {
+	e, meta, err := decode(rec)
+	if err != nil || u.Before != u.After {
+		return err
+	}
+	under := *m // shallow: deciding only reads
+	under.Adopted = u.policy
+	if claimed, ok := e.(domain.PayoutClaimed); ok && u.granted != nil {
+		p := *m.Payouts[claimed.Payout]
+		p.Clearance = &domain.Clearance{Granted: u.granted}
+		under.Payouts = map[string]*domain.Payout{p.No: &p}
+	}
+	turn, err := u.later.decide(&under, e, meta)
+	switch {
+	case turn == nil:
+	case turn.Before != turn.After:
+		u.Before, u.After = turn.Before, turn.After
+		for _, f := range turn.Failures {
+			u.Checks = append(u.Checks, domain.Check{Failure: f})
+		}
+	case turn.After == approved:
+		u.granted = domain.Several(append(domain.Each(u.granted), turn.Failures...))
+	}
+	return err
 }
 
 // DecideUnder decides the request of an event again in the state before it, under another
@@ -61,6 +93,7 @@ func DecideUnder(m *domain.Merchant, rec *eventstore.Recorded, policy domain.Pol
 			_, out.After = outcome("", e.Failures)
 		}
 	}
+	out.policy = under.Adopted
 	out.Checks = domain.PayoutChecks(&under, &terms, meta, nil)
 	return out, nil
 }

@@ -34,7 +34,7 @@ func (f Folded) Apply(e domain.Event, meta domain.Meta) error {
 	return nil
 }
 
-// WhatIf decides the requests of a merchant's history again under another policy, each in
+// WhatIf decides the requests, claims and approvals of a merchant's history again under another policy, each in
 // the state that the decisions before it would have left: what is refused uses no limit and
 // no balance. All else goes as it went. A request that was refused and would not have been is
 // taken to be confirmed and paid at once.
@@ -45,6 +45,8 @@ type WhatIf struct {
 	zones    func(string) (*time.Location, error)
 	began    bool
 	own      map[string]bool // payouts whose further events are not those of the log: refused, or paid at once
+	listed   map[string]bool // payouts that turned out otherwise
+	later    laterSteps
 	decoder  domain.Decoder
 	result   Comparison
 }
@@ -84,7 +86,7 @@ type Turn struct {
 	Amount   string           `json:"amount"`
 	Order    string           `json:"order_no,omitempty"`
 	External string           `json:"external,omitempty"`
-	Before   string           `json:"before"` // the first failing rule, or sms, exempt or approval
+	Before   string           `json:"before"` // the first failing rule, or sms, exempt or approval; later claim, claim_approval or approved
 	After    string           `json:"after"`
 	Failures []domain.Failure `json:"failures,omitempty"` // after
 }
@@ -100,7 +102,7 @@ func NewWhatIf(policy domain.Policy, from, to time.Time, state State, zones func
 		zones = time.LoadLocation
 	}
 	return &WhatIf{
-		policy: domain.PolicyAdopted{Name: "what-if", Version: 1, Policy: policy}, from: from, to: to, state: state, zones: zones, own: map[string]bool{},
+		policy: domain.PolicyAdopted{Name: "what-if", Version: 1, Policy: policy}, from: from, to: to, state: state, zones: zones, own: map[string]bool{}, listed: map[string]bool{},
 		result: Comparison{From: from, To: to, Before: map[string]Sum{}, After: map[string]Sum{}, Confirmation: map[string]int{}, Changes: []Turn{}},
 	}
 }
@@ -163,7 +165,7 @@ func (w *WhatIf) Fold(rec *eventstore.Recorded) (err error) {
 	if no, err := domain.PayoutOf(rec.Data); err == nil && w.own[no] {
 		return nil
 	}
-	return w.apply(e, meta)
+	return w.laterStep(e, meta)
 }
 
 func (w *WhatIf) adopt(meta domain.Meta) error { return w.apply(w.policy, meta) }
@@ -273,23 +275,15 @@ func (w *WhatIf) count(no string, terms *domain.PayoutTerms, at time.Time, was s
 	if wasWord == nowWord {
 		return
 	}
-	r.Otherwise++
 	switch {
 	case was != "" && now == "":
 		add(&r.NewlyRefused)
 	case was == "" && now != "":
 		add(&r.NewlyAccepted)
 	}
-	if len(r.Changes) == MaxChanges {
-		return
-	}
-	turn := Turn{
-		Payout: no, At: at.UTC(), Amount: terms.Money.Amount(), Order: terms.OrderNo, External: terms.External, Before: wasWord, After: nowWord, Failures: failing,
-	}
-	if turn.Order == "" && terms.Order != nil {
-		turn.Order = terms.Order.ID
-	}
-	r.Changes = append(r.Changes, turn)
+	w.list(Turn{
+		Payout: no, At: at.UTC(), Amount: terms.Money.Amount(), Order: orderOf(terms), External: terms.External, Before: wasWord, After: nowWord, Failures: failing,
+	})
 }
 
 // Result is what was found so far.

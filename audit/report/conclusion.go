@@ -33,6 +33,8 @@ func (c *concluder) summary() string {
 func (c *concluder) conclusion() (all facts) {
 	if !c.ForCustomer {
 		all.add(c.of("requested_by"), c.act(&c.Requested)+" · "+c.label(explain.Entry, c.story.Decision.Entry))
+		all.add(c.of("ticket"), c.Ticket)
+		all = append(all, c.earlierApprovals()...)
 		all.add(c.approval())
 		all.add(c.of("confirmed_by"), c.confirmation())
 		all = append(all, c.people()...)
@@ -52,6 +54,7 @@ func (c *concluder) conclusion() (all facts) {
 		for _, rule := range c.rules() {
 			all.add(c.of("deciding_rule"), rule)
 		}
+		all = append(all, c.decisions()...)
 	}
 	return all
 }
@@ -217,16 +220,20 @@ func (c *concluder) proof(p *replay.Proof) string {
 	return c.Say("replay.proof.provider", "rail", p.Rail, "outcome", outcome, "at", at, "id", p.RailID, "reference", p.Reference, "code", p.Code)
 }
 
-func (c *concluder) rules() (all []string) {
+func (c *concluder) explained(failures []domain.Failure) []explain.Text {
 	command := domain.CommandName(domain.RequestPayout{})
 	about := explain.Context{Merchant: c.story.Merchant, Payout: c.story.Payout, Order: c.Order, Command: command, Zone: c.Zone}
 	if by := domain.ParseActor(c.Requested.By); by.Role == domain.RoleAgent {
 		about.Agent = by.ID
 	}
-	for _, f := range explain.Failures(c.Lang, c.Refusals, about) {
+	return explain.Failures(c.Lang, failures, about)
+}
+
+func (c *concluder) rules() (all []string) {
+	for _, f := range c.explained(c.Refusals) {
 		all = append(all, c.Say("replay.rule.refused", "what", f.What, "code", f.Code))
 	}
-	for _, f := range explain.Failures(c.Lang, c.Excess, about) {
+	for _, f := range c.explained(c.Excess) {
 		all = append(all, c.Say("replay.rule.approval", "what", f.What, "code", f.Code))
 	}
 	switch {

@@ -15,6 +15,8 @@ func (c *concluder) source() string {
 	switch s := c.Supplied; {
 	case c.Source == "":
 		return ""
+	case c.Source == replay.SourceOrder && !c.ForCustomer && c.Decisions[0].Facts == "order_source":
+		return c.Say("replay.facts.order_source", "host", c.Decisions[0].Host)
 	case c.Source != replay.SourceUpload:
 		return c.Say("replay.source."+c.Source, "who", c.staff(&c.Requested))
 	case c.ForCustomer:
