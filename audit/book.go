@@ -1,6 +1,7 @@
 package audit
 
 import (
+	"slices"
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
@@ -58,8 +59,11 @@ type payout struct {
 	claim      *claim    // nil unless it needs the customer's account
 	exempt     bool
 
-	over     []excess // limits that it was over when it was requested
-	approved bool
+	over      []excess // limits that it was over when it was requested
+	approved  bool
+	heldBack  bool
+	facts     *facts // nil if an earlier release may have decided it
+	reasonKey uint64 // in limits.reasons
 
 	challenge string
 	tried     uint32 // bit n: attempt n was counted
@@ -89,6 +93,7 @@ type step struct {
 
 // take folds one event in, and tells what is wrong with it.
 func (b *book) take(c *Checker, s *step, body domain.Event) {
+	b.takeFacts(s, body)
 	switch v := body.(type) {
 	case domain.MerchantRegistered:
 		b.currency, b.owner = v.Currency, v.Owner.ID
@@ -117,10 +122,12 @@ func (b *book) take(c *Checker, s *step, body domain.Event) {
 		from := requested
 		if p := b.open[v.Payout]; p != nil && p.claim != nil && p.claim.rail != "" {
 			from = authorized
-		} else if p != nil && p.codeFirst && p.confirmed {
+		} else if p != nil && p.confirmed {
 			from = awaitingSMS
 		}
-		b.move(s, v.Payout, awaitingApproval, from)
+		if p := b.move(s, v.Payout, awaitingApproval, from, awaitingApproval); p != nil && p.approved {
+			p.over, p.approved = nil, false // that approval settled the limits of the request, and no more
+		}
 	case domain.PayoutApproved:
 		b.approve(s, v)
 	case domain.SMSChallengeIssued:
@@ -304,7 +311,7 @@ func (b *book) approve(s *step, v domain.PayoutApproved) {
 		s.fail(I4, "payout %s is approved while %v", v.Payout, p.phase)
 	}
 	for _, over := range p.over {
-		if !over.in(v.Excess) {
+		if !slices.ContainsFunc(v.Excess, over.is) {
 			s.fail(I4, "the approval of payout %s does not mention that it exceeds %v", v.Payout, over)
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"hash/maphash"
 	"slices"
+	"time"
 
 	"github.com/google/uuid"
 
@@ -54,6 +55,8 @@ type Checker struct {
 	commands commands
 	rail     railCheck
 	books    map[string]*book // by stream
+
+	everyStepSince *time.Time // when the ledger reached everyStepLevel
 }
 
 // NewChecker is a checker that has seen nothing.
@@ -94,6 +97,9 @@ func (c *Checker) add(e *eventstore.Recorded) {
 	if err != nil {
 		c.fail(e, Readable, "%v", err)
 		return
+	}
+	if raised, ok := body.(domain.NewerReleaseRequired); ok && raised.Level >= everyStepLevel && c.everyStepSince == nil {
+		c.everyStepSince = new(e.RecordedAt)
 	}
 	b := c.books[e.Stream]
 	if b == nil {

@@ -88,6 +88,7 @@ func (b *book) askCover(s *step, p *payout, a *account, v *domain.PayoutRequeste
 // checkApprover checks an approval by a supervisor or by the requester.
 func (b *book) checkApprover(s *step, p *payout, v domain.PayoutApproved) {
 	by, mode := s.meta.Actor, b.policy.OwnerSelfApproval
+	automated := b.account(p.account).approver != ""
 	switch {
 	case by.Role == domain.RoleAgent:
 		named := cmp.Or(b.account(p.account).approver, by.ID) // any supervisor approves for a person
@@ -96,15 +97,19 @@ func (b *book) checkApprover(s *step, p *payout, v domain.PayoutApproved) {
 		}
 	case v.Self:
 		sole := p.administrator == domain.AdministratorSole || p.phase == awaitingApproval // only a request records it
-		if p.account != "" || mode != domain.SelfApprovalAlways && (mode != domain.SelfApprovalSole || !sole) {
+		if p.account != "" && !automated || mode != domain.SelfApprovalAlways && (mode != domain.SelfApprovalSole || !sole) {
 			s.fail(I4, "payout %s is approved by its requester, which the policy does not allow", v.Payout)
+		}
+	case by.Role == domain.RoleOwner && p.facts != nil:
+		if p.account == "" || automated && slices.ContainsFunc(v.Excess, excess{domain.RuleOrderAmountExceeded, anyLimit}.is) {
+			s.fail(I4, "the owner approves payout %s, which the owner or the owner's program requested", v.Payout)
 		}
 	}
 }
 
 // reviewSuffices reports whether a request may skip the approval of its account.
 func (b *book) reviewSuffices(p *payout, v *domain.PayoutRequested, others int) bool {
-	return v.Order != nil && v.Account != nil && v.Account.Origin == domain.PayeeAdded && b.reviewable(p, others) &&
+	return !p.exempt && v.Order != nil && v.Account != nil && v.Account.Origin == domain.PayeeAdded && b.reviewable(p, others) &&
 		(v.Review != "" || v.Confirm == domain.ConfirmByApproval) // an approval for another limit replaces the review
 }
 
@@ -113,5 +118,5 @@ func (b *book) reviewSuffices(p *payout, v *domain.PayoutRequested, others int) 
 func (b *book) reviewable(p *payout, others int) bool {
 	o, _ := b.orders.get(p.order)
 	limit := b.policy.PayeeReviewMax
-	return limit != nil && others == 0 && !p.exempt && p.minor <= limit.Minor && (b.unsure || o.minor <= limit.Minor)
+	return limit != nil && others == 0 && p.minor <= limit.Minor && (b.unsure || o.minor <= limit.Minor)
 }

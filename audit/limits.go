@@ -20,11 +20,14 @@ type limits struct {
 	covers    domain.CoverLimit // what the owner lets one code cover
 	owner     string
 
-	day       used
-	accounts  map[string]*account // "" is the owner
-	orders    recent[order]
-	customers recent[*customer]
-	payees    recent[[]collected] // by account ID
+	day        used
+	accounts   map[string]*account // "" is the owner
+	orders     recent[order]
+	customers  recent[*customer]
+	payees     recent[[]collected] // by account ID
+	reasons    recent[int]         // number of payouts, by order and reason
+	amounts    recent[time.Time]   // of the latest payout, by customer and amount
+	walletOpen bool
 	// unsure: a payout that is forgotten came off its order.
 	unsure bool
 }
@@ -94,15 +97,13 @@ type excess struct {
 	name string
 }
 
-func (x excess) String() string { return string(x.rule) + " " + x.name }
+func (x excess) String() string { return strings.TrimSpace(string(x.rule) + " " + x.name) }
 
-func (x excess) in(failures []domain.Failure) bool {
-	for _, f := range failures {
-		if f.Rule == x.rule && f.Name == x.name {
-			return true
-		}
-	}
-	return false
+// anyLimit as the name of an excess matches every failure of its rule.
+const anyLimit = ""
+
+func (x excess) is(f domain.Failure) bool {
+	return f.Rule == x.rule && (x.name == anyLimit || f.Name == x.name)
 }
 
 // set takes an event that changes what the limits are.
@@ -215,6 +216,7 @@ func (b *book) ask(c *Checker, s *step, p *payout, v *domain.PayoutRequested) {
 	b.askOrder(p, v, over)
 	b.askCustomer(c, p, v.Customer, over)
 	b.askPayee(c, s, p, v, over)
+	b.noteFacts(c, s, p, v, over)
 	b.askAutomated(s, p, a, v)
 	if len(p.over) > 0 && v.Confirm != domain.ConfirmByApproval {
 		s.fail(I4, "payout %s exceeds %v, but no approval was requested", v.Payout, p.over)
@@ -341,6 +343,7 @@ func (b *book) askExempt(s *step, p *payout, a *account, no string) {
 // period that is over stays used, and what was tried without SMS as well.
 func (b *book) unask(p *payout) {
 	b.unaskPayee(p)
+	b.forgetRequest(p)
 	b.day.undo(p.day, p.minor)
 	a := b.account(p.account)
 	a.day.undo(p.day, p.minor)

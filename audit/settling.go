@@ -102,7 +102,7 @@ func (b *book) release(c *Checker, s *step, no string, p *payout, m domain.Money
 	b.end(s, no, p, m)
 	b.available += m.Minor
 	b.unask(p)
-	p.over, p.challenge = nil, ""
+	p.over, p.facts, p.challenge = nil, nil, ""
 	b.ended.put(c.key(no), p)
 }
 
