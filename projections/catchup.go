@@ -47,6 +47,8 @@ func (r *Runner) join(ctx context.Context, t *track) (bool, error) {
 	if err := r.applyBatch(ctx, []*track{t}, batch, r.end); err != nil {
 		return false, err
 	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
 	r.joined, t.read = append(r.joined, t), nil
 	return true, nil
 }

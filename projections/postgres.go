@@ -5,17 +5,13 @@ import (
 	"errors"
 	"fmt"
 	"strings"
-	"time"
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/pgtype"
-)
 
-// postgresTimeout bounds one statement of a batch. The largest of them writes
-// some ten thousand rows; one that takes longer waits for a lock or for a server
-// that does not answer, and the batch is better tried again.
-const postgresTimeout = time.Minute
+	"github.com/amends-ledger/amends/internal/pgsql"
+)
 
 // copyRows is from how many new rows on COPY is used, which is faster per row
 // and asks the server once more before.
@@ -55,10 +51,8 @@ func (e *postgresEngine) run(ctx context.Context, sql string, args []any) (int64
 	if err := e.statement(sql); err != nil {
 		return 0, err
 	}
-	if !strings.HasPrefix(sql, "CREATE INDEX") { // that of a large table takes long
-		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(ctx, postgresTimeout)
-		defer cancel()
+	if strings.HasPrefix(sql, "CREATE INDEX") {
+		ctx = pgsql.Scan(ctx)
 	}
 	tag, err := e.conn.Exec(ctx, sql, args...)
 	return tag.RowsAffected(), err
@@ -84,8 +78,6 @@ func (e *postgresEngine) rows(ctx context.Context, each func([]any) error, sql s
 	if err := e.statement(sql); err != nil {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(ctx, postgresTimeout)
-	defer cancel()
 	rows, err := e.conn.Query(ctx, sql, args...)
 	if err != nil {
 		return err
@@ -138,8 +130,6 @@ func (e *postgresEngine) copy(ctx context.Context, table string, s *Schema, rows
 	if err := e.statement("COPY " + table); err != nil {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(ctx, postgresTimeout)
-	defer cancel()
 	values := make([]any, len(s.Columns))
 	_, err := e.conn.CopyFrom(ctx, pgx.Identifier{table}, s.names(), pgx.CopyFromSlice(len(rows), func(i int) ([]any, error) {
 		for j, field := range rows[i] {

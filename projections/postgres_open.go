@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/jackc/pgx/v5/stdlib"
-
 	"github.com/amends-ledger/amends/internal/pgsql"
 )
 
@@ -46,7 +44,6 @@ func OpenPostgres(ctx context.Context, dsn string, o Options) (*DB, error) {
 	if err != nil {
 		return nil, err
 	}
-	read := stdlib.OpenDB(*config)
-	read.SetMaxOpenConns(maxReaders)
+	read := pgsql.Pool(config, maxReaders)
 	return &DB{queried: o.Query, dialect: postgresDialect, read: &sqlReaders{read, postgresDialect, strings.TrimPrefix(begin, "; ")}, engine: first, open: open}, nil
 }

@@ -226,9 +226,9 @@ func (r *Runner) takeOver(ctx context.Context, old, fresh *track) (bool, error) 
 		return false, err
 	}
 	old.generation.current, fresh.generation.current, fresh.read = false, true, nil
-	r.joined = append(slices.DeleteFunc(r.joined, func(t *track) bool { return t == old }), fresh)
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	r.joined = append(slices.DeleteFunc(r.joined, func(t *track) bool { return t == old }), fresh)
 	r.tracks[fresh.view.Name] = fresh
 	r.broadcast()
 	return true, nil

@@ -55,7 +55,7 @@ type Runner struct {
 	kinds map[string]int // numbers, from 1, of the types that some view reads
 	o     RunnerOptions
 
-	// applying is held while events are applied. It guards end and joined.
+	// applying is held while events are applied. It guards end; a change of joined needs mu too.
 	applying sync.Mutex
 	end      mark     // how far the tail has applied
 	joined   []*track // the views that the tail feeds
@@ -72,6 +72,9 @@ type Runner struct {
 	changed chan struct{}     // closed when a mark has changed
 	failure error             // why the last session ended
 	rate    rate
+
+	progress   map[string]*progress // under mu, by view
+	peerBuilds bool                 // under mu: StandBy last saw another process rebuild a view
 }
 
 // NewRunner makes a runner. Views are independent of each other; their names and
@@ -84,11 +87,12 @@ func NewRunner(store eventstore.Store, db *DB, views []*View, o RunnerOptions) (
 		o.Batch = DefaultBatch
 	}
 	r := &Runner{
-		store: store, db: db, views: views, o: o, kinds: map[string]int{},
+		store: store, db: db, views: views, o: o, kinds: map[string]int{}, progress: map[string]*progress{},
 		tracks: map[string]*track{}, builds: map[string]*track{}, foreign: map[string]bool{}, changed: make(chan struct{}), nudge: make(chan struct{}, 1),
 	}
 	names := map[string]bool{}
 	for _, v := range views {
+		r.progress[v.Name] = new(progress)
 		db.versions.Store(v.Name, int64(v.Version))
 		for _, n := range append(v.tableNames(), "view "+v.Name) {
 			if names[n] {
@@ -213,9 +217,12 @@ func (r *Runner) open(ctx context.Context) (behind []*track, err error) {
 	defer r.applying.Unlock()
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.end, r.joined, r.tracks = mark{}, nil, tracks
+	r.end, r.joined, r.tracks, r.peerBuilds = mark{}, nil, tracks, false
 	r.standby.Store(false)
-	for _, t := range tracks {
+	for name, t := range tracks {
+		if t.generation.position == 0 {
+			r.progress[name].refillTo = history
+		}
 		if t.generation.position > r.end.position {
 			r.end = t.generation.mark
 		}

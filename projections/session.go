@@ -4,6 +4,8 @@ import (
 	"context"
 	"database/sql"
 	"errors"
+
+	"github.com/amends-ledger/amends/internal/pgsql"
 )
 
 // readers give out looks at the database.
@@ -35,11 +37,11 @@ func (r *sqlReaders) look(ctx context.Context) (session, error) {
 	opts := r.d.snapshot
 	tx, err := r.db.BeginTx(ctx, &opts)
 	if err != nil {
-		return nil, err
+		return nil, pgsql.Unavailable(err)
 	}
 	if r.begin != "" {
 		if _, err := tx.ExecContext(ctx, r.begin); err != nil {
-			return nil, errors.Join(err, tx.Rollback())
+			return nil, errors.Join(pgsql.Unavailable(err), tx.Rollback())
 		}
 	}
 	return &sqlSession{tx, r.d}, nil
@@ -53,9 +55,9 @@ type sqlSession struct {
 func (s *sqlSession) end() { s.tx.Rollback() }
 
 func (s *sqlSession) rows(ctx context.Context, query string, args, fields []any, next func() bool) error {
-	rows, err := s.tx.QueryContext(ctx, s.d.rewrite(query), args...)
+	rows, err := s.tx.QueryContext(pgsql.Scan(ctx), s.d.rewrite(query), args...) // a request has a deadline of its own
 	if err != nil {
-		return err
+		return pgsql.Unavailable(err)
 	}
 	defer rows.Close()
 	for rows.Next() {
@@ -66,5 +68,5 @@ func (s *sqlSession) rows(ctx context.Context, query string, args, fields []any,
 			return nil
 		}
 	}
-	return rows.Err()
+	return pgsql.Unavailable(rows.Err())
 }

@@ -2,14 +2,17 @@ package projections
 
 import (
 	"context"
+	"slices"
 	"time"
+
+	"github.com/amends-ledger/amends/internal/pgsql"
 )
 
 const (
 	// standByEvery is how often a runner that stands by looks how far the views are, and
 	// standByWanted how often while a reader waits for them.
 	standByEvery  = time.Second
-	standByWanted = 20 * time.Millisecond
+	standByWanted = 5 * time.Millisecond
 )
 
 // StandBy watches views that another process keeps in the same database, so that Status and WaitFor
@@ -46,6 +49,8 @@ func (r *Runner) StandsBy() bool { return r.standby.Load() }
 
 // watch reads the marks.
 func (r *Runner) watch(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, pgsql.ResponseLimit)
+	defer cancel()
 	all, err := generationsIn(ctx, r.db)
 	if err != nil {
 		return err
@@ -55,6 +60,7 @@ func (r *Runner) watch(ctx context.Context) error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.failure, r.end, r.joined = nil, mark{}, nil
+	r.peerBuilds = slices.ContainsFunc(all, func(g *generation) bool { return !g.current })
 	for _, v := range r.views {
 		for _, g := range all {
 			if g.view != v.Name || !g.current {
@@ -65,6 +71,7 @@ func (r *Runner) watch(ctx context.Context) error {
 			}
 			t := r.tracks[v.Name]
 			if t == nil || t.generation.number != g.number {
+				r.progress[v.Name].refillTo = r.positionOf(v.Name)
 				t = newTrack(v, g, r.kinds)
 				r.tracks[v.Name] = t
 			}

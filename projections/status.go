@@ -15,7 +15,7 @@ type State string
 const (
 	Live       State = "live"        // follows the tail
 	CatchingUp State = "catching up" // applies history
-	Stopped    State = "stopped"     // met an event that it can't apply
+	Stopped    State = "stopped"     // met an event that it can't apply, or makes no progress
 	Idle       State = "idle"        // no runner is at work on it here
 )
 
@@ -49,14 +49,9 @@ func (r *Runner) Status(ctx context.Context) ([]Status, error) {
 	if err != nil {
 		return nil, fmt.Errorf("read the log's tail: %w", err)
 	}
-	r.applying.Lock()
-	joined := map[*track]bool{}
-	for _, t := range r.joined {
-		joined[t] = true
-	}
-	r.mu.Lock()
+	r.mu.Lock() // not applying, which a frozen writer holds
 	defer r.mu.Unlock()
-	r.applying.Unlock() // only now, or a retry or a rebuild could replace the tracks in between
+	r.expect(tail)
 	now := time.Now()
 	var out []Status
 	for _, v := range r.views {
@@ -65,7 +60,7 @@ func (r *Runner) Status(ctx context.Context) ([]Status, error) {
 			s.describe(t.generation, now)
 			switch {
 			case s.State == Stopped:
-			case joined[t]:
+			case slices.Contains(r.joined, t):
 				s.State = Live
 			default:
 				s.State = CatchingUp
@@ -78,6 +73,7 @@ func (r *Runner) Status(ctx context.Context) ([]Status, error) {
 		if r.failure != nil && s.Why == "" {
 			s.State, s.Why = Idle, r.failure.Error()
 		}
+		r.noteStall(&s)
 		out = append(out, s)
 	}
 	return out, nil

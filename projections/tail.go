@@ -43,8 +43,11 @@ func (r *Runner) write(ctx context.Context, events <-chan Event, history eventst
 		if batch, err = r.gather(ctx, events, batch[:0], due, history); err != nil {
 			return err
 		}
-		r.applying.Lock()
 		end := markOf(&batch[len(batch)-1])
+		r.mu.Lock()
+		r.expect(end.position)
+		r.mu.Unlock()
+		r.applying.Lock()
 		began := time.Now()
 		if err = r.applyBatch(ctx, r.joined, batch, end); err == nil {
 			r.end = end
@@ -69,6 +72,7 @@ const (
 	quietBatch    = 8 // events of one payout, SMS included
 	pausePerEvent = time.Millisecond
 	maxPause      = 200 * time.Millisecond
+	sharedPause   = 10 * time.Millisecond
 	readerMemory  = 10 * time.Second // for how long after a reader has waited another is expected
 )
 
@@ -80,7 +84,9 @@ func (r *Runner) pause(events int) time.Duration {
 		return r.o.Gather
 	case events <= quietBatch:
 		return 0
-	case r.db.dialect.shared || time.Since(time.Unix(0, r.waited.Load())) < readerMemory:
+	case r.db.dialect.shared:
+		return sharedPause
+	case time.Since(time.Unix(0, r.waited.Load())) < readerMemory:
 		return DefaultGather
 	}
 	return min(max(time.Duration(events)*pausePerEvent, DefaultGather), maxPause)

@@ -19,7 +19,7 @@ func TestPauseFollowsLoad(t *testing.T) {
 		{name: "growing load", events: 80, want: 80 * time.Millisecond},
 		{name: "heavy load", events: 5_000, want: maxPause},
 		{name: "after a reader", events: 5_000, reader: true, want: DefaultGather},
-		{name: "readers on other nodes", events: 5_000, dialect: postgresDialect, want: DefaultGather},
+		{name: "readers on other nodes", events: 5_000, dialect: postgresDialect, want: sharedPause},
 		{name: "fixed", events: 1, gather: time.Hour, want: time.Hour},
 	} {
 		r, err := NewRunner(nil, &DB{dialect: tc.dialect}, []*View{{Name: "v"}}, RunnerOptions{Gather: tc.gather})

@@ -79,6 +79,7 @@ func (r *Runner) lastFailure() error {
 func (r *Runner) lag(position eventstore.Position, views []string) (*Lag, <-chan struct{}) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	r.expect(position)
 	var found *Lag
 	for _, v := range r.views {
 		if len(views) > 0 && !slices.Contains(views, v.Name) {

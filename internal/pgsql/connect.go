@@ -10,7 +10,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
@@ -30,9 +29,6 @@ const least = 15
 // readOnlyCode is the SQLSTATE with which a standby refuses a write.
 const readOnlyCode = "25006"
 
-// connectTimeout bounds one try to connect where the address names no other.
-const connectTimeout = 10 * time.Second
-
 // Config reads an address, a URL or a keyword string as libpq takes it, for connections that
 // may lead to another server process with each transaction, as PgBouncer's do when it pools
 // transactions: nothing may be kept in a session, and PgBouncer takes no search path when a
@@ -43,8 +39,9 @@ func Config(address string) (config *pgx.ConnConfig, begin string, err error) {
 		return nil, "", fmt.Errorf("%w: %w", ErrUnusable, err)
 	}
 	if config.ConnectTimeout == 0 {
-		config.ConnectTimeout = connectTimeout
+		config.ConnectTimeout = ResponseLimit
 	}
+	config.Tracer = timeouts{}
 	if config.ValidateConnect == nil { // after a failover, an address may lead to a standby for a while
 		config.ValidateConnect = pgconn.ValidateConnectTargetSessionAttrsReadWrite
 	}

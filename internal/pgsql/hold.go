@@ -19,7 +19,7 @@ func (s *Shared) Hold(ctx context.Context, name string) (release func(), err err
 	case <-ctx.Done():
 		return nil, fmt.Errorf("take a lock in the database: %w", ctx.Err())
 	}
-	err = s.again(ctx, changeLimit, true, func(ctx context.Context) error {
+	err = s.again(ctx, statementLimit, true, func(ctx context.Context) error {
 		life, end := context.WithCancel(context.WithoutCancel(ctx)) // the lock outlives this try
 		defer context.AfterFunc(ctx, end)()
 		tx, err := s.db.BeginTx(life, nil)

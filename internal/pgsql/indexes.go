@@ -2,11 +2,7 @@ package pgsql
 
 import (
 	"context"
-	"time"
 )
-
-// indexLimit bounds the building of indexes, which reads tables of tens of millions of rows.
-const indexLimit = time.Hour
 
 // MakeIndexes runs statements that create missing indexes, unless the index named last exists.
 // Writes to their tables wait meanwhile; reads do not.
@@ -18,7 +14,7 @@ func (s *Shared) MakeIndexes(ctx context.Context, last, statements string) error
 	}); err != nil || there {
 		return err
 	}
-	return s.again(ctx, indexLimit, true, func(ctx context.Context) error {
+	return s.again(Scan(ctx), scanLimit, true, func(ctx context.Context) error {
 		return s.once(ctx, func(ctx context.Context, l Look) error {
 			if err := l.Lock(ctx, last); err != nil {
 				return err

@@ -10,6 +10,7 @@ import (
 	"os"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -58,6 +59,8 @@ type wire struct {
 	at   string
 	mu   sync.Mutex
 	open []io.Closer
+
+	silenced atomic.Int64 // connections made before its last change drop what they receive
 }
 
 func newWire(t *testing.T, address string) (*wire, string) {
@@ -93,10 +96,23 @@ func (w *wire) mend() {
 				continue
 			}
 			w.keep(from, to)
-			go func() { io.Copy(to, from); to.Close() }()
-			go func() { io.Copy(from, to); from.Close() }()
+			go w.relay(to, from, w.silenced.Load())
+			go w.relay(from, to, w.silenced.Load())
 		}
 	}()
+}
+
+func (w *wire) relay(to, from net.Conn, born int64) {
+	defer to.Close()
+	for buffer := make([]byte, 32<<10); ; {
+		n, err := from.Read(buffer)
+		if err == nil && born == w.silenced.Load() {
+			_, err = to.Write(buffer[:n])
+		}
+		if err != nil {
+			return
+		}
+	}
 }
 
 func (w *wire) keep(c ...io.Closer) {

@@ -15,7 +15,6 @@ import (
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
-	"github.com/jackc/pgx/v5/stdlib"
 
 	"github.com/amends-ledger/amends/internal/clock"
 )
@@ -28,11 +27,7 @@ const (
 	// patience is how long something is tried again: a server that restarts, or a standby that
 	// takes over, needs some seconds. Callers wait meanwhile, so it is not longer.
 	patience = 5 * time.Second
-	// readLimit and changeLimit bound one try: a server that does not answer by then is gone. The
-	// largest change, of 100,000 orders, takes 5 s on two processors that the server shares.
-	readLimit   = 10 * time.Second
-	changeLimit = 30 * time.Second
-	pause       = 100 * time.Millisecond
+	pause    = 100 * time.Millisecond
 
 	// maxConns bounds what one node takes of the server's connections, 100 by default.
 	maxConns = 8
@@ -75,10 +70,7 @@ func OpenShared(ctx context.Context, address string) (*Shared, error) {
 	if err := s.find(ctx, conn, begin); err != nil {
 		return nil, err
 	}
-	s.db = stdlib.OpenDB(*config)
-	s.db.SetMaxOpenConns(maxConns)
-	s.db.SetMaxIdleConns(maxConns)
-	s.db.SetConnMaxIdleTime(idleTime)
+	s.db = Pool(config, maxConns)
 	if err := s.Make(ctx, partsTable); err != nil {
 		return nil, errors.Join(err, s.db.Close())
 	}
@@ -224,18 +216,18 @@ func (s *Shared) Make(ctx context.Context, tables string) error {
 
 // Read asks the database something, outside a transaction.
 func (s *Shared) Read(ctx context.Context, ask func(context.Context, Look) error) error {
-	return s.again(ctx, readLimit, false, func(ctx context.Context) error { return ask(ctx, Look{s, s.db}) })
+	return s.again(ctx, ResponseLimit, false, func(ctx context.Context) error { return ask(ctx, Look{s, s.db}) })
 }
 
 // Tx changes something in a transaction, durably when it returns nil. change is called again if
 // nothing of it was stored; that it may have been is ErrUnsure.
 func (s *Shared) Tx(ctx context.Context, change func(context.Context, Look) error) error {
-	return s.again(ctx, changeLimit, false, func(ctx context.Context) error { return s.once(ctx, change) })
+	return s.again(ctx, statementLimit, false, func(ctx context.Context) error { return s.once(ctx, change) })
 }
 
 // Repeat is Tx for a change that may be done twice: it is never ErrUnsure.
 func (s *Shared) Repeat(ctx context.Context, change func(context.Context, Look) error) error {
-	return s.again(ctx, changeLimit, true, func(ctx context.Context) error { return s.once(ctx, change) })
+	return s.again(ctx, statementLimit, true, func(ctx context.Context) error { return s.once(ctx, change) })
 }
 
 func (s *Shared) once(ctx context.Context, change func(context.Context, Look) error) error {
@@ -291,6 +283,14 @@ const maxCollisions = 20
 func collided(err error) bool {
 	var said *pgconn.PgError
 	return errors.As(err, &said) && (said.Code == "40001" || said.Code == "40P01" || said.Code == "23505")
+}
+
+// Unavailable marks an error that a retry may not meet as ErrUnreachable, and returns others as they are.
+func Unavailable(err error) error {
+	if err != nil && passing(err) {
+		return fmt.Errorf("%w: %w", ErrUnreachable, oneLine{err})
+	}
+	return err
 }
 
 // passing tells whether an error is one of the connection or of the server's state, so that the
