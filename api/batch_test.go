@@ -61,7 +61,7 @@ func TestBatch(t *testing.T) {
 			continue
 		}
 		var found types.Payout
-		w.want(w.send(asOwner, "GET", "/v1/merchants/m1/payouts/"+row.PayoutNo+"?min_position="+number(row.Position), nil), 200, &found)
+		w.want(w.send(asOwner, "GET", "/v1/merchants/m1/payouts/"+row.PayoutNo, nil), 200, &found)
 		if found.Status != row.Status || found.Position > row.Position {
 			t.Errorf("answer %d: at position %d it is %s, since %d", i+1, row.Position, found.Status, found.Position)
 		}

@@ -83,7 +83,7 @@ func TestSlowBodiesAlone(t *testing.T) {
 	w := newWorldWith(t, func(o *Options) { o.Gate = limit.NewGate(1, 1, 50*time.Millisecond) })
 	w.open()
 	w.server.router.BodyTimeout = time.Hour
-	tag := w.want(w.send(asOwner, "GET", "/v1/merchants/m1/quotas/amy?min_position="+w.tail(), nil), 200, nil).Header.Get("ETag")
+	tag := w.want(w.send(asOwner, "GET", "/v1/merchants/m1/quotas/amy", nil), 200, nil).Header.Get("ETag")
 	const expect = "Expect: 100-continue\r\n" // answered when the handler starts to read the body
 	for _, request := range []string{
 		slow("POST /v1/merchants/m1/payouts", asAgent, expect, "Idempotency-Key: a\r\n"),

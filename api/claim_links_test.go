@@ -93,7 +93,7 @@ func TestAdministratorsSeeLinksOnTheRecord(t *testing.T) {
 	for i, caller := range []string{asPlatform, w.tokenIn(w.accept(invited.Code, "wen"))} {
 		w.want(w.send(caller, "GET", at+"/claim-link", nil), 200, nil)
 		var record types.Payout
-		if w.want(w.send(asOwner, "GET", at+"?min_position="+w.tail(), nil), 200, &record); record.ClaimLink.Shown != (i == 1) {
+		if w.want(w.send(asOwner, "GET", at, nil), 200, &record); record.ClaimLink.Shown != (i == 1) {
 			t.Errorf("after reader %d, the link is %+v", i, record.ClaimLink)
 		}
 	}
@@ -165,7 +165,7 @@ func TestCallbacksOfCorrectedAccounts(t *testing.T) {
 		t.Helper()
 		r := w.must("processor::sandbox", "POST", "/v1/rails/sandbox/callbacks", types.RailCallback{Reference: reference, Outcome: outcome, Money: cny("5.00")})
 		var record types.Payout
-		w.want(w.send(asOwner, "GET", m1+"/payouts/"+no+"?min_position="+w.tail(), nil), 200, &record)
+		w.want(w.send(asOwner, "GET", m1+"/payouts/"+no, nil), 200, &record)
 		if r.StatusCode != 200 {
 			t.Fatalf("%s %s: %s", reference, outcome, r.body)
 		}
@@ -188,7 +188,7 @@ func TestCallbacksOfCorrectedAccounts(t *testing.T) {
 	}
 	w.give(customer, "dispute", domain.OpenDispute{Payout: no})
 	var tasks types.Tasks
-	if w.want(w.send(asOwner, "GET", m1+"/tasks?min_position="+w.tail(), nil), 200, &tasks); len(tasks.Tasks) != 1 || tasks.Tasks[0].OpenedBy != "customer" {
+	if w.want(w.send(asOwner, "GET", m1+"/tasks", nil), 200, &tasks); len(tasks.Tasks) != 1 || tasks.Tasks[0].OpenedBy != "customer" {
 		t.Errorf("the tasks are %+v", tasks.Tasks)
 	}
 }

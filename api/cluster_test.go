@@ -64,7 +64,7 @@ func TestExportOutlivesItsNode(t *testing.T) {
 		}
 	})
 	w.open()
-	w.want(w.send(asOwner, "GET", "/v1/merchants/m1/wallet?min_position="+w.tail(), nil), 200, nil)
+	w.want(w.send(asOwner, "GET", "/v1/merchants/m1/wallet", nil), 200, nil)
 	for _, s := range w.servers[1:] { // so that the first one claims the export
 		if err := s.exports.Queues.Close(); err != nil {
 			t.Fatal(err)
@@ -119,7 +119,7 @@ func TestRebuildRequestedAtStandby(t *testing.T) {
 	w := openWorld(t, true, nil)
 	w.open()
 	standby, other := w.servers[1], w.servers[2]
-	w.want(w.at(standby, asOwner, "GET", "/v1/merchants/m1/wallet?min_position="+w.tail(), ""), 200, nil)
+	w.want(w.at(standby, asOwner, "GET", "/v1/merchants/m1/wallet", ""), 200, nil)
 	for _, action := range []string{"rebuild", "verify"} {
 		var job, again types.Job
 		w.want(w.at(standby, asPlatform, "POST", "/v1/projections/wallet:"+action, "", "Idempotency-Key", "k"), 202, &job)
@@ -148,7 +148,7 @@ func TestIfMatchAcrossNodes(t *testing.T) {
 	w.open()
 	const path = "/v1/merchants/m1/quotas/amy"
 	for round := range 10 {
-		tag := w.want(w.send(asOwner, "GET", path+"?min_position="+w.tail(), nil), 200, nil).Header.Get("ETag")
+		tag := w.want(w.send(asOwner, "GET", path, nil), 200, nil).Header.Get("ETag")
 		statuses := make([]int, len(w.servers))
 		var racing sync.WaitGroup
 		for i, s := range w.servers {

@@ -75,7 +75,7 @@ func TestExportsAreRecorded(t *testing.T) {
 	w := newWorld(t)
 	w.open()
 	w.texted(w.newPayout("o1", "5.00"))
-	w.want(w.send(asOwner, "GET", m1+"/payouts?min_position="+w.tail(), nil), 200, nil)
+	w.want(w.send(asOwner, "GET", m1+"/payouts", nil), 200, nil)
 	var chunk types.StatementChunkHash
 	w.want(w.send(asPlatform, "POST", "/v1/statement-chunks", types.StatementChunk{Content: []byte("a bill")}), 201, &chunk)
 	ofOne, ofAll, wallet := w.exported(asAgent, "m1", "payouts"), w.exported(asAuditor, "-", "payouts"), w.exported(asOwner, "m1", "wallet")

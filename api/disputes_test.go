@@ -17,7 +17,7 @@ import (
 func (w *world) disputeIDs(merchant, query string) (ids []string, next string) {
 	w.t.Helper()
 	var page types.Disputes
-	w.want(w.send(asPlatform, "GET", "/v1/merchants/"+merchant+"/disputes?min_position="+w.tail()+"&"+query, nil), 200, &page)
+	w.want(w.send(asPlatform, "GET", "/v1/merchants/"+merchant+"/disputes?"+query, nil), 200, &page)
 	for _, d := range page.Disputes {
 		ids = append(ids, d.Dispute)
 	}
@@ -26,7 +26,7 @@ func (w *world) disputeIDs(merchant, query string) (ids []string, next string) {
 
 func (w *world) dispute(token, id string) (c types.DisputeCase) {
 	w.t.Helper()
-	w.want(w.send(token, "GET", m1+"/disputes/"+id+"?min_position="+w.tail(), nil), 200, &c)
+	w.want(w.send(token, "GET", m1+"/disputes/"+id, nil), 200, &c)
 	return c
 }
 

@@ -111,7 +111,7 @@ func TestEvidenceWithTheLargestAttachments(t *testing.T) {
 	}
 	check := func(want map[string]int) {
 		t.Helper()
-		if got := w.evidence(asAuditor, "GET", no, "?attachments=true&min_position="+w.tail(), nil); !maps.Equal(got, want) {
+		if got := w.evidence(asAuditor, "GET", no, "?attachments=true", nil); !maps.Equal(got, want) {
 			t.Errorf("%v, want %v", got, want)
 		}
 	}
@@ -143,7 +143,7 @@ func TestReplayNamesThePlatformAccount(t *testing.T) {
 		Conclusion struct{ Requested struct{ By, Via string } }
 		Summary    []string
 	}
-	w.want(w.send(asAuditor, "GET", m1+"/payouts/"+asked.PayoutNo+"/replay?min_position="+w.tail(), nil), 200, &got)
+	w.want(w.send(asAuditor, "GET", m1+"/payouts/"+asked.PayoutNo+"/replay", nil), 200, &got)
 	if by := got.Conclusion.Requested; !strings.HasPrefix(by.By, "owner") || by.Via != "platform/backoffice-7" || !strings.Contains(strings.Join(got.Summary, "\n"), "backoffice-7") {
 		t.Errorf("%+v", got)
 	}
@@ -155,7 +155,7 @@ func TestConclusionNamesTheStatement(t *testing.T) {
 	w := signingWorld(t)
 	no := w.paid("o1")
 	var payout types.Payout
-	w.want(w.send(asOwner, "GET", m1+"/payouts/"+no+"?min_position="+w.tail(), nil), 200, &payout)
+	w.want(w.send(asOwner, "GET", m1+"/payouts/"+no, nil), 200, &payout)
 	money, err := domain.ParseMoney(payout.Money.Amount, "CNY")
 	if err != nil {
 		t.Fatal(err)

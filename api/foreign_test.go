@@ -51,7 +51,7 @@ func TestForeignValidator(t *testing.T) {
 		w.want(w.send(asAgent, "POST", "/v1/merchants/m1/payouts", types.PayoutRequest{Money: cny("5.00"), Reason: "shipping", OrderNo: "o" + no}, "Idempotency-Key", no), 201, to)
 	}
 	var events types.Entries
-	w.want(w.send(asOwner, "GET", "/v1/merchants/m1/wallet/entries?limit=1&min_position="+number(open.Position), nil), 200, &events)
+	w.want(w.send(asOwner, "GET", "/v1/merchants/m1/wallet/entries?limit=1", nil), 200, &events)
 	seed := "1"
 	if s := os.Getenv("AMENDS_FUZZ_SEED"); s != "" {
 		seed = s

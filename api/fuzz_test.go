@@ -85,7 +85,7 @@ func FuzzCursor(f *testing.F) {
 	}
 	paths := []string{"/v1/merchants/m1/wallet/entries", "/v1/merchants/m1/payouts", "/v1/merchants/m1/quotas", "/v1/merchants/m1/refusals", "/v1/merchants/m1/wallet"}
 	var page types.Entries
-	w.want(w.send(asOwner, "GET", paths[0]+"?limit=2&min_position="+w.tail(), nil), 200, &page)
+	w.want(w.send(asOwner, "GET", paths[0]+"?limit=2", nil), 200, &page)
 	for n, cursor := range []string{page.Next, "", "AAAA", page.Next + "x", page.Next[1:], "=", "客", "\x00", strings.Repeat("A", 3_000), "e30", "W10", "bnVsbA"} {
 		f.Add(n, cursor)
 	}

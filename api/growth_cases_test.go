@@ -199,7 +199,7 @@ var growthJobs = map[string]func(w *agedWorld) func(){
 		s := &importer.Statement{File: file, Rail: "sandbox", Begin: clocktest.Now().Add(-time.Hour), End: clocktest.Now().Add(time.Hour)}
 		return func() {
 			w.check(s.Read())
-			session := &importer.Session{Client: w.client(), Fresh: client.MinPosition(0)}
+			session := &importer.Session{Client: w.client()}
 			parts, err := s.Plan(w.t.Context(), session)
 			if err != nil || len(parts) != 1 || !slices.Equal(parts[0].Expected, []string{w.payout}) {
 				w.t.Fatalf("want one part that expects today's payout: %+v, %v", parts, err)

@@ -64,7 +64,7 @@ func TestNotices(t *testing.T) {
 	status := func(no string) string {
 		t.Helper()
 		var p types.Payout
-		w.want(w.send(asOwner, "GET", "/v1/merchants/m1/payouts/"+no+"?min_position="+w.tail(), nil), 200, &p)
+		w.want(w.send(asOwner, "GET", "/v1/merchants/m1/payouts/"+no, nil), 200, &p)
 		return p.Status
 	}
 	money := domain.Money{Minor: 1230, Currency: "CNY"}
@@ -105,7 +105,7 @@ func TestNotices(t *testing.T) {
 	}
 	for _, want := range []*types.Waiting{{For: "customer", Link: "https://shop.example/c"}, nil} {
 		var p types.Payout
-		w.want(w.send(asOwner, "GET", "/v1/merchants/m1/payouts/"+waits+"?min_position="+w.tail(), nil), 200, &p)
+		w.want(w.send(asOwner, "GET", "/v1/merchants/m1/payouts/"+waits, nil), 200, &p)
 		if diff := cmp.Diff(want, p.Waiting); diff != "" {
 			t.Errorf("it waits for (-want +got)\n%s", diff)
 		}
@@ -174,7 +174,7 @@ func TestNoticesOfAnotherRail(t *testing.T) {
 		*rail.notices = append(*rail.notices, rails.Notice{Reference: no, State: rails.Paid, RailID: "W" + c.rail, Money: domain.Money{Minor: 1230, Currency: "CNY"}})
 		w.want(w.send("", "POST", "/v1/rails/wechat/callbacks", i, "Signature", "good"), c.status, nil)
 		var p types.Payout
-		w.want(w.send(asOwner, "GET", "/v1/merchants/m1/payouts/"+no+"?min_position="+w.tail(), nil), 200, &p)
+		w.want(w.send(asOwner, "GET", "/v1/merchants/m1/payouts/"+no, nil), 200, &p)
 		if p.Status != c.is {
 			t.Errorf("given to %s, it is %s", c.rail, p.Status)
 		}

@@ -91,7 +91,7 @@ func TestRefundAfterPayoutIsATask(t *testing.T) {
 	w.open()
 	tasks := func(token string) (all []string) {
 		var got types.Tasks
-		w.want(w.send(token, "GET", m1+"/tasks?min_position="+w.tail(), nil), 200, &got)
+		w.want(w.send(token, "GET", m1+"/tasks", nil), 200, &got)
 		for _, task := range got.Tasks {
 			if task.Kind == "refund" {
 				all = append(all, task.OrderNo+" "+task.Money.Amount)

@@ -47,7 +47,7 @@ func TestOutcomes(t *testing.T) {
 	}
 	status := func(no string) string {
 		var p types.Payout
-		w.want(w.send(asOwner, "GET", "/v1/merchants/m1/payouts/"+no+"?min_position="+w.tail(), nil), 200, &p)
+		w.want(w.send(asOwner, "GET", "/v1/merchants/m1/payouts/"+no, nil), 200, &p)
 		return p.Status
 	}
 	if got := status(no); got != "PAID" {
@@ -107,7 +107,7 @@ func TestOutcomes(t *testing.T) {
 		t.Errorf("%+v", statements)
 	}
 	var stats types.Statistics
-	w.want(w.send(asOwner, "GET", "/v1/merchants/m1/statistics?by=reason&min_position="+w.tail(), nil), 200, &stats)
+	w.want(w.send(asOwner, "GET", "/v1/merchants/m1/statistics?by=reason", nil), 200, &stats)
 	if len(stats.Groups) != 1 || stats.Groups[0].Group != "shipping" || stats.Groups[0].Paid.Count != 3 || stats.Groups[0].Failed.Sum != types.Sum(cny("12.30")) {
 		t.Errorf("%+v", stats)
 	}
@@ -136,7 +136,7 @@ func TestOutcomeOfAnErasedPayee(t *testing.T) {
 	told.Money = cny("12.30")
 	w.want(w.send("processor::sandbox", "POST", "/v1/rails/sandbox/callbacks", told, "Idempotency-Key", "paid"), 200, nil)
 	var now types.Payout
-	w.want(w.send(asOwner, "GET", "/v1/merchants/m1/payouts/"+no+"?min_position="+w.tail(), nil), 200, &now)
+	w.want(w.send(asOwner, "GET", "/v1/merchants/m1/payouts/"+no, nil), 200, &now)
 	if now.Status != "PAID" {
 		t.Errorf("the rail paid it, and it is %s", now.Status)
 	}

@@ -87,7 +87,7 @@ func TestExports(t *testing.T) {
 	w.order("o1")
 	var asked types.PayoutReceipt
 	w.want(w.send(asAgent, "POST", "/v1/merchants/m1/payouts", types.PayoutRequest{Money: cny("12.30"), Reason: "shipping", OrderNo: "o1"}, "Idempotency-Key", "k"), 201, &asked)
-	w.want(w.send(asOwner, "GET", "/v1/merchants/m1/payouts?min_position="+number(asked.Position), nil), 200, nil)
+	w.want(w.send(asOwner, "GET", "/v1/merchants/m1/payouts", nil), 200, nil)
 	const path = "/v1/merchants/m1/exports"
 	export := func(q types.ExportRequest) types.Export {
 		t.Helper()

@@ -46,7 +46,7 @@ func (w *world) recordOf(r reply) (record types.Payout) {
 	w.t.Helper()
 	var receipt types.PayoutReceipt
 	w.want(r, 201, &receipt)
-	w.want(w.send(asOwner, "GET", "/v1/merchants/m1/payouts/"+receipt.PayoutNo+"?min_position="+w.tail(), nil), 200, &record)
+	w.want(w.send(asOwner, "GET", "/v1/merchants/m1/payouts/"+receipt.PayoutNo, nil), 200, &record)
 	return record
 }
 

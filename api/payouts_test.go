@@ -40,7 +40,7 @@ func TestPayout(t *testing.T) {
 		t.Errorf("confirmed: %+v", confirmed)
 	}
 	var found types.Payout
-	r := w.want(w.send(asOwner, "GET", path+"?min_position="+number(confirmed.Position), nil), 200, &found)
+	r := w.want(w.send(asOwner, "GET", path, nil), 200, &found)
 	if found.Status != "AUTHORIZED" || found.Money != cny("12.30") || found.Customer == "buyer-o1" || found.RequestedBy != "agent/amy" {
 		t.Errorf("found: %s", r.body)
 	}

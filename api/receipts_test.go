@@ -58,7 +58,7 @@ func TestReceiptsOfSharedCode(t *testing.T) {
 	unsent := func(no string) *types.Unsent {
 		t.Helper()
 		var p types.Payout
-		w.want(w.send(asOwner, "GET", "/v1/merchants/m1/payouts/"+no+"?min_position="+w.tail(), nil), 200, &p)
+		w.want(w.send(asOwner, "GET", "/v1/merchants/m1/payouts/"+no, nil), 200, &p)
 		return p.Waiting.Unsent
 	}
 	reference := challenge + ":1"
@@ -103,7 +103,7 @@ func TestReceiptAmongOthers(t *testing.T) {
 	all = append(all, sms.Receipt{Reference: domain.ChallengeID(asked.PayoutNo, 1) + ":1", Why: "MK:0001"})
 	w.want(w.send("", "POST", payouts.ReceiptsPath, all, "Signature", "good"), 200, nil)
 	var p types.Payout
-	w.want(w.send(asOwner, "GET", "/v1/merchants/m1/payouts/"+asked.PayoutNo+"?min_position="+w.tail(), nil), 200, &p)
+	w.want(w.send(asOwner, "GET", "/v1/merchants/m1/payouts/"+asked.PayoutNo, nil), 200, &p)
 	if u := p.Waiting.Unsent; u == nil || u.Code != "SMS_NOT_DELIVERED" {
 		t.Errorf("%+v", u)
 	}

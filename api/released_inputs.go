@@ -50,7 +50,9 @@ type (
 		Webhook string `path:"webhook" maxLength:"64"`
 	}
 	Keyed route.Keyed
-	Fresh query.Fresh
+	Fresh struct {
+		MinPosition int64 `query:"min_position" minimum:"0"`
+	}
 	Paged struct {
 		Fresh
 		Limit  int    `query:"limit" minimum:"1" maximum:"1000" default:"50"`

@@ -265,7 +265,7 @@ func TestIfMatch(t *testing.T) {
 		daily := cny("500.00")
 		return w.send(asOwner, "PUT", path, types.QuotaPut{DailyAmount: &daily, DailyCount: count}, "If-Match", match)
 	}
-	w.want(w.send(asOwner, "GET", path+"?min_position="+w.tail(), nil), 200, nil)
+	w.want(w.send(asOwner, "GET", path, nil), 200, nil)
 	seen := tag()
 	w.want(put(10, seen), 200, nil)
 	p := w.refusedWith(put(11, seen), 412, "CHANGED_MEANWHILE") // also right after, when the view is late
@@ -274,7 +274,7 @@ func TestIfMatch(t *testing.T) {
 	}
 	w.want(put(12, "*"), 200, nil)
 	var quota types.Quota
-	w.want(w.send(asOwner, "GET", path+"?min_position="+w.tail(), nil), 200, &quota)
+	w.want(w.send(asOwner, "GET", path, nil), 200, &quota)
 	if *quota.DailyCount != 12 {
 		t.Errorf("the quota is %d", *quota.DailyCount)
 	}

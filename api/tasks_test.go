@@ -65,7 +65,7 @@ func TestTasksOfRails(t *testing.T) {
 	lists := func(want string) {
 		t.Helper()
 		var got types.Tasks
-		w.want(w.send(asAgent, "GET", "/v1/merchants/m1/tasks?min_position="+w.tail(), nil), 200, &got)
+		w.want(w.send(asAgent, "GET", "/v1/merchants/m1/tasks", nil), 200, &got)
 		all := ""
 		for _, task := range got.Tasks {
 			all += task.Kind + " " + task.PayoutNo

@@ -53,7 +53,7 @@ func TestWaitingForNothing(t *testing.T) {
 	told := func(no, code string) {
 		t.Helper()
 		var p types.Payout
-		w.want(w.send(asAgent, "GET", "/v1/merchants/m1/payouts/"+no+"?min_position="+w.tail(), nil), 200, &p)
+		w.want(w.send(asAgent, "GET", "/v1/merchants/m1/payouts/"+no, nil), 200, &p)
 		if p.Waiting == nil {
 			t.Fatalf("it waits for nothing: %+v", p)
 		}
@@ -127,7 +127,7 @@ func TestBatchJudged(t *testing.T) {
 		}
 	}
 	var stands types.Payouts
-	w.want(w.send(asAgent, "GET", "/v1/merchants/m1/batches/b?min_position="+w.tail(), nil), 200, &stands)
+	w.want(w.send(asAgent, "GET", "/v1/merchants/m1/batches/b", nil), 200, &stands)
 	if len(stands.Payouts) != 3 || stands.Payouts[1].Money.Amount != "50.00" {
 		t.Errorf("it stands: %+v", stands.Payouts)
 	}
@@ -144,7 +144,7 @@ func TestWaitingForASpentCode(t *testing.T) {
 	waits := func(no, code string) {
 		t.Helper()
 		var p types.Payout
-		w.want(w.send(asAgent, "GET", "/v1/merchants/m1/payouts/"+no+"?min_position="+w.tail(), nil), 200, &p)
+		w.want(w.send(asAgent, "GET", "/v1/merchants/m1/payouts/"+no, nil), 200, &p)
 		u := p.Waiting.Unsent
 		if (u == nil) != (code == "") || (p.Waiting.CodeUntil == nil) != (code != "") {
 			t.Fatalf("%q: %+v, until %v", code, u, p.Waiting.CodeUntil)
@@ -199,9 +199,9 @@ func TestHeldBack(t *testing.T) {
 	stands := func(want string) {
 		t.Helper()
 		var p types.Payout
-		w.want(w.send(asAgent, "GET", "/v1/merchants/m1/payouts/"+asked.PayoutNo+"?min_position="+w.tail(), nil), 200, &p)
+		w.want(w.send(asAgent, "GET", "/v1/merchants/m1/payouts/"+asked.PayoutNo, nil), 200, &p)
 		var tasks types.Tasks
-		w.want(w.send(asAgent, "GET", "/v1/merchants/m1/tasks?min_position="+w.tail(), nil), 200, &tasks)
+		w.want(w.send(asAgent, "GET", "/v1/merchants/m1/tasks", nil), 200, &tasks)
 		got := ""
 		for _, f := range domain.Each(p.HeldBack) {
 			got += f.Rule + " " + f.Used

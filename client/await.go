@@ -19,11 +19,6 @@ const firstPoll, maxPoll = 10 * time.Millisecond, 2 * time.Second
 // REFUSED, and returns its record. Check its Status: a payout that was not paid is no error. The
 // payout continues if ctx ends first. To follow many payouts, use Events.
 func (m Merchant) AwaitPayout(ctx context.Context, payoutNo string, opts ...Option) (types.Payout, error) {
-	caller, err := m.c.Caller(ctx) // the records may not show a new payout yet
-	if err != nil {
-		return types.Payout{}, err
-	}
-	opts = append([]Option{MinPosition(caller.Position)}, opts...)
 	for wait := firstPoll; ; wait = min(2*wait, maxPoll) {
 		p, err := m.Payout(ctx, payoutNo, opts...)
 		if err != nil || slices.Contains(endStatuses, p.Status) {

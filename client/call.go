@@ -25,10 +25,12 @@ func WithKey(key string) Option { return func(c *call) { c.key = key } }
 // "owner/ID" or "agent/ID".
 func As(actor string) Option { return func(c *call) { c.as = actor } }
 
-// MinPosition lets a question wait, for some seconds, until its answer holds every
-// event up to a position: give it the Position of a command's answer to see what that
-// did.
-func MinPosition(position int64) Option { return func(c *call) { c.minPosition = position } }
+// MinPosition makes a query wait only for the events up to a position, such as that of a command's
+// Answer. With 0 it does not wait, and may be stale. Without this option, a query includes every
+// write that was acknowledged before it.
+func MinPosition(position int64) Option {
+	return func(c *call) { c.minPosition = new(max(position, 0)) }
+}
 
 // AsOf keeps a list that is paged through for long the same list: only rows that the log had
 // at a position, such as that of the first page.
@@ -79,7 +81,7 @@ type call struct {
 
 	key         string
 	as          string
-	minPosition int64
+	minPosition *int64
 	asOf        int64
 	err         error // what is wrong with the arguments
 }
@@ -88,7 +90,9 @@ type call struct {
 func newCall(operation, method, path string, opts []Option) *call {
 	c := &call{operation: operation, method: method, path: path, query: url.Values{}}
 	for _, o := range opts {
-		o(c)
+		if o != nil {
+			o(c)
+		}
 	}
 	return c
 }
@@ -142,8 +146,8 @@ func (c *call) set(name, value string) {
 func (c *Client) request(ctx context.Context, call *call) (*http.Request, error) {
 	// Opaque parts of the path stay as they are escaped.
 	address := c.base.String() + call.path
-	if call.minPosition > 0 {
-		call.query.Set("min_position", strconv.FormatInt(call.minPosition, 10))
+	if call.minPosition != nil {
+		call.query.Set("min_position", strconv.FormatInt(*call.minPosition, 10))
 	}
 	if call.asOf > 0 {
 		call.query.Set("as_of_position", strconv.FormatInt(call.asOf, 10))

@@ -53,7 +53,7 @@ func Example() {
 	}
 	fmt.Println(confirmed.Value.Status)
 
-	found, err := m.Payout(ctx, asked.Value.PayoutNo, client.MinPosition(confirmed.Position))
+	found, err := m.Payout(ctx, asked.Value.PayoutNo)
 	if err != nil {
 		panic(err)
 	}
@@ -110,15 +110,13 @@ func ExampleMerchant_Payouts() {
 	defer end()
 
 	m := shop.as(agent).Merchant("m1")
-	var last int64
 	for _, order := range []string{"o1", "o2"} {
-		a, err := m.RequestPayout(ctx, types.PayoutRequest{Money: types.Money{Amount: "3.00", Currency: "CNY"}, Reason: "shipping", Entry: "order_detail", OrderNo: order})
+		_, err := m.RequestPayout(ctx, types.PayoutRequest{Money: types.Money{Amount: "3.00", Currency: "CNY"}, Reason: "shipping", Entry: "order_detail", OrderNo: order})
 		if err != nil {
 			panic(err)
 		}
-		last = a.Position
 	}
-	for p, err := range m.Payouts(ctx, client.PayoutFilter{Statuses: []string{"AWAITING_SMS"}}, client.MinPosition(last)) {
+	for p, err := range m.Payouts(ctx, client.PayoutFilter{Statuses: []string{"AWAITING_SMS"}}) {
 		if err != nil {
 			panic(err)
 		}

@@ -54,7 +54,6 @@ func (w *World) Shop(ctx context.Context) error {
 	}
 	boss, m := w.As(Owner).Merchant("m1"), w.As(Platform).Merchant("m1")
 	daily := CNY("500.00")
-	var position int64
 	for _, step := range []func() (client.Answer[types.Changed], error){
 		func() (client.Answer[types.Changed], error) { return boss.OpenService(ctx, "1") },
 		func() (client.Answer[types.Changed], error) {
@@ -70,14 +69,10 @@ func (w *World) Shop(ctx context.Context) error {
 			return boss.SetQuota(ctx, "amy", types.QuotaPut{DailyAmount: &daily, DailyCount: 30})
 		},
 	} {
-		done, err := step()
+		_, err := step()
 		if err != nil {
 			return err
 		}
-		position = done.Position
-	}
-	if _, err := boss.Quota(ctx, "amy", client.MinPosition(position)); err != nil { // waits for the view, which tests read at once
-		return err
 	}
 	return w.Orders(ctx, "o1", "o2", "o3")
 }

@@ -84,7 +84,7 @@ func openQuarter(t *testing.T) *client.Client {
 	file, err := importer.Open(strings.NewReader(text), importer.StatementForm, importer.Options{Name: "bank.csv", Say: texts.In("en").Say})
 	check(t, err)
 	defer file.Close()
-	s, session := &importer.Statement{File: file, Rail: "bank"}, &importer.Session{Client: c, Only: "m1", Fresh: client.MinPosition(0)}
+	s, session := &importer.Statement{File: file, Rail: "bank"}, &importer.Session{Client: c, Only: "m1"}
 	check(t, s.Read())
 	parts, err := s.Plan(t.Context(), session)
 	check(t, err)

@@ -21,9 +21,9 @@ type Reader struct {
 	Runner *projections.Runner
 }
 
-// maxWait limits the wait for a view. Views lag by a fraction of a second, so a longer lag has a
+// MaxWait limits the wait for a view. Views lag by a fraction of a second, so a longer lag has a
 // cause that waiting does not fix.
-const maxWait = 5 * time.Second
+const MaxWait = 5 * time.Second
 
 type unlimitedKey struct{}
 
@@ -36,7 +36,7 @@ func WithUnlimitedWait(ctx context.Context) context.Context {
 func (r Reader) WaitFor(ctx context.Context, position eventstore.Position, views ...string) error {
 	if ctx.Value(unlimitedKey{}) == nil {
 		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(ctx, maxWait)
+		ctx, cancel = context.WithTimeout(ctx, MaxWait)
 		defer cancel()
 	}
 	return r.Runner.WaitFor(ctx, position, views...)

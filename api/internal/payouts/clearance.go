@@ -5,7 +5,6 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 
-	"github.com/amends-ledger/amends/api/internal/query"
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
@@ -40,11 +39,7 @@ func (s *Handlers) administrator(ctx context.Context, c *route.Call) (string, er
 	if both, err := s.Administers(ctx, c); err != nil || !both {
 		return "", err
 	}
-	tail, err := s.Store.Tail(ctx) // a merchant that was registered a moment ago counts
-	if err == nil {
-		err = s.Wait(ctx, query.Fresh{MinPosition: int64(tail)}, wallet.Name)
-	}
-	if err != nil {
+	if err := s.WaitForTail(ctx, wallet.Name); err != nil { // a merchant that was registered a moment ago counts
 		return "", err
 	}
 	page, err := wallet.Shops(ctx, s.Views, wallet.ShopFilter{}, projections.PageOptions{Limit: 2})

@@ -36,11 +36,6 @@ type PayoutInput struct {
 	Fresh
 }
 
-// Fresh is the part of every request that reads a view.
-type Fresh struct {
-	MinPosition int64 `query:"min_position" minimum:"0" doc:"Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write"`
-}
-
 // Paged is the part of every request for a list.
 type Paged struct {
 	Fresh
@@ -57,18 +52,6 @@ func (p Paged) Page() projections.PageOptions {
 type Result[B any] struct {
 	Position int64 `header:"Ledger-Position" doc:"The response includes all events up to this position"`
 	Body     B
-}
-
-// Wait waits until views hold what the reader asks for.
-func (s *Reader) Wait(ctx context.Context, f Fresh, views ...string) error {
-	if f.MinPosition <= 0 {
-		return nil
-	}
-	position, err := s.minPosition(ctx, f.MinPosition)
-	if err != nil {
-		return err
-	}
-	return s.WaitFor(ctx, position, views...)
 }
 
 // AsOf keeps a list that is paged through for long the same list.

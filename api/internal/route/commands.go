@@ -29,7 +29,7 @@ type Commands struct {
 // Written is the answer to a command.
 type Written[B any] struct {
 	Status   int    `json:"-"`
-	Position int64  `header:"Ledger-Position" doc:"Position of the command's last event. Pass it as min_position to read your own write"`
+	Position int64  `header:"Ledger-Position" doc:"Position of the command's last event"`
 	Replayed string `header:"Idempotency-Replayed" doc:"true if this is the stored response to an earlier request with the same idempotency key or payment reference"`
 	Body     B
 }
@@ -220,6 +220,9 @@ func (s *Commands) Failed(ctx context.Context, c *Call, err error) *Problem {
 		return s.Refused(ctx, c, no.Request, no.Receipt)
 	}
 	p := problemOf(err)
+	if p.Status == http.StatusNotFound && c.Stale != nil {
+		p, err = problemOf(c.Stale), c.Stale
+	}
 	if p.RequestID = c.RequestID; c.Owned {
 		frankly(p, err)
 	}

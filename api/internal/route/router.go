@@ -126,6 +126,7 @@ func (s *Router) withAdmission(op huma.Operation, input reflect.Type) huma.Opera
 		}()
 		r, w := humago.Unwrap(hc)
 		joinRepeated(r.URL, lists())
+		dropUnusedNoWait(r.URL, hc.Operation())
 		var hold func()
 		if op.Method != http.MethodGet {
 			hold = func() { s.HoldBody(w, r, op.MaxBodyBytes) }
@@ -199,7 +200,7 @@ func config(version string) huma.Config {
 			OpenAPI: "3.1.0",
 			Info: &huma.Info{
 				Title: "Amends", Version: version, License: &huma.License{Name: "Apache License 2.0", Identifier: "Apache-2.0"},
-				Description: "Amends is a ledger for small goodwill payouts. Writes return a Ledger-Position header; pass it as min_position to read your own writes. " +
+				Description: "Amends is a ledger for small goodwill payouts. A read includes every write that was acknowledged before it. " +
 					"Requests that move money require an Idempotency-Key: a retry with the same key returns the original response, and keys never expire. " +
 					"A null field is treated as omitted, and a leading UTF-8 byte order mark is ignored. Clients must ignore unknown response fields. " +
 					"A query parameter that takes a list accepts comma-separated values, repetition (status=PAID&status=FAILED), or both.",

@@ -70,7 +70,7 @@ func newService(t *testing.T, log ...types.Event) (*Service, *restoredLedger) {
 	}
 	l := &restoredLedger{Client: c, log: log}
 	return New(Options{
-		Ledger: l, Importer: importer.Session{Client: c, Fresh: client.MinPosition(0)}, Home: datadir.Home(t.TempDir()), Now: func() time.Time { return restored },
+		Ledger: l, Importer: importer.Session{Client: c}, Home: datadir.Home(t.TempDir()), Now: func() time.Time { return restored },
 	}), l
 }
 

@@ -19,7 +19,7 @@ import (
 type Session struct {
 	*client.Client
 	Only  string        // the merchant that every line belongs to; "" assigns each line by its payout
-	Fresh client.Option // makes queries include earlier writes
+	Fresh client.Option // makes queries wait even for a rebuild of the views; may be nil
 	Own   bool          // the caller has the data directory, so the server is of this release
 
 	Actor domain.Actor    // who imports, for the descriptions of results

@@ -31,7 +31,7 @@ type Session struct {
 	Own    bool
 	Node   *node.Node // that this process has open for the verb; nil: another one serves
 	silent bool       // it did not answer the first question
-	// Fresh lets questions wait for what had happened when the verb began.
+	// Fresh makes a local command's queries wait even for a rebuild of the views; nil for a remote ledger.
 	Fresh client.Option
 	// emptyLog means that Fresh waits for nothing, so a view may not be built yet.
 	emptyLog bool
@@ -147,7 +147,7 @@ func (c *Call) ownSession(over http.RoundTripper) (*Session, error) {
 
 // talk calls fn with a session that is set up.
 func (c *Call) talk(ctx context.Context, s *Session, fn func(context.Context, *Session) error) error {
-	s.Zone, s.Fresh = time.UTC, client.MinPosition(0)
+	s.Zone = time.UTC
 	c.Zones = print.NewZones(func() string { return c.Merchant }, func(merchant string) (string, error) {
 		m, err := s.Merchant(merchant).Get(ctx)
 		return m.Profile.Zone, err

@@ -1,0 +1,67 @@
+package api
+
+import (
+	"strings"
+	"sync"
+	"testing"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/projections"
+	"github.com/amends-ledger/amends/projections/projtest"
+	"github.com/amends-ledger/amends/projections/records"
+)
+
+// stuckServer is a second server on the world's log, whose view hangs in its first batch.
+func (w *world) stuckServer(t *testing.T, batch int) *Server {
+	stuck := make(chan struct{})
+	arrive := sync.OnceFunc(func() { close(stuck) })
+	o := w.options
+	o.Metrics, o.Exports = nil, ""
+	o.Views = projtest.SQLite(t)(t, projections.Options{Statement: func(sql string) error {
+		if strings.HasPrefix(sql, "UPDATE projection_generations SET position") {
+			arrive()
+			<-t.Context().Done()
+		}
+		return nil
+	}})
+	var stop func()
+	o.Runner, stop = projtest.Start(t, o.Store, o.Views, []*projections.View{records.View()}, projections.RunnerOptions{Batch: batch})
+	t.Cleanup(stop)
+	<-stuck
+	return New(o)
+}
+
+// Views that lack a payout must not answer 404, unless the caller chose not to wait.
+func TestReadsWhileViewsAreBehind(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		name, path string
+		batch      int // a log of more events than this is rebuilt, and a shorter one is waited for
+		status     int
+	}{
+		{"payout", "/payouts/NO", 1000, 503},
+		{"list", "/payouts", 1000, 503},
+		{"payout without waiting", "/payouts/NO?min_position=0", 1000, 404},
+		{"list without waiting", "/payouts?min_position=0", 1000, 200},
+		{"no view without waiting", "/service?min_position=0", 1000, 200},
+		{"payout during a rebuild", "/payouts/NO", 2, 503},
+		{"events during a rebuild", "/payouts/NO/events", 2, 503},
+		{"list during a rebuild", "/payouts", 2, 200},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			t.Parallel()
+			w := newWorld(t)
+			w.open()
+			var asked types.PayoutReceipt
+			w.want(w.send(asOwner, "POST", m1+"/payouts", w.payoutOf("o1", "1.00"), "Idempotency-Key", "k"), 201, &asked)
+			var got struct {
+				Code      string
+				Retryable bool
+			}
+			w.want(w.at(w.stuckServer(t, c.batch), asOwner, "GET", m1+strings.Replace(c.path, "NO", asked.PayoutNo, 1), ""), c.status, &got)
+			if c.status == 503 && (got.Code != "VIEW_BEHIND" || !got.Retryable) {
+				t.Errorf("problem %+v, want a retryable VIEW_BEHIND", got)
+			}
+		})
+	}
+}
