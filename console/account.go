@@ -96,7 +96,7 @@ func (v *visit) actOnAccount() (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	return v.goTo(Root+"/account", 0)
+	return v.goTo(Root + "/account")
 }
 
 // ownerPasswordField verifies the owner before a change to a second factor: app or phone.

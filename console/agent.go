@@ -20,9 +20,9 @@ var agentPage = page{
 		if v.action() == "invite" {
 			return v.orShow(showAgent)(v.invite(types.Membership{Role: string(domain.RoleAgent), Merchant: v.merchant.ID(), Account: id}, v.URL.EscapedPath()))
 		}
-		to, position, err := v.actOnAgent(id)
+		to, err := v.actOnAgent(id)
 		if err == nil {
-			return v.goTo(to, position)
+			return v.goTo(to)
 		}
 		return v.orShow(showAgent)(nil, err)
 	},
@@ -76,7 +76,7 @@ func showAgent(v *visit) (any, error) {
 	if a.Quota == "none" {
 		return view, nil
 	}
-	q, err := v.merchant.Quota(v.Context(), id, v.fresh())
+	q, err := v.merchant.Quota(v.Context(), id)
 	if err != nil {
 		return nil, err
 	}
@@ -133,43 +133,43 @@ func (v *visit) quotaTyped() (types.QuotaPut, error) {
 }
 
 // actOnAgent does what the pressed button says, and tells where that leads.
-func (v *visit) actOnAgent(id string) (to string, position int64, err error) {
+func (v *visit) actOnAgent(id string) (to string, err error) {
 	m, ctx, key := v.merchant, v.Context(), v.key("")
 	to = v.URL.Path
 	deletion := confirmation{Action: v.action(), Facts: []keyValue{{v.say("team.id"), id}}, Danger: true}
 	switch v.action() {
 	case "grant":
-		answer, err := m.GrantPermissions(ctx, id, append([]string{}, v.PostForm["may"]...), key)
-		return to, answer.Position, err
+		_, err := m.GrantPermissions(ctx, id, append([]string{}, v.PostForm["may"]...), key)
+		return to, err
 	case "quota":
 		quota, err := v.quotaTyped()
 		if err != nil {
-			return to, 0, err
+			return to, err
 		}
-		answer, err := m.SetQuota(ctx, id, quota, key)
-		return to, answer.Position, err
+		_, err = m.SetQuota(ctx, id, quota, key)
+		return to, err
 	case "enable":
-		answer, err := m.EnableQuota(ctx, id, key)
-		return to, answer.Position, err
+		_, err := m.EnableQuota(ctx, id, key)
+		return to, err
 	case "disable":
-		answer, err := m.DisableQuota(ctx, id, key)
-		return to, answer.Position, err
+		_, err := m.DisableQuota(ctx, id, key)
+		return to, err
 	case "delete_quota":
 		if err := v.confirm(deletion); err != nil {
-			return to, 0, err
+			return to, err
 		}
-		answer, err := m.RemoveQuota(ctx, id, key)
-		return to, answer.Position, err
+		_, err := m.RemoveQuota(ctx, id, key)
+		return to, err
 	case "phone":
 		// The address could name the owner, whose phone is never changed without verification.
-		answer, err := m.ChangePhone(ctx, types.Phone{Account: id, Phone: v.PostFormValue("phone"), Verification: &types.Verification{}}, key)
-		return to, answer.Position, err
+		_, err := m.ChangePhone(ctx, types.Phone{Account: id, Phone: v.PostFormValue("phone"), Verification: &types.Verification{}}, key)
+		return to, err
 	case "remove":
 		if err := v.confirm(deletion); err != nil {
-			return to, 0, err
+			return to, err
 		}
-		answer, err := m.RemoveAgent(ctx, id, key)
-		return Root + "/team", answer.Position, err
+		_, err := m.RemoveAgent(ctx, id, key)
+		return Root + "/team", err
 	}
-	return to, 0, v.wrong("problem.action")
+	return to, v.wrong("problem.action")
 }

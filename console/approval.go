@@ -25,13 +25,13 @@ func (v *visit) orderHistory(p *types.Payout) (*orderHistory, error) {
 		return nil, nil
 	}
 	h := &orderHistory{}
-	order, err := v.merchant.Order(v.Context(), p.OrderNo, v.fresh())
+	order, err := v.merchant.Order(v.Context(), p.OrderNo)
 	if err == nil {
 		h.Order = &order
 	} else if !client.IsNotFound(err) && !fromOrderSource(err) { // rejecting needs no shop
 		return nil, err
 	}
-	page, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{OrderNo: p.OrderNo}, client.Page{Limit: historyShown + 1}, v.fresh())
+	page, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{OrderNo: p.OrderNo}, client.Page{Limit: historyShown + 1})
 	if page.Next != "" {
 		h.All = Root + "/records?search=" + url.QueryEscape(p.OrderNo)
 	}

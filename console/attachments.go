@@ -14,7 +14,7 @@ import (
 var attachmentPage = page{
 	name: "attachment", path: "/records/{payout}/attachments/{attachment}", needs: []string{"get-attachment"},
 	get: func(v *visit) (any, error) {
-		file, err := v.merchant.DownloadAttachment(v.Context(), v.PathValue("payout"), v.PathValue("attachment"), v.fresh())
+		file, err := v.merchant.DownloadAttachment(v.Context(), v.PathValue("payout"), v.PathValue("attachment"))
 		if err != nil {
 			return nil, err
 		}
@@ -41,7 +41,7 @@ type attachmentRow struct {
 
 // attachments lists a payout's files. For a case it leaves out those of the payout's other cases.
 func (v *visit) attachments(no, dispute string, upload bool) (*attachmentsView, error) {
-	list, err := v.merchant.Attachments(v.Context(), no, v.fresh())
+	list, err := v.merchant.Attachments(v.Context(), no)
 	if err != nil {
 		return nil, err
 	}
@@ -70,7 +70,7 @@ func (v *visit) actOnAttachments(no, dispute string) (any, error) {
 		if _, err := v.merchant.FetchReceipt(v.Context(), no, v.key("receipt")); err != nil {
 			return nil, err
 		}
-		return v.goOn(v.URL.Path+"#attachments", everything)
+		return v.goOn(v.URL.Path + "#attachments")
 	}
 	file, header, err := v.FormFile("file")
 	if err != nil {
@@ -84,5 +84,5 @@ func (v *visit) actOnAttachments(no, dispute string) (any, error) {
 	if _, err := v.merchant.Attach(v.Context(), no, upload, v.key("attach")); err != nil {
 		return nil, err
 	}
-	return v.goTo(v.URL.Path, everything)
+	return v.goTo(v.URL.Path)
 }

@@ -30,7 +30,7 @@ var caseDocumentPage = page{
 		if !known {
 			return nil, &types.Problem{Status: http.StatusNotFound, Code: "NOT_FOUND"}
 		}
-		document, err := v.merchant.DisputeDocument(v.Context(), v.caseID(), forCustomer, v.fresh())
+		document, err := v.merchant.DisputeDocument(v.Context(), v.caseID(), forCustomer)
 		if err != nil {
 			return nil, err
 		}
@@ -79,7 +79,7 @@ func (*caseView) Repayers() []string { return domain.Repayers() }
 func (v *visit) caseID() string { return strings.ToUpper(v.PathValue("case")) }
 
 func showCase(v *visit) (any, error) {
-	d, err := v.merchant.Dispute(v.Context(), v.caseID(), v.fresh())
+	d, err := v.merchant.Dispute(v.Context(), v.caseID())
 	if err != nil {
 		return nil, err
 	}
@@ -108,7 +108,7 @@ func (c *caseView) addFollowUps(v *visit) error {
 	if v.open(&payPage) {
 		c.PayLater = Root + payPage.path + "?" + url.Values{"order": {c.OrderNo}, "case": {c.number()}}.Encode()
 	}
-	later, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{OrderNo: c.OrderNo}, client.Page{Limit: recordsShown}, v.fresh())
+	later, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{OrderNo: c.OrderNo}, client.Page{Limit: recordsShown})
 	for _, row := range v.recordRows(later.Payouts) {
 		if row.PayoutNo == c.PayoutNo {
 			break
@@ -128,11 +128,10 @@ func (c *caseView) addFollowUps(v *visit) error {
 }
 
 func (v *visit) actOnCase() (any, error) {
-	d, err := v.merchant.Dispute(v.Context(), v.caseID(), v.fresh())
+	d, err := v.merchant.Dispute(v.Context(), v.caseID())
 	if err != nil {
 		return nil, err
 	}
-	var answer client.Answer[types.Changed]
 	switch id := d.Dispute.Dispute; v.action() {
 	case "reply":
 		reply := types.DisputeReply{Text: v.text("text"), Side: v.text("side"), Internal: v.text("internal") != ""}
@@ -142,16 +141,16 @@ func (v *visit) actOnCase() (any, error) {
 		if reply.Internal && reply.Side == domain.SideCustomer {
 			return nil, v.wrongField("internal", "case.reply.internal.customer")
 		}
-		answer, err = v.merchant.ReplyToDispute(v.Context(), d.PayoutNo, id, reply, v.key("reply"))
+		_, err = v.merchant.ReplyToDispute(v.Context(), d.PayoutNo, id, reply, v.key("reply"))
 	case "uphold", "dismiss":
-		answer, err = v.resolveCase(&d.Dispute)
+		_, err = v.resolveCase(&d.Dispute)
 	default:
 		return v.actOnAttachments(d.PayoutNo, id)
 	}
 	if err != nil {
 		return nil, err
 	}
-	return v.goTo(v.URL.Path, answer.Position)
+	return v.goTo(v.URL.Path)
 }
 
 func (v *visit) resolveCase(d *types.Dispute) (answer client.Answer[types.Changed], err error) {
@@ -212,7 +211,7 @@ func (v *visit) checkRecovery(d *types.Dispute, recovered *types.Money) error {
 		return parsed.Minor
 	}
 	left := units(&d.Money)
-	for earlier, err := range v.merchant.Disputes(v.Context(), client.DisputeFilter{Payout: d.PayoutNo}, v.fresh()) {
+	for earlier, err := range v.merchant.Disputes(v.Context(), client.DisputeFilter{Payout: d.PayoutNo}) {
 		if err != nil {
 			return err
 		}

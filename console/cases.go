@@ -59,7 +59,7 @@ func showCases(v *visit) (any, error) {
 	q := v.URL.Query()
 	state := caseStates[max(slices.Index(caseStates, q.Get("state")), 0)]
 	view := &casesView{Tabs: v.caseTabs(state), State: state, Everywhere: v.caller.Merchant == ""}
-	found, err := v.scope().DisputesPage(v.Context(), client.DisputeFilter{State: state}, client.Page{Limit: casesShown, Cursor: q.Get(cursorParameter)}, v.fresh())
+	found, err := v.scope().DisputesPage(v.Context(), client.DisputeFilter{State: state}, client.Page{Limit: casesShown, Cursor: q.Get(cursorParameter)})
 	if err != nil {
 		return nil, err
 	}
@@ -82,7 +82,7 @@ func (v *visit) findCase(id string) (string, error) {
 	if !domain.IsPayoutNo(no) || !v.open(&casePage) {
 		return "", nil
 	}
-	for d, err := range v.scope().Disputes(v.Context(), client.DisputeFilter{Payout: no}, v.fresh()) {
+	for d, err := range v.scope().Disputes(v.Context(), client.DisputeFilter{Payout: no}) {
 		if err != nil || d.Dispute == id {
 			return caseAddress(id), err
 		}
@@ -135,9 +135,9 @@ func (v *visit) openCase(no string) (any, error) {
 		return nil, err
 	}
 	if id := client.DisputeOf(answer.Value); id != "" {
-		return v.goTo(caseAddress(id), answer.Position)
+		return v.goTo(caseAddress(id))
 	}
-	return v.goOn(v.URL.Path, everything) // the same complaint is already part of the open case
+	return v.goOn(v.URL.Path) // the same complaint is already part of the open case
 }
 
 // optionalMoney is the amount in a field; nil if the field is empty.

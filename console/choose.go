@@ -2,11 +2,13 @@ package console
 
 import (
 	"cmp"
+	"context"
 	"html"
 	"net/http"
 	"net/url"
 	"regexp"
 	"strings"
+	"time"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
@@ -15,10 +17,21 @@ import (
 // shopsInSwitcher is how many merchants the header lists; the others are found by a search.
 const shopsInSwitcher = 12
 
-// firstShops lists one merchant more than the switcher shows. After an error it lists none, so
-// that pages such as Health still open while the views are down.
+// frameWait limits how long the frame around every page waits for the views.
+const frameWait = 5 * time.Second
+
+// firstShops lists one merchant more than the switcher shows. It falls back to a stale list and
+// then to none, so that pages such as Health still open while the views are down.
 func (v *visit) firstShops(api *client.Client) []types.Balance {
-	list, err := api.FindMerchants(v.Context(), client.MerchantFilter{}, client.Page{Limit: shopsInSwitcher + 1}, v.fresh())
+	find := func(opts ...client.Option) (types.Merchants, error) {
+		ctx, cancel := context.WithTimeout(v.Context(), frameWait)
+		defer cancel()
+		return api.FindMerchants(ctx, client.MerchantFilter{}, client.Page{Limit: shopsInSwitcher + 1}, opts...)
+	}
+	list, err := find()
+	if v.viewsDown = err != nil; v.viewsDown {
+		list, err = find(client.MinPosition(0))
+	}
 	if err != nil {
 		v.c.o.Log.WarnContext(v.Context(), "console: cannot list the merchants", "error", err)
 	}

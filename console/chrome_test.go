@@ -169,7 +169,6 @@ func ask[T any](b *tab, expression string) T {
 // open goes to an address of the site.
 func (b *tab) open(path string) {
 	b.t.Helper()
-	b.s.awaitViews()
 	b.run(chromedp.Navigate(b.s.URL + path))
 }
 
@@ -228,7 +227,6 @@ func click(selector string) chromedp.Action[chromedp.Void] {
 // press clicks something and waits for the page that it leads to.
 func (b *tab) press(selector string) {
 	b.t.Helper()
-	b.s.awaitViews()
 	b.awaitVisible(selector)
 	if _, err := chromedp.RunResponse(b, click(selector)); err != nil {
 		b.picture("failed")

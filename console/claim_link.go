@@ -36,11 +36,11 @@ var claimLinkPage = page{
 		if v.action() == "reissue" {
 			change = client.Merchant.ReissueClaimLink
 		}
-		answer, err := change(v.merchant, v.Context(), view.PayoutNo, strings.TrimSpace(v.PostFormValue("why")), v.key(v.action()))
+		_, err = change(v.merchant, v.Context(), view.PayoutNo, strings.TrimSpace(v.PostFormValue("why")), v.key(v.action()))
 		if err != nil {
 			return view, err
 		}
-		return v.goTo(v.URL.Path, answer.Position)
+		return v.goTo(v.URL.Path)
 	},
 }
 
@@ -58,7 +58,7 @@ type claimLinkView struct {
 func (c *claimLinkView) title(v *visit) string { return v.say("claimlink.of", "no", c.PayoutNo) }
 
 func (v *visit) claimLink() (*claimLinkView, error) {
-	p, err := v.merchant.Payout(v.Context(), v.PathValue("payout"), v.fresh())
+	p, err := v.merchant.Payout(v.Context(), v.PathValue("payout"))
 	if err != nil {
 		return nil, err
 	}

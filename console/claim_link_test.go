@@ -10,7 +10,6 @@ import (
 
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/ledger"
 )
@@ -33,7 +32,6 @@ func (s *formSite) awaitClaim() {
 		Command: domain.RequestPayout{PayoutTerms: domain.PayoutTerms{Money: domain.Money{Minor: 500, Currency: "CNY"}, Reason: "shipping", Entry: "api", Claim: domain.ClaimAccount}},
 	})
 	s.must(nil, err)
-	s.must(s.owner().Payout(ctx, receipt.Payout(), client.MinPosition(int64(receipt.Position))))
 	s.payouts = append(s.payouts, receipt.Payout())
 }
 

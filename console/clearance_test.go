@@ -218,10 +218,9 @@ func TestExpiredPayoutStaysInToDo(t *testing.T) {
 	t.Parallel()
 	s := newClearingSite(t)
 	no := payoutAt(s.enterCode(s.amy, s.ask(s.amy, "100.00")))
-	expired, err := s.ledger.Do(t.Context(), ledger.Request{
+	_, err := s.ledger.Do(t.Context(), ledger.Request{
 		Merchant: "m1", Key: "expire", Actor: domain.Actor{Role: domain.RoleClock}, EffectiveAt: clocktest.Now().Add(48 * time.Hour), Command: domain.ExpirePayout{Payout: no},
 	})
 	s.must(nil, err)
-	s.must(s.owner().Payout(t.Context(), no, client.MinPosition(int64(expired.Position))))
 	s.amy.expect(s.amy.get("/console/todo"), "/console/todo", english("todo.expired.AWAITING_APPROVAL"))
 }

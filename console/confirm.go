@@ -119,7 +119,7 @@ func (v *visit) entered(label, field string) keyValue {
 // confirmPayout is confirm for an action on a payout: it adds the facts that identify the
 // payout, and its amount unless c has one.
 func (v *visit) confirmPayout(no string, c confirmation) error {
-	p, err := v.merchant.Payout(v.Context(), no, v.fresh())
+	p, err := v.merchant.Payout(v.Context(), no)
 	if err != nil {
 		return err
 	}

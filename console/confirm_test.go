@@ -12,7 +12,6 @@ import (
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/totp"
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/policy"
 )
@@ -63,7 +62,6 @@ func TestConfirmationLook(t *testing.T) {
 		Money: apitest.CNY("5.00"), Reason: "shipping", OrderNo: "o1", Payee: "bank:6222021111229876, Fu Friend",
 	})
 	s.must(nil, err)
-	s.must(s.owner().Payout(t.Context(), toFriend.Value.PayoutNo, client.MinPosition(toFriend.Position)))
 	b := newChrome(t, s.site).tab(look{desk, "zh-Hans", false, true})
 	for _, width := range []int64{desk, phone} {
 		b.turn(look{width, "zh-Hans", width == phone, true})

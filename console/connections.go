@@ -79,7 +79,7 @@ var connectPage = page{
 		case slices.ContainsFunc(result.Findings, func(f types.RailTrial) bool { return f.What == "warning" }):
 			return view, nil
 		}
-		return v.goTo(Root+connectionsPath, 0)
+		return v.goTo(Root + connectionsPath)
 	},
 }
 

@@ -59,9 +59,9 @@ func (v *visit) setCover() (_ any, err error) {
 			return nil, v.wrongField("cover_minutes", "team.cover.minutes.wrong", "minutes", view.Most.Minutes)
 		}
 	}
-	answer, err := v.merchant.SetSMSCover(v.Context(), cover, v.key(""))
+	_, err = v.merchant.SetSMSCover(v.Context(), cover, v.key(""))
 	if err != nil {
 		return nil, err
 	}
-	return v.goTo(Root+"/team", answer.Position)
+	return v.goTo(Root + "/team")
 }

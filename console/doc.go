@@ -15,13 +15,13 @@
 //		name: "wallet", path: "/wallet", needs: []string{"get-wallet"},
 //		does: map[string]string{"wallet show": "/wallet"}, // the command line's place
 //		get: func(v *visit) (any, error) {
-//			wallet, err := v.merchant.Wallet(v.Context(), v.fresh())
+//			wallet, err := v.merchant.Wallet(v.Context())
 //			return &walletView{Wallet: wallet}, err
 //		},
 //	}
 //
 // get answers with a view: a struct of what the template shows, and nothing else. post
-// answers with visit.goTo(address, position), so that a reload repeats nothing. With an
+// answers with visit.goTo(address), so that a reload repeats nothing. With an
 // error alone another page tells it. With a view and an error the page is shown, and above
 // it what is wrong: for a refusal every rule that failed, and what to try. So after a
 // command that was refused return the view, and the error as it came.
@@ -34,8 +34,6 @@
 //     whether a button makes sense, visit.about is what get-merchant says.
 //   - For a shop's owner who is also the administrator, they use whichever role an operation
 //     needs. With several merchants, links and redirects get the page's merchant by themselves.
-//   - visit.fresh goes with every question that takes client.MinPosition: the answer then
-//     holds what the person has just done.
 //   - visit.newForm and visit.key make a form do its work once. The template has
 //     {{template "form" .Form}} in it, the command the option v.key("").
 //   - visit.at is a time on the merchant's clock.

@@ -39,7 +39,7 @@ func showEvidence(v *visit) (any, error) {
 }
 
 func (v *visit) evidenceView() (*evidenceView, error) {
-	p, err := v.merchant.Payout(v.Context(), v.PathValue("payout"), v.fresh())
+	p, err := v.merchant.Payout(v.Context(), v.PathValue("payout"))
 	if err != nil {
 		return nil, err
 	}
@@ -55,7 +55,7 @@ func (v *visit) actOnEvidence() (any, error) {
 	var file []byte
 	switch why := strings.TrimSpace(v.PostFormValue("why")); {
 	case v.action() == "download":
-		options := []client.Option{v.fresh()}
+		var options []client.Option
 		if v.PostFormValue("attachments") != "" {
 			options = append(options, client.WithAttachments())
 		}

@@ -29,9 +29,9 @@ var financePage = page{
 				act = v.closeUnassignedBreak
 			}
 		}
-		position, err := act()
+		err := act()
 		if err == nil {
-			return v.goTo(financePath(cmp.Or(v.PostFormValue("day"), v.URL.Query().Get("through"))), position)
+			return v.goTo(financePath(cmp.Or(v.PostFormValue("day"), v.URL.Query().Get("through"))))
 		}
 		view, failed := showFinance(v)
 		if failed != nil {
@@ -136,15 +136,15 @@ func (f *financeView) listStatements(v *visit) error {
 }
 
 // closeDay closes a day, or a month by its last day, after showing what is still open.
-func (v *visit) closeDay() (int64, error) {
+func (v *visit) closeDay() error {
 	day := types.DayClose{Day: v.PostFormValue("day"), Early: v.PostFormValue("early") != ""}
 	breaks, err := v.merchant.Breaks(v.Context())
 	if err != nil {
-		return 0, err
+		return err
 	}
 	closing, err := v.closing(day.Day)
 	if err != nil {
-		return 0, err
+		return err
 	}
 	available := types.Money(closing.Period.Closing.Available)
 	c := confirmation{Action: "close_day", Amount: &available, Facts: []keyValue{
@@ -155,7 +155,7 @@ func (v *visit) closeDay() (int64, error) {
 	if bank := closing.Bank; bank != nil && len(bank.Accounts) > 0 {
 		rest, err := showMoney(bank.Unexplained)
 		if err != nil {
-			return 0, err
+			return err
 		}
 		c.Facts = append(c.Facts, keyValue{v.say("finance.bank.unexplained"), rest})
 	}
@@ -163,38 +163,38 @@ func (v *visit) closeDay() (int64, error) {
 		c.Action = "close_today"
 	}
 	if err := v.confirm(c); err != nil {
-		return 0, err
+		return err
 	}
-	answer, err := v.merchant.CloseDay(v.Context(), day, v.key(day.Day))
-	return answer.Position, err
+	_, err = v.merchant.CloseDay(v.Context(), day, v.key(day.Day))
+	return err
 }
 
 // adjust books a fee, a difference or a write-off, or the entry that settles a break.
-func (v *visit) adjust() (int64, error) {
+func (v *visit) adjust() error {
 	amount, err := v.money(v.PostFormValue("amount"))
 	if err != nil {
-		return 0, err
+		return err
 	}
 	a := types.Adjustment{Category: v.PostFormValue("category"), Money: amount, Reference: strings.TrimSpace(v.PostFormValue("reference")), Settles: v.action() == "settle"}
 	if err := v.confirm(confirmation{Action: v.action(), Amount: &amount, Facts: []keyValue{
 		{v.say("finance.category"), v.label(explain.WalletCategory, a.Category)}, v.entered("wallet.reference", "reference"),
 	}}); err != nil {
-		return 0, err
+		return err
 	}
-	answer, err := v.merchant.Adjust(v.Context(), a, v.key(hashOf(a.Reference)))
-	return answer.Position, err
+	_, err = v.merchant.Adjust(v.Context(), a, v.key(hashOf(a.Reference)))
+	return err
 }
 
-func (v *visit) closeUnassignedBreak() (int64, error) {
+func (v *visit) closeUnassignedBreak() error {
 	id, why := v.PostFormValue("id"), types.BreakClose{Resolution: v.PostFormValue("resolution"), Note: v.PostFormValue("why")}
 	if why.Resolution == "" {
-		return 0, v.wrongField("resolution", "todo.resolution.missing")
+		return v.wrongField("resolution", "todo.resolution.missing")
 	}
 	if err := v.confirm(confirmation{Action: "break", Facts: []keyValue{
 		{v.say("todo.break"), id}, v.entered("todo.why", "why"), v.fact("resolution", v.label(explain.Resolution, why.Resolution)),
 	}}); err != nil {
-		return 0, err
+		return err
 	}
-	answer, err := v.api.CloseUnassignedBreak(v.Context(), id, why)
-	return answer.Position, err
+	_, err := v.api.CloseUnassignedBreak(v.Context(), id, why)
+	return err
 }

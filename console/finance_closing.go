@@ -24,7 +24,7 @@ func financePath(day string) string {
 }
 
 func (v *visit) closing(day string) (*closingView, error) {
-	period, err := v.merchant.WalletPeriod(v.Context(), client.Days{Day: day}, v.fresh())
+	period, err := v.merchant.WalletPeriod(v.Context(), client.Days{Day: day})
 	if err != nil {
 		return nil, err
 	}

@@ -22,11 +22,11 @@ var findingsPage = page{
 		if v.action() == "raise" {
 			act = v.raiseFinding
 		}
-		position, err := act()
+		err := act()
 		if err != nil {
 			return v.orShow(showFindings)(nil, err)
 		}
-		return v.goTo(Root+findingsPath, position)
+		return v.goTo(Root + findingsPath)
 	},
 }
 
@@ -64,11 +64,11 @@ func showFindings(v *visit) (any, error) {
 	return view, nil
 }
 
-func (v *visit) raiseFinding() (int64, error) {
+func (v *visit) raiseFinding() error {
 	f := types.FindingRaise{Finding: v.text("finding"), About: v.text("about"), Why: v.text("why")}
 	answer, err := v.merchant.RaiseFinding(v.Context(), f, v.key("raise"))
 	if err == nil && len(answer.Value.Events) == 0 {
 		err = v.wrongField("finding", "findings.taken")
 	}
-	return answer.Position, err
+	return err
 }

@@ -91,15 +91,15 @@ func (v *visit) startShop(s *setupView) (any, error) {
 		}
 	}
 	if !s.Samples || v.PostFormValue("samples") == "" {
-		return v.goTo(setupPath, everything)
+		return v.goTo(setupPath)
 	}
 	if err := v.addSamples(); err != nil {
 		return nil, err
 	}
 	if s.Agreement == nil && !v.open(&payPage) {
-		return v.goTo(setupPath, everything)
+		return v.goTo(setupPath)
 	}
-	return v.goOn(Root+payPage.path+"?order="+sampleOrder(0), everything)
+	return v.goOn(Root + payPage.path + "?order=" + sampleOrder(0))
 }
 
 // registerShop registers the first merchant, under a published policy if there is one.

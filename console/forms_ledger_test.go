@@ -267,6 +267,6 @@ func (s *formSite) session(token client.Token) *browser {
 	b := s.browser()
 	r, err := http.NewRequest(http.MethodGet, s.URL+Root, nil)
 	s.must(nil, err)
-	b.Jar.SetCookies(r.URL, []*http.Cookie{cookie(r, tokenCookie, string(token)), cookie(r, positionCookie, fmt.Sprint(int64(everything)))})
+	b.Jar.SetCookies(r.URL, []*http.Cookie{cookie(r, tokenCookie, string(token))})
 	return b
 }

@@ -15,7 +15,7 @@ var goLivePage = page{
 	post: func(v *visit) (any, error) {
 		_, err := v.api.GoLive(v.Context(), types.AdministratorProof{Password: v.PostFormValue("password")})
 		if err == nil { // the next request waits for the switch, and the page shows how it ended
-			return v.goOn(Root+"/platform/live", everything)
+			return v.goOn(Root + "/platform/live")
 		}
 		view, failed := showGoLive(v)
 		return view, cmp.Or(v.passwordError("password", err), failed)

@@ -118,7 +118,7 @@ func (h *homeView) addFigures(v *visit, scope client.Merchant, profile types.Mer
 	if h.Own = v.caller.Role == string(domain.RoleAgent); h.Own {
 		agent = v.caller.Subject
 	}
-	today, err := scope.Statistics(v.Context(), client.StatisticsFilter{By: "day", Since: now, Agent: agent}, v.fresh())
+	today, err := scope.Statistics(v.Context(), client.StatisticsFilter{By: "day", Since: now, Agent: agent})
 	if err != nil {
 		return err
 	}
@@ -134,11 +134,11 @@ func (h *homeView) addFigures(v *visit, scope client.Merchant, profile types.Mer
 		return err
 	}
 	first := end.AddDate(0, 0, 1-trendDays)
-	days, err := scope.Statistics(v.Context(), client.StatisticsFilter{By: "day", From: first.Format(time.DateOnly), To: last, Agent: agent}, v.fresh())
+	days, err := scope.Statistics(v.Context(), client.StatisticsFilter{By: "day", From: first.Format(time.DateOnly), To: last, Agent: agent})
 	if err != nil {
 		return err
 	}
-	open, err := scope.PayoutsPage(v.Context(), client.PayoutFilter{Statuses: openStates(), Agent: agent, Totals: true}, client.Page{Limit: 1}, v.fresh())
+	open, err := scope.PayoutsPage(v.Context(), client.PayoutFilter{Statuses: openStates(), Agent: agent, Totals: true}, client.Page{Limit: 1})
 	if err != nil {
 		return err
 	}
@@ -226,7 +226,7 @@ func (h *homeView) addQuota(v *visit) error {
 	if !h.Own {
 		return nil
 	}
-	quota, err := v.merchant.Quota(v.Context(), v.caller.Subject, v.fresh())
+	quota, err := v.merchant.Quota(v.Context(), v.caller.Subject)
 	if client.IsNotFound(err) {
 		return nil
 	}
@@ -244,7 +244,7 @@ func (h *homeView) addQueues(v *visit) error {
 		return nil
 	}
 	for _, kind := range queueKinds {
-		found, err := v.api.Queue(v.Context(), kind, client.Page{Limit: queueCounted}, v.fresh())
+		found, err := v.api.Queue(v.Context(), kind, client.Page{Limit: queueCounted})
 		if err != nil {
 			return err
 		}

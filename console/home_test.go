@@ -21,7 +21,7 @@ func (s *site) ask(as client.Token, q types.PayoutRequest, opts ...client.Option
 	if err != nil {
 		s.t.Fatal(err)
 	}
-	p, err := m.Payout(s.t.Context(), asked.Value.PayoutNo, client.MinPosition(asked.Position))
+	p, err := m.Payout(s.t.Context(), asked.Value.PayoutNo)
 	if err != nil {
 		s.t.Fatal(err)
 	}
@@ -100,7 +100,7 @@ func TestTodayIsEachMerchantsOwn(t *testing.T) {
 		asked, err := owner.RequestPayout(ctx, types.PayoutRequest{Money: apitest.CNY("11.00"), Reason: "shipping", OrderNo: "o1"})
 		s.must(nil, err)
 		poll.Until(t, "the payout is paid", func() bool {
-			p, err := owner.Payout(ctx, asked.Value.PayoutNo, client.MinPosition(asked.Position))
+			p, err := owner.Payout(ctx, asked.Value.PayoutNo)
 			if s.must(nil, err); p.PaidAt != nil {
 				paidAt = append(paidAt, *p.PaidAt)
 			}

@@ -44,7 +44,6 @@ func (c *Console) logOut(w http.ResponseWriter, r *http.Request) {
 		}
 	}
 	c.keepToken(w, r, "", nil)
-	dropCookies(w, r, positionCookie)
 	dropProvider(w, r)
 	to := c.providerLogout(r)
 	if to == "" {

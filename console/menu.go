@@ -100,7 +100,7 @@ func (v *visit) menu() (all []entry) {
 		if short := p.name + ".menu"; hasText(short) {
 			e.Words = v.say(short)
 		}
-		if (p.name == "home" || p.name == "todo") && v.can("list-tasks") {
+		if (p.name == "home" || p.name == "todo") && v.can("list-tasks") && !v.viewsDown {
 			tasks, err := v.whatWaits()
 			if err != nil { // a page without a number is better than none
 				v.c.o.Log.InfoContext(v.Context(), "console: cannot count the tasks", "error", err)

@@ -26,11 +26,11 @@ var merchantPage = page{
 		if v.action() == "owner" {
 			return again(v.inviteOwner(v.PathValue("id")))
 		}
-		position, err := v.actOnMerchant()
+		err := v.actOnMerchant()
 		if err != nil {
 			return again(nil, err)
 		}
-		return v.goTo(v.URL.Path, position)
+		return v.goTo(v.URL.Path)
 	},
 }
 
@@ -109,28 +109,28 @@ func policyIn(published *types.PolicyVersion) (p domain.Policy, err error) {
 }
 
 // actOnMerchant does what the pressed button says.
-func (v *visit) actOnMerchant() (int64, error) {
+func (v *visit) actOnMerchant() error {
 	m := v.api.Merchant(v.PathValue("id"))
 	switch v.action() {
 	case "invite":
 		if err := v.confirm(confirmation{Action: "invite", Facts: []keyValue{v.fact("merchant", m.ID()), v.entered("merchant.invite.why", "why")}}); err != nil {
-			return 0, err
+			return err
 		}
-		answer, err := m.Invite(v.Context(), strings.TrimSpace(v.PostFormValue("why")), v.key(""))
-		return answer.Position, err
+		_, err := m.Invite(v.Context(), strings.TrimSpace(v.PostFormValue("why")), v.key(""))
+		return err
 	case "suspend", "reinstate":
 		send, suspends := m.Reinstate, v.action() == "suspend"
 		if suspends {
 			send = m.Suspend
 		}
 		if err := v.confirm(confirmation{Action: v.action(), Facts: []keyValue{v.fact("merchant", m.ID()), v.entered("payment.why", "why")}, Danger: suspends}); err != nil {
-			return 0, err
+			return err
 		}
-		answer, err := send(v.Context(), strings.TrimSpace(v.PostFormValue("why")), v.key(""))
-		return answer.Position, err
+		_, err := send(v.Context(), strings.TrimSpace(v.PostFormValue("why")), v.key(""))
+		return err
 	case "profile":
-		answer, err := m.Put(v.Context(), types.MerchantPut{Profile: v.profileTyped()}, v.key(""))
-		return answer.Position, err
+		_, err := m.Put(v.Context(), types.MerchantPut{Profile: v.profileTyped()}, v.key(""))
+		return err
 	}
-	return 0, v.wrong("problem.action")
+	return v.wrong("problem.action")
 }

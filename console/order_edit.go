@@ -28,7 +28,7 @@ var orderEditPage = page{
 		if err != nil {
 			return view, err
 		}
-		return v.goTo(Root+"/orders/"+escape(no), 0)
+		return v.goTo(Root + "/orders/" + escape(no))
 	},
 }
 
@@ -62,7 +62,7 @@ func showOrderEdit(v *visit) (any, error) {
 		Account: v.accountFields(nil),
 	}
 	if view.OrderNo != "" {
-		o, err := v.merchant.Order(v.Context(), view.OrderNo, v.fresh())
+		o, err := v.merchant.Order(v.Context(), view.OrderNo)
 		if err != nil {
 			return nil, err
 		}

@@ -16,7 +16,7 @@ var ordersPage = page{
 	get: func(v *visit) (any, error) {
 		q := v.URL.Query()
 		view := &ordersView{Text: strings.TrimSpace(q.Get("q")), Upload: v.open(&orderUploadPage), Add: v.can("put-orders")}
-		page, err := v.merchant.SearchOrders(v.Context(), view.Text, client.Page{Limit: ordersShown, Cursor: q.Get(cursorParameter)}, v.fresh())
+		page, err := v.merchant.SearchOrders(v.Context(), view.Text, client.Page{Limit: ordersShown, Cursor: q.Get(cursorParameter)})
 		for _, o := range page.Orders {
 			view.Rows = append(view.Rows, v.orderRow(o))
 		}
@@ -76,7 +76,7 @@ func (v *visit) orderState(state string) string {
 var orderPage = page{
 	name: "order", path: "/orders/{order}", needs: []string{"get-order", "list-payouts"},
 	get: func(v *visit) (any, error) {
-		o, err := v.merchant.Order(v.Context(), v.PathValue("order"), v.fresh())
+		o, err := v.merchant.Order(v.Context(), v.PathValue("order"))
 		if err != nil {
 			return nil, err
 		}
@@ -92,7 +92,7 @@ var orderPage = page{
 			view.Refunds = append(view.Refunds, refundRow{Reference: v.say("order.refund.stated"), Money: types.Sum(stated)})
 		}
 		filter := client.PayoutFilter{OrderNo: o.OrderNo}
-		payouts, err := v.merchant.PayoutsPage(v.Context(), filter, client.Page{Limit: ordersShown, Cursor: v.URL.Query().Get(cursorParameter)}, v.fresh())
+		payouts, err := v.merchant.PayoutsPage(v.Context(), filter, client.Page{Limit: ordersShown, Cursor: v.URL.Query().Get(cursorParameter)})
 		for _, p := range payouts.Payouts {
 			view.Payouts = append(view.Payouts, orderPayout{p, v.at(p.RequestedAt)})
 		}

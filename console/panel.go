@@ -85,7 +85,7 @@ func (v *visit) checkPanelScope() error {
 	if no == "" {
 		return nil
 	}
-	p, err := v.merchant.Payout(v.Context(), no, v.fresh())
+	p, err := v.merchant.Payout(v.Context(), no)
 	if client.IsNotFound(err) || err == nil && !v.inPanel(&p) {
 		return outside
 	}
@@ -105,7 +105,7 @@ const panelHistoryShown = 20
 // panelHistory lists the order's payouts, newest first, with links to those that the panel may open.
 func (v *visit) panelHistory() ([]recordRow, error) {
 	filter := client.PayoutFilter{OrderNo: v.panel.Order, Statuses: append([]string{string(domain.Paid)}, openStates()...)}
-	page, err := v.merchant.PayoutsPage(v.Context(), filter, client.Page{Limit: panelHistoryShown}, v.fresh())
+	page, err := v.merchant.PayoutsPage(v.Context(), filter, client.Page{Limit: panelHistoryShown})
 	rows := v.recordRows(page.Payouts)
 	for i := range rows {
 		rows[i].Href = ""

@@ -77,7 +77,7 @@ func (p *payView) submit(v *visit) (to any, err error) {
 		p.earlierOf(err)
 		return nil, err
 	}
-	to, err = v.goOn(Root+"/pay/"+asked.Value.PayoutNo, asked.Position)
+	to, err = v.goOn(Root + "/pay/" + asked.Value.PayoutNo)
 	if next, ok := to.(redirect); ok && q.Payee != "" && v.PostFormValue(confirmField) == "" { // no confirmation has shown the account
 		to = forward(next)
 	}
@@ -191,11 +191,11 @@ func (p *payView) prepare(v *visit) error {
 		if v.caller.Role == string(domain.RoleAgent) {
 			filter.Agent = v.caller.Subject
 		}
-		lately, err := v.merchant.PayoutsPage(ctx, filter, client.Page{Limit: latelyShown}, v.fresh())
+		lately, err := v.merchant.PayoutsPage(ctx, filter, client.Page{Limit: latelyShown})
 		p.Lately = lately.Payouts
 		return err
 	}
-	order, err := v.merchant.Order(ctx, p.OrderNo, v.fresh())
+	order, err := v.merchant.Order(ctx, p.OrderNo)
 	if err != nil {
 		if client.IsNotFound(err) && p.InPanel {
 			return v.wrong("panel.unknown", "order", p.OrderNo)

@@ -22,9 +22,9 @@ func (p *payView) find(v *visit) (only string, err error) {
 	if !v.can("search-orders") {
 		return "", v.wrongField("order", "pay.unknown", "order", p.OrderNo)
 	}
-	found, err := v.merchant.SearchOrders(v.Context(), p.OrderNo, client.Page{Limit: payMatches}, v.fresh())
+	found, err := v.merchant.SearchOrders(v.Context(), p.OrderNo, client.Page{Limit: payMatches})
 	if number := pastedNumber(p.OrderNo); err == nil && len(found.Orders) == 0 && number != "" && number != p.OrderNo {
-		found, err = v.merchant.SearchOrders(v.Context(), number, client.Page{Limit: payMatches}, v.fresh())
+		found, err = v.merchant.SearchOrders(v.Context(), number, client.Page{Limit: payMatches})
 	}
 	switch {
 	case err != nil:

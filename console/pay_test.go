@@ -67,7 +67,7 @@ func TestRefreshKeepsATypedCode(t *testing.T) {
 	b.as("agent")
 	b.open("/console/pay/" + p.PayoutNo)
 	b.fill("code", "123456")
-	b.run(chromedp.Evaluate[chromedp.Void](`document.querySelector('[value=confirm]').focus(), refresh(position)`, chromedp.EvalAwaitPromise))
+	b.run(chromedp.Evaluate[chromedp.Void](`document.querySelector('[value=confirm]').focus(), refresh()`, chromedp.EvalAwaitPromise))
 	if got := ask[string](b, `document.querySelector('[name=code]').value`); got != "123456" {
 		t.Errorf("after a refresh the code is %q", got)
 	}

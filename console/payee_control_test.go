@@ -9,7 +9,6 @@ import (
 
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 )
 
@@ -24,9 +23,6 @@ func TestPayeeIsShown(t *testing.T) {
 		t.Fatal(err)
 	}
 	no := asked.Value.PayoutNo
-	if _, err := s.As(apitest.Owner).Merchant("m1").Payout(t.Context(), no, client.MinPosition(asked.Position)); err != nil {
-		t.Fatal(err)
-	}
 	owner := s.as(apitest.Owner)
 	owner.get(Root+"/records").lacks(t, english("records.other_account")) // it replaces none
 	for _, path := range []string{"/pay/" + no, "/records/" + no} {

@@ -7,7 +7,6 @@ import (
 	"github.com/amends-ledger/amends/api"
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/rails/sandbox"
@@ -48,9 +47,6 @@ func TestWaitsForTheCustomer(t *testing.T) {
 				t.Fatal(err)
 			}
 			if receipt.Refusal() == nil {
-				if _, err := amy.Payout(ctx, no, client.MinPosition(int64(receipt.Position))); err != nil {
-					t.Fatal(err)
-				}
 				break
 			}
 			i += 2 // it is not with its rail yet: another key

@@ -20,9 +20,9 @@ var paymentPage = page{
 	forwarded: "ask",
 	get:       showPayment,
 	post: func(v *visit) (any, error) {
-		answer, err := v.actOnPayment(v.PathValue("payout"))
+		_, err := v.actOnPayment(v.PathValue("payout"))
 		if err == nil {
-			return v.afterPayment(v.URL.Path, answer.Position)
+			return v.afterPayment(v.URL.Path)
 		}
 		view, failed := showPayment(v)
 		if failed != nil {
@@ -34,11 +34,11 @@ var paymentPage = page{
 
 // afterPayment ends a form of actOnPayment. An accepted code needs no confirmation, because the
 // page follows the payout from there.
-func (v *visit) afterPayment(to string, position int64) (any, error) {
+func (v *visit) afterPayment(to string) (any, error) {
 	if v.action() == "confirm" {
-		return v.goOn(to, position)
+		return v.goOn(to)
 	}
-	return v.goTo(to, position)
+	return v.goTo(to)
 }
 
 // actOnPayment does what the pressed button says.
@@ -66,7 +66,7 @@ func (v *visit) actOnPayment(no string) (client.Answer[types.PayoutReceipt], err
 		return client.Answer[types.PayoutReceipt]{}, err
 	}
 	if v.administrator != nil && v.action() != "cancel" { // the administrator decides what the owner cannot
-		if p, err := m.Payout(ctx, no, v.fresh()); err == nil && (v.isCaller(p.RequestedBy) || v.needsPlatform(&p)) {
+		if p, err := m.Payout(ctx, no); err == nil && (v.isCaller(p.RequestedBy) || v.needsPlatform(&p)) {
 			m = v.administrator.Merchant(m.ID())
 		}
 	}
@@ -149,7 +149,7 @@ func showPayment(v *visit) (any, error) {
 func (v *visit) totalWaiting(payouts []string) (types.Money, error) {
 	var amounts []types.Money
 	waiting := client.PayoutFilter{Statuses: []string{string(domain.Requested), string(domain.AwaitingSMS)}}
-	for p, err := range v.merchant.Payouts(v.Context(), waiting, v.fresh()) {
+	for p, err := range v.merchant.Payouts(v.Context(), waiting) {
 		if err != nil {
 			return types.Money{}, err
 		}
@@ -165,7 +165,7 @@ func (v *visit) totalWaiting(payouts []string) (types.Money, error) {
 
 // payment is what there is to see and to do about a payout.
 func (v *visit) payment(no string) (*paymentView, error) {
-	p, err := v.merchant.Payout(v.Context(), no, v.fresh())
+	p, err := v.merchant.Payout(v.Context(), no)
 	if err != nil {
 		return nil, err
 	}

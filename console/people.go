@@ -155,7 +155,7 @@ func (v *visit) removeMember(m types.Membership, back string) (any, error) {
 	if err := remove(v.Context(), m.Role, m.Account); err != nil && problemCode(err) != "NOT_FOUND" { // confirming twice acts once
 		return nil, err
 	}
-	return v.goTo(back, 0)
+	return v.goTo(back)
 }
 
 func (v *visit) factsOf(m types.Membership) []keyValue {

@@ -49,7 +49,7 @@ func showPlatform(v *visit) (any, error) {
 		Form: v.newForm(), State: q.Get("service"), Search: strings.TrimSpace(q.Get("search")), States: serviceStates,
 	}
 	list, err := v.api.FindMerchants(v.Context(), client.MerchantFilter{Search: view.Search, Service: view.State},
-		client.Page{Limit: merchantsShown, Cursor: q.Get("cursor")}, v.fresh())
+		client.Page{Limit: merchantsShown, Cursor: q.Get("cursor")})
 	if err != nil {
 		return nil, err
 	}
@@ -119,7 +119,7 @@ func (v *visit) register() (any, error) {
 	}}); err != nil {
 		return nil, err
 	}
-	answer, err := v.api.Merchant(id).Put(v.Context(), types.MerchantPut{Profile: profile, Owner: &types.Operator{ID: v.text("owner"), Phone: v.text("phone")}}, v.key(""))
+	_, err := v.api.Merchant(id).Put(v.Context(), types.MerchantPut{Profile: profile, Owner: &types.Operator{ID: v.text("owner"), Phone: v.text("phone")}}, v.key(""))
 	if err != nil {
 		return nil, err
 	}
@@ -127,9 +127,8 @@ func (v *visit) register() (any, error) {
 		return nil, err
 	}
 	if !v.can("invite-member") { // this server has no logins
-		return v.goTo(shopsPath+escape(id), answer.Position)
+		return v.goTo(shopsPath + escape(id))
 	}
-	v.seen(answer.Position)
 	return v.inviteOwner(id)
 }
 

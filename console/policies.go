@@ -223,9 +223,8 @@ func (v *visit) publish(show func(*draft) (any, error)) (any, error) {
 	d.Name = name
 	err := v.compareDraft(d, p)
 	if err == nil && v.action() == "publish" {
-		var position int64
-		if position, err = v.publishDraft(d, p); err == nil {
-			return v.goTo(policiesPath+escape(name), position)
+		if err = v.publishDraft(d, p); err == nil {
+			return v.goTo(policiesPath + escape(name))
 		}
 	}
 	view, failed := show(d)
@@ -246,14 +245,14 @@ func (v *visit) compareDraft(d *draft, p domain.Policy) error {
 	return err
 }
 
-func (v *visit) publishDraft(d *draft, p domain.Policy) (position int64, err error) {
+func (v *visit) publishDraft(d *draft, p domain.Policy) (err error) {
 	if err := v.confirm(confirmation{Action: "publish", Facts: []keyValue{v.fact("policy", d.Name)}, Changes: d.Changes}); err != nil {
-		return 0, err
+		return err
 	}
 	written, err := json.Marshal(p)
 	if err != nil {
-		return 0, fmt.Errorf("write policy %s: %w", d.Name, err)
+		return fmt.Errorf("write policy %s: %w", d.Name, err)
 	}
-	answer, err := v.api.PublishPolicy(v.Context(), d.Name, written, v.key(""))
-	return answer.Position, err
+	_, err = v.api.PublishPolicy(v.Context(), d.Name, written, v.key(""))
+	return err
 }

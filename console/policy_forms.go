@@ -66,11 +66,11 @@ func (v *visit) editPolicy(edit func(*visit, *domain.Policy) error) (any, error)
 	if err != nil {
 		return nil, err
 	}
-	position, err := v.publishDraft(d, p)
+	err = v.publishDraft(d, p)
 	if err != nil {
 		return nil, err
 	}
-	return v.goTo(policiesPath+escape(latest.Name), position)
+	return v.goTo(policiesPath + escape(latest.Name))
 }
 
 // distinct joins lists, and keeps the first of equal codes.

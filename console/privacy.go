@@ -87,9 +87,9 @@ func (v *visit) erasePerson() (any, error) {
 	if err := v.confirm(c); err != nil {
 		return nil, err
 	}
-	answer, err := scope.ErasePerson(v.Context(), types.PersonRequest{PersonQuery: q, Why: v.text("why")}, v.key("erase"))
+	_, err = scope.ErasePerson(v.Context(), types.PersonRequest{PersonQuery: q, Why: v.text("why")}, v.key("erase"))
 	if err != nil {
 		return nil, err
 	}
-	return v.goTo(v.URL.Path, answer.Position)
+	return v.goTo(v.URL.Path)
 }

@@ -50,7 +50,7 @@ func showQueues(v *visit) (any, error) {
 		kinds, page = []string{q.Get("kind")}, client.Page{Limit: queuePageSize, Cursor: q.Get("cursor")}
 	}
 	for _, kind := range kinds {
-		found, err := v.api.Queue(v.Context(), kind, page, v.fresh())
+		found, err := v.api.Queue(v.Context(), kind, page)
 		if err != nil {
 			return nil, err
 		}
@@ -106,7 +106,7 @@ func (v *visit) merchantOfPayout() (string, error) {
 	if !domain.IsPayoutNo(no) || v.Method != http.MethodGet || !v.can("list-payouts") {
 		return "", nil
 	}
-	for p, err := range v.api.AllMerchants().Payouts(v.Context(), client.PayoutFilter{Search: no}, v.fresh()) {
+	for p, err := range v.api.AllMerchants().Payouts(v.Context(), client.PayoutFilter{Search: no}) {
 		if err != nil || p.PayoutNo == no { // the search also matches order and external numbers
 			return p.Merchant, err
 		}

@@ -71,11 +71,11 @@ func showRecord(v *visit) (any, error) {
 }
 
 func (v *visit) recordView(no string) (*recordView, error) {
-	p, err := v.merchant.Payout(v.Context(), no, v.fresh())
+	p, err := v.merchant.Payout(v.Context(), no)
 	if err != nil {
 		return nil, err
 	}
-	happened, err := v.merchant.PayoutEvents(v.Context(), no, v.fresh())
+	happened, err := v.merchant.PayoutEvents(v.Context(), no)
 	if err != nil {
 		return nil, err
 	}
@@ -135,7 +135,7 @@ func (r *recordView) addCases(v *visit) (err error) {
 	if !v.open(&casePage) {
 		return nil
 	}
-	found, err := v.merchant.DisputesPage(v.Context(), client.DisputeFilter{Payout: r.PayoutNo}, client.Page{Limit: casesShown}, v.fresh())
+	found, err := v.merchant.DisputesPage(v.Context(), client.DisputeFilter{Payout: r.PayoutNo}, client.Page{Limit: casesShown})
 	for _, d := range found.Disputes {
 		r.Cases = append(r.Cases, v.caseRow(d))
 	}

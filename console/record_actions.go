@@ -21,11 +21,11 @@ func (v *visit) actOnRecord(no string) (any, error) {
 	if err := v.confirmPayout(no, c); err != nil {
 		return nil, err
 	}
-	answer, err := v.merchant.ResolvePayout(v.Context(), no, types.Outcome{Outcome: v.action(), Evidence: v.text("evidence")}, v.key(""))
+	_, err := v.merchant.ResolvePayout(v.Context(), no, types.Outcome{Outcome: v.action(), Evidence: v.text("evidence")}, v.key(""))
 	if err != nil {
 		return nil, err
 	}
-	return v.goTo(v.URL.Path, answer.Position)
+	return v.goTo(v.URL.Path)
 }
 
 // revealCustomer shows the record with the customer's whole account. It does not use the form's

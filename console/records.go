@@ -97,7 +97,7 @@ func showRecords(v *visit) (any, error) {
 		return view, err
 	}
 	asked.Totals = true
-	page, err := v.merchant.PayoutsPage(v.Context(), asked, client.Page{Limit: recordsShown, Cursor: v.FormValue("cursor")}, v.fresh())
+	page, err := v.merchant.PayoutsPage(v.Context(), asked, client.Page{Limit: recordsShown, Cursor: v.FormValue("cursor")})
 	if err != nil {
 		return view, err
 	}
@@ -117,7 +117,7 @@ func (v *visit) ordersEnding(f recordFilter) (links []choice) {
 	if ending == "" || !v.can("search-orders") {
 		return nil
 	}
-	found, _ := v.merchant.SearchOrders(v.Context(), ending, client.Page{Limit: payMatches}, v.fresh()) // not every source of orders can search
+	found, _ := v.merchant.SearchOrders(v.Context(), ending, client.Page{Limit: payMatches}) // not every source of orders can search
 	for _, o := range found.Orders {
 		if f.Search = o.OrderNo; o.OrderNo != ending && strings.HasSuffix(o.OrderNo, ending) {
 			links = append(links, choice{Name: o.OrderNo, Href: v.URL.Path + f.query()})

@@ -49,9 +49,6 @@ func (s *site) refuse(order string) string {
 	if !ok {
 		s.t.Fatal(err)
 	}
-	if _, err := amy.Payout(s.t.Context(), no.PayoutNo, client.MinPosition(no.Position)); err != nil {
-		s.t.Fatal(err)
-	}
 	return no.PayoutNo
 }
 

@@ -36,7 +36,7 @@ func showReplay(v *visit) (any, error) {
 func (v *visit) replay(no string) (*report.View, error) { return v.replayWithin(v.Context(), no) }
 
 func (v *visit) replayWithin(ctx context.Context, no string) (*report.View, error) {
-	got, err := v.merchant.Replay(ctx, no, v.fresh())
+	got, err := v.merchant.Replay(ctx, no)
 	if err != nil {
 		return nil, err
 	}

@@ -79,7 +79,7 @@ func showReport(v *visit) (any, error) {
 			view.Files = append(view.Files, "journal", "trial-balance")
 		}
 	}
-	if view.Money, err = v.merchant.WalletPeriod(v.Context(), client.Days{Month: view.Month}, v.fresh()); err != nil {
+	if view.Money, err = v.merchant.WalletPeriod(v.Context(), client.Days{Month: view.Month}); err != nil {
 		return nil, err
 	}
 	reasons, err := v.groups("reason", view.Month)
@@ -114,7 +114,7 @@ func showReport(v *visit) (any, error) {
 
 // latestMonth is the month of the merchant's newest request; "" unless it is before the given one.
 func (v *visit) latestMonth(before string) (string, error) {
-	page, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{}, client.Page{Limit: 1}, v.fresh())
+	page, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{}, client.Page{Limit: 1})
 	if err != nil || len(page.Payouts) == 0 || page.Payouts[0].RequestedAt == nil {
 		return "", err
 	}
@@ -126,14 +126,14 @@ func (v *visit) latestMonth(before string) (string, error) {
 
 // groups are the sums of a month in the merchant's currency.
 func (v *visit) groups(by, month string) ([]types.StatisticsGroup, error) {
-	all, err := v.merchant.Statistics(v.Context(), client.StatisticsFilter{By: by, Month: month, Currency: v.about.Profile.Currency}, v.fresh())
+	all, err := v.merchant.Statistics(v.Context(), client.StatisticsFilter{By: by, Month: month, Currency: v.about.Profile.Currency})
 	return all.Groups, err
 }
 
 // hasSimulated reports whether the sandbox paid a payout of the month on a ledger that is live now.
 func (v *visit) hasSimulated(month string) (bool, error) {
 	filter := client.PayoutFilter{On: client.Days{Month: month}, Statuses: []string{string(domain.Paid)}, Rail: types.SandboxRail}
-	page, err := v.merchant.PayoutsPage(v.Context(), filter, client.Page{Limit: 1}, v.fresh())
+	page, err := v.merchant.PayoutsPage(v.Context(), filter, client.Page{Limit: 1})
 	return len(page.Payouts) > 0 && page.Payouts[0].Simulated, err
 }
 

@@ -88,13 +88,13 @@ func TestStatisticsHaveOneOwner(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	asked, err := local.Merchant("m1").RequestPayout(ctx, types.PayoutRequest{Money: apitest.CNY("2.00"), Reason: "other", OrderNo: "o2"}, client.As("owner"))
+	_, err = local.Merchant("m1").RequestPayout(ctx, types.PayoutRequest{Money: apitest.CNY("2.00"), Reason: "other", OrderNo: "o2"}, client.As("owner"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	platform := s.As(apitest.Platform)
 	for _, scope := range []client.Merchant{platform.Merchant("m1"), platform.AllMerchants()} {
-		got, err := scope.Statistics(ctx, client.StatisticsFilter{By: "requested_by"}, client.MinPosition(asked.Position))
+		got, err := scope.Statistics(ctx, client.StatisticsFilter{By: "requested_by"})
 		if err != nil || len(got.Groups) != 1 || got.Groups[0].Group != "owner/boss" || got.Groups[0].Accepted != (types.Tally{Count: 2, Sum: types.Sum(apitest.CNY("3.00"))}) {
 			t.Errorf("merchant %s: %+v, %v", scope.ID(), got.Groups, err)
 		}

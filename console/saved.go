@@ -29,7 +29,7 @@ func (v *visit) noteSaved() {
 // refresh of another tab leaves it alone.
 func (v *visit) takeSaved() string {
 	k, err := cookieOf(v.Request, savedCookie)
-	if err != nil || v.Header.Get("Amends-Position") != "" {
+	if err != nil || v.Header.Get("Amends-Refresh") != "" {
 		return ""
 	}
 	gone := cookie(v.Request, savedCookie, "")

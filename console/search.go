@@ -48,7 +48,7 @@ func showSearch(v *visit) (any, error) {
 		return redirect(to), nil
 	}
 	scope, everywhere := v.scope(), v.caller.Merchant == ""
-	found, err := scope.PayoutsPage(v.Context(), client.PayoutFilter{Search: view.Query, Totals: true}, client.Page{Limit: recordsShown, Cursor: v.URL.Query().Get("cursor")}, v.fresh())
+	found, err := scope.PayoutsPage(v.Context(), client.PayoutFilter{Search: view.Query, Totals: true}, client.Page{Limit: recordsShown, Cursor: v.URL.Query().Get("cursor")})
 	if err != nil {
 		return view, err
 	}
@@ -72,7 +72,7 @@ func showSearch(v *visit) (any, error) {
 const ordersFound = 10
 
 func (s *searchView) addOrders(v *visit, scope client.Merchant, everywhere bool) error {
-	found, err := scope.SearchOrders(v.Context(), s.Query, client.Page{Limit: ordersFound}, v.fresh())
+	found, err := scope.SearchOrders(v.Context(), s.Query, client.Page{Limit: ordersFound})
 	for _, o := range found.Orders {
 		row := v.orderRow(o)
 		if everywhere {

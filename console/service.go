@@ -26,9 +26,9 @@ var servicePage = page{
 	actions: []string{"open", "suspend", "resume", "close"},
 	get:     showService,
 	post: func(v *visit) (any, error) {
-		position, err := v.actOnService()
+		err := v.actOnService()
 		if err == nil {
-			return v.goTo(Root+"/service", position)
+			return v.goTo(Root + "/service")
 		}
 		view, failed := showService(v)
 		if failed != nil {
@@ -38,31 +38,30 @@ var servicePage = page{
 	},
 }
 
-func (v *visit) actOnService() (position int64, err error) {
+func (v *visit) actOnService() (err error) {
 	m, ctx, key := v.merchant, v.Context(), v.key("")
-	var done client.Answer[types.Changed]
 	switch v.action() {
 	case "open":
 		if v.PostFormValue("read") == "" {
-			return 0, v.wrongField("read", "service.tick")
+			return v.wrongField("read", "service.tick")
 		}
-		done, err = m.AcceptAgreement(ctx, types.ServiceOpen{Agreement: v.PostFormValue("agreement"), TextHash: v.PostFormValue("text_hash")}, key)
+		_, err = m.AcceptAgreement(ctx, types.ServiceOpen{Agreement: v.PostFormValue("agreement"), TextHash: v.PostFormValue("text_hash")}, key)
 	case "suspend":
-		done, err = m.SuspendService(ctx, v.PostFormValue("why"), key)
+		_, err = m.SuspendService(ctx, v.PostFormValue("why"), key)
 	case "resume":
-		done, err = m.ResumeService(ctx, key)
+		_, err = m.ResumeService(ctx, key)
 	case "close":
 		err = v.confirm(confirmation{Action: "close", Amount: &v.about.Held, Danger: true, Facts: []keyValue{
 			v.fact("open_payouts", strconv.Itoa(v.about.OpenPayouts)), v.entered("payment.why", "why"),
 		}})
 		if err != nil && v.about.Service.State != "closed" { // a repetition finds it closed
-			return 0, err
+			return err
 		}
-		done, err = m.CloseService(ctx, v.PostFormValue("why"), key)
+		_, err = m.CloseService(ctx, v.PostFormValue("why"), key)
 	default:
 		err = v.wrong("problem.action")
 	}
-	return done.Position, err
+	return err
 }
 
 // serviceView is the page.

@@ -15,7 +15,6 @@ import (
 const (
 	tokenCookie    = "amends_token"
 	languageCookie = "amends_language"
-	positionCookie = "amends_position" // of the last thing done here: the next page holds it
 )
 
 const (
@@ -23,8 +22,6 @@ const (
 	cookieRoom = 3_800
 	// tokenCookies is how many of them a token may need: servers take headers of 16 KB.
 	tokenCookies = 3
-	// ownWrite is how long pages wait for the views to hold what was just done.
-	ownWrite = 10 * time.Second
 )
 
 // cookie is one of ours, for the console alone.

@@ -69,7 +69,7 @@ func (v *visit) setupUnfinished() bool {
 	if !v.can("get-setup") || v.merchant.ID() == "" && len(v.shops) > 0 {
 		return false
 	}
-	setup, err := v.api.Setup(v.Context(), v.merchant.ID(), v.fresh())
+	setup, err := v.api.Setup(v.Context(), v.merchant.ID())
 	if err != nil {
 		v.c.o.Log.WarnContext(v.Context(), "console: cannot get the set-up checklist", "error", err)
 	}
@@ -78,7 +78,7 @@ func (v *visit) setupUnfinished() bool {
 
 func showSetup(v *visit) (*setupView, error) {
 	ctx := v.Context()
-	setup, err := v.api.Setup(ctx, v.merchant.ID(), v.fresh())
+	setup, err := v.api.Setup(ctx, v.merchant.ID())
 	if err != nil {
 		return nil, err
 	}

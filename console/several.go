@@ -205,7 +205,7 @@ func (s *severalView) ask(v *visit, t *tableRows) (any, error) {
 	if err != nil {
 		return s, err
 	}
-	return v.goOn(Root+"/several/"+escape(asked.Key)+"?rows="+strconv.Itoa(len(rows)), everything)
+	return v.goOn(Root + "/several/" + escape(asked.Key) + "?rows=" + strconv.Itoa(len(rows)))
 }
 
 // confirmExemptRows asks for confirmation if any row would go out without an SMS code.
@@ -246,9 +246,9 @@ var batchPage = page{
 	actions: []string{"confirm", "resend", "cancel"},
 	get:     showBatch,
 	post: func(v *visit) (any, error) {
-		answer, err := v.actOnPayment(v.PostFormValue("payout"))
+		_, err := v.actOnPayment(v.PostFormValue("payout"))
 		if err == nil {
-			return v.afterPayment(v.address(), answer.Position)
+			return v.afterPayment(v.address())
 		}
 		view, failed := showBatch(v)
 		if failed != nil {
@@ -273,7 +273,7 @@ func showBatch(v *visit) (any, error) {
 	if err != nil || rows < 1 || rows > client.MaxBatch {
 		rows = client.MaxBatch
 	}
-	batch, err := v.merchant.BatchStands(v.Context(), v.PathValue("batch"), rows, v.fresh())
+	batch, err := v.merchant.BatchStands(v.Context(), v.PathValue("batch"), rows)
 	if err != nil {
 		return nil, err
 	}

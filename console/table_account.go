@@ -23,11 +23,11 @@ func accountField(f columns.Field, label string) columns.Field {
 // railKinds are the kinds of account that the merchant's rail pays; none if that is not known.
 // The API states them only with an order, and any order will do.
 func (v *visit) railKinds() []string {
-	found, err := v.merchant.SearchOrders(v.Context(), "", client.Page{Limit: 1}, v.fresh())
+	found, err := v.merchant.SearchOrders(v.Context(), "", client.Page{Limit: 1})
 	if err != nil || len(found.Orders) == 0 {
 		return nil
 	}
-	order, _ := v.merchant.Order(v.Context(), found.Orders[0].OrderNo, v.fresh()) // then rows name their kind
+	order, _ := v.merchant.Order(v.Context(), found.Orders[0].OrderNo) // then rows name their kind
 	return order.PayeeKinds
 }
 

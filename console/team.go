@@ -146,7 +146,7 @@ func (v *visit) quotasOf(agents []agentRow) error {
 	if missing == 0 {
 		return nil
 	}
-	for q, err := range v.merchant.Quotas(v.Context(), v.fresh()) {
+	for q, err := range v.merchant.Quotas(v.Context()) {
 		if err != nil {
 			return err
 		}
@@ -169,11 +169,11 @@ func isZero(m types.Money) bool { return strings.Trim(m.Amount, "0.") == "" }
 func (v *visit) actOnTeam() (_ any, err error) {
 	switch v.action() {
 	case "add":
-		to, position, err := v.addAgent()
+		to, err := v.addAgent()
 		if err != nil {
 			return nil, err
 		}
-		return v.goTo(to, position)
+		return v.goTo(to)
 	case "add_automated":
 		return v.addAutomatedAgent()
 	case "stop_agent":
@@ -185,11 +185,11 @@ func (v *visit) actOnTeam() (_ any, err error) {
 				return nil, err
 			}
 		}
-		answer, err := v.merchant.SetSMSExemption(v.Context(), upTo, v.key(""))
+		_, err := v.merchant.SetSMSExemption(v.Context(), upTo, v.key(""))
 		if err != nil {
 			return nil, err
 		}
-		return v.goTo(Root+"/team", answer.Position)
+		return v.goTo(Root + "/team")
 	case "cover":
 		return v.setCover()
 	case "phone":
@@ -200,23 +200,23 @@ func (v *visit) actOnTeam() (_ any, err error) {
 
 // addAgent adds somebody, who can pay at once if that is wanted: each part has a key of its
 // own, so that a form that is sent again goes on where it was.
-func (v *visit) addAgent() (to string, position int64, err error) {
+func (v *visit) addAgent() (to string, err error) {
 	m, ctx, id := v.merchant, v.Context(), strings.TrimSpace(v.PostFormValue("id"))
 	pays := v.PostFormValue("pays") != ""
 	quota, err := v.quotaTyped()
 	if err != nil && pays {
-		return "", 0, err
+		return "", err
 	}
 	to = Root + "/team/" + escape(id)
-	answer, err := m.AddAgent(ctx, types.Operator{ID: id, Phone: v.PostFormValue("phone")}, v.key("add"))
+	_, err = m.AddAgent(ctx, types.Operator{ID: id, Phone: v.PostFormValue("phone")}, v.key("add"))
 	if err != nil || !pays {
-		return to, answer.Position, err
+		return to, err
 	}
-	if answer, err = m.GrantPermissions(ctx, id, allPermissions, v.key("grant")); err == nil {
-		answer, err = m.SetQuota(ctx, id, quota, v.key("quota"))
+	if _, err = m.GrantPermissions(ctx, id, allPermissions, v.key("grant")); err == nil {
+		_, err = m.SetQuota(ctx, id, quota, v.key("quota"))
 	}
 	if refused, ok := errors.AsType[*types.Problem](err); ok && client.IsRefusal(refused) {
-		return to, 0, nil // the agent is there, and its page shows what is missing
+		return to, nil // the agent is there, and its page shows what is missing
 	}
-	return to, answer.Position, err
+	return to, err
 }

@@ -38,7 +38,6 @@ func (v *visit) addAutomatedAgent() (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	v.seen(added.Position)
 	facts := []keyValue{{v.say("team.id"), agent.ID}, {v.say("team.automated.address"), originOf(v.Request) + added.MCPPath}}
 	v.show(http.StatusOK, "secret", &secretView{Kind: "automated", Secret: added.Key, Facts: facts, Back: Root + "/team"}, nil)
 	return answered{}, nil
@@ -49,11 +48,11 @@ func (v *visit) stopAutomatedAgent() (any, error) {
 	if err := v.confirm(confirmation{Action: "stop_agent", Facts: []keyValue{{v.say("team.id"), id}}, Danger: true}); err != nil {
 		return nil, err
 	}
-	answer, err := v.merchant.RemoveAgent(v.Context(), id, v.key("stop-"+hashOf(id)))
+	_, err := v.merchant.RemoveAgent(v.Context(), id, v.key("stop-"+hashOf(id)))
 	if err != nil {
 		return nil, err
 	}
-	return v.goTo(Root+"/team", answer.Position)
+	return v.goTo(Root + "/team")
 }
 
 // requester names who requested a payout, and marks a program.

@@ -22,8 +22,6 @@ func TestAutomatedAgent(t *testing.T) {
 	asked, err := bot.RequestPayout(ctx, request)
 	s.must(nil, err)
 	no := asked.Value.PayoutNo
-	s.must(s.owner().Payout(ctx, no, client.MinPosition(asked.Position)))
-	s.must(s.owner().Statistics(ctx, client.StatisticsFilter{}, client.MinPosition(asked.Position)))
 
 	s.amy.expect(s.amy.get("/console/todo"), "/console/todo", no)
 	s.amy.expect(s.amy.get("/console/pay/"+no), "/console/pay/", `value="approve"`)

@@ -61,8 +61,8 @@ func (v *visit) changeOwnPhone() (any, error) {
 		return nil, v.passwordError(ownerPasswordField, err)
 	}
 	if !slices.ContainsFunc(answer.Value.Events, func(e types.Event) bool { return e.Type == domain.TypeName(domain.PhoneChanged{}) }) {
-		return v.goTo(Root+"/team", answer.Position)
+		return v.goTo(Root + "/team")
 	}
 	v.c.keepToken(v.w, v.Request, "", nil)
-	return v.goOn(Root+"/login?why=phone&to="+Root+"/team", answer.Position)
+	return v.goOn(Root + "/login?why=phone&to=" + Root + "/team")
 }

@@ -16,9 +16,9 @@ var todoPage = page{
 	actions: []string{"break", "finding", "review"},
 	get:     showTodo,
 	post: func(v *visit) (any, error) {
-		position, err := v.closeTask()
+		err := v.closeTask()
 		if err == nil {
-			return v.goTo(Root+"/todo", position)
+			return v.goTo(Root + "/todo")
 		}
 		view, failed := showTodo(v)
 		if failed != nil {
@@ -55,7 +55,7 @@ func (v *visit) whatWaits() (types.Tasks, error) {
 		}
 		return *v.tasks, nil
 	}
-	tasks, err := v.merchant.Tasks(v.Context(), v.fresh())
+	tasks, err := v.merchant.Tasks(v.Context())
 	if err == nil && v.administrator != nil && tasks.Yours < tasks.Total {
 		err = v.addAdministratorTasks(&tasks)
 	}
@@ -67,7 +67,7 @@ func (v *visit) whatWaits() (types.Tasks, error) {
 
 // addAdministratorTasks marks the tasks that the owner can handle in their other role.
 func (v *visit) addAdministratorTasks(tasks *types.Tasks) error {
-	other, err := v.administrator.Merchant(v.merchant.ID()).Tasks(v.Context(), v.fresh())
+	other, err := v.administrator.Merchant(v.merchant.ID()).Tasks(v.Context())
 	for i, t := range tasks.Tasks {
 		if !t.Yours && slices.ContainsFunc(other.Tasks, func(o types.Task) bool {
 			return o.Yours && o.Kind == t.Kind && o.ID == t.ID && o.PayoutNo == t.PayoutNo
@@ -154,26 +154,26 @@ func (v *visit) taskRow(t types.Task) taskRow {
 }
 
 // closeTask ends a break, a finding or reviews.
-func (v *visit) closeTask() (int64, error) {
+func (v *visit) closeTask() error {
 	id, why := v.PostFormValue("id"), v.PostFormValue("why")
 	c := confirmation{Action: v.action(), Facts: []keyValue{{v.say("todo." + v.action()), id}, v.entered("todo.why", "why")}}
 	switch v.action() {
 	case "review":
 		if len(v.PostForm["reviewed"]) == 0 {
-			return 0, v.wrong("todo.review.none")
+			return v.wrong("todo.review.none")
 		}
-		answer, err := v.merchant.Review(v.Context(), v.PostForm["reviewed"], v.key(""))
-		return answer.Position, err
+		_, err := v.merchant.Review(v.Context(), v.PostForm["reviewed"], v.key(""))
+		return err
 	case "finding":
 		if err := v.confirm(c); err != nil {
-			return 0, err
+			return err
 		}
-		answer, err := v.merchant.CloseFinding(v.Context(), id, why, v.key(id))
-		return answer.Position, err
+		_, err := v.merchant.CloseFinding(v.Context(), id, why, v.key(id))
+		return err
 	case "break":
 		resolution := v.PostFormValue("resolution")
 		if resolution == "" {
-			return 0, v.wrongField("resolution", "todo.resolution.missing")
+			return v.wrongField("resolution", "todo.resolution.missing")
 		}
 		c.Facts = append(c.Facts, v.fact("resolution", v.label(explain.Resolution, resolution)))
 		err := v.confirm(c)
@@ -181,10 +181,10 @@ func (v *visit) closeTask() (int64, error) {
 			err = v.confirmPayout(no, c)
 		}
 		if err != nil {
-			return 0, err
+			return err
 		}
-		answer, err := v.merchant.CloseBreak(v.Context(), id, types.BreakClose{Resolution: resolution, Note: why}, v.key(id))
-		return answer.Position, err
+		_, err = v.merchant.CloseBreak(v.Context(), id, types.BreakClose{Resolution: resolution, Note: why}, v.key(id))
+		return err
 	}
-	return 0, v.wrong("problem.action")
+	return v.wrong("problem.action")
 }

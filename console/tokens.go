@@ -78,7 +78,7 @@ func (v *visit) actOnTokens() (any, error) {
 		if err := v.api.RevokeToken(v.Context(), id); err != nil {
 			return nil, err
 		}
-		return v.goTo(back, 0)
+		return v.goTo(back)
 	}
 	m := v.typedMembership()
 	if m.Merchant == "" && (m.Role == string(domain.RoleOwner) || m.Role == string(domain.RoleAgent)) {

@@ -24,9 +24,9 @@ var orderUploadPage = page{
 		if action := v.action(); action != "allow" && action != "forbid" {
 			return showOrderUpload(v)
 		}
-		position, err := v.setOrderUploads()
+		err := v.setOrderUploads()
 		if err == nil {
-			return v.goTo(v.address(), position)
+			return v.goTo(v.address())
 		}
 		view, failed := showOrderUpload(v)
 		return view, cmp.Or(failed, err)
@@ -57,24 +57,24 @@ func (v *visit) alsoAdministrator() bool {
 	return slices.ContainsFunc(v.caller.Roles, func(m types.Membership) bool { return m.Role == string(domain.RolePlatform) && m.Merchant == "" })
 }
 
-func (v *visit) setOrderUploads() (int64, error) {
+func (v *visit) setOrderUploads() error {
 	allow := v.action() == "allow"
 	if allow {
 		if err := v.confirm(confirmation{Action: "order_uploads"}); err != nil {
-			return 0, err
+			return err
 		}
 	}
 	merchant := v.merchant
 	if !v.can("set-order-uploads") && v.alsoAdministrator() { // the browser keeps its role
 		session, err := v.api.SwitchRole(v.Context(), types.RoleSwitch{Role: string(domain.RolePlatform)})
 		if err != nil {
-			return 0, err
+			return err
 		}
 		api, _ := v.c.clientFor(v.Request, session.Token)
 		merchant = api.Merchant(merchant.ID())
 	}
-	answer, err := merchant.SetOrderUploads(v.Context(), allow, v.key(""))
-	return answer.Position, err
+	_, err := merchant.SetOrderUploads(v.Context(), allow, v.key(""))
+	return err
 }
 
 func showOrderUpload(v *visit) (_ any, err error) {

@@ -121,7 +121,6 @@ func (s *statementUploadView) reconcile(v *visit, b *importer.Statement) error {
 		if err := b.StoreOriginal(ctx, session, parts); err != nil {
 			return err
 		}
-		v.seen(everything)
 	}
 	results, err := b.Import(ctx, session, parts, dry)
 	if err != nil {

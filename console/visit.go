@@ -2,10 +2,8 @@ package console
 
 import (
 	"cmp"
-	"math"
 	"net/http"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -47,7 +45,8 @@ type visit struct {
 	tasks *types.Tasks // what waits, once it was asked for
 	form  *form        // that the answer has: see newForm
 
-	deciding *domain.Policy // see nextPolicy
+	viewsDown bool           // a read has failed, so the frame does not wait for another
+	deciding  *domain.Policy // see nextPolicy
 }
 
 // patience bounds what a page waits for the API: it is in the same process, and a person
@@ -147,44 +146,15 @@ func (v *visit) postedMerchant() string {
 	return v.PostFormValue("merchant")
 }
 
-// fresh makes a question wait until its answer holds what the person has just done, or
-// what a live page was told of.
-func (v *visit) fresh() client.Option {
-	if v.panel != nil { // no cookie remembers its last write
-		return client.MinPosition(v.caller.Position)
-	}
-	text := v.Header.Get("Amends-Position")
-	if k, err := cookieOf(v.Request, positionCookie); err == nil && text == "" {
-		text = k.Value
-	}
-	n, _ := strconv.ParseInt(text, 10, 64) // what is no number is no wish
-	return client.MinPosition(min(n, v.caller.Position))
-}
-
-// seen makes the next pages hold everything up to a position.
-func (v *visit) seen(position int64) {
-	if position > 0 {
-		k := cookie(v.Request, positionCookie, strconv.FormatInt(position, 10))
-		k.MaxAge = int(ownWrite / time.Second)
-		http.SetCookie(v.w, k)
-	}
-}
-
-// everything is a position for who has done several things: the next pages hold whatever
-// there is when they are asked for.
-const everything = math.MaxInt64
-
 // goTo ends a form that was taken: the browser asks for an address of the console, which
-// may be reloaded as often as anybody likes, and confirms that the form was saved. position
-// is that of the command's answer.
-func (v *visit) goTo(to string, position int64) (any, error) {
+// may be reloaded as often as anybody likes, and confirms that the form was saved.
+func (v *visit) goTo(to string) (any, error) {
 	v.noteSaved()
-	return v.goOn(to, position)
+	return v.goOn(to)
 }
 
 // goOn is goTo without the confirmation, for a page that shows the result itself.
-func (v *visit) goOn(to string, position int64) (any, error) {
-	v.seen(position)
+func (v *visit) goOn(to string) (any, error) {
 	return redirect(to), nil
 }
 

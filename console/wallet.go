@@ -15,9 +15,9 @@ var walletPage = page{
 	actions: []string{"credit", "debit", "reverse", "owe", "clear"},
 	get:     showWallet,
 	post: func(v *visit) (any, error) {
-		position, err := v.bookMoney()
+		err := v.bookMoney()
 		if err == nil {
-			return v.goTo(Root+"/wallet", position)
+			return v.goTo(Root + "/wallet")
 		}
 		view, failed := showWallet(v)
 		if failed != nil {
@@ -88,7 +88,7 @@ func showWallet(v *visit) (any, error) {
 			filter.Kinds = k.kinds
 		}
 	}
-	page, err := v.merchant.WalletEntriesPage(v.Context(), filter, client.Page{Limit: entriesShown, Cursor: v.URL.Query().Get("cursor")}, v.fresh())
+	page, err := v.merchant.WalletEntriesPage(v.Context(), filter, client.Page{Limit: entriesShown, Cursor: v.URL.Query().Get("cursor")})
 	if err != nil {
 		return view, err
 	}
@@ -117,39 +117,39 @@ func showWallet(v *visit) (any, error) {
 }
 
 // bookMoney books what a platform says of money that came, went or is owed.
-func (v *visit) bookMoney() (int64, error) {
+func (v *visit) bookMoney() error {
 	m, ctx, key, reference := v.merchant, v.Context(), v.key(""), strings.TrimSpace(v.PostFormValue("reference"))
 	c := confirmation{Action: v.action(), Facts: []keyValue{v.entered("wallet.reference", "reference")}, Danger: v.action() != "credit" && v.action() != "clear"}
 	if v.action() == "clear" {
 		c.Amount = &v.about.Arrears
 		if err := v.confirm(c); err != nil && !isZero(v.about.Arrears) { // a repetition finds none left
-			return 0, err
+			return err
 		}
-		answer, err := m.ClearArrears(ctx, reference, key)
-		return answer.Position, err
+		_, err := m.ClearArrears(ctx, reference, key)
+		return err
 	}
 	amount, err := v.money(v.PostFormValue("amount"))
 	if err != nil {
-		return 0, err
+		return err
 	}
 	c.Amount = &amount
 	if err := v.confirm(c); err != nil {
-		return 0, err
+		return err
 	}
 	movement := types.Movement{Money: amount, Reference: reference}
 	switch v.action() {
 	case "credit":
-		answer, err := m.Credit(ctx, movement, key)
-		return answer.Position, err
+		_, err := m.Credit(ctx, movement, key)
+		return err
 	case "debit":
-		answer, err := m.Debit(ctx, movement, key)
-		return answer.Position, err
+		_, err := m.Debit(ctx, movement, key)
+		return err
 	case "reverse":
-		answer, err := m.ReverseTopUp(ctx, types.Reversal{Money: amount, Reference: reference}, key)
-		return answer.Position, err
+		_, err := m.ReverseTopUp(ctx, types.Reversal{Money: amount, Reference: reference}, key)
+		return err
 	case "owe":
-		answer, err := m.RecordArrears(ctx, movement, key)
-		return answer.Position, err
+		_, err := m.RecordArrears(ctx, movement, key)
+		return err
 	}
-	return 0, v.wrong("problem.action")
+	return v.wrong("problem.action")
 }

@@ -34,7 +34,7 @@ var webhookPage = page{
 		result := &webhookView{}
 		to, err := v.actOnWebhook(v.PathValue("webhook"), result)
 		if err == nil && to != "" {
-			return v.goTo(to, 0)
+			return v.goTo(to)
 		}
 		view, failed := showWebhook(v, result)
 		return view, cmp.Or(v.webhookError(err), failed)

@@ -18,7 +18,6 @@ import (
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/internal/dev/test/roundrobin"
 	"github.com/amends-ledger/amends/internal/pgsql"
-	"github.com/amends-ledger/amends/internal/workflow"
 )
 
 // site is a console on a whole service, at an address of its own, or several behind a round-robin proxy.
@@ -26,8 +25,7 @@ type site struct {
 	*apitest.World
 	*httptest.Server
 	t        testing.TB
-	consoles []*Console        // one for each server
-	views    []workflow.Reader // likewise
+	consoles []*Console // one for each server
 }
 
 // newSite has merchant m1 with all that it needs to pay.
@@ -47,17 +45,11 @@ func newSiteWith(t testing.TB, of func(*api.Options), change func(*Options)) *si
 	if roundrobin.Enabled() {
 		nodes, db = roundrobin.Nodes, roundrobin.Database(t)
 	}
-	var views []workflow.Reader
-	w, err := apitest.OpenWithClock(t.Context(), clocktest.Clock{}, nodes, db, func(o *api.Options) {
-		views = append(views, workflow.Reader{Store: o.Store, Runner: o.Runner})
-		if of != nil {
-			of(o)
-		}
-	})
+	w, err := apitest.OpenWithClock(t.Context(), clocktest.Clock{}, nodes, db, of)
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := &site{World: w, t: t, views: views}
+	s := &site{World: w, t: t}
 	var handlers []http.Handler
 	for _, server := range w.Servers {
 		c := newConsole(t, server, change)
@@ -128,11 +120,8 @@ type shown struct {
 	header http.Header
 }
 
-// do waits for the views first, because tests prepare their data through the API and no person
-// clicks that fast. Redirects do not wait: there the console must read its own write.
 func (b *browser) do(r *http.Request) shown {
 	b.s.t.Helper()
-	b.s.awaitViews()
 	r.Header.Set("Accept-Language", b.lang)
 	res, err := b.Do(r)
 	if err != nil {
@@ -169,12 +158,4 @@ func (b *browser) post(path string, pairs ...string) shown {
 	r.Header.Set("Content-Type", "application/x-www-form-urlencoded")
 	r.Header.Set("Sec-Fetch-Site", "same-origin")
 	return b.do(r)
-}
-
-// awaitViews waits until pages show what the test did outside the browser.
-func (s *site) awaitViews() {
-	s.t.Helper()
-	for _, views := range s.views {
-		poll.For(s.t, func() error { return views.WaitForTail(s.t.Context()) })
-	}
 }

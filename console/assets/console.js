@@ -112,8 +112,8 @@ const sectionKey = (details) => details.id || details.textContent + details.pare
 
 // refresh puts the parts of a newer page marked data-live in the place of the old ones,
 // but for one that somebody is typing in.
-const refresh = async (position) => {
-  const answer = await fetchPage({ headers: { 'Amends-Position': position } });
+const refresh = async () => {
+  const answer = await fetchPage({ headers: { 'Amends-Refresh': 'true' } });
   if (answer.redirected) return; // to log in, which a reload will show
   if (!answer.ok) throw new Error(answer.status);
   const page = new DOMParser().parseFromString(await answer.text(), 'text/html');
@@ -152,7 +152,7 @@ if (position && 'EventSource' in window) {
     while (shown !== last && !document.hidden) {
       const now = last;
       await wait(100); // what belongs together comes together
-      const ok = await refresh(now).then(() => true, () => false);
+      const ok = await refresh().then(() => true, () => false);
       if (ok) shown = now;
       await wait(ok ? apart : afterFailure);
     }
