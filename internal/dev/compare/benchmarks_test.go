@@ -34,6 +34,7 @@ var benchmarks = []benchmark{
 	costOf("alipay_backup", load{alipay: true, backup: true}),
 	{name: "idle", measure: (*side).idle, alone: true},
 	{name: "throughput", measure: (*side).throughput, alone: true},
+	{name: "read_back", measure: (*side).readBack, alone: true},
 	{name: "order_import", measure: (*side).orderImport},
 	{name: "backfill", measure: (*side).backfill, once: true},
 	{name: "disk", measure: (*side).disk, once: true},
@@ -104,15 +105,19 @@ func (s *side) idle(ctx context.Context) (_ []figure, err error) {
 	}, err
 }
 
+func requestPayout(ctx context.Context, m client.Merchant, order string) (client.Answer[types.PayoutReceipt], error) {
+	placed := time.Now().Add(-time.Hour)
+	return m.RequestPayout(ctx, types.PayoutRequest{
+		Money: types.Money{Amount: "1.00", Currency: "CNY"}, Reason: "shipping", OrderNo: order,
+		Order: &types.OrderFacts{State: "completed", Customer: "buyer-" + order, Total: types.Money{Amount: "99.00", Currency: "CNY"}, PlacedAt: &placed},
+	}, client.As("agent/"+bench.AgentName(0)))
+}
+
 // payAndList requests a payout and returns when the list of payouts shows it as paid.
 func payAndList(ctx context.Context, m client.Merchant, order string) error {
 	ctx, cancel := context.WithTimeout(ctx, idleTimeout)
 	defer cancel()
-	placed := time.Now().Add(-time.Hour)
-	_, err := m.RequestPayout(ctx, types.PayoutRequest{
-		Money: types.Money{Amount: "1.00", Currency: "CNY"}, Reason: "shipping", OrderNo: order,
-		Order: &types.OrderFacts{State: "completed", Customer: "buyer-" + order, Total: types.Money{Amount: "99.00", Currency: "CNY"}, PlacedAt: &placed},
-	}, client.As("agent/"+bench.AgentName(0)))
+	_, err := requestPayout(ctx, m, order)
 	for err == nil {
 		var page types.Payouts
 		page, err = m.PayoutsPage(ctx, client.PayoutFilter{OrderNo: order, Statuses: []string{"PAID"}}, client.Page{})
