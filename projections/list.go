@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"iter"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/amends-ledger/amends/eventstore"
@@ -49,7 +50,7 @@ func (l *List[R]) rows(r *Reader, w Where, limit int) iter.Seq2[R, error] {
 		return func(yield func(R, error) bool) { yield(*new(R), err) }
 	}
 	if limit > 0 {
-		query, args = query+" LIMIT ?", append(slices.Clip(args), int64(limit))
+		query += " LIMIT " + strconv.Itoa(limit) // SQLite compiles a statement again each time a LIMIT is bound
 	}
 	return Select(r, l.Fields, query, args...)
 }

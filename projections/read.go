@@ -1,6 +1,7 @@
 package projections
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -82,16 +83,19 @@ func (o outdated) rows(ctx context.Context, query string, args, fields []any, ne
 }
 
 func (r *Reader) open(view string) error {
-	there, err := r.hasState()
-	if err != nil {
-		return err
-	}
-	if !there {
-		return ErrNoView
+	if r.d.shared { // a failed query would abort the transaction
+		if there, err := r.hasState(); !there {
+			return cmp.Or(err, ErrNoView)
+		}
 	}
 	position := int64(-1)
-	err = r.s.rows(r.ctx, "SELECT position, stopped, version FROM projection_generations WHERE view_name = ? AND is_current = 1",
+	err := r.s.rows(r.ctx, "SELECT position, stopped, version FROM projection_generations WHERE view_name = ? AND is_current = 1",
 		[]any{view}, []any{&position, &r.Stopped, &r.version}, func() bool { return false })
+	if err != nil { // only now, because SQLite scans its whole schema for it
+		if there, failed := r.hasState(); failed == nil && !there {
+			return ErrNoView
+		}
+	}
 	if err == nil && position < 0 {
 		return ErrNoView
 	}

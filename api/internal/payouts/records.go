@@ -96,8 +96,9 @@ func (s *Handlers) recordRoutes() {
 			return nil, route.NotFound("payout " + in.Payout + " not found")
 		}
 		body, err := s.Payout(ctx, &page.Rows[0])
-		// A payout that has ended waits for nothing, which saves a read of a remote store.
-		if state := domain.PayoutState(body.Status); err == nil && state != domain.Paid && !state.GaveBack() {
+		// Only a payout that can wait for a person is looked up: that holds up the merchant's commands.
+		state := domain.PayoutState(body.Status)
+		if err == nil && state != domain.Paid && !state.GaveBack() && (state != domain.Authorized || body.Claim != "") {
 			body.Waiting, err = s.waiting(ctx, c, body.PayoutNo)
 		}
 		if automated {

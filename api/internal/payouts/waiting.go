@@ -1,10 +1,10 @@
 package payouts
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"strconv"
+	"sync"
 	"time"
 
 	"github.com/amends-ledger/amends/api/internal/route"
@@ -23,11 +23,9 @@ import (
 func (s *Handlers) waiting(ctx context.Context, c *route.Call, no string) (out *types.Waiting, err error) {
 	var phone string
 	var issued domain.SMSChallengeIssued
-	var lost explain.Facts                    // why its text is not on the phone
-	var spent domain.Failure                  // why its code counts no more
-	name, _ := s.Ledger.Zone(ctx, c.Merchant) // cached, unlike s.Zone; View reports a failure
-	zone, _ := time.LoadLocation(name)
-	about := explain.Context{Merchant: c.Merchant, Payout: no, Zone: cmp.Or(zone, time.UTC)}
+	var lost explain.Facts   // why its text is not on the phone
+	var spent domain.Failure // why its code counts no more
+	about := explain.Context{Merchant: c.Merchant, Payout: no, Zone: s.messageZone(ctx, c.Merchant)}
 	err = s.Ledger.View(ctx, c.Merchant, func(m *domain.Merchant) {
 		p := m.Payouts[no] // what waits never leaves memory
 		if p == nil {
@@ -140,7 +138,7 @@ func noteBlocked(w *types.Waiting, m *domain.Merchant, p *domain.Payout, lang ex
 // obstacles are why a payout that is confirmed is not handed to its rail now.
 func (s *Handlers) obstacles(ctx context.Context, c *route.Call, no string) (*[]types.Failure, error) {
 	var out []types.Failure
-	about := explain.Context{Merchant: c.Merchant, Payout: no, Zone: s.Zone(ctx, c.Merchant)}
+	about := explain.Context{Merchant: c.Merchant, Payout: no, Zone: s.messageZone(ctx, c.Merchant)}
 	err := s.Ledger.View(ctx, c.Merchant, func(m *domain.Merchant) {
 		if p := m.Payouts[no]; p == nil || p.State != domain.Authorized || p.AwaitsClaim() {
 			return
@@ -166,4 +164,22 @@ func (s *Handlers) resendAt(ctx context.Context, merchant, payout, requester str
 		}
 	}
 	return route.OptionalTime(at)
+}
+
+// zones caches time zones by name, because loading one reads a file.
+var zones sync.Map
+
+// messageZone is the time zone for a merchant's messages. Unlike Zone it does not hold up the
+// merchant's commands, and may be out of date for a moment.
+func (s *Handlers) messageZone(ctx context.Context, merchant string) *time.Location {
+	name, _ := s.Ledger.Zone(ctx, merchant) // the caller's own read reports a failure
+	if zone, ok := zones.Load(name); ok {
+		return zone.(*time.Location)
+	}
+	zone, err := time.LoadLocation(name)
+	if err != nil {
+		return time.UTC
+	}
+	zones.Store(name, zone)
+	return zone
 }
