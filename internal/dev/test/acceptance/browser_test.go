@@ -34,12 +34,21 @@ func TestShopRunsFromTheBrowserOnThreeNodes(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: drives a browser")
 	}
+	_, node, site := serveCluster(t)
+	runShop(t, site, node.setUpPath())
+}
+
+// serveCluster starts the nodes, and returns the first one and the proxy's URL.
+func serveCluster(t *testing.T, env ...string) (*installation, *service, string) {
 	shared := []string{"--store", natstest.New(t).URL, "--views", projtest.PostgresURL(t), "--nats", "off"}
 	first := installAtNoon(t)
+	first.env = env
 	nodes := []*service{first.serve(shared...)}
-	path := nodes[0].setUpPath()
+	nodes[0].setUpPath() // only the first node may issue the link
 	for len(nodes) < roundrobin.Nodes {
-		nodes = append(nodes, installAtNoon(t).serve(append(shared, "--secrets", filepath.Join(first.home, "secrets.json"))...))
+		next := installAtNoon(t)
+		next.env = env
+		nodes = append(nodes, next.serve(append(shared, "--secrets", filepath.Join(first.home, "secrets.json"))...))
 	}
 	var backends []http.Handler
 	for _, n := range nodes {
@@ -51,7 +60,7 @@ func TestShopRunsFromTheBrowserOnThreeNodes(t *testing.T) {
 	}
 	proxy := roundrobin.Serve(t, backends...)
 	t.Cleanup(proxy.Close)
-	runShop(t, proxy.URL, path)
+	return first, nodes[0], proxy.URL
 }
 
 var setUpLink = regexp.MustCompile(`set up +https?://[^/]+(/\S+)\n`)

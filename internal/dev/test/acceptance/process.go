@@ -34,8 +34,9 @@ type installation struct {
 	dir  string
 	home string
 
-	release string // the binary of an earlier release; "" for this one
-	atNoon  bool   // it runs on clocktest's clock, which third-party programs and releases cannot share
+	release string   // the binary of an earlier release; "" for this one
+	atNoon  bool     // it runs on clocktest's clock, which third-party programs and releases cannot share
+	env     []string // added to the environment of every command
 }
 
 func install(t *testing.T) *installation {
@@ -71,6 +72,7 @@ func (in *installation) command(ctx context.Context, args ...string) *exec.Cmd {
 	for _, name := range []string{"SSL_CERT_FILE", "SSL_CERT_DIR"} {
 		cmd.Env = append(cmd.Env, name+"="+os.Getenv(name))
 	}
+	cmd.Env = append(cmd.Env, in.env...)
 	return cmd
 }
 

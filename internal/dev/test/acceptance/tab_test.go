@@ -1,0 +1,151 @@
+package acceptance
+
+import (
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+	"testing"
+
+	"golang.org/x/net/html"
+)
+
+// tab is a browser tab without scripts, for tests that load too many pages for Chromium.
+type tab struct {
+	t      *testing.T
+	client *http.Client
+	at     *url.URL
+	status int
+	page   *html.Node
+}
+
+func newTab(t *testing.T, address string) *tab {
+	t.Helper()
+	return (&tab{t: t, client: newVisitor(), at: new(url.URL)}).open(address)
+}
+
+func (b *tab) must(err error) {
+	b.t.Helper()
+	if err != nil {
+		b.t.Fatal(err)
+	}
+}
+
+func (b *tab) load(method, address string, form url.Values) {
+	b.t.Helper()
+	to, err := b.at.Parse(address)
+	b.must(err)
+	r, err := http.NewRequestWithContext(b.t.Context(), method, to.String(), strings.NewReader(form.Encode()))
+	b.must(err)
+	r.Header.Set("Content-Type", "application/x-www-form-urlencoded")
+	r.Header.Set("Sec-Fetch-Site", "same-origin")
+	r.Header.Set("Accept-Language", "en")
+	response, err := b.client.Do(r)
+	b.must(err)
+	defer response.Body.Close()
+	b.at, b.status = response.Request.URL, response.StatusCode
+	b.page, err = html.Parse(response.Body)
+	b.must(err)
+}
+
+func (b *tab) wantOK() *tab {
+	b.t.Helper()
+	if b.status != http.StatusOK {
+		b.t.Fatalf("%s: status %d: %s", b.at, b.status, b.text("main"))
+	}
+	return b
+}
+
+func (b *tab) open(address string) *tab {
+	b.t.Helper()
+	b.load(http.MethodGet, address, nil)
+	return b.wantOK()
+}
+
+// do sends the form that has a button with this value, with pairs of names and values filled in,
+// and confirms if the next page asks.
+func (b *tab) do(button string, pairs ...string) *tab {
+	b.t.Helper()
+	for _, form := range elements(b.page, "form") {
+		for _, pressed := range elements(form, "button") {
+			if attribute(form, "method") != "post" || attribute(pressed, "value") != button {
+				continue
+			}
+			values := defaultsOf(form)
+			for pair := range slices.Chunk(append(pairs, attribute(pressed, "name"), button), 2) {
+				values.Set(pair[0], pair[1])
+			}
+			b.load(http.MethodPost, attribute(form, "action"), values)
+			for _, next := range elements(b.wantOK().page, "button") {
+				if attribute(next, "name") == "confirmation" {
+					return b.do(attribute(next, "value"))
+				}
+			}
+			return b
+		}
+	}
+	b.t.Fatalf("%s has no button %q: %s", b.at, button, b.text("main"))
+	return nil
+}
+
+// defaultsOf is what a form sends if nothing is entered.
+func defaultsOf(form *html.Node) url.Values {
+	values := url.Values{}
+	for _, input := range elements(form, "input") {
+		if kind := attribute(input, "type"); kind != "radio" && kind != "checkbox" || hasAttribute(input, "checked") {
+			values.Add(attribute(input, "name"), attribute(input, "value"))
+		}
+	}
+	for _, list := range elements(form, "select") {
+		for i, option := range elements(list, "option") {
+			if i == 0 || hasAttribute(option, "selected") {
+				value := textIn(option)
+				if hasAttribute(option, "value") {
+					value = attribute(option, "value")
+				}
+				values.Set(attribute(list, "name"), value)
+			}
+		}
+	}
+	return values
+}
+
+// text is that of the first element with this tag or #id.
+func (b *tab) text(name string) string {
+	if found := elements(b.page, name); len(found) > 0 {
+		return textIn(found[0])
+	}
+	return ""
+}
+
+func textIn(n *html.Node) string {
+	var words []string
+	for part := range n.Descendants() {
+		if part.Type == html.TextNode {
+			words = append(words, strings.Fields(part.Data)...)
+		}
+	}
+	return strings.Join(words, " ")
+}
+
+func elements(root *html.Node, name string) (found []*html.Node) {
+	for n := range root.Descendants() {
+		if n.Type == html.ElementNode && (n.Data == name || "#"+attribute(n, "id") == name) {
+			found = append(found, n)
+		}
+	}
+	return found
+}
+
+func hasAttribute(n *html.Node, key string) bool {
+	return slices.ContainsFunc(n.Attr, func(a html.Attribute) bool { return a.Key == key })
+}
+
+func attribute(n *html.Node, key string) string {
+	for _, a := range n.Attr {
+		if a.Key == key {
+			return a.Val
+		}
+	}
+	return ""
+}
