@@ -161,6 +161,9 @@ func payouts(ctx context.Context, t *testing.T, w *world, boss, amy, market clie
 	checked, err := amy.CheckPayout(ctx, shipping("o1", "12.30"))
 	must(t, err)
 	equal(t, checked.DryRun, true)
+	limits, err := amy.PayoutLimits(ctx, "o1", "")
+	must(t, err)
+	equal(t, len(limits.Obstacles) == 0 && len(limits.Amounts) > 0, true)
 	asked := took(amy.RequestPayout(ctx, shipping("o1", "12.30")))(t)
 	no := asked.Value.PayoutNo
 	_, err = amy.Resend(ctx, no)

@@ -22,6 +22,15 @@ func (m Merchant) CheckPayout(ctx context.Context, q types.PayoutRequest, opts .
 	return ask[types.PayoutReceipt](ctx, m.c, m.call("check payout", http.MethodPost, opts, fixed("/payouts:check")).json(q))
 }
 
+// PayoutLimits returns what prevents or limits a payout on an order. With no order, it returns only
+// the obstacles that concern the service. earlier is the disputed payout to follow up, if any.
+func (m Merchant) PayoutLimits(ctx context.Context, orderNo, earlier string, opts ...Option) (types.PayoutLimits, error) {
+	call := m.call("get payout limits", http.MethodGet, opts, fixed("/limits"))
+	call.set("order_no", orderNo)
+	call.set("earlier_payout_no", earlier)
+	return ask[types.PayoutLimits](ctx, m.c, call)
+}
+
 // Confirm hands in the SMS code of a payout. A wrong one counts; after a few the code is
 // void. A try that broke off is compared once, however often it is sent.
 func (m Merchant) Confirm(ctx context.Context, payoutNo, code string, opts ...Option) (Answer[types.PayoutReceipt], error) {

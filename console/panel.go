@@ -26,7 +26,7 @@ var panelActions = map[string][]string{
 
 // panelOperations are those for which the panel's pages offer anything: see visit.can.
 var panelOperations = []string{
-	"get-order", "get-payout", "check-payout", "request-payout", "confirm-payout", "resend-payout", "cancel-payout", "show-claim-link",
+	"get-order", "get-payout", "get-payout-limits", "check-payout", "request-payout", "confirm-payout", "resend-payout", "cancel-payout", "show-claim-link",
 }
 
 // panelFrame serves the only page that other sites may frame.

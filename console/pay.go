@@ -220,11 +220,7 @@ func (p *payView) prepare(v *visit) error {
 		return v.wrong("pay.noreason")
 	}
 	p.Reasons = v.reasonOptions(reasons)
-	q := types.PayoutRequest{OrderNo: p.OrderNo, Entry: p.Entry, Reason: reasons[0], Earlier: domain.PayoutOfDispute(p.Case)}
-	p.Room, err = v.roomFor(q)
-	if rejectsField(err, "payee") {
-		p.Room, err = v.roomUnknown(q, &order)
-	}
+	p.Room, err = v.roomFor(p.OrderNo, domain.PayoutOfDispute(p.Case))
 	return err
 }
 

@@ -1,7 +1,6 @@
 package console
 
 import (
-	"bytes"
 	"io"
 	"net/http"
 	"strings"
@@ -43,19 +42,15 @@ func TestPayAsksForAMaskedCustomer(t *testing.T) {
 	}
 }
 
-// A rail needs an account for o1, and limits the amount for the account of o2.
+// A rail needs an account for o1, and can pay that of o2.
 func TestPayAsksForThePayeeThatARailNeeds(t *testing.T) {
 	t.Parallel()
 	s := newSiteWith(t, nil, func(o *Options) {
 		api := o.API
 		o.API = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-			body, _ := io.ReadAll(r.Body)
-			r.Body = io.NopCloser(bytes.NewReader(body))
-			has := func(text string) bool { return bytes.Contains(body, []byte(text)) }
-			if has(`"order_no":"o1"`) && !has(`"payee"`) || has(tooMuch) {
-				w.Header().Set("Content-Type", "application/problem+json")
-				w.WriteHeader(http.StatusBadRequest)
-				_, _ = io.WriteString(w, `{"status":400,"code":"INVALID","errors":[{"location":"body.payee","message":"can't be paid"}]}`)
+			if strings.HasSuffix(r.URL.Path, "/limits") && r.URL.Query().Get("order_no") == "o1" {
+				w.Header().Set("Content-Type", "application/json")
+				_, _ = io.WriteString(w, `{"obstacles":[],"amounts":[],"needs_payee":true}`)
 				return
 			}
 			api.ServeHTTP(w, r)

@@ -1,16 +1,12 @@
 package console
 
 import (
-	"errors"
-	"slices"
-
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
 )
 
-// room is how much can be requested. It comes from dry runs, so its limits are those that the
-// decision uses.
+// room is how much can be requested.
 type room struct {
 	Least    *types.Money // nothing smaller is possible; nil: no minimum
 	Most     *types.Money // nothing larger is possible, even with approval
@@ -20,7 +16,6 @@ type room struct {
 
 	// The order lacks these, so the request has to supply them.
 	NeedsCustomer, NeedsPayee bool
-	Unknown                   bool // see roomUnknown
 }
 
 // limitLeft is one limit.
@@ -30,131 +25,47 @@ type limitLeft struct {
 	Of         types.Money
 	Used       bool
 	Approvable bool // an approval lifts it
-
-	key string
 }
 
-// tooMuch is more than any limit allows, and less than overflows a sum. It must never be shown.
-const tooMuch = "999999999"
-
-// roomFor requests far too much: the refusal names every limit on amounts, with what is used
-// of it. Any other failed rule would fail for every amount.
-func (v *visit) roomFor(q types.PayoutRequest) (*room, error) {
+// roomFor reads the limits for an order. earlier is the disputed payout to follow up, if any.
+func (v *visit) roomFor(order, earlier string) (*room, error) {
+	limits, err := v.merchant.PayoutLimits(v.Context(), order, earlier)
+	if err != nil {
+		return nil, err
+	}
 	currency := domain.Currency(v.about.Profile.Currency)
-	policy, err := v.nextPolicy()
-	if err != nil {
-		return nil, err
-	}
-	r, least := &room{}, int64(1)
-	if policy.AmountMin != nil {
-		least = max(least, policy.AmountMin.Minor)
-		smallest := minor(least, currency)
-		r.Least = &smallest
-	}
-	q.Money = types.Money{Amount: tooMuch, Currency: string(currency)}
-	refused, over, err := v.dryRun(q)
-	if err != nil {
-		return nil, err
-	}
-	var obstacles []ruleBox
-	for _, f := range refused {
-		limit, used, isAmount := figures(&f, currency)
-		switch {
-		case f.Rule == string(domain.RuleCustomerMissing):
-			r.NeedsCustomer = true
-		case slices.Contains(policy.ApprovalRules, domain.Rule(f.Rule)):
-			r.add(v, &f, true)
-		case f.Rule == string(domain.RuleOrderCountExceeded) && q.Earlier != "":
-			// Approval may lift it for a case's follow-up. The next dry run tells.
-		case !isAmount || f.Asked == "":
-			obstacles = append(obstacles, v.rule(&f))
-		case limit-used < least:
-			obstacles = append(obstacles, v.exhausted(&f, minor(max(limit-used, 0), currency)))
-		default:
-			r.add(v, &f, false)
+	r := &room{Least: limits.Minimum, NeedsCustomer: limits.NeedsCustomer, NeedsPayee: limits.NeedsPayee}
+	if len(limits.Obstacles) > 0 {
+		r.Obstacle = &problemBox{Title: v.say("pay.impossible")}
+		for _, f := range limits.Obstacles {
+			box := v.rule(&f)
+			if limit, used, isAmount := figures(&f, currency); isAmount && f.Asked != "" {
+				box = v.exhausted(&f, minor(max(limit-used, 0), currency))
+			}
+			r.Obstacle.Rules = append(r.Obstacle.Rules, box)
 		}
+		return r, nil
 	}
-	if len(obstacles) > 0 {
-		return &room{Obstacle: &problemBox{Title: v.say("pay.impossible"), Rules: obstacles}}, nil
-	}
-	if r.Most != nil { // the share of the order that needs approval is checked only for a request that is not refused
-		q.Money = *r.Most
-		if refused, over, err = v.dryRun(q); err != nil {
-			return nil, err
+	for _, l := range limits.Amounts {
+		if l.Approvable {
+			r.Freely = lower(r.Freely, l.Left, currency)
+		} else {
+			r.Most = lower(r.Most, l.Left, currency)
 		}
-		if i := slices.IndexFunc(refused, func(f types.Failure) bool { return f.Rule == string(domain.RuleOrderCountExceeded) }); i >= 0 && !r.NeedsCustomer {
-			return &room{Obstacle: &problemBox{Title: v.say("pay.impossible"), Rules: []ruleBox{v.rule(&refused[i])}}}, nil
-		}
-	}
-	for _, f := range over {
-		r.add(v, &f, true)
+		name := v.limitName(&types.Failure{Rule: l.Rule, Name: l.Name})
+		r.Limits = append(r.Limits, limitLeft{Name: name, Left: l.Left, Of: l.Limit, Used: l.Left != l.Limit, Approvable: l.Approvable})
 	}
 	switch {
-	case r.Freely == nil:
-	case r.Most != nil && !lessThan(*r.Freely, *r.Most, currency):
+	case limits.NeedsApproval:
+		r.Freely = new(minor(0, currency))
+	case r.Freely != nil && r.Most != nil && !lessThan(*r.Freely, *r.Most, currency):
 		r.Freely = nil
-	case minorOf(types.Sum(*r.Freely)) < least:
-		*r.Freely = minor(0, currency)
 	}
 	return r, nil
 }
 
-// roomUnknown is for an order whose dry run the rail rejects before any limit is checked. A small
-// amount tells whether it needs an account, or only cannot pay that much to the order's.
-func (v *visit) roomUnknown(q types.PayoutRequest, order *types.Order) (*room, error) {
-	policy, err := v.nextPolicy()
-	if err != nil {
-		return nil, err
-	}
-	r := &room{Unknown: true, NeedsCustomer: policy.CustomerRequired && order.Customer == ""}
-	q.Money = types.Money{Amount: "1", Currency: v.about.Profile.Currency}
-	_, _, err = v.dryRun(q)
-	if r.NeedsPayee = rejectsField(err, "payee"); r.NeedsPayee {
-		return r, nil
-	}
-	return r, err
-}
-
-// dryRun returns the rules that refuse a request, or else the limits for which it needs approval.
-// A suspected duplicate is acknowledged, as the user can do, so that it hides no limit.
-func (v *visit) dryRun(q types.PayoutRequest) (refused, over []types.Failure, err error) {
-	answer, err := v.merchant.CheckPayout(v.Context(), q)
-	p, ok := errors.AsType[*types.Problem](err)
-	if !ok || len(p.Failures) == 0 {
-		for _, f := range excess(&answer) {
-			over = append(over, types.Failure{Rule: string(f.Rule), Name: f.Name, Unit: f.Unit, Limit: f.Limit, Used: f.Used})
-		}
-		return nil, over, err
-	}
-	for _, f := range p.Failures {
-		if f.Rule == string(domain.RuleDuplicateSuspected) && q.Earlier == "" && f.Earlier != "" {
-			q.Earlier = f.Earlier
-			return v.dryRun(q)
-		}
-	}
-	return p.Failures, nil, nil
-}
-
-// add lowers the room to a limit and lists it. A limit on anything but amounts leaves no room.
-func (r *room) add(v *visit, f *types.Failure, approvable bool) {
-	if f.Rule == string(domain.RuleDuplicateSuspected) { // it depends on the reason and the amount
-		return
-	}
-	currency := domain.Currency(v.about.Profile.Currency)
-	limit, used, isAmount := figures(f, currency)
-	left := minor(max(limit-used, 0), currency)
-	if approvable {
-		r.Freely = lower(r.Freely, left, currency)
-	} else {
-		r.Most = lower(r.Most, left, currency)
-	}
-	if isAmount && !slices.ContainsFunc(r.Limits, func(l limitLeft) bool { return l.key == f.Name }) {
-		r.Limits = append(r.Limits, limitLeft{Name: v.limitName(f), Left: left, Of: minor(limit, currency), Used: used > 0, Approvable: approvable, key: f.Name})
-	}
-}
-
 // exhausted describes a limit that leaves too little for any payout. The API's description
-// would quote the amount of the dry run.
+// would quote an amount that nobody entered.
 func (v *visit) exhausted(f *types.Failure, left types.Money) ruleBox {
 	box := ruleBox{What: v.say("pay.exhausted", "limit", v.limitName(f), "left", v.shown(minorOf(types.Sum(left))))}
 	switch resets := v.at(f.ResetsAt); {

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"html/template"
+	"net/http"
 	"slices"
 	"strconv"
 
@@ -114,25 +115,10 @@ func showService(v *visit) (any, error) {
 	return view, err
 }
 
-// opening are the rules that are about the service and not about a payout.
-var opening = []domain.Rule{
-	domain.RuleMerchantNotEligible, domain.RuleRolloutNotInvited, domain.RuleSelfAfterSalesOff, domain.RuleWalletNotOpen,
-	domain.RuleAgreementRequired, domain.RuleServiceNotOpen,
-}
-
-// obstacles are the rules that stand between the merchant and any payout, by what the API
-// says to one that is about nothing. There may be none.
+// obstacles are the rules that stand between the merchant and any payout, as a refusal. There may be none.
 func (v *visit) obstacles() (*types.Problem, error) {
-	_, err := v.merchant.CheckPayout(v.Context(), types.PayoutRequest{
-		Money: types.Money{Amount: tooMuch, Currency: v.about.Profile.Currency}, Reason: knownReasons[0], Entry: "console",
-	})
-	refused, ok := errors.AsType[*types.Problem](err)
-	if !ok || len(refused.Failures) == 0 {
-		return &types.Problem{}, err
-	}
-	out := *refused
-	out.Failures = slices.DeleteFunc(slices.Clone(refused.Failures), func(f types.Failure) bool { return !slices.Contains(opening, domain.Rule(f.Rule)) })
-	return &out, nil
+	limits, err := v.merchant.PayoutLimits(v.Context(), "", "")
+	return &types.Problem{Status: http.StatusUnprocessableEntity, Failures: limits.Obstacles}, err
 }
 
 // agreementInForce is the version that the merchant's policy demands. If it demands none, it is

@@ -104,6 +104,17 @@ type Check struct {
 // failures of the answer, figure for figure; a rule that has several limits has a row
 // for each, and a limit that the policy does not set has none. policy is as for Decide.
 func PayoutChecks(m *Merchant, terms *PayoutTerms, meta Meta, policy *PolicyPublished) []Check {
+	if !m.Registered {
+		return []Check{{Failure: Failure{Rule: RuleMerchantMissing}}}
+	}
+	r := m.tabulatedRequest(terms, meta, policy)
+	defer r.done()
+	r.evaluate(atRequest)
+	return r.table
+}
+
+// tabulatedRequest prepares a decision as Decide would, to report the rules that hold too.
+func (m *Merchant) tabulatedRequest(terms *PayoutTerms, meta Meta, policy *PolicyPublished) *request {
 	if policy != nil && m.Registered && !m.hasAdopted(policy) {
 		under := *m // shallow: nothing here writes
 		under.Adopted = PolicyAdopted(*policy)
@@ -112,12 +123,7 @@ func PayoutChecks(m *Merchant, terms *PayoutTerms, meta Meta, policy *PolicyPubl
 	if meta.EffectiveAt.Before(m.At) {
 		meta.EffectiveAt = m.At
 	}
-	if !m.Registered {
-		return []Check{{Failure: Failure{Rule: RuleMerchantMissing}}}
-	}
 	r := m.request(&meta, terms)
-	defer r.done()
 	r.table = []Check{}
-	r.evaluate(atRequest)
-	return r.table
+	return r
 }

@@ -16,16 +16,11 @@ func (l *Ledger) payable(ctx context.Context, r *Request) error {
 		return nil
 	}
 	c := r.Command.(domain.RequestPayout) // declared late, since it escapes to the heap
-	err, claims := r.Veto, l.o.Claims != nil
-	if err == nil && claims && l.o.ClaimsAt != nil {
-		claims, err = l.o.ClaimsAt(ctx, r.Merchant)
-	}
-	if err == nil && claims {
-		c.Claim, err = l.o.Claims(ctx, &c.PayoutTerms)
-		r.Command = c
-	}
-	if err == nil && l.o.Payable != nil {
-		err = l.o.Payable(ctx, r.Merchant, &c.PayoutTerms)
+	err := r.Veto
+	if err == nil {
+		if err = l.askRail(ctx, r.Merchant, &c.PayoutTerms); c.Claim != r.Command.(domain.RequestPayout).Claim {
+			r.Command = c
+		}
 	}
 	if err == nil {
 		return nil
@@ -37,6 +32,21 @@ func (l *Ledger) payable(ctx context.Context, r *Request) error {
 	}
 	if unasked != nil || before.Repeated {
 		return nil
+	}
+	return err
+}
+
+// askRail sets the kind of claim that terms need, and returns why their rail cannot pay them.
+func (l *Ledger) askRail(ctx context.Context, merchant string, terms *domain.PayoutTerms) (err error) {
+	claims := l.o.Claims != nil
+	if claims && l.o.ClaimsAt != nil {
+		claims, err = l.o.ClaimsAt(ctx, merchant)
+	}
+	if err == nil && claims {
+		terms.Claim, err = l.o.Claims(ctx, terms)
+	}
+	if err == nil && l.o.Payable != nil {
+		err = l.o.Payable(ctx, merchant, terms)
 	}
 	return err
 }

@@ -40,7 +40,7 @@ var abilities = []Ability{
 	{Name: RequestPayouts, ActsForOthers: true, Operations: []string{
 		"request-payout", "check-payout", "batch-payouts", "confirm-payout", "confirm-payouts", "resend-payout", "resend-payouts",
 		"cancel-payout", "show-claim-link", "get-payout", "get-batch", "list-changes", "get-sandbox-code", "get-merchant", "get-merchant-policy",
-		"create-panel-link",
+		"create-panel-link", "get-payout-limits",
 	}},
 	{Name: ReadRecords, Operations: []string{
 		"list-payouts", "get-payout", "get-batch", "list-payout-events", "list-changes", "get-statistics", "list-refusals",

@@ -177,6 +177,7 @@ var entries = []Entry{
 	command("request-payout", Merchant, spenders, domain.RequestPayout{}, not),
 	command("batch-payouts", Merchant, spenders, domain.RequestPayout{}, not),
 	command("check-payout", Merchant, spenders, domain.RequestPayout{}, not),
+	plain("get-payout-limits", Merchant, spenders, view),
 	command("confirm-payout", Merchant, spenders, domain.ConfirmSMS{}, not),
 	plain("get-sandbox-code", Merchant, spenders, view),
 	command("resend-payout", Merchant, spenders, domain.ResendSMS{}, not),

@@ -637,6 +637,31 @@ components:
         - type
         - data
       type: object
+    AmountLimit:
+      additionalProperties: false
+      properties:
+        approvable:
+          description: Whether an approval can override the limit
+          type: boolean
+        left:
+          $ref: "#/components/schemas/Money"
+          description: Largest amount that passes
+        limit:
+          $ref: "#/components/schemas/Money"
+        name:
+          examples:
+            - daily_amount
+          type: string
+        rule:
+          examples:
+            - QUOTA_EXCEEDED
+          type: string
+      required:
+        - rule
+        - name
+        - limit
+        - left
+      type: object
     ApprovalRequestedData:
       additionalProperties: true
       properties:
@@ -6378,6 +6403,35 @@ components:
       required:
         - type
         - data
+      type: object
+    PayoutLimits:
+      additionalProperties: false
+      properties:
+        amounts:
+          description: Limits on the amount
+          items:
+            $ref: "#/components/schemas/AmountLimit"
+          type: array
+        minimum:
+          $ref: "#/components/schemas/Money"
+          description: Smallest amount that the policy allows
+        needs_approval:
+          description: Whether every amount needs an approval
+          type: boolean
+        needs_customer:
+          description: Whether the request must name the customer
+          type: boolean
+        needs_payee:
+          description: Whether the request must name the account to pay
+          type: boolean
+        obstacles:
+          description: Rules that refuse every amount
+          items:
+            $ref: "#/components/schemas/Failure"
+          type: array
+      required:
+        - obstacles
+        - amounts
       type: object
     PayoutOutcomeUnknownData:
       additionalProperties: true
@@ -12747,7 +12801,7 @@ components:
       scheme: bearer
       type: http
 info:
-  description: "Amends is a ledger for small goodwill payouts. Writes return a Ledger-Position header; pass it as min_position to read your own writes. Requests that move money require an Idempotency-Key: a retry with the same key returns the original response, and keys never expire. A null field is treated as omitted, and a leading UTF-8 byte order mark is ignored. Clients must ignore unknown response fields. A query parameter that takes a list accepts comma-separated values, repetition (status=PAID&status=FAILED), or both."
+  description: "Amends is a ledger for small goodwill payouts. A read includes every write that was acknowledged before it. Requests that move money require an Idempotency-Key: a retry with the same key returns the original response, and keys never expire. A null field is treated as omitted, and a leading UTF-8 byte order mark is ignored. Clients must ignore unknown response fields. A query parameter that takes a list accepts comma-separated values, repetition (status=PAID&status=FAILED), or both."
   license:
     identifier: Apache-2.0
     name: Apache License 2.0
@@ -13377,7 +13431,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -13445,7 +13499,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -14504,12 +14558,12 @@ paths:
     get:
       operationId: list-merchants
       parameters:
-        - description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+        - description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
           explode: false
           in: query
           name: min_position
           schema:
-            description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+            description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
             format: int64
             minimum: 0
             type: integer
@@ -14721,7 +14775,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -14820,7 +14874,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -15054,7 +15108,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -15141,7 +15195,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -15227,7 +15281,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -15367,12 +15421,12 @@ paths:
             maximum: 1000
             minimum: 1
             type: integer
-        - description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+        - description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
           explode: false
           in: query
           name: min_position
           schema:
-            description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+            description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
             format: int64
             minimum: 0
             type: integer
@@ -15550,7 +15604,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -15758,7 +15812,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -15883,12 +15937,12 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+        - description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
           explode: false
           in: query
           name: min_position
           schema:
-            description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+            description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
             format: int64
             minimum: 0
             type: integer
@@ -16018,12 +16072,12 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+        - description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
           explode: false
           in: query
           name: min_position
           schema:
-            description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+            description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
             format: int64
             minimum: 0
             type: integer
@@ -16107,12 +16161,12 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+        - description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
           explode: false
           in: query
           name: min_position
           schema:
-            description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+            description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
             format: int64
             minimum: 0
             type: integer
@@ -16773,7 +16827,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -16856,7 +16910,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -16932,7 +16986,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -16968,6 +17022,90 @@ paths:
         - merchants
       x-roles:
         - platform
+  /v1/merchants/{merchant}/limits:
+    get:
+      description: Evaluates the rules of request-payout that depend on neither the amount nor the reason, and returns what is left of each limit.
+      operationId: get-payout-limits
+      parameters:
+        - description: Merchant ID
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
+        - description: Without it, the response has only the obstacles that concern the merchant's service
+          explode: false
+          in: query
+          name: order_no
+          schema:
+            description: Without it, the response has only the obstacles that concern the merchant's service
+            maxLength: 128
+            type: string
+        - description: Disputed payout that the request would follow up
+          explode: false
+          in: query
+          name: earlier_payout_no
+          schema:
+            description: Disputed payout that the request would follow up
+            maxLength: 64
+            type: string
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
+        - description: ETag of a cached response. Returns 304 if the response is unchanged
+          in: header
+          name: If-None-Match
+          schema:
+            type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PayoutLimits"
+          description: OK
+          headers:
+            ETag:
+              description: Entity tag, for use in If-None-Match and If-Match
+              schema:
+                type: string
+        "304":
+          description: Not modified
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Retrieve the obstacles and limits for the caller's next payout
+      tags:
+        - payouts
+      x-abilities:
+        - request-payouts
+      x-permission: view
+      x-roles:
+        - owner
+        - agent
   /v1/merchants/{merchant}/members:
     get:
       operationId: list-members
@@ -17280,7 +17418,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -17332,12 +17470,12 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+        - description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
           explode: false
           in: query
           name: min_position
           schema:
-            description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+            description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
             format: int64
             minimum: 0
             type: integer
@@ -17532,12 +17670,12 @@ paths:
               - "2026030100017"
             maxLength: 128
             type: string
-        - description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+        - description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
           explode: false
           in: query
           name: min_position
           schema:
-            description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+            description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
             format: int64
             minimum: 0
             type: integer
@@ -17754,7 +17892,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -17845,7 +17983,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -17896,12 +18034,12 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+        - description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
           explode: false
           in: query
           name: min_position
           schema:
-            description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+            description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
             format: int64
             minimum: 0
             type: integer
@@ -18213,12 +18351,12 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+        - description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
           explode: false
           in: query
           name: min_position
           schema:
-            description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+            description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
             format: int64
             minimum: 0
             type: integer
@@ -18543,7 +18681,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -18614,12 +18752,12 @@ paths:
               - P2V7K9M4X1QRT8WY6ZJ3N
             maxLength: 64
             type: string
-        - description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+        - description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
           explode: false
           in: query
           name: min_position
           schema:
-            description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+            description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
             format: int64
             minimum: 0
             type: integer
@@ -18711,12 +18849,12 @@ paths:
               - P2V7K9M4X1QRT8WY6ZJ3N
             maxLength: 64
             type: string
-        - description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+        - description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
           explode: false
           in: query
           name: min_position
           schema:
-            description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+            description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
             format: int64
             minimum: 0
             type: integer
@@ -18879,7 +19017,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -18945,12 +19083,12 @@ paths:
               - P2V7K9M4X1QRT8WY6ZJ3N
             maxLength: 64
             type: string
-        - description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+        - description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
           explode: false
           in: query
           name: min_position
           schema:
-            description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+            description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
             format: int64
             minimum: 0
             type: integer
@@ -19191,7 +19329,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -19294,7 +19432,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -19398,7 +19536,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -19460,12 +19598,12 @@ paths:
               - P2V7K9M4X1QRT8WY6ZJ3N
             maxLength: 64
             type: string
-        - description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+        - description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
           explode: false
           in: query
           name: min_position
           schema:
-            description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+            description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
             format: int64
             minimum: 0
             type: integer
@@ -19556,12 +19694,12 @@ paths:
               - P2V7K9M4X1QRT8WY6ZJ3N
             maxLength: 64
             type: string
-        - description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+        - description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
           explode: false
           in: query
           name: min_position
           schema:
-            description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+            description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
             format: int64
             minimum: 0
             type: integer
@@ -19764,12 +19902,12 @@ paths:
               - P2V7K9M4X1QRT8WY6ZJ3N
             maxLength: 64
             type: string
-        - description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+        - description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
           explode: false
           in: query
           name: min_position
           schema:
-            description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+            description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
             format: int64
             minimum: 0
             type: integer
@@ -19965,7 +20103,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -20049,7 +20187,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -20141,7 +20279,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -20250,7 +20388,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -20426,7 +20564,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -20520,7 +20658,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -20616,7 +20754,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -20708,7 +20846,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -20801,7 +20939,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -21040,7 +21178,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -21125,7 +21263,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -21212,7 +21350,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -21298,7 +21436,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -21376,7 +21514,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -21582,7 +21720,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -21673,7 +21811,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -21757,7 +21895,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -21877,12 +22015,12 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+        - description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
           explode: false
           in: query
           name: min_position
           schema:
-            description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+            description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
             format: int64
             minimum: 0
             type: integer
@@ -22034,12 +22172,12 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+        - description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
           explode: false
           in: query
           name: min_position
           schema:
-            description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+            description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
             format: int64
             minimum: 0
             type: integer
@@ -22178,7 +22316,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -22233,12 +22371,12 @@ paths:
               - amy
             maxLength: 128
             type: string
-        - description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+        - description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
           explode: false
           in: query
           name: min_position
           schema:
-            description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+            description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
             format: int64
             minimum: 0
             type: integer
@@ -22363,7 +22501,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -22461,7 +22599,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -22549,7 +22687,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -22629,7 +22767,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -22737,12 +22875,12 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+        - description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
           explode: false
           in: query
           name: min_position
           schema:
-            description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+            description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
             format: int64
             minimum: 0
             type: integer
@@ -22937,7 +23075,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -23540,7 +23678,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -23702,7 +23840,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -23786,7 +23924,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -23867,7 +24005,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -23950,7 +24088,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -24103,7 +24241,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -24254,7 +24392,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -24305,12 +24443,12 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+        - description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
           explode: false
           in: query
           name: min_position
           schema:
-            description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+            description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
             format: int64
             minimum: 0
             type: integer
@@ -24501,7 +24639,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -24552,12 +24690,12 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+        - description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
           explode: false
           in: query
           name: min_position
           schema:
-            description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+            description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
             format: int64
             minimum: 0
             type: integer
@@ -24629,12 +24767,12 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+        - description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
           explode: false
           in: query
           name: min_position
           schema:
-            description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+            description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
             format: int64
             minimum: 0
             type: integer
@@ -24760,7 +24898,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -24848,7 +24986,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -24893,12 +25031,12 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+        - description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
           explode: false
           in: query
           name: min_position
           schema:
-            description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+            description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
             format: int64
             minimum: 0
             type: integer
@@ -25023,7 +25161,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -25115,7 +25253,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -25194,7 +25332,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -25244,12 +25382,12 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+        - description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
           explode: false
           in: query
           name: min_position
           schema:
-            description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+            description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
             format: int64
             minimum: 0
             type: integer
@@ -25447,12 +25585,12 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+        - description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
           explode: false
           in: query
           name: min_position
           schema:
-            description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+            description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
             format: int64
             minimum: 0
             type: integer
@@ -25550,12 +25688,12 @@ paths:
               - m_8
             maxLength: 128
             type: string
-        - description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+        - description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
           explode: false
           in: query
           name: min_position
           schema:
-            description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+            description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
             format: int64
             minimum: 0
             type: integer
@@ -25700,7 +25838,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -26827,7 +26965,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -27395,7 +27533,7 @@ paths:
                 type: string
             Ledger-Position:
               schema:
-                description: Position of the command's last event. Pass it as min_position to read your own write
+                description: Position of the command's last event
                 format: int64
                 type: integer
         "400":
@@ -27852,12 +27990,12 @@ paths:
       description: Each step's state is derived from the ledger, so it also reflects work done through the API or the command line.
       operationId: get-setup
       parameters:
-        - description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+        - description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
           explode: false
           in: query
           name: min_position
           schema:
-            description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+            description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
             format: int64
             minimum: 0
             type: integer
@@ -28216,12 +28354,12 @@ paths:
       description: Breaks that belong to no merchant are listed by GET /v1/recovery.
       operationId: list-queue
       parameters:
-        - description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+        - description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
           explode: false
           in: query
           name: min_position
           schema:
-            description: Wait up to a few seconds until the response includes all events up to this position. Pass a write's Ledger-Position to read your own write
+            description: By default the response includes every write that was acknowledged before the request. With a position, it waits only for the events up to it; with 0, it does not wait and may be stale
             format: int64
             minimum: 0
             type: integer

@@ -1,0 +1,20 @@
+package types
+
+// PayoutLimits says what the caller can request, before an amount and a reason are chosen.
+type PayoutLimits struct {
+	Obstacles     []Failure     `json:"obstacles" doc:"Rules that refuse every amount"`
+	Minimum       *Money        `json:"minimum,omitempty" doc:"Smallest amount that the policy allows"`
+	Amounts       []AmountLimit `json:"amounts" doc:"Limits on the amount"`
+	NeedsApproval bool          `json:"needs_approval,omitempty" doc:"Whether every amount needs an approval"`
+	NeedsCustomer bool          `json:"needs_customer,omitempty" doc:"Whether the request must name the customer"`
+	NeedsPayee    bool          `json:"needs_payee,omitempty" doc:"Whether the request must name the account to pay"`
+}
+
+// AmountLimit is one limit on the amount of a payout.
+type AmountLimit struct {
+	Rule       string `json:"rule" example:"QUOTA_EXCEEDED"`
+	Name       string `json:"name" example:"daily_amount"`
+	Limit      Money  `json:"limit"`
+	Left       Money  `json:"left" doc:"Largest amount that passes"`
+	Approvable bool   `json:"approvable,omitempty" doc:"Whether an approval can override the limit"`
+}
