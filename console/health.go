@@ -73,6 +73,7 @@ func showHealth(v *visit, view *healthView) (any, error) {
 	if view.SMS, err = v.api.SMSProvider(ctx); err != nil {
 		return nil, err
 	}
+	view.Connects = v.can("list-connections")
 	view.TestsSMS = v.can("test-sms-provider") && view.SMS.Kind != ""
 	if view.Funds, err = v.fundsRows(); err != nil {
 		return nil, err
@@ -111,6 +112,7 @@ type healthView struct {
 	Form                 *form
 	SMS                  types.SMSProvider
 	TestsRails, TestsSMS bool // there is a real provider, and the person may test it
+	Connects             bool // the person may connect providers
 	RailTests            []types.RailTrial
 	SMSTest              *types.TestResult
 }

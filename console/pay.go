@@ -135,7 +135,8 @@ type payView struct {
 	Again   bool
 	Case    string // the dispute case that this payout follows up
 
-	Sent    bool // the form was submitted, so it stays even if no payout is possible now
+	Sent    bool        // the form was submitted, so it stays even if no payout is possible now
+	Closed  *problemBox // why the merchant cannot pay at all
 	Room    *room
 	Judged  *verdict
 	Lately  []types.Payout // nobody has looked for an order yet
@@ -163,14 +164,6 @@ func (v *visit) payView() *payView {
 	return view
 }
 
-// asError is a refusal as the error that it is; nil if it names no rule.
-func asError(p *types.Problem) error {
-	if len(p.Failures) == 0 {
-		return nil
-	}
-	return p
-}
-
 // latelyShown is how many payouts of one's own are on the page before there is an order.
 const latelyShown = 5
 
@@ -183,8 +176,11 @@ func (p *payView) prepare(v *visit) error {
 		}
 		if v.about.Service.State != "open" { // then there is something else to do first
 			obstacles, err := v.obstacles()
-			if err != nil || len(obstacles.Failures) > 0 {
-				return errors.Join(err, asError(obstacles))
+			if err != nil {
+				return err
+			}
+			if len(obstacles.Failures) > 0 {
+				p.Closed = &problemBox{Title: v.say("pay.impossible"), Rules: v.refusalRules(obstacles.Failures)}
 			}
 		}
 		filter := client.PayoutFilter{}

@@ -28,6 +28,7 @@ type statementUploadView struct {
 	Choice     bool   // the person may leave each line to its payout's merchant
 	Only       bool
 	Sandbox    bool // the sandbox rail can issue a statement
+	NoPayments bool // but it would be empty
 
 	Imported bool
 	Summary  importer.Summary
@@ -51,6 +52,10 @@ func showStatementUpload(v *visit) (_ any, err error) {
 	view := &statementUploadView{upload: v.newUpload(), From: v.PostFormValue("from"), Last: v.PostFormValue("to"), Choice: v.caller.Merchant == ""}
 	view.Only = !view.Choice || v.PostFormValue("only") != ""
 	b := view.statement(v, books.Rails)
+	if view.Sandbox {
+		statement, err := v.merchant.SandboxStatement(v.Context())
+		view.NoPayments = err == nil && len(statement.Lines) == 0 // the download reports a failure
+	}
 	if !v.hasUpload() {
 		return view, nil
 	}

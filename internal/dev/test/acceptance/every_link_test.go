@@ -28,6 +28,9 @@ func TestEveryLinkOpens(t *testing.T) {
 				t.Parallel()
 				in := install(t)
 				in.env = append([]string{"AMENDS_WEBHOOKS_NETWORKS=127.0.0.1"}, noRateLimits...)
+				if source == domain.PayeeSourceClaim { // live links need a public address
+					in.env = append(in.env, "AMENDS_CLAIMS_URL=https://pay.example")
+				}
 				s := in.serve("--nats", "off")
 				people := hireStaff(t, s, source)
 				admin := people["administrator"]
