@@ -124,6 +124,8 @@ func (c *Checker) add(e *eventstore.Recorded) {
 // stamped tells whether it counts who did it, or when.
 func stamped(body domain.Event) bool {
 	switch body.(type) {
+	case domain.TimeCorrected:
+		return true
 	case domain.PayoutRequested, domain.AgentAdded, domain.PhoneChanged, domain.PayoutApproved, domain.SMSCoverOpened, domain.PayoutClaimed, domain.ClaimLinkShown:
 		return true
 	}

@@ -111,6 +111,8 @@ func (b *book) set(c *Checker, s *step, body domain.Event) {
 	switch v := body.(type) {
 	case domain.PolicyAdopted:
 		b.policy = v.Policy
+	case domain.TimeCorrected:
+		b.correctTime(s.meta.EffectiveAt, v)
 	case domain.SMSExemptionSet:
 		b.exemption = v.Max.Minor
 	case domain.AgentAdded:

@@ -26,6 +26,11 @@ func (m *Merchant) AppendAffected(keys []ColdKey, e Event) []ColdKey {
 		return append(keys, ColdKey{ColdBooking, bookingID(bookedCredit, e.Reference)}, ColdKey{ColdBooking, e.booked()})
 	case RefundCorrected:
 		return append(appendAffected(keys, "", e.OrderNo), ColdKey{ColdBooking, bookedBy(e)})
+	case TimeCorrected:
+		for _, no := range e.Payouts {
+			keys = append(keys, ColdKey{ColdPayout, no})
+		}
+		return keys
 	case StatementImported:
 		keys = append(keys, ColdKey{ColdStatement, e.Statement})
 		for _, no := range e.Payouts {

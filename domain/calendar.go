@@ -4,7 +4,7 @@ import "time"
 
 // Use is what was used of a limit in one calendar period ("2011-03-27" or
 // "2011-03"). A later period starts at zero; an earlier one never comes back,
-// because effective time does not decrease. (If the platform moves a merchant to
+// except by TimeCorrected. (If the platform moves a merchant to
 // a zone further west, its clock may fall back a day: what is used then still
 // counts to the later day, so that a move never makes room.)
 type Use struct {

@@ -52,7 +52,7 @@ func (c *Customer) since(t time.Time) []CustomerPayout {
 // customerOf is what payouts went to a person lately, under whichever of its pseudonyms.
 // day is the merchant's today.
 func (m *Merchant) customerOf(s *Subject, day string) *Customer {
-	c := m.Customers[s.Pseudonym]
+	c := m.window(s.Pseudonym)
 	if s.Also == "" {
 		return c
 	}
@@ -70,7 +70,7 @@ func (m *Merchant) customerOf(s *Subject, day string) *Customer {
 	count(c)
 	for also := range strings.FieldsSeq(s.Also) {
 		if also != s.Pseudonym {
-			count(m.Customers[also])
+			count(m.window(also))
 		}
 	}
 	slices.SortStableFunc(all.Recent, func(a, b CustomerPayout) int { return a.At.Compare(b.At) })
@@ -86,6 +86,9 @@ func (m *Merchant) customer(pseudonym string) *Customer {
 		}
 		c = &Customer{}
 		m.Customers[pseudonym] = c
+	} else if m.Corrected.Day != "" {
+		fixed := m.window(pseudonym)
+		c.Day, c.Recent = fixed.Day, fixed.Recent
 	}
 	return c
 }
@@ -123,6 +126,9 @@ func (c *Customer) addAgain(p *Payout, key string) {
 // remove undoes add.
 func (c *Customer) remove(p *Payout) {
 	c.Day.giveBack(p.Day, p.Money.Minor)
+	if c.Day.Count <= 0 || c.Day.Amount < 0 { // a corrected day lacks what had left the window
+		c.Day = Use{Period: c.Day.Period}
+	}
 	for i := range c.Recent {
 		if c.Recent[i].Payout == p.No {
 			c.Recent = append(c.Recent[:i:i], c.Recent[i+1:]...)

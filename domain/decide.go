@@ -12,7 +12,7 @@ func NewMerchant(id string) *Merchant {
 // if there is none: where a decision uses a newer version than the merchant has
 // adopted, PolicyAdopted comes first.
 //
-// meta.EffectiveAt earlier than the merchant's last event is raised to it; the
+// meta.EffectiveAt earlier than the merchant's last event is raised to it, except for CorrectTime; the
 // Meta that the events must be stored and applied with is returned.
 //
 // An error is an *Invalid (the command is malformed; nothing is recorded) or
@@ -20,7 +20,9 @@ func NewMerchant(id string) *Merchant {
 func Decide(m *Merchant, cmd Command, meta Meta, policy *PolicyPublished) ([]Event, Meta, error) {
 	meta.EffectiveAt = meta.EffectiveAt.UTC().Round(0) // as it reads back from the store
 	if meta.EffectiveAt.Before(m.At) {
-		meta.EffectiveAt = m.At
+		if _, corrects := cmd.(CorrectTime); !corrects || meta.Actor.Role != RolePlatform {
+			meta.EffectiveAt = m.At
+		}
 	}
 	cmd, err := withKnownProfile(cmd, m, policy)
 	if err != nil {

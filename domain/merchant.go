@@ -13,6 +13,8 @@ type Merchant struct {
 	Rev int64     // of the last event folded; -1 before the first
 	At  time.Time // effective time of the last event
 
+	Corrected Correction `json:",omitzero"`
+
 	Registered bool
 	Profile    Profile
 	Invited    bool

@@ -186,7 +186,7 @@ func (r *request) otherCustomers() (latest []time.Time) {
 		self = *r.terms.Customer
 	}
 	seen := map[string]bool{}
-	for _, p := range slices.Backward(r.m.Customers[r.payee.counted].since(r.at.Add(-r.policy.payeeWindow()))) {
+	for _, p := range slices.Backward(r.m.window(r.payee.counted).since(r.at.Add(-r.policy.payeeWindow()))) {
 		if !seen[p.For] && !self.Is(p.For) {
 			seen[p.For] = true
 			latest = append(latest, p.At)

@@ -138,13 +138,17 @@ func (p *Past) At(ctx context.Context, stream string, t time.Time) (*domain.Merc
 	if err != nil || head < 0 {
 		return newState(stream).m, err
 	}
+	corrected, err := p.correctedBefore(ctx, stream, t)
+	if err != nil {
+		return nil, err
+	}
 	var at *point
 	err = p.withPoints(ctx, stream, head, func(ps *points) (failed error) {
 		every := ps.l.pointEvery()
 		n := sort.Search(int(head/every), func(i int) bool { // the first point that is too late
 			next, err := ps.load(int64(i+1) * every)
 			failed = errors.Join(failed, err)
-			return err != nil || next.m.At.After(t)
+			return err != nil || next.m.At.After(t) && next.m.Rev > corrected
 		})
 		if failed == nil {
 			at, failed = ps.load(int64(n) * every)
@@ -157,7 +161,7 @@ func (p *Past) At(ctx context.Context, stream string, t time.Time) (*domain.Merc
 	f := folders.Get().(*folder)
 	defer folders.Put(f)
 	err = at.fold(ctx, p.l.o.Store, min(head, at.last), func(rec *eventstore.Recorded) error {
-		if meta, err := f.decoder.FoldMeta(rec.Meta); err == nil && meta.EffectiveAt.After(t) {
+		if meta, err := f.decoder.FoldMeta(rec.Meta); err == nil && meta.EffectiveAt.After(t) && rec.Revision > corrected {
 			return errLater
 		}
 		return f.apply(at.m, rec)

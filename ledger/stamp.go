@@ -32,7 +32,7 @@ func (l *Ledger) stamp(r Request) (*task, error) {
 		return nil, err
 	}
 	if l.o.Guard != nil {
-		if err := l.o.Guard(); err != nil {
+		if err := l.o.Guard(); err != nil && !correctsClock(r.Command, err) {
 			return nil, fmt.Errorf("%s: %w", domain.CommandName(r.Command), err)
 		}
 	}

@@ -127,9 +127,20 @@ func EachEvent[E domain.Event](ctx context.Context, store eventstore.Store, merc
 }
 
 // EachEventBetween is EachEvent for the period [from, to), and reads only that part of the stream:
-// effective times never decrease within it.
+// effective times never decrease within it, unless they were corrected.
 func EachEventBetween[E domain.Event](ctx context.Context, store eventstore.Store, merchant string, from, to time.Time, visit func(e E, revision int64, effectiveAt time.Time)) error {
 	stream := domain.MerchantStream(merchant)
+	corrected := false
+	if err := EachEvent(ctx, store, merchant, func(domain.TimeCorrected, int64, time.Time) { corrected = true }); err != nil {
+		return err
+	}
+	if corrected {
+		return EachEvent(ctx, store, merchant, func(e E, revision int64, at time.Time) {
+			if !at.Before(from) && at.Before(to) {
+				visit(e, revision, at)
+			}
+		})
+	}
 	firstAt := func(t time.Time) (int64, error) {
 		return logindex.Search(ctx, store, stream, func(e *eventstore.Recorded) (bool, error) {
 			meta, _, err := domain.DecodeMeta(e.Meta)

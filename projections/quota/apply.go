@@ -100,6 +100,11 @@ func (w *writer) wantOpen(e *projections.Event) {
 	if b, ok := e.Body.(domain.PayoutRequested); ok {
 		w.open.New(b.Payout)
 	}
+	if b, ok := e.Body.(domain.TimeCorrected); ok {
+		for _, payout := range b.Payouts {
+			w.open.Want(payout)
+		}
+	}
 	if payout, _, ok := ends(e); ok {
 		w.open.Want(payout)
 	}
@@ -130,6 +135,8 @@ func (w *writer) wantAccount(e *projections.Event) {
 		// Later events of the batch may be the owner's.
 		w.merchants.Insert(e.Merchant, calendar{e.Merchant, b.Zone, string(b.Currency), b.Owner.ID})
 		w.accounts.Want(accountKey{e.Merchant, b.Owner.ID})
+	case domain.TimeCorrected:
+		w.wantCorrected(e, &b)
 	case domain.PayoutRequested:
 		w.accounts.Want(accountKey{e.Merchant, w.spender(e)})
 	default:
@@ -193,6 +200,8 @@ func (w *writer) apply(e *projections.Event) error {
 		}
 		m.Zone = b.Zone
 		return nil
+	case domain.TimeCorrected:
+		return w.correctTime(e, &b)
 	case domain.PayoutRequested:
 		return w.count(e, &b)
 	}

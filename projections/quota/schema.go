@@ -27,7 +27,7 @@ func View() *projections.View {
 			domain.MerchantRegistered{}, domain.MerchantProfileChanged{}, domain.AgentAdded{}, domain.AgentRemoved{},
 			domain.QuotaSet{}, domain.QuotaEnabled{}, domain.QuotaDisabled{}, domain.QuotaRemoved{},
 			domain.PayoutRequested{}, domain.PayoutPaid{}, domain.PayoutFailed{},
-			domain.PayoutCancelled{}, domain.PayoutRejected{}, domain.PayoutExpired{},
+			domain.PayoutCancelled{}, domain.PayoutRejected{}, domain.PayoutExpired{}, domain.TimeCorrected{},
 		),
 		Tables: []*projections.Schema{merchants, accounts, uses, open},
 		New:    func() projections.Writer { return newWriter() },

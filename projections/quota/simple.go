@@ -1,6 +1,9 @@
 package quota
 
 import (
+	"cmp"
+	"slices"
+
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/projections"
 )
@@ -77,6 +80,8 @@ func (s *simple) Add(e projections.Event) {
 		s.open[b.Payout] = simplePayout{merchant: e.Merchant, account: account, body: b}
 		s.use(e, account, "day", b.Day, b.Money.Minor)
 		s.use(e, account, "month", b.Month, b.Money.Minor)
+	case domain.TimeCorrected:
+		s.correctTime(e, b)
 	case domain.PayoutPaid:
 		p := s.open[b.Payout]
 		delete(s.open, b.Payout)
@@ -153,6 +158,28 @@ func (s *simple) correct(e projections.Event, use [4]string, minor, n int64) {
 	r := s.uses[use]
 	r["amount"], r["count"] = r["amount"].(int64)+minor, r["count"].(int64)+n
 	r["last_at"], r["position"] = e.EffectiveAt.UnixNano(), int64(e.Position)
+}
+
+func (s *simple) correctTime(e projections.Event, b domain.TimeCorrected) {
+	for _, u := range b.Accounts {
+		account := cmp.Or(u.Agent, s.merchants[e.Merchant].Owner.ID)
+		totals := map[string]domain.UseTotal{b.Day: u.Day, b.Month: u.Month}
+		for _, period := range slices.Concat(u.Vacated, []string{b.Day, b.Month}) {
+			k := [4]string{e.Merchant, account, kindOf(period), period}
+			s.latest[[3]string(k[:3])] = period
+			if s.uses[k] == nil {
+				s.use(e, account, k[2], period, 0)
+				s.uses[k]["limit_amount"], s.uses[k]["limit_count"] = nil, nil
+			}
+			s.uses[k]["amount"], s.uses[k]["count"] = int64(0), int64(0)
+			s.correct(e, k, totals[period].Money.Minor, int64(totals[period].Count))
+		}
+	}
+	for _, payout := range b.Payouts {
+		p := s.open[payout]
+		p.body.Day, p.body.Month = min(p.body.Day, b.Day), min(p.body.Month, b.Month)
+		s.open[payout] = p
+	}
 }
 
 func (s *simple) Rows() map[string][]projections.Row {

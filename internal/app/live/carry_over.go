@@ -45,7 +45,7 @@ func carriesOver(e domain.Event) (bool, error) {
 		domain.SMSNotDelivered:
 		return false, nil // codes and links
 	case domain.WalletCredited, domain.WalletDebited, domain.TopUpReversed, domain.WalletAdjusted, domain.ArrearsRecorded, domain.ArrearsCleared,
-		domain.PayoutReturned, domain.StatementImported, domain.BreakOpened, domain.BreakClosed, domain.StatementSealed, domain.ReturnAwaited,
+		domain.PayoutReturned, domain.StatementImported, domain.BreakOpened, domain.BreakClosed, domain.StatementSealed, domain.TimeCorrected, domain.ReturnAwaited,
 		domain.ReturnNoted:
 		return false, nil // simulated money and its reconciliation
 	case domain.PersonalDataExported, domain.PayoutRefused, domain.NothingChanged, domain.CommandRefused, domain.PayoutRequested, domain.PayoutAuthorized,

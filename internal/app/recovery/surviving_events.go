@@ -213,7 +213,7 @@ func (r *run) survived(e exportedEvent) error {
 		r.owners[event.Payout] = o.or(have)
 		return nil
 	case domain.PayoutCancelled, domain.DisputeOpened, domain.DisputeJoined, domain.DisputeReplied, domain.DisputeResolved:
-	case domain.CommandRefused, domain.NothingChanged, domain.PolicyAdopted, domain.StatementSealed:
+	case domain.CommandRefused, domain.NothingChanged, domain.PolicyAdopted, domain.StatementSealed, domain.TimeCorrected:
 		return nil
 	case domain.FileAttached: // listed, so that somebody attaches the file again
 	default:

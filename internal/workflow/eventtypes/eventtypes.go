@@ -18,6 +18,6 @@ func Rare() []string {
 	return Of(
 		domain.MerchantRegistered{}, domain.MerchantProfileChanged{}, domain.AgentAdded{}, domain.PhoneChanged{},
 		domain.StatementImported{}, domain.StatementSealed{}, domain.BreakOpened{}, domain.BreakClosed{},
-		domain.FindingRaised{}, domain.FindingClosed{}, domain.FileAttached{},
+		domain.FindingRaised{}, domain.FindingClosed{}, domain.FileAttached{}, domain.TimeCorrected{},
 	)
 }

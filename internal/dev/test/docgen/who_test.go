@@ -204,6 +204,7 @@ func plausible() map[string]domain.Command {
 		domain.StartRecovery{},
 		domain.EndRecovery{},
 		domain.RenumberClaimLinks{},
+		domain.CorrectTime{},
 		domain.OpenUnassignedBreak{Rail: "http", Line: domain.StatementLine{Reference: "r", Outcome: domain.LinePaid}},
 		domain.CloseUnassignedBreak{Break: "U-1", Resolution: "our_error"},
 		domain.AssignLostPayout{Number: payout("lost"), Merchant: "m", Money: cny(1), Rail: "http"},
