@@ -122,6 +122,7 @@ type Dispatcher struct {
 	o        Options
 	rails    map[string]Rail
 	troubles troubles
+	proofs   accountProofs
 	// unsent are payouts of which the provider has rejected every order so far. A restart forgets
 	// them, since an order may be lost with the process.
 	unsent     payoutSet

@@ -16,7 +16,7 @@ func (j job) exchange(ctx context.Context, rail Rail, e domain.PayoutSubmitted, 
 	if err := CheckSource(rail, e.Source); err != nil {
 		return Result{}, err
 	}
-	if w.Fresh && w.Attempt == 0 {
+	if w.Fresh && w.Attempt == 0 && !CredentialsChanged(rail, e.Settings) {
 		return j.pay(ctx, rail, e, w, true)
 	}
 	result, err := j.query(ctx, rail, e)
@@ -24,6 +24,9 @@ func (j job) exchange(ctx context.Context, rail Rail, e domain.PayoutSubmitted, 
 	case err != nil:
 		return Result{}, err
 	case result.State == NotFound:
+		if err := j.checkAccount(ctx, rail, e); err != nil {
+			return Result{}, err
+		}
 		return j.pay(ctx, rail, e, w, j.d.unsent.has(j.payout))
 	case result.State == Pending && result.Repeat:
 		again, err := j.pay(ctx, rail, e, w, false)
@@ -43,6 +46,9 @@ func (j job) query(ctx context.Context, rail Rail, e domain.PayoutSubmitted) (Re
 		return result, err
 	}
 	j.d.unsent.set(j.payout, false)
+	if CredentialsChanged(rail, e.Settings) {
+		j.d.proofs.add(e)
+	}
 	p := PaymentOf(j.merchant, e)
 	if result.Record != (Record{}) && p.Payee != "" && j.d.o.Payees != nil {
 		// The account of an erased customer cannot be compared; the other fields can.
@@ -96,6 +102,9 @@ func (j job) pay(ctx context.Context, rail Rail, e domain.PayoutSubmitted, w fol
 		}
 	}
 	p := PaymentOf(j.merchant, e)
+	if c, ok := As[Credentialed](rail); ok { // the account is the same, and a worker must use it too
+		p.Settings = c.OrderSettings()
+	}
 	if f, ok := As[Forgetful](rail); ok && j.d.o.Now().Sub(w.Event.RecordedAt) >= f.Remembers() {
 		return Result{}, &Trouble{Code: codeForgot, Do: "the payment is too old for the rail to report and will not be resent: find it in a statement and record the outcome"}
 	}

@@ -45,8 +45,9 @@ type Options struct {
 
 // Bank is the rail.
 type Bank struct {
-	o    Options
-	keys keys
+	o         Options
+	keys      keys
+	tokenHash string
 }
 
 var (
@@ -82,6 +83,9 @@ func New(o Options) (*Bank, error) {
 	}
 	b := &Bank{o: o}
 	if b.keys, err = newKeys(o.Secrets); err != nil {
+		return nil, fmt.Errorf("connect rail %s: %w", o.Name, err)
+	}
+	if b.tokenHash, err = hashToken(o.Token, b.Source()); err != nil {
 		return nil, fmt.Errorf("connect rail %s: %w", o.Name, err)
 	}
 	return b, nil
@@ -138,6 +142,9 @@ type trouble struct {
 
 // Pay implements rails.Rail.
 func (b *Bank) Pay(ctx context.Context, p rails.Payment) (rails.Result, error) {
+	if rails.CredentialsChanged(b, p.Settings) {
+		return rails.Result{}, fmt.Errorf("pay: %w", rails.ErrOtherCredentials)
+	}
 	err := rails.CheckForm(p)
 	if err == nil {
 		err = b.Check(p)

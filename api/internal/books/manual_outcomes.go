@@ -59,6 +59,9 @@ func (s *Handlers) resolvePayout(ctx context.Context, c *route.Call, in *route.P
 		// Nothing is cancelled for a request that is invalid or was answered before.
 		if tried, err := s.DryRun(ctx, c, in.Key, command(domain.ProviderNotFound)); err == nil && !tried.Repeated {
 			is := askProvider(ctx, rail, ordered.Reference, b.Outcome == domain.LineFailed)
+			if is.State == rails.NotFound && rails.CredentialsChanged(rail, ordered.Settings) {
+				is = rails.Result{}
+			}
 			if provider = cmp.Or(providerStates[is.State], provider); is.Returned { // the customer does not have the money
 				provider = domain.ProviderFailed
 			}

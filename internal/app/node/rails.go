@@ -100,7 +100,10 @@ func (u unconnected) Query(context.Context, string) (rails.Result, error) {
 // Accounts and Check let nobody ask for a payout that would wait for ever.
 func (u unconnected) Accounts() []string { return nil }
 
-func (u unconnected) Check(rails.Payment) error {
+func (u unconnected) Check(rails.Payment) error { return u.Closed() }
+
+// Closed keeps payouts from being submitted without a record of the paying account.
+func (u unconnected) Closed() error {
 	return errors.New("the rail is not connected: see amends rails ls")
 }
 
