@@ -20,6 +20,8 @@ import (
 	"github.com/amends-ledger/amends/rails/sandbox"
 )
 
+const checkpointFile = "checkpoints/" + audit.LatestFile
+
 // eventReader is what the adjustment of a copied database needs of a log.
 type eventReader interface {
 	ReadAll(ctx context.Context, after eventstore.Position, f eventstore.Filter, limit int) iter.Seq2[eventstore.Recorded, error]
@@ -67,7 +69,7 @@ func (w *collector) snapshot(p datadir.Part) ([]backup.Item, error) {
 	switch p.Name {
 	case datadir.Relative.Log():
 		return w.log, nil
-	case "checkpoints/" + audit.LatestFile:
+	case checkpointFile:
 		return inMemory(p.Name, w.checkpoint.Signed), nil
 	case "checkpoints/" + audit.PublicFile:
 		return inMemory(p.Name, []byte(w.key.Public.String()+"\n")), nil

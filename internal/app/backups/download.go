@@ -50,6 +50,9 @@ func Download(ctx context.Context, from bucket.Bucket, s datadir.Secrets, at, de
 	if err := finishDatabases(ctx, h, d.Databases, d.Later); err != nil {
 		return nil, nil, err
 	}
+	if err := os.WriteFile(h.Path(checkpointFile), d.Checkpoint, 0o600); err != nil { // earlier releases could upload an outdated file
+		return nil, nil, err
+	}
 	snap, err := log.Snapshot(ctx)
 	if err != nil {
 		return nil, nil, err

@@ -186,6 +186,9 @@ func (u Uploader) pin(ctx context.Context) (p offsite.Pinned, err error) {
 	}
 	for i, it := range w.items {
 		w.items[i] = backup.Item{Name: filepath.ToSlash(it.Name), Open: it.Open}
+		if it.Name == checkpointFile { // signed just now, whatever the age of the file
+			continue
+		}
 		if info, err := os.Stat(u.Home.Path(it.Name)); err == nil && info.ModTime().Before(settled) {
 			w.items[i].Tag = fmt.Sprint(info.Size(), " ", info.ModTime().UnixNano())
 		}

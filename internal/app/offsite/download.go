@@ -31,7 +31,9 @@ type Download struct {
 	Later []eventstore.Recorded
 	// Newest is the checkpoint of the newest restore point of the series.
 	Newest []byte
-	Origin Origin
+	// Checkpoint is that of the downloaded one.
+	Checkpoint []byte
+	Origin     Origin
 }
 
 // Origin is what a restored ledger knows of the backup that it came from.
@@ -51,7 +53,7 @@ func (a *Archive) origin(ctx context.Context, restored head, p point) (Origin, e
 	if err != nil || w.Series == "" || w.Series == restored.Series {
 		return o, err
 	}
-	h, err := a.readHead(ctx, w.Series)
+	h, err := a.newestHead(ctx, w.Series)
 	if err != nil && !unreadable(err) {
 		return o, err
 	}
@@ -71,7 +73,7 @@ func (a *Archive) Download(ctx context.Context, at, dir string, store func([]eve
 	if err != nil {
 		return d, err
 	}
-	d = Download{MadeAt: p.MadeAt, Events: p.Events, Newest: []byte(h.Point.Checkpoint)}
+	d = Download{MadeAt: p.MadeAt, Events: p.Events, Newest: []byte(h.Point.Checkpoint), Checkpoint: []byte(p.Checkpoint)}
 	if d.Origin, err = a.origin(ctx, h, p); err != nil {
 		return d, err
 	}

@@ -226,3 +226,25 @@ func TestRetentionRemovesErasedData(t *testing.T) {
 	l.refuses(at, "NOT_FOUND")
 	l.restores("", l.current())
 }
+
+func TestLateWriteOfTheHead(t *testing.T) {
+	b := newBucket()
+	l := newLedger(t, b)
+	l.step()
+	name := seriesDir + l.series() + "/head"
+	late := b.objects[name]
+	l.step()
+	want := l.step()
+	b.objects[name] = late
+	l.restores("", want)
+
+	l.clock.Advance(writerEvery)
+	if l.sync(); must(l.archive.readHead(t.Context(), l.series())).Point.Events != 3 {
+		t.Error("an idle server did not repair the head")
+	}
+	must(l.db.Exec(`UPDATE people SET name = NULL WHERE id = 1`))
+	l.step()
+	b.objects[name] = late
+	l.restart()
+	l.restores("", l.step())
+}

@@ -20,8 +20,9 @@ import (
 // head is the only object of a series that is overwritten.
 type head struct {
 	Series   string `json:"series"`
-	Owner    string `json:"owner"`    // see Options.Owner
-	Revision uint64 `json:"revision"` // random, changes with every write
+	Owner    string `json:"owner"`             // see Options.Owner
+	Revision uint64 `json:"revision"`          // random, changes with every write
+	Session  uint64 `json:"session,omitempty"` // that wrote it
 	// Replaces has the revisions of the other series at the start of this one. One that was written
 	// later is still in use, so this series has not replaced it.
 	Replaces map[string]uint64 `json:"replaces,omitempty"`
@@ -115,6 +116,10 @@ func (a *Archive) readHead(ctx context.Context, series string) (h head, err erro
 
 func (a *Archive) writeHead(ctx context.Context, h *head) error {
 	h.Revision = randomID()
+	return a.putHead(ctx, h)
+}
+
+func (a *Archive) putHead(ctx context.Context, h *head) error {
 	text, err := json.Marshal(h)
 	if err == nil {
 		_, err = a.putBytes(ctx, h.dir()+"head", text)
@@ -159,7 +164,7 @@ func (a *Archive) allSeries(ctx context.Context) (all []Series, err error) {
 		names = append(names, w.Series)
 	}
 	for _, name := range names {
-		h, err := a.readHead(ctx, name)
+		h, err := a.newestHead(ctx, name)
 		if err != nil && !unreadable(err) {
 			return nil, err
 		}

@@ -14,6 +14,7 @@ var errTakenOver = errors.New("another process has written to this backup series
 
 // session is the state of a Shipper between reading the head and the next failure.
 type session struct {
+	id        uint64
 	head      head // as it is stored
 	log, data streamWriter
 	files     map[string]fileState // as of the last upload
@@ -36,7 +37,7 @@ func (s *Shipper) connect(ctx context.Context) (*session, error) {
 		return nil, err
 	}
 	n := &session{
-		head: h, erased: h.Erased,
+		id: randomID(), head: h, erased: h.Erased,
 		log: streamWriter{archive: s.archive, dir: h.logDir(), end: h.Log}, data: streamWriter{archive: s.archive, dir: h.dataDir(), end: h.Data},
 	}
 	if h.Point != nil {
@@ -99,9 +100,12 @@ func (s *Shipper) startSeries(ctx context.Context, marked bool) (head, error) {
 	return h, nil
 }
 
-// checkHead returns errTakenOver unless the stored head is h.
+// checkHead returns errTakenOver unless the stored head is h. It undoes a late write of this session.
 func (s *Shipper) checkHead(ctx context.Context, h head) error {
 	stored, err := s.archive.readHead(ctx, h.Series)
+	if err == nil && stored.Revision != h.Revision && stored.Session == s.session.id {
+		return s.archive.putHead(ctx, &h)
+	}
 	if unreadable(err) || err == nil && stored.Revision != h.Revision {
 		return errTakenOver
 	}
@@ -114,6 +118,7 @@ func (s *Shipper) commit(ctx context.Context, h head) error {
 	if err := s.checkHead(ctx, s.session.head); err != nil {
 		return err
 	}
+	h.Session = s.session.id
 	if err := s.archive.writeHead(ctx, &h); err != nil {
 		return err
 	}

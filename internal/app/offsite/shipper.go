@@ -240,7 +240,10 @@ func (s *Shipper) Sync(ctx context.Context) error {
 func (s *Shipper) uploadAsWriter(ctx context.Context) (time.Time, error) {
 	at, err := s.upload(ctx)
 	if err == nil && s.o.Now().Sub(s.session.checked).Abs() >= writerEvery {
-		err = s.checkWriter(ctx)
+		idle := !s.session.checked.IsZero() // else commit has just checked the head
+		if err = s.checkWriter(ctx); err == nil && idle {
+			err = s.checkHead(ctx, s.session.head)
+		}
 	}
 	return at, err
 }

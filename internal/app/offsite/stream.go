@@ -11,6 +11,7 @@ import (
 	"slices"
 
 	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/internal/storage/bucket"
 )
 
 // objectBytes is the uncompressed size at which an object is full. It is held in memory.
@@ -39,6 +40,12 @@ const objectName = "%012d-%012d-%016x-%016x"
 
 func (o object) name() string {
 	return fmt.Sprintf(objectName, o.from.Number, o.to.Number, o.from.ID, o.to.ID)
+}
+
+func parseObject(e bucket.Entry) (object, bool) {
+	o := object{size: e.Size}
+	_, err := fmt.Sscanf(e.Name, objectName, &o.from.Number, &o.to.Number, &o.from.ID, &o.to.ID)
+	return o, err == nil && o.name() == e.Name && o.from.Number < o.to.Number
 }
 
 // recordKind says what a record of a stream holds.
@@ -122,11 +129,11 @@ func (a *Archive) listOnce(ctx context.Context, dir string, from, to mark) (stre
 	}
 	ending := map[mark]object{}
 	for _, e := range entries {
-		o := object{size: e.Size}
-		if _, err := fmt.Sscanf(e.Name, objectName, &o.from.Number, &o.to.Number, &o.from.ID, &o.to.ID); err != nil || o.name() != e.Name {
+		o, ok := parseObject(e)
+		if !ok {
 			continue
 		}
-		if best, found := ending[o.to]; from.Number <= o.from.Number && o.from.Number < o.to.Number && (!found || o.from.Number < best.from.Number) {
+		if best, found := ending[o.to]; from.Number <= o.from.Number && (!found || o.from.Number < best.from.Number) {
 			ending[o.to] = o
 		}
 	}
@@ -177,23 +184,7 @@ func (a *Archive) readStream(ctx context.Context, dir string, from, to mark, f f
 	}
 	objects, gap := a.intact(s)
 	for _, o := range objects {
-		err := a.get(ctx, dir+o.name(), func(content *bufio.Reader) error {
-			for ctx.Err() == nil {
-				kind, err := content.ReadByte()
-				if err == io.EOF {
-					return nil
-				}
-				name, nameErr := readField(content)
-				data, dataErr := readField(content)
-				if err = errors.Join(err, nameErr, dataErr); err != nil {
-					return a.damaged(dir+o.name(), err)
-				}
-				if err := f(record{recordKind(kind), string(name), data}); err != nil {
-					return err
-				}
-			}
-			return ctx.Err()
-		})
+		err := a.readObject(ctx, dir+o.name(), f)
 		if errors.Is(err, errStop) {
 			return nil
 		}
@@ -202,6 +193,26 @@ func (a *Archive) readStream(ctx context.Context, dir string, from, to mark, f f
 		}
 	}
 	return gap
+}
+
+func (a *Archive) readObject(ctx context.Context, path string, f func(record) error) error {
+	return a.get(ctx, path, func(content *bufio.Reader) error {
+		for ctx.Err() == nil {
+			kind, err := content.ReadByte()
+			if err == io.EOF {
+				return nil
+			}
+			name, nameErr := readField(content)
+			data, dataErr := readField(content)
+			if err = errors.Join(err, nameErr, dataErr); err != nil {
+				return a.damaged(path, err)
+			}
+			if err := f(record{recordKind(kind), string(name), data}); err != nil {
+				return err
+			}
+		}
+		return ctx.Err()
+	})
 }
 
 func readField(r *bufio.Reader) ([]byte, error) {

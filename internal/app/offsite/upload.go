@@ -97,11 +97,13 @@ func (s *Shipper) rotateSnapshots(h *head, now time.Time) {
 
 func (s *Shipper) commitPoint(ctx context.Context, h head, p point) error {
 	n := s.session
-	text, err := json.Marshal(p)
-	if err != nil {
+	if err := n.log.flush(ctx); err != nil {
 		return err
 	}
-	if err := n.log.flush(ctx); err != nil {
+	text, err := json.Marshal(storedPoint{p, &head{
+		Series: h.Series, Owner: h.Owner, Replaces: h.Replaces, Log: n.log.end, LogEnd: h.LogEnd, LastEvent: h.LastEvent, Snapshots: h.Snapshots,
+	}})
+	if err != nil {
 		return err
 	}
 	if err := n.data.add(ctx, record{kind: pointRecord, data: text}); err != nil {

@@ -107,7 +107,7 @@ func (s *Shipper) mayFollow(ctx context.Context, series, owner string) error {
 	if series == "" || series == s.o.TakeOver {
 		return nil
 	}
-	h, err := s.archive.readHead(ctx, series)
+	h, err := s.archive.newestHead(ctx, series)
 	if err != nil && !unreadable(err) {
 		return err
 	}

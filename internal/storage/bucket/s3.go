@@ -38,6 +38,7 @@ const (
 type s3 struct {
 	s3Address
 	client    *minio.Core
+	transport *http.Transport
 	versioned atomic.Bool
 }
 
@@ -63,12 +64,12 @@ func OpenGuarded(address string, env func(string) string, guard *callout.Guard) 
 		transport.Proxy, transport.DialContext = nil, (&net.Dialer{Timeout: responseTimeout, Control: guard.Control}).DialContext
 	}
 	client, err := minio.NewCore(a.endpoint.Host, &minio.Options{
-		Creds: creds, Secure: a.endpoint.Scheme == "https", Region: a.region, BucketLookup: a.lookup, Transport: transport, MaxRetries: attempts,
+		Creds: creds, Secure: a.endpoint.Scheme == "https", Region: a.region, BucketLookup: a.lookup, Transport: impatient{transport}, MaxRetries: attempts,
 	})
 	if err != nil {
 		return nil, err
 	}
-	return &s3{s3Address: a, client: client}, nil
+	return &s3{s3Address: a, client: client, transport: transport}, nil
 }
 
 func (b *s3) String() string { return strings.TrimSuffix("s3://"+b.bucket+"/"+b.prefix, "/") }
@@ -76,7 +77,7 @@ func (b *s3) String() string { return strings.TrimSuffix("s3://"+b.bucket+"/"+b.
 // Put sends one plain request, which every S3-compatible server accepts. Buckets with Object Lock
 // require the MD5.
 func (b *s3) Put(ctx context.Context, name string, content []byte) error {
-	ctx, cancel := context.WithTimeout(ctx, transferTimeout)
+	ctx, cancel := startRequest(ctx)
 	defer cancel()
 	md, sha := md5.Sum(content), sha256.Sum256(content)
 	for attempt := 1; ; attempt++ {
@@ -93,7 +94,7 @@ func (b *s3) Put(ctx context.Context, name string, content []byte) error {
 }
 
 func (b *s3) Get(ctx context.Context, name string) ([]byte, error) {
-	ctx, cancel := context.WithTimeout(ctx, transferTimeout)
+	ctx, cancel := startRequest(ctx)
 	defer cancel()
 	body, _, _, err := b.client.GetObject(ctx, b.bucket, b.prefix+name, minio.GetObjectOptions{})
 	if err != nil {
@@ -108,7 +109,7 @@ func (b *s3) Get(ctx context.Context, name string) ([]byte, error) {
 }
 
 func (b *s3) List(ctx context.Context, dir string) (entries []Entry, err error) {
-	ctx, cancel := context.WithTimeout(ctx, transferTimeout)
+	ctx, cancel := startRequest(ctx)
 	defer cancel()
 	for o := range b.client.ListObjectsIter(ctx, b.bucket, minio.ListObjectsOptions{Prefix: b.prefix + dir}) {
 		if o.Err != nil {
@@ -122,7 +123,7 @@ func (b *s3) List(ctx context.Context, dir string) (entries []Entry, err error) 
 }
 
 func (b *s3) Delete(ctx context.Context, name string) error {
-	ctx, cancel := context.WithTimeout(ctx, transferTimeout)
+	ctx, cancel := startRequest(ctx)
 	defer cancel()
 	err := b.failure("delete", name, b.client.RemoveObject(ctx, b.bucket, b.prefix+name, minio.RemoveObjectOptions{}))
 	if errors.Is(err, fs.ErrNotExist) {
