@@ -157,6 +157,7 @@ func (g *Gate) awaitUpload(ctx context.Context, at eventstore.Position) error {
 			return rails.ErrNotBegun
 		case !g.state.Strict && (late || g.state.Unprotected > 0): // an outage delays only its first payments
 			if g.state.Unprotected++; g.state.Unprotected == 1 {
+				g.state.UnprotectedAt = time.Now()
 				slog.Error("backup: upload overdue; paying without it", "to", g.state.Folder)
 				close(g.changed)
 				g.changed = make(chan struct{})

@@ -42,7 +42,7 @@ func TestGateDuringAnOutage(t *testing.T) {
 		if err := errors.Join(g.Await(t.Context(), 1), g.Await(t.Context(), 2)); err != nil {
 			t.Fatal(err)
 		}
-		if s := g.State(); time.Since(start) != uploadWait || s.Unprotected != 2 || s.Alert() != "overdue" {
+		if s := g.State(); time.Since(start) != uploadWait || s.Unprotected != 2 || s.UnprotectedAt.IsZero() || s.Alert() != "overdue" {
 			t.Errorf("after %v: %+v", time.Since(start), s)
 		}
 		if g.update(func() { g.progress(2) }); g.State().Alert() != "" {

@@ -29,6 +29,8 @@ type State struct {
 	Waiting     int  `json:"-"` // payments that wait for an upload now
 	Unprotected int  `json:"-"` // payments sent without an upload since the last one
 	Overdue     bool `json:"-"` // uploads have failed or lagged for longer than a payment waits
+
+	UnprotectedAt time.Time `json:"-"` // of the first payment without an upload in the latest outage
 }
 
 // ReadState is the state that the service last recorded.

@@ -12,6 +12,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/amends-ledger/amends/backup"
@@ -91,6 +92,7 @@ type Uploader struct {
 	Series     follow.Keeper  // the name of the series that the ledger writes
 	Members    *members.Group // nil without a cluster
 	Progress   follow.Keeper  // where the node that uploads reports to the others
+	Preferred  follow.Keeper  // the node that the uploads were handed over to
 }
 
 // NewShipper returns the continuous backup of the ledger, not yet running.
@@ -153,13 +155,20 @@ func (u Uploader) Prepare(ctx context.Context, o Continuous) (*offsite.Shipper, 
 		g.state.Strict, g.interval, g.hurry, g.ungated = o.Strict, o.Interval, shipper.Hurry, false
 	})
 	standBy := func(ctx context.Context) error { return u.followBackup(ctx) }
-	run := u.Members.Only("continuous backup", shipper.Run, standBy)
+	run := u.Members.Only(uploadTask, shipper.Run, standBy)
 	return shipper, func(ctx context.Context) error {
 		if g.ReplacedErr() != nil {
 			<-ctx.Done()
 			return ctx.Err()
 		}
 		g.update(func() { g.current = time.Now() })
+		if u.Members != nil {
+			watching, stop := context.WithCancel(ctx)
+			var watcher sync.WaitGroup
+			defer watcher.Wait()
+			defer stop()
+			watcher.Go(func() { u.handOver(watching, shipper.Status, shipper.Probe) })
+		}
 		return run(ctx)
 	}, nil
 }

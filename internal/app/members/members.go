@@ -83,6 +83,8 @@ type Group struct {
 	seen    map[string]sight
 	live    []Member  // in order of their ids; this one is among them
 	renewed time.Time // when this node's entry was, last
+
+	preferred map[string]string // see Prefer
 }
 
 type sight struct {
@@ -98,7 +100,7 @@ func Join(ctx context.Context, o Options) (*Group, error) {
 	if o.Log == nil {
 		o.Log = slog.New(slog.DiscardHandler)
 	}
-	g := &Group{o: o, seen: map[string]sight{}, live: []Member{o.Me}}
+	g := &Group{o: o, seen: map[string]sight{}, live: []Member{o.Me}, preferred: map[string]string{}}
 	return g, g.renew(ctx)
 }
 
@@ -225,12 +227,22 @@ func (g *Group) Of(what string) Member {
 		if lost && m.ID == g.o.Me.ID {
 			continue
 		}
+		if m.ID == g.preferred[what] {
+			return m
+		}
 		w := weigh(m.ID, what)
 		if first.ID == "" || first.Standby && !m.Standby || first.Standby == m.Standby && w >= most {
 			first, most = m, w
 		}
 	}
 	return first
+}
+
+// Prefer gives something to a node for as long as that runs. Every node must be told the same.
+func (g *Group) Prefer(what, id string) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	g.preferred[what] = id
 }
 
 // Relieved tells whether this node is on standby and others do its work.

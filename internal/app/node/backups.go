@@ -19,6 +19,7 @@ func (m *Node) Uploader(h datadir.Home) backups.Uploader {
 	return backups.Uploader{
 		Source: m.Backups(h), Gate: m.BackupGate, Ledger: m.Ledger, HistoryErr: m.HistoryErr, Series: m.Cursor(h, datadir.SeriesCursor),
 		Members: m.Members, Progress: &cursor{db: m.shared, name: "backup-state", own: &follow.Memory{}},
+		Preferred: &cursor{db: m.shared, name: "backup-uploader", own: &follow.Memory{}},
 	}
 }
 

@@ -57,8 +57,9 @@ func (t *Teller) pollConditions() {
 				line += " · " + short(c.Detail)
 			}
 			t.add(c.Kind, about{Condition: key}, line)
+			t.dirty = true
 		}
-		t.active[key], t.state.Seen[key], t.dirty = true, now, true
+		t.active[key], t.state.Seen[key], t.dirty = true, now, t.dirty || !t.o.Urgent
 	}
 	maps.DeleteFunc(t.state.Seen, func(_ string, at time.Time) bool {
 		gone := now.Sub(at) > forgetAfter

@@ -154,3 +154,17 @@ func TestSecondDamageOfAStreamIsReported(t *testing.T) {
 		}
 	})
 }
+
+func TestUrgentConditionIsReportedAtOnce(t *testing.T) {
+	inShop(t, func(s *shop) {
+		present := s.poll()
+		s.o.Urgent = true
+		defer s.run()()
+		s.wantLines(5 * time.Second)
+		present(notices.Condition{Kind: notices.Backup, Subject: "unprotected"})
+		if told := s.take(2 * time.Second); len(told) != 1 {
+			t.Errorf("messages: %+v", told)
+		}
+		s.wantLines(2 * time.Hour)
+	})
+}

@@ -54,6 +54,8 @@ type Options struct {
 	View func(ctx context.Context, merchant string, payouts []string, look func(*domain.Merchant)) error
 	// Conditions lists the current ones; optional.
 	Conditions func() ([]Condition, error)
+	// Urgent reports only conditions, and each within a second.
+	Urgent bool
 
 	Merchants []string                  // none: all
 	About     []string                  // kinds; none: all
@@ -145,7 +147,7 @@ func (t *Teller) run(ctx context.Context) error {
 	defer telling.Wait()
 	defer cancel()
 	defer context.AfterFunc(ctx, t.room.Broadcast)()
-	if slices.Equal(t.o.About, []string{Rail}) || slices.Equal(t.o.About, []string{Recovery}) { // nothing in the log is of interest
+	if t.o.Urgent || slices.Equal(t.o.About, []string{Rail}) || slices.Equal(t.o.About, []string{Recovery}) { // nothing in the log is of interest
 		<-ctx.Done()
 		return ctx.Err()
 	}
@@ -228,7 +230,7 @@ func (t *Teller) add(kind string, of about, line string) {
 	g := t.state.Groups[kind]
 	if g == nil {
 		g = &group{Merchant: of.Merchant, Payout: of.Payout, Due: time.Now().Add(together)}
-		if kind == Store { // a scavenge may start at any moment
+		if t.o.Urgent || kind == Store { // a scavenge may start at any moment
 			g.Due = time.Now()
 		}
 		t.state.Groups[kind] = g
@@ -250,7 +252,7 @@ func (t *Teller) tellLoop(ctx context.Context) {
 		if err := t.askBalances(ctx); err != nil && ctx.Err() == nil {
 			t.o.Log.Warn("notifications: balance check failed; retrying", "channel", t.o.Name, "error", err)
 		}
-		if n%pollEvery == 0 {
+		if t.o.Urgent || n%pollEvery == 0 {
 			t.pollConditions()
 		}
 		t.checkUnknown(ctx)

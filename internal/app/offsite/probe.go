@@ -27,3 +27,9 @@ func (a *Archive) Test(ctx context.Context) error {
 	}
 	return readErr
 }
+
+// Probe makes one small request to the bucket.
+func (s *Shipper) Probe(ctx context.Context) error {
+	_, err := s.archive.readWriter(ctx)
+	return err
+}

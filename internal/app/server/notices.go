@@ -55,6 +55,12 @@ func tellPeople(m *node.Node, h datadir.Home, publicURL string, certificates fun
 			m.StartOne("recovery notices to "+c.Name, notices.New(o).Run)
 		}
 
+		if m.BackupGate.State().Folder != "" && (len(o.About) == 0 || slices.Contains(o.About, notices.Backup)) {
+			o := o
+			o.About, o.Conditions, o.Urgent, o.Keeper = []string{notices.Backup}, source.unprotectedPayments, true, &follow.Memory{}
+			m.Start("backup notices to "+c.Name, m.AfterRecovery(notices.New(o).Run))
+		}
+
 		// Only the node that met a rail's trouble knows of it, so every node reports its own.
 		if len(o.About) == 0 || slices.Contains(o.About, notices.Rail) {
 			o.About, o.Conditions = []string{notices.Rail}, source.railTroubles
@@ -91,6 +97,15 @@ func (s conditionSource) railTroubles() (all []notices.Condition, _ error) {
 		}
 	}
 	return all, nil
+}
+
+// unprotectedPayments is this node's latest outage in which it paid without an upload, however short.
+func (s conditionSource) unprotectedPayments() ([]notices.Condition, error) {
+	at := s.node.BackupGate.State().UnprotectedAt
+	if at.IsZero() {
+		return nil, nil
+	}
+	return []notices.Condition{{Kind: notices.Backup, Subject: "unprotected", Since: at, Detail: "a payment was sent without its upload at " + at.UTC().Format(time.RFC3339)}}, nil
 }
 
 // ledgerWide are the conditions that all nodes know of, so that one reports them.
