@@ -2,11 +2,8 @@ package connection
 
 import (
 	"cmp"
-	"net/url"
 	"path/filepath"
 	"slices"
-
-	"github.com/amends-ledger/amends/internal/storage/bucket"
 )
 
 // Group is the kinds that serve one purpose.
@@ -36,9 +33,10 @@ var claimKinds = []Kind{{
 var bucketKinds = []Kind{{
 	Name: "s3", Short: "an S3-compatible bucket for the continuous backup",
 	Settings: []Setting{
+		{Name: "provider", Meaning: "aliyun or tencent, whose endpoint follows from the region", Usual: true, outgoing: true},
 		{Name: "bucket", Meaning: "the bucket's name", Required: true},
-		{Name: "endpoint", Meaning: "the provider's URL; default: Amazon S3", Usual: true, outgoing: true},
-		{Name: "region", Meaning: "the bucket's region", Usual: true, outgoing: true}, // it is part of Amazon's host name
+		{Name: "region", Meaning: "the bucket's region", Usual: true, outgoing: true}, // it is part of the host name
+		{Name: "endpoint", Meaning: "the URL of any other provider; default: Amazon S3", Usual: true, outgoing: true},
 		{Name: "key_id", Meaning: "access key ID", Required: true},
 		{Name: "key_secret", Meaning: "secret access key", Required: true, Secret: true},
 		{Name: "prefix", Meaning: "directory in the bucket"},
@@ -97,23 +95,4 @@ func (g Group) Read(home string) ([]Connection, error) {
 		return nil, err
 	}
 	return []Connection{*c}, nil
-}
-
-// OpenBucket opens the backup bucket without a request. The server's own AWS variables and files
-// play no part.
-func (c *Connection) OpenBucket() (bucket.Bucket, error) {
-	_, v, err := c.values()
-	if err != nil {
-		return nil, err
-	}
-	options := url.Values{}
-	for _, name := range []string{"endpoint", "region", "addressing"} {
-		if v[name] != "" {
-			options.Set(name, v[name])
-		}
-	}
-	address := url.URL{Scheme: "s3", Host: v["bucket"], Path: "/" + cmp.Or(v["prefix"], "amends"), RawQuery: options.Encode()}
-	keys := map[string]string{"AWS_ACCESS_KEY_ID": v["key_id"], "AWS_SECRET_ACCESS_KEY": v["key_secret"]}
-	guard, _ := c.guard() // values has checked it
-	return bucket.OpenGuarded(address.String(), func(name string) string { return keys[name] }, guard)
 }

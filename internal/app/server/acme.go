@@ -86,7 +86,7 @@ func (c *issuedCert) obtain(ctx context.Context) {
 			slog.Info("tls: certificate ready", "domain", c.name, "expires", cert.Leaf.NotAfter)
 			return
 		}
-		slog.Error("tls: no certificate; check that the domain resolves to this machine and that ports 80 and 443 are open",
+		slog.Error("tls: no certificate; check that the domain resolves to this machine, that ports 80 and 443 are open and, in mainland China, that it has an ICP filing",
 			"domain", c.name, "error", cause, "retry_in", delay)
 		select {
 		case <-time.After(delay):

@@ -30,7 +30,7 @@ func (o *Options) fromOutside(next http.Handler) http.Handler {
 		if peer, err := netip.ParseAddrPort(r.RemoteAddr); err == nil && len(hops) > 0 {
 			client := clientAddress(peer.Addr(), hops, trusted)
 			r.RemoteAddr = netip.AddrPortFrom(client, peer.Port()).String()
-			if client == peer.Addr().Unmap() && client.IsPrivate() && r.Header.Get(forwardedBy) == "" {
+			if client == peer.Addr().Unmap() && !client.IsLoopback() && r.Header.Get(forwardedBy) == "" {
 				warned.Do(func() {
 					slog.Warn("proxy: X-Forwarded-For ignored; if this is your proxy, add it to serve.trusted_proxies", "address", client)
 				})
