@@ -17,6 +17,7 @@ import (
 	"github.com/amends-ledger/amends/eventstore/segment"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/logcopy"
+	"github.com/amends-ledger/amends/internal/app/offsite"
 	"github.com/amends-ledger/amends/internal/storage/bucket"
 	"github.com/amends-ledger/amends/internal/storage/lite"
 )
@@ -58,7 +59,7 @@ func Download(ctx context.Context, from bucket.Bucket, s datadir.Secrets, at, de
 		return nil, nil, err
 	}
 	defer snap.Close()
-	state, err := json.Marshal(State{Restored: &d.Origin})
+	state, err := json.Marshal(State{Restored: &d.Origin, Inherited: bucket.Address(from, true), Strict: d.Origin.UploadedFirst == offsite.Always})
 	if err != nil {
 		return nil, nil, err
 	}

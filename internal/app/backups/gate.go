@@ -152,10 +152,10 @@ func (g *Gate) awaitUpload(ctx context.Context, at eventstore.Position) error {
 			return nil
 		case g.stopped:
 			return rails.ErrNotBegun
-		case late && (g.state.Strict || g.hurry == nil):
+		case late && (g.state.holds() || g.hurry == nil):
 			g.state.Overdue = true
 			return rails.ErrNotBegun
-		case !g.state.Strict && (late || g.state.Unprotected > 0): // an outage delays only its first payments
+		case !g.state.holds() && (late || g.state.Unprotected > 0): // an outage delays only its first payments
 			if g.state.Unprotected++; g.state.Unprotected == 1 {
 				g.state.UnprotectedAt = time.Now()
 				slog.Error("backup: upload overdue; paying without it", "to", g.state.Folder)

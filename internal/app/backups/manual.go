@@ -137,6 +137,13 @@ func (w *collector) write(of datadir.Home, store eventstore.Store, snap *segment
 	if made.First, err = setsGone(of, w.dest); err != nil {
 		return err
 	}
+	if state, _ := ReadState(of); state.Address != "" { // doctor reports a damaged file
+		text, err := json.Marshal(State{Inherited: state.Address, Strict: state.Strict})
+		if err != nil {
+			return err
+		}
+		w.items = append(w.items, inMemory(datadir.ContinuousBackupFile, text)...)
+	}
 	w.log, w.position, w.checkpoint = LogItems(w.ctx, snap), snap.Position, made.Checkpoint
 	if err := w.collect(false); err != nil {
 		return err

@@ -16,6 +16,8 @@ type State struct {
 
 	// Address is backup.to, so that a service that is started without it can look for a successor.
 	Address string `json:"address,omitempty"`
+	// Inherited is where a restored ledger continues its backup, until it is given another address.
+	Inherited string `json:"inherited,omitempty"`
 
 	Strict    bool `json:"strict,omitempty"`
 	Versioned bool `json:"versioned,omitempty"` // the bucket keeps what is deleted
@@ -38,6 +40,10 @@ func ReadState(h datadir.Home) (State, error) {
 	return jsonfile.Read[State](h.Path(datadir.ContinuousBackupFile), datadir.ContinuousBackupFile)
 }
 
+// holds reports whether payments wait for their upload however long it takes. A restored ledger's
+// first upload is what proves that its predecessor has stopped.
+func (s State) holds() bool { return s.Strict || s.Restored != nil }
+
 // Alert names what people must know: "overdue", "waiting", "replaced", or "" for nothing.
 func (s State) Alert() string {
 	switch {
@@ -45,7 +51,7 @@ func (s State) Alert() string {
 		return "replaced"
 	case !s.Overdue:
 		return ""
-	case s.Strict:
+	case s.holds():
 		return "waiting"
 	}
 	return "overdue"

@@ -60,7 +60,8 @@ func OpenArchive(b bucket.Bucket, s datadir.Secrets) (*offsite.Archive, error) {
 // Continuous says where and how a ledger is backed up continuously.
 type Continuous struct {
 	To             bucket.Bucket
-	Address        string // of To, if it comes from backup.to
+	Address        string // of To, unless it was connected in the console
+	Inherited      bool   // Address is State.Inherited
 	Interval, Keep time.Duration
 	Now            func() time.Time
 	Strict         bool // payments wait for their upload however long it takes
@@ -120,7 +121,7 @@ func (u Uploader) NewShipper(ctx context.Context, o Continuous) (*offsite.Shippe
 		options.UploadsFirst = offsite.Always
 	}
 	if state.Restored != nil && !recovery.StartedAt.IsZero() { // exact, and by the original's clock
-		options.Resumed = state.Restored.LastActive
+		options.Resumed, options.Reserved = state.Restored.LastActive, state.Restored.Reserved
 	}
 	if u.Members == nil {
 		dir, err := filepath.Abs(string(u.Home))
@@ -152,6 +153,9 @@ func (u Uploader) Prepare(ctx context.Context, o Continuous) (*offsite.Shipper, 
 			g.state.lastBackup = lastBackup{Folder: o.To.String()}
 		}
 		g.state.Address = o.Address
+		if !o.Inherited {
+			g.state.Inherited = ""
+		}
 		g.state.Strict, g.interval, g.hurry, g.ungated = o.Strict, o.Interval, shipper.Hurry, false
 	})
 	standBy := func(ctx context.Context) error { return u.followBackup(ctx) }

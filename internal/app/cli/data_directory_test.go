@@ -52,14 +52,16 @@ func TestDataDirectoryContract(t *testing.T) {
 			check(t, os.RemoveAll(copies["without derived parts"].Path(p.Name)))
 		}
 	}
-	for name, backups := range map[string]string{"stopped": filepath.Join(dir, "stopped"), "served": l.servedBackup} {
+	for name, sets := range map[string]string{"stopped": filepath.Join(dir, "stopped"), "served": l.servedBackup} {
 		restored := datadir.Home(filepath.Join(dir, "restored-"+name))
-		must(t, 0, "restore", backups, "--home", string(restored))
+		must(t, 0, "restore", sets, "--home", string(restored))
 		for file, p := range l.files {
 			if _, err := os.Stat(restored.Path(file)); p.BackedUp(true) && err != nil {
 				t.Errorf("the backup of the %s ledger lacks %s", name, file)
 			}
 		}
+		// With a bucket, only a service would pay.
+		check(t, backups.NoContinuousBackup(t.Context(), restored))
 		must(t, 0, "recover", "--resume", "--force", "--home", string(restored)) // the fake bank has no statements
 		copies["restored from a backup of the "+name+" ledger"] = restored
 	}

@@ -100,7 +100,7 @@ func TestDisasterDrill(t *testing.T) {
 		load.Wait()
 		check(t, os.RemoveAll(l.home))
 
-		l.run(0, "restore", bucket, "--secrets", l.path("secrets.json"))
+		l.run(0, "restore", server.Address(""), "--secrets", l.path("secrets.json"))
 		l.requireEveryPaymentKnown()
 		var report struct {
 			Since   time.Time
@@ -108,7 +108,7 @@ func TestDisasterDrill(t *testing.T) {
 		}
 		check(t, json.Unmarshal([]byte(l.run(0, "recover", "--resume", "-o", "json")), &report))
 		l.run(0, topUp...)
-		tokens, s = l.owners(), l.serve("--backup-to", bucket)
+		tokens, s = l.owners(), l.serve()
 		l.requireBalanced(s, tokens)
 
 		// Clients retry their last requests, whether or not those were lost.

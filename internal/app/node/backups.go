@@ -5,8 +5,12 @@ import (
 
 	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/internal/app/backups"
+	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/offsite"
+	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/app/settings"
+	"github.com/amends-ledger/amends/internal/storage/bucket"
 )
 
 // Backups makes backups and snapshots of the open ledger.
@@ -31,4 +35,33 @@ func (m *Node) StartBackup(ctx context.Context, h datadir.Home, o backups.Contin
 		m.Start("continuous backup", m.AfterRecovery(run))
 	}
 	return shipper, err
+}
+
+// BackupDestination opens, without a request, backup.to, or else the console's bucket, or else the
+// one that the ledger had before its restore. To is nil if there is none. config may be nil.
+func (m *Node) BackupDestination(ctx context.Context, config *settings.Config) (c backups.Continuous, err error) {
+	if config != nil {
+		c.Address = config.Text("backup.to")
+	}
+	if c.Address == "" {
+		connected, err := m.Settings.One(connection.Backup)
+		if err != nil {
+			return c, err
+		}
+		if connected != nil {
+			if c.To, err = connected.OpenBucket(); err != nil {
+				err = problem.Usage("%s: %v", connected.File, err)
+			}
+			return c, err
+		}
+		inherited := m.BackupGate.State().Inherited
+		if recovery, err := m.Ledger.Recovery(ctx); err != nil || inherited == "" || recovery.StartedAt.IsZero() { // never resumed
+			return c, err
+		}
+		c.Address, c.Inherited = inherited, true
+	}
+	if c.To, err = backups.OpenBucket(c.Address); err == nil {
+		c.Address = bucket.Address(c.To, true)
+	}
+	return c, err
 }

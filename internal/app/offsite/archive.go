@@ -91,6 +91,9 @@ func IsAt(ctx context.Context, address string) bool {
 	return bytes.HasPrefix(marker, []byte(markerFormat)) || len(series) > 0
 }
 
+// MarksBackup reports whether a directory with this entry holds a continuous backup.
+func MarksBackup(e bucket.Entry) bool { return e.Name == markerObject || e.Name == seriesDir }
+
 // checkOwner fails if the bucket belongs to another ledger. found is false if it has no marker.
 func (a *Archive) checkOwner(ctx context.Context) (found bool, err error) {
 	marker, err := a.bucket.Get(ctx, markerObject)

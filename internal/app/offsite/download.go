@@ -42,6 +42,8 @@ type Origin struct {
 	LastActive time.Time `json:"last_active"`
 	// UploadedFirst is "" unless the newest restore point was restored.
 	UploadedFirst Guarantee `json:"uploaded_first,omitempty"`
+	// Reserved is the empty series that holds the writer's place from resuming until the first upload.
+	Reserved string `json:"reserved,omitempty"`
 }
 
 func (a *Archive) origin(ctx context.Context, restored head, p point) (Origin, error) {

@@ -168,7 +168,7 @@ func (a *Archive) allSeries(ctx context.Context) (all []Series, err error) {
 		if err != nil && !unreadable(err) {
 			return nil, err
 		}
-		all = append(all, Series{Name: name, Err: err, head: h, writes: name == w.Series})
+		all = append(all, Series{Name: name, Err: err, head: h, writes: name == w.Series || w.Owner == reservedOwner && name == w.Previous})
 	}
 	return all, nil
 }

@@ -65,6 +65,7 @@ type Options struct {
 	// has not changed since then. TakeOver names a series that it may take over from in any case.
 	Resumed  time.Time
 	TakeOver string
+	Reserved string // see Origin
 	// UploadsFirst is recorded in every restore point.
 	UploadsFirst Guarantee
 	// Series stores the name of the series across restarts.

@@ -13,6 +13,8 @@ import (
 
 const (
 	writerObject = "writer"
+	// reservedOwner is no server's Options.Owner.
+	reservedOwner = "reserved"
 	// writerEvery is how soon an idle server learns that it was replaced.
 	writerEvery = 5 * time.Second
 )
@@ -44,6 +46,41 @@ func (a *Archive) readWriter(ctx context.Context) (w writer, err error) {
 	return w, err
 }
 
+func (a *Archive) writeWriter(ctx context.Context, w writer) error {
+	text, err := json.Marshal(w)
+	if err == nil {
+		_, err = a.putBytes(ctx, writerObject, text)
+	}
+	return err
+}
+
+// Reserve stops the server that a ledger was restored from, before its successor runs. It fails with
+// a *ReplacedError if that server has uploaded since. save must store Origin.Reserved durably.
+func (a *Archive) Reserve(ctx context.Context, from Origin, now time.Time, save func(series string) error) error {
+	w, err := a.readWriter(ctx)
+	if err != nil || w.Series == "" || w.Series == from.Reserved {
+		return err
+	}
+	last, err := a.newestHead(ctx, w.Series)
+	if err != nil && !unreadable(err) {
+		return err
+	}
+	if last.Series = w.Series; last.lastActive().After(from.LastActive) {
+		return &ReplacedError{w.Series}
+	}
+	if later := from.LastActive.Add(time.Second); now.Before(later) { // or another copy of the same point could follow it
+		now = later
+	}
+	h := head{Series: newSeriesName(now), Owner: reservedOwner}
+	if err := save(h.Series); err != nil {
+		return err
+	}
+	if err := a.writeHead(ctx, &h); err != nil {
+		return err
+	}
+	return a.writeWriter(ctx, writer{Series: h.Series, Owner: h.Owner, Previous: w.Series})
+}
+
 // Writer returns the series of the server that may pay; "" if the backup names none.
 func (a *Archive) Writer(ctx context.Context) (string, error) {
 	w, err := a.readWriter(ctx)
@@ -69,6 +106,9 @@ func (s *Shipper) claim(ctx context.Context, marked bool) (head, error) {
 	}
 	stored, err := s.archive.readWriter(ctx)
 	w := stored
+	if w.Series != "" && w.Series == s.o.Reserved {
+		w = writer{Series: w.Previous, Owner: reservedOwner}
+	}
 	if err == nil && w.Series == "" {
 		w, err = s.archive.inferWriter(ctx, h.Series)
 	}
@@ -88,11 +128,7 @@ func (s *Shipper) claim(ctx context.Context, marked bool) (head, error) {
 		}
 	}
 	if w.Series, w.Owner = h.Series, h.Owner; w != stored {
-		text, err := json.Marshal(w)
-		if err == nil {
-			_, err = s.archive.putBytes(ctx, writerObject, text)
-		}
-		if err != nil {
+		if err := s.archive.writeWriter(ctx, w); err != nil {
 			return h, err
 		}
 	}

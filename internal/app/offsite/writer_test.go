@@ -165,3 +165,22 @@ func TestLateListingIsNoDamage(t *testing.T) {
 		t.Error("a lasting gap did not end the series")
 	}
 }
+
+func TestReservationStopsOtherCopies(t *testing.T) {
+	original := newLedger(t, newBucket())
+	original.step()
+	successor, other := resumedFrom(original), resumedFrom(original)
+	save := func(series string) error {
+		successor.o.Reserved = series
+		return nil
+	}
+	now := original.clock.Now()
+	if _, refused := errors.AsType[*ReplacedError](original.archive.Reserve(t.Context(), Origin{}, now, save)); !refused {
+		t.Fatal("an outdated copy took over")
+	}
+	must(0, original.archive.Reserve(t.Context(), Origin{LastActive: now}, now, save))
+	original.restart()
+	original.isReplacedBy(successor.o.Reserved)
+	other.isReplacedBy(successor.o.Reserved)
+	successor.restores("", successor.sync())
+}

@@ -4,12 +4,14 @@ import (
 	"context"
 	"crypto/rand"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/google/uuid"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/history"
 	"github.com/amends-ledger/amends/internal/app/level"
@@ -54,10 +56,14 @@ func AppendEpoch(ctx context.Context, store eventstore.Store, id string, cause d
 }
 
 // StartRecovery puts a ledger that went back in time into recovery mode, and reports whether it did:
-// a ledger without a real provider, in its log or in the settings of one of the directories, has
+// a ledger without a real provider or a bucket, in its log or in the settings of one of the directories, has
 // nothing to protect. No node may have the store open. since is the time of the last surviving event.
 func StartRecovery(ctx context.Context, store eventstore.Store, since, now time.Time, settings ...datadir.Home) (started bool, err error) {
-	if live, err := live.HasProviders(ctx, store, settings); err != nil || !live {
+	hasBucket := slices.ContainsFunc(settings, func(h datadir.Home) bool {
+		all, err := connection.GroupNamed(connection.Backup).Read(string(h))
+		return len(all) > 0 || err != nil
+	})
+	if live, err := live.HasProviders(ctx, store, settings); err != nil || !live && !hasBucket {
 		return false, err
 	}
 	meta := domain.Meta{ID: uuid.New(), Actor: domain.Actor{Role: domain.RolePlatform}, EffectiveAt: now, RecordedAt: now.UTC()}

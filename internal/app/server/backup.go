@@ -2,14 +2,12 @@ package server
 
 import (
 	"context"
-	"path/filepath"
 
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/amends-ledger/amends/backup"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/app/backups"
-	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/offsite"
@@ -35,42 +33,22 @@ func (o *Options) backupBucket() (bucket.Bucket, error) {
 	return backups.OpenBucket(address)
 }
 
-// connectedBucket opens the bucket that was connected in the console; nil if there is none.
-func connectedBucket(m *node.Node) (bucket.Bucket, error) {
-	c, err := m.Settings.One(connection.Backup)
-	if c == nil {
-		return nil, err
-	}
-	b, err := c.OpenBucket()
-	if err != nil {
-		return nil, problem.Usage("%s: %v", c.File, err)
-	}
-	return b, nil
-}
-
 // continuousBackup starts the continuous backup, if it is configured.
 func (o *Options) continuousBackup(ctx context.Context, m *node.Node, h datadir.Home, metrics prometheus.Registerer) error {
-	to, err := o.backupBucket()
-	if to == nil && err == nil {
-		to, err = connectedBucket(m)
+	if _, err := o.backupBucket(); err != nil {
+		return err
 	}
+	c, err := m.BackupDestination(ctx, o.Config)
 	if err != nil {
 		return err
 	}
-	if to == nil {
+	if c.To == nil {
 		return m.Uploader(h).TurnOff(ctx)
 	}
-	address := o.Config.Text("backup.to")
-	if address != "" && !bucket.IsURL(address) {
-		if address, err = filepath.Abs(address); err != nil {
-			return err
-		}
-	}
 	wall := clock.Real{}
-	shipper, err := m.StartBackup(ctx, h, backups.Continuous{
-		To: to, Interval: o.Config.Duration("backup.interval"), Keep: o.Config.Duration("backup.keep"), Now: wall.Now,
-		Strict: o.Config.Text("backup.strict") == "on", Address: address,
-	})
+	c.Interval, c.Keep, c.Now = o.Config.Duration("backup.interval"), o.Config.Duration("backup.keep"), wall.Now
+	c.Strict = o.Config.Text("backup.strict") == "on" || c.Inherited && o.Config.Source["backup.strict"] == "" && m.BackupGate.State().Strict
+	shipper, err := m.StartBackup(ctx, h, c)
 	if err != nil {
 		return err
 	}

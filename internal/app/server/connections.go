@@ -12,11 +12,13 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/app/backups"
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/replication"
 	"github.com/amends-ledger/amends/internal/app/settings"
+	"github.com/amends-ledger/amends/internal/storage/bucket"
 )
 
 // connector implements api.Connections. A change is a file in the data directory, which a cluster
@@ -192,6 +194,19 @@ func (s *connector) RecoveryKey(ctx context.Context, record func(string) error) 
 	if err != nil {
 		return types.RecoveryKey{}, err
 	}
-	content, err := json.MarshalIndent(secrets, "", "  ")
+	content, err := json.MarshalIndent(backups.RecoveryKey{Secrets: secrets, Backup: s.backupAddress(ctx)}, "", "  ")
 	return types.RecoveryKey{Content: string(content) + "\n"}, err
+}
+
+// backupAddress includes a bucket that waits for going live. It is "" if none can be opened: the
+// key works without an address.
+func (s *connector) backupAddress(ctx context.Context) string {
+	c, _ := s.BackupDestination(ctx, s.config)
+	if saved, _ := settings.WithStaged(string(s.Home), connection.GroupNamed(connection.Backup)); len(saved) > 0 && s.config.Text("backup.to") == "" {
+		c.To, _ = saved[0].OpenBucket()
+	}
+	if c.To == nil {
+		return ""
+	}
+	return bucket.Address(c.To, false)
 }

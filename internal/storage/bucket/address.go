@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"net/url"
 	"path"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -115,4 +116,39 @@ func (a s3Address) credentials(env func(string) string) (*credentials.Credential
 		return nil, errors.New("no credentials: set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, in the environment or in the file named by ?credentials=FILE")
 	}
 	return credentials.NewStaticV4(id, secret, env("AWS_SESSION_TOKEN")), nil
+}
+
+// Address returns an address that opens b from any directory, whatever the environment's endpoint
+// and region. It names the file of the credentials only if local is set.
+func Address(b Bucket, local bool) string {
+	s, ok := b.(*s3)
+	if !ok {
+		return absolute(b.String())
+	}
+	q := url.Values{"endpoint": {s.endpoint.String()}, "region": {s.region}}
+	for name, lookup := range lookups {
+		if name != "" && lookup == s.lookup {
+			q.Set("addressing", name)
+		}
+	}
+	if local && s.credentialsFile != "" {
+		q.Set("credentials", absolute(s.credentialsFile))
+	}
+	return (&url.URL{Scheme: "s3", Host: s.bucket, Path: "/" + strings.TrimSuffix(s.prefix, "/"), RawQuery: q.Encode()}).String()
+}
+
+func absolute(name string) string {
+	abs, _ := filepath.Abs(name) // "" without a working directory
+	return cmp.Or(abs, name)
+}
+
+// Below returns the part of b in a directory, whose name ends in a slash.
+func Below(b Bucket, dir string) Bucket {
+	s, ok := b.(*s3)
+	if !ok {
+		return directory(filepath.Join(b.String(), dir))
+	}
+	below := &s3{s3Address: s.s3Address, client: s.client, transport: s.transport}
+	below.prefix += dir
+	return below
 }

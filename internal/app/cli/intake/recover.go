@@ -6,6 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/amends-ledger/amends/internal/app/backups"
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
 	"github.com/amends-ledger/amends/internal/app/datadir"
@@ -49,12 +50,21 @@ func (a *App) RecoverCommand() *cobra.Command {
 					return err
 				}
 			}
-			return a.Dial(cmd.Context(), call.Needs{Acts: true}, func(ctx context.Context, s *call.Session) error {
+			err = a.Dial(cmd.Context(), call.Needs{Acts: true}, func(ctx context.Context, s *call.Session) error {
 				if !s.Own {
 					return problem.Usage("recover needs the rails' settings: run it in a data directory, not through a context")
 				}
 				return a.runRecovery(ctx, s, o)
 			})
+			if err != nil || !o.Resume {
+				return err
+			}
+			err = backups.TakeOver(cmd.Context(), datadir.Home(folder), a.Now())
+			if err != nil && problem.Of(err).Exit != problem.ExitConflict {
+				a.Note("! the old server is not shut out until amends serve reaches the backup: %v", err)
+				return nil
+			}
+			return err
 		},
 	}
 	f := cmd.Flags()

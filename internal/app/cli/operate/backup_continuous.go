@@ -28,7 +28,7 @@ const (
 
 // openContinuous opens the address of a continuous backup, and reads its key from secretsFile, or
 // else from the data directory.
-func (a *App) openContinuous(address, secretsFile string) (bucket.Bucket, datadir.Secrets, error) {
+func (a *App) openContinuous(ctx context.Context, address, secretsFile string) (bucket.Bucket, datadir.Secrets, error) {
 	b, err := backups.OpenBucket(address)
 	if err != nil {
 		return nil, datadir.Secrets{}, err
@@ -37,6 +37,9 @@ func (a *App) openContinuous(address, secretsFile string) (bucket.Bucket, datadi
 	secrets, err := datadir.ReadSecretsFile(cmp.Or(secretsFile, datadir.Home(home).SecretsFile()))
 	if secretsFile == "" && errors.Is(err, fs.ErrNotExist) {
 		err = problem.Usage("%s is encrypted: pass the ledger's secrets.json with --secrets FILE", b)
+	}
+	if err == nil {
+		b, err = backups.Find(ctx, b, secrets)
 	}
 	return b, secrets, err
 }
@@ -49,7 +52,7 @@ func (a *App) restoreFrom(ctx context.Context, h datadir.Home, address string, o
 	if err := (&restorer{a: a, o: o, home: h}).roomIn(); err != nil { // before a long download
 		return err
 	}
-	b, secrets, err := a.openContinuous(address, o.secrets)
+	b, secrets, err := a.openContinuous(ctx, address, o.secrets)
 	if err != nil {
 		return err
 	}
@@ -84,7 +87,7 @@ func (r *restorer) boundByNewest() error {
 
 // verifyContinuous downloads a restore point into a temporary directory, and verifies it as a set.
 func (a *App) verifyContinuous(ctx context.Context, address, secretsFile, at, keyFile string) (err error) {
-	b, secrets, err := a.openContinuous(address, secretsFile)
+	b, secrets, err := a.openContinuous(ctx, address, secretsFile)
 	if err != nil {
 		return err
 	}
@@ -110,7 +113,7 @@ type seriesFacts struct {
 }
 
 func (a *App) listContinuous(ctx context.Context, address, secretsFile string) error {
-	b, secrets, err := a.openContinuous(address, secretsFile)
+	b, secrets, err := a.openContinuous(ctx, address, secretsFile)
 	if err != nil {
 		return err
 	}

@@ -40,7 +40,7 @@ type restoreOptions struct {
 func (a *App) RestoreCommand() *cobra.Command {
 	var o restoreOptions
 	cmd := &cobra.Command{
-		Use: "restore DEST", Short: "Restore a ledger from a backup", Args: cobra.ExactArgs(1),
+		Use: "restore [DEST]", Short: "Restore a ledger from a backup", Args: cobra.MaximumNArgs(1),
 		Long: "Restore the newest backup in DEST, or the one named by --at, into the directory --home. Every file\n" +
 			"is verified against its hash, and the log against its checkpoint. Derived data is rebuilt when the\n" +
 			"ledger is next opened. An existing ledger is never overwritten: the directory may contain only\n" +
@@ -50,12 +50,20 @@ func (a *App) RestoreCommand() *cobra.Command {
 			"checkpoints in newer backups in DEST, in the target directory, and in --checkpoint FILE, such as a\n" +
 			"copy from another machine. --accept-loss restores anyway: the loss is signed and recorded in every\n" +
 			"later checkpoint.\n\n" +
+			"DEST defaults to the address in the recovery key given as --secrets. A bucket's prefix may be omitted.\n\n" +
 			"A restored live ledger is in recovery mode: it sends nothing until you run amends recover --resume.",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			ctx, cancel := a.Bounded(cmd.Context())
 			defer cancel()
 			if a.Home == "" { // the default may be a ledger in use
 				return problem.Usage("--home is required: give the directory to restore into")
+			}
+			if len(args) == 0 {
+				address, err := backups.AddressIn(o.secrets)
+				if err != nil {
+					return err
+				}
+				args = []string{address}
 			}
 			return a.restoreFrom(ctx, datadir.Home(a.Home), args[0], o)
 		},
