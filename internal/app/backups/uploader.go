@@ -64,7 +64,8 @@ type Continuous struct {
 	Inherited      bool   // Address is State.Inherited
 	Interval, Keep time.Duration
 	Now            func() time.Time
-	Strict         bool // payments wait for their upload however long it takes
+	ClockInDoubt   func() bool // see offsite.Options
+	Strict         bool        // payments wait for their upload however long it takes
 }
 
 // TestBucket checks that a bucket can hold the continuous backup of this ledger.
@@ -113,7 +114,7 @@ func (u Uploader) NewShipper(ctx context.Context, o Continuous) (*offsite.Shippe
 		Pin:  func(ctx context.Context) (offsite.Pinned, error) { return u.pin(ctx) },
 		// The nodes of a cluster continue each other's series, but not across a restore: a restored
 		// database still has the name of the original's.
-		Owner: state.Epoch, Series: u.Series, Report: u.backupReporter(),
+		Owner: state.Epoch, Series: u.Series, Report: u.backupReporter(), ClockInDoubt: o.ClockInDoubt,
 		Resumed: recovery.StartedAt, TakeOver: u.Gate.takeOver, UploadsFirst: offsite.UnlessOverdue,
 		Interval: o.Interval, Keep: o.Keep, Now: o.Now, Log: slog.Default(),
 	}

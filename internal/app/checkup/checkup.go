@@ -247,6 +247,9 @@ func wallClock(ctx context.Context, h datadir.Home, store eventstore.Store, now 
 		found.What, found.Try = err.Error(), ""
 		return found
 	}
+	if err := h.Confirmation().Err(); err != nil {
+		return bad("clock", err.Error(), SetClock)
+	}
 	behind := last.Sub(now)
 	switch {
 	case behind <= clock.MaxJump:

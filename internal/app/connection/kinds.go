@@ -1,6 +1,7 @@
 package connection
 
 import (
+	"cmp"
 	"fmt"
 	"net/http"
 	"slices"
@@ -118,6 +119,15 @@ var Kinds = []Kind{
 			return alipay.New(o)
 		},
 	},
+}
+
+// RailAddress is the URL of a rail's provider; "" if it has none that can be read.
+func (c *Connection) RailAddress() string {
+	_, v, err := c.values()
+	if err != nil {
+		return ""
+	}
+	return cmp.Or(v["address"], map[string]string{wechat.Name: wechat.Address, alipay.Name: alipay.Address}[c.Kind])
 }
 
 // KindOf is a kind by its name, nil if there is none.

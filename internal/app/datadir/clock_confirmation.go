@@ -4,12 +4,17 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
+	"strings"
 	"time"
 
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/internal/storage/safefile"
+	"github.com/amends-ledger/amends/internal/vfs"
 )
 
 // Confirmation is what an operator says of the machine's clock: it is right, though
@@ -20,6 +25,15 @@ type Confirmation struct {
 	// Position of the log's last event then. A start with the same last event is
 	// covered; the next event is recorded by the clock that was confirmed.
 	Position eventstore.Position `json:"position,omitempty"`
+	// Pending is set until a node has corrected what is dated in the future.
+	Pending bool `json:"pending,omitempty"`
+	// Accepted is the Skew that was confirmed: it is the other side's.
+	Accepted time.Duration `json:"accepted,omitempty"`
+
+	// What nodes have noticed since, so that a restart does not clear it.
+	Jump       string        `json:"jump,omitempty"`
+	Skew       time.Duration `json:"skew,omitempty"`      // ahead of the bucket, providers or database
+	Unverified time.Time     `json:"unverified,omitzero"` // a start after a long pause, which nothing has vouched for
 }
 
 // ClockFile holds the last confirmation. It outlives the process: verbs are
@@ -33,6 +47,27 @@ func (h Home) Confirmation() (c Confirmation) {
 		return Confirmation{}
 	}
 	return c
+}
+
+// Err is why the clock needs a new confirmation, or nil.
+func (c Confirmation) Err() error {
+	switch {
+	case c.Jump != "":
+		return fmt.Errorf("%w%s", clock.ErrJumped, strings.TrimPrefix(c.Jump, clock.ErrJumped.Error()))
+	case c.Skew != 0:
+		return fmt.Errorf("%w by %v relative to the bucket, provider or database", clock.ErrJumped, c.Skew)
+	}
+	return nil
+}
+
+// ChangeConfirmation updates ClockFile under its lock.
+func (h Home) ChangeConfirmation(ctx context.Context, change func(*Confirmation)) error {
+	return safefile.New(vfs.OS, h.ClockFile()).Change(ctx, func([]byte) ([]byte, error) {
+		c := h.Confirmation()
+		change(&c)
+		b, err := json.MarshalIndent(c, "", "  ")
+		return append(b, '\n'), err
+	})
 }
 
 // LastRecorded is when the log's last event was stored, and its position; 0 if

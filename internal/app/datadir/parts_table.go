@@ -139,7 +139,7 @@ func (h Home) Parts() []Part {
 		{Name: "exports", Class: Temporary, Live: Deleted, About: "exports of the running service"},
 		{Name: AttemptsFile, Class: Temporary, Live: Kept, About: "counts of failed logins", Shared: true},
 		{Name: "logins", Class: Temporary, Live: Kept, About: "tokens of `amends demo`"},
-		{Name: rel.ClockFile(), Class: Temporary, Live: Deleted, About: "the last `amends clock confirm`"},
+		{Name: rel.ClockFile(), Class: Temporary, Live: Deleted, About: "the last `amends clock confirm`, and doubts about the clock since"},
 		{Name: recoveryFile, Class: Temporary, Live: Kept, About: "what `amends recover` has shown so far"},
 		{Name: LastBackupFile, Class: Temporary, Live: Deleted, About: "the last backup, for `amends doctor`"},
 		{Name: ContinuousBackupFile, Class: Temporary, Live: Deleted, About: "the status of the continuous backup, for `amends doctor`"},

@@ -4,11 +4,8 @@ import (
 	"cmp"
 	"context"
 
-	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/app/backups"
-	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/history"
-	"github.com/amends-ledger/amends/internal/clock"
 )
 
 // openGuards opens what stops payments after a rollback, and what holds them for their upload.
@@ -31,24 +28,3 @@ func (m *Node) openGuards(ctx context.Context, p Place) error {
 // HistoryErr is why the node has stopped paying: its log or shared database went back in time, or
 // another copy has replaced it.
 func (m *Node) HistoryErr() error { return cmp.Or(m.guard.Err(), m.BackupGate.ReplacedErr()) }
-
-// guardClock begins to watch the machine's clock: against the monotonic one, and
-// against what the log recorded last.
-func guardClock(ctx context.Context, store eventstore.Store, p Place) (*clock.Guard, error) {
-	o := clock.GuardOptions{Clock: p.Clock, Elapsed: p.Elapsed, Confirmed: func() string { return p.Confirmed().ID }}
-	if p.Confirmed == nil {
-		o.Confirmed = nil
-	}
-	if _, real := p.Clock.(clock.Real); real && o.Elapsed == nil {
-		o.Elapsed = clock.Monotonic()
-	}
-	g := clock.NewGuard(o)
-	last, tail, err := datadir.LastRecorded(ctx, store)
-	if err != nil {
-		return nil, err
-	}
-	if tail > 0 && (p.Confirmed == nil || p.Confirmed().Position != tail) {
-		g.Behind(last)
-	}
-	return g, nil
-}

@@ -71,7 +71,8 @@ type Place struct {
 	Checkpoints func(context.Context, eventstore.Store, datadir.Secrets) (*audit.Checkpoints, error)
 
 	Elapsed   func() time.Duration        // what the clock is compared with; nil: the machine's, if the clock is
-	Confirmed func() datadir.Confirmation // of the clock; nil: nobody can
+	Confirmed func() datadir.Confirmation // of the clock, without ClockHome; nil: nobody can
+	ClockHome datadir.Home                // stores what is known of the clock
 	Patience  time.Duration               // with the end of each part; 0: half a minute
 	Tune      Tune
 }
@@ -179,7 +180,7 @@ func Open(ctx context.Context, h datadir.Home, o Options) (*Node, error) {
 		Runner: runner,
 		Cursor: h.Cursor, History: h.History(),
 		Backup:    func() (backups.State, error) { return backups.ReadState(h) },
-		Confirmed: h.Confirmation,
+		ClockHome: h,
 	}
 	if o.Idle {
 		p.Bank = nil

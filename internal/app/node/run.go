@@ -17,6 +17,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/backups"
 	"github.com/amends-ledger/amends/internal/app/claims"
+	"github.com/amends-ledger/amends/internal/app/clockwatch"
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/funds"
@@ -68,6 +69,7 @@ type Node struct {
 	Live         *live.State
 	guard        *history.Guard
 	BackupGate   *backups.Gate
+	ClockWatch   *clockwatch.Watch // nil: the ledger is in memory
 	Settings     settings.Watcher
 	Level        level.Gate
 	DB           *projections.DB
@@ -173,6 +175,10 @@ func OpenAt(ctx context.Context, p Place) (_ *Node, err error) {
 	if err := m.openLedger(ctx, p, s.Fingerprint, codes); err != nil {
 		return nil, err
 	}
+	watchesClock := m.ClockWatch != nil && !p.Idle
+	if watchesClock {
+		m.ClockWatch.Start(ctx)
+	}
 	if err := m.openLive(ctx, p); err != nil {
 		return nil, err
 	}
@@ -186,6 +192,10 @@ func OpenAt(ctx context.Context, p Place) (_ *Node, err error) {
 		if err := m.join(ctx, p.Me); err != nil {
 			return nil, err
 		}
+	}
+	if watchesClock { // after joining: a correction must not shut out a running node of an older release
+		m.ClockWatch.Correct(ctx)
+		m.Start("clock watch", m.ClockWatch.Run)
 	}
 	if err := m.openBook(ctx, p); err != nil {
 		return nil, err
@@ -291,11 +301,9 @@ func (m *Node) openLedger(ctx context.Context, p Place, fingerprint []byte, code
 	if p.Clock == nil {
 		p.Clock = clock.Real{}
 	}
-	guard, err := guardClock(ctx, m.Store, p)
-	if err != nil {
+	if err := m.guardClock(ctx, p); err != nil {
 		return err
 	}
-	m.Clock = guard.Check
 	o := ledger.Options{
 		Guard: func() error { return cmp.Or(m.HistoryErr(), m.Clock()) },
 		Store: m.guard.Writer(), Keys: keys, Snapshots: snapshots, Codes: codes, Clock: p.Clock, FingerprintKey: fingerprint,

@@ -72,6 +72,8 @@ type Options struct {
 	Series follow.Keeper
 	// Report receives the status after every attempt of Run.
 	Report func(Status)
+	// ClockInDoubt, if not nil, keeps restore points and series from expiring.
+	ClockInDoubt func() bool
 
 	Interval time.Duration // between uploads
 	Keep     time.Duration // how long a restore point is retained

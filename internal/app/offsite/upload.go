@@ -82,6 +82,8 @@ func (s *Shipper) addEvents(ctx context.Context, h *head) error {
 	return nil
 }
 
+func (s *Shipper) mayExpire() bool { return s.o.ClockInDoubt == nil || !s.o.ClockInDoubt() }
+
 // rotateSnapshots puts a new snapshot into use, and drops those that no retained point needs.
 func (s *Shipper) rotateSnapshots(h *head, now time.Time) {
 	n := s.session
@@ -90,7 +92,7 @@ func (s *Shipper) rotateSnapshots(h *head, now time.Time) {
 		h.Snapshots, h.ChangedBytes, h.Erased = append(slices.Clone(h.Snapshots), *n.next), 0, n.erased
 		n.next, n.dirty = nil, true
 	}
-	for len(h.Snapshots) > 1 && now.Sub(h.Snapshots[1].MadeAt) >= s.o.Keep {
+	for len(h.Snapshots) > 1 && now.Sub(h.Snapshots[1].MadeAt) >= s.o.Keep && s.mayExpire() {
 		h.Snapshots, n.dirty = h.Snapshots[1:], true
 	}
 }

@@ -192,7 +192,7 @@ func (s *Shipper) checkWriter(ctx context.Context) error {
 // data that erasures do not reach.
 func (s *Shipper) expireReplaced(ctx context.Context, h head) error {
 	limit := s.o.Now().Add(-s.o.Keep)
-	if seriesStart(h.Series).After(limit) {
+	if seriesStart(h.Series).After(limit) || !s.mayExpire() {
 		return nil
 	}
 	all, err := s.archive.List(ctx)

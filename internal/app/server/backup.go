@@ -8,6 +8,7 @@ import (
 	"github.com/amends-ledger/amends/backup"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/app/backups"
+	"github.com/amends-ledger/amends/internal/app/clockwatch"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/offsite"
@@ -48,6 +49,7 @@ func (o *Options) continuousBackup(ctx context.Context, m *node.Node, h datadir.
 	wall := clock.Real{}
 	c.Interval, c.Keep, c.Now = o.Config.Duration("backup.interval"), o.Config.Duration("backup.keep"), wall.Now
 	c.Strict = o.Config.Text("backup.strict") == "on" || c.Inherited && o.Config.Source["backup.strict"] == "" && m.BackupGate.State().Strict
+	c.ClockInDoubt = func() bool { return m.ClockWatch.Doubtful(clockwatch.Probation) }
 	shipper, err := m.StartBackup(ctx, h, c)
 	if err != nil {
 		return err

@@ -110,7 +110,7 @@ func (o *Options) assemble(ctx context.Context, s *Service, p *parts) (http.Hand
 		due.Mine = timers.OwnerFunc(mine)
 	}
 	clocked := timers.New(due)
-	m.Follow("timers", m.AfterRecovery(clocked.Run), clocked.Stats)
+	m.Follow("timers", m.AfterRecovery(m.AfterClockCheck(clocked.Run)), clocked.Stats)
 	gate := limit.NewGate(o.Config.Count("gate.in_flight"), o.Config.Count("gate.waiting"), o.Config.Duration("gate.wait"))
 	p.metrics.MustRegister(collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}),
 		&gauges{m: m, home: h, gate: gate, conns: p.conns, version: o.Version})

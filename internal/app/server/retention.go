@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/api"
+	"github.com/amends-ledger/amends/internal/app/clockwatch"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/clock"
 )
@@ -24,6 +25,12 @@ func (o *Options) retention(m *node.Node, server *api.Server, wall clock.Clock) 
 	}
 	m.StartOne("retention", m.AfterRecovery(func(ctx context.Context) error {
 		for {
+			if m.ClockWatch.Doubtful(clockwatch.Probation) {
+				slog.Warn("retention: waiting, because the clock is in doubt; if it is right, run amends clock confirm")
+			}
+			if err := m.ClockWatch.Await(ctx, clockwatch.Probation); err != nil {
+				return err
+			}
 			wait := retentionInterval
 			erased, err := server.EraseInactive(ctx, wall.Now().AddDate(0, 0, -days))
 			if err == nil {

@@ -48,6 +48,14 @@ func Versioned(b Bucket) bool {
 	return ok && s.versioned.Load()
 }
 
+// Server returns the URL of a bucket's server, "" for a directory, and the transport that reaches it.
+func Server(b Bucket) (http.RoundTripper, string) {
+	if s, ok := b.(*s3); ok {
+		return s.transport, s.endpoint.String()
+	}
+	return nil, ""
+}
+
 // OpenGuarded is Open for an s3:// address whose server must pass a guard; nil admits any.
 func OpenGuarded(address string, env func(string) string, guard *callout.Guard) (Bucket, error) {
 	a, err := parseAddress(address, env)

@@ -1,7 +1,7 @@
 package operate
 
 import (
-	"encoding/json"
+	"cmp"
 	"errors"
 	"time"
 
@@ -12,8 +12,6 @@ import (
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
 	"github.com/amends-ledger/amends/internal/app/datadir"
-	"github.com/amends-ledger/amends/internal/storage/safefile"
-	"github.com/amends-ledger/amends/internal/vfs"
 )
 
 // ClockCommand is about the clock that decisions go by.
@@ -33,8 +31,8 @@ func (a *App) clockConfirm() *cobra.Command {
 		Use: "confirm", Short: "Confirm that the system clock is correct after a jump", Args: cobra.NoArgs,
 		Long: "Confirm that the system clock is correct. The ledger stops making decisions if the clock jumps by\n" +
 			"more than a minute relative to the monotonic clock, or if at startup it is more than a minute behind\n" +
-			"the last event. Check the clock and correct it first. A running server resumes within a second or\n" +
-			"two.",
+			"the last event, or if it disagrees with the bucket, providers or database. Correct the clock first.\n" +
+			"The ledger then takes merchants that a fast clock left in the future back to today, and resumes.",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			h, err := a.existingHome(datadir.CreateLedger)
 			if err != nil {
@@ -42,7 +40,7 @@ func (a *App) clockConfirm() *cobra.Command {
 			}
 			ctx, cancel := a.Bounded(cmd.Context())
 			defer cancel()
-			c := datadir.Confirmation{ID: uuid.NewString(), At: a.Now().UTC()}
+			c := datadir.Confirmation{ID: uuid.NewString(), At: a.Now().UTC(), Pending: true}
 			f := confirmedFacts{ConfirmedAt: print.Moment(c.At)}
 			last, tail, err := datadir.LastOfLog(ctx, h)
 			switch {
@@ -55,11 +53,11 @@ func (a *App) clockConfirm() *cobra.Command {
 					f.Behind = behind.Round(time.Second).String()
 				}
 			}
-			b, err := json.MarshalIndent(c, "", "  ")
+			err = h.ChangeConfirmation(ctx, func(stored *datadir.Confirmation) {
+				c.Accepted = cmp.Or(stored.Skew, stored.Accepted)
+				*stored = c
+			})
 			if err != nil {
-				return err
-			}
-			if err := safefile.New(vfs.OS, h.ClockFile()).Change(ctx, func([]byte) ([]byte, error) { return append(b, '\n'), nil }); err != nil {
 				return err
 			}
 			return a.Facts(f)

@@ -1,0 +1,73 @@
+package clockwatch
+
+import (
+	"context"
+	"errors"
+	"testing"
+	"time"
+
+	"github.com/amends-ledger/amends/internal/app/datadir"
+	"github.com/amends-ledger/amends/internal/clock"
+)
+
+const far = 100 * 24 * time.Hour
+
+var noon = time.Date(2026, 3, 2, 12, 0, 0, 0, time.UTC)
+
+// machine last recorded an event at noon. The durations are the clocks' distances from then.
+func machine(t *testing.T, own time.Duration, others ...time.Duration) Options {
+	var references []Reference
+	for _, d := range others {
+		references = append(references, func(context.Context) (time.Time, error) { return noon.Add(d), nil })
+	}
+	return Options{
+		Home: datadir.Home(t.TempDir()), Clock: clock.NewManual(noon.Add(own)), Elapsed: func() time.Duration { return 0 },
+		LastRecorded: noon, Tail: 1, References: func(context.Context) []Reference { return references },
+	}
+}
+
+func start(t *testing.T, o Options) *Watch {
+	w := New(o)
+	w.Start(t.Context())
+	return w
+}
+
+func TestStart(t *testing.T) {
+	for name, c := range map[string]struct {
+		o                          Options
+		cluster, stopped, doubtful bool
+	}{
+		"holiday":                  {o: machine(t, far, far)},
+		"holiday, no other clock":  {o: machine(t, far), doubtful: true},
+		"fast":                     {o: machine(t, far, 0), stopped: true, doubtful: true},
+		"one provider is wrong":    {o: machine(t, far, far, far, 0)},
+		"was fast":                 {o: machine(t, -far, -far), stopped: true, doubtful: true},
+		"another node was fast":    {o: machine(t, -far, -far), cluster: true},
+		"fast, and wrote the last": {o: machine(t, 0, -far), cluster: true, stopped: true, doubtful: true},
+	} {
+		c.o.Cluster = c.cluster
+		if w := start(t, c.o); errors.Is(w.Check(), clock.ErrJumped) != c.stopped || w.Doubtful(Probation) != c.doubtful {
+			t.Errorf("%s: %v, doubtful: %v", name, w.Check(), w.Doubtful(Probation))
+		}
+	}
+}
+
+func TestRestartClearsNothing(t *testing.T) {
+	o := machine(t, 0)
+	w := start(t, o)
+	o.Clock.(*clock.Manual).Advance(time.Hour)
+	if w.Check() == nil || start(t, o).Check() == nil {
+		t.Error("a jump does not stop the node, before or after its restart")
+	}
+
+	o = machine(t, far)
+	start(t, o)
+	o.LastRecorded = o.Clock.Now()
+	if !start(t, o).Doubtful(Probation) {
+		t.Error("the clock's own events vouch for it")
+	}
+	o.LastRecorded = o.Clock.(*clock.Manual).Advance(Probation)
+	if start(t, o).Doubtful(Probation) {
+		t.Error("the probation does not end")
+	}
+}
