@@ -207,6 +207,8 @@ channels:
         $ref: '#/components/messages/io.amends.StatementImported.v1'
       io.amends.StatementSealed.v1:
         $ref: '#/components/messages/io.amends.StatementSealed.v1'
+      io.amends.TimeCorrected.v1:
+        $ref: '#/components/messages/io.amends.TimeCorrected.v1'
       io.amends.TopUpReversed.v1:
         $ref: '#/components/messages/io.amends.TopUpReversed.v1'
       io.amends.TransferRejected.v1:
@@ -422,6 +424,8 @@ channels:
         $ref: '#/components/messages/io.amends.StatementImported.v1'
       io.amends.StatementSealed.v1:
         $ref: '#/components/messages/io.amends.StatementSealed.v1'
+      io.amends.TimeCorrected.v1:
+        $ref: '#/components/messages/io.amends.TimeCorrected.v1'
       io.amends.TopUpReversed.v1:
         $ref: '#/components/messages/io.amends.TopUpReversed.v1'
       io.amends.TransferRejected.v1:
@@ -3041,6 +3045,33 @@ components:
             const: urn:amends:event:StatementSealed:v1
           data:
             $ref: schemas/events/StatementSealed.v1.json
+    io.amends.TimeCorrected.v1:
+      name: TimeCorrected
+      summary: TimeCorrected records that effective time went back. Payouts that were dated in the future count towards today's limits, and SMS codes and covers from the future end.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.TimeCorrected.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:TimeCorrected:v1
+          data:
+            $ref: schemas/events/TimeCorrected.v1.json
     io.amends.TopUpReversed.v1:
       name: TopUpReversed
       summary: TopUpReversed deducts a reversed top-up from the wallet.

@@ -3379,6 +3379,7 @@ components:
           ServiceSuspended: "#/components/schemas/ServiceSuspendedEvent"
           StatementImported: "#/components/schemas/StatementImportedEvent"
           StatementSealed: "#/components/schemas/StatementSealedEvent"
+          TimeCorrected: "#/components/schemas/TimeCorrectedEvent"
           TopUpReversed: "#/components/schemas/TopUpReversedEvent"
           TransferRejected: "#/components/schemas/TransferRejectedEvent"
           WalletAdjusted: "#/components/schemas/WalletAdjustedEvent"
@@ -3485,6 +3486,7 @@ components:
         - $ref: "#/components/schemas/ServiceSuspendedEvent"
         - $ref: "#/components/schemas/StatementImportedEvent"
         - $ref: "#/components/schemas/StatementSealedEvent"
+        - $ref: "#/components/schemas/TimeCorrectedEvent"
         - $ref: "#/components/schemas/TopUpReversedEvent"
         - $ref: "#/components/schemas/TransferRejectedEvent"
         - $ref: "#/components/schemas/WalletAdjustedEvent"
@@ -10988,6 +10990,26 @@ components:
         - token
         - expires_at
       type: object
+    StoredCorrectedUse:
+      additionalProperties: true
+      properties:
+        agent:
+          type: string
+        day:
+          $ref: "#/components/schemas/StoredUseTotal"
+        exempt:
+          $ref: "#/components/schemas/StoredUseTotal"
+        month:
+          $ref: "#/components/schemas/StoredUseTotal"
+        vacated:
+          items:
+            type: string
+          type: array
+      required:
+        - day
+        - month
+        - exempt
+      type: object
     StoredCounts:
       additionalProperties: true
       properties:
@@ -11410,6 +11432,18 @@ components:
       required:
         - pseudonym
       type: object
+    StoredUseTotal:
+      additionalProperties: true
+      properties:
+        count:
+          format: int64
+          type: integer
+        money:
+          $ref: "#/components/schemas/StoredMoney"
+      required:
+        - money
+        - count
+      type: object
     Sum:
       additionalProperties: false
       properties:
@@ -11616,6 +11650,59 @@ components:
         - code
         - expires_at
         - payouts
+      type: object
+    TimeCorrectedData:
+      additionalProperties: true
+      properties:
+        accounts:
+          items:
+            $ref: "#/components/schemas/StoredCorrectedUse"
+          type: array
+        day:
+          type: string
+        day_start:
+          format: date-time
+          type: string
+        from:
+          format: date-time
+          type: string
+        month:
+          type: string
+        payouts:
+          items:
+            type: string
+          type: array
+      required:
+        - from
+        - day
+        - month
+        - day_start
+      type: object
+    TimeCorrectedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/TimeCorrectedData"
+        type:
+          enum:
+            - TimeCorrected
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    TimeCorrectedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/TimeCorrectedData"
+        type:
+          enum:
+            - io.amends.TimeCorrected.v1
+          type: string
+      required:
+        - type
+        - data
       type: object
     TopUpReversedData:
       additionalProperties: true
@@ -12436,6 +12523,7 @@ components:
           io.amends.ServiceSuspended.v1: "#/components/schemas/ServiceSuspendedWebhook"
           io.amends.StatementImported.v1: "#/components/schemas/StatementImportedWebhook"
           io.amends.StatementSealed.v1: "#/components/schemas/StatementSealedWebhook"
+          io.amends.TimeCorrected.v1: "#/components/schemas/TimeCorrectedWebhook"
           io.amends.TopUpReversed.v1: "#/components/schemas/TopUpReversedWebhook"
           io.amends.TransferRejected.v1: "#/components/schemas/TransferRejectedWebhook"
           io.amends.WalletAdjusted.v1: "#/components/schemas/WalletAdjustedWebhook"
@@ -12543,6 +12631,7 @@ components:
         - $ref: "#/components/schemas/ServiceSuspendedWebhook"
         - $ref: "#/components/schemas/StatementImportedWebhook"
         - $ref: "#/components/schemas/StatementSealedWebhook"
+        - $ref: "#/components/schemas/TimeCorrectedWebhook"
         - $ref: "#/components/schemas/TopUpReversedWebhook"
         - $ref: "#/components/schemas/TransferRejectedWebhook"
         - $ref: "#/components/schemas/WalletAdjustedWebhook"
