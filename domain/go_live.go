@@ -21,6 +21,17 @@ type SMSWentLive struct {
 	Provider string `json:"provider"`
 }
 
+// SandboxReplaced records that this log took the place of a sandbox's, with only its set-up. Events
+// that a consumer received from the sandbox after last_common_position are not part of the ledger.
+// It is stored in the live stream.
+type SandboxReplaced struct {
+	Ledger      string `json:"ledger"`                // ID of the live log, as in its checkpoints
+	Epoch       string `json:"epoch"`                 // random ID of the live log's first epoch
+	Common      int64  `json:"last_common_position"`  // the two logs are the same up to here
+	CommonEvent string `json:"last_common_event"`     // ID of the event at that position
+	SandboxEnd  int64  `json:"last_sandbox_position"` // where the sandbox's log ended
+}
+
 func (GoLive) spec() spec { return spec{name: "GoLive", kind: ordinary, stream: toLive} }
 
 // decide needs no state: an event that two nodes both record means the same as one.
@@ -53,3 +64,7 @@ func (SMSWentLive) spec() eventSpec  { return eventSpec{"SMSWentLive", 1, ""} }
 func (RailWentLive) apply(*Merchant, Meta) {}
 
 func (SMSWentLive) apply(*Merchant, Meta) {}
+
+func (SandboxReplaced) spec() eventSpec { return eventSpec{"SandboxReplaced", 1, ""} }
+
+func (SandboxReplaced) apply(*Merchant, Meta) {}

@@ -21,6 +21,7 @@ var eventTypes = map[string]func([]byte) (Event, error){
 	"NewerReleaseRequired/1":   decodeEvent[NewerReleaseRequired],
 	"PolicyAdopted/1":          decodeEvent[PolicyAdopted],
 	"RailWentLive/1":           decodeEvent[RailWentLive],
+	"SandboxReplaced/1":        decodeEvent[SandboxReplaced],
 	"SMSWentLive/1":            decodeEvent[SMSWentLive],
 	"AgreementAccepted/1":      decodeEvent[AgreementAccepted],
 	"ServiceOpened/1":          decodeEvent[ServiceOpened],

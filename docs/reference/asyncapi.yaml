@@ -195,6 +195,8 @@ channels:
         $ref: '#/components/messages/io.amends.SMSSent.v1'
       io.amends.SMSWentLive.v1:
         $ref: '#/components/messages/io.amends.SMSWentLive.v1'
+      io.amends.SandboxReplaced.v1:
+        $ref: '#/components/messages/io.amends.SandboxReplaced.v1'
       io.amends.ServiceClosed.v1:
         $ref: '#/components/messages/io.amends.ServiceClosed.v1'
       io.amends.ServiceOpened.v1:
@@ -412,6 +414,8 @@ channels:
         $ref: '#/components/messages/io.amends.SMSSent.v1'
       io.amends.SMSWentLive.v1:
         $ref: '#/components/messages/io.amends.SMSWentLive.v1'
+      io.amends.SandboxReplaced.v1:
+        $ref: '#/components/messages/io.amends.SandboxReplaced.v1'
       io.amends.ServiceClosed.v1:
         $ref: '#/components/messages/io.amends.ServiceClosed.v1'
       io.amends.ServiceOpened.v1:
@@ -2883,6 +2887,33 @@ components:
             const: urn:amends:event:SMSWentLive:v1
           data:
             $ref: schemas/events/SMSWentLive.v1.json
+    io.amends.SandboxReplaced.v1:
+      name: SandboxReplaced
+      summary: SandboxReplaced records that this log took the place of a sandbox's, with only its set-up. Events that a consumer received from the sandbox after last_common_position are not part of the ledger. It is stored in the live stream.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.SandboxReplaced.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:SandboxReplaced:v1
+          data:
+            $ref: schemas/events/SandboxReplaced.v1.json
     io.amends.ServiceClosed.v1:
       name: ServiceClosed
       summary: ServiceClosed records that the service was closed. The service can be reopened. CloseService closes the service and cancels payouts that have not been submitted. It is refused while a payout is at a rail or has an unknown outcome.

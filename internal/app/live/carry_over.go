@@ -37,7 +37,7 @@ func carriesOver(e domain.Event) (bool, error) {
 	case domain.RefundCorrected:
 		return !isSampleOrder(e.OrderNo), nil
 	case domain.EpochStarted, domain.RailWentLive, domain.RecoveryStarted, domain.RecoveryEnded, domain.LostPayoutAssigned, domain.LostOrderAwaited,
-		domain.LostOrderNamed:
+		domain.LostOrderNamed, domain.SandboxReplaced:
 		return false, nil // the history of the sandbox's log
 	case domain.SMSChallengeIssued, domain.SMSSent, domain.SMSSendFailed, domain.SMSAttempted, domain.SMSCoverOpened, domain.SMSConfirmed,
 		domain.SMSChallengeLocked, domain.PhoneSendCounted, domain.PhoneSendUncounted, domain.ClaimOpened, domain.PayoutClaimed, domain.ClaimAccepted,

@@ -41,6 +41,8 @@ type Epoch struct {
 	CommonEvent uuid.UUID
 	// Lossless says that the log lost nothing: only the shared database was restored.
 	Lossless bool
+	// SandboxEnd is set if the epoch began with going live: it is the sandbox's last position.
+	SandboxEnd eventstore.Position
 }
 
 // List has the epochs of a log, oldest first.
@@ -64,7 +66,9 @@ func Read(ctx context.Context, store eventstore.Store) (all List, err error) {
 		if err := json.Unmarshal(e.Data, &data); err != nil {
 			return nil, fmt.Errorf("read the epoch at position %d: %w", e.Position, err)
 		}
-		all = append(all, Epoch{data.Epoch, data.Cause, e.RecordedAt, data.Common, data.Event, data.Cause == "database_restore"})
+		all = append(all, Epoch{
+			ID: data.Epoch, Cause: data.Cause, StartedAt: e.RecordedAt, Common: data.Common, CommonEvent: data.Event, Lossless: data.Cause == "database_restore",
+		})
 	}
 	return all, nil
 }
