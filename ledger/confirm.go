@@ -49,6 +49,15 @@ func (l *Ledger) compare(ctx context.Context, t *task, c domain.ConfirmSMS, firs
 	return Result{Receipt: join(first.Receipt, res.Receipt)}
 }
 
+func codeInputOf(merchant string, m *domain.Merchant, p *domain.Payout) CodeInput {
+	all, _ := m.Sharing(p)
+	return CodeInput{
+		Binding:  domain.Binding(all),
+		Merchant: merchant, Payout: p.No, Challenge: p.Challenge.ID, Send: p.Challenge.Send, IssuedAt: p.Challenge.IssuedAt,
+		Money: p.Money, Customer: p.Customer.Pseudonym, Digits: p.Challenge.Digits,
+	}
+}
+
 // codeInput reads from the state what the code of an attempt's challenge is bound to.
 func (l *Ledger) codeInput(ctx context.Context, merchant string, a domain.SMSAttempted) (in CodeInput, err error) {
 	found := false
@@ -60,13 +69,8 @@ func (l *Ledger) codeInput(ctx context.Context, merchant string, a domain.SMSAtt
 		if !ok {
 			return
 		}
-		found = true
-		all, _ := m.Sharing(p)
-		in = CodeInput{
-			Binding:  domain.Binding(all),
-			Merchant: merchant, Payout: a.Payout, Challenge: a.Challenge, Send: p.Challenge.Send,
-			Money: p.Money, Customer: p.Customer.Pseudonym, Digits: p.Challenge.Digits,
-		}
+		found, in = true, codeInputOf(merchant, m, p)
+		in.Challenge = a.Challenge
 	}, reads)
 	if err == nil && !found {
 		err = fmt.Errorf("compare code of payout %s: it is not in the state of merchant %s", a.Payout, merchant)

@@ -113,14 +113,14 @@ func (lp *loop) look(ctx context.Context, r *round, t *task) (answered bool) {
 // storing says whether the command with t's id is in this round or in the one that
 // is being stored: the same key, asked twice at once.
 func (lp *loop) storing(r *round, t *task) bool {
-	if _, ok := r.pending[t.meta.ID]; ok {
-		return true
+	has := func(r *round) bool {
+		_, ok := r.pending[t.meta.ID]
+		if !ok && lp.l.hasTwins() {
+			_, ok = r.pending[twin(t.meta.ID)]
+		}
+		return ok
 	}
-	if lp.flying == nil || lp.flying.number <= lp.durable.Load() {
-		return false
-	}
-	_, ok := lp.flying.pending[t.meta.ID]
-	return ok
+	return has(r) || lp.flying != nil && lp.flying.number > lp.durable.Load() && has(lp.flying)
 }
 
 // ahead says whether the state holds something that is not durable yet.

@@ -143,6 +143,9 @@ func (l *Ledger) hand(ctx context.Context, r Request, then func(*task)) (*task, 
 	if err := l.addCurrentOrders(ctx, &r); err != nil {
 		return nil, err
 	}
+	if err := l.checkNotSandboxCode(ctx, &r); err != nil {
+		return nil, err
+	}
 	if err := l.checkZone(r.Command); err != nil {
 		return nil, err
 	}

@@ -26,6 +26,8 @@ type harness struct {
 	idle  int // 0: the default
 	batch int // the same
 
+	liveIDs func() bool
+
 	points int64 // events between two points; the same
 
 	every     int // events behind a snapshot; 0: the default
@@ -57,7 +59,7 @@ func (h *harness) open() {
 		h.t.Fatal(err)
 	}
 	h.Ledger, err = Open(ctx, Options{
-		Store: h.store, Keys: h.keys, Snapshots: h.snaps, Codes: testCodes{}, Clock: testClock{},
+		Store: h.store, Keys: h.keys, Snapshots: h.snaps, Codes: testCodes{}, Clock: testClock{}, LiveIDs: h.liveIDs,
 		FingerprintKey: []byte("a key of thirty-two bytes, or so"), Loops: 2, IdleRecords: h.idle, SnapshotEvery: h.every, batch: h.batch, pointEvery: h.points,
 	})
 	if err != nil {

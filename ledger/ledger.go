@@ -50,6 +50,8 @@ type CodeInput struct {
 	// Binding is what else the code confirms, where several payouts share it: see
 	// domain.Binding.
 	Binding string
+	// IssuedAt selects the key in a log that replaced a sandbox's. The zero time selects the sandbox's.
+	IssuedAt time.Time
 }
 
 // Options are the parts of a Ledger. Only Store is required.
@@ -85,6 +87,10 @@ type Options struct {
 	Claims func(ctx context.Context, t *domain.PayoutTerms) (domain.ClaimKind, error)
 	// ClaimsAt restricts Claims to the merchants for which it is true. nil: all.
 	ClaimsAt func(ctx context.Context, merchant string) (bool, error)
+
+	// LiveIDs must be set for the life of a log that replaced a sandbox's. While it returns true, a
+	// key gives other event IDs than it did in the sandbox, and the same payout number.
+	LiveIDs func() bool
 
 	// Permit may refuse decided events before they are stored. It is called on a loop, and only
 	// while the ledger is below domain.Level. Default: all are permitted.

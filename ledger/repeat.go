@@ -12,6 +12,17 @@ import (
 // repeat answers t from the log if its key was used before. The stored answer is
 // the same for ever, refusals included.
 func (l *Ledger) repeat(ctx context.Context, t *task) (done bool, err error) {
+	if done, err = l.repeatID(ctx, t); done || err != nil || !l.hasTwins() {
+		return done, err
+	}
+	t.meta.ID = twin(t.meta.ID)
+	if done, err = l.repeatID(ctx, t); !done { // an answered task belongs to its caller
+		t.meta.ID = twin(t.meta.ID)
+	}
+	return done, err
+}
+
+func (l *Ledger) repeatID(ctx context.Context, t *task) (done bool, err error) {
 	rev, ok, err := l.o.Keys.Get(t.meta.ID)
 	if err != nil {
 		return false, fmt.Errorf("look up idempotency key: %w", err)

@@ -47,6 +47,9 @@ func (l *Ledger) stamp(r Request) (*task, error) {
 		ID: st.id(stream, r.Key), Key: r.Key, Fingerprint: fingerprint, Actor: r.Actor, Via: r.Via, Person: r.Person, Credential: r.Credential,
 		EffectiveAt: r.EffectiveAt.UTC().Round(0), RecordedAt: now.Round(0),
 	}
+	if l.o.LiveIDs != nil && l.o.LiveIDs() {
+		t.meta.ID = twin(t.meta.ID)
+	}
 	return t, nil
 }
 

@@ -6,6 +6,7 @@ import (
 	"crypto/subtle"
 	"encoding/binary"
 	"fmt"
+	"time"
 
 	"github.com/amends-ledger/amends/ledger"
 )
@@ -16,7 +17,10 @@ const MinKeyBytes = 32
 // Codes derives SMS codes. A code is never stored: whoever has the key derives it
 // again, after any crash, from what the log says of its challenge. It implements
 // ledger.Codes and may be used concurrently.
-type Codes struct{ key []byte }
+type Codes struct {
+	key  []byte
+	live func(issued time.Time) bool
+}
 
 // NewCodes needs a key that is kept outside the store. With another key, codes
 // that are on their way don't match any more; nothing else is lost.
@@ -24,8 +28,12 @@ func NewCodes(key []byte) (*Codes, error) {
 	if len(key) < MinKeyBytes {
 		return nil, fmt.Errorf("derive SMS codes: key of %d bytes, at least %d are needed", len(key), MinKeyBytes)
 	}
-	return &Codes{append([]byte(nil), key...)}, nil
+	return &Codes{key: append([]byte(nil), key...)}, nil
 }
+
+// AfterSandbox returns the codes of a log that replaced a sandbox's. They are unrelated to the
+// sandbox's for every challenge whose time of issue is live.
+func (c *Codes) AfterSandbox(live func(issued time.Time) bool) *Codes { return &Codes{c.key, live} }
 
 // maxDigits keeps 10^digits within the 64 bits of a draw. Policies allow 4 to 10.
 const maxDigits = 18
@@ -63,6 +71,9 @@ func (c *Codes) mac(in ledger.CodeInput, draw uint64) []byte {
 	if in.Binding != "" { // it confirms more than this payout
 		kind = "amends common SMS code 1"
 		b = append(binary.BigEndian.AppendUint32(b, uint32(len(in.Binding))), in.Binding...)
+	}
+	if c.live != nil && c.live(in.IssuedAt) {
+		kind += " live"
 	}
 	for _, field := range [...]string{
 		kind, in.Merchant, in.Payout, in.Challenge, string(in.Money.Currency), in.Customer,

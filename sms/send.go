@@ -61,7 +61,7 @@ func compose(codes *Codes, e *eventstore.Recorded, issued domain.SMSChallengeIss
 	}
 	in := ledger.CodeInput{
 		Merchant: merchant, Payout: issued.Payout, Challenge: issued.Challenge, Send: issued.Send,
-		Money: r.Money, Digits: issued.Digits, Binding: issued.Binding,
+		Money: r.Money, Digits: issued.Digits, Binding: issued.Binding, IssuedAt: meta.EffectiveAt,
 	}
 	if r.Customer != nil {
 		in.Customer = r.Customer.Pseudonym
