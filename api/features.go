@@ -56,7 +56,7 @@ func (s *Server) assemble() {
 	})
 
 	s.logins = logins.Register(router, logins.Deps{
-		Commands: commands, PublicURL: o.PublicURL, ListenURL: o.ListenURL,
+		Commands: commands, PublicURL: o.PublicURL, ListenURL: o.ListenURL, Sandbox: reader.SandboxOf,
 		Store: o.Store, Users: o.userStores(), Factors: o.Factors, StepUp: o.StepUp, PanelOrigins: o.PanelOrigins,
 	})
 	s.logins.ConnectionRoutes(upkeep.Connections)

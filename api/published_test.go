@@ -124,10 +124,10 @@ func TestAttributesDependOnTheLogAlone(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if payout, _ := domain.PayoutOf(rec.Data); (payout != "" && rec.Stream == domain.MerchantStream("m1") && rec.Type != "CommandRefused") != (len(want) > 0) {
+		if payout, _ := domain.PayoutOf(rec.Data); (payout != "" && rec.Stream == domain.MerchantStream("m1") && rec.Type != "CommandRefused") != bytes.Contains(want, []byte(`"amount":`)) {
 			t.Errorf("%s has the attributes %q", rec.Type, want)
 		}
-		described += min(len(want), 1)
+		described += bytes.Count(want, []byte(`"amount":`))
 		for _, fresh := range []*published.Describer{published.New(w.store, nil), published.New(w.store, w.views)} {
 			if got, err := fresh.Attributes(t.Context(), &rec); err != nil || !bytes.Equal(got, want) {
 				t.Errorf("%s: got %s, %v, want %s", rec.Type, got, err, want)

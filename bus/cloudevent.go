@@ -48,6 +48,8 @@ type CloudEvent struct {
 	Via          string          `json:"via,omitempty"` // the platform account that acted on behalf of Actor
 	RecordedAt   time.Time       `json:"recordedat"`
 	Data         json.RawMessage `json:"data"`
+	// Livemode is false for an event of the sandbox, where no money moves.
+	Livemode bool `json:"livemode"`
 
 	// Events about a payout also have these facts of its request, and their own booking day.
 	OrderNo    string `json:"orderno,omitempty"`

@@ -2,8 +2,8 @@ package bus
 
 import "github.com/amends-ledger/amends/eventstore"
 
-// Encode returns an event as a CloudEvent in JSON, without the attributes of its payout, which
-// need the log. The same event always gives the same bytes.
+// Encode returns an event as a CloudEvent in JSON, without livemode and the attributes of its payout,
+// which need the log. The same event always gives the same bytes.
 func Encode(rec *eventstore.Recorded) ([]byte, error) {
 	return appendEvent(make([]byte, 0, encodedOverhead+len(rec.Data)), rec, commonOf(rec))
 }

@@ -52,7 +52,7 @@ func (f *Feed) afterLoss(ctx context.Context, conn *nats.Conn, info *jetstream.S
 		if e.Lossless || e.StartedAt.Before(last.RecordedAt) {
 			continue
 		}
-		ours, err := f.startsInLog(ctx, conn, info, e)
+		ours, err := f.startsInLog(ctx, conn, info, e, restores[0])
 		if err != nil || ours {
 			return e.Common, err
 		}
@@ -64,7 +64,7 @@ func (f *Feed) afterLoss(ctx context.Context, conn *nats.Conn, info *jetstream.S
 
 // startsInLog tells this ledger's stream from another's by its oldest message, which is in the
 // log unless it was lost too.
-func (f *Feed) startsInLog(ctx context.Context, conn *nats.Conn, info *jetstream.StreamInfo, loss epochs.Epoch) (bool, error) {
+func (f *Feed) startsInLog(ctx context.Context, conn *nats.Conn, info *jetstream.StreamInfo, loss, oldest epochs.Epoch) (bool, error) {
 	body, err := message(ctx, conn, info.State.FirstSeq)
 	if err != nil {
 		return false, err
@@ -78,6 +78,9 @@ func (f *Feed) startsInLog(ctx context.Context, conn *nats.Conn, info *jetstream
 	}
 	if _, err = first.find(ctx, f.o.Store); !errors.Is(err, eventstore.ErrPosition) {
 		return err == nil, err
+	}
+	if oldest.WentLive() && first.RecordedAt.Before(oldest.StartedAt) && (oldest.Common == 0 || info.State.FirstSeq > 1) {
+		return true, nil // it stayed behind with the sandbox
 	}
 	if info.State.FirstSeq == 1 { // nothing has expired, so it is another ledger's first event
 		return false, nil

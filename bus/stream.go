@@ -54,7 +54,7 @@ func (f *Feed) attach(ctx context.Context, conn *nats.Conn, js jetstream.JetStre
 	if err != nil {
 		return 0, nil, err
 	}
-	restores, err := epochs.Locate(ctx, f.o.Store)
+	restores, err := epochs.ForConsumers(ctx, f.o.Store)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -205,7 +205,7 @@ func (f *Feed) noted(ctx context.Context, info *jetstream.StreamInfo, restores e
 	} else if n.Seq < last {
 		at, err := f.behind(ctx, event.Position, last-n.Seq)
 		for _, e := range restores { // the messages that were counted may be of lost events
-			if !e.Lossless && e.Common >= event.Position {
+			if !e.Lossless && max(e.Common, e.SandboxEnd) >= event.Position {
 				at = min(at, e.Common)
 			}
 		}

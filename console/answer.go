@@ -82,6 +82,8 @@ func (v *visit) handle() (any, error) {
 		return nil, &types.Problem{Status: http.StatusMethodNotAllowed, Code: "METHOD_NOT_ALLOWED"}
 	case v.wentBack(), v.isForwarded():
 		return p.get(v)
+	case v.formIsFromSandbox():
+		return nil, v.wrong("problem.sandbox")
 	case p.actions != nil && !slices.Contains(p.actions, v.action()):
 		view, err := p.get(v)
 		if _, elsewhere := view.(redirect); elsewhere {
@@ -124,7 +126,7 @@ func (v *visit) fail(err error) {
 	p, _ := errors.AsType[*types.Problem](err)
 	switch {
 	case p != nil && p.Status == http.StatusUnauthorized && v.panel != nil:
-		v.c.endPanel(v.w, v.Request)
+		v.c.endPanel(v.w, v.Request, "panel.ended")
 	case p != nil && p.Status == http.StatusUnauthorized:
 		v.c.keepToken(v.w, v.Request, "", nil)
 		v.c.toLogin(v.w, v.Request, "over")

@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/policy"
@@ -100,7 +99,7 @@ func (v *visit) askConfirmation(err error) bool {
 	if v.caller.Merchant == "" && v.page.aboutMerchant() && !c.Everywhere { // this person acts for several
 		c.Facts = append(c.Facts, v.fact("merchant", cmp.Or(v.about.Profile.Name, v.merchant.ID())))
 	}
-	key := hidden{"key", cmp.Or(v.PostFormValue("key"), client.NewKey())}
+	key := hidden{"key", cmp.Or(v.PostFormValue("key"), v.newKey())}
 	view := &confirmView{confirmation: c, To: v.address(), Fields: append(v.carried(confirmField, "key"), key), Digest: v.digest(c)}
 	v.show(http.StatusOK, "confirm", view, nil)
 	return true

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/workflow/panel"
 )
@@ -29,6 +30,9 @@ type Options struct {
 	BackupAlert func() string
 	// PanelOrigins are the sites that may frame the pay panel: the same as in api.Options.
 	PanelOrigins []string
+	// Sandbox is the same as in api.Options. With it, forms and panels from the sandbox are refused
+	// once money is real.
+	Sandbox func(merchant string) types.Sandbox
 	// Clock is the same as in api.Options; by default the machine's.
 	Clock clock.Clock
 }

@@ -40,7 +40,11 @@ func (c *Console) panelFrame(w http.ResponseWriter, r *http.Request) {
 func (c *Console) visitPanel(w http.ResponseWriter, r *http.Request, p *page) {
 	credential, ok := panel.ParseCredential(r.Header.Get(panelHeader))
 	if !ok {
-		c.endPanel(w, r)
+		c.endPanel(w, r, "panel.ended")
+		return
+	}
+	if l := &credential.Link; c.fromSandbox(l.Merchant, l.Mode, l.Issued) {
+		c.endPanel(w, r, "panel.sandbox")
 		return
 	}
 	r = r.WithContext(panel.WithCredential(r.Context(), credential))
@@ -59,10 +63,10 @@ func (c *Console) visitPanel(w http.ResponseWriter, r *http.Request, p *page) {
 }
 
 // endPanel answers a credential that is not valid.
-func (c *Console) endPanel(w http.ResponseWriter, r *http.Request) {
+func (c *Console) endPanel(w http.ResponseWriter, r *http.Request, message string) {
 	lang := languageOf(r)
 	c.write(w, r, http.StatusUnauthorized, &screenView{
-		Lang: lang, Page: "nothing", layout: "panel", Problem: &problemBox{Title: say(lang, "panel.ended"), Detail: say(lang, "panel.ended.detail")},
+		Lang: lang, Page: "nothing", layout: "panel", Problem: &problemBox{Title: say(lang, message), Detail: say(lang, message+".detail")},
 	})
 }
 

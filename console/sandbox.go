@@ -2,9 +2,14 @@ package console
 
 import (
 	"net/http"
+	"strings"
+	"time"
+
+	"github.com/google/uuid"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/internal/workflow/livemode"
 )
 
 // sandboxNotice is what the top of every page says while something is only simulated.
@@ -51,4 +56,23 @@ func (v *visit) sandboxCode(payout string) string {
 		v.c.o.Log.WarnContext(v.Context(), "console: cannot get the simulated SMS", "error", err)
 	}
 	return sms.Code
+}
+
+// newKey is a form's idempotency key, as UUID.MODE. The key carries the mode because it passes
+// through every later step of the form.
+func (v *visit) newKey() string {
+	if v.c.o.Sandbox == nil {
+		return client.NewKey()
+	}
+	return client.NewKey() + "." + string(livemode.Of(v.c.o.Sandbox(v.merchant.ID())))
+}
+
+func (v *visit) formIsFromSandbox() bool {
+	key, mode, _ := strings.Cut(v.PostFormValue("key"), ".")
+	id, err := uuid.Parse(key)
+	return err == nil && id.Version() == 7 && v.c.fromSandbox(v.merchant.ID(), livemode.Mode(mode), time.Unix(id.Time().UnixTime()))
+}
+
+func (c *Console) fromSandbox(merchant string, mode livemode.Mode, issued time.Time) bool {
+	return c.o.Sandbox != nil && mode.Ended(c.o.Sandbox(merchant), issued)
 }

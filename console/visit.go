@@ -181,7 +181,7 @@ func (f form) Named(name string) form {
 // of them can be sent.
 func (v *visit) newForm() *form {
 	if v.form == nil {
-		v.form = &form{Key: client.NewKey(), Merchant: v.merchant.ID()}
+		v.form = &form{Key: v.newKey(), Merchant: v.merchant.ID()}
 	}
 	return v.form
 }

@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"math"
 	"net/url"
 	"slices"
 	"strings"
@@ -316,6 +317,9 @@ func (s *Sender) Test(ctx context.Context, merchant, id string) (Delivery, error
 		SpecVersion: "1.0", ID: uuid.NewString(), Source: "/merchants/" + url.PathEscape(merchant), Type: bus.TypeOf(TestType, 1), Time: now, RecordedAt: now,
 		DataContentType: "application/json", DataSchema: bus.SchemaOf(TestType, 1), Sequence: fmt.Sprintf("%020d", 0), PartitionKey: h.stream, Revision: -1,
 		Actor: "platform", Data: json.RawMessage(`{}`),
+	}
+	if e.Livemode, err = s.payouts.Live(ctx, &eventstore.Recorded{Stream: h.stream, Position: math.MaxInt64}); err != nil {
+		return Delivery{}, err
 	}
 	body, err := json.Marshal(e)
 	if err != nil {

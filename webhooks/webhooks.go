@@ -170,7 +170,7 @@ func Open(ctx context.Context, o Options) (*Sender, error) {
 	if err != nil {
 		return nil, fmt.Errorf("open webhooks: %w", err)
 	}
-	restores, err := epochs.Locate(ctx, o.Store)
+	restores, err := epochs.ForConsumers(ctx, o.Store)
 	if err != nil {
 		return nil, fmt.Errorf("open webhooks: %w", err)
 	}

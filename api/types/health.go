@@ -38,7 +38,7 @@ const (
 	LiveAlready     = "live"
 	LiveCluster     = "cluster" // the log or the database is on other servers
 	LiveDemo        = "demo"
-	LiveBackupInUse = "backup_in_use" // the backup address holds the sandbox's log
+	LiveBackupInUse = "backup_in_use" // only from servers of earlier releases
 	LiveNoRail      = "no_rail"
 	LiveNoSMS       = "no_sms"
 )

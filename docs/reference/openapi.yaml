@@ -1494,6 +1494,9 @@ components:
         id:
           format: uuid
           type: string
+        livemode:
+          description: Whether the event concerns real money; false in the sandbox. Present in event feeds
+          type: boolean
         meta:
           description: Other stored metadata. Returned only to callers with access to the data directory
         person:
@@ -3373,6 +3376,7 @@ components:
           SMSSendFailed: "#/components/schemas/SMSSendFailedEvent"
           SMSSent: "#/components/schemas/SMSSentEvent"
           SMSWentLive: "#/components/schemas/SMSWentLiveEvent"
+          SandboxReplaced: "#/components/schemas/SandboxReplacedEvent"
           ServiceClosed: "#/components/schemas/ServiceClosedEvent"
           ServiceOpened: "#/components/schemas/ServiceOpenedEvent"
           ServiceResumed: "#/components/schemas/ServiceResumedEvent"
@@ -3480,6 +3484,7 @@ components:
         - $ref: "#/components/schemas/SMSSendFailedEvent"
         - $ref: "#/components/schemas/SMSSentEvent"
         - $ref: "#/components/schemas/SMSWentLiveEvent"
+        - $ref: "#/components/schemas/SandboxReplacedEvent"
         - $ref: "#/components/schemas/ServiceClosedEvent"
         - $ref: "#/components/schemas/ServiceOpenedEvent"
         - $ref: "#/components/schemas/ServiceResumedEvent"
@@ -3513,6 +3518,9 @@ components:
         id:
           format: uuid
           type: string
+        livemode:
+          description: Whether the event concerns real money; false in the sandbox. Present in event feeds
+          type: boolean
         meta:
           description: Other stored metadata. Returned only to callers with access to the data directory
         person:
@@ -6021,6 +6029,9 @@ components:
         label:
           description: What the policy called payouts at the time of the request
           type: string
+        livemode:
+          description: Whether the payout moves real money; false in the sandbox
+          type: boolean
         merchant:
           type: string
         money:
@@ -9938,12 +9949,64 @@ components:
             - some
             - none
           type: string
+        replaced_at:
+          description: When a live ledger replaced the sandbox. Omitted if none did
+          format: date-time
+          type: string
         sms:
           description: Whether verification codes go to the demo inbox instead of being sent by SMS
           type: boolean
       required:
         - payouts
         - sms
+      type: object
+    SandboxReplacedData:
+      additionalProperties: true
+      properties:
+        epoch:
+          type: string
+        last_common_event:
+          type: string
+        last_common_position:
+          format: int64
+          type: integer
+        last_sandbox_position:
+          format: int64
+          type: integer
+        ledger:
+          type: string
+      required:
+        - ledger
+        - epoch
+        - last_common_position
+        - last_common_event
+        - last_sandbox_position
+      type: object
+    SandboxReplacedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/SandboxReplacedData"
+        type:
+          enum:
+            - SandboxReplaced
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    SandboxReplacedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/SandboxReplacedData"
+        type:
+          enum:
+            - io.amends.SandboxReplaced.v1
+          type: string
+      required:
+        - type
+        - data
       type: object
     SandboxStatement:
       additionalProperties: false
@@ -12517,6 +12580,7 @@ components:
           io.amends.SMSSendFailed.v1: "#/components/schemas/SMSSendFailedWebhook"
           io.amends.SMSSent.v1: "#/components/schemas/SMSSentWebhook"
           io.amends.SMSWentLive.v1: "#/components/schemas/SMSWentLiveWebhook"
+          io.amends.SandboxReplaced.v1: "#/components/schemas/SandboxReplacedWebhook"
           io.amends.ServiceClosed.v1: "#/components/schemas/ServiceClosedWebhook"
           io.amends.ServiceOpened.v1: "#/components/schemas/ServiceOpenedWebhook"
           io.amends.ServiceResumed.v1: "#/components/schemas/ServiceResumedWebhook"
@@ -12625,6 +12689,7 @@ components:
         - $ref: "#/components/schemas/SMSSendFailedWebhook"
         - $ref: "#/components/schemas/SMSSentWebhook"
         - $ref: "#/components/schemas/SMSWentLiveWebhook"
+        - $ref: "#/components/schemas/SandboxReplacedWebhook"
         - $ref: "#/components/schemas/ServiceClosedWebhook"
         - $ref: "#/components/schemas/ServiceOpenedWebhook"
         - $ref: "#/components/schemas/ServiceResumedWebhook"
@@ -12663,6 +12728,8 @@ components:
           type: string
         id:
           type: string
+        livemode:
+          type: boolean
         orderno:
           type: string
         partitionkey:
@@ -12706,6 +12773,7 @@ components:
         - actor
         - recordedat
         - data
+        - livemode
       type: object
     WebhookPut:
       additionalProperties: false
@@ -14027,7 +14095,7 @@ paths:
       x-roles: []
   /v1/events:
     get:
-      description: "Returns NDJSON, or Server-Sent Events with Accept: text/event-stream. SSE IDs are log positions: a client that reconnects with Last-Event-ID resumes without gaps or duplicates. An idle feed sends keep-alives: a comment in SSE, or in NDJSON a space that becomes part of the next event's line. If the position predates an event store migration, the Ledger-After response header gives the same event's current position. If a restore has lost its event, the response is 409 POSITION_LOST with last_common_position."
+      description: "Returns NDJSON, or Server-Sent Events with Accept: text/event-stream. SSE IDs are log positions: a client that reconnects with Last-Event-ID resumes without gaps or duplicates. An idle feed sends keep-alives: a comment in SSE, or in NDJSON a space that becomes part of the next event's line. If the position predates an event store migration, the Ledger-After response header gives the same event's current position. If a restore has lost its event, or it is from the sandbox, the response is 409 POSITION_LOST with last_common_position."
       operationId: list-events
       parameters:
         - description: Return only events after this position
@@ -15732,7 +15800,7 @@ paths:
         - finance
   /v1/merchants/{merchant}/changes:
     get:
-      description: "The merchant's event feed with only the payout number as data, for callers that may view payouts but not read events. Use it to decide what to refresh. Returns NDJSON, or Server-Sent Events with Accept: text/event-stream. SSE IDs are log positions: a client that reconnects with Last-Event-ID resumes without gaps or duplicates. An idle feed sends keep-alives: a comment in SSE, or in NDJSON a space that becomes part of the next event's line. If the position predates an event store migration, the Ledger-After response header gives the same event's current position. If a restore has lost its event, the response is 409 POSITION_LOST with last_common_position."
+      description: "The merchant's event feed with only the payout number as data, for callers that may view payouts but not read events. Use it to decide what to refresh. Returns NDJSON, or Server-Sent Events with Accept: text/event-stream. SSE IDs are log positions: a client that reconnects with Last-Event-ID resumes without gaps or duplicates. An idle feed sends keep-alives: a comment in SSE, or in NDJSON a space that becomes part of the next event's line. If the position predates an event store migration, the Ledger-After response header gives the same event's current position. If a restore has lost its event, or it is from the sandbox, the response is 409 POSITION_LOST with last_common_position."
       operationId: list-changes
       parameters:
         - description: Merchant ID
@@ -16335,7 +16403,7 @@ paths:
   /v1/merchants/{merchant}/events:
     get:
       description: |-
-        Returns NDJSON, or Server-Sent Events with Accept: text/event-stream. SSE IDs are log positions: a client that reconnects with Last-Event-ID resumes without gaps or duplicates. An idle feed sends keep-alives: a comment in SSE, or in NDJSON a space that becomes part of the next event's line. If the position predates an event store migration, the Ledger-After response header gives the same event's current position. If a restore has lost its event, the response is 409 POSITION_LOST with last_common_position.
+        Returns NDJSON, or Server-Sent Events with Accept: text/event-stream. SSE IDs are log positions: a client that reconnects with Last-Event-ID resumes without gaps or duplicates. An idle feed sends keep-alives: a comment in SSE, or in NDJSON a space that becomes part of the next event's line. If the position predates an event store migration, the Ledger-After response header gives the same event's current position. If a restore has lost its event, or it is from the sandbox, the response is 409 POSITION_LOST with last_common_position.
 
         With a platform token:
 
@@ -28815,12 +28883,12 @@ webhooks:
           required: true
           schema:
             type: string
-        - description: After a restore that lost events, the ledger's new epoch
+        - description: After going live or a restore that lost events, the ledger's new epoch
           in: header
           name: Ledger-Epoch
           schema:
             type: string
-        - description: After a restore that lost events, the last position that both histories share
+        - description: After going live or a restore that lost events, the last position that both histories share
           in: header
           name: Ledger-Last-Common-Position
           schema:

@@ -46,7 +46,7 @@ func (s *Handlers) feedRoutes() {
 		"a client that reconnects with Last-Event-ID resumes without gaps or duplicates. " +
 		"An idle feed sends keep-alives: a comment in SSE, or in NDJSON a space that becomes part of the next event's line. " +
 		"If the position predates an event store migration, the Ledger-After response header gives the same event's current position. " +
-		"If a restore has lost its event, the response is 409 POSITION_LOST with last_common_position."
+		"If a restore has lost its event, or it is from the sandbox, the response is 409 POSITION_LOST with last_common_position."
 	route.Add(s.router, s.feedOperation("list-events", "/v1/events", "Stream all merchant and platform events in log order", description),
 		func(ctx context.Context, c *route.Call, in *EventsInput) (*huma.StreamResponse, error) {
 			return s.feed(ctx, c, in, "", "list-events")

@@ -24,6 +24,11 @@ func (f *feed) encode(rec *eventstore.Recorded) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+	live, err := f.server.payouts.Live(f.request.Context(), rec)
+	if err != nil {
+		return nil, err
+	}
+	e.Livemode = &live
 	if f.call.Owned {
 		e.Meta = rec.Meta
 	}

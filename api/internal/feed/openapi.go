@@ -55,8 +55,8 @@ func webhookDelivery(body *huma.Schema) *huma.Operation {
 			signed("webhook-id", "Event ID. Use it to deduplicate"),
 			signed("webhook-timestamp", "Time of the attempt, in Unix seconds"),
 			signed("webhook-signature", "Space-separated signatures, one for each valid secret"),
-			route.Header(epochs.Header, "After a restore that lost events, the ledger's new epoch"),
-			route.Header(epochs.CommonHeader, "After a restore that lost events, the last position that both histories share"),
+			route.Header(epochs.Header, "After going live or a restore that lost events, the ledger's new epoch"),
+			route.Header(epochs.CommonHeader, "After going live or a restore that lost events, the last position that both histories share"),
 		},
 		RequestBody: &huma.RequestBody{Required: true, Content: map[string]*huma.MediaType{bus.ContentType: {Schema: body}}},
 		Responses: map[string]*huma.Response{

@@ -14,6 +14,7 @@ import (
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/livemode"
 	"github.com/amends-ledger/amends/internal/workflow/panel"
 	"github.com/amends-ledger/amends/internal/workflow/users"
 )
@@ -43,7 +44,7 @@ func (s *Handlers) createPanelLink(ctx context.Context, c *route.Call, d *users.
 		return nil, err
 	}
 	link.Merchant, link.Role, link.Account = g.Merchant, g.Role, g.Account
-	link.By, link.Via = c.Principal, c.Via
+	link.By, link.Via, link.Mode = c.Principal, c.Via, livemode.Of(s.Sandbox(c.Merchant))
 	code, expires, err := d.AddPanel(ctx, link)
 	if err != nil {
 		return nil, err

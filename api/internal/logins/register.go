@@ -8,6 +8,7 @@ import (
 	"github.com/amends-ledger/amends/api/identity"
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/totp"
+	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/workflow/users"
@@ -26,6 +27,7 @@ type Deps struct {
 	PanelOrigins []string
 	// ReplaceSeenLinks is called when a login has lost a role.
 	ReplaceSeenLinks func(context.Context, domain.RecordAccess) error
+	Sandbox          func(merchant string) types.Sandbox
 }
 
 // Handlers serves the routes.

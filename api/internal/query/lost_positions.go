@@ -81,7 +81,7 @@ func (r *Restores) List(ctx context.Context) (_ epochs.List, err error) {
 	r.reading.Lock()
 	defer r.reading.Unlock()
 	if !r.read {
-		r.all, err = epochs.Locate(ctx, r.store)
+		r.all, err = epochs.ForConsumers(ctx, r.store)
 		r.read = err == nil
 	}
 	return r.all, err
@@ -124,7 +124,7 @@ func (r *Restores) change(all epochs.List, name string, change func(*readerRecor
 
 // Returned notes that a response may end at these positions.
 func (r *Restores) Returned(all epochs.List, name string, at, or eventstore.Position) {
-	if len(all) == 0 || name == "" {
+	if len(all.Affecting(min(at, or))) == 0 || name == "" {
 		return
 	}
 	r.change(all, name, func(record *readerRecord) {
@@ -179,6 +179,7 @@ func (s *Reader) resume(ctx context.Context, who Resumer, g givenPosition, resol
 	if err != nil {
 		at = g.Position
 	}
+	all = all.Affecting(g.Position)
 	loss, after := all.LastLoss(at)
 	if !after {
 		return at, err
@@ -217,6 +218,9 @@ func (s *Reader) resume(ctx context.Context, who Resumer, g givenPosition, resol
 
 // beyondLoss tells whether an event is so much newer than the last restore that no lost event had its position.
 func (s *Reader) beyondLoss(ctx context.Context, all epochs.List, at eventstore.Position) (bool, error) {
+	if all[0].WentLive() { // its reach is known exactly, and does not expire
+		return false, nil
+	}
 	loss, _ := all.LastLoss(at)
 	e, err := eventstore.EventAt(ctx, s.Store, at)
 	if err != nil || e.RecordedAt.Sub(loss.StartedAt) <= LostReach || loss.Common == 0 {
@@ -230,7 +234,11 @@ func positionLost(at eventstore.Position, loss epochs.Epoch) *route.Problem {
 	p := route.NewProblem(http.StatusConflict, "POSITION_LOST",
 		fmt.Sprintf("the ledger was restored at %s, and position %d may belong to an event that was lost; the last common position is %d",
 			loss.StartedAt.UTC().Format(time.RFC3339), at, loss.Common),
-		fmt.Sprintf("discard what you received after position %d and resume from there; if you read the position after the restore, send its event's ID with it", loss.Common))
+		fmt.Sprintf("discard what you received after position %d and resume from there; if you read the position since then, send its event's ID with it", loss.Common))
+	if loss.WentLive() {
+		p.Detail = fmt.Sprintf("the ledger went live at %s, and position %d may be from the sandbox; the last common position is %d",
+			loss.StartedAt.UTC().Format(time.RFC3339), at, loss.Common)
+	}
 	common := int64(loss.Common)
 	p.LastCommonPosition = &common
 	return p

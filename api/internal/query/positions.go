@@ -185,7 +185,7 @@ func (s *Reader) FeedStart(ctx context.Context, who Resumer, in *FeedFilter, cha
 func (s *Reader) EventID(ctx context.Context, all epochs.List, e *eventstore.Recorded) (string, error) {
 	id := strconv.FormatInt(int64(e.Position), 10)
 	former, err := s.Moves.Former(ctx, e.Position)
-	if _, restored := all.LastLoss(e.Position); restored || len(former) > 0 {
+	if _, restored := all.Affecting(e.Position).LastLoss(e.Position); restored || len(former) > 0 {
 		id += ":" + e.ID.String()
 	}
 	return id, err

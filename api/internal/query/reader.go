@@ -143,3 +143,11 @@ func (s *Reader) SandboxOf(merchant string) types.Sandbox {
 func (s *Reader) simulated(rail string) bool {
 	return rail == types.SandboxRail && s.Sandbox != nil && s.Sandbox("").Payouts != types.SandboxAll
 }
+
+// livemode reports whether a payout went to a real rail or, if it has no rail yet, would go to one.
+func (s *Reader) livemode(merchant, rail string) bool {
+	if rail != "" {
+		return rail != types.SandboxRail
+	}
+	return s.SandboxOf(merchant).Payouts != types.SandboxAll
+}

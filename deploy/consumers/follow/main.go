@@ -74,7 +74,7 @@ func follow(ctx context.Context, url, token string) error {
 		}
 		if now := m.Headers().Get("Ledger-Epoch"); now != epoch { // store it with your own data, to notice each restore once
 			epoch = now
-			fmt.Fprintln(os.Stderr, "the ledger was restored: discard what earlier epochs published after position", m.Headers().Get("Ledger-Last-Common-Position"))
+			fmt.Fprintln(os.Stderr, "the ledger went live or was restored: discard what earlier epochs published after position", m.Headers().Get("Ledger-Last-Common-Position"))
 		}
 		var e event
 		if err := json.Unmarshal(m.Data(), &e); err != nil {

@@ -14,6 +14,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/identity"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/livemode"
 )
 
 // Path is the page that hosts frame.
@@ -26,6 +27,7 @@ const minSecret = 32
 type Link struct {
 	Nonce  string
 	Issued time.Time
+	Mode   livemode.Mode
 
 	Merchant string
 	Role     domain.Role

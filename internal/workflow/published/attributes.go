@@ -7,6 +7,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"strconv"
 	"sync"
 
 	"github.com/amends-ledger/amends/domain"
@@ -29,6 +30,7 @@ type attributes struct {
 type Describer struct {
 	store eventstore.Store
 	views *projections.DB
+	modes modes
 
 	mu           sync.Mutex
 	merchants    map[string]*merchant
@@ -38,12 +40,24 @@ type Describer struct {
 // New returns a Describer. views may be nil: they only spare it long reads of the log, and it
 // never waits for them.
 func New(store eventstore.Store, views *projections.DB) *Describer {
-	return &Describer{store: store, views: views, merchants: map[string]*merchant{}, recent: map[payoutKey]request{}}
+	return &Describer{
+		store: store, views: views, merchants: map[string]*merchant{}, recent: map[payoutKey]request{},
+		modes: modes{merchants: map[string]eventstore.Position{}},
+	}
 }
 
-// Attributes returns JSON object members, each with a leading comma, or nothing if the event is
-// not about a payout.
-func (d *Describer) Attributes(ctx context.Context, rec *eventstore.Recorded) (members []byte, err error) {
+// Attributes returns JSON object members, each with a leading comma.
+func (d *Describer) Attributes(ctx context.Context, rec *eventstore.Recorded) ([]byte, error) {
+	live, err := d.Live(ctx, rec)
+	if err != nil {
+		return nil, err
+	}
+	members, err := d.payoutAttributes(ctx, rec)
+	return strconv.AppendBool(append(members, `,"livemode":`...), live), err
+}
+
+// payoutAttributes returns nothing if the event is not about a payout.
+func (d *Describer) payoutAttributes(ctx context.Context, rec *eventstore.Recorded) (members []byte, err error) {
 	id, ok := domain.MerchantOfStream(rec.Stream)
 	if !ok {
 		return nil, nil

@@ -1,0 +1,70 @@
+package published
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"fmt"
+	"sync"
+
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/eventstore"
+)
+
+// modes has the positions from which the log is live; 0 is not yet.
+type modes struct {
+	mu      sync.Mutex
+	through eventstore.Position // the log is known up to here
+	next    int64               // revision in the live stream
+
+	all, some eventstore.Position
+	merchants map[string]eventstore.Position
+}
+
+// Live reports whether an event concerns real money. The rail that it names decides, since the
+// sandbox finishes what it has accepted. Otherwise its merchant must have had a real rail.
+func (d *Describer) Live(ctx context.Context, rec *eventstore.Recorded) (bool, error) {
+	// Quotes in users' text are escaped, so this finds only a field.
+	if _, rail, named := bytes.Cut(rec.Data, []byte(`,"rail":"`)); named && rec.Type != adoptedType && rec.Stream != domain.PlatformStream && rail[0] != '"' {
+		return !bytes.HasPrefix(rail, []byte(`sandbox"`)), nil
+	}
+	m := &d.modes
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.all == 0 && rec.Position > m.through {
+		if err := m.read(ctx, d.store); err != nil {
+			return false, fmt.Errorf("read whether the ledger is live: %w", err)
+		}
+	}
+	from := m.some
+	if merchant, ok := domain.MerchantOfStream(rec.Stream); ok {
+		from = cmp.Or(m.merchants[merchant], m.all)
+	}
+	return from > 0 && rec.Position >= from, nil
+}
+
+// adoptedType is a policy's copy, whose maps have keys that users choose.
+var adoptedType = domain.TypeName(domain.PolicyAdopted{})
+
+func (m *modes) read(ctx context.Context, store eventstore.Store) error {
+	tail, err := store.Tail(ctx)
+	if err != nil {
+		return err
+	}
+	for rec, err := range store.ReadStream(ctx, domain.LiveStream, m.next, eventstore.ReadOptions{}) {
+		if err != nil || m.all > 0 {
+			return err
+		}
+		event, err := domain.Decode(rec.Type, rec.Version, rec.Data)
+		if err != nil {
+			return err
+		}
+		if e, ok := event.(domain.RailWentLive); ok {
+			m.some, m.merchants[e.Merchant] = cmp.Or(m.some, rec.Position), cmp.Or(m.merchants[e.Merchant], rec.Position)
+			m.all = m.merchants[""]
+		}
+		m.next = rec.Revision + 1
+	}
+	m.through = tail
+	return nil
+}
