@@ -39,6 +39,8 @@ type Manifest struct {
 	Events   int64     `json:"events"`
 	Secrets  bool      `json:"secrets"` // whether the keys are in the set
 	Files    []File    `json:"files"`
+	// SigningKey is the private half of Key, encrypted with the ledger's secrets.
+	SigningKey []byte `json:"signing_key,omitempty"`
 }
 
 // File is one file of a set.

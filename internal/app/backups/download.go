@@ -29,10 +29,6 @@ func Download(ctx context.Context, from bucket.Bucket, s datadir.Secrets, at, de
 	if err != nil {
 		return nil, nil, err
 	}
-	key, err := s.SigningKey()
-	if err != nil {
-		return nil, nil, err
-	}
 	dir, err := os.MkdirTemp(dest, ".download-")
 	if err != nil {
 		return nil, nil, err
@@ -45,6 +41,13 @@ func Download(ctx context.Context, from bucket.Bucket, s datadir.Secrets, at, de
 	}
 	defer func() { err = errors.Join(err, log.Close()) }()
 	d, err := archive.Download(ctx, at, dir, func(events []eventstore.Recorded) error { return logcopy.Import(ctx, log, events) })
+	if err != nil {
+		return nil, nil, err
+	}
+	if s, err = h.ReadSecrets(); err != nil { // s may be from the other side of going live
+		return nil, nil, err
+	}
+	key, err := s.SigningKey()
 	if err != nil {
 		return nil, nil, err
 	}

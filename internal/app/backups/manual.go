@@ -148,6 +148,14 @@ func (w *collector) write(of datadir.Home, store eventstore.Store, snap *segment
 	if err := w.collect(false); err != nil {
 		return err
 	}
+	secrets, err := of.ReadSecrets()
+	if err != nil {
+		return err
+	}
+	signingKey, err := secrets.EncryptedSigningKey()
+	if err != nil {
+		return err
+	}
 	var told func(int64)
 	if o.Progress != nil {
 		var over func()
@@ -156,7 +164,7 @@ func (w *collector) write(of datadir.Home, store eventstore.Store, snap *segment
 	}
 	made.Set, made.Stats, err = backup.Write(w.ctx, w.dest, backup.Manifest{
 		Ledger: w.key.Public.Origin(), Key: w.key.Public.String(), MadeAt: o.Now.UTC(),
-		Position: uint64(snap.Position), Events: made.Checkpoint.Size, Secrets: o.WithSecrets,
+		Position: uint64(snap.Position), Events: made.Checkpoint.Size, Secrets: o.WithSecrets, SigningKey: signingKey,
 	}, w.items, func(text string) ([]byte, error) { return w.key.Sign(text) }, told)
 	if err != nil {
 		return err

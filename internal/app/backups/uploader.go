@@ -24,6 +24,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/storage/bucket"
+	"github.com/amends-ledger/amends/internal/storage/epochs"
 	"github.com/amends-ledger/amends/internal/storage/jsonfile"
 	"github.com/amends-ledger/amends/ledger"
 )
@@ -107,6 +108,10 @@ func (u Uploader) NewShipper(ctx context.Context, o Continuous) (*offsite.Shippe
 	if err != nil {
 		return nil, err
 	}
+	replaced, err := epochs.ReadSwitch(ctx, u.Store)
+	if err != nil {
+		return nil, err
+	}
 	state := u.Gate.State()
 	options := offsite.Options{
 		Store: u.Store, Databases: func() ([]offsite.Database, error) { return databasesOf(u.Home) },
@@ -116,7 +121,7 @@ func (u Uploader) NewShipper(ctx context.Context, o Continuous) (*offsite.Shippe
 		// database still has the name of the original's.
 		Owner: state.Epoch, Series: u.Series, Report: u.backupReporter(), ClockInDoubt: o.ClockInDoubt,
 		Resumed: recovery.StartedAt, TakeOver: u.Gate.takeOver, UploadsFirst: offsite.UnlessOverdue,
-		Interval: o.Interval, Keep: o.Keep, Now: o.Now, Log: slog.Default(),
+		Interval: o.Interval, Keep: o.Keep, Now: o.Now, Log: slog.Default(), ReplacesSandbox: replaced != nil,
 	}
 	if o.Strict {
 		options.UploadsFirst = offsite.Always

@@ -77,6 +77,10 @@ func (h Home) CheckpointsWith(ctx context.Context, store eventstore.Store, s Sec
 	if lost, err := h.LostCheckpoints(ctx, store); err != nil || lost {
 		return nil, LostError(h.Checkpoints(), ErrCheckpointsLost, err)
 	}
+	s, err := h.updateSecrets(ctx, store, s)
+	if err != nil {
+		return nil, err
+	}
 	return h.SignWith(ctx, store, s)
 }
 

@@ -101,7 +101,7 @@ func (h Home) Parts() []Part {
 		{Name: rel.cursorFile("*notices-*"), Class: SourceOfTruth, Live: Deleted, About: "notifications that were sent or are pending", BeforeLog: true},
 		{Name: rel.cursorFile("detectors"), Class: SourceOfTruth, Live: Deleted, About: "the last event that the detectors examined", BeforeLog: true},
 		{Name: rel.cursorFile(funds.Cursor), Class: SourceOfTruth, Live: Deleted, About: "the last funds check, with entered balances", BeforeLog: true},
-		{Name: rel.cursorFile("feed"), Class: SourceOfTruth, Live: Deleted, About: "the last event published to NATS", BeforeLog: true},
+		{Name: rel.cursorFile("feed"), Class: SourceOfTruth, Live: Kept, About: "the last event published to NATS", BeforeLog: true},
 		{Name: rel.cursorFile(erasureCursor), Class: SourceOfTruth, Live: Deleted, About: "the latest erasure, to detect a vault that is older than the log", BeforeLog: true},
 		{Name: rel.LegacyRails(), Class: SourceOfTruth, Live: Deleted, About: "real rails that an earlier release used, until the log records them", BeforeLog: true},
 
@@ -134,7 +134,7 @@ func (h Home) Parts() []Part {
 		{Name: rel.cursorFile(detectorsSnapshot), Class: Derived, Live: Deleted, About: "the recent payouts that the detectors remember", Check: "cursors"},
 		{Name: rel.BookFile() + "-references", Class: Derived, Live: Deleted, About: "an index of `sandbox/book.db`"},
 		{Name: rel.cursorFile("reader-*"), Class: Derived, Live: Deleted, About: "what API readers have received since a restore; without it they resume from the restore"},
-		{Name: "nats", Class: Derived, Live: Deleted, About: "the streams of the embedded NATS server; its consumers start again without it"},
+		{Name: "nats", Class: Derived, Live: Kept, About: "the streams of the embedded NATS server; its consumers start again without it"},
 
 		{Name: "exports", Class: Temporary, Live: Deleted, About: "exports of the running service"},
 		{Name: AttemptsFile, Class: Temporary, Live: Kept, About: "counts of failed logins", Shared: true},
@@ -144,7 +144,7 @@ func (h Home) Parts() []Part {
 		{Name: LastBackupFile, Class: Temporary, Live: Deleted, About: "the last backup, for `amends doctor`"},
 		{Name: ContinuousBackupFile, Class: Temporary, Live: Deleted, About: "the status of the continuous backup, for `amends doctor`"},
 		{Name: rel.cursorFile(SeriesCursor), Class: Temporary, Live: Deleted, About: "the series of the continuous backup; without it, a new one starts"},
-		{Name: rel.cursorFile(CertificateCursors + "*"), Class: Temporary, Live: Deleted, About: "the certificate of `--domain`, encrypted with `secrets.json`; without it, a new one is issued"},
+		{Name: rel.cursorFile(CertificateCursors + "*"), Class: Temporary, Live: Kept, About: "the certificate of `--domain`, encrypted with `secrets.json`; without it, a new one is issued"},
 		{Name: settings.SyncDir, Class: Temporary, Live: Kept, About: "the versions of replicated files that this node last synchronized", preserved: true},
 		{Name: GoingLiveDir, Class: Temporary, Live: Kept, About: "the live ledger while it replaces the sandbox; the next start completes that, so do not delete it"},
 		{Name: archiveDir, Class: Temporary, Live: Kept, About: "the sandbox's log and checkpoints, from going live; you may delete them", preserved: true},

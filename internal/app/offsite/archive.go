@@ -11,6 +11,7 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -111,6 +112,23 @@ func (a *Archive) checkOwner(ctx context.Context) (found bool, err error) {
 		return true, fmt.Errorf("%s holds ledger %.64q, not %q: %w", a, ledger, a.ledger, errOtherLedger)
 	}
 	return true, nil
+}
+
+// checkKey is checkOwner for a reader. Going live changes the ledger's ID, and not its key.
+func (a *Archive) checkKey(ctx context.Context) error {
+	_, other := a.checkOwner(ctx)
+	if !errors.Is(other, errOtherLedger) {
+		return other
+	}
+	all, err := a.allSeries(ctx)
+	if err != nil || slices.ContainsFunc(all, func(s Series) bool { return s.Err == nil }) {
+		return err
+	}
+	return other
+}
+
+func (a *Archive) writeMarker(ctx context.Context) error {
+	return a.bucket.Put(ctx, markerObject, []byte(markerFormat+a.ledger+"\n"))
 }
 
 func (a *Archive) damaged(name string, why error) error {

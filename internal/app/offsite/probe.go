@@ -8,7 +8,7 @@ import (
 
 // Test checks that the bucket allows every request of a backup, and holds no other ledger.
 func (a *Archive) Test(ctx context.Context) error {
-	if _, err := a.checkOwner(ctx); err != nil {
+	if err := a.checkKey(ctx); err != nil {
 		return err
 	}
 	if _, err := listSeries(ctx, a.bucket); err != nil {

@@ -175,7 +175,7 @@ func (a *Archive) allSeries(ctx context.Context) (all []Series, err error) {
 
 // List returns the series that have a restore point or are damaged, oldest first.
 func (a *Archive) List(ctx context.Context) (list []Series, err error) {
-	if _, err := a.checkOwner(ctx); err != nil {
+	if err := a.checkKey(ctx); err != nil {
 		return nil, err
 	}
 	all, err := a.allSeries(ctx)

@@ -29,10 +29,17 @@ type session struct {
 // connect continues the ledger's series, or starts a new one.
 func (s *Shipper) connect(ctx context.Context) (*session, error) {
 	marked, err := s.archive.checkOwner(ctx)
+	ofSandbox := s.o.ReplacesSandbox && errors.Is(err, errOtherLedger)
+	if ofSandbox {
+		err = s.archive.checkKey(ctx)
+	}
 	if err != nil {
 		return nil, err
 	}
-	h, err := s.claim(ctx, marked)
+	h, err := s.claim(ctx, marked, ofSandbox)
+	if err == nil && ofSandbox { // from now on, no copy of the sandbox can write here
+		err = s.archive.writeMarker(ctx)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -85,7 +92,7 @@ func (s *Shipper) startSeries(ctx context.Context, marked bool) (head, error) {
 		h.Replaces[other.Name] = other.head.Revision
 	}
 	if !marked {
-		if err := s.archive.bucket.Put(ctx, markerObject, []byte(markerFormat+s.archive.ledger+"\n")); err != nil {
+		if err := s.archive.writeMarker(ctx); err != nil {
 			return h, err
 		}
 	}

@@ -79,6 +79,9 @@ type Options struct {
 	Keep     time.Duration // how long a restore point is retained
 	Now      func() time.Time
 	Log      *slog.Logger
+
+	// ReplacesSandbox lets the ledger take over the backup of the sandbox that it was.
+	ReplacesSandbox bool
 }
 
 // Status is the progress of a Shipper.

@@ -99,7 +99,7 @@ func (a *Archive) inferWriter(ctx context.Context, own string) (w writer, err er
 }
 
 // claim makes this server the writer, and returns the head of its series.
-func (s *Shipper) claim(ctx context.Context, marked bool) (head, error) {
+func (s *Shipper) claim(ctx context.Context, marked, ofSandbox bool) (head, error) {
 	h, continues, err := s.ownSeries(ctx)
 	if err != nil {
 		return h, err
@@ -114,6 +114,9 @@ func (s *Shipper) claim(ctx context.Context, marked bool) (head, error) {
 	}
 	if err != nil {
 		return h, err
+	}
+	if ofSandbox { // its writer paid nothing
+		w = writer{}
 	}
 	if !continues || w.Series != "" && w.Series != h.Series {
 		if err := s.mayFollow(ctx, w.Series, w.Owner); err != nil {

@@ -87,10 +87,6 @@ func testSender(ctx context.Context, c *connection.Connection, phone string, lan
 // checkRecoveryKey keeps a bucket from being saved while its only key is on the machine that it insures.
 func (s *connector) checkRecoveryKey(ctx context.Context) error {
 	missing := errors.New("download the recovery key first: without it nobody can read the backup")
-	secrets, err := s.recoveryKey(ctx)
-	if err != nil {
-		return err
-	}
 	if head, err := s.Store.Head(ctx, domain.AccessStream); err != nil || head < 0 {
 		return errors.Join(err, missing)
 	}
@@ -99,7 +95,7 @@ func (s *connector) checkRecoveryKey(ctx context.Context) error {
 			return err
 		}
 		event, _ := domain.Decode(rec.Type, rec.Version, rec.Data) // what cannot be read is no download
-		if e, ok := event.(domain.AccessChanged); ok && e.Action == domain.AccessRecoveryKeyShown && e.ID == secrets.Checksum() {
+		if e, ok := event.(domain.AccessChanged); ok && e.Action == domain.AccessRecoveryKeyShown {
 			return nil
 		}
 	}

@@ -14,7 +14,6 @@ import (
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/app/backups"
 	"github.com/amends-ledger/amends/internal/app/connection"
-	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/replication"
 	"github.com/amends-ledger/amends/internal/app/settings"
@@ -176,18 +175,8 @@ func (s *connector) Remove(ctx context.Context, kind, name string, record func(s
 	return types.ConnectionResult{Changed: true}, replication.Remove(ctx, s.Home, filepath.ToSlash(g.File("", c.Name)))
 }
 
-// recoveryKey is the secrets of the ledger that a bucket connected now will hold.
-func (s *connector) recoveryKey(ctx context.Context) (datadir.Secrets, error) {
-	secrets, err := s.Home.ReadSecrets()
-	staged, unknown := s.Live.Stages(ctx)
-	if err := errors.Join(err, unknown); err != nil || !staged || s.config.Text("backup.to") != "" {
-		return secrets, err
-	}
-	return secrets.Live()
-}
-
 func (s *connector) RecoveryKey(ctx context.Context, record func(string) error) (types.RecoveryKey, error) {
-	secrets, err := s.recoveryKey(ctx)
+	secrets, err := s.Home.ReadSecrets()
 	if err == nil {
 		err = record(secrets.Checksum())
 	}

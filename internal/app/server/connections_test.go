@@ -201,8 +201,8 @@ func TestConnectInConsole(t *testing.T) {
 	c.submit("s3", connected, bucket...)
 	own, err := home.ReadSecrets()
 	c.must(err)
-	if live, err := own.Live(); err != nil || key.Checksum() != live.Sum || key.Checkpoint == own.Checkpoint {
-		t.Errorf("the recovery key is not that of the live ledger: %v", err)
+	if key.Checksum() != own.Sum {
+		t.Error("the recovery key is not the ledger's secrets")
 	}
 
 	c.submit("wecom", connected, "set.address", provider+"/bot?key="+botKey)

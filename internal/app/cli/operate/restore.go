@@ -85,6 +85,8 @@ type restorer struct {
 	public audit.Public
 	key    *audit.Key // only of the public half where there are no secrets
 	bounds []bound
+
+	secrets *datadir.Secrets // to install; nil: those in the directory or the backup fit
 }
 
 // bound is a checkpoint that must not be lost.
@@ -218,9 +220,13 @@ func (r *restorer) findKey() error {
 	if file == "" {
 		return nil
 	}
-	s, err := datadir.ReadSecretsFile(file)
+	given, err := datadir.ReadSecretsFile(file)
 	if err != nil {
 		return err
+	}
+	s := given.ForBackup(r.set)
+	if r.o.secrets != "" || s.Checkpoint != given.Checkpoint {
+		r.secrets = &s
 	}
 	key, err := audit.ParseKey(s.Checkpoint)
 	if err != nil {

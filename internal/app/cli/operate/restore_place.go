@@ -19,11 +19,11 @@ import (
 // place moves everything to where it belongs, the log last: a folder without a log
 // is no ledger, and an interrupted restore can be repeated.
 func (r *restorer) place(from datadir.Home) error {
-	if r.o.secrets != "" {
+	if r.secrets != nil {
 		if err := os.RemoveAll(from.SecretsFile()); err != nil {
 			return err
 		}
-		if err := datadir.CopyPlain(r.o.secrets, from.SecretsFile()); err != nil {
+		if err := from.WriteSecrets(*r.secrets); err != nil {
 			return err
 		}
 	}
@@ -68,7 +68,7 @@ func (r *restorer) move(from datadir.Home, dir string) error {
 // stays tells whether a part is in the new folder already, from where secrets are kept: it
 // may be newer than the set's, and know of a token that was revoked since.
 func (r *restorer) stays(name string) bool {
-	if name == "secrets.json" && r.o.secrets != "" {
+	if name == "secrets.json" && r.secrets != nil {
 		return false
 	}
 	_, err := os.Lstat(r.home.Path(name))

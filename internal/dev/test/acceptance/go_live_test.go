@@ -157,11 +157,8 @@ func TestGoLiveInBrowser(t *testing.T) {
 		t.Errorf("wallets: %+v", wallets)
 	}
 	in.run("fsck")
-	var key, own struct{ Checkpoint, Vault string }
-	in.must(json.Unmarshal([]byte(recoveryKey), &key))
-	if in.must(json.Unmarshal(in.read("home/secrets.json"), &own)); key != own {
-		t.Error("the recovery key is not the live ledger's")
-	}
+	in.run("backup", "sets")
+	in.run("restore", "sets", "--home", "restored", "--secrets", in.write("key.json", []byte(recoveryKey)))
 	in.must(filepath.WalkDir(in.home, func(name string, d fs.DirEntry, err error) error {
 		if err != nil || !d.Type().IsRegular() {
 			return nil // the service renames files meanwhile
