@@ -190,6 +190,8 @@ func (p *Pages) serve(w http.ResponseWriter, r *http.Request, handler func(*visi
 	case isLimited:
 		w.Header().Set("Retry-After", limited.seconds())
 		v.message(http.StatusTooManyRequests, "busy")
+	case errors.Is(err, claims.ErrSandbox):
+		v.message(http.StatusNotFound, "sandbox")
 	case errors.Is(err, claims.ErrNotFound):
 		v.message(http.StatusNotFound, "invalid")
 	case errors.Is(err, errNoSession):

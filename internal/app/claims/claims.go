@@ -4,8 +4,10 @@
 package claims
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -23,6 +25,8 @@ import (
 var (
 	// ErrNotFound is the error for every link that does not work, whatever the cause.
 	ErrNotFound = errors.New("claim link not found")
+	// ErrSandbox is the ErrNotFound of a link that the sandbox issued.
+	ErrSandbox = fmt.Errorf("%w: it is from the sandbox", ErrNotFound)
 	// ErrTaken says that the payout is not in a state for the action: another account has claimed
 	// it, it needs no account, it cannot be disputed, or its dispute is resolved.
 	ErrTaken = errors.New("the payout is not waiting for this action")
@@ -50,18 +54,22 @@ type Options struct {
 	// History is attachment.ReadHistory; it is called after Case. Files is nil if no files are stored.
 	History func(ctx context.Context, merchant, payout string) (*attachment.History, error)
 	Files   *attachment.Store
+	// Live reports whether links differ from those of a sandbox that the log replaced. KeepsLink
+	// reports whether the live log issued a payout's current link before that was so.
+	Live      func() bool
+	KeepsLink func(ctx context.Context, merchant, payout string) (bool, error)
 }
 
 // Service serves claim links. Its methods may be called concurrently.
 type Service struct {
-	o      Options
-	signer signer
+	o           Options
+	first, live signer // before and after Options.Live
 }
 
 // New returns a Service.
 func New(o Options) *Service {
 	o.URL = strings.TrimRight(o.URL, "/")
-	return &Service{o, newSigner(o.Secret)}
+	return &Service{o, newSigner(o.Secret), newSigner(slices.Concat(o.Secret, []byte("live")))}
 }
 
 // BaseURL is the public base URL, without a trailing slash.
@@ -69,7 +77,28 @@ func (s *Service) BaseURL() string { return s.o.URL }
 
 // URL derives the link with this number, whether or not it is valid.
 func (s *Service) URL(merchant, payout string, number int) string {
-	return s.o.URL + PathPrefix + s.signer.token(link{merchant, payout, number})
+	signer := s.first
+	if s.o.Live() {
+		signer = s.live
+	}
+	return s.o.URL + PathPrefix + signer.token(link{merchant, payout, number})
+}
+
+// verify returns ErrNotFound unless this log issued the token.
+func (s *Service) verify(ctx context.Context, token string) (link, error) {
+	if l, ok := s.live.verify(token); ok {
+		return l, nil
+	}
+	l, ok := s.first.verify(token)
+	if !ok {
+		return l, ErrNotFound
+	}
+	if s.o.Live() {
+		if kept, err := s.o.KeepsLink(ctx, l.merchant, l.payout); !kept {
+			return l, cmp.Or(err, ErrSandbox)
+		}
+	}
+	return l, nil
 }
 
 // Link returns a payout's current link, or ErrNotFound.

@@ -67,9 +67,9 @@ type found struct {
 
 // find returns ErrNotFound unless the link works.
 func (s *Service) find(ctx context.Context, token string) (f *found, err error) {
-	l, ok := s.signer.verify(token)
-	if !ok {
-		return nil, ErrNotFound
+	l, err := s.verify(ctx, token)
+	if err != nil {
+		return nil, err
 	}
 	// The log may have lost a claim or a revocation.
 	if state, err := s.o.Ledger.Recovery(ctx); err != nil || state.Active {

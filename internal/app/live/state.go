@@ -12,6 +12,7 @@ import (
 	"slices"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
@@ -25,6 +26,8 @@ import (
 // live, so it survives whatever happens to a data directory. The methods may be called
 // concurrently.
 type State struct {
+	ReplacedAt time.Time // see Identity; set while the node opens
+
 	store    eventstore.Store
 	settings *providers // of this node; they never change
 	legacy   string     // the file in which earlier releases listed the rails; "" for none

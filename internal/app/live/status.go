@@ -59,7 +59,7 @@ func (l *State) Sandbox(merchant string) types.Sandbox {
 	l.mu.RLock()
 	defer l.mu.RUnlock()
 	known, awaited := &l.known, l.awaited
-	s := types.Sandbox{Payouts: types.SandboxAll, SMS: known.sms == "" && !awaited.sms}
+	s := types.Sandbox{Payouts: types.SandboxAll, SMS: known.sms == "" && !awaited.sms, ReplacedAt: l.ReplacedAt}
 	switch {
 	case known.rail(merchant) != "" || awaited.rails.rail(merchant) != "":
 		s.Payouts = types.SandboxNone

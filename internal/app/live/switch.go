@@ -2,17 +2,23 @@ package live
 
 import (
 	"context"
+	"crypto/rand"
 	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
 
+	"github.com/google/uuid"
+
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/segment"
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/datadir"
+	"github.com/amends-ledger/amends/internal/app/level"
+	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/storage/safefile"
 	"github.com/amends-ledger/amends/internal/vfs"
 )
@@ -99,10 +105,47 @@ func buildLive(ctx context.Context, h datadir.Home, sandbox eventstore.Store, ne
 	if err := copySetUp(ctx, sandbox, log); err != nil {
 		return fmt.Errorf("copy the set-up: %w", err)
 	}
+	if err := recordSwitch(ctx, sandbox, log, secrets); err != nil {
+		return fmt.Errorf("record the switch: %w", err)
+	}
 	signer, err := next.SignWith(ctx, log, secrets)
 	if err != nil {
 		return err
 	}
 	_, err = signer.Sign(ctx)
 	return errors.Join(err, signer.Leave(), safefile.Write(vfs.OS, next.HadPath(), had.Encode()), next.WriteSecrets(secrets))
+}
+
+// recordSwitch gives the new log its identity, and shuts out the releases that would ignore it.
+func recordSwitch(ctx context.Context, sandbox, log eventstore.Store, secrets datadir.Secrets) error {
+	key, err := secrets.SigningKey()
+	if err != nil {
+		return err
+	}
+	end, err := sandbox.Tail(ctx)
+	if err != nil {
+		return err
+	}
+	replaced := domain.SandboxReplaced{Ledger: key.Public.Origin(), Epoch: rand.Text(), CommonEvent: uuid.Nil.String(), SandboxEnd: int64(end)}
+	for kept, err := range log.ReadAll(ctx, 0, eventstore.Filter{}, 0) {
+		was, unreadable := eventstore.EventAt(ctx, sandbox, kept.Position)
+		if err := errors.Join(err, unreadable); err != nil {
+			return err
+		}
+		if was.ID != kept.ID {
+			break
+		}
+		replaced.Common, replaced.CommonEvent = int64(kept.Position), kept.ID.String()
+	}
+	now := clock.Real{}.Now().UTC().Round(0)
+	stored, err := domain.Encode(replaced, domain.Meta{Key: "epoch:" + replaced.Epoch, Actor: domain.Actor{Role: domain.RolePlatform}, EffectiveAt: now}, 0, 1)
+	if err != nil {
+		return err
+	}
+	event := eventstore.Event{ID: uuid.New(), Type: stored.Type, Version: stored.Version, RecordedAt: now, Data: stored.Data, Meta: stored.Meta}
+	if _, err := log.Append(ctx, eventstore.Write{Stream: domain.LiveStream, Expect: eventstore.Expect{Kind: eventstore.Any}, Events: []eventstore.Event{event}}); err != nil {
+		return err
+	}
+	_, err = level.Raise(ctx, log, now)
+	return err
 }

@@ -32,7 +32,7 @@ func (m *Node) openClaims(p Place, s datadir.Secrets) {
 	}
 	m.Claims = claims.New(claims.Options{
 		URL: p.ClaimURL, Secret: s.SMS, Ledger: m.Ledger, Vault: m.Vault, Clock: p.Clock, Offered: m.offeredRails, Used: m.usedRails,
-		Case: m.customerCase, Files: m.Attachments,
+		Case: m.customerCase, Files: m.Attachments, Live: m.identity.Separate, KeepsLink: m.keepsLink,
 		History: func(ctx context.Context, merchant, payout string) (*attachment.History, error) {
 			return attachment.ReadHistory(ctx, m.DB, m.Store, merchant, payout)
 		},
@@ -50,17 +50,29 @@ func (m *Node) rehearsesClaims(ctx context.Context, merchant string) (bool, erro
 
 // customerCase is claims.Options.Case. It waits for the view, so that customers see what they have just sent.
 func (m *Node) customerCase(ctx context.Context, merchant, payout string) (records.Case, error) {
-	if m.Runner == nil {
-		return records.Case{}, errors.New("this process has no views")
-	}
-	tail, err := m.Store.Tail(ctx)
-	if err == nil {
-		err = m.Runner.WaitFor(ctx, tail, records.Name)
-	}
-	if err != nil {
+	if err := m.awaitRecords(ctx); err != nil {
 		return records.Case{}, err
 	}
 	return records.CustomerCase(ctx, m.DB, merchant, payout)
+}
+
+// keepsLink is claims.Options.KeepsLink.
+func (m *Node) keepsLink(ctx context.Context, merchant, payout string) (bool, error) {
+	if err := m.awaitRecords(ctx); err != nil {
+		return false, err
+	}
+	return m.identity.KeepsLink(ctx, m.DB, merchant, payout)
+}
+
+func (m *Node) awaitRecords(ctx context.Context) error {
+	if m.Runner == nil {
+		return errors.New("this process has no views")
+	}
+	tail, err := m.Store.Tail(ctx)
+	if err != nil {
+		return err
+	}
+	return m.Runner.WaitFor(ctx, tail, records.Name)
 }
 
 // claimKind is ledger.Options.Claims: a payout without an account waits for the customer's.

@@ -38,7 +38,7 @@ func TestGoLiveSurvivesCrashes(t *testing.T) {
 	wantObstacle(s, tried, types.LiveNoSMS)
 	write(t, tried, "staged/sms.yaml", "kind: webhook\naddress: http://127.0.0.1:1\nsecret: env:NO_SUCH_SECRET\n")
 	wantObstacle(s, tried, "")
-	check(t, s.Node.Close())
+	check(t, s.Node.Close(), tried.Cursor(datadir.CertificateCursors+"a").Save([]byte("issued")))
 	write(t, tried, "going-live.new/next/log/junk", "left by a crash before the commit")
 
 	for steps, left := 0, true; left; steps++ {
@@ -51,6 +51,9 @@ func TestGoLiveSurvivesCrashes(t *testing.T) {
 		check(t, err)
 		opened := open(t, h, node.Options{Serves: true})
 		wantObstacle(opened, h, types.LiveAlready)
+		if certificate, err := h.Cursor(datadir.CertificateCursors + "a").Load(); string(certificate) != "issued" || opened.Live.ReplacedAt.IsZero() {
+			t.Errorf("after %d steps: certificate %q, %v; replaced at %v", steps, certificate, err, opened.Live.ReplacedAt)
+		}
 		check(t, opened.Node.Ledger.ViewPayouts(ctx, "m1", nil, func(m *domain.Merchant) {
 			got := []any{m.Service, m.Exemption, m.Wallet, len(m.Payouts)}
 			if diff := cmp.Diff([]any{domain.ServiceIsOpen, ledgertest.CNY(100_00), domain.Wallet{}, 0}, got); diff != "" {

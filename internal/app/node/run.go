@@ -67,6 +67,7 @@ type Node struct {
 	Demo         Bank              // whichever it is
 	Connected    connected
 	Live         *live.State
+	identity     *live.Identity // nil unless the log replaced a sandbox's
 	guard        *history.Guard
 	BackupGate   *backups.Gate
 	ClockWatch   *clockwatch.Watch // nil: the ledger is in memory
@@ -172,6 +173,12 @@ func OpenAt(ctx context.Context, p Place) (_ *Node, err error) {
 			return nil, err
 		}
 	}
+	if m.identity, err = live.ReadIdentity(ctx, m.Store, len(m.Connected.all) > 0); err != nil {
+		return nil, err
+	}
+	if m.identity != nil {
+		codes = codes.AfterSandbox(m.identity.SeparateAt)
+	}
 	if err := m.openLedger(ctx, p, s.Fingerprint, codes); err != nil {
 		return nil, err
 	}
@@ -196,6 +203,13 @@ func OpenAt(ctx context.Context, p Place) (_ *Node, err error) {
 	if watchesClock { // after joining: a correction must not shut out a running node of an older release
 		m.ClockWatch.Correct(ctx)
 		m.Start("clock watch", m.ClockWatch.Run)
+	}
+	if m.identity != nil {
+		m.Live.ReplacedAt = m.identity.ReplacedAt
+		m.identity.Follow(&m.Level)
+		if !p.Idle { // before anything is handed out
+			m.RaiseLevel(ctx)
+		}
 	}
 	if err := m.openBook(ctx, p); err != nil {
 		return nil, err
@@ -315,6 +329,9 @@ func (m *Node) openLedger(ctx context.Context, p Place, fingerprint []byte, code
 		if p.ClaimURL == "" {
 			o.ClaimsAt = m.rehearsesClaims
 		}
+	}
+	if m.identity != nil {
+		o.LiveIDs = m.identity.Separate
 	}
 	if p.Leveled {
 		m.Level.Clock, m.Level.Store, m.Level.Keys, o.Permit = p.Clock, o.Store, keys, m.Level.Permit

@@ -17,6 +17,7 @@ import (
 type Ledger interface {
 	Recovery(context.Context, ...client.Option) (types.Recovery, error)
 	ResumeLedger(context.Context, types.Resumption, ...client.Option) (types.Recovery, error)
+	Sandbox(context.Context, ...client.Option) (types.Sandbox, error)
 	Caller(context.Context, ...client.Option) (types.Caller, error)
 	Events(context.Context, client.EventFilter, ...client.Option) iter.Seq2[types.Event, error]
 	Merchants(context.Context, ...client.Option) iter.Seq2[types.Balance, error]

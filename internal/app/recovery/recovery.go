@@ -57,6 +57,8 @@ func New(o Options) *Service { return &Service{o} }
 
 // run is the state of one call of Run.
 type run struct {
+	wentLive time.Time // when the log replaced a sandbox's, if it did
+
 	o       Options
 	request Request
 	session importer.Session // its Fresh advances with the run's changes

@@ -60,6 +60,14 @@ var cloudEventType = regexp.MustCompile(`^io\.amends\.(\w+)\.v(\d{1,4})$`)
 
 // readEvents reads --events, and keeps the events that the log lacks.
 func (r *run) readEvents(ctx context.Context) error {
+	if len(r.request.Events) == 0 {
+		return nil
+	}
+	sandbox, err := r.o.Ledger.Sandbox(ctx)
+	if err != nil {
+		return err
+	}
+	r.wentLive = sandbox.ReplacedAt
 	for _, name := range r.request.Events {
 		info, err := os.Stat(name)
 		r.keys = map[string]commandKey{}
@@ -87,7 +95,7 @@ func (r *run) readEvents(ctx context.Context) error {
 	if len(names) == 0 {
 		return nil
 	}
-	err := r.eachEvent(ctx, func(_ string, _ domain.Event, of *types.Event) { seen[of.ID] = true }, slices.Sorted(maps.Keys(names))...)
+	err = r.eachEvent(ctx, func(_ string, _ domain.Event, of *types.Event) { seen[of.ID] = true }, slices.Sorted(maps.Keys(names))...)
 	r.lost = slices.DeleteFunc(r.lost, func(e survivor) bool {
 		known := seen[e.id]
 		seen[e.id] = true // sources may overlap
@@ -97,6 +105,11 @@ func (r *run) readEvents(ctx context.Context) error {
 		return cmp.Or(cmp.Compare(a.merchant, b.merchant), cmp.Compare(a.revision, b.revision))
 	})
 	return err
+}
+
+// fromSandbox recognizes the events that a consumer kept from before going live.
+func (r *run) fromSandbox(recorded time.Time) bool {
+	return !recorded.IsZero() && recorded.Before(r.wentLive)
 }
 
 // readLog reads the log of a data directory or a backup without changing it.
@@ -115,7 +128,7 @@ func (r *run) readLog(ctx context.Context, h datadir.Home) (err error) {
 			first = false
 		}
 		var meta domain.Meta
-		if err == nil && !r.afterBackup(rec.RecordedAt) {
+		if err == nil && (!r.afterBackup(rec.RecordedAt) || r.fromSandbox(rec.RecordedAt)) {
 			continue
 		}
 		if err == nil {
@@ -150,6 +163,9 @@ func (r *run) readEventLines(ctx context.Context, name string) (err error) {
 		err := json.Unmarshal(lines.Bytes(), &e)
 		if err == nil {
 			e.ID, e.Stream, e.RecordedAt = cmp.Or(e.ID, e.EventID), cmp.Or(e.Stream, e.PartitionKey), cmp.Or(e.RecordedAt, e.CloudTime)
+			if r.fromSandbox(e.RecordedAt) {
+				continue
+			}
 			earliest.add(e)
 			err = r.survived(e)
 		}

@@ -10,7 +10,7 @@ import (
 
 // WithConsole puts the web pages in front of the API that they are made of.
 func (s *Service) WithConsole(api http.Handler, logins []settings.Login, demo *console.Demo) (http.Handler, error) {
-	o := console.Options{API: api, Log: slog.Default(), Demo: demo, PanelOrigins: s.panelOrigins, Clock: s.clock}
+	o := console.Options{API: api, Log: slog.Default(), Demo: demo, PanelOrigins: s.panelOrigins, Sandbox: s.Live.Sandbox, Clock: s.clock}
 	o.BackupAlert = func() string {
 		if len(recoveryConditions(s.Node)) > 0 {
 			return "recovering"

@@ -3,12 +3,9 @@ package server
 import (
 	"context"
 	"errors"
-	"os"
 
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/live"
-	"github.com/amends-ledger/amends/internal/app/settings"
 )
 
 func (s *connector) goingLive(ctx context.Context) (status types.GoingLive, err error) {
@@ -16,12 +13,6 @@ func (s *connector) goingLive(ctx context.Context) (status types.GoingLive, err 
 		status.Failure = *failure
 	}
 	status.Obstacle, err = s.Live.Obstacle(ctx, s.Home, s.Shared() != nil)
-	if status.Obstacle == "" {
-		// An address holds one ledger, and the live ledger is a new one.
-		if _, absent := os.Stat(s.Home.Path(settings.Named(connection.Backup).File)); absent == nil || s.config.Text("backup.to") != "" {
-			status.Obstacle = types.LiveBackupInUse
-		}
-	}
 	return status, err
 }
 
@@ -36,7 +27,7 @@ func (s *connector) GoLive(ctx context.Context, record func(string) error) (out 
 	case status.Obstacle != "":
 		return refusal("", errors.New("the ledger cannot go live ("+status.Obstacle+"): see docs/operating/live.md")), nil
 	}
-	if err := record("go-live"); err != nil {
+	if err := record(live.RequestID); err != nil {
 		return out, err
 	}
 	s.leavesSandbox = true
