@@ -224,3 +224,23 @@ func TestExpiredPayoutStaysInToDo(t *testing.T) {
 	s.must(nil, err)
 	s.amy.expect(s.amy.get("/console/todo"), "/console/todo", english("todo.expired.AWAITING_APPROVAL"))
 }
+
+// Another approver's attempt records the larger excess, which this approver has not seen.
+func TestApprovalFromAStalePageAsksAgain(t *testing.T) {
+	t.Parallel()
+	s := newClearingSite(t)
+	no, platform := payoutAt(s.enterCode(s.amy, s.ask(s.amy, "100.00"))), s.As(apitest.Platform).Merchant("m1")
+	stale := s.wang.post("/console/pay/"+no, "key", client.NewKey(), "do", "approve")
+	s.must(platform.ObserveRefund(t.Context(), "n1", types.Refund{Money: apitest.CNY("100.00"), Reference: "r1"}))
+	if _, err := platform.Approve(t.Context(), no, ""); !client.IsRefusal(err) {
+		t.Fatalf("the first approval after the refund: %v", err)
+	}
+	again := s.wang.confirmed(stale)
+	if before, now := wordsAt(t, stale, "excess"), wordsAt(t, again, "excess"); !strings.Contains(before, "90.00") || !strings.Contains(now, "60.00") {
+		t.Errorf("the excess was %q and is %q", before, now)
+	}
+	s.wang.confirmed(again)
+	if p, err := platform.Payout(t.Context(), no); err != nil || p.Status == "AWAITING_APPROVAL" {
+		t.Errorf("after confirming the new figures: %s, %v", p.Status, err)
+	}
+}

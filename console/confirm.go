@@ -30,6 +30,7 @@ type confirmation struct {
 	Facts   []keyValue      // those without a value are not shown
 	Rows    []judgedRow     // of a batch: those whose account is not the order's
 	Changes []policy.Change // of a policy
+	Excess  []types.Failure // that an approval accepts
 	Warning string          // a further effect
 	Danger  bool            // the action stops a payout or takes something away
 	// NoAmount is set if an action on a payout is not about the payout's amount.
@@ -46,19 +47,24 @@ func (c *confirmation) Error() string { return "action " + c.Action + " is not c
 // The confirmation page submits the original form again with its idempotency key, so
 // confirming twice acts once.
 func (v *visit) confirm(c confirmation) error {
-	if v.PostFormValue("key") != "" && v.PostFormValue(confirmField) == v.digest(&c) {
+	// A repeated approval finds no excess any more, so its digest is only the first part.
+	if v.PostFormValue("key") != "" && strings.HasPrefix(v.PostFormValue(confirmField), v.digest(&c)) {
 		return nil
 	}
 	return &c
 }
 
-// digest changes with the address, any field of the form, or the amount.
+// digest changes with the address, any field of the form, the amount, or the excess to approve.
 func (v *visit) digest(c *confirmation) string {
 	fields := url.Values{}
 	for _, f := range v.carried(confirmField, "key") {
 		fields.Add(f.Name, strings.ReplaceAll(f.Value, "\r\n", "\n")) // browsers rewrite line endings
 	}
-	return hashOf(v.URL.Path + "\n" + fields.Encode() + "\n" + amountOf(c.Amount))
+	digest := hashOf(v.URL.Path + "\n" + fields.Encode() + "\n" + amountOf(c.Amount))
+	for _, f := range c.Excess {
+		digest += hashOf(strings.Join([]string{f.Rule, f.Name, f.Limit, f.Used, f.Earlier}, " "))
+	}
+	return digest
 }
 
 // hidden is a hidden field of a form.
@@ -84,6 +90,7 @@ type confirmView struct {
 	To     string
 	Fields []hidden
 	Digest string
+	Over   []ruleBox // describes Excess
 }
 
 func (c *confirmView) title(v *visit) string {
@@ -101,6 +108,9 @@ func (v *visit) askConfirmation(err error) bool {
 	}
 	key := hidden{"key", cmp.Or(v.PostFormValue("key"), v.newKey())}
 	view := &confirmView{confirmation: c, To: v.address(), Fields: append(v.carried(confirmField, "key"), key), Digest: v.digest(c)}
+	for _, f := range c.Excess {
+		view.Over = append(view.Over, v.rule(&f))
+	}
 	v.show(http.StatusOK, "confirm", view, nil)
 	return true
 }
@@ -121,6 +131,9 @@ func (v *visit) confirmPayout(no string, c confirmation) error {
 	p, err := v.merchant.Payout(v.Context(), no)
 	if err != nil {
 		return err
+	}
+	if c.Action == "approve" && p.Waiting != nil { // it may have grown since the payout's page was shown
+		c.Excess = p.Waiting.Over
 	}
 	if c.Action == "approve" && p.Claim == types.ClaimClaimed { // no SMS code follows
 		c.Action = "approve_claim"
