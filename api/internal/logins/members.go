@@ -1,6 +1,7 @@
 package logins
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"net/http"
@@ -120,7 +121,7 @@ func (s *Handlers) invitation(c *route.Call, l users.Link, code string) types.In
 	return out
 }
 
-func (s *Handlers) removeMember(ctx context.Context, c *route.Call, d *users.Directory, role, account string) error {
+func (s *Handlers) removeMember(ctx context.Context, c *route.Call, d *users.Directory, role, account string) (err error) {
 	g := users.Grant{Role: domain.Role(role), Merchant: c.Merchant, Account: account}
 	if err := mayManage(c, g.Role); err != nil {
 		return err
@@ -133,7 +134,7 @@ func (s *Handlers) removeMember(ctx context.Context, c *route.Call, d *users.Dir
 		return err
 	}
 	s.recordDone(ctx, c, changes...)
-	s.endLinks(ctx, changes)
+	defer func() { err = cmp.Or(s.endLinks(ctx, changes), err) }() // the removal stands either way
 	hadLogin := len(changes) > 0 && changes[0].Login != ""
 	if g.Role != domain.RoleOwner || !hadLogin || s.directory.factors == nil {
 		return nil

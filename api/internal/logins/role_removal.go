@@ -2,6 +2,7 @@ package logins
 
 import (
 	"context"
+	"net/http"
 	"slices"
 	"time"
 
@@ -41,8 +42,9 @@ func (s *Handlers) Forget(ctx context.Context, c *route.Call, d *users.Directory
 // linksTimeout limits how long a removal waits for claim links to be replaced.
 const linksTimeout = 20 * time.Second
 
-// endLinks replaces the claim links that removed logins have seen. The removal stands if that fails.
-func (s *Handlers) endLinks(ctx context.Context, changes []domain.RecordAccess) {
+// endLinks replaces the claim links that removed logins have seen. The caller must learn of a failure,
+// because the links still work.
+func (s *Handlers) endLinks(ctx context.Context, changes []domain.RecordAccess) (failed error) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), linksTimeout)
 	defer cancel()
 	for _, change := range changes {
@@ -51,8 +53,11 @@ func (s *Handlers) endLinks(ctx context.Context, changes []domain.RecordAccess) 
 		}
 		if err := s.ReplaceSeenLinks(ctx, change); err != nil {
 			s.Log.ErrorContext(ctx, "api: claim links of a removed login not replaced", "person", change.Login, "error", route.SafeDetail(err.Error()))
+			failed = route.NewProblem(http.StatusConflict, "LINKS_NOT_REPLACED", "claim links that the removed login has seen could not be replaced, and still work",
+				"reissue the links of the payouts that wait for a claim")
 		}
 	}
+	return failed
 }
 
 // recordUse records what the use of a link is about to change, in the name of the login that uses it.
@@ -78,7 +83,9 @@ func (s *Handlers) recordUse(ctx context.Context, c *route.Call, d *users.Direct
 		if err := s.record(ctx, &as, changes...); err != nil {
 			return err
 		}
-		s.endLinks(ctx, changes)
+		if err := s.endLinks(ctx, changes); err != nil {
+			return err
+		}
 	}
 	return nil
 }
