@@ -46,9 +46,7 @@ func (j job) checkAccount(ctx context.Context, rail Rail, e domain.PayoutSubmitt
 	switch {
 	case err != nil:
 		return err
-	case reference == "" && e.Settings == "": // earlier releases recorded no credentials
-		return nil
-	case reference == "":
+	case reference == "": // also for a payment of an earlier release, which recorded no credentials
 		return ErrOtherCredentials
 	}
 	known, err := j.call(ctx, rail, "query", func(ctx context.Context) (Result, error) { return rail.Query(ctx, reference) })
