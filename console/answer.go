@@ -6,6 +6,7 @@ import (
 	"errors"
 	"net/http"
 	"net/url"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -65,11 +66,17 @@ func (v *visit) answer() {
 		http.Redirect(v.w, v.Request, withMerchant(string(to), v.pinnedMerchant()), http.StatusTemporaryRedirect)
 		return
 	}
-	if err != nil && (view == nil || v.elsewhere(err)) {
+	if err != nil && (isNil(view) || v.elsewhere(err)) {
 		v.fail(err)
 		return
 	}
 	v.show(statusOf(err), v.page.name, view, err)
+}
+
+// isNil also recognizes the nil pointer of a handler that returns its view's own type.
+func isNil(view any) bool {
+	value := reflect.ValueOf(view)
+	return view == nil || value.Kind() == reflect.Pointer && value.IsNil()
 }
 
 // handle picks the handler. A form reaches post only with one of the page's actions, so no

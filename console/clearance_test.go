@@ -244,3 +244,14 @@ func TestApprovalFromAStalePageAsksAgain(t *testing.T) {
 		t.Errorf("after confirming the new figures: %s, %v", p.Status, err)
 	}
 }
+
+func TestApprovalPageSaysThatTheOrderForbidsIt(t *testing.T) {
+	t.Parallel()
+	s := newClearingSite(t)
+	at := "/console/pay/" + payoutAt(s.enterCode(s.amy, s.ask(s.amy, "100.00")))
+	s.wang.get(at).lacks(t, `id="blocked"`)
+	s.must(s.As(apitest.Platform).Merchant("m1").ObserveRefund(t.Context(), "n1", types.Refund{Money: apitest.CNY("300.00"), Reference: "r1"}))
+	page := s.wang.get(at)
+	page.has(t, `id="blocked"`)
+	page.lacks(t, english("payment.approval.pays"))
+}

@@ -112,3 +112,8 @@ func TestTry(t *testing.T) {
 		t.Error("the hint stays when an order is open")
 	}
 }
+
+func TestUnknownMerchantIsNotFound(t *testing.T) {
+	t.Parallel()
+	newSite(t).as(apitest.Platform).get(shopsPath+"nope").hasStatus(t, 404)
+}

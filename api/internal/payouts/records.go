@@ -112,6 +112,9 @@ func (s *Handlers) recordRoutes() {
 		}
 		if w := body.Waiting; err == nil && w != nil && w.For == "approval" {
 			w.SelfApproval, err = s.mayApproveOwn(ctx, c, body.PayoutNo)
+			if c.Interface == "console" && w.BlockedBy == nil { // programs poll, and this may fetch the order
+				w.BlockedBy = s.approvalRefusals(ctx, c, &body)
+			}
 		}
 		if w := body.Waiting; w != nil && w.For == "code" {
 			w.ResendAt = s.resendAt(ctx, c.Merchant, body.PayoutNo, cmp.Or(w.Approver, body.RequestedBy))

@@ -150,6 +150,23 @@ func (s *Handlers) obstacles(ctx context.Context, c *route.Call, no string) (*[]
 	return domain.Several(out), err
 }
 
+// approvalRefusals are the rules, such as a changed account, for which nobody could approve a payout now.
+func (s *Handlers) approvalRefusals(ctx context.Context, c *route.Call, p *types.Payout) (all []types.Failure) {
+	receipt, err := s.Ledger.Check(ctx, ledger.Request{
+		Merchant: c.Merchant, Key: workflow.DryKey, Actor: domain.Actor{Role: domain.RolePlatform}, Command: domain.ApprovePayout{Payout: p.PayoutNo},
+	})
+	if err != nil || receipt.Refusal() == nil || route.AsksApprovalAgain(receipt) { // the payout stays readable without its order
+		return nil
+	}
+	about := explain.Context{
+		Merchant: c.Merchant, Command: domain.CommandName(domain.ApprovePayout{}), Payout: p.PayoutNo, Order: p.OrderNo, Zone: s.messageZone(ctx, c.Merchant),
+	}
+	for _, f := range receipt.Refusal().Failures {
+		all = append(all, route.Failure(c.Lang, f, about))
+	}
+	return all
+}
+
 // resendAt is when the rules next allow a new code for a payout; nil if no wait applies. It comes
 // from a dry run, so that it is the time which the decision uses.
 func (s *Handlers) resendAt(ctx context.Context, merchant, payout, requester string) *time.Time {

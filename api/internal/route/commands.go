@@ -15,6 +15,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/internal/format/texts"
 	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/ledger"
 )
@@ -131,7 +132,18 @@ func (s *Commands) Refused(ctx context.Context, caller *Call, r ledger.Request, 
 	}
 	p.Detail = p.Failures[0].What
 	p.Hint = p.Failures[0].Try
+	if _, approves := r.Command.(domain.ApprovePayout); approves && AsksApprovalAgain(receipt) {
+		p.Hint = texts.In(string(c.Lang)).Say("payment.approval.again")
+	}
 	return p
+}
+
+// AsksApprovalAgain reports whether a refused approval found a larger excess, which another attempt accepts.
+func AsksApprovalAgain(receipt ledger.Receipt) bool {
+	return slices.ContainsFunc(receipt.Events, func(e domain.Event) bool {
+		_, again := e.(domain.ApprovalRequested)
+		return again
+	})
 }
 
 // Failure explains a failed rule.

@@ -18,6 +18,7 @@ data directory, or the one that ~--config~ names; each dot in a setting's name i
 source of each value, and ~amends config check~ validates them. [Configure](../operating/configure.md) has examples.
 
 A setting belongs to one node, to the [cluster](../operating/cluster.md#shared-settings) or to the [ledger](../operating/configure.md#settings-of-the-ledger).
+"At once" is about the ledger's own file: a node reads its configuration file only when it starts.
 Rows that name a file are connections: they apply on [saving in the console](../operating/rails.md#what-saving-does), and otherwise at a restart.
 Their secrets are references, or encrypted with ~secrets.json~.
 
