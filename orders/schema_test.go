@@ -72,7 +72,8 @@ func TestFullOrderHasEveryFact(t *testing.T) {
 	o, err := readRow("full", "m", fullOrder, 0)
 	succeed(t, err)
 	for _, field := range reflect.VisibleFields(reflect.TypeFor[record]()) {
-		if reflect.ValueOf(*o).FieldByIndex(field.Index).IsZero() {
+		ofLookup := field.Name == "Source" || field.Name == "Supersedes" // set for one decision, and never stored
+		if !ofLookup && reflect.ValueOf(*o).FieldByIndex(field.Index).IsZero() {
 			t.Errorf("%s is missing", field.Name)
 		}
 	}

@@ -22,17 +22,18 @@ func (s *Story) request(p *player) error {
 		Reason: s.pick(reasons...), Entry: s.pick(domain.Entries...),
 		External: s.pick("", "=1+1", "+CLAIM-7", "@x", "claim 9"),
 	}
+	age := 48 * time.Hour
 	switch s.rand.IntN(20) {
 	case 0:
 		t.Money.Minor = 250_00 // over the policy's amount_max
 	case 1, 2:
-		t.Money.Minor = 1 // needs approval
+		t.Money.Minor, age = 10, 60*24*time.Hour // needs approval
 	}
 	if s.rand.IntN(5) > 0 {
 		number := s.rand.IntN(80)
 		t.OrderNo = fmt.Sprintf("o-%d", number)
 		t.Order = &domain.OrderFacts{
-			ID: t.OrderNo, Total: domain.Money{Minor: int64(10_00 + number*5_00), Currency: "CNY"}, Customer: "cu-" + t.OrderNo, PlacedAt: p.now.Add(-48 * time.Hour),
+			ID: t.OrderNo, Total: domain.Money{Minor: int64(10_00 + number*5_00), Currency: "CNY"}, Customer: "cu-" + t.OrderNo, PlacedAt: p.now.Add(-age),
 		}
 		if s.rand.IntN(2) == 0 {
 			t.Order.Refunded = domain.Money{Minor: s.rand.Int64N(50_00), Currency: "CNY"}

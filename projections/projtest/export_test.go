@@ -109,3 +109,24 @@ func (s *Story) PlayLostOrder() error {
 	p := s.cast[len(s.cast)-1]
 	return errors.Join(s.do(p, platform, lost), s.do(p, platform, named))
 }
+
+// PlayWrongClock adds a merchant that requests a payout on a fast clock, and cancels it after the correction.
+func (s *Story) PlayWrongClock() error {
+	if err := s.enter(len(s.cast), 1); err != nil {
+		return err
+	}
+	p, money := s.cast[len(s.cast)-1], domain.Money{Minor: 50_00, Currency: "CNY"}
+	right := p.now
+	p.now = right.AddDate(0, 0, 100)
+	if err := s.do(p, owner, domain.RequestPayout{PayoutTerms: domain.PayoutTerms{Money: money, Reason: reasons[0], Entry: "api"}}); err != nil || len(p.open) == 0 {
+		return errors.Join(errors.New("the payout in the future was not requested"), err)
+	}
+	payout, used := p.m.Payouts[p.open[0]], domain.UseTotal{Money: money, Count: 1}
+	p.now = right
+	return errors.Join(
+		s.do(p, platform, domain.CorrectTime{Revision: p.m.Rev, Accounts: []domain.CorrectedUse{{
+			Day: used, Month: used, Exempt: domain.UseTotal{Money: domain.Money{Currency: "CNY"}}, Vacated: []string{payout.Month, payout.Day},
+		}}}),
+		s.do(p, owner, domain.CancelPayout{Payout: payout.No}),
+	)
+}

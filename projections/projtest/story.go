@@ -64,7 +64,7 @@ func newStory(seed uint64, store eventstore.Store) *Story {
 	s.policy = domain.PolicyPublished{Name: "default", Version: 1, Policy: domain.Policy{
 		AmountMax: money(200_00), OrderCountMax: 3, SMSExemptMax: money(20_00), SMSTries: 3, DuplicateMinutes: 10,
 		Label: "商家直賠", ReasonLabels: map[string]string{"quality": "商品質量"},
-		AmountMin: money(10), ApprovalRules: []domain.Rule{domain.RuleAmountBelowMin, domain.RuleOrderCountExceeded},
+		AmountMin: money(10), OrderWindowDays: 30, ApprovalRules: []domain.Rule{domain.RuleOrderWindowClosed, domain.RuleOrderCountExceeded},
 	}}
 	return s
 }
