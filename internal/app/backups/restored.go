@@ -142,12 +142,14 @@ func lastRecovery(ctx context.Context, log eventstore.Store) (time.Time, error) 
 
 // formerBucket is where a restored ledger's predecessor uploads; nil if nowhere.
 func formerBucket(h datadir.Home, state State) (bucket.Bucket, error) {
+	connected, err := connection.GroupNamed(connection.Backup).Read(string(h))
+	if len(connected) > 0 { // it has its own credentials
+		if b, err := connected[0].OpenBucket(); state.Inherited == "" || err == nil && bucket.Address(b, true) == state.Inherited {
+			return b, err
+		}
+	}
 	if state.Inherited != "" {
 		return OpenBucket(state.Inherited)
 	}
-	connected, err := connection.GroupNamed(connection.Backup).Read(string(h))
-	if len(connected) == 0 {
-		return nil, err
-	}
-	return connected[0].OpenBucket()
+	return nil, err
 }

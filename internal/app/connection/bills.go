@@ -49,7 +49,9 @@ type BillFetcher struct {
 	SharedDone func(rail string) follow.Keeper
 	// Import fetches and imports one day, given as 2006-01-02. retry is true if it failed before.
 	Import func(ctx context.Context, rail, day string, retry bool) error
-	Log    *slog.Logger
+	// AwaitClock waits while the clock is in doubt, because a wrong date gives days up. It may be nil.
+	AwaitClock func(context.Context) error
+	Log        *slog.Logger
 
 	missing []MissingBill
 }
@@ -60,7 +62,7 @@ func (f *BillFetcher) Run(ctx context.Context) {
 	if f.missing, err = ReadMissingBills(f.Missing); err != nil {
 		f.Log.Error("statements: earlier missing days are not retried; compare amends statement ls with the calendar", "error", err)
 	}
-	for {
+	for f.AwaitClock == nil || f.AwaitClock(ctx) == nil {
 		now := time.Now()
 		f.retry(ctx, now)
 		for _, rail := range slices.Sorted(maps.Keys(f.Billers)) {
@@ -152,17 +154,24 @@ func (d BillsDone) file(rail string) string { return filepath.Join(string(d), "s
 
 // next is the first day that no node has tried; last if there is no record of any.
 func (f *BillFetcher) next(rail string, last time.Time) time.Time {
-	text, _ := os.ReadFile(f.Done.file(rail)) // unreadable counts as no record
+	own, _ := os.ReadFile(f.Done.file(rail)) // unreadable counts as no record
+	var shared []byte
 	if f.SharedDone != nil {
-		if shared, _ := f.SharedDone(rail).Load(); string(shared) > string(text) {
-			text = shared
+		shared, _ = f.SharedDone(rail).Load()
+	}
+	var done time.Time
+	for _, text := range [][]byte{own, shared} {
+		switch day, _ := time.Parse(time.DateOnly, string(text)); {
+		case day.After(last):
+			f.Log.Error("statements: ignoring a position in the future; import the days on which the clock was wrong by hand", "rail", rail, "position", string(text))
+		case day.After(done):
+			done = day
 		}
 	}
-	day, err := time.Parse(time.DateOnly, string(text))
-	if err != nil {
+	if done.IsZero() {
 		return last
 	}
-	return day.AddDate(0, 0, 1)
+	return done.AddDate(0, 0, 1)
 }
 
 func (f *BillFetcher) put(ctx context.Context, rail string, day time.Time) error {

@@ -155,3 +155,12 @@ func TestMissingStatementSurvivesFailedSave(t *testing.T) {
 		wantDays(t, p.serve(t, 0), "1999-12-31", "2000-01-01")
 	})
 }
+
+func TestPositionFromAFastClockSkipsNoStatement(t *testing.T) {
+	inProvider(t, func(t *testing.T, p *provider) {
+		if err := os.WriteFile(p.done.file("bank"), []byte("2000-04-10"), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		wantDays(t, p.serve(t, 36*time.Hour), "1999-12-30", "1999-12-31", "2000-01-01")
+	})
+}
