@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
 )
 
 // goLivePage replaces the sandbox with a live ledger, and afterwards says what to do first.
@@ -27,6 +28,7 @@ type goLiveView struct {
 	Form              *form
 	Password          bool // the person has one, and not an identity provider
 	Rail, SMS, Backup bool // are connected
+	NoClaimPage       bool // the shop pays by claim link, and no claim page is connected
 }
 
 func showGoLive(v *visit) (any, error) {
@@ -38,8 +40,10 @@ func showGoLive(v *visit) (any, error) {
 	for _, k := range all.Kinds {
 		connected[k.Group] = connected[k.Group] || slices.ContainsFunc(all.Connections, func(c types.Connection) bool { return c.Kind == k.Kind && !c.Closed })
 	}
+	policy, err := v.nextPolicy() // there may be no shop yet
 	return &goLiveView{
-		GoingLive: all.Live, Form: v.newForm(), Password: v.caller.User != "",
+		NoClaimPage: err == nil && policy.PayeeSource == domain.PayeeSourceClaim && !connected["claims"],
+		GoingLive:   all.Live, Form: v.newForm(), Password: v.caller.User != "",
 		Rail: connected["rails"], SMS: connected["sms"], Backup: connected["backup"],
 	}, nil
 }
