@@ -52,7 +52,7 @@ func (s *Handlers) exportRoutes() {
 	tags := []string{"exports"}
 	route.Add(s.router, huma.Operation{
 		OperationID: "create-export", Method: http.MethodPost, Path: path, DefaultStatus: http.StatusAccepted,
-		Summary: "Start an export", Tags: tags,
+		Summary: "Start an export", Tags: tags, Errors: []int{http.StatusConflict},
 		Description: "Poll the export until it is done; the file is then available for 24 hours. For incremental exports, pass the manifest's position as after: " +
 			"no change is skipped or duplicated. The nodes of a cluster share exports; a single server loses them on restart.",
 	}, s.createExport)
