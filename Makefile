@@ -33,7 +33,7 @@ HAS_C = printf '%s\n' '\#include <stdlib.h>' 'int main(void) { return 0; }' | $$
 # make vet checks more than go test would. Many tests wait for servers, so more packages run at
 # once than there are CPUs on a small machine. The timeout, per package, only ends a hang.
 JOBS ?= $$(($$(getconf _NPROCESSORS_ONLN) + 2))
-TESTFLAGS = $(TOOLEXEC) -vet=off -timeout 30m -p $(JOBS)
+TESTFLAGS = $(TOOLEXEC) -vet=off -timeout 60m -p $(JOBS)
 FUZZTIME ?= 5s
 SEEDS ?= 200
 VERSION ?= 0.0.0

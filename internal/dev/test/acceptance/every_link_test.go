@@ -95,7 +95,7 @@ func requestPayouts(owner, agent *tab, source string) {
 	switch source {
 	case domain.PayeeSourceOrder:
 		order = append(order, "payee", sampleAccount)
-	case domain.PayeeSourceTyped:
+	case domain.PayeeSourceTyped, domain.PayeeSourceNone: // Alipay needs an account
 		request = append(request, "payee", sampleAccount)
 	}
 	if !strings.Contains(owner.open("/console/orders").text("main"), "T1") { // orders carry over
