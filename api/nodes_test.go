@@ -13,7 +13,9 @@ import (
 )
 
 func TestMain(m *testing.M) {
-	debug.SetGCPercent(400) // each test builds a service and discards it
+	if !roundrobin.Enabled() { // with three servers for each test, the heap would reach 10 GB
+		debug.SetGCPercent(400) // each test builds a service and discards it
+	}
 	code := m.Run()
 	projtest.StopPostgres()
 	os.Exit(code)

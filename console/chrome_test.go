@@ -19,6 +19,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/internal/dev/test/roundrobin"
 	"github.com/amends-ledger/amends/projections/projtest"
 )
 
@@ -32,7 +33,9 @@ var chromium struct {
 }
 
 func TestMain(m *testing.M) {
-	debug.SetGCPercent(400) // each test builds a service and discards it
+	if !roundrobin.Enabled() { // with three servers for each test, the heap would reach 10 GB
+		debug.SetGCPercent(400) // each test builds a service and discards it
+	}
 	code := m.Run()
 	for _, stop := range slices.Backward(chromium.stop) {
 		stop()
