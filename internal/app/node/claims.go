@@ -30,17 +30,22 @@ func (m *Node) openClaims(p Place, s datadir.Secrets) {
 	if p.Clock == nil {
 		p.Clock = clock.Real{}
 	}
+	hooks := claimHooks{m}
 	m.Claims = claims.New(claims.Options{
-		URL: p.ClaimURL, Secret: s.SMS, Ledger: m.Ledger, Vault: m.Vault, Clock: p.Clock, Offered: m.offeredRails, Used: m.usedRails,
-		Case: m.customerCase, Files: m.Attachments, Live: m.identity.Separate, KeepsLink: m.keepsLink,
+		URL: p.ClaimURL, Secret: s.SMS, Ledger: m.Ledger, Vault: m.Vault, Clock: p.Clock, Offered: hooks.offeredRails, Used: hooks.usedRails,
+		Case: hooks.customerCase, Files: m.Attachments, Live: m.identity.Separate, KeepsLink: hooks.keepsLink,
 		History: func(ctx context.Context, merchant, payout string) (*attachment.History, error) {
 			return attachment.ReadHistory(ctx, m.DB, m.Store, merchant, payout)
 		},
 	})
 }
 
+// claimHooks answers what the ledger, the dispatcher and the claim pages ask about claims. It reads
+// the node when it is called, because some of its components open later.
+type claimHooks struct{ *Node }
+
 // rehearsesClaims is ledger.Options.ClaimsAt without the setting claims.url.
-func (m *Node) rehearsesClaims(ctx context.Context, merchant string) (bool, error) {
+func (m claimHooks) rehearsesClaims(ctx context.Context, merchant string) (bool, error) {
 	if m.Claims == nil {
 		return false, nil
 	}
@@ -49,7 +54,7 @@ func (m *Node) rehearsesClaims(ctx context.Context, merchant string) (bool, erro
 }
 
 // customerCase is claims.Options.Case. It waits for the view, so that customers see what they have just sent.
-func (m *Node) customerCase(ctx context.Context, merchant, payout string) (records.Case, error) {
+func (m claimHooks) customerCase(ctx context.Context, merchant, payout string) (records.Case, error) {
 	if err := m.awaitRecords(ctx); err != nil {
 		return records.Case{}, err
 	}
@@ -57,14 +62,14 @@ func (m *Node) customerCase(ctx context.Context, merchant, payout string) (recor
 }
 
 // keepsLink is claims.Options.KeepsLink.
-func (m *Node) keepsLink(ctx context.Context, merchant, payout string) (bool, error) {
+func (m claimHooks) keepsLink(ctx context.Context, merchant, payout string) (bool, error) {
 	if err := m.awaitRecords(ctx); err != nil {
 		return false, err
 	}
 	return m.identity.KeepsLink(ctx, m.DB, merchant, payout)
 }
 
-func (m *Node) awaitRecords(ctx context.Context) error {
+func (m claimHooks) awaitRecords(ctx context.Context) error {
 	if m.Runner == nil {
 		return errors.New("this process has no views")
 	}
@@ -76,7 +81,7 @@ func (m *Node) awaitRecords(ctx context.Context) error {
 }
 
 // claimKind is ledger.Options.Claims: a payout without an account waits for the customer's.
-func (m *Node) claimKind(ctx context.Context, t *domain.PayoutTerms) (domain.ClaimKind, error) {
+func (m claimHooks) claimKind(ctx context.Context, t *domain.PayoutTerms) (domain.ClaimKind, error) {
 	switch {
 	case t.Entry == "backfill": // history was paid long ago
 		return "", nil
@@ -94,7 +99,7 @@ func (m *Node) claimKind(ctx context.Context, t *domain.PayoutTerms) (domain.Cla
 
 // offeredRails are the rails that a merchant's customers choose from. A merchant with a rail of its
 // own is never paid for by the default ones.
-func (m *Node) offeredRails(merchant string) (all []rails.Rail) {
+func (m claimHooks) offeredRails(merchant string) (all []rails.Rail) {
 	own := slices.ContainsFunc(m.Connected.all, func(l link) bool { return !l.Closed && slices.Contains(l.Merchants, merchant) })
 	for _, l := range m.Connected.all {
 		_, missing := l.rail.(unconnected)
@@ -118,7 +123,7 @@ func (c *connected) realRails(merchant string) (all []rails.Rail) {
 	return all
 }
 
-func (m *Node) usedRails(merchant string) []rails.Rail {
+func (m claimHooks) usedRails(merchant string) []rails.Rail {
 	all := m.Connected.realRails(merchant)
 	if len(all) == 0 && m.Demo != nil {
 		all = append(all, m.Demo)
@@ -127,7 +132,7 @@ func (m *Node) usedRails(merchant string) []rails.Rail {
 }
 
 // claimedRail is rails.Options.Claimed.
-func (m *Node) claimedRail(ctx context.Context, merchant, payout string) (rail string, err error) {
+func (m claimHooks) claimedRail(ctx context.Context, merchant, payout string) (rail string, err error) {
 	err = m.Ledger.View(ctx, merchant, func(state *domain.Merchant) {
 		if p := state.Payouts[payout]; p != nil && p.Claim != nil {
 			rail = p.Claim.Rail

@@ -75,7 +75,7 @@ func (c *connected) PayeeKinds(merchant string) []string {
 func (m *Node) payable() func(context.Context, string, *domain.PayoutTerms) error {
 	accounts := payees{m.Vault}
 	return func(ctx context.Context, merchant string, t *domain.PayoutTerms) error {
-		if t.Claim == domain.ClaimAccount && len(m.offeredRails(merchant)) > 0 {
+		if t.Claim == domain.ClaimAccount && len((claimHooks{m}).offeredRails(merchant)) > 0 {
 			return nil // the account is checked when the customer supplies it
 		}
 		rail := m.Connected.paying(merchant)

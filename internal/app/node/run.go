@@ -266,7 +266,7 @@ func (m *Node) dispatch(p Place, codes *sms.Codes) {
 	texts := sms.Options{
 		Ledger: m.Ledger, Store: m.Store, Keeper: p.Cursor("sms"), Mine: m.Mine(), Sender: m.inbox, Codes: codes, Log: slog.Default(),
 	}
-	pays := rails.Options{Ledger: m.Ledger, Later: m.Live.GuardSubmit(m.Ledger, m.BackupGate.Held, m.Members != nil), Claimed: m.claimedRail, Store: m.Store, Keeper: p.Cursor("rails"), Mine: m.Mine(), Log: slog.Default()}
+	pays := rails.Options{Ledger: m.Ledger, Later: m.Live.GuardSubmit(m.Ledger, m.BackupGate.Held, m.Members != nil), Claimed: (claimHooks{m}).claimedRail, Store: m.Store, Keeper: p.Cursor("rails"), Mine: m.Mine(), Log: slog.Default()}
 	if m.texter != nil {
 		texts.Sender = m.texter
 		_, texts.CountAll = m.texter.(sms.Listener)
@@ -325,9 +325,9 @@ func (m *Node) openLedger(ctx context.Context, p Place, fingerprint []byte, code
 	}
 	if m.Vault != nil {
 		o.Forgotten, o.Payable = m.Vault.Forgotten, m.payable()
-		o.Claims = m.claimKind
+		o.Claims = (claimHooks{m}).claimKind
 		if p.ClaimURL == "" {
-			o.ClaimsAt = m.rehearsesClaims
+			o.ClaimsAt = (claimHooks{m}).rehearsesClaims
 		}
 	}
 	if m.identity != nil {
