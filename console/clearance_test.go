@@ -253,5 +253,5 @@ func TestApprovalPageSaysThatTheOrderForbidsIt(t *testing.T) {
 	s.must(s.As(apitest.Platform).Merchant("m1").ObserveRefund(t.Context(), "n1", types.Refund{Money: apitest.CNY("300.00"), Reference: "r1"}))
 	page := s.wang.get(at)
 	page.has(t, `id="blocked"`)
-	page.lacks(t, english("payment.approval.pays"))
+	page.lacks(t, english("payment.approval.pays"), `value="approve"`)
 }
