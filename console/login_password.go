@@ -40,17 +40,6 @@ func (c *Console) keepSession(w http.ResponseWriter, r *http.Request, session ty
 	c.keepToken(w, r, session.Token, &session.ExpiresAt)
 }
 
-// dropCookies deletes those of the named cookies that the browser has.
-func dropCookies(w http.ResponseWriter, r *http.Request, names ...string) {
-	for _, name := range names {
-		if _, err := cookieOf(r, name); err == nil {
-			k := cookie(r, name, "")
-			k.MaxAge = -1
-			http.SetCookie(w, k)
-		}
-	}
-}
-
 // afterLogin is where a new session leads: to the choice of a role if it has several.
 func afterLogin(session types.SessionToken, to string) string {
 	if len(session.Roles) > 1 {
