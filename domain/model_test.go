@@ -168,6 +168,14 @@ func (d *model) sum(counts func(p *modelPayout) bool) (minor int64, n int) {
 func (d *model) day(t time.Time) string   { return t.In(d.zone).Format("2006-01-02") }
 func (d *model) month(t time.Time) string { return t.In(d.zone).Format("2006-01") }
 
+// splitOff is the total of the order's payouts, if approval can lift a rule's limit per payout.
+func (d *model) splitOff(rule Rule, t PayoutTerms) (minor int64) {
+	if t.OrderNo != "" && slices.Contains(d.policy.ApprovalRules, rule) {
+		minor, _ = d.sum(func(p *modelPayout) bool { return p.order == t.OrderNo && p.state != Returned })
+	}
+	return minor
+}
+
 // failing is every rule that a request fails, with the name of the limit.
 func (d *model) failing(by Actor, t PayoutTerms, at time.Time) (out []string) {
 	asked := t.Money.Minor
@@ -185,7 +193,7 @@ func (d *model) failing(by Actor, t PayoutTerms, at time.Time) (out []string) {
 	if limit := d.policy.AmountMin; limit != nil && asked < limit.Minor {
 		fail(RuleAmountBelowMin, "amount_min")
 	}
-	if over(d.policy.AmountMax, 0) {
+	if over(d.policy.AmountMax, d.splitOff(RuleAmountAboveMax, t)) {
 		fail(RuleAmountAboveMax, "amount_max")
 	}
 	onOrder := func(p *modelPayout) bool { return t.OrderNo != "" && p.order == t.OrderNo }
@@ -197,7 +205,7 @@ func (d *model) failing(by Actor, t PayoutTerms, at time.Time) (out []string) {
 	}
 	d.duplicates(t, at, fail)
 	if isAgent && known {
-		d.quota(by.ID, a, asked, at, fail)
+		d.quota(by.ID, a, asked, d.splitOff(RuleQuotaExceeded, t), at, fail)
 	}
 	if used, _ := d.sum(func(p *modelPayout) bool { return d.day(p.at) == d.day(at) }); over(d.policy.MerchantDailyAmount, used) {
 		fail(RuleMerchantLimitExceeded, "merchant_daily_amount")
@@ -281,7 +289,7 @@ func (d *model) duplicates(t PayoutTerms, at time.Time, fail func(Rule, string))
 	}
 }
 
-func (d *model) quota(id string, a *modelAgent, asked int64, at time.Time, fail func(Rule, string)) {
+func (d *model) quota(id string, a *modelAgent, asked, splitOff int64, at time.Time, fail func(Rule, string)) {
 	if a.quota == nil {
 		fail(RuleQuotaMissing, id)
 		return
@@ -292,7 +300,7 @@ func (d *model) quota(id string, a *modelAgent, asked int64, at time.Time, fail 
 	day, n := d.sum(func(p *modelPayout) bool { return p.agent == id && d.day(p.at) == d.day(at) })
 	month, _ := d.sum(func(p *modelPayout) bool { return p.agent == id && d.month(p.at) == d.month(at) })
 	q := a.quota
-	if q.PerPayout != nil && asked > q.PerPayout.Minor {
+	if q.PerPayout != nil && splitOff+asked > q.PerPayout.Minor {
 		fail(RuleQuotaExceeded, "per_payout")
 	}
 	if q.DailyAmount != nil && day+asked > q.DailyAmount.Minor {

@@ -133,6 +133,10 @@ func (g *generator) give(c Command, by Actor) {
 	if err := g.model.compare(g.m); err != nil {
 		g.t.Fatalf("after %s %+v: %v", CommandName(c), c, err)
 	}
+	asksAgain := slices.ContainsFunc(events, func(e Event) bool { _, ok := e.(ApprovalRequested); return ok })
+	if _, approves := c.(ApprovePayout); approves && asksAgain {
+		return // a second approval accepts the larger excess; only its key tells it from a retry
+	}
 	g.again(c, by, name)
 }
 
