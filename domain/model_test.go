@@ -171,7 +171,7 @@ func (d *model) month(t time.Time) string { return t.In(d.zone).Format("2006-01"
 // splitOff is the total of the order's payouts, if approval can lift a rule's limit per payout.
 func (d *model) splitOff(rule Rule, t PayoutTerms) (minor int64) {
 	if t.OrderNo != "" && slices.Contains(d.policy.ApprovalRules, rule) {
-		minor, _ = d.sum(func(p *modelPayout) bool { return p.order == t.OrderNo && p.state != Returned })
+		minor = d.orderUsed(t)
 	}
 	return minor
 }
@@ -231,7 +231,15 @@ func (d *model) overShare(share *Percent, t PayoutTerms, floor *Money) bool {
 	if share == nil || t.Order == nil {
 		return false
 	}
-	var used int64
+	used := d.orderUsed(t)
+	base := max(t.Order.Total.Minor-max(t.Order.Refunded.Minor, d.refunded[t.OrderNo]), 0)
+	if floor != nil && used+t.Money.Minor <= floor.Minor {
+		return false
+	}
+	return (used+t.Money.Minor)*100*10_000 > base*int64(*share) // small numbers: no overflow here
+}
+
+func (d *model) orderUsed(t PayoutTerms) (used int64) {
 	for _, p := range d.payouts {
 		switch p.state {
 		case Failed, Cancelled, Rejected, Expired, Returned:
@@ -241,11 +249,7 @@ func (d *model) overShare(share *Percent, t PayoutTerms, floor *Money) bool {
 			used += p.minor - p.recovered
 		}
 	}
-	base := max(t.Order.Total.Minor-max(t.Order.Refunded.Minor, d.refunded[t.OrderNo]), 0)
-	if floor != nil && used+t.Money.Minor <= floor.Minor {
-		return false
-	}
-	return (used+t.Money.Minor)*100*10_000 > base*int64(*share) // small numbers: no overflow here
+	return used
 }
 
 // followed is the disputed payout that a request follows up, or nil. A case has one follow-up at a time.
