@@ -1,6 +1,7 @@
 package limit
 
 import (
+	"cmp"
 	"net/netip"
 	"time"
 )
@@ -68,7 +69,12 @@ type Request struct {
 	Merchant  string // about whom, "" for none
 	Operation string
 	Cost      int // 0 is 1; a batch costs more, see BatchCost
+	// Person is the owner or agent who acts, with their own token or through Actor's. The rates of
+	// single operations count them. It defaults to Actor.
+	Person string
 }
+
+func (r Request) person() string { return cmp.Or(r.Person, r.Actor) }
 
 // Which limit said no.
 const (
@@ -90,7 +96,7 @@ func (l *Limits) Allow(r Request, now time.Time) (wait time.Duration, by string)
 		return wait, ByActor
 	}
 	if route := l.routes[r.Operation]; route != nil {
-		if wait := route.Allow(r.Actor, cost, now); wait > 0 {
+		if wait := route.Allow(r.person(), cost, now); wait > 0 {
 			actor.giveBack(r.Actor, cost, now)
 			return wait, ByRoute
 		}
@@ -101,11 +107,19 @@ func (l *Limits) Allow(r Request, now time.Time) (wait time.Duration, by string)
 	if wait := l.merchant.Allow(r.Merchant, cost, now); wait > 0 {
 		actor.giveBack(r.Actor, cost, now)
 		if route := l.routes[r.Operation]; route != nil {
-			route.giveBack(r.Actor, cost, now)
+			route.giveBack(r.person(), cost, now)
 		}
 		return wait, ByMerchant
 	}
 	return 0, ""
+}
+
+// Succeeded reports that an allowed request was carried out. A correct SMS code was no guess, so it
+// no longer counts toward the rate of its operation.
+func (l *Limits) Succeeded(r Request, now time.Time) {
+	if route := l.routes[r.Operation]; route != nil && (r.Operation == "confirm-payout" || r.Operation == "confirm-payouts") {
+		route.giveBack(r.person(), max(r.Cost, 1), now)
+	}
 }
 
 // rowsOfOne is how many rows of a batch cost as much as a request of its own: they

@@ -1,6 +1,11 @@
 package types
 
-import "time"
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+)
 
 // Problem is an error as RFC 9457 has it, application/problem+json.
 type Problem struct {
@@ -56,10 +61,27 @@ type Lag struct {
 	Wanted   int64  `json:"wanted" doc:"Position that the view must reach to serve the request"`
 }
 
-// Error makes a Problem an error.
+// Error has the code and the detail, then each invalid field and failed rule, the fix, and the
+// numbers to look up.
 func (p *Problem) Error() string {
-	if p.Detail != "" {
-		return p.Code + ": " + p.Detail
+	parts := []string{p.Code + ": " + cmp.Or(p.Detail, p.Title)}
+	add := func(label, text string) {
+		part := strings.TrimPrefix(label+": "+text, ": ")
+		if text != "" && !slices.Contains(parts, part) { // the first failure is also the detail and the hint
+			parts = append(parts, part)
+		}
 	}
-	return p.Code + ": " + p.Title
+	add("", p.Why)
+	for _, e := range p.Errors {
+		add(e.Location, e.Message)
+	}
+	for _, f := range p.Failures {
+		add(f.Rule, f.What)
+		add("", f.Why)
+		add("hint", f.Try)
+	}
+	add("hint", p.Hint)
+	add("payout", p.PayoutNo)
+	add("request", p.RequestID)
+	return strings.Join(parts, "; ")
 }

@@ -49,7 +49,7 @@ func (s *Handlers) orderRoutes() {
 		return s.put(ctx, c, in.Order, &in.Body, time.Time{})
 	})
 	route.Add(s.router, huma.Operation{
-		OperationID: "put-orders", Method: http.MethodPost, Path: "/v1/merchants/{merchant}/orders", MaxBodyBytes: maxOrdersBytes, SkipValidateBody: true,
+		OperationID: "put-orders", Method: http.MethodPost, Path: "/v1/merchants/{merchant}/orders", MaxBodyBytes: maxOrdersBytes,
 		Summary: "Create or update multiple orders", Tags: []string{"orders"},
 		Description: "Applies put-order to each order atomically, or merges it with the stored order. With - as the merchant, the orders are available to every merchant. " +
 			"An owner needs the platform's permission: see set-order-uploads. A higher refunded amount on an order that has payouts raises a warning.",

@@ -36,17 +36,17 @@ type merger interface {
 	Merge(ctx context.Context, merchant string, patches ...orders.Patch) (orders.Merged, error)
 }
 
-func (s *Handlers) putOrders(ctx context.Context, c *route.Call, in *route.BodyInput[route.BulkBody[types.OrdersPut]]) (*route.Body[types.OrdersStored], error) {
+func (s *Handlers) putOrders(ctx context.Context, c *route.Call, in *route.BodyInput[types.OrdersPut]) (*route.Body[types.OrdersStored], error) {
 	_, stores := s.Orders.(updater)
 	_, merges := s.Orders.(merger)
 	if !stores {
 		return nil, route.NewProblem(http.StatusNotImplemented, "NOT_CONFIGURED", "this server does not support bulk order updates; send one order per request", "")
 	}
-	if !merges && slices.ContainsFunc(in.Body.Value.Orders, func(o types.OrderPut) bool { return o.Merge != nil }) {
+	if !merges && slices.ContainsFunc(in.Body.Orders, func(o types.OrderPut) bool { return o.Merge != nil }) {
 		return nil, route.NewProblem(http.StatusNotImplemented, "NOT_CONFIGURED", "this server cannot merge orders; send complete orders without merge", "")
 	}
 	defer s.Privacy.HoldErasures()()
-	patches, erased, err := s.orderPatches(ctx, c, in.Body.Value.Orders)
+	patches, erased, err := s.orderPatches(ctx, c, in.Body.Orders)
 	if err != nil {
 		return nil, err
 	}

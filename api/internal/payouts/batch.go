@@ -209,16 +209,8 @@ func (s *Handlers) readRow(line []byte, row *batchRow) error {
 		return nil
 	}
 	*q = types.BatchRequest{} // of what was read before the surprise nothing may stay
-	var v any
-	if err := route.StrictJSON(line, &v); err != nil {
-		return route.BadRequest("body", err.Error())
-	}
-	var res huma.ValidateResult
-	path := huma.NewPathBuffer(nil, 0)
-	path.Push("body")
-	huma.Validate(s.router.OpenAPI().Components.Schemas, s.router.Schema(types.BatchRequest{}), path, huma.ModeWriteToServer, v, &res)
-	if len(res.Errors) > 0 {
-		return route.FromHuma(http.StatusBadRequest, route.InvalidRequest, res.Errors...).(*route.Problem)
+	if p := route.CheckJSON(s.router.OpenAPI().Components.Schemas, s.router.Schema(types.BatchRequest{}), line); p != nil {
+		return p
 	}
 	if err := route.StrictJSON(line, q); err != nil {
 		return route.BadRequest("body", err.Error())

@@ -1,6 +1,7 @@
 package payouts
 
 import (
+	"bytes"
 	"context"
 	"io"
 	"net/http"
@@ -181,7 +182,7 @@ func readQuick(w http.ResponseWriter, r *http.Request, b *buffers) *types.Payout
 	if err != nil {
 		until = time.Now() // there was time enough
 	}
-	route.GiveBack(w, r, strings.NewReader(string(b.in[:n])), err, until, func() {}) // the buffer is for the next request soon
+	route.GiveBack(w, r, bytes.NewBuffer(bytes.Clone(b.in[:n])), err, until, func() {}) // the buffer is for the next request soon
 	return nil
 }
 

@@ -1,6 +1,7 @@
 package route
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"net/http"
@@ -281,15 +282,33 @@ func (s *Router) Charge(c *Call, operation string, cost int) *Problem {
 	if s.Limits == nil || cost <= 0 || c.Owned {
 		return nil
 	}
-	p := &c.Principal
-	wait, _ := s.Limits.Allow(limit.Request{
-		Actor: string(p.Role) + "/" + p.Merchant + "/" + p.Subject, System: p.Role != domain.RoleOwner && p.Role != domain.RoleAgent,
-		Merchant: c.Merchant, Operation: operation, Cost: cost,
-	}, s.Clock.Now())
+	wait, _ := s.Limits.Allow(c.limited(operation, cost), s.Clock.Now())
 	if wait <= 0 {
 		return nil
 	}
 	return tooOften(wait)
+}
+
+func (s *Router) succeeded(c *Call, operation string) {
+	if s.Limits != nil && !c.Owned {
+		s.Limits.Succeeded(c.limited(operation, 1), s.Clock.Now())
+	}
+}
+
+// limited describes the call to the rate limits.
+func (c *Call) limited(operation string, cost int) limit.Request {
+	p := &c.Principal
+	r := limit.Request{
+		Actor: string(p.Role) + "/" + p.Merchant + "/" + p.Subject, System: p.Role != domain.RoleOwner && p.Role != domain.RoleAgent,
+		Merchant: c.Merchant, Operation: operation, Cost: cost,
+	}
+	switch c.Actor.Role {
+	case domain.RoleOwner: // a merchant has one, who can be named with or without an ID
+		r.Person = "owner/" + cmp.Or(p.Merchant, c.Merchant)
+	case domain.RoleAgent:
+		r.Person = "agent/" + cmp.Or(p.Merchant, c.Merchant) + "/" + c.Actor.ID
+	}
+	return r
 }
 
 // NameSpan names the span of a request, where it is traced, by its operation, and ties

@@ -24,6 +24,9 @@ func StrictJSON(data []byte, v any) error {
 	if err != nil {
 		return err
 	}
+	if len(data) > maxBody {
+		return readBulk(data, v)
+	}
 	if err := readJSON(data, v); !errors.Is(err, io.EOF) && !errors.Is(err, io.ErrUnexpectedEOF) {
 		return err
 	}
@@ -31,9 +34,6 @@ func StrictJSON(data []byte, v any) error {
 }
 
 func readJSON(data []byte, v any) error {
-	if bulk, ok := v.(interface{ readOnce([]byte) error }); ok {
-		return bulk.readOnce(data)
-	}
 	if _, untyped := v.(*any); untyped { // the first of two passes: its value is checked against the schema
 		if err := UniqueMembers(data); err != nil {
 			return err

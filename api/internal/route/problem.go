@@ -81,7 +81,7 @@ func FromHuma(status int, message string, errs ...error) huma.StatusError {
 		}
 	}
 	if n := len(errs); n > 0 && strings.HasPrefix(mistakeOf(errs[n-1]).Message, huma.ErrUnknownContentType.Error()) {
-		status = http.StatusUnsupportedMediaType // huma does not notice it for a BulkBody
+		status = http.StatusUnsupportedMediaType // huma does not notice it with SkipValidateBody
 	}
 	code, hint := "", ""
 	switch status {

@@ -91,7 +91,7 @@ func (s *Router) Latency(operation string, status int) prometheus.Observer {
 func Add[I, O any](s *Router, op huma.Operation, handle func(context.Context, *Call, *I) (*O, error)) {
 	op = s.withAdmission(op, reflect.TypeFor[I]())
 	s.route(op, func(api huma.API) {
-		huma.Register(api, op, func(ctx context.Context, in *I) (*O, error) {
+		huma.Register(api, s.withBodyCheck(api, op), func(ctx context.Context, in *I) (*O, error) {
 			c := CallOf(ctx)
 			ctx, cancel := s.bounded(ctx)
 			defer cancel()
@@ -99,6 +99,7 @@ func Add[I, O any](s *Router, op huma.Operation, handle func(context.Context, *C
 			if err != nil {
 				return nil, s.Failed(ctx, c, err)
 			}
+			s.succeeded(c, op.OperationID)
 			return out, nil
 		})
 	})
