@@ -15,6 +15,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/format/sheet/pack"
+	"github.com/amends-ledger/amends/internal/workflow/shop"
 )
 
 // maxForm bounds what a form may send: a sheet of a thousand payouts is the longest.
@@ -23,6 +24,7 @@ const maxForm = 8 << 20
 // visit answers a request for a page.
 func (c *Console) visit(w http.ResponseWriter, r *http.Request, p *page) {
 	r.Body = http.MaxBytesReader(w, r.Body, maxForm)
+	r = r.WithContext(shop.WithStep(r.Context()))
 	if r.Header.Get(panelHeader) != "" {
 		c.visitPanel(w, r, p)
 		return

@@ -29,7 +29,7 @@ func newHost(t *testing.T) (origin string, _ *http.ServeMux) {
 	mux := http.NewServeMux()
 	mux.HandleFunc("/frame", func(w http.ResponseWriter, r *http.Request) {
 		fmt.Fprintf(w, `<!doctype html><script>var received = []; onmessage = (e) => received.push(e.data.type)</script>
-			<iframe width="300" height="860" src="%s"></iframe>`, html.EscapeString(r.FormValue("link")))
+			<iframe sandbox="allow-scripts allow-forms allow-same-origin" width="300" height="860" src="%s"></iframe>`, html.EscapeString(r.FormValue("link")))
 	})
 	server := httptest.NewServer(mux)
 	t.Cleanup(server.Close)
@@ -202,9 +202,10 @@ func TestPanelRefusalsInABrowser(t *testing.T) {
 	b.clickInFrame(`[value=ask]`)
 	b.frameShows(message("problem.OUTSIDE_PANEL"))
 
-	t.Log("a link opens once, and a new one replaces it in the same frame")
+	t.Log("a link opens once, the host is told so, and a new one replaces it in the same frame")
 	b.frame(host, link)
 	b.frameShows(message("panel.ended"))
+	b.await("the host is told to renew", func() bool { return ask[bool](b.tab, `received.join() === 'amends:expired'`) })
 	ask[string](b.tab, fmt.Sprintf(`document.querySelector('iframe').src = %q`, s.URL+s.link("o2")))
 	b.inFrame(`document.forms[0].order.value === 'o2'`)
 
@@ -212,7 +213,9 @@ func TestPanelRefusalsInABrowser(t *testing.T) {
 	link = s.link("o1")
 	s.ahead.Store(int64(time.Hour))
 	b.clickInFrame(`[value=check]`)
-	b.await("the host is told", func() bool { return ask[bool](b.tab, `received.join() === 'amends:ready,amends:expired'`) })
+	b.await("the host is told", func() bool {
+		return ask[bool](b.tab, `received.join() === 'amends:expired,amends:ready,amends:expired'`)
+	})
 	b.frame(host, link)
 	b.frameShows(message("panel.ended"))
 

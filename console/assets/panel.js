@@ -38,7 +38,8 @@ const show = ({ main, url, expired }) => {
   enhance(main);
   scrollTo(0, 0);
   if (focused) main.querySelector('[autofocus]')?.focus();
-  if (expired) postToHost({ type: 'amends:expired' });
+  // A frame that is mounted again never learns its link's origin. Only listed sites can frame it, and this message has no data.
+  if (expired) parent.postMessage({ type: 'amends:expired' }, hostOrigin ?? '*');
   // A first page with only an error has no form for the host to prefill.
   if (!ready && (ready = !!main.querySelector('form.payout'))) postToHost({ type: 'amends:ready' });
 };

@@ -4,6 +4,7 @@ package mcp
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"net"
 	"net/http"
@@ -19,6 +20,7 @@ import (
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/shop"
 )
 
 // maxMessageBytes is many times the longest tool call, and leaves room for a client's metadata.
@@ -56,6 +58,12 @@ func Register(router *route.Router, deps Deps) {
 			return
 		}
 		router.HoldBody(w, r, maxMessageBytes+1)
+		if body := route.HeldBody(r, maxMessageBytes+1); json.Valid(body) { // the SDK reports other bodies
+			if p := route.CheckJSON(nil, nil, body); p != nil {
+				p.Write(w)
+				return
+			}
+		}
 		ctx, cancel := context.WithTimeout(context.WithValue(r.Context(), requestKey{}, r), 2*router.Timeout) // a tool's own timeout comes first
 		defer cancel()
 		protocol().ServeHTTP(w, r.WithContext(ctx))
@@ -116,7 +124,7 @@ func (s *endpoint) protocol() http.Handler {
 // backpressure apply to it, and turns an error into a result.
 func handler[In any](s *endpoint, operation string, tool func(context.Context, *route.Call, In) (result, error)) sdk.ToolHandlerFor[In, result] {
 	return func(ctx context.Context, _ *sdk.CallToolRequest, in In) (*sdk.CallToolResult, result, error) {
-		ctx, cancel := context.WithTimeout(ctx, s.router.Timeout)
+		ctx, cancel := context.WithTimeout(shop.WithStep(ctx), s.router.Timeout)
 		defer cancel()
 		r := httpRequest(ctx)
 		c, p := s.router.Enter(r, access.Of(operation), r.PathValue("merchant"), true, nil)

@@ -3,11 +3,13 @@ package mcp
 import (
 	"context"
 	"crypto/sha256"
+	"encoding/base64"
 	"errors"
 	"fmt"
 	"net/http"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
@@ -52,12 +54,27 @@ type statusInput struct {
 
 func (in customerInput) verified(ctx context.Context) (string, error) {
 	if stated := httpRequest(ctx).Header.Values(customerHeader); stated != nil { // empty for a visitor who is not verified
-		in.Customer = stated[0]
+		in.Customer = decodeHeader(stated[0])
 	}
 	if strings.TrimSpace(in.Customer) == "" {
 		return "", refuse(domain.RuleCustomerMissing)
 	}
 	return in.Customer, nil
+}
+
+// decodeHeader reads the form =?base64?…?= in which MCP sends header values that are not ASCII. A
+// malformed one is empty.
+func decodeHeader(value string) string {
+	encoded, ok := strings.CutPrefix(value, "=?base64?")
+	if !ok {
+		return value
+	}
+	encoded, ok = strings.CutSuffix(encoded, "?=")
+	text, err := base64.StdEncoding.DecodeString(encoded)
+	if !ok || err != nil || !utf8.Valid(text) {
+		return ""
+	}
+	return string(text)
 }
 
 // pseudonyms returns those of the verified customer; none for a stranger.

@@ -1,6 +1,7 @@
 package mcp_test
 
 import (
+	"encoding/base64"
 	"encoding/json"
 	"regexp"
 	"slices"
@@ -190,5 +191,21 @@ func TestKeyOpensNoOtherRoute(t *testing.T) {
 	}
 	if _, err := s.owner.InviteMember(ctx, types.MemberInvite{Role: "agent", Account: "bot"}); err == nil {
 		t.Error("an automated agent was invited to log in")
+	}
+}
+
+func TestEncodedCustomerHeader(t *testing.T) {
+	t.Parallel()
+	s := newShop(t, "50.00")
+	show := func(header string) reply {
+		return s.call("show_order", args{"customer": "buyer-o1", "order_no": "o1"}, "Amends-Customer", header)
+	}
+	encoded := func(name string) string { return "=?base64?" + base64.StdEncoding.EncodeToString([]byte(name)) + "?=" }
+	if got := show(encoded("ｂｕｙｅｒ-o1")); got.text != show("buyer-o1").text { // full-width letters are not ASCII
+		t.Errorf("the encoded customer got %s", got.text)
+	}
+	s.refused(show(encoded("王小茶")), "ORDER_MISSING")
+	for _, malformed := range []string{encoded(""), encoded("\xff"), "=?base64?!?=", "=?base64?YnV5ZXItbzE="} {
+		s.refused(show(malformed), "CUSTOMER_MISSING")
 	}
 }

@@ -86,7 +86,7 @@ func (s *Handlers) lookUp(ctx context.Context, merchant, orderNo string) (*domai
 	if batch, ok := ctx.Value(prefetchKey{}).(prefetched); ok {
 		return batch.order(orderNo)
 	}
-	facts, err := s.fetch(ctx, from, merchant, orderNo)
+	facts, err := shop.OncePerStep(ctx, merchant, orderNo, func() (*domain.OrderFacts, error) { return s.fetch(ctx, from, merchant, orderNo) })
 	if facts == nil {
 		return nil, err
 	}
@@ -97,7 +97,7 @@ func (s *Handlers) lookUp(ctx context.Context, merchant, orderNo string) (*domai
 
 // fetch stores the source's response, and returns the order as it is then.
 func (s *Handlers) fetch(ctx context.Context, from source, merchant, orderNo string) (*domain.OrderFacts, error) {
-	// In whole seconds, so that the several lookups of one page mostly write once.
+	// In whole seconds, so that lookups in quick succession mostly write once.
 	asked := s.Clock.Now().UTC().Truncate(time.Second)
 	var facts *types.OrderFacts
 	err := s.calls.do(ctx, merchant, func(ctx context.Context) (err error) {
