@@ -3,6 +3,7 @@ package webhooks
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"github.com/amends-ledger/amends/internal/storage/lite"
 )
@@ -19,7 +20,7 @@ func Inspect(ctx context.Context, path string) (n int, err error) {
 	if err != nil {
 		return 0, fmt.Errorf("inspect webhooks %s: %w", path, err)
 	}
-	return len(all), nil
+	return len(slices.DeleteFunc(all, (*hook).isLane)), nil
 }
 
 // Begin makes a file without webhooks.

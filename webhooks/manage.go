@@ -89,11 +89,29 @@ func (s *Sender) begin(ctx context.Context, h *hook, w Wanted) error {
 	if err := w.record(h.id, ""); err != nil {
 		return err
 	}
-	head, err := s.o.Store.Head(ctx, domain.MerchantStream(h.merchant))
+	if !h.hasLanes() {
+		return s.storeAtHead(ctx, h)
+	}
+	// The endpoint comes last: a lane that is missing then would start at its merchant's first event.
+	err := s.eachMerchant(ctx, func(merchant string) error { return s.storeAtHead(ctx, newLane(h, merchant)) })
+	if err != nil {
+		s.dropLanes(ctx, h)
+		return err
+	}
+	return s.store(ctx, h)
+}
+
+func (s *Sender) storeAtHead(ctx context.Context, h *hook) error {
+	head, err := s.o.Store.Head(ctx, domain.MerchantStream(h.source()))
 	if err != nil {
 		return fmt.Errorf("add webhook: %w", err)
 	}
 	h.place.Next = head + 1
+	return s.store(ctx, h)
+}
+
+// store adds a hook. It needs the turn.
+func (s *Sender) store(ctx context.Context, h *hook) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if err := s.table.put(ctx, h); err != nil {
@@ -107,7 +125,7 @@ func (s *Sender) begin(ctx context.Context, h *hook, w Wanted) error {
 func (s *Sender) checkRoom(h *hook) error {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
-	others := s.streams[domain.MerchantStream(h.merchant)]
+	others := s.endpoints(h.merchant)
 	switch {
 	case slices.ContainsFunc(others, func(o *hook) bool { return o.at() == h.address }):
 		return ErrTaken
@@ -115,7 +133,7 @@ func (s *Sender) checkRoom(h *hook) error {
 		return nil
 	case len(others) >= MaxEach:
 		return ErrFull
-	case len(s.hooks) >= maxAll:
+	case len(s.hooks) >= maxAll && len(s.allEndpoints()) >= maxAll:
 		return errAll
 	}
 	return nil
@@ -135,7 +153,11 @@ func (s *Sender) change(ctx context.Context, merchant, id string, change func(*h
 		if err := s.refresh(ctx, merchant); err != nil {
 			return Webhook{}, fmt.Errorf("change webhook %s: %w", id, err)
 		}
-		if w, err = s.changeOnce(ctx, merchant, id, change); !errors.Is(err, errChanged) {
+		var h *hook
+		if h, err = s.find(merchant, id); err != nil {
+			break
+		}
+		if w, err = s.changeOnce(ctx, h, change); !errors.Is(err, errChanged) {
 			break
 		}
 	}
@@ -145,18 +167,14 @@ func (s *Sender) change(ctx context.Context, merchant, id string, change func(*h
 // changeTries is more than other nodes change a webhook while one does.
 const changeTries = 5
 
-func (s *Sender) changeOnce(ctx context.Context, merchant, id string, change func(*hook)) (Webhook, error) {
-	h, err := s.find(merchant, id)
-	if err != nil {
-		return Webhook{}, err
-	}
+func (s *Sender) changeOnce(ctx context.Context, h *hook, change func(*hook)) (_ Webhook, err error) {
 	h.mu.Lock()
 	address, types, keys, at, epoch := h.address, h.types, h.secrets, h.place, h.epoch
 	change(h)
 	if h.removed {
 		err = ErrUnknown
 	} else if err = s.table.put(ctx, h); err != nil {
-		err = fmt.Errorf("change webhook %s: %w", id, err)
+		err = fmt.Errorf("change webhook %s: %w", h.id, err)
 	}
 	if err != nil {
 		h.address, h.types, h.secrets, h.place, h.epoch = address, types, keys, at, epoch
@@ -186,11 +204,15 @@ func (s *Sender) Change(ctx context.Context, merchant, id string, w Wanted) (Web
 	if err != nil {
 		return Webhook{}, err
 	}
-	return s.change(ctx, merchant, id, func(h *hook) {
+	changed, err := s.change(ctx, merchant, id, func(h *hook) {
 		h.address, h.types = w.Address, w.Types
 		h.place.now(s.o.Clock.Now())
 		h.epoch++
 	})
+	if err != nil {
+		return Webhook{}, err
+	}
+	return changed, s.resumeLanes(ctx, changed, nil)
 }
 
 // Renew gives a webhook a new secret. The one before it signs too for Overlap.
@@ -206,6 +228,9 @@ func (s *Sender) Renew(ctx context.Context, merchant, id string) (w Webhook, sec
 	if err != nil {
 		return w, "", err
 	}
+	if err := s.resumeLanes(ctx, w, nil); err != nil { // the caller must still get the secret
+		s.o.Log.Warn("webhooks: retries keep their schedule after a rotation", "error", err)
+	}
 	return w, secret, nil
 }
 
@@ -220,6 +245,14 @@ func (s *Sender) Remove(ctx context.Context, merchant, id string) error {
 	if err != nil {
 		return err
 	}
+	if err := s.drop(ctx, h); err != nil {
+		return err
+	}
+	s.dropLanes(ctx, h)
+	return nil
+}
+
+func (s *Sender) drop(ctx context.Context, h *hook) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	h.mu.Lock()
@@ -227,8 +260,8 @@ func (s *Sender) Remove(ctx context.Context, merchant, id string) error {
 	if h.removed {
 		return ErrUnknown
 	}
-	if err := s.table.remove(ctx, id); err != nil {
-		return fmt.Errorf("remove webhook %s: %w", id, err)
+	if err := s.table.remove(ctx, h.id); err != nil {
+		return fmt.Errorf("remove webhook %s: %w", h.id, err)
 	}
 	s.forget(h)
 	return nil
@@ -245,51 +278,6 @@ func (s *Sender) forget(h *hook) {
 	if len(s.streams[h.stream]) == 0 {
 		delete(s.streams, h.stream)
 	}
-}
-
-// Replay sends a merchant's events again from a position of the log on, in their order. Without
-// one it goes on where the webhook is, at once, also where it has ended.
-func (s *Sender) Replay(ctx context.Context, merchant, id string, from *eventstore.Position) (Webhook, error) {
-	if from == nil {
-		return s.change(ctx, merchant, id, func(h *hook) {
-			h.place.now(s.o.Clock.Now())
-			h.epoch++
-		})
-	}
-	revision, err := s.revisionAt(ctx, domain.MerchantStream(merchant), *from)
-	if err != nil {
-		return Webhook{}, fmt.Errorf("replay webhook %s: %w", id, err)
-	}
-	return s.change(ctx, merchant, id, func(h *hook) {
-		h.place.from(min(revision, h.place.Next)) // what was not sent yet is not left out
-		h.place.now(s.o.Clock.Now())
-		h.epoch++
-	})
-}
-
-// revisionAt is the revision of a stream's first event that is at a position or behind it.
-func (s *Sender) revisionAt(ctx context.Context, stream string, position eventstore.Position) (int64, error) {
-	head, err := s.o.Store.Head(ctx, stream)
-	if err != nil {
-		return 0, err
-	}
-	low, high := int64(0), head+1
-	for low < high { // positions grow with revisions
-		middle := low + (high-low)/2
-		var at eventstore.Position
-		for e, err := range s.o.Store.ReadStream(ctx, stream, middle, eventstore.ReadOptions{Limit: 1}) {
-			if err != nil {
-				return 0, err
-			}
-			at = e.Position
-		}
-		if at < position {
-			low = middle + 1
-		} else {
-			high = middle
-		}
-	}
-	return low, nil
 }
 
 // Deliveries are the latest ones of a webhook, the last one first.
@@ -318,7 +306,10 @@ func (s *Sender) Test(ctx context.Context, merchant, id string) (Delivery, error
 		DataContentType: "application/json", DataSchema: bus.SchemaOf(TestType, 1), Sequence: fmt.Sprintf("%020d", 0), PartitionKey: h.stream, Revision: -1,
 		Actor: "platform", Data: json.RawMessage(`{}`),
 	}
-	if e.Livemode, err = s.payouts.Live(ctx, &eventstore.Recorded{Stream: h.stream, Position: math.MaxInt64}); err != nil {
+	if h.hasLanes() {
+		e.Source, e.PartitionKey = "/platform", domain.PlatformStream
+	}
+	if e.Livemode, err = s.payouts.Live(ctx, &eventstore.Recorded{Stream: e.PartitionKey, Position: math.MaxInt64}); err != nil {
 		return Delivery{}, err
 	}
 	body, err := json.Marshal(e)
@@ -353,9 +344,7 @@ func (h *hook) now() job {
 }
 
 // wants tells whether events of a type are sent.
-func (j *job) wants(typ string) bool { return wants(j.types, typ) }
-
-func wants(types []string, typ string) bool { return len(types) == 0 || slices.Contains(types, typ) }
+func (j *job) wants(typ string) bool { return len(j.types) == 0 || slices.Contains(j.types, typ) }
 
 // since is how long ago something was, by the machine's own clock.
 func since(began time.Time) time.Duration { return time.Since(began).Round(time.Millisecond) }

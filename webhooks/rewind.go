@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
@@ -30,7 +31,7 @@ func Rewind(ctx context.Context, path string, missing map[string]int64) (err err
 		return err
 	}
 	for _, h := range all {
-		first, is := missing[domain.MerchantStream(h.merchant)]
+		first, is := missing[domain.MerchantStream(h.source())]
 		if !is || h.place.Next <= first {
 			continue
 		}
@@ -62,9 +63,9 @@ func RewindLost(ctx context.Context, o Options, common eventstore.Position) (err
 	if err != nil {
 		return err
 	}
-	for _, h := range all {
+	for _, h := range slices.DeleteFunc(all, (*hook).hasLanes) {
 		var next int64
-		for e, err := range o.Store.ReadStream(ctx, domain.MerchantStream(h.merchant), -1, eventstore.ReadOptions{Backwards: true}) {
+		for e, err := range o.Store.ReadStream(ctx, domain.MerchantStream(h.source()), -1, eventstore.ReadOptions{Backwards: true}) {
 			if err != nil {
 				return err
 			}
@@ -92,7 +93,7 @@ func (s *Sender) StopRestored(ctx context.Context, restoredAt time.Time) error {
 		return fmt.Errorf("stop restored webhooks: %w", err)
 	}
 	for _, stored := range all {
-		if stored.created.After(restoredAt) || stored.place.Restored.Equal(restoredAt) {
+		if stored.isLane() || stored.created.After(restoredAt) || stored.place.Restored.Equal(restoredAt) {
 			continue
 		}
 		_, err := s.change(ctx, stored.merchant, stored.id, func(h *hook) {

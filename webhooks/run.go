@@ -67,17 +67,28 @@ func (s *Sender) follow(ctx context.Context) error {
 		if err := s.within(ctx, h); err != nil {
 			return err
 		}
+	}
+	for _, h := range all {
 		s.rouse(h)
 	}
 	return s.o.Store.Subscribe(ctx, tail, eventstore.Filter{StreamPrefix: domain.MerchantStream("")}, func(_ context.Context, n eventstore.Notice) error {
 		if n.Kind != eventstore.EventNotice {
 			return nil
 		}
+		merchant, _ := domain.MerchantOfStream(n.Event.Stream)
+		s.mu.RLock()
+		forAll := s.endpoints("")
+		s.mu.RUnlock()
+		for _, endpoint := range forAll {
+			if err := s.ensureLane(ctx, endpoint, merchant); err != nil {
+				return err
+			}
+		}
 		s.mu.RLock()
 		hooks := s.streams[n.Event.Stream]
 		s.mu.RUnlock()
 		for _, h := range hooks {
-			if !h.passes(&n.Event) {
+			if j, _ := s.jobOf(h); j.wants(n.Event.Type) || !h.passes(&n.Event) {
 				s.rouse(h)
 			}
 		}
@@ -88,6 +99,9 @@ func (s *Sender) follow(ctx context.Context) error {
 // within takes a webhook back that is behind the end of its stream: the ledger was restored
 // from a backup, and what happens now has revisions that were there before.
 func (s *Sender) within(ctx context.Context, h *hook) error {
+	if h.hasLanes() {
+		return nil
+	}
 	head, err := s.o.Store.Head(ctx, h.stream)
 	if err != nil {
 		return err
@@ -105,7 +119,7 @@ func (s *Sender) within(ctx context.Context, h *hook) error {
 func (h *hook) passes(e *eventstore.Recorded) bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if h.working || h.place.Next != e.Revision || h.place.Tries > 0 || h.place.Ended != "" || wants(h.types, e.Type) || e.Revision-h.saved >= lookedAt {
+	if h.working || h.place.Next != e.Revision || h.place.Tries > 0 || h.place.Ended != "" || e.Revision-h.saved >= lookedAt {
 		return false
 	}
 	h.place.Next++
@@ -175,9 +189,16 @@ func (s *Sender) serve(ctx context.Context, h *hook) {
 // step sends the next few events of a webhook, and tells whether there may be more to do at
 // once.
 func (s *Sender) step(ctx context.Context, h *hook) (more bool, err error) {
-	j := h.now()
+	if h.hasLanes() {
+		return false, s.rouseLanes(ctx, h)
+	}
+	if h.isLane() {
+		s.laneSlots <- struct{}{} // its holders return when ctx ends
+		defer func() { <-s.laneSlots }()
+	}
+	j, active := s.jobOf(h)
 	which, ready, _ := j.place.turn(s.o.Clock.Now())
-	if !ready {
+	if !ready || !active {
 		return false, nil
 	}
 	select {
@@ -241,7 +262,7 @@ func (s *Sender) deliver(ctx context.Context, h *hook, j *job, which int, e *eve
 		d.Try = j.place.Aside[which].Tries + 1
 	}
 	var r result
-	body, err := s.encode(ctx, j.address, h.merchant, e)
+	body, err := s.encode(ctx, j.address, h.source(), e)
 	if err != nil {
 		r = result{status: 500, err: err.Error()} // others go on
 	} else {
@@ -257,7 +278,7 @@ func (s *Sender) deliver(ctx context.Context, h *hook, j *job, which int, e *eve
 	}
 	j.place.failed(h.id, which, e.Revision, &r, s.o.Clock.Now())
 	if j.place.Ended != "" {
-		s.o.Log.Warn("webhooks: endpoint disabled", "webhook", h.id, "merchant", h.merchant, "state", j.place.Ended, "error", r.err)
+		s.o.Log.Warn("webhooks: endpoint disabled", "webhook", h.id, "merchant", h.source(), "state", j.place.Ended, "error", r.err)
 	}
 	return d
 }

@@ -177,11 +177,11 @@ func (s *shared) note(ctx context.Context, id string, version int64, at *place, 
 		for _, d := range all {
 			if _, err := l.Exec(ctx, `INSERT INTO ~deliveries (webhook, event, type, position, revision, at, took, try, status, error)
 				VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)`,
-				id, d.Event, d.Type, int64(d.Position), d.Revision, d.At.UnixNano(), int64(d.Took), d.Try, d.Status, d.Error); err != nil {
+				endpointID(id), d.Event, d.Type, int64(d.Position), d.Revision, d.At.UnixNano(), int64(d.Took), d.Try, d.Status, d.Error); err != nil {
 				return err
 			}
 		}
-		_, err := l.Exec(ctx, `DELETE FROM ~deliveries WHERE webhook = $1 AND n <= (SELECT n FROM ~deliveries WHERE webhook = $1 ORDER BY n DESC LIMIT 1 OFFSET $2)`, id, keptDeliveries)
+		_, err := l.Exec(ctx, `DELETE FROM ~deliveries WHERE webhook = $1 AND n <= (SELECT n FROM ~deliveries WHERE webhook = $1 ORDER BY n DESC LIMIT 1 OFFSET $2)`, endpointID(id), keptDeliveries)
 		return err
 	})
 }

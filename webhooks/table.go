@@ -174,12 +174,12 @@ func (t *table) note(ctx context.Context, id string, _ int64, at *place, all []D
 	}
 	for _, d := range all {
 		if _, err := tx.ExecContext(ctx, `INSERT INTO deliveries (webhook, event, type, position, revision, at, took, try, status, error) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
-			id, d.Event, d.Type, int64(d.Position), d.Revision, d.At.UnixNano(), int64(d.Took), d.Try, d.Status, d.Error); err != nil {
+			endpointID(id), d.Event, d.Type, int64(d.Position), d.Revision, d.At.UnixNano(), int64(d.Took), d.Try, d.Status, d.Error); err != nil {
 			return err
 		}
 	}
 	if len(all) > 0 {
-		if _, err := tx.ExecContext(ctx, `DELETE FROM deliveries WHERE webhook = ?1 AND n <= (SELECT n FROM deliveries WHERE webhook = ?1 ORDER BY n DESC LIMIT 1 OFFSET ?2)`, id, keptDeliveries); err != nil {
+		if _, err := tx.ExecContext(ctx, `DELETE FROM deliveries WHERE webhook = ?1 AND n <= (SELECT n FROM deliveries WHERE webhook = ?1 ORDER BY n DESC LIMIT 1 OFFSET ?2)`, endpointID(id), keptDeliveries); err != nil {
 			return err
 		}
 	}

@@ -6,6 +6,8 @@
 // the receiver has taken an event; so nothing is lost by a crash, nothing grows in memory
 // while a receiver is away, and events can be sent again from any place. A crash may send an
 // event twice, under the same webhook-id.
+//
+// The merchant "" stands for all merchants, including those that register later.
 package webhooks
 
 import (
@@ -14,6 +16,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"maps"
 	"net/http"
 	"slices"
 	"sync"
@@ -116,14 +119,15 @@ type Options struct {
 
 // Sender keeps webhooks, and sends while it runs. Its methods may be called concurrently.
 type Sender struct {
-	o        Options
-	table    kept
-	seal     sealer
-	payouts  *published.Describer
-	restores epochs.List
-	slots    chan struct{}
-	first    chan struct{} // has a value when there may be a first webhook
-	work     sync.WaitGroup
+	o         Options
+	table     kept
+	seal      sealer
+	payouts   *published.Describer
+	restores  epochs.List
+	slots     chan struct{}
+	laneSlots chan struct{}
+	first     chan struct{} // has a value when there may be a first webhook
+	work      sync.WaitGroup
 
 	turn    sync.Mutex   // of who changes webhooks, or reads what other nodes have changed; before mu
 	state   string       // of the table, when all were read last
@@ -179,7 +183,7 @@ func Open(ctx context.Context, o Options) (*Sender, error) {
 		return nil, fmt.Errorf("open webhooks %s: %w", o.File, err)
 	}
 	s := &Sender{o: o, table: t, seal: seal, restores: restores, slots: make(chan struct{}, atOnce), first: make(chan struct{}, 1), hooks: map[string]*hook{}, streams: map[string][]*hook{}}
-	s.payouts = published.New(o.Store, o.Views)
+	s.payouts, s.laneSlots = published.New(o.Store, o.Views), make(chan struct{}, lanesAtOnce)
 	all, err := t.all(ctx, "")
 	if err != nil {
 		return nil, fmt.Errorf("open webhooks %s: %w", o.File, errors.Join(err, t.close()))
@@ -206,7 +210,7 @@ func (s *Sender) Close() error { return s.table.close() }
 
 // add puts a webhook where it is found. It needs the lock, or nobody else.
 func (s *Sender) add(h *hook) {
-	h.stream = domain.MerchantStream(h.merchant)
+	h.stream = domain.MerchantStream(h.source())
 	s.hooks[h.id] = h
 	s.streams[h.stream] = append(s.streams[h.stream], h)
 	select {
@@ -219,7 +223,7 @@ func (s *Sender) add(h *hook) {
 func (s *Sender) find(merchant, id string) (*hook, error) {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
-	if h := s.hooks[id]; h != nil && h.merchant == merchant {
+	if h := s.hooks[id]; h != nil && h.merchant == merchant && !h.isLane() {
 		return h, nil
 	}
 	return nil, ErrUnknown
@@ -229,10 +233,11 @@ func (s *Sender) find(merchant, id string) (*hook, error) {
 func (s *Sender) List(merchant string) []Webhook {
 	s.look(merchant)
 	s.mu.RLock()
-	defer s.mu.RUnlock()
+	endpoints := s.endpoints(merchant)
+	s.mu.RUnlock()
 	var all []Webhook
-	for _, h := range s.streams[domain.MerchantStream(merchant)] {
-		all = append(all, h.tell())
+	for _, h := range endpoints {
+		all = append(all, s.status(h))
 	}
 	slices.SortStableFunc(all, func(a, b Webhook) int { return cmp.Or(a.CreatedAt.Compare(b.CreatedAt), cmp.Compare(a.ID, b.ID)) })
 	return all
@@ -242,12 +247,18 @@ func (s *Sender) List(merchant string) []Webhook {
 // Sender knows: that is current only where it runs.
 func (s *Sender) CountByState() map[State]int {
 	s.mu.RLock()
-	defer s.mu.RUnlock()
+	endpoints := s.allEndpoints()
+	s.mu.RUnlock()
 	counts := map[State]int{Active: 0, Retrying: 0, Gone: 0, Stopped: 0}
-	for _, h := range s.hooks {
-		counts[h.tell().State]++
+	for _, h := range endpoints {
+		counts[s.status(h).State]++
 	}
 	return counts
+}
+
+// allEndpoints needs s.mu.
+func (s *Sender) allEndpoints() []*hook {
+	return slices.DeleteFunc(slices.Collect(maps.Values(s.hooks)), (*hook).isLane)
 }
 
 // Get is one of them.
@@ -257,7 +268,7 @@ func (s *Sender) Get(merchant, id string) (Webhook, error) {
 	if err != nil {
 		return Webhook{}, err
 	}
-	return h.tell(), nil
+	return s.status(h), nil
 }
 
 func (h *hook) tell() Webhook {

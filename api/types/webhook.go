@@ -16,7 +16,7 @@ type Webhook struct {
 	State     string     `json:"state" doc:"retrying: the last delivery failed and will be retried. gone: the endpoint returned 410. stopped: no delivery succeeded for five days, or the ledger was restored. Use :replay to resume a gone or stopped endpoint" enum:"active,retrying,gone,stopped"`
 	Why       string     `json:"why,omitempty" doc:"Error of the last failed delivery"`
 	RetryAt   *time.Time `json:"retry_at,omitempty"`
-	Next      int64      `json:"next_revision" doc:"Revision of the next event to process in the merchant's stream"`
+	Next      int64      `json:"next_revision" doc:"Revision of the next event to process in the merchant's stream; 0 for an endpoint of all merchants"`
 	Aside     int        `json:"aside" doc:"Number of events that the endpoint rejected while accepting later ones. They are also retried"`
 	CreatedAt time.Time  `json:"created_at"`
 	Secret    string     `json:"secret,omitempty" doc:"Signing secret. Returned only once" example:"whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw"`

@@ -1,6 +1,7 @@
 package feed
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"net/http"
@@ -194,6 +195,13 @@ func deliveryOf(d webhooks.Delivery) types.WebhookDelivery {
 func (s *Handlers) recordWebhook(ctx context.Context, c *route.Call, id, from, to string) error {
 	if from == to {
 		return nil
+	}
+	if c.Merchant == "" { // no merchant's stream can record an endpoint for all of them
+		change := domain.RecordAccess{Action: domain.AccessConnectionSaved, Interface: c.Interface, ID: "events/" + id + "@" + hostOf(cmp.Or(to, from))}
+		if to == "" {
+			change.Action = domain.AccessConnectionRemoved
+		}
+		return s.RecordDisclosure(ctx, c, change)
 	}
 	return s.RecordDisclosure(ctx, c, domain.RecordWebhook{Webhook: id, OldHost: hostOf(from), NewHost: hostOf(to)})
 }

@@ -83,6 +83,8 @@ var AllMerchantOperations = map[string]bool{
 	"search-orders": true, "replay-payout": true, "ask-what-if": true, "list-detections": true, "list-disputes": true,
 	"find-person": true, "export-person": true, "erase-person": true,
 	"create-export": true, "list-exports": true, "get-export": true, "get-export-file": true,
+	"add-webhook": true, "list-webhooks": true, "get-webhook": true, "change-webhook": true, "remove-webhook": true,
+	"renew-webhook": true, "replay-webhook": true, "test-webhook": true, "list-webhook-deliveries": true,
 }
 
 // noReference stands for the number of money that has none: nothing but the key then tells it

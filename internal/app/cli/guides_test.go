@@ -201,6 +201,13 @@ func runWebhooksGuide(g *tutorialShell, commands []string) {
 	if !signed.Load() {
 		g.t.Error("the receiver got no signed request")
 	}
+	signed.Store(false)
+	for _, command := range commands {
+		g.run(strings.ReplaceAll(command, "--merchant m1", "--merchant -"))
+	}
+	if listed := g.run("amends webhooks ls --merchant -"); !signed.Load() || !strings.Contains(listed, receiver.URL) {
+		g.t.Errorf("the endpoint for all merchants got no signed request, or is not listed:\n%s", listed)
+	}
 }
 
 func runClientGuide(g *tutorialShell, commands []string) {

@@ -16,6 +16,20 @@ func (a *app) webhooksCommand() *cobra.Command {
 		a.webhooksAdd(), a.webhooksList(), a.webhooksTest(), a.webhooksDeliveries(), a.webhooksReplay(), a.webhooksRenew(), a.webhooksRemove())
 }
 
+// forAllMerchants is the merchant of an endpoint that serves them all.
+const forAllMerchants = "-"
+
+// seeWebhooks is See, which would look for a merchant named forAllMerchants.
+func (a *app) seeWebhooks(ctx context.Context, look func(context.Context, *call.Session) error) error {
+	if a.Merchant != forAllMerchants {
+		return a.See(ctx, look)
+	}
+	return a.Dial(ctx, call.Needs{Acts: true}, func(ctx context.Context, s *call.Session) error {
+		s.ThisMerchant = s.Merchant(forAllMerchants)
+		return look(ctx, s)
+	})
+}
+
 // webhookFacts is a webhook as scripts read it.
 type webhookFacts struct {
 	Merchant string   `json:"merchant" col:"merchant"`
@@ -46,7 +60,7 @@ func (a *app) webhooksAdd() *cobra.Command {
 	}
 	cmd.Flags().StringSliceVar(&only, "types", nil, "comma-separated event `types` (default all)")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		return a.See(cmd.Context(), func(ctx context.Context, s *call.Session) error {
+		return a.seeWebhooks(cmd.Context(), func(ctx context.Context, s *call.Session) error {
 			w, err := s.ThisMerchant.AddWebhook(ctx, types.WebhookPut{Address: args[0], Types: only})
 			if err != nil {
 				return err
@@ -64,22 +78,30 @@ func (a *app) webhooksList() *cobra.Command {
 		Use: "ls", Short: "List webhook endpoints and their delivery status", Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			var all []webhookFacts
-			return a.SeeAll(cmd.Context(), func(ctx context.Context, s *call.Session) error {
+			collect := func(ctx context.Context, s *call.Session) error {
 				mine, err := s.ThisMerchant.Webhooks(ctx)
 				for _, w := range mine.Webhooks {
 					all = append(all, factsOfWebhook(s, w))
 				}
 				return err
-			}, func() error {
+			}
+			show := func() error {
 				return print.Listing[webhookFacts]{Name: "webhooks", Rows: print.Each(all)}.Show(&a.Printer)
-			})
+			}
+			if a.Merchant != forAllMerchants {
+				return a.SeeAll(cmd.Context(), collect, show)
+			}
+			if err := a.seeWebhooks(cmd.Context(), collect); err != nil {
+				return err
+			}
+			return show()
 		},
 	}
 }
 
 // hooked calls do with the webhook that a verb names, or the only one that its merchant has.
 func (a *app) hooked(cmd *cobra.Command, args []string, do func(ctx context.Context, s *call.Session, id string) error) error {
-	return a.See(cmd.Context(), func(ctx context.Context, s *call.Session) error {
+	return a.seeWebhooks(cmd.Context(), func(ctx context.Context, s *call.Session) error {
 		if len(args) == 1 {
 			return do(ctx, s, args[0])
 		}

@@ -28,7 +28,7 @@ func (o *Options) webhooks(ctx context.Context, m *node.Node, h datadir.Home, ri
 	if err != nil {
 		return nil, err
 	}
-	options := webhooks.Options{Store: m.Store, Views: m.DB, File: h.Webhooks(), Shared: m.Shared(), Key: key, Guard: guard, Clock: wall, Log: slog.Default()}
+	options := webhooks.Options{Store: m.Index, Views: m.DB, File: h.Webhooks(), Shared: m.Shared(), Key: key, Guard: guard, Clock: wall, Log: slog.Default()}
 	if address := o.Config.Text("claims.webhook"); address != "" && m.Claims != nil {
 		if options.ClaimAddress, err = guard.Address(address); err != nil {
 			return nil, problem.Usage("claims.webhook: %v", err)
