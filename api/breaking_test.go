@@ -161,6 +161,9 @@ var bounds = map[string]int{
 // taken away, in an answer nothing may be left out or become something else.
 func (b *breaks) schema(at string, was, is node, request bool) {
 	if ref, ok := was["$ref"].(string); ok {
+		if formats, _ := is["anyOf"].([]any); len(formats) > 0 && in(formats[0])["$ref"] == ref {
+			is = in(formats[0]) // the default format; a client asks for the others
+		}
 		key := fmt.Sprint(ref, is["$ref"], request)
 		if b.seen[key] {
 			return

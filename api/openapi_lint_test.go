@@ -172,3 +172,24 @@ func TestRepeatedQueryParameters(t *testing.T) {
 		}
 	}
 }
+
+func TestOpenAPITypesWhatClientsUse(t *testing.T) {
+	t.Parallel()
+	doc := validatable()
+	status := doc.Components.Schemas.Map()["Payout"].Properties["status"]
+	policy := doc.Paths["/v1/policies/{policy}"].Put.RequestBody.Content["application/json"].Schema
+	line := doc.Paths["/v1/events"].Get.Responses["200"].Content[route.NDJSON].Schema
+	for _, c := range []struct {
+		schema         *huma.Schema
+		valid, invalid any
+	}{
+		{status, domain.AwaitingSMS, "DONE"},
+		{policy, domain.DefaultPolicy("CNY"), node{"order_count_max": "3"}},
+		{policy, node{"currency": "CNY", "amount_max": "200.00"}, node{"amount_max": 200}},
+		{line, bus.CloudEvent{Type: bus.TypeOf("WebhookRemoved", 1), Data: route.JSON(domain.WebhookRemoved{})}, node{"specversion": "1.0"}},
+	} {
+		if errs := violations(doc, c.schema, c.valid); errs != nil || violations(doc, c.schema, c.invalid) == nil {
+			t.Errorf("%v is refused (%v), or %v is accepted", c.valid, errs, c.invalid)
+		}
+	}
+}

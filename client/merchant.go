@@ -1,6 +1,7 @@
 package client
 
 import (
+	"bytes"
 	"context"
 	"iter"
 	"net/http"
@@ -152,8 +153,15 @@ func (c *Client) PolicyVersions(ctx context.Context, name string, opts ...Option
 
 // PublishPolicy puts a policy in force, as the next version of its name. It is the whole
 // policy: a limit that it leaves out never fires.
+// p is a JSON object, or the content of a policy file.
 func (c *Client) PublishPolicy(ctx context.Context, name string, p types.Policy, opts ...Option) (Answer[types.Changed], error) {
-	return give[types.Changed](ctx, c, c.policy("publish policy", http.MethodPut, name, opts).json(p))
+	call := c.policy("publish policy", http.MethodPut, name, opts)
+	if text := bytes.TrimSpace(p); len(text) == 0 || text[0] == '{' {
+		call.json(p)
+	} else {
+		call.body, call.media = p, "application/yaml"
+	}
+	return give[types.Changed](ctx, c, call)
 }
 
 func (c *Client) policy(operation, method, name string, opts []Option) *call {

@@ -64,7 +64,7 @@ func wellFormed(t *testing.T) (*world, []given) {
 		{InviteMerchant{"why"}, byPlatform},
 		{SuspendMerchant{"why"}, byPlatform},
 		{SuspendService{"why"}, byOwner},
-		{PublishPolicy{"p", Policy{Label: "l", AgreementVersion: "2", EligibleModes: []string{"a"}, ReasonLabels: map[string]string{"a": "b"}}}, byPlatform},
+		{PublishPolicy{Name: "p", Policy: Policy{Label: "l", AgreementVersion: "2", EligibleModes: []string{"a"}, ReasonLabels: map[string]string{"a": "b"}}}, byPlatform},
 		{AddAgent{Operator{"bob", Subject{Pseudonym: "ph-bob", Commitment: "c"}}}, byOwner},
 		{GrantPermissions{"amy", []string{PermissionView}}, byOwner},
 		{RemoveAgent{"amy"}, byOwner},

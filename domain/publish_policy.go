@@ -5,8 +5,9 @@ import "reflect"
 // PublishPolicy publishes the next version of a named platform policy and puts it in
 // force.
 type PublishPolicy struct {
-	Name   string `json:"name"`
-	Policy Policy `json:"policy"`
+	Name     string `json:"name"`
+	Policy   Policy `json:"policy"`
+	IfAbsent bool   `json:"if_absent,omitempty"` // do nothing if the name has a version already
 }
 
 // PolicyPublished records a new policy version in the platform's stream.
@@ -38,6 +39,9 @@ func (c PublishPolicy) decide(m *Merchant, meta Meta) ([]Event, error) {
 	}
 	last := m.Policies[c.Name]
 	if last.Version > 0 {
+		if c.IfAbsent {
+			return nil, nil
+		}
 		if was, is := last.Policy.currency(), c.Policy.currency(); was != "" && is != "" && was != is {
 			return nil, &Invalid{"policy", "limits are in " + string(is) + ", but version " + itoa(last.Version) +
 				" has them in " + string(was) + ": use another name"}

@@ -304,7 +304,7 @@ func (l *Ledger) freshPolicies(ctx context.Context) error {
 
 // awaitPolicy waits until all ledgers go by a policy that was published.
 func (l *Ledger) awaitPolicy(ctx context.Context, t *task, res Result) {
-	if _, ok := t.command.(domain.PublishPolicy); !ok || l.several == nil || res.Err != nil || len(res.Receipt.Events) == 0 {
+	if c, ok := t.command.(domain.PublishPolicy); !ok || l.several == nil || res.Err != nil || len(res.Receipt.Events) == 0 && !c.IfAbsent {
 		return
 	}
 	_ = clock.Sleep(ctx, policiesFor) // the policy is stored, even if the caller has left

@@ -5,3 +5,16 @@ type Events struct {
 	Events []Event `json:"events" maxItems:"100000"`
 	Paging
 }
+
+// EventPayout has the facts of a payout that webhooks and NATS send with each of its events.
+type EventPayout struct {
+	PayoutNo   string `json:"payout_no"`
+	Merchant   string `json:"merchant"`
+	OrderNo    string `json:"order_no,omitempty"`
+	External   string `json:"external,omitempty" doc:"The requester's own reference, such as a ticket"`
+	Entry      string `json:"entry,omitempty" doc:"Where the payout was requested" example:"after_sales_detail"`
+	Money      Money  `json:"money"`
+	Reason     string `json:"reason"`
+	Requester  string `json:"requester" example:"agent/amy"`
+	BookingDay string `json:"booking_day" doc:"The merchant's day of this event" example:"2026-03-02"`
+}

@@ -11,7 +11,9 @@ type MerchantProfile struct {
 	WalletOpen     bool   `json:"wallet_open,omitempty" doc:"Whether the merchant's enterprise wallet is open"`
 	Zone           string `json:"zone" doc:"IANA time zone that defines the merchant's days and months" minLength:"1" maxLength:"64" example:"Asia/Shanghai"`
 	Currency       string `json:"currency" doc:"ISO 4217 currency code. Cannot be changed later" pattern:"^[A-Z]{3}$" maxLength:"3" example:"CNY"`
-	Policy         string `json:"policy" doc:"Name of the policy that applies to the merchant" minLength:"1" maxLength:"64" example:"standard"`
+	// Policy may be empty in a MerchantPut: a new merchant then gets the built-in policy of its
+	// currency, and an existing one keeps its policy.
+	Policy string `json:"policy" doc:"Name of the policy that applies to the merchant" minLength:"1" maxLength:"64" example:"standard"`
 }
 
 // MerchantPut registers a merchant, or replaces its profile.

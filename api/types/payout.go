@@ -88,6 +88,7 @@ type Event struct {
 	Person      string          `json:"person,omitempty" example:"login:k3v7q2m5x4c6b2n7d5f3h6j2" doc:"Stable ID of the human or credential behind the actor: login:ID, idp:ID, token:ID or operator"`
 	Credential  string          `json:"credential,omitempty" example:"token operator platform" doc:"Present if somebody else gave the actor this access: the kind (reset, reinvited or token), their person ID and their actor, separated by spaces"`
 	Data        json.RawMessage `json:"data" doc:"Event payload, as stored"`
+	Payout      *EventPayout    `json:"payout,omitempty" doc:"The payout that the event is about. Present in event feeds"`
 	Livemode    *bool           `json:"livemode,omitempty" doc:"Whether the event concerns real money; false in the sandbox. Present in event feeds"`
 	Status      string          `json:"status,omitempty" doc:"Payout status after this event. Present when listing one payout's events"`
 	Phone       string          `json:"phone,omitempty" doc:"Masked phone number that the event's verification code is sent to. Present when listing one payout's events"`

@@ -1149,8 +1149,8 @@ components:
           format: int64
           type: integer
         status:
+          $ref: "#/components/schemas/PayoutStatus"
           description: Payout status immediately after the request
-          type: string
         unsent:
           $ref: "#/components/schemas/Unsent"
           description: Why no verification code was sent
@@ -1499,6 +1499,9 @@ components:
           type: boolean
         meta:
           description: Other stored metadata. Returned only to callers with access to the data directory
+        payout:
+          $ref: "#/components/schemas/EventPayout"
+          description: The payout that the event is about. Present in event feeds
         person:
           description: "Stable ID of the human or credential behind the actor: login:ID, idp:ID, token:ID or operator"
           examples:
@@ -1517,8 +1520,8 @@ components:
           format: int64
           type: integer
         status:
+          $ref: "#/components/schemas/PayoutStatus"
           description: Payout status after this event. Present when listing one payout's events
-          type: string
         stream:
           type: string
         type:
@@ -3523,6 +3526,9 @@ components:
           type: boolean
         meta:
           description: Other stored metadata. Returned only to callers with access to the data directory
+        payout:
+          $ref: "#/components/schemas/EventPayout"
+          description: The payout that the event is about. Present in event feeds
         person:
           description: "Stable ID of the human or credential behind the actor: login:ID, idp:ID, token:ID or operator"
           examples:
@@ -3541,8 +3547,8 @@ components:
           format: int64
           type: integer
         status:
+          $ref: "#/components/schemas/PayoutStatus"
           description: Payout status after this event. Present when listing one payout's events
-          type: string
         stream:
           type: string
         type:
@@ -3562,6 +3568,44 @@ components:
         - id
         - type
         - data
+      type: object
+    EventPayout:
+      additionalProperties: false
+      properties:
+        booking_day:
+          description: The merchant's day of this event
+          examples:
+            - "2026-03-02"
+          type: string
+        entry:
+          description: Where the payout was requested
+          examples:
+            - after_sales_detail
+          type: string
+        external:
+          description: The requester's own reference, such as a ticket
+          type: string
+        merchant:
+          type: string
+        money:
+          $ref: "#/components/schemas/Money"
+        order_no:
+          type: string
+        payout_no:
+          type: string
+        reason:
+          type: string
+        requester:
+          examples:
+            - agent/amy
+          type: string
+      required:
+        - payout_no
+        - merchant
+        - money
+        - reason
+        - requester
+        - booking_day
       type: object
     Events:
       additionalProperties: false
@@ -4988,6 +5032,53 @@ components:
         - type
         - data
       type: object
+    MerchantProfilePut:
+      additionalProperties: false
+      properties:
+        currency:
+          description: ISO 4217 currency code. Cannot be changed later
+          examples:
+            - CNY
+          maxLength: 3
+          pattern: ^[A-Z]{3}$
+          type: string
+        entity_type:
+          examples:
+            - jingxi_enterprise
+          maxLength: 64
+          type: string
+        mode:
+          description: Cooperation mode
+          examples:
+            - POP-SOP
+          maxLength: 64
+          type: string
+        name:
+          maxLength: 256
+          type: string
+        policy:
+          description: Name of the policy that applies to the merchant. If omitted, a new merchant gets the built-in policy of its currency, such as builtin-CNY, and an existing one keeps its policy
+          examples:
+            - standard
+          maxLength: 64
+          type: string
+        self_after_sales:
+          description: Whether the merchant handles its own after-sales service
+          type: boolean
+        wallet_open:
+          description: Whether the merchant's enterprise wallet is open
+          type: boolean
+        zone:
+          description: IANA time zone that defines the merchant's days and months
+          examples:
+            - Asia/Shanghai
+          maxLength: 64
+          minLength: 1
+          type: string
+      required:
+        - zone
+        - currency
+      type: object
     MerchantPut:
       additionalProperties: false
       properties:
@@ -4995,7 +5086,7 @@ components:
           $ref: "#/components/schemas/Operator"
           description: Owner account. Used only when registering a new merchant
         profile:
-          $ref: "#/components/schemas/MerchantProfile"
+          $ref: "#/components/schemas/MerchantProfilePut"
       required:
         - profile
       type: object
@@ -6098,7 +6189,7 @@ components:
           description: Whether the payout went to the sandbox rail, so no money moved. Omitted while the whole ledger is a sandbox
           type: boolean
         status:
-          type: string
+          $ref: "#/components/schemas/PayoutStatus"
         waits_for:
           $ref: "#/components/schemas/Waiting"
           description: Action required before the payout can be paid. Returned only by get-payout
@@ -6597,10 +6688,8 @@ components:
           format: int64
           type: integer
         status:
+          $ref: "#/components/schemas/PayoutStatus"
           description: Payout status immediately after this command
-          examples:
-            - AWAITING_SMS
-          type: string
         unsent:
           $ref: "#/components/schemas/Unsent"
           description: Why no verification code was sent, when one can be requested, and what else to try. The payout still awaits a code
@@ -7030,6 +7119,23 @@ components:
         - type
         - data
       type: object
+    PayoutStatus:
+      description: A payout's status. REFUSED is a request that never became a payout
+      enum:
+        - REQUESTED
+        - AWAITING_SMS
+        - AWAITING_APPROVAL
+        - AUTHORIZED
+        - SUBMITTED
+        - UNKNOWN
+        - PAID
+        - FAILED
+        - CANCELLED
+        - EXPIRED
+        - REJECTED
+        - RETURNED
+        - REFUSED
+      type: string
     PayoutSubmittedData:
       additionalProperties: true
       properties:
@@ -7795,6 +7901,230 @@ components:
         - type
         - data
       type: object
+    PolicyFile:
+      additionalProperties: true
+      properties:
+        agreement_version:
+          description: The version of the agreement that the owner must have accepted. A new version stops payouts until the owner accepts it.
+          type: string
+        amount_max:
+          description: Maximum amount per payout.
+          type: string
+        amount_min:
+          description: Minimum amount per payout.
+          type: string
+        approval_floor:
+          description: approval_percent does not apply while an order's payouts total no more than this amount.
+          type: string
+        approval_percent:
+          description: A request requires a second person's approval if the order's payouts would exceed this percentage of what the customer paid, less refunds.
+          type: string
+        approval_rules:
+          description: Limits that send a request for approval instead of refusing it. Approval cannot override permissions, the wallet balance or arrears.
+          items:
+            type: string
+          type: array
+        claim_links_to_staff:
+          description: "If true, owners and agents can copy a payout's claim link. Each access is recorded, and payee_not_on_order applies to the account that claims with it: with require_approval, a link that an agent has seen needs the owner's approval after the claim; with forbid, staff cannot see it."
+          type: boolean
+        code_before_approval:
+          description: Whether the requester enters the SMS code before the approval, so that approving pays. Otherwise the code is sent after the approval.
+          type: boolean
+        currency:
+          description: ISO 4217 code of all amounts
+          type: string
+        customer_count_days:
+          description: Rolling period for customer_count_max. A day is 24 hours.
+          format: int64
+          type: integer
+        customer_count_max:
+          description: Maximum number of a merchant's payouts to one customer within customer_count_days.
+          format: int64
+          type: integer
+        customer_daily_amount:
+          description: Maximum total of a merchant's payouts to one customer per day in the merchant's time zone.
+          type: string
+        customer_required:
+          description: Every request must identify the customer.
+          type: boolean
+        duplicate_minutes:
+          description: A request for the same order and reason as an earlier payout, or for the same customer and amount within this many minutes, must refer to that payout to proceed.
+          format: int64
+          type: integer
+        eligible_entity_types:
+          description: Entity types of merchants that may open the service, whatever their mode.
+          items:
+            type: string
+          type: array
+        eligible_modes:
+          description: Cooperation modes of merchants that may open the service. If both this and eligible_entity_types are omitted, every merchant that is not listed as ineligible may.
+          items:
+            type: string
+          type: array
+        expire_approval_hours:
+          description: How long after its request an unapproved payout expires.
+          format: int64
+          type: integer
+        expire_authorized_hours:
+          description: How long an authorized payout can be held back, by arrears or a suspended service, before it expires.
+          format: int64
+          type: integer
+        expire_claim_hours:
+          description: How long a customer has to claim a payout, or to correct an account that the provider rejected. Defaults to 168.
+          format: int64
+          type: integer
+        expire_sms_minutes:
+          description: How long after its last code an unconfirmed payout expires.
+          format: int64
+          type: integer
+        ineligible_entity_types:
+          description: Entity types that cannot open the service. This overrides the eligible lists.
+          items:
+            type: string
+          type: array
+        ineligible_modes:
+          description: Cooperation modes that cannot open the service. This overrides the eligible lists.
+          items:
+            type: string
+          type: array
+        label:
+          description: Display name for payouts. Each payout keeps the label that applied when it was requested.
+          type: string
+        merchant_daily_amount:
+          description: Maximum total of a merchant's payouts per day in its time zone.
+          type: string
+        name:
+          description: The name in the path. Required in YAML
+          type: string
+        order_count_max:
+          description: Maximum number of payouts per order. Failed, expired, cancelled and rejected payouts do not count.
+          format: int64
+          type: integer
+        order_percent_max:
+          description: Maximum total of an order's payouts, as a percentage of what the customer paid, less refunds.
+          type: string
+        order_required:
+          description: Every request must refer to an order that exists in the order source.
+          type: boolean
+        order_states:
+          additionalProperties:
+            type: string
+          description: "Maps the order source's own statuses to standard states: a status and one of before_payment, locked, cancelling, cancelled, refunded, paid, shipped, completed on each line. Matching ignores case, spaces, character width and Chinese script. Entries override the built-in marketplace statuses."
+          type: object
+        order_states_denied:
+          description: "Order states that block payouts: before_payment, locked, cancelling, cancelled, refunded, paid, shipped, completed, or a status specific to the order source. Unrecognized statuses also block payouts: see order_states. If omitted, order states are not checked."
+          items:
+            type: string
+          type: array
+        order_window_days:
+          description: How long an order is eligible for payouts, from its completion or, if that is unknown, its placement. A day is 24 hours.
+          format: int64
+          type: integer
+        owner_self_approval:
+          description: "When an owner whose login also administers the ledger confirms their own request with an SMS code in place of an approval: never, sole_merchant (while the ledger has no other merchant) or always. The record says that no second person approved. Defaults to never."
+          type: string
+        payee_customers_days:
+          description: Rolling period for payee_customers_max. A day is 24 hours.
+          format: int64
+          type: integer
+        payee_customers_max:
+          description: Maximum number of a merchant's customers paid to one account within payee_customers_days. Payouts to the order's own account are not counted, nor are failed, expired, cancelled and rejected ones.
+          format: int64
+          type: integer
+        payee_not_on_order:
+          description: "How to treat a payee account that is not on the order, including orders without an account and payouts without an order: allow, require_approval or forbid. With require_approval an agent's request waits for the owner and then needs an SMS code, even if it is exempt. The owner's own request needs no approval, but needs a code if the order has a different account. Defaults to allow, which amends doctor warns about."
+          type: string
+        payee_review_max:
+          description: With require_approval, an agent's payout to an account that its order lacks needs no approval while the order's payouts total at most this amount and the account has received none for another customer within payee_customers_days. It needs an SMS code or a cover, and the owner reviews it afterwards. Requires payee_customers_max.
+          type: string
+        payee_source:
+          description: "How customers are paid: to the account on the order (order), to an account that staff type (typed), or through a claim link (claim). With any of these the sandbox needs an account, as a real rail does; with claim it also issues claim links without the setting claims.url. Real rails are not affected. Defaults to none: the sandbox pays without an account."
+          type: string
+        platform_approval_above:
+          description: "A payout above this amount waits for the platform's approval if its account did not come from the platform: staff typed it, uploaded it with the order, named the customer who claims it, or saw the claim link. This applies to the owner's requests too, and the owner cannot approve it."
+          type: string
+        reason_labels:
+          additionalProperties:
+            type: string
+          description: Display names for reasons, by code. Each payout keeps the label that applied when it was requested.
+          type: object
+        reasons_allowed:
+          description: Allowed payout reasons. If omitted, any reason that is not denied is allowed.
+          items:
+            type: string
+          type: array
+        reasons_denied:
+          description: Denied payout reasons. This overrides reasons_allowed.
+          items:
+            type: string
+          type: array
+        return_days:
+          description: How long after payment a return can be recorded. A day is 24 hours.
+          format: int64
+          type: integer
+        rollout:
+          description: If true, only invited merchants may open the service. Merchants that already opened it are not affected.
+          type: boolean
+        self_after_sales_required:
+          description: The merchant must manage its own after-sales service.
+          type: boolean
+        sms_cover_max:
+          description: Largest total that an owner can let one code cover, for payouts from the login session that entered it. If omitted, a code confirms only the payouts that it was sent for.
+          type: string
+        sms_cover_minutes_max:
+          description: Longest time that an owner can let one code cover. It has no effect without sms_cover_max.
+          format: int64
+          type: integer
+        sms_digits:
+          description: The length of a code.
+          format: int64
+          type: integer
+        sms_exempt_daily_amount:
+          description: Maximum total of exempt payouts per account per day; further payouts require a code.
+          type: string
+        sms_exempt_daily_count:
+          description: Maximum number of exempt payouts per account per day; further payouts require a code.
+          format: int64
+          type: integer
+        sms_exempt_max:
+          description: Largest amount that an owner can exempt from SMS verification. If omitted, no exemption is allowed.
+          type: string
+        sms_exempt_phone_hours:
+          description: How long the exemption and new covers are suspended after an account's phone number changes.
+          format: int64
+          type: integer
+        sms_phone_day_max:
+          description: Maximum number of codes per phone number in any 24 hours, across all merchants.
+          format: int64
+          type: integer
+        sms_phone_failures_max:
+          description: Maximum number of incorrect codes per phone number per day in the merchant's time zone, across all payouts.
+          format: int64
+          type: integer
+        sms_phone_hour_max:
+          description: Maximum number of codes per phone number in any 60 minutes, across all merchants.
+          format: int64
+          type: integer
+        sms_resend_seconds:
+          description: Minimum interval between code requests.
+          format: int64
+          type: integer
+        sms_seconds:
+          description: How long a code is valid.
+          format: int64
+          type: integer
+        sms_sends_max:
+          description: Maximum number of codes per payout. A code that no provider accepted counts toward neither this limit nor the phone limits.
+          format: int64
+          type: integer
+        sms_tries:
+          description: Incorrect attempts after which the payout is locked until a new code is requested.
+          format: int64
+          type: integer
+        wallet_required:
+          description: The merchant's enterprise wallet must be open.
+          type: boolean
+      type: object
     PolicyPublishedData:
       additionalProperties: true
       properties:
@@ -7841,7 +8171,8 @@ components:
       properties:
         name:
           type: string
-        policy: {}
+        policy:
+          $ref: "#/components/schemas/StoredPolicy"
         published_at:
           description: Time of publication. Returned only in lists
           format: date-time
@@ -11313,161 +11644,218 @@ components:
       additionalProperties: true
       properties:
         agreement_version:
+          description: The version of the agreement that the owner must have accepted. A new version stops payouts until the owner accepts it.
           type: string
         amount_max:
           $ref: "#/components/schemas/StoredMoney"
+          description: Maximum amount per payout.
         amount_min:
           $ref: "#/components/schemas/StoredMoney"
+          description: Minimum amount per payout.
         approval_floor:
           $ref: "#/components/schemas/StoredMoney"
+          description: approval_percent does not apply while an order's payouts total no more than this amount.
         approval_percent:
+          description: A request requires a second person's approval if the order's payouts would exceed this percentage of what the customer paid, less refunds.
           type: string
         approval_rules:
+          description: Limits that send a request for approval instead of refusing it. Approval cannot override permissions, the wallet balance or arrears.
           items:
             type: string
           type: array
         claim_links_to_staff:
+          description: "If true, owners and agents can copy a payout's claim link. Each access is recorded, and payee_not_on_order applies to the account that claims with it: with require_approval, a link that an agent has seen needs the owner's approval after the claim; with forbid, staff cannot see it."
           type: boolean
         code_before_approval:
+          description: Whether the requester enters the SMS code before the approval, so that approving pays. Otherwise the code is sent after the approval.
           type: boolean
         customer_count_days:
+          description: Rolling period for customer_count_max. A day is 24 hours.
           format: int64
           type: integer
         customer_count_max:
+          description: Maximum number of a merchant's payouts to one customer within customer_count_days.
           format: int64
           type: integer
         customer_daily_amount:
           $ref: "#/components/schemas/StoredMoney"
+          description: Maximum total of a merchant's payouts to one customer per day in the merchant's time zone.
         customer_required:
+          description: Every request must identify the customer.
           type: boolean
         duplicate_minutes:
+          description: A request for the same order and reason as an earlier payout, or for the same customer and amount within this many minutes, must refer to that payout to proceed.
           format: int64
           type: integer
         eligible_entity_types:
+          description: Entity types of merchants that may open the service, whatever their mode.
           items:
             type: string
           type: array
         eligible_modes:
+          description: Cooperation modes of merchants that may open the service. If both this and eligible_entity_types are omitted, every merchant that is not listed as ineligible may.
           items:
             type: string
           type: array
         expire_approval_hours:
+          description: How long after its request an unapproved payout expires.
           format: int64
           type: integer
         expire_authorized_hours:
+          description: How long an authorized payout can be held back, by arrears or a suspended service, before it expires.
           format: int64
           type: integer
         expire_claim_hours:
+          description: How long a customer has to claim a payout, or to correct an account that the provider rejected. Defaults to 168.
           format: int64
           type: integer
         expire_sms_minutes:
+          description: How long after its last code an unconfirmed payout expires.
           format: int64
           type: integer
         ineligible_entity_types:
+          description: Entity types that cannot open the service. This overrides the eligible lists.
           items:
             type: string
           type: array
         ineligible_modes:
+          description: Cooperation modes that cannot open the service. This overrides the eligible lists.
           items:
             type: string
           type: array
         label:
+          description: Display name for payouts. Each payout keeps the label that applied when it was requested.
           type: string
         merchant_daily_amount:
           $ref: "#/components/schemas/StoredMoney"
+          description: Maximum total of a merchant's payouts per day in its time zone.
         order_count_max:
+          description: Maximum number of payouts per order. Failed, expired, cancelled and rejected payouts do not count.
           format: int64
           type: integer
         order_percent_max:
+          description: Maximum total of an order's payouts, as a percentage of what the customer paid, less refunds.
           type: string
         order_required:
+          description: Every request must refer to an order that exists in the order source.
           type: boolean
         order_states:
           additionalProperties:
             type: string
+          description: "Maps the order source's own statuses to standard states: a status and one of before_payment, locked, cancelling, cancelled, refunded, paid, shipped, completed on each line. Matching ignores case, spaces, character width and Chinese script. Entries override the built-in marketplace statuses."
           type: object
         order_states_denied:
+          description: "Order states that block payouts: before_payment, locked, cancelling, cancelled, refunded, paid, shipped, completed, or a status specific to the order source. Unrecognized statuses also block payouts: see order_states. If omitted, order states are not checked."
           items:
             type: string
           type: array
         order_window_days:
+          description: How long an order is eligible for payouts, from its completion or, if that is unknown, its placement. A day is 24 hours.
           format: int64
           type: integer
         owner_self_approval:
+          description: "When an owner whose login also administers the ledger confirms their own request with an SMS code in place of an approval: never, sole_merchant (while the ledger has no other merchant) or always. The record says that no second person approved. Defaults to never."
           type: string
         payee_customers_days:
+          description: Rolling period for payee_customers_max. A day is 24 hours.
           format: int64
           type: integer
         payee_customers_max:
+          description: Maximum number of a merchant's customers paid to one account within payee_customers_days. Payouts to the order's own account are not counted, nor are failed, expired, cancelled and rejected ones.
           format: int64
           type: integer
         payee_not_on_order:
+          description: "How to treat a payee account that is not on the order, including orders without an account and payouts without an order: allow, require_approval or forbid. With require_approval an agent's request waits for the owner and then needs an SMS code, even if it is exempt. The owner's own request needs no approval, but needs a code if the order has a different account. Defaults to allow, which amends doctor warns about."
           type: string
         payee_review_max:
           $ref: "#/components/schemas/StoredMoney"
+          description: With require_approval, an agent's payout to an account that its order lacks needs no approval while the order's payouts total at most this amount and the account has received none for another customer within payee_customers_days. It needs an SMS code or a cover, and the owner reviews it afterwards. Requires payee_customers_max.
         payee_source:
+          description: "How customers are paid: to the account on the order (order), to an account that staff type (typed), or through a claim link (claim). With any of these the sandbox needs an account, as a real rail does; with claim it also issues claim links without the setting claims.url. Real rails are not affected. Defaults to none: the sandbox pays without an account."
           type: string
         platform_approval_above:
           $ref: "#/components/schemas/StoredMoney"
+          description: "A payout above this amount waits for the platform's approval if its account did not come from the platform: staff typed it, uploaded it with the order, named the customer who claims it, or saw the claim link. This applies to the owner's requests too, and the owner cannot approve it."
         reason_labels:
           additionalProperties:
             type: string
+          description: Display names for reasons, by code. Each payout keeps the label that applied when it was requested.
           type: object
         reasons_allowed:
+          description: Allowed payout reasons. If omitted, any reason that is not denied is allowed.
           items:
             type: string
           type: array
         reasons_denied:
+          description: Denied payout reasons. This overrides reasons_allowed.
           items:
             type: string
           type: array
         return_days:
+          description: How long after payment a return can be recorded. A day is 24 hours.
           format: int64
           type: integer
         rollout:
+          description: If true, only invited merchants may open the service. Merchants that already opened it are not affected.
           type: boolean
         self_after_sales_required:
+          description: The merchant must manage its own after-sales service.
           type: boolean
         sms_cover_max:
           $ref: "#/components/schemas/StoredMoney"
+          description: Largest total that an owner can let one code cover, for payouts from the login session that entered it. If omitted, a code confirms only the payouts that it was sent for.
         sms_cover_minutes_max:
+          description: Longest time that an owner can let one code cover. It has no effect without sms_cover_max.
           format: int64
           type: integer
         sms_digits:
+          description: The length of a code.
           format: int64
           type: integer
         sms_exempt_daily_amount:
           $ref: "#/components/schemas/StoredMoney"
+          description: Maximum total of exempt payouts per account per day; further payouts require a code.
         sms_exempt_daily_count:
+          description: Maximum number of exempt payouts per account per day; further payouts require a code.
           format: int64
           type: integer
         sms_exempt_max:
           $ref: "#/components/schemas/StoredMoney"
+          description: Largest amount that an owner can exempt from SMS verification. If omitted, no exemption is allowed.
         sms_exempt_phone_hours:
+          description: How long the exemption and new covers are suspended after an account's phone number changes.
           format: int64
           type: integer
         sms_phone_day_max:
+          description: Maximum number of codes per phone number in any 24 hours, across all merchants.
           format: int64
           type: integer
         sms_phone_failures_max:
+          description: Maximum number of incorrect codes per phone number per day in the merchant's time zone, across all payouts.
           format: int64
           type: integer
         sms_phone_hour_max:
+          description: Maximum number of codes per phone number in any 60 minutes, across all merchants.
           format: int64
           type: integer
         sms_resend_seconds:
+          description: Minimum interval between code requests.
           format: int64
           type: integer
         sms_seconds:
+          description: How long a code is valid.
           format: int64
           type: integer
         sms_sends_max:
+          description: Maximum number of codes per payout. A code that no provider accepted counts toward neither this limit nor the phone limits.
           format: int64
           type: integer
         sms_tries:
+          description: Incorrect attempts after which the payout is locked until a new code is requested.
           format: int64
           type: integer
         wallet_required:
+          description: The merchant's enterprise wallet must be open.
           type: boolean
       type: object
     StoredRefusedRequest:
@@ -12316,7 +12704,7 @@ components:
             - wh_5c2v7k9mq3r6t8w4
           type: string
         next_revision:
-          description: Revision of the next event to process in the merchant's stream
+          description: Revision of the next event to process in the merchant's stream; 0 for an endpoint of all merchants
           format: int64
           type: integer
         retry_at:
@@ -14177,7 +14565,10 @@ paths:
           content:
             application/x-ndjson:
               schema:
-                $ref: "#/components/schemas/Event"
+                anyOf:
+                  - $ref: "#/components/schemas/Event"
+                  - $ref: "#/components/schemas/WebhookEvent"
+                description: An Event, or with format=cloudevents a WebhookEvent
             text/event-stream:
               schema:
                 type: string
@@ -14977,7 +15368,7 @@ paths:
         ```sh
         curl -X PUT "$URL/v1/merchants/m1" \
           -H "Authorization: Bearer $TOKEN" \
-          --json '{"profile":{"zone":"Asia/Shanghai","currency":"CNY","policy":"standard"},"owner":{"id":"boss","phone":"+8613800138000"}}'
+          --json '{"profile":{"zone":"Asia/Shanghai","currency":"CNY"},"owner":{"id":"boss","phone":"+8613800138000"}}'
         ```
       operationId: put-merchant
       parameters:
@@ -15010,7 +15401,6 @@ paths:
               profile:
                 zone: Asia/Shanghai
                 currency: CNY
-                policy: standard
               owner:
                 id: boss
                 phone: "+8613800138000"
@@ -16507,7 +16897,10 @@ paths:
           content:
             application/x-ndjson:
               schema:
-                $ref: "#/components/schemas/Event"
+                anyOf:
+                  - $ref: "#/components/schemas/Event"
+                  - $ref: "#/components/schemas/WebhookEvent"
+                description: An Event, or with format=cloudevents a WebhookEvent
             text/event-stream:
               schema:
                 type: string
@@ -26037,12 +26430,12 @@ paths:
     get:
       operationId: list-webhooks
       parameters:
-        - description: Merchant ID
+        - description: Merchant ID, or - for all merchants if the token is not restricted to one
           in: path
           name: merchant
           required: true
           schema:
-            description: Merchant ID
+            description: Merchant ID, or - for all merchants if the token is not restricted to one
             examples:
               - m_8
             maxLength: 128
@@ -26116,12 +26509,12 @@ paths:
         ```
       operationId: add-webhook
       parameters:
-        - description: Merchant ID
+        - description: Merchant ID, or - for all merchants if the token is not restricted to one
           in: path
           name: merchant
           required: true
           schema:
-            description: Merchant ID
+            description: Merchant ID, or - for all merchants if the token is not restricted to one
             examples:
               - m_8
             maxLength: 128
@@ -26191,12 +26584,12 @@ paths:
     delete:
       operationId: remove-webhook
       parameters:
-        - description: Merchant ID
+        - description: Merchant ID, or - for all merchants if the token is not restricted to one
           in: path
           name: merchant
           required: true
           schema:
-            description: Merchant ID
+            description: Merchant ID, or - for all merchants if the token is not restricted to one
             examples:
               - m_8
             maxLength: 128
@@ -26259,12 +26652,12 @@ paths:
     get:
       operationId: get-webhook
       parameters:
-        - description: Merchant ID
+        - description: Merchant ID, or - for all merchants if the token is not restricted to one
           in: path
           name: merchant
           required: true
           schema:
-            description: Merchant ID
+            description: Merchant ID, or - for all merchants if the token is not restricted to one
             examples:
               - m_8
             maxLength: 128
@@ -26337,12 +26730,12 @@ paths:
       description: Pending events are sent immediately.
       operationId: change-webhook
       parameters:
-        - description: Merchant ID
+        - description: Merchant ID, or - for all merchants if the token is not restricted to one
           in: path
           name: merchant
           required: true
           schema:
-            description: Merchant ID
+            description: Merchant ID, or - for all merchants if the token is not restricted to one
             examples:
               - m_8
             maxLength: 128
@@ -26422,12 +26815,12 @@ paths:
     get:
       operationId: list-webhook-deliveries
       parameters:
-        - description: Merchant ID
+        - description: Merchant ID, or - for all merchants if the token is not restricted to one
           in: path
           name: merchant
           required: true
           schema:
-            description: Merchant ID
+            description: Merchant ID, or - for all merchants if the token is not restricted to one
             examples:
               - m_8
             maxLength: 128
@@ -26501,12 +26894,12 @@ paths:
       description: The new secret is returned only in this response. Both secrets sign deliveries for 24 hours.
       operationId: renew-webhook
       parameters:
-        - description: Merchant ID
+        - description: Merchant ID, or - for all merchants if the token is not restricted to one
           in: path
           name: merchant
           required: true
           schema:
-            description: Merchant ID
+            description: Merchant ID, or - for all merchants if the token is not restricted to one
             examples:
               - m_8
             maxLength: 128
@@ -26568,12 +26961,12 @@ paths:
       description: Resends events from a log position, in order and with their original IDs.
       operationId: replay-webhook
       parameters:
-        - description: Merchant ID
+        - description: Merchant ID, or - for all merchants if the token is not restricted to one
           in: path
           name: merchant
           required: true
           schema:
-            description: Merchant ID
+            description: Merchant ID, or - for all merchants if the token is not restricted to one
             examples:
               - m_8
             maxLength: 128
@@ -26645,12 +27038,12 @@ paths:
     post:
       operationId: test-webhook
       parameters:
-        - description: Merchant ID
+        - description: Merchant ID, or - for all merchants if the token is not restricted to one
           in: path
           name: merchant
           required: true
           schema:
-            description: Merchant ID
+            description: Merchant ID, or - for all merchants if the token is not restricted to one
             examples:
               - m_8
             maxLength: 128
@@ -27065,16 +27458,7 @@ paths:
         - finance
         - processor
     put:
-      description: |-
-        Send the complete policy. An omitted limit is not enforced.
-
-        With a platform token:
-
-        ```sh
-        curl -X PUT "$URL/v1/policies/standard" \
-          -H "Authorization: Bearer $TOKEN" \
-          --json '{"order_required":true,"amount_max":{"amount":"200.00","currency":"CNY"}}'
-        ```
+      description: Send the complete policy, as get-policy returns it or as a policy file in YAML or JSON. An omitted limit is not enforced.
       operationId: publish-policy
       parameters:
         - description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
@@ -27100,15 +27484,14 @@ paths:
       requestBody:
         content:
           application/json:
-            example:
-              order_required: true
-              amount_max:
-                amount: "200.00"
-                currency: CNY
             schema:
-              additionalProperties: true
-              description: A policy document. See the policy reference for its keys
+              anyOf:
+                - $ref: "#/components/schemas/StoredPolicy"
+                - $ref: "#/components/schemas/PolicyFile"
               type: object
+          application/yaml:
+            schema:
+              $ref: "#/components/schemas/PolicyFile"
         required: true
       responses:
         "200":
@@ -27160,7 +27543,6 @@ paths:
       summary: Publish a new version of a policy
       tags:
         - policies
-        - common
       x-roles:
         - platform
   /v1/policies/{policy}/versions:
@@ -28817,7 +29199,7 @@ paths:
 servers:
   - url: /
 tags:
-  - description: "Start here. Most integrations need only these, in this order: publish-policy, put-merchant, open-service, credit-wallet, add-webhook, put-order, request-payout, confirm-payout, get-payout, list-merchant-events."
+  - description: "Start here. Most integrations need only these, in this order: put-merchant, open-service, credit-wallet, add-webhook, put-order, request-payout, confirm-payout, get-payout, list-merchant-events."
     name: common
   - description: Request, confirm, approve and track payouts.
     name: payouts

@@ -25,6 +25,7 @@ type eventSchemas map[string]*huma.Schema
 // DescribeEvents gives events and webhook deliveries one variant for each event type.
 func (s *Handlers) DescribeEvents(doc *huma.OpenAPI) {
 	all := eventSchemas(doc.Components.Schemas.Map())
+	all.describeStatuses()
 	event, delivery := all["Event"], all.object(reflect.TypeFor[bus.CloudEvent]())
 
 	change := *event
@@ -39,7 +40,13 @@ func (s *Handlers) DescribeEvents(doc *huma.OpenAPI) {
 		all.addVariant(delivery, name+"Webhook", bus.TypeOf(name, version), data)
 	}
 	all.addVariant(delivery, webhooks.TestType+"Webhook", bus.TypeOf(webhooks.TestType, 1), &huma.Schema{Type: huma.TypeObject, AdditionalProperties: true})
-	doc.Webhooks = map[string]*huma.PathItem{"event": {Post: webhookDelivery(all.define("WebhookEvent", delivery))}}
+	cloudEvent := all.define("WebhookEvent", delivery)
+	doc.Webhooks = map[string]*huma.PathItem{"event": {Post: webhookDelivery(cloudEvent)}}
+	for _, path := range []string{"/v1/events", "/v1/merchants/{merchant}/events"} {
+		line := doc.Paths[path].Get.Responses["200"].Content[route.NDJSON]
+		line.Schema = &huma.Schema{Description: "An Event, or with format=cloudevents a WebhookEvent", AnyOf: []*huma.Schema{line.Schema, cloudEvent}}
+	}
+	all.describePolicy(doc)
 }
 
 func webhookDelivery(body *huma.Schema) *huma.Operation {

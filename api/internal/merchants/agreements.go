@@ -39,7 +39,7 @@ func (s *Handlers) agreementRoutes() {
 }
 
 // openService makes the command. A hash is one of a text that could have been shown.
-func (s *Handlers) openService(_ context.Context, _ *route.Call, b *types.ServiceOpen) (domain.Command, error) {
+func (s *Handlers) openService(ctx context.Context, c *route.Call, b *types.ServiceOpen) (domain.Command, error) {
 	if b.TextHash != "" {
 		all, err := s.Agreements.Texts(b.Agreement)
 		if err != nil && !errors.Is(err, agreement.ErrUnknown) {
@@ -49,5 +49,5 @@ func (s *Handlers) openService(_ context.Context, _ *route.Call, b *types.Servic
 			return nil, route.BadRequest("body.text_hash", "does not match any text of this agreement version; retrieve the agreement again")
 		}
 	}
-	return domain.OpenService{Agreement: b.Agreement, TextHash: b.TextHash}, nil
+	return domain.OpenService{Agreement: b.Agreement, TextHash: b.TextHash}, s.publishBuiltin(ctx, c.Merchant, true)
 }

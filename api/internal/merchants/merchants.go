@@ -1,6 +1,7 @@
 package merchants
 
 import (
+	"cmp"
 	"context"
 	"net/http"
 
@@ -89,20 +90,45 @@ func (s *Handlers) listMerchants(ctx context.Context, _ *route.Call, in *struct 
 	return out, nil
 }
 
-func (s *Handlers) putMerchant(ctx context.Context, c *route.Call, in *route.ChangeInput[types.MerchantPut]) (*route.Written[types.Changed], error) {
+// merchantPut is types.MerchantPut with an optional policy. Responses always name one.
+type merchantPut struct {
+	types.MerchantPut
+	Profile merchantProfilePut `json:"profile"`
+}
+
+type merchantProfilePut struct {
+	types.MerchantProfile
+	Policy string `json:"policy,omitempty" doc:"Name of the policy that applies to the merchant. If omitted, a new merchant gets the built-in policy of its currency, such as builtin-CNY, and an existing one keeps its policy" maxLength:"64" example:"standard"`
+}
+
+// setProfile issues a command that may assign the built-in policy.
+func (s *Handlers) setProfile(ctx context.Context, c *route.Call, key string, command domain.Command) (*route.Written[types.Changed], error) {
+	out, err := s.Change(ctx, c, key, command)
+	if err != nil {
+		return nil, err
+	}
+	return out, s.publishBuiltin(ctx, c.Merchant, false)
+}
+
+func (s *Handlers) putMerchant(ctx context.Context, c *route.Call, in *route.ChangeInput[merchantPut]) (*route.Written[types.Changed], error) {
 	p := domain.Profile{
 		Name: in.Body.Profile.Name, Mode: in.Body.Profile.Mode, EntityType: in.Body.Profile.EntityType,
 		SelfAfterSales: in.Body.Profile.SelfAfterSales, WalletOpen: in.Body.Profile.WalletOpen, Zone: in.Body.Profile.Zone,
 		Currency: domain.Currency(in.Body.Profile.Currency), Policy: in.Body.Profile.Policy,
 	}
+	if p.Policy == "" {
+		if err := s.Ledger.View(ctx, c.Merchant, func(m *domain.Merchant) { p.Policy = cmp.Or(m.Profile.Policy, builtinName(p.Currency)) }); err != nil {
+			return nil, err
+		}
+	}
 	if in.Body.Owner == nil {
-		return s.Change(ctx, c, in.Key, domain.UpdateMerchantProfile{Profile: p})
+		return s.setProfile(ctx, c, in.Key, domain.UpdateMerchantProfile{Profile: p})
 	}
 	phone, err := s.phone(ctx, c, "owner.phone", &in.Body.Owner.Phone, p.Zone)
 	if err != nil {
 		return nil, err
 	}
-	return s.Change(ctx, c, in.Key, domain.RegisterMerchant{Profile: p, Owner: domain.Operator{ID: in.Body.Owner.ID, Phone: phone}})
+	return s.setProfile(ctx, c, in.Key, domain.RegisterMerchant{Profile: p, Owner: domain.Operator{ID: in.Body.Owner.ID, Phone: phone}})
 }
 
 // changeMerchant changes what is named and keeps the rest: a profile is stored whole, but who
@@ -119,7 +145,7 @@ func (s *Handlers) changeMerchant(ctx context.Context, c *route.Call, in *route.
 	route.LookedUp(c, string(route.JSON(in.Body)), func(e domain.MerchantProfileChanged) domain.Command {
 		return domain.UpdateMerchantProfile{Profile: patchedProfile(e.Profile, &in.Body)}
 	})
-	return s.Change(ctx, c, in.Key, domain.UpdateMerchantProfile{Profile: patchedProfile(now, &in.Body)})
+	return s.setProfile(ctx, c, in.Key, domain.UpdateMerchantProfile{Profile: patchedProfile(now, &in.Body)})
 }
 
 func patchedProfile(p domain.Profile, by *types.MerchantPatch) domain.Profile {

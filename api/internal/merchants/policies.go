@@ -19,16 +19,18 @@ func (s *Handlers) ruleRoutes() {
 	route.Add(s.router, huma.Operation{
 		OperationID: "publish-policy", Method: http.MethodPut, Path: "/v1/policies/{policy}",
 		Summary: "Publish a new version of a policy", Tags: []string{"policies"}, Errors: route.CommandErrors,
-		Description: "Send the complete policy. An omitted limit is not enforced.",
+		Description: "Send the complete policy, as get-policy returns it or as a policy file in YAML or JSON. An omitted limit is not enforced.",
+		RequestBody: &huma.RequestBody{Required: true, Content: map[string]*huma.MediaType{"application/json": {}, "application/yaml": {}}}, SkipValidateBody: true,
 	}, func(ctx context.Context, c *route.Call, in *struct {
 		route.Keyed
-		Policy string `path:"policy" maxLength:"64" example:"standard"`
-		Body   types.Policy
+		Policy  string `path:"policy" maxLength:"64" example:"standard"`
+		Type    string `header:"Content-Type" hidden:"true"`
+		RawBody []byte
 	},
 	) (*route.Written[types.Changed], error) {
-		var p domain.Policy
-		if err := route.StrictJSON(in.Body, &p); err != nil {
-			return nil, route.BadRequest("body", err.Error())
+		p, err := s.readPolicy(in.Policy, in.Type, in.RawBody)
+		if err != nil {
+			return nil, err
 		}
 		return s.Change(ctx, c, in.Key, domain.PublishPolicy{Name: in.Policy, Policy: p})
 	})

@@ -17,8 +17,7 @@ type commonOperation struct{ id, actor, body string }
 
 // commonOperations are in the order of docs/quickstart.md, whose test sends these bodies.
 var commonOperations = []commonOperation{
-	{"publish-policy", "", `{"order_required":true,"amount_max":{"amount":"200.00","currency":"CNY"}}`},
-	{"put-merchant", "", `{"profile":{"zone":"Asia/Shanghai","currency":"CNY","policy":"standard"},"owner":{"id":"boss","phone":"+8613800138000"}}`},
+	{"put-merchant", "", `{"profile":{"zone":"Asia/Shanghai","currency":"CNY"},"owner":{"id":"boss","phone":"+8613800138000"}}`},
 	{"open-service", "owner", `{"agreement":"1.1"}`},
 	{"credit-wallet", "", `{"money":{"amount":"500.00","currency":"CNY"},"reference":"bank-1"}`},
 	{"add-webhook", "", `{"address":"https://shop.example/hooks","types":["PayoutEnded"]}`},
@@ -44,7 +43,7 @@ func describeCommon(method, path string, op *huma.Operation) {
 		return
 	}
 	c := commonOperations[i]
-	path = strings.NewReplacer("{policy}", "standard", "{merchant}", "m1", "{order}", "1001", "{payout}", "${PAYOUT}").Replace(path)
+	path = strings.NewReplacer("{merchant}", "m1", "{order}", "1001", "{payout}", "${PAYOUT}").Replace(path)
 	curl := []string{"curl -X " + method + ` "$URL` + path + `"`, `-H "Authorization: Bearer $TOKEN"`}
 	if c.actor != "" {
 		curl = append(curl, "-H '"+ActorHeader+": "+c.actor+"'")

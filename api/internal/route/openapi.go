@@ -104,9 +104,6 @@ func (s *Router) describeRoute(method, path string, op *huma.Operation) {
 	if op.RequestBody != nil {
 		answers = append(answers, http.StatusRequestTimeout, http.StatusRequestEntityTooLarge, http.StatusUnsupportedMediaType)
 		delete(op.RequestBody.Content, "application/octet-stream") // huma's, for a body that the handler reads itself
-		if content := op.RequestBody.Content["application/json"]; content != nil && op.OperationID == "publish-policy" {
-			content.Schema = &huma.Schema{Type: huma.TypeObject, Description: "A policy document. See the policy reference for its keys", AdditionalProperties: true}
-		}
 	}
 	for status := range op.Responses {
 		if n, err := strconv.Atoi(status); err == nil && n >= http.StatusBadRequest && op.Responses[status].Content["application/problem+json"] != nil {

@@ -30,6 +30,12 @@ func writePolicy(_ *input, pages map[string][]byte) error {
 		{code("name"), "string", "required", "Name by which merchants are assigned the policy."},
 		{code("currency"), "currency code", "required if any amount is set", "Currency of every amount in the policy, and of the wallets of its merchants."},
 	})
+	p.heading(2, "The built-in policy")
+	p.paragraph("A merchant that is registered without a policy gets `builtin-CURRENCY`, such as `builtin-CNY`. It has the defaults below, " +
+		"with agreement 1.1 and without the rules on who is eligible. Amounts are not converted, except that maximums are 10, 100 or 1,000 times " +
+		"as high in currencies with small units, such as JPY, KRW and VND: review them. It is published at its first use, and also as `standard` " +
+		"if that name is unpublished when its first merchant opens the service. To change it, publish a new version: " +
+		"`PUT /v1/policies/{policy}` accepts a policy file with `Content-Type: application/yaml`.")
 	defaults, section := domain.DefaultPolicy(templateCurrency), ""
 	var rows [][]string
 	flush := func() {
