@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"os"
 	"sync/atomic"
+	"time"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
@@ -27,7 +28,9 @@ type Options struct {
 	// AMENDS_ environment variables, and "nats.url" defaults to "off".
 	Settings map[string]string
 	// Rail pays for all merchants that have no rail of their own in the data directory. It takes the
-	// ledger live for good: the sandbox never pays in its place again.
+	// ledger live for good: the sandbox never pays in its place again. Pay receives the account and
+	// the order number. With a method Accounts() []string, the rail gets only those kinds of account,
+	// which may be its own, such as "email".
 	Rail rails.Rail
 	// SMS sends verification codes. It too ends their simulation for good.
 	SMS sms.Sender
@@ -36,7 +39,15 @@ type Options struct {
 	// ends. After an error nothing is paid, and the call can be retried. Without it, put orders
 	// through the client.
 	Orders func(ctx context.Context, merchant, orderNo string) (*types.OrderFacts, error)
+	// Clock replaces the machine's clock in a test. It is called concurrently, and may stand still or
+	// jump forward. Never set it where real money moves: the ledger then cannot notice a wrong clock,
+	// and the settings limits.person, limits.system and limits.merchant do not apply.
+	Clock func() time.Time
 }
+
+type clockFunc func() time.Time
+
+func (f clockFunc) Now() time.Time { return f() }
 
 // Ledger is an open ledger. Its methods may be called concurrently.
 type Ledger struct {
@@ -74,6 +85,9 @@ func Open(ctx context.Context, dir string, o Options) (*Ledger, error) {
 	run := server.Embedded(cfg)
 	run.Home, run.Out, run.Log = home, os.Stdout, io.Discard
 	run.Open.Rail, run.Open.SMS, run.OrderSource = o.Rail, o.SMS, o.Orders
+	if o.Clock != nil {
+		run.Open.Clock = clockFunc(o.Clock)
+	}
 	run.Mount = func(door http.Handler) { l.door = door }
 	run.Tell = func(_ context.Context, s *server.Service) error {
 		if l.service.Swap(s) == nil {

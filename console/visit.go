@@ -226,7 +226,10 @@ func (v *visit) later(first, t *time.Time) *moment {
 func (v *visit) say(name string, pairs ...any) string { return say(v.lang, name, pairs...) }
 
 func say(lang explain.Lang, name string, pairs ...any) string {
-	return texts.In(string(lang)).Say(name, pairs...)
+	if text := texts.In(string(lang)).Say(name, pairs...); text != name {
+		return text
+	}
+	return ownKindText(lang, name)
 }
 
 func hasText(name string) bool {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore/follow"
+	"github.com/amends-ledger/amends/internal/format/accountkind"
 )
 
 // Correctable reports whether a customer may try another account after this failure: the cause is
@@ -23,6 +24,8 @@ func (a Account) Identity() string {
 	switch number := strings.TrimPrefix(id, "+"); {
 	case a.Kind == KindBank: // an IBAN has letters
 		id = strings.ToUpper(id)
+	case accountkind.Declared(a.Kind) && strings.Contains(id, "@"):
+		id = strings.ToLower(id)
 	case a.Kind != KindAlipay:
 	case strings.Contains(id, "@"):
 		id = strings.ToLower(id)

@@ -12,6 +12,7 @@ import (
 	"golang.org/x/text/width"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/accountkind"
 	"github.com/amends-ledger/amends/internal/format/redact"
 )
 
@@ -19,7 +20,7 @@ import (
 // neither its text nor a part of it may stand in an error or a log. So it prints as its
 // kind alone; Text has all of it.
 type Account struct {
-	Kind string // one of Kinds
+	Kind string // one of Kinds, or one that a program's own rail declares
 	ID   string // what the rail calls it, such as an openid or a bank account's number
 	Name string // the holder's; "" where it was not said
 }
@@ -38,8 +39,10 @@ const (
 	KindBank = "bank"
 )
 
-// Kinds are all of them.
+// Kinds are the built-in kinds. See Checker for others.
 var Kinds = []string{KindWechat, KindWechatAuth, KindAlipay, KindBank}
+
+func knownKind(kind string) bool { return slices.Contains(Kinds, kind) || accountkind.Declared(kind) }
 
 // MaxAccountBytes bounds an account's text: a number, and a long name in Chinese.
 const MaxAccountBytes = 240
@@ -59,7 +62,7 @@ func ParseAccount(text string) (a Account, err error) {
 	}, text)
 	kind, rest, ok := cut(text, ":：")
 	kind = strings.ToLower(strings.TrimSpace(width.Fold.String(kind)))
-	if !ok || !slices.Contains(Kinds, kind) {
+	if !ok || !knownKind(kind) {
 		return a, ErrNoAccount
 	}
 	id, name, _ := cut(rest, ",，")
@@ -68,7 +71,7 @@ func ParseAccount(text string) (a Account, err error) {
 		id, name = width.Fold.String(name), id
 	}
 	a = Account{Kind: kind, ID: strings.TrimSpace(id), Name: strings.Join(strings.Fields(name), " ")}
-	if bare := strings.Map(ungrouped, a.ID); kind == KindBank || strings.Trim(bare, "+"+digits) == "" { // printed in groups of four, or with hyphens
+	if bare := strings.Map(ungrouped, a.ID); kind == KindBank || !accountkind.Declared(kind) && strings.Trim(bare, "+"+digits) == "" { // printed in groups of four, or with hyphens
 		a.ID = bare
 	}
 	if err := a.Check(); err != nil {
@@ -100,7 +103,7 @@ func cut(s, at string) (before, after string, found bool) {
 // Check tells whether it is an account at all. Whether a rail can pay it, the rail says.
 func (a Account) Check() error {
 	switch {
-	case !slices.Contains(Kinds, a.Kind):
+	case !knownKind(a.Kind):
 		return ErrNoAccount
 	case a.ID == "":
 		return fmt.Errorf("the %s account is missing after the colon", a.Kind)
@@ -149,7 +152,8 @@ func (a Account) Hide(text string) string {
 // Checker is a Rail that pays accounts, and knows before a payout is accepted which ones it
 // can't pay. A rail that is none pays whoever a payment names.
 type Checker interface {
-	// Accounts are the kinds that it pays.
+	// Accounts are the kinds that it pays. The rail of an embedding program may name kinds of its
+	// own, such as "email" for the account email:bea@example.com.
 	Accounts() []string
 	// Check says why it would never make a payment, for who asks for it: by the form of
 	// the account, the amount and the note alone, without asking anybody. Like all errors

@@ -44,13 +44,15 @@ type Payment struct {
 	Payee     string // whom it is for, by pseudonym; empty where the request named nobody
 	Note      string // shown to the payee, at most 32 characters
 	// Account is where the money goes; the zero Account where nobody said it. A rail that
-	// needs one is a Checker.
+	// needs one is a Checker; an embedding program's rail always gets it.
 	Account Account
 	// Settings are the rail's OrderSettings at the time the payout was submitted, and Reason is the
 	// label of the payout's reason. Both are empty unless the rail is Configured, and for payouts
 	// that an earlier release submitted.
 	Settings string `json:",omitempty"`
 	Reason   string `json:",omitempty"`
+	// OrderNo is the payout's order, if it has one. It is set for Pay of an embedding program's rail.
+	OrderNo string `json:",omitempty"`
 }
 
 // State is where a payment stands with the rail.

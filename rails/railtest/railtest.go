@@ -14,6 +14,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
+	"github.com/amends-ledger/amends/internal/format/accountkind"
 	"github.com/amends-ledger/amends/rails"
 )
 
@@ -51,6 +52,11 @@ func Run(t *testing.T, target Target) {
 	}
 	if target.Least == 0 {
 		target.Least = 1
+	}
+	for _, a := range target.Accounts { // as amends.Open would
+		if err := accountkind.Declare([]string{a.Kind}, rails.Kinds); err != nil {
+			t.Fatal(err)
+		}
 	}
 	s := &suite{Target: target}
 	t.Run("name is fixed", s.name)

@@ -103,7 +103,7 @@ func (m claimHooks) offeredRails(merchant string) (all []rails.Rail) {
 	own := slices.ContainsFunc(m.Connected.all, func(l link) bool { return !l.Closed && slices.Contains(l.Merchants, merchant) })
 	for _, l := range m.Connected.all {
 		_, missing := l.rail.(unconnected)
-		if !l.Closed && !missing && (slices.Contains(l.Merchants, merchant) || !own && len(l.Merchants) == 0) {
+		if !l.Closed && !missing && claimable(l.rail) && (slices.Contains(l.Merchants, merchant) || !own && len(l.Merchants) == 0) {
 			all = append(all, l.rail)
 		}
 	}

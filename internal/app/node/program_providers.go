@@ -1,9 +1,11 @@
 package node
 
 import (
+	"errors"
 	"fmt"
 
 	"github.com/amends-ledger/amends/internal/app/connection"
+	"github.com/amends-ledger/amends/internal/format/accountkind"
 	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/rails/sandbox"
 	"github.com/amends-ledger/amends/sms"
@@ -11,12 +13,13 @@ import (
 )
 
 // useProgramRail makes an embedding program's rail, if any, the default one.
-func (c *connected) useProgramRail(rail rails.Rail) error {
-	if rail == nil {
+func (c *connected) useProgramRail(given rails.Rail, m *Node) error {
+	if given == nil {
 		return nil
 	}
+	rail := &programRail{given, m}
 	own := link{connection.Connection{Name: rail.Name(), Kind: connection.Program}, rail}
-	if err := own.Check(); err != nil {
+	if err := errors.Join(own.Check(), accountkind.Declare(rail.Accounts(), rails.Kinds)); err != nil {
 		return fmt.Errorf("the program's rail: %w", err)
 	}
 	if own.Name == sandbox.Name {

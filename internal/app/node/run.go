@@ -153,7 +153,7 @@ func OpenAt(ctx context.Context, p Place) (_ *Node, err error) {
 	if m.Connected, err = connect(m.Settings.Snapshot); err != nil {
 		return nil, err
 	}
-	if err := errors.Join(m.Connected.useProgramRail(p.Rail), m.useProgramSender(p.SMS)); err != nil {
+	if err := errors.Join(m.Connected.useProgramRail(p.Rail, m), m.useProgramSender(p.SMS)); err != nil {
 		return nil, err
 	}
 	if p.Checkpoints != nil {
@@ -277,6 +277,9 @@ func (m *Node) dispatch(p Place, codes *sms.Codes) {
 	}
 	if m.Demo != nil {
 		pays.Rail = live.GuardedSandbox{Rail: m.Demo, State: m.Live}
+	}
+	if p.Rail != nil && p.Clock != nil { // a program tests its rail
+		pays.Now = p.Clock.Now
 	}
 	pays.BeforePay = m.BackupGate.Await
 	m.pay(&pays, p.Watch)

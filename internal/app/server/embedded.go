@@ -1,6 +1,7 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"net"
 	"net/http"
@@ -8,10 +9,12 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/api/identity"
+	"github.com/amends-ledger/amends/api/limit"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/settings"
+	"github.com/amends-ledger/amends/internal/clock"
 )
 
 // Embedded returns the options of a service inside another program. The caller adds Home, Mount and Tell.
@@ -44,11 +47,21 @@ func libraryVersion() string {
 // never leaves the process, so it is not listed.
 func (s *Service) EmbeddedToken() (string, error) {
 	const name = "embedded"
-	now := time.Now().Truncate(time.Second)
+	now := cmp.Or[clock.Clock](s.clock, clock.Real{}).Now().Truncate(time.Second)
 	return s.ring.Sign(identity.Principal{Role: domain.RolePlatform, Subject: name, TokenID: name, IssuedAt: now, ExpiresAt: now.Add(time.Hour)})
 }
 
 func (o *Options) embedded() bool { return o.Mount != nil }
+
+// rates leaves out the limits on all requests under a program's clock, which may stand still: a
+// test would wait for them for ever.
+func (o *Options) rates() limit.Config {
+	c := o.Config.Rates()
+	if o.embedded() && o.Open.Clock != nil {
+		return limit.Config{Routes: c.Routes, Failed: c.Failed}
+	}
+	return c
+}
 
 // idleListener is the listener of an embedded service: it has no port and accepts nothing.
 type idleListener struct {

@@ -3,6 +3,7 @@ package privacy
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 	"strings"
 
@@ -97,7 +98,12 @@ func samePayeeAccount(typed string) func(stored string) bool {
 	id = number(id)
 	return func(stored string) bool {
 		account, err := rails.ParseAccount(stored)
-		return err == nil && (!typedKind || strings.TrimSpace(kind) == account.Kind) && number(account.ID) == id
+		found := err == nil
+		if errors.Is(err, rails.ErrNoAccount) { // only the embedding program knows the kinds of its own rail
+			stored, _, _ = strings.Cut(stored, ",")
+			account.Kind, account.ID, found = strings.Cut(stored, ":")
+		}
+		return found && (!typedKind || strings.TrimSpace(kind) == account.Kind) && number(account.ID) == id
 	}
 }
 
