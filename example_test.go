@@ -17,15 +17,14 @@ func Example() {
 	ledger := must(amends.Open(ctx, dir, amends.Options{}))
 	defer ledger.Close()
 	shop, owner, amy := ledger.Client().Merchant("m1"), client.As("owner"), client.As("agent/amy")
-	must(ledger.Client().PublishPolicy(ctx, "standard", types.Policy(`{"amount_max":{"amount":"200.00","currency":"CNY"}}`)))
-	profile := types.MerchantProfile{Zone: "Asia/Shanghai", Currency: "CNY", Policy: "standard"}
-	must(shop.Put(ctx, types.MerchantPut{Profile: profile, Owner: &types.Operator{ID: "boss", Phone: "13800138000"}}))
+	must(shop.Put(ctx, types.MerchantPut{Profile: types.MerchantProfile{Zone: "Asia/Shanghai", Currency: "CNY"}, Owner: &types.Operator{ID: "boss", Phone: "13800138000"}}))
 	must(shop.Credit(ctx, types.Movement{Money: types.Money{Amount: "500.00", Currency: "CNY"}, Reference: "bank-1"}))
 	must(shop.OpenService(ctx, "1.1", owner))
 	must(shop.AddAgent(ctx, types.Operator{ID: "amy", Phone: "13900139000"}, owner, client.WithKey("add-amy")))
 	must(shop.GrantPermissions(ctx, "amy", []string{"view", "initiate", "export"}, owner))
 	must(shop.SetQuota(ctx, "amy", types.QuotaPut{DailyCount: 20}, owner))
-	request := types.PayoutRequest{Money: types.Money{Amount: "12.30", Currency: "CNY"}, Reason: "shipping"}
+	order := &types.OrderFacts{State: "completed", Customer: "buyer-1", Total: types.Money{Amount: "80.00", Currency: "CNY"}}
+	request := types.PayoutRequest{OrderNo: "1001", Order: order, Money: types.Money{Amount: "12.30", Currency: "CNY"}, Reason: "shipping"}
 	no := must(shop.RequestPayout(ctx, request, amy)).Value.PayoutNo
 	code := must(shop.SandboxCode(ctx, no, amy)).Code // on a live ledger, Amy gets it by SMS
 	must(shop.Confirm(ctx, no, code, amy))

@@ -30,7 +30,7 @@ func goBlock(page string) string {
 	return code
 }
 
-// The manual's program builds in another module, offline, and runs twice on one directory.
+// The manual's program builds in another module, offline, and pays its order only once.
 func TestProgramInAnotherModule(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: builds a program")
@@ -39,6 +39,9 @@ func TestProgramInAnotherModule(t *testing.T) {
 	program := goBlock("docs/library.md")
 	if lines, imports := strings.Count(program, "\n"), strings.Count(program, module); lines > 40 || imports > 3 {
 		t.Errorf("the program has %d lines and %d imports of this module, want at most 40 and 3", lines, imports)
+	}
+	if strings.Contains(program, `":`) {
+		t.Error("the program has a JSON literal")
 	}
 	for _, page := range []string{"README.md", "README.zh-CN.md"} {
 		for line := range strings.Lines(goBlock(page)) {
@@ -67,10 +70,13 @@ func TestProgramInAnotherModule(t *testing.T) {
 		return string(out)
 	}
 	run("go", "build", "-buildvcs=false", "-ldflags=-s -w", "-o", "pay", ".")
-	for _, want := range []string{"balance: 487.70\nquota used: 12.30\n", "balance: 475.40\nquota used: 24.60\n"} {
-		if got := run(filepath.Join(dir, "pay")); !strings.Contains(got, want+"record: PAID 12.30 shipping agent/amy\n") {
-			t.Errorf("got\n%s\nwant\n%s", got, want)
-		}
+	if got, want := run(filepath.Join(dir, "pay")), "balance: 487.70\nquota used: 12.30\nrecord: PAID 12.30 shipping agent/amy\n"; !strings.Contains(got, want) {
+		t.Errorf("got\n%s\nwant\n%s", got, want)
+	}
+	again := exec.CommandContext(t.Context(), filepath.Join(dir, "pay"))
+	again.Dir = dir
+	if out, _ := again.CombinedOutput(); !strings.Contains(string(out), "DUPLICATE_SUSPECTED") {
+		t.Errorf("the second run printed\n%s", out)
 	}
 }
 

@@ -51,6 +51,9 @@ func TestQuickstart(t *testing.T) {
 	if len(steps) == 0 || len(steps) > 8 {
 		t.Fatalf("the quickstart has %d steps, want at most 8", len(steps))
 	}
+	if calls := strings.Count(strings.Join(steps, ""), "api "); calls > 9 {
+		t.Errorf("the quickstart makes %d API calls, want at most 9", calls)
+	}
 
 	dir := t.TempDir()
 	binary, err := exec.LookPath("amends")
@@ -112,12 +115,12 @@ func TestQuickstart(t *testing.T) {
 			}
 			common++
 			body := regexp.MustCompile(`--json '.*'`).FindString(op.Description)
-			if !strings.Contains(op.Description, "curl ") || !strings.Contains(string(page), "| `"+op.OperationID+"` |") || !strings.Contains(string(page), local.Replace(body)) {
+			if !strings.Contains(op.Description, "curl ") || !strings.Contains(string(page), local.Replace(body)) {
 				t.Errorf("%s differs from the quickstart: %s", op.OperationID, op.Description)
 			}
 		}
 	}
-	if common != 10 {
-		t.Errorf("the first tag has %d operations, want 10", common)
+	if common != 9 {
+		t.Errorf("the first tag has %d operations, want 9", common)
 	}
 }
