@@ -10263,7 +10263,7 @@ components:
           format: date-time
           type: string
         status:
-          type: string
+          $ref: "#/components/schemas/PayoutStatus"
       required:
         - payout_no
         - merchant

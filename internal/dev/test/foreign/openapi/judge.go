@@ -143,10 +143,13 @@ func (j *judge) answer(o operation, a attempt, res *http.Response, body []byte) 
 	}
 	switch {
 	case strings.Contains(kind, "ndjson"):
-		ref, _ := contents[kind].(node)["schema"].(node)["$ref"].(string)
-		if a.request.URL.Query().Get("format") == "cloudevents" { // OpenAPI can say so only in the parameter's description
-			ref = "WebhookEvent"
+		declared := contents[kind].(node)["schema"].(node)
+		if formats, ok := declared["anyOf"].([]any); ok { // OpenAPI cannot say which one a parameter selects
+			if declared = formats[0].(node); a.request.URL.Query().Get("format") == "cloudevents" {
+				declared = formats[1].(node)
+			}
 		}
+		ref, _ := declared["$ref"].(string)
 		schema := j.model.Components.Schemas.GetOrZero(ref[strings.LastIndex(ref, "/")+1:]).Schema()
 		for line := range bytes.Lines(body) {
 			if ok, found := j.schemas.ValidateSchemaBytes(schema, line); !ok {
