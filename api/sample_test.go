@@ -51,6 +51,9 @@ func (r *operation) at(merchant string) string {
 func (r *operation) body(t *testing.T) any {
 	t.Helper()
 	for kind, content := range in(r.op, "requestBody", "content") {
+		if kind == "application/yaml" { // an alternative to JSON
+			continue
+		}
 		text, err := json.Marshal(sample(r.doc, in(content, "schema")))
 		if err != nil {
 			t.Fatal(err)
@@ -66,7 +69,9 @@ func (r *operation) body(t *testing.T) any {
 // contentType is the type of its body; JSON's where there is none.
 func (r *operation) contentType() string {
 	for kind := range in(r.op, "requestBody", "content") {
-		return kind
+		if kind != "application/yaml" {
+			return kind
+		}
 	}
 	return "application/json"
 }
