@@ -57,8 +57,8 @@ func TestConnectWhileServing(t *testing.T) {
 
 	s.stop(syscall.SIGTERM)
 	s = serveHome(t, s.home)
-	s.until("the rail gets the payout that waited", func() bool {
-		return strings.Contains(s.verb(problem.ExitOK, "payouts", "show", open, "-o", "json"), `"http"`)
+	s.until("the sandbox's payout is cancelled", func() bool {
+		return strings.Contains(s.verb(problem.ExitOK, "payouts", "show", open, "-o", "json"), `"CANCELLED"`)
 	})
 	if got := s.verb(problem.ExitOK, "rails", "ls"); strings.Contains(got, "RESTART_NEEDED") {
 		t.Errorf("after the restart:\n%s", got)

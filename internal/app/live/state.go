@@ -29,8 +29,10 @@ type State struct {
 	ReplacedAt time.Time // see Identity; set while the node opens
 
 	store    eventstore.Store
-	settings *providers // of this node; they never change
-	legacy   string     // the file in which earlier releases listed the rails; "" for none
+	settings *providers          // of this node; they never change
+	legacy   string              // the file in which earlier releases listed the rails; "" for none
+	inferred providers           // that earlier releases used without recording them
+	opened   eventstore.Position // the end of the log when the node opened
 
 	mu    sync.RWMutex
 	known providers // recorded, inferred, or in the settings
@@ -66,7 +68,11 @@ func Read(ctx context.Context, store eventstore.Store, rails []connection.Connec
 	if err := l.read(ctx); err != nil {
 		return nil, err
 	}
-	var inferred providers
+	var err error
+	if l.opened, err = store.Tail(ctx); err != nil {
+		return nil, err
+	}
+	inferred := &l.inferred
 	if legacy != "" {
 		if err := inferred.readLegacy(legacy); err != nil {
 			return nil, err
@@ -82,7 +88,7 @@ func Read(ctx context.Context, store eventstore.Store, rails []connection.Connec
 			}
 		}
 	}
-	l.known.add(&inferred)
+	l.known.add(inferred)
 	l.known.add(settings)
 	l.unrecorded.Store(!inferred.empty() || len(l.commands()) > 0)
 	return l, nil
@@ -170,6 +176,9 @@ func (l *State) Record(ctx context.Context, to *ledger.Ledger) error {
 	defer release()
 	if err := l.read(ctx); err != nil { // another node may have been first
 		return err
+	}
+	if err := l.cancelSandboxPayouts(ctx, to); err != nil {
+		return fmt.Errorf("cancel the payouts of the sandbox: %w", err)
 	}
 	for _, c := range l.commands() {
 		key := fmt.Sprintf("go-live:%d:%x", l.next, sha256.Sum256(fmt.Appendf(nil, "%q", c)))
