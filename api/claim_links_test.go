@@ -211,3 +211,20 @@ func TestRemovingALoginReplacesTheLinksThatItSaw(t *testing.T) {
 		}
 	}
 }
+
+func TestRevokingATokenReplacesTheLinksThatItsAccountSaw(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.open()
+	seen, unseen := w.unclaimed(false), w.unclaimed(true)
+	var issued types.AccessToken
+	w.want(w.send(asPlatform, "POST", "/v1/tokens", map[string]string{"role": "agent", "account": "amy", "merchant": "m1"}), 201, &issued)
+	w.must(asAgent, "POST", m1+"/payouts/"+seen+":show-link", nil)
+	w.want(w.send(asPlatform, "DELETE", "/v1/tokens/"+issued.ID, nil), 204, nil)
+	for no, number := range map[string]int{seen: 2, unseen: 1} {
+		var link types.ClaimLink
+		if w.want(w.send(asPlatform, "GET", m1+"/payouts/"+no+"/claim-link", nil), 200, &link); link.URL != testClaimURL("m1", no, number) {
+			t.Errorf("got the link %s, want number %d", link.URL, number)
+		}
+	}
+}

@@ -84,7 +84,11 @@ func (s *Handlers) accessLogRoutes() {
 		Summary: "Record an access change made in the data directory", Description: "Used by amends token and amends totp, which change the stores themselves.",
 	}, func(ctx context.Context, c *route.Call, in *struct{ Body types.AccessRecord }) (*struct{}, error) {
 		b := in.Body
-		return nil, s.record(ctx, c, accessChange(domain.AccessAction(b.Action), users.Grant{Role: domain.Role(b.Role), Merchant: b.Merchant, Account: b.Account}, "", b.ID))
+		change := accessChange(domain.AccessAction(b.Action), users.Grant{Role: domain.Role(b.Role), Merchant: b.Merchant, Account: b.Account}, "", b.ID)
+		if err := s.record(ctx, c, change); err != nil {
+			return nil, err
+		}
+		return nil, s.endLinks(ctx, []domain.RecordAccess{change})
 	})
 }
 

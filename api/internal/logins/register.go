@@ -25,7 +25,7 @@ type Deps struct {
 	StepUp    func(identity.Principal) (token string, expires time.Time, err error)
 
 	PanelOrigins []string
-	// ReplaceSeenLinks is called when a login has lost a role.
+	// ReplaceSeenLinks is called when a login has lost a role, or a token is revoked.
 	ReplaceSeenLinks func(context.Context, domain.RecordAccess) error
 	Sandbox          func(merchant string) types.Sandbox
 }

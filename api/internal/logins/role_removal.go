@@ -42,18 +42,19 @@ func (s *Handlers) Forget(ctx context.Context, c *route.Call, d *users.Directory
 // linksTimeout limits how long a removal waits for claim links to be replaced.
 const linksTimeout = 20 * time.Second
 
-// endLinks replaces the claim links that removed logins have seen. The caller must learn of a failure,
-// because the links still work.
+// endLinks replaces the claim links that removed logins, or the accounts of revoked tokens, have seen.
+// The caller must learn of a failure, because the links still work.
 func (s *Handlers) endLinks(ctx context.Context, changes []domain.RecordAccess) (failed error) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), linksTimeout)
 	defer cancel()
 	for _, change := range changes {
-		if change.Action != domain.AccessRoleRemoved || change.Login == "" {
+		revoked := change.Action == domain.AccessTokenRevoked || change.Action == domain.AccessAllRevoked
+		if !revoked && (change.Action != domain.AccessRoleRemoved || change.Login == "") {
 			continue
 		}
 		if err := s.ReplaceSeenLinks(ctx, change); err != nil {
-			s.Log.ErrorContext(ctx, "api: claim links of a removed login not replaced", "person", change.Login, "error", route.SafeDetail(err.Error()))
-			failed = route.NewProblem(http.StatusConflict, "LINKS_NOT_REPLACED", "claim links that the removed login has seen could not be replaced, and still work",
+			s.Log.ErrorContext(ctx, "api: seen claim links not replaced", "account", change.Account, "person", change.Login, "error", route.SafeDetail(err.Error()))
+			failed = route.NewProblem(http.StatusConflict, "LINKS_NOT_REPLACED", "claim links that this account has seen could not be replaced, and still work",
 				"reissue the links of the payouts that wait for a claim")
 		}
 	}

@@ -1,6 +1,7 @@
 package logins
 
 import (
+	"cmp"
 	"context"
 	"net/http"
 	"slices"
@@ -113,8 +114,10 @@ func (s *Handlers) revokeToken(ctx context.Context, c *route.Call, d *users.Dire
 		return nil, route.NotFound("token not found")
 	}
 	revoked, err := d.Ring().RevokeToken(ctx, in.ID)
-	if revoked {
-		s.recordDone(ctx, c, accessChange(domain.AccessTokenRevoked, grantOfToken(all[i].Issued), "", in.ID))
+	if !revoked {
+		return nil, err
 	}
-	return nil, err
+	change := accessChange(domain.AccessTokenRevoked, grantOfToken(all[i].Issued), "", in.ID)
+	s.recordDone(ctx, c, change)
+	return nil, cmp.Or(err, s.endLinks(ctx, []domain.RecordAccess{change}))
 }

@@ -3,6 +3,7 @@ package payouts
 import (
 	"context"
 	"errors"
+	"slices"
 
 	"github.com/amends-ledger/amends/api/internal/query"
 	"github.com/amends-ledger/amends/domain"
@@ -12,7 +13,7 @@ import (
 	"github.com/amends-ledger/amends/projections/records"
 )
 
-// ReplaceSeenLinks reissues the unclaimed links that a login saw before it lost a role.
+// ReplaceSeenLinks reissues the links that somebody saw before they lost a role or a token.
 func (s *Handlers) ReplaceSeenLinks(ctx context.Context, removed domain.RecordAccess) error {
 	if removed.Merchant != "" {
 		return s.replaceSeenLinksAt(ctx, removed.Merchant, removed)
@@ -38,17 +39,40 @@ func (s *Handlers) ReplaceSeenLinks(ctx context.Context, removed domain.RecordAc
 func (s *Handlers) replaceSeenLinksAt(ctx context.Context, merchant string, removed domain.RecordAccess) error {
 	var payouts []string
 	failures := s.Ledger.View(ctx, merchant, func(m *domain.Merchant) {
-		payouts = m.LinksSeenBy(domain.Actor{Role: removed.Role, ID: removed.Account}, removed.Login)
+		for no, p := range m.Payouts {
+			// A claimed link counts too: it takes another account if the provider rejects the first.
+			if c := p.Claim; p.IsOpen() && c != nil && c.Kind == domain.ClaimAccount && !c.Revoked &&
+				slices.ContainsFunc(c.Viewers, func(viewer string) bool { return lostAccess(viewer, m.Owner.ID, removed) }) {
+				payouts = append(payouts, no)
+			}
+		}
 	})
 	if failures != nil {
 		return failures
 	}
+	slices.Sort(payouts)
 	for _, no := range payouts {
 		_, err := workflow.Do(ctx, s.Ledger, ledger.Request{
 			Merchant: merchant, Key: workflow.KeyOrNew(""), Actor: domain.Actor{Role: domain.RolePlatform},
-			Command: domain.ReissueClaimLink{Payout: no, Why: "login removed"},
+			Command: domain.ReissueClaimLink{Payout: no, Why: "access withdrawn"},
 		})
 		failures = errors.Join(failures, err)
 	}
 	return failures
+}
+
+// lostAccess reports whether a change concerns one of domain.Claim.Viewers. A revocation of all tokens
+// has no role, and one for a whole merchant has no account either.
+func lostAccess(viewer, owner string, change domain.RecordAccess) bool {
+	actor := domain.ParseActor(viewer)
+	if actor.Role == domain.RoleOwner {
+		actor.ID = owner
+	}
+	switch {
+	case change.Action != domain.AccessAllRevoked:
+		return viewer == change.Login || actor == domain.Actor{Role: change.Role, ID: change.Account}
+	case change.Account == "":
+		return actor.Role == domain.RoleOwner || actor.Role == domain.RoleAgent
+	}
+	return actor.ID == change.Account
 }
