@@ -19,6 +19,7 @@ import (
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/storage/epochs"
 	"github.com/amends-ledger/amends/internal/storage/remotelog"
+	"github.com/amends-ledger/amends/internal/storage/safefile"
 	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/projections"
@@ -152,6 +153,7 @@ var faults = []struct {
 	{eventstore.ErrUnknownOutcome, http.StatusConflict, "IN_FLIGHT", "retry with the same Idempotency-Key to get the result; the request is applied at most once", 1},
 	{eventstore.ErrFull, http.StatusInsufficientStorage, "DISK_FULL", "the request had no effect; retry with the same Idempotency-Key", 30},
 	{ledger.ErrBusy, http.StatusServiceUnavailable, "BUSY", "the request had no effect; retry with the same Idempotency-Key", 1},
+	{safefile.ErrBusy, http.StatusServiceUnavailable, "BUSY", "retry with the same Idempotency-Key", 1},
 	{ledger.ErrClosed, http.StatusServiceUnavailable, "CLOSING", "the request had no effect; retry with the same Idempotency-Key", 5},
 	{ledger.ErrUpgradePending, http.StatusServiceUnavailable, "UPGRADE_PENDING", "the request had no effect; retry with the same Idempotency-Key once all nodes are upgraded", 30},
 	{ledger.ErrReleaseTooOld, http.StatusServiceUnavailable, "RELEASE_TOO_OLD", "the request had no effect; retry on another node, and upgrade this one", 5},
