@@ -291,7 +291,7 @@ func (w *world) checkRest(b *books, p *paper) {
 	case domain.Requested:
 		w.violate("I12", "%s rests in %s", p, b.stream)
 	case domain.Authorized:
-		if b.open && b.arrears == 0 && !p.awaitsClaim() {
+		if b.mayPay() && !p.awaitsClaim() {
 			w.violate("I12", "%s rests in %s, and nothing holds it back", p, b.stream)
 		}
 	case domain.AwaitingSMS:

@@ -39,7 +39,11 @@ func (w *world) opening(s *shop) []deed {
 			deed{byOwner, w.grant(id)},
 			deed{byOwner, w.quota(s, id)})
 	}
-	return out
+	if w.basic {
+		return out
+	}
+	out = slices.Insert(out, 1, deed{byPlatform, domain.InviteMerchant{}})
+	return append(out, slices.DeleteFunc(w.furtherSettings(s), func(d deed) bool { return !w.uses(domain.CommandName(d.c)) })...)
 }
 
 func (w *world) grant(agent string) domain.GrantPermissions {
@@ -58,8 +62,8 @@ func (w *world) quota(s *shop, agent string) domain.SetQuota {
 	}
 }
 
-// next draws a command for a merchant.
-func (w *world) next(s *shop) deed {
+// basicCommand draws a step of a payout, or a common change of its merchant.
+func (w *world) basicCommand(s *shop) deed {
 	r := w.rng
 	switch n := r.IntN(100); {
 	case n < 34:
@@ -323,7 +327,7 @@ func (w *world) undo(s *shop, deeds ...deed) {
 // ofPolicy publishes a policy, or talks to a merchant that is not there.
 func (w *world) ofPolicy(s *shop) deed {
 	if chance(w.rng, 30) {
-		return deed{byPlatform, domain.PublishPolicy{Name: s.policy, Policy: w.cast.limitsFor(w.rng, s)}}
+		return deed{byPlatform, domain.PublishPolicy{Name: s.policy, Policy: w.policyFor(s)}}
 	}
 	d := w.request(s)
 	return d

@@ -79,6 +79,9 @@ func (h *history) answered(c *call, r ledger.Receipt, err error) {
 				s.Repeated++
 			}
 		})
+		if r.Refusal() == nil {
+			h.w.reach(domain.CommandName(c.req.Command))
+		}
 		if r.ID != commandID(r.Stream, c.req.Key) {
 			return // its reference was booked under another key, whose answer it is; this key is still free
 		}

@@ -30,7 +30,11 @@ type books struct {
 	owner  string
 	policy domain.Policy
 
-	open              bool
+	open, walletOpen  bool
+	coverTotal        int64
+	covers            map[string]*cover // by agent
+	lastTopUp         domain.WalletCredited
+	lastRefund        domain.RefundObserved
 	agents            map[string]*clerk
 	phones            map[string]time.Time // of accounts: since when another phone
 	exemption         int64
@@ -45,13 +49,14 @@ type books struct {
 	at    time.Time
 	state *domain.Merchant
 	lists int
-	// overdrawn: a payout that was taken for failed went out, when its money was spent.
+	// overdrawn: money that was already spent was taken by a late payment, a fee or a reversal.
 	overdrawn bool
 }
 
 // clerk is an agent.
 type clerk struct {
 	granted, removed, enabled bool
+	supervises, automated     bool
 	phone                     string
 	quota                     *domain.SetQuota
 }
@@ -64,6 +69,7 @@ type paper struct {
 	minor, recovered                   int64
 	at                                 time.Time
 	byHand                             bool // a person entered its outcome
+	covered, review                    bool
 	exempt, approved                   bool
 	state                              domain.PayoutState
 	dispute                            *dispute // the open one
@@ -101,6 +107,7 @@ func (j *judge) add(e eventstore.Recorded, body domain.Event, meta domain.Meta) 
 		b = &books{
 			j: j, stream: e.Stream, agents: map[string]*clerk{}, phones: map[string]time.Time{}, refunded: map[string]int64{},
 			byNo: map[string]*paper{}, breaks: map[string]string{}, wrong: map[string]int{}, state: domain.NewMerchant(id),
+			covers: map[string]*cover{},
 		}
 		j.shops[e.Stream] = b
 	}
@@ -109,6 +116,7 @@ func (j *judge) add(e eventstore.Recorded, body domain.Event, meta domain.Meta) 
 	}
 	b.at = meta.EffectiveAt
 	b.judge(body, meta)
+	b.judgeClearance(body, meta)
 	b.judgeClaim(body, meta)
 	b.apply(body, meta)
 	b.applyClaim(body)

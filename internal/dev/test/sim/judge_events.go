@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -48,6 +49,9 @@ func (b *books) payout(no string, e domain.Event) *paper {
 	if _, is := e.(domain.ApprovalRequested); is && p.claim != nil && p.claim.bound {
 		states = []domain.PayoutState{domain.Authorized, domain.AwaitingApproval}
 	}
+	if approved, is := e.(domain.PayoutApproved); is && approved.Self && p.confirmed {
+		states = []domain.PayoutState{domain.AwaitingSMS, domain.AwaitingApproval}
+	}
 	if rejected, is := e.(domain.PayoutRejected); is && rejected.Failures != nil {
 		states = []domain.PayoutState{domain.Authorized}
 	}
@@ -91,21 +95,19 @@ func (b *books) judge(e domain.Event, meta domain.Meta) {
 		}
 	case domain.PayoutAuthorized:
 		p := b.payout(e.Payout, e)
-		if e.By == domain.ConfirmBySMS && !p.confirmed || e.By == domain.ConfirmExempt && !p.exempt || len(p.excess) > 0 && !p.approved {
+		if e.By == domain.ConfirmBySMS && !p.confirmed || e.By == domain.ConfirmExempt && !p.exempt || e.By == domain.ConfirmByCover && !p.covered ||
+			len(p.excess) > 0 && !p.approved {
 			b.violate("I5", "payout %s is authorised by %s without it", e.Payout, e.By)
 		}
 	case domain.PayoutApproved:
 		p := b.payout(e.Payout, e)
-		if meta.Actor.Role != domain.RolePlatform && agentOf(meta.Actor) == p.agent {
-			b.violate("I5", "payout %s is approved by who asked for it, %s", e.Payout, meta.Actor)
-		}
 		if len(e.Excess) != len(p.excess) {
 			b.violate("I4", "payout %s: %d limits are exceeded, %d were approved", e.Payout, len(p.excess), len(e.Excess))
 		}
 	case domain.PayoutSubmitted:
 		p := b.payout(e.Payout, e)
-		if !b.open || b.arrears > 0 {
-			b.violate("I5", "payout %s is submitted; service open: %v, arrears %d", e.Payout, b.open, b.arrears)
+		if !b.mayPay() {
+			b.violate("I5", "payout %s is submitted; service open: %v, wallet open: %v, arrears %d", e.Payout, b.open, b.walletOpen, b.arrears)
 		}
 		if e.Reference != p.reference() || e.Money.Minor != p.minor || e.Payee != p.payee || p.awaitsClaim() {
 			b.violate("I3", "payout %s of %d to %s is submitted as %s of %s to %s", e.Payout, p.minor, p.payee, e.Reference, e.Money, e.Payee)
@@ -128,7 +130,7 @@ func orDefault(value, byDefault int) int {
 func (b *books) apply(e domain.Event, meta domain.Meta) {
 	switch e := e.(type) {
 	case domain.MerchantRegistered:
-		b.owner = e.Owner.ID
+		b.owner, b.walletOpen = e.Owner.ID, e.WalletOpen
 		zone, err := time.LoadLocation(e.Zone)
 		if err != nil {
 			b.violate("sim", "%v", err)
@@ -137,6 +139,11 @@ func (b *books) apply(e domain.Event, meta domain.Meta) {
 		b.zone = zone
 	case domain.PolicyAdopted:
 		b.policy = e.Policy
+		for key := range convert[map[string]any](e.Policy) {
+			b.j.w.reach(key)
+		}
+	case domain.MerchantProfileChanged:
+		b.walletOpen = e.WalletOpen
 	case domain.ServiceOpened, domain.ServiceResumed:
 		b.open = true
 	case domain.ServiceSuspended, domain.ServiceClosed:
@@ -144,7 +151,16 @@ func (b *books) apply(e domain.Event, meta domain.Meta) {
 	case domain.SMSExemptionSet:
 		b.exemption = e.Max.Minor
 	case domain.WalletCredited:
-		b.credited += e.Money.Minor
+		b.credited, b.lastTopUp = b.credited+e.Money.Minor, e
+	case domain.TopUpReversed:
+		b.debited, b.overdrawn = b.debited+e.Money.Minor, true
+	case domain.WalletAdjusted:
+		switch e.Category {
+		case domain.AdjustFee, domain.AdjustOverpayment, domain.AdjustLoss:
+			b.debited, b.overdrawn = b.debited+e.Money.Minor, true
+		case domain.AdjustFeeRefund, domain.AdjustRepayment, domain.AdjustSurplus:
+			b.credited += e.Money.Minor
+		}
 	case domain.WalletDebited:
 		b.debited += e.Money.Minor
 	case domain.ArrearsRecorded:
@@ -153,6 +169,9 @@ func (b *books) apply(e domain.Event, meta domain.Meta) {
 		b.arrears = 0
 	case domain.RefundObserved:
 		b.refunded[e.OrderNo] += e.Money.Minor
+		b.lastRefund = e
+	case domain.RefundCorrected:
+		b.refunded[e.OrderNo] += e.Money.Minor - e.Previous.Minor
 	case domain.PhoneChanged:
 		account := e.Account
 		if account == b.owner {
@@ -177,7 +196,10 @@ func (b *books) applyAgent(e domain.Event, meta domain.Meta) {
 	case domain.AgentRemoved:
 		b.agents[e.Agent].removed = true
 	case domain.PermissionsGranted:
-		b.agents[e.Agent].granted = len(e.Permissions) == 3
+		b.agents[e.Agent].granted = !slices.ContainsFunc(toPay, func(p string) bool { return !slices.Contains(e.Permissions, p) })
+		b.agents[e.Agent].supervises = slices.Contains(e.Permissions, domain.PermissionApprove)
+	case domain.AgentAutomated:
+		b.agents[e.Agent].automated = true
 	case domain.QuotaSet:
 		q := domain.SetQuota(e)
 		b.agents[e.Agent].quota, b.agents[e.Agent].enabled = &q, true
@@ -201,9 +223,10 @@ func (b *books) applyPayout(e domain.Event, meta domain.Meta) {
 		p := &paper{
 			no: e.Payout, agent: agentOf(meta.Actor), order: orderOf(&e.PayoutTerms), reason: e.Reason, minor: e.Money.Minor,
 			at: meta.EffectiveAt, exempt: e.Confirm == domain.ConfirmExempt, state: domain.Requested,
+			covered: e.Cover != "", review: e.Review != "", excess: domain.Each(e.Excess), payee: e.Payee,
 		}
 		if e.Customer != nil {
-			p.customer, p.payee = e.Customer.Pseudonym, e.Customer.Pseudonym
+			p.customer, p.payee = e.Customer.Pseudonym, cmp.Or(e.Payee, e.Customer.Pseudonym)
 		}
 		if e.Claim == domain.ClaimAccount {
 			p.claim = &claim{transfer: 1, payees: map[string]string{}}

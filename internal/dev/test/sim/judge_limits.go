@@ -48,7 +48,7 @@ func (b *books) broken(by domain.Actor, t *domain.PayoutTerms, at time.Time) map
 	if b.overShare(p.OrderPercentMax, t) {
 		out[domain.RuleOrderAmountExceeded] = true
 	}
-	if b.suspected(t, at) {
+	if (p.DuplicateMinutes > 0 || agent != nil && agent.automated) && b.suspected(t, at) {
 		out[domain.RuleDuplicateSuspected] = true
 	}
 	today, _ := b.sum(func(q *paper) bool { return b.day(q.at) == b.day(at) })
@@ -133,7 +133,7 @@ func (b *books) overShare(share *domain.Percent, t *domain.PayoutTerms) bool {
 // suspected: a second payout for the same order and reason, or to the same
 // customer of the same amount within minutes, unless the first is named.
 func (b *books) suspected(t *domain.PayoutTerms, at time.Time) bool {
-	if b.policy.DuplicateMinutes == 0 || b.followed(t) != nil {
+	if b.followed(t) != nil {
 		return false
 	}
 	var sameOrder, sameAmount string
@@ -214,7 +214,7 @@ func (b *books) requested(e domain.PayoutRequested, meta domain.Meta) {
 	followed := b.followed(&e.PayoutTerms)
 	for rule := range broken {
 		approvable := slices.Contains(b.policy.ApprovalRules, rule) || rule == domain.RuleOrderCountExceeded && followed != nil && followed.external
-		if e.Confirm != domain.ConfirmByApproval || !approvable {
+		if !needsApproval(e) || !approvable || meta.Actor.ID == robot {
 			b.violate("I4", "payout %s of %s was accepted against %s, to be confirmed by %s", e.Payout, e.Money, rule, e.Confirm)
 		}
 	}

@@ -100,6 +100,7 @@ func (o *observer) extend(e eventstore.Recorded) error {
 		return err
 	}
 	meta.ID, meta.RecordedAt = o.open.id, e.RecordedAt
+	o.w.reach(e.Type)
 	o.judge.add(e, body, meta)
 	return nil
 }

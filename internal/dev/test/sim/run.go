@@ -17,6 +17,8 @@ type Options struct {
 	// Replay has the views compared with a replay from scratch as well, not only
 	// with their evaluators.
 	Replay bool
+	// Basic leaves out features.go, so that a seed from before it has the story that found its bug.
+	Basic bool
 	// Story, if set, is called with every step, for people.
 	Story func(line string)
 }
@@ -28,7 +30,8 @@ type Result struct {
 	Story      uint64   // over everything that happened before the rollbacks, in order
 	Stats      Stats
 	Violations []Violation
-	Trace      string // the last steps
+	Trace      string          // the last steps
+	Reached    map[string]bool // policy keys, commands and events
 }
 
 // Report is a run for people: what was broken, and how to see it again.
@@ -58,7 +61,7 @@ func run(t *testing.T, seed uint64, o Options) Result {
 	if err != nil {
 		t.Fatalf("seed %d: %v", seed, err)
 	}
-	w.trace.tell = o.Story
+	w.trace.tell, w.basic = o.Story, o.Basic
 	w.menu = drawMenu(w)
 	w.set = drawSettings(w.rng)
 	w.hireSome()
@@ -69,7 +72,11 @@ func run(t *testing.T, seed uint64, o Options) Result {
 	story := w.trace.sum // goBack has no gate, so its steps can differ between runs
 	w.goBack()
 	w.stats.Seeds, w.stats.Events = 1, len(w.observer.seen)
-	return Result{seed, w.observer.root, story, w.stats, w.found, w.trace.String()}
+	reached := map[string]bool{}
+	for name := range w.reached.Range {
+		reached[name.(string)] = true
+	}
+	return Result{seed, w.observer.root, story, w.stats, w.found, w.trace.String(), reached}
 }
 
 // story is everything but the end: merchants open one after the other, people
@@ -103,13 +110,17 @@ func (w *world) passSome() {
 		between(r, 0, 5*time.Second), between(r, 0, 5*time.Second), between(r, 0, time.Minute), between(r, 0, 5*time.Minute),
 	))
 	if chance(r, 3) {
-		w.pass(between(r, time.Hour, 30*time.Hour))
+		longest := 30 * time.Hour
+		if !w.basic && chance(r, 85) { // the components poll meanwhile, which is much of a seed's cost
+			longest = 3 * time.Hour
+		}
+		w.pass(between(r, time.Hour, longest))
 	}
 }
 
 // open brings a merchant to where it can pay.
 func (w *world) open(s *shop) {
-	deeds := append([]deed{{byPlatform, domain.PublishPolicy{Name: s.policy, Policy: w.cast.limitsFor(w.rng, s)}}}, w.opening(s)...)
+	deeds := append([]deed{{byPlatform, domain.PublishPolicy{Name: s.policy, Policy: w.policyFor(s)}}}, w.opening(s)...)
 	for _, d := range deeds {
 		c := w.asked(s, d)
 		c.tries = stubborn

@@ -14,12 +14,14 @@ import (
 )
 
 // How many seeds are tried where nobody says otherwise: a slice in make test, many
-// in make torture. A seed takes about a quarter of a second.
+// in make torture. A seed takes about half a second.
 const (
 	sliceSeeds   = 24
 	shortSeeds   = 4
 	tortureSeeds = 5_000
-	twiceSeeds   = 6
+	// reachSeeds is how far the slice is extended until it has reached everything.
+	reachSeeds = 300
+	twiceSeeds = 6
 )
 
 // live runs a seed, fails the test with a report if something was broken, and
@@ -50,14 +52,21 @@ func TestSeeds(t *testing.T) {
 	count, from = number(t, "AMENDS_SIM_SEEDS", count), number(t, "AMENDS_SIM_FROM", from)
 	var all Stats
 	began := time.Now()
-	for seed := from; seed < from+count; seed++ {
+	var unreached []string
+	if count >= sliceSeeds {
+		unreached = toReach(t)
+	}
+	for seed := from; seed < from+count || len(unreached) > 0 && seed < from+reachSeeds && !t.Failed(); seed++ {
 		// A tenth is compared with a replay from scratch, which costs the most.
-		live(t, seed, Options{Replay: seed%10 == 0}, &all)
+		unreached = withoutReached(unreached, live(t, seed, Options{Replay: seed%10 == 0}, &all))
 		if all.Seeds%500 == 0 {
 			fmt.Printf("sim: %d seeds in %v: %v\n", all.Seeds, time.Since(began).Round(time.Second), all)
 		}
 	}
 	t.Logf("tried: %v", all)
+	if len(unreached) > 0 {
+		t.Errorf("no seed reaches %v: draw them in furtherCommands, or list them in notSimulated", unreached)
+	}
 	if count >= sliceSeeds && (all.Kills == 0 || all.PowerLosses == 0 || all.SyncErrors == 0 || all.Corruptions == 0 || all.Payments == 0 || all.Repeated == 0 ||
 		all.WorkerCalls == 0 || all.WorkerKills == 0 || all.Claims == 0 || all.ClaimsRefused == 0 || all.RejectedAccounts == 0 ||
 		all.ManualOutcomes == 0 || all.DifferencesNamed == 0 ||
@@ -126,7 +135,7 @@ func TestOldSeeds(t *testing.T) {
 			t.Fatalf("%s: %v", name, err)
 		}
 		for _, seed := range seeds {
-			if live(t, seed, Options{Replay: true}, &all); t.Failed() {
+			if live(t, seed, Options{Replay: true, Basic: true}, &all); t.Failed() {
 				t.Fatalf("%s is broken again", name)
 			}
 		}

@@ -25,6 +25,9 @@ type world struct {
 	rng   *rand.Rand // of what happens next
 	sched *rand.Rand // of who goes on
 
+	basic   bool     // see Options
+	reached sync.Map // see reach
+
 	gate  *gate
 	disk  *vfs.Mem
 	life  *life // nil: none
