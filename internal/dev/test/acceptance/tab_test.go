@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"golang.org/x/net/html"
+
+	"github.com/amends-ledger/amends/internal/dev/test/htmlpage"
 )
 
 // tab is a browser tab without scripts, for tests that load too many pages for Chromium.
@@ -88,28 +90,6 @@ func (b *tab) do(button string, pairs ...string) *tab {
 	return nil
 }
 
-// defaultsOf is what a form sends if nothing is entered.
-func defaultsOf(form *html.Node) url.Values {
-	values := url.Values{}
-	for _, input := range elements(form, "input") {
-		if kind := attribute(input, "type"); kind != "radio" && kind != "checkbox" || hasAttribute(input, "checked") {
-			values.Add(attribute(input, "name"), attribute(input, "value"))
-		}
-	}
-	for _, list := range elements(form, "select") {
-		for i, option := range elements(list, "option") {
-			if i == 0 || hasAttribute(option, "selected") {
-				value := textIn(option)
-				if hasAttribute(option, "value") {
-					value = attribute(option, "value")
-				}
-				values.Set(attribute(list, "name"), value)
-			}
-		}
-	}
-	return values
-}
-
 // text is that of the first element with this tag or #id.
 func (b *tab) text(name string) string {
 	if found := elements(b.page, name); len(found) > 0 {
@@ -118,34 +98,9 @@ func (b *tab) text(name string) string {
 	return ""
 }
 
-func textIn(n *html.Node) string {
-	var words []string
-	for part := range n.Descendants() {
-		if part.Type == html.TextNode {
-			words = append(words, strings.Fields(part.Data)...)
-		}
-	}
-	return strings.Join(words, " ")
-}
-
-func elements(root *html.Node, name string) (found []*html.Node) {
-	for n := range root.Descendants() {
-		if n.Type == html.ElementNode && (n.Data == name || "#"+attribute(n, "id") == name) {
-			found = append(found, n)
-		}
-	}
-	return found
-}
-
-func hasAttribute(n *html.Node, key string) bool {
-	return slices.ContainsFunc(n.Attr, func(a html.Attribute) bool { return a.Key == key })
-}
-
-func attribute(n *html.Node, key string) string {
-	for _, a := range n.Attr {
-		if a.Key == key {
-			return a.Val
-		}
-	}
-	return ""
-}
+var (
+	defaultsOf = htmlpage.Defaults
+	textIn     = htmlpage.Text
+	elements   = htmlpage.Elements
+	attribute  = htmlpage.Attribute
+)
