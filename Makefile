@@ -43,7 +43,7 @@ PAYOUTS ?= 100000
 RELEASE ?= 47fad20e
 ROUNDS ?= 5
 
-.PHONY: help build build-pgo profile demo test test-all test-long test-race test-nodes test-s3 test-interop vet race lint analyze compat fuzz sim torture planted bench bench-compare growth screenshots release deployed clean skipped kurrent-test
+.PHONY: help build build-pgo profile demo test test-all test-long test-race test-nodes test-s3 test-interop vet race lint analyze compat fuzz sim swarm torture planted bench bench-compare growth screenshots release deployed clean skipped kurrent-test
 
 ## help: this list
 help:
@@ -149,6 +149,12 @@ fuzz:
 sim:
 	AMENDS_SIM_SEED=$(SEED) AMENDS_SIM_STORY=$(abspath $(STORY)) AMENDS_SIM_SEEDS=$(SEEDS) AMENDS_SIM_FROM=$(FROM) \
 		$(GO) test -count=1 -timeout 24h -v -run '$(if $(SEED),^TestSeed$$,^TestSeeds$$)' ./internal/dev/test/sim
+
+# UPGRADE names a binary of an earlier release. ARGS='-reruns 0' skips the reduction of failures.
+## swarm: random actions on a real binary, judged from outside: SEEDS=n FROM=m BINARY=path (default: this tree)
+swarm:
+	cd internal/dev/test/swarm && $(GO) test -vet=off -timeout 24h -parallel $(JOBS) -run '^TestSwarm$$' \
+		-seeds $(SEEDS) -from $(FROM) -binary '$(abspath $(BINARY))' -upgrade '$(abspath $(UPGRADE))' $(ARGS)
 
 # -count=1: the size of these tests comes from the environment, which the cache of
 # test results does not always see.

@@ -1,0 +1,98 @@
+package swarm
+
+// action is one thing that a person, a program or a machine does.
+type action struct {
+	name   string
+	weight int
+	do     func(*world)
+	// always: every seed has it.
+	always bool
+	// early: it also runs on the earlier release, whose known faults the other actions would find.
+	early bool
+	// limit is how often a seed may do it, for actions that are costly. Zero is no limit.
+	limit int
+}
+
+func actions() []action {
+	all := []action{
+		{name: "request in the panel", weight: 6, do: (*world).requestInPanel, early: true},
+		{name: "request by MCP", weight: 10, do: (*world).requestByMCP, early: true},
+		{name: "request a batch", weight: 5, do: (*world).requestBatch, early: true},
+		{name: "request with an old key", weight: 10, do: (*world).reuseKey},
+		{name: "request with an old token", weight: 4, do: (*world).reuseToken},
+		{name: "request and lose the response", weight: 5, do: (*world).loseResponse},
+		{name: "leave a form open", weight: 8, do: (*world).leaveFormOpen},
+		{name: "send a request again", weight: 30, do: (*world).retry, always: true},
+		{name: "read a code", weight: 10, do: func(w *world) { w.readCode(w.payout(awaitsCode)) }, early: true},
+		{name: "enter an old code", weight: 20, do: (*world).enterOldCode},
+		{name: "resend a code", weight: 4, do: (*world).resend},
+		{name: "get a link", weight: 40, do: (*world).getLink, always: true, early: true},
+		{name: "claim", weight: 30, do: (*world).claim, always: true, early: true},
+		{name: "claim with an old link", weight: 20, do: (*world).claimWithOldLink},
+		{name: "replace a link", weight: 5, do: (*world).replaceLink},
+
+		{name: "change an order's account", weight: 10, do: (*world).changeAccount},
+		{name: "cancel or refund an order", weight: 6, do: (*world).endOrder},
+		{name: "hire an agent", weight: 6, do: (*world).replaceAgent, always: true},
+		{name: "remove an agent", weight: 5, do: (*world).removeAgent, limit: 3},
+		{name: "revoke a token", weight: 6, do: (*world).revokeToken},
+		{name: "change a quota", weight: 3, do: (*world).changeQuota},
+		{name: "change the policy", weight: 6, do: (*world).changePolicy},
+		{name: "change the exemption", weight: 3, do: (*world).changeExemption},
+		{name: "top up", weight: 15, do: (*world).topUpSome, always: true, early: true},
+		{name: "stop a shop", weight: 4, do: (*world).stopShop},
+		{name: "resume a shop", weight: 30, do: (*world).resumeShop, always: true},
+
+		{name: "browse", weight: 6, do: (*world).browse, limit: 2},
+		{name: "read a conclusion", weight: 8, do: (*world).readConclusion},
+		{name: "read the feed", weight: 10, do: (*world).readFeed, early: true},
+		{name: "wait for the bank", weight: 4, do: (*world).waitForBank, limit: 2},
+
+		{name: "go live", weight: 9, do: (*world).goLive, always: true},
+		{name: "switch the order source", weight: 1, do: (*world).switchOrderSource, limit: 1},
+		{name: "switch the bank account", weight: 2, do: (*world).switchBankAccount, limit: 1},
+		{name: "lose or deliver the bank's responses", weight: 4, do: (*world).toggleBankResponses},
+		{name: "delay or deliver an upload", weight: 6, do: (*world).toggleUpload, limit: 4},
+		{name: "kill", weight: 2, do: (*world).kill, limit: 1},
+		{name: "download the recovery key", weight: 10, do: (*world).downloadKey, limit: 1},
+		{name: "back up", weight: 10, do: (*world).backUp, limit: 1},
+		{name: "restore", weight: 5, do: (*world).restore, always: true, limit: 1},
+		{name: "start the old server", weight: 25, do: (*world).startOldServer, limit: 1},
+		{name: "upgrade", weight: 10, do: (*world).upgrade, always: true, early: true},
+	}
+	for _, verb := range []struct {
+		name   string
+		weight int
+		do     func(*world, channel)
+	}{
+		{"request", 27, (*world).request},
+		{"confirm", 42, (*world).confirm},
+		{"approve", 42, (*world).approve},
+		{"reject", 3, (*world).reject},
+		{"cancel", 5, (*world).cancel},
+	} {
+		for _, c := range []channel{byAPI, byBackend, byConsole, byCLI} {
+			a := action{name: verb.name + " " + string(c), weight: verb.weight / 3, early: true, do: func(w *world) { verb.do(w, c) }}
+			switch c {
+			case byAPI:
+				a.weight, a.always = verb.weight, true
+			case byConsole:
+				a.limit = 3
+			case byCLI:
+				a.weight, a.limit = 1, 1
+			}
+			all = append(all, a)
+		}
+	}
+	return all
+}
+
+// channel is how a person reaches the ledger.
+type channel string
+
+const (
+	byAPI     channel = "by API"
+	byBackend channel = "through the backend"
+	byConsole channel = "in the console"
+	byCLI     channel = "by CLI"
+)

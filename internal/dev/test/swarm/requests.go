@@ -1,0 +1,296 @@
+package swarm
+
+import (
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+)
+
+// request is one intention to pay. No two have the same amount, so the amount identifies it in the
+// bank's book and in events, without trusting the ledger's numbers.
+type request struct {
+	origin
+	amount             cents
+	order              *order
+	by                 *person
+	key, reason, typed string
+	batch              []*request // those sent together, or only this one
+	send               func()
+	form               bool // send presses a button on a page that was kept
+	progress
+}
+
+// progress is what has happened to a request. Going live in the console erases it.
+type progress struct {
+	record
+	accounts        []string  // that its order named when it was sent
+	confirmed       bool      // by a code, a cover or the exemption
+	approvers       []*person // whose approvals were acknowledged
+	claimApprovedOn string    // its order's facts when a claim was last approved
+	unsure          bool      // a restore may have lost some of them
+	objection       string    // why the step that released it should not have
+	void            string    // what withdrawn or simulated thing it rests on
+	ended           bool      // without payment, as the ledger acknowledged
+	heldBy          *stoppage // in force since before its release
+	refusals        int
+	stranded        bool // unpaid, perhaps at a former bank account
+	payments        []payment
+}
+
+// record is the ledger's account of a payout. Actors choose their next step by it.
+type record struct {
+	No                  string `json:"payout_no"`
+	PayeeOrigin         string `json:"payee_origin"`
+	Status, Claim, Rail string
+}
+
+func (r *request) String() string { return "payout of " + r.amount.String() }
+
+func (r *request) route(method, suffix string) string {
+	return r.order.shop.route(method, "/payouts/"+r.No+suffix)
+}
+
+func awaitsCode(r *request) bool     { return r.Status == "AWAITING_SMS" }
+func awaitsApproval(r *request) bool { return r.Status == "AWAITING_APPROVAL" }
+func awaitsClaim(r *request) bool    { return r.Status == "AUTHORIZED" && r.Claim == "required" }
+func waits(r *request) bool          { return awaitsCode(r) || awaitsApproval(r) || awaitsClaim(r) }
+func atBank(r *request) bool         { return r.Status == "SUBMITTED" || r.Status == "UNKNOWN" }
+func underWay(r *request) bool       { return atBank(r) || r.Status == "AUTHORIZED" && !awaitsClaim(r) }
+
+// payout chooses the request that the step is about. Actors give up on one that is refused again and again.
+func (w *world) payout(fits func(*request) bool) *request {
+	return w.about(choose(w, w.requests, func(r *request) bool { return fits(r) && r.refusals < 3 }))
+}
+
+func (w *world) about(r *request) *request {
+	w.current.about = r
+	w.note("%s", r)
+	return r
+}
+
+func (w *world) requestOf(amount cents) *request {
+	if i := slices.IndexFunc(w.requests, func(r *request) bool { return r.amount == amount }); i >= 0 {
+		return w.requests[i]
+	}
+	return nil
+}
+
+// observe reads the records of the payouts that have changed. It names its position, so it does not
+// rely on the promise about reads.
+func (w *world) observe() {
+	changed := map[*request]string{}
+	for more := true; more; {
+		events := w.eventsIn(w.must(operator, feedRoute+w.position+"&limit=500", nil, "Ledger-Epoch", "current"))
+		more = len(events) == 500
+		for _, e := range events {
+			w.position = fmt.Sprint(e.position())
+			no, _ := strings.CutPrefix(e.Subject, "payouts/")
+			if r := w.requestOf(e.Amount); r != nil && (e.Type == typeRequested || no == r.No) {
+				changed[r] = no
+			}
+		}
+	}
+	for _, r := range w.requests {
+		if changed[r] == "" {
+			continue
+		}
+		waited, before := r.No == "" || waits(r), r.record
+		r.No = changed[r]
+		r.record = decode[record](w, w.must(operator, r.route("GET", "?min_position="+w.position), nil).body)
+		r.ended = r.ended || slices.Contains([]string{"CANCELLED", "REJECTED", "EXPIRED"}, r.Status)
+		if waited && !waits(r) && !w.onRelease() && !w.rereading {
+			r.objection, r.heldBy = w.objectionTo(r), r.order.shop.stop
+		}
+		if r == w.current.about && r.record != before {
+			w.note("now %s", r.Status)
+		}
+	}
+}
+
+// reread observes a log that has replaced the known one.
+func (w *world) reread() {
+	w.position, w.rereading = "0", true
+	w.observe()
+	w.rereading = false
+}
+
+// newRequest draws a request. Its amount is below or above the exemption, the review limit, an
+// order's share and the maximum.
+func (w *world) newRequest(by *person) *request {
+	size := pick[cents](w.dice, 1_00, 1_00, 10_00, 10_00, 30_00, 30_00, 45_00, 90_00, 210_00)
+	r := w.intend(by, pick(w.dice, by.shop.orders...), size+cents(w.now()))
+	if !by.automated && (w.chance(5) || r.order.account == "" && by.shop.policy.keys["payee_source"] == "typed") {
+		r.typed = w.newAccount()
+		w.note("to %s", r.typed)
+	}
+	return r
+}
+
+func (w *world) intend(by *person, o *order, amount cents) *request {
+	for w.requestOf(amount) != nil {
+		amount++
+	}
+	r := &request{
+		origin: w.now(), amount: amount, order: o, by: by, key: fmt.Sprint("ticket-", int64(amount)),
+		reason: pick(w.dice, "shipping", "quality", "price_difference", "other"),
+	}
+	r.batch, w.requests = []*request{r}, append(w.requests, w.about(r))
+	w.note("by %s on order %s", by, o.no)
+	return r
+}
+
+func (r *request) body() object {
+	body := object{"order_no": r.order.no, "money": r.amount.money(), "reason": r.reason}
+	if r.typed != "" {
+		body["payee"] = payee(r.typed)
+	}
+	if r.by.automated {
+		body["customer_account"] = r.order.customer()
+	}
+	return body
+}
+
+// submit sends a request, and keeps the way to send it again.
+func (w *world) submit(first *request, send func()) {
+	for _, r := range first.batch {
+		if r.send = send; r.No != "" {
+			continue
+		}
+		s := r.order.shop
+		covered := r.by.enteredCode && r.by.login != "" && s.policy.keys["sms_cover_max"] != nil
+		r.accounts, r.confirmed = append(r.accounts, r.order.account), r.confirmed || r.amount <= s.exemption || covered
+		if r.void == sandboxRequest {
+			r.void = "" // a program that sends it to the live ledger means it
+		}
+	}
+	send()
+}
+
+func (w *world) post(r *request, c channel) {
+	w.submit(r, func() {
+		w.readBack(r, w.as(r.by, c, r.order.shop.route("POST", "/payouts"), r.body(), "Idempotency-Key", r.key))
+	})
+}
+
+func (w *world) request(c channel) {
+	r := w.newRequest(choose(w, w.staff, func(p *person) bool { return p.pays() && (c == byAPI || !p.automated) }))
+	switch c {
+	case byConsole:
+		w.fillIn(r, w.payPage(r))
+		w.submit(r, r.send)
+	case byCLI:
+		args := []string{"request", "--order", r.order.no, "--amount", r.amount.String(), "--reason", r.reason, "--idempotency-key", r.key}
+		if r.typed != "" {
+			args = append(args, "--payee", payee(r.typed))
+		}
+		w.submit(r, func() { w.cliAs(r.by, r, args...) })
+	default:
+		w.post(r, c)
+	}
+}
+
+func (w *world) cliAs(p *person, r *request, args ...string) bool {
+	_, ok := w.cli(append(args, "--merchant", r.order.shop.id, "--as", p.String())...)
+	w.note("accepted: %t", ok)
+	return ok
+}
+
+func (w *world) payPage(r *request) *page {
+	return w.browser(r.by).open("/console/pay?order=" + r.order.no)
+}
+
+// fillIn takes a pay form as far as its last button, which r.send presses.
+func (w *world) fillIn(r *request, form *page) {
+	if r.order.state == "cancelled" && form.offers("ask") {
+		w.broke(pagesOpen, nil, "Pay offers its form for a cancelled order", "order %s", r.order.no)
+	}
+	fields := []string{"amount", r.amount.String(), "reason", r.reason}
+	if r.typed != "" {
+		fields = append(fields, "payee_kind", "bank", "payee", r.typed, "payee_name", holder)
+	}
+	var next *page
+	w.submit(r, func() { next = form.press("ask", fields...) })
+	r.form, r.send = true, func() {
+		if next.offers("confirmation") {
+			w.note("%s", next.press("confirmation"))
+		} else {
+			w.note("%s", form.do("ask", fields...))
+		}
+	}
+}
+
+func (w *world) leaveFormOpen() {
+	r := w.newRequest(choose(w, w.staff, (*person).isHumanPayer))
+	w.fillIn(r, w.payPage(r))
+}
+
+func (w *world) requestInPanel() {
+	r := w.newRequest(choose(w, w.staff, func(p *person) bool { return p.isHumanPayer() && p.role == "agent" }))
+	issued := w.as(r.by, byBackend, r.order.shop.route("POST", "/panel-links"), object{"order_no": r.order.no, "origin": deskOrigin})
+	_, fragment, _ := strings.Cut(issued.URL, "#")
+	frame := w.browser(nil)
+	frame.panel = fragment + "." + strings.Repeat("0", 32)
+	w.fillIn(r, frame.open("/console/pay"))
+	w.submit(r, r.send)
+}
+
+func (w *world) requestByMCP() {
+	r := w.newRequest(choose(w, w.staff, func(p *person) bool { return p.pays() && p.automated }))
+	message := object{"jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": object{"name": "request_payout", "arguments": object{
+		"customer": r.order.customer(), "order_no": r.order.no, "amount": r.amount.String(), "reason": r.reason, "ticket": r.key,
+	}}}
+	w.submit(r, func() {
+		w.note("%s", w.api(r.by, r.order.shop.route("POST", "/mcp"), message, "Accept", "application/json, text/event-stream"))
+	})
+}
+
+func (w *world) requestBatch() {
+	by := choose(w, w.staff, (*person).isHumanPayer)
+	batch, rows := []*request{w.newRequest(by), w.newRequest(by)}, ""
+	for _, r := range batch {
+		r.batch, rows = batch, rows+w.encode(r.body())+"\n"
+	}
+	w.submit(batch[0], func() {
+		w.note("%s", w.api(by, by.shop.route("POST", "/payouts:batch"), rows, "Content-Type", "application/x-ndjson", "Idempotency-Key", batch[0].key))
+	})
+}
+
+// forgotten mostly chooses a request that the ledger does not have, and at times any.
+func (w *world) forgotten() *request {
+	anyOne := w.chance(25)
+	return choose(w, w.requests, func(r *request) bool {
+		return r.send != nil && !r.by.removed && (anyOne || r.No == "" && r.refusals == 0 && (r.form || r.origin < w.historyBegan))
+	})
+}
+
+func (w *world) retry() {
+	r := w.about(w.forgotten())
+	w.submit(r, r.send)
+}
+
+func (w *world) reuseKey() {
+	old := w.forgotten()
+	r := w.newRequest(old.by)
+	r.key = old.key
+	w.note("under the key of the %s", old)
+	w.post(r, byAPI)
+}
+
+func (w *world) reuseToken() {
+	r := w.newRequest(choose(w, w.oldTokens, func(*person) bool { return true }))
+	r.void = "a token that was withdrawn"
+	w.post(r, byAPI)
+}
+
+// loseResponse hangs up while the server works, and retries with the same key.
+func (w *world) loseResponse() {
+	r := w.newRequest(choose(w, w.staff, (*person).pays))
+	w.tokenOf(r.by)
+	patient := w.server.web
+	w.server.web = &http.Client{Transport: patient.Transport, Timeout: time.Duration(200+w.IntN(3000)) * time.Microsecond}
+	w.submit(r, func() { w.api(r.by, r.order.shop.route("POST", "/payouts"), r.body(), "Idempotency-Key", r.key) })
+	w.server.web = patient
+	w.post(r, byAPI)
+}

@@ -1,0 +1,106 @@
+package swarm
+
+import (
+	"flag"
+	"fmt"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"testing"
+)
+
+var (
+	seeds   = flag.Uint64("seeds", 6, "number of seeds")
+	from    = flag.Uint64("from", 1, "first seed")
+	reruns  = flag.Int("reruns", 40, "runs to spend on reducing each kind of failure")
+	binary  = flag.String("binary", "", "amends to test (default: a build of this tree)")
+	example = flag.String("bank", "", "example bank (default: a build of this tree)")
+	release = flag.String("upgrade", "", "amends of an earlier release, which some seeds upgrade from")
+)
+
+func TestSwarm(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: starts servers")
+	}
+	s := &Swarm{
+		Programs: Programs{Amends: program(t, *binary, "cmd/amends"), Bank: program(t, *example, "deploy/bank"), Release: *release},
+		Reruns:   *reruns, Story: *seeds == 1,
+	}
+	t.Cleanup(func() { summary = s.Summary() + "\n" })
+	for seed := *from; seed < *from+*seeds; seed++ {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			t.Parallel()
+			s.Run(t, seed)
+		})
+	}
+}
+
+// summary is printed last, below the failures.
+var summary string
+
+func TestMain(m *testing.M) {
+	m.Run()
+	fmt.Print(summary)
+}
+
+func program(t *testing.T, given, source string) string {
+	if given != "" {
+		return given
+	}
+	path := filepath.Join(t.TempDir(), filepath.Base(source))
+	if out, err := exec.Command("go", "build", "-o", path, "../../../../"+source).CombinedOutput(); err != nil {
+		t.Fatalf("%v: %s", err, out)
+	}
+	return path
+}
+
+func TestReduceKeepsTheStepsThatMatter(t *testing.T) {
+	needed := []int{7, 130, 131, 200}
+	numbers := func(o outcome) (all []int) {
+		for _, e := range o.log {
+			all = append(all, e.number)
+		}
+		return all
+	}
+	rerun := func(steps []step) (o outcome) {
+		for _, s := range steps {
+			o.log = append(o.log, &entry{step: s})
+		}
+		if !slices.ContainsFunc(needed, func(n int) bool { return !slices.Contains(numbers(o), n) }) {
+			o.findings = []finding{{kind: "fault", step: 210}}
+		}
+		return o
+	}
+	if got := numbers(reduce(rerun(draw(1).steps), "fault", 100, rerun)); !slices.Equal(got, needed) {
+		t.Errorf("reduced to %v, want %v", got, needed)
+	}
+}
+
+// Each way in which a payment can be wrong is reported, and as nothing else.
+func TestJudge(t *testing.T) {
+	for kind, spoil := range map[string]func(*world, *request){
+		"":                       func(*world, *request) {},
+		"paid without a request": func(_ *world, r *request) { r.amount++ },
+		"paid twice":             func(_ *world, r *request) { r.payments = []payment{{}} },
+		"paid without its code":  func(_ *world, r *request) { r.confirmed = false },
+		"paid beyond the wallet": func(_ *world, r *request) { r.order.shop.paid = 1 },
+		"paid by a stopped shop": func(_ *world, r *request) { r.heldBy = stoppages[0] },
+		"paid through a copy":    func(w *world, r *request) { w.claims["62"] = &claim{link: link{request: r, distrusted: "a copy"}} },
+
+		"paid after a cancellation or rejection":     func(_ *world, r *request) { r.ended = true },
+		"paid to an account that nobody gave for it": func(_ *world, r *request) { r.typed = "63" },
+	} {
+		r := &request{amount: 5_00, order: &order{shop: &shop{topUps: map[string]cents{"first": 5_00}}}}
+		r.confirmed, r.accounts = true, []string{"62"}
+		w := &world{requests: []*request{r}, claims: map[string]*claim{}, current: &entry{}}
+		spoil(w, r)
+		w.judge(decode[payment](w, `{"amount":"5.00","payee":{"account":"62"}}`))
+		got := ""
+		for _, f := range w.findings {
+			got += f.kind
+		}
+		if got != kind {
+			t.Errorf("found %q, want %q", got, kind)
+		}
+	}
+}
