@@ -17,6 +17,7 @@ type Funds struct {
 // FundsAccount compares the balance of a provider account with the wallets that it backs.
 type FundsAccount struct {
 	Rail     string `json:"rail" doc:"Rail that pays from the account; of several, the first by name" example:"wechat"`
+	Pooled   string `json:"pooled_with,omitempty" doc:"Comma-separated rails whose accounts back the same wallets. The balance includes theirs"`
 	Currency string `json:"currency,omitempty" example:"CNY"`
 	Status   string `json:"status" enum:"covered,shortfall,unknown"`
 	Reason   string `json:"reason,omitempty" doc:"Why the status is unknown, or why a shortfall could not be checked again" enum:"NOT_CHECKED,NO_BALANCE,STALE,IN_FLIGHT"`

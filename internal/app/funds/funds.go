@@ -46,6 +46,8 @@ type Account struct {
 	Rails     []rails.Rail // that pay from it, by name; never empty
 	Merchants []string     // that have one of those as their own rail
 	Default   bool         // it also pays for merchants without a rail of their own
+
+	parts []Account // the accounts that Pool has joined into this one
 }
 
 // Name is the name of the account's first rail.
@@ -81,7 +83,7 @@ func (c *Checker) Last() ([]types.FundsAccount, error) {
 	var all []types.FundsAccount
 	for _, a := range c.Accounts {
 		if len(stored[a.Name()]) == 0 {
-			all = append(all, types.FundsAccount{Rail: a.Name(), Status: types.FundsUnknown, Reason: NotChecked, Detail: "the account has not been checked yet"})
+			all = append(all, types.FundsAccount{Rail: a.Name(), Pooled: a.pooled(), Status: types.FundsUnknown, Reason: NotChecked, Detail: "the account has not been checked yet"})
 		}
 		for _, r := range stored[a.Name()] {
 			if r.Status == types.FundsCovered && c.expired(r) {
@@ -105,7 +107,11 @@ func (c *Checker) Check(ctx context.Context, rail string, entered *domain.Money,
 	if len(accounts) == 0 {
 		return nil, nil
 	}
-	readings, err := c.read(ctx, accounts, entered)
+	given, err := c.enter(accounts[0], rail, entered)
+	if err != nil {
+		return nil, err
+	}
+	readings, err := c.read(ctx, accounts, given)
 	if err != nil {
 		return nil, fmt.Errorf("check funds: %w", err)
 	}
@@ -124,14 +130,18 @@ func (c *Checker) Check(ctx context.Context, rail string, entered *domain.Money,
 		stored[name] = c.results(r, stored[name])
 		all = append(all, stored[name]...)
 	}
+	return all, c.save(stored)
+}
+
+func (c *Checker) save(stored map[string][]types.FundsAccount) error {
 	data, err := json.Marshal(stored)
 	if err == nil {
 		err = c.Results.Save(data)
 	}
 	if err != nil {
-		return nil, fmt.Errorf("store the funds check: %w", err)
+		return fmt.Errorf("store the funds check: %w", err)
 	}
-	return all, nil
+	return nil
 }
 
 // load returns the results by account. Corrupt ones count as none, so the next check replaces them.

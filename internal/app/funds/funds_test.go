@@ -199,3 +199,28 @@ func TestRunRepeats(t *testing.T) {
 		}
 	})
 }
+
+func TestAccountsOfOneWalletAddUp(t *testing.T) {
+	one, two, now := &provider{name: "one", balance: 60_00}, &provider{name: "two", balance: 39_00}, time.Unix(1e9, 0)
+	c := &Checker{
+		Accounts: Pool([]Account{{Rails: []rails.Rail{one}, Default: true}, {Rails: []rails.Rail{two}, Default: true}}),
+		Books:    &books{wallets: []wallet.Balance{cny("a", 100_00, 0)}}, Results: &follow.Memory{}, Now: func() time.Time { return now },
+	}
+	check := func(rail string, minor int64, want string) {
+		t.Helper()
+		entered, by := &domain.Money{Minor: minor, Currency: "CNY"}, "me"
+		if rail == "" {
+			entered = nil
+		}
+		if got := summary(c.Check(t.Context(), rail, entered, by)); got != want {
+			t.Errorf("got %s, want %s", got, want)
+		}
+	}
+	check("", 0, "one CNY shortfall 1.00")
+	two.down = true
+	check("two", 40_00, "one CNY covered")
+	check("", 0, "one CNY covered")
+	one.down, now = true, now.Add(2*maxAge)
+	check("one", 60_00, "one CNY unknown NO_BALANCE")
+	check("two", 30_00, "one CNY shortfall 10.00")
+}

@@ -2,7 +2,6 @@ package funds
 
 import (
 	"context"
-	"errors"
 	"slices"
 	"sync"
 	"time"
@@ -53,7 +52,7 @@ type expectation struct {
 
 // read takes the books before and after the balances, because payouts go on meanwhile. Whatever
 // moved in between is counted in the account's favor, so that a shortfall is certain.
-func (c *Checker) read(ctx context.Context, accounts []Account, entered *domain.Money) ([]*reading, error) {
+func (c *Checker) read(ctx context.Context, accounts []Account, entered map[string]domain.Money) ([]*reading, error) {
 	before, position, err := c.Books.Wallets(ctx)
 	if err != nil {
 		return nil, err
@@ -62,7 +61,7 @@ func (c *Checker) read(ctx context.Context, accounts []Account, entered *domain.
 	for _, a := range accounts {
 		all = append(all, &reading{account: a, at: c.Now().UTC(), expected: map[domain.Currency]*expectation{}})
 	}
-	concurrently(ctx, all, func(ctx context.Context, r *reading) { r.readBalances(ctx, entered) })
+	concurrently(ctx, all, func(ctx context.Context, r *reading) { r.balances, r.err = r.account.balances(ctx, entered) })
 	payouts, err := c.Books.InFlight(ctx, position)
 	if err != nil {
 		return nil, err
@@ -146,22 +145,6 @@ func concurrently(ctx context.Context, all []*reading, call func(context.Context
 		})
 	}
 	wg.Wait()
-}
-
-func (r *reading) readBalances(ctx context.Context, entered *domain.Money) {
-	if entered != nil {
-		r.balances = []domain.Money{*entered}
-		return
-	}
-	r.err = errors.New("the rail is not connected, or its provider does not report balances")
-	for _, rail := range r.account.Rails {
-		if balancer, ok := rails.As[rails.Balancer](rail); ok {
-			if r.balances, r.err = balancer.Balances(ctx); r.err == nil {
-				return
-			}
-		}
-	}
-	r.balances = nil
 }
 
 func (r *reading) balance(currency domain.Currency) (int64, bool) {

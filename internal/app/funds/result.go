@@ -15,7 +15,7 @@ func (c *Checker) results(r *reading, previous []types.FundsAccount) (all []type
 	}
 	for _, currency := range slices.Sorted(maps.Keys(r.expected)) {
 		e := r.expected[currency]
-		result := types.FundsAccount{Rail: r.account.Name(), Currency: string(currency), Wallets: sum(e.wallets, currency), CheckedAt: &r.at}
+		result := types.FundsAccount{Rail: r.account.Name(), Pooled: r.account.pooled(), Currency: string(currency), Wallets: sum(e.wallets, currency), CheckedAt: &r.at}
 		if balance, ok := r.balance(currency); ok {
 			result.EnteredBy = r.enteredBy
 			all = append(all, compare(result, e, balance))
