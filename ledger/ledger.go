@@ -87,6 +87,8 @@ type Options struct {
 	Claims func(ctx context.Context, t *domain.PayoutTerms) (domain.ClaimKind, error)
 	// ClaimsAt restricts Claims to the merchants for which it is true. nil: all.
 	ClaimsAt func(ctx context.Context, merchant string) (bool, error)
+	// ClaimFor is Claims with the merchant. If it is set, Claims and ClaimsAt are not used.
+	ClaimFor func(ctx context.Context, merchant string, t *domain.PayoutTerms) (domain.ClaimKind, error)
 
 	// LiveIDs must be set for the life of a log that replaced a sandbox's. While it returns true, a
 	// key gives other event IDs than it did in the sandbox, and the same payout number.

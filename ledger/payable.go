@@ -9,7 +9,7 @@ import (
 // payable asks whether a payout could be paid at all, of requests for one. It first gives the
 // request its kind of claim link, which is no part of the fingerprint.
 func (l *Ledger) payable(ctx context.Context, r *Request) error {
-	if l.o.Payable == nil && l.o.Claims == nil && r.Veto == nil {
+	if l.o.Payable == nil && l.o.Claims == nil && l.o.ClaimFor == nil && r.Veto == nil {
 		return nil
 	}
 	if _, ok := r.Command.(domain.RequestPayout); !ok || r.Merchant == "" {
@@ -38,7 +38,10 @@ func (l *Ledger) payable(ctx context.Context, r *Request) error {
 
 // askRail sets the kind of claim that terms need, and returns why their rail cannot pay them.
 func (l *Ledger) askRail(ctx context.Context, merchant string, terms *domain.PayoutTerms) (err error) {
-	claims := l.o.Claims != nil
+	claims := l.o.Claims != nil && l.o.ClaimFor == nil
+	if l.o.ClaimFor != nil {
+		terms.Claim, err = l.o.ClaimFor(ctx, merchant, terms)
+	}
 	if claims && l.o.ClaimsAt != nil {
 		claims, err = l.o.ClaimsAt(ctx, merchant)
 	}

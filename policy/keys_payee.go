@@ -16,8 +16,8 @@ var payeeKeys = []Key{
 	{
 		Name: "payee_source", Section: sectionPayee, Example: "order", choices: domain.PayeeSources,
 		Meaning: "How customers are paid: to the account on the order (order), to an account that staff type (typed), or through a claim link (claim). " +
-			"With any of these the sandbox needs an account, as a real rail does; with claim it also issues claim links without the setting claims.url. " +
-			"Real rails are not affected. Defaults to none: the sandbox pays without an account.",
+			"With order or typed, the console asks for an account that the order lacks; with claim, such a payout waits for the customer. " +
+			"With any of these the sandbox needs an account, as a real rail does. Defaults to none: the sandbox pays without an account.",
 		field: func(p *domain.Policy) any { return &p.PayeeSource },
 	},
 	{

@@ -58,12 +58,17 @@ func (j job) submitAfter(ctx context.Context, w follow.Work, answer func(follow.
 		j.submitTo(ctx, e.(domain.ClaimAccepted).Rail, key, w, answer)
 		return
 	}
-	if j.d.o.Claimed == nil {
+	j.submitToChosen(ctx, j.d.o.Claimed, key, w, answer)
+}
+
+// submitToChosen submits a payout to the rail that choose names. choose may be nil.
+func (j job) submitToChosen(ctx context.Context, choose func(context.Context, string, string) (string, error), key string, w follow.Work, answer func(follow.Answer, error)) {
+	if choose == nil {
 		j.submitTo(ctx, "", key, w, answer)
 		return
 	}
 	go func() { // it waits for the ledger, and the caller must not
-		name, err := j.d.o.Claimed(ctx, j.merchant, j.payout)
+		name, err := choose(ctx, j.merchant, j.payout)
 		if err != nil {
 			answer(follow.Answer{}, err)
 			return

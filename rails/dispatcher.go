@@ -43,6 +43,9 @@ type Options struct {
 	// Claimed returns the name of the rail that a payout's customer chose, "" for none. It is asked
 	// when a payout that was held back resumes. nil: such a payout resumes only on the merchant's rail.
 	Claimed func(ctx context.Context, merchant, payout string) (string, error)
+	// Choose, if not nil, replaces Claimed, and is also asked when a payout is authorized. It lets a
+	// merchant have a rail for each kind of account. A submitted payout stays with its rail.
+	Choose func(ctx context.Context, merchant, payout string) (string, error)
 	// OrdersReady, if not nil, is closed once the ledger can look orders up. Late submissions wait for it.
 	OrdersReady <-chan struct{}
 	// BeforePay, if not nil, may delay or refuse each payment. It gets the position of the payout's
@@ -147,6 +150,9 @@ func NewDispatcher(o Options) *Dispatcher {
 	if o.Log == nil {
 		o.Log = slog.New(slog.DiscardHandler)
 	}
+	if o.Choose != nil {
+		o.Claimed = o.Choose
+	}
 	if o.Later == nil {
 		o.Later = waitFor(o.Ledger)
 	}
@@ -212,7 +218,7 @@ func (d *Dispatcher) Begin(ctx context.Context, w follow.Work, answer func(follo
 	j := job{d: d, payout: w.Key, merchant: merchant, at: follow.AnsweredAt(meta.EffectiveAt, w.Event.RecordedAt)}
 	switch w.Event.Type {
 	case typeAuthorized:
-		j.submit(ctx, j.rail(), "submit:"+w.Key, w, answer)
+		j.submitToChosen(ctx, d.o.Choose, "submit:"+w.Key, w, answer)
 		return
 	case typeAccepted, typeCleared, typeResumed, typeProfile, typePolicy:
 		j.submitAfter(ctx, w, answer)

@@ -175,7 +175,7 @@ func CheckAccount(a Account, kinds []string) error {
 		return fmt.Errorf("no payee account was given: %s:…", strings.Join(kinds, ":… or "))
 	}
 	if !slices.Contains(kinds, a.Kind) {
-		return fmt.Errorf("the rail pays %s accounts, but this is a %s account", strings.Join(kinds, " and "), a.Kind)
+		return fmt.Errorf("the rail pays %s accounts, not %s accounts", strings.Join(kinds, " and "), a.Kind)
 	}
 	return a.Check()
 }

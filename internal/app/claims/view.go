@@ -7,6 +7,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/rails"
+	"github.com/amends-ledger/amends/rails/sandbox"
 	"github.com/amends-ledger/amends/vault"
 )
 
@@ -63,6 +64,7 @@ type found struct {
 	payout      domain.Payout
 	profile     domain.Profile
 	reasonLabel string
+	source      string // the policy's payee_source
 }
 
 // find returns ErrNotFound unless the link works.
@@ -77,7 +79,7 @@ func (s *Service) find(ctx context.Context, token string) (f *found, err error) 
 	}
 	err = s.o.Ledger.ViewPayouts(ctx, l.merchant, []string{l.payout}, func(m *domain.Merchant) {
 		if p := m.Payouts[l.payout]; p != nil && m.LinkWorks(p, l.number, s.o.Clock.Now()) {
-			f = &found{link: l, payout: *p, profile: m.Profile, reasonLabel: m.Adopted.Policy.ReasonLabels[p.Reason]}
+			f = &found{link: l, payout: *p, profile: m.Profile, reasonLabel: m.Adopted.Policy.ReasonLabels[p.Reason], source: m.Adopted.Policy.PayeeSource}
 			f.payout.Claim = new(*p.Claim)
 		}
 	})
@@ -125,6 +127,8 @@ func (s *Service) describe(ctx context.Context, f *found) (View, error) {
 			offer := Rail{Name: r.Name()}
 			if checker, ok := rails.As[rails.Checker](r); ok {
 				offer.Kinds = checker.Accounts()
+			} else if r.Name() == sandbox.Name && f.source == domain.PayeeSourceClaim { // rehearse the real form
+				offer.Kinds = []string{rails.KindAlipay, rails.KindBank}
 			}
 			v.Rails = append(v.Rails, offer)
 		}

@@ -28,7 +28,7 @@ type Connection struct {
 	// Closed: it gets no new payouts, and finishes those that it has.
 	Closed bool
 	// ClaimsOnly: it pays only customers who choose it on the claim page, so a merchant can have it
-	// beside another rail.
+	// beside another rail for the same kind of account.
 	ClaimsOnly bool
 	// Limits are what its provider takes of one process.
 	Limits workers.Limits
@@ -104,9 +104,9 @@ func readFolder(folder string, kinds []Kind, keys ...string) (all []Connection, 
 	return all, nil
 }
 
-// agree tells whether every merchant has one rail for new payouts.
+// agree reports an error if two rails would pay the same kind of account for a merchant.
 func agree(all []Connection) error {
-	whose := map[string]string{}
+	whose := map[[2]string]string{}
 	for _, c := range all {
 		if c.Closed || c.ClaimsOnly {
 			continue
@@ -116,14 +116,16 @@ func agree(all []Connection) error {
 			of = []string{""}
 		}
 		for _, merchant := range of {
-			if other := whose[merchant]; other != "" {
-				who := "merchant " + merchant
-				if merchant == "" {
-					who = "the default route (merchants without their own rail)"
+			for _, kind := range c.AccountKinds() {
+				if other := whose[[2]string{merchant, kind}]; other != "" && other != c.Name {
+					who := "merchant " + merchant
+					if merchant == "" {
+						who = "the default route (merchants without their own rail)"
+					}
+					return fmt.Errorf("%s has two rails, %s and %s, for %s accounts: set closed: true in the file of one of them", who, other, c.Name, kind)
 				}
-				return fmt.Errorf("%s has two rails, %s and %s: set closed: true in the file of one of them", who, other, c.Name)
+				whose[[2]string{merchant, kind}] = c.Name
 			}
-			whose[merchant] = c.Name
 		}
 	}
 	return nil

@@ -121,6 +121,22 @@ var Kinds = []Kind{
 	},
 }
 
+// AccountKinds lists the kinds of account that a rail's file is for. It needs no secret, so a rail
+// that cannot be opened keeps its payouts.
+func (c *Connection) AccountKinds() []string {
+	switch c.Kind {
+	case wechat.Name:
+		return []string{rails.KindWechat, rails.KindWechatAuth}
+	case alipay.Name:
+		return []string{rails.KindAlipay}
+	}
+	named, _ := c.read(Setting{Name: "accounts"}) // Open reports it
+	if kinds := list(named); len(kinds) > 0 {
+		return kinds
+	}
+	return []string{rails.KindBank}
+}
+
 // RailAddress is the URL of a rail's provider; "" if it has none that can be read.
 func (c *Connection) RailAddress() string {
 	_, v, err := c.values()

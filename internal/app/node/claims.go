@@ -10,6 +10,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/claims"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/internal/workflow/attachment"
 	"github.com/amends-ledger/amends/projections/records"
 	"github.com/amends-ledger/amends/rails"
@@ -44,15 +45,6 @@ func (m *Node) openClaims(p Place, s datadir.Secrets) {
 // the node when it is called, because some of its components open later.
 type claimHooks struct{ *Node }
 
-// rehearsesClaims is ledger.Options.ClaimsAt without the setting claims.url.
-func (m claimHooks) rehearsesClaims(ctx context.Context, merchant string) (bool, error) {
-	if m.Claims == nil {
-		return false, nil
-	}
-	source, err := m.Ledger.PayeeSource(ctx, merchant)
-	return source == domain.PayeeSourceClaim, err
-}
-
 // customerCase is claims.Options.Case. It waits for the view, so that customers see what they have just sent.
 func (m claimHooks) customerCase(ctx context.Context, merchant, payout string) (records.Case, error) {
 	if err := m.awaitRecords(ctx); err != nil {
@@ -80,21 +72,30 @@ func (m claimHooks) awaitRecords(ctx context.Context) error {
 	return m.Runner.WaitFor(ctx, tail, records.Name)
 }
 
-// claimKind is ledger.Options.Claims: a payout without an account waits for the customer's.
-func (m claimHooks) claimKind(ctx context.Context, t *domain.PayoutTerms) (domain.ClaimKind, error) {
-	switch {
-	case t.Entry == "backfill": // history was paid long ago
+// claimKind says what a payout's link is for, by the policy's payee_source. connected means that
+// the operator has given the claim page an address, and then every payout can have a link.
+func (m claimHooks) claimKind(ctx context.Context, merchant string, t *domain.PayoutTerms, connected bool) (domain.ClaimKind, error) {
+	if m.Claims == nil || t.Entry == "backfill" { // history was paid long ago
 		return "", nil
-	case t.PayeeOrigin() != "":
+	}
+	source, err := m.Ledger.PayeeSource(ctx, merchant)
+	if err != nil || !connected && source == domain.PayeeSourceNone {
+		return "", err
+	}
+	var account rails.Account
+	if t.PaidTo() != "" {
+		if account, _, err = (payees{m.Vault}).read(ctx, t.PaidTo()); err != nil {
+			return "", err
+		}
+	}
+	byClaim, known := source == domain.PayeeSourceClaim, t.PayeeOrigin() != "" || account != (rails.Account{})
+	switch {
+	case known && (connected || byClaim || account.Kind == rails.KindWechat): // WeChat's customers confirm through the link
 		return domain.ClaimReceipt, nil
-	case t.PaidTo() == "":
+	case byClaim, connected && (source == domain.PayeeSourceNone || !workflow.InConsole(ctx)): // a program delivers its own links
 		return domain.ClaimAccount, nil
 	}
-	account, _, err := payees{m.Vault}.read(ctx, t.PaidTo())
-	if account != (rails.Account{}) {
-		return domain.ClaimReceipt, err
-	}
-	return domain.ClaimAccount, err
+	return "", nil
 }
 
 // offeredRails are the rails that a merchant's customers choose from. A merchant with a rail of its
@@ -129,14 +130,4 @@ func (m claimHooks) usedRails(merchant string) []rails.Rail {
 		all = append(all, m.Demo)
 	}
 	return all
-}
-
-// claimedRail is rails.Options.Claimed.
-func (m claimHooks) claimedRail(ctx context.Context, merchant, payout string) (rail string, err error) {
-	err = m.Ledger.View(ctx, merchant, func(state *domain.Merchant) {
-		if p := state.Payouts[payout]; p != nil && p.Claim != nil {
-			rail = p.Claim.Rail
-		}
-	})
-	return rail, err
 }

@@ -43,14 +43,19 @@ func (c *connected) accounts() []funds.Account {
 		}
 		a := &all[i]
 		a.Rails = append(a.Rails, l.rail)
-		a.Default = a.Default || c.new != nil && c.new.Name() == l.Name
+		kind := l.AccountKinds()[0]
+		pays := func(merchant string) bool {
+			rail := c.paying(merchant, kind)
+			return rail != nil && rail.Name() == l.Name
+		}
+		a.Default = a.Default || pays("")
 		for _, merchant := range l.Merchants {
-			if own := c.own[merchant]; own != nil && own.Name() == l.Name {
+			if pays(merchant) {
 				a.Merchants = append(a.Merchants, merchant)
 			}
 		}
 	}
-	return slices.DeleteFunc(all, func(a funds.Account) bool { return !a.Default && len(a.Merchants) == 0 })
+	return funds.Pool(slices.DeleteFunc(all, func(a funds.Account) bool { return !a.Default && len(a.Merchants) == 0 }))
 }
 
 // SameAccount lists the other rails that pay from the account of a rail; none if the settings

@@ -53,24 +53,6 @@ func (p payees) read(ctx context.Context, pseudonym string) (account rails.Accou
 	return account, wrong, nil
 }
 
-// paying is the rail of a merchant's next payout; nil is the sandbox.
-func (c *connected) paying(merchant string) rails.Rail {
-	if rail := c.own[merchant]; rail != nil {
-		return rail
-	}
-	return c.new
-}
-
-// PayeeKinds lists the kinds of account that a merchant's rail pays; none if it pays any.
-func (c *connected) PayeeKinds(merchant string) []string {
-	if rail := c.paying(merchant); rail != nil {
-		if checker, ok := rails.As[rails.Checker](rail); ok {
-			return checker.Accounts()
-		}
-	}
-	return nil
-}
-
 // payable asks the rail that would pay.
 func (m *Node) payable() func(context.Context, string, *domain.PayoutTerms) error {
 	accounts := payees{m.Vault}
@@ -78,7 +60,14 @@ func (m *Node) payable() func(context.Context, string, *domain.PayoutTerms) erro
 		if t.Claim == domain.ClaimAccount && len((claimHooks{m}).offeredRails(merchant)) > 0 {
 			return nil // the account is checked when the customer supplies it
 		}
-		rail := m.Connected.paying(merchant)
+		var named rails.Account
+		if m.Connected.several && t.PaidTo() != "" {
+			var err error
+			if named, _, err = accounts.read(ctx, t.PaidTo()); err != nil {
+				return err
+			}
+		}
+		rail := m.Connected.paying(merchant, named.Kind)
 		if rail == nil {
 			if err := m.Live.SandboxBarred(merchant); err != nil {
 				return &domain.Invalid{Field: "payee", Why: "can't be paid: " + err.Error()}

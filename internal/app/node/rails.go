@@ -24,6 +24,9 @@ type connected struct {
 	all []link
 	own map[string]rails.Rail // of merchants that have one of their own
 	new rails.Rail            // of everybody else; nil: the demo rail
+	// byKind has the open rails by merchant ("" for the default ones) and kind of account.
+	byKind  map[string]map[string]rails.Rail
+	several bool // some merchant has more than one
 }
 
 // link is a rail as it was connected.
@@ -39,7 +42,7 @@ func connect(s *settings.Snapshot) (c connected, err error) {
 	if err != nil {
 		return c, fmt.Errorf("connect rails: %w", err)
 	}
-	c.own = map[string]rails.Rail{}
+	c.own, c.byKind = map[string]rails.Rail{}, map[string]map[string]rails.Rail{}
 	for _, one := range all {
 		rail, err := one.Open(nil)
 		if err != nil {
@@ -49,15 +52,8 @@ func connect(s *settings.Snapshot) (c connected, err error) {
 			rail = workers.Share(rail, one.Limits)
 		}
 		c.all = append(c.all, link{one, rail})
-		switch {
-		case one.Closed, one.ClaimsOnly:
-		case len(one.Merchants) == 0:
-			c.new = rail
-		}
-		for _, merchant := range one.Merchants {
-			if !one.Closed && !one.ClaimsOnly {
-				c.own[merchant] = rail
-			}
+		if !one.Closed && !one.ClaimsOnly {
+			c.addRoutes(link{one, rail})
 		}
 	}
 	c.rest()
@@ -121,15 +117,16 @@ func (m *Node) pay(o *rails.Options, watch *telemetry.Telemetry) {
 	}
 	if m.Vault != nil {
 		o.Payees = allPayees{payees{m.Vault}, m.Vault}
+		if m.Connected.several {
+			o.Choose = claimHooks{m}.chooseRail
+		}
 	}
 	o.Own = map[string]rails.Rail{}
 	for merchant, rail := range m.Connected.own {
 		o.Own[merchant] = seen(rail)
 	}
 	for _, l := range m.Connected.all {
-		if l.Closed || l.ClaimsOnly {
-			o.Others = append(o.Others, seen(l.rail))
-		}
+		o.Others = append(o.Others, seen(l.rail))
 	}
 	if m.Connected.new != nil {
 		if o.Rail != nil {

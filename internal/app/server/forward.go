@@ -16,6 +16,7 @@ import (
 	"github.com/amends-ledger/amends/api/identity"
 	"github.com/amends-ledger/amends/internal/app/members"
 	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/workflow"
 )
 
 const (
@@ -102,9 +103,10 @@ type readAgain struct {
 }
 
 // better is the node that should answer, if that is another one. Commands without a key stay, since
-// nobody could repeat them, and so do those of callers whom nobody knows.
+// nobody could repeat them, and so do those of callers whom nobody knows. The console's stay too: the other
+// node would take them for a program's.
 func (f *forwarder) better(r *http.Request) (to members.Member, ok bool) {
-	if r.Header.Get(forwardedBy) != "" || r.ContentLength < 0 || r.ContentLength > mostForwarded {
+	if r.Header.Get(forwardedBy) != "" || r.ContentLength < 0 || r.ContentLength > mostForwarded || workflow.InConsole(r.Context()) {
 		return to, false
 	}
 	about, ok := strings.CutPrefix(r.URL.Path, "/v1/merchants/")
