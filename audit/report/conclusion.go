@@ -61,6 +61,8 @@ func (c *concluder) conclusion() (all facts) {
 
 // warnings are the lines of the conclusion that put the payout in doubt.
 func (c *concluder) warnings() facts {
+	c = new(*c)
+	c.forStaff = true
 	all := c.people()
 	if c.Source == replay.SourceTyped || c.Source == replay.SourceUpload || c.Source == replay.SourceClaimSeen {
 		all.add(c.of("source"), c.source())

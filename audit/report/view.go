@@ -14,6 +14,8 @@ import (
 
 // Options say for whom a story is told.
 type Options struct {
+	forStaff bool // leave out internal IDs where there is a name
+
 	Lang     explain.Lang
 	Zone     *time.Location    // of times; nil is UTC
 	Customer string            // as it may be shown; "" is the pseudonym

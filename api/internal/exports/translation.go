@@ -3,11 +3,14 @@ package exports
 import (
 	"cmp"
 	"io"
+	"slices"
 	"strings"
+	"time"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/export"
+	"github.com/amends-ledger/amends/internal/format/railtext"
 	messages "github.com/amends-ledger/amends/internal/format/texts"
 )
 
@@ -23,21 +26,29 @@ var translatedColumns = map[string]explain.Kind{
 // computed from the codes, so it is the same with and without translation.
 func translated(f export.Format, lang explain.Lang) export.Format {
 	open := f.Open
-	f.Open = func(w io.Writer) export.Writer { return &translator{Writer: open(w), lang: lang} }
+	f.Open = func(w io.Writer) export.Writer {
+		return &translator{Writer: open(w), lang: lang, localTimes: f.Name == "csv"}
+	}
 	return f
 }
 
 type translator struct {
 	export.Writer
-	lang      explain.Lang
-	translate []func(string) string // by column; nil keeps the value
-	row       []export.Cell
+	lang       explain.Lang
+	translate  []func(string) string // by column; nil keeps the value
+	row        []export.Cell
+	columns    []export.Column
+	localTimes bool // the format would write them in UTC
 }
 
 func (t *translator) Begin(name string, columns []export.Column, headers []string) error {
 	t.translate = make([]func(string) string, len(columns))
 	shown := make([]string, len(columns))
+	t.columns, columns = columns, slices.Clone(columns)
 	for i, c := range columns {
+		if c.Kind == export.Time && t.localTimes {
+			columns[i].Kind = export.Text
+		}
 		t.translate[i], shown[i] = t.column(name+"."+c.Name), headers[i]
 		if header, ok := messages.In(string(t.lang)).Text("header.translated." + c.Name); ok && name+"."+c.Name != "journal.reason_label" { // a voucher has only one reason
 			shown[i] = header
@@ -46,12 +57,18 @@ func (t *translator) Begin(name string, columns []export.Column, headers []strin
 	return t.Writer.Begin(name, columns, shown)
 }
 
-// column is the translation of a column's values. A code without a label, such as a rail's
-// failure code, stays as it is.
+// column is the translation of a column's values. A code without a label stays as it is.
 func (t *translator) column(name string) func(string) string {
 	switch name {
 	case "payouts.failure_code":
-		return func(code string) string { return explain.Title(t.lang, domain.Rule(code)) }
+		return func(code string) string {
+			if title := explain.Title(t.lang, domain.Rule(code)); title != code {
+				return title
+			}
+			return cmp.Or(railtext.Cause(string(t.lang), code), code)
+		}
+	case "payouts.rail", "wallet.rail":
+		return func(rail string) string { return railtext.Name(string(t.lang), rail) }
 	case "payouts.reason_label":
 		return reasonLabels(t.lang)
 	case "payouts.requested_by", "events.actor":
@@ -85,6 +102,12 @@ func (t *translator) Row(cells []export.Cell) error {
 	for i, translate := range t.translate {
 		if translate != nil && t.row[i].Text != "" {
 			t.row[i].Text = translate(t.row[i].Text)
+		}
+		switch c := t.columns[i]; {
+		case c.Kind == export.Time && t.localTimes && !cells[i].None:
+			t.row[i].Text = cells[i].Time().In(cmp.Or(cells[i].Zone, time.UTC)).Format("2006-01-02 15:04:05-07:00")
+		case c.Name == "reason_label" && t.columns[i-1].Name == "reason" && t.row[i-1].Text == cells[i-1].Text:
+			t.row[i-1].Text = cmp.Or(t.row[i].Text, cells[i-1].Text) // only the policy has a label for this code
 		}
 	}
 	return t.Writer.Row(t.row)

@@ -19,6 +19,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/api/limit"
+	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/app/claims"
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/clock"
@@ -112,17 +113,21 @@ func New(o Options) (*Pages, error) {
 // ServeHTTP implements http.Handler.
 func (p *Pages) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	h := w.Header()
-	h.Set("Content-Security-Policy", contentPolicy)
-	h.Set("Cache-Control", "no-store")
-	h.Set("Referrer-Policy", "no-referrer")
-	h.Set("X-Content-Type-Options", "nosniff")
-	h.Set("X-Robots-Tag", "noindex, nofollow")
+	protect(h)
 	if text, ok := p.domainFiles[r.URL.Path]; ok {
 		h.Set("Content-Type", "text/plain; charset=utf-8")
 		_, _ = io.WriteString(w, text) // the client is gone
 		return
 	}
 	p.mux.ServeHTTP(w, r)
+}
+
+func protect(h http.Header) {
+	h.Set("Content-Security-Policy", contentPolicy)
+	h.Set("Cache-Control", "no-store")
+	h.Set("Referrer-Policy", "no-referrer")
+	h.Set("X-Content-Type-Options", "nosniff")
+	h.Set("X-Robots-Tag", "noindex, nofollow")
 }
 
 // Before serves the pages, and everything else by next.
@@ -139,11 +144,16 @@ func (p *Pages) Before(next http.Handler) http.Handler {
 // Hide keeps links from next, which logs paths, on a listener that does not serve the pages.
 func Hide(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if isLinkPath(r) {
-			http.NotFound(w, r)
+		if !isLinkPath(r) {
+			next.ServeHTTP(w, r)
 			return
 		}
-		next.ServeHTTP(w, r)
+		protect(w.Header())
+		if file, ok := assets()[path.Base(r.URL.Path)]; ok {
+			file.ServeHTTP(w, r)
+			return
+		}
+		write(w, http.StatusNotFound, "message", &page{Message: "off", Lang: explain.Match(r.URL.Query().Get("lang"), r.Header.Get("Accept-Language"))})
 	})
 }
 

@@ -108,13 +108,17 @@ func (v *visit) language() explain.Lang {
 
 func (v *visit) render(status int, name string, p *page) {
 	p.Lang = v.language()
+	write(v.w, status, name, p)
+}
+
+func write(w http.ResponseWriter, status int, name string, p *page) {
 	var body bytes.Buffer
 	if err := templates()[p.Lang].ExecuteTemplate(&body, name, p); err != nil {
 		panic("claim page: " + err.Error())
 	}
-	v.w.Header().Set("Content-Type", "text/html; charset=utf-8")
-	v.w.WriteHeader(status)
-	_, _ = body.WriteTo(v.w) // the client is gone
+	w.Header().Set("Content-Type", "text/html; charset=utf-8")
+	w.WriteHeader(status)
+	_, _ = body.WriteTo(w) // the client is gone
 }
 
 // message is a page that says nothing of any payout or link.

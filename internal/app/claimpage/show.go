@@ -112,14 +112,14 @@ func (v *visit) showView(status int, view claims.View, submitted form) (err erro
 	switch view.Status {
 	case claims.Open:
 		if p.Methods = v.methods(view); submitted.review {
-			p.Review, p.Methods = &submitted, nil
+			p.Review, p.Methods, p.Sandbox = &submitted, nil, submitted.Rail == sandbox.Name
 		}
 		for i := range p.Methods {
 			m := &p.Methods[i]
 			if m.Kind == submitted.Kind {
 				m.Form, m.Open = submitted, true
 			}
-			p.Sandbox = p.Sandbox || m.Kind == sandbox.Name
+			p.Sandbox = p.Sandbox || m.Kind == sandbox.Name || m.Rail == sandbox.Name
 			scan = scan || m.Kind == rails.KindWechat && m.Authorize == "" && !m.Identified
 		}
 	case claims.Confirm:

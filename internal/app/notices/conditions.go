@@ -3,7 +3,11 @@ package notices
 import (
 	"maps"
 	"slices"
+	"strings"
 	"time"
+
+	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/format/railtext"
 )
 
 // Condition is a lasting problem of a rail that is not in the event log, so it is polled.
@@ -52,7 +56,15 @@ func (t *Teller) pollConditions() {
 		}
 		key := c.key()
 		if _, reported := t.state.Seen[key]; !reported {
-			line := lineOf(c.Rail, c.Subject)
+			line := lineOf(railtext.Name(string(t.o.Language), c.Rail), c.Subject)
+			if t.o.Language != explain.English && t.o.Language != "" { // these details are English; the title says where to read them
+				switch c.Kind {
+				case Rail:
+					c.Detail = railtext.Cause(string(t.o.Language), c.Subject)
+				case Backup:
+					line, c.Detail = t.say("backup.alert."+strings.Replace(c.Subject, "unprotected", "overdue", 1)), ""
+				}
+			}
 			if c.Detail != "" {
 				line += " · " + short(c.Detail)
 			}

@@ -11,6 +11,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/format/railtext"
 	"github.com/amends-ledger/amends/internal/format/texts"
 )
 
@@ -22,19 +23,18 @@ func (t *Teller) read(ctx context.Context, merchant string, e *eventstore.Record
 	}
 	switch event := event.(type) {
 	case domain.ApprovalRequested:
-		var money domain.Money
-		waits := false
 		err := t.o.View(ctx, merchant, []string{event.Payout}, func(m *domain.Merchant) {
-			if p := m.Payouts[event.Payout]; p != nil {
-				money, waits = p.Money, p.State == domain.AwaitingApproval
+			if p := m.Payouts[event.Payout]; p != nil && p.State == domain.AwaitingApproval {
+				reason := explain.ReasonLabel(t.o.Language, p.Reason, m.Adopted.Policy.ReasonLabels[p.Reason])
+				line = lineOf(event.Payout, p.Money.String(), explain.Actor(t.o.Language, p.By), reason)
 			}
 		})
-		if err != nil || !waits { // somebody was faster
+		if err != nil || line == "" { // somebody was faster
 			return "", about{}, "", err
 		}
-		return Approval, about{Merchant: merchant, Payout: event.Payout}, lineOf(merchant, event.Payout, money.String()), nil
+		return Approval, about{Merchant: merchant, Payout: event.Payout}, line, nil
 	case domain.PayoutFailed:
-		return Failed, about{Merchant: merchant, Payout: event.Payout}, lineOf(merchant, event.Payout, event.Money.String(), event.Code), nil
+		return Failed, about{Merchant: merchant, Payout: event.Payout}, lineOf(event.Payout, event.Money.String()) + " · " + railtext.Failure(string(t.o.Language), event.Code), nil
 	case domain.PayoutOutcomeUnknown:
 		var money domain.Money
 		err := t.o.View(ctx, merchant, []string{event.Payout}, func(m *domain.Merchant) {
@@ -45,20 +45,20 @@ func (t *Teller) read(ctx context.Context, merchant string, e *eventstore.Record
 		if err != nil || money == (domain.Money{}) { // already resolved
 			return "", about{}, "", err
 		}
-		return Unknown, about{Merchant: merchant, Payout: event.Payout}, lineOf(merchant, event.Payout, money.String(), event.Rail), nil
+		return Unknown, about{Merchant: merchant, Payout: event.Payout}, lineOf(event.Payout, money.String(), railtext.Name(string(t.o.Language), event.Rail)), nil
 	case domain.BreakOpened:
 		differ := ""
 		if event.Ours != event.Theirs && event.Ours.Currency != "" && event.Theirs.Currency != "" {
 			differ = t.say("notice.differ", "ours", event.Ours, "theirs", event.Theirs)
 		}
-		return Break, about{Merchant: merchant, Payout: event.Payout, Break: event.Break}, lineOf(merchant, cmp.Or(event.Payout, event.Reference), explain.Label(t.o.Language, explain.BreakKind, event.Kind), differ), nil
+		return Break, about{Merchant: merchant, Payout: event.Payout, Break: event.Break}, lineOf(cmp.Or(event.Payout, event.Reference), explain.Label(t.o.Language, explain.BreakKind, event.Kind), differ), nil
 	case domain.DisputeOpened:
-		return Dispute, about{Merchant: merchant, Payout: event.Payout, Dispute: event.Dispute}, t.complaintLine(merchant, event.Dispute, event.Kind, event.Claimed), nil
+		return Dispute, about{Merchant: merchant, Payout: event.Payout, Dispute: event.Dispute}, t.complaintLine(event.Dispute, event.Kind, event.Claimed), nil
 	case domain.DisputeJoined:
-		return Dispute, about{Merchant: merchant, Payout: event.Payout, Dispute: event.Dispute}, t.complaintLine(merchant, event.Dispute, event.Kind, event.Claimed), nil
+		return Dispute, about{Merchant: merchant, Payout: event.Payout, Dispute: event.Dispute}, t.complaintLine(event.Dispute, event.Kind, event.Claimed), nil
 	case domain.DisputeReminded:
 		due := event.AnswerBy.UTC().Format("2006-01-02 15:04 UTC")
-		return DisputeDue, about{Merchant: merchant, Payout: event.Payout, Dispute: event.Dispute}, lineOf(merchant, event.Dispute, due), nil
+		return DisputeDue, about{Merchant: merchant, Payout: event.Payout, Dispute: event.Dispute}, lineOf(event.Dispute, due), nil
 	case domain.PayoutPaid:
 		if event.After == "" { // what was held went out: the balance is what it was
 			return "", about{}, "", nil
@@ -67,13 +67,23 @@ func (t *Teller) read(ctx context.Context, merchant string, e *eventstore.Record
 	return Balance, about{}, "", nil
 }
 
+// withShop begins a line with the name of its merchant, if it has one.
+func (t *Teller) withShop(ctx context.Context, merchant, line string) string {
+	if merchant == "" || line == "" {
+		return line
+	}
+	name := merchant
+	_ = t.o.View(ctx, merchant, nil, func(m *domain.Merchant) { name = cmp.Or(m.Profile.Name, merchant) }) // the ID will do
+	return lineOf(name) + " · " + line
+}
+
 // complaintLine leaves out the complaint's text, which a chat group may not be entitled to read.
-func (t *Teller) complaintLine(merchant, dispute, kind string, claimed *domain.Money) string {
+func (t *Teller) complaintLine(dispute, kind string, claimed *domain.Money) string {
 	amount := ""
 	if claimed != nil {
 		amount = claimed.String()
 	}
-	return lineOf(merchant, dispute, explain.Label(t.o.Language, explain.DisputeKind, kind), amount)
+	return lineOf(dispute, explain.Label(t.o.Language, explain.DisputeKind, kind), amount)
 }
 
 // maxPart bounds a part of a line: ids may be long, and are text that others wrote.

@@ -45,7 +45,7 @@ func TestOnlyLastingUnknownIsReported(t *testing.T) {
 		told := s.take(3 * time.Minute)
 		want := []notices.Message{{
 			Title: "The outcome of a payout is still unknown; do not pay it again",
-			Lines: []string{"m1 · P4 · CNY 12.30 · wechat"}, Link: "https://ledger.example/console/records/P4?merchant=m1",
+			Lines: []string{"m1 · P4 · CNY 12.30 · WeChat Pay"}, Link: "https://ledger.example/console/records/P4?merchant=m1",
 		}}
 		if diff := cmp.Diff(want, told); diff != "" {
 			t.Errorf("-want +got:\n%s", diff)
@@ -85,7 +85,7 @@ var (
 
 func TestConditionIsReportedOnce(t *testing.T) {
 	inShop(t, func(s *shop) {
-		present, line := s.poll(), []string{"wechat · NOT_ENOUGH · top up the account"}
+		present, line := s.poll(), []string{"WeChat Pay · NOT_ENOUGH · top up the account"}
 		stop := s.run()
 		present(noMoney)
 		s.wantLines(10 * time.Second)

@@ -199,6 +199,7 @@ func (t *Teller) notice(ctx context.Context, n eventstore.Notice) error {
 			if kind, of, line, err = t.read(ctx, merchant, &n.Event); err != nil {
 				return err
 			}
+			line = t.withShop(ctx, merchant, line)
 		}
 	}
 	t.mu.Lock()
@@ -273,8 +274,10 @@ func (t *Teller) askBalances(ctx context.Context) error {
 	t.mu.Unlock()
 	for i, merchant := range asked {
 		var left domain.Money
+		var name string
 		if err := t.o.View(ctx, merchant, nil, func(m *domain.Merchant) {
 			left = domain.Money{Minor: m.Wallet.Available, Currency: m.Profile.Currency}
+			name = cmp.Or(m.Profile.Name, merchant)
 		}); err != nil {
 			t.mu.Lock()
 			for _, m := range asked[i:] {
@@ -287,7 +290,7 @@ func (t *Teller) askBalances(ctx context.Context) error {
 		low := watched && left.Minor < least
 		t.mu.Lock()
 		if low && !t.state.Low[merchant] {
-			t.add(Balance, about{Merchant: merchant}, lineOf(merchant, t.say("notice.left", "money", left)))
+			t.add(Balance, about{Merchant: merchant}, lineOf(name, t.say("notice.left", "money", left)))
 		}
 		if low != t.state.Low[merchant] {
 			t.dirty = true

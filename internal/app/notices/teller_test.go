@@ -23,8 +23,11 @@ import (
 	"github.com/amends-ledger/amends/internal/vfs"
 )
 
+var wrongName = texts.In("en").Say("rail.cause.name")
+
 // shop is a ledger as a teller sees it, and a channel that keeps what it is told.
 type shop struct {
+	name  string
 	t     *testing.T
 	store eventstore.Store
 	o     notices.Options
@@ -75,8 +78,9 @@ func inShop(t *testing.T, fn func(s *shop)) {
 				defer s.mu.Unlock()
 				m := &domain.Merchant{Payouts: map[string]*domain.Payout{}, Breaks: s.breaks}
 				m.Wallet.Available, m.Profile.Currency = s.left, "CNY"
+				m.Profile.Name, m.Adopted.Policy.ReasonLabels = s.name, map[string]string{"gift": "赠品"}
 				for no, state := range s.states {
-					m.Payouts[no] = &domain.Payout{No: no, State: state, Money: domain.Money{Minor: 12_30, Currency: "CNY"}}
+					m.Payouts[no] = &domain.Payout{No: no, State: state, By: domain.Actor{Role: domain.RoleAgent, ID: "amy"}, Reason: "gift", Money: domain.Money{Minor: 12_30, Currency: "CNY"}}
 				}
 				look(m)
 				return nil
@@ -139,7 +143,7 @@ func TestTogether(t *testing.T) {
 		defer s.run()()
 		s.fails("m1", 1)
 		one := s.take(2 * time.Minute)
-		if len(one) != 1 || one[0].Title != "A payout failed" || !slices.Equal(one[0].Lines, []string{"m1 · P1 · CNY 12.30 · NAME_MISMATCH"}) || one[0].Link != "https://ledger.example/console/records/P1?merchant=m1" {
+		if len(one) != 1 || one[0].Title != "A payout failed" || !slices.Equal(one[0].Lines, []string{"m1 · P1 · CNY 12.30 · " + wrongName}) || one[0].Link != "https://ledger.example/console/records/P1?merchant=m1" {
 			t.Errorf("%+v", one)
 		}
 		for n := range 25 {
@@ -236,7 +240,7 @@ func TestAbout(t *testing.T) {
 	inShop(t, func(s *shop) {
 		s.o.About, s.o.Merchants, s.o.Language = []string{notices.Approval, notices.Break}, []string{"m1"}, explain.Simplified
 		s.states["P1"], s.states["P2"] = domain.AwaitingApproval, domain.Authorized
-		s.breaks = map[string]domain.Break{"b": {}}
+		s.name, s.breaks = "青禾", map[string]domain.Break{"b": {}}
 		defer s.run()()
 		s.fails("m1", 1)
 		for _, merchant := range []string{"m1", "m2"} {
@@ -246,7 +250,7 @@ func TestAbout(t *testing.T) {
 		}
 		s.happens("m1", "BreakOpened", `{"payout_no":"P3","break":"b","kind":"amount","statement":"s","rail":"wechat","reference":"P3","ours":{"amount":"12.30","currency":"CNY"},"theirs":{"amount":"12.00","currency":"CNY"}}`)
 		told := s.take(2 * time.Minute)
-		if len(told) != 2 || told[0].Title != "有一笔打款待审批" || !slices.Equal(told[0].Lines, []string{"m1 · P1 · CNY 12.30"}) ||
+		if len(told) != 2 || told[0].Title != "有一笔打款待审批" || !slices.Equal(told[0].Lines, []string{"青禾 · P1 · CNY 12.30 · 子账号 amy · 赠品"}) ||
 			told[1].Title != "对账发现差异" || !strings.HasSuffix(told[1].Lines[0], texts.In("zh-Hans").Say("notice.differ", "ours", "CNY 12.30", "theirs", "CNY 12.00")) {
 			t.Errorf("%+v", told)
 		}
@@ -267,7 +271,7 @@ func TestOverMeanwhile(t *testing.T) {
 		time.Sleep(10 * time.Second)
 		s.set(func() { s.states["P1"], s.states["P3"], s.states["P4"] = domain.AwaitingSMS, domain.Paid, domain.Paid })
 		told := s.take(5 * time.Minute)
-		if len(told) != 1 || told[0].Title != texts.In("en").Say("notice.approval.one") || !slices.Equal(told[0].Lines, []string{"m1 · P2 · CNY 12.30"}) || told[0].Link != "https://ledger.example/console/records/P2?merchant=m1" {
+		if len(told) != 1 || told[0].Title != texts.In("en").Say("notice.approval.one") || !slices.Equal(told[0].Lines, []string{"m1 · P2 · CNY 12.30 · agent amy · 赠品"}) || told[0].Link != "https://ledger.example/console/records/P2?merchant=m1" {
 			t.Errorf("%+v", told)
 		}
 	})

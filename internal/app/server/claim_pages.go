@@ -30,7 +30,7 @@ func (o *Options) checkClaimPages() error {
 // Either way no link reaches the API's log or traces.
 func (o *Options) serveClaimPages(s *Service, main http.Handler, h *host) (http.Handler, error) {
 	if s.Claims == nil {
-		h.claims.open(http.NotFoundHandler())
+		h.claims.open(claimpage.Hide(http.NotFoundHandler()))
 		return s.withLedgerCheck(claimpage.Hide(main)), nil
 	}
 	pages, err := o.claimPages(s)

@@ -3,12 +3,16 @@ package server
 import (
 	"context"
 	"encoding/json"
+	"fmt"
 	"net/http"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/format/texts"
 )
 
 // door answers before the ledger is open and while it closes: alive, and not ready.
@@ -115,6 +119,8 @@ func (d *door) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		_, _ = w.Write([]byte("ok\n")) // who is gone needs no answer
 	case h == nil && r.URL.Path == "/readyz":
 		notReady(w, "the ledger is starting")
+	case h == nil && strings.Contains(r.Header.Get("Accept"), "text/html") && !strings.HasPrefix(r.URL.Path, "/v1/"):
+		startingPage(w, r)
 	case h == nil:
 		problemJSON(w, types.Problem{
 			Type: "urn:amends:problem:OPENING", Title: http.StatusText(http.StatusServiceUnavailable), Status: http.StatusServiceUnavailable,
@@ -125,6 +131,22 @@ func (d *door) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	default:
 		h.handler.ServeHTTP(w, r)
 	}
+}
+
+// startingPage reloads itself until the ledger is open. After a form it stays, so that the person
+// learns that nothing was saved.
+func startingPage(w http.ResponseWriter, r *http.Request) {
+	lang, help := explain.Match("", r.Header.Get("Accept-Language")), "shell.starting.form"
+	if r.Method == http.MethodGet {
+		help = "shell.starting.help"
+		w.Header().Set("Refresh", "2")
+	}
+	w.Header().Set("Content-Type", "text/html; charset=utf-8")
+	w.Header().Set("Retry-After", "1")
+	w.WriteHeader(http.StatusServiceUnavailable)
+	say := texts.In(string(lang)).Say
+	fmt.Fprintf(w, `<!doctype html><html lang="%s"><meta name="viewport" content="width=device-width"><meta name="color-scheme" content="light dark">
+<title>%s</title><main style="font-family:system-ui;text-align:center;margin-top:20vh"><h1>%[2]s</h1><p>%s</p></main></html>`, lang, say("shell.starting"), say(help))
 }
 
 func notReady(w http.ResponseWriter, why string) {

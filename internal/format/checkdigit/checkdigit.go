@@ -13,8 +13,9 @@ var ibanCountries = strings.Fields(`AD AE AL AT AZ BA BE BG BH BI BR BY CH CR CY
 	SK SM SO ST SV TL TN TR UA VA VG XK YE`)
 
 var (
-	iban = regexp.MustCompile(`^[A-Z]{2}[0-9]{2}[A-Z0-9]{10,}$`)
-	card = regexp.MustCompile(`^[0-9]{15,20}$`) // 16 to 19 digits, or one that was dropped or doubled
+	iban   = regexp.MustCompile(`^[A-Z]{2}[0-9]{2}[A-Z0-9]{10,}$`)
+	card   = regexp.MustCompile(`^[0-9]{15,20}$`) // 16 to 19 digits, or one that was dropped or doubled
+	mobile = regexp.MustCompile(`^(\+?86)?1[3-9][0-9]{9}$`)
 )
 
 // WrongIBAN reports whether a number, without spaces, is an IBAN that cannot exist.
@@ -23,9 +24,11 @@ func WrongIBAN(number string) bool {
 	return iban.MatchString(number) && slices.Contains(ibanCountries, number[:2]) && !Mod97(number)
 }
 
-// DoubtfulCard reports whether a number has the length of a card's and fails its check. That is
-// only a warning: passbook and company accounts of that length have no such check digit.
-func DoubtfulCard(number string) bool { return card.MatchString(number) && !Luhn(number) }
+// DoubtfulCard reports whether a number is a Chinese mobile number, or has the length of a card's and
+// fails its check. That is only a warning: passbook and company accounts can look the same.
+func DoubtfulCard(number string) bool {
+	return mobile.MatchString(number) || card.MatchString(number) && !Luhn(number)
+}
 
 // Luhn reports whether ASCII digits end in the check digit of ISO/IEC 7812.
 func Luhn(digits string) bool {

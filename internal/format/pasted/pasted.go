@@ -1,4 +1,4 @@
-// Package pasted reads secrets and keys as people paste them.
+// Package pasted reads secrets, keys and numbers as people paste them.
 package pasted
 
 import (

@@ -26,3 +26,14 @@ func TestPEM(t *testing.T) {
 		}
 	}
 }
+
+func TestAccountKind(t *testing.T) {
+	for number, want := range map[string]string{
+		"１３８ 1234 0001": "alipay", "+86 138-1234-0001": "alipay", "bea@example.com，李": "alipay", "2088000000000077": "alipay",
+		"6222 0212 0000 0000 013\u200b": "bank", "DE89 3704 0044 0532 0130 00": "bank", "oInventedOpenId0123456789abc": "wechat", "wxid_bea": "", "1234": "",
+	} {
+		if got := pasted.AccountKind(number); got != want {
+			t.Errorf("%q looks like %q, want %q", number, got, want)
+		}
+	}
+}

@@ -3,6 +3,7 @@ package texts
 import (
 	"fmt"
 	"os"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -37,6 +38,17 @@ func TestTaiwanUsage(t *testing.T) {
 		for pair := range strings.FieldsSeq("賬/帳 短信/簡訊 渠道/通路 導出/匯出 導入/匯入 審批/審核 充值/儲值 批量/批次 網絡/網路 數據/資料 信息/資訊 默認/預設 設置/設定 登錄/登入") {
 			if mainland, taiwan, _ := strings.Cut(pair, "/"); strings.Contains(text, mainland) {
 				t.Errorf("%s: write %s for %s: %s", name, taiwan, mainland, text)
+			}
+		}
+	}
+}
+
+func TestOneWordForARail(t *testing.T) {
+	others := regexp.MustCompile("打款通道|(支付|出款|金流)(渠道|通路|通道)")
+	for _, l := range []*Language{In("zh-Hans"), In("zh-Hant")} {
+		for _, name := range l.Names() {
+			if text, _ := l.Text(name); others.MatchString(text) && !strings.HasPrefix(name, "header.") {
+				t.Errorf("%s: write 打款渠道 or 打款通路: %s", name, text)
 			}
 		}
 	}
