@@ -17,7 +17,8 @@ type StoredOrder struct {
 
 // StoredOrders is a page of orders, the most recently placed first.
 type StoredOrders struct {
-	Orders []StoredOrder `json:"orders" maxItems:"1000"`
+	Orders     []StoredOrder `json:"orders" maxItems:"1000"`
+	UploadedAt *time.Time    `json:"uploaded_at,omitempty" doc:"If nothing matches, the time of the last recent upload or edit of the merchant's orders"`
 	Paging
 }
 

@@ -134,6 +134,7 @@ type Payout struct {
 	InternalNote  string          `json:"internal_note,omitempty" doc:"Internal note"`
 	Waiting       *Waiting        `json:"waits_for,omitempty" doc:"Action required before the payout can be paid. Returned only by get-payout"`
 	Rejection     string          `json:"rejection,omitempty" doc:"Reason that the approver gave for a rejection. Returned only by get-payout"`
+	PaidAgain     string          `json:"paid_again_as,omitempty" doc:"For a payout that ended unpaid, a later open or paid one on its order with the same reason or amount. Returned only when retrieving a single payout"`
 	HeldBack      *[]Failure      `json:"held_back,omitempty" doc:"Why a confirmed payout has not been submitted to its rail. It resumes automatically when the cause is resolved. Returned only by get-payout" maxItems:"10"`
 }
 

@@ -25,4 +25,11 @@ type Task struct {
 	Detail      string     `json:"detail,omitempty" doc:"Break kind, finding description, reason of a failure or rejection, or the status in which a payout expired"`
 	Since       *time.Time `json:"since,omitempty"`
 	Until       *time.Time `json:"until,omitempty" doc:"Expiry time, or the response deadline of a dispute"`
+
+	Customer    string `json:"customer_account,omitempty" doc:"For an approval or a review, the masked customer"`
+	Item        string `json:"item,omitempty" doc:"For an approval or a review, what the order was for"`
+	Reason      string `json:"reason,omitempty" doc:"For an approval or a review, the payout's reason"`
+	ReasonLabel string `json:"reason_label,omitempty"`
+	SameAccount int    `json:"same_account,omitempty" doc:"Number of other customers with a recent payout to this account, if the order does not name it"`
+	SameHolder  int    `json:"same_holder,omitempty" doc:"The same for any account under this holder's name"`
 }

@@ -4251,6 +4251,9 @@ components:
         in_flight:
           $ref: "#/components/schemas/Sum"
           description: Held money of submitted payouts that has left the account, or may have
+        pooled_with:
+          description: Comma-separated rails whose accounts back the same wallets. The balance includes theirs
+          type: string
         rail:
           description: Rail that pays from the account; of several, the first by name
           examples:
@@ -6136,6 +6139,9 @@ components:
           $ref: "#/components/schemas/Money"
         order_total:
           $ref: "#/components/schemas/Money"
+        paid_again_as:
+          description: For a payout that ended unpaid, a later open or paid one on its order with the same reason or amount. Returned only when retrieving a single payout
+          type: string
         paid_at:
           format: date-time
           type: string
@@ -8297,11 +8303,17 @@ components:
     QueuedTask:
       additionalProperties: false
       properties:
+        customer_account:
+          description: For an approval or a review, the masked customer
+          type: string
         detail:
           description: Break kind, finding description, reason of a failure or rejection, or the status in which a payout expired
           type: string
         id:
           description: ID of the break or finding
+          type: string
+        item:
+          description: For an approval or a review, what the order was for
           type: string
         kind:
           enum:
@@ -8350,11 +8362,24 @@ components:
           type: string
         payout_no:
           type: string
+        reason:
+          description: For an approval or a review, the payout's reason
+          type: string
+        reason_label:
+          type: string
         requested_by:
           description: Requester of the payout
           examples:
             - agent/amy
           type: string
+        same_account:
+          description: Number of other customers with a recent payout to this account, if the order does not name it
+          format: int64
+          type: integer
+        same_holder:
+          description: The same for any account under this holder's name
+          format: int64
+          type: integer
         since:
           format: date-time
           type: string
@@ -11620,6 +11645,10 @@ components:
             $ref: "#/components/schemas/StoredOrder"
           maxItems: 1000
           type: array
+        uploaded_at:
+          description: If nothing matches, the time of the last recent upload or edit of the merchant's orders
+          format: date-time
+          type: string
       required:
         - orders
         - as_of_position
@@ -11957,11 +11986,17 @@ components:
     Task:
       additionalProperties: false
       properties:
+        customer_account:
+          description: For an approval or a review, the masked customer
+          type: string
         detail:
           description: Break kind, finding description, reason of a failure or rejection, or the status in which a payout expired
           type: string
         id:
           description: ID of the break or finding
+          type: string
+        item:
+          description: For an approval or a review, what the order was for
           type: string
         kind:
           enum:
@@ -12006,11 +12041,24 @@ components:
           type: string
         payout_no:
           type: string
+        reason:
+          description: For an approval or a review, the payout's reason
+          type: string
+        reason_label:
+          type: string
         requested_by:
           description: Requester of the payout
           examples:
             - agent/amy
           type: string
+        same_account:
+          description: Number of other customers with a recent payout to this account, if the order does not name it
+          format: int64
+          type: integer
+        same_holder:
+          description: The same for any account under this holder's name
+          format: int64
+          type: integer
         since:
           format: date-time
           type: string
@@ -25229,7 +25277,7 @@ paths:
         - platform
   /v1/merchants/{merchant}/tasks:
     get:
-      description: Includes pending approvals and verification codes, payouts awaiting the customer's claim or confirmation, unknown outcomes, recent failures, the caller's recently expired and rejected payouts, payouts to review, recent refunds after a payout, disputes, breaks, findings, a low balance and amounts owed. A claim whose link is revoked has the detail revoked, and a resolved dispute whose follow-up payout came back the detail unsettled. Agents see only their own payouts, and those that they can approve.
+      description: Includes pending approvals and verification codes, payouts awaiting the customer's claim or confirmation, unknown outcomes, recent failures, the caller's recently expired and rejected payouts (each until it is paid again), payouts to review, recent refunds after a payout, disputes, breaks, findings, a low balance and amounts owed. A claim whose link is revoked has the detail revoked, and a resolved dispute whose follow-up payout came back the detail unsettled. Agents see only their own payouts, and those that they can approve.
       operationId: list-tasks
       parameters:
         - description: Merchant ID

@@ -240,6 +240,9 @@ func (s *Handlers) searchOrders(ctx context.Context, c *route.Call, in *orderSea
 		return nil, err
 	}
 	out := types.StoredOrders{Orders: make([]types.StoredOrder, min(len(found), in.Limit)), Paging: types.Paging{Position: in.MinPosition}}
+	if len(found) == 0 && c.Merchant != "" {
+		out.UploadedAt = s.lastUpload(ctx, c.Merchant)
+	}
 	if len(found) > in.Limit {
 		out.Next = base64.RawURLEncoding.EncodeToString([]byte(found[in.Limit-1].Key))
 	}

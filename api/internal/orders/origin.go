@@ -3,11 +3,13 @@ package orders
 import (
 	"context"
 	"net/http"
+	"time"
 
 	"github.com/google/uuid"
 
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/workflow/users"
 	"github.com/amends-ledger/amends/orders"
 )
@@ -62,4 +64,23 @@ func (s *Handlers) store(ctx context.Context, c *route.Call, patches []orders.Pa
 		done.Replaced, err = s.Orders.Put(ctx, c.Merchant, facts...)
 	}
 	return done, err
+}
+
+// uploadSearch limits the events that lastUpload reads: some days of a shop that uploads its orders.
+const uploadSearch = 5000
+
+// lastUpload is when a change to a merchant's orders was last recorded. It is only a hint, so it is
+// nil if that was long ago or the log cannot be read.
+func (s *Handlers) lastUpload(ctx context.Context, merchant string) *time.Time {
+	stream := domain.MerchantStream(merchant)
+	head, err := s.Store.Head(ctx, stream)
+	if err != nil || head < 0 {
+		return nil
+	}
+	for e, err := range s.Store.ReadStream(ctx, stream, head, eventstore.ReadOptions{Backwards: true, Limit: uploadSearch}) {
+		if err == nil && e.Type == domain.TypeName(domain.OrdersChanged{}) {
+			return route.OptionalTime(e.RecordedAt)
+		}
+	}
+	return nil
 }

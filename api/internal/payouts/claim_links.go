@@ -151,13 +151,20 @@ func noClaimLink(no string) error {
 
 // linkState describes a payout's link without revealing it; nil if it has none that could work.
 func (s *Handlers) linkState(ctx context.Context, merchant, no string) (out *types.ClaimLinkState, err error) {
+	var policy string
 	err = s.Ledger.ViewPayouts(ctx, merchant, []string{no}, func(m *domain.Merchant) {
 		if p := m.Payouts[no]; p != nil && p.Claim != nil && p.Claim.Link > 0 && (p.IsOpen() || p.State == domain.Paid) {
 			out = &types.ClaimLinkState{Revoked: p.Claim.Revoked, Shown: p.Claim.ShownTo != "", ToStaff: m.Adopted.Policy.ClaimLinksToStaff}
+			policy = m.Profile.Policy
 			if d := m.Disputes[no]; d != nil && d.Open != nil {
 				out.InDispute = d.Open.CustomerIsParty
 			}
 		}
 	})
+	if out != nil {
+		if latest, ok := s.Ledger.Policy(policy); ok { // showing the link adopts it
+			out.ToStaff = latest.Policy.ClaimLinksToStaff
+		}
+	}
 	return out, err
 }

@@ -5,9 +5,7 @@ import (
 	"context"
 	"time"
 
-	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/records"
 )
 
@@ -55,29 +53,4 @@ func otherCustomers(m *domain.Merchant, p *domain.Payout, now time.Time) int {
 	}
 	delete(others, own)
 	return len(others)
-}
-
-// addPayees adds the masked account to the approvals and reviews among the tasks.
-func (s *Handlers) addPayees(ctx context.Context, merchant string, all []types.Task) error {
-	filter, approvals := records.Filter{Merchant: merchant}, map[string]*types.Task{}
-	for i := range all {
-		if t := &all[i]; t.Kind == "approval" || t.Kind == "review" {
-			filter.Payouts, approvals[t.PayoutNo] = append(filter.Payouts, t.PayoutNo), t
-		}
-	}
-	if len(approvals) == 0 {
-		return nil
-	}
-	page, err := records.Find(ctx, s.Views, filter, projections.PageOptions{Limit: len(approvals)})
-	if err != nil {
-		return err
-	}
-	for _, r := range page.Rows {
-		t := approvals[r.Payout]
-		t.PayeeOrigin = r.PayeeOrigin
-		if t.Payee, _, err = s.Privacy.MaskedPayee(ctx, merchant, r.Payee); err != nil {
-			return err
-		}
-	}
-	return nil
 }

@@ -107,6 +107,9 @@ func (s *Handlers) recordRoutes() {
 			}
 			return &query.Result[types.Payout]{Position: int64(page.AsOf), Body: body}, err
 		}
+		if err == nil {
+			body.PaidAgain, err = s.paidAgain(ctx, &page.Rows[0])
+		}
 		if body.Status == string(domain.Rejected) {
 			body.Rejection = page.Rows[0].FailureWhy
 		}

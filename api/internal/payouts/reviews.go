@@ -74,7 +74,9 @@ func (s *Handlers) tasksOfUnpaid(ctx context.Context, c *route.Call, t *tasks) e
 			task.Kind = "expired"
 			task.Detail, err = s.expiredIn(ctx, r)
 		}
-		t.all = append(t.all, task)
+		if err == nil {
+			err = s.addUnpaid(ctx, t, r, task)
+		}
 	}
 	return err
 }

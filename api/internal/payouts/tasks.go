@@ -36,7 +36,7 @@ func (s *Handlers) taskRoutes() {
 	route.Add(s.router, huma.Operation{
 		OperationID: "list-tasks", Method: http.MethodGet, Path: "/v1/merchants/{merchant}/tasks",
 		Summary: "List tasks that need attention", Tags: []string{"payouts"},
-		Description: "Includes pending approvals and verification codes, payouts awaiting the customer's claim or confirmation, unknown outcomes, recent failures, the caller's recently expired and rejected payouts, payouts to review, recent refunds after a payout, disputes, breaks, findings, a low balance and amounts owed. A claim whose link is revoked has the detail revoked, and a resolved dispute whose follow-up payout came back the detail unsettled. Agents see only their own payouts, and those that they can approve.",
+		Description: "Includes pending approvals and verification codes, payouts awaiting the customer's claim or confirmation, unknown outcomes, recent failures, the caller's recently expired and rejected payouts (each until it is paid again), payouts to review, recent refunds after a payout, disputes, breaks, findings, a low balance and amounts owed. A claim whose link is revoked has the detail revoked, and a resolved dispute whose follow-up payout came back the detail unsettled. Agents see only their own payouts, and those that they can approve.",
 	}, s.listTasks)
 }
 
@@ -77,7 +77,7 @@ func (s *Handlers) listTasks(ctx context.Context, c *route.Call, in *struct {
 	}
 	list := t.list()
 	if err == nil {
-		err = s.addPayees(ctx, c.Merchant, list.Tasks)
+		err = s.addDetails(ctx, c.Merchant, list.Tasks)
 	}
 	return route.OK(list), err
 }
@@ -175,12 +175,14 @@ func (s *Handlers) tasksOfRecords(ctx context.Context, merchant string, t *tasks
 			}
 			one := taskOf(kind, &r)
 			one.Detail = r.FailureCode
-			if kind == "dispute" {
-				if err := s.describeDisputeTask(ctx, t, &r, &one); err != nil {
-					return err
-				}
+			if kind == "failed" {
+				err = s.addUnpaid(ctx, t, &r, one)
+			} else if err = s.describeDisputeTask(ctx, t, &r, &one); err == nil {
+				t.all = append(t.all, one)
 			}
-			t.all = append(t.all, one)
+			if err != nil {
+				return err
+			}
 		}
 	}
 	return nil

@@ -1,0 +1,116 @@
+package payouts
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/privacy"
+	"github.com/amends-ledger/amends/orders"
+	"github.com/amends-ledger/amends/projections"
+	"github.com/amends-ledger/amends/projections/records"
+	"github.com/amends-ledger/amends/rails"
+	"github.com/amends-ledger/amends/vault"
+)
+
+// recentPayouts is how many of the newest payouts are searched for accounts and holders that recur.
+const recentPayouts = 200
+
+// standing are the statuses of payouts that reached their customer, or still can.
+var standing = []string{
+	string(domain.Requested), string(domain.AwaitingSMS), string(domain.AwaitingApproval), string(domain.Authorized),
+	string(domain.Submitted), string(domain.Unknown), string(domain.Paid),
+}
+
+// paidAgain is the payout that was requested in place of one that ended unpaid; "" if there is none.
+func (s *Handlers) paidAgain(ctx context.Context, r *records.Record) (string, error) {
+	if r.OrderNo == "" || slices.Contains(standing, r.Status) {
+		return "", nil
+	}
+	since := records.Filter{Merchant: r.Merchant, Order: r.OrderNo, Statuses: standing, From: r.ChangedAt.Time()}
+	page, err := records.Find(ctx, s.Views, since, projections.PageOptions{Limit: unpaidShown})
+	for _, later := range page.Rows {
+		if later.Position > r.Position && (later.Reason == r.Reason || later.Amount == r.Amount) {
+			return later.Payout, err
+		}
+	}
+	return "", err
+}
+
+// addUnpaid adds the task of a payout that ended unpaid, unless it was paid again.
+func (s *Handlers) addUnpaid(ctx context.Context, t *tasks, r *records.Record, task types.Task) error {
+	again, err := s.paidAgain(ctx, r)
+	if again == "" {
+		t.all = append(t.all, task)
+	}
+	return err
+}
+
+// addDetails adds what is needed to judge the approvals and reviews among the tasks.
+func (s *Handlers) addDetails(ctx context.Context, merchant string, all []types.Task) error {
+	filter, judged := records.Filter{Merchant: merchant}, map[string]*types.Task{}
+	for i := range all {
+		if t := &all[i]; t.Kind == "approval" || t.Kind == "review" {
+			filter.Payouts, judged[t.PayoutNo] = append(filter.Payouts, t.PayoutNo), t
+		}
+	}
+	if len(judged) == 0 {
+		return nil
+	}
+	page, err := records.Find(ctx, s.Views, filter, projections.PageOptions{Limit: len(judged)})
+	if err != nil {
+		return err
+	}
+	for _, r := range page.Rows {
+		t := judged[r.Payout]
+		t.PayeeOrigin, t.Reason, t.ReasonLabel = r.PayeeOrigin, r.Reason, r.ReasonLabel
+		if t.Payee, _, err = s.Privacy.MaskedPayee(ctx, merchant, r.Payee); err != nil {
+			return err
+		}
+		if t.Customer, err = s.Privacy.Masked(ctx, merchant, vault.Customer, r.Customer); err != nil {
+			return err
+		}
+		if store, ok := s.Orders.(privacy.OrderSearcher); ok && r.OrderNo != "" {
+			if found, _ := store.Search(ctx, orders.Query{Merchant: merchant, Number: r.OrderNo, Limit: 1}); len(found) > 0 { // the task matters more than its item
+				t.Item = found[0].Item
+			}
+		}
+	}
+	return s.countRecurrences(ctx, merchant, page.Rows, judged)
+}
+
+// countRecurrences counts the customers of each account and holder that orders do not name.
+func (s *Handlers) countRecurrences(ctx context.Context, merchant string, rows []records.Record, judged map[string]*types.Task) error {
+	fromOrder := func(r records.Record) bool { return r.Payee == "" || r.PayeeOrigin == string(domain.PayeeOfOrder) }
+	if rows = slices.DeleteFunc(rows, fromOrder); len(rows) == 0 {
+		return nil
+	}
+	recent, err := records.Find(ctx, s.Views, records.Filter{Merchant: merchant, Statuses: standing}, projections.PageOptions{Limit: recentPayouts})
+	if err != nil {
+		return err
+	}
+	customers, seen, accounts := map[string]int{}, map[[2]string]bool{}, map[string]rails.Account{}
+	for _, r := range slices.Concat(rows, slices.DeleteFunc(recent.Rows, fromOrder)) {
+		text, err := s.Privacy.Value(ctx, merchant, r.Payee)
+		if err != nil {
+			return err
+		}
+		account, err := rails.ParseAccount(text)
+		if err != nil { // erased
+			continue
+		}
+		accounts[r.Payout] = account
+		for _, key := range []string{account.Identity(), domain.FoldWord(account.Name)} {
+			if pair := [2]string{key, cmp.Or(r.Customer, r.OrderNo, r.Payout)}; key != "" && !seen[pair] {
+				seen[pair] = true
+				customers[key]++
+			}
+		}
+	}
+	for no, t := range judged {
+		t.SameAccount, t.SameHolder = max(customers[accounts[no].Identity()]-1, 0), max(customers[domain.FoldWord(accounts[no].Name)]-1, 0)
+	}
+	return nil
+}
