@@ -40,12 +40,17 @@ func (v *visit) advice(f *types.Failure) []step {
 	}
 	for found {
 		args, rest := commandLine(commands)
-		if link := v.pageFor(args); link.Href != "" && !slices.Contains(all, link) {
+		if link := v.pageFor(args); link.Href != "" && !slices.Contains(all, link) && !v.isHere(link.Href) {
 			all = append(all, link)
 		}
 		_, commands, found = strings.Cut(rest, commandStart)
 	}
 	return all
+}
+
+// isHere reports whether an address is that of the Pay form that is shown.
+func (v *visit) isHere(address string) bool {
+	return v.Request != nil && v.page.name == "pay" && address == Root+"/pay?order="+escape(v.FormValue("order"))
 }
 
 // ownRemedy links to where an owner who is also the administrator changes what other owners must

@@ -7,6 +7,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/pasted"
 )
 
 // agentPage is one agent: what it may do and pay, and where its codes go.
@@ -117,7 +118,7 @@ func (v *visit) quotaTyped() (types.QuotaPut, error) {
 		*f.to = &m
 	}
 	if text := strings.TrimSpace(v.PostFormValue("count")); text != "" {
-		n, err := strconv.Atoi(text)
+		n, err := strconv.Atoi(pasted.Number(text))
 		if err != nil || n < 0 {
 			return q, v.wrongField("count", "agent.count.wrong", "text", text)
 		}

@@ -186,6 +186,7 @@ type screenView struct {
 	Inbox       string
 	Sandbox     *sandboxNotice
 	BackupAlert string // see Options
+	GoLive      bool   // the person can take the ledger live
 	Shortfall   bool   // the last funds check found one
 	Problem     *problemBox
 	Search      bool   // the shell has the search box
@@ -222,6 +223,7 @@ func (v *visit) show(status int, name string, content any, err error) {
 	if v.administrator != nil {
 		s.Role = string(domain.RoleOwner)
 	}
+	s.GoLive = name == "home" && v.can("list-connections") && v.c.o.Demo == nil
 	if v.panel != nil {
 		s.layout, s.HostOrigin = "panel", v.panel.Origin
 	}
@@ -237,7 +239,7 @@ func (v *visit) show(status int, name string, content any, err error) {
 	if v.c.o.Demo != nil {
 		s.Inbox = v.c.o.Demo.Inbox
 	}
-	if v.can("list-changes") && v.merchant.ID() != "" && (v.Method != http.MethodPost || v.isForwarded()) {
+	if v.can("list-changes") && v.merchant.ID() != "" && (v.Method != http.MethodPost || v.isForwarded() || name == "record" && v.action() == "show") {
 		s.Position, s.MerchantID = v.horizon.before(v.caller.Position), v.merchant.ID()
 	}
 	if err != nil {

@@ -39,7 +39,9 @@ func (v *visit) firstShops(api *client.Client) []types.Balance {
 }
 
 // oneShop reports whether the person has no merchant to choose.
-func (v *visit) oneShop() bool { return v.caller.Merchant != "" || len(v.shops) == 1 }
+func (v *visit) oneShop() bool {
+	return len(v.shops) == 1 || v.caller.Merchant != "" && len(v.shops) == 0
+}
 
 // chosenMerchant is the merchant that the form or the URL names, or else the ledger's only one.
 // Nothing else remembers a choice, so browser tabs cannot affect each other.

@@ -11,64 +11,32 @@ import (
 	"github.com/amends-ledger/amends/internal/format/qr"
 )
 
-// claimLinkPage shows, revokes and reissues a payout's claim link. The link appears only in the
-// response to the form that asks for it, because every access is recorded.
-var claimLinkPage = page{
-	name: "claimlink", path: "/records/{payout}/link", needs: []string{"get-payout"},
-	does:    map[string]string{"payouts link": "/records/{1}/link"},
-	actions: []string{"show", "revoke", "reissue"},
-	get: func(v *visit) (any, error) {
-		view, err := v.claimLink()
-		if err != nil {
-			return nil, err
-		}
-		return view, nil
-	},
-	post: func(v *visit) (any, error) {
-		view, err := v.claimLink()
-		if err != nil {
-			return nil, err
-		}
-		if v.action() == "show" {
-			return view, view.reveal(v)
-		}
-		change := client.Merchant.RevokeClaimLink
-		if v.action() == "reissue" {
-			change = client.Merchant.ReissueClaimLink
-		}
-		_, err = change(v.merchant, v.Context(), view.PayoutNo, strings.TrimSpace(v.PostFormValue("why")), v.key(v.action()))
-		if err != nil {
-			return view, err
-		}
-		return v.goTo(v.URL.Path)
-	},
-}
-
+// claimLinkView is the claim link on a payout's page. The link itself appears only in the response
+// to the form that asks for it, because every access is recorded.
 type claimLinkView struct {
-	types.Payout
-	Form         *form
-	Until        *moment // the deadline for the claim
-	Show, Manage bool    // what the person may do
-	Locked       bool    // by the customer's open dispute
-	InPanel      bool
-	URL          string
+	Show, Manage bool // what the person may do
+	Locked       bool // by the customer's open dispute
+	Awaited      bool // the payout waits until the customer opens it
+	Message, URL string
 	QR           template.URL
 }
 
-func (c *claimLinkView) title(v *visit) string { return v.say("claimlink.of", "no", c.PayoutNo) }
-
-func (v *visit) claimLink() (*claimLinkView, error) {
-	p, err := v.merchant.Payout(v.Context(), v.PathValue("payout"))
-	if err != nil {
-		return nil, err
+func (v *visit) claimLink(p *types.Payout) (view claimLinkView) {
+	link := p.ClaimLink
+	if link == nil {
+		return view
 	}
-	view := &claimLinkView{Payout: p, Form: v.newForm(), Until: v.claimDeadline(&p), InPanel: v.panel != nil}
-	view.Locked = p.ClaimLink != nil && p.ClaimLink.InDispute && v.caller.Role != string(domain.RolePlatform)
-	if p.ClaimLink != nil && !view.Locked && (v.caller.Role != string(domain.RoleAgent) || p.RequestedBy == v.caller.Role+"/"+v.caller.Subject) {
-		view.Show, view.Manage = p.ClaimLink.ToStaff && !p.ClaimLink.Revoked && v.can("show-claim-link"), v.can("reissue-claim-link")
+	view.Awaited = p.Waiting != nil && (p.Waiting.For == "claim" || p.Waiting.For == "customer" && !strings.HasPrefix(p.Waiting.Link, "https://"))
+	view.Locked = link.InDispute && v.caller.Role != string(domain.RolePlatform)
+	if !view.Locked && (v.caller.Role != string(domain.RoleAgent) || v.isCaller(p.RequestedBy)) {
+		view.Show, view.Manage = !link.Revoked && (link.ToStaff && v.can("show-claim-link") || v.deliversLinks()), v.can("reissue-claim-link")
 	}
-	return view, nil
+	return view
 }
+
+// deliversLinks reports whether the person can read links that staff cannot, so that somebody can
+// always send one. It takes a login, because a token's access would not be recorded.
+func (v *visit) deliversLinks() bool { return v.caller.User != "" && v.can("get-claim-link") }
 
 // claimDeadline is nil unless the payout waits for the customer's account.
 func (v *visit) claimDeadline(p *types.Payout) *moment {
@@ -83,12 +51,36 @@ func opensClaim(r *types.PayoutReceipt) bool {
 	return slices.ContainsFunc(r.Events, func(e types.Event) bool { return e.Type == domain.TypeName(domain.ClaimOpened{}) })
 }
 
-func (c *claimLinkView) reveal(v *visit) error {
-	answer, err := v.merchant.ShowClaimLink(v.Context(), c.PayoutNo, v.key("show"))
+func (v *visit) showClaimLink(no string) (any, error) {
+	view, err := v.recordView(no)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	c.URL, c.Show = answer.Value.URL, false
-	c.QR, err = qr.DataURL(c.URL)
-	return err
+	var shown client.Answer[types.ClaimLink]
+	if v.deliversLinks() && (view.ClaimLink == nil || !view.ClaimLink.ToStaff || !v.can("show-claim-link")) {
+		shown.Value, err = v.merchant.ClaimLink(v.Context(), no)
+	} else {
+		shown, err = v.merchant.ShowClaimLink(v.Context(), no, v.key("show"))
+	}
+	if err != nil {
+		return nil, err
+	}
+	link := &view.Link
+	link.URL, link.Show, link.Message = shown.Value.URL, false, view.State.Message
+	if link.Awaited {
+		link.Message = v.customerMessage(&view.Payout)
+	}
+	link.QR, err = qr.DataURL(link.URL)
+	return view, err
+}
+
+func (v *visit) changeClaimLink(no string) (any, error) {
+	change := v.merchant.RevokeClaimLink
+	if v.action() == "reissue" {
+		change = v.merchant.ReissueClaimLink
+	}
+	if _, err := change(v.Context(), no, v.text("link_why"), v.key(v.action())); err != nil {
+		return nil, err
+	}
+	return v.goTo(v.URL.Path)
 }

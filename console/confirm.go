@@ -106,6 +106,12 @@ func (v *visit) askConfirmation(err error) bool {
 	if v.caller.Merchant == "" && v.page.aboutMerchant() && !c.Everywhere { // this person acts for several
 		c.Facts = append(c.Facts, v.fact("merchant", cmp.Or(v.about.Profile.Name, v.merchant.ID())))
 	}
+	if c.Payout != nil {
+		c.Payout.PayeeOrigin = v.unusualOrigin(c.Payout.PayeeOrigin)
+	}
+	for i := range c.Rows {
+		c.Rows[i].PayeeOrigin = v.unusualOrigin(c.Rows[i].PayeeOrigin)
+	}
 	key := hidden{"key", cmp.Or(v.PostFormValue("key"), v.newKey())}
 	view := &confirmView{confirmation: c, To: v.address(), Fields: append(v.carried(confirmField, "key"), key), Digest: v.digest(c)}
 	for _, f := range c.Excess {

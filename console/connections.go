@@ -6,8 +6,12 @@ import (
 	"net/http"
 	"slices"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/format/railtext"
 )
 
 const (
@@ -131,6 +135,11 @@ func (v *visit) connectForm() (*connectView, error) {
 	}
 	for _, s := range view.Settings {
 		f := settingField{ConnectionSetting: s, Optional: !s.Required, Value: view.Saved.Settings[s.Name], Stored: slices.Contains(view.Saved.Secrets, s.Name)}
+		if s.Name == "language" && view.Saved.Kind == "" {
+			f.Value = string(v.lang)
+		} else if lang, ok := explain.Parse(f.Value); s.Name == "language" && ok {
+			f.Value = string(lang)
+		}
 		f.Label = v.say(settingLabel(view.Kind, s.Name))
 		switch {
 		case s.Secret && v.text(settingPrefix+s.Name) != "": // a refused form comes back without it
@@ -170,6 +179,9 @@ func (v *visit) enteredConnection(view *connectView) types.ConnectionSave {
 	}
 	for _, s := range view.Settings {
 		save.Settings[s.Name] = v.text(settingPrefix + s.Name)
+		if s.Name == "language" {
+			save.Settings[s.Name] = cmp.Or(save.Settings[s.Name], string(v.lang))
+		}
 		if s.Secret {
 			v.PostForm.Del(settingPrefix + s.Name)
 		}
@@ -191,4 +203,23 @@ func (v *visit) downloadRecoveryKey(view *connectView) (any, error) {
 	v.w.Header().Set("Content-Disposition", `attachment; filename="amends-recovery-key.json"`)
 	_, _ = v.w.Write([]byte(key.Content)) // it can be downloaded again
 	return answered{}, nil
+}
+
+// trialName is the message that names a part of a connection's test.
+func trialName(what string) string {
+	if strings.Contains(what, "key") || strings.Contains(what, "cert") {
+		what = "keys"
+	}
+	if name := "test.what." + what[strings.LastIndex(what, " ")+1:]; hasText(name) {
+		return name
+	}
+	return "test.what"
+}
+
+// troubleText explains a provider's error on a Chinese page.
+func troubleText(lang explain.Lang, text string) string {
+	if first, _ := utf8.DecodeRuneInString(text); unicode.Is(unicode.Han, first) { // an SMS failure is translated already
+		return text
+	}
+	return cmp.Or(railtext.Cause(string(lang), text), say(lang, "test.unknown"))
 }

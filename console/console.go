@@ -10,6 +10,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/internal/workflow/panel"
 )
 
@@ -109,6 +110,8 @@ func (c *Console) routes() {
 	c.mux.HandleFunc("GET "+Root+joinPath, c.join)
 	c.mux.HandleFunc("GET "+Root+"/demo", c.demoLogin)
 	c.mux.HandleFunc("GET "+panel.Path, c.panelFrame)
+	c.mux.HandleFunc(Root+"/pay/{payout}", toPayout)
+	c.mux.HandleFunc(Root+"/records/{payout}/link", toPayout)
 	for i := range c.pages {
 		p := &c.pages[i]
 		c.mux.HandleFunc("GET "+Root+p.path, func(w http.ResponseWriter, r *http.Request) { c.visit(w, r, p) })
@@ -152,7 +155,7 @@ func (c *Console) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		c.refuse(w, r, http.StatusForbidden, "foreign")
 		return
 	}
-	c.mux.ServeHTTP(w, r)
+	c.mux.ServeHTTP(w, r.WithContext(workflow.WithConsole(r.Context())))
 }
 
 // Before serves the console, and everything else by next. Who comes to the root with a

@@ -7,6 +7,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/pasted"
 )
 
 // coverView is the owner's setting of how much one SMS code covers.
@@ -55,7 +56,7 @@ func (v *visit) setCover() (_ any, err error) {
 		if view == nil {
 			return nil, v.wrong("problem.action")
 		}
-		if cover.Minutes, err = strconv.Atoi(v.text("cover_minutes")); err != nil || cover.Minutes < 1 || cover.Minutes > view.Most.Minutes {
+		if cover.Minutes, err = strconv.Atoi(pasted.Number(v.text("cover_minutes"))); err != nil || cover.Minutes < 1 || cover.Minutes > view.Most.Minutes {
 			return nil, v.wrongField("cover_minutes", "team.cover.minutes.wrong", "minutes", view.Most.Minutes)
 		}
 	}

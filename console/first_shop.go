@@ -29,7 +29,7 @@ func (v *visit) shopPolicy(currency domain.Currency, payeeSource string) domain.
 	p.EligibleModes, p.EligibleTypes, p.IneligibleModes, p.IneligibleTypes = nil, nil, nil, nil
 	p.SelfAfterSales, p.WalletRequired, p.AgreementVersion = false, false, newAgreement
 	p.PayeeSource = payeeSource
-	p.ClaimLinksToStaff = payeeSource == domain.PayeeSourceClaim // no platform delivers this shop's links
+	p.ClaimLinksToStaff = v.page.name == "setup" // no platform delivers a single shop's links, which WeChat needs too
 	p.CodeBeforeApproval, p.OwnerSelfApproval = true, domain.SelfApprovalSole
 	p.SMSCoverMax = &domain.Money{Minor: 10 * p.AmountMax.Minor, Currency: currency}
 	p.PayeeReviewMax = &domain.Money{Minor: p.AmountMax.Minor / 4, Currency: currency}

@@ -3,13 +3,14 @@ package console
 import (
 	"cmp"
 	"errors"
+	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/format/sheet/cell"
+	"github.com/amends-ledger/amends/internal/format/pasted"
 )
 
 // limitsPage shows a shop's people the policy that applies to them. An administrator gets the
@@ -17,7 +18,7 @@ import (
 var limitsPage = page{
 	name: "limits", path: "/limits", settings: true, needs: []string{"get-merchant-policy"},
 	get: func(v *visit) (any, error) {
-		p, err := v.policy()
+		_, err := v.policy()
 		switch {
 		case client.IsNotFound(err) && v.can("publish-policy"):
 			return redirect(Root + policiesPage.path), nil
@@ -26,7 +27,11 @@ var limitsPage = page{
 		case v.can("publish-policy"):
 			return redirect(policiesPath + escape(v.about.Profile.Policy)), nil
 		}
-		return v.values(&p), nil
+		next, err := v.nextPolicy()
+		if err != nil {
+			return nil, err
+		}
+		return v.values(next), nil
 	},
 }
 
@@ -34,9 +39,50 @@ var limitsPage = page{
 type limitsForm struct {
 	Form   *form
 	Fields []limitField
+	Firm   bool // no approval exceeds amount_max
 }
 
-type limitField struct{ Name, Value, Prefix, Mode string }
+type limitField struct{ Name, Label, Help, Value, Prefix, Mode string }
+
+// limitRules are the rules that enforce a policy's limits, by key.
+var limitRules = map[string]domain.Rule{
+	"amount_max": domain.RuleAmountAboveMax, "order_count_max": domain.RuleOrderCountExceeded, "order_percent_max": domain.RuleOrderAmountExceeded,
+	"customer_daily_amount": domain.RuleCustomerLimitExceeded, "merchant_daily_amount": domain.RuleMerchantLimitExceeded,
+}
+
+func approvable(p *domain.Policy, key string) bool {
+	return slices.Contains(p.ApprovalRules, limitRules[key])
+}
+
+// limitWords are the label and help of a limit, which say what happens above it.
+func (v *visit) limitWords(p *domain.Policy, key string) (label, help string) {
+	name, above := "limits."+key, ""
+	if approvable(p, key) {
+		if above = " " + v.say("limits.approvable"); hasText(name + ".approval") {
+			name += ".approval"
+		}
+	} else if limitRules[key] != "" {
+		above = " " + v.say("limits.final")
+	}
+	return v.say(name), v.say(name+".help") + above
+}
+
+// exemptionLimits lists when a payout within the SMS exemption needs a code all the same.
+func (v *visit) exemptionLimits(p *domain.Policy) (all []string) {
+	if p.PayeeNotOnOrder == domain.PayeeRequireApproval {
+		all = append(all, v.say("team.exemption.except.typed"))
+	}
+	if p.SMSExemptDailyCount > 0 {
+		all = append(all, v.say("team.exemption.except.count", "count", p.SMSExemptDailyCount))
+	}
+	if p.SMSExemptDailyAmount != nil {
+		all = append(all, v.say("team.exemption.except.amount", "amount", amounts(p.SMSExemptDailyAmount.String())))
+	}
+	if p.SMSExemptPhoneHours > 0 {
+		all = append(all, v.say("team.exemption.except.phone", "hours", p.SMSExemptPhoneHours))
+	}
+	return append(all, v.say("team.exemption.except.approval"))
+}
 
 // limit points at one of a policy's main limits; one of its pointers is set.
 type limit struct {
@@ -65,10 +111,11 @@ func currencyOf(p *domain.Policy) domain.Currency {
 }
 
 func (v *visit) limitsForm(p *domain.Policy) *limitsForm {
-	f, currency := &limitsForm{Form: v.newForm()}, string(currencyOf(p))
+	f, currency := &limitsForm{Form: v.newForm(), Firm: !approvable(p, "amount_max")}, string(currencyOf(p))
 	sign := signOf(&types.Money{Currency: currency})
 	for _, l := range mainLimits(p) {
 		field := limitField{Name: l.key, Mode: "decimal"}
+		field.Label, field.Help = v.limitWords(p, l.key)
 		switch {
 		case l.amount != nil:
 			if field.Prefix = sign; *l.amount != nil {
@@ -95,9 +142,7 @@ func (l limit) set(text string, currency domain.Currency) (valid bool) {
 		if *l.amount = nil; text == "" {
 			return true
 		}
-		scale, _ := currency.Scale()
-		var asTyped *cell.Habits
-		a, err := asTyped.Amount(cell.Cell{Text: text}, string(currency), scale)
+		a, err := typedAmount(text, currency)
 		m, invalid := domain.ParseMoney(a.Text, currency)
 		*l.amount = &m
 		return err == nil && invalid == nil && !a.Negative && m.Minor > 0
@@ -118,10 +163,11 @@ func (l limit) set(text string, currency domain.Currency) (valid bool) {
 func (v *visit) setLimits(p *domain.Policy) error {
 	currency := currencyOf(p)
 	for _, l := range mainLimits(p) {
-		if !l.set(v.text(l.key), currency) {
+		if !l.set(pasted.Number(v.text(l.key)), currency) {
 			return v.wrongField(l.key, "limits.wrong")
 		}
 	}
+	p.ApprovalRules = setMember(p.ApprovalRules, domain.RuleAmountAboveMax, v.text("firm") == "")
 	if p.ApprovalPercent == nil && p.ApprovalFloor != nil {
 		return v.wrongField("approval_floor", "limits.floor.alone")
 	}

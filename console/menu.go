@@ -63,6 +63,10 @@ func (v *visit) menuPages() []*page {
 		return all
 	}
 	all := slices.DeleteFunc(v.openPages(mainMenu...), func(p *page) bool { return p.name == "platform" && v.oneShop() })
+	if v.ownShop != "" && v.owner == nil { // Pay leads to their own shop
+		pay := slices.IndexFunc(v.c.pages, func(p page) bool { return p.name == "pay" })
+		all = slices.Insert(all, min(len(all), slices.Index(mainMenu, "pay")), &v.c.pages[pay])
+	}
 	if len(all) == 0 { // the API did not say who the person is
 		return []*page{&v.c.pages[0]}
 	}
@@ -97,6 +101,9 @@ func (v *visit) menu() (all []entry) {
 	}
 	for _, p := range pages {
 		e := entry{Name: p.name, Words: v.say(p.name + ".title"), Href: Root + p.path, Here: here != nil && here.name == p.name}
+		if p.name == "pay" && v.owner == nil {
+			e.Href = withMerchant(e.Href, v.ownShop)
+		}
 		if short := p.name + ".menu"; hasText(short) {
 			e.Words = v.say(short)
 		}

@@ -10,6 +10,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/pasted"
 	"github.com/amends-ledger/amends/internal/format/person"
 )
 
@@ -35,6 +36,7 @@ var orderEditPage = page{
 type orderEditView struct {
 	Form    *form
 	OrderNo string       // "" for a new order
+	New     string       // the number that was not found
 	Sample  *types.Money // has the order's currency
 	// Was has the stored values by field. The form sends them back, and only the fields that differ
 	// are stored, so that it does not undo a refund that arrived while it was open.
@@ -59,7 +61,7 @@ func showOrderEdit(v *visit) (any, error) {
 	view := &orderEditView{
 		Form: v.newForm(), OrderNo: v.URL.Query().Get("order"), Sample: &types.Money{Amount: "0", Currency: v.about.Profile.Currency},
 		Was:     map[string]string{"total": "", "refunded": "", "state": domain.OrderCompleted, "placed": v.c.now().In(v.zone).Format(time.DateOnly)},
-		Account: v.accountFields(nil),
+		Account: v.accountFields(nil), New: v.URL.Query().Get("new"),
 	}
 	if view.OrderNo != "" {
 		o, err := v.merchant.Order(v.Context(), view.OrderNo)
@@ -112,7 +114,7 @@ func (o *orderEditView) save(v *visit) (string, error) {
 
 // update is the form as an update that keeps whatever was not changed.
 func (o *orderEditView) update(v *visit) (put types.OrderPut, err error) {
-	put = types.OrderPut{OrderNo: cmp.Or(o.OrderNo, v.text("order_no")), Merge: &types.OrderMerge{Keep: []string{"completed_at", "version"}}}
+	put = types.OrderPut{OrderNo: cmp.Or(o.OrderNo, pasted.Number(v.text("order_no"))), Merge: &types.OrderMerge{Keep: []string{"completed_at", "version"}}}
 	put.Total, put.State, put.Item, put.Customer = *o.Sample, v.text("state"), v.text("item"), v.text("customer_account")
 	switch {
 	case put.OrderNo == "":

@@ -3,11 +3,11 @@ package console
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/pasted"
 )
 
 // ordersPage lists the stored orders, and finds them by number or customer.
@@ -15,7 +15,7 @@ var ordersPage = page{
 	name: "orders", path: "/orders", needs: []string{"search-orders"},
 	get: func(v *visit) (any, error) {
 		q := v.URL.Query()
-		view := &ordersView{Text: strings.TrimSpace(q.Get("q")), Upload: v.open(&orderUploadPage), Add: v.can("put-orders")}
+		view := &ordersView{Text: pasted.Number(q.Get("q")), Upload: v.open(&orderUploadPage), Add: v.can("put-orders")}
 		page, err := v.merchant.SearchOrders(v.Context(), view.Text, client.Page{Limit: ordersShown, Cursor: q.Get(cursorParameter)})
 		for _, o := range page.Orders {
 			view.Rows = append(view.Rows, v.orderRow(o))

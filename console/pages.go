@@ -52,9 +52,7 @@ func table() []page {
 		replayPage,
 		evidencePage,
 		attachmentPage,
-		claimLinkPage,
-		recordPage, // before paymentPage, which shows payouts as well
-		paymentPage,
+		recordPage,
 		severalPage,
 		batchPage,
 		casesPage,

@@ -19,9 +19,8 @@ const panelHeader = "Amends-Panel"
 
 // panelActions are the pages of the panel, with the buttons that it accepts on each.
 var panelActions = map[string][]string{
-	"pay":       {"ask", "check"},
-	"payment":   {"ask", "confirm", "resend", "cancel"},
-	"claimlink": {"show"},
+	"pay":    {"ask", "check"},
+	"record": {"ask", "confirm", "resend", "cancel", "show"},
 }
 
 // panelOperations are those for which the panel's pages offer anything: see visit.can.
@@ -114,7 +113,7 @@ func (v *visit) panelHistory() ([]recordRow, error) {
 	for i := range rows {
 		rows[i].Href = ""
 		if v.inPanel(&rows[i].Payout) {
-			rows[i].Href = Root + "/pay/" + escape(rows[i].PayoutNo)
+			rows[i].Href = payoutAddress(rows[i].PayoutNo)
 		}
 	}
 	return rows, err

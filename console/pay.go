@@ -4,12 +4,14 @@ import (
 	"cmp"
 	"errors"
 	"net/http"
+	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/pasted"
 	"github.com/amends-ledger/amends/internal/format/person"
 	"github.com/amends-ledger/amends/internal/format/sheet/cell"
 )
@@ -77,7 +79,7 @@ func (p *payView) submit(v *visit) (to any, err error) {
 		p.earlierOf(err)
 		return nil, err
 	}
-	to, err = v.goOn(Root + "/pay/" + asked.Value.PayoutNo)
+	to, err = v.goOn(payoutAddress(asked.Value.PayoutNo))
 	if next, ok := to.(redirect); ok && q.Payee != "" && v.PostFormValue(confirmField) == "" { // no confirmation has shown the account
 		to = forward(next)
 	}
@@ -103,11 +105,11 @@ func (p *payView) confirmExempt(v *visit, q types.PayoutRequest) error {
 	if opensClaim(&answer) {
 		action = "pay_claim"
 	}
-	return v.confirm(confirmation{Action: action, Amount: &q.Money, Payout: payee, Facts: []keyValue{
-		v.entered("pay.payee.number", "payee"), v.entered("pay.payee.holder", "payee_name"), v.fact("order_no", q.OrderNo),
+	return v.confirm(confirmation{Action: action, Amount: &q.Money, Payout: payee, Facts: slices.Concat(v.typedAccount(), []keyValue{
+		v.fact("order_no", q.OrderNo),
 		{v.say("upload.field.item"), p.Order.Item},
 		v.fact("customer_account", cmp.Or(q.Customer, p.Order.Customer)), v.fact("reason", v.reason(q.Reason)),
-	}})
+	})})
 }
 
 // payView is the page, and what was typed into it.
@@ -125,6 +127,7 @@ type payView struct {
 	Matches     []orderRow // where OrderNo is the end of a number, or a customer
 	MoreMatches bool
 	MayAdd      bool // an order by hand
+	Missing     *missingOrder
 
 	Unit                                    *types.Money // has the currency of the amount
 	Account                                 accountFields
@@ -135,13 +138,15 @@ type payView struct {
 	Again   bool
 	Case    string // the dispute case that this payout follows up
 
-	Sent    bool        // the form was submitted, so it stays even if no payout is possible now
-	Closed  *problemBox // why the merchant cannot pay at all
-	Room    *room
-	Judged  *verdict
-	Lately  []types.Payout // nobody has looked for an order yet
-	Several bool           // whether several at once are open to the person
-	Try     string         // an order to try with, in a demo
+	Failure     string      // why the payout failed that this one replaces
+	NoClaimPage bool        // the shop pays by claim link, but none can be issued
+	Sent        bool        // the form was submitted, so it stays even if no payout is possible now
+	Closed      *problemBox // why the merchant cannot pay at all
+	Room        *room
+	Judged      *verdict
+	Lately      []types.Payout // nobody has looked for an order yet
+	Several     bool           // whether several at once are open to the person
+	Try         string         // an order to try with, in a demo
 
 	InPanel bool
 	History []recordRow // of the order, in the panel
@@ -150,9 +155,9 @@ type payView struct {
 // payView is what the address and the form say.
 func (v *visit) payView() *payView {
 	view := &payView{
-		Form: v.newForm(), OrderNo: strings.TrimSpace(v.FormValue("order")), Entry: v.FormValue("entry"), Amount: strings.TrimSpace(v.FormValue("amount")),
+		Form: v.newForm(), OrderNo: pasted.Visible(v.FormValue("order")), Entry: v.FormValue("entry"), Amount: strings.TrimSpace(v.FormValue("amount")),
 		Reason: v.FormValue("reason"), BuyerNote: v.FormValue("buyer_note"), InternalNote: v.FormValue("internal_note"), Earlier: v.FormValue("earlier"),
-		Customer: strings.TrimSpace(v.FormValue("customer_account")), Again: v.FormValue("again") != "", Several: v.can("batch-payouts"), Sent: v.Method == http.MethodPost,
+		Customer: pasted.Visible(v.FormValue("customer_account")), Again: v.FormValue("again") != "", Several: v.can("batch-payouts"), Sent: v.Method == http.MethodPost,
 		MayAdd: v.can("put-orders"), External: strings.TrimSpace(v.FormValue("external")), InPanel: v.panel != nil,
 	}
 	if id := v.FormValue("case"); domain.IsPayoutNo(domain.PayoutOfDispute(id)) {
@@ -192,6 +197,10 @@ func (p *payView) prepare(v *visit) error {
 		return err
 	}
 	order, err := v.merchant.Order(ctx, p.OrderNo)
+	if narrow := pasted.Number(p.OrderNo); client.IsNotFound(err) && narrow != p.OrderNo && !p.InPanel {
+		p.OrderNo = narrow
+		order, err = v.merchant.Order(ctx, narrow)
+	}
 	if err != nil {
 		if client.IsNotFound(err) && p.InPanel {
 			return v.wrong("panel.unknown", "order", p.OrderNo)
@@ -216,7 +225,28 @@ func (p *payView) prepare(v *visit) error {
 		return v.wrong("pay.noreason")
 	}
 	p.Reasons = v.reasonOptions(reasons)
-	p.Room, err = v.roomFor(p.OrderNo, domain.PayoutOfDispute(p.Case))
+	if p.Room, err = v.roomFor(p.OrderNo, domain.PayoutOfDispute(p.Case)); err != nil {
+		return err
+	}
+	p.NoClaimPage = p.Room.NeedsPayee && order.Payee == "" && v.deciding.PayeeSource == domain.PayeeSourceClaim
+	if p.Room.Obstacle != nil {
+		order.Remaining = nil
+	}
+	return p.refill(v)
+}
+
+// refill copies the payout that the address names into the form. A typed account is not copied:
+// staff cannot read it back, and it is the usual cause of a failure.
+func (p *payView) refill(v *visit) error {
+	no := v.URL.Query().Get("from")
+	if p.Sent || !domain.IsPayoutNo(no) {
+		return nil
+	}
+	was, err := v.merchant.Payout(v.Context(), no)
+	if err == nil && was.OrderNo == p.OrderNo && (!p.InPanel || v.inPanel(&was)) {
+		p.Amount, p.Reason, p.BuyerNote, p.InternalNote, p.External = was.Money.Amount, was.Reason, was.BuyerNote, was.InternalNote, was.External
+		p.Failure = v.failure(was.Status, was.FailureCode)
+	}
 	return err
 }
 
@@ -251,9 +281,7 @@ func (v *visit) money(text string) (types.Money, error) {
 		return types.Money{}, v.wrongAmount(text, "pay.amount.missing")
 	}
 	currency := domain.Currency(v.about.Profile.Currency)
-	scale, _ := currency.Scale() // a merchant has none that is not known
-	var asTyped *cell.Habits
-	a, err := asTyped.Amount(cell.Cell{Text: strings.ReplaceAll(text, "。", ".")}, string(currency), scale)
+	a, err := typedAmount(text, currency)
 	if err != nil { // another currency is an error
 		return types.Money{}, v.wrongAmount(text, "pay.amount.wrong", "text", text)
 	}
@@ -265,6 +293,19 @@ func (v *visit) money(text string) (types.Money, error) {
 		return types.Money{}, v.wrongAmount(text, "pay.amount.positive")
 	}
 	return types.Money{Amount: m.Amount(), Currency: string(currency)}, nil
+}
+
+// thousands matches 5,000. In a file that may be five, but nobody types three decimals that a currency lacks.
+var thousands = regexp.MustCompile(`^\D*[1-9]\d{0,2},\d{3}\D*$`)
+
+func typedAmount(text string, currency domain.Currency) (cell.Amount, error) {
+	text = strings.ReplaceAll(pasted.Number(text), "。", ".")
+	scale, _ := currency.Scale() // a merchant has none that is not known
+	if scale < 3 && thousands.MatchString(text) {
+		text = strings.ReplaceAll(text, ",", "")
+	}
+	var asTyped *cell.Habits
+	return asTyped.Amount(cell.Cell{Text: text}, string(currency), scale)
 }
 
 // earlierOf notes the payout that a refusal found to be the same, so that the form can ask

@@ -2,10 +2,12 @@ package console
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/amends-ledger/amends/internal/format/checkdigit"
+	"github.com/amends-ledger/amends/internal/format/pasted"
 	"github.com/amends-ledger/amends/internal/format/texts"
 	"github.com/amends-ledger/amends/rails"
 )
@@ -14,8 +16,10 @@ import (
 type accountFields struct {
 	Kinds                []string // that the merchant's rail pays
 	Kind, Number, Holder string
-	// Doubtful is a card number that fails its check, and Checked the one that the user vouched for.
+	// Doubtful is a number that does not fit its kind, and Checked the one that the user vouched for.
 	Doubtful, Checked string
+
+	read string // the kind that the number was read as
 }
 
 func (v *visit) accountFields(kinds []string) accountFields {
@@ -36,16 +40,17 @@ func (a *accountFields) payee(v *visit) (string, error) {
 		return "", nil
 	}
 	account, err := rails.ParseAccount(a.Number)
-	if err != nil && a.Kind == "" {
+	kind := cmp.Or(a.Kind, pasted.AccountKind(a.Number))
+	if err != nil && kind == "" {
 		return "", v.wrongField("payee_kind", "pay.payee.kind.missing")
 	} else if err != nil {
-		account, err = rails.ParseAccount(a.Kind + ":" + a.Number)
+		account, err = rails.ParseAccount(kind + ":" + a.Number)
 	}
 	if err != nil || strings.ContainsAny(account.ID, "*:") {
 		return "", a.rejected(v)
 	}
-	a.Kind, account.Name = account.Kind, cmp.Or(a.Holder, account.Name)
-	bank := account.Kind == rails.KindBank
+	a.read, account.Name = account.Kind, cmp.Or(pasted.Visible(a.Holder), account.Name)
+	bank, looks := account.Kind == rails.KindBank, pasted.AccountKind(account.ID)
 	switch {
 	case !slices.Contains(a.Kinds, account.Kind):
 		var names []string
@@ -57,6 +62,10 @@ func (a *accountFields) payee(v *visit) (string, error) {
 		return "", v.wrongField("payee", "account.iban")
 	case bank && account.Name == "", strings.ContainsAny(account.Name, "*＊"):
 		return "", v.wrongField("payee_name", "claimpage.field.name.error")
+	case looks != "" && looks != account.Kind && slices.Contains([]string{rails.KindBank, rails.KindAlipay, rails.KindWechat}, account.Kind):
+		if a.Doubtful = account.ID; a.Checked != a.Doubtful {
+			return "", v.wrongField("payee", "pay.payee.kind.doubt", "kind", v.say("account.kind."+looks))
+		}
 	case bank && checkdigit.DoubtfulCard(account.ID):
 		if a.Doubtful = account.ID; a.Checked != a.Doubtful {
 			return "", v.wrongField("payee", "account.card")
@@ -65,9 +74,20 @@ func (a *accountFields) payee(v *visit) (string, error) {
 	return account.Text(), nil
 }
 
+var fourCharacters = regexp.MustCompile(`.{1,4}`)
+
+// typedAccount is the account in the submitted form, with a bank's number in groups of four.
+func (v *visit) typedAccount() []keyValue {
+	number := pasted.Number(v.text("payee"))
+	if account, err := rails.ParseAccount(pasted.AccountKind(number) + ":" + number); err == nil && account.Kind == rails.KindBank && account.Name == "" {
+		number = strings.Join(fourCharacters.FindAllString(account.ID, -1), " ")
+	}
+	return []keyValue{{v.say("pay.payee.number"), number}, v.entered("pay.payee.holder", "payee_name")}
+}
+
 // rejected says what an account of the chosen kind looks like, and recommends no other kind.
 func (a *accountFields) rejected(v *visit) error {
-	kind := a.Kinds[max(slices.Index(a.Kinds, a.Kind), 0)]
+	kind := a.Kinds[max(slices.Index(a.Kinds, cmp.Or(a.read, a.Kind)), 0)]
 	return v.wrongField("payee", "pay.payee.wrong."+strings.TrimSuffix(kind, "-auth"))
 }
 

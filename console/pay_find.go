@@ -1,15 +1,18 @@
 package console
 
 import (
+	"cmp"
 	"net/url"
 	"slices"
 	"strings"
+	"time"
 	"unicode"
 
 	"golang.org/x/text/width"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/rails"
 )
 
@@ -30,6 +33,7 @@ func (p *payView) find(v *visit) (only string, err error) {
 	case err != nil:
 		return "", err
 	case len(found.Orders) == 0:
+		p.Missing = v.missingOrder(cmp.Or(pastedNumber(p.OrderNo), p.OrderNo), found.UploadedAt)
 		return "", v.wrongField("order", "pay.unknown", "order", p.OrderNo)
 	case slices.ContainsFunc(found.Orders, func(o types.StoredOrder) bool { return o.OrderNo == p.OrderNo }):
 		return "", v.wrongField("order", "pay.not_at_shop", "order", p.OrderNo)
@@ -45,6 +49,24 @@ func (p *payView) find(v *visit) (only string, err error) {
 	}
 	p.MoreMatches = found.Next != ""
 	return "", nil
+}
+
+// missingOrder says how current the orders are, and how to add one.
+type missingOrder struct {
+	Uploaded, Newest *moment
+	Add              string // address of the form
+	Message          string // for the owner, from somebody who cannot add orders
+}
+
+func (v *visit) missingOrder(no string, uploaded *time.Time) *missingOrder {
+	m := &missingOrder{Uploaded: v.at(uploaded), Add: Root + "/edit/order?new=" + url.QueryEscape(no)}
+	if newest, _ := v.merchant.SearchOrders(v.Context(), "", client.Page{Limit: 1}); len(newest.Orders) > 0 { // only a hint
+		m.Newest = v.at(newest.Orders[0].PlacedAt)
+	}
+	if v.caller.Role == string(domain.RoleAgent) {
+		m.Message = v.say("pay.missing.message", "order", no, "link", originOf(v.Request)+withMerchant(m.Add, v.merchant.ID()))
+	}
+	return m
 }
 
 // pastedNumber is an order number without what a chat adds: a label, spaces, wide digits and

@@ -60,7 +60,7 @@ func (v *visit) verdictOf(q *types.PayoutRequest, answer *types.PayoutReceipt) *
 		out.Limits = append(out.Limits, v.rule(&f))
 	}
 	for _, f := range excess(answer) {
-		words := explain.Failure(v.lang, f, explain.Context{Merchant: v.merchant.ID(), Order: q.OrderNo, Agent: v.caller.Subject, Zone: v.zone})
+		words := explain.Failure(v.lang, f, explain.Context{Merchant: v.shopName(), Order: q.OrderNo, Agent: v.caller.Subject, Zone: v.zone})
 		out.Limits = append(out.Limits, ruleBox{What: capital(v.lang, amounts(words.What))})
 	}
 	return out

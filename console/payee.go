@@ -6,6 +6,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/rails"
 )
@@ -39,4 +40,22 @@ func accountText(lang explain.Lang, payee string) string {
 		return say(lang, "account.kind."+kind) + " " + rest
 	}
 	return payee
+}
+
+// isUsual reports whether an account's origin follows from the shop's way of paying. Auditors
+// judge that for themselves.
+func (v *visit) isUsual(origin string) bool {
+	if origin != string(domain.PayeeAdded) && origin != string(domain.PayeeClaimed) || v.caller.Role == string(domain.RoleAuditor) {
+		return false
+	}
+	p, err := v.nextPolicy()
+	return err == nil && (p.PayeeSource == domain.PayeeSourceTyped || p.PayeeSource == domain.PayeeSourceClaim && (p.ClaimLinksToStaff || origin == string(domain.PayeeClaimed)))
+}
+
+// unusualOrigin is an account's origin if it deserves a mark in this shop, and "" otherwise.
+func (v *visit) unusualOrigin(origin string) string {
+	if v.isUsual(origin) {
+		return ""
+	}
+	return origin
 }

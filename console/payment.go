@@ -1,7 +1,6 @@
 package console
 
 import (
-	"errors"
 	"math"
 	"slices"
 	"strings"
@@ -10,27 +9,9 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/format/pasted"
+	"github.com/amends-ledger/amends/internal/format/railtext"
 )
-
-// paymentPage is one payout on its way: the code, the approval, and then when it was paid.
-var paymentPage = page{
-	name: "payment", path: "/pay/{payout}", needs: []string{"get-payout"},
-	does:      map[string]string{"resend": "/pay/{1}", "confirm": "/pay/{1}", "approve": "/pay/{1}", "payouts show": "/pay/{1}"},
-	actions:   []string{"confirm", "resend", "cancel", "approve", "reject"},
-	forwarded: "ask",
-	get:       showPayment,
-	post: func(v *visit) (any, error) {
-		_, err := v.actOnPayment(v.PathValue("payout"))
-		if err == nil {
-			return v.afterPayment(v.URL.Path)
-		}
-		view, failed := showPayment(v)
-		if failed != nil {
-			return nil, errors.Join(err, failed)
-		}
-		return view, err
-	},
-}
 
 // afterPayment ends a form of actOnPayment. An accepted code needs no confirmation, because the
 // page follows the payout from there.
@@ -47,7 +28,7 @@ func (v *visit) actOnPayment(no string) (client.Answer[types.PayoutReceipt], err
 	together := strings.Fields(v.PostFormValue("together"))
 	switch v.action() {
 	case "confirm":
-		code := strings.TrimSpace(v.PostFormValue("code"))
+		code := pasted.Visible(v.PostFormValue("code"))
 		if code == "" {
 			return client.Answer[types.PayoutReceipt]{}, v.wrongField("code", "payment.code.missing")
 		}
@@ -81,24 +62,24 @@ func (v *visit) actOnPayment(no string) (client.Answer[types.PayoutReceipt], err
 	return client.Answer[types.PayoutReceipt]{}, v.wrong("problem.action")
 }
 
-// paymentView is the page.
+// paymentView is a payout's state, and what can be done about it while it waits.
 type paymentView struct {
-	Form    *form
-	Payout  types.Payout
-	Wait    *types.Waiting
-	Total   types.Money // of all payouts that its code confirms
-	Paid    *moment     // when the customer had it
-	Until   *moment     // its code counts
-	Ends    *moment     // it expires
-	Over    []ruleBox
-	Held    []ruleBox // what holds it back
-	Retry   *moment   // from when on a code can be asked for, where none is on its way
-	Steps   []stepDone
-	Why     string // it ended without a payment
-	Now     string // what the state means for who looks, where nothing waits for them
-	Inbox   string // of the demo
-	Story   string // address of all there is to know
-	Confirm bool   // buttons that make sense to the person
+	Form   *form
+	Payout types.Payout
+	Wait   *types.Waiting
+	Total  types.Money // of all payouts that its code confirms
+	Paid   *moment     // when the customer had it
+	Until  *moment     // its code counts
+	Ends   *moment     // it expires
+	Over   []ruleBox
+	Held   []ruleBox // what holds it back
+	Retry  *moment   // from when on a code can be asked for, where none is on its way
+	Steps  []stepDone
+	Why    string // it ended without a payment
+	Now    string // what the state means for who looks, where nothing waits for them
+	Inbox  string // of the demo
+
+	Confirm bool // buttons that make sense to the person
 	Approve bool
 	Cancel  bool
 	Several bool // the code is for more than this one
@@ -109,10 +90,10 @@ type paymentView struct {
 	Reserved  bool      // only the platform can approve, so the person can at most reject
 	ByOwner   bool      // the owner requested it
 
-	By       string        // the requester
-	History  *orderHistory // while it awaits approval
-	Warnings *warnings     // likewise
-	ResendIn int           // seconds until a new code can be requested
+	By      string        // the requester
+	History *orderHistory // while it awaits approval
+
+	ResendIn int // seconds until a new code can be requested
 
 	Message string // for the customer, once it is paid
 	PayNext bool   // the person requested it, so the next customer is theirs too
@@ -128,21 +109,6 @@ type stepDone struct {
 	Name string
 	At   *moment // nil: not yet, unless Done
 	Done bool    // at a time that the record does not have
-}
-
-func (p *paymentView) title(v *visit) string { return v.say("payment.title", "no", p.Payout.PayoutNo) }
-
-func (p *paymentView) number() string { return p.Payout.PayoutNo }
-
-func showPayment(v *visit) (any, error) {
-	view, err := v.payment(v.PathValue("payout"))
-	if err != nil {
-		return nil, err // and no view that is nil
-	}
-	if v.isForwarded() && view.Wait != nil && v.isCaller(view.Payout.RequestedBy) {
-		view.Typed = []keyValue{v.entered("pay.payee.number", "payee"), v.entered("pay.payee.holder", "payee_name")}
-	}
-	return view, nil
 }
 
 // totalWaiting adds up those of the given payouts that still wait for their code.
@@ -169,6 +135,7 @@ func (v *visit) payment(no string) (*paymentView, error) {
 	if err != nil {
 		return nil, err
 	}
+	p.PayeeOrigin = v.unusualOrigin(p.PayeeOrigin)
 	view := &paymentView{Form: v.newForm(), Payout: p, Wait: p.Waiting, Total: p.Money, By: v.requester(&p)}
 	if v.c.o.Demo != nil {
 		view.Inbox = v.c.o.Demo.Inbox
@@ -181,7 +148,6 @@ func (v *visit) payment(no string) (*paymentView, error) {
 		}
 		view.Reserved = v.needsPlatform(&p) && v.caller.Role != string(domain.RolePlatform) && v.administrator == nil && !w.SelfApproval
 		if w.For == "approval" && v.panel == nil {
-			view.Warnings = v.warnings(&p)
 			if view.History, err = v.orderHistory(&p); err != nil {
 				return nil, err
 			}
@@ -228,9 +194,7 @@ func (v *visit) payment(no string) (*paymentView, error) {
 	if now := "payment.now." + p.Status; p.Waiting == nil && len(view.Held) == 0 && hasText(now) {
 		view.Now = v.say(now)
 	}
-	if p.FailureCode != "" {
-		view.Why = capital(v.lang, explain.Title(v.lang, domain.Rule(p.FailureCode)))
-	}
+	view.Why = v.failure(p.Status, p.FailureCode)
 	if p.Rejection != "" {
 		view.Why = v.say("payment.rejection", "why", p.Rejection)
 	}
@@ -239,11 +203,17 @@ func (v *visit) payment(no string) (*paymentView, error) {
 		{v.say("payment.confirmed"), v.later(p.RequestedAt, p.ConfirmedAt), p.Waiting != nil && p.Waiting.ApprovalPays},
 		{v.say("payment.paid"), v.later(p.RequestedAt, p.PaidAt), false},
 	}
-	if to := v.pageFor([]string{"payouts", "show", p.PayoutNo}).Href; to != v.URL.Path {
-		view.Story = to
-	}
+
 	if v.panel != nil {
 		view.PanelResult, err = v.panelResultOf(&p)
 	}
 	return view, err
+}
+
+// failure puts the code with which a payout ended into words.
+func (v *visit) failure(status, code string) string {
+	if code != "" && (status == string(domain.Failed) || status == string(domain.Returned)) {
+		return railtext.Failure(string(v.lang), code)
+	}
+	return capital(v.lang, explain.Title(v.lang, domain.Rule(code)))
 }

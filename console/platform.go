@@ -31,6 +31,7 @@ type platformView struct {
 	Search    string
 	Merchants []shopRow
 	Pager     *pager
+	MayOwn    bool         // the person has a login, which can own the new merchant
 	Profile   *profileForm // of a new merchant; nil for who cannot add one
 }
 
@@ -46,7 +47,7 @@ var serviceStates = []string{"", "open", "suspended", "closed", "none"}
 func showPlatform(v *visit) (any, error) {
 	q := v.URL.Query()
 	view := &platformView{
-		Form: v.newForm(), State: q.Get("service"), Search: strings.TrimSpace(q.Get("search")), States: serviceStates,
+		Form: v.newForm(), State: q.Get("service"), Search: strings.TrimSpace(q.Get("search")), States: serviceStates, MayOwn: v.caller.User != "" && v.can("assume-ownership"),
 	}
 	list, err := v.api.FindMerchants(v.Context(), client.MerchantFilter{Search: view.Search, Service: view.State},
 		client.Page{Limit: merchantsShown, Cursor: q.Get("cursor")})
@@ -111,7 +112,7 @@ func (v *visit) profileTyped() types.MerchantProfile {
 func (v *visit) register() (any, error) {
 	id, profile := v.text("id"), v.profileTyped()
 	warning := ""
-	if v.administrator != nil { // see joinRoles
+	if v.administrator != nil && v.oneShop() {
 		warning = v.say("platform.register.roles")
 	}
 	if err := v.confirm(confirmation{Action: "register", Warning: warning, Facts: []keyValue{
@@ -126,10 +127,28 @@ func (v *visit) register() (any, error) {
 	if err := v.publishFirstPolicy(profile); err != nil {
 		return nil, err
 	}
+	if v.text("own") != "" {
+		return v.takeShop(id)
+	}
 	if !v.can("invite-member") { // this server has no logins
 		return v.goTo(shopsPath + escape(id))
 	}
 	return v.inviteOwner(id)
+}
+
+// takeShop makes the administrator the owner of a new merchant, and leads to its agreement.
+func (v *visit) takeShop(id string) (any, error) {
+	owner, err := v.asOwner(id)
+	if err == nil {
+		v.about, err = owner.Get(v.Context())
+	}
+	if err == nil {
+		err = v.startCover(owner)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return v.goTo(withMerchant(Root+"/service", id))
 }
 
 func (v *visit) inviteOwner(merchant string) (any, error) {

@@ -184,7 +184,9 @@ func (v *visit) values(p *domain.Policy) (lines []keyValue) {
 				codes[i] = explain.Title(v.lang, domain.Rule(code))
 			}
 		}
-		line.Value = strings.Join(codes, ", ")
+		if line.Value = strings.Join(codes, ", "); approvable(p, c.Key) {
+			line.Value += " · " + v.say("pay.room.approvable")
+		}
 		lines = append(lines, line)
 	}
 	return lines

@@ -21,6 +21,8 @@ type policyForms struct {
 	Limits   *limitsForm
 	Reasons  []reasonField
 	Standing []standingField
+	Sources  []string // the choices of how customers are paid
+	Source   string
 }
 
 type reasonField struct {
@@ -46,7 +48,8 @@ func (s standingField) Value() string {
 }
 
 func (v *visit) policyForms(p *domain.Policy) *policyForms {
-	return &policyForms{p, v.newForm(), v.limitsForm(p), v.reasonFields(p), standingFields(p)}
+	sources := setMember(domain.PayeeSources(), linksByPlatform, !v.oneShop() || sourceOf(p) == linksByPlatform)
+	return &policyForms{p, v.newForm(), v.limitsForm(p), v.reasonFields(p), standingFields(p), sources, sourceOf(p)}
 }
 
 // editPolicy publishes the next version of the page's policy, after a confirmation of the changes.
@@ -82,10 +85,10 @@ func distinct(lists ...[]string) (all []string) {
 }
 
 // setMember adds a code to a list or removes it, and keeps the order of the others.
-func setMember(list []string, code string, member bool) []string {
+func setMember[T comparable](list []T, code T, member bool) []T {
 	switch {
 	case !member:
-		return slices.DeleteFunc(list, func(c string) bool { return c == code })
+		return slices.DeleteFunc(list, func(c T) bool { return c == code })
 	case slices.Contains(list, code):
 		return list
 	}
@@ -139,11 +142,28 @@ func (v *visit) setReasons(p *domain.Policy) error {
 	return nil
 }
 
+// linksByPlatform is the choice of claim links that staff do not see.
+const linksByPlatform = "platform"
+
+func sourceOf(p *domain.Policy) string {
+	if p.PayeeSource == domain.PayeeSourceClaim && !p.ClaimLinksToStaff {
+		return linksByPlatform
+	}
+	return cmp.Or(p.PayeeSource, domain.PayeeSourceNone)
+}
+
+// setPayeeSource also settles who sends claim links. A change away from links leaves that as it is,
+// because some may still have to be sent.
 func (v *visit) setPayeeSource(p *domain.Policy) error {
-	if source := v.PostFormValue("payee_source"); source != cmp.Or(p.PayeeSource, domain.PayeeSourceNone) {
+	switch source := v.PostFormValue("payee_source"); {
+	case source == sourceOf(p):
+	case source == domain.PayeeSourceClaim && p.PayeeNotOnOrder == domain.PayeeForbid:
+		return v.wrongField("payee_source", "policy.source.forbidden")
+	case source == domain.PayeeSourceClaim, source == linksByPlatform:
+		p.PayeeSource, p.ClaimLinksToStaff = domain.PayeeSourceClaim, source != linksByPlatform
+	default:
 		p.PayeeSource = source
 	}
-	p.ClaimLinksToStaff = v.PostFormValue("claim_links_to_staff") != ""
 	return nil
 }
 

@@ -6,12 +6,14 @@ import (
 	"net/http"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/amends-ledger/amends/api/access"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/format/texts"
 )
 
 // problemBox tells what is wrong and what to do, above a page or in place of it.
@@ -167,7 +169,12 @@ func apiMessages(p *types.Problem) (all []string) {
 // rule is a rule that stood in the way, as sentences of their own.
 func (v *visit) rule(f *types.Failure) ruleBox {
 	up := func(s string) string { return capital(v.lang, amounts(s)) }
-	return ruleBox{up(explain.Title(v.lang, domain.Rule(f.Rule))), up(f.What), up(f.Why), v.advice(f)}
+	what := f.What
+	if template, _ := texts.In("en").Text("refusal." + f.Rule + ".what"); v.about.Profile.Name != "" && strings.Contains(template, "{merchant}") && v.page.aboutMerchant() {
+		failed := domain.Failure{Rule: domain.Rule(f.Rule), Name: f.Name, Limit: f.Limit, Used: f.Used, Asked: f.Asked, Unit: f.Unit, ResetsAt: *cmp.Or(f.ResetsAt, &time.Time{})}
+		what = explain.Failure(v.lang, failed, explain.Context{Merchant: v.shopName(), Zone: v.zone}).What // the API names it by its ID
+	}
+	return ruleBox{up(explain.Title(v.lang, domain.Rule(f.Rule))), up(what), up(f.Why), v.advice(f)}
 }
 
 // lack is what somebody would need for a page, and who can give it.

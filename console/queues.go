@@ -49,6 +49,7 @@ func showQueues(v *visit) (any, error) {
 	if view.Single = q.Get("kind") != ""; view.Single {
 		kinds, page = []string{q.Get("kind")}, client.Page{Limit: queuePageSize, Cursor: q.Get("cursor")}
 	}
+	profiles := merchantProfiles{}
 	for _, kind := range kinds {
 		found, err := v.api.Queue(v.Context(), kind, page)
 		if err != nil {
@@ -61,7 +62,8 @@ func showQueues(v *visit) (any, error) {
 			}
 		}
 		for _, t := range found.Tasks {
-			list.Rows = append(list.Rows, v.queueRow(t))
+			_, there := profiles.visit(v, t.Merchant)
+			list.Rows = append(list.Rows, there.queueRow(t))
 		}
 		if view.Single {
 			view.Pager = v.newPager(found.Next)
@@ -83,8 +85,7 @@ func (v *visit) queueRow(t types.QueuedTask) queueRow {
 		row.Href, row.Detail = Root+financePage.path, v.label(explain.BreakKind, t.Detail)
 	case t.Kind == "dispute" && t.ID != "":
 		row.Href = caseAddress(t.ID)
-	case t.Kind == "approval" && t.Yours:
-		row.Href = Root + "/pay/" + escape(t.PayoutNo)
+
 	}
 	row.Href += "?merchant=" + url.QueryEscape(t.Merchant)
 	return row

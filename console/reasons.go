@@ -115,9 +115,21 @@ func (v *visit) policyChanges(was, is domain.Policy) []policy.Change {
 		switch c := &changes[i]; c.Key {
 		case "reasons_allowed", "reasons_denied":
 			c.Was, c.Is = reasonCode.ReplaceAllStringFunc(c.Was, label), reasonCode.ReplaceAllStringFunc(c.Is, label)
+		case "approval_rules", "payee_source":
+			c.Was, c.Is = v.valueOf(&was, c.Key), v.valueOf(&is, c.Key)
 		case "reason_labels":
 			c.Was, c.Is = only(was.ReasonLabels, is.ReasonLabels), only(is.ReasonLabels, was.ReasonLabels)
 		}
 	}
 	return changes
+}
+
+// valueOf is one key of a policy in words.
+func (v *visit) valueOf(p *domain.Policy, key string) string {
+	for _, line := range v.values(p) {
+		if line.Key == key {
+			return line.Value
+		}
+	}
+	return "–"
 }

@@ -3,46 +3,65 @@ package console
 import (
 	"cmp"
 	"fmt"
+	"net/http"
+	"net/url"
 	"slices"
+	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/format/railtext"
 )
 
-// recordPage is the story of one payout or refused request: what it is, each thing that
-// happened to it, and what can be done about it now.
+// recordPage is the one page of a payout or refused request: its state, the next action, and its history.
 var recordPage = page{
-	name: "record", path: "/records/{payout}", needs: []string{"get-payout", "list-payout-events"},
-	does:    map[string]string{"payouts show": "/records/{1}"},
-	actions: []string{"dispute", "attach", "receipt", "paid", "failed", "returned", "reveal"},
-	get:     showRecord,
-	post:    func(v *visit) (any, error) { return v.orShow(showRecord)(v.actOnRecord(v.PathValue("payout"))) },
+	name: "record", path: "/records/{payout}", needs: []string{"get-payout"},
+	does: map[string]string{
+		"payouts show": "/records/{1}", "payouts link": "/records/{1}", "resend": "/records/{1}", "confirm": "/records/{1}", "approve": "/records/{1}",
+	},
+	actions: []string{
+		"confirm", "resend", "cancel", "approve", "reject", "show", "revoke", "reissue",
+		"dispute", "attach", "receipt", "paid", "failed", "returned", "reveal",
+	},
+	forwarded: "ask",
+	get:       showRecord,
+	post:      func(v *visit) (any, error) { return v.orShow(showRecord)(v.actOnRecord(v.PathValue("payout"))) },
+}
+
+func payoutAddress(no string) string { return Root + "/records/" + escape(no) }
+
+// toPayout redirects a former address of a payout. A form that was still open is sent on.
+func toPayout(w http.ResponseWriter, r *http.Request) {
+	http.Redirect(w, r, strings.TrimSuffix(payoutAddress(r.PathValue("payout"))+"?"+r.URL.RawQuery, "?"), http.StatusTemporaryRedirect)
 }
 
 type recordView struct {
 	types.Payout
-	Form          *form
-	Asked, PaidAt *moment
-	By            string
-	RailID        string // the provider's reference
-	Ended         string // why no money went out
-	Warnings      *warnings
-	Steps         []storyStep
-	Dispute       string  // the open one
-	Due           *moment // to answer it
-	ClaimUntil    *moment // it waits for the customer's account
-	Cases         []caseRow
-	Opening       *caseOpening // nil unless the person can open a case now
-	Files         *attachmentsView
-	Tell          bool   // somebody may tell what became of it
-	Evidence      bool   // the person can download its evidence
-	Go, Again     string // where it goes on, and where another one can be asked for
-	Replay        bool   // the person can see how it was decided
-	Orders        bool   // the person can look at what the order had
-	CanReveal     bool   // the person can see the customer's whole account
-	Revealed      string // that account, only in the response that recorded the access
+	State *paymentView
+	Link  claimLinkView
+	Task  types.Task // of its approval or review, if it awaits one
+	Goods string
+	Form  *form
+
+	RailID string // the provider's reference
+
+	Warnings *warnings
+	Steps    []storyStep
+	Dispute  string  // the open one
+	Due      *moment // to answer it
+
+	Cases     []caseRow
+	Opening   *caseOpening // nil unless the person can open a case now
+	Files     *attachmentsView
+	Tell      bool   // somebody may tell what became of it
+	Evidence  bool   // the person can download its evidence
+	Again     string // address of the Pay form, filled in from this payout
+	Replay    bool   // the person can see how it was decided
+	Orders    bool   // the person can look at what the order had
+	CanReveal bool   // the person can see the customer's whole account
+	Revealed  string // that account, only in the response that recorded the access
 
 	pseudonym string // of the customer
 }
@@ -53,6 +72,7 @@ type storyStep struct {
 	Recorded *moment // when it was written down, where that was much later
 	By       string
 	What     string
+	Original string // What, with the provider's own name, code and words
 	Rules    []ruleBox
 	Position int64
 	Tone     string
@@ -71,16 +91,21 @@ func showRecord(v *visit) (any, error) {
 }
 
 func (v *visit) recordView(no string) (*recordView, error) {
-	p, err := v.merchant.Payout(v.Context(), no)
+	state, err := v.payment(no)
 	if err != nil {
 		return nil, err
+	}
+	p := state.Payout
+	view := &recordView{Payout: p, State: state, Link: v.claimLink(&p), Form: v.newForm()}
+	if v.isForwarded() && p.Waiting != nil && v.isCaller(p.RequestedBy) {
+		state.Typed = v.typedAccount()
+	}
+	if view.next(v); v.panel != nil {
+		return view, nil
 	}
 	happened, err := v.merchant.PayoutEvents(v.Context(), no)
 	if err != nil {
 		return nil, err
-	}
-	view := &recordView{
-		Payout: p, Form: v.newForm(), Asked: v.at(p.RequestedAt), PaidAt: v.at(p.PaidAt), By: v.requester(&p),
 	}
 	for i := range happened.Events {
 		step, event, err := v.step(&happened.Events[i], &p)
@@ -106,8 +131,16 @@ func (v *visit) recordView(no string) (*recordView, error) {
 			view.Dispute = ""
 		}
 	}
-	view.ClaimUntil, view.Warnings = v.claimDeadline(&p), v.warnings(&p)
-	view.next(v)
+	view.Warnings = v.warnings(&p)
+	if p.OrderNo != "" { // a stored order: opening a payout must not depend on the shop's server
+		if found, _ := v.merchant.SearchOrders(v.Context(), p.OrderNo, client.Page{Limit: 1}); len(found.Orders) > 0 && found.Orders[0].OrderNo == p.OrderNo {
+			view.Goods = found.Orders[0].Item
+		}
+	}
+	tasks, _ := v.whatWaits() // the menu reports a failure
+	if i := slices.IndexFunc(tasks.Tasks, func(t types.Task) bool { return t.PayoutNo == p.PayoutNo && t.Payee != "" }); i >= 0 {
+		view.Task = tasks.Tasks[i]
+	}
 	if err := view.addCases(v); err != nil {
 		return nil, err
 	}
@@ -144,37 +177,16 @@ func (r *recordView) addCases(v *visit) (err error) {
 
 // next says what the person can do about it.
 func (r *recordView) next(v *visit) {
-	own := v.isCaller(r.RequestedBy)
-	mine := own || v.isApprover(r.Waiting) || v.caller.Role == string(domain.RoleOwner)
 	switch domain.PayoutState(r.Status) {
-	case domain.AwaitingSMS:
-		if mine && v.can("confirm-payout") {
-			r.Go = v.say("record.confirm")
-		}
-	case domain.AwaitingApproval:
-		if (!own || v.administrator != nil) && !v.waitsForAnother(r.Waiting) && v.can("approve-payout") {
-			r.Go = v.say("record.decide")
-		} else if mine && v.can("cancel-payout") {
-			r.Go = v.say("record.cancel")
-		}
-	case domain.Authorized:
-		if mine && v.can("cancel-payout") {
-			r.Go = v.say("record.cancel")
-		}
-		r.Tell = r.ClaimUntil == nil && v.can("resolve-payout")
-	case domain.Submitted, domain.Unknown:
-		r.Tell = v.can("resolve-payout")
-	case domain.Paid:
-		r.Tell = v.can("resolve-payout")
+	case domain.Requested, domain.AwaitingSMS, domain.AwaitingApproval:
+	case domain.Authorized, domain.Submitted, domain.Unknown, domain.Paid:
+		r.Tell = v.claimDeadline(&r.Payout) == nil && v.can("resolve-payout")
 	default:
-		if r.OrderNo != "" && v.can("request-payout") {
-			r.Again = Root + payPage.path + "?order=" + escape(r.OrderNo)
+		if r.OrderNo != "" && r.PaidAgain == "" && v.can("request-payout") {
+			r.Again = Root + payPage.path + "?order=" + url.QueryEscape(r.OrderNo) + "&from=" + r.PayoutNo
 		}
 	}
 	r.Orders, r.Replay, r.Evidence = v.can("request-payout"), v.can("replay-payout"), v.open(&evidencePage)
-	if r.FailureCode != "" {
-		r.Ended = explain.Title(v.lang, domain.Rule(r.FailureCode))
-	}
 }
 
 // step puts an event into words.
@@ -188,7 +200,16 @@ func (v *visit) step(e *types.Event, about *types.Payout) (storyStep, domain.Eve
 		return step, nil, fmt.Errorf("read event %d: %w", e.Position, err)
 	}
 	actor := domain.ParseActor(e.Actor)
-	step.What = amounts(explain.Step(v.lang, explain.FactsOf(event, actor), v.zone))
+	facts := explain.FactsOf(event, actor)
+	step.Original = amounts(explain.Step(v.lang, facts, v.zone))
+	if facts.Rail != "" && facts.Code != "" {
+		facts.Code = railtext.Failure(string(v.lang), facts.Code)
+	}
+	if facts.Rail != "" && actor.Role == domain.RoleProcessor { // the provider's words are in Original
+		facts.Why, facts.Link = "", ""
+	}
+	facts.Rail = railtext.Name(string(v.lang), facts.Rail)
+	step.What = amounts(explain.Step(v.lang, facts, v.zone))
 	var failed []domain.Failure
 	switch event := event.(type) {
 	case domain.PayoutRefused:
@@ -213,7 +234,7 @@ func (v *visit) step(e *types.Event, about *types.Payout) (storyStep, domain.Eve
 		step.Tone = "bad"
 	}
 	for _, f := range failed {
-		words := explain.Failure(v.lang, f, explain.Context{Merchant: about.Merchant, Payout: about.PayoutNo, Order: about.OrderNo, Agent: actor.ID, Zone: v.zone})
+		words := explain.Failure(v.lang, f, explain.Context{Merchant: v.shopName(), Payout: about.PayoutNo, Order: about.OrderNo, Agent: actor.ID, Zone: v.zone})
 		step.Rules = append(step.Rules, ruleBox{Title: explain.Title(v.lang, f.Rule), What: amounts(words.What), Why: amounts(words.Why)})
 	}
 	return step, event, nil

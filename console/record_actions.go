@@ -10,6 +10,15 @@ import (
 // actOnRecord runs the action of the pressed button.
 func (v *visit) actOnRecord(no string) (any, error) {
 	switch v.action() {
+	case "confirm", "resend", "cancel", "approve", "reject":
+		if _, err := v.actOnPayment(no); err != nil {
+			return nil, err
+		}
+		return v.afterPayment(v.URL.Path)
+	case "show":
+		return v.showClaimLink(no)
+	case "revoke", "reissue":
+		return v.changeClaimLink(no)
 	case "dispute":
 		return v.openCase(no)
 	case "reveal":

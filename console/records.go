@@ -144,7 +144,7 @@ func (v *visit) who(actor string) string {
 		return v.say("actor.customer.seen")
 	}
 	role, id, _ := strings.Cut(v.withOwnerID(actor), "/")
-	if id == "" {
+	if id == "" || id == role || actor == "platform/admin" { // the set-up's own accounts
 		return v.label("role", role)
 	}
 	return id

@@ -8,6 +8,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/internal/format/pasted"
 )
 
 // recordFilter is which records somebody wants to see, as it stands in the address. Days
@@ -34,6 +35,7 @@ func (v *visit) recordFilter() recordFilter {
 	for name, to := range f.places() {
 		*to = strings.TrimSpace(v.Form.Get(name))
 	}
+	f.Search = pasted.Number(f.Search)
 	for _, s := range v.Form["status"] {
 		if s != "" {
 			f.Status = append(f.Status, s)

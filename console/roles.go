@@ -1,6 +1,7 @@
 package console
 
 import (
+	"cmp"
 	"net/url"
 	"slices"
 	"strings"
@@ -12,35 +13,43 @@ import (
 
 const rolesPath = "/roles"
 
-// joinRoles lets the person who administers the ledger and owns its only shop use both roles at
-// once. They are the owner, except on a page or for an operation that needs the administrator.
+// joinRoles lets an administrator who also owns shops work without switching roles. At one of their
+// shops they are the owner, except on a page or for an operation that needs the administrator.
 func (v *visit) joinRoles() error {
 	roles := v.caller.Roles
-	admin := slices.IndexFunc(roles, func(m types.Membership) bool { return m.Role == string(domain.RolePlatform) && m.Merchant == "" })
-	owner := slices.IndexFunc(roles, func(m types.Membership) bool { return m.Role == string(domain.RoleOwner) })
-	current := slices.Index(roles, v.role())
-	if admin < 0 || owner < 0 || current != admin && current != owner || len(v.shops) > 1 {
+	admin := slices.IndexFunc(roles, administers)
+	owned := slices.DeleteFunc(slices.Clone(roles), func(m types.Membership) bool { return m.Role != string(domain.RoleOwner) })
+	if admin < 0 || len(owned) == 0 || !administers(v.role()) && !slices.Contains(owned, v.role()) {
 		return nil
 	}
-	session, err := v.api.SwitchRole(v.Context(), types.RoleSwitch(roles[admin+owner-current]))
+	session := roleAccess{tokenOf(v.Request), v.api, v.caller}
+	second, err := v.inRole(session, roles[admin])
 	if err != nil {
 		return err
 	}
-	first, second := roleAccess{tokenOf(v.Request), v.api, v.caller}, roleAccess{token: session.Token}
-	second.api, _ = v.c.clientFor(v.Request, second.token)
-	if second.caller, err = second.api.Caller(v.Context()); err != nil {
-		return err
+	v.ownShop, v.caller = cmp.Or(v.caller.Merchant, owned[0].Merchant), second.caller
+	if v.api, v.horizon = v.c.clientFor(v.Request, second.token); v.shops == nil {
+		v.shops = v.firstShops(v.api)
 	}
-	shops := v.shops
-	if current == owner {
-		shops = v.firstShops(second.api)
-	} else {
-		first, second = second, first
+	id := v.ownShop
+	if len(v.shops) > 1 {
+		if id, err = v.merchantOfPayout(); err != nil {
+			return err
+		}
+		id = cmp.Or(id, v.PathValue("id"), v.chosenMerchant())
+		if id == "" && (!v.open(v.page) || session.caller.Merchant != "" && !v.URL.Query().Has("merchant")) {
+			id = v.ownShop
+		}
 	}
-	if len(shops) != 1 || shops[0].Merchant != roles[owner].Merchant {
+	i := slices.IndexFunc(owned, func(m types.Membership) bool { return m.Merchant == id })
+	if i < 0 {
 		return nil
 	}
-	v.shops, v.administrator, v.caller = shops, second.api, first.caller
+	first, err := v.inRole(session, owned[i])
+	if err != nil {
+		return err
+	}
+	v.owner, v.administrator, v.caller = first.api, second.api, first.caller
 	if !v.open(v.page) || v.page.name == "case" { // only the platform can decide every dispute
 		first, second = second, first
 	}
@@ -53,6 +62,25 @@ func (v *visit) joinRoles() error {
 		return second.token
 	})
 	return nil
+}
+
+func administers(m types.Membership) bool {
+	return m.Role == string(domain.RolePlatform) && m.Merchant == ""
+}
+
+// inRole is a session in one of its roles.
+func (v *visit) inRole(session roleAccess, m types.Membership) (other roleAccess, err error) {
+	if session.caller.Role == m.Role && session.caller.Merchant == m.Merchant {
+		return session, nil
+	}
+	switched, err := session.api.SwitchRole(v.Context(), types.RoleSwitch(m))
+	if err != nil {
+		return other, err
+	}
+	other.token = switched.Token
+	other.api, _ = v.c.clientFor(v.Request, other.token)
+	other.caller, err = other.api.Caller(v.Context())
+	return other, err
 }
 
 // roleAccess is the API in one of a session's roles.
@@ -68,8 +96,8 @@ func (v *visit) role() types.Membership {
 
 // hasOtherRoles reports whether switching gives the person anything that they lack now.
 func (v *visit) hasOtherRoles() bool {
-	if v.administrator != nil {
-		return len(v.caller.Roles) > 2
+	if v.ownShop != "" {
+		return slices.ContainsFunc(v.caller.Roles, func(m types.Membership) bool { return !administers(m) && m.Role != string(domain.RoleOwner) })
 	}
 	return len(v.caller.Roles) > 1
 }
@@ -100,7 +128,7 @@ type roleChoice struct {
 
 func showRoles(v *visit) (any, error) {
 	view := v.roleChoices()
-	if v.administrator != nil && !v.hasOtherRoles() {
+	if v.ownShop != "" && !v.hasOtherRoles() {
 		return redirect(view.To), nil
 	}
 	return view, nil

@@ -18,6 +18,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/format/railtext"
 	"github.com/amends-ledger/amends/internal/format/texts"
 )
 
@@ -69,6 +70,11 @@ func (c *Console) functions(lang explain.Lang) template.FuncMap {
 			short, _ := texts.In(string(lang)).Text("short.label.state." + code) // exports must keep their label
 			return cmp.Or(short, capital(lang, explain.Label(lang, "state", code)))
 		},
+		"rail":       func(name string) string { return railtext.Name(string(lang), name) },
+		"trouble":    func(text string) string { return troubleText(lang, text) },
+		"trialName":  trialName,
+		"split":      strings.Split,
+		"languages":  explain.Langs,
 		"money":      showMoney,
 		"rows":       pageHead,
 		"tone":       tone,

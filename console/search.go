@@ -9,6 +9,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/internal/format/pasted"
 )
 
 // searchPage finds payouts, orders and cases by one value: the API decides what kind of value it is.
@@ -35,7 +36,7 @@ type searchView struct {
 }
 
 func showSearch(v *visit) (any, error) {
-	view := &searchView{Query: strings.TrimSpace(v.URL.Query().Get("q")), Allowed: v.can("list-payouts"), profiles: merchantProfiles{}}
+	view := &searchView{Query: pasted.Number(v.URL.Query().Get("q")), Allowed: v.can("list-payouts"), profiles: merchantProfiles{}}
 	if view.Query == "" || !view.Allowed {
 		return view, nil
 	}

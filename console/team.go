@@ -38,6 +38,7 @@ type teamView struct {
 	Password  bool // the owner's phone is changed with the password
 	Suggested suggestedQuota
 	ExemptMax *types.Money // the policy's ceiling for the exemption
+	Except    []string     // see exemptionLimits
 	Finance   *staffLogins
 	Approvers []string // for a new automated agent
 	Stops     bool
@@ -110,6 +111,9 @@ func showTeam(v *visit) (any, error) {
 	}
 	if p, err := v.nextPolicy(); err == nil && p.SMSExemptMax != nil { // the page works without the hint
 		view.ExemptMax = new(minor(p.SMSExemptMax.Minor, p.SMSExemptMax.Currency))
+		view.Exemption, view.Except = *lower(view.ExemptMax, view.Exemption, p.SMSExemptMax.Currency), v.exemptionLimits(p)
+	} else if err == nil {
+		view.Exempt = false // the policy allows none
 	}
 	if view.Finance, err = v.staffLogins(domain.RoleFinance, ""); err != nil {
 		return nil, err

@@ -1,6 +1,7 @@
 package console
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/amends-ledger/amends/api/types"
@@ -55,7 +56,7 @@ func (v *visit) whatWaits() (types.Tasks, error) {
 		}
 		return *v.tasks, nil
 	}
-	tasks, err := v.merchant.Tasks(v.Context())
+	tasks, err := cmp.Or(v.owner, v.api).Merchant(v.merchant.ID()).Tasks(v.Context()) // the same on every page
 	if err == nil && v.administrator != nil && tasks.Yours < tasks.Total {
 		err = v.addAdministratorTasks(&tasks)
 	}
@@ -100,6 +101,7 @@ func showTodo(v *visit) (any, error) {
 }
 
 func (v *visit) taskRow(t types.Task) taskRow {
+	t.PayeeOrigin = v.unusualOrigin(t.PayeeOrigin)
 	row := taskRow{Task: t, What: v.say("todo." + t.Kind), Since: v.at(t.Since), Until: v.at(t.Until), Tone: "wait"}
 	if t.By != "" {
 		row.By = v.who(t.By)
@@ -108,16 +110,10 @@ func (v *visit) taskRow(t types.Task) taskRow {
 		row.Href = Root + "/records/" + escape(t.PayoutNo)
 	}
 	switch t.Kind {
-	case "approval", "code":
-		if t.Yours {
-			row.Href = Root + "/pay/" + escape(t.PayoutNo)
-		}
 	case "claim":
 		if t.Detail == "revoked" {
 			row.What, row.Why = v.say("todo.claim.revoked"), v.say("todo.claim.revoked.why")
 		}
-	case "customer": // with what they confirm with
-		row.Href = Root + "/pay/" + escape(t.PayoutNo)
 	case "break":
 		row.Href, row.Why, row.Tone = Root+"/finance", v.label(explain.BreakKind, t.Detail), "bad"
 		if t.Yours {
@@ -129,7 +125,7 @@ func (v *visit) taskRow(t types.Task) taskRow {
 			row.Close = t.Kind
 		}
 	case "failed":
-		row.Why, row.Tone = explain.Title(v.lang, domain.Rule(t.Detail)), "bad"
+		row.Why, row.Tone = v.failure(string(domain.Failed), t.Detail), "bad"
 	case "rejected":
 		row.Why, row.Tone = t.Detail, "bad"
 	case "review":

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/format/sheet/columns"
 	"github.com/amends-ledger/amends/internal/workflow/importer"
 )
@@ -52,11 +51,6 @@ type orderUploadView struct {
 // Stored counts the orders that were added or replaced.
 func (o *orderUploadView) Stored() int { return o.Result.Rows - o.Result.Older }
 
-// alsoAdministrator reports whether the person's login has the platform role too.
-func (v *visit) alsoAdministrator() bool {
-	return slices.ContainsFunc(v.caller.Roles, func(m types.Membership) bool { return m.Role == string(domain.RolePlatform) && m.Merchant == "" })
-}
-
 func (v *visit) setOrderUploads() error {
 	allow := v.action() == "allow"
 	if allow {
@@ -64,16 +58,7 @@ func (v *visit) setOrderUploads() error {
 			return err
 		}
 	}
-	merchant := v.merchant
-	if !v.can("set-order-uploads") && v.alsoAdministrator() { // the browser keeps its role
-		session, err := v.api.SwitchRole(v.Context(), types.RoleSwitch{Role: string(domain.RolePlatform)})
-		if err != nil {
-			return err
-		}
-		api, _ := v.c.clientFor(v.Request, session.Token)
-		merchant = api.Merchant(merchant.ID())
-	}
-	_, err := merchant.SetOrderUploads(v.Context(), allow, v.key(""))
+	_, err := v.merchant.SetOrderUploads(v.Context(), allow, v.key(""))
 	return err
 }
 
@@ -82,7 +67,7 @@ func showOrderUpload(v *visit) (_ any, err error) {
 	if err != nil {
 		return nil, err
 	}
-	view := &orderUploadView{upload: v.newUpload(), May: v.can("put-orders"), Pay: v.open(&payPage), OwnerMay: permission.Allowed, Decides: v.can("set-order-uploads") || v.alsoAdministrator()}
+	view := &orderUploadView{upload: v.newUpload(), May: v.can("put-orders"), Pay: v.open(&payPage), OwnerMay: permission.Allowed, Decides: v.can("set-order-uploads")}
 	if !v.hasUpload() {
 		return view, nil
 	}

@@ -31,9 +31,10 @@ type visit struct {
 	api     *client.Client
 	horizon *horizon
 	caller  types.Caller
-	// administrator is the API as the administrator, for the person who also owns the ledger's only
-	// shop; nil for anybody else. See joinRoles.
-	administrator *client.Client
+	// administrator and owner are the API in these roles, for an administrator at a shop of their own;
+	// nil otherwise. ownShop is one of their shops, on every page. See joinRoles.
+	administrator, owner *client.Client
+	ownShop              string
 	// shops are the ledger's first merchants, for a person who may list them.
 	shops []types.Balance
 	// merchant is the one that the page is about, and about what the API says of it; it

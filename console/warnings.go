@@ -31,7 +31,8 @@ func (v *visit) warnings(p *types.Payout) *warnings {
 	w := &warnings{Payout: p.PayoutNo}
 	view, err := v.replayWithin(ctx, p.PayoutNo)
 	if err == nil {
-		w.Facts = view.Warnings
+		usual := p.Payee != "" && p.PayeeOrigin == "" // see unusualOrigin
+		w.Facts = slices.DeleteFunc(view.Warnings, func(f report.Fact) bool { return usual && f.Name == v.say("replay.source") })
 		err = w.addOwnerLogin(v, p)
 	}
 	if err != nil {
