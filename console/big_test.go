@@ -103,7 +103,7 @@ func bigShop(t testing.TB) (map[string]func() shown, *atomic.Int64) {
 		"an order":              get(boss, "/console/pay?order=o1"),
 		"an order of a payout":  get(boss, "/console/pay?order=s7"),
 		"all that has changed":  get(boss, "/console/past?at="+url.QueryEscape(before.Format(time.RFC3339Nano))),
-		"a payout":              get(boss, "/console/pay/"+last),
+		"a payout":              get(boss, "/console/records/"+last),
 		"a record":              get(boss, "/console/records/"+last),
 		"paid for one reason":   get(boss, "/console/records?status=PAID&reason=shipping"),
 		"a search":              get(boss, "/console/records?search=s7"),

@@ -117,7 +117,7 @@ func TestCase(t *testing.T) {
 		t.Errorf("the owner can close the customer's case: %d", got.status)
 	}
 	asked := boss.confirmed(boss.act(Root+"/pay", "ask", "order", "o1", "case", id, "amount", "8", "reason", "shipping"))
-	followUp := strings.TrimPrefix(asked.at, Root+"/pay/")
+	followUp := strings.TrimPrefix(asked.at, Root+"/records/")
 	if history, err := s.owner().PayoutEvents(t.Context(), followUp); err != nil || !strings.Contains(string(history.Events[0].Data), refused) {
 		t.Errorf("the follow-up does not name the disputed request: %v, %v", history, err)
 	}

@@ -40,8 +40,8 @@ func TestClaimLinkPage(t *testing.T) {
 	s := newFormSite(t, ledgerState{"claim", (*formSite).awaitClaim})
 	s.refusal.Store(nil)
 	no, amy := s.payouts[0], s.session(apitest.Agent)
-	at := "/console/records/" + no + "/link"
-	for _, path := range []string{"/console/todo", "/console/records/" + no, "/console/pay/" + no} {
+	at := "/console/records/" + no
+	for _, path := range []string{"/console/todo", at} {
 		amy.get(path).has(t, english("todo.claim"))
 	}
 	amy.get("/console/records").has(t, english("claimlink.badge"))
@@ -50,7 +50,7 @@ func TestClaimLinkPage(t *testing.T) {
 	}
 	amy.post(at, "do", "show", "key", "k1").has(t, testClaimURL("m1", no, 1), "data:image/png")
 	amy.post(at, "do", "revoke", "key", "k1").has(t, english("claimlink.revoked")) // after Back, from the same page
-	for _, path := range []string{"/console/todo", "/console/records/" + no, "/console/pay/" + no} {
+	for _, path := range []string{"/console/todo", at} {
 		page := amy.get(path)
 		page.has(t, english("todo.claim.revoked"), english("todo.claim.revoked.why"))
 		if strings.Contains(page.html, english("todo.claim")) || strings.Contains(page.html, english("todo.others")) {

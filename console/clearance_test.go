@@ -85,7 +85,7 @@ func payoutAt(page shown) string {
 
 func (s *clearingSite) enterCode(b *browser, page shown) shown {
 	s.t.Helper()
-	b.expect(page, "/console/pay/", `name="code"`)
+	b.expect(page, "/console/records/", `name="code"`)
 	code, err := s.Code(s.t.Context(), payoutAt(page))
 	s.must(nil, err)
 	return b.post(page.at, "key", client.NewKey(), "do", "confirm", "code", code)
@@ -138,7 +138,7 @@ func TestOneCodeCoversASession(t *testing.T) {
 	s := newClearingSite(t)
 	account := func(n int) []string { return []string{"payee", fmt.Sprintf("alipay:buyer%d@example.com, Li Lei", n)} }
 	first := s.ask(s.amy, "6.00", account(0)...)
-	s.amy.expect(first, "/console/pay/", `id="covers"`)
+	s.amy.expect(first, "/console/records/", `id="covers"`)
 	s.enterCode(s.amy, first)
 	var last shown
 	for n := 1; n < 7; n++ { // more than the phone's codes of an hour
@@ -148,11 +148,11 @@ func TestOneCodeCoversASession(t *testing.T) {
 		t.Errorf("a covered payout: %+v", c)
 	}
 	other := s.logIn("amy")
-	other.expect(s.ask(other, "6.00"), "/console/pay/", `name="code"`)
+	other.expect(s.ask(other, "6.00"), "/console/records/", `name="code"`)
 
 	// A second customer's money to the same account waits for the owner, whose approval pays.
 	diverted := s.ask(s.amy, "6.00", account(1)...)
-	s.amy.expect(diverted, "/console/pay/", english("payment.approval.pays"))
+	s.amy.expect(diverted, "/console/records/", english("payment.approval.pays"))
 	diverted.has(t, `<li class="past"><span>`+english("payment.confirmed"))
 	s.wang.confirmed(s.wang.post(diverted.at, "key", client.NewKey(), "do", "approve"))
 	if c := s.conclusion(diverted); c.Approved == nil || c.CoveredBy == "" || c.NeedsReview || c.State == domain.AwaitingSMS {
@@ -230,7 +230,7 @@ func TestApprovalFromAStalePageAsksAgain(t *testing.T) {
 	t.Parallel()
 	s := newClearingSite(t)
 	no, platform := payoutAt(s.enterCode(s.amy, s.ask(s.amy, "100.00"))), s.As(apitest.Platform).Merchant("m1")
-	stale := s.wang.post("/console/pay/"+no, "key", client.NewKey(), "do", "approve")
+	stale := s.wang.post("/console/records/"+no, "key", client.NewKey(), "do", "approve")
 	s.must(platform.ObserveRefund(t.Context(), "n1", types.Refund{Money: apitest.CNY("100.00"), Reference: "r1"}))
 	if _, err := platform.Approve(t.Context(), no, ""); !client.IsRefusal(err) {
 		t.Fatalf("the first approval after the refund: %v", err)
@@ -248,7 +248,7 @@ func TestApprovalFromAStalePageAsksAgain(t *testing.T) {
 func TestApprovalPageSaysThatTheOrderForbidsIt(t *testing.T) {
 	t.Parallel()
 	s := newClearingSite(t)
-	at := "/console/pay/" + payoutAt(s.enterCode(s.amy, s.ask(s.amy, "100.00")))
+	at := "/console/records/" + payoutAt(s.enterCode(s.amy, s.ask(s.amy, "100.00")))
 	s.wang.get(at).lacks(t, `id="blocked"`)
 	s.must(s.As(apitest.Platform).Merchant("m1").ObserveRefund(t.Context(), "n1", types.Refund{Money: apitest.CNY("300.00"), Reference: "r1"}))
 	page := s.wang.get(at)

@@ -69,7 +69,7 @@ func TestAuditorFindsAnAccountThatTheOwnerUploaded(t *testing.T) {
 		t.Fatalf("the payout is %s without an approval", asked.Value.Status)
 	}
 	s.awaitStatus(no, asked.Position, "AWAITING_APPROVAL")
-	boss.confirmed(boss.act(Root+"/pay/"+no, "approve", "payout", no))
+	boss.confirmed(boss.act(Root+"/records/"+no, "approve", "payout", no))
 	code, err := s.Code(ctx, no)
 	s.must(nil, err)
 	done, err := amy.Confirm(ctx, no, code)
@@ -101,14 +101,14 @@ func TestAuditorFindsOnePersonInTwoRoles(t *testing.T) {
 	s.must(s.owner().EnableQuota(ctx, "amy"))
 	boss := s.ownerLogin()
 	amy, _ := s.join(s.shownText(boss.post(Root+"/team/amy", "do", "invite"), "link"), "wang")
-	no := strings.TrimPrefix(amy.act(Root+"/pay", "ask", "order", "o1", "amount", "90.00", "reason", "shipping").at, Root+"/pay/")
-	warns(t, s.session(apitest.Platform).get(Root+"/pay/"+no), "agent amy and the owner share the login wang")
-	if got := boss.confirmed(boss.act(Root+"/pay/"+no, "approve", "payout", no)); got.status < http.StatusBadRequest {
+	no := strings.TrimPrefix(amy.act(Root+"/pay", "ask", "order", "o1", "amount", "90.00", "reason", "shipping").at, Root+"/records/")
+	warns(t, s.session(apitest.Platform).get(Root+"/records/"+no), "agent amy and the owner share the login wang")
+	if got := boss.confirmed(boss.act(Root+"/records/"+no, "approve", "payout", no)); got.status < http.StatusBadRequest {
 		t.Errorf("the requester's approval is answered with %d", got.status)
 	}
 
 	c := s.conclusion(no)
-	warns(t, s.session(apitest.Platform).get(Root+"/pay/"+no), "tried to approve it")
+	warns(t, s.session(apitest.Platform).get(Root+"/records/"+no), "tried to approve it")
 	login, isLogin := strings.CutPrefix(c.Requested.Person, domain.PersonLogin)
 	if !isLogin || c.Approved != nil || len(c.SelfApprovals) != 1 || c.SelfApprovals[0].By != "owner/boss" {
 		t.Fatalf("%+v", c)

@@ -30,7 +30,7 @@ func TestEnterDoesNotApprove(t *testing.T) {
 		no := s.request("150.00", "AWAITING_APPROVAL")
 		b := c.tab(l)
 		b.as("owner")
-		b.open("/console/pay/" + no)
+		b.open("/console/records/" + no)
 		const reason = "too much"
 		b.fill("why", reason)
 		commands := s.commands.Load()
@@ -73,7 +73,7 @@ func TestConfirmationLook(t *testing.T) {
 		b.sound("confirm-failed")
 
 		b.as("owner")
-		b.open("/console/pay/" + toFriend.Value.PayoutNo)
+		b.open("/console/records/" + toFriend.Value.PayoutNo)
 		b.press(`button[value="approve"]`)
 		b.sees("银行卡 ****9876")
 		b.has("dd .badge.wait") // it is not the order's account
@@ -110,7 +110,7 @@ func TestConfirmationWithSecondFactor(t *testing.T) {
 	t.Parallel()
 	for name, next := range map[string]func(*testing.T, *browser, string, func(shown) *document){
 		"confirmed": func(t *testing.T, b *browser, payout string, prove func(shown) *document) {
-			prove(b.confirmed(b.post("/console/pay/"+payout, "key", "k", "do", "approve"))).has(t, say("en", "payment.cancel"))
+			prove(b.confirmed(b.post("/console/records/"+payout, "key", "k", "do", "approve"))).has(t, say("en", "payment.cancel"))
 		},
 		"rejected": func(t *testing.T, b *browser, _ string, prove func(shown) *document) {
 			page := prove(b.post("/console/team", "key", "k", "form_name", "exemption", "do", "exempt", "upto", "999"))

@@ -24,14 +24,14 @@ var (
 	// unconfirmed buttons send a command without the confirmation page.
 	unconfirmed = []string{
 		// Entering a code is the confirmation.
-		"/pay/{payout} confirm", "/several/{batch} confirm", "/step-up ",
+		"/records/{payout} confirm", "/several/{batch} confirm", "/step-up ",
 		// The preview is the confirmation.
 		"/upload/orders import", "/upload/statement import",
 		// Withdrawing a permission is safe.
 		"/upload/orders forbid",
 		// These move no money and can be undone or repeated.
-		"/pay/{payout} resend", "/several/{batch} resend", "/records/{payout} dispute", "/exports csv", "/exports xlsx", "/exports hledger",
-		"/records/{payout}/link show", "/records/{payout}/link revoke", "/records/{payout}/link reissue",
+		"/records/{payout} resend", "/several/{batch} resend", "/records/{payout} dispute", "/exports csv", "/exports xlsx", "/exports hledger",
+		"/records/{payout} show", "/records/{payout} revoke", "/records/{payout} reissue",
 		"/cases/{case} reply", "/cases/{case} receipt", "/records/{payout} receipt", "/findings raise",
 		"/records/{payout} reveal", "/records/{payout}/evidence reveal", "/records/{payout}/evidence reveal_file", "/privacy export",
 		"/edit/order save", "/todo review", "/team cover", "/team add", "/team add_automated", "/team exempt", "/team phone", "/team/{agent} grant", "/team/{agent} quota", "/team/{agent} enable", "/team/{agent} disable", "/team/{agent} phone",

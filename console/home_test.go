@@ -72,7 +72,7 @@ func TestHome(t *testing.T) {
 		}
 	}
 	owner := s.upToDate(apitest.Owner)
-	owner.get("/console/home").has(t, `<a href="/console/pay/`+waiting.PayoutNo+`">`)
+	owner.get("/console/home").has(t, `<a href="/console/records/`+waiting.PayoutNo+`">`)
 	owner.get("/console/records").has(t, english("parts.rows", "n", 3), english("records.group.paid")+" <b>¥12.30</b>", english("records.reserved")+" <b>¥157.00</b>")
 	owner.get("/console/wallet").has(t, english("wallet.kind.in")+" <b>¥1,000.00</b>", english("wallet.kind.out")+" <b>¥12.30</b>")
 
@@ -121,7 +121,7 @@ func TestApprovalPage(t *testing.T) {
 	s := newSite(t)
 	earlier := s.pay("o1", "12.30")
 	p := s.ask(apitest.Agent, types.PayoutRequest{Money: apitest.CNY("150.00"), Reason: "quality", OrderNo: "o1", InternalNote: "broken <lid>"})
-	page := s.upToDate(apitest.Owner).get("/console/pay/" + p.PayoutNo)
+	page := s.upToDate(apitest.Owner).get("/console/records/" + p.PayoutNo)
 	if request := textOf(readDocument(t, page).find("id", "request")); !strings.Contains(request, "amy") || !strings.Contains(request, "broken <lid>") {
 		t.Errorf("the request is shown as %q", request)
 	}

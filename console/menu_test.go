@@ -78,13 +78,19 @@ func TestOneShopNeedsNoRoleSwitch(t *testing.T) {
 	}
 	own := s.ask(apitest.Owner, types.PayoutRequest{Money: apitest.CNY("150.00"), Reason: "quality", OrderNo: "o1"})
 	b := s.session(client.Token(owner.Token))
-	b.confirmed(b.post(Root+"/pay/"+own.PayoutNo, "key", client.NewKey(), "do", "approve", "payout", own.PayoutNo))
+	b.confirmed(b.post(Root+"/records/"+own.PayoutNo, "key", client.NewKey(), "do", "approve", "payout", own.PayoutNo))
 	s.awaitStatus(own.PayoutNo, 0, "AWAITING_SMS")
 
 	s.addShop("m2", "Bikes", "UTC")
-	if page := s.session(s.sessions[0]).get(Root + "/pay?merchant=m1"); page.status != http.StatusForbidden || !strings.Contains(page.html, `href="/console/roles?`) {
-		t.Errorf("with two shops, Pay as the administrator: %d: %s", page.status, page.html)
+	for _, token := range []client.Token{s.sessions[0], client.Token(owner.Token)} {
+		b := s.session(token)
+		b.get(Root+"/pay?order=o2").has(t, `name="amount"`, `href="/console/pay?merchant=m2"`)
+		b.get(Root+"/orders?merchant=m2").has(t, `href="/console/pay?merchant=m1"`)
+		b.get(Root+"/home?merchant=").lacks(t, english("roles.switch"))
+		b.get(Root+"/pay?merchant=m2").hasStatus(t, http.StatusForbidden) // somebody else's shop
 	}
+	b.expect(b.confirmed(b.act(platformPath, "register", "id", "m3", "owner", "owner", "phone", "13800138333", "zone", "Asia/Shanghai", "currency", "CNY", "policy", "standard", "own", "yes")),
+		Root+"/service?merchant=m3", `href="/console/pay?merchant=m3"`)
 }
 
 // What one tab shows has no effect on where another tab's links and forms lead.

@@ -98,8 +98,8 @@ func TestPanelIsConfined(t *testing.T) {
 		s.ask(apitest.Owner, types.PayoutRequest{Money: apitest.CNY("4.00"), Reason: "price_difference", OrderNo: "o1", External: "T-1"}).PayoutNo,
 	} {
 		b.get("/console/pay/"+other).hasStatus(t, 403)
-		b.get("/console/records/"+other+"/link").hasStatus(t, 403)
-		b.post("/console/pay/"+other, "key", "c", "do", "cancel").hasStatus(t, 403)
+		b.get("/console/records/"+other).hasStatus(t, 403)
+		b.post("/console/records/"+other, "key", "c", "do", "cancel").hasStatus(t, 403)
 		b.post(own, "key", "c", "do", "resend", "together", path.Base(own)+" "+other).hasStatus(t, 403)
 		b.get("/console/pay").lacks(t, other)
 	}
@@ -167,11 +167,11 @@ func TestPanelOffersOnlyWhatItServes(t *testing.T) {
 		}},
 	})
 	s.must(nil, err)
-	at := "/console/records/" + claim.Payout() + "/link"
-	b.get("/console/pay/"+claim.Payout()).hasStatus(t, 200)
+	at := "/console/records/" + claim.Payout()
+	b.get("/console/records/"+claim.Payout()).hasStatus(t, 200)
 	code, err := s.Code(t.Context(), claim.Payout())
 	s.must(nil, err)
-	follow(b.post("/console/pay/"+claim.Payout(), "key", "code", "do", "confirm", "code", code), at)
+	follow(b.post("/console/records/"+claim.Payout(), "key", "code", "do", "confirm", "code", code), `value="show"`)
 	follow(b.post(at, "key", "s", "do", "show"), testClaimURL("m1", claim.Payout(), 1))
 
 	follow(s.frame(credentialFor(s.link("o9"))).get("/console/pay"), english("panel.unknown", "order", "o9"))

@@ -33,7 +33,7 @@ func TestPayAsksForAMaskedCustomer(t *testing.T) {
 	ask("", "5.00").has(t, `id="e-customer_account"`)
 	ask("t**", "5.00").has(t, `id="e-customer_account"`)
 	ask("tb_buyer", "").has(t, english("pay.amount.missing"), `value="tb_buyer"`)
-	no, ok := strings.CutPrefix(ask("tb_buyer", "5.00").at, Root+"/pay/")
+	no, ok := strings.CutPrefix(ask("tb_buyer", "5.00").at, Root+"/records/")
 	if !ok {
 		t.Fatal("no payout was requested")
 	}
@@ -65,7 +65,7 @@ func TestPayAsksForThePayeeThatARailNeeds(t *testing.T) {
 		if asks := strings.Contains(page.html, english("pay.payee.needed")); asks != (payee != "") {
 			t.Errorf("%s asks for a payee: %t", order, asks)
 		}
-		if got := b.pressOn(page, "ask", "amount", "5.00", "reason", "shipping", "payee", payee); !strings.HasPrefix(got.at, Root+"/pay/P") {
+		if got := b.pressOn(page, "ask", "amount", "5.00", "reason", "shipping", "payee", payee); !strings.HasPrefix(got.at, Root+"/records/P") {
 			t.Errorf("%s: %d %s", order, got.status, got.html)
 		}
 	}
@@ -86,7 +86,7 @@ func TestBlockedPayout(t *testing.T) {
 	check := func(as client.Token, stopped, blocked bool) {
 		t.Helper()
 		b := s.upToDate(as)
-		home, page := b.get(Root+"/home").html, b.get(Root+"/pay/"+p.PayoutNo).html
+		home, page := b.get(Root+"/home").html, b.get(Root+"/records/"+p.PayoutNo).html
 		if strings.Contains(home, `id="stopped"`) != stopped || strings.Contains(home, `class="button main" href="/console/pay"`) == stopped {
 			t.Errorf("%s, stopped %t: %s", as, stopped, home)
 		}

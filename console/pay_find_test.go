@@ -52,7 +52,7 @@ func TestAccountIsChecked(t *testing.T) {
 	pay("4111 1111 1111 1111", "").has(t, `id="e-payee_name"`)
 	pay("4111 1111 1111 1112", "Bea").has(t, english("account.card"), `name="payee_checked" value="4111111111111112"`)
 	pay("4111 1111 1111 1113", "Bea", "payee_checked", "4111111111111112").has(t, english("account.card"))
-	if got := pay("4111 1111 1111 1112", "Bea", "payee_checked", "4111111111111112"); !strings.HasPrefix(got.at, Root+"/pay/P") || !strings.Contains(got.html, "¥8.50") {
+	if got := pay("4111 1111 1111 1112", "Bea", "payee_checked", "4111111111111112"); !strings.HasPrefix(got.at, Root+"/records/P") || !strings.Contains(got.html, "¥8.50") {
 		t.Errorf("a confirmed number: %d %s", got.status, got.html)
 	}
 	request := types.PayoutRequest{Money: apitest.CNY("1.00"), Reason: "other", OrderNo: "o2", Payee: "bank:DE89370400440532013009, Bea"}
@@ -65,7 +65,7 @@ func TestPaidPayoutHasAMessage(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
 	no := s.pay("o1", "12.30")
-	message := wordsAt(t, s.upToDate(apitest.Agent).get(Root+"/pay/"+no), "message")
+	message := wordsAt(t, s.upToDate(apitest.Agent).get(Root+"/records/"+no), "message")
 	for _, want := range []string{"¥12.30", "o1", no} {
 		if !strings.Contains(message, want) {
 			t.Errorf("%q lacks %s", message, want)

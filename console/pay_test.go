@@ -24,10 +24,10 @@ func TestPayOnce(t *testing.T) {
 		return b.post("/console/pay", append([]string{"key", key, "merchant", "m1", "order", "o1", "amount", "12.30", "reason", "shipping", "do", "ask"}, more...)...)
 	}
 	first, again := ask("one"), ask("one")
-	if first.status != http.StatusOK || !strings.HasPrefix(first.at, "/console/pay/P") || again.at != first.at {
+	if first.status != http.StatusOK || !strings.HasPrefix(first.at, "/console/records/P") || again.at != first.at {
 		t.Fatalf("%s, then %s", first.at, again.at)
 	}
-	no := strings.TrimPrefix(first.at, "/console/pay/")
+	no := strings.TrimPrefix(first.at, "/console/records/")
 	tab := ask("two")
 	if tab.status < 400 || !strings.Contains(tab.html, `name="earlier" value="`+no+`"`) || !strings.Contains(tab.html, `value="12.30"`) {
 		t.Errorf("a second tab: %d at %s: %s", tab.status, tab.at, tab.html)
@@ -35,7 +35,7 @@ func TestPayOnce(t *testing.T) {
 	if all := listed(b.get("/console/records?status=AWAITING_SMS")); len(all) != 1 {
 		t.Errorf("%v wait for a code", all)
 	}
-	if meant := ask("three", "earlier", no, "again", "yes"); !strings.HasPrefix(meant.at, "/console/pay/P") || meant.at == first.at {
+	if meant := ask("three", "earlier", no, "again", "yes"); !strings.HasPrefix(meant.at, "/console/records/P") || meant.at == first.at {
 		t.Errorf("meant twice: %d at %s: %s", meant.status, meant.at, meant.html)
 	}
 }
@@ -46,7 +46,7 @@ func TestPastedCode(t *testing.T) {
 	s := newSite(t)
 	b := s.as(apitest.Agent)
 	asked := b.post("/console/pay", "key", "one", "merchant", "m1", "order", "o1", "amount", "12.30", "reason", "shipping", "do", "ask")
-	code, err := s.Code(t.Context(), strings.TrimPrefix(asked.at, "/console/pay/"))
+	code, err := s.Code(t.Context(), strings.TrimPrefix(asked.at, "/console/records/"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -65,7 +65,7 @@ func TestRefreshKeepsATypedCode(t *testing.T) {
 	p := s.ask(apitest.Agent, types.PayoutRequest{Money: apitest.CNY("5.00"), Reason: "other", OrderNo: "o1"})
 	b := newChrome(t, s).tab(look{desk, "en", false, true})
 	b.as("agent")
-	b.open("/console/pay/" + p.PayoutNo)
+	b.open("/console/records/" + p.PayoutNo)
 	b.fill("code", "123456")
 	b.run(chromedp.Evaluate[chromedp.Void](`document.querySelector('[value=confirm]').focus(), refresh()`, chromedp.EvalAwaitPromise))
 	if got := ask[string](b, `document.querySelector('[name=code]').value`); got != "123456" {

@@ -37,7 +37,7 @@ func TestPayeeIsShown(t *testing.T) {
 	} else if lead, folded, _ := strings.Cut(page, "<details><summary>"); !strings.Contains(lead, "PAYEE_NOT_ON_ORDER") || !strings.Contains(folded, say("en", "requires.INSUFFICIENT_BALANCE")) {
 		t.Errorf("the replay does not lead with the deciding rule and fold the passed checks:\n%s", page)
 	}
-	if page := owner.post(Root+"/pay/"+no, "do", "approve", "payout", no).html; !strings.Contains(page, `id="effect"`) || !strings.Contains(page, `Bank ****9876, F** <span class="badge wait">`) || strings.Count(page, "****9876") != 1 {
+	if page := owner.post(Root+"/records/"+no, "do", "approve", "payout", no).html; !strings.Contains(page, `id="effect"`) || !strings.Contains(page, `Bank ****9876, F** <span class="badge wait">`) || strings.Count(page, "****9876") != 1 {
 		t.Errorf("the confirmation of the approval does not show the account:\n%s", page)
 	}
 }
@@ -72,8 +72,8 @@ func TestApproverComparesAccounts(t *testing.T) {
 	s.must(nil, s.platform().PutOrder(t.Context(), "c2", types.OrderFacts{State: "completed", Customer: "buyer-c2", Payee: "wechat:oLater", Total: apitest.CNY("300.00")}))
 	owner := s.session(apitest.Owner)
 	want := []string{maskedCard + replacedMark, english("payee.of_order", "account", maskedCard), english("payee.lookalike"), english("payee.others", "n", 1) + "<"}
-	owner.get(Root+"/pay/"+no).has(t, want...)
-	owner.post(Root+"/pay/"+no, "do", "approve", "payout", no).has(t, want...)
+	owner.get(Root+"/records/"+no).has(t, want...)
+	owner.post(Root+"/records/"+no, "do", "approve", "payout", no).has(t, want...)
 	owner.get(Root+"/todo").has(t, maskedCard+replacedMark)
 	owner.get(Root+"/records").has(t, english("records.other_account"))
 }

@@ -56,7 +56,7 @@ func TestWaitsForTheCustomer(t *testing.T) {
 			if !strings.Contains(page.html, fragment("step.PayeeAsked")) && !strings.Contains(page.html, english("payment.customer")) {
 				t.Errorf("%s%s does not say that it waits: %s", at, no, page.html)
 			}
-			if at == "/console/pay/" && !strings.Contains(page.html, want) {
+			if !strings.Contains(page.html, want) {
 				t.Errorf("the page lacks %s: %s", want, page.html)
 			}
 		}

@@ -21,14 +21,14 @@ func TestSpentCode(t *testing.T) {
 	s := newSite(t)
 	b := s.as(apitest.Agent)
 	asked := b.post("/console/pay", "key", "one", "merchant", "m1", "order", "o1", "amount", "12.30", "reason", "shipping", "do", "ask")
-	code, err := s.Code(t.Context(), strings.TrimPrefix(asked.at, "/console/pay/"))
+	code, err := s.Code(t.Context(), strings.TrimPrefix(asked.at, "/console/records/"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	if page := b.get(asked.at); !strings.Contains(page.html, `name="code"`) || !strings.Contains(page.html, english("payment.until")) {
 		t.Fatalf("no code is asked for: %s", page.html)
 	}
-	if page := b.get(strings.Replace(asked.at, "/pay/", "/records/", 1)); page.status != http.StatusOK || strings.Contains(page.html, heading("column.confirm_method")) {
+	if page := b.get(asked.at); page.status != http.StatusOK || strings.Contains(page.html, heading("column.confirm_method")) {
 		t.Errorf("it is said to be confirmed: %d, %s", page.status, page.html)
 	}
 	wrong := string('0'+(code[0]-'0'+1)%10) + code[1:]
@@ -83,12 +83,12 @@ func TestStatesExplained(t *testing.T) {
 			domain.Authorized, domain.Submitted, domain.Unknown, domain.Failed, domain.Cancelled, domain.Expired, domain.Rejected, domain.Returned,
 		} {
 			as.Store(&types.Payout{PayoutNo: no, Status: string(state)})
-			if page := b.get("/console/pay/" + no); !strings.Contains(page.html, "<p>"+say(lang, "payment.now."+string(state))+"</p>") {
+			if page := b.get("/console/records/" + no); !strings.Contains(page.html, "<p>"+say(lang, "payment.now."+string(state))+"</p>") {
 				t.Errorf("%s: %s is not explained: %s", lang, state, page.html)
 			}
 		}
 		as.Store(&types.Payout{PayoutNo: no, Status: string(domain.Authorized), HeldBack: &[]types.Failure{{Rule: "ARREARS_OUTSTANDING", What: "m1 owes CNY 5.00"}}})
-		if page := b.get("/console/pay/" + no); !strings.Contains(page.html, say(lang, "payment.held")) || !strings.Contains(page.html, "M1 owes ¥5.00") && !strings.Contains(page.html, "m1 owes ¥5.00") ||
+		if page := b.get("/console/records/" + no); !strings.Contains(page.html, say(lang, "payment.held")) || !strings.Contains(page.html, "M1 owes ¥5.00") && !strings.Contains(page.html, "m1 owes ¥5.00") ||
 			strings.Contains(page.html, say(lang, "payment.now.AUTHORIZED")) {
 			t.Errorf("%s: it does not say what holds it back: %s", lang, page.html)
 		}

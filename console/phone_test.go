@@ -18,7 +18,7 @@ const covering = `(() => {
 		.map((point) => document.elementFromPoint(...point)).filter((hit) => !button.contains(hit)).map((hit) => hit?.outerHTML.slice(0, 80) ?? 'outside the screen');
 })()`
 
-// At 390×844 the buttons that pay can be tapped and cover no reason, in every language.
+// At 390×844 the buttons that pay can be tapped without scrolling, and every reason can be reached, in every language.
 func TestNothingCoversThePayButton(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: drives a browser")
@@ -42,7 +42,9 @@ func TestNothingCoversThePayButton(t *testing.T) {
 		b.choose(`.chips label`)
 		b.has(".judged.wait")
 		ask[bool](b, `scrollTo(0, 0) === undefined`)
-		if !ask[bool](b, `document.querySelector('.chips').getBoundingClientRect().bottom <= document.querySelector('.send').getBoundingClientRect().top`) {
+		check("at the top of the page", "ask")
+		ask[bool](b, `scrollTo(0, document.body.scrollHeight) === undefined`)
+		if !ask[bool](b, `document.querySelector('.chips').getBoundingClientRect().bottom <= document.querySelector('.submit').getBoundingClientRect().top`) {
 			t.Errorf("in %s the button covers a reason", lang)
 		}
 		if got := ask[string](b, `document.querySelector('.send .main').textContent`); got != say(lang, "pay.go.approval") {
@@ -52,7 +54,7 @@ func TestNothingCoversThePayButton(t *testing.T) {
 		check("with the result of the check", "ask")
 		b.fill("amount", "x") // the result for 150 must not stay
 		b.has(".judged.no")
-		b.open("/console/pay/" + waiting.PayoutNo)
+		b.open("/console/records/" + waiting.PayoutNo)
 		check("at the code", "confirm")
 	}
 }
@@ -71,7 +73,7 @@ func TestCountdownAndCopy(t *testing.T) {
 	s.setClock(at.Add(-time.Hour))
 	b := newChrome(t, s).tab(look{phone, "en", false, true})
 	b.as("agent")
-	b.open("/console/pay/" + p.PayoutNo)
+	b.open("/console/records/" + p.PayoutNo)
 	b.has(`button[value="resend"]:disabled`)
 
 	ask[bool](b, `!!(navigator.clipboard.writeText = async (text) => { window.copied = text; })`)

@@ -53,7 +53,7 @@ func TestPolicyForms(t *testing.T) {
 	}
 
 	want.PayeeSource, want.ClaimLinksToStaff = domain.PayeeSourceClaim, true
-	publish("payee payee_source claim claim_links_to_staff yes")
+	publish("payee payee_source claim")
 
 	want.EligibleModes, want.IneligibleModes = append(want.EligibleModes, domain.ModeFBP), want.IneligibleModes[1:]
 	want.Rollout, want.SelfAfterSales = true, false

@@ -35,7 +35,7 @@ func TestQueues(t *testing.T) {
 			t.Errorf("queue %s is %q, want %s", id, got, want)
 		}
 	}
-	for _, path := range []string{"/console/records/" + disputed, "/console/pay/" + strings.ToLower(awaiting), "/console/records/" + paid + "?merchant=m2"} {
+	for _, path := range []string{"/console/records/" + disputed, "/console/records/" + strings.ToLower(awaiting), "/console/records/" + paid + "?merchant=m2"} {
 		if got := b.get(path); got.status != http.StatusOK {
 			t.Errorf("%s while m2 is selected: %d", path, got.status)
 		}
@@ -67,7 +67,7 @@ func TestSandboxCode(t *testing.T) {
 	no := s.request("30.00", "AWAITING_SMS")
 	code, err := s.Code(t.Context(), no)
 	s.must(nil, err)
-	if got := textAt(t, s.session(apitest.Agent).get("/console/pay/"+no), "sandbox-code"); got != code {
+	if got := textAt(t, s.session(apitest.Agent).get("/console/records/"+no), "sandbox-code"); got != code {
 		t.Errorf("the page shows %q, and %q was sent", got, code)
 	}
 	hidden := func(when string, as client.Token) {

@@ -131,7 +131,7 @@ func TestReasonLabels(t *testing.T) {
 	b.post("/console/several", "do", "judge", "table", "o2,1.00,"+label).has(t, ">"+label+"</td>", english("several.ok"))
 	p := s.ask(apitest.Agent, types.PayoutRequest{Money: apitest.CNY("1.00"), Reason: "late", OrderNo: "o1"})
 	month := p.RequestedAt.Add(shanghai).UTC().Format("2006-01")
-	for _, at := range []string{"/pay", "/pay/" + p.PayoutNo, "/records", "/records/" + p.PayoutNo, "/search?q=o1", "/report?month=" + month} {
+	for _, at := range []string{"/pay", "/records", "/records/" + p.PayoutNo, "/search?q=o1", "/report?month=" + month} {
 		if text := textOf(readDocument(t, b.get(Root+at)).root); !strings.Contains(text, label) || strings.Contains(text, "Late") {
 			t.Errorf("%s does not show the label: %s", at, text)
 		}

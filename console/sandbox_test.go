@@ -129,12 +129,12 @@ func TestSimulatedPayoutIsMarked(t *testing.T) {
 	mark := ">" + english("sandbox.mark") + "</span>"
 	for _, isLive := range []bool{false, true} {
 		live.Store(isLive)
-		for path, want := range map[string]string{"/pay/" + no: mark, "/pay": mark, "/records": mark, "/records/" + no: mark, report: english("report.simulated")} {
+		for path, want := range map[string]string{"/pay": mark, "/records": mark, "/records/" + no: mark, report: english("report.simulated")} {
 			if got := strings.Contains(s.session(apitest.Owner).get(Root+path).html, want); got != isLive {
 				t.Errorf("live %t: %s has %q: %t", isLive, path, want, got)
 			}
 		}
-		if got := strings.Contains(s.session(apitest.Owner).get(Root+"/pay/"+no).html, english("payment.done")); got == isLive {
+		if got := strings.Contains(s.session(apitest.Owner).get(Root+"/records/"+no).html, english("payment.done")); got == isLive {
 			t.Errorf("live %t: the page says that the customer has the money: %t", isLive, got)
 		}
 	}

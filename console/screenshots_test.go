@@ -36,8 +36,8 @@ func TestScreenshots(t *testing.T) {
 		{"search-results", "platform", "/search?q=order-0"},
 		{"pay-order", "agent", "/pay?order=order-1"},
 		{"pay-error", "agent", "/pay?order=none"},
-		{"payment-code", "agent", "/pay/" + s.payouts[3]},
-		{"payment-approval", "owner", "/pay/" + approval.PayoutNo},
+		{"payment-code", "agent", "/records/" + s.payouts[3]},
+		{"payment-approval", "owner", "/records/" + approval.PayoutNo},
 		{"batch-pending", "agent", strings.TrimPrefix(s.batches[0], Root)},
 	}
 	roles := []string{"owner", "platform", "agent", "auditor"}

@@ -24,8 +24,8 @@ func TestAutomatedAgent(t *testing.T) {
 	no := asked.Value.PayoutNo
 
 	s.amy.expect(s.amy.get("/console/todo"), "/console/todo", no)
-	s.amy.expect(s.amy.get("/console/pay/"+no), "/console/pay/", `value="approve"`)
-	approved := s.amy.confirmed(s.amy.post("/console/pay/"+no, "key", client.NewKey(), "do", "approve"))
+	s.amy.expect(s.amy.get("/console/records/"+no), "/console/records/", `value="approve"`)
+	approved := s.amy.confirmed(s.amy.post("/console/records/"+no, "key", client.NewKey(), "do", "approve"))
 	s.amy.expect(s.amy.get("/console/todo"), "/console/todo", no)
 	if c := s.conclusion(s.enterCode(s.amy, approved)); c.Approved == nil || c.Confirmed == nil || c.Confirmed.By != "agent/amy" {
 		t.Errorf("conclusion: %+v", c)

@@ -43,7 +43,8 @@ func TestCancelledOrderLeadsTheRefusal(t *testing.T) {
 	if state, payee := strings.Index(refusal, "cancelled"), strings.Index(refusal, fragment("refusal.PAYEE_NOT_ON_ORDER.what")[1:]); state < 0 || payee < state {
 		t.Errorf("the order's state is not first: %s", page)
 	}
-	for _, path := range []string{"/orders?q=gone", "/orders/gone", "/pay?order=lily"} {
+	b.get(Root+"/pay?order=gone").lacks(t, english("pay.left"))
+	for _, path := range []string{"/orders?q=gone", "/orders/gone", "/pay?order=lily", "/pay?order=gone"} {
 		b.get(Root+path).lacks(t, `href="/console/pay?order=gone`)
 	}
 }

@@ -82,7 +82,7 @@ func TestOnlyThePlatformIsOfferedItsApproval(t *testing.T) {
 	s.must(nil, err)
 	no := asked.Value.PayoutNo
 	s.awaitStatus(no, asked.Position, "AWAITING_APPROVAL")
-	owner, admin := s.session(apitest.Owner).get(Root+"/pay/"+no), s.session(apitest.Platform).get(Root+"/pay/"+no)
+	owner, admin := s.session(apitest.Owner).get(Root+"/records/"+no), s.session(apitest.Platform).get(Root+"/records/"+no)
 	owner.lacks(t, `value="approve"`)
 	owner.has(t, `value="reject"`, english("payment.approval.platform"))
 	admin.has(t, `value="approve"`)
@@ -94,7 +94,7 @@ func TestClaimLinkDuringACase(t *testing.T) {
 	s := newFormSite(t, ledgerState{"claim", (*formSite).awaitClaim})
 	s.refusal.Store(nil)
 	no := s.payouts[0]
-	at := Root + "/records/" + no + "/link"
+	at := Root + "/records/" + no
 	claimed, err := s.ledger.Do(t.Context(), ledger.Request{
 		Merchant: "m1", Key: "claimed", Actor: domain.Actor{Role: domain.RoleCustomer}, Command: domain.ClaimPayout{Payout: no, Link: 1, Transfer: 1, Rail: "sandbox"},
 	})
@@ -117,8 +117,8 @@ func TestSeenLinkIsNotCalledHidden(t *testing.T) {
 	policy, err := json.Marshal(domain.DefaultPolicy("CNY"))
 	s.must(nil, err)
 	s.must(s.As(apitest.Platform).PublishPolicy(ctx, "standard", policy))
-	s.request("1.00", "PAID") // adopts the policy
-	page := s.session(apitest.Owner).get(Root + "/records/" + s.payouts[0] + "/link")
+
+	page := s.session(apitest.Owner).get(Root + "/records/" + s.payouts[0])
 	page.has(t, english("claimlink.shown"))
 	page.lacks(t, english("claimlink.platform"), `value="show"`)
 }

@@ -170,7 +170,7 @@ func payBuyer(amy, boss *person, site string) (payout string) {
 	amy.press("#pay")
 	amy.do("ask", "amount", "12.30", "reason", "shipping", "payee", sampleAccount)
 	if amy.text("#sandbox-code") == "" { // an account that the order lacks may need approval
-		boss.open(site + "/console/pay/" + amy.see("h1 small"))
+		boss.open(site + "/console/records/" + amy.see("h1 small"))
 		boss.do("approve")
 		boss.confirm()
 	}

@@ -6,7 +6,6 @@ import (
 	"maps"
 	"net/http"
 	"net/http/httptest"
-	"net/url"
 	"os"
 	"slices"
 	"strings"
@@ -38,9 +37,7 @@ func TestEveryLinkOpens(t *testing.T) {
 				if shops == 2 {
 					admin.open("/console/platform").do("register", "id", "second", "name", "Second", "phone", "13800138002")
 					people["second owner"] = joinFrom(admin, "sun")
-					people["first owner"] = logInAs(t, s, "boss", "owner")
-					admin = logInAs(t, s, "boss", "platform")
-					people["administrator"] = admin
+
 				}
 				followLinks(t, "sandbox", people)
 				goLiveByForms(admin)
@@ -61,18 +58,6 @@ var noRateLimits = []string{"AMENDS_LIMITS_PERSON=none", "AMENDS_LIMITS_MERCHANT
 func joinFrom(inviter *tab, name string) *tab {
 	inviter.t.Helper()
 	return newTab(inviter.t, inviter.text("#link")).do("", "name", name, "password", password)
-}
-
-func logInAs(t *testing.T, s *service, name, role string) *tab {
-	b := newTab(t, s.url+"/console/login")
-	b.load(http.MethodPost, "", url.Values{"name": {name}, "password": {password}})
-	for _, input := range elements(b.wantOK().open("/console/roles").page, "input") {
-		if value := attribute(input, "value"); attribute(input, "name") == "as" && strings.Contains(value, role) {
-			return b.do("switch", "as", value)
-		}
-	}
-	t.Fatalf("%s lacks the role %s", name, role)
-	return nil
 }
 
 // hireStaff sets up the first shop, and returns a tab for each role.
@@ -171,7 +156,6 @@ func TestSecondMerchantPays(t *testing.T) {
 	owner.do("quota", "per_payout", "20")
 	owner.do("invite")
 
-	admin = logInAs(t, s, "boss", "platform")
 	admin.open("/console/wallet?merchant=second&book=credit").do("credit", "amount", "100", "reference", "first")
 	admin.open("/console/edit/order?merchant=second").do("save", "order_no", "T1", "total", "300", "customer_account", "buyer", "payee", sampleAccount)
 

@@ -20,6 +20,14 @@ func (p *person) submit(button string, ticks []string, typed ...string) {
 	p.press(button, typed...)
 }
 
+// claimTo claims with an Alipay account.
+func (p *person) claimTo(account, holder string) {
+	p.t.Helper()
+	p.call(`() => (document.querySelectorAll("details").forEach((d) => d.open = true), "")`)
+	p.do("review", "account", account, "name", holder)
+	p.do("claim")
+}
+
 // From the set-up link to a paid payout takes at most 8 clicks, and the sandbox asks for the
 // customer's account in the way that the shop chose.
 func TestFirstPayout(t *testing.T) {
@@ -51,12 +59,12 @@ func TestFirstPayout(t *testing.T) {
 			}
 			t.Log("clicks:", clicks)
 			if source == "claim" {
-				boss.open(s.url + "/console/records/" + payout + "/link")
+				boss.open(s.url + "/console/records/" + payout)
 				boss.do("show")
 				customer := newPerson(t, chromium, phone)
 				customer.open(boss.see("main code"))
-				customer.do("claim")
-				boss.open(s.url + "/console/pay/" + payout)
+				customer.claimTo("bea@example.com", "林小雨")
+				boss.open(s.url + "/console/records/" + payout)
 			}
 			boss.await("#payment .sum .badge.good")
 			boss.contains(".side", "青禾家居", "王芳")

@@ -67,7 +67,7 @@ func TestGoLiveInBrowser(t *testing.T) {
 	boss.press(`form[action="/console/join"] button`, "name", "王芳", "password", password)
 	boss.do("start", "payee_source", "claim", "read", "yes", "name", "青禾家居", "phone", "13800138000")
 	link := func(payout string) *person {
-		boss.open(console + "/records/" + payout + "/link")
+		boss.open(console + "/records/" + payout)
 		boss.do("show")
 		address, customer := boss.see("main code"), newPerson(t, chromium, phone)
 		if !strings.HasPrefix(address, ca.URL+"/") {
@@ -77,14 +77,14 @@ func TestGoLiveInBrowser(t *testing.T) {
 		return customer
 	}
 	paid := func(payout string) {
-		boss.open(console + "/pay/" + payout)
+		boss.open(console + "/records/" + payout)
 		boss.await("#payment .sum .badge.good")
 	}
 	boss.do("ask", "amount", "6", "reason", "shipping")
 	boss.await("#sandbox-code")
 	simulated := boss.see("h1 small")
 	boss.do("confirm", "code", boss.see("#sandbox-code"))
-	link(simulated).do("claim")
+	link(simulated).claimTo("bea@example.com", fakealipay.Holder)
 	paid(simulated)
 	boss.open(console + "/edit/order")
 	boss.do("save", "order_no", "T1", "total", "300", "customer_account", "爱喝茶的猫")
@@ -136,10 +136,7 @@ func TestGoLiveInBrowser(t *testing.T) {
 	payout := boss.see("h1 small")
 	poll.Until(t, "the SMS arrives", func() bool { return code.Load() != "" })
 	boss.do("confirm", "code", code.Load().(string))
-	customer := link(payout)
-	customer.call(`() => (document.querySelectorAll("details").forEach((d) => d.open = true), "")`)
-	customer.do("review", "account", "bea@example.com", "name", fakealipay.Holder)
-	customer.do("claim")
+	link(payout).claimTo("bea@example.com", fakealipay.Holder)
 	paid(payout)
 	if book := paymentsAt(alipay); len(book) != 1 || book[0] != "SUCCESS 12.30 bea@example.com" {
 		t.Errorf("Alipay's book has %v", book)
