@@ -133,6 +133,6 @@ func TestChineseExportNamesAnAddedReason(t *testing.T) {
 	s.amy.act(Root+"/pay", "ask", "order", "o1", "amount", "6", "reason", regexp.MustCompile(`custom_\w+`).FindString(page.html))
 	s.wang.lang = "zh-Hans"
 	file := s.wang.post(Root+"/exports", "what", "payouts", "format", "csv")
-	file.has(t, "少发赠品,少发赠品", "+08:00")
+	file.has(t, `"少发赠品","少发赠品"`, "+08:00")
 	file.lacks(t, "custom_")
 }

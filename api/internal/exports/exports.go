@@ -300,7 +300,7 @@ func (s *Handlers) exportOptions(ctx context.Context, q *types.ExportRequest, ro
 	if format := s.ExportFormats[q.Format]; format != nil { // hledger text is not a table
 		o.Format = format(q.BOM)
 	}
-	if q.Format == "xlsx" { // people read it
+	if q.Format == "xlsx" || q.Format == "csv" && q.Translate { // people read it
 		known := map[string]*time.Location{}
 		o.Zone = func(merchant string) *time.Location {
 			if known[merchant] == nil {
