@@ -57,7 +57,7 @@ func openLite(path string) (*sqliteTable, error) {
 	if err := prepare(db); err != nil {
 		return nil, errors.Join(err, db.Close())
 	}
-	if _, err := db.Exec(sqlite.indexes()); err != nil {
+	if _, err := db.Exec("DROP INDEX IF EXISTS " + endingIndex + ";" + sqlite.indexes()); err != nil {
 		return nil, errors.Join(fmt.Errorf("index the orders: %w", err), db.Close())
 	}
 	if err := vfs.SyncDir(filepath.Dir(path)); err != nil { // the name must survive as well

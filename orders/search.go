@@ -45,7 +45,9 @@ type dialect struct {
 	sortKey  []string               // time of placing, number and merchant
 	position func(key string) []any // values of sortKey for a Found.Key
 	ending   string                 // format of the last %d characters of the number
-	marker   string                 // before the number of a parameter
+	// endingKey is the format of what endingIndex has of an ending.
+	endingKey, endingIndex string
+	marker                 string // before the number of a parameter
 }
 
 const postgresKey = `(coalesce(substring(facts COLLATE "C" FROM '"placed_at":"([^"]*)"'), '') || ' ' || order_no || ' ' || merchant)`
@@ -54,11 +56,15 @@ var (
 	sqlite = dialect{
 		table: "orders", marker: "?", ending: `substr(order_no, -%d)`, columns: "*", customer: "customer",
 		sortKey: []string{"placed", "order_no", "merchant"}, position: splitKey,
+		// With all four characters, each order of an import would change another page of a large index.
+		// Without the last, ten consecutive orders share one, and a search filters within the index.
+		endingKey: `substr(%s, 1, 3)`, endingIndex: "orders_by_ending_start",
 	}
 	postgres = dialect{
 		table: "~orders", marker: "$", ending: `right(order_no, %d)`, columns: "order_no, merchant, facts, sum, " + postgresKey,
 		customer: `(substring(facts COLLATE "C" FROM '"customer":"([^"]*)"'))`,
 		sortKey:  []string{postgresKey}, position: func(key string) []any { return []any{key} },
+		endingKey: "%s", endingIndex: endingIndex,
 	}
 )
 
@@ -74,7 +80,7 @@ func splitKey(key string) []any {
 	return []any{placed.UnixMicro(), rest[:max(end, 0)], merchant}
 }
 
-// endingIndex is created last, so its presence shows that all exist.
+// endingIndex is created last in PostgreSQL, so its presence shows that all exist. In a file it is obsolete.
 const endingIndex = "orders_by_ending"
 
 // indexedEnding is how many of a number's last characters are indexed: the fewest that people
@@ -85,7 +91,11 @@ const indexedEnding = 4
 func (d dialect) indexes() string {
 	return `CREATE INDEX IF NOT EXISTS orders_by_time ON ` + d.table + ` (merchant, ` + d.sortKey[0] + `);
 		CREATE INDEX IF NOT EXISTS orders_by_customer ON ` + d.table + ` (` + d.customer + `, ` + d.sortKey[0] + `);
-		CREATE INDEX IF NOT EXISTS ` + endingIndex + ` ON ` + d.table + ` (` + fmt.Sprintf(d.ending, indexedEnding) + `, ` + d.sortKey[0] + `)`
+		CREATE INDEX IF NOT EXISTS ` + d.endingIndex + ` ON ` + d.table + ` (` + d.byEnding() + `, ` + d.sortKey[0] + `)`
+}
+
+func (d dialect) byEnding() string {
+	return fmt.Sprintf(d.endingKey, fmt.Sprintf(d.ending, indexedEnding))
 }
 
 // lookup is a statement that reads one range of one index.
@@ -97,17 +107,21 @@ type lookup struct {
 // lookups returns the statements whose results together contain the page.
 func (d dialect) lookups(q Query) (all []lookup) {
 	ending := []rune(q.Ending)
-	byEnding := fmt.Sprintf(d.ending, indexedEnding)
+	byEnding := d.byEnding()
 	add := func(column, value string) {
 		l := lookup{}
 		arg := func(v any) string {
 			l.args = append(l.args, v)
 			return d.marker + strconv.Itoa(len(l.args))
 		}
-		where := column + " = " + arg(value)
-		if column == byEnding && len(ending) > indexedEnding {
-			where += " AND " + fmt.Sprintf(d.ending, len(ending)) + " = " + arg(q.Ending)
+		wanted := arg(value)
+		if column == byEnding {
+			wanted = fmt.Sprintf(d.endingKey, wanted)
+			if whole := fmt.Sprintf(d.ending, max(len(ending), indexedEnding)); whole != byEnding {
+				wanted += " AND " + whole + " = " + arg(q.Ending)
+			}
 		}
+		where := column + " = " + wanted
 		if q.Merchant != "" && (column != "merchant" || value == "") {
 			// A merchant's own order hides a shared one with its number. With NOT EXISTS, the planner
 			// may read all of the merchant's orders, and with IS NULL all shared ones.

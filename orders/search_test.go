@@ -173,7 +173,7 @@ func TestIndexesAreAdded(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			open := place(t)
 			old := open()
-			execute(t, old, "DROP INDEX ~orders_by_time; DROP INDEX ~orders_by_customer; DROP INDEX ~orders_by_ending")
+			execute(t, old, "DROP INDEX ~orders_by_time; DROP INDEX ~orders_by_customer; DROP INDEX IF EXISTS ~orders_by_ending; DROP INDEX IF EXISTS ~orders_by_ending_start")
 			if name == "PostgreSQL" {
 				execute(t, old, "INSERT INTO ~orders VALUES ('x', 'm9', '{', 1)")
 			}
