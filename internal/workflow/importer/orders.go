@@ -42,7 +42,7 @@ var OrderForm = Form{
 		Field("refunded", columns.Amount, false, "order_refunded"),
 		Field("refund_items", columns.Text, false),
 		Field("refund_state", columns.Text, false),
-		orElse(Field("placed_at", columns.Time, false), "order_date"),
+		orElse(Field("placed_at", columns.Time, false), "order_date", "date"),
 		orElse(Field("completed_at", columns.Time, false), "completed_date"),
 		Field("cancelled_at", columns.Time, false),
 		Field("version", columns.Text, false),

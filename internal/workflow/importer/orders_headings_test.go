@@ -1,8 +1,14 @@
 package importer
 
 import (
+	"errors"
 	"strings"
 	"testing"
+	"time"
+
+	"golang.org/x/text/encoding"
+	"golang.org/x/text/encoding/simplifiedchinese"
+	"golang.org/x/text/encoding/traditionalchinese"
 
 	"github.com/amends-ledger/amends/internal/format/sheet/columns"
 	"github.com/amends-ledger/amends/internal/format/texts"
@@ -42,5 +48,33 @@ func TestColumnsThatDecideMoney(t *testing.T) {
 			t.Errorf("%s: reads %s with %v, want %s with %d questions", c.header, read, in.Mistakes.First, c.read, c.questions)
 		}
 		in.Close()
+	}
+}
+
+func TestHeadingsDecideTheEncoding(t *testing.T) {
+	for name, test := range map[string]struct {
+		encoding     encoding.Encoding
+		header, item string
+	}{
+		"gb18030": {simplifiedchinese.GBK, "订单编号,买家实际支付金额,宝贝标题", "婴儿纯棉纱布浴巾超柔吸水包被"},
+		"big5":    {traditionalchinese.Big5, "訂單編號,實付金額,商品名稱", "嬰兒純棉紗布浴巾超柔吸水包被"},
+	} {
+		text, err := test.encoding.NewEncoder().String(test.header + strings.Repeat("\n1,88.00,"+test.item, 50))
+		in, openErr := Open(strings.NewReader(text), OrderForm, Options{Say: sayKey})
+		if err := errors.Join(err, openErr, Readable(in), in.Close()); err != nil || in.Table.Encoding != name {
+			t.Errorf("%s is read as %q: %v", name, in.Table.Encoding, err)
+		}
+	}
+}
+
+func TestWooCommerceDate(t *testing.T) {
+	const text = "order_id,order_number,date,status,shipping_total,order_total,refunded_total,order_currency,billing_email\n7,7,2026-03-02 09:30:00,completed,1,80.00,0,EUR,a@example.com\n"
+	in, err := Open(strings.NewReader(text), OrderForm, Options{Say: sayKey})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer in.Close()
+	if orders, err := ReadOrders(t.Context(), nil, in, nil); err != nil || orders.first[0].PlacedAt.Format(time.DateTime) != "2026-03-02 09:30:00" {
+		t.Errorf("%+v, %v", orders, err)
 	}
 }
