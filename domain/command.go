@@ -51,6 +51,7 @@ const (
 	toPhone
 	toExports
 	toAccess
+	toReconciliation
 )
 
 // eventSpec holds the properties that every event has. Its literals have no keys, so that the
@@ -143,6 +144,8 @@ func StreamOf(c Command, merchant, phone string) string {
 		return SharedOrdersStream
 	case toAccess:
 		return AccessStream
+	case toReconciliation:
+		return ReconciliationStream
 	case toPhone:
 		return PhoneStream(phone)
 	}

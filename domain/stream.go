@@ -21,6 +21,8 @@ const (
 	ExportStream = "exports"
 	// AccessStream records changes of logins, roles, tokens and second factors.
 	AccessStream = "access"
+	// ReconciliationStream records decisions in the bank reconciliation, which covers all merchants.
+	ReconciliationStream = "reconciliation"
 
 	merchantPrefix = "merchant-"
 	phonePrefix    = "phone-"

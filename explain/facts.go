@@ -161,6 +161,8 @@ func factsOfMerchant(e domain.Event) (f Facts) {
 		f.Name = e.Host
 	case domain.AccessChanged:
 		f.Name = string(e.Action)
+	case domain.ReconciliationDecided:
+		f.Why = e.Why
 	case domain.PersonalDataExported:
 		f.Name, f.Why = e.What, e.Why
 	case domain.PolicyPublished:

@@ -48,7 +48,7 @@ func carriesOver(e domain.Event) (bool, error) {
 		domain.PayoutReturned, domain.StatementImported, domain.BreakOpened, domain.BreakClosed, domain.StatementSealed, domain.TimeCorrected, domain.ReturnAwaited,
 		domain.ReturnNoted:
 		return false, nil // simulated money and its reconciliation
-	case domain.PersonalDataExported, domain.PayoutRefused, domain.NothingChanged, domain.CommandRefused, domain.PayoutRequested, domain.PayoutAuthorized,
+	case domain.ReconciliationDecided, domain.PersonalDataExported, domain.PayoutRefused, domain.NothingChanged, domain.CommandRefused, domain.PayoutRequested, domain.PayoutAuthorized,
 		domain.PayoutCancelled, domain.PayoutHeldBack, domain.PayoutSubmitted, domain.PayoutPaid, domain.PayoutFailed, domain.PayoutOutcomeUnknown,
 		domain.ApprovalRequested, domain.PayoutReviewed, domain.PayoutApproved, domain.PayoutRejected, domain.PayoutExpired, domain.DuplicateSuspected,
 		domain.DisputeJoined, domain.DisputeOpened, domain.DisputeReminded, domain.DisputeReplied, domain.DisputeResolved, domain.FindingRaised,

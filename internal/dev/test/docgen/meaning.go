@@ -230,6 +230,7 @@ var who = []struct {
 		{domain.DebitWallet{}, "platform", ""},
 		{domain.ReverseTopUp{}, "platform", ""},
 		{domain.AdjustWallet{}, "platform finance", ""},
+		{domain.DecideReconciliation{}, "platform finance", ""},
 		{domain.RecordArrears{}, "platform", ""},
 		{domain.ClearArrears{}, "platform", ""},
 	}},

@@ -192,6 +192,7 @@ func plausible() map[string]domain.Command {
 		domain.RecordOrderChange{Upload: "u1", SHA256: "ab"},
 		domain.RecordWebhook{Webhook: "wh_1", NewHost: "example.com"},
 		domain.RecordExport{What: "payouts"},
+		domain.DecideReconciliation{Action: domain.ReconcilePair, Items: []string{"a", "b"}},
 		domain.RecordAccess{Action: domain.AccessKeyRotated, Interface: "cli"},
 		domain.OpenDispute{Payout: payout("paid")},
 		domain.ResolveDispute{Payout: payout("disputed"), Dispute: domain.DisputeID(payout("disputed"), 1), Outcome: domain.DisputeUpheld, Reason: "justified"},
