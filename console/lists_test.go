@@ -148,7 +148,4 @@ func TestReasonsHaveEverydayWords(t *testing.T) {
 			t.Errorf("the policy's label %q is shown as %q, want %q", label, got, want)
 		}
 	}
-	if got := reasonOf("promotion"); got != "activity" {
-		t.Errorf("a table's promotion is the reason %q", got)
-	}
 }

@@ -77,18 +77,6 @@ func (v *visit) allowedReasons() ([]string, error) {
 	return slices.DeleteFunc(all, func(r string) bool { return slices.Contains(policy.ReasonsDenied, r) }), nil
 }
 
-// typedReason is the code of a reason that a table names by code or by label.
-func (v *visit) typedReason(text string) string {
-	if p, err := v.nextPolicy(); err == nil {
-		for _, code := range slices.Sorted(maps.Keys(p.ReasonLabels)) {
-			if word := domain.FoldWord(text); word != "" && word == domain.FoldWord(p.ReasonLabels[code]) {
-				return code
-			}
-		}
-	}
-	return reasonOf(text)
-}
-
 // reasonCode matches the codes in a list of reasons.
 var reasonCode = regexp.MustCompile(`[\w.-]+`)
 

@@ -4,57 +4,23 @@ import (
 	"bytes"
 	"encoding/csv"
 	"errors"
+	"fmt"
 	"io"
 	"slices"
 	"strings"
-	"sync"
+
+	"github.com/amends-ledger/amends/internal/workflow/importer"
 
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
-	"github.com/amends-ledger/amends/internal/format/sheet"
-	"github.com/amends-ledger/amends/internal/format/sheet/columns"
-	"github.com/amends-ledger/amends/internal/format/sheet/fault"
 )
-
-// payoutFields are what a table of payouts may say, by the names that the product has for
-// them in its own lists and exports, in every language.
-var payoutFields = []columns.Field{
-	payoutField("order_no", columns.Reference, true),
-	payoutField("amount", columns.Amount, true),
-	payoutField("reason", columns.Text, true, "reason_label"),
-	payoutField("customer", columns.Text, false, "customer_account"),
-	accountField(payoutField("payee", columns.Text, false), "pay.payee.number"),
-	accountField(columns.Field{Name: "payee_kind", Kind: columns.Text}, "pay.payee.kind"),
-	accountField(columns.Field{Name: "payee_name", Kind: columns.Text}, "pay.payee.holder"),
-	payoutField("earlier", columns.Text, false),
-	payoutField("external", columns.Text, false),
-	payoutField("buyer_note", columns.Text, false),
-	payoutField("rail_note", columns.Text, false),
-	payoutField("internal_note", columns.Text, false),
-}
-
-func payoutField(name string, kind columns.Kind, need bool, more ...string) columns.Field {
-	f := columns.Field{Name: name, Kind: kind, Need: need}
-	for _, key := range append([]string{name}, more...) {
-		for _, l := range explain.Langs() {
-			for _, heading := range []string{key, explain.Column(l, "payouts", key), explain.Header(l, "payouts", key)} {
-				if heading != name && !slices.Contains(f.Headings, heading) {
-					f.Headings = append(f.Headings, heading)
-				}
-			}
-		}
-	}
-	return f
-}
 
 // tableRows are the rows of a table that somebody pasted or chose, and what is wrong with it.
 type tableRows struct {
 	rows     []types.BatchRequest
 	lines    []int // of the file, each
 	mistakes []string
-	kinds    func() []string // see railKinds
 
 	noHeader    bool // no column heading was recognized
 	headerAdded bool // the first line is the console's, not the user's
@@ -68,29 +34,21 @@ func (t *tableRows) line(read int) int {
 	return read
 }
 
-// mistakesShown is how many are told at once.
-const mistakesShown = 20
-
-func (t *tableRows) wrong(v *visit, m sheet.Mistake) {
-	what := v.fileError(m.Err)
-	if f, ok := errors.AsType[*fault.Fault](m.Err); ok {
-		t.noHeader = t.noHeader || f.Code == "column.header"
-		if t.headerAdded && f.Code == "text.width" { // its message refers to the header
-			what = v.say("several.columns")
-		}
+// say words a message of the importer for this page, which has neither flags nor a column mapping.
+func (t *tableRows) say(v *visit, name string, pairs ...any) string {
+	t.noHeader = t.noHeader || name == "fault.column.header"
+	switch {
+	case t.headerAdded && (name == "fault.text.width" || name == "fault.file.norows"): // their messages refer to the header
+		return v.say("several.columns")
+	case name == "fault.cell.payee":
+		return v.say("several.account")
+	case hasText("several." + name):
+		return v.say("several."+name, pairs...)
 	}
-	if len(t.mistakes) < mistakesShown {
-		t.mistakes = append(t.mistakes, v.say("several.mistake", "line", t.line(m.Line), "what", what))
+	if i := slices.Index(pairs, any("field")); i%2 == 0 {
+		pairs[i+1] = explain.Header(v.lang, "payouts", fmt.Sprint(pairs[i+1]))
 	}
-}
-
-// fileError describes an error in an uploaded table. The console has its own message where the
-// CLI's names a flag or quotes an untranslated cause.
-func (v *visit) fileError(err error) string {
-	if f, ok := errors.AsType[*fault.Fault](err); ok && hasText("several.fault."+f.Code) {
-		return v.say("several.fault."+f.Code, f.Values()...)
-	}
-	return fault.In(string(v.lang), err)
+	return v.say(uploadText(name), pairs...)
 }
 
 // separatorOf guesses the column separator of pasted text.
@@ -132,94 +90,37 @@ func (v *visit) readTable(table []byte, pasted bool) (*tableRows, error) {
 		return t, err
 	}
 	header := strings.Join([]string{"order_no", "amount", "reason"}, separatorOf(text)) + "\n"
-	if t, err = v.readRows(strings.NewReader(header+text), true); err == nil && len(t.rows)+len(t.mistakes) == 0 {
-		t.mistakes = []string{v.say("several.columns")} // every line was skipped as a comment
-	}
-	return t, err
+	return v.readRows(strings.NewReader(header+text), true)
 }
 
-func (v *visit) readRows(in io.Reader, headerAdded bool) (t *tableRows, err error) {
-	t = &tableRows{headerAdded: headerAdded, kinds: sync.OnceValue(v.railKinds)}
-	layouts := slices.DeleteFunc(slices.Clone(columns.BuiltIn()), func(l *columns.Layout) bool { return l.For != columns.Payouts })
-	table, err := sheet.Open(in, sheet.Options{Fields: payoutFields, Layouts: layouts, MaxRows: client.MaxBatch, MaxBytes: maxForm})
-	defer func() { err = errors.Join(err, table.Close()) }()
-	if err == nil {
-		err = table.Survey()
+func (v *visit) readRows(source io.Reader, headerAdded bool) (t *tableRows, err error) {
+	terms, err := importer.TermsOf(v.Context(), v.api, v.merchant, v.about.Profile)
+	if err != nil {
+		return nil, err
 	}
-	if err == nil {
-		err = table.Each(func(r *sheet.Row) error { t.add(v, r); return nil }, func(m sheet.Mistake) { t.wrong(v, m) })
+	t = &tableRows{headerAdded: headerAdded}
+	in, err := importer.Open(source, importer.BatchForm, importer.Options{
+		Lang: v.lang, MaxBytes: maxForm, Say: func(name string, pairs ...any) string { return t.say(v, name, pairs...) },
+	})
+	defer func() { err = errors.Join(err, in.Close()) }()
+	if err != nil {
+		return nil, err
 	}
-	if faults, ok := errors.AsType[sheet.Mistakes](err); ok {
-		for _, m := range faults {
-			t.wrong(v, m)
+	rows, _, err := importer.ReadBatch(in, terms)
+	if file, invalid := errors.AsType[*importer.FileError](err); invalid {
+		for _, m := range file.Mistakes {
+			t.mistakes = append(t.mistakes, v.say("several.mistake", "line", t.line(m.Line), "what", m.What))
 		}
-		t.rows = nil
-		err = nil
+		return t, nil
+	}
+	for _, r := range rows {
+		t.rows, t.lines = append(t.rows, types.BatchRequest{PayoutRequest: r.Request}), append(t.lines, t.line(r.Line))
 	}
 	return t, err
-}
-
-// add takes a row, or what is wrong with it.
-func (t *tableRows) add(v *visit, r *sheet.Row) {
-	if isExample(r.Text("order_no")) {
-		return
-	}
-	before := len(t.mistakes)
-	wrong := func(field string, err error) {
-		if err != nil {
-			t.wrong(v, r.Wrong(field, err))
-		}
-	}
-	order, err := r.Reference("order_no")
-	wrong("order_no", err)
-	currency := domain.Currency(v.about.Profile.Currency)
-	scale, _ := currency.Scale()
-	a, err := r.Amount("amount", string(currency), scale)
-	wrong("amount", err)
-	m, bad := domain.ParseMoney(a.Text, currency)
-	switch {
-	case err != nil:
-	case a.Negative || bad == nil && m.Minor == 0:
-		wrong("amount", errors.New(v.say("pay.amount.positive")))
-	case bad != nil:
-		wrong("amount", errors.New(v.say("pay.amount.wrong", "text", r.Text("amount"))))
-	}
-	if r.Text("reason") == "" {
-		wrong("reason", errors.New(v.say("several.reason.missing")))
-	}
-	for _, f := range payoutFields {
-		if f.Kind == columns.Text {
-			wrong(f.Name, r.CheckControls(f.Name, strings.HasSuffix(f.Name, "_note")))
-		}
-	}
-	payee, err := t.payee(v, r)
-	wrong("payee", err)
-	if len(t.mistakes) > before {
-		return
-	}
-	t.lines = append(t.lines, t.line(r.Line))
-	t.rows = append(t.rows, types.BatchRequest{PayoutRequest: types.PayoutRequest{
-		Money: types.Money{Amount: m.Amount(), Currency: string(currency)}, OrderNo: order, Reason: v.typedReason(r.Text("reason")), Entry: "batch",
-		Customer: r.Text("customer"), Payee: payee, Earlier: r.Text("earlier"), External: r.Text("external"),
-		BuyerNote: r.Text("buyer_note"), RailNote: r.Text("rail_note"), InternalNote: r.Text("internal_note"),
-	}})
 }
 
 // knownReasons are those that people have words for.
-var knownReasons = []string{"price_difference", "shipping", "activity", "goods_payment", "quality", "other"}
-
-// reasonOf is the code of a reason that a table names, in any language and spelling.
-func reasonOf(text string) string {
-	said := domain.FoldWord(text)
-	for _, code := range knownReasons {
-		for _, l := range explain.Langs() {
-			if said == domain.FoldWord(code) || said == domain.FoldWord(explain.Label(l, explain.Reason, code)) || said == domain.FoldWord(reasonLabel(l, code, "")) {
-				return code
-			}
-		}
-	}
-	return text
-}
+var knownReasons = importer.Reasons
 
 // text is the rows as a table that can be shown, changed and sent: with the columns that
 // say something.

@@ -20,8 +20,8 @@ func TestPastedTable(t *testing.T) {
 		"order_no,amount,reason,customer\no1,5,补运费,a\x1bb":  say(lang, "fault.cell.control", "text", ""),
 		"order_no,amount,reason,rail_note\no1,5,补运费,a\x1bb": say(lang, "fault.cell.control", "text", ""),
 
-		"o1,5,补运费\no2,5,": say(lang, "several.reason.missing"),
-		"\no2，0，补差价":      say(lang, "pay.amount.positive"),
+		"o1,5,补运费\no2,5,": say(lang, "fault.cell.empty", "field", "打款原因"),
+		"\no2，0，补差价":      say(lang, "fault.amount.zero", "text", `"0"`),
 	} {
 		got := errorsOn(t, check(table))
 		if !strings.Contains(got, say(lang, "several.line", "line", 2)) || !strings.Contains(got, want) {

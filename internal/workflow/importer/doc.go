@@ -1,4 +1,4 @@
-// Package importer reads the order exports and statements of marketplaces, payment services and
+// Package importer reads payout batches, order exports and the statements of payment services and
 // banks, and imports them through the API. The CLI and the console share it, so a file has the
 // same result in both.
 //

@@ -10,47 +10,17 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
 	"github.com/amends-ledger/amends/internal/app/problem"
-	"github.com/amends-ledger/amends/internal/format/sheet"
-	"github.com/amends-ledger/amends/internal/format/sheet/columns"
-	"github.com/amends-ledger/amends/internal/format/sheet/fault"
 	"github.com/amends-ledger/amends/internal/workflow/importer"
 )
-
-// maxBatchRows bounds a batch: a person can look through the answers, and one
-// file can't take a day's quota of a whole platform.
-const maxBatchRows = 1_000
-
-// batchEntry says in the log that a request came in a file.
-const batchEntry = "batch"
 
 // Columns of a batch, as the first release took them.
 var (
 	batchNeeds = []string{"order_no", "amount", "reason"}
 	batchMay   = []string{"currency", "customer", "earlier", "external", "buyer_note", "rail_note", "internal_note"}
 )
-
-var batchForm = importer.Form{
-	About: columns.Payouts, Most: maxBatchRows,
-	Fields: []columns.Field{
-		importer.Field("order_no", columns.Reference, true),
-		importer.Field("amount", columns.Amount, true),
-		importer.Field("reason", columns.Text, true, "reason_label"),
-		importer.Field("currency", columns.Text, false),
-		importer.Field("customer", columns.Text, false, "customer_account"),
-		importer.Field("payee", columns.Text, false),
-		importer.Field("earlier", columns.Text, false),
-		importer.Field("external", columns.Text, false),
-		importer.Field("buyer_note", columns.Text, false),
-		importer.Field("rail_note", columns.Text, false),
-		importer.Field("internal_note", columns.Text, false),
-		importer.Field("payout_no", columns.Text, false),
-		importer.Field("status", columns.Text, false),
-	},
-}
 
 // rowResult is the answer to one row.
 type rowResult struct {
@@ -78,7 +48,7 @@ func (a *App) PayoutsImport() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "import FILE", Short: "Request up to 1,000 payouts from a CSV or spreadsheet file", Args: cobra.ExactArgs(1),
 		Long: "Request up to 1,000 payouts from a CSV or spreadsheet file, and report the result of each row.\n\n" +
-			"Required columns: " + strings.Join(batchNeeds, ", ") + "\nOptional columns: " + strings.Join(batchMay, ", ") + ", payee\n\n" +
+			"Required columns: " + strings.Join(batchNeeds, ", ") + "\nOptional columns: " + strings.Join(batchMay, ", ") + ", payee, payee_kind, payee_name\n\n" +
 			"FILE may be compressed with gzip or ZIP. The whole file is validated first; if it has errors, nothing\n" +
 			"is submitted. Importing the same file again returns the same results and pays nothing twice, even\n" +
 			"after a spreadsheet program has re-saved it: each row's idempotency key is the SHA-256 of the\n" +
@@ -94,7 +64,7 @@ func (a *App) PayoutsImport() *cobra.Command {
 		if d.Key != "" {
 			return problem.Usage("--idempotency-key is not supported: a batch's keys are derived from its file")
 		}
-		in, err := a.take(args[0], batchForm, said)
+		in, err := a.take(args[0], importer.BatchForm, said)
 		defer func() { err = errors.Join(asProblem(err), in.Close()) }()
 		if err != nil {
 			return err
@@ -109,10 +79,6 @@ func sendBatch(ctx context.Context, d *call.Action, in *importer.Table, again bo
 	if _, err := d.Actor(); err != nil {
 		return err
 	}
-	rows, err := in.Hold(false, nil)
-	if err != nil {
-		return err
-	}
 	return d.Call.Dial(ctx, call.Needs{Acts: true}, func(ctx context.Context, s *call.Session) error {
 		if err := s.AtNamed(ctx); err != nil {
 			return err
@@ -121,7 +87,15 @@ func sendBatch(ctx context.Context, d *call.Action, in *importer.Table, again bo
 		if err != nil {
 			return err
 		}
-		asked, err := requestsIn(s, in, rows)
+		profile := types.MerchantProfile{Currency: string(s.Currency())}
+		if s.Profile != nil {
+			profile = s.Profile.Profile
+		}
+		terms, err := importer.TermsOf(ctx, s.Client, s.ThisMerchant, profile)
+		if err != nil {
+			return err
+		}
+		rows, examples, err := importer.ReadBatch(in, terms)
 		if err != nil {
 			return err
 		}
@@ -131,19 +105,19 @@ func sendBatch(ctx context.Context, d *call.Action, in *importer.Table, again bo
 				return err
 			}
 		}
-		key, err := batchKeyOf(ctx, s, in, rows, asked)
+		key, err := batchKeyOf(ctx, s, in, rows, examples)
 		if err == nil && !again && !d.Check {
-			err = notAgain(ctx, s, key, asked)
+			err = notAgain(ctx, s, key, rows)
 		}
 		if err != nil {
 			return err
 		}
-		b := batch{Session: s, key: key, who: who, rows: rows, asked: make([]types.BatchRequest, len(asked))}
+		b := batch{Session: s, key: key, who: who, rows: rows, asked: make([]types.BatchRequest, len(rows))}
 		if s.Own {
 			b.by = actor.String()
 		}
-		for i, q := range asked {
-			b.asked[i] = types.BatchRequest{Key: rowKey(key, i+1), PayoutRequest: q}
+		for i, r := range rows {
+			b.asked[i] = types.BatchRequest{Key: rowKey(key, r.Number), PayoutRequest: r.Request}
 		}
 		results, err := b.send(ctx, d.Check)
 		if err != nil {
@@ -151,60 +125,6 @@ func sendBatch(ctx context.Context, d *call.Action, in *importer.Table, again bo
 		}
 		return tellBatch(d.Call, results, d.Check)
 	})
-}
-
-// requestsIn reads the rows; mistakes are all found first.
-func requestsIn(s *call.Session, in *importer.Table, rows []importer.Row) ([]types.PayoutRequest, error) {
-	if in.Mistakes.Count() == 0 && in.Passed.Hidden > 0 {
-		in.AddMistake(sheet.Mistake{Line: 1, Col: 1, Err: fault.New("file.hidden", "n", fmt.Sprint(in.Passed.Hidden))})
-	}
-	var asked []types.PayoutRequest
-	for _, row := range rows {
-		asked = append(asked, requestOf(row, s.Currency()))
-	}
-	return asked, in.Err("the batch file has errors; no payouts were requested")
-}
-
-// requestOf reads one row.
-func requestOf(r importer.Row, currency domain.Currency) types.PayoutRequest {
-	q := types.PayoutRequest{
-		OrderNo: r.ID("order_no"), Customer: r.OneLine("customer"), Payee: r.Payee(), Entry: batchEntry, Earlier: strings.ToUpper(r.OneLine("earlier")), External: r.OneLine("external"),
-		BuyerNote: r.Note("buyer_note"), RailNote: r.Note("rail_note"), InternalNote: r.Note("internal_note"),
-	}
-	q.Reason, _ = importer.Coded(explain.Reason, r.OneLine("reason"), importer.Reasons...)
-	if no := r.Text("payout_no"); no != "" && r.Text("status") != string(domain.Refused) && r.Text("status") != "FAULT" {
-		r.Errorf("payout_no", "%s", r.Say("batch.asked", "payout", no))
-	}
-	for _, field := range []string{"order_no", "reason"} {
-		if r.Text(field) == "" {
-			r.Errorf(field, "%s is empty", field)
-		}
-	}
-	if c := r.Currency(currency, "amount"); c != currency {
-		if _, ok := c.Scale(); ok {
-			r.Errorf("currency", "%s, but the merchant's currency is %s", c, currency)
-		}
-	}
-	m, ok := r.Money("amount", currency)
-	if ok && m.Minor == 0 {
-		r.Errorf("amount", "invalid amount %q: must be greater than zero", r.Text("amount"))
-	}
-	if ok {
-		q.Money = types.Money{Amount: m.Amount(), Currency: string(currency)}
-	}
-	for _, note := range []struct {
-		column, text string
-		most         int
-	}{
-		{"buyer_note", q.BuyerNote, domain.MaxBuyerNoteChars},
-		{"rail_note", q.RailNote, domain.MaxRailNoteChars},
-		{"internal_note", q.InternalNote, domain.MaxInternalNoteChars},
-	} {
-		if n := len([]rune(note.text)); n > note.most {
-			r.Errorf(note.column, "%s has %d characters, at most %d are allowed", note.column, n, note.most)
-		}
-	}
-	return q
 }
 
 // tellBatch lists the rows, and says by its error what became of the whole.

@@ -23,22 +23,24 @@ func askedFor(ctx context.Context, s *call.Session, key string) (types.Payout, b
 	return p, err == nil, err
 }
 
-// batchKeyOf is the key that the rows of a file go by: that of the first release where it has
-// paid of them, else the one that outlives spreadsheets.
-func batchKeyOf(ctx context.Context, s *call.Session, in *importer.Table, rows []importer.Row, asked []types.PayoutRequest) (string, error) {
-	key, first := batchKey(in, rows, asked), firstBatchKey(in, rows)
-	if first == "" || first == key {
-		return key, nil
+// batchKeyOf is the key of a file's rows: that of an earlier release if it has paid any of them.
+// Otherwise the rows are numbered without the examples, so that deleting those changes no key.
+func batchKeyOf(ctx context.Context, s *call.Session, in *importer.Table, rows []importer.BatchRow, examples []importer.Row) (string, error) {
+	key := batchKey(in.Named(), rows)
+	for _, earlier := range earlierBatchKeys(in, rows, examples) {
+		const enough = 20 // rows that are looked up before the key counts as unused
+		for i := 0; earlier != "" && earlier != key && i < len(rows); i++ {
+			was, there, err := askedFor(ctx, s, rowKey(earlier, rows[i].Number))
+			if err != nil || there && was.Status != string(domain.Refused) {
+				return earlier, err
+			}
+			if !there && i >= enough {
+				break
+			}
+		}
 	}
-	const enough = 20 // rows that are looked up: a batch with so many refusals first is one to send anew
-	for i := range rows[:min(len(rows), enough)] {
-		was, there, err := askedFor(ctx, s, rowKey(first, i+1))
-		if err != nil {
-			return "", err
-		}
-		if there && was.Status != string(domain.Refused) {
-			return first, nil
-		}
+	for i := range rows {
+		rows[i].Number = i + 1
 	}
 	return key, nil
 }
@@ -46,13 +48,14 @@ func batchKeyOf(ctx context.Context, s *call.Session, in *importer.Table, rows [
 // notAgain asks before a batch is paid that looks like one that was paid: every row has a
 // payout of an earlier batch for the same order, amount and reason. The file was then saved in
 // a way that its key did not outlive.
-func notAgain(ctx context.Context, s *call.Session, key string, asked []types.PayoutRequest) error {
-	if _, there, err := askedFor(ctx, s, rowKey(key, 1)); there || err != nil {
+func notAgain(ctx context.Context, s *call.Session, key string, rows []importer.BatchRow) error {
+	if _, there, err := askedFor(ctx, s, rowKey(key, rows[0].Number)); there || err != nil {
 		return err // the same batch: its rows get their answers
 	}
 	var used []string
 	var first types.Payout
-	for i, q := range asked {
+	for i, r := range rows {
+		q := r.Request
 		before, err := askedLike(ctx, s, q)
 		if err != nil {
 			return err
@@ -70,7 +73,7 @@ func notAgain(ctx context.Context, s *call.Session, key string, asked []types.Pa
 	say := s.Call.Words.Say
 	return &problem.Problem{
 		Exit: problem.ExitUsage, Code: "BATCH_AGAIN",
-		Message: say("batch.again", "n", fmt.Sprint(len(asked)), "payout", first.PayoutNo, "at", s.Local(call.TimeOf(first.RequestedAt))),
+		Message: say("batch.again", "n", fmt.Sprint(len(rows)), "payout", first.PayoutNo, "at", s.Local(call.TimeOf(first.RequestedAt))),
 		Why:     say("batch.again.why"), Try: say("batch.again.try"),
 	}
 }
@@ -78,7 +81,7 @@ func notAgain(ctx context.Context, s *call.Session, key string, asked []types.Pa
 // askedLike are payouts of earlier batches that were asked for as this row asks.
 func askedLike(ctx context.Context, s *call.Session, q types.PayoutRequest) ([]types.Payout, error) {
 	page, err := s.ThisMerchant.PayoutsPage(ctx, client.PayoutFilter{
-		OrderNo: q.OrderNo, Reasons: []string{q.Reason}, Entries: []string{batchEntry}, Currency: q.Money.Currency, MinAmount: q.Money.Amount, MaxAmount: q.Money.Amount,
+		OrderNo: q.OrderNo, Reasons: []string{q.Reason}, Entries: []string{importer.BatchEntry}, Currency: q.Money.Currency, MinAmount: q.Money.Amount, MaxAmount: q.Money.Amount,
 	}, client.Page{Limit: 20}, s.Fresh)
 	return slices.DeleteFunc(page.Payouts, func(p types.Payout) bool { return p.Status == string(domain.Refused) }), err
 }

@@ -8,6 +8,9 @@ import (
 	"strings"
 	"time"
 
+	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/format/sheet/columns"
+
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/internal/format/sheet/cell"
 	"github.com/amends-ledger/amends/internal/workflow/importer"
@@ -16,17 +19,16 @@ import (
 // batchKey begins the keys of a batch's rows: a hash of what its file says. It is the same
 // for a file that a spreadsheet has saved again, which takes zeros off the beginning of
 // numbers and off the end of amounts, and writes dates in another way.
-func batchKey(in *importer.Table, rows []importer.Row, asked []types.PayoutRequest) string {
-	names := in.Named()
+func batchKey(names []string, rows []importer.BatchRow) string {
 	all := [][]string{names}
-	for i, r := range rows {
+	for _, r := range rows {
 		cells := make([]string, len(names))
 		for n, name := range names {
 			switch name {
 			case "amount":
-				cells[n] = importer.ShortAmount(asked[i].Money.Amount)
+				cells[n] = importer.ShortAmount(r.Request.Money.Amount)
 			case "reason":
-				cells[n] = asked[i].Reason
+				cells[n] = r.Request.Reason
 			case "currency":
 				cells[n] = r.Cell(name).Currency()
 			default:
@@ -38,9 +40,25 @@ func batchKey(in *importer.Table, rows []importer.Row, asked []types.PayoutReque
 	return hashed(all)
 }
 
+// earlierBatchKeys are the keys that earlier releases gave the file. They knew neither the console's
+// labels nor its example row.
+func earlierBatchKeys(in *importer.Table, rows []importer.BatchRow, examples []importer.Row) []string {
+	rows = slices.Clone(rows)
+	for _, r := range examples {
+		amount, _ := r.Amount("amount", "", 2)
+		rows = slices.Insert(rows, r.Number-1, importer.BatchRow{Row: r, Request: types.PayoutRequest{Money: types.Money{Amount: amount.Text}}})
+	}
+	for i, r := range rows {
+		rows[i].Request.Reason, _ = importer.Coded(explain.Reason, r.Text("reason"), importer.Reasons...)
+	}
+	plain, _ := (&columns.Matcher{Fields: importer.PlainBatchFields, Said: in.Mapping, Layouts: importer.LayoutsFor(columns.Payouts, in.Saved)}).Find(in.Header)
+	names := slices.DeleteFunc(in.Named(), func(name string) bool { return len(plain.Index[name]) == 0 })
+	return []string{firstBatchKey(in, rows), batchKey(names, rows)}
+}
+
 // firstBatchKey is the key that the first release gave to the rows of the same file, "" for a
 // file that it did not take. Payouts that it paid are found by it.
-func firstBatchKey(in *importer.Table, rows []importer.Row) string {
+func firstBatchKey(in *importer.Table, rows []importer.BatchRow) string {
 	names := make([]string, 0, len(in.Header))
 	for _, c := range in.Header {
 		name := strings.ToLower(strings.TrimSpace(c.Text))

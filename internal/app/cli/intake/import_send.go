@@ -22,7 +22,7 @@ type batch struct {
 	key   string // that those of the rows begin with
 	by    string // who asks; "" where the server knows it
 	who   []client.Option
-	rows  []importer.Row
+	rows  []importer.BatchRow
 	asked []types.BatchRequest
 }
 
@@ -170,7 +170,7 @@ func (b *batch) results(ctx context.Context, rows []types.BatchRow, now map[stri
 	for i, row := range rows {
 		q := b.asked[i]
 		r := rowResult{
-			Row: i + 1, Line: b.rows[i].Line, Payout: row.PayoutNo, Order: q.OrderNo, Amount: q.Money.Amount,
+			Row: b.rows[i].Number, Line: b.rows[i].Line, Payout: row.PayoutNo, Order: q.OrderNo, Amount: q.Money.Amount,
 			Currency: q.Money.Currency, Repeated: row.Replayed, DryRun: dry,
 		}
 		if !dry {

@@ -20,7 +20,7 @@ import (
 )
 
 // taken reads a batch file with this content, and tells its mistakes.
-func taken(t *testing.T, content string, said tableFlags) (*importer.Table, []importer.Row, []types.PayoutRequest, []string) {
+func taken(t *testing.T, content string, said tableFlags) (*importer.Table, []importer.BatchRow, []types.PayoutRequest, []string) {
 	t.Helper()
 	dir := t.TempDir()
 	name := filepath.Join(dir, "b.csv")
@@ -28,7 +28,7 @@ func taken(t *testing.T, content string, said tableFlags) (*importer.Table, []im
 		t.Fatal(err)
 	}
 	a := &App{Call: &call.Call{Printer: print.Printer{Err: io.Discard, Out: io.Discard, Env: func(string) string { return "" }, Words: texts.In("en")}, Home: dir}}
-	in, err := a.take(name, batchForm, said)
+	in, err := a.take(name, importer.BatchForm, said)
 	t.Cleanup(func() {
 		if err := in.Close(); err != nil {
 			t.Error(err)
@@ -37,13 +37,13 @@ func taken(t *testing.T, content string, said tableFlags) (*importer.Table, []im
 	if err != nil {
 		t.Fatal(err)
 	}
-	rows, err := in.Hold(false, nil)
-	if err != nil {
+	rows, _, err := importer.ReadBatch(in, importer.BatchTerms{Currency: "CNY"})
+	if err != nil && in.Mistakes.Count() == 0 {
 		t.Fatal(err)
 	}
 	var asked []types.PayoutRequest
 	for _, r := range rows {
-		asked = append(asked, requestOf(r, "CNY"))
+		asked = append(asked, r.Request)
 	}
 	var mistakes []string
 	for _, m := range in.Mistakes.First {
@@ -74,7 +74,7 @@ func TestMistakesHavePlaces(t *testing.T) {
 
 // TestReasons: a reason is known by its code and by the words that the product shows for it.
 func TestReasons(t *testing.T) {
-	for said, want := range map[string]string{"shipping": "shipping", "Shipping": "shipping", "补运费": "shipping", "price difference": "price_difference", "late again": "late again"} {
+	for said, want := range map[string]string{"shipping": "shipping", "Shipping": "shipping", "补运费": "shipping", "price difference": "price_difference", "late again": "late again", "promotion": "activity"} {
 		_, _, asked, mistakes := taken(t, "order_no,amount,reason\no1,3.00,"+said+"\n", tableFlags{})
 		if len(mistakes) > 0 || len(asked) != 1 || asked[0].Reason != want {
 			t.Errorf("%s: %+v, mistakes %q, want %s", said, asked, mistakes, want)
@@ -88,11 +88,11 @@ func TestBatchKey(t *testing.T) {
 	const file = "order_no,amount,reason,external\n9501,12.30,shipping,0017\n9502,3.00,shipping,2026-12-01\n"
 	key := func(text string) (string, string) {
 		t.Helper()
-		in, rows, asked, mistakes := taken(t, text, tableFlags{})
+		in, rows, _, mistakes := taken(t, text, tableFlags{})
 		if len(mistakes) > 0 {
 			t.Fatal(mistakes)
 		}
-		return batchKey(in, rows, asked), firstBatchKey(in, rows)
+		return batchKey(in.Named(), rows), firstBatchKey(in, rows)
 	}
 	want, first := key(file)
 	gbk, err := simplifiedchinese.GBK.NewEncoder().String("order_no,amount,reason,external\n9501,12.30,补运费,0017\n9502,3.00,补运费,2026-12-01\n")
@@ -137,5 +137,18 @@ func TestOwnTables(t *testing.T) {
 		if len(mistakes) > 0 || len(asked) != 1 || asked[0].OrderNo != "9501" || asked[0].Money.Amount != "12.30" || asked[0].Customer != "anna" {
 			t.Errorf("%s: %+v, mistakes %q", lang, asked, mistakes)
 		}
+	}
+}
+
+// The key is the one that release 0.4.0, which dropped the account, gave this file.
+func TestConsoleTemplate(t *testing.T) {
+	const file = "order_no,amount,reason,Account type,Account number,Account holder\nEXAMPLE,5,Shipping,,,\no1,3.50,Promotion,支付宝,li@example.com,Li Si\n"
+	in, _, _, _ := taken(t, file, tableFlags{})
+	rows, examples, err := importer.ReadBatch(in, importer.BatchTerms{Currency: "CNY", ReasonLabels: map[string]string{"own": "promotion"}})
+	if err != nil || len(rows) != 1 || rows[0].Request.Payee != "alipay:li@example.com, Li Si" || rows[0].Request.Reason != "own" {
+		t.Fatalf("%+v, %v", rows, err)
+	}
+	if got := rowKey(earlierBatchKeys(in, rows, examples)[1], rows[0].Number); got != "batch:41cc2f8eaec775b2489540f554aa1f80eadcb2f33b88c9b5f9e6852edaa63334:2" {
+		t.Errorf("the released key is not %s", got)
 	}
 }

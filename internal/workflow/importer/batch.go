@@ -1,0 +1,211 @@
+package importer
+
+import (
+	"context"
+	"encoding/json"
+	"maps"
+	"net/http"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"unicode/utf8"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/format/sheet"
+	"github.com/amends-ledger/amends/internal/format/sheet/columns"
+	"github.com/amends-ledger/amends/internal/format/sheet/fault"
+	"github.com/amends-ledger/amends/internal/format/texts"
+	"github.com/amends-ledger/amends/rails"
+)
+
+// BatchEntry says in the log that a request came in a file.
+const BatchEntry = "batch"
+
+// PlainBatchFields have only the headings of listings and exports. The batch keys of earlier releases
+// cover these columns.
+var PlainBatchFields = []columns.Field{
+	Field("order_no", columns.Reference, true),
+	Field("amount", columns.Amount, true),
+	Field("reason", columns.Text, true, "reason_label"),
+	Field("currency", columns.Text, false),
+	Field("customer", columns.Text, false, "customer_account"),
+	Field("payee", columns.Text, false),
+	Field("earlier", columns.Text, false),
+	Field("external", columns.Text, false),
+	Field("buyer_note", columns.Text, false),
+	Field("rail_note", columns.Text, false),
+	Field("internal_note", columns.Text, false),
+	Field("payout_no", columns.Text, false),
+	Field("status", columns.Text, false),
+}
+
+// BatchForm describes a table of payouts.
+var BatchForm = Form{About: columns.Payouts, Most: client.MaxBatch, Fields: withConsoleLabels(PlainBatchFields)}
+
+func withConsoleLabels(plain []columns.Field) []columns.Field {
+	fields := append(slices.Clone(plain), columns.Field{Name: "payee_kind"}, columns.Field{Name: "payee_name"})
+	onForm := map[string]string{"payee": "pay.payee.number", "payee_kind": "pay.payee.kind", "payee_name": "pay.payee.holder"}
+	alias := map[string]string{"reason": "reason_label", "customer": "customer_account"}
+	for i, f := range fields {
+		headings := slices.Concat(f.Headings, translations(onForm[f.Name]))
+		for _, key := range strings.Fields(f.Name + " " + alias[f.Name]) {
+			for _, l := range explain.Langs() {
+				headings = append(headings, explain.Column(l, "payouts", key), explain.Header(l, "payouts", key))
+			}
+		}
+		fields[i].Headings = slices.DeleteFunc(headings, func(heading string) bool { return heading == "" })
+	}
+	return fields
+}
+
+// translations returns a message in every language that has it.
+func translations(key string) (all []string) {
+	for _, l := range explain.Langs() {
+		if text, ok := texts.In(string(l)).Text(key); ok {
+			all = append(all, text)
+		}
+	}
+	return all
+}
+
+// labelled returns the code that has a text among its labels, or else the text.
+func labelled(text string, codes []string, labels func(code string) []string) string {
+	word := domain.FoldWord(text)
+	for _, code := range codes {
+		if word != "" && slices.Contains(foldWords(labels(code)...), word) {
+			return code
+		}
+	}
+	return text
+}
+
+// BatchTerms is what reading a batch needs of its merchant.
+type BatchTerms struct {
+	Currency     domain.Currency
+	ReasonLabels map[string]string // of its policy
+	PayeeKinds   func() []string   // called only for an account without a kind
+}
+
+// TermsOf looks up a merchant's terms. Without a readable policy, the built-in reasons are known.
+func TermsOf(ctx context.Context, api *client.Client, m client.Merchant, profile types.MerchantProfile) (BatchTerms, error) {
+	var policy domain.Policy
+	published, err := api.Policy(ctx, profile.Policy)
+	if err == nil {
+		err = json.Unmarshal(published.Policy, &policy)
+	} else if profile.Policy == "" || hasStatus(err, http.StatusNotFound, http.StatusForbidden) {
+		err = nil
+	}
+	return BatchTerms{domain.Currency(profile.Currency), policy.ReasonLabels, sync.OnceValue(func() []string { return PayeeKinds(ctx, m) })}, err
+}
+
+// PayeeKinds are the kinds of account that a merchant's rails pay; none if that is not known. The API
+// states them only with an order, and any order will do.
+func PayeeKinds(ctx context.Context, m client.Merchant) []string {
+	found, err := m.SearchOrders(ctx, "", client.Page{Limit: 1})
+	if err != nil || len(found.Orders) == 0 {
+		return nil
+	}
+	order, _ := m.Order(ctx, found.Orders[0].OrderNo) // then rows name their kind
+	return order.PayeeKinds
+}
+
+// BatchRow is a row with its request.
+type BatchRow struct {
+	Row
+	Request types.PayoutRequest
+}
+
+// ReadBatch validates all rows. It returns the template's example rows apart.
+func ReadBatch(in *Table, terms BatchTerms) (rows []BatchRow, examples []Row, err error) {
+	held, err := in.Hold(false, nil)
+	if err != nil {
+		return nil, nil, err
+	}
+	if in.Mistakes.Count() == 0 && in.Passed.Hidden > 0 { // nobody has reviewed them
+		in.AddMistake(sheet.Mistake{Line: 1, Col: 1, Err: fault.New("file.hidden", "n", strconv.Itoa(in.Passed.Hidden))})
+	}
+	for _, r := range held {
+		if slices.Contains(translations("several.example"), r.Text("order_no")) {
+			examples = append(examples, r)
+		} else {
+			rows = append(rows, BatchRow{r, terms.request(r)})
+		}
+	}
+	if len(rows)+in.Mistakes.Count() == 0 {
+		in.AddMistake(sheet.Mistake{Line: 1, Col: 1, Err: fault.New("file.norows")})
+	}
+	return rows, examples, in.Err("the batch file has errors; no payouts were requested")
+}
+
+func (t BatchTerms) request(r Row) types.PayoutRequest {
+	note := func(field string, most int) string {
+		if n := utf8.RuneCountInString(r.Text(field)); n > most {
+			r.fault(field, fault.New("batch.note", "field", field, "length", strconv.Itoa(n), "most", strconv.Itoa(most)))
+		}
+		return r.Note(field)
+	}
+	q := types.PayoutRequest{
+		OrderNo: r.ID("order_no"), Customer: r.OneLine("customer"), Payee: t.payee(r), Entry: BatchEntry, Reason: t.reason(r.OneLine("reason")),
+		Earlier: strings.ToUpper(r.OneLine("earlier")), External: r.OneLine("external"),
+	}
+	if no := r.Text("payout_no"); no != "" && r.Text("status") != string(domain.Refused) && r.Text("status") != "FAULT" {
+		r.Errorf("payout_no", "%s", r.Say("batch.asked", "payout", no))
+	}
+	for _, field := range []string{"order_no", "reason"} {
+		if r.Text(field) == "" {
+			r.fault(field, fault.New("cell.empty", "field", field))
+		}
+	}
+	c := r.Currency(t.Currency, "amount")
+	if _, known := c.Scale(); known && c != t.Currency {
+		r.fault("currency", fault.New("batch.currency", "said", string(c), "currency", string(t.Currency)))
+	}
+	if m, ok := r.Money("amount", t.Currency); ok && m.Minor == 0 {
+		r.fault("amount", fault.New("amount.zero", "text", strconv.Quote(r.Text("amount"))))
+	} else if ok {
+		q.Money = WireMoney(m)
+	}
+	q.BuyerNote, q.RailNote = note("buyer_note", domain.MaxBuyerNoteChars), note("rail_note", domain.MaxRailNoteChars)
+	q.InternalNote = note("internal_note", domain.MaxInternalNoteChars)
+	return q
+}
+
+// reason returns the code of a reason that is named by its code or by any of its labels.
+func (t BatchTerms) reason(text string) string {
+	text = labelled(text, slices.Sorted(maps.Keys(t.ReasonLabels)), func(code string) []string { return []string{t.ReasonLabels[code]} })
+	if _, own := t.ReasonLabels[text]; own {
+		return text
+	}
+	text, _ = Coded(explain.Reason, text, Reasons...)
+	return labelled(text, Reasons, func(code string) []string { return translations("short.label.reason." + code) })
+}
+
+// payee joins a row's account columns. The number's column may also hold a whole account.
+func (t BatchTerms) payee(r Row) string {
+	number, holder := r.OneLine("payee"), r.OneLine("payee_name")
+	kind := labelled(r.OneLine("payee_kind"), rails.Kinds, func(kind string) []string {
+		return append(translations("account.kind."+kind), translations("pay.payee.kind."+kind)...)
+	})
+	if number == "" && holder == "" {
+		return ""
+	}
+	account, err := rails.ParseAccount(number)
+	if err != nil && kind == "" && len(t.PayeeKinds()) == 1 {
+		kind = t.PayeeKinds()[0]
+	}
+	if err != nil && kind != "" {
+		account, err = rails.ParseAccount(kind + ":" + number)
+	}
+	if err != nil {
+		r.fault("payee", fault.New("cell.payee", "why", err.Error()))
+		return ""
+	}
+	if holder != "" {
+		account.Name = holder
+	}
+	return account.Text()
+}
