@@ -9,6 +9,23 @@ type StatementFileInfo struct {
 	Statements []string            `json:"statements" doc:"IDs of the statements that were read from the file" maxItems:"1000"`
 	Totals     []StatementTotals   `json:"totals" doc:"Totals of an account statement, by currency" maxItems:"200"`
 	Movements  []StatementMovement `json:"movements,omitempty" doc:"All transactions of an account statement with a closing balance, oldest first, for the bank reconciliation. Not returned" maxItems:"100000"`
+	Period     *StatementPeriod    `json:"period,omitempty" doc:"What the movements cover. Default: their days, and the closing balances in the totals"`
+}
+
+// StatementPeriod is the period over which a file replaces older files of its accounts.
+type StatementPeriod struct {
+	FirstDay  string             `json:"first_day" format:"date" maxLength:"10" example:"2026-03-01"`
+	LastDay   string             `json:"last_day" format:"date" maxLength:"10" example:"2026-03-31"`
+	WholeDays bool               `json:"whole_days,omitempty" doc:"If false, the file may begin and end within a day"`
+	Balances  []StatementBalance `json:"balances" maxItems:"1000"`
+}
+
+// StatementBalance has an account's balances around a period, as decimals.
+type StatementBalance struct {
+	Account  string `json:"account,omitempty" doc:"Last four characters of the account number, if the file has it" maxLength:"4"`
+	Currency string `json:"currency,omitempty" maxLength:"3"`
+	Opening  string `json:"opening" maxLength:"64"`
+	Closing  string `json:"closing" maxLength:"64"`
 }
 
 // StatementMovement is a change of an account's balance.
@@ -18,6 +35,9 @@ type StatementMovement struct {
 	Currency  string `json:"currency,omitempty" doc:"As in the totals" maxLength:"3"`
 	Reference string `json:"reference,omitempty" doc:"The payout number that the row contains" maxLength:"128"`
 	Fee       bool   `json:"fee,omitempty"`
+	Reversal  bool   `json:"reversal,omitempty" doc:"The bank reverses an earlier row"`
+	Account   string `json:"account,omitempty" doc:"As in the period's balances" maxLength:"4"`
+	Text      string `json:"text,omitempty" doc:"The row's type and remarks" maxLength:"60"`
 }
 
 // StatementTotals adds up all transactions of an account statement in one currency. Amounts are decimals.
@@ -39,8 +59,10 @@ type StatementFileUpload struct {
 // StatementFile is a stored original.
 type StatementFile struct {
 	StatementFileUpload
-	Bytes    int64     `json:"bytes"`
-	StoredAt time.Time `json:"stored_at"`
+	Bytes     int64     `json:"bytes"`
+	StoredAt  time.Time `json:"stored_at"`
+	ID        string    `json:"id,omitempty" doc:"Identifies this import of the file"`
+	Withdrawn bool      `json:"withdrawn,omitempty" doc:"The file does not count in the bank reconciliation"`
 }
 
 // StatementFiles lists the stored originals, the newest first.

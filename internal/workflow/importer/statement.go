@@ -82,11 +82,12 @@ type Statement struct {
 	Rows     []StatementRow // about payouts; set by Read
 	Unstored bool           // set by StoreOriginal if the server is too old to store files
 
-	totals     *totals                 // of an account statement; else nil
-	unsure     map[string]bool         // numbers whose rows can only be judged with the ledger; see Resolve
-	known      map[string]domain.Money // the payouts among those
-	skipped    map[skipReason][]string // the skipped rows that name a payout, for a message
-	unassigned []unassignedRow
+	totals       *totals                 // of an account statement; else nil
+	unsure       map[string]bool         // numbers whose rows can only be judged with the ledger; see Resolve
+	known        map[string]domain.Money // the payouts among those
+	skipped      map[skipReason][]string // the skipped rows that name a payout, for a message
+	unassigned   []unassignedRow
+	after, until string // see findNeighbours
 }
 
 func (b *Statement) fetched() bool { return !b.End.IsZero() }
@@ -105,6 +106,9 @@ func (b *Statement) Plan(ctx context.Context, s *Session) ([]Part, error) {
 	if err := b.withoutOthers(ctx, s); err != nil {
 		return nil, err
 	}
+	if err := b.findNeighbours(ctx, s); err != nil {
+		return nil, err
+	}
 	return statementParts(ctx, s, b)
 }
 
@@ -121,10 +125,16 @@ func (b *Statement) StoreOriginal(ctx context.Context, s *Session, parts []Part)
 			about.Statements = append(about.Statements, id)
 		}
 	}
-	about.Movements = b.movements(parts)
+	implied := ""
+	if len(parts) > 0 {
+		implied = string(parts[0].Currency)
+	}
+	if about.Period = b.coverage(implied); about.Period != nil {
+		about.Movements = b.totals.movements(implied)
+	}
 	_, err := s.StoreStatementFile(ctx, about, b.File.Original(), s.As...)
-	if about.Movements != nil && rejectsMovements(err) {
-		about.Movements = nil
+	if about.Period != nil && rejectsMovements(err) {
+		about.Period, about.Movements = nil, nil
 		_, err = s.StoreStatementFile(ctx, about, b.File.Original(), s.As...)
 	}
 	if said, ok := errors.AsType[*client.Problem](err); ok && len(parts) > 0 && !s.Own {

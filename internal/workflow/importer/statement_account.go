@@ -56,7 +56,7 @@ func (b *Statement) readAccount() error {
 	if err != nil {
 		return err
 	}
-	b.totals = newTotals()
+	b.totals = &totals{byKey: map[accountKey]*account{}, off: b.File.ignoresBalances()}
 	var lines []StatementRow
 	rows, err := b.hold(true, func(r Row) bool { // an account has days without transactions
 		line := b.readTransaction(r, signs)
@@ -68,11 +68,18 @@ func (b *Statement) readAccount() error {
 	for i, r := range rows {
 		lines[i].Row = r
 	}
-	b.Rows = b.withoutFees(lines[:len(rows)])
-	if err == nil && b.File.Mistakes.Count() == 0 { // else a difference only repeats the error
-		b.totals.prove(b.File)
+	if err != nil || b.File.Mistakes.Count() > 0 { // a difference would only repeat the error
+		return err
 	}
-	return err
+	b.totals.prove(b.File)
+	b.Rows = b.withoutCharges(slices.DeleteFunc(lines, func(r StatementRow) bool {
+		rested := !r.step.moved && r.outcome != domain.LineFailed
+		if rested {
+			b.noteSkipped(r.Line, r.reference, asUnsettled)
+		}
+		return rested
+	}))
+	return nil
 }
 
 // readTransaction accounts for one row. The result has no reference unless it is a payout's line.
@@ -82,7 +89,7 @@ func (b *Statement) readTransaction(r Row, signs signs) StatementRow {
 		b.totals.addClosingBalance(r)
 		return StatementRow{}
 	case bank.Difference:
-		if heading := b.File.Heading("balance_change"); heading != "" {
+		if heading := b.File.Heading("balance_change"); heading != "" && !b.totals.off {
 			b.File.AddMistake(balanceMistake(r.Line, heading, r.Text("balance_change"), r.Text("amount")))
 		}
 		return StatementRow{}
@@ -96,20 +103,23 @@ func (b *Statement) readTransaction(r Row, signs signs) StatementRow {
 	case !b.IsTradeBill() || m.outcome != domain.LineReturned:
 		no = b.payoutOf(r, m.outcome == domain.LineReturned)
 	}
-	m.fee = m.fee || no == "" && m.outcome == domain.LinePaid && !b.IsTradeBill() && feeText.MatchString(r.allText())
-	b.totals.add(r, m, no != "")
+	s := b.totals.add(r, m, no != "")
+	if s.name(no); reason == asUnsettled && !m.fee { // it proves no outcome, but the balance may show that it moved the payout's money
+		s.name(b.payoutOf(r, !m.amount.Negative))
+	}
 	if no != "" || reason != asOther || b.IsTradeBill() { // else payoutOf has searched the row
 		b.skip(r, reason, no)
 	}
-	if no != "" {
+	if no != "" && (m.field != "status" || !s.shown) { // else the balance decides
 		r.fault(m.field, m.err)
 	}
-	return StatementRow{reference: no, outcome: m.outcome, amount: m.field}
+	amount, _ := r.side()
+	return StatementRow{reference: no, outcome: m.outcome, amount: amount, step: s}
 }
 
-// withoutFees drops the fees that only their text identifies. Since a payout's note may mention a
-// fee too, such a row is a fee only if it cannot be the payment.
-func (b *Statement) withoutFees(rows []StatementRow) (rest []StatementRow) {
+// withoutCharges sets aside the rows that name a payout, mention a fee and cannot be its payment.
+// Text does not make them fees: the bank reconciliation lists them for a person.
+func (b *Statement) withoutCharges(rows []StatementRow) (rest []StatementRow) {
 	type transfer struct{ payout, outcome string }
 	mentions, plain := make([]bool, len(rows)), map[transfer]bool{}
 	for i, r := range rows {
@@ -121,9 +131,9 @@ func (b *Statement) withoutFees(rows []StatementRow) (rest []StatementRow) {
 		if mentions[i] {
 			b.unsure[r.reference] = true
 		}
-		if mentions[i] && (plain[transfer{r.reference, r.outcome}] || b.cannotBePayment(r)) {
-			b.totals.addFee(r)
-			b.noteSkipped(r.Line, r.reference, asFee)
+		if _, known := b.known[r.reference]; mentions[i] && (!known && plain[transfer{r.reference, r.outcome}] || b.cannotBePayment(r)) {
+			r.step.name("")
+			b.noteSkipped(r.Line, r.reference, asCharge)
 			continue
 		}
 		rest = append(rest, r)

@@ -70,10 +70,10 @@ func TestAccountStatements(t *testing.T) {
 		"ICBC corporate": {
 			"[HISTORYDETAIL]\n凭证号,本方账号,交易时间,借/贷,借方发生额,贷方发生额,摘要,用途,余额\n" +
 				"000000,1,2026-12-01 09:00:00,借,12.30,,赔付,$P,87.70\n000000,1,2026-12-01 09:00:01,借,4.50,,跨行汇款手续费,$P,83.20\n",
-			[]string{paid, "-16.80 +0.00 fees 4.50 83.20"},
+			[]string{paid, "-16.80 +0.00 fees 0.00 83.20"},
 		},
-		"a fee that names no payout": {
-			sides + "2026-12-01,12.30,,$P\n2026-12-01,2.00,,网银转账手续费\n", []string{paid, "-14.30 +0.00 fees 2.00"},
+		"a remark makes no fee": {
+			sides + "2026-12-01,12.30,,$P\n2026-12-01,2.00,,网银转账手续费\n", []string{paid, "-14.30 +0.00 fees 0.00"},
 		},
 		"CMB with only a credit": {
 			"记账日期,货币,交易金额,联机余额,交易摘要,对手信息,客户摘要\n2026-12-02,CNY,12.30,100.00,退汇,张三,$P\n",
@@ -104,16 +104,16 @@ func TestAccountStatements(t *testing.T) {
 		"a balance that does not add up": {
 			signed + "2026-12-01,-12.30,87.70,$P\n2026-12-02,-1.00,50.00,rent\n", []string{"! line 3 余额"},
 		},
-		"a fee on another day": {signed + "2026-12-02,-0.50,,Fee for $P\n", []string{"-0.50 +0.00 fees 0.50"}},
+		"a fee on another day": {signed + "2026-12-02,-0.50,,Fee for $P\n", []string{"-0.50 +0.00 fees 0.00"}},
 		"a note that mentions a fee": {
-			signed + "2026-12-01,-12.30,,退还手续费 $P\n2026-12-01,-0.50,,手续费 $P\n", []string{paid, "-12.80 +0.00 fees 0.50"},
+			signed + "2026-12-01,-12.30,,退还手续费 $P\n2026-12-01,-0.50,,手续费 $P\n", []string{paid, "-12.80 +0.00 fees 0.00"},
 		},
 		"a return less charges is no fee": {
 			signed + "2026-12-02,+11.80,,$P less charges\n2026-12-02,+0.50,,$P fee refund\n",
-			[]string{"$P returned CNY 11.80 12-02", "-0.00 +12.30 fees -0.50"},
+			[]string{"$P returned CNY 11.80 12-02", "-0.00 +12.30 fees 0.00"},
 		},
 		"a second payment is no fee": {
-			signed + "2026-12-01,-12.30,,$P\n2026-12-01,-12.30,,$P\n", []string{paid, paid, "-24.60 +0.00 fees 0.00"},
+			signed + "2026-12-01,-12.30,,$P\n2026-12-01,-12.30,,fee $P\n", []string{paid, paid, "-24.60 +0.00 fees 0.00"},
 		},
 		"unknown numbers": {
 			signed + "2026-12-01,-3.00,,$U\n2026-12-01,-4.00,,P20261201000002481516\n2026-12-01,-5.00,,PAYMENT 1234 ABC 5678 9X2\n2026-12-01,-12.30,,$U $P\n",

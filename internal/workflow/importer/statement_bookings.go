@@ -3,78 +3,108 @@ package importer
 import (
 	"cmp"
 	"errors"
-	"math/big"
 	"net/http"
 	"slices"
+	"strings"
 	"time"
+
+	"github.com/amends-ledger/amends/internal/format/redact"
+	"github.com/amends-ledger/amends/internal/format/sheet/columns"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
-	"github.com/amends-ledger/amends/domain"
 )
 
 // maxMovements is the API's limit. A longer file is left out of the bank reconciliation.
 const maxMovements = 100_000
 
-// bookedRow is a change of the balance, as the bank reconciliation needs it.
-type bookedRow struct {
-	types.StatementMovement
-	number int // of the row; 0 for a fee within another row's amount
-	totals *currencyTotals
+// maxRowText is the API's limit, in characters.
+const maxRowText = 60
+
+// rowDetail is what the bank reconciliation needs of a row besides its amount.
+type rowDetail struct {
+	day, text, payout string
+	reversal          bool
+	charges           units // within the row's change
 }
 
-// keep records that a row changed the balance.
-func (t *totals) keep(r Row, m movement, of *currencyTotals, change *big.Rat) {
-	if len(t.booked) > maxMovements {
-		return
+func detailOf(r Row, m movement, s *step, day string) *rowDetail {
+	words := strings.Fields(strings.Join(append(r.Texts("kind"), r.Texts("reference")...), " "))
+	text := []rune(redact.Personal(strings.Join(words, " ")))
+	d := &rowDetail{day: day, text: string(text[:min(len(text), maxRowText)]), reversal: m.reversal}
+	if amount, _ := unitsOf(m.amount); s.fee != 0 {
+		d.charges = s.change - amount
 	}
-	day := ""
-	if _, wall, err := r.Time("settled_at", time.UTC); err == nil {
-		day = wall.Format(time.DateOnly)
-	} else if len(t.booked) > 0 && r.Text("settled_at") == "" { // some banks write each date only once
-		day = t.booked[len(t.booked)-1].Day
-	}
-	add := func(v *big.Rat, number int, fee bool) {
-		if digits, _ := v.FloatPrec(); v.Sign() != 0 {
-			t.booked = append(t.booked, bookedRow{types.StatementMovement{Day: day, Amount: v.FloatString(digits), Fee: fee}, number, of})
-		}
-	}
-	if !r.blank("fee") {
-		m.amount.Negative = m.outcome == domain.LinePaid
-		add(new(big.Rat).Sub(change, decimal(m.amount)), 0, true)
-		change = decimal(m.amount)
-	}
-	add(change, r.Number, m.fee || change.Sign() < 0 && feeText.MatchString(r.allText()))
+	return d
 }
 
-// movements are those of the currencies with a closing balance, oldest first; none if a row has no date.
-func (b *Statement) movements(parts []Part) (all []types.StatementMovement) {
-	if b.totals == nil || len(b.totals.booked) > maxMovements {
+// name gives the step of a row its payout. s may be nil.
+func (s *step) name(payout string) {
+	if s != nil && s.detail != nil {
+		s.detail.payout = payout
+	}
+}
+
+// ending is enough of the account's number to tell it from others, and survives a bank's masking.
+func (a *account) ending() string {
+	number := []rune(columns.Fold(a.number))
+	return string(number[max(len(number)-4, 0):])
+}
+
+// coverage is nil unless the file can be used in the bank reconciliation. implied is the currency of
+// rows that name none.
+func (b *Statement) coverage(implied string) *types.StatementPeriod {
+	t := b.totals
+	if t == nil || t.steps > maxMovements {
 		return nil
 	}
-	payouts, currencies, implied := map[int]string{}, map[*currencyTotals]string{}, ""
-	for _, r := range b.Rows {
-		payouts[r.Number] = r.reference
+	p := &types.StatementPeriod{FirstDay: t.first.day(), LastDay: t.last.day()}
+	from, _ := parseTime(b.From)
+	if to, err := parseTime(b.To); err == nil && !strings.Contains(b.From+b.To, "T") {
+		first, last := from.Format(time.DateOnly), to.AddDate(0, 0, -1).Format(time.DateOnly)
+		p.FirstDay, p.LastDay, p.WholeDays = min(cmp.Or(p.FirstDay, first), first), max(p.LastDay, last), true
 	}
-	if len(parts) > 0 {
-		implied = string(parts[0].Currency)
-	}
-	for _, t := range b.Totals() {
-		if t.ClosingBalance != "" {
-			currencies[b.totals.byCurrency[t.Currency]] = cmp.Or(t.Currency, implied)
+	for _, a := range t.accounts {
+		if a.closing == nil {
+			continue
 		}
-	}
-	for _, r := range b.totals.booked {
-		if r.Day == "" {
+		opening := *a.closing
+		for _, s := range a.rows {
+			if s.moved {
+				opening -= s.change + a.feeFactor*s.fee
+			}
+		}
+		if slices.ContainsFunc(a.days[""], func(s *step) bool { return s.moved && !s.empty }) {
 			return nil
 		}
-		if currency, ok := currencies[r.totals]; ok {
-			r.Currency, r.Reference = currency, payouts[r.number]
-			all = append(all, r.StatementMovement)
-		}
+		p.Balances = append(p.Balances, types.StatementBalance{Account: a.ending(), Currency: cmp.Or(a.currency, implied), Opening: opening.text(0), Closing: a.closing.text(0)})
 	}
-	if b.totals.newestFirst {
-		slices.Reverse(all)
+	if p.Balances == nil || p.FirstDay == "" {
+		return nil
+	}
+	return p
+}
+
+// movements are those of the accounts with a closing balance, each oldest first.
+func (t *totals) movements(implied string) (all []types.StatementMovement) {
+	for _, a := range t.accounts {
+		for _, s := range a.rows {
+			d := s.detail
+			if a.closing == nil || !s.moved || d == nil {
+				continue
+			}
+			m := types.StatementMovement{Day: d.day, Currency: cmp.Or(a.currency, implied), Account: a.ending(), Text: d.text, Fee: true}
+			if fee := d.charges + a.feeFactor*s.fee; fee != 0 {
+				m.Amount = fee.text(0)
+				all = append(all, m)
+			}
+			if m.Amount, m.Reference, m.Fee, m.Reversal = (s.change - d.charges).text(0), d.payout, s.isFee, d.reversal; d.payout != "" {
+				m.Text = "" // it may name the payee
+			}
+			if s.change != d.charges {
+				all = append(all, m)
+			}
+		}
 	}
 	return all
 }

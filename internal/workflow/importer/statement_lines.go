@@ -17,6 +17,7 @@ type StatementRow struct {
 	reference string
 	outcome   string
 	amount    string // the field that has it
+	step      *step  // in an account statement
 }
 
 // Read finds the rows that are about payouts. Mistakes are all found first.

@@ -21,6 +21,8 @@ type movement struct {
 	unsettled bool        // its status does not say that money moved
 	memo      bool        // it never moves money, whatever its status
 	fee       bool        // its transaction type says so
+	reversal  bool        // the bank takes back an earlier row
+	returned  bool        // it was sent back, or is a return
 	field     string      // that has the amount, or the error
 	err       error       // why the row cannot be read, which matters only if it is about a payout
 }
@@ -42,8 +44,9 @@ var (
 	unsettled = regexp.MustCompile(`(?i)^(?:PDNG|INFO|FUTR|CHANGE)$|pending|processing|transit|fail|denied|cancel|closed|unclaimed|removed|expired|held|hold|placed|void|blocked|reversed|returned|refunded|失败|不成功|关闭|撤销|冲正|退还|未|待|中$`)
 	settled   = regexp.MustCompile(`(?i)^(?:BOOK|booked|completed|success|succeeded|paid|posted|processed|cleared|settled|正常)$|成功|已`)
 	reversal  = regexp.MustCompile(`(?i)冲正|冲账|冲销|抹账|沖正|reversal|storno`)
+	sentBack  = regexp.MustCompile(`(?i)revers|return|refund|退[还還款回汇匯]|冲正|沖正`)
 	// memoKind matches PayPal's memo rows in a download without the column Balance Impact.
-	memoKind = regexp.MustCompile(`^(?:Shopping Cart Item|(?:General |Void of )?Authorization|(?:Invoice|Request) (?:Sent|Received))$`)
+	memoKind = regexp.MustCompile(`^(?:Shopping Cart Item|(?:General |Void of )?Authori[sz]ation|(?:Invoice|Request) (?:Sent|Received))$`)
 )
 
 // signs is how a file uses signs, which single rows do not show.
@@ -142,6 +145,12 @@ func (s signs) movement(r Row) movement {
 		m.field, m.err = "direction", fault.New("statement.direction", "text", strconv.Quote(r.Text("direction")))
 	}
 	m.amount.Negative = debit
+	// A sender can type any remark, so that never marks a debit as a reversal.
+	m.reversal = reversal.MatchString(r.Text("kind")) || debit && slices.Contains(creditWords, direction) ||
+		!debit && (slices.Contains(debitWords, direction) || r.isReversal())
+	if status := r.Text("status"); status != "" && status != "BOOK" {
+		m.returned = !unsettled.MatchString(sentBack.ReplaceAllString(status, "")) && (sentBack.MatchString(status) || !debit && sentBack.MatchString(r.allText()))
+	}
 	if m.outcome = domain.LineReturned; debit {
 		m.outcome = domain.LinePaid
 	}
@@ -151,7 +160,7 @@ func (s signs) movement(r Row) movement {
 		m.outcome, m.unsettled = domain.LineFailed, true
 	case status == "BOOK":
 	case unsettled.MatchString(status):
-		return movement{amount: m.amount, unsettled: true}
+		m.outcome, m.unsettled, m.err = "", true, nil
 	case !settled.MatchString(status):
 		m.unsettled = true
 		m.field, m.err = "status", fault.New("statement.status", "text", strconv.Quote(status))

@@ -1,6 +1,7 @@
 package importer
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
@@ -81,11 +82,9 @@ func partsOf(ctx context.Context, s *Session, m merchant, b *Statement, rows []S
 	if whole.From, whole.To, err = b.period(lines, m.zone); err != nil {
 		return nil, err
 	}
-	id := b.ID
-	if id == "" {
-		if id, err = statementID(ctx, m.Merchant, b, &whole); err != nil {
-			return nil, err
-		}
+	id, err := statementID(ctx, m, b, &whole, lines)
+	if err != nil {
+		return nil, err
 	}
 	local := func(t time.Time) string { return t.In(m.zone).Format(time.RFC3339) }
 	for i, r := range rows {
@@ -119,26 +118,56 @@ func partsOf(ctx context.Context, s *Session, m merchant, b *Statement, rows []S
 // statementID numbers a statement that has no number of the rail's own, by what it says; one
 // without a payout, by its period. One that was imported before keeps the period that it had,
 // unless the flags say another: a file that the service fetched and somebody imports once more
-// is the same statement, whatever the merchant's days are.
-func statementID(ctx context.Context, m client.Merchant, b *Statement, whole *domain.ImportStatement) (string, error) {
+// is the same statement, whatever the merchant's days are. A file with the same payouts and rows
+// beyond that period is another statement, since it must list the payouts of those days too.
+func statementID(ctx context.Context, m merchant, b *Statement, whole *domain.ImportStatement, lines []domain.StatementLine) (string, error) {
 	number := func(content []byte) string {
 		sum := sha256.Sum256(content)
 		return b.Rail + "-" + hex.EncodeToString(sum[:6])
 	}
-	if len(b.Rows) == 0 {
-		return number(fmt.Appendf(b.content(), "%d %d", whole.From.Unix(), whole.To.Unix())), nil
+	byPeriod := func(from, to time.Time) string {
+		return number(fmt.Appendf(b.content(), "%d %d", from.Unix(), to.Unix()))
 	}
-	id, first := number(b.content()), number(b.firstContent()) // the first release has the latter
+	span := b.span(m.zone)
+	if b.From != "" || b.fetched() {
+		span = nil
+	}
+	if span == nil && (b.ID != "" || len(b.Rows) == 0) {
+		return cmp.Or(b.ID, byPeriod(whole.From, whole.To)), nil
+	}
+	id, first, longer := number(b.content()), number(b.firstContent()), "" // the first release has the second
+	if span != nil {
+		longer = byPeriod(DayOf(span[0], m.zone, 0), DayOf(span[1], m.zone, 1))
+	}
+	if b.ID != "" {
+		id, first, longer, span = b.ID, b.ID, b.ID, settledTimes(lines)
+	} else if len(b.Rows) == 0 {
+		id = longer
+	}
+	names := []string{id, first, longer}
 	imported, err := m.Statements(ctx)
 	for _, known := range imported.Statements {
-		if was := strings.TrimSuffix(known.Statement, "/1"); was == first || was == id {
-			if b.From == "" {
-				whole.From, whole.To = known.From.UTC(), known.To.UTC()
-			}
+		switch was := strings.TrimSuffix(known.Statement, "/1"); {
+		case !slices.Contains(names, was):
+		case !within(span, known.From, known.To):
+			id = longer
+		case b.From != "":
+			return was, nil
+		default:
+			whole.From, whole.To = known.From.UTC(), known.To.UTC()
 			return was, nil
 		}
 	}
 	return id, err
+}
+
+func settledTimes(lines []domain.StatementLine) (all []time.Time) {
+	for _, l := range lines {
+		if !l.SettledAt.IsZero() {
+			all = append(all, l.SettledAt)
+		}
+	}
+	return all
 }
 
 // Send submits a part. One that the first release imported has its answer under the key that
@@ -173,8 +202,8 @@ func statementKey(c domain.ImportStatement, content []byte) string {
 	return "statement:" + hex.EncodeToString(h.Sum(nil))
 }
 
-// period is what the flags say, else the day that was fetched, else the days that the lines are
-// settled on. A provider's day is not the merchant's: the payments of the rest of those are in
+// period is what the flags say, else the day that was fetched, else the days of all the
+// file's rows. A provider's day is not the merchant's: the payments of the rest of those are in
 // another statement.
 func (b *Statement) period(lines []domain.StatementLine, zone *time.Location) (from, to time.Time, err error) {
 	if b.From != "" {
@@ -189,26 +218,23 @@ func (b *Statement) period(lines []domain.StatementLine, zone *time.Location) (f
 		}
 		return from, to, nil
 	}
-	if b.fetched() && !slices.ContainsFunc(lines, func(l domain.StatementLine) bool {
-		return !l.SettledAt.IsZero() && (l.SettledAt.Before(b.Begin) || !l.SettledAt.Before(b.End))
-	}) {
+	times := settledTimes(lines)
+	if b.fetched() && within(times, b.Begin, b.End) {
 		return b.Begin, b.End, nil
 	}
-	for _, l := range lines {
-		if l.SettledAt.IsZero() {
-			return from, to, usage("period", "the statement period is unknown: pass --from and --to, or set settled_at on every line")
-		}
-		if from.IsZero() || l.SettledAt.Before(from) {
-			from = l.SettledAt
-		}
-		if l.SettledAt.After(to) {
-			to = l.SettledAt
-		}
+	if len(times) < len(lines) {
+		return from, to, usage("period", "the statement period is unknown: pass --from and --to, or set settled_at on every line")
 	}
-	if from.IsZero() {
+	if times = append(times, b.span(zone)...); len(times) == 0 {
 		return from, to, usage("empty", "%s, give its period with --from and --to", b.nothing())
 	}
-	return DayOf(from, zone, 0), DayOf(to, zone, 1), nil
+	if day, err := timeIn(b.after, zone); err == nil {
+		times = append(times, DayOf(day, zone, 1))
+	}
+	if day, err := timeIn(b.until, zone); err == nil {
+		times = append(times, DayOf(day, zone, -1))
+	}
+	return DayOf(slices.MinFunc(times, time.Time.Compare), zone, 0), DayOf(slices.MaxFunc(times, time.Time.Compare), zone, 1), nil
 }
 
 // DayOf is the beginning of the local day of t, some days later.

@@ -2,11 +2,16 @@ package importer
 
 import (
 	"cmp"
-	"math/big"
+	"maps"
 	"regexp"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
+
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/sheet/cell"
+	"github.com/amends-ledger/amends/internal/format/sheet/columns"
 
 	"github.com/amends-ledger/amends/internal/format/sheet"
 	"github.com/amends-ledger/amends/internal/format/sheet/fault"
@@ -15,34 +20,51 @@ import (
 // maxAccounts limits the running balances held in memory.
 const maxAccounts = 1_000
 
-// account is one of a file's accounts, in one currency.
+// accountKey is one of a file's accounts, in one currency.
+type accountKey struct{ number, currency string }
+
+// account has the rows of an account.
 type account struct {
-	number   string
-	currency *currencyTotals
+	accountKey
+	rows        []*step // as in the file; after the proof, in the order of booking
+	days        map[string][]*step
+	first, last time.Time // of the top and the bottom row
+
+	feeFactor units
+	closing   *units // nil if unknown
+	ambiguous bool   // another closing balance fits as well, so the file's order has decided
 }
 
-// follow adds a row to the running balance of its account.
-func (t *totals) follow(r Row, c *currencyTotals, s step) {
-	if r.Text("balance") != "" {
-		if a, err := r.Amount("balance", "", r.scale()); err == nil {
-			s.balance = decimal(a)
-			_, s.at, _ = r.Time("settled_at", time.UTC)
-		} else {
-			t.unchecked++
-		}
+// account returns the account of a row; nil if there are too many.
+func (t *totals) account(r Row, a cell.Amount) *account {
+	key := accountKey{cmp.Or(r.Text("own_account"), t.number), r.Cell("currency").Currency()}
+	if _, known := domain.Currency(a.Currency).Scale(); known {
+		key.currency = a.Currency
+	} else if _, known := domain.Currency(key.currency).Scale(); !known {
+		key.currency = ""
 	}
-	if s.line = r.Line; s.optional && s.balance == nil {
-		return
-	}
-	key := account{r.Text("own_account"), c}
-	if t.running[key] == nil {
+	if t.number = key.number; t.byKey[key] == nil {
 		if len(t.accounts) == maxAccounts {
 			r.fault("own_account", fault.New("statement.accounts", "most", strconv.Itoa(maxAccounts)))
-			return
+			return nil
 		}
-		t.running[key], t.accounts = newRunningBalance(r.Table.Has("fee") && !r.Table.Has("balance_change")), append(t.accounts, key)
+		t.byKey[key] = &account{accountKey: key, days: map[string][]*step{}}
+		t.accounts = append(t.accounts, t.byKey[key])
 	}
-	t.running[key].add(s)
+	return t.byKey[key]
+}
+
+// BalanceCheck, among the ignored headings of a mapping, turns off every balance check.
+const BalanceCheck = "balance"
+
+// ignoresBalances reports whether the mapping ignores BalanceCheck or the file's balance column.
+func (in *Table) ignoresBalances() bool {
+	return slices.ContainsFunc([]*columns.Layout{in.Mapping, in.Layout}, func(l *columns.Layout) bool {
+		return l != nil && slices.ContainsFunc(l.Ignored, func(heading string) bool {
+			name := columns.Fold(heading)
+			return name == BalanceCheck || name == "ntryamt" || balanceHeading.MatchString(name) && !in.Has("balance")
+		})
+	})
 }
 
 const balanceLabels = `(?i:(期初[余餘][额額]|(?:opening|beginning) balance)|期末[余餘][额額]|(?:closing|ending) balance)`
@@ -54,7 +76,7 @@ var (
 
 // statedBalance is an opening or closing balance outside a table's transactions.
 type statedBalance struct {
-	value *big.Rat
+	value units
 	line  int
 	count int // more than one are those of pages or accounts, which rows cannot be assigned to
 }
@@ -62,63 +84,121 @@ type statedBalance struct {
 // findBalances notes the balances that a skipped row states.
 func (t *totals) findBalances(r Row) {
 	for _, found := range labeledAmount.FindAllStringSubmatch(r.allText(), -1) {
-		stated := &t.closing
-		if found[1] != "" {
-			stated = &t.opening
-		}
 		if a, err := r.Table.AmountIn(found[2]); err == nil {
-			*stated = statedBalance{decimal(a), r.Line, stated.count + 1}
+			t.state(found[1] != "", a, r.Line)
 		}
 	}
 }
 
-// prove records an error for each account whose transactions do not add up to its balances, and
-// completes the totals of the others.
-func (t *totals) prove(file *Table) {
-	report := func(d *difference, heading string) {
-		file.AddMistake(balanceMistake(d.line, heading, decimalText(d.stated, 2), decimalText(d.computed, 2)))
+func (t *totals) state(opening bool, a cell.Amount, line int) {
+	stated := &t.closing
+	if opening {
+		stated = &t.opening
 	}
+	if value, ok := unitsOf(a); ok && !t.off {
+		*stated = statedBalance{value, line, stated.count + 1}
+	}
+}
+
+// prove decides which rows moved money, and records an error for each account whose rows do not add
+// up to its balances.
+func (t *totals) prove(file *Table) {
 	if len(t.accounts) == 0 && t.closing.count == 1 { // a period without transactions
-		key := account{currency: &currencyTotals{}}
-		t.byCurrency[""], t.running[key], t.accounts = key.currency, newRunningBalance(false), []account{key}
+		t.accounts = []*account{{}}
+	}
+	if len(t.accounts) > 1 || t.closing.count != 1 {
+		t.opening.count, t.closing.count = 0, 0
+	}
+	factors := []units{0}
+	if file.Has("fee") && !file.Has("balance_change") {
+		if factors = []units{0, 1, -1}; strings.HasPrefix(file.Layout.Name, "paypal-") { // Net is Gross plus Fee
+			factors = []units{1, 0, -1}
+		}
 	}
 	for _, a := range t.accounts {
-		fit, d := t.running[a].finish()
-		if len(fit) == 0 {
-			report(d, file.Heading("balance"))
+		a.weighStatuses()
+		if d := t.proveAccount(a, factors); d != nil {
+			file.AddMistake(balanceMistake(d.line, file.Heading("balance"), d.stated.text(2), d.computed.text(2)))
+		}
+		for _, s := range a.rows {
+			t.count(s)
+		}
+	}
+}
+
+// weighStatuses lets a debit and its return count together, and keeps a repeated row from passing as
+// one that moved nothing.
+func (a *account) weighStatuses() {
+	waiting, copies := map[units][]*step{}, map[uint64]int{}
+	for _, s := range a.rows {
+		if copies[s.content]++; !s.returned {
 			continue
 		}
-		closing := fit[0].closing()
-		if closing != nil && slices.ContainsFunc(fit, func(r *reading) bool { return r.closing().Cmp(closing) != 0 }) {
-			closing = nil
+		if other := waiting[-s.change]; len(other) > 0 {
+			s.doubtful, other[0].doubtful, waiting[-s.change] = false, false, other[1:]
+		} else {
+			waiting[s.change] = append(waiting[s.change], s)
 		}
-		if len(t.accounts) == 1 && t.closing.count == 1 {
-			closing = t.closing.value
-			if !slices.ContainsFunc(fit, func(r *reading) bool { return t.compareStated(r) == nil }) {
-				report(t.compareStated(fit[0]), "")
-			}
+	}
+	for _, s := range a.rows {
+		if other := waiting[-s.change]; len(other) > 0 && s.change < 0 && !s.doubtful && !s.returned { // only the return is marked
+			other[0].doubtful, waiting[-s.change] = false, other[1:]
 		}
-		t.newestFirst = t.newestFirst || fit[0].newestFirst
-		c := a.currency
-		c.debits.Add(&c.debits, &fit[0].optional.debits)
-		c.credits.Add(&c.credits, &fit[0].optional.credits)
-		c.accounts = append(c.accounts, closing)
+		s.mayRest = s.doubtful || s.content != 0 && copies[s.content] == 1
 	}
 }
 
-// compareStated compares a reading with the stated closing balance.
-func (t *totals) compareStated(r *reading) *difference {
-	computed := cmp.Or(r.closing(), t.closing.value)
+func (t *totals) proveAccount(a *account, factors []units) (d *difference) {
+	days := [][]*step{a.rows}
+	for _, day := range slices.Sorted(maps.Keys(a.days)) {
+		days = append(days, a.days[day])
+	}
+	if a.first.After(a.last) {
+		for _, rows := range days {
+			slices.Reverse(rows)
+		}
+	}
+	for _, factor := range factors {
+		p := prover{feeFactor: factor, dated: !a.first.Equal(a.last)}
+		byDay := t.read(a, p, days[1:])
+		// A bank may book a row after one with a later date.
+		if p.asFiled = true; byDay == nil || t.read(a, p, days[:1]) == nil {
+			return nil
+		}
+		d = cmp.Or(d, byDay)
+	}
+	return d
+}
+
+// read gives the account the best reading of its days, if any fits.
+func (t *totals) read(a *account, p prover, days [][]*step) *difference {
+	openings, known := p.openings(days), true
 	if t.opening.count == 1 {
-		computed = new(big.Rat).Add(t.opening.value, &r.net)
+		openings = []units{t.opening.value}
+	} else if openings == nil {
+		_, _, net := p.split(a.rows)
+		openings, known = []units{t.closing.value - net}, t.closing.count == 1
 	}
-	if computed.Cmp(t.closing.value) == 0 {
-		return nil
+	fit, d := p.follow(days, openings)
+	if d == nil && t.closing.count == 1 {
+		d = &difference{t.closing.line, t.closing.value, fit[0].closing}
+		fit = slices.DeleteFunc(fit, func(r *reading) bool { return r.closing != t.closing.value })
 	}
-	return &difference{t.closing.line, t.closing.value, computed}
+	if len(fit) == 0 {
+		return d
+	}
+	if known {
+		a.closing, a.ambiguous = new(fit[0].closing), len(fit) > 1 && fit[0].cost == fit[1].cost
+	}
+	a.rows, a.feeFactor = nil, p.feeFactor
+	for r := fit[0]; r.before != nil; r = r.before {
+		p.walk(r) // other readings have marked the rows since
+		a.rows = append(a.rows, reversed(r.rows)...)
+	}
+	slices.Reverse(a.rows)
+	return nil
 }
 
-// balanceMistake names the column, if any, that can be ignored to turn the check off.
 func balanceMistake(line int, heading, stated, computed string) sheet.Mistake {
-	return sheet.Mistake{Line: line, Col: 1, Column: heading, Err: fault.New("statement.balance", "stated", stated, "computed", computed, "heading", heading)}
+	return sheet.Mistake{Line: line, Col: 1, Column: heading, Err: fault.New("statement.balance", "stated", stated, "computed", computed)}
 }

@@ -29,7 +29,7 @@ func TestBalances(t *testing.T) {
 			"older CMB, newest first", "交易时间,收支,余额,交易类型,交易备注\n\t20261201  09:00:00,\t-12.30,687.70,转账汇款,$P\n\t20261130  09:00:00,200.00,700.00,行内汇入,\n",
 			paid, "-12.30 +200.00 fees 0.00 687.70",
 		},
-		{"a gap, newest first", bankHeader + "2026-12-01,-1.00,5.00,\n2026-12-01,-2.00,6.00,\n2026-12-01,-1.00,9.00,\n", "! line 4 余额"},
+		{"a gap, newest first", bankHeader + "2026-12-01,-1.00,5.00,\n2026-12-01,-2.00,6.00,\n2026-12-01,-1.00,9.00,\n", "! line 3 余额"},
 		{"an order that the rows leave open", bankHeader + "2026-12-01,-1.00,5.00,\n2026-12-01,1.00,6.00,\n", "-1.00 +1.00 fees 0.00"},
 		{"one balance a day", bankHeader + "2026-12-01,-1.00,9.00,\n2026-12-02,-2.00,,\n2026-12-02,-3.00,4.00,\n", "-6.00 +0.00 fees 0.00 4.00"},
 		{"one date a day", bankHeader + "2026-12-01,-1.00,9.00,\n,-2.00,7.00,\n2026-12-02,-3.00,4.00,\n,-6.00,,\n", "-6.00 +0.00 fees 0.00 4.00"},
@@ -52,6 +52,13 @@ func TestBalances(t *testing.T) {
 			"a note in a provider's bill is no reversal", "账务流水号,商户订单号,发生时间,支出金额（-元）,账户余额（元）,备注\n1,o1,2026-11-30,-1.00,20.00,\n2,$P,2026-12-01,-12.30,7.70,差价冲正\n",
 			paid, "-13.30 +0.00 fees 0.00 7.70",
 		},
+		{"a subtotal", bankHeader + "2026-12-01,-1.00,9.00,\n2026-12-01,-1.00,9.00,本日小计\n2026-12-02,-2.00,7.00,\n,-3.00,7.00,本月合计\n", "-3.00 +0.00 fees 0.00 7.00"},
+		{"a debit whose remark says subtotal", bankHeader + "2026-12-01,-1.00,9.00,\n2026-12-01,-2.00,7.00,小计\n", "-3.00 +0.00 fees 0.00 7.00"},
+		{"booked after a later date", bankHeader + "2026-12-01,-1.00,9.00,\n2026-12-03,-2.00,7.00,\n2026-12-02,-3.00,4.00,\n", "-6.00 +0.00 fees 0.00 4.00"},
+		{"completed, but the balance stays", "交易状态," + bankHeader + "成功,2026-11-30,-1.00,20.00,\n成功,2026-12-01,-12.30,20.00,$P\n", "-1.00 +0.00 fees 0.00 20.00"},
+		{"an unknown status, and the balance moves", "交易状态," + bankHeader + "X9,2026-11-30,-1.00,20.00,\nX9,2026-12-01,-12.30,7.70,$P\n", paid, "-13.30 +0.00 fees 0.00 7.70"},
+		{"sent back, without balances", "交易状态," + bankHeader + "对方已退还,2026-12-01,-7.00,,\n已全额退款,2026-12-01,7.00,,\n对方已退还,2026-12-01,-3.00,,\n", "-7.00 +7.00 fees 0.00"},
+		{"only the return is marked", "交易状态," + bankHeader + "成功,2026-12-01,-7.00,,\nRefunded,2026-12-01,7.00,,\n", "-7.00 +7.00 fees 0.00"},
 		{"a remark on the next rows", bankHeader + "2026-12-01,-12.30,7.70,转账\n,,,P2V7K9M4X1\n,,,QRT8WY6ZJ3N 张三\n", paid, "-12.30 +0.00 fees 0.00 7.70"},
 		{"a footer is no remark", bankHeader + "2026-12-01,-12.30,7.70,rent\n\n,,,see $P\n", "-12.30 +0.00 fees 0.00 7.70"},
 		{"MT940 with the currency only once", ":20:S\n:60F:C261130CNY9,\n:61:261201D1,NTRF\n:62F:C2612018,\n", "-1.00 +0.00 fees 0.00 8.00"},
@@ -87,9 +94,10 @@ func readText(t *testing.T, text string, ignored ...string) (*Statement, error) 
 func TestIgnoredBalance(t *testing.T) {
 	for heading, text := range map[string]string{
 		"余额":      bankHeader + "2026-12-01,-12.30,9.00,$P\n2026-12-02,-1.00,5.00,\n",
+		"balance": "期初余额:0.00\n" + bankHeader + "2026-12-01,-12.30,9.00,$P\n期末余额:1.00\n",
 		"NtryAmt": ":20:S\n:60F:C261130CNY100,00\n:61:261201D12,30NTRF\n:86:$P\n:62F:C261201CNY5,00\n",
 	} {
-		if b, err := readText(t, text, heading); err != nil || len(b.Rows) != 1 || b.Totals()[0].ClosingBalance != "" {
+		if b, err := readText(t, text, heading); err != nil || len(b.Rows) != 1 || b.Totals()[0].ClosingBalance != "" || !slices.Contains(b.Notes(), "bill.balances_off") {
 			t.Errorf("%s: %v, %d rows, totals %v", heading, err, len(b.Rows), b.Totals())
 		}
 	}
@@ -102,8 +110,8 @@ func TestSkippedRowsAreReported(t *testing.T) {
 		"2026-12-01,-12.30,,,处理中,$P\n2026-12-01,-1.00,xx,,,rent\n2026-12-01,?,,,,rent\n"+
 		"人民币合计,-13.60,,,,\n合计,,,,,$P\nreturned: $P\n")
 	want := []string{
-		"passed.continued 1", "bill.other 3", "bill.unsettled 1", "bill.summaries 1", "bill.unread 1", "bill.unchecked 1", "bill.totals 13.60 0.00 0.30 ",
-		"bill.named.fee bill.named 5 $P, bill.named 6 $P", "bill.named.unsettled bill.named 7 $P",
+		"passed.continued 1", "bill.other 3", "bill.unsettled 1", "bill.summaries 1", "bill.unread 1", "bill.unchecked 1", "bill.no_balance", "bill.totals 13.60 0.00 0.10 ",
+		"bill.named.fee bill.named 5 $P", "bill.named.charge bill.named 6 $P", "bill.named.unsettled bill.named 7 $P",
 		"bill.named.comment bill.named 1 $P, bill.named 11 $P, bill.named 12 $P",
 	}
 	if diff := cmp.Diff(want, b.Notes()[len(b.File.Notes()):]); err != nil || diff != "" {
@@ -239,6 +247,57 @@ func TestEveryChangedMovementIsDetected(t *testing.T) {
 					}
 				}
 			}
+		}
+	}
+}
+
+// Amounts repeat, so balances recur. Some rows are denied, and some pending ones have moved money.
+func TestOrderWithinADayChangesNothing(t *testing.T) {
+	seeds := uint64(200)
+	if testing.Short() {
+		seeds = 10
+	}
+	for seed := range seeds {
+		random := rand.New(rand.NewPCG(seed, 2))
+		text, balance, debits, credits := payPalHeader+"2026-12-01,,first,,Completed,CNY,-1.00,0.00,9000.00,,\n", 9000_00, 100, 0
+		for day := 2; day < 5; day++ {
+			rows := make([]string, 1+random.IntN(12))
+			for i := range rows {
+				amount, status := (1+random.IntN(3))*500*(2*random.IntN(2)-1), "Completed"
+				if random.IntN(4) == 0 {
+					amount, status = -1-random.IntN(50_000), []string{"Denied", "Pending"}[random.IntN(2)]
+				}
+				if status != "Denied" {
+					balance, debits, credits = balance+amount, debits+max(-amount, 0), credits+max(amount, 0)
+				}
+				rows[i] = fmt.Sprintf("2026-12-%02d,,T%d,,%s,CNY,%s,0.00,%s,,\n", day, i, status, withSign(amount), withSign(balance))
+			}
+			random.Shuffle(len(rows), func(i, j int) { rows[i], rows[j] = rows[j], rows[i] })
+			text += strings.Join(rows, "")
+		}
+		want := fmt.Sprint("[{CNY ", unsigned(debits), " ", unsigned(credits), " 0.00 ", unsigned(balance), "}]")
+		if b, err := readText(t, text); err != nil || fmt.Sprint(b.Totals()) != want {
+			t.Fatalf("seed %d: %v, totals %v, want %s\n%s", seed, b.File.Mistakes.First, b.Totals(), want, text)
+		}
+	}
+}
+
+func TestMovements(t *testing.T) {
+	camt := "<BkToCstmrStmt><Stmt><Bal><Tp><CdOrPrtry><Cd>CLBD</Cd></CdOrPrtry></Tp>" + camtAmount(0) + "</Bal><Ntry>" + camtAmount(-15_30) +
+		`<NtryDtls><TxDtls><Amt Ccy="CNY">3.00</Amt></TxDtls><TxDtls><Refs><EndToEndId>$P</EndToEndId></Refs><Amt Ccy="CNY">12.30</Amt></TxDtls></NtryDtls></Ntry></Stmt></BkToCstmrStmt>`
+	for text, want := range map[string]string{
+		camt: "-3; -12.3 payout; ",
+		payPalHeader + "2026-12-01,,,,Completed,CNY,-12.30,-0.20,7.50,,$P\n": "-0.2 fee; -12.3 payout; ",
+		bankHeader + "2026-12-01,-4.00,9.00,服务费 $P\n":                        "-4; ",
+		"交易时间,支出,收入,余额\n2026-12-01,4.00,,5.00\n2026-12-02,-4.00,,9.00\n":     "-4; 4 reversal; ",
+	} {
+		b, err := readText(t, text)
+		got := ""
+		for _, m := range b.totals.movements("CNY") {
+			got += m.Amount + map[bool]string{m.Fee: " fee", m.Reversal: " reversal", m.Reference == ourPayout: " payout"}[true] + "; "
+		}
+		if got != want || err != nil {
+			t.Errorf("%s: got %q, want %q: %v", text, got, want, err)
 		}
 	}
 }

@@ -2,7 +2,11 @@ package importer
 
 import (
 	"context"
+	"net/http"
 	"slices"
+	"time"
+
+	"github.com/amends-ledger/amends/domain"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/internal/format/sheet/fault"
@@ -16,6 +20,9 @@ func (b *Statement) withoutOthers(ctx context.Context, s *Session) error {
 	own := b.Rows[:0]
 	for _, r := range b.Rows {
 		p, err := s.FindPayout(ctx, r.reference)
+		if no, _ := domain.ParseReference(r.reference); hasStatus(err, http.StatusNotFound) { // the caller sees only one merchant
+			p, err = s.findPayout(ctx, s.Only, no, s.Fresh)
+		}
 		if err != nil {
 			return err
 		}
@@ -40,8 +47,8 @@ func routed(ctx context.Context, s *Session, b *Statement) (map[string][]Stateme
 	if len(b.Rows) == 0 && one != "" {
 		all[one] = nil // what is missing in it is still looked for
 	}
-	if b.fetched() && one == "" {
-		if err := b.paidThatDay(ctx, s, all); err != nil {
+	if (b.fetched() || b.span(time.UTC) != nil) && one == "" {
+		if err := b.paidInPeriod(ctx, s, all); err != nil {
 			return nil, err
 		}
 	}
@@ -81,10 +88,17 @@ func routed(ctx context.Context, s *Session, b *Statement) (map[string][]Stateme
 	return all, b.File.Err(noStatement)
 }
 
-// paidThatDay adds the merchants whose payouts the rail paid on the day that was fetched: the
-// statement must list those too, also where it has no line of the merchant.
-func (b *Statement) paidThatDay(ctx context.Context, s *Session, to map[string][]StatementRow) error {
-	return s.EachPaid(ctx, s.Only, b.Rail, b.Begin, b.End, func(e *types.Entry) { to[e.Merchant] = nil })
+// paidInPeriod adds the merchants whose payouts the rail paid in the period: an account's statement
+// must list those too, also where it has no line of the merchant.
+func (b *Statement) paidInPeriod(ctx context.Context, s *Session, all map[string][]StatementRow) error {
+	from, to, err := b.period(nil, time.UTC)
+	if err != nil {
+		return err
+	}
+	if !b.fetched() { // each merchant has its own days
+		from, to = from.AddDate(0, 0, -1), to.AddDate(0, 0, 1)
+	}
+	return s.EachPaid(ctx, s.Only, b.Rail, from, to, func(e *types.Entry) { all[e.Merchant] = nil })
 }
 
 // nothing says that no row is about a payout, as in the statement of another account.

@@ -17,6 +17,7 @@ const (
 	asUnsettled skipReason = "bill.named.unsettled"
 	asOther     skipReason = "bill.named.other"
 	asFee       skipReason = "bill.named.fee"
+	asCharge    skipReason = "bill.named.charge"
 )
 
 // maxSkipped allows several fees or memos for each payout of the longest statement.
@@ -61,7 +62,7 @@ func (b *Statement) hold(none bool, about func(Row) bool) ([]Row, error) {
 
 // SkippedPayouts describes the skipped rows that name a payout, by reason.
 func (b *Statement) SkippedPayouts() (notes []string) {
-	for _, reason := range []skipReason{asFee, asOther, asUnsettled, asComment} {
+	for _, reason := range []skipReason{asFee, asCharge, asOther, asUnsettled, asComment} {
 		if rows := b.skipped[reason]; len(rows) > 0 {
 			notes = append(notes, b.File.Say(string(reason), "rows", strings.Join(rows, ", ")))
 		}

@@ -2,10 +2,14 @@ package importer
 
 import (
 	"cmp"
+	"hash/crc64"
 	"maps"
 	"math/big"
+	"regexp"
 	"slices"
+	"strconv"
 	"strings"
+	"time"
 	"unicode"
 
 	"github.com/amends-ledger/amends/api/types"
@@ -16,9 +20,14 @@ import (
 // totals adds up all rows of an account statement, so that it can be compared with the bank's own
 // figures. Nothing is booked from them.
 type totals struct {
-	byCurrency  map[string]*currencyTotals // "" if the file names no currency
-	booked      []bookedRow
-	newestFirst bool // as a running balance has shown
+	accounts         []*account // in the order of the file
+	byKey            map[accountKey]*account
+	opening, closing statedBalance
+	off              bool // balances are not checked
+
+	// Some banks write each date and account only once.
+	day, number string
+	first, last datedRow // the earliest and the latest row
 
 	// Each row is counted in one of these.
 	moved     int // transactions, including those of payouts
@@ -26,63 +35,55 @@ type totals struct {
 	summaries int // see isSummary
 	unread    int // the amount, direction or status is unclear
 
-	unchecked        int       // rows whose balance is unreadable
-	accounts         []account // in the order of the file
-	running          map[account]*runningBalance
-	opening, closing statedBalance
+	unchecked int // rows whose balance is unreadable
+	steps     int
+	entry     *step // the first transaction of the latest camt entry
 }
 
-func newTotals() *totals {
-	return &totals{byCurrency: map[string]*currencyTotals{}, running: map[account]*runningBalance{}}
-}
+// units is an amount in hundred-thousandths, the finest that providers write.
+type units int64
 
-type currencyTotals struct {
-	turnover
-	feeRows   big.Rat
-	feeColumn big.Rat    // providers differ in its sign
-	closing   *big.Rat   // as camt or MT940 states it
-	accounts  []*big.Rat // the closing balances in a table; nil where unknown
-}
+const unitDecimals = 5
 
-type turnover struct{ debits, credits big.Rat }
-
-func (t *turnover) add(change *big.Rat) {
-	if change.Sign() < 0 {
-		t.debits.Sub(&t.debits, change)
-	} else {
-		t.credits.Add(&t.credits, change)
+func unitsOf(a cell.Amount) (units, bool) {
+	whole, fraction, _ := strings.Cut(ShortAmount(a.Text), ".")
+	if len(fraction) > unitDecimals {
+		return 0, false
 	}
-}
-
-func (t *totals) of(r Row, a cell.Amount) *currencyTotals {
-	currency := r.Cell("currency").Currency()
-	if _, known := domain.Currency(a.Currency).Scale(); known {
-		currency = a.Currency
-	} else if _, known := domain.Currency(currency).Scale(); !known {
-		currency = ""
-	}
-	if t.byCurrency[currency] == nil {
-		t.byCurrency[currency] = &currencyTotals{}
-	}
-	return t.byCurrency[currency]
-}
-
-// decimal is an amount's exact value. It is zero if the amount is missing.
-func decimal(a cell.Amount) *big.Rat {
-	v, ok := new(big.Rat).SetString(a.Text)
-	if !ok {
-		return new(big.Rat)
-	}
+	n, err := strconv.ParseInt(whole+fraction+strings.Repeat("0", unitDecimals-len(fraction)), 10, 64)
 	if a.Negative {
-		v.Neg(v)
+		n = -n
 	}
-	return v
+	return units(n), err == nil
 }
 
-// decimalText has at least scale decimals.
-func decimalText(v *big.Rat, scale int) string {
+func (u units) text(scale int) string { return decimalText(big.NewInt(int64(u)), scale) }
+
+// decimalText writes a number of units with at least scale decimals.
+func decimalText(n *big.Int, scale int) string {
+	v := new(big.Rat).SetFrac(n, big.NewInt(100_000))
 	digits, _ := v.FloatPrec()
 	return v.FloatString(max(scale, digits))
+}
+
+// units reads an optional amount.
+func (r Row) units(field string) (u units, ok bool) {
+	if r.Text(field) == "" {
+		return 0, false
+	}
+	a, err := r.Amount(field, "", r.scale())
+	if u, ok = unitsOf(a); !ok || err != nil {
+		return 0, false
+	}
+	return u, true
+}
+
+var subtotalLabel = regexp.MustCompile(`(?i)^(?:[本当當]?[日月页頁期年]?[小合总總累][计計]|(?:daily |monthly |page |sub-?)?totals?)[:：]?$`)
+
+// isSubtotal reports whether a row is labelled as one. A sender can type such a remark too, so a
+// balance overrules it.
+func (r Row) isSubtotal() bool {
+	return subtotalLabel.MatchString(r.Text("reference")) || subtotalLabel.MatchString(r.Text("kind"))
 }
 
 // isSummary reports whether a row only states a balance, or has no date, like the bank's own
@@ -90,111 +91,157 @@ func decimalText(v *big.Rat, scale int) string {
 func (r Row) isSummary() bool {
 	date := r.Text("settled_at")
 	if !r.Table.Has("settled_at") || strings.ContainsFunc(date, unicode.IsDigit) {
-		return balanceRow.MatchString(r.Text("reference"))
+		return balanceRow.MatchString(r.Text("reference")) && (r.Text("balance") == "" || r.blank("out") == r.blank("in") && r.blank("amount")) ||
+			r.isSubtotal() && !r.blank("out") && !r.blank("in") || strings.ContainsAny(date, "计計")
 	}
 	oneAmount := r.blank("out") != r.blank("in") || !r.blank("amount")
-	return date != "" || !oneAmount || r.Text("balance") == "" && r.Text("balance_change") == ""
+	return date != "" || r.isSubtotal() || !oneAmount || r.Text("balance") == "" && r.Text("balance_change") == ""
 }
 
-// add counts a row. used is true if it is a line of a payout.
-func (t *totals) add(r Row, m movement, used bool) {
+// add counts a row, and returns its step if it may have moved money. used is true if it is a line of a payout.
+func (t *totals) add(r Row, m movement, used bool) *step {
 	if !used && r.isSummary() {
 		t.addSummary(r)
-		return
+		return nil
 	}
 	change, moved := m.amount, m.outcome != "" && m.outcome != domain.LineFailed
 	if r.Text("balance_change") != "" && (moved || !m.unsettled) {
 		change, m.err = r.Amount("balance_change", "", r.scale())
-		moved = moved || !isZero(change)
 	}
+	s := &step{isFee: m.fee, returned: m.returned, subtotal: r.isSubtotal() && !used || balanceRow.MatchString(r.Text("reference"))}
+	var readable bool
+	s.change, readable = unitsOf(change)
+	s.doubtful = m.unsettled && m.field != "status" || s.subtotal // an unknown status says nothing
+	wall := t.date(r, !s.subtotal)
 	switch {
-	case used || moved && m.err == nil:
-		t.moved++
-	case m.err != nil:
+	case m.memo:
+		t.unsettled++
+		return nil
+	case !used && (!readable || m.err != nil && (t.off || r.Text("balance") == "")):
 		t.unread++
+		return nil
+	}
+	if s.fee, _ = r.units("fee"); r.Text("status") != "" {
+		s.content = crc64.Checksum([]byte(r.allText()), crc64.MakeTable(crc64.ECMA))
+	}
+	if moved && r.Table.Layout.Name == "bank-statement" {
+		t.shareEntry(s, m.amount, r.Text("currency") == change.Currency)
+	}
+	if t.steps++; t.steps <= maxMovements {
+		s.detail = detailOf(r, m, s, t.day)
+	}
+	s.empty = s.change == 0 && !moved
+	t.follow(r, change, s, wall)
+	return s
+}
+
+// shareEntry gives each transaction of a camt batch its part of the entry's amount, which comes with
+// the first, so that each payout is matched by its own number.
+func (t *totals) shareEntry(s *step, amount cell.Amount, sameCurrency bool) {
+	if s.change != 0 {
+		t.entry = s
+	} else if first := t.entry; first != nil && sameCurrency {
+		s.change, _ = unitsOf(amount)
+		if first.change -= s.change; first.fee != 0 && first.detail != nil {
+			first.detail.charges -= s.change
+		}
+	}
+}
+
+// follow adds a step to its account.
+func (t *totals) follow(r Row, amount cell.Amount, s *step, wall time.Time) {
+	if s.line = int32(r.Line); !t.off && r.Text("balance") != "" {
+		if s.balance, s.shown = r.units("balance"); !s.shown {
+			t.unchecked++
+		}
+	}
+	if !s.shown && (s.empty || s.doubtful && !s.returned) { // nothing can show that it moved money
+		t.count(s)
+	} else if a := t.account(r, amount); a != nil {
+		a.rows, a.days[t.day] = append(a.rows, s), append(a.days[t.day], s)
+		a.first, a.last = cmp.Or(a.first, wall), cmp.Or(wall, a.last)
+	}
+}
+
+func (t *totals) count(s *step) {
+	switch {
+	case s.moved && !s.empty:
+		t.moved++
+	case s.subtotal:
+		t.summaries++
 	default:
 		t.unsettled++
-	}
-	if m.memo || !moved && r.Text("balance") == "" {
-		return
-	}
-	c, s := t.of(r, change), step{change: decimal(change), fee: new(big.Rat), optional: m.unsettled}
-	if r.Text("fee") != "" {
-		fee, _ := r.Amount("fee", "", r.scale())
-		s.fee = decimal(fee)
-	}
-	t.follow(r, c, s)
-	if !moved || m.err != nil {
-		return
-	}
-	c.add(s.change)
-	t.keep(r, m, c, s.change)
-	c.feeColumn.Add(&c.feeColumn, s.fee)
-	if m.fee {
-		c.feeRows.Sub(&c.feeRows, s.change)
 	}
 }
 
 // addSummary counts a row that is no transaction. If it states the opening or closing balance, the
 // running balance must agree.
 func (t *totals) addSummary(r Row) {
-	t.summaries++
-	if !balanceRow.MatchString(r.Text("reference")) || r.Text("balance") == "" || r.Table.Has("currency") && r.Text("currency") == "" {
+	label := balanceRow.FindStringSubmatch(r.Text("reference"))
+	balance, err := r.Amount("balance", "", r.scale())
+	if label == nil || err != nil || r.Table.Has("currency") && r.Text("currency") == "" {
+		t.summaries++
 		t.findBalances(r)
 		return
 	}
-	balance, _ := r.Amount("balance", "", r.scale())
-	t.follow(r, t.of(r, balance), step{change: new(big.Rat), fee: new(big.Rat)})
+	opening := label[1] != "" // which may be dated the day before the period
+	t.state(opening, balance, r.Line)
+	if wall := t.date(r, !opening); wall.IsZero() {
+		t.summaries++
+	} else {
+		t.follow(r, balance, &step{subtotal: true, empty: true}, wall)
+	}
 }
 
-// addFee counts a row that was added already as a fee.
-func (t *totals) addFee(r StatementRow) {
-	a, _ := r.Amount(r.amount, "", 2)
-	a.Negative = r.outcome == domain.LineReturned
-	c := t.of(r.Row, a)
-	c.feeRows.Add(&c.feeRows, decimal(a))
-}
-
+// addClosingBalance notes a balance that camt or MT940 states. Their reader has checked it.
 func (t *totals) addClosingBalance(r Row) {
-	if a, err := r.Amount("balance_change", "", 2); err == nil {
-		c := t.of(r, a)
-		c.closing = new(big.Rat).Add(cmp.Or(c.closing, new(big.Rat)), decimal(a))
+	amount, err := r.Amount("balance_change", "", 2)
+	if balance, ok := unitsOf(amount); ok && err == nil && !t.off {
+		if a := t.account(r, amount); a != nil {
+			t.date(r, true)
+			a.closing = new(*cmp.Or(a.closing, new(units)) + balance)
+		}
 	}
-}
-
-// closingBalance is the sum of all accounts, or nil if one of them is unknown.
-func (c *currencyTotals) closingBalance() *big.Rat {
-	if c.closing != nil || len(c.accounts) == 0 || slices.Contains(c.accounts, nil) {
-		return c.closing
-	}
-	sum := new(big.Rat)
-	for _, balance := range c.accounts {
-		sum.Add(sum, balance)
-	}
-	return sum
 }
 
 // list returns the totals by currency. t may be nil.
 func (t *totals) list() []types.StatementTotals {
-	all := []types.StatementTotals{}
+	all, byCurrency := []types.StatementTotals{}, map[string][]*account{}
 	if t == nil {
 		return all
 	}
-	for _, currency := range slices.Sorted(maps.Keys(t.byCurrency)) {
-		c := t.byCurrency[currency]
-		text := func(v *big.Rat) string {
-			if v == nil {
-				return ""
-			}
-			scale, _ := domain.Currency(cmp.Or(currency, "CNY")).Scale()
-			return decimalText(v, scale)
-		}
-		fees := new(big.Rat).Abs(&c.feeColumn)
-		all = append(all, types.StatementTotals{
-			Currency: currency, Debits: text(&c.debits), Credits: text(&c.credits), Fees: text(fees.Add(fees, &c.feeRows)), ClosingBalance: text(c.closingBalance()),
-		})
+	for _, a := range t.accounts {
+		byCurrency[a.currency] = append(byCurrency[a.currency], a)
+	}
+	for _, currency := range slices.Sorted(maps.Keys(byCurrency)) {
+		all = append(all, totalsOf(currency, byCurrency[currency]))
 	}
 	return all
+}
+
+func totalsOf(currency string, accounts []*account) types.StatementTotals {
+	var debits, credits, feeRows, feeColumn, closing, term big.Int
+	add := func(sum *big.Int, u units) { sum.Add(sum, term.SetInt64(int64(u))) }
+	for _, a := range accounts {
+		add(&closing, *cmp.Or(a.closing, new(units)))
+		for _, s := range a.rows {
+			if !s.moved {
+				continue
+			}
+			add(&debits, max(-s.change, 0))
+			add(&credits, max(s.change, 0))
+			if add(&feeColumn, s.fee); s.isFee {
+				add(&feeRows, -s.change)
+			}
+		}
+	}
+	scale, _ := domain.Currency(cmp.Or(currency, "CNY")).Scale()
+	fees := feeRows.Add(&feeRows, feeColumn.Abs(&feeColumn)) // providers differ in the column's sign
+	out := types.StatementTotals{Currency: currency, Debits: decimalText(&debits, scale), Credits: decimalText(&credits, scale), Fees: decimalText(fees, scale)}
+	if !slices.ContainsFunc(accounts, func(a *account) bool { return a.closing == nil || a.ambiguous }) {
+		out.ClosingBalance = decimalText(&closing, scale)
+	}
+	return out
 }
 
 // otherRows counts the transactions that are not about payouts.
@@ -202,7 +249,13 @@ func (b *Statement) otherRows() int {
 	if b.totals == nil {
 		return b.File.Rows - len(b.Rows)
 	}
-	return b.totals.moved - len(b.Rows)
+	n := b.totals.moved
+	for _, r := range b.Rows {
+		if r.step.moved {
+			n--
+		}
+	}
+	return n
 }
 
 // Totals returns the totals of an account statement, by currency.
@@ -223,6 +276,11 @@ func (b *Statement) Notes() []string {
 		count("bill.summaries", t.summaries)
 		count("bill.unread", t.unread)
 		count("bill.unchecked", t.unchecked)
+		if t.off {
+			notes = append(notes, b.File.Say("bill.balances_off"))
+		} else if !b.IsTradeBill() && b.coverage("") == nil {
+			notes = append(notes, b.File.Say("bill.no_balance"))
+		}
 	}
 	for _, t := range b.totals.list() {
 		money := func(amount string) string {

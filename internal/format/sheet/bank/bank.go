@@ -30,6 +30,8 @@ const (
 	debit, credit = "DBIT", "CRDT"
 	// feeKind is the BkTxCd of an entry that the bank codes as a charge.
 	feeKind = "fee"
+	// reversalKind is that of another entry that reverses an earlier one.
+	reversalKind = "reversal"
 	// maxAccounts limits the balances held in memory; banks put at most hundreds in one file.
 	maxAccounts = 10_000
 )

@@ -63,7 +63,7 @@ func TestStatements(t *testing.T) {
 		{"camt", camt053, []string{
 			"PAY-1|sorry|B1|5.00|EUR|DBIT|BOOK|2026-12-01||||-15.00 EUR",
 			"PAY-2||B1-2|10.00|EUR|DBIT|BOOK|2026-12-01||||0 EUR",
-			"PAY-1|||5.00|EUR|CRDT|BOOK|2026-12-02T10:00:00+01:00|AC04|||5.00 EUR",
+			"PAY-1|||5.00|EUR|CRDT|BOOK|2026-12-02T10:00:00+01:00|AC04|reversal||5.00 EUR",
 			"|fee||0.40|EUR|DBIT|PDNG|||||-0.40 EUR",
 		}},
 		{"camt with a short amount and a date with an offset", camtOf(debitOf(".50", `<BookgDt><Dt>2026-12-01+08:00</Dt></BookgDt>`)), []string{
@@ -90,7 +90,7 @@ func TestStatements(t *testing.T) {
 		}},
 		{"MT940", swift, []string{
 			"NONREF\ndetails of the bank|177\nTRANSFER\nEREF+PAY\n-1\nSVWZ+sorry|B1|5.00|EUR|DBIT|BOOK|2026-12-01||||-5.00 EUR",
-			"PAY-1|||5|EUR|CRDT|BOOK|2026-12-02||||5 EUR",
+			"PAY-1|||5|EUR|CRDT|BOOK|2026-12-02||reversal||5 EUR",
 			"NONREF|Goodwill\nPAY-2||5|EUR|DBIT|BOOK|2026-12-02||||-5 EUR",
 			"|||95.00 EUR|||DIFF|||||100.00 EUR",
 			"||||||CLBD|2026-12-02||||100.00 EUR",
@@ -102,7 +102,7 @@ func TestStatements(t *testing.T) {
 			"NONREF|first\nat 12\n:15:07||340|EUR|CRDT|BOOK|2026-12-01||||340 EUR",
 			"|||1.5|EUR|DBIT|BOOK|2027-01-02||||-1.5 EUR",
 			"NONREF||K2|0.50|EUR|DBIT|BOOK|2026-02-28||fee||-0.50 EUR",
-			"|||2|EUR|DBIT|BOOK|2026-12-01||||-2 EUR",
+			"|||2|EUR|DBIT|BOOK|2026-12-01||reversal||-2 EUR",
 			"A|/OCMT/EUR12,30//CHGS/EUR0,50/||12.30|EUR|DBIT|BOOK|2026-12-01|||0.50 EUR|-12.80 EUR",
 		}},
 	} {

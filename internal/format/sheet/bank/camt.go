@@ -19,6 +19,7 @@ import (
 type entry struct {
 	Amount    money  `xml:"Amt"`
 	Direction string `xml:"CdtDbtInd"`
+	Reversal  string `xml:"RvslInd"`
 	Status    struct {
 		Text        string `xml:",chardata"`
 		Code        string `xml:"Cd"` // since version 8
@@ -217,7 +218,7 @@ func (c *camtRows) broken(err error) error {
 }
 
 // lines are the movements of an entry: its transactions, or itself where it names none. The
-// direction of a reversal is that of the reversal itself, so RvslInd changes nothing.
+// direction of a reversal is that of the reversal itself.
 func (e *entry) lines() []line {
 	if len(e.Details) == 0 {
 		e.Details = transactions{{}}
@@ -236,6 +237,8 @@ func (e *entry) lines() []line {
 		}
 		if cmp.Or(t.Code, e.Code).isFee() {
 			l.kind = feeKind
+		} else if flag := strings.TrimSpace(e.Reversal); flag == "true" || flag == "1" {
+			l.kind = reversalKind
 		}
 		// Banks cut a remittance text into elements of a fixed length, also within a number.
 		texts := slices.Concat([]string{strings.Join(t.Texts, "\n"), t.Instr, t.ID}, t.Own, t.Reference, t.Remarks, t.ReturnInfo, []string{t.Info})

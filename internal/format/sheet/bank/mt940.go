@@ -175,6 +175,8 @@ func (m *mt940Rows) entry(text string, at int) (cell.Row, error) {
 	}
 	if feeType.MatchString(p[6]) {
 		l.kind = feeKind
+	} else if p[3][0] == 'R' {
+		l.kind = reversalKind
 	}
 	if details != "" { // the reference has room for 16 characters, and may continue there
 		l.reference += "\n" + details

@@ -1,0 +1,111 @@
+package importer
+
+import (
+	"context"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/amends-ledger/amends/api/types"
+)
+
+// datedRow is a row with the time that it shows. Its instant depends on the merchant's time zone.
+type datedRow struct {
+	wall  time.Time
+	exact time.Time // zero unless the row has an offset
+}
+
+func (d datedRow) day() string {
+	if d.wall.IsZero() {
+		return ""
+	}
+	return d.wall.Format(time.DateOnly)
+}
+
+func (d datedRow) in(zone *time.Location) time.Time {
+	if w := d.wall; d.exact.IsZero() {
+		return time.Date(w.Year(), w.Month(), w.Day(), w.Hour(), w.Minute(), w.Second(), w.Nanosecond(), zone)
+	}
+	return d.exact
+}
+
+// noZone has an offset that no file states.
+var noZone = time.FixedZone("", 1)
+
+// date makes a row's day the current one, and with extend a part of the period. It returns the time
+// that the row shows, or zero.
+func (t *totals) date(r Row, extend bool) time.Time {
+	at, wall, err := r.Time("settled_at", noZone)
+	if err != nil {
+		if r.Text("settled_at") != "" {
+			t.day = ""
+		}
+		return time.Time{}
+	}
+	d := datedRow{wall: wall}
+	if t.day = d.day(); !d.in(noZone).Equal(at) {
+		d.exact = at
+	}
+	if extend && (t.first.wall.IsZero() || wall.Before(t.first.wall)) {
+		t.first = d
+	}
+	if extend && wall.After(t.last.wall) {
+		t.last = d
+	}
+	return wall
+}
+
+// span returns the times of the earliest and the latest row of an account statement, or none.
+func (b *Statement) span(merchant *time.Location) []time.Time {
+	if b.totals == nil || b.totals.first.wall.IsZero() || b.IsTradeBill() {
+		return nil
+	}
+	zone, err := b.File.Zone(merchant)
+	if err != nil { // reported with the lines
+		return nil
+	}
+	return []time.Time{b.totals.first.in(zone), b.totals.last.in(zone)}
+}
+
+// findNeighbours notes the last day of the stored file before this one and the first day of the next,
+// where the balances connect. Nothing was paid in between, so those days belong to the period.
+func (b *Statement) findNeighbours(ctx context.Context, s *Session) error {
+	own := b.coverage("")
+	if own == nil || b.From != "" || b.fetched() {
+		return nil
+	}
+	stored, err := s.StatementFiles(ctx)
+	if hasStatus(err, http.StatusForbidden, http.StatusNotFound) {
+		return nil
+	}
+	var before, next *types.StatementPeriod
+	for _, f := range stored.Files {
+		p := f.Period
+		if p == nil || f.Withdrawn || f.Rail != b.Rail {
+			continue
+		}
+		if p.FirstDay < own.FirstDay && (before == nil || p.LastDay > before.LastDay) {
+			before = p
+		}
+		if p.LastDay > own.LastDay && (next == nil || p.FirstDay < next.FirstDay) {
+			next = p
+		}
+	}
+	if connected(before, own) {
+		b.after = before.LastDay
+	}
+	if connected(own, next) {
+		b.until = next.FirstDay
+	}
+	return err
+}
+
+func connected(a, b *types.StatementPeriod) bool {
+	return a != nil && b != nil && a.LastDay < b.FirstDay &&
+		slices.EqualFunc(a.Balances, b.Balances, func(x, y types.StatementBalance) bool { return ShortAmount(x.Closing) == ShortAmount(y.Opening) })
+}
+
+// within reports whether all times are in the period [from, to).
+func within(times []time.Time, from, to time.Time) bool {
+	return !slices.ContainsFunc(times, func(t time.Time) bool { return t.Before(from) || !t.Before(to) })
+}
