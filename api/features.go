@@ -52,7 +52,8 @@ func (s *Server) assemble() {
 		VerifySession: func(ctx context.Context, p identity.Principal) (identity.Principal, error) {
 			return s.logins.VerifySession(ctx, p)
 		},
-		VerifyPanel: func(ctx context.Context, k *panel.Credential) error { return s.logins.VerifyPanel(ctx, k) },
+		OnlyMerchant: views.OnlyMerchant,
+		VerifyPanel:  func(ctx context.Context, k *panel.Credential) error { return s.logins.VerifyPanel(ctx, k) },
 	})
 
 	s.logins = logins.Register(router, logins.Deps{
@@ -74,7 +75,7 @@ func (s *Server) assemble() {
 	booking := books.Register(router, books.Deps{
 		LockLogins: s.logins.LockAll,
 		Commands:   commands, Reader: reader, Originals: originals,
-		Books:  statements.Books{Ledger: o.Ledger, Reader: views, Clock: o.Clock, Signer: signer, Bank: &statements.BankCache{}},
+		Books:  statements.Books{Ledger: o.Ledger, Reader: views, Clock: o.Clock, Signer: signer, Bank: &statements.BankCache{}, Lock: o.Cluster.lock},
 		Orders: o.Orders, Metrics: o.Metrics, Rail: o.Rail, Rails: o.Rails,
 		DemoRail: upkeep.DemoRail, SameAccount: upkeep.SameAccount, Funds: upkeep.Funds, CheckFunds: upkeep.CheckFunds,
 	})

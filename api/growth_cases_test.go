@@ -263,7 +263,7 @@ func exportJob(what string, narrow func(*agedWorld, *types.ExportRequest)) func(
 // bankStatement stores an account statement, and returns a function that reconciles today.
 func (w *agedWorld) bankStatement(movements ...types.StatementMovement) func() {
 	about := types.StatementFileInfo{Name: "bank.csv", Rail: "sandbox", Statements: []string{}, Totals: []types.StatementTotals{{ClosingBalance: "1.00"}}, Movements: movements}
-	_, err := statements.Originals{Dir: w.options.StatementFiles}.Put(w.t.Context(), types.StatementFileUpload{StatementFileInfo: about}, clocktest.Now())
+	_, err := statements.Originals{Dir: w.options.StatementFiles}.Put(w.t.Context(), types.StatementFileUpload{StatementFileInfo: about}, clocktest.Now(), statements.Decisions{})
 	w.check(err)
 	return func() { w.must(asPlatform, "GET", "/v1/bank-reconciliation?currency=CNY&day="+w.today, nil) }
 }

@@ -6,6 +6,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/amends-ledger/amends/internal/workflow/statements"
+
 	"github.com/google/uuid"
 
 	"github.com/amends-ledger/amends/api/types"
@@ -31,6 +33,15 @@ var repeatCases = map[string]repeatCase{
 		strict.OrderCountMax = 1
 		q.body, standard.body = strict, domain.DefaultPolicy("CNY")
 		return standard.do
+	},
+
+	"decide-reconciliation": func(w *world, q *exampleRequest) func() {
+		file, err := statements.Originals{Dir: w.options.StatementFiles}.Put(w.t.Context(), types.StatementFileUpload{}, clocktest.Now(), statements.Decisions{})
+		if err != nil {
+			w.t.Fatal(err)
+		}
+		q.fields["action"], q.fields["items"], q.fields["why"] = "withdraw", []string{file.ID}, "another account"
+		return nil
 	},
 
 	"open-service": undoes("close-service"),

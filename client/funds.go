@@ -24,3 +24,8 @@ func (c *Client) BankReconciliation(ctx context.Context, day, currency string, o
 	call.set("currency", currency)
 	return ask[types.BankReconciliation](ctx, c, call)
 }
+
+// DecideReconciliation pairs or explains items of the bank reconciliation, undoes that, or withdraws statement files.
+func (c *Client) DecideReconciliation(ctx context.Context, d types.BankDecision, opts ...Option) (Answer[types.Changed], error) {
+	return give[types.Changed](ctx, c, newCall("decide reconciliation", http.MethodPost, "/v1/bank-reconciliation/decisions", opts).json(d))
+}

@@ -100,6 +100,8 @@ func reports(ctx context.Context, t *testing.T, w *world, market *client.Client,
 	listed, err := eve.StatementFiles(ctx)
 	must(t, err)
 	equal(t, listed.Files[0].Bytes, int64(len(original)))
+	_, err = market.DecideReconciliation(ctx, types.BankDecision{Action: "withdraw", Items: []string{stored.ID}, Why: "another account"})
+	must(t, err)
 	var downloaded bytes.Buffer
 	must(t, eve.DownloadStatementFile(ctx, listed.Files[0], &downloaded))
 	equal(t, bytes.Equal(downloaded.Bytes(), original), true)

@@ -11,7 +11,7 @@ import (
 // The finance role submits no command except to reconcile, and a merchant's own finance staff none
 // but closing a day: an invented statement would refill their wallet.
 func TestFinanceCommands(t *testing.T) {
-	for merchant, want := range map[string][]string{"": {"ImportStatement", "SealStatement", "CloseBreak", "AdjustWallet"}, "m1": {"SealStatement"}} {
+	for merchant, want := range map[string][]string{"": {"ImportStatement", "SealStatement", "CloseBreak", "AdjustWallet", "DecideReconciliation"}, "m1": {"SealStatement"}} {
 		p := identity.Principal{Subject: "fay", Role: domain.RoleFinance, Merchant: merchant}
 		var got []string
 		for _, e := range Entries() {

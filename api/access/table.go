@@ -37,7 +37,7 @@ func command(operation string, s Scope, roles []domain.Role, c domain.Command, f
 
 // reconciling restricts the finance role of an entry to tokens for all merchants. A statement line
 // that says "returned" refills a wallet, and a closed break hides a difference, so a merchant's own
-// staff must be able to do neither.
+// staff must be able to do neither. The router lifts this while the ledger has a single merchant.
 func reconciling(e Entry) Entry {
 	e.PlatformWide = []domain.Role{domain.RoleFinance}
 	return e
@@ -216,6 +216,7 @@ var entries = []Entry{
 	reconciling(command("close-break", Merchant, closers, domain.CloseBreak{}, not)),
 	reconciling(command("adjust-wallet", Merchant, closers, domain.AdjustWallet{}, not)),
 	plain("get-bank-reconciliation", Whole, watchers, noRight), // an account has the money of all merchants
+	command("decide-reconciliation", Whole, closers, domain.DecideReconciliation{}, not),
 	plain("get-recovery", Whole, watchers, noRight),
 	plain("resume-ledger", Whole, platform, noRight),
 	plain("open-unassigned-break", Whole, closers, noRight),

@@ -67,12 +67,13 @@ type SandboxStatement struct {
 // BankReconciliation (余额调节表) compares the paying accounts with all wallets of one currency at
 // the end of a day. Books, the items and Unexplained add up to Statement.
 type BankReconciliation struct {
-	Accounts    []AccountBalance  `json:"accounts" doc:"Empty if no statement with balances begins by that day; nothing is compared then" maxItems:"1000"`
-	Statement   Sum               `json:"statement" doc:"Sum of the accounts' balances"`
-	Books       Sum               `json:"books" doc:"Sum of the wallets: available plus held, minus owed"`
-	Items       []ReconcilingItem `json:"items" doc:"Oldest first. Beyond the first 200, items are summed by kind" maxItems:"1000"`
-	Unexplained Sum               `json:"unexplained" doc:"Statement minus books minus items. Zero if the books are reconciled"`
-	Unknown     []ReconcilingItem `json:"unknown" doc:"Debits on the statements that match nothing. They are part of unexplained" maxItems:"1000"`
+	Accounts    []AccountBalance   `json:"accounts" doc:"Empty if no statement with balances begins by that day; nothing is compared then" maxItems:"1000"`
+	Statement   Sum                `json:"statement" doc:"Sum of the accounts' balances"`
+	Books       Sum                `json:"books" doc:"Sum of the wallets: available plus held, minus owed"`
+	Items       []ReconcilingItem  `json:"items" doc:"Oldest first. Beyond the first 200, items are summed by kind" maxItems:"1000"`
+	Unexplained Sum                `json:"unexplained" doc:"Statement minus books minus items. Zero if the books are reconciled"`
+	Unknown     []ReconcilingItem  `json:"unknown" doc:"What unexplained consists of: debits that match nothing, opening balances that differ, and gaps between statements" maxItems:"1000"`
+	Decisions   []BankDecisionMade `json:"decisions,omitempty" doc:"The latest 200 pairings and explanations that apply to items up to that day, newest first" maxItems:"1000"`
 }
 
 // AccountBalance is an account's balance according to its statements.
@@ -80,12 +81,52 @@ type AccountBalance struct {
 	Rail    string `json:"rail"`
 	Day     string `json:"day" doc:"Date of the last transaction that the balance includes" example:"2026-03-31"`
 	Balance Sum    `json:"balance"`
+	Account string `json:"account,omitempty" doc:"End of the account number, if the statements of the rail name several"`
 }
 
 // ReconcilingItem is money that only the statements or only the books have.
 type ReconcilingItem struct {
-	Kind      string `json:"kind" doc:"An outstanding item is booked but on no statement; an unbooked one is the opposite" enum:"outstanding_top_up,outstanding_payout,outstanding_entry,unbooked_credit,unbooked_fee,payout_difference,unknown_debit"`
-	Day       string `json:"day,omitempty" doc:"Omitted for a sum of several items" example:"2026-03-31"`
-	Reference string `json:"reference,omitempty" doc:"Payout number, or the reference of a wallet entry"`
-	Amount    Sum    `json:"amount" doc:"What the statements have more than the books"`
+	Kind       string         `json:"kind" doc:"An outstanding item is booked but on no statement; an unbooked one is the opposite" enum:"outstanding_top_up,outstanding_payout,outstanding_entry,unbooked_credit,unbooked_fee,payout_difference,unknown_debit,opening_balance,opening_books,statement_gap,explained"`
+	Day        string         `json:"day,omitempty" doc:"Omitted for a sum of several items" example:"2026-03-31"`
+	Reference  string         `json:"reference,omitempty" doc:"Payout number, or the reference of a wallet entry"`
+	Amount     Sum            `json:"amount" doc:"What the statements have more than the books"`
+	ID         string         `json:"id,omitempty" doc:"For pairing, explaining or booking it. Omitted if it needs no decision"`
+	Rail       string         `json:"rail,omitempty"`
+	Text       string         `json:"text,omitempty" doc:"The row's type and remarks"`
+	Count      int            `json:"count,omitempty" doc:"Number of items in a sum"`
+	ClearedOn  string         `json:"cleared_on,omitempty" doc:"The later day on which it was booked, or appeared on a statement" example:"2026-04-02"`
+	Suggestion *SuggestedItem `json:"suggestion,omitempty" doc:"An open wallet entry of the same amount, possibly of a later day"`
+}
+
+// SuggestedItem is a wallet entry that a statement's row may be paired with.
+type SuggestedItem struct {
+	ID        string `json:"id"`
+	Day       string `json:"day" example:"2026-04-02"`
+	Reference string `json:"reference,omitempty"`
+}
+
+// BankDecision is a person's decision in the bank reconciliation.
+type BankDecision struct {
+	Action   string   `json:"action" enum:"pair,explain,withdraw,undo" doc:"Paired items must add up to zero. Explain what will never have another side, such as sales; a payout cannot be explained" example:"explain"`
+	Items    []string `json:"items" doc:"IDs of items; for withdraw, of statement files; for undo, of decisions" minItems:"1" maxItems:"1000"`
+	Why      string   `json:"why,omitempty" doc:"Required to explain or withdraw" maxLength:"500" example:"sales"`
+	Day      string   `json:"day,omitempty" doc:"Of the reconciliation that lists the items. Required to pair or explain" maxLength:"10" example:"2026-03-31"`
+	Currency string   `json:"currency,omitempty" doc:"Required with day" maxLength:"3" example:"CNY"`
+}
+
+// BankDecisionMade is a pairing or an explanation that applies.
+type BankDecisionMade struct {
+	ID     string    `json:"id"`
+	Action string    `json:"action" enum:"pair,explain"`
+	Why    string    `json:"why,omitempty"`
+	Count  int       `json:"count" doc:"Number of items"`
+	Amount Sum       `json:"amount" doc:"Sum of the explained items, or of one side of a pairing"`
+	By     string    `json:"by" example:"finance/fay"`
+	At     time.Time `json:"at"`
+}
+
+// BankItems selects items of the bank reconciliation of a day.
+type BankItems struct {
+	Day   string   `json:"day" maxLength:"10" example:"2026-03-31"`
+	Items []string `json:"items" doc:"IDs of the items" minItems:"1" maxItems:"1000"`
 }

@@ -17,10 +17,11 @@ type Reversal struct {
 
 // Adjustment is a fee, a payment difference or a write-off.
 type Adjustment struct {
-	Category  string `json:"category" doc:"fee, overpayment and loss debit the wallet; fee_refund, repayment and surplus credit it; write_off gives up an overpayment" enum:"fee,fee_refund,overpayment,repayment,write_off,loss,surplus" example:"fee"`
-	Money     Money  `json:"money"`
-	Reference string `json:"reference" doc:"Booked once per category. A break's ID takes one debit and one credit of any category" minLength:"1" maxLength:"128" example:"fees-2026-03"`
-	Settles   bool   `json:"settles,omitempty" doc:"The reference is an open break that offers this settlement. Closes the break"`
+	Category  string     `json:"category" doc:"fee, overpayment and loss debit the wallet; fee_refund, repayment and surplus credit it; write_off gives up an overpayment" enum:"fee,fee_refund,overpayment,repayment,write_off,loss,surplus" example:"fee"`
+	Money     Money      `json:"money"`
+	Reference string     `json:"reference" doc:"Booked once per category. A break's ID takes one debit and one credit of any category" minLength:"1" maxLength:"128" example:"fees-2026-03"`
+	Settles   bool       `json:"settles,omitempty" doc:"The reference is an open break that offers this settlement. Closes the break"`
+	Rows      *BankItems `json:"rows,omitempty" doc:"Statement rows that the entry books, and is paired with. They must be open and add up to its amount"`
 }
 
 // Balance is a wallet.

@@ -20,7 +20,7 @@ import (
 )
 
 // quarterStatement ends June at 535.10. It takes the numbers of three payouts.
-const quarterStatement = `交易日期,摘要,借方发生额,贷方发生额,余额
+const quarterStatement = `交易日期,交易类型,借方发生额,贷方发生额,余额
 2024-04-05,充值,,500.00,500.00
 2024-04-10,赔付 %s,41.10,,458.90
 2024-04-10,手续费,0.50,,458.40
@@ -78,20 +78,40 @@ func playQuarter(t *testing.T, b *books) (payouts []any) {
 func openQuarter(t *testing.T) *client.Client {
 	b := emptyBooks(t, 1)
 	text := fmt.Sprintf(quarterStatement, playQuarter(t, b)...)
+	c := accountant(t, b)
+	importStatement(t, c, "bank", text)
+	bank, err := c.BankReconciliation(t.Context(), "2024-07-31", "CNY")
+	check(t, err)
+	for _, it := range append(bank.Items, bank.Unknown...) {
+		if it.Suggestion != nil {
+			_, err := c.DecideReconciliation(t.Context(), types.BankDecision{Action: "pair", Items: []string{it.ID, it.Suggestion.ID}, Day: "2024-07-31", Currency: "CNY"})
+			check(t, err)
+		}
+	}
+	return c
+}
+
+func accountant(t *testing.T, b *books) *client.Client {
 	b.serve(t)
 	c, err := client.New(b.url, client.Options{Tokens: client.Token("finance"), Patience: poll.Timeout})
 	check(t, err)
+	return c
+}
+
+func importStatement(t *testing.T, c *client.Client, rail, text string) {
+	t.Helper()
 	file, err := importer.Open(strings.NewReader(text), importer.StatementForm, importer.Options{Name: "bank.csv", Say: texts.In("en").Say})
 	check(t, err)
 	defer file.Close()
-	s, session := &importer.Statement{File: file, Rail: "bank"}, &importer.Session{Client: c, Only: "m1"}
+	s, session := &importer.Statement{File: file, Rail: rail}, &importer.Session{Client: c}
 	check(t, s.Read())
 	parts, err := s.Plan(t.Context(), session)
 	check(t, err)
 	check(t, s.StoreOriginal(t.Context(), session, parts))
-	_, err = s.Import(t.Context(), session, parts, false)
-	check(t, err)
-	return c
+	results, err := s.Import(t.Context(), session, parts, false)
+	if err != nil || importer.Summarize(results).Refused > 0 {
+		t.Fatal(results, err)
+	}
 }
 
 func exportText(t *testing.T, c *client.Client, q types.ExportRequest) string {
@@ -158,8 +178,8 @@ func TestQuarterReconciliation(t *testing.T) {
 	for day, want := range map[string]string{
 		"2024-04-29": "485.90, payout_difference -27.00, unbooked_fee -0.50, unexplained 0.00 = 458.40",
 		"2024-05-31": "465.40, unexplained 0.00 = 465.40",
-		"2024-06-30": "650.40, unbooked_credit 80.00, outstanding_top_up -200.00, outstanding_payout 5.00, unbooked_fee -0.30, unexplained 0.00 = 535.10",
-		"2024-07-31": "650.40, unbooked_credit 80.00, unbooked_fee -0.30, unexplained -60.00 = 670.10",
+		"2024-06-30": "650.40, unbooked_fee -0.30, unbooked_credit 80.00, outstanding_payout 5.00, outstanding_top_up -200.00, unexplained 0.00 = 535.10",
+		"2024-07-31": "650.40, unbooked_fee -0.30, unbooked_credit 80.00, unexplained -60.00 = 670.10",
 	} {
 		bank, err := c.BankReconciliation(t.Context(), day, "CNY")
 		check(t, err)

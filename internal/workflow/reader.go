@@ -95,6 +95,17 @@ func (r Reader) Merchants(ctx context.Context, merchant string) (all []string, e
 	return slices.Compact(all), err
 }
 
+// OnlyMerchant returns the ledger's merchant, or "" unless it has exactly one.
+func (r Reader) OnlyMerchant(ctx context.Context) (only string, err error) {
+	for rec, err := range r.Store.ReadAll(ctx, 0, eventstore.Filter{Types: []string{domain.TypeName(domain.MerchantRegistered{})}}, 2) {
+		if err != nil || only != "" {
+			return "", err
+		}
+		only, _ = domain.MerchantOfStream(rec.Stream)
+	}
+	return only, nil
+}
+
 // EventAt decodes the event with a revision in a merchant's stream. It is nil if there is none.
 func (r Reader) EventAt(ctx context.Context, merchant string, revision int64) (domain.Event, error) {
 	for rec, err := range r.Store.ReadStream(ctx, domain.MerchantStream(merchant), revision, eventstore.ReadOptions{Limit: 1}) {

@@ -2,10 +2,14 @@ package books
 
 import (
 	"context"
+	"errors"
 	"maps"
 	"net/http"
 	"slices"
+	"strings"
 	"time"
+
+	"github.com/amends-ledger/amends/internal/workflow"
 
 	"github.com/danielgtaylor/huma/v2"
 
@@ -46,8 +50,21 @@ func (s *Handlers) reconciliationRoutes() {
 		Currency string `query:"currency" required:"true" maxLength:"3" example:"CNY" doc:"Currency of the wallets"`
 	},
 	) (*route.Body[types.BankReconciliation], error) {
-		out, err := s.Books.ReconcileBank(ctx, s.Originals, statements.BankQuery{Day: in.Day, Currency: domain.Currency(in.Currency), SameAccount: s.SameAccount})
+		out, err := s.Books.ReconcileBank(ctx, s.Originals, s.bankQuery(in.Day, in.Currency))
 		return route.OK(out), err
+	})
+	route.Add(s.router, huma.Operation{
+		OperationID: "decide-reconciliation", Method: http.MethodPost, Path: "/v1/bank-reconciliation/decisions",
+		Summary: "Pair or explain items of the bank reconciliation, undo that, or withdraw statement files", Tags: tags, Errors: route.CommandErrors,
+		Description: "Does not change any balance. A withdrawn file stays stored, and the outcomes and breaks of its lines remain.",
+	}, func(ctx context.Context, c *route.Call, in *struct {
+		route.Keyed
+		Body types.BankDecision
+	},
+	) (*route.Written[types.Changed], error) {
+		d := domain.DecideReconciliation{Action: in.Body.Action, Items: in.Body.Items, Why: strings.TrimSpace(in.Body.Why)}
+		receipt, err := s.Books.Decide(ctx, s.Originals, s.bankQuery(in.Body.Day, in.Body.Currency), c.Request(workflow.KeyOrNew(in.Key), nil), d)
+		return route.Respond(http.StatusOK, receipt, route.Changed(receipt)), itemProblem(err)
 	})
 	s.sandboxStatementRoute()
 	route.Add(s.router, huma.Operation{
@@ -65,6 +82,22 @@ func (s *Handlers) reconciliationRoutes() {
 		}
 		return route.OK(types.Seals{Seals: all}), err
 	})
+}
+
+func (s *Handlers) bankQuery(day, currency string) statements.BankQuery {
+	return statements.BankQuery{Day: day, Currency: domain.Currency(currency), SameAccount: s.SameAccount}
+}
+
+// itemProblem gives a rejected decision its code.
+func itemProblem(err error) error {
+	for code, reason := range map[string]error{
+		"ITEM_NOT_OPEN": statements.ErrNotOpen, "ITEMS_UNBALANCED": statements.ErrUnbalanced, "ITEM_KIND_WRONG": statements.ErrWrongKind, "ITEM_MAYBE_BOOKED": statements.ErrMaybeBooked,
+	} {
+		if errors.Is(err, reason) {
+			return route.NewProblem(http.StatusConflict, code, err.Error(), "")
+		}
+	}
+	return err
 }
 
 func (s *Handlers) getReconciliation(ctx context.Context, c *route.Call, _ *route.OfMerchant) (*route.Body[types.Reconciliation], error) {
@@ -93,7 +126,7 @@ func (s *Handlers) getReconciliation(ctx context.Context, c *route.Call, _ *rout
 			BreakLine: breakLine(e), Statement: e.Statement, Rail: e.Rail, RailID: e.RailID, SettledAt: route.OptionalTime(e.SettledAt), OpenedAt: b.EffectiveAt.Time(),
 		})
 	}
-	if err := s.offerSettlements(ctx, c.Merchant, out.Breaks); err != nil {
+	if err := s.offerSettlements(ctx, c, out.Breaks); err != nil {
 		return nil, err
 	}
 	for _, b := range books.Seals {
@@ -113,17 +146,22 @@ func (s *Handlers) getReconciliation(ctx context.Context, c *route.Call, _ *rout
 	return route.OK(out), err
 }
 
-// offerSettlements adds to each break the adjustment that settles it.
-func (s *Handlers) offerSettlements(ctx context.Context, merchant string, breaks []types.OpenBreak) error {
+// offerSettlements adds to each break the adjustment that settles it, unless that would be refused to
+// finance staff: a surplus that no payout limits.
+func (s *Handlers) offerSettlements(ctx context.Context, c *route.Call, breaks []types.OpenBreak) error {
 	var payouts []string
 	for _, b := range breaks {
-		if b.Kind == domain.BreakAmountDiffers {
+		if b.PayoutNo != "" && b.Theirs != nil {
 			payouts = append(payouts, b.PayoutNo)
 		}
 	}
-	return s.Books.Ledger.ViewPayouts(ctx, merchant, payouts, func(m *domain.Merchant) {
-		for i := range breaks {
-			if money, categories := m.Settlement(breaks[i].Break); categories != nil {
+	return s.Books.Ledger.ViewPayouts(ctx, c.Merchant, payouts, func(m *domain.Merchant) {
+		for i, b := range breaks {
+			money, categories := m.Settlement(b.Break)
+			if p := m.Payouts[b.PayoutNo]; c.Actor.Role == domain.RoleFinance && (p == nil || money.Minor > p.Money.Minor) {
+				categories = slices.DeleteFunc(categories, func(category string) bool { return category == domain.AdjustSurplus })
+			}
+			if len(categories) > 0 {
 				breaks[i].Settlement = &types.Settlement{Money: route.Money(money.Minor, string(money.Currency)), Categories: categories}
 			}
 		}
@@ -169,7 +207,7 @@ func (s *Handlers) statementRails(ctx context.Context, c *route.Call, used []str
 	for _, name := range used {
 		names[name] = true
 	}
-	platformWide := access.Of("list-rails").Decide(c.Principal, domain.Actor{}, "") == nil
+	platformWide := access.Of("list-rails").Decide(c.Principal, domain.Actor{}, "") == nil || slices.Contains(s.router.ClosingOperations(ctx, c.Principal), "list-rails")
 	if platformWide && s.Rails != nil {
 		configured, err := s.Rails(ctx, false)
 		if err != nil {

@@ -12,8 +12,8 @@ import (
 	"github.com/amends-ledger/amends/internal/storage/archive"
 )
 
-// maxFileRecordBytes leaves each of the 100,000 movements of a file 120 bytes.
-const maxFileRecordBytes = 12 << 20
+// maxFileRecordBytes leaves each of the 100,000 movements of a file 330 bytes.
+const maxFileRecordBytes = 32 << 20
 
 // statementFileRoutes store the originals of statements. Files travel in chunks, so that no request
 // is large and any node of a cluster can take the next one.
@@ -32,13 +32,21 @@ func (s *Handlers) statementFileRoutes() {
 		Summary: "Store the original file of a statement as evidence", Tags: tags,
 		Description: "Upload its chunks first. Stored files cannot be changed or deleted, and a retry changes nothing.",
 	}, func(ctx context.Context, _ *route.Call, in *struct{ Body types.StatementFileUpload }) (*route.Body[types.StatementFile], error) {
-		file, err := s.Originals.Put(ctx, in.Body, s.Clock.Now())
+		decided, err := s.Books.Decisions(ctx)
+		if err != nil {
+			return nil, err
+		}
+		file, err := s.Originals.Put(ctx, in.Body, s.Clock.Now(), decided)
 		return route.OK(file), err
 	})
 	route.Add(s.router, huma.Operation{
 		OperationID: "list-statement-files", Method: http.MethodGet, Path: files, Summary: "List the original statement files, newest first", Tags: tags,
 	}, func(ctx context.Context, _ *route.Call, _ *struct{}) (*route.Body[types.StatementFiles], error) {
-		files, err := s.Originals.List(ctx)
+		decided, err := s.Books.Decisions(ctx)
+		if err != nil {
+			return nil, err
+		}
+		files, err := s.Originals.List(ctx, decided)
 		return route.OK(types.StatementFiles{Files: files}), err
 	})
 	route.Add(s.router, huma.Operation{

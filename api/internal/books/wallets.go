@@ -109,7 +109,15 @@ func (s *Handlers) adjustWallet(ctx context.Context, c *route.Call, in *route.Ch
 	if err != nil {
 		return nil, err
 	}
-	return s.Commit(ctx, c, http.StatusCreated, in.Key, domain.AdjustWallet{Category: in.Body.Category, Money: m, Reference: in.Body.Reference, Settles: in.Body.Settles})
+	command, rows := domain.AdjustWallet{Category: in.Body.Category, Money: m, Reference: in.Body.Reference, Settles: in.Body.Settles}, in.Body.Rows
+	if rows == nil || in.Key == "" { // without a key, it is rejected
+		return s.Commit(ctx, c, http.StatusCreated, in.Key, command)
+	}
+	if c.Principal.Merchant != "" && c.Actor.Role != domain.RoleFinance { // finance staff get here only in a single shop
+		return nil, route.NewProblem(http.StatusForbidden, string(domain.RuleRoleForbidden), "statement rows concern all merchants, but the token is restricted to one", "")
+	}
+	receipt, err := s.Books.BookRows(ctx, s.Originals, s.bankQuery(rows.Day, string(m.Currency)), c.Request(in.Key, nil), command, rows.Items)
+	return route.Respond(http.StatusCreated, receipt, route.Changed(receipt)), itemProblem(err)
 }
 
 func (s *Handlers) listEntries(ctx context.Context, c *route.Call, in *struct {

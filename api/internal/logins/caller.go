@@ -44,6 +44,7 @@ func (s *Handlers) getCaller(ctx context.Context, c *route.Call, _ *struct{}) (*
 		}
 		out.Operations = s.configured(open(c, m))
 	})
+	out.Operations = append(out.Operations, s.router.ClosingOperations(ctx, *p)...)
 	return route.OK(out), err
 }
 

@@ -152,7 +152,11 @@ func (s *Router) admit(r *http.Request, entry access.Entry, merchant string) (*C
 			c.Principal.Person = domain.PersonToken + id
 		}
 	}
-	if denial := entry.Decide(principal, as, c.Merchant); denial != nil {
+	denial := entry.Decide(principal, as, c.Merchant)
+	if denial != nil && denial.Code == string(domain.RuleRoleForbidden) && slices.Contains(s.ClosingOperations(r.Context(), principal), entry.Operation) {
+		denial = nil
+	}
+	if denial != nil {
 		p := Denied(denial)
 		if as == (domain.Actor{}) && principal.Role == domain.RolePlatform {
 			p.Hint = actorHint(entry, principal, merchant)

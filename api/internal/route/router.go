@@ -37,6 +37,8 @@ type Options struct {
 	VerifySession func(context.Context, identity.Principal) (identity.Principal, error)
 	// VerifyPanel refuses the credential of a pay panel that is not valid.
 	VerifyPanel func(context.Context, *panel.Credential) error
+	// OnlyMerchant returns the ledger's merchant, or "" unless it has exactly one.
+	OnlyMerchant func(context.Context) (string, error)
 	// Lock takes a lock that all servers of the ledger respect.
 	Lock    func(ctx context.Context, name string) (release func(), err error)
 	Limits  *limit.Limits

@@ -1,6 +1,7 @@
 package statements
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -52,47 +53,70 @@ func (r *FileRecord) loadMovements(dir archive.Store) error {
 // account is what statements show of a paying account, by day.
 type account map[string]accountDay
 
+// accountKey names an account. A rail's first account has no number, since not every file states one.
+type accountKey struct{ rail, number string }
+
 // accountDay has a day's movements, oldest first, and the balances around them.
 type accountDay struct {
 	opening, closing int64
 	items            []item
+	settled          map[int64]bool // amounts of the payouts that the cache dropped from items
 }
 
 func (a account) days() []string { return slices.Sorted(maps.Keys(a)) }
 
-// account returns what a file shows. It is nil if the file has no
-// movement in the currency, no balance or an unreadable value: files cannot be deleted, so one of
-// them must not block every reconciliation.
-func (r *FileRecord) account(currency domain.Currency) account {
-	fits := func(code string) bool { return code == "" || code == string(currency) }
-	i := slices.IndexFunc(r.Totals, func(t types.StatementTotals) bool { return fits(t.Currency) && t.ClosingBalance != "" })
-	if i < 0 {
-		return nil
+// period is derived from the movements for the files of earlier releases.
+func (r *FileRecord) period() (p types.StatementPeriod) {
+	if r.Period != nil {
+		return *r.Period
 	}
-	balance, ok := signedMinor(r.Totals[i].ClosingBalance, currency)
-	a := account{}
 	for _, m := range r.Movements {
-		if !fits(m.Currency) {
-			continue
+		p.FirstDay, p.LastDay = min(cmp.Or(p.FirstDay, m.Day), m.Day), max(p.LastDay, m.Day)
+	}
+	for _, t := range r.Totals {
+		if t.ClosingBalance != "" && len(r.Movements) > 0 {
+			p.Balances = append(p.Balances, types.StatementBalance{Currency: t.Currency, Closing: t.ClosingBalance})
 		}
-		minor, readable := signedMinor(m.Amount, currency)
-		if _, err := time.Parse(time.DateOnly, m.Day); err != nil || !readable {
+	}
+	return p
+}
+
+// accounts returns what a file shows in a currency, by account number. It is nil if a value is
+// unreadable, so that one file cannot block every reconciliation.
+func (r *FileRecord) accounts(p types.StatementPeriod, currency domain.Currency) map[string]account {
+	fits := func(code string) bool { return code == "" || code == string(currency) }
+	all, balances := map[string]account{}, map[string]int64{}
+	for _, b := range p.Balances {
+		if closing, ok := signedMinor(b.Closing, currency); ok && fits(b.Currency) {
+			all[b.Account], balances[b.Account] = account{}, balances[b.Account]+closing
+		}
+	}
+	for _, m := range r.Movements {
+		if a := all[m.Account]; a != nil && fits(m.Currency) {
+			minor, readable := signedMinor(m.Amount, currency)
+			if _, err := time.Parse(time.DateOnly, m.Day); err != nil || !readable {
+				return nil
+			}
+			a[m.Day] = accountDay{items: append(a[m.Day].items, statementItem(r.Rail, m, minor))}
+		}
+	}
+	for number, a := range all {
+		if len(a) == 0 && r.Period == nil { // its movements are in another currency
 			return nil
 		}
-		balance -= minor
-		a[m.Day] = accountDay{items: append(a[m.Day].items, statementItem(m, minor))}
-	}
-	if !ok || len(a) == 0 {
-		return nil
-	}
-	for _, day := range a.days() {
-		opening := balance
-		for _, it := range a[day].items {
-			balance += it.minor
+		if len(a) == 0 {
+			a[p.FirstDay] = accountDay{}
 		}
-		a[day] = accountDay{opening, balance, a[day].items}
+		balance := balances[number]
+		for _, day := range slices.Backward(a.days()) {
+			d := accountDay{opening: balance, closing: balance, items: a[day].items}
+			for _, it := range d.items {
+				d.opening -= it.minor
+			}
+			a[day], balance = d, d.opening
+		}
 	}
-	return a
+	return all
 }
 
 func signedMinor(amount string, currency domain.Currency) (minor int64, ok bool) {
@@ -107,23 +131,29 @@ func signedMinor(amount string, currency domain.Currency) (minor int64, ok bool)
 	return m.Minor, err == nil
 }
 
-// extend adds what only an older file has: whole days, and the start or the end of a day.
-func (a account) extend(older account) {
-	for day, old := range older {
-		d, shared := a[day]
-		if !shared {
-			a[day] = old
+// replace puts a newer file in place of its period, and reports whether the account had days in it.
+// Where the file begins or ends within a day, the rows that lead to or from its balance stay.
+func (a account) replace(newer account, p types.StatementPeriod) (overlaps bool) {
+	for day, old := range a {
+		d, shared := newer[day]
+		partial := !p.WholeDays && (day == p.FirstDay || day == p.LastDay)
+		if !shared && (partial || day < p.FirstDay || day > p.LastDay) {
 			continue
 		}
-		// Where neither file leads to the other's balance, the newer one is a correction.
-		if n := old.reaches(d.opening); n >= 0 && d.reaches(old.opening) < 0 {
+		overlaps = true
+		if delete(a, day); !partial {
+			continue
+		}
+		if n := old.reaches(d.opening); day == p.FirstDay && n >= 0 && d.reaches(old.opening) < 0 {
 			d.opening, d.items = old.opening, slices.Concat(old.items[:n], d.items)
 		}
-		if n := old.reaches(d.closing); n >= 0 && d.reaches(old.closing) < 0 {
+		if n := old.reaches(d.closing); day == p.LastDay && n >= 0 && d.reaches(old.closing) < 0 {
 			d.closing, d.items = old.closing, slices.Concat(d.items, old.items[n:])
 		}
-		a[day] = d
+		newer[day] = d
 	}
+	maps.Copy(a, newer)
+	return overlaps
 }
 
 // reaches returns after how many movements the account first has a balance, or -1.
@@ -139,43 +169,63 @@ func (d accountDay) reaches(balance int64) int {
 	}
 }
 
-// accounts joins the stored files of each account, under the name of one of its rails.
-// It skips the files that were seen, adds the others to them, and counts both.
-func (o Originals) accounts(ctx context.Context, q BankQuery, seen map[string]bool) (all map[string]account, files int, err error) {
-	if all = map[string]account{}; o.Dir == "" {
-		return all, 0, nil
+// addFiles adds the files that s lacks, oldest first, and returns their payouts: true for those with
+// a debit. valid is false if they change what s had.
+func (s *sides) addFiles(ctx context.Context, o Originals, q BankQuery) (payouts map[string]bool, valid bool, err error) {
+	if payouts = map[string]bool{}; o.Dir == "" {
+		return payouts, true, nil
 	}
 	dir, err := o.open(ctx)
 	if err != nil {
-		return nil, 0, err
+		return nil, false, err
 	}
-	newestFirst, err := dir.Records()
+	records, err := dir.Records()
 	if err != nil {
-		return nil, 0, err
+		return nil, false, err
 	}
-	for _, stored := range newestFirst {
+	records = slices.DeleteFunc(records, func(r archive.Record) bool { return q.decided.withdrawn[fileID(r.Content)] })
+	slices.Reverse(records)
+	known := len(s.files)
+	for i, stored := range records {
 		var r FileRecord
 		if err := json.Unmarshal(stored.Content, &r); err != nil {
-			return nil, 0, err
+			return nil, false, err
 		}
-		if q.SameAccount != nil {
-			r.Rail = slices.Min(append([]string{r.Rail}, q.SameAccount(r.Rail)...))
-		}
-		id := fmt.Sprintln(r.Rail, stored.StoredAt, archive.Hash(stored.Content))
-		if seen[id] {
+		rail := q.accountOf(r.Rail)
+		id := rail + " " + fileID(stored.Content)
+		if i < known {
+			if s.files[i] != id {
+				return nil, false, nil
+			}
 			continue
 		}
-		seen[id] = true
 		if err := r.loadMovements(dir); err != nil {
-			return nil, 0, err
+			return nil, false, err
 		}
-		switch a := r.account(q.Currency); {
-		case a == nil:
-		case all[r.Rail] == nil:
-			all[r.Rail] = a
-		default:
-			all[r.Rail].extend(a)
+		if s.files = append(s.files, id); s.addFile(rail, &r, q.Currency, payouts) && known > 0 {
+			return nil, false, nil
 		}
 	}
-	return all, len(newestFirst), nil
+	return payouts, len(records) >= known, nil
+}
+
+func (s *sides) addFile(rail string, r *FileRecord, currency domain.Currency, payouts map[string]bool) (overlaps bool) {
+	period := r.period()
+	accounts := r.accounts(period, currency)
+	for _, number := range slices.Sorted(maps.Keys(accounts)) {
+		key := accountKey{rail, number}
+		if s.numbers[rail] = cmp.Or(s.numbers[rail], number); s.numbers[rail] == number {
+			key.number = ""
+		}
+		if s.accounts[key] == nil {
+			s.accounts[key] = account{}
+		}
+		for _, d := range accounts[number] {
+			for _, it := range d.items {
+				payouts[it.payout()] = payouts[it.payout()] || it.minor < 0
+			}
+		}
+		overlaps = s.accounts[key].replace(accounts[number], period) || overlaps
+	}
+	return overlaps
 }

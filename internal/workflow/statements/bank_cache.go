@@ -1,13 +1,13 @@
 package statements
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
 	"sync"
 	"time"
 
-	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/projections/wallet"
@@ -16,14 +16,15 @@ import (
 const (
 	// settleDays is how long a matched payout stays cached, since most returns come within days.
 	settleDays = 7
-	// maxCached limits the items of a currency, of about 150 bytes each.
+	// maxCached limits the items of a currency, of about 200 bytes each.
 	maxCached = 300_000
 )
 
 // BankCache lets a bank reconciliation continue from the one before. The zero value is empty.
 type BankCache struct {
-	mu    sync.Mutex
-	sides map[domain.Currency]*sides
+	mu       sync.Mutex
+	sides    map[domain.Currency]*sides
+	deciding sync.Mutex // held from the check of a decision until it is recorded
 }
 
 // entrySource visits the wallet entries that moved money after a position, and returns how far it read.
@@ -31,9 +32,10 @@ type entrySource func(after eventstore.Position, each func(wallet.Entry) error) 
 
 // sides are the statements and the books of a currency, less what is settled.
 type sides struct {
-	files    map[string]bool // that accounts has
-	accounts map[string]account
-	first    string // day of the first statement
+	files    []string // that accounts has, oldest first
+	accounts map[accountKey]account
+	numbers  map[string]string // of each rail's first account
+	first    string            // day of the first statement
 
 	position eventstore.Position
 	opening  int64     // the books before first
@@ -43,6 +45,10 @@ type sides struct {
 	settledThrough string // none of them has a later day
 }
 
+func newSides() *sides {
+	return &sides{accounts: map[accountKey]account{}, numbers: map[string]string{}}
+}
+
 // booking is a wallet entry.
 type booking struct {
 	item
@@ -50,7 +56,7 @@ type booking struct {
 	payment  bool // a payout has only one
 }
 
-func (c *BankCache) reconcile(ctx context.Context, files Originals, q BankQuery, source entrySource) (out types.BankReconciliation, err error) {
+func (c *BankCache) reconcile(ctx context.Context, files Originals, q BankQuery, source entrySource) (out *matcher, err error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	s := c.sides[q.Currency]
@@ -60,7 +66,7 @@ func (c *BankCache) reconcile(ctx context.Context, files Originals, q BankQuery,
 		valid, err = s.update(ctx, files, q, source)
 	}
 	if !valid && err == nil {
-		s = &sides{files: map[string]bool{}, accounts: map[string]account{}}
+		s = newSides()
 		_, err = s.update(ctx, files, q, source)
 	}
 	if err != nil {
@@ -73,37 +79,30 @@ func (c *BankCache) reconcile(ctx context.Context, files Originals, q BankQuery,
 		}
 		c.sides[q.Currency] = s
 	}
-	return q.reconcile(s), nil
+	return q.match(s), nil
 }
 
 // update adds the new files and entries. It reports false if they may concern what was dropped.
 func (s *sides) update(ctx context.Context, files Originals, q BankQuery, source entrySource) (valid bool, err error) {
-	added, count, err := files.accounts(ctx, q, s.files)
-	if err != nil || count < len(s.files) { // a file is gone, or belongs to another account now
-		return false, err
+	named, valid, err := s.addFiles(ctx, files, q)
+	if !valid || len(s.accounts) == 0 {
+		return valid, err
 	}
-	named := map[string]bool{} // payouts
-	for rail, a := range added {
-		for day, d := range a {
-			if _, overlaps := s.accounts[rail][day]; overlaps || s.position > 0 && day < s.first {
-				return false, nil
-			}
-			if s.first == "" || day < s.first {
-				s.first = day
-			}
-			for _, it := range d.items {
-				named[it.payout()] = true
-			}
-		}
-		maps.Copy(a, s.accounts[rail])
-		s.accounts[rail] = a
+	delete(named, "")
+	first := ""
+	for _, a := range s.accounts {
+		day := a.days()[0]
+		first = min(cmp.Or(first, day), day)
 	}
-	if len(s.accounts) == 0 {
-		return true, nil
+	if s.position > 0 && first != s.first {
+		return false, nil
 	}
+	s.first = first
+	debited, continued := maps.Clone(named), s.position > 0
 	s.position, err = source(s.position, func(e wallet.Entry) error {
-		if e.Day < s.first {
+		if e.Day < s.first && !debited[e.Payout] { // else it was in transit when the statements began
 			s.opening += e.Change()
+			valid = valid && !continued // an earlier file may have its debit
 		} else {
 			s.entries, named[e.Payout] = append(s.entries, booking{entryItem(e), e.Merchant, e.Category == wallet.CategoryPaid}), true
 		}
@@ -115,7 +114,7 @@ func (s *sides) update(ctx context.Context, files Originals, q BankQuery, source
 			delete(named, e.reference)
 		}
 	}
-	return len(named) == 0, err
+	return valid && len(named) == 0, err
 }
 
 // settle drops the paid payouts on which both sides have agreed since a day, and counts what is left.
@@ -144,6 +143,14 @@ func (s *sides) settle(through string) (left int) {
 	// What is left is copied, to release the memory of the rest.
 	for _, a := range s.accounts {
 		for day, d := range a {
+			if d.settled == nil {
+				d.settled = map[int64]bool{}
+			}
+			for _, it := range d.items {
+				if settled(it) {
+					d.settled[it.minor] = true
+				}
+			}
 			d.items = slices.Clone(slices.DeleteFunc(d.items, settled))
 			a[day], left = d, left+len(d.items)
 		}

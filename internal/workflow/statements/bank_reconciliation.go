@@ -1,7 +1,9 @@
 package statements
 
 import (
+	"cmp"
 	"context"
+	"fmt"
 	"maps"
 	"slices"
 	"time"
@@ -17,6 +19,16 @@ type BankQuery struct {
 	Day         string // the last one that counts
 	Currency    domain.Currency
 	SameAccount func(rail string) []string // other rails that pay from its account; may be nil
+
+	decided Decisions
+}
+
+// accountOf returns the same name for all rails of an account.
+func (q BankQuery) accountOf(rail string) string {
+	if q.SameAccount == nil {
+		return rail
+	}
+	return slices.Min(append([]string{rail}, q.SameAccount(rail)...))
 }
 
 func (q BankQuery) sum(minor int64) types.Sum {
@@ -25,12 +37,23 @@ func (q BankQuery) sum(minor int64) types.Sum {
 
 // ReconcileBank compares the balances of the stored statements with all wallets of a currency.
 // Matching starts with the first statement, so an item stays listed until its other side appears.
-func (b Books) ReconcileBank(ctx context.Context, files Originals, q BankQuery) (out types.BankReconciliation, err error) {
+func (b Books) ReconcileBank(ctx context.Context, files Originals, q BankQuery) (types.BankReconciliation, error) {
+	m, err := b.match(ctx, files, q)
+	if err != nil {
+		return types.BankReconciliation{}, err
+	}
+	return m.result, nil
+}
+
+func (b Books) match(ctx context.Context, files Originals, q BankQuery) (out *matcher, err error) {
 	if _, err := time.Parse(time.DateOnly, q.Day); err != nil {
 		return out, &domain.Invalid{Field: "day", Why: "is not a date, such as 2026-03-02"}
 	}
 	if _, known := q.Currency.Scale(); !known {
 		return out, &domain.Invalid{Field: "currency", Why: "is not a currency code, such as CNY"}
+	}
+	if q.decided, err = b.Decisions(ctx); err != nil {
+		return nil, err
 	}
 	return b.Bank.reconcile(ctx, files, q, func(after eventstore.Position, each func(wallet.Entry) error) (eventstore.Position, error) {
 		if err := b.Reader.WaitForTail(ctx, wallet.Name); err != nil {
@@ -41,62 +64,123 @@ func (b Books) ReconcileBank(ctx context.Context, files Originals, q BankQuery) 
 	})
 }
 
-func (q BankQuery) reconcile(s *sides) types.BankReconciliation {
-	out := types.BankReconciliation{Accounts: []types.AccountBalance{}}
-	m := matcher{index: map[itemKey]int{}}
-	var statement, books, gap int64
-	for _, rail := range slices.Sorted(maps.Keys(s.accounts)) {
-		a := s.accounts[rail]
-		days := slices.DeleteFunc(a.days(), func(day string) bool { return day > q.Day })
-		if len(days) == 0 {
-			continue
-		}
-		last := days[len(days)-1]
-		out.Accounts = append(out.Accounts, types.AccountBalance{Rail: rail, Day: last, Balance: q.sum(a[last].closing)})
-		statement, gap = statement+a[last].closing, gap+a[days[0]].opening
-		for _, day := range days {
-			for _, it := range a[day].items {
-				m.add(it, "")
-			}
+// match looks at later days too, so that an item can say when it was cleared.
+func (q BankQuery) match(s *sides) *matcher {
+	m := &matcher{BankQuery: q, groups: map[itemKey]*openItem{}, byID: map[string][]*openItem{}}
+	m.result.Accounts = []types.AccountBalance{}
+	var statement, books int64
+	openings := map[accountKey]*openItem{}
+	for _, key := range slices.SortedFunc(maps.Keys(s.accounts), func(a, b accountKey) int {
+		return cmp.Or(cmp.Compare(a.rail, b.rail), cmp.Compare(a.number, b.number))
+	}) {
+		a, last := s.accounts[key], ""
+		if openings[key], last = m.addAccount(key, a); last != "" {
+			m.result.Accounts = append(m.result.Accounts, types.AccountBalance{Rail: key.rail, Account: key.number, Day: last, Balance: q.sum(a[last].closing)})
+			statement += a[last].closing
 		}
 	}
-	if len(out.Accounts) > 0 {
-		books, gap = s.opening+s.settled, gap-s.opening
+	if len(m.result.Accounts) == 0 {
+		m.items = nil
+	} else {
+		books = m.addBooks(s, openings)
 	}
+	m.clear(s)
+	m.report(statement, books)
+	return m
+}
+
+// addAccount returns the account's opening balance, and its last day that counts, if any.
+func (m *matcher) addAccount(key accountKey, a account) (opening *openItem, last string) {
+	kind, balance := openingBalance, int64(0)
+	for _, day := range a.days() {
+		opening = cmp.Or(opening, m.add(item{kind: kind, day: day, rail: key.rail, reference: key.number, minor: a[day].opening - balance}, ""))
+		for _, it := range a[day].items {
+			m.add(it, "").account = key
+		}
+		if kind, balance = statementGap, a[day].closing; day <= m.Day {
+			last = day
+		}
+	}
+	return opening, last
+}
+
+// addBooks returns the balance of the wallets.
+func (m *matcher) addBooks(s *sides, openings map[accountKey]*openItem) int64 {
+	books, ofRail := s.opening+s.settled, map[string]*openItem{"": nil}
+	m.add(item{kind: openingBooks, day: s.first, minor: -s.opening, booked: true}, "")
 	for _, e := range s.entries {
-		if e.day <= q.Day {
+		if e.day <= m.Day {
 			books -= e.minor
+		}
+		if _, known := ofRail[e.rail]; !known {
+			ofRail[e.rail] = openings[accountKey{rail: m.accountOf(e.rail)}]
+		}
+		// An account whose statements begin later than another's has its earlier payouts in its opening balance.
+		if o, p := ofRail[e.rail], m.groups[itemKey{reference: e.payout()}]; o != nil && e.day < o.day && o.day <= m.Day && (p == nil || !p.debited) {
+			o.minor, o.due = o.minor+e.minor, o.due+e.minor
+		} else {
 			m.add(e.item, e.merchant)
 		}
 	}
-	var explained, unknown []item
-	unexplained := statement - books
-	for _, it := range m.unmatched(gap) {
-		if it.kind == unknownDebit {
+	return books
+}
+
+func (m *matcher) report(statement, books int64) {
+	var known, unknown []*openItem
+	explained, unexplained := &openItem{item: item{kind: explainedItems}, explained: true}, statement-books
+	for _, it := range m.items {
+		switch {
+		case it.due == 0 || it.cleared != "" && it.cleared <= m.Day:
+		case it.explained:
+			explained.due, explained.count = explained.due+it.due, explained.count+1
+		case it.cleared == "" && (it.kind == unknownDebit || it.kind == statementGap || it.isOpening()):
 			unknown = append(unknown, it)
-		} else {
-			explained, unexplained = append(explained, it), unexplained-it.minor
+		default:
+			known, unexplained = append(known, it), unexplained-it.due
 		}
 	}
-	out.Statement, out.Books, out.Unexplained = q.sum(statement), q.sum(books), q.sum(unexplained)
-	out.Items, out.Unknown = q.list(explained), q.list(unknown)
-	return out
+	out := &m.result
+	out.Statement, out.Books, out.Unexplained = m.sum(statement), m.sum(books), m.sum(unexplained-explained.due)
+	if out.Items, out.Unknown = m.list(known), m.list(unknown); explained.count > 0 {
+		out.Items = append(out.Items, m.show(explained))
+	}
+	slices.Reverse(out.Decisions)
+	out.Decisions = out.Decisions[:min(len(out.Decisions), itemsListed)]
 }
 
 // itemsListed keeps the result readable if a statement is missing. Further items are summed by kind.
 const itemsListed = 200
 
-func (q BankQuery) list(items []item) []types.ReconcilingItem {
-	all, rest := []types.ReconcilingItem{}, map[itemKind]int64{}
+// list gives each sum an ID that stands for exactly its open items, so that a month of sales can be
+// explained at once.
+func (m *matcher) list(items []*openItem) []types.ReconcilingItem {
+	all, rest := []types.ReconcilingItem{}, map[string][]*openItem{}
 	for i, it := range items {
-		if i < itemsListed {
-			all = append(all, types.ReconcilingItem{Kind: string(it.kind), Day: it.day, Reference: it.reference, Amount: q.sum(it.minor)})
+		if key := fmt.Sprint(it.kind, it.open()); i >= itemsListed {
+			rest[key] = append(rest[key], it)
 		} else {
-			rest[it.kind] += it.minor
+			all = append(all, m.show(it))
 		}
 	}
-	for _, kind := range slices.Sorted(maps.Keys(rest)) {
-		all = append(all, types.ReconcilingItem{Kind: string(kind), Amount: q.sum(rest[kind])})
+	for _, key := range slices.Sorted(maps.Keys(rest)) {
+		sum := &openItem{item: item{kind: rest[key][0].kind, id: newID(idsOf(rest[key]))}, count: len(rest[key])}
+		for _, it := range rest[key] {
+			sum.due, sum.cleared = sum.due+it.due, max(sum.cleared, it.cleared)
+		}
+		all, m.byID[sum.id] = append(all, m.show(sum)), rest[key]
 	}
 	return all
+}
+
+func (m *matcher) show(it *openItem) types.ReconcilingItem {
+	out := types.ReconcilingItem{
+		Kind: string(it.kind), Day: it.day, Reference: it.reference, Amount: m.sum(it.due), Rail: it.rail, Text: it.text, Count: it.count, ClearedOn: it.cleared,
+	}
+	if it.open() {
+		out.ID = it.id
+	}
+	if s := it.suggestion; s != nil {
+		out.Suggestion = &types.SuggestedItem{ID: s.id, Day: s.day, Reference: s.reference}
+	}
+	return out
 }

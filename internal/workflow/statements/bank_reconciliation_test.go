@@ -16,8 +16,8 @@ import (
 	"github.com/amends-ledger/amends/projections/wallet"
 )
 
-// reconcileMarch takes files as "CLOSING; DAY AMOUNT [PAYOUT]; …", the oldest first, and entries as
-// "DAY CATEGORY YUAN [PAYOUT]; …".
+// reconcileMarch takes files as "CLOSING; DAY AMOUNT [PAYOUT|fee|reversal]; …", the oldest first and without
+// a period, as earlier releases stored them. Entries are "DAY CATEGORY YUAN [PAYOUT]; …".
 func reconcileMarch(t *testing.T, entries string, files ...string) types.BankReconciliation {
 	t.Helper()
 	stored, q := Originals{Dir: t.TempDir()}, BankQuery{Day: "2026-03-31", Currency: "CNY"}
@@ -26,9 +26,13 @@ func reconcileMarch(t *testing.T, entries string, files ...string) types.BankRec
 		info := types.StatementFileInfo{Rail: "bank", Totals: []types.StatementTotals{{ClosingBalance: rows[0]}}}
 		for _, row := range rows[1:] {
 			f := append(strings.Fields(row), "")
-			info.Movements = append(info.Movements, types.StatementMovement{Day: "2026-03-" + f[0], Amount: f[1], Reference: f[2]})
+			m := types.StatementMovement{Day: "2026-03-" + f[0], Amount: f[1], Fee: f[2] == "fee", Reversal: f[2] == "reversal"}
+			if !m.Fee && !m.Reversal {
+				m.Reference = f[2]
+			}
+			info.Movements = append(info.Movements, m)
 		}
-		if _, err := stored.Put(t.Context(), types.StatementFileUpload{StatementFileInfo: info}, time.Date(2026, 4, 1+i, 0, 0, 0, 0, time.UTC)); err != nil {
+		if _, err := stored.Put(t.Context(), types.StatementFileUpload{StatementFileInfo: info}, time.Date(2026, 4, 1+i, 0, 0, 0, 0, time.UTC), Decisions{}); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -45,25 +49,31 @@ func reconcileMarch(t *testing.T, entries string, files ...string) types.BankRec
 	if err != nil {
 		t.Fatal(err)
 	}
-	return out
+	return out.result
 }
 
 func TestBankReconciliation(t *testing.T) {
 	for _, c := range []struct{ name, entries, files, want string }{
-		{"top-up in the opening balance", "02 top_up 100; 02 paid 5 A", "95; 02 -5 A", "0.00"},
+		{"top-up in the opening balance", "02 top_up 100; 02 paid 5 A", "95; 02 -5 A", "100.00, outstanding_top_up 02 -100.00, opening_balance  100.00"},
 		{"in transit at the first statement", "01 top_up 100; 01 paid 5 A; 01 paid 6 B", "89; 02 -5 A; 02 -6 B", "0.00"},
-		{"opening balance never booked", "01 top_up 100; 02 paid 5 A", "125; 02 -5 A", "30.00"},
-		{"overlapping files", "01 top_up 100; 02 paid 5 A; 03 paid 6 B", "89; 02 -5 A; 03 -6 B|95; 01 100; 02 -5 A", "0.00"},
-		{"later part of a day", "02 top_up 100; 02 paid 5 A; 02 paid 6 B; 02 paid 7 C", "89; 02 100; 02 -5 A; 02 -6 B|82; 02 -6 B; 02 -7 C", "0.00"},
-		{"earlier part of a day", "02 top_up 100; 02 paid 5 A; 02 paid 6 B", "89; 02 -6 B|95; 02 100; 02 -5 A", "0.00"},
-		{"whole day after a part", "02 top_up 100; 02 paid 5 A; 02 returned 5 A", "95; 02 -5 A|100; 02 100; 02 -5 A; 02 5 A", "0.00"},
+		{"paid before it and returned in it", "01 top_up 100; 01 paid 5 A; 02 returned 5 A", "100; 02 5 A", "0.00"},
+		{"opening balance never booked", "01 top_up 100; 02 paid 5 A", "125; 02 -5 A", "30.00, opening_balance  130.00, opening_books  -100.00"},
+		{"overlapping files", "01 top_up 100; 02 paid 5 A; 03 paid 6 B", "89; 02 -5 A; 03 -6 B|95; 02 -5 A", "0.00"},
+		{"later part of a day", "01 top_up 100; 02 paid 5 A; 02 paid 6 B; 02 paid 7 C", "89; 02 -5 A; 02 -6 B|82; 02 -6 B; 02 -7 C", "0.00"},
+		{"earlier part of a day", "01 top_up 100; 02 paid 5 A; 02 paid 6 B", "89; 02 -6 B|95; 02 -5 A", "0.00"},
+		{"whole day after a part", "01 top_up 100; 02 paid 5 A; 02 returned 5 A", "95; 02 -5 A|100; 02 -5 A; 02 5 A", "0.00"},
 		{"corrected file", "01 top_up 100; 02 paid 5 A", "50; 02 -50 A|95; 02 -5 A", "0.00"},
+		{"replaced over its whole period", "01 top_up 100; 02 paid 5 A; 09 paid 6 B", "7000; 04 -400|89; 02 -5 A; 09 -6 B", "0.00"},
 		{"unreadable file", "01 top_up 100; 02 paid 5 A", "95; 02 -5 A|1; 03 1e9", "0.00"},
-		{"missing file", "01 top_up 100; 02 paid 5 A; 03 paid 6 B", "100; 01 100|89; 03 -6 B", "-5.00, outstanding_payout A 5.00"},
+		{"missing file", "01 top_up 100; 02 paid 1 C; 03 paid 5 A; 04 paid 6 B", "99; 02 -1 C|88; 04 -6 B", "-5.00, outstanding_payout A 5.00, statement_gap  -5.00"},
 		{"another payout of the same amount", "01 top_up 100; 03 paid 5 A", "95; 02 -5 B", "0.00, payout_difference B -5.00, outstanding_payout A 5.00"},
-		{"one of two top-ups never arrived", "02 top_up 100; 09 top_up 100", "101; 01 1; 10 100", "0.00, unbooked_credit  1.00, outstanding_top_up 02 -100.00"},
-		{"reversed top-up", "01 top_up 100; 02 top_up 9; 02 reversal 9", "100; 01 100", "0.00"},
-		{"withdrawal and unknown debit", "01 top_up 100; 02 withdrawal 9", "82; 02 -9; 03 -9", "-9.00, unknown_debit  -9.00"},
+		{"a debit of a payout's amount", "01 top_up 100; 02 paid 5 A", "95; 02 -5", "-5.00, outstanding_payout A 5.00, unknown_debit  -5.00"},
+		{"reversed top-up", "01 top_up 100; 02 paid 5 A; 02 top_up 9; 02 reversal 9", "95; 02 -5 A", "0.00"},
+		{"a debit of a withdrawal's amount", "01 top_up 100; 02 withdrawal 9", "91; 02 -9", "-9.00, outstanding_entry 02 9.00, unknown_debit  -9.00"},
+		{"fees booked as a sum", "01 top_up 100; 09 fee 3", "93; 02 -1 fee; 03 -2 fee; 04 -4 fee", "0.00, unbooked_fee  -4.00"},
+		{"a bank's reversal", "01 top_up 100", "100; 02 -9; 03 9 reversal", "0.00"},
+		{"a credit is no reversal", "01 top_up 100", "100; 02 -9; 03 9", "-9.00, unbooked_credit  9.00, unknown_debit  -9.00"},
+		{"a reversal that may be a payout's", "01 top_up 100; 02 paid 9 A", "91; 02 -9 A; 02 -9; 03 9 reversal", "-9.00, unbooked_credit  9.00, unknown_debit  -9.00"},
 	} {
 		out := reconcileMarch(t, c.entries, strings.Split(c.files, "|")...)
 		got := out.Unexplained.Amount
@@ -121,12 +131,12 @@ func TestCacheChangesNoResult(t *testing.T) {
 			case 4:
 				asked = earlier
 			}
-			_, putErr := files.Put(t.Context(), types.StatementFileUpload{StatementFileInfo: info}, time.Unix(int64(n+1), 0))
+			_, putErr := files.Put(t.Context(), types.StatementFileUpload{StatementFileInfo: info}, time.Unix(int64(n+1), 0), Decisions{})
 			q, before := BankQuery{Day: date(asked), Currency: "CNY"}, cache.sides["CNY"]
 			got, err := cache.reconcile(t.Context(), files, q, source)
-			whole := &sides{files: map[string]bool{}, accounts: map[string]account{}}
+			whole := newSides()
 			_, wholeErr := whole.update(t.Context(), files, q, source)
-			if diff, err := cmp.Diff(q.reconcile(whole), got), errors.Join(putErr, err, wholeErr); diff != "" || err != nil {
+			if diff, err := cmp.Diff(q.match(whole).result, got.result), errors.Join(putErr, err, wholeErr); diff != "" || err != nil {
 				t.Fatalf("seed %d, day %d: %v\n%s", seed, n, err, diff)
 			}
 			if cache.sides["CNY"] != before {
@@ -136,5 +146,16 @@ func TestCacheChangesNoResult(t *testing.T) {
 		if restarts > days/2 {
 			t.Errorf("seed %d: the cache was rebuilt %d times in %d days", seed, restarts, days)
 		}
+	}
+}
+
+// Decisions in the log name items by these IDs.
+func TestItemIDsAreStable(t *testing.T) {
+	var got []string
+	for _, it := range reconcileMarch(t, "01 top_up 100; 03 paid 5 A; 04 loss 2", "102; 02 1; 02 1").Items {
+		got = append(got, it.ID)
+	}
+	if diff := cmp.Diff(strings.Fields("fpeqysskkpkw6xq3 lign72a5guulnnlg 5yscpgat3p73tjxk iofmbk5xj355krur"), got); diff != "" {
+		t.Error(diff)
 	}
 }

@@ -20,6 +20,7 @@ type Books struct {
 	Clock  clock.Clock
 	Signer Signer // nil: closing a day hashes the whole log
 	Bank   *BankCache
+	Lock   func(ctx context.Context, name string) (release func(), err error) // that all nodes respect
 }
 
 // Import is a request to import a statement.

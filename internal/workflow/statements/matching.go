@@ -2,7 +2,11 @@ package statements
 
 import (
 	"cmp"
+	"crypto/sha256"
+	"encoding/base32"
+	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
@@ -20,6 +24,10 @@ const (
 	unbookedFee       itemKind = "unbooked_fee"
 	payoutDifference  itemKind = "payout_difference"
 	unknownDebit      itemKind = "unknown_debit"
+	openingBalance    itemKind = "opening_balance"
+	openingBooks      itemKind = "opening_books"
+	statementGap      itemKind = "statement_gap"
+	explainedItems    itemKind = "explained"
 )
 
 // item is a statement's movement, a wallet entry, or the sum of those of a payout or a top-up.
@@ -28,6 +36,22 @@ type item struct {
 	day, reference string
 	minor          int64 // statement minus books
 	booked         bool  // no statement contributes to it
+	id, rail, text string
+	fee, reversal  bool
+}
+
+func (it item) isOpening() bool { return it.kind == openingBalance || it.kind == openingBooks }
+
+// isRow reports whether the item is a statement's row that names no payout.
+func (it item) isRow() bool {
+	return it.kind == unknownDebit || it.kind == unbookedCredit || it.kind == unbookedFee
+}
+
+// newID derives an ID from content, so that a decision applies to the same row in any file. The log
+// stores these IDs: what they are derived from must not change.
+func newID(content ...any) string {
+	sum := sha256.Sum256(fmt.Appendln(nil, content...))
+	return strings.ToLower(base32.StdEncoding.EncodeToString(sum[:10]))
 }
 
 func (it item) ofPayout() bool { return it.kind == outstandingPayout || it.kind == payoutDifference }
@@ -40,8 +64,8 @@ func (it item) payout() string {
 	return ""
 }
 
-func statementItem(m types.StatementMovement, minor int64) item {
-	it := item{kind: unknownDebit, day: m.Day, minor: minor}
+func statementItem(rail string, m types.StatementMovement, minor int64) item {
+	it := item{kind: unknownDebit, day: m.Day, minor: minor, rail: rail, text: m.Text, fee: m.Fee, reversal: m.Reversal}
 	switch {
 	case m.Reference != "":
 		it.kind = payoutDifference
@@ -55,107 +79,117 @@ func statementItem(m types.StatementMovement, minor int64) item {
 }
 
 func entryItem(e wallet.Entry) item {
-	it := item{kind: outstandingEntry, day: e.Day, reference: cmp.Or(e.Payout, e.Reference), minor: -e.Change(), booked: true}
+	it := item{kind: outstandingEntry, day: e.Day, reference: cmp.Or(e.Payout, e.Reference), minor: -e.Change(), booked: true, rail: e.Rail}
 	switch {
 	case e.Payout != "":
 		it.kind = outstandingPayout
 	case e.Category == wallet.CategoryTopUp, e.Category == wallet.CategoryReversal:
 		it.kind = outstandingTopUp
-	case e.Category == domain.AdjustFee, e.Category == domain.AdjustFeeRefund:
-		it.kind = unbookedFee
+	default:
+		it.fee = e.Category == domain.AdjustFee || e.Category == domain.AdjustFeeRefund
+	}
+	if e.Payout == "" {
+		it.id = newID(e.Merchant, e.Category, e.Reference)
 	}
 	return it
 }
 
-// matcher cancels movements against wallet entries. Add the movements first.
+// openItem is an item during one reconciliation. Its minor includes later days.
+type openItem struct {
+	item
+	account accountKey // of a row
+	due     int64      // the part of minor up to the reconciliation's day
+	last    string     // day of its latest part
+	debited bool       // a statement shows money going out
+	count   int        // of the items in a sum
+
+	cleared    string // the day from which both sides have it
+	explained  bool
+	suggestion *openItem
+}
+
+func (it *openItem) open() bool { return it.cleared == "" && !it.explained }
+
+func idsOf(items []*openItem) (ids []string) {
+	for _, it := range items {
+		ids = append(ids, it.id)
+	}
+	return ids
+}
+
+func total(items []*openItem) (minor int64) {
+	for _, it := range items {
+		minor += it.minor
+	}
+	return minor
+}
+
+// cancel clears items against each other, from the day of the latest.
+func cancel(items ...*openItem) {
+	last := ""
+	for _, it := range items {
+		last = max(last, it.last)
+	}
+	for _, it := range items {
+		it.cleared = last
+	}
+}
+
+// matcher cancels movements against wallet entries. An equal amount alone never does.
 type matcher struct {
-	items []item
-	index map[itemKey]int
+	BankQuery
+	items  []*openItem
+	groups map[itemKey]*openItem
+	byID   map[string][]*openItem // one item, or those of a sum
+	result types.BankReconciliation
 }
 
 // itemKey names a payout, or with a merchant one of its top-ups.
 type itemKey struct{ merchant, reference string }
 
-func (m *matcher) add(it item, merchant string) {
-	key := itemKey{merchant, it.reference}
+// add returns the item that a movement or an entry has become a part of. Add the movements first.
+func (m *matcher) add(it item, merchant string) *openItem {
+	key, to := itemKey{merchant, it.reference}, &openItem{item: it}
 	if it.ofPayout() {
 		key.merchant = ""
 	}
-	if it.ofPayout() || it.kind == outstandingTopUp && it.reference != "" {
-		if i, known := m.index[key]; known {
-			m.items[i].minor += it.minor
-			return
+	grouped := it.ofPayout() || it.kind == outstandingTopUp && it.reference != ""
+	if known := m.groups[key]; grouped && known != nil {
+		if to = known; to.day > m.Day {
+			to.kind, to.day, to.booked = it.kind, it.day, it.booked
 		}
-		m.index[key] = len(m.items)
+		to.minor += it.minor
+	} else if m.items = append(m.items, to); grouped {
+		m.groups[key] = to
 	}
-	m.items = append(m.items, it)
+	if it.day <= m.Day {
+		to.due += it.minor
+	}
+	to.last, to.debited = max(to.last, it.day), to.debited || !it.booked && it.minor < 0
+	return to
 }
 
-// unmatched returns what is left, oldest first. gap is the statements' opening balance minus that
-// of the books.
-func (m *matcher) unmatched(gap int64) []item {
-	items := withoutZeros(m.items)
-	slices.SortStableFunc(items, func(a, b item) int { return cmp.Compare(a.day, b.day) })
-	items = pairByAmount(items, func(it item) string { return it.day })
-	items = pairByAmount(items, func(item) string { return "" })
-	items = withoutOpening(items, gap)
-	fees := item{kind: unbookedFee} // they are often booked as one sum
-	for i, it := range items {
-		if it.kind == unbookedFee {
-			fees.minor, items[i].minor = fees.minor+it.minor, 0
-		}
-	}
-	if fees.minor > 0 {
-		fees.kind = outstandingEntry
-	}
-	return withoutZeros(append(items, fees))
-}
-
-func withoutZeros(items []item) []item {
-	return slices.DeleteFunc(items, func(it item) bool { return it.minor == 0 })
-}
-
-// pairByAmount cancels a movement against an entry of the same amount in the same period, since
-// only payouts have a number that both sides know. Two different payouts never match.
-func pairByAmount(items []item, period func(item) string) []item {
-	type key struct {
-		period           string
-		minor            int64
-		booked, ofPayout bool
-	}
-	waiting := map[key][]int{}
-	for i, it := range items {
-		other := key{period(it), -it.minor, !it.booked, false}
-		other.ofPayout = len(waiting[other]) == 0 && !it.ofPayout()
-		if found := waiting[other]; len(found) > 0 {
-			latest := len(found) - 1
-			items[i].minor, items[found[latest]].minor, waiting[other] = 0, 0, found[:latest]
+// identify sorts the items, oldest first, and gives the open ones their IDs.
+func (m *matcher) identify() {
+	m.items = slices.DeleteFunc(m.items, func(it *openItem) bool { return it.minor == 0 && it.due == 0 })
+	slices.SortStableFunc(m.items, func(a, b *openItem) int {
+		return cmp.Or(cmp.Compare(a.day, b.day), cmp.Compare(a.kind, b.kind), cmp.Compare(a.minor, b.minor), cmp.Compare(a.reference, b.reference), cmp.Compare(a.text, b.text))
+	})
+	seen := map[string]int{}
+	for _, it := range m.items {
+		if it.minor == 0 {
+			cancel(it)
 			continue
 		}
-		own := key{period(it), it.minor, it.booked, it.ofPayout()}
-		waiting[own] = append(waiting[own], i)
+		content := cmp.Or(it.id, it.payout(), fmt.Sprintln(it.kind, it.rail, it.account.number, it.day, it.text))
+		first := m.itemID(content, it.minor, 0)
+		it.id = m.itemID(content, it.minor, seen[first])
+		m.byID[it.id] = []*openItem{it}
+		seen[first]++
 	}
-	return withoutZeros(items)
 }
 
-// withoutOpening drops what one side recorded before the first statement and the other after: the
-// earliest items, or a single one, if that is exactly the gap between the opening balances.
-func withoutOpening(items []item, gap int64) []item {
-	if gap == 0 {
-		return items
-	}
-	var sum int64
-	for i, it := range items {
-		if it.minor == -gap {
-			return slices.Delete(items, i, i+1)
-		}
-		if it.kind == unbookedFee {
-			continue
-		}
-		if sum += it.minor; sum == -gap {
-			fees := slices.DeleteFunc(items[:i], func(it item) bool { return it.kind != unbookedFee })
-			return append(fees, items[i+1:]...)
-		}
-	}
-	return items
+// itemID is the ID of the nth item with the same content and amount.
+func (q BankQuery) itemID(content string, minor int64, nth int) string {
+	return newID(content, minor, string(q.Currency), nth)
 }

@@ -81,10 +81,14 @@ type FileRecord struct {
 	Bytes int64 `json:"bytes"`
 	// MovementChunks hold the movements as JSON, so that they are encrypted and the record stays small.
 	MovementChunks []string `json:"movement_chunks,omitempty"`
+	// Withdrawals makes a new record of a file that is imported again after it was withdrawn.
+	Withdrawals int `json:"withdrawals,omitempty"`
 }
 
+func fileID(record []byte) string { return newID(archive.Hash(record)) }
+
 // Put stores a file whose chunks are stored already.
-func (o Originals) Put(ctx context.Context, upload types.StatementFileUpload, now time.Time) (file types.StatementFile, err error) {
+func (o Originals) Put(ctx context.Context, upload types.StatementFileUpload, now time.Time, decided Decisions) (file types.StatementFile, err error) {
 	dir, err := o.open(ctx)
 	if err != nil {
 		return file, err
@@ -104,6 +108,10 @@ func (o Originals) Put(ctx context.Context, upload types.StatementFileUpload, no
 		return file, err
 	}
 	content, err := json.Marshal(record)
+	for err == nil && decided.withdrawn[fileID(content)] {
+		record.Withdrawals++
+		content, err = json.Marshal(record)
+	}
 	if err != nil {
 		return file, err
 	}
@@ -111,20 +119,30 @@ func (o Originals) Put(ctx context.Context, upload types.StatementFileUpload, no
 	if err != nil {
 		return file, err
 	}
-	return types.StatementFile{StatementFileUpload: record.StatementFileUpload, Bytes: record.Bytes, StoredAt: stored.StoredAt}, o.sync(ctx)
+	return types.StatementFile{StatementFileUpload: record.StatementFileUpload, Bytes: record.Bytes, StoredAt: stored.StoredAt, ID: fileID(content)}, o.sync(ctx)
 }
 
 // List returns all files.
-func (o Originals) List(ctx context.Context) ([]types.StatementFile, error) {
+func (o Originals) List(ctx context.Context, decided Decisions) ([]types.StatementFile, error) {
 	dir, err := o.open(ctx)
 	if err != nil {
 		return nil, err
 	}
 	records, err := dir.Records()
 	files := make([]types.StatementFile, len(records))
+	listed := map[string]bool{} // rails
 	for i, r := range records {
-		files[i].StoredAt = r.StoredAt
+		id := fileID(r.Content)
+		files[i] = types.StatementFile{StoredAt: r.StoredAt, ID: id, Withdrawn: decided.withdrawn[id]}
 		err = errors.Join(err, json.Unmarshal(r.Content, &files[i]))
+		// The next import continues from a rail's newest file, for which earlier releases stored no period.
+		var old FileRecord
+		if f := &files[i]; !listed[f.Rail] && f.Period == nil && json.Unmarshal(r.Content, &old) == nil && old.loadMovements(dir) == nil {
+			if p := old.period(); p.Balances != nil {
+				f.Period = &p
+			}
+		}
+		listed[files[i].Rail] = true
 	}
 	return files, err
 }
