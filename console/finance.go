@@ -16,13 +16,17 @@ import (
 var financePage = page{
 	name: "finance", path: "/finance", needs: []string{"get-reconciliation", "list-statements"},
 	does:    map[string]string{"statement ls": "/finance"},
-	actions: []string{"break", "settle", "adjust", "close"},
+	actions: []string{"break", "settle", "adjust", "close", "pair", "accept", "explain", "book", "undo", "withdraw"},
 	get:     showFinance,
 	post: func(v *visit) (any, error) {
 		act := v.closeDay
 		switch v.action() {
 		case "settle", "adjust":
 			act = v.adjust
+		case "pair", "accept", "explain", "book":
+			act = v.decideItems
+		case "undo", "withdraw":
+			act = v.takeBack
 		case "break":
 			act = v.closeTask
 			if v.PostFormValue("unassigned") != "" {
@@ -51,11 +55,12 @@ type financeView struct {
 	MoreBreaks int
 	Days       []closedDayRow
 	Statements []statementRow
+	Files      []types.StatementFile
 	Pager      *pager
 	Closing    *closingView
 	Categories []string // of adjustments; none if the person may book none
 
-	Upload, CloseBreaks, CloseDays, Export, Report bool // the person may
+	Upload, CloseBreaks, CloseDays, Decide, Export, Report bool // the person may
 }
 
 type breakRow struct {
@@ -84,20 +89,22 @@ func showFinance(v *visit) (any, error) {
 	books.Months = books.Months[:min(len(books.Months), monthsShown)]
 	view := &financeView{
 		Reconciliation: books, Form: v.newForm(), Upload: v.open(&statementUploadPage), CloseBreaks: v.can("close-break"), CloseDays: v.can("close-day"),
-		Export: v.can("create-export"), Report: v.open(&reportPage),
+		Decide: v.can("decide-reconciliation"), Export: v.can("create-export"), Report: v.open(&reportPage),
 	}
 	for _, d := range books.ClosedDays[:min(len(books.ClosedDays), closedDaysShown)] {
 		view.Days = append(view.Days, closedDayRow{d, v.at(&d.ClosedAt), v.who(d.ClosedBy)})
 	}
 	if v.can("adjust-wallet") {
-		view.Categories = domain.AdjustmentCategories
+		view.Categories = slices.DeleteFunc(slices.Clone(domain.AdjustmentCategories), func(category string) bool {
+			return category == domain.AdjustSurplus && v.caller.Role != string(domain.RolePlatform) // it creates money, like a top-up
+		})
 	}
 	if day := v.URL.Query().Get("through"); day != "" {
 		if view.Closing, err = v.closing(day); err != nil {
 			return view, err
 		}
 	}
-	return view, cmp.Or(view.listBreaks(v), view.listStatements(v))
+	return view, cmp.Or(view.listBreaks(v), view.listStatements(v), view.listFiles(v))
 }
 
 func (f *financeView) listBreaks(v *visit) error {

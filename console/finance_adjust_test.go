@@ -2,6 +2,7 @@ package console
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -10,12 +11,14 @@ import (
 	"github.com/amends-ledger/amends/client"
 )
 
-// overpaid has an accountant who uploaded a statement with 41.10 for a payout of 14.10, a fee and
+const shopAccountant = "finance:m1:fay"
+
+// overpaid has a shop's own accountant, who uploaded a statement with 41.10 for a payout of 14.10, a fee and
 // an unknown debit.
 func overpaid(t *testing.T) (*site, *browser, types.Reconciliation) {
 	s := newSite(t)
 	no := s.pay("o1", "14.10")
-	b, m := s.upToDate(apitest.Finance), s.As(apitest.Finance).Merchant("m1")
+	b, m := s.upToDate(shopAccountant), s.As(apitest.Finance).Merchant("m1")
 	if _, err := m.Reconciliation(t.Context()); err != nil { // waits for the wallet view
 		t.Fatal(err)
 	}
@@ -34,25 +37,41 @@ func overpaid(t *testing.T) (*site, *browser, types.Reconciliation) {
 
 func TestSettleAndReconcile(t *testing.T) {
 	t.Parallel()
-	s, b, _ := overpaid(t)
+	_, b, state := overpaid(t)
 	path := financePath("2099-12-31")
-	shows := func(page shown, want string) {
-		t.Helper()
-		got := wordsAt(t, page, "closing")
-		if amounts := regexp.MustCompile(`\d+\.\d\d`).FindAllString(got, -1); strings.Join(amounts[4:], " ") != want {
-			t.Errorf("want %s in %q", want, got)
+	// ids are the values of the boxes whose labels contain a text.
+	ids := func(texts ...string) (all string) {
+		for _, box := range regexp.MustCompile(`(?s)name="item" value="(\w+)">(.*?)</label>`).FindAllStringSubmatch(b.get(path).html, -1) {
+			if slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(box[2], text) }) {
+				all += " " + box[1]
+			}
 		}
+		return all
 	}
-	first, second := b.get(path), b.get(path)
-	shows(first, "985.90 27.00 0.50 8.00 950.40 950.40 8.00")
-	first.has(t, english("finance.bank.differs"))
+	first, second, fee := b.get(path), b.get(path), ids("手续费")
+	if first.has(t, english("finance.bank.differs")); strings.Contains(first.html, `value="surplus"`) {
+		t.Error("finance is offered a surplus, which it may not book")
+	}
 	b.confirmed(b.pressOn(first, "settle"))
 	b.confirmed(b.pressOn(second, "settle", "category", "loss")) // in another tab
-	b.confirmed(b.pressOn(b.get(path), "adjust", "category", "fee", "amount", "0.50", "reference", "fees"))
-	page := b.confirmed(b.pressOn(b.get(path), "adjust", "category", "loss", "amount", "8", "reference", "cash"))
-	shows(page, "950.40 0.00 950.40 950.40")
+	b.confirmed(b.pressOn(first, "book", "item", fee))
+	b.pressOn(second, "book", "item", fee, "book_as", "loss").has(t, english("problem.ITEM_NOT_OPEN"))
+	b.pressOn(b.get(path), "pair", "item", ids("取现")).has(t, english("problem.ITEMS_UNBALANCED"))
+	b.pressOn(b.get(path), "pair", "item", ids(english("finance.item.opening_balance"), english("finance.item.outstanding_top_up")))
+	page := b.pressOn(b.get(path), "explain", "item", ids("取现"), "why", "petty cash")
+	page.has(t, english("finance.bank.agrees"), "petty cash")
+	newest := func(name string) string {
+		return regexp.MustCompile(`name="` + name + `" value="(\w+)"`).FindStringSubmatch(page.html)[1]
+	}
+	b.pressOn(page, "undo", "undo", newest("undo")).has(t, english("finance.bank.differs"))
+	b.confirmed(b.pressOn(b.get(path), "adjust", "category", "loss", "amount", "8", "reference", "cash"))
+	page = b.pressOn(b.get(path), "accept", "item", ids("取现"))
+	if got := regexp.MustCompile(`\d+\.\d\d`).FindAllString(wordsAt(t, page, "closing"), -1); strings.Join(got[4:], " ") != "950.40 0.00 950.40 950.40" {
+		t.Errorf("the reconciliation has %v", got)
+	}
 	page.has(t, english("finance.bank.agrees"), english("finance.breaks.none"))
-	s.as("finance:m1:fay").get(path).has(t, english("finance.bank.who"))
+	b.confirmed(b.pressOn(page, "close", "day", state.Today, "early", "yes")).has(t, `id="closed-days"`)
+	b.pressOn(page, "withdraw", "withdraw", newest("withdraw"), "withdraw_why", "another account").has(t, english("finance.bank.none"))
 }
 
 func TestDebitUnderABreakIsALoss(t *testing.T) {

@@ -13,6 +13,9 @@ type closingView struct {
 	Period     types.Period
 	Bank       *types.BankReconciliation // nil if the person may not see it
 	Reconciled bool
+	Groups     []itemGroup
+	Suggested  bool // some item has a suggestion
+	Decisions  []decisionRow
 }
 
 // financePath is the Finance page, with the end of a day unless that is empty.
@@ -35,6 +38,7 @@ func (v *visit) closing(day string) (*closingView, error) {
 			return nil, err
 		}
 		c.Bank, c.Reconciled = &bank, isZero(types.Money(bank.Unexplained)) && len(bank.Unknown) == 0
+		c.listDecisions(v)
 	}
 	return c, nil
 }

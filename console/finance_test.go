@@ -176,8 +176,17 @@ func TestStatementPreviewAgreesWithImport(t *testing.T) {
 
 func TestFinanceOfOneMerchantIsToldWhatItLacks(t *testing.T) {
 	t.Parallel()
-	b := newSite(t).as("finance:m1:fay")
-	b.get("/console/finance").has(t, english("finance.who"))
+	s := newSite(t)
+	if _, err := s.As(apitest.Platform).Merchant("m2").Put(t.Context(), types.MerchantPut{
+		Profile: types.MerchantProfile{Zone: "Asia/Shanghai", Currency: "CNY", Policy: "standard"}, Owner: &types.Operator{ID: "chief", Phone: "+8613800138222"},
+	}); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := s.As(shopAccountant).BankReconciliation(t.Context(), "2099-12-31", "CNY"); err == nil {
+		t.Error("one of two merchants sees the accounts of both")
+	}
+	b := s.as(shopAccountant)
+	b.get(financePath("2099-12-31")).has(t, english("finance.who"), english("finance.bank.who"))
 	for _, path := range []string{"/upload/statement", "/platform"} {
 		b.get(Root+path).has(t, fragment("denied.unbound"))
 	}

@@ -130,6 +130,7 @@ var examples = map[string][]string{
 	"statement files":       {"amends statement files"},
 	"statement download":    {"amends statement download wechat-3f9a1c07b2e4 -f bill.csv.gz"},
 	"statement seal":        {"amends statement seal"},
+	"statement withdraw":    {"amends statement withdraw bank-3f9a1c07b2e4 --why 'another account'"},
 	"statement seals":       {"amends statement seals"},
 	"statement close":       {"amends statement close 2026-11-30", "amends statement close 2026-12-24 --early"},
 	"breaks ls":             {"amends breaks ls --all"},

@@ -21,7 +21,7 @@ var (
 // StatementCommand compares rails' statements with our book, and seals days.
 func (a *App) StatementCommand() *cobra.Command {
 	return call.Group("statement", "Reconcile rail statements and seal days",
-		a.statementImport(&importer.Statement{}), a.statementFetch(), a.statementList(), a.statementFiles(), a.statementDownload(), a.statementSeal(), a.statementClose(), a.statementSeals())
+		a.statementImport(&importer.Statement{}), a.statementFetch(), a.statementList(), a.statementFiles(), a.statementDownload(), a.statementWithdraw(), a.statementSeal(), a.statementClose(), a.statementSeals())
 }
 
 func (a *App) statementImport(b *importer.Statement) *cobra.Command {
@@ -40,7 +40,7 @@ func (a *App) statementImport(b *importer.Statement) *cobra.Command {
 			"amount and direction, or out and in with --columns. The original file is stored as evidence.\n\n" +
 			"Without --merchant or a merchant column, each line is assigned to its payout's merchant; a payout\n" +
 			"number that no merchant has opens a break without a merchant. The period is --from to --to, or else\n" +
-			"the days in settled_at; dates are in the merchant's time zone. The whole\n" +
+			"the days of all the file's rows; dates are in the merchant's time zone. The whole\n" +
 			"file is validated first; if it has errors, nothing is imported. Importing the same file again\n" +
 			"returns the same results. Exit code 3 means that the statement was refused, not that it has breaks.",
 	}

@@ -9,6 +9,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/amends-ledger/amends/domain"
+
 	"github.com/spf13/cobra"
 
 	"github.com/amends-ledger/amends/api/types"
@@ -47,6 +49,7 @@ func (a *App) statementFiles() *cobra.Command {
 						{Key: "fees", Title: "fees", Right: true, Value: statementFees},
 						{Key: "closing_balance", Title: "closing balance", Right: true, Value: closingBalances},
 						{Key: "stored_at", Title: "stored", Value: func(f types.StatementFile) string { return f.StoredAt.Format(time.RFC3339) }},
+						{Key: "withdrawn", Title: "withdrawn", Value: func(f types.StatementFile) string { return strconv.FormatBool(f.Withdrawn) }},
 					},
 				}.Show(&a.Printer)
 			})
@@ -95,6 +98,41 @@ func (a *App) statementDownload() *cobra.Command {
 				return download(a.Out)
 			}
 			return call.WriteNewFile(to, download)
+		})
+	}
+	return cmd
+}
+
+func (a *App) statementWithdraw() *cobra.Command {
+	var rail string
+	decision := types.BankDecision{Action: domain.ReconcileWithdraw}
+	cmd := &cobra.Command{
+		Use: "withdraw STATEMENT|SHA256", Short: "Remove a wrong statement file from the bank reconciliation", Args: cobra.ExactArgs(1),
+		Long: "Remove a wrong statement file from the bank reconciliation, so that the files it replaced count again.\n" +
+			"It stays stored, and the outcomes and breaks of its lines remain. To restore it, import it again.",
+	}
+	cmd.Flags().StringVar(&decision.Why, "why", "", "the `reason`, for the log (required)")
+	cmd.Flags().StringVar(&rail, "rail", "", "withdraw only what was imported for the rail with this `name`")
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		return a.Dial(cmd.Context(), call.Needs{Acts: true}, func(ctx context.Context, s *call.Session) error {
+			all, err := s.StatementFiles(ctx)
+			if err != nil {
+				return err
+			}
+			files := slices.DeleteFunc(all.Files, func(f types.StatementFile) bool { return rail != "" && f.Rail != rail })
+			found, err := a.findStatementFile(files, args[0])
+			if err != nil {
+				return err
+			}
+			for _, f := range files {
+				if f.SHA256 == found.SHA256 && (f.Rail == found.Rail || strings.HasPrefix(f.SHA256, strings.ToLower(args[0]))) {
+					decision.Items = append(decision.Items, f.ID)
+				}
+			}
+			if _, err = s.DecideReconciliation(ctx, decision); err == nil {
+				a.Note("%s", a.Words.Say("bill.withdrawn", "name", found.Name))
+			}
+			return err
 		})
 	}
 	return cmd
