@@ -159,6 +159,8 @@ channels:
         $ref: '#/components/messages/io.amends.ReceiptRequested.v1'
       io.amends.ReceiptUnavailable.v1:
         $ref: '#/components/messages/io.amends.ReceiptUnavailable.v1'
+      io.amends.ReconciliationDecided.v1:
+        $ref: '#/components/messages/io.amends.ReconciliationDecided.v1'
       io.amends.RecoveryEnded.v1:
         $ref: '#/components/messages/io.amends.RecoveryEnded.v1'
       io.amends.RecoveryStarted.v1:
@@ -378,6 +380,8 @@ channels:
         $ref: '#/components/messages/io.amends.ReceiptRequested.v1'
       io.amends.ReceiptUnavailable.v1:
         $ref: '#/components/messages/io.amends.ReceiptUnavailable.v1'
+      io.amends.ReconciliationDecided.v1:
+        $ref: '#/components/messages/io.amends.ReconciliationDecided.v1'
       io.amends.RecoveryEnded.v1:
         $ref: '#/components/messages/io.amends.RecoveryEnded.v1'
       io.amends.RecoveryStarted.v1:
@@ -2401,6 +2405,33 @@ components:
             const: urn:amends:event:ReceiptUnavailable:v1
           data:
             $ref: schemas/events/ReceiptUnavailable.v1.json
+    io.amends.ReconciliationDecided.v1:
+      name: ReconciliationDecided
+      summary: ReconciliationDecided is the result of DecideReconciliation. DecideReconciliation records a person's decision in the bank reconciliation. It moves no money. Statement files are outside the log, so the API checks the items against them.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.ReconciliationDecided.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:ReconciliationDecided:v1
+          data:
+            $ref: schemas/events/ReconciliationDecided.v1.json
     io.amends.RecoveryEnded.v1:
       name: RecoveryEnded
       summary: RecoveryEnded records that an operator resumed the ledger. It is stored in the recovery stream. EndRecovery resumes a ledger that is in recovery mode.

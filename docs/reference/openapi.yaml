@@ -351,6 +351,9 @@ components:
     AccountBalance:
       additionalProperties: false
       properties:
+        account:
+          description: End of the account number, if the statements of the rail name several
+          type: string
         balance:
           $ref: "#/components/schemas/Sum"
         day:
@@ -390,6 +393,9 @@ components:
           maxLength: 128
           minLength: 1
           type: string
+        rows:
+          $ref: "#/components/schemas/BankItems"
+          description: Statement rows that the entry books, and is paired with. They must be open and add up to its amount
         settles:
           description: The reference is an open break that offers this settlement. Closes the break
           type: boolean
@@ -1013,6 +1019,101 @@ components:
         - arrears
         - total_owed
       type: object
+    BankDecision:
+      additionalProperties: false
+      properties:
+        action:
+          description: Paired items must add up to zero. Explain what will never have another side, such as sales; a payout cannot be explained
+          enum:
+            - pair
+            - explain
+            - withdraw
+            - undo
+          examples:
+            - explain
+          type: string
+        currency:
+          description: Required with day
+          examples:
+            - CNY
+          maxLength: 3
+          type: string
+        day:
+          description: Of the reconciliation that lists the items. Required to pair or explain
+          examples:
+            - "2026-03-31"
+          maxLength: 10
+          type: string
+        items:
+          description: IDs of items; for withdraw, of statement files; for undo, of decisions
+          items:
+            type: string
+          maxItems: 1000
+          minItems: 1
+          type: array
+        why:
+          description: Required to explain or withdraw
+          examples:
+            - sales
+          maxLength: 500
+          type: string
+      required:
+        - action
+        - items
+      type: object
+    BankDecisionMade:
+      additionalProperties: false
+      properties:
+        action:
+          enum:
+            - pair
+            - explain
+          type: string
+        amount:
+          $ref: "#/components/schemas/Sum"
+          description: Sum of the explained items, or of one side of a pairing
+        at:
+          format: date-time
+          type: string
+        by:
+          examples:
+            - finance/fay
+          type: string
+        count:
+          description: Number of items
+          format: int64
+          type: integer
+        id:
+          type: string
+        why:
+          type: string
+      required:
+        - id
+        - action
+        - count
+        - amount
+        - by
+        - at
+      type: object
+    BankItems:
+      additionalProperties: false
+      properties:
+        day:
+          examples:
+            - "2026-03-31"
+          maxLength: 10
+          type: string
+        items:
+          description: IDs of the items
+          items:
+            type: string
+          maxItems: 1000
+          minItems: 1
+          type: array
+      required:
+        - day
+        - items
+      type: object
     BankReconciliation:
       additionalProperties: false
       properties:
@@ -1025,6 +1126,12 @@ components:
         books:
           $ref: "#/components/schemas/Sum"
           description: "Sum of the wallets: available plus held, minus owed"
+        decisions:
+          description: The latest 200 pairings and explanations that apply to items up to that day, newest first
+          items:
+            $ref: "#/components/schemas/BankDecisionMade"
+          maxItems: 1000
+          type: array
         items:
           description: Oldest first. Beyond the first 200, items are summed by kind
           items:
@@ -1038,7 +1145,7 @@ components:
           $ref: "#/components/schemas/Sum"
           description: Statement minus books minus items. Zero if the books are reconciled
         unknown:
-          description: Debits on the statements that match nothing. They are part of unexplained
+          description: "What unexplained consists of: debits that match nothing, opening balances that differ, and gaps between statements"
           items:
             $ref: "#/components/schemas/ReconcilingItem"
           maxItems: 1000
@@ -3361,6 +3468,7 @@ components:
           RailWentLive: "#/components/schemas/RailWentLiveEvent"
           ReceiptRequested: "#/components/schemas/ReceiptRequestedEvent"
           ReceiptUnavailable: "#/components/schemas/ReceiptUnavailableEvent"
+          ReconciliationDecided: "#/components/schemas/ReconciliationDecidedEvent"
           RecoveryEnded: "#/components/schemas/RecoveryEndedEvent"
           RecoveryStarted: "#/components/schemas/RecoveryStartedEvent"
           RefundCorrected: "#/components/schemas/RefundCorrectedEvent"
@@ -3469,6 +3577,7 @@ components:
         - $ref: "#/components/schemas/RailWentLiveEvent"
         - $ref: "#/components/schemas/ReceiptRequestedEvent"
         - $ref: "#/components/schemas/ReceiptUnavailableEvent"
+        - $ref: "#/components/schemas/ReconciliationDecidedEvent"
         - $ref: "#/components/schemas/RecoveryEndedEvent"
         - $ref: "#/components/schemas/RecoveryStartedEvent"
         - $ref: "#/components/schemas/RefundCorrectedEvent"
@@ -9149,16 +9258,71 @@ components:
         - today
         - today_closed
       type: object
+    ReconciliationDecidedData:
+      additionalProperties: true
+      properties:
+        action:
+          type: string
+        items:
+          items:
+            type: string
+          type:
+            - array
+            - "null"
+        why:
+          type: string
+      required:
+        - action
+        - items
+      type: object
+    ReconciliationDecidedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/ReconciliationDecidedData"
+        type:
+          enum:
+            - ReconciliationDecided
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    ReconciliationDecidedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/ReconciliationDecidedData"
+        type:
+          enum:
+            - io.amends.ReconciliationDecided.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
     ReconcilingItem:
       additionalProperties: false
       properties:
         amount:
           $ref: "#/components/schemas/Sum"
           description: What the statements have more than the books
+        cleared_on:
+          description: The later day on which it was booked, or appeared on a statement
+          examples:
+            - "2026-04-02"
+          type: string
+        count:
+          description: Number of items in a sum
+          format: int64
+          type: integer
         day:
           description: Omitted for a sum of several items
           examples:
             - "2026-03-31"
+          type: string
+        id:
+          description: For pairing, explaining or booking it. Omitted if it needs no decision
           type: string
         kind:
           description: An outstanding item is booked but on no statement; an unbooked one is the opposite
@@ -9170,9 +9334,21 @@ components:
             - unbooked_fee
             - payout_difference
             - unknown_debit
+            - opening_balance
+            - opening_books
+            - statement_gap
+            - explained
+          type: string
+        rail:
           type: string
         reference:
           description: Payout number, or the reference of a wallet entry
+          type: string
+        suggestion:
+          $ref: "#/components/schemas/SuggestedItem"
+          description: An open wallet entry of the same amount, possibly of a later day
+        text:
+          description: The row's type and remarks
           type: string
       required:
         - kind
@@ -10827,6 +11003,26 @@ components:
         - hash
         - position
       type: object
+    StatementBalance:
+      additionalProperties: false
+      properties:
+        account:
+          description: Last four characters of the account number, if the file has it
+          maxLength: 4
+          type: string
+        closing:
+          maxLength: 64
+          type: string
+        currency:
+          maxLength: 3
+          type: string
+        opening:
+          maxLength: 64
+          type: string
+      required:
+        - opening
+        - closing
+      type: object
     StatementChunk:
       additionalProperties: false
       properties:
@@ -10859,6 +11055,9 @@ components:
           maxItems: 4096
           minItems: 1
           type: array
+        id:
+          description: Identifies this import of the file
+          type: string
         movements:
           description: All transactions of an account statement with a closing balance, oldest first, for the bank reconciliation. Not returned
           items:
@@ -10872,6 +11071,9 @@ components:
           maxLength: 255
           minLength: 1
           type: string
+        period:
+          $ref: "#/components/schemas/StatementPeriod"
+          description: "What the movements cover. Default: their days, and the closing balances in the totals"
         rail:
           examples:
             - sandbox
@@ -10898,6 +11100,9 @@ components:
             $ref: "#/components/schemas/StatementTotals"
           maxItems: 200
           type: array
+        withdrawn:
+          description: The file does not count in the bank reconciliation
+          type: boolean
       required:
         - bytes
         - stored_at
@@ -10931,6 +11136,9 @@ components:
           maxLength: 255
           minLength: 1
           type: string
+        period:
+          $ref: "#/components/schemas/StatementPeriod"
+          description: "What the movements cover. Default: their days, and the closing balances in the totals"
         rail:
           examples:
             - sandbox
@@ -11138,6 +11346,10 @@ components:
     StatementMovement:
       additionalProperties: false
       properties:
+        account:
+          description: As in the period's balances
+          maxLength: 4
+          type: string
         amount:
           description: Decimal, negative for money out
           examples:
@@ -11160,9 +11372,44 @@ components:
           description: The payout number that the row contains
           maxLength: 128
           type: string
+        reversal:
+          description: The bank reverses an earlier row
+          type: boolean
+        text:
+          description: The row's type and remarks
+          maxLength: 60
+          type: string
       required:
         - day
         - amount
+      type: object
+    StatementPeriod:
+      additionalProperties: false
+      properties:
+        balances:
+          items:
+            $ref: "#/components/schemas/StatementBalance"
+          maxItems: 1000
+          type: array
+        first_day:
+          examples:
+            - "2026-03-01"
+          format: date
+          maxLength: 10
+          type: string
+        last_day:
+          examples:
+            - "2026-03-31"
+          format: date
+          maxLength: 10
+          type: string
+        whole_days:
+          description: If false, the file may begin and end within a day
+          type: boolean
+      required:
+        - first_day
+        - last_day
+        - balances
       type: object
     StatementRail:
       additionalProperties: false
@@ -11923,6 +12170,21 @@ components:
       required:
         - money
         - count
+      type: object
+    SuggestedItem:
+      additionalProperties: false
+      properties:
+        day:
+          examples:
+            - "2026-04-02"
+          type: string
+        id:
+          type: string
+        reference:
+          type: string
+      required:
+        - id
+        - day
       type: object
     Sum:
       additionalProperties: false
@@ -12998,6 +13260,7 @@ components:
           io.amends.RailWentLive.v1: "#/components/schemas/RailWentLiveWebhook"
           io.amends.ReceiptRequested.v1: "#/components/schemas/ReceiptRequestedWebhook"
           io.amends.ReceiptUnavailable.v1: "#/components/schemas/ReceiptUnavailableWebhook"
+          io.amends.ReconciliationDecided.v1: "#/components/schemas/ReconciliationDecidedWebhook"
           io.amends.RecoveryEnded.v1: "#/components/schemas/RecoveryEndedWebhook"
           io.amends.RecoveryStarted.v1: "#/components/schemas/RecoveryStartedWebhook"
           io.amends.RefundCorrected.v1: "#/components/schemas/RefundCorrectedWebhook"
@@ -13107,6 +13370,7 @@ components:
         - $ref: "#/components/schemas/RailWentLiveWebhook"
         - $ref: "#/components/schemas/ReceiptRequestedWebhook"
         - $ref: "#/components/schemas/ReceiptUnavailableWebhook"
+        - $ref: "#/components/schemas/ReconciliationDecidedWebhook"
         - $ref: "#/components/schemas/RecoveryEndedWebhook"
         - $ref: "#/components/schemas/RecoveryStartedWebhook"
         - $ref: "#/components/schemas/RefundCorrectedWebhook"
@@ -13999,6 +14263,75 @@ paths:
       x-roles:
         - platform
         - auditor
+        - finance
+  /v1/bank-reconciliation/decisions:
+    post:
+      description: Does not change any balance. A withdrawn file stays stored, and the outcomes and breaks of its lines remain.
+      operationId: decide-reconciliation
+      parameters:
+        - description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
+          in: header
+          name: Idempotency-Key
+          schema:
+            description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
+            maxLength: 128
+            type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/BankDecision"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Changed"
+          description: OK
+          headers:
+            Idempotency-Replayed:
+              schema:
+                description: true if this is the stored response to an earlier request with the same idempotency key or payment reference
+                type: string
+            Ledger-Position:
+              schema:
+                description: Position of the command's last event
+                format: int64
+                type: integer
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "408":
+          $ref: "#/components/responses/RequestTimeout"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "413":
+          $ref: "#/components/responses/RequestEntityTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Pair or explain items of the bank reconciliation, undo that, or withdraw statement files
+      tags:
+        - statements
+      x-roles:
+        - platform
         - finance
   /v1/breaks:
     post:
