@@ -74,11 +74,11 @@ func (v *visit) decideItems() error {
 		return err
 	}
 	items := slices.DeleteFunc(slices.Concat(bank.Items, bank.Unknown), func(it types.ReconcilingItem) bool { return !slices.Contains(d.Items, it.ID) })
-	if len(items) < len(d.Items) {
-		return v.wrong("problem.ITEM_NOT_OPEN")
-	}
-	if d.Action == "book" {
-		return v.bookRows(types.BankItems{Day: d.Day, Items: d.Items}, items)
+	switch rows := (types.BankItems{Day: d.Day, Items: d.Items}); {
+	case len(items) < len(d.Items):
+		return v.requireJustBooked(rows)
+	case d.Action == "book":
+		return v.bookRows(rows, items)
 	}
 	err = v.wrong("finance.select")
 	for _, it := range items {
@@ -97,6 +97,21 @@ func (v *visit) decideBank(d types.BankDecision) error {
 	return err
 }
 
+func bookingReference(rows types.BankItems) string {
+	return "bank-" + rows.Day + "-" + hashOf(strings.Join(rows.Items, " "))[:8]
+}
+
+// requireJustBooked accepts rows that are no longer open only if their confirmation is sent a second time.
+func (v *visit) requireJustBooked(rows types.BankItems) error {
+	if v.PostFormValue(confirmField) != "" {
+		latest, err := v.merchant.WalletEntriesPage(v.Context(), client.EntryFilter{Categories: []string{v.PostFormValue("book_as")}}, client.Page{})
+		if err != nil || slices.ContainsFunc(latest.Entries, func(e types.Entry) bool { return e.Reference == bookingReference(rows) }) {
+			return err
+		}
+	}
+	return v.wrong("problem.ITEM_NOT_OPEN")
+}
+
 func (v *visit) bookRows(rows types.BankItems, items []types.ReconcilingItem) error {
 	currency, sum, count := domain.Currency(v.about.Profile.Currency), int64(0), 0
 	for _, it := range items {
@@ -110,14 +125,13 @@ func (v *visit) bookRows(rows types.BankItems, items []types.ReconcilingItem) er
 		}
 		sum, count = sum+m.Minor, count+max(it.Count, 1)
 	}
-	id := hashOf(strings.Join(rows.Items, " "))
-	a := types.Adjustment{Category: v.PostFormValue("book_as"), Money: minor(max(sum, -sum), currency), Reference: "bank-" + rows.Day + "-" + id[:8], Rows: &rows}
+	a := types.Adjustment{Category: v.PostFormValue("book_as"), Money: minor(max(sum, -sum), currency), Reference: bookingReference(rows), Rows: &rows}
 	if err := v.confirm(confirmation{Action: "adjust", Amount: &a.Money, Facts: []keyValue{
 		{v.say("finance.category"), v.label(explain.WalletCategory, a.Category)}, {explain.Header(v.lang, "", "lines"), strconv.Itoa(count)},
 	}}); err != nil {
 		return err
 	}
-	_, err := v.merchant.Adjust(v.Context(), a, v.key(id))
+	_, err := v.merchant.Adjust(v.Context(), a, v.key(a.Reference))
 	return err
 }
 

@@ -74,6 +74,13 @@ var ledgerStates = []ledgerState{
 		s.must(s.owner().AddAutomatedAgent(s.t.Context(), types.AutomatedAgent{ID: "bot", Quota: types.QuotaPut{DailyAmount: new(apitest.CNY("50.00"))}}))
 	}},
 	{"claim", (*formSite).awaitClaim},
+	{"bank row to book", func(s *formSite) {
+		topUp := s.storeBankStatement().Items[1]
+		s.must(s.As(apitest.Platform).DecideReconciliation(s.t.Context(), types.BankDecision{
+			Action: "pair", Items: []string{topUp.ID, topUp.Suggestion.ID}, Day: bankDay, Currency: "CNY",
+		}))
+	}},
+	{"bank row to pair", func(s *formSite) { s.storeBankStatement() }},
 	{"busy", (*formSite).makeBusy},
 	{"case", (*formSite).followUpCase},
 	{"review", (*formSite).awaitReview},
@@ -235,6 +242,21 @@ func (s *formSite) awaitReview() {
 	s.must(agent.Confirm(ctx, no, code))
 	s.payouts = append(s.payouts, no)
 	s.awaitStatus(no, asked.Position, "PAID")
+}
+
+const bankDay = "2099-12-31"
+
+// storeBankStatement adds a statement with a credit of 7.00 and the shop's top-up.
+func (s *formSite) storeBankStatement() types.BankReconciliation {
+	s.must(nil, s.Register(s.t.Context()))
+	s.must(s.platform().Credit(s.t.Context(), types.Movement{Money: apitest.CNY("100.00"), Reference: "bank-1"}))
+	s.must(s.As(apitest.Platform).StoreStatementFile(s.t.Context(), types.StatementFileInfo{
+		Name: "bank.csv", Rail: sandbox.Name, Totals: []types.StatementTotals{{ClosingBalance: "107"}},
+		Movements: []types.StatementMovement{{Day: "2020-01-01", Amount: "7"}, {Day: "2020-01-02", Amount: "100"}},
+	}, strings.NewReader("statement")))
+	bank, err := s.As(apitest.Platform).BankReconciliation(s.t.Context(), bankDay, "CNY")
+	s.must(nil, err)
+	return bank
 }
 
 // makeBusy adds a payout in each state that has a form, batches, breaks and findings.

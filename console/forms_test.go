@@ -124,7 +124,7 @@ type crawler struct {
 }
 
 func (c *crawler) crawl() {
-	queue := append([]string{"/console/login", "/console/settings", "/console/pay?order=o1"}, c.s.batches...)
+	queue := append([]string{"/console/login", "/console/settings", "/console/pay?order=o1", financePath(bankDay)}, c.s.batches...)
 	for i := 0; i < len(queue); i++ {
 		page := readDocument(c.t, c.s.session(c.as).get(queue[i]))
 		c.checkPage(page, trail{state: c.state, payouts: c.s.payouts, as: c.as, address: queue[i]})
