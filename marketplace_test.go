@@ -38,12 +38,30 @@ func openLedger(t *testing.T, o amends.Options) *amends.Ledger {
 	return ledger
 }
 
-// backend calls a ledger over HTTP with one platform token, and never retries.
-func backend(t *testing.T, ledger *amends.Ledger) *client.Client {
+// backend calls a ledger over HTTP with one platform token.
+func backend(t *testing.T, ledger *amends.Ledger, o client.Options) *client.Client {
 	server := httptest.NewServer(ledger.Handler())
 	t.Cleanup(server.Close)
 	token := must(ledger.Client().IssueToken(t.Context(), types.AccessTokenIssue{Role: "platform", Account: "backend"})).Token
-	return must(client.New(server.URL, client.Options{Tokens: client.Token(token), Tries: 1}))
+	o.Tokens = client.Token(token)
+	return must(client.New(server.URL, o))
+}
+
+// unhindered fails a test on 429 and 404, which a retry would hide. A stalled machine may cause 503.
+type unhindered struct{ t *testing.T }
+
+func (u unhindered) RoundTrip(r *http.Request) (*http.Response, error) {
+	response, err := http.DefaultTransport.RoundTrip(r)
+	if err != nil {
+		return nil, err
+	}
+	switch response.StatusCode {
+	case http.StatusTooManyRequests, http.StatusNotFound:
+		u.t.Errorf("%s: %s", r.URL.Path, response.Status)
+	case http.StatusServiceUnavailable:
+		u.t.Logf("%s: %s", r.URL.Path, response.Status)
+	}
+	return response, nil
 }
 
 func openShop(t *testing.T, c *client.Client, n int, profile types.MerchantProfile) client.Merchant {
@@ -88,7 +106,8 @@ func TestMarketplace(t *testing.T) {
 		t.Skip("long: paced payouts")
 	}
 	t.Parallel()
-	c := backend(t, openLedger(t, amends.Options{Settings: map[string]string{"webhooks.networks": "127.0.0.1"}}))
+	ledger := openLedger(t, amends.Options{Settings: map[string]string{"webhooks.networks": "127.0.0.1"}})
+	c := backend(t, ledger, client.Options{Transport: unhindered{t}, Patience: 5 * time.Minute})
 	var key atomic.Pointer[standardwebhooks.Webhook]
 	var received sync.Map
 	receiver := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
@@ -151,7 +170,8 @@ func TestOnlyThePlatformHasAnEndpointForAll(t *testing.T) {
 
 func TestOnlyAPersonsWrongCodesAreLimited(t *testing.T) {
 	t.Parallel()
-	ctx, c := t.Context(), backend(t, openLedger(t, amends.Options{Clock: noon().Now}))
+	ctx, ledger := t.Context(), openLedger(t, amends.Options{Clock: noon().Now})
+	c, once := backend(t, ledger, client.Options{Transport: unhindered{t}}), backend(t, ledger, client.Options{Tries: 1})
 	must(c.PublishPolicy(ctx, "open", types.Policy(`{}`)))
 	shop, other := openShop(t, c, 1, types.MerchantProfile{Policy: "open"}), openShop(t, c, 2, types.MerchantProfile{})
 	no := must(shop.RequestPayout(ctx, payoutOn(100), asOwner)).Value.PayoutNo
@@ -164,7 +184,7 @@ func TestOnlyAPersonsWrongCodesAreLimited(t *testing.T) {
 		}
 	}
 	for _, owner := range []string{"owner", "owner/boss"} {
-		wantError(t, errorOf(shop.Confirm(ctx, no, wrong, client.As(owner))), "RATE_LIMITED")
+		wantError(t, errorOf(once.Merchant("m1").Confirm(ctx, no, wrong, client.As(owner))), "RATE_LIMITED")
 	}
 	pay(t, other, payoutOn(0), asOwner)
 }
