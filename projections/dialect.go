@@ -23,6 +23,8 @@ type dialect struct {
 	replaces  bool          // it puts another query behind an SQL view, and knows what was built on one
 	// oneOf says that a column has one of a query's values, in a form that looks each of them up.
 	oneOf string
+	// listed says that a column has one of the numbers in an argument, which commas separate.
+	listed string
 	// tableExists counts the tables of a name.
 	tableExists string
 	// report, if set, is a column as people want to read it: an amount with its
@@ -42,6 +44,7 @@ var sqliteDialect = dialect{
 	name: "sqlite", text: "TEXT", integer: "BIGINT",
 	number: "INTEGER", clustered: " WITHOUT ROWID", words: true, packs: true,
 	oneOf:       "%s IN (%s)",
+	listed:      "%s IN (SELECT value FROM json_each('[' || ? || ']'))",
 	tableExists: "SELECT count(*) FROM sqlite_master WHERE type = 'table' AND name = ?",
 	snapshot:    sql.TxOptions{ReadOnly: true}, // every WAL reader sees one snapshot
 }
@@ -52,6 +55,7 @@ var postgresDialect = dialect{
 	name: "postgres", text: `TEXT COLLATE "C"`, integer: "BIGINT",
 	number: "BIGINT", dollars: true, shared: true, replaces: true, report: postgresReport,
 	oneOf:       "%s = ANY (ARRAY(%s))", // IN may become a join that reads the table
+	listed:      "%s = ANY (CAST(string_to_array(?, ',') AS BIGINT[]))",
 	tableExists: "SELECT count(*) FROM information_schema.tables WHERE table_schema = current_schema() AND table_name = ?",
 	snapshot:    sql.TxOptions{ReadOnly: true, Isolation: sql.LevelRepeatableRead},
 }

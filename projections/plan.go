@@ -44,6 +44,19 @@ func (w *Where) Among(query string, args ...any) {
 // one seek for each merchant. It does not change which rows are chosen.
 func (w *Where) EveryMerchant() { w.everyMerchant = true }
 
+// Only limits a List to the rows with these keys. The keys may change from page to page: a cursor
+// does not depend on them.
+func (w *Where) Only(keys []int64) {
+	var list []byte
+	for i, key := range keys {
+		if i > 0 {
+			list = append(list, ',')
+		}
+		list = strconv.AppendInt(list, key, 10)
+	}
+	w.keys = new(string(list))
+}
+
 // merchantsOf is a query for the merchants of a table, which skips from each to the next.
 func merchantsOf(s *Schema) string {
 	first := "SELECT min(merchant) FROM " + s.Name
@@ -56,6 +69,9 @@ func (l *List[R]) plan(r *Reader, w Where, limit int) (query string, args []any,
 	var shortcuts []shortcut
 	if w.indexed != nil {
 		shortcuts = slices.Concat(w.shortcuts, l.Table.facetShortcuts(&w, r.d))
+	}
+	if w.keys != nil {
+		w.bound(fmt.Sprintf(r.d.listed, l.Table.Key[0]), *w.keys)
 	}
 	if w.everyMerchant {
 		w.bound(fmt.Sprintf(r.d.oneOf, "merchant", merchantsOf(l.Table)))

@@ -149,6 +149,7 @@ type Where struct {
 	shortcuts     []shortcut // of Among
 	ranges        []interval // of Between
 	everyMerchant bool
+	keys          *string // of Only
 }
 
 // And adds a term with its arguments.

@@ -118,16 +118,17 @@ const farthest = 16 * time.Hour
 
 // Within adds that a column is in a span. offset names the column that has the merchant's
 // distance from UTC then, in seconds. A local end bounds the column twice: exactly, and
-// loosely without offset, so that an index on the column leads to the rows.
+// loosely without offset, so that an index on the column leads to the rows. The offset is read only
+// near an end.
 func (w *Where) Within(column, offset string, s Span) {
 	w.During(column, s.From, s.To)
 	local := column + " + " + offset + " * 1000000000"
 	if from, ok := s.LocalFrom.asUTC(); ok {
 		w.During(column, from.Add(-farthest), time.Time{})
-		w.And(local+" >= ?", int64(InstantOf(from)))
+		w.And("("+column+" >= ? OR "+local+" >= ?)", int64(InstantOf(from.Add(farthest))), int64(InstantOf(from)))
 	}
 	if to, ok := s.LocalTo.asUTC(); ok {
 		w.During(column, time.Time{}, to.Add(farthest))
-		w.And(local+" < ?", int64(InstantOf(to)))
+		w.And("("+column+" < ? OR "+local+" < ?)", int64(InstantOf(to.Add(-farthest))), int64(InstantOf(to)))
 	}
 }

@@ -14,6 +14,7 @@ type writer struct {
 	calendar   *projections.Calendar
 	disputes   disputeWriter
 	references *projections.Log[reference]
+	bookings   *projections.Log[booking]
 	rest       Details // scratch space of implies
 }
 
@@ -23,6 +24,7 @@ func newWriter() *writer {
 			func(k string) []any { return []any{k} }),
 		history:    projections.NewLog(history, (*Step).fields),
 		references: projections.NewLog(references, (*reference).fields),
+		bookings:   projections.NewLog(bookings, (*booking).fields),
 		calendar:   projections.NewCalendar(merchants),
 	}
 	w.disputes = newDisputeWriter(w.payouts)
@@ -30,7 +32,7 @@ func newWriter() *writer {
 }
 
 func (w *writer) Caches() []projections.Cache {
-	return []projections.Cache{w.payouts, w.history, w.references, w.calendar, w.disputes.cases, w.disputes.followUps, w.disputes.entries}
+	return []projections.Cache{w.payouts, w.history, w.references, w.bookings, w.calendar, w.disputes.cases, w.disputes.followUps, w.disputes.entries}
 }
 
 func (w *writer) Apply(tx *projections.Tx, events []projections.Event) error {
@@ -44,8 +46,10 @@ func (w *writer) Apply(tx *projections.Tx, events []projections.Event) error {
 			w.calendar.Want(events[i].Merchant)
 		case domain.MerchantRegistered, domain.MerchantProfileChanged:
 			w.calendar.Want(events[i].Merchant)
-		case domain.PayoutPaid, domain.PayoutReturned:
-			w.payouts.Want(payoutOf(b))
+		case domain.PayoutPaid, domain.PayoutReturned, domain.DisputeResolved, domain.WalletDebited:
+			if no := payoutOf(b); no != "" {
+				w.payouts.Want(no)
+			}
 			w.calendar.Want(events[i].Merchant)
 		default:
 			if no := payoutOf(b); no != "" {
@@ -130,6 +134,9 @@ func (w *writer) update(e *projections.Event, r *storedRecord) error {
 		w.references.Add(reference{int64(e.Position), railID, r.Payout})
 	}
 	if err := r.change(e, w.calendar); err != nil {
+		return err
+	}
+	if err := w.book(e, &r.Record); err != nil {
 		return err
 	}
 	r.from(e)

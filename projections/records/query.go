@@ -80,6 +80,17 @@ type Filter struct {
 	// AsOf keeps records whose request the log had at a position: a list that is
 	// paged through for long stays the same list. What they say is of now.
 	AsOf eventstore.Position `json:"as_of_position,omitempty"`
+
+	Requesters    []string   `json:"requesters,omitempty"` // any of these, as RequestedBy
+	CustomerLabel string     `json:"customer_label,omitempty"`
+	NoCustomer    bool       `json:"no_customer,omitempty"`
+	Only          *Selection `json:"only,omitempty"`
+}
+
+// Selection is a set of records that were chosen by something that their rows lack, such as an item.
+type Selection struct {
+	By        string  `json:"by"` // describes the choice, for an export's manifest
+	Positions []int64 `json:"-"`  // see Record.RequestedPosition
 }
 
 // During sets what the filter says of the application time.
@@ -90,7 +101,7 @@ func (f *Filter) During(s projections.Span) {
 // where is the filter without its search: see condition.
 func (f Filter) where() projections.Where {
 	var w projections.Where
-	listing := f.Search == "" && len(f.Customers) == 0 && len(f.Payouts) == 0 && f.Order == "" && f.External == ""
+	listing := f.Search == "" && len(f.Customers) == 0 && len(f.Payouts) == 0 && f.Order == "" && f.External == "" && f.Only == nil
 	if listing {
 		w.Is("merchant", f.Merchant)
 	} else {
@@ -117,6 +128,16 @@ func (f Filter) where() projections.Where {
 		w.Is("requested_by", "agent/"+f.Agent)
 	}
 	w.Is("requested_by", f.RequestedBy)
+	w.In("requested_by", f.Requesters)
+	if f.CustomerLabel != "" {
+		w.And(labelColumn+" = ?", f.CustomerLabel)
+	}
+	if f.NoCustomer {
+		w.And("customer = ''")
+	}
+	if f.Only != nil {
+		w.Only(f.Only.Positions)
+	}
 	w.Is("customer", f.Customer)
 	w.In("customer", f.Customers)
 	w.Is("currency", f.Currency)

@@ -15,14 +15,14 @@ import (
 const Name = "records"
 
 // version of the tables; another one is built anew.
-const version = 14
+const version = 15
 
 // View describes the view.
 func View() *projections.View {
 	return &projections.View{
 		Name: Name, Version: version,
 		Types:  slices.Concat(projections.CalendarTypes, eventtypes.Of(payoutEvents...)),
-		Tables: []*projections.Schema{history, payouts, references, merchants, disputes, disputeEntries, followUps},
+		Tables: []*projections.Schema{history, payouts, references, merchants, disputes, disputeEntries, followUps, bookings},
 		New:    func() projections.Writer { return newWriter() },
 		Simple: func() projections.Evaluator { return newSimple() },
 	}

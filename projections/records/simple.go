@@ -16,10 +16,11 @@ type simple struct {
 	days     map[string]projections.Row // the columns that depend on the calendar, by payout
 	order    []string
 	events   map[string][]projections.Event // the first one is the request
+	booked   map[string][]projections.Row   // all money that moved, by payout
 }
 
 func newSimple() *simple {
-	return &simple{days: map[string]projections.Row{}, events: map[string][]projections.Event{}}
+	return &simple{days: map[string]projections.Row{}, events: map[string][]projections.Event{}, booked: map[string][]projections.Row{}}
 }
 
 func (s *simple) Add(e projections.Event) {
@@ -54,6 +55,13 @@ func (s *simple) Add(e projections.Event) {
 		}
 	}
 	s.events[no] = append(s.events[no], e)
+	if category, money := moneyMoved(e.Body); category != "" {
+		s.booked[no] = append(s.booked[no], projections.Row{
+			"position": int64(e.Position), "requested_position": int64(s.events[no][0].Position), "merchant": e.Merchant,
+			"requested_day": s.days[no]["requested_day"], "day": s.calendar.Day(e.Merchant, e.EffectiveAt),
+			"category": category, "currency": string(money.Currency), "amount": money.Minor,
+		})
+	}
 }
 
 func (s *simple) Rows() map[string][]projections.Row {
@@ -74,6 +82,11 @@ func (s *simple) Rows() map[string][]projections.Row {
 			}
 			if id != "" {
 				out["records_references"] = append(out["records_references"], projections.Row{"position": step["position"], "rail_id": id, "payout_no": no})
+			}
+		}
+		for _, b := range s.booked[no] {
+			if b["category"] != "paid" || b["day"] != b["requested_day"] || b["amount"] != row["amount"] || b["currency"] != row["currency"] {
+				out["records_bookings"] = append(out["records_bookings"], b)
 			}
 		}
 		s.disputeRows(out, row, s.events[no])

@@ -63,6 +63,7 @@ func Days(ctx context.Context, db *projections.DB, f Filter, o projections.PageO
 // Groupings of Sum.
 const (
 	ByDay       = "day"
+	ByMonth     = "month" // in Day.Day, as "2011-03"
 	ByReason    = "reason"
 	ByRequester = "requested_by"
 	ByMerchant  = "merchant"
@@ -75,10 +76,13 @@ const maxGroups = 10_000
 // the rows that it gives, only the field that is grouped by is set. More than
 // 10,000 groups are an error: narrow the filter.
 func Sum(ctx context.Context, db *projections.DB, f Filter, by string) (rows []Day, asOf eventstore.Position, err error) {
+	group := by
 	switch by {
+	case ByMonth:
+		group, by = "substr(day, 1, 7)", ByDay
 	case ByDay, ByReason, ByRequester, ByMerchant:
 	default:
-		return nil, 0, fmt.Errorf("sum statistics: %q is not one of %s, %s, %s, %s", by, ByDay, ByReason, ByRequester, ByMerchant)
+		return nil, 0, fmt.Errorf("sum statistics: %q is not one of %s, %s, %s, %s, %s", by, ByDay, ByMonth, ByReason, ByRequester, ByMerchant)
 	}
 	var sums []string
 	for _, name := range outcomeColumns {
@@ -96,14 +100,17 @@ func Sum(ctx context.Context, db *projections.DB, f Filter, by string) (rows []D
 	}
 	err = db.Read(ctx, Name, func(r *projections.Reader) error {
 		asOf = r.AsOf
+		if f.Merchant == "" && f.From != "" { // one seek for each merchant skips its other days
+			w.And("merchant IN (SELECT merchant FROM statistics_merchants UNION ALL SELECT '')")
+		}
 		if !f.Since.IsZero() {
 			if err := ownDays(r, &w, f.Since); err != nil {
 				return err
 			}
 		}
 		var err error
-		rows, err = projections.Collect(projections.Select(r, fields, "SELECT "+by+", currency, "+strings.Join(sums, ", ")+
-			" FROM statistics_days"+w.String()+" GROUP BY "+by+", currency ORDER BY "+by+", currency LIMIT ?", append(w.Args, int64(maxGroups+1))...))
+		rows, err = projections.Collect(projections.Select(r, fields, "SELECT "+group+", currency, "+strings.Join(sums, ", ")+
+			" FROM statistics_days"+w.String()+" GROUP BY 1, 2 ORDER BY 1, 2 LIMIT ?", append(w.Args, int64(maxGroups+1))...))
 		if err == nil && len(rows) > maxGroups {
 			return fmt.Errorf("more than %d groups: narrow the filter", maxGroups)
 		}
