@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"sync/atomic"
+	"time"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/storage/lite"
@@ -18,8 +19,8 @@ const MaxOrders = 100_000
 
 // File is a Source that keeps what it is given: what a platform without an order API fills
 // by imports. It is one SQLite file, which one process at a time may use, or a table in a
-// database that several nodes share (OpenShared). It holds no personal values, customers are
-// pseudonyms. Its methods may be called concurrently.
+// database that several nodes share (OpenShared). Customers are pseudonyms; only
+// an item can be personal. Its methods may be called concurrently.
 type File struct{ kept kept }
 
 var _ Source = (*File)(nil)
@@ -29,12 +30,16 @@ type kept interface {
 	order(ctx context.Context, merchant, orderNo string) (*record, error)
 	update(ctx context.Context, merchant string, from Origin, patches []Patch) (Merged, error)
 	search(ctx context.Context, q Query) ([]foundRow, error)
+	items(ctx context.Context, merchant string, numbers, into []string) error
+	eraseItems(ctx context.Context, of []Found) error
+	sales(ctx context.Context, merchants []string, from, to time.Time, visit func(Sale)) error
 	close() error
 }
 
 // sqliteTable has orders in an SQLite file.
 type sqliteTable struct {
 	db     *sql.DB // for the schema and for lookups, which do not wait for the writer
+	path   string
 	writer *writer
 	find   *sql.Stmt
 	some   atomic.Bool // there may be an order: a merchant who states facts with each request has none here
@@ -63,7 +68,7 @@ func openLite(path string) (*sqliteTable, error) {
 	if err := vfs.SyncDir(filepath.Dir(path)); err != nil { // the name must survive as well
 		return nil, errors.Join(err, db.Close())
 	}
-	file := &sqliteTable{db: db}
+	file := &sqliteTable{db: db, path: path}
 	if err := file.ready(); err != nil {
 		return nil, errors.Join(err, db.Close())
 	}
@@ -83,6 +88,42 @@ func (f *sqliteTable) ready() (err error) {
 	f.find, err = f.db.Prepare(`SELECT * FROM orders
 		WHERE order_no = ? AND merchant IN ('', ?) ORDER BY merchant DESC LIMIT 1`)
 	return err
+}
+
+// scan runs a statement on a connection of its own, so that a report holds up no payout's lookup.
+func (f *sqliteTable) scan(query string, run func(*lite.Stmt) error) (err error) {
+	if !f.some.Load() {
+		return nil
+	}
+	conn, err := lite.Open(lite.URI(f.path) + "mode=rw")
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, conn.Close()) }()
+	if err := errors.Join(conn.Exec("PRAGMA "+lite.BusyTimeout), conn.Exec("BEGIN")); err != nil {
+		return err
+	}
+	s, err := conn.Prepare(query)
+	if err != nil {
+		return err
+	}
+	defer s.Close()
+	return run(s)
+}
+
+// eachStep visits the rows of a statement.
+func eachStep(ctx context.Context, s *lite.Stmt, visit func(), args ...any) error {
+	defer s.Reset()
+	if err := s.Bind(args...); err != nil {
+		return err
+	}
+	for ctx.Err() == nil {
+		if more, err := s.Next(); err != nil || !more {
+			return err
+		}
+		visit()
+	}
+	return ctx.Err()
 }
 
 // Close closes the file.

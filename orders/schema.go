@@ -35,6 +35,14 @@ func prepare(db *sql.DB) error {
 	if _, err := db.Exec(schema); err != nil {
 		return err
 	}
+	var narrow bool // as earlier releases created it; it is then created again
+	err := db.QueryRow(`SELECT count(*) = 2 FROM pragma_index_info('orders_by_time')`).Scan(&narrow)
+	if narrow {
+		_, err = db.Exec(`DROP INDEX orders_by_time`)
+	}
+	if err != nil {
+		return err
+	}
 	if old, err := hasColumn(db, "facts"); err != nil || !old {
 		return err
 	}

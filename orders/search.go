@@ -45,6 +45,7 @@ type dialect struct {
 	sortKey  []string               // time of placing, number and merchant
 	position func(key string) []any // values of sortKey for a Found.Key
 	ending   string                 // format of the last %d characters of the number
+	sale     string                 // further columns of the index by time, from which alone Sales reads
 	// endingKey is the format of what endingIndex has of an ending.
 	endingKey, endingIndex string
 	marker                 string // before the number of a parameter
@@ -55,7 +56,7 @@ const postgresKey = `(coalesce(substring(facts COLLATE "C" FROM '"placed_at":"([
 var (
 	sqlite = dialect{
 		table: "orders", marker: "?", ending: `substr(order_no, -%d)`, columns: "*", customer: "customer",
-		sortKey: []string{"placed", "order_no", "merchant"}, position: splitKey,
+		sortKey: []string{"placed", "order_no", "merchant"}, position: splitKey, sale: ", order_no, total, currency, state, fetched_at",
 		// With all four characters, each order of an import would change another page of a large index.
 		// Without the last, ten consecutive orders share one, and a search filters within the index.
 		endingKey: `substr(%s, 1, 3)`, endingIndex: "orders_by_ending_start",
@@ -89,7 +90,7 @@ const indexedEnding = 4
 
 // indexes creates the indexes that are missing. SQLite appends the rest of its sort key, the primary key.
 func (d dialect) indexes() string {
-	return `CREATE INDEX IF NOT EXISTS orders_by_time ON ` + d.table + ` (merchant, ` + d.sortKey[0] + `);
+	return `CREATE INDEX IF NOT EXISTS orders_by_time ON ` + d.table + ` (merchant, ` + d.sortKey[0] + d.sale + `);
 		CREATE INDEX IF NOT EXISTS orders_by_customer ON ` + d.table + ` (` + d.customer + `, ` + d.sortKey[0] + `);
 		CREATE INDEX IF NOT EXISTS ` + d.endingIndex + ` ON ` + d.table + ` (` + d.byEnding() + `, ` + d.sortKey[0] + `)`
 }

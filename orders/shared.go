@@ -83,7 +83,7 @@ func (s *shared) update(ctx context.Context, merchant string, from Origin, patch
 	numbers, names := make([]string, len(patches)), make([]string, len(patches))
 	for i := range patches {
 		numbers[i] = patches[i].Facts.ID
-		names[i] = fmt.Sprint("orders ", crc32.ChecksumIEEE([]byte(numbers[i]))%locks)
+		names[i] = lockOf(numbers[i])
 	}
 	// The log may use the same pool of connections, so a change is recorded between two
 	// transactions. The second stores it if it is still the same.
@@ -124,6 +124,10 @@ func (s *shared) update(ctx context.Context, merchant string, from Origin, patch
 		}
 		recorded = change
 	}
+}
+
+func lockOf(orderNo string) string {
+	return fmt.Sprint("orders ", crc32.ChecksumIEEE([]byte(orderNo))%locks)
 }
 
 // knownOf are the entries of numbers.

@@ -36,7 +36,7 @@ func openWriter(path string) (*writer, error) {
 		return nil, err
 	}
 	w := &writer{turn: make(chan struct{}, 1), conn: conn}
-	for _, pragma := range [...]string{lite.BusyTimeout, durable, writerCache, checkpointEvery} {
+	for _, pragma := range [...]string{lite.BusyTimeout, durable, overwrite, writerCache, checkpointEvery} {
 		if err := conn.Exec("PRAGMA " + pragma); err != nil {
 			return nil, errors.Join(err, w.close())
 		}

@@ -199,6 +199,27 @@ func (s Scope) ErasedAt(ctx context.Context, pseudonym string) (time.Time, error
 	return time.UnixMicro(found[0].At).UTC(), nil
 }
 
+// Erased reports for each pseudonym whether the merchant has erased it.
+func (s Scope) Erased(ctx context.Context, pseudonyms []string) ([]bool, error) {
+	erased := make([]bool, len(pseudonyms))
+	if some, err := s.HasErasures(ctx); err != nil || !some {
+		return erased, err
+	}
+	few := len(pseudonyms) / 4 // reading so many takes less than looking each pseudonym up
+	found, err := s.v.rows.someTombstones(ctx, s.merchant, few)
+	if err == nil && len(found) == few {
+		found, err = s.v.rows.tombstones(ctx, s.merchant, pseudonyms)
+	}
+	set := map[string]bool{}
+	for _, t := range found {
+		set[t.Pseudonym] = true
+	}
+	for i, pseudonym := range pseudonyms {
+		erased[i] = set[pseudonym]
+	}
+	return erased, err
+}
+
 // Erase hides values from the merchant for ever, and a customer's accounts with them. It is
 // idempotent. The values stay in the vault until Vault.Erase, which must follow once no merchant
 // holds them.

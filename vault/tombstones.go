@@ -28,6 +28,8 @@ type tombstoneTable interface {
 	addTombstones(ctx context.Context, all []tombstone) error
 	// tombstones returns a merchant's that have one of the keys as their pseudonym or look-up.
 	tombstones(ctx context.Context, merchant string, keys []string) ([]tombstone, error)
+	// someTombstones returns up to limit of a merchant's.
+	someTombstones(ctx context.Context, merchant string, limit int) ([]tombstone, error)
 	hasTombstones(ctx context.Context, merchant string) (bool, error)
 	// lease is how long a process may assume that a merchant still has none; 0 if no other process writes.
 	lease() time.Duration

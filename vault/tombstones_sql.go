@@ -84,13 +84,24 @@ func (v *file) readTombstones(ctx context.Context, query string, args ...any) (a
 	return all, err
 }
 
-func (s *shared) tombstones(ctx context.Context, merchant string, keys []string) (all []tombstone, err error) {
-	var t tombstone
+func (s *shared) tombstones(ctx context.Context, merchant string, keys []string) ([]tombstone, error) {
 	const from = `SELECT ` + tombstoneColumns + ` FROM ~erasures WHERE merchant = $1 AND `
+	return s.readTombstones(ctx, from+`pseudonym = ANY ($2) UNION `+from+`lookup = ANY ($2)`, merchant, keys)
+}
+
+func (v *file) someTombstones(ctx context.Context, merchant string, limit int) ([]tombstone, error) {
+	return v.readTombstones(ctx, `SELECT `+tombstoneColumns+` FROM erasures WHERE merchant = ? LIMIT ?`, merchant, limit)
+}
+
+func (s *shared) someTombstones(ctx context.Context, merchant string, limit int) ([]tombstone, error) {
+	return s.readTombstones(ctx, `SELECT `+tombstoneColumns+` FROM ~erasures WHERE merchant = $1 LIMIT $2`, merchant, limit)
+}
+
+func (s *shared) readTombstones(ctx context.Context, query string, args ...any) (all []tombstone, err error) {
+	var t tombstone
 	err = s.db.Read(ctx, func(ctx context.Context, l pgsql.Look) error {
 		all = nil
-		return l.Each(ctx, t.fields(), func() error { all = append(all, t); return nil },
-			from+`pseudonym = ANY ($2) UNION `+from+`lookup = ANY ($2)`, merchant, keys)
+		return l.Each(ctx, t.fields(), func() error { all = append(all, t); return nil }, query, args...)
 	})
 	return all, err
 }

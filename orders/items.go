@@ -1,0 +1,169 @@
+package orders
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/amends-ledger/amends/internal/pgsql"
+	"github.com/amends-ledger/amends/internal/storage/lite"
+)
+
+// overwrite zeroes a replaced row, whose item would otherwise outlast an erasure in free space.
+const overwrite = "secure_delete(ON)"
+
+// Items returns the item of each of a merchant's orders: "" if the order or its item is unknown.
+func (f *File) Items(ctx context.Context, merchant string, numbers []string) ([]string, error) {
+	items := make([]string, len(numbers))
+	if err := f.kept.items(ctx, merchant, numbers, items); err != nil {
+		return nil, fmt.Errorf("look up the items of orders: %w", err)
+	}
+	return items, nil
+}
+
+// maxSteps is how many rows items passes on the way to the next number, before it seeks that instead.
+const maxSteps = 2
+
+func (f *sqliteTable) items(ctx context.Context, merchant string, numbers, into []string) error {
+	sorted := make([]int, len(numbers)) // in the table's order, each page is read once
+	for i := range sorted {
+		sorted[i] = i
+	}
+	slices.SortFunc(sorted, func(a, b int) int { return strings.Compare(numbers[a], numbers[b]) })
+	return f.scan(`SELECT order_no, merchant, item FROM orders WHERE order_no >= ? ORDER BY order_no, merchant`, func(s *lite.Stmt) error {
+		if err := s.Bind(""); err != nil {
+			return err
+		}
+		more, err := s.Next()
+		for n, i := range sorted {
+			no := numbers[i]
+			if n > 0 && no == numbers[sorted[n-1]] {
+				into[i] = into[sorted[n-1]]
+				continue
+			}
+			for steps := 0; more && err == nil; more, err = s.Next() {
+				at := s.Bytes(0)
+				if string(at) > no {
+					break
+				}
+				if string(at) == no {
+					if owner := s.Bytes(1); len(owner) == 0 || string(owner) == merchant { // its own follows a shared one
+						into[i] = string(s.Bytes(2))
+					}
+				} else if steps++; steps > maxSteps {
+					s.Reset()
+					if err := cmp.Or(ctx.Err(), s.Bind(no)); err != nil {
+						return err
+					}
+				}
+			}
+		}
+		return err
+	})
+}
+
+func (s *shared) items(ctx context.Context, merchant string, numbers, into []string) error {
+	for first := 0; first < len(numbers); first += takenAtOnce {
+		err := s.db.Read(ctx, func(ctx context.Context, l pgsql.Look) error {
+			var n int
+			var text string
+			return l.Each(ctx, []any{&n, &text}, func() error {
+				var facts struct{ Item string }
+				_ = json.Unmarshal([]byte(text), &facts) // a damaged row has no item
+				into[first+n-1] = facts.Item
+				return nil
+			}, `SELECT n, facts FROM unnest($1::text[]) WITH ORDINALITY AS wanted (no, n),
+				LATERAL (SELECT facts FROM ~orders WHERE order_no = no AND merchant || '' IN ('', $2) ORDER BY merchant DESC LIMIT 1) AS o`,
+				numbers[first:min(first+takenAtOnce, len(numbers))], merchant)
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// EraseItems removes the items of orders, and changes nothing else. It can be repeated.
+func (f *File) EraseItems(ctx context.Context, of []Found) error {
+	if err := f.kept.eraseItems(ctx, of); err != nil {
+		return fmt.Errorf("erase the items of orders: %w", err)
+	}
+	return nil
+}
+
+// eraseItem reports whether there was one.
+func (r *record) eraseItem() bool {
+	if r == nil {
+		return false
+	}
+	had := r.Item != ""
+	r.Item = ""
+	return r.Platform.eraseItem() || had
+}
+
+func (f *sqliteTable) eraseItems(ctx context.Context, of []Found) error {
+	w := f.writer
+	w.turn <- struct{}{}
+	defer func() { <-w.turn }()
+	if w.conn == nil {
+		return errClosed
+	}
+	update, err := w.conn.Prepare(`UPDATE orders SET item = '', rare = ?, sum = ? WHERE order_no = ? AND merchant = ?`)
+	if err != nil {
+		return err
+	}
+	defer update.Close()
+	for _, o := range of {
+		_, known, err := w.known(o.ID)
+		if i := indexOf(known, o.Merchant); err == nil && i >= 0 && known[i].facts.eraseItem() {
+			var r row
+			if r, err = newRow(o.Merchant, known[i].facts); err == nil {
+				_, err = update.Exec(r.rare, r.sum, r.no, r.merchant)
+			}
+		}
+		if err != nil {
+			return err
+		}
+	}
+	truncate, err := w.conn.Prepare(`PRAGMA wal_checkpoint(TRUNCATE)`)
+	if err != nil {
+		return err
+	}
+	defer truncate.Close()
+	busy := false
+	if err = eachStep(ctx, truncate, func() { busy = truncate.Int(0) != 0 }); busy {
+		err = errors.New("a reader blocks the truncation of the write-ahead log; repeat the erasure")
+	}
+	return err
+}
+
+func (s *shared) eraseItems(ctx context.Context, of []Found) error {
+	var numbers, names []string
+	for _, o := range of {
+		numbers, names = append(numbers, o.ID), append(names, lockOf(o.ID))
+	}
+	return s.db.Repeat(ctx, func(ctx context.Context, l pgsql.Look) error {
+		if err := l.Lock(ctx, names...); err != nil {
+			return err
+		}
+		known, err := knownOf(ctx, l, numbers)
+		if err != nil {
+			return err
+		}
+		c := changes{now: map[key]string{}}
+		for _, o := range of {
+			if i := indexOf(known[o.ID], o.Merchant); i >= 0 && known[o.ID][i].facts.eraseItem() {
+				text, err := json.Marshal(known[o.ID][i].facts)
+				if err != nil {
+					return err
+				}
+				c.now[key{o.ID, o.Merchant}] = string(text)
+			}
+		}
+		return c.store(ctx, l)
+	})
+}
