@@ -149,7 +149,7 @@ func (s *Handlers) item(ctx context.Context, merchant, orderNo string) (string, 
 	if err != nil || len(found) == 0 {
 		return "", err
 	}
-	return found[0].Item, nil
+	return s.Privacy.Item(ctx, merchant, &found[0])
 }
 
 // exposed is an order's exposure. facts may be nil.

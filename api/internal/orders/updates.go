@@ -117,6 +117,11 @@ func (s *Handlers) orderPatches(ctx context.Context, c *route.Call, all []types.
 	for i := 0; err == nil && i < len(customers); i++ {
 		of[i].Facts.Customer, err = s.Privacy.StoredPseudonym(ctx, c.Merchant, &of[i].Facts, customers[i], erased)
 	}
+	for i := range patches {
+		if erased.Withheld[patches[i].Facts.ID] {
+			patches[i].Item = ""
+		}
+	}
 	if err == nil {
 		err = s.issuePayees(ctx, c, all, patches, erased)
 	}

@@ -214,6 +214,9 @@ func (s *Service) carryOut(ctx context.Context, all []erasure) error {
 			return err
 		}
 	}
+	if err := s.eraseItems(ctx, h); err != nil {
+		return err
+	}
 	return s.saveLastErasure(last, true)
 }
 

@@ -17,13 +17,14 @@ type lastErasure struct {
 	Merchant  string `json:"merchant"`
 	Pseudonym string `json:"pseudonym"`
 	Done      bool   `json:"done"`
+	Items     bool   `json:"items"` // false if a release wrote it that did not erase items
 }
 
 func (s *Service) saveLastErasure(e erasure, done bool) error {
 	if s.o.LastErasure == nil {
 		return nil
 	}
-	data, err := json.Marshal(lastErasure{e.merchant, e.pseudonyms[0], done})
+	data, err := json.Marshal(lastErasure{e.merchant, e.pseudonyms[0], done, true})
 	if err == nil {
 		err = s.o.LastErasure.Save(data)
 	}
@@ -32,14 +33,14 @@ func (s *Service) saveLastErasure(e erasure, done bool) error {
 
 // RepeatErasures carries out the erasures that the log records and the vault lacks. Call it before
 // serving. It reads the log only in recovery mode, after an interrupted erasure, and if the vault
-// was replaced by an older one.
+// or the orders were replaced by older ones.
 func (s *Service) RepeatErasures(ctx context.Context) error {
 	last, due, err := s.erasuresDue(ctx)
 	if err != nil || !due {
 		return err
 	}
 	ctx = workflow.WithUnlimitedWait(ctx) // views may take long to catch up
-	var missing []erasure
+	var all, missing []erasure
 	latest := erasure{pseudonyms: []string{""}}
 	filter := eventstore.Filter{Types: []string{domain.TypeName(domain.PersonalDataErased{})}}
 	for rec, err := range s.o.Store.ReadAll(ctx, 0, filter, 0) {
@@ -56,6 +57,7 @@ func (s *Service) RepeatErasures(ctx context.Context) error {
 		if err != nil {
 			return fmt.Errorf("repeat erasures: %w", err)
 		}
+		all = append(all, e)
 		if latest = e; at.IsZero() || !last.Done && e.pseudonyms[0] == last.Pseudonym {
 			missing = append(missing, e)
 		}
@@ -68,6 +70,9 @@ func (s *Service) RepeatErasures(ctx context.Context) error {
 		if err != nil {
 			return fmt.Errorf("repeat erasures: %w", err)
 		}
+	}
+	if err := s.repeatItemErasures(ctx, all); err != nil {
+		return fmt.Errorf("repeat erasures: %w", err)
 	}
 	return s.saveLastErasure(latest, true)
 }
@@ -85,5 +90,5 @@ func (s *Service) erasuresDue(ctx context.Context) (last lastErasure, due bool, 
 		return last, recovery.Active, err
 	}
 	at, err := s.o.Vault.At(last.Merchant).ErasedAt(ctx, last.Pseudonym)
-	return last, recovery.Active || !last.Done || at.IsZero(), err
+	return last, recovery.Active || !last.Done || at.IsZero() || !last.Items || s.itemIsBack(ctx, last), err
 }
