@@ -1,0 +1,195 @@
+package report
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/projections"
+	"github.com/amends-ledger/amends/projections/records"
+	"github.com/amends-ledger/amends/projections/statistics"
+	"github.com/amends-ledger/amends/projections/wallet"
+)
+
+// maxFacts limits a report to a few seconds and a few hundred megabytes.
+const maxFacts = 1_000_000
+
+// ErrTooLarge means that a period has more than a million requests.
+var ErrTooLarge = fmt.Errorf("the period has more than %d requests; choose a shorter one, or one merchant", maxFacts)
+
+// fact is a request that was made in a period, money that was booked in it, or both.
+type fact struct {
+	*kind
+	position, minor int64 // position identifies the record
+	order, customer string
+}
+
+// kind is what many facts have in common.
+type kind struct {
+	merchant, currency string
+	status             string // of a request
+	detail             string // the rule that refused it, or else its entry if that is automated
+	late               bool   // its payment is another fact
+	category           string // of booked money
+}
+
+// addTo counts a fact as the statistics view does.
+func (f *fact) addTo(d *statistics.Day) {
+	add := func(t *statistics.Tally) {
+		if t.Amount += f.minor; f.minor >= 0 { // a correction is not another recovery
+			t.Count++
+		}
+	}
+	switch f.category {
+	case wallet.CategoryPaid:
+		add(&d.BookedPaid)
+	case wallet.CategoryReturned:
+		add(&d.BookedReturned)
+	case wallet.CategoryRecovered:
+		add(&d.BookedRecovered)
+	}
+	switch domain.PayoutState(f.status) {
+	case "":
+		return
+	case domain.Refused:
+		add(&d.Refused)
+		return
+	case domain.Paid:
+		add(&d.Paid)
+	case domain.Failed:
+		add(&d.Failed)
+	case domain.Cancelled:
+		add(&d.Cancelled)
+	case domain.Rejected:
+		add(&d.Rejected)
+	case domain.Expired:
+		add(&d.Expired)
+	case domain.Returned:
+		add(&d.Returned)
+	default:
+		add(&d.Open)
+	}
+	if add(&d.Accepted); f.detail == domain.EntryAutomated {
+		add(&d.Automated)
+	}
+}
+
+// facts reads a period from one snapshot of the records, with the columns that a grouping needs.
+func (s Source) facts(ctx context.Context, f statistics.Filter, by string) (all []fact, asOf eventstore.Position, err error) {
+	span, err := spanOf(f)
+	if err != nil {
+		return nil, 0, err
+	}
+	var requested projections.Where
+	requested.Is("merchant", f.Merchant)
+	requested.Within("requested_at", "utc_offset", span)
+	err = s.Views.Read(ctx, records.Name, func(r *projections.Reader) (err error) {
+		c := collector{Reader: r, filter: f, by: by, kinds: map[kind]*kind{}}
+		if c.late, err = paidLate(r, f); err == nil {
+			err = c.read(statusOfRequest, "records_payouts b", requested, &c.row.status)
+		}
+		if c.row = (kind{}); err == nil {
+			err = c.read("category", "records_bookings b JOIN records_payouts p ON p.requested_position = b.requested_position", bookingsOn("day", f), &c.row.category)
+		}
+		all, asOf = c.facts, r.AsOf
+		return err
+	})
+	return all, asOf, err
+}
+
+// statusOfRequest has kind.status and kind.detail, because each column of a result takes time.
+const statusOfRequest = `CASE WHEN status = 'REFUSED' THEN 'REFUSED ' || failure_code
+	WHEN entry = '` + domain.EntryAutomated + `' THEN status || ' ' || entry ELSE status END`
+
+// collector turns rows into facts.
+type collector struct {
+	*projections.Reader
+	filter statistics.Filter
+	by     string
+	late   []int64 // see paidLate
+	row    kind
+	kinds  map[kind]*kind // by row
+	facts  []fact
+}
+
+// read adds the rows of a table b. into is the field of c.row that gets the column.
+func (c *collector) read(column, from string, w projections.Where, into *string) error {
+	w.Is("b.currency", c.filter.Currency)
+	w.In("reason", c.filter.Reasons)
+	w.Is("requested_by", c.filter.RequestedBy)
+	var one fact
+	columns, fields := "b.requested_position, b.amount, "+column, []any{&one.position, &one.minor, into}
+	also := func(needed bool, column string, field *string) {
+		if needed {
+			columns, fields = columns+", "+column, append(fields, field)
+		}
+	}
+	c.row.merchant, c.row.currency = c.filter.Merchant, c.filter.Currency
+	also(c.row.currency == "", "b.currency", &c.row.currency)
+	also(c.by == ByItem && c.row.merchant == "", "b.merchant", &c.row.merchant)
+	also(c.by == ByItem, "order_no", &one.order)
+	also(c.by == ByItem || c.by == ByCustomer, "customer", &one.customer)
+	var last kind
+	for _, err := range projections.Select(c.Reader, func(*struct{}) []any { return fields }, "SELECT "+columns+" FROM "+from+w.String(), w.Args...) {
+		if err != nil {
+			return err
+		}
+		if len(c.facts) == maxFacts {
+			return ErrTooLarge
+		}
+		if _, c.row.late = slices.BinarySearch(c.late, one.position); c.row != last {
+			last, one.kind = c.row, c.kind()
+		}
+		if len(c.facts) == cap(c.facts) { // append's smaller steps would copy five times the result
+			c.facts = append(make([]fact, 0, 2*len(c.facts)+1), c.facts...)
+		}
+		c.facts = append(c.facts, one)
+	}
+	return nil
+}
+
+// kind returns that of the current row.
+func (c *collector) kind() *kind {
+	k := c.kinds[c.row]
+	if k == nil {
+		k = new(c.row)
+		k.status, k.detail, _ = strings.Cut(k.status, " ")
+		if !k.late && (k.status == string(domain.Paid) || k.status == string(domain.Returned)) {
+			k.category = wallet.CategoryPaid
+		}
+		c.kinds[c.row] = k
+	}
+	return k
+}
+
+// paidLate returns the sorted positions of the period's requests whose payment is a booking of its own.
+func paidLate(r *projections.Reader, f statistics.Filter) ([]int64, error) {
+	w := bookingsOn("requested_day", f)
+	w.Is("category", wallet.CategoryPaid)
+	late, err := projections.Collect(projections.Select(r, func(p *int64) []any { return []any{p} }, "SELECT requested_position FROM records_bookings b"+w.String(), w.Args...))
+	slices.Sort(late)
+	return late, err
+}
+
+func bookingsOn(dayColumn string, f statistics.Filter) (w projections.Where) {
+	w.Is("b.merchant", f.Merchant)
+	w.And("b."+dayColumn+" BETWEEN ? AND ?", f.From, cmp.Or(f.To, lastDay))
+	return w
+}
+
+// The days that stand in for the open ends of a period.
+const firstDay, lastDay = "1970-01-01", "2200-01-01"
+
+// spanOf converts the filter's days, which include the last one.
+func spanOf(f statistics.Filter) (projections.Span, error) {
+	text := projections.SpanText{From: f.From, To: f.To}
+	if last, err := time.Parse(time.DateOnly, min(f.To, lastDay)); err == nil {
+		text.To = last.AddDate(0, 0, 1).Format(time.DateOnly)
+	}
+	return text.Read()
+}

@@ -1,0 +1,144 @@
+package report
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/projections/records"
+	"github.com/amends-ledger/amends/projections/statistics"
+)
+
+// The groupings that the statistics view does not have.
+const (
+	ByItem     = "item"
+	ByCustomer = "customer"
+	ByRule     = "rule"
+)
+
+// Group is a row of a report.
+type Group struct {
+	Name   string // "" for what has no item, customer or refusing rule
+	Others int    // if not 0, the row adds up so many smaller groups, and has no name
+	statistics.Day
+	Sales *statistics.Tally // nil if they are not known
+}
+
+// rank is what a group is sorted by. Only the groups that are returned get a whole row, which is
+// five times as large.
+type rank struct {
+	name, currency string
+	net, refused   int64
+	row            int
+}
+
+// Groups adds up a period by currency and by item, customer or rule: the most net paid first, then
+// the most refused. The named groups after the first limit share one row for each currency.
+func (s Source) Groups(ctx context.Context, f statistics.Filter, by string, limit int) ([]Group, eventstore.Position, error) {
+	facts, asOf, err := s.facts(ctx, f, by)
+	if err != nil {
+		return nil, 0, err
+	}
+	names, err := s.names(ctx, facts, by)
+	if err != nil {
+		return nil, 0, err
+	}
+	ranks, rankOf := rankGroups(facts, names)
+	var groups []Group
+	others := map[string]int{} // row by currency
+	for _, r := range ranks {
+		g := Group{Name: r.name, Day: statistics.Day{Currency: r.currency}}
+		if r.name != "" {
+			limit--
+		}
+		if r.row = len(groups); r.name != "" && limit < 0 {
+			if row, ok := others[r.currency]; ok {
+				r.row = row
+				groups[row].Others++
+				continue
+			}
+			g.Name, g.Others, others[r.currency] = "", 1, r.row
+		}
+		if by == ByCustomer {
+			g.Name = records.CustomerLabel(g.Name)
+		}
+		groups = append(groups, g)
+	}
+	for i := range facts {
+		facts[i].addTo(&groups[rankOf[i].row].Day)
+	}
+	slices.SortStableFunc(groups, func(a, b Group) int {
+		return cmp.Or(cmp.Compare(a.Currency, b.Currency), cmp.Compare(a.Others, b.Others))
+	})
+	return groups, asOf, nil
+}
+
+// rankGroups returns the groups in order, and the group of each fact.
+func rankGroups(facts []fact, names []string) (ranks, rankOf []*rank) {
+	known, rankOf := map[string]map[string]*rank{}, make([]*rank, len(facts))
+	for i := range facts {
+		f := &facts[i]
+		if known[f.currency] == nil {
+			known[f.currency] = map[string]*rank{}
+		}
+		r := known[f.currency][names[i]]
+		if r == nil {
+			r = &rank{name: names[i], currency: f.currency}
+			known[f.currency][r.name], ranks = r, append(ranks, r)
+		}
+		var d statistics.Day
+		f.addTo(&d)
+		r.net, r.refused, rankOf[i] = r.net+d.BookedNet(), r.refused+d.Refused.Count, r
+	}
+	slices.SortFunc(ranks, func(a, b *rank) int {
+		if a.net != b.net {
+			return cmp.Compare(b.net, a.net)
+		}
+		return cmp.Or(cmp.Compare(b.refused, a.refused), cmp.Compare(a.name, b.name), cmp.Compare(a.currency, b.currency))
+	})
+	return ranks, rankOf
+}
+
+// names returns the group of each fact.
+func (s Source) names(ctx context.Context, facts []fact, by string) ([]string, error) {
+	if by == ByItem {
+		return s.items(ctx, len(facts), func(i int) (merchant, order, customer string) {
+			return facts[i].merchant, facts[i].order, facts[i].customer
+		})
+	}
+	names := make([]string, len(facts))
+	for i, f := range facts {
+		if by == ByCustomer {
+			names[i] = f.customer
+		} else if f.status == string(domain.Refused) {
+			names[i] = f.detail
+		}
+	}
+	return names, nil
+}
+
+// Select returns the positions of the records behind a figure: those with money booked in the
+// period, or else those requested in it. An item, if not nil, narrows them.
+func (s Source) Select(ctx context.Context, f statistics.Filter, booked bool, item *string) (positions []int64, err error) {
+	by := ""
+	if item != nil {
+		by = ByItem
+	}
+	facts, _, err := s.facts(ctx, f, by)
+	facts = slices.DeleteFunc(facts, func(f fact) bool { return booked && f.category == "" || !booked && f.status == "" })
+	var items []string
+	if err == nil && item != nil {
+		items, err = s.names(ctx, facts, ByItem)
+	}
+	if err != nil {
+		return nil, err
+	}
+	for i := range facts {
+		if item == nil || items[i] == *item {
+			positions = append(positions, facts[i].position)
+		}
+	}
+	return positions, nil
+}
