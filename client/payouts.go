@@ -118,6 +118,13 @@ type PayoutFilter struct {
 	ChangedAfter int64  // changed behind this position
 	Rail         string // submitted to this rail
 	Totals       bool   // a page also has the count and sums of all pages
+
+	Item          string // of the order, exactly
+	CustomerLabel string
+	CustomerOf    string // the customer of the stored order with this number
+	Without       string // item or customer
+	RequestedBy   string // role/account
+	Booked        bool   // On selects by the day on which money moved, not by that of the request
 }
 
 func (f PayoutFilter) set(q url.Values) {
@@ -130,10 +137,14 @@ func (f PayoutFilter) set(q url.Values) {
 	for name, value := range map[string]string{
 		"agent": f.Agent, "order_no": f.OrderNo, "external": f.External, "search": f.Search, "customer_account": f.Customer, "currency": f.Currency,
 		"min_amount": f.MinAmount, "max_amount": f.MaxAmount, "rail": f.Rail,
+		"item": f.Item, "customer_label": f.CustomerLabel, "customer_of": f.CustomerOf, "without": f.Without, "requested_by": f.RequestedBy,
 	} {
 		if value != "" {
 			q.Set(name, value)
 		}
+	}
+	if f.Booked {
+		q.Set("booked", "true")
 	}
 	if f.Totals {
 		q.Set("totals", "true")

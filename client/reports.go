@@ -4,6 +4,7 @@ import (
 	"context"
 	"iter"
 	"net/http"
+	"strconv"
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
@@ -11,7 +12,7 @@ import (
 
 // StatisticsFilter chooses what is added up; the zero value is all of it, by day.
 type StatisticsFilter struct {
-	By       string // day, reason or requested_by
+	By       string // day, month, reason, requested_by, merchant, item, customer or rule
 	From, To string // local days such as 2026-03-02, both included
 	Month    string // such as 2026-03, in place of From and To
 	Day      string // the same
@@ -19,6 +20,8 @@ type StatisticsFilter struct {
 	Agent    string
 	Currency string
 	Since    time.Time // from the date that each merchant's own zone has at this time
+	Sales    bool      // by day or month: also add up the orders
+	Limit    int       // by item, customer or rule: smaller groups share a row; 0 is the most
 }
 
 // Statistics is what became of payout requests, added up.
@@ -26,6 +29,12 @@ func (m Merchant) Statistics(ctx context.Context, f StatisticsFilter, opts ...Op
 	c := m.call("get statistics", http.MethodGet, opts, fixed("/statistics"))
 	for name, value := range map[string]string{"by": f.By, "from": f.From, "to": f.To, "month": f.Month, "day": f.Day, "agent": f.Agent, "currency": f.Currency} {
 		c.set(name, value)
+	}
+	if f.Sales {
+		c.set("sales", "true")
+	}
+	if f.Limit > 0 {
+		c.set("limit", strconv.Itoa(f.Limit))
 	}
 	if !f.Since.IsZero() {
 		c.set("since", f.Since.UTC().Format(time.RFC3339))

@@ -12,6 +12,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/projections/records"
 )
 
 // Manifest says what is in an export. It is the JSON beside the file.
@@ -110,6 +111,8 @@ type Options struct {
 	// Payee returns what stands for the pseudonym of an account, such as the masked account,
 	// and its ID within the merchant; nil leaves the pseudonym and no ID.
 	Payee func(merchant, pseudonym string) (account, id string)
+	// Items returns the item of each payout's order; nil leaves the column empty.
+	Items func([]records.Record) ([]string, error)
 	// ReasonLabel is a reason's name for people, for payouts that do not carry the
 	// one that was in force when they were requested; nil is the reason's code.
 	ReasonLabel func(reason string) string

@@ -49,6 +49,8 @@ var payoutColumns = []Column{
 	{"bank_date", ID},
 	{"recovered", Amount},
 	{"rail_id", ID},
+	{"item", Text},
+	{"customer_label", ID},
 }
 
 // Payouts writes payout records, refused requests among them, to w: one row
@@ -77,8 +79,20 @@ func payouts(o Options) *table[records.Record] {
 	if o.ReasonLabel == nil {
 		o.ReasonLabel = keep
 	}
+	if o.Items == nil {
+		o.Items = func([]records.Record) ([]string, error) { return nil, nil }
+	}
+	items := map[int64]string{} // of the current batch
 	return &table[records.Record]{
 		name: "payouts", columns: payoutColumns, amount: 7, status: 5, paid: string(domain.Paid),
+		prepare: func(batch []records.Record) error {
+			clear(items)
+			found, err := o.Items(batch)
+			for i, item := range found {
+				items[batch[i].RequestedPosition] = item
+			}
+			return err
+		},
 		cells: func(r records.Record, into []Cell) {
 			currency := domain.Currency(r.Currency)
 			text := func(s string) Cell { return Cell{Text: s} }
@@ -113,7 +127,7 @@ func payouts(o Options) *table[records.Record] {
 				text(payee), text(r.PayeeOrigin), text(payeeID),
 				text(r.RequestedDay), text(r.PaidDay), text(r.ReturnedDay), text(r.BankDate),
 				{Int: r.Recovered, Currency: currency},
-				text(r.RailID),
+				text(r.RailID), text(items[r.RequestedPosition]), text(records.CustomerLabel(r.Customer)),
 			})
 		},
 	}

@@ -14,6 +14,7 @@ type table[R any] struct {
 	name    string
 	columns []Column
 	cells   func(r R, into []Cell) // into has a zero Cell for each column
+	prepare func(batch []R) error  // optional: called before the cells of these rows are asked for
 	amount  int                    // the column that is added up; -1 for none
 	status  int                    // the column that subtotals are made by; -1 for none
 	paid    string                 // the status of rows whose amount went out; "" where no amount is asked for
@@ -141,6 +142,11 @@ func (t *table[R]) hang(cells []Cell, zone func(merchant string) *time.Location)
 }
 
 func (k *worker[R]) write(batch []R) error {
+	if k.table.prepare != nil {
+		if err := k.table.prepare(batch); err != nil {
+			return err
+		}
+	}
 	cells := make([]Cell, len(k.table.columns))
 	for _, r := range batch {
 		clear(cells)

@@ -42,6 +42,13 @@ type ExportRequest struct {
 
 	ByDay bool   `json:"by_day,omitempty" doc:"Sum a journal's vouchers by day, merchant and category. Not for hledger"`
 	Chart string `json:"chart,omitempty" doc:"Chart of accounts in YAML, for journal and trial-balance exports. Defaults to the server's" maxLength:"16384"`
+
+	Item          string `json:"item,omitempty" maxLength:"512" doc:"Filter payouts by the exact item of their order"`
+	CustomerLabel string `json:"customer_label,omitempty" maxLength:"16" doc:"Filter payouts by customer label"`
+	CustomerOf    string `json:"customer_of,omitempty" maxLength:"128" doc:"Filter payouts by the customer of the stored order with this number"`
+	Without       string `json:"without,omitempty" enum:"item,customer" doc:"Select the payouts that lack this"`
+	RequestedBy   string `json:"requested_by,omitempty" maxLength:"140" doc:"Filter payouts by requester, as role/account"`
+	Booked        bool   `json:"booked,omitempty" doc:"Select the payouts that were paid, returned or recovered in the period, whenever they were requested. The period must be whole local days"`
 }
 
 // ExportBefore is what the manifest of an earlier export says.

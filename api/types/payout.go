@@ -136,6 +136,9 @@ type Payout struct {
 	Rejection     string          `json:"rejection,omitempty" doc:"Reason that the approver gave for a rejection. Returned only by get-payout"`
 	PaidAgain     string          `json:"paid_again_as,omitempty" doc:"For a payout that ended unpaid, a later open or paid one on its order with the same reason or amount. Returned only when retrieving a single payout"`
 	HeldBack      *[]Failure      `json:"held_back,omitempty" doc:"Why a confirmed payout has not been submitted to its rail. It resumes automatically when the cause is resolved. Returned only by get-payout" maxItems:"10"`
+
+	Item          string `json:"item,omitempty" doc:"What was bought, if the stored order says so. Returned only by list-payouts"`
+	CustomerLabel string `json:"customer_label,omitempty" doc:"Short, stable label that tells customers apart and reveals nothing about them" example:"7K9M-4X1Q"`
 }
 
 // PayeeErased stands in place of a masked account that was erased with its customer.

@@ -9,7 +9,7 @@ type Statistics struct {
 // StatisticsGroup is one day, reason or requester, in one currency. An outcome counts
 // on the day of its request, so that the outcomes add up to the accepted requests.
 type StatisticsGroup struct {
-	Group     string `json:"group" example:"2026-03-02"`
+	Group     string `json:"group" doc:"By item, customer or rule, it is empty for what has none" example:"2026-03-02"`
 	Accepted  Tally  `json:"accepted"`
 	Refused   Tally  `json:"refused"`
 	Open      Tally  `json:"open"`
@@ -22,6 +22,9 @@ type StatisticsGroup struct {
 	Automated Tally  `json:"automated" doc:"Part of accepted that automated agents requested"`
 
 	Booked Booked `json:"booked" doc:"Money that moved on the selected days, whenever it was requested. Equals the wallet's totals, and never changes once a day is over. The other fields are the current status of the requests made on those days"`
+
+	Others int    `json:"others,omitempty" doc:"Number of groups beyond the limit that this row adds up. Its group is empty"`
+	Sales  *Tally `json:"sales,omitempty" doc:"With sales=true, the stored orders that were placed then, except unpaid and cancelled ones. Omitted where they are no measure of sales"`
 }
 
 // Booked is the money that moved in a period. A payment counts as paid even if it is returned later.

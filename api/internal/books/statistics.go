@@ -13,6 +13,9 @@ import (
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/workflow/report"
+	"github.com/amends-ledger/amends/projections/records"
 	"github.com/amends-ledger/amends/projections/refusals"
 	"github.com/amends-ledger/amends/projections/statistics"
 )
@@ -21,7 +24,7 @@ import (
 func (s *Handlers) statisticRoutes() {
 	route.Add(s.router, huma.Operation{
 		OperationID: "get-statistics", Method: http.MethodGet, Path: "/v1/merchants/{merchant}/statistics",
-		Summary: "Retrieve payout statistics by day, reason or requester", Tags: []string{"statistics"},
+		Summary: "Retrieve payout statistics by period, reason, requester, item, customer or rule", Tags: []string{"statistics"},
 	}, s.getStatistics)
 	route.Add(s.router, huma.Operation{
 		OperationID: "list-refusals", Method: http.MethodGet, Path: "/v1/merchants/{merchant}/refusals",
@@ -33,30 +36,48 @@ func (s *Handlers) getStatistics(ctx context.Context, c *route.Call, in *struct 
 	route.OfMerchant
 	query.Fresh
 	query.Days
-	By       string    `query:"by" enum:"day,reason,requested_by,merchant" default:"day" doc:"Dimension to group by"`
+	By       string    `query:"by" enum:"day,reason,requested_by,merchant,month,item,customer,rule" default:"day" doc:"Dimension to group by"`
 	Reason   []string  `query:"reason" maxItems:"50"`
 	Agent    string    `query:"agent" maxLength:"128" doc:"Filter by the requesting agent"`
 	Currency string    `query:"currency" maxLength:"3"`
 	Since    time.Time `query:"since" doc:"Start with the date that each merchant's own time zone has at this time. The current time selects every merchant's today"`
+	Sales    bool      `query:"sales" doc:"By day or month: also add up the stored orders"`
+	Limit    int       `query:"limit" minimum:"1" maximum:"9000" default:"9000" doc:"By item, customer or rule: the number of groups to name, the most net paid first. The others share one row for each currency"`
 },
 ) (*query.Result[types.Statistics], error) {
 	from, to, err := in.Bounds()
 	if err != nil {
 		return nil, err
 	}
-	if err := s.Wait(ctx, in.Fresh, statistics.Name); err != nil {
+	view := statistics.Name
+	if in.By == report.ByItem || in.By == report.ByCustomer || in.By == report.ByRule {
+		view = records.Name
+	}
+	switch {
+	case in.Sales && in.By != statistics.ByDay && in.By != statistics.ByMonth:
+		return nil, route.BadRequest("query.sales", "applies only to statistics by day or month")
+	case !in.Since.IsZero() && (in.Sales || view == records.Name):
+		return nil, route.BadRequest("query.since", "does not apply to sales, or to statistics by item, customer or rule; use from")
+	}
+	if err := s.Wait(ctx, in.Fresh, view); err != nil {
 		return nil, err
 	}
 	f := statistics.Filter{Merchant: c.Merchant, From: from, To: to, Reasons: in.Reason, Currency: in.Currency, Since: in.Since}
 	if in.Agent != "" {
 		f.RequestedBy = "agent/" + in.Agent
 	}
-	rows, asOf, err := statistics.Sum(ctx, s.Views, f, in.By)
-	if err == nil {
-		rows, err = s.mergeOwner(ctx, f, rows)
+	var rows []report.Group
+	var asOf eventstore.Position
+	if view == records.Name {
+		rows, asOf, err = s.Reports.Groups(ctx, f, in.By, in.Limit)
+	} else {
+		rows, asOf, err = s.sumDays(ctx, f, in.By)
+	}
+	if err == nil && in.Sales {
+		rows, err = s.Reports.AddSales(ctx, f, in.By, rows)
 	}
 	if err != nil {
-		return nil, err
+		return nil, query.ReportError(err)
 	}
 	out := &query.Result[types.Statistics]{Position: int64(asOf)}
 	out.Body.Position, out.Body.Groups = int64(asOf), make([]types.StatisticsGroup, len(rows))
@@ -65,15 +86,30 @@ func (s *Handlers) getStatistics(ctx context.Context, c *route.Call, in *struct 
 			return types.Tally{Count: t.Count, Sum: types.Sum(route.Money(t.Amount, d.Currency))}
 		}
 		out.Body.Groups[i] = types.StatisticsGroup{
-			Group:    d.Day + d.Reason + d.RequestedBy + d.Merchant, // the one that is grouped by
+			Group: d.Name, Others: d.Others,
 			Accepted: of(d.Accepted), Refused: of(d.Refused), Open: of(d.Open), Paid: of(d.Paid), Failed: of(d.Failed),
 			Cancelled: of(d.Cancelled), Rejected: of(d.Rejected), Expired: of(d.Expired), Returned: of(d.Returned), Automated: of(d.Automated),
 			Booked: types.Booked{
 				Paid: of(d.BookedPaid), Returned: of(d.BookedReturned), Recovered: of(d.BookedRecovered), Net: types.Sum(route.Money(d.BookedNet(), d.Currency)),
 			},
 		}
+		if d.Sales != nil {
+			out.Body.Groups[i].Sales = new(of(*d.Sales))
+		}
 	}
 	return out, nil
+}
+
+// sumDays adds up the statistics view.
+func (s *Handlers) sumDays(ctx context.Context, f statistics.Filter, by string) (groups []report.Group, asOf eventstore.Position, err error) {
+	rows, asOf, err := statistics.Sum(ctx, s.Views, f, by)
+	if err == nil {
+		rows, err = s.mergeOwner(ctx, f, rows)
+	}
+	for _, d := range rows {
+		groups = append(groups, report.Group{Name: d.Day + d.Reason + d.RequestedBy + d.Merchant, Day: d}) // only one is set
+	}
+	return groups, asOf, err
 }
 
 func (s *Handlers) listRefusals(ctx context.Context, c *route.Call, in *struct {

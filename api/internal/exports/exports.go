@@ -165,6 +165,9 @@ func (s *Handlers) exporter(ctx context.Context, c *route.Call, q *types.ExportR
 		return nil, err
 	}
 	payouts.During(span)
+	if err := s.Narrow(ctx, &payouts, reportFilter(q)); err != nil {
+		return nil, err
+	}
 	movements := wallet.EntryFilter{Merchant: c.Merchant, Currency: q.Currency, Payout: q.PayoutNo, Kinds: q.Kind}
 	movements.During(span)
 	uses := quota.UseFilter{Merchant: c.Merchant, Account: q.Agent, Kind: strings.Join(q.Kind, ","), From: q.LocalFrom, To: q.LocalTo}
@@ -210,6 +213,10 @@ func (s *Handlers) exporter(ctx context.Context, c *route.Call, q *types.ExportR
 	}, nil
 }
 
+func reportFilter(q *types.ExportRequest) query.ReportFilter {
+	return query.ReportFilter{Item: q.Item, CustomerLabel: q.CustomerLabel, CustomerOf: q.CustomerOf, Without: q.Without, RequestedBy: q.RequestedBy, Booked: q.Booked}
+}
+
 // exportChoice is the error of what does not choose rows of that kind.
 func exportChoice(q *types.ExportRequest) error {
 	of := map[string]bool{q.What: true}
@@ -221,6 +228,7 @@ func exportChoice(q *types.ExportRequest) error {
 			len(q.Status)+len(q.Reason)+len(q.FailureCode)+len(q.Entry) > 0 || q.OrderNo+q.Search+q.Customer+q.MinAmount+q.MaxAmount != "", of["payouts"],
 			"body", "filters by status, reason, amount, number or customer apply only to payouts",
 		},
+		{reportFilter(q) != query.ReportFilter{}, of["payouts"] && q.Since == nil && q.After == 0, "body", "the filters of a report apply only to payouts, and not with after or since"},
 		{q.Currency != "", of["payouts"] || of["wallet"] || isJournal(q.What), "body.currency", "does not apply to quota and events exports"},
 		{q.Chart != "", isJournal(q.What), "body.chart", "applies only to journal and trial-balance exports"},
 		{q.ByDay, of[journal.Journal] && q.Format != journal.Hledger, "body.by_day", "applies only to a journal's vouchers"},
@@ -282,6 +290,7 @@ func (s *Handlers) exportOptions(ctx context.Context, q *types.ExportRequest, ro
 	failed = new(error)
 	o = export.Options{
 		Format: export.Format{Name: q.Format}, Now: s.Clock.Now().UTC(), Rows: rows,
+		Items: func(of []records.Record) ([]string, error) { return s.Reports.Items(ctx, of) },
 		CustomerAt: func(merchant, pseudonym string) string {
 			text, err := s.Privacy.Masked(ctx, merchant, vault.Customer, pseudonym)
 			if err != nil && *failed == nil {

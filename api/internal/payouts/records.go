@@ -28,6 +28,7 @@ func (s *Handlers) recordRoutes() {
 		query.AsOf
 		query.During
 		query.RecordFilter
+		query.ReportFilter
 		Totals bool `query:"totals" doc:"Also return the count and sums of all matching rows"`
 	},
 	) (*query.Result[types.Payouts], error) {
@@ -44,6 +45,9 @@ func (s *Handlers) recordRoutes() {
 			return nil, err
 		}
 		if err := s.Wait(ctx, in.Fresh, records.Name); err != nil {
+			return nil, err
+		}
+		if err := s.Narrow(ctx, &filter, in.ReportFilter); err != nil {
 			return nil, err
 		}
 		page, err := records.Find(ctx, s.Views, filter, in.Page())
@@ -69,10 +73,15 @@ func (s *Handlers) recordRoutes() {
 				return nil, err
 			}
 		}
+		items, err := s.Reports.Items(ctx, page.Rows)
+		if err != nil {
+			return nil, err
+		}
 		for i, r := range page.Rows {
 			if out.Body.Payouts[i], err = s.Payout(ctx, &r); err != nil {
 				return nil, err
 			}
+			out.Body.Payouts[i].Item = items[i]
 		}
 		return out, nil
 	})

@@ -15,6 +15,7 @@ import (
 	"github.com/amends-ledger/amends/internal/storage/moves"
 	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/internal/workflow/privacy"
+	"github.com/amends-ledger/amends/internal/workflow/report"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/vault"
 )
@@ -24,6 +25,7 @@ type Reader struct {
 	workflow.Reader
 	Vault    *vault.Vault
 	Privacy  *privacy.Service
+	Reports  report.Source
 	Moves    *moves.Table
 	Sandbox  func(merchant string) types.Sandbox
 	Restores *Restores

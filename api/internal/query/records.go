@@ -22,11 +22,14 @@ import (
 func (s *Reader) Order(ctx context.Context, c *route.Call, o *orders.Found) (types.StoredOrder, error) {
 	currency := string(o.Total.Currency)
 	out := types.StoredOrder{
-		Merchant: o.Merchant, OrderNo: o.ID, Item: o.Item, State: o.State, PlacedAt: route.OptionalTime(o.PlacedAt),
+		Merchant: o.Merchant, OrderNo: o.ID, State: o.State, PlacedAt: route.OptionalTime(o.PlacedAt),
 		Total: route.Money(o.Total.Minor, currency), Refunded: route.Money(o.Refunded.Minor, currency), Compensated: route.Money(0, currency),
 	}
 	var err error
 	merchant := cmp.Or(o.Merchant, c.Merchant)
+	if out.Item, err = s.Privacy.Item(ctx, merchant, o); err != nil {
+		return out, err
+	}
 	if out.Customer, err = s.Privacy.Masked(ctx, merchant, vault.Customer, o.Customer); err != nil || merchant == "" {
 		return out, err
 	}
@@ -136,7 +139,7 @@ func (s *Reader) Payout(ctx context.Context, r *records.Record) (types.Payout, e
 	payee, payeeID, err := s.Privacy.MaskedPayee(ctx, r.Merchant, r.Payee)
 	return types.Payout{
 		PayoutNo: r.Payout, Merchant: r.Merchant, Status: r.Status, FailureCode: r.FailureCode, Money: route.Money(r.Amount, r.Currency),
-		Reason: r.Reason, Label: r.Label, ReasonLabel: r.ReasonLabel, OrderNo: r.OrderNo, Customer: customer,
+		Reason: r.Reason, Label: r.Label, ReasonLabel: r.ReasonLabel, OrderNo: r.OrderNo, Customer: customer, CustomerLabel: records.CustomerLabel(r.Customer),
 		Payee: payee, PayeeID: payeeID, PayeeOrigin: r.PayeeOrigin, Claim: r.Claim, Simulated: s.simulated(r.Rail), Livemode: s.livemode(r.Merchant, r.Rail),
 		RequestedAt: OptionalTime(r.RequestedAt), ConfirmedAt: OptionalTime(r.ConfirmedAt), PaidAt: OptionalTime(r.PaidAt),
 		RequestedBy: r.RequestedBy, Entry: r.Entry, ConfirmMethod: r.ConfirmMethod, Rail: r.Rail, RailRef: r.RailRef, External: r.External,

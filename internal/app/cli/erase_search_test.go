@@ -39,10 +39,11 @@ const (
 	plantedPhone   = "13712345678"
 	plantedChat    = "what bea wrote in the chat"
 	plantedFile    = "chat-with-quorn"
+	plantedItem    = "mug engraved for trixie"
 	plantedControl = "control-text-that-stays" // in a note, to show that the search reads a place
 )
 
-var plantedValues = []string{plantedAccount, plantedCard, plantedName, plantedPhone, plantedChat, plantedFile}
+var plantedValues = []string{plantedAccount, plantedCard, plantedName, plantedPhone, plantedChat, plantedFile, plantedItem}
 
 // TestErasureLeavesNothing plants a person in every input, erases her, and searches every place.
 func TestErasureLeavesNothing(t *testing.T) {
@@ -68,18 +69,22 @@ func searchAfterErasure(t *testing.T, database string) {
 	e.running = serveHome(t, home, args...)
 	e.plant()
 
-	stored := []string{plantedAccount, plantedCard, plantedName, plantedControl}
+	stored := []string{plantedAccount, plantedCard, plantedName, plantedItem, plantedControl}
 	e.wantFound("the feed", e.feed(), plantedControl)
 	if database == "" {
 		e.wantFound("the data directory", e.files(string(home)), append(stored, plantedPhone, plantedChat, plantedFile)...)
 	} else {
 		e.wantFound("PostgreSQL", e.dump(), stored...)
 	}
-	e.wantFound("her export", []byte(e.m1("people", "export", plantedAccount, "--why", "access request")), stored[:3]...)
-	olderVault := filepath.Join(e.dir, "vault.db")
+	e.wantFound("her export", []byte(e.m1("people", "export", plantedAccount, "--why", "access request")), stored[:4]...)
+	e.wantFound("the statistics", []byte(e.m1("stats", "--by", "item")), plantedItem)
+	totals := e.m1("stats", "--by", "customer", "-o", "csv")
+	olderVault, olderOrders := filepath.Join(e.dir, "vault.db"), filepath.Join(e.dir, "orders.db")
 	if database == "" {
 		e.stop(syscall.SIGTERM)
 		check(t, os.WriteFile(olderVault, []byte(readGuideFile(t, home.Vault())), 0o600))
+		check(t, os.WriteFile(olderOrders, []byte(readGuideFile(t, home.OrdersFile())), 0o600))
+		e.wantFound("exports without a server", e.exportedPayouts(), plantedItem)
 		e.running = serveHome(t, home, args...)
 	}
 
@@ -87,6 +92,10 @@ func searchAfterErasure(t *testing.T, database string) {
 	e.m1("orders", "import", filepath.Join(e.dir, "orders.csv"))
 	e.verb(problem.ExitConflict, "request", "--order", "o2", "--amount", "1.00", "--reason", "shipping", "--merchant", "m1")
 	e.wantFound("the feed", e.feed(), plantedControl)
+	e.wantFound("the statistics", []byte(e.m1("stats", "--by", "item")))
+	if after := e.m1("stats", "--by", "customer", "-o", "csv"); after != totals {
+		t.Errorf("the erasure changed the totals from\n%s to\n%s", totals, after)
+	}
 	e.wantFound("new exports", e.exports(), plantedControl)
 	e.wantFound("the service's log", []byte(e.errs.String()))
 	if database != "" {
@@ -100,6 +109,16 @@ func searchAfterErasure(t *testing.T, database string) {
 	check(t, os.Rename(olderVault, home.Vault()))
 	e.running = serveHome(t, home, args...)
 	e.wantFound("the data directory with an older vault", e.files(string(home)), plantedControl)
+	e.stop(syscall.SIGTERM)
+	check(t, os.Rename(olderOrders, home.OrdersFile()))
+	e.running = serveHome(t, home, args...)
+	e.wantFound("the data directory with older orders", e.files(string(home)), plantedControl)
+}
+
+func (e *erasureSearch) exportedPayouts() []byte {
+	dir := e.t.TempDir()
+	e.m1("export", "payouts", "-f", filepath.Join(dir, "payouts.csv"))
+	return e.files(dir)
 }
 
 func (e *erasureSearch) m1(args ...string) string {
@@ -119,8 +138,8 @@ func (e *erasureSearch) plant() {
 	e.m1("service", "open", "--agreement", "1")
 	e.m1("wallet", "credit", "500.00", "--reference", "bank-1")
 	e.m1("sms-exempt", "set", "20.00")
-	row := fmt.Sprintf(`,%s,"bank:%s, %s",80.00,CNY,completed,%s`+"\n", plantedAccount, plantedCard, plantedName, time.Now().UTC().Format(time.RFC3339))
-	e.m1("orders", "import", e.write("orders.csv", "order_no,customer,payee,total,currency,state,placed_at\no1"+row+"o2"+row))
+	row := fmt.Sprintf(`,%s,"bank:%s, %s",80.00,CNY,completed,%s,%s`+"\n", plantedAccount, plantedCard, plantedName, time.Now().UTC().Format(time.RFC3339), plantedItem)
+	e.m1("orders", "import", e.write("orders.csv", "order_no,customer,payee,total,currency,state,placed_at,item\no1"+row+"o2"+row))
 
 	prose := plantedAccount + " " + plantedPhone + " " + plantedCard
 	e.m1("request", "--order", "o1", "--amount", "5.00", "--reason", "shipping", "--idempotency-key", "k1", "--watch",

@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/internal/app/server"
+	"github.com/amends-ledger/amends/projections/records"
 	"github.com/schollz/progressbar/v3"
 	"github.com/spf13/cobra"
 
@@ -133,7 +134,7 @@ func (a *app) export(cmd *cobra.Command, view, leaves string, x *exportFlags, co
 	if err := x.check(a); err != nil {
 		return err
 	}
-	return a.Dial(cmd.Context(), call.Needs{Views: append(x.joins, view)}, func(ctx context.Context, s *call.Session) error {
+	return a.Dial(cmd.Context(), call.Needs{Views: append(x.joins, view), Items: view == records.Name}, func(ctx context.Context, s *call.Session) error {
 		m, err := s.Chosen(ctx)
 		if err != nil {
 			return err

@@ -21,7 +21,7 @@ func TestColumnsHaveHeadings(t *testing.T) {
 // What became of requests has columns that no member is named after, and members
 // whose parts are the columns.
 func TestOutcomesHaveHeadings(t *testing.T) {
-	for _, c := range outcomeColumns("day") {
+	for _, c := range outcomeColumns("day", true) {
 		for _, l := range explain.Langs() {
 			if explain.Column(l, "stats", c.Key) == c.Key && l != explain.English {
 				t.Errorf("%s: %q has no heading", l, c.Key)

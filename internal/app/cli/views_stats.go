@@ -11,12 +11,14 @@ import (
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/workflow/report"
+	"github.com/amends-ledger/amends/projections/records"
 	"github.com/amends-ledger/amends/projections/statistics"
 )
 
 // outcomeCount is what became of a group's requests, as scripts read it.
 type outcomeCount struct {
-	Group     string `json:"group"` // a day, a reason, who asked, or a merchant
+	Group     string `json:"group"`
 	Currency  string `json:"currency"`
 	Accepted  tally  `json:"accepted"`
 	Refused   tally  `json:"refused"`
@@ -29,6 +31,8 @@ type outcomeCount struct {
 	Returned  tally  `json:"returned"`
 	Booked    booked `json:"booked"`
 	Automated tally  `json:"automated"`
+	Others    int    `json:"others,omitempty"`
+	Sales     tally  `json:"sales,omitzero"`
 }
 
 // booked is the money that moved on the selected days, whenever it was requested.
@@ -56,7 +60,7 @@ const (
 
 // outcomeColumns are the columns by a grouping. Of the outcomes, tables show only the counts,
 // so that the only amount paid in them is the booked one.
-func outcomeColumns(by string) []print.Column[outcomeCount] {
+func outcomeColumns(by string, sales bool) []print.Column[outcomeCount] {
 	type column = print.Column[outcomeCount]
 	all := []column{
 		{Key: "group", Title: by, Value: func(c outcomeCount) string { return c.Group }},
@@ -84,28 +88,41 @@ func outcomeColumns(by string) []print.Column[outcomeCount] {
 	add("booked_recovered", "recovered", amountOnly, func(c outcomeCount) tally { return c.Booked.Recovered })
 	all = append(all, column{Key: "booked_net", Title: "net", Right: true, Value: func(c outcomeCount) string { return c.Booked.Net }})
 	add("automated", "automated", countOnly, func(c outcomeCount) tally { return c.Automated })
+	if sales {
+		add("sales", "sales", amountOnly, func(c outcomeCount) tally { return c.Sales })
+	}
+	if by == report.ByItem || by == report.ByCustomer {
+		all = append(all, column{Key: "others", Title: "other groups", Right: true, Value: func(c outcomeCount) string { return print.Number(int64(c.Others)) }})
+	}
 	return all
 }
 
 // groupings are what statistics can be added up by, as the command line calls them.
 var groupings = map[string]string{
 	"day": statistics.ByDay, "reason": statistics.ByReason, "agent": statistics.ByRequester, "merchant": statistics.ByMerchant,
+	"month": statistics.ByMonth, "item": report.ByItem, "customer": report.ByCustomer, "rule": report.ByRule,
 }
+
+const groupingNames = "day, month, reason, agent, merchant, item, customer or rule"
 
 func (a *app) statsCommand() *cobra.Command {
 	var f client.StatisticsFilter
 	var when call.TimeFlags
 	var by string
 	cmd := &cobra.Command{
-		Use: "stats", Short: "Summarize payout outcomes by day, reason, agent or merchant", Args: cobra.NoArgs,
-		Long: "Summarize payout requests and their outcomes by local request day, reason, agent or merchant. An\n" +
+		Use: "stats", Short: "Summarize payouts by period, reason, agent, item, customer or rule", Args: cobra.NoArgs,
+		Long: "Summarize payout requests and their outcomes in groups, each currency apart. An\n" +
 			"outcome is counted on the day of its request, so each day's outcomes (open, paid, failed, cancelled,\n" +
 			"rejected, expired and returned) add up to its accepted requests.\n\n" +
 			"The amounts paid, returned, recovered and net (booked_* in CSV) count on the day they were booked. They\n" +
-			"equal those of amends wallet period, and never change once the day is over.",
+			"equal those of amends wallet period, and never change once the day is over.\n\n" +
+			"Items, customers and rules are sorted by net amount, then by refusals. An empty group has the requests\n" +
+			"without one. Groups beyond --limit share a last row, so that the rows always add up.",
 	}
 	flags := cmd.Flags()
-	flags.StringVar(&by, "by", "day", "group by this `field`: day, reason, agent or merchant")
+	flags.StringVar(&by, "by", "day", "group by this `field`: "+groupingNames)
+	flags.BoolVar(&f.Sales, "sales", false, "by day or month, also add up the stored orders")
+	flags.IntVar(&f.Limit, "limit", 0, "list at most this `number` of items or customers (default 9000)")
 	when.DayFlags(cmd, "only requests made and money booked ")
 	flags.StringSliceVar(&f.Reasons, "reason", nil, "filter by payout `reason`")
 	flags.StringVar(&f.Agent, "agent", "", "filter by requesting agent `id`")
@@ -113,13 +130,17 @@ func (a *app) statsCommand() *cobra.Command {
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		grouping, ok := groupings[by]
 		if !ok {
-			return problem.Usage("invalid --by %s: use day, reason, agent or merchant", by)
+			return problem.Usage("invalid --by %s: use %s", by, groupingNames)
 		}
 		if _, _, err := when.Bounds(); err != nil {
 			return err
 		}
 		f.By, f.Currency, f.From, f.To, f.Month, f.Day = grouping, strings.ToUpper(f.Currency), when.From, when.To, when.Month, when.Day
-		return a.Dial(cmd.Context(), call.Needs{Views: []string{statistics.Name}}, func(ctx context.Context, s *call.Session) error {
+		needs := call.Needs{Views: []string{statistics.Name}, Orders: f.Sales || by == report.ByItem}
+		if by == report.ByItem || by == report.ByCustomer || by == report.ByRule {
+			needs.Views = []string{records.Name}
+		}
+		return a.Dial(cmd.Context(), needs, func(ctx context.Context, s *call.Session) error {
 			m, err := s.Chosen(ctx)
 			if err != nil {
 				return err
@@ -133,7 +154,7 @@ func (a *app) statsCommand() *cobra.Command {
 				all = append(all, outcomeCountOf(&g))
 			}
 			return print.Listing[outcomeCount]{
-				Name: "stats", Columns: outcomeColumns(by), Rows: print.Each(all), Empty: a.Words.Say("none.payouts"),
+				Name: "stats", Columns: outcomeColumns(by, f.Sales), Rows: print.Each(all), Empty: a.Words.Say("none.payouts"),
 			}.Show(&a.Printer)
 		})
 	}
@@ -142,7 +163,12 @@ func (a *app) statsCommand() *cobra.Command {
 
 func outcomeCountOf(g *types.StatisticsGroup) outcomeCount {
 	t := func(t types.Tally) tally { return tally{t.Count, t.Sum.Amount} }
+	var sales tally
+	if g.Sales != nil {
+		sales = t(*g.Sales)
+	}
 	return outcomeCount{
+		Others: g.Others, Sales: sales,
 		Group: g.Group, Currency: g.Accepted.Sum.Currency, Accepted: t(g.Accepted), Refused: t(g.Refused), Open: t(g.Open), Paid: t(g.Paid),
 		Failed: t(g.Failed), Cancelled: t(g.Cancelled), Rejected: t(g.Rejected), Expired: t(g.Expired), Returned: t(g.Returned),
 		Booked: booked{t(g.Booked.Paid), t(g.Booked.Returned), t(g.Booked.Recovered), g.Booked.Net.Amount}, Automated: t(g.Automated),

@@ -6,6 +6,7 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
+	"os"
 	"slices"
 	"time"
 
@@ -47,6 +48,7 @@ type Needs struct {
 	Acts   bool     // it gives commands: what is open goes on meanwhile
 	Begins bool     // it may be the first verb of a ledger
 	Orders bool     // it asks about orders
+	Items  bool     // it shows the items of orders, but works without them
 }
 
 // Dial calls fn with a session: at the server of a context; else, on the ledger in the home
@@ -182,6 +184,10 @@ func (c *Call) dialHere(ctx context.Context, h datadir.Home, n Needs, fn func(co
 	if n.Acts || n.Orders {
 		if table, err = m.OpenOrders(ctx, h); err != nil {
 			return err
+		}
+	} else if _, missing := os.Stat(h.OrdersFile()); n.Items && (missing == nil || m.Shared() != nil) {
+		if table, err = m.OpenOrders(ctx, h); err != nil {
+			slog.WarnContext(ctx, "orders: cannot be opened, so items are left out", "error", err)
 		}
 	}
 	if !n.Acts {

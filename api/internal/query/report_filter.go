@@ -1,0 +1,114 @@
+package query
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/amends-ledger/amends/api/internal/route"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/privacy"
+	"github.com/amends-ledger/amends/internal/workflow/report"
+	"github.com/amends-ledger/amends/orders"
+	"github.com/amends-ledger/amends/projections"
+	"github.com/amends-ledger/amends/projections/records"
+	"github.com/amends-ledger/amends/projections/statistics"
+)
+
+// ReportFilter chooses the payouts behind a figure of the statistics.
+type ReportFilter struct {
+	Item          string `query:"item" maxLength:"512" doc:"Filter payouts by the exact item of their order"`
+	CustomerLabel string `query:"customer_label" maxLength:"16" doc:"Filter payouts by customer label"`
+	CustomerOf    string `query:"customer_of" maxLength:"128" doc:"Filter payouts by the customer of the stored order with this number"`
+	Without       string `query:"without" enum:"item,customer" doc:"Select the payouts that lack this"`
+	RequestedBy   string `query:"requested_by" maxLength:"140" doc:"Filter payouts by requester, as role/account"`
+	Booked        bool   `query:"booked" doc:"Select the payouts that were paid, returned or recovered in the period, whenever they were requested. The period must be whole local days"`
+}
+
+// Narrow adds by to a filter that has its period. It reads the records, so wait for them first.
+func (s *Reader) Narrow(ctx context.Context, f *records.Filter, by ReportFilter) error {
+	f.CustomerLabel, f.NoCustomer = strings.ToUpper(strings.TrimSpace(by.CustomerLabel)), by.Without == report.ByCustomer
+	if by.RequestedBy != "" {
+		f.Requesters = []string{by.RequestedBy}
+		if domain.ParseActor(by.RequestedBy).Role == domain.RoleOwner { // the CLI names the owner by role alone
+			f.Requesters = append(f.Requesters, string(domain.RoleOwner))
+		}
+	}
+	if by.CustomerOf != "" {
+		customers, err := s.customersOf(ctx, f.Merchant, by.CustomerOf)
+		if err != nil {
+			return err
+		}
+		customers = slices.DeleteFunc(customers, func(c string) bool { return f.Customers != nil && !slices.Contains(f.Customers, c) })
+		f.Customers = append(customers, "nobody") // an empty list would choose all
+	}
+	var item *string
+	if by.Item != "" || by.Without == report.ByItem {
+		item = &by.Item
+	} else if !by.Booked {
+		return nil
+	}
+	days, whole := daysOf(f)
+	var about []string
+	if item != nil {
+		about = append(about, fmt.Sprintf("item %q", *item))
+	}
+	if by.Booked {
+		if !whole {
+			return route.BadRequest("booked", "needs a period of whole days: a month, a day, or dates without a time")
+		}
+		about = append(about, "booked "+days.From+".."+days.To)
+		f.During(projections.Span{})
+	}
+	positions, err := s.Reports.Select(ctx, days, by.Booked, item)
+	f.Only = &records.Selection{By: strings.Join(about, ", "), Positions: positions}
+	return ReportError(err)
+}
+
+// daysOf returns local days that cover a filter's period, and whether they equal it.
+func daysOf(f *records.Filter) (days statistics.Filter, whole bool) {
+	const day = 24 * time.Hour
+	from, to := projections.Span{From: f.From, To: f.To, LocalFrom: f.LocalFrom, LocalTo: f.LocalTo}.In(time.UTC)
+	whole = f.From.IsZero() && f.To.IsZero() && from.Truncate(day).Equal(from) && to.Truncate(day).Equal(to)
+	margin := day // for any time zone
+	if days.Merchant = f.Merchant; whole {
+		margin = 0
+	}
+	if !from.IsZero() {
+		days.From = from.Add(-margin).Format(time.DateOnly)
+	}
+	if !to.IsZero() {
+		days.To = to.Add(margin - 1).Format(time.DateOnly)
+	}
+	return days, whole
+}
+
+// customersOf returns the pseudonyms of a stored order's customer.
+func (s *Reader) customersOf(ctx context.Context, merchant, orderNo string) ([]string, error) {
+	if s.Reports.Orders == nil {
+		return nil, nil
+	}
+	found, err := s.Reports.Orders.Search(ctx, orders.Query{Merchant: merchant, Number: orderNo, Limit: 1})
+	if err != nil || len(found) == 0 || found[0].Customer == "" {
+		return nil, err
+	}
+	aliases, err := s.Vault.Aliases(ctx, found[0].Customer)
+	if privacy.IsGone(err) {
+		return []string{found[0].Customer}, nil
+	}
+	return aliases, err
+}
+
+// ReportError turns a period that a report rejects into a 400.
+func ReportError(err error) error {
+	switch {
+	case errors.Is(err, report.ErrTooLarge):
+		return route.BadRequest("query.from", report.ErrTooLarge.Error())
+	case errors.Is(err, projections.ErrSpan):
+		return route.BadRequest("query", err.Error())
+	}
+	return err
+}
