@@ -52,7 +52,7 @@ func (v *visit) answer() {
 		v.show(http.StatusForbidden, "denied", missing, nil)
 		return
 	}
-	if v.page.aboutMerchant() && v.merchant.ID() == "" {
+	if v.page.aboutMerchant() && v.merchant.ID() == "" && !v.coversCurrency() {
 		v.chooseMerchant()
 		return
 	}

@@ -1,131 +1,112 @@
 package console
 
 import (
-	"maps"
-	"slices"
-	"strconv"
 	"strings"
 	"time"
-
-	"github.com/amends-ledger/amends/api/types"
 )
 
-// chart is a picture of figures that stand in a table beside it, drawn on a ground that is
-// 360 wide. Colours and letters are the style sheet's.
+// chart is a bar chart. Horizontal positions are percentages and vertical ones pixels, so that its
+// text has the same size at any width.
 type chart struct {
 	ID, Title, Desc string
-	Height          int
-	Bars            []bar
+	Linked          bool // bars are links, which a table repeats for keyboards and screen readers
+	Columns         []column
 	Lines           []line
-	Words           []word
 }
 
-// bar is a box.
+// point is a day or a month of a chart.
+type point struct {
+	Name, Tick       string // Tick labels the axis, unless it is empty
+	Href, BeforeHref string
+	minor, before    int64 // before is the same point of the previous period
+}
+
+// column is a point as it is drawn.
+type column struct {
+	point
+	Middle float64
+	Tip    string
+	Bars   []bar
+}
+
 type bar struct {
 	X, Y, Width, Height float64
-	Tip                 string
+	Before              bool
 }
 
-// line is a rule from side to side.
-type line struct{ X, Y float64 }
-
-// word is a text, whose place is at its start, middle or end.
-type word struct {
-	X, Y   float64
-	Anchor string
-	Text   string
+// line is a labelled grid line.
+type line struct {
+	Y    float64
+	Text string
 }
 
 const (
-	chartWidth = 360.0
-	left       = 52.0 // of the bars of days: figures stand before it
-	aside      = 4.0  // behind the last one, whose number is wider than it
-	top, floor = 10.0, 150.0
-	rowHeight  = 34.0
+	chartTop, chartFloor = 8.0, 148.0
+	// emptyCeiling gives a chart without bars an axis of round amounts, in minor units.
+	emptyCeiling = 10_000
 )
+
+// chart needs at least one point.
+func (v *visit) chart(title, currency string, points []point) *chart {
+	var total, low, high int64
+	best, compared := points[0], false
+	for _, p := range points {
+		total, low, high = total+p.minor, min(low, p.minor, p.before), max(high, p.minor, p.before)
+		if compared = compared || p.before != 0; p.minor > best.minor {
+			best = p
+		}
+	}
+	c := &chart{ID: "days-" + currency, Title: title, Linked: best.Href != ""}
+	c.Desc = v.say("report.days.desc", "total", shownIn(total, currency), "day", best.Name, "most", shownIn(best.minor, currency))
+	if high == 0 && low == 0 {
+		c.Desc, high = v.say("report.days.none"), emptyCeiling
+	}
+	step := roundUp(max(high, -low)) / 2
+	low, high = (low-step+1)/step*step, (high+step-1)/step*step
+	y := func(minor int64) float64 {
+		return chartFloor - (chartFloor-chartTop)*float64(minor-low)/float64(high-low)
+	}
+	for at := low; at <= high; at += step {
+		c.Lines = append(c.Lines, line{y(at), strings.TrimSuffix(shownIn(at, currency), ".00")})
+	}
+	width := 100 / float64(len(points))
+	for i, p := range points {
+		col := column{point: p, Middle: width * (float64(i) + 0.5), Tip: p.Name + ": " + shownIn(p.minor, currency)}
+		add := func(minor int64, from, to float64, before bool) {
+			if top, bottom := y(max(minor, 0)), y(min(minor, 0)); minor != 0 {
+				col.Bars = append(col.Bars, bar{width * (float64(i) + from), top, width * (to - from), max(1, bottom-top), before})
+			}
+		}
+		if compared {
+			col.Tip += " · " + v.say("report.previous", "value", shownIn(p.before, currency))
+			add(p.before, 0.1, 0.36, true)
+			add(p.minor, 0.38, 0.9, false)
+		} else {
+			add(p.minor, 0.15, 0.85, false)
+		}
+		c.Columns = append(c.Columns, col)
+	}
+	return c
+}
 
 // dayChart has a bar for each of count days. paid has their minor units by date, and tick names
 // a day on the axis, or returns "".
 func (v *visit) dayChart(first time.Time, count int, currency string, paid map[string]int64, tick func(i int, day time.Time) string) *chart {
-	shown := func(minor int64) string {
-		text, _ := showMoney(sumIn(minor, currency)) // it accepts a Sum
-		return text
+	points := make([]point, count)
+	for i := range points {
+		day := first.AddDate(0, 0, i)
+		points[i] = point{Name: day.Format(time.DateOnly), Tick: tick(i, day), minor: paid[day.Format(time.DateOnly)]}
 	}
-	var total, most int64
-	best := ""
-	for _, date := range slices.Sorted(maps.Keys(paid)) {
-		if total += paid[date]; paid[date] > most {
-			most, best = paid[date], date
-		}
-	}
-	c := &chart{ID: "days-" + currency, Title: v.say("report.days"), Height: 172}
-	c.Desc = v.say("report.days.desc", "total", shown(total), "day", best, "most", shown(most))
-	ceiling := roundUp(most)
-	if most == 0 {
-		c.Desc, ceiling = v.say("report.days.none"), emptyCeiling
-	}
-	for _, part := range []int64{0, 1, 2} {
-		y := floor - (floor-top)*float64(part)/2
-		c.Lines = append(c.Lines, line{left, y})
-		c.Words = append(c.Words, word{left - 6, y + 4, "end", short(shown(ceiling * part / 2))})
-	}
-	step := (chartWidth - left - aside) / float64(count)
-	for i := range count {
-		x, day := left+step*float64(i), first.AddDate(0, 0, i)
-		if text := tick(i, day); text != "" {
-			c.Words = append(c.Words, word{x + step/2, floor + 16, "middle", text})
-		}
-		if date := day.Format(time.DateOnly); paid[date] > 0 {
-			height := max(1, (floor-top)*float64(paid[date])/float64(ceiling))
-			c.Bars = append(c.Bars, bar{x + step*0.12, floor - height, step * 0.76, height, date + ": " + shown(paid[date])})
-		}
-	}
-	return c
-}
-
-// emptyCeiling gives a chart without bars an axis of round amounts, in minor units.
-const emptyCeiling = 10_000
-
-// monthChart is the dayChart of a month.
-func (v *visit) monthChart(month time.Time, days []types.StatisticsGroup) *chart {
-	paid := map[string]int64{}
-	for _, g := range days {
-		paid[g.Group] = minorOf(g.Booked.Paid.Sum)
-	}
-	first := time.Date(month.Year(), month.Month(), 1, 0, 0, 0, 0, time.UTC)
-	return v.dayChart(first, first.AddDate(0, 1, -1).Day(), v.about.Profile.Currency, paid, func(_ int, day time.Time) string {
-		if day.Day() != 1 && day.Day()%5 != 0 {
-			return ""
-		}
-		return strconv.Itoa(day.Day())
-	})
-}
-
-// barsShown is how many bars there are one below the other: the table has all.
-const barsShown = 8
-
-// barChart has a bar for each row, with its name and sum above it.
-func (v *visit) barChart(name string, rows []groupRow) *chart {
-	c := &chart{ID: strings.ReplaceAll(name, ".", "-"), Title: v.say(name)}
-	rows = rows[:min(len(rows), barsShown)]
-	most := max(1, rows[0].minor)
-	var said []string
-	for i, r := range rows {
-		y := rowHeight * float64(i)
-		c.Words = append(c.Words, word{0, y + 14, "start", clipped(r.Name, 30)}, word{chartWidth, y + 14, "end", v.shown(r.minor)})
-		said = append(said, r.Name+" "+v.shown(r.minor))
-		if r.minor <= 0 {
-			continue
-		}
-		c.Bars = append(c.Bars, bar{0, y + 20, max(1, chartWidth*float64(r.minor)/float64(most)), 6, r.Name + ": " + v.shown(r.minor)})
-	}
-	c.Height, c.Desc = int(rowHeight)*len(rows), strings.Join(said, "; ")
-	return c
+	return v.chart(v.say("report.days"), currency, points)
 }
 
 // shown is an amount in the merchant's currency as people write it.
 func (v *visit) shown(minor int64) string {
-	text, _ := showMoney(v.fromMinor(minor)) // it takes a sum
+	return shownIn(minor, v.about.Profile.Currency)
+}
+
+func shownIn(minor int64, currency string) string {
+	text, _ := showMoney(sumIn(minor, currency)) // it takes a sum
 	return text
 }
 
@@ -139,15 +120,4 @@ func roundUp(n int64) int64 {
 			}
 		}
 	}
-}
-
-// short is an amount without its noughts.
-func short(text string) string { return strings.TrimSuffix(text, ".00") }
-
-// clipped is a text that is not too long for its place.
-func clipped(text string, most int) string {
-	if r := []rune(text); len(r) > most {
-		return string(r[:most-1]) + "…"
-	}
-	return text
 }

@@ -148,6 +148,8 @@ type payView struct {
 	Several     bool           // whether several at once are open to the person
 	Try         string         // an order to try with, in a demo
 
+	Compensated *choice
+
 	InPanel bool
 	History []recordRow // of the order, in the panel
 }
@@ -217,6 +219,7 @@ func (p *payView) prepare(v *visit) error {
 			return err
 		}
 	}
+	p.Compensated = v.compensated(p.OrderNo)
 	reasons, err := v.allowedReasons()
 	if err != nil {
 		return err

@@ -12,7 +12,7 @@ import (
 // recordsPage lists payouts and refused requests. Its address is the filter, so that it can
 // be kept, sent to a colleague and gone back to.
 var recordsPage = page{
-	name: "records", path: "/records", needs: []string{"list-payouts"},
+	name: "records", path: "/records", needs: []string{"list-payouts"}, byCurrency: true,
 	does: map[string]string{"payouts ls": "/records"},
 	get:  showRecords,
 }
@@ -24,6 +24,7 @@ const recordsShown = 50
 type recordsView struct {
 	Filter  recordFilter
 	Groups  []choice // of states, as links
+	Applied []choice
 	Reasons []reasonOption
 	Agents  []string
 	Rows    []recordRow
@@ -39,12 +40,20 @@ type recordRow struct {
 	Asked *moment
 	By    string
 	Href  string
+	Rule  string // that refused it
 	Shop  string // its merchant, in a list of several
 }
 
 func (v *visit) recordRows(payouts []types.Payout) (rows []recordRow) {
 	for _, p := range payouts {
 		rows = append(rows, recordRow{Payout: p, Asked: v.at(p.RequestedAt), By: v.requester(&p), Href: Root + "/records/" + escape(p.PayoutNo)})
+		row := &rows[len(rows)-1]
+		if p.Status == string(domain.Refused) {
+			row.Rule = v.ruleName(p.FailureCode)
+		}
+		if v.coversCurrency() {
+			row.Shop = p.Merchant
+		}
 	}
 	return rows
 }
@@ -78,12 +87,17 @@ func showRecords(v *visit) (any, error) {
 		other.Status = g.states
 		view.Groups = append(view.Groups, choice{v.say("records.group." + g.name), v.URL.Path + other.query(), slices.Equal(f.Status, g.states)})
 	}
+	all := v.coversCurrency()
+	if all { // no merchant's policy or currency applies
+		v.deciding, v.about.Profile.Currency = &domain.Policy{}, f.Currency
+	}
+	view.Applied = f.applied(v)
 	reasons, err := v.allowedReasons()
 	if err != nil {
 		return nil, err
 	}
 	view.Reasons = v.reasonOptions(withThe(f.Reason, reasons...))
-	if v.can("list-agents") {
+	if !all && v.can("list-agents") {
 		agents, err := v.merchant.Agents(v.Context())
 		if err != nil {
 			return view, err
@@ -97,7 +111,7 @@ func showRecords(v *visit) (any, error) {
 		return view, err
 	}
 	asked.Totals = true
-	page, err := v.merchant.PayoutsPage(v.Context(), asked, client.Page{Limit: recordsShown, Cursor: v.FormValue("cursor")})
+	page, err := v.covered().PayoutsPage(v.Context(), asked, client.Page{Limit: recordsShown, Cursor: v.FormValue("cursor")})
 	if err != nil {
 		return view, err
 	}
@@ -107,7 +121,9 @@ func showRecords(v *visit) (any, error) {
 		}
 	}
 	view.Rows, view.Pager, view.Head = v.recordRows(page.Payouts), v.newPager(page.Next), v.totalsHead(page.Totals, payoutSums())
-	view.Head.Export = v.exportForm("payouts", f.Fields()...)
+	if !all {
+		view.Head.Export = v.exportForm("payouts", f.Fields()...)
+	}
 	return view, nil
 }
 
@@ -117,7 +133,7 @@ func (v *visit) ordersEnding(f recordFilter) (links []choice) {
 	if ending == "" || !v.can("search-orders") {
 		return nil
 	}
-	found, _ := v.merchant.SearchOrders(v.Context(), ending, client.Page{Limit: payMatches}) // not every source of orders can search
+	found, _ := v.covered().SearchOrders(v.Context(), ending, client.Page{Limit: payMatches}) // not every source of orders can search
 	for _, o := range found.Orders {
 		if f.Search = o.OrderNo; o.OrderNo != ending && strings.HasSuffix(o.OrderNo, ending) {
 			links = append(links, choice{Name: o.OrderNo, Href: v.URL.Path + f.query()})

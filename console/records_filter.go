@@ -19,13 +19,18 @@ type recordFilter struct {
 	Reason, Agent    string
 	Least, Most      string // amounts
 	Search, Customer string
+
+	Item, Label string
+	// Links set these; the form only passes them on.
+	Rule, Requester, Without, CustomerOf, Booked, Currency string
 }
 
 // places are the fields by their names in the address.
 func (f *recordFilter) places() map[string]*string {
 	return map[string]*string{
 		"month": &f.Month, "from": &f.From, "to": &f.To, "reason": &f.Reason, "agent": &f.Agent, "least": &f.Least, "most": &f.Most,
-		"search": &f.Search, "customer": &f.Customer,
+		"search": &f.Search, "customer": &f.Customer, "item": &f.Item, "label": &f.Label,
+		"rule": &f.Rule, "requester": &f.Requester, "without": &f.Without, "customer_of": &f.CustomerOf, "booked": &f.Booked, "currency": &f.Currency,
 	}
 }
 
@@ -36,6 +41,7 @@ func (v *visit) recordFilter() recordFilter {
 		*to = strings.TrimSpace(v.Form.Get(name))
 	}
 	f.Search = pasted.Number(f.Search)
+	f.Item = v.Form.Get("item") // it must match exactly
 	for _, s := range v.Form["status"] {
 		if s != "" {
 			f.Status = append(f.Status, s)
@@ -73,13 +79,43 @@ func (f *recordFilter) query() string {
 	return "?" + q.Encode()
 }
 
+// Linked are the filters that the form has no fields for.
+func (f *recordFilter) Linked() []hidden {
+	return slices.DeleteFunc(f.Fields(), func(h hidden) bool {
+		return !slices.Contains([]string{"rule", "requester", "without", "customer_of", "booked", "currency"}, h.Name)
+	})
+}
+
+// applied names the filters of a link, each with the address that removes it.
+func (f *recordFilter) applied(v *visit) (all []choice) {
+	if len(f.Linked()) == 0 {
+		return nil
+	}
+	names := map[string]string{
+		"month": f.Month, "from": v.say("records.from") + " " + f.From, "to": v.say("records.to") + " " + f.To, "item": f.Item, "label": f.Label,
+		"rule": v.ruleName(f.Rule), "requester": v.who(f.Requester), "booked": v.say("records.booked"), "currency": f.Currency,
+		"customer_of": v.say("records.customer_of", "order", f.CustomerOf), "reason": v.reason(f.Reason),
+	}
+	if without := "report.without." + f.Without; hasText(without) {
+		names["without"] = v.say(without)
+	}
+	for _, field := range []string{"item", "label", "customer_of", "without", "reason", "requester", "rule", "month", "from", "to", "booked", "currency"} {
+		other := *f
+		if value := other.places()[field]; *value != "" {
+			*value = ""
+			all = append(all, choice{Name: names[field], Href: v.URL.Path + other.query()})
+		}
+	}
+	return all
+}
+
 // More tells whether something is chosen that the first line does not show.
 func (f *recordFilter) More() bool {
-	return f.Month+f.From+f.To+f.Reason+f.Agent+f.Least+f.Most+f.Customer != ""
+	return f.Agent+f.Least+f.Most+f.Customer != "" || len(f.Linked()) == 0 && f.Month+f.From+f.To+f.Reason+f.Item+f.Label != ""
 }
 
 // Any tells whether anything is chosen.
-func (f *recordFilter) Any() bool { return f.More() || f.Search != "" || len(f.Status) > 0 }
+func (f *recordFilter) Any() bool { return len(f.Fields()) > 0 }
 
 // Status1 is the one state that is chosen, "" for none or several.
 func (f *recordFilter) Status1() string {
@@ -93,6 +129,8 @@ func (f *recordFilter) Status1() string {
 func (f *recordFilter) ask(v *visit) (client.PayoutFilter, error) {
 	out := client.PayoutFilter{
 		On: client.Days{Month: f.Month, From: f.From}, Statuses: f.Status, Agent: f.Agent, Search: f.Search, Customer: f.Customer,
+		Item: f.Item, CustomerLabel: f.Label, CustomerOf: f.CustomerOf, Without: f.Without, RequestedBy: f.Requester, Booked: f.Booked != "",
+		FailureCodes: strings.Fields(f.Rule), Currency: f.Currency,
 	}
 	if f.Reason != "" {
 		out.Reasons = []string{f.Reason}
@@ -129,23 +167,14 @@ func dayAfter(day string) (string, error) {
 	return t.AddDate(0, 0, 1).Format(time.DateOnly), err
 }
 
-// export is the filter as exports take it: their times are moments.
+// export is the filter as exports take it.
 func (f *recordFilter) export(v *visit, format string) (types.ExportRequest, error) {
 	of, err := f.ask(v)
 	q := types.ExportRequest{
 		What: "payouts", Format: format, BOM: format == "csv", Language: string(v.lang), Month: of.On.Month, Status: of.Statuses, Reason: of.Reasons,
 		Agent: of.Agent, Search: of.Search, Customer: of.Customer, Currency: of.Currency, MinAmount: of.MinAmount, MaxAmount: of.MaxAmount,
-	}
-	for _, bound := range []struct {
-		day string
-		to  **time.Time
-	}{{of.On.From, &q.From}, {of.On.To, &q.To}} {
-		if bound.day == "" || err != nil {
-			continue
-		}
-		var at time.Time
-		at, err = time.ParseInLocation(time.DateOnly, bound.day, v.zone)
-		*bound.to = &at
+		LocalFrom: of.On.From, LocalTo: of.On.To, FailureCode: of.FailureCodes,
+		Item: of.Item, CustomerLabel: of.CustomerLabel, CustomerOf: of.CustomerOf, Without: of.Without, RequestedBy: of.RequestedBy, Booked: of.Booked,
 	}
 	return q, err
 }

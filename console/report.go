@@ -1,8 +1,9 @@
 package console
 
 import (
-	"cmp"
+	"net/http"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -11,105 +12,175 @@ import (
 	"github.com/amends-ledger/amends/domain"
 )
 
-// reportPage is a month on one page, to look at and to print: what was there before and
-// after, what became of all requests, and the files for the books.
+// reportPage shows where the money of a period went, beside the period before, and the
+// accounting summary.
 var reportPage = page{
-	name: "report", path: "/report", needs: []string{"get-statistics", "get-wallet-period", "list-payouts"},
+	name: "report", path: "/report", needs: []string{"get-statistics", "get-wallet-period", "list-payouts"}, byCurrency: true,
 	get: showReport,
 }
 
 type reportView struct {
-	Form       *form
-	Merchant   string // for the paper
-	Month      string
-	Before     string // addresses of the months beside it
-	After      string
-	Money      types.Period
-	Outcomes   []outcomeRow
-	Days       []groupRow
-	Reasons    []groupRow
-	People     []groupRow
-	DayChart   *chart
-	ReasonBars *chart
-	PeopleBars *chart
-	Files      []string // exports that the person may create
-	Formats    []string
-	Made       *moment
-	Zone       string
-	Latest     string // see latestMonth
-	Empty      bool   // nothing was requested or booked
-	Simulated  bool   // the figures include payouts that the sandbox paid
+	Form     *form
+	Period   period
+	Currency string
+	All      bool   // it covers all merchants with that currency
+	Merchant string // or what stands for all
+	By       string
+
+	Before, After              string // addresses of the neighbouring periods
+	Presets, Scopes, Groupings []choice
+
+	Headlines      []headline
+	Trend          *chart
+	Name, Compared string // of the period, and of the one before if it has requests
+	Table          *reportTable
+
+	Money     *types.Period
+	Movements []keyValue // between its opening and closing balance
+	Held      bool       // at the end
+	Outcomes  []outcomeRow
+	Files     []string // exports that the person may create
+	Formats   []string
+	Made      *moment
+	Zone      string
+	Latest    string // see latestMonth
+	Simulated bool   // the figures include payouts that the sandbox paid
 }
 
 // outcomeRow is what became of some requests.
 type outcomeRow struct {
-	Name string
-	types.Tally
-	Part bool // of the accepted ones
+	Name, Count string
+	Sum         types.Sum
+	Part        bool // of the accepted ones
 }
 
-// groupRow is a day, a reason or a person.
-type groupRow struct {
-	Name    string
-	Asked   types.Tally // accepted
-	Paid    types.Tally // booked, as in the wallet summary
-	Refused int64
-	minor   int64 // paid
+func (r *reportView) title(v *visit) string { return v.say("report.title.of", "period", r.Name) }
+
+// coversCurrency reports whether the page is about all merchants of the currency in its address.
+func (v *visit) coversCurrency() bool {
+	q := v.URL.Query()
+	return v.page.byCurrency && v.merchant.ID() == "" && q.Get("merchant") == "" && q.Get("currency") != ""
 }
 
-func (r *reportView) title(v *visit) string { return v.say("report.title.of", "month", r.Month) }
+// covered is the page's merchant, or all.
+func (v *visit) covered() client.Merchant {
+	if v.coversCurrency() {
+		return v.api.AllMerchants()
+	}
+	return v.merchant
+}
 
 func showReport(v *visit) (any, error) {
 	now := v.c.now()
-	month, err := time.ParseInLocation("2006-01", cmp.Or(strings.TrimSpace(v.FormValue("month")), now.In(v.zone).Format("2006-01")), v.zone)
-	if err != nil {
-		return nil, v.wrong("report.month", "text", v.FormValue("month"))
+	p, invalid := v.reportPeriod()
+	if invalid != nil { // the page stays, so that the dates can be corrected
+		p = monthsUpTo(now.In(v.zone), 1)
 	}
-	at := func(m time.Time) string { return Root + "/report?month=" + m.Format("2006-01") }
-	view := &reportView{Form: v.newForm(), Month: month.Format("2006-01"), Before: at(month.AddDate(0, -1, 0)), Made: v.at(&now), Zone: v.about.Profile.Zone}
-	if view.Merchant = v.about.Profile.Name; view.Merchant == "" {
-		view.Merchant = v.merchant.ID()
+	r := &reportView{
+		Form: v.newForm(), Period: p, Name: p.name(v), Currency: v.about.Profile.Currency, All: v.coversCurrency(), Merchant: v.shopName(),
+		Made: v.at(&now), Zone: v.zone.String(),
 	}
-	if next := month.AddDate(0, 1, 0); next.Before(now) {
-		view.After = at(next)
-	}
-	if v.can("create-export") {
-		view.Files, view.Formats = []string{"payouts", "wallet", "quota"}, exportFormats
-		if v.can("get-reconciliation") { // the roles that see the books
-			view.Files = append(view.Files, "journal", "trial-balance")
+	if r.All {
+		r.Currency = strings.ToUpper(v.FormValue("currency"))
+		r.Merchant = v.say("report.all", "currency", r.Currency)
+		if _, err := domain.ParseMoney("1", domain.Currency(r.Currency)); err != nil {
+			return nil, &types.Problem{Status: http.StatusNotFound, Code: "NOT_FOUND"}
 		}
 	}
-	if view.Money, err = v.merchant.WalletPeriod(v.Context(), client.Days{Month: view.Month}); err != nil {
+	r.addControls(v)
+	if v.FormValue("format") == "csv" && v.can("create-export") && invalid == nil {
+		return r.download(v)
+	}
+	if err := r.addFigures(v); err != nil {
 		return nil, err
 	}
-	reasons, err := v.groups("reason", view.Month)
-	if err != nil {
-		return nil, err
+	if !r.All {
+		if err := r.addAccounts(v); err != nil {
+			return nil, err
+		}
 	}
-	view.Outcomes, view.Empty = v.outcomes(reasons), len(reasons) == 0
-	if view.Empty {
-		view.Latest, err = v.latestMonth(view.Month)
-		return view, err
+	return r, invalid
+}
+
+// link is the address of a page about a period of the report's merchants, with further parameters.
+func (r *reportView) link(path string, p period, pairs ...string) string {
+	q := p.query()
+	if r.All {
+		q.Set("currency", r.Currency)
 	}
-	if view.Simulated, err = v.hasSimulated(view.Month); err != nil {
-		return nil, err
+	for pair := range slices.Chunk(pairs, 2) {
+		q.Set(pair[0], pair[1])
 	}
-	people, err := v.groups("requested_by", view.Month)
-	if err != nil {
-		return nil, err
+	return Root + path + "?" + q.Encode()
+}
+
+func (r *reportView) addControls(v *visit) {
+	groupings := []string{"month", "day", "reason", "agent", "item", "customer", "rule"}
+	if r.All {
+		groupings = append(groupings, "merchant")
 	}
-	days, err := v.groups("day", view.Month)
-	if err != nil {
-		return nil, err
+	if r.By = v.FormValue("by"); !slices.Contains(groupings, r.By) {
+		r.By = "reason"
 	}
-	view.Reasons = v.rows(reasons, v.reason)
-	view.People = v.rows(people, v.requesters(people))
-	view.Days = v.rows(days, func(day string) string { return day })
-	slices.SortFunc(view.Days, func(a, b groupRow) int { return strings.Compare(a.Name, b.Name) })
-	view.DayChart = v.monthChart(month, days)
-	view.ReasonBars = v.barChart("report.reasons", view.Reasons)
-	view.PeopleBars = v.barChart("report.people", view.People)
-	return view, nil
+	for _, by := range groupings {
+		r.Groupings = append(r.Groupings, choice{v.say("report.by." + by), r.link("/report", r.Period, "by", by) + "#groups", by == r.By})
+	}
+	for _, n := range []int{1, 3, 12} {
+		r.Presets = append(r.Presets, choice{v.say("report.preset." + strconv.Itoa(n)), r.link("/report", monthsUpTo(r.Period.last(), n), "by", r.By), n == r.Period.months()})
+	}
+	if r.Before = r.link("/report", r.Period.shift(-1), "by", r.By); r.Period.To() < v.c.now().In(v.zone).Format(time.DateOnly) {
+		r.After = r.link("/report", r.Period.shift(1), "by", r.By)
+	}
+	if v.oneShop() {
+		return
+	}
+	currencies := []string{r.Currency}
+	for _, shop := range v.shops {
+		currencies = withThe(shop.Available.Currency, currencies...)
+	}
+	for _, c := range currencies {
+		if r.All != (c == r.Currency) { // from a merchant to its currency, and from there to the others
+			r.Scopes = append(r.Scopes, choice{Name: v.say("report.all", "currency", c), Href: r.link("/report", r.Period, "by", r.By, "merchant", "", "currency", c)})
+		}
+	}
+}
+
+// days is the period as lists take it.
+func (r *reportView) days() client.Days {
+	return client.Days{From: r.Period.From(), To: r.Period.end.Format(time.DateOnly)}
+}
+
+// addAccounts adds the wallet's summary and the files for the books.
+func (r *reportView) addAccounts(v *visit) error {
+	if v.can("create-export") {
+		r.Files, r.Formats = []string{"payouts", "wallet", "quota"}, exportFormats
+		if v.can("get-reconciliation") { // the roles that see the books
+			r.Files = append(r.Files, "journal", "trial-balance")
+		}
+	}
+	m, err := v.merchant.WalletPeriod(v.Context(), r.days())
+	r.Money, r.Held = &m, minorOf(types.Sum(m.Closing.Held)) != 0
+	for _, row := range []struct {
+		sign, name string
+		sum        types.Sum
+	}{
+		{"+", "report.credited", m.ToppedUp},
+		{"−", "report.reversed", m.Reversed},
+		{"−", "report.debited", m.Withdrawn},
+		{"−", "report.fees", m.Fees},
+		{"−", "report.differences", m.Differences},
+		{"−", "report.paid", m.Paid},
+		{"+", "report.returned", m.Returned},
+		{"+", "report.recovered", m.Recovered},
+	} {
+		if n := minorOf(row.sum); n != 0 {
+			r.Movements = append(r.Movements, keyValue{row.sign + " " + v.say(row.name), shownIn(n, row.sum.Currency)})
+		}
+	}
+	if err == nil && r.Table == nil {
+		r.Latest, err = v.latestMonth(r.Period.start.Format(monthLayout))
+	}
+	return err
 }
 
 // latestMonth is the month of the merchant's newest request; "" unless it is before the given one.
@@ -124,21 +195,15 @@ func (v *visit) latestMonth(before string) (string, error) {
 	return "", nil
 }
 
-// groups are the sums of a month in the merchant's currency.
-func (v *visit) groups(by, month string) ([]types.StatisticsGroup, error) {
-	all, err := v.merchant.Statistics(v.Context(), client.StatisticsFilter{By: by, Month: month, Currency: v.about.Profile.Currency})
-	return all.Groups, err
-}
-
-// hasSimulated reports whether the sandbox paid a payout of the month on a ledger that is live now.
-func (v *visit) hasSimulated(month string) (bool, error) {
-	filter := client.PayoutFilter{On: client.Days{Month: month}, Statuses: []string{string(domain.Paid)}, Rail: types.SandboxRail}
-	page, err := v.merchant.PayoutsPage(v.Context(), filter, client.Page{Limit: 1})
+// hasSimulated reports whether the sandbox paid a payout of the period on a ledger that is live now.
+func (v *visit) hasSimulated(days client.Days) (bool, error) {
+	filter := client.PayoutFilter{On: days, Statuses: []string{string(domain.Paid)}, Rail: types.SandboxRail}
+	page, err := v.covered().PayoutsPage(v.Context(), filter, client.Page{Limit: 1})
 	return len(page.Payouts) > 0 && page.Payouts[0].Simulated, err
 }
 
 // outcomes adds up what became of all requests.
-func (v *visit) outcomes(groups []types.StatisticsGroup) []outcomeRow {
+func (v *visit) outcomes(groups []types.StatisticsGroup, currency string) []outcomeRow {
 	rows := make([]outcomeRow, 0, 9)
 	for _, o := range []struct {
 		name string
@@ -159,35 +224,12 @@ func (v *visit) outcomes(groups []types.StatisticsGroup) []outcomeRow {
 			t := o.of(&groups[i])
 			count, sum = count+t.Count, sum+minorOf(t.Sum)
 		}
-		if count == 0 && o.name != "accepted" && o.name != "paid" {
+		if count == 0 {
 			continue
 		}
-		rows = append(rows, outcomeRow{v.say("report.outcome." + o.name), types.Tally{Count: count, Sum: v.fromMinor(sum)}, o.name != "accepted" && o.name != "refused"})
+		rows = append(rows, outcomeRow{v.say("report.outcome." + o.name), showCount(count), sumIn(sum, currency), o.name != "accepted" && o.name != "refused"})
 	}
 	return rows
-}
-
-// groupsShown bounds the people of a report; the others are one row.
-const groupsShown = 40
-
-// rows are groups for people, the one that most was paid for first.
-func (v *visit) rows(groups []types.StatisticsGroup, name func(string) string) []groupRow {
-	all := make([]groupRow, 0, len(groups))
-	for _, g := range groups {
-		all = append(all, groupRow{name(g.Group), g.Accepted, g.Booked.Paid, g.Refused.Count, minorOf(g.Booked.Paid.Sum)})
-	}
-	slices.SortStableFunc(all, func(a, b groupRow) int { return cmp.Compare(b.minor, a.minor) })
-	if len(all) <= groupsShown {
-		return all
-	}
-	rest := groupRow{Name: v.say("report.others", "n", len(all)-groupsShown+1)}
-	var asked int64
-	for _, r := range all[groupsShown-1:] {
-		rest.Asked.Count, rest.Paid.Count, rest.Refused = rest.Asked.Count+r.Asked.Count, rest.Paid.Count+r.Paid.Count, rest.Refused+r.Refused
-		asked, rest.minor = asked+minorOf(r.Asked.Sum), rest.minor+r.minor
-	}
-	rest.Asked.Sum, rest.Paid.Sum = v.fromMinor(asked), v.fromMinor(rest.minor)
-	return append(all[:groupsShown-1], rest)
 }
 
 // minorOf is a sum that the API wrote, in minor units.
@@ -199,8 +241,5 @@ func minorOf(s types.Sum) int64 {
 	}
 	return m.Minor
 }
-
-// fromMinor is an amount in the merchant's currency.
-func (v *visit) fromMinor(minor int64) types.Sum { return sumIn(minor, v.about.Profile.Currency) }
 
 func sumIn(n int64, currency string) types.Sum { return types.Sum(minor(n, domain.Currency(currency))) }

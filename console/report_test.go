@@ -29,10 +29,13 @@ func TestReport(t *testing.T) {
 	s.refuse("o2")
 	b := s.as(apitest.Owner)
 	page, month := b.get("/console/report"), monthOf(clocktest.Now())
-	for _, want := range []string{month, "¥1,000.00", "¥12.30", "¥987.70", "¥999.00", `role="img" aria-labelledby="days-CNY-title days-CNY-desc"`, fragment("report.days.desc"), `name="month" value="` + month} {
+	for _, want := range []string{month, "¥1,000.00", "¥12.30", "¥987.70", "¥999.00", ">1.37%<", ">50.0%<", fragment("report.days.desc"), `name="month" value="` + month} {
 		if !strings.Contains(page.html, want) {
 			t.Errorf("the report lacks %s", want)
 		}
+	}
+	if strings.Contains(page.html, english("report.fees")) {
+		t.Error("the summary has a row of zeros")
 	}
 	before := b.get("/console/report?month=2001-02")
 	if !strings.Contains(before.html, english("report.empty")) || !strings.Contains(before.html, "month=2001-01") || !strings.Contains(before.html, "month=2001-03") {

@@ -165,13 +165,13 @@ func consoleReports(t *testing.T, b *books) monthly {
 		page, err := io.ReadAll(response.Body)
 		response.Body.Close()
 		check(t, err)
-		// figure is the first amount after a message.
-		figure := func(message string) int64 {
+		// figure is the first amount after a message. The report leaves out what is zero.
+		figure := func(sign, message string) int64 {
 			text, _ := texts.In("en").Text(message)
 			text, _, _ = strings.Cut(text, "{")
-			found := regexp.MustCompile(regexp.QuoteMeta(text) + `[^¥]*?([-−]?)¥([0-9,.]*[0-9])`).FindSubmatch(page)
+			found := regexp.MustCompile(regexp.QuoteMeta(sign+text) + `<[^¥]*?([-−]?)¥([0-9,.]*[0-9])`).FindSubmatch(page)
 			if found == nil {
-				t.Fatalf("the report of %v has no %s: %s", k, message, page)
+				return 0
 			}
 			n := minor(strings.ReplaceAll(string(found[2]), ",", ""))
 			if len(found[1]) > 0 {
@@ -179,10 +179,10 @@ func consoleReports(t *testing.T, b *books) monthly {
 			}
 			return n
 		}
-		paid := figure("report.paid")
-		got.add(k, totals{paid, figure("report.returned"), figure("report.recovered"), figure("report.net")})
-		if paid > 0 && figure("report.days") != paid {
-			t.Errorf("%v: the chart of days totals %d, the summary %d", k, figure("report.days"), paid)
+		net := figure("", "report.net")
+		got.add(k, totals{figure("− ", "report.paid"), figure("&#43; ", "report.returned"), figure("&#43; ", "report.recovered"), net})
+		if trend, table := figure("", "report.trend.day"), figure("", "report.total"); net != 0 && (trend != net || table != net) {
+			t.Errorf("%v: the trend totals %d, the table %d, the headline %d", k, trend, table, net)
 		}
 	}
 	return got

@@ -1,0 +1,114 @@
+package console
+
+import (
+	"cmp"
+	"net/url"
+	"strings"
+	"time"
+)
+
+const (
+	monthLayout = "2006-01"
+	// maxReportYears keeps a report by day within the API's limit of groups.
+	maxReportYears = 25
+)
+
+// period is a range of the merchant's days, as midnights in UTC. It excludes end.
+type period struct{ start, end time.Time }
+
+// monthsUpTo is the period of n months whose last one has a day.
+func monthsUpTo(day time.Time, n int) period {
+	end := time.Date(day.Year(), day.Month()+1, 1, 0, 0, 0, 0, time.UTC)
+	return period{end.AddDate(0, -n, 0), end}
+}
+
+// reportPeriod reads from and to, or else month. The default is the current month.
+func (v *visit) reportPeriod() (p period, err error) {
+	now := v.c.now().In(v.zone)
+	from, to := strings.TrimSpace(v.FormValue("from")), strings.TrimSpace(v.FormValue("to"))
+	if from+to == "" {
+		month, err := time.Parse(monthLayout, cmp.Or(strings.TrimSpace(v.FormValue("month")), now.Format(monthLayout)))
+		if err != nil {
+			return p, v.wrong("report.month", "text", v.FormValue("month"))
+		}
+		return monthsUpTo(month, 1), nil
+	}
+	if p.start, err = time.Parse(time.DateOnly, cmp.Or(from, to)); err != nil {
+		return p, v.wrong("records.day", "day", cmp.Or(from, to))
+	}
+	if p.end, err = time.Parse(time.DateOnly, cmp.Or(to, now.Format(time.DateOnly))); err != nil {
+		return p, v.wrong("records.day", "day", to)
+	}
+	if p.end = p.end.AddDate(0, 0, 1); p.days() < 1 || p.end.After(p.start.AddDate(maxReportYears, 0, 0)) {
+		return p, v.wrong("report.span.wrong", "years", maxReportYears)
+	}
+	return p, nil
+}
+
+// From is the first day.
+func (p period) From() string { return p.start.Format(time.DateOnly) }
+
+// To is the last day.
+func (p period) To() string { return p.last().Format(time.DateOnly) }
+
+// Month is "" unless the period is one whole month.
+func (p period) Month() string {
+	if p.months() != 1 {
+		return ""
+	}
+	return p.start.Format(monthLayout)
+}
+
+func (p period) last() time.Time { return p.end.AddDate(0, 0, -1) }
+
+func (p period) days() int { return int(p.end.Sub(p.start) / (24 * time.Hour)) }
+
+// months is 0 unless the period consists of whole months.
+func (p period) months() int {
+	if p.start.Day() != 1 || p.end.Day() != 1 {
+		return 0
+	}
+	return 12*(p.end.Year()-p.start.Year()) + int(p.end.Month()-p.start.Month())
+}
+
+// shift moves the period by n times its length.
+func (p period) shift(n int) period {
+	months, days := n*p.months(), 0
+	if months == 0 {
+		days = n * p.days()
+	}
+	return period{p.start.AddDate(0, months, days), p.end.AddDate(0, months, days)}
+}
+
+// split returns the period's days or months, with the names that the statistics give them.
+func (p period) split(by string) (names []string, parts []period) {
+	for at := p.start; at.Before(p.end); {
+		name, next := at.Format(time.DateOnly), at.AddDate(0, 0, 1)
+		if by == "month" {
+			name, next = at.Format(monthLayout), monthsUpTo(at, 1).end
+		}
+		if next.After(p.end) {
+			next = p.end
+		}
+		names, parts, at = append(names, name), append(parts, period{at, next}), next
+	}
+	return names, parts
+}
+
+// query is the period as the report and the records read it.
+func (p period) query() url.Values {
+	if p.Month() != "" {
+		return url.Values{"month": {p.Month()}}
+	}
+	return url.Values{"from": {p.From()}, "to": {p.To()}}
+}
+
+func (p period) name(v *visit) string {
+	switch {
+	case p.days() == 1:
+		return p.From()
+	case p.months() == 0:
+		return v.say("report.span", "from", p.From(), "to", p.To())
+	}
+	return cmp.Or(p.Month(), v.say("report.span", "from", p.start.Format(monthLayout), "to", p.last().Format(monthLayout)))
+}

@@ -1,0 +1,174 @@
+package console
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/export"
+)
+
+// groupsShown items or customers are listed at first, and moreGroupsShown on request. The download has more.
+const groupsShown, moreGroupsShown = 10, 200
+
+func (v *visit) rowLimit(by string) int {
+	if by == "rule" || v.FormValue("more") != "" {
+		return moreGroupsShown
+	}
+	return groupsShown
+}
+
+// reportTable is a report's period in groups.
+type reportTable struct {
+	Rows            []reportRow
+	Total           reportRow
+	Longest         int64 // bar
+	ByTime, ByRule  bool
+	About, Download string
+}
+
+type reportRow struct {
+	Name, Href, RefusedHref         string
+	Amount, Payouts, Share, Refused string
+	Bar                             int64
+	Rest                            bool // it has no name of its own
+}
+
+func (r *reportView) table(v *visit, groups []types.StatisticsGroup) *reportTable {
+	t, total := &reportTable{ByTime: byTime(r.By), ByRule: r.By == "rule"}, sumGroups(groups...)
+	if about := "report.about." + r.By; hasText(about) {
+		t.About = v.say(about)
+	}
+	if v.can("create-export") {
+		t.Download = r.link("/report", r.Period, "by", r.By, "format", "csv")
+	}
+	row := func(name string, s reportSum, p period, filter ...string) reportRow {
+		out := reportRow{
+			Name: name, Href: r.link("/records", p, filter...), Bar: s.net,
+			Amount: shownIn(s.net, r.Currency), Payouts: showCount(s.payouts), Share: percent(s.net, total.net, 1), Refused: showCount(s.refused),
+		}
+		if s.booked() {
+			out.Href += "&booked=yes"
+		}
+		if s.refused > 0 { // a refused request may be in any currency
+			out.RefusedHref = r.link("/records", p, append(filter, "status", string(domain.Refused), "currency", r.Currency)...)
+		}
+		switch {
+		case t.ByTime:
+			out.Share = s.shareOfSales()
+		case t.ByRule:
+			out.Href, out.Bar, out.Amount, out.Share = out.RefusedHref, s.refused, shownIn(s.refusedAmount, r.Currency), percent(s.refused, total.refused, 1)
+		}
+		return out
+	}
+	t.Total = row(v.say("report.total"), total, r.Period)
+	names, parts := r.Period.split(r.By)
+	for _, g := range r.sorted(groups) {
+		p, filter := r.Period, []string{groupFilters[r.By], g.Group}
+		switch i, found := slices.BinarySearch(names, g.Group); {
+		case t.ByTime && found:
+			p, filter = parts[i], nil
+		case g.Group == "" && t.ByRule:
+			continue
+		case g.Group == "":
+			filter = []string{"without", r.By}
+		}
+		one := row(r.groupName(v, g), sumGroups(g), p, filter...)
+		if one.Rest = g.Group == ""; g.Others > 0 || one.Rest && !hasText("report.without."+r.By) { // no filter selects these
+			one.Href, one.RefusedHref, one.Bar = "", "", 0
+		}
+		if g.Others > 0 && v.rowLimit(r.By) == groupsShown {
+			one.Href = r.link("/report", r.Period, "by", r.By, "more", "yes") + "#groups"
+		}
+		t.Rows, t.Longest = append(t.Rows, one), max(t.Longest, one.Bar)
+	}
+	return t
+}
+
+// groupFilters are the parameters by which Records selects a group.
+var groupFilters = map[string]string{"reason": "reason", "agent": "requester", "item": "item", "customer": "label", "rule": "rule", "merchant": "merchant"}
+
+// sorted puts the most net paid first, and the rows without a name last. Days and months stay in order.
+func (r *reportView) sorted(groups []types.StatisticsGroup) []types.StatisticsGroup {
+	if !byTime(r.By) {
+		slices.SortStableFunc(groups, func(a, b types.StatisticsGroup) int {
+			if a.Group == "" || b.Group == "" {
+				return cmp.Or(cmp.Compare(b.Group, a.Group), cmp.Compare(b.Others, a.Others))
+			}
+			return cmp.Compare(minorOf(b.Booked.Net), minorOf(a.Booked.Net))
+		})
+	}
+	return groups
+}
+
+func (r *reportView) groupName(v *visit, g types.StatisticsGroup) string {
+	switch without := "report.without." + r.By; {
+	case g.Others > 0:
+		return v.say("report.others", "n", g.Others)
+	case g.Group == "" && hasText(without):
+		return v.say(without)
+	case g.Group == "":
+		return "–"
+	case r.By == "reason" && r.All: // merchants' policies may word it differently
+		return reasonLabel(v.lang, g.Group, "")
+	case r.By == "reason":
+		return v.reason(g.Group)
+	case r.By == "agent":
+		return v.requesters([]types.StatisticsGroup{g})(g.Group)
+	case r.By == "rule":
+		return v.ruleName(g.Group)
+	}
+	return g.Group
+}
+
+func (v *visit) ruleName(code string) string {
+	return capital(v.lang, explain.Title(v.lang, domain.Rule(code)))
+}
+
+// download sends the table as CSV. It names customers only by label.
+func (r *reportView) download(v *visit) (any, error) {
+	groups, err := r.groups(v, r.Period, r.By, 0)
+	if err != nil {
+		return nil, err
+	}
+	columns := []export.Column{
+		{Name: "report.by." + r.By, Kind: export.Text},
+		{Name: "column.currency", Kind: export.Text},
+		{Name: "report.net", Kind: export.Amount},
+		{Name: "report.payouts", Kind: export.Integer},
+		{Name: "report.outcome.refused", Kind: export.Integer},
+		{Name: "report.requested", Kind: export.Amount},
+	}
+	if byTime(r.By) {
+		columns = append(columns, export.Column{Name: "report.sales.amount", Kind: export.Amount})
+	}
+	var headers []string
+	for _, c := range columns {
+		headers = append(headers, capital(v.lang, v.say(c.Name)))
+	}
+	var file bytes.Buffer
+	out, currency := export.NewCSV(&file, true), domain.Currency(r.Currency)
+	err = out.Begin("report", columns, headers)
+	for _, g := range r.sorted(groups) {
+		s := sumGroups(g)
+		err = cmp.Or(err, out.Row([]export.Cell{
+			{Text: r.groupName(v, g)},
+			{Text: r.Currency},
+			{Int: s.net, Currency: currency},
+			{Int: s.payouts},
+			{Int: s.refused},
+			{Int: s.refusedAmount, Currency: currency},
+			{Int: s.sales, Currency: currency, None: g.Sales == nil},
+		}[:len(columns)]))
+	}
+	if err = cmp.Or(err, out.End()); err != nil {
+		return nil, err
+	}
+	name := fmt.Sprintf("%s-by-%s-%s-%s.csv", cmp.Or(v.merchant.ID(), r.Currency), r.By, r.Period.From(), r.Period.To())
+	return v.sendFile(strings.ReplaceAll(name, "/", "-"), "text/csv; charset=utf-8", file.Bytes())
+}
