@@ -5,9 +5,12 @@ package testdata
 import "embed"
 
 // DemoPlan is the plan that the demo runs, a name in Demo.
-const DemoPlan = "plans/retail-d.yaml"
+const DemoPlan = "plans/retail-c.yaml"
 
-// Demo has DemoPlan and the files that it names.
+// EarlierDemoPlan is the plan in the demo directories of earlier releases.
+const EarlierDemoPlan = "plans/retail-d.yaml"
+
+// Demo has both plans, the files that they name, and the items of the orders.
 //
-//go:embed plans/retail-d.yaml online-retail/orders.csv.gz online-retail/compensations.csv.gz NOTICE.md
+//go:embed plans/retail-c.yaml plans/retail-d.yaml online-retail/items.csv.gz online-retail/orders.csv.gz online-retail/compensations.csv.gz NOTICE.md
 var Demo embed.FS

@@ -61,7 +61,9 @@ func (s *running) browseRetailYear(t *testing.T) {
 	}
 	defer response.Body.Close()
 	page, err := io.ReadAll(response.Body)
-	if rows := strings.Count(string(page), `<time datetime="2011-`); err != nil || rows != 50 {
-		t.Errorf("%d records of 2011, %v: %s", rows, err, page)
+	for _, want := range []string{"£36,310.17", ">2,782<", ">0.40%<", ">REGENCY CAKESTAND 3 TIER<", "£2,072.28"} {
+		if err != nil || !strings.Contains(string(page), want) {
+			t.Fatalf("the first link lacks %s, %v: %s", want, err, page)
+		}
 	}
 }

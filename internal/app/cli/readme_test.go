@@ -97,6 +97,7 @@ func TestReadmePage(t *testing.T) {
 		t.Errorf("curl requests no payout:\n%s", out)
 	}
 	t.Run("retail year", s.browseRetailYear)
+	t.Run("retail figures", s.compareRetailReport)
 	t.Run("customer", s.playCustomer)
 	t.Run("after-sales", s.openAfterSales)
 	t.Run("inbox", s.inboxIsLocal)

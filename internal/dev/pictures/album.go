@@ -12,6 +12,8 @@ import (
 	"github.com/chromedp/chromedp"
 )
 
+const retailYear = "/console/report?merchant=United+Kingdom&from=2010-12-01&to=2011-12-31&by=item"
+
 // album is the pictures of the documents. Those of the year of real orders are the same each
 // time; of what is of today the times are set, see still.
 var album = []shot{
@@ -21,7 +23,8 @@ var album = []shot{
 	{name: "pay-zh", as: "agent", page: "/console/pay?order=order-3", lang: "zh-Hans", act: askFor("12.30")},
 	{name: "pay-phone", as: "agent", page: "/console/pay?order=order-1", width: phone, act: payOut},
 	{name: "records", as: "platform", page: "/console/records?merchant=France"},
-	{name: "report", as: "platform", page: "/console/report?merchant=United+Kingdom&month=2011-05", whole: true},
+	{name: "report", as: "platform", page: retailYear},
+	{name: "report-zh", as: "platform", page: retailYear, lang: "zh-Hans"},
 	{name: "code-zh", as: "agent", page: "/console/pay?order=order-4", lang: "zh-Hans", width: phone, act: requestPayout},
 	{name: "team-zh", as: "owner", page: "/console/team", lang: "zh-Hans"},
 	{name: "records-zh", as: "owner", page: "/console/records", lang: "zh-Hans"},

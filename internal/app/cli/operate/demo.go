@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -26,8 +27,6 @@ import (
 	"github.com/amends-ledger/amends/internal/app/demo"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
-	"github.com/amends-ledger/amends/projections"
-	"github.com/amends-ledger/amends/projections/quota"
 	"github.com/amends-ledger/amends/projections/records"
 	"github.com/amends-ledger/amends/testdata"
 )
@@ -46,7 +45,7 @@ func (a *App) DemoCommand() *cobra.Command {
 			"Rerunning it changes nothing. Payouts use the sandbox rail, so no real money moves.",
 	}
 	cmd.Flags().BoolVar(&serve, "serve", false, "serve the ledger afterwards (default true in a terminal)")
-	cmd.Flags().BoolVar(&tables, "tables", false, "also print outcomes, wallets, quotas and the histories of two requests")
+	cmd.Flags().BoolVar(&tables, "tables", false, "also print outcomes, wallets and the histories of two requests")
 	cmd.Flags().String("listen", demoListen, "`address` to listen on; if the port is in use, the next free port is used")
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		if !cmd.Flags().Changed("serve") {
@@ -81,7 +80,7 @@ func (a *App) demo(ctx context.Context, tables bool) error {
 	ctx, cancel := a.Bounded(ctx)
 	defer cancel()
 	var tell demoReport
-	result, err := a.run(ctx, in, a.Open, func(ctx context.Context, m *node.Node) (err error) {
+	result, err := a.run(ctx, in, a.demoOpener(in), func(ctx context.Context, m *node.Node) (err error) {
 		h := datadir.Home(a.Home)
 		if tables {
 			if err := a.DialNode(ctx, m, h, nil, func(ctx context.Context, s *call.Session) error {
@@ -90,6 +89,9 @@ func (a *App) demo(ctx context.Context, tables bool) error {
 			}); err != nil {
 				return err
 			}
+		}
+		if err := demo.StoreRetailOrders(ctx, h, m, in); err != nil {
+			return err
 		}
 		return demo.StockWithHistory(ctx, h, m)
 	})
@@ -101,10 +103,32 @@ func (a *App) demo(ctx context.Context, tables bool) error {
 	}
 	a.printDemoTotals(a.Out, in, result)
 	if !tables {
-		fmt.Fprintln(a.Out, "Add --tables for outcomes, wallets and quotas.")
+		fmt.Fprintln(a.Out, "Add --tables for outcomes and wallets.")
 		return nil
 	}
 	return a.printDemoTables(a.Out, in, result, tell)
+}
+
+// demoOpener opens the demo's ledger. If an earlier release filled it, in becomes that release's plan.
+func (a *App) demoOpener(in *backfill.Input) node.Opener {
+	return func(ctx context.Context) (*node.Node, error) {
+		m, err := a.Open(ctx)
+		if err != nil {
+			return nil, err
+		}
+		filled := false
+		err = m.Ledger.View(ctx, demoMerchant, func(shop *domain.Merchant) { filled = shop.Registered })
+		if _, current := m.Ledger.Policy(in.Digest.Policy()); err == nil && filled && !current {
+			var earlier *backfill.Input
+			if earlier, err = a.load(backfill.Files{Open: openCarried, Plan: testdata.EarlierDemoPlan}); err == nil {
+				*in = *earlier
+			}
+		}
+		if err != nil {
+			return nil, errors.Join(err, m.Close())
+		}
+		return m, nil
+	}
 }
 
 // openCarried opens a file that the program carries.
@@ -114,26 +138,15 @@ func openCarried(name string) (io.ReadCloser, error) {
 
 // demoReport is what the views say for the report.
 type demoReport struct {
-	agents        []agentUse
 	paid, refused *story.Story
 }
 
-// agentUse is how an agent used its daily quota.
-type agentUse struct {
-	merchant, agent, busiest string
-	payouts                  int64
-	paid, most, limit        domain.Money
-}
-
 func gatherReport(ctx context.Context, s *call.Session) (r demoReport, err error) {
-	if r.agents, err = agentUses(ctx, s.Node.DB); err != nil {
-		return r, err
-	}
 	if r.paid, err = pickStory(ctx, s, records.Filter{Merchant: demoMerchant, Statuses: []string{string(domain.Paid)}},
 		func(rec records.Record) bool { return rec.ConfirmMethod == domain.ConfirmBySMS }); err != nil {
 		return r, err
 	}
-	r.refused, err = pickStory(ctx, s, records.Filter{FailureCodes: []string{string(domain.RuleQuotaExceeded)}},
+	r.refused, err = pickStory(ctx, s, records.Filter{FailureCodes: []string{string(domain.RuleAmountAboveMax)}},
 		func(rec records.Record) bool { return len(failuresOf(rec)) > 1 })
 	return r, err
 }
@@ -165,42 +178,6 @@ func pickStory(ctx context.Context, s *call.Session, f records.Filter, fits func
 	return &told, err
 }
 
-// agentUses adds up the days of every agent, the one who paid most first.
-func agentUses(ctx context.Context, db *projections.DB) ([]agentUse, error) {
-	by := map[[2]string]*agentUse{}
-	days := node.Pages(0, func(o projections.PageOptions) (projections.Page[quota.Use], error) {
-		return quota.Uses(ctx, db, quota.UseFilter{Kind: quota.Daily}, o)
-	})
-	for u, err := range days {
-		if err != nil {
-			return nil, err
-		}
-		if u.Merchant == demo.Shop { // the report is about the real data
-			continue
-		}
-		c := domain.Currency(u.Currency)
-		use := by[[2]string{u.Merchant, u.Account}]
-		if use == nil {
-			use = &agentUse{merchant: u.Merchant, agent: u.Account}
-			by[[2]string{u.Merchant, u.Account}] = use
-		}
-		use.payouts += u.Count
-		use.paid = domain.Money{Minor: use.paid.Minor + u.Amount, Currency: c}
-		if u.Amount > use.most.Minor {
-			use.most, use.busiest = domain.Money{Minor: u.Amount, Currency: c}, u.Period
-			use.limit = domain.Money{Minor: u.LimitAmount.V, Currency: c}
-		}
-	}
-	var all []agentUse
-	for _, u := range by {
-		all = append(all, *u)
-	}
-	slices.SortFunc(all, func(a, b agentUse) int {
-		return cmp.Or(cmp.Compare(b.paid.Minor, a.paid.Minor), cmp.Compare(a.merchant, b.merchant), cmp.Compare(a.agent, b.agent))
-	})
-	return all, nil
-}
-
 // demoLines is how many lines a list of the report shows.
 const demoLines = 8
 
@@ -230,8 +207,6 @@ func (a *App) printDemoTables(w io.Writer, in *backfill.Input, r *backfill.Resul
 	a.reportOutcomes(w, r)
 	title("Wallets")
 	a.reportWallets(w, in, r)
-	title(fmt.Sprintf("Quota usage by agent (daily limit %v)", in.Quota.DailyAmount))
-	reportAgents(w, paint, d.agents)
 	if d.paid != nil {
 		title("History of a payout")
 		if err := story.Tell(a.Call, w, *d.paid); err != nil {
@@ -250,7 +225,7 @@ func (a *App) printDemoTables(w io.Writer, in *backfill.Input, r *backfill.Resul
 		payout = d.paid.Payout
 	}
 	for _, line := range []string{
-		"payouts ls --merchant " + demoMerchant, "payouts show " + payout, "wallet show", "quota ls --merchant " + demoMerchant,
+		"payouts ls --merchant " + demoMerchant, "payouts show " + payout, "wallet show", "stats --by item --limit 10 --merchant " + demoMerchant,
 		"events ls --merchant " + demoMerchant + " -o jsonl", "export payouts --format csv -f payouts.csv",
 	} {
 		fmt.Fprintf(w, "  %s %s --home %s\n", program(), line, a.Home)
@@ -280,26 +255,11 @@ func (a *App) reportWallets(w io.Writer, in *backfill.Input, r *backfill.Result)
 	for _, l := range all[:min(demoLines, len(all))] {
 		t.AppendRow(table.Row{
 			l.merchant, domain.Money{Minor: credited, Currency: in.Currency}.Amount(), l.paid.Amount(), l.available.Amount(),
-			bar(int(l.paid.Minor), int(credited)),
+			bar(int(l.paid.Minor), int(all[0].paid.Minor)),
 		})
 	}
 	fmt.Fprintln(w, t.Render())
 	if more := len(all) - demoLines; more > 0 {
-		fmt.Fprintf(w, "… and %d more; each was credited %v a month\n", more, in.TopUp)
-	}
-}
-
-func reportAgents(w io.Writer, paint print.Painter, agents []agentUse) {
-	t := print.NewTable(paint)
-	t.AppendHeader(table.Row{"merchant", "agent", "payouts", "paid", "busiest day", "used", "share of quota"})
-	t.SetColumnConfigs(rightColumns(3, 4, 6))
-	for _, u := range agents[:min(demoLines, len(agents))] {
-		t.AppendRow(table.Row{
-			u.merchant, u.agent, u.payouts, u.paid.Amount(), u.busiest, u.most.Amount(), bar(int(u.most.Minor), int(u.limit.Minor)),
-		})
-	}
-	fmt.Fprintln(w, t.Render())
-	if more := len(agents) - demoLines; more > 0 {
 		fmt.Fprintf(w, "… and %d more\n", more)
 	}
 }

@@ -46,9 +46,9 @@ func (a *App) openDemo(ctx context.Context, listen string) error {
 	return a.serve(ctx, o)
 }
 
-// retailRecords lists the records of the merchant with most of the real data. It is escaped as the
+// retailReport is the year of the merchant with most of the real data. It is escaped as the
 // value of a query parameter.
-const retailRecords = console.Root + "/records?merchant=United%2BKingdom"
+const retailReport = console.Root + "/report?merchant=United%2BKingdom%26from=2010-12-01%26to=2011-12-31%26by=item"
 
 // tellService says where the service is and what to paste.
 func (a *App) tellService(h datadir.Home, address, wanted string, order int) {
@@ -56,7 +56,7 @@ func (a *App) tellService(h datadir.Home, address, wanted string, order int) {
 	say := func(format string, args ...any) { fmt.Fprintf(a.Out, format+"\n", args...) }
 	login := address + console.Root + "/demo?as="
 	say("\n%s", paint.Bold("Open in a browser; no password is needed"))
-	say("  Browse the retail year    %splatform&to=%s", login, retailRecords)
+	say("  Browse the retail year    %splatform&to=%s", login, retailReport)
 	say("  Run a sample shop         %sowner", login)
 	say("  Pay as its agent          %sagent", login)
 	say("  Pay from a ticket         %s%s", address, demo.AfterSalesPath)
