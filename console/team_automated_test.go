@@ -34,7 +34,7 @@ func TestAutomatedAgent(t *testing.T) {
 		s.wang.expect(s.wang.get(path), path, "bot (automated)")
 	}
 	month := asked.Value.EffectiveAt.UTC().Add(8 * time.Hour).Format("2006-01") // in Shanghai
-	s.wang.expect(s.wang.get(Root+reportPage.path+"?month="+month), Root+reportPage.path, "bot (automated)")
+	s.wang.expect(s.wang.get(Root+reportPage.path+"?by=agent&month="+month), Root+reportPage.path, "bot (automated)")
 	s.wang.expect(s.wang.get("/console/records/"+no+"/replay"), "/console/records/", "· automated agent")
 
 	const mark = `"entry":"automated"`
