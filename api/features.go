@@ -25,7 +25,7 @@ import (
 	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
 	"github.com/amends-ledger/amends/internal/workflow/panel"
 	"github.com/amends-ledger/amends/internal/workflow/privacy"
-	"github.com/amends-ledger/amends/internal/workflow/report"
+	reports "github.com/amends-ledger/amends/internal/workflow/report"
 	"github.com/amends-ledger/amends/internal/workflow/statements"
 	"github.com/amends-ledger/amends/internal/workflow/users"
 	"github.com/amends-ledger/amends/ledger"
@@ -46,7 +46,7 @@ func (s *Server) assemble() {
 	reader := &query.Reader{
 		Reader: views, Vault: o.Vault, Privacy: s.privacy, Moves: o.Moves, Sandbox: o.Sandbox, Restores: query.NewRestores(o.Store, o.Readers, o.Log),
 	}
-	reader.Reports = report.New(o.Ledger, o.Views, o.Vault, o.Orders)
+	reader.Reports = reports.New(o.Ledger, o.Views, o.Vault, o.Orders)
 	reader.Remote, _ = o.Store.(query.SubscribedStore)
 	router := route.New(route.Options{
 		Commands: commands, Store: o.Store, Tokens: o.Tokens, SecondFactors: o.SecondFactors, Lock: o.Cluster.lock,

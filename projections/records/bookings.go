@@ -18,19 +18,20 @@ var bookings = &projections.Schema{
 		{Name: "day", Type: projections.Text},
 		{Name: "category", Type: projections.Text}, // paid, returned or recovered
 		{Name: "currency", Type: projections.Text},
-		{Name: "amount", Type: projections.Amount}, // negative for the correction of a recovery
+		{Name: "amount", Type: projections.Amount},        // negative for the correction of a recovery
+		{Name: "as_requested", Type: projections.Integer}, // 1 for a payment of the record's own amount
 	},
 	Key:     []string{"position"},
 	Indexes: [][]string{{"day", "merchant"}, {"requested_day", "merchant"}},
 }
 
 type booking struct {
-	position, requestedPosition, amount             int64
-	merchant, requestedDay, day, category, currency string
+	position, requestedPosition, amount, asRequested int64
+	merchant, requestedDay, day, category, currency  string
 }
 
 func (b *booking) fields() []any {
-	return []any{&b.position, &b.requestedPosition, &b.merchant, &b.requestedDay, &b.day, &b.category, &b.currency, &b.amount}
+	return []any{&b.position, &b.requestedPosition, &b.merchant, &b.requestedDay, &b.day, &b.category, &b.currency, &b.amount, &b.asRequested}
 }
 
 // moneyMoved returns the category of the money that an event moved, or "".
@@ -54,11 +55,14 @@ func moneyMoved(body domain.Event) (category string, money domain.Money) {
 func (w *writer) book(e *projections.Event, r *Record) error {
 	category, money := moneyMoved(e.Body)
 	// A lost payout can take over the record of a refused retry, which may have another amount.
-	usual := category == "paid" && r.PaidDay == r.RequestedDay && money.Minor == r.Amount && string(money.Currency) == r.Currency
-	if category == "" || usual {
+	var asRequested int64
+	if category == "paid" && money.Minor == r.Amount && string(money.Currency) == r.Currency {
+		asRequested = 1
+	}
+	if category == "" || asRequested == 1 && r.PaidDay == r.RequestedDay {
 		return nil
 	}
 	day, err := w.calendar.Day(e)
-	w.bookings.Add(booking{int64(e.Position), r.RequestedPosition, money.Minor, r.Merchant, r.RequestedDay, day, category, string(money.Currency)})
+	w.bookings.Add(booking{int64(e.Position), r.RequestedPosition, money.Minor, asRequested, r.Merchant, r.RequestedDay, day, category, string(money.Currency)})
 	return err
 }

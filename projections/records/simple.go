@@ -85,7 +85,10 @@ func (s *simple) Rows() map[string][]projections.Row {
 			}
 		}
 		for _, b := range s.booked[no] {
-			if b["category"] != "paid" || b["day"] != b["requested_day"] || b["amount"] != row["amount"] || b["currency"] != row["currency"] {
+			if b["as_requested"] = int64(0); b["category"] == "paid" && b["amount"] == row["amount"] && b["currency"] == row["currency"] {
+				b["as_requested"] = int64(1)
+			}
+			if b["as_requested"] == int64(0) || b["day"] != b["requested_day"] {
 				out["records_bookings"] = append(out["records_bookings"], b)
 			}
 		}

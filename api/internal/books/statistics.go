@@ -59,7 +59,7 @@ func (s *Handlers) getStatistics(ctx context.Context, c *route.Call, in *struct 
 	case !in.Since.IsZero() && (in.Sales || view == records.Name):
 		return nil, route.BadRequest("query.since", "does not apply to sales, or to statistics by item, customer or rule; use from")
 	}
-	if err := s.Wait(ctx, in.Fresh, view); err != nil {
+	if err := s.Wait(ctx, in.Fresh, slices.Compact([]string{statistics.Name, view})...); err != nil {
 		return nil, err
 	}
 	f := statistics.Filter{Merchant: c.Merchant, From: from, To: to, Reasons: in.Reason, Currency: in.Currency, Since: in.Since}

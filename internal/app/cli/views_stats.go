@@ -138,7 +138,7 @@ func (a *app) statsCommand() *cobra.Command {
 		f.By, f.Currency, f.From, f.To, f.Month, f.Day = grouping, strings.ToUpper(f.Currency), when.From, when.To, when.Month, when.Day
 		needs := call.Needs{Views: []string{statistics.Name}, Orders: f.Sales || by == report.ByItem}
 		if by == report.ByItem || by == report.ByCustomer || by == report.ByRule {
-			needs.Views = []string{records.Name}
+			needs.Views = append(needs.Views, records.Name)
 		}
 		return a.Dial(cmd.Context(), needs, func(ctx context.Context, s *call.Session) error {
 			m, err := s.Chosen(ctx)

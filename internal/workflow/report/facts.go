@@ -90,13 +90,17 @@ func (s Source) facts(ctx context.Context, f statistics.Filter, by string) (all 
 	requested.Within("requested_at", "utc_offset", span)
 	err = s.Views.Read(ctx, records.Name, func(r *projections.Reader) (err error) {
 		c := collector{Reader: r, filter: f, by: by, kinds: map[kind]*kind{}}
+		defer func() { all, asOf = c.facts, r.AsOf }()
+		if by == ByRule { // only refusals, which a partial index has
+			requested.And("status = 'REFUSED' AND status <> 'PAID'")
+			return c.read(statusOfRequest, "records_payouts b", requested, &c.row.status)
+		}
 		if c.late, err = paidLate(r, f); err == nil {
 			err = c.read(statusOfRequest, "records_payouts b", requested, &c.row.status)
 		}
 		if c.row = (kind{}); err == nil {
 			err = c.read("category", "records_bookings b JOIN records_payouts p ON p.requested_position = b.requested_position", bookingsOn("day", f), &c.row.category)
 		}
-		all, asOf = c.facts, r.AsOf
 		return err
 	})
 	return all, asOf, err
@@ -177,8 +181,11 @@ func paidLate(r *projections.Reader, f statistics.Filter) ([]int64, error) {
 }
 
 func bookingsOn(dayColumn string, f statistics.Filter) (w projections.Where) {
+	last := cmp.Or(f.To, lastDay)
 	w.Is("b.merchant", f.Merchant)
-	w.And("b."+dayColumn+" BETWEEN ? AND ?", f.From, cmp.Or(f.To, lastDay))
+	w.And("b."+dayColumn+" BETWEEN ? AND ?", f.From, last)
+	// A payment in the period of its request counts with that request, which saves reading the record twice.
+	w.And("(as_requested = 0 OR b.requested_day NOT BETWEEN ? AND ? OR b.day NOT BETWEEN ? AND ?)", f.From, last, f.From, last)
 	return w
 }
 

@@ -5,7 +5,6 @@ import (
 	"context"
 	"slices"
 
-	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/projections/records"
 	"github.com/amends-ledger/amends/projections/statistics"
@@ -46,7 +45,13 @@ func (s Source) Groups(ctx context.Context, f statistics.Filter, by string, limi
 		return nil, 0, err
 	}
 	ranks, rankOf := rankGroups(facts, names)
+	sortFirst(ranks, limit)
 	var groups []Group
+	if by == ByRule {
+		if groups, err = s.accepted(ctx, f); err != nil {
+			return nil, 0, err
+		}
+	}
 	others := map[string]int{} // row by currency
 	for _, r := range ranks {
 		g := Group{Name: r.name, Day: statistics.Day{Currency: r.currency}}
@@ -75,7 +80,7 @@ func (s Source) Groups(ctx context.Context, f statistics.Filter, by string, limi
 	return groups, asOf, nil
 }
 
-// rankGroups returns the groups in order, and the group of each fact.
+// rankGroups returns the groups, and the group of each fact.
 func rankGroups(facts []fact, names []string) (ranks, rankOf []*rank) {
 	known, rankOf := map[string]map[string]*rank{}, make([]*rank, len(facts))
 	for i := range facts {
@@ -92,13 +97,45 @@ func rankGroups(facts []fact, names []string) (ranks, rankOf []*rank) {
 		f.addTo(&d)
 		r.net, r.refused, rankOf[i] = r.net+d.BookedNet(), r.refused+d.Refused.Count, r
 	}
-	slices.SortFunc(ranks, func(a, b *rank) int {
+	return ranks, rankOf
+}
+
+// sortFirst moves at least the n first named groups to the front, in order.
+func sortFirst(ranks []*rank, n int) {
+	nets := make([]int64, 0, len(ranks))
+	for _, r := range ranks {
+		if r.name != "" {
+			nets = append(nets, r.net)
+		}
+	}
+	slices.Sort(nets)
+	front := 0
+	for i, r := range ranks {
+		if len(nets) <= n || r.net >= nets[len(nets)-n-1] {
+			ranks[front], ranks[i] = r, ranks[front]
+			front++
+		}
+	}
+	slices.SortFunc(ranks[:front], func(a, b *rank) int {
 		if a.net != b.net {
 			return cmp.Compare(b.net, a.net)
 		}
 		return cmp.Or(cmp.Compare(b.refused, a.refused), cmp.Compare(a.name, b.name), cmp.Compare(a.currency, b.currency))
 	})
-	return ranks, rankOf
+}
+
+// accepted adds up what no rule refused, in a row for each currency.
+func (s Source) accepted(ctx context.Context, f statistics.Filter) (groups []Group, err error) {
+	months, _, err := statistics.Sum(ctx, s.Views, f, statistics.ByMonth)
+	for _, d := range months {
+		i := slices.IndexFunc(groups, func(g Group) bool { return g.Currency == d.Currency })
+		if i < 0 {
+			i, groups = len(groups), append(groups, Group{Day: statistics.Day{Currency: d.Currency}})
+		}
+		d.Refused = statistics.Tally{}
+		groups[i].Add(d)
+	}
+	return groups, err
 }
 
 // names returns the group of each fact.
@@ -110,10 +147,8 @@ func (s Source) names(ctx context.Context, facts []fact, by string) ([]string, e
 	}
 	names := make([]string, len(facts))
 	for i, f := range facts {
-		if by == ByCustomer {
+		if names[i] = f.detail; by == ByCustomer {
 			names[i] = f.customer
-		} else if f.status == string(domain.Refused) {
-			names[i] = f.detail
 		}
 	}
 	return names, nil

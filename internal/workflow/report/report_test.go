@@ -175,6 +175,12 @@ func TestGroupsAddUp(t *testing.T) {
 		if len(before) != 5 || before[4].Others != 4 {
 			t.Errorf("want three items, the payouts without one and four others: %+v", before)
 		}
+		named := func(limit int) []Group {
+			return slices.DeleteFunc(r.groups(t, statistics.Filter{Currency: "CNY"}, ByCustomer, limit), func(g Group) bool { return g.Name == "" })
+		}
+		if diff := cmp.Diff(named(9000)[:3], named(3)); diff != "" {
+			t.Errorf("the first three customers:\n%s", diff)
+		}
 		runner, stop := projtest.Start(t, log, r.Views, views(), projections.RunnerOptions{})
 		defer stop()
 		tail, err := log.Tail(t.Context())
