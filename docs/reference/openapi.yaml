@@ -3916,6 +3916,9 @@ components:
         bom:
           description: Start a CSV file with a byte order mark, which some spreadsheet programs require
           type: boolean
+        booked:
+          description: Select the payouts that were paid, returned or recovered in the period, whenever they were requested. The period must be whole local days
+          type: boolean
         by_day:
           description: Sum a journal's vouchers by day, merchant and category. Not for hledger
           type: boolean
@@ -3930,6 +3933,14 @@ components:
         customer_account:
           description: Filter payouts by customer account, in any equivalent format
           maxLength: 256
+          type: string
+        customer_label:
+          description: Filter payouts by customer label
+          maxLength: 16
+          type: string
+        customer_of:
+          description: Filter payouts by the customer of the stored order with this number
+          maxLength: 128
           type: string
         day:
           description: Day in the merchant's time zone. Alternative to from and to
@@ -3964,6 +3975,10 @@ components:
         from:
           description: Start time, inclusive. Compared with a payout's request time or a wallet entry's effective time
           format: date-time
+          type: string
+        item:
+          description: Filter payouts by the exact item of their order
+          maxLength: 512
           type: string
         kind:
           description: Filter wallet entries by kind, such as credit or pay. For quota exports, either day or month
@@ -4023,6 +4038,10 @@ components:
           description: Labels for reason codes, used for payouts that have no stored label
           maxProperties: 100
           type: object
+        requested_by:
+          description: Filter payouts by requester, as role/account
+          maxLength: 140
+          type: string
         search:
           description: Search payouts by payout number, order number, customer account, provider reference or your external number
           maxLength: 128
@@ -4060,6 +4079,12 @@ components:
             - trial-balance
           examples:
             - payouts
+          type: string
+        without:
+          description: Select the payouts that lack this
+          enum:
+            - item
+            - customer
           type: string
       required:
         - what
@@ -6211,6 +6236,11 @@ components:
         customer_account:
           description: Masked phone number
           type: string
+        customer_label:
+          description: Short, stable label that tells customers apart and reveals nothing about them
+          examples:
+            - 7K9M-4X1Q
+          type: string
         entry:
           description: Where the payout was requested; automated if an automated agent requested it
           type: string
@@ -6228,6 +6258,9 @@ components:
           type: array
         internal_note:
           description: Internal note
+          type: string
+        item:
+          description: What was bought, if the stored order says so. Returned only by list-payouts
           type: string
         label:
           description: What the policy called payouts at the time of the request
@@ -11616,11 +11649,16 @@ components:
         failed:
           $ref: "#/components/schemas/Tally"
         group:
+          description: By item, customer or rule, it is empty for what has none
           examples:
             - "2026-03-02"
           type: string
         open:
           $ref: "#/components/schemas/Tally"
+        others:
+          description: Number of groups beyond the limit that this row adds up. Its group is empty
+          format: int64
+          type: integer
         paid:
           $ref: "#/components/schemas/Tally"
         refused:
@@ -11629,6 +11667,9 @@ components:
           $ref: "#/components/schemas/Tally"
         returned:
           $ref: "#/components/schemas/Tally"
+        sales:
+          $ref: "#/components/schemas/Tally"
+          description: With sales=true, the stored orders that were placed then, except unpaid and cancelled ones. Omitted where they are no measure of sales
       required:
         - group
         - accepted
@@ -19482,6 +19523,55 @@ paths:
             description: ID of the event at changed_after. Required if the position is ambiguous after an event store migration
             maxLength: 36
             type: string
+        - description: Filter payouts by the exact item of their order
+          explode: false
+          in: query
+          name: item
+          schema:
+            description: Filter payouts by the exact item of their order
+            maxLength: 512
+            type: string
+        - description: Filter payouts by customer label
+          explode: false
+          in: query
+          name: customer_label
+          schema:
+            description: Filter payouts by customer label
+            maxLength: 16
+            type: string
+        - description: Filter payouts by the customer of the stored order with this number
+          explode: false
+          in: query
+          name: customer_of
+          schema:
+            description: Filter payouts by the customer of the stored order with this number
+            maxLength: 128
+            type: string
+        - description: Select the payouts that lack this
+          explode: false
+          in: query
+          name: without
+          schema:
+            description: Select the payouts that lack this
+            enum:
+              - item
+              - customer
+            type: string
+        - description: Filter payouts by requester, as role/account
+          explode: false
+          in: query
+          name: requested_by
+          schema:
+            description: Filter payouts by requester, as role/account
+            maxLength: 140
+            type: string
+        - description: Select the payouts that were paid, returned or recovered in the period, whenever they were requested. The period must be whole local days
+          explode: false
+          in: query
+          name: booked
+          schema:
+            description: Select the payouts that were paid, returned or recovered in the period, whenever they were requested. The period must be whole local days
+            type: boolean
         - description: Also return the count and sums of all matching rows
           explode: false
           in: query
@@ -25439,6 +25529,10 @@ paths:
               - reason
               - requested_by
               - merchant
+              - month
+              - item
+              - customer
+              - rule
             type: string
         - explode: false
           in: query
@@ -25470,6 +25564,24 @@ paths:
             description: Start with the date that each merchant's own time zone has at this time. The current time selects every merchant's today
             format: date-time
             type: string
+        - description: "By day or month: also add up the stored orders"
+          explode: false
+          in: query
+          name: sales
+          schema:
+            description: "By day or month: also add up the stored orders"
+            type: boolean
+        - description: "By item, customer or rule: the number of groups to name, the most net paid first. The others share one row for each currency"
+          explode: false
+          in: query
+          name: limit
+          schema:
+            default: 9000
+            description: "By item, customer or rule: the number of groups to name, the most net paid first. The others share one row for each currency"
+            format: int64
+            maximum: 9000
+            minimum: 1
+            type: integer
         - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
@@ -25519,7 +25631,7 @@ paths:
           $ref: "#/components/responses/InsufficientStorage"
       security:
         - token: []
-      summary: Retrieve payout statistics by day, reason or requester
+      summary: Retrieve payout statistics by period, reason, requester, item, customer or rule
       tags:
         - statistics
       x-abilities:

@@ -151,6 +151,11 @@ func (a *app) statsCommand() *cobra.Command {
 			}
 			var all []outcomeCount
 			for _, g := range found.Groups {
+				if a.Format == print.AsTable && g.Group == "" {
+					if g.Group, _ = a.Words.Text("report.without." + by); g.Others > 0 {
+						g.Group = a.Words.Say("report.others", "n", g.Others)
+					}
+				}
 				all = append(all, outcomeCountOf(&g))
 			}
 			return print.Listing[outcomeCount]{
