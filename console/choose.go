@@ -7,11 +7,14 @@ import (
 	"net/http"
 	"net/url"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
+	"github.com/amends-ledger/amends/api/access"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
 )
 
 // shopsInSwitcher is how many merchants the header lists; the others are found by a search.
@@ -102,7 +105,12 @@ func (v *visit) switcher() []choice {
 		path = homePage.path
 	}
 	all := []choice{{v.say("home.all"), Root + homePage.path + "?merchant=", v.merchant.ID() == ""}}
+	ownersOnly := v.owner != nil && slices.ContainsFunc(v.page.needs, func(op string) bool { return !slices.Contains(access.Of(op).Roles, domain.RolePlatform) })
 	for _, m := range v.shops[:min(len(v.shops), shopsInSwitcher)] {
+		path := path
+		if ownersOnly && !slices.ContainsFunc(v.caller.Roles, func(r types.Membership) bool { return r.Role == string(domain.RoleOwner) && r.Merchant == m.Merchant }) {
+			path = homePage.path
+		}
 		all = append(all, choice{cmp.Or(m.Name, m.Merchant), withMerchant(Root+path, m.Merchant), m.Merchant == v.merchant.ID()})
 	}
 	if len(v.shops) > shopsInSwitcher {

@@ -84,7 +84,7 @@ func TestOneShopNeedsNoRoleSwitch(t *testing.T) {
 	s.addShop("m2", "Bikes", "UTC")
 	for _, token := range []client.Token{s.sessions[0], client.Token(owner.Token)} {
 		b := s.session(token)
-		b.get(Root+"/pay?order=o2").has(t, `name="amount"`, `href="/console/pay?merchant=m2"`)
+		b.get(Root+"/pay?order=o2").has(t, `name="amount"`, `href="/console/home?merchant=m2"`)
 		b.get(Root+"/orders?merchant=m2").has(t, `href="/console/pay?merchant=m1"`)
 		b.get(Root+"/home?merchant=").lacks(t, english("roles.switch"))
 		b.get(Root+"/pay?merchant=m2").hasStatus(t, http.StatusForbidden) // somebody else's shop
