@@ -1,10 +1,30 @@
 package cli
 
 import (
+	"fmt"
 	"strings"
 
 	"github.com/spf13/cobra"
 )
+
+// commonCommands are what amends prints without arguments, in the order in which a new user needs them.
+var commonCommands = []string{
+	"demo", "serve", "request", "confirm", "approve", "payouts", "orders", "wallet", "stats", "export", "backup", "doctor",
+}
+
+func shortHelp(root *cobra.Command) string {
+	summaries := map[string]string{}
+	for _, cmd := range root.Commands() {
+		summaries[cmd.Name()] = cmd.Short
+	}
+	var help strings.Builder
+	fmt.Fprintf(&help, "%s\n\nUsage:\n  amends [command]\n\nCommon commands:\n", root.Long)
+	for _, name := range commonCommands {
+		fmt.Fprintf(&help, "  %-9s %s\n", name, summaries[name])
+	}
+	help.WriteString("\nUse \"amends --help\" for all commands, and \"amends [command] --help\" for one.\n")
+	return help.String()
+}
 
 // addGroup adds top-level commands under one heading of the help.
 func addGroup(root *cobra.Command, title string, commands ...*cobra.Command) {

@@ -54,6 +54,23 @@ func TestHelpStartsWithImperative(t *testing.T) {
 	}
 }
 
+func TestHelpStartsWithCommonCommands(t *testing.T) {
+	listed := func(args ...string) int {
+		var out strings.Builder
+		a := &app{Call: &call.Call{Printer: print.Printer{Out: &out, Env: func(string) string { return "" }}}}
+		if code := a.execute(t.Context(), args); code != 0 {
+			t.Fatalf("amends %v exits with %d", args, code)
+		}
+		return len(regexp.MustCompile(`(?m)^  [a-z][a-z-]+ +[A-Z]`).FindAllString(out.String(), -1))
+	}
+	if got := listed(); got != len(commonCommands) {
+		t.Errorf("amends describes %d commands, want %d", got, len(commonCommands))
+	}
+	if got, want := listed("--help"), len(helpTree().Commands()); got < want {
+		t.Errorf("amends --help describes %d of %d commands", got, want)
+	}
+}
+
 func TestEverydayCommandsHaveExamples(t *testing.T) {
 	root := helpTree()
 	for _, group := range []string{"Payouts", "Merchants and staff", "Money and reconciliation", "Audit"} {

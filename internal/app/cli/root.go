@@ -3,6 +3,7 @@ package cli
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 
 	"github.com/spf13/cobra"
@@ -25,6 +26,10 @@ type app struct {
 // execute runs one command line and returns its exit code.
 func (a *app) execute(ctx context.Context, args []string) int {
 	root := a.root()
+	if len(args) == 0 {
+		fmt.Fprint(a.Out, shortHelp(root))
+		return problem.ExitOK
+	}
 	root.SetArgs(args)
 	root.SetIn(a.In)
 	root.SetOut(a.Out)
@@ -48,7 +53,7 @@ func (a *app) root() *cobra.Command {
 	root := &cobra.Command{
 		Use:   "amends",
 		Short: "Manage a ledger of goodwill payouts",
-		Long: "Manage a ledger of small goodwill payouts (小額打款) from merchants to their customers. Each payout is\n" +
+		Long: "Manage a ledger of small goodwill payouts (小额打款) from merchants to their customers. Each payout is\n" +
 			"checked against a policy, confirmed by SMS, paid through a payment rail and recorded in an auditable\n" +
 			"event log. A new ledger uses the sandbox rail, so no real money moves.",
 		SilenceErrors: true, SilenceUsage: true, Version: a.Build().Version,
