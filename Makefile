@@ -15,6 +15,9 @@ export GOFLAGS := $(strip $(filter-out $(BUILDFLAGS),$(shell $(GO) env GOFLAGS))
 # The compiler, the linker and vet collect garbage less often. Tests keep the default.
 TOOLEXEC := -toolexec 'env GOGC=400'
 
+# Property tests draw the same cases in every run. RAPID_SEED=0 draws new ones.
+export RAPID_SEED ?= 1
+
 # Suites that make test does not build. The linters see them all.
 TAGS := acceptance,interop,long
 
@@ -36,7 +39,7 @@ JOBS ?= $$(($$(getconf _NPROCESSORS_ONLN) + 2))
 TESTFLAGS = $(TOOLEXEC) -vet=off -timeout 60m -p $(JOBS)
 FUZZTIME ?= 5s
 SEEDS ?= 200
-VERSION ?= 0.0.0
+VERSION ?= $(shell sed -n 's/^var version = "\(.*\)"/\1/p' cmd/amends/main.go)
 TARGETS ?= linux/amd64,linux/arm64,darwin/amd64,darwin/arm64
 FROM ?= 1
 PAYOUTS ?= 100000
@@ -45,16 +48,16 @@ ROUNDS ?= 5
 
 .PHONY: help build build-pgo profile demo test test-all test-long test-race test-nodes test-s3 test-interop vet race lint analyze compat fuzz sim swarm torture planted bench bench-compare growth screenshots release deployed clean skipped kurrent-test
 
-## help: this list
+## help: list the targets
 help:
 	@echo "make TARGET, where TARGET is one of"
 	@sed -n 's/^## \([a-z0-9-]*\): /  \1\t/p' $(MAKEFILE_LIST) | expand -t 17
 
-## build: bin/amends
+## build: build bin/amends
 build:
 	$(GO) build $(TOOLEXEC) -o bin/amends ./cmd/amends
 
-## build-pgo: bin/amends optimized as a release is, for amends bench
+## build-pgo: build bin/amends with the optimizations of a release, for amends bench
 build-pgo:
 	$(GO) build -pgo=$(PROFILE) -o bin/amends ./cmd/amends
 
@@ -62,45 +65,47 @@ build-pgo:
 profile:
 	$(GO) test -run '^$$' -bench '^BenchmarkService$$' -benchtime 5x -o /dev/null -cpuprofile $(abspath $(PROFILE)) ./internal/app/bench
 
-## demo: build, take real data through the ledger, and show what came of it
+## demo: build, load a year of real orders, and serve the console
 demo: build
 	./bin/amends demo
 
-## test: the tests of every package, at a modest size
+## test: run the quick tests of every package
 test:
 	$(GO) test $(TESTFLAGS) -short ./...
 	@$(MAKE) --no-print-directory skipped
 
 # -k: report every failing target, not only the first.
-## test-all: test, vet, and the three targets below
+## test-all: run test, vet, test-long, test-race and test-nodes
 test-all:
 	@$(MAKE) --no-print-directory -k test vet test-long test-race test-nodes
 
-## test-long: the tests that make test skips or shrinks: browsers, simulations, crashes, several processes
+## test-long: run the slow tests: browsers, simulations, crashes and several processes
 test-long:
 	GO=$(GO) JOBS=$(JOBS) internal/dev/test/long $(TESTFLAGS)
 
+## vet: run go vet
 vet:
 	$(GO) vet $(TOOLEXEC) -tags $(TAGS) ./...
 
-## test-race: the concurrent packages under the race detector, where there is a C compiler
+## test-race: run the concurrent packages under the race detector; needs a C compiler
 test-race:
 	@if $(HAS_C); then set -x; CGO_ENABLED=1 $(GO) test $(TESTFLAGS) $(RACEFLAGS) -short $(RACE); \
 	else echo "skipped: the race detector, which needs a C compiler (gcc and libc6-dev, or clang)"; fi
 
-## test-nodes: the API and console suites on three servers behind a round-robin proxy
+## test-nodes: run the API and console tests on three servers behind a proxy
 test-nodes:
 	AMENDS_TEST_ROUND_ROBIN=1 $(GO) test $(TESTFLAGS) -parallel 4 ./api ./console
 
-## test-s3: the continuous backup on a real S3 server; needs SeaweedFS's weed in PATH, or WEED=file
+## test-s3: test the continuous backup on SeaweedFS; needs weed in PATH, or WEED=file
 test-s3:
 	@weed=$$(command -v $(or $(WEED),weed)) || { echo "make test-s3 needs SeaweedFS (conda-forge's seaweedfs)"; exit 1; }; \
 	AMENDS_TEST_SEAWEEDFS=$$(realpath "$$weed") $(GO) test -vet=off -count=1 -timeout 30m -p 1 -v -run 'RealS3$$' ./internal/storage/bucket ./internal/app/cli
 
-## test-interop: against third-party programs, which it installs with npm; needs Node 22
+## test-interop: test against third-party programs, installed with npm; needs Node 22
 test-interop:
 	AMENDS_TEST_INTEROP=1 $(GO) test -tags interop -vet=off -count=1 -timeout 30m -p 1 -v ./internal/dev/test/interop/...
 
+## skipped: list the tests that this machine lacks the programs for
 skipped:
 	@[ -n "$$AMENDS_TEST_POSTGRES" ] || ls /usr/lib/postgresql/*/bin/postgres >/dev/null 2>&1 || command -v postgres >/dev/null || \
 		echo "skipped: the views in PostgreSQL and several nodes, which need the server's programs (Debian's postgresql) or AMENDS_TEST_POSTGRES"
@@ -114,28 +119,29 @@ skipped:
 	@python3 -c 'import pandas, psycopg2' 2>/dev/null || /usr/bin/python3 -c 'import pandas, psycopg2' 2>/dev/null || \
 		echo "skipped: what docs/analysts.md says of pandas, which needs Debian's python3-pandas and python3-psycopg2"
 
-## race: every package under the race detector; takes long
+## race: run every package under the race detector (slow)
 race:
 	CGO_ENABLED=1 $(GO) test -race -timeout 30m ./...
 
 # Tools have their own go.mod, so that the product's stays its own.
 TOOL = $(GO) tool -modfile=internal/dev/tools/go.mod
 
-## lint: the house rules: formatting, vet, staticcheck, imports, names, docs, links
+## lint: run analyze, and check imports, names, docs and links
 lint: analyze
 	$(GO) test -vet=off -count=1 ./internal/dev/test/lint
 
 # The part of lint that make test does not cover.
+## analyze: check formatting, and run vet and staticcheck
 analyze: vet
 	@test -z "$$($(TOOL) gofumpt -l . | tee /dev/stderr)" || { echo "not formatted: run $(TOOL) gofumpt -w ."; exit 1; }
 	GOGC=200 $(TOOL) staticcheck -tags $(TAGS) ./...
 
-## compat: whether programs written against the releases still work
+## compat: check that programs written against the releases still work
 compat:
 	internal/dev/test/compat/check
 
 # Making an interesting input smaller would take all of a short time.
-## fuzz: every fuzz target for FUZZTIME (default 5s) each
+## fuzz: run every fuzz target for FUZZTIME (default 5s)
 fuzz:
 	@set -e; for dir in $$(grep -rl --include='*_test.go' '^func Fuzz' . | xargs -n1 dirname | sort -u); do \
 		for target in $$($(GO) test -list '^Fuzz' $$dir | grep '^Fuzz'); do \
@@ -145,7 +151,7 @@ fuzz:
 	done
 
 # The whole story of a seed, step by step, is in the file that STORY names.
-## sim: the whole product under seeded faults: SEED=n (STORY=file) replays one, SEEDS=n (FROM=m) tries as many
+## sim: simulate faults: SEEDS=n FROM=m tries seeds, SEED=n STORY=file replays one
 sim:
 	AMENDS_SIM_SEED=$(SEED) AMENDS_SIM_STORY=$(abspath $(STORY)) AMENDS_SIM_SEEDS=$(SEEDS) AMENDS_SIM_FROM=$(FROM) \
 		$(GO) test -count=1 -timeout 24h -v -run '$(if $(SEED),^TestSeed$$,^TestSeeds$$)' ./internal/dev/test/sim
@@ -158,47 +164,47 @@ swarm:
 
 # -count=1: the size of these tests comes from the environment, which the cache of
 # test results does not always see.
-## torture: the crash and damage tests at full size, hours of a processor; AMENDS_TORTURE=0.1 tries a tenth
+## torture: run the crash and corruption tests for hours; AMENDS_TORTURE=0.1 runs a tenth
 torture:
 	AMENDS_TORTURE=$(or $(AMENDS_TORTURE),1) $(GO) test -tags long -count=1 -timeout 3h ./eventstore/... ./ledger/... ./projections/... ./rails/... ./sms/... ./internal/storage/runs ./internal/vfs/... ./audit/... ./backfill ./internal/dev/test/sim ./internal/dev/test/cluster ./internal/dev/test/planted ./internal/app/cli
 
-## planted: plant known bugs, one at a time, and see that a test notices each
+## planted: insert known bugs, one at a time, and check that a test finds each
 planted:
 	$(GO) run ./internal/dev/test/planted
 
-## bench: Go benchmarks of the hot parts
+## bench: run the Go benchmarks
 bench:
 	$(GO) test -pgo=$(PROFILE) -run '^$$' -bench . -benchmem ./eventstore/... ./ledger/... ./domain/...
 	$(GO) test -pgo=$(PROFILE) -run '^$$' -bench 'RequestPayout|ShareOfCeiling|FoldAll' -benchmem ./internal/app/bench
 
 # RELEASE may also name a binary, and TREE one of the working tree. ARGS='-args -h' lists the sizes that can be set.
-## bench-compare: RELEASE against the working tree, by CPU time and allocations, in ROUNDS rounds; ONLY=service_hot,idle selects
+## bench-compare: compare the speed of RELEASE and the working tree; ONLY=idle selects
 bench-compare:
 	$(GO) test ./internal/dev/compare -run '^$$' -bench Compare -benchtime 1x -timeout 0 -release '$(RELEASE)' -tree '$(TREE)' -rounds $(ROUNDS) -only '$(ONLY)' $(ARGS)
 
 # PAYOUTS=10000 is a quick look; with the usual 100,000, and a million in the end, it
 # takes half an hour and 5 GB of disk.
-## growth: how time and memory grow from PAYOUTS to ten times as many
+## growth: measure time and memory at PAYOUTS and at ten times as many
 growth: build-pgo
 	$(GO) run ./internal/dev/test/growth -payouts $(PAYOUTS)
 
 # It needs nothing but AMENDS_TEST_KURRENT, so that it can be carried to where the server is.
-## kurrent-test: bin/kurrent.test, which runs the store's contract and the acceptance test on a real KurrentDB
+## kurrent-test: build bin/kurrent.test, which tests a real KurrentDB
 kurrent-test:
 	$(GO) test -c -tags acceptance -ldflags '-s -w' -o bin/kurrent.test ./eventstore/kurrent
 	@echo "AMENDS_TEST_KURRENT='kurrentdb://USER:PASSWORD@HOST:2113' bin/kurrent.test -test.run 'TestReal|TestRecordedResponses' -test.v"
 
-## screenshots: take the pictures of docs/pictures, of a demo of its own; needs Chromium
+## screenshots: update docs/pictures; needs Chromium
 screenshots: build
 	$(GO) run ./internal/dev/pictures
 
 # What only builds packages is a module of its own too.
-## release: binaries, deb, rpm, images, SBOM and checksums of VERSION in dist/; TARGETS=linux/amd64 for one system alone
+## release: build archives, packages and images in dist/; TARGETS=linux/amd64 selects
 release:
 	$(GO) run -C internal/dev/release . -version $(VERSION) -targets $(TARGETS) -out $(CURDIR)/dist
 
 # It keeps its small Debian and what it builds in bin/.
-## deployed: packages and image as operators have them, under a real systemd; root on Debian, with debootstrap
+## deployed: test the packages and the image under systemd; needs root and debootstrap
 deployed:
 	AMENDS_TEST_DEPLOYED=1 $(GO) test -count=1 -timeout 60m -v ./internal/dev/test/deployed
 

@@ -1,5 +1,5 @@
 # Build from the repository root:
-#   docker build -f deploy/Dockerfile --build-arg VERSION=1.0.0 -t amends .
+#   docker build -f deploy/Dockerfile -t amends .
 # "make release" builds the same image without a container engine. The binary is static
 # and reproducible: it contains no build paths or timestamps.
 FROM golang:1.26-bookworm AS build
@@ -7,8 +7,8 @@ WORKDIR /src
 COPY go.mod go.sum ./
 RUN go mod download
 COPY . .
-ARG VERSION=development
-RUN CGO_ENABLED=0 go build -pgo=cmd/amends/service.pgo -trimpath -buildvcs=false -ldflags "-s -w -buildid= -X main.version=$VERSION" -o /out/amends ./cmd/amends
+ARG VERSION
+RUN CGO_ENABLED=0 go build -pgo=cmd/amends/service.pgo -trimpath -buildvcs=false -ldflags "-s -w -buildid= ${VERSION:+-X main.version=$VERSION}" -o /out/amends ./cmd/amends
 RUN mkdir -p /out/data /out/tmp
 
 FROM scratch

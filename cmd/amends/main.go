@@ -8,7 +8,8 @@ import (
 	"github.com/amends-ledger/amends/internal/app/cli"
 )
 
-// version is set by a release build: -ldflags "-X main.version=v1.2.3".
-var version = ""
+// version is the number of the changelog's first section. The Makefile reads it from this line, and
+// make release VERSION=… overrides it.
+var version = "0.5.0"
 
 func main() { os.Exit(cli.Main(version)) }
