@@ -78,7 +78,7 @@ func backupProblem(s backups.State) []types.Checked {
 	case s.Problem() == "":
 		return nil
 	case s.Alert() == "replaced" || s.Alert() == "waiting":
-		return []types.Checked{bad("backup", s.Problem(), "see docs/operating/continuous-backup.md")}
+		return []types.Checked{bad("backup", s.Problem(), "see docs/operating/backup.md")}
 	}
 	return []types.Checked{{Check: "backup", OK: true, Warning: true, What: s.Problem()}}
 }

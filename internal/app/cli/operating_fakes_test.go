@@ -31,15 +31,9 @@ import (
 // guideSetups prepare what the commands in a section of docs/operating assume.
 var guideSetups = map[string]func(*guideShell){
 	"capacity.md/Throughput": func(*guideShell) {},
-	"continuous-backup.md/Turn it on": func(g *guideShell) {
+	"backup.md/Continuous backup": func(g *guideShell) {
 		address := "'" + s3test.New(g.t).Address("amends") + "'"
 		g.replace("'s3://backups/amends?region=us-east-1'", address)
-		g.replace("s3://backups/amends", address)
-	},
-	"continuous-backup.md/Restore": func(g *guideShell) {
-		address := "'" + s3test.New(g.t).Address("amends") + "'"
-		g.start("amends serve --backup-to "+address, g.serving)()
-		g.run("cp $AMENDS_HOME/secrets.json secrets.json")
 		g.replace("s3://backups/amends", address)
 	},
 	"cluster.md/NATS JetStream": func(g *guideShell) {

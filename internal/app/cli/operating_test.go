@@ -40,19 +40,18 @@ func TestOperatingPages(t *testing.T) {
 				}
 				delete(deployed, key)
 			}
-			if script := guideScripts[page]; script != "" {
+			if runbookPages[section.heading] == page {
+				continue
+			}
+			name := page + "/" + strings.TrimLeft(section.heading, "# ")
+			if script := guideScripts[page]; script != "" && guideSetups[name] == nil {
 				tested := scriptCommands(t, script)
 				for _, command := range commands {
 					if !slices.Contains(tested, command) {
 						t.Errorf("%s: testdata/acting/%s does not run %q", page, script, command)
 					}
 				}
-			} else if page == runbooksPage {
-				if len(commands) > 0 && !slices.Contains(runbookSections, section.heading) {
-					t.Errorf("%s: TestRunbooks does not follow %q", page, section.heading)
-				}
 			} else if len(commands) > 0 {
-				name := page + "/" + strings.TrimLeft(section.heading, "# ")
 				t.Run(name, func(t *testing.T) {
 					setup := guideSetups[name]
 					if testing.Short() && setup != nil {

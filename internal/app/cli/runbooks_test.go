@@ -25,18 +25,19 @@ import (
 )
 
 const (
-	runbooksPage = "runbooks.md"
-
 	runbookPrepare  = "## Before a disaster"
-	runbookNode     = "### A node of a cluster"
-	runbookMachine  = "### The only machine"
+	runbookNode     = "## Lost node"
+	runbookMachine  = "## Restore"
 	runbookDatabase = "## Lost database"
 	runbookCluster  = "## Lost cluster"
-	runbookResume   = "## Book the lost payouts and resume"
+	runbookResume   = "## Resume a restored ledger"
 )
 
-// runbookSections are those that TestRunbooks follows.
-var runbookSections = []string{runbookPrepare, runbookNode, runbookMachine, runbookDatabase, runbookCluster, runbookResume}
+// runbookPages has the page of each section that TestRunbooks follows.
+var runbookPages = map[string]string{
+	runbookPrepare: "backup.md", runbookNode: "recover.md", runbookMachine: "recover.md",
+	runbookDatabase: "recover.md", runbookCluster: "recover.md", runbookResume: "recover.md",
+}
 
 // Each runbook is followed word for word after its disaster. The ledger then pays again, and its
 // wallets equal the bank's book.
@@ -168,15 +169,17 @@ func (d *drill) database() string { return strings.Replace(d.postgres, "/postgre
 // follow runs the commands of a section, and leaves a service that it starts running.
 func (d *drill) follow(heading string) {
 	d.t.Helper()
-	sections := guideSections(d.t, filepath.Join("../../../docs/operating", runbooksPage))
+	sections := guideSections(d.t, filepath.Join("../../../docs/operating", runbookPages[heading]))
 	i := slices.IndexFunc(sections, func(s guideSection) bool { return s.heading == heading })
 	if i < 0 || len(sections[i].blocks) == 0 {
-		d.t.Fatalf("%s has no commands under %q", runbooksPage, heading)
+		d.t.Fatalf("%s has no commands under %q", runbookPages[heading], heading)
 	}
 	for _, command := range slices.Concat(sections[i].blocks...) {
 		switch {
 		case strings.HasPrefix(command, "amends serve"):
 			d.stop, d.service = d.shell.start(command, d.shell.serving), &running{t: d.t, url: d.shell.url}
+		case command == "amends recover": // the drill loses a payout, so it passes what survived
+			d.shell.follow(command + " --payouts requests.csv")
 		case d.postgres != "" || !strings.HasPrefix(command, "pg_dump"):
 			d.shell.follow(command)
 		}

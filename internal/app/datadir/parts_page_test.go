@@ -21,7 +21,7 @@ These are the files in the directory that ` + "`--home`" + ` names. ` + "`amends
 | secret | Nothing can rebuild it. It is backed up only with ` + "`--with-secrets`" + `; otherwise keep a copy elsewhere. |
 | configuration | Written by the operator or by a command. Backed up unless it may contain passwords. |
 | derived | Rebuilt at the next start. It may be deleted while nothing runs. |
-| temporary | Concerns only this machine or process. It may be deleted while nothing runs. |
+| temporary | Concerns only this machine or process. Except for going-live, it may be deleted while nothing runs. |
 
 When [several nodes](../operating/cluster.md) share a PostgreSQL database, the parts marked "yes" in the last column are stored there, and only the database's own backup has them. Of those marked "replicated", each node also has a copy.
 

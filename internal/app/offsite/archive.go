@@ -40,7 +40,7 @@ var (
 		"the backup is encrypted with a key derived from the ledger's secrets.json", "pass the ledger's unmodified secrets.json with --secrets")
 	errDamaged = problem.Sentinel(backup.ErrDamaged.Error(), problem.ExitIntegrity, "BACKUP_DAMAGED",
 		"objects of the continuous backup are missing or corrupt",
-		"put the objects back, or choose an earlier restore point with --at TIME --accept-loss: docs/operating/continuous-backup.md")
+		"put the objects back, or choose an earlier restore point with --at TIME --accept-loss: docs/operating/recover.md")
 )
 
 // Archive is the continuous backup of one ledger in a bucket.

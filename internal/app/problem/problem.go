@@ -116,7 +116,7 @@ var kinds = []struct {
 	{backup.ErrDamaged, ExitIntegrity, "BACKUP_DAMAGED", "the backup is corrupt", "find another backup with amends backup ls, and select it with --at"},
 	{backup.ErrOther, ExitConflict, "OTHER_LEDGER", "a backup directory can hold backups of only one ledger", "use a different directory"},
 	{bucket.ErrDenied, ExitNotAllowed, "BUCKET_DENIED", "the S3 server rejected the request", "check the credentials, the region, the bucket's policy and this machine's clock"},
-	{bucket.ErrAddress, ExitUsage, "BUCKET_ADDRESS", "the S3 server does not serve the bucket at this address", "correct the address: docs/operating/continuous-backup.md has one for each provider"},
+	{bucket.ErrAddress, ExitUsage, "BUCKET_ADDRESS", "the S3 server does not serve the bucket at this address", "correct the address: docs/operating/backup.md has one for each provider"},
 	{bucket.ErrNoBucket, ExitNotFound, "NOT_FOUND", "Amends does not create buckets", "check the bucket's name and the endpoint"},
 	{bucket.ErrUnavailable, ExitUnavailable, "BUCKET_UNREACHABLE", "a request to the S3 server failed", "check the endpoint, then rerun the command"},
 	{backup.ErrBusy, ExitUnavailable, "BACKUP_BUSY", "only one backup can write to a directory at a time", "wait for the running backup to finish"},
