@@ -24,6 +24,7 @@ type sqliteEngine struct {
 	words     entries // of the rows that the transaction has added
 	statement func(string) error
 	yielded   time.Time
+	awaited   bool // readers wait for the commits
 }
 
 func openSQLiteEngine(uri, sorts string, o Options) (*sqliteEngine, error) {
@@ -55,6 +56,19 @@ func (e *sqliteEngine) commit(ctx context.Context) error {
 		return err
 	}
 	return e.statement("COMMITTED")
+}
+
+// setAwaited trades throughput for latency while readers wait for the commits: the writer keeps
+// its processor, and checkpoints, which stall it and the log's syncs, become short and frequent.
+func (e *sqliteEngine) setAwaited(awaited bool) error {
+	if e.awaited == awaited {
+		return nil
+	}
+	e.awaited = awaited
+	if awaited {
+		return e.conn.Exec("PRAGMA " + shortCheckpoints)
+	}
+	return e.conn.Exec("PRAGMA " + longCheckpoints)
 }
 
 // plain runs a statement without arguments.
@@ -173,7 +187,7 @@ func (e *sqliteEngine) insert(_ context.Context, table string, s *Schema, rows [
 const yieldEvery = time.Millisecond
 
 func (e *sqliteEngine) yield() {
-	if time.Since(e.yielded) >= yieldEvery {
+	if !e.awaited && time.Since(e.yielded) >= yieldEvery {
 		runtime.Gosched()
 		e.yielded = time.Now()
 	}

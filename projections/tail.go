@@ -86,10 +86,14 @@ func (r *Runner) pause(events int) time.Duration {
 		return 0
 	case r.db.dialect.shared:
 		return sharedPause
-	case time.Since(time.Unix(0, r.waited.Load())) < readerMemory:
+	case r.expectsReaders():
 		return DefaultGather
 	}
 	return min(max(time.Duration(events)*pausePerEvent, DefaultGather), maxPause)
+}
+
+func (r *Runner) expectsReaders() bool {
+	return time.Since(time.Unix(0, r.waited.Load())) < readerMemory
 }
 
 // gather waits for an event and takes what else is there. If the last commit is
