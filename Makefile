@@ -157,7 +157,7 @@ sim:
 		$(GO) test -count=1 -timeout 24h -v -run '$(if $(SEED),^TestSeed$$,^TestSeeds$$)' ./internal/dev/test/sim
 
 # UPGRADE names a binary of an earlier release. ARGS='-reruns 0' skips the reduction of failures.
-## swarm: random actions on a real binary, judged from outside: SEEDS=n FROM=m BINARY=path (default: this tree)
+## swarm: try random actions on a real binary: SEEDS=n FROM=m BINARY=path
 swarm:
 	cd internal/dev/test/swarm && $(GO) test -vet=off -timeout 24h -parallel $(JOBS) -run '^TestSwarm$$' \
 		-seeds $(SEEDS) -from $(FROM) -binary '$(abspath $(BINARY))' -upgrade '$(abspath $(UPGRADE))' $(ARGS)
