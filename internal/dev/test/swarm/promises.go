@@ -189,6 +189,10 @@ func (w *world) consumers() []*consumer { return []*consumer{w.feed, w.webhooks}
 func (w *world) settled() bool {
 	w.observe()
 	w.judgePayments()
+	for _, r := range w.requests {
+		// A restore frees the key of a lost failure, but the bank keeps its reference.
+		r.stranded = r.stranded || w.replaced != nil && r.Status == "UNKNOWN" && slices.Contains(w.bank.failedEarlier, r.No)
+	}
 	return !slices.ContainsFunc(w.requests, isPending)
 }
 

@@ -65,6 +65,8 @@ type bank struct {
 	url      string
 	accounts []*bankAccount
 	byToken  sync.Map
+	// failedEarlier are the references that failed before any restore.
+	failedEarlier []string
 }
 
 type bankAccount struct {
@@ -124,6 +126,8 @@ func (w *world) newPayments() (paid []payment) {
 			a.judged += len(line)
 			if p := decode[payment](w, string(line)); p.State == "paid" {
 				paid = append(paid, p)
+			} else if w.replaced == nil {
+				w.bank.failedEarlier = append(w.bank.failedEarlier, p.Reference)
 			}
 		}
 	}

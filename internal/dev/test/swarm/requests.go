@@ -35,7 +35,7 @@ type progress struct {
 	ended           bool      // without payment, as the ledger acknowledged
 	heldBy          *stoppage // in force since before its release
 	refusals        int
-	stranded        bool // unpaid, perhaps at a former bank account
+	stranded        bool // unpaid, and the ledger may rightly leave it to a person
 	payments        []payment
 }
 
