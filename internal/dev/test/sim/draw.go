@@ -338,7 +338,7 @@ func (w *world) asked(s *shop, d deed) *call {
 	c := &call{tries: 1 + w.rng.IntN(8), req: ledger.Request{
 		Merchant: s.id, Key: fmt.Sprintf("key %d", w.gate.nth("keys")), Actor: d.by, Command: d.c,
 	}}
-	if _, ok := d.c.(domain.PublishPolicy); ok {
+	if !isForMerchant(d.c) {
 		c.req.Merchant = ""
 	}
 	if _, ok := d.c.(domain.RequestPayout); ok && chance(w.rng, 2) {
@@ -348,6 +348,10 @@ func (w *world) asked(s *shop, d deed) *call {
 		c.tries = stubborn
 	}
 	return c
+}
+
+func isForMerchant(c domain.Command) bool {
+	return domain.StreamOf(c, "m", "") == domain.MerchantStream("m")
 }
 
 // stubborn is as often as a caller asks who will have an answer.
@@ -375,7 +379,7 @@ func (w *world) act() {
 		if chance(r, 3) { // the key is used for something else
 			other := *c
 			d := w.next(s)
-			if _, publishes := d.c.(domain.PublishPolicy); !publishes && c.req.Merchant != "" {
+			if isForMerchant(d.c) && c.req.Merchant != "" {
 				other.req.Actor, other.req.Command = d.by, d.c
 				w.later("another use of "+c.req.Key, between(r, 0, time.Minute), func() { w.send(&other) })
 			}

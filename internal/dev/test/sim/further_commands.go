@@ -44,6 +44,7 @@ func (w *world) furtherCommands(s *shop) []deed {
 		{byPlatform, domain.RecordOrderChange{Upload: "u1", SHA256: someHash}},
 		{byPlatform, domain.CheckRefunded{OrderNo: o.no, Total: s.money(o.total), Refunded: s.money(o.total)}},
 		{byPlatform, domain.AdjustWallet{Category: pick(r, domain.AdjustmentCategories...), Money: s.money(1 + r.Int64N(3_000)), Reference: fmt.Sprint("A", r.IntN(9))}},
+		{byPlatform, domain.DecideReconciliation{Action: domain.ReconcilePair, Items: []string{"a", "b"}}},
 		{byOwner, domain.RecordExport{What: "payouts"}},
 		{byOwner, pick(r,
 			domain.RecordWebhook{Webhook: "wh_1", NewHost: "a.example"},

@@ -9,6 +9,8 @@ type action struct {
 	always bool
 	// early: it also runs on the earlier release, whose known faults the other actions would find.
 	early bool
+	// recent: release 0.4.0 lacks it. Its seeds are drawn without these, and so stay the same.
+	recent bool
 	// limit is how often a seed may do it, for actions that are costly. Zero is no limit.
 	limit int
 }
@@ -47,6 +49,12 @@ func actions() []action {
 		{name: "read a conclusion", weight: 8, do: (*world).readConclusion},
 		{name: "read the feed", weight: 10, do: (*world).readFeed, early: true},
 		{name: "wait for the bank", weight: 4, do: (*world).waitForBank, limit: 2},
+
+		{name: "pay again", weight: 6, do: (*world).payAgain, recent: true, limit: 3},
+		{name: "change how customers are paid", weight: 3, do: (*world).changePayeeSource, recent: true, limit: 2},
+		{name: "import a statement", weight: 3, do: (*world).importStatement, recent: true, limit: 1},
+		{name: "withdraw a statement", weight: 10, do: (*world).withdrawStatement, recent: true},
+		{name: "read the report", weight: 10, do: (*world).readReport, recent: true},
 
 		{name: "go live", weight: 9, do: (*world).goLive, always: true},
 		{name: "switch the order source", weight: 1, do: (*world).switchOrderSource, limit: 1},

@@ -117,11 +117,14 @@ func (p *page) links() (all []string) {
 // identifiers are the parts of an address that differ between two visits of the same kind of page.
 var identifiers = regexp.MustCompile(`/[^/?]*\d[^/?]*|\?.*`)
 
-// browse follows a few links from Home, each to a kind of page that it has not opened yet.
+// browse follows a few links from Home or Settings, each to a kind of page that it has not opened yet.
 func (w *world) browse() {
 	who := choose(w, append([]*person{w.admin}, w.staff...), func(p *person) bool { return !p.removed && !p.automated })
 	w.note("%s", who)
-	b, offered := w.browser(who), []string{"/console"}
+	b, offered := w.browser(who), []string{pick(w.dice, "/console", "/console/settings")}
+	if who.role == "agent" {
+		offered[0] = "/console"
+	}
 	seen := map[string]bool{}
 	for len(seen) < 8 && len(offered) > 0 {
 		address := pick(w.dice, offered...)

@@ -204,6 +204,9 @@ func (w *world) restore() {
 	w.restoreAccess()
 	// Tokens have their time in whole seconds, so a restore cannot tell the very last ones from new ones.
 	w.oldTokens = slices.DeleteFunc(w.oldTokens, func(p *person) bool { return lost.Sub(p.signedIn) < 2*time.Second })
+	if w.statement = ""; w.platformHook != nil {
+		w.replayWebhooks(platformWebhooks)
+	}
 	w.fetching = false // the connection may be lost, so the orders are sent as well
 	for _, s := range w.shops {
 		w.repeatChanges(s)

@@ -21,6 +21,9 @@ type setup struct {
 	backup      backupKind
 	live        bool // from the start
 	upgrade     bool // begins on an earlier release, if the run has one
+
+	builtInPolicy bool // for the shops that the backend registers
+	platformHook  bool // one more endpoint, for all shops
 }
 
 func (s setup) String() string {
@@ -53,7 +56,7 @@ const planSteps = 220
 
 // draw leaves out a random part of the actions. Some faults show only when an action that would
 // hide them is absent, and the others then meet more often.
-func draw(seed uint64) plan {
+func draw(seed uint64, recent bool) plan {
 	d := newDice(seed, -1)
 	p := plan{seed: seed, setup: setup{
 		console: d.chance(40), payeeSource: pick(d, "order", "typed", "claim", "claim"), logins: d.chance(25),
@@ -61,9 +64,12 @@ func draw(seed uint64) plan {
 		live: d.chance(35), upgrade: d.chance(15), claimPage: d.chance(60),
 	}}
 	p.setup.claimPage = p.setup.claimPage || p.setup.payeeSource == "claim"
+	if recent && !p.setup.upgrade {
+		p.setup.builtInPolicy, p.setup.platformHook = d.chance(40), d.chance(50)
+	}
 	var urn []*action
 	for _, a := range actions() {
-		if a.always || d.chance(60) {
+		if (recent || !a.recent) && (a.always || d.chance(60)) {
 			for range a.weight {
 				urn = append(urn, &a)
 			}

@@ -183,7 +183,12 @@ func (w *world) finish() {
 	}
 }
 
-func (w *world) consumers() []*consumer { return []*consumer{w.feed, w.webhooks} }
+func (w *world) consumers() []*consumer {
+	if w.platformHook == nil {
+		return []*consumer{w.feed, w.webhooks}
+	}
+	return []*consumer{w.feed, w.webhooks, w.platformHook}
+}
 
 // settled reports whether no payout is under way.
 func (w *world) settled() bool {

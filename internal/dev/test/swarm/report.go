@@ -14,6 +14,8 @@ type Swarm struct {
 	Programs
 	// Reruns is how many runs may be spent on reducing the first finding of each kind.
 	Reruns int
+	// Recent says that the binary is newer than release 0.4.0.
+	Recent bool
 	// Story logs every action of every seed.
 	Story bool
 
@@ -26,7 +28,7 @@ type Swarm struct {
 
 // Run fails the test with each promise that a seed breaks.
 func (s *Swarm) Run(t *testing.T, seed uint64) {
-	p := draw(seed)
+	p := draw(seed, s.Recent)
 	result := run(t, s.Programs, p)
 	if s.Story {
 		t.Log("\n" + story(result.log, planSteps+1))

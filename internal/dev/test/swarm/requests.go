@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/amends-ledger/amends/internal/dev/test/htmlpage"
 )
 
 // request is one intention to pay. No two have the same amount, so the amount identifies it in the
@@ -224,6 +226,23 @@ func (w *world) fillIn(r *request, form *page) {
 func (w *world) leaveFormOpen() {
 	r := w.newRequest(choose(w, w.staff, (*person).isHumanPayer))
 	w.fillIn(r, w.payPage(r))
+}
+
+// payAgain follows the offer on the page of a payout that ended unpaid, and changes the amount a little.
+func (w *world) payAgain() {
+	old := w.payout(func(r *request) bool { return (r.ended || r.Status == "FAILED") && r.by.isHumanPayer() && r.void == "" })
+	shown := w.payoutPage(old.by, old)
+	offer := htmlpage.Elements(shown.root, "#again")
+	w.need(len(offer) > 0)
+	r, form := w.intend(old.by, old.order, old.amount+3_00), shown.open(htmlpage.Attribute(offer[0], "href"))
+	if !form.ok() {
+		w.broke(pagesOpen, old, "Pay again is an error", "%s", form.text())
+	}
+	if r.reason = old.reason; old.typed != "" || old.Status == "FAILED" {
+		r.typed = w.newAccount()
+	}
+	w.fillIn(r, form)
+	w.submit(r, r.send)
 }
 
 func (w *world) requestInPanel() {

@@ -2,6 +2,7 @@ package swarm
 
 import (
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -10,9 +11,10 @@ import (
 )
 
 const (
-	password   = "nine quiet paper lanterns"
-	ownerPhone = "+8613800138000"
-	deskOrigin = "https://desk.example"
+	password         = "nine quiet paper lanterns"
+	ownerPhone       = "+8613800138000"
+	deskOrigin       = "https://desk.example"
+	platformWebhooks = "/v1/merchants/-/webhooks"
 	// ordersPerShop lets some payouts share an order, and most have their own.
 	ordersPerShop = 30
 )
@@ -33,8 +35,13 @@ func (w *world) setUp() {
 	w.start()
 	if w.setup.console {
 		w.setUpInConsole()
-	} else {
+	} else if !w.setup.builtInPolicy {
 		w.mustCLI("policy", "publish", w.write("policy.yaml", w.mustCLI("policy", "show", "--template")))
+	}
+	if w.setup.platformHook {
+		w.platformHook = &consumer{name: "the platform's webhook receiver", events: map[string]event{}}
+		w.platformHook.url = w.listen(w.platformHook.serve)
+		w.addWebhook(w.platformHook, "POST "+platformWebhooks)
 	}
 	if w.setup.live {
 		w.goLive()
@@ -104,13 +111,13 @@ func (w *world) openShop(n int) {
 }
 
 func (w *world) register(s *shop) {
-	w.must(w.backend, s.route("PUT", ""), object{
-		"owner": object{"id": "owner", "phone": ownerPhone},
-		"profile": object{
-			"name": s.id, "mode": "POP-SOP", "self_after_sales": true, "wallet_open": true, "zone": "Asia/Shanghai", "currency": "CNY", "policy": "standard",
-		},
-	})
-	w.mustAsOwner(s, "PUT", "/service", object{"agreement": w.readPolicy("standard")["agreement_version"]})
+	profile, agreement := object{"name": s.id, "zone": "Asia/Shanghai", "currency": "CNY"}, any("1.1")
+	if !w.setup.builtInPolicy {
+		maps.Copy(profile, object{"policy": "standard", "mode": "POP-SOP", "self_after_sales": true, "wallet_open": true})
+		agreement = w.readPolicy("standard")["agreement_version"]
+	}
+	w.must(w.backend, s.route("PUT", ""), object{"owner": object{"id": "owner", "phone": ownerPhone}, "profile": profile})
+	w.mustAsOwner(s, "PUT", "/service", object{"agreement": agreement})
 }
 
 func (w *world) addWebhook(c *consumer, route string) {

@@ -135,7 +135,7 @@ func (w *world) adoptPolicy(name string) *policy {
 	}
 	p := &policy{name, w.readPolicy(name)}
 	maps.Copy(p.keys, object{"sms_phone_hour_max": 1000, "sms_phone_day_max": 1000, "sms_phone_failures_max": 1000, "sms_resend_seconds": nil, "sms_digits": 10})
-	if !w.setup.console {
+	if !w.setup.console && !w.setup.builtInPolicy {
 		p.keys["payee_source"] = w.setup.payeeSource
 		for _, key := range slices.Sorted(maps.Keys(policyChoices)) {
 			w.drawKey(p, key)
@@ -159,6 +159,16 @@ func (w *world) changePolicy() {
 	p := pick(w.dice, w.shops...).policy
 	w.drawKey(p, pick(w.dice, slices.Sorted(maps.Keys(policyChoices))...))
 	w.publish(p)
+}
+
+func (w *world) changePayeeSource() {
+	p, source := pick(w.dice, w.shops...).policy, pick(w.dice, "order", "typed", "claim")
+	form := w.browser(w.admin).open("/console/platform/policies/" + p.name)
+	saved := form.do("payee", "payee_source", source)
+	w.note("%s: %s", source, saved)
+	if p.keys = w.readPolicy(p.name); p.keys["payee_source"] != source && (saved.ok() || saved == form) {
+		w.broke(readsAreCurrent, nil, "how customers are paid does not change", "%s", saved.text())
+	}
 }
 
 // order is the shop's own record of an order.

@@ -155,9 +155,13 @@ func (w *world) getLink() {
 
 func (l *link) trusted() bool { return l.void == "" && l.distrusted == "" }
 
+// claim leaves half of the links alone for a while, so that things happen to them first.
 func (w *world) claim() {
 	again := w.chance(10)
-	w.use(choose(w, w.links, func(l *link) bool { return l.trusted() && (again || awaitsClaim(l.request)) }))
+	w.use(choose(w, w.links, func(l *link) bool {
+		due := l.origin%2 == 0 || w.now() > l.origin+planSteps/3
+		return due && l.trusted() && (again || awaitsClaim(l.request))
+	}))
 }
 
 func (w *world) claimWithOldLink() {

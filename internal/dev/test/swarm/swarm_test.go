@@ -1,6 +1,7 @@
 package swarm
 
 import (
+	"bytes"
 	"flag"
 	"fmt"
 	"os/exec"
@@ -26,6 +27,11 @@ func TestSwarm(t *testing.T) {
 		Programs: Programs{Amends: program(t, *binary, "cmd/amends"), Bank: program(t, *example, "deploy/bank"), Release: *release},
 		Reruns:   *reruns, Story: *seeds == 1,
 	}
+	help, err := exec.Command(s.Amends, "statement", "--help").Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+	s.Recent = bytes.Contains(help, []byte("withdraw")) // a build from source has no version number
 	t.Cleanup(func() { summary = s.Summary() + "\n" })
 	for seed := *from; seed < *from+*seeds; seed++ {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
@@ -71,7 +77,7 @@ func TestReduceKeepsTheStepsThatMatter(t *testing.T) {
 		}
 		return o
 	}
-	if got := numbers(reduce(rerun(draw(1).steps), "fault", 100, rerun)); !slices.Equal(got, needed) {
+	if got := numbers(reduce(rerun(draw(1, true).steps), "fault", 100, rerun)); !slices.Equal(got, needed) {
 		t.Errorf("reduced to %v, want %v", got, needed)
 	}
 }

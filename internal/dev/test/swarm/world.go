@@ -32,12 +32,14 @@ type world struct {
 	bucket           *bucket
 	phones           *smsGateway
 	source           *orderSource
+	platformHook     *consumer // nil unless the set-up has one
 	feed, webhooks   *consumer
 
 	live, fetching bool
 	inPlace        bool // it went live with the sandbox's log
 	backedUp       bool
 	historyBegan   origin // the step that went live, restored, or turned the backup on
+	statement      string // the ID of the last import
 	keyFile        string
 	position       string // up to which observe has read
 	rereading      bool   // what it reads now happened earlier
