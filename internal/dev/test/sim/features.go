@@ -59,7 +59,7 @@ func (w *world) policyFor(s *shop) domain.Policy {
 		case values[key.Name] != nil:
 		case defaults[key.Name] == nil || choices[key.Name] != nil:
 			values[key.Name] = drawValue(w.rng, key, s)
-		case chance(w.rng, 40):
+		case chance(w.rng, 40) || key.Name == "payee_customers_max": // reviews need it
 			values[key.Name] = defaults[key.Name]
 		}
 	}
@@ -124,7 +124,12 @@ func (w *world) vary(s *shop, d deed) deed {
 	switch c := d.c.(type) {
 	case domain.RequestPayout:
 		c.Session, c.Administrator = session, administrator
-		if c.Claim == "" && chance(r, 30) {
+		b := w.observer.judge.shops[domain.MerchantStream(s.id)]
+		reviewable := b != nil && b.policy.PayeeReviewMax != nil && b.policy.PayeeNotOnOrder == domain.PayeeRequireApproval && chance(r, 50)
+		if reviewable {
+			c.Claim, c.Money.Minor = "", 50+r.Int64N(200)
+		}
+		if reviewable || c.Claim == "" && chance(r, 30) {
 			who := fmt.Sprint(r.IntN(12))
 			c.Payee = "account " + who
 			c.Account = &domain.PayeeAccount{Pseudonym: c.Payee, ID: "account id " + who, Origin: domain.PayeeAdded}

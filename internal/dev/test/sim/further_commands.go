@@ -83,7 +83,10 @@ func (w *world) furtherCommands(s *shop) []deed {
 
 func (w *world) furtherSteps(s *shop, p *paper) (all []deed) {
 	if p.review {
-		all = append(all, deed{byOwner, domain.ReviewPayouts{Payouts: &[]string{p.no}}})
+		all = slices.Repeat([]deed{{byOwner, domain.ReviewPayouts{Payouts: &[]string{p.no}}}}, 5) // few payouts get one
+	}
+	if p.state == domain.Paid && p.dispute == nil { // with a deadline whose reminder is due in half a day
+		all = append(all, deed{byPlatform, domain.OpenDispute{Payout: p.no, Kind: domain.DisputeKinds[0], AnswerBy: w.Now().Add(24*time.Hour + 5*time.Minute)}})
 	}
 	if p.dispute != nil {
 		all = append(all, w.inDispute(s, p), w.complain(p), deed{byOwner, domain.ReplyToDispute{Dispute: p.dispute.id, Payout: p.no, Text: "it was sent"}})

@@ -25,7 +25,11 @@ func (l gatedLedger) Do(ctx context.Context, r ledger.Request) (ledger.Receipt, 
 		return ledger.Receipt{}, err
 	}
 	defer goOut()
-	return l.Ledger.Do(ctx, r)
+	receipt, err := l.Ledger.Do(ctx, r)
+	if process, ok := l.net.(*life); ok && err == nil && len(receipt.Events) > 0 && receipt.Refusal() == nil {
+		process.w.reach(domain.CommandName(r.Command))
+	}
+	return receipt, err
 }
 
 // View waits before and after, so that what the caller makes of what it saw does

@@ -111,7 +111,7 @@ func (w *world) passSome() {
 	))
 	if chance(r, 3) {
 		longest := 30 * time.Hour
-		if !w.basic && chance(r, 85) { // the components poll meanwhile, which is much of a seed's cost
+		if _, disputed := w.reached.Load(domain.TypeName(domain.DisputeOpened{})); !w.basic && !disputed && chance(r, 85) { // long waits are costly, but reminders need them
 			longest = 3 * time.Hour
 		}
 		w.pass(between(r, time.Hour, longest))
