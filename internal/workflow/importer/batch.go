@@ -48,7 +48,7 @@ var BatchForm = Form{About: columns.Payouts, Most: client.MaxBatch, Fields: with
 
 func withConsoleLabels(plain []columns.Field) []columns.Field {
 	fields := append(slices.Clone(plain), columns.Field{Name: "payee_kind"}, columns.Field{Name: "payee_name"})
-	onForm := map[string]string{"payee": "pay.payee.number", "payee_kind": "pay.payee.kind", "payee_name": "pay.payee.holder"}
+	onForm := map[string]string{"order_no": "pay.order", "payee": "pay.payee.number", "payee_kind": "pay.payee.kind", "payee_name": "pay.payee.holder"}
 	alias := map[string]string{"reason": "reason_label", "customer": "customer_account"}
 	for i, f := range fields {
 		headings := slices.Concat(f.Headings, translations(onForm[f.Name]))
