@@ -120,16 +120,16 @@ func (s *sides) update(ctx context.Context, files Originals, q BankQuery, source
 // settle drops the paid payouts on which both sides have agreed since a day, and counts what is left.
 func (s *sides) settle(through string) (left int) {
 	type payout struct {
-		difference   int64
-		paid, recent bool
+		difference           int64
+		paid, stated, recent bool
 	}
 	all := map[string]payout{}
 	add := func(it item, payment bool) {
 		if p := all[it.reference]; it.ofPayout() {
-			all[it.reference] = payout{p.difference + it.minor, p.paid || payment, p.recent || it.day > through}
+			all[it.reference] = payout{p.difference + it.minor, p.paid || payment, p.stated || !it.booked, p.recent || it.day > through}
 		}
 	}
-	settled := func(it item) bool { return all[it.payout()] == payout{paid: true} }
+	settled := func(it item) bool { return all[it.payout()] == payout{paid: true, stated: true} }
 	for _, e := range s.entries {
 		add(e.item, e.payment)
 	}

@@ -20,7 +20,8 @@ type BankQuery struct {
 	Currency    domain.Currency
 	SameAccount func(rail string) []string // other rails that pay from its account; may be nil
 
-	decided Decisions
+	decided   Decisions
+	withdrawn []wallet.Entry // booked from files that no longer count
 }
 
 // accountOf returns the same name for all rails of an account.
@@ -55,6 +56,9 @@ func (b Books) match(ctx context.Context, files Originals, q BankQuery) (out *ma
 	if q.decided, err = b.Decisions(ctx); err != nil {
 		return nil, err
 	}
+	if q.withdrawn, err = b.withdrawnOutcomes(ctx, files, q); err != nil {
+		return nil, err
+	}
 	return b.Bank.reconcile(ctx, files, q, func(after eventstore.Position, each func(wallet.Entry) error) (eventstore.Position, error) {
 		if err := b.Reader.WaitForTail(ctx, wallet.Name); err != nil {
 			return 0, err
@@ -81,6 +85,9 @@ func (q BankQuery) match(s *sides) *matcher {
 	}
 	if len(m.result.Accounts) == 0 {
 		m.items = nil
+		for _, e := range q.withdrawn {
+			m.addApart(entryItem(e))
+		}
 	} else {
 		books = m.addBooks(s, openings)
 	}
@@ -108,6 +115,10 @@ func (m *matcher) addAccount(key accountKey, a account) (opening *openItem, last
 func (m *matcher) addBooks(s *sides, openings map[accountKey]*openItem) int64 {
 	books, ofRail := s.opening+s.settled, map[string]*openItem{"": nil}
 	m.add(item{kind: openingBooks, day: s.first, minor: -s.opening, booked: true}, "")
+	withdrawn := map[item]bool{}
+	for _, e := range m.withdrawn {
+		withdrawn[entryItem(e)] = e.Category == wallet.CategoryReturned
+	}
 	for _, e := range s.entries {
 		if e.day <= m.Day {
 			books -= e.minor
@@ -118,6 +129,8 @@ func (m *matcher) addBooks(s *sides, openings map[accountKey]*openItem) int64 {
 		// An account whose statements begin later than another's has its earlier payouts in its opening balance.
 		if o, p := ofRail[e.rail], m.groups[itemKey{reference: e.payout()}]; o != nil && e.day < o.day && o.day <= m.Day && (p == nil || !p.debited) {
 			o.minor, o.due = o.minor+e.minor, o.due+e.minor
+		} else if withdrawn[e.item] && p != nil && !p.stated {
+			m.addApart(e.item) // or it would hide its payment, which no statement has either
 		} else {
 			m.add(e.item, e.merchant)
 		}

@@ -100,6 +100,7 @@ type openItem struct {
 	account accountKey // of a row
 	due     int64      // the part of minor up to the reconciliation's day
 	last    string     // day of its latest part
+	stated  bool       // a statement has a part of it
 	debited bool       // a statement shows money going out
 	count   int        // of the items in a sum
 
@@ -166,7 +167,17 @@ func (m *matcher) add(it item, merchant string) *openItem {
 		to.due += it.minor
 	}
 	to.last, to.debited = max(to.last, it.day), to.debited || !it.booked && it.minor < 0
+	to.stated = to.stated || !it.booked
 	return to
+}
+
+// addApart adds a wallet entry without adding it to the others of its payout.
+func (m *matcher) addApart(it item) {
+	to := &openItem{item: it, last: it.day}
+	if it.day <= m.Day {
+		to.due = it.minor
+	}
+	m.items = append(m.items, to)
 }
 
 // identify sorts the items, oldest first, and gives the open ones their IDs.
