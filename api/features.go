@@ -55,7 +55,10 @@ func (s *Server) assemble() {
 			return s.logins.VerifySession(ctx, p)
 		},
 		OnlyMerchant: views.OnlyMerchant,
-		VerifyPanel:  func(ctx context.Context, k *panel.Credential) error { return s.logins.VerifyPanel(ctx, k) },
+		OwnerAdministers: func(ctx context.Context, merchant string) (bool, error) {
+			return s.logins.OwnerAdministers(ctx, merchant)
+		},
+		VerifyPanel: func(ctx context.Context, k *panel.Credential) error { return s.logins.VerifyPanel(ctx, k) },
 	})
 
 	s.logins = logins.Register(router, logins.Deps{

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
 )
@@ -166,6 +167,11 @@ func (v *visit) closeDay() error {
 		}
 		c.Facts = append(c.Facts, keyValue{v.say("finance.bank.unexplained"), rest})
 	}
+	if closing.Unmatched > 0 {
+		c.Warning = v.say("finance.bank.unmatched", "n", strconv.Itoa(closing.Unmatched))
+	} else if closing.Bank != nil && len(closing.Bank.Accounts) == 0 {
+		c.Warning = v.say("finance.bank.none")
+	}
 	if day.Early {
 		c.Action = "close_today"
 	}
@@ -183,13 +189,39 @@ func (v *visit) adjust() error {
 		return err
 	}
 	a := types.Adjustment{Category: v.PostFormValue("category"), Money: amount, Reference: strings.TrimSpace(v.PostFormValue("reference")), Settles: v.action() == "settle"}
-	if err := v.confirm(confirmation{Action: v.action(), Amount: &amount, Facts: []keyValue{
+	warning, err := v.duplicateWarning(a)
+	if err != nil {
+		return err
+	}
+	if err := v.confirm(confirmation{Action: v.action(), Amount: &amount, Warning: warning, Facts: []keyValue{
 		{v.say("finance.category"), v.label(explain.WalletCategory, a.Category)}, v.entered("wallet.reference", "reference"),
 	}}); err != nil {
 		return err
 	}
 	_, err = v.merchant.Adjust(v.Context(), a, v.key(hashOf(a.Reference)))
 	return err
+}
+
+// entriesCompared is how many of a category's latest entries a new one is compared with.
+const entriesCompared = 100
+
+// duplicateWarning names an entry that differs from a new one only in its reference. Equal fees recur,
+// so a person decides.
+func (v *visit) duplicateWarning(a types.Adjustment) (string, error) {
+	if a.Settles || a.Category == domain.AdjustWriteOff || !slices.Contains(domain.AdjustmentCategories, a.Category) {
+		return "", nil // the ledger limits or rejects these
+	}
+	latest, err := v.merchant.WalletEntriesPage(v.Context(), client.EntryFilter{Categories: []string{a.Category}}, client.Page{Limit: entriesCompared})
+	if err != nil {
+		return "", err
+	}
+	for _, e := range latest.Entries {
+		if e.Money == a.Money && e.Reference != a.Reference {
+			money, err := showMoney(e.Money)
+			return v.say("confirm.adjust.duplicate", "money", money, "day", e.Day, "reference", e.Reference), err
+		}
+	}
+	return "", nil
 }
 
 func (v *visit) closeUnassignedBreak() error {

@@ -17,6 +17,7 @@ const shopAccountant = "finance:m1:fay"
 // an unknown debit.
 func overpaid(t *testing.T) (*site, *browser, types.Reconciliation) {
 	s := newSite(t)
+	s.addLogins("wang", "wang")
 	no := s.pay("o1", "14.10")
 	b, m := s.upToDate(shopAccountant), s.As(apitest.Finance).Merchant("m1")
 	if _, err := m.Reconciliation(t.Context()); err != nil { // waits for the wallet view

@@ -5,6 +5,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/internal/workflow/importer"
 )
 
 // closingView is the end of a day: its balances and its bank reconciliation.
@@ -13,6 +14,7 @@ type closingView struct {
 	Period     types.Period
 	Bank       *types.BankReconciliation // nil if the person may not see it
 	Reconciled bool
+	Unmatched  int // payouts
 	Groups     []itemGroup
 	Suggested  bool // some item has a suggestion
 	Decisions  []decisionRow
@@ -37,7 +39,8 @@ func (v *visit) closing(day string) (*closingView, error) {
 		if err != nil {
 			return nil, err
 		}
-		c.Bank, c.Reconciled = &bank, isZero(types.Money(bank.Unexplained)) && len(bank.Unknown) == 0
+		c.Bank, c.Unmatched = &bank, importer.UnmatchedPayouts(bank)
+		c.Reconciled = isZero(types.Money(bank.Unexplained)) && len(bank.Unknown) == 0 && c.Unmatched == 0
 		c.listDecisions(v)
 	}
 	return c, nil

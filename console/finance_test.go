@@ -177,6 +177,7 @@ func TestStatementPreviewAgreesWithImport(t *testing.T) {
 func TestFinanceOfOneMerchantIsToldWhatItLacks(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
+	s.addLogins("wang", "wang")
 	if _, err := s.As(apitest.Platform).Merchant("m2").Put(t.Context(), types.MerchantPut{
 		Profile: types.MerchantProfile{Zone: "Asia/Shanghai", Currency: "CNY", Policy: "standard"}, Owner: &types.Operator{ID: "chief", Phone: "+8613800138222"},
 	}); err != nil {

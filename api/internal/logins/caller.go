@@ -96,3 +96,19 @@ func (s *Handlers) Administers(ctx context.Context, c *route.Call) (bool, error)
 	}
 	return has(domain.RolePlatform, "") && has(domain.RoleOwner, c.Merchant), s.userProblem(err)
 }
+
+// OwnerAdministers reports whether the login of a merchant's owner also administers the whole ledger.
+func (s *Handlers) OwnerAdministers(ctx context.Context, merchant string) (bool, error) {
+	if s.Users == nil {
+		return false, nil
+	}
+	d, err := s.users(ctx)
+	if err != nil {
+		return false, err
+	}
+	owner := users.Grant{Role: domain.RoleOwner, Merchant: merchant}
+	if err := s.Ledger.View(ctx, merchant, func(m *domain.Merchant) { owner.Account = m.Owner.ID }); err != nil {
+		return false, err
+	}
+	return d.HeldByAdministrator(owner)
+}

@@ -39,6 +39,8 @@ type Options struct {
 	VerifyPanel func(context.Context, *panel.Credential) error
 	// OnlyMerchant returns the ledger's merchant, or "" unless it has exactly one.
 	OnlyMerchant func(context.Context) (string, error)
+	// OwnerAdministers reports whether a merchant's owner is also an administrator.
+	OwnerAdministers func(ctx context.Context, merchant string) (bool, error)
 	// Lock takes a lock that all servers of the ledger respect.
 	Lock    func(ctx context.Context, name string) (release func(), err error)
 	Limits  *limit.Limits

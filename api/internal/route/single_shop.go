@@ -14,7 +14,8 @@ var closingOperations = []string{
 }
 
 // ClosingOperations returns what a merchant's finance staff may use beyond the access table while the
-// ledger has no other merchant: its accounts then hold no other shop's money. API keys get nothing.
+// ledger has no other merchant and its owner is an administrator. The accounts then hold only the owner's
+// money; any other owner could refill the wallet with a forged return. API keys get nothing.
 func (s *Router) ClosingOperations(ctx context.Context, p identity.Principal) []string {
 	if p.Role != domain.RoleFinance || p.Merchant == "" || p.Abilities != "" {
 		return nil
@@ -24,6 +25,13 @@ func (s *Router) ClosingOperations(ctx context.Context, p identity.Principal) []
 		s.Log.WarnContext(ctx, "api: cannot count the merchants", "error", SafeDetail(err.Error()))
 	}
 	if only != p.Merchant {
+		return nil
+	}
+	administers, err := s.OwnerAdministers(ctx, only)
+	if err != nil {
+		s.Log.WarnContext(ctx, "api: cannot read the owner's roles", "error", SafeDetail(err.Error()))
+	}
+	if !administers {
 		return nil
 	}
 	return closingOperations

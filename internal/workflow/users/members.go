@@ -133,6 +133,16 @@ func (d *Directory) Members(merchant string) ([]Member, error) {
 	return all, nil
 }
 
+// HeldByAdministrator reports whether the login that has a role also administers the ledger.
+func (d *Directory) HeldByAdministrator(g Grant) (bool, error) {
+	c, err := d.read(0)
+	if err != nil {
+		return false, err
+	}
+	holder := c.holder(g)
+	return holder != "" && slices.ContainsFunc(c.grantsOf(holder), Grant.isAdmin), nil
+}
+
 // Assume gives a login a further role that no other login has. Nothing changes unless record succeeds.
 func (d *Directory) Assume(ctx context.Context, user string, g Grant, record func() error) error {
 	check := func(c *content) error {

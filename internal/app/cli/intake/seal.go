@@ -3,6 +3,7 @@ package intake
 import (
 	"context"
 	"slices"
+	"strconv"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -12,6 +13,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
+	"github.com/amends-ledger/amends/internal/workflow/importer"
 	"github.com/amends-ledger/amends/projections/wallet"
 )
 
@@ -112,6 +114,13 @@ func (a *App) statementSeal() *cobra.Command {
 						}
 					}
 				}
+				checked := map[[2]string]bool{}
+				for _, f := range all {
+					if key := [2]string{f.Day, f.Currency}; !checked[key] {
+						checked[key] = true
+						a.warnUnmatched(ctx, s, f.Day, f.Currency)
+					}
+				}
 				return a.showSeals(ctx, s, all, a.Words.Say("none.seals"))
 			})
 		},
@@ -128,9 +137,32 @@ func (a *App) statementClose() *cobra.Command {
 	cmd.Flags().BoolVar(&early, "early", false, "allow the current day; the next seal covers what is booked afterwards")
 	d := a.Action(cmd, domain.RolePlatform)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		return d.Give(cmd.Context(), call.Changes(domain.SealStatement{}, func(ctx context.Context, m client.Merchant, o ...client.Option) (client.Answer[types.Changed], error) {
+		err := d.Give(cmd.Context(), call.Changes(domain.SealStatement{}, func(ctx context.Context, m client.Merchant, o ...client.Option) (client.Answer[types.Changed], error) {
 			return m.CloseDay(ctx, types.DayClose{Day: args[0], Early: early}, o...)
 		}))
+		if err != nil {
+			return err
+		}
+		// The day is closed, so a failed check does not change the exit code.
+		_ = a.Dial(cmd.Context(), call.Needs{Views: []string{wallet.Name}}, func(ctx context.Context, s *call.Session) error {
+			if err := s.AtNamed(ctx); err != nil {
+				return err
+			}
+			period, err := s.ThisMerchant.WalletPeriod(ctx, client.Days{Day: args[0]})
+			if err == nil {
+				a.warnUnmatched(ctx, s, args[0], period.Paid.Currency)
+			}
+			return err
+		})
+		return nil
 	}
 	return cmd
+}
+
+// warnUnmatched says nothing to a caller who cannot read the bank reconciliation.
+func (a *App) warnUnmatched(ctx context.Context, s *call.Session, day, currency string) {
+	bank, err := s.Client.BankReconciliation(ctx, day, currency)
+	if n := importer.UnmatchedPayouts(bank); err == nil && n > 0 {
+		a.Note("! %s", a.Words.Say("finance.bank.unmatched", "n", strconv.Itoa(n)))
+	}
 }
