@@ -49,6 +49,8 @@ type Options struct {
 	// Offered lists the rails that a merchant's customers can choose from. Used lists all that may
 	// have transfers of the merchant, closed ones too.
 	Offered, Used func(merchant string) []rails.Rail
+	// StagedKinds lists the kinds of account that a sandbox's rails will pay after going live.
+	StagedKinds func(merchant string) []string
 	// Case is records.CustomerCase, with all events so far.
 	Case func(ctx context.Context, merchant, payout string) (records.Case, error)
 	// History is attachment.ReadHistory; it is called after Case. Files is nil if no files are stored.

@@ -3,6 +3,7 @@ package claims
 import (
 	"context"
 	"errors"
+	"slices"
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
@@ -127,8 +128,8 @@ func (s *Service) describe(ctx context.Context, f *found) (View, error) {
 			offer := Rail{Name: r.Name()}
 			if checker, ok := rails.As[rails.Checker](r); ok {
 				offer.Kinds = checker.Accounts()
-			} else if r.Name() == sandbox.Name && f.source == domain.PayeeSourceClaim { // rehearse the real form
-				offer.Kinds = []string{rails.KindAlipay, rails.KindBank}
+			} else if r.Name() == sandbox.Name && f.source != "" && f.source != domain.PayeeSourceNone { // rehearse the real form
+				offer.Kinds = rehearsedKinds(s.o.StagedKinds(f.merchant))
 			}
 			v.Rails = append(v.Rails, offer)
 		}
@@ -167,4 +168,14 @@ func (s *Service) account(ctx context.Context, merchant string, p *domain.Payout
 	}
 	account, _ := rails.ParseAccount(text) // a nickname is no account
 	return account, err
+}
+
+// rehearsedKinds are the staged kinds that a customer can type, or all such kinds if there are
+// none: the sandbox cannot rehearse a WeChat login.
+func rehearsedKinds(staged []string) []string {
+	typed := []string{rails.KindAlipay, rails.KindBank}
+	if kinds := slices.DeleteFunc(slices.Clone(typed), func(kind string) bool { return !slices.Contains(staged, kind) }); len(kinds) > 0 {
+		return kinds
+	}
+	return typed
 }

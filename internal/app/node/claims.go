@@ -35,6 +35,7 @@ func (m *Node) openClaims(p Place, s datadir.Secrets) {
 	m.Claims = claims.New(claims.Options{
 		URL: p.ClaimURL, Secret: s.SMS, Ledger: m.Ledger, Vault: m.Vault, Clock: p.Clock, Offered: hooks.offeredRails, Used: hooks.usedRails,
 		Case: hooks.customerCase, Files: m.Attachments, Live: m.identity.Separate, KeepsLink: hooks.keepsLink,
+		StagedKinds: func(merchant string) []string { return m.Settings.StagedKinds(merchant) },
 		History: func(ctx context.Context, merchant, payout string) (*attachment.History, error) {
 			return attachment.ReadHistory(ctx, m.DB, m.Store, merchant, payout)
 		},

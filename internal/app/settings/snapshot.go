@@ -2,6 +2,7 @@ package settings
 
 import (
 	"cmp"
+	"path/filepath"
 	"slices"
 
 	"github.com/amends-ledger/amends/internal/app/connection"
@@ -76,4 +77,22 @@ func (s *Snapshot) ClaimURL(own string) (string, error) {
 		return "", err
 	}
 	return c.Settings["url"], nil
+}
+
+// StagedKinds lists the kinds of account that a merchant's rails will pay after going live. It
+// reads the files now, since staged connections are not part of a snapshot.
+func (s *Snapshot) StagedKinds(merchant string) (kinds []string) {
+	if s.dir == "" {
+		return nil
+	}
+	staged, _ := connection.GroupNamed(connection.Rails).Read(filepath.Join(s.dir, StagedDir)) // going live reports an invalid file
+	staged = slices.DeleteFunc(staged, func(c connection.Connection) bool { return c.Closed })
+	own := func(c connection.Connection) bool { return slices.Contains(c.Merchants, merchant) }
+	hasOwn := slices.ContainsFunc(staged, own)
+	for _, c := range staged {
+		if own(c) || !hasOwn && len(c.Merchants) == 0 {
+			kinds = append(kinds, c.AccountKinds()...)
+		}
+	}
+	return kinds
 }
