@@ -15,6 +15,7 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/format/pasted"
 	"github.com/amends-ledger/amends/internal/format/sheet"
 	"github.com/amends-ledger/amends/internal/format/sheet/columns"
 	"github.com/amends-ledger/amends/internal/format/sheet/fault"
@@ -196,6 +197,8 @@ func (t BatchTerms) payee(r Row) string {
 	account, err := rails.ParseAccount(number)
 	if err != nil && kind == "" && len(t.PayeeKinds()) == 1 {
 		kind = t.PayeeKinds()[0]
+	} else if kind == "" {
+		kind = pasted.AccountKind(number)
 	}
 	if err != nil && kind != "" {
 		account, err = rails.ParseAccount(kind + ":" + number)
