@@ -125,13 +125,15 @@ type PayoutFilter struct {
 	Without       string // item or customer
 	RequestedBy   string // role/account
 	Booked        bool   // On selects by the day on which money moved, not by that of the request
+
+	PayoutNos []string // any of these, at most 50
 }
 
 func (f PayoutFilter) set(q url.Values) {
 	setTime(q, "from", f.From)
 	setTime(q, "to", f.To)
 	f.On.set(q)
-	for name, values := range map[string][]string{"status": f.Statuses, "reason": f.Reasons, "failure_code": f.FailureCodes, "entry": f.Entries} {
+	for name, values := range map[string][]string{"status": f.Statuses, "reason": f.Reasons, "failure_code": f.FailureCodes, "entry": f.Entries, "payout_nos": f.PayoutNos} {
 		setList(q, name, values)
 	}
 	for name, value := range map[string]string{

@@ -32,4 +32,6 @@ type Task struct {
 	ReasonLabel string `json:"reason_label,omitempty"`
 	SameAccount int    `json:"same_account,omitempty" doc:"Number of other customers with a recent payout to this account, if the order does not name it"`
 	SameHolder  int    `json:"same_holder,omitempty" doc:"The same for any account under this holder's name"`
+
+	CustomerLabel string `json:"customer_label,omitempty" doc:"For an approval or a review, the payout's customer_label"`
 }

@@ -1209,6 +1209,10 @@ components:
             - wechat:o-MYE42l80oelYMDE34nYD456Xoy
           maxLength: 240
           type: string
+        payee_of:
+          description: "In place of payee: the number of your own earlier payout for the same order and customer. Its account counts as entered again"
+          maxLength: 64
+          type: string
         rail_note:
           description: Note shown on the transfer, at most 32 characters
           maxLength: 128
@@ -7062,6 +7066,10 @@ components:
             - wechat:o-MYE42l80oelYMDE34nYD456Xoy
           maxLength: 240
           type: string
+        payee_of:
+          description: "In place of payee: the number of your own earlier payout for the same order and customer. Its account counts as entered again"
+          maxLength: 64
+          type: string
         rail_note:
           description: Note shown on the transfer, at most 32 characters
           maxLength: 128
@@ -8186,7 +8194,7 @@ components:
           description: With require_approval, an agent's payout to an account that its order lacks needs no approval while the order's payouts total at most this amount and the account has received none for another customer within payee_customers_days. It needs an SMS code or a cover, and the owner reviews it afterwards. Requires payee_customers_max.
           type: string
         payee_source:
-          description: "How customers are paid: to the account on the order (order), to an account that staff type (typed), or through a claim link (claim). With any of these the sandbox needs an account, as a real rail does; with claim it also issues claim links without the setting claims.url. Real rails are not affected. Defaults to none: the sandbox pays without an account."
+          description: "How customers are paid: to the account on the order (order), to an account that staff type (typed), or through a claim link (claim). With order or typed, the console asks for an account that the order lacks; with claim, such a payout waits for the customer. With any of these the sandbox needs an account, as a real rail does. Defaults to none: the sandbox pays without an account."
           type: string
         platform_approval_above:
           description: "A payout above this amount waits for the platform's approval if its account did not come from the platform: staff typed it, uploaded it with the order, named the customer who claims it, or saw the claim link. This applies to the owner's requests too, and the owner cannot approve it."
@@ -8447,6 +8455,9 @@ components:
       properties:
         customer_account:
           description: For an approval or a review, the masked customer
+          type: string
+        customer_label:
+          description: For an approval or a review, the payout's customer_label
           type: string
         detail:
           description: Break kind, finding description, reason of a failure or rejection, or the status in which a payout expired
@@ -12088,7 +12099,7 @@ components:
           $ref: "#/components/schemas/StoredMoney"
           description: With require_approval, an agent's payout to an account that its order lacks needs no approval while the order's payouts total at most this amount and the account has received none for another customer within payee_customers_days. It needs an SMS code or a cover, and the owner reviews it afterwards. Requires payee_customers_max.
         payee_source:
-          description: "How customers are paid: to the account on the order (order), to an account that staff type (typed), or through a claim link (claim). With any of these the sandbox needs an account, as a real rail does; with claim it also issues claim links without the setting claims.url. Real rails are not affected. Defaults to none: the sandbox pays without an account."
+          description: "How customers are paid: to the account on the order (order), to an account that staff type (typed), or through a claim link (claim). With order or typed, the console asks for an account that the order lacks; with claim, such a payout waits for the customer. With any of these the sandbox needs an account, as a real rail does. Defaults to none: the sandbox pays without an account."
           type: string
         platform_approval_above:
           $ref: "#/components/schemas/StoredMoney"
@@ -12291,6 +12302,9 @@ components:
       properties:
         customer_account:
           description: For an approval or a review, the masked customer
+          type: string
+        customer_label:
+          description: For an approval or a review, the payout's customer_label
           type: string
         detail:
           description: Break kind, finding description, reason of a failure or rejection, or the status in which a payout expired
@@ -19424,6 +19438,16 @@ paths:
           name: failure_code
           schema:
             description: Filter by the first failed rule or the rail's failure code
+            items:
+              type: string
+            maxItems: 50
+            type: array
+        - description: Filter by any of these payout numbers
+          explode: false
+          in: query
+          name: payout_nos
+          schema:
+            description: Filter by any of these payout numbers
             items:
               type: string
             maxItems: 50

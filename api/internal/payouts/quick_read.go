@@ -49,6 +49,8 @@ func ReadPayout(body []byte, q *types.PayoutRequest, key *string, room *OrderRoo
 			return key != nil && r.once(11) && r.text(key, 128)
 		case "payee":
 			return r.once(12) && r.text(&q.Payee, 240)
+		case "payee_of":
+			return r.once(13) && r.text(&q.PayeeOf, 64)
 		}
 		return false
 	})

@@ -64,8 +64,8 @@ func (s *Handlers) payoutCommand(ctx context.Context, c *route.Call, q *types.Pa
 	if o := terms.Order; q.Order == nil && o != nil && o.Total.Currency != m.Currency {
 		c.Veto = route.BadRequest("body.order_no", "the order is in "+string(o.Total.Currency)+", but the payout is in "+string(m.Currency)+"; both must be in the merchant's currency")
 	}
-	if q.Payee != "" {
-		said := *c.Said + "\x00" + q.Payee // both were looked up
+	if payee := cmp.Or(q.Payee, q.PayeeOf); payee != "" {
+		said := *c.Said + "\x00" + payee // both were looked up
 		c.Said = &said
 	}
 	return domain.RequestPayout{PayoutTerms: terms}, nil
@@ -88,6 +88,11 @@ func (s *Handlers) lookUpParties(ctx context.Context, c *route.Call, q *types.Pa
 		case errors.Is(err, vault.ErrErased):
 			return privacy.ErrErased
 		case !errors.Is(err, vault.ErrUnknown): // then the ledger says that there is none
+			return err
+		}
+	}
+	if q.PayeeOf != "" {
+		if q, err = s.withEarlierPayee(ctx, c, q, terms.Customer); err != nil {
 			return err
 		}
 	}

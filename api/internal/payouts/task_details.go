@@ -66,6 +66,7 @@ func (s *Handlers) addDetails(ctx context.Context, merchant string, all []types.
 	for _, r := range page.Rows {
 		t := judged[r.Payout]
 		t.PayeeOrigin, t.Reason, t.ReasonLabel = r.PayeeOrigin, r.Reason, r.ReasonLabel
+		t.CustomerLabel = records.CustomerLabel(r.Customer)
 		if t.Payee, _, err = s.Privacy.MaskedPayee(ctx, merchant, r.Payee); err != nil {
 			return err
 		}

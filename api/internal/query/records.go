@@ -50,6 +50,7 @@ type RecordFilter struct {
 	Status     []string  `query:"status" maxItems:"13" doc:"Filter by any of these statuses"`
 	Reason     []string  `query:"reason" maxItems:"50"`
 	Failure    []string  `query:"failure_code" maxItems:"50" doc:"Filter by the first failed rule or the rail's failure code"`
+	Numbers    []string  `query:"payout_nos" maxItems:"50" doc:"Filter by any of these payout numbers"`
 	Agent      string    `query:"agent" maxLength:"128" doc:"Filter by the requesting agent"`
 	Order      string    `query:"order_no" maxLength:"128"`
 	External   string    `query:"external" maxLength:"128"`
@@ -73,7 +74,7 @@ var states = []domain.PayoutState{
 func (f *RecordFilter) filter(merchant string) (records.Filter, error) {
 	out := records.Filter{
 		Merchant: merchant, From: f.From, To: f.To, Reasons: f.Reason, FailureCodes: f.Failure, Agent: f.Agent, Order: f.Order,
-		External: f.External, Entries: f.Entry, Rail: f.Rail, Search: strings.TrimSpace(f.Search), Currency: f.Currency,
+		External: f.External, Entries: f.Entry, Rail: f.Rail, Search: strings.TrimSpace(f.Search), Currency: f.Currency, Payouts: f.Numbers,
 	}
 	for _, s := range f.Status {
 		s = strings.ToUpper(s)
