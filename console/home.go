@@ -186,6 +186,9 @@ func (h *homeView) figuresIn(v *visit, currency string, first time.Time, days, t
 		}
 	}
 	f.Period = sumIn(total, currency)
+	if total == 0 {
+		return f
+	}
 	f.Trend = v.dayChart(first, trendDays, currency, paid, func(i int, day time.Time) string {
 		if (trendDays-1-i)%7 != 1 { // weekly, and clear of the right edge
 			return ""

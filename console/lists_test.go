@@ -149,3 +149,15 @@ func TestReasonsHaveEverydayWords(t *testing.T) {
 		}
 	}
 }
+
+func TestWalletNamesTheOrder(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	no := s.pay("o1", "20.00")
+	s.ask(apitest.Agent, types.PayoutRequest{Money: apitest.CNY("5.00"), Reason: "other", OrderNo: "o2"})
+	s.upToDate(apitest.Owner).get("/console/wallet?kind=holds").has(t, ">o1 · ", ">o2 · "+reasonLabel("en", "other", ""))
+	page, err := s.As(apitest.Owner).Merchant("m1").PayoutsPage(t.Context(), client.PayoutFilter{PayoutNos: []string{no}}, client.Page{})
+	if err != nil || len(page.Payouts) != 1 || page.Payouts[0].PayoutNo != no {
+		t.Errorf("the filter gives %v, %v", page.Payouts, err)
+	}
+}

@@ -138,10 +138,12 @@ type payView struct {
 	Again   bool
 	Case    string // the dispute case that this payout follows up
 
-	Failure     string      // why the payout failed that this one replaces
-	NoClaimPage bool        // the shop pays by claim link, but none can be issued
-	Sent        bool        // the form was submitted, so it stays even if no payout is possible now
-	Closed      *problemBox // why the merchant cannot pay at all
+	Failure     string        // why the payout failed that this one replaces
+	Previous    *types.Payout // the payout that this one replaces, if its account can be used again
+	SameAccount bool          // the user chose that account
+	NoClaimPage bool          // the shop pays by claim link, but none can be issued
+	Sent        bool          // the form was submitted, so it stays even if no payout is possible now
+	Closed      *problemBox   // why the merchant cannot pay at all
 	Room        *room
 	Judged      *verdict
 	Lately      []types.Payout // nobody has looked for an order yet
@@ -238,19 +240,25 @@ func (p *payView) prepare(v *visit) error {
 	return p.refill(v)
 }
 
-// refill copies the payout that the address names into the form. A typed account is not copied:
-// staff cannot read it back, and it is the usual cause of a failure.
+// refill copies the payout that the address names into the form. A typed account is only offered,
+// because it may be why the payout was rejected or abandoned.
 func (p *payView) refill(v *visit) error {
-	no := v.URL.Query().Get("from")
-	if p.Sent || !domain.IsPayoutNo(no) {
+	no := v.FormValue("from")
+	if !domain.IsPayoutNo(no) {
 		return nil
 	}
 	was, err := v.merchant.Payout(v.Context(), no)
-	if err == nil && was.OrderNo == p.OrderNo && (!p.InPanel || v.inPanel(&was)) {
+	if err != nil || was.OrderNo != p.OrderNo || p.InPanel && !v.inPanel(&was) {
+		return err
+	}
+	if p.Room.NeedsPayee && was.Customer == p.Order.Customer && v.mayReuseAccount(&was) {
+		p.Previous, p.SameAccount = &was, v.text("same_account") != "" && p.Account.Number == ""
+	}
+	if !p.Sent {
 		p.Amount, p.Reason, p.BuyerNote, p.InternalNote, p.External = was.Money.Amount, was.Reason, was.BuyerNote, was.InternalNote, was.External
 		p.Failure = v.failure(was.Status, was.FailureCode)
 	}
-	return err
+	return nil
 }
 
 // request is what the form asks for.
@@ -270,6 +278,11 @@ func (p *payView) request(v *visit) (types.PayoutRequest, error) {
 	var err error
 	if q.Money, err = v.money(p.Amount); err != nil {
 		return q, err
+	}
+	if p.SameAccount {
+		q.PayeeOf = p.Previous.PayoutNo
+	} else if p.Previous != nil && p.Account.Number == "" {
+		return q, v.wrongField("payee", "pay.payee.same.missing")
 	}
 	if q.Payee, err = p.Account.payee(v); err == nil && p.Reason == "" {
 		err = v.wrongField("reason", "pay.reason.missing")

@@ -13,6 +13,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/pasted"
 	"github.com/amends-ledger/amends/rails"
 )
 
@@ -56,10 +57,12 @@ type missingOrder struct {
 	Uploaded, Newest *moment
 	Add              string // address of the form
 	Message          string // for the owner, from somebody who cannot add orders
+	Contact          bool   // the text looks like a phone or an e-mail address
 }
 
 func (v *visit) missingOrder(no string, uploaded *time.Time) *missingOrder {
 	m := &missingOrder{Uploaded: v.at(uploaded), Add: Root + "/edit/order?new=" + url.QueryEscape(no)}
+	m.Contact = pasted.AccountKind(no) == rails.KindAlipay
 	if newest, _ := v.merchant.SearchOrders(v.Context(), "", client.Page{Limit: 1}); len(newest.Orders) > 0 { // only a hint
 		m.Newest = v.at(newest.Orders[0].PlacedAt)
 	}

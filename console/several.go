@@ -182,6 +182,9 @@ func (s *severalView) judge(v *visit, t *tableRows) error {
 	s.Rows = refused[:len(refused)-s.MoreBad]
 	s.More = max(len(taken)-(rowsShown-len(s.Rows)), 0)
 	s.Rows = append(s.Rows, taken[:len(taken)-s.More]...)
+	for i := range s.Rows {
+		s.Rows[i].PayeeOrigin = v.unusualOrigin(s.Rows[i].PayeeOrigin)
+	}
 	s.Leave, s.Sum = strings.Join(leave, " "), v.sum(good)
 	return nil
 }
@@ -289,6 +292,9 @@ func showBatch(v *visit) (any, error) {
 	view.Pager = v.newPager(next)
 	var paid []types.Money
 	waits := ""
+	for i := range view.Payouts {
+		view.Payouts[i].PayeeOrigin = v.unusualOrigin(view.Payouts[i].PayeeOrigin)
+	}
 	for _, p := range batch.Payouts {
 		switch p.Status {
 		case "PAID":

@@ -98,6 +98,10 @@ func TestInputAsItIsPasted(t *testing.T) {
 
 	s.wang.pressOn(s.wang.get(Root+"/edit/order?new=7001"), "save", "total", "80")
 	s.amy.get(Root+"/pay?order=7002").has(t, english("pay.missing.uploaded"), english("pay.missing.newest"), "new=7002")
+	if strings.Contains(s.amy.get(Root+"/pay?order=7002").html, `id="contact"`) {
+		t.Error("an order number is taken for a phone")
+	}
+	s.amy.get(Root+"/pay?order=13812340001").has(t, `id="contact"`)
 }
 
 func TestReviewShowsWhatToJudge(t *testing.T) {
@@ -118,6 +122,9 @@ func TestReviewShowsWhatToJudge(t *testing.T) {
 	page := s.wang.get(Root + "/todo")
 	page.has(t, "Teapot", reasonLabel("en", "shipping", ""))
 	page.lacks(t, " checked>")
+	if n := len(regexp.MustCompile(`<small>\w{4}-\w{4}</small>`).FindAllString(page.html, -1)); n != 3 {
+		t.Errorf("%d rows have a customer label, want 3", n)
+	}
 	if n := strings.Count(page.html, english("todo.same_holder", "n", 1)); n != 2 {
 		t.Errorf("%d rows are marked, want 2", n)
 	}
@@ -135,4 +142,9 @@ func TestChineseExportNamesAnAddedReason(t *testing.T) {
 	file := s.wang.post(Root+"/exports", "what", "payouts", "format", "csv")
 	file.has(t, `"少发赠品","少发赠品"`, "+08:00")
 	file.lacks(t, "custom_")
+}
+
+func TestHomeDrawsNoEmptyChart(t *testing.T) {
+	t.Parallel()
+	newSite(t).as(apitest.Owner).get(Root+"/home").has(t, english("home.trend.empty"))
 }

@@ -53,6 +53,7 @@ type entryRow struct {
 	Balance types.Sum
 	At      *moment
 	Href    string
+	Payout  *types.Payout // nil if there is none, or the user may not see it
 	In      bool
 	Out     bool
 }
@@ -96,12 +97,13 @@ func showWallet(v *visit) (any, error) {
 	// Holds and releases move no money in or out, so they have no sum.
 	view.Head = v.totalsHead(page.Totals, []sumOf{{"wallet.kind.in", entryKinds[1].kinds}, {"wallet.kind.out", entryKinds[2].kinds}})
 	view.Head.Export = v.exportForm("wallet", hidden{"month", view.Month}, hidden{"kind", strings.Join(filter.Kinds, " ")})
+	payouts := v.payoutsOfEntries(page.Entries)
 	for _, e := range page.Entries {
 		balance := minorOf(types.Sum(e.Available)) + minorOf(types.Sum(e.Held))
 		if e.Owed != nil {
 			balance -= minorOf(types.Sum(*e.Owed))
 		}
-		row := entryRow{Entry: e, At: v.at(e.EffectiveAt), Balance: sumIn(balance, e.Money.Currency)}
+		row := entryRow{Entry: e, Payout: payouts[e.PayoutNo], At: v.at(e.EffectiveAt), Balance: sumIn(balance, e.Money.Currency)}
 		switch e.Kind {
 		case "credit", "return", "release":
 			row.In = true
@@ -114,6 +116,25 @@ func showWallet(v *visit) (any, error) {
 		view.Entries = append(view.Entries, row)
 	}
 	return view, nil
+}
+
+// payoutsOfEntries reads the payouts of a page of entries in one call, by number.
+func (v *visit) payoutsOfEntries(entries []types.Entry) map[string]*types.Payout {
+	var filter client.PayoutFilter
+	for _, e := range entries {
+		if e.PayoutNo != "" {
+			filter.PayoutNos = append(filter.PayoutNos, e.PayoutNo)
+		}
+	}
+	if len(filter.PayoutNos) == 0 || !v.can("list-payouts") {
+		return nil
+	}
+	page, _ := v.merchant.PayoutsPage(v.Context(), filter, client.Page{Limit: entriesShown}) // the balance matters more than the orders
+	payouts := map[string]*types.Payout{}
+	for _, p := range page.Payouts {
+		payouts[p.PayoutNo] = &p
+	}
+	return payouts
 }
 
 // bookMoney books what a platform says of money that came, went or is owed.

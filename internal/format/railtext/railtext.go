@@ -50,9 +50,25 @@ var patterns = sync.OnceValue(func() (all []*regexp.Regexp) {
 
 // Cause explains a provider's code or error text; "" if it is not known.
 func Cause(lang, text string) string {
+	if message := messageOf(text); message != "" {
+		return texts.In(lang).Say(message)
+	}
+	return ""
+}
+
+// PayersFault reports whether a failure is known to have nothing to do with the payee's account.
+func PayersFault(code string) bool {
+	switch messageOf(code) {
+	case "rail.cause.funds", "rail.cause.payer", "rail.cause.settings", "rail.cause.note", "rail.cause.credentials":
+		return true
+	}
+	return false
+}
+
+func messageOf(text string) string {
 	for i, pattern := range patterns() {
 		if pattern.MatchString(text) {
-			return texts.In(lang).Say(causes[i].message)
+			return causes[i].message
 		}
 	}
 	return ""

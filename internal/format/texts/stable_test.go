@@ -47,7 +47,7 @@ func TestOneWordForARail(t *testing.T) {
 	others := regexp.MustCompile("打款通道|(支付|出款|金流)(渠道|通路|通道)")
 	for _, l := range []*Language{In("zh-Hans"), In("zh-Hant")} {
 		for _, name := range l.Names() {
-			if text, _ := l.Text(name); others.MatchString(text) && !strings.HasPrefix(name, "header.") {
+			if text, _ := l.Text(name); others.MatchString(text) && name != "header.rail" {
 				t.Errorf("%s: write 打款渠道 or 打款通路: %s", name, text)
 			}
 		}
