@@ -143,7 +143,7 @@ func TestWithoutTheLogOnlyRevocationsWork(t *testing.T) {
 	w.want(w.send(asPlatform, "POST", "/v1/users/fay/reset", nil), 503, nil)
 	w.want(w.accept(code, "amy"), 503, nil)
 	w.fails(w.logIn("amy"), 422, "LOGIN_FAILED")
-	w.must(asPlatform, "DELETE", "/v1/tokens/"+id, nil)
+	w.fails(w.send(asPlatform, "DELETE", "/v1/tokens/"+id, nil), 409, "LINKS_NOT_REPLACED") // but the token is revoked
 	w.restart()
 	w.tokensAre(401, token)
 	w.tokensAre(200, session)

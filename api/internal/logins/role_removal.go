@@ -54,7 +54,7 @@ func (s *Handlers) endLinks(ctx context.Context, changes []domain.RecordAccess) 
 		}
 		if err := s.ReplaceSeenLinks(ctx, change); err != nil {
 			s.Log.ErrorContext(ctx, "api: seen claim links not replaced", "account", change.Account, "person", change.Login, "error", route.SafeDetail(err.Error()))
-			failed = route.NewProblem(http.StatusConflict, "LINKS_NOT_REPLACED", "claim links that this account has seen could not be replaced, and still work",
+			failed = route.NewProblem(http.StatusConflict, "LINKS_NOT_REPLACED", "access was withdrawn, but claim links that this account has seen could not be replaced, and still work",
 				"reissue the links of the payouts that wait for a claim")
 		}
 	}
