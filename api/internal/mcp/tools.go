@@ -65,11 +65,10 @@ func (in customerInput) verified(ctx context.Context) (string, error) {
 // decodeHeader reads the form =?base64?…?= in which MCP sends header values that are not ASCII. A
 // malformed one is empty.
 func decodeHeader(value string) string {
-	encoded, ok := strings.CutPrefix(value, "=?base64?")
-	if !ok {
+	if !strings.HasPrefix(value, "=?") {
 		return value
 	}
-	encoded, ok = strings.CutSuffix(encoded, "?=")
+	encoded, ok := strings.CutSuffix(strings.TrimPrefix(value, "=?base64?"), "?=")
 	text, err := base64.StdEncoding.DecodeString(encoded)
 	if !ok || err != nil || !utf8.Valid(text) {
 		return ""

@@ -205,7 +205,7 @@ func TestEncodedCustomerHeader(t *testing.T) {
 		t.Errorf("the encoded customer got %s", got.text)
 	}
 	s.refused(show(encoded("王小茶")), "ORDER_MISSING")
-	for _, malformed := range []string{encoded(""), encoded("\xff"), "=?base64?!?=", "=?base64?YnV5ZXItbzE="} {
+	for _, malformed := range []string{encoded(""), encoded("\xff"), "=?base64?!?=", "=?UTF-8?B?YnV5ZXItbzE=?=", "=?base64?YnV5ZXItbzE="} {
 		s.refused(show(malformed), "CUSTOMER_MISSING")
 	}
 }

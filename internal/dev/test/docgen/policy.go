@@ -34,7 +34,8 @@ func writePolicy(_ *input, pages map[string][]byte) error {
 	p.paragraph("A merchant that is registered without a policy gets `builtin-CURRENCY`, such as `builtin-CNY`. It has the defaults below, " +
 		"with agreement 1.1 and without the rules on who is eligible. Amounts are not converted, except that maximums are 10, 100 or 1,000 times " +
 		"as high in currencies with small units, such as JPY, KRW and VND: review them. It is published at its first use, and also as `standard` " +
-		"if that name is unpublished when its first merchant opens the service. To change it, publish a new version: " +
+		"if that name is unpublished when its first merchant opens the service. To change it, edit the output of `amends policy show builtin-CNY` and publish all of it, " +
+		"because a new version replaces every rule. " +
 		"`PUT /v1/policies/{policy}` accepts a policy file with `Content-Type: application/yaml`.")
 	defaults, section := domain.DefaultPolicy(templateCurrency), ""
 	var rows [][]string
