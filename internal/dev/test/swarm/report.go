@@ -31,7 +31,7 @@ func (s *Swarm) Run(t *testing.T, seed uint64) {
 	p := draw(seed, s.Recent)
 	result := run(t, s.Programs, p)
 	if s.Story {
-		t.Log("\n" + story(result.log, planSteps+1))
+		t.Log("every action of this seed:\n" + story(result.log, planSteps+1))
 	}
 	isNew := s.count(seed, result)
 	for _, f := range result.findings {
@@ -39,9 +39,10 @@ func (s *Swarm) Run(t *testing.T, seed uint64) {
 		if isNew[f.kind] && s.Reruns > 0 {
 			shortest := reduce(result, f.kind, s.Reruns, func(steps []step) outcome { return run(t, s.Programs, plan{seed, p.setup, steps}) })
 			f = *shortest.find(f.kind)
-			listing = story(shortest.log, f.step)
+			listing = "these actions suffice (the missing numbers were left out):\n" + story(shortest.log, f.step)
 		}
-		t.Errorf("seed %d breaks the promise: %s\n%s, at step %d: %s\n%s", seed, f.promise, f.kind, f.step, f.detail, listing)
+		t.Errorf("seed %d breaks the promise: %s\n%s, noticed at step %d: %s\n%sto repeat: make swarm SEEDS=1 FROM=%[1]d, with the same BINARY and UPGRADE",
+			seed, f.promise, f.kind, f.step, f.detail, listing)
 	}
 }
 
