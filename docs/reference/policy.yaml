@@ -166,9 +166,10 @@ customer_count_days: 30
 payee_not_on_order: require_approval
 
 # How customers are paid: to the account on the order (order), to an account that staff type
-# (typed), or through a claim link (claim). With any of these the sandbox needs an account, as a
-# real rail does; with claim it also issues claim links without the setting claims.url. Real rails
-# are not affected. Defaults to none: the sandbox pays without an account.
+# (typed), or through a claim link (claim). With order or typed, the console asks for an account
+# that the order lacks; with claim, such a payout waits for the customer. With any of these the
+# sandbox needs an account, as a real rail does. Defaults to none: the sandbox pays without an
+# account.
 # payee_source: order
 
 # Maximum number of a merchant's customers paid to one account within payee_customers_days. Payouts
