@@ -97,7 +97,8 @@ func TestKillsOfTheWholeLine(t *testing.T) {
 		t.Fatalf("%v\n%s", err, out)
 	}
 	secret := write("bank.token", "0123456789abcdef0123456789abcdef")
-	begin(t, exec.Command(bank, "--listen", bankAddress, "--book", book, "--token", secret, "--balance", "9000000.00"))
+	banking := exec.Command(bank, "--listen", bankAddress, "--book", book, "--token", secret, "--balance", "9000000.00")
+	begin(t, banking)
 
 	for _, line := range [][]string{
 		{"policy", "publish", write("policy.yaml", "name: standard\ncurrency: CNY\nagreement_version: \"1\"\nsms_exempt_max: \"20.00\"\namount_max: \"30.00\"\norder_required: false\n")},
@@ -183,7 +184,10 @@ func TestKillsOfTheWholeLine(t *testing.T) {
 	pause := linePause
 	said.until(t, "calls=[1-9]", func() { // workers that end in order tell what they did
 		pause *= 2 // a busy machine takes longer to start them
+		// While the bank responds, the service can make every call before a slow worker hears of it.
+		check(t, banking.Process.Signal(syscall.SIGSTOP))
 		time.Sleep(pause)
+		check(t, banking.Process.Signal(syscall.SIGCONT))
 		for _, p := range parts[1:] {
 			_ = p.cmd.Process.Signal(syscall.SIGTERM)
 			if err := p.cmd.Wait(); err != nil && p.cmd.ProcessState.ExitCode() != killed { // it had hardly begun
