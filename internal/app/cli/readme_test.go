@@ -12,11 +12,15 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+	"time"
 
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/demo"
 	"github.com/amends-ledger/amends/internal/app/problem"
 )
+
+// demoTimeout only ends a hang. Beside other tests, loading a year can outlast poll.Timeout.
+const demoTimeout = 15 * time.Minute
 
 var demoOpenOn = regexp.MustCompile(`(?m)^  service +(http://\S+)`)
 
@@ -53,7 +57,11 @@ func TestReadmePage(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { s.stop(syscall.SIGTERM) })
-	s.until("the demo is open", func() bool { return strings.Contains(s.out.String(), "Ctrl-C") })
+	for began := time.Now(); !strings.Contains(s.out.String(), "Ctrl-C"); time.Sleep(100 * time.Millisecond) {
+		if time.Since(began) > demoTimeout {
+			t.Fatalf("the demo did not open: %s", s.errs.String())
+		}
+	}
 	s.url = demoOpenOn.FindStringSubmatch(s.out.String())[1]
 	if n := strings.Count(s.out.String(), "\n"); n > 30 {
 		t.Errorf("the demo prints %d lines, want at most 30:\n%s", n, s.out.String())
