@@ -87,3 +87,31 @@ func TestTasksOfRails(t *testing.T) {
 	}
 	lists("failed " + no)
 }
+
+// The order keeps its item, as a shared or restored one does.
+func TestTasksHideTheItemOfAnErasedCustomer(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.open()
+	w.want(w.send(asPlatform, "PUT", m1+"/orders/o1", types.OrderFacts{State: "completed", Customer: "bea", Total: cny("300.00"), Item: "Teapot"}), 204, nil)
+	var asked types.PayoutReceipt
+	w.want(w.must(asAgent, "POST", m1+"/payouts", types.PayoutRequest{Money: cny("120.00"), Reason: "shipping", OrderNo: "o1"}), 201, &asked)
+	wantItem := func(item string) {
+		t.Helper()
+		var got types.Tasks
+		w.want(w.send(asOwner, "GET", m1+"/tasks", nil), 200, &got)
+		if len(got.Tasks) != 1 || got.Tasks[0].Item != item {
+			t.Fatalf("got %+v, want one task with the item %q", got.Tasks, item)
+		}
+	}
+	wantItem("Teapot")
+	node, customer := w.servers[0].o, ""
+	err := node.Ledger.View(t.Context(), "m1", func(m *domain.Merchant) { customer = m.Payouts[asked.PayoutNo].Customer.Pseudonym })
+	if err == nil {
+		err = node.Vault.At("m1").Erase(t.Context(), clocktest.Now(), customer)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	wantItem("")
+}

@@ -7,8 +7,6 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/workflow/privacy"
-	"github.com/amends-ledger/amends/orders"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/records"
 	"github.com/amends-ledger/amends/rails"
@@ -63,8 +61,13 @@ func (s *Handlers) addDetails(ctx context.Context, merchant string, all []types.
 	if err != nil {
 		return err
 	}
-	for _, r := range page.Rows {
+	items, err := s.Reports.Items(ctx, page.Rows)
+	if err != nil {
+		return err
+	}
+	for i, r := range page.Rows {
 		t := judged[r.Payout]
+		t.Item = items[i]
 		t.PayeeOrigin, t.Reason, t.ReasonLabel = r.PayeeOrigin, r.Reason, r.ReasonLabel
 		t.CustomerLabel = records.CustomerLabel(r.Customer)
 		if t.Payee, _, err = s.Privacy.MaskedPayee(ctx, merchant, r.Payee); err != nil {
@@ -72,11 +75,6 @@ func (s *Handlers) addDetails(ctx context.Context, merchant string, all []types.
 		}
 		if t.Customer, err = s.Privacy.Masked(ctx, merchant, vault.Customer, r.Customer); err != nil {
 			return err
-		}
-		if store, ok := s.Orders.(privacy.OrderSearcher); ok && r.OrderNo != "" {
-			if found, _ := store.Search(ctx, orders.Query{Merchant: merchant, Number: r.OrderNo, Limit: 1}); len(found) > 0 { // the task matters more than its item
-				t.Item = found[0].Item
-			}
 		}
 	}
 	return s.countRecurrences(ctx, merchant, page.Rows, judged)
