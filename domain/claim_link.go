@@ -143,7 +143,7 @@ func (m *Merchant) nextLink(p *Payout, by Actor, why string) (Event, error) {
 // replaceSeenLinks replaces the unclaimed links that an agent has seen. Removing an agent must not
 // fail, so it skips what it cannot replace; see checkLinkHolder.
 func (m *Merchant) replaceSeenLinks(agent Actor) (events []Event) {
-	for _, no := range m.LinksSeenBy(agent, "") {
+	for _, no := range m.linksSeenBy(agent) {
 		if issued, err := m.nextLink(m.Payouts[no], Actor{Role: RolePlatform}, "agent removed"); err == nil && len(events) < maxCloseCancels {
 			events = append(events, issued)
 		}
@@ -151,11 +151,10 @@ func (m *Merchant) replaceSeenLinks(agent Actor) (events []Event) {
 	return events
 }
 
-// LinksSeenBy returns the payouts that can be claimed with a link that the actor or the person
-// (see Meta.Person) has seen.
-func (m *Merchant) LinksSeenBy(actor Actor, person string) (payouts []string) {
+// linksSeenBy returns the payouts that can be claimed with a link that the actor has seen.
+func (m *Merchant) linksSeenBy(actor Actor) (payouts []string) {
 	for no, p := range m.Payouts {
-		if p.AwaitsClaim() && !p.Claim.Revoked && (slices.Contains(p.Claim.Viewers, actor.String()) || slices.Contains(p.Claim.Viewers, person)) {
+		if p.AwaitsClaim() && !p.Claim.Revoked && slices.Contains(p.Claim.Viewers, actor.String()) {
 			payouts = append(payouts, no)
 		}
 	}

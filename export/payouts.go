@@ -6,6 +6,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/format/person"
 	"github.com/amends-ledger/amends/internal/format/redact"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/records"
@@ -127,7 +128,7 @@ func payouts(o Options) *table[records.Record] {
 				text(payee), text(r.PayeeOrigin), text(payeeID),
 				text(r.RequestedDay), text(r.PaidDay), text(r.ReturnedDay), text(r.BankDate),
 				{Int: r.Recovered, Currency: currency},
-				text(r.RailID), text(items[r.RequestedPosition]), text(records.CustomerLabel(r.Customer)),
+				text(r.RailID), text(items[r.RequestedPosition]), text(person.Label(r.Customer)),
 			})
 		},
 	}

@@ -7,9 +7,6 @@ import "embed"
 // DemoPlan is the plan that the demo runs, a name in Demo.
 const DemoPlan = "plans/retail-c.yaml"
 
-// EarlierDemoPlan is the plan in the demo directories of earlier releases.
-const EarlierDemoPlan = "plans/retail-d.yaml"
-
 // Demo has both plans, the files that they name, and the items of the orders.
 //
 //go:embed plans/retail-c.yaml plans/retail-d.yaml online-retail/items.csv.gz online-retail/orders.csv.gz online-retail/compensations.csv.gz NOTICE.md

@@ -87,6 +87,9 @@ type Filter struct {
 	Only          *Selection `json:"only,omitempty"`
 }
 
+// labelColumn is person.Label in SQL.
+const labelColumn = "substr(customer, 4, 4) || '-' || substr(customer, 8, 4)"
+
 // Selection is a set of records that were chosen by something that their rows lack, such as an item.
 type Selection struct {
 	By        string  `json:"by"` // describes the choice, for an export's manifest

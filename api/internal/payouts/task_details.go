@@ -7,6 +7,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/person"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/records"
 	"github.com/amends-ledger/amends/rails"
@@ -69,7 +70,7 @@ func (s *Handlers) addDetails(ctx context.Context, merchant string, all []types.
 		t := judged[r.Payout]
 		t.Item = items[i]
 		t.PayeeOrigin, t.Reason, t.ReasonLabel = r.PayeeOrigin, r.Reason, r.ReasonLabel
-		t.CustomerLabel = records.CustomerLabel(r.Customer)
+		t.CustomerLabel = person.Label(r.Customer)
 		if t.Payee, _, err = s.Privacy.MaskedPayee(ctx, merchant, r.Payee); err != nil {
 			return err
 		}

@@ -10,6 +10,7 @@ import (
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/person"
 	"github.com/amends-ledger/amends/internal/format/redact"
 	"github.com/amends-ledger/amends/orders"
 	"github.com/amends-ledger/amends/projections"
@@ -140,7 +141,7 @@ func (s *Reader) Payout(ctx context.Context, r *records.Record) (types.Payout, e
 	payee, payeeID, err := s.Privacy.MaskedPayee(ctx, r.Merchant, r.Payee)
 	return types.Payout{
 		PayoutNo: r.Payout, Merchant: r.Merchant, Status: r.Status, FailureCode: r.FailureCode, Money: route.Money(r.Amount, r.Currency),
-		Reason: r.Reason, Label: r.Label, ReasonLabel: r.ReasonLabel, OrderNo: r.OrderNo, Customer: customer, CustomerLabel: records.CustomerLabel(r.Customer),
+		Reason: r.Reason, Label: r.Label, ReasonLabel: r.ReasonLabel, OrderNo: r.OrderNo, Customer: customer, CustomerLabel: person.Label(r.Customer),
 		Payee: payee, PayeeID: payeeID, PayeeOrigin: r.PayeeOrigin, Claim: r.Claim, Simulated: s.simulated(r.Rail), Livemode: s.livemode(r.Merchant, r.Rail),
 		RequestedAt: OptionalTime(r.RequestedAt), ConfirmedAt: OptionalTime(r.ConfirmedAt), PaidAt: OptionalTime(r.PaidAt),
 		RequestedBy: r.RequestedBy, Entry: r.Entry, ConfirmMethod: r.ConfirmMethod, Rail: r.Rail, RailRef: r.RailRef, External: r.External,

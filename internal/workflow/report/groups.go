@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/projections/records"
+	"github.com/amends-ledger/amends/internal/format/person"
 	"github.com/amends-ledger/amends/projections/statistics"
 )
 
@@ -67,7 +67,7 @@ func (s Source) Groups(ctx context.Context, f statistics.Filter, by string, limi
 			g.Name, g.Others, others[r.currency] = "", 1, r.row
 		}
 		if by == ByCustomer {
-			g.Name = records.CustomerLabel(g.Name)
+			g.Name = person.Label(g.Name)
 		}
 		groups = append(groups, g)
 	}

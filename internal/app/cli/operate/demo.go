@@ -31,6 +31,9 @@ import (
 	"github.com/amends-ledger/amends/testdata"
 )
 
+// earlierDemoPlan is the plan in the demo directories of earlier releases.
+const earlierDemoPlan = "plans/retail-d.yaml"
+
 // demoMerchant is whose payouts the demo tells about: enough of them, and few
 // enough to read.
 const demoMerchant = "France"
@@ -120,7 +123,7 @@ func (a *App) demoOpener(in *backfill.Input) node.Opener {
 		err = m.Ledger.View(ctx, demoMerchant, func(shop *domain.Merchant) { filled = shop.Registered })
 		if _, current := m.Ledger.Policy(in.Digest.Policy()); err == nil && filled && !current {
 			var earlier *backfill.Input
-			if earlier, err = a.load(backfill.Files{Open: openCarried, Plan: testdata.EarlierDemoPlan}); err == nil {
+			if earlier, err = a.load(backfill.Files{Open: openCarried, Plan: earlierDemoPlan}); err == nil {
 				*in = *earlier
 			}
 		}
