@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"maps"
 	"math/rand/v2"
+	"net/http/httptest"
+	"os"
 	"strings"
 	"testing"
 	"time"
@@ -170,6 +172,38 @@ func TestConclusionNamesTheStatement(t *testing.T) {
 	for _, route := range []string{"/replay", "/evidence"} {
 		if body := w.want(w.send(asAuditor, "GET", m1+"/payouts/"+no+route, nil), 200, nil).body; !strings.Contains(string(body), `"statement":"S-7"`) {
 			t.Errorf("%s does not name the statement:\n%s", route, body)
+		}
+	}
+}
+
+// slowReader is a client that takes 128 KiB before each write deadline passes.
+type slowReader struct {
+	*httptest.ResponseRecorder
+	left int
+}
+
+func (r *slowReader) SetWriteDeadline(time.Time) error {
+	r.left = 128 << 10
+	return nil
+}
+
+func (r *slowReader) Write(b []byte) (int, error) {
+	if r.left -= len(b); r.left < 0 {
+		return 0, os.ErrDeadlineExceeded
+	}
+	return r.ResponseRecorder.Write(b)
+}
+
+func TestLargeDownloadsReachASlowReader(t *testing.T) {
+	t.Parallel()
+	w := signingWorld(t)
+	no, file := w.paid("o1"), "%PDF-"+strings.Repeat(" ", 512<<10)
+	w.must(asOwner, "POST", attachmentsOf(no), file)
+	for _, path := range []string{attachmentsOf(no) + "/" + attachment.Hash([]byte(file)), m1 + "/payouts/" + no + "/evidence?attachments=true"} {
+		request, reader := httptest.NewRequest("GET", path, nil), &slowReader{ResponseRecorder: httptest.NewRecorder()}
+		request.Header.Set("Authorization", "Bearer "+asAuditor)
+		if w.server.ServeHTTP(reader, request); reader.left < 0 || reader.Body.Len() < len(file) {
+			t.Errorf("%s: status %d, cut off after %d bytes", path, reader.Code, reader.Body.Len())
 		}
 	}
 }

@@ -202,7 +202,7 @@ func openMetered(t testing.TB, several bool, change func(*Options), m *meter) *w
 		NextSend: sender.NextSend, SendVerdict: sender.SendVerdict,
 		ClaimURL:    testClaimURL,
 		Attachments: attachment.Open(filepath.Join(t.TempDir(), "attachments.db")), FetchReceipt: func(context.Context, string, string) error { return nil },
-		Version: "test", Log: slog.New(slog.NewJSONHandler(w.log, &slog.HandlerOptions{Level: slog.LevelDebug})),
+		Timeout: poll.Timeout, Version: "test", Log: slog.New(slog.NewJSONHandler(w.log, &slog.HandlerOptions{Level: slog.LevelDebug})),
 	}
 	w.addUsers(&o)
 	w.options = o

@@ -13,6 +13,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/deadline"
 )
 
 // exportsPage lists the files that were asked for, and makes new ones. A file that is
@@ -127,7 +128,7 @@ func (v *visit) sendExport(e types.Export) (any, error) {
 		h.Set("Content-Type", "application/octet-stream")
 	}
 	h.Set("Content-Disposition", mime.FormatMediaType("attachment", map[string]string{"filename": strings.ReplaceAll(name, "/", "-")}))
-	if _, err := v.merchant.ExportFile(v.Context(), e, &slowWriter{v.w, http.NewResponseController(v.w)}); err != nil {
+	if _, err := v.merchant.ExportFile(v.Context(), e, v.longResponse()); err != nil {
 		v.c.o.Log.InfoContext(v.Context(), "send an export to a browser", "export", e.ID, "error", err)
 		panic(http.ErrAbortHandler) // a broken download is one that the browser tells of
 	}
@@ -140,17 +141,11 @@ func (v *visit) sendFile(name, contentType string, content []byte) (any, error) 
 	h.Set("Content-Type", contentType)
 	h.Set("Content-Disposition", mime.FormatMediaType("attachment", map[string]string{"filename": name}))
 	h.Set("Content-Security-Policy", "default-src 'none'; sandbox")
-	_, _ = (&slowWriter{v.w, http.NewResponseController(v.w)}).Write(content) // the browser reports a broken download
+	_, _ = v.longResponse().Write(content) // the browser reports a broken download
 	return answered{}, nil
 }
 
-// slowWriter gives every write a time of its own: a long file may take long.
-type slowWriter struct {
-	io.Writer
-	ctl *http.ResponseController
-}
-
-func (w *slowWriter) Write(b []byte) (int, error) {
-	_ = w.ctl.SetWriteDeadline(time.Now().Add(liveWrite)) // where it is not supported there is no connection to wait for
-	return w.Writer.Write(b)
+// longResponse is for a body that may take any time, as long as the browser keeps reading.
+func (v *visit) longResponse() io.Writer {
+	return deadline.Writer{ResponseWriter: v.w, Timeout: liveWrite}
 }

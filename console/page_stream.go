@@ -14,8 +14,7 @@ const progressList = `<div id="progress" role="status">`
 
 // pageStream sends a page in pieces: its top, progress bars, and at the end the rest.
 type pageStream struct {
-	v   *visit
-	out slowWriter
+	v *visit
 }
 
 // pageBuffer collects a rendered page.
@@ -38,7 +37,7 @@ func (v *visit) halves(view any) (top, rest string) {
 }
 
 func (v *visit) startStream(view any) *pageStream {
-	s := &pageStream{v, slowWriter{v.w, http.NewResponseController(v.w)}}
+	s := &pageStream{v}
 	top, _ := v.halves(view)
 	v.w.Header().Set("X-Accel-Buffering", "no") // nginx would hold the page back until its end
 	s.send(top)
@@ -57,6 +56,6 @@ func (s *pageStream) finish(view any) {
 
 // send ignores errors: a browser that is gone cancels the request, and that stops the work.
 func (s *pageStream) send(html string) {
-	_, _ = io.WriteString(&s.out, html)
-	_ = s.out.ctl.Flush()
+	_, _ = io.WriteString(s.v.longResponse(), html)
+	_ = http.NewResponseController(s.v.w).Flush()
 }

@@ -26,6 +26,7 @@ import (
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/export"
+	"github.com/amends-ledger/amends/internal/deadline"
 	"github.com/amends-ledger/amends/internal/storage/jobs"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/quota"
@@ -374,20 +375,5 @@ func (s *Handlers) sendFile(w http.ResponseWriter, r *http.Request, f io.ReadSee
 	h.Set("Content-Disposition", `attachment; filename="`+e.What+"-"+strconv.FormatInt(e.Manifest.Position, 10)+"."+e.Format+`"`)
 	h.Set("ETag", `"`+e.Manifest.SHA256+`"`)
 	h.Set("Cache-Control", "private, no-cache")
-	http.ServeContent(&patientWriter{w, http.NewResponseController(w)}, r, "", job.EndedAt, f)
+	http.ServeContent(deadline.Writer{ResponseWriter: w, Timeout: route.WriteTimeout}, r, "", job.EndedAt, f)
 }
-
-// patientWriter gives every write its own deadline, so that a long file may take
-// long, and a reader that takes nothing may not.
-type patientWriter struct {
-	http.ResponseWriter
-	ctl *http.ResponseController
-}
-
-func (w *patientWriter) Write(b []byte) (int, error) {
-	_ = w.ctl.SetWriteDeadline(time.Now().Add(route.WriteTimeout)) // where it is not supported there is no connection to wait for
-	return w.ResponseWriter.Write(b)
-}
-
-// Unwrap lets http.ResponseController reach what is below.
-func (w *patientWriter) Unwrap() http.ResponseWriter { return w.ResponseWriter }

@@ -12,6 +12,8 @@ import (
 
 	"github.com/google/uuid"
 	"github.com/klauspost/compress/gzhttp"
+
+	"github.com/amends-ledger/amends/internal/deadline"
 )
 
 // RequestHeader carries the id by which a request is found in the log.
@@ -28,7 +30,27 @@ func (s *Router) Wrap(next http.Handler, fastPath func(compress func(http.Handle
 		panic("api: invalid compression options: " + err.Error())
 	}
 	squeeze := func(h http.Handler) http.Handler { return compress(h) }
-	return s.logged(s.recovered(fastPath(squeeze, squeeze(s.recovered(next)))))
+	return s.logged(s.recovered(fastPath(squeeze, squeeze(s.withLargeBodies(s.recovered(next))))))
+}
+
+// withLargeBodies lets a large response, such as evidence with attachments, outlast the request's deadline.
+func (s *Router) withLargeBodies(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if !owned(r.Context()) {
+			w = largeBodyWriter{deadline.Writer{ResponseWriter: w, Timeout: s.Timeout}}
+		}
+		next.ServeHTTP(w, r)
+	})
+}
+
+// largeBodyWriter leaves the deadline of small writes as it is: feeds and exports set their own.
+type largeBodyWriter struct{ deadline.Writer }
+
+func (w largeBodyWriter) Write(b []byte) (int, error) {
+	if len(b) <= deadline.Chunk {
+		return w.ResponseWriter.Write(b)
+	}
+	return w.Writer.Write(b)
 }
 
 // CompressFrom is the size in bytes of a body from which compressing pays: less fits
