@@ -185,7 +185,8 @@ var payouts = &projections.Schema{
 	Found:  []string{"payout_no", "order_no", "customer", "external", "rail_id"},
 	Unique: [][]string{{"payout_no"}},
 	Indexes: [][]string{
-		{"merchant", "requested_at", "requested_position"},
+		// Reports read this index alone. Its columns never change, so it is written once.
+		{"merchant", "requested_at", "requested_position", "currency", "amount", "entry", "customer", "order_no"},
 		{"requested_at", "requested_position"},
 		{"order_no"}, // few payouts have the same, and those are sorted as they are read
 		{"customer", "merchant", "requested_at", "requested_position"},

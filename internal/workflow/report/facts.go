@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"slices"
-	"strings"
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
@@ -32,10 +30,15 @@ type fact struct {
 // kind is what many facts have in common.
 type kind struct {
 	merchant, currency string
-	status             string // of a request
-	detail             string // the rule that refused it, or else its entry if that is automated
-	late               bool   // its payment is another fact
-	category           string // of booked money
+	outcome
+	detail   string // of a request: its entry, or in a report by rule the rule that refused it
+	category string // of booked money
+}
+
+// outcome is what became of a request.
+type outcome struct {
+	status string
+	late   bool // its payment is another fact
 }
 
 // addTo counts a fact as the statistics view does.
@@ -93,12 +96,17 @@ func (s Source) facts(ctx context.Context, f statistics.Filter, by string) (all 
 		defer func() { all, asOf = c.facts, r.AsOf }()
 		if by == ByRule { // only refusals, which a partial index has
 			requested.And("status = 'REFUSED' AND status <> 'PAID'")
-			return c.read(statusOfRequest, "records_payouts b", requested, &c.row.status)
+			c.row.status = string(domain.Refused)
+			return c.read("failure_code", "records_payouts b", requested, &c.row.detail)
 		}
-		if c.late, err = paidLate(r, f); err == nil {
-			err = c.read(statusOfRequest, "records_payouts b", requested, &c.row.status)
+		if c.unusual, err = unusualOutcomes(r, f, requested); err != nil {
+			return err
 		}
-		if c.row = (kind{}); err == nil {
+		if f.Merchant == "" {
+			requested.And(eachValue("merchant", "true"))
+		}
+		err = c.read("entry", "records_payouts b", requested, &c.row.detail)
+		if c.row, c.unusual = (kind{}), nil; err == nil {
 			err = c.read("category", "records_bookings b JOIN records_payouts p ON p.requested_position = b.requested_position", bookingsOn("day", f), &c.row.category)
 		}
 		return err
@@ -106,19 +114,23 @@ func (s Source) facts(ctx context.Context, f statistics.Filter, by string) (all 
 	return all, asOf, err
 }
 
-// statusOfRequest has kind.status and kind.detail, because each column of a result takes time.
-const statusOfRequest = `CASE WHEN status = 'REFUSED' THEN 'REFUSED ' || failure_code
-	WHEN entry = '` + domain.EntryAutomated + `' THEN status || ' ' || entry ELSE status END`
+// eachValue is a term that excludes no record, and lets an index that starts with the column serve
+// the other terms, with one seek for each value.
+func eachValue(column, where string) string {
+	first := "SELECT min(" + column + ") FROM records_payouts WHERE " + where
+	return column + " IN (WITH RECURSIVE seen (id) AS (" + first + " UNION ALL SELECT (" + first + " AND " + column +
+		" > id) FROM seen WHERE id IS NOT NULL) SELECT id FROM seen)"
+}
 
 // collector turns rows into facts.
 type collector struct {
 	*projections.Reader
-	filter statistics.Filter
-	by     string
-	late   []int64 // see paidLate
-	row    kind
-	kinds  map[kind]*kind // by row
-	facts  []fact
+	filter  statistics.Filter
+	by      string
+	unusual map[int64]outcome // nil unless the rows are requests of any status
+	row     kind
+	kinds   map[kind]*kind // by row
+	facts   []fact
 }
 
 // read adds the rows of a table b. into is the field of c.row that gets the column.
@@ -146,11 +158,15 @@ func (c *collector) read(column, from string, w projections.Where, into *string)
 		if len(c.facts) == maxFacts {
 			return ErrTooLarge
 		}
-		if _, c.row.late = slices.BinarySearch(c.late, one.position); c.row != last {
+		if c.unusual != nil {
+			c.row.outcome = c.unusual[one.position]
+			c.row.status = cmp.Or(c.row.status, string(domain.Paid))
+		}
+		if c.row != last {
 			last, one.kind = c.row, c.kind()
 		}
 		if len(c.facts) == cap(c.facts) { // append's smaller steps would copy five times the result
-			c.facts = append(make([]fact, 0, 2*len(c.facts)+1), c.facts...)
+			c.facts = append(make([]fact, 0, 4*len(c.facts)+3), c.facts...)
 		}
 		c.facts = append(c.facts, one)
 	}
@@ -162,7 +178,6 @@ func (c *collector) kind() *kind {
 	k := c.kinds[c.row]
 	if k == nil {
 		k = new(c.row)
-		k.status, k.detail, _ = strings.Cut(k.status, " ")
 		if !k.late && (k.status == string(domain.Paid) || k.status == string(domain.Returned)) {
 			k.category = wallet.CategoryPaid
 		}
@@ -171,13 +186,31 @@ func (c *collector) kind() *kind {
 	return k
 }
 
-// paidLate returns the sorted positions of the period's requests whose payment is a booking of its own.
-func paidLate(r *projections.Reader, f statistics.Filter) ([]int64, error) {
-	w := bookingsOn("requested_day", f)
-	w.Is("category", wallet.CategoryPaid)
-	late, err := projections.Collect(projections.Select(r, func(p *int64) []any { return []any{p} }, "SELECT requested_position FROM records_bookings b"+w.String(), w.Args...))
-	slices.Sort(late)
-	return late, err
+// unusualOutcomes returns, by position, the period's requests that are not PAID, or whose payment
+// is a booking of its own. They have indexes of their own, so no record is read for its status.
+func unusualOutcomes(r *projections.Reader, f statistics.Filter, requested projections.Where) (map[int64]outcome, error) {
+	const notPaid = "status <> 'PAID'"
+	all, status := map[int64]outcome{}, ""
+	requested.And(notPaid + " AND " + eachValue("status", notPaid))
+	query := "SELECT requested_position, status FROM records_payouts" + requested.String()
+	for position, err := range projections.Select(r, func(p *int64) []any { return []any{p, &status} }, query, requested.Args...) {
+		if err != nil {
+			return nil, err
+		}
+		if len(all) == maxFacts {
+			return nil, ErrTooLarge
+		}
+		all[position] = outcome{status: status}
+	}
+	late := bookingsOn("requested_day", f)
+	late.Is("category", wallet.CategoryPaid)
+	for position, err := range projections.Select(r, func(p *int64) []any { return []any{p} }, "SELECT requested_position FROM records_bookings b"+late.String(), late.Args...) {
+		if err != nil {
+			return nil, err
+		}
+		all[position] = outcome{status: all[position].status, late: true}
+	}
+	return all, nil
 }
 
 func bookingsOn(dayColumn string, f statistics.Filter) (w projections.Where) {

@@ -44,7 +44,11 @@ func (s Source) Groups(ctx context.Context, f statistics.Filter, by string, limi
 	if err != nil {
 		return nil, 0, err
 	}
-	ranks, rankOf := rankGroups(facts, names)
+	expected := 0
+	if by == ByCustomer { // most have one payout
+		expected = len(facts)
+	}
+	ranks, rankOf := rankGroups(facts, names, expected)
 	sortFirst(ranks, limit)
 	var groups []Group
 	if by == ByRule {
@@ -81,12 +85,13 @@ func (s Source) Groups(ctx context.Context, f statistics.Filter, by string, limi
 }
 
 // rankGroups returns the groups, and the group of each fact.
-func rankGroups(facts []fact, names []string) (ranks, rankOf []*rank) {
+func rankGroups(facts []fact, names []string, expected int) (ranks, rankOf []*rank) {
 	known, rankOf := map[string]map[string]*rank{}, make([]*rank, len(facts))
+	ranks = make([]*rank, 0, expected)
 	for i := range facts {
 		f := &facts[i]
 		if known[f.currency] == nil {
-			known[f.currency] = map[string]*rank{}
+			known[f.currency], expected = make(map[string]*rank, expected), 0
 		}
 		r := known[f.currency][names[i]]
 		if r == nil {
