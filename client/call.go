@@ -195,28 +195,28 @@ func decode[T any](a *answer) (v T, err error) {
 
 // ask sends a question and reads its answer.
 func ask[T any](ctx context.Context, c *Client, call *call) (v T, err error) {
-	a, err := c.send(ctx, call, readable[T])
-	if err != nil {
-		return v, err
-	}
-	return decode[T](a)
+	_, err = c.send(ctx, call, decodeInto(&v))
+	return v, err
 }
 
 // give sends a command and reads its answer.
 func give[T any](ctx context.Context, c *Client, call *call) (out Answer[T], err error) {
-	a, err := c.send(ctx, call.asCommand(), readable[T])
+	a, err := c.send(ctx, call.asCommand(), decodeInto(&out.Value))
 	out.Key = call.key
 	if err != nil {
 		return out, err
 	}
-	out.Value, err = decode[T](a)
 	out.Position, out.Replayed, out.Tries = a.position(), a.header.Get("Idempotency-Replayed") == "true", a.tries
 	return out, err
 }
 
-// readable tells whether an answer is a T: what is not was cut off on the way, or is
-// some proxy's page.
-func readable[T any](a *answer) error {
-	_, err := decode[T](a)
-	return err
+// decodeInto sets v from a response that is a T. Any other was cut off, or is a proxy's page.
+func decodeInto[T any](v *T) func(*answer) error {
+	return func(a *answer) error {
+		decoded, err := decode[T](a)
+		if err == nil {
+			*v = decoded
+		}
+		return err
+	}
 }
