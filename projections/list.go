@@ -58,17 +58,14 @@ func (l *List[R]) rows(r *Reader, w Where, limit int) iter.Seq2[R, error] {
 // Page reads one page of the rows that w chooses.
 func (l *List[R]) Page(ctx context.Context, db *DB, w Where, o PageOptions) (Page[R], error) {
 	var page Page[R]
-	list, err := digest(l.query(l.Table.Name, w), w.Args)
-	if err != nil {
-		return page, err
-	}
+	filter := w
 	if o.Cursor != "" {
-		if err := l.behind(&w, o.Cursor, list); err != nil {
+		if err := l.behind(&w, o.Cursor); err != nil {
 			return page, err
 		}
 	}
 	size := o.size()
-	err = db.Read(ctx, l.View, func(r *Reader) error {
+	err := db.Read(ctx, l.View, func(r *Reader) error {
 		var err error
 		page.AsOf = r.AsOf
 		page.Rows, err = l.first(r, w, size+1)
@@ -76,13 +73,17 @@ func (l *List[R]) Page(ctx context.Context, db *DB, w Where, o PageOptions) (Pag
 	})
 	if err == nil && len(page.Rows) > size {
 		page.Rows = page.Rows[:size]
-		page.Next, err = l.cursor(list, &page.Rows[size-1])
+		page.Next, err = l.cursor(filter, &page.Rows[size-1])
 	}
 	return page, err
 }
 
 // behind adds the term that starts the query behind a cursor.
-func (l *List[R]) behind(w *Where, text, list string) error {
+func (l *List[R]) behind(w *Where, text string) error {
+	list, err := digest(l.query(l.Table.Name, *w), w.Args)
+	if err != nil {
+		return err
+	}
 	c, err := parseCursor(text)
 	if err != nil || c.List != list || len(c.Values) != len(l.Sort) {
 		return ErrCursor
@@ -109,7 +110,11 @@ func (l *List[R]) behind(w *Where, text, list string) error {
 	return nil
 }
 
-func (l *List[R]) cursor(list string, last *R) (string, error) {
+func (l *List[R]) cursor(w Where, last *R) (string, error) {
+	list, err := digest(l.query(l.Table.Name, w), w.Args)
+	if err != nil {
+		return "", err
+	}
 	c := cursor{List: list}
 	fields, columns := l.Fields(last), l.columns()
 	for _, s := range l.Sort {

@@ -20,12 +20,7 @@ import (
 // instead of 1,000: a page of an index that every batch touches is copied back
 // less often. With 16,000 pages a rebuild takes as long, and the pauses of the
 // folding make live rows later.
-var sqliteSettings = []string{"journal_mode(WAL)", "synchronous(NORMAL)", longCheckpoints}
-
-const (
-	longCheckpoints  = "wal_autocheckpoint(4000)"
-	shortCheckpoints = "wal_autocheckpoint(500)"
-)
+var sqliteSettings = []string{"journal_mode(WAL)", "synchronous(NORMAL)", "wal_autocheckpoint(4000)"}
 
 // sqlitePatience is how long a connection waits for another that has the file locked.
 const sqlitePatience = "busy_timeout(10000)"

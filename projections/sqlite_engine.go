@@ -24,7 +24,9 @@ type sqliteEngine struct {
 	words     entries // of the rows that the transaction has added
 	statement func(string) error
 	yielded   time.Time
-	awaited   bool // readers wait for the commits
+	// While readers wait for the commits, the writer keeps its processor and checkpoints in the background.
+	awaited     bool
+	checkpoints checkpointer
 }
 
 func openSQLiteEngine(uri, sorts string, o Options) (*sqliteEngine, error) {
@@ -32,7 +34,7 @@ func openSQLiteEngine(uri, sorts string, o Options) (*sqliteEngine, error) {
 	if err != nil {
 		return nil, err
 	}
-	e := &sqliteEngine{conn: conn, prepared: map[string]*lite.Stmt{}, statement: o.Statement}
+	e := &sqliteEngine{conn: conn, prepared: map[string]*lite.Stmt{}, statement: o.Statement, checkpoints: checkpointer{uri: uri}}
 	if e.statement == nil {
 		e.statement = func(string) error { return nil }
 	}
@@ -41,6 +43,7 @@ func openSQLiteEngine(uri, sorts string, o Options) (*sqliteEngine, error) {
 
 func (e *sqliteEngine) begin(context.Context) error {
 	e.words.clear()
+	e.conn.Settle()
 	return e.plain("BEGIN IMMEDIATE")
 }
 
@@ -55,20 +58,10 @@ func (e *sqliteEngine) commit(ctx context.Context) error {
 	if err := e.plain("COMMIT"); err != nil {
 		return err
 	}
+	if e.awaited {
+		e.checkpoints.start()
+	}
 	return e.statement("COMMITTED")
-}
-
-// setAwaited trades throughput for latency while readers wait for the commits: the writer keeps
-// its processor, and checkpoints, which stall it and the log's syncs, become short and frequent.
-func (e *sqliteEngine) setAwaited(awaited bool) error {
-	if e.awaited == awaited {
-		return nil
-	}
-	e.awaited = awaited
-	if awaited {
-		return e.conn.Exec("PRAGMA " + shortCheckpoints)
-	}
-	return e.conn.Exec("PRAGMA " + longCheckpoints)
 }
 
 // plain runs a statement without arguments.
@@ -127,13 +120,8 @@ func (e *sqliteEngine) query(_ context.Context, each func([]any) error, sql stri
 			return err
 		}
 		for i := range e.row {
-			switch {
-			case s.Null(i):
-				e.row[i] = nil
-			case s.Integer(i):
-				e.row[i] = s.Int(i)
-			default:
-				e.row[i] = string(s.Bytes(i))
+			if err := column(s, i, &e.row[i]); err != nil {
+				return err
 			}
 		}
 		if err := each(e.row); err != nil {
@@ -159,7 +147,7 @@ func (e *sqliteEngine) insert(_ context.Context, table string, s *Schema, rows [
 		if err != nil {
 			return err
 		}
-		e.conn.Settle()
+		e.settle(len(rows))
 		for len(rows) >= together {
 			if err := e.statement(sql); err != nil {
 				return err
@@ -179,6 +167,13 @@ func (e *sqliteEngine) insert(_ context.Context, table string, s *Schema, rows [
 		}
 	}
 	return e.each(into+row, pack, rows, nil)
+}
+
+// settle renews the connection's reserves of memory, if so many rows repay the system calls.
+func (e *sqliteEngine) settle(rows int) {
+	if rows >= 128 {
+		e.conn.Settle()
+	}
 }
 
 // yieldEvery is how long the writer keeps a processor from payout requests. It is a time, not a
@@ -212,7 +207,7 @@ func (e *sqliteEngine) each(sql string, pack func(args, row []any) []any, rows [
 	if err != nil {
 		return err
 	}
-	e.conn.Settle()
+	e.settle(len(rows))
 	some := make([]any, len(places))
 	for _, row := range rows {
 		if err := e.statement(sql); err != nil {
@@ -315,7 +310,7 @@ func (e *sqliteEngine) forget() {
 
 func (e *sqliteEngine) close() error {
 	e.forget()
-	return e.conn.Close()
+	return errors.Join(e.checkpoints.close(), e.conn.Close())
 }
 
 // argument is what a field of a row is bound as. Values are not copied: a pointer
@@ -344,36 +339,37 @@ func argument(field any) any {
 
 // column sets a field from a column of the row at hand.
 func column(s *lite.Stmt, i int, field any) error {
-	null := s.Null(i)
+	v := s.Value(i)
+	null := v.Null()
 	switch f := field.(type) {
 	case *string:
-		if null || s.Integer(i) {
+		if null || v.Integer() {
 			return errors.New("read string: the column is not a string")
 		}
-		if b := s.Bytes(i); string(b) != *f { // the row before had the same: no new memory
+		if b := v.Bytes(); string(b) != *f { // the row before had the same: no new memory
 			*f = string(b)
 		}
 	case *int64:
-		if !s.Integer(i) {
+		if !v.Integer() {
 			return errors.New("read integer: the column is not an integer")
 		}
-		*f = s.Int(i)
+		*f = v.Int()
 	case *Instant:
 		if *f = 0; !null {
-			*f = Instant(s.Int(i))
+			*f = Instant(v.Int())
 		}
 	case *Null:
 		if *f = (Null{}); !null {
-			*f = Null{V: s.Int(i), Valid: true}
+			*f = Null{V: v.Int(), Valid: true}
 		}
 	case *any:
 		switch {
 		case null:
 			*f = nil
-		case s.Integer(i):
-			*f = s.Int(i)
+		case v.Integer():
+			*f = v.Int()
 		default:
-			*f = string(s.Bytes(i))
+			*f = string(v.Bytes())
 		}
 	default:
 		panic(fmt.Sprintf("projections: a row has a field of type %T", field))

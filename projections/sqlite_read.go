@@ -49,7 +49,7 @@ func (r *sqliteReaders) look(ctx context.Context) (session, error) {
 	}
 	s, err := r.take()
 	if err == nil {
-		err = s.conn.Exec("BEGIN")
+		err = s.exec("BEGIN")
 	}
 	if err != nil {
 		if s != nil {
@@ -117,8 +117,21 @@ func (s *sqliteReader) close() error {
 	return s.conn.Close()
 }
 
+// exec runs a statement without arguments or rows, and keeps it prepared.
+func (s *sqliteReader) exec(sql string) (err error) {
+	stmt := s.prepared[sql]
+	if stmt == nil {
+		if stmt, err = s.conn.Prepare(sql); err != nil {
+			return err
+		}
+		s.prepared[sql] = stmt
+	}
+	_, err = stmt.Exec()
+	return err
+}
+
 func (s *sqliteReader) end() {
-	err := s.conn.Exec("ROLLBACK")
+	err := s.exec("ROLLBACK")
 	r := s.of
 	r.mu.Lock()
 	defer func() {

@@ -1,6 +1,10 @@
 package projections
 
 import (
+	"bytes"
+	"errors"
+	"fmt"
+	"os"
 	"path/filepath"
 	"sync"
 	"testing"
@@ -59,5 +63,24 @@ func TestReadersComeWhileSomebodyWrites(t *testing.T) {
 				t.Error(err)
 			}
 		})
+	}
+}
+
+func TestAwaitedCommitsAreCheckpointed(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "views.db")
+	db, err := OpenSQLite(path, Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer db.Close()
+	e := db.engine.(*sqliteEngine)
+	for _, awaited := range []bool{false, true} {
+		e.awaited = awaited
+		table := fmt.Sprint("awaited_", awaited)
+		err := errors.Join(e.begin(t.Context()), e.plain("CREATE TABLE "+table+" (n INTEGER)"), e.commit(t.Context()), e.checkpoints.close())
+		file, unread := os.ReadFile(path)
+		if copied := bytes.Contains(file, []byte(table)); err != nil || unread != nil || copied != awaited {
+			t.Errorf("%s: copied from the write-ahead log: %t (%v, %v)", table, copied, err, unread)
+		}
 	}
 }

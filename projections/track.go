@@ -192,9 +192,7 @@ func (r *Runner) foldAll(ctx context.Context, at []*track, batch []Event, end ma
 	err := r.db.write(ctx, func(tx *Tx) error {
 		tx.careful = careful
 		if sqlite, ok := tx.engine.(*sqliteEngine); ok {
-			if err := sqlite.setAwaited(r.expectsReaders() && len(batch) < r.o.Batch); err != nil {
-				return err
-			}
+			sqlite.awaited = r.expectsReaders() && len(batch) < r.o.Batch
 		}
 		if origin != "" {
 			if err := tx.claim(origin, r.db.dialect); err != nil {

@@ -242,6 +242,13 @@ func (s *Router) Standing(ctx context.Context, entry access.Entry, c *Call) erro
 	if entry.Command != "" && !supervisor || entry.Scope != access.Merchant {
 		return nil
 	}
+	// Backends poll payouts, and a View holds up the merchant's commands. The platform may read
+	// any merchant that is registered, and the cached zone shows that.
+	if entry.Operation == "get-payout" && c.Actor.Role == domain.RolePlatform {
+		if zone, err := s.Ledger.Zone(ctx, c.Merchant); err != nil || zone != "" {
+			return err
+		}
+	}
 	var denial *access.Denial
 	known := false
 	if err := s.Ledger.View(ctx, c.Merchant, func(m *domain.Merchant) { denial, known = entry.Standing(m, c.Actor), m.Registered }); err != nil {

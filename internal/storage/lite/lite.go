@@ -281,24 +281,39 @@ func (s *Stmt) Steps() int {
 	return int(sqlite3.Xsqlite3_stmt_status(s.c.tls, s.p, sqlite3.SQLITE_STMTSTATUS_VM_STEP, 0))
 }
 
-// Null tells whether column i, from 0, of the row is NULL.
-func (s *Stmt) Null(i int) bool {
-	return sqlite3.Xsqlite3_column_type(s.c.tls, s.p, int32(i)) == sqlite3.SQLITE_NULL
+// Value is a column of the current row. It is valid until the next step.
+type Value struct {
+	tls *libc.TLS
+	p   uintptr
 }
 
-// Integer tells whether column i of the row is an integer.
-func (s *Stmt) Integer(i int) bool {
-	return sqlite3.Xsqlite3_column_type(s.c.tls, s.p, int32(i)) == sqlite3.SQLITE_INTEGER
+// Value is column i, from 0.
+func (s *Stmt) Value(i int) Value {
+	return Value{s.c.tls, sqlite3.Xsqlite3_column_value(s.c.tls, s.p, int32(i))}
 }
+
+// Null reports whether the value is NULL.
+func (v Value) Null() bool { return sqlite3.Xsqlite3_value_type(v.tls, v.p) == sqlite3.SQLITE_NULL }
+
+// Integer reports whether the value is an integer.
+func (v Value) Integer() bool {
+	return sqlite3.Xsqlite3_value_type(v.tls, v.p) == sqlite3.SQLITE_INTEGER
+}
+
+// Int is the value as an integer.
+func (v Value) Int() int64 { return sqlite3.Xsqlite3_value_int64(v.tls, v.p) }
 
 // Int is column i of the row as an integer.
 func (s *Stmt) Int(i int) int64 { return sqlite3.Xsqlite3_column_int64(s.c.tls, s.p, int32(i)) }
 
 // Bytes is column i of the row as a text. It is the engine's memory: it must not be
 // changed, and not be used after the next step.
-func (s *Stmt) Bytes(i int) []byte {
-	p := sqlite3.Xsqlite3_column_text(s.c.tls, s.p, int32(i))
-	n := sqlite3.Xsqlite3_column_bytes(s.c.tls, s.p, int32(i))
+func (s *Stmt) Bytes(i int) []byte { return s.Value(i).Bytes() }
+
+// Bytes is the value as a text: see Stmt.Bytes.
+func (v Value) Bytes() []byte {
+	p := sqlite3.Xsqlite3_value_text(v.tls, v.p)
+	n := sqlite3.Xsqlite3_value_bytes(v.tls, v.p)
 	if p == 0 || n == 0 {
 		return nil
 	}

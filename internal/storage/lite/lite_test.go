@@ -58,10 +58,10 @@ func TestValues(t *testing.T) {
 		if more, err := read.Next(); !more || err != nil {
 			t.Fatalf("row %d: %v, %v", i, more, err)
 		}
-		if a, b := string(read.Bytes(0)), string(read.Bytes(1)); a != want || b != want+"!" || read.Null(0) || read.Integer(0) {
+		if a, b := string(read.Bytes(0)), string(read.Bytes(1)); a != want || b != want+"!" || read.Value(0).Null() || read.Value(0).Integer() {
 			t.Errorf("row %d is %q, %q; want %q", i, a, b, want)
 		}
-		if got := read.Int(2); got != int64(-i) || !read.Integer(2) {
+		if got := read.Int(2); got != int64(-i) || !read.Value(2).Integer() {
 			t.Errorf("row %d has %d", i, got)
 		}
 		if more, err := read.Next(); more || err != nil {
@@ -72,8 +72,8 @@ func TestValues(t *testing.T) {
 	if err := read.Bind(int64(-1 << 63)); err != nil {
 		t.Fatal(err)
 	}
-	if more, err := read.Next(); !more || err != nil || read.Columns() != 3 || !read.Null(0) || !read.Null(1) || !read.Null(2) {
-		t.Errorf("the empty row: %v, %v, %v %v %v", more, err, read.Null(0), read.Null(1), read.Null(2))
+	if more, err := read.Next(); !more || err != nil || read.Columns() != 3 || !read.Value(0).Null() || !read.Value(1).Null() || !read.Value(2).Null() {
+		t.Errorf("the empty row: %v, %v, %v %v %v", more, err, read.Value(0).Null(), read.Value(1).Null(), read.Value(2).Null())
 	}
 	read.Reset()
 }
