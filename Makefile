@@ -94,12 +94,12 @@ test-race:
 
 ## test-nodes: run the API and console tests on three servers behind a proxy
 test-nodes:
-	AMENDS_TEST_ROUND_ROBIN=1 $(GO) test $(TESTFLAGS) -parallel 4 ./api ./console
+	AMENDS_TEST_ROUND_ROBIN=1 $(GO) test $(TESTFLAGS) -tags long -parallel 4 ./api ./console
 
 ## test-s3: test the continuous backup on SeaweedFS; needs weed in PATH, or WEED=file
 test-s3:
 	@weed=$$(command -v $(or $(WEED),weed)) || { echo "make test-s3 needs SeaweedFS (conda-forge's seaweedfs)"; exit 1; }; \
-	AMENDS_TEST_SEAWEEDFS=$$(realpath "$$weed") $(GO) test -vet=off -count=1 -timeout 30m -p 1 -v -run 'RealS3$$' ./internal/storage/bucket ./internal/app/cli
+	AMENDS_TEST_SEAWEEDFS=$$(realpath "$$weed") $(GO) test -tags long -vet=off -count=1 -timeout 30m -p 1 -v -run 'RealS3$$' ./internal/storage/bucket ./internal/app/cli
 
 ## test-interop: test against third-party programs, installed with npm; needs Node 22
 test-interop:
@@ -121,7 +121,7 @@ skipped:
 
 ## race: run every package under the race detector (slow)
 race:
-	CGO_ENABLED=1 $(GO) test -race -timeout 30m ./...
+	CGO_ENABLED=1 $(GO) test -race -tags long -timeout 30m ./...
 
 # Tools have their own go.mod, so that the product's stays its own.
 TOOL = $(GO) tool -modfile=internal/dev/tools/go.mod
@@ -196,7 +196,7 @@ kurrent-test:
 
 ## screenshots: update docs/pictures; needs Chromium
 screenshots: build
-	$(GO) run ./internal/dev/pictures
+	$(GO) run -tags long ./internal/dev/pictures
 
 # What only builds packages is a module of its own too.
 ## release: build archives, packages and images in dist/; TARGETS=linux/amd64 selects

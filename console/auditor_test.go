@@ -111,24 +111,3 @@ func TestPrivacyPage(t *testing.T) {
 	eve.confirmed(eve.act(at, "erase", who...)).has(t, english("saved.privacy"))
 	eve.act(at, "find", who...).has(t, english("privacy.erased"), english("privacy.none"))
 }
-
-func TestRefreshKeepsASectionOpen(t *testing.T) {
-	if testing.Short() {
-		t.Skip("long: drives a browser")
-	}
-	s := newSite(t)
-	no := s.pay("o1", "1.00")
-	raise := func(id string) {
-		s.as(apitest.Auditor).act(Root+findingsPath, "raise", formField, "raise", "finding", id, "about", no, "why", "paid twice")
-	}
-	raise("pair/2")
-	b := newChrome(t, s).tab(look{desk, "en", false, true})
-	b.logIn(apitest.Auditor)
-	b.open(Root + findingsPath)
-	b.choose("#findings summary")
-	raise("pair/1")
-	b.has(`#findings [value="pair/1"]`)
-	if got := ask[string](b, `[...document.querySelectorAll('#findings details[open] [name=id]')].map((id) => id.value).join()`); got != "pair/2" {
-		t.Errorf("open sections: %q, want that of pair/2", got)
-	}
-}

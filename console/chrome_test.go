@@ -1,3 +1,5 @@
+//go:build long
+
 package console
 
 import (
@@ -6,9 +8,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"runtime/debug"
-	"slices"
-	"sync"
 	"testing"
 	"time"
 
@@ -19,30 +18,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/amends-ledger/amends/client"
-	"github.com/amends-ledger/amends/internal/dev/test/roundrobin"
-	"github.com/amends-ledger/amends/projections/projtest"
 )
-
-// chromium is the one browser of all tests, started by the first that needs it.
-var chromium struct {
-	once sync.Once
-	ctx  context.Context
-	stop []func()
-	skip string
-	err  error
-}
-
-func TestMain(m *testing.M) {
-	if !roundrobin.Enabled() { // with three servers for each test, the heap would reach 10 GB
-		debug.SetGCPercent(400) // each test builds a service and discards it
-	}
-	code := m.Run()
-	for _, stop := range slices.Backward(chromium.stop) {
-		stop()
-	}
-	projtest.StopPostgres()
-	os.Exit(code)
-}
 
 func startChromium() {
 	path := ""

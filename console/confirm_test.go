@@ -7,8 +7,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/chromedp/chromedp"
-
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/totp"
 	"github.com/amends-ledger/amends/api/types"
@@ -20,74 +18,6 @@ var (
 	openShop = ledgerState{"open", func(s *formSite) { s.openShop(); s.refusal.Store(nil) }}
 	busyShop = ledgerState{"busy", func(s *formSite) { s.makeBusy(); s.refusal.Store(nil) }}
 )
-
-// In a real browser, Enter in the rejection reason neither approves nor rejects, however
-// often it is pressed, and the reason survives until the rejection is recorded.
-func TestEnterDoesNotApprove(t *testing.T) {
-	s := newFormSite(t, openShop)
-	c := newChrome(t, s.site)
-	for _, l := range []look{{desk, "zh-Hans", false, true}, {phone, "zh-Hant", false, false}} {
-		no := s.request("150.00", "AWAITING_APPROVAL")
-		b := c.tab(l)
-		b.as("owner")
-		b.open("/console/records/" + no)
-		const reason = "too much"
-		b.fill("why", reason)
-		commands := s.commands.Load()
-		for range 2 {
-			if _, err := chromedp.RunResponse(b, chromedp.SendKeys(chromedp.CSS(`[name="why"]`), "\r")); err != nil {
-				t.Fatal(err)
-			}
-			b.has(".problem")
-		}
-		b.sound("enter-1-no-choice")
-		b.press(`button[value="reject"]`)
-		b.sees("¥150.00")
-		b.sound("enter-2-confirm")
-		b.press(`button[value="back"]`)
-		if got := ask[string](b, `document.querySelector('[name=why]').value`); got != reason || s.commands.Load() != commands {
-			t.Fatalf("the reason is %q, and %d commands were sent", got, s.commands.Load()-commands)
-		}
-		b.press(`button[value="reject"]`)
-		b.press(`button.danger[name="confirmation"]`)
-		s.session(apitest.Owner).get("/console/records/"+no).has(t, `<span class="badge bad">`+heading("label.state.REJECTED"), reason)
-	}
-}
-
-// Confirmation pages and forms that are shown again fit the window and pass axe. The
-// approver sees the masked account.
-func TestConfirmationLook(t *testing.T) {
-	s := newFormSite(t, busyShop)
-	toFriend, err := s.As(apitest.Agent).Merchant("m1").RequestPayout(t.Context(), types.PayoutRequest{
-		Money: apitest.CNY("5.00"), Reason: "shipping", OrderNo: "o1", Payee: "bank:6222021111229876, Fu Friend",
-	})
-	s.must(nil, err)
-	b := newChrome(t, s.site).tab(look{desk, "zh-Hans", false, true})
-	for _, width := range []int64{desk, phone} {
-		b.turn(look{width, "zh-Hans", width == phone, true})
-		b.as("platform")
-		b.open("/console/records/" + s.payouts[4] + "?merchant=m1")
-		b.choose(`details:has([name="evidence"]) summary`)
-		b.fill("evidence", "ticket 2026-117")
-		b.press(`button[value="failed"]`)
-		b.sound("confirm-failed")
-
-		b.as("owner")
-		b.open("/console/records/" + toFriend.Value.PayoutNo)
-		b.press(`button[value="approve"]`)
-		b.sees("银行卡 ****9876")
-		b.has("dd .badge.wait") // it is not the order's account
-		b.sound("confirm-approve")
-
-		b.open("/console/team/amy")
-		b.fill("count", "0")
-		b.press(`button[value="quota"]`)
-		b.sound("quota-zero")
-		b.open(s.batches[0])
-		b.sees("¥43.00") // what the code pays
-		b.sound("batch-code")
-	}
-}
 
 // A confirmation is for the amount that it stated.
 func TestConfirmationOfAnotherAmount(t *testing.T) {

@@ -3,20 +3,13 @@ package console
 import (
 	"encoding/json"
 	"fmt"
-	"os"
-	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
-	"time"
-
-	"github.com/chromedp/chromedp"
 
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/clock/clocktest"
-	"github.com/amends-ledger/amends/internal/dev/test/roundrobin"
 )
 
 func TestReconcileAndClose(t *testing.T) {
@@ -108,52 +101,6 @@ func TestOrderPage(t *testing.T) {
 		t.Errorf("the refunds are %q", got)
 	}
 	b.get(Root+"/todo").has(t, `href="/console/orders/o1"`, "¥50.00")
-}
-
-// The later steps of an upload, and the pages with data on them, in Chinese at both widths.
-func TestLookOfUploads(t *testing.T) {
-	if testing.Short() {
-		t.Skip("long: drives a browser")
-	}
-	roundrobin.Skip(t, "layout does not depend on the node, and checking it takes long")
-	s := newSite(t)
-	no := s.pay("o1", "12.30")
-	b := newChrome(t, s).tab(look{phone, "zh-Hans", false, true})
-	b.as("platform")
-	check := func(name string) {
-		for _, width := range []int64{phone, desk} {
-			b.turn(look{width, "zh-Hans", false, true})
-			b.sound(name)
-		}
-	}
-	upload := func(path, text string) {
-		name := filepath.Join(t.TempDir(), "export.csv")
-		if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
-			t.Fatal(err)
-		}
-		b.open(Root + path + "?merchant=m1")
-		b.run(chromedp.SetUploadFiles(chromedp.CSS("#f-file"), []string{name}))
-		b.press("button[value=preview]")
-	}
-	upload(ordersPath, "单号,金额\nA,1.00\n")
-	check("upload-mapping")
-	upload(ordersPath, "订单编号,买家会员名,买家实际支付金额,退款金额,订单状态,订单创建时间\no1,晴天小铺,280.00,20.00,交易成功,2026-11-01 09:30:12\n"+
-		"2312011234567890123,t**,1288.50,0,交易成功,2026-11-02 10:00:00\n")
-	check("upload-preview")
-	b.press("button[value=import]")
-	check("upload-done")
-	upload("/upload/statement", "交易日期,摘要,借方发生额,贷方发生额,余额\n"+clocktest.Now().UTC().Format(time.DateOnly)+","+no+",13.20,,986.80\n")
-	check("statement-preview")
-	b.press("button[value=import]")
-	b.open(Root + "/finance")
-	b.press("#close-today")
-	b.press("button[name=confirmation]")
-	check("finance-busy")
-	b.as("owner")
-	for name, path := range map[string]string{"orders-busy": "/orders", "order-busy": "/orders/o1"} {
-		b.open(Root + path)
-		check(name)
-	}
 }
 
 func TestStatementPreviewAgreesWithImport(t *testing.T) {

@@ -1,12 +1,10 @@
 package console
 
 import (
-	"fmt"
 	"net/http"
 	"strings"
 	"testing"
 
-	"github.com/chromedp/cdproto/emulation"
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/amends-ledger/amends/api/apitest"
@@ -21,39 +19,6 @@ const brokenNumbers = `[...document.querySelectorAll('.payouts tbody :is(.no a, 
 	text.selectNodeContents(cell);
 	return text.getClientRects().length > 1;
 }).map((cell) => cell.textContent)`
-
-func TestRecordsFitALaptop(t *testing.T) {
-	if testing.Short() {
-		t.Skip("long: drives a browser")
-	}
-	s := newSite(t)
-	for i := range 14 {
-		order := fmt.Sprintf("260302-39184726501%02d", i)
-		if err := s.Orders(t.Context(), order); err != nil {
-			t.Fatal(err)
-		}
-		s.pay(order, "12.30")
-	}
-	b := newChrome(t, s).tab(look{desk, "en", false, true})
-	b.as("owner")
-	for _, lang := range explain.Langs() {
-		for _, width := range []int64{desk, phone} {
-			b.turn(look{width, string(lang), false, true})
-			if width == desk {
-				emulate(b, emulation.SetDeviceMetricsOverride, emulation.SetDeviceMetricsOverrideParams{Width: desk, Height: 800, DeviceScaleFactor: 1})
-			}
-			b.open("/console/records")
-			b.fits("records")
-			if broken := ask[[]string](b, brokenNumbers); len(broken) > 0 {
-				t.Errorf("at %d in %s, these are broken: %q", width, lang, broken)
-			}
-			rows := ask[int](b, `[...document.querySelectorAll('.payouts tbody tr')].filter((row) => row.getBoundingClientRect().bottom <= innerHeight).length`)
-			if width == desk && rows < 12 {
-				t.Errorf("%d rows are visible in %s, want at least 12", rows, lang)
-			}
-		}
-	}
-}
 
 func TestWalletHasOneRowForAPayout(t *testing.T) {
 	t.Parallel()

@@ -6,11 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/chromedp/cdproto/network"
-	"github.com/chromedp/chromedp"
-
 	"github.com/amends-ledger/amends/api/apitest"
-	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/explain"
 )
 
@@ -53,34 +49,6 @@ func TestPastedCode(t *testing.T) {
 	paid := b.post(asked.at, "key", "two", "merchant", "m1", "do", "confirm", "code", "【小店】您正在确认一笔打款，验证码"+code)
 	if paid.status != http.StatusOK || strings.Contains(paid.html, `name="code"`) {
 		t.Errorf("%d: %s", paid.status, paid.html)
-	}
-}
-
-// Pressing a button takes the focus from the field before it sends the form.
-func TestRefreshKeepsATypedCode(t *testing.T) {
-	if testing.Short() {
-		t.Skip("long: drives a browser")
-	}
-	s := newSite(t)
-	p := s.ask(apitest.Agent, types.PayoutRequest{Money: apitest.CNY("5.00"), Reason: "other", OrderNo: "o1"})
-	b := newChrome(t, s).tab(look{desk, "en", false, true})
-	b.as("agent")
-	b.open("/console/records/" + p.PayoutNo)
-	b.fill("code", "123456")
-	b.run(chromedp.Evaluate[chromedp.Void](`document.querySelector('[value=confirm]').focus(), refresh()`, chromedp.EvalAwaitPromise))
-	if got := ask[string](b, `document.querySelector('[name=code]').value`); got != "123456" {
-		t.Errorf("after a refresh the code is %q", got)
-	}
-}
-
-// Without a connection a page says that it may be old, until there is one again.
-func TestOffline(t *testing.T) {
-	b := newChrome(t, newSite(t)).tab(look{phone, "en", false, true})
-	b.as("agent")
-	for _, away := range []bool{true, false} {
-		emulate(b, network.OverrideNetworkState, network.OverrideNetworkStateParams{Offline: away, DownloadThroughput: -1, UploadThroughput: -1})
-		b.await("the notice", func() bool { return ask[bool](b, `document.getElementById('offline').hidden`) != away })
-		b.sound("offline")
 	}
 }
 

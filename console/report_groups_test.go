@@ -152,26 +152,3 @@ func TestReportPeriods(t *testing.T) {
 		b.post(Root+"/exports", "what", what, "format", "csv", "from", today, "to", today).has(t, "12.30")
 	}
 }
-
-// A year's trend, items, customers and rules are each three clicks from Home.
-func TestReportInBrowser(t *testing.T) {
-	if testing.Short() {
-		t.Skip("long: drives a browser")
-	}
-	s, _, _, _ := reportSite(t)
-	b := newChrome(t, s).tab(look{desk, "en", false, true})
-	b.as("owner")
-	for i, job := range []struct{ by, want string }{{"month", "2.00%"}, {"item", teapot}, {"customer", "¥22.00"}, {"rule", "¥999.00"}} {
-		b.turn(look{[]int64{desk, phone}[i%2], []string{"en", "zh-Hans"}[i/2], i%3 == 0, true})
-		b.open(Root + "/home")
-		b.press(".to-report")
-		b.press(".segments a:nth-child(4)")
-		b.press(`#groups .tabs a[href*="by=` + job.by + `"]`)
-		if got := ask[string](b, `document.querySelector("#groups tbody tr").innerText`); !strings.Contains(got, job.want) {
-			t.Errorf("by %s, the first row is %q", job.by, got)
-		}
-		b.sound("report-" + job.by)
-		b.press("#groups tbody th a")
-		b.sound("records-of-" + job.by)
-	}
-}

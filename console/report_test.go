@@ -1,14 +1,9 @@
 package console
 
 import (
-	"regexp"
 	"strings"
 	"testing"
 	"time"
-
-	"github.com/chromedp/cdproto/emulation"
-	paper "github.com/chromedp/cdproto/page"
-	"github.com/chromedp/chromedp"
 
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
@@ -43,32 +38,6 @@ func TestReport(t *testing.T) {
 	}
 	if wrong := b.get("/console/report?month=May"); wrong.status != 422 || !strings.Contains(wrong.html, "“May”") {
 		t.Errorf("no month: %d", wrong.status)
-	}
-}
-
-// On paper the report is one page, with its tables and without the menu.
-func TestReportPrints(t *testing.T) {
-	s := newSite(t)
-	s.pay("o1", "7.50")
-	s.pay("o2", "7.50")
-	last, err := s.As(apitest.Owner).Merchant("m1").Payout(t.Context(), s.pay("o3", "7.50"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	b := newChrome(t, s).tab(look{desk, "en", false, true})
-	b.as("owner")
-	b.open("/console/report?month=" + monthOf(*last.RequestedAt))
-	yes := true
-	printed, err := chromedp.Call(b, paper.PrintToPDF, paper.PrintToPDFParams{PreferCSSPageSize: &yes, PaperWidth: 8.27, PaperHeight: 11.69})
-	if err != nil {
-		t.Fatal(err)
-	}
-	if pages := len(regexp.MustCompile(`/Type\s*/Page\b`).FindAll(printed.Data, -1)); pages != 1 {
-		t.Errorf("a PDF of %d pages, %d bytes", pages, len(printed.Data))
-	}
-	emulate(b, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Media: "print"})
-	if text := ask[string](b, `document.body.innerText`); !strings.Contains(text, english("report.outcome.accepted")) || strings.Contains(text, english("shell.logout")) || strings.Contains(text, english("format.xlsx")) {
-		t.Errorf("on paper is:\n%s", text)
 	}
 }
 

@@ -1,4 +1,4 @@
-package eventstore
+package eventstore_test
 
 import (
 	"bytes"
@@ -11,6 +11,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/uuid"
+
+	. "github.com/amends-ledger/amends/eventstore"
 )
 
 // The golden envelopes are written by hand from the byte table: they must never

@@ -1,3 +1,5 @@
+//go:build long
+
 // Command pictures takes the pictures of the console that the documents show, on a demo of
 // its own: `make screenshots`. It needs Chromium.
 //

@@ -1,3 +1,5 @@
+//go:build long
+
 // Package download lets a browser test wait for a file that Chromium downloads.
 package download
 

@@ -1,0 +1,34 @@
+package console
+
+import (
+	"context"
+	"os"
+	"runtime/debug"
+	"slices"
+	"sync"
+	"testing"
+
+	"github.com/amends-ledger/amends/internal/dev/test/roundrobin"
+	"github.com/amends-ledger/amends/projections/projtest"
+)
+
+// chromium is the one browser of all tests, started by the first that needs it.
+var chromium struct {
+	once sync.Once
+	ctx  context.Context
+	stop []func()
+	skip string
+	err  error
+}
+
+func TestMain(m *testing.M) {
+	if !roundrobin.Enabled() { // with three servers for each test, the heap would reach 10 GB
+		debug.SetGCPercent(400) // each test builds a service and discards it
+	}
+	code := m.Run()
+	for _, stop := range slices.Backward(chromium.stop) {
+		stop()
+	}
+	projtest.StopPostgres()
+	os.Exit(code)
+}
