@@ -28,13 +28,18 @@ type Table[K comparable, R any] struct {
 	dirty      []*row[R]
 }
 
+// hotUpdates tells rows that change in every batch, such as balances, from payouts. To keep the
+// pointers to each payout's fields would prolong every garbage collection.
+const hotUpdates = 5
+
 type row[R any] struct {
-	value  R
-	fields []any // of value, once it has been updated: such rows tend to change in every batch
-	exists bool  // for readers: false before Insert, and after Delete
-	stored bool  // in the database
-	fresh  bool  // exists in place of a stored row that was deleted since
-	dirty  bool
+	value   R
+	fields  []any // of value, after hotUpdates updates
+	updates uint8
+	exists  bool // for readers: false before Insert, and after Delete
+	stored  bool // in the database
+	fresh   bool // exists in place of a stored row that was deleted since
+	dirty   bool
 }
 
 // NewTable describes a table: fields gives pointers to a row's fields in the
@@ -180,7 +185,10 @@ func (t *Table[K, R]) Flush(tx *Tx) error {
 		}
 		switch {
 		case r.exists && r.stored && !r.fresh:
-			update, r.fields = append(update, fields), fields
+			update = append(update, fields)
+			if r.updates++; r.updates == hotUpdates {
+				r.fields = fields
+			}
 		case r.exists:
 			insert = append(insert, fields)
 		}

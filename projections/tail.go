@@ -36,7 +36,7 @@ func (r *Runner) tail(ctx context.Context, events chan<- Event) error {
 // write applies batches of what tail hands on, until ctx ends or a batch fails.
 // Events up to history were in the log when the session began.
 func (r *Runner) write(ctx context.Context, events <-chan Event, history eventstore.Position) error {
-	batch := make([]Event, 0, r.o.Batch)
+	var batch []Event
 	var due time.Time
 	for {
 		var err error
@@ -60,7 +60,7 @@ func (r *Runner) write(ctx context.Context, events <-chan Event, history eventst
 		if r.o.Applied != nil {
 			r.o.Applied(batch, began)
 		}
-		if clear(batch); cap(batch) > r.o.Batch && end.position >= history { // history is over, and its memory with it
+		if clear(batch); cap(batch) > 2*r.o.Batch && end.position >= history { // history is over, and its memory with it
 			batch = nil
 		}
 	}
