@@ -32,6 +32,8 @@ func (p *Payout) checkManual(outcome, evidence string, provider ProviderState, a
 		return []Failure{{Rule: RuleProviderSilent, ResetsAt: p.ChangedAt.Add(lockLife)}}
 	case provider == ProviderPending && p.Confirming && outcome == LinePaid:
 		return []Failure{{Rule: RuleProviderDisagrees, Name: "unconfirmed"}}
+	case provider == ProviderNotFound && p.State == Submitted && outcome != LineFailed: // the order is still on its way
+		return []Failure{{Rule: RuleProviderDisagrees, Name: string(ProviderPending)}}
 	case provider == ProviderPending && p.Locked,
 		provider == ProviderFailed && outcome == LinePaid,
 		provider == ProviderPaid && outcome == LineFailed && !p.Mismatched: // else it paid something other than this payout
