@@ -27,9 +27,10 @@ type head struct {
 	// later is still in use, so this series has not replaced it.
 	Replaces map[string]uint64 `json:"replaces,omitempty"`
 
-	Log       mark                `json:"log"`
-	LogEnd    eventstore.Position `json:"log_end"`
-	LastEvent uuid.UUID           `json:"last_event"`
+	Log          mark                `json:"log"`
+	LogEnd       eventstore.Position `json:"log_end"`
+	LastEvent    uuid.UUID           `json:"last_event"`
+	LastRecorded time.Time           `json:"last_recorded,omitzero"` // of that event; earlier releases did not store it
 
 	Data      mark       `json:"data"`
 	Snapshots []snapshot `json:"snapshots,omitempty"` // oldest first
@@ -216,4 +217,10 @@ func (a *Archive) deleteAll(ctx context.Context, dir string) error {
 		}
 	}
 	return err
+}
+
+// endsWith reports whether e is the last event of the series. Its ID is not enough: IDs come from
+// idempotency keys, so a ledger and its restored copy give the same one to a repeated request.
+func (h *head) endsWith(e eventstore.Recorded) bool {
+	return e.ID == h.LastEvent && (h.LastRecorded.IsZero() || e.RecordedAt.Equal(h.LastRecorded))
 }

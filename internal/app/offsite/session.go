@@ -76,7 +76,7 @@ func (s *Shipper) ownSeries(ctx context.Context) (h head, ok bool, err error) {
 	if errors.Is(err, eventstore.ErrPosition) {
 		return h, false, nil
 	}
-	return h, e.ID == h.LastEvent, err
+	return h, h.endsWith(e), err
 }
 
 func (s *Shipper) startSeries(ctx context.Context, marked bool) (head, error) {

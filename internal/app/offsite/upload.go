@@ -70,10 +70,10 @@ func (s *Shipper) addEvents(ctx context.Context, h *head) error {
 		if err := n.log.add(ctx, record{kind: eventRecord, data: data}); err != nil {
 			return err
 		}
-		h.LogEnd, h.LastEvent, n.dirty = e.Position, e.ID, true
+		h.LogEnd, h.LastEvent, h.LastRecorded, n.dirty = e.Position, e.ID, e.RecordedAt, true
 		if n.log.end != n.head.Log {
 			progress := n.head
-			progress.Log, progress.LogEnd, progress.LastEvent = n.log.end, e.Position, e.ID
+			progress.Log, progress.LogEnd, progress.LastEvent, progress.LastRecorded = n.log.end, e.Position, e.ID, e.RecordedAt
 			if err := s.commit(ctx, progress); err != nil {
 				return err
 			}
@@ -103,7 +103,8 @@ func (s *Shipper) commitPoint(ctx context.Context, h head, p point) error {
 		return err
 	}
 	text, err := json.Marshal(storedPoint{p, &head{
-		Series: h.Series, Owner: h.Owner, Replaces: h.Replaces, Log: n.log.end, LogEnd: h.LogEnd, LastEvent: h.LastEvent, Snapshots: h.Snapshots,
+		Series: h.Series, Owner: h.Owner, Replaces: h.Replaces, Snapshots: h.Snapshots,
+		Log: n.log.end, LogEnd: h.LogEnd, LastEvent: h.LastEvent, LastRecorded: h.LastRecorded,
 	}})
 	if err != nil {
 		return err

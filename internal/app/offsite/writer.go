@@ -167,11 +167,11 @@ func (s *Shipper) mayFollow(ctx context.Context, series, owner string) error {
 // hasLastEvent scans the log if it must: a move to another store changes positions.
 func (s *Shipper) hasLastEvent(ctx context.Context, h head) (bool, error) {
 	e, err := eventstore.EventAt(ctx, s.o.Store, h.LogEnd)
-	if err == nil && e.ID == h.LastEvent || err != nil && !errors.Is(err, eventstore.ErrPosition) {
+	if err == nil && h.endsWith(e) || err != nil && !errors.Is(err, eventstore.ErrPosition) {
 		return err == nil, err
 	}
 	for e, err := range s.o.Store.ReadAll(ctx, 0, eventstore.Filter{}, 0) {
-		if err != nil || e.ID == h.LastEvent {
+		if err != nil || h.endsWith(e) {
 			return err == nil, err
 		}
 	}

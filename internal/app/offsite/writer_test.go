@@ -11,6 +11,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/storage/bucket"
 )
 
@@ -77,6 +78,18 @@ func TestReplacedServerStops(t *testing.T) {
 			successor.restores("", want)
 		})
 	}
+}
+
+// The last event of the successor has an ID that the original has too, as after a repeated request.
+func TestRepeatedRequestDoesNotBringTheOriginalBack(t *testing.T) {
+	original := newLedger(t, newBucket())
+	original.step()
+	successor := resumedFrom(original)
+	repeated := eventstore.Event{ID: original.state.Events[0], Type: "Paid", Version: 1, RecordedAt: successor.clock.Now()}
+	must(successor.o.Store.Append(t.Context(), eventstore.Write{Stream: "s", Expect: eventstore.At(0), Events: []eventstore.Event{repeated}}))
+	successor.sync()
+	original.restart()
+	original.isReplacedBy(successor.series())
 }
 
 func TestPaymentDuringTakeOverStopsTheSuccessor(t *testing.T) {
