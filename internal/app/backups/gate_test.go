@@ -1,6 +1,7 @@
 package backups
 
 import (
+	"context"
 	"errors"
 	"testing"
 	"testing/synctest"
@@ -70,5 +71,42 @@ func TestGateRefusesIfReplacedWhileWaitingForASlot(t *testing.T) {
 	resume := func() { g.update(func() { g.state.ReplacedBy = "other" }) }
 	if err := g.Await(consumer.WithYield(t.Context(), func() func() { return resume }), 1); !errors.Is(err, rails.ErrNotBegun) {
 		t.Errorf("got %v", err)
+	}
+}
+
+func TestReplacedServerPublishesNothing(t *testing.T) {
+	replace := func(g *Gate) { g.update(func() { g.state.ReplacedBy = "other" }) }
+	for name, c := range map[string]struct {
+		happens   func(*Gate)
+		publishes bool
+	}{
+		"bucket not asked yet": {func(*Gate) {}, false},
+		"confirmed":            {func(g *Gate) { g.update(func() { g.progress(1) }) }, true},
+		"without a backup":     {func(g *Gate) { g.update(func() { g.ungated = true }) }, true},
+		"bucket unreachable":   {func(*Gate) { time.Sleep(uploadWait) }, true},
+		"replaced":             {func(g *Gate) { replace(g); time.Sleep(uploadWait) }, false},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			g, started, stopped := testGate(false), false, false
+			go func() {
+				err := g.UnlessReplaced(func(ctx context.Context) error {
+					started = true
+					<-ctx.Done()
+					stopped = true
+					return nil
+				})(t.Context())
+				if err == nil {
+					t.Errorf("%s: the component ended, which stops the service", name)
+				}
+			}()
+			c.happens(g)
+			if synctest.Wait(); started != c.publishes || stopped {
+				t.Errorf("%s: started %t, stopped %t", name, started, stopped)
+			}
+			replace(g)
+			if synctest.Wait(); started != stopped {
+				t.Errorf("%s: it publishes after the takeover", name)
+			}
+		})
 	}
 }

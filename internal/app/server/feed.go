@@ -53,7 +53,7 @@ func (o *Options) feed(s *Service, door *api.Server) {
 		o.share(s, cluster.Stay)
 		f := bus.New(feed)
 		s.feedStopped = f.Stopped
-		s.FollowOne("feed", s.AfterRecovery(f.Run), f.Stats)
+		s.FollowOne("feed", s.AfterRecovery(s.BackupGate.UnlessReplaced(f.Run)), f.Stats)
 		return
 	}
 	f := bus.New(feed)

@@ -49,7 +49,7 @@ func (o *Options) webhooks(ctx context.Context, m *node.Node, h datadir.Home, ri
 		if err != nil {
 			return err
 		}
-		return sender.Run(ctx)
+		return m.BackupGate.UnlessReplaced(sender.Run)(ctx)
 	}))
 	return sender, nil
 }
