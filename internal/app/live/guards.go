@@ -21,6 +21,10 @@ import (
 // held is why nothing may be submitted. Unless clustered, no other node could take the payout, and GuardedSandbox suffices.
 func (l *State) GuardSubmit(to *ledger.Ledger, held func() error, clustered bool) func(context.Context, ledger.Request, func(ledger.Receipt, error)) {
 	return func(ctx context.Context, r ledger.Request, then func(ledger.Receipt, error)) {
+		if c, ok := r.Command.(domain.RecordFailed); ok && c.Correctable {
+			go func() { then(l.recordRejectedAccount(ctx, to, r, c)) }()
+			return
+		}
 		c, submits := r.Command.(domain.SubmitPayout)
 		if !submits {
 			to.DoLater(ctx, r, then)

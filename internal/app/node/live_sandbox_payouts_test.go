@@ -2,6 +2,7 @@ package node_test
 
 import (
 	"testing"
+	"time"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/datadir"
@@ -32,4 +33,24 @@ func TestAddedRailPaysNoSandboxPayout(t *testing.T) {
 			t.Errorf("the bank paid %v", bank.paid)
 		}
 	}
+}
+
+// A claim that is on its way to the sandbox is not cancelled, and must not reopen its link when it fails there.
+func TestAddedRailReopensNoSandboxLink(t *testing.T) {
+	h := datadir.Home(t.TempDir())
+	s := open(t, h, node.Options{Serves: true, ClaimURL: claimURL, NoRail: true})
+	s.openShop()
+	no, token := s.offer("bea")
+	_, err := s.Claims.Claim(t.Context(), token, "sandbox", card("62229999"))
+	check(t, err)
+	s.Give("m1", "submit", domain.Actor{Role: domain.RoleProcessor}, time.Time{}, domain.SubmitPayout{Payout: no, Rail: "sandbox"})
+	check(t, s.Node.Close())
+
+	connectClaimBank(t, h, "http", "")
+	s = serveClaims(t, h)
+	s.Wait("m1", no, "PayoutFailed")
+	if _, err := s.Claims.Claim(t.Context(), token, "http", card("62228888")); err == nil {
+		t.Error("the sandbox's link was claimed on a real rail")
+	}
+	s.settled(0)
 }
