@@ -65,3 +65,17 @@ func (m *Node) BackupDestination(ctx context.Context, config *settings.Config) (
 	}
 	return c, err
 }
+
+// applyStagedBucket is for a service that starts with a real rail. That takes the ledger live
+// without the console, and its payouts need the bucket that was waiting for going live.
+func applyStagedBucket(h datadir.Home) error {
+	g := connection.GroupNamed(connection.Backup)
+	staged, inUse := g.File(string(h.Staged()), g.Name), g.File(string(h), g.Name)
+	if !datadir.PathExists(staged) || datadir.PathExists(inUse) {
+		return nil
+	}
+	if rails, _ := connection.Read(h.Connections()); len(rails) == 0 { // connecting them reports an invalid file
+		return nil
+	}
+	return datadir.MoveDurably(staged, inUse)
+}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 )
@@ -69,5 +70,23 @@ func TestChangedWhileServing(t *testing.T) {
 	}
 	if _, err := s.request("m1", "refused", "bank:6222"); err == nil || !strings.Contains(err.Error(), "restart") {
 		t.Errorf("a payout of the merchant that the file now names: %v", err)
+	}
+}
+
+func TestGoingLiveByRestartUsesTheStagedBucket(t *testing.T) {
+	for _, live := range []bool{false, true} {
+		h := datadir.Home(t.TempDir())
+		bucket := &connection.Connection{
+			Name: "s3", Kind: "s3", File: connection.GroupOf("s3").File(string(h.Staged()), "s3"),
+			Settings: map[string]string{"endpoint": "http://127.0.0.1:1", "bucket": "backups", "key_id": "id", "key_secret": "file:" + h.Path("secret")},
+		}
+		write(t, h, "secret", "an invented secret")
+		if check(t, bucket.Create()); live {
+			connectBank(t, h, "")
+		}
+		s := open(t, h, node.Options{Serves: true})
+		if c, err := s.BackupDestination(t.Context(), nil); err != nil || (c.To != nil) != live {
+			t.Errorf("live %t: the backup goes to %v: %v", live, c.To, err)
+		}
 	}
 }

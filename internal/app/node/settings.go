@@ -15,6 +15,11 @@ func loadSettings(ctx context.Context, h datadir.Home, m *Node, secrets datadir.
 			return nil, err
 		}
 	}
+	if o.Serves && o.Reopens == nil {
+		if err := applyStagedBucket(h); err != nil {
+			return nil, err
+		}
+	}
 	cluster := m.files != nil && m.Store.Caps().Shared
 	if o.Config != nil {
 		if err = o.Config.Export(string(h), cluster); err == nil && m.files != nil {
