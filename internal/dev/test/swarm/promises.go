@@ -94,7 +94,7 @@ func (w *world) objectionTo(r *request) string {
 	}](w, w.encode(o.shop.policy.keys))
 	left := o.total - o.refunded
 	large := r.amount > limits.Max.Amount || limits.Percent > 0 && r.amount > max(limits.Floor.Amount, left*cents(limits.Percent)/100)
-	alone := !slices.ContainsFunc(r.approvers, func(p *person) bool { return p != r.by.human() })
+	alone := !r.approvedEarlier && !slices.ContainsFunc(r.approvers, func(p *person) bool { return p != r.by.human() })
 	mayBeAlone := limits.SelfApproval == "sole_merchant" && len(w.shops) == 1 && r.by.human() == o.shop.owner
 	switch {
 	case r.claimApprovedOn == o.facts() && (!alone || mayBeAlone):

@@ -31,6 +31,7 @@ type progress struct {
 	confirmed       bool      // by a code, a cover or the exemption
 	approvers       []*person // whose approvals were acknowledged
 	claimApprovedOn string    // its order's facts when a claim was last approved
+	approvedEarlier bool      // on the earlier release, whose choice of approvers stands
 	unsure          bool      // a restore may have lost some of them
 	objection       string    // why the step that released it should not have
 	void            string    // what withdrawn or simulated thing it rests on

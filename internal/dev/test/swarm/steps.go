@@ -105,7 +105,7 @@ func (w *world) colleague(r *request) *person {
 func (w *world) approve(via channel) {
 	r := w.payout(awaitsApproval)
 	if p := w.colleague(r); w.act(p, via, r, "approve", "") {
-		r.approvers = append(r.approvers, p)
+		r.approvers, r.approvedEarlier = append(r.approvers, p), r.approvedEarlier || w.onRelease()
 		if r.Claim == "claimed" {
 			r.claimApprovedOn = r.order.facts()
 		}
