@@ -12,7 +12,7 @@ export CGO_ENABLED := 0
 BUILDFLAGS := -trimpath -gcflags=all=-dwarf=false -ldflags=-w
 export GOFLAGS := $(strip $(filter-out $(BUILDFLAGS),$(shell $(GO) env GOFLAGS)) $(BUILDFLAGS))
 
-# The compiler, the linker and vet collect garbage less often. Tests keep the default.
+# The compiler, the linker and vet collect garbage less often, as do the quick tests.
 TOOLEXEC := -toolexec 'env GOGC=400'
 
 # Property tests draw the same cases in every run. RAPID_SEED=0 draws new ones.
@@ -71,7 +71,7 @@ demo: build
 
 ## test: run the quick tests of every package
 test:
-	$(GO) test $(TESTFLAGS) -short ./...
+	GOGC=400 $(GO) test $(TESTFLAGS) -short ./...
 	@$(MAKE) --no-print-directory skipped
 
 # -k: report every failing target, not only the first.

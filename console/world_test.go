@@ -45,7 +45,11 @@ func newSiteWith(t testing.TB, of func(*api.Options), change func(*Options)) *si
 	if roundrobin.Enabled() {
 		nodes, db = roundrobin.Nodes, roundrobin.Database(t)
 	}
-	w, err := apitest.OpenWithClock(t.Context(), clocktest.Clock{}, nodes, db, of)
+	w, err := apitest.OpenWithClock(t.Context(), clocktest.Clock{}, nodes, db, func(o *api.Options) {
+		if o.Timeout = poll.Timeout; of != nil {
+			of(o)
+		}
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
