@@ -38,7 +38,8 @@ func showGoLive(v *visit) (any, error) {
 	}
 	connected := map[string]bool{}
 	for _, k := range all.Kinds {
-		connected[k.Group] = connected[k.Group] || slices.ContainsFunc(all.Connections, func(c types.Connection) bool { return c.Kind == k.Kind && !c.Closed })
+		connected[k.Group] = connected[k.Group] || k.Overridden != "" ||
+			slices.ContainsFunc(all.Connections, func(c types.Connection) bool { return c.Kind == k.Kind && !c.Closed })
 	}
 	policy, err := v.nextPolicy() // there may be no shop yet
 	return &goLiveView{
