@@ -310,6 +310,8 @@ func (d *Action) faulty(err error) error {
 	switch {
 	case p.Code == "CLOCK_JUMPED": // something has to be done before
 		p.Try += ", then " + again
+	case p.Code == "REPLACED":
+		p.Try = again + " on the server that took over"
 	case p.Code == "RECOVERING":
 		p.Try = "finish the recovery with amends recover, then " + again
 	case p.Exit == problem.ExitUnavailable, p.Exit == problem.ExitUnknown:

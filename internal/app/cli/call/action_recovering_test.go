@@ -16,3 +16,10 @@ func TestRecoveringHintNamesTheCommand(t *testing.T) {
 		t.Errorf("%s: %s", p.Code, p.Try)
 	}
 }
+
+func TestReplacedHintNamesTheOtherServer(t *testing.T) {
+	err := &client.Unavailable{Err: &client.Problem{Status: http.StatusServiceUnavailable, Code: "REPLACED"}}
+	if p := problem.Of((&Action{Key: "k1"}).faulty(err)); !strings.Contains(p.Try, "k1 on the server that took over") {
+		t.Errorf("%s: %s", p.Code, p.Try)
+	}
+}
