@@ -82,6 +82,10 @@ func (c ApprovePayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 		return refuse(c, c.Payout, failures...), nil
 	}
 	f, same := m.selfApproval(p, &meta)
+	// An administrator who is the owner is no second person, even if a backend or the CLI sent the request.
+	if !same && c.Administrator != "" && meta.Actor.Role == RolePlatform && m.CountsAsOwners(p) {
+		f, same = Failure{Rule: RuleApproverIsRequester, Name: meta.Actor.String(), Used: samePerson}, true
+	}
 	if same && !m.MayApproveOwn(p, meta.Actor, c.Administrator) {
 		return refuse(c, c.Payout, f), nil
 	}

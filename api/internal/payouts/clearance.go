@@ -36,6 +36,14 @@ func (s *Handlers) administrator(ctx context.Context, c *route.Call) (string, er
 	if p, _ := s.Ledger.Policy(name); !p.Policy.AllowsSelfApproval(domain.AdministratorSole) {
 		return "", nil
 	}
+	return s.ownerAdministrator(ctx, c)
+}
+
+// ownerAdministrator is administrator under any policy.
+func (s *Handlers) ownerAdministrator(ctx context.Context, c *route.Call) (string, error) {
+	if sessionOf(c) == "" {
+		return "", nil
+	}
 	if both, err := s.Administers(ctx, c); err != nil || !both {
 		return "", err
 	}
@@ -68,7 +76,7 @@ func (s *Handlers) withCaller(ctx context.Context, c *route.Call, command domain
 		command.Session = sessionOf(c)
 		return command, nil
 	case domain.ApprovePayout:
-		command.Administrator, err = s.administrator(ctx, c)
+		command.Administrator, err = s.ownerAdministrator(ctx, c)
 		return command, err
 	}
 	return command, nil
