@@ -8,6 +8,7 @@ import (
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
 )
 
 func (s *site) addShop(id, name, zone string) {
@@ -78,7 +79,14 @@ func TestOneShopNeedsNoRoleSwitch(t *testing.T) {
 	}
 	own := s.ask(apitest.Owner, types.PayoutRequest{Money: apitest.CNY("150.00"), Reason: "quality", OrderNo: "o1"})
 	b := s.session(client.Token(owner.Token))
-	b.confirmed(b.post(Root+"/records/"+own.PayoutNo, "key", client.NewKey(), "do", "approve", "payout", own.PayoutNo))
+	approve := func() shown {
+		return b.confirmed(b.post(Root+"/records/"+own.PayoutNo, "key", client.NewKey(), "do", "approve", "payout", own.PayoutNo))
+	}
+	approve().has(t, "requires a second person") // although a token sent the request, and not this login
+	policy := s.latestPolicy()
+	policy.OwnerSelfApproval = domain.SelfApprovalSole
+	s.publish(func(p *domain.Policy) { *p = policy })
+	approve()
 	s.awaitStatus(own.PayoutNo, 0, "AWAITING_SMS")
 
 	s.addShop("m2", "Bikes", "UTC")

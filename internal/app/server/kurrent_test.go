@@ -22,14 +22,18 @@ func shoppingOnKurrent(t *testing.T) (*shopping, *kurrenttest.Fake) {
 	return s, fake
 }
 
-// The one read makes a permission that another node has revoked count at once.
+// The one read makes a permission that another node has revoked count at once. The platform has
+// no permissions in the merchant's stream.
 func TestCallsOfAStatusQuery(t *testing.T) {
 	s, _ := shoppingOnKurrent(t)
 	no := s.request(payoutOn("1"))
 	fresh := client.MinPosition(valueOf(s.confirm(no)).Position)
 	valueOf(s.m1.AwaitPayout(t.Context(), no))
-	if reads := kurrentreads.Median(func(int) { valueOf(s.m1.Payout(t.Context(), no, fresh)) }); reads != 1 {
-		t.Errorf("%d reads, want 1", reads)
+	if reads := kurrentreads.Median(func(int) { valueOf(s.m1.Payout(t.Context(), no, fresh, asOwner)) }); reads != 1 {
+		t.Errorf("%d reads for the owner, want 1", reads)
+	}
+	if reads := kurrentreads.Median(func(int) { valueOf(s.m1.Payout(t.Context(), no, fresh)) }); reads != 0 {
+		t.Errorf("%d reads for the platform, want none", reads)
 	}
 }
 

@@ -34,7 +34,7 @@ var varying = map[domain.Rule][]string{
 	domain.RulePayoutStateForbidden:  {string(domain.Submitted)},
 	domain.RuleSMSVoid:               {"P0BQ7ZK3M5N8R2T4V6X9A"},
 	domain.RulePayoutMissing:         {"P0BQ7ZK3M5N8R2T4V6X9A"},
-	domain.RuleProviderDisagrees:     {string(domain.ProviderPending), string(domain.ProviderPaid), string(domain.ProviderFailed)},
+	domain.RuleProviderDisagrees:     {string(domain.ProviderPaid), string(domain.ProviderFailed)},
 	domain.RuleDisputeMissing:        {"P0BQ7ZK3M5N8R2T4V6X9A-D1"},
 	domain.RuleClaimLinkInCase:       {"P0BQ7ZK3M5N8R2T4V6X9A-D1"},
 	domain.RuleDisputeNotYours:       {"P0BQ7ZK3M5N8R2T4V6X9A-D1"},
