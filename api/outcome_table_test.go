@@ -72,6 +72,10 @@ func readOutcomeTable(t *testing.T) map[string]map[string]string {
 }
 
 func (b *fixture) checkCell(start situation, row, cell string) {
+	cell, conditional := strings.CutSuffix(cell, " if UNKNOWN")
+	if conditional && start.state != domain.Unknown {
+		cell = "refused"
+	}
 	ran := false
 	for _, c := range channelsOf[row] {
 		if c.needsOrder && !start.submitted() {

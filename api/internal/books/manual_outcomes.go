@@ -56,8 +56,12 @@ func (s *Handlers) resolvePayout(ctx context.Context, c *route.Call, in *route.P
 	}
 	provider := domain.ProviderNoAnswer
 	if rail != nil && in.Key != "" {
+		agreeing := domain.ProviderPaid
+		if b.Outcome == domain.LineFailed {
+			agreeing = domain.ProviderNotFound
+		}
 		// Nothing is cancelled for a request that is invalid or was answered before.
-		if tried, err := s.DryRun(ctx, c, in.Key, command(domain.ProviderNotFound)); err == nil && !tried.Repeated {
+		if tried, err := s.DryRun(ctx, c, in.Key, command(agreeing)); err == nil && !tried.Repeated {
 			is := askProvider(ctx, rail, ordered.Reference, b.Outcome == domain.LineFailed)
 			if is.State == rails.NotFound && rails.CredentialsChanged(rail, ordered.Settings) {
 				is = rails.Result{}
