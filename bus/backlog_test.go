@@ -171,23 +171,24 @@ func TestFeedSkipsExpiredEvents(t *testing.T) {
 }
 
 // The stream ends up as if every event had been published, but few more than it keeps were.
+// How many it keeps depends on timing: the last message of each batch has one more header.
 func TestFeedSkipsEventsBeyondSize(t *testing.T) {
 	t.Parallel()
 	store := newStore(t)
 	writeAged(t, store, 1_000, 0)
 	o := bus.Options{Store: store, Bytes: 50_000}
-	want, _ := consume(t, serve(t, t.TempDir(), false, o).consumer())
-
 	s := serve(t, t.TempDir(), true, o)
 	own := connect(t, s.Dial)
 	published, err := own.SubscribeSync("amends.events.>")
 	check(t, errors.Join(err, own.Flush()))
-	if got, _ := consume(t, s.consumer()); !slices.Equal(got, want) || len(want) == 0 {
-		t.Errorf("the stream has %d events, want the last %d", len(got), len(want))
+	kept, _ := consume(t, s.consumer())
+	if all := logged(t, store); len(kept) == 0 || !slices.Equal(kept, all[len(all)-len(kept):]) {
+		t.Errorf("the stream's %d events are not the log's last", len(kept))
 	}
 	check(t, own.Flush())
-	if count, _, err := published.Pending(); err != nil || count < len(want) || count > len(want)*3/2 {
-		t.Errorf("%d events were published to keep %d: %v", count, len(want), err)
+	// If the stream dropped some, it had no room for the older ones that were skipped.
+	if count, _, err := published.Pending(); err != nil || count <= len(kept) || count > len(kept)*3/2 {
+		t.Errorf("%d events were published to keep %d: %v", count, len(kept), err)
 	}
 }
 
