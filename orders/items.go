@@ -3,6 +3,7 @@ package orders
 import (
 	"cmp"
 	"context"
+	"encoding/binary"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -29,11 +30,7 @@ func (f *File) Items(ctx context.Context, merchant string, numbers []string) ([]
 const maxSteps = 2
 
 func (f *sqliteTable) items(ctx context.Context, merchant string, numbers, into []string) error {
-	sorted := make([]int, len(numbers)) // in the table's order, each page is read once
-	for i := range sorted {
-		sorted[i] = i
-	}
-	slices.SortFunc(sorted, func(a, b int) int { return strings.Compare(numbers[a], numbers[b]) })
+	sorted := sortedIndexes(numbers) // in the table's order, each page is read once
 	return f.scan(`SELECT order_no, merchant, item FROM orders WHERE order_no >= ? ORDER BY order_no, merchant`, func(s *lite.Stmt) error {
 		if err := s.Bind(""); err != nil {
 			return err
@@ -64,6 +61,41 @@ func (f *sqliteTable) items(ctx context.Context, merchant string, numbers, into 
 		}
 		return err
 	})
+}
+
+// sortedIndexes returns the indexes of numbers in ascending order of the numbers. It compares the
+// eight bytes after their common prefix first, which is much faster than following each string.
+func sortedIndexes(numbers []string) []int {
+	prefix := ""
+	for i, no := range numbers {
+		if i == 0 {
+			prefix = no
+		}
+		for !strings.HasPrefix(no, prefix) {
+			prefix = prefix[:len(prefix)-1]
+		}
+	}
+	type entry struct {
+		start uint64
+		index int
+	}
+	entries := make([]entry, len(numbers))
+	for i, no := range numbers {
+		var start [8]byte
+		copy(start[:], no[len(prefix):])
+		entries[i] = entry{binary.BigEndian.Uint64(start[:]), i}
+	}
+	slices.SortFunc(entries, func(a, b entry) int {
+		if a.start != b.start {
+			return cmp.Compare(a.start, b.start)
+		}
+		return strings.Compare(numbers[a.index], numbers[b.index])
+	})
+	sorted := make([]int, len(numbers))
+	for i, e := range entries {
+		sorted[i] = e.index
+	}
+	return sorted
 }
 
 func (s *shared) items(ctx context.Context, merchant string, numbers, into []string) error {

@@ -29,18 +29,19 @@ func (f *File) Sales(ctx context.Context, merchants []string, from, to time.Time
 	return nil
 }
 
-// notHidden keeps an order that staff have edited from counting twice.
-func (d dialect) notHidden() string {
-	return `(merchant <> '' OR coalesce((SELECT false FROM ` + d.table + ` own WHERE own.order_no = o.order_no AND own.merchant > '' LIMIT 1), true))`
+// notHidden keeps an order that staff have edited from counting twice. own is true for a
+// merchant's own order.
+func (d dialect) notHidden(own string) string {
+	return `(` + own + ` OR coalesce((SELECT false FROM ` + d.table + ` own WHERE own.order_no = o.order_no AND own.merchant > '' LIMIT 1), true))`
 }
 
 func (f *sqliteTable) sales(ctx context.Context, merchants []string, from, to time.Time, visit func(Sale)) error {
-	return f.scan(`SELECT placed, total, currency, state, fetched_at <> '' FROM orders o
-		WHERE merchant = ? AND placed >= ? AND placed < ? AND `+sqlite.notHidden(), func(s *lite.Stmt) error {
+	return f.scan(`SELECT placed, total, currency, state, fetched_at FROM orders o
+		WHERE merchant = ?1 AND placed >= ?2 AND placed < ?3 AND `+sqlite.notHidden("?1 <> ''"), func(s *lite.Stmt) error {
 		for _, merchant := range merchants {
 			sale := Sale{Merchant: merchant}
 			err := eachStep(ctx, s, func() {
-				sale.PlacedAt, sale.Total.Minor, sale.Fetched = time.UnixMicro(s.Int(0)), s.Int(1), s.Int(4) != 0
+				sale.PlacedAt, sale.Total.Minor, sale.Fetched = time.UnixMicro(s.Int(0)), s.Int(1), len(s.Bytes(4)) > 0
 				if currency, state := s.Bytes(2), s.Bytes(3); string(currency) != string(sale.Total.Currency) || string(state) != sale.State {
 					sale.Total.Currency, sale.State = domain.Currency(currency), string(state)
 				}
@@ -71,6 +72,6 @@ func (s *shared) sales(ctx context.Context, merchants []string, from, to time.Ti
 			}
 			return nil
 		}, `SELECT order_no, merchant, facts, sum FROM ~orders o
-			WHERE merchant = ANY ($1) AND `+postgresKey+` BETWEEN $2 AND $3 AND `+postgres.notHidden(), merchants, first, end)
+			WHERE merchant = ANY ($1) AND `+postgresKey+` BETWEEN $2 AND $3 AND `+postgres.notHidden("merchant <> ''"), merchants, first, end)
 	})
 }

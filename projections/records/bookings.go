@@ -21,8 +21,9 @@ var bookings = &projections.Schema{
 		{Name: "amount", Type: projections.Amount},        // negative for the correction of a recovery
 		{Name: "as_requested", Type: projections.Integer}, // 1 for a payment of the record's own amount
 	},
-	Key:     []string{"position"},
-	Indexes: [][]string{{"day", "merchant"}, {"requested_day", "merchant"}},
+	Key: []string{"position"},
+	// The last columns let a report skip most rows without reading them.
+	Indexes: [][]string{{"day", "merchant", "requested_day", "as_requested"}, {"requested_day", "merchant", "day", "as_requested"}},
 }
 
 type booking struct {

@@ -15,7 +15,7 @@ import (
 const Name = "records"
 
 // version of the tables; another one is built anew.
-const version = 15
+const version = 16
 
 // View describes the view.
 func View() *projections.View {
@@ -159,7 +159,6 @@ var payouts = &projections.Schema{
 	},
 	Private: originColumns(),
 	Packed: packed.Columns{
-		"entry":          {OneOf: []string{"order_detail", "after_sales_detail", "app_order_detail", "app_after_sales_detail", "console"}},
 		"reason":         {OneOf: []string{"price_difference", "shipping", "activity", "quality", "other"}},
 		"confirm_method": {OneOf: []string{"sms", "exempt"}},
 		"rail_ref":       {Like: "payout_no"},

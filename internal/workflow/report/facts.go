@@ -88,30 +88,49 @@ func (s Source) facts(ctx context.Context, f statistics.Filter, by string) (all 
 	if err != nil {
 		return nil, 0, err
 	}
-	var requested projections.Where
-	requested.Is("merchant", f.Merchant)
-	requested.Within("requested_at", "utc_offset", span)
 	err = s.Views.Read(ctx, records.Name, func(r *projections.Reader) (err error) {
 		c := collector{Reader: r, filter: f, by: by, kinds: map[kind]*kind{}}
 		defer func() { all, asOf = c.facts, r.AsOf }()
 		if by == ByRule { // only refusals, which a partial index has
+			requested := requestedIn(f.Merchant, span)
 			requested.And("status = 'REFUSED' AND status <> 'PAID'")
 			c.row.status = string(domain.Refused)
 			return c.read("failure_code", "records_payouts b", requested, &c.row.detail)
 		}
-		if c.unusual, err = unusualOutcomes(r, f, requested); err != nil {
+		if c.unusual, err = unusualOutcomes(r, f, span); err != nil {
 			return err
 		}
-		if f.Merchant == "" {
-			requested.And(eachValue("merchant", "true"))
+		for _, part := range split(f, span) {
+			requested := requestedIn(f.Merchant, part)
+			if f.Merchant == "" {
+				requested.And(eachValue("merchant", "true"))
+			}
+			if err := c.read("entry", "records_payouts b", requested, &c.row.detail); err != nil {
+				return err
+			}
 		}
-		err = c.read("entry", "records_payouts b", requested, &c.row.detail)
-		if c.row, c.unusual = (kind{}), nil; err == nil {
-			err = c.read("category", "records_bookings b JOIN records_payouts p ON p.requested_position = b.requested_position", bookingsOn("day", f), &c.row.category)
-		}
-		return err
+		c.row, c.unusual = kind{}, nil
+		return c.read("category", "records_bookings b JOIN records_payouts p ON p.requested_position = b.requested_position", bookingsOn("day", f), &c.row.category)
 	})
 	return all, asOf, err
+}
+
+func requestedIn(merchant string, span projections.Span) (w projections.Where) {
+	w.Is("merchant", merchant)
+	w.Within("requested_at", "utc_offset", span)
+	return w
+}
+
+// split separates the ends of the filter's span from its middle, which is inside it in every time
+// zone. The middle needs no record's UTC offset, so it is read from an index alone.
+func split(f statistics.Filter, span projections.Span) []projections.Span {
+	first, err := time.Parse(time.DateOnly, f.From)
+	to, errTo := time.Parse(time.DateOnly, min(f.To, lastDay))
+	from := first.AddDate(0, 0, 1)
+	if err != nil || errTo != nil || f.From < firstDay || !from.Before(to) {
+		return []projections.Span{span}
+	}
+	return []projections.Span{{LocalFrom: span.LocalFrom, To: from}, {From: from, To: to}, {From: to, LocalTo: span.LocalTo}}
 }
 
 // eachValue is a term that excludes no record, and lets an index that starts with the column serve
@@ -188,9 +207,10 @@ func (c *collector) kind() *kind {
 
 // unusualOutcomes returns, by position, the period's requests that are not PAID, or whose payment
 // is a booking of its own. They have indexes of their own, so no record is read for its status.
-func unusualOutcomes(r *projections.Reader, f statistics.Filter, requested projections.Where) (map[int64]outcome, error) {
+func unusualOutcomes(r *projections.Reader, f statistics.Filter, span projections.Span) (map[int64]outcome, error) {
 	const notPaid = "status <> 'PAID'"
 	all, status := map[int64]outcome{}, ""
+	requested := requestedIn(f.Merchant, span)
 	requested.And(notPaid + " AND " + eachValue("status", notPaid))
 	query := "SELECT requested_position, status FROM records_payouts" + requested.String()
 	for position, err := range projections.Select(r, func(p *int64) []any { return []any{p, &status} }, query, requested.Args...) {

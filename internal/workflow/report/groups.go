@@ -88,15 +88,19 @@ func (s Source) Groups(ctx context.Context, f statistics.Filter, by string, limi
 func rankGroups(facts []fact, names []string, expected int) (ranks, rankOf []*rank) {
 	known, rankOf := map[string]map[string]*rank{}, make([]*rank, len(facts))
 	ranks = make([]*rank, 0, expected)
+	var byName map[string]*rank
 	for i := range facts {
 		f := &facts[i]
-		if known[f.currency] == nil {
-			known[f.currency], expected = make(map[string]*rank, expected), 0
+		if i == 0 || f.currency != facts[i-1].currency {
+			if known[f.currency] == nil {
+				known[f.currency], expected = make(map[string]*rank, expected), 0
+			}
+			byName = known[f.currency]
 		}
-		r := known[f.currency][names[i]]
+		r := byName[names[i]]
 		if r == nil {
 			r = &rank{name: names[i], currency: f.currency}
-			known[f.currency][r.name], ranks = r, append(ranks, r)
+			byName[r.name], ranks = r, append(ranks, r)
 		}
 		var d statistics.Day
 		f.addTo(&d)
