@@ -228,19 +228,3 @@ func TestRevokingATokenReplacesTheLinksThatItsAccountSaw(t *testing.T) {
 		}
 	}
 }
-
-func TestSandboxCallbackReopensNoLinkAfterGoingLive(t *testing.T) {
-	t.Parallel()
-	for mode, want := range map[string]string{types.SandboxAll: "AUTHORIZED", types.SandboxNone: "FAILED"} {
-		w := newWorldWith(t, func(o *Options) { o.Sandbox = func(string) types.Sandbox { return types.Sandbox{Payouts: mode} } })
-		w.open()
-		no := w.unclaimed(false)
-		w.give(domain.Actor{Role: domain.RoleCustomer}, "claim", domain.ClaimPayout{Payout: no, Link: 1, Transfer: 1, Rail: "sandbox"})
-		w.process(domain.SubmitPayout{Payout: no, Rail: "sandbox"}, "submit")
-		w.must("processor::sandbox", "POST", "/v1/rails/sandbox/callbacks", types.RailCallback{Reference: no, Outcome: "failed", Money: cny("5.00")})
-		var record types.Payout
-		if w.want(w.send(asOwner, "GET", m1+"/payouts/"+no, nil), 200, &record); record.Status != want {
-			t.Errorf("sandbox %s: the payout is %s, want %s", mode, record.Status, want)
-		}
-	}
-}

@@ -10,10 +10,14 @@ import (
 	"github.com/amends-ledger/amends/internal/format/accountkind"
 )
 
+// CodeSandboxClosed is the failure of a payout that was submitted to the sandbox, and had not
+// reached it when the merchant went live.
+const CodeSandboxClosed = "SANDBOX_CLOSED"
+
 // Correctable reports whether a customer may try another account after this failure: the cause is
 // not the payer's, and nobody stopped the transfer on purpose.
 func (r Result) Correctable() bool {
-	return r.State == Failed && !r.Look && r.Code != codeForgotten && !strings.Contains(r.Code, "CANCEL")
+	return r.State == Failed && !r.Look && r.Code != codeForgotten && r.Code != CodeSandboxClosed && !strings.Contains(r.Code, "CANCEL")
 }
 
 // Identity is what all spellings of the account share, without the holder's name. It joins only

@@ -136,10 +136,6 @@ func (s *Handlers) railCallback(ctx context.Context, c *route.Call, in *struct {
 		return nil, route.NewProblem(http.StatusUnprocessableEntity, "PAYMENT_DIFFERS", "the amount, currency or payee differs from the submitted payment", "no outcome was recorded; check the open breaks and the rail's statement")
 	}
 	command := reported(no, in.Body.Outcome, rails.Notice{RailID: in.Body.RailID, Code: in.Body.Code})
-	if failed, is := command.(domain.RecordFailed); is && given.Rail == types.SandboxRail && s.Sandbox != nil && s.Sandbox(merchant).Payouts != types.SandboxAll {
-		failed.Correctable = false // a reopened link of the sandbox would pay real money
-		command = failed
-	}
 	if paid, is := command.(domain.RecordPaid); is && given.Rail == "" {
 		paid.Rail = in.Rail
 		command = paid

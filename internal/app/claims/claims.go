@@ -19,6 +19,7 @@ import (
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/projections/records"
 	"github.com/amends-ledger/amends/rails"
+	"github.com/amends-ledger/amends/rails/sandbox"
 	"github.com/amends-ledger/amends/vault"
 )
 
@@ -149,6 +150,9 @@ func (s *Service) Claim(ctx context.Context, token, rail string, account rails.A
 		return s.describe(ctx, f)
 	case !f.payout.AwaitsClaim():
 		return View{}, ErrTaken
+	case rail != sandbox.Name && slices.ContainsFunc(f.payout.Claim.Submitted, simulated):
+		// Going live cancels the sandbox's links, but not one whose transfer is rejected afterwards.
+		return View{}, ErrSandbox
 	}
 	if err := s.check(f, rail, account); err != nil {
 		return View{}, err
@@ -164,6 +168,8 @@ func (s *Service) Claim(ctx context.Context, token, rail string, account rails.A
 	}
 	return s.do(ctx, token, f, claim)
 }
+
+func simulated(t domain.SubmittedTransfer) bool { return t.Rail == sandbox.Name }
 
 // check reports an *AccountError unless the rail is offered and can pay the account.
 func (s *Service) check(f *found, name string, account rails.Account) error {

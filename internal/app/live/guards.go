@@ -21,10 +21,6 @@ import (
 // held is why nothing may be submitted. Unless clustered, no other node could take the payout, and GuardedSandbox suffices.
 func (l *State) GuardSubmit(to *ledger.Ledger, held func() error, clustered bool) func(context.Context, ledger.Request, func(ledger.Receipt, error)) {
 	return func(ctx context.Context, r ledger.Request, then func(ledger.Receipt, error)) {
-		if c, ok := r.Command.(domain.RecordFailed); ok && c.Correctable {
-			go func() { then(l.recordRejectedAccount(ctx, to, r, c)) }()
-			return
-		}
 		c, submits := r.Command.(domain.SubmitPayout)
 		if !submits {
 			to.DoLater(ctx, r, then)
@@ -59,10 +55,6 @@ func (l *State) GuardSubmit(to *ledger.Ledger, held func() error, clustered bool
 	}
 }
 
-// codeWentLive is the failure of a payout that was submitted to the sandbox and had not reached
-// it when the merchant went live.
-const codeWentLive = "SANDBOX_CLOSED"
-
 // GuardedSandbox accepts no new payment for a merchant that is live. Pay is called when
 // PayoutSubmitted is durable and reads the log after that, so the sandbox never pays a submission
 // that follows RailWentLive in the log, whatever the node knew when it submitted.
@@ -86,7 +78,7 @@ func (g GuardedSandbox) Pay(ctx context.Context, p rails.Payment) (rails.Result,
 		return before, err // what it accepted earlier ends as its book says
 	}
 	return rails.Result{
-		State: rails.Failed, Code: codeWentLive, Why: "the ledger went live before the sandbox had this payout; no money moved: request it again",
+		State: rails.Failed, Code: rails.CodeSandboxClosed, Why: "the ledger went live before the sandbox had this payout; no money moved: request it again",
 	}, nil
 }
 

@@ -8,7 +8,6 @@ import (
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/ledger"
-	"github.com/amends-ledger/amends/rails/sandbox"
 )
 
 const whyCancelled = "requested in the sandbox; the ledger went live"
@@ -78,22 +77,4 @@ func (l *State) sandboxPayouts(ctx context.Context, of *ledger.Ledger, merchant 
 	}
 	slices.Sort(payouts)
 	return slices.DeleteFunc(payouts, func(no string) bool { return since[no] }), nil
-}
-
-// recordRejectedAccount records a failure after which a customer may claim again. If it is the
-// sandbox's and the merchant has gone live, the payout fails instead: its link would pay real money.
-func (l *State) recordRejectedAccount(ctx context.Context, to *ledger.Ledger, r ledger.Request, c domain.RecordFailed) (ledger.Receipt, error) {
-	simulated := false
-	err := to.View(ctx, r.Merchant, func(m *domain.Merchant) {
-		simulated = m.Payouts[c.Payout] != nil && m.Payouts[c.Payout].Rail == sandbox.Name
-	})
-	if err == nil && simulated {
-		err = l.Refresh(ctx)
-		c.Correctable = l.SandboxBarred(r.Merchant) == nil
-	}
-	if err != nil {
-		return ledger.Receipt{}, err
-	}
-	r.Command = c
-	return to.Do(ctx, r)
 }

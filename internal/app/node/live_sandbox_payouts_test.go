@@ -1,10 +1,12 @@
 package node_test
 
 import (
+	"errors"
 	"testing"
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/app/claims"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 )
@@ -35,22 +37,39 @@ func TestAddedRailPaysNoSandboxPayout(t *testing.T) {
 	}
 }
 
-// A claim that is on its way to the sandbox is not cancelled, and must not reopen its link when it fails there.
-func TestAddedRailReopensNoSandboxLink(t *testing.T) {
-	h := datadir.Home(t.TempDir())
+// submitClaim leaves a claimed payout on its way to the sandbox, and connects a real rail.
+func submitClaim(t *testing.T) (h datadir.Home, no, token string) {
+	h = datadir.Home(t.TempDir())
 	s := open(t, h, node.Options{Serves: true, ClaimURL: claimURL, NoRail: true})
 	s.openShop()
-	no, token := s.offer("bea")
+	no, token = s.offer("bea")
 	_, err := s.Claims.Claim(t.Context(), token, "sandbox", card("62229999"))
 	check(t, err)
 	s.Give("m1", "submit", domain.Actor{Role: domain.RoleProcessor}, time.Time{}, domain.SubmitPayout{Payout: no, Rail: "sandbox"})
 	check(t, s.Node.Close())
-
 	connectClaimBank(t, h, "http", "")
-	s = serveClaims(t, h)
+	return h, no, token
+}
+
+// A claim that is on its way to the sandbox is not cancelled, and must not reopen its link when it fails there.
+func TestAddedRailReopensNoSandboxLink(t *testing.T) {
+	h, no, token := submitClaim(t)
+	s := serveClaims(t, h)
 	s.Wait("m1", no, "PayoutFailed")
 	if _, err := s.Claims.Claim(t.Context(), token, "http", card("62228888")); err == nil {
 		t.Error("the sandbox's link was claimed on a real rail")
 	}
 	s.settled(0)
+}
+
+// The rejection can come from a callback, or from a node that does not know yet that the ledger is live.
+func TestLinkRejectedBySandboxTakesNoRealAccount(t *testing.T) {
+	h, no, token := submitClaim(t)
+	s := open(t, h, node.Options{Serves: true, ClaimURL: claimURL, NoRail: true})
+	s.Give("m1", "reject", domain.Actor{Role: domain.RoleProcessor}, time.Time{}, domain.RecordFailed{Payout: no, Transfer: 1, Code: "ACCOUNT_CLOSED", Correctable: true})
+	check(t, s.Node.Close())
+	s = serveClaims(t, h)
+	if _, err := s.Claims.Claim(t.Context(), token, "http", card("62228888")); !errors.Is(err, claims.ErrSandbox) {
+		t.Errorf("claim on a real rail: %v, want %v", err, claims.ErrSandbox)
+	}
 }
