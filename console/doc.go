@@ -75,5 +75,6 @@
 // a th, amounts have the class amount.
 //
 // A part with an id and data-live is replaced by itself when something of the merchant
-// changes. The script adds that, and no page needs it.
+// changes; if data-live has a value, only when that changes. The script adds that, and no page
+// needs it.
 package console

@@ -83,6 +83,27 @@ func TestRefreshKeepsATypedCode(t *testing.T) {
 	}
 }
 
+func TestActionsFollowThePayout(t *testing.T) {
+	s := newSite(t)
+	p := s.ask(apitest.Agent, types.PayoutRequest{Money: apitest.CNY("5.00"), Reason: "other", OrderNo: "o1"})
+	b := newChrome(t, s).tab(look{desk, "en", false, true})
+	b.logIn(apitest.Platform)
+	b.open("/console/records/" + p.PayoutNo)
+	code, err := s.Code(t.Context(), p.PayoutNo)
+	if err == nil {
+		_, err = s.As(apitest.Agent).Merchant("m1").Confirm(t.Context(), p.PayoutNo, code)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	b.has(`#actions [value=returned]`)
+	const evidence = `document.querySelector('#actions [name=evidence]').value`
+	b.run(chromedp.Evaluate[chromedp.Void](evidence+` = 'letter', refresh()`, chromedp.EvalAwaitPromise))
+	if got := ask[string](b, evidence); got != "letter" {
+		t.Errorf("after a refresh the evidence is %q", got)
+	}
+}
+
 // Without a connection a page says that it may be old, until there is one again.
 func TestOffline(t *testing.T) {
 	b := newChrome(t, newSite(t)).tab(look{phone, "en", false, true})

@@ -90,9 +90,11 @@ const countDown = (button) => {
   tick();
 };
 
-// served is each live part as the server sent it, before enhance changed it.
+// A part with forms names its version, so that other changes leave what was entered in them.
+const versionOf = (part) => part.dataset.live || part.outerHTML;
+// served is the version of each live part as the server sent it, before enhance changed it.
 const served = new Map();
-document.querySelectorAll('[data-live]').forEach((part) => served.set(part.id, part.outerHTML));
+document.querySelectorAll('[data-live]').forEach((part) => served.set(part.id, versionOf(part)));
 const enhance = (root) => {
   root.querySelectorAll('form[data-judge]').forEach(checkWhileTyping);
   root.querySelectorAll('[data-copy]').forEach(addCopyButton);
@@ -119,10 +121,10 @@ const refresh = async () => {
   const page = new DOMParser().parseFromString(await answer.text(), 'text/html');
   document.querySelectorAll('[data-live]').forEach((old) => {
     const now = page.getElementById(old.id);
-    if (!now || now.outerHTML === served.get(old.id)) return;
+    if (!now || versionOf(now) === served.get(old.id)) return;
     const field = typedIn();
     if (field && old.contains(field) && now.querySelector('[name="' + CSS.escape(field.name) + '"]')) return;
-    served.set(old.id, now.outerHTML);
+    served.set(old.id, versionOf(now));
     if (old.id !== 'menu') now.classList.add('fresh');
     const opened = [...old.querySelectorAll('details[open]')].map(sectionKey);
     old.replaceWith(now);
