@@ -135,6 +135,9 @@ func (l *messagingLedger) awaitPending() {
 	if early != "" {
 		l.t.Errorf("the endpoint received a message before it was confirmed: %s", early)
 	}
+	if out := l.run(0, "doctor", "-o", "csv"); !strings.Contains(out, "stopped endpoints") {
+		l.t.Errorf("doctor does not report the stopped endpoint: %s", out)
+	}
 	l.run(0, "webhooks", "replay")
 	poll.For(l.t, func() error {
 		l.mu.Lock()

@@ -143,7 +143,13 @@ func (o *Options) assemble(ctx context.Context, s *Service, p *parts) (http.Hand
 	p.metrics.MustRegister(healthGauges{m: m, home: h, ready: parts.Ready, hooks: hooks})
 	parts.Log, parts.Version, parts.Timeout = slog.Default(), o.Version, o.Config.Duration("serve.request_timeout")
 	parts.ExportFormats, parts.OrderSource, parts.Shop = o.ExportFormats, o.OrderSource, shopsOf(m)
-	parts.Upkeep.Checkup = func(ctx context.Context) types.Checkup { return checkup.Served(ctx, m, h, wall.Now()) }
+	parts.Upkeep.Checkup = func(ctx context.Context) types.Checkup {
+		found := checkup.Served(ctx, m, h, wall.Now())
+		if hooks != nil && m.Members.Mine(webhooksPart) { // only the sender knows the endpoints' states
+			found.Checks = append(found.Checks, checkup.Webhooks(hooks.CountByState())...)
+		}
+		return found
+	}
 	parts.Upkeep.Connections = &connector{Service: s, config: o.Config}
 	parts.Upkeep.Health = func(ctx context.Context) (types.Health, error) { return s.health(ctx, o.Version, wall.Now()) }
 	parts.Upkeep.Copy = func(ctx context.Context, views bool) (string, error) {
