@@ -12,8 +12,8 @@ export CGO_ENABLED := 0
 BUILDFLAGS := -trimpath -gcflags=all=-dwarf=false -ldflags=-w
 export GOFLAGS := $(strip $(filter-out $(BUILDFLAGS),$(shell $(GO) env GOFLAGS)) $(BUILDFLAGS))
 
-# The compiler, the linker and vet collect garbage less often, as do the quick tests.
-TOOLEXEC := -toolexec 'env GOGC=400'
+# The compiler, the linker and vet exit soon, so they collect garbage only for the largest packages.
+TOOLEXEC := -toolexec 'env GOGC=off GOMEMLIMIT=1500MiB'
 
 # Property tests draw the same cases in every run. RAPID_SEED=0 draws new ones.
 export RAPID_SEED ?= 1
