@@ -14,8 +14,8 @@ import (
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/eventstore/segment"
-	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/receipts"
+	"github.com/amends-ledger/amends/internal/app/simulated"
 	"github.com/amends-ledger/amends/internal/callout"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/dev/test/replica"
@@ -172,8 +172,8 @@ func OpenWithClock(ctx context.Context, wall clock.Clock, servers int, db *pgsql
 		},
 	}
 	o.Sandbox = func(string) types.Sandbox { return types.Sandbox{Payouts: types.SandboxAll, SMS: true} }
-	o.Simulated, o.Texted = func(context.Context) (bool, error) { return true, nil }, (&node.Node{Book: sms.Codebook{Store: log, Codes: codes}}).Texted
-	o.Upkeep.DemoRail = node.DemoRail{Bank: bank}
+	o.Simulated, o.Texted = func(context.Context) (bool, error) { return true, nil }, simulated.Inbox{Book: sms.Codebook{Store: log, Codes: codes}}.Texted
+	o.Upkeep.DemoRail = simulated.Rail{Bank: bank}
 	o.StatementFiles, o.StatementKey = filepath.Join(w.folder, "statements"), key
 	o.Attachments = attachment.Open(filepath.Join(w.folder, "attachments.db"))
 	o.FetchReceipt = (&receipts.Fetcher{ // on demand only

@@ -13,6 +13,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/live"
 	"github.com/amends-ledger/amends/internal/app/settings"
+	"github.com/amends-ledger/amends/internal/app/simulated"
 	"github.com/amends-ledger/amends/internal/app/telemetry"
 	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/rails/sandbox"
@@ -260,7 +261,7 @@ func pays(r types.Rail) int {
 }
 
 // demoBook is what the demo rail paid, by currency.
-func demoBook(ctx context.Context, demo Bank) (book []types.RailTotal, err error) {
+func demoBook(ctx context.Context, demo simulated.Bank) (book []types.RailTotal, err error) {
 	totals, err := demo.Totals(ctx)
 	for currency, t := range totals {
 		paid := types.Sum{Amount: domain.Money{Minor: t.Minor, Currency: currency}.Amount(), Currency: string(currency)}

@@ -27,6 +27,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/members"
 	"github.com/amends-ledger/amends/internal/app/receipts"
 	"github.com/amends-ledger/amends/internal/app/settings"
+	"github.com/amends-ledger/amends/internal/app/simulated"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/pgsql"
 	"github.com/amends-ledger/amends/internal/storage/filesync"
@@ -64,7 +65,7 @@ type Node struct {
 	Payer        *rails.Dispatcher // nil: nothing is paid
 	ordersReady  func()            // nil unless late submissions wait for it
 	Bank         *sandbox.Bank     // nil: nobody has one, or all nodes the same
-	Demo         Bank              // whichever it is
+	Demo         simulated.Bank    // whichever it is
 	Connected    connected
 	Live         *live.State
 	identity     *live.Identity // nil unless the log replaced a sandbox's

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"log/slog"
 
-	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/settings"
 	"github.com/amends-ledger/amends/sms"
@@ -39,19 +38,6 @@ type silent struct {
 func (s silent) Name() string { return s.name }
 
 func (s silent) Send(context.Context, sms.Message) (string, error) { return "", s.why }
-
-// Texted lists the codes that were texted and can still be used, of one merchant or of all
-// (""), with pseudonyms for phones.
-func (m *Node) Texted(ctx context.Context, merchant string) (all []types.Texted, err error) {
-	open, err := m.Book.Open(ctx, merchant)
-	for _, t := range open {
-		all = append(all, types.Texted{
-			Merchant: t.Merchant, PayoutNo: t.Payout, Money: types.Money{Amount: t.Money.Amount(), Currency: string(t.Money.Currency)}, Phone: t.Phone,
-			Send: t.Send, Code: t.Code, ExpiresAt: t.ExpiresAt, Payouts: t.Count,
-		})
-	}
-	return all, err
-}
 
 // Texts reads what the provider of texts tells of them.
 type Texts struct {

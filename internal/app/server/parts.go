@@ -30,6 +30,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/app/receipts"
+	"github.com/amends-ledger/amends/internal/app/simulated"
 	"github.com/amends-ledger/amends/internal/app/telemetry"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/ledger/timers"
@@ -201,7 +202,7 @@ func openCluster(ctx context.Context, m *node.Node, h datadir.Home) (*api.Cluste
 // partsOf are the parts of a node that its API works with, wherever it is.
 func partsOf(m *node.Node, h datadir.Home, wall clock.Clock) api.Options {
 	o := api.Options{
-		Ledger: m.Ledger, Past: m.Past, Store: m.Store, Index: m.Index, Views: m.DB, Runner: m.Runner, Vault: m.Vault, Rails: m.Rails, Rail: m.Connected.Rail, Texted: m.Texted, Sandbox: m.Live.Sandbox,
+		Ledger: m.Ledger, Past: m.Past, Store: m.Store, Index: m.Index, Views: m.DB, Runner: m.Runner, Vault: m.Vault, Rails: m.Rails, Rail: m.Connected.Rail, Texted: simulated.Inbox{Book: m.Book}.Texted, Sandbox: m.Live.Sandbox,
 		Exports: filepath.Join(string(h), "exports"), Jumped: m.Clock, Clock: wall, Checkpoints: signedBy(m), Agreements: agreement.New(os.DirFS(filepath.Join(string(h), "agreements"))),
 	}
 	o.StatementFiles, o.StatementKey, o.SyncFiles = h.StatementFiles(), m.StatementKey, m.SyncFiles
@@ -221,7 +222,7 @@ func partsOf(m *node.Node, h datadir.Home, wall clock.Clock) api.Options {
 	o.Upkeep.Funds, o.Upkeep.CheckFunds = m.Funds(h).Last, m.Funds(h).Check
 	o.Upkeep.SameAccount = func(rail string) []string { return node.SameAccount(h, rail) }
 	if m.Demo != nil {
-		o.Upkeep.DemoRail = node.DemoRail{Bank: m.Demo}
+		o.Upkeep.DemoRail = simulated.Rail{Bank: m.Demo}
 	}
 	if m.Checkpoints != nil {
 		o.Countersigned = func() (audit.Checkpoint, bool, error) {

@@ -9,6 +9,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/checkup"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/simulated"
 	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/internal/vfs"
 	"github.com/amends-ledger/amends/ledger/keyindex"
@@ -17,7 +18,7 @@ import (
 )
 
 // DemoRail is the sandbox as a node gives it to the API.
-type DemoRail = node.DemoRail
+type DemoRail = simulated.Rail
 
 // Node has only its secrets on disk. Close it.
 type Node struct {

@@ -1,4 +1,5 @@
-package node
+// Package simulated gives the API access to the sandbox rail and the demo inbox.
+package simulated
 
 import (
 	"context"
@@ -12,11 +13,11 @@ import (
 	"github.com/amends-ledger/amends/rails/sandbox"
 )
 
-// DemoRail is the demo rail as the API tells it what payments shall meet.
-type DemoRail struct{ Bank }
+// Rail is the sandbox rail, with the faults that the API can order for its payments.
+type Rail struct{ Bank }
 
 // Unwrap lets rails.As find what the sandbox offers.
-func (d DemoRail) Unwrap() rails.Rail { return d.Bank }
+func (d Rail) Unwrap() rails.Rail { return d.Bank }
 
 // Bank is the sandbox rail with its book: a *sandbox.Bank, or in a cluster a *sandbox.Shared.
 type Bank interface {
@@ -41,13 +42,13 @@ var demoFaults = map[string]sandbox.FaultKind{
 }
 
 // Faults implements api.DemoRail. It is empty while the database is unavailable.
-func (d DemoRail) Faults() types.RailFaults {
+func (d Rail) Faults() types.RailFaults {
 	faults, _ := d.ListFaults(context.Background())
 	return faults
 }
 
 // ListFaults is what the API calls instead of Faults.
-func (d DemoRail) ListFaults(ctx context.Context) (types.RailFaults, error) {
+func (d Rail) ListFaults(ctx context.Context) (types.RailFaults, error) {
 	if own, ok := d.Bank.(*sandbox.Bank); ok {
 		return faultsOf(own.Orders()), nil
 	}
@@ -64,7 +65,7 @@ func faultsOf(standing []sandbox.Standing, silent []string) types.RailFaults {
 }
 
 // Order implements api.DemoRail.
-func (d DemoRail) Order(ctx context.Context, f types.RailFault) (types.RailFault, error) {
+func (d Rail) Order(ctx context.Context, f types.RailFault) (types.RailFault, error) {
 	kind, known := demoFaults[f.Fault]
 	if !known {
 		return f, errors.New("unknown sandbox rail fault: " + f.Fault)
@@ -98,7 +99,7 @@ func faultOf(s sandbox.Standing) types.RailFault {
 }
 
 // Settle implements api.DemoRail.
-func (d DemoRail) Settle(ctx context.Context, payout string, paid bool) (bool, error) {
+func (d Rail) Settle(ctx context.Context, payout string, paid bool) (bool, error) {
 	spoke, err := d.Speak(ctx, payout)
 	if err != nil {
 		return false, err
@@ -108,7 +109,7 @@ func (d DemoRail) Settle(ctx context.Context, payout string, paid bool) (bool, e
 }
 
 // Statement lists what the sandbox rail has paid for a merchant.
-func (d DemoRail) Statement(ctx context.Context, merchant string) (all []types.StatementLine, err error) {
+func (d Rail) Statement(ctx context.Context, merchant string) (all []types.StatementLine, err error) {
 	for e, err := range d.EntriesOf(ctx, merchant) {
 		if err != nil {
 			return nil, err
