@@ -27,7 +27,7 @@ type homeView struct {
 	Currencies []dayFigures
 	Available  *types.Money // of one merchant's wallet
 	Quota      *used        // of an agent, today
-	Latest     string       // see latestMonth
+	Latest     *choice      // see latestMonth
 	Pay        bool
 	Stopped    string // why the merchant cannot pay
 	Service    bool   // the person may open the Service page

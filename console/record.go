@@ -145,7 +145,7 @@ func (v *visit) recordView(no string) (*recordView, error) {
 		return nil, err
 	}
 	if v.can("list-attachments") && (v.caller.Role != string(domain.RoleAgent) || v.isCaller(p.RequestedBy)) {
-		if view.Files, err = v.attachments(p.PayoutNo, "", true); err == nil && view.Status == string(domain.Refused) {
+		if view.Files, err = v.attachments(p.PayoutNo, "", true); err == nil && (p.Waiting != nil || view.Status == string(domain.Refused)) {
 			view.Files.Fetch = false // no provider has heard of it
 		}
 	}

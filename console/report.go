@@ -2,6 +2,7 @@ package console
 
 import (
 	"net/http"
+	"net/url"
 	"slices"
 	"strconv"
 	"strings"
@@ -22,6 +23,7 @@ var reportPage = page{
 type reportView struct {
 	Form     *form
 	Period   period
+	From, To string // in the form: the period, or the invalid one that was entered
 	Currency string
 	All      bool   // it covers all merchants with that currency
 	Merchant string // or what stands for all
@@ -43,8 +45,8 @@ type reportView struct {
 	Formats   []string
 	Made      *moment
 	Zone      string
-	Latest    string // see latestMonth
-	Simulated bool   // the figures include payouts that the sandbox paid
+	Latest    *choice // see latestMonth
+	Simulated bool    // the figures include payouts that the sandbox paid
 }
 
 // outcomeRow is what became of some requests.
@@ -80,6 +82,10 @@ func showReport(v *visit) (any, error) {
 		Form: v.newForm(), Period: p, Name: p.name(v), Currency: v.about.Profile.Currency, All: v.coversCurrency(), Merchant: v.shopName(),
 		Made: v.at(&now), Zone: v.zone.String(),
 	}
+	r.From, r.To = p.From(), p.To()
+	if invalid != nil {
+		r.From, r.To = v.FormValue("from"), v.FormValue("to")
+	}
 	if r.All {
 		r.Currency = strings.ToUpper(v.FormValue("currency"))
 		r.Merchant = v.say("report.all", "currency", r.Currency)
@@ -96,6 +102,12 @@ func showReport(v *visit) (any, error) {
 	}
 	if !r.All {
 		if err := r.addAccounts(v); err != nil {
+			return nil, err
+		}
+	}
+	if r.Table == nil {
+		var err error
+		if r.Latest, err = v.latestMonth(r.Period.start.Format(monthLayout)); err != nil {
 			return nil, err
 		}
 	}
@@ -177,22 +189,26 @@ func (r *reportView) addAccounts(v *visit) error {
 			r.Movements = append(r.Movements, keyValue{row.sign + " " + v.say(row.name), shownIn(n, row.sum.Currency)})
 		}
 	}
-	if err == nil && r.Table == nil {
-		r.Latest, err = v.latestMonth(r.Period.start.Format(monthLayout))
-	}
 	return err
 }
 
-// latestMonth is the month of the merchant's newest request; "" unless it is before the given one.
-func (v *visit) latestMonth(before string) (string, error) {
-	page, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{}, client.Page{Limit: 1})
+// latestMonth leads to the report for the month of the page's newest request. It is nil unless that
+// month is before the given one.
+func (v *visit) latestMonth(before string) (*choice, error) {
+	q := url.Values{}
+	if v.coversCurrency() {
+		q.Set("currency", strings.ToUpper(v.FormValue("currency")))
+	}
+	page, err := v.covered().PayoutsPage(v.Context(), client.PayoutFilter{Currency: q.Get("currency")}, client.Page{Limit: 1})
 	if err != nil || len(page.Payouts) == 0 || page.Payouts[0].RequestedAt == nil {
-		return "", err
+		return nil, err
 	}
-	if month := page.Payouts[0].RequestedAt.In(v.zone).Format("2006-01"); month < before {
-		return month, nil
+	month := page.Payouts[0].RequestedAt.In(v.zone).Format(monthLayout)
+	if month >= before {
+		return nil, nil
 	}
-	return "", nil
+	q.Set("month", month)
+	return &choice{Name: month, Href: Root + "/report?" + q.Encode()}, nil
 }
 
 // hasSimulated reports whether the sandbox paid a payout of the period on a ledger that is live now.

@@ -147,6 +147,12 @@ func TestReportPeriods(t *testing.T) {
 		}
 	}
 	b.get(Root+"/report?month="+monthOf(clocktest.Now().AddDate(0, 1, 0))).has(t, english("report.previous", "value", "¥12.30"), `<rect class="past"`, english("report.sales.unknown"))
+	if got := b.get(Root + "/report?from=2024-03-02&to=2024-03-01"); !strings.Contains(got.html, `value="2024-03-02"`) {
+		t.Error("the form lost the invalid dates")
+	}
+	s.addShop("m2", "Second shop", "Asia/Shanghai")
+	s.as(apitest.Platform).get(Root+"/report?merchant=&currency=CNY&month="+monthOf(clocktest.Now().AddDate(0, 3, 0))).
+		has(t, `id="latest"`, "currency=CNY&amp;month="+monthOf(clocktest.Now()))
 	today := clocktest.Now().Add(shanghai).UTC().Format(time.DateOnly)
 	for _, what := range []string{"payouts", "wallet", "quota", "journal", "trial-balance"} {
 		b.post(Root+"/exports", "what", what, "format", "csv", "from", today, "to", today).has(t, "12.30")
