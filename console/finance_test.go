@@ -121,6 +121,20 @@ func TestStatementPreviewAgreesWithImport(t *testing.T) {
 	}
 }
 
+func TestUnknownStatementAsksOnlyForWhatItNeeds(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	no := s.pay("o1", "5.00")
+	b := s.upToDate(apitest.Finance)
+	page := b.upload("/upload/statement", "bank.csv", []byte("Date,Description,Amount,Balance\n2026-06-15,"+no+",-5.00,95.00\n"), "rail", "sandbox")
+	if n := strings.Count(page.html, "no column was found"); n != 1 {
+		t.Errorf("%d columns are asked for, want only the payout's number", n)
+	}
+	if page = b.pressOn(page, "preview", "column_reference", "h:Description"); !strings.Contains(page.html, `<details open=""><summary>`+english("upload.mapping")) {
+		t.Error("the mapping is collapsed, although the date has no column yet")
+	}
+}
+
 func TestFinanceOfOneMerchantIsToldWhatItLacks(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)

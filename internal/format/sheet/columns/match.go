@@ -227,7 +227,11 @@ func (m *Matcher) Missing() (at cell.Row, all []error) {
 		return m.nearest, []error{fault.New("column.header",
 			"fields", strings.Join(needed, ", "), "headings", Headings(m.nearest), "example", strings.Join(example, ","))}
 	}
-	for _, f := range m.lacking(found) {
+	lacking := m.lacking(found)
+	if slices.ContainsFunc(lacking, func(f Field) bool { return !f.UnlessMapped }) { // it takes a mapping anyway
+		lacking = slices.DeleteFunc(lacking, func(f Field) bool { return f.UnlessMapped })
+	}
+	for _, f := range lacking {
 		all = append(all, fault.New("column.missing", "field", f.Name, "headings", Headings(m.nearest)))
 	}
 	return m.nearest, all
