@@ -60,7 +60,7 @@ func showHealth(v *visit, view *healthView) (any, error) {
 		view.Expiries = append(view.Expiries, certificateRow{c, v.at(&c.ExpiresAt)})
 	}
 	view.BackupOld = v.c.now().Sub(view.BackupAt) > backupOldAfter
-	view.Warns = view.BackupError != "" || len(view.ExcessLimits) > 0 || slices.ContainsFunc(view.Certificates, func(c types.Certificate) bool { return c.Expiring })
+	view.Warns = view.BackupError != "" || view.StoppedWebhooks > 0 || len(view.ExcessLimits) > 0 || slices.ContainsFunc(view.Certificates, func(c types.Certificate) bool { return c.Expiring })
 	rails, err := v.api.Rails(ctx, view.Book)
 	if err != nil {
 		return nil, err

@@ -8,7 +8,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/amends-ledger/amends/api"
 	"github.com/amends-ledger/amends/api/apitest"
+	"github.com/amends-ledger/amends/api/types"
 )
 
 // has fails unless a page shows all of some texts.
@@ -116,4 +118,12 @@ func TestTry(t *testing.T) {
 func TestUnknownMerchantIsNotFound(t *testing.T) {
 	t.Parallel()
 	newSite(t).as(apitest.Platform).get(shopsPath+"nope").hasStatus(t, 404)
+}
+
+func TestHealthWarnsOfStoppedWebhooks(t *testing.T) {
+	t.Parallel()
+	s := newSiteWith(t, func(o *api.Options) {
+		o.Upkeep.Health = func(context.Context) (types.Health, error) { return types.Health{StoppedWebhooks: 2}, nil }
+	}, nil)
+	s.as(apitest.Platform).get(Root+"/platform/health").has(t, english("health.warns"), english("health.webhooks", "count", 2))
 }

@@ -9,6 +9,8 @@ type Health struct {
 	BackupError  string        `json:"backup_error,omitempty" doc:"Why the continuous backup is failing"`
 	Certificates []Certificate `json:"certificates,omitempty"`
 	ExcessLimits []ExcessLimit `json:"excess_limits,omitempty"`
+
+	StoppedWebhooks int `json:"stopped_webhooks,omitempty" doc:"Endpoints that receive no events until they are replayed. Reported by the node that delivers webhooks"`
 }
 
 // Certificate is a TLS certificate of the server, or one that a rail depends on.

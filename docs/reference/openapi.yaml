@@ -4469,6 +4469,10 @@ components:
           items:
             $ref: "#/components/schemas/ExcessLimit"
           type: array
+        stopped_webhooks:
+          description: Endpoints that receive no events until they are replayed. Reported by the node that delivers webhooks
+          format: int64
+          type: integer
         version:
           type: string
       required:

@@ -10,13 +10,14 @@ import (
 	"github.com/amends-ledger/amends/internal/app/backups"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/notices"
+	"github.com/amends-ledger/amends/webhooks"
 )
 
 // lastCertificateNotice is when an expiring certificate is reported a second time.
 const lastCertificateNotice = 7 * 24 * time.Hour
 
-func (s *Service) health(ctx context.Context, version string, now time.Time) (types.Health, error) {
-	out := types.Health{Version: version, Certificates: s.allCertificates(now)}
+func (s *Service) health(ctx context.Context, hooks *webhooks.Sender, version string, now time.Time) (types.Health, error) {
+	out := types.Health{Version: version, Certificates: s.allCertificates(now), StoppedWebhooks: stoppedWebhooks(s.Node, hooks)}
 	last, _, unreadable := backups.Last(s.Home)
 	if out.BackupAt, out.BackupError = last.MadeAt, last.Error; unreadable != nil {
 		out.BackupError = unreadable.Error()

@@ -146,13 +146,11 @@ func (o *Options) assemble(ctx context.Context, s *Service, p *parts) (http.Hand
 	parts.ExportFormats, parts.OrderSource, parts.Shop = o.ExportFormats, o.OrderSource, shopsOf(m)
 	parts.Upkeep.Checkup = func(ctx context.Context) types.Checkup {
 		found := checkup.Served(ctx, m, h, wall.Now())
-		if hooks != nil && m.Members.Mine(webhooksPart) { // only the sender knows the endpoints' states
-			found.Checks = append(found.Checks, checkup.Webhooks(hooks.CountByState())...)
-		}
+		found.Checks = append(found.Checks, checkup.Webhooks(stoppedWebhooks(m, hooks))...)
 		return found
 	}
 	parts.Upkeep.Connections = &connector{Service: s, config: o.Config}
-	parts.Upkeep.Health = func(ctx context.Context) (types.Health, error) { return s.health(ctx, o.Version, wall.Now()) }
+	parts.Upkeep.Health = func(ctx context.Context) (types.Health, error) { return s.health(ctx, hooks, o.Version, wall.Now()) }
 	parts.Upkeep.Copy = func(ctx context.Context, views bool) (string, error) {
 		name, err := m.Backups(h).FreezeWithin(ctx, views && o.Open.Views == "")
 		return name, problem.Saying(err)

@@ -54,6 +54,14 @@ func (o *Options) webhooks(ctx context.Context, m *node.Node, h datadir.Home, ri
 	return sender, nil
 }
 
+// stoppedWebhooks is 0 unless this node delivers webhooks, since no other knows their states.
+func stoppedWebhooks(m *node.Node, hooks *webhooks.Sender) int {
+	if hooks == nil || !m.Members.Mine(webhooksPart) {
+		return 0
+	}
+	return hooks.CountByState()[webhooks.Stopped]
+}
+
 // openWebhooks opens the file of webhooks, or begins it where there never was one.
 func openWebhooks(ctx context.Context, h datadir.Home, o webhooks.Options) (*webhooks.Sender, error) {
 	if lost, err := h.LostWebhooks(); err != nil || lost {
