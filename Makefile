@@ -13,7 +13,8 @@ BUILDFLAGS := -trimpath -gcflags=all=-dwarf=false -ldflags=-w
 export GOFLAGS := $(strip $(filter-out $(BUILDFLAGS),$(shell $(GO) env GOFLAGS)) $(BUILDFLAGS))
 
 # The compiler, the linker and vet exit soon, so they collect garbage only for the largest packages.
-TOOLEXEC := -toolexec 'env GOGC=off GOMEMLIMIT=1500MiB'
+TOOLENV := env GOGC=off GOMEMLIMIT=1500MiB
+TOOLEXEC := -toolexec '$(TOOLENV)'
 
 # Property tests draw the same cases in every run. RAPID_SEED=0 draws new ones.
 export RAPID_SEED ?= 1
@@ -36,7 +37,7 @@ HAS_C = printf '%s\n' '\#include <stdlib.h>' 'int main(void) { return 0; }' | $$
 # make vet checks more than go test would. Many tests wait for servers, so more packages run at
 # once than there are CPUs on a small machine. The timeout, per package, only ends a hang.
 JOBS ?= $$(($$(getconf _NPROCESSORS_ONLN) + 2))
-TESTFLAGS = $(TOOLEXEC) -vet=off -timeout 60m -p $(JOBS)
+TESTFLAGS = -toolexec '$(TOOLENV) "$(CURDIR)/internal/dev/test/toolexec"' -vet=off -timeout 60m -p $(JOBS)
 FUZZTIME ?= 5s
 SEEDS ?= 200
 VERSION ?= $(shell sed -n 's/^var version = "\(.*\)"/\1/p' cmd/amends/main.go)
@@ -180,7 +181,7 @@ bench:
 # RELEASE may also name a binary, and TREE one of the working tree. ARGS='-args -h' lists the sizes that can be set.
 ## bench-compare: compare the speed of RELEASE and the working tree; ONLY=idle selects
 bench-compare:
-	$(GO) test ./internal/dev/compare -run '^$$' -bench Compare -benchtime 1x -timeout 0 -release '$(RELEASE)' -tree '$(TREE)' -rounds $(ROUNDS) -only '$(ONLY)' $(ARGS)
+	$(GO) test -tags long ./internal/dev/compare -run '^$$' -bench Compare -benchtime 1x -timeout 0 -release '$(RELEASE)' -tree '$(TREE)' -rounds $(ROUNDS) -only '$(ONLY)' $(ARGS)
 
 # PAYOUTS=10000 is a quick look; with the usual 100,000, and a million in the end, it
 # takes half an hour and 5 GB of disk.

@@ -18,6 +18,9 @@ func TestMain(m *testing.M) {
 // TestNodes: nodes that share a ring take each other's tokens, and a second after one of them
 // has revoked a token, all refuse it.
 func TestNodes(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: several nodes on PostgreSQL")
+	}
 	w := newWorld(t)
 	address := projtest.PostgresURL(t)
 	var rings [3]*Ring

@@ -284,12 +284,18 @@ func kills(times int) int {
 }
 
 func TestKill(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: crashes the views many times")
+	}
 	log, _ := story(t, 7, 1, 150)
 	projtest.Kill(t, log, views(), projtest.SQLite, 7, kills(1))
 }
 
 // A rebuild that dies, of every view.
 func TestKillRebuild(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: crashes the views many times")
+	}
 	log, _ := story(t, 8, 1, 120)
 	for n, v := range views() {
 		t.Run(v.Name, func(t *testing.T) { projtest.KillRebuild(t, log, v, projtest.SQLite, uint64(n), kills(1)) })

@@ -71,6 +71,9 @@ func firstDifference(old, now string) string {
 }
 
 func TestTheSameCodeGivesTheSameBytes(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: generates the references several times")
+	}
 	again, err := generate(root)
 	if err != nil {
 		t.Fatal(err)

@@ -98,6 +98,9 @@ func TestApply(t *testing.T) {
 // A module of its own, with bugs that are caught and such that are not: the lab must
 // tell one from the other.
 func TestLab(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: compiles and runs tests")
+	}
 	root := t.TempDir()
 	for name, content := range map[string]string{
 		"go.mod": "module example.com/m\n\ngo 1.24\n",
