@@ -94,7 +94,11 @@ func notDone(ctx context.Context, err error) error {
 func (lp *loop) look(ctx context.Context, r *round, t *task) (answered bool) {
 	st := t.decided.st
 	if lp.ahead(st) {
-		return lp.putOff(r, t, nil)
+		if t.needed == nil || t.needed(st.m) {
+			return lp.putOff(r, t, nil)
+		}
+		t.answer(0)
+		return true
 	}
 	if _, err := lp.confirm(ctx, st); err != nil {
 		return lp.putOff(r, t, notDone(ctx, err))

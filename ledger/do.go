@@ -108,6 +108,18 @@ func (l *Ledger) View(ctx context.Context, merchant string, look func(*domain.Me
 	return l.view(ctx, merchant, look)
 }
 
+// ViewIf is View for a frequent question whose answer is usually empty. While commands are being
+// stored, View waits for them and holds up later ones. ViewIf then first shows needed the state
+// that they will lead to, and returns without calling look if it reports false.
+func (l *Ledger) ViewIf(ctx context.Context, merchant string, needed func(*domain.Merchant) bool, look func(*domain.Merchant)) error {
+	t := l.newTask()
+	t.merchant, t.stream, t.look = merchant, domain.MerchantStream(merchant), look
+	if !l.o.Store.Caps().Shared { // else that state may lack another node's events
+		t.needed = needed
+	}
+	return l.carryOut(ctx, t).Err
+}
+
 // Zone is the name of a merchant's time zone, "" if it is not registered. Unlike View it
 // seldom waits for a turn: of a zone that was changed a moment ago it may tell the old one.
 func (l *Ledger) Zone(ctx context.Context, merchant string) (zone string, err error) {

@@ -21,8 +21,9 @@ type task struct {
 	booked   bool // its reference was booked before, by the event at earlier
 	earlier  int64
 	tries    int
-	look     func(*domain.Merchant) // of a View; must not keep or change the state
-	reads    []domain.Command       // of a look: what they read is in memory for it
+	look     func(*domain.Merchant)      // of a View; must not keep or change the state
+	needed   func(*domain.Merchant) bool // see ViewIf
+	reads    []domain.Command            // of a look: what they read is in memory for it
 
 	decided decision
 	result  Result

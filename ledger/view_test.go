@@ -94,3 +94,30 @@ func TestViewWaitsForWhatItShows(t *testing.T) {
 		h.gate.open = true
 	})
 }
+
+func TestViewIfWaitsOnlyIfNeeded(t *testing.T) {
+	for _, needed := range []bool{false, true} {
+		synctest.Test(t, func(t *testing.T) {
+			h := newGated(t)
+			h.give(credit("first", 1))
+			h.append()
+			h.give(credit("second", 2))
+			var looked atomic.Bool
+			done := make(chan error, 1)
+			go func() {
+				done <- h.ViewIf(t.Context(), "m", func(*domain.Merchant) bool { return needed }, func(*domain.Merchant) { looked.Store(true) })
+			}()
+			synctest.Wait()
+			h.verdict(nil)
+			h.append() // of second, while the loop goes on to the view
+			synctest.Wait()
+			if waits := len(done) == 0; waits != needed || looked.Load() {
+				t.Errorf("needed %t: before the commit, waits is %t and looked is %t", needed, waits, looked.Load())
+			}
+			h.verdict(nil)
+			if err := <-done; err != nil || looked.Load() != needed {
+				t.Errorf("needed %t: looked is %t, error %v", needed, looked.Load(), err)
+			}
+		})
+	}
+}

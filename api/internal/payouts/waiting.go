@@ -26,7 +26,11 @@ func (s *Handlers) waiting(ctx context.Context, c *route.Call, no string) (out *
 	var lost explain.Facts   // why its text is not on the phone
 	var spent domain.Failure // why its code counts no more
 	about := explain.Context{Merchant: c.Merchant, Payout: no, Zone: s.messageZone(ctx, c.Merchant)}
-	err = s.Ledger.View(ctx, c.Merchant, func(m *domain.Merchant) {
+	mayWait := func(m *domain.Merchant) bool {
+		p := m.Payouts[no]
+		return p != nil && (p.Confirming || p.State != domain.Submitted && p.State != domain.Paid)
+	}
+	err = s.Ledger.ViewIf(ctx, c.Merchant, mayWait, func(m *domain.Merchant) {
 		p := m.Payouts[no] // what waits never leaves memory
 		if p == nil {
 			return
@@ -139,7 +143,8 @@ func noteBlocked(w *types.Waiting, m *domain.Merchant, p *domain.Payout, lang ex
 func (s *Handlers) obstacles(ctx context.Context, c *route.Call, no string) (*[]types.Failure, error) {
 	var out []types.Failure
 	about := explain.Context{Merchant: c.Merchant, Payout: no, Zone: s.messageZone(ctx, c.Merchant)}
-	err := s.Ledger.View(ctx, c.Merchant, func(m *domain.Merchant) {
+	holdsBack := func(m *domain.Merchant) bool { return len(m.HeldBackBy()) > 0 }
+	err := s.Ledger.ViewIf(ctx, c.Merchant, holdsBack, func(m *domain.Merchant) {
 		if p := m.Payouts[no]; p == nil || p.State != domain.Authorized || p.AwaitsClaim() {
 			return
 		}
