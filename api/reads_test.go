@@ -1,11 +1,14 @@
 package api
 
 import (
+	"bytes"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/projtest"
 	"github.com/amends-ledger/amends/projections/records"
@@ -64,4 +67,36 @@ func TestReadsWhileViewsAreBehind(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestNewPayoutIsReadWithoutTheView(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.open()
+	var hangs atomic.Bool
+	o := w.options
+	o.Metrics, o.Exports = nil, ""
+	o.Views = projtest.SQLite(t)(t, projections.Options{Statement: func(string) error {
+		if hangs.Load() {
+			<-t.Context().Done()
+		}
+		return nil
+	}})
+	var stop func()
+	o.Runner, stop = projtest.Start(t, o.Store, o.Views, []*projections.View{records.View()}, projections.RunnerOptions{})
+	t.Cleanup(stop)
+	if err := o.Runner.WaitFor(t.Context(), 1); err != nil {
+		t.Fatal(err)
+	}
+	hangs.Store(true)
+	behind := New(o)
+
+	var asked types.PayoutReceipt
+	w.want(w.send(asOwner, "POST", m1+"/payouts", w.payoutOf("o1", "1.00"), "Idempotency-Key", "k"), 201, &asked)
+	path := m1 + "/payouts/" + asked.PayoutNo
+	poll.Until(t, "the events give the same response as the view", func() bool { // the payout may advance in between
+		want, got := w.send(asOwner, "GET", path+"?min_position=0", nil), w.at(behind, asOwner, "GET", path, "")
+		return got.StatusCode == 200 && bytes.Equal(got.body, want.body)
+	})
+	w.want(w.at(behind, asOwner, "GET", path+"?min_position=0", ""), 404, nil)
 }

@@ -63,8 +63,10 @@ type Runner struct {
 	claimed atomic.Bool   // the database says that the views are this log's
 	standby atomic.Bool   // from StandBy until Run has opened the views
 	waiting atomic.Int64  // readers in WaitFor
-	waited  atomic.Int64  // when the last of them began to wait, in Unix nanoseconds
+	waited  atomic.Int64  // when a reader last found a view behind, in Unix nanoseconds
 	nudge   chan struct{} // says that a reader began to wait, or that the writer's channel is full
+
+	recent recentEvents
 
 	mu      sync.Mutex
 	tracks  map[string]*track // by view; marks in them change under mu
@@ -175,7 +177,7 @@ func (r *Runner) session(ctx context.Context) error {
 		return err
 	}
 	events := make(chan Event, r.o.Batch)
-	wg.Go(func() { stop(r.tail(ctx, events)) })
+	wg.Go(func() { stop(r.tail(ctx, events, history)) })
 	wg.Go(func() {
 		select {
 		case err := <-r.db.damage:

@@ -12,7 +12,8 @@ import (
 //
 // It asks for all types: an event that no view reads still moves the marks, so
 // that a reader who waits for its own command's position is always answered.
-func (r *Runner) tail(ctx context.Context, events chan<- Event) error {
+func (r *Runner) tail(ctx context.Context, events chan<- Event, history eventstore.Position) error {
+	defer r.recent.reset()
 	r.applying.Lock()
 	after := r.end.position
 	r.applying.Unlock()
@@ -21,8 +22,12 @@ func (r *Runner) tail(ctx context.Context, events chan<- Event) error {
 			return nil
 		}
 		kind := r.kinds[n.Event.Type]
+		e := decodeKind(n.Event, kind, kind > 0)
+		if e.Position > history {
+			r.recent.add(&e)
+		}
 		select {
-		case events <- decodeKind(n.Event, kind, kind > 0):
+		case events <- e:
 		case <-ctx.Done():
 			return ctx.Err()
 		}

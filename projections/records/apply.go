@@ -84,9 +84,7 @@ func (w *writer) apply(e *projections.Event) error {
 		if b.Confirm == domain.ConfirmRecovered && w.payouts.Get(no) != nil { // a retry was refused before the payment was known
 			return w.update(e, w.payouts.Change(no))
 		}
-		return w.begin(e, b.Payout, &b.PayoutTerms, Record{
-			Status: string(domain.Requested), ConfirmMethod: b.Confirm, Label: b.Label, ReasonLabel: b.ReasonLabel,
-		})
+		return w.begin(e, requestedRecord(e, &b))
 	case domain.PayoutRefused:
 		r := Record{Status: string(domain.Refused), NamedMerchant: b.Merchant, Label: b.Label, ReasonLabel: b.ReasonLabel}
 		if err := marshal(&r.Failures, b.Failures); err != nil {
@@ -95,7 +93,8 @@ func (w *writer) apply(e *projections.Event) error {
 		if len(b.Failures) > 0 {
 			r.FailureCode = string(b.Failures[0].Rule)
 		}
-		return w.begin(e, b.Payout, &b.PayoutTerms, r)
+		r.setRequest(e, b.Payout, &b.PayoutTerms)
+		return w.begin(e, r)
 	case domain.WalletDebited:
 		if no == "" { // a withdrawal
 			return nil
@@ -133,7 +132,10 @@ func (w *writer) update(e *projections.Event, r *storedRecord) error {
 	if railID != "" {
 		w.references.Add(reference{int64(e.Position), railID, r.Payout})
 	}
-	if err := r.change(e, w.calendar); err != nil {
+	if err := r.change(e); err != nil {
+		return err
+	}
+	if err := w.setDay(e, &r.Record); err != nil {
 		return err
 	}
 	if err := w.book(e, &r.Record); err != nil {
@@ -146,8 +148,26 @@ func (w *writer) update(e *projections.Event, r *storedRecord) error {
 	return w.step(e, r)
 }
 
-// begin adds the record of a request.
-func (w *writer) begin(e *projections.Event, no string, t *domain.PayoutTerms, r Record) error {
+// setDay notes the merchant's day of a payment or a return.
+func (w *writer) setDay(e *projections.Event, r *Record) (err error) {
+	switch e.Body.(type) {
+	case domain.PayoutPaid:
+		r.PaidDay, err = w.calendar.Day(e)
+	case domain.PayoutReturned:
+		r.ReturnedDay, err = w.calendar.Day(e)
+	}
+	return err
+}
+
+// requestedRecord is the first state of an accepted request.
+func requestedRecord(e *projections.Event, b *domain.PayoutRequested) Record {
+	r := Record{Status: string(domain.Requested), ConfirmMethod: b.Confirm, Label: b.Label, ReasonLabel: b.ReasonLabel}
+	r.setRequest(e, b.Payout, &b.PayoutTerms)
+	return r
+}
+
+// setRequest sets the fields that accepted and refused requests share.
+func (r *Record) setRequest(e *projections.Event, no string, t *domain.PayoutTerms) {
 	r.RequestedPosition, r.Payout, r.Merchant = int64(e.Position), no, e.Merchant
 	r.Reason, r.Currency, r.Amount = t.Reason, string(t.Money.Currency), t.Money.Minor
 	r.OrderNo = t.OrderNo
@@ -168,7 +188,11 @@ func (w *writer) begin(e *projections.Event, no string, t *domain.PayoutTerms, r
 	r.External, r.Earlier, r.Claim = t.External, t.Earlier, claimsAtFirst[t.Claim]
 	r.BuyerNote, r.RailNote, r.InternalNote = t.BuyerNote, t.RailNote, t.InternalNote
 	r.from(e)
-	var err error
+}
+
+// begin adds the record of a request.
+func (w *writer) begin(e *projections.Event, r Record) (err error) {
+	no := r.Payout
 	if r.UTCOffset, err = w.calendar.Offset(e); err != nil {
 		return err
 	}
@@ -193,13 +217,14 @@ func changes(body domain.Event) bool {
 	switch body.(type) {
 	case domain.SMSSent, domain.SMSSendFailed, domain.SMSDelivered, domain.SMSNotDelivered, domain.SMSAttempted, domain.SMSConfirmed, domain.SMSChallengeLocked,
 		domain.SMSCoverOpened, domain.PayoutReviewed, domain.DisputeJoined, domain.DisputeReplied, domain.DisputeReminded,
+		domain.CommandRefused, domain.FileAttached, domain.ReceiptRequested, domain.ReceiptUnavailable,
 		domain.LostOrderNamed: // a record's order is fixed, for the sake of its indexes
 		return false
 	}
 	return true
 }
 
-func (r *Record) change(e *projections.Event, calendar *projections.Calendar) (err error) {
+func (r *Record) change(e *projections.Event) error {
 	at := projections.InstantOf(e.EffectiveAt)
 	switch b := e.Body.(type) {
 	case domain.PayoutRequested:
@@ -236,7 +261,6 @@ func (r *Record) change(e *projections.Event, calendar *projections.Calendar) (e
 		if b.Payee != "" {
 			r.Payee = b.Payee
 		}
-		r.PaidDay, err = calendar.Day(e)
 	case domain.PayoutFailed:
 		r.end(domain.Failed, b.Code, b.Why)
 	case domain.PayoutCancelled:
@@ -248,7 +272,6 @@ func (r *Record) change(e *projections.Event, calendar *projections.Calendar) (e
 	case domain.PayoutReturned:
 		r.end(domain.Returned, b.Code, b.Why)
 		r.ReturnedAt, r.BankDate = at, b.BankDate // an open dispute stays open
-		r.ReturnedDay, err = calendar.Day(e)
 	case domain.DisputeOpened:
 		r.Dispute = b.Dispute
 	case domain.DisputeResolved:
@@ -261,7 +284,7 @@ func (r *Record) change(e *projections.Event, calendar *projections.Calendar) (e
 	default:
 		r.changeClaim(b)
 	}
-	return err
+	return nil
 }
 
 // end notes that no money went out, or that it came back.

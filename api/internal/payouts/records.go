@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"net/http"
+	"slices"
 	"strings"
 
 	"github.com/danielgtaylor/huma/v2"
@@ -13,7 +14,6 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
-	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/records"
 )
 
@@ -89,10 +89,7 @@ func (s *Handlers) recordRoutes() {
 		OperationID: "get-payout", Method: http.MethodGet, Path: "/v1/merchants/{merchant}/payouts/{payout}",
 		Summary: "Retrieve a payout or refused request", Tags: []string{"payouts"},
 	}, func(ctx context.Context, c *route.Call, in *query.PayoutInput) (*query.Result[types.Payout], error) {
-		if err := s.Wait(ctx, in.Fresh, records.Name); err != nil {
-			return nil, err
-		}
-		page, err := records.Find(ctx, s.Views, records.Filter{Merchant: c.Merchant, Payout: strings.ToUpper(in.Payout)}, projections.PageOptions{Limit: 1})
+		page, err := s.Record(ctx, in.Fresh, c.Merchant, strings.ToUpper(in.Payout), needsView)
 		if err != nil {
 			return nil, err
 		}
@@ -142,4 +139,9 @@ func (s *Handlers) recordRoutes() {
 		}
 		return &query.Result[types.Payout]{Position: int64(page.AsOf), Body: body}, err
 	})
+}
+
+// needsView reports whether paidAgain or orderPayee reads the view for a payout.
+func needsView(r *records.Record) bool {
+	return !slices.Contains(standing, r.Status) || r.PayeeOrigin == string(domain.PayeeReplaced)
 }

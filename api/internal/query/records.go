@@ -172,6 +172,25 @@ func Owed(minor int64, currency string) *types.Money {
 	return &m
 }
 
+// Record finds one payout, as fresh as the reader asks for. A new one comes from its events, unless
+// needsView reports that the caller will read more about it from the view.
+func (s *Reader) Record(ctx context.Context, f Fresh, merchant, payout string, needsView func(*records.Record) bool) (none projections.Page[records.Record], err error) {
+	// A program that passes min_position may go on to read the SQL tables.
+	if !f.given && !s.Runner.StandsBy() {
+		tail, err := s.Store.Tail(ctx)
+		if err != nil {
+			return none, err
+		}
+		if page, ok := records.Recent(ctx, s.Runner, tail, merchant, payout); ok && !needsView(&page.Rows[0]) {
+			return page, nil
+		}
+	}
+	if err := s.Wait(ctx, f, records.Name); err != nil {
+		return none, err
+	}
+	return records.Find(ctx, s.Views, records.Filter{Merchant: merchant, Payout: payout}, projections.PageOptions{Limit: 1})
+}
+
 // Story is a payout's record with its steps, or a 404.
 func (s *Reader) Story(ctx context.Context, merchant, payout string) (records.Story, error) {
 	story, err := records.Show(ctx, s.Views, merchant, strings.ToUpper(payout))
