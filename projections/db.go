@@ -25,7 +25,6 @@ type DB struct {
 	damage   chan error                      // what readers met of it
 	replace  func(ctx context.Context) error // puts an empty database in the place; nil where that is not ours to do
 	versions sync.Map                        // by view: the version that this release's queries are written for
-	recent   recentKeys
 
 	mu     sync.Mutex // held by the write transaction
 	engine engine     // nil before the first write and after a broken connection
@@ -115,7 +114,7 @@ func (db *DB) write(ctx context.Context, fn func(tx *Tx) error) error {
 		}
 		db.engine = e
 	}
-	tx := &Tx{ctx: ctx, engine: db.engine, one: new(turn), recent: &db.recent}
+	tx := &Tx{ctx: ctx, engine: db.engine, one: new(turn)}
 	err := db.engine.begin(ctx)
 	if err == nil {
 		err = fn(tx)
@@ -165,7 +164,6 @@ type Tx struct {
 	generation int64
 	careful    bool // rows that are added are looked for first: see Table.New
 	one        *turn
-	recent     *recentKeys
 }
 
 // turn is whose turn it is to use the transaction, and what became of it.
@@ -205,7 +203,6 @@ func (tx *Tx) insert(s *Schema, rows [][]any) error {
 	if len(rows) == 0 {
 		return tx.failed()
 	}
-	tx.recent.remember(s, rows)
 	return tx.use(func() error { return tx.engine.insert(tx.ctx, s.physical(tx.generation), s, rows) }, s.doing("insert into"))
 }
 

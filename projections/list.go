@@ -68,7 +68,7 @@ func (l *List[R]) Page(ctx context.Context, db *DB, w Where, o PageOptions) (Pag
 	err := db.Read(ctx, l.View, func(r *Reader) error {
 		var err error
 		page.AsOf = r.AsOf
-		page.Rows, err = l.first(r, w, size+1)
+		page.Rows, err = Collect(l.rows(r, w, size+1))
 		return err
 	})
 	if err == nil && len(page.Rows) > size {
@@ -170,7 +170,7 @@ func (l *List[R]) All(r *Reader, w Where) iter.Seq2[R, error] {
 
 // One reads the first row that w chooses; false if there is none.
 func (l *List[R]) One(r *Reader, w Where) (R, bool, error) {
-	rows, err := l.first(r, w, 1)
+	rows, err := Collect(l.rows(r, w, 1))
 	if err != nil || len(rows) == 0 {
 		var none R
 		return none, false, err

@@ -21,7 +21,6 @@ type Reader struct {
 	ctx     context.Context
 	s       session
 	d       dialect
-	recent  *recentKeys
 	version int64 // of the view
 	// AsOf is the position of the view's last event in these rows.
 	AsOf eventstore.Position
@@ -58,7 +57,7 @@ func (db *DB) look(ctx context.Context, fn func(r *Reader) error) error {
 	if db.queried != nil {
 		s = heard{s, db.queried}
 	}
-	return fn(&Reader{ctx: ctx, s: s, d: db.dialect, recent: &db.recent})
+	return fn(&Reader{ctx: ctx, s: s, d: db.dialect})
 }
 
 // heard is a session that tells of its queries.

@@ -110,19 +110,6 @@ func TestWords(t *testing.T) {
 			if got := found(func(w *Where) { w.Is("name", "n 7") }); got != nil {
 				t.Errorf("a row that was removed: %v", got)
 			}
-			write(func(tx *Tx, _ *Table[string, named]) error { // as if these rows had been rolled back
-				tx.recent.remember(names, [][]any{(&named{At: 1, Name: "n 20"}).fields(), (&named{At: 2, Name: "nobody"}).fields()})
-				return nil
-			})
-			for name, want := range map[string][]named{
-				"n 4999": {{5000, "n 4999", "red", 1}}, "n 20": {{21, "n 20", "Red", 1}}, "n 7": nil, "nobody": nil,
-			} {
-				var w Where
-				w.Is("name", name)
-				if page, err := list.Page(t.Context(), db, w, PageOptions{}); err != nil || !slices.Equal(page.Rows, want) {
-					t.Errorf("the page of %q is %v, want %v: %v", name, page.Rows, want, err)
-				}
-			}
 			many := make([]string, 1_000)
 			for i := range many {
 				many[i] = nameOf(3 * i)
