@@ -55,8 +55,12 @@ func (a *App) RestoreCommand() *cobra.Command {
 		RunE: func(cmd *cobra.Command, args []string) error {
 			ctx, cancel := a.Bounded(cmd.Context())
 			defer cancel()
-			if a.Home == "" { // the default may be a ledger in use
-				return problem.Usage("--home is required: give the directory to restore into")
+			home := datadir.Home(a.Home)
+			if named := (restorer{home: datadir.Home(a.Env("AMENDS_HOME"))}); home == "" && named.roomIn() == nil {
+				home = named.home
+			}
+			if home == "" { // the default may be a ledger in use
+				return problem.Usage("--home is required: give a new or empty directory to restore into")
 			}
 			if len(args) == 0 {
 				address, err := backups.AddressIn(o.secrets)
@@ -65,7 +69,7 @@ func (a *App) RestoreCommand() *cobra.Command {
 				}
 				args = []string{address}
 			}
-			return a.restoreFrom(ctx, datadir.Home(a.Home), args[0], o)
+			return a.restoreFrom(ctx, home, args[0], o)
 		},
 	}
 	f := cmd.Flags()
