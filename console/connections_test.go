@@ -40,4 +40,5 @@ func TestBackupBySettingCountsAndOffersItsKey(t *testing.T) {
 			t.Errorf("%s must have %s, and not %s:\n%s", path, c.has, c.lacks, html)
 		}
 	}
+	admin.get(Root+"/platform/live").has(t, "No backup opens without the recovery key")
 }
