@@ -47,6 +47,7 @@ func (s *Server) assemble() {
 		Reader: views, Vault: o.Vault, Privacy: s.privacy, Moves: o.Moves, Sandbox: o.Sandbox, Restores: query.NewRestores(o.Store, o.Readers, o.Log),
 	}
 	reader.Reports = reports.New(o.Ledger, o.Views, o.Vault, o.Orders)
+	reader.ViewMerchant = o.Ledger.View
 	reader.Remote, _ = o.Store.(query.SubscribedStore)
 	router := route.New(route.Options{
 		Commands: commands, Store: o.Store, Tokens: o.Tokens, SecondFactors: o.SecondFactors, Lock: o.Cluster.lock,

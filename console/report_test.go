@@ -71,6 +71,18 @@ func TestStatisticsHaveOneOwner(t *testing.T) {
 			t.Errorf("merchant %s: %+v, %v", scope.ID(), got.Groups, err)
 		}
 	}
+	for _, name := range []string{"owner", "owner/boss"} {
+		var found int
+		for _, err := range platform.Merchant("m1").Payouts(ctx, client.PayoutFilter{RequestedBy: name}) {
+			if err != nil {
+				t.Fatal(err)
+			}
+			found++
+		}
+		if found != 2 {
+			t.Errorf("%d payouts were requested by %s, want 2", found, name)
+		}
+	}
 }
 
 func TestReportOffersNoBooksToAgents(t *testing.T) {

@@ -12,6 +12,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/storage/moves"
 	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/internal/workflow/privacy"
@@ -30,6 +31,8 @@ type Reader struct {
 	Sandbox  func(merchant string) types.Sandbox
 	Restores *Restores
 	Remote   SubscribedStore // nil for a local log
+
+	ViewMerchant func(ctx context.Context, merchant string, look func(*domain.Merchant)) error // the ledger's View
 }
 
 // PayoutInput is the request for something about one payout.

@@ -31,6 +31,14 @@ type ReportFilter struct {
 // Narrow adds by to a filter that has its period. It reads the records, so wait for them first.
 func (s *Reader) Narrow(ctx context.Context, f *records.Filter, by ReportFilter) error {
 	f.CustomerLabel, f.NoCustomer = strings.ToUpper(strings.TrimSpace(by.CustomerLabel)), by.Without == report.ByCustomer
+	if by.RequestedBy == string(domain.RoleOwner) && f.Merchant != "" {
+		err := s.ViewMerchant(ctx, f.Merchant, func(m *domain.Merchant) {
+			by.RequestedBy = domain.Actor{Role: domain.RoleOwner, ID: m.Owner.ID}.String()
+		})
+		if err != nil {
+			return err
+		}
+	}
 	if by.RequestedBy != "" {
 		f.Requesters = []string{by.RequestedBy}
 		if domain.ParseActor(by.RequestedBy).Role == domain.RoleOwner { // the CLI names the owner by role alone
