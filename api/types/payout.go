@@ -129,7 +129,7 @@ type Payout struct {
 	OrderRefunded *Money          `json:"order_refunded,omitempty"`
 	Revision      int64           `json:"revision"`
 	EventID       string          `json:"event_id"`
-	Position      int64           `json:"position"`
+	Position      int64           `json:"position" doc:"Position of the last event that changed the payout. What it waits for can change without one"`
 	BuyerNote     string          `json:"buyer_note,omitempty" doc:"Note shown to the buyer"`
 	RailNote      string          `json:"rail_note,omitempty" doc:"Note shown on the transfer"`
 	InternalNote  string          `json:"internal_note,omitempty" doc:"Internal note"`

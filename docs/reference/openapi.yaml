@@ -6316,6 +6316,7 @@ components:
         payout_no:
           type: string
         position:
+          description: Position of the last event that changed the payout. What it waits for can change without one
           format: int64
           type: integer
         rail:

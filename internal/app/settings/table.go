@@ -164,7 +164,7 @@ var Serving = []Setting{
 
 // FileOnly are those that are more than one value: the file alone has them.
 var FileOnly = []Setting{
-	{Name: "limits.routes.OPERATION", Rule: ofCluster, Meaning: "rate limit per caller for an operation, keyed by OpenAPI operation ID, such as confirm-payout: 30/m burst 10; other operations keep their defaults"},
+	{Name: "limits.routes.OPERATION", Rule: ofCluster, Meaning: "rate limit per caller for an operation, keyed by OpenAPI operation ID, such as confirm-payout: 30/m burst 10. That is the default for confirming payouts; exports, resent codes and second factors default to 10/m burst 5"},
 	{Name: "identity.providers", Rule: ofCluster, Meaning: "list of OpenID Connect providers whose tokens are accepted in addition to those from amends token; each has the keys below"},
 	{Name: "· name", Rule: ofCluster, Meaning: "required; short name of a-z, digits and -, recorded in the event log as the authentication source"},
 	{Name: "· issuer", Rule: ofCluster, Meaning: "required; exact iss claim of the tokens, an https URL that serves the discovery document"},
