@@ -1,6 +1,7 @@
 package operate
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -55,12 +56,12 @@ func (a *App) RestoreCommand() *cobra.Command {
 		RunE: func(cmd *cobra.Command, args []string) error {
 			ctx, cancel := a.Bounded(cmd.Context())
 			defer cancel()
-			home := datadir.Home(a.Home)
-			if named := (restorer{home: datadir.Home(a.Env("AMENDS_HOME"))}); home == "" && named.roomIn() == nil {
-				home = named.home
-			}
+			home := datadir.Home(cmp.Or(a.Home, a.Env("AMENDS_HOME")))
 			if home == "" { // the default may be a ledger in use
-				return problem.Usage("--home is required: give a new or empty directory to restore into")
+				return problem.Usage("--home is required: give the directory to restore into")
+			}
+			if target := (restorer{home: home}); a.Home == "" && target.roomIn() != nil {
+				return problem.Usage("--home is required: AMENDS_HOME (%s) is already in use, and restore never overwrites a ledger", home)
 			}
 			if len(args) == 0 {
 				address, err := backups.AddressIn(o.secrets)
