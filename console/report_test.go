@@ -70,17 +70,17 @@ func TestStatisticsHaveOneOwner(t *testing.T) {
 		if err != nil || len(got.Groups) != 1 || got.Groups[0].Group != "owner/boss" || got.Groups[0].Accepted != (types.Tally{Count: 2, Sum: types.Sum(apitest.CNY("3.00"))}) {
 			t.Errorf("merchant %s: %+v, %v", scope.ID(), got.Groups, err)
 		}
-	}
-	for _, name := range []string{"owner", "owner/boss"} {
-		var found int
-		for _, err := range platform.Merchant("m1").Payouts(ctx, client.PayoutFilter{RequestedBy: name}) {
-			if err != nil {
-				t.Fatal(err)
+		for name, want := range map[string]int{"owner": 2, "owner/boss": 2, "owner/another": 0} {
+			var found int
+			for _, err := range scope.Payouts(ctx, client.PayoutFilter{RequestedBy: name}) {
+				if err != nil {
+					t.Fatal(err)
+				}
+				found++
 			}
-			found++
-		}
-		if found != 2 {
-			t.Errorf("%d payouts were requested by %s, want 2", found, name)
+			if found != want {
+				t.Errorf("merchant %s: %d payouts were requested by %s, want %d", scope.ID(), found, name, want)
+			}
 		}
 	}
 }

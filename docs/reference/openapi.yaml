@@ -19586,12 +19586,12 @@ paths:
               - item
               - customer
             type: string
-        - description: Filter payouts by requester, as role/account
+        - description: Filter payouts by requester, as role/account, or owner for any owner
           explode: false
           in: query
           name: requested_by
           schema:
-            description: Filter payouts by requester, as role/account
+            description: Filter payouts by requester, as role/account, or owner for any owner
             maxLength: 140
             type: string
         - description: Select the payouts that were paid, returned or recovered in the period, whenever they were requested. The period must be whole local days

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
@@ -81,7 +82,11 @@ type Filter struct {
 	// paged through for long stays the same list. What they say is of now.
 	AsOf eventstore.Position `json:"as_of_position,omitempty"`
 
-	Requesters    []string   `json:"requesters,omitempty"` // any of these, as RequestedBy
+	// Requester is RequestedBy for a person, who may be recorded under two names: "owner" matches
+	// every owner, and "owner/ID" also matches the plain "owner" at the merchants in OwnerOf.
+	Requester string   `json:"requester,omitempty"`
+	OwnerOf   []string `json:"-"`
+
 	CustomerLabel string     `json:"customer_label,omitempty"`
 	NoCustomer    bool       `json:"no_customer,omitempty"`
 	Only          *Selection `json:"only,omitempty"`
@@ -131,7 +136,7 @@ func (f Filter) where() projections.Where {
 		w.Is("requested_by", "agent/"+f.Agent)
 	}
 	w.Is("requested_by", f.RequestedBy)
-	w.In("requested_by", f.Requesters)
+	f.requester(&w)
 	if f.CustomerLabel != "" {
 		w.And(labelColumn+" = ?", f.CustomerLabel)
 	}
@@ -160,6 +165,22 @@ func (f Filter) where() projections.Where {
 		w.And("requested_position <= ?", int64(f.AsOf))
 	}
 	return w
+}
+
+func (f Filter) requester(w *projections.Where) {
+	switch {
+	case f.Requester == string(domain.RoleOwner):
+		w.And("substr(requested_by, 1, 6) IN ('owner', 'owner/')")
+	case len(f.OwnerOf) > 0:
+		args := []any{f.Requester}
+		for _, merchant := range f.OwnerOf {
+			args = append(args, merchant)
+		}
+		w.In("requested_by", []string{f.Requester, string(domain.RoleOwner)})
+		w.And("(requested_by = ? OR merchant IN (?"+strings.Repeat(", ?", len(f.OwnerOf)-1)+"))", args...)
+	default:
+		w.Is("requested_by", f.Requester)
+	}
 }
 
 // status adds the statuses, and reports whether the partial indexes hold their rows.

@@ -24,26 +24,15 @@ type ReportFilter struct {
 	CustomerLabel string `query:"customer_label" maxLength:"16" doc:"Filter payouts by customer label"`
 	CustomerOf    string `query:"customer_of" maxLength:"128" doc:"Filter payouts by the customer of the stored order with this number"`
 	Without       string `query:"without" enum:"item,customer" doc:"Select the payouts that lack this"`
-	RequestedBy   string `query:"requested_by" maxLength:"140" doc:"Filter payouts by requester, as role/account"`
+	RequestedBy   string `query:"requested_by" maxLength:"140" doc:"Filter payouts by requester, as role/account, or owner for any owner"`
 	Booked        bool   `query:"booked" doc:"Select the payouts that were paid, returned or recovered in the period, whenever they were requested. The period must be whole local days"`
 }
 
 // Narrow adds by to a filter that has its period. It reads the records, so wait for them first.
 func (s *Reader) Narrow(ctx context.Context, f *records.Filter, by ReportFilter) error {
 	f.CustomerLabel, f.NoCustomer = strings.ToUpper(strings.TrimSpace(by.CustomerLabel)), by.Without == report.ByCustomer
-	if by.RequestedBy == string(domain.RoleOwner) && f.Merchant != "" {
-		err := s.ViewMerchant(ctx, f.Merchant, func(m *domain.Merchant) {
-			by.RequestedBy = domain.Actor{Role: domain.RoleOwner, ID: m.Owner.ID}.String()
-		})
-		if err != nil {
-			return err
-		}
-	}
-	if by.RequestedBy != "" {
-		f.Requesters = []string{by.RequestedBy}
-		if domain.ParseActor(by.RequestedBy).Role == domain.RoleOwner { // the CLI names the owner by role alone
-			f.Requesters = append(f.Requesters, string(domain.RoleOwner))
-		}
+	if err := s.narrowToRequester(ctx, f, by.RequestedBy); err != nil {
+		return err
 	}
 	if by.CustomerOf != "" {
 		customers, err := s.customersOf(ctx, f.Merchant, by.CustomerOf)
@@ -117,6 +106,36 @@ func ReportError(err error) error {
 		return route.BadRequest("query.from", report.ErrTooLarge.Error())
 	case errors.Is(err, projections.ErrSpan):
 		return route.BadRequest("query", err.Error())
+	}
+	return err
+}
+
+// narrowToRequester includes the requests in which an owner was named by role alone, as the CLI does.
+func (s *Reader) narrowToRequester(ctx context.Context, f *records.Filter, requester string) error {
+	f.Requester = requester
+	actor := domain.ParseActor(requester)
+	if actor.Role != domain.RoleOwner || actor.ID == "" {
+		return nil
+	}
+	addIfOwned := func(merchant string) error {
+		return s.ViewMerchant(ctx, merchant, func(m *domain.Merchant) {
+			if m.Owner.ID == actor.ID {
+				f.OwnerOf = append(f.OwnerOf, merchant)
+			}
+		})
+	}
+	if f.Merchant != "" {
+		return addIfOwned(f.Merchant)
+	}
+	if err := s.Wait(ctx, Fresh{}, statistics.Name); err != nil {
+		return err
+	}
+	// Only merchants with such requests are loaded.
+	unnamed, _, err := statistics.Sum(ctx, s.Views, statistics.Filter{RequestedBy: string(domain.RoleOwner)}, statistics.ByMerchant)
+	for _, sum := range unnamed {
+		if err == nil && sum.Merchant != "" {
+			err = addIfOwned(sum.Merchant)
+		}
 	}
 	return err
 }
