@@ -124,6 +124,11 @@ func (l *logBuffer) String() string {
 
 func newWorld(t testing.TB) *world { return newWorldWith(t, nil) }
 
+// newFullWorld is for tests of the OpenAPI document, If-Match and public routes: see Options.Brief.
+func newFullWorld(t testing.TB) *world {
+	return newWorldWith(t, func(o *Options) { o.Brief = false })
+}
+
 // newWorldWith is a world whose server has changed options.
 func newWorldWith(t testing.TB, change func(*Options)) *world {
 	t.Helper()
@@ -190,7 +195,7 @@ func openMetered(t testing.TB, several bool, change func(*Options), m *meter) *w
 	must(err)
 	hooks, err := webhooks.Open(ctx, webhooks.Options{Clock: clocktest.Clock{}, Store: w.store, File: ":memory:", Key: key32}) // it does not run: nobody is called
 	must(err)
-	t.Cleanup(func() { hooks.Close() })
+	t.Cleanup(sync.OnceFunc(func() { hooks.Close() }))
 	o := Options{
 		Webhooks: hooks, Factors: guard, Exports: t.TempDir(), StatementFiles: t.TempDir(), StepUp: func(p identity.Principal) (string, time.Time, error) {
 			at := clocktest.Now()
@@ -204,11 +209,13 @@ func openMetered(t testing.TB, several bool, change func(*Options), m *meter) *w
 		Attachments: attachment.Open(filepath.Join(t.TempDir(), "attachments.db")), FetchReceipt: func(context.Context, string, string) error { return nil },
 		Timeout: poll.Timeout, Version: "test", Log: slog.New(slog.NewJSONHandler(w.log, &slog.HandlerOptions{Level: slog.LevelDebug})),
 	}
+	o.Brief = !several && roundrobin.LazyRoutes()
 	w.addUsers(&o)
 	w.options = o
 	change(&o)
 	w.serve(o)
-	t.Cleanup(func() {
+	// A finished parallel test still holds its cleanups. OnceFunc lets the servers be collected.
+	t.Cleanup(sync.OnceFunc(func() {
 		if err := w.stopServing(); err != nil {
 			t.Error(err)
 		}
@@ -219,7 +226,7 @@ func openMetered(t testing.TB, several bool, change func(*Options), m *meter) *w
 				t.Error(err)
 			}
 		}
-	})
+	}))
 	return w
 }
 

@@ -206,7 +206,7 @@ type Options struct {
 	Log     *slog.Logger // default slog.Default()
 	Version string       // of the program, for the OpenAPI document
 	// Brief is for a process that asks a few things of a server of its own, and soon ends: there
-	// is no OpenAPI document, and each route is made when it is first asked for.
+	// is no OpenAPI document, If-Match or public route, and each route is made on its first use.
 	Brief   bool
 	Timeout time.Duration // of one request; default DefaultTimeout
 }

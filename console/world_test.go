@@ -9,6 +9,7 @@ import (
 	"net/http/httptest"
 	"net/url"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/amends-ledger/amends/api"
@@ -46,6 +47,7 @@ func newSiteWith(t testing.TB, of func(*api.Options), change func(*Options)) *si
 		nodes, db = roundrobin.Nodes, roundrobin.Database(t)
 	}
 	w, err := apitest.OpenWithClock(t.Context(), clocktest.Clock{}, nodes, db, func(o *api.Options) {
+		o.Brief = roundrobin.LazyRoutes()
 		if o.Timeout = poll.Timeout; of != nil {
 			of(o)
 		}
@@ -60,15 +62,19 @@ func newSiteWith(t testing.TB, of func(*api.Options), change func(*Options)) *si
 		s.consoles, handlers = append(s.consoles, c), append(handlers, c.Before(server))
 	}
 	s.Server = roundrobin.Serve(t, handlers...)
-	t.Cleanup(func() {
+	// A finished parallel test still holds its cleanups. OnceFunc lets the servers be collected.
+	t.Cleanup(sync.OnceFunc(func() {
 		s.CloseClientConnections()
 		s.Server.Close()
 		if err := w.Close(); err != nil {
 			t.Error(err)
 		}
-	})
+	}))
 	return s
 }
+
+// withPublicRoutes is for tests of the Health page, which reads /readyz.
+func withPublicRoutes(o *api.Options) { o.Brief = false }
 
 func newConsole(t testing.TB, server *api.Server, change func(*Options)) *Console {
 	t.Helper()
