@@ -278,12 +278,12 @@ func (s *scanned) cost(list func()) (visits int, queries string) {
 
 // No filter reads the table to find a few rows in it.
 func TestFiltersVisitFewRows(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: loads 12,000 payouts into each database")
+	}
 	const n, most = 12_000, 3_300
 	for _, engine := range scannedEngines {
 		t.Run(engine.name, func(t *testing.T) {
-			if testing.Short() && engine.name != "SQLite" {
-				t.Skip("slow")
-			}
 			s := engine.open(t, n)
 			for _, l := range listings(n) {
 				visits, queries := s.cost(func() {

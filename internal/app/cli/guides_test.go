@@ -38,12 +38,12 @@ var readmePages = []string{"README.md", "README.zh-CN.md"}
 
 // TestGuides runs every shell command of the guides, in order, as a reader would paste it.
 func TestGuides(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: starts a process for each command")
+	}
 	t.Parallel()
 	for page, run := range guideRunners {
 		t.Run(page, func(t *testing.T) {
-			if testing.Short() && page != "docs/command-line.md" {
-				t.Skip("short: only the first guide is run")
-			}
 			t.Parallel()
 			commands := guideCommands(t, page)
 			if len(commands) == 0 {
