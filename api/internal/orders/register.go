@@ -3,7 +3,6 @@ package orders
 
 import (
 	"context"
-	"sync"
 
 	"github.com/danielgtaylor/huma/v2"
 
@@ -34,13 +33,13 @@ type Handlers struct {
 	Deps
 	router      *route.Router
 	calls       *sourceCalls
-	orderSchema func() *huma.Schema
+	orderSchema *huma.Schema
 }
 
 // Register adds the routes.
 func Register(router *route.Router, deps Deps) *Handlers {
 	s := &Handlers{Deps: deps, router: router, calls: newSourceCalls()}
-	s.orderSchema = sync.OnceValue(func() *huma.Schema { return router.Schema(types.OrderPut{}) })
+	s.orderSchema = router.Schema(types.OrderPut{}) // now, because requests read the registry without a lock
 	s.orderRoutes()
 	return s
 }

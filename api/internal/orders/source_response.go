@@ -21,7 +21,7 @@ func (s *Handlers) readResponse(body []byte, orderNo string) (*types.OrderFacts,
 	var checked huma.ValidateResult
 	path := huma.NewPathBuffer(nil, 0)
 	path.Push("body")
-	huma.Validate(s.router.OpenAPI().Components.Schemas, s.orderSchema(), path, huma.ModeWriteToServer, untyped, &checked)
+	huma.Validate(s.router.OpenAPI().Components.Schemas, s.orderSchema, path, huma.ModeWriteToServer, untyped, &checked)
 	if len(checked.Errors) > 0 {
 		return nil, &shop.Error{Cause: mistakeIn(route.FromHuma(http.StatusBadRequest, route.InvalidRequest, checked.Errors...).(*route.Problem))}
 	}
