@@ -118,8 +118,10 @@ func (w *withdrawal) reconsider(p *Payout) error {
 	case p.State == Paid && allBack: // the duplicate was false, so what came back was the payment
 		after.State = Returned
 		w.events = append(w.events, PayoutReturned{Payout: p.No, Money: p.Money, Rail: p.Rail, Evidence: withdrawalEvidence + w.c.Statement})
-	case p.State == Failed && lostReturn && after.Statement != "":
+	case p.State == Failed && lostReturn && after.Statement != "" && p.Locked:
 		w.events = append(w.events, after.awaitReturn(w.at)...)
+	case p.State == Failed && lostReturn && after.Statement != "": // the other statements show that it was paid
+		w.events = append(w.events, w.m.reported(p, BreakOpened{Kind: BreakStateDiffers, Outcome: LinePaid})...)
 	}
 	if after.State == Paid || after.State == Returned {
 		w.reopenDuplicates(&after)
