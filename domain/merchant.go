@@ -243,6 +243,8 @@ type Payout struct {
 	Waived bool `json:",omitempty"`
 	// InDoubt: it ended by a person's word, and its provider may still pay it or have paid it.
 	InDoubt bool `json:",omitempty"`
+	// ReturnDenied: a person took its return back, so a statement alone does not book one again.
+	ReturnDenied bool `json:",omitempty"`
 	// Redirected: the requester named another account than the order's.
 	Redirected bool `json:",omitempty"`
 	// Backfilled: it is imported history.

@@ -192,6 +192,7 @@ func (e PayoutReturned) apply(m *Merchant, meta Meta) {
 		m.noteAccount(p, true)
 	}
 	p.State, p.ChangedAt, p.InDoubt = Returned, meta.EffectiveAt, false
+	p.ReturnDenied = false
 	m.noteUnpaid(p, e, meta.EffectiveAt)
 }
 

@@ -67,6 +67,7 @@ func (e ReturnReversed) apply(m *Merchant, meta Meta) {
 	m.Counts.Returned--
 	if e.Statement == "" { // a withdrawal has already removed it
 		p.Transfers = Several(p.transfers().withoutLastReturn())
+		p.ReturnDenied = true
 	}
 	m.uncompensate(p, -p.Money.Minor)
 	m.noteAccount(p, false)

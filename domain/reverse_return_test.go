@@ -36,3 +36,30 @@ func TestOnlyAPaymentThatHappenedIsRestored(t *testing.T) {
 		}
 	}
 }
+
+// Booking the return again would offer to pay a customer whom somebody has found to be paid.
+func TestStatementDoesNotOverruleNotReturned(t *testing.T) {
+	t.Parallel()
+	for _, source := range []string{"provider", "bank"} {
+		w := newWorld(t)
+		w.open(Policy{}, "100.00")
+		w.retire = 0
+		no, _ := w.request("p", byOwner, w.terms("10.00"))
+		w.pay(no)
+		want := func(step string, state PayoutState, breaks int, available int64) {
+			t.Helper()
+			if got := w.m.Payouts[no].State; got != state || len(w.m.Breaks) != breaks || w.m.Wallet.Available != available {
+				t.Fatalf("%s, after %s: %s, %d open breaks, %d available", source, step, got, len(w.m.Breaks), w.m.Wallet.Available)
+			}
+		}
+		w.importLines(no, source+": returned 0 S2")
+		w.do(ReverseReturn{Payout: no, Evidence: "a call"}, byPlatform)
+		want("the reversal", Paid, 0, 90_00)
+		w.importLines(no, source+": returned 0 S2")
+		want("a later file", Paid, 1, 90_00)
+		w.do(RecordReturned{Payout: no, Evidence: "a letter"}, byPlatform)
+		if p := w.m.Payouts[no]; p.State != Returned || p.ReturnDenied || w.m.Wallet.Available != 100_00 {
+			t.Errorf("%s: a person's return leaves %s, %d available", source, p.State, w.m.Wallet.Available)
+		}
+	}
+}
