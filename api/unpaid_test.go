@@ -164,7 +164,8 @@ func TestAccountOfAReplacement(t *testing.T) {
 		w.process(domain.RecordFailed{Payout: original.PayoutNo, Code: "LIMIT"}, "failed "+order)
 		q := types.PayoutRequest{OrderNo: order, Replaces: original.PayoutNo}
 		w.refusedWith(w.requestTo(tc.token, order+" unchosen", q), 422, "REPLACEMENT_ACCOUNT_CHANGED")
-		if q.NewAccount = !tc.keep; tc.keep {
+		q.NewAccount = !tc.keep
+		if tc.keep {
 			q.PayeeOf = original.PayoutNo
 			w.want(w.requestTo(tc.token, order+" unrelated", types.PayoutRequest{OrderNo: order, PayeeOf: q.PayeeOf}), 400, nil)
 		}

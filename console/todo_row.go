@@ -90,13 +90,15 @@ func (r *taskRow) describe(v *visit) {
 	case "review":
 		r.Href = todoAddress + "#review"
 	case "expired":
-		if r.Tone = "bad"; hasText("todo.expired." + r.Detail) {
+		r.Tone = "bad"
+		if hasText("todo.expired." + r.Detail) {
 			r.Why = v.say("todo.expired." + r.Detail)
 		}
 	case "refund":
 		r.Href, r.Why = Root+"/orders/"+escape(r.OrderNo), v.say("todo.refund.why")
 	case "unknown", "dispute":
-		if r.Tone = "bad"; r.OpenedBy != "" {
+		r.Tone = "bad"
+		if r.OpenedBy != "" {
 			r.Why = v.say("todo.dispute.by", "who", v.who(r.OpenedBy))
 		}
 		if r.ID != "" {

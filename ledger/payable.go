@@ -18,7 +18,8 @@ func (l *Ledger) payable(ctx context.Context, r *Request) error {
 	c := r.Command.(domain.RequestPayout) // declared late, since it escapes to the heap
 	err := r.Veto
 	if err == nil {
-		if err = l.Route(ctx, r.Merchant, &c.PayoutTerms); c.Claim != r.Command.(domain.RequestPayout).Claim {
+		err = l.Route(ctx, r.Merchant, &c.PayoutTerms)
+		if c.Claim != r.Command.(domain.RequestPayout).Claim {
 			r.Command = c
 		}
 	}

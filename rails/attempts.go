@@ -51,7 +51,8 @@ func (j job) stand(ctx context.Context, rail Rail, e domain.PayoutSubmitted, w f
 	s := &standing{Attempts: domain.Attempts{Last: 1}}
 	held, holds := j.d.tickets.get(j.payout)
 	if w.Fresh && w.Attempt == 0 && (holds || !j.d.shared()) {
-		if s.first = !CredentialsChanged(rail, e.Settings); s.first {
+		s.first = !CredentialsChanged(rail, e.Settings)
+		if s.first {
 			s.ticket = ticket{attempt: 1}
 		} else {
 			j.d.tickets.delete(j.payout)
@@ -61,7 +62,8 @@ func (j job) stand(ctx context.Context, rail Rail, e domain.PayoutSubmitted, w f
 	if j.d.viewer != nil {
 		err := j.d.viewer.View(ctx, j.merchant, func(m *domain.Merchant) {
 			p := m.Payouts[j.payout]
-			if s.ended = p == nil || !p.IsOpen() || p.Reference() != e.Reference; !s.ended {
+			s.ended = p == nil || !p.IsOpen() || p.Reference() != e.Reference
+			if !s.ended {
 				s.Attempts, s.allRefused = p.AttemptsSoFar(), p.AllRefused()
 				s.heldBack = s.allRefused && m.HeldBackBy() != nil
 			}

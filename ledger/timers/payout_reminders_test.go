@@ -39,7 +39,7 @@ func (w *world) reminders() (all []string) {
 	return all
 }
 
-// Each wait has one reminder, with two nodes at work and across restarts with and without a checkpoint.
+// A waiting payout is reminded of once, even if two nodes are running or restart, with or without a checkpoint.
 func TestPayoutReminders(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t)

@@ -86,7 +86,8 @@ func (v *visit) claim(view claims.View, identified bool) error {
 		return v.showView(http.StatusOK, view, f)
 	}
 	_, err := v.o.Claims.Claim(v.r.Context(), v.token, rail, account)
-	if _, f.BadAccount = errors.AsType[*claims.AccountError](err); f.BadAccount {
+	_, f.BadAccount = errors.AsType[*claims.AccountError](err)
+	if f.BadAccount {
 		if identified {
 			v.warn("claim page: the rail cannot pay the identified account", err)
 		}
@@ -114,7 +115,8 @@ func (f *form) parse(id string, needsName bool) rails.Account {
 	defect := accountcheck.Check(bare.Kind, bare.ID, "")
 	f.WrongIBAN = errors.Is(defect, accountcheck.WrongIBAN)
 	f.DoubtfulCard = defect == nil && bare.Kind == rails.KindBank && checkdigit.DoubtfulCard(bare.ID)
-	if f.BadAccount = err != nil || defect != nil || strings.ContainsAny(id, ",，"); f.BadAccount || f.BadName {
+	f.BadAccount = err != nil || defect != nil || strings.ContainsAny(id, ",，")
+	if f.BadAccount || f.BadName {
 		return rails.Account{}
 	}
 	account, err := rails.ParseAccount(f.Kind + ":" + id + "," + name)

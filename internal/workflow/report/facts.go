@@ -44,7 +44,8 @@ type outcome struct {
 // addTo counts a fact as the statistics view does.
 func (f *fact) addTo(d *statistics.Day) {
 	add := func(t *statistics.Tally) {
-		if t.Amount += f.minor; f.minor >= 0 { // a correction is not another recovery or return
+		t.Amount += f.minor
+		if f.minor >= 0 { // a correction is not another recovery or return
 			t.Count++
 		}
 	}

@@ -201,7 +201,8 @@ func (p prover) openings(days [][]*step) (all []units) {
 		for _, order := range [][]*step{rows, reversed(rows)} {
 			i := slices.IndexFunc(order, func(s *step) bool { return s.shown })
 			_, _, above := p.split(order[:i])
-			if add(order[i].balance - p.change(order[i]) - above); order[i].doubtful {
+			add(order[i].balance - p.change(order[i]) - above)
+			if order[i].doubtful {
 				add(order[i].balance - above)
 			}
 		}

@@ -103,7 +103,8 @@ func (b *Statement) firstContent() []byte {
 	for _, r := range b.Rows {
 		cells := make([]string, len(names))
 		for i, name := range names {
-			if cells[i] = r.Text(name); name == "amount" {
+			cells[i] = r.Text(name)
+			if name == "amount" {
 				cells[i] = importer.ShortAmount(cells[i])
 			}
 		}

@@ -213,7 +213,8 @@ func (d accountDay) reaches(balance int64) int {
 // addFiles adds the files that s lacks, oldest first, and returns their payouts: true for those with
 // a debit. valid is false if they change what s had.
 func (s *sides) addFiles(ctx context.Context, o Originals, q BankQuery) (payouts map[string]bool, valid bool, err error) {
-	if payouts = map[string]bool{}; o.Dir == "" {
+	payouts = map[string]bool{}
+	if o.Dir == "" {
 		return payouts, true, nil
 	}
 	dir, err := o.open(ctx)
@@ -243,7 +244,9 @@ func (s *sides) addFiles(ctx context.Context, o Originals, q BankQuery) (payouts
 		if err := r.loadMovements(dir); err != nil {
 			return nil, false, err
 		}
-		if s.files = append(s.files, id); s.addFile(rail, &r, stored.StoredAt, q.Currency, payouts) && known > 0 {
+		s.files = append(s.files, id)
+		overlaps := s.addFile(rail, &r, stored.StoredAt, q.Currency, payouts)
+		if overlaps && known > 0 {
 			return nil, false, nil
 		}
 	}
@@ -267,7 +270,8 @@ func (s *sides) addFile(rail string, r *FileRecord, stored time.Time, currency d
 	accounts := r.accounts(period, currency)
 	for _, number := range slices.Sorted(maps.Keys(accounts)) {
 		key := accountKey{rail, number}
-		if s.numbers[rail] = cmp.Or(s.numbers[rail], number); s.numbers[rail] == number {
+		s.numbers[rail] = cmp.Or(s.numbers[rail], number)
+		if s.numbers[rail] == number {
 			key.number = ""
 		}
 		if s.accounts[key] == nil {
