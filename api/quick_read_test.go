@@ -122,12 +122,16 @@ func readBothWays(t *testing.T, s *Server, body []byte) (taken bool) {
 }
 
 // declined has the fields that the fast path leaves to the ordinary one, each with a value.
-var declined = map[string]string{"new_account": `true`, "additional_to": `["P1"]`}
+var declined = map[string]string{"new_account": `true`, "additional_to": `["P1"]`, "other_numbers": `["A1"]`, "tracking_numbers": `["T1"]`}
 
 func TestQuickDeclinesRareFields(t *testing.T) {
 	t.Parallel()
 	for name, value := range declined {
-		body := `{"money":{"amount":"1","currency":"CNY"},"reason":"shipping","` + name + `":` + value + `}`
+		field := `"` + name + `":` + value
+		if strings.HasSuffix(name, "_numbers") {
+			field = `"order":{"total":{"amount":"1","currency":"CNY"},` + field + `}`
+		}
+		body := `{"money":{"amount":"1","currency":"CNY"},"reason":"shipping",` + field + `}`
 		if payouts.ReadPayout([]byte(body), &types.PayoutRequest{}, nil, &payouts.OrderRoom{}) {
 			t.Errorf("the fast path takes %s, and would drop it", name)
 		}

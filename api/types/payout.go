@@ -40,6 +40,9 @@ type OrderFacts struct {
 	Version     string     `json:"version,omitempty" doc:"Version of these details in the source system" maxLength:"64"`
 	ChangedAt   *time.Time `json:"changed_at,omitempty" doc:"Time of the last change in the source system"`
 	Item        string     `json:"item,omitempty" doc:"What was bought. It is stored with the order, with personal values masked, and never logged. If omitted, a stored item stays. A payout request ignores it" maxLength:"200"`
+
+	OtherNumbers    *[]string `json:"other_numbers,omitempty" doc:"Numbers of the order's sub-orders and of the parts of a split. Each finds the order, and payouts on any of them count against its limits. If omitted, the stored ones stay. A payout request stores none" maxItems:"200"`
+	TrackingNumbers *[]string `json:"tracking_numbers,omitempty" doc:"Numbers of the order's parcels. Each finds the order. If omitted, the stored ones stay. A payout request ignores them" maxItems:"200"`
 }
 
 // PayoutReceipt answers a command about a payout. It is made from the command's own

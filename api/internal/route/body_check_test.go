@@ -57,7 +57,7 @@ func TestBulkBody(t *testing.T) {
 	order := func(more string) string { return `{"orders":[{"order_no":" e\u0301 ","total":` + money + more + `}]}` }
 	for _, body := range []string{
 		order(""), order(` , "\u0069tem" : "\\\"}" , "merge" : { "total_after_refunds" : false } `), "\xef\xbb\xbf" + order(`,"state":null,"refunded":null,"merge":{}`),
-		order(`,"state":"s","customer_account":"c","payee":"p","version":"v","item":"i","refunded":` + money +
+		order(`,"state":"s","customer_account":"c","payee":"p","version":"v","item":"i","other_numbers":["a"],"tracking_numbers":[],"refunded":` + money +
 			`,"placed_at":"2026-01-01T00:00:00.5+08:00","completed_at":"2026-01-02T00:00:00Z","changed_at":"2026-01-03T00:00:00Z"` +
 			`,"merge":{"keep":["state"],"total_after_refunds":true,"refunds":[{"reference":"r","money":` + money + `}]}`),
 	} {

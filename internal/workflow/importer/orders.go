@@ -48,6 +48,8 @@ var OrderForm = Form{
 		Field("version", columns.Text, false),
 		Field("changed_at", columns.Time, false),
 		{Name: "item", Kind: columns.Text},
+		{Name: "other_numbers", Kind: columns.Text},
+		{Name: "tracking_numbers", Kind: columns.Text},
 	}),
 }
 
@@ -84,6 +86,7 @@ type fileOrder struct {
 	account string
 	payee   string
 	item    string
+	numbers otherNumbers
 	line    int
 	keep    []string // facts that its rows do not give, besides those without a column
 	assumed bool     // it counts as refunded in full, for lack of an amount
@@ -182,6 +185,7 @@ func (r *Orders) read(row Row, before *fileOrder) (o fileOrder, ok bool) {
 		return o, false
 	case part && row.Text("total") == "": // Shopify says the order's own only once
 		before.addItem(row.Text("item"))
+		before.numbers.add(row.otherNumbers())
 		if before.account == "" {
 			before.account = row.customer()
 		}
@@ -202,6 +206,7 @@ func (r *Orders) read(row Row, before *fileOrder) (o fileOrder, ok bool) {
 	}
 	o.account, o.payee, o.Version = row.customer(), row.Payee(), row.OneLine("version")
 	o.addItem(row.Text("item"))
+	o.numbers = row.otherNumbers()
 	o.State = row.OneLine("state") // a policy may map the source's own words
 	if at := row.Text("cancelled_at"); at != "" && !slices.Contains(notCancelled, domain.FoldWord(at)) {
 		o.State = domain.OrderCancelled
@@ -263,6 +268,7 @@ func (o *fileOrder) join(part fileOrder, together string) bool {
 	}
 	o.PlacedAt, o.CompletedAt = cmp.Or(o.PlacedAt, part.PlacedAt), cmp.Or(o.CompletedAt, part.CompletedAt)
 	o.addItem(part.item)
+	o.numbers.add(part.numbers)
 	switch together {
 	case columns.Same:
 		if part.Refunded.Minor > o.Refunded.Minor {

@@ -24,6 +24,9 @@ var orderHeadings = map[string]string{
 	"placed_at":    "订单创建时间 下单日期 订单时间 订单日期 訂單建立時間 下單日期 訂單時間 訂單日期",
 	"completed_at": "确认收货时间 订单完成时间 確認收貨時間 訂單完成時間",
 	"item":         "商品名称 商品标题 宝贝标题 商品名稱 商品標題 品名 product product_name item_name",
+
+	"other_numbers":    "子订单编号 子订单号 子单号 子訂單編號 子訂單號 sub_order_no sub_order_id",
+	"tracking_numbers": "物流单号 运单号 物流單號 運單號 tracking_number tracking_no",
 }
 
 // withOrderHeadings adds those headings. Two columns that disagree on state or money stop an

@@ -159,6 +159,8 @@ func (r *Orders) request(o fileOrder, missing []string) types.OrderPut {
 		State: o.State, Customer: o.account, Payee: o.payee, Item: o.item, Total: types.Money{Amount: o.Total.Amount(), Currency: string(o.Total.Currency)},
 		PlacedAt: optionalTime(o.PlacedAt), CompletedAt: optionalTime(o.CompletedAt), Version: o.Version, ChangedAt: optionalTime(o.ChangedAt),
 	}}
+	put.OtherNumbers = r.statedNumbers("other_numbers", o.numbers.other)
+	put.TrackingNumbers = r.statedNumbers("tracking_numbers", o.numbers.tracking)
 	if o.State == "" && !r.in.Has("state") {
 		merge.Keep = append(merge.Keep, "state")
 	}

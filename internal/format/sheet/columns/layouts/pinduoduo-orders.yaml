@@ -6,6 +6,7 @@ columns:
   order_no: 订单号
   total: 用户实付金额(元)
   item: 商品
+  tracking_numbers: 快递单号
   state: 订单状态
   refunded: 退款金额(元)
   refund_state: 售后状态

@@ -7,6 +7,8 @@ columns:
   customer: [买家会员名, 买家昵称]
   total: 买家实付金额
   item: [商品标题, 标题]
+  tracking_numbers: 物流单号
+  other_numbers: 子订单编号
   state: 订单状态
   refunded: 退款金额
   refund_state: 退款状态
