@@ -24,7 +24,7 @@ func (c CheckRefunded) decide(m *Merchant, meta Meta) ([]Event, error) {
 		return refuse(c, "", failures...), nil
 	}
 	o := m.Orders[c.OrderNo]
-	if o == nil || o.Amount == 0 || c.Refunded.Minor <= max(o.Refunded, o.Stated) {
+	if o.compensated() == 0 || c.Refunded.Minor <= max(o.Refunded, o.Stated) {
 		return nil, nil
 	}
 	current := *o

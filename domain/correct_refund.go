@@ -51,7 +51,7 @@ func (c CorrectRefund) decide(m *Merchant, meta Meta) ([]Event, error) {
 		return nil, &Invalid{"money", "the order's total refunds would exceed the maximum amount"}
 	}
 	corrected := RefundCorrected{OrderNo: c.OrderNo, Money: c.Money, Previous: Money{b.Minor, c.Money.Currency}, Reference: c.Reference}
-	if change < 0 || o.Amount == 0 {
+	if change < 0 || o.compensated() == 0 {
 		return []Event{corrected}, nil
 	}
 	return []Event{corrected, o.suspect(ObserveRefund{c.OrderNo, Money{change, c.Money.Currency}, c.Reference})}, nil

@@ -120,7 +120,7 @@ func forEachField(v reflect.Value, path string, f func(path string, change func(
 var lookedUp = []string{
 	"RequestPayout.PayoutTerms.Customer.Pseudonym", "RequestPayout.PayoutTerms.Payee", "RegisterMerchant.Owner.Phone.Pseudonym", "AddAgent.Agent.Phone.Pseudonym",
 	"ChangePhone.Phone.Pseudonym", "ReplyToDispute.Dispute", "ResolveDispute.Dispute", "UpdateMerchantProfile.", "SetQuota.PerPayout", "SetQuota.Daily", "SetQuota.Monthly",
-	"BookLostPayout.Customer.Pseudonym", "ErasePersonalData.Pseudonym",
+	"BookLostPayout.Customer.Pseudonym", "SetCustomerMark.Customer.Pseudonym", "ErasePersonalData.Pseudonym",
 }
 
 // TestSaid: what was looked up makes no difference beside the caller's words, and all

@@ -303,6 +303,8 @@ func TestAffected(t *testing.T) {
 			}
 		}
 		switch e := e.(type) {
+		case CustomerMarked, CustomerUnmarked: // the order number only informs
+			want = nil
 		case PayoutRequested:
 			want = append(want, ColdKey{ColdDisputes, e.Earlier})
 		case DisputeOpened, DisputeJoined, DisputeReplied, DisputeReminded, DisputeResolved:

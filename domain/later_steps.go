@@ -15,6 +15,7 @@ type Basis struct {
 	// The order at the request: the total of its other payouts, Order.Refunded and Order.Undecided.
 	Earlier, Observed int64
 	Undecided         int
+	Shared            int64 // the part of Earlier that counts against the order's price
 
 	HasOrder  bool
 	FromStaff bool // staff chose who is paid
@@ -28,6 +29,7 @@ func newBasis(t *PayoutTerms, o *Order) *Basis {
 	}
 	if o != nil {
 		b.Earlier, b.Observed, b.Undecided = o.Amount-t.Money.Minor, o.Refunded, o.Undecided
+		b.Shared = max(0, o.compensated()-t.Money.Minor)
 	}
 	return b
 }
@@ -92,9 +94,15 @@ func (r *request) countOtherPayouts() {
 	if r.earlier = min(b.Earlier, others); r.paidMeanwhile() {
 		r.earlier = others
 	}
-	r.shared = r.earlier
-	if r.terms.Order != nil && (!b.HasOrder || r.orderBase() < b.Order.Total-max(b.Order.Refunded, b.Observed)) {
+	sharing := max(0, r.order.compensated()-r.terms.Money.Minor)
+	worthLess := r.terms.Order != nil && (!b.HasOrder || r.orderBase() < b.Order.Total-max(b.Order.Refunded, b.Observed))
+	switch {
+	case r.payout.Allowance: // matters once the policy has lost its allowance: no decision has counted it
 		r.shared = others
+	case worthLess || r.paidMeanwhile():
+		r.shared = sharing
+	default:
+		r.shared = min(b.Shared, sharing)
 	}
 }
 
@@ -132,7 +140,7 @@ func (r *request) describePayee(claimed *PayeeAccount) {
 // seen reports whether a failure is no larger than one that was approved or awaits approval.
 func (r *request) seen(row *rule, f Failure) bool {
 	switch {
-	case r.payout == nil, f.Rule == RuleReplacementForbidden:
+	case r.payout == nil, f.Rule == RuleReplacementForbidden, f.Rule == RuleOrderAmountExceeded && f.Name == allowanceKey:
 		return false
 	case r.step == atClaim && (f.Rule == RulePayeeLimitExceeded || f.Rule == RulePayeeNotOnOrder && r.payee.origin.NotOnOrder()):
 		return false // nobody has seen this account

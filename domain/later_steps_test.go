@@ -46,6 +46,7 @@ var changingFacts = []changingFact{
 	{"-   ask -   ask ask ask ask -    end ", RuleAmountAboveMax, "", nil, policy(func(p *Policy) { p.AmountMax = yuan(20) })},
 	{"-   no  -   -   -   -   -   -    -   ", RuleOrderCountExceeded, "", anotherPayout("O1", "c1", "1.00"), policy(func(p *Policy) { p.OrderCountMax = 1 })},
 	{"-   no  -   no  no  ask no  -    end ", RuleOrderAmountExceeded, "order_percent_max", nil, func(w *waiting) { w.order.Refunded = *yuan(90) }},
+	{"-   no  -   no  no  ask no  -    end ", RuleOrderAmountExceeded, allowanceKey, allowance(30), allowance(20)},
 	{"-   ask -   -   -   -   -   -    -   ", RuleDuplicateSuspected, "", nil, anotherPayout("O2", "c1", "25.00")},
 	{"-   ask -   ask ask ask ask -    end ", RuleDuplicateSuspected, "", (*waiting).failOne, func(w *waiting) { w.do(RecordPaid{Payout: w.failed, RailID: "late"}, byProcessor) }},
 	{"-   no  no  no  no  -   -   -    -   ", RuleQuotaMissing, "", nil, does(RemoveQuota{Agent: "amy"}, byOwner)},
@@ -58,6 +59,7 @@ var changingFacts = []changingFact{
 	{"-   no  no  no  no  -   -   hold hold", RuleArrearsOutstanding, "", nil, does(RecordArrears{Money: *yuan(1)}, byPlatform)},
 	{rule: RuleAutomationForbidden}, // reads only the request
 	{"-   ask -   ask ask ask ask end  end ", RuleReplacementAtRisk, "provider", (*waiting).replaceFailed, (*waiting).doubtFailure},
+	{"-   ask -   ask ask ask ask -    end ", RuleCustomerMarked, "", nil, does(SetCustomerMark{Customer: Subject{Pseudonym: "c1"}, Marked: true}, byOwner)},
 	{"-   ask -   ask ask ask ask -    end ", RuleOrderAmountExceeded, "approval_percent", nil, func(w *waiting) { w.order.Refunded = *yuan(50) }},
 	{"-   ask -   ask ask ask ask -    end ", RulePayeeNotOnOrder, platformApprovalKey, (*waiting).staffNameAccount, policy(func(p *Policy) { p.PlatformApprovalAbove = yuan(5) })},
 	{"-   no  no  no  no  ask -   -    -   ", RulePayeeNotOnOrder, "seen_by_former_agent", (*waiting).staffNameAccount, does(GrantPermissions{Agent: "amy"}, byOwner)},
@@ -65,6 +67,9 @@ var changingFacts = []changingFact{
 }
 
 var moreFacts = []changingFact{
+	{"-   -   -   -   -   -   -   -    -   ", "a refund, with an allowance", "", allowance(30), (*waiting).refundOrder},
+	{"-   no  -   no  no  ask no  -    end ", RuleOrderStateForbidden, OrderCancelled, allowance(30), func(w *waiting) { w.order.State = OrderCancelled }},
+	{"-   no  -   no  no  ask no  -    end ", RuleOrderStateForbidden, OrderRefunded, (*waiting).askAfterRefund, policy(func(p *Policy) { p.AllowanceReason, p.AllowanceAmount = "", nil })},
 	{"-   -   -   -   -   -   -   -    -   ", "nothing that matters", "", nil, func(w *waiting) { w.order.State, w.order.Refunded = OrderShipped, *yuan(1) }},
 	{"-   no  -   no  no  ask no  -    end ", RuleOrderAmountExceeded, "order_percent_max", nil, does(ObserveRefund{OrderNo: "O1", Money: *yuan(90), Reference: "r1"}, byPlatform)},
 	{"-   no  -   no  no  ask no  -    end ", RuleOrderAmountExceeded, "order_percent_max", nil, func(w *waiting) { w.order.Total = *yuan(10) }},
@@ -105,7 +110,8 @@ func TestEveryStepAgainstEveryFact(t *testing.T) {
 				if got != "-" && !named && (fact.name != "seen_by_former_agent" || at == atClaim) {
 					t.Errorf("column %d: the reason is missing from %v", column+1, failures)
 				}
-				if got == "ask" && at != atRequest && fact.rule != RuleReplacementForbidden { // not even the approver of a claim lifts that
+				firm := fact.rule == RuleReplacementForbidden || fact.name == allowanceKey // not even the approver of a claim lifts these
+				if got == "ask" && at != atRequest && !firm {
 					w.do(ApprovePayout{Payout: w.no, Order: w.order}, byPlatform)
 					w.finish()
 				}
@@ -144,7 +150,7 @@ func TestSupersededOrderCountsOnceItChanges(t *testing.T) {
 func waitAt(t *testing.T, at step, before func(*waiting)) *waiting {
 	w := &waiting{world: newWorld(t)}
 	w.open(Policy{
-		IneligibleModes: []string{ModeFBP}, SelfAfterSales: true, WalletRequired: true, OrderStatesDenied: []string{OrderCancelled},
+		IneligibleModes: []string{ModeFBP}, SelfAfterSales: true, WalletRequired: true, OrderStatesDenied: []string{OrderCancelled, OrderRefunded},
 		OrderPercentMax: percent("100"), ApprovalPercent: percent("30"), DuplicateMinutes: 10, PayeeCustomersMax: 1, ClaimLinksToStaff: true,
 		ApprovalRules: []Rule{RuleAmountAboveMax, RuleQuotaExceeded, RuleDuplicateSuspected, RulePayeeLimitExceeded}, CodeBeforeApproval: true,
 	}, "500.00")
@@ -265,6 +271,18 @@ func policy(change func(*Policy)) func(*waiting) {
 		change(&p)
 		w.do(PublishPolicy{Name: "p", Policy: p}, byPlatform)
 	}
+}
+
+// allowance gives the waiting payout's reason an allowance.
+func allowance(amount int64) func(*waiting) {
+	return policy(func(p *Policy) { p.AllowanceReason, p.AllowanceAmount = ReasonShipping, yuan(amount) })
+}
+
+func (w *waiting) refundOrder() { w.order.State, w.order.Refunded = OrderRefunded, *yuan(100) }
+
+func (w *waiting) askAfterRefund() {
+	allowance(30)(w)
+	w.refundOrder()
 }
 
 // anotherPayout is requested by the owner, to staffAccount.

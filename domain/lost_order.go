@@ -105,7 +105,7 @@ func (e LostOrderNamed) apply(m *Merchant, _ Meta) {
 	o.Count++
 	o.Undecided++
 	o.Amount += e.Money.Minor
-	o.Payouts = append(o.Payouts, OrderPayout{Payout: p.No, Reason: e.Reason, Lost: true})
+	o.Payouts = append(o.Payouts, OrderPayout{Payout: p.No, Reason: e.Reason, Lost: true, Amount: e.Money.Minor})
 	o.state(e.Order)
 	m.idle(ColdPayout, p.No, &p.resident)
 	if o.Open == 0 {

@@ -108,7 +108,7 @@ func (c BookLostPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 	events := []Event{
 		PayoutRequested{
 			Payout: c.Payout, PayoutTerms: terms, Labels: Labels{policy.Label, policy.ReasonLabels[c.Reason]},
-			Day: meta.Day(meta.EffectiveAt), Month: meta.Month(meta.EffectiveAt), Confirm: ConfirmRecovered,
+			Day: meta.Day(meta.EffectiveAt), Month: meta.Month(meta.EffectiveAt), Confirm: ConfirmRecovered, Allowance: policy.allowanceFor(c.Reason),
 		},
 		paid,
 	}

@@ -100,6 +100,7 @@ func wellFormed(t *testing.T) (*world, []given) {
 		{CloseFinding{"F1", "why"}, byAuditor},
 		{RevealPersonalData{"cu", "why"}, byAuditor},
 		{ErasePersonalData{Pseudonym: "cu", Why: "why"}, byAuditor},
+		{SetCustomerMark{Customer: Subject{Pseudonym: "cu"}, Marked: true, OrderNo: "O1"}, byOwner},
 		{statement, byPlatform},
 		{CloseBreak{"S1-B1", "rail_corrected", "note"}, byPlatform},
 		{RequestPayout{PayoutTerms: terms}, byOwner},

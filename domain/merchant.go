@@ -28,6 +28,8 @@ type Merchant struct {
 	OrderUploads bool `json:",omitempty"` // the owner may store orders
 	LinkBase     int  `json:",omitempty"` // see ClaimLinksRenumbered
 
+	MarkedCustomers map[string]CustomerMark `json:",omitempty"` // by pseudonym
+
 	Owner  Account
 	Agents map[string]*Account
 
@@ -249,6 +251,8 @@ type Payout struct {
 	Redirected bool `json:",omitempty"`
 	// Backfilled: it is imported history.
 	Backfilled bool `json:",omitempty"`
+	// Allowance: it counts against the order's allowance, and not against its price.
+	Allowance bool `json:",omitempty"`
 
 	Disputes  int    // opened so far
 	Dispute   string // the open one

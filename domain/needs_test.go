@@ -14,6 +14,9 @@ func TestNeeds(t *testing.T) {
 		v := reflect.New(reflect.TypeOf(c)).Elem()
 		fill(v, "")
 		filled := v.Interface().(Command)
+		if _, ok := filled.(SetCustomerMark); ok { // marks are always in memory
+			continue
+		}
 		var want []ColdKey
 		if no := v.FieldByName("OrderNo"); no.IsValid() {
 			want = append(want, ColdKey{ColdOrder, no.String()})

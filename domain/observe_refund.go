@@ -19,7 +19,7 @@ type DuplicateSuspected struct {
 	Reference   string   `json:"reference"`         // refund reference
 	Paid        Money    `json:"paid,omitzero"`     // amount that the customer paid, if known
 	Refunded    Money    `json:"refunded"`          // total refunded, including this refund
-	Compensated Money    `json:"compensated"`       // total of payouts, including those on hold
+	Compensated Money    `json:"compensated"`       // total of payouts, including those on hold but not those from an allowance
 	Over        Money    `json:"over,omitzero"`     // amount by which refunds and payouts together exceed Paid
 	Payouts     []string `json:"payouts,omitempty"` // the most recent payouts
 }
@@ -72,7 +72,7 @@ func (c ObserveRefund) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if _, ok := addMinor(o.Refunded, c.Money.Minor); !ok || len(o.Refunds) >= maxOrderRefunds {
 		return nil, &Invalid{"money", "the order's total refunds would exceed the maximum amount"}
 	}
-	if o.Amount == 0 {
+	if o.compensated() == 0 {
 		return []Event{observed}, nil
 	}
 	return []Event{observed, o.suspect(c)}, nil
@@ -81,14 +81,16 @@ func (c ObserveRefund) decide(m *Merchant, meta Meta) ([]Event, error) {
 func (o *Order) suspect(c ObserveRefund) DuplicateSuspected {
 	x := o.exposure(c.Money.Currency)
 	d := DuplicateSuspected{
-		OrderNo: c.OrderNo, Reference: c.Reference, Paid: x.Paid, Compensated: x.Compensated,
+		OrderNo: c.OrderNo, Reference: c.Reference, Paid: x.Paid, Compensated: Money{o.compensated(), c.Money.Currency},
 		Refunded: Money{max(o.Refunded+c.Money.Minor, o.Stated), c.Money.Currency},
 	}
 	if over := d.Refunded.Minor + d.Compensated.Minor - d.Paid.Minor; o.Total > 0 && over > 0 {
 		d.Over = Money{over, c.Money.Currency}
 	}
 	for i := len(o.Payouts) - 1; i >= 0 && len(d.Payouts) < maxSuspects; i-- {
-		d.Payouts = append(d.Payouts, o.Payouts[i].Payout)
+		if !o.Payouts[i].Allowance {
+			d.Payouts = append(d.Payouts, o.Payouts[i].Payout)
+		}
 	}
 	return d
 }
@@ -99,7 +101,7 @@ type Exposure struct {
 	Refunded    Money // as observed, or as the order's facts say, whichever is more
 	Compensated Money // by payouts, reserved ones included, returned ones not
 	PaidOut     Money // of Compensated, what has gone out; the rest is asked for
-	Remaining   Money // Paid − Refunded − Compensated; negative: more went back than came
+	Remaining   Money // Paid − Refunded − Compensated, without payouts from an allowance; negative: more went back than came
 	Payouts     int   // that count against the order's limit
 }
 
@@ -123,7 +125,7 @@ func (o *Order) exposure(c Currency) Exposure {
 	x := Exposure{Refunded: Money{max(o.Refunded, o.Stated), c}, Compensated: Money{o.Amount, c}, Payouts: o.Count}
 	if o.Total > 0 {
 		x.Paid = Money{o.Total, c}
-		x.Remaining = Money{o.Total - x.Refunded.Minor - o.Amount, c}
+		x.Remaining = Money{o.Total - x.Refunded.Minor - o.compensated(), c}
 	}
 	return x
 }

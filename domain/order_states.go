@@ -1,5 +1,7 @@
 package domain
 
+import "slices"
+
 // States of an order. A policy says in which of them nothing is paid; the default
 // names all that come before OrderPaid.
 const (
@@ -36,6 +38,26 @@ func OrderState(said string) string {
 		return state
 	}
 	return said
+}
+
+// ShippedOrderState returns the state of an order that is known to have been shipped. Marketplaces
+// call an order closed (交易关闭) both if it was never paid and if it was refunded in full, and only
+// the second can follow a shipment. Any other word is returned as it is.
+func ShippedOrderState(said string) string {
+	if isOneOf(said, closedWords) {
+		return OrderRefunded
+	}
+	return said
+}
+
+var (
+	closedWords = []string{"交易关闭", "交易自动关闭", "已关闭", "TRADE_CLOSED"}
+	// refundedUnshipped are the words for a refund that left nothing to send back.
+	refundedUnshipped = []string{"未发货，退款成功", "发货前退款完结"}
+)
+
+func isOneOf(said string, words []string) bool {
+	return slices.ContainsFunc(words, func(word string) bool { return SameWord(word, said) })
 }
 
 // orderWords are what marketplaces call their states, in their interfaces and in the

@@ -35,6 +35,9 @@ type OrderPayout struct {
 	Reason string
 	Chain  *Chain `json:",omitempty"`
 	Lost   bool   `json:",omitempty"` // it was booked after a restore, so nobody knows what it replaced
+
+	Amount    int64 // its part of Order.Amount
+	Allowance bool  `json:",omitempty"` // as in Payout
 }
 
 // isFor reports whether the payout has the reason, or stands in for one that had it.
@@ -108,7 +111,19 @@ func (o *Order) add(p *Payout) {
 	o.Count++
 	o.Amount += p.Money.Minor
 	o.Open++
-	o.Payouts = append(o.Payouts, OrderPayout{Payout: p.No, Reason: p.Reason, Chain: p.Chain, Lost: p.Statement == entryRecovery})
+	o.Payouts = append(o.Payouts, OrderPayout{
+		Payout: p.No, Reason: p.Reason, Chain: p.Chain, Lost: p.Statement == entryRecovery, Amount: p.Money.Minor, Allowance: p.Allowance,
+	})
+}
+
+// lower takes an amount off a payout that stays on the order.
+func (o *Order) lower(payout string, minor int64) {
+	o.Amount -= minor
+	for i := range o.Payouts {
+		if o.Payouts[i].Payout == payout {
+			o.Payouts[i].Amount -= minor
+		}
+	}
 }
 
 // remove undoes add.

@@ -44,7 +44,7 @@ var (
 
 func (p *Payout) pack(b []byte) []byte {
 	challenged := p.Challenge != nil && *p.Challenge != Challenge{}
-	flags := packFlags(p.Exempt, p.Approved, p.HeldBack, p.Excess != nil, challenged, p.NotOnOrder, p.Listed, p.Waived, p.InDoubt, p.Redirected, p.Backfilled, p.ReturnDenied)
+	flags := packFlags(p.Exempt, p.Approved, p.HeldBack, p.Excess != nil, challenged, p.NotOnOrder, p.Listed, p.Waived, p.InDoubt, p.Redirected, p.Backfilled, p.Allowance, p.ReturnDenied)
 	b = packInts(b, flags, p.Money.Minor, int64(p.Disputes), p.Recovered, int64(p.Breaks))
 	b = packStrings(b, p.No, string(p.State), string(p.By.Role), p.By.ID, p.Order, p.Customer.Pseudonym, p.Customer.Commitment, p.Customer.Also, p.AccountID,
 		p.Reason, string(p.Money.Currency), p.Day, p.Month, p.Note, p.Rail, p.Statement, p.Dispute, p.RailID, p.Mark, p.Payee, p.Asked, string(p.Reminded))
@@ -87,7 +87,7 @@ func (p *Payout) pack(b []byte) []byte {
 
 func (p *Payout) unpack(r *unpacker) {
 	var excess, challenge bool
-	r.flags(&p.Exempt, &p.Approved, &p.HeldBack, &excess, &challenge, &p.NotOnOrder, &p.Listed, &p.Waived, &p.InDoubt, &p.Redirected, &p.Backfilled, &p.ReturnDenied)
+	r.flags(&p.Exempt, &p.Approved, &p.HeldBack, &excess, &challenge, &p.NotOnOrder, &p.Listed, &p.Waived, &p.InDoubt, &p.Redirected, &p.Backfilled, &p.Allowance, &p.ReturnDenied)
 	p.Money.Minor, p.Disputes, p.Recovered, p.Breaks = r.varint(), int(r.varint()), r.varint(), int(r.varint())
 	r.strings(&p.No, (*string)(&p.State), (*string)(&p.By.Role), &p.By.ID, &p.Order, &p.Customer.Pseudonym, &p.Customer.Commitment, &p.Customer.Also, &p.AccountID,
 		&p.Reason, (*string)(&p.Money.Currency), &p.Day, &p.Month, &p.Note, &p.Rail, &p.Statement, &p.Dispute, &p.RailID, &p.Mark, &p.Payee, &p.Asked, (*string)(&p.Reminded))
@@ -190,7 +190,7 @@ func (o *Order) pack(b []byte) []byte {
 	for i := range o.Payouts {
 		b = packStrings(b, o.Payouts[i].Payout, o.Payouts[i].Reason)
 		b = packChain(b, o.Payouts[i].Chain)
-		b = packInts(b, packFlags(o.Payouts[i].Lost))
+		b = packInts(b, o.Payouts[i].Amount, packFlags(o.Payouts[i].Lost, o.Payouts[i].Allowance))
 	}
 	if o.Unpaid != nil {
 		b = unpaidPacking.put(b, reflect.ValueOf(o.Unpaid))
@@ -221,7 +221,8 @@ func (o *Order) unpack(r *unpacker) {
 	for i := range o.Payouts {
 		r.strings(&o.Payouts[i].Payout, &o.Payouts[i].Reason)
 		o.Payouts[i].Chain = r.chain()
-		r.flags(&o.Payouts[i].Lost)
+		o.Payouts[i].Amount = r.varint()
+		r.flags(&o.Payouts[i].Lost, &o.Payouts[i].Allowance)
 	}
 	if unpaid {
 		unpaidPacking.get(r, reflect.ValueOf(&o.Unpaid).Elem())

@@ -31,6 +31,11 @@ type Policy struct {
 	OrderCountMax   int      `json:"order_count_max,omitempty"`   // payouts on one order
 	OrderPercentMax *Percent `json:"order_percent_max,omitempty"` // of paid minus refunded
 
+	// Payouts for AllowanceReason may total AllowanceAmount on one order, whatever was refunded.
+	// That limit takes the place of OrderPercentMax and ApprovalPercent.
+	AllowanceReason string `json:"allowance_reason,omitempty"`
+	AllowanceAmount *Money `json:"allowance_amount,omitempty"`
+
 	// Over these a request needs the owner's approval instead of being refused.
 	ApprovalPercent *Percent `json:"approval_percent,omitempty"` // of paid minus refunded
 	ApprovalFloor   *Money   `json:"approval_floor,omitempty"`   // up to here no approval, whatever the share

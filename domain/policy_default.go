@@ -25,7 +25,11 @@ const (
 	ReasonOther           = "other"            // 其他
 )
 
-// DefaultPolicy is what a platform starts from. The amounts are meant in yuan;
+// ReasonReturnShipping (退貨運費) is the reason that new policies give an allowance.
+const ReasonReturnShipping = "return_shipping"
+
+// DefaultPolicy is the base of every default policy, and never changes: policy.Template adds an
+// allowance for return postage and scales it to the currency. The amounts are meant in yuan;
 // for another currency they are the same numbers, and somebody has to look at
 // them. The smallest amount is 0.10, or one unit of a currency without decimals.
 //

@@ -26,11 +26,12 @@ type amountField struct {
 	money *Money
 }
 
-func (p *Policy) amounts() [10]amountField {
+func (p *Policy) amounts() [11]amountField {
 	return [...]amountField{
 		{"amount_min", p.AmountMin},
 		{"amount_max", p.AmountMax},
 		{"approval_floor", p.ApprovalFloor},
+		{allowanceKey, p.AllowanceAmount},
 		{"merchant_daily_amount", p.MerchantDailyAmount},
 		{"customer_daily_amount", p.CustomerDailyAmount},
 		{"platform_approval_above", p.PlatformApprovalAbove},
@@ -174,6 +175,9 @@ func (p *Policy) validateLists() error {
 	if source := p.PayeeSource; source != "" && !slices.Contains(PayeeSources(), source) {
 		return &Invalid{"payee_source", strconv.Quote(source) + " is not one of " + strings.Join(PayeeSources(), ", ")}
 	}
+	if err := checkOptionalID("allowance_reason", p.AllowanceReason, MaxReasonBytes); err != nil {
+		return err
+	}
 	return checkOptionalID("agreement_version", p.AgreementVersion, MaxReferenceBytes)
 }
 
@@ -204,6 +208,10 @@ func (p *Policy) validateTogether() error {
 		return &Invalid{"customer_count_days", "must be set together with customer_count_max"}
 	case p.PayeeReviewMax != nil && p.PayeeCustomersMax == 0:
 		return &Invalid{"payee_review_max", "requires payee_customers_max"}
+	case p.AllowanceAmount != nil && p.AllowanceReason == "":
+		return &Invalid{allowanceKey, "requires allowance_reason"}
+	case p.AllowanceAmount == nil && p.AllowanceReason != "":
+		return &Invalid{"allowance_reason", "requires allowance_amount"}
 	case p.ApprovalFloor != nil && p.ApprovalPercent == nil:
 		return &Invalid{"approval_floor", "requires approval_percent"}
 	case p.SMSPhoneHourMax > 0 && p.SMSPhoneDayMax > 0 && p.SMSPhoneHourMax > p.SMSPhoneDayMax:

@@ -237,6 +237,7 @@ func TestRulesInOrder(t *testing.T) {
 	for _, b := range breakers {
 		broken = append(broken, b.rule)
 	}
+	table = slices.Compact(table) // the order's share and its allowance exclude each other
 	if !slices.Equal(table, broken) {
 		t.Errorf("rules are checked in the order\n%v\nbut should be in the order\n%v", table, broken)
 	}

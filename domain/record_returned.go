@@ -216,7 +216,7 @@ func (m *Merchant) uncompensate(p *Payout, minor int64) {
 		return
 	}
 	o := m.Orders[p.Order]
-	o.Amount -= minor
+	o.lower(p.No, minor)
 	if o.Open == 0 {
 		m.idle(ColdOrder, p.Order, &o.resident)
 	}

@@ -47,6 +47,7 @@ const (
 	RuleArrearsOutstanding    Rule = "ARREARS_OUTSTANDING"
 	RuleAutomationForbidden   Rule = "AUTOMATION_FORBIDDEN"
 	RuleReplacementAtRisk     Rule = "REPLACEMENT_AT_RISK" // the payout waits for an approver to accept the risk of paying twice
+	RuleCustomerMarked        Rule = "CUSTOMER_MARKED"     // the owner has marked the customer, so the payout waits for approval
 	RulePersonRequired        Rule = "PERSON_REQUIRED"     // never a refusal: the payout waits for approval
 )
 

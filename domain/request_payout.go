@@ -91,6 +91,9 @@ type PayoutRequested struct {
 	Cover string `json:"cover,omitempty"`
 	// Review is the rule that the owner reviews afterwards instead of approving: PAYEE_NOT_ON_ORDER.
 	Review Rule `json:"review,omitempty"`
+	// Allowance is the policy's allowance for the payout's reason, if it has one. The payout counts
+	// against that, and not against the order's price.
+	Allowance *Money `json:"allowance,omitempty"`
 }
 
 // Labels are what a payout and its reason were called when it was requested.
@@ -158,6 +161,7 @@ func (c RequestPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 		return nil, err
 	}
 	requested := PayoutRequested{Payout: no, PayoutTerms: c.PayoutTerms, Labels: labels, Day: r.day, Month: r.month, Review: r.review()}
+	requested.Allowance = r.policy.allowanceFor(c.Reason)
 	if hasRule(r.failures, RuleReplacementAtRisk) { // entering a code does not accept that risk
 		requested.Administrator = ""
 	}
@@ -325,7 +329,7 @@ func (e *PayoutRequested) payout() *Payout {
 		No: e.Payout, State: Requested,
 		Order: e.orderNo(), Reason: e.Reason, Money: e.Money, Note: e.NoteOnRail(),
 		Day: e.Day, Month: e.Month, Exempt: e.Confirm == ConfirmExempt, Challenge: noChallenge,
-		Redirected: e.Payee != "" && e.PayeeOrigin() == PayeeReplaced, Backfilled: e.Entry == EntryBackfill,
+		Redirected: e.Payee != "" && e.PayeeOrigin() == PayeeReplaced, Backfilled: e.Entry == EntryBackfill, Allowance: e.Allowance != nil,
 	}
 	if e.Customer != nil {
 		p.Customer.Pseudonym = e.Customer.Pseudonym // the commitment is for those who read the event

@@ -28,7 +28,7 @@ type request struct {
 	chain  *Chain  // that it belongs to or joins; nil for none
 	payee  payeeFacts
 	// earlier is the total of the order's other payouts that counts toward a threshold, and shared
-	// that which counts toward a share of the order. They differ only at later steps.
+	// that which counts toward a share of the order.
 	earlier, shared int64
 
 	step     step
@@ -77,7 +77,7 @@ func (m *Merchant) request(meta *Meta, terms *PayoutTerms) *request {
 		r.order = m.Orders[r.orderNo]
 	}
 	r.chain = m.chainOf(terms)
-	r.earlier, r.shared = r.orderUsed(), r.orderUsed()
+	r.earlier, r.shared = r.orderUsed(), r.order.compensated()
 	r.payee = payeeFacts{origin: terms.PayeeOrigin(), counted: terms.countedAccount(), byAgent: r.agent, fromStaff: terms.fromStaff()}
 	if r.hasCustomer() {
 		r.customer = m.customerOf(terms.Customer, r.day)

@@ -11,7 +11,8 @@ var allRules = [...]Rule{
 	RulePayeeNotOnOrder, RuleOrderStateForbidden, RuleOrderStateUnknown, RuleReasonNotAllowed, RuleOrderWindowClosed,
 	RuleAmountBelowMin, RuleAmountAboveMax, RuleOrderCountExceeded, RuleOrderAmountExceeded, RuleDuplicateSuspected,
 	RuleQuotaMissing, RuleQuotaDisabled, RuleQuotaExceeded, RuleMerchantLimitExceeded, RuleCustomerLimitExceeded,
-	RulePayeeLimitExceeded, RuleInsufficientBalance, RuleArrearsOutstanding, RuleAutomationForbidden, RuleReplacementAtRisk, RulePersonRequired,
+	RulePayeeLimitExceeded, RuleInsufficientBalance, RuleArrearsOutstanding, RuleAutomationForbidden, RuleReplacementAtRisk,
+	RuleCustomerMarked, RulePersonRequired,
 
 	RuleRoleForbidden, RuleMerchantExists, RuleAgentExists, RuleAgentMissing, RuleLimitAbovePolicy,
 	RuleSMSWrong, RuleSMSExpired, RuleSMSLocked, RuleSMSResendTooSoon, RuleSMSLimitExceeded, RuleSMSVoid,

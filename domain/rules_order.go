@@ -41,7 +41,7 @@ func checkOrderCustomer(r *request) {
 
 // checkOrderState: an order without a state is payable.
 func checkOrderState(r *request) {
-	if state, denied, _ := r.orderState(); denied {
+	if state, denied, _ := r.orderState(); denied && !r.survivesRefund(state) {
 		r.fail(Failure{Rule: RuleOrderStateForbidden, Name: state})
 	}
 }
@@ -112,7 +112,7 @@ func checkOrderCount(r *request) {
 // customer paid minus refunds. The comparison is exact; the reported limit is the largest
 // amount that passes.
 func checkOrderAmount(r *request) {
-	if percent := r.policy.OrderPercentMax; r.appliesIf(percent != nil && r.terms.Order != nil) {
+	if percent := r.policy.OrderPercentMax; r.appliesIf(percent != nil && r.sharesOrder()) {
 		r.limitAmount(RuleOrderAmountExceeded, "order_percent_max", percent.Of(r.orderBase()), r.shared)
 	}
 }
@@ -121,7 +121,7 @@ func checkOrderAmount(r *request) {
 // approval_percent of that amount and approval_floor.
 func checkApprovalShare(r *request) {
 	percent := r.policy.ApprovalPercent
-	if !r.appliesIf(percent != nil && r.terms.Order != nil) {
+	if !r.appliesIf(percent != nil && r.sharesOrder()) {
 		return
 	}
 	limit := percent.Of(r.orderBase())
@@ -130,6 +130,9 @@ func checkApprovalShare(r *request) {
 	}
 	r.limitAmount(RuleOrderAmountExceeded, "approval_percent", limit, r.shared)
 }
+
+// sharesOrder reports whether the payout counts against the price of a known order.
+func (r *request) sharesOrder() bool { return r.terms.Order != nil && !r.fromAllowance() }
 
 // orderBase is what the customer paid less what was refunded: as the facts say,
 // or as was observed since, whichever is more.

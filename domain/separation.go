@@ -21,7 +21,8 @@ const (
 // owner holds the key of an automated agent, and so approves for it only what the owner could pay alone.
 func (m *Merchant) CountsAsOwners(p *Payout) bool {
 	return p.By.Role == RoleOwner || m.spender(p.By).Automated() && slices.ContainsFunc(p.Excess, func(f Failure) bool {
-		return f.Rule != RulePersonRequired && (f.Rule != RulePayeeNotOnOrder || !PayeeOrigin(f.Name).NotOnOrder())
+		ownersOwnRule := f.Rule == RulePersonRequired || f.Rule == RuleCustomerMarked
+		return !ownersOwnRule && (f.Rule != RulePayeeNotOnOrder || !PayeeOrigin(f.Name).NotOnOrder())
 	})
 }
 

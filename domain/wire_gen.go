@@ -482,6 +482,9 @@ func appendPayoutRequested(b []byte, v *PayoutRequested, odd *bool) []byte {
 	if len(v.Review) > 0 {
 		b = appendString(append(b, `,"review":`...), string(v.Review))
 	}
+	if v.Allowance != nil {
+		b = (*v.Allowance).appendWire(append(b, `,"allowance":`...), odd)
+	}
 	return append(b, '}')
 }
 
@@ -629,6 +632,15 @@ func (r *wireReader) readPayoutRequested(v *PayoutRequested) bool {
 	}
 	if r.lit(`,"review":`) && !readText(r, &v.Review) {
 		return false
+	}
+	if r.lit(`,"allowance":`) {
+		if !r.lit(`null`) {
+			p1 := new(Money)
+			if !(*p1).readWire(r) {
+				return false
+			}
+			v.Allowance = p1
+		}
 	}
 	return r.lit(`}`)
 }
@@ -1346,12 +1358,13 @@ var (
 		Payout string
 		PayoutTerms
 		Labels
-		Day     string
-		Month   string
-		Confirm string
-		Excess  *[]Failure
-		Cover   string
-		Review  Rule
+		Day       string
+		Month     string
+		Confirm   string
+		Excess    *[]Failure
+		Cover     string
+		Review    Rule
+		Allowance *Money
 	}(PayoutRequested{}) // changed? run: go generate ./domain
 	_ = struct {
 		Payout    string

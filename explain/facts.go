@@ -160,6 +160,10 @@ func factsOfMerchant(e domain.Event) (f Facts) {
 		f.Why = e.Why
 	case domain.MerchantReinstated:
 		f.Why = e.Why
+	case domain.CustomerMarked:
+		f.Reference = e.OrderNo
+	case domain.CustomerUnmarked:
+		f.Reference = e.OrderNo
 	case domain.OrderUploadsSet:
 		if !e.Allowed {
 			f.Outcome = "off"

@@ -21,7 +21,7 @@ var identifierFields = strings.Fields(`
 	account_upload action approver bank_reference by category interface items login orders repaid_by role supersedes unregistered_merchant upload vacated
 	additional_to cause new_account replaces rows
 
-	agreement_version approval_rules eligible_entity_types eligible_modes ineligible_entity_types ineligible_modes label order_states
+	agreement_version allowance_reason approval_rules eligible_entity_types eligible_modes ineligible_entity_types ineligible_modes label order_states
 	order_states_denied owner_self_approval payee_not_on_order payee_source reason_labels reasons_allowed reasons_denied`)
 
 // domainTypes reads the types of package domain and the names of its commands from the source,

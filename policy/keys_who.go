@@ -135,6 +135,19 @@ var limitKeys = []Key{
 		field:   func(p *domain.Policy) any { return &p.OrderPercentMax },
 	},
 	{
+		Name: "allowance_reason", Section: sectionLimits,
+		Meaning: "The reason whose payouts count against allowance_amount instead of order_percent_max and approval_percent. It can also be paid on a refunded order. " +
+			"All other limits apply, and reasons_allowed must list it.",
+		Reason: "return postage is usually repaid after the order was refunded",
+		field:  func(p *domain.Policy) any { return &p.AllowanceReason },
+	},
+	{
+		Name: "allowance_amount", Section: sectionLimits, More: Looser, AbsentIsTightest: true,
+		Meaning: "Maximum total of an order's payouts for allowance_reason. Refunds do not lower it, and approval cannot override it.",
+		Reason:  "it covers a domestic parcel of a few kilograms",
+		field:   func(p *domain.Policy) any { return &p.AllowanceAmount },
+	},
+	{
 		Name: "approval_percent", Section: sectionLimits, More: Looser,
 		Meaning: "A request requires a second person's approval if the order's payouts would exceed this percentage of what the customer paid, less refunds.",
 		Reason:  "a large part of an order's price is worth a second look",

@@ -56,6 +56,9 @@ func (t *Teller) decide(m *domain.Merchant, e domain.Event, meta domain.Meta) er
 	if dependsOnChain(terms, m.Orders[orderOf(terms)]) {
 		t.story.Form = FormChain
 	}
+	if adopted.Policy.AllowanceAmount != nil || m.MarkedCustomers != nil {
+		t.story.Form = FormChain
+	}
 	t.story.Decision = Decision{
 		At: meta.EffectiveAt.UTC(), By: meta.Actor.String(), Entry: terms.Entry, Outcome: outcome,
 		Policy: Policy{Name: adopted.Name, Version: adopted.Version, Limits: adopted.Policy},

@@ -26,7 +26,8 @@ const FormProvenance = 4
 // policy changed between its steps, for the same reason.
 const FormOrderHistory = 5
 
-// FormChain is the form of a story that depends on replacements, closings or reminders, for the same reason.
+// FormChain is the form of a story that depends on replacements, closings, reminders, an allowance
+// or marked customers, for the same reason.
 const FormChain = 6
 
 // Story is what happened to a payout, or to a request that was refused. Amounts are

@@ -27,7 +27,8 @@ func carriesOver(e domain.Event) (bool, error) {
 		domain.AgreementAccepted, domain.ServiceOpened, domain.ServiceSuspended, domain.ServiceResumed, domain.ServiceClosed,
 		domain.AgentAdded, domain.AgentAutomated, domain.PermissionsGranted, domain.AgentRemoved, domain.PhoneChanged, domain.AccessChanged,
 		domain.QuotaSet, domain.QuotaEnabled, domain.QuotaDisabled, domain.QuotaRemoved, domain.SMSExemptionSet, domain.SMSCoverSet,
-		domain.WebhookAdded, domain.WebhookChanged, domain.WebhookRemoved, domain.OrderUploadsSet, domain.SMSWentLive, domain.PersonalDataErased:
+		domain.WebhookAdded, domain.WebhookChanged, domain.WebhookRemoved, domain.OrderUploadsSet, domain.SMSWentLive, domain.PersonalDataErased,
+		domain.CustomerMarked, domain.CustomerUnmarked:
 		return true, nil
 	case domain.OrdersChanged:
 		listed := e.AccountsAdded.Orders

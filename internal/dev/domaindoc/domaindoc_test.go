@@ -41,7 +41,7 @@ func TestRules(t *testing.T) {
 	if diff := cmp.Diff(domain.Rules(), codes); diff != "" {
 		t.Errorf("(-domain.Rules +read):\n%s", diff)
 	}
-	if request != 35 || d.Rules[34].Code != string(domain.RulePersonRequired) {
+	if request != 36 || d.Rules[35].Code != string(domain.RulePersonRequired) {
 		t.Errorf("%d rules of RequestPayout, the last is %s", request, d.Rules[request-1].Code)
 	}
 }

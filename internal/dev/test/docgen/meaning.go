@@ -187,6 +187,7 @@ var who = []struct {
 		{domain.UpdateMerchantProfile{}, "platform", ""},
 		{domain.InviteMerchant{}, "platform", ""},
 		{domain.SetOrderUploads{}, "platform", ""},
+		{domain.SetCustomerMark{}, "owner", ""},
 		{domain.RecordOrderChange{}, "owner platform", "The owner needs the platform's permission to store orders."},
 		{domain.RecordWebhook{}, "owner platform", "The API issues it when a webhook is added, changed or removed."},
 		{domain.RecordAccess{}, "owner agent platform auditor finance processor sender clock customer", "The API and the CLI issue it when they change a login, a token or a second factor."},

@@ -194,6 +194,7 @@ func plausible() map[string]domain.Command {
 		domain.CorrectRefund{OrderNo: "refunded", Money: cny(2), Reference: "r"},
 		domain.CheckRefunded{OrderNo: "O", Total: cny(2), Refunded: cny(1)},
 		domain.SetOrderUploads{Allowed: true},
+		domain.SetCustomerMark{Customer: domain.Subject{Pseudonym: "x"}, Marked: true},
 		domain.SetSMSCover{CoverLimit: domain.CoverLimit{Total: cny(0)}},
 		domain.ReviewPayouts{Payouts: &[]string{payout("paid")}},
 		domain.CloseUnpaid{Payouts: &[]string{payout("paid")}, Why: "w"},

@@ -1,0 +1,158 @@
+package domain
+
+import (
+	"math/rand/v2"
+	"slices"
+	"testing"
+)
+
+// newReturnWorld has the default limits on an order of 100.00, and an allowance of 30.00 for return postage.
+func newReturnWorld(t *testing.T) chainWorld {
+	return newChainWorld(t, Policy{
+		OrderStatesDenied: DefaultPolicy("CNY").OrderStatesDenied, OrderPercentMax: percent("100"), ApprovalPercent: percent("30"),
+		ApprovalRules: []Rule{RuleOrderAmountExceeded}, AllowanceReason: ReasonReturnShipping, AllowanceAmount: yuan(30),
+	})
+}
+
+var postage = forReason(ReasonReturnShipping)
+
+func orderIs(state string, refunded int64) func(*PayoutTerms) {
+	return func(t *PayoutTerms) { t.Order.State, t.Order.Refunded = state, *yuan(refunded) }
+}
+
+func TestAllowanceByOrderState(t *testing.T) {
+	const forbidden = "no ORDER_STATE_FORBIDDEN/"
+	for state, want := range map[string]string{
+		OrderCompleted: "yes", OrderRefunded: "yes", "已发货，退款成功": "yes", ShippedOrderState("交易關閉"): "yes",
+		"未发货，退款成功": forbidden + "refunded:", "交易关闭": forbidden + "cancelled:", ShippedOrderState("已取消"): forbidden + "cancelled:",
+		OrderBeforePayment: forbidden + "before_payment:", OrderLocked: forbidden + "locked:", OrderCancelling: forbidden + "cancelling:",
+	} {
+		_, events := newReturnWorld(t).ask(postage, ofAmount(30), orderIs(state, 100))
+		if got := answer(events, nil); got != want {
+			t.Errorf("%s: got %q, want %q", state, got, want)
+		}
+	}
+	_, events := newReturnWorld(t).ask(orderIs(OrderRefunded, 0))
+	if got := answer(events, nil); got != forbidden+"refunded:" {
+		t.Errorf("another reason: got %q", got)
+	}
+}
+
+func TestAllowanceIsApartFromTheOrdersPrice(t *testing.T) {
+	w := newReturnWorld(t)
+	first := w.payoutIn("paid", postage, ofAmount(20))
+	for _, refund := range []Command{
+		CheckRefunded{OrderNo: "O1", Total: *yuan(100), Refunded: *yuan(100)},
+		ObserveRefund{OrderNo: "O1", Money: *yuan(5), Reference: "r1"},
+		CorrectRefund{OrderNo: "O1", Money: *yuan(10), Reference: "r1"},
+	} {
+		for _, e := range w.do(refund, byPlatform) {
+			if _, warned := e.(DuplicateSuspected); warned {
+				t.Errorf("%s warns of return postage", CommandName(refund))
+			}
+		}
+	}
+	_, events := w.ask(postage, ofAmount(11), onTopOf(first))
+	if got := answer(events, nil); got != "no ORDER_AMOUNT_EXCEEDED/allowance_amount:" {
+		t.Errorf("11.00 after 20.00: got %q", got)
+	}
+	other, events := w.ask(ofAmount(27)) // 30 percent of the 90.00 that remain
+	if got := answer(events, nil); got != "yes" {
+		t.Errorf("another reason: got %q", got)
+	}
+	w.advance(other, "paid")
+	w.payoutIn("paid", postage, ofAmount(10), onTopOf(first))
+	warning := w.do(ObserveRefund{OrderNo: "O1", Money: *yuan(90), Reference: "r2"}, byPlatform)[1].(DuplicateSuspected)
+	if warning.Compensated != *yuan(27) || warning.Over != *yuan(27) || !slices.Equal(warning.Payouts, []string{other}) {
+		t.Errorf("the warning is %+v", warning)
+	}
+}
+
+func TestAllowanceCountsLostPayouts(t *testing.T) {
+	for reason, want := range map[string]string{"": "25.00", ReasonReturnShipping: "25.00", ReasonQuality: "0.00"} {
+		w := newReturnWorld(t)
+		w.do(BookLostPayout{Payout: "P0BQ7ZK3M5N8R2T4V6X9A", Money: *yuan(25), Rail: "sandbox", Evidence: "a statement", Reason: reason, OrderNo: "O1"}, byPlatform)
+		_, events := w.ask(postage, ofAmount(31), onTopOf("P0BQ7ZK3M5N8R2T4V6X9A"))
+		if failures := failuresOf(events); len(failures) == 0 || failures[0].Used != want {
+			t.Errorf("reason %q: got %v, want %s used", reason, failures, want)
+		}
+	}
+}
+
+// The test keeps its own account of what each payout is for and whether the customer has it or may get it.
+func TestNoSequenceExceedsTheAllowance(t *testing.T) {
+	full := 0
+	for seed := range uint64(60) {
+		r, w := rand.New(rand.NewPCG(seed, 0)), newReturnWorld(t)
+		held := map[string]int64{} // of return postage
+		var all, paid, sent []string
+		state, refunded := OrderCompleted, int64(0)
+		take := func(list *[]string) string {
+			i := r.IntN(len(*list))
+			no := (*list)[i]
+			*list = slices.Delete(*list, i, i+1)
+			return no
+		}
+		for range 40 {
+			switch n := r.IntN(10); {
+			case n == 0:
+				w.do(ObserveRefund{OrderNo: "O1", Money: *yuan(1 + r.Int64N(40)), Reference: w.nextName()}, byPlatform)
+			case n == 1:
+				state, refunded = []string{OrderCompleted, OrderRefunded}[r.IntN(2)], r.Int64N(101)
+			case n == 2 && len(paid) > 0:
+				no := take(&paid)
+				w.report(no, "returned")
+				delete(held, no)
+			case n == 3 && len(sent) > 0:
+				no := take(&sent)
+				w.report(no, "failed")
+				delete(held, no)
+			default:
+				amount, reason := 1+r.Int64N(20), []string{ReasonReturnShipping, ReasonReturnShipping, ReasonQuality}[r.IntN(3)]
+				relation := onTopOf(all...)
+				replaces := len(all) > 0 && r.IntN(3) == 0
+				if replaces {
+					relation = replacing(all[r.IntN(len(all))])
+				}
+				used := sumOf(held)
+				no, events := w.ask(forReason(reason), ofAmount(amount), orderIs(state, refunded), relation)
+				if failures := failuresOf(events); failures != nil {
+					if reason == ReasonReturnShipping && !replaces && used+amount <= 30 {
+						t.Fatalf("seed %d: %d after %d is refused: %v", seed, amount, used, failures)
+					}
+					continue
+				}
+				all = append(all, no)
+				end := []string{"paid", "sent", "unknown", "failed", "cancelled"}[r.IntN(5)]
+				w.advance(no, end)
+				if end == "failed" || end == "cancelled" {
+					continue
+				}
+				if end == "paid" {
+					paid = append(paid, no)
+				} else {
+					sent = append(sent, no)
+				}
+				if reason == ReasonReturnShipping {
+					held[no] = amount
+				}
+			}
+			switch total := sumOf(held); {
+			case total > 30:
+				t.Fatalf("seed %d: the order got %d of return postage", seed, total)
+			case total == 30:
+				full++
+			}
+		}
+	}
+	if full == 0 {
+		t.Error("no seed used the whole allowance")
+	}
+}
+
+func sumOf(amounts map[string]int64) (sum int64) {
+	for _, amount := range amounts {
+		sum += amount
+	}
+	return sum
+}

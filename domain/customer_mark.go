@@ -1,0 +1,110 @@
+package domain
+
+import (
+	"strings"
+	"time"
+)
+
+// SetCustomerMark marks a customer, so that each of their payouts needs approval, or removes the
+// mark. It takes no note: the log could not forget what a note says about a person.
+type SetCustomerMark struct {
+	Customer Subject `json:"customer"`
+	Marked   bool    `json:"marked"`
+	OrderNo  string  `json:"order_no,omitempty"` // the order by which the owner found the customer
+}
+
+// CustomerMarked records that each payout to a customer needs approval, including those that are
+// not yet authorized. It also holds if the customer is erased and orders again.
+type CustomerMarked struct {
+	Pseudonym string `json:"pseudonym"`
+	OrderNo   string `json:"order_no,omitempty"` // the order by which the owner found the customer
+}
+
+// CustomerUnmarked ends a mark. Payouts that await approval still need it.
+type CustomerUnmarked CustomerMarked
+
+// CustomerMark is a mark that is in force.
+type CustomerMark struct {
+	OrderNo string
+	At      time.Time
+}
+
+// maxMarks limits the marks of a merchant, which are always in memory.
+const maxMarks = 10_000
+
+func (SetCustomerMark) spec() spec { return spec{name: "SetCustomerMark", kind: ordinary} }
+
+func (c SetCustomerMark) person() Subject { return c.Customer }
+
+func (c SetCustomerMark) withLookup(s Subject) Command { c.Customer = s; return c }
+
+func (c SetCustomerMark) decide(m *Merchant, meta Meta) ([]Event, error) {
+	if err := checkID("customer", c.Customer.Pseudonym, MaxReferenceBytes); err != nil {
+		return nil, err
+	}
+	if err := c.Customer.check("customer"); err != nil {
+		return nil, err
+	}
+	if err := checkOptionalID("order_no", c.OrderNo, MaxReferenceBytes); err != nil {
+		return nil, err
+	}
+	if failures := m.ownerOnly(meta); failures != nil {
+		return refuse(c, "", failures...), nil
+	}
+	marked := m.MarksOf(c.Customer)
+	if !c.Marked {
+		var events []Event
+		for _, pseudonym := range marked {
+			events = append(events, CustomerUnmarked{pseudonym, m.MarkedCustomers[pseudonym].OrderNo})
+		}
+		return events, nil
+	}
+	if marked != nil {
+		return nil, nil
+	}
+	if len(m.MarkedCustomers) >= maxMarks {
+		return nil, &Invalid{"customer", "the merchant has reached the limit of " + itoa(maxMarks) + " marked customers; remove a mark first"}
+	}
+	return []Event{CustomerMarked{c.Customer.Pseudonym, c.OrderNo}}, nil
+}
+
+// MarksOf returns those of a customer's pseudonyms that are marked, or nil.
+func (m *Merchant) MarksOf(customer Subject) (pseudonyms []string) {
+	if _, ok := m.MarkedCustomers[customer.Pseudonym]; ok {
+		pseudonyms = append(pseudonyms, customer.Pseudonym)
+	}
+	for also := range strings.FieldsSeq(customer.Also) {
+		if _, ok := m.MarkedCustomers[also]; ok && also != customer.Pseudonym {
+			pseudonyms = append(pseudonyms, also)
+		}
+	}
+	return pseudonyms
+}
+
+// checkCustomerMark also reads the order's customer, because a policy may let a request name none.
+func checkCustomerMark(r *request) {
+	marked := r.hasCustomer() && r.m.MarksOf(*r.terms.Customer) != nil
+	if o := r.terms.Order; o != nil && !marked {
+		_, marked = r.m.MarkedCustomers[o.Customer]
+	}
+	if r.appliesIf(marked) {
+		r.fail(Failure{Rule: RuleCustomerMarked})
+	}
+}
+
+func (CustomerMarked) spec() eventSpec   { return eventSpec{"CustomerMarked", 1, ""} }
+func (CustomerUnmarked) spec() eventSpec { return eventSpec{"CustomerUnmarked", 1, ""} }
+
+func (e CustomerMarked) apply(m *Merchant, meta Meta) {
+	if m.MarkedCustomers == nil {
+		m.MarkedCustomers = map[string]CustomerMark{}
+	}
+	m.MarkedCustomers[e.Pseudonym] = CustomerMark{e.OrderNo, meta.EffectiveAt}
+}
+
+func (e CustomerUnmarked) apply(m *Merchant, _ Meta) {
+	delete(m.MarkedCustomers, e.Pseudonym)
+	if len(m.MarkedCustomers) == 0 {
+		m.MarkedCustomers = nil // as a snapshot restores it
+	}
+}
