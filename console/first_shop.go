@@ -10,7 +10,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
-	"github.com/amends-ledger/amends/policy"
+	"github.com/amends-ledger/amends/internal/workflow/defaults"
 )
 
 const (
@@ -18,17 +18,12 @@ const (
 	firstPolicy = "standard"
 	firstShop   = "shop"
 	firstOwner  = "owner"
-	// newAgreement is the version that new shops accept. Version 1 needs an erratum.
-	newAgreement = "1.1"
 )
 
-// shopPolicy is the policy that the set-up publishes: the default one without a marketplace's
-// eligibility rules, which would refuse a shop that runs its own ledger, and with labels in the
-// person's language.
+// shopPolicy is the policy that the set-up publishes: the default for a shop, fitted to an owner
+// who works alone and with labels in the person's language.
 func (v *visit) shopPolicy(currency domain.Currency, payeeSource string) domain.Policy {
-	p := policy.Starter(currency)
-	p.EligibleModes, p.EligibleTypes, p.IneligibleModes, p.IneligibleTypes = nil, nil, nil, nil
-	p.SelfAfterSales, p.WalletRequired, p.AgreementVersion = false, false, newAgreement
+	p := defaults.ShopPolicy(currency)
 	p.PayeeSource = payeeSource
 	p.ClaimLinksToStaff = v.page.name == "setup" // no platform delivers a single shop's links, which WeChat needs too
 	p.CodeBeforeApproval, p.OwnerSelfApproval = true, domain.SelfApprovalSole
@@ -52,7 +47,9 @@ func (v *visit) publishFirstPolicy(profile types.MerchantProfile) error {
 }
 
 func (v *visit) publishShopPolicy(profile types.MerchantProfile, payeeSource string) error {
-	document, err := json.Marshal(v.shopPolicy(domain.Currency(profile.Currency), payeeSource))
+	p := v.shopPolicy(domain.Currency(profile.Currency), payeeSource)
+	p.WalletRequired = profile.WalletOpen // a shop that was registered without a wallet could not open
+	document, err := json.Marshal(p)
 	if err == nil {
 		_, err = v.api.PublishPolicy(v.Context(), profile.Policy, document, v.key("policy"))
 	}
@@ -105,7 +102,7 @@ func (v *visit) startShop(s *setupView) (any, error) {
 
 // registerShop registers the first merchant, under a published policy if there is one.
 func (v *visit) registerShop(published *types.PolicyVersion) error {
-	profile := types.MerchantProfile{Name: v.text("name"), Zone: v.text("zone"), Currency: strings.ToUpper(v.text("currency")), Policy: firstPolicy}
+	profile := types.MerchantProfile{Name: v.text("name"), Zone: v.text("zone"), Currency: strings.ToUpper(v.text("currency")), Policy: firstPolicy, WalletOpen: true}
 	if published != nil {
 		p, err := policyIn(published)
 		if err != nil {

@@ -11,6 +11,7 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/workflow/defaults"
 	"github.com/amends-ledger/amends/policy"
 )
 
@@ -112,8 +113,8 @@ func showPolicies(v *visit, d *draft) (any, error) {
 		if len(all.Policies) > 0 {
 			name = ""
 		}
-		template := policy.Starter("CNY")
-		template.AgreementVersion = newAgreement
+		template := defaults.Policy("CNY")
+		template.AgreementVersion = defaults.Agreement
 		view.Draft = &draft{Form: v.newForm(), Text: string(policy.Format(name, template))}
 	}
 	return view, nil

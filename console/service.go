@@ -15,6 +15,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/defaults"
 )
 
 // servicePage opens the service: the owner reads the agreement, ticks it, and pays from then
@@ -126,7 +127,7 @@ func (v *visit) obstacles() (*types.Problem, error) {
 func (v *visit) agreementInForce() (string, error) {
 	policy, err := v.policy()
 	if err != nil || policy.AgreementVersion == "" {
-		return cmp.Or(v.about.Service.Agreement, newAgreement), err
+		return cmp.Or(v.about.Service.Agreement, defaults.Agreement), err
 	}
 	return policy.AgreementVersion, nil
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/internal/workflow/defaults"
 )
 
 // setupPage has one form that takes an empty ledger to its first payout, and afterwards links to
@@ -130,7 +131,7 @@ func (v *visit) policyOfShop() (*types.PolicyVersion, error) {
 }
 
 func (s *setupView) addAgreement(v *visit) error {
-	version := newAgreement
+	version := defaults.Agreement
 	if s.policy != nil {
 		p, err := policyIn(s.policy)
 		if err != nil {

@@ -3,11 +3,13 @@ package console
 import (
 	"errors"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/defaults"
 )
 
 // teamPage is who works for the merchant: what each may do and pay, and what they have paid
@@ -93,10 +95,8 @@ var allPermissions = []string{domain.PermissionView, domain.PermissionInitiate, 
 type suggestedQuota struct{ PerPayout, Daily, Count, Monthly string }
 
 func (v *visit) suggestedQuota() suggestedQuota {
-	if v.about.Profile.Currency == "CNY" {
-		return suggestedQuota{"50.00", "500.00", "30", "5000.00"}
-	}
-	return suggestedQuota{Count: "30"}
+	q := defaults.Quota("", domain.Currency(v.about.Profile.Currency))
+	return suggestedQuota{q.PerPayout.Amount(), q.DailyAmount.Amount(), strconv.Itoa(q.DailyCount), q.MonthlyAmount.Amount()}
 }
 
 func showTeam(v *visit) (any, error) {

@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/defaults"
 )
 
 var update = flag.Bool("update", false, "write the golden files anew")
@@ -25,9 +26,7 @@ func TestTemplate(t *testing.T) {
 		if name != TemplateName || len(mistakes) > 0 {
 			t.Errorf("%s: name %q, mistakes %v", c, name, mistakes)
 		}
-		want := domain.DefaultPolicy(c)
-		want.ExpireApprovalHours, want.ExpireAuthorizedHours = 96, 96
-		if diff := cmp.Diff(want, p); diff != "" {
+		if diff := cmp.Diff(defaults.Policy(c), p); diff != "" {
 			t.Errorf("%s (-default +template):\n%s", c, diff)
 		}
 		for _, k := range Keys() {
@@ -142,6 +141,9 @@ func drawPolicy(t *rapid.T) (string, domain.Policy) {
 	}
 	if p.PayeeCustomersMax == 0 {
 		p.PayeeReviewMax = nil
+	}
+	if p.AllowanceReason == "" || p.AllowanceAmount == nil {
+		p.AllowanceReason, p.AllowanceAmount = "", nil
 	}
 	if p.ApprovalPercent == nil {
 		p.ApprovalFloor = nil

@@ -8,6 +8,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/defaults"
 )
 
 // TemplateName is the name that Template gives the policy.
@@ -16,18 +17,7 @@ const TemplateName = "standard"
 // templateWidth is how many characters a line of comment has at most.
 const templateWidth = 100
 
-// weekendHours reach from Friday morning to Monday evening.
-const weekendHours = 96
-
-// Starter is the policy that new ledgers are offered: domain.DefaultPolicy, except that what waits
-// for a person outlasts a weekend.
-func Starter(c domain.Currency) domain.Policy {
-	p := domain.DefaultPolicy(c)
-	p.ExpireApprovalHours, p.ExpireAuthorizedHours = weekendHours, weekendHours
-	return p
-}
-
-// Template is a document with Starter in a currency, each key with
+// Template is a document with the default policy, scaled to a currency, each key with
 // what it means and why its default is what it is. What the default leaves out
 // stands there as a comment. An *domain.Invalid error says that ISO 4217 does not
 // list the currency.
@@ -35,7 +25,7 @@ func Template(c domain.Currency) ([]byte, error) {
 	if _, ok := c.Scale(); !ok {
 		return nil, &domain.Invalid{Field: "currency", Why: strconv.Quote(string(c)) + " is not an ISO 4217 code, such as CNY"}
 	}
-	p := Starter(c)
+	p := defaults.Policy(c)
 	var b bytes.Buffer
 	for _, paragraph := range []string{
 		"Platform policy: the rules and limits that apply to payouts.",
@@ -49,7 +39,7 @@ func Template(c domain.Currency) ([]byte, error) {
 	comment(&b, "Check it with   amends policy check FILE,   publish it with   amends policy publish FILE")
 	if c != "CNY" {
 		b.WriteString("#\n")
-		comment(&b, "The default amounts were chosen for CNY and are not converted to "+string(c)+": review each one.")
+		comment(&b, "The default amounts were chosen for CNY and are "+conversion(c)+": review each one.")
 	}
 	b.WriteString("\n")
 	comment(&b, "Merchants are assigned to a policy by its name. Versions are numbered from 1.")
@@ -69,6 +59,13 @@ func Template(c domain.Currency) ([]byte, error) {
 		}
 	}
 	return b.Bytes(), nil
+}
+
+func conversion(c domain.Currency) string {
+	if factor := defaults.Factor(c); factor > 1 {
+		return fmt.Sprintf("multiplied by %d for %s, apart from the minimum", factor, c)
+	}
+	return "not converted to " + string(c)
 }
 
 // explain writes what stands above a key.
@@ -106,6 +103,7 @@ func (k Key) example(c domain.Currency) string {
 	if err != nil {
 		panic("policy: the example of " + k.Name + " is no amount: " + err.Error())
 	}
+	m.Minor *= defaults.Factor(c)
 	return strconv.Quote(m.Amount())
 }
 

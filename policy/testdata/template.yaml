@@ -77,7 +77,7 @@ order_states_denied: [before_payment, locked, cancelling, cancelled, refunded]
 
 # Allowed payout reasons. If omitted, any reason that is not denied is allowed.
 # Why: the reasons that marketplaces offer.
-reasons_allowed: [price_difference, shipping, activity, goods_payment, quality, other]
+reasons_allowed: [price_difference, shipping, return_shipping, activity, goods_payment, quality, other]
 
 # Denied payout reasons. This overrides reasons_allowed.
 # reasons_denied: [goods_payment]
@@ -107,6 +107,17 @@ order_count_max: 3
 # Why: refunds ignore payouts, so payouts must account for refunds to keep their sum within what was
 # paid.
 order_percent_max: "100"
+
+# The reason whose payouts count against allowance_amount instead of order_percent_max and
+# approval_percent. It can also be paid on a refunded order. All other limits apply, and
+# reasons_allowed must list it.
+# Why: return postage is usually repaid after the order was refunded.
+allowance_reason: return_shipping
+
+# Maximum total of an order's payouts for allowance_reason. Refunds do not lower it, and approval
+# cannot override it.
+# Why: it covers a domestic parcel of a few kilograms.
+allowance_amount: "30.00"
 
 # A request requires a second person's approval if the order's payouts would exceed this percentage
 # of what the customer paid, less refunds.
@@ -321,4 +332,5 @@ reason_labels:
   other: 其他
   price_difference: 補差價
   quality: 商品質量
+  return_shipping: 退貨運費
   shipping: 補運費

@@ -13,6 +13,7 @@ import (
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/defaults"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/quota"
@@ -198,7 +199,7 @@ func (s *Handlers) changeQuota(ctx context.Context, c *route.Call, in *agentChan
 
 func patchedQuota(c domain.SetQuota, p *types.QuotaPatch, currency domain.Currency) (domain.SetQuota, error) {
 	if p.Suggested {
-		c = domain.SuggestedQuota(c.Agent, currency)
+		c = defaults.Quota(c.Agent, currency)
 	}
 	for _, limit := range []struct {
 		name string

@@ -2,37 +2,36 @@ package merchants
 
 import (
 	"context"
-	"strings"
+	"slices"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow"
+	"github.com/amends-ledger/amends/internal/workflow/defaults"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/policy"
 )
 
 func builtinName(c domain.Currency) string { return "builtin-" + string(c) }
 
-// smallUnits lists currencies by how many of their units make a yuan, rounded down to a power of ten.
-var smallUnits = map[int64]string{
-	10:   "ALL AMD BDT CRC DZD HUF INR ISK JMD JPY KES KZT LKR NPR PKR RSD RUB XAF XOF XPF",
-	100:  "ARS CLP COP IQD KHR KRW MMK MNT NGN RWF TZS UGX",
-	1000: "GNF IDR IRR LAK LBP PYG UZS VND",
+// renewedName stands in for builtinName if a release without allowances has published that. Its
+// merchants must decide as before, so it cannot get a new version.
+func renewedName(c domain.Currency) string { return builtinName(c) + "-2" }
+
+// builtinFor names the policy of a new merchant that is registered without one. A built-in policy
+// that the platform has changed is the platform's choice.
+func (s *Handlers) builtinFor(c domain.Currency) string {
+	p, published := s.Ledger.Policy(builtinName(c))
+	if published && p.Version == 1 && slices.Equal(p.Policy.ReasonsAllowed, domain.DefaultPolicy(c).ReasonsAllowed) && p.Policy.AgreementVersion == defaults.Agreement {
+		return renewedName(c)
+	}
+	return builtinName(c)
 }
 
-// builtinPolicy is the default policy without a marketplace's eligibility rules.
 func builtinPolicy(c domain.Currency) domain.Policy {
-	p := domain.DefaultPolicy(c)
-	p.EligibleModes, p.EligibleTypes, p.IneligibleModes, p.IneligibleTypes = nil, nil, nil, nil
-	p.SelfAfterSales, p.WalletRequired, p.AgreementVersion = false, false, "1.1"
-	if c != "CNY" { // the labels are Chinese
+	p := defaults.ShopPolicy(c)
+	p.WalletRequired = false // programs register these merchants without wallet_open
+	if c != "CNY" {          // the labels are Chinese
 		p.Label, p.ReasonLabels = "", nil
-	}
-	for factor, currencies := range smallUnits {
-		if strings.Contains(currencies, string(c)) {
-			for _, limit := range []*domain.Money{p.AmountMax, p.ApprovalFloor, p.SMSExemptMax, p.SMSExemptDailyAmount, p.MerchantDailyAmount, p.CustomerDailyAmount} {
-				limit.Minor *= factor
-			}
-		}
 	}
 	return p
 }
@@ -47,7 +46,8 @@ func (s *Handlers) publishBuiltin(ctx context.Context, merchant string, opening 
 	var needed bool
 	if err := s.Ledger.View(ctx, merchant, func(m *domain.Merchant) {
 		profile = m.Profile
-		needed = profile.Policy == builtinName(profile.Currency) || opening && profile.Policy == policy.TemplateName && m.Adopted.Version == 0
+		builtin := profile.Policy == builtinName(profile.Currency) || profile.Policy == renewedName(profile.Currency)
+		needed = builtin || opening && profile.Policy == policy.TemplateName && m.Adopted.Version == 0
 	}); err != nil || !needed {
 		return err
 	}

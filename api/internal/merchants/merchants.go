@@ -117,7 +117,8 @@ func (s *Handlers) putMerchant(ctx context.Context, c *route.Call, in *route.Cha
 		Currency: domain.Currency(in.Body.Profile.Currency), Policy: in.Body.Profile.Policy,
 	}
 	if p.Policy == "" {
-		if err := s.Ledger.View(ctx, c.Merchant, func(m *domain.Merchant) { p.Policy = cmp.Or(m.Profile.Policy, builtinName(p.Currency)) }); err != nil {
+		builtin := s.builtinFor(p.Currency)
+		if err := s.Ledger.View(ctx, c.Merchant, func(m *domain.Merchant) { p.Policy = cmp.Or(m.Profile.Policy, builtin) }); err != nil {
 			return nil, err
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/defaults"
 	"github.com/amends-ledger/amends/policy"
 )
 
@@ -32,12 +33,13 @@ func writePolicy(_ *input, pages map[string][]byte) error {
 	})
 	p.heading(2, "The built-in policy")
 	p.paragraph("A merchant that is registered without a policy gets `builtin-CURRENCY`, such as `builtin-CNY`. It has the defaults below, " +
-		"with agreement 1.1 and without the rules on who is eligible. Amounts are not converted, except that maximums are 10, 100 or 1,000 times " +
-		"as high in currencies with small units, such as JPY, KRW and VND: review them. It is published at its first use, and also as `standard` " +
+		"with agreement 1.1 and without the rules under Eligibility. Here, in the template, in the console's set-up and in suggested quotas, maximums are 10, 100 or 1,000 times " +
+		"as high in currencies with small units, such as JPY, KRW and VND, and otherwise not converted: review them. " +
+		"If 0.5.0 or earlier has published `builtin-CNY` and nobody has changed it, its merchants keep it and new ones get `builtin-CNY-2`. It is published at its first use, and also as `standard` " +
 		"if that name is unpublished when its first merchant opens the service. To change it, edit the output of `amends policy show builtin-CNY` and publish all of it, " +
 		"because a new version replaces every rule. " +
 		"`PUT /v1/policies/{policy}` accepts a policy file with `Content-Type: application/yaml`.")
-	defaults, section := domain.DefaultPolicy(templateCurrency), ""
+	standard, section := defaults.Policy(templateCurrency), ""
 	var rows [][]string
 	flush := func() {
 		p.table([]string{"key", "type", "default", "description"}, rows)
@@ -49,7 +51,7 @@ func writePolicy(_ *input, pages map[string][]byte) error {
 			section = k.Section
 			p.heading(2, section)
 		}
-		rows = append(rows, []string{code(k.Name), typeOfKey(k), defaultOfKey(k, defaults), meaningOfKey(k)})
+		rows = append(rows, []string{code(k.Name), typeOfKey(k), defaultOfKey(k, standard), meaningOfKey(k)})
 	}
 	flush()
 	pages["policy.md"] = p.Bytes()
@@ -88,11 +90,11 @@ func typeOfKey(k policy.Key) string {
 	return "string"
 }
 
-func defaultOfKey(k policy.Key, defaults domain.Policy) string {
-	if !k.Given(&defaults) {
+func defaultOfKey(k policy.Key, standard domain.Policy) string {
+	if !k.Given(&standard) {
 		return "omitted"
 	}
-	return k.Value(&defaults)
+	return k.Value(&standard)
 }
 
 func meaningOfKey(k policy.Key) string {

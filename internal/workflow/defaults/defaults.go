@@ -1,0 +1,96 @@
+// Package defaults has the limits that new merchants start with, scaled to their currency. They
+// build on domain.DefaultPolicy and domain.SuggestedQuota, which stay as released because programs
+// publish them for merchants that already exist.
+package defaults
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/amends-ledger/amends/domain"
+)
+
+const (
+	// Agreement is the version that new shops accept. Version 1 needs an erratum.
+	Agreement = "1.1"
+	// weekendHours reach from Friday morning to Monday evening.
+	weekendHours = 96
+	// allowanceYuan covers a domestic parcel of a few kilograms.
+	allowanceYuan = 30
+)
+
+// smallUnits lists currencies by how many of their units make a yuan, rounded down to a power of ten.
+var smallUnits = map[int64]string{
+	10:   "ALL AMD BDT CRC DZD HUF INR ISK JMD JPY KES KZT LKR NPR PKR RSD RUB XAF XOF XPF",
+	100:  "ARS CLP COP IQD KHR KRW MMK MNT NGN RWF TZS UGX",
+	1000: "GNF IDR IRR LAK LBP PYG UZS VND",
+}
+
+// Factor is what amounts that were chosen for CNY are multiplied by in a currency.
+func Factor(c domain.Currency) int64 {
+	for factor, currencies := range smallUnits {
+		if slices.Contains(strings.Fields(currencies), string(c)) {
+			return factor
+		}
+	}
+	return 1
+}
+
+func scale(c domain.Currency, amounts ...*domain.Money) {
+	for _, amount := range amounts {
+		amount.Minor *= Factor(c)
+	}
+}
+
+// Policy is a marketplace's first policy. Every other default policy derives from it.
+func Policy(c domain.Currency) domain.Policy {
+	p := domain.DefaultPolicy(c)
+	p.ExpireApprovalHours = weekendHours
+	p.ExpireAuthorizedHours = weekendHours
+	allowance := domain.Money{Minor: allowanceYuan, Currency: c}
+	digits, _ := c.Scale()
+	for range digits {
+		allowance.Minor *= 10
+	}
+	SetAllowance(&p, &allowance)
+	p.ReasonLabels[p.AllowanceReason] = "退貨運費"
+	scale(c, p.AmountMax, p.ApprovalFloor, p.AllowanceAmount, p.SMSExemptMax, p.SMSExemptDailyAmount, p.MerchantDailyAmount, p.CustomerDailyAmount)
+	return p
+}
+
+// ShopPolicy is Policy without a marketplace's eligibility rules, which would refuse a shop that
+// runs its own ledger.
+func ShopPolicy(c domain.Currency) domain.Policy {
+	p := Policy(c)
+	p.EligibleModes, p.EligibleTypes, p.IneligibleModes, p.IneligibleTypes = nil, nil, nil, nil
+	p.SelfAfterSales = false
+	p.AgreementVersion = Agreement
+	return p
+}
+
+// Quota is what an owner is offered for a new agent.
+func Quota(agent string, c domain.Currency) domain.SetQuota {
+	q := domain.SuggestedQuota(agent, c)
+	scale(c, q.PerPayout, q.DailyAmount, q.MonthlyAmount)
+	return q
+}
+
+// SetAllowance changes a policy's allowance; nil removes it. A policy without one gets it for return
+// postage, and allows that reason.
+func SetAllowance(p *domain.Policy, amount *domain.Money) {
+	p.AllowanceAmount = amount
+	if amount == nil {
+		p.AllowanceReason = ""
+		return
+	}
+	if p.AllowanceReason != "" {
+		return
+	}
+	const reason = domain.ReasonReturnShipping
+	p.AllowanceReason = reason
+	p.ReasonsDenied = slices.DeleteFunc(p.ReasonsDenied, func(r string) bool { return r == reason })
+	if len(p.ReasonsAllowed) > 0 && !slices.Contains(p.ReasonsAllowed, reason) {
+		afterShipping := slices.Index(p.ReasonsAllowed, domain.ReasonShipping) + 1
+		p.ReasonsAllowed = slices.Insert(p.ReasonsAllowed, afterShipping, reason)
+	}
+}

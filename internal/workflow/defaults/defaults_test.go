@@ -1,0 +1,61 @@
+package defaults
+
+import (
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/amends-ledger/amends/domain"
+)
+
+func TestAmountsFitTheCurrency(t *testing.T) {
+	for currency, want := range map[domain.Currency][]string{
+		"CNY": {"0.10", "200.00", "30.00", "50000.00", "50.00", "5000.00"},
+		"KWD": {"0.100", "200.000", "30.000", "50000.000", "50.000", "5000.000"},
+		"JPY": {"1", "2000", "300", "500000", "500", "50000"},
+		"KRW": {"1", "20000", "3000", "5000000", "5000", "500000"},
+		"IDR": {"0.10", "200000.00", "30000.00", "50000000.00", "50000.00", "5000000.00"},
+	} {
+		p, q := ShopPolicy(currency), Quota("amy", currency)
+		var got []string
+		for _, m := range []*domain.Money{p.AmountMin, p.AmountMax, p.AllowanceAmount, p.MerchantDailyAmount, q.PerPayout, q.MonthlyAmount} {
+			got = append(got, m.Amount())
+		}
+		if diff := cmp.Diff(want, got); diff != "" {
+			t.Errorf("%s (-want +got):\n%s", currency, diff)
+		}
+		if err := p.Validate(); err != nil || !p.WalletRequired {
+			t.Errorf("%s: %v, wallet_required %t", currency, err, p.WalletRequired)
+		}
+	}
+}
+
+func TestSetAllowance(t *testing.T) {
+	amount := &domain.Money{Minor: 12_00, Currency: "CNY"}
+	for name, c := range map[string]struct {
+		before, after domain.Policy
+		amount        *domain.Money
+	}{
+		"listed reasons": {
+			domain.Policy{ReasonsAllowed: []string{"shipping", "other"}},
+			domain.Policy{ReasonsAllowed: []string{"shipping", "return_shipping", "other"}, AllowanceReason: "return_shipping", AllowanceAmount: amount},
+			amount,
+		},
+		"any reason but it": {
+			domain.Policy{ReasonsDenied: []string{"return_shipping", "other"}},
+			domain.Policy{ReasonsDenied: []string{"other"}, AllowanceReason: "return_shipping", AllowanceAmount: amount},
+			amount,
+		},
+		"another reason": {
+			domain.Policy{AllowanceReason: "repair", AllowanceAmount: &domain.Money{Minor: 1, Currency: "CNY"}},
+			domain.Policy{AllowanceReason: "repair", AllowanceAmount: amount},
+			amount,
+		},
+		"off": {domain.Policy{AllowanceReason: "repair", AllowanceAmount: amount}, domain.Policy{}, nil},
+	} {
+		SetAllowance(&c.before, c.amount)
+		if diff := cmp.Diff(c.after, c.before); diff != "" {
+			t.Errorf("%s (-want +got):\n%s", name, diff)
+		}
+	}
+}
