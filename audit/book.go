@@ -59,6 +59,7 @@ type payout struct {
 	payeeAt    time.Time // when that account was named
 	claim      *claim    // nil unless it needs the customer's account
 	exempt     bool
+	apart      bool // it counts against the order's allowance
 	replaced   replaced
 
 	over      []excess // limits that it was over when it was requested
@@ -85,6 +86,7 @@ type payout struct {
 type settled struct {
 	minor, returned int64
 	order           uint64
+	apart           bool
 	terms
 }
 
@@ -283,6 +285,7 @@ func (b *book) request(c *Checker, s *step, v *domain.PayoutRequested) {
 	p := &payout{
 		minor: v.Money.Minor, day: v.Day, month: v.Month, at: s.meta.EffectiveAt, exempt: v.Confirm == domain.ConfirmExempt,
 		order: c.key(orderOf(&v.PayoutTerms)), session: v.Session, administrator: v.Administrator, cover: v.Cover, codeFirst: v.Excess != nil,
+		apart: v.Allowance != nil,
 	}
 	if p.payeeAt = p.at; v.Claim == domain.ClaimAccount {
 		p.claim = &claim{}

@@ -19,6 +19,8 @@ type facts struct {
 	paidTo            string
 	ownAccount        bool  // the request named an account other than the order's
 	earlier, base     int64 // at the request: the order's other payouts, and its total less refunds
+	shared            int64 // of earlier, what counts against that total
+	reason            string
 	approved          []domain.Failure
 	needsPlatform     bool
 }
@@ -37,8 +39,10 @@ func (b *book) noteFacts(c *Checker, s *step, p *payout, v *domain.PayoutRequest
 	}
 	if !b.unsure {
 		f.earlier = max(0, o.minor-p.minor)
+		f.shared = max(0, o.shared()-p.minor)
 	}
-	if b.forbids(order.State) {
+	f.reason = v.Reason
+	if b.forbids(order.State, p.apart) {
 		s.fail(I4, "payout %s is requested on an order that is %s", v.Payout, order.State)
 	}
 	total := f.earlier + p.minor
@@ -94,8 +98,11 @@ func (b *book) forgetRequest(p *payout) {
 }
 
 // forbids takes only the marketplaces' vocabulary from the domain.
-func (b *book) forbids(word string) bool {
+func (b *book) forbids(word string, fromAllowance bool) bool {
 	state, _ := b.policy.ReadOrderState(word)
+	if fromAllowance && state == domain.OrderRefunded {
+		return false
+	}
 	return word != "" && (slices.Contains(b.policy.OrderStatesDenied, state) || slices.Contains(b.policy.OrderStatesDenied, word))
 }
 
@@ -158,6 +165,14 @@ func (b *book) checkFacts(s *step, p *payout, no string) {
 	if f.needsPlatform {
 		s.fail(I4, "payout %s needs the platform's approval and goes on without it", no)
 	}
+	approvedMark := slices.ContainsFunc(f.approved, excess{domain.RuleCustomerMarked, anyLimit}.is)
+	if !approvedMark && b.isMarked(domain.Subject{Pseudonym: f.customer.Pseudonym}, f.latest) {
+		s.fail(I4, "payout %s goes on to a marked customer without an approval", no)
+	}
+	fromAllowance := p.apart && b.hasAllowance(f.reason)
+	if fromAllowance {
+		b.checkAllowance(s, p, no)
+	}
 	if f.latest == nil {
 		return
 	}
@@ -167,15 +182,22 @@ func (b *book) checkFacts(s *step, p *payout, no string) {
 		}
 	}
 	now, was := f.latest, cmp.Or(f.requested, &domain.OrderFacts{})
-	require(excess{domain.RuleOrderStateForbidden, anyLimit}, 0, b.forbids(now.State))
+	require(excess{domain.RuleOrderStateForbidden, anyLimit}, 0, b.forbids(now.State, fromAllowance))
 	require(excess{domain.RuleOrderCustomerMismatch, anyLimit}, 0, now.Customer != "" && f.customer.Pseudonym != "" && !f.customer.Is(now.Customer))
 	stillAbsent := p.claim != nil && now.Payee == ""
 	require(excess{domain.RulePayeeNotOnOrder, "account_changed"}, 0, !stillAbsent && !f.ownAccount && now.Payee != was.Payee && now.Payee != f.paidTo)
 
+	if fromAllowance {
+		return
+	}
 	o, _ := b.orders.get(p.order)
-	base, total := now.Total.Minor-max(now.Refunded.Minor, o.refunded), p.minor+b.earlier(p)
-	if base < f.base && !b.unsure {
-		total = max(total, o.minor)
+	base, total := now.Total.Minor-max(now.Refunded.Minor, o.refunded), p.minor
+	switch {
+	case b.unsure:
+	case base < f.base:
+		total = max(total, o.shared())
+	default:
+		total += max(0, min(f.shared, o.shared()-p.minor))
 	}
 	if share := b.policy.OrderPercentMax; share != nil {
 		require(excess{domain.RuleOrderAmountExceeded, "order_percent_max"}, total-share.Of(base), moreThan(total, base, *share))

@@ -1,6 +1,7 @@
 package audit
 
 import (
+	"cmp"
 	"fmt"
 	"math/bits"
 	"slices"
@@ -27,6 +28,7 @@ type limits struct {
 	payees     recent[[]collected] // by account ID
 	reasons    recent[int]         // number of payouts, by order and reason
 	amounts    recent[time.Time]   // of the latest payout, by customer and amount
+	marked     map[string]bool     // by pseudonym
 	walletOpen bool
 	// unsure: a payout that is forgotten came off its order.
 	unsure bool
@@ -79,6 +81,7 @@ type account struct {
 type order struct {
 	count           int
 	minor, refunded int64
+	apart           int64 // of minor, from the allowance
 }
 
 type customer struct {
@@ -111,6 +114,10 @@ func (b *book) set(c *Checker, s *step, body domain.Event) {
 	switch v := body.(type) {
 	case domain.PolicyAdopted:
 		b.policy = v.Policy
+	case domain.CustomerMarked:
+		b.mark(v.Pseudonym)
+	case domain.CustomerUnmarked:
+		delete(b.marked, v.Pseudonym)
 	case domain.TimeCorrected:
 		b.correctTime(s.meta.EffectiveAt, v)
 	case domain.SMSExemptionSet:
@@ -216,7 +223,9 @@ func (b *book) ask(c *Checker, s *step, p *payout, v *domain.PayoutRequested) {
 	over(domain.RuleAmountAboveMax, "amount_max", above(p.minor, policy.AmountMax))
 	over(domain.RuleMerchantLimitExceeded, "merchant_daily_amount", above(b.day.minor, policy.MerchantDailyAmount))
 	b.askOrder(p, v, over)
+	b.askAllowance(s, p, v)
 	b.askCustomer(c, p, v.Customer, over)
+	over(domain.RuleCustomerMarked, anyLimit, b.isMarked(*cmp.Or(v.Customer, &domain.Subject{}), v.Order))
 	b.askPayee(c, s, p, v, over)
 	b.noteFacts(c, s, p, v, over)
 	b.askAutomated(s, p, a, v)
@@ -240,7 +249,8 @@ func (b *book) askOrder(p *payout, v *domain.PayoutRequested, over func(domain.R
 	var o order
 	if p.order != 0 {
 		o, _ = b.orders.get(p.order)
-		o.count, o.minor = o.count+1, o.minor+p.minor
+		o.count++
+		o.add(p.minor, p.apart)
 		b.orders.put(p.order, o)
 		over(domain.RuleOrderCountExceeded, "order_count_max", policy.OrderCountMax > 0 && o.count-p.replaced.counted > policy.OrderCountMax)
 	}
@@ -253,10 +263,10 @@ func (b *book) askOrder(p *payout, v *domain.PayoutRequested, over func(domain.R
 		from = facts.PlacedAt
 	}
 	over(domain.RuleOrderWindowClosed, "", window > 0 && !from.IsZero() && p.replaced.since.Sub(from) > window)
-	if b.unsure {
+	if b.unsure || p.apart {
 		return
 	}
-	base, minor := facts.Total.Minor-max(facts.Refunded.Minor, o.refunded), max(o.minor, p.minor)
+	base, minor := facts.Total.Minor-max(facts.Refunded.Minor, o.refunded), max(o.shared(), p.minor)
 	if most := policy.OrderPercentMax; most != nil {
 		over(domain.RuleOrderAmountExceeded, "order_percent_max", moreThan(minor, base, *most))
 	}
@@ -351,7 +361,8 @@ func (b *book) unask(p *payout) {
 	a.day.undo(p.day, p.minor)
 	a.month.undo(p.month, p.minor)
 	if o, ok := b.orders.get(p.order); ok && p.order != 0 {
-		o.count, o.minor = o.count-1, o.minor-p.minor
+		o.count--
+		o.add(-p.minor, p.apart)
 		b.orders.put(p.order, o)
 	}
 	if c, ok := b.customers.get(p.customer); ok && p.customer != 0 {
@@ -373,20 +384,13 @@ func (b *book) reask(p *payout) {
 	a.day.redo(p.day, p.minor)
 	a.month.redo(p.month, p.minor)
 	if o, ok := b.orders.get(p.order); ok && p.order != 0 {
-		o.count, o.minor = o.count+1, o.minor+p.minor
+		o.count++
+		o.add(p.minor, p.apart)
 		b.orders.put(p.order, o)
 	}
 	if c, ok := b.customers.get(p.customer); ok && p.customer != 0 {
 		c.day.redo(p.day, p.minor)
 		at, _ := slices.BinarySearchFunc(c.latest, p.at, func(x paidTo, t time.Time) int { return x.at.Compare(t) })
 		c.latest = slices.Insert(c.latest, at, paidTo{p.minor, p.at})
-	}
-}
-
-// lower takes off an order what the customer does not have any more.
-func (b *book) lower(key uint64, minor int64) {
-	if o, ok := b.orders.get(key); ok && key != 0 {
-		o.minor -= minor
-		b.orders.put(key, o)
 	}
 }

@@ -30,7 +30,7 @@ func (b *book) pay(c *Checker, s *step, v domain.PayoutPaid) {
 	b.settle(c, p, &v)
 	b.end(s, v.Payout, p, v.Money)
 	b.paid += v.Money.Minor
-	b.settled.put(c.key(v.Payout), settled{minor: p.minor, order: p.order, terms: b.chains.retire(v.Payout)})
+	b.settled.put(c.key(v.Payout), settled{minor: p.minor, order: p.order, apart: p.apart, terms: b.chains.retire(v.Payout)})
 }
 
 // settle hands a payment to the comparison with the rail's book.
@@ -71,7 +71,7 @@ func (b *book) payAfterAll(c *Checker, s *step, v domain.PayoutPaid) {
 	}
 	b.settle(c, p, &v)
 	b.reask(p)
-	b.settled.put(key, settled{minor: p.minor, order: p.order, terms: b.chains.retire(v.Payout)})
+	b.settled.put(key, settled{minor: p.minor, order: p.order, apart: p.apart, terms: b.chains.retire(v.Payout)})
 }
 
 func (b *book) fail(c *Checker, s *step, v domain.PayoutFailed) {
@@ -120,7 +120,7 @@ func (b *book) giveBack(c *Checker, s *step, v domain.PayoutReturned) {
 	b.returned, b.available = b.returned+v.Money.Minor, b.available+v.Money.Minor
 	was.returned += v.Money.Minor
 	b.settled.put(key, was)
-	b.lower(was.order, v.Money.Minor)
+	b.lower(was, v.Money.Minor)
 }
 
 // recover takes off the order what the customer gave back. The wallet is credited
@@ -134,5 +134,13 @@ func (b *book) recover(c *Checker, payout string, minor int64) {
 	}
 	was.returned += minor
 	b.settled.put(key, was)
-	b.lower(was.order, minor)
+	b.lower(was, minor)
+}
+
+// lower takes off an order what the customer does not have any more.
+func (b *book) lower(was settled, minor int64) {
+	if o, ok := b.orders.get(was.order); ok && was.order != 0 {
+		o.add(-minor, was.apart)
+		b.orders.put(was.order, o)
+	}
 }

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/defaults"
 )
 
 // TestKeysAreTheFields: a limit that the domain gets shows here, once, under the
@@ -39,7 +40,7 @@ func TestKeysAreTheFields(t *testing.T) {
 
 // TestKeysAreExplained: what a template and the reference are made of is there.
 func TestKeysAreExplained(t *testing.T) {
-	p := domain.DefaultPolicy("CNY")
+	p := defaults.Policy("CNY")
 	section, left := "", map[string]bool{}
 	for _, k := range Keys() {
 		if k.Section != section {

@@ -181,7 +181,7 @@ func (w *Watch) payout(merchant string, s *settings, e *domain.PayoutRequested, 
 			w.hit(AfterHours, merchant, of, at, "%s requested %d payouts between %02d:00 and %02d:00 within %s", by, len(of.Marks), t.AfterHoursFrom, t.AfterHoursTo, days(t.AfterHoursWithin))
 		}
 	}
-	if order != "" && e.Order != nil {
+	if order != "" && e.Order != nil && e.Allowance == nil { // an allowance is meant to come with a refund
 		m.Total = e.Order.Total.Minor // what a refund is compared with
 		w.memory.add(key(RefundAfter, merchant, order), m, t.RefundAfterWithin)
 	}

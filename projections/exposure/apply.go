@@ -179,12 +179,17 @@ func (w *writer) count(e *projections.Event, b *domain.PayoutRequested) error {
 	if no == "" {
 		return nil
 	}
-	added := w.payouts.Insert(b.Payout, Payout{b.Payout, e.Merchant, no, b.Money.Minor, int64(e.Position), 0})
+	p := Payout{Payout: b.Payout, Merchant: e.Merchant, OrderNo: no, Amount: b.Money.Minor, Position: int64(e.Position)}
+	if b.Allowance != nil {
+		p.Allowance = 1
+	}
+	added := w.payouts.Insert(b.Payout, p)
 	if !added {
 		return fmt.Errorf("payout %s is already counted on its order", b.Payout)
 	}
 	o := w.order(e, no, b.Money.Currency)
 	o.Compensated += b.Money.Minor
+	o.Allowance += p.Allowance * b.Money.Minor
 	o.Payouts++
 	if facts := b.Order; facts != nil {
 		o.Paid, o.Stated = facts.Total.Minor, facts.Refunded.Minor
@@ -204,6 +209,7 @@ func (w *writer) take(e *projections.Event, c change) error {
 	}
 	o := w.order(e, p.OrderNo, "")
 	o.Compensated -= c.minor
+	o.Allowance -= p.Allowance * c.minor
 	p.Amount -= c.minor
 	switch {
 	case c.ends:

@@ -14,7 +14,7 @@ import (
 const Name = "exposure"
 
 // version of the tables; another one is built anew.
-const version = 6
+const version = 7
 
 // View describes the view.
 func View() *projections.View {
@@ -45,6 +45,7 @@ type Order struct {
 	Suspicions  int64 // warnings that refund and payouts may be for the same thing
 	ChangedAt   projections.Instant
 	Position    int64
+	Allowance   int64 // of Compensated, from the policy's allowance, which is apart from what was paid
 }
 
 // Refunded is what the order got back as a refund: what was observed or what the
@@ -54,7 +55,7 @@ func (o *Order) Refunded() int64 { return max(o.Stated, o.Observed) }
 // Remaining is what is left of what the customer paid; negative if more went back
 // than came. It is not known where Paid is not.
 func (o *Order) Remaining() (minor int64, known bool) {
-	return o.Paid - o.Refunded() - o.Compensated, o.Paid > 0
+	return o.Paid - o.Refunded() - (o.Compensated - o.Allowance), o.Paid > 0
 }
 
 var orders = &projections.Schema{
@@ -71,6 +72,7 @@ var orders = &projections.Schema{
 		{Name: "suspicions", Type: projections.Integer},
 		{Name: "changed_at", Type: projections.Moment, Nullable: true},
 		{Name: "position", Type: projections.Integer},
+		{Name: "allowance", Type: projections.Amount},
 	},
 	Key: []string{"merchant", "order_no"},
 	Partial: []projections.PartialIndex{
@@ -82,13 +84,13 @@ var orders = &projections.Schema{
 // Conditions as the partial indexes have them.
 const (
 	suspicious = "suspicions > 0"
-	over       = "paid > 0 AND paid < compensated + CASE WHEN stated > observed THEN stated ELSE observed END"
+	over       = "paid > 0 AND paid < compensated - allowance + CASE WHEN stated > observed THEN stated ELSE observed END"
 )
 
 func (o *Order) fields() []any {
 	return []any{
 		&o.Merchant, &o.OrderNo, &o.Currency, &o.Paid, &o.Stated, &o.Observed, &o.Compensated,
-		&o.Payouts, &o.Suspicions, &o.ChangedAt, &o.Position,
+		&o.Payouts, &o.Suspicions, &o.ChangedAt, &o.Position, &o.Allowance,
 	}
 }
 
@@ -100,6 +102,8 @@ type Payout struct {
 	Amount   int64 // that the customer has or will have: less what was returned or recovered
 	Position int64 // of its request
 	Ended    int64 // 1: it does not count, unless it turns out to be paid
+
+	Allowance int64 // 1: it is from the allowance
 }
 
 var payouts = &projections.Schema{
@@ -111,6 +115,7 @@ var payouts = &projections.Schema{
 		{Name: "order_no", Type: projections.Text, Fixed: true},
 		{Name: "amount", Type: projections.Integer},
 		{Name: "ended", Type: projections.Integer},
+		{Name: "allowance", Type: projections.Integer},
 	},
 	Key:     []string{"position"},
 	Unique:  [][]string{{"payout_no"}},
@@ -119,7 +124,7 @@ var payouts = &projections.Schema{
 }
 
 func (p *Payout) fields() []any {
-	return []any{&p.Position, &p.Payout, &p.Merchant, &p.OrderNo, &p.Amount, &p.Ended}
+	return []any{&p.Position, &p.Payout, &p.Merchant, &p.OrderNo, &p.Amount, &p.Ended, &p.Allowance}
 }
 
 // Refund is one refund that was reported, or a correction of one: then Amount is the difference.

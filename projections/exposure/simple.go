@@ -87,6 +87,10 @@ func (s *simple) Rows() map[string][]projections.Row {
 				compensated += b.Money.Minor
 				live[b.Payout] = projections.Row{
 					"payout_no": b.Payout, "merchant": k[0], "order_no": k[1], "amount": b.Money.Minor, "position": position, "ended": int64(0),
+					"allowance": int64(0),
+				}
+				if b.Allowance != nil {
+					live[b.Payout]["allowance"] = int64(1)
 				}
 				if b.Order != nil {
 					paid, stated = b.Order.Total.Minor, b.Order.Refunded.Minor
@@ -131,11 +135,17 @@ func (s *simple) Rows() map[string][]projections.Row {
 				})
 			}
 		}
+		var allowance int64
+		for _, p := range live {
+			if p["allowance"] == int64(1) {
+				allowance += p["amount"].(int64)
+			}
+		}
 		last := events[len(events)-1]
 		add("exposure_orders", projections.Row{
 			"merchant": k[0], "order_no": k[1], "currency": currency, "paid": paid, "stated": stated, "observed": observed,
 			"compensated": compensated, "payouts": int64(len(live)) - ended, "suspicions": suspicions,
-			"changed_at": last.EffectiveAt.UnixNano(), "position": int64(last.Position),
+			"changed_at": last.EffectiveAt.UnixNano(), "position": int64(last.Position), "allowance": allowance,
 		})
 		for _, p := range live {
 			add("exposure_payouts", p)

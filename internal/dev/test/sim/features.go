@@ -81,6 +81,7 @@ func (w *world) policyFor(s *shop) domain.Policy {
 
 var choices = map[string][]string{
 	"owner_self_approval": domain.SelfApprovalModes(), "payee_source": domain.PayeeSources(),
+	"allowance_reason":   {domain.ReasonShipping, domain.ReasonOther},
 	"payee_not_on_order": append(domain.PayeeModes(), domain.PayeeRequireApproval, domain.PayeeRequireApproval),
 }
 

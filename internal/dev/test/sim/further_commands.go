@@ -25,7 +25,9 @@ func (w *world) furtherSettings(s *shop) []deed {
 // furtherCommand draws a command beyond a payout's usual way.
 func (w *world) furtherCommand(s *shop) deed {
 	d := pick(w.rng, w.furtherCommands(s)...)
-	switch d.c.(type) {
+	switch c := d.c.(type) {
+	case domain.SetCustomerMark:
+		w.undo(s, deed{byOwner, domain.SetCustomerMark{Customer: c.Customer}})
 	case domain.SuspendMerchant:
 		w.undo(s, deed{byPlatform, domain.ReinstateMerchant{}})
 	case domain.UpdateMerchantProfile:
@@ -45,6 +47,7 @@ func (w *world) furtherCommands(s *shop) []deed {
 		{byPlatform, domain.CheckRefunded{OrderNo: o.no, Total: s.money(o.total), Refunded: s.money(o.total)}},
 		{byPlatform, domain.AdjustWallet{Category: pick(r, domain.AdjustmentCategories...), Money: s.money(1 + r.Int64N(3_000)), Reference: fmt.Sprint("A", r.IntN(9))}},
 		{byPlatform, domain.DecideReconciliation{Action: domain.ReconcilePair, Items: []string{"a", "b"}}},
+		{byOwner, domain.SetCustomerMark{Customer: o.customer, Marked: true, OrderNo: o.no}},
 		{byOwner, domain.RecordExport{What: "payouts"}},
 		{byOwner, pick(r,
 			domain.RecordWebhook{Webhook: "wh_1", NewHost: "a.example"},

@@ -40,6 +40,7 @@ type books struct {
 	exemption         int64
 	arrears           int64
 	credited, debited int64
+	marked            []string         // pseudonyms
 	refunded          map[string]int64 // by order
 	papers            []*paper
 	breaks            map[string]string // that are open: their payouts by ID
@@ -70,6 +71,7 @@ type paper struct {
 	at                                 time.Time
 	byHand                             bool // a person entered its outcome
 	covered, review                    bool
+	apart                              bool // its reason had an allowance when it was requested
 	exempt, approved                   bool
 	state                              domain.PayoutState
 	dispute                            *dispute // the open one

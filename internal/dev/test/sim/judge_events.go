@@ -153,6 +153,10 @@ func (b *books) apply(e domain.Event, meta domain.Meta) {
 		b.open = true
 	case domain.ServiceSuspended, domain.ServiceClosed:
 		b.open = false
+	case domain.CustomerMarked:
+		b.marked = append(b.marked, e.Pseudonym)
+	case domain.CustomerUnmarked:
+		b.marked = slices.DeleteFunc(b.marked, func(pseudonym string) bool { return pseudonym == e.Pseudonym })
 	case domain.SMSExemptionSet:
 		b.exemption = e.Max.Minor
 	case domain.WalletCredited:
@@ -229,6 +233,7 @@ func (b *books) applyPayout(e domain.Event, meta domain.Meta) {
 			no: e.Payout, agent: agentOf(meta.Actor), order: orderOf(&e.PayoutTerms), reason: e.Reason, minor: e.Money.Minor,
 			at: meta.EffectiveAt, exempt: e.Confirm == domain.ConfirmExempt, state: domain.Requested,
 			covered: e.Cover != "", review: e.Review != "", excess: domain.Each(e.Excess), payee: e.Payee, terms: e.PayoutTerms,
+			apart: e.Reason == b.policy.AllowanceReason,
 		}
 		p.promise = &promise{p}
 		if e.Customer != nil {

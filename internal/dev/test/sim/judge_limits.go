@@ -47,7 +47,9 @@ func (b *books) broken(by domain.Actor, t *domain.PayoutTerms, at time.Time) map
 	if p.OrderCountMax > 0 && onOrder >= p.OrderCountMax {
 		out[domain.RuleOrderCountExceeded] = true
 	}
-	if b.overShare(p.OrderPercentMax, t) {
+	if t.Reason == p.AllowanceReason {
+		over(domain.RuleOrderAmountExceeded, p.AllowanceAmount, b.onOrder(t, func(q *paper) bool { return q.apart || q.reason == t.Reason }))
+	} else if b.overShare(p.OrderPercentMax, t) {
 		out[domain.RuleOrderAmountExceeded] = true
 	}
 	if (p.DuplicateMinutes > 0 || agent != nil && agent.automated) && b.suspected(t, at) {
@@ -104,9 +106,9 @@ func (b *books) customer(out map[domain.Rule]bool, id string, chain promise, ask
 	}
 }
 
-func (b *books) onOrder(t *domain.PayoutTerms) (used int64) {
+func (b *books) onOrder(t *domain.PayoutTerms, only func(*paper) bool) (used int64) {
 	for _, q := range b.papers {
-		if q.counts() && q.state != domain.Returned && q.order != "" && q.order == orderOf(t) {
+		if q.counts() && q.state != domain.Returned && q.order != "" && q.order == orderOf(t) && only(q) {
 			used += q.minor - q.recovered
 		}
 	}
@@ -118,7 +120,7 @@ func (b *books) split(rule domain.Rule, t *domain.PayoutTerms) int64 {
 	if !slices.Contains(b.policy.ApprovalRules, rule) {
 		return 0
 	}
-	return b.onOrder(t)
+	return b.onOrder(t, func(*paper) bool { return true })
 }
 
 // overShare: what went out on the order, with this, is more than a share of what
@@ -127,7 +129,7 @@ func (b *books) overShare(share *domain.Percent, t *domain.PayoutTerms) bool {
 	if share == nil || t.Order == nil {
 		return false
 	}
-	used := b.onOrder(t)
+	used := b.onOrder(t, func(q *paper) bool { return !q.apart })
 	base := max(t.Order.Total.Minor-max(t.Order.Refunded.Minor, b.refunded[orderOf(t)]), 0)
 	return (used+t.Money.Minor)*1_000_000 > base*int64(*share) // Percent counts ten-thousandths of a hundredth
 }
@@ -228,9 +230,13 @@ func (b *books) requested(e domain.PayoutRequested, meta domain.Meta) {
 	followed := b.followed(&e.PayoutTerms)
 	for rule := range broken {
 		approvable := slices.Contains(b.policy.ApprovalRules, rule) || rule == domain.RuleOrderCountExceeded && followed != nil && followed.external
-		if !needsApproval(e) || !approvable || meta.Actor.ID == robot {
+		firm := rule == domain.RuleOrderAmountExceeded && e.Reason == b.policy.AllowanceReason
+		if !needsApproval(e) || firm || !approvable || meta.Actor.ID == robot {
 			b.violate("I4", "payout %s of %s was accepted against %s, to be confirmed by %s", e.Payout, e.Money, rule, e.Confirm)
 		}
+	}
+	if e.Customer != nil && slices.Contains(b.marked, e.Customer.Pseudonym) && !needsApproval(e) {
+		b.violate("I4", "payout %s to a marked customer needs no approval", e.Payout)
 	}
 	if e.Confirm == domain.ConfirmExempt && !b.exemptible(meta.Actor, e.Money.Minor, meta.EffectiveAt) {
 		b.violate("I5", "payout %s of %s needs no code, against the exemption", e.Payout, e.Money)
