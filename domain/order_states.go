@@ -13,6 +13,9 @@ const (
 	OrderPaid          = "paid"
 	OrderShipped       = "shipped" // in part or all of it
 	OrderCompleted     = "completed"
+	// OrderRefundOpen is an order that is paid for, with a refund that is not yet decided or paid.
+	// The default policy allows payouts, because a return's postage is often repaid just then.
+	OrderRefundOpen = "refund_open"
 )
 
 // OrderStates lists the states that words of marketplaces stand for.
@@ -116,6 +119,7 @@ var orderWords = [...]struct {
 		"TRADE_FINISHED", "TRADE_SUCCESS", "TRADE_BUYER_SIGNED", "FINISHED_L", "RECEIPTS_CONFIRM",
 		"complete", "finished", "delivered", "received", "wc-completed",
 	}},
+	{OrderRefundOpen, nil},
 }
 
 // orderStates are the states by their words, as they stand above and folded.

@@ -16,6 +16,7 @@ func TestReadOrderState(t *testing.T) {
 		OrderPaid:          {"paid", "待發貨", "Processing", "partially_refunded"},
 		OrderShipped:       {"Shipped", "已发货，待签收", "PartiallyShipped", "fulfilled"},
 		OrderCompleted:     {"completed", "finished", "交易成功", "FINISHED_L"},
+		OrderRefundOpen:    {"refund_open", "Refund open"},
 	} {
 		for _, word := range words {
 			if got, known := ReadOrderState(word); got != state || !known {

@@ -106,7 +106,7 @@ func (p *Patch) keepDetails(next, stored *domain.OrderFacts) {
 	for _, fact := range p.Keep {
 		switch fact {
 		case "state":
-			next.State = stored.State
+			next.State = keptState(next.State, stored.State)
 		case "customer":
 			next.Customer = stored.Customer
 		case "placed_at":
@@ -123,6 +123,15 @@ func (p *Patch) keepDetails(next, stored *domain.OrderFacts) {
 	if p.keeps("payee") && (next.Customer == stored.Customer || next.Customer == "" || stored.Customer == "") {
 		next.Payee = stored.Payee
 	}
+}
+
+// keptState is the stored state, unless a source that has no states reports a refund in progress
+// on an order that can be paid.
+func keptState(stated, stored string) string {
+	if stated == domain.OrderRefundOpen && new(Origin).stage(stored) == payable {
+		return stated
+	}
+	return stored
 }
 
 func (p *Patch) keepAmounts(next, stored *record) error {

@@ -100,7 +100,7 @@ func (o *Origin) stage(said string) stage {
 		state, _ = o.Policy.ReadOrderState(said)
 	}
 	switch state {
-	case "", domain.OrderPaid, domain.OrderShipped, domain.OrderCompleted:
+	case "", domain.OrderPaid, domain.OrderShipped, domain.OrderCompleted, domain.OrderRefundOpen:
 		return payable
 	case domain.OrderLocked, domain.OrderCancelling:
 		return paused

@@ -65,6 +65,7 @@ type PayoutReceipt struct {
 	Payouts     []string   `json:"payouts,omitempty" doc:"All payouts that share the verification code. If present, money is their total" maxItems:"200"`
 	Unsent      *Unsent    `json:"unsent,omitempty" doc:"Why no verification code was sent, when one can be requested, and what else to try. The payout still awaits a code"`
 	Clearance   *Clearance `json:"clearance,omitempty" doc:"Present if a cover, a code before the approval or a review applies"`
+	RefundOpen  bool       `json:"refund_open,omitempty" doc:"Whether a refund of the order is in progress. Requests only"`
 	Events      []Event    `json:"events" doc:"Events that the command produced" maxItems:"1000"`
 }
 
@@ -220,6 +221,9 @@ type BatchRow struct {
 	// Challenge and Unsent are of rows that wait for a code.
 	Challenge string  `json:"challenge,omitempty" doc:"ID of the payout's first SMS challenge. Rows with the same ID share a code, and confirming one confirms all"`
 	Unsent    *Unsent `json:"unsent,omitempty" doc:"Why no verification code was sent"`
+
+	NeedsApproval bool `json:"needs_approval,omitempty" doc:"Whether the payout would wait for an approval, before or after its code. Dry runs only"`
+	RefundOpen    bool `json:"refund_open,omitempty" doc:"Whether a refund of the order is in progress"`
 }
 
 // Deed is what a command about a payout may need.

@@ -273,6 +273,8 @@ func (s *Handlers) appendRow(ctx context.Context, b []byte, c *route.Call, row i
 		return append(appendJSON(b, answer), '\n')
 	}
 	answer.Status = statusOf(receipt.Events)
+	answer.NeedsApproval = dry && needsApproval(receipt.Events)
+	answer.RefundOpen = s.refundOpen(ctx, c, receipt.Events)
 	if code, ok := waiting[answer.PayoutNo]; ok {
 		answer.Challenge, answer.Unsent = code.challenge, code.unsent
 		answer.Position = max(answer.Position, int64(code.position))
@@ -294,6 +296,12 @@ func appendTaken(b []byte, row *types.BatchRow) []byte {
 	}
 	b = appendMember(b, `,"payee":`, row.Payee)
 	b = appendMember(b, `,"payee_origin":`, row.PayeeOrigin)
+	if row.NeedsApproval {
+		b = append(b, `,"needs_approval":true`...)
+	}
+	if row.RefundOpen {
+		b = append(b, `,"refund_open":true`...)
+	}
 	return append(b, '}', '\n')
 }
 
@@ -317,6 +325,21 @@ func statusOf(events []domain.Event) string {
 		}
 	}
 	return string(status)
+}
+
+// needsApproval reports whether a request waits for an approval, at once or after its code.
+func needsApproval(events []domain.Event) bool {
+	for _, e := range events {
+		switch e := e.(type) {
+		case domain.ApprovalRequested:
+			return true
+		case domain.PayoutRequested:
+			if len(domain.Each(e.Excess)) > 0 && e.Administrator == "" { // an administrator's code replaces the approval
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // awaitsCode tells whether a row's payout waited for a code right after its request.

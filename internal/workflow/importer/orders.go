@@ -87,6 +87,7 @@ type fileOrder struct {
 	payee   string
 	item    string
 	numbers otherNumbers
+	refund  refundStatus
 	line    int
 	keep    []string // facts that its rows do not give, besides those without a column
 	assumed bool     // it counts as refunded in full, for lack of an amount
@@ -185,6 +186,7 @@ func (r *Orders) read(row Row, before *fileOrder) (o fileOrder, ok bool) {
 		return o, false
 	case part && row.Text("total") == "": // Shopify says the order's own only once
 		before.addItem(row.Text("item"))
+		before.refund.add(row.refundStatus())
 		before.numbers.add(row.otherNumbers())
 		if before.account == "" {
 			before.account = row.customer()
@@ -200,7 +202,8 @@ func (r *Orders) read(row Row, before *fileOrder) (o fileOrder, ok bool) {
 		return o, false
 	}
 	o.Total, _ = row.Money("total", currency)
-	o.Refunded, o.assumed = row.refunded(o.Total)
+	o.Refunded, o.assumed = row.refunded(o.Total, r.policies)
+	o.refund = row.refundStatus()
 	if !row.namesCurrency() {
 		o.keep = append(o.keep, "currency")
 	}
@@ -268,6 +271,7 @@ func (o *fileOrder) join(part fileOrder, together string) bool {
 	}
 	o.PlacedAt, o.CompletedAt = cmp.Or(o.PlacedAt, part.PlacedAt), cmp.Or(o.CompletedAt, part.CompletedAt)
 	o.addItem(part.item)
+	o.refund.add(part.refund)
 	o.numbers.add(part.numbers)
 	switch together {
 	case columns.Same:

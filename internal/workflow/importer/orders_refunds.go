@@ -40,9 +40,11 @@ func saysNoRefund(text string) bool {
 
 // refunded is the refunded amount of a row, without a currency if the row gives none. A
 // successful refund without an amount is assumed to be the whole total: less could overpay.
-func (r Row) refunded(total domain.Money) (m domain.Money, assumed bool) {
+func (r Row) refunded(total domain.Money, policies []domain.Policy) (m domain.Money, assumed bool) {
 	amount, state := r.Text("refunded"), r.Text("refund_state")
 	switch {
+	case state != "" && isNoAmount(amount) && r.Text("refund_items") == "" && refundSucceeded(state, policies) && !r.of.TotalAfterRefunds():
+		return total, true
 	case saysNoRefund(amount), amount != "" && slices.Contains(noRefund, domain.FoldWord(state)):
 		return domain.Money{Currency: total.Currency}, false
 	case amount != "":
@@ -50,10 +52,21 @@ func (r Row) refunded(total domain.Money) (m domain.Money, assumed bool) {
 		return m, false
 	case r.Text("refund_items") != "":
 		return r.refundItems(total.Currency), false
-	case state != "" && domain.OrderState(state) == domain.OrderRefunded && !r.of.TotalAfterRefunds():
-		return total, true
 	}
 	return m, false
+}
+
+// isNoAmount reports whether a cell is empty, zero, or says that there is no refund.
+func isNoAmount(text string) bool {
+	return strings.Trim(text, "0.,¥￥元 ") == "" || saysNoRefund(text)
+}
+
+// refundSucceeded reports whether a refund status is known, or mapped, to mean that the money went back.
+func refundSucceeded(status string, policies []domain.Policy) bool {
+	return saysRefundPaid(status) || slices.ContainsFunc(policies, func(p domain.Policy) bool {
+		state, _ := p.ReadOrderState(fitState(refundStatusPrefix + status))
+		return state == domain.OrderRefunded
+	})
 }
 
 // refundItem finds the amounts in a WooCommerce list, "amount:5.00|reason:late|date:…;amount:…".

@@ -18,6 +18,9 @@ type OrderResult struct {
 	Older    int      `json:"older"`          // passed over: newer facts are known
 	Unknown  []string `json:"unknown_states"` // words of the file in which nothing is paid until the policy maps them
 
+	UnknownRefunds []string `json:"unknown_refund_states,omitempty"` // the same for refund statuses, as the policy must name them
+	RefundsOpen    int      `json:"refunds_open,omitempty"`          // orders with a refund in progress
+
 	Masked        int `json:"masked_customers"`     // orders whose customer's name is masked
 	Assumed       int `json:"refunds_assumed_full"` // orders with a refund whose amount the file does not give
 	OverRefunded  int `json:"over_refunded"`        // orders with refunds above their total
@@ -56,7 +59,14 @@ func (r *OrderResult) add(u types.OrdersStored) {
 
 // note counts what the user should know about an order.
 func (r *OrderResult) note(o fileOrder, policies []domain.Policy) {
-	r.state(o.State, policies)
+	if strings.Contains(o.State, refundStatusPrefix) {
+		r.UnknownRefunds = withUnknown(r.UnknownRefunds, o.State, policies)
+	} else {
+		r.Unknown = withUnknown(r.Unknown, o.State, policies)
+	}
+	if o.State == domain.OrderRefundOpen {
+		r.RefundsOpen++
+	}
 	if person.Masked(o.account) {
 		r.Masked++
 	}
@@ -84,17 +94,25 @@ func (r *OrderResult) noteMissing(o fileOrder, showsRefunds bool) {
 // maxUnknown is how many words an import names: a column with more holds something else.
 const maxUnknown = 20
 
-// state notes the state of an order if one of the policies can't tell what it means.
-func (r *OrderResult) state(said string, policies []domain.Policy) {
-	if said == "" || len(r.Unknown) == maxUnknown || slices.Contains(r.Unknown, said) {
-		return
+// withUnknown adds the state of an order to a list if one of the policies can't tell what it means.
+func withUnknown(list []string, said string, policies []domain.Policy) []string {
+	if said == "" || len(list) == maxUnknown || slices.Contains(list, said) {
+		return list
 	}
-	if slices.ContainsFunc(policies, func(p domain.Policy) bool {
-		_, known := p.ReadOrderState(said)
-		return !known && len(p.OrderStatesDenied) > 0
-	}) {
-		r.Unknown = append(r.Unknown, said)
+	for i := range policies {
+		if _, known := policies[i].ReadOrderState(said); !known && len(policies[i].OrderStatesDenied) > 0 {
+			return append(list, said)
+		}
 	}
+	return list
+}
+
+func quoted(words []string) string {
+	all := make([]string, len(words))
+	for i, word := range words {
+		all[i] = strconv.Quote(word)
+	}
+	return strings.Join(all, ", ")
 }
 
 // Warnings describes what the user should check after an import.
@@ -103,17 +121,17 @@ func (r *OrderResult) Warnings(in *Table) (all []string) {
 		all = append(all, in.Say("orders.unregistered", "merchant", r.Unregistered))
 	}
 	if len(r.Unknown) > 0 {
-		quoted := make([]string, len(r.Unknown))
-		for i, word := range r.Unknown {
-			quoted[i] = strconv.Quote(word)
-		}
-		all = append(all, in.Say("orders.unknown", "states", strings.Join(quoted, ", ")))
+		all = append(all, in.Say("orders.unknown", "states", quoted(r.Unknown)))
+	}
+	if len(r.UnknownRefunds) > 0 {
+		all = append(all, in.Say("orders.refund_words", "states", quoted(r.UnknownRefunds)))
 	}
 	count := func(key string, n int) {
 		if n > 0 {
 			all = append(all, in.Say(key, "n", n))
 		}
 	}
+	count("orders.refund_open", r.RefundsOpen)
 	count("orders.masked", r.Masked)
 	count("orders.no_customer", r.NoCustomer)
 	count("orders.no_date", r.NoDate)

@@ -9,6 +9,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
 )
 
 // Store stores the orders for a merchant, or for all, in batches. It calls progress with the number
@@ -24,12 +25,13 @@ func (r *Orders) Store(ctx context.Context, to client.Merchant, progress func(st
 	return b.done, err
 }
 
-// MissingFacts returns the warnings about facts that the file lacks, for a preview. It uses up
+// MissingFacts returns the warnings about facts that the file lacks or has in unknown words, for a preview. It uses up
 // the refund rows, so Store must not follow.
 func (r *Orders) MissingFacts() ([]string, error) {
 	var done OrderResult
 	err := r.requests(&done, func(types.OrderPut) error { return nil })
 	missing := OrderResult{NoCustomer: done.NoCustomer, NoDate: done.NoDate, NoState: done.NoState, NoRefunds: done.NoRefunds}
+	missing.Unknown, missing.UnknownRefunds = done.Unknown, done.UnknownRefunds
 	return missing.Warnings(r.in), err
 }
 
@@ -106,8 +108,9 @@ func (r *Orders) requests(done *OrderResult, send func(types.OrderPut) error) er
 	missing := r.missingFacts()
 	showsRefunds := r.in.RefundRows() || slices.ContainsFunc([]string{"refunded", "refund_items", "refund_state"}, r.in.Has)
 	add := func(o fileOrder) error {
-		done.note(o, r.policies)
 		done.noteMissing(o, showsRefunds)
+		o.State = o.refund.state(o.State, r.policies)
+		done.note(o, r.policies)
 		request := r.request(o, missing)
 		delete(r.refunds, o.ID)
 		return send(request)
@@ -161,7 +164,8 @@ func (r *Orders) request(o fileOrder, missing []string) types.OrderPut {
 	}}
 	put.OtherNumbers = r.statedNumbers("other_numbers", o.numbers.other)
 	put.TrackingNumbers = r.statedNumbers("tracking_numbers", o.numbers.tracking)
-	if o.State == "" && !r.in.Has("state") {
+	// A refund in progress must not replace a stored state that blocks the order.
+	if (o.State == "" || o.State == domain.OrderRefundOpen) && !r.in.Has("state") {
 		merge.Keep = append(merge.Keep, "state")
 	}
 	if o.Refunded.Currency != "" {

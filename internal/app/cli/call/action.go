@@ -122,6 +122,7 @@ type Result struct {
 	at       string // when it took effect
 	repeated bool
 	events   []domain.Event
+	refund   bool // a refund of the order is in progress
 
 	Also     string   // what else there is to say: the verb's own
 	Warnings []string // besides those that its events give
@@ -130,13 +131,13 @@ type Result struct {
 // PayoutReceipt reads the answer to a command about a payout.
 func PayoutReceipt(a client.Answer[types.PayoutReceipt], err error) (Result, error) {
 	v := a.Value
-	return Result{v.PayoutNo, v.Phone, v.Position, print.Moment(v.EffectiveAt), a.Replayed, EventsOf(v.Events), "", nil}, err
+	return Result{v.PayoutNo, v.Phone, v.Position, print.Moment(v.EffectiveAt), a.Replayed, EventsOf(v.Events), v.RefundOpen, "", nil}, err
 }
 
 // Receipt reads the answer to any other command.
 func Receipt(a client.Answer[types.Changed], err error) (Result, error) {
 	v := a.Value
-	return Result{"", "", v.Position, print.Moment(v.EffectiveAt), a.Replayed, EventsOf(v.Events), "", nil}, err
+	return Result{"", "", v.Position, print.Moment(v.EffectiveAt), a.Replayed, EventsOf(v.Events), false, "", nil}, err
 }
 
 // DryRun reads the answer to a dry run.
