@@ -94,7 +94,7 @@ func (b *batch) apply(known []entry, p *Patch) (out outcome, err error) {
 	if next.Refunded.Minor > next.Total.Minor {
 		m.OverRefunded = append(m.OverRefunded, no)
 	}
-	changed := stored == nil || next.details() != stored.details() || !maps.Equal(next.Refunds, stored.Refunds)
+	changed := stored == nil || !next.sameFacts(stored) || !maps.Equal(next.Refunds, stored.Refunds)
 	if next.Item = p.Item; stored != nil {
 		next.Item = cmp.Or(p.Item, stored.Item)
 	}
@@ -200,4 +200,15 @@ func (b *batch) toRecord() (domain.RecordOrderChange, bool) {
 	change := b.change
 	change.Upload, change.SHA256 = b.Upload, hex.EncodeToString(b.hash.Sum(nil))
 	return change, change.Added+change.Replaced > 0 && (b.redirects || !b.OnlyRedirects)
+}
+
+// sameFacts reports whether two records differ at most in their change time, which a scheduled
+// export sets to the time of each run.
+func (r *record) sameFacts(other *record) bool {
+	a, b := r.details(), other.details()
+	for _, t := range [...]*time.Time{&a.PlacedAt, &b.PlacedAt, &a.CompletedAt, &b.CompletedAt} {
+		*t = t.UTC() // == also compares the location's address
+	}
+	a.ChangedAt = b.ChangedAt
+	return a == b
 }
