@@ -38,7 +38,8 @@ var severalPage = page{
 		if err != nil {
 			return view, err
 		}
-		if view.Mistakes = t.mistakes; len(t.mistakes) > 0 || len(t.rows) == 0 {
+		view.Mistakes, view.Unread = t.mistakes, t.unread
+		if len(t.mistakes) > 0 || len(t.rows) == 0 {
 			return view, v.wrong("several.mistakes")
 		}
 		if v.action() == "ask" && pasted && v.PostFormValue("judged") == hashOf(view.Table) {
@@ -57,6 +58,7 @@ type severalView struct {
 	Form     *form
 	Table    string
 	Mistakes []string
+	Unread   string // names the columns that are not read
 	Reasons  string // that the policy allows
 
 	Judged  string // hash of the table that the rows are of: another one is judged anew
@@ -69,6 +71,7 @@ type severalView struct {
 	Sum     types.Money // of the good ones
 
 	NotOnOrder int // good rows whose account is not the order's
+	Approvals  int // good rows that need approval
 }
 
 // severalView is the page with the table that was submitted, if any.
@@ -134,8 +137,8 @@ func hashOf(table string) string {
 	return hex.EncodeToString(sum[:8])
 }
 
-// rowsShown keeps the page short: rows that would be refused come first, then those whose
-// account is not the order's.
+// rowsShown keeps the page short: rows that would be refused come first, then those with
+// a remark.
 const rowsShown = 60
 
 // judge decides every row behind those before it, and records nothing.
@@ -170,12 +173,18 @@ func (s *severalView) judge(v *visit, t *tableRows) error {
 		s.Good++
 		good = append(good, row.Money)
 		if row.notOnOrder() {
+			s.NotOnOrder++
+		}
+		if row.NeedsApproval {
+			s.Approvals++
+		}
+		if row.notOnOrder() || row.NeedsApproval || row.RefundOpen {
 			marked = append(marked, row)
 		} else {
 			taken = append(taken, row)
 		}
 	}
-	s.NotOnOrder, taken = len(marked), append(marked, taken...)
+	taken = append(marked, taken...)
 	doubtful := slices.DeleteFunc(slices.Clone(taken), func(r judgedRow) bool { return !r.Doubtful })
 	taken = append(doubtful, slices.DeleteFunc(taken, func(r judgedRow) bool { return r.Doubtful })...)
 	s.MoreBad = max(len(refused)-rowsShown, 0)

@@ -21,6 +21,7 @@ type tableRows struct {
 	rows     []types.BatchRequest
 	lines    []int // of the file, each
 	mistakes []string
+	unread   string // names the columns that are not read
 
 	noHeader    bool // no column heading was recognized
 	headerAdded bool // the first line is the console's, not the user's
@@ -107,6 +108,7 @@ func (v *visit) readRows(source io.Reader, headerAdded bool) (t *tableRows, err 
 		return nil, err
 	}
 	rows, _, err := importer.ReadBatch(in, terms)
+	t.unread = in.Unread()
 	if file, invalid := errors.AsType[*importer.FileError](err); invalid {
 		for _, m := range file.Mistakes {
 			t.mistakes = append(t.mistakes, v.say("several.mistake", "line", t.line(m.Line), "what", m.What))
@@ -136,6 +138,7 @@ func (t *tableRows) text() string {
 		{"customer", func(r *types.BatchRequest) string { return r.Customer }},
 		{"payee", func(r *types.BatchRequest) string { return r.Payee }},
 		{"earlier", func(r *types.BatchRequest) string { return r.Earlier }},
+		{"replaces", func(r *types.BatchRequest) string { return r.Replaces }},
 		{"external", func(r *types.BatchRequest) string { return r.External }},
 		{"buyer_note", func(r *types.BatchRequest) string { return r.BuyerNote }},
 		{"rail_note", func(r *types.BatchRequest) string { return r.RailNote }},

@@ -1,6 +1,7 @@
 package importer
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"maps"
@@ -46,10 +47,47 @@ var PlainBatchFields = []columns.Field{
 }
 
 // BatchForm describes a table of payouts.
-var BatchForm = Form{About: columns.Payouts, Most: client.MaxBatch, Fields: withConsoleLabels(PlainBatchFields)}
+var BatchForm = Form{About: columns.Payouts, Most: client.MaxBatch, Fields: withPayLabels(ReleasedBatchFields)}
+
+// ReleasedBatchFields are the columns that the batch keys of release 0.5.0 cover.
+var ReleasedBatchFields = withConsoleLabels(PlainBatchFields)
+
+// numberColumn is a column for the number of an account. Its heading may imply the account's kind.
+type numberColumn struct{ field, kind string }
+
+var numberColumns = []numberColumn{
+	{"payee", ""},
+	{"payee_bank", rails.KindBank},
+	{"payee_alipay", rails.KindAlipay},
+	{"payee_wechat", rails.KindWechat},
+	{"payee_wechat_auth", rails.KindWechatAuth},
+}
+
+// batchSynonyms are everyday headings, which count if a table has no exact one.
+var batchSynonyms = map[string][]string{
+	"order_no":   {"订单编号", "訂單編號"},
+	"reason":     {"原因"},
+	"payee_name": append(translations("claimpage.field.name"), "姓名", "户名", "戶名", "收款人", "name"),
+	"payee_bank": {"银行账号", "銀行卡號", "卡号", "卡號"},
+}
+
+// withPayLabels adds the remaining labels of the Pay form, and the columns that it has since gained.
+func withPayLabels(released []columns.Field) []columns.Field {
+	fields := append(slices.Clone(released), Field("replaces", columns.Text, false))
+	onForm := map[string]string{"amount": "pay.amount", "reason": "pay.reason", "buyer_note": "pay.buyer", "internal_note": "pay.internal"}
+	for _, c := range numberColumns[1:] {
+		fields = append(fields, columns.Field{Name: c.field})
+		onForm[c.field] = "pay.payee.kind." + c.kind
+	}
+	for i, f := range fields {
+		fields[i].Headings = slices.Concat(f.Headings, translations(onForm[f.Name]))
+		fields[i].Synonyms = batchSynonyms[f.Name]
+	}
+	return fields
+}
 
 func withConsoleLabels(plain []columns.Field) []columns.Field {
-	fields := append(slices.Clone(plain), columns.Field{Name: "payee_kind"}, columns.Field{Name: "payee_name"}, Field("replaces", columns.Text, false))
+	fields := append(slices.Clone(plain), columns.Field{Name: "payee_kind"}, columns.Field{Name: "payee_name"})
 	onForm := map[string]string{"order_no": "pay.order", "payee": "pay.payee.number", "payee_kind": "pay.payee.kind", "payee_name": "pay.payee.holder"}
 	alias := map[string]string{"reason": "reason_label", "customer": "customer_account"}
 	for i, f := range fields {
@@ -130,6 +168,9 @@ func ReadBatch(in *Table, terms BatchTerms) (rows []BatchRow, examples []Row, er
 	if in.Mistakes.Count() == 0 && in.Passed.Hidden > 0 { // nobody has reviewed them
 		in.AddMistake(sheet.Mistake{Line: 1, Col: 1, Err: fault.New("file.hidden", "n", strconv.Itoa(in.Passed.Hidden))})
 	}
+	if len(held) > 0 {
+		in.noteUnread(held)
+	}
 	for _, r := range held {
 		if slices.Contains(translations("several.example"), r.Text("order_no")) {
 			examples = append(examples, r)
@@ -188,13 +229,15 @@ func (t BatchTerms) reason(text string) string {
 
 // payee joins a row's account columns. The number's column may also hold a whole account.
 func (t BatchTerms) payee(r Row) string {
-	number, holder := r.OneLine("payee"), r.OneLine("payee_name")
+	column, number := r.accountNumber()
+	holder := r.OneLine("payee_name")
 	kind := labelled(r.OneLine("payee_kind"), rails.Kinds, func(kind string) []string {
 		return append(translations("account.kind."+kind), translations("pay.payee.kind."+kind)...)
 	})
-	if number == "" && holder == "" {
+	if number == "" && (holder == "" || r.of.nameIsNoHolder()) {
 		return ""
 	}
+	kind = cmp.Or(kind, column.kind)
 	account, err := rails.ParseAccount(number)
 	if err != nil && kind == "" && len(t.PayeeKinds()) == 1 {
 		kind = t.PayeeKinds()[0]
@@ -205,11 +248,31 @@ func (t BatchTerms) payee(r Row) string {
 		account, err = rails.ParseAccount(kind + ":" + number)
 	}
 	if err != nil {
-		r.fault("payee", fault.New("cell.payee", "why", err.Error()))
+		r.fault(column.field, fault.New("cell.payee", "why", err.Error()))
+		return ""
+	}
+	if column.kind != "" && column.kind != account.Kind {
+		r.Errorf(column.field, "%s", r.Say("batch.kind"))
 		return ""
 	}
 	if holder != "" && !accountcheck.SplitNumber(account.ID, account.Name) {
 		account.Name = holder
 	}
-	return r.checkedAccount(account)
+	return r.checkedAccount(column.field, account)
+}
+
+// accountNumber returns the number that a row names, and its column.
+func (r Row) accountNumber() (column numberColumn, number string) {
+	column = numberColumns[0]
+	for _, c := range numberColumns {
+		text := r.OneLine(c.field)
+		if text == "" {
+			continue
+		}
+		if number != "" && text != number {
+			r.Errorf(c.field, "%s", r.Say("batch.accounts"))
+		}
+		column, number = c, text
+	}
+	return column, number
 }

@@ -149,22 +149,22 @@ func (r Row) Payee() string {
 		r.fault("payee", fault.New("cell.payee", "why", err.Error()))
 		return ""
 	}
-	return r.checkedAccount(account)
+	return r.checkedAccount("payee", account)
 }
 
-// checkedAccount is the text of the account in the payee column. A defect is a mistake of the row.
-func (r Row) checkedAccount(account rails.Account) string {
+// checkedAccount is the text of the account in a column. A defect is a mistake of the row.
+func (r Row) checkedAccount(field string, account rails.Account) string {
 	err := accountcheck.Check(account.Kind, account.ID, account.Name)
 	// A workbook shows that the cell is a number, so the zeros need not fail a check digit.
-	if _, lost := r.Cell("payee").Reference(); errors.Is(lost, &fault.Fault{Code: "cell.zeros"}) {
+	if _, lost := r.Cell(field).Reference(); errors.Is(lost, &fault.Fault{Code: "cell.zeros"}) {
 		err = accountcheck.Rounded
 	}
 	if defect, ok := errors.AsType[accountcheck.Defect](err); ok {
-		r.Errorf("payee", "%s", r.Say(string(defect)))
+		r.Errorf(field, "%s", r.Say(string(defect)))
 		return ""
 	}
 	return account.Text()
 }
 
 // Reasons are those that people have words for.
-var Reasons = []string{"price_difference", "shipping", "activity", "goods_payment", "quality", "other"}
+var Reasons = []string{"price_difference", "shipping", "return_shipping", "activity", "goods_payment", "quality", "other"}

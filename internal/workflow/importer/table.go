@@ -95,6 +95,7 @@ type Table struct {
 
 	source     io.Reader
 	recognized bool
+	unread     []string // the columns of a batch that are not read
 }
 
 // Open finds the table in r. Validation errors are collected, not returned: see
@@ -282,7 +283,11 @@ func (in *Table) Notes() (notes []string) {
 	if len(p.Unused) > named {
 		names += ", …"
 	}
-	add("passed.columns", len(p.Unused), "names", names)
+	if len(in.unread) > 0 {
+		notes = append(notes, in.Unread())
+	} else {
+		add("passed.columns", len(p.Unused), "names", names)
+	}
 	if in.Layout != nil && in.Layout.Title != "" {
 		notes = append(notes, say("passed.layout", "title", in.Layout.Title))
 	}

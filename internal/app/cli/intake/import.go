@@ -37,6 +37,8 @@ type rowResult struct {
 	Key       string            `json:"idempotency_key,omitempty" col:"key,wide"`
 	Repeated  bool              `json:"repeated,omitempty" col:"repeated,wide"`
 	DryRun    bool              `json:"dry_run,omitempty"`
+	Approval  bool              `json:"needs_approval,omitempty"`
+	Refund    bool              `json:"refund_open,omitempty"`
 	unsent    error             // why no code is on its way
 	safeAgain bool              // a fault that the same key makes safe to try again
 }
@@ -48,11 +50,14 @@ func (a *App) PayoutsImport() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "import FILE", Short: "Request up to 1,000 payouts from a CSV or spreadsheet file", Args: cobra.ExactArgs(1),
 		Long: "Request up to 1,000 payouts from a CSV or spreadsheet file, and report the result of each row.\n\n" +
-			"Required columns: " + strings.Join(batchNeeds, ", ") + "\nOptional columns: " + strings.Join(batchMay, ", ") + ", payee, payee_kind, payee_name\n\n" +
+			"Required columns: " + strings.Join(batchNeeds, ", ") + "\nOptional columns: " + strings.Join(batchMay, ", ") + ", payee, payee_kind, payee_name, replaces\n\n" +
+			"The labels of the console's Pay form work as headings too. Other columns are named and skipped, but one\n" +
+			"that seems to hold accounts is an error.\n\n" +
 			"FILE may be compressed with gzip or ZIP. The whole file is validated first; if it has errors, nothing\n" +
 			"is submitted. Importing the same file again returns the same results and pays nothing twice, even\n" +
 			"after a spreadsheet program has re-saved it: each row's idempotency key is the SHA-256 of the\n" +
-			"normalized content plus the row number. A file that only resembles an earlier batch requires --again.\n" +
+			"normalized content plus the row number. A file that only resembles an earlier batch requires --again,\n" +
+			"unless it has only rows that were not paid.\n" +
 			"Exit code 3 means that some rows were refused.",
 	}
 	d := a.Action(cmd, domain.RoleOwner)
@@ -134,7 +139,11 @@ func tellBatch(c *call.Call, all []rowResult, dry bool) error {
 	}
 	refused, faults, again := 0, 0, false
 	var unsent error
+	approvals := 0
 	for _, r := range all {
+		if r.Approval {
+			approvals++
+		}
 		if unsent == nil {
 			unsent = r.unsent
 		}
@@ -145,6 +154,9 @@ func tellBatch(c *call.Call, all []rowResult, dry bool) error {
 			faults++
 			again = again || r.safeAgain
 		}
+	}
+	if approvals > 0 {
+		c.Note("%s", c.Words.Say("batch.approval", "n", approvals))
 	}
 	rows := []any{"n", fmt.Sprint(refused), "of", fmt.Sprint(len(all))}
 	switch {

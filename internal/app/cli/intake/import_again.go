@@ -28,33 +28,66 @@ func askedFor(ctx context.Context, s *call.Session, key string) (types.Payout, b
 func batchKeyOf(ctx context.Context, s *call.Session, in *importer.Table, rows []importer.BatchRow, examples []importer.Row) (string, error) {
 	key := batchKey(in.Named(), rows)
 	for _, earlier := range earlierBatchKeys(in, rows, examples) {
-		const enough = 20 // rows that are looked up before the key counts as unused
-		for i := 0; earlier != "" && earlier != key && i < len(rows); i++ {
-			was, there, err := askedFor(ctx, s, rowKey(earlier, rows[i].Number))
-			if err != nil || there && was.Status != string(domain.Refused) {
-				return earlier, err
-			}
-			if !there && i >= enough {
-				break
-			}
+		if earlier == "" || earlier == key {
+			continue
+		}
+		used, err := keyUsed(ctx, s, earlier, rows, func(p types.Payout) bool { return p.Status != string(domain.Refused) })
+		if err != nil || used {
+			return earlier, err
 		}
 	}
 	for i := range rows {
 		rows[i].Number = i + 1
 	}
+	// Release 0.5.0 skipped some columns. If nothing was paid then, the file may have corrected one of them.
+	released := batchKey(namedAmong(in, importer.ReleasedBatchFields), rows)
+	if released == key {
+		return key, nil
+	}
+	used, err := keyUsed(ctx, s, released, rows, paysCustomer)
+	if err != nil || used {
+		return released, err
+	}
 	return key, nil
+}
+
+// keyUsed reports whether a row has a payout under a batch key that counts.
+func keyUsed(ctx context.Context, s *call.Session, key string, rows []importer.BatchRow, counts func(types.Payout) bool) (bool, error) {
+	const enough = 20 // rows that are looked up before the key counts as unused
+	for i := range rows {
+		was, there, err := askedFor(ctx, s, rowKey(key, rows[i].Number))
+		if err != nil {
+			return false, err
+		}
+		if there && counts(was) {
+			return true, nil
+		}
+		if !there && i >= enough {
+			break
+		}
+	}
+	return false, nil
+}
+
+// paysCustomer reports whether a payout is paid, or still may be.
+func paysCustomer(p types.Payout) bool {
+	switch domain.PayoutState(p.Status) {
+	case domain.Refused, domain.Failed, domain.Returned, domain.Rejected, domain.Cancelled, domain.Expired:
+		return false
+	}
+	return true
 }
 
 // notAgain asks before a batch is paid that looks like one that was paid: every row has a
 // payout of an earlier batch for the same order, amount and reason. The file was then saved in
-// a way that its key did not outlive.
+// a way that its key did not outlive. A file of only the rows that failed pays nobody twice.
 func notAgain(ctx context.Context, s *call.Session, key string, rows []importer.BatchRow) error {
 	if _, there, err := askedFor(ctx, s, rowKey(key, rows[0].Number)); there || err != nil {
 		return err // the same batch: its rows get their answers
 	}
 	var used []string
 	var first types.Payout
-	for i, r := range rows {
+	for _, r := range rows {
 		q := r.Request
 		before, err := askedLike(ctx, s, q)
 		if err != nil {
@@ -66,9 +99,13 @@ func notAgain(ctx context.Context, s *call.Session, key string, rows []importer.
 		if like < 0 {
 			return nil
 		}
-		if used = append(used, before[like].PayoutNo); i == 0 {
+		used = append(used, before[like].PayoutNo)
+		if first.PayoutNo == "" && paysCustomer(before[like]) {
 			first = before[like]
 		}
+	}
+	if first.PayoutNo == "" {
+		return nil
 	}
 	say := s.Call.Words.Say
 	return &problem.Problem{
@@ -78,10 +115,19 @@ func notAgain(ctx context.Context, s *call.Session, key string, rows []importer.
 	}
 }
 
-// askedLike are payouts of earlier batches that were asked for as this row asks.
+// askedLike are payouts of earlier batches that were asked for as this row asks. Those that
+// pay the customer come first.
 func askedLike(ctx context.Context, s *call.Session, q types.PayoutRequest) ([]types.Payout, error) {
 	page, err := s.ThisMerchant.PayoutsPage(ctx, client.PayoutFilter{
 		OrderNo: q.OrderNo, Reasons: []string{q.Reason}, Entries: []string{importer.BatchEntry}, Currency: q.Money.Currency, MinAmount: q.Money.Amount, MaxAmount: q.Money.Amount,
 	}, client.Page{Limit: 20}, s.Fresh)
-	return slices.DeleteFunc(page.Payouts, func(p types.Payout) bool { return p.Status == string(domain.Refused) }), err
+	var paying, ended []types.Payout
+	for _, p := range page.Payouts {
+		if paysCustomer(p) {
+			paying = append(paying, p)
+		} else {
+			ended = append(ended, p)
+		}
+	}
+	return append(paying, ended...), err
 }

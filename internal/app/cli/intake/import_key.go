@@ -51,9 +51,13 @@ func earlierBatchKeys(in *importer.Table, rows []importer.BatchRow, examples []i
 	for i, r := range rows {
 		rows[i].Request.Reason, _ = importer.Coded(explain.Reason, r.Text("reason"), importer.Reasons...)
 	}
-	plain, _ := (&columns.Matcher{Fields: importer.PlainBatchFields, Said: in.Mapping, Layouts: importer.LayoutsFor(columns.Payouts, in.Saved)}).Find(in.Header)
-	names := slices.DeleteFunc(in.Named(), func(name string) bool { return len(plain.Index[name]) == 0 })
-	return []string{firstBatchKey(in, rows), batchKey(names, rows)}
+	return []string{firstBatchKey(in, rows), batchKey(namedAmong(in, importer.PlainBatchFields), rows)}
+}
+
+// namedAmong lists the fields of a table that a release with fewer headings found.
+func namedAmong(in *importer.Table, fields []columns.Field) []string {
+	found, _ := (&columns.Matcher{Fields: fields, Said: in.Mapping, Layouts: importer.LayoutsFor(columns.Payouts, in.Saved)}).Find(in.Header)
+	return slices.DeleteFunc(in.Named(), func(name string) bool { return len(found.Index[name]) == 0 })
 }
 
 // firstBatchKey is the key that the first release gave to the rows of the same file, "" for a

@@ -177,6 +177,8 @@ func (b *batch) results(ctx context.Context, rows []types.BatchRow, now map[stri
 			r.Key = q.Key
 		}
 		switch p := row.Problem; {
+		case p == nil && dry && row.NeedsApproval:
+			r.Status, r.Words, r.Approval = "OK", b.Call.Words.Say("several.approval"), true
 		case p == nil && dry:
 			r.Status, r.Words = "OK", b.Call.Words.Say("check.ok")
 		case p == nil:
@@ -200,6 +202,10 @@ func (b *batch) results(ctx context.Context, rows []types.BatchRow, now map[stri
 			}
 		default:
 			r.Status, r.Rule, r.Words, r.safeAgain = "FAULT", p.Code, p.Detail, p.Retryable
+		}
+		if row.RefundOpen {
+			r.Refund = true
+			r.Words += "; " + explain.Label(b.Call.Lang(), explain.OrderState, domain.OrderRefundOpen)
 		}
 		all = append(all, r)
 	}

@@ -1,0 +1,77 @@
+package console
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/amends-ledger/amends/api/apitest"
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+)
+
+// An agent's own table, with the labels of Pay and everyday headings, is paid as it says.
+func TestBatchAtTheFirstAttempt(t *testing.T) {
+	t.Parallel()
+	s := newClearingSite(t)
+	table := "订单号,金额,原因,姓名,银行卡号,快递\n"
+	for i := range 12 {
+		no, amount, state := fmt.Sprint("b", i), "6", "completed"
+		switch i {
+		case 4:
+			amount = "250"
+		case 7:
+			state = "refund_open"
+		}
+		s.must(nil, s.platform().PutOrder(t.Context(), no, types.OrderFacts{State: state, Customer: "buyer-" + no, Total: apitest.CNY("900.00")}))
+		table += fmt.Sprintf("%s,%s,补运费,客户%c,6222021200%02d,中通\n", no, amount, '甲'+rune(i), i)
+	}
+	s.amy.lang = "zh-Hans"
+	preview := s.amy.act(Root+"/several", "judge", "table", table)
+	preview.has(t, say("zh-Hans", "batch.unread", "names", "快递"), "<dt>"+say("zh-Hans", "several.good")+"</dt><dd>12</dd>")
+	rows := map[string]string{}
+	for _, row := range strings.Split(preview.html, `<th scope="row">`)[1:] {
+		no, _, _ := strings.Cut(row, " ")
+		rows[no], _, _ = strings.Cut(row, "</tr>")
+	}
+	for no, want := range map[string]string{"b0": "several.ok", "b4": "several.approval", "b7": "label.order_state.refund_open"} {
+		if !strings.Contains(rows[no], say("zh-Hans", want)) {
+			t.Errorf("row %s lacks %s: %s", no, want, rows[no])
+		}
+	}
+	batch := s.amy.act(Root+"/several", "ask", "table", table, "judged", hashOf(table))
+	asked, err := s.platform().PayoutsPage(t.Context(), client.PayoutFilter{OrderNo: "b11"}, client.Page{Limit: 2})
+	if err != nil || len(asked.Payouts) != 1 || !strings.Contains(asked.Payouts[0].Payee, "*011") {
+		t.Fatalf("%+v, %v\n%s", asked, err, batch.html)
+	}
+	batch.has(t, `name="code"`)
+}
+
+func TestBatchStopsAtAnUnreadAccount(t *testing.T) {
+	t.Parallel()
+	s := newFormSite(t, openShop)
+	page := s.session(apitest.Agent).act(Root+"/several", "judge", "table", "order_no,amount,reason,Refund card\no1,3,shipping,6222021234567890128")
+	if !strings.Contains(errorsOn(t, page), "Refund card") || strings.Contains(page.html, `value="ask"`) {
+		t.Error(page.html)
+	}
+}
+
+func TestPayShowsARefundInProgress(t *testing.T) {
+	t.Parallel()
+	s := newFormSite(t, openShop)
+	s.must(nil, s.platform().PutOrder(t.Context(), "back", types.OrderFacts{State: "refund_open", Customer: "lily", Total: apitest.CNY("80.00")}))
+	agent := s.session(apitest.Agent)
+	agent.get(Root+"/pay?order=back").has(t, `id="refund-open"`, `value="ask"`)
+	agent.get(Root+"/pay?order=o1").lacks(t, `id="refund-open"`)
+	answer, err := s.As(apitest.Agent).Merchant("m1").CheckPayout(t.Context(), types.PayoutRequest{OrderNo: "back", Money: apitest.CNY("5.00"), Reason: "shipping"})
+	if err != nil || !answer.RefundOpen {
+		t.Errorf("%+v, %v", answer, err)
+	}
+}
+
+func TestChosenFileKeepsWhatItReplaces(t *testing.T) {
+	rows := tableRows{rows: []types.BatchRequest{{PayoutRequest: types.PayoutRequest{OrderNo: "o1", Replaces: "P1"}}}}
+	if got, want := rows.text(), "order_no\treplaces\no1\tP1\n"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
