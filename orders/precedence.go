@@ -64,6 +64,7 @@ func (o *Origin) newer(update, known *domain.OrderFacts) bool {
 // protect keeps the known refund and stopped state in next, unless the update that led to it is
 // newer. It reports whether it changed next.
 func (o *Origin) protect(next, known *record, update *domain.OrderFacts) (kept bool) {
+	next.State = o.afterShipment(next.State, known.State)
 	if o.newer(update, &known.OrderFacts) {
 		return false
 	}
@@ -84,6 +85,25 @@ func (o *Origin) protect(next, known *record, update *domain.OrderFacts) (kept b
 	return kept
 }
 
+// afterShipment reads "closed" as refunded if the order was stored as shipped, or has been read so before.
+func (o *Origin) afterShipment(next, known string) string {
+	if next == known || o.read(next) != domain.OrderCancelled {
+		return next
+	}
+	if was := o.read(known); was == domain.OrderShipped || was == domain.OrderCompleted || known == domain.OrderRefunded {
+		return domain.ShippedOrderState(next)
+	}
+	return next
+}
+
+func (o *Origin) read(said string) string {
+	if o.Policy == nil {
+		return domain.OrderState(said)
+	}
+	state, _ := o.Policy.ReadOrderState(said)
+	return state
+}
+
 // stage ranks the states of an order by how firmly they stop payouts.
 type stage int
 
@@ -95,11 +115,7 @@ const (
 )
 
 func (o *Origin) stage(said string) stage {
-	state := domain.OrderState(said)
-	if o.Policy != nil {
-		state, _ = o.Policy.ReadOrderState(said)
-	}
-	switch state {
+	switch o.read(said) {
 	case "", domain.OrderPaid, domain.OrderShipped, domain.OrderCompleted, domain.OrderRefundOpen:
 		return payable
 	case domain.OrderLocked, domain.OrderCancelling:

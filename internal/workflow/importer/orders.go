@@ -50,6 +50,7 @@ var OrderForm = Form{
 		{Name: "item", Kind: columns.Text},
 		{Name: "other_numbers", Kind: columns.Text},
 		{Name: "tracking_numbers", Kind: columns.Text},
+		{Name: "shipped_at", Kind: columns.Text}, // only its presence counts
 	}),
 }
 
@@ -88,6 +89,7 @@ type fileOrder struct {
 	item    string
 	numbers otherNumbers
 	refund  refundStatus
+	shipped bool
 	line    int
 	keep    []string // facts that its rows do not give, besides those without a column
 	assumed bool     // it counts as refunded in full, for lack of an amount
@@ -155,6 +157,7 @@ func (r *Orders) each(read pass, order func(fileOrder) error) error {
 		if last.line == 0 {
 			return nil
 		}
+		last.State = last.stateAfterShipment(r.policies)
 		return order(last)
 	}
 	err := r.in.each(read, func(row *sheet.Row) error {
@@ -210,6 +213,7 @@ func (r *Orders) read(row Row, before *fileOrder) (o fileOrder, ok bool) {
 	o.account, o.payee, o.Version = row.customer(), row.Payee(), row.OneLine("version")
 	o.addItem(row.Text("item"))
 	o.numbers = row.otherNumbers()
+	o.shipped = row.hasShippingTime()
 	o.State = row.OneLine("state") // a policy may map the source's own words
 	if at := row.Text("cancelled_at"); at != "" && !slices.Contains(notCancelled, domain.FoldWord(at)) {
 		o.State = domain.OrderCancelled
@@ -273,6 +277,7 @@ func (o *fileOrder) join(part fileOrder, together string) bool {
 	o.addItem(part.item)
 	o.refund.add(part.refund)
 	o.numbers.add(part.numbers)
+	o.shipped = o.shipped || part.shipped
 	switch together {
 	case columns.Same:
 		if part.Refunded.Minor > o.Refunded.Minor {

@@ -10,6 +10,7 @@ columns:
   state: 订单状态
   refund_state: 售后状态
   placed_at: [订单提交时间, 支付完成时间]
+  shipped_at: 发货时间
   completed_at: 订单完成时间
 fixed: {currency: CNY}
 rows: add

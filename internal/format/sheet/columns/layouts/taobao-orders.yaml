@@ -11,6 +11,7 @@ columns:
   state: 订单状态
   refunded: 退款金额
   placed_at: [订单创建时间, 订单付款时间]
+  shipped_at: 发货时间
   completed_at: 确认收货时间
 fixed: {currency: CNY}
 zone: Asia/Shanghai
