@@ -45,3 +45,34 @@ func TestAPIKeys(t *testing.T) {
 		}
 	}
 }
+
+func TestTopUpKey(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.open()
+	grant := types.AccessTokenIssue{Role: "platform", Merchant: "m1", Account: "billing", Abilities: access.RecordTopUps}
+	key := w.tokenIn(w.send(asPlatform, "POST", "/v1/tokens", grant))
+
+	topUp := types.Movement{Money: cny("1.00"), Reference: "r"}
+	w.want(w.send(key, "POST", m1+"/wallet/credits", topUp, "Idempotency-Key", "a"), 201, nil)
+	w.want(w.send(key, "POST", "/v1/merchants/m2/wallet/credits", topUp, "Idempotency-Key", "b"), 404, nil)
+	w.fails(w.send(key, "POST", m1+"/wallet/credits", topUp, "Idempotency-Key", "c", "Amends-Actor", "owner"), 403, access.CodeAbilityMissing)
+	w.fails(w.send(key, "POST", m1+"/wallet/debits", topUp, "Idempotency-Key", "d"), 403, access.CodeAbilityMissing)
+	w.fails(w.send(key, "GET", m1+"/wallet", nil), 403, access.CodeAbilityMissing)
+	w.fails(w.send(key, "POST", "/v1/tokens", grant), 403, access.CodeAbilityMissing)
+
+	// Nobody at a merchant can issue or hold one, and it combines with nothing.
+	ofMerchant := w.tokenIn(w.send(asPlatform, "POST", "/v1/tokens", types.AccessTokenIssue{Role: "platform", Merchant: "m1", Account: "shop"}))
+	for _, issuer := range []string{asOwner, ofMerchant} {
+		w.fails(w.send(issuer, "POST", "/v1/tokens", grant), 403, "ROLE_FORBIDDEN")
+	}
+	for _, role := range []string{"owner", "agent", "finance", "auditor", "processor"} {
+		held := grant
+		held.Role = role
+		w.want(w.send(asPlatform, "POST", "/v1/tokens", held), 400, nil)
+	}
+	for _, other := range []string{access.WriteOrders, access.RequestPayouts, access.ReadRecords, access.ReadEvents, access.ManageWebhooks} {
+		grant.Abilities = access.RecordTopUps + "," + other
+		w.want(w.send(asPlatform, "POST", "/v1/tokens", grant), 400, nil)
+	}
+}

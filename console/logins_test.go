@@ -130,6 +130,19 @@ func TestEnrolAuthenticator(t *testing.T) {
 	boss.expect(boss.post("/console/account", append(confirm, totp.Code(secret, clocktest.Now()))...), "/console/account", english("account.factor.replace"))
 }
 
+func TestIssueTopUpKey(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	market := s.as(apitest.Platform)
+	form := []string{"do", "issue", "role", "platform", "account", "billing", "days", "0", "can", "record-top-ups"}
+	market.expect(market.post("/console/platform/tokens", append(form, "can", "request-payouts")...), "/console/platform/tokens", english("tokens.can.alone"))
+	key := s.shownText(market.post("/console/platform/tokens", form...), "link")
+	topUp := types.Movement{Money: apitest.CNY("5.00"), Reference: "bank-77"}
+	if _, err := s.As(client.Token(key)).Merchant("m1").Credit(t.Context(), topUp); err != nil {
+		t.Error(err)
+	}
+}
+
 func TestIssueAndRevokeToken(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)

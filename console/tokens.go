@@ -2,6 +2,7 @@ package console
 
 import (
 	"net/http"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -84,7 +85,11 @@ func (v *visit) actOnTokens() (any, error) {
 	if m.Merchant == "" && (m.Role == string(domain.RoleOwner) || m.Role == string(domain.RoleAgent)) {
 		return nil, v.wrongField("of", "people.merchant.needed")
 	}
-	abilities, err := access.ParseAbilities(domain.Role(m.Role), strings.Join(v.PostForm["can"], ","))
+	chosen := v.PostForm["can"]
+	abilities, err := access.ParseAbilities(domain.Role(m.Role), strings.Join(chosen, ","))
+	if err != nil && len(chosen) > 1 && slices.Contains(chosen, access.RecordTopUps) {
+		return nil, v.wrongField("can", "tokens.can.alone")
+	}
 	if err != nil {
 		return nil, v.wrongField("role", "tokens.can.role")
 	}

@@ -16,6 +16,8 @@ const (
 	ReadRecords    = "read-records"
 	ReadEvents     = "read-events"
 	ManageWebhooks = "manage-webhooks"
+	// RecordTopUps excludes every other ability, so that no key both funds a wallet and spends it.
+	RecordTopUps = "record-top-ups"
 	// AutomatedAgent is the only ability of an automated agent's key, and no other key can have it.
 	AutomatedAgent = "automated-agent"
 )
@@ -52,6 +54,7 @@ var abilities = []Ability{
 	{Name: ManageWebhooks, Operations: []string{
 		"add-webhook", "list-webhooks", "get-webhook", "change-webhook", "remove-webhook", "renew-webhook", "replay-webhook", "test-webhook", "list-webhook-deliveries",
 	}},
+	{Name: RecordTopUps, Operations: []string{"credit-wallet"}},
 }
 
 // AbilityNames lists the abilities that can be chosen for a key.
@@ -120,6 +123,9 @@ func ParseAbilities(role domain.Role, list string) (identity.Abilities, error) {
 		}
 		if !abilities[i].suits(role) {
 			return "", fmt.Errorf("the role %s cannot have the ability %s", role, name)
+		}
+		if name != RecordTopUps && slices.Contains(names, RecordTopUps) {
+			return "", fmt.Errorf("the ability %s cannot be combined with %s; issue a separate key", RecordTopUps, name)
 		}
 	}
 	return identity.Abilities(strings.Join(abilitiesWith(func(a Ability) bool { return slices.Contains(names, a.Name) }), ",")), nil

@@ -36,19 +36,22 @@ const noReference = "-"
 func (a *app) walletMove(
 	use, short string, command domain.Command, send func(context.Context, client.Merchant, types.Movement, ...client.Option) (client.Answer[types.Changed], error),
 ) *cobra.Command {
-	var reference string
+	var reference, currency string
 	cmd := &cobra.Command{Use: use, Short: short, Args: cobra.ExactArgs(1)}
 	cmd.Long = short + ".\n\n" +
 		"Each --reference is booked only once: repeating it returns the original result, and repeating it with\n" +
 		"a different amount is refused. --reference is required unless you pass --idempotency-key."
 	cmd.Flags().StringVar(&reference, "reference", "", "unique reference `number`, such as a bank statement line")
+	if _, credits := command.(domain.CreditWallet); credits {
+		cmd.Flags().StringVar(&currency, "currency", "", "`code` of the amount's currency (default the merchant's, or CNY with a key that can only record top-ups)")
+	}
 	d := a.Action(cmd, domain.RolePlatform)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if reference == "" && d.Key == "" { // nothing would tell it from the same money, reported again
 			return problem.Usage("%s", a.Words.Say("reference.missing"))
 		}
 		return d.Give(cmd.Context(), call.OfMerchant(func(_ context.Context, s *call.Session) (call.Command, error) {
-			m, err := s.Amount(args[0])
+			m, err := call.AmountIn(args[0], cmp.Or(domain.Currency(currency), s.Currency()))
 			return call.Command{Type: command, Send: func(ctx context.Context, o ...client.Option) (call.Result, error) {
 				return call.Receipt(send(ctx, s.ThisMerchant, types.Movement{Money: m, Reference: cmp.Or(reference, noReference)}, o...))
 			}}, err

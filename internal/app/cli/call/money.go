@@ -16,7 +16,12 @@ func AmountAt(m *types.Money) string {
 
 // Amount reads an amount of a flag or argument in the merchant's currency.
 func (s *Session) Amount(text string) (types.Money, error) {
-	m, err := domain.ParseMoney(text, s.Currency())
+	return AmountIn(text, s.Currency())
+}
+
+// AmountIn is Session.Amount in another currency than the merchant's.
+func AmountIn(text string, currency domain.Currency) (types.Money, error) {
+	m, err := domain.ParseMoney(text, currency)
 	if err != nil {
 		return types.Money{}, problem.Usage("%v", err)
 	}

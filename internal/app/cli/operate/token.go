@@ -86,7 +86,8 @@ func (a *App) tokenIssue() *cobra.Command {
 			"checked on every request. Tokens for other roles are limited to one merchant if you pass --merchant.\n" +
 			"Removing an agent or changing a phone revokes that account's tokens.\n\n" +
 			"For a program, pass --can. The token is then an API key: it can do only what its abilities include,\n" +
-			"its role is platform unless you pass --role, and it lasts until it is revoked unless you pass --ttl.",
+			"its role is platform unless you pass --role, and it lasts until it is revoked unless you pass --ttl.\n" +
+			"The ability record-top-ups cannot be combined with another.",
 	}
 	f := cmd.Flags()
 	f.StringVar(&role, "role", "", "`role`: platform, owner, agent, auditor, finance or processor")
