@@ -286,3 +286,16 @@ func noticed(t *testing.T, dir string) bool {
 	}
 	return true
 }
+
+func TestNewestSetIsLastAfterAFastClock(t *testing.T) {
+	dest, fast := t.TempDir(), manifest(1)
+	fast.MadeAt = made.Add(8 * time.Hour)
+	if _, _, err := backup.Write(t.Context(), dest, fast, []backup.Item{item("vault", "", "v")}, sign, nil); err != nil {
+		t.Fatal(err)
+	}
+	write(t, dest, 2, item("vault", "", "w"))
+	sets, err := backup.Sets(dest)
+	if err != nil || len(sets) != 2 || sets[1].Name() != "20260302T090000.001Z-2" || !sets[1].MadeAt.Equal(made.Add(2*time.Second)) {
+		t.Errorf("%v, %v", sets, err)
+	}
+}

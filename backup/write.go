@@ -86,7 +86,7 @@ func (w *writer) write(ctx context.Context, dest string, items []Item, sign func
 			return nil, fmt.Errorf("%w: %s, not %s", ErrOther, w.before.Ledger, w.m.Ledger)
 		}
 	}
-	name := freeName(dest, w.m)
+	name := freeName(dest, w.m, w.before)
 	w.dir = filepath.Join(dest, partialPrefix+name)
 	if err := w.fill(ctx, items, sign); err != nil {
 		// A crash here leaves the folder; removed, it is gone now and not at the next backup.
@@ -236,7 +236,14 @@ func copyHashed(ctx context.Context, to io.Writer, from io.Reader, tell func(int
 const nameTime = "20060102T150405.000Z"
 
 // freeName is a name that no set has: several can be made in one instant.
-func freeName(dest string, m Manifest) string {
+// Sets are ordered by name, so it follows that of the previous set even if a fast clock dated that one.
+func freeName(dest string, m Manifest, previous *Set) string {
+	if previous != nil {
+		stamp, _, _ := strings.Cut(previous.Name(), "-")
+		if named, err := time.Parse(nameTime, stamp); err == nil && m.MadeAt.Before(named) {
+			m.MadeAt = named.Add(time.Millisecond)
+		}
+	}
 	name := fmt.Sprintf("%s-%d", m.MadeAt.UTC().Format(nameTime), m.Position)
 	for n := 2; ; n++ {
 		if _, err := os.Lstat(filepath.Join(dest, name)); errors.Is(err, fs.ErrNotExist) {

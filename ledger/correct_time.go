@@ -14,10 +14,6 @@ import (
 	"github.com/amends-ledger/amends/internal/clock"
 )
 
-// maxLead is how far ahead a merchant's time may stay, to wait for the clock. Today's orders can
-// still be paid then, and its history stays in order of time.
-const maxLead = 12 * time.Hour
-
 // CorrectTime takes back to the present the merchants and phones that a fast clock has left in the
 // future. Call it only when the clock is known to be right. It reads the whole log.
 func (l *Ledger) CorrectTime(ctx context.Context) error {
@@ -49,7 +45,7 @@ func (l *Ledger) correctStream(ctx context.Context, stream string) error {
 	if merchant, ok := domain.MerchantOfStream(stream); ok {
 		var at time.Time
 		var profile domain.Profile
-		if err := l.View(ctx, merchant, func(m *domain.Merchant) { at, profile = m.At, m.Profile }); err != nil || at.Sub(now) <= maxLead {
+		if err := l.View(ctx, merchant, func(m *domain.Merchant) { at, profile = m.At, m.Profile }); err != nil || at.Sub(now) <= clock.MaxJump {
 			return err
 		}
 		r.Merchant = merchant

@@ -65,6 +65,9 @@ type Options struct {
 	// Guard says whether the clock can be believed; nothing is stamped while it
 	// has an error, which callers get. Default none.
 	Guard func() error
+	// ExpiryGuard is Guard for domain.ExpirePayout alone. An expiry cannot be undone, so it may need
+	// more proof of the time than other commands do. Default none.
+	ExpiryGuard func() error
 	// FingerprintKey keys the hash of a request's content, so that the log tells
 	// nothing of low-entropy values in it. Use the same 32 secret bytes for the life of
 	// a log. By default the hash has no key.

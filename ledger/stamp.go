@@ -36,6 +36,11 @@ func (l *Ledger) stamp(r Request) (*task, error) {
 			return nil, fmt.Errorf("%s: %w", domain.CommandName(r.Command), err)
 		}
 	}
+	if _, expires := r.Command.(domain.ExpirePayout); expires && l.o.ExpiryGuard != nil {
+		if err := l.o.ExpiryGuard(); err != nil {
+			return nil, fmt.Errorf("%s: %w", domain.CommandName(r.Command), err)
+		}
+	}
 	now := l.o.Clock.Now().UTC()
 	if r.EffectiveAt.IsZero() {
 		r.EffectiveAt = now

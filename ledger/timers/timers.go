@@ -10,6 +10,7 @@ package timers
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"hash/fnv"
 	"log/slog"
@@ -233,7 +234,7 @@ func (d *Dispatcher) spread(payout string) time.Duration {
 
 // FireDue expires every payout of a merchant whose deadline is now or before, and
 // returns how many. It is for a process that does not stay: one that runs for
-// long has a Dispatcher.
+// long has a Dispatcher. Nothing is due while the ledger distrusts its clock.
 func FireDue(ctx context.Context, l Ledger, merchant string, now time.Time) (fired int, err error) {
 	for {
 		var due []string
@@ -250,7 +251,11 @@ func FireDue(ctx context.Context, l Ledger, merchant string, now time.Time) (fir
 			return fired, nil
 		}
 		for _, no := range due {
-			if _, err := expire(ctx, l, merchant, no, deadlines[no]); err != nil {
+			_, err := expire(ctx, l, merchant, no, deadlines[no])
+			if errors.Is(err, clock.ErrJumped) {
+				return fired, nil
+			}
+			if err != nil {
 				return fired, err
 			}
 			fired++

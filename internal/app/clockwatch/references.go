@@ -85,6 +85,7 @@ func (w *Watch) compare(ctx context.Context) {
 			slog.Error("clock: commands are suspended; correct the clock", "error", c.Err())
 		case votes > 0:
 			c.Skew, c.Accepted, c.Unverified = 0, 0, time.Time{}
+			w.unanswered = time.Time{}
 			if w.o.Cluster && w.behind != nil {
 				slog.Warn("clock: a node has dated events in the future; correct its clock, then run amends clock confirm")
 				w.behind = nil

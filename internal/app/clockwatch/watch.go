@@ -5,6 +5,7 @@ package clockwatch
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"log/slog"
 	"sync"
 	"time"
@@ -19,11 +20,16 @@ const (
 	longPause = 24 * time.Hour
 	// Probation is how long a clock that nothing vouches for must run before it may delete data.
 	Probation = 7 * 24 * time.Hour
+	// Grace is how long such a clock expires no payout and dates no restore point. It gives the
+	// network time to come up, so that a provider can vouch for the clock.
+	Grace = time.Hour
 
 	lookEvery    = 500 * time.Millisecond // for a confirmation
 	retryEvery   = 30 * time.Second       // a comparison while in doubt, or a failed correction
 	compareEvery = time.Hour
 )
+
+var errUnverified = fmt.Errorf("%w or the server was paused, and no other clock has confirmed the time yet", clock.ErrJumped)
 
 // Options describe a node.
 type Options struct {
@@ -47,6 +53,9 @@ type Watch struct {
 	guard  *clock.Guard
 	state  datadir.Confirmation
 	behind error // the log, at the start
+	// unanswered is the time of a start after any pause, while none of the references has answered.
+	// A clock that is hours fast shows nothing else.
+	unanswered time.Time
 }
 
 // New reads what is known of the clock. It makes no request and writes nothing.
@@ -65,6 +74,7 @@ func (w *Watch) trust(c datadir.Confirmation) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.guard, w.state, w.behind = clock.NewGuard(clock.GuardOptions{Clock: w.o.Clock, Elapsed: w.o.Elapsed}), c, nil
+	w.unanswered = time.Time{}
 }
 
 // Check returns a clock.ErrJumped while nothing may be decided.
@@ -82,6 +92,22 @@ func (w *Watch) Check() error {
 func (w *Watch) Doubtful(limit time.Duration) bool {
 	since := w.current().Unverified
 	return w.Check() != nil || !since.IsZero() && w.o.Clock.Now().Sub(since) < limit
+}
+
+// CheckVerified is Check for expiry and the dates of restore points. It also fails, for up to Grace,
+// while no other clock has vouched for this one after a pause.
+func (w *Watch) CheckVerified() error {
+	if err := w.Check(); err != nil {
+		return err
+	}
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	for _, since := range []time.Time{w.state.Unverified, w.unanswered} {
+		if !since.IsZero() && w.o.Clock.Now().Sub(since) < Grace {
+			return errUnverified
+		}
+	}
+	return nil
 }
 
 // Await waits while the clock is Doubtful.
@@ -136,6 +162,11 @@ func (w *Watch) Start(ctx context.Context) {
 	if pause > Probation || pause > longPause && w.current().Unverified.IsZero() {
 		w.update(func(c *datadir.Confirmation) { c.Unverified = now.UTC() })
 	}
+	if pause > maxSkew && len(w.o.References(ctx)) > 0 {
+		w.mu.Lock()
+		w.unanswered = now
+		w.mu.Unlock()
+	}
 	if w.o.Cluster || pause.Abs() > maxSkew || w.Doubtful(Probation) || w.current().Accepted != 0 {
 		w.compare(ctx)
 	}
@@ -152,7 +183,7 @@ func (w *Watch) Run(ctx context.Context) error {
 			w.save()
 			w.mu.Unlock()
 		}
-		urgent := w.Doubtful(Probation) || w.current().Pending
+		urgent := w.Doubtful(Probation) || w.CheckVerified() != nil || w.current().Pending
 		if since := time.Since(compared); since > compareEvery || urgent && since > retryEvery {
 			w.compare(ctx)
 			w.Correct(ctx)

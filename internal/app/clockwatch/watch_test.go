@@ -71,3 +71,32 @@ func TestRestartClearsNothing(t *testing.T) {
 		t.Error("the probation does not end")
 	}
 }
+
+func TestExpiryWaitsForAnotherClock(t *testing.T) {
+	const lead = 8 * time.Hour
+	offline := machine(t, lead)
+	offline.References = func(context.Context) []Reference {
+		return []Reference{func(context.Context) (time.Time, error) { return time.Time{}, errors.New("no network") }}
+	}
+	for name, c := range map[string]struct {
+		o     Options
+		waits bool
+	}{
+		"night, and the provider agrees":          {o: machine(t, lead, lead)},
+		"night, without any other clock":          {o: machine(t, lead)},
+		"night or fast, before the network is up": {o: offline, waits: true},
+		"holiday or fast":                         {o: machine(t, far), waits: true},
+	} {
+		var elapsed time.Duration
+		c.o.Elapsed = func() time.Duration { return elapsed }
+		w := start(t, c.o)
+		if err := w.CheckVerified(); errors.Is(err, clock.ErrJumped) != c.waits || w.Check() != nil {
+			t.Errorf("%s: expiry: %v, other commands: %v", name, err, w.Check())
+		}
+		elapsed = Grace
+		c.o.Clock.(*clock.Manual).Advance(Grace)
+		if err := w.CheckVerified(); err != nil {
+			t.Errorf("%s, an hour later: %v", name, err)
+		}
+	}
+}

@@ -60,14 +60,22 @@ func (m *Node) otherClocks(ctx context.Context, p Place) (all []clockwatch.Refer
 	return all
 }
 
-// expiryWait gives the network time to come up, so that a provider can vouch for the clock.
-const expiryWait = time.Hour
+// expiryPoll is how often the timers look whether the clock was vouched for.
+const expiryPoll = 500 * time.Millisecond
 
-// AfterClockCheck delays the expiry of real payouts while the clock is in doubt.
+// checkExpiry is ledger.Options.ExpiryGuard. Only real payouts need a verified clock.
+func (m *Node) checkExpiry() error {
+	if m.ClockWatch == nil || len(m.Connected.all) == 0 {
+		return nil
+	}
+	return m.ClockWatch.CheckVerified()
+}
+
+// AfterClockCheck spares the timers their retries while the ledger refuses to expire payouts.
 func (m *Node) AfterClockCheck(run func(context.Context) error) func(context.Context) error {
 	return func(ctx context.Context) error {
-		if len(m.Connected.all) > 0 {
-			if err := m.ClockWatch.Await(ctx, expiryWait); err != nil {
+		for m.checkExpiry() != nil {
+			if err := clock.Sleep(ctx, expiryPoll); err != nil {
 				return err
 			}
 		}

@@ -100,6 +100,8 @@ type Node struct {
 	failed  chan struct{} // closed when a part has ended by itself
 	failure error
 	once    sync.Once
+
+	formerSettings *settings.Snapshot // see Options.Reopens
 }
 
 // OpenAt starts all parts. The log comes first, since its lock keeps other
@@ -322,7 +324,7 @@ func (m *Node) openLedger(ctx context.Context, p Place, fingerprint []byte, code
 		return err
 	}
 	o := ledger.Options{
-		Guard: func() error { return cmp.Or(m.HistoryErr(), m.Clock()) },
+		Guard: func() error { return cmp.Or(m.HistoryErr(), m.Clock()) }, ExpiryGuard: m.checkExpiry,
 		Store: m.guard.Writer(), Keys: keys, Snapshots: snapshots, Codes: codes, Clock: p.Clock, FingerprintKey: fingerprint,
 		CachedRecords: cachedRecords, IdleRecords: idleRecords,
 	}
