@@ -22,12 +22,27 @@ import (
 	"github.com/amends-ledger/amends/internal/storage/lite"
 )
 
+// DownloadOptions choose a restore point.
+type DownloadOptions struct {
+	At         string // see offsite.Archive.Download
+	Configured string // backup.to, which may hold a newer backup
+	// AcceptOutdated, unless nil, is told of a destination that the ledger has left. Otherwise that is an error.
+	AcceptOutdated func(why string)
+}
+
 // Download turns a restore point of a continuous backup into an ordinary set in the directory
-// dest. at is as for offsite.Archive.Download. newest is the checkpoint of the newest restore point.
-func Download(ctx context.Context, from bucket.Bucket, s datadir.Secrets, at, dest string) (set *backup.Set, newest []byte, err error) {
+// dest. newest is the checkpoint of the newest restore point.
+func Download(ctx context.Context, from bucket.Bucket, s datadir.Secrets, dest string, o DownloadOptions) (set *backup.Set, newest []byte, err error) {
 	archive, err := OpenArchive(from, s)
 	if err != nil {
 		return nil, nil, err
+	}
+	outdated, err := Outdated(ctx, archive)
+	if err != nil {
+		return nil, nil, err
+	}
+	if outdated != nil && o.AcceptOutdated == nil {
+		return nil, nil, outdated
 	}
 	dir, err := os.MkdirTemp(dest, ".download-")
 	if err != nil {
@@ -40,12 +55,23 @@ func Download(ctx context.Context, from bucket.Bucket, s datadir.Secrets, at, de
 		return nil, nil, err
 	}
 	defer func() { err = errors.Join(err, log.Close()) }()
-	d, err := archive.Download(ctx, at, dir, func(events []eventstore.Recorded) error { return logcopy.Import(ctx, log, events) })
+	d, err := archive.Download(ctx, o.At, dir, func(events []eventstore.Recorded) error { return logcopy.Import(ctx, log, events) })
 	if err != nil {
 		return nil, nil, err
 	}
 	if s, err = h.ReadSecrets(); err != nil { // s may be from the other side of going live
 		return nil, nil, err
+	}
+	if outdated == nil {
+		outdated = superseded(ctx, from, h, d, o.Configured)
+	}
+	if outdated != nil && o.AcceptOutdated == nil {
+		return nil, nil, outdated
+	}
+	strict := d.Origin.UploadedFirst == offsite.Always
+	if outdated != nil {
+		o.AcceptOutdated(outdated.Message)
+		d.Origin.UploadedFirst = "" // so that recovery needs the rails' statements
 	}
 	key, err := s.SigningKey()
 	if err != nil {
@@ -62,7 +88,7 @@ func Download(ctx context.Context, from bucket.Bucket, s datadir.Secrets, at, de
 		return nil, nil, err
 	}
 	defer snap.Close()
-	state, err := json.Marshal(State{Restored: &d.Origin, Inherited: bucket.Address(from, true), Strict: d.Origin.UploadedFirst == offsite.Always})
+	state, err := json.Marshal(State{Restored: &d.Origin, Inherited: bucket.Address(from, true), Holder: bucket.Address(from, false), Strict: strict})
 	if err != nil {
 		return nil, nil, err
 	}

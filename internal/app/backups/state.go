@@ -19,6 +19,13 @@ type State struct {
 	// Inherited is where a restored ledger continues its backup, until it is given another address.
 	Inherited string `json:"inherited,omitempty"`
 
+	// Holder is the address, without credentials, of the destination that is known to hold the backup.
+	Holder string `json:"holder,omitempty"`
+	// Unconfirmed is set while that destination has lost it; see offsite.ErrUnconfirmed.
+	Unconfirmed bool `json:"unconfirmed,omitempty"`
+	// Left is an earlier destination that does not yet say that the backup has moved.
+	Left *departure `json:"left,omitempty"`
+
 	Strict    bool `json:"strict,omitempty"`
 	Versioned bool `json:"versioned,omitempty"` // the bucket keeps what is deleted
 	// ReplacedBy is the series of the writer that stopped this server. It holds for the log's Epoch.

@@ -65,8 +65,7 @@ type Continuous struct {
 	Inherited      bool   // Address is State.Inherited
 	Interval, Keep time.Duration
 	Clock          clock.Clock
-	ClockInDoubt   func() bool // see offsite.Options
-	Strict         bool        // payments wait for their upload however long it takes
+	Strict         bool // payments wait for their upload however long it takes
 }
 
 // TestBucket checks that a bucket can hold the continuous backup of this ledger.
@@ -96,6 +95,21 @@ type Uploader struct {
 	Members    *members.Group // nil without a cluster
 	Progress   follow.Keeper  // where the node that uploads reports to the others
 	Preferred  follow.Keeper  // the node that the uploads were handed over to
+	// ClockDoubts is offsite.Options.ClockDoubts.
+	ClockDoubts func() offsite.Doubts
+	// ConsoleBuckets are the console's bucket and the one that it has just replaced, where they exist.
+	ConsoleBuckets []bucket.Bucket
+}
+
+// owner is offsite.Options.Owner. The nodes of a cluster continue each other's series, but not across
+// a restore: a restored database still has the name of the original's.
+func (u Uploader) owner() (string, error) {
+	epoch := u.Gate.State().Epoch
+	if u.Members != nil {
+		return epoch, nil
+	}
+	dir, err := filepath.Abs(string(u.Home))
+	return epoch + dir, err
 }
 
 // NewShipper returns the continuous backup of the ledger, not yet running.
@@ -112,32 +126,35 @@ func (u Uploader) NewShipper(ctx context.Context, o Continuous) (*offsite.Shippe
 	if err != nil {
 		return nil, err
 	}
+	owner, err := u.owner()
+	if err != nil {
+		return nil, err
+	}
 	state := u.Gate.State()
 	options := offsite.Options{
 		Store: u.Store, Databases: func() ([]offsite.Database, error) { return databasesOf(u.Home) },
-		Copy: func(ctx context.Context, d offsite.Database) backup.Item { return copyDatabase(ctx, u.Home, d) },
-		Pin:  func(ctx context.Context) (offsite.Pinned, error) { return u.pin(ctx) },
-		// The nodes of a cluster continue each other's series, but not across a restore: a restored
-		// database still has the name of the original's.
-		Owner: state.Epoch, Series: u.Series, Report: u.backupReporter(), ClockInDoubt: o.ClockInDoubt,
+		Copy:  func(ctx context.Context, d offsite.Database) backup.Item { return copyDatabase(ctx, u.Home, d) },
+		Pin:   func(ctx context.Context) (offsite.Pinned, error) { return u.pin(ctx) },
+		Owner: owner, Series: u.Series, Report: u.backupReporter(o.To), ClockDoubts: u.ClockDoubts, Expected: u.expectation(o.To),
 		Resumed: recovery.StartedAt, TakeOver: u.Gate.takeOver, UploadsFirst: offsite.UnlessOverdue,
 		Interval: o.Interval, Keep: o.Keep, Clock: o.Clock, Log: slog.Default(), ReplacesSandbox: replaced != nil,
 	}
 	if o.Strict {
 		options.UploadsFirst = offsite.Always
 	}
+	if state.knows(o.To) && state.MadeAt.After(recovery.StartedAt) { // it has taken over, so any other writer is its successor
+		options.Resumed = time.Time{}
+	}
 	if state.Restored != nil && !recovery.StartedAt.IsZero() { // exact, and by the original's clock
 		options.Resumed, options.Reserved = state.Restored.LastActive, state.Restored.Reserved
+		if state.knows(o.To) {
+			options.RestoredWriter = state.Restored.Writer
+		}
 	}
 	if u.Members == nil {
-		dir, err := filepath.Abs(string(u.Home))
-		if err != nil {
-			return nil, err
-		}
-		options.Owner += dir
-		options.IsCopy = func(owner string) bool {
-			other, sameEpoch := strings.CutPrefix(owner, state.Epoch)
-			return sameEpoch && filepath.IsAbs(other) && other != dir
+		options.IsCopy = func(other string) bool {
+			dir, sameEpoch := strings.CutPrefix(other, state.Epoch)
+			return sameEpoch && filepath.IsAbs(dir) && other != owner
 		}
 	}
 	return offsite.NewShipper(archive, options), nil
@@ -153,11 +170,15 @@ func (u Uploader) Prepare(ctx context.Context, o Continuous) (*offsite.Shipper, 
 	if err != nil {
 		return nil, nil, err
 	}
-	g := u.Gate
+	g, left, holder := u.Gate, u.departure(o.To), ""
+	if u.expectation(o.To) != offsite.ExpectNothing {
+		holder = bucket.Address(o.To, false)
+	}
 	g.update(func() {
-		if g.state.Folder != o.To.String() {
-			g.state.lastBackup = lastBackup{Folder: o.To.String()}
+		if g.state.Folder != o.To.String() || holder == "" {
+			g.state.lastBackup, g.state.Unconfirmed = lastBackup{Folder: o.To.String()}, false
 		}
+		g.state.Holder, g.state.Left = holder, left
 		g.state.Address = o.Address
 		if !o.Inherited {
 			g.state.Inherited = ""
@@ -171,13 +192,17 @@ func (u Uploader) Prepare(ctx context.Context, o Continuous) (*offsite.Shipper, 
 			<-ctx.Done()
 			return ctx.Err()
 		}
+		watching, stop := context.WithCancel(ctx)
+		var watchers sync.WaitGroup
+		defer watchers.Wait()
+		defer stop()
+		// Before the first upload, which removes the mark if both addresses name the same storage.
+		if err := u.markLeft(ctx, o.To); err != nil {
+			watchers.Go(func() { u.retryMarkLeft(watching, o.To, err) })
+		}
 		g.update(func() { g.current = time.Now() })
 		if u.Members != nil {
-			watching, stop := context.WithCancel(ctx)
-			var watcher sync.WaitGroup
-			defer watcher.Wait()
-			defer stop()
-			watcher.Go(func() { u.handOver(watching, o.Clock, shipper.Status, shipper.Probe) })
+			watchers.Go(func() { u.handOver(watching, o.Clock, shipper.Status, shipper.Probe) })
 		}
 		return run(ctx)
 	}, nil
@@ -216,13 +241,14 @@ func (u Uploader) pin(ctx context.Context) (p offsite.Pinned, err error) {
 }
 
 // backupReporter returns what passes the result of each upload on to payments, other nodes and doctor.
-func (u Uploader) backupReporter() func(offsite.Status) {
+func (u Uploader) backupReporter(to bucket.Bucket) func(offsite.Status) {
 	g, note := u.Gate, backupNoter(u.Home)
 	return func(s offsite.Status) {
 		g.update(func() {
 			if g.state.Error = ""; s.Err != nil {
 				g.state.Error = s.Err.Error()
 			}
+			g.state.Unconfirmed = errors.Is(s.Err, offsite.ErrUnconfirmed)
 			if replaced, ok := errors.AsType[*offsite.ReplacedError](s.Err); ok {
 				g.state.ReplacedBy = replaced.Series
 			}
@@ -232,6 +258,7 @@ func (u Uploader) backupReporter() func(offsite.Status) {
 			}
 			if s.Err == nil {
 				g.state.MadeAt, g.state.Position, g.state.Events, g.state.Restored = s.At.UTC(), uint64(s.Position), s.Events, nil
+				g.state.Holder = bucket.Address(to, false)
 				g.progress(s.Position)
 			}
 		})
@@ -263,6 +290,7 @@ func (u Uploader) followBackup(ctx context.Context) error {
 		}
 		g.update(func() {
 			g.state.lastBackup, g.state.Versioned, g.state.ReplacedBy = s.lastBackup, s.Versioned, cmp.Or(g.state.ReplacedBy, s.ReplacedBy)
+			g.state.Holder, g.state.Unconfirmed = s.Holder, s.Unconfirmed
 			if s.Error == "" {
 				g.state.Restored = nil
 				g.progress(eventstore.Position(s.Position))
@@ -278,7 +306,7 @@ func backupNoter(h datadir.Home) func(State) {
 	var written time.Time
 	var last State
 	return func(s State) {
-		if (last.Error == "") == (s.Error == "") && last.ReplacedBy == s.ReplacedBy && time.Since(written) < noteEvery {
+		if (last.Error == "") == (s.Error == "") && last.ReplacedBy == s.ReplacedBy && last.Unconfirmed == s.Unconfirmed && time.Since(written) < noteEvery {
 			return
 		}
 		if written, last = time.Now(), s; jsonfile.Write(h.Path(datadir.ContinuousBackupFile), s) != nil {
@@ -302,7 +330,13 @@ func (u Uploader) TurnOff(ctx context.Context) error {
 	if g.ReplacedErr() != nil {
 		return nil
 	}
+	if left := u.departure(nil); left != nil {
+		if err := u.leave(ctx, left, nil); err != nil {
+			slog.Warn(leaveWarning, "error", err)
+		}
+	}
 	g.update(func() {
+		g.state.Unconfirmed = false
 		g.state.lastBackup, g.state.Strict, g.state.Versioned, g.ungated = lastBackup{}, false, false, true
 	})
 	if recovery, err := u.Ledger.Recovery(ctx); err != nil || recovery.Active { // amends recover still needs the file

@@ -193,6 +193,7 @@ var examples = map[string][]string{
 	"mappings show":        {"amends mappings show jd-orders > mapping.yaml"},
 	"token issue": {
 		"amends token issue --subject shop --merchant shop1 --can write-orders,request-payouts",
+		"amends token issue --subject billing --can record-top-ups",
 		"amends token issue --role platform --subject backoffice",
 		"amends token issue --role agent --subject amy --merchant shop1 --ttl 8h > amy.token",
 	},
@@ -218,6 +219,7 @@ var examples = map[string][]string{
 	"doctor":          {"amends doctor"},
 	"fsck":            {"amends fsck --quick"},
 	"backup":          {"amends backup /mnt/backups/amends"},
+	"backup confirm":  {"amends backup confirm"},
 	"backup ls":       {"amends backup ls /mnt/backups/amends"},
 	"backup verify":   {"amends backup verify /mnt/backups/amends --all"},
 	"restore":         {"amends restore /mnt/backups/amends --home restored --secrets secrets.json", "amends restore s3://backups/amends --home restored --secrets secrets.json"},

@@ -16,6 +16,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/amends-ledger/amends/bus/natstest"
+	"github.com/amends-ledger/amends/internal/app/backups"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
@@ -134,6 +135,7 @@ type drill struct {
 	shell    *guideShell
 	postgres string // the server; "" for a single machine
 	nats     *natstest.Server
+	backup   string // its address
 	receiver string // of webhooks and notifications
 	tokens   map[string]string
 	service  *running
@@ -146,6 +148,7 @@ func newDrill(t *testing.T, server string) *drill {
 	t.Cleanup(receiver.Close)
 	d.receiver = receiver.URL
 	backup := s3test.New(t).Address("ledger")
+	d.backup = backup
 	d.shell.env = append(d.shell.env, "AMENDS_HOME="+d.home, "BACKUP="+backup)
 	settings := "nats: {url: off}\nwebhooks: {networks: 127.0.0.1}\nbackup: {interval: 100ms, to: '" + backup + "'}\n"
 	args := []string{"--config", d.write("first.yaml", settings)}
@@ -201,6 +204,9 @@ func (d *drill) payAfterLastBackup() {
 	d.service = serveHome(d.t, datadir.Home(d.home), "--nats", "off", "--backup-to", d.path("lost with the machine"))
 	d.pay("lost")
 	d.service.stop(syscall.SIGKILL)
+	left, err := backups.OpenBucket(d.backup)
+	check(d.t, err)
+	check(d.t, left.Delete(d.t.Context(), "moved")) // the move stands for an outage, which leaves no mark
 	d.shell.write("requests.csv", "merchant,idempotency_key,order_no,agent,reason\nm1,after-dump,o-after-dump,,shipping\nm1,lost,o-lost,,shipping\n")
 }
 

@@ -40,7 +40,7 @@ func checkShipped(t *testing.T, m *Node, h datadir.Home, from bucket.Bucket) {
 	if series, err := from.List(ctx, "series/"); err != nil || len(series) != 1 {
 		t.Errorf("series: %v, %v", series, err)
 	}
-	set, _, err := backups.Download(ctx, from, secrets, "", t.TempDir())
+	set, _, err := backups.Download(ctx, from, secrets, t.TempDir(), backups.DownloadOptions{})
 	if err != nil {
 		t.Fatal(err)
 	}

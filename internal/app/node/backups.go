@@ -5,6 +5,7 @@ import (
 
 	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/internal/app/backups"
+	"github.com/amends-ledger/amends/internal/app/clockwatch"
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/offsite"
@@ -23,8 +24,50 @@ func (m *Node) Uploader(h datadir.Home) backups.Uploader {
 	return backups.Uploader{
 		Source: m.Backups(h), Gate: m.BackupGate, Ledger: m.Ledger, HistoryErr: m.HistoryErr, Series: m.Cursor(h, datadir.SeriesCursor),
 		Members: m.Members, Progress: &cursor{db: m.shared, name: "backup-state", own: &follow.Memory{}},
-		Preferred: &cursor{db: m.shared, name: "backup-uploader", own: &follow.Memory{}},
+		Preferred:   &cursor{db: m.shared, name: "backup-uploader", own: &follow.Memory{}},
+		ClockDoubts: m.backupClockDoubts, ConsoleBuckets: m.consoleBuckets(),
 	}
+}
+
+func (m *Node) backupClockDoubts() offsite.Doubts {
+	if m.ClockWatch == nil {
+		return offsite.Doubts{}
+	}
+	return offsite.Doubts{Dates: m.ClockWatch.CheckVerified() != nil, Expiry: m.ClockWatch.Doubtful(clockwatch.Probation)}
+}
+
+// consoleBuckets is backups.Uploader.ConsoleBuckets. BackupDestination reports one that does not open.
+func (m *Node) consoleBuckets() (all []bucket.Bucket) {
+	for _, snapshot := range []*settings.Snapshot{m.formerSettings, m.Settings.Snapshot} {
+		if snapshot == nil {
+			continue
+		}
+		connected, _ := snapshot.One(connection.Backup)
+		if connected == nil {
+			continue
+		}
+		if b, err := connected.OpenBucket(); err == nil {
+			all = append(all, b)
+		}
+	}
+	return all
+}
+
+// checkNewLedger refuses to create a ledger in place of the one that backup.to holds. A new node of
+// a cluster has an empty directory too, but comes with the ledger's secrets and its event store.
+func checkNewLedger(ctx context.Context, h datadir.Home, o Options, hasSecrets bool) error {
+	address := o.BackupTo
+	if o.Config != nil {
+		address = o.Config.Text("backup.to")
+	}
+	joins := hasSecrets && o.Store.Address != "" && o.Store.Address != datadir.OwnFolder
+	if address == "" || joins {
+		return nil
+	}
+	if exists, err := h.Exists(); err != nil || exists {
+		return err
+	}
+	return backups.CheckNewLedger(ctx, h, address, o.Serves)
 }
 
 // StartBackup runs the continuous backup until the node closes.

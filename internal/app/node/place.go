@@ -117,6 +117,8 @@ type Options struct {
 
 	// BacksUp holds payments until StartBackup or Uploader.TurnOff is called.
 	BacksUp bool
+	// BackupTo is the setting backup.to of a command, which has no Config.
+	BackupTo string
 	// AwaitsOrders holds late submissions until OrdersReady is called.
 	AwaitsOrders bool
 	// TakeOver names a series of the continuous backup whose writer this ledger replaces.
@@ -141,6 +143,9 @@ func Open(ctx context.Context, h datadir.Home, o Options) (*Node, error) {
 	}
 	had, err := h.HadLedger()
 	if err != nil {
+		return nil, err
+	}
+	if err := checkNewLedger(ctx, h, o, had); err != nil { // before anything is created that would hinder a restore
 		return nil, err
 	}
 	for _, dir := range []string{string(h), h.Cursors(), h.Sandbox()} { // nobody else's business
@@ -192,6 +197,7 @@ func Open(ctx context.Context, h datadir.Home, o Options) (*Node, error) {
 	if err != nil {
 		return nil, err
 	}
+	m.formerSettings = o.Reopens
 	if err := replicate(ctx, h, m); err != nil {
 		return nil, errors.Join(err, m.Close())
 	}

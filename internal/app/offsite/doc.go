@@ -3,12 +3,14 @@
 //
 //	ledger                    the format and the ledger's ID, in plain text
 //	writer                    the series of the one server that may pay
+//	moved                     only after the ledger has left: where its backup went
+//	confirmed                 only until the next upload: somebody has vouched for the destination
 //	series/NAME/head          where the streams end, and the newest restore point
 //	series/NAME/log/…         stream of events
 //	series/NAME/data/…        stream of changed SQLite rows, changed files and restore points
 //	series/NAME/snapshot-ID/… stream with a copy of the SQLite databases
 //
-// Everything but the first object is compressed and encrypted. A stream is a chain of immutable
+// Everything but ledger and confirmed is compressed and encrypted. A stream is a chain of immutable
 // objects. Writing the head commits them, so an interrupted upload leaves the previous restore
 // point intact. Events are kept forever. Personal data is only in the other streams, which expire.
 //

@@ -34,6 +34,7 @@ type Download struct {
 	// Checkpoint is that of the downloaded one.
 	Checkpoint []byte
 	Origin     Origin
+	Series     string
 }
 
 // Origin is what a restored ledger knows of the backup that it came from.
@@ -44,6 +45,14 @@ type Origin struct {
 	UploadedFirst Guarantee `json:"uploaded_first,omitempty"`
 	// Reserved is the empty series that holds the writer's place from resuming until the first upload.
 	Reserved string `json:"reserved,omitempty"`
+	// Writer is the series that was the writer. Another one is newer even if its dates are earlier, as
+	// after a fast clock. Earlier releases and manual backups name none.
+	Writer string `json:"writer,omitempty"`
+}
+
+// covers reports whether a series has not changed since the restore.
+func (o Origin) covers(series string, lastActive time.Time) bool {
+	return !lastActive.After(o.LastActive) && (o.Writer == "" || o.Writer == series)
 }
 
 func (a *Archive) origin(ctx context.Context, restored head, p point) (Origin, error) {
@@ -52,6 +61,7 @@ func (a *Archive) origin(ctx context.Context, restored head, p point) (Origin, e
 		o.UploadedFirst = p.UploadedFirst
 	}
 	w, err := a.readWriter(ctx)
+	o.Writer = w.Series
 	if err != nil || w.Series == "" || w.Series == restored.Series {
 		return o, err
 	}
@@ -75,7 +85,7 @@ func (a *Archive) Download(ctx context.Context, at, dir string, store func([]eve
 	if err != nil {
 		return d, err
 	}
-	d = Download{MadeAt: p.MadeAt, Events: p.Events, Newest: []byte(h.Point.Checkpoint), Checkpoint: []byte(p.Checkpoint)}
+	d = Download{Series: h.Series, MadeAt: p.MadeAt, Events: p.Events, Newest: []byte(h.Point.Checkpoint), Checkpoint: []byte(p.Checkpoint)}
 	if d.Origin, err = a.origin(ctx, h, p); err != nil {
 		return d, err
 	}

@@ -35,6 +35,9 @@ func (s *Shipper) Maintain(ctx context.Context) error {
 		s.session = nil
 	}
 	s.mu.Unlock()
+	if err == nil {
+		err = errors.Join(s.checkMarker(ctx), s.archive.forgetMove(ctx))
+	}
 	if err != nil {
 		return err
 	}

@@ -3,6 +3,7 @@ package offsite
 import (
 	"bytes"
 	"context"
+	"errors"
 	"fmt"
 )
 
@@ -28,8 +29,11 @@ func (a *Archive) Test(ctx context.Context) error {
 	return readErr
 }
 
-// Probe makes one small request to the bucket.
+// Probe reports whether this node reaches the backup, with at most one small request.
 func (s *Shipper) Probe(ctx context.Context) error {
+	if err := s.Status().Err; errors.Is(err, ErrUnconfirmed) { // another node may have the disk mounted
+		return err
+	}
 	_, err := s.archive.readWriter(ctx)
 	return err
 }

@@ -36,13 +36,27 @@ func (s *Shipper) connect(ctx context.Context) (*session, error) {
 	if err != nil {
 		return nil, err
 	}
-	h, err := s.claim(ctx, marked, ofSandbox)
-	if err == nil && ofSandbox { // from now on, no copy of the sandbox can write here
+	confirmed, err := s.archive.has(ctx, confirmedObject)
+	if err != nil {
+		return nil, err
+	}
+	if !marked && !confirmed && s.expected != ExpectNothing {
+		return nil, s.archive.unconfirmed()
+	}
+	h, err := s.claim(ctx, marked, ofSandbox, confirmed)
+	if err == nil && (ofSandbox || !marked) { // from now on, no copy of the sandbox can write here
 		err = s.archive.writeMarker(ctx)
+	}
+	if err == nil && confirmed {
+		err = s.archive.bucket.Delete(ctx, confirmedObject)
+	}
+	if err == nil {
+		err = s.archive.forgetMove(ctx)
 	}
 	if err != nil {
 		return nil, err
 	}
+	s.expected = ExpectSeries
 	n := &session{
 		id: randomID(), head: h, erased: h.Erased,
 		log: streamWriter{archive: s.archive, dir: h.logDir(), end: h.Log}, data: streamWriter{archive: s.archive, dir: h.dataDir(), end: h.Data},
@@ -69,6 +83,10 @@ func (s *Shipper) ownSeries(ctx context.Context) (h head, ok bool, err error) {
 	if err != nil || h.Owner != s.o.Owner {
 		return h, false, err
 	}
+	if s.datedAhead(&h) {
+		s.o.Log.Warn("backup: a fast clock has dated the series in the future; replacing it", "series", h.Series)
+		return h, false, nil
+	}
 	if h.LogEnd == 0 {
 		return h, true, nil
 	}
@@ -79,12 +97,15 @@ func (s *Shipper) ownSeries(ctx context.Context) (h head, ok bool, err error) {
 	return h, h.endsWith(e), err
 }
 
-func (s *Shipper) startSeries(ctx context.Context, marked bool) (head, error) {
-	h := head{Series: newSeriesName(s.o.Clock.Now()), Owner: s.o.Owner, Replaces: map[string]uint64{}}
+func (s *Shipper) startSeries(ctx context.Context, marked, confirmed bool) (head, error) {
 	others, err := s.archive.allSeries(ctx)
-	if err != nil {
-		return h, err
+	if err == nil && !confirmed {
+		err = s.checkOwnSeries(others)
 	}
+	if err != nil {
+		return head{}, err
+	}
+	h := head{Series: newSeriesName(s.seriesDate(others)), Owner: s.o.Owner, Replaces: map[string]uint64{}}
 	for _, other := range others {
 		if !marked && errors.Is(other.Err, errKey) { // another ledger's backup that has lost its marker
 			return h, other.Err
@@ -96,12 +117,13 @@ func (s *Shipper) startSeries(ctx context.Context, marked bool) (head, error) {
 			return h, err
 		}
 	}
-	if err := s.o.Series.Save([]byte(h.Series)); err != nil {
-		return h, fmt.Errorf("save the name of the backup series: %w", err)
-	}
-	// The head comes first, so that a series without one is known to be damaged.
+	// The head comes first, so that a series without one is known to be damaged, and a stored name
+	// without a series to be lost.
 	if err := s.archive.writeHead(ctx, &h); err != nil {
 		return h, err
+	}
+	if err := s.o.Series.Save([]byte(h.Series)); err != nil {
+		return h, fmt.Errorf("save the name of the backup series: %w", err)
 	}
 	s.o.Log.Info("backup: starting a new series with a full upload", "to", s.archive.String(), "series", h.Series)
 	return h, nil

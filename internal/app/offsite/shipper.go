@@ -65,15 +65,18 @@ type Options struct {
 	// has not changed since then. TakeOver names a series that it may take over from in any case.
 	Resumed  time.Time
 	TakeOver string
-	Reserved string // see Origin
+	// Reserved and RestoredWriter are Origin.Reserved and Origin.Writer.
+	Reserved, RestoredWriter string
 	// UploadsFirst is recorded in every restore point.
 	UploadsFirst Guarantee
 	// Series stores the name of the series across restarts.
 	Series follow.Keeper
 	// Report receives the status after every attempt of Run.
 	Report func(Status)
-	// ClockInDoubt, if not nil, keeps restore points and series from expiring.
-	ClockInDoubt func() bool
+	// Expected is what the destination must hold, until somebody confirms it.
+	Expected Expectation
+	// ClockDoubts is nil if the clock is always trusted.
+	ClockDoubts func() Doubts
 
 	Interval time.Duration // between uploads
 	Keep     time.Duration // how long a restore point is retained
@@ -106,6 +109,7 @@ type Shipper struct {
 	session   *session   // nil: the next upload reads the head first
 	databases map[string]*database
 	abandoned string // a series that must not be continued
+	expected  Expectation
 
 	unusedSince map[string]time.Time // only Maintain uses it
 	lastGap     string               // likewise
@@ -119,7 +123,7 @@ type Shipper struct {
 
 // NewShipper makes no request.
 func NewShipper(a *Archive, o Options) *Shipper {
-	return &Shipper{archive: a, o: o, databases: map[string]*database{}, wanted: make(chan struct{}, 1), full: make(chan struct{}, 1)}
+	return &Shipper{archive: a, o: o, expected: o.Expected, databases: map[string]*database{}, wanted: make(chan struct{}, 1), full: make(chan struct{}, 1)}
 }
 
 // Hurry asks Run for an upload, for which one more payment waits.

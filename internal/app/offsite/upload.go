@@ -16,6 +16,9 @@ import (
 // The order is that of a manual backup: the log is pinned first, so the files and rows that are
 // read afterwards include everything that its events refer to.
 func (s *Shipper) upload(ctx context.Context) (at time.Time, err error) {
+	if s.session != nil && s.datedAhead(&s.session.head) {
+		s.session = nil
+	}
 	fresh := s.session == nil
 	if fresh {
 		if s.session, err = s.connect(ctx); err != nil {
@@ -35,10 +38,7 @@ func (s *Shipper) upload(ctx context.Context) (at time.Time, err error) {
 	if err != nil {
 		return at, err
 	}
-	p := point{MadeAt: at.UTC().Truncate(time.Millisecond), Position: pinned.Position, Events: pinned.Events, Checkpoint: string(pinned.Checkpoint), UploadedFirst: s.o.UploadsFirst}
-	if h.Point != nil && !p.MadeAt.After(h.Point.MadeAt) { // a time must name one point, whatever the clock does
-		p.MadeAt = h.Point.MadeAt.Add(time.Millisecond)
-	}
+	p := point{MadeAt: s.pointDate(&h, at), Position: pinned.Position, Events: pinned.Events, Checkpoint: string(pinned.Checkpoint), UploadedFirst: s.o.UploadsFirst}
 	if p.Folders, err = n.addFiles(ctx, pinned.Files); err != nil {
 		return at, err
 	}
@@ -81,8 +81,6 @@ func (s *Shipper) addEvents(ctx context.Context, h *head) error {
 	}
 	return nil
 }
-
-func (s *Shipper) mayExpire() bool { return s.o.ClockInDoubt == nil || !s.o.ClockInDoubt() }
 
 // rotateSnapshots puts a new snapshot into use, and drops those that no retained point needs.
 func (s *Shipper) rotateSnapshots(h *head, now time.Time) {

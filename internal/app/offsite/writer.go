@@ -65,7 +65,7 @@ func (a *Archive) Reserve(ctx context.Context, from Origin, now time.Time, save 
 	if err != nil && !unreadable(err) {
 		return err
 	}
-	if last.Series = w.Series; last.lastActive().After(from.LastActive) {
+	if last.Series = w.Series; !from.covers(w.Series, last.lastActive()) {
 		return &ReplacedError{w.Series}
 	}
 	if later := from.LastActive.Add(time.Second); now.Before(later) { // or another copy of the same point could follow it
@@ -99,7 +99,7 @@ func (a *Archive) inferWriter(ctx context.Context, own string) (w writer, err er
 }
 
 // claim makes this server the writer, and returns the head of its series.
-func (s *Shipper) claim(ctx context.Context, marked, ofSandbox bool) (head, error) {
+func (s *Shipper) claim(ctx context.Context, marked, ofSandbox, confirmed bool) (head, error) {
 	h, continues, err := s.ownSeries(ctx)
 	if err != nil {
 		return h, err
@@ -122,7 +122,7 @@ func (s *Shipper) claim(ctx context.Context, marked, ofSandbox bool) (head, erro
 		if err := s.mayFollow(ctx, w.Series, w.Owner); err != nil {
 			return h, err
 		}
-		if h, err = s.startSeries(ctx, marked); err != nil {
+		if h, err = s.startSeries(ctx, marked, confirmed); err != nil {
 			return h, err
 		}
 		w.Previous = w.Series
@@ -151,8 +151,9 @@ func (s *Shipper) mayFollow(ctx context.Context, series, owner string) error {
 		return err
 	}
 	h.Series = series
+	restored := Origin{LastActive: s.o.Resumed, Writer: s.o.RestoredWriter}
 	switch {
-	case !s.o.Resumed.IsZero() && !h.lastActive().After(s.o.Resumed):
+	case !s.o.Resumed.IsZero() && restored.covers(series, h.lastActive()):
 		return nil
 	case h.LogEnd == 0 && owner == s.o.Owner: // its own, empty or damaged
 		return nil
@@ -208,7 +209,8 @@ func (s *Shipper) expireReplaced(ctx context.Context, h head) error {
 		}
 	}
 	for _, other := range all {
-		if !other.Replaced || errors.Is(other.Err, errKey) || other.Newest.After(limit) {
+		recent := other.Newest.After(limit) && !s.datedAhead(&other.head)
+		if !other.Replaced || errors.Is(other.Err, errKey) || recent {
 			continue
 		}
 		if err := s.archive.deleteAll(ctx, seriesDir+other.Name+"/"); err != nil {

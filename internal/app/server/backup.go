@@ -8,7 +8,6 @@ import (
 	"github.com/amends-ledger/amends/backup"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/app/backups"
-	"github.com/amends-ledger/amends/internal/app/clockwatch"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/offsite"
@@ -49,7 +48,6 @@ func (o *Options) continuousBackup(ctx context.Context, m *node.Node, h datadir.
 	c.Clock = m.Time
 	c.Interval, c.Keep = o.Config.Duration("backup.interval"), o.Config.Duration("backup.keep")
 	c.Strict = o.Config.Text("backup.strict") == "on" || c.Inherited && o.Config.Source["backup.strict"] == "" && m.BackupGate.State().Strict
-	c.ClockInDoubt = func() bool { return m.ClockWatch.Doubtful(clockwatch.Probation) }
 	shipper, err := m.StartBackup(ctx, h, c)
 	if err != nil {
 		return err

@@ -123,9 +123,24 @@ func (s *connector) Save(ctx context.Context, in types.ConnectionSave, lang expl
 	case refused:
 		return out, nil
 	case out.Changed && !staged:
+		if g.Name == connection.Backup && err == nil {
+			err = s.confirmBucket(ctx, c)
+		}
 		s.Reopen(nil)
 	}
 	return out, err
+}
+
+// confirmBucket makes saving a bucket again the console's amends backup confirm.
+func (s *connector) confirmBucket(ctx context.Context, c *connection.Connection) error {
+	if !s.BackupGate.State().Unconfirmed {
+		return nil
+	}
+	b, err := c.OpenBucket()
+	if err != nil {
+		return err
+	}
+	return backups.Confirm(ctx, s.Home, b)
 }
 
 // enter completes a connection from a request, or says why it cannot be saved.

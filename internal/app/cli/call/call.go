@@ -56,6 +56,14 @@ func (c *Call) ClaimURL() string {
 	return c.Settings.Text("claims.url")
 }
 
+// BackupTo is the setting backup.to; "" if it is not set.
+func (c *Call) BackupTo() string {
+	if c.Settings == nil {
+		return ""
+	}
+	return c.Settings.Text("backup.to")
+}
+
 // PublicURL is the service's public address according to the settings; "" if they have none.
 func (c *Call) PublicURL() string {
 	if c.Settings == nil {
@@ -121,7 +129,7 @@ func (c *Call) Open(ctx context.Context) (*node.Node, error) {
 	if err != nil {
 		return nil, err
 	}
-	return node.Open(ctx, datadir.Home(folder), node.Options{Clock: c.Clock, Store: c.Engine(), Views: c.Views, Pours: c.Pours, AwaitsOrders: !c.Pours, NoRail: c.NoRail, ClaimURL: c.ClaimURL(), PublicURL: c.PublicURL()})
+	return node.Open(ctx, datadir.Home(folder), node.Options{Clock: c.Clock, Store: c.Engine(), Views: c.Views, Pours: c.Pours, AwaitsOrders: !c.Pours, NoRail: c.NoRail, ClaimURL: c.ClaimURL(), PublicURL: c.PublicURL(), BackupTo: c.BackupTo()})
 }
 
 // WallClock is this invocation's clock.

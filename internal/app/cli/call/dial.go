@@ -174,7 +174,7 @@ func (c *Call) dialHere(ctx context.Context, h datadir.Home, n Needs, fn func(co
 		return h.None(datadir.CreateLedger)
 	}
 	m, err := datadir.InTurn(ctx, func(ctx context.Context) (*node.Node, error) {
-		return node.Open(ctx, h, node.Options{Clock: c.Clock, Store: c.Engine(), Views: c.Views, NoRail: c.NoRail, ClaimURL: c.ClaimURL(), PublicURL: c.PublicURL(), Idle: !n.Acts, AwaitsOrders: true})
+		return node.Open(ctx, h, node.Options{Clock: c.Clock, Store: c.Engine(), Views: c.Views, NoRail: c.NoRail, ClaimURL: c.ClaimURL(), PublicURL: c.PublicURL(), BackupTo: c.BackupTo(), Idle: !n.Acts, AwaitsOrders: true})
 	})
 	if err != nil {
 		return err

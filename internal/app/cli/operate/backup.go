@@ -49,7 +49,7 @@ func (a *App) BackupCommand() *cobra.Command {
 		},
 	}
 	cmd.Flags().BoolVar(&withSecrets, "with-secrets", false, "include the secrets; anyone who has the backup then has full access")
-	cmd.AddCommand(a.backupList(), a.backupVerify())
+	cmd.AddCommand(a.backupList(), a.backupVerify(), a.backupConfirm())
 	return cmd
 }
 

@@ -66,12 +66,18 @@ func (a *App) restoreFrom(ctx context.Context, h datadir.Home, address string, o
 	if err := errors.Join(os.RemoveAll(dir), os.MkdirAll(dir, 0o700)); err != nil {
 		return err
 	}
-	if _, o.newest, err = backups.Download(ctx, b, secrets, o.set, dir); err != nil {
+	point := backups.DownloadOptions{At: o.set, Configured: a.BackupTo()}
+	if o.acceptLoss {
+		point.AcceptOutdated = a.noteOutdated
+	}
+	if _, o.newest, err = backups.Download(ctx, b, secrets, dir, point); err != nil {
 		return err
 	}
 	o.set = ""
 	return a.restore(ctx, h, dir, o)
 }
+
+func (a *App) noteOutdated(why string) { a.Note("! %s", why) }
 
 // boundByNewest keeps an earlier restore point from losing events unnoticed.
 func (r *restorer) boundByNewest() error {
@@ -96,7 +102,11 @@ func (a *App) verifyContinuous(ctx context.Context, address, secretsFile, at, ke
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
-	set, _, err := backups.Download(ctx, b, secrets, at, dir)
+	point := backups.DownloadOptions{At: at, Configured: a.BackupTo()}
+	if at != "" { // only the newest point is taken for the current backup
+		point.AcceptOutdated = a.noteOutdated
+	}
+	set, _, err := backups.Download(ctx, b, secrets, dir, point)
 	if err != nil {
 		return err
 	}
@@ -124,6 +134,13 @@ func (a *App) listContinuous(ctx context.Context, address, secretsFile string) e
 	all, err := archive.List(ctx)
 	if err != nil {
 		return err
+	}
+	outdated, err := backups.Outdated(ctx, archive)
+	if err != nil {
+		return err
+	}
+	if outdated != nil {
+		a.noteOutdated(outdated.Message + "; " + outdated.Try)
 	}
 	var rows []seriesFacts
 	var wrong []error

@@ -1,0 +1,142 @@
+package node
+
+import (
+	"encoding/json"
+	"errors"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/amends-ledger/amends/internal/app/backups"
+	"github.com/amends-ledger/amends/internal/app/datadir"
+	"github.com/amends-ledger/amends/internal/app/offsite"
+	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/internal/dev/test/poll"
+	"github.com/amends-ledger/amends/internal/storage/bucket"
+	"github.com/amends-ledger/amends/internal/storage/bucket/s3test"
+)
+
+func openBucket(t *testing.T, address string) bucket.Bucket {
+	t.Helper()
+	b, err := backups.OpenBucket(address)
+	noError(t, err)
+	return b
+}
+
+// backUpTo adds an event, and runs the continuous backup until it has that event or fails.
+func backUpTo(t *testing.T, h datadir.Home, address, event string) (state backups.State) {
+	t.Helper()
+	with(t, h, Options{BacksUp: true}, func(m *Node) {
+		noError(t, publish(m, event))
+		to := openBucket(t, address)
+		shipper, err := m.StartBackup(t.Context(), h, backups.Continuous{
+			To: to, Address: bucket.Address(to, true), Interval: time.Hour, Keep: time.Hour, Clock: clock.Real{}, Strict: true,
+		})
+		noError(t, err)
+		poll.Until(t, "the first upload", func() bool { return shipper.Status().Complete || shipper.Status().Err != nil })
+	})
+	state, err := backups.ReadState(h)
+	noError(t, err)
+	return state
+}
+
+// asReleased leaves the state of the backup as 0.5.0 recorded it.
+func asReleased(t *testing.T, h datadir.Home) {
+	t.Helper()
+	state, err := backups.ReadState(h)
+	state.Holder = ""
+	text, encodeErr := json.Marshal(state)
+	noError(t, err, encodeErr, os.WriteFile(h.Path(datadir.ContinuousBackupFile), text, 0o600))
+}
+
+// downloadFrom returns the code of the refusal, or else what the restored ledger knows of its backup.
+func downloadFrom(t *testing.T, h datadir.Home, address string, o backups.DownloadOptions) (code string, origin offsite.Origin) {
+	t.Helper()
+	secrets, err := h.ReadSecrets()
+	noError(t, err)
+	set, _, err := backups.Download(t.Context(), openBucket(t, address), secrets, t.TempDir(), o)
+	if err != nil {
+		return problem.Of(err).Code, origin
+	}
+	state, err := backups.ReadState(datadir.Home(set.Dir))
+	noError(t, err)
+	return "", *state.Restored
+}
+
+func TestUnmountedBackupDisk(t *testing.T) {
+	t.Parallel()
+	h, mount := datadir.Home(t.TempDir()), filepath.Join(t.TempDir(), "nas")
+	to := filepath.Join(mount, "amends")
+	backUpTo(t, h, to, "one")
+	asReleased(t, h)
+	noError(t, os.Rename(mount, mount+".disk"))
+	for _, event := range []string{"two", "three"} { // a restart confirms nothing
+		state := backUpTo(t, h, to+"/", event)
+		if _, err := os.Stat(mount); !state.Unconfirmed || !strings.Contains(state.Problem(), "amends backup confirm") || !errors.Is(err, fs.ErrNotExist) {
+			t.Fatalf("without the disk: %+v, %v", state, err)
+		}
+	}
+	b, err := backups.LastDestination(h)
+	noError(t, err)
+	noError(t, backups.Confirm(t.Context(), h, b))
+	if state := backUpTo(t, h, to, "four"); state.Unconfirmed || state.Problem() != "" {
+		t.Errorf("after the confirmation: %+v", state)
+	}
+}
+
+func TestEmptyDirectoryStartsNoLedgerBesideABackup(t *testing.T) {
+	t.Parallel()
+	server := s3test.New(t)
+	backUpTo(t, datadir.Home(t.TempDir()), server.Address("shop"), "one")
+	refused := func(code, prefix string, serves bool) {
+		t.Helper()
+		h := datadir.Home(t.TempDir())
+		_, err := Open(t.Context(), h, Options{BackupTo: server.Address(prefix), Serves: serves})
+		if left, _ := os.ReadDir(string(h)); err == nil || problem.Of(err).Code != code || len(left) > 0 {
+			t.Errorf("open: %v, want %s; the directory has %v", err, code, left)
+		}
+	}
+	refused("RESTORE_NEEDED", "shop", true)
+	refused("RESTORE_NEEDED", "shop", false)
+	with(t, datadir.Home(t.TempDir()), Options{BackupTo: server.Address("unused"), Serves: true}, func(*Node) {})
+	server.SetDown(true)
+	refused("BACKUP_UNAVAILABLE", "shop", true)
+}
+
+func TestAbandonedDestinationIsRefused(t *testing.T) {
+	t.Parallel()
+	h, first, second := datadir.Home(t.TempDir()), filepath.Join(t.TempDir(), "first"), t.TempDir()
+	want := func(when, address, code string, o backups.DownloadOptions) {
+		t.Helper()
+		if got, _ := downloadFrom(t, h, address, o); got != code {
+			t.Errorf("%s: %q, want %q", when, got, code)
+		}
+	}
+	backUpTo(t, h, first, "one")
+	asReleased(t, h)
+
+	noError(t, os.Rename(first, first+".disk"))
+	backUpTo(t, h, second, "two")
+	noError(t, os.Rename(first+".disk", first))
+	want("unmarked, and backup.to has a newer one", first, "BACKUP_MOVED", backups.DownloadOptions{Configured: second})
+	want("backup.to has an older one", second, "", backups.DownloadOptions{Configured: first})
+
+	backUpTo(t, h, second, "three")
+	want("marked once it is back", first, "BACKUP_MOVED", backups.DownloadOptions{})
+	var warning string
+	code, origin := downloadFrom(t, h, first, backups.DownloadOptions{AcceptOutdated: func(why string) { warning = why }})
+	if code != "" || warning == "" || origin.UploadedFirst != "" {
+		t.Errorf("with the loss accepted: %q, %q, %+v", code, warning, origin)
+	}
+
+	backUpTo(t, h, first, "four")
+	want("moved back", first, "", backups.DownloadOptions{})
+	want("left in turn", second, "BACKUP_MOVED", backups.DownloadOptions{})
+
+	with(t, h, Options{BacksUp: true}, func(m *Node) { noError(t, m.Uploader(h).TurnOff(t.Context())) })
+	want("turned off", first, "BACKUP_MOVED", backups.DownloadOptions{})
+}
