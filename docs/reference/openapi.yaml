@@ -1266,6 +1266,9 @@ components:
         challenge:
           description: ID of the payout's first SMS challenge. Rows with the same ID share a code, and confirming one confirms all
           type: string
+        needs_approval:
+          description: Whether the payout would wait for an approval, before or after its code. Dry runs only
+          type: boolean
         payee:
           description: Masked account that would be paid. Dry runs only
           type: string
@@ -1284,6 +1287,9 @@ components:
         problem:
           $ref: "#/components/schemas/Problem"
           description: Error, if the row was not accepted
+        refund_open:
+          description: Whether a refund of the order is in progress
+          type: boolean
         replayed:
           description: Whether this is the stored response to an earlier request with the same key
           type: boolean
@@ -2482,6 +2488,78 @@ components:
           description: Also copy the views, if they are stored in the data directory
           type: boolean
       type: object
+    CustomerMarkedData:
+      additionalProperties: true
+      properties:
+        order_no:
+          type: string
+        pseudonym:
+          type: string
+      required:
+        - pseudonym
+      type: object
+    CustomerMarkedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/CustomerMarkedData"
+        type:
+          enum:
+            - CustomerMarked
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    CustomerMarkedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/CustomerMarkedData"
+        type:
+          enum:
+            - io.amends.CustomerMarked.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    CustomerUnmarkedData:
+      additionalProperties: true
+      properties:
+        order_no:
+          type: string
+        pseudonym:
+          type: string
+      required:
+        - pseudonym
+      type: object
+    CustomerUnmarkedEvent:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/CustomerUnmarkedData"
+        type:
+          enum:
+            - CustomerUnmarked
+          type: string
+      required:
+        - type
+        - data
+      type: object
+    CustomerUnmarkedWebhook:
+      additionalProperties: true
+      properties:
+        data:
+          $ref: "#/components/schemas/CustomerUnmarkedData"
+        type:
+          enum:
+            - io.amends.CustomerUnmarked.v1
+          type: string
+      required:
+        - type
+        - data
+      type: object
     DayClose:
       additionalProperties: false
       properties:
@@ -3480,6 +3558,8 @@ components:
           ClaimLinksRenumbered: "#/components/schemas/ClaimLinksRenumberedEvent"
           ClaimOpened: "#/components/schemas/ClaimOpenedEvent"
           CommandRefused: "#/components/schemas/CommandRefusedEvent"
+          CustomerMarked: "#/components/schemas/CustomerMarkedEvent"
+          CustomerUnmarked: "#/components/schemas/CustomerUnmarkedEvent"
           DisputeJoined: "#/components/schemas/DisputeJoinedEvent"
           DisputeOpened: "#/components/schemas/DisputeOpenedEvent"
           DisputeReminded: "#/components/schemas/DisputeRemindedEvent"
@@ -3596,6 +3676,8 @@ components:
         - $ref: "#/components/schemas/ClaimLinksRenumberedEvent"
         - $ref: "#/components/schemas/ClaimOpenedEvent"
         - $ref: "#/components/schemas/CommandRefusedEvent"
+        - $ref: "#/components/schemas/CustomerMarkedEvent"
+        - $ref: "#/components/schemas/CustomerUnmarkedEvent"
         - $ref: "#/components/schemas/DisputeJoinedEvent"
         - $ref: "#/components/schemas/DisputeOpenedEvent"
         - $ref: "#/components/schemas/DisputeRemindedEvent"
@@ -5837,6 +5919,12 @@ components:
           description: What was bought. It is stored with the order, with personal values masked, and never logged. If omitted, a stored item stays. A payout request ignores it
           maxLength: 200
           type: string
+        other_numbers:
+          description: Numbers of the order's sub-orders and of the parts of a split. Each finds the order, and payouts on any of them count against its limits. If omitted, the stored ones stay. A payout request stores none
+          items:
+            type: string
+          maxItems: 200
+          type: array
         payee:
           description: Account to pay, in the same format as in a payout request
           maxLength: 240
@@ -5855,6 +5943,12 @@ components:
         total:
           $ref: "#/components/schemas/Money"
           description: Amount that the customer paid
+        tracking_numbers:
+          description: Numbers of the order's parcels. Each finds the order. If omitted, the stored ones stay. A payout request ignores them
+          items:
+            type: string
+          maxItems: 200
+          type: array
         version:
           description: Version of these details in the source system
           maxLength: 64
@@ -5919,6 +6013,12 @@ components:
           maxLength: 128
           minLength: 1
           type: string
+        other_numbers:
+          description: Numbers of the order's sub-orders and of the parts of a split. Each finds the order, and payouts on any of them count against its limits. If omitted, the stored ones stay. A payout request stores none
+          items:
+            type: string
+          maxItems: 200
+          type: array
         payee:
           description: Account to pay, in the same format as in a payout request
           maxLength: 240
@@ -5937,6 +6037,12 @@ components:
         total:
           $ref: "#/components/schemas/Money"
           description: Amount that the customer paid
+        tracking_numbers:
+          description: Numbers of the order's parcels. Each finds the order. If omitted, the stored ones stay. A payout request ignores them
+          items:
+            type: string
+          maxItems: 200
+          type: array
         version:
           description: Version of these details in the source system
           maxLength: 64
@@ -6973,6 +7079,9 @@ components:
           type: integer
         reason:
           type: string
+        refund_open:
+          description: Whether a refund of the order is in progress. Requests only
+          type: boolean
         revision:
           description: Revision of the merchant's stream
           format: int64
@@ -7338,6 +7447,8 @@ components:
           type: array
         administrator:
           type: string
+        allowance:
+          $ref: "#/components/schemas/StoredMoney"
         buyer_note:
           type: string
         claim:
@@ -8325,6 +8436,12 @@ components:
         agreement_version:
           description: The version of the agreement that the owner must have accepted. A new version stops payouts until the owner accepts it.
           type: string
+        allowance_amount:
+          description: Maximum total of an order's payouts for allowance_reason. Refunds do not lower it, and approval cannot override it.
+          type: string
+        allowance_reason:
+          description: The reason whose payouts count against allowance_amount instead of order_percent_max and approval_percent. It can also be paid on a refunded order. All other limits apply, and reasons_allowed must list it.
+          type: string
         amount_max:
           description: Maximum amount per payout.
           type: string
@@ -8427,10 +8544,10 @@ components:
         order_states:
           additionalProperties:
             type: string
-          description: "Maps the order source's own statuses to standard states: a status and one of before_payment, locked, cancelling, cancelled, refunded, paid, shipped, completed on each line. Matching ignores case, spaces, character width and Chinese script. Entries override the built-in marketplace statuses."
+          description: "Maps the order source's own statuses to standard states: a status and one of before_payment, locked, cancelling, cancelled, refunded, paid, shipped, completed, refund_open on each line. Matching ignores case, spaces, character width and Chinese script. Entries override the built-in marketplace statuses."
           type: object
         order_states_denied:
-          description: "Order states that block payouts: before_payment, locked, cancelling, cancelled, refunded, paid, shipped, completed, or a status specific to the order source. Unrecognized statuses also block payouts: see order_states. If omitted, order states are not checked."
+          description: "Order states that block payouts: before_payment, locked, cancelling, cancelled, refunded, paid, shipped, completed, refund_open, or a status specific to the order source. Unrecognized statuses also block payouts: see order_states. If omitted, order states are not checked."
           items:
             type: string
           type: array
@@ -12447,6 +12564,12 @@ components:
         agreement_version:
           description: The version of the agreement that the owner must have accepted. A new version stops payouts until the owner accepts it.
           type: string
+        allowance_amount:
+          $ref: "#/components/schemas/StoredMoney"
+          description: Maximum total of an order's payouts for allowance_reason. Refunds do not lower it, and approval cannot override it.
+        allowance_reason:
+          description: The reason whose payouts count against allowance_amount instead of order_percent_max and approval_percent. It can also be paid on a refunded order. All other limits apply, and reasons_allowed must list it.
+          type: string
         amount_max:
           $ref: "#/components/schemas/StoredMoney"
           description: Maximum amount per payout.
@@ -12543,10 +12666,10 @@ components:
         order_states:
           additionalProperties:
             type: string
-          description: "Maps the order source's own statuses to standard states: a status and one of before_payment, locked, cancelling, cancelled, refunded, paid, shipped, completed on each line. Matching ignores case, spaces, character width and Chinese script. Entries override the built-in marketplace statuses."
+          description: "Maps the order source's own statuses to standard states: a status and one of before_payment, locked, cancelling, cancelled, refunded, paid, shipped, completed, refund_open on each line. Matching ignores case, spaces, character width and Chinese script. Entries override the built-in marketplace statuses."
           type: object
         order_states_denied:
-          description: "Order states that block payouts: before_payment, locked, cancelling, cancelled, refunded, paid, shipped, completed, or a status specific to the order source. Unrecognized statuses also block payouts: see order_states. If omitted, order states are not checked."
+          description: "Order states that block payouts: before_payment, locked, cancelling, cancelled, refunded, paid, shipped, completed, refund_open, or a status specific to the order source. Unrecognized statuses also block payouts: see order_states. If omitted, order states are not checked."
           items:
             type: string
           type: array
@@ -13976,6 +14099,8 @@ components:
           io.amends.ClaimLinksRenumbered.v1: "#/components/schemas/ClaimLinksRenumberedWebhook"
           io.amends.ClaimOpened.v1: "#/components/schemas/ClaimOpenedWebhook"
           io.amends.CommandRefused.v1: "#/components/schemas/CommandRefusedWebhook"
+          io.amends.CustomerMarked.v1: "#/components/schemas/CustomerMarkedWebhook"
+          io.amends.CustomerUnmarked.v1: "#/components/schemas/CustomerUnmarkedWebhook"
           io.amends.DisputeJoined.v1: "#/components/schemas/DisputeJoinedWebhook"
           io.amends.DisputeOpened.v1: "#/components/schemas/DisputeOpenedWebhook"
           io.amends.DisputeReminded.v1: "#/components/schemas/DisputeRemindedWebhook"
@@ -14093,6 +14218,8 @@ components:
         - $ref: "#/components/schemas/ClaimLinksRenumberedWebhook"
         - $ref: "#/components/schemas/ClaimOpenedWebhook"
         - $ref: "#/components/schemas/CommandRefusedWebhook"
+        - $ref: "#/components/schemas/CustomerMarkedWebhook"
+        - $ref: "#/components/schemas/CustomerUnmarkedWebhook"
         - $ref: "#/components/schemas/DisputeJoinedWebhook"
         - $ref: "#/components/schemas/DisputeOpenedWebhook"
         - $ref: "#/components/schemas/DisputeRemindedWebhook"
@@ -27269,6 +27396,8 @@ paths:
       tags:
         - wallet
         - common
+      x-abilities:
+        - record-top-ups
       x-roles:
         - platform
   /v1/merchants/{merchant}/wallet/debits:
