@@ -11,6 +11,7 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/format/pasted"
+	"github.com/amends-ledger/amends/internal/workflow/defaults"
 )
 
 // limitsPage shows a shop's people the policy that applies to them. An administrator gets the
@@ -42,7 +43,7 @@ type limitsForm struct {
 	Firm   bool // no approval exceeds amount_max
 }
 
-type limitField struct{ Name, Label, Help, Value, Prefix, Mode string }
+type limitField struct{ Name, Label, Help, Value, Prefix, Mode, Placeholder string }
 
 // limitRules are the rules that enforce a policy's limits, by key.
 var limitRules = map[string]domain.Rule{
@@ -106,15 +107,14 @@ func mainLimits(p *domain.Policy) []limit {
 
 // currencyOf is the currency of a policy's amounts, or the default if it has none.
 func currencyOf(p *domain.Policy) domain.Currency {
-	none := &domain.Money{Currency: "CNY"}
-	return cmp.Or(p.AmountMin, p.AmountMax, p.ApprovalFloor, p.MerchantDailyAmount, p.CustomerDailyAmount, p.SMSExemptMax, p.SMSExemptDailyAmount, none).Currency
+	return cmp.Or(defaults.CurrencyOf(p), "CNY")
 }
 
 func (v *visit) limitsForm(p *domain.Policy) *limitsForm {
 	f, currency := &limitsForm{Form: v.newForm(), Firm: !approvable(p, "amount_max")}, string(currencyOf(p))
 	sign := signOf(&types.Money{Currency: currency})
 	for _, l := range mainLimits(p) {
-		field := limitField{Name: l.key, Mode: "decimal"}
+		field := limitField{Name: l.key, Mode: "decimal", Placeholder: v.say("quota.unlimited")}
 		field.Label, field.Help = v.limitWords(p, l.key)
 		switch {
 		case l.amount != nil:
@@ -132,7 +132,25 @@ func (v *visit) limitsForm(p *domain.Policy) *limitsForm {
 		}
 		f.Fields = append(f.Fields, field)
 	}
+	f.Fields = append(f.Fields, v.allowanceField(p, sign))
 	return f
+}
+
+const allowanceKey = "allowance_amount"
+
+// allowanceField differs from the limits: left empty, it allows less.
+func (v *visit) allowanceField(p *domain.Policy, sign string) limitField {
+	reason := cmp.Or(p.AllowanceReason, domain.ReasonReturnShipping)
+	field := limitField{Name: allowanceKey, Mode: "decimal", Prefix: sign, Placeholder: v.say("limits.off")}
+	field.Label = v.say("limits.allowance_amount", "reason", reasonLabel(v.lang, reason, p.ReasonLabels[reason]))
+	if p.AllowanceAmount == nil {
+		usual := defaults.Policy(currencyOf(p)).AllowanceAmount
+		field.Help = v.say("limits.allowance_amount.off", "amount", strings.TrimSuffix(usual.Amount(), ".00"))
+		return field
+	}
+	field.Value = strings.TrimSuffix(p.AllowanceAmount.Amount(), ".00")
+	field.Help = v.say("limits.allowance_amount.help") + " " + v.say("limits.final")
+	return field
 }
 
 // set parses a field of the form. An empty one removes the limit.
@@ -166,6 +184,14 @@ func (v *visit) setLimits(p *domain.Policy) error {
 		if !l.set(pasted.Number(v.text(l.key)), currency) {
 			return v.wrongField(l.key, "limits.wrong")
 		}
+	}
+	var allowance *domain.Money
+	valid := limit{amount: &allowance}.set(pasted.Number(v.text(allowanceKey)), currency)
+	if !valid {
+		return v.wrongField(allowanceKey, "pay.amount.positive")
+	}
+	if v.PostForm.Has(allowanceKey) { // a page from before the upgrade lacks the field
+		defaults.SetAllowance(p, allowance)
 	}
 	p.ApprovalRules = setMember(p.ApprovalRules, domain.RuleAmountAboveMax, v.text("firm") == "")
 	if p.ApprovalPercent == nil && p.ApprovalFloor != nil {

@@ -61,7 +61,11 @@ func (v *visit) stateDenied(state string) bool {
 			return false
 		}
 	}
-	return slices.Contains(p.OrderStatesDenied, domain.OrderState(state))
+	state = domain.OrderState(state)
+	if state == domain.OrderRefunded && p.AllowanceAmount != nil {
+		return false
+	}
+	return slices.Contains(p.OrderStatesDenied, state)
 }
 
 // orderState translates a state that the ledger knows, and leaves any other as the source wrote it.

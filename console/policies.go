@@ -163,7 +163,7 @@ func showPolicy(v *visit, d *draft) (any, error) {
 // codesIn are the kinds of codes that lists of a policy have.
 var codesIn = map[string]explain.Kind{
 	"eligible_modes": explain.Mode, "ineligible_modes": explain.Mode, "eligible_entity_types": explain.EntityType, "ineligible_entity_types": explain.EntityType,
-	"order_states_denied": explain.OrderState, "reasons_allowed": explain.Reason, "reasons_denied": explain.Reason,
+	"order_states_denied": explain.OrderState, "reasons_allowed": explain.Reason, "reasons_denied": explain.Reason, "allowance_reason": explain.Reason,
 	"payee_not_on_order": explain.PayeeMode,
 }
 

@@ -103,7 +103,7 @@ func (v *visit) policyChanges(was, is domain.Policy) []policy.Change {
 		switch c := &changes[i]; c.Key {
 		case "reasons_allowed", "reasons_denied":
 			c.Was, c.Is = reasonCode.ReplaceAllStringFunc(c.Was, label), reasonCode.ReplaceAllStringFunc(c.Is, label)
-		case "approval_rules", "payee_source":
+		case "approval_rules", "payee_source", "allowance_reason":
 			c.Was, c.Is = v.valueOf(&was, c.Key), v.valueOf(&is, c.Key)
 		case "reason_labels":
 			c.Was, c.Is = only(was.ReasonLabels, is.ReasonLabels), only(is.ReasonLabels, was.ReasonLabels)

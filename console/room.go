@@ -18,6 +18,10 @@ type room struct {
 	NeedsCustomer, NeedsPayee bool
 	PayeeAbsent               bool // the order's account cannot be paid
 	NoRail                    bool
+
+	Marked     bool   // the owner has marked the customer
+	OnlyReason string // set if only the reason with an allowance can be paid, whose limits these are
+	Allowance  string // otherwise, what is possible for that reason
 }
 
 // limitLeft is one limit.
@@ -35,12 +39,16 @@ func (v *visit) roomFor(order, earlier string) (*room, error) {
 	if err != nil {
 		return nil, err
 	}
+	return v.withAllowance(v.roomWithin(&limits), limits), nil
+}
+
+func (v *visit) roomWithin(limits *types.PayoutLimits) *room {
 	currency := domain.Currency(v.about.Profile.Currency)
-	r := &room{Least: limits.Minimum, NeedsCustomer: limits.NeedsCustomer, NeedsPayee: limits.NeedsPayee}
+	r := &room{Marked: limits.CustomerMarked, Least: limits.Minimum, NeedsCustomer: limits.NeedsCustomer, NeedsPayee: limits.NeedsPayee}
 	r.PayeeAbsent, r.NoRail = limits.PayeeAbsent, limits.NoRail
 	if r.NoRail && len(limits.Obstacles) == 0 {
 		r.Obstacle = &problemBox{Title: v.say("pay.impossible"), Rules: []ruleBox{{What: v.say("pay.no_rail")}}}
-		return r, nil
+		return r
 	}
 	if len(limits.Obstacles) > 0 {
 		r.Obstacle = &problemBox{Title: v.say("pay.impossible")}
@@ -51,7 +59,7 @@ func (v *visit) roomFor(order, earlier string) (*room, error) {
 			}
 			r.Obstacle.Rules = append(r.Obstacle.Rules, box)
 		}
-		return r, nil
+		return r
 	}
 	for _, l := range limits.Amounts {
 		if l.Approvable {
@@ -68,7 +76,7 @@ func (v *visit) roomFor(order, earlier string) (*room, error) {
 	case r.Freely != nil && r.Most != nil && !lessThan(*r.Freely, *r.Most, currency):
 		r.Freely = nil
 	}
-	return r, nil
+	return r
 }
 
 // exhausted describes a limit that leaves too little for any payout. The API's description

@@ -10,6 +10,17 @@ type PayoutLimits struct {
 	NeedsPayee    bool          `json:"needs_payee,omitempty" doc:"Whether the request must name the account to pay"`
 	PayeeAbsent   bool          `json:"payee_absent,omitempty" doc:"Whether the order names an account that cannot be paid, and so counts as absent"`
 	NoRail        bool          `json:"no_rail,omitempty" doc:"Whether the merchant has no open rail, so that every request is rejected"`
+
+	CustomerMarked bool             `json:"customer_marked,omitempty" doc:"Whether the owner has marked the order's customer"`
+	Allowance      *AllowanceLimits `json:"allowance,omitempty" doc:"What applies instead to the reason that has an allowance per order. Omitted if none has"`
+}
+
+// AllowanceLimits take the place of the same fields of PayoutLimits for one reason.
+type AllowanceLimits struct {
+	Reason        string        `json:"reason" example:"return_shipping"`
+	Obstacles     []Failure     `json:"obstacles"`
+	Amounts       []AmountLimit `json:"amounts"`
+	NeedsApproval bool          `json:"needs_approval,omitempty"`
 }
 
 // AmountLimit is one limit on the amount of a payout.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"net/http"
+	"slices"
 	"strings"
 
 	"github.com/danielgtaylor/huma/v2"
@@ -36,26 +37,52 @@ func (s *Handlers) getLimits(ctx context.Context, c *route.Call, in *limitsInput
 	if err != nil {
 		return nil, err
 	}
+	out, err := s.limitsOn(ctx, c, in, terms)
+	if err != nil || terms == nil {
+		return route.OK(out), err
+	}
+	if err := s.describeRoute(ctx, c.Merchant, *terms, &out); err != nil {
+		return nil, err
+	}
+	out.Allowance, err = s.allowanceLimits(ctx, c, in, *terms)
+	return route.OK(out), err
+}
+
+// allowanceLimits evaluates the rules again for the reason that has an allowance, if it can be paid.
+func (s *Handlers) allowanceLimits(ctx context.Context, c *route.Call, in *limitsInput, terms domain.PayoutTerms) (*types.AllowanceLimits, error) {
+	var name string
+	if err := s.View(ctx, c, func(m *domain.Merchant) { name = m.Profile.Policy }); err != nil {
+		return nil, err
+	}
+	published, _ := s.Ledger.Policy(name)
+	p := &published.Policy
+	terms.Reason = p.AllowanceReason
+	unlisted := len(p.ReasonsAllowed) > 0 && !slices.Contains(p.ReasonsAllowed, terms.Reason)
+	if terms.Reason == "" || unlisted || slices.Contains(p.ReasonsDenied, terms.Reason) {
+		return nil, nil
+	}
+	l, err := s.limitsOn(ctx, c, in, &terms)
+	return &types.AllowanceLimits{Reason: terms.Reason, Obstacles: l.Obstacles, Amounts: l.Amounts, NeedsApproval: l.NeedsApproval}, err
+}
+
+func (s *Handlers) limitsOn(ctx context.Context, c *route.Call, in *limitsInput, terms *domain.PayoutTerms) (out types.PayoutLimits, err error) {
 	limits, needsPayee, err := s.Ledger.Limits(ctx, c.Merchant, c.Actor, terms)
 	if err != nil {
-		return nil, err
+		return out, err
 	}
 	about := explain.Context{Merchant: c.Merchant, Command: domain.CommandName(domain.RequestPayout{}), Order: in.Order, Zone: s.messageZone(ctx, c.Merchant)}
 	if c.Actor.Role == domain.RoleAgent {
 		about.Agent = c.Actor.ID
 	}
-	out := types.PayoutLimits{Obstacles: []types.Failure{}, Amounts: []types.AmountLimit{}, NeedsPayee: needsPayee}
-	if terms != nil {
-		if err := s.describeRoute(ctx, c.Merchant, *terms, &out); err != nil {
-			return nil, err
-		}
-	}
+	out = types.PayoutLimits{Obstacles: []types.Failure{}, Amounts: []types.AmountLimit{}, NeedsPayee: needsPayee}
 	for _, l := range limits {
 		switch amount, isAmount := amountLimit(&l); {
 		case l.Rule == domain.RuleMerchantMissing:
-			return nil, route.NoMerchant()
+			return out, route.NoMerchant()
 		case l.Rule == domain.RuleCustomerMissing:
 			out.NeedsCustomer = !l.Holds
+		case l.Rule == domain.RuleCustomerMarked:
+			out.CustomerMarked = !l.Holds
 		case !l.Holds && !l.Approvable:
 			out.Obstacles = append(out.Obstacles, route.Failure(c.Lang, l.Failure, about))
 		case isAmount && l.Rule == domain.RuleAmountBelowMin:
@@ -65,7 +92,7 @@ func (s *Handlers) getLimits(ctx context.Context, c *route.Call, in *limitsInput
 		}
 		out.NeedsApproval = out.NeedsApproval || !l.Holds && l.Approvable
 	}
-	return route.OK(out), nil
+	return out, nil
 }
 
 // describeRoute says why a request cannot simply go to the order's account.

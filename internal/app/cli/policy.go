@@ -23,7 +23,7 @@ import (
 
 func (a *app) policyCommand() *cobra.Command {
 	return call.Group("policy", "Manage platform policies (payout rules and limits)",
-		a.policyShow(), a.policyCheck(), a.policyPublish())
+		a.policyShow(), a.policyCheck(), a.policyPublish(), a.policyAllowance())
 }
 
 // publishedPolicy is a policy as scripts read it.

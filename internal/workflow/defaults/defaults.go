@@ -4,6 +4,7 @@
 package defaults
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -93,4 +94,12 @@ func SetAllowance(p *domain.Policy, amount *domain.Money) {
 		afterShipping := slices.Index(p.ReasonsAllowed, domain.ReasonShipping) + 1
 		p.ReasonsAllowed = slices.Insert(p.ReasonsAllowed, afterShipping, reason)
 	}
+}
+
+// CurrencyOf is the currency of a policy's amounts, or "" if it has none.
+func CurrencyOf(p *domain.Policy) domain.Currency {
+	return cmp.Or(
+		p.AmountMin, p.AmountMax, p.ApprovalFloor, p.AllowanceAmount, p.MerchantDailyAmount, p.CustomerDailyAmount,
+		p.PlatformApprovalAbove, p.PayeeReviewMax, p.SMSCoverMax, p.SMSExemptMax, p.SMSExemptDailyAmount, &domain.Money{},
+	).Currency
 }

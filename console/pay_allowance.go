@@ -1,0 +1,44 @@
+package console
+
+import (
+	"slices"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+)
+
+// withAllowance adds the reason that has its own allowance to the room that all other reasons have.
+func (v *visit) withAllowance(r *room, limits types.PayoutLimits) *room {
+	a := limits.Allowance
+	if a == nil {
+		if isRefunded(limits.Obstacles) {
+			hint := step{Text: v.say("pay.allowance.off")}
+			r.Obstacle.Rules[0].Try = append(r.Obstacle.Rules[0].Try, hint)
+		}
+		return r
+	}
+	refunded := isRefunded(limits.Obstacles)
+	limits.Obstacles, limits.Amounts, limits.NeedsApproval = a.Obstacles, a.Amounts, a.NeedsApproval
+	own := v.roomWithin(&limits)
+	switch {
+	case r.Obstacle == nil && own.Obstacle == nil:
+		most, _ := showMoney(own.Most) // the allowance is a firm limit, so there is one
+		r.Allowance = v.say("pay.allowance", "reason", v.reason(a.Reason), "most", most)
+	case own.Obstacle == nil, refunded:
+		own.OnlyReason = a.Reason
+		return own
+	}
+	return r
+}
+
+func isRefunded(obstacles []types.Failure) bool {
+	return slices.ContainsFunc(obstacles, func(f types.Failure) bool {
+		return f.Rule == string(domain.RuleOrderStateForbidden) && f.Name == domain.OrderRefunded
+	})
+}
+
+// offerOnly leaves one reason in the form, and selects it.
+func (p *payView) offerOnly(reason string) {
+	p.Reasons = slices.DeleteFunc(p.Reasons, func(o reasonOption) bool { return o.Code != reason })
+	p.Reason = reason
+}
