@@ -23,6 +23,7 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
+	"github.com/amends-ledger/amends/internal/workflow/defaults"
 	"github.com/amends-ledger/amends/policy"
 )
 
@@ -230,7 +231,7 @@ func TestBuiltinPolicy(t *testing.T) {
 	t.Log("a policy file is the same policy as its JSON")
 	file := must(policy.Template("CNY"))
 	must(c.PublishPolicy(ctx, "standard", file))
-	must(c.PublishPolicy(ctx, "json", must(json.Marshal(policy.Starter("CNY")))))
+	must(c.PublishPolicy(ctx, "json", must(json.Marshal(defaults.Policy("CNY")))))
 	if got, want := must(c.Policy(ctx, "standard")).Policy, must(c.Policy(ctx, "json")).Policy; string(got) != string(want) {
 		t.Errorf("got %s\nwant %s", got, want)
 	}

@@ -124,10 +124,10 @@ func (v *visit) registerShop(published *types.PolicyVersion) error {
 	return err
 }
 
-// sampleTotals are those of the sample orders, and sampleFunds is the sandbox's top-up.
-var sampleTotals = []string{"199", "89", "358", "46", "129"}
+// sampleTotals are those of the sample orders, and sampleFunds is the sandbox's top-up, in yuan.
+var sampleTotals = []int64{199, 89, 358, 46, 129}
 
-const sampleFunds = "1000"
+const sampleFunds = 1000
 
 func sampleOrder(i int) string { return fmt.Sprint("SAMPLE-", 1001+i) }
 
@@ -139,11 +139,14 @@ func (v *visit) addSamples() error {
 		return err
 	}
 	currency := v.about.Profile.Currency
+	scaled := func(yuan int64) types.Money {
+		return types.Money{Amount: fmt.Sprint(yuan * defaults.Factor(domain.Currency(currency))), Currency: currency}
+	}
 	var orders []types.OrderPut
 	for i, total := range sampleTotals {
 		placed := v.c.now().Add(-time.Duration(i+1) * 24 * time.Hour)
 		facts := types.OrderFacts{
-			State: domain.OrderCompleted, Customer: fmt.Sprint("sample-buyer-", i+1), Total: types.Money{Amount: total, Currency: currency}, PlacedAt: &placed, CompletedAt: &placed,
+			State: domain.OrderCompleted, Customer: fmt.Sprint("sample-buyer-", i+1), Total: scaled(total), PlacedAt: &placed, CompletedAt: &placed,
 		}
 		if p.PayeeSource == domain.PayeeSourceOrder {
 			facts.Payee = fmt.Sprintf("alipay:buyer%d@example.com, %s", i+1, v.say("setup.samples.holder"))
@@ -154,6 +157,6 @@ func (v *visit) addSamples() error {
 	if _, err := v.merchant.PutOrders(v.Context(), orders); err != nil {
 		return err
 	}
-	_, err = v.merchant.Credit(v.Context(), types.Movement{Money: types.Money{Amount: sampleFunds, Currency: currency}, Reference: "sample-funds"}, v.key("funds"))
+	_, err = v.merchant.Credit(v.Context(), types.Movement{Money: scaled(sampleFunds), Reference: "sample-funds"}, v.key("funds"))
 	return err
 }

@@ -82,19 +82,24 @@ func TestSetupForm(t *testing.T) {
 		shop := s.As(apitest.Platform).Merchant(firstShop)
 		m, err := shop.Get(ctx)
 		s.must(nil, err)
-		funds := map[string]string{types.SandboxAll: "1000", types.SandboxNone: "0"}[rails]
+		funds := map[string]string{types.SandboxAll: "10000", types.SandboxNone: "0"}[rails]
 		if m.Service.State != "open" || m.Service.Agreement != defaults.Agreement || m.Available != (types.Money{Amount: funds, Currency: "JPY"}) {
 			t.Errorf("sandbox %s: service %+v, available %v", rails, m.Service, m.Available)
 		}
 		if order, err := shop.Order(ctx, sampleOrder(0)); (err == nil && order.Payee != "") != (rails == types.SandboxAll) {
 			t.Errorf("sandbox %s: sample order %+v, %v", rails, order, err)
 		}
-		if c := m.SMSCover; c == nil || c.Total.Amount != "500" || c.Minutes != 240 {
+		if c := m.SMSCover; c == nil || c.Total.Amount != "5000" || c.Minutes != 240 {
 			t.Errorf("cover %+v", c)
 		}
 		p := s.latestPolicy()
-		if *p.AmountMax != (domain.Money{Minor: 200, Currency: "JPY"}) || p.PayeeNotOnOrder != domain.PayeeRequireApproval || p.PayeeSource != domain.PayeeSourceOrder {
+		if *p.AmountMax != (domain.Money{Minor: 2000, Currency: "JPY"}) || p.PayeeNotOnOrder != domain.PayeeRequireApproval || p.PayeeSource != domain.PayeeSourceOrder {
 			t.Errorf("policy %+v", p)
+		}
+		s.must(shop.Change(ctx, types.MerchantChange{WalletOpen: new(false)}))
+		limits, err := s.As(apitest.Platform).Merchant(firstShop).PayoutLimits(ctx, "", "", client.As("owner"))
+		if err != nil || len(limits.Obstacles) != 1 || limits.Obstacles[0].Rule != string(domain.RuleWalletNotOpen) {
+			t.Errorf("with a closed wallet: %+v, %v", limits, err)
 		}
 	}
 }

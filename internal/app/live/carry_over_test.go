@@ -17,3 +17,12 @@ func TestEveryEventStatesWhetherItCarriesOver(t *testing.T) {
 		}
 	}
 }
+
+func TestMarksCarryOver(t *testing.T) {
+	for _, e := range []domain.Event{domain.CustomerMarked{}, domain.CustomerUnmarked{}} {
+		carries, err := carriesOver(e)
+		if !carries || err != nil {
+			t.Errorf("%s: %t, %v", domain.TypeName(e), carries, err)
+		}
+	}
+}
