@@ -26,6 +26,7 @@ var repeatCases = map[string]repeatCase{
 	"put-merchant":       followedBy("change-merchant", node{"name": "Two"}),
 	"change-merchant":    followedBy("change-merchant", node{"name": "Two", "wallet_open": false}),
 	"set-order-uploads":  followedBy("set-order-uploads", node{"allowed": false}),
+	"set-customer-mark":  followedBy("set-customer-mark", node{"marked": false}),
 	"suspend-merchant":   followedBy("reinstate-merchant", nil),
 	"reinstate-merchant": undoes("suspend-merchant"),
 	"publish-policy": func(_ *world, q *exampleRequest) func() {

@@ -148,7 +148,7 @@ func (f *htmlForm) visible() url.Values {
 // validInput is for fields that do not accept arbitrary text.
 var validInput = map[string]string{
 	"id": "new-id", "owner": "li", "zone": "Asia/Tokyo", "currency": "cny", "mode": "FBP", "entity_type": "natural_person",
-	"answer_by": "", "person": "buyer-o1", "account_kind": "customer", "finding": "F-9",
+	"answer_by": "", "person": "buyer-o1", "account_kind": "customer", "finding": "F-9", "number": "o1",
 	"payee": "", "payee_name": "", "placed": "2026-01-02", "recovered": "", "paid_back": "0.50", "table": "order_no\tamount\treason\no1\t7.77\tshipping\no2\t6.66\tquality\n",
 }
 

@@ -69,6 +69,7 @@ func table() []page {
 		teamPage,
 		agentPage,
 		limitsPage,
+		marksPage,
 		servicePage,
 		platformPage,
 		merchantPage,

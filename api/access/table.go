@@ -180,6 +180,8 @@ var entries = []Entry{
 	command("request-payout", Merchant, spenders, domain.RequestPayout{}, not),
 	command("batch-payouts", Merchant, spenders, domain.RequestPayout{}, not),
 	command("check-payout", Merchant, spenders, domain.RequestPayout{}, not),
+	plain("list-customer-marks", Merchant, readers, view),
+	command("set-customer-mark", Merchant, owner, domain.SetCustomerMark{}, not),
 	plain("get-payout-limits", Merchant, spenders, view),
 	command("confirm-payout", Merchant, spenders, domain.ConfirmSMS{}, not),
 	plain("get-sandbox-code", Merchant, spenders, view),

@@ -44,6 +44,7 @@ func Register(router *route.Router, deps Deps) *Handlers {
 	s.claimLinkRoutes()
 	s.taskRoutes()
 	s.reviewRoutes()
+	s.markRoutes()
 	s.closeRoutes()
 	s.queueRoutes()
 	return s

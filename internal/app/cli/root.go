@@ -79,7 +79,7 @@ func (a *app) root() *cobra.Command {
 		call.WithVerbs(a.ordersCommand(), take.OrdersImport()), a.refusalsCommand(), a.statsCommand(),
 	)...)
 	addGroup(root, "Merchants and staff",
-		a.policyCommand(), a.merchantCommand(), a.serviceCommand(), a.agentCommand(), a.userCommand(), a.phoneCommand(), a.exemptCommand(),
+		a.policyCommand(), a.merchantCommand(), a.serviceCommand(), a.agentCommand(), a.userCommand(), a.phoneCommand(), a.exemptCommand(), a.customersCommand(),
 		call.WithVerbs(a.quotaCommand(), a.quotaVerbs()...), run.TOTPCommand(),
 	)
 	addGroup(root, "Money and reconciliation",

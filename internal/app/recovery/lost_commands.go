@@ -76,6 +76,14 @@ func (r *run) repeatEvents(ctx context.Context) error {
 				}
 				return answer, err
 			}
+		case domain.CustomerMarked:
+			action.Action, action.Subject = actionMarked, event.Pseudonym
+			send = func() (client.Answer[types.Changed], error) { return repeatMark(ctx, m, event, e.id) }
+		case domain.CustomerUnmarked:
+			action.Action, action.Subject = actionUnmarked, event.Pseudonym
+			send = func() (client.Answer[types.Changed], error) {
+				return m.SetCustomerMark(ctx, types.CustomerMarkChange{Pseudonym: event.Pseudonym}, key, asOwner)
+			}
 		case domain.AgentRemoved:
 			action.Action, action.Subject = actionRemoved, event.Agent
 			send = func() (client.Answer[types.Changed], error) { return m.RemoveAgent(ctx, event.Agent, key, asOwner) }
@@ -101,6 +109,16 @@ func (r *run) repeatEvents(ctx context.Context) error {
 		r.report.Check = append(r.report.Check, "not applied again: "+strconv.Itoa(others[what])+" × "+what)
 	}
 	return nil
+}
+
+// repeatMark prefers the pseudonym, because the order may since have got another customer.
+func repeatMark(ctx context.Context, m client.Merchant, e domain.CustomerMarked, id string) (client.Answer[types.Changed], error) {
+	key := client.WithKey("recover:" + id)
+	answer, err := m.SetCustomerMark(ctx, types.CustomerMarkChange{Marked: true, Pseudonym: e.Pseudonym}, key, asOwner)
+	if client.IsNotFound(err) && e.OrderNo != "" { // the vault has lost the customer too
+		return m.SetCustomerMark(ctx, types.CustomerMarkChange{Marked: true, OrderNo: e.OrderNo}, client.WithKey("recover:"+id+":order"), asOwner)
+	}
+	return answer, err
 }
 
 func (r *run) repeat(action Action, send func() (client.Answer[types.Changed], error)) (err error) {

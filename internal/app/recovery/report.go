@@ -46,6 +46,8 @@ const (
 	actionReversed      = "reverse"
 	actionAdjusted      = "adjust"
 	actionErased        = "erase"
+	actionMarked        = "mark_customer"
+	actionUnmarked      = "unmark_customer"
 	actionRemoved       = "remove_agent"
 	actionQuotaDisabled = "disable_quota"
 	actionPermissions   = "set_permissions"
