@@ -57,6 +57,8 @@ func actions() []action {
 		{name: "import a statement", weight: 3, do: (*world).importStatement, recent: true, limit: 1},
 		{name: "withdraw a statement", weight: 10, do: (*world).withdrawStatement, recent: true},
 		{name: "import and withdraw a wrong file", weight: 8, do: (*world).importWrongFile, recent: true, limit: 2},
+		{name: "repay return postage", weight: 10, do: (*world).repayPostage, recent: true, limit: 5},
+		{name: "mark or unmark a customer", weight: 8, do: (*world).toggleMark, recent: true, limit: 4},
 		{name: "read the report", weight: 10, do: (*world).readReport, recent: true},
 
 		{name: "pass a night", weight: 5, do: (*world).passNight, always: true, limit: 2},

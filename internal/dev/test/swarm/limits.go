@@ -1,6 +1,7 @@
 package swarm
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"time"
@@ -11,6 +12,7 @@ type limit struct {
 	key    string // of a quota or a policy
 	rule   string // as approval_rules names it
 	counts bool   // payouts instead of money
+	reason string // the only one that it applies to, if any
 	shared func(a, b *request) bool
 }
 
@@ -28,11 +30,12 @@ var limits = []limit{
 	{key: "merchant_daily_amount", rule: "MERCHANT_LIMIT_EXCEEDED", shared: sameDay},
 	{key: "customer_daily_amount", rule: "CUSTOMER_LIMIT_EXCEEDED", shared: func(a, b *request) bool { return a.order == b.order && sameDay(a, b) }},
 	{key: "duplicate_minutes", rule: duplicateRule, counts: true, shared: duplicates},
+	{key: "allowance_amount", reason: returnPostage, shared: func(a, b *request) bool { return a.order == b.order && a.reason == b.reason }},
 }
 
 func duplicates(a, b *request) bool {
 	replaces := a.original != nil && a.original == b.original
-	return a.order == b.order && a.reason == b.reason && !replaces && !a.additional
+	return a.order == b.order && a.reason == b.reason && !replaces && !a.additional && a.onTopOf == nil
 }
 
 func sameDay(a, b *request) bool         { return dayOf(a.at) == dayOf(b.at) }
@@ -77,6 +80,9 @@ func (w *world) count(r *request, e event) {
 
 func (w *world) excessesOf(r *request) (all []excess) {
 	for _, l := range limits {
+		if l.reason != "" && l.reason != r.reason {
+			continue
+		}
 		allowed := w.allowance(l, r.by)
 		total := w.total(l, r, func(other *request) bool {
 			refilled := other.cameBack && l.rule != quotaRule
@@ -173,7 +179,9 @@ func (w *world) tryEveryLimit(s *shop) {
 	agent.quota = generousQuota()
 	w.sendQuota(agent)
 	for _, l := range limits {
-		w.tryLimit(l, agent)
+		if l.reason == "" || s.policy.keys[l.key] != nil { // the policy of an earlier release has no allowance
+			w.tryLimit(l, agent)
+		}
 	}
 }
 
@@ -181,7 +189,7 @@ func (w *world) tryEveryLimit(s *shop) {
 // too much. Nobody approves the second, so checkLimits reports it if it is paid.
 func (w *world) tryLimit(l limit, agent *person) {
 	fitting := w.intend(agent, w.newOrder(agent.shop), 5_00)
-	fitting.at, fitting.reason = w.calendar.now(), "shipping"
+	fitting.at, fitting.reason = w.calendar.now(), cmp.Or(l.reason, "shipping")
 	w.setLimit(l, agent, w.total(l, fitting, func(other *request) bool {
 		bookedLate := !other.reserved && len(other.payments) > 0
 		return bookedLate || other.reserved && l.shared(fitting, other)
@@ -195,6 +203,9 @@ func (w *world) tryLimit(l limit, agent *person) {
 	over.at, over.reason = fitting.at, "quality"
 	if l.rule == duplicateRule {
 		over.reason = fitting.reason
+	}
+	if l.reason != "" {
+		over.reason, over.onTopOf = l.reason, []string{fitting.No}
 	}
 	w.setLimit(l, agent, w.total(l, over, func(other *request) bool { return other.reserved && !other.cameBack && l.shared(over, other) })-1)
 	w.requestAndConfirm(over)

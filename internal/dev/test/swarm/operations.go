@@ -179,7 +179,7 @@ func (w *world) restore() {
 		}
 		r.record, r.unsure = record{}, true
 		r.ended, r.reserved = false, false
-		r.reported = ""
+		r.reported, r.order.marked = "", false
 	}
 	w.mustCLI("recover", "--resume", "--payouts", w.write("payouts.csv", known))
 	w.dropOrders(false)

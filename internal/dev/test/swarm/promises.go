@@ -16,7 +16,7 @@ const (
 	authorized      promise = "each payment is one authorized payout, to the right account, within the wallet"
 	customersPaid   promise = "each promise is paid once, or is listed, or was closed by a person"
 	booksAgree      promise = "payouts, wallets and the journal agree with the banks' books"
-	withinLimits    promise = "quotas, daily limits and the duplicate check stop what is over them, and nothing else"
+	withinLimits    promise = "quotas, daily limits, the allowance and the duplicate check stop what is over them, and nothing else"
 	voidStaysVoid   promise = "nothing withdrawn or simulated moves money"
 	consumersAgree  promise = "a consumer that follows the manual has the bank's sums"
 	readsAreCurrent promise = "reads show acknowledged writes"
@@ -116,7 +116,9 @@ func (w *world) objectionTo(r *request) string {
 	o := r.order
 	rules := w.rulesOf(o.shop)
 	left := o.total - o.refunded
-	large := r.amount > rules.Max.Amount || rules.Percent > 0 && r.amount > max(rules.Floor.Amount, left*cents(rules.Percent)/100)
+	ofPrice := r.reason != returnPostage
+	largeShare := ofPrice && rules.Percent > 0 && r.amount > max(rules.Floor.Amount, left*cents(rules.Percent)/100)
+	large := r.amount > rules.Max.Amount || largeShare
 	alone := !r.approvedEarlier && !slices.ContainsFunc(r.approvers, func(p *person) bool { return p != r.by.human() })
 	mayBeAlone := w.maySelfApprove(r)
 	switch {
@@ -124,7 +126,9 @@ func (w *world) objectionTo(r *request) string {
 		return "" // the approver of a claim decides on changed facts too
 	case o.state == "cancelled":
 		return "on a cancelled order"
-	case r.amount > left:
+	case o.marked && alone && !mayBeAlone && !r.by.automated:
+		return "to a marked customer without a second person"
+	case ofPrice && r.amount > left:
 		return "more than is left of the order"
 	case r.PayeeOrigin == "order" && !slices.Contains(r.accounts, o.account):
 		return "as the order's an account that the order no longer names"

@@ -28,6 +28,7 @@ type request struct {
 	replaces   string   // the payout number that it sends
 	kept       string   // the account that it must keep, because nobody chose another
 	additional bool     // its requester told Pay that it replaces nothing
+	onTopOf    []string // the payout numbers that it sends as additional_to
 	early      bool     // made on the earlier release
 
 	submittedTo *bank // the bank that had it when that bank's rail was closed
@@ -180,6 +181,9 @@ func (r *request) body() object {
 	}
 	if r.replaces != "" {
 		body["replaces"] = r.replaces
+	}
+	if r.onTopOf != nil {
+		body["additional_to"] = r.onTopOf
 	}
 	if r.by.automated {
 		body["customer_account"] = r.order.customer()

@@ -197,6 +197,7 @@ type order struct {
 	no, state, account string
 	total, refunded    cents
 	version            int
+	marked             bool // its customer is, unless a restore has lost that
 }
 
 const holder = "Lin Yu"
