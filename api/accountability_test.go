@@ -28,7 +28,7 @@ var decidesNothing = map[string][]string{
 	},
 	"it uses access that the caller already has":      {"log-in", "end-session", "switch-role", "step-up", "create-panel-link"},
 	"it maintains derived data or copies":             {"rebuild-projection", "stop-job", "create-export", "make-copy", "export-person", "fetch-receipt"},
-	"it changes who is notified":                      {"add-webhook", "change-webhook", "remove-webhook", "renew-webhook", "replay-webhook"},
+	"it changes who is notified":                      {"add-webhook", "change-webhook", "remove-webhook", "renew-webhook", "replay-webhook", "put-order-schedule"},
 	"a stored file counts only once it is imported":   {"store-statement-chunk", "store-statement-file"},
 	"it seals days that are over, as the clock would": {"seal-statements"},
 	"it concerns personal data, not money":            {"erase-person", "reveal-personal-data", "reveal-evidence"},

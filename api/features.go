@@ -10,6 +10,7 @@ import (
 	"github.com/amends-ledger/amends/api/internal/disputes"
 	"github.com/amends-ledger/amends/api/internal/exports"
 	"github.com/amends-ledger/amends/api/internal/feed"
+	"github.com/amends-ledger/amends/api/internal/imports"
 	"github.com/amends-ledger/amends/api/internal/logins"
 	"github.com/amends-ledger/amends/api/internal/mcp"
 	"github.com/amends-ledger/amends/api/internal/merchants"
@@ -69,6 +70,7 @@ func (s *Server) assemble() {
 	})
 	s.logins.ConnectionRoutes(upkeep.Connections)
 	merchants.Register(router, merchants.Deps{Commands: commands, Reader: reader, Logins: s.logins, Orders: o.Orders, Agreements: o.Agreements, Due: o.Due})
+	imports.Register(router, imports.Deps{Clock: commands.Clock, Orders: o.Orders})
 	ordering := ordersapi.Register(router, ordersapi.Deps{Commands: commands, Reader: reader, Orders: o.Orders, OrderSource: o.OrderSource, Shop: o.Shop, PayeeKinds: o.PayeeKinds})
 	if o.OrderSource != nil || o.Shop != nil {
 		o.Ledger.LookAgain(ordering.Recheck)

@@ -312,6 +312,7 @@ func money(ctx context.Context, t *testing.T, market, boss client.Merchant) {
 	statement, err := boss.SandboxStatement(ctx)
 	must(t, err)
 	equal(t, statement.Lines[0].Money.Amount, "12.30")
+	must(t, market.PutOrderSchedule(ctx, types.OrderSchedule{NextWithin: 1800}))
 	took(market.SetOrderUploads(ctx, true))(t)
 	uploads, err := boss.OrderUploads(ctx)
 	must(t, err)

@@ -21,6 +21,14 @@ func (m Merchant) PutOrders(ctx context.Context, orders []types.OrderPut, opts .
 	return ask[types.OrdersStored](ctx, m.c, m.call("put orders", http.MethodPost, opts, fixed("/orders")).json(types.OrdersPut{Orders: orders}))
 }
 
+// PutOrderSchedule reports that the merchant's orders are up to date, and when they will be sent
+// again. Health reports an update that is overdue.
+func (m Merchant) PutOrderSchedule(ctx context.Context, schedule types.OrderSchedule, opts ...Option) error {
+	c := m.call("put order schedule", http.MethodPut, opts, fixed("/order-schedule")).json(schedule)
+	_, err := m.c.send(ctx, c, func(*answer) error { return nil })
+	return err
+}
+
 // SearchOrders is a page of stored orders, the most recently placed first. text is an order number
 // or a customer's account; "" lists all, except for AllMerchants.
 func (m Merchant) SearchOrders(ctx context.Context, text string, p Page, opts ...Option) (types.StoredOrders, error) {

@@ -4,11 +4,15 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"time"
 
 	"github.com/spf13/cobra"
 
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
+	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/workflow/importer"
 )
 
@@ -17,12 +21,16 @@ var ordersExample = []call.Example{{Name: "orders.csv", Text: `order_no,customer
 10002,小红,"1,288.50",CNY,已完成,2026-11-02 10:00
 `}}
 
+// maxNextWithin is the API's limit.
+const maxNextWithin = 31 * 24 * time.Hour
+
 // OrdersImport stores the orders of a table.
 func (a *App) OrdersImport() *cobra.Command {
 	var said tableFlags
 	var dry, example bool
+	var within time.Duration
 	cmd := &cobra.Command{
-		Use: "import FILE", Short: "Import orders from a CSV or spreadsheet file", Args: call.ExampleOr(&example, 1),
+		Use: "import FILE", Short: "Import orders from a CSV or spreadsheet file",
 		Long: "Import the orders that payout requests are checked against. FILE is a marketplace or shop export\n" +
 			"listed by amends mappings ls, or a CSV or spreadsheet file with these columns:\n\n" +
 			"  " + importer.OrderForm.Names() + "\n\n" +
@@ -33,15 +41,37 @@ func (a *App) OrdersImport() *cobra.Command {
 			"for one order (line items) are merged. Customer accounts are stored only in the vault; masked ones\n" +
 			"(t**) are not stored.\n\n" +
 			"The whole file is validated first; if it has errors, nothing is stored. Validation stops after 100 errors.\n" +
-			"A higher refunded amount on an order that has payouts raises a warning, as amends refund observe does.",
+			"A higher refunded amount on an order that has payouts raises a warning, as amends refund observe does.\n\n" +
+			"For a scheduled import, pass --next-within: Health reports it if no such import succeeds in that time.\n" +
+			"--next-within 0, which needs no FILE, ends that.",
 	}
 	said.flags(cmd)
 	f := cmd.Flags()
 	f.BoolVar(&dry, "dry-run", false, "preview how the first rows are parsed, without storing anything")
 	f.BoolVar(&example, "example", false, "write an example file to the current directory")
+	f.DurationVar(&within, "next-within", 0, "report that imports have stopped unless another succeeds within this `duration`, such as 30m")
+	cmd.Args = func(cmd *cobra.Command, args []string) error {
+		if len(args) == 0 && f.Changed("next-within") && within == 0 {
+			return nil
+		}
+		return call.ExampleOr(&example, 1)(cmd, args)
+	}
+	// expectNext runs after the import, so that one which fails becomes overdue.
+	expectNext := func(ctx context.Context, s *call.Session) error {
+		if dry || !f.Changed("next-within") {
+			return nil
+		}
+		return ordersOwner(s).PutOrderSchedule(ctx, types.OrderSchedule{NextWithin: int(within.Seconds())})
+	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) (err error) {
 		if example {
 			return a.WriteExample(ordersExample)
+		}
+		if within != 0 && (within < time.Second || within > maxNextWithin) {
+			return problem.Usage("--next-within must be 0, or between 1s and 744h")
+		}
+		if len(args) == 0 {
+			return a.Dial(cmd.Context(), call.Needs{Acts: true}, expectNext)
 		}
 		in, err := a.take(args[0], importer.OrderForm, said)
 		defer func() { err = errors.Join(asProblem(err), in.Close()) }()
@@ -52,16 +82,26 @@ func (a *App) OrdersImport() *cobra.Command {
 			return err
 		}
 		return a.Dial(cmd.Context(), call.Needs{Acts: true, Begins: true}, func(ctx context.Context, s *call.Session) error {
-			return importOrders(ctx, s, in, dry)
+			if err := importOrders(ctx, s, in, dry); err != nil {
+				return err
+			}
+			return expectNext(ctx, s)
 		})
 	}
 	return cmd
 }
 
+// ordersOwner is the merchant of --merchant, or else all merchants.
+func ordersOwner(s *call.Session) client.Merchant {
+	if s.Call.Merchant == "" {
+		return s.AllMerchants()
+	}
+	return s.Merchant(s.Call.Merchant)
+}
+
 func importOrders(ctx context.Context, s *call.Session, in *importer.Table, dry bool) (err error) {
-	c, merchants, to := s.Call, []string{s.Call.Merchant}, s.Merchant(s.Call.Merchant)
+	c, merchants, to := s.Call, []string{s.Call.Merchant}, ordersOwner(s)
 	if c.Merchant == "" {
-		to = s.AllMerchants()
 		if merchants, err = s.MerchantIDs(ctx); err != nil {
 			return err
 		}
