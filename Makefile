@@ -109,6 +109,8 @@ skipped:
 		echo "skipped: the views in PostgreSQL and several nodes, which need the server's programs (Debian's postgresql) or AMENDS_TEST_POSTGRES"
 	@command -v promtool >/dev/null || echo "skipped: whether the alerts fire, which needs promtool (Debian's prometheus)"
 	@command -v hledger >/dev/null || echo "skipped: whether hledger accepts the journal export, which needs Debian's hledger"
+	@command -v mariadbd >/dev/null || ls /usr/sbin/mariadbd >/dev/null 2>&1 || \
+		echo "skipped: the scheduled import from a shop's database, which needs Debian's mariadb-server"
 	@command -v pgbouncer >/dev/null || ls /usr/sbin/pgbouncer >/dev/null 2>&1 || \
 		echo "skipped: the views behind PgBouncer, which need Debian's pgbouncer"
 	@command -v chromium >/dev/null || command -v chromium-browser >/dev/null || command -v google-chrome >/dev/null || \

@@ -21,6 +21,15 @@ contents:
   - {src: "${SOURCE}/deploy/grafana-dashboard.json", dst: /usr/share/amends/grafana-dashboard.json, expand: true, file_info: {mode: 0644}}
   - {src: "${SOURCE}/deploy/nginx.conf", dst: /usr/share/amends/nginx.conf, expand: true, file_info: {mode: 0644}}
   - {src: "${SOURCE}/deploy/Caddyfile", dst: /usr/share/amends/Caddyfile, expand: true, file_info: {mode: 0644}}
+  - {src: "${SOURCE}/deploy/shops/amends-orders@.service", dst: /usr/share/amends/shops/amends-orders@.service, expand: true, file_info: {mode: 0644}}
+  - {src: "${SOURCE}/deploy/shops/amends-orders@.timer", dst: /usr/share/amends/shops/amends-orders@.timer, expand: true, file_info: {mode: 0644}}
+  - {src: "${SOURCE}/deploy/shops/crmeb.grants.sql", dst: /usr/share/amends/shops/crmeb.grants.sql, expand: true, file_info: {mode: 0644}}
+  - {src: "${SOURCE}/deploy/shops/crmeb.sql", dst: /usr/share/amends/shops/crmeb.sql, expand: true, file_info: {mode: 0644}}
+  - {src: "${SOURCE}/deploy/shops/import-orders", dst: /usr/share/amends/shops/import-orders, expand: true, file_info: {mode: 0755}}
+  - {src: "${SOURCE}/deploy/shops/likeshop.grants.sql", dst: /usr/share/amends/shops/likeshop.grants.sql, expand: true, file_info: {mode: 0644}}
+  - {src: "${SOURCE}/deploy/shops/likeshop.sql", dst: /usr/share/amends/shops/likeshop.sql, expand: true, file_info: {mode: 0644}}
+  - {src: "${SOURCE}/deploy/shops/shopxo.grants.sql", dst: /usr/share/amends/shops/shopxo.grants.sql, expand: true, file_info: {mode: 0644}}
+  - {src: "${SOURCE}/deploy/shops/shopxo.sql", dst: /usr/share/amends/shops/shopxo.sql, expand: true, file_info: {mode: 0644}}
   - {src: "${SOURCE}/LICENSE", dst: /usr/share/doc/amends/copyright, expand: true, file_info: {mode: 0644}}
 scripts:
   postinstall: deploy/package/postinstall.sh

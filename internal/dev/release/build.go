@@ -53,6 +53,17 @@ func (r *release) archive(t *target) error {
 	} {
 		items = append(items, item{name: top + "/" + name, source: filepath.Join(r.source, name), mode: 0o644})
 	}
+	shops, err := os.ReadDir(filepath.Join(r.source, "deploy", "shops"))
+	if err != nil {
+		return err
+	}
+	for _, file := range shops {
+		name, mode := "deploy/shops/"+file.Name(), int64(0o644)
+		if filepath.Ext(name) == "" { // the script
+			mode = 0o755
+		}
+		items = append(items, item{name: top + "/" + name, source: filepath.Join(r.source, name), mode: mode})
+	}
 	return r.file(top+".tar.gz", func(w io.Writer) error {
 		packed := gzip.NewWriter(w)
 		return errors.Join(writeTar(packed, items), packed.Close())
