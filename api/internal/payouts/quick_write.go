@@ -37,6 +37,9 @@ func appendReceipt(b []byte, body *types.PayoutReceipt, receipt *ledger.Receipt)
 	if body.Clearance != nil {
 		b = appendJSON(append(b, `,"clearance":`...), body.Clearance)
 	}
+	if body.RefundOpen {
+		b = append(b, `,"refund_open":true`...)
+	}
 	b = append(b, `,"events":[`...)
 	for n, e := range receipt.Events {
 		if n > 0 {
