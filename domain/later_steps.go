@@ -80,18 +80,22 @@ func (r *request) restoreTerms(order *OrderFacts) {
 	p, was := r.payout, &r.payout.Basis.Order
 	if order == nil && p.Basis.HasOrder {
 		r.orderRoom = OrderFacts{State: was.State, Customer: was.Customer, Payee: was.Payee, Total: Money{Minor: was.Total}, Refunded: Money{Minor: was.Refunded}}
+		r.orderRoom.Parts = Several(was.parts())
 		order = &r.orderRoom
 	}
 	r.customerRoom = Subject{Pseudonym: p.Customer.Pseudonym, Also: was.Customer} // the request matched the two
 	r.room = PayoutTerms{Money: p.Money, Reason: p.Reason, OrderNo: p.Order, Order: order, Customer: &r.customerRoom}
-	r.terms, r.orderNo, r.order = &r.room, p.Order, r.m.Orders[p.Order]
+	r.terms, r.orderNo, r.order = &r.room, p.Order, r.m.purchase(p.Order, order)
 }
 
 // countOtherPayouts leaves out the order's later payouts, because their decisions counted this one.
-// That no longer suffices once the order is worth less, or has a payment that nobody decided on.
+// That no longer suffices once the order is worth less, has a payment that nobody decided on, or has
+// parts, whose payouts may have been decided apart.
 func (r *request) countOtherPayouts() {
 	b, others := r.payout.Basis, max(0, r.orderUsed()-r.terms.Money.Minor)
-	if r.earlier = min(b.Earlier, others); r.paidMeanwhile() {
+	uncounted := r.paidMeanwhile() || len(r.terms.Order.parts()) > 0
+	r.earlier = min(b.Earlier, others)
+	if uncounted {
 		r.earlier = others
 	}
 	sharing := max(0, r.order.compensated()-r.terms.Money.Minor)
@@ -99,7 +103,7 @@ func (r *request) countOtherPayouts() {
 	switch {
 	case r.payout.Allowance: // matters once the policy has lost its allowance: no decision has counted it
 		r.shared = others
-	case worthLess || r.paidMeanwhile():
+	case worthLess || uncounted:
 		r.shared = sharing
 	default:
 		r.shared = min(b.Shared, sharing)

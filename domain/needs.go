@@ -33,9 +33,9 @@ func Needs(c Command) []ColdKey {
 // customer's window where it had ended without payment. Any step reads the payout's chain.
 func (m *Merchant) NeedsMore(c Command) (keys []ColdKey) {
 	if n, ok := c.(laterNeeder); ok {
-		return n.needsMore(m)
+		return m.appendLaterParts(n.needsMore(m), c)
 	}
-	return m.appendChainOf(nil, c.spec().payout)
+	return m.appendLaterParts(m.appendChainOf(nil, c.spec().payout), c)
 }
 
 // appendMissing appends the order, the customer and the chain of a payout, where they are not
@@ -66,6 +66,7 @@ func (t *PayoutTerms) needs() []ColdKey {
 	if no := t.orderNo(); no != "" {
 		keys = append(keys, ColdKey{ColdOrder, no})
 	}
+	keys = appendParts(keys, t.Order.parts())
 	if t.Customer != nil && t.Customer.Pseudonym != "" {
 		keys = append(keys, ColdKey{ColdCustomer, t.Customer.Pseudonym})
 		for also := range strings.FieldsSeq(t.Customer.Also) {

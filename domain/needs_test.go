@@ -21,6 +21,9 @@ func TestNeeds(t *testing.T) {
 		if no := v.FieldByName("OrderNo"); no.IsValid() {
 			want = append(want, ColdKey{ColdOrder, no.String()})
 		}
+		if CommandName(c) == "RequestPayout" || CommandName(c) == "BookLostPayout" {
+			want = append(want, ColdKey{ColdOrder, "a parts"})
+		}
 		if customer := v.FieldByName("Customer"); customer.IsValid() {
 			person := customer.Interface().(*Subject)
 			person.Also = "c2 c3"

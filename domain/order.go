@@ -2,6 +2,7 @@ package domain
 
 import (
 	"fmt"
+	"strings"
 	"time"
 )
 
@@ -29,6 +30,9 @@ type OrderFacts struct {
 	// Supplied is set if the merchant's staff supplied any of these details. It is omitted if all
 	// of them came from the platform.
 	Supplied OrderSupply `json:"supplied,omitzero"`
+	// Parts are other numbers of the same purchase, such as the parts of a split. Their payouts and
+	// refunds count as the order's.
+	Parts *[]string `json:"parts,omitempty"`
 }
 
 // maxSourceBytes fits any host name with a port.
@@ -64,17 +68,26 @@ func (o *OrderFacts) Supersede(stored *OrderFacts) {
 }
 
 func (o *OrderFacts) mark() string {
-	return markOf(fmt.Sprintf("%q %q %q %d %d %q %d", o.State, o.Customer, o.Payee, o.Total.Minor, o.Refunded.Minor, o.Version, o.ChangedAt.Unix()))
+	facts := fmt.Sprintf("%q %q %q %d %d %q %d", o.State, o.Customer, o.Payee, o.Total.Minor, o.Refunded.Minor, o.Version, o.ChangedAt.Unix())
+	return markOf(facts + strings.Join(o.parts(), "\n"))
 }
 
 // decisiveFacts are the details of an order that rules read after the request.
 type decisiveFacts struct {
 	State, Customer, Payee string
 	Total, Refunded        int64
+	Parts                  string `json:",omitempty"` // one in each line
+}
+
+func (d *decisiveFacts) parts() []string {
+	if d.Parts == "" {
+		return nil
+	}
+	return strings.Split(d.Parts, "\n")
 }
 
 func (o *OrderFacts) decisive() decisiveFacts {
-	return decisiveFacts{o.State, o.Customer, o.Payee, o.Total.Minor, o.Refunded.Minor}
+	return decisiveFacts{o.State, o.Customer, o.Payee, o.Total.Minor, o.Refunded.Minor, strings.Join(o.parts(), "\n")}
 }
 
 // check requires facts about the order that was named, in the payout's currency.
@@ -101,6 +114,9 @@ func (o *OrderFacts) check(t *PayoutTerms) error {
 		if err := checkOptionalID(f.field, f.value, MaxReferenceBytes); err != nil {
 			return err
 		}
+	}
+	if err := o.checkParts(); err != nil {
+		return err
 	}
 	if err := checkOptionalID("order.source", o.Source, maxSourceBytes); err != nil {
 		return err

@@ -74,7 +74,7 @@ func (m *Merchant) request(meta *Meta, terms *PayoutTerms) *request {
 	r.room = *terms
 	r.terms = &r.room
 	if r.orderNo = terms.orderNo(); r.orderNo != "" {
-		r.order = m.Orders[r.orderNo]
+		r.order = m.purchase(r.orderNo, terms.Order)
 	}
 	r.chain = m.chainOf(terms)
 	r.earlier, r.shared = r.orderUsed(), r.order.compensated()

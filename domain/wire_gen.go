@@ -1079,6 +1079,21 @@ func appendOrderFacts(b []byte, v *OrderFacts, odd *bool) []byte {
 	if v.Supplied != (OrderSupply{}) {
 		b = appendOrderSupply(append(b, `,"supplied":`...), &v.Supplied, odd)
 	}
+	if v.Parts != nil {
+		b = append(b, `,"parts":`...)
+		if (*v.Parts) == nil {
+			b = append(b, `null`...)
+		} else {
+			b = append(b, '[')
+			for i1 := range *v.Parts {
+				if i1 > 0 {
+					b = append(b, ',')
+				}
+				b = appendString(b, (*v.Parts)[i1])
+			}
+			b = append(b, ']')
+		}
+	}
 	return append(b, '}')
 }
 
@@ -1124,6 +1139,30 @@ func (r *wireReader) readOrderFacts(v *OrderFacts) bool {
 	}
 	if r.lit(`,"supplied":`) && !r.readOrderSupply(&v.Supplied) {
 		return false
+	}
+	if r.lit(`,"parts":`) {
+		if !r.lit(`null`) {
+			p1 := new([]string)
+			switch {
+			case r.lit(`null`):
+			case r.lit(`[]`):
+				(*p1) = []string{}
+			case r.lit(`[`):
+				for more := true; more; more = r.lit(`,`) {
+					var e2 string
+					if !readText(r, &e2) {
+						return false
+					}
+					(*p1) = append((*p1), e2)
+				}
+				if !r.lit(`]`) {
+					return false
+				}
+			default:
+				return false
+			}
+			v.Parts = p1
+		}
 	}
 	return r.lit(`}`)
 }
@@ -1317,6 +1356,7 @@ var (
 		Source      string
 		Supersedes  string
 		Supplied    OrderSupply
+		Parts       *[]string
 	}(OrderFacts{}) // changed? run: go generate ./domain
 	_ = struct {
 		By            string

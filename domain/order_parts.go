@@ -1,0 +1,98 @@
+package domain
+
+import "slices"
+
+// A purchase may have payouts under several numbers: an order can be paid before it turns out to be
+// a part of another. They stay where they are, and the rules count them together.
+
+// maxOrderParts limits the records that one decision reads for the parts of an order.
+const maxOrderParts = 500
+
+func (o *OrderFacts) parts() []string {
+	if o == nil {
+		return nil
+	}
+	return Each(o.Parts)
+}
+
+func (o *OrderFacts) checkParts() error {
+	parts := o.parts()
+	if len(parts) > maxOrderParts {
+		return &Invalid{"order.parts", "must have at most " + itoa(maxOrderParts) + " numbers"}
+	}
+	for i, no := range parts {
+		if err := checkID("order.parts", no, MaxReferenceBytes); err != nil {
+			return err
+		}
+		if no == o.ID || slices.Contains(parts[:i], no) {
+			return &Invalid{"order.parts", "must not repeat a number"}
+		}
+	}
+	return nil
+}
+
+// purchase returns what payouts did to an order and its parts, or nil. Do not modify the result.
+func (m *Merchant) purchase(no string, facts *OrderFacts) *Order {
+	parts := facts.parts()
+	if len(parts) == 0 {
+		return m.Orders[no]
+	}
+	all := &Order{}
+	for _, no := range append(slices.Clone(parts), no) {
+		o := m.Orders[no]
+		if o == nil {
+			continue
+		}
+		all.Count += o.Count
+		all.Amount += o.Amount
+		all.Refunded = min(all.Refunded+o.Refunded, MaxMinor)
+		all.Undecided += o.Undecided
+		all.Declined = all.Declined || o.Declined
+		all.Payouts = append(all.Payouts, o.Payouts...)
+		all.Unpaid = append(all.Unpaid, o.Unpaid...)
+	}
+	return all
+}
+
+func appendParts(keys []ColdKey, parts []string) []ColdKey {
+	for _, no := range parts {
+		keys = append(keys, ColdKey{ColdOrder, no})
+	}
+	return keys
+}
+
+// appendLaterParts appends the parts that a step after the request reads: those of the order as it
+// is now, and those that the request was decided on.
+func (m *Merchant) appendLaterParts(keys []ColdKey, c Command) []ColdKey {
+	p := m.Payouts[c.spec().payout]
+	if p == nil {
+		return keys
+	}
+	var current []*OrderFacts
+	group := []*Payout{p}
+	switch c := c.(type) {
+	case ConfirmSMS:
+		current = Each(c.Orders)
+		group, _ = m.Sharing(p)
+	case CompareSMS:
+		current = Each(c.Orders)
+		group, _ = m.Sharing(p)
+	case ApprovePayout:
+		keys = appendParts(keys, c.Order.parts())
+	case ClaimPayout:
+		keys = appendParts(keys, c.Order.parts())
+	case SubmitPayout:
+		keys = appendParts(keys, c.Order.parts())
+	case RetryTransfer:
+		keys = appendParts(keys, c.Order.parts())
+	}
+	for _, facts := range current {
+		keys = appendParts(keys, facts.parts())
+	}
+	for _, q := range group {
+		if q.Basis != nil {
+			keys = appendParts(keys, q.Basis.Order.parts())
+		}
+	}
+	return keys
+}
