@@ -92,6 +92,17 @@ func AsAnswered(c Command, events []Event) (Command, bool) {
 	return c, false
 }
 
+// appendFingerprint has the order's number as the caller gave it: it may lead to another order by
+// the next try.
+func (c *RequestPayout) appendFingerprint(dst []byte) []byte {
+	if c.AskedOrderNo == "" {
+		return c.PayoutTerms.appendFingerprint(dst)
+	}
+	asked := c.PayoutTerms
+	asked.OrderNo = c.AskedOrderNo
+	return asked.appendFingerprint(dst)
+}
+
 // appendFingerprint is by hand because it is on the way of every payout. Each
 // field has its length before it, so no two requests have the same bytes.
 func (t *PayoutTerms) appendFingerprint(dst []byte) []byte {

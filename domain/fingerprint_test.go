@@ -39,6 +39,9 @@ func TestFingerprint(t *testing.T) {
 	for _, c := range allCommands {
 		v := reflect.New(reflect.TypeOf(c)).Elem()
 		fill(v, "")
+		if asked := v.FieldByName("AskedOrderNo"); asked.IsValid() { // it would stand for OrderNo
+			asked.SetString("")
+		}
 		name := CommandName(c)
 		base := fingerprint(t, v)
 		if other, twice := seen[string(base)]; twice {

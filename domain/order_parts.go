@@ -8,6 +8,9 @@ import "slices"
 // maxOrderParts limits the records that one decision reads for the parts of an order.
 const maxOrderParts = 500
 
+// maxAskedOrderNo leaves room for what pasting adds to a number.
+const maxAskedOrderNo = 4 * MaxReferenceBytes
+
 func (o *OrderFacts) parts() []string {
 	if o == nil {
 		return nil

@@ -57,3 +57,9 @@ func TestPartsMustNotRepeat(t *testing.T) {
 		}
 	}
 }
+
+func TestRetryIsKnownByTheNumberAsAsked(t *testing.T) {
+	before, _ := AppendSaid(nil, RequestPayout{PayoutTerms: PayoutTerms{OrderNo: "part"}}, "")
+	after, _ := AppendSaid(nil, RequestPayout{PayoutTerms: PayoutTerms{OrderNo: "main"}, AskedOrderNo: "part"}, "")
+	expect(t, "fingerprint", after, before)
+}

@@ -13,6 +13,9 @@ type RequestPayout struct {
 	// Together suppresses the code for this payout: the caller requests one code for several
 	// payouts afterwards (ResendSMS). It is not part of the request's content.
 	Together bool `json:"-"`
+	// AskedOrderNo is the number that the caller gave, if the order was found under another. It
+	// identifies a retry, and is not recorded.
+	AskedOrderNo string `json:"-"`
 	// Recorded says that the terms come from a stored event and are decided again, as in a replay.
 	// They already name the payouts that the request was linked to.
 	Recorded bool `json:"-"`
@@ -133,6 +136,9 @@ func (c RequestPayout) withLookup(s Subject) Command {
 func (c RequestPayout) person() Subject { return c.customerOrZero() }
 
 func (c RequestPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
+	if err := checkOptionalID("order_no", c.AskedOrderNo, maxAskedOrderNo); err != nil {
+		return nil, err
+	}
 	automated := m.spender(meta.Actor).Automated()
 	if automated {
 		c.Entry, c.Session = EntryAutomated, ""

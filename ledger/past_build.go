@@ -161,7 +161,8 @@ func BuildSnapshots(ctx context.Context, store eventstore.Store, snapshots *snap
 func appendRead(keys []domain.ColdKey, e domain.Event) []domain.ColdKey {
 	switch e := e.(type) {
 	case domain.PayoutRequested:
-		if e.Customer != nil && e.Customer.Also != "" {
+		hasParts := e.Order != nil && e.Order.Parts != nil
+		if hasParts || e.Customer != nil && e.Customer.Also != "" {
 			return append(keys, domain.Needs(domain.RequestPayout{PayoutTerms: e.PayoutTerms})...)
 		}
 	case domain.PayoutRefused:
