@@ -4,10 +4,12 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
 
+	"github.com/amends-ledger/amends/api/access"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
@@ -228,7 +230,11 @@ func (s *Session) Seen(ctx context.Context, position int64) (credited bool, err 
 			return false, err
 		}
 	case !s.Own:
-		if _, err := s.ThisMerchant.QuotasPage(ctx, client.Page{Limit: 1}, client.MinPosition(position)); err != nil {
+		_, err := s.ThisMerchant.QuotasPage(ctx, client.Page{Limit: 1}, client.MinPosition(position))
+		if p, ok := errors.AsType[*client.Problem](err); ok && p.Code == access.CodeAbilityMissing {
+			return true, nil // a key that reads no list has none to wait for, and needs no advice to top up
+		}
+		if err != nil {
 			return false, err
 		}
 	}
