@@ -336,7 +336,7 @@ func (u Uploader) TurnOff(ctx context.Context) error {
 		}
 	}
 	g.update(func() {
-		g.state.Unconfirmed = false
+		g.state.Holder, g.state.Unconfirmed = "", false
 		g.state.lastBackup, g.state.Strict, g.state.Versioned, g.ungated = lastBackup{}, false, false, true
 	})
 	if recovery, err := u.Ledger.Recovery(ctx); err != nil || recovery.Active { // amends recover still needs the file

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/amends-ledger/amends/bus/natstest"
 	"github.com/amends-ledger/amends/internal/app/backups"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/offsite"
@@ -18,6 +19,7 @@ import (
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/internal/storage/bucket"
 	"github.com/amends-ledger/amends/internal/storage/bucket/s3test"
+	"github.com/amends-ledger/amends/projections/projtest"
 )
 
 func openBucket(t *testing.T, address string) bucket.Bucket {
@@ -28,9 +30,15 @@ func openBucket(t *testing.T, address string) bucket.Bucket {
 }
 
 // backUpTo adds an event, and runs the continuous backup until it has that event or fails.
-func backUpTo(t *testing.T, h datadir.Home, address, event string) (state backups.State) {
+func backUpTo(t *testing.T, h datadir.Home, address, event string) backups.State {
 	t.Helper()
-	with(t, h, Options{BacksUp: true}, func(m *Node) {
+	return backUpWith(t, h, Options{}, address, event)
+}
+
+func backUpWith(t *testing.T, h datadir.Home, o Options, address, event string) backups.State {
+	t.Helper()
+	o.BacksUp = true
+	with(t, h, o, func(m *Node) {
 		noError(t, publish(m, event))
 		to := openBucket(t, address)
 		shipper, err := m.StartBackup(t.Context(), h, backups.Continuous{
@@ -85,6 +93,27 @@ func TestUnmountedBackupDisk(t *testing.T) {
 	noError(t, backups.Confirm(t.Context(), h, b))
 	if state := backUpTo(t, h, to, "four"); state.Unconfirmed || state.Problem() != "" {
 		t.Errorf("after the confirmation: %+v", state)
+	}
+}
+
+func TestNewNodeExpectsTheClustersBackup(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: starts servers")
+	}
+	to := filepath.Join(t.TempDir(), "nas")
+	o := Options{Views: projtest.PostgresURL(t), Store: datadir.Engine{Address: natstest.New(t).URL}, BackupTo: to}
+	first, second := datadir.Home(t.TempDir()), datadir.Home(t.TempDir())
+	backUpWith(t, first, o, to, "one")
+	joins(t, first, second)
+	noError(t, os.Rename(to, to+".disk"))
+	if state := backUpWith(t, second, o, to, "two"); !state.Unconfirmed {
+		t.Errorf("without the disk: %+v", state)
+	}
+	noError(t, os.Rename(to+".disk", to))
+	third := datadir.Home(t.TempDir()) // its empty directory is no lost volume
+	joins(t, first, third)
+	if state := backUpWith(t, third, o, to, "three"); state.Problem() != "" {
+		t.Errorf("with the disk: %+v", state)
 	}
 }
 

@@ -14,7 +14,7 @@ type destinationFacts struct {
 
 func (a *App) backupConfirm() *cobra.Command {
 	return &cobra.Command{
-		Use: "confirm", Short: "Use a backup destination that has lost its content", Args: cobra.NoArgs,
+		Use: "confirm", Short: "Confirm a backup destination that has lost its content", Args: cobra.NoArgs,
 		Long: "Confirm that the destination of the continuous backup is the right storage, although it no longer\n" +
 			"holds this ledger's backup. Until then the service treats it as unavailable. Afterwards it uploads\n" +
 			"everything again, without a restart.\n\n" +

@@ -50,9 +50,8 @@ func (a *App) RestoreCommand() *cobra.Command {
 			"The restore is refused if a later checkpoint covers events that the backup lacks. It looks for\n" +
 			"checkpoints in newer backups in DEST, in the target directory, and in --checkpoint FILE, such as a\n" +
 			"copy from another machine. --accept-loss restores anyway: the loss is signed and recorded in every\n" +
-			"later checkpoint.\n\n" +
-			"DEST defaults to the address in the recovery key given as --secrets. A bucket's prefix may be omitted.\n" +
-			"A destination that the continuous backup has left is refused without --accept-loss.\n\n" +
+			"later checkpoint. A destination that the continuous backup has left needs --accept-loss too.\n\n" +
+			"DEST defaults to the address in the recovery key given as --secrets. A bucket's prefix may be omitted.\n\n" +
 			"A restored live ledger is in recovery mode: it sends nothing until you run amends recover --resume.",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			ctx, cancel := a.Bounded(cmd.Context())
