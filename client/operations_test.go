@@ -312,15 +312,12 @@ func money(ctx context.Context, t *testing.T, market, boss client.Merchant) {
 	statement, err := boss.SandboxStatement(ctx)
 	must(t, err)
 	equal(t, statement.Lines[0].Money.Amount, "12.30")
-<<<<<<< ours
 	must(t, market.PutOrderSchedule(ctx, types.OrderSchedule{NextWithin: 1800}))
-=======
 	took(boss.SetCustomerMark(ctx, types.CustomerMarkChange{Marked: true, OrderNo: "o1"}))(t)
 	marks, err := boss.CustomerMarks(ctx, client.Page{})
 	must(t, err)
 	equal(t, marks.Marks[0].OrderNo, "o1")
 	took(boss.SetCustomerMark(ctx, types.CustomerMarkChange{Pseudonym: marks.Marks[0].Pseudonym}))(t)
->>>>>>> theirs
 	took(market.SetOrderUploads(ctx, true))(t)
 	uploads, err := boss.OrderUploads(ctx)
 	must(t, err)
