@@ -94,7 +94,8 @@ func (b *batch) apply(known []entry, p *Patch) (out outcome, err error) {
 	if next.Refunded.Minor > next.Total.Minor {
 		m.OverRefunded = append(m.OverRefunded, no)
 	}
-	changed := stored == nil || !next.sameFacts(stored) || !maps.Equal(next.Refunds, stored.Refunds)
+	renumbered := b.carryOver(p, stored, next)
+	changed := stored == nil || renumbered || !next.sameFacts(stored) || !maps.Equal(next.Refunds, stored.Refunds)
 	if next.Item = p.Item; stored != nil {
 		next.Item = cmp.Or(p.Item, stored.Item)
 	}

@@ -31,7 +31,13 @@ type kept interface {
 	update(ctx context.Context, merchant string, from Origin, patches []Patch) (Merged, error)
 	search(ctx context.Context, q Query) ([]foundRow, error)
 	items(ctx context.Context, merchant string, numbers, into []string) error
-	eraseItems(ctx context.Context, of []Found) error
+	// listing returns the main numbers that the index of numbers has for a key.
+	listing(ctx context.Context, merchant, key string) ([]string, error)
+	hasNumbers(ctx context.Context) (bool, error)
+	// rewrite stores the orders of which change reports that it has changed them.
+	rewrite(ctx context.Context, of []Found, change func(*record) bool) error
+	// dropOldCopies makes sure that nothing has what was rewritten, as far as the engine allows.
+	dropOldCopies(ctx context.Context) error
 	sales(ctx context.Context, merchants []string, from, to time.Time, visit func(Sale)) error
 	close() error
 }
@@ -43,6 +49,9 @@ type sqliteTable struct {
 	writer *writer
 	find   *sql.Stmt
 	some   atomic.Bool // there may be an order: a merchant who states facts with each request has none here
+
+	list     *sql.Stmt
+	numbered atomic.Bool // there may be an order with other numbers
 }
 
 // OpenFile opens the table at path, or begins it. Nobody but its owner can read it.
@@ -80,11 +89,16 @@ func openLite(path string) (*sqliteTable, error) {
 
 // ready prepares what every payout asks.
 func (f *sqliteTable) ready() (err error) {
-	var some bool
-	if err := f.db.QueryRow("SELECT EXISTS (SELECT 1 FROM orders)").Scan(&some); err != nil {
+	var some, numbered bool
+	if err := f.db.QueryRow("SELECT EXISTS (SELECT 1 FROM orders), EXISTS (SELECT 1 FROM order_numbers)").Scan(&some, &numbered); err != nil {
 		return err
 	}
 	f.some.Store(some)
+	f.numbered.Store(numbered)
+	f.list, err = f.db.Prepare(`SELECT DISTINCT order_no FROM order_numbers WHERE number = ? AND merchant IN ('', ?) ORDER BY order_no LIMIT ?`)
+	if err != nil {
+		return err
+	}
 	f.find, err = f.db.Prepare(`SELECT * FROM orders
 		WHERE order_no = ? AND merchant IN ('', ?) ORDER BY merchant DESC LIMIT 1`)
 	return err

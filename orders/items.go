@@ -5,7 +5,6 @@ import (
 	"context"
 	"encoding/binary"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -119,83 +118,24 @@ func (s *shared) items(ctx context.Context, merchant string, numbers, into []str
 	return nil
 }
 
-// EraseItems removes the items of orders, and changes nothing else. It can be repeated.
+// EraseItems removes the items and the other numbers of orders, and changes nothing else. It can be repeated.
 func (f *File) EraseItems(ctx context.Context, of []Found) error {
-	if err := f.kept.eraseItems(ctx, of); err != nil {
+	err := f.kept.rewrite(ctx, of, (*record).eraseItem)
+	if err == nil {
+		err = f.kept.dropOldCopies(ctx)
+	}
+	if err != nil {
 		return fmt.Errorf("erase the items of orders: %w", err)
 	}
 	return nil
 }
 
-// eraseItem reports whether there was one.
+// eraseItem reports whether there was anything to erase.
 func (r *record) eraseItem() bool {
 	if r == nil {
 		return false
 	}
-	had := r.Item != ""
-	r.Item = ""
+	had := r.Item != "" || !r.Numbers.none()
+	r.Item, r.Numbers = "", numbers{}
 	return r.Platform.eraseItem() || had
-}
-
-func (f *sqliteTable) eraseItems(ctx context.Context, of []Found) error {
-	w := f.writer
-	w.turn <- struct{}{}
-	defer func() { <-w.turn }()
-	if w.conn == nil {
-		return errClosed
-	}
-	update, err := w.conn.Prepare(`UPDATE orders SET item = '', rare = ?, sum = ? WHERE order_no = ? AND merchant = ?`)
-	if err != nil {
-		return err
-	}
-	defer update.Close()
-	for _, o := range of {
-		_, known, err := w.known(o.ID)
-		if i := indexOf(known, o.Merchant); err == nil && i >= 0 && known[i].facts.eraseItem() {
-			var r row
-			if r, err = newRow(o.Merchant, known[i].facts); err == nil {
-				_, err = update.Exec(r.rare, r.sum, r.no, r.merchant)
-			}
-		}
-		if err != nil {
-			return err
-		}
-	}
-	truncate, err := w.conn.Prepare(`PRAGMA wal_checkpoint(TRUNCATE)`)
-	if err != nil {
-		return err
-	}
-	defer truncate.Close()
-	busy := false
-	if err = eachStep(ctx, truncate, func() { busy = truncate.Int(0) != 0 }); busy {
-		err = errors.New("a reader blocks the truncation of the write-ahead log; repeat the erasure")
-	}
-	return err
-}
-
-func (s *shared) eraseItems(ctx context.Context, of []Found) error {
-	var numbers, names []string
-	for _, o := range of {
-		numbers, names = append(numbers, o.ID), append(names, lockOf(o.ID))
-	}
-	return s.db.Repeat(ctx, func(ctx context.Context, l pgsql.Look) error {
-		if err := l.Lock(ctx, names...); err != nil {
-			return err
-		}
-		known, err := knownOf(ctx, l, numbers)
-		if err != nil {
-			return err
-		}
-		c := changes{now: map[key]string{}}
-		for _, o := range of {
-			if i := indexOf(known[o.ID], o.Merchant); i >= 0 && known[o.ID][i].facts.eraseItem() {
-				text, err := json.Marshal(known[o.ID][i].facts)
-				if err != nil {
-					return err
-				}
-				c.now[key{o.ID, o.Merchant}] = string(text)
-			}
-		}
-		return c.store(ctx, l)
-	})
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"time"
 
 	"github.com/amends-ledger/amends/domain"
 )
@@ -27,6 +28,9 @@ type Patch struct {
 	// Item says what was bought, for people to recognize the order. It never enters the log.
 	// "" keeps the stored one.
 	Item string
+	// OtherNumbers are those of the order's sub-orders and parts, and TrackingNumbers those of its
+	// parcels: see Purchases. nil keeps the stored ones.
+	OtherNumbers, TrackingNumbers *[]string
 }
 
 // record is an order as it is stored. Its total is before refunds.
@@ -36,6 +40,9 @@ type record struct {
 	Item    string           `json:"item,omitempty"`
 	// Platform is what the platform stated, while facts from staff are in force; nil if nothing.
 	Platform *record `json:"platform,omitempty"`
+
+	Numbers   numbers   `json:"numbers,omitzero"`
+	FirstSeen time.Time `json:"first_seen,omitzero"` // only if it has no date
 }
 
 // Merged is the result of Merge.

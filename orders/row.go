@@ -50,6 +50,9 @@ type rareFacts struct {
 	Supplied domain.OrderSupply `json:"supplied,omitzero"`
 	Refunds  map[string]int64   `json:"refund_rows,omitempty"`
 	Platform *record            `json:"platform,omitempty"`
+
+	Numbers   numbers   `json:"numbers,omitzero"`
+	FirstSeen time.Time `json:"first_seen,omitzero"`
 }
 
 func newRow(merchant string, o *record) (row, error) {
@@ -68,8 +71,8 @@ func newRow(merchant string, o *record) (row, error) {
 		}
 		r.times[i] = string(text)
 	}
-	if o.fromStaff() || len(o.Refunds) > 0 || o.Platform != nil {
-		text, err := json.Marshal(rareFacts{o.Supplied, o.Refunds, o.Platform})
+	if o.fromStaff() || len(o.Refunds) > 0 || o.Platform != nil || !o.Numbers.none() || !o.FirstSeen.IsZero() {
+		text, err := json.Marshal(rareFacts{o.Supplied, o.Refunds, o.Platform, o.Numbers, o.FirstSeen})
 		if err != nil {
 			return r, err
 		}
@@ -105,7 +108,7 @@ func (r *row) record() (*record, error) {
 			return nil, err
 		}
 	}
-	o := &record{Item: r.item, Refunds: rare.Refunds, Platform: rare.Platform, OrderFacts: domain.OrderFacts{
+	o := &record{Item: r.item, Refunds: rare.Refunds, Platform: rare.Platform, Numbers: rare.Numbers, FirstSeen: rare.FirstSeen, OrderFacts: domain.OrderFacts{
 		ID: r.no, Customer: r.customer, Payee: r.payee, State: r.state, Version: r.version, Supplied: rare.Supplied,
 		Total:    domain.Money{Minor: r.total, Currency: domain.Currency(r.currency)},
 		Refunded: domain.Money{Minor: r.refunded, Currency: domain.Currency(r.refundCurrency)},

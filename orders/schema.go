@@ -32,7 +32,7 @@ const schema = `CREATE TABLE IF NOT EXISTS orders (
 // prepare creates the table, or migrates one of an earlier release, which stored orders as JSON. The
 // migration is one transaction, so a crash leaves the old table.
 func prepare(db *sql.DB) error {
-	if _, err := db.Exec(schema); err != nil {
+	if _, err := db.Exec(schema + ";" + numbersSchema); err != nil {
 		return err
 	}
 	var narrow bool // as earlier releases created it; it is then created again

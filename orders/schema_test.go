@@ -18,7 +18,8 @@ const (
 	fullOrder = `{"id":"full","state":"已完成","customer":"cu_a","payee":"pa_a","total":{"amount":"3.00","currency":"CNY"},` +
 		`"refunded":{"amount":"1.00","currency":"CNY"},"placed_at":"2026-01-01T00:00:00.123456789+08:00","completed_at":"2026-01-02T00:00:00Z",` +
 		`"version":"7","changed_at":"2026-01-03T00:00:00Z","fetched_at":"2026-01-04T00:00:00Z","supplied":{"by":"owner/boss","upload":"u"},` +
-		`"refund_rows":{"r":100},"item":"mug","platform":{"id":"full","total":{"amount":"4.00","currency":"CNY"}}}`
+		`"refund_rows":{"r":100},"item":"mug","platform":{"id":"full","total":{"amount":"4.00","currency":"CNY"}},` +
+		`"numbers":{"other":["a"],"staff":["b"],"tracking":["c"]},"first_seen":"2026-01-05T00:00:00Z"}`
 	bareOrder = `{"id":"bare","total":{"amount":"5","currency":"JPY"}}`
 )
 
@@ -72,7 +73,7 @@ func TestFullOrderHasEveryFact(t *testing.T) {
 	o, err := readRow("full", "m", fullOrder, 0)
 	succeed(t, err)
 	for _, field := range reflect.VisibleFields(reflect.TypeFor[record]()) {
-		ofLookup := field.Name == "Source" || field.Name == "Supersedes" // set for one decision, and never stored
+		ofLookup := field.Name == "Source" || field.Name == "Supersedes" || field.Name == "Parts" // set for one decision, and never stored
 		if !ofLookup && reflect.ValueOf(*o).FieldByIndex(field.Index).IsZero() {
 			t.Errorf("%s is missing", field.Name)
 		}

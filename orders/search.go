@@ -14,15 +14,17 @@ import (
 	"github.com/amends-ledger/amends/internal/pgsql"
 )
 
-// Query selects stored orders. Without Number, Ending and Customers it selects all of a merchant's.
+// Query selects stored orders. Without a number, an ending or a customer it selects all of a merchant's.
 type Query struct {
 	// Merchant selects its orders and those that all merchants share. "" selects every merchant's,
-	// and needs Number, Ending or Customers.
+	// and needs one of them.
 	Merchant string
 	// An order matches if it has this number, a number with this ending, or one of these customers,
 	// by pseudonym. An ending of fewer than four characters matches only a whole number.
 	Number    string
+	Numbers   []string // further whole numbers
 	Ending    string
+	AnyCase   string // a whole number whose letters may be in the other case
 	Customers []string
 	After     string // Key of the last order of the previous page
 	Limit     int
@@ -34,6 +36,10 @@ type Found struct {
 	Merchant string // "" if all merchants share the order
 	Key      string // its position in the sort order
 	Item     string // see Patch
+
+	OtherNumbers, TrackingNumbers *[]string // see Patch; nil for none
+	// FirstSeen is when an order without a date was first stored. See also NoteSeen.
+	FirstSeen time.Time
 }
 
 // dialect has the expressions that the indexes cover. PostgreSQL's are computed from the stored facts,
@@ -108,6 +114,7 @@ type lookup struct {
 // lookups returns the statements whose results together contain the page.
 func (d dialect) lookups(q Query) (all []lookup) {
 	ending := []rune(q.Ending)
+	anyCase := false
 	byEnding := d.byEnding()
 	add := func(column, value string) {
 		l := lookup{}
@@ -118,7 +125,10 @@ func (d dialect) lookups(q Query) (all []lookup) {
 		wanted := arg(value)
 		if column == byEnding {
 			wanted = fmt.Sprintf(d.endingKey, wanted)
-			if whole := fmt.Sprintf(d.ending, max(len(ending), indexedEnding)); whole != byEnding {
+			whole := fmt.Sprintf(d.ending, max(len(ending), indexedEnding))
+			if anyCase {
+				wanted += " AND upper(order_no) = " + arg(numberKey(q.AnyCase))
+			} else if whole != byEnding {
 				wanted += " AND " + whole + " = " + arg(q.Ending)
 			}
 		}
@@ -146,8 +156,18 @@ func (d dialect) lookups(q Query) (all []lookup) {
 	if q.Number != "" {
 		add("order_no", q.Number)
 	}
+	for _, number := range q.Numbers {
+		add("order_no", number)
+	}
 	if len(ending) > 0 {
 		add(byEnding, string(ending[max(len(ending)-indexedEnding, 0):]))
+	}
+	if number := []rune(q.AnyCase); len(number) > 0 {
+		anyCase = true
+		end := string(number[max(len(number)-indexedEnding, 0):])
+		for _, spelling := range slices.Compact([]string{strings.ToUpper(end), end, strings.ToLower(end)}) {
+			add(byEnding, spelling)
+		}
 	}
 	for _, customer := range q.Customers {
 		add(d.customer, customer)
@@ -185,7 +205,7 @@ func (f *File) Search(ctx context.Context, q Query) ([]Found, error) {
 		if err != nil {
 			return nil, fmt.Errorf("read order %s: %w", r.no, err)
 		}
-		all[i] = Found{stored.OrderFacts, r.merchant, r.key, stored.Item}
+		all[i] = stored.found(r.merchant, r.key)
 	}
 	return all, nil
 }

@@ -44,6 +44,9 @@ func OpenShared(ctx context.Context, db *pgsql.Shared, from string) (*File, erro
 	s := &shared{db}
 	err := db.Make(ctx, sharedTables)
 	if err == nil {
+		err = db.Make(ctx, sharedNumbers)
+	}
+	if err == nil {
 		err = db.MakeIndexes(ctx, endingIndex, postgres.indexes())
 	}
 	if err == nil && from != "" {
@@ -97,7 +100,7 @@ func (s *shared) update(ctx context.Context, merchant string, from Origin, patch
 		if err != nil {
 			return err
 		}
-		c := changes{batch: newBatch(merchant, from), known: known, gone: map[key]bool{}, now: map[key]string{}}
+		c := newChanges(newBatch(merchant, from), known)
 		for i := range patches {
 			if err := c.put(&patches[i]); err != nil {
 				return err
@@ -150,6 +153,12 @@ type changes struct {
 	known map[string][]entry // by number
 	gone  map[key]bool
 	now   map[key]string // encoded facts
+
+	indexed map[string][]indexEntry // by number, before the changes
+}
+
+func newChanges(b *batch, known map[string][]entry) *changes {
+	return &changes{batch: b, known: known, gone: map[key]bool{}, now: map[key]string{}, indexed: map[string][]indexEntry{}}
 }
 
 func (c *changes) put(p *Patch) error {
@@ -174,6 +183,7 @@ func (c *changes) put(p *Patch) error {
 		delete(c.gone, at)
 		c.now[at] = out.next.text
 	}
+	c.remember(no)
 	c.known[no] = out.into(known)
 	return nil
 }
@@ -194,6 +204,9 @@ func (c *changes) store(ctx context.Context, l pgsql.Look) error {
 			return err
 		}
 	}
+	if err := c.reindex(ctx, l); err != nil {
+		return err
+	}
 	var now rows
 	for k, text := range c.now {
 		now.add(k, text, checksum(k.no, k.merchant, text))
@@ -205,6 +218,7 @@ func (c *changes) store(ctx context.Context, l pgsql.Look) error {
 type rows struct {
 	numbers, merchants, facts []string
 	sums                      []int64
+	index                     indexRows
 }
 
 func (r *rows) add(k key, facts string, sum int64) {
@@ -215,7 +229,10 @@ func (r *rows) add(k key, facts string, sum int64) {
 func (r *rows) store(ctx context.Context, l pgsql.Look) error {
 	_, err := l.Exec(ctx, `INSERT INTO ~orders (order_no, merchant, facts, sum) SELECT * FROM unnest($1::text[], $2::text[], $3::text[], $4::bigint[])
 		ON CONFLICT (order_no, merchant) DO UPDATE SET facts = excluded.facts, sum = excluded.sum`, r.numbers, r.merchants, r.facts, r.sums)
-	return err
+	if err != nil {
+		return err
+	}
+	return r.index.exec(ctx, l, enlistShared)
 }
 
 // take takes over what a file has.
@@ -264,6 +281,7 @@ func rowsAfter(ctx context.Context, file *sql.DB, after int64) (some rows, err e
 			some.add(key{r.no, r.merchant}, "", damaged)
 			return nil
 		}
+		some.index.add(r.no, indexEntries([]entry{{merchant: r.merchant, facts: o}}), nil)
 		text, err := json.Marshal(o)
 		some.add(key{r.no, r.merchant}, string(text), checksum(r.no, r.merchant, string(text)))
 		return err

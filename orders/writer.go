@@ -28,6 +28,7 @@ type writer struct {
 	turn                chan struct{} // held by the caller that uses conn
 	conn                *lite.Conn    // nil once closed
 	find, remove, store *lite.Stmt
+	enlist, unlist      *lite.Stmt // of order_numbers
 }
 
 func openWriter(path string) (*writer, error) {
@@ -48,6 +49,8 @@ func openWriter(path string) (*writer, error) {
 		{&w.find, `SELECT * FROM orders WHERE order_no = ?`},
 		{&w.remove, `DELETE FROM orders WHERE order_no = ? AND merchant = ?`},
 		{&w.store, insertRow},
+		{&w.enlist, `INSERT OR IGNORE INTO order_numbers VALUES (?, ?, ?)`},
+		{&w.unlist, `DELETE FROM order_numbers WHERE number = ? AND merchant = ? AND order_no = ?`},
 	} {
 		if *s.to, err = conn.Prepare(s.sql); err != nil {
 			return nil, errors.Join(err, w.close())
@@ -62,7 +65,7 @@ func (w *writer) close() error {
 	if w.conn == nil {
 		return nil
 	}
-	for _, s := range [...]*lite.Stmt{w.find, w.remove, w.store} {
+	for _, s := range [...]*lite.Stmt{w.find, w.remove, w.store, w.enlist, w.unlist} {
 		if s != nil {
 			s.Close()
 		}
@@ -126,6 +129,11 @@ func (w *writer) put(b *batch, p *Patch) error {
 	i, next := out.at, out.next
 	if err != nil || next.facts == nil {
 		return err
+	}
+	if indexed := indexEntries(known); len(indexed) > 0 || !next.facts.Numbers.none() {
+		if err := w.reindex(no, indexed, indexEntries(out.into(known))); err != nil {
+			return err
+		}
 	}
 	for _, merchant := range out.drop {
 		if _, err := w.remove.Exec(no, merchant); err != nil {

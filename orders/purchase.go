@@ -1,0 +1,153 @@
+package orders
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/amends-ledger/amends/domain"
+)
+
+// Purchase is an order with everything that was split off it.
+type Purchase struct {
+	// OrderFacts are the main order's. Its refunds are at least those that its stored parts state.
+	domain.OrderFacts
+	// Stored are the purchase's other numbers under which an order is stored too, and Listed the rest.
+	// Neither has a tracking number.
+	Stored, Listed []string
+}
+
+// maxLinked limits the stored orders of one purchase that are followed, and so also ends a cycle.
+const maxLinked = 256
+
+// Purchases returns the purchases that have a number, as their main, other or tracking number.
+// exact reports that an order is stored under it; its purchase is then the first.
+//
+// A stored order becomes part of another that lists its number, unless they name different
+// customers. Orders that list each other both stay main orders, and count together.
+func (f *File) Purchases(ctx context.Context, merchant, number string) (all []Purchase, exact bool, err error) {
+	l := &links{ctx: ctx, kept: f.kept, merchant: merchant}
+	own := l.order(number)
+	starts := l.listing(number)
+	if own != nil && len(starts) == 0 && own.Numbers.none() { // nearly every order
+		return []Purchase{{OrderFacts: own.OrderFacts}}, true, l.err
+	}
+	if own != nil {
+		starts = slices.Insert(starts, 0, own)
+	}
+	for _, r := range starts {
+		main := l.main(r)
+		if !slices.ContainsFunc(all, func(p Purchase) bool { return p.ID == main.ID || slices.Contains(p.Stored, main.ID) }) {
+			all = append(all, l.purchase(main))
+		}
+	}
+	if l.err != nil {
+		return nil, false, l.err
+	}
+	return all, own != nil, nil
+}
+
+// links follows the numbers of a merchant's orders. After an error it finds nothing.
+type links struct {
+	ctx      context.Context
+	kept     kept
+	merchant string
+	read     map[string]*record
+	err      error
+}
+
+func (l *links) order(no string) *record {
+	r, known := l.read[no]
+	if known || l.err != nil {
+		return r
+	}
+	r, l.err = l.kept.order(l.ctx, l.merchant, no)
+	if l.read == nil {
+		l.read = map[string]*record{}
+	}
+	l.read[no] = r
+	return r
+}
+
+// listing returns the orders that have a number besides their main one, in either case.
+func (l *links) listing(no string) (all []*record) {
+	if l.err != nil {
+		return nil
+	}
+	mains, err := l.kept.listing(l.ctx, l.merchant, numberKey(no))
+	if err != nil {
+		l.err = fmt.Errorf("look up the orders with a number: %w", err)
+	}
+	for _, main := range mains {
+		if r := l.order(main); slices.Contains(r.keys(), numberKey(no)) {
+			all = append(all, r)
+		}
+	}
+	return all
+}
+
+// includes reports whether r lists a stored order as a part. An equal number of another customer
+// is a coincidence, unless staff made that order up beside the platform's part.
+func (r *record) includes(part *record) bool {
+	if !slices.Contains(r.Numbers.parts(), part.ID) {
+		return false
+	}
+	same := r.Customer == part.Customer || r.Customer == "" || part.Customer == ""
+	return same || part.ofPlatform() == nil && slices.Contains(r.Numbers.Other, part.ID)
+}
+
+// replaces reports whether r's facts stand for a part. Staff cannot replace the platform's facts so.
+func (r *record) replaces(part *record) bool {
+	trusted := slices.Contains(r.Numbers.Other, part.ID) || part.ofPlatform() == nil
+	return trusted && r.includes(part) && !part.includes(r)
+}
+
+// main returns the order that r is a part of, or r.
+func (l *links) main(r *record) *record {
+	for range maxLinked {
+		above := l.listing(r.ID)
+		above = slices.DeleteFunc(above, func(o *record) bool { return !o.replaces(r) })
+		if len(above) == 0 {
+			break
+		}
+		r = above[0] // any others are linked through r, and count too
+	}
+	return r
+}
+
+// purchase gathers the orders that are linked with a main one, in either direction.
+func (l *links) purchase(main *record) Purchase {
+	p := Purchase{OrderFacts: main.OrderFacts}
+	linked := []*record{main}
+	link := func(r *record) {
+		if len(linked) < maxLinked && !slices.Contains(linked, r) {
+			linked = append(linked, r)
+			p.Stored = append(p.Stored, r.ID)
+		}
+	}
+	var refunded int64
+	for i := 0; i < len(linked); i++ {
+		r := linked[i]
+		for _, no := range r.Numbers.parts() {
+			if part := l.order(no); part == nil {
+				p.Listed = append(p.Listed, no)
+			} else if r.includes(part) {
+				link(part)
+			}
+		}
+		for _, above := range l.listing(r.ID) {
+			if above.includes(r) {
+				link(above)
+			}
+		}
+		if main.replaces(r) && r.Total.Currency == main.Total.Currency {
+			refunded = min(refunded+r.Refunded.Minor, main.Total.Minor)
+		}
+	}
+	if refunded > p.Refunded.Minor {
+		p.Refunded = domain.Money{Minor: refunded, Currency: main.Total.Currency}
+	}
+	slices.Sort(p.Listed)
+	p.Listed = slices.Compact(p.Listed)
+	return p
+}
