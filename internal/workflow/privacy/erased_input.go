@@ -1,8 +1,10 @@
 package privacy
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"slices"
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
@@ -11,8 +13,9 @@ import (
 	"github.com/amends-ledger/amends/vault"
 )
 
-// Input may name a person whom the merchant has erased. Only an order that was placed after the
-// erasure stores them again.
+// Input may name a person whom the merchant has erased. After a requested erasure, only an order
+// that was placed later stores them again. After one by the retention period, which the person never
+// asked for, so does anything new that can be paid.
 
 // ErrErased stops the making of a payout request.
 var ErrErased = errors.New("the person was erased")
@@ -25,27 +28,56 @@ func (s *Service) SubjectIn(ctx context.Context, merchant string, order *domain.
 	if issued.Erased == nil {
 		return issued.Subject, nil
 	}
-	if order == nil {
-		return domain.Subject{}, ErrErased
-	}
-	if err := s.checkOrderIsNew(ctx, merchant, order, issued.Erased.At); err != nil {
+	if err := s.checkMayReturn(ctx, merchant, order, issued.Erased); err != nil {
 		return domain.Subject{}, err
 	}
 	return s.o.Vault.At(merchant).Restore(ctx, issued.Erased)
 }
 
-// checkOrderIsNew returns ErrErased for an order that was placed, stored or paid before an erasure.
-func (s *Service) checkOrderIsNew(ctx context.Context, merchant string, order *domain.OrderFacts, erasedAt time.Time) error {
-	if !order.PlacedAt.IsZero() && order.PlacedAt.Before(erasedAt.Add(-orderClockSkew)) {
-		return ErrErased
+// checkMayReturn returns ErrErased unless an order, which may be nil, stores an erased person again.
+func (s *Service) checkMayReturn(ctx context.Context, merchant string, order *domain.OrderFacts, erased *vault.Erasure) (err error) {
+	storedAgain := false
+	if order != nil {
+		storedAgain, err = s.checkOrderNotErased(ctx, merchant, order.ID)
 	}
-	err := s.eachOrder(ctx, orders.Query{Merchant: merchant, Number: order.ID}, func(o orders.Found) error {
-		return s.CheckNotErased(ctx, merchant, o.Customer, o.Payee)
-	})
 	if err != nil {
 		return err
 	}
-	return s.o.EachPayout(ctx, records.Filter{Merchant: merchant, Order: order.ID}, func(r records.Record) error {
+	causes, err := s.causes.of(ctx, s.o.Store, merchant, erased.Pseudonym)
+	if err != nil {
+		return err
+	}
+	if len(causes.retainedBy) == 0 || !causes.requestedAt.IsZero() { // without a record, assume a request
+		before := slices.MaxFunc([]time.Time{erased.At, causes.requestedAt}, time.Time.Compare).Add(-orderClockSkew)
+		if order == nil || !order.PlacedAt.IsZero() && order.PlacedAt.Before(before) {
+			return ErrErased
+		}
+		return nil
+	}
+	if order == nil || storedAgain || order.PlacedAt.IsZero() || order.PlacedAt.After(erased.At) {
+		return nil
+	}
+	// An import of old history must not undo the retention period.
+	for _, at := range causes.retainedBy {
+		days, err := s.orderWindowDays(ctx, at)
+		if err != nil || inWindow(cmp.Or(order.CompletedAt.UTC(), order.PlacedAt), days, s.o.Clock.Now()) {
+			return err
+		}
+	}
+	return ErrErased
+}
+
+// checkOrderNotErased returns ErrErased for an order that was stored or paid before an erasure.
+// named reports whether it is stored with a customer.
+func (s *Service) checkOrderNotErased(ctx context.Context, merchant, orderNo string) (named bool, err error) {
+	err = s.eachOrder(ctx, orders.Query{Merchant: merchant, Number: orderNo}, func(o orders.Found) error {
+		named = o.Customer != ""
+		return s.CheckNotErased(ctx, merchant, o.Customer, o.Payee)
+	})
+	if err != nil {
+		return false, err
+	}
+	return named, s.o.EachPayout(ctx, records.Filter{Merchant: merchant, Order: orderNo}, func(r records.Record) error {
 		return s.CheckNotErased(ctx, merchant, r.Customer, r.Payee)
 	})
 }
@@ -69,7 +101,7 @@ func (s *Service) CheckNotErased(ctx context.Context, merchant string, pseudonym
 // ErasedOrders counts the orders of a request that name an erased person.
 type ErasedOrders struct {
 	Withheld map[string]bool // stored without the person, by order number
-	Returned map[string]bool // placed after the erasure
+	Returned map[string]bool // stored with the person again
 }
 
 // StoredPseudonym is the pseudonym to store in an order. For an old order of an erased person it is

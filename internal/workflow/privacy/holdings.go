@@ -253,7 +253,7 @@ func (r holding) changedAt() time.Time {
 	case r.payout != nil:
 		return max(r.payout.RequestedAt, r.payout.ChangedAt).Time()
 	case r.order != nil:
-		return slices.MaxFunc([]time.Time{r.order.PlacedAt, r.order.CompletedAt, r.order.ChangedAt}, time.Time.Compare)
+		return slices.MaxFunc([]time.Time{r.order.PlacedAt, r.order.CompletedAt, r.order.ChangedAt, r.order.FirstSeen}, time.Time.Compare)
 	}
 	return time.Time{}
 }

@@ -10,7 +10,8 @@ import (
 	"github.com/amends-ledger/amends/vault"
 )
 
-// An item is free text, such as an engraved name, so it is erased with its customer.
+// An item is free text, such as an engraved name, and a tracking number leads to an address. So an
+// order's item and other numbers are erased with its customer.
 
 type itemEraser interface {
 	EraseItems(ctx context.Context, of []orders.Found) error
@@ -24,6 +25,18 @@ func (s *Service) Item(ctx context.Context, merchant string, o *orders.Found) (s
 		return "", nil
 	}
 	return o.Item, err
+}
+
+// Numbers are an order's other and tracking numbers, as a merchant may see them.
+func (s *Service) Numbers(ctx context.Context, merchant string, o *orders.Found) (other, tracking *[]string, err error) {
+	if o.OtherNumbers == nil && o.TrackingNumbers == nil {
+		return nil, nil, nil
+	}
+	err = s.CheckNotErased(ctx, merchant, o.Customer)
+	if errors.Is(err, ErrErased) {
+		return nil, nil, nil
+	}
+	return o.OtherNumbers, o.TrackingNumbers, err
 }
 
 // eraseItems removes the items of a customer's orders that no merchant may see any more. An order
@@ -77,7 +90,8 @@ func (s *Service) repeatItemErasures(ctx context.Context, all []erasure) error {
 func (s *Service) itemIsBack(ctx context.Context, last lastErasure) (back bool) {
 	// A damaged order must not prevent a start; fsck reports it.
 	_ = s.eachOrder(ctx, orders.Query{Merchant: last.Merchant, Customers: []string{last.Pseudonym}}, func(o orders.Found) error {
-		back = back || o.Merchant != "" && o.Item != ""
+		personal := o.Item != "" || o.OtherNumbers != nil || o.TrackingNumbers != nil
+		back = back || o.Merchant != "" && personal
 		return nil
 	})
 	return back

@@ -18,8 +18,9 @@ import (
 
 // EraseInactive erases, at each merchant, the customers whose orders and payouts there all last
 // changed before a time, and returns how many. It skips customers with an open case, an open
-// payout, an order without a date, or an order within the policy's order window. It reads records a
-// page at a time and erases one customer at a time, so it can be canceled at any point.
+// payout, or an order within the policy's order window; one without a date counts from when it was
+// first seen. It reads records a page at a time and erases one customer at a time, so it can be
+// canceled at any point.
 func (s *Service) EraseInactive(ctx context.Context, before time.Time) (erased int, err error) {
 	ctx = workflow.WithUnlimitedWait(ctx)
 	if err := s.o.WaitForTail(ctx, records.Name, wallet.Name); err != nil {
@@ -71,6 +72,9 @@ func (s *Service) eraseIfInactive(ctx context.Context, merchant, customer string
 	if err != nil {
 		return false, err
 	}
+	if err := s.noteSeen(ctx, h); err != nil {
+		return false, err
+	}
 	if last, dated := h.lastActivity(); len(h.records) == 0 || !dated || !last.Before(before) {
 		return false, nil
 	}
@@ -88,6 +92,31 @@ func (s *Service) eraseIfInactive(ctx context.Context, merchant, customer string
 	return err == nil, err
 }
 
+// noteSeen starts the ageing of the undated orders that an earlier release stored.
+func (s *Service) noteSeen(ctx context.Context, h *holdings) error {
+	var unseen []orders.Found
+	for _, r := range h.records {
+		if r.order != nil && ageFrom(r.order).IsZero() {
+			unseen = append(unseen, *r.order)
+		}
+	}
+	store, ok := s.o.Orders.(*orders.File)
+	if !ok || len(unseen) == 0 {
+		return nil
+	}
+	return store.NoteSeen(ctx, unseen, s.o.Clock.Now())
+}
+
+// ageFrom is when an order began to age; zero if that is unknown.
+func ageFrom(o *orders.Found) time.Time {
+	return cmp.Or(o.CompletedAt.UTC(), o.PlacedAt.UTC(), o.FirstSeen.UTC())
+}
+
+// inWindow reports whether a time is within an order window of so many days; 0 is unlimited.
+func inWindow(from time.Time, days int, now time.Time) bool {
+	return days == 0 || now.Sub(from) <= time.Duration(days)*24*time.Hour
+}
+
 // orderWindowDays is the order window that the merchant's next payout would be decided under; 0 is unlimited.
 func (s *Service) orderWindowDays(ctx context.Context, merchant string) (days int, err error) {
 	var name string
@@ -101,14 +130,13 @@ func (s *Service) orderWindowDays(ctx context.Context, merchant string) (days in
 // inOrderWindow reports whether an order is still young enough to be paid. An order that is not
 // stored counts from the payout request that stated it.
 func (h *holdings) inOrderWindow(days int, now time.Time) bool {
-	open := func(from time.Time) bool { return days == 0 || now.Sub(from) <= time.Duration(days)*24*time.Hour }
+	open := func(from time.Time) bool { return inWindow(from, days, now) }
 	stored := map[string]bool{}
 	for _, r := range h.records {
 		if r.order == nil {
 			continue
 		}
-		// Without either time, no window applies.
-		if from := cmp.Or(r.order.CompletedAt.UTC(), r.order.PlacedAt.UTC()); from.IsZero() || open(from) {
+		if from := ageFrom(r.order); from.IsZero() || open(from) {
 			return true
 		}
 		stored[r.order.ID] = true

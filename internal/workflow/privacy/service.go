@@ -42,6 +42,7 @@ type Service struct {
 	o                   Options
 	erasing             sync.RWMutex
 	statementsEncrypted bool // guarded by erasing
+	causes              erasureCauses
 }
 
 // New returns a Service.
@@ -87,6 +88,12 @@ func (s *Service) Find(ctx context.Context, c Caller, q types.PersonQuery) (out 
 // Erase erases the person with an account. The receipt is that of the last merchant.
 func (s *Service) Erase(ctx context.Context, c Caller, q types.PersonRequest) (out types.PersonRecords, last ledger.Receipt, err error) {
 	h, erased, err := s.lookUpPerson(ctx, c, q.PersonQuery)
+	if err != nil {
+		return out, last, err
+	}
+	if len(h.pseudonyms) == 0 && erased != nil {
+		h, err = s.erasedUnasked(ctx, c.Merchant, h, erased.Pseudonym)
+	}
 	if err != nil {
 		return out, last, err
 	}
