@@ -71,7 +71,11 @@ func (s *Server) assemble() {
 	s.logins.ConnectionRoutes(upkeep.Connections)
 	merchants.Register(router, merchants.Deps{Commands: commands, Reader: reader, Logins: s.logins, Orders: o.Orders, Agreements: o.Agreements, Due: o.Due})
 	imports.Register(router, imports.Deps{Clock: commands.Clock, Orders: o.Orders})
-	ordering := ordersapi.Register(router, ordersapi.Deps{Commands: commands, Reader: reader, Orders: o.Orders, OrderSource: o.OrderSource, Shop: o.Shop, PayeeKinds: o.PayeeKinds})
+	ordering := ordersapi.Register(router, ordersapi.Deps{
+		Commands: commands, Reader: reader, Orders: o.Orders, OrderSource: o.OrderSource, Shop: o.Shop, PayeeKinds: o.PayeeKinds,
+		RequireUpgrade: o.RequireUpgrade,
+	})
+	s.orders = ordering
 	if o.OrderSource != nil || o.Shop != nil {
 		o.Ledger.LookAgain(ordering.Recheck)
 	}

@@ -16,6 +16,7 @@ import (
 	"github.com/amends-ledger/amends/api/internal/feed"
 	"github.com/amends-ledger/amends/api/internal/logins"
 	"github.com/amends-ledger/amends/api/internal/ops"
+	ordersapi "github.com/amends-ledger/amends/api/internal/orders"
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/limit"
 	"github.com/amends-ledger/amends/api/totp"
@@ -103,6 +104,9 @@ type Options struct {
 	// Shop returns the shop that is connected for a merchant, or nil. It takes the place of
 	// OrderSource for that merchant. Optional.
 	Shop func(merchant string) (*shop.Shop, error)
+	// RequireUpgrade fails while a node of an older release runs, which would ignore a feature that
+	// is not in the log. Optional: there is none.
+	RequireUpgrade func(ctx context.Context, feature string) error
 	// Users opens the stores of logins, sessions and tokens, on first use. Optional: nobody logs in
 	// with a password, and removing an agent or changing a phone revokes no token.
 	Users func(context.Context) (UserStores, error)
@@ -225,6 +229,7 @@ type Server struct {
 	feed    *feed.Handlers
 	exports *exports.Handlers
 	ops     *ops.Handlers
+	orders  *ordersapi.Handlers
 }
 
 // New makes a server of its parts. It starts nothing, except that with a Cluster it takes on
@@ -267,8 +272,9 @@ func (s *Server) OpenAPI() *huma.OpenAPI { return s.router.OpenAPI() }
 
 // EraseInactive erases, at each merchant, the customers whose orders and payouts there all last
 // changed before a time, and returns how many. It skips customers with an open case, an open
-// payout, an order without a date, or an order within the policy's order window. It reads records a
-// page at a time and erases one customer at a time, so it can be canceled at any point.
+// payout, or an order within the policy's order window; one without a date counts from when it was
+// first seen. It reads records a page at a time and erases one customer at a time, so it can be
+// canceled at any point.
 func (s *Server) EraseInactive(ctx context.Context, before time.Time) (erased int, err error) {
 	return s.privacy.EraseInactive(ctx, before)
 }

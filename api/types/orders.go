@@ -13,12 +13,16 @@ type StoredOrder struct {
 	Compensated Money      `json:"compensated" doc:"Total of payouts, including those on hold"`
 	PlacedAt    *time.Time `json:"placed_at,omitempty"`
 	Item        string     `json:"item,omitempty" doc:"What was bought"`
+
+	OtherNumbers    *[]string `json:"other_numbers,omitempty" doc:"Numbers of its sub-orders and of the parts of a split" maxItems:"400"`
+	TrackingNumbers *[]string `json:"tracking_numbers,omitempty" maxItems:"200"`
 }
 
 // StoredOrders is a page of orders, the most recently placed first.
 type StoredOrders struct {
 	Orders     []StoredOrder `json:"orders" maxItems:"1000"`
 	UploadedAt *time.Time    `json:"uploaded_at,omitempty" doc:"If nothing matches, the time of the last recent upload or edit of the merchant's orders"`
+	Partial bool `json:"partial,omitempty" doc:"Whether the orders match only by part of a nickname"`
 	Paging
 }
 

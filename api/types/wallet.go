@@ -188,6 +188,10 @@ type Order struct {
 	Refunds     []OrderRefund `json:"refunds,omitempty" doc:"Refunds recorded one by one. The order's details may state a higher total" maxItems:"10000"`
 	Suspicions  []Suspicion   `json:"suspicions" doc:"Suspected duplicates of a refund and a payout" maxItems:"1000"`
 	Position    int64         `json:"as_of_position"`
+
+	OtherNumbers    *[]string `json:"other_numbers,omitempty" doc:"Numbers of its sub-orders and of the parts of a split. The totals include their payouts and refunds" maxItems:"400"`
+	TrackingNumbers *[]string `json:"tracking_numbers,omitempty" maxItems:"200"`
+	AlsoFits        []string  `json:"also_fits,omitempty" doc:"Further orders that have the requested number as an other or tracking number" maxItems:"20"`
 }
 
 // Suspicion is a warning that a refund and payouts may be for the same thing.

@@ -113,16 +113,19 @@ func (s *endpoint) showOrder(ctx context.Context, c *route.Call, in orderInput) 
 	var policyName string
 	var used domain.Order
 	var earlier []string
-	if err := s.Ledger.ViewOrder(ctx, c.Merchant, facts.ID, func(m *domain.Merchant) {
-		policyName = m.Profile.Policy
-		if o := m.Orders[facts.ID]; o != nil {
-			used.Amount, used.Refunded = o.Amount, o.Refunded
-			for _, p := range o.Payouts {
-				earlier = append(earlier, p.Payout)
+	for _, no := range append([]string{facts.ID}, domain.Each(facts.Parts)...) {
+		if err := s.Ledger.ViewOrder(ctx, c.Merchant, no, func(m *domain.Merchant) {
+			policyName = m.Profile.Policy
+			if o := m.Orders[no]; o != nil {
+				used.Amount += o.Amount
+				used.Refunded += o.Refunded
+				for _, p := range o.Payouts {
+					earlier = append(earlier, p.Payout)
+				}
 			}
+		}); err != nil {
+			return result{}, err
 		}
-	}); err != nil {
-		return result{}, err
 	}
 	published, _ := s.Ledger.Policy(policyName)
 	out := orderOf(facts, &used, &published.Policy)

@@ -57,7 +57,8 @@ func (s *Handlers) orderRoutes() {
 	route.Add(s.router, huma.Operation{
 		OperationID: "get-order", Method: http.MethodGet, Path: path,
 		Summary: "Retrieve an order with its refunds and payouts", Tags: []string{"orders"}, Errors: []int{http.StatusUnprocessableEntity},
-		Description: "If the merchant has an order source, the order is fetched from it.",
+		Description: "If the merchant has an order source, the order is fetched from it. Any number of the order finds it, also as typed or pasted; the response has the main one. " +
+			"An other or tracking number of several orders gets 422 ORDER_AMBIGUOUS.",
 	}, s.getOrder)
 	s.orderSearchRoute()
 	s.orderUploadRoutes()
@@ -104,12 +105,16 @@ func (s *Handlers) getOrder(ctx context.Context, c *route.Call, in *orderRead) (
 	if err != nil {
 		return nil, err
 	}
-	story, err := exposure.Show(ctx, s.Views, c.Merchant, in.Order)
-	untouched := errors.Is(err, exposure.ErrNotFound)
-	if untouched {
-		story.Merchant, story.OrderNo, story.AsOf = c.Merchant, in.Order, eventstore.Position(in.MinPosition)
-	} else if err != nil {
+	orderNo := in.Order
+	if facts != nil {
+		orderNo = facts.ID
+	}
+	story, untouched, err := s.story(ctx, c.Merchant, orderNo, facts)
+	if err != nil {
 		return nil, err
+	}
+	if untouched {
+		story.AsOf = eventstore.Position(in.MinPosition)
 	}
 	applyFacts(&story.Order, facts)
 	if untouched && facts == nil {
@@ -123,7 +128,7 @@ func (s *Handlers) getOrder(ctx context.Context, c *route.Call, in *orderRead) (
 	if s.PayeeKinds != nil {
 		b.PayeeKinds = s.PayeeKinds(c.Merchant)
 	}
-	if b.Item, err = s.item(ctx, c.Merchant, in.Order); err != nil {
+	if err := s.describe(ctx, c.Merchant, in.Order, b); err != nil {
 		return nil, err
 	}
 	b.State, b.PlacedAt, b.CompletedAt = facts.State, route.OptionalTime(facts.PlacedAt), route.OptionalTime(facts.CompletedAt)
@@ -137,19 +142,6 @@ func (s *Handlers) getOrder(ctx context.Context, c *route.Call, in *orderRead) (
 	}
 	b.Customer, err = s.Privacy.Masked(ctx, c.Merchant, vault.Customer, facts.Customer)
 	return out, err
-}
-
-// item is what an order was for, if its store knows.
-func (s *Handlers) item(ctx context.Context, merchant, orderNo string) (string, error) {
-	store, ok := s.Orders.(privacy.OrderSearcher)
-	if !ok {
-		return "", nil
-	}
-	found, err := store.Search(ctx, orders.Query{Merchant: merchant, Number: orderNo, Limit: 1})
-	if err != nil || len(found) == 0 {
-		return "", err
-	}
-	return s.Privacy.Item(ctx, merchant, &found[0])
 }
 
 // exposed is an order's exposure. facts may be nil.
@@ -192,11 +184,18 @@ func (s *Handlers) paidOut(ctx context.Context, merchant string, story *exposure
 		return 0, nil
 	}
 	paid := map[string]bool{}
-	if _, err := records.EachBrief(ctx, s.Views, records.Filter{Merchant: merchant, Order: story.OrderNo, Statuses: []string{string(domain.Paid)}}, func(r records.Record) error {
-		paid[r.Payout] = true
-		return nil
-	}); err != nil {
-		return 0, err
+	filter := records.Filter{Merchant: merchant, Statuses: []string{string(domain.Paid)}}
+	for _, p := range story.PayoutList {
+		if p.OrderNo == filter.Order { // the list has the payouts of each number together
+			continue
+		}
+		filter.Order = p.OrderNo
+		if _, err := records.EachBrief(ctx, s.Views, filter, func(r records.Record) error {
+			paid[r.Payout] = true
+			return nil
+		}); err != nil {
+			return 0, err
+		}
 	}
 	for _, p := range story.PayoutList {
 		if paid[p.Payout] {
@@ -209,7 +208,7 @@ func (s *Handlers) paidOut(ctx context.Context, merchant string, story *exposure
 type orderSearch struct {
 	route.OfMerchant
 	query.Paged
-	Text string `query:"q" maxLength:"256" doc:"An order number, or a customer account in any equivalent format. If neither matches, the last four or more characters of an order number. Required with - as the merchant"`
+	Text string `query:"q" maxLength:"256" doc:"Any number of an order, or a customer account in any equivalent format. If neither matches, the last four or more characters of a main number, and then, among the newest 2,000 orders, a payee account or part of a nickname. Required with - as the merchant"`
 }
 
 func (s *Handlers) orderSearchRoute() {
@@ -232,14 +231,11 @@ func (s *Handlers) searchOrders(ctx context.Context, c *route.Call, in *orderSea
 	if err != nil {
 		return nil, err
 	}
-	found, err := store.Search(ctx, q)
-	if err == nil && len(found) == 0 && q.Number != "" {
-		found, err = store.Search(ctx, orders.Query{Merchant: q.Merchant, Ending: q.Number, After: q.After, Limit: q.Limit})
-	}
+	found, partial, err := s.search(ctx, store, q)
 	if err != nil {
 		return nil, err
 	}
-	out := types.StoredOrders{Orders: make([]types.StoredOrder, min(len(found), in.Limit)), Paging: types.Paging{Position: in.MinPosition}}
+	out := types.StoredOrders{Orders: make([]types.StoredOrder, min(len(found), in.Limit)), Partial: partial, Paging: types.Paging{Position: in.MinPosition}}
 	if len(found) == 0 && c.Merchant != "" {
 		out.UploadedAt = s.lastUpload(ctx, c.Merchant)
 	}

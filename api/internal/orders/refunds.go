@@ -34,6 +34,9 @@ func (s *Handlers) refundRoutes(path string) {
 		if err != nil {
 			return nil, err
 		}
+		if in.Order, err = s.refundedOrder(ctx, c.Merchant, in.Order, in.Body.Reference); err != nil {
+			return nil, err
+		}
 		decide := s.Do
 		if in.DryRun {
 			decide = s.DryRun
@@ -41,6 +44,9 @@ func (s *Handlers) refundRoutes(path string) {
 		receipt, err := decide(ctx, c, in.Key, domain.ObserveRefund{OrderNo: in.Order, Money: m, Reference: in.Body.Reference})
 		if err != nil {
 			return nil, err
+		}
+		if !in.DryRun {
+			s.logUnchecked(ctx, c, s.checkRefundedParts(ctx, c, in.Order))
 		}
 		var unrecorded int64
 		if in.DryRun && !receipt.Repeated && len(receipt.Events) > 0 {
@@ -62,6 +68,9 @@ func (s *Handlers) refundRoutes(path string) {
 		if err != nil {
 			return nil, err
 		}
+		if in.Order, err = s.refundedOrder(ctx, c.Merchant, in.Order, in.Body.Reference); err != nil {
+			return nil, err
+		}
 		receipt, err := s.Do(ctx, c, in.Key, domain.CorrectRefund{OrderNo: in.Order, Money: m, Reference: in.Body.Reference})
 		if err != nil {
 			return nil, err
@@ -73,7 +82,7 @@ func (s *Handlers) refundRoutes(path string) {
 // refundResponse adds warnings that depend on the order's facts, which the ledger does not
 // have. unrecorded is the amount of a dry run. After an error here, a retry is safe.
 func (s *Handlers) refundResponse(ctx context.Context, c *route.Call, status int, receipt ledger.Receipt, order string, unrecorded int64) (*route.Written[types.Changed], error) {
-	facts, err := s.Orders.Order(ctx, c.Merchant, order)
+	facts, err := s.finder().OfPayout(ctx, c.Merchant, order)
 	if err != nil {
 		return nil, err
 	}
@@ -109,16 +118,32 @@ func (s *Handlers) warnOfRefunds(ctx context.Context, c *route.Call, stored []or
 			refunded = append(refunded, p.Facts.ID)
 		}
 	}
-	if len(refunded) == 0 {
-		return
+	if len(refunded) > 0 {
+		s.logUnchecked(ctx, c, s.checkRefunded(ctx, c, refunded))
 	}
-	if err := s.checkRefunded(ctx, c, refunded); err != nil {
+}
+
+// checkRefundedParts warns of the payouts under a purchase's other numbers: ObserveRefund sees only its own.
+func (s *Handlers) checkRefundedParts(ctx context.Context, c *route.Call, orderNo string) error {
+	facts, err := s.finder().OfPayout(ctx, c.Merchant, orderNo)
+	if err != nil || len(partsOf(facts)) == 0 {
+		return err
+	}
+	return s.checkRefunded(ctx, c, partsOf(facts))
+}
+
+func (s *Handlers) logUnchecked(ctx context.Context, c *route.Call, err error) {
+	if err != nil {
 		s.Log.WarnContext(ctx, "api: cannot check stored orders for refunds after payouts", "request_id", c.RequestID, "error", route.SafeDetail(err.Error()))
 	}
 }
 
 func (s *Handlers) checkRefunded(ctx context.Context, c *route.Call, numbers []string) error {
 	if err := s.WaitForTail(ctx, exposure.Name); err != nil {
+		return err
+	}
+	numbers, err := s.finder().WithParts(ctx, c.Merchant, numbers)
+	if err != nil {
 		return err
 	}
 	payouts, err := exposure.PayoutsOn(ctx, s.Views, c.Merchant, numbers)
@@ -138,13 +163,20 @@ func (s *Handlers) checkRefunded(ctx context.Context, c *route.Call, numbers []s
 }
 
 func (s *Handlers) checkRefundedOrder(ctx context.Context, c *route.Call, merchant, no string) error {
-	facts, err := s.Orders.Order(ctx, merchant, no)
+	facts, err := s.finder().OfPayout(ctx, merchant, no)
 	if err != nil || facts == nil {
 		return err
 	}
 	story, err := exposure.Show(ctx, s.Views, merchant, no)
 	if err != nil {
 		return err
+	}
+	if facts.Parts != nil {
+		whole, _, err := s.story(ctx, merchant, no, facts)
+		if err != nil {
+			return err
+		}
+		facts.Refunded = domain.Money{Minor: max(facts.Refunded.Minor, whole.Observed), Currency: facts.Total.Currency}
 	}
 	known := story.Refunded()
 	for _, w := range story.Warnings {

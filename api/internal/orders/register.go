@@ -26,6 +26,8 @@ type Deps struct {
 	OrderSource func(ctx context.Context, merchant, orderNo string) (*types.OrderFacts, error)
 	Shop        func(merchant string) (*shop.Shop, error)
 	PayeeKinds  func(merchant string) []string
+
+	RequireUpgrade func(ctx context.Context, feature string) error
 }
 
 // Handlers serves the routes.

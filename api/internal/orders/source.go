@@ -10,6 +10,7 @@ import (
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/purchase"
 	"github.com/amends-ledger/amends/internal/workflow/shop"
 	"github.com/amends-ledger/amends/orders"
 )
@@ -20,7 +21,7 @@ var sourceActor = domain.Actor{Role: domain.RolePlatform, ID: "order-source"}
 
 // source is where a merchant's orders are fetched: a connected shop, or the embedding program.
 type source struct {
-	order  func(ctx context.Context, merchant, orderNo string) (*types.OrderFacts, error)
+	order  func(ctx context.Context, merchant, orderNo string) (*types.OrderPut, error)
 	maxAge time.Duration // see shop.Shop
 	host   string
 }
@@ -28,19 +29,33 @@ type source struct {
 // sourceOf returns the zero source for a merchant that has only stored orders.
 func (s *Handlers) sourceOf(merchant string) (source, error) {
 	if s.Shop == nil {
-		return source{order: s.OrderSource}, nil
+		return s.embedded(), nil
 	}
 	connected, err := s.Shop(merchant)
 	if connected == nil {
-		return source{order: s.OrderSource}, err
+		return s.embedded(), err
 	}
-	return source{maxAge: connected.MaxAge, host: connected.Host(), order: func(ctx context.Context, merchant, orderNo string) (*types.OrderFacts, error) {
+	return source{maxAge: connected.MaxAge, host: connected.Host(), order: func(ctx context.Context, merchant, orderNo string) (*types.OrderPut, error) {
 		body, err := connected.Fetch(ctx, merchant, orderNo)
 		if body == nil {
 			return nil, err
 		}
 		return s.readResponse(body, orderNo)
 	}}, nil
+}
+
+// embedded is the source of the embedding program, if it has one.
+func (s *Handlers) embedded() source {
+	if s.OrderSource == nil {
+		return source{}
+	}
+	return source{order: func(ctx context.Context, merchant, orderNo string) (*types.OrderPut, error) {
+		facts, err := s.OrderSource(ctx, merchant, orderNo)
+		if facts == nil {
+			return nil, err
+		}
+		return &types.OrderPut{OrderNo: orderNo, OrderFacts: *facts}, err
+	}}
 }
 
 // HasSource reports whether a merchant's orders are fetched.
@@ -66,40 +81,26 @@ func (s *Handlers) Current(ctx context.Context, merchant, orderNo string) (*doma
 // Recheck is Current for a payout that was already requested. The ledger would keep the request's
 // facts of an order that is not found, so one that its source has dropped is an error here.
 func (s *Handlers) Recheck(ctx context.Context, merchant, orderNo string) (*domain.OrderFacts, error) {
-	facts, err := s.lookUp(ctx, merchant, orderNo)
-	if err == nil && facts == nil && s.HasSource(merchant) {
+	if !s.HasSource(merchant) {
+		return s.finder().OfPayout(ctx, merchant, orderNo)
+	}
+	facts, err := s.lookUpExact(ctx, merchant, orderNo)
+	if err == nil && facts == nil {
 		err = missingAtSource(orderNo, "cancel the payout")
 	}
-	return facts, err
+	return purchase.Under(orderNo, facts), err
 }
 
-// lookUp asks the merchant's source, if there is one, and otherwise returns the stored order.
-func (s *Handlers) lookUp(ctx context.Context, merchant, orderNo string) (*domain.OrderFacts, error) {
-	from, err := s.sourceOf(merchant)
-	if err != nil {
-		s.logFailure(ctx, merchant, err)
-		return nil, invalidAtSource("the connection's settings cannot be read; see Settings > Connections")
-	}
-	if from.order == nil {
-		return s.Orders.Order(ctx, merchant, orderNo)
-	}
-	if batch, ok := ctx.Value(prefetchKey{}).(prefetched); ok {
-		return batch.order(orderNo)
-	}
-	facts, err := shop.OncePerStep(ctx, merchant, orderNo, func() (*domain.OrderFacts, error) { return s.fetch(ctx, from, merchant, orderNo) })
-	if facts == nil {
-		return nil, err
-	}
-	named := *facts
-	named.Source = from.host
-	return &named, err
+// fetchOnce is fetch, once in a user's step.
+func (s *Handlers) fetchOnce(ctx context.Context, from source, merchant, orderNo string) (*domain.OrderFacts, error) {
+	return shop.OncePerStep(ctx, merchant, orderNo, func() (*domain.OrderFacts, error) { return s.fetch(ctx, from, merchant, orderNo) })
 }
 
-// fetch stores the source's response, and returns the order as it is then.
+// fetch stores the source's response, and returns the order as it is then. It may have another number.
 func (s *Handlers) fetch(ctx context.Context, from source, merchant, orderNo string) (*domain.OrderFacts, error) {
 	// In whole seconds, so that lookups in quick succession mostly write once.
 	asked := s.Clock.Now().UTC().Truncate(time.Second)
-	var facts *types.OrderFacts
+	var facts *types.OrderPut
 	err := s.calls.do(ctx, merchant, func(ctx context.Context) (err error) {
 		facts, err = from.order(ctx, merchant, orderNo)
 		return err
@@ -114,13 +115,13 @@ func (s *Handlers) fetch(ctx context.Context, from source, merchant, orderNo str
 	case facts == nil:
 		return nil, s.forgetFetch(ctx, merchant, orderNo)
 	}
-	_, err = s.put(ctx, &route.Call{Merchant: merchant, Actor: sourceActor}, orderNo, facts, asked)
+	_, err = s.put(ctx, &route.Call{Merchant: merchant, Actor: sourceActor}, facts.OrderNo, &facts.OrderFacts, asked)
 	if p, ok := errors.AsType[*route.Problem](err); ok && len(p.Errors) > 0 {
 		return nil, invalidAtSource(mistakeIn(p))
 	} else if err != nil {
 		return nil, err
 	}
-	return s.Orders.Order(ctx, merchant, orderNo)
+	return s.Orders.Order(ctx, merchant, facts.OrderNo)
 }
 
 // fallBack returns the stored order if the failure is temporary and the order was fetched recently.
@@ -133,7 +134,7 @@ func (s *Handlers) fallBack(ctx context.Context, merchant, orderNo string, maxAg
 	if !e.Temporary {
 		return nil, invalidAtSource(e.Cause)
 	}
-	stored, err := s.Orders.Order(ctx, merchant, orderNo)
+	stored, err := s.stored(ctx, merchant, orderNo)
 	if err != nil || stored != nil && s.Clock.Now().Sub(stored.FetchedAt).Abs() < maxAge {
 		return stored, err
 	}

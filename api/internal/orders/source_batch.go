@@ -27,11 +27,20 @@ type lookup struct {
 	err   error
 }
 
-func (p prefetched) order(orderNo string) (*domain.OrderFacts, error) {
-	if found := p[orderNo]; found != nil {
-		return found.facts, found.err
+func (s *Handlers) prefetchedOrder(ctx context.Context, batch prefetched, merchant, orderNo string) (*domain.OrderFacts, error) {
+	found := batch[orderNo]
+	if found == nil {
+		return nil, sourceUnavailable("it is too slow for a batch of this size")
 	}
-	return nil, sourceUnavailable("it is too slow for a batch of this size")
+	if found.facts == nil {
+		return nil, found.err
+	}
+	// The batch's later lookups may have stored other parts of the same purchase.
+	facts, err := s.stored(ctx, merchant, found.facts.ID)
+	if facts != nil {
+		facts.Source = found.facts.Source
+	}
+	return facts, err
 }
 
 // Prefetch fetches a batch's orders concurrently, each once. Under the returned context, Current

@@ -2,18 +2,20 @@ package orders
 
 import (
 	"net/http"
+	"slices"
 	"strings"
 
 	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow/shop"
 )
 
 // readResponse reads a shop's order as strictly as one of put-orders: a misspelt field could be
 // the refund.
-func (s *Handlers) readResponse(body []byte, orderNo string) (*types.OrderFacts, error) {
+func (s *Handlers) readResponse(body []byte, orderNo string) (*types.OrderPut, error) {
 	var untyped any
 	if err := route.StrictJSON(body, &untyped); err != nil {
 		return nil, &shop.Error{Cause: "invalid JSON: " + err.Error()}
@@ -29,12 +31,18 @@ func (s *Handlers) readResponse(body []byte, orderNo string) (*types.OrderFacts,
 	switch err := route.StrictJSON(body, &order); {
 	case err != nil:
 		return nil, &shop.Error{Cause: err.Error()}
-	case order.OrderNo != orderNo: // under two spellings, one order would have its limits twice
-		return nil, &shop.Error{Cause: "order_no: differs from the number that was requested"}
+	case !hasNumber(&order, orderNo): // a shop that ignores the query must not get its order paid
+		return nil, &shop.Error{Cause: "order_no: differs from the number that was requested, which is in neither other_numbers nor tracking_numbers"}
 	case order.Merge != nil:
 		return nil, &shop.Error{Cause: "merge: not allowed; return the whole order"}
 	}
-	return &order.OrderFacts, nil
+	return &order, nil
+}
+
+// hasNumber ignores case, as most shops' databases do. Limits count on the number that they return.
+func hasNumber(o *types.OrderPut, number string) bool {
+	all := slices.Concat([]string{o.OrderNo}, domain.Each(o.OtherNumbers), domain.Each(o.TrackingNumbers))
+	return slices.ContainsFunc(all, func(no string) bool { return strings.EqualFold(no, number) })
 }
 
 // mistakeIn describes the first validation error of a response.

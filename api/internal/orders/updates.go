@@ -119,8 +119,11 @@ func (s *Handlers) orderPatches(ctx context.Context, c *route.Call, all []types.
 	}
 	for i := range patches {
 		if erased.Withheld[patches[i].Facts.ID] {
-			patches[i].Item = ""
+			patches[i].Item, patches[i].OtherNumbers, patches[i].TrackingNumbers = "", nil, nil
 		}
+	}
+	if err == nil {
+		err = s.permitNumbers(ctx, patches)
 	}
 	if err == nil {
 		err = s.issuePayees(ctx, c, all, patches, erased)
@@ -136,6 +139,9 @@ func (s *Handlers) readPatch(ctx context.Context, c *route.Call, o *types.OrderP
 	facts, err := route.ImpersonalFacts(o.OrderNo, &o.OrderFacts)
 	if err == nil && o.Merge == nil { // a merge is checked against the stored order
 		err = checkPayable(facts)
+	}
+	if err == nil {
+		err = readNumbers(o, p)
 	}
 	if err != nil {
 		return err

@@ -72,12 +72,19 @@ func (s *Handlers) payoutCommand(ctx context.Context, c *route.Call, q *types.Pa
 		said := *c.Said + "\x00" + payee // both were looked up
 		c.Said = &said
 	}
-	return domain.RequestPayout{PayoutTerms: terms}, nil
+	request := domain.RequestPayout{PayoutTerms: terms}
+	if terms.OrderNo != q.OrderNo {
+		request.AskedOrderNo = q.OrderNo
+	}
+	return request, nil
 }
 
 // lookUpParties completes terms with the order, the customer and the account to pay.
 func (s *Handlers) lookUpParties(ctx context.Context, c *route.Call, q *types.PayoutRequest, terms *domain.PayoutTerms, issue issue) (err error) {
 	if terms.Order, terms.Customer, err = s.orderFacts(ctx, c, q, issue); err != nil {
+		return err
+	}
+	if err := s.numberPayout(ctx, c.Merchant, terms); err != nil {
 		return err
 	}
 	switch {
@@ -190,7 +197,14 @@ func (s *Handlers) orderFacts(ctx context.Context, c *route.Call, q *types.Payou
 	case q.OrderNo == "":
 		return nil, nil, nil
 	}
-	known, err := s.CurrentOrder(ctx, c.Merchant, q.OrderNo)
+	var known *domain.OrderFacts
+	var parts *[]string
+	var err error
+	if q.Order == nil {
+		known, err = s.CurrentOrder(ctx, c.Merchant, q.OrderNo)
+	} else {
+		known, parts, err = s.Sources.Stated(ctx, c.Merchant, q.OrderNo, domain.Each(q.Order.OtherNumbers))
+	}
 	if err == nil && known != nil {
 		err = s.Privacy.CheckNotErased(ctx, c.Merchant, known.Customer)
 	}
@@ -201,13 +215,20 @@ func (s *Handlers) orderFacts(ctx context.Context, c *route.Call, q *types.Payou
 	if err != nil {
 		return nil, nil, err
 	}
+	if known != nil && known.ID != stated.ID {
+		statedAsWhole(stated, known)
+	}
 	customer, err := s.statedParties(ctx, c, q, stated, issue)
 	if err == nil && known != nil {
 		if stated, err = s.latestFacts(ctx, c, stated, known); err == nil {
 			stated.Supersede(known)
 		}
 	}
-	return stated, customer, err
+	if err != nil {
+		return nil, nil, err
+	}
+	stated.Parts = parts
+	return stated, customer, nil
 }
 
 // platformOrders is an Orders that keeps the platform's facts beneath those from staff.

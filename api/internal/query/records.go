@@ -31,6 +31,9 @@ func (s *Reader) Order(ctx context.Context, c *route.Call, o *orders.Found) (typ
 	if out.Item, err = s.Privacy.Item(ctx, merchant, o); err != nil {
 		return out, err
 	}
+	if out.OtherNumbers, out.TrackingNumbers, err = s.Privacy.Numbers(ctx, merchant, o); err != nil {
+		return out, err
+	}
 	if out.Customer, err = s.Privacy.Masked(ctx, merchant, vault.Customer, o.Customer); err != nil || merchant == "" {
 		return out, err
 	}

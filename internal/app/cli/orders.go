@@ -69,6 +69,7 @@ func orderOf(ctx context.Context, s *call.Session, no string) (orderFacts, error
 	if err != nil {
 		return out, err
 	}
+	out.Order = o.OrderNo
 	out.State, out.Customer, out.PlacedAt, out.CompletedAt = cmp.Or(o.StateRead, o.State), o.Customer, s.Local(call.TimeOf(o.PlacedAt)), s.Local(call.TimeOf(o.CompletedAt))
 	out.Currency, out.Refunded, out.Compensated = o.Refunded.Currency, o.Refunded.Amount, o.Compensated.Amount
 	out.PaidOut, out.AskedFor, out.Payee = o.PaidOut.Amount, o.AskedFor.Amount, o.Payee

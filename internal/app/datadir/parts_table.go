@@ -129,6 +129,7 @@ func (h Home) Parts() []Part {
 		{Name: rel.cursorFile("rails"), Class: Derived, Live: Deleted, About: "open work of the payout dispatcher", positional: true, Check: "cursors"},
 		{Name: rel.cursorFile("timers"), Class: Derived, Live: Deleted, About: "pending timers", positional: true, Check: "cursors"},
 		{Name: rel.cursorFile(receipts.Cursor), Class: Derived, Live: Deleted, About: "electronic receipts and statement lines to fetch", positional: true, Check: "cursors"},
+		{Name: rel.cursorFile("refetch"), Class: Derived, Live: Deleted, About: "which paid orders were fetched from their source again", Check: "cursors"},
 		{Name: rel.cursorFile(LiveCursor), Class: Derived, Live: Deleted, About: "how far the log was searched for real providers", positional: true, Check: "cursors"},
 		{Name: rel.cursorFile(IndexCursor), Class: Derived, Live: Deleted, About: "an index of rare events, such as statements and changes of staff", Check: "cursors"},
 		{Name: rel.cursorFile(detectorsSnapshot), Class: Derived, Live: Deleted, About: "the recent payouts that the detectors remember", Check: "cursors"},

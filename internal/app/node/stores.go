@@ -16,6 +16,7 @@ import (
 	"github.com/amends-ledger/amends/internal/vfs"
 	"github.com/amends-ledger/amends/internal/workflow/attachment"
 	"github.com/amends-ledger/amends/internal/workflow/users"
+	"github.com/amends-ledger/amends/internal/workflow/purchase"
 	"github.com/amends-ledger/amends/orders"
 	"github.com/amends-ledger/amends/vault"
 )
@@ -45,13 +46,13 @@ func (m *Node) OpenOrders(ctx context.Context, h datadir.Home) (*orders.File, er
 	if m.shared != nil {
 		table, err := orders.OpenShared(ctx, m.shared, "")
 		if err == nil {
-			m.Ledger.LookAgain(table.Order)
+			m.Ledger.LookAgain(purchase.Finder{Orders: table, Ledger: m.Ledger}.OfPayout)
 		}
 		return table, err
 	}
 	table, err := h.OpenOrders(ctx, m.Store)
 	if err == nil {
-		m.Ledger.LookAgain(table.Order)
+		m.Ledger.LookAgain(purchase.Finder{Orders: table, Ledger: m.Ledger}.OfPayout)
 		m.Closing.Add("orders", func() error { return errors.Join(h.NoteOrders(context.Background()), table.Close()) })
 	}
 	return table, err

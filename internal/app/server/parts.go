@@ -163,6 +163,7 @@ func (o *Options) assemble(ctx context.Context, s *Service, p *parts) (http.Hand
 		return nil, errors.Join(err, server.Close())
 	}
 	o.retention(m, server, wall)
+	refetchOrders(m, h, server, wall)
 	s.SetUpPath = server.SetUpPath
 	p.owned = p.watch.HTTP(server.Owned())
 	m.AtEnd("exports", server.Close)
@@ -206,6 +207,7 @@ func partsOf(m *node.Node, h datadir.Home, wall clock.Clock) api.Options {
 	o.Attachments, o.FetchReceipt = m.Attachments, m.Receipts(h).Fetch
 	o.Readers = func(name string) follow.Keeper { return m.Cursor(h, name) }
 	o.LastErasure = h.LastErasure()
+	o.RequireUpgrade = m.Level.Require
 	o.Moves, o.Chart = h.Moves(m.Store), h.Path(datadir.ChartFile)
 	if m.Claims != nil {
 		o.ClaimURL = m.Claims.URL

@@ -111,7 +111,7 @@ func TestShopFailures(t *testing.T) {
 		"invalid JSON":        "<html>",
 		"empty":               "",
 		"larger than 64 KiB":  orderJSON("a", "paid") + strings.Repeat(" ", 64<<10),
-		"order_no: differs":   orderJSON("A", "paid"),
+		"order_no: differs":   orderJSON("b", "paid"),
 		"order_no":            with(`"order_no":"a",`, ""),
 		"refund:":             with("{", `{"refund":"80.00",`),
 		"merge":               with("{", `{"merge":{},`),

@@ -1,0 +1,171 @@
+package orders
+
+import (
+	"context"
+	"errors"
+	"net/http"
+	"slices"
+	"strings"
+
+	"github.com/amends-ledger/amends/api/internal/route"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/pasted"
+	"github.com/amends-ledger/amends/internal/workflow/privacy"
+	"github.com/amends-ledger/amends/internal/workflow/purchase"
+	"github.com/amends-ledger/amends/orders"
+)
+
+func (s *Handlers) finder() purchase.Finder {
+	return purchase.Finder{Orders: s.Orders, Ledger: s.Ledger}
+}
+
+// lookUp returns the main order of the purchase that a typed number means, or nil. This is the one
+// place that cleans such a number, for stored and fetched orders alike.
+func (s *Handlers) lookUp(ctx context.Context, merchant, text string) (*domain.OrderFacts, error) {
+	if batch, ok := ctx.Value(prefetchKey{}).(prefetched); ok {
+		return s.prefetchedOrder(ctx, batch, merchant, text)
+	}
+	spellings := pasted.OrderNumbers(text)
+	for _, number := range spellings {
+		facts, err := s.lookUpExact(ctx, merchant, number)
+		if facts != nil || err != nil {
+			return facts, err
+		}
+	}
+	found, err := s.inAnyCase(ctx, merchant, pasted.OrderNumber(text))
+	switch {
+	case err != nil || len(found) == 0 || slices.Contains(spellings, found[0]):
+		return nil, err
+	case len(found) > 1:
+		return nil, ambiguous(found)
+	}
+	return s.lookUpExact(ctx, merchant, found[0])
+}
+
+// inAnyCase returns the stored main numbers that differ from a number at most in case.
+func (s *Handlers) inAnyCase(ctx context.Context, merchant, number string) (all []string, err error) {
+	const enough = 10
+	store, ok := s.Orders.(privacy.OrderSearcher)
+	if !ok || strings.ToUpper(number) == strings.ToLower(number) {
+		return nil, nil
+	}
+	found, err := store.Search(ctx, orders.Query{Merchant: merchant, AnyCase: number, Limit: enough})
+	for i := range found {
+		all = append(all, found[i].ID)
+	}
+	return all, err
+}
+
+// lookUpExact asks the merchant's source, if there is one, and otherwise returns the stored order.
+func (s *Handlers) lookUpExact(ctx context.Context, merchant, number string) (*domain.OrderFacts, error) {
+	from, err := s.sourceOf(merchant)
+	if err != nil {
+		s.logFailure(ctx, merchant, err)
+		return nil, invalidAtSource("the connection's settings cannot be read; see Settings > Connections")
+	}
+	if from.order == nil {
+		return s.stored(ctx, merchant, number)
+	}
+	facts, err := s.fetchPurchase(ctx, from, merchant, number)
+	if facts != nil {
+		facts.Source = from.host
+	}
+	return facts, err
+}
+
+// fetchPurchase returns a main order only if the source has just supplied it.
+func (s *Handlers) fetchPurchase(ctx context.Context, from source, merchant, number string) (*domain.OrderFacts, error) {
+	fetched, err := s.fetchOnce(ctx, from, merchant, number)
+	if err != nil {
+		return nil, err
+	}
+	facts, err := s.stored(ctx, merchant, number) // other stored orders may have the number too
+	if err == nil && fetched != nil && fetched.ID != number {
+		facts, err = s.stored(ctx, merchant, fetched.ID)
+	}
+	switch {
+	case err != nil || facts == nil:
+		return nil, err
+	case fetched != nil && fetched.ID == facts.ID:
+		return facts, nil
+	case facts.ID == number: // the source has dropped it
+		return nil, nil
+	}
+	// The source knows the number only as a part, or not at all: the stored order names the main one.
+	main, err := s.fetchOnce(ctx, from, merchant, facts.ID)
+	if err != nil || main == nil {
+		return nil, err
+	}
+	if fetched != nil {
+		number = fetched.ID
+	}
+	facts, err = s.stored(ctx, merchant, number) // the main order may have lost the number
+	if err != nil || facts == nil {
+		return nil, err
+	}
+	if facts.ID != main.ID && (fetched == nil || facts.ID != fetched.ID) {
+		return nil, nil
+	}
+	return facts, nil
+}
+
+// stored returns the main order of the stored purchase that has exactly this number, or nil.
+func (s *Handlers) stored(ctx context.Context, merchant, number string) (*domain.OrderFacts, error) {
+	all, exact, err := s.purchases(ctx, merchant, number)
+	switch {
+	case err != nil || len(all) == 0:
+		return nil, err
+	case len(all) > 1 && !exact:
+		return nil, ambiguous(mainNumbers(all))
+	}
+	return s.finder().Facts(ctx, merchant, &all[0])
+}
+
+// purchases hides what only a number of an erased customer finds: an order that all merchants share
+// keeps its numbers until the last has erased them.
+func (s *Handlers) purchases(ctx context.Context, merchant, number string) (visible []orders.Purchase, exact bool, err error) {
+	all, exact, err := s.finder().Find(ctx, merchant, number)
+	for i := range all {
+		if i > 0 || !exact {
+			err = s.Privacy.CheckNotErased(ctx, merchant, all[i].Customer)
+		}
+		if err == nil {
+			visible = append(visible, all[i])
+		} else if !errors.Is(err, privacy.ErrErased) {
+			return nil, false, err
+		}
+		err = nil
+	}
+	return visible, exact, err
+}
+
+func mainNumbers(all []orders.Purchase) (numbers []string) {
+	for i := range all {
+		numbers = append(numbers, all[i].ID)
+	}
+	return numbers
+}
+
+// ambiguous counts as a failed lookup, so that a retry of an answered request still gets its response.
+func ambiguous(numbers []string) error {
+	return sourceError(route.NewProblem(http.StatusUnprocessableEntity, "ORDER_AMBIGUOUS", "the number fits several orders: "+strings.Join(numbers, ", "),
+		"use the main number of the order that you mean"))
+}
+
+// Stated returns the stored purchase of an order that a payout request states, with the parts that
+// the request lists. A program's number is not cleaned. If nothing is stored, only the parts are set.
+func (s *Handlers) Stated(ctx context.Context, merchant, number string, listed []string) (known *domain.OrderFacts, parts *[]string, err error) {
+	known, err = s.stored(ctx, merchant, number)
+	if err != nil {
+		return nil, nil, err
+	}
+	p := orders.Purchase{OrderFacts: domain.OrderFacts{ID: number}, Listed: listed}
+	if known != nil {
+		p.ID, p.Stored = known.ID, domain.Each(known.Parts)
+	}
+	facts, err := s.finder().Facts(ctx, merchant, &p)
+	if err != nil {
+		return nil, nil, err
+	}
+	return known, facts.Parts, nil
+}

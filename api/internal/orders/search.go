@@ -1,0 +1,100 @@
+package orders
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"github.com/amends-ledger/amends/internal/format/pasted"
+	"github.com/amends-ledger/amends/internal/workflow/privacy"
+	"github.com/amends-ledger/amends/orders"
+	"github.com/amends-ledger/amends/rails"
+)
+
+// search returns the orders of the first reading of a text that finds any. partial reports that
+// they only resemble it.
+func (s *Handlers) search(ctx context.Context, store privacy.OrderSearcher, q orders.Query) (found []orders.Found, partial bool, err error) {
+	if q.Number == "" {
+		found, err = store.Search(ctx, q)
+		return found, false, err
+	}
+	text, clean := q.Number, pasted.OrderNumber(q.Number)
+	page := orders.Query{Merchant: q.Merchant, After: q.After, Limit: q.Limit}
+	var readings []orders.Query
+	for _, number := range pasted.OrderNumbers(text) {
+		all, _, err := s.purchases(ctx, q.Merchant, number)
+		if err != nil {
+			return nil, false, err
+		}
+		reading := q
+		reading.Number = number
+		if len(all) > 0 && q.Merchant != "" {
+			reading.Number, reading.Numbers = "", mainNumbers(all)
+		}
+		readings = append(readings, reading)
+	}
+	if clean != "" {
+		anyCase, ending, upper := page, page, page
+		anyCase.AnyCase, ending.Ending, upper.Ending = clean, clean, strings.ToUpper(clean)
+		readings = append(readings, anyCase, ending, upper)
+	}
+	for _, reading := range readings {
+		found, err = store.Search(ctx, reading)
+		if err != nil || len(found) > 0 {
+			return found, false, err
+		}
+	}
+	if q.Merchant == "" {
+		return nil, false, nil
+	}
+	return s.searchRecent(ctx, store, page, text)
+}
+
+// recentOrders is how many of a merchant's newest orders are searched for what the vault has no
+// index of. Each takes a read of the vault.
+const recentOrders = 2_000
+
+// searchRecent finds orders by their whole payee account, or by part of a nickname. Part of a phone
+// number or an address finds nothing, or staff could spell out what is masked for them.
+func (s *Handlers) searchRecent(ctx context.Context, store privacy.OrderSearcher, page orders.Query, text string) (found []orders.Found, partial bool, err error) {
+	text = strings.ToLower(pasted.Number(text))
+	byPayee := pasted.AccountKind(text) != ""
+	if !byPayee && (utf8.RuneCountInString(text) < 2 || !strings.ContainsFunc(text, unicode.IsLetter)) {
+		return nil, false, nil
+	}
+	recent, err := store.Search(ctx, orders.Query{Merchant: page.Merchant, Limit: recentOrders})
+	if err != nil {
+		return nil, false, err
+	}
+	recent = recent[slices.IndexFunc(recent, func(o orders.Found) bool { return o.Key == page.After })+1:]
+	for i := 0; i < len(recent) && len(found) < page.Limit; i++ {
+		pseudonym, matches := recent[i].Customer, inNickname
+		if byPayee {
+			pseudonym, matches = recent[i].Payee, isAccount
+		}
+		if pseudonym == "" {
+			continue
+		}
+		value, err := s.Privacy.Value(ctx, page.Merchant, pseudonym)
+		if err != nil {
+			return nil, false, err
+		}
+		if matches(value, text) {
+			found = append(found, recent[i])
+		}
+	}
+	return found, !byPayee && len(found) > 0, nil
+}
+
+func inNickname(customer, text string) bool {
+	_, err := rails.ParseAccount(customer)
+	isNickname := err != nil && pasted.AccountKind(customer) == ""
+	return isNickname && strings.Contains(strings.ToLower(pasted.Number(customer)), text)
+}
+
+func isAccount(payee, text string) bool {
+	account, err := rails.ParseAccount(payee)
+	return err == nil && strings.EqualFold(account.ID, strings.Join(strings.Fields(text), ""))
+}

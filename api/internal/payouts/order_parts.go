@@ -1,0 +1,58 @@
+package payouts
+
+import (
+	"context"
+	"slices"
+
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/purchase"
+)
+
+// numberPayout gives a request the main number of its order. One that continues a payout of a part,
+// by replacing it or following it up, gets that part's number: limits count the same under both.
+func (s *Handlers) numberPayout(ctx context.Context, merchant string, t *domain.PayoutTerms) error {
+	if t.Order == nil {
+		return nil
+	}
+	t.OrderNo = t.Order.ID
+	parts := domain.Each(t.Order.Parts)
+	if len(parts) == 0 {
+		return nil
+	}
+	named := slices.DeleteFunc([]string{t.Replaces, t.Earlier}, func(no string) bool { return no == "" })
+	candidates := slices.Clone(named)
+	for _, no := range append([]string{t.OrderNo}, parts...) {
+		err := s.Ledger.ViewOrder(ctx, merchant, no, func(m *domain.Merchant) {
+			if o := m.Orders[no]; o != nil {
+				for _, unpaid := range o.Unpaid {
+					candidates = append(candidates, unpaid.Payout)
+				}
+			}
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return s.Ledger.ViewPayouts(ctx, merchant, candidates, func(m *domain.Merchant) {
+		for i, no := range candidates {
+			p := m.Payouts[no]
+			if p == nil || i >= len(named) && p.Money != t.Money {
+				continue
+			}
+			if slices.Contains(parts, p.Order) {
+				t.OrderNo, t.Order = p.Order, purchase.Under(p.Order, t.Order)
+			}
+			return
+		}
+	})
+}
+
+// statedAsWhole turns what a request states of a part into facts of its main order, which is stored.
+// They can only narrow what may be paid.
+func statedAsWhole(part, main *domain.OrderFacts) {
+	part.ID, part.Total, part.PlacedAt, part.CompletedAt = main.ID, main.Total, main.PlacedAt, main.CompletedAt
+	part.Version, part.ChangedAt = main.Version, main.ChangedAt
+	if main.Refunded.Minor >= part.Refunded.Minor {
+		part.Refunded = main.Refunded
+	}
+}

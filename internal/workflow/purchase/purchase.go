@@ -1,0 +1,100 @@
+// Package purchase gives a decision the facts of a whole purchase: its main order, and the other
+// numbers under which payouts and refunds count against it.
+package purchase
+
+import (
+	"context"
+	"slices"
+
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow"
+	"github.com/amends-ledger/amends/ledger"
+	"github.com/amends-ledger/amends/orders"
+)
+
+// Finder reads stored orders.
+type Finder struct {
+	Orders workflow.Orders // only an *orders.File knows other numbers
+	Ledger *ledger.Ledger
+}
+
+// Find is orders.File.Purchases for any store.
+func (f Finder) Find(ctx context.Context, merchant, number string) (all []orders.Purchase, exact bool, err error) {
+	if file, ok := f.Orders.(interface {
+		Purchases(ctx context.Context, merchant, number string) ([]orders.Purchase, bool, error)
+	}); ok {
+		return file.Purchases(ctx, merchant, number)
+	}
+	facts, err := f.Orders.Order(ctx, merchant, number)
+	if err != nil || facts == nil {
+		return nil, false, err
+	}
+	return []orders.Purchase{{OrderFacts: *facts}}, true, nil
+}
+
+// Facts returns what to decide on. They go into the log, which cannot be erased, so their parts
+// are only the numbers that are kept for ever anyway: those of stored orders, payouts and refunds.
+func (f Finder) Facts(ctx context.Context, merchant string, p *orders.Purchase) (*domain.OrderFacts, error) {
+	parts := slices.Clone(p.Stored)
+	for _, no := range p.Listed {
+		used := false
+		err := f.Ledger.ViewOrder(ctx, merchant, no, func(m *domain.Merchant) { used = m.Orders[no] != nil })
+		if err != nil {
+			return nil, err
+		}
+		if used && no != p.ID && !slices.Contains(parts, no) {
+			parts = append(parts, no)
+		}
+	}
+	slices.Sort(parts)
+	facts := p.OrderFacts
+	facts.Parts = domain.Several(parts)
+	return &facts, nil
+}
+
+// Under returns the facts of a purchase for a payout that has another of its numbers.
+func Under(number string, facts *domain.OrderFacts) *domain.OrderFacts {
+	if facts == nil || facts.ID == number {
+		return facts
+	}
+	parts := append(slices.Clone(domain.Each(facts.Parts)), facts.ID)
+	parts = slices.DeleteFunc(parts, func(no string) bool { return no == number })
+	slices.Sort(parts)
+	renamed := *facts
+	renamed.ID, renamed.Parts = number, &parts
+	return &renamed
+}
+
+// OfPayout returns the facts for a step of a payout that was requested under a number, or nil. It
+// is a ledger.Orders.
+func (f Finder) OfPayout(ctx context.Context, merchant, number string) (*domain.OrderFacts, error) {
+	all, exact, err := f.Find(ctx, merchant, number)
+	if err != nil || len(all) == 0 || !exact && len(all) > 1 {
+		return nil, err
+	}
+	facts, err := f.Facts(ctx, merchant, &all[0])
+	return Under(number, facts), err
+}
+
+// WithParts adds to some numbers all others under which their purchases may have payouts.
+func (f Finder) WithParts(ctx context.Context, merchant string, numbers []string) ([]string, error) {
+	file, ok := f.Orders.(*orders.File)
+	if !ok {
+		return numbers, nil
+	}
+	if some, err := file.HasOtherNumbers(ctx); err != nil || !some { // an import may have thousands of refunds
+		return numbers, err
+	}
+	all := slices.Clone(numbers)
+	for _, number := range numbers {
+		found, _, err := file.Purchases(ctx, merchant, number)
+		if err != nil {
+			return nil, err
+		}
+		if len(found) > 0 {
+			all = append(all, slices.Concat([]string{found[0].ID}, found[0].Stored, found[0].Listed)...)
+		}
+	}
+	slices.Sort(all)
+	return slices.Compact(all), nil
+}
