@@ -14,7 +14,9 @@ func (b *book) askAutomated(s *step, p *payout, a *account, v *domain.PayoutRequ
 		}
 		return
 	}
-	isLimit := func(x excess) bool { return x.rule != domain.RulePayeeNotOnOrder && x.name != "approval_percent" }
+	isLimit := func(x excess) bool {
+		return x.rule != domain.RulePayeeNotOnOrder && x.rule != domain.RuleCustomerMarked && x.name != "approval_percent"
+	}
 	o, _ := b.orders.get(p.order)
 	var why string
 	switch {

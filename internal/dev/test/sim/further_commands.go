@@ -75,7 +75,9 @@ func (w *world) furtherCommands(s *shop) []deed {
 	}
 	for _, id := range slices.Sorted(maps.Keys(b.breaks)) {
 		if b.byNo[b.breaks[id]] == nil { // the others are the evidence for checkMoney
-			all = append(all, deed{byPlatform, domain.CloseBreak{Break: id, Resolution: "our_error"}})
+			closing := deed{byPlatform, domain.CloseBreak{Break: id, Resolution: "our_error"}}
+			all = append(all, slices.Repeat([]deed{closing}, len(all))...) // few seeds have such a break
+			break
 		}
 	}
 	for _, p := range b.papers {
