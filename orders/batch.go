@@ -102,6 +102,7 @@ func (b *batch) apply(known []entry, p *Patch) (out outcome, err error) {
 	if b.Staff != "" && !changed && next.Item == stored.Item {
 		return out, nil
 	}
+	next.Digest = b.digestToStore(p, next, kept)
 	out.next.facts = next
 	if b.Staff == "" {
 		out.drop = superseded(known, &out, p)

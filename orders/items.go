@@ -135,7 +135,8 @@ func (r *record) eraseItem() bool {
 	if r == nil {
 		return false
 	}
-	had := r.Item != "" || !r.Numbers.none()
+	had := r.Item != "" || !r.Numbers.none() || r.Digest != ""
 	r.Item, r.Numbers = "", numbers{}
+	r.Digest = "" // it would confirm a guess of the customer's account
 	return r.Platform.eraseItem() || had
 }

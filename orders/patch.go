@@ -31,6 +31,8 @@ type Patch struct {
 	// OtherNumbers are those of the order's sub-orders and parts, and TrackingNumbers those of its
 	// parcels: see Purchases. nil keeps the stored ones.
 	OtherNumbers, TrackingNumbers *[]string
+	// Digest identifies the update to its source, which need not send it again: see File.Digests.
+	Digest string
 }
 
 // record is an order as it is stored. Its total is before refunds.
@@ -43,6 +45,7 @@ type record struct {
 
 	Numbers   numbers   `json:"numbers,omitzero"`
 	FirstSeen time.Time `json:"first_seen,omitzero"` // only if it has no date
+	Digest    string    `json:"digest,omitempty"`
 }
 
 // Merged is the result of Merge.

@@ -53,6 +53,7 @@ type rareFacts struct {
 
 	Numbers   numbers   `json:"numbers,omitzero"`
 	FirstSeen time.Time `json:"first_seen,omitzero"`
+	Digest    string    `json:"digest,omitempty"`
 }
 
 func newRow(merchant string, o *record) (row, error) {
@@ -71,8 +72,8 @@ func newRow(merchant string, o *record) (row, error) {
 		}
 		r.times[i] = string(text)
 	}
-	if o.fromStaff() || len(o.Refunds) > 0 || o.Platform != nil || !o.Numbers.none() || !o.FirstSeen.IsZero() {
-		text, err := json.Marshal(rareFacts{o.Supplied, o.Refunds, o.Platform, o.Numbers, o.FirstSeen})
+	if o.fromStaff() || len(o.Refunds) > 0 || o.Platform != nil || !o.Numbers.none() || !o.FirstSeen.IsZero() || o.Digest != "" {
+		text, err := json.Marshal(rareFacts{o.Supplied, o.Refunds, o.Platform, o.Numbers, o.FirstSeen, o.Digest})
 		if err != nil {
 			return r, err
 		}
@@ -113,6 +114,7 @@ func (r *row) record() (*record, error) {
 		Total:    domain.Money{Minor: r.total, Currency: domain.Currency(r.currency)},
 		Refunded: domain.Money{Minor: r.refunded, Currency: domain.Currency(r.refundCurrency)},
 	}}
+	o.Digest = rare.Digest
 	for i, t := range o.times() {
 		if r.times[i] == "" {
 			continue

@@ -124,7 +124,8 @@ type OrdersPut struct {
 type OrderPut struct {
 	OrderNo string `json:"order_no" minLength:"1" maxLength:"128" example:"2026030100017"`
 	OrderFacts
-	Merge *OrderMerge `json:"merge,omitempty" doc:"How to combine these details with the stored order. Without it, they replace the order"`
+	Merge  *OrderMerge `json:"merge,omitempty" doc:"How to combine these details with the stored order. Without it, they replace the order"`
+	Digest string      `json:"digest,omitempty" doc:"Identifies these details, so that compare-orders can tell whether they need to be sent again" maxLength:"64"`
 }
 
 // OrderMerge describes order details from a source that does not have all of them.

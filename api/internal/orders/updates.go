@@ -128,6 +128,11 @@ func (s *Handlers) orderPatches(ctx context.Context, c *route.Call, all []types.
 	if err == nil {
 		err = s.issuePayees(ctx, c, all, patches, erased)
 	}
+	for i := range patches {
+		if erased.Withheld[patches[i].Facts.ID] { // it covers the erased customer or account
+			patches[i].Digest = ""
+		}
+	}
 	if len(erased.Withheld)+len(erased.Returned) > 0 {
 		s.Log.InfoContext(ctx, "api: orders name erased people", "merchant", c.Merchant, "erased", len(erased.Withheld), "returned", len(erased.Returned))
 	}
@@ -146,7 +151,7 @@ func (s *Handlers) readPatch(ctx context.Context, c *route.Call, o *types.OrderP
 	if err != nil {
 		return err
 	}
-	p.Item = redact.Personal(o.Item, o.OrderNo)
+	p.Item, p.Digest = redact.Personal(o.Item, o.OrderNo), o.Digest
 	if p.Facts = *facts; o.Merge == nil {
 		return nil
 	}
