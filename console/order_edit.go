@@ -68,6 +68,7 @@ func showOrderEdit(v *visit) (any, error) {
 		if err != nil {
 			return nil, err
 		}
+		view.OrderNo = o.OrderNo // the address may have another of its numbers
 		view.Account = v.accountFields(o.PayeeKinds)
 		view.Item, view.Customer, view.Sample = o.Item, o.Customer, cmp.Or(o.Paid, view.Sample)
 		view.Was = map[string]string{"total": view.Sample.Amount, "refunded": o.Refunded.Amount, "state": o.State, "placed": ""}

@@ -97,12 +97,27 @@ var orderPage = page{
 		}
 		filter := client.PayoutFilter{OrderNo: o.OrderNo}
 		payouts, err := v.merchant.PayoutsPage(v.Context(), filter, client.Page{Limit: ordersShown, Cursor: v.URL.Query().Get(cursorParameter)})
+		if err == nil && payouts.Next == "" {
+			payouts.Payouts, err = v.withPayoutsOfParts(payouts.Payouts, &o, client.PayoutFilter{})
+		}
 		for _, p := range payouts.Payouts {
 			view.Payouts = append(view.Payouts, orderPayout{p, v.at(p.RequestedAt)})
 		}
 		view.Pager = v.newPager(payouts.Next)
 		return view, err
 	},
+}
+
+// withPayoutsOfParts appends the payouts that were requested under an order's other numbers.
+func (v *visit) withPayoutsOfParts(all []types.Payout, o *types.Order, filter client.PayoutFilter) ([]types.Payout, error) {
+	for _, filter.OrderNo = range o.Parts {
+		page, err := v.merchant.PayoutsPage(v.Context(), filter, client.Page{Limit: ordersShown})
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, page.Payouts...)
+	}
+	return all, nil
 }
 
 type orderView struct {

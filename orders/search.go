@@ -211,6 +211,9 @@ func (f *File) Search(ctx context.Context, q Query) ([]Found, error) {
 }
 
 func (f *sqliteTable) search(ctx context.Context, q Query) (all []foundRow, err error) {
+	if !f.some.Load() {
+		return nil, nil
+	}
 	for _, l := range sqlite.lookups(q) {
 		err := eachRow(ctx, f.db, func(r *row) error {
 			all = append(all, foundRow{no: r.no, merchant: r.merchant, key: r.key(), placed: r.placed, rank: r.no + "\x00" + r.merchant, read: r.record})

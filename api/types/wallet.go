@@ -192,6 +192,7 @@ type Order struct {
 
 	OtherNumbers    *[]string `json:"other_numbers,omitempty" doc:"Numbers of its sub-orders and of the parts of a split. The totals include their payouts and refunds" maxItems:"400"`
 	TrackingNumbers *[]string `json:"tracking_numbers,omitempty" maxItems:"200"`
+	Parts           []string  `json:"parts,omitempty" doc:"Other numbers of the purchase that were orders of their own, and so may have payouts" maxItems:"500"`
 	AlsoFits        []string  `json:"also_fits,omitempty" doc:"Further orders that have the requested number as an other or tracking number" maxItems:"20"`
 }
 

@@ -25,8 +25,11 @@ func (s *Handlers) lookUp(ctx context.Context, merchant, text string) (*domain.O
 	if batch, ok := ctx.Value(prefetchKey{}).(prefetched); ok {
 		return s.prefetchedOrder(ctx, batch, merchant, text)
 	}
+	if facts, err := s.lookUpExact(ctx, merchant, text); facts != nil || err != nil { // nearly every request
+		return facts, err
+	}
 	spellings := pasted.OrderNumbers(text)
-	for _, number := range spellings {
+	for _, number := range spellings[1:] {
 		facts, err := s.lookUpExact(ctx, merchant, number)
 		if facts != nil || err != nil {
 			return facts, err

@@ -125,6 +125,7 @@ func (s *Handlers) getOrder(ctx context.Context, c *route.Call, in *orderRead) (
 		return out, err
 	}
 	b := &out.Body
+	b.Parts = partsOf(facts)
 	if s.PayeeKinds != nil {
 		b.PayeeKinds = s.PayeeKinds(c.Merchant)
 	}
