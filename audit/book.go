@@ -141,6 +141,8 @@ func (b *book) take(c *Checker, s *step, body domain.Event) {
 		if p := b.move(s, v.Payout, awaitingApproval, from, awaitingApproval); p != nil && p.approved {
 			p.over, p.approved = nil, false // that approval settled the limits of the request, and no more
 		}
+	case domain.PayoutRefused:
+		b.checkRemedy(s, v)
 	case domain.PayoutApproved:
 		b.approve(s, v)
 	case domain.SMSChallengeIssued:

@@ -96,7 +96,10 @@ func (b *book) checkApprover(s *step, p *payout, v domain.PayoutApproved) {
 			s.fail(I4, "agent %s approves payout %s without the right to", by.ID, v.Payout)
 		}
 	case v.Self:
-		sole := p.administrator == domain.AdministratorSole || p.phase == awaitingApproval // only a request records it
+		sole := p.administrator == domain.AdministratorSole || p.phase == awaitingApproval // up to 0.5.0, only a request records it
+		if v.Administrator != "" {
+			sole = v.Administrator == domain.AdministratorSole
+		}
 		if p.account != "" && !automated || mode != domain.SelfApprovalAlways && (mode != domain.SelfApprovalSole || !sole) {
 			s.fail(I4, "payout %s is approved by its requester, which the policy does not allow", v.Payout)
 		}

@@ -24,6 +24,7 @@ const (
 	I3 Invariant = "I3"
 	// I4: no quota, count or limit is exceeded, but by a payout whose approval
 	// names the excess. Likewise for a replacement that risks a second payment.
+	// A refusal offers no amount that exceeds one.
 	I4 Invariant = "I4"
 	// I5: nothing is submitted without a confirmation or an exemption in force.
 	I5 Invariant = "I5"

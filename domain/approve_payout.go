@@ -26,6 +26,8 @@ type ApprovalRequested struct {
 type ApprovePayout struct {
 	Payout string `json:"payout_no"`
 	Why    string `json:"why,omitempty"`
+	// Figures, if set, is Payout.Figures as the approver saw it. The approval is refused if they differ.
+	Figures string `json:"figures,omitempty"`
 
 	Administrator string `json:"-"` // as in PayoutTerms, for the approver
 	// Order is the payout's order as it is now. The ledger looks it up.
@@ -45,6 +47,8 @@ type PayoutApproved struct {
 	Why    string    `json:"why,omitempty"`
 	// Self is set if no second person approved: the requester is both owner and administrator.
 	Self bool `json:"self,omitempty"`
+	// Administrator is as in PayoutTerms, at the time of a self-approval. Releases up to 0.5.0 omit it.
+	Administrator string `json:"administrator,omitempty"`
 	// Order is as in SMSConfirmed.
 	Order *OrderFacts `json:"order,omitempty"`
 }
@@ -84,11 +88,7 @@ func (c ApprovePayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if failures != nil {
 		return refuse(c, c.Payout, failures...), nil
 	}
-	f, same := m.selfApproval(p, &meta)
-	// An administrator who is the owner is no second person, even if a backend or the CLI sent the request.
-	if !same && c.Administrator != "" && meta.Actor.Role == RolePlatform && m.CountsAsOwners(p) {
-		f, same = Failure{Rule: RuleApproverIsRequester, Name: meta.Actor.String(), Used: samePerson}, true
-	}
+	f, same := m.sameAsRequester(p, &meta, c.Administrator)
 	if same && !m.MayApproveOwn(p, meta.Actor, c.Administrator) {
 		return refuse(c, c.Payout, f), nil
 	}
@@ -100,6 +100,9 @@ func (c ApprovePayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 	}
 	if failures := p.reservedForPlatform(meta.Actor); failures != nil && !same {
 		return refuse(c, c.Payout, failures...), nil
+	}
+	if c.Figures != "" && c.Figures != p.Figures() {
+		return refuse(c, c.Payout, Failure{Rule: RuleApprovalOutdated}), nil
 	}
 	at := atApproval
 	if p.claimed() {
@@ -114,6 +117,9 @@ func (c ApprovePayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 		return append([]Event{again}, refuse(c, c.Payout, v.failures...)...), nil
 	}
 	approved := PayoutApproved{Payout: p.No, Excess: p.Excess, Why: c.Why, Self: same, Order: v.order}
+	if same {
+		approved.Administrator = c.Administrator
+	}
 	if p.claimed() { // its code was entered before the claim
 		return []Event{approved, ClaimAccepted{Payout: p.No, Rail: p.Claim.Rail}}, nil
 	}

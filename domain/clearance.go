@@ -5,7 +5,7 @@ import "time"
 // Values of Policy.OwnerSelfApproval. A policy without one decides as with SelfApprovalNever.
 const (
 	SelfApprovalNever  = "never"
-	SelfApprovalSole   = "sole_merchant" // only while the ledger has no other merchant
+	SelfApprovalSole   = "sole_merchant" // only while the owner owns every merchant of the ledger
 	SelfApprovalAlways = "always"
 )
 
@@ -14,10 +14,10 @@ func SelfApprovalModes() []string {
 	return []string{SelfApprovalNever, SelfApprovalSole, SelfApprovalAlways}
 }
 
-// Values of PayoutTerms.Administrator: the owner also administers a ledger that has
+// Values of PayoutTerms.Administrator: the owner also administers the ledger, and
 const (
-	AdministratorSole   = "sole"   // no other merchant
-	AdministratorShared = "shared" // other merchants too
+	AdministratorSole   = "sole"   // owns all its merchants
+	AdministratorShared = "shared" // shares it with other owners
 )
 
 // AllowsSelfApproval reports whether an owner with that PayoutTerms.Administrator needs no second person.
@@ -87,12 +87,16 @@ func (p *Payout) noteVerified(at time.Time) {
 	p.setClearance(c)
 }
 
-// appendVerified appends what follows a payout's correct code.
-func (m *Merchant) appendVerified(events []Event, p *Payout, v verdict, at time.Time) []Event {
+// appendVerified appends what follows a payout's correct code. current is ConfirmSMS.Administrator.
+func (m *Merchant) appendVerified(events []Event, p *Payout, v verdict, current *string, at time.Time) []Event {
+	policy, administrator := &m.Adopted.Policy, p.clearance().Administrator
+	if current != nil && policy.AllowsSelfApproval(administrator) {
+		administrator = *current
+	}
 	switch {
 	case p.Excess == nil && v.failures == nil:
-	case v.failures == nil && m.Adopted.Policy.AllowsSelfApproval(p.clearance().Administrator):
-		events = append(events, PayoutApproved{Payout: p.No, Excess: p.Excess, Self: true, Order: v.order})
+	case v.failures == nil && policy.AllowsSelfApproval(administrator):
+		events = append(events, PayoutApproved{Payout: p.No, Excess: p.Excess, Self: true, Administrator: administrator, Order: v.order})
 	default:
 		return append(events, m.askApproval(p.No, mergeFailures(p.Excess, v.failures), at))
 	}

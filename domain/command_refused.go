@@ -9,6 +9,8 @@ type CommandRefused struct {
 	// Challenge and Attempt identify the refused confirmation attempt, if any.
 	Challenge string `json:"challenge,omitempty"`
 	Attempt   int    `json:"attempt,omitempty"`
+	// Remedy is set if a waiting payout fails several rules.
+	Remedy *Remedy `json:"remedy,omitempty"`
 }
 
 func (e CommandRefused) spec() eventSpec { return eventSpec{"CommandRefused", 1, e.Payout} }

@@ -28,6 +28,9 @@ type ConfirmSMS struct {
 	Code   string         `json:"-"` // as it was typed, see TypedCode; never stored, logged or fingerprinted
 	// Session is as in PayoutTerms, for the session that enters the code.
 	Session string `json:"-"`
+	// Administrator is as in PayoutTerms, for the owner as of now; nil if it was not looked up. A code
+	// replaces an approval only if both it and the request's value allow that.
+	Administrator *string `json:"-"`
 }
 
 // SMSAttempted records a confirmation attempt before the code is compared.
@@ -49,6 +52,8 @@ type CompareSMS struct {
 
 	Orders  *[]*OrderFacts `json:"-"` // as in ConfirmSMS
 	Session string         `json:"-"` // as in ConfirmSMS
+
+	Administrator *string `json:"-"` // as in ConfirmSMS
 }
 
 // SMSConfirmed records that the code matched.
@@ -174,7 +179,7 @@ func (c CompareSMS) decide(m *Merchant, meta Meta) ([]Event, error) {
 		for _, q := range group {
 			v := m.reevaluate(atCode, q, meta, q.orderAmong(Each(c.Orders)), nil)
 			events = append(events, SMSConfirmed{Payout: q.No, Challenge: c.Challenge, Attempt: c.Attempt, Order: v.order})
-			events = m.appendVerified(m.appendCover(events, q, c.Session, &meta), q, v, r.at)
+			events = m.appendVerified(m.appendCover(events, q, c.Session, &meta), q, v, c.Administrator, r.at)
 		}
 		return events, nil
 	}

@@ -55,6 +55,7 @@ func (m *Merchant) eventsOf(cmd Command, meta Meta) ([]Event, error) {
 	if err != nil {
 		return nil, err
 	}
+	m.addRemedy(events, cmd, meta)
 	own := len(events)
 	events = m.settleChains(events, meta.EffectiveAt)
 	if n := len(events); n > own && n > maxStatementEvents { // only a statement comes close

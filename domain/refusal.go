@@ -65,6 +65,7 @@ const (
 	RuleSMSLimitExceeded     Rule = "SMS_LIMIT_EXCEEDED"
 	RuleSMSVoid              Rule = "SMS_VOID" // a payout that the code was issued for has changed, or the phone has
 	RuleApproverIsRequester  Rule = "APPROVER_IS_REQUESTER"
+	RuleApprovalOutdated     Rule = "APPROVAL_OUTDATED" // the approval names other figures than the payout has
 	RulePayoutStateForbidden Rule = "PAYOUT_STATE_FORBIDDEN"
 	RulePayoutMissing        Rule = "PAYOUT_MISSING"
 	RuleReturnWindowClosed   Rule = "RETURN_WINDOW_CLOSED"
@@ -116,9 +117,11 @@ type Failure struct {
 // and not logged as one.
 type Refusal struct {
 	Failures []Failure `json:"failures"`
+	// Remedy is nil if the first failure is all that counts, and for refusals of releases up to 0.5.0.
+	Remedy *Remedy `json:"remedy,omitempty"`
 }
 
-// Outcome is the rule that decided: the first failing one.
+// Outcome is the refusal's code: the first failing rule. See also Deciding.
 func (r *Refusal) Outcome() Rule { return r.Failures[0].Rule }
 
 func (r *Refusal) Error() string {

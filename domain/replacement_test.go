@@ -165,7 +165,7 @@ func TestCodeDoesNotAcceptTheRisk(t *testing.T) {
 		t.Fatalf("after its code the replacement is %s", got)
 	}
 	events := w.do(ApprovePayout{Payout: b, Administrator: AdministratorSole}, byOwner)
-	want := PayoutApproved{Payout: b, Self: true, Excess: []Failure{{Rule: RuleReplacementAtRisk, Name: "provider", Earlier: a}}}
+	want := PayoutApproved{Payout: b, Self: true, Administrator: AdministratorSole, Excess: []Failure{{Rule: RuleReplacementAtRisk, Name: "provider", Earlier: a}}}
 	if diff := cmp.Diff(want, events[0]); diff != "" {
 		t.Error(diff)
 	}

@@ -60,8 +60,8 @@ type PayoutTerms struct {
 	// Session stands for the login session that sent the request. It is recorded only while the
 	// owner allows covers. The edge sets it; it is not part of the request.
 	Session string `json:"session,omitempty"`
-	// Administrator is sole or shared if the requester also administers the ledger, which has no
-	// other merchants or has some. It is recorded only where owner_self_approval applies. The edge
+	// Administrator is set if the requester also administers the ledger: sole if they own all its
+	// merchants, otherwise shared. It is recorded only where owner_self_approval applies. The edge
 	// sets it; it is not part of the request.
 	Administrator string `json:"administrator,omitempty"`
 }
@@ -113,6 +113,7 @@ type PayoutRefused struct {
 	PayoutTerms
 	Labels
 	Failures []Failure `json:"failures"`
+	Remedy   *Remedy   `json:"remedy,omitempty"`
 }
 
 func (RequestPayout) spec() spec         { return spec{name: "RequestPayout", kind: underPolicy} }

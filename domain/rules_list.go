@@ -16,7 +16,7 @@ var allRules = [...]Rule{
 
 	RuleRoleForbidden, RuleMerchantExists, RuleAgentExists, RuleAgentMissing, RuleLimitAbovePolicy,
 	RuleSMSWrong, RuleSMSExpired, RuleSMSLocked, RuleSMSResendTooSoon, RuleSMSLimitExceeded, RuleSMSVoid,
-	RuleApproverIsRequester, RulePayoutStateForbidden, RulePayoutMissing, RuleReturnWindowClosed,
+	RuleApproverIsRequester, RuleApprovalOutdated, RulePayoutStateForbidden, RulePayoutMissing, RuleReturnWindowClosed,
 	RuleProviderDisagrees, RuleProviderSilent,
 	RuleDisputeMissing, RuleDisputeNotYours, RuleFollowUpInvalid,
 	RuleFindingMissing, RuleErasureHeld, RuleStatementExists, RuleBreakMissing, RuleDayNotOver,

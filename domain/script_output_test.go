@@ -29,7 +29,7 @@ func (s *script) render(e Event) string {
 	long := slices.Contains([]string{"PayoutRequested", "PayoutRefused", "PolicyPublished", "PolicyAdopted", "StatementImported"}, name)
 	line, below := name, ""
 	for _, f := range fields(s.t, data) {
-		if long && slices.Contains(hiddenFields, f.name) {
+		if f.name == "remedy" || long && slices.Contains(hiddenFields, f.name) {
 			continue
 		}
 		if f.name == "failures" || f.name == "excess" {

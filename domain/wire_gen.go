@@ -251,6 +251,9 @@ func appendPayoutRefused(b []byte, v *PayoutRefused, odd *bool) []byte {
 		}
 		b = append(b, ']')
 	}
+	if v.Remedy != nil {
+		b = appendRemedy(append(b, `,"remedy":`...), v.Remedy, odd)
+	}
 	return append(b, '}')
 }
 
@@ -383,6 +386,15 @@ func (r *wireReader) readPayoutRefused(v *PayoutRefused) bool {
 		}
 	default:
 		return false
+	}
+	if r.lit(`,"remedy":`) {
+		if !r.lit(`null`) {
+			p1 := new(Remedy)
+			if !r.readRemedy(p1) {
+				return false
+			}
+			v.Remedy = p1
+		}
 	}
 	return r.lit(`}`)
 }
@@ -1271,6 +1283,60 @@ func (r *wireReader) readFailure(v *Failure) bool {
 	return r.lit(`}`)
 }
 
+func appendRemedy(b []byte, v *Remedy, odd *bool) []byte {
+	b = append(b, `{"lifted_by":`...)
+	if v.LiftedBy == nil {
+		b = append(b, `null`...)
+	} else {
+		b = append(b, '[')
+		for i1 := range v.LiftedBy {
+			if i1 > 0 {
+				b = append(b, ',')
+			}
+			b = appendString(b, v.LiftedBy[i1])
+		}
+		b = append(b, ']')
+	}
+	if v.Largest != nil {
+		b = (*v.Largest).appendWire(append(b, `,"largest":`...), odd)
+	}
+	return append(b, '}')
+}
+
+func (r *wireReader) readRemedy(v *Remedy) bool {
+	if !r.lit(`{"lifted_by":`) {
+		return false
+	}
+	switch {
+	case r.lit(`null`):
+	case r.lit(`[]`):
+		v.LiftedBy = []string{}
+	case r.lit(`[`):
+		for more := true; more; more = r.lit(`,`) {
+			var e1 string
+			if !readText(r, &e1) {
+				return false
+			}
+			v.LiftedBy = append(v.LiftedBy, e1)
+		}
+		if !r.lit(`]`) {
+			return false
+		}
+	default:
+		return false
+	}
+	if r.lit(`,"largest":`) {
+		if !r.lit(`null`) {
+			p1 := new(Money)
+			if !(*p1).readWire(r) {
+				return false
+			}
+			v.Largest = p1
+		}
+	}
+	return r.lit(`}`)
+}
+
 func appendCoverLimit(b []byte, v *CoverLimit, odd *bool) []byte {
 	b = v.Total.appendWire(append(b, `{"total":`...), odd)
 	b = strconv.AppendInt(append(b, `,"minutes":`...), int64(v.Minutes), 10)
@@ -1393,6 +1459,7 @@ var (
 		PayoutTerms
 		Labels
 		Failures []Failure
+		Remedy   *Remedy
 	}(PayoutRefused{}) // changed? run: go generate ./domain
 	_ = struct {
 		Payout string
@@ -1440,6 +1507,10 @@ var (
 		Session       string
 		Administrator string
 	}(PayoutTerms{}) // changed? run: go generate ./domain
+	_ = struct {
+		LiftedBy []string
+		Largest  *Money
+	}(Remedy{}) // changed? run: go generate ./domain
 	_ = struct {
 		Payout    string
 		Challenge string

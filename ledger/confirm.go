@@ -40,6 +40,7 @@ func (l *Ledger) compare(ctx context.Context, t *task, c domain.ConfirmSMS, firs
 	second.merchant, second.stream, second.meta = t.merchant, t.stream, meta
 	second.command = domain.CompareSMS{
 		Payout: attempted.Payout, Challenge: attempted.Challenge, Attempt: attempted.Attempt, Matched: matched, Orders: c.Orders, Session: c.Session,
+		Administrator: c.Administrator,
 	}
 	l.observe(ctx, second)
 	res := l.carryOut(ctx, second)

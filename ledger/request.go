@@ -98,9 +98,9 @@ func (r Receipt) Refusal() *domain.Refusal {
 	for _, e := range r.Events {
 		switch e := e.(type) {
 		case domain.PayoutRefused:
-			return &domain.Refusal{Failures: e.Failures}
+			return &domain.Refusal{Failures: e.Failures, Remedy: e.Remedy}
 		case domain.CommandRefused:
-			return &domain.Refusal{Failures: e.Failures}
+			return &domain.Refusal{Failures: e.Failures, Remedy: e.Remedy}
 		}
 	}
 	return nil

@@ -173,7 +173,7 @@ var limitKeys = []Key{
 	{
 		Name: "owner_self_approval", Section: sectionLimits, More: Looser, Example: "sole_merchant", choices: domain.SelfApprovalModes,
 		Meaning: "When an owner whose login also administers the ledger confirms their own request with an SMS code in place of an approval: " +
-			"never, sole_merchant (while the ledger has no other merchant) or always. The record says that no second person approved. Defaults to never.",
+			"never, sole_merchant (while that login owns every merchant) or always. The record says that no second person approved. Defaults to never.",
 		field: func(p *domain.Policy) any { return &p.OwnerSelfApproval },
 	},
 	{

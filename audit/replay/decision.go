@@ -98,12 +98,21 @@ func again(m *domain.Merchant, stored domain.Event, terms *domain.PayoutTerms, m
 	if err != nil || len(events) == 0 {
 		return false
 	}
-	want, err := domain.AppendData(nil, stored)
+	want, err := domain.AppendData(nil, withoutRemedy(stored))
 	if err != nil {
 		return false
 	}
-	got, err := domain.AppendData(nil, events[0])
+	got, err := domain.AppendData(nil, withoutRemedy(events[0]))
 	return err == nil && bytes.Equal(want, got)
+}
+
+// withoutRemedy drops what is advice and no part of a decision. Earlier releases stored none.
+func withoutRemedy(e domain.Event) domain.Event {
+	if refused, ok := e.(domain.PayoutRefused); ok {
+		refused.Remedy = nil
+		return refused
+	}
+	return e
 }
 
 // published finds the event with which the platform published a policy.

@@ -138,7 +138,7 @@ approval_rules: [AMOUNT_ABOVE_MAX, QUOTA_EXCEEDED, CUSTOMER_LIMIT_EXCEEDED]
 # code_before_approval: true
 
 # When an owner whose login also administers the ledger confirms their own request with an SMS code
-# in place of an approval: never, sole_merchant (while the ledger has no other merchant) or always.
+# in place of an approval: never, sole_merchant (while that login owns every merchant) or always.
 # The record says that no second person approved. Defaults to never.
 # owner_self_approval: sole_merchant
 
