@@ -6,12 +6,14 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/projections"
+	"github.com/amends-ledger/amends/projections/internal/deciding"
 )
 
 type writer struct {
 	payouts    *projections.Table[string, storedRecord]
 	history    *projections.Log[Step]
 	calendar   *projections.Calendar
+	policies   deciding.Policies
 	disputes   disputeWriter
 	references *projections.Log[reference]
 	bookings   *projections.Log[booking]
@@ -30,6 +32,7 @@ func newWriter() *writer {
 		decisions:  projections.NewLog(decisions, (*Decision).fields),
 		upgrades:   projections.NewTable(upgrades, (*upgrade).fields, upgrades.Key, func(k int64) []any { return []any{k} }),
 		calendar:   projections.NewCalendar(merchants),
+		policies:   deciding.New(policies),
 	}
 	w.disputes = newDisputeWriter(w.payouts)
 	return w
@@ -38,6 +41,7 @@ func newWriter() *writer {
 func (w *writer) Caches() []projections.Cache {
 	return []projections.Cache{
 		w.payouts, w.history, w.references, w.bookings, w.decisions, w.upgrades, w.calendar, w.disputes.cases, w.disputes.followUps, w.disputes.entries,
+		w.policies.Table,
 	}
 }
 
@@ -80,6 +84,9 @@ func (w *writer) Apply(tx *projections.Tx, events []projections.Event) error {
 	if err := w.payouts.Load(tx); err != nil {
 		return err
 	}
+	if err := w.policies.LoadFor(tx, events); err != nil {
+		return err
+	}
 	if err := w.calendar.Load(tx); err != nil {
 		return err
 	}
@@ -96,6 +103,9 @@ func (w *writer) apply(e *projections.Event) error {
 	switch b := e.Body.(type) {
 	case domain.MerchantRegistered, domain.MerchantProfileChanged:
 		w.calendar.Observe(e)
+		return nil
+	case domain.PolicyAdopted:
+		w.policies.Observe(e)
 		return nil
 	case domain.NewerReleaseRequired:
 		return nil
@@ -122,6 +132,7 @@ func (w *writer) apply(e *projections.Event) error {
 		}
 		if len(b.Failures) > 0 {
 			r.FailureCode = string(b.Failures[0].Rule)
+			r.DecidingRule = string(w.policies.Rule(e.Merchant, &b))
 		}
 		r.setRequest(e, b.Payout, &b.PayoutTerms)
 		return w.begin(e, r)

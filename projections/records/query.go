@@ -95,6 +95,8 @@ type Filter struct {
 	Unpaid bool      `json:"unpaid,omitempty"`
 	Now    time.Time `json:"-"`
 
+	DecidingRule string `json:"deciding_rule,omitempty"` // of a refused request
+
 	Requesters []string `json:"requesters,omitempty"` // any of these, as RequestedBy
 }
 
@@ -148,6 +150,9 @@ func (f Filter) where() projections.Where {
 	w.Is("requested_by", f.RequestedBy)
 	w.In("requested_by", f.Requesters)
 	f.requester(&w)
+	if f.DecidingRule != "" {
+		w.And("status = 'REFUSED' AND "+notPaid+" AND deciding_rule = ?", f.DecidingRule)
+	}
 	if f.CustomerLabel != "" {
 		w.And(labelColumn+" = ?", f.CustomerLabel)
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
 	"github.com/amends-ledger/amends/projections"
+	"github.com/amends-ledger/amends/projections/internal/deciding"
 	"github.com/amends-ledger/amends/projections/internal/packed"
 )
 
@@ -16,15 +17,15 @@ import (
 const Name = "records"
 
 // version of the tables; another one is built anew.
-const version = 18
+const version = 19
 
 // View describes the view.
 func View() *projections.View {
 	return &projections.View{
 		Name: Name, Version: version,
-		Types:    slices.Concat(projections.CalendarTypes, eventtypes.Of(payoutEvents...), eventtypes.Of(domain.TimeCorrected{}, domain.NewerReleaseRequired{})),
+		Types:    slices.Concat(projections.CalendarTypes, deciding.Types, eventtypes.Of(payoutEvents...), eventtypes.Of(domain.TimeCorrected{}, domain.NewerReleaseRequired{})),
 		Barriers: eventtypes.Of(domain.NewerReleaseRequired{}),
-		Tables:   []*projections.Schema{history, payouts, references, merchants, disputes, disputeEntries, followUps, bookings, decisions, upgrades},
+		Tables:   []*projections.Schema{history, payouts, references, merchants, disputes, disputeEntries, followUps, bookings, decisions, upgrades, policies},
 		New:      func() projections.Writer { return newWriter() },
 		Simple:   func() projections.Evaluator { return newSimple() },
 	}
@@ -98,6 +99,8 @@ type Record struct {
 	UnpaidAt             projections.Instant // as domain.Payout.UnpaidAt; see UnpaidSince
 
 	ProviderError string // why the provider refused or failed the latest transfer, as JSON; empty if it has not
+
+	DecidingRule string // of a request that was refused: see domain.Refusal.Deciding
 }
 
 // Conditions as the partial indexes have them.
@@ -169,6 +172,7 @@ var payouts = &projections.Schema{
 		{Name: "replaced_by", Type: projections.Text},
 		{Name: "unpaid_at", Type: projections.Moment, Nullable: true},
 		{Name: "provider_error", Type: projections.Text},
+		{Name: "deciding_rule", Type: projections.Text, Fixed: true},
 	},
 	Private: originColumns(),
 	Packed: packed.Columns{
@@ -230,11 +234,14 @@ func (r *Record) appendFields(fields []any) []any {
 		&r.External, &r.Earlier, &r.BuyerNote, &r.RailNote, &r.InternalNote,
 		&r.Revision, &r.EventID, &r.Position, &r.RecordedAt, &r.UTCOffset, &r.Payee, &r.PayeeOrigin, &r.Claim,
 		&r.RequestedDay, &r.PaidDay, &r.ReturnedDay, &r.BankDate, &r.Replaces, &r.ReplacedBy, &r.UnpaidAt, &r.ProviderError,
+		&r.DecidingRule,
 	)
 }
 
 // merchants have the zone that days are counted in.
 var merchants = projections.CalendarSchema("records_merchants")
+
+var policies = deciding.Schema("records_policies")
 
 // Step is one event in the history of a record.
 type Step struct {

@@ -8,13 +8,15 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/clock/localday"
 	"github.com/amends-ledger/amends/projections"
+	"github.com/amends-ledger/amends/projections/internal/deciding"
 )
 
 // simple keeps the events of each payout and tells a record's row from all of
 // them at once.
 type simple struct {
 	calendar localday.Calendar
-	days     map[string]projections.Row // the columns that depend on the calendar, by payout
+	policies deciding.Simple
+	days     map[string]projections.Row // the columns that depend on the calendar or the policy, by payout
 	order    []string
 	events   map[string][]projections.Event // the first one is the request
 	booked   map[string][]projections.Row   // all money that moved, by payout
@@ -27,7 +29,7 @@ type simple struct {
 func newSimple() *simple {
 	return &simple{
 		days: map[string]projections.Row{}, events: map[string][]projections.Event{}, booked: map[string][]projections.Row{},
-		corrected: map[string][]projections.Event{}, replaces: map[string]string{},
+		corrected: map[string][]projections.Event{}, replaces: map[string]string{}, policies: deciding.Simple{},
 	}
 }
 
@@ -39,6 +41,9 @@ func (s *simple) Add(e projections.Event) {
 		return
 	case domain.MerchantProfileChanged:
 		s.calendar.SetZone(e.Merchant, b.Zone, e.EffectiveAt)
+		return
+	case domain.PolicyAdopted:
+		s.policies[e.Merchant] = b.Policy
 		return
 	case domain.NewerReleaseRequired:
 		if s.upgrade == nil && b.Level >= domain.UnpaidLevel {
@@ -59,7 +64,10 @@ func (s *simple) Add(e projections.Event) {
 		s.order = append(s.order, no)
 		s.days[no] = projections.Row{
 			"utc_offset": s.calendar.Offset(e.Merchant, e.EffectiveAt), "requested_day": s.calendar.Day(e.Merchant, e.EffectiveAt),
-			"paid_day": "", "returned_day": "", "bank_date": "",
+			"paid_day": "", "returned_day": "", "bank_date": "", "deciding_rule": "",
+		}
+		if refused, ok := b.(domain.PayoutRefused); ok {
+			s.days[no]["deciding_rule"] = string(s.policies.Rule(e.Merchant, &refused))
 		}
 	case domain.PayoutPaid:
 		s.days[no]["paid_day"] = s.calendar.Day(e.Merchant, e.EffectiveAt)
@@ -116,6 +124,7 @@ func (s *simple) Rows() map[string][]projections.Row {
 		}
 		s.disputeRows(out, row, s.events[no])
 	}
+	s.policies.AddRows(out, policies)
 	s.addUnpaid(out)
 	return out
 }

@@ -9,20 +9,21 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
 	"github.com/amends-ledger/amends/projections"
+	"github.com/amends-ledger/amends/projections/internal/deciding"
 )
 
 // Name of the view.
 const Name = "refusals"
 
 // version of the tables; another one is built anew.
-const version = 2
+const version = 3
 
 // View describes the view.
 func View() *projections.View {
 	return &projections.View{
 		Name: Name, Version: version,
-		Types:  slices.Concat(projections.CalendarTypes, eventtypes.Of(domain.PayoutRefused{}, domain.CommandRefused{})),
-		Tables: []*projections.Schema{daily, merchants},
+		Types:  slices.Concat(projections.CalendarTypes, deciding.Types, eventtypes.Of(domain.PayoutRefused{}, domain.CommandRefused{})),
+		Tables: []*projections.Schema{daily, merchants, policies},
 		New:    func() projections.Writer { return newWriter() },
 		Simple: func() projections.Evaluator { return newSimple() },
 	}
@@ -39,8 +40,8 @@ type Count struct {
 	Actor    string // "role/account"
 	Rule     string
 	Currency string // of what was asked; empty for commands without an amount
-	Decided  int64  // it was the first rule that failed: the outcome
-	Listed   int64  // it was among the rules that failed, the first included
+	Decided  int64  // it decided the refusal: see domain.Refusal.Deciding
+	Listed   int64  // it was among the rules that failed, the deciding one included
 	Asked    int64  // by the requests that it decided, in minor units
 	Position int64  // of the last change
 }
@@ -67,3 +68,5 @@ func (c *Count) fields() []any {
 }
 
 var merchants = projections.CalendarSchema("refusals_merchants")
+
+var policies = deciding.Schema("refusals_policies")

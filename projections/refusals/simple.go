@@ -6,16 +6,18 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/clock/localday"
 	"github.com/amends-ledger/amends/projections"
+	"github.com/amends-ledger/amends/projections/internal/deciding"
 )
 
 // simple counts refusals one rule at a time.
 type simple struct {
 	calendar localday.Calendar
+	policies deciding.Simple
 	rows     map[[6]string]projections.Row
 }
 
 func newSimple() *simple {
-	return &simple{rows: map[[6]string]projections.Row{}}
+	return &simple{policies: deciding.Simple{}, rows: map[[6]string]projections.Row{}}
 }
 
 func (s *simple) Add(e projections.Event) {
@@ -24,21 +26,23 @@ func (s *simple) Add(e projections.Event) {
 		s.calendar.SetZone(e.Merchant, b.Zone, e.EffectiveAt)
 	case domain.MerchantProfileChanged:
 		s.calendar.SetZone(e.Merchant, b.Zone, e.EffectiveAt)
+	case domain.PolicyAdopted:
+		s.policies[e.Merchant] = b.Policy
 	case domain.PayoutRefused:
-		s.refused(e, RequestPayout, b.Failures, b.Money)
+		s.refused(e, RequestPayout, b.Failures, s.policies.Rule(e.Merchant, &b), b.Money)
 	case domain.CommandRefused:
-		s.refused(e, b.Command, b.Failures, domain.Money{})
+		s.refused(e, b.Command, b.Failures, decidingOfCommand(&b), domain.Money{})
 	}
 }
 
-func (s *simple) refused(e projections.Event, command string, failures []domain.Failure, asked domain.Money) {
+func (s *simple) refused(e projections.Event, command string, failures []domain.Failure, decided domain.Rule, asked domain.Money) {
 	var rules []string
 	for _, f := range failures {
 		if !slices.Contains(rules, string(f.Rule)) {
 			rules = append(rules, string(f.Rule))
 		}
 	}
-	for i, rule := range rules {
+	for _, rule := range rules {
 		k := [6]string{e.Merchant, s.calendar.Day(e.Merchant, e.EffectiveAt), command, e.Actor.String(), rule, string(asked.Currency)}
 		r := s.rows[k]
 		if r == nil {
@@ -49,7 +53,7 @@ func (s *simple) refused(e projections.Event, command string, failures []domain.
 			s.rows[k] = r
 		}
 		r["listed"], r["position"] = r["listed"].(int64)+1, int64(e.Position)
-		if i == 0 {
+		if rule == string(decided) {
 			r["decided"], r["asked"] = r["decided"].(int64)+1, r["asked"].(int64)+asked.Minor
 		}
 	}
@@ -60,6 +64,7 @@ func (s *simple) Rows() map[string][]projections.Row {
 	for _, row := range s.calendar.Rows() {
 		out["refusals_merchants"] = append(out["refusals_merchants"], row)
 	}
+	s.policies.AddRows(out, policies)
 	for _, r := range s.rows {
 		out["refusals_daily"] = append(out["refusals_daily"], r)
 	}

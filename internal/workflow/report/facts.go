@@ -96,7 +96,7 @@ func (s Source) facts(ctx context.Context, f statistics.Filter, by string) (all 
 			requested := requestedIn(f.Merchant, span)
 			requested.And("status = 'REFUSED' AND status <> 'PAID'")
 			c.row.status = string(domain.Refused)
-			return c.read("failure_code", "records_payouts b", requested, &c.row.detail)
+			return c.read("deciding_rule", "records_payouts b", requested, &c.row.detail)
 		}
 		if c.unusual, err = unusualOutcomes(r, f, span); err != nil {
 			return err
