@@ -57,9 +57,8 @@ func (s *Server) assemble() {
 		VerifySession: func(ctx context.Context, p identity.Principal) (identity.Principal, error) {
 			return s.logins.VerifySession(ctx, p)
 		},
-		OnlyMerchant: views.OnlyMerchant,
-		OwnerAdministers: func(ctx context.Context, merchant string) (bool, error) {
-			return s.logins.OwnerAdministers(ctx, merchant)
+		SoleOwner: func(ctx context.Context) (string, int, error) {
+			return s.logins.SoleOwner(ctx, views.CountMerchants)
 		},
 		VerifyPanel: func(ctx context.Context, k *panel.Credential) error { return s.logins.VerifyPanel(ctx, k) },
 	})
@@ -81,7 +80,7 @@ func (s *Server) assemble() {
 	}
 	paying := payouts.Register(router, payouts.Deps{
 		Commands: commands, Reader: reader, Orders: o.Orders, ClaimURL: o.ClaimURL, NextSend: o.NextSend, SendVerdict: o.SendVerdict, Texts: o.Texts,
-		Administers: s.logins.Administers, CurrentOrder: ordering.Current, Sources: ordering,
+		Administrator: s.logins.Administrator, CurrentOrder: ordering.Current, Sources: ordering,
 	})
 	s.logins.ReplaceSeenLinks = paying.ReplaceSeenLinks
 	signer, _ := o.Checkpoints.(statements.Signer)

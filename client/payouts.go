@@ -63,6 +63,12 @@ func (m Merchant) Approve(ctx context.Context, payoutNo, why string, opts ...Opt
 	return m.deed(ctx, "approve", payoutNo, types.Deed{Why: why}, opts)
 }
 
+// ApproveFigures is Approve for the figures that the approver saw, from Waiting.Figures. It is refused
+// with APPROVAL_OUTDATED if they have changed. Empty figures accept any.
+func (m Merchant) ApproveFigures(ctx context.Context, payoutNo, figures, why string, opts ...Option) (Answer[types.PayoutReceipt], error) {
+	return m.deed(ctx, "approve", payoutNo, types.Deed{Why: why, Figures: figures}, opts)
+}
+
 // Review marks payouts as reviewed that skipped approval under the policy's payee_review_max.
 func (m Merchant) Review(ctx context.Context, payoutNos []string, opts ...Option) (Answer[types.Changed], error) {
 	return give[types.Changed](ctx, m.c, m.call("review payouts", http.MethodPost, opts, fixed("/payouts:review")).json(types.PayoutReview{Payouts: payoutNos}))
@@ -134,6 +140,8 @@ type PayoutFilter struct {
 
 	PayoutNos []string // any of these, at most 50
 	Unpaid    bool     // only payouts whose customer is still unpaid
+
+	DecidingRule string // only refused requests that this rule decided
 }
 
 func (f PayoutFilter) set(q url.Values) {
@@ -145,7 +153,7 @@ func (f PayoutFilter) set(q url.Values) {
 	}
 	for name, value := range map[string]string{
 		"agent": f.Agent, "order_no": f.OrderNo, "external": f.External, "search": f.Search, "customer_account": f.Customer, "currency": f.Currency,
-		"min_amount": f.MinAmount, "max_amount": f.MaxAmount, "rail": f.Rail,
+		"min_amount": f.MinAmount, "max_amount": f.MaxAmount, "rail": f.Rail, "deciding_rule": f.DecidingRule,
 		"item": f.Item, "customer_label": f.CustomerLabel, "customer_of": f.CustomerOf, "without": f.Without, "requested_by": f.RequestedBy,
 	} {
 		if value != "" {

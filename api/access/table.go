@@ -37,7 +37,7 @@ func command(operation string, s Scope, roles []domain.Role, c domain.Command, f
 
 // reconciling restricts the finance role of an entry to tokens for all merchants. A statement line
 // that says "returned" refills a wallet, and a closed break hides a difference, so a merchant's own
-// staff must be able to do neither. The router lifts this while the ledger has a single merchant.
+// staff must be able to do neither. The router lifts this while one administrator owns every merchant.
 func reconciling(e Entry) Entry {
 	e.PlatformWide = []domain.Role{domain.RoleFinance}
 	return e

@@ -44,6 +44,7 @@ type ExportRequest struct {
 	Chart string `json:"chart,omitempty" doc:"Chart of accounts in YAML, for journal and trial-balance exports. Defaults to the server's" maxLength:"16384"`
 
 	Item          string `json:"item,omitempty" maxLength:"512" doc:"Filter payouts by the exact item of their order"`
+	DecidingRule  string `json:"deciding_rule,omitempty" maxLength:"64" doc:"Select the refused requests that this rule decided"`
 	CustomerLabel string `json:"customer_label,omitempty" maxLength:"16" doc:"Filter payouts by customer label"`
 	CustomerOf    string `json:"customer_of,omitempty" maxLength:"128" doc:"Filter payouts by the customer of the stored order with this number"`
 	Without       string `json:"without,omitempty" enum:"item,customer" doc:"Select the payouts that lack this"`

@@ -147,7 +147,9 @@ type Payout struct {
 	PaidAgain     string          `json:"paid_again_as,omitempty" doc:"For a payout that ended unpaid, the open or paid payout that took its place. Returned only when retrieving a single payout"`
 	HeldBack      *[]Failure      `json:"held_back,omitempty" doc:"Why a confirmed payout has not been submitted to its rail. It resumes automatically when the cause is resolved. Returned only by get-payout" maxItems:"10"`
 
-	Item          string `json:"item,omitempty" doc:"What was bought, if the stored order says so. Returned only by list-payouts"`
+	Item         string `json:"item,omitempty" doc:"What was bought, if the stored order says so. Returned only by list-payouts"`
+	DecidingRule string `json:"deciding_rule,omitempty" doc:"For a refused request, the rule that decided it. failure_code is the first rule that failed" example:"ORDER_AMOUNT_EXCEEDED"`
+
 	CustomerLabel string `json:"customer_label,omitempty" doc:"Short, stable label that tells customers apart and reveals nothing about them" example:"7K9M-4X1Q"`
 
 	Replaces    string         `json:"replaces,omitempty" doc:"Number of the payout that this one replaces"`
@@ -187,6 +189,11 @@ type Waiting struct {
 	CountsAsOwners   bool       `json:"counts_as_owners,omitempty" doc:"Whether an automated agent's payout needs another approver than the owner, who holds its key"`
 	// OtherCustomers is set for an approval.
 	OtherCustomers int `json:"other_customers,omitempty" doc:"If the payee account is not the order's, the number of other customers whose payouts it received in the past year"`
+	// These are set for an approval too.
+	Figures       string `json:"figures,omitempty" doc:"Digest of what an approval would accept. Send it with the approval, which is then refused if that has changed" example:"3f9a1c0b7d2e4a65"`
+	NeedsPlatform bool   `json:"needs_platform,omitempty" doc:"Whether only the platform can approve the payout"`
+	MayApprove    bool   `json:"may_approve,omitempty" doc:"Whether the caller is somebody who can approve the payout"`
+	MayReject     bool   `json:"may_reject,omitempty" doc:"Whether the caller can reject the payout"`
 }
 
 // Payouts is a page of records.
@@ -230,6 +237,8 @@ type BatchRow struct {
 type Deed struct {
 	Code string `json:"code,omitempty" doc:"The verification code or the full SMS text. Used only to confirm" maxLength:"1000" example:"123456"`
 	Why  string `json:"why,omitempty" doc:"Reason, recorded in the event log. Used to approve, reject and cancel" maxLength:"800"`
+
+	Figures string `json:"figures,omitempty" doc:"The payout's waiting.figures as the approver saw it. If it has changed, the approval is refused with APPROVAL_OUTDATED. Used only to approve" maxLength:"64"`
 }
 
 // Why gives a reason for the record.

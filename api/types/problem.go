@@ -23,8 +23,12 @@ type Problem struct {
 	PayoutNo string    `json:"payout_no,omitempty" doc:"Number of the refused request, or of the payout that the command applied to"`
 	Position int64     `json:"position,omitempty" doc:"Position of the stored refusal"`
 	Failures []Failure `json:"failures,omitempty" doc:"All failed rules, in evaluation order" maxItems:"100"`
-	Errors   []Mistake `json:"errors,omitempty" doc:"Validation errors, by location" maxItems:"200"`
-	Lag      *Lag      `json:"lag,omitempty" doc:"The lagging view and its position"`
+	// Deciding and Largest are set for a refusal.
+	Deciding int    `json:"deciding,omitempty" doc:"Index in failures of the rule that decided the refusal; 0 if omitted. Of those that no approval lifts, it is the first that fails at any amount, or else the tightest limit"`
+	Largest  *Money `json:"largest,omitempty" doc:"Largest amount at which the request would not be refused, though it may need approval. Omitted unless a lower amount is all that the request needs"`
+
+	Errors []Mistake `json:"errors,omitempty" doc:"Validation errors, by location" maxItems:"200"`
+	Lag    *Lag      `json:"lag,omitempty" doc:"The lagging view and its position"`
 	// LastCommonPosition is set for POSITION_LOST.
 	LastCommonPosition *int64 `json:"last_common_position,omitempty" doc:"Position of the last event that survived a restore; resume from there"`
 	// Replayed says that this is the stored answer to an earlier use of the key, given At. Both
@@ -46,6 +50,7 @@ type Failure struct {
 	What     string     `json:"what" doc:"Human-readable message, in the language of Accept-Language"`
 	Why      string     `json:"why,omitempty"`
 	Try      string     `json:"try,omitempty"`
+	LiftedBy string     `json:"lifted_by,omitempty" enum:"approver,requester,owner,platform,nobody" doc:"In the refusal of a payout, who can let it pass this rule. approver: the rule alone would only need an approval"`
 }
 
 // Mistake is one thing that is wrong with a request.

@@ -20,7 +20,8 @@ type Member struct {
 
 // Members is a list of members, by merchant, role and account.
 type Members struct {
-	Members []Member `json:"members" maxItems:"5000"`
+	Members   []Member `json:"members" maxItems:"5000"`
+	SoleOwner string   `json:"sole_owner,omitempty" doc:"In the list of all logins, the administrator who owns every merchant, if there is one. Self-approval under sole_merchant and the wider rights of finance staff depend on it"`
 }
 
 // MemberInvite asks for an invitation link.

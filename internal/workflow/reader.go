@@ -95,15 +95,15 @@ func (r Reader) Merchants(ctx context.Context, merchant string) (all []string, e
 	return slices.Compact(all), err
 }
 
-// OnlyMerchant returns the ledger's merchant, or "" unless it has exactly one.
-func (r Reader) OnlyMerchant(ctx context.Context) (only string, err error) {
-	for rec, err := range r.Store.ReadAll(ctx, 0, eventstore.Filter{Types: []string{domain.TypeName(domain.MerchantRegistered{})}}, 2) {
-		if err != nil || only != "" {
-			return "", err
+// CountMerchants counts the merchants in the log, up to a limit. It needs no view.
+func (r Reader) CountMerchants(ctx context.Context, limit int) (n int, err error) {
+	for _, err := range r.Store.ReadAll(ctx, 0, eventstore.Filter{Types: []string{domain.TypeName(domain.MerchantRegistered{})}}, limit) {
+		if err != nil {
+			return 0, err
 		}
-		only, _ = domain.MerchantOfStream(rec.Stream)
+		n++
 	}
-	return only, nil
+	return n, nil
 }
 
 // EventAt decodes the event with a revision in a merchant's stream. It is nil if there is none.

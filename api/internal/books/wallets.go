@@ -119,7 +119,7 @@ func (s *Handlers) adjustWallet(ctx context.Context, c *route.Call, in *route.Ch
 	if rows == nil || in.Key == "" { // without a key, it is rejected
 		return s.Commit(ctx, c, http.StatusCreated, in.Key, command)
 	}
-	if c.Principal.Merchant != "" && c.Actor.Role != domain.RoleFinance { // finance staff get here only in a single shop
+	if c.Principal.Merchant != "" && c.Actor.Role != domain.RoleFinance { // finance staff get here only if one person owns every merchant
 		return nil, route.NewProblem(http.StatusForbidden, string(domain.RuleRoleForbidden), "statement rows concern all merchants, but the token is restricted to one", "")
 	}
 	receipt, err := s.Books.BookRows(ctx, s.Originals, s.bankQuery(rows.Day, string(m.Currency)), c.Request(in.Key, nil), command, rows.Items)

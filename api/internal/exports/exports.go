@@ -215,7 +215,10 @@ func (s *Handlers) exporter(ctx context.Context, c *route.Call, q *types.ExportR
 }
 
 func reportFilter(q *types.ExportRequest) query.ReportFilter {
-	return query.ReportFilter{Item: q.Item, CustomerLabel: q.CustomerLabel, CustomerOf: q.CustomerOf, Without: q.Without, RequestedBy: q.RequestedBy, Booked: q.Booked}
+	return query.ReportFilter{
+		Item: q.Item, CustomerLabel: q.CustomerLabel, CustomerOf: q.CustomerOf, Without: q.Without, RequestedBy: q.RequestedBy, Booked: q.Booked,
+		DecidingRule: q.DecidingRule,
+	}
 }
 
 // exportChoice is the error of what does not choose rows of that kind.

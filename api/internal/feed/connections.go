@@ -82,7 +82,7 @@ func (f *feed) revoked() bool {
 		return false
 	}
 	_, err := f.server.router.Identify(f.request.Context(), f.request.Header)
-	return identity.KindOf(err) == identity.Revoked
+	return identity.KindOf(err) == identity.Revoked || f.server.router.LostAllBooks(f.request.Context(), f.call)
 }
 
 // still reports whether the reader may continue. It is asked at every ping, and also notices an
@@ -95,5 +95,5 @@ func (f *feed) still(ctx context.Context) bool {
 	if _, err := s.router.Identify(ctx, f.request.Header); err != nil {
 		return identity.KindOf(err) == identity.Unavailable || errors.Is(err, clock.ErrJumped) // not the reader's fault
 	}
-	return s.router.Standing(ctx, f.entry, f.call) == nil
+	return !s.router.LostAllBooks(ctx, f.call) && s.router.Standing(ctx, f.entry, f.call) == nil
 }

@@ -11,7 +11,6 @@ import (
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/workflow/users"
 )
 
 // callerRoutes tell a caller who it is: a page shows no button that would be refused.
@@ -33,6 +32,9 @@ func (s *Handlers) getCaller(ctx context.Context, c *route.Call, _ *struct{}) (*
 	}
 	if err := s.describeSession(ctx, c, &out); err != nil {
 		return nil, err
+	}
+	if s.router.KeepsAllBooks(ctx, *p) {
+		p.Merchant, out.Merchant = "", ""
 	}
 	if p.Merchant == "" {
 		out.Operations = s.configured(open(c, nil))
@@ -81,34 +83,4 @@ func stands(e *access.Entry, m *domain.Merchant, actor domain.Actor) bool {
 		}
 	}
 	return actor.Role != domain.RoleAgent || e.Command == "" || e.Permission != "" || e.Command == domain.CommandName(domain.ChangePhone{}) || domain.PermitsPaying(m.Agents[actor.ID].Permissions)
-}
-
-// Administers reports whether the caller's login is both this merchant's owner and an
-// administrator of the whole ledger.
-func (s *Handlers) Administers(ctx context.Context, c *route.Call) (bool, error) {
-	d, err := s.users(ctx)
-	if err != nil {
-		return false, err
-	}
-	_, roles, err := d.Session(c.Principal)
-	has := func(role domain.Role, merchant string) bool {
-		return slices.ContainsFunc(roles, func(g users.Grant) bool { return g.Role == role && g.Merchant == merchant })
-	}
-	return has(domain.RolePlatform, "") && has(domain.RoleOwner, c.Merchant), s.userProblem(err)
-}
-
-// OwnerAdministers reports whether the login of a merchant's owner also administers the whole ledger.
-func (s *Handlers) OwnerAdministers(ctx context.Context, merchant string) (bool, error) {
-	if s.Users == nil {
-		return false, nil
-	}
-	d, err := s.users(ctx)
-	if err != nil {
-		return false, err
-	}
-	owner := users.Grant{Role: domain.RoleOwner, Merchant: merchant}
-	if err := s.Ledger.View(ctx, merchant, func(m *domain.Merchant) { owner.Account = m.Owner.ID }); err != nil {
-		return false, err
-	}
-	return d.HeldByAdministrator(owner)
 }

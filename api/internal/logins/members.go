@@ -34,7 +34,7 @@ func (s *Handlers) memberRoutes() {
 		}
 	}
 	route.Add(s.router, op("list-members", http.MethodGet, ofMerchant, http.StatusOK, "List a merchant's logins and pending invitations", ""), withUsers(s, listMembers[route.OfMerchant]))
-	route.Add(s.router, op("list-all-members", http.MethodGet, ofPlatform, http.StatusOK, "List all logins and pending invitations", ""), withUsers(s, listMembers[struct{}]))
+	route.Add(s.router, op("list-all-members", http.MethodGet, ofPlatform, http.StatusOK, "List all logins and pending invitations", ""), withUsers(s, s.listAllMembers))
 	route.Add(s.router, op("invite-member", http.MethodPost, ofMerchant, http.StatusCreated, "Create an invitation link for a role at a merchant", "An owner can invite agents and finance staff. "+inviting),
 		withUsers(s, func(ctx context.Context, c *route.Call, d *users.Directory, in *route.BodyInput[types.MemberInvite]) (*route.Body[types.Invitation], error) {
 			return s.invite(ctx, c, d, &inviteInput{in.Body})
@@ -71,6 +71,15 @@ func listMembers[I any](_ context.Context, c *route.Call, d *users.Directory, _ 
 		body.Members[i] = types.Member{Membership: membership(m.Grant), User: m.User, Person: m.Person, Credential: m.Credential, InvitedUntil: route.OptionalTime(m.InvitedUntil)}
 	}
 	return route.OK(body), err
+}
+
+func (s *Handlers) listAllMembers(ctx context.Context, c *route.Call, d *users.Directory, in *struct{}) (*route.Body[types.Members], error) {
+	out, err := listMembers(ctx, c, d, in)
+	if err != nil {
+		return nil, err
+	}
+	out.Body.SoleOwner, _, err = s.router.SoleOwner(ctx)
+	return out, err
 }
 
 // mayManage limits an owner to the roles of their own staff.

@@ -29,44 +29,95 @@ func (s *Handlers) administrator(ctx context.Context, c *route.Call) (string, er
 	if c.Actor.Role == domain.RoleAgent || sessionOf(c) == "" {
 		return "", nil
 	}
-	var name string
-	if err := s.Ledger.View(ctx, c.Merchant, func(m *domain.Merchant) { name = m.Profile.Policy }); err != nil {
+	allowed, err := s.allowsSelfApproval(ctx, c)
+	if err != nil || !allowed {
 		return "", err
-	}
-	if p, _ := s.Ledger.Policy(name); !p.Policy.AllowsSelfApproval(domain.AdministratorSole) {
-		return "", nil
 	}
 	return s.ownerAdministrator(ctx, c)
 }
 
-// ownerAdministrator is administrator under any policy.
-func (s *Handlers) ownerAdministrator(ctx context.Context, c *route.Call) (string, error) {
-	if sessionOf(c) == "" {
-		return "", nil
-	}
-	if both, err := s.Administers(ctx, c); err != nil || !both {
-		return "", err
-	}
-	if err := s.WaitForTail(ctx, wallet.Name); err != nil { // a merchant that was registered a moment ago counts
-		return "", err
-	}
-	page, err := wallet.Shops(ctx, s.Views, wallet.ShopFilter{}, projections.PageOptions{Limit: 2})
-	if len(page.Rows) == 1 {
-		return domain.AdministratorSole, err
-	}
-	return domain.AdministratorShared, err
-}
-
-// mayApproveOwn reports whether the caller may approve a payout that they requested as the owner.
-func (s *Handlers) mayApproveOwn(ctx context.Context, c *route.Call, no string) (may bool, err error) {
-	administrator, err := s.administrator(ctx, c)
-	if err != nil || administrator == "" {
+// allowsSelfApproval reports whether the merchant's latest policy does for any owner.
+func (s *Handlers) allowsSelfApproval(ctx context.Context, c *route.Call) (bool, error) {
+	var name string
+	if err := s.Ledger.View(ctx, c.Merchant, func(m *domain.Merchant) { name = m.Profile.Policy }); err != nil {
 		return false, err
 	}
-	err = s.Ledger.View(ctx, c.Merchant, func(m *domain.Merchant) {
-		may = m.Payouts[no] != nil && m.MayApproveOwn(m.Payouts[no], c.Actor, administrator)
+	p, _ := s.Ledger.Policy(name)
+	return p.Policy.AllowsSelfApproval(domain.AdministratorSole), nil
+}
+
+// ownerAdministrator is administrator under any policy.
+func (s *Handlers) ownerAdministrator(ctx context.Context, c *route.Call) (string, error) {
+	if sessionOf(c) == "" || c.Actor.Role != domain.RoleOwner && c.Actor.Role != domain.RolePlatform {
+		return "", nil
+	}
+	return s.Administrator(ctx, c, false, s.countMerchants)
+}
+
+// countMerchants reads a view, because on some stores a search of the log is too slow for every payout.
+func (s *Handlers) countMerchants(ctx context.Context, limit int) (int, error) {
+	if err := s.WaitForTail(ctx, wallet.Name); err != nil { // a merchant that was registered a moment ago counts
+		return 0, err
+	}
+	page, err := wallet.Shops(ctx, s.Views, wallet.ShopFilter{}, projections.PageOptions{Limit: limit})
+	if page.Next != "" { // a page may be shorter than the limit
+		return limit, err
+	}
+	return len(page.Rows), err
+}
+
+// administratorAtCode is domain.ConfirmSMS.Administrator. It is looked up only if a code of the merchant
+// can replace an approval. The owner may enter that code outside the session that requested it.
+func (s *Handlers) administratorAtCode(ctx context.Context, c *route.Call) (*string, error) {
+	if c.Actor.Role != domain.RoleOwner {
+		return nil, nil
+	}
+	allowed, err := s.allowsSelfApproval(ctx, c)
+	if err != nil || !allowed {
+		return nil, err
+	}
+	current, err := s.Administrator(ctx, c, sessionOf(c) == "", s.countMerchants)
+	return &current, err
+}
+
+// approver is the caller, as the domain needs to know an approver.
+type approver struct {
+	meta          domain.Meta
+	administrator string
+	latest        *domain.PolicyPublished // nil if none is published
+}
+
+func (s *Handlers) approverOf(ctx context.Context, c *route.Call) (a approver, err error) {
+	var name string
+	if err := s.Ledger.View(ctx, c.Merchant, func(m *domain.Merchant) { name = m.Profile.Policy }); err != nil {
+		return a, err
+	}
+	if latest, ok := s.Ledger.Policy(name); ok {
+		a.latest = &latest
+	}
+	a.meta = domain.Meta{Actor: c.Actor, Person: c.Principal.Person}
+	a.administrator, err = s.ownerAdministrator(ctx, c)
+	return a, err
+}
+
+func (a *approver) rights(m *domain.Merchant, p *domain.Payout) domain.ApprovalRights {
+	return m.ApprovalRights(p, a.meta, a.administrator, a.latest)
+}
+
+// addRights says what the caller can do about a payout that awaits approval.
+func (s *Handlers) addRights(ctx context.Context, c *route.Call, no string, w *types.Waiting) error {
+	a, err := s.approverOf(ctx, c)
+	if err != nil {
+		return err
+	}
+	return s.Ledger.View(ctx, c.Merchant, func(m *domain.Merchant) {
+		if p := m.Payouts[no]; p != nil {
+			rights := a.rights(m, p)
+			w.SelfApproval = rights.Own
+			w.MayApprove = rights.Approve && c.May("approve-payout")
+			w.MayReject = rights.Reject && c.May("reject-payout")
+		}
 	})
-	return may, err
 }
 
 // withCaller adds what a confirmation or an approval needs to know of its caller.
@@ -74,7 +125,8 @@ func (s *Handlers) withCaller(ctx context.Context, c *route.Call, command domain
 	switch command := command.(type) {
 	case domain.ConfirmSMS:
 		command.Session = sessionOf(c)
-		return command, nil
+		command.Administrator, err = s.administratorAtCode(ctx, c)
+		return command, err
 	case domain.ApprovePayout:
 		command.Administrator, err = s.ownerAdministrator(ctx, c)
 		return command, err

@@ -65,7 +65,9 @@ func (s *Handlers) payoutRoutes() {
 	s.payoutVerb("resend", "Resend a payout's verification code", "Sends a new code and invalidates the previous one.", func(no string, _ types.Deed) domain.Command { return domain.ResendSMS{Payout: no} })
 	s.togetherRoutes()
 	s.limitRoutes()
-	s.payoutVerb("approve", "Approve a payout that exceeds its limits", "The approver must not be the requester, unless the policy's owner_self_approval applies. If the code came first, approving pays.", func(no string, d types.Deed) domain.Command { return domain.ApprovePayout{Payout: no, Why: d.Why} })
+	s.payoutVerb("approve", "Approve a payout that exceeds its limits", "The approver must not be the requester, unless the policy's owner_self_approval applies. If the code came first, approving pays.", func(no string, d types.Deed) domain.Command {
+		return domain.ApprovePayout{Payout: no, Why: d.Why, Figures: d.Figures}
+	})
 	s.payoutVerb("reject", "Reject a payout that is awaiting approval", "", func(no string, d types.Deed) domain.Command { return domain.RejectPayout{Payout: no, Why: d.Why} })
 	s.payoutVerb("cancel", "Cancel a payout that has not been submitted", "", func(no string, d types.Deed) domain.Command { return domain.CancelPayout{Payout: no, Why: d.Why} })
 }

@@ -118,7 +118,7 @@ func (s *Handlers) recordRoutes() {
 			body.Rejection = page.Rows[0].FailureWhy
 		}
 		if w := body.Waiting; err == nil && w != nil && w.For == "approval" {
-			w.SelfApproval, err = s.mayApproveOwn(ctx, c, body.PayoutNo)
+			err = s.addRights(ctx, c, body.PayoutNo, w)
 			if c.Interface == "console" && w.BlockedBy == nil { // programs poll, and this may fetch the order
 				w.BlockedBy = s.approvalRefusals(ctx, c, &body)
 			}

@@ -22,7 +22,7 @@ type Deps struct {
 	Sources               orderSources
 	ClaimURL              func(merchant, payout string, number int) string
 	NextSend, SendVerdict func(ctx context.Context, merchant string, issued domain.SMSChallengeIssued) (time.Time, error)
-	Administers           func(context.Context, *route.Call) (bool, error)
+	Administrator         func(ctx context.Context, c *route.Call, ofOwner bool, count func(context.Context, int) (int, error)) (string, error)
 	Texts                 interface {
 		sms.Listener
 		SentTo(ctx context.Context, number string) ([]domain.PhoneSendCounted, error)

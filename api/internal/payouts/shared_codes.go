@@ -39,7 +39,16 @@ func (s *Handlers) payoutsVerb(verb, summary, description string, command func(a
 		for i, no := range in.Body.Payouts {
 			all[i] = strings.ToUpper(strings.TrimSpace(no))
 		}
-		receipt, err := s.Do(ctx, c, in.Key, command(all, in.Body.Code))
+		complete := command(all, in.Body.Code)
+		if confirm, ok := complete.(domain.ConfirmSMS); ok { // it needs no session: a shared code covers nothing
+			var err error
+			confirm.Administrator, err = s.administratorAtCode(ctx, c)
+			if err != nil {
+				return nil, err
+			}
+			complete = confirm
+		}
+		receipt, err := s.Do(ctx, c, in.Key, complete)
 		if err != nil {
 			return nil, err
 		}

@@ -31,8 +31,9 @@ func (t *tasks) ofOpenPayouts(m *domain.Merchant) {
 		overdue := one.Unpaid && !t.now.Before(p.ConfirmBy)
 		switch {
 		case p.State == domain.AwaitingApproval:
-			one.Kind, one.Yours = "approval", t.mayApprove(m, p)
-			one.Over = domain.Several(excessOf(t.lang, t.about, p))
+			one.Kind, one.Yours = "approval", t.may("approve-payout") && t.approver.rights(m, p).Approve
+			one.Blocked = held && (p.Claim == nil || p.Claim.Rail == "") || requesterRemoved(m, p)
+			one.Over, one.Figures = domain.Several(excessOf(t.lang, t.about, p)), p.Figures()
 		case p.State == domain.AwaitingSMS, p.State == domain.Requested:
 			one.Kind, one.Yours = "code", responsible
 		case p.AwaitsClaim() && p.Claim.Revoked:
@@ -63,18 +64,6 @@ func (t *tasks) ofOpenPayouts(m *domain.Merchant) {
 		t.all = append(t.all, one)
 		t.open[p.No] = true
 	}
-}
-
-func (t *tasks) mayApprove(m *domain.Merchant, p *domain.Payout) bool {
-	switch {
-	case !t.may("approve-payout"), t.own(p.By):
-		return false
-	case t.role == domain.RolePlatform:
-		return true
-	case t.role == domain.RoleOwner && m.CountsAsOwners(p):
-		return false
-	}
-	return !p.NeedsPlatform()
 }
 
 // linksToStaff reads the merchant's latest policy, because showing a link adopts it.

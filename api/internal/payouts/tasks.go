@@ -59,6 +59,10 @@ func (s *Handlers) listTasks(ctx context.Context, c *route.Call, in *struct {
 	if t.linksToStaff, err = s.linksToStaff(ctx, c); err != nil {
 		return nil, err
 	}
+	t.approver, err = s.approverOf(ctx, c)
+	if err != nil {
+		return nil, err
+	}
 	err = s.View(ctx, c, func(m *domain.Merchant) {
 		t.out.Revision, zone, minor = m.Rev, m.Profile.Zone, m.Wallet.Available
 		available = route.Money(minor, string(m.Profile.Currency))
@@ -104,6 +108,8 @@ type tasks struct {
 	id   string
 	all  []types.Task
 	out  types.Tasks
+
+	approver approver
 
 	now   time.Time
 	lang  explain.Lang

@@ -41,7 +41,8 @@ func (s *Handlers) waiting(ctx context.Context, c *route.Call, no string) (out *
 			out = &types.Waiting{For: "approval", Approver: approverOf(m, p), Until: route.OptionalTime(p.Deadline), OtherCustomers: otherCustomers(m, p, s.Clock.Now())}
 			noteBlocked(out, m, p, c.Lang, about)
 			out.ApprovalPays, out.CountsAsOwners = m.ApprovalPays(p), p.By.Role == domain.RoleAgent && m.CountsAsOwners(p)
-			out.Over = excessOf(c.Lang, about, p)
+			out.NeedsPlatform = p.NeedsPlatform()
+			out.Over, out.Figures = excessOf(c.Lang, about, p), p.Figures()
 		case domain.Authorized:
 			if p.AwaitsClaim() {
 				out = &types.Waiting{For: "claim", Until: route.OptionalTime(p.Deadline)}
@@ -146,9 +147,13 @@ func noteBlocked(w *types.Waiting, m *domain.Merchant, p *domain.Payout, lang ex
 	for _, f := range m.HeldBackBy() {
 		w.BlockedBy = append(w.BlockedBy, route.Failure(lang, f, about))
 	}
-	if agent := m.Agents[p.By.ID]; p.By.Role == domain.RoleAgent && agent != nil && (p.Claim == nil || p.Claim.Rail == "") { // a claim outlasts its requester
-		w.RequesterRemoved = agent.Removed
-	}
+	w.RequesterRemoved = requesterRemoved(m, p)
+}
+
+func requesterRemoved(m *domain.Merchant, p *domain.Payout) bool {
+	agent := m.Agents[p.By.ID]
+	claimed := p.Claim != nil && p.Claim.Rail != "" // a claim outlasts its requester
+	return p.By.Role == domain.RoleAgent && agent != nil && agent.Removed && !claimed
 }
 
 // obstacles are why a payout that is confirmed is not handed to its rail now.
@@ -178,8 +183,11 @@ func (s *Handlers) approvalRefusals(ctx context.Context, c *route.Call, p *types
 	about := explain.Context{
 		Merchant: c.Merchant, Command: domain.CommandName(domain.ApprovePayout{}), Payout: p.PayoutNo, Order: p.OrderNo, Zone: s.messageZone(ctx, c.Merchant),
 	}
-	for _, f := range receipt.Refusal().Failures {
-		all = append(all, route.Failure(c.Lang, f, about))
+	refusal := receipt.Refusal()
+	for i, f := range refusal.Failures {
+		if refusal.Remedy == nil || refusal.Remedy.LiftedBy[i] != domain.LiftedByApprover {
+			all = append(all, route.Failure(c.Lang, f, about))
+		}
 	}
 	return all
 }

@@ -145,6 +145,10 @@ func (s *Reader) Payout(ctx context.Context, r *records.Record) (types.Payout, e
 		return types.Payout{}, err
 	}
 	payee, payeeID, err := s.Privacy.MaskedPayee(ctx, r.Merchant, r.Payee)
+	deciding := ""
+	if r.Status == string(domain.Refused) { // a refused retry may turn out to be a payout that a restore lost
+		deciding = r.DecidingRule
+	}
 	return types.Payout{
 		PayoutNo: r.Payout, Merchant: r.Merchant, Status: r.Status, FailureCode: r.FailureCode, Money: route.Money(r.Amount, r.Currency),
 		Reason: r.Reason, Label: r.Label, ReasonLabel: r.ReasonLabel, OrderNo: r.OrderNo, Customer: customer, CustomerLabel: person.Label(r.Customer),
@@ -154,7 +158,8 @@ func (s *Reader) Payout(ctx context.Context, r *records.Record) (types.Payout, e
 		OrderTotal: OptionalMoney(r.OrderTotal, r.Currency), OrderRefunded: OptionalMoney(r.OrderRefunded, r.Currency),
 		Replaces: r.Replaces, ReplacedBy: r.ReplacedBy, UnpaidSince: OptionalTime(r.UnpaidSince(s.Now())),
 		Revision: r.Revision, EventID: r.EventID, Position: r.Position, ProviderError: ProviderErrorOf(r), Recovered: Owed(r.Recovered, r.Currency),
-		BuyerNote: redact.Evident(r.BuyerNote, r.OrderNo), RailNote: redact.Evident(r.RailNote, r.OrderNo), InternalNote: redact.Evident(r.InternalNote, r.OrderNo),
+		DecidingRule: deciding,
+		BuyerNote:    redact.Evident(r.BuyerNote, r.OrderNo), RailNote: redact.Evident(r.RailNote, r.OrderNo), InternalNote: redact.Evident(r.InternalNote, r.OrderNo),
 	}, err
 }
 

@@ -25,12 +25,14 @@ type ReportFilter struct {
 	CustomerOf    string `query:"customer_of" maxLength:"128" doc:"Filter payouts by the customer of the stored order with this number"`
 	Without       string `query:"without" enum:"item,customer" doc:"Select the payouts that lack this"`
 	RequestedBy   string `query:"requested_by" maxLength:"140" doc:"Filter payouts by requester, as role/account, or owner for any owner"`
+	DecidingRule  string `query:"deciding_rule" maxLength:"64" doc:"Select the refused requests that this rule decided"`
 	Booked        bool   `query:"booked" doc:"Select the payouts that were paid, returned or recovered in the period, whenever they were requested. The period must be whole local days"`
 }
 
 // Narrow adds by to a filter that has its period. It reads the records, so wait for them first.
 func (s *Reader) Narrow(ctx context.Context, f *records.Filter, by ReportFilter) error {
 	f.CustomerLabel, f.NoCustomer = strings.ToUpper(strings.TrimSpace(by.CustomerLabel)), by.Without == report.ByCustomer
+	f.DecidingRule = by.DecidingRule
 	if err := s.narrowToRequester(ctx, f, by.RequestedBy); err != nil {
 		return err
 	}

@@ -40,6 +40,7 @@ type Call struct {
 	Veto      error  // of the next command: see ledger.Request.Veto
 	Stale     error  // why the views that the call reads lack recent writes; it is returned in place of a 404
 	unkeyed   bool   // the caller sent no idempotency key, so cannot repeat the request
+	allBooks  bool   // Principal has lost its merchant: see KeepsAllBooks
 	Epoch     string // of the positions that the caller sends; "" if it does not say
 	Owned     bool   // the caller has the ledger's folder
 	Remote    string // address of a caller without a token; "" for one on this machine
@@ -153,6 +154,10 @@ func (s *Router) admit(r *http.Request, entry access.Entry, merchant string) (*C
 		}
 	}
 	denial := entry.Decide(principal, as, c.Merchant)
+	if denial != nil && entry.Scope != access.Shared && s.KeepsAllBooks(r.Context(), principal) {
+		c.Principal.Merchant, c.allBooks = "", true
+		denial = entry.Decide(c.Principal, as, c.Merchant)
+	}
 	if denial != nil && denial.Code == string(domain.RuleRoleForbidden) && slices.Contains(s.ClosingOperations(r.Context(), principal), entry.Operation) {
 		denial = nil
 	}

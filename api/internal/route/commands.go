@@ -130,12 +130,28 @@ func (s *Commands) Refused(ctx context.Context, caller *Call, r ledger.Request, 
 	for _, f := range failures {
 		p.Failures = append(p.Failures, Failure(c.Lang, f, about))
 	}
-	p.Detail = p.Failures[0].What
+	if len(failures) == len(no.Failures) { // a remedy tells of every failure
+		addRemedy(p, no)
+	}
+	p.Detail = p.Failures[0].What // of the rule that code names
 	p.Hint = p.Failures[0].Try
 	if _, approves := r.Command.(domain.ApprovePayout); approves && AsksApprovalAgain(receipt) {
 		p.Hint = texts.In(string(c.Lang)).Say("payment.approval.again")
 	}
 	return p
+}
+
+func addRemedy(p *Problem, no *domain.Refusal) {
+	if no.Remedy == nil || len(no.Remedy.LiftedBy) != len(p.Failures) {
+		return
+	}
+	for i, who := range no.Remedy.LiftedBy {
+		p.Failures[i].LiftedBy = who
+	}
+	p.Deciding = no.Deciding()
+	if largest := no.Remedy.Largest; largest != nil {
+		p.Largest = WireMoney(*largest)
+	}
 }
 
 // AsksApprovalAgain reports whether a refused approval found a larger excess, which another attempt accepts.

@@ -135,6 +135,7 @@ func mistakeOf(err error) types.Mistake {
 var refusedWith = map[domain.Rule]int{
 	domain.RuleMerchantMissing:   http.StatusNotFound,
 	domain.RulePayoutMissing:     http.StatusNotFound,
+	domain.RuleApprovalOutdated:  http.StatusConflict,
 	domain.RuleOwnerOnly:         http.StatusForbidden,
 	domain.RulePermissionMissing: http.StatusForbidden,
 	domain.RuleClaimLinkInCase:   http.StatusForbidden,

@@ -37,10 +37,8 @@ type Options struct {
 	VerifySession func(context.Context, identity.Principal) (identity.Principal, error)
 	// VerifyPanel refuses the credential of a pay panel that is not valid.
 	VerifyPanel func(context.Context, *panel.Credential) error
-	// OnlyMerchant returns the ledger's merchant, or "" unless it has exactly one.
-	OnlyMerchant func(context.Context) (string, error)
-	// OwnerAdministers reports whether a merchant's owner is also an administrator.
-	OwnerAdministers func(ctx context.Context, merchant string) (bool, error)
+	// SoleOwner returns the administrator who owns every merchant, and their number; "" if nobody does.
+	SoleOwner func(context.Context) (login string, merchants int, err error)
 	// Lock takes a lock that all servers of the ledger respect.
 	Lock    func(ctx context.Context, name string) (release func(), err error)
 	Limits  *limit.Limits

@@ -73,11 +73,23 @@ func (a *app) merchantRegister() *cobra.Command {
 		if err := call.Required(cmd, "phone"); err != nil {
 			return err
 		}
-		return d.Give(cmd.Context(), call.Changes(domain.RegisterMerchant{}, func(ctx context.Context, m client.Merchant, o ...client.Option) (client.Answer[types.Changed], error) {
+		register := call.Changes(domain.RegisterMerchant{}, func(ctx context.Context, m client.Merchant, o ...client.Option) (client.Answer[types.Changed], error) {
 			return m.Put(ctx, types.MerchantPut{Profile: p.profile(), Owner: &types.Operator{ID: owner, Phone: phone}}, o...)
-		}))
+		})
+		return d.Give(cmd.Context(), func(ctx context.Context, s *call.Session) (call.Command, error) {
+			a.noteSoleOwner(ctx, s)
+			return register(ctx, s)
+		})
 	}
 	return cmd
+}
+
+// noteSoleOwner says what a further merchant ends.
+func (a *app) noteSoleOwner(ctx context.Context, s *call.Session) {
+	all, err := s.Members(ctx)
+	if err == nil && all.SoleOwner != "" { // a ledger need not have logins
+		a.Note("%s", a.Words.Say("merchant.register.sole", "login", all.SoleOwner))
+	}
 }
 
 func (a *app) merchantInvite() *cobra.Command {

@@ -111,12 +111,19 @@ func nobodys(make call.Making) call.Making {
 	}
 }
 
+func (a *app) approveCommand() *cobra.Command {
+	var figures string
+	cmd := a.payoutVerb("approve", "Approve a payout that is awaiting approval", domain.ApprovePayout{}, func(ctx context.Context, m client.Merchant, no, why string, o ...client.Option) (call.Result, error) {
+		return call.PayoutReceipt(m.ApproveFigures(ctx, no, figures, why, o...))
+	})
+	cmd.Flags().StringVar(&figures, "figures", "", "approve only if the figures still have this `digest`, from payouts show -o json")
+	return cmd
+}
+
 func (a *app) payoutActs() []*cobra.Command {
 	return []*cobra.Command{
 		a.resendCommand(),
-		a.payoutVerb("approve", "Approve a payout that is awaiting approval", domain.ApprovePayout{}, func(ctx context.Context, m client.Merchant, no, why string, o ...client.Option) (call.Result, error) {
-			return call.PayoutReceipt(m.Approve(ctx, no, why, o...))
-		}),
+		a.approveCommand(),
 		a.payoutVerb("reject", "Reject a payout that is awaiting approval", domain.RejectPayout{}, func(ctx context.Context, m client.Merchant, no, why string, o ...client.Option) (call.Result, error) {
 			return call.PayoutReceipt(m.Reject(ctx, no, why, o...))
 		}),

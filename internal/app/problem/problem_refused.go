@@ -18,6 +18,9 @@ type Failure struct {
 	What     string `json:"what"`
 	Why      string `json:"why"`
 	Try      string `json:"try"`
+	LiftedBy string `json:"lifted_by,omitempty"`
+	Deciding bool   `json:"deciding,omitempty"` // set among several failures
+	Largest  string `json:"largest,omitempty"`  // of the deciding failure: the largest amount that is not refused
 
 	Lines []string `json:"-"` // for people, below the first
 }

@@ -133,14 +133,24 @@ func (d *Directory) Members(merchant string) ([]Member, error) {
 	return all, nil
 }
 
-// HeldByAdministrator reports whether the login that has a role also administers the ledger.
-func (d *Directory) HeldByAdministrator(g Grant) (bool, error) {
+// Owners returns the roles of each login that owns a merchant.
+func (d *Directory) Owners() (map[string][]Grant, error) {
 	c, err := d.read(0)
 	if err != nil {
-		return false, err
+		return nil, err
 	}
-	holder := c.holder(g)
-	return holder != "" && slices.ContainsFunc(c.grantsOf(holder), Grant.isAdmin), nil
+	owners := map[string][]Grant{}
+	for _, m := range c.Members {
+		if m.Role == domain.RoleOwner {
+			owners[m.User] = nil
+		}
+	}
+	for _, m := range c.Members {
+		if roles, owns := owners[m.User]; owns {
+			owners[m.User] = append(roles, m.Grant)
+		}
+	}
+	return owners, nil
 }
 
 // Assume gives a login a further role that no other login has. Nothing changes unless record succeeds.

@@ -335,6 +335,15 @@ func (s *Session) Refused(c Command, key string, said *client.Problem) *problem.
 	for _, f := range said.Failures {
 		p.Failures = append(p.Failures, s.Failing(f))
 	}
+	if said.Deciding < 0 || said.Deciding >= len(p.Failures) {
+		return p
+	}
+	deciding := &p.Failures[said.Deciding]
+	deciding.Deciding = len(p.Failures) > 1 && deciding.LiftedBy != ""
+	if said.Largest != nil {
+		deciding.Largest = said.Largest.Amount
+		*deciding = deciding.Line(s.Call.Words.Say("refused.largest", "amount", said.Largest.Amount+" "+said.Largest.Currency))
+	}
 	return p
 }
 
@@ -342,7 +351,7 @@ func (s *Session) Refused(c Command, key string, said *client.Problem) *problem.
 func (s *Session) Failing(f types.Failure) problem.Failure {
 	out := problem.Failure{
 		Rule: f.Rule, Name: f.Name, Limit: f.Limit, Used: f.Used, Asked: f.Asked, Unit: f.Unit, Earlier: f.Earlier,
-		What: f.What, Why: f.Why, Try: f.Try,
+		What: f.What, Why: f.Why, Try: f.Try, LiftedBy: f.LiftedBy,
 	}
 	if f.ResetsAt != nil {
 		out.ResetsAt = s.Local(*f.ResetsAt)

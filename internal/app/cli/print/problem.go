@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"slices"
 
 	"github.com/amends-ledger/amends/internal/app/problem"
 )
@@ -23,9 +24,7 @@ func Problem(w io.Writer, p *problem.Problem, asJSON bool, paint Painter) {
 	if p.More > 0 {
 		fmt.Fprintf(w, "and %d more\n", p.More)
 	}
-	for _, f := range p.Failures {
-		printFailing(w, f, paint)
-	}
+	printFailures(w, p.Failures, paint)
 	if len(p.Failures) > 0 {
 		fmt.Fprintln(w, paint.Quiet("  "+p.Message))
 		printContext(w, p)
@@ -45,6 +44,23 @@ func Problem(w io.Writer, p *problem.Problem, asJSON bool, paint Painter) {
 func printContext(w io.Writer, p *problem.Problem) {
 	if p.Context != "" {
 		fmt.Fprintln(w, "  at:   context "+p.Context)
+	}
+}
+
+// printFailures leads with the deciding rule, if one is marked. The others then get no advice,
+// because following it would not help.
+func printFailures(w io.Writer, all []problem.Failure, paint Painter) {
+	deciding := slices.IndexFunc(all, func(f problem.Failure) bool { return f.Deciding })
+	if deciding >= 0 {
+		printFailing(w, all[deciding], paint)
+	}
+	for i, f := range all {
+		switch {
+		case deciding < 0:
+			printFailing(w, f, paint)
+		case i != deciding:
+			fmt.Fprintln(w, paint.Quiet("· "+f.Rule+"  "+problem.OneLine(f.What)))
+		}
 	}
 }
 

@@ -23,6 +23,7 @@ import (
 type Story struct {
 	Record
 	Failures []domain.Failure `json:"failures,omitempty"` // of a refused request, all of them
+	Figures  string           `json:"figures,omitempty"`  // of a payout that awaits approval, for approve --figures
 	Events   []step           `json:"events"`
 
 	unsent   *types.Unsent   // for people: why no code counts
@@ -88,6 +89,15 @@ func Of(ctx context.Context, s *call.Session, r *types.Payout) (Story, error) {
 		return Story{}, err
 	}
 	out := Story{Record: RecordOf(s.Call, r)}
+	if r.Status == string(domain.AwaitingApproval) && (s.Call.Format == print.AsJSON || s.Call.Format == print.AsJSONL) {
+		now, err := s.Merchant(r.Merchant).Payout(ctx, r.PayoutNo)
+		if err != nil {
+			return Story{}, err
+		}
+		if now.Waiting != nil {
+			out.Figures = now.Waiting.Figures
+		}
+	}
 	waits := r.Status == string(domain.AwaitingSMS) || r.Status == string(domain.Authorized)
 	if s.Call.Format == print.AsTable && (waits || domain.PayeeOrigin(r.PayeeOrigin).NotOnOrder()) {
 		now, err := s.Merchant(r.Merchant).Payout(ctx, r.PayoutNo)
