@@ -39,14 +39,26 @@ func (v *visit) orderHistory(p *types.Payout) (*orderHistory, error) {
 	return h, err
 }
 
-// needsPlatform reports whether a payout awaits an approval that the caller must leave to the platform.
-func (v *visit) needsPlatform(p *types.Payout) bool {
-	if p.Waiting == nil || p.Waiting.For != "approval" {
-		return false
+// approvalRights returns what the person may do about a payout that awaits approval, in any role that
+// the console joins.
+func (v *visit) approvalRights(p *types.Payout) (approve, reject bool, err error) {
+	w := p.Waiting
+	if w.For != "approval" || w.MayApprove || v.administrator == nil {
+		return w.MayApprove, w.MayReject, nil
 	}
-	waiting := domain.Payout{State: domain.AwaitingApproval}
-	for _, f := range p.Waiting.Over {
-		waiting.Excess = append(waiting.Excess, domain.Failure{Rule: domain.Rule(f.Rule), Name: f.Name})
+	other, err := v.administrator.Merchant(p.Merchant).Payout(v.Context(), p.PayoutNo)
+	return other.Waiting != nil && other.Waiting.MayApprove, w.MayReject, err
+}
+
+// otherApprover says who approves a payout that the person cannot.
+func (v *visit) otherApprover(w *types.Waiting, own bool) string {
+	switch {
+	case v.administrator != nil || v.caller.Role == string(domain.RolePlatform):
+		return v.say("payment.approval.administrator")
+	case w.NeedsPlatform, w.CountsAsOwners && v.caller.Role == string(domain.RoleOwner):
+		return v.say("payment.approval.platform")
+	case w.MayReject && !own:
+		return v.say("payment.approval.second")
 	}
-	return waiting.NeedsPlatform() || p.Waiting.CountsAsOwners && !p.Waiting.SelfApproval && v.caller.Role == string(domain.RoleOwner)
+	return v.say("payment.approval.who")
 }

@@ -31,6 +31,7 @@ type confirmation struct {
 	Rows    []judgedRow     // of a batch: those whose account is not the order's
 	Changes []policy.Change // of a policy
 	Excess  []types.Failure // that an approval accepts
+	Figures string          // the API's digest of Excess
 	Warning string          // a further effect
 	Danger  bool            // the action stops a payout or takes something away
 	// NoAmount is set if an action on a payout is not about the payout's amount.
@@ -60,7 +61,7 @@ func (v *visit) digest(c *confirmation) string {
 	for _, f := range v.carried(confirmField, "key") {
 		fields.Add(f.Name, strings.ReplaceAll(f.Value, "\r\n", "\n")) // browsers rewrite line endings
 	}
-	return hashOf(v.URL.Path+"\n"+fields.Encode()+"\n"+amountOf(c.Amount)) + excessDigest(c.Excess)
+	return hashOf(v.URL.Path+"\n"+fields.Encode()+"\n"+amountOf(c.Amount)) + c.Figures
 }
 
 // hidden is a hidden field of a form.
@@ -135,7 +136,7 @@ func (v *visit) confirmPayout(no string, c confirmation) error {
 		return err
 	}
 	if c.Action == "approve" && p.Waiting != nil { // it may have grown since the payout's page was shown
-		c.Excess = p.Waiting.Over
+		c.Excess, c.Figures = p.Waiting.Over, p.Waiting.Figures
 	}
 	if c.Action == "approve" && p.Claim == types.ClaimClaimed { // no SMS code follows
 		c.Action = "approve_claim"

@@ -10,7 +10,6 @@ import (
 	"golang.org/x/net/html/atom"
 
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
 )
 
@@ -45,7 +44,7 @@ func (v *visit) fieldErrors(err error) (all []fieldError) {
 		return nil
 	}
 	if len(p.Failures) > 0 {
-		return v.refusedField(p.Failures)
+		return v.refusedField(p)
 	}
 	for _, m := range p.Errors {
 		names := strings.Split(m.Location, ".")
@@ -69,40 +68,6 @@ func (v *visit) invalidValue(name string, m types.Mistake) string {
 		return text
 	}
 	return v.say("problem.wrong.value")
-}
-
-// refusedField is a refusal that another code or amount would avoid. Of several limits it
-// names the tightest one that no approval lifts.
-func (v *visit) refusedField(failures []types.Failure) []fieldError {
-	policy, err := v.nextPolicy()
-	if err != nil {
-		return nil
-	}
-	var field string
-	var shown *types.Failure
-	var least int64
-	for i := range failures {
-		f := &failures[i]
-		limit, used, isAmount := figures(f, domain.Currency(v.about.Profile.Currency))
-		switch {
-		case f.Rule == string(domain.RuleSMSWrong) && len(failures) == 1:
-			field, shown = "code", f
-		case slices.Contains(policy.ApprovalRules, domain.Rule(f.Rule)):
-		case !isAmount || f.Asked == "" || limit <= used:
-			return nil
-		case shown == nil || limit-used < least:
-			field, shown, least = "amount", f, limit-used
-		}
-	}
-	if shown == nil {
-		return nil
-	}
-	rule := v.rule(shown)
-	text := v.say("several.sentence", "text", rule.What)
-	if len(rule.Try) > 0 && rule.Try[0].Href == "" {
-		text += " " + rule.Try[0].Text
-	}
-	return []fieldError{{names: []string{field}, text: text}}
 }
 
 // formErrors are the field errors of one request.

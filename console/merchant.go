@@ -19,12 +19,15 @@ var merchantPage = page{
 		"merchant show": "/platform/merchants/{1}", "merchant invite": "/platform/merchants/{1}", "merchant profile": "/platform/merchants/{1}",
 		"merchant reinstate": "/platform/merchants/{1}",
 	},
-	actions: []string{"invite", "profile", "suspend", "reinstate", "owner"},
+	actions: []string{"invite", "profile", "suspend", "reinstate", "owner", "own"},
 	get:     func(v *visit) (any, error) { return showMerchant(v) },
 	post: func(v *visit) (any, error) {
 		again := v.orShow(func(v *visit) (any, error) { return showMerchant(v) })
 		if v.action() == "owner" {
 			return again(v.inviteOwner(v.PathValue("id")))
+		}
+		if v.action() == "own" {
+			return again(v.ownMerchant(v.PathValue("id")))
 		}
 		err := v.actOnMerchant()
 		if err != nil {
@@ -44,6 +47,7 @@ type merchantView struct {
 	Uncontrolled string     // see uncontrolled
 	Invites      bool       // buttons for who may
 	InvitesOwner bool
+	MayOwn       bool // its owner has no login
 	Suspends     bool
 	Edit         *profileForm // nil for who cannot change the profile
 	Links        []choice
@@ -74,6 +78,13 @@ func showMerchant(v *visit) (*merchantView, error) {
 			view.Links = append(view.Links, choice{Name: v.say(p.name + ".title"), Href: Root + p.path + "?merchant=" + escape(m.ID)})
 		}
 	}
+	if v.administrator == nil && v.ownShop != "" && v.caller.User != "" {
+		members, err := v.merchant.Members(v.Context())
+		if err != nil {
+			return nil, err
+		}
+		view.MayOwn = !slices.ContainsFunc(members.Members, func(m types.Member) bool { return m.Role == string(domain.RoleOwner) })
+	}
 	if v.can("put-merchant") {
 		if view.Edit, err = v.profileForm(m.Profile); err != nil {
 			return nil, err
@@ -84,6 +95,17 @@ func showMerchant(v *visit) (*merchantView, error) {
 	}
 	view.Rules, err = v.eligibility(m.Profile.Policy)
 	return view, err
+}
+
+// ownMerchant makes the administrator the owner of a merchant that was registered without saying so.
+func (v *visit) ownMerchant(id string) (any, error) {
+	if err := v.confirm(confirmation{Action: "own", Facts: []keyValue{v.fact("merchant", id)}}); err != nil {
+		return nil, err
+	}
+	if _, err := v.api.Merchant(id).AssumeOwnership(v.Context()); err != nil {
+		return nil, err
+	}
+	return v.goTo(v.URL.Path)
 }
 
 // eligibility is what a policy says of who may open the service. A merchant may name one that

@@ -139,6 +139,7 @@ type payView struct {
 
 	Matches     []orderRow // where OrderNo is the end of a number, or a customer
 	MoreMatches bool
+	Elsewhere   []orderElsewhere
 	MayAdd      bool // an order by hand
 	Missing     *missingOrder
 
@@ -201,7 +202,7 @@ func (p *payView) prepare(v *visit) error {
 				return err
 			}
 			if len(obstacles.Failures) > 0 {
-				p.Closed = &problemBox{Title: v.say("pay.impossible"), Rules: v.refusalRules(obstacles.Failures)}
+				p.Closed = &problemBox{Title: v.say("pay.impossible"), Rules: v.problem(obstacles).Rules}
 			}
 		}
 		filter := client.PayoutFilter{}

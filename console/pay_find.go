@@ -30,15 +30,19 @@ func (p *payView) find(v *visit) (only string, err error) {
 	if number := pastedNumber(p.OrderNo); err == nil && len(found.Orders) == 0 && number != "" && number != p.OrderNo {
 		found, err = v.merchant.SearchOrders(v.Context(), number, client.Page{Limit: payMatches})
 	}
-	switch {
-	case err != nil:
+	if err != nil {
 		return "", err
+	}
+	p.findElsewhere(v)
+	switch {
+	case len(found.Orders) == 0 && len(p.Elsewhere) > 0:
+		return "", nil
 	case len(found.Orders) == 0:
 		p.Missing = v.missingOrder(cmp.Or(pastedNumber(p.OrderNo), p.OrderNo), found.UploadedAt)
 		return "", v.wrongField("order", "pay.unknown", "order", p.OrderNo)
 	case slices.ContainsFunc(found.Orders, func(o types.StoredOrder) bool { return o.OrderNo == p.OrderNo }):
 		return "", v.wrongField("order", "pay.not_at_shop", "order", p.OrderNo)
-	case len(found.Orders) == 1 && v.FormValue("find") != "":
+	case len(found.Orders) == 1 && len(p.Elsewhere) == 0 && v.FormValue("find") != "":
 		query := url.Values{"order": {found.Orders[0].OrderNo}, "entry": {p.Entry}}
 		if p.External != "" {
 			query.Set("external", p.External)

@@ -1,6 +1,7 @@
 package console
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"strings"
@@ -47,7 +48,8 @@ func (v *visit) actOnPayment(no string) (client.Answer[types.PayoutReceipt], err
 		return client.Answer[types.PayoutReceipt]{}, err
 	}
 	if v.administrator != nil && v.action() != "cancel" { // the administrator decides what the owner cannot
-		if p, err := m.Payout(ctx, no); err == nil && (v.isCaller(p.RequestedBy) || v.needsPlatform(&p)) {
+		p, err := m.Payout(ctx, no)
+		if err == nil && (v.isCaller(p.RequestedBy) || p.Waiting != nil && p.Waiting.MayReject && !p.Waiting.MayApprove) {
 			m = v.administrator.Merchant(m.ID())
 		}
 	}
@@ -55,7 +57,7 @@ func (v *visit) actOnPayment(no string) (client.Answer[types.PayoutReceipt], err
 	case "cancel":
 		return m.Cancel(ctx, no, why, key)
 	case "approve":
-		return m.Approve(ctx, no, why, key)
+		return m.ApproveFigures(ctx, no, v.PostFormValue("shown"), why, key)
 	case "reject":
 		return m.Reject(ctx, no, why, key)
 	}
@@ -88,7 +90,8 @@ type paymentView struct {
 
 	Blocked   []ruleBox // why it cannot be confirmed now
 	AfterCode string    // as in types.Clearance
-	Reserved  bool      // only the platform can approve, so the person can at most reject
+	Reserved  bool      // somebody else has to approve, so the person can at most reject
+	Approver  string    // says who
 	ByOwner   bool      // the owner requested it
 
 	By       string          // the requester
@@ -150,7 +153,13 @@ func (v *visit) payment(no string) (*paymentView, error) {
 		if w.ResendAt != nil {
 			view.ResendIn = max(0, int(math.Ceil(w.ResendAt.Sub(v.c.now()).Seconds())))
 		}
-		view.Reserved = v.needsPlatform(&p) && v.caller.Role != string(domain.RolePlatform) && v.administrator == nil && !w.SelfApproval
+		mayApprove, mayReject, err := v.approvalRights(&p)
+		if err != nil {
+			return nil, err
+		}
+		if !mayApprove {
+			view.Reserved, view.Approver = true, v.otherApprover(w, own)
+		}
 		if w.For == "approval" && v.panel == nil {
 			if view.History, err = v.orderHistory(&p); err != nil {
 				return nil, err
@@ -175,7 +184,7 @@ func (v *visit) payment(no string) (*paymentView, error) {
 		blocked := w.RequesterRemoved || len(w.BlockedBy) > 0
 		view.ByOwner = strings.HasPrefix(p.RequestedBy, string(domain.RoleOwner))
 		view.Confirm = w.For == "code" && !blocked && mine && v.can("confirm-payout")
-		view.Approve = w.For == "approval" && !v.waitsForAnother(w) && !w.RequesterRemoved && ((!own || w.SelfApproval) || v.administrator != nil) && v.can("approve-payout") && (!view.ByOwner || v.caller.Role != string(domain.RoleAgent))
+		view.Approve = (mayApprove || mayReject && !own) && !w.RequesterRemoved && v.can("approve-payout")
 		view.Several = len(w.Payouts) > 1 && !blocked // blocked payouts are cancelled one by one
 		if view.Confirm && (own || v.isApprover(w)) {
 			view.SandboxCode = v.sandboxCode(p.PayoutNo)
@@ -206,7 +215,7 @@ func (v *visit) payment(no string) (*paymentView, error) {
 	case view.Now != "" && p.UnpaidSince != nil && slices.Contains(openStates(), p.Status):
 		view.Now = v.say("payment.now.pending")
 	}
-	view.Why = v.failure(p.FailureCode, p.ProviderError)
+	view.Why = v.failure(cmp.Or(p.DecidingRule, p.FailureCode), p.ProviderError)
 	if rule := v.stoppingRule(p.Rejection); rule != "" {
 		view.Now, view.Why = v.say("payment.now.stopped"), rule
 	} else if p.Rejection != "" {

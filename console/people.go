@@ -133,6 +133,9 @@ func (v *visit) membershipError(m types.Membership, err error) error {
 
 // invite creates a link for a role and shows it.
 func (v *visit) invite(m types.Membership, back string) (any, error) {
+	if err := v.confirmNewOwner(m); err != nil {
+		return nil, err
+	}
 	invite := v.api.InviteMember
 	if m.Merchant != "" {
 		invite = v.api.Merchant(m.Merchant).InviteMember

@@ -111,16 +111,16 @@ func (v *visit) profileTyped() types.MerchantProfile {
 // register adds a merchant, and shows the link that invites its owner.
 func (v *visit) register() (any, error) {
 	id, profile := v.text("id"), v.profileTyped()
-	warning := ""
-	if v.administrator != nil && v.oneShop() {
-		warning = v.say("platform.register.roles")
+	warning, err := v.ownershipWarning(v.text("own") != "")
+	if err != nil {
+		return nil, err
 	}
 	if err := v.confirm(confirmation{Action: "register", Warning: warning, Facts: []keyValue{
 		v.entered("platform.id", "id"), v.fact("name", profile.Name), v.fact("currency", profile.Currency), v.entered("platform.phone", "phone"),
 	}}); err != nil {
 		return nil, err
 	}
-	_, err := v.api.Merchant(id).Put(v.Context(), types.MerchantPut{Profile: profile, Owner: &types.Operator{ID: v.text("owner"), Phone: v.text("phone")}}, v.key(""))
+	_, err = v.api.Merchant(id).Put(v.Context(), types.MerchantPut{Profile: profile, Owner: &types.Operator{ID: v.text("owner"), Phone: v.text("phone")}}, v.key(""))
 	if err != nil {
 		return nil, err
 	}

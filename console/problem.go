@@ -21,6 +21,7 @@ type problemBox struct {
 	Title   string
 	Detail  string
 	Rules   []ruleBox
+	Folded  []ruleBox // the failed rules that did not decide a refusal
 	Notes   []string
 	Request string // id to find it in the server's log
 }
@@ -31,6 +32,8 @@ type ruleBox struct {
 	What  string
 	Why   string
 	Try   []step
+
+	Approvable bool // alone, it would only need an approval
 }
 
 // mistake is something that a person typed and that no operation would take.
@@ -59,7 +62,8 @@ func (v *visit) problem(err error) *problemBox {
 		return &problemBox{Title: v.say("problem.away"), Detail: v.say("problem.away.detail")}
 	}
 	box := &problemBox{Title: v.say("problem.refused"), Request: p.RequestID}
-	if box.Rules = v.refusalRules(p.Failures); len(box.Rules) > 0 {
+	box.Rules, box.Folded = v.refusalRules(p)
+	if len(box.Rules) > 0 {
 		box.Request = "" // it is a decision, not a fault
 		return box
 	}
@@ -88,30 +92,6 @@ func (v *visit) problem(err error) *problemBox {
 func fromOrderSource(err error) bool {
 	p, ok := errors.AsType[*types.Problem](err)
 	return ok && (p.Code == "ORDER_SOURCE_UNAVAILABLE" || p.Code == "ORDER_SOURCE_INVALID")
-}
-
-// refusalRules describes the failed rules. Those that an approval would have lifted come last,
-// because they are not why the request was refused.
-func (v *visit) refusalRules(failures []types.Failure) []ruleBox {
-	policy := &domain.Policy{}
-	if len(failures) > 1 && v.about.Profile.Policy != "" {
-		if next, err := v.nextPolicy(); err == nil { // the API's order is better than no page
-			policy = next
-		}
-	}
-	var final, approvable []ruleBox
-	for _, f := range failures {
-		switch box, rule := v.rule(&f), domain.Rule(f.Rule); {
-		case rule == domain.RulePayeeNotOnOrder && policy.PayeeNotOnOrder == domain.PayeeRequireApproval:
-			box.Try = nil // the account need not change
-			approvable = append(approvable, box)
-		case slices.Contains(policy.ApprovalRules, rule):
-			approvable = append(approvable, box)
-		default:
-			final = append(final, box)
-		}
-	}
-	return append(final, approvable...)
 }
 
 // rejectionTexts name the messages for client errors that are not about a field.
@@ -174,7 +154,7 @@ func (v *visit) rule(f *types.Failure) ruleBox {
 		failed := domain.Failure{Rule: domain.Rule(f.Rule), Name: f.Name, Limit: f.Limit, Used: f.Used, Asked: f.Asked, Unit: f.Unit, ResetsAt: *cmp.Or(f.ResetsAt, &time.Time{})}
 		what = explain.Failure(v.lang, failed, explain.Context{Merchant: v.shopName(), Zone: v.zone}).What // the API names it by its ID
 	}
-	return ruleBox{up(explain.Title(v.lang, domain.Rule(f.Rule))), up(what), up(f.Why), v.advice(f)}
+	return ruleBox{Title: up(explain.Title(v.lang, domain.Rule(f.Rule))), What: up(what), Why: up(f.Why), Try: v.advice(f)}
 }
 
 // lack is what somebody would need for a page, and who can give it.

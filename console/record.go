@@ -71,6 +71,7 @@ type recordView struct {
 
 // storyStep is something that happened.
 type storyStep struct {
+	Folded   []ruleBox // see problemBox
 	At       *moment
 	Recorded *moment // when it was written down, where that was much later
 	By       string
@@ -221,12 +222,14 @@ func (v *visit) step(e *types.Event, about *types.Payout) (storyStep, domain.Eve
 	}
 	facts.Rail = railtext.Name(string(v.lang), facts.Rail)
 	step.What = amounts(explain.Step(v.lang, facts, v.zone))
-	var failed []domain.Failure
+	var failed, folded []domain.Failure
 	switch event := event.(type) {
 	case domain.PayoutRefused:
-		failed, step.Tone = event.Failures, "bad"
+		failed, folded = decidingFirst(domain.Refusal{Failures: event.Failures, Remedy: event.Remedy}, about.DecidingRule)
+		step.Tone = "bad"
 	case domain.CommandRefused:
-		failed, step.Tone = event.Failures, "bad"
+		failed, folded = decidingFirst(domain.Refusal{Failures: event.Failures, Remedy: event.Remedy}, "")
+		step.Tone = "bad"
 	case domain.ApprovalRequested:
 		failed, step.Tone = event.Excess, "wait"
 	case domain.PayoutApproved:
@@ -244,10 +247,14 @@ func (v *visit) step(e *types.Event, about *types.Payout) (storyStep, domain.Eve
 	case domain.PayoutFailed, domain.PayoutReturned, domain.TransferRejected, domain.PayoutOutcomeUnknown, domain.SMSSendFailed, domain.SMSNotDelivered, domain.SMSChallengeLocked, domain.DisputeOpened:
 		step.Tone = "bad"
 	}
-	for _, f := range failed {
-		words := explain.Failure(v.lang, f, explain.Context{Merchant: v.shopName(), Payout: about.PayoutNo, Order: about.OrderNo, Agent: actor.ID, Zone: v.zone})
-		step.Rules = append(step.Rules, ruleBox{Title: explain.Title(v.lang, f.Rule), What: amounts(words.What), Why: amounts(words.Why)})
+	describe := func(failures []domain.Failure) (rules []ruleBox) {
+		for _, f := range failures {
+			words := explain.Failure(v.lang, f, explain.Context{Merchant: v.shopName(), Payout: about.PayoutNo, Order: about.OrderNo, Agent: actor.ID, Zone: v.zone})
+			rules = append(rules, ruleBox{Title: explain.Title(v.lang, f.Rule), What: amounts(words.What), Why: amounts(words.Why)})
+		}
+		return rules
 	}
+	step.Rules, step.Folded = describe(failed), describe(folded)
 	return step, event, nil
 }
 

@@ -49,7 +49,7 @@ func (v *visit) recordRows(payouts []types.Payout) (rows []recordRow) {
 		rows = append(rows, recordRow{Payout: p, Asked: v.at(p.RequestedAt), By: v.requester(&p), Href: Root + "/records/" + escape(p.PayoutNo)})
 		row := &rows[len(rows)-1]
 		if p.Status == string(domain.Refused) {
-			row.Rule = v.ruleName(p.FailureCode)
+			row.Rule = v.ruleName(p.DecidingRule)
 		}
 		if v.coversCurrency() {
 			row.Shop = p.Merchant

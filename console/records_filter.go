@@ -131,7 +131,7 @@ func (f *recordFilter) ask(v *visit) (client.PayoutFilter, error) {
 	out := client.PayoutFilter{
 		On: client.Days{Month: f.Month, From: f.From}, Statuses: f.Status, Agent: f.Agent, Search: f.Search, Customer: f.Customer,
 		Item: f.Item, CustomerLabel: f.Label, CustomerOf: f.CustomerOf, Without: f.Without, RequestedBy: f.Requester, Booked: f.Booked != "",
-		FailureCodes: strings.Fields(f.Rule), Currency: f.Currency, Unpaid: f.Unpaid != "",
+		DecidingRule: f.Rule, Currency: f.Currency, Unpaid: f.Unpaid != "",
 	}
 	if f.Reason != "" {
 		out.Reasons = []string{f.Reason}
@@ -174,7 +174,7 @@ func (f *recordFilter) export(v *visit, format string) (types.ExportRequest, err
 	q := types.ExportRequest{
 		What: "payouts", Format: format, BOM: format == "csv", Language: string(v.lang), Month: of.On.Month, Status: of.Statuses, Reason: of.Reasons,
 		Agent: of.Agent, Search: of.Search, Customer: of.Customer, Currency: of.Currency, MinAmount: of.MinAmount, MaxAmount: of.MaxAmount,
-		LocalFrom: of.On.From, LocalTo: of.On.To, FailureCode: of.FailureCodes,
+		LocalFrom: of.On.From, LocalTo: of.On.To, DecidingRule: of.DecidingRule,
 		Item: of.Item, CustomerLabel: of.CustomerLabel, CustomerOf: of.CustomerOf, Without: of.Without, RequestedBy: of.RequestedBy, Booked: of.Booked,
 		Unpaid: of.Unpaid,
 	}

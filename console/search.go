@@ -31,6 +31,7 @@ type searchView struct {
 
 	Orders    []orderRow
 	OrderHead *tableHead
+	Elsewhere []orderElsewhere
 
 	profiles merchantProfiles // of the merchants among the results
 }
@@ -65,6 +66,9 @@ func showSearch(v *visit) (any, error) {
 	}
 	if v.URL.Query().Has(cursorParameter) || !v.can("search-orders") { // the further pages are those of the payouts
 		return view, nil
+	}
+	if !everywhere {
+		view.Elsewhere = v.ordersElsewhere(view.Query, "elsewhere.open", orderAddress)
 	}
 	return view, view.addOrders(v, scope, everywhere)
 }

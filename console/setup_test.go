@@ -96,7 +96,7 @@ func TestSetupForm(t *testing.T) {
 		if *p.AmountMax != (domain.Money{Minor: 2000, Currency: "JPY"}) || p.PayeeNotOnOrder != domain.PayeeRequireApproval || p.PayeeSource != domain.PayeeSourceOrder {
 			t.Errorf("policy %+v", p)
 		}
-		s.must(shop.Change(ctx, types.MerchantChange{WalletOpen: new(false)}))
+		s.must(shop.Change(ctx, types.MerchantPatch{WalletOpen: new(false)}))
 		limits, err := s.As(apitest.Platform).Merchant(firstShop).PayoutLimits(ctx, "", "", client.As("owner"))
 		if err != nil || len(limits.Obstacles) != 1 || limits.Obstacles[0].Rule != string(domain.RuleWalletNotOpen) {
 			t.Errorf("with a closed wallet: %+v, %v", limits, err)

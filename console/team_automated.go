@@ -81,8 +81,3 @@ func (v *visit) requesters(groups []types.StatisticsGroup) func(string) string {
 func (v *visit) isApprover(w *types.Waiting) bool {
 	return w != nil && w.Approver != "" && v.isCaller(w.Approver)
 }
-
-// waitsForAnother reports whether it waits for somebody whom the caller cannot stand in for.
-func (v *visit) waitsForAnother(w *types.Waiting) bool {
-	return w != nil && w.Approver != "" && !v.isCaller(w.Approver) && v.caller.Role == string(domain.RoleAgent)
-}

@@ -1,23 +1,12 @@
 package console
 
 import (
-	"strings"
-
-	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 )
 
 // approvalsInList limits the size, queries and downloads of one page. Later rows link to their payout.
 const approvalsInList = 20
-
-// excessDigest changes with what an approval would accept.
-func excessDigest(over []types.Failure) (digest string) {
-	for _, f := range over {
-		digest += hashOf(strings.Join([]string{f.Rule, f.Name, f.Limit, f.Used, f.Earlier}, " "))
-	}
-	return digest
-}
 
 // completeApprovals loads the photos of the approvals that the user can decide in the list.
 func (v *visit) completeApprovals(rows []taskRow) error {
@@ -73,7 +62,7 @@ func (v *visit) checkRowIsCurrent(no string) error {
 	if err != nil || p.Waiting == nil || p.Waiting.For != "approval" { // then the ledger answers
 		return err
 	}
-	if excessDigest(p.Waiting.Over) == v.PostFormValue("shown") {
+	if p.Waiting.Figures == v.PostFormValue("shown") {
 		return nil
 	}
 	money, _ := showMoney(p.Money) // the API wrote it

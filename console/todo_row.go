@@ -63,7 +63,7 @@ func (r *taskRow) describe(v *visit) {
 	switch r.Kind {
 	case "approval":
 		over := domain.Each(r.Task.Over)
-		r.Decide, r.Shown = r.Yours && v.can("approve-payout"), excessDigest(over)
+		r.Decide, r.Shown = r.Yours && !r.Blocked && v.can("approve-payout"), r.Figures
 		for _, f := range over {
 			r.Over = append(r.Over, v.rule(&f))
 		}

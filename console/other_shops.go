@@ -1,0 +1,128 @@
+package console
+
+import (
+	"cmp"
+	"net/url"
+	"slices"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+)
+
+// otherShopsSearched limits the queries of one page.
+const otherShopsSearched = 12
+
+// orderElsewhere is an order of another shop that the person works for.
+type orderElsewhere struct {
+	orderRow
+	Href   string
+	Action string // the label of its button
+	Role   string // to switch to first, as roleValue writes it; "" if the link suffices
+}
+
+// ordersElsewhere searches the person's other shops, each in the role that they have there. to returns
+// the address of an order. A shop that cannot be searched is left out.
+func (v *visit) ordersElsewhere(text, action string, to func(orderNo string) string) (all []orderElsewhere) {
+	session := roleAccess{api: v.api, caller: v.caller}
+	searched := []string{v.merchant.ID()}
+	for _, role := range v.caller.Roles {
+		pays := role.Role == string(domain.RoleOwner) || role.Role == string(domain.RoleAgent)
+		if !pays || slices.Contains(searched, role.Merchant) || len(searched) > otherShopsSearched {
+			continue
+		}
+		searched = append(searched, role.Merchant)
+		orders, err := v.searchAs(session, role, text)
+		if err != nil {
+			v.c.o.Log.InfoContext(v.Context(), "console: cannot search another shop", "merchant", role.Merchant, "error", err)
+		}
+		for _, o := range orders {
+			o.Href, o.Action = withMerchant(to(o.OrderNo), role.Merchant), v.say(action, "shop", o.Shop)
+			if v.ownShop == "" || role.Role != string(domain.RoleOwner) { // see joinRoles
+				o.Role = roleValue(role)
+			}
+			all = append(all, o)
+		}
+	}
+	return all
+}
+
+func (v *visit) searchAs(session roleAccess, role types.Membership, text string) (all []orderElsewhere, err error) {
+	as, err := v.inRole(session, role)
+	if err != nil || !slices.Contains(as.caller.Operations, "search-orders") {
+		return nil, err
+	}
+	shop := as.api.Merchant(role.Merchant)
+	found, err := shop.SearchOrders(v.Context(), text, client.Page{Limit: ordersFound})
+	if err != nil || len(found.Orders) == 0 {
+		return nil, err
+	}
+	about, err := shop.Get(v.Context())
+	if err != nil {
+		return nil, err
+	}
+	there := *v
+	there.api, there.caller, there.deciding = as.api, as.caller, nil
+	there.turnTo(about)
+	for _, o := range found.Orders {
+		row := there.orderRow(o)
+		row.Shop = cmp.Or(about.Profile.Name, about.ID)
+		all = append(all, orderElsewhere{orderRow: row})
+	}
+	return all, nil
+}
+
+// findElsewhere lists the orders of other shops that the Pay form's box may mean.
+func (p *payView) findElsewhere(v *visit) {
+	if p.InPanel {
+		return
+	}
+	p.Elsewhere = v.ordersElsewhere(cmp.Or(pastedNumber(p.OrderNo), p.OrderNo), "elsewhere.pay", func(no string) string {
+		query := url.Values{"order": {no}, "entry": {p.Entry}}
+		if p.External != "" {
+			query.Set("external", p.External)
+		}
+		return Root + "/pay?" + query.Encode()
+	})
+	for i := range p.Elsewhere {
+		if o := &p.Elsewhere[i]; !o.Pay || o.Closed {
+			o.Href = withMerchant(orderAddress(o.OrderNo), o.Merchant)
+			o.Action = v.say("elsewhere.open", "shop", o.Shop)
+		}
+	}
+}
+
+func orderAddress(no string) string { return Root + "/orders/" + escape(no) }
+
+// soleOwner returns the administrator who owns every merchant; "" if nobody does, or the person may not know.
+func (v *visit) soleOwner() (string, error) {
+	if !v.can("list-all-members") {
+		return "", nil
+	}
+	all, err := v.api.Members(v.Context())
+	return all.SoleOwner, err
+}
+
+// ownershipWarning says what changes if a merchant goes to the person, or else to another owner.
+func (v *visit) ownershipWarning(own bool) (string, error) {
+	sole, err := v.soleOwner()
+	switch {
+	case err != nil || sole == "":
+		return "", err
+	case own && sole == v.caller.User:
+		return v.say("platform.register.yours"), nil
+	}
+	return v.say("platform.register.roles", "login", sole), nil
+}
+
+// confirmNewOwner asks before an invitation that would end one person's ownership of every merchant.
+func (v *visit) confirmNewOwner(m types.Membership) error {
+	if m.Role != string(domain.RoleOwner) {
+		return nil
+	}
+	warning, err := v.ownershipWarning(false)
+	if err != nil || warning == "" {
+		return err
+	}
+	return v.confirm(confirmation{Action: "hand_over", Facts: v.factsOf(m), Warning: warning, Everywhere: true})
+}

@@ -1,0 +1,93 @@
+package console
+
+import (
+	"net/http"
+	"strings"
+	"testing"
+
+	"github.com/amends-ledger/amends/api/apitest"
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+)
+
+// addShop registers a merchant whose owner has no login.
+func (s *clearingSite) addShop(id string) client.Merchant {
+	m := s.As(apitest.Platform).Merchant(id)
+	s.must(m.Put(s.t.Context(), types.MerchantPut{
+		Profile: types.MerchantProfile{Name: "Shop " + id, Zone: "UTC", Currency: "CNY", Policy: "standard"}, Owner: &types.Operator{ID: "other", Phone: "+8613600136000"},
+	}))
+	return m
+}
+
+func (s *clearingSite) addOwnShop(id string) client.Merchant {
+	m := s.addShop(id)
+	s.wang.expect(s.wang.get("/console/platform/merchants/"+id), "/console/platform/merchants/", `value="own"`)
+	s.wang.confirmed(s.wang.post("/console/platform/merchants/"+id, "key", client.NewKey(), "do", "own"))
+	return m
+}
+
+func TestRightsFollowTheOwnerOfAllShops(t *testing.T) {
+	t.Parallel()
+	s := newClearingSite(t)
+	s.must(s.owner().SetSMSCover(t.Context(), types.SMSCover{Total: apitest.CNY("0.00")}))
+	link, err := s.owner().InviteMember(t.Context(), types.MemberInvite{Role: "finance", Account: "fay"})
+	s.must(nil, err)
+	fay, _ := s.join(link.Path, "fay")
+	ask := func() shown { return s.ask(s.wang, "100.00", "merchant", "m1") }
+	check := func(when string, code shown, sole bool) {
+		t.Helper()
+		page := s.enterCode(s.wang, code)
+		if c := s.conclusion(page); c.SelfApproved != sole || (c.State == domain.AwaitingApproval) == sole {
+			t.Errorf("%s, the owner's payout is %s", when, c.State)
+		}
+		todo := s.wang.get("/console/todo?merchant=m1")
+		if strings.Contains(page.html, `value="approve"`) || !sole && strings.Contains(todo.html, `value="approve"`) {
+			t.Errorf("%s, the owner is offered an approval", when)
+		}
+		if upload := fay.get("/console/upload/statement?merchant=m1"); (upload.status == http.StatusOK) != sole {
+			t.Errorf("%s, the accountant's upload has status %d", when, upload.status)
+		}
+		if wallet := fay.get("/console/wallet?merchant=m2"); strings.Contains(wallet.html, "Shop m2") != sole {
+			t.Errorf("%s, the accountant sees the other shop: %t", when, !sole)
+		}
+	}
+	s.addOwnShop("m2")
+	check("with two shops of their own", ask(), true)
+
+	requested := ask()
+	s.addShop("m3")
+	check("after a shop without a login", requested, false)
+	s.wang.confirmed(s.wang.post("/console/platform/merchants/m3", "key", client.NewKey(), "do", "own"))
+	check("after taking that shop", ask(), true)
+
+	warned := s.wang.post("/console/platform/people", "key", client.NewKey(), "do", "invite", "role", "owner", "of", "m3")
+	s.wang.expect(warned, "/console/platform/people", "So far wang owns every shop")
+	s.join(s.shownText(s.wang.confirmed(warned), "link"), "li")
+	check("after handing it over", ask(), false)
+	s.audited(domain.PayoutApproved{}, [2]string{`"administrator":"sole"`, `"administrator":"shared"`})
+}
+
+func TestOrderIsFoundInAnyShopOfThePerson(t *testing.T) {
+	t.Parallel()
+	s, ctx := newClearingSite(t), t.Context()
+	for _, id := range []string{"m2", "m3"} {
+		s.must(s.addOwnShop(id).PutOrders(ctx, []types.OrderPut{{OrderNo: id + "-7001", OrderFacts: types.OrderFacts{Total: apitest.CNY("80.00")}}}))
+	}
+	s.wang.post("/console/team?merchant=m2", "merchant", "m2", "key", client.NewKey(), "do", "add", "id", "amy", "phone", "+8613900139000")
+	link, err := s.As(apitest.Platform).Merchant("m2").InviteMember(ctx, types.MemberInvite{Role: "agent", Account: "amy"})
+	s.must(nil, err)
+	s.join(link.Path, "amy")
+	amy := s.logIn("amy")
+	amy.post("/console/roles", "do", "switch", "as", "agent/m1")
+	for _, at := range []string{"/console/pay?find=1&order=7001", "/console/search?q=7001"} {
+		page := amy.get(at)
+		if !strings.Contains(page.html, `value="agent/m2/amy"`) || strings.Contains(page.html, "m3-7001") {
+			t.Errorf("the agent at %s: %s", at, page.html)
+		}
+		page = s.wang.get(at + "&merchant=m1")
+		if !strings.Contains(page.html, "m2-7001") || !strings.Contains(page.html, "m3-7001") || strings.Contains(page.html, `value="switch"`) {
+			t.Errorf("the owner at %s: %s", at, page.html)
+		}
+	}
+}

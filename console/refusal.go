@@ -1,0 +1,75 @@
+package console
+
+import (
+	"slices"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
+)
+
+// refusalRules describes the failed rules of a refusal. If the API names the one that decided it, the
+// others are folded away, without advice: following it would not help.
+func (v *visit) refusalRules(p *types.Problem) (shown, folded []ruleBox) {
+	decided := p.Deciding < len(p.Failures) && p.Failures[p.Deciding].LiftedBy != ""
+	for i := range p.Failures {
+		f := &p.Failures[i]
+		box := v.rule(f)
+		switch {
+		case !decided:
+			shown = append(shown, box)
+		case i == p.Deciding:
+			box.Try = v.remedy(f, p.Largest, box.Try)
+			shown = append(shown, box)
+		default:
+			folded = append(folded, ruleBox{Title: box.Title, What: box.What, Approvable: f.LiftedBy == domain.LiftedByApprover})
+		}
+	}
+	return shown, folded
+}
+
+// remedy is the advice for the deciding rule. For a limit on the amount, the rule's general advice
+// might suggest a smaller amount where none would pass, so only its links stay.
+func (v *visit) remedy(f *types.Failure, largest *types.Money, general []step) (steps []step) {
+	_, _, isAmount := figures(f, domain.Currency(v.about.Profile.Currency))
+	switch {
+	case largest != nil:
+		steps = []step{{Text: v.say("remedy.largest", "amount", v.shown(minorOf(types.Sum(*largest))))}}
+	case isAmount && f.Asked != "" && f.Rule != string(domain.RuleAmountBelowMin):
+		steps = v.exhausted(f, types.Money{Amount: "0", Currency: f.Unit}).Try
+	default:
+		return general
+	}
+	if f.LiftedBy == domain.LiftedByOwner && v.caller.Role == string(domain.RoleAgent) {
+		steps = append(steps, step{Text: " " + v.say("remedy.owner")})
+	}
+	return append(steps, slices.DeleteFunc(general, func(s step) bool { return s.Href == "" })...)
+}
+
+// refusedField is a refusal that another code or a lower amount would avoid.
+func (v *visit) refusedField(p *types.Problem) []fieldError {
+	field := "amount"
+	if len(p.Failures) == 1 && p.Failures[0].Rule == string(domain.RuleSMSWrong) {
+		field = "code"
+	} else if p.Largest == nil {
+		return nil
+	}
+	shown, _ := v.refusalRules(p)
+	text := v.say("several.sentence", "text", shown[0].What)
+	if try := shown[0].Try; len(try) > 0 && try[0].Href == "" {
+		text += " " + try[0].Text
+	}
+	return []fieldError{{names: []string{field}, text: text}}
+}
+
+// decidingFirst splits the failures of a stored refusal. rule is the deciding rule of a refused request,
+// for one that has no remedy.
+func decidingFirst(r domain.Refusal, rule string) (deciding, rest []domain.Failure) {
+	i := r.Deciding()
+	if r.Remedy == nil {
+		i = slices.IndexFunc(r.Failures, func(f domain.Failure) bool { return string(f.Rule) == rule })
+	}
+	if i < 0 {
+		return r.Failures, nil
+	}
+	return r.Failures[i : i+1], slices.Concat(r.Failures[:i], r.Failures[i+1:])
+}
