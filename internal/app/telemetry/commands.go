@@ -57,6 +57,7 @@ func (t *Telemetry) part(ctx context.Context, name string, began, ended time.Tim
 
 func (t *Telemetry) count(name string, began time.Time, o *ledger.Outcome) string {
 	outcome := outcomeOf(o)
+	t.outages.commandEnded(o)
 	t.m.commands.WithLabelValues(name, outcome).Inc()
 	t.m.commandSeconds.Observe(time.Since(began).Seconds())
 	if outcome == refused {

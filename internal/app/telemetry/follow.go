@@ -183,6 +183,7 @@ func (r *rail) observe(ctx context.Context, of *railCalls, reference string, do 
 		of.seconds.Observe(time.Since(began).Seconds())
 	}()
 	result, err = do(ctx)
+	r.t.outages.railCalled(r.Name(), of == &r.pay, result, err)
 	if err != nil {
 		return result, err
 	}
@@ -224,6 +225,7 @@ func (s *sender) Send(ctx context.Context, m sms.Message) (id string, err error)
 		s.t.m.sendSeconds.WithLabelValues(s.Name()).Observe(time.Since(began).Seconds())
 	}()
 	id, err = s.Sender.Send(ctx, m)
+	s.t.outages.smsCalled(&m, err)
 	switch {
 	case err == nil:
 		outcome = "taken"

@@ -51,6 +51,7 @@ type Telemetry struct {
 	tracer   trace.Tracer        // nil with it
 	sampler  sdk.Sampler
 	spans    *table
+	outages  Outages
 }
 
 // New makes a telemetry. It sends nothing before there is something to send; a
