@@ -186,8 +186,9 @@ type screenView struct {
 	Inbox       string
 	Sandbox     *sandboxNotice
 	BackupAlert string // see Options
-	GoLive      bool   // the person can take the ledger live
-	Shortfall   bool   // the last funds check found one
+	Conditions  []conditionRow
+	GoLive      bool // the person can take the ledger live
+	Shortfall   bool // the last funds check found one
 	Problem     *problemBox
 	Search      bool   // the shell has the search box
 	Saved       string // confirms the form that led here
@@ -253,6 +254,9 @@ func (v *visit) show(status int, name string, content any, err error) {
 	s.Saved, s.Search = v.takeSaved(), v.can("list-payouts")
 	if v.Method == http.MethodPost && name == v.page.name && (err != nil || v.wentBack()) {
 		s.submitted = &submission{v.address(), v.PostForm}
+	}
+	if s.Who != "" {
+		s.Conditions = v.conditions()
 	}
 	v.c.write(v.w, v.Request, status, &s)
 }

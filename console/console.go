@@ -29,6 +29,9 @@ type Options struct {
 	// BackupAlert, if not nil, names a problem of the continuous backup that every logged-in user
 	// sees: "overdue", "waiting", "replaced", "recovering", or "" for none.
 	BackupAlert func() string
+	// Conditions, if not nil, lists what every logged-in user of a merchant sees above each page. The
+	// merchant is "" for a user of all merchants.
+	Conditions func(ctx context.Context, merchant string) []types.Condition
 	// PanelOrigins are the sites that may frame the pay panel: the same as in api.Options.
 	PanelOrigins []string
 	// Sandbox is the same as in api.Options. With it, forms and panels from the sandbox are refused

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/amends-ledger/amends/api/types"
 )
@@ -42,41 +41,32 @@ func (v *visit) testProvider(view *healthView) error {
 func showHealth(v *visit, view *healthView) (any, error) {
 	ctx := v.Context()
 	view.Form, view.Book = v.newForm(), v.URL.Query().Get("book") != ""
-	ready, err := v.api.Ready(ctx)
-	if err != nil {
-		return nil, err
-	}
-	view.Ready = ready.Ready
-	for _, c := range ready.Checks {
-		if !c.OK {
-			view.Missing = append(view.Missing, c)
-		}
-	}
+	var err error
 	if view.Health, err = v.api.Health(ctx); err != nil {
 		return nil, err
+	}
+	for _, c := range view.Conditions {
+		view.Found = append(view.Found, v.conditionRow(&c))
+		view.Fails = view.Fails || c.Severity == "failure" || c.Stops != ""
 	}
 	view.Backup = v.at(&view.BackupAt)
 	for _, c := range view.Certificates {
 		view.Expiries = append(view.Expiries, certificateRow{c, v.at(&c.ExpiresAt)})
 	}
-	view.BackupOld = v.c.now().Sub(view.BackupAt) > backupOldAfter
-	view.Warns = view.BackupError != "" || view.StoppedWebhooks > 0 || len(view.ExcessLimits) > 0 || slices.ContainsFunc(view.Certificates, func(c types.Certificate) bool { return c.Expiring })
+	// What follows may fail because of a condition, which the page must show nevertheless.
 	rails, err := v.api.Rails(ctx, view.Book)
 	if err != nil {
-		return nil, err
+		return view, err
 	}
 	view.Rails = rails.Rails
-	if view.BackupOld && slices.ContainsFunc(view.Rails, func(r types.Rail) bool { return r.Kind != "" }) { // real money, and no recent backup
-		view.Warns = true
-	}
 	view.TestsRails = v.can("test-rails") && slices.ContainsFunc(view.Rails, func(r types.Rail) bool { return r.Kind != "" })
 	if view.SMS, err = v.api.SMSProvider(ctx); err != nil {
-		return nil, err
+		return view, err
 	}
 	view.Connects = v.can("list-connections")
 	view.TestsSMS = v.can("test-sms-provider") && view.SMS.Kind != ""
 	if view.Funds, err = v.fundsRows(); err != nil {
-		return nil, err
+		return view, err
 	}
 	views, err := v.api.Projections(ctx)
 	for _, p := range views.Views {
@@ -92,22 +82,17 @@ func showHealth(v *visit, view *healthView) (any, error) {
 	return view, err
 }
 
-// backupOldAfter allows for a nightly backup that runs late.
-const backupOldAfter = 26 * time.Hour
-
 type healthView struct {
 	types.Health
-	Backup    *moment // nil: there is none
-	Expiries  []certificateRow
-	BackupOld bool
-	Warns     bool // something needs attention, though the service is ready
+	Backup   *moment // nil: there is none
+	Expiries []certificateRow
+	Found    []conditionRow
+	Fails    bool // one of them is more than a warning
 
-	Ready   bool
-	Missing []types.Check // what is not ready
-	Rails   []types.Rail
-	Funds   []fundsRow
-	Book    bool // the rails' own books are added up too
-	Views   []viewRow
+	Rails []types.Rail
+	Funds []fundsRow
+	Book  bool // the rails' own books are added up too
+	Views []viewRow
 
 	Form                 *form
 	SMS                  types.SMSProvider

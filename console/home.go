@@ -1,6 +1,7 @@
 package console
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -56,6 +57,9 @@ func showHome(v *visit) (any, error) {
 	view := &homeView{Allowed: v.can("get-statistics"), Pay: v.open(&payPage), SetUp: v.setupUnfinished()}
 	if !view.Allowed {
 		return view, nil
+	}
+	for _, c := range v.conditions() {
+		view.Attention = append(view.Attention, attentionRow{What: cmp.Or(c.Stops, c.What), Href: cmp.Or(c.Health, "#main"), Tone: "bad", Count: 1})
 	}
 	scope, everywhere := v.merchant, v.merchant.ID() == ""
 	var err error

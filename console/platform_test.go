@@ -123,7 +123,9 @@ func TestUnknownMerchantIsNotFound(t *testing.T) {
 func TestHealthWarnsOfStoppedWebhooks(t *testing.T) {
 	t.Parallel()
 	s := newSiteWith(t, func(o *api.Options) {
-		o.Upkeep.Health = func(context.Context) (types.Health, error) { return types.Health{StoppedWebhooks: 2}, nil }
+		o.Upkeep.Health = func(context.Context) (types.Health, error) {
+			return types.Health{Conditions: []types.Condition{{Name: "webhooks_stopped", Severity: "warning", Detail: "stopped: 2"}}}, nil
+		}
 	}, nil)
-	s.as(apitest.Platform).get(Root+"/platform/health").has(t, english("health.warns"), english("health.webhooks", "count", 2))
+	s.as(apitest.Platform).get(Root+"/platform/health").has(t, english("health.warns"), english("condition.webhooks_stopped"), english("condition.webhooks_stopped.fix"), "stopped: 2")
 }

@@ -5,12 +5,26 @@ import "time"
 // Health has what an administrator must know before it stops payouts.
 type Health struct {
 	Version      string        `json:"version"`
+	Conditions   []Condition   `json:"conditions,omitempty" doc:"Everything that needs attention. Omitted if the service is healthy"`
 	BackupAt     time.Time     `json:"backup_at,omitzero" required:"false" doc:"Time of the newest backup. Omitted if there is none"`
 	BackupError  string        `json:"backup_error,omitempty" doc:"Why the continuous backup is failing"`
 	Certificates []Certificate `json:"certificates,omitempty"`
 	ExcessLimits []ExcessLimit `json:"excess_limits,omitempty"`
 
 	StoppedWebhooks int `json:"stopped_webhooks,omitempty" doc:"Endpoints that receive no events until they are replayed. Reported by the node that delivers webhooks"`
+}
+
+// Condition is something that is wrong with the service, or soon will be.
+type Condition struct {
+	Name     string `json:"name" doc:"See the reference of conditions. Later releases may add names" example:"rail_blocked"`
+	Severity string `json:"severity" enum:"failure,warning"`
+	Stops    string `json:"stops,omitempty" doc:"What does not work meanwhile: payouts, rail, codes, claims or lists. Omitted for nothing" example:"rail"`
+	Summary  string `json:"summary"`
+	Rail     string `json:"rail,omitempty"`
+	Subject  string `json:"subject,omitempty" doc:"What it concerns, such as a view, a certificate or a statement's date"`
+	Cause    string `json:"cause,omitempty" doc:"The provider's cause, as in a payout's provider_error"`
+	Detail   string `json:"detail,omitempty"`
+	Fix      string `json:"fix,omitempty" doc:"Suggested fix"`
 }
 
 // Certificate is a TLS certificate of the server, or one that a rail depends on.

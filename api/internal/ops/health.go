@@ -37,14 +37,27 @@ func (s *Handlers) PublicRoutes() {
 func (s *Handlers) healthRoutes() {
 	route.Add(s.router, huma.Operation{
 		OperationID: "get-health", Method: http.MethodGet, Path: "/v1/health", Tags: []string{"operations"},
-		Summary: "Retrieve the version, the age of the backup, certificates and limits above a provider's",
+		Summary: "Retrieve the conditions that need attention, the version, the age of the backup and certificates",
 	}, func(ctx context.Context, _ *route.Call, _ *struct{}) (*route.Body[types.Health], error) {
 		if s.Health == nil {
-			return route.OK(types.Health{Version: s.Version}), nil
+			return route.OK(types.Health{Version: s.Version, Conditions: s.unready(ctx)}), nil
 		}
 		health, err := s.Health(ctx)
 		return route.OK(health), err
 	})
+}
+
+// unready gives an API without a service around it the only conditions that it knows.
+func (s *Handlers) unready(ctx context.Context) (all []types.Condition) {
+	if s.Ready == nil {
+		return nil
+	}
+	for _, c := range s.Ready(ctx) {
+		if !c.OK {
+			all = append(all, types.Condition{Name: "component_failed", Severity: "failure", Summary: "A readiness check failed", Subject: c.Name, Detail: c.Detail})
+		}
+	}
+	return all
 }
 
 // verifierPath is where the page is that checks evidence.

@@ -1,6 +1,6 @@
 // Package checkup looks whether a ledger's folder is as it should be, and what it needs: in a
 // service, which has the ledger open, or where nobody serves it. Nothing is decided, sent or
-// paid.
+// paid. It inspects what is too costly to watch, and takes everything else from package conditions.
 package checkup
 
 import (
@@ -10,14 +10,15 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"github.com/amends-ledger/amends/api/identity"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/audit"
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/app/conditions"
 	"github.com/amends-ledger/amends/internal/app/datadir"
-	"github.com/amends-ledger/amends/internal/app/live"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/app/rollback"
@@ -28,7 +29,7 @@ import (
 )
 
 // SetClock is what to do about a clock that is behind the log.
-const SetClock = "correct the system clock or, if it is right, run amends clock confirm"
+const SetClock = conditions.SetClock
 
 // Options say how a ledger is looked at that nobody serves.
 type Options struct {
@@ -51,51 +52,56 @@ func (o *Options) closed(ctx context.Context, h datadir.Home) (found types.Check
 	if errors.Is(err, fs.ErrNotExist) {
 		err = h.None("")
 	}
-	add := func(more ...types.Checked) types.Checkup {
-		found.Checks = append(found.Checks, more...)
+	add := func(more ...types.Checked) { found.Checks = append(found.Checks, more...) }
+	source := conditions.Source{Home: h, Now: func() time.Time { return o.Now }}
+	end := func(last types.Checked) types.Checkup {
+		found.Checks = withConditions(append(found.Checks, last), source.Check(ctx))
 		return found
 	}
 	switch {
 	case errors.Is(err, eventstore.ErrLocked):
-		return add(bad("lock", "another process has the ledger open; the remaining checks were skipped", "stop that process, or run amends doctor against its server"))
+		return end(bad("lock", "another process has the ledger open; the remaining checks were skipped", "stop that process, or run amends doctor against its server"))
 	case err != nil:
-		return add(wrong("log", err))
+		return end(wrong("log", err))
 	}
 	defer store.Close()
 	add(good("lock", "no other process has the ledger open"))
 	tail, err := store.Tail(ctx)
 	if err != nil {
-		return add(bad("log", err.Error(), ""))
+		return end(bad("log", err.Error(), ""))
 	}
-	found.Position = int64(tail)
+	found.Position, source.Store = int64(tail), store
 	add(good("log", fmt.Sprintf("readable; the last event is at position %d", tail)), secrets(ctx, h, o.Views))
 	add(parts(ctx, h, o.Views, h.Index(store))...)
-	add(missingStatements(h, nil)...)
+	add(lateStatements(h, nil)...)
 	add(policies(ctx, store)...)
-	if missing, err := live.MissingProviders(ctx, h, store); err != nil {
-		add(wrong(node.ProvidersCheck, err))
-	} else {
-		add(providers(missing)...)
-		add(unknownMerchants(ctx, h, store)...)
-		add(fundsResults(node.LastFundsCheck(h, o.Now))...)
-	}
+	add(unknownMerchants(ctx, h, store)...)
+	add(fundsResults(source.FundsResults())...)
 	var whole types.Checked
 	whole, found.Events = signed(ctx, h, store)
 	add(whole)
 	if err := rollback.Check(ctx, h, store, o.Views); err != nil {
-		return add(wrong("history", err)) // the views must not follow this log
+		return end(wrong("history", err)) // the views must not follow this log
 	}
-	add(recoveryMode(ctx, store)...)
-	add(o.views(ctx, h, store, tail)...)
-	return add(wallClock(ctx, h, store, o.Now))
+	db, views := o.views(ctx, h, store, tail)
+	add(views)
+	if db != nil {
+		defer db.Close()
+		address, _ := settings.Load(string(h)).ClaimURL(o.ClaimURL) // the service reports an invalid one
+		source.Views, source.ClaimLinks = db, address != ""
+	}
+	return end(wallClock(ctx, h, store, o.Now))
 }
 
 // Served looks at a ledger that this process serves: its parts are open, and so fit each
-// other, or the service would not have begun. Whole adds the rest.
-func Served(ctx context.Context, m *node.Node, h datadir.Home, now time.Time) types.Checkup {
+// other, or the service would not have begun. found are its conditions. Whole adds the rest.
+func Served(ctx context.Context, m *node.Node, h datadir.Home, now time.Time, found []conditions.Finding) types.Checkup {
+	if slices.ContainsFunc(found, conditions.Finding.Unreachable) { // the inspections would only wait for it
+		return types.Checkup{Checks: withConditions(nil, found)}
+	}
 	tail, err := m.Store.Tail(ctx)
 	if err != nil {
-		return types.Checkup{Checks: []types.Checked{bad("log", err.Error(), "")}}
+		return types.Checkup{Checks: withConditions([]types.Checked{bad("log", err.Error(), "")}, found)}
 	}
 	all := []types.Checked{
 		good("lock", "this service has the ledger open"),
@@ -103,39 +109,23 @@ func Served(ctx context.Context, m *node.Node, h datadir.Home, now time.Time) ty
 	}
 	whole, events := signed(ctx, h, m.Store)
 	all = append(append(all, parts(ctx, h, "", m.Index)...), whole)
-	all = append(all, backupProblem(m.BackupGate.State())...) // a full disk keeps it from the file
-	all = append(all, missingStatements(h, m)...)
-	all = append(all, fundsResults(m.Funds(h).Last())...)
-	all = append(all, policies(ctx, m.Store)...)
-	all = append(all, providers(m.Missing())...)
-	all = append(all, providerWarnings(ctx, m, h, now)...)
-	all = append(append(all, unapplied(m)...), unknownMerchants(ctx, h, m.Store)...)
-	if m.Claims == nil {
-		all = append(all, unclaimable(ctx, m.DB)...)
-	}
-	all = append(all, sharedFiles(ctx, m)...)
-	all = append(all, recoveryMode(ctx, m.Store)...)
-	all = append(all, peers(m.Members.Live())...)
-	for _, c := range m.Ready(ctx) {
-		if c.Name == node.SecretsCheck {
-			all = append(all, bad(c.Name, c.Detail, node.SecretsFix))
-		} else if !c.OK && c.Name != "clock" && c.Name != node.ProvidersCheck {
-			all = append(all, bad(c.Name, c.Detail, "amends projections ls"))
-		}
-	}
-	wall := wallClock(ctx, h, m.Store, now)
-	if err := m.Clock(); err != nil { // it watches for jumps too, of which the log knows nothing
-		wall = bad("clock", err.Error(), SetClock)
-	}
-	return types.Checkup{Position: int64(tail), Events: events, Checks: append(all, wall)}
+	all = slices.Concat(all, lateStatements(h, m), fundsResults(m.Funds(h).Last()), policies(ctx, m.Store),
+		unknownMerchants(ctx, h, m.Store), sharedFiles(ctx, m), peers(m.Members.Live()))
+	all = append(all, wallClock(ctx, h, m.Store, now))
+	return types.Checkup{Position: int64(tail), Events: events, Checks: withConditions(all, found)}
 }
 
-// providers reports the rails and the SMS provider that a live ledger cannot use here.
-func providers(missing []live.Missing) (all []types.Checked) {
-	for _, m := range missing {
-		all = append(all, bad(node.ProvidersCheck, m.What, m.Fix))
+// withConditions adds the conditions. One of the clock or the log replaces the line that describes it.
+func withConditions(all []types.Checked, found []conditions.Finding) []types.Checked {
+	var lines []types.Checked
+	for _, f := range found {
+		lines = append(lines, f.Checked())
 	}
-	return all
+	all = slices.DeleteFunc(all, func(c types.Checked) bool {
+		single := c.Check == "clock" || c.Check == "log"
+		return single && !c.Damaged && has(lines, c.Check)
+	})
+	return append(all, lines...)
 }
 
 func good(check, what string) types.Checked { return types.Checked{Check: check, OK: true, What: what} }
@@ -218,24 +208,20 @@ func shared(ctx context.Context, h datadir.Home, views string) types.Checked {
 	return found
 }
 
-func (o *Options) views(ctx context.Context, h datadir.Home, store eventstore.Store, tail eventstore.Position) []types.Checked {
+// views returns the views, open, if they could be brought up to date.
+func (o *Options) views(ctx context.Context, h datadir.Home, store eventstore.Store, tail eventstore.Position) (*projections.DB, types.Checked) {
 	db, err := h.OpenViews(ctx, o.Views, projections.Options{})
 	if err == nil {
-		defer db.Close()
-		err = o.BringUp(ctx, store, db)
-	}
-	if err == nil {
-		all := []types.Checked{good("views", fmt.Sprintf("all are up to date at position %d", tail))}
-		if address, _ := settings.Load(string(h)).ClaimURL(o.ClaimURL); address == "" {
-			all = append(all, unclaimable(ctx, db)...)
+		if err = o.BringUp(ctx, store, db); err == nil {
+			return db, good("views", fmt.Sprintf("all are up to date at position %d", tail))
 		}
-		return all
+		defer db.Close()
 	}
 	found := wrong("views", err)
 	if o.Views == "" && found.Try == "" {
 		found.Try = "delete " + problem.Quoted(h.Views()) + ": it is rebuilt from the log"
 	}
-	return []types.Checked{found}
+	return nil, found
 }
 
 // wallClock: business time never goes back, so a clock behind the log would put everything at

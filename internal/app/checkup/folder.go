@@ -17,19 +17,23 @@ import (
 	"github.com/amends-ledger/amends/internal/storage/safefile"
 )
 
-// leastFree is how much room the next segments of the log, the views and a day's growth need:
-// a disk that is nearly full stops everything.
-const leastFree = 1 << 30
-
 // Whole adds to what a service found what whoever asks sees better: a service may have another
 // /tmp, and no people's homes.
 func Whole(h datadir.Home, found types.Checkup) []types.Checked {
-	all := append([]types.Checked{modes(h), room(h)}, found.Checks...)
+	all := []types.Checked{modes(h)}
+	if !has(found.Checks, "disk") {
+		all = append(all, room(h))
+	}
+	all = append(all, found.Checks...)
 	at := 1 + slices.IndexFunc(all, func(c types.Checked) bool { return c.Check == "checkpoint" })
-	if at == 0 || slices.ContainsFunc(all, func(c types.Checked) bool { return c.Check == "backup" }) {
+	if at == 0 || has(all, "backup") {
 		return all
 	}
 	return slices.Insert(all, at, lastBackup(h, found.Events))
+}
+
+func has(all []types.Checked, check string) bool {
+	return slices.ContainsFunc(all, func(c types.Checked) bool { return c.Check == check })
 }
 
 // modes: the folder holds personal values and keys.
@@ -66,21 +70,8 @@ func room(h datadir.Home) types.Checked {
 		return good("disk", "free disk space cannot be determined on this system")
 	case err != nil:
 		return bad("disk", err.Error(), "")
-	case free < leastFree:
-		return bad("disk", fmt.Sprintf("only %d MB are free", free>>20), "free at least 1 GB of disk space")
 	}
 	return good("disk", fmt.Sprintf("%d GB are free", free>>30))
-}
-
-// backupProblem reports a continuous backup that fails. It is a warning while payouts continue.
-func backupProblem(s backups.State) []types.Checked {
-	switch {
-	case s.Problem() == "":
-		return nil
-	case s.Alert() == "replaced" || s.Alert() == "waiting":
-		return []types.Checked{bad("backup", s.Problem(), "see docs/operating/backup.md")}
-	}
-	return []types.Checked{{Check: "backup", OK: true, Warning: true, What: s.Problem()}}
 }
 
 // lastBackup: how old is it? events are those of the log, 0 if nobody could count them.
@@ -90,8 +81,6 @@ func lastBackup(h datadir.Home, events int64) types.Checked {
 	switch {
 	case err != nil:
 		return bad("backup", err.Error(), "amends backup DEST")
-	case state.Problem() != "":
-		return backupProblem(state)[0]
 	case !ok:
 		return types.Checked{Check: "backup", OK: true, Warning: true, What: "no backup yet: run amends backup DEST"}
 	}

@@ -8,21 +8,14 @@ import (
 	"github.com/amends-ledger/amends/internal/app/node"
 )
 
-// missingStatements has a finding for each daily statement that the service still retries. One
-// that is only a little late passes. m is nil if the ledger is not served.
-func missingStatements(h datadir.Home, m *node.Node) (found []types.Checked) {
-	missing, err := node.MissingStatements(h, m)
-	if err != nil {
-		return []types.Checked{bad("statements", err.Error(), "amends fsck")}
-	}
+// lateStatements names the daily statements that are only a little late. Overdue ones are a
+// condition. m is nil if the ledger is not served.
+func lateStatements(h datadir.Home, m *node.Node) (found []types.Checked) {
+	missing, _ := node.MissingStatements(h, m) // the condition's check reports it
 	for _, b := range missing {
-		what := fmt.Sprintf("the statement of %s for %s is missing: %s", b.Rail, b.Date(), b.Reason)
 		if !b.Overdue {
-			found = append(found, good("statements", what))
-			continue
+			found = append(found, good("statements", fmt.Sprintf("the statement of %s for %s is missing: %s", b.Rail, b.Date(), b.Reason)))
 		}
-		found = append(found, bad("statements", what,
-			fmt.Sprintf("amends statement fetch --rail %s --day %s, or download it and run amends statement import; the next retry then clears this", b.Rail, b.Date())))
 	}
 	return found
 }

@@ -3,20 +3,15 @@
 package cli
 
 import (
-	"fmt"
 	"io"
 	"net/http"
 	"net/http/cookiejar"
 	"net/url"
-	"path/filepath"
 	"strings"
 	"testing"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
-	"github.com/amends-ledger/amends/eventstore/follow"
-	"github.com/amends-ledger/amends/internal/app/datadir"
-	"github.com/amends-ledger/amends/internal/dev/test/poll"
 )
 
 func TestRecoveryModeIsAnnounced(t *testing.T) {
@@ -25,16 +20,7 @@ func TestRecoveryModeIsAnnounced(t *testing.T) {
 	}
 	l := newMessagingLedger(t)
 	l.phase.Store(resumeBegun) // the receivers may be called
-	receiver := l.path("wecom.address")
-	l.run(0, "notices", "add", "wecom", "--name", "ops", "--set", "address=file:"+receiver, "--set", "about=recovery")
 	s := l.serve()
-	poll.For(t, func() error { // a message waits a minute for others of its kind
-		queued, err := follow.File(filepath.Join(datadir.Home(l.home).Cursors(), "recovery-notices-ops.cursor")).Load()
-		if err == nil && !strings.Contains(string(queued), `"groups":{"recovery"`) {
-			err = fmt.Errorf("no notification is queued: %s", queued)
-		}
-		return err
-	})
 
 	const password = "a long administrator phrase"
 	anonymous, err := client.New(s.url, client.Options{})
@@ -55,7 +41,7 @@ func TestRecoveryModeIsAnnounced(t *testing.T) {
 		if response.StatusCode != http.StatusOK {
 			t.Fatalf("logging in: %s", response.Status)
 		}
-		return strings.Contains(string(page), `id="backup-alert"`)
+		return strings.Contains(string(page), `data-condition="recovery"`)
 	}
 	if !hasBanner(l.run(0, "user", "invite", "owner", "--merchant", "m1")) {
 		t.Error("the console has no banner in recovery mode")

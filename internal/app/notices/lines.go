@@ -124,8 +124,8 @@ func (t *Teller) message(kind string, g *group) Message {
 		m.More = t.say("notice.more", "n", more)
 	}
 	page := map[string]string{
-		Approval: "/todo", Failed: "/todo", Expiring: "/todo", Declined: "/todo", Balance: "/wallet", Break: "/todo", Unknown: "/todo", Retrying: "/todo", Funds: "/platform/health", Backup: "/platform/health", Recovery: "/platform/health",
-		Certificate: "/platform/health", Dispute: "/todo", DisputeDue: "/todo",
+		Approval: "/todo", Failed: "/todo", Expiring: "/todo", Declined: "/todo", Balance: "/wallet", Break: "/todo", Unknown: "/todo", Retrying: "/todo",
+		Dispute: "/todo", DisputeDue: "/todo",
 	}[kind]
 	if t.o.Console == "" || page == "" {
 		return m

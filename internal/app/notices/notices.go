@@ -1,13 +1,14 @@
 // Package notices tells people of what waits for them: a payout that needs approval, one that
 // failed, a balance that is low, a break between the books, an outcome that stays unknown, a
-// rail in trouble, a missing statement, a dispute. They hear it in a group of WeCom, DingTalk or
-// Feishu, or by e-mail.
+// dispute. They hear it in a group of WeCom, DingTalk or Feishu, or by e-mail. Package conditions
+// uses the same channels.
 //
 // A notice names merchant, payout and amount. No code, phone number or account is ever in one.
 package notices
 
 import (
 	"context"
+	"slices"
 
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/format/texts"
@@ -30,7 +31,7 @@ func (r *Refused) Error() string { return "some recipients were rejected: " + r.
 type Message struct {
 	Title string
 	Lines []string
-	More  string // how many lines there would be beside these; "" for none
+	More  string // follows the lines, and is never left out; "" for none
 	Link  string // "": none
 }
 
@@ -61,24 +62,34 @@ const (
 	Balance  = "balance"  // a merchant's balance is low
 	Break    = "break"    // the rail's books and ours differ
 
-	Retrying  = "refused"   // a provider refuses a payout, which will be retried
-	Unknown   = "unknown"   // a payout's outcome stays unknown
-	Rail      = "rail"      // a rail needs attention before it pays again
-	Statement = "statement" // a rail's daily statement is overdue
-	Funds     = "funds"     // a provider account holds less than the wallets that it backs
-	Backup    = "backup"    // the continuous backup is overdue, or another server has taken it over
-	Recovery  = "recovery"  // the ledger is in recovery mode
-	Store     = "store"     // a stream of the event store was deleted or truncated
-
-	Certificate = "certificate" // a certificate of the server or of a rail expires soon
+	Retrying = "refused" // a provider refuses a payout, which will be retried
+	Unknown  = "unknown" // a payout's outcome stays unknown
 
 	Dispute    = "dispute"     // a dispute was opened, or has a further complaint
 	DisputeDue = "dispute_due" // the deadline of an open dispute is near
 )
 
-// Kinds are all of them.
+// The topics of conditions, which package conditions assigns and notifies.
+const (
+	Rail        = "rail"
+	SMS         = "sms"
+	Statement   = "statement"
+	Funds       = "funds"
+	Backup      = "backup"
+	Recovery    = "recovery"
+	Store       = "store"
+	Server      = "server"
+	Webhook     = "webhook"
+	Certificate = "certificate"
+	Token       = "token"
+)
+
+// eventKinds are those that a Teller finds in the log.
+var eventKinds = []string{Approval, Failed, Expiring, Declined, Balance, Break, Retrying, Unknown, Dispute, DisputeDue}
+
+// Kinds are all that a channel can choose from.
 func Kinds() []string {
-	return []string{Approval, Failed, Expiring, Declined, Balance, Break, Retrying, Unknown, Rail, Statement, Funds, Backup, Recovery, Store, Certificate, Dispute, DisputeDue}
+	return slices.Concat(eventKinds, []string{Rail, SMS, Statement, Funds, Backup, Recovery, Store, Server, Webhook, Certificate, Token})
 }
 
 // Test is what amends notices test sends.

@@ -15,8 +15,6 @@ type about struct {
 	Dispute  string `json:"dispute,omitempty"`
 
 	Wait domain.ReminderKind `json:"wait,omitempty"` // that ends soon
-
-	Condition string `json:"condition,omitempty"` // its key
 }
 
 // known is what each line is about, also where an earlier release wrote some of them.
@@ -35,8 +33,6 @@ func (t *Teller) still(ctx context.Context, kind string, g *group) {
 	for i, one := range g.known() {
 		over := false
 		switch {
-		case one.Condition != "":
-			over = t.cleared(one.Condition)
 		case one.Merchant == "":
 		case kind == Balance:
 			t.mu.Lock()

@@ -52,10 +52,6 @@ type Options struct {
 	Moves   *moves.Table // optional
 	// View shows a merchant as it stands, with a payout if one is named; see ledger.Ledger.
 	View func(ctx context.Context, merchant string, payouts []string, look func(*domain.Merchant)) error
-	// Conditions lists the current ones; optional.
-	Conditions func() ([]Condition, error)
-	// Urgent reports only conditions, and each within a second.
-	Urgent bool
 
 	Merchants []string                  // none: all
 	About     []string                  // kinds; none: all
@@ -77,8 +73,6 @@ type Teller struct {
 	state state
 	dirty bool                // there is news that the checkpoint does not have
 	saved eventstore.Position // as the checkpoint has it
-
-	active map[string]bool // keys of the conditions at the last poll
 }
 
 // state is what the checkpoint has.
@@ -90,7 +84,6 @@ type state struct {
 	Low      map[string]bool     `json:"low,omitempty"`    // merchants that were told of
 
 	Unknown []watched            `json:"unknown,omitempty"`
-	Seen    map[string]time.Time `json:"seen,omitempty"`  // when each reported condition was last present
 	Quiet   map[string]time.Time `json:"quiet,omitempty"` // by kind, until when no message is sent
 }
 
@@ -98,7 +91,7 @@ type state struct {
 func newState() state {
 	return state{
 		Groups: map[string]*group{}, Ask: map[string]bool{}, Low: map[string]bool{},
-		Seen: map[string]time.Time{}, Quiet: map[string]time.Time{},
+		Quiet: map[string]time.Time{},
 	}
 }
 
@@ -151,7 +144,7 @@ func (t *Teller) run(ctx context.Context) error {
 	defer telling.Wait()
 	defer cancel()
 	defer context.AfterFunc(ctx, t.room.Broadcast)()
-	if t.o.Urgent || slices.Equal(t.o.About, []string{Rail}) || slices.Equal(t.o.About, []string{Recovery}) { // nothing in the log is of interest
+	if !slices.ContainsFunc(t.o.About, isEventKind) { // nothing in the log is of interest
 		<-ctx.Done()
 		return ctx.Err()
 	}
@@ -175,6 +168,8 @@ func (t *Teller) run(ctx context.Context) error {
 	return t.o.Store.Subscribe(ctx, t.state.Position, eventstore.Filter{Types: types}, t.notice)
 }
 
+func isEventKind(kind string) bool { return slices.Contains(eventKinds, kind) }
+
 func (t *Teller) watchesLow() bool {
 	return len(t.o.Low) > 0 && slices.Contains(t.o.About, Balance)
 }
@@ -189,6 +184,7 @@ func (t *Teller) restore(ctx context.Context) error {
 	if !resumed {
 		s = newState()
 	}
+	maps.DeleteFunc(s.Groups, func(kind string, _ *group) bool { return !isEventKind(kind) }) // earlier releases queued conditions here
 	s.Last, s.Position = at, at.Position
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -245,9 +241,6 @@ func (t *Teller) add(kind string, of about, line string) {
 	}
 	if g == nil {
 		g = &group{Merchant: of.Merchant, Payout: of.Payout, Due: t.o.Clock.Now().Add(together)}
-		if t.o.Urgent || kind == Store { // a scavenge may start at any moment
-			g.Due = t.o.Clock.Now()
-		}
 		t.state.Groups[kind] = g
 	} else {
 		g.Payout = ""
@@ -263,17 +256,12 @@ func (t *Teller) add(kind string, of about, line string) {
 
 // tellLoop sends what is due, and saves the checkpoint.
 func (t *Teller) tellLoop(ctx context.Context) {
-	var nextPoll time.Time
 	for n := range clock.Ticks(ctx, clock.Recheck(t.o.Clock, look)) {
 		if err := t.askBalances(ctx); err != nil && ctx.Err() == nil {
 			t.o.Log.Warn("notifications: balance check failed; retrying", "channel", t.o.Name, "error", err)
 		}
-		if t.o.Urgent || n%pollEvery == 0 || clock.MovedTo(t.o.Clock, nextPoll) {
-			nextPoll = t.o.Clock.Now().Add(pollEvery * look)
-			t.pollConditions()
-		}
 		t.checkUnknown(ctx)
-		for _, kind := range Kinds() {
+		for _, kind := range eventKinds {
 			t.tell(ctx, kind)
 		}
 		t.save((n+1)%placeEvery == 0)
@@ -349,7 +337,7 @@ func (t *Teller) tell(ctx context.Context, kind string) {
 		err = nil
 	}
 	if err == nil {
-		if kind == Unknown || kind == Retrying || kind == Rail || kind == Statement || kind == Funds || kind == Backup {
+		if kind == Unknown || kind == Retrying {
 			t.state.Quiet[kind] = t.o.Clock.Now().Add(quiet)
 		}
 		return

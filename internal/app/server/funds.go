@@ -1,15 +1,12 @@
 package server
 
 import (
-	"slices"
 	"strconv"
-	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/internal/app/funds"
-	"github.com/amends-ledger/amends/internal/app/notices"
 )
 
 var (
@@ -47,24 +44,4 @@ func (g fundsGauges) Collect(out chan<- prometheus.Metric) {
 		}
 		out <- prometheus.MustNewConstMetric(fundsShortfall, prometheus.GaugeValue, amount, r.Rail, r.Currency)
 	}
-}
-
-// shortfalls are the notifications of the funds check. The day is part of the subject, so one that
-// lasts is reported daily. A merchant is told only of an account that is its own alone.
-func shortfalls(c *funds.Checker) (all []notices.Condition, _ error) {
-	results, err := c.Last()
-	for _, r := range results {
-		if r.Status != types.FundsShortfall {
-			continue
-		}
-		condition := notices.Condition{
-			Kind: notices.Funds, Rail: r.Rail, Subject: r.CheckedAt.Format(time.DateOnly) + " " + r.Currency, Detail: "-" + r.Shortfall.Amount,
-		}
-		a := c.Accounts[slices.IndexFunc(c.Accounts, func(a funds.Account) bool { return a.Name() == r.Rail })]
-		if !a.Default && len(a.Merchants) == 1 {
-			condition.Merchants = a.Merchants
-		}
-		all = append(all, condition)
-	}
-	return all, err
 }

@@ -2,33 +2,45 @@ package server
 
 import (
 	"context"
-	"errors"
 	"path/filepath"
 	"time"
 
+	"github.com/prometheus/client_golang/prometheus"
+
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/internal/app/backups"
+	"github.com/amends-ledger/amends/internal/app/conditions"
 	"github.com/amends-ledger/amends/internal/app/node"
-	"github.com/amends-ledger/amends/internal/app/notices"
 	"github.com/amends-ledger/amends/webhooks"
 )
 
-// lastCertificateNotice is when an expiring certificate is reported a second time.
-const lastCertificateNotice = 7 * 24 * time.Hour
+// watchConditions starts the checks that Health, the console, doctor, the metric and the notifications share.
+func (o *Options) watchConditions(s *Service, source *conditions.Source, metrics prometheus.Registerer) {
+	source.Home, source.Now, source.FreeBytes = s.Home, s.Time.Now, o.freeBytes
+	source.Node, source.Store, source.Views, source.ClaimLinks = s.Node, s.Store, s.DB, s.Claims != nil
+	source.Certificates, source.Damaged = s.allCertificates, s.WatchStreams()
+	s.conditions = conditions.NewMonitor(source)
+	metrics.MustRegister(s.conditions)
+	s.Start("conditions", s.conditions.Run)
+}
 
-func (s *Service) health(ctx context.Context, hooks *webhooks.Sender, version string, now time.Time) (types.Health, error) {
+func (s *Service) health(ctx context.Context, hooks *webhooks.Sender, version string, now time.Time) types.Health {
 	out := types.Health{Version: version, Certificates: s.allCertificates(now), StoppedWebhooks: stoppedWebhooks(s.Node, hooks)}
+	for _, f := range s.conditions.Check(ctx) {
+		out.Conditions = append(out.Conditions, f.Condition())
+	}
+	ctx, cancel := context.WithTimeout(ctx, scrapeTimeout)
+	defer cancel()
 	last, _, unreadable := backups.Last(s.Home)
 	if out.BackupAt, out.BackupError = last.MadeAt, last.Error; unreadable != nil {
 		out.BackupError = unreadable.Error()
 	}
-	elsewhere, err := s.ClusterBackupAt(ctx)
+	elsewhere, _ := s.ClusterBackupAt(ctx) // a condition reports a database or log that is unavailable
 	if elsewhere.After(out.BackupAt) {
 		out.BackupAt = elsewhere
 	}
-	limits, limitsErr := s.ExcessLimits(ctx, s.Home)
-	out.ExcessLimits = limits
-	return out, errors.Join(err, limitsErr)
+	out.ExcessLimits, _ = s.ExcessLimits(ctx, s.Home)
+	return out
 }
 
 // allCertificates lists those of TLS and of the rails. One that renews itself needs attention only if that fails.
@@ -42,24 +54,4 @@ func (s *Service) allCertificates(now time.Time) (all []types.Certificate) {
 		all = append(all, one)
 	}
 	return append(all, s.Connected.Certificates(now)...)
-}
-
-// expiringCertificates has a new subject in the last week and after the expiry, so each is reported.
-func expiringCertificates(certificates []types.Certificate, now time.Time) (all []notices.Condition) {
-	for _, c := range certificates {
-		if !c.Expiring {
-			continue
-		}
-		subject := c.ExpiresAt.UTC().Format(time.DateOnly)
-		switch left := c.ExpiresAt.Sub(now); {
-		case c.ExpiresAt.IsZero():
-			subject = "NOT_ISSUED"
-		case left <= 0:
-			subject += " EXPIRED"
-		case left < lastCertificateNotice:
-			subject += " LAST_WEEK"
-		}
-		all = append(all, notices.Condition{Kind: notices.Certificate, Rail: c.Name, Subject: subject, Detail: c.Error})
-	}
-	return all
 }

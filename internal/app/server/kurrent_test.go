@@ -3,14 +3,12 @@ package server
 import (
 	"slices"
 	"testing"
-	"time"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/eventstore/kurrent/kurrenttest"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
-	"github.com/amends-ledger/amends/internal/app/notices"
 	"github.com/amends-ledger/amends/internal/dev/test/kurrentreads"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 )
@@ -40,14 +38,9 @@ func TestCallsOfAStatusQuery(t *testing.T) {
 func TestDeletedStreamIsReported(t *testing.T) {
 	const stream = "amends-merchant-m1"
 	s, fake := shoppingOnKurrent(t)
-	service := s.service.Load()
-	source := conditionSource{
-		node: service.Node, home: service.Home, damaged: service.WatchStreams(),
-		certificates: func(time.Time) []types.Certificate { return nil },
-	}
 	fake.Delete(stream)
-	poll.Until(t, "the condition, without a request", func() bool {
-		return slices.ContainsFunc(valueOf(source.ledgerWide()), func(c notices.Condition) bool { return c.Kind == notices.Store && c.Subject == stream })
+	poll.Until(t, "the condition, without a command", func() bool {
+		return slices.ContainsFunc(valueOf(s.api.Health(t.Context())).Conditions, func(c types.Condition) bool { return c.Name == "stream_damaged" && c.Subject == stream })
 	})
 	s.refuses("LOG_CORRUPT", "was deleted")(s.m1.RequestPayout(t.Context(), payoutOn("1"), asOwner))
 	valueOf(s.m2.Credit(t.Context(), types.Movement{Money: yuan("1.00"), Reference: "bank-2"}))

@@ -26,6 +26,7 @@ import (
 	"github.com/amends-ledger/amends/audit/witness"
 	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/internal/app/checkup"
+	"github.com/amends-ledger/amends/internal/app/conditions"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
@@ -34,6 +35,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/telemetry"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/ledger/timers"
+	"github.com/amends-ledger/amends/webhooks"
 )
 
 // parts are what the service has beside the node.
@@ -130,7 +132,8 @@ func (o *Options) assemble(ctx context.Context, s *Service, p *parts) (http.Hand
 	}
 	parts.Witnesses, parts.PublicURL, parts.ListenURL = panel, o.Config.PublicURL(), o.address(s.host.listener)
 	parts.PanelOrigins = s.panelOrigins
-	parts.Orders, parts.Tokens, parts.Factors, parts.StepUp = s.Orders, tokens, guard, ring.StepUp
+	expiring := &conditions.Tokens{Verifier: tokens, Ring: ring, Clock: wall}
+	parts.Orders, parts.Tokens, parts.Factors, parts.StepUp = s.Orders, expiring, guard, ring.StepUp
 	parts.Users = func(ctx context.Context) (api.UserStores, error) {
 		stores, err := m.OpenUsers(ctx, h, ring)
 		return api.UserStores(stores), err
@@ -143,12 +146,12 @@ func (o *Options) assemble(ctx context.Context, s *Service, p *parts) (http.Hand
 	parts.Log, parts.Version, parts.Timeout = slog.Default(), o.Version, o.Config.Duration("serve.request_timeout")
 	parts.ExportFormats, parts.OrderSource, parts.Shop = o.ExportFormats, o.OrderSource, shopsOf(m)
 	parts.Upkeep.Checkup = func(ctx context.Context) types.Checkup {
-		found := checkup.Served(ctx, m, h, wall.Now())
-		found.Checks = append(found.Checks, checkup.Webhooks(stoppedWebhooks(m, hooks))...)
-		return found
+		return checkup.Served(ctx, m, h, wall.Now(), s.conditions.Check(ctx))
 	}
 	parts.Upkeep.Connections = &connector{Service: s, config: o.Config}
-	parts.Upkeep.Health = func(ctx context.Context) (types.Health, error) { return s.health(ctx, hooks, o.Version, wall.Now()) }
+	parts.Upkeep.Health = func(ctx context.Context) (types.Health, error) {
+		return s.health(ctx, hooks, o.Version, wall.Now()), nil
+	}
 	parts.Upkeep.Copy = func(ctx context.Context, views bool) (string, error) {
 		name, err := m.Backups(h).FreezeWithin(ctx, views && o.Open.Views == "")
 		return name, problem.Saying(err)
@@ -168,7 +171,11 @@ func (o *Options) assemble(ctx context.Context, s *Service, p *parts) (http.Hand
 	p.owned = p.watch.HTTP(server.Owned())
 	m.AtEnd("exports", server.Close)
 	o.feed(s, server)
-	tellPeople(m, h, o.Config.PublicURL(), s.allCertificates)
+	o.watchConditions(s, &conditions.Source{
+		Calls: p.watch.Outages(), Tokens: expiring, Ready: parts.Ready,
+		Webhooks: func() (*webhooks.Sender, bool) { return hooks, m.Members.Mine(webhooksPart) },
+	}, p.metrics)
+	s.tellPeople(o.Config.PublicURL())
 	o.detectors(m, h)
 	m.StartOne("receipts", m.AfterRecovery(func(ctx context.Context) error { return m.Receipts(h).Run(ctx, m.Cursor(h, receipts.Cursor)) }))
 	p.metrics.MustRegister(fundsGauges{m.Funds(h)})

@@ -20,6 +20,7 @@ import (
 	"github.com/amends-ledger/amends/api/identity"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/export"
+	"github.com/amends-ledger/amends/internal/app/conditions"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
@@ -71,6 +72,8 @@ type Options struct {
 	Front func(s *Service, api http.Handler) (http.Handler, error)
 	// Tell is called when requests are answered, and again after each Service.Reopen.
 	Tell func(ctx context.Context, s *Service) error
+
+	freeBytes func(dir string) (int64, error) // tests: see conditions.Source
 }
 
 // Service is a ledger that is served.
@@ -90,6 +93,9 @@ type Service struct {
 	host        *host
 	ring        *identity.Ring
 	feedStopped func() error // nil without a feed
+
+	conditions *conditions.Monitor
+	notifiers  []*conditions.Notifier
 
 	panelOrigins []string
 	clock        clock.Clock // nil: the machine's

@@ -7,6 +7,7 @@ import (
 
 	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/internal/app/checkup"
+	"github.com/amends-ledger/amends/internal/app/conditions"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/simulated"
@@ -41,4 +42,7 @@ func Open(ctx context.Context, dir string, log datadir.Log, views projections.Op
 }
 
 // Doctor runs the checks of amends doctor, and discards their results.
-func (n Node) Doctor(ctx context.Context) { checkup.Served(ctx, n.Node, n.home, clocktest.Now()) }
+func (n Node) Doctor(ctx context.Context) {
+	source := conditions.Source{Home: n.home, Now: clocktest.Now, Node: n.Node, Store: n.Store, Views: n.DB}
+	checkup.Served(ctx, n.Node, n.home, clocktest.Now(), source.Check(ctx))
+}

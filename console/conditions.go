@@ -1,0 +1,55 @@
+package console
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/internal/format/railtext"
+)
+
+// conditionRow is a condition in the user's language.
+type conditionRow struct {
+	Name   string
+	What   string
+	Stops  string // "" if everything still works
+	Remedy string
+	Detail string // in English
+	Fails  bool
+	Health string // address of the Health page, if the user may open it
+}
+
+// conditions are those that the user sees above every page.
+func (v *visit) conditions() (rows []conditionRow) {
+	if v.c.o.Conditions == nil {
+		return nil
+	}
+	merchant := v.caller.Merchant
+	if merchant == "" {
+		merchant = v.merchant.ID()
+	}
+	for _, c := range v.c.o.Conditions(v.Context(), merchant) {
+		row := v.conditionRow(&c)
+		if v.panel == nil && v.can("get-health") {
+			row.Health = Root + "/platform/health"
+		}
+		rows = append(rows, row)
+	}
+	return rows
+}
+
+func (v *visit) conditionRow(c *types.Condition) conditionRow {
+	row := conditionRow{Name: c.Name, Remedy: c.Fix, Detail: c.Detail, Fails: c.Severity == "failure" || c.Stops != ""}
+	parts := []string{c.Summary, railtext.Name(string(v.lang), c.Rail), c.Subject}
+	if name := "condition." + c.Name; hasText(name) {
+		parts[0], row.Remedy = v.say(name), v.say(name+".fix")
+	}
+	if c.Cause != "" {
+		parts = append(parts, railtext.Cause(string(v.lang), c.Cause))
+	}
+	row.What = strings.Join(slices.DeleteFunc(parts, func(p string) bool { return p == "" }), " · ")
+	if c.Stops != "" {
+		row.Stops = v.say("condition.stops." + c.Stops)
+	}
+	return row
+}
