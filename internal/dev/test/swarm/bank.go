@@ -64,6 +64,7 @@ type bank struct {
 	prompt      bool    // no new transfer stays pending
 	ignored     []cents // orders that no longer reach it
 	dropsOrders bool    // no new order does
+	failsWith   int     // the status of every response, unless 0
 }
 
 // bankAccount is a paying account, which a request chooses by its token.
@@ -98,6 +99,9 @@ func (b *bank) serve(out http.ResponseWriter, r *http.Request, body []byte) {
 func (b *bank) respond(r *http.Request, body []byte) (status int, content any) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
+	if b.failsWith != 0 {
+		return b.failsWith, nil
+	}
 	i := slices.IndexFunc(b.accounts, func(a *bankAccount) bool { return r.Header.Get("Authorization") == "Bearer "+a.token })
 	if i < 0 {
 		return http.StatusUnauthorized, object{"code": "unauthorized"}

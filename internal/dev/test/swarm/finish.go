@@ -18,6 +18,7 @@ func (w *world) finish() {
 	w.importAllStatements()
 	w.tryEveryLimit(pick(w.dice, w.shops...))
 	w.settle()
+	w.payDuringOutage(w.shops[0])
 	for _, s := range w.shops {
 		w.payValidPayout(s)
 	}
@@ -106,6 +107,9 @@ func isPending(r *request) bool { return underWay(r) && !r.stranded }
 func (w *world) settle() {
 	if !within(hangTimeout+2*time.Since(w.began), w.settled) {
 		r := w.requests[slices.IndexFunc(w.requests, isPending)]
+		if !w.heldUp() {
+			w.broke(causeIsNamed, r, "Health names no cause while a payout stays "+r.Status, "%s", r)
+		}
 		w.giveUp("a payout stays "+r.Status, w.api(operator, r.route("GET", ""), nil).body)
 	}
 }

@@ -21,6 +21,7 @@ const (
 	consumersAgree  promise = "a consumer that follows the manual has the bank's sums"
 	readsAreCurrent promise = "reads show acknowledged writes"
 	pagesOpen       promise = "no page that is offered is an error"
+	causeIsNamed    promise = "whenever a valid payout cannot be paid for long, Health names a cause"
 	keepsWorking    promise = "documented steps work, and a valid payout is paid"
 )
 
