@@ -255,7 +255,7 @@ func (v *visit) show(status int, name string, content any, err error) {
 	if v.Method == http.MethodPost && name == v.page.name && (err != nil || v.wentBack()) {
 		s.submitted = &submission{v.address(), v.PostForm}
 	}
-	if s.Who != "" {
+	if s.Who != "" || status == http.StatusServiceUnavailable {
 		s.Conditions = v.conditions()
 	}
 	v.c.write(v.w, v.Request, status, &s)

@@ -29,6 +29,9 @@ func (v *visit) conditions() (rows []conditionRow) {
 		merchant = v.merchant.ID()
 	}
 	for _, c := range v.c.o.Conditions(v.Context(), merchant) {
+		if v.caller.Role == "" && c.Stops != "payouts" { // the outage hides who asks, so say no more than /readyz does
+			continue
+		}
 		row := v.conditionRow(&c)
 		if v.panel == nil && v.can("get-health") {
 			row.Health = Root + "/platform/health"

@@ -52,7 +52,11 @@ func (v *visit) problem(err error) *problemBox {
 	var unknown *client.OutcomeUnknown
 	var typed *mistake
 	if errors.As(err, &unknown) {
-		return &problemBox{Title: v.say("problem.unknown"), Detail: v.say("problem.unknown.detail")}
+		box := &problemBox{Title: v.say("problem.unknown"), Detail: v.say("problem.unknown.detail")}
+		if p, ok := errors.AsType[*types.Problem](err); ok && hasText("problem."+p.Code) {
+			box.Notes = []string{v.say("problem." + p.Code), v.say("problem." + p.Code + ".detail")}
+		}
+		return box
 	}
 	if errors.As(err, &typed) {
 		return &problemBox{Title: typed.text}

@@ -47,7 +47,7 @@ func TestEveryUnavailableCodeHasItsWording(t *testing.T) {
 
 var (
 	unavailableStatus = regexp.MustCompile(`^(http\.Status(ServiceUnavailable|InsufficientStorage)|50[37])$`)
-	problemCode       = regexp.MustCompile(`^"[A-Z][A-Z_]+"$`)
+	codeLiteral       = regexp.MustCompile(`^"[A-Z][A-Z_]+"$`)
 )
 
 // findUnavailableCodes adds each code that stands beside the status 503 or 507 in a call or a literal.
@@ -75,7 +75,7 @@ func findUnavailableCodes(path string, codes map[string]string) error {
 			}
 			text := string(source[v.Pos()-file.FileStart : v.End()-file.FileStart])
 			unavailable = unavailable || unavailableStatus.MatchString(text)
-			if problemCode.MatchString(text) {
+			if codeLiteral.MatchString(text) {
 				code = strings.Trim(text, `"`)
 			}
 		}

@@ -100,16 +100,15 @@ func (c conditionCase) run(t *testing.T, row *conditions.Row) {
 
 func (c conditionCase) checkHome(w *watched, row *conditions.Row) {
 	want := texts.In("en").Say("condition." + row.Name)
-	if c.problem != "" {
-		want = texts.In("en").Say("problem." + c.problem)
-	}
 	page := w.get("/console/home")
 	if strings.Contains(page, `name="password"`) {
 		w.logIn()
 		page = w.get("/console/home")
 	}
 	_, page, _ = strings.Cut(html.UnescapeString(page), "<main")
-	if !strings.Contains(page, want) || strings.Contains(page, texts.In("en").Say("todo.empty")) {
+	refused := c.problem != "" && strings.Contains(page, texts.In("en").Say("problem."+c.problem))
+	explained := refused || strings.Contains(page, want)
+	if !explained || strings.Contains(page, texts.In("en").Say("todo.empty")) {
 		w.t.Errorf("Home lacks %q: %.900s", want, page)
 	}
 }
