@@ -77,7 +77,7 @@ func (p *payView) findElsewhere(v *visit) {
 	if p.InPanel {
 		return
 	}
-	p.Elsewhere = v.ordersElsewhere(cmp.Or(pastedNumber(p.OrderNo), p.OrderNo), "elsewhere.pay", func(no string) string {
+	p.Elsewhere = v.ordersElsewhere(p.OrderNo, "elsewhere.pay", func(no string) string {
 		query := url.Values{"order": {no}, "entry": {p.Entry}}
 		if p.External != "" {
 			query.Set("external", p.External)

@@ -79,7 +79,11 @@ func (v *visit) checkPanelScope() error {
 		return outside
 	}
 	_ = v.ParseForm() // the page cannot read a malformed field either
-	fixed := map[string]string{"order": v.panel.Order, "external": v.panel.External, "entry": v.panel.Entry, "case": "", "together": ""}
+	order := cmp.Or(v.Form.Get("order"), v.panel.Order)
+	if !v.panelCovers(order) {
+		return outside
+	}
+	fixed := map[string]string{"order": order, "external": v.panel.External, "entry": v.panel.Entry, "case": "", "together": ""}
 	for name, want := range fixed {
 		if slices.ContainsFunc(v.Form[name], func(got string) bool { return got != want }) {
 			return outside
@@ -101,16 +105,19 @@ func (v *visit) checkPanelScope() error {
 // agent can still enter its code after reloading the host page.
 func (v *visit) inPanel(p *types.Payout) bool {
 	sharesCode := p.Waiting != nil && len(p.Waiting.Payouts) > 1 // with payouts on other orders
-	return v.isCaller(p.RequestedBy) && p.OrderNo == v.panel.Order && p.External == v.panel.External && !sharesCode
+	return v.isCaller(p.RequestedBy) && p.External == v.panel.External && !sharesCode && v.panelCovers(p.OrderNo)
 }
 
 // panelHistoryShown limits the list. The order's figures above it include every payout.
 const panelHistoryShown = 20
 
 // panelHistory lists the order's payouts, newest first, with links to those that the panel may open.
-func (v *visit) panelHistory() ([]recordRow, error) {
-	filter := client.PayoutFilter{OrderNo: v.panel.Order, Statuses: append([]string{string(domain.Paid)}, openStates()...)}
+func (v *visit) panelHistory(o *types.Order) ([]recordRow, error) {
+	filter := client.PayoutFilter{OrderNo: o.OrderNo, Statuses: append([]string{string(domain.Paid)}, openStates()...)}
 	page, err := v.merchant.PayoutsPage(v.Context(), filter, client.Page{Limit: panelHistoryShown})
+	if err == nil {
+		page.Payouts, err = v.withPayoutsOfParts(page.Payouts, o, filter)
+	}
 	rows := v.recordRows(page.Payouts)
 	for i := range rows {
 		rows[i].Href = ""

@@ -139,6 +139,7 @@ type payView struct {
 
 	Matches     []orderRow // where OrderNo is the end of a number, or a customer
 	MoreMatches bool
+	Ambiguous   bool // OrderNo is a whole number of each match
 	Elsewhere   []orderElsewhere
 	MayAdd      bool // an order by hand
 	Missing     *missingOrder
@@ -213,24 +214,14 @@ func (p *payView) prepare(v *visit) error {
 		p.Lately = lately.Payouts
 		return err
 	}
-	order, err := v.merchant.Order(ctx, p.OrderNo)
-	if narrow := pasted.Number(p.OrderNo); client.IsNotFound(err) && narrow != p.OrderNo && !p.InPanel {
-		p.OrderNo = narrow
-		order, err = v.merchant.Order(ctx, narrow)
-	}
+	order, err := p.order(v)
 	if err != nil {
-		if client.IsNotFound(err) && p.InPanel {
-			return v.wrong("panel.unknown", "order", p.OrderNo)
-		}
-		if client.IsNotFound(err) {
-			return errNoOrder
-		}
 		return err
 	}
 	p.Order, p.Placed, p.Status = &order, v.at(order.PlacedAt), v.orderState(cmp.Or(order.StateRead, order.State))
 	p.Account, p.Unit = v.accountFields(order.PayeeKinds), &types.Money{Amount: "0", Currency: v.about.Profile.Currency}
 	if p.InPanel {
-		if p.History, err = v.panelHistory(); err != nil {
+		if p.History, err = v.panelHistory(&order); err != nil {
 			return err
 		}
 	}

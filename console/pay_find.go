@@ -2,13 +2,11 @@ package console
 
 import (
 	"cmp"
+	"errors"
 	"net/url"
 	"slices"
 	"strings"
 	"time"
-	"unicode"
-
-	"golang.org/x/text/width"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
@@ -23,13 +21,15 @@ const payMatches = 20
 // find lists the orders that the box's text may mean. It returns the address of the only one, but
 // not for a link from another system: its order may just be missing, and is not the similar one.
 func (p *payView) find(v *visit) (only string, err error) {
+	if p.InPanel {
+		all, err := v.panelOrders()
+		p.offer(v, all)
+		return "", err
+	}
 	if !v.can("search-orders") {
 		return "", v.wrongField("order", "pay.unknown", "order", p.OrderNo)
 	}
 	found, err := v.merchant.SearchOrders(v.Context(), p.OrderNo, client.Page{Limit: payMatches})
-	if number := pastedNumber(p.OrderNo); err == nil && len(found.Orders) == 0 && number != "" && number != p.OrderNo {
-		found, err = v.merchant.SearchOrders(v.Context(), number, client.Page{Limit: payMatches})
-	}
 	if err != nil {
 		return "", err
 	}
@@ -38,22 +38,47 @@ func (p *payView) find(v *visit) (only string, err error) {
 	case len(found.Orders) == 0 && len(p.Elsewhere) > 0:
 		return "", nil
 	case len(found.Orders) == 0:
-		p.Missing = v.missingOrder(cmp.Or(pastedNumber(p.OrderNo), p.OrderNo), found.UploadedAt)
+		p.Missing = v.missingOrder(p.OrderNo, found.UploadedAt)
 		return "", v.wrongField("order", "pay.unknown", "order", p.OrderNo)
-	case slices.ContainsFunc(found.Orders, func(o types.StoredOrder) bool { return o.OrderNo == p.OrderNo }):
+	case !p.Ambiguous && slices.ContainsFunc(found.Orders, func(o types.StoredOrder) bool { return o.OrderNo == p.OrderNo }):
 		return "", v.wrongField("order", "pay.not_at_shop", "order", p.OrderNo)
-	case len(found.Orders) == 1 && len(p.Elsewhere) == 0 && v.FormValue("find") != "":
+	case len(found.Orders) == 1 && len(p.Elsewhere) == 0 && !found.Partial && !p.Ambiguous && v.FormValue("find") != "":
 		query := url.Values{"order": {found.Orders[0].OrderNo}, "entry": {p.Entry}}
 		if p.External != "" {
 			query.Set("external", p.External)
 		}
 		return Root + "/pay?" + query.Encode(), nil
 	}
-	for _, o := range found.Orders {
+	p.MoreMatches = found.Next != ""
+	p.offer(v, found.Orders)
+	return "", nil
+}
+
+func (p *payView) offer(v *visit, orders []types.StoredOrder) {
+	for _, o := range orders {
 		p.Matches = append(p.Matches, v.orderRow(o))
 	}
-	p.MoreMatches = found.Next != ""
-	return "", nil
+}
+
+// order returns the order that the box's text is a number of, or errNoOrder.
+func (p *payView) order(v *visit) (types.Order, error) {
+	order, err := v.merchant.Order(v.Context(), p.OrderNo)
+	// A link names a main number, but a person may have typed another order's part or parcel.
+	p.Ambiguous = fitsSeveralOrders(err) || len(order.AlsoFits) > 0 && v.FormValue("find") != ""
+	switch {
+	case client.IsNotFound(err) && p.InPanel:
+		return order, v.wrong("panel.unknown", "order", p.OrderNo)
+	case client.IsNotFound(err) || p.Ambiguous:
+		return order, errNoOrder
+	case err == nil && (!p.InPanel || v.panelCovers(order.OrderNo)):
+		p.OrderNo = order.OrderNo
+	}
+	return order, err
+}
+
+func fitsSeveralOrders(err error) bool {
+	p, ok := errors.AsType[*types.Problem](err)
+	return ok && p.Code == "ORDER_AMBIGUOUS"
 }
 
 // missingOrder says how current the orders are, and how to add one.
@@ -64,9 +89,13 @@ type missingOrder struct {
 	Contact          bool   // the text looks like a phone or an e-mail address
 }
 
-func (v *visit) missingOrder(no string, uploaded *time.Time) *missingOrder {
+func (v *visit) missingOrder(text string, uploaded *time.Time) *missingOrder {
+	no := cmp.Or(pasted.OrderNumber(text), text)
 	m := &missingOrder{Uploaded: v.at(uploaded), Add: Root + "/edit/order?new=" + url.QueryEscape(no)}
 	m.Contact = pasted.AccountKind(no) == rails.KindAlipay
+	if m.Contact || !strings.ContainsAny(no, "0123456789") { // it names a customer, not a new order
+		m.Add = Root + "/edit/order"
+	}
 	if newest, _ := v.merchant.SearchOrders(v.Context(), "", client.Page{Limit: 1}); len(newest.Orders) > 0 { // only a hint
 		m.Newest = v.at(newest.Orders[0].PlacedAt)
 	}
@@ -74,19 +103,4 @@ func (v *visit) missingOrder(no string, uploaded *time.Time) *missingOrder {
 		m.Message = v.say("pay.missing.message", "order", no, "link", originOf(v.Request)+withMerchant(m.Add, v.merchant.ID()))
 	}
 	return m
-}
-
-// pastedNumber is an order number without what a chat adds: a label, spaces, wide digits and
-// a full stop.
-func pastedNumber(text string) string {
-	if _, err := rails.ParseAccount(text); err == nil {
-		return text
-	}
-	text = width.Fold.String(text)
-	return strings.TrimFunc(strings.Map(func(c rune) rune {
-		if unicode.IsSpace(c) || unicode.Is(unicode.Cf, c) {
-			return -1
-		}
-		return c
-	}, text[strings.LastIndex(text, ":")+1:]), unicode.IsPunct)
 }

@@ -74,7 +74,10 @@ func (p *payView) relate(v *visit) error {
 			return err
 		}
 	}
-	page, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{OrderNo: p.OrderNo, Unpaid: true}, client.Page{Limit: unpaidAsked})
+	page, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{OrderNo: p.Order.OrderNo, Unpaid: true}, client.Page{Limit: unpaidAsked})
+	if err == nil {
+		page.Payouts, err = v.withPayoutsOfParts(page.Payouts, p.Order, client.PayoutFilter{Unpaid: true})
+	}
 	if err != nil {
 		return err
 	}
@@ -99,7 +102,7 @@ func (p *payView) relate(v *visit) error {
 
 func (p *payView) payoutOfOrder(v *visit, no string) (*types.Payout, error) {
 	was, err := v.merchant.Payout(v.Context(), no)
-	if client.IsNotFound(err) || err == nil && was.OrderNo != p.OrderNo {
+	if client.IsNotFound(err) || err == nil && was.OrderNo != p.Order.OrderNo && !slices.Contains(p.Order.Parts, was.OrderNo) {
 		return nil, v.wrong("pay.replaces.unrelated", "payout", no)
 	}
 	return &was, err

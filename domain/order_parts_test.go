@@ -10,7 +10,7 @@ func partsWorld(t *testing.T) (chainWorld, func(no string, amount int64, parts .
 	w := newChainWorld(t, Policy{OrderPercentMax: percent("100"), OrderCountMax: 2})
 	return w, func(no string, amount int64, parts ...string) func(*PayoutTerms) {
 		return func(t *PayoutTerms) {
-			t.OrderNo, t.Money, t.Reason = no, *yuan(amount), "reason" + itoa(int(amount))
+			t.OrderNo, t.Money, t.Reason = no, *yuan(amount), "reason"+itoa(int(amount))
 			t.Order = &OrderFacts{ID: no, Total: *yuan(50), Parts: Several(parts)}
 		}
 	}

@@ -22,7 +22,7 @@ type StoredOrder struct {
 type StoredOrders struct {
 	Orders     []StoredOrder `json:"orders" maxItems:"1000"`
 	UploadedAt *time.Time    `json:"uploaded_at,omitempty" doc:"If nothing matches, the time of the last recent upload or edit of the merchant's orders"`
-	Partial bool `json:"partial,omitempty" doc:"Whether the orders match only by part of a nickname"`
+	Partial    bool          `json:"partial,omitempty" doc:"Whether the orders match only by part of a nickname"`
 	Paging
 }
 
