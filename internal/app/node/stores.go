@@ -15,8 +15,8 @@ import (
 	"github.com/amends-ledger/amends/internal/storage/safefile"
 	"github.com/amends-ledger/amends/internal/vfs"
 	"github.com/amends-ledger/amends/internal/workflow/attachment"
-	"github.com/amends-ledger/amends/internal/workflow/users"
 	"github.com/amends-ledger/amends/internal/workflow/purchase"
+	"github.com/amends-ledger/amends/internal/workflow/users"
 	"github.com/amends-ledger/amends/orders"
 	"github.com/amends-ledger/amends/vault"
 )
