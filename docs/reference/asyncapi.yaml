@@ -51,6 +51,10 @@ channels:
         $ref: '#/components/messages/io.amends.ClaimOpened.v1'
       io.amends.CommandRefused.v1:
         $ref: '#/components/messages/io.amends.CommandRefused.v1'
+      io.amends.CustomerMarked.v1:
+        $ref: '#/components/messages/io.amends.CustomerMarked.v1'
+      io.amends.CustomerUnmarked.v1:
+        $ref: '#/components/messages/io.amends.CustomerUnmarked.v1'
       io.amends.DisputeJoined.v1:
         $ref: '#/components/messages/io.amends.DisputeJoined.v1'
       io.amends.DisputeOpened.v1:
@@ -286,6 +290,10 @@ channels:
         $ref: '#/components/messages/io.amends.ClaimOpened.v1'
       io.amends.CommandRefused.v1:
         $ref: '#/components/messages/io.amends.CommandRefused.v1'
+      io.amends.CustomerMarked.v1:
+        $ref: '#/components/messages/io.amends.CustomerMarked.v1'
+      io.amends.CustomerUnmarked.v1:
+        $ref: '#/components/messages/io.amends.CustomerUnmarked.v1'
       io.amends.DisputeJoined.v1:
         $ref: '#/components/messages/io.amends.DisputeJoined.v1'
       io.amends.DisputeOpened.v1:
@@ -975,6 +983,60 @@ components:
             const: urn:amends:event:CommandRefused:v1
           data:
             $ref: schemas/events/CommandRefused.v1.json
+    io.amends.CustomerMarked.v1:
+      name: CustomerMarked
+      summary: CustomerMarked records that each payout to a customer needs approval, including those that are not yet authorized. It also holds if the customer is erased and orders again.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.CustomerMarked.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:CustomerMarked:v1
+          data:
+            $ref: schemas/events/CustomerMarked.v1.json
+    io.amends.CustomerUnmarked.v1:
+      name: CustomerUnmarked
+      summary: CustomerUnmarked ends a mark. Payouts that await approval still need it.
+      payload:
+        type: object
+        required:
+          - specversion
+          - id
+          - source
+          - type
+          - time
+          - dataschema
+          - sequence
+          - partitionkey
+          - revision
+          - actor
+          - recordedat
+          - data
+        properties:
+          type:
+            type: string
+            const: io.amends.CustomerUnmarked.v1
+          dataschema:
+            type: string
+            const: urn:amends:event:CustomerUnmarked:v1
+          data:
+            $ref: schemas/events/CustomerUnmarked.v1.json
     io.amends.DisputeJoined.v1:
       name: DisputeJoined
       summary: DisputeJoined records a further complaint in an open case. If the merchant had opened the case and the complaint is somebody else's, the merchant can no longer resolve it.

@@ -646,6 +646,28 @@ components:
         - type
         - data
       type: object
+    AllowanceLimits:
+      additionalProperties: false
+      properties:
+        amounts:
+          items:
+            $ref: "#/components/schemas/AmountLimit"
+          type: array
+        needs_approval:
+          type: boolean
+        obstacles:
+          items:
+            $ref: "#/components/schemas/Failure"
+          type: array
+        reason:
+          examples:
+            - return_shipping
+          type: string
+      required:
+        - reason
+        - obstacles
+        - amounts
+      type: object
     AmountLimit:
       additionalProperties: false
       properties:
@@ -2229,6 +2251,8 @@ components:
           type: string
         payout_no:
           type: string
+        remedy:
+          $ref: "#/components/schemas/StoredRemedy"
       required:
         - command
         - failures
@@ -2488,6 +2512,47 @@ components:
           description: Also copy the views, if they are stored in the data directory
           type: boolean
       type: object
+    CustomerMark:
+      additionalProperties: false
+      properties:
+        customer_account:
+          description: Masked account. Omitted after an erasure
+          type: string
+        marked_at:
+          format: date-time
+          type: string
+        order_no:
+          description: The order by which the customer was marked
+          type: string
+        pseudonym:
+          type: string
+      required:
+        - pseudonym
+        - marked_at
+      type: object
+    CustomerMarkChange:
+      additionalProperties: false
+      properties:
+        marked:
+          description: Whether each payout to the customer needs approval
+          examples:
+            - true
+          type: boolean
+        order_no:
+          description: An order of the customer
+          maxLength: 128
+          type: string
+        payout_no:
+          description: A payout to the customer, for an order that names none
+          maxLength: 64
+          type: string
+        pseudonym:
+          description: The customer's pseudonym, as listed with the marks
+          maxLength: 128
+          type: string
+      required:
+        - marked
+      type: object
     CustomerMarkedData:
       additionalProperties: true
       properties:
@@ -2523,6 +2588,20 @@ components:
       required:
         - type
         - data
+      type: object
+    CustomerMarks:
+      additionalProperties: false
+      properties:
+        marks:
+          items:
+            $ref: "#/components/schemas/CustomerMark"
+          maxItems: 1000
+          type: array
+        next:
+          description: Cursor of the next page. Omitted on the last one
+          type: string
+      required:
+        - marks
       type: object
     CustomerUnmarkedData:
       additionalProperties: true
@@ -2620,6 +2699,10 @@ components:
           examples:
             - "123456"
           maxLength: 1000
+          type: string
+        figures:
+          description: The payout's waiting.figures as the approver saw it. If it has changed, the approval is refused with APPROVAL_OUTDATED. Used only to approve
+          maxLength: 64
           type: string
         why:
           description: Reason, recorded in the event log. Used to approve, reject and cancel
@@ -4114,6 +4197,10 @@ components:
           maxLength: 10
           pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}$
           type: string
+        deciding_rule:
+          description: Select the refused requests that this rule decided
+          maxLength: 64
+          type: string
         entry:
           description: Filter payouts by entry point
           items:
@@ -4293,6 +4380,15 @@ components:
           type: string
         earlier_payout_no:
           description: Earlier payout to reference in order to proceed
+          type: string
+        lifted_by:
+          description: "In the refusal of a payout, who can let it pass this rule. approver: the rule alone would only need an approval"
+          enum:
+            - approver
+            - requester
+            - owner
+            - platform
+            - nobody
           type: string
         limit:
           description: Maximum allowed
@@ -5069,6 +5165,9 @@ components:
             $ref: "#/components/schemas/Member"
           maxItems: 5000
           type: array
+        sole_owner:
+          description: In the list of all logins, the administrator who owns every merchant, if there is one. Self-approval under sole_merchant and the wider rights of finance staff depend on it
+          type: string
       required:
         - members
       type: object
@@ -5778,6 +5877,12 @@ components:
     Order:
       additionalProperties: false
       properties:
+        also_fits:
+          description: Further orders that have the requested number as an other or tracking number
+          items:
+            type: string
+          maxItems: 20
+          type: array
         as_of_position:
           format: int64
           type: integer
@@ -5798,12 +5903,24 @@ components:
           type: string
         order_no:
           type: string
+        other_numbers:
+          description: Numbers of its sub-orders and of the parts of a split. The totals include their payouts and refunds
+          items:
+            type: string
+          maxItems: 400
+          type: array
         paid:
           $ref: "#/components/schemas/Money"
           description: Amount that the customer paid, if known
         paid_out:
           $ref: "#/components/schemas/Money"
           description: Part of compensated that has been paid
+        parts:
+          description: Other numbers of the purchase that were orders of their own, and so may have payouts
+          items:
+            type: string
+          maxItems: 500
+          type: array
         payee:
           description: Masked payee account of the order
           type: string
@@ -5848,6 +5965,11 @@ components:
           items:
             $ref: "#/components/schemas/Suspicion"
           maxItems: 1000
+          type: array
+        tracking_numbers:
+          items:
+            type: string
+          maxItems: 200
           type: array
       required:
         - order_no
@@ -6000,6 +6122,10 @@ components:
           description: Customer account of the order
           maxLength: 256
           type: string
+        digest:
+          description: Identifies these details, so that compare-orders can tell whether they need to be sent again
+          maxLength: 64
+          type: string
         item:
           description: What was bought. It is stored with the order, with personal values masked, and never logged. If omitted, a stored item stays. A payout request ignores it
           maxLength: 200
@@ -6065,6 +6191,20 @@ components:
       required:
         - reference
         - money
+      type: object
+    OrderSchedule:
+      additionalProperties: false
+      properties:
+        next_within_seconds:
+          description: Seconds after which the next complete update is overdue. 0 expects none
+          examples:
+            - 1800
+          format: int64
+          maximum: 2678400
+          minimum: 0
+          type: integer
+      required:
+        - next_within_seconds
       type: object
     OrderUploads:
       additionalProperties: false
@@ -6451,6 +6591,11 @@ components:
           examples:
             - 7K9M-4X1Q
           type: string
+        deciding_rule:
+          description: For a refused request, the rule that decided it. failure_code is the first rule that failed
+          examples:
+            - ORDER_AMOUNT_EXCEEDED
+          type: string
         entry:
           description: Where the payout was requested; automated if an automated agent requested it
           type: string
@@ -6592,6 +6737,8 @@ components:
     PayoutApprovedData:
       additionalProperties: true
       properties:
+        administrator:
+          type: string
         excess:
           items:
             $ref: "#/components/schemas/StoredFailure"
@@ -6901,11 +7048,17 @@ components:
     PayoutLimits:
       additionalProperties: false
       properties:
+        allowance:
+          $ref: "#/components/schemas/AllowanceLimits"
+          description: What applies instead to the reason that has an allowance per order. Omitted if none has
         amounts:
           description: Limits on the amount
           items:
             $ref: "#/components/schemas/AmountLimit"
           type: array
+        customer_marked:
+          description: Whether the owner has marked the order's customer
+          type: boolean
         minimum:
           $ref: "#/components/schemas/Money"
           description: Smallest amount that the policy allows
@@ -7157,6 +7310,8 @@ components:
           type: string
         reason_label:
           type: string
+        remedy:
+          $ref: "#/components/schemas/StoredRemedy"
         replaces:
           type: string
         session:
@@ -8556,7 +8711,7 @@ components:
           format: int64
           type: integer
         owner_self_approval:
-          description: "When an owner whose login also administers the ledger confirms their own request with an SMS code in place of an approval: never, sole_merchant (while the ledger has no other merchant) or always. The record says that no second person approved. Defaults to never."
+          description: "When an owner whose login also administers the ledger confirms their own request with an SMS code in place of an approval: never, sole_merchant (while that login owns every merchant) or always. The record says that no second person approved. Defaults to never."
           type: string
         payee_customers_days:
           description: Rolling period for payee_customers_max. A day is 24 hours.
@@ -8734,6 +8889,10 @@ components:
           examples:
             - QUOTA_EXCEEDED
           type: string
+        deciding:
+          description: Index in failures of the rule that decided the refusal; 0 if omitted. Of those that no approval lifts, it is the first that fails at any amount, or else the tightest limit
+          format: int64
+          type: integer
         detail:
           description: Human-readable explanation of this occurrence
           type: string
@@ -8755,6 +8914,9 @@ components:
         lag:
           $ref: "#/components/schemas/Lag"
           description: The lagging view and its position
+        largest:
+          $ref: "#/components/schemas/Money"
+          description: Largest amount at which the request would not be refused, though it may need approval. Omitted unless a lower amount is all that the request needs
         last_common_position:
           description: Position of the last event that survived a restore; resume from there
           format: int64
@@ -8871,6 +9033,9 @@ components:
           description: For an approval, the number of files attached to the payout
           format: int64
           type: integer
+        blocked:
+          description: For an approval, whether it would be refused now because the merchant may not pay or the requester was removed
+          type: boolean
         customer_account:
           description: For an approval or a review, the masked customer
           type: string
@@ -8884,6 +9049,9 @@ components:
           type: string
         detail:
           description: Break kind, finding description, reason of a failure or rejection, or the status in which a payout expired
+          type: string
+        figures:
+          description: For an approval, the payout's waiting.figures
           type: string
         id:
           description: ID of the break or finding
@@ -12432,6 +12600,12 @@ components:
           type: string
         order_no:
           type: string
+        other_numbers:
+          description: Numbers of its sub-orders and of the parts of a split
+          items:
+            type: string
+          maxItems: 400
+          type: array
         placed_at:
           format: date-time
           type: string
@@ -12444,6 +12618,11 @@ components:
         total:
           $ref: "#/components/schemas/Money"
           description: Amount that the customer paid
+        tracking_numbers:
+          items:
+            type: string
+          maxItems: 200
+          type: array
       required:
         - order_no
         - total
@@ -12466,6 +12645,10 @@ components:
           type: string
         id:
           type: string
+        parts:
+          items:
+            type: string
+          type: array
         payee:
           type: string
         placed_at:
@@ -12534,6 +12717,9 @@ components:
             $ref: "#/components/schemas/StoredOrder"
           maxItems: 1000
           type: array
+        partial:
+          description: Whether the orders match only by part of a nickname
+          type: boolean
         uploaded_at:
           description: If nothing matches, the time of the last recent upload or edit of the merchant's orders
           format: date-time
@@ -12678,7 +12864,7 @@ components:
           format: int64
           type: integer
         owner_self_approval:
-          description: "When an owner whose login also administers the ledger confirms their own request with an SMS code in place of an approval: never, sole_merchant (while the ledger has no other merchant) or always. The record says that no second person approved. Defaults to never."
+          description: "When an owner whose login also administers the ledger confirms their own request with an SMS code in place of an approval: never, sole_merchant (while that login owns every merchant) or always. The record says that no second person approved. Defaults to never."
           type: string
         payee_customers_days:
           description: Rolling period for payee_customers_max. A day is 24 hours.
@@ -12794,6 +12980,20 @@ components:
           type: string
       required:
         - requested_at
+      type: object
+    StoredRemedy:
+      additionalProperties: true
+      properties:
+        largest:
+          $ref: "#/components/schemas/StoredMoney"
+        lifted_by:
+          items:
+            type: string
+          type:
+            - array
+            - "null"
+      required:
+        - lifted_by
       type: object
     StoredRepeatedLine:
       additionalProperties: true
@@ -12912,6 +13112,9 @@ components:
           description: For an approval, the number of files attached to the payout
           format: int64
           type: integer
+        blocked:
+          description: For an approval, whether it would be refused now because the merchant may not pay or the requester was removed
+          type: boolean
         customer_account:
           description: For an approval or a review, the masked customer
           type: string
@@ -12925,6 +13128,9 @@ components:
           type: string
         detail:
           description: Break kind, finding description, reason of a failure or rejection, or the status in which a payout expired
+          type: string
+        figures:
+          description: For an approval, the payout's waiting.figures
           type: string
         id:
           description: ID of the break or finding
@@ -13701,6 +13907,11 @@ components:
           description: Number of digits in the verification code
           format: int64
           type: integer
+        figures:
+          description: Digest of what an approval would accept. Send it with the approval, which is then refused if that has changed
+          examples:
+            - 3f9a1c0b7d2e4a65
+          type: string
         for:
           description: "customer: the customer has to confirm the transfer. claim: the customer has to supply an account"
           enum:
@@ -13712,6 +13923,15 @@ components:
         link:
           description: URL or QR code content that the customer uses to confirm
           type: string
+        may_approve:
+          description: Whether the caller is somebody who can approve the payout
+          type: boolean
+        may_reject:
+          description: Whether the caller can reject the payout
+          type: boolean
+        needs_platform:
+          description: Whether only the platform can approve the payout
+          type: boolean
         other_customers:
           description: If the payee account is not the order's, the number of other customers whose payouts it received in the past year
           format: int64
@@ -17611,6 +17831,173 @@ paths:
         - platform
         - auditor
         - finance
+  /v1/merchants/{merchant}/customer-marks:
+    get:
+      operationId: list-customer-marks
+      parameters:
+        - description: Merchant ID
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
+        - description: Maximum number of marks; 50 by default
+          explode: false
+          in: query
+          name: limit
+          schema:
+            description: Maximum number of marks; 50 by default
+            format: int64
+            maximum: 1000
+            minimum: 0
+            type: integer
+        - description: The next field of the previous page
+          explode: false
+          in: query
+          name: cursor
+          schema:
+            description: The next field of the previous page
+            maxLength: 200
+            pattern: ^([0-9]{19}\..+)?$
+            type: string
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
+        - description: ETag of a cached response. Returns 304 if the response is unchanged
+          in: header
+          name: If-None-Match
+          schema:
+            type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/CustomerMarks"
+          description: OK
+          headers:
+            ETag:
+              description: Entity tag, for use in If-None-Match and If-Match
+              schema:
+                type: string
+        "304":
+          description: Not modified
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: List marked customers
+      tags:
+        - payouts
+      x-permission: view
+      x-roles:
+        - owner
+        - agent
+        - platform
+        - auditor
+        - finance
+    post:
+      description: Each payout to a marked customer needs approval, including those that are not yet authorized. The log records the customer's pseudonym and the order number. The mark also holds if the customer is erased and orders again.
+      operationId: set-customer-mark
+      parameters:
+        - description: Merchant ID
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
+        - description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
+          in: header
+          name: Idempotency-Key
+          schema:
+            description: A unique string, such as a UUID. A retry with the same key returns the original response; keys never expire. Required for requests that move money
+            maxLength: 128
+            type: string
+        - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
+          in: header
+          name: Amends-Actor
+          schema:
+            type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CustomerMarkChange"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Changed"
+          description: OK
+          headers:
+            Idempotency-Replayed:
+              schema:
+                description: true if this is the stored response to an earlier request with the same idempotency key or payment reference
+                type: string
+            Ledger-Position:
+              schema:
+                description: Position of the command's last event
+                format: int64
+                type: integer
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "408":
+          $ref: "#/components/responses/RequestTimeout"
+        "409":
+          $ref: "#/components/responses/Conflict"
+        "413":
+          $ref: "#/components/responses/RequestEntityTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Mark a customer, or remove the mark
+      tags:
+        - payouts
+      x-roles:
+        - owner
   /v1/merchants/{merchant}/days:close:
     post:
       description: Closes the books through the day, and ties them to the Merkle root of the whole log. Does nothing if that day or a later one is closed. For all merchants, the response has the events of the first 1,000. If one refuses, the others are still closed.
@@ -19156,6 +19543,63 @@ paths:
       x-roles:
         - owner
         - platform
+  /v1/merchants/{merchant}/order-schedule:
+    put:
+      description: Call this after each complete run of a scheduled import. If the next call is overdue, Health reports that imports have stopped. It adds nothing to the event log.
+      operationId: put-order-schedule
+      parameters:
+        - description: Merchant ID, or - for all merchants if the token is not restricted to one
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID, or - for all merchants if the token is not restricted to one
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/OrderSchedule"
+        required: true
+      responses:
+        "204":
+          description: No Content
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "408":
+          $ref: "#/components/responses/RequestTimeout"
+        "413":
+          $ref: "#/components/responses/RequestEntityTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Report that orders are up to date, and when the next update is due
+      tags:
+        - orders
+      x-abilities:
+        - write-orders
+      x-roles:
+        - platform
   /v1/merchants/{merchant}/order-uploads:
     get:
       operationId: get-order-uploads
@@ -19493,7 +19937,7 @@ paths:
         - platform
   /v1/merchants/{merchant}/orders/{order}:
     get:
-      description: If the merchant has an order source, the order is fetched from it.
+      description: If the merchant has an order source, the order is fetched from it. Any number of the order finds it, also as typed or pasted; the response has the main one. An other or tracking number of several orders gets 422 ORDER_AMBIGUOUS.
       operationId: get-order
       parameters:
         - description: Merchant ID
@@ -19908,12 +20352,12 @@ paths:
             description: "Pagination cursor: the next value from the previous page"
             maxLength: 2048
             type: string
-        - description: An order number, or a customer account in any equivalent format. If neither matches, the last four or more characters of an order number. Required with - as the merchant
+        - description: Any number of an order, or a customer account in any equivalent format. If neither matches, the last four or more characters of a main number, and then, among the newest 2,000 orders, a payee account or part of a nickname. Required with - as the merchant
           explode: false
           in: query
           name: q
           schema:
-            description: An order number, or a customer account in any equivalent format. If neither matches, the last four or more characters of an order number. Required with - as the merchant
+            description: Any number of an order, or a customer account in any equivalent format. If neither matches, the last four or more characters of a main number, and then, among the newest 2,000 orders, a payee account or part of a nickname. Required with - as the merchant
             maxLength: 256
             type: string
         - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
@@ -20453,6 +20897,14 @@ paths:
           schema:
             description: Filter payouts by requester, as role/account, or owner for any owner
             maxLength: 140
+            type: string
+        - description: Select the refused requests that this rule decided
+          explode: false
+          in: query
+          name: deciding_rule
+          schema:
+            description: Select the refused requests that this rule decided
+            maxLength: 64
             type: string
         - description: Select the payouts that were paid, returned or recovered in the period, whenever they were requested. The period must be whole local days
           explode: false

@@ -61,23 +61,23 @@ customer_required: true
 order_required: true
 
 # Order states that block payouts: before_payment, locked, cancelling, cancelled, refunded, paid,
-# shipped, completed, or a status specific to the order source. Unrecognized statuses also block
-# payouts: see order_states. If omitted, order states are not checked.
+# shipped, completed, refund_open, or a status specific to the order source. Unrecognized statuses
+# also block payouts: see order_states. If omitted, order states are not checked.
 # Why: before payment, while it is locked, and when it is being cancelled or was refunded, the order
 # itself settles the money.
 order_states_denied: [before_payment, locked, cancelling, cancelled, refunded]
 
 # Maps the order source's own statuses to standard states: a status and one of before_payment,
-# locked, cancelling, cancelled, refunded, paid, shipped, completed on each line. Matching ignores
-# case, spaces, character width and Chinese script. Entries override the built-in marketplace
-# statuses.
+# locked, cancelling, cancelled, refunded, paid, shipped, completed, refund_open on each line.
+# Matching ignores case, spaces, character width and Chinese script. Entries override the built-in
+# marketplace statuses.
 # Default: omitted. Why: the statuses of Taobao, Tmall, JD, Pinduoduo, Douyin, Shopify, WooCommerce
 # and Amazon are built in.
 # order_states: {S3: paid, on hold: shipped}
 
 # Allowed payout reasons. If omitted, any reason that is not denied is allowed.
 # Why: the reasons that marketplaces offer.
-reasons_allowed: [price_difference, shipping, activity, goods_payment, quality, other]
+reasons_allowed: [price_difference, shipping, return_shipping, activity, goods_payment, quality, other]
 
 # Denied payout reasons. This overrides reasons_allowed.
 # reasons_denied: [goods_payment]
@@ -108,6 +108,17 @@ order_count_max: 3
 # paid.
 order_percent_max: "100"
 
+# The reason whose payouts count against allowance_amount instead of order_percent_max and
+# approval_percent. It can also be paid on a refunded order. All other limits apply, and
+# reasons_allowed must list it.
+# Why: return postage is usually repaid after the order was refunded.
+allowance_reason: return_shipping
+
+# Maximum total of an order's payouts for allowance_reason. Refunds do not lower it, and approval
+# cannot override it.
+# Why: it covers a domestic parcel of a few kilograms.
+allowance_amount: "30.00"
+
 # A request requires a second person's approval if the order's payouts would exceed this percentage
 # of what the customer paid, less refunds.
 # Why: a large part of an order's price is worth a second look.
@@ -127,7 +138,7 @@ approval_rules: [AMOUNT_ABOVE_MAX, QUOTA_EXCEEDED, CUSTOMER_LIMIT_EXCEEDED]
 # code_before_approval: true
 
 # When an owner whose login also administers the ledger confirms their own request with an SMS code
-# in place of an approval: never, sole_merchant (while the ledger has no other merchant) or always.
+# in place of an approval: never, sole_merchant (while that login owns every merchant) or always.
 # The record says that no second person approved. Defaults to never.
 # owner_self_approval: sole_merchant
 
@@ -321,4 +332,5 @@ reason_labels:
   other: 其他
   price_difference: 補差價
   quality: 商品質量
+  return_shipping: 退貨運費
   shipping: 補運費
