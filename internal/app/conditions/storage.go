@@ -13,6 +13,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/app/backups"
+	"github.com/amends-ledger/amends/internal/app/clockwatch"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/projections"
@@ -37,6 +38,17 @@ func (s *Source) clock(context.Context) ([]Finding, error) {
 		return []Finding{{Detail: err.Error(), Try: SetClock}}, nil
 	}
 	return nil, nil
+}
+
+func (s *Source) clockUnverified(context.Context) ([]Finding, error) {
+	watch := s.Node.ClockWatch
+	if watch == nil || !s.Node.HasRealRail() || watch.Check() != nil {
+		return nil, nil
+	}
+	if watch.CheckVerified() == nil && !watch.Doubtful(clockwatch.Probation) {
+		return nil, nil
+	}
+	return []Finding{{Detail: "no other clock has confirmed the time since the server's pause"}}, nil
 }
 
 // free is leastFree on a system that cannot tell.
@@ -170,6 +182,13 @@ func (s *Source) replaced(context.Context) ([]Finding, error) {
 	return nil, nil
 }
 
+func (s *Source) backupLost(context.Context) ([]Finding, error) {
+	if state := s.backup(); state.Unconfirmed {
+		return []Finding{{Detail: "the backup is missing from its destination: " + state.Folder}}, nil
+	}
+	return nil, nil
+}
+
 func (s *Source) backupWaiting(context.Context) ([]Finding, error) {
 	if state := s.backup(); state.Alert() == "waiting" {
 		return []Finding{{Detail: state.Problem()}}, nil
@@ -185,7 +204,7 @@ func (s *Source) backupFailing(context.Context) ([]Finding, error) {
 		return nil, nil
 	case time.Since(state.UnprotectedAt) < noticeable:
 		return []Finding{{Detail: "a payment was sent without its upload at " + state.UnprotectedAt.UTC().Format(time.RFC3339)}}, nil
-	case state.Problem() != "":
+	case state.Problem() != "" && !state.Unconfirmed:
 		return []Finding{{Detail: state.Problem(), Early: true}}, nil
 	}
 	return nil, nil

@@ -123,6 +123,10 @@ var Table = []*Row{
 		When: "a stream was deleted or truncated on KurrentDB",
 	},
 	{
+		Name: "backup_lost", Topic: notices.Backup, Doctor: "backup", find: (*Source).backupLost, instant: true, offline: true,
+		When: "the destination no longer holds the ledger's backup, as when its disk is not mounted. Nothing is uploaded meanwhile",
+	},
+	{
 		Name: "disk_low", Topic: notices.Server, Doctor: "disk", find: (*Source).diskLow, offline: true,
 		When: "less than 1 GB is free",
 	},
@@ -149,6 +153,10 @@ var Table = []*Row{
 	{
 		Name: "backup_old", Warning: true, Topic: notices.Backup, Doctor: "backup", find: (*Source).backupOld,
 		When: "a ledger with a real rail has no continuous backup, and no other from the last 26 hours",
+	},
+	{
+		Name: "clock_unverified", Warning: true, Topic: notices.Server, Doctor: "clock", find: (*Source).clockUnverified, instant: true,
+		When: "a ledger with a real rail started after a pause, and no other clock has agreed since",
 	},
 	{
 		Name: "webhooks_stopped", Warning: true, Topic: notices.Webhook, Doctor: "webhooks", find: (*Source).webhooksStopped, relearn: time.Minute,

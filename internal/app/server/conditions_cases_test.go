@@ -127,6 +127,16 @@ var conditionCases = map[string]conditionCase{
 		raise: func(w *watched) { w.restart(func() { w.skipped.Add(int64(-8 * time.Hour)) }) },
 		clear: func(w *watched) { w.restart(func() { w.skipped.Add(int64(8 * time.Hour)) }) },
 	},
+	"clock_unverified": { // a test clock has no references, so the case records what a long pause does
+		raise: func(w *watched) {
+			w.restart(func() {
+				w.must(w.home.ChangeConfirmation(w.t.Context(), func(c *datadir.Confirmation) { c.Unverified = w.now() }))
+			})
+		},
+		clear: func(w *watched) {
+			w.must(w.home.ChangeConfirmation(w.t.Context(), func(c *datadir.Confirmation) { *c = datadir.Confirmation{ID: "confirmed", At: w.now()} }))
+		},
+	},
 	"disk_full": diskCase(0),
 	"disk_low":  diskCase(500 << 20),
 	"log_unavailable": {
@@ -150,6 +160,12 @@ var conditionCases = map[string]conditionCase{
 	},
 	"backup_waiting": bucketCase("on"),
 	"backup_failing": bucketCase("off"),
+	"backup_lost": {
+		raise: func(w *watched) { w.restart(func() { w.must(os.RemoveAll(w.env["AMENDS_BACKUP_TO"])) }) },
+		clear: func(w *watched) {
+			w.must(backups.Confirm(w.t.Context(), w.home, valueOf(backups.LastDestination(w.home))))
+		},
+	},
 	"backup_old": {
 		raise: func(w *watched) {
 			delete(w.env, "AMENDS_BACKUP_TO")
