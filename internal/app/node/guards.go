@@ -21,6 +21,7 @@ func (m *Node) openGuards(ctx context.Context, p Place) error {
 	if p.Backup != nil {
 		o.Recorded, _ = p.Backup() // doctor reports a damaged file, and the next upload replaces it
 	}
+	o.Recorded.Holder = cmp.Or(o.Recorded.Holder, p.BackupHolder)
 	m.BackupGate, err = backups.OpenGate(ctx, m.Store, o)
 	return err
 }

@@ -119,6 +119,8 @@ type Options struct {
 	BacksUp bool
 	// BackupTo is the setting backup.to of a command, which has no Config.
 	BackupTo string
+	// BackupHolder is backups.State.Holder of the previous opening. Going live deletes the recorded one.
+	BackupHolder string
 	// AwaitsOrders holds late submissions until OrdersReady is called.
 	AwaitsOrders bool
 	// TakeOver names a series of the continuous backup whose writer this ledger replaces.

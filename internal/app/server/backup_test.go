@@ -2,11 +2,13 @@ package server
 
 import (
 	"context"
+	"errors"
 	"net/url"
 	"os"
 	"testing"
 
 	"github.com/amends-ledger/amends/internal/app/backups"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
@@ -64,4 +66,16 @@ func TestConsoleMovesAndConfirmsTheBucket(t *testing.T) {
 	if state().Unconfirmed {
 		t.Error("saving the bucket again has not confirmed it")
 	}
+}
+
+func TestGoingLiveConfirmsNoDestination(t *testing.T) {
+	to := t.TempDir()
+	c := startService(t, map[string]string{"AMENDS_BACKUP_TO": to}, node.Options{})
+	state := func() backups.State { return c.service.Load().BackupGate.State() }
+	poll.Until(t, "the first upload", func() bool { return state().Holder != "" })
+	home := c.service.Load().Home
+	c.must(<-c.service.Load().Reopen(func(context.Context) error {
+		return errors.Join(os.RemoveAll(to), os.RemoveAll(home.Path(datadir.ContinuousBackupFile))) // going live deletes that file
+	}))
+	poll.Until(t, "the loss is noticed", func() bool { return state().Unconfirmed })
 }

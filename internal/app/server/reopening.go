@@ -60,6 +60,7 @@ type host struct {
 	opened              bool // the ledger has been served
 	servesClaims        bool
 	applied             *settings.Snapshot     // by the last opening
+	backupHolder        string                 // see node.Options
 	finished            []*reopening           // wait for the next opening
 	liveFailure         atomic.Pointer[string] // why going live failed
 

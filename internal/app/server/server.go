@@ -170,11 +170,13 @@ func (o Options) serveLedger(ctx context.Context, h *host) (err error) {
 		o.Open.ClaimURL = address
 	}
 	o.Open.Config, o.Open.Reopens, o.Open.Reopen = o.Config, h.applied, func() { h.request(nil) }
+	o.Open.BackupHolder = h.backupHolder
 	m, err := o.openWithSecrets(ctx)
 	if err != nil {
 		return err
 	}
 	defer func() {
+		h.backupHolder = m.BackupGate.State().Holder
 		switch failed := m.Close(); {
 		case failed == nil:
 		case errors.Is(err, errReopen): // a part may still be running
