@@ -69,6 +69,22 @@ func TestPayShowsARefundInProgress(t *testing.T) {
 	}
 }
 
+func TestApproverSeesARefundThatBeganLater(t *testing.T) {
+	t.Parallel()
+	s := newFormSite(t, openShop)
+	asked, err := s.As(apitest.Agent).Merchant("m1").RequestPayout(t.Context(), types.PayoutRequest{OrderNo: "o1", Money: apitest.CNY("150.00"), Reason: "quality"})
+	s.must(nil, err)
+	owner, notice := s.session(apitest.Owner), english("order.refund_open")
+	pages := []string{Root + "/records/" + asked.Value.PayoutNo, Root + "/todo"}
+	for _, page := range pages {
+		owner.get(page).lacks(t, notice)
+	}
+	s.must(nil, s.platform().PutOrder(t.Context(), "o1", types.OrderFacts{State: "refund_open", Customer: "buyer-o1", Total: apitest.CNY("300.00")}))
+	for _, page := range pages {
+		owner.get(page).has(t, notice)
+	}
+}
+
 func TestChosenFileKeepsWhatItReplaces(t *testing.T) {
 	rows := tableRows{rows: []types.BatchRequest{{PayoutRequest: types.PayoutRequest{OrderNo: "o1", Replaces: "P1"}}}}
 	if got, want := rows.text(), "order_no\treplaces\no1\tP1\n"; got != want {

@@ -187,6 +187,7 @@ type Waiting struct {
 	SelfApproval     bool       `json:"self_approval,omitempty" doc:"Whether the caller, as owner and administrator, may approve their own request"`
 	Approver         string     `json:"approver,omitempty" doc:"For a payout of an automated agent, who approves it and receives its code" example:"owner/boss"`
 	CountsAsOwners   bool       `json:"counts_as_owners,omitempty" doc:"Whether an automated agent's payout needs another approver than the owner, who holds its key"`
+	RefundOpen       bool       `json:"refund_open,omitempty" doc:"For a code or an approval, whether a refund of the order is in progress now"`
 	// OtherCustomers is set for an approval.
 	OtherCustomers int `json:"other_customers,omitempty" doc:"If the payee account is not the order's, the number of other customers whose payouts it received in the past year"`
 	// These are set for an approval too.

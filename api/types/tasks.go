@@ -29,6 +29,7 @@ type Task struct {
 
 	Customer    string `json:"customer_account,omitempty" doc:"For an approval or a review, the masked customer"`
 	Item        string `json:"item,omitempty" doc:"For an approval or a review, what the order was for"`
+	RefundOpen  bool   `json:"refund_open,omitempty" doc:"For an approval, whether a refund of the order is in progress"`
 	Reason      string `json:"reason,omitempty" doc:"For an approval or a review, the payout's reason"`
 	ReasonLabel string `json:"reason_label,omitempty"`
 	SameAccount int    `json:"same_account,omitempty" doc:"Number of other customers with a recent payout to this account, if the order does not name it"`

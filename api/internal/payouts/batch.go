@@ -274,7 +274,7 @@ func (s *Handlers) appendRow(ctx context.Context, b []byte, c *route.Call, row i
 	}
 	answer.Status = statusOf(receipt.Events)
 	answer.NeedsApproval = dry && needsApproval(receipt.Events)
-	answer.RefundOpen = s.refundOpen(ctx, c, receipt.Events)
+	answer.RefundOpen = s.refundOpen(ctx, c.Merchant, receipt.Events)
 	if code, ok := waiting[answer.PayoutNo]; ok {
 		answer.Challenge, answer.Unsent = code.challenge, code.unsent
 		answer.Position = max(answer.Position, int64(code.position))

@@ -117,7 +117,7 @@ func (s *Handlers) payoutAnswer(ctx context.Context, status int, no string, rece
 func (s *Handlers) payoutReceipt(ctx context.Context, c *route.Call, no string, receipt *ledger.Receipt) (types.PayoutReceipt, error) {
 	body := types.PayoutReceipt{
 		PayoutNo: no, EffectiveAt: receipt.EffectiveAt, Position: int64(receipt.Position), Revision: receipt.Last,
-		Clearance: s.clearanceIn(ctx, c, receipt.Events), RefundOpen: s.refundOpen(ctx, c, receipt.Events),
+		Clearance: s.clearanceIn(ctx, c, receipt.Events), RefundOpen: s.refundOpen(ctx, c.Merchant, receipt.Events),
 	}
 	var phone string
 	var confirmed []string

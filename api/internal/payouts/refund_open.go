@@ -3,26 +3,40 @@ package payouts
 import (
 	"context"
 
-	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/domain"
 )
 
 // refundOpen reports whether a request was decided on an order with a refund in progress.
-func (s *Handlers) refundOpen(ctx context.Context, c *route.Call, events []domain.Event) bool {
+func (s *Handlers) refundOpen(ctx context.Context, merchant string, events []domain.Event) bool {
 	for _, e := range events {
-		requested, ok := e.(domain.PayoutRequested)
-		if !ok || requested.Order == nil {
-			continue
+		if requested, ok := e.(domain.PayoutRequested); ok {
+			return s.hasOpenRefund(ctx, merchant, requested.Order)
 		}
-		state := domain.OrderState(requested.Order.State)
-		switch state {
-		case "", domain.OrderPaid, domain.OrderShipped, domain.OrderCompleted: // most requests need no policy
-			return false
-		}
-		if policy, _ := s.OrderPolicy(ctx, c); policy != nil { // the request stands without this remark
-			state, _ = policy.ReadOrderState(requested.Order.State)
-		}
-		return state == domain.OrderRefundOpen
 	}
 	return false
+}
+
+// refundOpenNow is for those who confirm or approve: a refund may have begun since the request.
+// It reads the stored order, so that an order source cannot delay a list.
+func (s *Handlers) refundOpenNow(ctx context.Context, merchant, orderNo string) bool {
+	if s.Orders == nil || orderNo == "" {
+		return false
+	}
+	order, err := s.Orders.Order(ctx, merchant, orderNo)
+	return err == nil && s.hasOpenRefund(ctx, merchant, order) // the next step reports an unreadable order
+}
+
+func (s *Handlers) hasOpenRefund(ctx context.Context, merchant string, order *domain.OrderFacts) bool {
+	if order == nil {
+		return false
+	}
+	switch domain.OrderState(order.State) {
+	case "", domain.OrderPaid, domain.OrderShipped, domain.OrderCompleted: // most requests need no policy
+		return false
+	}
+	var name string
+	_ = s.Ledger.View(ctx, merchant, func(m *domain.Merchant) { name = m.Profile.Policy }) // the built-in words remain
+	published, _ := s.Ledger.Policy(name)
+	state, _ := published.Policy.ReadOrderState(order.State)
+	return state == domain.OrderRefundOpen
 }

@@ -84,6 +84,7 @@ func (s *Handlers) addDetails(ctx context.Context, merchant string, all []types.
 				return err
 			}
 			t.Attachments = len(files.Distinct())
+			t.RefundOpen = s.refundOpenNow(ctx, merchant, t.OrderNo)
 		}
 		if t.Payee, _, err = s.Privacy.MaskedPayee(ctx, merchant, r.Payee); err != nil {
 			return err

@@ -21,7 +21,7 @@ import (
 // waiting tells what a payout waits for from somebody; nil if for nothing. It is by the
 // merchant's stream, and so may be newer than the record around it.
 func (s *Handlers) waiting(ctx context.Context, c *route.Call, no string) (out *types.Waiting, err error) {
-	var phone string
+	var phone, order string
 	var issued domain.SMSChallengeIssued
 	var lost explain.Facts   // why its text is not on the phone
 	var spent domain.Failure // why its code counts no more
@@ -35,6 +35,7 @@ func (s *Handlers) waiting(ctx context.Context, c *route.Call, no string) (out *
 		if p == nil {
 			return
 		}
+		order = p.Order
 		ofRequest := aboutRequest(about, p)
 		switch p.State {
 		case domain.AwaitingApproval:
@@ -120,6 +121,9 @@ func (s *Handlers) waiting(ctx context.Context, c *route.Call, no string) (out *
 			Code:   map[string]string{domain.TypeName(domain.SMSNotDelivered{}): "SMS_NOT_DELIVERED", domain.TypeName(domain.SMSSendFailed{}): "SMS_NOT_SENT"}[lost.Type],
 			Detail: explain.Step(c.Lang, lost, about.Zone), Hint: smscause.Advice(messages.In(string(c.Lang)), lost.Why, resend),
 		}
+	}
+	if out.For == "code" || out.For == "approval" {
+		out.RefundOpen = s.refundOpenNow(ctx, c.Merchant, order)
 	}
 	out.Phone, err = s.Privacy.Masked(ctx, c.Merchant, vault.Phone, phone)
 	return out, err
