@@ -23,7 +23,7 @@ import (
 // decidesNothing says why a write route cannot change who is paid, how much, or who may decide it.
 var decidesNothing = map[string][]string{
 	"it only reads or tests": {
-		"check-payout", "ask-what-if", "find-person", "check-invitation", "check-funds", "verify-projection",
+		"check-payout", "compare-orders", "ask-what-if", "find-person", "check-invitation", "check-funds", "verify-projection",
 		"test-rails", "test-webhook", "test-sms-provider", "test-notification-channel",
 	},
 	"it uses access that the caller already has":      {"log-in", "end-session", "switch-role", "step-up", "create-panel-link"},

@@ -21,6 +21,11 @@ func (m Merchant) PutOrders(ctx context.Context, orders []types.OrderPut, opts .
 	return ask[types.OrdersStored](ctx, m.c, m.call("put orders", http.MethodPost, opts, fixed("/orders")).json(types.OrdersPut{Orders: orders}))
 }
 
+// CompareOrders finds the orders that are not stored with these digests: see types.OrderPut.
+func (m Merchant) CompareOrders(ctx context.Context, digests types.OrderDigests, opts ...Option) (types.ChangedOrders, error) {
+	return ask[types.ChangedOrders](ctx, m.c, m.call("compare orders", http.MethodPost, opts, fixed("/orders:compare")).json(digests))
+}
+
 // PutOrderSchedule reports that the merchant's orders are up to date, and when they will be sent
 // again. Health reports an update that is overdue.
 func (m Merchant) PutOrderSchedule(ctx context.Context, schedule types.OrderSchedule, opts ...Option) error {

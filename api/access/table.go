@@ -237,6 +237,7 @@ var entries = []Entry{
 	plain("put-order", Merchant, platform, noRight),
 	{Operation: putOrders, Scope: Merchant, Roles: both, SecondFactor: yes},
 	plain("put-order-schedule", Merchant, platform, noRight),
+	plain("compare-orders", Merchant, platform, noRight),
 	plain("get-order-uploads", Merchant, both, noRight),
 	command("set-order-uploads", Merchant, platform, domain.SetOrderUploads{}, not),
 	command("observe-refund", Merchant, platform, domain.ObserveRefund{}, not),

@@ -25,6 +25,14 @@ type scheduleKeeper interface {
 	ExpectImport(ctx context.Context, merchant string, at time.Time, within time.Duration) error
 }
 
+// digestKeeper is an Orders that stores the digests of orders.
+type digestKeeper interface {
+	Digests(ctx context.Context, merchant string, numbers []string) ([]string, error)
+}
+
+// maxDigestsBytes fits the most orders, with the longest numbers and digests.
+const maxDigestsBytes = 2 << 20
+
 // Register adds the routes.
 func Register(router *route.Router, d Deps) {
 	route.Add(router, huma.Operation{
@@ -33,6 +41,34 @@ func Register(router *route.Router, d Deps) {
 		Description: "Call this after each complete run of a scheduled import. If the next call is overdue, Health reports that imports have stopped. " +
 			"It adds nothing to the event log.",
 	}, d.putSchedule)
+	route.Add(router, huma.Operation{
+		OperationID: "compare-orders", Method: http.MethodPost, Path: "/v1/merchants/{merchant}/orders:compare", MaxBodyBytes: maxDigestsBytes,
+		Summary: "Find the orders that need to be sent again", Tags: []string{"orders"},
+		Description: "Compares digests with those that put-orders stored. An order loses its digest with any other update and with its customer's erasure, " +
+			"and one with a refund has none. Nothing is changed.",
+	}, d.compare)
+}
+
+func (d Deps) compare(ctx context.Context, c *route.Call, in *route.BodyInput[types.OrderDigests]) (*route.Body[types.ChangedOrders], error) {
+	numbers := in.Body.OrderNos
+	if len(in.Body.Digests) != len(numbers) {
+		return nil, route.BadRequest("body.digests", "must have one digest for each order number")
+	}
+	keeper, ok := d.Orders.(digestKeeper)
+	if !ok {
+		return route.OK(types.ChangedOrders{Changed: numbers}), nil
+	}
+	stored, err := keeper.Digests(ctx, c.Merchant, numbers)
+	if err != nil {
+		return nil, err
+	}
+	out := types.ChangedOrders{Changed: []string{}}
+	for i, no := range numbers {
+		if stored[i] == "" || stored[i] != in.Body.Digests[i] {
+			out.Changed = append(out.Changed, no)
+		}
+	}
+	return route.OK(out), nil
 }
 
 func (d Deps) putSchedule(ctx context.Context, c *route.Call, in *route.BodyInput[types.OrderSchedule]) (*struct{}, error) {

@@ -85,7 +85,7 @@ var AllMerchantOperations = map[string]bool{
 	"create-export": true, "list-exports": true, "get-export": true, "get-export-file": true,
 	"add-webhook": true, "list-webhooks": true, "get-webhook": true, "change-webhook": true, "remove-webhook": true,
 	"renew-webhook": true, "replay-webhook": true, "test-webhook": true, "list-webhook-deliveries": true,
-	"close-day": true, "put-order-schedule": true,
+	"close-day": true, "put-order-schedule": true, "compare-orders": true,
 }
 
 // noReference stands for the number of money that has none: nothing but the key then tells it

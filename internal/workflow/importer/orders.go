@@ -79,6 +79,9 @@ type Orders struct {
 	listed  int // refunds
 
 	first []fileOrder // for the preview
+	day   string      // part of each digest; "" sends none
+
+	payees map[string]string // valid accounts, by their text in the file
 }
 
 // fileOrder is one order, of one row or more.
@@ -210,7 +213,7 @@ func (r *Orders) read(row Row, before *fileOrder) (o fileOrder, ok bool) {
 	if !row.namesCurrency() {
 		o.keep = append(o.keep, "currency")
 	}
-	o.account, o.payee, o.Version = row.customer(), row.Payee(), row.OneLine("version")
+	o.account, o.payee, o.Version = row.customer(), r.payee(row), row.OneLine("version")
 	o.addItem(row.Text("item"))
 	o.numbers = row.otherNumbers()
 	o.shipped = row.hasShippingTime()
@@ -229,6 +232,27 @@ func (r *Orders) read(row Row, before *fileOrder) (o fileOrder, ok bool) {
 		row.Errorf("order_no", "%s", r.in.Say("order.twice", "order", o.ID, "line", before.line))
 	}
 	return o, false
+}
+
+// maxPayeesKept limits the memory for accounts that were checked, to some ten megabytes.
+const maxPayeesKept = 50_000
+
+// payee checks each account once. That is the most costly cell, and it recurs in every pass and
+// in each order of its customer.
+func (r *Orders) payee(row Row) string {
+	text := row.Text("payee")
+	account, checked := r.payees[text]
+	if checked || text == "" {
+		return account
+	}
+	account = row.Payee()
+	if r.payees == nil {
+		r.payees = map[string]string{}
+	}
+	if account != "" && len(r.payees) < maxPayeesKept {
+		r.payees[strings.Clone(text)] = account
+	}
+	return account
 }
 
 // customer is the first of the row's customer columns that identifies someone, or else a masked name.

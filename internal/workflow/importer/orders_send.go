@@ -17,7 +17,15 @@ import (
 // stored, and storing the same file again is safe.
 func (r *Orders) Store(ctx context.Context, to client.Merchant, progress func(stored int)) (OrderResult, error) {
 	b := &batches{to: to, done: OrderResult{Unknown: []string{}, Unregistered: r.unregistered}, progress: progress}
-	err := r.requests(&b.done, func(o types.OrderPut) error { return b.add(ctx, o) })
+	err := r.requests(&b.done, func(o types.OrderPut) (err error) {
+		if r.day != "" {
+			o.Digest, err = r.digest(o)
+		}
+		if err != nil {
+			return err
+		}
+		return b.add(ctx, o)
+	})
 	if err == nil {
 		err = b.send(ctx)
 	}
@@ -78,7 +86,7 @@ func (b *batches) send(ctx context.Context) error {
 	orders, result := b.next, make(chan storedBatch, 1)
 	b.next, b.sent = make([]types.OrderPut, 0, len(orders)), append(b.sent, result)
 	go func() {
-		stored, err := b.to.PutOrders(ctx, orders)
+		stored, err := putChanged(ctx, b.to, orders)
 		result <- storedBatch{stored, err}
 	}()
 	return nil

@@ -43,7 +43,7 @@ func (a *App) OrdersImport() *cobra.Command {
 			"The whole file is validated first; if it has errors, nothing is stored. Validation stops after 100 errors.\n" +
 			"A higher refunded amount on an order that has payouts raises a warning, as amends refund observe does.\n\n" +
 			"For a scheduled import, pass --next-within: Health reports it if no such import succeeds in that time.\n" +
-			"--next-within 0, which needs no FILE, ends that.",
+			"Such an import sends only the orders that changed. --next-within 0, which needs no FILE, ends the schedule.",
 	}
 	said.flags(cmd)
 	f := cmd.Flags()
@@ -82,7 +82,7 @@ func (a *App) OrdersImport() *cobra.Command {
 			return err
 		}
 		return a.Dial(cmd.Context(), call.Needs{Acts: true, Begins: true}, func(ctx context.Context, s *call.Session) error {
-			if err := importOrders(ctx, s, in, dry); err != nil {
+			if err := importOrders(ctx, s, in, dry, within > 0); err != nil {
 				return err
 			}
 			return expectNext(ctx, s)
@@ -99,7 +99,7 @@ func ordersOwner(s *call.Session) client.Merchant {
 	return s.Merchant(s.Call.Merchant)
 }
 
-func importOrders(ctx context.Context, s *call.Session, in *importer.Table, dry bool) (err error) {
+func importOrders(ctx context.Context, s *call.Session, in *importer.Table, dry, scheduled bool) (err error) {
 	c, merchants, to := s.Call, []string{s.Call.Merchant}, ordersOwner(s)
 	if c.Merchant == "" {
 		if merchants, err = s.MerchantIDs(ctx); err != nil {
@@ -122,6 +122,9 @@ func importOrders(ctx context.Context, s *call.Session, in *importer.Table, dry 
 		}
 		printNotes(c, missing)
 		return preview(c, in, orders.Zone, orders.Currency)
+	}
+	if scheduled {
+		orders.SkipUnchanged(time.Now())
 	}
 	progress, over := c.Progress(orders.Count, "orders")
 	r, err := orders.Store(ctx, to, progress)
