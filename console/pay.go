@@ -165,6 +165,7 @@ type payView struct {
 	Try         string         // an order to try with, in a demo
 
 	Compensated *choice
+	MayMark     bool // the order's customer
 
 	InPanel bool
 	History []recordRow // of the order, in the panel
@@ -240,8 +241,12 @@ func (p *payView) prepare(v *visit) error {
 	if p.Room, err = v.roomFor(p.OrderNo, domain.PayoutOfDispute(p.Case)); err != nil {
 		return err
 	}
+	if p.Room.OnlyReason != "" {
+		p.offerOnly(p.Room.OnlyReason)
+	}
+	p.MayMark = !p.InPanel && order.Customer != "" && v.open(&marksPage)
 	p.NoClaimPage = p.Room.NeedsPayee && !p.Room.NoRail && (order.Payee == "" || p.Room.PayeeAbsent) && v.deciding.PayeeSource == domain.PayeeSourceClaim
-	if p.Room.Obstacle != nil {
+	if p.Room.Obstacle != nil || p.Room.OnlyReason != "" {
 		order.Remaining = nil
 	}
 	return p.chooseAccount(v)

@@ -37,8 +37,11 @@ func isRefunded(obstacles []types.Failure) bool {
 	})
 }
 
-// offerOnly leaves one reason in the form, and selects it.
+// offerOnly leaves one reason in the form, and selects it. A form that was sent keeps its reason,
+// so that a refund in the meantime leads to a refusal and not to a payout for something else.
 func (p *payView) offerOnly(reason string) {
 	p.Reasons = slices.DeleteFunc(p.Reasons, func(o reasonOption) bool { return o.Code != reason })
-	p.Reason = reason
+	if !p.Sent {
+		p.Reason = reason
+	}
 }
