@@ -120,7 +120,7 @@ func (t *PayoutTerms) appendFingerprint(dst []byte) []byte {
 	if t.Payee != "" { // who names none asks for the same as before there were any
 		dst = appendField(dst, t.Payee)
 	}
-	if t.Replaces == "" && t.NewAccount == "" && len(Each(t.AdditionalTo)) == 0 { // as before these fields existed
+	if t.Replaces == "" && t.NewAccount == "" && len(Each(t.AdditionalTo)) == 0 && t.Article == 0 { // as before these fields existed
 		return dst
 	}
 	dst = appendField(dst, "") // no payee is empty, so what follows is not taken for one
@@ -129,6 +129,9 @@ func (t *PayoutTerms) appendFingerprint(dst []byte) []byte {
 	dst = binary.AppendUvarint(dst, uint64(len(Each(t.AdditionalTo))))
 	for _, no := range Each(t.AdditionalTo) {
 		dst = appendField(dst, no)
+	}
+	if t.Article != 0 {
+		dst = binary.AppendVarint(dst, int64(t.Article))
 	}
 	return dst
 }

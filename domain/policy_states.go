@@ -27,6 +27,18 @@ func (p *Policy) ReadOrderState(said string) (state string, known bool) {
 	return said, false
 }
 
+// IsSale reports whether an order in this state became a sale: it was paid for, and neither
+// cancelled nor refunded before its shipment.
+func (p *Policy) IsSale(said string) bool {
+	switch state, _ := p.ReadOrderState(said); state {
+	case OrderBeforePayment, OrderCancelled:
+		return false
+	case OrderRefunded:
+		return !isOneOf(said, refundedUnshipped)
+	}
+	return true
+}
+
 // orderState is ReadOrderState, and whether nothing is paid in this state. The policy's
 // list may name a state, or one of a source's words for it.
 func (p *Policy) orderState(said string) (state string, denied, known bool) {

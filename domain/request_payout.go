@@ -54,6 +54,9 @@ type PayoutTerms struct {
 	InternalNote string `json:"internal_note,omitempty"`
 	// External is the caller's own number for this request, e.g. a claim number.
 	External string `json:"external,omitempty"`
+	// Article is the tag of the order's article that the payout is for; 0 is the whole order. The
+	// article's name stays with the order, where it can be erased.
+	Article int `json:"article,omitempty"`
 	// Claim is what the payout's claim link is for: account or receipt. It is absent if there is no
 	// link. The ledger sets it; it is not part of the request.
 	Claim ClaimKind `json:"claim,omitempty"`
@@ -272,6 +275,9 @@ func (t *PayoutTerms) check(m *Merchant, automated bool) error {
 	}
 	if err := checkText("internal_note", t.InternalNote, MaxInternalNoteChars); err != nil {
 		return err
+	}
+	if t.Article < 0 {
+		return &Invalid{"article", "must not be negative"}
 	}
 	if t.Customer != nil {
 		if err := t.Customer.check("customer"); err != nil {

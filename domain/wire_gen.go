@@ -223,6 +223,9 @@ func appendPayoutRefused(b []byte, v *PayoutRefused, odd *bool) []byte {
 	if len(v.PayoutTerms.External) > 0 {
 		b = appendString(append(b, `,"external":`...), v.PayoutTerms.External)
 	}
+	if v.PayoutTerms.Article != 0 {
+		b = strconv.AppendInt(append(b, `,"article":`...), int64(v.PayoutTerms.Article), 10)
+	}
 	if len(v.PayoutTerms.Claim) > 0 {
 		b = appendString(append(b, `,"claim":`...), string(v.PayoutTerms.Claim))
 	}
@@ -351,6 +354,9 @@ func (r *wireReader) readPayoutRefused(v *PayoutRefused) bool {
 	if r.lit(`,"external":`) && !readText(r, &v.PayoutTerms.External) {
 		return false
 	}
+	if r.lit(`,"article":`) && !readInt(r, &v.PayoutTerms.Article) {
+		return false
+	}
 	if r.lit(`,"claim":`) && !readText(r, &v.PayoutTerms.Claim) {
 		return false
 	}
@@ -454,6 +460,9 @@ func appendPayoutRequested(b []byte, v *PayoutRequested, odd *bool) []byte {
 	}
 	if len(v.PayoutTerms.External) > 0 {
 		b = appendString(append(b, `,"external":`...), v.PayoutTerms.External)
+	}
+	if v.PayoutTerms.Article != 0 {
+		b = strconv.AppendInt(append(b, `,"article":`...), int64(v.PayoutTerms.Article), 10)
 	}
 	if len(v.PayoutTerms.Claim) > 0 {
 		b = appendString(append(b, `,"claim":`...), string(v.PayoutTerms.Claim))
@@ -589,6 +598,9 @@ func (r *wireReader) readPayoutRequested(v *PayoutRequested) bool {
 		return false
 	}
 	if r.lit(`,"external":`) && !readText(r, &v.PayoutTerms.External) {
+		return false
+	}
+	if r.lit(`,"article":`) && !readInt(r, &v.PayoutTerms.Article) {
 		return false
 	}
 	if r.lit(`,"claim":`) && !readText(r, &v.PayoutTerms.Claim) {
@@ -1503,6 +1515,7 @@ var (
 		RailNote      string
 		InternalNote  string
 		External      string
+		Article       int
 		Claim         ClaimKind
 		Session       string
 		Administrator string

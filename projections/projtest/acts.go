@@ -45,6 +45,7 @@ func (s *Story) request(p *player) error {
 	}
 	if s.rand.IntN(6) == 0 {
 		t.BuyerNote, t.RailNote, t.InternalNote = "謝謝您的耐心 \"😀\"", "note,1", "line one\nline two\t=x\x00"
+		t.Article = 7
 	}
 	if len(p.done) > 0 && s.rand.IntN(4) == 0 {
 		t.Earlier = p.done[len(p.done)-1]

@@ -232,6 +232,7 @@ func (r *Record) setRequest(e *projections.Event, no string, t *domain.PayoutTer
 	r.RequestedAt, r.RequestedBy, r.Entry = projections.InstantOf(e.EffectiveAt), e.Actor.String(), t.Entry
 	r.External, r.Earlier, r.Claim = t.External, t.Earlier, claimsAtFirst[t.Claim]
 	r.BuyerNote, r.RailNote, r.InternalNote = t.BuyerNote, t.RailNote, t.InternalNote
+	r.Article = int64(t.Article)
 	r.from(e)
 }
 

@@ -17,7 +17,7 @@ import (
 const Name = "records"
 
 // version of the tables; another one is built anew.
-const version = 19
+const version = 20
 
 // View describes the view.
 func View() *projections.View {
@@ -101,6 +101,8 @@ type Record struct {
 	ProviderError string // why the provider refused or failed the latest transfer, as JSON; empty if it has not
 
 	DecidingRule string // of a request that was refused: see domain.Refusal.Deciding
+
+	Article int64 // see domain.PayoutTerms.Article
 }
 
 // Conditions as the partial indexes have them.
@@ -173,6 +175,7 @@ var payouts = &projections.Schema{
 		{Name: "unpaid_at", Type: projections.Moment, Nullable: true},
 		{Name: "provider_error", Type: projections.Text},
 		{Name: "deciding_rule", Type: projections.Text, Fixed: true},
+		{Name: "article", Type: projections.Integer, Fixed: true},
 	},
 	Private: originColumns(),
 	Packed: packed.Columns{
@@ -202,7 +205,7 @@ var payouts = &projections.Schema{
 	Unique: [][]string{{"payout_no"}},
 	Indexes: [][]string{
 		// Reports read this index alone. Its columns never change, so it is written once.
-		{"merchant", "requested_at", "requested_position", "currency", "amount", "entry", "customer", "order_no"},
+		{"merchant", "requested_at", "requested_position", "currency", "amount", "entry", "customer", "order_no", "article"},
 		{"requested_at", "requested_position"},
 		{"order_no"}, // few payouts have the same, and those are sorted as they are read
 		{"customer", "merchant", "requested_at", "requested_position"},
@@ -234,7 +237,7 @@ func (r *Record) appendFields(fields []any) []any {
 		&r.External, &r.Earlier, &r.BuyerNote, &r.RailNote, &r.InternalNote,
 		&r.Revision, &r.EventID, &r.Position, &r.RecordedAt, &r.UTCOffset, &r.Payee, &r.PayeeOrigin, &r.Claim,
 		&r.RequestedDay, &r.PaidDay, &r.ReturnedDay, &r.BankDate, &r.Replaces, &r.ReplacedBy, &r.UnpaidAt, &r.ProviderError,
-		&r.DecidingRule,
+		&r.DecidingRule, &r.Article,
 	)
 }
 

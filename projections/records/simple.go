@@ -150,7 +150,7 @@ func story(events []projections.Event) (row projections.Row, steps []projections
 		"approved_at": nil, "returned_at": nil, "dispute": "", "recovered": int64(0),
 		"requested_by": first.Actor.String(), "entry": terms.Entry, "confirm_method": "",
 		"rail": "", "rail_ref": "", "rail_id": "", "external": terms.External, "earlier": terms.Earlier,
-		"buyer_note": terms.BuyerNote, "rail_note": terms.RailNote, "internal_note": terms.InternalNote,
+		"buyer_note": terms.BuyerNote, "rail_note": terms.RailNote, "internal_note": terms.InternalNote, "article": int64(terms.Article),
 		"payee": "", "payee_origin": string(terms.PayeeOrigin()), "claim": claimsAtFirst[terms.Claim],
 	}
 	if terms.PayeeOrigin() != "" {
