@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/article"
 )
 
 // batch applies the patches of one update, and sums up their effect.
@@ -96,8 +97,10 @@ func (b *batch) apply(known []entry, p *Patch) (out outcome, err error) {
 	}
 	renumbered := b.carryOver(p, stored, next)
 	changed := stored == nil || renumbered || !next.sameFacts(stored) || !maps.Equal(next.Refunds, stored.Refunds)
-	if next.Item = p.Item; stored != nil {
-		next.Item = cmp.Or(p.Item, stored.Item)
+	next.Item = p.Item
+	// A client that sends back the shortened item which it was shown must not cut the list.
+	if stored != nil && (p.Item == "" || p.Item == article.Summary(stored.Item)) {
+		next.Item = stored.Item
 	}
 	if b.Staff != "" && !changed && next.Item == stored.Item {
 		return out, nil

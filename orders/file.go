@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"path/filepath"
 	"sync/atomic"
-	"time"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/storage/lite"
@@ -30,7 +29,7 @@ type kept interface {
 	order(ctx context.Context, merchant, orderNo string) (*record, error)
 	update(ctx context.Context, merchant string, from Origin, patches []Patch) (Merged, error)
 	search(ctx context.Context, q Query) ([]foundRow, error)
-	items(ctx context.Context, merchant string, numbers, into []string) error
+	salesOf(ctx context.Context, merchant string, numbers []string, into []Sale) error
 	// listing returns the main numbers that the index of numbers has for a key.
 	listing(ctx context.Context, merchant, key string) ([]string, error)
 	hasNumbers(ctx context.Context) (bool, error)
@@ -38,7 +37,7 @@ type kept interface {
 	rewrite(ctx context.Context, of []Found, change func(*record) bool) error
 	// dropOldCopies makes sure that nothing has what was rewritten, as far as the engine allows.
 	dropOldCopies(ctx context.Context) error
-	sales(ctx context.Context, merchants []string, from, to time.Time, visit func(Sale)) error
+	sales(ctx context.Context, q salesQuery, visit func(Sale)) error
 	close() error
 }
 

@@ -4,12 +4,11 @@ import (
 	"cmp"
 	"context"
 	"encoding/binary"
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
-	"github.com/amends-ledger/amends/internal/pgsql"
 	"github.com/amends-ledger/amends/internal/storage/lite"
 )
 
@@ -18,19 +17,32 @@ const overwrite = "secure_delete(ON)"
 
 // Items returns the item of each of a merchant's orders: "" if the order or its item is unknown.
 func (f *File) Items(ctx context.Context, merchant string, numbers []string) ([]string, error) {
-	items := make([]string, len(numbers))
-	if err := f.kept.items(ctx, merchant, numbers, items); err != nil {
-		return nil, fmt.Errorf("look up the items of orders: %w", err)
+	sales, err := f.SalesOf(ctx, merchant, numbers)
+	if err != nil {
+		return nil, err
+	}
+	items := make([]string, len(sales))
+	for i := range sales {
+		items[i] = sales[i].Item
 	}
 	return items, nil
 }
 
-// maxSteps is how many rows items passes on the way to the next number, before it seeks that instead.
+// SalesOf returns the item, state and time of each of a merchant's orders: the zero Sale if it is unknown.
+func (f *File) SalesOf(ctx context.Context, merchant string, numbers []string) ([]Sale, error) {
+	sales := make([]Sale, len(numbers))
+	if err := f.kept.salesOf(ctx, merchant, numbers, sales); err != nil {
+		return nil, fmt.Errorf("look up the items of orders: %w", err)
+	}
+	return sales, nil
+}
+
+// maxSteps is how many rows salesOf passes on the way to the next number, before it seeks that instead.
 const maxSteps = 2
 
-func (f *sqliteTable) items(ctx context.Context, merchant string, numbers, into []string) error {
+func (f *sqliteTable) salesOf(ctx context.Context, merchant string, numbers []string, into []Sale) error {
 	sorted := sortedIndexes(numbers) // in the table's order, each page is read once
-	return f.scan(`SELECT order_no, merchant, item FROM orders WHERE order_no >= ? ORDER BY order_no, merchant`, func(s *lite.Stmt) error {
+	return f.scan(`SELECT order_no, merchant, item, state, placed FROM orders WHERE order_no >= ? ORDER BY order_no, merchant`, func(s *lite.Stmt) error {
 		if err := s.Bind(""); err != nil {
 			return err
 		}
@@ -48,7 +60,7 @@ func (f *sqliteTable) items(ctx context.Context, merchant string, numbers, into 
 				}
 				if string(at) == no {
 					if owner := s.Bytes(1); len(owner) == 0 || string(owner) == merchant { // its own follows a shared one
-						into[i] = string(s.Bytes(2))
+						into[i] = Sale{Orders: 1, Item: string(s.Bytes(2)), State: string(s.Bytes(3)), PlacedAt: time.UnixMicro(s.Int(4))}
 					}
 				} else if steps++; steps > maxSteps {
 					s.Reset()
@@ -95,27 +107,6 @@ func sortedIndexes(numbers []string) []int {
 		sorted[i] = e.index
 	}
 	return sorted
-}
-
-func (s *shared) items(ctx context.Context, merchant string, numbers, into []string) error {
-	for first := 0; first < len(numbers); first += takenAtOnce {
-		err := s.db.Read(ctx, func(ctx context.Context, l pgsql.Look) error {
-			var n int
-			var text string
-			return l.Each(ctx, []any{&n, &text}, func() error {
-				var facts struct{ Item string }
-				_ = json.Unmarshal([]byte(text), &facts) // a damaged row has no item
-				into[first+n-1] = facts.Item
-				return nil
-			}, `SELECT n, facts FROM unnest($1::text[]) WITH ORDINALITY AS wanted (no, n),
-				LATERAL (SELECT facts FROM ~orders WHERE order_no = no AND merchant || '' IN ('', $2) ORDER BY merchant DESC LIMIT 1) AS o`,
-				numbers[first:min(first+takenAtOnce, len(numbers))], merchant)
-		})
-		if err != nil {
-			return err
-		}
-	}
-	return nil
 }
 
 // EraseItems removes the items and the other numbers of orders, and changes nothing else. It can be repeated.

@@ -26,7 +26,7 @@ type Patch struct {
 	// lists them. They join those of earlier patches, so that each counts once.
 	Refunds map[string]int64
 	// Item says what was bought, for people to recognize the order. It never enters the log.
-	// "" keeps the stored one.
+	// Several articles are separated by "; ". "" keeps the stored one.
 	Item string
 	// OtherNumbers are those of the order's sub-orders and parts, and TrackingNumbers those of its
 	// parcels: see Purchases. nil keeps the stored ones.

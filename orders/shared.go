@@ -49,6 +49,9 @@ func OpenShared(ctx context.Context, db *pgsql.Shared, from string) (*File, erro
 	if err == nil {
 		err = db.MakeIndexes(ctx, endingIndex, postgres.indexes())
 	}
+	if err == nil {
+		err = s.prepareSales(ctx)
+	}
 	if err == nil && from != "" {
 		err = s.take(ctx, from)
 	}

@@ -24,3 +24,8 @@ func (s *Shared) MakeIndexes(ctx context.Context, last, statements string) error
 		})
 	})
 }
+
+// Scan is Read for statements that read a large part of a table.
+func (s *Shared) Scan(ctx context.Context, ask func(context.Context, Look) error) error {
+	return s.again(Scan(ctx), scanLimit, false, func(ctx context.Context) error { return ask(ctx, Look{s, s.db}) })
+}
