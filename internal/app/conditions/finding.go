@@ -13,6 +13,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/telemetry"
 	"github.com/amends-ledger/amends/internal/format/texts"
+	"github.com/amends-ledger/amends/orders"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/webhooks"
 )
@@ -30,6 +31,7 @@ type Source struct {
 	ClaimLinks bool
 
 	// What a service has beside its node.
+	Orders       *orders.File
 	Calls        *telemetry.Outages
 	Tokens       *Tokens
 	Webhooks     func() (*webhooks.Sender, bool) // whether this node delivers them; nil if they are disabled

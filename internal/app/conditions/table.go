@@ -143,6 +143,10 @@ var Table = []*Row{
 		When: "a daily statement is 3 hours overdue",
 	},
 	{
+		Name: "imports_stopped", Topic: notices.Server, Doctor: "orders", find: (*Source).importsStopped,
+		When: "a [scheduled import](../operating/shop-database.md) of orders has not succeeded within its `--next-within`",
+	},
+	{
 		Name: componentFailed, Topic: notices.Server, Doctor: "components", find: (*Source).componentFailed,
 		When: "another check of `/readyz` fails: the NATS feed, an identity provider, or a secret of a cluster's node",
 	},

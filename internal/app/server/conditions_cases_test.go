@@ -67,6 +67,13 @@ func bankCase(status int) conditionCase {
 	}}
 }
 
+// scheduleImport reports a complete import of orders, and promises the next.
+func scheduleImport(within time.Duration) func(*watched) {
+	return func(w *watched) {
+		w.must(w.m1.PutOrderSchedule(w.t.Context(), types.OrderSchedule{NextWithin: int(within.Seconds())}))
+	}
+}
+
 func missingFileCase(name string) conditionCase {
 	return conditionCase{raise: func(w *watched) {
 		content := w.read(name)
@@ -227,6 +234,7 @@ var conditionCases = map[string]conditionCase{
 		clear: func(w *watched) { w.repair() },
 		step:  time.Hour,
 	},
+	"imports_stopped": {raise: scheduleImport(time.Minute), clear: scheduleImport(24 * time.Hour), step: time.Minute},
 	"component_failed": {step: time.Minute, raise: func(w *watched) {
 		provider := idp.New(w.t, nil)
 		network := &cutOff{next: provider.Client().Transport}

@@ -172,7 +172,7 @@ func (o *Options) assemble(ctx context.Context, s *Service, p *parts) (http.Hand
 	m.AtEnd("exports", server.Close)
 	o.feed(s, server)
 	o.watchConditions(s, &conditions.Source{
-		Calls: p.watch.Outages(), Tokens: expiring, Ready: parts.Ready,
+		Orders: s.Orders, Calls: p.watch.Outages(), Tokens: expiring, Ready: parts.Ready,
 		Webhooks: func() (*webhooks.Sender, bool) { return hooks, m.Members.Mine(webhooksPart) },
 	}, p.metrics)
 	s.tellPeople(o.Config.PublicURL())
