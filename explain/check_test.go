@@ -20,6 +20,7 @@ func allChecks(t *testing.T) (all []domain.Check) {
 	for _, name := range []string{"order_and_reason", "customer_and_amount"} {
 		all = append(all, domain.Check{Failure: domain.Failure{Rule: domain.RuleDuplicateSuspected, Name: name}})
 	}
+	all = append(all, domain.Check{Failure: domain.Failure{Rule: domain.RuleOrderAmountExceeded, Name: "allowance_amount"}}) // it takes the place of two others
 	return append(all, fullTable(t)...)
 }
 
