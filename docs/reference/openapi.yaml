@@ -2283,6 +2283,44 @@ components:
         - type
         - data
       type: object
+    Condition:
+      additionalProperties: false
+      properties:
+        cause:
+          description: The provider's cause, as in a payout's provider_error
+          type: string
+        detail:
+          type: string
+        fix:
+          description: Suggested fix
+          type: string
+        name:
+          description: See the reference of conditions. Later releases may add names
+          examples:
+            - rail_blocked
+          type: string
+        rail:
+          type: string
+        severity:
+          enum:
+            - failure
+            - warning
+          type: string
+        stops:
+          description: "What does not work meanwhile: payouts, rail, codes, claims or lists. Omitted for nothing"
+          examples:
+            - rail
+          type: string
+        subject:
+          description: What it concerns, such as a view, a certificate or a statement's date
+          type: string
+        summary:
+          type: string
+      required:
+        - name
+        - severity
+        - summary
+      type: object
     Connection:
       additionalProperties: false
       properties:
@@ -4724,6 +4762,11 @@ components:
         certificates:
           items:
             $ref: "#/components/schemas/Certificate"
+          type: array
+        conditions:
+          description: Everything that needs attention. Omitted if the service is healthy
+          items:
+            $ref: "#/components/schemas/Condition"
           type: array
         excess_limits:
           items:
@@ -16253,7 +16296,7 @@ paths:
           $ref: "#/components/responses/InsufficientStorage"
       security:
         - token: []
-      summary: Retrieve the version, the age of the backup, certificates and limits above a provider's
+      summary: Retrieve the conditions that need attention, the version, the age of the backup and certificates
       tags:
         - operations
       x-roles:
