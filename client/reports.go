@@ -22,13 +22,22 @@ type StatisticsFilter struct {
 	Since    time.Time // from the date that each merchant's own zone has at this time
 	Sales    bool      // by day or month: also add up the orders
 	Limit    int       // by item, customer or rule: smaller groups share a row; 0 is the most
+	Sort     string    // by item or customer: net (the default) or payouts
+	LastDays int       // so many days up to today, in place of From and To
+	Compare  bool      // also return the period before
 }
 
 // Statistics is what became of payout requests, added up.
 func (m Merchant) Statistics(ctx context.Context, f StatisticsFilter, opts ...Option) (types.Statistics, error) {
 	c := m.call("get statistics", http.MethodGet, opts, fixed("/statistics"))
-	for name, value := range map[string]string{"by": f.By, "from": f.From, "to": f.To, "month": f.Month, "day": f.Day, "agent": f.Agent, "currency": f.Currency} {
+	for name, value := range map[string]string{"by": f.By, "from": f.From, "to": f.To, "month": f.Month, "day": f.Day, "agent": f.Agent, "currency": f.Currency, "sort": f.Sort} {
 		c.set(name, value)
+	}
+	if f.Compare {
+		c.set("compare", "true")
+	}
+	if f.LastDays > 0 {
+		c.set("last_days", strconv.Itoa(f.LastDays))
 	}
 	if f.Sales {
 		c.set("sales", "true")

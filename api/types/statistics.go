@@ -4,6 +4,18 @@ package types
 type Statistics struct {
 	Groups   []StatisticsGroup `json:"groups" maxItems:"10000"`
 	Position int64             `json:"as_of_position" doc:"The rows include all events up to this position"`
+
+	From   string      `json:"from,omitempty" doc:"First day of the period, if it has one" example:"2026-03-01"`
+	To     string      `json:"to,omitempty" doc:"Last day of the period, if it has one" example:"2026-03-31"`
+	Before *Comparison `json:"before,omitempty" doc:"Returned if the request sets compare"`
+}
+
+// Comparison is the period before. While a period is running, it has only as many days as that one has had.
+type Comparison struct {
+	From       string            `json:"from" doc:"First day" example:"2026-02-01"`
+	To         string            `json:"to" doc:"Last day" example:"2026-02-09"`
+	RunningDay int               `json:"running_day,omitempty" doc:"Which day of the requested period today is, from 1. Omitted before and after it"`
+	Groups     []StatisticsGroup `json:"groups" maxItems:"10000"`
 }
 
 // StatisticsGroup is one day, reason or requester, in one currency. An outcome counts

@@ -19,7 +19,7 @@ func Amounts(ctx context.Context, db *projections.DB, f Filter, limit int, each 
 	return EachAmount(ctx, db, f, limit, func(r Record) { each(r.Status, r.Currency, r.Amount) })
 }
 
-// EachAmount is Amounts with records that have their status, currency, amount and recovered amount.
+// EachAmount is Amounts with records that have their position, status, currency, amount and recovered amount.
 func EachAmount(ctx context.Context, db *projections.DB, f Filter, limit int, each func(Record)) error {
 	w, err := f.condition(ctx, db)
 	if err != nil {

@@ -2,6 +2,7 @@ package records
 
 import (
 	"context"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -40,16 +41,39 @@ func (f Filter) condition(ctx context.Context, db *projections.DB) (projections.
 	if f.Search == "" {
 		return w, nil
 	}
+	customers, err := labelled(ctx, db, f.Search)
+	if err != nil {
+		return w, err
+	}
 	var number, order, external, customer, railID projections.Where
 	numbers := []string{f.Search, strings.ToUpper(f.Search)}
 	railID.And(hasRailID)
 	railID.Is("rail_id", f.Search)
-	err := referencing.First(ctx, db, railID, maxReferenced, func(r reference) { numbers = append(numbers, r.payout) })
+	err = referencing.First(ctx, db, railID, maxReferenced, func(r reference) { numbers = append(numbers, r.payout) })
 	number.In("payout_no", slices.Compact(numbers))
 	order.Is("order_no", f.Search)
 	external.And(numbered)
 	external.Is("external", f.Search)
-	customer.In("customer", f.SearchCustomers)
+	customer.In("customer", append(customers, f.SearchCustomers...))
 	w.Any(number, order, external, customer, railID)
 	return w, err
+}
+
+// labelText is a customer's label, with or without its hyphen.
+var labelText = regexp.MustCompile(`^([0-9A-Z]{4})-?([0-9A-Z]{4})$`)
+
+// labelled returns the pseudonyms that have a search as their label. A label is the first half of a
+// pseudonym, so the index of customers finds them.
+func labelled(ctx context.Context, db *projections.DB, search string) (customers []string, err error) {
+	parts := labelText.FindStringSubmatch(strings.ToUpper(search))
+	if parts == nil {
+		return nil, nil
+	}
+	start := "cu_" + parts[1] + parts[2]
+	err = db.Read(ctx, Name, func(r *projections.Reader) (err error) {
+		query := "SELECT DISTINCT customer FROM " + payouts.Name + " WHERE customer BETWEEN ? AND ?"
+		customers, err = projections.Collect(projections.Select(r, func(c *string) []any { return []any{c} }, query, start, start+"ZZZZZZZZ"))
+		return err
+	})
+	return customers, err
 }

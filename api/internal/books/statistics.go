@@ -32,7 +32,7 @@ func (s *Handlers) statisticRoutes() {
 	}, s.listRefusals)
 }
 
-func (s *Handlers) getStatistics(ctx context.Context, c *route.Call, in *struct {
+type statisticsInput struct {
 	route.OfMerchant
 	query.Fresh
 	query.Days
@@ -42,9 +42,13 @@ func (s *Handlers) getStatistics(ctx context.Context, c *route.Call, in *struct 
 	Currency string    `query:"currency" maxLength:"3"`
 	Since    time.Time `query:"since" doc:"Start with the date that each merchant's own time zone has at this time. The current time selects every merchant's today"`
 	Sales    bool      `query:"sales" doc:"By day or month: also add up the stored orders"`
-	Limit    int       `query:"limit" minimum:"1" maximum:"9000" default:"9000" doc:"By item, customer or rule: the number of groups to name, the most net paid first. The others share one row for each currency"`
-},
-) (*query.Result[types.Statistics], error) {
+	Limit    int       `query:"limit" minimum:"1" maximum:"9000" default:"9000" doc:"By item, customer or rule: the number of groups to name, in the order of sort. The others share one row for each currency"`
+	Sort     string    `query:"sort" enum:"net,payouts" default:"net" doc:"By item or customer: rank by net amount or by number of payouts"`
+	LastDays int       `query:"last_days" minimum:"0" maximum:"9000" doc:"So many days up to and including today, which is that of UTC for all merchants. Alternative to from and to"`
+	Compare  bool      `query:"compare" doc:"Also return the period before. A running period is compared with as many days as it has had"`
+}
+
+func (s *Handlers) getStatistics(ctx context.Context, c *route.Call, in *statisticsInput) (*query.Result[types.Statistics], error) {
 	from, to, err := in.Bounds()
 	if err != nil {
 		return nil, err
@@ -58,6 +62,20 @@ func (s *Handlers) getStatistics(ctx context.Context, c *route.Call, in *struct 
 		return nil, route.BadRequest("query.sales", "applies only to statistics by day or month")
 	case !in.Since.IsZero() && (in.Sales || view == records.Name):
 		return nil, route.BadRequest("query.since", "does not apply to sales, or to statistics by item, customer or rule; use from")
+	case in.LastDays > 0 && from+to != "":
+		return nil, route.BadRequest("query.last_days", "cannot be combined with from, to, month or day")
+	case !in.Since.IsZero() && in.Compare:
+		return nil, route.BadRequest("query.since", "cannot be combined with compare; use from")
+	}
+	var now time.Time
+	if in.LastDays > 0 || in.Compare {
+		if now, err = s.localNow(ctx, c.Merchant); err != nil {
+			return nil, err
+		}
+	}
+	if in.LastDays > 0 {
+		p := report.LastDays(now, in.LastDays)
+		from, to = p.From(), p.To()
 	}
 	if err := s.Wait(ctx, in.Fresh, slices.Compact([]string{statistics.Name, view})...); err != nil {
 		return nil, err
@@ -66,10 +84,29 @@ func (s *Handlers) getStatistics(ctx context.Context, c *route.Call, in *struct 
 	if in.Agent != "" {
 		f.RequestedBy = "agent/" + in.Agent
 	}
+	body := types.Statistics{From: from, To: to}
+	if in.Compare {
+		if body.Before, err = comparison(from, to, now); err != nil {
+			return nil, err
+		}
+		earlier := f
+		earlier.From, earlier.To = body.Before.From, body.Before.To
+		if body.Before.Groups, _, err = s.groups(ctx, in, view, earlier); err != nil {
+			return nil, err
+		}
+	}
+	if body.Groups, body.Position, err = s.groups(ctx, in, view, f); err != nil {
+		return nil, err
+	}
+	return &query.Result[types.Statistics]{Position: body.Position, Body: body}, nil
+}
+
+// groups reads one period from a view, and returns the position that the view had.
+func (s *Handlers) groups(ctx context.Context, in *statisticsInput, view string, f statistics.Filter) (groups []types.StatisticsGroup, position int64, err error) {
 	var rows []report.Group
 	var asOf eventstore.Position
 	if view == records.Name {
-		rows, asOf, err = s.Reports.Groups(ctx, f, in.By, in.Limit)
+		rows, asOf, err = s.Reports.Groups(ctx, f, in.By, in.Sort, in.Limit)
 	} else {
 		rows, asOf, err = s.sumDays(ctx, f, in.By)
 	}
@@ -77,27 +114,24 @@ func (s *Handlers) getStatistics(ctx context.Context, c *route.Call, in *struct 
 		rows, err = s.Reports.AddSales(ctx, f, in.By, rows)
 	}
 	if err != nil {
-		return nil, query.ReportError(err)
+		return nil, 0, query.ReportError(err)
 	}
-	out := &query.Result[types.Statistics]{Position: int64(asOf)}
-	out.Body.Position, out.Body.Groups = int64(asOf), make([]types.StatisticsGroup, len(rows))
+	groups = make([]types.StatisticsGroup, len(rows))
 	for i, d := range rows {
 		of := func(t statistics.Tally) types.Tally {
 			return types.Tally{Count: t.Count, Sum: types.Sum(route.Money(t.Amount, d.Currency))}
 		}
-		out.Body.Groups[i] = types.StatisticsGroup{
+		groups[i] = types.StatisticsGroup{
 			Group: d.Name, Others: d.Others,
 			Accepted: of(d.Accepted), Refused: of(d.Refused), Open: of(d.Open), Paid: of(d.Paid), Failed: of(d.Failed),
 			Cancelled: of(d.Cancelled), Rejected: of(d.Rejected), Expired: of(d.Expired), Returned: of(d.Returned), Automated: of(d.Automated),
-			Booked: types.Booked{
-				Paid: of(d.BookedPaid), Returned: of(d.BookedReturned), Recovered: of(d.BookedRecovered), Net: types.Sum(route.Money(d.BookedNet(), d.Currency)),
-			},
+			Booked: query.BookedOf(&d.Day),
 		}
 		if d.Sales != nil {
-			out.Body.Groups[i].Sales = new(of(*d.Sales))
+			groups[i].Sales = new(of(*d.Sales))
 		}
 	}
-	return out, nil
+	return groups, int64(asOf), nil
 }
 
 // sumDays adds up the statistics view.

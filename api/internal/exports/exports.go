@@ -166,7 +166,7 @@ func (s *Handlers) exporter(ctx context.Context, c *route.Call, q *types.ExportR
 		return nil, err
 	}
 	payouts.During(span)
-	if err := s.Narrow(ctx, &payouts, reportFilter(q)); err != nil {
+	if _, err := s.Narrow(ctx, &payouts, reportFilter(q)); err != nil {
 		return nil, err
 	}
 	movements := wallet.EntryFilter{Merchant: c.Merchant, Currency: q.Currency, Payout: q.PayoutNo, Kinds: q.Kind}

@@ -47,7 +47,8 @@ func (s *Handlers) recordRoutes() {
 		if err := s.Wait(ctx, in.Fresh, records.Name); err != nil {
 			return nil, err
 		}
-		if err := s.Narrow(ctx, &filter, in.ReportFilter); err != nil {
+		figure, err := s.Narrow(ctx, &filter, in.ReportFilter)
+		if err != nil {
 			return nil, err
 		}
 		page, err := records.Find(ctx, s.Views, filter, in.Page())
@@ -66,7 +67,7 @@ func (s *Handlers) recordRoutes() {
 		out := &query.Result[types.Payouts]{Position: int64(page.AsOf)}
 		out.Body.Paging, out.Body.Payouts = query.Paging(page), make([]types.Payout, len(page.Rows))
 		if in.Totals {
-			out.Body.Totals, err = s.totals(ctx, filter)
+			out.Body.Totals, err = s.totals(ctx, filter, figure)
 			if err != nil {
 				return nil, err
 			}

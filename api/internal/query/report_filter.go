@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/api/internal/route"
+	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow/privacy"
 	"github.com/amends-ledger/amends/internal/workflow/report"
@@ -30,16 +31,17 @@ type ReportFilter struct {
 }
 
 // Narrow adds by to a filter that has its period. It reads the records, so wait for them first.
-func (s *Reader) Narrow(ctx context.Context, f *records.Filter, by ReportFilter) error {
+// With by.Booked it returns the figure's money.
+func (s *Reader) Narrow(ctx context.Context, f *records.Filter, by ReportFilter) (*report.Selected, error) {
 	f.CustomerLabel, f.NoCustomer = strings.ToUpper(strings.TrimSpace(by.CustomerLabel)), by.Without == report.ByCustomer
 	f.DecidingRule = by.DecidingRule
 	if err := s.narrowToRequester(ctx, f, by.RequestedBy); err != nil {
-		return err
+		return nil, err
 	}
 	if by.CustomerOf != "" {
 		customers, err := s.customersOf(ctx, f.Merchant, by.CustomerOf)
 		if err != nil {
-			return err
+			return nil, err
 		}
 		customers = slices.DeleteFunc(customers, func(c string) bool { return f.Customers != nil && !slices.Contains(f.Customers, c) })
 		f.Customers = append(customers, "nobody") // an empty list would choose all
@@ -48,7 +50,7 @@ func (s *Reader) Narrow(ctx context.Context, f *records.Filter, by ReportFilter)
 	if by.Item != "" || by.Without == report.ByItem {
 		item = &by.Item
 	} else if !by.Booked {
-		return nil
+		return nil, nil
 	}
 	days, whole := daysOf(f)
 	var about []string
@@ -57,14 +59,28 @@ func (s *Reader) Narrow(ctx context.Context, f *records.Filter, by ReportFilter)
 	}
 	if by.Booked {
 		if !whole {
-			return route.BadRequest("booked", "needs a period of whole days: a month, a day, or dates without a time")
+			return nil, route.BadRequest("booked", "needs a period of whole days: a month, a day, or dates without a time")
 		}
 		about = append(about, "booked "+days.From+".."+days.To)
 		f.During(projections.Span{})
 	}
-	positions, err := s.Reports.Select(ctx, days, by.Booked, item)
-	f.Only = &records.Selection{By: strings.Join(about, ", "), Positions: positions}
-	return ReportError(err)
+	selected, err := s.Reports.Select(ctx, days, by.Booked, item)
+	if err != nil {
+		return nil, ReportError(err)
+	}
+	f.Only = &records.Selection{By: strings.Join(about, ", "), Positions: selected.Positions()}
+	if !by.Booked {
+		return nil, nil
+	}
+	return selected, nil
+}
+
+// BookedOf is the money of a row as the API shows it, in statistics and in the totals of a list.
+func BookedOf(d *statistics.Day) types.Booked {
+	of := func(t statistics.Tally) types.Tally {
+		return types.Tally{Count: t.Count, Sum: types.Sum(route.Money(t.Amount, d.Currency))}
+	}
+	return types.Booked{Paid: of(d.BookedPaid), Returned: of(d.BookedReturned), Recovered: of(d.BookedRecovered), Net: types.Sum(route.Money(d.BookedNet(), d.Currency))}
 }
 
 // daysOf returns local days that cover a filter's period, and whether they equal it.

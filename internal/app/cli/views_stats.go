@@ -123,6 +123,9 @@ func (a *app) statsCommand() *cobra.Command {
 	flags.StringVar(&by, "by", "day", "group by this `field`: "+groupingNames)
 	flags.BoolVar(&f.Sales, "sales", false, "by day or month, also add up the stored orders")
 	flags.IntVar(&f.Limit, "limit", 0, "list at most this `number` of items or customers (default 9000)")
+	flags.StringVar(&f.Sort, "sort", "", "rank items or customers by this `figure`: net (default) or payouts")
+	flags.IntVar(&f.LastDays, "last-days", 0, "cover this `number` of days, up to and including today")
+	flags.BoolVar(&f.Compare, "compare", false, "print the period's totals beside those of the same days before")
 	when.DayFlags(cmd, "only requests made and money booked ")
 	flags.StringSliceVar(&f.Reasons, "reason", nil, "filter by payout `reason`")
 	flags.StringVar(&f.Agent, "agent", "", "filter by requesting agent `id`")
@@ -148,6 +151,12 @@ func (a *app) statsCommand() *cobra.Command {
 			found, err := m.Statistics(ctx, f, s.Fresh)
 			if err != nil {
 				return err
+			}
+			if found.Before != nil {
+				return a.showComparison(&found)
+			}
+			if f.Compare {
+				return problem.Usage("--compare needs a newer service: upgrade it, or run stats once for each period")
 			}
 			var all []outcomeCount
 			for _, g := range found.Groups {

@@ -17,6 +17,12 @@ const (
 	ByRule     = "rule"
 )
 
+// The figures that groups can be ranked by.
+const (
+	SortNet     = "net"
+	SortPayouts = "payouts"
+)
+
 // Group is a row of a report.
 type Group struct {
 	Name   string // "" for what has no item, customer or refusing rule
@@ -29,13 +35,15 @@ type Group struct {
 // five times as large.
 type rank struct {
 	name, currency string
+	first          int64 // the figure that was asked for
 	net, refused   int64
 	row            int
 }
 
-// Groups adds up a period by currency and by item, customer or rule: the most net paid first, then
-// the most refused. The named groups after the first limit share one row for each currency.
-func (s Source) Groups(ctx context.Context, f statistics.Filter, by string, limit int) ([]Group, eventstore.Position, error) {
+// Groups adds up a period by currency and by item, customer or rule: the highest figure named by
+// sort first, then the most net paid, then the most refused. The named groups after the first limit
+// share one row for each currency.
+func (s Source) Groups(ctx context.Context, f statistics.Filter, by, sort string, limit int) ([]Group, eventstore.Position, error) {
 	facts, asOf, err := s.facts(ctx, f, by)
 	if err != nil {
 		return nil, 0, err
@@ -48,7 +56,7 @@ func (s Source) Groups(ctx context.Context, f statistics.Filter, by string, limi
 	if by == ByCustomer { // most have one payout
 		expected = len(facts)
 	}
-	ranks, rankOf := rankGroups(facts, names, expected)
+	ranks, rankOf := rankGroups(facts, names, sort, expected)
 	sortFirst(ranks, limit)
 	var groups []Group
 	if by == ByRule {
@@ -85,7 +93,7 @@ func (s Source) Groups(ctx context.Context, f statistics.Filter, by string, limi
 }
 
 // rankGroups returns the groups, and the group of each fact.
-func rankGroups(facts []fact, names []string, expected int) (ranks, rankOf []*rank) {
+func rankGroups(facts []fact, names []string, sort string, expected int) (ranks, rankOf []*rank) {
 	known, rankOf := map[string]map[string]*rank{}, make([]*rank, len(facts))
 	ranks = make([]*rank, 0, expected)
 	var byName map[string]*rank
@@ -105,31 +113,36 @@ func rankGroups(facts []fact, names []string, expected int) (ranks, rankOf []*ra
 		var d statistics.Day
 		f.addTo(&d)
 		r.net, r.refused, rankOf[i] = r.net+d.BookedNet(), r.refused+d.Refused.Count, r
+		if sort == SortPayouts {
+			r.first += d.BookedPaid.Count
+		} else {
+			r.first = r.net
+		}
 	}
 	return ranks, rankOf
 }
 
 // sortFirst moves at least the n first named groups to the front, in order.
 func sortFirst(ranks []*rank, n int) {
-	nets := make([]int64, 0, len(ranks))
+	firsts := make([]int64, 0, len(ranks))
 	for _, r := range ranks {
 		if r.name != "" {
-			nets = append(nets, r.net)
+			firsts = append(firsts, r.first)
 		}
 	}
-	slices.Sort(nets)
+	slices.Sort(firsts)
 	front := 0
 	for i, r := range ranks {
-		if len(nets) <= n || r.net >= nets[len(nets)-n-1] {
+		if len(firsts) <= n || r.first >= firsts[len(firsts)-n-1] {
 			ranks[front], ranks[i] = r, ranks[front]
 			front++
 		}
 	}
 	slices.SortFunc(ranks[:front], func(a, b *rank) int {
-		if a.net != b.net {
-			return cmp.Compare(b.net, a.net)
+		if a.first != b.first {
+			return cmp.Compare(b.first, a.first)
 		}
-		return cmp.Or(cmp.Compare(b.refused, a.refused), cmp.Compare(a.name, b.name), cmp.Compare(a.currency, b.currency))
+		return cmp.Or(cmp.Compare(b.net, a.net), cmp.Compare(b.refused, a.refused), cmp.Compare(a.name, b.name), cmp.Compare(a.currency, b.currency))
 	})
 }
 
@@ -163,9 +176,9 @@ func (s Source) names(ctx context.Context, facts []fact, by string) ([]string, e
 	return names, nil
 }
 
-// Select returns the positions of the records behind a figure: those with money booked in the
+// Select returns the records behind a figure: those with money booked in the
 // period, or else those requested in it. An item, if not nil, narrows them.
-func (s Source) Select(ctx context.Context, f statistics.Filter, booked bool, item *string) (positions []int64, err error) {
+func (s Source) Select(ctx context.Context, f statistics.Filter, booked bool, item *string) (*Selected, error) {
 	by := ""
 	if item != nil {
 		by = ByItem
@@ -179,10 +192,11 @@ func (s Source) Select(ctx context.Context, f statistics.Filter, booked bool, it
 	if err != nil {
 		return nil, err
 	}
+	selected := &Selected{facts: facts[:0]}
 	for i := range facts {
 		if item == nil || items[i] == *item {
-			positions = append(positions, facts[i].position)
+			selected.facts = append(selected.facts, facts[i])
 		}
 	}
-	return positions, nil
+	return selected, nil
 }

@@ -110,7 +110,7 @@ func order(no, item string, minor int64, at time.Time) orders.Patch {
 func (r *rig) groups(t testing.TB, f statistics.Filter, by string, limit int) []Group {
 	t.Helper()
 	if by == ByItem || by == ByCustomer || by == ByRule {
-		groups, _, err := r.Groups(t.Context(), f, by, limit)
+		groups, _, err := r.Groups(t.Context(), f, by, "net", limit)
 		check(t, err)
 		return groups
 	}
@@ -193,7 +193,8 @@ func TestGroupsAddUp(t *testing.T) {
 	})
 }
 
-func (r *rig) equalsWallet(t *testing.T, f statistics.Filter, net int64) {
+func (r *rig) equalsWallet(t *testing.T, f statistics.Filter, figure int64) {
+	net := figure
 	span, err := spanOf(f)
 	check(t, err)
 	entries, want, got := wallet.EntryFilter{Merchant: f.Merchant}, map[string]bool{}, map[string]bool{}
@@ -205,8 +206,19 @@ func (r *rig) equalsWallet(t *testing.T, f statistics.Filter, net int64) {
 		return nil
 	})
 	check(t, err)
-	positions, err := r.Select(t.Context(), f, true, nil)
+	selected, err := r.Select(t.Context(), f, true, nil)
 	check(t, err)
+	positions, listed := selected.Positions(), map[int64]bool{}
+	for _, position := range positions {
+		listed[position] = true
+	}
+	var listedNet int64
+	for _, d := range selected.Sum(listed) {
+		listedNet += d.BookedNet()
+	}
+	if listedNet != figure {
+		t.Errorf("%+v: the list adds up to %d, and its figure is %d", f, listedNet, figure)
+	}
 	_, err = records.Each(t.Context(), r.Views, records.Filter{Only: &records.Selection{Positions: positions}}, func(p records.Record) error { got[p.Payout] = true; return nil })
 	check(t, err)
 	if diff := cmp.Diff(want, got); diff != "" || net != 0 {
