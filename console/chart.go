@@ -24,9 +24,11 @@ type point struct {
 // column is a point as it is drawn.
 type column struct {
 	point
-	Middle float64
-	Tip    string
-	Bars   []bar
+	Middle  float64
+	Highest bool // a phone has room for this value only
+	Tip     string
+	Bars    []bar
+	Value   *line // above the bar
 }
 
 type bar struct {
@@ -34,7 +36,7 @@ type bar struct {
 	Before              bool
 }
 
-// line is a labelled grid line.
+// line is a text at a height: of a grid line, or of a bar.
 type line struct {
 	Y    float64
 	Text string
@@ -44,6 +46,8 @@ const (
 	chartTop, chartFloor = 8.0, 148.0
 	// emptyCeiling gives a chart without bars an axis of round amounts, in minor units.
 	emptyCeiling = 10_000
+	// maxValued bars have room for their values on a desk.
+	maxValued = 16
 )
 
 // chart needs at least one point.
@@ -84,6 +88,10 @@ func (v *visit) chart(title, currency string, points []point) *chart {
 		} else {
 			add(p.minor, 0.15, 0.85, false)
 		}
+		if p.minor != 0 && (len(points) <= maxValued || p == best) {
+			col.Value = &line{y(max(p.minor, p.before, 0)) - 4, strings.TrimSuffix(shownIn(p.minor, currency), ".00")}
+		}
+		col.Highest = p == best
 		c.Columns = append(c.Columns, col)
 	}
 	return c
@@ -97,7 +105,7 @@ func (v *visit) dayChart(first time.Time, count int, currency string, paid map[s
 		day := first.AddDate(0, 0, i)
 		points[i] = point{Name: day.Format(time.DateOnly), Tick: tick(i, day), minor: paid[day.Format(time.DateOnly)]}
 	}
-	return v.chart(v.say("report.days"), currency, points)
+	return v.chart(v.say("report.trend.day"), currency, points)
 }
 
 // shown is an amount in the merchant's currency as people write it.

@@ -2,6 +2,7 @@ package console
 
 import (
 	"cmp"
+	"net/url"
 	"slices"
 	"time"
 
@@ -39,10 +40,13 @@ type homeView struct {
 
 // dayFigures are today's figures and the trend in one currency.
 type dayFigures struct {
-	Paid, Open types.Tally // booked today; reserved now, whenever it was requested
-	Refused    int64
-	Period     types.Sum // paid in the trend's days
-	Trend      *chart
+	Currency string
+	Net      headline // booked today
+	Payouts  int64
+	Open     types.Tally // reserved now, whenever it was requested
+	Refused  headline
+	Period   headline // net paid in the trend's days
+	Trend    *chart
 }
 
 // attentionRow is the tasks of one kind.
@@ -149,7 +153,7 @@ func (h *homeView) addFigures(v *visit, scope client.Merchant, profile types.Mer
 	reserved := tallies(open.Totals, openStates())
 	var currencies []string
 	for _, g := range days.Groups {
-		if g.Accepted.Count+g.Booked.Paid.Count > 0 { // a refused request may name any currency
+		if g.Accepted.Count > 0 || sumGroups(g).booked() { // a refused request may name any currency
 			currencies = withThe(g.Accepted.Sum.Currency, currencies...)
 		}
 	}
@@ -162,6 +166,7 @@ func (h *homeView) addFigures(v *visit, scope client.Merchant, profile types.Mer
 	slices.Sort(currencies)
 	for _, currency := range currencies {
 		f := h.figuresIn(v, currency, first, days.Groups, today.Groups)
+		h.linkFigures(v, &f, period{first, end.AddDate(0, 0, 1)}, agent)
 		if i := slices.IndexFunc(reserved, func(t types.Tally) bool { return t.Sum.Currency == currency }); i >= 0 {
 			f.Open = reserved[i]
 		} else if open.Totals.Truncated {
@@ -173,24 +178,26 @@ func (h *homeView) addFigures(v *visit, scope client.Merchant, profile types.Mer
 }
 
 func (h *homeView) figuresIn(v *visit, currency string, first time.Time, days, today []types.StatisticsGroup) dayFigures {
-	nothing := types.Tally{Sum: sumIn(0, currency)}
-	f, paid := dayFigures{Paid: nothing, Open: nothing}, map[string]int64{}
-	var total int64
+	var period, day bookedSum
+	var refused int64
+	paid := map[string]int64{}
 	for _, g := range days {
-		if g.Booked.Paid.Sum.Currency != currency {
-			continue
+		if g.Booked.Net.Currency == currency {
+			paid[g.Group] = minorOf(g.Booked.Net)
+			period.add(g.Booked)
 		}
-		paid[g.Group] = minorOf(g.Booked.Paid.Sum)
-		total += paid[g.Group]
 	}
 	for _, g := range today {
-		if g.Booked.Paid.Sum.Currency == currency {
-			f.Paid = types.Tally{Count: f.Paid.Count + g.Booked.Paid.Count, Sum: sumIn(minorOf(f.Paid.Sum)+minorOf(g.Booked.Paid.Sum), currency)}
-			f.Refused += g.Refused.Count
+		if g.Booked.Net.Currency == currency {
+			day.add(g.Booked)
+			refused += g.Refused.Count
 		}
 	}
-	f.Period = sumIn(total, currency)
-	if total == 0 {
+	f := dayFigures{
+		Currency: currency, Net: headline{Value: shownIn(day.net, currency), Parts: day.parts(v, currency)}, Payouts: day.payouts,
+		Open: types.Tally{Sum: sumIn(0, currency)}, Refused: headline{Value: showCount(refused)}, Period: headline{Value: shownIn(period.net, currency)},
+	}
+	if !period.booked() {
 		return f
 	}
 	f.Trend = v.dayChart(first, trendDays, currency, paid, func(i int, day time.Time) string {
@@ -200,6 +207,25 @@ func (h *homeView) figuresIn(v *visit, currency string, first time.Time, days, t
 		return day.Format("01-02")
 	})
 	return f
+}
+
+// linkFigures lets each figure open the payouts behind it.
+func (h *homeView) linkFigures(v *visit, f *dayFigures, trend period, agent string) {
+	if !v.open(&recordsPage) {
+		return
+	}
+	list := func(from, to, name, value string) string {
+		q := url.Values{"from": {from}, "to": {to}, "currency": {f.Currency}, name: {value}}
+		if agent != "" {
+			q.Set("agent", agent)
+		}
+		return Root + recordsPage.path + "?" + q.Encode()
+	}
+	f.Period.Href = list(trend.From(), trend.To(), "booked", "yes")
+	if h.Today != "" {
+		f.Net.Href = list(trend.To(), trend.To(), "booked", "yes")
+		f.Refused.Href = list(trend.To(), trend.To(), "status", string(domain.Refused))
+	}
 }
 
 // addTasks lists one merchant's tasks by kind, so that many of one kind hide no other. A single

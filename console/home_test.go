@@ -73,7 +73,7 @@ func TestHome(t *testing.T) {
 	}
 	owner := s.upToDate(apitest.Owner)
 	owner.get("/console/home").has(t, `<a href="/console/records/`+waiting.PayoutNo+`">`)
-	owner.get("/console/records").has(t, english("parts.rows", "n", 3), english("records.group.paid")+" <b>¥12.30</b>", english("records.reserved")+" <b>¥157.00</b>")
+	owner.get("/console/records").has(t, english("parts.rows", "n", 3), english("report.net")+" <b>¥12.30</b>", english("records.reserved")+" <b>¥157.00</b>")
 	owner.get("/console/wallet").has(t, english("wallet.kind.in")+" <b>¥1,000.00</b>", english("wallet.kind.out")+" <b>¥12.30</b>")
 
 	s.setClock(paid.PaidAt.AddDate(0, 0, 1))

@@ -148,7 +148,7 @@ func TestReportInBrowser(t *testing.T) {
 		b.turn(look{[]int64{desk, phone}[i%2], []string{"en", "zh-Hans"}[i/2], i%3 == 0, true})
 		b.open(Root + "/home")
 		b.press(".to-report")
-		b.press(".segments a:nth-child(4)")
+		b.press(".segments a:nth-child(6)")
 		b.press(`#groups .tabs a[href*="by=` + job.by + `"]`)
 		if got := ask[string](b, `document.querySelector("#groups tbody tr").innerText`); !strings.Contains(got, job.want) {
 			t.Errorf("by %s, the first row is %q", job.by, got)

@@ -7,6 +7,7 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/format/pasted"
+	"github.com/amends-ledger/amends/internal/format/person"
 )
 
 // marksPage lists the customers whose payouts all need approval, and marks and unmarks them.
@@ -28,7 +29,8 @@ type marksView struct {
 
 type markRow struct {
 	types.CustomerMark
-	At *moment
+	At    *moment
+	Label string
 }
 
 func showMarks(v *visit) (any, error) {
@@ -39,7 +41,7 @@ func showMarks(v *visit) (any, error) {
 	}
 	view := &marksView{Form: v.newForm(), Number: q.Get("number"), Pager: v.newPager(page.Next)}
 	for _, m := range page.Marks {
-		view.Marks = append(view.Marks, markRow{m, v.at(&m.MarkedAt)})
+		view.Marks = append(view.Marks, markRow{m, v.at(&m.MarkedAt), person.Label(m.Pseudonym)})
 	}
 	return view, nil
 }

@@ -9,10 +9,10 @@ import (
 
 // The menus, by page name. Everything else is reached from these pages.
 var (
-	mainMenu  = []string{"home", "todo", "platform", "pay", "orders", "records", "wallet", "settings"}
+	mainMenu  = []string{"home", "todo", "platform", "pay", "orders", "records", "report", "wallet", "settings"}
 	agentMenu = []string{"pay", "records", "todo"}
 	// moneyPages share the wallet's menu entry and a row of tabs.
-	moneyPages = []string{"wallet", "finance", "report"}
+	moneyPages = []string{"wallet", "finance"}
 )
 
 const settingsPath = "/settings"

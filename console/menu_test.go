@@ -46,13 +46,13 @@ func TestMenus(t *testing.T) {
 		}
 	}
 	check(apitest.Agent, "", "pay* records todo")
-	check(apitest.Owner, "/todo", "home todo* pay orders records wallet settings")
-	check(apitest.Owner, "/team/amy", "home todo pay orders records wallet settings*")
-	check(apitest.Owner, "/more", "home todo pay orders records wallet settings*")
-	check(apitest.Finance, "/report", "home todo orders records wallet* settings")
+	check(apitest.Owner, "/todo", "home todo* pay orders records report wallet settings")
+	check(apitest.Owner, "/team/amy", "home todo pay orders records report wallet settings*")
+	check(apitest.Owner, "/more", "home todo pay orders records report wallet settings*")
+	check(apitest.Finance, "/report", "home todo orders records report* wallet settings")
 	s.addShop("m2", "Bikes", "UTC")
-	check(apitest.Platform, "/platform/merchants/m2", "home todo platform* orders records wallet settings")
-	check(apitest.Auditor, "/platform/health", "home platform/queues platform orders records wallet settings*")
+	check(apitest.Platform, "/platform/merchants/m2", "home todo platform* orders records report wallet settings")
+	check(apitest.Auditor, "/platform/health", "home platform/queues platform orders records report wallet settings*")
 }
 
 // Whichever role the session is in, each page and command uses the one that it needs.

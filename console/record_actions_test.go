@@ -12,7 +12,7 @@ func TestMoneyPaidBackIsRecordedInOneStep(t *testing.T) {
 	s := newSite(t)
 	no, admin := s.pay("o1", "12.30"), s.as(apitest.Platform)
 	admin.confirmed(admin.act(payoutAddress(no), "paid_back", "paid_back", "3")).has(t, `id="recovered"`, "¥3.00")
-	s.as(apitest.Owner).get(Root+"/records").has(t, english("records.recovered.total"), "¥3.00")
+	s.as(apitest.Owner).get(Root+"/records").has(t, english("report.recovered")+" <b>¥3.00")
 	rest := admin.confirmed(admin.act(payoutAddress(no), "paid_back", "paid_back", "9.30"))
 	if strings.Contains(rest.html, `id="paid-back"`) {
 		t.Error("more than the payout can be paid back")

@@ -22,16 +22,17 @@ var recordsPage = page{
 const recordsShown = 50
 
 type recordsView struct {
-	Filter  recordFilter
-	Groups  []choice // of states, as links
-	Applied []choice
-	Reasons []reasonOption
-	Agents  []string
-	Rows    []recordRow
-	Pager   *pager
-	Head    *tableHead
-	Orders  []choice // whose numbers end with a search that found nothing
-	Pay     bool     // the person may request a payout
+	Filter   recordFilter
+	Groups   []choice // of states, as links
+	Applied  []choice
+	Reasons  []reasonOption
+	Agents   []string
+	Rows     []recordRow
+	Pager    *pager
+	Head     *tableHead
+	Customer *customerCard
+	Orders   []choice // whose numbers end with a search that found nothing
+	Pay      bool     // the person may request a payout
 }
 
 // recordRow is one payout.
@@ -100,6 +101,12 @@ func showRecords(v *visit) (any, error) {
 	if err != nil {
 		return nil, err
 	}
+	requested, err := v.covered().Statistics(v.Context(), client.StatisticsFilter{By: "reason", Currency: f.Currency})
+	if err == nil { // an import or an earlier policy may have had other reasons; without them the list still works
+		for _, g := range requested.Groups[:min(len(requested.Groups), reasonsOffered)] {
+			reasons = withThe(g.Group, reasons...)
+		}
+	}
 	view.Reasons = v.reasonOptions(withThe(f.Reason, reasons...))
 	if !all && v.can("list-agents") {
 		agents, err := v.merchant.Agents(v.Context())
@@ -124,11 +131,12 @@ func showRecords(v *visit) (any, error) {
 			return redirect(view.Orders[0].Href), nil
 		}
 	}
-	view.Rows, view.Pager, view.Head = v.recordRows(page.Payouts), v.newPager(page.Next), v.totalsHead(page.Totals, payoutSums())
+	view.Rows, view.Pager, view.Head = v.recordRows(page.Payouts), v.newPager(page.Next), v.payoutsHead(page.Totals)
 	if !all {
 		view.Head.Export = v.exportForm("payouts", f.Fields()...)
 	}
-	return view, nil
+	view.Customer, err = v.customerCard(f, page.Payouts)
+	return view, err
 }
 
 // ordersEnding links to the records of each order whose number ends with the filter's search.
@@ -145,6 +153,9 @@ func (v *visit) ordersEnding(f recordFilter) (links []choice) {
 	}
 	return links
 }
+
+// reasonsOffered limits the filter if programs invent reasons.
+const reasonsOffered = 50
 
 // agentsOffered is how many names the filter offers; others are typed.
 const agentsOffered = 200

@@ -8,6 +8,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/format/pasted"
 )
 
@@ -51,6 +52,11 @@ func (v *visit) recordFilter() recordFilter {
 	if f.From != "" || f.To != "" {
 		f.Month = ""
 	}
+	// Other requests moved no money, so they belong to the day on which they were made.
+	movedNone := func(s string) bool { return s != string(domain.Paid) && s != string(domain.Returned) }
+	if f.Unpaid != "" || slices.ContainsFunc(f.Status, movedNone) {
+		f.Booked = ""
+	}
 	return f
 }
 
@@ -89,7 +95,7 @@ func (f *recordFilter) Linked() []hidden {
 
 // applied names the filters of a link, each with the address that removes it.
 func (f *recordFilter) applied(v *visit) (all []choice) {
-	if len(f.Linked()) == 0 {
+	if len(f.Linked()) == 0 && f.Label == "" {
 		return nil
 	}
 	names := map[string]string{
@@ -112,7 +118,7 @@ func (f *recordFilter) applied(v *visit) (all []choice) {
 
 // More tells whether something is chosen that the first line does not show.
 func (f *recordFilter) More() bool {
-	return f.Agent+f.Least+f.Most+f.Customer != "" || len(f.Linked()) == 0 && f.Month+f.From+f.To+f.Reason+f.Item+f.Label != ""
+	return f.Agent+f.Least+f.Most+f.Customer != "" || len(f.Linked()) == 0 && f.Month+f.From+f.To+f.Reason+f.Item != ""
 }
 
 // Any tells whether anything is chosen.

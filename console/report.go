@@ -11,6 +11,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/workflow/report"
 )
 
 // reportPage shows where the money of a period went, beside the period before, and the
@@ -27,7 +28,7 @@ type reportView struct {
 	Currency string
 	All      bool   // it covers all merchants with that currency
 	Merchant string // or what stands for all
-	By       string
+	By, Sort string
 
 	Before, After              string // addresses of the neighbouring periods
 	Presets, Scopes, Groupings []choice
@@ -35,6 +36,7 @@ type reportView struct {
 	Headlines      []headline
 	Trend          *chart
 	Name, Compared string // of the period, and of the one before if it has requests
+	Running        string // says that the period is not over
 	Table          *reportTable
 
 	Money     *types.Period
@@ -136,6 +138,17 @@ func (r *reportView) addControls(v *visit) {
 	}
 	for _, by := range groupings {
 		r.Groupings = append(r.Groupings, choice{v.say("report.by." + by), r.link("/report", r.Period, "by", by) + "#groups", by == r.By})
+	}
+	r.Sort = report.SortNet
+	if v.FormValue("sort") == report.SortPayouts && !byTime(r.By) && r.By != "rule" {
+		r.Sort = report.SortPayouts
+	}
+	for _, preset := range []struct {
+		name string
+		days int
+	}{{"report.preset.today", 1}, {"report.preset.week", 7}} {
+		p := periodOf(report.LastDays(v.c.now().In(v.zone), preset.days))
+		r.Presets = append(r.Presets, choice{v.say(preset.name), r.link("/report", p, "by", r.By), p == r.Period})
 	}
 	for _, n := range []int{1, 3, 12} {
 		r.Presets = append(r.Presets, choice{v.say("report.preset." + strconv.Itoa(n)), r.link("/report", monthsUpTo(r.Period.last(), n), "by", r.By), n == r.Period.months()})

@@ -3,9 +3,11 @@ package console
 import (
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/internal/workflow/report"
 )
 
 const (
@@ -17,14 +19,14 @@ const (
 
 // reportSum adds up groups of one currency, in minor units.
 type reportSum struct {
-	net, paid, payouts               int64
+	bookedSum
 	requests, refused, refusedAmount int64
 	sales, orders, netOfSales        int64 // of the groups whose sales are known
 }
 
 func sumGroups(groups ...types.StatisticsGroup) (s reportSum) {
 	for _, g := range groups {
-		s.net, s.paid, s.payouts = s.net+minorOf(g.Booked.Net), s.paid+minorOf(g.Booked.Paid.Sum), s.payouts+g.Booked.Paid.Count
+		s.add(g.Booked)
 		s.requests, s.refused, s.refusedAmount = s.requests+g.Accepted.Count+g.Refused.Count, s.refused+g.Refused.Count, s.refusedAmount+minorOf(g.Refused.Sum)
 		if g.Sales != nil {
 			s.sales, s.orders, s.netOfSales = s.sales+minorOf(g.Sales.Sum), s.orders+g.Sales.Count, s.netOfSales+minorOf(g.Booked.Net)
@@ -32,8 +34,6 @@ func sumGroups(groups ...types.StatisticsGroup) (s reportSum) {
 	}
 	return s
 }
-
-func (s reportSum) booked() bool { return s.payouts > 0 || s.net != 0 }
 
 func (s reportSum) active() bool { return s.requests > 0 || s.booked() }
 
@@ -54,11 +54,16 @@ func showCount(n int64) string {
 }
 
 // headline is one of the figures that a report leads with.
-type headline struct{ Name, Value, Basis, Before string }
+type headline struct {
+	Name, Value, Href string
+	Basis             string
+	Parts             []keyValue
+	Before, Change    string
+}
 
 // groups reads the statistics of a period. A limit of 0 is the API's.
 func (r *reportView) groups(v *visit, p period, by string, limit int) ([]types.StatisticsGroup, error) {
-	f := client.StatisticsFilter{By: by, From: p.From(), To: p.To(), Currency: r.Currency, Sales: byTime(by), Limit: limit}
+	f := client.StatisticsFilter{By: by, From: p.From(), To: p.To(), Currency: r.Currency, Sales: byTime(by), Limit: limit, Sort: r.Sort}
 	if by == "agent" {
 		f.By = "requested_by"
 	}
@@ -77,19 +82,24 @@ func (r *reportView) addFigures(v *visit) error {
 	if err != nil {
 		return err
 	}
-	earlier, err := r.groups(v, r.Period.shift(-1), unit, 0)
+	today := v.c.now().In(v.zone)
+	compared := periodOf(r.Period.span().Before(today))
+	earlier, err := r.groups(v, compared, unit, 0)
 	if err != nil {
 		return err
 	}
 	now, before := sumGroups(groups...), sumGroups(earlier...)
 	if r.Headlines = r.headlines(v, now); before.active() {
-		r.Compared = r.Period.shift(-1).name(v)
+		r.Compared = compared.name(v)
 		for i, h := range r.headlines(v, before) {
 			r.Headlines[i].Before = h.Value
 		}
+		r.Headlines[0].Change = showChange(before.net, now.net)
+		r.Headlines[1].Change = showChange(before.payouts, now.payouts)
+		r.Running = r.running(v, today)
 	}
 	if now.active() || before.active() {
-		r.Trend = r.trend(v, unit, groups, earlier)
+		r.Trend = r.trend(v, unit, groups, compared, earlier)
 	}
 	if !now.active() {
 		return nil
@@ -104,10 +114,26 @@ func (r *reportView) addFigures(v *visit) error {
 	return err
 }
 
+func showChange(before, now int64) string {
+	return strings.Replace(report.Change(before, now), "-", "−", 1)
+}
+
+// running is "" unless the period includes today.
+func (r *reportView) running(v *visit, today time.Time) string {
+	switch day := r.Period.span().Running(today); day {
+	case 0:
+		return ""
+	case r.Period.days():
+		return v.say("report.running.today")
+	default:
+		return v.say("report.running", "n", day, "days", r.Period.days())
+	}
+}
+
 func (r *reportView) headlines(v *visit, s reportSum) []headline {
-	var back, average string
-	if s.paid > s.net {
-		back = v.say("report.net.back", "money", shownIn(s.paid-s.net, r.Currency))
+	var list, average string
+	if s.booked() {
+		list = r.link("/records", r.Period, "booked", "yes")
 	}
 	if s.payouts > 0 {
 		average = v.say("report.average", "money", shownIn((s.paid+s.payouts/2)/s.payouts, r.Currency))
@@ -120,14 +146,14 @@ func (r *reportView) headlines(v *visit, s reportSum) []headline {
 		sales = v.say("report.sales.part", "money", shownIn(s.sales, r.Currency))
 	}
 	return []headline{
-		{Name: v.say("report.net"), Value: shownIn(s.net, r.Currency), Basis: back},
+		{Name: v.say("report.net"), Value: shownIn(s.net, r.Currency), Href: list, Parts: s.parts(v, r.Currency)},
 		{Name: v.say("report.payouts"), Value: showCount(s.payouts), Basis: average},
 		{Name: v.say("report.sales"), Value: s.shareOfSales(), Basis: sales},
 		{Name: v.say("report.refused"), Value: percent(s.refused, s.requests, 1), Basis: v.say("report.refused.of", "refused", showCount(s.refused), "requests", showCount(s.requests))},
 	}
 }
 
-func (r *reportView) trend(v *visit, unit string, groups, earlier []types.StatisticsGroup) *chart {
+func (r *reportView) trend(v *visit, unit string, groups []types.StatisticsGroup, compared period, earlier []types.StatisticsGroup) *chart {
 	pointsOf := func(p period, groups []types.StatisticsGroup) (points []point) {
 		net := map[string]int64{}
 		for _, g := range groups {
@@ -139,7 +165,7 @@ func (r *reportView) trend(v *visit, unit string, groups, earlier []types.Statis
 		}
 		return points
 	}
-	points, before := pointsOf(r.Period, groups), pointsOf(r.Period.shift(-1), earlier)
+	points, before := pointsOf(r.Period, groups), pointsOf(compared, earlier)
 	for i := range min(len(points), len(before)) {
 		points[i].before, points[i].BeforeHref = before[i].minor, before[i].Href
 	}

@@ -5,6 +5,8 @@ import (
 	"net/url"
 	"strings"
 	"time"
+
+	"github.com/amends-ledger/amends/internal/workflow/report"
 )
 
 const (
@@ -46,10 +48,10 @@ func (v *visit) reportPeriod() (p period, err error) {
 }
 
 // From is the first day.
-func (p period) From() string { return p.start.Format(time.DateOnly) }
+func (p period) From() string { return p.span().From() }
 
 // To is the last day.
-func (p period) To() string { return p.last().Format(time.DateOnly) }
+func (p period) To() string { return p.span().To() }
 
 // Month is "" unless the period is one whole month.
 func (p period) Month() string {
@@ -61,24 +63,15 @@ func (p period) Month() string {
 
 func (p period) last() time.Time { return p.end.AddDate(0, 0, -1) }
 
-func (p period) days() int { return int(p.end.Sub(p.start) / (24 * time.Hour)) }
+func (p period) span() report.Period { return report.Period{Start: p.start, End: p.end} }
 
-// months is 0 unless the period consists of whole months.
-func (p period) months() int {
-	if p.start.Day() != 1 || p.end.Day() != 1 {
-		return 0
-	}
-	return 12*(p.end.Year()-p.start.Year()) + int(p.end.Month()-p.start.Month())
-}
+func periodOf(p report.Period) period { return period{p.Start, p.End} }
 
-// shift moves the period by n times its length.
-func (p period) shift(n int) period {
-	months, days := n*p.months(), 0
-	if months == 0 {
-		days = n * p.days()
-	}
-	return period{p.start.AddDate(0, months, days), p.end.AddDate(0, months, days)}
-}
+func (p period) days() int { return p.span().Days() }
+
+func (p period) months() int { return p.span().Months() }
+
+func (p period) shift(n int) period { return periodOf(p.span().Shift(n)) }
 
 // split returns the period's days or months, with the names that the statistics give them.
 func (p period) split(by string) (names []string, parts []period) {

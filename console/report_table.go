@@ -11,6 +11,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/export"
+	"github.com/amends-ledger/amends/internal/workflow/report"
 )
 
 // groupsShown items or customers are listed at first, and moreGroupsShown on request. The download has more.
@@ -30,6 +31,7 @@ type reportTable struct {
 	Longest         int64 // bar
 	ByTime, ByRule  bool
 	About, Download string
+	Net, Payouts    choice // headings, which sort a ranking
 }
 
 type reportRow struct {
@@ -45,8 +47,9 @@ func (r *reportView) table(v *visit, groups []types.StatisticsGroup) *reportTabl
 		t.About = v.say(about)
 	}
 	if v.can("create-export") {
-		t.Download = r.link("/report", r.Period, "by", r.By, "format", "csv")
+		t.Download = r.link("/report", r.Period, "by", r.By, "sort", r.Sort, "format", "csv")
 	}
+	t.Net, t.Payouts = r.heading(v, "report.net", report.SortNet), r.heading(v, "report.payouts", report.SortPayouts)
 	row := func(name string, s reportSum, p period, filter ...string) reportRow {
 		out := reportRow{
 			Name: name, Href: r.link("/records", p, filter...), Bar: s.net,
@@ -59,6 +62,8 @@ func (r *reportView) table(v *visit, groups []types.StatisticsGroup) *reportTabl
 			out.RefusedHref = r.link("/records", p, append(filter, "status", string(domain.Refused), "currency", r.Currency)...)
 		}
 		switch {
+		case r.Sort == report.SortPayouts:
+			out.Bar = s.payouts
 		case t.ByTime:
 			out.Share = s.shareOfSales()
 		case t.ByRule:
@@ -83,22 +88,32 @@ func (r *reportView) table(v *visit, groups []types.StatisticsGroup) *reportTabl
 			one.Href, one.RefusedHref, one.Bar = "", "", 0
 		}
 		if g.Others > 0 && v.rowLimit(r.By) == groupsShown {
-			one.Href = r.link("/report", r.Period, "by", r.By, "more", "yes") + "#groups"
+			one.Href = r.link("/report", r.Period, "by", r.By, "sort", r.Sort, "more", "yes") + "#groups"
 		}
 		t.Rows, t.Longest = append(t.Rows, one), max(t.Longest, one.Bar)
 	}
 	return t
 }
 
+func (r *reportView) heading(v *visit, name, sort string) choice {
+	if byTime(r.By) {
+		return choice{Name: v.say(name)}
+	}
+	return choice{v.say(name), r.link("/report", r.Period, "by", r.By, "sort", sort) + "#groups", sort == r.Sort}
+}
+
 // groupFilters are the parameters by which Records selects a group.
 var groupFilters = map[string]string{"reason": "reason", "agent": "requester", "item": "item", "customer": "label", "rule": "rule", "merchant": "merchant"}
 
-// sorted puts the most net paid first, and the rows without a name last. Days and months stay in order.
+// sorted puts the highest figure first, and the rows without a name last. Days and months stay in order.
 func (r *reportView) sorted(groups []types.StatisticsGroup) []types.StatisticsGroup {
 	if !byTime(r.By) {
 		slices.SortStableFunc(groups, func(a, b types.StatisticsGroup) int {
 			if a.Group == "" || b.Group == "" {
 				return cmp.Or(cmp.Compare(b.Group, a.Group), cmp.Compare(b.Others, a.Others))
+			}
+			if r.Sort == report.SortPayouts && a.Booked.Paid.Count != b.Booked.Paid.Count {
+				return cmp.Compare(b.Booked.Paid.Count, a.Booked.Paid.Count)
 			}
 			return cmp.Compare(minorOf(b.Booked.Net), minorOf(a.Booked.Net))
 		})

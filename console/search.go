@@ -3,6 +3,7 @@ package console
 import (
 	"cmp"
 	"net/url"
+	"slices"
 	"strings"
 	"time"
 	"unicode/utf8"
@@ -54,7 +55,7 @@ func showSearch(v *visit) (any, error) {
 	if err != nil {
 		return view, err
 	}
-	view.Head, view.Pager, view.Payouts = v.totalsHead(found.Totals, payoutSums()), v.newPager(found.Next), v.recordRows(found.Payouts)
+	view.Head, view.Pager, view.Payouts = v.payoutsHead(found.Totals), v.newPager(found.Next), v.recordRows(found.Payouts)
 	for i := range view.Payouts {
 		if row := &view.Payouts[i]; everywhere {
 			row.Href += "?merchant=" + url.QueryEscape(row.Merchant)
@@ -64,6 +65,9 @@ func showSearch(v *visit) (any, error) {
 	if len(view.Payouts) == 1 && strings.EqualFold(view.Payouts[0].PayoutNo, view.Query) {
 		return redirect(view.Payouts[0].Href), nil
 	}
+	if to := customerFound(view.Query, &found); to != "" {
+		return redirect(to), nil
+	}
 	if v.URL.Query().Has(cursorParameter) || !v.can("search-orders") { // the further pages are those of the payouts
 		return view, nil
 	}
@@ -71,6 +75,20 @@ func showSearch(v *visit) (any, error) {
 		view.Elsewhere = v.ordersElsewhere(view.Query, "elsewhere.open", orderAddress)
 	}
 	return view, view.addOrders(v, scope, everywhere)
+}
+
+// customerFound returns the address of a customer's payouts, if a search found those of one merchant
+// by their label, and nothing else.
+func customerFound(query string, found *types.Payouts) string {
+	if len(found.Payouts) == 0 {
+		return ""
+	}
+	first := found.Payouts[0]
+	other := func(p types.Payout) bool { return p.Merchant != first.Merchant || !isLabel(query, p.CustomerLabel) }
+	if slices.ContainsFunc(found.Payouts, other) {
+		return ""
+	}
+	return withMerchant(customerAddress(first.CustomerLabel), first.Merchant)
 }
 
 // ordersFound is how many of a customer's newest orders are listed above their payouts.

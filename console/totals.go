@@ -13,9 +13,47 @@ type sumOf struct {
 	groups []string
 }
 
-// payoutSums keep money that is only reserved apart from money that was paid.
-func payoutSums() []sumOf {
-	return []sumOf{{"records.group.paid", []string{"PAID"}}, {"records.reserved", openStates()}}
+// bookedSum adds up the money that moved, in minor units of one currency. Home, Records and the
+// report all show it, so that a word means the same on each.
+type bookedSum struct{ net, paid, returned, recovered, payouts int64 }
+
+func (s *bookedSum) add(b types.Booked) {
+	s.net += minorOf(b.Net)
+	s.paid += minorOf(b.Paid.Sum)
+	s.returned += minorOf(b.Returned.Sum)
+	s.recovered += minorOf(b.Recovered.Sum)
+	s.payouts += b.Paid.Count
+}
+
+func (s bookedSum) booked() bool { return s.payouts > 0 || s.returned != 0 || s.recovered != 0 }
+
+// parts explains the net figure. It is nil if that is simply what was paid.
+func (s bookedSum) parts(v *visit, currency string) []keyValue {
+	if s.returned == 0 && s.recovered == 0 {
+		return nil
+	}
+	all := []keyValue{{v.say("report.paid"), shownIn(s.paid, currency)}}
+	if s.returned != 0 {
+		all = append(all, keyValue{v.say("report.returned"), shownIn(s.returned, currency)})
+	}
+	if s.recovered != 0 {
+		all = append(all, keyValue{v.say("report.recovered"), shownIn(s.recovered, currency)})
+	}
+	return all
+}
+
+// payoutsHead keeps money that is only reserved apart from money that moved.
+func (v *visit) payoutsHead(totals *types.Totals) *tableHead {
+	head := v.totalsHead(totals, []sumOf{{"records.reserved", openStates()}})
+	var moved []keyValue
+	for _, b := range totals.Booked {
+		var s bookedSum
+		s.add(b)
+		moved = append(moved, keyValue{v.say("report.net"), shownIn(s.net, b.Net.Currency)})
+		moved = append(moved, s.parts(v, b.Net.Currency)...)
+	}
+	head.Sums = append(moved, head.Sums...)
+	return head
 }
 
 // openStates are those in which a payout reserves its amount.
@@ -33,10 +71,6 @@ func (v *visit) totalsHead(totals *types.Totals, sums []sumOf) *tableHead {
 		if shown != nil {
 			head.Sums = append(head.Sums, keyValue{v.say(s.label), strings.Join(shown, " + ")})
 		}
-	}
-	for _, sum := range totals.Recovered {
-		text, _ := showMoney(sum) // it accepts a Sum
-		head.Sums = append(head.Sums, keyValue{v.say("records.recovered.total"), text})
 	}
 	return head
 }
