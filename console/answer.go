@@ -298,7 +298,7 @@ func (c *Console) toLogin(w http.ResponseWriter, r *http.Request, why string) {
 func (c *Console) write(w http.ResponseWriter, r *http.Request, status int, s *screenView) {
 	s.Sandbox = c.sandboxNotice(r, s.about)
 	if c.o.BackupAlert != nil && s.Who != "" {
-		s.BackupAlert = c.o.BackupAlert()
+		s.BackupAlert = c.backupAlert()
 	}
 	var b bytes.Buffer
 	t, err := c.screens[string(s.Lang)+"/"+s.Page]()

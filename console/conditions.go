@@ -56,3 +56,11 @@ func (v *visit) conditionRow(c *types.Condition) conditionRow {
 	}
 	return row
 }
+
+// backupAlert is that of Options.BackupAlert, unless the console has no message for it.
+func (c *Console) backupAlert() string {
+	if alert := c.o.BackupAlert(); slices.Contains([]string{"overdue", "waiting", "replaced", "recovering"}, alert) {
+		return alert
+	}
+	return ""
+}
