@@ -73,7 +73,7 @@ func (v *visit) problem(err error) *problemBox {
 	}
 	if name := "problem." + p.Code; hasText(name) {
 		box.Title, box.Detail = v.say(name), v.say(name+".detail")
-		if fromOrderSource(err) {
+		if fromOrderSource(err) || fitsSeveralOrders(err) {
 			box.Notes = []string{p.Detail}
 		}
 		return box
