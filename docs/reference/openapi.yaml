@@ -1769,6 +1769,18 @@ components:
         - effective_at
         - events
       type: object
+    ChangedOrders:
+      additionalProperties: false
+      properties:
+        changed:
+          description: Numbers of the orders that are not stored with their digest
+          items:
+            type: string
+          maxItems: 5000
+          type: array
+      required:
+        - changed
+      type: object
     Check:
       additionalProperties: false
       properties:
@@ -6066,6 +6078,30 @@ components:
         - warnings
         - position
       type: object
+    OrderDigests:
+      additionalProperties: false
+      properties:
+        digests:
+          description: One for each order number
+          examples:
+            - - n4bQgYhMfWWaL-qgxVrQ
+          items:
+            type: string
+          maxItems: 5000
+          minItems: 1
+          type: array
+        order_nos:
+          examples:
+            - - "2026030100017"
+          items:
+            type: string
+          maxItems: 5000
+          minItems: 1
+          type: array
+      required:
+        - order_nos
+        - digests
+      type: object
     OrderFacts:
       additionalProperties: false
       properties:
@@ -7309,6 +7345,9 @@ components:
           type: array
         administrator:
           type: string
+        article:
+          format: int64
+          type: integer
         buyer_note:
           type: string
         claim:
@@ -7647,6 +7686,9 @@ components:
           type: string
         allowance:
           $ref: "#/components/schemas/StoredMoney"
+        article:
+          format: int64
+          type: integer
         buyer_note:
           type: string
         claim:
@@ -9170,6 +9212,9 @@ components:
           type: string
         reason_label:
           type: string
+        refund_open:
+          description: For an approval, whether a refund of the order is in progress
+          type: boolean
         replaceable:
           description: Same as a payout's replaceable
           enum:
@@ -13245,6 +13290,9 @@ components:
           type: string
         reason_label:
           type: string
+        refund_open:
+          description: For an approval, whether a refund of the order is in progress
+          type: boolean
         replaceable:
           description: Same as a payout's replaceable
           enum:
@@ -13994,6 +14042,9 @@ components:
         phone:
           description: Masked phone number that receives the verification code
           type: string
+        refund_open:
+          description: For a code or an approval, whether a refund of the order is in progress now
+          type: boolean
         requester_removed:
           description: Whether the agent who requested the payout was removed, so that it cannot be confirmed
           type: boolean
@@ -20350,6 +20401,67 @@ paths:
       summary: Correct or reverse a recorded refund
       tags:
         - orders
+      x-roles:
+        - platform
+  /v1/merchants/{merchant}/orders:compare:
+    post:
+      description: Compares digests with those that put-orders stored. An order loses its digest with any other update and with its customer's erasure, and one with a refund has none. Nothing is changed.
+      operationId: compare-orders
+      parameters:
+        - description: Merchant ID, or - for all merchants if the token is not restricted to one
+          in: path
+          name: merchant
+          required: true
+          schema:
+            description: Merchant ID, or - for all merchants if the token is not restricted to one
+            examples:
+              - m_8
+            maxLength: 128
+            type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/OrderDigests"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ChangedOrders"
+          description: OK
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "408":
+          $ref: "#/components/responses/RequestTimeout"
+        "413":
+          $ref: "#/components/responses/RequestEntityTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableEntity"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "500":
+          $ref: "#/components/responses/InternalServerError"
+        "503":
+          $ref: "#/components/responses/ServiceUnavailable"
+        "507":
+          $ref: "#/components/responses/InsufficientStorage"
+      security:
+        - token: []
+      summary: Find the orders that need to be sent again
+      tags:
+        - orders
+      x-abilities:
+        - write-orders
       x-roles:
         - platform
   /v1/merchants/{merchant}/orders:search:
