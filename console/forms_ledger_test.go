@@ -64,6 +64,7 @@ var ledgerStates = []ledgerState{
 	{"arrears", func(s *formSite) {
 		s.openShop()
 		s.must(s.owner().DisableQuota(s.t.Context(), "amy"))
+		s.must(s.owner().SetCustomerMark(s.t.Context(), types.CustomerMarkChange{Marked: true, OrderNo: "o3"}))
 		s.must(s.platform().SetOrderUploads(s.t.Context(), true))
 		s.addAdministrator()
 		s.must(s.platform().RecordArrears(s.t.Context(), types.Movement{Money: apitest.CNY("5.00"), Reference: "bill-1"}))

@@ -32,6 +32,7 @@ var (
 		// These move no money and can be undone or repeated.
 		"/records/{payout} resend", "/several/{batch} resend", "/records/{payout} dispute", "/exports csv", "/exports xlsx", "/exports hledger",
 		"/records/{payout} show", "/records/{payout} revoke", "/records/{payout} reissue",
+		"/marks mark", "/marks unmark",
 		"/finance pair", "/finance accept", "/finance explain", "/finance undo", "/finance withdraw",
 		"/cases/{case} reply", "/cases/{case} receipt", "/records/{payout} receipt", "/findings raise",
 		"/records/{payout} reveal", "/records/{payout}/evidence reveal", "/records/{payout}/evidence reveal_file", "/privacy export",
