@@ -74,7 +74,7 @@ func TestOrderIsFoundInAnyShopOfThePerson(t *testing.T) {
 	for _, id := range []string{"m2", "m3"} {
 		s.must(s.addOwnShop(id).PutOrders(ctx, []types.OrderPut{{OrderNo: id + "-7001", OrderFacts: types.OrderFacts{Total: apitest.CNY("80.00")}}}))
 	}
-	s.wang.post("/console/team?merchant=m2", "merchant", "m2", "key", client.NewKey(), "do", "add", "id", "amy", "phone", "+8613900139000")
+	s.wang.post("/console/team?merchant=m2", "merchant", "m2", "key", client.NewKey(), "do", "add", "id", "amy", "phone", "+8613900139000", "pays", "yes", "daily", "100")
 	link, err := s.As(apitest.Platform).Merchant("m2").InviteMember(ctx, types.MemberInvite{Role: "agent", Account: "amy"})
 	s.must(nil, err)
 	s.join(link.Path, "amy")

@@ -74,7 +74,7 @@ func TestMessageNamesTheKindOfAccount(t *testing.T) {
 func TestOneShopHints(t *testing.T) {
 	t.Parallel()
 	s := newClearingSite(t)
-	s.wang.post(platformPath, "do", "register", "id", "m2").has(t, english("platform.register.roles"))
+	s.wang.post(platformPath, "do", "register", "id", "m2").has(t, "So far wang owns every shop")
 	s.wang.get(Root+"/wallet").has(t, `id="top-up"`)
 	topUp := s.wang.get(Root + "/wallet?book=credit")
 	topUp.has(t, `value="credit"`)

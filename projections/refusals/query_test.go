@@ -36,7 +36,7 @@ func TestByRule(t *testing.T) {
 			t.Fatal(err)
 		}
 		b := e.Body.(domain.PayoutRefused)
-		rule, currency := string(b.Failures[0].Rule), string(b.Money.Currency)
+		rule, currency := string(b.DecidingRule(nil)), string(b.Money.Currency)
 		total := want[rule+currency]
 		total.Rule, total.Currency = rule, currency
 		total.Decided++
