@@ -25,6 +25,7 @@ type setup struct {
 
 	builtInPolicy bool // for the shops that the backend registers
 	platformHook  bool // one more endpoint, for all shops
+	oneOwner      bool // the administrator owns the second shop too
 }
 
 func (s setup) String() string {
@@ -68,6 +69,7 @@ func draw(seed uint64, recent bool) plan {
 	p.setup.ownRail = p.setup.shops > 1 && d.chance(75)
 	if recent && !p.setup.upgrade {
 		p.setup.builtInPolicy, p.setup.platformHook = d.chance(40), d.chance(50)
+		p.setup.oneOwner = p.setup.console && p.setup.shops > 1 && seed%2 == 0
 	}
 	var urn []*action
 	for _, a := range actions() {

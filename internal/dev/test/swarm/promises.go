@@ -143,7 +143,8 @@ func (w *world) objectionTo(r *request) string {
 
 func (w *world) maySelfApprove(r *request) bool {
 	s := r.order.shop
-	return w.rulesOf(s).SelfApproval == "sole_merchant" && len(w.shops) == 1 && r.by.human() == s.owner
+	ownsAll := len(w.shops) == 1 || w.setup.oneOwner
+	return w.rulesOf(s).SelfApproval == "sole_merchant" && ownsAll && r.by.human() == s.owner
 }
 
 // readBack reads a payout at once after a write, as a client that knows no positions does.

@@ -87,6 +87,10 @@ func (w *world) openShop(n int) {
 	} else {
 		w.register(s)
 	}
+	if n > 0 && w.setup.oneOwner {
+		w.must(w.admin, s.route("POST", "/owner-login"), nil)
+		s.owner.login = w.admin.login
+	}
 	if n > 0 && w.setup.ownRail {
 		w.giveOwnRail(s)
 	}
