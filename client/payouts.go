@@ -131,7 +131,8 @@ type PayoutFilter struct {
 	Rail         string // submitted to this rail
 	Totals       bool   // a page also has the count and sums of all pages
 
-	Item          string // of the order, exactly
+	Item          string // an article's name or the order's whole item, exactly
+	ItemContains  string // a part of an article's name
 	CustomerLabel string
 	CustomerOf    string // the customer of the stored order with this number
 	Without       string // item or customer
@@ -154,7 +155,7 @@ func (f PayoutFilter) set(q url.Values) {
 	for name, value := range map[string]string{
 		"agent": f.Agent, "order_no": f.OrderNo, "external": f.External, "search": f.Search, "customer_account": f.Customer, "currency": f.Currency,
 		"min_amount": f.MinAmount, "max_amount": f.MaxAmount, "rail": f.Rail, "deciding_rule": f.DecidingRule,
-		"item": f.Item, "customer_label": f.CustomerLabel, "customer_of": f.CustomerOf, "without": f.Without, "requested_by": f.RequestedBy,
+		"item": f.Item, "item_contains": f.ItemContains, "customer_label": f.CustomerLabel, "customer_of": f.CustomerOf, "without": f.Without, "requested_by": f.RequestedBy,
 	} {
 		if value != "" {
 			q.Set(name, value)

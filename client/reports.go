@@ -22,7 +22,7 @@ type StatisticsFilter struct {
 	Since    time.Time // from the date that each merchant's own zone has at this time
 	Sales    bool      // by day or month: also add up the orders
 	Limit    int       // by item, customer or rule: smaller groups share a row; 0 is the most
-	Sort     string    // by item or customer: net (the default) or payouts
+	Sort     string    // by item or customer: net (the default), payouts or refused; by item also orders or rate
 	LastDays int       // so many days up to today, in place of From and To
 	Compare  bool      // also return the period before
 }

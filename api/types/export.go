@@ -43,7 +43,8 @@ type ExportRequest struct {
 	ByDay bool   `json:"by_day,omitempty" doc:"Sum a journal's vouchers by day, merchant and category. Not for hledger"`
 	Chart string `json:"chart,omitempty" doc:"Chart of accounts in YAML, for journal and trial-balance exports. Defaults to the server's" maxLength:"16384"`
 
-	Item          string `json:"item,omitempty" maxLength:"512" doc:"Filter payouts by the exact item of their order"`
+	Item          string `json:"item,omitempty" maxLength:"512" doc:"Filter payouts by the exact name of an article that they are for, or by the whole item of their order"`
+	ItemContains  string `json:"item_contains,omitempty" maxLength:"512" doc:"Filter payouts by a part of an article's name, in either case"`
 	DecidingRule  string `json:"deciding_rule,omitempty" maxLength:"64" doc:"Select the refused requests that this rule decided"`
 	CustomerLabel string `json:"customer_label,omitempty" maxLength:"16" doc:"Filter payouts by customer label"`
 	CustomerOf    string `json:"customer_of,omitempty" maxLength:"128" doc:"Filter payouts by the customer of the stored order with this number"`

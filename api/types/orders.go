@@ -14,6 +14,7 @@ type StoredOrder struct {
 	PlacedAt    *time.Time `json:"placed_at,omitempty"`
 	Item        string     `json:"item,omitempty" doc:"What was bought"`
 
+	Articles        *[]string `json:"articles,omitempty" doc:"Names of all its articles. item has as many as fit" maxItems:"100"`
 	OtherNumbers    *[]string `json:"other_numbers,omitempty" doc:"Numbers of its sub-orders and of the parts of a split" maxItems:"400"`
 	TrackingNumbers *[]string `json:"tracking_numbers,omitempty" maxItems:"200"`
 }

@@ -14,6 +14,7 @@ type PayoutRequest struct {
 	Customer     string `json:"customer_account,omitempty" doc:"Customer account. Defaults to the order's customer. Never stored in the event log in plaintext" maxLength:"256" example:"buyer-1775"`
 	Payee        string `json:"payee,omitempty" doc:"Account to pay, for rails that require one: wechat:OPENID, alipay:2088…, alipay:PHONE, NAME or bank:NUMBER, NAME. Defaults to the order's payee, or to customer_account if that has one of these formats" maxLength:"240" example:"wechat:o-MYE42l80oelYMDE34nYD456Xoy"`
 	PayeeOf      string `json:"payee_of,omitempty" doc:"In place of payee: the number of your own earlier payout for the same order and customer. Its account counts as entered again" maxLength:"64"`
+	Article      string `json:"article,omitempty" doc:"Which of the stored order's articles the payout is for. If omitted, they share it in statistics. The name is never logged" maxLength:"200"`
 	Earlier      string `json:"earlier_payout_no,omitempty" doc:"Number of an earlier payout that this one intentionally repeats" maxLength:"64"`
 	External     string `json:"external,omitempty" doc:"Your own reference number for this request" maxLength:"128"`
 	BuyerNote    string `json:"buyer_note,omitempty" doc:"Note shown to the buyer, at most 60 characters" maxLength:"240"`
@@ -39,8 +40,9 @@ type OrderFacts struct {
 	CompletedAt *time.Time `json:"completed_at,omitempty"`
 	Version     string     `json:"version,omitempty" doc:"Version of these details in the source system" maxLength:"64"`
 	ChangedAt   *time.Time `json:"changed_at,omitempty" doc:"Time of the last change in the source system"`
-	Item        string     `json:"item,omitempty" doc:"What was bought. It is stored with the order, with personal values masked, and never logged. If omitted, a stored item stays. A payout request ignores it" maxLength:"200"`
+	Item        string     `json:"item,omitempty" doc:"What was bought; a semicolon and a space separate articles. It is stored with the order, with personal values masked, and never logged. If omitted, a stored item stays. A payout request ignores it" maxLength:"200"`
 
+	Articles        *[]string `json:"articles,omitempty" doc:"Names of the articles, without quantities, in place of item. Each is cut to 200 characters" maxItems:"100"`
 	OtherNumbers    *[]string `json:"other_numbers,omitempty" doc:"Numbers of the order's sub-orders and of the parts of a split. Each finds the order, and payouts on any of them count against its limits. If omitted, the stored ones stay. A payout request stores none" maxItems:"200"`
 	TrackingNumbers *[]string `json:"tracking_numbers,omitempty" doc:"Numbers of the order's parcels. Each finds the order. If omitted, the stored ones stay. A payout request ignores them" maxItems:"200"`
 }
@@ -148,6 +150,7 @@ type Payout struct {
 	HeldBack      *[]Failure      `json:"held_back,omitempty" doc:"Why a confirmed payout has not been submitted to its rail. It resumes automatically when the cause is resolved. Returned only by get-payout" maxItems:"10"`
 
 	Item         string `json:"item,omitempty" doc:"What was bought, if the stored order says so. Returned only by list-payouts"`
+	Article      string `json:"article,omitempty" doc:"The article that the request named, while the stored order has it"`
 	DecidingRule string `json:"deciding_rule,omitempty" doc:"For a refused request, the rule that decided it. failure_code is the first rule that failed" example:"ORDER_AMOUNT_EXCEEDED"`
 
 	CustomerLabel string `json:"customer_label,omitempty" doc:"Short, stable label that tells customers apart and reveals nothing about them" example:"7K9M-4X1Q"`

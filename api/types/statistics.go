@@ -8,6 +8,9 @@ type Statistics struct {
 	From   string      `json:"from,omitempty" doc:"First day of the period, if it has one" example:"2026-03-01"`
 	To     string      `json:"to,omitempty" doc:"Last day of the period, if it has one" example:"2026-03-31"`
 	Before *Comparison `json:"before,omitempty" doc:"Returned if the request sets compare"`
+
+	Rates       []ShopRate `json:"rates,omitempty" doc:"By item, for each currency whose orders are known" maxItems:"200"`
+	SalesFailed bool       `json:"sales_failed,omitempty" doc:"The orders could not be added up, so sales or rates are missing. Try again"`
 }
 
 // Comparison is the period before. While a period is running, it has only as many days as that one has had.
@@ -36,7 +39,9 @@ type StatisticsGroup struct {
 	Booked Booked `json:"booked" doc:"Money that moved on the selected days, whenever it was requested. Equals the wallet's totals, and never changes once a day is over. The other fields are the current status of the requests made on those days"`
 
 	Others int    `json:"others,omitempty" doc:"Number of groups beyond the limit that this row adds up. Its group is empty"`
-	Sales  *Tally `json:"sales,omitempty" doc:"With sales=true, the stored orders that were placed then, except unpaid and cancelled ones. Omitted where they are no measure of sales"`
+	Sales  *Tally `json:"sales,omitempty" doc:"With sales=true, the stored orders that were placed then, except those that never became sales. Omitted where they are no measure of sales"`
+
+	Article *ArticleRate `json:"article,omitempty" doc:"Only by item. In the other fields, a payout's articles share its amount and the first counts it, so that the rows add up"`
 }
 
 // Booked is the money that moved in a period. A payment counts as paid even if it is returned later.
@@ -79,4 +84,32 @@ type RefusalTotal struct {
 	Decided int64  `json:"decided"`
 	Listed  int64  `json:"listed"`
 	Asked   *Sum   `json:"asked,omitempty"`
+}
+
+// ArticleRate is how often an article is compensated. A payout that several articles share counts for each.
+type ArticleRate struct {
+	Payouts int64  `json:"payouts" doc:"Payments booked in the period"`
+	Refused int64  `json:"refused"`
+	Orders  int64  `json:"orders,omitempty" doc:"Sales placed in the period. Omitted if there are none, or they are not known"`
+	Rate    string `json:"payouts_per_100_orders,omitempty" example:"2.35"`
+}
+
+// ShopRate is how often orders with articles are compensated in one currency.
+type ShopRate struct {
+	Currency string           `json:"currency" example:"CNY"`
+	Payouts  int64            `json:"payouts"`
+	Orders   int64            `json:"orders"`
+	Rate     string           `json:"payouts_per_100_orders" example:"2.35"`
+	Unusual  []UnusualArticle `json:"unusual" doc:"Articles with at least 3 compensated orders of the period, and more than chance explains. The highest excess first" maxItems:"5"`
+}
+
+// UnusualArticle is compensated clearly more often than the shop's other articles.
+type UnusualArticle struct {
+	Name          string `json:"name"`
+	Payouts       int64  `json:"payouts"`
+	Orders        int64  `json:"orders"`
+	Rate          string `json:"payouts_per_100_orders" example:"11.20"`
+	Excess        Sum    `json:"excess" doc:"The part of its net amount that it would not have cost at the shop's rate"`
+	Reason        string `json:"reason" doc:"The most frequent reason of its payouts" example:"quality"`
+	ReasonPayouts int64  `json:"reason_payouts" doc:"Number of its payouts with that reason"`
 }

@@ -190,6 +190,7 @@ type Order struct {
 	Suspicions  []Suspicion   `json:"suspicions" doc:"Suspected duplicates of a refund and a payout" maxItems:"1000"`
 	Position    int64         `json:"as_of_position"`
 
+	Articles        *[]string `json:"articles,omitempty" doc:"Names of all its articles. item has as many as fit" maxItems:"100"`
 	OtherNumbers    *[]string `json:"other_numbers,omitempty" doc:"Numbers of its sub-orders and of the parts of a split. The totals include their payouts and refunds" maxItems:"400"`
 	TrackingNumbers *[]string `json:"tracking_numbers,omitempty" maxItems:"200"`
 	Parts           []string  `json:"parts,omitempty" doc:"Other numbers of the purchase that were orders of their own, and so may have payouts" maxItems:"500"`

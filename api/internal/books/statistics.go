@@ -41,9 +41,9 @@ type statisticsInput struct {
 	Agent    string    `query:"agent" maxLength:"128" doc:"Filter by the requesting agent"`
 	Currency string    `query:"currency" maxLength:"3"`
 	Since    time.Time `query:"since" doc:"Start with the date that each merchant's own time zone has at this time. The current time selects every merchant's today"`
-	Sales    bool      `query:"sales" doc:"By day or month: also add up the stored orders"`
+	Sales    bool      `query:"sales" doc:"By day or month: also add up the stored orders. By item they always are"`
 	Limit    int       `query:"limit" minimum:"1" maximum:"9000" default:"9000" doc:"By item, customer or rule: the number of groups to name, in the order of sort. The others share one row for each currency"`
-	Sort     string    `query:"sort" enum:"net,payouts" default:"net" doc:"By item or customer: rank by net amount or by number of payouts"`
+	Sort     string    `query:"sort" enum:"net,payouts,refused,orders,rate" default:"net" doc:"By item or customer: rank by net amount, or by number of payouts or refusals. By item also by orders, or by payouts per 100 orders, where articles with fewer than 3 of either come last"`
 	LastDays int       `query:"last_days" minimum:"0" maximum:"9000" doc:"So many days up to and including today, which is that of UTC for all merchants. Alternative to from and to"`
 	Compare  bool      `query:"compare" doc:"Also return the period before. A running period is compared with as many days as it has had"`
 }
@@ -58,8 +58,10 @@ func (s *Handlers) getStatistics(ctx context.Context, c *route.Call, in *statist
 		view = records.Name
 	}
 	switch {
-	case in.Sales && in.By != statistics.ByDay && in.By != statistics.ByMonth:
-		return nil, route.BadRequest("query.sales", "applies only to statistics by day or month")
+	case in.Sales && in.By != statistics.ByDay && in.By != statistics.ByMonth && in.By != report.ByItem:
+		return nil, route.BadRequest("query.sales", "applies only to statistics by day, month or item")
+	case (in.Sort == report.SortOrders || in.Sort == report.SortRate) && in.By != report.ByItem:
+		return nil, route.BadRequest("query.sort", "orders and rate apply only to statistics by item")
 	case !in.Since.IsZero() && (in.Sales || view == records.Name):
 		return nil, route.BadRequest("query.since", "does not apply to sales, or to statistics by item, customer or rule; use from")
 	case in.LastDays > 0 && from+to != "":
@@ -84,54 +86,65 @@ func (s *Handlers) getStatistics(ctx context.Context, c *route.Call, in *statist
 	if in.Agent != "" {
 		f.RequestedBy = "agent/" + in.Agent
 	}
-	body := types.Statistics{From: from, To: to}
+	var before *types.Comparison
 	if in.Compare {
-		if body.Before, err = comparison(from, to, now); err != nil {
-			return nil, err
-		}
-		earlier := f
-		earlier.From, earlier.To = body.Before.From, body.Before.To
-		if body.Before.Groups, _, err = s.groups(ctx, in, view, earlier); err != nil {
+		if before, err = comparison(from, to, now); err != nil {
 			return nil, err
 		}
 	}
-	if body.Groups, body.Position, err = s.groups(ctx, in, view, f); err != nil {
+	body, err := s.period(ctx, in, view, f)
+	if err != nil {
 		return nil, err
+	}
+	if before != nil {
+		f.From, f.To = before.From, before.To
+		earlier, err := s.period(ctx, in, view, f)
+		if err != nil {
+			return nil, err
+		}
+		before.Groups, body.Before = earlier.Groups, before
+		body.SalesFailed = body.SalesFailed || earlier.SalesFailed
 	}
 	return &query.Result[types.Statistics]{Position: body.Position, Body: body}, nil
 }
 
-// groups reads one period from a view, and returns the position that the view had.
-func (s *Handlers) groups(ctx context.Context, in *statisticsInput, view string, f statistics.Filter) (groups []types.StatisticsGroup, position int64, err error) {
-	var rows []report.Group
-	var asOf eventstore.Position
-	if view == records.Name {
-		rows, asOf, err = s.Reports.Groups(ctx, f, in.By, in.Sort, in.Limit)
-	} else {
-		rows, asOf, err = s.sumDays(ctx, f, in.By)
-	}
-	if err == nil && in.Sales {
-		rows, err = s.Reports.AddSales(ctx, f, in.By, rows)
+// period reads one period from a view. If the orders cannot be added up, it comes without them.
+func (s *Handlers) period(ctx context.Context, in *statisticsInput, view string, f statistics.Filter) (out types.Statistics, err error) {
+	var r report.Report
+	switch {
+	case in.By == report.ByItem:
+		r, err = s.Reports.Articles(ctx, f, in.Sort, in.Limit)
+	case view == records.Name:
+		r.Groups, r.AsOf, err = s.Reports.Groups(ctx, f, in.By, in.Sort, in.Limit)
+	default:
+		r.Groups, r.AsOf, err = s.sumDays(ctx, f, in.By)
+		if err == nil && in.Sales {
+			r.Groups, r.SalesError = s.Reports.AddSales(ctx, f, in.By, r.Groups)
+		}
 	}
 	if err != nil {
-		return nil, 0, query.ReportError(err)
+		return out, query.ReportError(err)
 	}
-	groups = make([]types.StatisticsGroup, len(rows))
-	for i, d := range rows {
+	if r.SalesError != nil {
+		s.Log.WarnContext(ctx, "api: statistics lack sales", "merchant", f.Merchant, "error", r.SalesError)
+	}
+	out = types.Statistics{From: f.From, To: f.To, Position: int64(r.AsOf), Rates: shopRates(r.Shops), SalesFailed: r.SalesError != nil}
+	out.Groups = make([]types.StatisticsGroup, len(r.Groups))
+	for i, d := range r.Groups {
 		of := func(t statistics.Tally) types.Tally {
 			return types.Tally{Count: t.Count, Sum: types.Sum(route.Money(t.Amount, d.Currency))}
 		}
-		groups[i] = types.StatisticsGroup{
+		out.Groups[i] = types.StatisticsGroup{
 			Group: d.Name, Others: d.Others,
 			Accepted: of(d.Accepted), Refused: of(d.Refused), Open: of(d.Open), Paid: of(d.Paid), Failed: of(d.Failed),
 			Cancelled: of(d.Cancelled), Rejected: of(d.Rejected), Expired: of(d.Expired), Returned: of(d.Returned), Automated: of(d.Automated),
-			Booked: query.BookedOf(&d.Day),
+			Booked: query.BookedOf(&d.Day), Article: articleRate(d.Article),
 		}
 		if d.Sales != nil {
-			groups[i].Sales = new(of(*d.Sales))
+			out.Groups[i].Sales = new(of(*d.Sales))
 		}
 	}
-	return groups, int64(asOf), nil
+	return out, nil
 }
 
 // sumDays adds up the statistics view.

@@ -217,7 +217,7 @@ func (s *Handlers) exporter(ctx context.Context, c *route.Call, q *types.ExportR
 func reportFilter(q *types.ExportRequest) query.ReportFilter {
 	return query.ReportFilter{
 		Item: q.Item, CustomerLabel: q.CustomerLabel, CustomerOf: q.CustomerOf, Without: q.Without, RequestedBy: q.RequestedBy, Booked: q.Booked,
-		DecidingRule: q.DecidingRule,
+		DecidingRule: q.DecidingRule, ItemContains: q.ItemContains,
 	}
 }
 

@@ -55,7 +55,7 @@ func (s *Handlers) describe(ctx context.Context, merchant, text string, o *types
 	if err != nil || len(found) == 0 {
 		return err
 	}
-	if o.Item, err = s.Privacy.Item(ctx, merchant, &found[0]); err != nil {
+	if o.Item, o.Articles, err = s.Privacy.Item(ctx, merchant, &found[0]); err != nil {
 		return err
 	}
 	if o.OtherNumbers, o.TrackingNumbers, err = s.Privacy.Numbers(ctx, merchant, &found[0]); err != nil {

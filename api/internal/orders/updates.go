@@ -15,6 +15,7 @@ import (
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/article"
 	"github.com/amends-ledger/amends/internal/format/person"
 	"github.com/amends-ledger/amends/internal/format/redact"
 	"github.com/amends-ledger/amends/internal/workflow/privacy"
@@ -151,7 +152,8 @@ func (s *Handlers) readPatch(ctx context.Context, c *route.Call, o *types.OrderP
 	if err != nil {
 		return err
 	}
-	p.Item, p.Digest = redact.Personal(o.Item, o.OrderNo), o.Digest
+	item := cmp.Or(article.Join(domain.Each(o.Articles)), o.Item)
+	p.Item, p.Digest = redact.Personal(item, o.OrderNo), o.Digest
 	if p.Facts = *facts; o.Merge == nil {
 		return nil
 	}

@@ -54,6 +54,8 @@ func ReadPayout(body []byte, q *types.PayoutRequest, key *string, room *OrderRoo
 			return r.once(13) && r.text(&q.PayeeOf, 64)
 		case "replaces":
 			return r.once(14) && r.text(&q.Replaces, 64)
+		case "article":
+			return r.once(15) && r.text(&q.Article, 200)
 		}
 		return false
 	})

@@ -68,6 +68,9 @@ func (s *Handlers) payoutCommand(ctx context.Context, c *route.Call, q *types.Pa
 	if o := terms.Order; q.Order == nil && o != nil && o.Total.Currency != m.Currency {
 		c.Veto = route.BadRequest("body.order_no", "the order is in "+string(o.Total.Currency)+", but the payout is in "+string(m.Currency)+"; both must be in the merchant's currency")
 	}
+	if err := s.tagArticle(ctx, c, q.Article, &terms); err != nil {
+		return nil, err
+	}
 	if payee := cmp.Or(q.Payee, q.PayeeOf); payee != "" {
 		said := *c.Said + "\x00" + payee // both were looked up
 		c.Said = &said

@@ -28,7 +28,7 @@ func (s *Reader) Order(ctx context.Context, c *route.Call, o *orders.Found) (typ
 	}
 	var err error
 	merchant := cmp.Or(o.Merchant, c.Merchant)
-	if out.Item, err = s.Privacy.Item(ctx, merchant, o); err != nil {
+	if out.Item, out.Articles, err = s.Privacy.Item(ctx, merchant, o); err != nil {
 		return out, err
 	}
 	if out.OtherNumbers, out.TrackingNumbers, err = s.Privacy.Numbers(ctx, merchant, o); err != nil {
@@ -144,6 +144,10 @@ func (s *Reader) Payout(ctx context.Context, r *records.Record) (types.Payout, e
 	if err != nil {
 		return types.Payout{}, err
 	}
+	article, err := s.Reports.Article(ctx, r)
+	if err != nil {
+		return types.Payout{}, err
+	}
 	payee, payeeID, err := s.Privacy.MaskedPayee(ctx, r.Merchant, r.Payee)
 	deciding := ""
 	if r.Status == string(domain.Refused) { // a refused retry may turn out to be a payout that a restore lost
@@ -158,8 +162,8 @@ func (s *Reader) Payout(ctx context.Context, r *records.Record) (types.Payout, e
 		OrderTotal: OptionalMoney(r.OrderTotal, r.Currency), OrderRefunded: OptionalMoney(r.OrderRefunded, r.Currency),
 		Replaces: r.Replaces, ReplacedBy: r.ReplacedBy, UnpaidSince: OptionalTime(r.UnpaidSince(s.Now())),
 		Revision: r.Revision, EventID: r.EventID, Position: r.Position, ProviderError: ProviderErrorOf(r), Recovered: Owed(r.Recovered, r.Currency),
-		DecidingRule: deciding,
-		BuyerNote:    redact.Evident(r.BuyerNote, r.OrderNo), RailNote: redact.Evident(r.RailNote, r.OrderNo), InternalNote: redact.Evident(r.InternalNote, r.OrderNo),
+		DecidingRule: deciding, Article: article,
+		BuyerNote: redact.Evident(r.BuyerNote, r.OrderNo), RailNote: redact.Evident(r.RailNote, r.OrderNo), InternalNote: redact.Evident(r.InternalNote, r.OrderNo),
 	}, err
 }
 

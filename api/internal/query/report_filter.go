@@ -21,7 +21,8 @@ import (
 
 // ReportFilter chooses the payouts behind a figure of the statistics.
 type ReportFilter struct {
-	Item          string `query:"item" maxLength:"512" doc:"Filter payouts by the exact item of their order"`
+	Item          string `query:"item" maxLength:"512" doc:"Filter payouts by the exact name of an article that they are for, or by the whole item of their order"`
+	ItemContains  string `query:"item_contains" maxLength:"512" doc:"Filter payouts by a part of an article's name, in either case"`
 	CustomerLabel string `query:"customer_label" maxLength:"16" doc:"Filter payouts by customer label"`
 	CustomerOf    string `query:"customer_of" maxLength:"128" doc:"Filter payouts by the customer of the stored order with this number"`
 	Without       string `query:"without" enum:"item,customer" doc:"Select the payouts that lack this"`
@@ -46,16 +47,19 @@ func (s *Reader) Narrow(ctx context.Context, f *records.Filter, by ReportFilter)
 		customers = slices.DeleteFunc(customers, func(c string) bool { return f.Customers != nil && !slices.Contains(f.Customers, c) })
 		f.Customers = append(customers, "nobody") // an empty list would choose all
 	}
-	var item *string
-	if by.Item != "" || by.Without == report.ByItem {
-		item = &by.Item
+	var item *report.ItemFilter
+	if by.Item != "" || by.ItemContains != "" || by.Without == report.ByItem {
+		item = &report.ItemFilter{Name: by.Item, Part: by.ItemContains}
 	} else if !by.Booked {
 		return nil, nil
 	}
 	days, whole := daysOf(f)
 	var about []string
-	if item != nil {
-		about = append(about, fmt.Sprintf("item %q", *item))
+	if by.Item != "" || by.Without == report.ByItem {
+		about = append(about, fmt.Sprintf("item %q", by.Item))
+	}
+	if by.ItemContains != "" {
+		about = append(about, fmt.Sprintf("item contains %q", by.ItemContains))
 	}
 	if by.Booked {
 		if !whole {

@@ -17,6 +17,7 @@ type ask struct {
 	order, amount, reason, customer, payee, entry, earlier, external string
 	buyerNote, railNote, internalNote                                string
 
+	article      string
 	replaces     string
 	newAccount   bool
 	additionalTo []string
@@ -36,6 +37,7 @@ func (a *app) requestCommand() *cobra.Command {
 	f.StringVar(&q.reason, "reason", "", "`reason`, such as price_difference, shipping, quality or other")
 	f.StringVar(&q.customer, "customer", "", "customer `account` (default from the order)")
 	f.StringVar(&q.payee, "payee", "", "`account` to pay, such as wechat:OPENID or bank:NUMBER, NAME (default from the order)")
+	f.StringVar(&q.article, "article", "", "`name` of the order's article that the payout is for (default all of them)")
 	f.StringVar(&q.entry, "entry", "cli", "entry `point` of the request, such as order_detail")
 	f.StringVar(&q.earlier, "earlier", "", "`number` of an earlier payout that this one intentionally repeats")
 	f.StringVar(&q.replaces, "replaces", "", "`number` of the unpaid payout that this one replaces (default one with the same order, amount and reason)")
@@ -68,7 +70,7 @@ func requestOf(s *call.Session, q ask) (types.PayoutRequest, error) {
 	m, err := s.Amount(q.amount)
 	return types.PayoutRequest{
 		Money: m, Reason: q.reason, Entry: q.entry, OrderNo: q.order, Customer: q.customer, Payee: q.payee, Earlier: strings.ToUpper(q.earlier), External: q.external,
-		BuyerNote: q.buyerNote, RailNote: q.railNote, InternalNote: q.internalNote,
+		BuyerNote: q.buyerNote, RailNote: q.railNote, InternalNote: q.internalNote, Article: q.article,
 		Replaces: q.replaces, NewAccount: q.newAccount, AdditionalTo: domain.Several(q.additionalTo),
 	}, err
 }

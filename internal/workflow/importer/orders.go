@@ -9,11 +9,11 @@ import (
 	"strings"
 	"time"
 	"unicode"
-	"unicode/utf8"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/article"
 	"github.com/amends-ledger/amends/internal/format/person"
 	"github.com/amends-ledger/amends/internal/format/sheet"
 	"github.com/amends-ledger/amends/internal/format/sheet/columns"
@@ -70,6 +70,7 @@ type Orders struct {
 	Currency     domain.Currency // of rows that name none; "" where nobody knows
 	policies     []domain.Policy // that payouts on the orders may be decided by
 	afterRefunds bool            // refunds are already deducted from the totals
+	joinedTitles bool            // see joinsTitles
 	unregistered string          // the merchant, if it is not registered
 	// apart are orders whose rows do not stand together, with the first line of each.
 	apart map[string]int
@@ -89,7 +90,7 @@ type fileOrder struct {
 	domain.OrderFacts
 	account string
 	payee   string
-	item    string
+	item    string // its articles
 	numbers otherNumbers
 	refund  refundStatus
 	shipped bool
@@ -102,13 +103,17 @@ type fileOrder struct {
 // Readable returns the errors that prevent reading a table of orders at all.
 func Readable(in *Table) error { return in.Err(noOrders) }
 
+func newOrders(in *Table) *Orders {
+	return &Orders{in: in, Zone: time.UTC, afterRefunds: in.TotalAfterRefunds(), joinedTitles: joinsTitles(in)}
+}
+
 // ReadOrders validates all orders of a table. It reads them in the time zone and currency of the
 // merchants, if those share one.
 func ReadOrders(ctx context.Context, api *client.Client, in *Table, merchants []string) (*Orders, error) {
 	if err := Readable(in); err != nil {
 		return nil, err
 	}
-	r := &Orders{in: in, Zone: time.UTC, afterRefunds: in.TotalAfterRefunds()}
+	r := newOrders(in)
 	zones, currencies, policies := map[string]bool{}, map[domain.Currency]bool{}, map[string]bool{}
 	for _, name := range merchants {
 		m, err := api.Merchant(name).Get(ctx)
@@ -191,7 +196,7 @@ func (r *Orders) read(row Row, before *fileOrder) (o fileOrder, ok bool) {
 	case o.ID == "":
 		return o, false
 	case part && row.Text("total") == "": // Shopify says the order's own only once
-		before.addItem(row.Text("item"))
+		r.addArticles(before, row.Text("item"))
 		before.refund.add(row.refundStatus())
 		before.numbers.add(row.otherNumbers())
 		if before.account == "" {
@@ -214,7 +219,7 @@ func (r *Orders) read(row Row, before *fileOrder) (o fileOrder, ok bool) {
 		o.keep = append(o.keep, "currency")
 	}
 	o.account, o.payee, o.Version = row.customer(), r.payee(row), row.OneLine("version")
-	o.addItem(row.Text("item"))
+	r.addArticles(&o, row.Text("item"))
 	o.numbers = row.otherNumbers()
 	o.shipped = row.hasShippingTime()
 	o.State = row.OneLine("state") // a policy may map the source's own words
@@ -275,21 +280,6 @@ func (r Row) customer() string {
 // notCancelled are what a yes-or-no column under the heading "Cancelled" says of a live order.
 var notCancelled = foldWords("no", "false", "否")
 
-// maxItem is the API's limit, in characters.
-const maxItem = 200
-
-// addItem lists one more article, as far as there is room.
-func (o *fileOrder) addItem(text string) {
-	text = strings.Join(strings.Fields(text), " ")
-	if strings.Contains(o.item, text) {
-		return
-	}
-	o.item = strings.TrimPrefix(o.item+"; "+text, "; ")
-	if utf8.RuneCountInString(o.item) > maxItem {
-		o.item = string([]rune(o.item)[:maxItem-1]) + "…"
-	}
-}
-
 // join adds another row of the same order. It is false where nobody can tell whether the rows
 // are parts of it, or say the same.
 func (o *fileOrder) join(part fileOrder, together string) bool {
@@ -298,7 +288,7 @@ func (o *fileOrder) join(part fileOrder, together string) bool {
 		o.State = part.State
 	}
 	o.PlacedAt, o.CompletedAt = cmp.Or(o.PlacedAt, part.PlacedAt), cmp.Or(o.CompletedAt, part.CompletedAt)
-	o.addItem(part.item)
+	o.addArticles(article.Split(part.item))
 	o.refund.add(part.refund)
 	o.numbers.add(part.numbers)
 	o.shipped = o.shipped || part.shipped

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/article"
 )
 
 // keepFirst collects the first orders of the file, with all their rows.
@@ -48,6 +49,11 @@ func (r *Orders) withStoredAmounts(row []PreviewCell, o *fileOrder) []PreviewCel
 		m := domain.Money{Minor: minor, Currency: o.Total.Currency}
 		row = slices.DeleteFunc(row, func(c PreviewCell) bool { return c.Field == field })
 		row = append(row, PreviewCell{Field: field, Taken: m.Amount() + " " + string(m.Currency)})
+	}
+	for i := range row {
+		if row[i].Field == "item" {
+			row[i].Taken = article.Summary(o.item)
+		}
 	}
 	set("total", total)
 	if o.Refunded.Currency != "" || listed > 0 {

@@ -47,15 +47,19 @@ func (r *Orders) MissingFacts() ([]string, error) {
 // orders of the other. No order is in two batches, so their sequence does not matter.
 const batchesAtOnce = 2
 
+// maxArticleBytes keeps a batch of orders with long lists of articles within the API's limit on a body.
+const maxArticleBytes = 1 << 20
+
 // batches sends orders while the next ones are read.
 type batches struct {
 	to       client.Merchant
 	done     OrderResult
 	progress func(stored int)
 
-	next     []types.OrderPut
-	sent     []chan storedBatch // oldest first
-	accepted bool               // the first batch is stored
+	next         []types.OrderPut
+	articleBytes int                // of next
+	sent         []chan storedBatch // oldest first
+	accepted     bool               // the first batch is stored
 }
 
 type storedBatch struct {
@@ -64,8 +68,12 @@ type storedBatch struct {
 }
 
 func (b *batches) add(ctx context.Context, o types.OrderPut) (err error) {
-	if len(b.next) == ordersAtOnce {
+	if len(b.next) == ordersAtOnce || b.articleBytes > maxArticleBytes {
+		b.articleBytes = 0
 		err = b.send(ctx)
+	}
+	for _, name := range domain.Each(o.Articles) {
+		b.articleBytes += len(name)
 	}
 	b.next = append(b.next, o)
 	return err
@@ -167,9 +175,10 @@ func (r *Orders) missingFacts() []string {
 func (r *Orders) request(o fileOrder, missing []string) types.OrderPut {
 	merge := &types.OrderMerge{Keep: slices.Concat(missing, o.keep), TotalAfterRefunds: r.afterRefunds, Refunds: r.refunds[o.ID]}
 	put := types.OrderPut{OrderNo: o.ID, Merge: merge, OrderFacts: types.OrderFacts{
-		State: o.State, Customer: o.account, Payee: o.payee, Item: o.item, Total: types.Money{Amount: o.Total.Amount(), Currency: string(o.Total.Currency)},
+		State: o.State, Customer: o.account, Payee: o.payee, Total: types.Money{Amount: o.Total.Amount(), Currency: string(o.Total.Currency)},
 		PlacedAt: optionalTime(o.PlacedAt), CompletedAt: optionalTime(o.CompletedAt), Version: o.Version, ChangedAt: optionalTime(o.ChangedAt),
 	}}
+	o.putArticles(&put.OrderFacts)
 	put.OtherNumbers = r.statedNumbers("other_numbers", o.numbers.other)
 	put.TrackingNumbers = r.statedNumbers("tracking_numbers", o.numbers.tracking)
 	// A refund in progress must not replace a stored state that blocks the order.

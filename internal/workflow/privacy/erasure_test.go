@@ -34,7 +34,7 @@ func TestValueIsOverwrittenWithItsLastHolder(t *testing.T) {
 		w.expect("stored item of "+no, w.stored("m1", no).Item, want)
 	}
 	for merchant, want := range map[string]string{"m1": "", "m2": "mug"} {
-		item, err := w.Item(w.ctx, merchant, w.stored(merchant, "shared"))
+		item, _, err := w.Item(w.ctx, merchant, w.stored(merchant, "shared"))
 		w.check(err)
 		w.expect("shared item at "+merchant, item, want)
 	}

@@ -5,6 +5,8 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/article"
 	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/orders"
 	"github.com/amends-ledger/amends/vault"
@@ -17,14 +19,14 @@ type itemEraser interface {
 	EraseItems(ctx context.Context, of []orders.Found) error
 }
 
-// Item is an order's item as a merchant may see it. A shared order keeps its item until all
+// Item is an order's item and its articles as a merchant may see them. A shared order keeps its item until all
 // merchants have erased the customer.
-func (s *Service) Item(ctx context.Context, merchant string, o *orders.Found) (string, error) {
-	err := s.CheckNotErased(ctx, merchant, o.Customer)
+func (s *Service) Item(ctx context.Context, merchant string, o *orders.Found) (item string, articles *[]string, err error) {
+	err = s.CheckNotErased(ctx, merchant, o.Customer)
 	if errors.Is(err, ErrErased) {
-		return "", nil
+		return "", nil, nil
 	}
-	return o.Item, err
+	return article.Summary(o.Item), domain.Several(article.Split(o.Item)), err
 }
 
 // Numbers are an order's other and tracking numbers, as a merchant may see them.

@@ -25,7 +25,16 @@ type fact struct {
 	*kind
 	position, minor int64 // position identifies the record
 	order, customer string
+	article         int64 // the request's tag
+
+	// Of an article's share:
+	origin  int  // the index of the whole fact
+	further bool // another share has counted it
 }
+
+func (f *fact) isPayment() bool { return f.category == wallet.CategoryPaid }
+
+func (f *fact) isRefusal() bool { return f.status == string(domain.Refused) }
 
 // kind is what many facts have in common.
 type kind struct {
@@ -45,7 +54,7 @@ type outcome struct {
 func (f *fact) addTo(d *statistics.Day) {
 	add := func(t *statistics.Tally) {
 		t.Amount += f.minor
-		if f.minor >= 0 { // a correction is not another recovery or return
+		if f.minor >= 0 && !f.further { // a correction is not another recovery or return
 			t.Count++
 		}
 	}
@@ -160,7 +169,7 @@ func (c *collector) read(column, from string, w projections.Where, into *string)
 	w.Is("requested_by", c.filter.RequestedBy)
 	var one fact
 	columns, fields := "b.requested_position, b.amount, "+column, []any{&one.position, &one.minor, into}
-	also := func(needed bool, column string, field *string) {
+	also := func(needed bool, column string, field any) {
 		if needed {
 			columns, fields = columns+", "+column, append(fields, field)
 		}
@@ -169,6 +178,7 @@ func (c *collector) read(column, from string, w projections.Where, into *string)
 	also(c.row.currency == "", "b.currency", &c.row.currency)
 	also(c.by == ByItem && c.row.merchant == "", "b.merchant", &c.row.merchant)
 	also(c.by == ByItem, "order_no", &one.order)
+	also(c.by == ByItem, "article", &one.article)
 	also(c.by == ByItem || c.by == ByCustomer, "customer", &one.customer)
 	var last kind
 	for _, err := range projections.Select(c.Reader, func(*struct{}) []any { return fields }, "SELECT "+columns+" FROM "+from+w.String(), w.Args...) {

@@ -3,6 +3,7 @@ package report
 import (
 	"cmp"
 	"context"
+	"math"
 	"slices"
 
 	"github.com/amends-ledger/amends/eventstore"
@@ -21,6 +22,9 @@ const (
 const (
 	SortNet     = "net"
 	SortPayouts = "payouts"
+	SortRefused = "refused"
+	SortOrders  = "orders" // only by item
+	SortRate    = "rate"   // likewise
 )
 
 // Group is a row of a report.
@@ -28,7 +32,8 @@ type Group struct {
 	Name   string // "" for what has no item, customer or refusing rule
 	Others int    // if not 0, the row adds up so many smaller groups, and has no name
 	statistics.Day
-	Sales *statistics.Tally // nil if they are not known
+	Sales   *statistics.Tally // nil if they are not known
+	Article *Article          // only by item
 }
 
 // rank is what a group is sorted by. Only the groups that are returned get a whole row, which is
@@ -36,11 +41,12 @@ type Group struct {
 type rank struct {
 	name, currency string
 	first          int64 // the figure that was asked for
-	net, refused   int64
+	net            int64
+	Article        // for any grouping
 	row            int
 }
 
-// Groups adds up a period by currency and by item, customer or rule: the highest figure named by
+// Groups adds up a period by currency and by customer or rule: the highest figure named by
 // sort first, then the most net paid, then the most refused. The named groups after the first limit
 // share one row for each currency.
 func (s Source) Groups(ctx context.Context, f statistics.Filter, by, sort string, limit int) ([]Group, eventstore.Position, error) {
@@ -48,22 +54,41 @@ func (s Source) Groups(ctx context.Context, f statistics.Filter, by, sort string
 	if err != nil {
 		return nil, 0, err
 	}
-	names, err := s.names(ctx, facts, by)
-	if err != nil {
-		return nil, 0, err
+	names := make([]string, len(facts))
+	for i, f := range facts {
+		names[i] = f.detail
+		if by == ByCustomer {
+			names[i] = f.customer
+		}
 	}
-	expected := 0
-	if by == ByCustomer { // most have one payout
-		expected = len(facts)
-	}
-	ranks, rankOf := rankGroups(facts, names, sort, expected)
-	sortFirst(ranks, limit)
 	var groups []Group
+	expected := len(facts) // most customers have one payout
 	if by == ByRule {
+		expected = 0
 		if groups, err = s.accepted(ctx, f); err != nil {
 			return nil, 0, err
 		}
 	}
+	ranks, rankOf := rankGroups(facts, names, expected)
+	groups = arrange(groups, ranks, sort, limit)
+	for i := range facts {
+		facts[i].addTo(&groups[rankOf[i].row].Day)
+	}
+	if by == ByCustomer {
+		for i := range groups {
+			groups[i].Name = person.Label(groups[i].Name)
+		}
+	}
+	sortRows(groups)
+	return groups, asOf, nil
+}
+
+// arrange adds the rows of some groups, without their figures, and tells each group its row.
+func arrange(groups []Group, ranks []*rank, sort string, limit int) []Group {
+	for _, r := range ranks {
+		r.first = r.figure(sort)
+	}
+	sortFirst(ranks, limit)
 	others := map[string]int{} // row by currency
 	for _, r := range ranks {
 		g := Group{Name: r.name, Day: statistics.Day{Currency: r.currency}}
@@ -78,22 +103,38 @@ func (s Source) Groups(ctx context.Context, f statistics.Filter, by, sort string
 			}
 			g.Name, g.Others, others[r.currency] = "", 1, r.row
 		}
-		if by == ByCustomer {
-			g.Name = person.Label(g.Name)
-		}
 		groups = append(groups, g)
 	}
-	for i := range facts {
-		facts[i].addTo(&groups[rankOf[i].row].Day)
-	}
+	return groups
+}
+
+// sortRows separates the currencies, and ends each with its others.
+func sortRows(groups []Group) {
 	slices.SortStableFunc(groups, func(a, b Group) int {
 		return cmp.Or(cmp.Compare(a.Currency, b.Currency), cmp.Compare(a.Others, b.Others))
 	})
-	return groups, asOf, nil
+}
+
+func (r *rank) figure(sort string) int64 {
+	switch sort {
+	case SortPayouts:
+		return r.Payouts
+	case SortRefused:
+		return r.Refused
+	case SortOrders:
+		return r.Orders
+	case SortRate:
+		rate := int64(r.Rate() * 1e6)
+		if min(r.Payouts, r.Orders) < minEvidence { // or one payout on one order would always lead
+			return math.MinInt64 + rate
+		}
+		return rate
+	}
+	return r.net
 }
 
 // rankGroups returns the groups, and the group of each fact.
-func rankGroups(facts []fact, names []string, sort string, expected int) (ranks, rankOf []*rank) {
+func rankGroups(facts []fact, names []string, expected int) (ranks, rankOf []*rank) {
 	known, rankOf := map[string]map[string]*rank{}, make([]*rank, len(facts))
 	ranks = make([]*rank, 0, expected)
 	var byName map[string]*rank
@@ -112,12 +153,9 @@ func rankGroups(facts []fact, names []string, sort string, expected int) (ranks,
 		}
 		var d statistics.Day
 		f.addTo(&d)
-		r.net, r.refused, rankOf[i] = r.net+d.BookedNet(), r.refused+d.Refused.Count, r
-		if sort == SortPayouts {
-			r.first += d.BookedPaid.Count
-		} else {
-			r.first = r.net
-		}
+		r.net += d.BookedNet()
+		r.count(f)
+		rankOf[i] = r
 	}
 	return ranks, rankOf
 }
@@ -142,7 +180,7 @@ func sortFirst(ranks []*rank, n int) {
 		if a.first != b.first {
 			return cmp.Compare(b.first, a.first)
 		}
-		return cmp.Or(cmp.Compare(b.net, a.net), cmp.Compare(b.refused, a.refused), cmp.Compare(a.name, b.name), cmp.Compare(a.currency, b.currency))
+		return cmp.Or(cmp.Compare(b.net, a.net), cmp.Compare(b.Refused, a.Refused), cmp.Compare(a.name, b.name), cmp.Compare(a.currency, b.currency))
 	})
 }
 
@@ -160,43 +198,20 @@ func (s Source) accepted(ctx context.Context, f statistics.Filter) (groups []Gro
 	return groups, err
 }
 
-// names returns the group of each fact.
-func (s Source) names(ctx context.Context, facts []fact, by string) ([]string, error) {
-	if by == ByItem {
-		return s.items(ctx, len(facts), func(i int) (merchant, order, customer string) {
-			return facts[i].merchant, facts[i].order, facts[i].customer
-		})
-	}
-	names := make([]string, len(facts))
-	for i, f := range facts {
-		if names[i] = f.detail; by == ByCustomer {
-			names[i] = f.customer
-		}
-	}
-	return names, nil
-}
-
-// Select returns the records behind a figure: those with money booked in the
-// period, or else those requested in it. An item, if not nil, narrows them.
-func (s Source) Select(ctx context.Context, f statistics.Filter, booked bool, item *string) (*Selected, error) {
+// Select returns the records behind a figure: those with money booked in the period, or else those
+// requested in it. An item filter, if not nil, narrows them to their articles' shares.
+func (s Source) Select(ctx context.Context, f statistics.Filter, booked bool, item *ItemFilter) (*Selected, error) {
 	by := ""
 	if item != nil {
 		by = ByItem
 	}
 	facts, _, err := s.facts(ctx, f, by)
 	facts = slices.DeleteFunc(facts, func(f fact) bool { return booked && f.category == "" || !booked && f.status == "" })
-	var items []string
 	if err == nil && item != nil {
-		items, err = s.names(ctx, facts, ByItem)
+		facts, err = s.selectShares(ctx, facts, item)
 	}
 	if err != nil {
 		return nil, err
 	}
-	selected := &Selected{facts: facts[:0]}
-	for i := range facts {
-		if item == nil || items[i] == *item {
-			selected.facts = append(selected.facts, facts[i])
-		}
-	}
-	return selected, nil
+	return &Selected{facts: facts}, nil
 }

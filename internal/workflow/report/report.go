@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/article"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/orders"
 	"github.com/amends-ledger/amends/projections"
@@ -17,9 +18,10 @@ import (
 
 // Orders is a store of orders that reports can read.
 type Orders interface {
-	Items(ctx context.Context, merchant string, numbers []string) ([]string, error)
+	SalesOf(ctx context.Context, merchant string, numbers []string) ([]orders.Sale, error)
 	Search(ctx context.Context, q orders.Query) ([]orders.Found, error)
-	Sales(ctx context.Context, merchants []string, from, to time.Time, visit func(orders.Sale)) error
+	SalesByDay(ctx context.Context, merchants []string, from, to time.Time, visit func(orders.Sale)) error
+	SalesByItem(ctx context.Context, merchants []string, from, to time.Time, visit func(orders.Sale)) error
 }
 
 // Source is what reports are read from.
@@ -45,12 +47,43 @@ func New(l *ledger.Ledger, views *projections.DB, v *vault.Vault, store orders.S
 
 // Items returns the item of each record's order, or "".
 func (s Source) Items(ctx context.Context, of []records.Record) ([]string, error) {
-	return s.items(ctx, len(of), func(i int) (merchant, order, customer string) { return of[i].Merchant, of[i].OrderNo, of[i].Customer })
+	sales, err := s.salesOf(ctx, len(of), func(i int) (merchant, order, customer string) { return of[i].Merchant, of[i].OrderNo, of[i].Customer })
+	items := make([]string, len(sales))
+	for i := range sales {
+		items[i] = article.Summary(sales[i].Item)
+	}
+	return items, err
 }
 
-// items leaves out those of erased customers, which a shared order keeps for the other merchants.
-func (s Source) items(ctx context.Context, n int, at func(i int) (merchant, order, customer string)) ([]string, error) {
-	all, byMerchant := make([]string, n), map[string][]int{}
+// StoredItem returns the whole item of an order, or "".
+func (s Source) StoredItem(ctx context.Context, merchant, orderNo string) (string, error) {
+	if s.Orders == nil || merchant == "" || orderNo == "" {
+		return "", nil
+	}
+	found, err := s.Orders.Search(ctx, orders.Query{Merchant: merchant, Number: orderNo, Limit: 1})
+	if err != nil || len(found) == 0 {
+		return "", err
+	}
+	return found[0].Item, nil
+}
+
+// Article returns the name of the article that a record's request named, or "".
+func (s Source) Article(ctx context.Context, r *records.Record) (string, error) {
+	if r.Article == 0 {
+		return "", nil
+	}
+	erased, err := s.Vault.At(r.Merchant).Erased(ctx, []string{r.Customer})
+	if err != nil || erased[0] {
+		return "", err
+	}
+	item, err := s.StoredItem(ctx, r.Merchant, r.OrderNo)
+	return article.Named(item, r.OrderNo, int(r.Article)), err
+}
+
+// salesOf looks up orders. It leaves out those of erased customers, whose items a shared order
+// keeps for the other merchants.
+func (s Source) salesOf(ctx context.Context, n int, at func(i int) (merchant, order, customer string)) ([]orders.Sale, error) {
+	all, byMerchant := make([]orders.Sale, n), map[string][]int{}
 	for i := range n {
 		if merchant, order, _ := at(i); merchant != "" && order != "" && s.Orders != nil {
 			byMerchant[merchant] = append(byMerchant[merchant], i)
@@ -61,7 +94,7 @@ func (s Source) items(ctx context.Context, n int, at func(i int) (merchant, orde
 		for j, i := range indexes {
 			_, numbers[j], customers[j] = at(i)
 		}
-		items, err := s.Orders.Items(ctx, merchant, numbers)
+		sales, err := s.Orders.SalesOf(ctx, merchant, numbers)
 		if err != nil {
 			return nil, err
 		}
@@ -71,7 +104,7 @@ func (s Source) items(ctx context.Context, n int, at func(i int) (merchant, orde
 		}
 		for j, i := range indexes {
 			if !erased[j] {
-				all[i] = items[j]
+				all[i] = sales[j]
 			}
 		}
 	}

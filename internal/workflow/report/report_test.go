@@ -2,6 +2,7 @@ package report
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -38,7 +39,8 @@ func check(t testing.TB, err error) {
 // rig is a Source and the writer of its orders, which in PostgreSQL is another node.
 type rig struct {
 	Source
-	store *orders.File
+	store   *orders.File
+	address string // of the orders in PostgreSQL
 }
 
 func newRig(t testing.TB, postgres bool) *rig {
@@ -58,6 +60,7 @@ func newRig(t testing.TB, postgres bool) *rig {
 		return r
 	}
 	address := projtest.PostgresURL(t)
+	r.address = address
 	node := func() *orders.File {
 		db, err := pgsql.OpenShared(t.Context(), address)
 		check(t, err)
@@ -109,7 +112,12 @@ func order(no, item string, minor int64, at time.Time) orders.Patch {
 
 func (r *rig) groups(t testing.TB, f statistics.Filter, by string, limit int) []Group {
 	t.Helper()
-	if by == ByItem || by == ByCustomer || by == ByRule {
+	if by == ByItem {
+		found, err := r.Articles(t.Context(), f, SortNet, limit)
+		check(t, errors.Join(err, found.SalesError))
+		return found.Groups
+	}
+	if by == ByCustomer || by == ByRule {
 		groups, _, err := r.Groups(t.Context(), f, by, "net", limit)
 		check(t, err)
 		return groups
@@ -142,7 +150,7 @@ func TestGroupsAddUp(t *testing.T) {
 		log, merchants := r.play(t, 3, 1500)
 		var stored []orders.Patch
 		for i := 0; i < 200; i += 2 {
-			stored = append(stored, order(fmt.Sprint("o-", i), fmt.Sprint("item ", i%7), 100, time.Time{}))
+			stored = append(stored, order(fmt.Sprint("o-", i), fmt.Sprintf("item %d; item %d", i%7, i%3), 100, time.Time{}))
 		}
 		r.put(t, "", stored...)
 		days, cut := r.groups(t, statistics.Filter{}, statistics.ByDay, 0), false

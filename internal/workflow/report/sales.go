@@ -26,36 +26,42 @@ func (s slot) month() slot { return slot{s.name[:monthLength], s.currency} }
 // AddSales sets the sales of groups by day or month, and adds the groups that have only sales.
 // A month's sales are known if it has stored orders, none of which was fetched or could be another
 // merchant's, and if every merchant that paid in the period stores its orders.
+// After an error it returns the groups as they were.
 func (s Source) AddSales(ctx context.Context, f statistics.Filter, by string, groups []Group) ([]Group, error) {
 	if s.Orders == nil {
 		return groups, nil
 	}
-	placed, alone, err := s.placed(ctx, f)
+	ctx, cancel := salesContext(ctx)
+	defer cancel()
+	periods, err := s.salesPeriods(ctx, f)
 	if err != nil {
-		return nil, err
+		return groups, err
 	}
 	sales, known := map[slot]statistics.Tally{}, map[slot]bool{}
-	policies := map[string]*domain.Policy{"": {}}
-	for k, t := range placed {
-		if policies[k.merchant] == nil {
-			if policies[k.merchant], err = s.Policy(ctx, k.merchant); err != nil {
-				return nil, err
+	for _, p := range periods {
+		placed, err := s.placed(ctx, p)
+		if err != nil {
+			return groups, err
+		}
+		for k, t := range placed {
+			if f.Currency != "" && k.currency != f.Currency {
+				continue
 			}
-		}
-		doubtful := k.fetched || k.merchant == "" && f.Merchant != "" && !alone
-		if _, seen := known[k.month()]; !seen || doubtful {
-			known[k.month()] = !doubtful
-		}
-		if by == statistics.ByMonth {
-			k.slot = k.month()
-		}
-		if state, _ := policies[k.merchant].ReadOrderState(k.state); state != domain.OrderCancelled && state != domain.OrderBeforePayment {
-			sales[k.slot] = statistics.Tally{Count: sales[k.slot].Count + t.Count, Amount: sales[k.slot].Amount + t.Amount}
+			doubtful := k.fetched || p.doubtful
+			if _, seen := known[k.month()]; !seen || doubtful {
+				known[k.month()] = !doubtful
+			}
+			if by == statistics.ByMonth {
+				k.slot = k.month()
+			}
+			if p.isSale(k.state) {
+				sales[k.slot] = statistics.Tally{Count: sales[k.slot].Count + t.Count, Amount: sales[k.slot].Amount + t.Amount}
+			}
 		}
 	}
 	incomplete, err := s.incomplete(ctx, f)
 	if err != nil {
-		return nil, err
+		return groups, err
 	}
 	maps.DeleteFunc(known, func(month slot, _ bool) bool { return incomplete[month.currency] })
 	for i := range groups {
@@ -92,53 +98,95 @@ func (s Source) incomplete(ctx context.Context, f statistics.Filter) (map[string
 	return currencies, err
 }
 
+// salesContext limits adding up sales to a part of the time that is left, so that a report can
+// still come without them, also beside the period before.
+func salesContext(ctx context.Context) (context.Context, context.CancelFunc) {
+	deadline, limited := ctx.Deadline()
+	if !limited {
+		return context.WithCancel(ctx)
+	}
+	return context.WithTimeout(ctx, time.Until(deadline)/2)
+}
+
 // orderKind is what the orders of a day are added up by.
 type orderKind struct {
 	slot
-	merchant, state string
-	fetched         bool
+	state   string
+	fetched bool
 }
 
-// placed adds up the period's orders by local day. alone reports whether the ledger has one merchant.
-func (s Source) placed(ctx context.Context, f statistics.Filter) (sums map[orderKind]*statistics.Tally, alone bool, err error) {
+// placed adds up a merchant's orders by local day.
+func (s Source) placed(ctx context.Context, p salesPeriod) (map[orderKind]*statistics.Tally, error) {
+	sums := map[orderKind]*statistics.Tally{}
+	var last orderKind // most orders are like the one before
+	var t *statistics.Tally
+	day, dayNumber := "", int64(-1)
+	err := s.Orders.SalesByDay(ctx, []string{p.merchant}, p.from, p.to, func(o orders.Sale) {
+		local := o.PlacedAt.In(p.from.Location())
+		if _, offset := local.Zone(); (local.Unix()+int64(offset))/secondsPerDay != dayNumber {
+			day, dayNumber = local.Format(time.DateOnly), (local.Unix()+int64(offset))/secondsPerDay
+		}
+		if k := (orderKind{slot{day, string(o.Total.Currency)}, o.State, o.Fetched}); k != last {
+			if sums[k] == nil {
+				sums[k] = &statistics.Tally{}
+			}
+			last, t = k, sums[k]
+		}
+		t.Count, t.Amount = t.Count+o.Orders, t.Amount+o.Total.Minor
+	})
+	return sums, err
+}
+
+// salesPeriod is a report's period for one merchant's orders, or for the shared ones.
+type salesPeriod struct {
+	merchant string
+	from, to time.Time // in its time zone
+	doubtful bool      // the orders could be another merchant's
+	policy   *domain.Policy
+	states   map[string]bool // the answers of isSale
+}
+
+func (p salesPeriod) isSale(state string) bool {
+	sale, known := p.states[state]
+	if !known {
+		sale = p.policy.IsSale(state)
+		p.states[state] = sale
+	}
+	return sale
+}
+
+func (s Source) salesPeriods(ctx context.Context, f statistics.Filter) (all []salesPeriod, err error) {
 	f.From, f.To = max(f.From, firstDay), cmp.Or(f.To, lastDay)
 	span, err := spanOf(f)
 	if err != nil {
-		return nil, false, err
+		return nil, err
 	}
 	zones, alone, err := s.zones(ctx, f.Merchant)
 	if err != nil {
-		return nil, false, err
+		return nil, err
 	}
-	sums = map[orderKind]*statistics.Tally{}
 	for name, merchants := range zones {
 		zone, err := time.LoadLocation(name)
 		if err != nil {
-			return nil, false, err
+			return nil, err
 		}
 		from, to := span.In(zone)
-		var last orderKind // most orders are like the one before
-		var t *statistics.Tally
-		day, dayNumber := "", int64(-1)
-		err = s.Orders.Sales(ctx, merchants, from, to, func(o orders.Sale) {
-			local := o.PlacedAt.In(zone)
-			if _, offset := local.Zone(); (local.Unix()+int64(offset))/secondsPerDay != dayNumber {
-				day, dayNumber = local.Format(time.DateOnly), (local.Unix()+int64(offset))/secondsPerDay
+		for _, merchant := range merchants {
+			p := salesPeriod{merchant: merchant, from: from.In(zone), to: to, policy: &domain.Policy{}, states: map[string]bool{}}
+			p.doubtful = merchant == "" && f.Merchant != "" && !alone
+			reader := merchant
+			if alone { // the shared orders are its own
+				reader = merchants[len(merchants)-1]
 			}
-			if k := (orderKind{slot{day, string(o.Total.Currency)}, o.Merchant, o.State, o.Fetched}); k != last {
-				if sums[k] == nil {
-					sums[k] = &statistics.Tally{}
+			if reader != "" {
+				if p.policy, err = s.Policy(ctx, reader); err != nil {
+					return nil, err
 				}
-				last, t = k, sums[k]
 			}
-			t.Count, t.Amount = t.Count+1, t.Amount+o.Total.Minor
-		})
-		if err != nil {
-			return nil, false, err
+			all = append(all, p)
 		}
 	}
-	maps.DeleteFunc(sums, func(k orderKind, _ *statistics.Tally) bool { return f.Currency != "" && k.currency != f.Currency })
-	return sums, alone, nil
+	return all, nil
 }
 
 // zones lists one merchant, or all, by time zone. Shared orders count in the first one's.

@@ -24,6 +24,7 @@ type Story struct {
 	Record
 	Failures []domain.Failure `json:"failures,omitempty"` // of a refused request, all of them
 	Figures  string           `json:"figures,omitempty"`  // of a payout that awaits approval, for approve --figures
+	Article  string           `json:"article,omitempty"`
 	Events   []step           `json:"events"`
 
 	unsent   *types.Unsent   // for people: why no code counts
@@ -88,7 +89,7 @@ func Of(ctx context.Context, s *call.Session, r *types.Payout) (Story, error) {
 	if err != nil {
 		return Story{}, err
 	}
-	out := Story{Record: RecordOf(s.Call, r)}
+	out := Story{Record: RecordOf(s.Call, r), Article: r.Article}
 	if r.Status == string(domain.AwaitingApproval) && (s.Call.Format == print.AsJSON || s.Call.Format == print.AsJSONL) {
 		now, err := s.Merchant(r.Merchant).Payout(ctx, r.PayoutNo)
 		if err != nil {
@@ -187,6 +188,7 @@ func Tell(c *call.Call, w io.Writer, s Story) error {
 		{Key: "payee", Title: "payee", Value: func(s Story) string { return explain.Payee(c.Lang(), s.Payee, domain.PayeeOrigin(s.PayeeOrigin)) }},
 		{Key: "external", Title: "external ref", Value: func(s Story) string { return s.External }},
 		{Key: "entry", Title: "entry", Kind: explain.Entry, Value: func(s Story) string { return s.Entry }},
+		{Key: "article", Title: "article", Value: func(s Story) string { return s.Article }},
 		{Key: "buyer_note", Title: "buyer note", Value: func(s Story) string { return s.BuyerNote }},
 		{Key: "rail_note", Title: "rail note", Value: func(s Story) string { return s.RailNote }},
 		{Key: "internal_note", Title: "internal note", Value: func(s Story) string { return s.InternalNote }},
