@@ -2,6 +2,7 @@ package cli
 
 import (
 	"context"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -33,6 +34,11 @@ type outcomeCount struct {
 	Automated tally  `json:"automated"`
 	Others    int    `json:"others,omitempty"`
 	Sales     tally  `json:"sales,omitzero"`
+
+	Article  types.ArticleRate `json:"article,omitzero"`
+	ShopRate string            `json:"shop_payouts_per_100_orders,omitempty"`
+	Excess   string            `json:"unusual_excess,omitempty"`
+	Reason   string            `json:"unusual_reason,omitempty"`
 }
 
 // booked is the money that moved on the selected days, whenever it was requested.
@@ -88,11 +94,17 @@ func outcomeColumns(by string, sales bool) []print.Column[outcomeCount] {
 	add("booked_recovered", "recovered", amountOnly, func(c outcomeCount) tally { return c.Booked.Recovered })
 	all = append(all, column{Key: "booked_net", Title: "net", Right: true, Value: func(c outcomeCount) string { return c.Booked.Net }})
 	add("automated", "automated", countOnly, func(c outcomeCount) tally { return c.Automated })
-	if sales {
+	if sales && by != report.ByItem {
 		add("sales", "sales", amountOnly, func(c outcomeCount) tally { return c.Sales })
 	}
 	if by == report.ByItem || by == report.ByCustomer {
 		all = append(all, column{Key: "others", Title: "other groups", Right: true, Value: func(c outcomeCount) string { return print.Number(int64(c.Others)) }})
+	}
+	if by == report.ByItem {
+		for i := range all { // only a payout's first article counts it, so these would mislead people
+			all[i].Wide = !slices.Contains([]string{"group", "currency", "booked_paid_amount", "booked_net"}, all[i].Key)
+		}
+		all = append(all, articleColumns()...)
 	}
 	return all
 }
@@ -117,13 +129,15 @@ func (a *app) statsCommand() *cobra.Command {
 			"The amounts paid, returned, recovered and net (booked_* in CSV) count on the day they were booked. They\n" +
 			"equal those of amends wallet period, and never change once the day is over.\n\n" +
 			"Items, customers and rules are sorted by net amount, then by refusals. An empty group has the requests\n" +
-			"without one. Groups beyond --limit share a last row, so that the rows always add up.",
+			"without one. Groups beyond --limit share a last row, so that the rows always add up.\n\n" +
+			"By item, each article has a row. A payout that names none is shared equally among its order's articles.\n" +
+			"Where the orders are known, the rows have payouts per 100 orders, and the unusual articles are named.",
 	}
 	flags := cmd.Flags()
 	flags.StringVar(&by, "by", "day", "group by this `field`: "+groupingNames)
 	flags.BoolVar(&f.Sales, "sales", false, "by day or month, also add up the stored orders")
 	flags.IntVar(&f.Limit, "limit", 0, "list at most this `number` of items or customers (default 9000)")
-	flags.StringVar(&f.Sort, "sort", "", "rank items or customers by this `figure`: net (default) or payouts")
+	flags.StringVar(&f.Sort, "sort", "", "rank items or customers by this `figure`: net (default), payouts or refused; items also by orders or rate")
 	flags.IntVar(&f.LastDays, "last-days", 0, "cover this `number` of days, up to and including today")
 	flags.BoolVar(&f.Compare, "compare", false, "print the period's totals beside those of the same days before")
 	when.DayFlags(cmd, "only requests made and money booked ")
@@ -165,8 +179,11 @@ func (a *app) statsCommand() *cobra.Command {
 						g.Group = a.Words.Say("report.others", "n", g.Others)
 					}
 				}
-				all = append(all, outcomeCountOf(&g))
+				row := outcomeCountOf(&g)
+				row.addRates(&g, found.Rates)
+				all = append(all, row)
 			}
+			defer a.noteSales(&found)
 			return print.Listing[outcomeCount]{
 				Name: "stats", Columns: outcomeColumns(by, f.Sales), Rows: print.Each(all), Empty: a.Words.Say("none.payouts"),
 			}.Show(&a.Printer)
