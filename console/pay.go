@@ -120,7 +120,7 @@ func (p *payView) confirmExempt(v *visit, q types.PayoutRequest) error {
 	}
 	return v.confirm(confirmation{Action: action, Amount: &q.Money, Payout: payee, Facts: slices.Concat(v.typedAccount(), []keyValue{
 		v.fact("order_no", q.OrderNo),
-		{v.say("upload.field.item"), p.Order.Item},
+		{v.say("upload.field.item"), cmp.Or(q.Article, p.Order.Item)},
 		v.fact("customer_account", cmp.Or(q.Customer, p.Order.Customer)), v.fact("reason", v.reason(q.Reason)), v.fact("replaces", q.Replaces),
 	})})
 }
@@ -147,6 +147,8 @@ type payView struct {
 	Unit                                    *types.Money // has the currency of the amount
 	Account                                 accountFields
 	Amount, Reason, BuyerNote, InternalNote string
+	Article                                 string   // chosen; "" is the whole order
+	Articles                                []string // of the order, if it has several
 	Reasons                                 []reasonOption
 	Case                                    string      // the dispute case that this payout follows up
 	Photos                                  *photosView // nil if the user cannot attach any
@@ -175,7 +177,7 @@ type payView struct {
 func (v *visit) payView() *payView {
 	view := &payView{
 		Form: v.newForm(), OrderNo: pasted.Visible(v.FormValue("order")), Entry: v.FormValue("entry"), Amount: strings.TrimSpace(v.FormValue("amount")),
-		Reason: v.FormValue("reason"), BuyerNote: v.FormValue("buyer_note"), InternalNote: v.FormValue("internal_note"),
+		Reason: v.FormValue("reason"), Article: v.FormValue("article"), BuyerNote: v.FormValue("buyer_note"), InternalNote: v.FormValue("internal_note"),
 		Customer: pasted.Visible(v.FormValue("customer_account")), Several: v.can("batch-payouts"), Sent: v.Method == http.MethodPost,
 		MayAdd: v.can("put-orders"), External: strings.TrimSpace(v.FormValue("external")), InPanel: v.panel != nil, Photos: v.photosView(),
 	}
@@ -226,6 +228,9 @@ func (p *payView) prepare(v *visit) error {
 			return err
 		}
 	}
+	if articles := domain.Each(order.Articles); len(articles) > 1 {
+		p.Articles = articles
+	}
 	p.Compensated = v.compensated(p.OrderNo)
 	reasons, err := v.allowedReasons()
 	if err != nil {
@@ -257,6 +262,9 @@ func (p *payView) request(v *visit) (types.PayoutRequest, error) {
 	q := types.PayoutRequest{
 		OrderNo: p.OrderNo, Entry: p.Entry, Reason: p.Reason, BuyerNote: p.BuyerNote, InternalNote: p.InternalNote,
 		Earlier: domain.PayoutOfDispute(p.Case), External: p.External,
+	}
+	if slices.Contains(p.Articles, p.Article) { // an import may have renamed it meanwhile, which must not stop the payout
+		q.Article = p.Article
 	}
 	if err := p.relation.complete(v, &q); err != nil {
 		return q, err

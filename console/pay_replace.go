@@ -110,6 +110,7 @@ func (p *payView) payoutOfOrder(v *visit, no string) (*types.Payout, error) {
 
 func (p *payView) refill(v *visit, was *types.Payout) {
 	p.Amount, p.Reason = was.Money.Amount, was.Reason
+	p.Article = was.Article
 	p.Failure = cmp.Or(v.stoppingRule(was.Rejection), was.Rejection, v.failure(cmp.Or(was.DecidingRule, was.FailureCode), was.ProviderError))
 	p.BuyerNote, p.InternalNote, p.External = was.BuyerNote, was.InternalNote, was.External
 }

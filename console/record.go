@@ -142,7 +142,7 @@ func (v *visit) recordView(no string) (*recordView, error) {
 	view.Warnings = v.warnings(&p)
 	if p.OrderNo != "" { // a stored order: opening a payout must not depend on the shop's server
 		if found, _ := v.merchant.SearchOrders(v.Context(), p.OrderNo, client.Page{Limit: 1}); len(found.Orders) > 0 && found.Orders[0].OrderNo == p.OrderNo {
-			view.Goods = found.Orders[0].Item
+			view.Goods = cmp.Or(p.Article, found.Orders[0].Item)
 		}
 	}
 	tasks, _ := v.whatWaits() // the menu reports a failure

@@ -21,17 +21,17 @@ type recordFilter struct {
 	Least, Most      string // amounts
 	Search, Customer string
 
-	Item, Label string
-	Unpaid      string // not empty: only payouts whose customer is still unpaid
+	ItemPart, Label string
+	Unpaid          string // not empty: only payouts whose customer is still unpaid
 	// Links set these; the form only passes them on.
-	Rule, Requester, Without, CustomerOf, Booked, Currency string
+	Item, Rule, Requester, Without, CustomerOf, Booked, Currency string
 }
 
 // places are the fields by their names in the address.
 func (f *recordFilter) places() map[string]*string {
 	return map[string]*string{
 		"month": &f.Month, "from": &f.From, "to": &f.To, "reason": &f.Reason, "agent": &f.Agent, "least": &f.Least, "most": &f.Most,
-		"search": &f.Search, "customer": &f.Customer, "item": &f.Item, "label": &f.Label, "unpaid": &f.Unpaid,
+		"search": &f.Search, "customer": &f.Customer, "item": &f.Item, "item_part": &f.ItemPart, "label": &f.Label, "unpaid": &f.Unpaid,
 		"rule": &f.Rule, "requester": &f.Requester, "without": &f.Without, "customer_of": &f.CustomerOf, "booked": &f.Booked, "currency": &f.Currency,
 	}
 }
@@ -89,7 +89,7 @@ func (f *recordFilter) query() string {
 // Linked are the filters that the form has no fields for.
 func (f *recordFilter) Linked() []hidden {
 	return slices.DeleteFunc(f.Fields(), func(h hidden) bool {
-		return !slices.Contains([]string{"rule", "requester", "without", "customer_of", "booked", "currency"}, h.Name)
+		return !slices.Contains([]string{"item", "rule", "requester", "without", "customer_of", "booked", "currency"}, h.Name)
 	})
 }
 
@@ -118,7 +118,7 @@ func (f *recordFilter) applied(v *visit) (all []choice) {
 
 // More tells whether something is chosen that the first line does not show.
 func (f *recordFilter) More() bool {
-	return f.Agent+f.Least+f.Most+f.Customer != "" || len(f.Linked()) == 0 && f.Month+f.From+f.To+f.Reason+f.Item != ""
+	return f.Agent+f.Least+f.Most+f.Customer+f.ItemPart != "" || len(f.Linked()) == 0 && f.Month+f.From+f.To+f.Reason != ""
 }
 
 // Any tells whether anything is chosen.
@@ -137,7 +137,7 @@ func (f *recordFilter) ask(v *visit) (client.PayoutFilter, error) {
 	out := client.PayoutFilter{
 		On: client.Days{Month: f.Month, From: f.From}, Statuses: f.Status, Agent: f.Agent, Search: f.Search, Customer: f.Customer,
 		Item: f.Item, CustomerLabel: f.Label, CustomerOf: f.CustomerOf, Without: f.Without, RequestedBy: f.Requester, Booked: f.Booked != "",
-		DecidingRule: f.Rule, Currency: f.Currency, Unpaid: f.Unpaid != "",
+		DecidingRule: f.Rule, Currency: f.Currency, Unpaid: f.Unpaid != "", ItemContains: f.ItemPart,
 	}
 	if f.Reason != "" {
 		out.Reasons = []string{f.Reason}
@@ -182,7 +182,7 @@ func (f *recordFilter) export(v *visit, format string) (types.ExportRequest, err
 		Agent: of.Agent, Search: of.Search, Customer: of.Customer, Currency: of.Currency, MinAmount: of.MinAmount, MaxAmount: of.MaxAmount,
 		LocalFrom: of.On.From, LocalTo: of.On.To, DecidingRule: of.DecidingRule,
 		Item: of.Item, CustomerLabel: of.CustomerLabel, CustomerOf: of.CustomerOf, Without: of.Without, RequestedBy: of.RequestedBy, Booked: of.Booked,
-		Unpaid: of.Unpaid,
+		Unpaid: of.Unpaid, ItemContains: of.ItemContains,
 	}
 	return q, err
 }

@@ -22,6 +22,7 @@ type reportSum struct {
 	bookedSum
 	requests, refused, refusedAmount int64
 	sales, orders, netOfSales        int64 // of the groups whose sales are known
+	salesFailed                      bool
 }
 
 func sumGroups(groups ...types.StatisticsGroup) (s reportSum) {
@@ -61,14 +62,16 @@ type headline struct {
 	Before, Change    string
 }
 
-// groups reads the statistics of a period. A limit of 0 is the API's.
-func (r *reportView) groups(v *visit, p period, by string, limit int) ([]types.StatisticsGroup, error) {
-	f := client.StatisticsFilter{By: by, From: p.From(), To: p.To(), Currency: r.Currency, Sales: byTime(by), Limit: limit, Sort: r.Sort}
+// statistics reads a period. A limit of 0 is the API's.
+func (r *reportView) statistics(v *visit, p period, by string, limit int) (types.Statistics, error) {
+	f := client.StatisticsFilter{By: by, From: p.From(), To: p.To(), Currency: r.Currency, Sales: byTime(by), Limit: limit}
+	if rankedByAPI(by) {
+		f.Sort = r.Sort
+	}
 	if by == "agent" {
 		f.By = "requested_by"
 	}
-	all, err := v.covered().Statistics(v.Context(), f)
-	return all.Groups, err
+	return v.covered().Statistics(v.Context(), f)
 }
 
 func byTime(by string) bool { return by == "day" || by == "month" }
@@ -78,17 +81,18 @@ func (r *reportView) addFigures(v *visit) error {
 	if r.Period.days() <= maxDailyTrend {
 		unit = "day"
 	}
-	groups, err := r.groups(v, r.Period, unit, 0)
+	found, err := r.statistics(v, r.Period, unit, 0)
 	if err != nil {
 		return err
 	}
 	today := v.c.now().In(v.zone)
 	compared := periodOf(r.Period.span().Before(today))
-	earlier, err := r.groups(v, compared, unit, 0)
+	earlier, err := r.statistics(v, compared, unit, 0)
 	if err != nil {
 		return err
 	}
-	now, before := sumGroups(groups...), sumGroups(earlier...)
+	now, before := sumGroups(found.Groups...), sumGroups(earlier.Groups...)
+	now.salesFailed = found.SalesFailed
 	if r.Headlines = r.headlines(v, now); before.active() {
 		r.Compared = compared.name(v)
 		for i, h := range r.headlines(v, before) {
@@ -99,17 +103,17 @@ func (r *reportView) addFigures(v *visit) error {
 		r.Running = r.running(v, today)
 	}
 	if now.active() || before.active() {
-		r.Trend = r.trend(v, unit, groups, compared, earlier)
+		r.Trend = r.trend(v, unit, found.Groups, compared, earlier.Groups)
 	}
 	if !now.active() {
 		return nil
 	}
-	if r.Outcomes = v.outcomes(groups, r.Currency); r.By != unit {
-		if groups, err = r.groups(v, r.Period, r.By, v.rowLimit(r.By)); err != nil {
+	if r.Outcomes = v.outcomes(found.Groups, r.Currency); r.By != unit {
+		if found, err = r.statistics(v, r.Period, r.By, v.rowLimit(r.By)); err != nil {
 			return err
 		}
 	}
-	r.Table = r.table(v, groups)
+	r.Table = r.table(v, &found)
 	r.Simulated, err = v.hasSimulated(r.days())
 	return err
 }
@@ -140,6 +144,8 @@ func (r *reportView) headlines(v *visit, s reportSum) []headline {
 	}
 	sales := v.say("report.sales.of", "money", shownIn(s.sales, r.Currency), "count", showCount(s.orders))
 	switch {
+	case s.salesFailed:
+		sales = v.say("report.sales.failed")
 	case s.sales == 0:
 		sales = v.say("report.sales.unknown")
 	case s.netOfSales != s.net:

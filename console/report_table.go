@@ -31,17 +31,21 @@ type reportTable struct {
 	Longest         int64 // bar
 	ByTime, ByRule  bool
 	About, Download string
-	Net, Payouts    choice // headings, which sort a ranking
+	Headings        map[string]choice // by what they sort
+	Articles        *articleFindings  // only by item
 }
 
 type reportRow struct {
 	Name, Href, RefusedHref         string
 	Amount, Payouts, Share, Refused string
+	Orders, Rate                    string // of an article
+	Unusual                         bool
 	Bar                             int64
 	Rest                            bool // it has no name of its own
 }
 
-func (r *reportView) table(v *visit, groups []types.StatisticsGroup) *reportTable {
+func (r *reportView) table(v *visit, found *types.Statistics) *reportTable {
+	groups := found.Groups
 	t, total := &reportTable{ByTime: byTime(r.By), ByRule: r.By == "rule"}, sumGroups(groups...)
 	if about := "report.about." + r.By; hasText(about) {
 		t.About = v.say(about)
@@ -49,7 +53,7 @@ func (r *reportView) table(v *visit, groups []types.StatisticsGroup) *reportTabl
 	if v.can("create-export") {
 		t.Download = r.link("/report", r.Period, "by", r.By, "sort", r.Sort, "format", "csv")
 	}
-	t.Net, t.Payouts = r.heading(v, "report.net", report.SortNet), r.heading(v, "report.payouts", report.SortPayouts)
+	t.Headings = r.headings(v)
 	row := func(name string, s reportSum, p period, filter ...string) reportRow {
 		out := reportRow{
 			Name: name, Href: r.link("/records", p, filter...), Bar: s.net,
@@ -61,13 +65,14 @@ func (r *reportView) table(v *visit, groups []types.StatisticsGroup) *reportTabl
 		if s.refused > 0 { // a refused request may be in any currency
 			out.RefusedHref = r.link("/records", p, append(filter, "status", string(domain.Refused), "currency", r.Currency)...)
 		}
+		if r.Sort == report.SortPayouts || r.Sort == report.SortRefused || r.Sort == sortRequested {
+			out.Bar = s.figure(r.Sort)
+		}
 		switch {
-		case r.Sort == report.SortPayouts:
-			out.Bar = s.payouts
 		case t.ByTime:
 			out.Share = s.shareOfSales()
 		case t.ByRule:
-			out.Href, out.Bar, out.Amount, out.Share = out.RefusedHref, s.refused, shownIn(s.refusedAmount, r.Currency), percent(s.refused, total.refused, 1)
+			out.Href, out.Amount, out.Share = out.RefusedHref, shownIn(s.refusedAmount, r.Currency), percent(s.refused, total.refused, 1)
 		}
 		return out
 	}
@@ -83,7 +88,8 @@ func (r *reportView) table(v *visit, groups []types.StatisticsGroup) *reportTabl
 		case g.Group == "":
 			filter = []string{"without", r.By}
 		}
-		one := row(r.groupName(v, g), sumGroups(g), p, filter...)
+		one := row(r.groupName(v, g), sumGroup(g), p, filter...)
+		one.addRate(g.Article)
 		if one.Rest = g.Group == ""; g.Others > 0 || one.Rest && !hasText("report.without."+r.By) { // no filter selects these
 			one.Href, one.RefusedHref, one.Bar = "", "", 0
 		}
@@ -92,34 +98,14 @@ func (r *reportView) table(v *visit, groups []types.StatisticsGroup) *reportTabl
 		}
 		t.Rows, t.Longest = append(t.Rows, one), max(t.Longest, one.Bar)
 	}
-	return t
-}
-
-func (r *reportView) heading(v *visit, name, sort string) choice {
-	if byTime(r.By) {
-		return choice{Name: v.say(name)}
+	if r.By == report.ByItem {
+		r.addArticles(v, t, found)
 	}
-	return choice{v.say(name), r.link("/report", r.Period, "by", r.By, "sort", sort) + "#groups", sort == r.Sort}
+	return t
 }
 
 // groupFilters are the parameters by which Records selects a group.
 var groupFilters = map[string]string{"reason": "reason", "agent": "requester", "item": "item", "customer": "label", "rule": "rule", "merchant": "merchant"}
-
-// sorted puts the highest figure first, and the rows without a name last. Days and months stay in order.
-func (r *reportView) sorted(groups []types.StatisticsGroup) []types.StatisticsGroup {
-	if !byTime(r.By) {
-		slices.SortStableFunc(groups, func(a, b types.StatisticsGroup) int {
-			if a.Group == "" || b.Group == "" {
-				return cmp.Or(cmp.Compare(b.Group, a.Group), cmp.Compare(b.Others, a.Others))
-			}
-			if r.Sort == report.SortPayouts && a.Booked.Paid.Count != b.Booked.Paid.Count {
-				return cmp.Compare(b.Booked.Paid.Count, a.Booked.Paid.Count)
-			}
-			return cmp.Compare(minorOf(b.Booked.Net), minorOf(a.Booked.Net))
-		})
-	}
-	return groups
-}
 
 func (r *reportView) groupName(v *visit, g types.StatisticsGroup) string {
 	switch without := "report.without." + r.By; {
@@ -129,10 +115,8 @@ func (r *reportView) groupName(v *visit, g types.StatisticsGroup) string {
 		return v.say(without)
 	case g.Group == "":
 		return "–"
-	case r.By == "reason" && r.All: // merchants' policies may word it differently
-		return reasonLabel(v.lang, g.Group, "")
 	case r.By == "reason":
-		return v.reason(g.Group)
+		return r.reasonName(v, g.Group)
 	case r.By == "agent":
 		return v.requesters([]types.StatisticsGroup{g})(g.Group)
 	case r.By == "rule":
@@ -141,13 +125,20 @@ func (r *reportView) groupName(v *visit, g types.StatisticsGroup) string {
 	return g.Group
 }
 
+func (r *reportView) reasonName(v *visit, code string) string {
+	if r.All { // merchants' policies may word it differently
+		return reasonLabel(v.lang, code, "")
+	}
+	return v.reason(code)
+}
+
 func (v *visit) ruleName(code string) string {
 	return capital(v.lang, explain.Title(v.lang, domain.Rule(code)))
 }
 
 // download sends the table as CSV. It names customers only by label.
 func (r *reportView) download(v *visit) (any, error) {
-	groups, err := r.groups(v, r.Period, r.By, 0)
+	found, err := r.statistics(v, r.Period, r.By, 0)
 	if err != nil {
 		return nil, err
 	}
@@ -162,6 +153,9 @@ func (r *reportView) download(v *visit) (any, error) {
 	if byTime(r.By) {
 		columns = append(columns, export.Column{Name: "report.sales.amount", Kind: export.Amount})
 	}
+	if r.By == report.ByItem {
+		columns = append(columns, export.Column{Name: "report.orders", Kind: export.Integer}, export.Column{Name: "report.rate", Kind: export.Text})
+	}
 	var headers []string
 	for _, c := range columns {
 		headers = append(headers, capital(v.lang, v.say(c.Name)))
@@ -169,17 +163,24 @@ func (r *reportView) download(v *visit) (any, error) {
 	var file bytes.Buffer
 	out, currency := export.NewCSV(&file, true), domain.Currency(r.Currency)
 	err = out.Begin("report", columns, headers)
-	for _, g := range r.sorted(groups) {
-		s := sumGroups(g)
-		err = cmp.Or(err, out.Row([]export.Cell{
+	for _, g := range r.sorted(found.Groups) {
+		s := sumGroup(g)
+		cells := []export.Cell{
 			{Text: r.groupName(v, g)},
 			{Text: r.Currency},
 			{Int: s.net, Currency: currency},
 			{Int: s.payouts},
 			{Int: s.refused},
 			{Int: s.refusedAmount, Currency: currency},
-			{Int: s.sales, Currency: currency, None: g.Sales == nil},
-		}[:len(columns)]))
+		}
+		if byTime(r.By) {
+			cells = append(cells, export.Cell{Int: s.sales, Currency: currency, None: g.Sales == nil})
+		}
+		if r.By == report.ByItem {
+			a := cmp.Or(g.Article, &types.ArticleRate{})
+			cells = append(cells, export.Cell{Int: a.Orders, None: a.Orders == 0}, export.Cell{Text: a.Rate})
+		}
+		err = cmp.Or(err, out.Row(cells))
 	}
 	if err = cmp.Or(err, out.End()); err != nil {
 		return nil, err
