@@ -183,7 +183,11 @@ func TestWhatIsNotSo(t *testing.T) {
 		"a witness who did not sign that": {func(b *bundle.Bundle) {
 			at := bytes.LastIndexByte(b.Checkpoint.Signed, ' ') + 20
 			b.Checkpoint.Signed = slices.Clone(b.Checkpoint.Signed)
-			b.Checkpoint.Signed[at] ^= 1
+			other := byte('A') // a flipped bit could make the signature invalid base64
+			if b.Checkpoint.Signed[at] == other {
+				other = 'B'
+			}
+			b.Checkpoint.Signed[at] = other
 		}, "witness"},
 	} {
 		b := w.bundle(t, of[0], of[1])
