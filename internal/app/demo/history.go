@@ -10,22 +10,26 @@ import (
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/ledger"
+	"github.com/amends-ledger/amends/orders"
 	"github.com/amends-ledger/amends/rails/sandbox"
 	"github.com/amends-ledger/amends/vault"
 )
 
 const (
-	historyDays = 28
+	// historyDays give this month the whole month before to compare with.
+	historyDays = 63
 	day         = 24 * time.Hour
 	// sampleAgent shares the sample payouts with Agent, so that reports have two requesters.
 	sampleAgent = "sample-ben"
 	sampleNote  = "Sample data"
+	// regularEvery so many payouts go to one customer, who stays within the policy's 3 in 30 days.
+	regularEvery = 21
 	// payTimeout limits the wait for the sandbox rail, which normally pays within milliseconds.
 	payTimeout = time.Minute
 )
 
-// StockWithHistory is Stock, and gives a new shop four weeks of sample payouts, a pending
-// approval, a break and a dispute. A shop that exists keeps the history that it has.
+// StockWithHistory is Stock, and gives a new shop nine weeks of sample payouts, a pending
+// approval, a break, a dispute and an unpaid customer. A shop that exists keeps the history that it has.
 func StockWithHistory(ctx context.Context, h datadir.Home, m *node.Node) error {
 	exists := false
 	if err := m.Ledger.View(ctx, Shop, func(shop *domain.Merchant) { exists = shop.Registered }); err != nil {
@@ -88,7 +92,7 @@ func (s *sampler) write(ctx context.Context, h datadir.Home, opened time.Time) e
 			return err
 		}
 	}
-	disputed, differing := len(paid)-5, len(paid)-8
+	returned, disputed, differing := len(paid)-3, len(paid)-5, len(paid)-8
 	at := paid[differing].at
 	for _, step := range []struct {
 		actor   domain.Actor
@@ -96,6 +100,7 @@ func (s *sampler) write(ctx context.Context, h datadir.Home, opened time.Time) e
 	}{
 		{sampleOwner, domain.SetSMSExemption{Max: yuan(0)}}, // what people try themselves needs a code
 		{sampleOwner, domain.OpenDispute{Payout: numbers[disputed], Why: sampleNote + ": the customer expected a larger amount"}},
+		{samplePlatform, domain.RecordReturned{Payout: numbers[returned], Evidence: sampleNote + ": the customer's account is closed"}},
 		{samplePlatform, domain.ImportStatement{
 			Statement: "sample-statement", Rail: sandbox.Name, From: at, To: at.Add(time.Minute), Currency: currency,
 			Lines: []domain.StatementLine{{Reference: numbers[differing], Money: yuan(paid[differing].terms.Money.Minor + 1_00), Outcome: domain.LinePaid}},
@@ -131,10 +136,15 @@ func (s *sampler) placeOrders(ctx context.Context, h datadir.Home) (all []sample
 		return nil, err
 	}
 	facts := make([]domain.OrderFacts, len(all))
+	patches := plainOrders(s.now)
 	for i := range all {
+		if i%regularEvery == 0 {
+			customers[i] = customers[0]
+		}
 		t := &all[i].terms
 		facts[i] = domain.OrderFacts{ID: t.OrderNo, State: "completed", Customer: customers[i].Pseudonym, PlacedAt: all[i].at.Add(-day), Total: yuan(99_00 + t.Money.Minor*10), Refunded: yuan(0)}
 		t.Order, t.Customer = &facts[i], &customers[i]
+		patches = append(patches, orders.Patch{Facts: facts[i], Item: basketOf(i, t.Reason)})
 	}
 	large := sample{agent: sampleAgent, terms: all[len(all)-1].terms}
 	large.terms.Money, large.terms.Reason, large.terms.InternalNote = yuan(68_00), domain.ReasonGoodsPayment, sampleNote+": one item arrived broken"
@@ -142,7 +152,7 @@ func (s *sampler) placeOrders(ctx context.Context, h datadir.Home) (all []sample
 	if err != nil {
 		return nil, err
 	}
-	_, err = table.Put(ctx, Shop, facts...)
+	_, err = table.Merge(ctx, Shop, patches...)
 	return append(all, large), errors.Join(err, table.Close())
 }
 
@@ -162,7 +172,7 @@ func (s *sampler) prepare(ctx context.Context, at time.Time) error {
 			return err
 		}
 	}
-	_, err = s.do(ctx, samplePlatform, at, domain.CreditWallet{Money: yuan(1_000_00), Reference: "sample-top-up"})
+	_, err = s.do(ctx, samplePlatform, at, domain.CreditWallet{Money: yuan(1_700_00), Reference: "sample-top-up"})
 	return err
 }
 

@@ -61,7 +61,7 @@ func (a *App) DemoCommand() *cobra.Command {
 			return a.openDemo(cmd.Context(), a.Settings.Text("serve.listen"))
 		}
 		if a.Format == print.AsTable {
-			fmt.Fprintf(a.Out, "\nTo browse it in the console: %s demo --serve --home %s\n", program(), problem.Quoted(a.Home))
+			fmt.Fprintf(a.Out, "\n%s\n", a.Words.Say("demo.browse", "command", program()+" demo --serve --home "+problem.Quoted(a.Home)))
 		}
 		return nil
 	}
@@ -106,7 +106,7 @@ func (a *App) demo(ctx context.Context, tables bool) error {
 	}
 	a.printDemoTotals(a.Out, in, result)
 	if !tables {
-		fmt.Fprintln(a.Out, "Add --tables for outcomes and wallets.")
+		fmt.Fprintln(a.Out, a.Words.Say("demo.more"))
 		return nil
 	}
 	return a.printDemoTables(a.Out, in, result, tell)
@@ -194,35 +194,35 @@ func (a *App) printDemoTotals(w io.Writer, in *backfill.Input, r *backfill.Resul
 			refused.Sum.Minor += f.Sum.Minor
 		}
 	}
-	fmt.Fprintf(w, "%s\n", paint.Bold("One year of a UK retailer's orders and credits"))
-	fmt.Fprintf(w, "%d requests from %d merchants (one per country), %s to %s, each decided at its original time.\n",
-		len(in.Rows), len(in.Merchants), in.Rows[0].At.Format(time.DateOnly), in.Rows[len(in.Rows)-1].At.Format(time.DateOnly))
-	fmt.Fprintf(w, "  paid     %5d  %14v\n  refused  %5d  %14v\n", paid.Count, paid.Sum, refused.Count, refused.Sum)
-	fmt.Fprintf(w, "%s, in the directory %s. %s.\n",
-		a.Words.Say("backfill.appended", "n", print.Number(r.Events), "seconds", fmt.Sprintf("%.1f", r.Seconds)),
-		a.Home, paint.Good(a.Words.Say("demo.rail")))
+	fmt.Fprintln(w, paint.Bold(a.Words.Say("demo.title")))
+	fmt.Fprintln(w, a.Words.Say("demo.requests", "n", len(in.Rows), "merchants", len(in.Merchants),
+		"from", in.Rows[0].At.Format(time.DateOnly), "to", in.Rows[len(in.Rows)-1].At.Format(time.DateOnly)))
+	fmt.Fprintf(w, "  %-7s  %5d  %14v\n", a.Words.Say("demo.paid"), paid.Count, paid.Sum)
+	fmt.Fprintf(w, "  %-7s  %5d  %14v\n", a.Words.Say("demo.refused"), refused.Count, refused.Sum)
+	appended := a.Words.Say("backfill.appended", "n", print.Number(r.Events), "seconds", fmt.Sprintf("%.1f", r.Seconds))
+	fmt.Fprintln(w, a.Words.Say("demo.stored", "appended", appended, "directory", a.Home, "rail", paint.Good(a.Words.Say("demo.rail"))))
 }
 
 func (a *App) printDemoTables(w io.Writer, in *backfill.Input, r *backfill.Result, d demoReport) error {
 	paint := a.Painter(w)
 	title := func(s string) { fmt.Fprintf(w, "\n%s\n\n", paint.Bold(s)) }
-	title("Request outcomes")
+	title(a.Words.Say("demo.outcomes"))
 	a.reportOutcomes(w, r)
-	title("Wallets")
+	title(a.Words.Say("demo.wallets"))
 	a.reportWallets(w, in, r)
 	if d.paid != nil {
-		title("History of a payout")
+		title(a.Words.Say("demo.history.paid"))
 		if err := story.Tell(a.Call, w, *d.paid); err != nil {
 			return err
 		}
 	}
 	if d.refused != nil {
-		title("History of a refused request")
+		title(a.Words.Say("demo.history.refused"))
 		if err := story.Tell(a.Call, w, *d.refused); err != nil {
 			return err
 		}
 	}
-	title("Commands to try")
+	title(a.Words.Say("demo.commands"))
 	payout := "NUMBER"
 	if d.paid != nil {
 		payout = d.paid.Payout

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/console"
+	"github.com/amends-ledger/amends/internal/app/cli/print"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/demo"
 	"github.com/amends-ledger/amends/internal/app/problem"
@@ -46,32 +47,37 @@ func (a *App) openDemo(ctx context.Context, listen string) error {
 	return a.serve(ctx, o)
 }
 
-// retailReport is the year of the merchant with most of the real data. It is escaped as the
-// value of a query parameter.
-const retailReport = console.Root + "/report?merchant=United%2BKingdom%26from=2010-12-01%26to=2011-12-31%26by=item"
+// retailReport is about the merchant with most of the real data: its last six whole months, which
+// have six before them. It is escaped as the value of a query parameter.
+const retailReport = console.Root + "/report?merchant=United%2BKingdom%26from=2011-06-01%26to=2011-11-30%26by=item"
 
 // tellService says where the service is and what to paste.
 func (a *App) tellService(h datadir.Home, address, wanted string, order int) {
 	paint := a.Painter(a.Out)
 	say := func(format string, args ...any) { fmt.Fprintf(a.Out, format+"\n", args...) }
 	login := address + console.Root + "/demo?as="
-	say("\n%s", paint.Bold("Open in a browser; no password is needed"))
-	say("  Browse the retail year    %splatform&to=%s", login, retailReport)
-	say("  Run a sample shop         %sowner", login)
-	say("  Pay as its agent          %sagent", login)
-	say("  Pay from a ticket         %s%s", address, demo.AfterSalesPath)
-	say("  Claim as its customer     %s%s", address, demo.CustomerPath)
-	say("\n%s", paint.Bold("Or pay from another terminal, in this directory"))
+	row := func(name string, width int, value string) {
+		say("  %s%s%s", name, strings.Repeat(" ", max(width-print.Width(name), 1)), value)
+	}
+	const linkColumn, factColumn = 26, 11
+	say("\n%s", paint.Bold(a.Words.Say("demo.open")))
+	row(a.Words.Say("demo.open.retail"), linkColumn, login+"platform&to="+retailReport)
+	row(a.Words.Say("demo.open.owner"), linkColumn, login+"owner")
+	row(a.Words.Say("demo.open.agent"), linkColumn, login+"agent")
+	row(a.Words.Say("demo.open.ticket"), linkColumn, address+demo.AfterSalesPath)
+	row(a.Words.Say("demo.open.customer"), linkColumn, address+demo.CustomerPath)
+	say("\n%s", paint.Bold(a.Words.Say("demo.terminal")))
 	for _, line := range payLines(h, order) {
 		say("%s", line)
 	}
-	say("\n  service    %s", address)
+	say("")
+	row(a.Words.Say("demo.service"), factColumn, address)
 	if !strings.HasSuffix(address, wanted) {
-		say("             %s was in use", wanted)
+		row("", factColumn, a.Words.Say("demo.in_use", "address", wanted))
 	}
-	say("  SMS inbox  %s%s", address, demo.InboxPath)
-	say("  API        %s/docs, with tokens for curl -H @FILE in %s", address, demo.LoginFolder(h))
-	say("Press Ctrl-C to stop.")
+	row(a.Words.Say("demo.inbox"), factColumn, address+demo.InboxPath)
+	row("API", factColumn, a.Words.Say("demo.api", "address", address+"/docs", "directory", demo.LoginFolder(h)))
+	say("%s", a.Words.Say("demo.stop"))
 }
 
 // payLines are the lines that pay something. The README has those of the first order; a
