@@ -42,6 +42,14 @@ func (m Merchant) SearchOrders(ctx context.Context, text string, p Page, opts ..
 	return ask[types.StoredOrders](ctx, m.c, c)
 }
 
+// PlacedOn limits a list of SearchOrders to local days such as 2026-03-02, both included. "" is an open end.
+func PlacedOn(first, last string) Option {
+	return func(c *call) {
+		c.set("from", first)
+		c.set("to", last)
+	}
+}
+
 // OrderUploads reports whether the owner may call PutOrders.
 func (m Merchant) OrderUploads(ctx context.Context, opts ...Option) (types.OrderUploads, error) {
 	return ask[types.OrderUploads](ctx, m.c, m.call("get order uploads", http.MethodGet, opts, fixed("/order-uploads")))

@@ -16,12 +16,19 @@ var ordersPage = page{
 	get: func(v *visit) (any, error) {
 		q := v.URL.Query()
 		view := &ordersView{Text: pasted.Number(q.Get("q")), Upload: v.open(&orderUploadPage), Add: v.can("put-orders")}
-		page, err := v.merchant.SearchOrders(v.Context(), view.Text, client.Page{Limit: ordersShown, Cursor: q.Get(cursorParameter)})
+		if err := view.readPeriod(v); err != nil {
+			return view, err
+		}
+		page, err := v.merchant.SearchOrders(v.Context(), view.Text, client.Page{Limit: ordersShown, Cursor: q.Get(cursorParameter)}, client.PlacedOn(view.From, view.To))
+		if err != nil {
+			return view, err
+		}
 		for _, o := range page.Orders {
 			view.Rows = append(view.Rows, v.orderRow(o))
 		}
 		view.Pager = v.newPager(page.Next)
-		return view, err
+		view.Head = pageHead(len(view.Rows), view.Pager)
+		return view, view.addSales(v)
 	},
 }
 
@@ -29,6 +36,9 @@ const ordersShown = 50
 
 type ordersView struct {
 	Text        string
+	From, To    string
+	Periods     []choice
+	Head        *tableHead
 	Rows        []orderRow
 	Pager       *pager
 	Upload, Add bool // the person may

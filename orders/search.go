@@ -28,6 +28,8 @@ type Query struct {
 	Customers []string
 	After     string // Key of the last order of the previous page
 	Limit     int
+	// PlacedBefore, if set, starts the first page with the orders placed before it.
+	PlacedBefore time.Time
 }
 
 // Found is a stored order.
@@ -190,6 +192,10 @@ type foundRow struct {
 // Search returns up to q.Limit orders, the most recently placed first. It reads only the index
 // ranges that match, never the whole table.
 func (f *File) Search(ctx context.Context, q Query) ([]Found, error) {
+	if q.After == "" && !q.PlacedBefore.IsZero() {
+		// As text, "+00:00" sorts before both "Z" and a fraction of that second.
+		q.After = q.PlacedBefore.UTC().Format("2006-01-02T15:04:05-07:00")
+	}
 	rows, err := f.kept.search(ctx, q)
 	if err != nil {
 		return nil, fmt.Errorf("search orders: %w", err)

@@ -6,6 +6,7 @@ import (
 	"encoding/base64"
 	"errors"
 	"net/http"
+	"slices"
 	"strings"
 	"time"
 	"unicode/utf8"
@@ -210,6 +211,7 @@ type orderSearch struct {
 	route.OfMerchant
 	query.Paged
 	Text string `query:"q" maxLength:"256" doc:"Any number of an order, or a customer account in any equivalent format. If neither matches, the last four or more characters of a main number, and then, among the newest 2,000 orders, a payee account or part of a nickname. Required with - as the merchant"`
+	query.Days
 }
 
 func (s *Handlers) orderSearchRoute() {
@@ -232,10 +234,16 @@ func (s *Handlers) searchOrders(ctx context.Context, c *route.Call, in *orderSea
 	if err != nil {
 		return nil, err
 	}
+	from, before, err := s.placedBetween(ctx, c, in)
+	if err != nil {
+		return nil, err
+	}
+	q.PlacedBefore = before
 	found, partial, err := s.search(ctx, store, q)
 	if err != nil {
 		return nil, err
 	}
+	found = slices.DeleteFunc(found, func(o orders.Found) bool { return o.PlacedAt.Before(from) })
 	out := types.StoredOrders{Orders: make([]types.StoredOrder, min(len(found), in.Limit)), Partial: partial, Paging: types.Paging{Position: in.MinPosition}}
 	if len(found) == 0 && c.Merchant != "" {
 		out.UploadedAt = s.lastUpload(ctx, c.Merchant)
