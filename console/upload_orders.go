@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/format/sheet/columns"
 	"github.com/amends-ledger/amends/internal/workflow/importer"
 )
@@ -45,6 +46,7 @@ type orderUploadView struct {
 	Started  bool // the page shows the import's progress, and then its result
 	Result   *importer.OrderResult
 	Warnings []string
+	Typed    bool        // the shop should type accounts in, because the file has none
 	Failure  *problemBox // after some orders were stored
 }
 
@@ -133,6 +135,13 @@ func (v *visit) previewText(f columns.Field, parsed string) string {
 	return parsed
 }
 
+// lacksAccounts reports whether the shop pays to accounts on orders that have none, and the person can change that.
+func (o *orderUploadView) lacksAccounts(v *visit) bool {
+	p, err := v.nextPolicy()
+	hasAccounts := slices.Contains(o.Heads, v.say("upload.field.payee"))
+	return err == nil && p.PayeeSource == domain.PayeeSourceOrder && !hasAccounts && v.open(&limitsPage)
+}
+
 // store imports the orders. If that takes several batches, the page is sent while it runs, so that
 // the browser shows progress without a script and without asking another node.
 func (o *orderUploadView) store(v *visit, in *importer.Table, orders *importer.Orders) (any, error) {
@@ -147,6 +156,7 @@ func (o *orderUploadView) store(v *visit, in *importer.Table, orders *importer.O
 	switch {
 	case err == nil:
 		o.Started, o.Result, o.Warnings = true, &result, result.Warnings(in)
+		o.Typed = o.lacksAccounts(v)
 	case stream != nil:
 		o.Failure = v.problem(err)
 		o.Failure.Notes = append(o.Failure.Notes, v.say("order_upload.partial", "n", result.Rows))
