@@ -32,7 +32,8 @@ var limitsPage = page{
 		if err != nil {
 			return nil, err
 		}
-		return v.values(next), nil
+		labels := func(line keyValue) bool { return line.Key == "reason_labels" } // the lists of reasons show them
+		return slices.DeleteFunc(v.values(next), labels), nil
 	},
 }
 

@@ -36,6 +36,7 @@ type peopleView struct {
 
 type memberRow struct {
 	types.Member
+	Shop    string // the merchant's name
 	Value   string // see roleValue
 	Invited *moment
 	Given   domain.Credential
@@ -44,7 +45,20 @@ type memberRow struct {
 
 func (v *visit) memberRow(m types.Member) memberRow {
 	given, _ := domain.ParseCredential(m.Credential)
-	return memberRow{Member: m, Given: given, Value: roleValue(m.Membership), Invited: v.at(m.InvitedUntil)}
+	return memberRow{Member: m, Shop: v.merchantName(m.Merchant), Given: given, Value: roleValue(m.Membership), Invited: v.at(m.InvitedUntil)}
+}
+
+// merchantName is the name of a merchant that the page knows, and otherwise its ID.
+func (v *visit) merchantName(id string) string {
+	if id != "" && id == v.merchant.ID() && v.about.Profile.Name != "" {
+		return v.about.Profile.Name
+	}
+	for _, shop := range v.shops {
+		if shop.Merchant == id && shop.Name != "" {
+			return shop.Name
+		}
+	}
+	return id
 }
 
 // pageOf cuts the requested page out of a list that the API returns whole.

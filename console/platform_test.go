@@ -80,7 +80,7 @@ func TestPolicies(t *testing.T) {
 	if changed == document {
 		t.Fatalf("the form has no largest amount: %s", document)
 	}
-	line := english("rule.amount_max") + ` <small class="help">amount_max</small></th><td data-label="` + english("policy.was") + `">CNY 200.00</td><td data-label="` +
+	line := english("rule.amount_max") + ` <small class="help"><code>amount_max</code></small></th><td data-label="` + english("policy.was") + `">CNY 200.00</td><td data-label="` +
 		english("policy.is") + `">CNY 150.00 <span class="badge wait">` + english("policy.tighter")
 	market.post(at, "key", "k1", "do", "check", "document", changed).has(t, english("policy.would", "name", "standard", "version", 1), line)
 	market.post(at, "key", "k2", "do", "check", "document", changed+"amount_mix: 1\n").has(t, `<ul class="mistakes"><li>`, "amount_mix")

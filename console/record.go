@@ -214,8 +214,10 @@ func (v *visit) step(e *types.Event, about *types.Payout) (storyStep, domain.Eve
 	actor := domain.ParseActor(e.Actor)
 	facts := explain.FactsOf(event, actor)
 	step.Original = amounts(explain.Step(v.lang, facts, v.zone))
-	if facts.Code == byHand {
-		facts.Code = v.say("payment.by_hand")
+	facts.Code = railtext.Code(string(v.lang), facts.Code)
+	facts.Provider = railtext.SMSProvider(string(v.lang), facts.Provider)
+	if _, attached := event.(domain.FileAttached); attached { // its digest is in Original
+		facts.Reference = ""
 	}
 	if facts.Rail != "" && facts.Code == "" && actor.Role == domain.RoleProcessor { // a call's error and a link are in Original
 		facts.Why, facts.Link = "", ""

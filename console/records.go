@@ -53,7 +53,7 @@ func (v *visit) recordRows(payouts []types.Payout) (rows []recordRow) {
 			row.Rule = v.ruleName(p.DecidingRule)
 		}
 		if v.coversCurrency() {
-			row.Shop = p.Merchant
+			row.Shop = v.merchantName(p.Merchant)
 		}
 	}
 	return rows

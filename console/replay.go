@@ -8,6 +8,7 @@ import (
 
 	"github.com/amends-ledger/amends/audit/replay"
 	"github.com/amends-ledger/amends/audit/report"
+	"github.com/amends-ledger/amends/domain"
 )
 
 // replayPage is what was known of a payout and which rule decided, to read and to print.
@@ -49,5 +50,8 @@ func (v *visit) replayWithin(ctx context.Context, no string) (*report.View, erro
 		return nil, err
 	}
 	o := report.Options{Lang: v.lang, Zone: zone, Customer: got.Customer, Phones: got.Phones, Logins: got.Logins}
+	if v.caller.Role != string(domain.RoleAuditor) { // auditors need what the log says, to the letter
+		o.Names, o.Merchant = true, v.shopName()
+	}
 	return report.Of(&story, o), nil
 }

@@ -124,6 +124,7 @@ type roleChoice struct {
 	types.Membership
 	Value   string // ROLE/MERCHANT/ACCOUNT, each escaped
 	Current bool
+	Shop    string // the merchant's name
 }
 
 func showRoles(v *visit) (any, error) {
@@ -137,7 +138,7 @@ func showRoles(v *visit) (any, error) {
 func (v *visit) roleChoices() *rolesView {
 	view := &rolesView{To: inside(v.FormValue("to"))}
 	for _, m := range v.caller.Roles {
-		view.Roles = append(view.Roles, roleChoice{m, roleValue(m), m == v.role()})
+		view.Roles = append(view.Roles, roleChoice{m, roleValue(m), m == v.role(), v.merchantName(m.Merchant)})
 	}
 	return view
 }

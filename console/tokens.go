@@ -38,6 +38,7 @@ type tokenRow struct {
 	Value           string  // see roleValue
 	Issued, Expires *moment // Expires is nil for a key that lasts until it is revoked
 	Can             []string
+	Shop            string // the merchant's name
 }
 
 func (v *visit) expiryOf(t *types.AccessToken) *moment {
@@ -51,7 +52,7 @@ func (v *visit) tokenRows() (rows []tokenRow, _ *pager, _ error) {
 	list, err := v.api.AccessTokens(v.Context())
 	tokens, pager := pageOf(v, list.Tokens)
 	for _, t := range tokens {
-		rows = append(rows, tokenRow{t, roleValue(t.Membership), v.at(&t.IssuedAt), v.expiryOf(&t), strings.Fields(strings.ReplaceAll(t.Abilities, ",", " "))})
+		rows = append(rows, tokenRow{t, roleValue(t.Membership), v.at(&t.IssuedAt), v.expiryOf(&t), strings.Fields(strings.ReplaceAll(t.Abilities, ",", " ")), v.merchantName(t.Merchant)})
 	}
 	return rows, pager, err
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/format/railtext"
 	"github.com/amends-ledger/amends/internal/workflow/importer"
 	"github.com/amends-ledger/amends/internal/workflow/statementfile"
 )
@@ -83,7 +84,7 @@ func (s *statementUploadView) statement(v *visit, rails []types.StatementRail) *
 		choices = []keyValue{{"", v.say("todo.resolution.choose")}}
 	}
 	for _, r := range rails {
-		choices, s.Sandbox = append(choices, keyValue{r.Rail, r.Rail}), s.Sandbox || r.Rail == types.SandboxRail
+		choices, s.Sandbox = append(choices, keyValue{r.Rail, railtext.Name(string(v.lang), r.Rail)}), s.Sandbox || r.Rail == types.SandboxRail
 		if r.Rail == v.PostFormValue("rail") {
 			b.Rail = r.Rail
 		}

@@ -8,6 +8,7 @@ import (
 	"github.com/amends-ledger/amends/audit/replay"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/format/railtext"
 )
 
 // concluder puts a conclusion into words.
@@ -83,7 +84,7 @@ func (c *concluder) conclusion() (all facts) {
 // warnings are the lines of the conclusion that put the payout in doubt.
 func (c *concluder) warnings() facts {
 	c = new(*c)
-	c.forStaff = true
+	c.Names = true
 	all := c.people()
 	if c.Source == replay.SourceTyped || c.Source == replay.SourceUpload || c.Source == replay.SourceClaimSeen {
 		all.add(c.of("source"), c.source())
@@ -124,7 +125,7 @@ func (c *concluder) disputes() (all facts) {
 func (c *concluder) details() (all facts) {
 	all.add(c.of("amount"), string(c.Currency)+" "+c.Amount)
 	all.add(c.of("state"), c.label(explain.State, string(c.State)))
-	all.add(c.of("merchant"), c.story.Merchant)
+	all.add(c.of("merchant"), cmp.Or(c.Options.Merchant, c.story.Merchant))
 	all.add(c.of("customer"), c.Options.Customer)
 	all.add(c.of("order_no"), c.Order)
 	if reason, ok := c.Text("label.reason." + c.Reason); ok {
@@ -228,6 +229,14 @@ func (c *concluder) proofs() (all []string) {
 
 func (c *concluder) proof(p *replay.Proof) string {
 	outcome, at := c.label(explain.State, string(p.Outcome)), p.At.In(c.Zone).Format(clock)
+	if c.Names {
+		p = new(*p)
+		p.Rail = railtext.Name(string(c.Options.Lang), p.Rail)
+		p.Code = railtext.Code(string(c.Options.Lang), p.Code)
+		if !c.ForCustomer { // they may have to show that their receipt is the original
+			p.SHA256 = ""
+		}
+	}
 	switch p.Kind {
 	case replay.ProofStatement:
 		return c.Say("replay.proof.statement", "statement", p.Statement)
@@ -245,11 +254,17 @@ func (c *concluder) proof(p *replay.Proof) string {
 
 func (c *concluder) explained(failures []domain.Failure) []explain.Text {
 	command := domain.CommandName(domain.RequestPayout{})
-	about := explain.Context{Merchant: c.story.Merchant, Payout: c.story.Payout, Order: c.Order, Command: command, Zone: c.Zone}
+	about := explain.Context{Merchant: cmp.Or(c.Options.Merchant, c.story.Merchant), Payout: c.story.Payout, Order: c.Order, Command: command, Zone: c.Zone}
 	if by := domain.ParseActor(c.Requested.By); by.Role == domain.RoleAgent {
 		about.Agent = by.ID
 	}
-	return explain.Failures(c.Lang, failures, about)
+	all := explain.Failures(c.Lang, failures, about)
+	if c.Names {
+		for i := range all {
+			all[i].Code = ""
+		}
+	}
+	return all
 }
 
 func (c *concluder) rules() (all []string) {

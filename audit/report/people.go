@@ -14,7 +14,7 @@ import (
 func (w words) actor(o *Options, a *replay.Act) string {
 	actor := domain.ParseActor(a.By)
 	name, account := explain.Actor(o.Lang, actor), actor.ID
-	if actor.Role == domain.RoleAgent || actor.OnSeenLink() || name == a.By || o.forStaff && account == string(actor.Role) {
+	if actor.Role == domain.RoleAgent || actor.OnSeenLink() || name == a.By || o.Names && account == string(actor.Role) {
 		account = ""
 	}
 	return w.Say("replay.person", "who", name, "account", account, "via", cmp.Or(domain.ParseActor(a.Via).ID, a.Via), "person", w.person(o, a.Person))
@@ -23,8 +23,11 @@ func (w words) actor(o *Options, a *replay.Act) string {
 // person puts a domain.Meta.Person into words.
 func (w words) person(o *Options, id string) string {
 	kind, rest, _ := strings.Cut(id, ":")
-	if o.forStaff && o.Logins[id] != "" {
+	if o.Names && o.Logins[id] != "" {
 		return w.Say("replay.person.named", "name", o.Logins[id])
+	}
+	if o.Names && strings.HasPrefix(id, domain.PersonLogin) { // a former login, or one that they may not list
+		return ""
 	}
 	if _, known := w.Text("replay.person." + kind); !known {
 		return id

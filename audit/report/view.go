@@ -9,13 +9,12 @@ import (
 	"github.com/amends-ledger/amends/audit/replay"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/format/railtext"
 	"github.com/amends-ledger/amends/internal/format/texts"
 )
 
 // Options say for whom a story is told.
 type Options struct {
-	forStaff bool // leave out internal IDs where there is a name
-
 	Lang     explain.Lang
 	Zone     *time.Location    // of times; nil is UTC
 	Customer string            // as it may be shown; "" is the pseudonym
@@ -25,6 +24,9 @@ type Options struct {
 	// and the steps.
 	ForCustomer bool
 	AllChecks   bool // HTML unfolds the passed checks, so that they are printed
+	// Names shows the names of rails, providers and logins, and leaves out their IDs and the digests of files.
+	Names    bool
+	Merchant string // as it is shown; "" is its ID
 }
 
 // View is a story in words.
@@ -146,6 +148,14 @@ func step(e *replay.Step, s *replay.Story, t words, o Options) Step {
 		}
 		if facts.Money.Currency == "" {
 			facts.Money, _ = domain.ParseMoney(s.Amount, s.Currency) // the ledger wrote it
+		}
+	}
+	if o.Names {
+		facts.Rail = railtext.Name(string(o.Lang), facts.Rail)
+		facts.Provider = railtext.SMSProvider(string(o.Lang), facts.Provider)
+		facts.Code = railtext.Code(string(o.Lang), facts.Code)
+		if attached, _ := domain.EventName(domain.FileAttached{}); e.Type == attached {
+			facts.Reference = ""
 		}
 	}
 	out := Step{

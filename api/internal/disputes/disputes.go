@@ -312,10 +312,16 @@ func (s *Handlers) getDisputeDocument(ctx context.Context, c *route.Call, in *st
 			return stored.Content, err
 		}
 	}
+	name := ""
+	if in.ForCustomer { // the case file is evidence, and has the IDs
+		if err := s.Ledger.View(ctx, file.Merchant, func(m *domain.Merchant) { name = m.Profile.Name }); err != nil {
+			return nil, err
+		}
+	}
 	var page bytes.Buffer
 	err = casefile.Write(&page, &file, auditreport.Options{
 		Lang: c.Lang, Zone: s.Zone(ctx, file.Merchant), Customer: replayed.Body.Customer, Phones: replayed.Body.Phones, Logins: replayed.Body.Logins,
-		ForCustomer: in.ForCustomer,
+		ForCustomer: in.ForCustomer, Names: in.ForCustomer, Merchant: name,
 	})
 	return &htmlDocument{"text/html; charset=utf-8", "default-src 'none'; style-src 'unsafe-inline'; img-src data:", page.Bytes()}, err
 }

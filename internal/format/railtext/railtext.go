@@ -16,6 +16,22 @@ func Name(lang, rail string) string {
 	return rail
 }
 
+// SMSProvider is what staff call a provider of SMS.
+func SMSProvider(lang, provider string) string {
+	if name, ok := texts.In(lang).Text("health.sms.kind." + provider); ok {
+		return name
+	}
+	return provider
+}
+
+// Code puts the code of an outcome that staff entered into words. A provider's code stays as it is.
+func Code(lang, code string) string {
+	if code == "BY_HAND" {
+		return texts.In(lang).Say("payment.by_hand")
+	}
+	return code
+}
+
 // Cause says why a provider made no transfer, and who can fix that.
 func Cause[C ~string](lang string, cause C) string {
 	if text, ok := texts.In(lang).Text("rail.cause." + string(cause)); ok {
