@@ -32,16 +32,21 @@ var unfingerprinted = []string{
 	"DebitWallet.Payout",        // must be empty
 }
 
+// fillWithoutAlias fills a command, but for AskedOrderNo, which would stand for OrderNo.
+func fillWithoutAlias(v reflect.Value) {
+	fill(v, "")
+	if asked := v.FieldByName("AskedOrderNo"); asked.IsValid() {
+		asked.SetString("")
+	}
+}
+
 // TestFingerprint changes each field of each command, at any depth: the bytes
 // change, but for the fields that are left out on purpose.
 func TestFingerprint(t *testing.T) {
 	seen := map[string]string{}
 	for _, c := range allCommands {
 		v := reflect.New(reflect.TypeOf(c)).Elem()
-		fill(v, "")
-		if asked := v.FieldByName("AskedOrderNo"); asked.IsValid() { // it would stand for OrderNo
-			asked.SetString("")
-		}
+		fillWithoutAlias(v)
 		name := CommandName(c)
 		base := fingerprint(t, v)
 		if other, twice := seen[string(base)]; twice {
@@ -131,7 +136,7 @@ var lookedUp = []string{
 func TestSaid(t *testing.T) {
 	for _, c := range allCommands {
 		v := reflect.New(reflect.TypeOf(c)).Elem()
-		fill(v, "")
+		fillWithoutAlias(v)
 		said := func(text string) string {
 			b, err := AppendSaid(nil, v.Interface().(Command), text)
 			if err != nil {
