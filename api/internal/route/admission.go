@@ -360,7 +360,8 @@ func (s *Router) Identify(ctx context.Context, h http.Header) (identity.Principa
 
 // unidentified answers a request without a sender.
 func (s *Router) unidentified(r *http.Request, err error) *Problem {
-	if errors.Is(err, clock.ErrJumped) {
+	err = withCause(r.Context(), err)
+	if errors.Is(err, clock.ErrJumped) || errors.Is(err, errStoreSilent) {
 		return problemOf(err)
 	}
 	if identity.KindOf(err) == identity.Unavailable || errors.Is(err, context.DeadlineExceeded) {

@@ -247,6 +247,7 @@ func (s *Commands) Failed(ctx context.Context, c *Call, err error) *Problem {
 	if no, ok := errors.AsType[*workflow.Refused](err); ok {
 		return s.Refused(ctx, c, no.Request, no.Receipt)
 	}
+	err = withCause(ctx, err)
 	p := problemOf(err)
 	if p.Status == http.StatusNotFound && c.Stale != nil {
 		p, err = problemOf(c.Stale), c.Stale

@@ -131,10 +131,18 @@ func (s *Router) withAdmission(op huma.Operation, input reflect.Type) huma.Opera
 		joinRepeated(r.URL, lists())
 		dropUnusedNoWait(r.URL, hc.Operation())
 		var hold func()
-		if op.Method != http.MethodGet {
+		stream := s.streams[op.Method+" "+op.Path]
+		if op.Method == http.MethodGet {
+			ctx, cancel := s.readContext(r.Context())
+			defer cancel()
+			r = r.WithContext(ctx)
+			if !stream { // it outlasts the deadline of its admission
+				hc = huma.WithContext(hc, ctx)
+			}
+		} else {
 			hold = func() { s.HoldBody(w, r, op.MaxBodyBytes) }
 		}
-		c, p := s.Enter(r, entry, hc.Param("merchant"), !s.streams[op.Method+" "+op.Path], hold)
+		c, p := s.Enter(r, entry, hc.Param("merchant"), !stream, hold)
 		if p != nil {
 			p.headers(hc.SetHeader)
 			_ = huma.WriteErr(s.api, hc, p.Status, "", p) // who is gone needs no answer
