@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"sync"
+	"sync/atomic"
 	"time"
 )
 
@@ -25,6 +26,7 @@ type DB struct {
 	damage   chan error                      // what readers met of it
 	replace  func(ctx context.Context) error // puts an empty database in the place; nil where that is not ours to do
 	versions sync.Map                        // by view: the version that this release's queries are written for
+	bridge   atomic.Pointer[bridge]          // serves readers instead; nil for none
 
 	mu     sync.Mutex // held by the write transaction
 	engine engine     // nil before the first write and after a broken connection

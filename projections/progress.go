@@ -51,6 +51,13 @@ func (r *Runner) noteStall(s *Status) {
 // Rebuilding reports whether a view is being filled from the start of a log that is longer than
 // one batch. All views share one writer, so until then any of them may lag by more than a moment.
 func (r *Runner) Rebuilding() bool {
+	if b := r.db.bridge.Load(); b != nil {
+		return b.Rebuilding()
+	}
+	return r.ownRebuilding()
+}
+
+func (r *Runner) ownRebuilding() bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return r.rebuilding()

@@ -31,6 +31,10 @@ type Reader struct {
 // Read calls fn with a look at one view. It ends with fn; a long one (an export)
 // does not hold up writers.
 func (db *DB) Read(ctx context.Context, view string, fn func(r *Reader) error) error {
+	if b := db.enterBridge(); b != nil {
+		defer b.leave()
+		return b.db.Read(ctx, view, fn)
+	}
 	err := db.look(ctx, func(r *Reader) error {
 		if err := r.open(view); err != nil {
 			return err

@@ -45,6 +45,14 @@ func (r *Runner) Views() []*View { return slices.Clone(r.views) }
 
 // Status tells where each view is, in the order given to NewRunner.
 func (r *Runner) Status(ctx context.Context) ([]Status, error) {
+	own, err := r.ownStatus(ctx)
+	if b := r.db.bridge.Load(); b != nil && err == nil {
+		return b.describe(ctx, own)
+	}
+	return own, err
+}
+
+func (r *Runner) ownStatus(ctx context.Context) ([]Status, error) {
 	tail, err := r.store.Tail(ctx)
 	if err != nil {
 		return nil, fmt.Errorf("read the log's tail: %w", err)

@@ -38,6 +38,17 @@ func (r *Runner) WaitFor(ctx context.Context, position eventstore.Position, view
 			return fmt.Errorf("wait for position %d: unknown view %q", position, name)
 		}
 	}
+	if b := r.db.enterBridge(); b != nil {
+		done, err := b.wait(ctx, position, views)
+		if done {
+			return err
+		}
+	}
+	return r.waitFor(ctx, position, views)
+}
+
+// waitFor waits for the views in the runner's own database.
+func (r *Runner) waitFor(ctx context.Context, position eventstore.Position, views []string) error {
 	lag, changed := r.lag(position, views)
 	if lag == nil || lag.Cause != nil {
 		return lag.err()

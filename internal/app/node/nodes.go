@@ -148,11 +148,14 @@ func (m *Node) join(ctx context.Context, me members.Member) error {
 		if _, err := m.Store.Tail(ctx); err != nil {
 			return err
 		}
+		if err := m.checkViewRelease(ctx); err != nil {
+			return err
+		}
 		return m.Live.Refresh(ctx)
 	}
 	standby := func() bool {
 		m.Live.ReportMissing()
-		return len(m.Missing()) > 0
+		return len(m.Missing()) > 0 || m.otherViews.Load()
 	}
 	m.Members, err = members.Join(ctx, members.Options{Board: board{m.shared}, Me: me, Log: slog.Default(), Fit: fit, Standby: standby})
 	if err != nil {

@@ -62,6 +62,8 @@ type Place struct {
 	ViewsStay bool                      // they are open for longer than the node
 	Runner    projections.RunnerOptions // of the views
 	Cursor    func(name string) follow.Keeper
+	// ViewsCopy is the file for a node's own views during a cluster's upgrade.
+	ViewsCopy string
 	// History keeps what the node has seen of the log and the shared database; nil: it is kept in memory.
 	History follow.Keeper
 	// Backup reads the recorded state of the continuous backup; nil: there is none.
@@ -184,7 +186,7 @@ func Open(ctx context.Context, h datadir.Home, o Options) (*Node, error) {
 		Bank:        h.OpenBook,
 		LegacyRails: h.LegacyRails(), Attachments: h.AttachmentsFile(),
 		Views:  func() (*projections.DB, error) { return h.OpenViews(ctx, o.Views, projections.Options{Renew: true}) },
-		Runner: runner,
+		Runner: runner, ViewsCopy: h.Views(),
 		Cursor: h.Cursor, History: h.History(),
 		Backup:    func() (backups.State, error) { return backups.ReadState(h) },
 		ClockHome: h,

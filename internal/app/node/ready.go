@@ -52,7 +52,7 @@ func (m *Node) Ready(ctx context.Context) []types.Check {
 	if m.Members.Lost() { // the rest would wait for the same
 		return append(checks, types.Check{Name: "nodes", Detail: "the log or the shared database is unreachable: other nodes take over this node's work"})
 	}
-	if m.Members.Relieved() { // a node that is alone stays ready: nobody else could answer
+	if m.Members.Relieved() && len(m.Missing()) > 0 { // a node that is alone stays ready: nobody else could answer
 		checks = append(checks, types.Check{
 			Name: ProvidersCheck, Detail: "this node lacks working settings for a rail or the SMS provider, so other nodes take over its work: run amends doctor on it",
 		})
@@ -60,6 +60,9 @@ func (m *Node) Ready(ctx context.Context) []types.Check {
 	all, err := m.Runner.Status(ctx)
 	if err != nil {
 		return append(checks, types.Check{Name: "views", Detail: err.Error()})
+	}
+	if m.viewsStarting(all) {
+		checks = append(checks, types.Check{Name: "views", Detail: "the views are still catching up with the log: amends projections ls shows their progress"})
 	}
 	for _, s := range all {
 		c := types.Check{Name: "view " + s.View, OK: s.State != projections.Stopped && s.Lag() < readyLag}

@@ -11,10 +11,12 @@ import (
 	"log/slog"
 	"path/filepath"
 	"sync"
+	"sync/atomic"
 
 	"github.com/amends-ledger/amends/audit"
 	"github.com/amends-ledger/amends/backfill"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/app/backups"
 	"github.com/amends-ledger/amends/internal/app/claims"
 	"github.com/amends-ledger/amends/internal/app/clockwatch"
@@ -96,6 +98,11 @@ type Node struct {
 
 	backlog backlog
 
+	serves       bool                // see Options.Serves
+	startTail    eventstore.Position // the log's tail when the node was opened
+	otherViews   atomic.Bool         // the shared views may be those of another release
+	viewsStarted atomic.Bool         // see viewsStarting
+
 	Closing Closers
 	failed  chan struct{} // closed when a part has ended by itself
 	failure error
@@ -110,7 +117,7 @@ func OpenAt(ctx context.Context, p Place) (_ *Node, err error) {
 	if p.Clock == nil {
 		p.Clock = clock.Real{}
 	}
-	m := &Node{Time: p.Clock, failed: make(chan struct{}), Closing: Closers{patience: p.Patience}}
+	m := &Node{Time: p.Clock, serves: p.Serves, failed: make(chan struct{}), Closing: Closers{patience: p.Patience}}
 	defer func() {
 		if err != nil {
 			err = errors.Join(err, m.Close())
@@ -129,6 +136,7 @@ func OpenAt(ctx context.Context, p Place) (_ *Node, err error) {
 	if err != nil {
 		return nil, err
 	}
+	m.startTail = tail
 	s, err := p.Secrets(tail == 0)
 	if err != nil {
 		return nil, err
@@ -199,7 +207,13 @@ func OpenAt(ctx context.Context, p Place) (_ *Node, err error) {
 	if !p.Idle {
 		m.goLive(ctx, p, tail)
 	}
+	if p.Views != nil {
+		if err := m.openViews(p); err != nil {
+			return nil, err
+		}
+	}
 	if m.shared != nil && m.Store.Caps().Shared && !p.Idle {
+		m.otherViews.Store(m.DB != nil && p.Options.Views != "")
 		if p.Serves {
 			m.findUnresolved()
 		}
@@ -222,16 +236,14 @@ func OpenAt(ctx context.Context, p Place) (_ *Node, err error) {
 		return nil, err
 	}
 	m.openClaims(p, s)
-	if p.Views != nil {
-		if err := m.openViews(p); err != nil {
-			return nil, err
-		}
-	}
 	m.Book = sms.Codebook{Store: m.Store, Codes: codes}
 	m.inbox = inbox.New(m.Book, 0)
 	switch {
 	case m.Runner == nil:
 	case p.Options.Views != "": // all nodes have the same, and one of them keeps them up to date
+		if err := m.bridgeViews(p.ViewsCopy); err != nil {
+			return nil, err
+		}
 		m.Start("views", m.Members.Only("views", m.Runner.Run, m.Runner.StandBy))
 	default:
 		m.Start("views", m.Runner.Run)
