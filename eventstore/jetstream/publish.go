@@ -12,6 +12,7 @@ import (
 
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/distant"
+	"github.com/amends-ledger/amends/internal/storage/remotelog"
 )
 
 // batchesAtOnce bounds the atomic batches of this process; a server takes 50 of all
@@ -39,11 +40,17 @@ func (s *Store) publish(ctx context.Context, ps []*plan) (seq uint64, sent bool,
 	var d time.Duration
 	tries := 0
 	for {
+		if err := remotelog.Admit(limited); err != nil {
+			return 0, sent, distant.Outcome(sent, err)
+		}
 		var seq uint64
 		err := briefly(limited, &tries, func(ctx context.Context) (err error) {
 			seq, err = s.send(ctx, ps)
 			return err
 		})
+		if passing(err) {
+			s.outages.Add(1)
+		}
 		switch {
 		case err == nil:
 			return seq, sent, nil

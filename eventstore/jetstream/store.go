@@ -24,6 +24,7 @@ type Store struct {
 	ids     *distant.IDs
 	grown   *tide // the last message that is known to be stored
 	batches chan struct{}
+	outages atomic.Uint64 // that appends have met
 
 	leaderHasGaps atomic.Bool // as of its last answer
 	gaps          atomic.Pointer[gaps]
@@ -46,6 +47,12 @@ func (s *Store) Caps() eventstore.Caps {
 		PositionStep: perMessage / 2, // most commands make two events
 		Shared:       true,
 	}
+}
+
+// Interruptions counts the connections that were made again and the appends that met an outage.
+// While it stays the same, the server has not been restarted or replaced.
+func (s *Store) Interruptions() uint64 {
+	return s.outages.Load() + s.link.conn.Stats().Reconnects
 }
 
 // Tail implements eventstore.Store.

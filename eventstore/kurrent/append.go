@@ -186,6 +186,9 @@ func (s *Store) send(ctx context.Context, stream string, head int64, events []wi
 	defer end()
 	var d time.Duration
 	for {
+		if err := remotelog.Admit(limited); err != nil {
+			return 0, sent, distant.Outcome(sent, err)
+		}
 		position, err := s.remote.append(limited, s.prefix+stream, head, events)
 		switch {
 		case err == nil && sent: // only the stream says for certain where an earlier try put them
@@ -197,6 +200,7 @@ func (s *Store) send(ctx context.Context, stream string, head int64, events []wi
 		case !passing(err):
 			return 0, sent, distant.Outcome(sent, err)
 		}
+		s.remote.interruptions.Add(1)
 		if !s.life.Pause(limited, &d) {
 			if ctx.Err() != nil {
 				err = fmt.Errorf("%w: %w", err, ctx.Err())

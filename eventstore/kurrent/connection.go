@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strconv"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"google.golang.org/grpc"
@@ -48,6 +49,8 @@ type remote struct {
 	tls    *tls.Config // nil: no TLS
 	dial   []grpc.DialOption
 	header metadata.MD
+
+	interruptions atomic.Uint64 // see Store.Interruptions
 
 	turn    chan struct{} // held while a caller looks for the leader
 	mu      sync.Mutex
@@ -95,6 +98,7 @@ func newRemote(address, name, ca string) (*remote, error) {
 	if r.tls != nil {
 		transport = credentials.NewTLS(r.tls)
 	}
+	transport = countingTransport{transport, &r.interruptions}
 	r.dial = []grpc.DialOption{
 		grpc.WithTransportCredentials(transport), grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(largestAnswer)),
 		grpc.WithKeepaliveParams(keepalive.ClientParameters{Time: max(c.KeepAliveInterval, 10*time.Second), Timeout: c.KeepAliveTimeout, PermitWithoutStream: true}),

@@ -1,7 +1,7 @@
 package history
 
 import (
-	"context"
+	"errors"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -27,7 +27,8 @@ type acknowledgments struct {
 	at       time.Time // of the latest acknowledgment
 	pending  bool      // newest is not checked yet
 	suspects []EventMark
-	diverged atomic.Bool // a write has reused a position
+	diverged atomic.Bool   // a write has reused a position
+	signs    atomic.Uint64 // of a rollback: reused positions, shortened streams and failed readers
 }
 
 // position is that of the newest acknowledged event.
@@ -37,8 +38,11 @@ func (a *acknowledgments) position() eventstore.Position {
 	return a.newest.Position
 }
 
-// add records a write that began after the event at before was acknowledged.
+// add records a write that began after the event at before was seen.
 func (a *acknowledgments) add(w *eventstore.Write, r eventstore.Result, before eventstore.Position) {
+	if c, ok := errors.AsType[*eventstore.Conflict](r.Err); ok && !w.Follows && c.Expected.Kind == eventstore.Exact && c.Actual < c.Expected.Revision {
+		a.signs.Add(1)
+	}
 	if r.Err != nil || r.Replayed { // a replayed event may have been stored with another time
 		return
 	}
@@ -47,6 +51,7 @@ func (a *acknowledgments) add(w *eventstore.Write, r eventstore.Result, before e
 	now, reused := time.Now(), r.Position < before+eventstore.Position(len(w.Events))
 	if reused {
 		a.diverged.Store(true)
+		a.signs.Add(1)
 	}
 	if a.pending && (reused || now.Sub(a.at) >= outageGap) && len(a.suspects) < maxSuspects && !slices.Contains(a.suspects, a.newest) {
 		a.suspects = append(a.suspects, a.newest)
@@ -73,33 +78,4 @@ func (a *acknowledgments) checked(found []EventMark) {
 	defer a.mu.Unlock()
 	a.suspects = slices.DeleteFunc(a.suspects, func(m EventMark) bool { return slices.Contains(found, m) })
 	a.pending = a.pending && !slices.Contains(found, a.newest)
-}
-
-// watchedStore records each acknowledged write.
-type watchedStore struct {
-	eventstore.Store
-	acks *acknowledgments
-}
-
-// EventAt implements eventstore.Locator.
-func (s watchedStore) EventAt(ctx context.Context, at eventstore.Position) (eventstore.Recorded, error) {
-	return eventstore.EventAt(ctx, s.Store, at)
-}
-
-// Append implements eventstore.Store.
-func (s watchedStore) Append(ctx context.Context, w eventstore.Write) (eventstore.Commit, error) {
-	before := s.acks.position()
-	c, err := s.Store.Append(ctx, w)
-	s.acks.add(&w, eventstore.Result{Commit: c, Err: err}, before)
-	return c, err
-}
-
-// AppendBatch implements eventstore.Store.
-func (s watchedStore) AppendBatch(ctx context.Context, ws []eventstore.Write) []eventstore.Result {
-	before := s.acks.position()
-	results := s.Store.AppendBatch(ctx, ws)
-	for i, r := range results {
-		s.acks.add(&ws[i], r, before)
-	}
-	return results
 }

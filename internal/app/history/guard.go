@@ -14,6 +14,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/pgsql"
+	"github.com/amends-ledger/amends/internal/storage/epochs"
 	"github.com/amends-ledger/amends/rails"
 )
 
@@ -26,8 +27,8 @@ const (
 )
 
 // Guard stops a node whose log or shared database goes back in time. Every payment and SMS
-// first checks that the log still has all that the node has seen, so none depends on the
-// periodic check coming in time.
+// first checks that the log still has all that the node has seen, and so does a write after an
+// outage, so none depends on the periodic check coming in time.
 type Guard struct {
 	store  eventstore.Store
 	db     *pgsql.Shared // nil: there is none
@@ -40,6 +41,9 @@ type Guard struct {
 	checks  atomic.Int64  // how many checks have begun
 	checked int64         // which of them succeeded last
 	newest  EventMark     // it advances only after the log was found to have it still
+
+	seen    atomic.Uint64 // the position of newest
+	cleared atomic.Uint64 // doubts, as of the start of the last check that succeeded
 
 	mark, saved Mark // used by one poll at a time
 
@@ -109,12 +113,12 @@ func (g *Guard) Err() error {
 // Acknowledged is the position of the node's newest write to a remote store, or 0.
 func (g *Guard) Acknowledged() eventstore.Position { return g.acks.position() }
 
-// stopOn stops the node if err is a mismatch. That is an ErrUnavailable too, so that callers try another node.
+// stopOn stops the node if err is a mismatch.
 func (g *Guard) stopOn(err error) error {
 	if !IsMismatch(err) {
 		return err
 	}
-	stop := fmt.Errorf("%w (%w)", err, eventstore.ErrUnavailable)
+	stop := fmt.Errorf("%w (%w)", err, epochs.ErrDiverged)
 	if g.stop.CompareAndSwap(nil, &stop) {
 		slog.Error("history check: payouts are stopped", "code", problem.Of(err).Code, "error", err, "fix", problem.Of(err).Try)
 	}
@@ -270,7 +274,11 @@ func (g *Guard) advance(ctx context.Context, last EventMark) (EventMark, error) 
 	}
 	if g.checked <= begun {
 		n := g.checks.Add(1)
+		doubts := g.doubts()
 		unchecked := g.acks.unchecked()
+		if doubts != g.cleared.Load() {
+			unchecked = append(unchecked, g.received()...)
+		}
 		if err := findAll(ctx, g.store, append([]EventMark{g.newest}, unchecked...)); err != nil {
 			return EventMark{}, err
 		}
@@ -281,19 +289,23 @@ func (g *Guard) advance(ctx context.Context, last EventMark) (EventMark, error) 
 		}
 		g.acks.checked(unchecked)
 		g.checked = n
+		g.cleared.Store(doubts)
 	}
 	if last.Position > g.newest.Position {
 		g.newest = last
 	}
+	g.seen.Store(uint64(g.newest.Position))
 	return g.newest, nil
 }
 
-// Writer is the store for the ledger, whose acknowledged writes must never be lost.
-func (g *Guard) Writer() eventstore.Store {
-	if !g.store.Caps().Shared {
-		return g.store
+// received has the newest event that the node's subscription has delivered, if any. Another node
+// may have written it since the last poll.
+func (g *Guard) received() []EventMark {
+	log, ok := g.store.(interface{ Newest() *eventstore.Recorded })
+	if !ok || log.Newest() == nil {
+		return nil
 	}
-	return watchedStore{g.store, &g.acks}
+	return []EventMark{markOf(log.Newest())}
 }
 
 // Payments puts the guard before every rail of a dispatcher.

@@ -55,7 +55,9 @@ func TestGuardResumesAfterStaleRead(t *testing.T) {
 
 		store.Store = stale
 		if writesToStale {
-			add("third", g.Writer())
+			if err := note(t.Context(), g.Writer(), "third", -1); !errors.Is(err, ErrLogBehind) {
+				t.Fatalf("a write to the stale log: %v", err)
+			}
 		}
 		for range 2 {
 			if g.check(t.Context()); !errors.Is(g.CheckLog(t.Context()), ErrLogBehind) {

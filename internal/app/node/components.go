@@ -31,9 +31,10 @@ func (m *Node) Start(name string, run func(context.Context) error) {
 	go func() {
 		defer close(ended)
 		err := run(ctx)
+		err = m.explain(ctx, err)
 		for m.goesOn(ctx, err) {
 			slog.Warn("restarting component: event store was unavailable", "part", name, "error", err)
-			err = run(ctx)
+			err = m.explain(ctx, run(ctx))
 		}
 		if ctx.Err() == nil {
 			m.once.Do(func() {
@@ -52,13 +53,33 @@ func (m *Node) Start(name string, run func(context.Context) error) {
 // restartPause is between two tries of a part whose log is away.
 const restartPause = time.Second
 
+// explain returns the failure of the history check in place of a part's own, if there is one: to
+// its readers, a log that went back in time looks corrupt.
+func (m *Node) explain(ctx context.Context, err error) error {
+	if history.RemoteEngine(m.Store) == nil || m.guard == nil || ctx.Err() != nil || errors.Is(err, eventstore.ErrUnavailable) {
+		return err
+	}
+	if cause := m.guard.Explain(ctx); errors.Is(cause, eventstore.ErrUnavailable) {
+		return cause
+	}
+	return err
+}
+
 // goesOn tells whether a part that has ended is begun again: servers may come back, which
-// files do not.
+// files do not. A service stays up while its log is behind, and the part waits for that to end.
 func (m *Node) goesOn(ctx context.Context, err error) bool {
 	if history.RemoteEngine(m.Store) == nil || ctx.Err() != nil || !errors.Is(err, eventstore.ErrUnavailable) {
 		return false
 	}
-	return clock.Sleep(ctx, restartPause) == nil
+	if history.IsMismatch(err) && !m.serves {
+		return false
+	}
+	for clock.Sleep(ctx, restartPause) == nil {
+		if !history.IsMismatch(err) || m.guard.Err() == nil {
+			return true
+		}
+	}
+	return false
 }
 
 // Bound ends ctx when a part of the node has failed, with that as its cause.

@@ -38,6 +38,7 @@ type Store struct {
 	starting chan struct{}          // held while the shared subscription is started
 	window   atomic.Pointer[window] // nil: there is no shared subscription
 	upstream sync.WaitGroup
+	newest   atomic.Pointer[eventstore.Recorded]
 }
 
 var _ eventstore.Locator = (*Store)(nil)
@@ -55,6 +56,9 @@ func New(inner eventstore.Store) *Store {
 func (s *Store) EventAt(ctx context.Context, at eventstore.Position) (eventstore.Recorded, error) {
 	return eventstore.EventAt(ctx, s.Store, at)
 }
+
+// Newest is the event with the highest position that any shared subscription has received, or nil.
+func (s *Store) Newest() *eventstore.Recorded { return s.newest.Load() }
 
 // Close implements eventstore.Store.
 func (s *Store) Close() error {
@@ -94,7 +98,11 @@ func (s *Store) fill(w *window, after eventstore.Position) {
 	defer cancel()
 	err := s.Store.Subscribe(ctx, after, eventstore.Filter{}, func(_ context.Context, n eventstore.Notice) error {
 		if n.Kind == eventstore.EventNotice {
-			w.add(clone(n.Event))
+			e := clone(n.Event)
+			if before := s.Newest(); before == nil || e.Position > before.Position {
+				s.newest.Store(e)
+			}
+			w.add(e)
 		}
 		return nil
 	})
