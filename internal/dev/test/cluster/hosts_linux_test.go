@@ -21,6 +21,7 @@ import (
 	"github.com/nats-io/nats-server/v2/server"
 	"golang.org/x/sys/unix"
 
+	"github.com/amends-ledger/amends/bus/natstest"
 	"github.com/amends-ledger/amends/internal/app/cli"
 	"github.com/amends-ledger/amends/projections/projtest"
 )
@@ -37,6 +38,7 @@ const (
 )
 
 func TestMain(m *testing.M) {
+	natstest.Serve()
 	switch os.Getenv(role) {
 	case roleHost:
 		_, _ = io.Copy(io.Discard, os.Stdin)
