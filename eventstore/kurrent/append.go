@@ -200,7 +200,6 @@ func (s *Store) send(ctx context.Context, stream string, head int64, events []wi
 		case !passing(err):
 			return 0, sent, distant.Outcome(sent, err)
 		}
-		s.remote.interruptions.Add(1)
 		if !s.life.Pause(limited, &d) {
 			if ctx.Err() != nil {
 				err = fmt.Errorf("%w: %w", err, ctx.Err())

@@ -194,6 +194,7 @@ func (r *remote) drop(l *link, hint string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if r.link == l {
+		r.interruptions.Add(1)
 		r.link, r.hint = nil, hint
 		l.close()
 	}

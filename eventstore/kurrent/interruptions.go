@@ -8,8 +8,8 @@ import (
 	"google.golang.org/grpc/credentials"
 )
 
-// Interruptions counts the connections that were made and the appends that met an outage. While
-// it stays the same, the server has not been restarted or replaced.
+// Interruptions counts the connections that were made or given up. While it stays the same, the
+// server has not been restarted or replaced.
 func (s *Store) Interruptions() uint64 { return s.remote.interruptions.Load() }
 
 // countingTransport counts connections, including those that gRPC makes again by itself.

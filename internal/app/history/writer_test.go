@@ -79,10 +79,10 @@ func TestWriteThatWaitsThroughAnOutage(t *testing.T) {
 				s.start()
 				noError(t, note(t.Context(), g.Writer(), "b", -1), g.CheckLog(t.Context()))
 
-				s.stop()
 				before, result := g.doubts(), make(chan error, 1)
+				s.stop()
 				go func() { result <- note(t.Context(), g.Writer(), "a", 1) }()
-				poll.Until(t, "the write to meet the outage", func() bool { return g.doubts() > before })
+				poll.Until(t, "the outage to be noticed", func() bool { return g.doubts() > before })
 				wantErr, wantHead := error(nil), int64(2)
 				if restored {
 					s.restore()
