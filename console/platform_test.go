@@ -36,7 +36,7 @@ func TestPlatform(t *testing.T) {
 	_, joined := s.join(s.shownText(added, "link"), "li")
 	joined.has(t, `title="Tea &amp; Co"`, "<span>li<")
 	added = market.get("/console/platform/merchants/m2")
-	added.has(t, "<h1>Tea &amp; Co</h1>", english("platform.state.none"), "138****8002", "POP-SOP", "self_after_sales_required</small></th><td>"+english("change.yes"))
+	added.has(t, "<h1>Tea &amp; Co</h1>", english("platform.state.none"), "138****8002", "POP-SOP", "self_after_sales_required</code></small></th><td>"+english("change.yes"))
 	for search, want := range map[string]string{
 		"": "m1 m2", "search=TEA-co": "m2", "search=M1": "m1", "search=%25": "", "service=open": "m1", "service=none": "m2", "service=open&search=tea": "", "service=suspended": "",
 	} {

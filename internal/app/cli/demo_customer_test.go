@@ -63,7 +63,7 @@ func (s *running) browseRetailYear(t *testing.T) {
 	}
 	defer response.Body.Close()
 	page, err := io.ReadAll(response.Body)
-	for _, want := range []string{"£36,310.17", ">2,782<", ">0.40%<", ">REGENCY CAKESTAND 3 TIER<", "£2,072.28"} {
+	for _, want := range []string{"£19,358.57", "£15,587.30", "24.2%", ">1,524<", ">0.39%<", ">REGENCY CAKESTAND 3 TIER<", "£690.90"} {
 		if err != nil || !strings.Contains(string(page), want) {
 			t.Fatalf("the first link lacks %s, %v: %s", want, err, page)
 		}
