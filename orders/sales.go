@@ -46,7 +46,7 @@ func (f *File) SalesByDay(ctx context.Context, merchants []string, from, to time
 	return f.sales(ctx, merchants, salesQuery{from: from, to: to, by: byDay}, visit)
 }
 
-// SalesByItem is Sales that may add up the orders of an item. Its sales have no time.
+// SalesByItem is Sales that may count the orders of an item together. Its sales have no time or amount.
 func (f *File) SalesByItem(ctx context.Context, merchants []string, from, to time.Time, visit func(Sale)) error {
 	return f.sales(ctx, merchants, salesQuery{from: from, to: to, by: byItem}, visit)
 }
@@ -74,25 +74,25 @@ const longPeriod = 100 * 24 * time.Hour
 
 // sales groups nothing: SQLite runs in this process, and would sort all rows in order to group them.
 func (f *sqliteTable) sales(ctx context.Context, q salesQuery, visit func(Sale)) error {
-	column := "placed"
+	columns := "placed, total"
 	if q.by == byItem {
-		column = "item"
+		columns = "item"
 	}
 	where := "merchant = ? AND placed >= ? AND placed < ?"
 	if q.by == byItem && q.to.Sub(q.from) > longPeriod {
 		where = "+merchant = ? AND +placed >= ? AND +placed < ?" // the signs keep the index out
 	}
-	query := `SELECT ` + column + `, total, currency, state, fetched_at FROM orders o WHERE ` + where + sqlite.notHidden(q.merchant)
+	query := `SELECT currency, state, fetched_at, ` + columns + ` FROM orders o WHERE ` + where + sqlite.notHidden(q.merchant)
 	return f.scan(query, func(s *lite.Stmt) error {
 		sale := Sale{Merchant: q.merchant, Orders: 1}
 		return eachStep(ctx, s, func() {
 			if q.by == byItem {
-				sale.Item = string(s.Bytes(0))
+				sale.Item = string(s.Bytes(3))
 			} else {
-				sale.PlacedAt = time.UnixMicro(s.Int(0))
+				sale.PlacedAt, sale.Total.Minor = time.UnixMicro(s.Int(3)), s.Int(4)
 			}
-			sale.Total.Minor, sale.Fetched = s.Int(1), len(s.Bytes(4)) > 0
-			if currency, state := s.Bytes(2), s.Bytes(3); string(currency) != string(sale.Total.Currency) || string(state) != sale.State {
+			sale.Fetched = len(s.Bytes(2)) > 0
+			if currency, state := s.Bytes(0), s.Bytes(1); string(currency) != string(sale.Total.Currency) || string(state) != sale.State {
 				sale.Total.Currency, sale.State = domain.Currency(currency), string(state)
 			}
 			visit(sale)

@@ -3,6 +3,7 @@ package orders
 import (
 	"context"
 	"database/sql"
+	"slices"
 	"time"
 
 	"github.com/amends-ledger/amends/internal/pgsql"
@@ -117,7 +118,7 @@ func salesStatement(ctx context.Context, l pgsql.Look, q salesQuery) (query stri
 	case byOrder:
 		return `SELECT placed, '', currency, state, fetched, 1, total` + inPeriod + notHidden, args, nil
 	case byItem:
-		return `SELECT 0, item, currency, state, fetched, count(*), sum(total)::bigint` + inPeriod + notHidden + ` GROUP BY 2, 3, 4, 5`, args, nil
+		return `SELECT 0, item, currency, state, fetched, count(*), 0` + inPeriod + notHidden + ` GROUP BY 2, 3, 4, 5`, args, nil
 	}
 	var first, last int64 // a period may be open at both ends
 	if _, err := l.One(ctx, []any{&first, &last}, `SELECT coalesce(min(placed), 0), coalesce(max(placed), -1)`+inPeriod, args...); err != nil {
@@ -144,29 +145,29 @@ func dayStarts(from, to time.Time) (micros []int64) {
 }
 
 func (s *shared) salesOf(ctx context.Context, merchant string, numbers []string, into []Sale) error {
-	sorted := sortedIndexes(numbers) // in the index's order, each page is read once
-	for first := 0; first < len(sorted); first += takenAtOnce {
-		indexes := sorted[first:min(first+takenAtOnce, len(sorted))]
+	for indexes := range slices.Chunk(sortedIndexes(numbers), takenAtOnce) { // in the index's order, each page is read once
 		wanted := make([]string, len(indexes))
 		for n, i := range indexes {
 			wanted[n] = numbers[i]
 		}
+		found := make(map[string]Sale, len(wanted))
 		err := s.db.Read(ctx, func(ctx context.Context, l pgsql.Look) error {
-			var n int64
-			var placed sql.NullInt64
-			sale := Sale{Orders: 1}
-			return l.Each(ctx, []any{&n, &placed, &sale.State, &sale.Item}, func() error {
-				sale.PlacedAt = time.Time{}
-				if placed.Valid {
-					sale.PlacedAt = time.UnixMicro(placed.Int64)
+			var no, state, item string
+			var own bool
+			var placed int64
+			return l.Each(ctx, []any{&no, &own, &placed, &state, &item}, func() error {
+				if _, seen := found[no]; own || !seen {
+					found[no] = Sale{Orders: 1, PlacedAt: time.UnixMicro(placed), State: state, Item: item}
 				}
-				into[indexes[n-1]] = sale
 				return nil
-			}, `SELECT n, placed, coalesce(state, ''), coalesce(item, '') FROM unnest($1::text[]) WITH ORDINALITY AS wanted (no, n),
-				LATERAL (SELECT * FROM ~orders WHERE order_no = no AND merchant || '' IN ('', $2) ORDER BY merchant DESC LIMIT 1) AS o`, wanted, merchant)
+			}, `SELECT order_no, merchant <> '', coalesce(placed, $3), coalesce(state, ''), coalesce(item, '') FROM ~orders
+				WHERE order_no = ANY ($1) AND merchant || '' IN ('', $2)`, wanted, merchant, time.Time{}.UnixMicro())
 		})
 		if err != nil {
 			return err
+		}
+		for _, i := range indexes {
+			into[i] = found[numbers[i]]
 		}
 	}
 	return nil

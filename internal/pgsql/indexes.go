@@ -25,7 +25,15 @@ func (s *Shared) MakeIndexes(ctx context.Context, last, statements string) error
 	})
 }
 
-// Scan is Read for statements that read a large part of a table.
+// Scan is Read for statements that add up a large part of a table. With the default memory their
+// groups would spill to disk, and compiling them takes longer than it saves.
 func (s *Shared) Scan(ctx context.Context, ask func(context.Context, Look) error) error {
-	return s.again(Scan(ctx), scanLimit, false, func(ctx context.Context) error { return ask(ctx, Look{s, s.db}) })
+	return s.again(Scan(ctx), scanLimit, true, func(ctx context.Context) error {
+		return s.once(ctx, func(ctx context.Context, l Look) error {
+			if _, err := l.Exec(ctx, "SET LOCAL work_mem = '64MB'; SET LOCAL jit = off"); err != nil {
+				return err
+			}
+			return ask(ctx, l)
+		})
+	})
 }

@@ -3,7 +3,7 @@
 package report
 
 import (
-	"context"
+	"database/sql"
 	"flag"
 	"fmt"
 	"math/rand/v2"
@@ -20,7 +20,6 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/format/article"
-	"github.com/amends-ledger/amends/internal/pgsql"
 	"github.com/amends-ledger/amends/orders"
 	"github.com/amends-ledger/amends/projections/projbench"
 	"github.com/amends-ledger/amends/projections/statistics"
@@ -76,18 +75,14 @@ func (r *rig) history(b *testing.B, days, daily, every int) *rig {
 
 // settle does what autovacuum would have done in a year, and returns the process ID of the server.
 func (r *rig) settle(b *testing.B) (server string) {
-	db, err := pgsql.OpenShared(b.Context(), r.address)
+	db, err := sql.Open("pgx", r.address)
 	check(b, err)
 	defer db.Close()
-	check(b, db.Scan(b.Context(), func(ctx context.Context, l pgsql.Look) error {
-		for _, statement := range []string{"VACUUM ANALYZE", "CHECKPOINT"} {
-			if _, err := l.Exec(ctx, statement); err != nil {
-				return err
-			}
-		}
-		_, err := l.One(ctx, []any{&server}, `SELECT split_part(pg_read_file('postmaster.pid'), E'\n', 1)`)
-		return err
-	}))
+	for _, statement := range []string{"VACUUM ANALYZE", "CHECKPOINT"} {
+		_, err := db.Exec(statement)
+		check(b, err)
+	}
+	check(b, db.QueryRow(`SELECT split_part(pg_read_file('postmaster.pid'), E'\n', 1)`).Scan(&server))
 	return server
 }
 
