@@ -22,8 +22,8 @@ SELECT o.order_id AS order_no,
   SUM(part.refund_price * (part.refund_status = 2)) AS refunded,
   'CNY' AS currency,
   FROM_UNIXTIME(o.add_time, '%Y-%m-%dT%T+08:00') AS placed_at,
-  REPLACE(COALESCE((SELECT JSON_UNQUOTE(JSON_EXTRACT(c.cart_info, '$.productInfo.store_name')) FROM eb_store_order_cart_info c
-                    WHERE c.oid = o.id AND JSON_VALID(c.cart_info) ORDER BY c.id LIMIT 1), ''), '"', '') AS item,
+  REPLACE(COALESCE((SELECT GROUP_CONCAT(JSON_UNQUOTE(JSON_EXTRACT(c.cart_info, '$.productInfo.store_name')) ORDER BY c.id SEPARATOR '; ')
+                    FROM eb_store_order_cart_info c WHERE c.oid = o.id AND JSON_VALID(c.cart_info)), ''), '"', '') AS item,
   -- A split order is one purchase. The customer sees only the numbers of its parts.
   COALESCE(GROUP_CONCAT(IF(part.id = o.id, NULL, part.order_id) ORDER BY part.id SEPARATOR ' '), '') AS other_numbers,
   DATE_FORMAT(NOW(), '%Y-%m-%dT%T+08:00') AS changed_at

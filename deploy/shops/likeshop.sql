@@ -2,7 +2,7 @@
 -- Written from the source of likeshop 3.5.1; not run on a live shop.
 -- ls_ is the default table prefix. Amounts are yuan, and times are Unix seconds.
 -- Without indexes on ls_order_goods (order_id) and ls_user_auth (user_id), its cost is quadratic.
-SET NAMES utf8mb4, time_zone = '+08:00';
+SET NAMES utf8mb4, time_zone = '+08:00', group_concat_max_len = 65535;
 SELECT o.order_sn AS order_no,
   CASE WHEN o.refund_status = 2 OR o.pay_status = 2 THEN 'refunded'
        WHEN o.order_status = 4 THEN 'cancelled'
@@ -23,7 +23,7 @@ SELECT o.order_sn AS order_no,
   'CNY' AS currency,
   FROM_UNIXTIME(o.create_time, '%Y-%m-%dT%T+08:00') AS placed_at,
   COALESCE(FROM_UNIXTIME(NULLIF(o.confirm_take_time, 0), '%Y-%m-%dT%T+08:00'), '') AS completed_at,
-  REPLACE(COALESCE((SELECT g.goods_name FROM ls_order_goods g WHERE g.order_id = o.id ORDER BY g.id LIMIT 1), ''), '"', '') AS item,
+  REPLACE(COALESCE((SELECT GROUP_CONCAT(g.goods_name ORDER BY g.id SEPARATOR '; ') FROM ls_order_goods g WHERE g.order_id = o.id), ''), '"', '') AS item,
   DATE_FORMAT(NOW(), '%Y-%m-%dT%T+08:00') AS changed_at
 FROM ls_order o
 WHERE o.create_time > UNIX_TIMESTAMP() - 180 * 86400;
