@@ -16,12 +16,18 @@ const (
 	probeWait = 2 * time.Second
 )
 
-var errStoreSilent = fmt.Errorf("the event store does not respond: %w", eventstore.ErrUnavailable)
+var (
+	errStoreSilent = fmt.Errorf("the event store does not respond: %w", eventstore.ErrUnavailable)
+	errReadTimeout = fmt.Errorf("the read timed out: %w", context.DeadlineExceeded)
+)
 
 // readContext gives a read its one deadline, which covers its admission too. It ends earlier if a
 // remote event store is away; a read that is only slow keeps the whole timeout.
 func (s *Router) readContext(ctx context.Context) (context.Context, context.CancelFunc) {
-	ctx, cancel := s.bounded(ctx)
+	cancel := context.CancelFunc(func() {})
+	if !owned(ctx) { // as in bounded
+		ctx, cancel = context.WithTimeoutCause(ctx, s.Timeout, errReadTimeout)
+	}
 	if s.Store == nil || !s.Store.Caps().Shared {
 		return ctx, cancel
 	}
@@ -41,10 +47,14 @@ func (s *Router) readContext(ctx context.Context) (context.Context, context.Canc
 	}
 }
 
-// withCause returns errStoreSilent for an error that only reports the end of such a read.
+// withCause returns why a read was ended, in place of an error that only reports that. The ledger
+// calls every abandoned task an unknown outcome, which a read does not have.
 func withCause(ctx context.Context, err error) error {
-	if errors.Is(err, context.Canceled) && errors.Is(context.Cause(ctx), errStoreSilent) {
-		return errStoreSilent
+	switch cause := context.Cause(ctx); {
+	case errors.Is(cause, errStoreSilent) && errors.Is(err, context.Canceled):
+		return cause
+	case errors.Is(cause, errReadTimeout) && errors.Is(err, eventstore.ErrUnknownOutcome):
+		return cause
 	}
 	return err
 }

@@ -2,6 +2,7 @@ package route
 
 import (
 	"context"
+	"errors"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -42,7 +43,7 @@ func TestReadDeadline(t *testing.T) {
 			ctx, cancel := s.bounded(admission)
 			defer cancel()
 			<-ctx.Done()
-			p := problemOf(withCause(ctx, ctx.Err()))
+			p := problemOf(withCause(ctx, errors.Join(eventstore.ErrUnknownOutcome, ctx.Err())))
 			if time.Since(arrived) != c.after || p.Code != c.code || p.Status != 503 || !p.Retryable {
 				t.Errorf("store away %t: %+v after %v, want a retryable %s after %v", c.away, p.Problem, time.Since(arrived), c.code, c.after)
 			}

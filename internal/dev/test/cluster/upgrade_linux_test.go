@@ -118,6 +118,7 @@ func (u *upgrade) command(i int, binary string, args ...string) *exec.Cmd {
 	cmd.Env = []string{
 		role + "=" + roleAmends, "HOME=" + u.dir, "AMENDS_HOME=" + u.nodes[i].home, "AMENDS_LANG=en", "SSL_CERT_FILE=" + u.path("cert.pem"),
 		"AMENDS_LIMITS_PERSON=none", "AMENDS_LIMITS_MERCHANT=none", "AMENDS_LIMITS_SYSTEM=none",
+		"AMENDS_SERVE_REQUEST_TIMEOUT=5m", // a node's first request replays the merchant's events, which is slow on a busy machine
 	}
 	cmd.Stderr = os.Stderr
 	return cmd
