@@ -34,6 +34,10 @@ func TestOperatingPages(t *testing.T) {
 	}
 	for _, file := range pages {
 		page := filepath.Base(file)
+		// Here its commands would reach the machine's own MySQL; TestShopDatabasePage starts a server for them.
+		if page == "shop-database.md" {
+			continue
+		}
 		for _, section := range guideSections(t, file) {
 			var commands []string
 			for i, block := range section.blocks {
