@@ -51,6 +51,7 @@ func checkTexts(t *Tree) (out []Finding) {
 			words[w] = true
 		}
 	}
+	hear("goods manual postage fee discount sample") // the reasons in the demo's data, which no source file names
 	for _, f := range t.Files {
 		switch {
 		case f.Go != nil && !f.Test() && !strings.HasPrefix(f.Name, "internal/dev/test/"):
