@@ -35,6 +35,13 @@ func TestOrderByHand(t *testing.T) {
 	want("90.00", "30.00", "completed")
 	b.pressOn(b.get(edit.at), "save", "refunded", "3", "state", "cancelled")
 	want("90.00", "3.00", "cancelled")
+
+	update.State, update.Merge.Keep = "completed", []string{"total", "customer", "payee", "placed_at"}
+	update.Version = "2" // newer, but it says nothing new
+	if _, err := m.PutOrders(t.Context(), []types.OrderPut{update}); err != nil {
+		t.Fatal(err)
+	}
+	want("90.00", "3.00", "cancelled")
 }
 
 func TestUploadAsksAndRemembers(t *testing.T) {

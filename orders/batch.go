@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"hash"
 	"maps"
+	"reflect"
 	"slices"
 	"time"
 
@@ -85,10 +86,12 @@ func (b *batch) apply(known []entry, p *Patch) (out outcome, err error) {
 	if stored != nil && p.lacksRefunds() && p.Facts.Total.Minor != stored.Total.Minor-stored.Refunded.Minor {
 		m.TotalKept = append(m.TotalKept, no)
 	}
-	next, kept, err := b.merge(p, stored)
+	corrected := b.withCorrections(p, stored)
+	next, kept, err := b.merge(p, corrected, stored)
 	if err != nil {
 		return out, err
 	}
+	kept = kept || corrected != p
 	if kept {
 		m.Protected = append(m.Protected, no)
 	}
@@ -97,12 +100,13 @@ func (b *batch) apply(known []entry, p *Patch) (out outcome, err error) {
 	}
 	renumbered := b.carryOver(p, stored, next)
 	changed := stored == nil || renumbered || !next.sameFacts(stored) || !maps.Equal(next.Refunds, stored.Refunds)
-	next.Item = p.Item
+	next.Item = corrected.Item
 	// A client that sends back the shortened item which it was shown must not cut the list.
-	if stored != nil && (p.Item == "" || p.Item == article.Summary(stored.Item)) {
+	if stored != nil && (next.Item == "" || next.Item == article.Summary(stored.Item)) {
 		next.Item = stored.Item
 	}
-	if b.Staff != "" && !changed && next.Item == stored.Item {
+	next.Uncorrected = b.uncorrected(p, stored, next)
+	if b.Staff != "" && !changed && next.Item == stored.Item && reflect.DeepEqual(next.Uncorrected, stored.Uncorrected) {
 		return out, nil
 	}
 	next.Digest = b.digestToStore(p, next, kept)
@@ -120,9 +124,9 @@ func (b *batch) apply(known []entry, p *Patch) (out outcome, err error) {
 	return out, err
 }
 
-// merge returns the stored order, which may be nil, with the patch applied. kept reports whether
-// a stored fact overruled the patch.
-func (b *batch) merge(p *Patch, stored *record) (next *record, kept bool, err error) {
+// merge returns the stored order, which may be nil, with a patch applied: p is stated with the
+// corrections that outlast it. kept reports whether a stored fact overruled the patch.
+func (b *batch) merge(stated, p *Patch, stored *record) (next *record, kept bool, err error) {
 	if b.Staff == "" && !stored.fromStaff() {
 		return b.advance(p, stored)
 	}
@@ -142,14 +146,14 @@ func (b *batch) merge(p *Patch, stored *record) (next *record, kept bool, err er
 		if platform == nil {
 			platform = &record{OrderFacts: domain.OrderFacts{Total: stored.Total, Refunded: domain.Money{Currency: stored.Refunded.Currency}}}
 		}
-		if platform, kept, err = b.advance(p, platform); err != nil {
+		if platform, kept, err = b.advance(stated, platform); err != nil {
 			return nil, false, err
 		}
 		if next, err = p.over(stored); err != nil {
 			return nil, false, err
 		}
 		next.Version, next.ChangedAt = platform.Version, platform.ChangedAt
-		if b.subordinate(next, platform); len(p.Keep) == 0 || next.OrderFacts == platform.OrderFacts {
+		if b.subordinate(next, platform); len(p.Keep) == 0 && p == stated || next.OrderFacts == platform.OrderFacts {
 			return platform, kept, nil
 		}
 		supply.By, supply.Upload = stored.Supplied.By, stored.Supplied.Upload

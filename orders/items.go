@@ -129,5 +129,9 @@ func (r *record) eraseItem() bool {
 	had := r.Item != "" || !r.Numbers.none() || r.Digest != ""
 	r.Item, r.Numbers = "", numbers{}
 	r.Digest = "" // it would confirm a guess of the customer's account
+	if r.Uncorrected != nil {
+		had = had || r.Uncorrected.Item != ""
+		r.Uncorrected.Item = ""
+	}
 	return r.Platform.eraseItem() || had
 }

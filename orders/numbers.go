@@ -19,8 +19,12 @@ type numbers struct {
 // with returns the numbers after a patch.
 func (n numbers) with(p *Patch, fromStaff bool) numbers {
 	// Exports repeat the main number for an order that has only one part.
-	sorted := func(stated *[]string, except []string) []string {
-		all := slices.DeleteFunc(slices.Clone(*stated), func(no string) bool {
+	sorted := func(field string, stated *[]string, stored, except []string) []string {
+		all := slices.Clone(*stated)
+		if p.keeps(field) {
+			all = append(all, stored...)
+		}
+		all = slices.DeleteFunc(all, func(no string) bool {
 			return no == "" || no == p.Facts.ID || slices.Contains(except, no)
 		})
 		if len(all) == 0 {
@@ -32,12 +36,12 @@ func (n numbers) with(p *Patch, fromStaff bool) numbers {
 	switch {
 	case p.OtherNumbers == nil:
 	case fromStaff:
-		n.Staff = sorted(p.OtherNumbers, n.Other)
+		n.Staff = sorted("other_numbers", p.OtherNumbers, n.Staff, n.Other)
 	default:
-		n.Other, n.Staff = sorted(p.OtherNumbers, nil), nil
+		n.Other, n.Staff = sorted("other_numbers", p.OtherNumbers, n.Other, nil), nil
 	}
 	if p.TrackingNumbers != nil {
-		n.Tracking = sorted(p.TrackingNumbers, nil)
+		n.Tracking = sorted("tracking_numbers", p.TrackingNumbers, n.Tracking, nil)
 	}
 	return n
 }

@@ -18,6 +18,7 @@ type Patch struct {
 	Facts domain.OrderFacts
 	// Keep names the facts that keep their stored value, by their JSON names in
 	// domain.OrderFacts, or "currency". A patch that keeps "total" adds no order.
+	// With "other_numbers" or "tracking_numbers", the given numbers join the stored ones.
 	Keep []string
 	// TotalAfterRefunds means that the order's refunds are already deducted from Facts.Total.
 	// A patch that does not state those refunds cannot change a stored total.
@@ -33,6 +34,8 @@ type Patch struct {
 	OtherNumbers, TrackingNumbers *[]string
 	// Digest identifies the update to its source, which need not send it again: see File.Digests.
 	Digest string
+	// Correction marks a change by hand. What it changes outlasts updates that repeat the earlier value.
+	Correction bool
 }
 
 // record is an order as it is stored. Its total is before refunds.
@@ -46,6 +49,8 @@ type record struct {
 	Numbers   numbers   `json:"numbers,omitzero"`
 	FirstSeen time.Time `json:"first_seen,omitzero"` // only if it has no date
 	Digest    string    `json:"digest,omitempty"`
+	// Uncorrected has the details as they were before the corrections that still stand; nil if none does.
+	Uncorrected *correctable `json:"uncorrected,omitempty"`
 }
 
 // Merged is the result of Merge.
@@ -54,7 +59,7 @@ type Merged struct {
 	Unknown      []string // orders that were skipped because neither the store nor the patch has a total
 	OverRefunded []string // stored orders whose refunds exceed their total
 	TotalKept    []string // orders whose total after refunds does not fit the stored total and refunds
-	Protected    []string // orders that kept a stored refund, total or state, which the update may not undo
+	Protected    []string // orders that kept a stored refund, total or state, or a correction, which the update may not undo
 }
 
 // Merge applies patches as Update stores facts: all or none, and durably. A patch that cannot

@@ -78,8 +78,10 @@ func superseded(known []entry, out *outcome, p *Patch) (merchants []string) {
 		if !e.facts.fromStaff() || e.merchant == "" {
 			continue
 		}
-		hides := shared != nil && e.facts.Platform != nil && e.facts.Platform.OrderFacts == shared.OrderFacts
+		hides := shared != nil && e.facts.Platform != nil && e.facts.Platform.sameFacts(shared)
 		switch {
+		case i != out.at && hides && e.facts.Uncorrected != nil && shared.sameFacts(out.next.facts):
+			// A correction outlasts an update that changes nothing.
 		case i != out.at && out.next.merchant == "" && (hides || e.facts.Platform == nil):
 			merchants = append(merchants, e.merchant)
 		case i == out.at && out.next.merchant != "" && hides && p.sameOrder(&shared.OrderFacts):

@@ -15,6 +15,30 @@ type Purchase struct {
 	// Stored are the purchase's other numbers under which an order is stored too, and Listed the rest.
 	// Neither has a tracking number.
 	Stored, Listed []string
+
+	parts []domain.OrderFacts // the stored orders whose refunds count as the main order's
+}
+
+// CountRefunds raises the purchase's refunds to the sum of its stored parts'. A part in the refunded
+// state that gives no amount counts in full. policy reads the states, and may be nil.
+func (p *Purchase) CountRefunds(policy *domain.Policy) {
+	var refunded int64
+	for i := range p.parts {
+		refunded = min(refunded+RefundOf(&p.parts[i], policy).Minor, p.Total.Minor)
+	}
+	if refunded > p.Refunded.Minor {
+		p.Refunded = domain.Money{Minor: refunded, Currency: p.Total.Currency}
+	}
+}
+
+// RefundOf is an order's refunded amount, or its total if only its state says that it is refunded.
+// policy reads the state, and may be nil.
+func RefundOf(o *domain.OrderFacts, policy *domain.Policy) domain.Money {
+	reader := Origin{Policy: policy}
+	if o.Refunded.Minor == 0 && reader.read(o.State) == domain.OrderRefunded {
+		return o.Total
+	}
+	return o.Refunded
 }
 
 // maxLinked limits the stored orders of one purchase that are followed, and so also ends a cycle.
@@ -125,7 +149,6 @@ func (l *links) purchase(main *record) Purchase {
 			p.Stored = append(p.Stored, r.ID)
 		}
 	}
-	var refunded int64
 	for i := 0; i < len(linked); i++ {
 		r := linked[i]
 		for _, no := range r.Numbers.parts() {
@@ -141,12 +164,10 @@ func (l *links) purchase(main *record) Purchase {
 			}
 		}
 		if main.replaces(r) && r.Total.Currency == main.Total.Currency {
-			refunded = min(refunded+r.Refunded.Minor, main.Total.Minor)
+			p.parts = append(p.parts, r.OrderFacts)
 		}
 	}
-	if refunded > p.Refunded.Minor {
-		p.Refunded = domain.Money{Minor: refunded, Currency: main.Total.Currency}
-	}
+	p.CountRefunds(nil)
 	slices.Sort(p.Listed)
 	p.Listed = slices.Compact(p.Listed)
 	return p

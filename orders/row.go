@@ -54,6 +54,8 @@ type rareFacts struct {
 	Numbers   numbers   `json:"numbers,omitzero"`
 	FirstSeen time.Time `json:"first_seen,omitzero"`
 	Digest    string    `json:"digest,omitempty"`
+
+	Uncorrected *correctable `json:"uncorrected,omitempty"`
 }
 
 func newRow(merchant string, o *record) (row, error) {
@@ -72,8 +74,8 @@ func newRow(merchant string, o *record) (row, error) {
 		}
 		r.times[i] = string(text)
 	}
-	if o.fromStaff() || len(o.Refunds) > 0 || o.Platform != nil || !o.Numbers.none() || !o.FirstSeen.IsZero() || o.Digest != "" {
-		text, err := json.Marshal(rareFacts{o.Supplied, o.Refunds, o.Platform, o.Numbers, o.FirstSeen, o.Digest})
+	if o.fromStaff() || len(o.Refunds) > 0 || o.Platform != nil || !o.Numbers.none() || !o.FirstSeen.IsZero() || o.Digest != "" || o.Uncorrected != nil {
+		text, err := json.Marshal(rareFacts{o.Supplied, o.Refunds, o.Platform, o.Numbers, o.FirstSeen, o.Digest, o.Uncorrected})
 		if err != nil {
 			return r, err
 		}
@@ -114,7 +116,7 @@ func (r *row) record() (*record, error) {
 		Total:    domain.Money{Minor: r.total, Currency: domain.Currency(r.currency)},
 		Refunded: domain.Money{Minor: r.refunded, Currency: domain.Currency(r.refundCurrency)},
 	}}
-	o.Digest = rare.Digest
+	o.Digest, o.Uncorrected = rare.Digest, rare.Uncorrected
 	for i, t := range o.times() {
 		if r.times[i] == "" {
 			continue

@@ -130,9 +130,10 @@ type OrderPut struct {
 
 // OrderMerge describes order details from a source that does not have all of them.
 type OrderMerge struct {
-	Keep              []string `json:"keep,omitempty" doc:"Details that keep their stored value. With total, an order that is not stored is skipped" enum:"total,currency,refunded,state,customer,payee,placed_at,completed_at,version,changed_at" maxItems:"10"`
+	Keep              []string `json:"keep,omitempty" doc:"Details that keep their stored value. With total, an order that is not stored is skipped. With a list of numbers, the given ones join the stored ones" enum:"total,currency,refunded,state,customer,payee,placed_at,completed_at,version,changed_at,other_numbers,tracking_numbers" maxItems:"12"`
 	TotalAfterRefunds bool     `json:"total_after_refunds,omitempty" doc:"Whether the order's refunds are already deducted from total. If refunded is kept and no refunds are listed, a stored total is kept too"`
 	Refunds           []Refund `json:"refunds,omitempty" doc:"Refunds that the source lists one by one. They join those of earlier updates; each reference counts once" maxItems:"1000"`
+	Correction        bool     `json:"correction,omitempty" doc:"Whether a person made this change by hand. What it changes outlasts updates that repeat the earlier value"`
 }
 
 // OrdersStored is what became of them.

@@ -148,7 +148,8 @@ func (s *Handlers) forgetFetch(ctx context.Context, merchant, orderNo string) er
 		return err
 	}
 	stored.FetchedAt = time.Time{}
-	_, err = s.store(ctx, &route.Call{Merchant: merchant, Actor: sourceActor}, []orders.Patch{{Facts: *stored}})
+	// As a correction of nothing, it does not count as the source's agreement with earlier ones.
+	_, err = s.store(ctx, &route.Call{Merchant: merchant, Actor: sourceActor}, []orders.Patch{{Facts: *stored, Correction: true}})
 	return err
 }
 

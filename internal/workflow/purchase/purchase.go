@@ -35,6 +35,14 @@ func (f Finder) Find(ctx context.Context, merchant, number string) (all []orders
 // Facts returns what to decide on. They go into the log, which cannot be erased, so their parts
 // are only the numbers that are kept for ever anyway: those of stored orders, payouts and refunds.
 func (f Finder) Facts(ctx context.Context, merchant string, p *orders.Purchase) (*domain.OrderFacts, error) {
+	if len(p.Stored) > 0 && merchant != "" { // the policy may have its own word for a refunded part
+		var name string
+		if err := f.Ledger.View(ctx, merchant, func(m *domain.Merchant) { name = m.Profile.Policy }); err != nil {
+			return nil, err
+		}
+		published, _ := f.Ledger.Policy(name)
+		p.CountRefunds(&published.Policy)
+	}
 	parts := slices.Clone(p.Stored)
 	for _, no := range p.Listed {
 		used := false
