@@ -16,7 +16,12 @@ func TestOtherNumbersOfAnOrder(t *testing.T) {
 		{"order_no,total\nA,8.00\n", `[null,null]`},
 		{"order_no,total,other_numbers\nA,8.00,\"A1, A2；A3\"\nB,8.00,\nC,8.00,-\n", `[["A1","A2","A3"],null]`, `[[],null]`, `[[],null]`},
 		{"order_no,total,快递单号\nA,8.00,中通 773100000001\nA,,SF01\nA,,SF01\n", `[null,["773100000001","SF01"]]`},
-		{"order_no,total,快递单号\nA,8.00,7.731E+11\n", "error"},
+		{"order_no,total,快递单号\nA,8.00,7.731E+11\nB,8.00,#N/A\nC,8.00,SF01\nC,,7.731E+11\n", `[null,[]] incomplete`, `[null,[]] incomplete`, `[null,["SF01"]] incomplete`},
+		{"order_no,total,other_numbers\nA,8.00,A1 " + strings.Repeat("1", 129) + "\n", `[["A1"],null] incomplete`},
+		{"order_no,total,快递单号\nA,8.00,No:7731\nB,8.00,中通快递：7732\nC,8.00,NO.7733(圆通)\n", `[null,["7731"]]`, `[null,["7732"]]`, `[null,["7733"]]`},
+		{"order_no,total,快递单号\nA,8.00,\"773,012,345,678\"\nB,8.00,\"7,730,123,456,789,010\"\n", `[null,["773012345678"]]`, `[null,[]] incomplete`},
+		{"order_no,total,other_numbers\n100,8.00,\"101,102\"\n100100,8.00,\"100,101\"\n", `[["101","102"],null]`, `[["100101"],null]`},
+		{"order_no,total,快递单号,物流单号\nA,8.00,SF01,SF01\n", `[null,["SF01"]]`},
 	} {
 		in, err := Open(strings.NewReader(test[0]), OrderForm, Options{Say: sayKey})
 		if err != nil {
@@ -28,6 +33,9 @@ func TestOtherNumbersOfAnOrder(t *testing.T) {
 		if err = r.check(); err == nil {
 			err = r.requests(&OrderResult{}, func(o types.OrderPut) error {
 				text, err := json.Marshal([]*[]string{o.OtherNumbers, o.TrackingNumbers})
+				if strings.Contains(strings.Join(o.Merge.Keep, " "), "_numbers") {
+					text = append(text, " incomplete"...)
+				}
 				got = append(got, string(text))
 				return err
 			})
@@ -38,5 +46,21 @@ func TestOtherNumbersOfAnOrder(t *testing.T) {
 		if diff := cmp.Diff(test[1:], got); diff != "" {
 			t.Error(test[0], err, diff)
 		}
+	}
+}
+
+func TestUnreadNumberIsNamed(t *testing.T) {
+	in, err := Open(strings.NewReader("order_no,total,快递单号\nA,8.00,SF01\nB,8.00,#N/A\n"), OrderForm, Options{Say: sayKey})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { in.Close() })
+	r := &Orders{in: in, Zone: time.UTC, Currency: "CNY"}
+	if err := r.check(); err != nil {
+		t.Fatal(err)
+	}
+	warnings, err := r.MissingFacts()
+	if err != nil || !strings.Contains(strings.Join(warnings, " "), "orders.unread_numbers") {
+		t.Errorf("got %q, %v", warnings, err)
 	}
 }

@@ -2,6 +2,7 @@ package importer
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -36,6 +37,9 @@ type OrderResult struct {
 	NoState    int `json:"without_state"`
 	NoRefunds  int `json:"without_refunds"`
 
+	UnreadNumbers           int `json:"unread_numbers,omitempty"` // orders with a tracking or other number that was left out
+	firstUnread, unreadText string
+
 	Unregistered string `json:"unregistered_merchant,omitempty"` // the merchant, if it is not registered
 
 	firstAssumed, firstOver, firstUnknown, firstKept, firstProtected string // order numbers, as examples
@@ -69,6 +73,10 @@ func (r *OrderResult) note(o fileOrder, policies []domain.Policy) {
 	}
 	if person.Masked(o.account) {
 		r.Masked++
+	}
+	if text := cmp.Or(o.numbers.unreadOther, o.numbers.unreadTracking); text != "" {
+		r.UnreadNumbers++
+		r.firstUnread, r.unreadText = cmp.Or(r.firstUnread, o.ID), cmp.Or(r.unreadText, text)
 	}
 	if o.assumed {
 		r.Assumed, r.firstAssumed = r.Assumed+1, cmp.Or(r.firstAssumed, o.ID)
@@ -139,6 +147,9 @@ func (r *OrderResult) Warnings(in *Table) (all []string) {
 	count("orders.no_refunds", r.NoRefunds)
 	count("orders.erased", r.Erased)
 	count("orders.returned", r.Returned)
+	if r.UnreadNumbers > 0 {
+		all = append(all, in.Say("orders.unread_numbers", "n", r.UnreadNumbers, "order", r.firstUnread, "text", fmt.Sprintf("%.40q", r.unreadText)))
+	}
 	if r.Assumed > 0 {
 		all = append(all, in.Say("orders.assumed", "n", r.Assumed, "order", r.firstAssumed))
 	}

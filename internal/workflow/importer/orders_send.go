@@ -40,6 +40,7 @@ func (r *Orders) MissingFacts() ([]string, error) {
 	err := r.requests(&done, func(types.OrderPut) error { return nil })
 	missing := OrderResult{NoCustomer: done.NoCustomer, NoDate: done.NoDate, NoState: done.NoState, NoRefunds: done.NoRefunds}
 	missing.Unknown, missing.UnknownRefunds = done.Unknown, done.UnknownRefunds
+	missing.UnreadNumbers, missing.firstUnread, missing.unreadText = done.UnreadNumbers, done.firstUnread, done.unreadText
 	return missing.Warnings(r.in), err
 }
 
@@ -179,8 +180,8 @@ func (r *Orders) request(o fileOrder, missing []string) types.OrderPut {
 		PlacedAt: optionalTime(o.PlacedAt), CompletedAt: optionalTime(o.CompletedAt), Version: o.Version, ChangedAt: optionalTime(o.ChangedAt),
 	}}
 	o.putArticles(&put.OrderFacts)
-	put.OtherNumbers = r.statedNumbers("other_numbers", o.numbers.other)
-	put.TrackingNumbers = r.statedNumbers("tracking_numbers", o.numbers.tracking)
+	put.OtherNumbers = r.statedNumbers("other_numbers", o.numbers.other, o.numbers.unreadOther, merge)
+	put.TrackingNumbers = r.statedNumbers("tracking_numbers", o.numbers.tracking, o.numbers.unreadTracking, merge)
 	// A refund in progress must not replace a stored state that blocks the order.
 	if (o.State == "" || o.State == domain.OrderRefundOpen) && !r.in.Has("state") {
 		merge.Keep = append(merge.Keep, "state")
