@@ -82,6 +82,11 @@ func (s *Handlers) fetchPurchase(ctx context.Context, from source, merchant, num
 	if err != nil {
 		return nil, err
 	}
+	if fetched != nil {
+		if err := s.learnOfSplit(ctx, from, merchant, fetched); err != nil {
+			return nil, err
+		}
+	}
 	facts, err := s.stored(ctx, merchant, number) // other stored orders may have the number too
 	if err == nil && fetched != nil && fetched.ID != number {
 		facts, err = s.stored(ctx, merchant, fetched.ID)

@@ -19,7 +19,7 @@ func (s *Handlers) Refetch(ctx context.Context, merchant, orderNo string, since 
 	known, err := s.stored(ctx, merchant, orderNo)
 	if err == nil && known != nil {
 		if known.FetchedAt.After(since) {
-			return false, nil
+			return false, s.checkFetched(ctx, merchant, known.ID)
 		}
 		orderNo = known.ID
 		err = s.Privacy.CheckNotErased(ctx, merchant, known.Customer)
@@ -28,9 +28,18 @@ func (s *Handlers) Refetch(ctx context.Context, merchant, orderNo string, since 
 		from.maxAge, asked = 0, true // a stored order says nothing new
 		_, err = s.fetch(ctx, from, merchant, orderNo)
 	}
+	if err == nil {
+		err = s.checkFetched(ctx, merchant, orderNo)
+	}
 	p, described := errors.AsType[*route.Problem](err)
 	if errors.Is(err, privacy.ErrErased) || described && p.Status < 500 {
 		return asked, nil
 	}
 	return asked, err
+}
+
+// checkFetched warns of what a fetch alone does not: a total that has shrunk, or the refunds of a
+// main order that has come to list this one.
+func (s *Handlers) checkFetched(ctx context.Context, merchant, orderNo string) error {
+	return s.checkRefunded(ctx, &route.Call{Merchant: merchant, Actor: sourceActor}, []string{orderNo})
 }

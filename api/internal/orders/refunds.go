@@ -112,15 +112,31 @@ func (s *Handlers) refundResponse(ctx context.Context, c *route.Call, status int
 // did not know of. The orders are stored whatever happens here, so a failure is only logged;
 // storing them again repeats the check.
 func (s *Handlers) warnOfRefunds(ctx context.Context, c *route.Call, stored []orders.Patch) {
+	policy, err := s.OrderPolicy(ctx, c)
+	s.logUnchecked(ctx, c, err)
 	var refunded []string
+	ended := map[string]bool{} // by state: an import has thousands of orders and few states
 	for i := range stored {
-		if p := &stored[i]; p.Facts.Refunded.Minor > 0 || len(p.Refunds) > 0 {
+		p := &stored[i]
+		if _, read := ended[p.Facts.State]; !read {
+			ended[p.Facts.State] = mayBeRefunded(p.Facts.State, policy)
+		}
+		if p.Facts.Refunded.Minor > 0 || len(p.Refunds) > 0 || ended[p.Facts.State] {
 			refunded = append(refunded, p.Facts.ID)
 		}
 	}
 	if len(refunded) > 0 {
 		s.logUnchecked(ctx, c, s.checkRefunded(ctx, c, refunded))
 	}
+}
+
+// mayBeRefunded includes a closed order, which is stored as refunded if it was shipped. policy may be nil.
+func mayBeRefunded(said string, policy *domain.Policy) bool {
+	state := domain.OrderState(said)
+	if policy != nil {
+		state, _ = policy.ReadOrderState(said)
+	}
+	return state == domain.OrderRefunded || state == domain.OrderCancelled
 }
 
 // checkRefundedParts warns of the payouts under a purchase's other numbers: ObserveRefund sees only its own.
@@ -171,12 +187,22 @@ func (s *Handlers) checkRefundedOrder(ctx context.Context, c *route.Call, mercha
 	if err != nil {
 		return err
 	}
+	policy, err := s.OrderPolicy(ctx, &route.Call{Merchant: merchant})
+	if err != nil {
+		return err
+	}
+	facts.Refunded = domain.Money{Minor: orders.RefundOf(facts, policy).Minor, Currency: facts.Total.Currency}
 	if facts.Parts != nil {
 		whole, _, err := s.story(ctx, merchant, no, facts)
 		if err != nil {
 			return err
 		}
-		facts.Refunded = domain.Money{Minor: max(facts.Refunded.Minor, whole.Observed), Currency: facts.Total.Currency}
+		facts.Refunded.Minor = max(facts.Refunded.Minor, whole.Observed)
+	}
+	// What has left the total was refunded or split off. It matters once the rest is less than the payouts.
+	if lost := story.Paid - facts.Total.Minor; lost > 0 && story.Compensated > facts.Total.Minor-facts.Refunded.Minor {
+		facts.Total.Minor += lost
+		facts.Refunded.Minor += lost
 	}
 	known := story.Refunded()
 	for _, w := range story.Warnings {

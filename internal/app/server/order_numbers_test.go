@@ -126,3 +126,33 @@ func TestRefundAtTheShopIsNoticed(t *testing.T) {
 		return err == nil && len(listed.Orders) == 1
 	})
 }
+
+func TestSplitAfterAPayoutKeepsOneLimit(t *testing.T) {
+	s := startNumbered(t)
+	s.set("J0", "paid")
+	s.request(asking("J0", "60.00"))
+	s.responses.Store("J0", strings.Replace(orderJSON("J0", "paid"), "{", `{"other_numbers":["J1"],`, 1))
+	s.responses.Store("J1", strings.Replace(orderJSON("J1", "paid"), "80.00", "40.00", 1))
+	s.refuses("ORDER_AMOUNT_EXCEEDED", "")(s.m1.RequestPayout(t.Context(), asking("J1", "20.01"), asOwner))
+}
+
+func TestLossWithoutARefundedAmountIsNoticed(t *testing.T) {
+	for name, later := range map[string]string{
+		"state": orderJSON("a", "refunded"),
+		"total": strings.Replace(orderJSON("a", "paid"), "80.00", "4.00", 1),
+	} {
+		t.Run(name, func(t *testing.T) {
+			s, ctx := startNumbered(t), t.Context()
+			s.set("a", "paid")
+			no := s.request(payoutOn("a"))
+			valueOf(s.confirm(no))
+			valueOf(s.m1.AwaitPayout(ctx, no))
+			s.responses.Store("a", later)
+			s.connect(connected, "set.max_age", "1h") // which reopens the service
+			poll.Until(t, "the order has a warning", func() bool {
+				listed, err := s.m1.OrdersPage(ctx, client.OrderFilter{Suspicious: true}, client.Page{})
+				return err == nil && len(listed.Orders) == 1
+			})
+		})
+	}
+}
