@@ -143,12 +143,17 @@ type PayoutFilter struct {
 	Unpaid    bool     // only payouts whose customer is still unpaid
 
 	DecidingRule string // only refused requests that this rule decided
+
+	WholePurchase bool // OrderNo is any number of a stored order, and the payouts of all its parts match
 }
 
 func (f PayoutFilter) set(q url.Values) {
 	setTime(q, "from", f.From)
 	setTime(q, "to", f.To)
 	f.On.set(q)
+	if f.WholePurchase {
+		q.Set("whole_purchase", "true")
+	}
 	for name, values := range map[string][]string{"status": f.Statuses, "reason": f.Reasons, "failure_code": f.FailureCodes, "entry": f.Entries, "payout_nos": f.PayoutNos} {
 		setList(q, name, values)
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -98,6 +99,9 @@ type Filter struct {
 	DecidingRule string `json:"deciding_rule,omitempty"` // of a refused request
 
 	Requesters []string `json:"requesters,omitempty"` // any of these, as RequestedBy
+
+	// Parts are further order numbers that count as Order, by merchant; those of "" at every merchant.
+	Parts map[string][]string `json:"-"`
 }
 
 // labelColumn is person.Label in SQL.
@@ -168,7 +172,7 @@ func (f Filter) where() projections.Where {
 	w.Between("amount", f.MinAmount, f.MaxAmount)
 	w.Is("payout_no", f.Payout)
 	w.In("payout_no", f.Payouts)
-	w.Is("order_no", f.Order)
+	f.order(&w)
 	if f.External != "" {
 		w.And(numbered)
 		w.Is("external", f.External)
@@ -181,6 +185,27 @@ func (f Filter) where() projections.Where {
 		w.And("requested_position <= ?", int64(f.AsOf))
 	}
 	return w
+}
+
+func (f Filter) order(w *projections.Where) {
+	if len(f.Parts) == 0 {
+		w.Is("order_no", f.Order)
+		return
+	}
+	all, fits, args := []string{f.Order}, "order_no = ?", []any{f.Order}
+	for _, merchant := range slices.Sorted(maps.Keys(f.Parts)) {
+		numbers := f.Parts[merchant]
+		all = append(all, numbers...)
+		fits += " OR order_no IN (?" + strings.Repeat(", ?", len(numbers)-1) + ")"
+		for _, no := range numbers {
+			args = append(args, no)
+		}
+		if merchant != "" {
+			fits, args = fits+" AND merchant = ?", append(args, merchant)
+		}
+	}
+	w.In("order_no", all) // for the index
+	w.And("("+fits+")", args...)
 }
 
 func (f Filter) requester(w *projections.Where) {

@@ -24,14 +24,14 @@ func (s *Handlers) search(ctx context.Context, store privacy.OrderSearcher, q or
 	page := orders.Query{Merchant: q.Merchant, After: q.After, Limit: q.Limit}
 	var readings []orders.Query
 	for _, number := range pasted.OrderNumbers(text) {
-		all, _, err := s.purchases(ctx, q.Merchant, number)
+		byMerchant, err := s.purchasesByMerchant(ctx, q.Merchant, number)
 		if err != nil {
 			return nil, false, err
 		}
 		reading := q
 		reading.Number = number
-		if len(all) > 0 && q.Merchant != "" {
-			reading.Number, reading.Numbers = "", mainNumbers(all)
+		for _, all := range byMerchant {
+			reading.Number, reading.Numbers = "", append(reading.Numbers, mainNumbers(all)...)
 		}
 		readings = append(readings, reading)
 	}

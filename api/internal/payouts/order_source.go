@@ -11,6 +11,7 @@ import (
 
 // orderSources is implemented by the handlers of orders.
 type orderSources interface {
+	PurchaseNumbers(ctx context.Context, merchant, text string) (map[string][]string, error)
 	HasSource(merchant string) bool
 	Stated(ctx context.Context, merchant, orderNo string, listed []string) (known *domain.OrderFacts, parts *[]string, err error)
 	Prefetch(ctx context.Context, merchant string, orderNos []string) context.Context

@@ -29,12 +29,19 @@ func (s *Handlers) recordRoutes() {
 		query.During
 		query.RecordFilter
 		query.ReportFilter
-		Totals bool `query:"totals" doc:"Also return the count and sums of all matching rows"`
+		Totals        bool `query:"totals" doc:"Also return the count and sums of all matching rows"`
+		WholePurchase bool `query:"whole_purchase" doc:"Read order_no as any number of a stored order, and include the payouts of all its parts"`
 	},
 	) (*query.Result[types.Payouts], error) {
 		filter, err := s.ResolveFilter(ctx, c, &in.RecordFilter)
 		if err != nil {
 			return nil, err
+		}
+		if in.WholePurchase && filter.Order != "" {
+			filter.Parts, err = s.Sources.PurchaseNumbers(ctx, c.Merchant, filter.Order)
+			if err != nil {
+				return nil, err
+			}
 		}
 		span, err := in.Span()
 		if err != nil {

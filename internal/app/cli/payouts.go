@@ -61,6 +61,7 @@ func (f *recordFilter) at(ctx context.Context, s *call.Session, m client.Merchan
 	out := client.PayoutFilter{
 		On: f.TimeFlags.On(), Statuses: f.statuses, Reasons: f.reasons, FailureCodes: f.codes, Entries: f.entries, Agent: f.agent,
 		OrderNo: f.order, Search: f.search, Currency: strings.ToUpper(f.currency), MinAmount: f.least, MaxAmount: f.most, Unpaid: f.unpaid,
+		WholePurchase: f.order != "",
 	}
 	for _, bound := range []struct{ flag, text string }{{"--min-amount", f.least}, {"--max-amount", f.most}} {
 		if bound.text == "" {

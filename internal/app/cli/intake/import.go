@@ -57,13 +57,13 @@ func (a *App) PayoutsImport() *cobra.Command {
 			"is submitted. Importing the same file again returns the same results and pays nothing twice, even\n" +
 			"after a spreadsheet program has re-saved it: each row's idempotency key is the SHA-256 of the\n" +
 			"normalized content plus the row number. A file that only resembles an earlier batch requires --again,\n" +
-			"unless it has only rows that were not paid.\n" +
+			"unless it has only rows that were not paid. With --again, rows that were refused are requested anew.\n" +
 			"Exit code 3 means that some rows were refused.",
 	}
 	d := a.Action(cmd, domain.RoleOwner)
 	cmd.Flags().BoolVar(&d.Check, "dry-run", false, "evaluate each row as if the earlier rows were submitted, without recording anything")
 	said.flags(cmd)
-	cmd.Flags().BoolVar(&again, "again", false, "submit the file even if all its rows resemble an earlier batch")
+	cmd.Flags().BoolVar(&again, "again", false, "submit the file even if all its rows resemble an earlier batch, and request its refused rows again")
 	cmd.Flags().Lookup("idempotency-key").Hidden = true
 	cmd.RunE = func(cmd *cobra.Command, args []string) (err error) {
 		if d.Key != "" {
@@ -117,12 +117,16 @@ func sendBatch(ctx context.Context, d *call.Action, in *importer.Table, again bo
 		if err != nil {
 			return err
 		}
+		keys, err := rowKeys(ctx, s, key, rows, again)
+		if err != nil {
+			return err
+		}
 		b := batch{Session: s, key: key, who: who, rows: rows, asked: make([]types.BatchRequest, len(rows))}
 		if s.Own {
 			b.by = actor.String()
 		}
 		for i, r := range rows {
-			b.asked[i] = types.BatchRequest{Key: rowKey(key, r.Number), PayoutRequest: r.Request}
+			b.asked[i] = types.BatchRequest{Key: keys[i], PayoutRequest: r.Request}
 		}
 		results, err := b.send(ctx, d.Check)
 		if err != nil {
@@ -139,7 +143,7 @@ func tellBatch(c *call.Call, all []rowResult, dry bool) error {
 	}
 	refused, faults, again := 0, 0, false
 	var unsent error
-	approvals := 0
+	approvals, replayed := 0, false
 	for _, r := range all {
 		if r.Approval {
 			approvals++
@@ -150,6 +154,7 @@ func tellBatch(c *call.Call, all []rowResult, dry bool) error {
 		switch r.Status {
 		case string(domain.Refused):
 			refused++
+			replayed = replayed || r.Repeated
 		case "FAULT":
 			faults++
 			again = again || r.safeAgain
@@ -167,7 +172,11 @@ func tellBatch(c *call.Call, all []rowResult, dry bool) error {
 		}
 		return p
 	case refused > 0:
-		return &problem.Problem{Exit: problem.ExitRefused, Code: "ROWS_REFUSED", Message: c.Words.Say("batch.refused", rows...), Refused: problem.Refused{DryRun: dry}}
+		p := &problem.Problem{Exit: problem.ExitRefused, Code: "ROWS_REFUSED", Message: c.Words.Say("batch.refused", rows...), Refused: problem.Refused{DryRun: dry}}
+		if replayed {
+			p.Try = c.Words.Say("batch.refused.earlier")
+		}
+		return p
 	}
 	if unsent != nil {
 		return unsent

@@ -119,7 +119,8 @@ func notAgain(ctx context.Context, s *call.Session, key string, rows []importer.
 // pay the customer come first.
 func askedLike(ctx context.Context, s *call.Session, q types.PayoutRequest) ([]types.Payout, error) {
 	page, err := s.ThisMerchant.PayoutsPage(ctx, client.PayoutFilter{
-		OrderNo: q.OrderNo, Reasons: []string{q.Reason}, Entries: []string{importer.BatchEntry}, Currency: q.Money.Currency, MinAmount: q.Money.Amount, MaxAmount: q.Money.Amount,
+		OrderNo: q.OrderNo, WholePurchase: true,
+		Reasons: []string{q.Reason}, Entries: []string{importer.BatchEntry}, Currency: q.Money.Currency, MinAmount: q.Money.Amount, MaxAmount: q.Money.Amount,
 	}, client.Page{Limit: 20}, s.Fresh)
 	var paying, ended []types.Payout
 	for _, p := range page.Payouts {

@@ -71,7 +71,10 @@ func (a *App) OrdersImport() *cobra.Command {
 			return problem.Usage("--next-within must be 0, or between 1s and 744h")
 		}
 		if len(args) == 0 {
-			return a.Dial(cmd.Context(), call.Needs{Acts: true}, expectNext)
+			if dry {
+				return problem.Usage("--dry-run needs a FILE")
+			}
+			return a.Dial(cmd.Context(), call.Needs{Acts: true}, endSchedule)
 		}
 		in, err := a.take(args[0], importer.OrderForm, said)
 		defer func() { err = errors.Join(asProblem(err), in.Close()) }()
@@ -89,6 +92,31 @@ func (a *App) OrdersImport() *cobra.Command {
 		})
 	}
 	return cmd
+}
+
+// endSchedule ends the schedule of --merchant. Without that flag, it ends that of the shared orders,
+// and that of the merchant if there is only one.
+func endSchedule(ctx context.Context, s *call.Session) error {
+	if err := ordersOwner(s).PutOrderSchedule(ctx, types.OrderSchedule{}); err != nil {
+		return err
+	}
+	merchant := s.Call.Merchant
+	if merchant == "" {
+		all, err := s.MerchantIDs(ctx)
+		if err != nil {
+			return err
+		}
+		if len(all) != 1 {
+			s.Call.Note("%s", s.Call.Words.Say("orders.schedule_ended.shared"))
+			return nil
+		}
+		merchant = all[0]
+		if err := s.Merchant(merchant).PutOrderSchedule(ctx, types.OrderSchedule{}); err != nil {
+			return err
+		}
+	}
+	s.Call.Note("%s", s.Call.Words.Say("orders.schedule_ended", "merchant", merchant))
+	return nil
 }
 
 // ordersOwner is the merchant of --merchant, or else all merchants.
