@@ -13,7 +13,7 @@ func TestSplit(t *testing.T) {
 		"":                         nil,
 		" ;  ; ":                   nil,
 		"Tea tin XL; Tea tin":      {"Tea tin XL", "Tea tin"},
-		" Mug ; 茶壶;盖; Mug":          {"Mug", "茶壶;盖"},
+		" Mug ; 茶壶;盖; Mug":         {"Mug", "茶壶;盖"},
 		"two\r\nlines\x00; a  gap": {"two lines", "a  gap"},
 	} {
 		if got := Split(item); !slices.Equal(got, want) {
