@@ -41,6 +41,8 @@ func TestAllowancesAndMarksAreChecked(t *testing.T) {
 			submitLate(w, in("refunded"))
 		}},
 		"a cancelled order": {"order that is cancelled", func(w *tale) { w.exempt(boss, "P1", "7.00", in("cancelled")+allowance) }},
+		"never shipped":     {"order that is 发货前退款完结", func(w *tale) { w.exempt(boss, "P1", "7.00", in("发货前退款完结")+allowance) }},
+		"awaits shipment":   {"order that is paid", func(w *tale) { w.exempt(boss, "P1", "7.00", in("paid")+allowance) }},
 		"not counted":       {"does not count against", func(w *tale) { w.exempt(boss, "P1", "7.00", order) }},
 		"another reason": {"does not give its reason", func(w *tale) {
 			adopt(w, "repair", "12.00")

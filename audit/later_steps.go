@@ -42,7 +42,7 @@ func (b *book) noteFacts(c *Checker, s *step, p *payout, v *domain.PayoutRequest
 		f.shared = max(0, o.shared()-p.minor)
 	}
 	f.reason = v.Reason
-	if b.forbids(order.State, p.apart) {
+	if b.forbids(p, order, p.apart) {
 		s.fail(I4, "payout %s is requested on an order that is %s", v.Payout, order.State)
 	}
 	total := f.earlier + p.minor
@@ -98,10 +98,17 @@ func (b *book) forgetRequest(p *payout) {
 }
 
 // forbids takes only the marketplaces' vocabulary from the domain.
-func (b *book) forbids(word string, fromAllowance bool) bool {
+func (b *book) forbids(p *payout, order *domain.OrderFacts, fromAllowance bool) bool {
+	word := order.State
 	state, _ := b.policy.ReadOrderState(word)
-	if fromAllowance && state == domain.OrderRefunded {
+	if fromAllowance && state == domain.OrderRefunded && b.policy.IsSale(word) {
 		return false
+	}
+	o, _ := b.orders.get(p.order)
+	refunded := max(order.Refunded.Minor, o.refunded)
+	neverShipped := state == domain.OrderPaid && refunded > 0 && refunded >= order.Total.Minor
+	if fromAllowance && neverShipped && slices.Contains(b.policy.OrderStatesDenied, domain.OrderRefunded) {
+		return true
 	}
 	return word != "" && (slices.Contains(b.policy.OrderStatesDenied, state) || slices.Contains(b.policy.OrderStatesDenied, word))
 }
@@ -182,7 +189,7 @@ func (b *book) checkFacts(s *step, p *payout, no string) {
 		}
 	}
 	now, was := f.latest, cmp.Or(f.requested, &domain.OrderFacts{})
-	require(excess{domain.RuleOrderStateForbidden, anyLimit}, 0, b.forbids(now.State, fromAllowance))
+	require(excess{domain.RuleOrderStateForbidden, anyLimit}, 0, b.forbids(p, now, fromAllowance))
 	require(excess{domain.RuleOrderCustomerMismatch, anyLimit}, 0, now.Customer != "" && f.customer.Pseudonym != "" && !f.customer.Is(now.Customer))
 	stillAbsent := p.claim != nil && now.Payee == ""
 	require(excess{domain.RulePayeeNotOnOrder, "account_changed"}, 0, !stillAbsent && !f.ownAccount && now.Payee != was.Payee && now.Payee != f.paidTo)

@@ -34,9 +34,18 @@ func checkAllowance(r *request) {
 	r.limitAmount(RuleOrderAmountExceeded, allowanceKey, r.policy.AllowanceAmount.Minor, r.order.allowanceUsed(r.terms.Reason, own))
 }
 
-// survivesRefund reports whether the allowance applies although the order is in a denied state.
-func (r *request) survivesRefund(state string) bool {
-	return state == OrderRefunded && r.fromAllowance() && !isOneOf(r.terms.Order.State, refundedUnshipped)
+// refundedUnshipped reports whether the order was refunded with nothing to send back. Many sources
+// leave such an order awaiting shipment, and report the refund only as an amount.
+func (r *request) refundedUnshipped(state string) bool {
+	switch state {
+	case OrderRefunded:
+		return isOneOf(r.terms.Order.State, refundedUnshipped)
+	case OrderPaid:
+		base := r.orderBase()
+		_, denied, _ := r.policy.orderState(OrderRefunded)
+		return denied && base <= 0 && base < r.terms.Order.Total.Minor
+	}
+	return false
 }
 
 // allowanceUsed is the total of the order's payouts, apart from one, that count against the

@@ -18,6 +18,9 @@ const (
 	OrderRefundOpen = "refund_open"
 )
 
+// OrderRefundedUnshipped is a word for OrderRefunded that also says that nothing was shipped.
+const OrderRefundedUnshipped = "refunded_unshipped"
+
 // OrderStates lists the states that words of marketplaces stand for.
 func OrderStates() []string {
 	all := make([]string, len(orderWords))
@@ -56,7 +59,7 @@ func ShippedOrderState(said string) string {
 var (
 	closedWords = []string{"交易关闭", "交易自动关闭", "已关闭", "TRADE_CLOSED"}
 	// refundedUnshipped are the words for a refund that left nothing to send back.
-	refundedUnshipped = []string{"未发货，退款成功", "发货前退款完结"}
+	refundedUnshipped = []string{OrderRefundedUnshipped, "未发货，退款成功", "发货前退款完结"}
 )
 
 func isOneOf(said string, words []string) bool {
@@ -99,7 +102,7 @@ var orderWords = [...]struct {
 	}},
 	{OrderRefunded, []string{
 		"已退款", "退款成功", "全额退款", "TRADE_REFUNDED", "未发货，退款成功", "已发货，退款成功", "已收货，退款成功", "已签收，退款成功",
-		"发货前退款完结", "发货后退款完结", "收货后退款完结", "fully refunded", "wc-refunded",
+		"发货前退款完结", "发货后退款完结", "收货后退款完结", "fully refunded", "wc-refunded", OrderRefundedUnshipped,
 	}},
 	{OrderPaid, []string{
 		"已付款", "已支付", "买家已付款", "待发货", "未发货", "等待发货", "等待卖家发货", "买家已付款，等待卖家发货", "等待出库", "备货中",

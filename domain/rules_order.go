@@ -41,7 +41,16 @@ func checkOrderCustomer(r *request) {
 
 // checkOrderState: an order without a state is payable.
 func checkOrderState(r *request) {
-	if state, denied, _ := r.orderState(); denied && !r.survivesRefund(state) {
+	state, denied, _ := r.orderState()
+	switch {
+	case !r.fromAllowance():
+	case r.refundedUnshipped(state):
+		denied = denied || state == OrderPaid
+		state = OrderRefundedUnshipped
+	case state == OrderRefunded: // an allowance outlasts the refund
+		denied = false
+	}
+	if denied {
 		r.fail(Failure{Rule: RuleOrderStateForbidden, Name: state})
 	}
 }

@@ -93,7 +93,8 @@ type fileOrder struct {
 	item    string // its articles
 	numbers otherNumbers
 	refund  refundStatus
-	shipped bool
+	shipped bool   // it has a shipping time
+	stated  string // its state before stateByShipment
 	line    int
 	keep    []string // facts that its rows do not give, besides those without a column
 	assumed bool     // it counts as refunded in full, for lack of an amount
@@ -165,7 +166,8 @@ func (r *Orders) each(read pass, order func(fileOrder) error) error {
 		if last.line == 0 {
 			return nil
 		}
-		last.State = last.stateAfterShipment(r.policies)
+		last.stated = last.State
+		last.State = r.stateByShipment(&last)
 		return order(last)
 	}
 	err := r.in.each(read, func(row *sheet.Row) error {
@@ -199,6 +201,7 @@ func (r *Orders) read(row Row, before *fileOrder) (o fileOrder, ok bool) {
 		r.addArticles(before, row.Text("item"))
 		before.refund.add(row.refundStatus())
 		before.numbers.add(row.otherNumbers())
+		before.shipped = before.shipped || row.hasShippingTime()
 		if before.account == "" {
 			before.account = row.customer()
 		}
@@ -292,6 +295,9 @@ func (o *fileOrder) join(part fileOrder, together string) bool {
 	o.refund.add(part.refund)
 	o.numbers.add(part.numbers)
 	o.shipped = o.shipped || part.shipped
+	if o.State == domain.OrderRefundedUnshipped && o.stated != "" && o.hasParcel() { // its rows stand apart
+		o.State = o.stated
+	}
 	switch together {
 	case columns.Same:
 		if part.Refunded.Minor > o.Refunded.Minor {

@@ -38,6 +38,7 @@ const maxStateChars = 64
 // refundStatus is what the rows of an order say of its refunds, besides the amount.
 type refundStatus struct {
 	open    bool
+	paid    bool
 	unknown []string // sorted
 }
 
@@ -48,8 +49,11 @@ func saysRefundPaid(status string) bool {
 // refundStatus reads the column of that name.
 func (r Row) refundStatus() refundStatus {
 	status := r.OneLine("refund_state")
-	if status == "" || saysNoRefund(status) || saysRefundPaid(status) {
+	if status == "" || saysNoRefund(status) {
 		return refundStatus{}
+	}
+	if saysRefundPaid(status) {
+		return refundStatus{paid: true}
 	}
 	word := domain.FoldWord(status)
 	givesAmount := !isNoAmount(r.Text("refunded")) || r.Text("refund_items") != ""
@@ -67,6 +71,7 @@ func (r Row) refundStatus() refundStatus {
 // add joins another row of the order.
 func (s *refundStatus) add(row refundStatus) {
 	s.open = s.open || row.open
+	s.paid = s.paid || row.paid
 	if len(row.unknown) > 0 {
 		s.unknown = slices.Compact(slices.Sorted(slices.Values(slices.Concat(s.unknown, row.unknown))))
 	}

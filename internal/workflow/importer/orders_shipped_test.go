@@ -4,7 +4,6 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
-	"time"
 
 	"github.com/google/go-cmp/cmp"
 
@@ -28,23 +27,51 @@ func TestClosedAfterShipment(t *testing.T) {
 			[]string{"交易关闭", "交易关闭", "交易关闭", "交易关闭", "已取消", "交易成功"},
 		},
 	} {
-		file := filepath.Join(t.TempDir(), "orders.csv")
-		if err := os.WriteFile(file, []byte(c.headings+rows), 0o600); err != nil {
-			t.Fatal(err)
-		}
-		in, err := openFile(file, OrderForm)
-		if err != nil {
-			t.Fatal(err)
-		}
-		var got []string
-		r := &Orders{in: in, Zone: time.UTC, Currency: "CNY", apart: map[string]int{}, policies: []domain.Policy{{OrderStates: c.mapped}}}
-		err = r.each(r.in.EachUntil, func(o fileOrder) error {
-			got = append(got, o.State)
-			return nil
-		})
-		in.Close()
-		if diff := cmp.Diff(c.want, got); diff != "" || err != nil {
-			t.Errorf("%s: %v\n%s", name, err, diff)
+		got := statesOf(t, c.headings+rows, domain.Policy{OrderStates: c.mapped})
+		if diff := cmp.Diff(c.want, got); diff != "" {
+			t.Errorf("%s:\n%s", name, diff)
 		}
 	}
+}
+
+func TestRefundedWithoutShipment(t *testing.T) {
+	const headings = "order_no,total,refunded,state,shipped_at,tracking_numbers\n"
+	for table, want := range map[string]string{
+		headings + "A,80,80,退款成功,,\n":                   "refunded_unshipped",
+		headings + "A,80,80,退款成功,2026-03-01,\n":         "退款成功",
+		headings + "A,80,80,退款成功,,SF1234567890\n":       "退款成功",
+		headings + "A,80,80,已发货，退款成功,,\n":               "已发货，退款成功",
+		headings + "A,80,80,已付款,2026-03-01,\n":          "refunded",
+		headings + "A,80,79,待发货,,\n":                    "待发货",
+		headings + "A,0,0,交易关闭,,0\n":                    "交易关闭",
+		"order_no,total,refunded,state\nA,80,80,退款成功\n": "退款成功",
+		"订单编号,买家实际支付金额,订单状态,售后状态\nA,0,待发货,退款成功\n":       "refunded_unshipped",
+	} {
+		if got := statesOf(t, table, domain.Policy{}); len(got) != 1 || got[0] != want {
+			t.Errorf("%sgot %q, want %s", table, got, want)
+		}
+	}
+}
+
+func statesOf(t *testing.T, table string, policy domain.Policy) (states []string) {
+	t.Helper()
+	file := filepath.Join(t.TempDir(), "orders.csv")
+	if err := os.WriteFile(file, []byte(table), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	in, err := openFile(file, OrderForm)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer in.Close()
+	r := newOrders(in)
+	r.Currency, r.policies = "CNY", []domain.Policy{policy}
+	err = r.each(r.in.EachUntil, func(o fileOrder) error {
+		states = append(states, o.State)
+		return nil
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return states
 }

@@ -127,6 +127,8 @@ func (w *world) objectionTo(r *request) string {
 		return "" // the approver of a claim decides on changed facts too
 	case o.state == "cancelled":
 		return "on a cancelled order"
+	case !ofPrice && o.state == "paid" && o.refunded >= o.total:
+		return "return postage for an order that was never shipped"
 	case o.marked && alone && !mayBeAlone && !r.by.automated:
 		return "to a marked customer without a second person"
 	case ofPrice && r.amount > left:

@@ -7,6 +7,9 @@ func (w *world) repayPostage() {
 	by := choose(w, w.staff, func(p *person) bool { return p.isHumanPayer() && p.shop.policy.keys["allowance_amount"] != nil })
 	o := by.shop.orders[len(by.shop.orders)-1]
 	o.state, o.refunded = "refunded", o.total
+	if w.chance(20) {
+		o.state = "paid" // refunded before it was shipped, so there is nothing to repay
+	}
 	w.sendOrders(o)
 	r := w.intend(by, o, pick[cents](w.dice, 8_00, 14_00, 24_00)+cents(w.now()))
 	r.reason = returnPostage
