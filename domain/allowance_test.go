@@ -22,9 +22,11 @@ func orderIs(state string, refunded int64) func(*PayoutTerms) {
 
 func TestAllowanceByOrderState(t *testing.T) {
 	const forbidden = "no ORDER_STATE_FORBIDDEN/"
+	const unshipped = forbidden + "refunded_unshipped:"
 	for state, want := range map[string]string{
 		OrderCompleted: "yes", OrderRefunded: "yes", "已发货，退款成功": "yes", ShippedOrderState("交易關閉"): "yes",
-		"未发货，退款成功": forbidden + "refunded:", "交易关闭": forbidden + "cancelled:", ShippedOrderState("已取消"): forbidden + "cancelled:",
+		"未发货，退款成功": unshipped, OrderRefundedUnshipped: unshipped, OrderPaid: unshipped, "待发货": unshipped, OrderShipped: "yes",
+		"交易关闭": forbidden + "cancelled:", ShippedOrderState("已取消"): forbidden + "cancelled:",
 		OrderBeforePayment: forbidden + "before_payment:", OrderLocked: forbidden + "locked:", OrderCancelling: forbidden + "cancelling:",
 	} {
 		_, events := newReturnWorld(t).ask(postage, ofAmount(30), orderIs(state, 100))
@@ -35,6 +37,32 @@ func TestAllowanceByOrderState(t *testing.T) {
 	_, events := newReturnWorld(t).ask(orderIs(OrderRefunded, 0))
 	if got := answer(events, nil); got != forbidden+"refunded:" {
 		t.Errorf("another reason: got %q", got)
+	}
+}
+
+func TestAllowanceOnAnOrderThatAwaitsShipment(t *testing.T) {
+	for _, c := range []struct {
+		stated, observed int64
+		want             string
+	}{{0, 0, "yes"}, {99, 0, "yes"}, {0, 100, "no ORDER_STATE_FORBIDDEN/refunded_unshipped:"}} {
+		w := newReturnWorld(t)
+		if c.observed > 0 {
+			w.do(ObserveRefund{OrderNo: "O1", Money: *yuan(c.observed), Reference: "r1"}, byPlatform)
+		}
+		_, events := w.ask(postage, orderIs(OrderPaid, c.stated))
+		if got := answer(events, nil); got != c.want {
+			t.Errorf("%+v: got %q", c, got)
+		}
+	}
+}
+
+func TestAllowanceDecidesBeforeADuplicate(t *testing.T) {
+	w := newChainWorld(t, Policy{DuplicateMinutes: 10, AllowanceReason: ReasonReturnShipping, AllowanceAmount: yuan(30)})
+	w.payoutIn("paid", postage, ofAmount(12))
+	_, events := w.ask(postage, ofAmount(25))
+	e := events[len(events)-1].(PayoutRefused)
+	if len(e.Failures) != 2 || e.DecidingRule(nil) != RuleOrderAmountExceeded || e.Remedy.Largest == nil || *e.Remedy.Largest != *yuan(18) {
+		t.Errorf("got %+v with %+v", e.Failures, e.Remedy)
 	}
 }
 

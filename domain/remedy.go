@@ -16,7 +16,7 @@ type Remedy struct {
 	// LiftedBy has one entry for each failure: approver, requester, owner, platform or nobody.
 	LiftedBy []string `json:"lifted_by"`
 	// Largest is the largest amount at which the request is not refused; it may need an approval.
-	// It is absent unless a lower amount is all that the request needs.
+	// It is absent unless a lower amount is all that the request needs, apart from confirmations.
 	Largest *Money `json:"largest,omitempty"`
 }
 
@@ -95,15 +95,28 @@ func (f Failure) left() (minor int64, ok bool) {
 	return asked.Minor - f.overrun(), true
 }
 
+// needsConfirmation reports whether the requester lifts a failure by confirming the request as it is.
+func (r *Refusal) needsConfirmation(i int) bool {
+	rule := r.Failures[i].Rule
+	return r.Remedy.LiftedBy[i] == LiftedByRequester && (rule == RuleDuplicateSuspected || rule == RuleReplacementAccount)
+}
+
 // Deciding returns the index of the failure that a refusal is due to. Of those that no approval
-// lifts, it is the first that fails at any amount, or else the tightest limit on the amount.
+// lifts, it is the first that fails at any amount, or else the tightest limit on the amount. A
+// missing confirmation decides only if nothing else does, because giving it would not help.
 func (r *Refusal) Deciding() int {
 	if r.Remedy == nil || len(r.Remedy.LiftedBy) != len(r.Failures) {
 		return 0
 	}
-	tightest, least := 0, int64(MaxMinor)
+	deciding, least := -1, int64(MaxMinor)
 	for i, f := range r.Failures {
 		if r.Remedy.LiftedBy[i] == LiftedByApprover {
+			continue
+		}
+		if r.needsConfirmation(i) {
+			if deciding < 0 {
+				deciding = i
+			}
 			continue
 		}
 		left, isAmount := f.left()
@@ -111,10 +124,10 @@ func (r *Refusal) Deciding() int {
 			return i
 		}
 		if left < least {
-			tightest, least = i, left
+			deciding, least = i, left
 		}
 	}
-	return tightest
+	return max(deciding, 0)
 }
 
 // DecidingRule returns the rule of Refusal.Deciding. Releases up to 0.5.0 stored no remedy: for their
@@ -164,8 +177,14 @@ func (m *Merchant) remedyOfRequest(e *PayoutRefused, cmd Command, meta Meta) *Re
 	if err != nil || len(events) == 0 {
 		return refusal.Remedy
 	}
-	if accepted, ok := events[0].(PayoutRequested); ok {
-		refusal.Remedy.Largest = &accepted.Money
+	switch e := events[0].(type) {
+	case PayoutRequested:
+		refusal.Remedy.Largest = &e.Money
+	case PayoutRefused:
+		rest := Refusal{Failures: e.Failures, Remedy: r.remedy(e.Failures)}
+		if rest.needsConfirmation(rest.Deciding()) {
+			refusal.Remedy.Largest = &e.Money
+		}
 	}
 	return refusal.Remedy
 }

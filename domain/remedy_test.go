@@ -97,7 +97,12 @@ func TestLargestAmountPassesAndOneUnitMoreDoesNot(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				return failuresOf(events) != nil
+				if failuresOf(events) == nil {
+					return false
+				}
+				e := events[len(events)-1].(PayoutRefused)
+				rest := Refusal{Failures: e.Failures, Remedy: e.Remedy}
+				return !rest.needsConfirmation(rest.Deciding())
 			}
 			terms.Money = Money{rapid.SampledFrom([]int64{3_00, 20_00, 70_00, 500_00}).Draw(t, "asked"), "CNY"}
 			limits := PayoutLimits(w.m, &terms, w.meta(by, "dry"), w.policy())
@@ -112,7 +117,7 @@ func TestLargestAmountPassesAndOneUnitMoreDoesNot(t *testing.T) {
 				if slices.ContainsFunc(limits, func(l PayoutLimit) bool { return l.sameLimit(f) && l.Approvable != approvable }) {
 					t.Fatalf("%+v is lifted by the %s, but the table says otherwise", f, refused.Remedy.LiftedBy[i])
 				}
-				if left, isAmount := f.left(); !approvable {
+				if left, isAmount := f.left(); !approvable && f.Rule != RuleDuplicateSuspected {
 					onlyAmounts, least = onlyAmounts && isAmount, min(least, left)
 				}
 			}
@@ -121,7 +126,7 @@ func TestLargestAmountPassesAndOneUnitMoreDoesNot(t *testing.T) {
 				t.Fatalf("%s is not the largest amount: %+v", largest.Amount(), refused.Failures)
 			case largest != nil:
 				offered++
-			case onlyAmounts && least > 0 && !refuses(least):
+			case onlyAmounts && least > 0 && least < terms.Money.Minor && !refuses(least):
 				t.Fatalf("%d would pass, but is not offered: %+v", least, refused.Failures)
 			}
 		}
