@@ -2,6 +2,7 @@ package orders
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
@@ -64,7 +65,7 @@ func (o *Origin) newer(update, known *domain.OrderFacts) bool {
 // protect keeps the known refund and stopped state in next, unless the update that led to it is
 // newer. It reports whether it changed next.
 func (o *Origin) protect(next, known *record, update *domain.OrderFacts) (kept bool) {
-	next.State = o.afterShipment(next.State, known.State)
+	o.followShipment(next, known)
 	if o.newer(update, &known.OrderFacts) {
 		return false
 	}
@@ -79,21 +80,22 @@ func (o *Origin) protect(next, known *record, update *domain.OrderFacts) (kept b
 	}
 	// Exports without dates must be able to report that a lock or a refund request has ended.
 	was, is := o.stage(known.State), o.stage(next.State)
-	if is < was && (was == ended || was == paused && dated(update)) {
+	// Nor does it take a date to add that an order which is merely "closed" had been shipped.
+	clarified := domain.ShippedOrderState(known.State) == next.State && (dated(update) || !dated(&known.OrderFacts))
+	if is < was && !clarified && (was >= refunded || was == paused && dated(update)) {
 		next.State, kept = known.State, true
 	}
 	return kept
 }
 
-// afterShipment reads "closed" as refunded if the order was stored as shipped, or has been read so before.
-func (o *Origin) afterShipment(next, known string) string {
-	if next == known || o.read(next) != domain.OrderCancelled {
-		return next
+// followShipment reads "closed" as refunded if the order was shipped or refunded before.
+func (o *Origin) followShipment(next, known *record) {
+	was := o.read(known.State)
+	shipped := was == domain.OrderShipped || was == domain.OrderCompleted
+	closed := next.State != known.State && o.read(next.State) == domain.OrderCancelled
+	if closed && (shipped || o.stage(known.State) == refunded) {
+		next.State = domain.ShippedOrderState(next.State)
 	}
-	if was := o.read(known); was == domain.OrderShipped || was == domain.OrderCompleted || known == domain.OrderRefunded {
-		return domain.ShippedOrderState(next)
-	}
-	return next
 }
 
 func (o *Origin) read(said string) string {
@@ -111,6 +113,7 @@ const (
 	payable stage = iota
 	unclear       // not paid yet, or a word that the policy does not know
 	paused
+	refunded // return postage can still be paid
 	ended
 )
 
@@ -120,10 +123,24 @@ func (o *Origin) stage(said string) stage {
 		return payable
 	case domain.OrderLocked, domain.OrderCancelling:
 		return paused
-	case domain.OrderCancelled, domain.OrderRefunded:
+	case domain.OrderCancelled:
+		return ended
+	case domain.OrderRefunded:
+		if cmp.Or(o.Policy, &domain.Policy{}).IsSale(said) {
+			return refunded
+		}
 		return ended
 	}
 	return unclear
+}
+
+// denies reports whether the policy allows no payouts in an ended state.
+func (o *Origin) denies(said string) bool {
+	if o.Policy == nil {
+		return true
+	}
+	state := o.read(said)
+	return slices.ContainsFunc(o.Policy.OrderStatesDenied, func(word string) bool { return domain.OrderState(word) == state })
 }
 
 // subordinate limits facts from staff by the platform's: staff may add details and narrow what can
@@ -136,9 +153,13 @@ func (o *Origin) subordinate(next, platform *record) (kept bool) {
 	if foreign || next.Refunded.Minor < platform.Refunded.Minor {
 		next.Refunded, next.Refunds, kept = platform.Refunded, platform.Refunds, true
 	}
-	// A policy may deny any state, so staff can only stop an order that is payable.
-	if was, is := o.stage(platform.State), o.stage(next.State); platform.State != "" && (was != payable || is < paused) {
-		next.State, kept = platform.State, kept || is < was
+	// A policy may deny any state, so staff can leave one that is not payable only for a firmer stop.
+	was, is := o.stage(platform.State), o.stage(next.State)
+	stops := was == payable && is >= paused
+	ends := was < ended && is == ended && o.denies(next.State)
+	if platform.State != "" && !stops && !ends {
+		next.State = platform.State
+		kept = kept || was != payable && is != was
 	}
 	if !platform.PlacedAt.IsZero() || !platform.CompletedAt.IsZero() { // they open the order's window
 		next.PlacedAt, next.CompletedAt = platform.PlacedAt, platform.CompletedAt

@@ -23,3 +23,42 @@ func TestClosedAfterShipmentIsRefunded(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyANewerUpdateTurnsAStopIntoARefund(t *testing.T) {
+	var never time.Time
+	for _, c := range []struct {
+		known, update domain.OrderFacts
+		want          string
+	}{
+		{revised("cancelled", 80, "", earlier), revised("refunded", 80, "", never), "cancelled"},
+		{revised("cancelled", 80, "3", never), revised("退款成功", 80, "", never), "cancelled"},
+		{revised("未发货，退款成功", 80, "", never), revised("refunded", 80, "", never), "未发货，退款成功"},
+		{revised("交易关闭", 80, "3", never), revised("refunded", 80, "", never), "交易关闭"},
+		{revised("交易关闭", 80, "", never), revised("refunded", 80, "", never), "refunded"},
+		{revised("cancelled", 80, "", earlier), revised("refunded", 80, "", later), "refunded"},
+		{revised("refunded", 80, "", earlier), revised("cancelled", 80, "", never), "cancelled"},
+	} {
+		if got := Latest(&c.update, &c.known, later, nil); got.State != c.want {
+			t.Errorf("%+v: got %s", c, got.State)
+		}
+	}
+}
+
+func TestStaffCancelARefundedOrder(t *testing.T) {
+	for _, c := range []struct {
+		platform, staff string
+		policy          *domain.Policy
+		want            string
+	}{
+		{"refunded", "cancelled", new(domain.DefaultPolicy("CNY")), "cancelled"},
+		{"refunded", "cancelled", &domain.Policy{OrderStatesDenied: []string{"refunded"}}, "refunded"},
+		{"cancelled", "refunded", nil, "cancelled"},
+		{"locked", "refunded", nil, "locked"},
+	} {
+		next := &record{OrderFacts: revised(c.staff, 80, "", later)}
+		kept := (&Origin{Policy: c.policy}).subordinate(next, &record{OrderFacts: revised(c.platform, 80, "", earlier)})
+		if next.State != c.want || kept != (c.want != c.staff) {
+			t.Errorf("%+v: got %s, overruled: %t", c, next.State, kept)
+		}
+	}
+}
