@@ -170,7 +170,7 @@ func (s *Handlers) assumeOwnership(ctx context.Context, c *route.Call, d *users.
 	record := func() error {
 		return s.record(ctx, c, accessChange(domain.AccessRoleAssumed, g, c.Principal.Person, ""))
 	}
-	if err := d.Assume(ctx, session.User, g, record); err != nil {
+	if err := d.Assume(ctx, session, g, record); err != nil {
 		return nil, err
 	}
 	return route.OK(types.Member{Membership: membership(g), User: session.User}), nil

@@ -153,8 +153,9 @@ func (d *Directory) Owners() (map[string][]Grant, error) {
 	return owners, nil
 }
 
-// Assume gives a login a further role that no other login has. Nothing changes unless record succeeds.
-func (d *Directory) Assume(ctx context.Context, user string, g Grant, record func() error) error {
+// Assume gives a session's login a further role that no other login has. Nothing changes unless record succeeds.
+func (d *Directory) Assume(ctx context.Context, by Session, g Grant, record func() error) error {
+	user := by.User
 	check := func(c *content) error {
 		switch holder := c.holder(g); {
 		case holder != "" && holder != user:
@@ -171,11 +172,18 @@ func (d *Directory) Assume(ctx context.Context, user string, g Grant, record fun
 	if err := check(c); err != nil || c.holder(g) == user {
 		return err
 	}
+	issued, err := d.issueTime(g)
+	if err != nil {
+		return err
+	}
 	if err := record(); err != nil {
 		return err
 	}
 	return d.change(ctx, func(c *content) error {
 		if err := check(c); err != nil {
+			return err
+		}
+		if err := d.redate(c, by.ID, g, issued); err != nil {
 			return err
 		}
 		c.assign(g, user)

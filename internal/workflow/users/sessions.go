@@ -181,6 +181,25 @@ func (d *Directory) rolesOf(c *content, s Session) (all []Grant, err error) {
 	return all, nil
 }
 
+// redate lets a session use a role that its login is about to get, although the role's previous
+// holder was revoked after the session started. A session that has lost a role of its own keeps its
+// date, because a new one would give that role back.
+func (d *Directory) redate(c *content, id string, g Grant, issued time.Time) error {
+	i := slices.IndexFunc(c.Sessions, func(s Session) bool { return s.ID == id })
+	if i < 0 {
+		return ErrNoSession
+	}
+	s := &c.Sessions[i]
+	if err := d.ring.CheckRevoked(g.principal(s.Issued)); identity.KindOf(err) != identity.Revoked {
+		return err
+	}
+	usable, err := d.rolesOf(c, *s)
+	if err == nil && len(usable) == len(c.grantsOf(s.User)) {
+		s.Issued = issued
+	}
+	return err
+}
+
 // Session returns the principal's session with its roles, as they are stored now.
 func (d *Directory) Session(p identity.Principal) (Session, []Grant, error) { return d.session(p, 0) }
 

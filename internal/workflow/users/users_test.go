@@ -185,7 +185,8 @@ func TestRevokeEndsWhatCameBefore(t *testing.T) {
 func TestSwitchNeedsALoginAfterRevocation(t *testing.T) {
 	n := newNode(t)
 	admin := n.valid(n.join(firstAdmin, "wang"), true)
-	n.is(n.Assume(t.Context(), "wang", boss, func() error { return nil }), nil)
+	session := Session{ID: admin.TokenID, User: "wang"}
+	n.is(n.Assume(t.Context(), session, boss, func() error { return nil }), nil)
 	asOwner, err := n.Switch(admin, Grant{Role: domain.RoleOwner, Merchant: "m1"})
 	n.is(err, nil)
 	n.valid(asOwner, true)
@@ -193,7 +194,29 @@ func TestSwitchNeedsALoginAfterRevocation(t *testing.T) {
 	_, err = n.Switch(admin, boss)
 	n.is(err, ErrNoRole)
 	n.join(chief, "li")
-	n.is(n.Assume(t.Context(), "wang", chief, func() error { return nil }), ErrRoleTaken)
+	n.is(n.Assume(t.Context(), session, chief, func() error { return nil }), ErrRoleTaken)
+
+	n.is(n.Remove(t.Context(), chief, false), nil)
+	n.is(n.Assume(t.Context(), session, chief, func() error { return nil }), nil)
+	_, err = n.Switch(admin, boss)
+	n.is(err, ErrNoRole)
+}
+
+func TestSessionUsesTheRoleThatItTakesOver(t *testing.T) {
+	n := newNode(t)
+	admin := n.valid(n.join(firstAdmin, "wang"), true)
+	elsewhere := n.valid(n.logIn("wang", password, nil), true)
+	previous := n.join(chief, "li")
+	n.is(n.Remove(t.Context(), chief, false), nil)
+	n.is(n.Assume(t.Context(), Session{ID: admin.TokenID, User: "wang"}, chief, func() error { return nil }), nil)
+	asOwner, err := n.Switch(admin, chief)
+	n.is(err, nil)
+	n.valid(asOwner, true)
+	n.valid(previous, false)
+	_, err = n.Switch(elsewhere, chief)
+	n.is(err, ErrNoRole)
+	n.is(n.Revoke(t.Context(), chief), nil)
+	n.valid(asOwner, false)
 }
 
 func TestRemovedLoginLeavesNothing(t *testing.T) {
