@@ -12,7 +12,7 @@ func (v *visit) withAllowance(r *room, limits types.PayoutLimits) *room {
 	a := limits.Allowance
 	if a == nil {
 		if isRefunded(limits.Obstacles) {
-			hint := step{Text: v.say("pay.allowance.off")}
+			hint := step{Text: v.allowanceHint()}
 			r.Obstacle.Rules[0].Try = append(r.Obstacle.Rules[0].Try, hint)
 		}
 		return r
@@ -29,6 +29,14 @@ func (v *visit) withAllowance(r *room, limits types.PayoutLimits) *room {
 		return own
 	}
 	return r
+}
+
+// allowanceHint says what keeps return postage from being paid on a refunded order.
+func (v *visit) allowanceHint() string {
+	if p, err := v.nextPolicy(); err == nil && p.AllowanceAmount != nil {
+		return v.say("pay.allowance.disabled", "reason", v.reason(p.AllowanceReason))
+	}
+	return v.say("pay.allowance.off")
 }
 
 func isRefunded(obstacles []types.Failure) bool {

@@ -9,6 +9,7 @@ import (
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow/defaults"
 )
 
@@ -29,5 +30,62 @@ func TestRefundDoesNotChangeTheReasonOfASentForm(t *testing.T) {
 		if accepted != c.accepted {
 			t.Errorf("%s: status %d at %s", c.reason, page.status, page.at)
 		}
+	}
+}
+
+func TestPayKnowsOfAnAllowanceWhoseReasonIsOff(t *testing.T) {
+	t.Parallel()
+	s := &formSite{site: newSite(t)}
+	s.publish(func(p *domain.Policy) {
+		*p = defaults.Policy("CNY")
+		p.ReasonsAllowed = []string{domain.ReasonQuality}
+	})
+	s.must(nil, s.platform().PutOrder(t.Context(), "o1", types.OrderFacts{State: "refunded", Customer: "buyer-o1", Total: apitest.CNY("300.00")}))
+	page := s.as(apitest.Agent).get(Root + "/pay?order=o1")
+	page.has(t, "is turned off as a reason")
+	if strings.Contains(page.html, english("pay.allowance.off")) {
+		t.Error("Pay asks for an allowance that is set")
+	}
+}
+
+func TestPayAgainIsNotOfferedBeyondTheAllowance(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	s.publish(func(p *domain.Policy) { *p = defaults.Policy("CNY") })
+	no := s.returned("o1", "20.00", domain.ReasonReturnShipping)
+	offered := func(path string) bool {
+		return strings.Contains(s.upToDate(apitest.Agent).get(path).html, "from="+no)
+	}
+	pages := []string{payoutAddress(no), todoAddress}
+	if !offered(pages[0]) || !offered(pages[1]) {
+		t.Fatal("Pay again is not offered within the allowance")
+	}
+	s.send(types.PayoutRequest{OrderNo: "o1", Money: apitest.CNY("12.00"), Reason: domain.ReasonReturnShipping}, "PAID")
+	for _, path := range pages {
+		s.upToDate(apitest.Agent).get(path).has(t, "only ¥18.00 is left")
+		if offered(path) {
+			t.Errorf("%s offers 20.00 again", path)
+		}
+	}
+}
+
+func TestToDoOffersNoApprovalOnARefundedOrder(t *testing.T) {
+	t.Parallel()
+	s := &formSite{site: newSite(t)}
+	s.publish(func(p *domain.Policy) { *p = defaults.Policy("CNY") })
+	put := func(state string) {
+		s.must(nil, s.platform().PutOrder(t.Context(), "r1", types.OrderFacts{State: state, Customer: "lily", Total: apitest.CNY("80.00")}))
+	}
+	offered := func() bool {
+		return strings.Contains(s.upToDate(apitest.Owner).get(todoAddress).html, `value="approve"`)
+	}
+	put("completed")
+	s.ask(apitest.Agent, types.PayoutRequest{OrderNo: "r1", Money: apitest.CNY("50.00"), Reason: "quality"})
+	if !offered() {
+		t.Fatal("the payout cannot be approved")
+	}
+	put("refunded")
+	if offered() {
+		t.Error("Approve is offered after the refund")
 	}
 }

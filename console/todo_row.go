@@ -48,7 +48,7 @@ func (v *visit) taskRow(t types.Task) taskRow {
 	if next := "todo.next." + t.Kind; t.Yours && hasText(next) {
 		row.Next = v.say(next)
 	}
-	if t.Replaceable != "" && t.OrderNo != "" && v.open(&payPage) {
+	if t.Replaceable != "" && t.AllowanceLeft == nil && t.OrderNo != "" && v.open(&payPage) {
 		row.Again = payAgainAddress(t.OrderNo, t.PayoutNo)
 	}
 	row.describe(v)
@@ -64,6 +64,9 @@ func (r *taskRow) describe(v *visit) {
 	case "approval":
 		over := domain.Each(r.Task.Over)
 		r.Decide, r.Shown = r.Yours && !r.Blocked && v.can("approve-payout"), r.Figures
+		if r.Blocked {
+			r.Why = v.say("todo.approval.blocked")
+		}
 		for _, f := range over {
 			r.Over = append(r.Over, v.rule(&f))
 		}

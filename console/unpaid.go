@@ -64,7 +64,8 @@ type unpaidView struct {
 
 func (v *visit) unpaidView(p *types.Payout) unpaidView {
 	view := unpaidView{Since: v.at(p.UnpaidSince), MayClose: p.UnpaidSince != nil && v.mayClose(p.RequestedBy)}
-	offered := p.Replaceable != "" || p.Status == string(domain.Refused)
+	fits := p.Replaceable != "" && p.AllowanceLeft == nil
+	offered := fits || p.Status == string(domain.Refused)
 	if offered && p.OrderNo != "" && v.can("request-payout") {
 		view.Again = payAgainAddress(p.OrderNo, p.PayoutNo)
 	}

@@ -15,11 +15,7 @@ type ApprovalRights struct {
 // ApprovalRights returns the rights of meta's actor. administrator is as in ApprovePayout, and policy as
 // for Decide.
 func (m *Merchant) ApprovalRights(p *Payout, meta Meta, administrator string, policy *PolicyPublished) ApprovalRights {
-	if policy != nil && !m.hasAdopted(policy) {
-		under := *m // shallow: nothing here writes
-		under.Adopted = PolicyAdopted(*policy)
-		m = &under
-	}
+	m = m.underPolicy(policy)
 	_, failures := m.approvalOf(p.No, meta)
 	if failures != nil || p.State != AwaitingApproval {
 		return ApprovalRights{}
@@ -29,6 +25,26 @@ func (m *Merchant) ApprovalRights(p *Payout, meta Meta, administrator string, po
 		return ApprovalRights{Approve: own, Reject: true, Own: own}
 	}
 	return ApprovalRights{Approve: p.reservedForPlatform(meta.Actor) == nil, Reject: true}
+}
+
+// RefusesApproval reports whether a payout that awaits approval fails a rule that no approver lifts.
+// order is as in ApprovePayout, and policy as for Decide. The payout's chain must be in memory.
+func (m *Merchant) RefusesApproval(p *Payout, meta Meta, order *OrderFacts, policy *PolicyPublished) bool {
+	at := atApproval
+	if p.claimed() {
+		at = atClaimApproval
+	}
+	return m.underPolicy(policy).reevaluate(at, p, meta, order, nil).refused
+}
+
+// underPolicy returns the merchant as its next command would find it, for reading only.
+func (m *Merchant) underPolicy(policy *PolicyPublished) *Merchant {
+	if policy == nil || m.hasAdopted(policy) {
+		return m
+	}
+	under := *m
+	under.Adopted = PolicyAdopted(*policy)
+	return &under
 }
 
 // sameAsRequester is selfApproval for an approver who may be both administrator and owner. That is no

@@ -164,6 +164,8 @@ type Payout struct {
 	Replaceable string         `json:"replaceable,omitempty" enum:"yes,at_risk" doc:"Present if the payout has ended without payment or is unpaid, and no payout of its chain is paid or waiting. at_risk: an approver must accept that the customer may be paid twice. Returned only by get-payout"`
 	InDoubt     bool           `json:"in_doubt,omitempty" doc:"Whether a person ended the payout although its provider may still pay it. Returned only by get-payout"`
 
+	AllowanceLeft *Money `json:"allowance_left,omitempty" doc:"What is left of the order's allowance, if the payout is replaceable but its amount no longer fits. Returned only by get-payout"`
+
 	ProviderError *ProviderError `json:"provider_error,omitempty" doc:"Why the provider refused or failed the latest transfer"`
 }
 

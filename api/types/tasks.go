@@ -43,10 +43,12 @@ type Task struct {
 	Replaces    string     `json:"replaces,omitempty" doc:"For an approval or a review, the payout that this one replaces"`
 	OtherPayout string     `json:"other_payout_no,omitempty" doc:"For a PAID_TWICE break, the other payout"`
 	DecidedBy   string     `json:"decided_by,omitempty" doc:"For a payout that a person rejected or cancelled, who did" example:"owner/boss"`
-	Blocked     bool       `json:"blocked,omitempty" doc:"For an approval, whether it would be refused now because the merchant may not pay or the requester was removed"`
+	Blocked     bool       `json:"blocked,omitempty" doc:"For an approval, whether it would be refused now by a rule that no approver lifts, judging by the stored order"`
 	Figures     string     `json:"figures,omitempty" doc:"For an approval, the payout's waiting.figures"`
 	Over        *[]Failure `json:"over,omitempty" doc:"For an approval, the limits and risks that approving accepts" maxItems:"100"`
 	Attachments int        `json:"attachments,omitempty" doc:"For an approval, the number of files attached to the payout"`
 
 	ProviderError *ProviderError `json:"provider_error,omitempty" doc:"For a refused, failed or returned payout, the provider's reason"`
+
+	AllowanceLeft *Money `json:"allowance_left,omitempty" doc:"Same as a payout's allowance_left"`
 }

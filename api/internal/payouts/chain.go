@@ -57,6 +57,7 @@ func (s *Handlers) addChain(ctx context.Context, body *types.Payout) error {
 		return nil // reading the state would hold up the merchant's commands
 	}
 	closed := false
+	var again *domain.PayoutTerms
 	err := s.Ledger.ViewPayouts(ctx, body.Merchant, []string{body.PayoutNo}, func(m *domain.Merchant) {
 		p := m.Payouts[body.PayoutNo]
 		if p == nil {
@@ -66,8 +67,12 @@ func (s *Handlers) addChain(ctx context.Context, body *types.Payout) error {
 		closed = p.Waived
 		if withoutPayment {
 			body.Replaceable = replaceable(m, p)
+			again = againFromAllowance(p, body.Replaceable)
 		}
 	})
+	if err == nil {
+		body.AllowanceLeft = s.allowanceShortOf(ctx, body.Merchant, again)
+	}
 	if err == nil && hasEnded {
 		err = s.addPaidAgain(ctx, body)
 	}

@@ -141,11 +141,20 @@ func (s *Handlers) addReplaceable(ctx context.Context, merchant string, all []ty
 	if len(numbers) == 0 {
 		return nil
 	}
-	return s.Ledger.ViewPayouts(ctx, merchant, numbers, func(m *domain.Merchant) {
-		for _, task := range concerned {
+	again := make([]*domain.PayoutTerms, len(concerned))
+	err := s.Ledger.ViewPayouts(ctx, merchant, numbers, func(m *domain.Merchant) {
+		for i, task := range concerned {
 			if p := m.Payouts[task.PayoutNo]; p != nil {
 				task.Replaceable = replaceable(m, p)
+				again[i] = againFromAllowance(p, task.Replaceable)
 			}
 		}
 	})
+	if err != nil {
+		return err
+	}
+	for i, task := range concerned {
+		task.AllowanceLeft = s.allowanceShortOf(ctx, merchant, again[i])
+	}
+	return nil
 }

@@ -94,6 +94,9 @@ func (s *Handlers) listTasks(ctx context.Context, c *route.Call, in *struct {
 		err = s.addDetails(ctx, c.Merchant, list.Tasks)
 	}
 	if err == nil {
+		err = s.addBlocked(ctx, c.Merchant, t.approver.latest, list.Tasks)
+	}
+	if err == nil {
 		err = s.addStatuses(ctx, c.Merchant, list.Tasks)
 	}
 	if err == nil {
