@@ -79,6 +79,10 @@ func (b *batch) withCorrections(p *Patch, stored *record) *Patch {
 	if b.stage(now.State) >= paused && b.stage(was.State) < paused && b.stage(stated.State) < paused {
 		held.State = now.State
 	}
+	// Nor does a refund, which would allow return postage again.
+	if b.stage(now.State) == ended && b.stage(was.State) < ended && b.stage(domain.ShippedOrderState(stated.State)) == refunded {
+		held.State = now.State
+	}
 	if held == *stated {
 		return p
 	}

@@ -51,6 +51,8 @@ type record struct {
 	Digest    string    `json:"digest,omitempty"`
 	// Uncorrected has the details as they were before the corrections that still stand; nil if none does.
 	Uncorrected *correctable `json:"uncorrected,omitempty"`
+	// Shipped is set while a state such as a refund request hides that the order was shipped.
+	Shipped bool `json:"shipped,omitempty"`
 }
 
 // Merged is the result of Merge.

@@ -84,6 +84,7 @@ func (o *Origin) protect(next, known *record, update *domain.OrderFacts) (kept b
 	clarified := domain.ShippedOrderState(known.State) == next.State && (dated(update) || !dated(&known.OrderFacts))
 	if is < was && !clarified && (was >= refunded || was == paused && dated(update)) {
 		next.State, kept = known.State, true
+		next.Shipped = known.Shipped
 	}
 	return kept
 }
@@ -91,10 +92,16 @@ func (o *Origin) protect(next, known *record, update *domain.OrderFacts) (kept b
 // followShipment reads "closed" as refunded if the order was shipped or refunded before.
 func (o *Origin) followShipment(next, known *record) {
 	was := o.read(known.State)
-	shipped := was == domain.OrderShipped || was == domain.OrderCompleted
+	shipped := known.Shipped || was == domain.OrderShipped || was == domain.OrderCompleted
 	closed := next.State != known.State && o.read(next.State) == domain.OrderCancelled
 	if closed && (shipped || o.stage(known.State) == refunded) {
 		next.State = domain.ShippedOrderState(next.State)
+	}
+	switch o.read(next.State) {
+	case domain.OrderBeforePayment, domain.OrderPaid, domain.OrderShipped, domain.OrderCompleted, domain.OrderCancelled, domain.OrderRefunded:
+		next.Shipped = false // the state speaks for itself
+	default:
+		next.Shipped = shipped
 	}
 }
 

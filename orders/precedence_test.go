@@ -1,6 +1,7 @@
 package orders
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -61,4 +62,37 @@ func TestStaffCancelARefundedOrder(t *testing.T) {
 			t.Errorf("%+v: got %s, overruled: %t", c, next.State, kept)
 		}
 	}
+}
+
+func TestShipmentOutlastsARefundRequest(t *testing.T) {
+	stores(t, func(t *testing.T, put func(string, domain.OrderFacts) bool, s Source) {
+		for states, want := range map[string]string{
+			"shipped refund_open":      "refunded",
+			"shipped 退款中 locked":       "refunded",
+			"paid refund_open":         "TRADE_CLOSED",
+			"shipped refund_open paid": "TRADE_CLOSED",
+		} {
+			for state := range strings.FieldsSeq(states + " TRADE_CLOSED") {
+				put(states, revised(state, 0, "", time.Time{}))
+			}
+			if got, err := s.Order(t.Context(), states, "o1"); err != nil || got.State != want {
+				t.Errorf("%s: got %+v, %v; want %s", states, got, err, want)
+			}
+		}
+	})
+}
+
+func TestStopOutlastsALaterRefund(t *testing.T) {
+	files(t, func(t *testing.T, f *File) {
+		send := func(staff string, p Patch) {
+			_, err := f.MergeFrom(t.Context(), "m1", Origin{Staff: staff}, p)
+			succeed(t, err)
+		}
+		send("", Patch{Facts: revised("shipped", 0, "1", earlier)})
+		send("owner/boss", Patch{Facts: revised("cancelled", 0, "2", later), Correction: true})
+		send("", Patch{Facts: revised("交易关闭", 80, "3", later.Add(time.Hour))})
+		if got, err := f.Order(t.Context(), "m1", "o1"); err != nil || got.State != "cancelled" || got.Refunded.Minor != 80 {
+			t.Errorf("got %+v, %v", got, err)
+		}
+	})
 }

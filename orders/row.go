@@ -56,6 +56,7 @@ type rareFacts struct {
 	Digest    string    `json:"digest,omitempty"`
 
 	Uncorrected *correctable `json:"uncorrected,omitempty"`
+	Shipped     bool         `json:"shipped,omitempty"`
 }
 
 func newRow(merchant string, o *record) (row, error) {
@@ -74,8 +75,8 @@ func newRow(merchant string, o *record) (row, error) {
 		}
 		r.times[i] = string(text)
 	}
-	if o.fromStaff() || len(o.Refunds) > 0 || o.Platform != nil || !o.Numbers.none() || !o.FirstSeen.IsZero() || o.Digest != "" || o.Uncorrected != nil {
-		text, err := json.Marshal(rareFacts{o.Supplied, o.Refunds, o.Platform, o.Numbers, o.FirstSeen, o.Digest, o.Uncorrected})
+	if o.fromStaff() || len(o.Refunds) > 0 || o.Platform != nil || !o.Numbers.none() || !o.FirstSeen.IsZero() || o.Digest != "" || o.Uncorrected != nil || o.Shipped {
+		text, err := json.Marshal(rareFacts{o.Supplied, o.Refunds, o.Platform, o.Numbers, o.FirstSeen, o.Digest, o.Uncorrected, o.Shipped})
 		if err != nil {
 			return r, err
 		}
@@ -117,6 +118,7 @@ func (r *row) record() (*record, error) {
 		Refunded: domain.Money{Minor: r.refunded, Currency: domain.Currency(r.refundCurrency)},
 	}}
 	o.Digest, o.Uncorrected = rare.Digest, rare.Uncorrected
+	o.Shipped = rare.Shipped
 	for i, t := range o.times() {
 		if r.times[i] == "" {
 			continue
