@@ -82,7 +82,11 @@ func showOrderEdit(v *visit) (any, error) {
 		states = slices.Insert(states, 0, view.State.Value)
 	}
 	for _, state := range states {
-		view.State.Choices = append(view.State.Choices, keyValue{state, cmp.Or(v.orderState(state), "–")})
+		label := cmp.Or(v.orderState(state), "–")
+		if state == domain.OrderRefundedUnshipped { // or two choices would read "Refunded"
+			label = capital(v.lang, v.label("order_state", state))
+		}
+		view.State.Choices = append(view.State.Choices, keyValue{state, label})
 	}
 	if v.Method == http.MethodPost {
 		for name := range view.Was {

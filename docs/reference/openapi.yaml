@@ -6635,6 +6635,9 @@ components:
     Payout:
       additionalProperties: false
       properties:
+        allowance_left:
+          $ref: "#/components/schemas/Money"
+          description: What is left of the order's allowance, if the payout is replaceable but its amount no longer fits. Returned only by get-payout
         buyer_note:
           description: Note shown to the buyer
           type: string
@@ -9114,12 +9117,15 @@ components:
     QueuedTask:
       additionalProperties: false
       properties:
+        allowance_left:
+          $ref: "#/components/schemas/Money"
+          description: Same as a payout's allowance_left
         attachments:
           description: For an approval, the number of files attached to the payout
           format: int64
           type: integer
         blocked:
-          description: For an approval, whether it would be refused now because the merchant may not pay or the requester was removed
+          description: For an approval, whether it would be refused now by a rule that no approver lifts, judging by the stored order
           type: boolean
         customer_account:
           description: For an approval or a review, the masked customer
@@ -13196,12 +13202,15 @@ components:
     Task:
       additionalProperties: false
       properties:
+        allowance_left:
+          $ref: "#/components/schemas/Money"
+          description: Same as a payout's allowance_left
         attachments:
           description: For an approval, the number of files attached to the payout
           format: int64
           type: integer
         blocked:
-          description: For an approval, whether it would be refused now because the merchant may not pay or the requester was removed
+          description: For an approval, whether it would be refused now by a rule that no approver lifts, judging by the stored order
           type: boolean
         customer_account:
           description: For an approval or a review, the masked customer
