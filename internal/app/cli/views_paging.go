@@ -52,7 +52,8 @@ func (a *app) list(cmd *cobra.Command, p *paging, view string, fn func(context.C
 	case !p.paged && !cmd.Flags().Changed("limit") && a.Format == print.AsTable:
 		p.limit = tableRows
 	}
-	return a.Dial(cmd.Context(), call.Needs{Views: []string{view}, Orders: view == exposure.Name}, func(ctx context.Context, s *call.Session) error {
+	orders := view == exposure.Name || cmd.Flags().Changed("order") // which may be any number of a stored order
+	return a.Dial(cmd.Context(), call.Needs{Views: []string{view}, Orders: orders}, func(ctx context.Context, s *call.Session) error {
 		m, err := s.Chosen(ctx)
 		if err == nil {
 			err = reached(ctx, s, view, int64(p.minPosition))
