@@ -6160,8 +6160,11 @@ components:
     OrderMerge:
       additionalProperties: false
       properties:
+        correction:
+          description: Whether a person made this change by hand. What it changes outlasts updates that repeat the earlier value
+          type: boolean
         keep:
-          description: Details that keep their stored value. With total, an order that is not stored is skipped
+          description: Details that keep their stored value. With total, an order that is not stored is skipped. With a list of numbers, the given ones join the stored ones
           items:
             enum:
               - total
@@ -6174,8 +6177,10 @@ components:
               - completed_at
               - version
               - changed_at
+              - other_numbers
+              - tracking_numbers
             type: string
-          maxItems: 10
+          maxItems: 12
           type: array
         refunds:
           description: Refunds that the source lists one by one. They join those of earlier updates; each reference counts once
@@ -21083,6 +21088,13 @@ paths:
           name: totals
           schema:
             description: Also return the count and sums of all matching rows
+            type: boolean
+        - description: Read order_no as any number of a stored order, and include the payouts of all its parts
+          explode: false
+          in: query
+          name: whole_purchase
+          schema:
+            description: Read order_no as any number of a stored order, and include the payouts of all its parts
             type: boolean
         - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
