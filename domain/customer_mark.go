@@ -9,7 +9,7 @@ import (
 // mark. It takes no note: the log could not forget what a note says about a person.
 type SetCustomerMark struct {
 	Customer Subject `json:"customer"`
-	Marked   bool    `json:"marked"`
+	Marked   bool    `json:"marked"`             // false removes the mark
 	OrderNo  string  `json:"order_no,omitempty"` // the order by which the owner found the customer
 }
 

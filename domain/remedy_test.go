@@ -31,19 +31,23 @@ func TestRefusalNamesItsDecidingRule(t *testing.T) {
 		largest    *Money
 	}{
 		"the tightest limit": {
-			nil, []func(*PayoutTerms){typed, ofAmount(950)},
+			nil,
+			[]func(*PayoutTerms){typed, ofAmount(950)},
 			RuleOrderAmountExceeded, "approver platform platform owner", yuan(100),
 		},
 		"not one that approval lifts": {
-			[]Rule{RuleOrderAmountExceeded}, []func(*PayoutTerms){ofAmount(950)},
+			[]Rule{RuleOrderAmountExceeded},
+			[]func(*PayoutTerms){ofAmount(950)},
 			RuleAmountAboveMax, "platform approver owner", yuan(200),
 		},
 		"the quota": {
-			[]Rule{RuleOrderAmountExceeded, RuleAmountAboveMax}, []func(*PayoutTerms){ofAmount(950)},
+			[]Rule{RuleOrderAmountExceeded, RuleAmountAboveMax},
+			[]func(*PayoutTerms){ofAmount(950)},
 			RuleQuotaExceeded, "approver approver owner", yuan(900),
 		},
 		"a rule that no amount passes": {
-			nil, []func(*PayoutTerms){typed, ofAmount(150), forReason(ReasonQuality)},
+			nil,
+			[]func(*PayoutTerms){typed, ofAmount(150), forReason(ReasonQuality)},
 			RuleReasonNotAllowed, "approver platform platform", nil,
 		},
 	} {

@@ -116,7 +116,8 @@ type PayoutRefused struct {
 	PayoutTerms
 	Labels
 	Failures []Failure `json:"failures"`
-	Remedy   *Remedy   `json:"remedy,omitempty"`
+	// Remedy says which failure decides, and what can be done about it.
+	Remedy *Remedy `json:"remedy,omitempty"`
 }
 
 func (RequestPayout) spec() spec         { return spec{name: "RequestPayout", kind: underPolicy} }
