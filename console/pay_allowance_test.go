@@ -60,7 +60,7 @@ func TestPayAgainIsNotOfferedBeyondTheAllowance(t *testing.T) {
 	if !offered(pages[0]) || !offered(pages[1]) {
 		t.Fatal("Pay again is not offered within the allowance")
 	}
-	s.send(types.PayoutRequest{OrderNo: "o1", Money: apitest.CNY("12.00"), Reason: domain.ReasonReturnShipping}, "PAID")
+	s.send(types.PayoutRequest{OrderNo: "o1", Money: apitest.CNY("12.00"), Reason: domain.ReasonReturnShipping, AdditionalTo: &[]string{no}}, "PAID")
 	for _, path := range pages {
 		s.upToDate(apitest.Agent).get(path).has(t, "only ¥18.00 is left")
 		if offered(path) {

@@ -16,9 +16,9 @@ func (r Row) hasShippingTime() bool {
 // minTrackingChars is below any courier's format, and above placeholders such as -1.
 const minTrackingChars = 5
 
-// hasParcel reports whether the order has a shipping time or a real tracking number.
+// hasParcel reports whether the order has a shipping time or a real tracking number, even a damaged one.
 func (o *fileOrder) hasParcel() bool {
-	return o.shipped || slices.ContainsFunc(o.numbers.tracking, func(no string) bool {
+	return o.shipped || o.numbers.unreadTracking != "" || slices.ContainsFunc(o.numbers.tracking, func(no string) bool {
 		return len(no) >= minTrackingChars && strings.ContainsAny(no, "123456789")
 	})
 }

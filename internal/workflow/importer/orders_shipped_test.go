@@ -37,15 +37,16 @@ func TestClosedAfterShipment(t *testing.T) {
 func TestRefundedWithoutShipment(t *testing.T) {
 	const headings = "order_no,total,refunded,state,shipped_at,tracking_numbers\n"
 	for table, want := range map[string]string{
-		headings + "A,80,80,退款成功,,\n":                   "refunded_unshipped",
-		headings + "A,80,80,退款成功,2026-03-01,\n":         "退款成功",
-		headings + "A,80,80,退款成功,,SF1234567890\n":       "退款成功",
-		headings + "A,80,80,已发货，退款成功,,\n":               "已发货，退款成功",
-		headings + "A,80,80,已付款,2026-03-01,\n":          "refunded",
-		headings + "A,80,79,待发货,,\n":                    "待发货",
-		headings + "A,0,0,交易关闭,,0\n":                    "交易关闭",
-		"order_no,total,refunded,state\nA,80,80,退款成功\n": "退款成功",
-		"订单编号,买家实际支付金额,订单状态,售后状态\nA,0,待发货,退款成功\n":       "refunded_unshipped",
+		headings + "A,80,80,退款成功,,\n":                       "refunded_unshipped",
+		headings + "A,80,80,退款成功,2026-03-01,\n":             "退款成功",
+		headings + "A,80,80,退款成功,,SF1234567890\n":           "退款成功",
+		headings + "A,80,80,已发货，退款成功,,\n":                   "已发货，退款成功",
+		headings + "A,80,80,已付款,2026-03-01,\n":              "refunded",
+		headings + "A,80,79,待发货,,\n":                        "待发货",
+		headings + "A,0,0,交易关闭,,0\n":                        "交易关闭",
+		headings + "A,80,80,退款成功,,7.73012E+14\n":            "退款成功",
+		"order_no,total,refunded,state\nA,80,80,退款成功\n":     "退款成功",
+		"order_no,total,state,refund_state\nA,0,待发货,退款成功\n": "refunded_unshipped",
 	} {
 		if got := statesOf(t, table, domain.Policy{}); len(got) != 1 || got[0] != want {
 			t.Errorf("%sgot %q, want %s", table, got, want)
