@@ -54,8 +54,8 @@ func Database(db *pgsql.Shared) Reference {
 	}
 }
 
-// compare follows the majority of the references that respond.
-func (w *Watch) compare(ctx context.Context) {
+// compare follows the majority of the references that respond, and reports whether it agrees.
+func (w *Watch) compare(ctx context.Context) (vouched bool) {
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)
 	defer cancel()
 	references := w.o.References(ctx)
@@ -85,11 +85,12 @@ func (w *Watch) compare(ctx context.Context) {
 			slog.Error("clock: commands are suspended; correct the clock", "error", c.Err())
 		case votes > 0:
 			c.Skew, c.Accepted, c.Unverified = 0, 0, time.Time{}
-			w.unanswered = time.Time{}
+			c.Unanswered, vouched = time.Time{}, true
 			if w.o.Cluster && w.behind != nil {
 				slog.Warn("clock: a node has dated events in the future; correct its clock, then run amends clock confirm")
 				w.behind = nil
 			}
 		}
 	})
+	return vouched
 }

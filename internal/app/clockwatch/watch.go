@@ -53,9 +53,6 @@ type Watch struct {
 	guard  *clock.Guard
 	state  datadir.Confirmation
 	behind error // the log, at the start
-	// unanswered is the time of a start after any pause, while none of the references has answered.
-	// A clock that is hours fast shows nothing else.
-	unanswered time.Time
 }
 
 // New reads what is known of the clock. It makes no request and writes nothing.
@@ -74,7 +71,6 @@ func (w *Watch) trust(c datadir.Confirmation) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.guard, w.state, w.behind = clock.NewGuard(clock.GuardOptions{Clock: w.o.Clock, Elapsed: w.o.Elapsed}), c, nil
-	w.unanswered = time.Time{}
 }
 
 // Check returns a clock.ErrJumped while nothing may be decided.
@@ -102,7 +98,7 @@ func (w *Watch) CheckVerified() error {
 	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	for _, since := range []time.Time{w.state.Unverified, w.unanswered} {
+	for _, since := range []time.Time{w.state.Unverified, w.state.Unanswered} {
 		if !since.IsZero() && w.o.Clock.Now().Sub(since) < Grace {
 			return errUnverified
 		}
@@ -162,13 +158,12 @@ func (w *Watch) Start(ctx context.Context) {
 	if pause > Probation || pause > longPause && w.current().Unverified.IsZero() {
 		w.update(func(c *datadir.Confirmation) { c.Unverified = now.UTC() })
 	}
-	if pause > maxSkew && len(w.o.References(ctx)) > 0 {
-		w.mu.Lock()
-		w.unanswered = now
-		w.mu.Unlock()
+	vouched := false
+	if w.o.Cluster || pause.Abs() > maxSkew || w.Doubtful(Probation) || w.CheckVerified() != nil || w.current().Accepted != 0 {
+		vouched = w.compare(ctx)
 	}
-	if w.o.Cluster || pause.Abs() > maxSkew || w.Doubtful(Probation) || w.current().Accepted != 0 {
-		w.compare(ctx)
+	if pause > maxSkew && !vouched && len(w.o.References(ctx)) > 0 {
+		w.update(func(c *datadir.Confirmation) { c.Unanswered = now.UTC() })
 	}
 }
 

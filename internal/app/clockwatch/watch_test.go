@@ -100,3 +100,25 @@ func TestExpiryWaitsForAnotherClock(t *testing.T) {
 		}
 	}
 }
+
+func TestRestartKeepsAnUnansweredStart(t *testing.T) {
+	const lead = 8 * time.Hour
+	o, offline := machine(t, lead), errors.New("no network")
+	theirs := noon
+	o.References = func(context.Context) []Reference {
+		return []Reference{func(context.Context) (time.Time, error) { return theirs, offline }}
+	}
+	start(t, o)
+	o.LastRecorded = o.Clock.Now()
+	if start(t, o).CheckVerified() == nil {
+		t.Error("the clock's own events vouch for it")
+	}
+	offline = nil
+	if start(t, o).Check() == nil {
+		t.Error("the restart does not ask the provider")
+	}
+	theirs = noon.Add(lead)
+	if err := start(t, o).CheckVerified(); err != nil {
+		t.Errorf("once the provider agrees: %v", err)
+	}
+}

@@ -34,6 +34,9 @@ type Confirmation struct {
 	Jump       string        `json:"jump,omitempty"`
 	Skew       time.Duration `json:"skew,omitempty"`      // ahead of the bucket, providers or database
 	Unverified time.Time     `json:"unverified,omitzero"` // a start after a long pause, which nothing has vouched for
+	// Unanswered is a start after any pause, while none of the other clocks has answered. A clock
+	// that is hours fast shows nothing else.
+	Unanswered time.Time `json:"unanswered,omitzero"`
 }
 
 // ClockFile holds the last confirmation. It outlives the process: verbs are
