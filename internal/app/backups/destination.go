@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/datadir"
@@ -22,18 +23,45 @@ func (s State) knows(b bucket.Bucket) bool {
 	return !s.MadeAt.IsZero() && (s.Folder == b.String() || s.Address == bucket.Address(b, true))
 }
 
-// expectation is what b must hold. A new node of a cluster learns it from the others.
-func (u Uploader) expectation(b bucket.Bucket) offsite.Expectation {
-	own := u.Gate.State()
-	var shared State
-	if u.Members != nil {
-		text, err := u.Progress.Load()
-		if err != nil || json.Unmarshal(text, &shared) != nil || shared.Epoch != own.Epoch {
-			shared = State{}
+// maxFormer limits State.Former.
+const maxFormer = 16
+
+// formerHolders is State.Former once the ledger has left its destination for next, which may be nil.
+func (s State) formerHolders(next bucket.Bucket) []string {
+	holder := s.Holder
+	if holder == "" && s.Address != "" { // as an earlier release recorded it
+		if b, err := OpenBucket(s.Address); err == nil && s.knows(b) {
+			holder = bucket.Address(b, false)
 		}
 	}
+	stays := next != nil && s.knows(next)
+	if holder == "" || stays || slices.Contains(s.Former, holder) {
+		return s.Former
+	}
+	all := slices.Concat(s.Former, []string{holder})
+	return all[max(0, len(all)-maxFormer):]
+}
+
+// sharedState is that of the cluster's node that uploads, from which a new node learns the destination.
+func (u Uploader) sharedState() (shared State) {
+	if u.Members == nil {
+		return State{}
+	}
+	text, err := u.Progress.Load()
+	if err != nil || json.Unmarshal(text, &shared) != nil || shared.Epoch != u.Gate.State().Epoch {
+		return State{}
+	}
+	return shared
+}
+
+// expectation is what b must hold.
+func (u Uploader) expectation(b bucket.Bucket) offsite.Expectation {
+	own, shared := u.Gate.State(), u.sharedState()
+	known := own.knows(b) || shared.knows(b)
 	switch {
-	case !own.knows(b) && !shared.knows(b):
+	case !known && slices.Contains(slices.Concat(own.Former, shared.Former), bucket.Address(b, false)):
+		return offsite.ExpectMarker // the stored series may be another destination's
+	case !known:
 		return offsite.ExpectNothing
 	case own.Restored != nil || shared.Restored != nil:
 		return offsite.ExpectMarker

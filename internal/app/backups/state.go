@@ -21,6 +21,8 @@ type State struct {
 
 	// Holder is the address, without credentials, of the destination that is known to hold the backup.
 	Holder string `json:"holder,omitempty"`
+	// Former are earlier holders. One that is used again must still have its marker.
+	Former []string `json:"former,omitempty"`
 	// Unconfirmed is set while that destination has lost it; see offsite.ErrUnconfirmed.
 	Unconfirmed bool `json:"unconfirmed,omitempty"`
 	// Left is an earlier destination that does not yet say that the backup has moved.

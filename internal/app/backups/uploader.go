@@ -171,10 +171,11 @@ func (u Uploader) Prepare(ctx context.Context, o Continuous) (*offsite.Shipper, 
 		return nil, nil, err
 	}
 	g, left, holder := u.Gate, u.departure(o.To), ""
-	if u.expectation(o.To) != offsite.ExpectNothing {
+	if g.State().knows(o.To) || u.sharedState().knows(o.To) {
 		holder = bucket.Address(o.To, false)
 	}
 	g.update(func() {
+		g.state.Former = g.state.formerHolders(o.To)
 		if g.state.Folder != o.To.String() || holder == "" {
 			g.state.lastBackup, g.state.Unconfirmed = lastBackup{Folder: o.To.String()}, false
 		}
@@ -330,19 +331,28 @@ func (u Uploader) TurnOff(ctx context.Context) error {
 	if g.ReplacedErr() != nil {
 		return nil
 	}
+	kept := State{Epoch: g.State().Epoch, Former: g.State().formerHolders(nil)}
 	if left := u.departure(nil); left != nil {
 		if err := u.leave(ctx, left, nil); err != nil {
 			slog.Warn(leaveWarning, "error", err)
+			kept.Left = left // the next start tries again
 		}
 	}
 	g.update(func() {
+		g.state.Former = kept.Former
 		g.state.Holder, g.state.Unconfirmed = "", false
 		g.state.lastBackup, g.state.Strict, g.state.Versioned, g.ungated = lastBackup{}, false, false, true
 	})
 	if recovery, err := u.Ledger.Recovery(ctx); err != nil || recovery.Active { // amends recover still needs the file
 		return errors.Join(err, stopTrackingChanges(ctx, u.Home))
 	}
-	return NoContinuousBackup(ctx, u.Home)
+	if len(kept.Former) == 0 {
+		return NoContinuousBackup(ctx, u.Home)
+	}
+	if err := jsonfile.Write(u.Home.Path(datadir.ContinuousBackupFile), kept); err != nil {
+		return err
+	}
+	return stopTrackingChanges(ctx, u.Home)
 }
 
 // successorAt returns the series of another server that writes the backup at an address, or "".

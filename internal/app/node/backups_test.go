@@ -169,3 +169,30 @@ func TestAbandonedDestinationIsRefused(t *testing.T) {
 	with(t, h, Options{BacksUp: true}, func(m *Node) { noError(t, m.Uploader(h).TurnOff(t.Context())) })
 	want("turned off", first, "BACKUP_MOVED", backups.DownloadOptions{})
 }
+
+func TestEarlierDestinationIsRemembered(t *testing.T) {
+	t.Parallel()
+	for name, leave := range map[string]func(*testing.T, datadir.Home){
+		"turned off": func(t *testing.T, h datadir.Home) {
+			with(t, h, Options{BacksUp: true}, func(m *Node) { noError(t, m.Uploader(h).TurnOff(t.Context())) })
+		},
+		"moved": func(t *testing.T, h datadir.Home) {
+			backUpTo(t, h, filepath.Join(filepath.Dir(string(h)), "other"), "elsewhere")
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			h, to := datadir.Home(t.TempDir()), filepath.Join(t.TempDir(), "nas")
+			backUpTo(t, h, to, "one")
+			asReleased(t, h)
+			noError(t, os.Rename(to, to+".disk"))
+			leave(t, h)
+			if state := backUpTo(t, h, to, "two"); !state.Unconfirmed {
+				t.Fatalf("without the disk: %+v", state)
+			}
+			noError(t, os.Rename(to+".disk", to))
+			if state := backUpTo(t, h, to, "three"); state.Problem() != "" {
+				t.Errorf("with the disk: %+v", state)
+			}
+		})
+	}
+}

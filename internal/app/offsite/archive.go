@@ -155,6 +155,9 @@ func (a *Archive) put(ctx context.Context, name string, write func(io.Writer) er
 	if err = errors.Join(err, write(z), z.Close(), encrypted.Close()); err != nil {
 		return 0, err
 	}
+	if err := a.checkMounted(ctx); err != nil {
+		return 0, err
+	}
 	if err := a.bucket.Put(ctx, name, object.Bytes()); err != nil {
 		return 0, err
 	}

@@ -51,6 +51,24 @@ func (a *Archive) has(ctx context.Context, name string) (bool, error) {
 
 func (a *Archive) unconfirmed() error { return fmt.Errorf("%s: %w", a, ErrUnconfirmed) }
 
+// checkMounted keeps a running session from writing under the mount point of a disk that is gone.
+// A bucket's objects do not vanish together, and the check would cost it a request for each.
+func (a *Archive) checkMounted(ctx context.Context) error {
+	if !bucket.IsDirectory(a.bucket) {
+		return nil
+	}
+	for _, name := range []string{markerObject, confirmedObject} {
+		if present, err := a.has(ctx, name); present || err != nil {
+			return err
+		}
+	}
+	series, err := listSeries(ctx, a.bucket) // a backup that has lost only its marker
+	if err != nil || len(series) > 0 {
+		return err
+	}
+	return a.unconfirmed()
+}
+
 // checkOwnSeries tells the expected storage from another with the same marker, such as the directory
 // under a mount point after a backup was written there.
 func (s *Shipper) checkOwnSeries(present []Series) error {

@@ -14,6 +14,12 @@ import (
 // directory is a Bucket whose objects are files that only their owner can read.
 type directory string
 
+// IsDirectory reports whether b is in the file system.
+func IsDirectory(b Bucket) bool {
+	_, is := b.(directory)
+	return is
+}
+
 func (d directory) String() string { return string(d) }
 
 func (d directory) path(name string) string {
