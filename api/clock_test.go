@@ -50,7 +50,10 @@ func TestClockJumpOfTokens(t *testing.T) {
 			}
 		}
 		jumped.Store(false)
-		w.refusedWith(w.send(asOwner, "GET", "/v1/merchants/m1/wallet", nil), 401, "UNAUTHENTICATED")
+		p := w.refusedWith(w.send(asOwner, "GET", "/v1/merchants/m1/wallet", nil), 401, "UNAUTHENTICATED")
+		if explained := p.Detail != identity.PublicText; explained != (kind == identity.FromFuture) {
+			t.Errorf("%s: %+v", kind, p)
+		}
 	}
 	jumped.Store(true)
 	tokens.kind.Store(identity.BadSignature)

@@ -76,7 +76,7 @@ func (r *Ring) issueAPIKey(ctx context.Context, g Grant) (key string, issued Iss
 	}
 	err = r.change(ctx, func(f *ringFile) error {
 		if issued.Issued = f.after(issued.principal(), r.now()); g.TTL != 0 {
-			issued.Expires = issued.Issued.Add(g.TTL.Truncate(time.Second))
+			issued.Expires = expiry(issued.Issued, r.now(), g.TTL)
 		}
 		return f.list(issued)
 	})
@@ -102,7 +102,8 @@ func (r *Ring) verifyAPIKey(now time.Time, key string) (Principal, error) {
 	if no := s.revoked(p); no != nil {
 		return Principal{}, no
 	}
-	if no := (lifetime{issued: p.IssuedAt, expires: p.ExpiresAt}).check(now); no != nil {
+	// Being listed proves that it was issued, whatever date a fast clock gave it.
+	if no := (lifetime{expires: p.ExpiresAt}).check(now); no != nil {
 		return Principal{}, no
 	}
 	return p, nil

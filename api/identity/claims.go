@@ -13,7 +13,10 @@ import (
 const maxAudiences = 16
 
 // lifetime is when a token counts.
-type lifetime struct{ issued, notBefore, expires time.Time }
+type lifetime struct {
+	issued, notBefore, expires time.Time
+	lead                       time.Duration // of issued over the real time of issue: see ahead.go
+}
 
 // check is why a token does not count now, nil if it does. A token counts up to
 // Leeway longer, and sooner, than it says.
@@ -21,7 +24,7 @@ func (l lifetime) check(now time.Time) *Refusal {
 	switch {
 	case !now.Before(l.expires.Add(Leeway)):
 		return refuse(Expired, "expired at %s", l.expires.Format(time.RFC3339))
-	case now.Add(Leeway).Before(l.issued):
+	case now.Add(Leeway).Before(l.issued.Add(-l.lead)):
 		return refuse(FromFuture, "issued at %s", l.issued.Format(time.RFC3339))
 	case now.Add(Leeway).Before(l.notBefore):
 		return refuse(NotYet, "not valid before %s", l.notBefore.Format(time.RFC3339))

@@ -59,14 +59,15 @@ func (r *Ring) Issue(ctx context.Context, g Grant) (token string, issued Issued,
 		return "", Issued{}, fmt.Errorf("issue token: %w", err)
 	}
 	err = r.change(ctx, func(f *ringFile) error {
-		now := f.after(p, r.now())
+		now := r.now()
+		dated := f.after(p, now)
 		key := f.signer()
 		issued = Issued{
 			ID: id, Subject: g.Subject, Role: g.Role, Merchant: g.Merchant,
-			Issued: now, Expires: now.Add(g.TTL.Truncate(time.Second)), Key: key.ID,
+			Issued: dated, Expires: expiry(dated, now, g.TTL), Key: key.ID,
 		}
 		var err error
-		if token, err = sign(f.Issuer, key, issued, Principal{Credential: g.Credential}); err != nil {
+		if token, err = sign(f.Issuer, key, issued, Principal{Credential: g.Credential}, leadOf(dated, now)); err != nil {
 			return err
 		}
 		return f.list(issued)
@@ -128,7 +129,7 @@ func (r *Ring) StepUp(p Principal) (token string, expires time.Time, err error) 
 		issued.Issued = now
 	}
 	p.SecondFactorAt = now
-	if token, err = sign(s.file.Issuer, s.file.signer(), issued, p); err != nil {
+	if token, err = sign(s.file.Issuer, s.file.signer(), issued, p, leadOf(issued.Issued, now)); err != nil {
 		return "", time.Time{}, fmt.Errorf("issue token: %w", err)
 	}
 	return token, expires, nil
@@ -136,7 +137,8 @@ func (r *Ring) StepUp(p Principal) (token string, expires time.Time, err error) 
 
 // sign writes the token. The order of members is fixed, so equal claims are equal
 // bytes. Of p it takes what Issued lacks: the second factor, the person and the credential.
-func sign(issuer string, key *ringKey, t Issued, p Principal) (string, error) {
+// For lead, see ahead.go.
+func sign(issuer string, key *ringKey, t Issued, p Principal, lead time.Duration) (string, error) {
 	if p.Abilities != "" {
 		return "", fmt.Errorf("%w: a signed token cannot be limited to abilities", ErrGrant)
 	}
@@ -152,7 +154,11 @@ func sign(issuer string, key *ringKey, t Issued, p Principal) (string, error) {
 		Factor     int64       `json:"second_factor_at,omitempty"`
 		Person     string      `json:"person,omitempty"`
 		Credential string      `json:"credential,omitempty"`
-	}{issuer, ringAudience, t.Subject, t.ID, t.Issued.Unix(), t.Expires.Unix(), t.Role, t.Merchant, 0, p.Person, p.Credential}
+		NotBefore  int64       `json:"nbf,omitempty"`
+	}{issuer, ringAudience, t.Subject, t.ID, t.Issued.Unix(), t.Expires.Add(lead).Unix(), t.Role, t.Merchant, 0, p.Person, p.Credential, 0}
+	if lead > 0 {
+		claims.NotBefore = t.Issued.Add(-lead).Unix()
+	}
 	if !p.SecondFactorAt.IsZero() {
 		claims.Factor = p.SecondFactorAt.Unix()
 	}

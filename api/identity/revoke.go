@@ -81,13 +81,16 @@ func (r *Ring) RevokeAll(ctx context.Context, subject, merchant string) error {
 }
 
 // RevokeUpTo revokes every token, including a provider's, that was issued at or before t. It is for
-// a ring from a backup, which lacks later revocations.
+// a ring from a backup, which lacks later revocations. Listed tokens that are dated in the future are revoked too.
 func (r *Ring) RevokeUpTo(ctx context.Context, t time.Time) error {
 	t = t.UTC().Truncate(time.Second)
 	if s := r.look(r.clock.Now()); r.over(t) || s.err == nil && !s.upTo[cutoffKey{}].Before(t) {
 		return nil
 	}
 	err := r.change(ctx, func(f *ringFile) (err error) {
+		if err := f.revokeAhead(r); err != nil {
+			return err
+		}
 		f.Cutoffs, err = makeRoom(f.Cutoffs, maxListed, func(c revokedFrom) bool { return r.over(c.UpTo) })
 		f.Cutoffs = append(f.Cutoffs, revokedFrom{UpTo: t})
 		return err
@@ -190,7 +193,7 @@ func (r *Ring) Tokens() ([]Listed, error) {
 		p := t.principal()
 		if _, no := r.find(context.Background(), now, t.Key); no != nil && p.Abilities == "" || s.revoked(p) != nil {
 			l.State = "revoked"
-		} else if (lifetime{issued: t.Issued, expires: t.Expires}).check(now) != nil {
+		} else if (lifetime{expires: t.Expires}).check(now) != nil {
 			l.State = "expired"
 		}
 		all = append(all, l)

@@ -58,6 +58,7 @@ func (r *Ring) read(c *compact) (p Principal, life lifetime, no *Refusal) {
 	if life, no = readLifetime(c.claims, MaxTTL); no != nil {
 		return p, life, no
 	}
+	life = life.fromRealIssue()
 	var role string
 	for name, to := range map[string]*string{
 		"sub": &p.Subject, "jti": &p.TokenID, claimRole: &role, claimMerchant: &p.Merchant, claimPerson: &p.Person, claimCredential: &p.Credential,

@@ -43,7 +43,7 @@ func (r *Ring) Sign(p Principal) (string, error) {
 		return "", fmt.Errorf("sign token: %w", s.err)
 	}
 	t := Issued{ID: p.TokenID, Subject: p.Subject, Role: p.Role, Merchant: p.Merchant, Issued: p.IssuedAt, Expires: p.ExpiresAt}
-	return sign(s.file.Issuer, s.file.signer(), t, p)
+	return sign(s.file.Issuer, s.file.signer(), t, p, 0)
 }
 
 // VerifyLogin is Verify for an identity provider's token that may map to several roles. It returns

@@ -90,6 +90,11 @@ func (v *Verifier) Verify(ctx context.Context, token string) (Principal, error) 
 	if r := v.ring.revoked(now, found.principal); r != nil {
 		return Principal{}, r
 	}
+	if found.lifetime.lead > 0 {
+		if r := v.ring.checkAhead(now, found.principal); r != nil {
+			return Principal{}, r
+		}
+	}
 	return found.principal, nil
 }
 

@@ -2,16 +2,19 @@ package operate
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"time"
 
 	"github.com/google/uuid"
 	"github.com/spf13/cobra"
 
+	"github.com/amends-ledger/amends/api/identity"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
 	"github.com/amends-ledger/amends/internal/app/datadir"
+	"github.com/amends-ledger/amends/internal/app/problem"
 )
 
 // ClockCommand is about the clock that decisions go by.
@@ -60,7 +63,29 @@ func (a *App) clockConfirm() *cobra.Command {
 			if err != nil {
 				return err
 			}
+			a.noteTokensAhead(ctx, h)
 			return a.Facts(f)
 		},
+	}
+}
+
+// noteTokensAhead names what a confirmation cannot correct.
+func (a *App) noteTokensAhead(ctx context.Context, h datadir.Home) {
+	ring, err := h.OpenRing(ctx, a.Clock)
+	var refused []identity.Issued
+	var revokedUntil time.Time
+	if err == nil {
+		refused, revokedUntil, err = ring.DatedAhead()
+	}
+	if err != nil {
+		a.Note("cannot check for tokens that are dated in the future: %v", err)
+	}
+	for _, t := range refused {
+		a.Note("token %s of %s is dated in the future, and refused until %s: replace it with amends token issue, and run amends token revoke %s",
+			t.ID, problem.OneLine(t.Subject), print.Moment(t.Issued), t.ID)
+	}
+	if !revokedUntil.IsZero() {
+		a.Note("a revocation is dated in the future: until %s, the accounts that it covers cannot log in or use an identity provider; "+
+			"tokens and API keys from amends token issue work at once", print.Moment(revokedUntil))
 	}
 }
