@@ -130,7 +130,7 @@ func (s *Sender) Send(ctx context.Context, m sms.Message) (string, error) {
 	case answer.StatusCode == http.StatusUnprocessableEntity:
 		return "", fmt.Errorf("the SMS endpoint returned 422: %w", sms.ErrRejected)
 	case answer.StatusCode/100 != 2:
-		return "", fmt.Errorf("the SMS endpoint returned %d", answer.StatusCode)
+		return "", statusError(answer.StatusCode)
 	case err != nil:
 		return "", fmt.Errorf("read response: %w", callout.Cause(err))
 	}
@@ -142,3 +142,11 @@ func (s *Sender) Send(ctx context.Context, m sms.Message) (string, error) {
 	}
 	return took.ID, nil
 }
+
+// statusError is a response after which the message is sent again.
+type statusError int
+
+func (e statusError) Error() string { return fmt.Sprintf("the SMS endpoint returned %d", int(e)) }
+
+// StatusCode lets the health check tell a bad message from an outage.
+func (e statusError) StatusCode() int { return int(e) }

@@ -3,6 +3,7 @@ package conditions
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -62,7 +63,22 @@ var ofOnePayout = []string{
 	"TOO_OLD", "PAYEE_FORGOTTEN", "CANT_BE_PAID", "NOT_CONNECTED",
 }
 
-func (s *Source) railBlocked(context.Context) ([]Finding, error) { return s.troubles(false), nil }
+// railBlocked adds what the dispatcher does not know: a probe's refusal, and one from before a restart.
+func (s *Source) railBlocked(context.Context) ([]Finding, error) {
+	all, refusals := s.troubles(false), s.Calls.Refusals()
+	for _, rail := range slices.Sorted(maps.Keys(refusals)) {
+		r := refusals[rail]
+		known := slices.ContainsFunc(all, func(f Finding) bool { return f.Rail == rail })
+		if known || slices.Contains(ofOnePayout, strings.ToUpper(r.Code)) || s.railIsMissing(rail) || s.Node.Connected.IsClosed(rail) {
+			continue
+		}
+		all = append(all, Finding{
+			Rail: rail, Merchants: s.Node.MerchantsOf(rail), Value: r.Code, Cause: r.Cause,
+			Detail: fmt.Sprintf("rail %s: %s: %s", rail, r.Code, r.Why),
+		})
+	}
+	return all, nil
+}
 
 func (s *Source) payoutStuck(context.Context) ([]Finding, error) { return s.troubles(true), nil }
 

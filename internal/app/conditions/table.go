@@ -100,7 +100,7 @@ var Table = []*Row{
 	},
 	{
 		Name: "rail_unreachable", Stops: Rail, Topic: notices.Rail, Doctor: "rails", find: (*Source).railUnreachable, instant: true, relearn: railRelearn,
-		When: "three orders or three queries in a row got no usable response",
+		When: "three orders, three queries or three probes in a row got no usable response",
 	},
 	{
 		Name: "sms_missing", Stops: Codes, Topic: notices.SMS, Doctor: "providers", find: (*Source).smsMissing, instant: true, offline: true,
@@ -108,7 +108,7 @@ var Table = []*Row{
 	},
 	{
 		Name: "sms_failing", Stops: Codes, Topic: notices.SMS, Doctor: "sms", find: (*Source).smsFailing, instant: true, relearn: smsRelearn,
-		When: "three attempts in a row to send a code failed",
+		When: "three attempts in a row to send a code failed. A code that the provider rejects counts once",
 	},
 	{
 		Name: "claims_disabled", Stops: Claims, Warning: true, Topic: notices.Server, Doctor: "claims", find: (*Source).claimsDisabled, offline: true,

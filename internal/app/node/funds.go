@@ -10,6 +10,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/funds"
 	"github.com/amends-ledger/amends/internal/app/live"
 	"github.com/amends-ledger/amends/internal/app/settings"
+	"github.com/amends-ledger/amends/internal/app/telemetry"
 	"github.com/amends-ledger/amends/internal/clock"
 )
 
@@ -17,7 +18,7 @@ import (
 func (m *Node) Funds(h datadir.Home) *funds.Checker {
 	m.fundsOnce.Do(func() {
 		m.funds = &funds.Checker{
-			Accounts: m.Connected.accounts(), Books: funds.Views{Store: m.Store, DB: m.DB, Runner: m.Runner}, Results: m.Cursor(h, funds.Cursor), Clock: m.Time,
+			Accounts: m.Connected.observed(m.Calls), Books: funds.Views{Store: m.Store, DB: m.DB, Runner: m.Runner}, Results: m.Cursor(h, funds.Cursor), Clock: m.Time,
 			Unbacked: func(merchant string) bool { return m.route(merchant).lost != "" },
 		}
 	})
@@ -32,6 +33,16 @@ func LastFundsCheck(h datadir.Home, now time.Time) ([]types.FundsAccount, error)
 	}
 	checker := funds.Checker{Accounts: c.accounts(), Results: h.Cursor(funds.Cursor), Clock: clock.NewManual(now)}
 	return checker.Last()
+}
+
+// observed is accounts, with balance calls that count for the rails' conditions.
+func (c *connected) observed(calls *telemetry.Outages) []funds.Account {
+	var watched connected
+	for _, l := range c.all {
+		l.rail = calls.Balances(l.rail)
+		watched.add(l)
+	}
+	return watched.accounts()
 }
 
 // accounts groups the rails by provider account. An account backs the wallets of the merchants

@@ -144,6 +144,11 @@ func (c *connected) Rail(name string) rails.Rail {
 	return nil
 }
 
+// IsClosed reports whether a real rail takes no new payouts.
+func (c *connected) IsClosed(name string) bool {
+	return slices.ContainsFunc(c.all, func(l link) bool { return l.Name == name && l.Closed })
+}
+
 // Troubles tells of each rail what somebody has to do before it pays again, "" for nothing.
 func (m *Node) Troubles() map[string]string {
 	all := map[string]string{}
@@ -300,10 +305,13 @@ func (m *Node) CancelAtRail(ctx context.Context, no string) error {
 			reference := domain.TransferReference(no, n)
 			is, err := rail.Query(ctx, reference)
 			if err != nil {
+				m.Calls.Called(rail.Name(), err)
 				break
 			}
 			if is.State == rails.Pending {
-				return canceller.Cancel(ctx, reference)
+				err = canceller.Cancel(ctx, reference)
+				m.Calls.Called(rail.Name(), err)
+				return err
 			}
 		}
 	}

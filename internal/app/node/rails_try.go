@@ -43,6 +43,14 @@ func (m *Node) TryRails(ctx context.Context, h datadir.Home, name string) ([]typ
 	}
 	unapplied, _ := m.Settings.Unapplied() // the rails' files were readable a moment ago
 	all, err := TryRails(ctx, h, name, unknown)
+	passed := map[string]bool{}
+	for _, t := range all {
+		before, seen := passed[t.Rail]
+		passed[t.Rail] = t.OK && (before || !seen)
+	}
+	for rail, ok := range passed {
+		m.Calls.Tested(ctx, rail, ok)
+	}
 	for _, u := range unapplied {
 		if u.Rail != nil && slices.ContainsFunc(all, func(t types.RailTrial) bool { return t.Rail == u.Rail.Name }) {
 			all = append(all, types.RailTrial{Rail: u.Rail.Name, What: trialWarning, OK: true, Tell: u.Trouble()})

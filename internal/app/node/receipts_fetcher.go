@@ -21,7 +21,7 @@ func (m *Node) Receipts(h datadir.Home) *receipts.Fetcher {
 				if name == sandbox.Name && m.Demo != nil {
 					return m.Demo
 				}
-				return m.Connected.Rail(name)
+				return m.Calls.Receipts(m.Connected.Rail(name))
 			},
 			Statements: func(ctx context.Context) (archive.Store, error) {
 				return archive.Dir(h.StatementFiles()).Encrypted(m.StatementKey), m.SyncFiles(ctx)

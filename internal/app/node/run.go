@@ -30,6 +30,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/receipts"
 	"github.com/amends-ledger/amends/internal/app/settings"
 	"github.com/amends-ledger/amends/internal/app/simulated"
+	"github.com/amends-ledger/amends/internal/app/telemetry"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/pgsql"
 	"github.com/amends-ledger/amends/internal/storage/filesync"
@@ -74,7 +75,8 @@ type Node struct {
 	identity     *live.Identity // nil unless the log replaced a sandbox's
 	guard        *history.Guard
 	BackupGate   *backups.Gate
-	ClockWatch   *clockwatch.Watch // nil: the ledger is in memory
+	ClockWatch   *clockwatch.Watch  // nil: the ledger is in memory
+	Calls        *telemetry.Outages // nil unless it is observed
 	Settings     settings.Watcher
 	Level        level.Gate
 	DB           *projections.DB
@@ -301,6 +303,7 @@ func (m *Node) dispatch(p Place, codes *sms.Codes) {
 	pays.BeforePay = m.BackupGate.Await
 	m.pay(&pays, p.Watch)
 	if p.Watch != nil {
+		m.Calls = p.Watch.Outages()
 		texts.Sender, texts.Wrap = p.Watch.Sender(texts.Sender), p.Watch.Work("sms")
 		pays.Rail, pays.Wrap = p.Watch.Rail(pays.Rail), p.Watch.Work("rails")
 	}

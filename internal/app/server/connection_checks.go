@@ -17,6 +17,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/backups"
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/settings"
+	"github.com/amends-ledger/amends/internal/app/telemetry"
 	"github.com/amends-ledger/amends/internal/callout"
 	"github.com/amends-ledger/amends/internal/format/person"
 	"github.com/amends-ledger/amends/internal/format/texts"
@@ -39,7 +40,9 @@ func (s *connector) test(ctx context.Context, c *connection.Connection, phone st
 			found = c.ProbeRail(ctx)
 		}
 	case connection.SMS:
-		found, err = testSender(ctx, c, phone, lang)
+		if found, err = testSender(ctx, c, phone, lang); err == nil {
+			telemetry.NoteSMSTest(s.Home.Cursor(telemetry.SMSTestCursor))
+		}
 	case connection.Notices:
 		err = c.SendTestNotice(ctx)
 	case connection.Backup:

@@ -11,6 +11,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/backups"
 	"github.com/amends-ledger/amends/internal/app/conditions"
 	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/telemetry"
 	"github.com/amends-ledger/amends/webhooks"
 )
 
@@ -22,6 +23,10 @@ func (o *Options) watchConditions(s *Service, source *conditions.Source, metrics
 	s.conditions = conditions.NewMonitor(source)
 	metrics.MustRegister(s.conditions)
 	s.Start("conditions", s.conditions.Run)
+	if s.Members != nil {
+		source.Calls.ShareSuccesses(s.Cursor(s.Home, telemetry.WorkedCursor))
+	}
+	s.Start("rail probes", source.Calls.Run)
 }
 
 func (s *Service) health(ctx context.Context, hooks *webhooks.Sender, version string, now time.Time) types.Health {

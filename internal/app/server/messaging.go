@@ -11,6 +11,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/settings"
+	"github.com/amends-ledger/amends/internal/app/telemetry"
 	"github.com/amends-ledger/amends/internal/format/person"
 	"github.com/amends-ledger/amends/internal/format/texts"
 )
@@ -66,6 +67,7 @@ func (m messaging) TestSMS(ctx context.Context, phone string, lang explain.Lang)
 	if _, err := connection.SendTestSMS(ctx, sender, phone, number); err != nil {
 		return errors.New(connection.ExplainTestSMS(texts.In(string(lang)), err))
 	}
+	telemetry.NoteSMSTest(m.home.Cursor(telemetry.SMSTestCursor))
 	return nil
 }
 

@@ -57,7 +57,11 @@ func (o *Options) observe(ctx context.Context) (*parts, error) {
 		Registry: p.metrics, Exporter: o.Config.Text("trace.exporter"), Endpoint: o.Config.Text("trace.endpoint"), Sample: sample,
 		Out: o.Out, Version: o.Version,
 	})
-	return p, err
+	if err != nil {
+		return nil, err
+	}
+	p.watch.Outages().Restore(telemetry.Files{Own: o.Home.Cursor(telemetry.OutagesCursor), SMSTest: o.Home.Cursor(telemetry.SMSTestCursor)})
+	return p, nil
 }
 
 // logHandler writes the log as the settings say.

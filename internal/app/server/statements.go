@@ -60,7 +60,7 @@ func (o *Options) billers(s *Service) map[string]rails.Biller {
 	all := map[string]rails.Biller{}
 	add := func(rail rails.Rail) {
 		if biller, ok := rails.As[rails.Biller](rail); ok {
-			all[rail.Name()] = biller
+			all[rail.Name()] = s.Calls.Bills(rail.Name(), biller)
 		}
 	}
 	if o.Open.Rail != nil {

@@ -139,6 +139,9 @@ func (t *Telemetry) call(ctx context.Context, name string, with ...attribute.Key
 // Rail observes a rail. Each of its answers is counted from 0 on: a counter that appears
 // with its first 1 has not risen, and wakes nobody.
 func (t *Telemetry) Rail(r rails.Rail) rails.Rail {
+	if _, observed := r.(*rail); observed { // or each call would count twice
+		return r
+	}
 	calls := func(call string) railCalls {
 		c := railCalls{call, t.m.railSeconds.WithLabelValues(r.Name(), call), map[string]prometheus.Counter{}}
 		for _, result := range []string{"paid", "pending", "failed", "not_found", unknown} {
@@ -146,6 +149,7 @@ func (t *Telemetry) Rail(r rails.Rail) rails.Rail {
 		}
 		return c
 	}
+	t.outages.change(r.Name(), func(s *railState) { s.rail = r })
 	return &rail{r, t, calls("pay"), calls("query")}
 }
 
@@ -183,7 +187,7 @@ func (r *rail) observe(ctx context.Context, of *railCalls, reference string, do 
 		of.seconds.Observe(time.Since(began).Seconds())
 	}()
 	result, err = do(ctx)
-	r.t.outages.railCalled(r.Name(), of == &r.pay, result, err)
+	r.t.outages.railCalled(r.Name(), reference, of == &r.pay, result, err)
 	if err != nil {
 		return result, err
 	}

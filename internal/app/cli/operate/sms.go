@@ -14,6 +14,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/app/settings"
+	"github.com/amends-ledger/amends/internal/app/telemetry"
 	"github.com/amends-ledger/amends/internal/format/person"
 )
 
@@ -115,9 +116,22 @@ func (a *App) smsTest() *cobra.Command {
 			if err != nil {
 				return &problem.Problem{Exit: problem.ExitFault, Code: "NOT_SENT", Message: strings.TrimSpace(c.Kind + ": " + connection.ExplainTestSMS(a.Words, err))}
 			}
+			a.noteSMSTest()
 			a.Note("%s", a.Words.Say("sms.accepted"))
 			_, err = fmt.Fprintf(a.Out, "%s %s %s\n", a.Painter(a.Out).Good("✓"), c.Kind, id)
 			return err
 		},
+	}
+}
+
+// noteSMSTest tells the service, if it has ever recorded an outage.
+func (a *App) noteSMSTest() {
+	folder, err := a.HomeFolder()
+	if err != nil {
+		return
+	}
+	h := datadir.Home(folder)
+	if outages, _ := h.Cursor(telemetry.OutagesCursor).Load(); len(outages) > 0 {
+		telemetry.NoteSMSTest(h.Cursor(telemetry.SMSTestCursor))
 	}
 }
