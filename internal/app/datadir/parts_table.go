@@ -145,6 +145,7 @@ func (h Home) Parts() []Part {
 		{Name: LastBackupFile, Class: Temporary, Live: Deleted, About: "the last backup, for `amends doctor`"},
 		{Name: ContinuousBackupFile, Class: Temporary, Live: Deleted, About: "the status of the continuous backup, for `amends doctor`"},
 		{Name: rel.cursorFile(SeriesCursor), Class: Temporary, Live: Deleted, About: "the series of the continuous backup; without it, a new one starts"},
+		{Name: "cursors/provider-*.cursor", Class: Temporary, Live: Deleted, About: "outages of rails and of the SMS provider, and the evidence of their end"},
 		{Name: rel.cursorFile(CertificateCursors + "*"), Class: Temporary, Live: Kept, About: "the certificate of `--domain`, encrypted with `secrets.json`; without it, a new one is issued"},
 		{Name: settings.SyncDir, Class: Temporary, Live: Kept, About: "the versions of replicated files that this node last synchronized", preserved: true},
 		{Name: GoingLiveDir, Class: Temporary, Live: Kept, About: "the live ledger while it replaces the sandbox; the next start completes that, so do not delete it"},
