@@ -811,6 +811,28 @@ components:
         - type
         - data
       type: object
+    ArticleRate:
+      additionalProperties: false
+      properties:
+        orders:
+          description: Sales placed in the period. Omitted if there are none, or they are not known
+          format: int64
+          type: integer
+        payouts:
+          description: Payments booked in the period
+          format: int64
+          type: integer
+        payouts_per_100_orders:
+          examples:
+            - "2.35"
+          type: string
+        refused:
+          format: int64
+          type: integer
+      required:
+        - payouts
+        - refused
+      type: object
     Attachment:
       additionalProperties: false
       properties:
@@ -1208,6 +1230,10 @@ components:
             type: string
           maxItems: 100
           type: array
+        article:
+          description: Which of the stored order's articles the payout is for. If omitted, they share it in statistics. The name is never logged
+          maxLength: 200
+          type: string
         buyer_note:
           description: Note shown to the buyer, at most 60 characters
           maxLength: 240
@@ -2294,6 +2320,33 @@ components:
       required:
         - type
         - data
+      type: object
+    Comparison:
+      additionalProperties: false
+      properties:
+        from:
+          description: First day
+          examples:
+            - "2026-02-01"
+          type: string
+        groups:
+          items:
+            $ref: "#/components/schemas/StatisticsGroup"
+          maxItems: 10000
+          type: array
+        running_day:
+          description: Which day of the requested period today is, from 1. Omitted before and after it
+          format: int64
+          type: integer
+        to:
+          description: Last day
+          examples:
+            - "2026-02-09"
+          type: string
+      required:
+        - from
+        - to
+        - groups
       type: object
     Condition:
       additionalProperties: false
@@ -4279,7 +4332,11 @@ components:
           format: date-time
           type: string
         item:
-          description: Filter payouts by the exact item of their order
+          description: Filter payouts by the exact name of an article that they are for, or by the whole item of their order
+          maxLength: 512
+          type: string
+        item_contains:
+          description: Filter payouts by a part of an article's name, in either case
           maxLength: 512
           type: string
         kind:
@@ -5938,6 +5995,12 @@ components:
             type: string
           maxItems: 20
           type: array
+        articles:
+          description: Names of all its articles. item has as many as fit
+          items:
+            type: string
+          maxItems: 100
+          type: array
         as_of_position:
           format: int64
           type: integer
@@ -6105,6 +6168,12 @@ components:
     OrderFacts:
       additionalProperties: false
       properties:
+        articles:
+          description: Names of the articles, without quantities, in place of item. Each is cut to 200 characters
+          items:
+            type: string
+          maxItems: 100
+          type: array
         changed_at:
           description: Time of the last change in the source system
           format: date-time
@@ -6117,7 +6186,7 @@ components:
           maxLength: 256
           type: string
         item:
-          description: What was bought. It is stored with the order, with personal values masked, and never logged. If omitted, a stored item stays. A payout request ignores it
+          description: What was bought; a semicolon and a space separate articles. It is stored with the order, with personal values masked, and never logged. If omitted, a stored item stays. A payout request ignores it
           maxLength: 200
           type: string
         other_numbers:
@@ -6195,6 +6264,12 @@ components:
     OrderPut:
       additionalProperties: false
       properties:
+        articles:
+          description: Names of the articles, without quantities, in place of item. Each is cut to 200 characters
+          items:
+            type: string
+          maxItems: 100
+          type: array
         changed_at:
           description: Time of the last change in the source system
           format: date-time
@@ -6211,7 +6286,7 @@ components:
           maxLength: 64
           type: string
         item:
-          description: What was bought. It is stored with the order, with personal values masked, and never logged. If omitted, a stored item stays. A payout request ignores it
+          description: What was bought; a semicolon and a space separate articles. It is stored with the order, with personal values masked, and never logged. If omitted, a stored item stays. A payout request ignores it
           maxLength: 200
           type: string
         merge:
@@ -6643,6 +6718,9 @@ components:
         allowance_left:
           $ref: "#/components/schemas/Money"
           description: What is left of the order's allowance, if the payout is replaceable but its amount no longer fits. Returned only by get-payout
+        article:
+          description: The article that the request named, while the stored order has it
+          type: string
         buyer_note:
           description: Note shown to the buyer
           type: string
@@ -7613,6 +7691,10 @@ components:
             type: string
           maxItems: 100
           type: array
+        article:
+          description: Which of the stored order's articles the payout is for. If omitted, they share it in statistics. The name is never logged
+          maxLength: 200
+          type: string
         buyer_note:
           description: Note shown to the buyer, at most 60 characters
           maxLength: 240
@@ -11767,6 +11849,36 @@ components:
         - step
         - done
       type: object
+    ShopRate:
+      additionalProperties: false
+      properties:
+        currency:
+          examples:
+            - CNY
+          type: string
+        orders:
+          format: int64
+          type: integer
+        payouts:
+          format: int64
+          type: integer
+        payouts_per_100_orders:
+          examples:
+            - "2.35"
+          type: string
+        unusual:
+          description: Articles with at least 3 compensated orders of the period, and more than chance explains. The highest excess first
+          items:
+            $ref: "#/components/schemas/UnusualArticle"
+          maxItems: 5
+          type: array
+      required:
+        - currency
+        - payouts
+        - orders
+        - payouts_per_100_orders
+        - unusual
+      type: object
     Spent:
       additionalProperties: false
       properties:
@@ -12490,11 +12602,33 @@ components:
           description: The rows include all events up to this position
           format: int64
           type: integer
+        before:
+          $ref: "#/components/schemas/Comparison"
+          description: Returned if the request sets compare
+        from:
+          description: First day of the period, if it has one
+          examples:
+            - "2026-03-01"
+          type: string
         groups:
           items:
             $ref: "#/components/schemas/StatisticsGroup"
           maxItems: 10000
           type: array
+        rates:
+          description: By item, for each currency whose orders are known
+          items:
+            $ref: "#/components/schemas/ShopRate"
+          maxItems: 200
+          type: array
+        sales_failed:
+          description: The orders could not be added up, so sales or rates are missing. Try again
+          type: boolean
+        to:
+          description: Last day of the period, if it has one
+          examples:
+            - "2026-03-31"
+          type: string
       required:
         - groups
         - as_of_position
@@ -12504,6 +12638,9 @@ components:
       properties:
         accepted:
           $ref: "#/components/schemas/Tally"
+        article:
+          $ref: "#/components/schemas/ArticleRate"
+          description: Only by item. In the other fields, a payout's articles share its amount and the first counts it, so that the rows add up
         automated:
           $ref: "#/components/schemas/Tally"
           description: Part of accepted that automated agents requested
@@ -12537,7 +12674,7 @@ components:
           $ref: "#/components/schemas/Tally"
         sales:
           $ref: "#/components/schemas/Tally"
-          description: With sales=true, the stored orders that were placed then, except unpaid and cancelled ones. Omitted where they are no measure of sales
+          description: With sales=true, the stored orders that were placed then, except those that never became sales. Omitted where they are no measure of sales
       required:
         - group
         - accepted
@@ -12685,6 +12822,12 @@ components:
     StoredOrder:
       additionalProperties: false
       properties:
+        articles:
+          description: Names of all its articles. item has as many as fit
+          items:
+            type: string
+          maxItems: 100
+          type: array
         compensated:
           $ref: "#/components/schemas/Money"
           description: Total of payouts, including those on hold
@@ -13545,6 +13688,12 @@ components:
     Totals:
       additionalProperties: false
       properties:
+        booked:
+          description: "Of payouts: the money that they moved, for each currency. With the booked filter it is that of the period, equals the statistics, and is never truncated"
+          items:
+            $ref: "#/components/schemas/Booked"
+          maxItems: 1000
+          type: array
         count:
           description: Number of matching rows
           format: int64
@@ -13554,12 +13703,6 @@ components:
           items:
             $ref: "#/components/schemas/TotalGroup"
           maxItems: 10000
-          type: array
-        recovered:
-          description: "Of payouts: what was paid back of them, for each currency"
-          items:
-            $ref: "#/components/schemas/Sum"
-          maxItems: 1000
           type: array
         truncated:
           description: "Whether more than 10,000 rows match. The count is then 10,000 and there are no groups: narrow the filter"
@@ -13853,6 +13996,42 @@ components:
         - code
         - detail
         - hint
+      type: object
+    UnusualArticle:
+      additionalProperties: false
+      properties:
+        excess:
+          $ref: "#/components/schemas/Sum"
+          description: The part of its net amount that it would not have cost at the shop's rate
+        name:
+          type: string
+        orders:
+          format: int64
+          type: integer
+        payouts:
+          format: int64
+          type: integer
+        payouts_per_100_orders:
+          examples:
+            - "11.20"
+          type: string
+        reason:
+          description: The most frequent reason of its payouts
+          examples:
+            - quality
+          type: string
+        reason_payouts:
+          description: Number of its payouts with that reason
+          format: int64
+          type: integer
+      required:
+        - name
+        - payouts
+        - orders
+        - payouts_per_100_orders
+        - excess
+        - reason
+        - reason_payouts
       type: object
     Used:
       additionalProperties: false
@@ -20529,6 +20708,48 @@ paths:
             description: Any number of an order, or a customer account in any equivalent format. If neither matches, the last four or more characters of a main number, and then, among the newest 2,000 orders, a payee account or part of a nickname. Required with - as the merchant
             maxLength: 256
             type: string
+        - description: First day in the merchant's time zone, inclusive
+          explode: false
+          in: query
+          name: from
+          schema:
+            description: First day in the merchant's time zone, inclusive
+            examples:
+              - "2026-03-02"
+            maxLength: 10
+            pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}$
+            type: string
+        - description: Last day in the merchant's time zone, inclusive
+          explode: false
+          in: query
+          name: to
+          schema:
+            description: Last day in the merchant's time zone, inclusive
+            maxLength: 10
+            pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}$
+            type: string
+        - description: A single month. Alternative to from and to
+          explode: false
+          in: query
+          name: month
+          schema:
+            description: A single month. Alternative to from and to
+            examples:
+              - 2026-12
+            maxLength: 7
+            pattern: ^[0-9]{4}-[0-9]{2}$
+            type: string
+        - description: A single day. Alternative to from and to
+          explode: false
+          in: query
+          name: day
+          schema:
+            description: A single day. Alternative to from and to
+            examples:
+              - "2026-12-19"
+            maxLength: 10
+            pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}$
+            type: string
         - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor
@@ -21025,12 +21246,20 @@ paths:
           schema:
             description: "Return only payouts whose customer is still unpaid: see unpaid_since"
             type: boolean
-        - description: Filter payouts by the exact item of their order
+        - description: Filter payouts by the exact name of an article that they are for, or by the whole item of their order
           explode: false
           in: query
           name: item
           schema:
-            description: Filter payouts by the exact item of their order
+            description: Filter payouts by the exact name of an article that they are for, or by the whole item of their order
+            maxLength: 512
+            type: string
+        - description: Filter payouts by a part of an article's name, in either case
+          explode: false
+          in: query
+          name: item_contains
+          schema:
+            description: Filter payouts by a part of an article's name, in either case
             maxLength: 512
             type: string
         - description: Filter payouts by customer label
@@ -27255,24 +27484,55 @@ paths:
             description: Start with the date that each merchant's own time zone has at this time. The current time selects every merchant's today
             format: date-time
             type: string
-        - description: "By day or month: also add up the stored orders"
+        - description: "By day or month: also add up the stored orders. By item they always are"
           explode: false
           in: query
           name: sales
           schema:
-            description: "By day or month: also add up the stored orders"
+            description: "By day or month: also add up the stored orders. By item they always are"
             type: boolean
-        - description: "By item, customer or rule: the number of groups to name, the most net paid first. The others share one row for each currency"
+        - description: "By item, customer or rule: the number of groups to name, in the order of sort. The others share one row for each currency"
           explode: false
           in: query
           name: limit
           schema:
             default: 9000
-            description: "By item, customer or rule: the number of groups to name, the most net paid first. The others share one row for each currency"
+            description: "By item, customer or rule: the number of groups to name, in the order of sort. The others share one row for each currency"
             format: int64
             maximum: 9000
             minimum: 1
             type: integer
+        - description: "By item or customer: rank by net amount, or by number of payouts or refusals. By item also by orders, or by payouts per 100 orders, where articles with fewer than 3 of either come last"
+          explode: false
+          in: query
+          name: sort
+          schema:
+            default: net
+            description: "By item or customer: rank by net amount, or by number of payouts or refusals. By item also by orders, or by payouts per 100 orders, where articles with fewer than 3 of either come last"
+            enum:
+              - net
+              - payouts
+              - refused
+              - orders
+              - rate
+            type: string
+        - description: So many days up to and including today, which is that of UTC for all merchants. Alternative to from and to
+          explode: false
+          in: query
+          name: last_days
+          schema:
+            description: So many days up to and including today, which is that of UTC for all merchants. Alternative to from and to
+            format: int64
+            maximum: 9000
+            minimum: 0
+            type: integer
+        - description: Also return the period before. A running period is compared with as many days as it has had
+          explode: false
+          in: query
+          name: compare
+          schema:
+            description: Also return the period before. A running period is compared with as many days as it has had
+            type: boolean
         - description: "For a platform-wide token, or a platform's API key with the ability request-payouts: the account to act for, as owner, owner/ID or agent/ID. The request then has that account's role, permissions and limits, and its events name the platform's account as via. Required if x-roles does not include platform"
           in: header
           name: Amends-Actor

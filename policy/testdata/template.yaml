@@ -61,16 +61,16 @@ customer_required: true
 order_required: true
 
 # Order states that block payouts: before_payment, locked, cancelling, cancelled, refunded, paid,
-# shipped, completed, or a status specific to the order source. Unrecognized statuses also block
-# payouts: see order_states. If omitted, order states are not checked.
+# shipped, completed, refund_open, or a status specific to the order source. Unrecognized statuses
+# also block payouts: see order_states. If omitted, order states are not checked.
 # Why: before payment, while it is locked, and when it is being cancelled or was refunded, the order
 # itself settles the money.
 order_states_denied: [before_payment, locked, cancelling, cancelled, refunded]
 
 # Maps the order source's own statuses to standard states: a status and one of before_payment,
-# locked, cancelling, cancelled, refunded, paid, shipped, completed on each line. Matching ignores
-# case, spaces, character width and Chinese script. Entries override the built-in marketplace
-# statuses.
+# locked, cancelling, cancelled, refunded, paid, shipped, completed, refund_open on each line.
+# Matching ignores case, spaces, character width and Chinese script. Entries override the built-in
+# marketplace statuses.
 # Default: omitted. Why: the statuses of Taobao, Tmall, JD, Pinduoduo, Douyin, Shopify, WooCommerce
 # and Amazon are built in.
 # order_states: {S3: paid, on hold: shipped}
