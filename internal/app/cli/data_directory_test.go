@@ -81,6 +81,8 @@ func TestDataDirectoryContract(t *testing.T) {
 	unwritten := []string{"shared.json", "moved", "cluster.yaml", "ledger.yaml", "sync", "cursors/rails.json", "cursors/reader-*.cursor", "cursors/index.cursor", "past", "recovery.json"}
 	// These need the console or a certificate authority: see TestGoLiveInBrowser in package acceptance.
 	unwritten = append(unwritten, "backup.yaml", "claims.yaml", "shops/*.yaml", "staged/rails/*.yaml", "staged/sms.yaml", "staged/backup.yaml", "cursors/tls-*.cursor", "going-live", "archive")
+	// These need the outage of a provider, or a connected shop.
+	unwritten = append(unwritten, "cursors/provider-*.cursor", "cursors/refetch.cursor")
 	written := slices.Collect(maps.Values(l.files))
 	for _, p := range h.Parts() {
 		if !slices.Contains(unwritten, p.Name) && !slices.ContainsFunc(written, func(w datadir.Part) bool { return w.Name == p.Name }) {
