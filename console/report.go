@@ -139,7 +139,8 @@ func (r *reportView) addControls(v *visit) {
 	for _, by := range groupings {
 		r.Groupings = append(r.Groupings, choice{v.say("report.by." + by), r.link("/report", r.Period, "by", by) + "#groups", by == r.By})
 	}
-	if r.Sort = v.FormValue("sort"); !slices.Contains(sortsBy(r.By), r.Sort) {
+	r.Sort = v.FormValue("sort")
+	if !slices.Contains(sortsBy(r.By), r.Sort) {
 		r.Sort = sortsBy(r.By)[0]
 	}
 	for _, preset := range []struct {

@@ -108,7 +108,8 @@ func (r *reportView) addFigures(v *visit) error {
 	if !now.active() {
 		return nil
 	}
-	if r.Outcomes = v.outcomes(found.Groups, r.Currency); r.By != unit {
+	r.Outcomes = v.outcomes(found.Groups, r.Currency)
+	if r.By != unit {
 		if found, err = r.statistics(v, r.Period, r.By, v.rowLimit(r.By)); err != nil {
 			return err
 		}

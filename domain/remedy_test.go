@@ -85,7 +85,8 @@ func TestLargestAmountPassesAndOneUnitMoreDoesNot(t *testing.T) {
 			MerchantDailyAmount: limit("merchant", 300_00), CustomerDailyAmount: limit("customer", 300_00),
 			ApprovalRules: rapid.SliceOfDistinct(rapid.SampledFrom(Overridable), rapid.ID).Draw(t, "approvable"),
 		}
-		if policy.AllowanceAmount = limit("allowance", 30_00); policy.AllowanceAmount != nil {
+		policy.AllowanceAmount = limit("allowance", 30_00)
+		if policy.AllowanceAmount != nil {
 			policy.AllowanceReason = ReasonShipping
 		}
 		w := newWorld(t)

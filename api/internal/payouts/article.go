@@ -11,7 +11,8 @@ import (
 
 // tagArticle notes which of the stored order's articles a payout is for.
 func (s *Handlers) tagArticle(ctx context.Context, c *route.Call, name string, terms *domain.PayoutTerms) error {
-	if name = article.Name(name); name == "" {
+	name = article.Name(name)
+	if name == "" {
 		return nil
 	}
 	terms.Article = article.Tag(terms.OrderNo, name)

@@ -212,7 +212,8 @@ func shared(ctx context.Context, h datadir.Home, views string) types.Checked {
 func (o *Options) views(ctx context.Context, h datadir.Home, store eventstore.Store, tail eventstore.Position) (*projections.DB, types.Checked) {
 	db, err := h.OpenViews(ctx, o.Views, projections.Options{})
 	if err == nil {
-		if err = o.BringUp(ctx, store, db); err == nil {
+		err = o.BringUp(ctx, store, db)
+		if err == nil {
 			return db, good("views", fmt.Sprintf("all are up to date at position %d", tail))
 		}
 		defer db.Close()

@@ -100,7 +100,8 @@ func (n *Notifier) claim(ctx context.Context) (batch []entry) {
 		if l := r.Leases[n.Options.Name]; l.Holder != j.id && now.Before(l.Until) {
 			return
 		}
-		if batch = n.due(r); len(batch) > 0 {
+		batch = n.due(r)
+		if len(batch) > 0 {
 			r.Leases[n.Options.Name] = lease{j.id, now.Add(leaseFor)}
 		}
 	})

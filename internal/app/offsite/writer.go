@@ -65,7 +65,8 @@ func (a *Archive) Reserve(ctx context.Context, from Origin, now time.Time, save 
 	if err != nil && !unreadable(err) {
 		return err
 	}
-	if last.Series = w.Series; !from.covers(w.Series, last.lastActive()) {
+	last.Series = w.Series
+	if !from.covers(w.Series, last.lastActive()) {
 		return &ReplacedError{w.Series}
 	}
 	if later := from.LastActive.Add(time.Second); now.Before(later) { // or another copy of the same point could follow it

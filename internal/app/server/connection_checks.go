@@ -40,7 +40,8 @@ func (s *connector) test(ctx context.Context, c *connection.Connection, phone st
 			found = c.ProbeRail(ctx)
 		}
 	case connection.SMS:
-		if found, err = testSender(ctx, c, phone, lang); err == nil {
+		found, err = testSender(ctx, c, phone, lang)
+		if err == nil {
 			telemetry.NoteSMSTest(s.Home.Cursor(telemetry.SMSTestCursor))
 		}
 	case connection.Notices:

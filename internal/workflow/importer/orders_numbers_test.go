@@ -30,7 +30,8 @@ func TestOtherNumbersOfAnOrder(t *testing.T) {
 		t.Cleanup(func() { in.Close() })
 		var got []string
 		r := &Orders{in: in, Zone: time.UTC, Currency: "CNY"}
-		if err = r.check(); err == nil {
+		err = r.check()
+		if err == nil {
 			err = r.requests(&OrderResult{}, func(o types.OrderPut) error {
 				text, err := json.Marshal([]*[]string{o.OtherNumbers, o.TrackingNumbers})
 				if strings.Contains(strings.Join(o.Merge.Keep, " "), "_numbers") {

@@ -46,7 +46,8 @@ func (s Source) Articles(ctx context.Context, f statistics.Filter, sort string, 
 	shares, names := share(facts, sales)
 	r.AsOf = asOf
 	sold, salesErr := s.catalogs(ctx, f)
-	if r.SalesError = salesErr; salesErr == nil {
+	r.SalesError = salesErr
+	if salesErr == nil {
 		if r.Shops, err = s.shops(ctx, sold, shares, names, sales); err != nil {
 			return r, err
 		}
