@@ -50,10 +50,7 @@ func TestClockJumpOfTokens(t *testing.T) {
 			}
 		}
 		jumped.Store(false)
-		p := w.refusedWith(w.send(asOwner, "GET", "/v1/merchants/m1/wallet", nil), 401, "UNAUTHENTICATED")
-		if explained := p.Detail != identity.PublicText; explained != (kind == identity.FromFuture) {
-			t.Errorf("%s: %+v", kind, p)
-		}
+		w.refusedWith(w.send(asOwner, "GET", "/v1/merchants/m1/wallet", nil), 401, "UNAUTHENTICATED")
 	}
 	jumped.Store(true)
 	tokens.kind.Store(identity.BadSignature)

@@ -375,10 +375,6 @@ func (s *Router) unidentified(r *http.Request, err error) *Problem {
 		}
 	}
 	s.Log.InfoContext(r.Context(), "api: authentication failed", "request_id", r.Header.Get(RequestHeader), "address", from, "reason", err)
-	if identity.KindOf(err) == identity.FromFuture { // its signature is valid, so only its holder learns this
-		return NewProblem(http.StatusUnauthorized, "UNAUTHENTICATED", "the token is dated in the future: a clock was fast when it was issued, or when earlier tokens were revoked",
-			"check the clocks, then create a new token with amends token issue; amends clock confirm lists what is affected")
-	}
 	return NewProblem(http.StatusUnauthorized, "UNAUTHENTICATED", identity.PublicText, "send Authorization: Bearer TOKEN; create a token with amends token issue")
 }
 
