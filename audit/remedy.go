@@ -22,6 +22,10 @@ func (b *book) checkRemedy(s *step, v domain.PayoutRefused) {
 			continue
 		}
 		stands = true
+		repeats := f.Rule == domain.RuleDuplicateSuspected || f.Rule == domain.RuleReplacementAccount
+		if repeats && v.Remedy.LiftedBy[i] == domain.LiftedByRequester { // a confirmation lifts it at any amount
+			continue
+		}
 		if f.Unit != string(v.Money.Currency) || f.Asked == "" {
 			tightest = 0
 		}
