@@ -51,7 +51,8 @@ func (d *database) forward(in net.Conn, to *pgconn.Config) {
 		in.Close()
 		return
 	}
-	out, err := net.Dial(pgconn.NetworkAddress(to.Host, to.Port))
+	network, address := pgconn.NetworkAddress(to.Host, to.Port)
+	out, err := net.Dial(network, address)
 	if err != nil {
 		in.Close()
 		return
