@@ -26,9 +26,12 @@ var repeatCases = map[string]repeatCase{
 	"put-merchant":       followedBy("change-merchant", node{"name": "Two"}),
 	"change-merchant":    followedBy("change-merchant", node{"name": "Two", "wallet_open": false}),
 	"set-order-uploads":  followedBy("set-order-uploads", node{"allowed": false}),
-	"set-customer-mark":  followedBy("set-customer-mark", node{"marked": false}),
 	"suspend-merchant":   followedBy("reinstate-merchant", nil),
 	"reinstate-merchant": undoes("suspend-merchant"),
+	"set-customer-mark": func(w *world, q *exampleRequest) func() {
+		w.order("o1")
+		return q.with(node{"marked": false}).do
+	},
 	"publish-policy": func(_ *world, q *exampleRequest) func() {
 		strict, standard := domain.DefaultPolicy("CNY"), q.with(nil)
 		strict.OrderCountMax = 1
