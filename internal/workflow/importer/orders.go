@@ -13,7 +13,6 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/format/article"
 	"github.com/amends-ledger/amends/internal/format/person"
 	"github.com/amends-ledger/amends/internal/format/sheet"
 	"github.com/amends-ledger/amends/internal/format/sheet/columns"
@@ -48,6 +47,7 @@ var OrderForm = Form{
 		Field("version", columns.Text, false),
 		Field("changed_at", columns.Time, false),
 		{Name: "item", Kind: columns.Text},
+		{Name: "article_count", Kind: columns.Text}, // see splitTitles
 		{Name: "other_numbers", Kind: columns.Text},
 		{Name: "tracking_numbers", Kind: columns.Text},
 		{Name: "shipped_at", Kind: columns.Text}, // only its presence counts
@@ -91,6 +91,7 @@ type fileOrder struct {
 	account string
 	payee   string
 	item    string // its articles
+	unsold  bool   // none of its rows became a sale
 	numbers otherNumbers
 	refund  refundStatus
 	shipped bool   // it has a shipping time
@@ -198,7 +199,7 @@ func (r *Orders) read(row Row, before *fileOrder) (o fileOrder, ok bool) {
 	case o.ID == "":
 		return o, false
 	case part && row.Text("total") == "": // Shopify says the order's own only once
-		r.addArticles(before, row.Text("item"))
+		r.addArticles(before, row)
 		before.refund.add(row.refundStatus())
 		before.numbers.add(row.otherNumbers())
 		before.shipped = before.shipped || row.hasShippingTime()
@@ -222,7 +223,7 @@ func (r *Orders) read(row Row, before *fileOrder) (o fileOrder, ok bool) {
 		o.keep = append(o.keep, "currency")
 	}
 	o.account, o.payee, o.Version = row.customer(), r.payee(row), row.OneLine("version")
-	r.addArticles(&o, row.Text("item"))
+	r.addArticles(&o, row)
 	o.numbers = row.otherNumbers()
 	o.shipped = row.hasShippingTime()
 	o.State = row.OneLine("state") // a policy may map the source's own words
@@ -231,6 +232,7 @@ func (r *Orders) read(row Row, before *fileOrder) (o fileOrder, ok bool) {
 	}
 	state := domain.OrderState(o.State)
 	o.dead = state == domain.OrderCancelled || state == domain.OrderRefunded
+	o.unsold = o.dead && r.in.Together() == columns.Add && !r.isSale(&o)
 	o.PlacedAt, o.CompletedAt = row.moment("placed_at", r.Zone), row.moment("completed_at", r.Zone)
 	o.ChangedAt = row.moment("changed_at", r.Zone)
 	if !part {
@@ -291,7 +293,7 @@ func (o *fileOrder) join(part fileOrder, together string) bool {
 		o.State = part.State
 	}
 	o.PlacedAt, o.CompletedAt = cmp.Or(o.PlacedAt, part.PlacedAt), cmp.Or(o.CompletedAt, part.CompletedAt)
-	o.addArticles(article.Split(part.item))
+	o.joinArticles(&part)
 	o.refund.add(part.refund)
 	o.numbers.add(part.numbers)
 	o.shipped = o.shipped || part.shipped

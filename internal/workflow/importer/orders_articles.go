@@ -2,9 +2,12 @@ package importer
 
 import (
 	"regexp"
+	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/format/article"
 	"github.com/amends-ledger/amends/internal/format/sheet/columns"
 )
@@ -23,20 +26,57 @@ var (
 )
 
 // addArticles lists the articles of a row's item.
-func (r *Orders) addArticles(o *fileOrder, text string) {
-	text = strings.Join(strings.Fields(text), " ")
+func (r *Orders) addArticles(o *fileOrder, row Row) {
+	text := strings.Join(strings.Fields(row.Text("item")), " ")
 	names := []string{text}
 	switch {
 	case strings.Contains(text, "× ") && firstQuantity.MatchString(text):
 		names = nextQuantity.Split(", "+text, -1)
-	case r.joinedTitles && strings.Contains(text, "，"):
-		names = strings.Split(text, "，")
 	case r.joinedTitles:
-		names = strings.Split(text, ",")
+		count, _ := strconv.Atoi(row.Text("article_count"))
+		names = splitTitles(text, count)
 	case strings.Contains(text, "; "):
 		names = article.Split(text)
 	}
 	o.addArticles(names)
+}
+
+// splitTitles separates so many titles, which may contain commas themselves. A count of 0 is unknown.
+// If there are too many commas, the text stays whole: a piece of a title is no article.
+func splitTitles(text string, count int) []string {
+	wide, narrow := strings.Split(text, "，"), strings.Split(text, ",")
+	titles := narrow
+	if len(wide) > 1 {
+		titles = wide
+	}
+	switch {
+	case count < 1, len(titles) == count:
+		return titles
+	case count > 1 && len(narrow) == count:
+		return narrow
+	case len(slices.Compact(slices.Sorted(slices.Values(titles)))) > count:
+		return []string{text}
+	}
+	return titles
+}
+
+// isSale is false for a row that was closed unpaid, or refunded before its shipment.
+func (r *Orders) isSale(o *fileOrder) bool {
+	state := r.stateByShipment(o)
+	if len(r.policies) == 0 {
+		return new(domain.Policy).IsSale(state)
+	}
+	return slices.ContainsFunc(r.policies, func(p domain.Policy) bool { return p.IsSale(state) })
+}
+
+// joinArticles adds those of another row. A row that never became a sale has no article beside one that did.
+func (o *fileOrder) joinArticles(part *fileOrder) {
+	switch {
+	case o.unsold == part.unsold:
+		o.addArticles(article.Split(part.item))
+	case o.unsold:
+		o.item, o.unsold = part.item, false
+	}
 }
 
 func (o *fileOrder) addArticles(names []string) {

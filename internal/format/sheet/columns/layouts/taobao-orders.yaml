@@ -7,6 +7,7 @@ columns:
   customer: [买家会员名, 买家昵称, 买家支付宝账号]
   total: 买家实际支付金额
   item: [宝贝标题, 商品标题]
+  article_count: 宝贝种类
   tracking_numbers: 物流单号
   state: 订单状态
   refunded: 退款金额
