@@ -29,10 +29,14 @@ func (r *reportView) addArticles(v *visit, t *reportTable, found *types.Statisti
 	t.Articles.ShopRate = shop.Rate
 	t.Total.Orders, t.Total.Rate = showCount(shop.Orders), shop.Rate
 	for _, a := range shop.Unusual {
+		rate := v.say("report.unusual.rate", "rate", a.Rate, "shop", shop.Rate)
+		if a.Orders == 0 {
+			rate = v.say("report.unusual.unsold", "count", showCount(a.Payouts))
+		}
 		t.Articles.Unusual = append(t.Articles.Unusual, unusualArticle{
 			Name:       a.Name,
 			Href:       r.link("/records", r.Period, "item", a.Name, "booked", "yes"),
-			Rate:       v.say("report.unusual.rate", "rate", a.Rate, "shop", shop.Rate),
+			Rate:       rate,
 			Excess:     v.say("report.unusual.excess", "money", shownIn(minorOf(a.Excess), r.Currency)),
 			Reason:     v.say("report.unusual.reason", "reason", r.reasonName(v, a.Reason), "part", showCount(a.ReasonPayouts), "whole", showCount(a.Payouts)),
 			ReasonHref: r.link("/records", r.Period, "item", a.Name, "booked", "yes", "reason", a.Reason),

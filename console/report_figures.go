@@ -27,6 +27,9 @@ type reportSum struct {
 
 func sumGroups(groups ...types.StatisticsGroup) (s reportSum) {
 	for _, g := range groups {
+		if g.Compensations != nil {
+			g.Booked.Paid.Count = *g.Compensations
+		}
 		s.add(g.Booked)
 		s.requests, s.refused, s.refusedAmount = s.requests+g.Accepted.Count+g.Refused.Count, s.refused+g.Refused.Count, s.refusedAmount+minorOf(g.Refused.Sum)
 		if g.Sales != nil {

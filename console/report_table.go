@@ -30,6 +30,7 @@ type reportTable struct {
 	Total           reportRow
 	Longest         int64 // bar
 	ByTime, ByRule  bool
+	WithoutReturned bool // its counts leave out payouts that came back
 	About, Download string
 	Headings        map[string]choice // by what they sort
 	Articles        *articleFindings  // only by item
@@ -50,6 +51,7 @@ func (r *reportView) table(v *visit, found *types.Statistics) *reportTable {
 	if about := "report.about." + r.By; hasText(about) {
 		t.About = v.say(about)
 	}
+	t.WithoutReturned = total.returned != 0 && (r.By == report.ByItem || r.By == report.ByCustomer)
 	if v.can("create-export") {
 		t.Download = r.link("/report", r.Period, "by", r.By, "sort", r.Sort, "format", "csv")
 	}

@@ -25,7 +25,9 @@ func (s *bookedSum) add(b types.Booked) {
 	s.payouts += b.Paid.Count
 }
 
-func (s bookedSum) booked() bool { return s.payouts > 0 || s.returned != 0 || s.recovered != 0 }
+func (s bookedSum) booked() bool {
+	return s.paid != 0 || s.payouts > 0 || s.returned != 0 || s.recovered != 0
+}
 
 // parts explains the net figure. It is nil if that is simply what was paid.
 func (s bookedSum) parts(v *visit, currency string) []keyValue {
@@ -45,15 +47,19 @@ func (s bookedSum) parts(v *visit, currency string) []keyValue {
 // payoutsHead keeps money that is only reserved apart from money that moved.
 func (v *visit) payoutsHead(totals *types.Totals) *tableHead {
 	head := v.totalsHead(totals, []sumOf{{"records.reserved", openStates()}})
-	var moved []keyValue
-	for _, b := range totals.Booked {
+	head.Sums = append(v.netPaid(totals.Booked), head.Sums...)
+	return head
+}
+
+// netPaid is that figure with its parts, for each currency.
+func (v *visit) netPaid(booked []types.Booked) (all []keyValue) {
+	for _, b := range booked {
 		var s bookedSum
 		s.add(b)
-		moved = append(moved, keyValue{v.say("report.net"), shownIn(s.net, b.Net.Currency)})
-		moved = append(moved, s.parts(v, b.Net.Currency)...)
+		all = append(all, keyValue{v.say("report.net"), shownIn(s.net, b.Net.Currency)})
+		all = append(all, s.parts(v, b.Net.Currency)...)
 	}
-	head.Sums = append(moved, head.Sums...)
-	return head
+	return all
 }
 
 // openStates are those in which a payout reserves its amount.

@@ -41,6 +41,8 @@ type StatisticsGroup struct {
 	Others int    `json:"others,omitempty" doc:"Number of groups beyond the limit that this row adds up. Its group is empty"`
 	Sales  *Tally `json:"sales,omitempty" doc:"With sales=true, the stored orders that were placed then, except those that never became sales. Omitted where they are no measure of sales"`
 
+	Compensations *int64 `json:"compensations,omitempty" doc:"Only by item or customer: the payments booked in the period that have not come back. A returned payout and its replacement are one"`
+
 	Article *ArticleRate `json:"article,omitempty" doc:"Only by item. In the other fields, a payout's articles share its amount and the first counts it, so that the rows add up"`
 }
 
@@ -88,7 +90,7 @@ type RefusalTotal struct {
 
 // ArticleRate is how often an article is compensated. A payout that several articles share counts for each.
 type ArticleRate struct {
-	Payouts int64  `json:"payouts" doc:"Payments booked in the period"`
+	Payouts int64  `json:"payouts" doc:"Payments booked in the period that have not come back"`
 	Refused int64  `json:"refused"`
 	Orders  int64  `json:"orders,omitempty" doc:"Sales placed in the period. Omitted if there are none, or they are not known"`
 	Rate    string `json:"payouts_per_100_orders,omitempty" example:"2.35"`
@@ -100,7 +102,7 @@ type ShopRate struct {
 	Payouts  int64            `json:"payouts"`
 	Orders   int64            `json:"orders"`
 	Rate     string           `json:"payouts_per_100_orders" example:"2.35"`
-	Unusual  []UnusualArticle `json:"unusual" doc:"Articles with at least 3 compensated orders of the period, and more than chance explains. The highest excess first" maxItems:"5"`
+	Unusual  []UnusualArticle `json:"unusual" doc:"Articles with at least 3 orders that were compensated in the period, and more than chance explains. The highest excess first" maxItems:"5"`
 }
 
 // UnusualArticle is compensated clearly more often than the shop's other articles.
@@ -108,7 +110,7 @@ type UnusualArticle struct {
 	Name          string `json:"name"`
 	Payouts       int64  `json:"payouts"`
 	Orders        int64  `json:"orders"`
-	Rate          string `json:"payouts_per_100_orders" example:"11.20"`
+	Rate          string `json:"payouts_per_100_orders" doc:"Empty if the period has none of its orders" example:"11.20"`
 	Excess        Sum    `json:"excess" doc:"The part of its net amount that it would not have cost at the shop's rate"`
 	Reason        string `json:"reason" doc:"The most frequent reason of its payouts" example:"quality"`
 	ReasonPayouts int64  `json:"reason_payouts" doc:"Number of its payouts with that reason"`

@@ -819,7 +819,7 @@ components:
           format: int64
           type: integer
         payouts:
-          description: Payments booked in the period
+          description: Payments booked in the period that have not come back
           format: int64
           type: integer
         payouts_per_100_orders:
@@ -11867,7 +11867,7 @@ components:
             - "2.35"
           type: string
         unusual:
-          description: Articles with at least 3 compensated orders of the period, and more than chance explains. The highest excess first
+          description: Articles with at least 3 orders that were compensated in the period, and more than chance explains. The highest excess first
           items:
             $ref: "#/components/schemas/UnusualArticle"
           maxItems: 5
@@ -12649,6 +12649,10 @@ components:
           description: Money that moved on the selected days, whenever it was requested. Equals the wallet's totals, and never changes once a day is over. The other fields are the current status of the requests made on those days
         cancelled:
           $ref: "#/components/schemas/Tally"
+        compensations:
+          description: "Only by item or customer: the payments booked in the period that have not come back. A returned payout and its replacement are one"
+          format: int64
+          type: integer
         expired:
           $ref: "#/components/schemas/Tally"
         failed:
@@ -14012,6 +14016,7 @@ components:
           format: int64
           type: integer
         payouts_per_100_orders:
+          description: Empty if the period has none of its orders
           examples:
             - "11.20"
           type: string
@@ -27516,12 +27521,12 @@ paths:
               - orders
               - rate
             type: string
-        - description: So many days up to and including today, which is that of UTC for all merchants. Alternative to from and to
+        - description: So many days up to and including today. For all merchants, today is the latest date in their time zones. Alternative to from and to
           explode: false
           in: query
           name: last_days
           schema:
-            description: So many days up to and including today, which is that of UTC for all merchants. Alternative to from and to
+            description: So many days up to and including today. For all merchants, today is the latest date in their time zones. Alternative to from and to
             format: int64
             maximum: 9000
             minimum: 0

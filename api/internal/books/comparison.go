@@ -1,32 +1,15 @@
 package books
 
 import (
-	"context"
 	"time"
 
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow/report"
 )
 
 // maxComparedDays keeps both periods within the dates that the views can hold.
 const maxComparedDays = 25 * 366
-
-// localNow is the time in a merchant's zone, or in UTC for all merchants.
-func (s *Handlers) localNow(ctx context.Context, merchant string) (time.Time, error) {
-	name := ""
-	if merchant != "" {
-		if err := s.Ledger.View(ctx, merchant, func(m *domain.Merchant) { name = m.Profile.Zone }); err != nil {
-			return time.Time{}, err
-		}
-	}
-	zone, err := time.LoadLocation(name)
-	if err != nil {
-		return time.Time{}, err
-	}
-	return s.Now().In(zone), nil
-}
 
 // comparison names the days that a period is compared with. It has no groups yet.
 func comparison(from, to string, now time.Time) (*types.Comparison, error) {

@@ -44,7 +44,7 @@ type statisticsInput struct {
 	Sales    bool      `query:"sales" doc:"By day or month: also add up the stored orders. By item they always are"`
 	Limit    int       `query:"limit" minimum:"1" maximum:"9000" default:"9000" doc:"By item, customer or rule: the number of groups to name, in the order of sort. The others share one row for each currency"`
 	Sort     string    `query:"sort" enum:"net,payouts,refused,orders,rate" default:"net" doc:"By item or customer: rank by net amount, or by number of payouts or refusals. By item also by orders, or by payouts per 100 orders, where articles with fewer than 3 of either come last"`
-	LastDays int       `query:"last_days" minimum:"0" maximum:"9000" doc:"So many days up to and including today, which is that of UTC for all merchants. Alternative to from and to"`
+	LastDays int       `query:"last_days" minimum:"0" maximum:"9000" doc:"So many days up to and including today. For all merchants, today is the latest date in their time zones. Alternative to from and to"`
 	Compare  bool      `query:"compare" doc:"Also return the period before. A running period is compared with as many days as it has had"`
 }
 
@@ -69,18 +69,18 @@ func (s *Handlers) getStatistics(ctx context.Context, c *route.Call, in *statist
 	case !in.Since.IsZero() && in.Compare:
 		return nil, route.BadRequest("query.since", "cannot be combined with compare; use from")
 	}
+	if err := s.Wait(ctx, in.Fresh, slices.Compact([]string{statistics.Name, view})...); err != nil {
+		return nil, err
+	}
 	var now time.Time
 	if in.LastDays > 0 || in.Compare {
-		if now, err = s.localNow(ctx, c.Merchant); err != nil {
+		if now, err = s.Reports.LocalTime(ctx, c.Merchant, s.Now()); err != nil {
 			return nil, err
 		}
 	}
 	if in.LastDays > 0 {
 		p := report.LastDays(now, in.LastDays)
 		from, to = p.From(), p.To()
-	}
-	if err := s.Wait(ctx, in.Fresh, slices.Compact([]string{statistics.Name, view})...); err != nil {
-		return nil, err
 	}
 	f := statistics.Filter{Merchant: c.Merchant, From: from, To: to, Reasons: in.Reason, Currency: in.Currency, Since: in.Since}
 	if in.Agent != "" {
@@ -139,6 +139,9 @@ func (s *Handlers) period(ctx context.Context, in *statisticsInput, view string,
 			Accepted: of(d.Accepted), Refused: of(d.Refused), Open: of(d.Open), Paid: of(d.Paid), Failed: of(d.Failed),
 			Cancelled: of(d.Cancelled), Rejected: of(d.Rejected), Expired: of(d.Expired), Returned: of(d.Returned), Automated: of(d.Automated),
 			Booked: query.BookedOf(&d.Day), Article: articleRate(d.Article),
+		}
+		if in.By == report.ByItem || in.By == report.ByCustomer {
+			out.Groups[i].Compensations = new(d.Compensations)
 		}
 		if d.Sales != nil {
 			out.Groups[i].Sales = new(of(*d.Sales))

@@ -57,8 +57,11 @@ func (a *app) noteSales(found *types.Statistics) {
 		}
 		a.Note("\n%s (%s)", a.Words.Say("report.unusual"), shop.Currency)
 		for _, one := range shop.Unusual {
-			a.Note("  %q\n    %s\n    %s\n    %s", one.Name,
-				a.Words.Say("report.unusual.rate", "rate", one.Rate, "shop", shop.Rate),
+			rate := a.Words.Say("report.unusual.rate", "rate", one.Rate, "shop", shop.Rate)
+			if one.Orders == 0 {
+				rate = a.Words.Say("report.unusual.unsold", "count", one.Payouts)
+			}
+			a.Note("  %q\n    %s\n    %s\n    %s", one.Name, rate,
 				a.Words.Say("report.unusual.excess", "money", one.Excess.Amount+" "+shop.Currency),
 				a.Words.Say("report.unusual.reason", "reason", print.Reason(a.Words, one.Reason), "part", one.ReasonPayouts, "whole", one.Payouts))
 		}

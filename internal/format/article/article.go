@@ -97,7 +97,8 @@ func Tag(orderNo, name string) int {
 	return 1 + int(binary.BigEndian.Uint16(sum[:]))%tags
 }
 
-// Tagged returns the articles that a payout is for: that with its tag, or all if none has it.
+// Tagged returns the articles that a payout is for: all if it has no tag, and none if the
+// order no longer has the one with its tag.
 func Tagged(names []string, orderNo string, tag int) []string {
 	if tag == 0 {
 		return names
@@ -108,9 +109,6 @@ func Tagged(names []string, orderNo string, tag int) []string {
 			found = append(found, name)
 		}
 	}
-	if found == nil {
-		return names
-	}
 	return found
 }
 
@@ -120,7 +118,7 @@ func Named(item, orderNo string, tag int) string {
 		return ""
 	}
 	names := Tagged(Split(item), orderNo, tag)
-	if len(names) != 1 || Tag(orderNo, names[0]) != tag {
+	if len(names) != 1 {
 		return ""
 	}
 	return names[0]

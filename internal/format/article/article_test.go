@@ -49,7 +49,7 @@ func TestTags(t *testing.T) {
 			t.Errorf("of %q it names %q, want %q", item, got, want)
 		}
 	}
-	if got := Tagged([]string{"Cup", "Tray"}, "o1", tag); len(got) != 2 {
+	if got := Tagged([]string{"Cup", "Tray"}, "o1", tag); len(got) != 0 {
 		t.Errorf("after a renaming, the payout is for %q", got)
 	}
 }

@@ -12,7 +12,7 @@ import (
 
 // Article is what a row of the report by item has besides its shares.
 type Article struct {
-	Payouts, Refused int64 // that it has a share of
+	Payouts, Refused int64 // that it has a share of; see fact.isCompensation
 	Orders           int64 // 0 if there are none, or they are not known
 }
 
@@ -46,11 +46,11 @@ func (s Source) Articles(ctx context.Context, f statistics.Filter, sort string, 
 	shares, names := share(facts, sales)
 	r.AsOf = asOf
 	sold, salesErr := s.catalogs(ctx, f)
-	r.SalesError = salesErr
 	if salesErr == nil {
-		if r.Shops, err = s.shops(ctx, sold, shares, names, sales); err != nil {
-			return r, err
-		}
+		r.Shops, salesErr = s.shops(ctx, f, sold, payouts{shares, names, sales})
+	}
+	if salesErr != nil {
+		r.SalesError, sold = salesErr, nil
 	}
 	ranks, rankOf := rankGroups(shares, names, 0)
 	for _, one := range ranks {
@@ -61,7 +61,7 @@ func (s Source) Articles(ctx context.Context, f statistics.Filter, sort string, 
 	for i := range shares {
 		part, row := &shares[i], rankOf[i].row
 		g := &r.Groups[row]
-		part.addTo(&g.Day)
+		g.add(part)
 		if g.Article == nil {
 			g.Article = &Article{}
 		}
@@ -79,7 +79,7 @@ func (s Source) Articles(ctx context.Context, f statistics.Filter, sort string, 
 
 // count adds a fact, or a share of one.
 func (a *Article) count(f *fact) {
-	if f.isPayment() {
+	if f.isCompensation() {
 		a.Payouts++
 	}
 	if f.isRefusal() {
@@ -93,6 +93,9 @@ func (s Source) ordersOf(ctx context.Context, facts []fact) ([]orders.Sale, erro
 	})
 }
 
+// noArticle gets the facts of an order without articles, or without the one that they are for.
+var noArticle = []string{""}
+
 // share divides each fact equally among the articles that it is for, and returns the name of each
 // share. The first articles get the odd minor units, so a return cancels its payment exactly.
 func share(facts []fact, sales []orders.Sale) (shares []fact, names []string) {
@@ -101,10 +104,10 @@ func share(facts []fact, sales []orders.Sale) (shares []fact, names []string) {
 	for i, whole := range facts {
 		whole.origin = i
 		basket = article.AppendSplit(basket[:0], sales[i].Item)
-		if len(basket) == 0 {
-			basket = append(basket, "")
-		}
 		chosen := article.Tagged(basket, whole.order, int(whole.article))
+		if len(chosen) == 0 {
+			chosen = noArticle
+		}
 		left := whole.minor
 		for n, name := range chosen {
 			part := whole
@@ -138,6 +141,9 @@ func (f *ItemFilter) matches(name, item string) bool {
 	}
 	if f.Name == "" {
 		return f.Part != "" || name == ""
+	}
+	if name == "" && len(article.Split(item)) < 2 { // the payout is not for the one article that is left
+		return false
 	}
 	return f.Name == name || f.Name == item || f.Name == article.Summary(item)
 }

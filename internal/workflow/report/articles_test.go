@@ -132,6 +132,78 @@ func TestArticles(t *testing.T) {
 	})
 }
 
+func TestReplacementCountsOnce(t *testing.T) {
+	onBothEngines(t, func(t *testing.T, r *rig) {
+		log := newShopLog(t, testStart)
+		r.put(t, "m", order("1", "Teapot", 100_00, testStart))
+		terms := domain.PayoutTerms{Money: domain.Money{Minor: 9_00, Currency: "CNY"}, Reason: "quality", OrderNo: "1", Customer: &domain.Subject{Pseudonym: "cu-1"}}
+		for day := range 2 { // the first is paid a day after its request, and comes back
+			id, at := uuid.NewSHA1(uuid.Nil, fmt.Append(nil, day)), testStart.AddDate(0, 0, 1)
+			log.add(testStart.AddDate(0, 0, day), "amy", id, domain.PayoutRequested{Payout: domain.PayoutNo(id), PayoutTerms: terms})
+			log.add(at, "amy", id, domain.PayoutPaid{Payout: domain.PayoutNo(id), Money: terms.Money, Rail: "bank"})
+			if day == 0 {
+				log.add(at, "amy", id, domain.PayoutReturned{Payout: domain.PayoutNo(id), Money: terms.Money})
+			}
+		}
+		projtest.Run(t, log.Log, r.Views, views()[:2], projections.RunnerOptions{})
+		for _, from := range []string{"2026-03-01", "2026-03-02"} {
+			f := statistics.Filter{Merchant: "m", From: from, To: "2026-03-31"}
+			item, customer := r.groups(t, f, ByItem, 9)[0], r.groups(t, f, ByCustomer, 9)[0]
+			if item.Article.Payouts != 1 || item.Compensations != 1 || customer.Compensations != 1 || customer.BookedPaid.Count != 2 {
+				t.Errorf("from %s: %+v, %+v", from, item.Article, customer)
+			}
+		}
+	})
+}
+
+func TestPayoutForAMissingArticleBlamesNoOther(t *testing.T) {
+	t.Parallel()
+	r := newRig(t, false)
+	r.teaShop(t)
+	r.put(t, "m", order("0", "Tray", 40_00, testStart))
+	for filter, want := range map[ItemFilter]int{{Name: "Tray"}: 5, {}: 2} {
+		selected, err := r.Select(t.Context(), march, true, &filter)
+		check(t, err)
+		if got := len(selected.Positions()); got != want {
+			t.Errorf("%+v selects %d payouts, want %d", filter, got, want)
+		}
+	}
+}
+
+func TestComplaintsAboutLastMonthsOrders(t *testing.T) {
+	t.Parallel()
+	r, february := newRig(t, false), testStart.AddDate(0, 0, -9)
+	r.teaShop(t)
+	for i := range 6 {
+		r.put(t, "m", order(fmt.Sprint(i), "Teapot", 100_00, february))
+	}
+	got, err := r.Articles(t.Context(), march, SortNet, 9)
+	check(t, errors.Join(err, got.SalesError))
+	if named := got.Shops[0].Unusual; len(named) != 1 || named[0].Article != (Article{Payouts: 6, Orders: 4}) {
+		t.Errorf("it names %+v", named)
+	}
+}
+
+func TestLocalTime(t *testing.T) {
+	t.Parallel()
+	r := newRig(t, false)
+	log := newShopLog(t, testStart)
+	stored, err := domain.Encode(domain.MerchantRegistered{Profile: domain.Profile{Zone: "Asia/Shanghai", Currency: "CNY"}}, domain.Meta{EffectiveAt: testStart, RecordedAt: testStart}, 0, 1)
+	check(t, err)
+	_, err = log.Append(t.Context(), eventstore.Write{
+		Stream: domain.MerchantStream("east"), Expect: eventstore.At(-1),
+		Events: []eventstore.Event{{ID: uuid.New(), Type: stored.Type, Version: stored.Version, RecordedAt: testStart, Data: stored.Data, Meta: stored.Meta}},
+	})
+	check(t, err)
+	projtest.Run(t, log.Log, r.Views, views()[:2], projections.RunnerOptions{})
+	for merchant, want := range map[string]string{"m": "2026-03-01", "east": "2026-03-02", "": "2026-03-02"} {
+		now, err := r.LocalTime(t.Context(), merchant, testStart.Add(18*time.Hour))
+		if got := LastDays(now, 7).To(); err != nil || got != want {
+			t.Errorf("the last days of %q end on %s, want %s: %v", merchant, got, want, err)
+		}
+	}
+}
+
 // tooSlow is a store that cannot add up its orders in time.
 type tooSlow struct{ Orders }
 

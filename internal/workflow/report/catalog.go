@@ -37,10 +37,10 @@ func (c *catalogs) orders(currency, name string) int64 {
 	return c.byCurrency[currency].articles[name].orders
 }
 
-// has reports whether a merchant's order is one of the period's sales.
-func (c *catalogs) has(merchant string, o *orders.Sale) bool {
+// covers reports whether a merchant's order was placed in the period.
+func (c *catalogs) covers(merchant string, o *orders.Sale) bool {
 	p, known := c.periods[merchant]
-	return known && !o.PlacedAt.Before(p.from) && o.PlacedAt.Before(p.to) && p.isSale(o.State)
+	return known && !o.PlacedAt.Before(p.from) && o.PlacedAt.Before(p.to)
 }
 
 // catalogs counts the orders of each article. It leaves out a currency whose orders are doubtful.

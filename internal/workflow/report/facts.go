@@ -32,7 +32,11 @@ type fact struct {
 	further bool // another share has counted it
 }
 
-func (f *fact) isPayment() bool { return f.category == wallet.CategoryPaid }
+// isCompensation reports whether it is a payment that has not come back. Of a returned payout and
+// its replacement, only the latter is one.
+func (f *fact) isCompensation() bool {
+	return f.category == wallet.CategoryPaid && cmp.Or(f.status, f.payoutStatus) != string(domain.Returned)
+}
 
 func (f *fact) isRefusal() bool { return f.status == string(domain.Refused) }
 
@@ -42,6 +46,8 @@ type kind struct {
 	outcome
 	detail   string // of a request: its entry, or in a report by rule the rule that refused it
 	category string // of booked money
+	// payoutStatus is the record's status, for money that is booked apart from its request.
+	payoutStatus string
 }
 
 // outcome is what became of a request.
@@ -180,6 +186,7 @@ func (c *collector) read(column, from string, w projections.Where, into *string)
 	also(c.by == ByItem, "order_no", &one.order)
 	also(c.by == ByItem, "article", &one.article)
 	also(c.by == ByItem || c.by == ByCustomer, "customer", &one.customer)
+	also(into == &c.row.category, "p.status", &c.row.payoutStatus)
 	var last kind
 	for _, err := range projections.Select(c.Reader, func(*struct{}) []any { return fields }, "SELECT "+columns+" FROM "+from+w.String(), w.Args...) {
 		if err != nil {

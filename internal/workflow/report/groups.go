@@ -34,6 +34,16 @@ type Group struct {
 	statistics.Day
 	Sales   *statistics.Tally // nil if they are not known
 	Article *Article          // only by item
+	// Compensations are the payments that have not come back. Only by item and by customer.
+	Compensations int64
+}
+
+// add counts a fact, or a share of one.
+func (g *Group) add(f *fact) {
+	f.addTo(&g.Day)
+	if f.isCompensation() && !f.further {
+		g.Compensations++
+	}
 }
 
 // rank is what a group is sorted by. Only the groups that are returned get a whole row, which is
@@ -72,7 +82,7 @@ func (s Source) Groups(ctx context.Context, f statistics.Filter, by, sort string
 	ranks, rankOf := rankGroups(facts, names, expected)
 	groups = arrange(groups, ranks, sort, limit)
 	for i := range facts {
-		facts[i].addTo(&groups[rankOf[i].row].Day)
+		groups[rankOf[i].row].add(&facts[i])
 	}
 	if by == ByCustomer {
 		for i := range groups {

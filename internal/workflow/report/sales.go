@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"maps"
+	"math"
 	"slices"
 	"time"
 
@@ -187,6 +188,26 @@ func (s Source) salesPeriods(ctx context.Context, f statistics.Filter) (all []sa
 		}
 	}
 	return all, nil
+}
+
+// LocalTime returns a time in a merchant's zone. For all merchants it takes the easternmost of
+// their zones, so that a period that ends today leaves out nobody's today.
+func (s Source) LocalTime(ctx context.Context, merchant string, t time.Time) (time.Time, error) {
+	zones, _, err := s.zones(ctx, merchant)
+	if err != nil {
+		return t, err
+	}
+	local, largest := t.UTC(), math.MinInt
+	for name := range zones {
+		zone, err := time.LoadLocation(name)
+		if err != nil {
+			return t, err
+		}
+		if _, offset := t.In(zone).Zone(); offset > largest {
+			local, largest = t.In(zone), offset
+		}
+	}
+	return local, nil
 }
 
 // zones lists one merchant, or all, by time zone. Shared orders count in the first one's.

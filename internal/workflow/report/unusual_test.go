@@ -16,9 +16,10 @@ import (
 
 // testShop is a period's orders and payouts, without a database.
 type testShop struct {
-	sold  *catalogs
-	facts []fact
-	sales []orders.Sale
+	sold   *catalogs
+	longer *catalogs // with the month before
+	facts  []fact
+	sales  []orders.Sale
 }
 
 var (
@@ -27,13 +28,21 @@ var (
 )
 
 func newTestShop() *testShop {
-	return &testShop{sold: &catalogs{
-		byCurrency: map[string]*catalog{"CNY": {articles: map[string]*baskets{}}},
-		periods:    map[string]salesPeriod{"m": {from: testStart, to: testStart.AddDate(0, 1, 0), policy: &domain.Policy{}, states: map[string]bool{}}},
-	}}
+	since := func(from time.Time) *catalogs {
+		return &catalogs{
+			byCurrency: map[string]*catalog{"CNY": {articles: map[string]*baskets{}}},
+			periods:    map[string]salesPeriod{"m": {from: from, to: testStart.AddDate(0, 1, 0)}},
+		}
+	}
+	return &testShop{sold: since(testStart), longer: since(testStart.AddDate(0, -1, 0))}
 }
 
-func (s *testShop) sell(n int64, basket ...string) { s.sold.byCurrency["CNY"].add(basket, n) }
+func (s *testShop) sell(n int64, basket ...string) {
+	s.sold.byCurrency["CNY"].add(basket, n)
+	s.sellEarlier(n, basket...)
+}
+
+func (s *testShop) sellEarlier(n int64, basket ...string) { s.longer.byCurrency["CNY"].add(basket, n) }
 
 func (s *testShop) pay(order string, minor int64, tag int, placed time.Time, basket ...string) {
 	s.facts = append(s.facts, fact{kind: payment, order: order, minor: minor, article: int64(tag)})
@@ -42,8 +51,8 @@ func (s *testShop) pay(order string, minor int64, tag int, placed time.Time, bas
 
 func (s *testShop) unusual() (named []string, excess []int64) {
 	shares, names := share(s.facts, s.sales)
-	e := gather(s.sold, "CNY", shares, names, s.sales)
-	for _, one := range e.unusual(Article{Payouts: e.payouts, Orders: e.orders}.Rate()) {
+	_, found, _ := payouts{shares, names, s.sales}.unusual(s.sold, "CNY", func(time.Time) (*catalogs, error) { return s.longer, nil })
+	for _, one := range found {
 		named, excess = append(named, one.Name), append(excess, one.Excess)
 	}
 	return named, excess
@@ -117,16 +126,52 @@ func TestWhatIsNoEvidence(t *testing.T) {
 		s.pay(fmt.Sprint("vase", i%2), 10_00, 0, testStart, "Vase")
 	}
 	s.sell(5, "Christmas tree")
+	s.sellEarlier(3_000, "Christmas tree")
 	for i := range 5 {
 		s.pay(fmt.Sprint("tree", i), 10_00, 0, testStart.Add(-time.Second), "Christmas tree")
 	}
 	if named, _ := s.unusual(); named != nil {
-		t.Errorf("two orders, or those of an earlier period, name %q", named)
+		t.Errorf("two orders, or a few of an earlier season's many, name %q", named)
 	}
 	s.pay("vase2", 10_00, 0, testStart, "Vase")
 	// At the shop's 22 payouts in 10,008 orders, three vases would have cost 0.07.
 	if named, excess := s.unusual(); !slices.Equal(named, []string{"Vase"}) || excess[0] != 69_93 {
 		t.Errorf("three orders name %q, with the excess %d", named, excess)
+	}
+}
+
+func TestLateComplaintsAreEvidence(t *testing.T) {
+	t.Parallel()
+	for _, test := range []struct {
+		now, earlier int64 // orders of pots
+		earlierKnown bool
+		want         []string
+	}{
+		{21, 21, true, []string{"Pot"}},
+		{2, 21, true, []string{"Pot"}},
+		{0, 21, true, []string{"Pot"}},
+		{21, 900, true, nil},
+		{0, 900, true, nil},
+		{21, 21, false, []string{"Pot"}},
+		{0, 21, false, nil},
+	} {
+		s, lastWeek := newTestShop(), testStart.AddDate(0, 0, -7)
+		s.sell(500, "Tea")
+		s.sellEarlier(500, "Tea")
+		if test.now > 0 {
+			s.sell(test.now, "Pot")
+		}
+		s.sellEarlier(test.earlier, "Pot")
+		for i := range 9 {
+			s.pay(fmt.Sprint("pot", i), 5_00, 0, lastWeek, "Pot")
+			s.pay(fmt.Sprint("tea", i), 5_00, 0, lastWeek, "Tea")
+		}
+		if !test.earlierKnown {
+			clear(s.longer.byCurrency)
+		}
+		if named, _ := s.unusual(); !slices.Equal(named, test.want) {
+			t.Errorf("%+v names %q", test, named)
+		}
 	}
 }
 
@@ -166,12 +211,13 @@ func TestSharesAddUp(t *testing.T) {
 	s.pay("2", 1, 0, testStart, "A", "B")
 	s.pay("3", 5_00, article.Tag("3", "B"), testStart, "A", "B")
 	s.pay("4", 7_00, 9, testStart)
+	s.pay("5", 8_00, article.Tag("5", "B"), testStart, "A")
 	shares, names := share(s.facts, s.sales)
 	var got []string
 	for i, part := range shares {
 		got = append(got, fmt.Sprint(names[i], ":", part.minor))
 	}
-	if want := []string{"A:334", "B:333", "C:333", "A:-334", "B:-333", "C:-333", "A:1", "B:0", "B:500", ":700"}; !slices.Equal(got, want) {
+	if want := []string{"A:334", "B:333", "C:333", "A:-334", "B:-333", "C:-333", "A:1", "B:0", "B:500", ":700", ":800"}; !slices.Equal(got, want) {
 		t.Errorf("got %v, want %v", got, want)
 	}
 }
