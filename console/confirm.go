@@ -152,7 +152,7 @@ func (v *visit) confirmPayout(no string, c confirmation) error {
 		c.Amount = cmp.Or(c.Amount, &p.Money)
 	}
 	c.Facts = append([]keyValue{
-		v.fact("payout_no", p.PayoutNo), v.fact("order_no", p.OrderNo), v.fact("customer_account", p.Customer), v.fact("requested_by", v.requester(&p)),
+		v.fact("payout_no", p.PayoutNo), v.fact("order_no", p.OrderNo), v.fact("customer_account", customerText(v.lang, p.Customer)), v.fact("requested_by", v.requester(&p)),
 	}, c.Facts...)
 	return v.confirm(c)
 }

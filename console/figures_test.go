@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -60,6 +61,55 @@ func TestEveryPageHasTheSameFigures(t *testing.T) {
 	}
 	if got := listed(b.get(lists[3] + "&status=REFUSED")); len(got) != 1 {
 		t.Errorf("the refusals of a booked period are %v", got)
+	}
+}
+
+// sinceYesterday is a day behind until it is told to catch up.
+type sinceYesterday struct{ today atomic.Bool }
+
+func (c *sinceYesterday) Now() time.Time {
+	if c.today.Load() {
+		return clocktest.Now()
+	}
+	return clocktest.Now().Add(-24 * time.Hour)
+}
+
+func TestTypedDatesGiveTheReportsNetPaid(t *testing.T) {
+	t.Parallel()
+	wall := &sinceYesterday{}
+	s := &formSite{site: newSiteOn(t, wall, nil, nil)}
+	s.must(nil, s.Shop(t.Context()))
+	s.must(nil, s.Orders(t.Context(), "7001", "7002"))
+	first := s.pay("7001", "10.00")
+	paidAt := *s.payout(first).PaidAt
+	wall.today.Store(true)
+	s.pay("7002", "15.00")
+	s.giveBack(first)
+	b := s.session(apitest.Owner)
+	for after, want := range []struct{ net, listed string }{{"¥10.00", "¥0.00"}, {"¥5.00", "¥15.00"}} {
+		day := paidAt.Add(shanghai).UTC().AddDate(0, 0, after).Format(time.DateOnly)
+		page := b.get(Root + "/records?from=" + day + "&to=" + day)
+		page.has(t, "Net paid <b>"+want.net+"<", english("records.net.listed")+" <b>"+want.listed+"<")
+		booked := b.get(attribute(readDocument(t, page).find("id", "booked"), "href"))
+		booked.has(t, "Net paid <b>"+want.net+"<")
+		booked.lacks(t, english("records.net.listed"))
+	}
+	b.get(Root+"/records?from=2020-01-01").lacks(t, english("records.net.listed"))
+	b.get(Root+"/records?from=2020-01-01&status=FAILED&status=RETURNED").lacks(t, "Net paid")
+}
+
+func TestErasedCustomerIsCalledSo(t *testing.T) {
+	t.Parallel()
+	s := &formSite{site: newSite(t)}
+	s.must(nil, s.platform().PutOrder(t.Context(), "big", types.OrderFacts{State: "completed", Customer: "carl", Total: apitest.CNY("300.00"), PlacedAt: new(clocktest.Now())}))
+	p := s.payout(s.pay("big", "45.00"))
+	s.must(s.As(apitest.Auditor).Merchant("m1").ErasePerson(t.Context(), types.PersonRequest{PersonQuery: types.PersonQuery{Account: "carl"}, Why: "asked"}))
+	b := s.session(apitest.Owner)
+	for _, path := range []string{customerAddress(p.CustomerLabel), Root + "/records/" + p.PayoutNo} {
+		page := b.get(path)
+		page.has(t, english("records.customer.erased"))
+		page.lacks(t, ">cu_")
+		page.lacks(t, `id="mark"`)
 	}
 }
 

@@ -249,7 +249,7 @@ func (p *payView) prepare(v *visit) error {
 	if p.Room.OnlyReason != "" {
 		p.offerOnly(p.Room.OnlyReason)
 	}
-	p.MayMark = !p.InPanel && order.Customer != "" && v.open(&marksPage)
+	p.MayMark = !p.InPanel && order.Customer != "" && !isErased(order.Customer) && v.open(&marksPage)
 	p.NoClaimPage = p.Room.NeedsPayee && !p.Room.NoRail && (order.Payee == "" || p.Room.PayeeAbsent) && v.deciding.PayeeSource == domain.PayeeSourceClaim
 	if p.Room.Obstacle != nil || p.Room.OnlyReason != "" {
 		order.Remaining = nil

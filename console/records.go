@@ -30,6 +30,7 @@ type recordsView struct {
 	Rows     []recordRow
 	Pager    *pager
 	Head     *tableHead
+	Booked   string // address of the list behind net paid, if that is another one
 	Customer *customerCard
 	Orders   []choice // whose numbers end with a search that found nothing
 	Pay      bool     // the person may request a payout
@@ -132,11 +133,38 @@ func showRecords(v *visit) (any, error) {
 		}
 	}
 	view.Rows, view.Pager, view.Head = v.recordRows(page.Payouts), v.newPager(page.Next), v.payoutsHead(page.Totals)
+	if !f.countsAsReport() {
+		view.separateNets(v, asked, *page.Totals)
+	}
 	if !all {
 		view.Head.Export = v.exportForm("payouts", f.Fields()...)
 	}
 	view.Customer, err = v.customerCard(f, page.Payouts)
 	return view, err
+}
+
+// separateNets heads a list of requests with the report's net paid. If the listed payouts add up to
+// something else, that gets a name of its own.
+func (view *recordsView) separateNets(v *visit, asked client.PayoutFilter, listed types.Totals) {
+	totals, other := listed, view.Filter
+	totals.Booked = nil
+	asked.Booked, other.Booked = true, "yes"
+	if other.canBeBooked() {
+		page, err := v.covered().PayoutsPage(v.Context(), asked, client.Page{Limit: 1})
+		if err == nil { // a period may be too large for it; the list still works
+			totals.Booked = page.Totals.Booked
+		}
+	}
+	view.Head = v.payoutsHead(&totals)
+	if slices.Equal(totals.Booked, listed.Booked) {
+		return
+	}
+	for _, b := range listed.Booked {
+		view.Head.Sums = append(view.Head.Sums, keyValue{v.say("records.net.listed"), shownIn(minorOf(b.Net), b.Net.Currency)})
+	}
+	if len(totals.Booked) > 0 {
+		view.Booked = v.URL.Path + other.query()
+	}
 }
 
 // ordersEnding links to the records of each order whose number ends with the filter's search.

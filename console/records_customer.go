@@ -7,6 +7,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/format/person"
 )
 
@@ -24,6 +25,19 @@ type customerCard struct {
 // isLabel reports whether somebody typed a label, in any case and with or without its hyphen.
 func isLabel(typed, label string) bool {
 	return label != "" && strings.EqualFold(strings.ReplaceAll(typed, "-", ""), strings.ReplaceAll(label, "-", ""))
+}
+
+// isErased recognizes the pseudonym that the API returns in place of an erased customer's masked account.
+func isErased(account string) bool {
+	return strings.HasPrefix(account, "cu_") && !strings.Contains(account, "*")
+}
+
+// customerText is a customer's masked account as a page shows it.
+func customerText(lang explain.Lang, account string) string {
+	if isErased(account) {
+		return say(lang, "records.customer.erased")
+	}
+	return account
 }
 
 func customerAddress(label string) string {
@@ -50,7 +64,9 @@ func (v *visit) customerCard(f *recordFilter, payouts []types.Payout) (*customer
 	if !v.open(&marksPage) {
 		return card, nil
 	}
-	card.Mark = Root + marksPage.path + "?number=" + url.QueryEscape(newest.PayoutNo)
+	if !isErased(card.Account) {
+		card.Mark = Root + marksPage.path + "?number=" + url.QueryEscape(newest.PayoutNo)
+	}
 	page := client.Page{Limit: marksRead}
 	for {
 		found, err := v.merchant.CustomerMarks(v.Context(), page)

@@ -52,12 +52,23 @@ func (v *visit) recordFilter() recordFilter {
 	if f.From != "" || f.To != "" {
 		f.Month = ""
 	}
-	// Other requests moved no money, so they belong to the day on which they were made.
-	movedNone := func(s string) bool { return s != string(domain.Paid) && s != string(domain.Returned) }
-	if f.Unpaid != "" || slices.ContainsFunc(f.Status, movedNone) {
+	if !f.canBeBooked() {
 		f.Booked = ""
 	}
 	return f
+}
+
+// canBeBooked is false if it asks for requests that moved no money, which belong to the day on
+// which they were made.
+func (f *recordFilter) canBeBooked() bool {
+	movedNone := func(s string) bool { return s != string(domain.Paid) && s != string(domain.Returned) }
+	return f.Unpaid == "" && !slices.ContainsFunc(f.Status, movedNone)
+}
+
+// countsAsReport reports whether the list's totals are the report's. Otherwise they have money of
+// other days, or other articles' shares.
+func (f *recordFilter) countsAsReport() bool {
+	return f.Booked != "" || f.Month+f.From+f.To+f.Item+f.ItemPart == "" && f.Without != "item"
 }
 
 // Fields are the filter as hidden fields of a form.

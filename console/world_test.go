@@ -15,6 +15,7 @@ import (
 	"github.com/amends-ledger/amends/api"
 	"github.com/amends-ledger/amends/api/apitest"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/internal/dev/test/roundrobin"
@@ -42,11 +43,17 @@ func newSite(t testing.TB) *site {
 // newSiteWith has no merchant yet, and changed options.
 func newSiteWith(t testing.TB, of func(*api.Options), change func(*Options)) *site {
 	t.Helper()
+	return newSiteOn(t, clocktest.Clock{}, of, change)
+}
+
+// newSiteOn gives the ledger a clock of its own.
+func newSiteOn(t testing.TB, wall clock.Clock, of func(*api.Options), change func(*Options)) *site {
+	t.Helper()
 	nodes, db := 1, (*pgsql.Shared)(nil)
 	if roundrobin.Enabled() {
 		nodes, db = roundrobin.Nodes, roundrobin.Database(t)
 	}
-	w, err := apitest.OpenWithClock(t.Context(), clocktest.Clock{}, nodes, db, func(o *api.Options) {
+	w, err := apitest.OpenWithClock(t.Context(), wall, nodes, db, func(o *api.Options) {
 		o.Timeout = poll.Timeout
 		if of != nil {
 			of(o)
