@@ -1,6 +1,7 @@
 package history
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -43,7 +44,8 @@ func ReadDatabaseMark(ctx context.Context, db *pgsql.Shared) (m Mark, found bool
 }
 
 // WriteDatabaseMark stores m and returns the new beat. It returns 0 and stores nothing if the
-// database is not in the epoch was, or has not reached m.Beat.
+// database is not in the epoch was, or has not reached m.Beat. A newer event of the same epoch
+// that another node has stored since that beat is kept.
 func WriteDatabaseMark(ctx context.Context, db *pgsql.Shared, was string, m Mark) (beat int64, err error) {
 	reached := m.Beat
 	m.Beat = 0
@@ -54,8 +56,10 @@ func WriteDatabaseMark(ctx context.Context, db *pgsql.Shared, was string, m Mark
 	err = db.Repeat(ctx, func(ctx context.Context, l pgsql.Look) error {
 		beat = 0
 		_, err := l.One(ctx, []any{&beat}, `INSERT INTO ~history AS h (epoch, beat, mark) VALUES ($1, 1, $2)
-			ON CONFLICT (one) DO UPDATE SET epoch = $1, beat = h.beat + 1, mark = $2 WHERE h.epoch = $3 AND h.beat >= $4 RETURNING beat`,
-			m.Epoch, string(text), was, reached)
+			ON CONFLICT (one) DO UPDATE SET epoch = $1, beat = h.beat + 1,
+				mark = CASE WHEN h.epoch = $1 AND h.beat > $4 AND (h.mark::jsonb #>> '{event,position}')::numeric > $5::text::numeric THEN h.mark ELSE $2 END
+			WHERE h.epoch = $3 AND h.beat >= $4 RETURNING beat`,
+			m.Epoch, string(text), was, reached, fmt.Sprint(uint64(m.Event.Position)))
 		return err
 	})
 	return beat, err
@@ -81,6 +85,24 @@ func CheckDatabase(ctx context.Context, store eventstore.Store, log, own, db Mar
 		return fmt.Errorf("%w: it is older than when this node last used it", ErrDatabaseBehind)
 	}
 	return err
+}
+
+// checkSharedMark compares the log with what all nodes have seen: others may have written while this
+// one was cut off. Without the database the doubt remains, so nothing is written or paid.
+func (g *Guard) checkSharedMark(ctx context.Context) error {
+	own := cmp.Or(g.polled.Load(), &Mark{})
+	db, _, err := ReadDatabaseMark(ctx, g.db)
+	if err != nil {
+		return fmt.Errorf("check the log after an outage: %w: %w", eventstore.ErrUnavailable, err)
+	}
+	log, err := Identify(ctx, g.store)
+	if err != nil {
+		return err
+	}
+	if err := own.Compare(ctx, g.store, log, ErrDirectoryEpoch); err != nil {
+		return err
+	}
+	return CheckDatabase(ctx, g.store, log, *own, db)
 }
 
 // SameEpoch keeps subcommands that do not open the log out of a database that a restored ledger

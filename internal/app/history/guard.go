@@ -45,7 +45,8 @@ type Guard struct {
 	seen    atomic.Uint64 // the position of newest
 	cleared atomic.Uint64 // doubts, as of the start of the last check that succeeded
 
-	mark, saved Mark // used by one poll at a time
+	mark, saved Mark                 // used by one poll at a time
+	polled      atomic.Pointer[Mark] // mark without its event, for checks that run beside a poll
 
 	local    bool       // the log is in the data directory, which stores a mark
 	noting   sync.Mutex // held by noteNewest
@@ -162,6 +163,9 @@ func (g *Guard) check(ctx context.Context) {
 
 // poll compares everything once, and stores the marks.
 func (g *Guard) poll(ctx context.Context) error {
+	own := g.mark
+	own.Event = EventMark{}
+	g.polled.Store(&own)
 	last, err := eventstore.Last(ctx, g.store)
 	if err != nil {
 		return errors.Join(g.CheckLog(ctx), err)
@@ -201,6 +205,7 @@ func (g *Guard) pollDatabase(ctx context.Context) error {
 		return err
 	}
 	next := g.mark
+	next.Beat = db.Beat
 	if db.Event.Position > next.Event.Position { // another node has seen more, unless the log has moved
 		if db.Event, err = db.Event.Find(ctx, g.store); err != nil {
 			return err
@@ -249,7 +254,8 @@ func (g *Guard) noteNewest(ctx context.Context, paying bool) {
 	}
 }
 
-// CheckLog returns nil if the log has everything that the node had seen before the call.
+// CheckLog returns nil if the log has everything that the node had seen before the call, and
+// after an outage also what the other nodes have recorded in the shared database.
 // Concurrent callers share a check that begins after each of their calls.
 func (g *Guard) CheckLog(ctx context.Context) error {
 	if err := g.stop.Load(); err != nil {
@@ -274,28 +280,46 @@ func (g *Guard) advance(ctx context.Context, last EventMark) (EventMark, error) 
 	}
 	if g.checked <= begun {
 		n := g.checks.Add(1)
-		doubts := g.doubts()
-		unchecked := g.acks.unchecked()
-		if doubts != g.cleared.Load() {
-			unchecked = append(unchecked, g.received()...)
-		}
-		if err := findAll(ctx, g.store, append([]EventMark{g.newest}, unchecked...)); err != nil {
-			return EventMark{}, err
-		}
-		for _, m := range unchecked {
-			if m.Position > g.newest.Position {
-				g.newest = m
+		// A check that waited through an outage may have read some of its marks before the restore.
+		for again := true; again; again = g.cleared.Load() != g.doubts() {
+			if err := g.findSeen(ctx); err != nil {
+				return EventMark{}, err
 			}
 		}
-		g.acks.checked(unchecked)
 		g.checked = n
-		g.cleared.Store(doubts)
 	}
 	if last.Position > g.newest.Position {
 		g.newest = last
 	}
 	g.seen.Store(uint64(g.newest.Position))
 	return g.newest, nil
+}
+
+// findSeen looks for the marks in the log, and clears the doubts that arose before the call. It
+// needs the turn.
+func (g *Guard) findSeen(ctx context.Context) error {
+	doubts := g.doubts()
+	inDoubt := doubts != g.cleared.Load()
+	unchecked := g.acks.unchecked()
+	if inDoubt {
+		unchecked = append(unchecked, g.received()...)
+	}
+	if err := findAll(ctx, g.store, append([]EventMark{g.newest}, unchecked...)); err != nil {
+		return err
+	}
+	if inDoubt && g.db != nil {
+		if err := g.checkSharedMark(ctx); err != nil {
+			return err
+		}
+	}
+	for _, m := range unchecked {
+		if m.Position > g.newest.Position {
+			g.newest = m
+		}
+	}
+	g.acks.checked(unchecked)
+	g.cleared.Store(doubts)
+	return nil
 }
 
 // received has the newest event that the node's subscription has delivered, if any. Another node

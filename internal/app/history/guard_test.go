@@ -16,9 +16,8 @@ import (
 	"github.com/amends-ledger/amends/eventstore/jetstream"
 	"github.com/amends-ledger/amends/eventstore/kurrent"
 	"github.com/amends-ledger/amends/eventstore/kurrent/kurrenttest"
-	"github.com/amends-ledger/amends/eventstore/segment"
 	"github.com/amends-ledger/amends/internal/dev/test/kurrentreads"
-	"github.com/amends-ledger/amends/internal/vfs"
+	"github.com/amends-ledger/amends/projections/projtest"
 )
 
 // failover is a remote store whose leader the test chooses.
@@ -37,16 +36,7 @@ func TestGuardResumesAfterStaleRead(t *testing.T) {
 				}
 			}
 		}
-		var logs [2]eventstore.Store
-		for i := range logs {
-			log, err := segment.Open(t.Context(), segment.Options{Dir: "/log", FS: vfs.NewMem()})
-			if err != nil {
-				t.Fatal(err)
-			}
-			defer log.Close()
-			logs[i] = log
-		}
-		current, stale := logs[0], logs[1]
+		current, stale := memoryLog(t), memoryLog(t)
 		store := &failover{current}
 		g := &Guard{store: store, keeper: &follow.Memory{}, turn: make(chan struct{}, 1)}
 		add("first", current, stale)
@@ -106,9 +96,32 @@ func TestPaymentsShareOnlyALaterCheck(t *testing.T) {
 	})
 }
 
+func TestCheckIsRepeatedAfterAnOutageDuringIt(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		e := eventstore.Recorded{Stream: "s", Position: 1}
+		store := &heldReads{responses: make(chan eventstore.Recorded)}
+		g := &Guard{store: store, turn: make(chan struct{}, 1), newest: markOf(&e)}
+		result := make(chan error, 1)
+		go func() { result <- g.CheckLog(t.Context()) }()
+		synctest.Wait()
+		g.acks.signs.Add(1)
+		store.responses <- e
+		synctest.Wait()
+		if len(result) > 0 {
+			t.Fatal("the check passed with a doubt left")
+		}
+		store.responses <- e
+		noError(t, <-result)
+	})
+}
+
 type remoteLog struct{ eventstore.Store }
 
 func (l remoteLog) Remote() eventstore.Store { return l.Store }
+
+func (l remoteLog) EventAt(ctx context.Context, at eventstore.Position) (eventstore.Recorded, error) {
+	return eventstore.EventAt(ctx, l.Store, at)
+}
 
 // Reading marks together must not let a newer event vouch for an older one that was replaced.
 func TestEveryMarkIsChecked(t *testing.T) {
@@ -148,5 +161,7 @@ func TestEveryMarkIsChecked(t *testing.T) {
 func TestMain(m *testing.M) {
 	natstest.Serve()
 	kurrentreads.Install()
-	os.Exit(m.Run())
+	code := m.Run()
+	projtest.StopPostgres()
+	os.Exit(code)
 }

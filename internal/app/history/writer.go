@@ -27,7 +27,7 @@ func (g *Guard) doubts() uint64 {
 	return n
 }
 
-// checkIfInDoubt is CheckLog after such a sign. Otherwise it does not call the store.
+// checkIfInDoubt is CheckLog after such a sign. Otherwise it calls neither the store nor the database.
 func (g *Guard) checkIfInDoubt(ctx context.Context) error {
 	if g.cleared.Load() == g.doubts() {
 		return g.Err()
