@@ -62,10 +62,11 @@ func (g *Gate) require(ctx context.Context, need Need) error {
 	return nil
 }
 
-// OlderNode returns the running node with the oldest release, if that is older than this one.
+// OlderNode returns the node with the oldest release, if that is older than this one. A node that
+// has just stopped counts, because shutting it out during a restart cannot be undone.
 func (g *Gate) OlderNode() (oldest members.Member, found bool) {
 	oldest.Level = domain.Level
-	for _, other := range g.Members.Live() {
+	for _, other := range g.Members.Recent() {
 		if other.Level < oldest.Level {
 			oldest, found = other, true
 		}

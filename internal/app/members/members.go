@@ -14,6 +14,7 @@ import (
 	"hash/fnv"
 	"io"
 	"log/slog"
+	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -84,6 +85,9 @@ type Group struct {
 	live    []Member  // in order of their ids; this one is among them
 	renewed time.Time // when this node's entry was, last
 
+	joined time.Time
+	left   map[Member]time.Time // when each was first missing from the board; see Recent
+
 	preferred map[string]string // see Prefer
 }
 
@@ -100,7 +104,7 @@ func Join(ctx context.Context, o Options) (*Group, error) {
 	if o.Log == nil {
 		o.Log = slog.New(slog.DiscardHandler)
 	}
-	g := &Group{o: o, seen: map[string]sight{}, live: []Member{o.Me}, preferred: map[string]string{}}
+	g := &Group{o: o, seen: map[string]sight{}, live: []Member{o.Me}, preferred: map[string]string{}, joined: time.Now(), left: map[Member]time.Time{}}
 	return g, g.renew(ctx)
 }
 
@@ -177,8 +181,21 @@ func (g *Group) look(all []Entry, now time.Time) (old []Entry) {
 		}
 		g.o.Log.Info("cluster: active nodes", "nodes", names)
 	}
+	g.noteLeft(seen, now)
 	g.seen, g.live, g.renewed = seen, live, now
 	return old
+}
+
+// noteLeft remembers the nodes that have removed their entry, or come back with another release.
+// It needs the lock.
+func (g *Group) noteLeft(seen map[string]sight, now time.Time) {
+	maps.DeleteFunc(g.left, func(_ Member, at time.Time) bool { return now.Sub(at) >= beatsLost*g.o.Every })
+	for _, m := range g.live {
+		s, there := seen[m.ID]
+		if !there || s.Level != m.Level {
+			g.left[m] = now
+		}
+	}
 }
 
 // lost tells whether others may take this node for gone. It needs the lock.
@@ -210,6 +227,27 @@ func (g *Group) Live() []Member {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	return slices.Clone(g.live)
+}
+
+// Recent is Live, and the nodes that have stopped cleanly but would still be live had they been
+// killed: they may be restarting.
+func (g *Group) Recent() []Member {
+	if g == nil {
+		return nil
+	}
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	return slices.AppendSeq(slices.Clone(g.live), maps.Keys(g.left))
+}
+
+// JustJoined reports whether Recent may lack a node that stopped before this one joined.
+func (g *Group) JustJoined() bool {
+	if g == nil {
+		return false
+	}
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	return g.renewed.Sub(g.joined) < beatsLost*g.o.Every
 }
 
 // Of is the node that should do something. One that others may take for gone, because it could

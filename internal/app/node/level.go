@@ -8,8 +8,8 @@ import (
 	"github.com/amends-ledger/amends/internal/clock"
 )
 
-// RaiseLevel shuts older releases out as soon as none runs. A service calls it once it has started,
-// so that one which fails to start can still be rolled back.
+// RaiseLevel shuts older releases out once none has been seen for four seconds. A service calls it
+// once it has started, so that one which fails to start can still be rolled back.
 func (m *Node) RaiseLevel(ctx context.Context) {
 	try := func(ctx context.Context) (done bool) {
 		tail, err := m.Store.Tail(ctx)
@@ -17,6 +17,9 @@ func (m *Node) RaiseLevel(ctx context.Context) {
 			return true
 		}
 		if _, found := m.Level.OlderNode(); found || m.Members.Lost() {
+			return false
+		}
+		if m.Ledger.Level() > 0 && m.Members.JustJoined() { // a node of the release that recorded it may be restarting
 			return false
 		}
 		if err = m.Clock(); err == nil {

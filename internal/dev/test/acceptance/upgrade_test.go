@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/bus/natstest"
+	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/internal/port"
 	"github.com/amends-ledger/amends/projections/projtest"
 )
@@ -89,9 +90,13 @@ func rollingUpgrade(t *testing.T, release string, addresses [2]string, first int
 		t.Errorf("a rule that the other node would ignore: %v\n%s", err, out)
 	}
 	upgrade(1 - first)
-	if out, err := publish(); err != nil {
-		t.Fatalf("after the upgrade: %v\n%s", err, out)
-	}
+	poll.For(t, func() error { // the old node counts for four more seconds
+		out, err := publish()
+		if err != nil {
+			return fmt.Errorf("after the upgrade: %w\n%s", err, out)
+		}
+		return nil
+	})
 	l.guarded = true
 	l.during(addresses[:], func() {})
 	services[0].stop()
