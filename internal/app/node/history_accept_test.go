@@ -51,7 +51,7 @@ func rolledBackLiveLedger(t *testing.T) datadir.Home {
 
 func TestInterruptedAcceptEndsInRecoveryMode(t *testing.T) {
 	t.Parallel()
-	for _, appends := range []int{1, 2} {
+	for appends, code := range map[int]string{1: "CHECKPOINT_MISMATCH", 2: "DIRECTORY_OTHER_EPOCH"} {
 		t.Run(fmt.Sprint("after append ", appends), func(t *testing.T) {
 			h := rolledBackLiveLedger(t)
 			log, err := segment.Open(t.Context(), segment.Options{Dir: h.Log(), MustExist: true})
@@ -62,7 +62,7 @@ func TestInterruptedAcceptEndsInRecoveryMode(t *testing.T) {
 				t.Errorf("the first run ended with %v", err)
 			}
 			noError(t, log.Close())
-			refuses(t, h, Options{}, "CHECKPOINT_MISMATCH")
+			refuses(t, h, Options{}, code)
 
 			if epoch := acceptStopped(t, h, Options{}).Epoch; epoch.Cause != string(domain.EpochLogRolledBack) || epoch.Common != common {
 				t.Errorf("the epoch is %+v, want a rollback to position %d", epoch, common)

@@ -69,6 +69,7 @@ func TestRequestsThatWaitForJetStream(t *testing.T) {
 		t.Error("the node is ready")
 	}
 	check(t, s.Failure())
+	check(t, s.Node.Close())
 }
 
 // To a reader, the older log looks corrupt. The service stays up, and resumes with the newest log.
@@ -99,4 +100,17 @@ func TestReaderOutlastsARollback(t *testing.T) {
 	fake.Restore(later)
 	poll.Until(t, "the reader to be restarted", func() bool { return len(ended) > 0 || s.Failure() != nil })
 	check(t, s.Failure())
+}
+
+// The signer has hashed events that the older log lacks, which must not be reported as corruption.
+func TestStopWhileTheLogIsBehind(t *testing.T) {
+	t.Parallel()
+	s, fake, _ := onKurrent(t, datadir.Home(t.TempDir()))
+	earlier := fake.Copy()
+	s.shops("m")
+	_, err := s.Node.Checkpoints.Sign(t.Context())
+	check(t, err)
+	fake.Restore(earlier)
+	poll.Until(t, "the node to stop paying", func() bool { return s.HistoryErr() != nil })
+	check(t, s.Node.Close())
 }

@@ -175,10 +175,10 @@ func OpenAt(ctx context.Context, p Place) (_ *Node, err error) {
 	}
 	if p.Checkpoints != nil {
 		if m.Checkpoints, err = p.Checkpoints(ctx, m.Store, s); err != nil {
-			return nil, err
+			return nil, m.explainCheckpoint(ctx, p, err)
 		}
 		if m.Checkpoints != nil {
-			m.Closing.Add("checkpoints", m.Checkpoints.Close) // behind everybody who writes
+			m.Closing.Add("checkpoints", m.closeCheckpoints) // behind everybody who writes
 		}
 	}
 	if err := m.openGuards(ctx, p); err != nil {
