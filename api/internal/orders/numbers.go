@@ -88,6 +88,7 @@ func (s *Handlers) story(ctx context.Context, merchant, orderNo string, facts *d
 		all.Currency, all.AsOf, untouched = part.Currency, part.AsOf, false
 		all.Observed += part.Observed
 		all.Compensated += part.Compensated
+		all.Allowance += part.Allowance
 		all.PayoutList = append(all.PayoutList, part.PayoutList...)
 		all.Refunds = append(all.Refunds, part.Refunds...)
 		all.Warnings = append(all.Warnings, part.Warnings...)

@@ -200,7 +200,8 @@ func (s *Handlers) checkRefundedOrder(ctx context.Context, c *route.Call, mercha
 		facts.Refunded.Minor = max(facts.Refunded.Minor, whole.Observed)
 	}
 	// What has left the total was refunded or split off. It matters once the rest is less than the payouts.
-	if lost := story.Paid - facts.Total.Minor; lost > 0 && story.Compensated > facts.Total.Minor-facts.Refunded.Minor {
+	lost := story.Paid - facts.Total.Minor
+	if lost > 0 && story.Compensated-story.Allowance > facts.Total.Minor-facts.Refunded.Minor {
 		facts.Total.Minor += lost
 		facts.Refunded.Minor += lost
 	}
