@@ -39,7 +39,7 @@ func (h Home) OpenCheckpoints(ctx context.Context, store eventstore.Store, s Sec
 	}
 	c, err := h.CheckpointsWith(ctx, store, s)
 	if err != nil {
-		return nil, err
+		return nil, h.explainMismatch(ctx, store, err)
 	}
 	if _, signed := c.Latest(); signed {
 		err = h.noteSigned(ctx)
@@ -102,7 +102,7 @@ func (h Home) CompareLog(ctx context.Context, store eventstore.Store, s Secrets)
 	}
 	c, err := h.CheckpointsWith(ctx, store, s)
 	if err != nil {
-		return err
+		return h.explainMismatch(ctx, store, err)
 	}
 	return c.Leave()
 }

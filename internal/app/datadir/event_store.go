@@ -189,7 +189,7 @@ func (h Home) settle(ctx context.Context, l Log, is Engine, was engineNote) erro
 	}
 	if renumbered || is != was.Engine {
 		if err := h.IsSigned(ctx, l); err != nil { // nothing is forgotten for a log that is another
-			return err
+			return h.explainMismatch(ctx, l, err)
 		}
 		if renumbered && is != was.Engine {
 			h.recordMoveFrom(ctx, was.Engine, l)

@@ -4,9 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 
-	"github.com/amends-ledger/amends/audit"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/app/backups"
 	"github.com/amends-ledger/amends/internal/app/history"
@@ -33,27 +31,6 @@ func (m *Node) openGuards(ctx context.Context, p Place) error {
 // HistoryErr is why the node has stopped paying: its log or shared database went back in time, or
 // another copy has replaced it.
 func (m *Node) HistoryErr() error { return cmp.Or(m.guard.Err(), m.BackupGate.ReplacedErr()) }
-
-// explainCheckpoint tells a loss that was accepted on another node from one that is still to be
-// repaired. The log fails this node's checkpoint in both cases.
-func (m *Node) explainCheckpoint(ctx context.Context, p Place, mismatch error) error {
-	if p.History == nil || !errors.Is(mismatch, audit.ErrMismatch) {
-		return mismatch
-	}
-	own, err := history.LoadMark(p.History)
-	if err != nil {
-		return mismatch
-	}
-	log, err := history.Identify(ctx, m.Store)
-	if err != nil {
-		return mismatch
-	}
-	err = own.Compare(ctx, m.Store, log, history.ErrDirectoryEpoch)
-	if errors.Is(err, history.ErrDirectoryEpoch) {
-		return fmt.Errorf("%w; %s", err, mismatch.Error())
-	}
-	return mismatch
-}
 
 // closeCheckpoints signs only a log that has passed the history check. An older one would look
 // corrupt, or leave a checkpoint that refuses the newest log when that is put back.

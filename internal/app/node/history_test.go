@@ -154,7 +154,7 @@ func TestRestoredCopyBesideCluster(t *testing.T) {
 	// The old directory joins the restored log on a new stream.
 	cluster.Store.Address += "/RESTORED"
 	copyTo(t, restored, cluster.Store.Address)
-	refuses(t, h, cluster, "CHECKPOINT_MISMATCH")
+	refuses(t, h, cluster, "DIRECTORY_OTHER_EPOCH")
 	if done := acceptStopped(t, h, cluster); done.Cause != "" || done.Database || !done.Directory {
 		t.Errorf("accept on the old node: %+v", done)
 	}

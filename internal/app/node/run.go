@@ -175,7 +175,7 @@ func OpenAt(ctx context.Context, p Place) (_ *Node, err error) {
 	}
 	if p.Checkpoints != nil {
 		if m.Checkpoints, err = p.Checkpoints(ctx, m.Store, s); err != nil {
-			return nil, m.explainCheckpoint(ctx, p, err)
+			return nil, err
 		}
 		if m.Checkpoints != nil {
 			m.Closing.Add("checkpoints", m.closeCheckpoints) // behind everybody who writes
