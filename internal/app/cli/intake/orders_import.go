@@ -107,7 +107,7 @@ func endSchedule(ctx context.Context, s *call.Session) error {
 			return err
 		}
 		if len(all) != 1 {
-			s.Call.Note("%s", s.Call.Words.Say("orders.schedule_ended.shared"))
+			s.Call.Note("%s", s.Call.Words.Say("schedule.ended.shared"))
 			return nil
 		}
 		merchant = all[0]
@@ -115,7 +115,7 @@ func endSchedule(ctx context.Context, s *call.Session) error {
 			return err
 		}
 	}
-	s.Call.Note("%s", s.Call.Words.Say("orders.schedule_ended", "merchant", merchant))
+	s.Call.Note("%s", s.Call.Words.Say("schedule.ended", "merchant", merchant))
 	return nil
 }
 
