@@ -34,7 +34,7 @@ func TestPayeeIsShown(t *testing.T) {
 	const marked = "bank:****9876, F** (not on the order)"
 	if page := owner.get(Root + "/records/" + no + "/replay").html; !strings.Contains(page, marked) {
 		t.Errorf("the replay does not show the account:\n%s", page)
-	} else if lead, folded, _ := strings.Cut(page, "<details><summary>"); !strings.Contains(lead, "PAYEE_NOT_ON_ORDER") || !strings.Contains(folded, say("en", "requires.INSUFFICIENT_BALANCE")) {
+	} else if lead, folded, _ := strings.Cut(page, "<details><summary>"); !strings.Contains(lead, say("en", "requires.PAYEE_NOT_ON_ORDER")) || !strings.Contains(folded, say("en", "requires.INSUFFICIENT_BALANCE")) {
 		t.Errorf("the replay does not lead with the deciding rule and fold the passed checks:\n%s", page)
 	}
 	if page := owner.post(Root+"/records/"+no, "do", "approve", "payout", no).html; !strings.Contains(page, `id="effect"`) || !strings.Contains(page, `Bank ****9876, F** <span class="badge wait">`) || strings.Count(page, "****9876") != 1 {

@@ -45,7 +45,7 @@ var commandsOutsideTheLog = map[string][]string{
 	"it runs the service":              {"serve", "worker", "clock confirm"},
 	"it moves or resets the whole log": {"anew", "restore", "history accept", "store copy"},
 	"it pays nobody":                   {"backfill", "bench", "demo", "simulate"},
-	"it edits settings, which choose providers but no payee, amount or role": {"config push", "config rm", "notices add", "rails add", "sms add"},
+	"it edits settings, which choose providers but no payee, amount or role": {"config push", "config rm", "notices add", "rails add", "sms add", "backup confirm"},
 }
 
 func TestEveryAccessCommandNamesTheOperator(t *testing.T) {
