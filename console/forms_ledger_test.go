@@ -73,6 +73,7 @@ var ledgerStates = []ledgerState{
 		s.openShop()
 		s.must(s.owner().SuspendService(s.t.Context(), "holiday"))
 		s.must(s.owner().AddAutomatedAgent(s.t.Context(), types.AutomatedAgent{ID: "bot", Quota: types.QuotaPut{DailyAmount: new(apitest.CNY("50.00"))}}))
+		s.addSecondShop()
 	}},
 	{"claim", (*formSite).awaitClaim},
 	{"bank row to book", func(s *formSite) {
@@ -174,6 +175,21 @@ func (s *formSite) platform() client.Merchant { return s.As(apitest.Platform).Me
 func (s *formSite) openShop() {
 	s.must(nil, s.Shop(s.t.Context()))
 	s.must(s.owner().SetSMSExemption(s.t.Context(), apitest.CNY("9.00")))
+}
+
+// addSecondShop adds an administrator who owns m2 and is an agent of m1, whose owner has no login.
+// They may take m1 over, and must switch roles for its orders.
+func (s *formSite) addSecondShop() {
+	ctx := s.t.Context()
+	s.must(s.As(apitest.Platform).Merchant("m2").Put(ctx, types.MerchantPut{
+		Profile: types.MerchantProfile{Name: "Second", Zone: "UTC", Currency: "CNY", Policy: "standard"}, Owner: &types.Operator{ID: "other", Phone: "+8613600136000"},
+	}))
+	s.addAdministrator()
+	s.must(s.As(s.sessions[len(s.sessions)-1]).Merchant("m2").AssumeOwnership(ctx))
+	link, err := s.owner().InviteMember(ctx, types.MemberInvite{Role: "agent", Account: "amy"})
+	s.must(nil, err)
+	s.must(s.As("").AcceptInvitation(ctx, types.InvitationAccept{Code: link.Code, Name: "wang", Password: testPassword}))
+	s.batches = append(s.batches, "/console/search?q=o1&merchant=m2")
 }
 
 // request makes a payout for a new order and waits until it has a status.

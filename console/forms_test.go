@@ -52,7 +52,7 @@ var (
 		"/team remove", "/team stop_agent", "/platform/people remove", "/platform/tokens revoke",
 		"/platform/policies publish", "/platform/policies/{policy} publish",
 		"/platform/policies/{policy} limits", "/platform/policies/{policy} reasons", "/platform/policies/{policy} payee", "/platform/policies/{policy} eligibility",
-		"/platform/merchants/{id} suspend", "/platform/merchants/{id} reinstate",
+		"/platform/merchants/{id} suspend", "/platform/merchants/{id} reinstate", "/platform/merchants/{id} owner", "/platform/merchants/{id} own",
 		"/webhooks/{webhook} rotate", "/webhooks/{webhook} remove", "/webhooks/{webhook} replay",
 	}
 	// previews change nothing, so Enter may pass them over.
@@ -128,7 +128,7 @@ func (c *crawler) crawl() {
 	queue := append([]string{"/console/login", "/console/settings", "/console/pay?order=o1", financePath(bankDay)}, c.s.batches...)
 	for i := 0; i < len(queue); i++ {
 		page := readDocument(c.t, c.s.session(c.as).get(queue[i]))
-		c.checkPage(page, trail{state: c.state, payouts: c.s.payouts, as: c.as, address: queue[i]})
+		c.checkPage(page, trail{state: c.state, payouts: c.s.payouts, sessions: c.s.sessions, as: c.as, address: queue[i]})
 		for n := range page.root.Descendants() {
 			to, _, _ := strings.Cut(attribute(n, "href"), "?") // queries only filter lists
 			if n.DataAtom == atom.A && strings.HasPrefix(to, Root+"/") && !slices.Contains(queue, to) {

@@ -14,11 +14,12 @@ import (
 
 // trail leads to a confirmation page on a new site in the same state.
 type trail struct {
-	state   ledgerState
-	payouts []string // their numbers differ from site to site
-	as      client.Token
-	address string
-	presses [][2]int // index of the form and of its button
+	state    ledgerState
+	payouts  []string       // their numbers differ from site to site
+	sessions []client.Token // and so do these
+	as       client.Token
+	address  string
+	presses  [][2]int // index of the form and of its button
 }
 
 func (w trail) then(form, button int) trail {
@@ -33,6 +34,10 @@ func (w trail) confirmTwice(t *testing.T) {
 	s.refusal.Store(nil)
 	for i, no := range w.payouts {
 		w.address = strings.ReplaceAll(w.address, no, s.payouts[i])
+	}
+	role, _, _ := strings.Cut(string(w.as), ":")
+	if i := slices.Index(w.sessions, w.as); i >= 0 { // each is an administrator's
+		w.as, role = s.sessions[i], string(domain.RolePlatform)
 	}
 	b := s.session(w.as)
 	page := readDocument(t, b.get(w.address))
@@ -55,13 +60,18 @@ func (w trail) confirmTwice(t *testing.T) {
 			if strings.Contains(string(e.Data), string(domain.AccessInvited)) {
 				continue // a link is shown once, so a repeat replaces it with one that the last page shows
 			}
-			if role, _, _ := strings.Cut(string(w.as), ":"); strings.HasPrefix(e.Actor, role) {
+			if strings.HasPrefix(e.Actor, role) {
 				n += 2 // so that an invitation beside it does not cancel it out
 			}
 		}
 		// Logins and tokens are outside the log. Removing one counts like an event.
 		members, err := s.As(apitest.Platform).Members(t.Context())
 		s.must(nil, err)
+		for _, m := range members.Members {
+			if m.User != "" && m.InvitedUntil != nil { // an invitation to replace a login shares its entry
+				n--
+			}
+		}
 		tokens, err := s.As(apitest.Platform).AccessTokens(t.Context())
 		s.must(nil, err)
 		return n - len(members.Members) - len(tokens.Tokens)
