@@ -2,6 +2,7 @@ package node_test
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -14,6 +15,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/app/datadir"
+	"github.com/amends-ledger/amends/internal/app/history"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
@@ -43,9 +45,12 @@ func TestRequestsThatWaitForJetStream(t *testing.T) {
 					Merchant: fmt.Sprint("m", i%2), Key: key, Actor: ledgertest.Owner,
 					Command: domain.RequestPayout{PayoutTerms: domain.PayoutTerms{Money: ledgertest.CNY(100), Reason: "shipping", Entry: "api", OrderNo: key}},
 				})
-				if err != nil {
+				switch {
+				case errors.Is(err, history.ErrLogBehind): // also with an unknown outcome, if its write was already sent
+					codes[i] = "LOG_BEHIND"
+				case err != nil:
 					codes[i] = problem.Of(err).Code
-				} else if r.Refusal() != nil {
+				case r.Refusal() != nil:
 					codes[i] = "refused"
 				}
 			})

@@ -109,6 +109,10 @@ var conditionCases = map[string]conditionCase{
 				takeOver(other)
 				other.pay()
 				other.stop()
+				// The other server may have notified the same channel before it took over.
+				w.mu.Lock()
+				w.titles = nil
+				w.mu.Unlock()
 			})
 		},
 		clear: takeOver,
