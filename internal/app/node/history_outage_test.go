@@ -2,11 +2,11 @@ package node_test
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"sync"
 	"testing"
 
@@ -46,7 +46,7 @@ func TestRequestsThatWaitForJetStream(t *testing.T) {
 					Command: domain.RequestPayout{PayoutTerms: domain.PayoutTerms{Money: ledgertest.CNY(100), Reason: "shipping", Entry: "api", OrderNo: key}},
 				})
 				switch {
-				case errors.Is(err, history.ErrLogBehind): // also with an unknown outcome, if its write was already sent
+				case err != nil && strings.Contains(err.Error(), history.ErrLogBehind.Error()): // also with an unknown outcome, if its write was already sent
 					codes[i] = "LOG_BEHIND"
 				case err != nil:
 					codes[i] = problem.Of(err).Code
