@@ -21,7 +21,8 @@ import (
 )
 
 // releasedDatabase returns a database with the last release's shared tables. They must keep their
-// columns, because nodes of that release go on using them during a rolling upgrade.
+// columns, because nodes of that release go on using them during a rolling upgrade. Their
+// statements name each column, so a further one is harmless if it may be NULL.
 func releasedDatabase(in *installation) string {
 	t, address := in.t, projtest.PostgresURL(in.t)
 	ctx := context.WithoutCancel(t.Context())
@@ -44,7 +45,8 @@ func releasedDatabase(in *installation) string {
 		defer conn.Close(ctx)
 		migrated := tables()
 		for name, columns := range released {
-			if migrated[name] != columns {
+			added, kept := strings.CutPrefix(migrated[name], columns)
+			if !kept || strings.Contains(added, " NO") {
 				t.Errorf("table %s has columns %s, the release needs %s", name, migrated[name], columns)
 			}
 		}
