@@ -3,6 +3,7 @@ package domain
 import (
 	"strings"
 	"testing"
+	"time"
 )
 
 func overMaximum() Policy {
@@ -81,4 +82,16 @@ func (w *world) tryApproval(c ApprovePayout, by Actor) []Event {
 		w.t.Fatal(err)
 	}
 	return events
+}
+
+// The owner was told that the code leads to an approval, so it must not pay instead.
+func TestCodeIsNoApprovalIfTheRequestNeededOne(t *testing.T) {
+	t.Parallel()
+	m := &Merchant{}
+	m.Adopted.Policy.OwnerSelfApproval = SelfApprovalSole
+	p := &Payout{No: "p", Excess: []Failure{{Rule: RuleAmountAboveMax}}}
+	events := m.appendVerified(nil, p, verdict{}, new(AdministratorSole), time.Time{})
+	if _, waits := events[0].(ApprovalRequested); !waits || len(events) != 1 {
+		t.Errorf("the code leads to %#v", events)
+	}
 }

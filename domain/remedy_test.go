@@ -153,3 +153,20 @@ func TestRefusedApprovalNamesItsDecidingRule(t *testing.T) {
 		t.Errorf("got %+v with %+v", e.Failures, e.Remedy)
 	}
 }
+
+func TestOnlyALimitLeavesAnAmount(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		failure Failure
+		left    int64
+		isLimit bool
+	}{
+		{Failure{Rule: RuleQuotaExceeded, Unit: "CNY", Limit: "50.00", Used: "20.00", Asked: "40.00"}, 30_00, true},
+		{Failure{Rule: RuleDuplicateSuspected, Unit: "CNY", Asked: "40.00"}, 0, false},
+		{Failure{Rule: RuleAmountBelowMin, Unit: "CNY", Limit: "1.00", Asked: "0.50"}, 0, false},
+	} {
+		if left, isLimit := c.failure.left(); left != c.left || isLimit != c.isLimit {
+			t.Errorf("%s leaves %d: %t", c.failure.Rule, left, isLimit)
+		}
+	}
+}
