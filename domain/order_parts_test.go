@@ -63,3 +63,17 @@ func TestRetryIsKnownByTheNumberAsAsked(t *testing.T) {
 	after, _ := AppendSaid(nil, RequestPayout{PayoutTerms: PayoutTerms{OrderNo: "main"}, AskedOrderNo: "part"}, "")
 	expect(t, "fingerprint", after, before)
 }
+
+func TestOrderHasAtMost500Parts(t *testing.T) {
+	t.Parallel()
+	var parts []string
+	for i := range 501 {
+		parts = append(parts, itoa(i))
+	}
+	for n, valid := range map[int]bool{500: true, 501: false} {
+		o := &OrderFacts{ID: "main", Parts: Several(parts[:n])}
+		if err := o.checkParts(); (err == nil) != valid {
+			t.Errorf("%d parts: %v", n, err)
+		}
+	}
+}
