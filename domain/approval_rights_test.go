@@ -95,3 +95,15 @@ func TestCodeIsNoApprovalIfTheRequestNeededOne(t *testing.T) {
 		t.Errorf("the code leads to %#v", events)
 	}
 }
+
+func TestAdministratorIsASecondPersonForAnAgent(t *testing.T) {
+	t.Parallel()
+	w := newChainWorld(t, overMaximum())
+	w.agent("ivy", SetQuota{PerPayout: yuan(50)})
+	for by, want := range map[Actor]bool{byOwner: true, byAgent("ivy"): false} {
+		meta := w.meta(byPlatform, "approval")
+		if _, same := w.m.sameAsRequester(&Payout{No: "p", By: by, Challenge: &Challenge{}}, &meta, AdministratorShared); same != want {
+			t.Errorf("a request of %s counts as the administrator's own: %t", by, same)
+		}
+	}
+}
