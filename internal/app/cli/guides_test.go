@@ -21,6 +21,7 @@ const guidesRoot = "../../.."
 
 // guideRunners run the shell commands of each page, on the ledger that docs/command-line.md leaves behind.
 var guideRunners = map[string]func(*tutorialShell, []string){
+	"CHANGELOG.md":             checkUpgradeQueries,
 	"docs/command-line.md":     checkStartGuide,
 	"docs/analysts.md":         runGuide,
 	"docs/audit.md":            runAuditGuide,
