@@ -42,8 +42,9 @@ FROM ?= 1
 PAYOUTS ?= 100000
 RELEASE ?= 80104b7c
 ROUNDS ?= 5
+VULNDB ?= https://vuln.go.dev
 
-.PHONY: help build build-pgo profile demo test test-all test-long test-race test-nodes test-s3 test-interop vet race lint analyze compat fuzz sim swarm torture planted bench bench-compare growth screenshots release deployed clean skipped kurrent-test
+.PHONY: help build build-pgo profile demo test test-all test-long test-race test-nodes test-s3 test-interop vet race lint analyze vuln compat fuzz sim swarm torture planted bench bench-compare growth screenshots release deployed clean skipped kurrent-test
 
 ## help: list the targets
 help:
@@ -135,6 +136,11 @@ lint: analyze
 analyze: vet
 	@test -z "$$($(TOOL) gofumpt -l . | tee /dev/stderr)" || { echo "not formatted: run $(TOOL) gofumpt -w ."; exit 1; }
 	GOGC=200 $(TOOL) staticcheck -tags long ./...
+
+# It downloads Go's advisories, so .ci/run leaves it out. VULNDB=file:///DIR reads a local copy.
+## vuln: check the binary's dependencies for known vulnerabilities
+vuln: build
+	$(GO) run golang.org/x/vuln/cmd/govulncheck@v1.11.0 -db $(VULNDB) -mode binary bin/amends
 
 ## compat: check that programs written against the releases still work
 compat:
