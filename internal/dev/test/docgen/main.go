@@ -110,6 +110,13 @@ func writeIndex(_ *input, pages map[string][]byte) error {
 	p.line("- [Log segment format](segment-format.md)")
 	p.line("- [Payout outcomes](outcomes.md): the effect of each kind of evidence in each state")
 	p.line("- [Input files](files.md): formats for orders, payouts and statements")
+	p.line("- [Accounting](accounting.md): categories, the bank reconciliation, the chart of accounts and the funds check")
+	p.line("- [Figures](figures.md): the definitions behind reports and totals")
+	p.line("- [Order numbers](order-numbers.md): sub-orders, tracking numbers and typed numbers")
+	p.line("- [Connection rules](connections.md): saving, going live, retries and outages")
+	p.line("- [Event stream rules](event-stream.md): positions, and a NATS server of your own")
+	p.line("- [Backup rules](backups.md) and [recovery rules](recovery.md)")
+	p.line("- [Data of earlier releases](earlier-releases.md)")
 	pages["README.md"] = p.Bytes()
 	return nil
 }
