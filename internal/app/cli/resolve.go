@@ -22,11 +22,11 @@ func (a *app) payoutsResolve() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "resolve PAYOUT paid|failed|returned|not_returned", Short: "Record a payout's outcome manually", Args: cobra.ExactArgs(2),
 		Long: "Record a payout's outcome with its evidence: paid, failed, or returned if the money went out and came back.\n" +
-			"The provider is queried first, and an outcome that contradicts it is refused. Failed cancels a transfer that\n" +
+			"The provider is queried first, and an outcome that it disproves is refused. Failed cancels a transfer that\n" +
 			"the customer could still confirm, and returns the money to the wallet. Paid after failed, cancelled or\n" +
 			"expired debits the wallet again and opens a break; failed after paid is refused. Paid for a number that\n" +
 			"only an open break knows books the payment as a payout that a restore lost.\n" +
-			"not_returned takes back a return that never happened, so that the payout is paid again.\n" +
+			"not_returned takes back a return that never happened, so that the payout counts as paid; no money is sent.\n" +
 			"A statement resolves many payouts at once: amends statement import.",
 	}
 	f := cmd.Flags()
