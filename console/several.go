@@ -72,6 +72,7 @@ type severalView struct {
 
 	NotOnOrder int // good rows whose account is not the order's
 	Approvals  int // good rows that need approval
+	OnUnpaid   int // good rows that leave a payout of their order unpaid
 }
 
 // severalView is the page with the table that was submitted, if any.
@@ -111,7 +112,12 @@ func newJudgedRow(q *types.BatchRequest, answer types.BatchRow) judgedRow {
 	return judgedRow{BatchRow: answer, OrderNo: q.OrderNo, Reason: q.Reason, Money: q.Money, Doubtful: doubtfulCard(q.Payee)}
 }
 
-func (r *judgedRow) notOnOrder() bool { return domain.PayeeOrigin(r.PayeeOrigin).NotOnOrder() }
+// UnpaidPayouts lists the payouts of the row's order that it leaves unpaid.
+func (r judgedRow) UnpaidPayouts() string { return strings.Join(domain.Each(r.Unpaid), ", ") }
+
+func (r judgedRow) hasWarning() bool { return r.Doubtful || r.Unpaid != nil }
+
+func (r judgedRow) notOnOrder() bool { return domain.PayeeOrigin(r.PayeeOrigin).NotOnOrder() }
 
 // given is the table of the form: a file goes before what was pasted.
 func (s *severalView) given(v *visit) (table []byte, pasted bool, err error) {
@@ -178,6 +184,9 @@ func (s *severalView) judge(v *visit, t *tableRows) error {
 		if row.NeedsApproval {
 			s.Approvals++
 		}
+		if row.Unpaid != nil {
+			s.OnUnpaid++
+		}
 		if row.notOnOrder() || row.NeedsApproval || row.RefundOpen {
 			marked = append(marked, row)
 		} else {
@@ -185,8 +194,8 @@ func (s *severalView) judge(v *visit, t *tableRows) error {
 		}
 	}
 	taken = append(marked, taken...)
-	doubtful := slices.DeleteFunc(slices.Clone(taken), func(r judgedRow) bool { return !r.Doubtful })
-	taken = append(doubtful, slices.DeleteFunc(taken, func(r judgedRow) bool { return r.Doubtful })...)
+	warned := slices.DeleteFunc(slices.Clone(taken), func(r judgedRow) bool { return !r.hasWarning() })
+	taken = append(warned, slices.DeleteFunc(taken, judgedRow.hasWarning)...)
 	s.MoreBad = max(len(refused)-rowsShown, 0)
 	s.Rows = refused[:len(refused)-s.MoreBad]
 	s.More = max(len(taken)-(rowsShown-len(s.Rows)), 0)

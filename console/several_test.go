@@ -91,3 +91,21 @@ func TestChosenFileKeepsWhatItReplaces(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
+
+func TestBatchPreviewNamesAnUnpaidPayout(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	no := s.returned("o1", "15.00", "quality")
+	for row, named := range map[string]bool{"o1,14,shipping": true, "o1,15,quality": false, "o2,14,shipping": false} {
+		preview := s.upToDate(apitest.Agent).act(Root+"/several", "judge", "table", row)
+		preview.has(t, `value="ask"`)
+		if strings.Contains(preview.html, no) != named {
+			t.Errorf("%s: named is not %t", row, named)
+		}
+	}
+	declared := types.PayoutRequest{OrderNo: "o1", Money: apitest.CNY("14.00"), Reason: "shipping", AdditionalTo: &[]string{no}}
+	rows, err := s.As(apitest.Agent).Merchant("m1").CheckBatch(t.Context(), []types.BatchRequest{{PayoutRequest: declared}})
+	if err != nil || rows[0].Problem != nil || rows[0].Unpaid != nil {
+		t.Errorf("%+v, %v", rows, err)
+	}
+}

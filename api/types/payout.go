@@ -237,6 +237,8 @@ type BatchRow struct {
 
 	NeedsApproval bool `json:"needs_approval,omitempty" doc:"Whether the payout would wait for an approval, before or after its code. Dry runs only"`
 	RefundOpen    bool `json:"refund_open,omitempty" doc:"Whether a refund of the order is in progress"`
+
+	Unpaid *[]string `json:"unpaid,omitempty" doc:"The order's unpaid payouts that additional_to does not name, if the row replaces no payout. They would stay unpaid. Dry runs only" maxItems:"100"`
 }
 
 // Deed is what a command about a payout may need.

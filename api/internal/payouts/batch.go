@@ -137,9 +137,13 @@ func (s *Handlers) batchAnswer(ctx context.Context, c *route.Call, key string, b
 	b.rows = slices.Grow(b.rows, n)[:n]
 	s.readBatch(ctx, c, key, body, b)
 	var results, codes []ledger.Result
+	var unpaid unpaidByOrder
 	if dry {
 		var err error
 		if results, err = s.Ledger.CheckBatch(ctx, c.Merchant, b.requests); err != nil {
+			return err
+		}
+		if unpaid, err = s.findUnpaid(ctx, c.Merchant); err != nil {
 			return err
 		}
 	} else {
@@ -156,7 +160,7 @@ func (s *Handlers) batchAnswer(ctx context.Context, c *route.Call, key string, b
 			b.out = append(appendJSON(b.out, types.BatchRow{Row: i + 1, Problem: &p.Problem}), '\n')
 			continue
 		}
-		b.out = s.appendRow(ctx, b.out, c, i+1, &b.requests[next], &results[next], waiting, dry)
+		b.out = s.appendRow(ctx, b.out, c, i+1, &b.requests[next], &results[next], waiting, unpaid, dry)
 		next++
 	}
 	return nil
@@ -251,7 +255,7 @@ func (s *Handlers) issueTogether(ctx context.Context, c *route.Call, rows []batc
 }
 
 // appendRow appends the answer to a row that the ledger was asked for.
-func (s *Handlers) appendRow(ctx context.Context, b []byte, c *route.Call, row int, r *ledger.Request, ans *ledger.Result, waiting map[string]codeOf, dry bool) []byte {
+func (s *Handlers) appendRow(ctx context.Context, b []byte, c *route.Call, row int, r *ledger.Request, ans *ledger.Result, waiting map[string]codeOf, unpaid unpaidByOrder, dry bool) []byte {
 	answer := types.BatchRow{Row: row}
 	if ans.Err != nil {
 		answer.Problem = &s.Failed(ctx, c, ans.Err).Problem
@@ -278,6 +282,9 @@ func (s *Handlers) appendRow(ctx context.Context, b []byte, c *route.Call, row i
 	if code, ok := waiting[answer.PayoutNo]; ok {
 		answer.Challenge, answer.Unsent = code.challenge, code.unsent
 		answer.Position = max(answer.Position, int64(code.position))
+		return append(appendJSON(b, answer), '\n')
+	}
+	if answer.Unpaid = unpaid.unnamedBy(receipt.Events); answer.Unpaid != nil {
 		return append(appendJSON(b, answer), '\n')
 	}
 	return appendTaken(b, &answer)

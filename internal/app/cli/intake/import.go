@@ -39,6 +39,7 @@ type rowResult struct {
 	DryRun    bool              `json:"dry_run,omitempty"`
 	Approval  bool              `json:"needs_approval,omitempty"`
 	Refund    bool              `json:"refund_open,omitempty"`
+	Unpaid    []string          `json:"unpaid,omitempty"`
 	unsent    error             // why no code is on its way
 	safeAgain bool              // a fault that the same key makes safe to try again
 }
