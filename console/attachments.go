@@ -2,6 +2,7 @@ package console
 
 import (
 	"io"
+	"net/http"
 	"net/url"
 	"slices"
 	"strconv"
@@ -96,4 +97,23 @@ func (v *visit) actOnAttachments(no, dispute string) (any, error) {
 		return nil, err
 	}
 	return v.goTo(v.URL.Path)
+}
+
+// picturesOfReplaced returns the photos of the payouts that a payout replaces, as far as the user may
+// see them. Nobody attaches those again.
+func (v *visit) picturesOfReplaced(p *types.Payout) (all []attachmentRow, _ error) {
+	for _, member := range domain.Each(p.Chain) {
+		if member.PayoutNo == p.PayoutNo {
+			break
+		}
+		files, err := v.attachments(member.PayoutNo, "", false)
+		if status := statusOf(err); status == http.StatusForbidden || status == http.StatusNotFound {
+			continue
+		}
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, files.Pictures()...)
+	}
+	return all, nil
 }

@@ -24,6 +24,11 @@ var payPage = page{
 	actions: []string{"ask", "check"},
 	get: func(v *visit) (any, error) {
 		view := v.payView()
+		if v.wentBack() && view.Photos != nil {
+			if err := view.Photos.read(v); err != nil {
+				return nil, err
+			}
+		}
 		if err := view.prepare(v); !errors.Is(err, errNoOrder) {
 			return view, err
 		}
@@ -157,6 +162,7 @@ type payView struct {
 	Choice *accountChoice // nil unless a replacement needs one
 
 	Failure     string      // why the payout ended that the form was filled in from
+	LostReason  string      // the label of the form's reason, if the order can no longer be paid for it
 	NoClaimPage bool        // the shop pays by claim link, but none can be issued
 	Sent        bool        // the form was submitted, so it stays even if no payout is possible now
 	Closed      *problemBox // why the merchant cannot pay at all
@@ -247,7 +253,7 @@ func (p *payView) prepare(v *visit) error {
 		return err
 	}
 	if p.Room.OnlyReason != "" {
-		p.offerOnly(p.Room.OnlyReason)
+		p.offerOnly(v, p.Room.OnlyReason)
 	}
 	p.MayMark = !p.InPanel && order.Customer != "" && !isErased(order.Customer) && v.open(&marksPage)
 	p.NoClaimPage = p.Room.NeedsPayee && !p.Room.NoRail && (order.Payee == "" || p.Room.PayeeAbsent) && v.deciding.PayeeSource == domain.PayeeSourceClaim

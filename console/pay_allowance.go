@@ -45,11 +45,14 @@ func isRefunded(obstacles []types.Failure) bool {
 	})
 }
 
-// offerOnly leaves one reason in the form, and selects it. A form that was sent keeps its reason,
-// so that a refund in the meantime leads to a refusal and not to a payout for something else.
-func (p *payView) offerOnly(reason string) {
+// offerOnly leaves one reason in the form. It selects it only if the form has none, so that a refund
+// never turns a sent form or Pay again into a payout for something else.
+func (p *payView) offerOnly(v *visit, reason string) {
 	p.Reasons = slices.DeleteFunc(p.Reasons, func(o reasonOption) bool { return o.Code != reason })
-	if !p.Sent {
+	switch {
+	case p.Reason == "" && !p.Sent:
 		p.Reason = reason
+	case p.Reason != "" && p.Reason != reason:
+		p.LostReason = v.reason(p.Reason)
 	}
 }

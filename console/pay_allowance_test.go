@@ -89,3 +89,16 @@ func TestToDoOffersNoApprovalOnARefundedOrder(t *testing.T) {
 		t.Error("Approve is offered after the refund")
 	}
 }
+
+func TestPayAgainDoesNotSelectAnotherReason(t *testing.T) {
+	t.Parallel()
+	s := &formSite{site: newSite(t)}
+	s.publish(func(p *domain.Policy) { *p = defaults.Policy("CNY") })
+	no := s.returned("o1", "15.00", domain.ReasonQuality)
+	s.must(nil, s.platform().PutOrder(t.Context(), "o1", types.OrderFacts{State: "refunded", Customer: "buyer-o1", Total: apitest.CNY("300.00")}))
+	amy, selected := s.upToDate(apitest.Agent), `value="return_shipping" required checked`
+	again := amy.get(payAgainAddress("o1", no))
+	again.has(t, `id="lost-reason"`, `value="return_shipping"`)
+	again.lacks(t, selected)
+	amy.get(Root+"/pay?order=o1").has(t, selected)
+}

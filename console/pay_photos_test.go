@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/amends-ledger/amends/api/apitest"
+	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 )
 
@@ -56,4 +57,27 @@ func TestPhotoSurvivesTheConfirmation(t *testing.T) {
 	record := amy.confirmed(amy.payWithPhoto("5", pngFile(1)))
 	record.has(t, `data-kind="upload"`, "broken lid.png")
 	record.lacks(t, `id="photos-failed"`)
+}
+
+func TestPhotoSurvivesGoingBack(t *testing.T) {
+	t.Parallel()
+	s := newFormSite(t, openShop)
+	s.refusal.Store(nil)
+	amy := s.session(apitest.Agent)
+	kept := attribute(readDocument(t, amy.payWithPhoto("5", pngFile(1))).find("name", keptPhotoField), "value")
+	form := amy.post(Root+"/pay", confirmField, goBack, "do", "ask", "order", "o1", "amount", "5", "reason", "quality", keptPhotoField, kept)
+	amy.confirmed(amy.pressOn(form, "ask", "amount", "6")).has(t, `data-kind="upload"`, "broken lid.png")
+}
+
+func TestApproverSeesThePhotoOfTheReplacedPayout(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	first := s.returned("o1", "5.00", "quality")
+	(&formSite{site: s}).must(s.As(apitest.Agent).Merchant("m1").Attach(t.Context(), first, types.AttachmentUpload{Name: "broken lid.png", Content: pngFile(1)}))
+	s.send(types.PayoutRequest{OrderNo: "o1", Money: apitest.CNY("150.00"), Reason: "quality", Replaces: first}, "AWAITING_APPROVAL")
+	for _, address := range []string{todoAddress} {
+		if readDocument(t, s.upToDate(apitest.Owner).get(address)).find("alt", "broken lid.png") == nil {
+			t.Errorf("%s has no picture", address)
+		}
+	}
 }

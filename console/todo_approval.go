@@ -18,17 +18,32 @@ func (v *visit) completeApprovals(rows []taskRow) error {
 			continue
 		}
 		shown++
-		if row.Attachments == 0 {
-			continue
+		if err := row.addPictures(v); err != nil {
+			return err
 		}
-		files, err := v.attachments(row.PayoutNo, "", false)
+	}
+	return nil
+}
+
+func (r *taskRow) addPictures(v *visit) error {
+	if r.Attachments > 0 {
+		files, err := v.attachments(r.PayoutNo, "", false)
 		if err != nil {
 			return err
 		}
-		row.Pictures = files.Pictures()
-		row.Attachments -= len(row.Pictures)
+		r.Pictures = files.Pictures()
+		r.Attachments -= len(r.Pictures)
 	}
-	return nil
+	if r.Replaces == "" {
+		return nil
+	}
+	p, err := v.merchant.Payout(v.Context(), r.PayoutNo)
+	if err != nil {
+		return err
+	}
+	earlier, err := v.picturesOfReplaced(&p)
+	r.Pictures = append(r.Pictures, earlier...)
+	return err
 }
 
 // decideInList approves or rejects the payout of a row, and returns where to go on.
