@@ -55,13 +55,8 @@ func showSearch(v *visit) (any, error) {
 	if err != nil {
 		return view, err
 	}
-	view.Head, view.Pager, view.Payouts = v.payoutsHead(found.Totals), v.newPager(found.Next), v.recordRows(found.Payouts)
-	for i := range view.Payouts {
-		if row := &view.Payouts[i]; everywhere {
-			row.Href += "?merchant=" + url.QueryEscape(row.Merchant)
-			row.Shop, row.Asked = view.atMerchant(v, row.Merchant, row.RequestedAt)
-		}
-	}
+	view.Pager = v.newPager(found.Next)
+	view.setPayouts(v, &found, everywhere)
 	if len(view.Payouts) == 1 && strings.EqualFold(view.Payouts[0].PayoutNo, view.Query) {
 		return redirect(view.Payouts[0].Href), nil
 	}
@@ -74,7 +69,35 @@ func showSearch(v *visit) (any, error) {
 	if !everywhere {
 		view.Elsewhere = v.ordersElsewhere(view.Query, "elsewhere.open", orderAddress)
 	}
-	return view, view.addOrders(v, scope, everywhere)
+	if err := view.addOrders(v, scope, everywhere); err != nil {
+		return view, err
+	}
+	return view, view.addPayoutsOfOrder(v, everywhere)
+}
+
+func (s *searchView) setPayouts(v *visit, found *types.Payouts, everywhere bool) {
+	s.Head, s.Payouts = v.payoutsHead(found.Totals), v.recordRows(found.Payouts)
+	for i := range s.Payouts {
+		if row := &s.Payouts[i]; everywhere {
+			row.Href += "?merchant=" + url.QueryEscape(row.Merchant)
+			row.Shop, row.Asked = s.atMerchant(v, row.Merchant, row.RequestedAt)
+		}
+	}
+}
+
+// addPayoutsOfOrder lists the newest payouts of the one order that was found by a value which payouts
+// do not have, such as a tracking number or the end of its number.
+func (s *searchView) addPayoutsOfOrder(v *visit, everywhere bool) error {
+	if len(s.Payouts) > 0 || len(s.Orders) != 1 || s.Orders[0].OrderNo == s.Query {
+		return nil
+	}
+	order := &s.Orders[0]
+	merchant := v.api.Merchant(cmp.Or(order.Merchant, v.merchant.ID()))
+	found, err := merchant.PayoutsPage(v.Context(), client.PayoutFilter{OrderNo: order.OrderNo, Totals: true}, client.Page{Limit: recordsShown})
+	if err == nil {
+		s.setPayouts(v, &found, everywhere)
+	}
+	return err
 }
 
 // customerFound returns the address of a customer's payouts, if a search found those of one merchant

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/amends-ledger/amends/api/apitest"
+	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 )
@@ -60,5 +61,18 @@ func TestSearch(t *testing.T) {
 	}
 	if got := fieldErrorOf(t, agent.get("/console/search?q="+strings.Repeat("9", maxQuery+1)), "q"); got == "" {
 		t.Error("a query that is too long has no error")
+	}
+}
+
+func TestSearchByTrackingNumberListsThePayouts(t *testing.T) {
+	t.Parallel()
+	s := &formSite{site: newSite(t)}
+	order := types.OrderFacts{State: "completed", Customer: "lily", Total: apitest.CNY("80.00"), TrackingNumbers: &[]string{"773100000001"}}
+	s.must(nil, s.platform().PutOrder(t.Context(), "2026120100458812", order))
+	no := s.pay("2026120100458812", "4.00")
+	for _, query := range []string{"773100000001", "458812"} {
+		for _, b := range []*browser{s.upToDate(apitest.Agent), s.upToDate(apitest.Platform)} {
+			b.get(Root+"/search?q="+query).has(t, `id="payouts"`, payoutAddress(no))
+		}
 	}
 }
