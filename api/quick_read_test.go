@@ -30,6 +30,7 @@ func humaReads(s *Server, body []byte, row bool) (any, error) {
 	if row {
 		into, schema = &types.BatchRequest{}, s.router.Schema(types.BatchRequest{})
 	}
+	route.ExactNames(v)
 	res := &huma.ValidateResult{}
 	huma.Validate(s.OpenAPI().Components.Schemas, schema, huma.NewPathBuffer(nil, 0), huma.ModeWriteToServer, v, res)
 	if len(res.Errors) > 0 {

@@ -20,12 +20,13 @@ func (s *Handlers) readResponse(body []byte, orderNo string) (*types.OrderPut, e
 	if err := route.StrictJSON(body, &untyped); err != nil {
 		return nil, &shop.Error{Cause: "invalid JSON: " + err.Error()}
 	}
+	route.ExactNames(untyped)
 	var checked huma.ValidateResult
 	path := huma.NewPathBuffer(nil, 0)
 	path.Push("body")
 	huma.Validate(s.router.OpenAPI().Components.Schemas, s.orderSchema, path, huma.ModeWriteToServer, untyped, &checked)
 	if len(checked.Errors) > 0 {
-		return nil, &shop.Error{Cause: mistakeIn(route.FromHuma(http.StatusBadRequest, route.InvalidRequest, checked.Errors...).(*route.Problem))}
+		return nil, &shop.Error{Cause: mistakeIn(route.FromHuma(http.StatusBadRequest, route.InvalidRequest, checked.Errors...))}
 	}
 	var order types.OrderPut
 	switch err := route.StrictJSON(body, &order); {

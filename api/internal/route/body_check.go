@@ -20,7 +20,8 @@ const (
 )
 
 // withBodyCheck validates a large JSON body before huma decodes it into maps, which can take a
-// hundred times its size. On routes for bulk data, this replaces huma's validation.
+// hundred times its size. On routes for bulk data, this replaces huma's validation. Small bodies
+// are checked too if an embedding program's error type would swallow what huma finds.
 func (s *Router) withBodyCheck(api huma.API, op huma.Operation) huma.Operation {
 	bulk := op.MaxBodyBytes > maxBody
 	op.SkipValidateBody = op.SkipValidateBody || bulk
@@ -36,14 +37,15 @@ func (s *Router) withBodyCheck(api huma.API, op huma.Operation) huma.Operation {
 			s.HoldBody(w, r, op.MaxBodyBytes)
 		}
 		body := HeldBody(r, op.MaxBodyBytes)
-		if (len(body) > smallBody || bulk && len(body) > 0) && s.IsJSON(r.Header.Get("Content-Type")) {
+		checked := len(body) > smallBody || bulk || s.checksAllBodies
+		if checked && len(body) > 0 && s.IsJSON(r.Header.Get("Content-Type")) {
 			if p := CheckJSON(api.OpenAPI().Components.Schemas, declared.Content["application/json"].Schema, body); p != nil {
-				_ = huma.WriteErr(api, hc, p.Status, "", p) // fails only if the caller has left
+				writeProblem(hc, p)
 				return
 			}
 		}
 		next(hc)
-	})
+	}, withProblems)
 	return op
 }
 
@@ -74,7 +76,7 @@ func CheckJSON(registry huma.Registry, schema *huma.Schema, text []byte) *Proble
 	c := jsonCheck{registry: registry, rest: text, path: huma.NewPathBuffer(make([]byte, 0, 256), 0)}
 	c.path.Push("body")
 	if c.value(schema); len(c.found.Errors) > 0 {
-		return FromHuma(http.StatusBadRequest, InvalidRequest, c.found.Errors...).(*Problem)
+		return FromHuma(http.StatusBadRequest, InvalidRequest, c.found.Errors...)
 	}
 	if err := UniqueMembers(text); err != nil {
 		return BadRequest("body", err.Error())

@@ -18,10 +18,9 @@ import (
 
 // A bulk route, which CheckJSON alone validates, gives the same value or the same problem as huma.
 func TestBulkBody(t *testing.T) {
-	humaErrors()
 	mux := http.NewServeMux()
 	api := humago.New(mux, config("test"))
-	huma.Register(api, huma.Operation{OperationID: "plain", Method: http.MethodPost, Path: "/plain"},
+	huma.Register(api, huma.Operation{OperationID: "plain", Method: http.MethodPost, Path: "/plain", Middlewares: huma.Middlewares{withProblems}},
 		func(_ context.Context, in *struct{ Body types.OrdersPut }) (*Body[types.OrdersPut], error) {
 			return OK(in.Body), nil
 		})
@@ -79,7 +78,7 @@ func TestBulkBody(t *testing.T) {
 
 // Not parallel: it counts the allocations of the process.
 func TestRejectingCostsLittleMemory(t *testing.T) {
-	registry := huma.NewMapRegistry(SchemaPrefix, huma.DefaultSchemaNamer)
+	registry := newSchemas()
 	list := func(item string, n int) string { return "[" + strings.Repeat(item+",", n) + "{}]" }
 	const many = 100_000
 	for _, c := range []struct {

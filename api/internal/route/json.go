@@ -33,6 +33,12 @@ func StrictJSON(data []byte, v any) error {
 	return errors.New("unexpected end of JSON input")
 }
 
+func writeJSON(w io.Writer, v any) error {
+	enc := json.NewEncoder(w)
+	enc.SetEscapeHTML(false)
+	return enc.Encode(v)
+}
+
 func readJSON(data []byte, v any) error {
 	if _, untyped := v.(*any); untyped { // the first of two passes: its value is checked against the schema
 		if err := UniqueMembers(data); err != nil {

@@ -2,7 +2,6 @@ package route
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
@@ -37,7 +36,7 @@ type Problem struct {
 func (p *Problem) GetStatus() int { return p.Status }
 
 // ContentType implements huma.ContentTypeFilter.
-func (p *Problem) ContentType(string) string { return "application/problem+json" }
+func (p *Problem) ContentType(string) string { return problemJSON }
 
 // GetHeaders implements huma.HeadersError.
 func (p *Problem) GetHeaders() http.Header {
@@ -75,12 +74,7 @@ func (p *Problem) Retry(afterSeconds int) *Problem {
 // FromHuma makes problems of what huma finds wrong with a request. Its status for a
 // body that does not fit is 422; here that status is for requests that were
 // understood and are refused.
-func FromHuma(status int, message string, errs ...error) huma.StatusError {
-	if len(errs) == 1 {
-		if p, ok := errors.AsType[*Problem](errs[0]); ok {
-			return p
-		}
-	}
+func FromHuma(status int, message string, errs ...error) *Problem {
 	if n := len(errs); n > 0 && strings.HasPrefix(mistakeOf(errs[n-1]).Message, huma.ErrUnknownContentType.Error()) {
 		status = http.StatusUnsupportedMediaType // huma does not notice it with SkipValidateBody
 	}
@@ -126,7 +120,7 @@ const mistakesTold = 50
 // a member too many is the object around it.
 func mistakeOf(err error) types.Mistake {
 	if d, ok := err.(huma.ErrorDetailer); ok {
-		return types.Mistake{Location: d.ErrorDetail().Location, Message: wanted(d.ErrorDetail())}
+		return types.Mistake{Location: strings.ReplaceAll(d.ErrorDetail().Location, inexact, ""), Message: wanted(d.ErrorDetail())}
 	}
 	return types.Mistake{Message: err.Error()}
 }
@@ -224,15 +218,13 @@ func (p *Problem) ServeHTTP(w http.ResponseWriter, _ *http.Request) { p.Write(w)
 
 // Write sends a problem outside huma.
 func (p *Problem) Write(w http.ResponseWriter) {
-	w.Header().Set("Content-Type", "application/problem+json")
+	w.Header().Set("Content-Type", problemJSON)
 	p.headers(w.Header().Set)
 	if p.RequestID == "" {
 		p.RequestID = w.Header().Get(RequestHeader)
 	}
 	w.WriteHeader(p.Status)
-	enc := json.NewEncoder(w)
-	enc.SetEscapeHTML(false)   // as huma does
-	_ = enc.Encode(&p.Problem) // who is gone needs no answer
+	_ = writeJSON(w, &p.Problem) // fails only if the caller has left
 }
 
 // headers sets what goes with a problem.

@@ -25,7 +25,7 @@ func TestManyMistakes(t *testing.T) {
 	for i := range errs {
 		errs[i] = &huma.ErrorDetail{Message: "unexpected property", Location: "body.x", Value: unprintable{t}}
 	}
-	p := FromHuma(422, "validation failed", errs...).(*Problem)
+	p := FromHuma(422, "validation failed", errs...)
 	if n := len(p.Errors); n != mistakesTold+1 {
 		t.Fatalf("%d mistakes are told, not %d and how many more there are", n, mistakesTold)
 	}

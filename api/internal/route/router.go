@@ -4,7 +4,6 @@ package route
 
 import (
 	"context"
-	"errors"
 	"net/http"
 	"reflect"
 	"strconv"
@@ -61,13 +60,15 @@ type Router struct {
 	streams map[string]bool // such as "GET /v1/events": responses that must not be buffered
 	locks   pathLocks
 	seconds *prometheus.HistogramVec
+
+	checksAllBodies bool // see withBodyCheck
 }
 
 // New returns a Router without routes.
 func New(o Options) *Router {
-	humaErrors()
 	s := &Router{
 		Options: o, BodyTimeout: bodyTimeout, mux: http.NewServeMux(), streams: map[string]bool{}, locks: newPathLocks(), seconds: requestSeconds(o.Metrics),
+		checksAllBodies: !humaKeepsMistakes(),
 	}
 	s.api = huma.NewAPI(config(o.Version), humago.NewAdapter(s, ""))
 	s.mux.HandleFunc("/", s.elsewhere)
@@ -145,7 +146,7 @@ func (s *Router) withAdmission(op huma.Operation, input reflect.Type) huma.Opera
 		c, p := s.Enter(r, entry, hc.Param("merchant"), !stream, hold)
 		if p != nil {
 			p.headers(hc.SetHeader)
-			_ = huma.WriteErr(s.api, hc, p.Status, "", p) // who is gone needs no answer
+			writeProblem(hc, p)
 			return
 		}
 		defer c.Leave()
@@ -189,23 +190,8 @@ func requestSeconds(r prometheus.Registerer) *prometheus.HistogramVec {
 	return h
 }
 
-// humaErrors makes huma answer with our problems, and tell names of members from
-// others that differ in case: else "Reason" beside "reason" would be a doubled member
-// that nobody sees. They are variables of that package, so they are set once for the
-// process.
-var humaErrors = sync.OnceFunc(func() {
-	huma.NewError, huma.ValidateStrictCasing, huma.DefaultArrayNullable = FromHuma, true, false
-	huma.NewErrorWithContext = func(hc huma.Context, status int, message string, errs ...error) huma.StatusError {
-		err := FromHuma(status, message, errs...)
-		if p, ok := errors.AsType[*Problem](err); ok && p.RequestID == "" {
-			p.RequestID = hc.Header(RequestHeader)
-		}
-		return err
-	}
-})
-
 func config(version string) huma.Config {
-	json := huma.Format{Marshal: huma.DefaultJSONFormat.Marshal, Unmarshal: StrictJSON}
+	json := huma.Format{Marshal: writeJSON, Unmarshal: readBody}
 	c := huma.Config{
 		OpenAPI: &huma.OpenAPI{
 			OpenAPI: "3.1.0",
@@ -217,17 +203,19 @@ func config(version string) huma.Config {
 					"A query parameter that takes a list accepts comma-separated values, repetition (status=PAID&status=FAILED), or both.",
 			},
 			Components: &huma.Components{
-				Schemas: huma.NewMapRegistry(SchemaPrefix, huma.DefaultSchemaNamer),
+				Schemas: newSchemas(),
 				SecuritySchemes: map[string]*huma.SecurityScheme{
 					"token": {Type: "http", Scheme: "bearer", BearerFormat: "JWT"},
 				},
 			},
-			Servers: []*huma.Server{{URL: "/"}},
+			Servers:        []*huma.Server{{URL: "/"}},
+			OnAddOperation: []huma.AddOpFunc{describeProblems},
 		},
 		OpenAPIPath:                  "/openapi",
 		Formats:                      map[string]huma.Format{"application/json": json, "json": json},
 		DefaultFormat:                "application/json",
 		RejectUnknownQueryParameters: true,
+		Transformers:                 []huma.Transformer{asProblem},
 	}
 	return c
 }
