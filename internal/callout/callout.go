@@ -47,7 +47,7 @@ func New(o Options) *http.Client {
 		o.Bytes = DefaultBytes
 	}
 	if o.Transport == nil {
-		o.Transport = http.DefaultTransport.(*http.Transport).Clone()
+		o.Transport = NewTransport()
 	}
 	return &http.Client{
 		Timeout:       o.Timeout,

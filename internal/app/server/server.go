@@ -25,6 +25,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/app/settings"
+	"github.com/amends-ledger/amends/internal/app/telemetry"
 	"github.com/amends-ledger/amends/internal/app/tune"
 	"github.com/amends-ledger/amends/internal/callout"
 	"github.com/amends-ledger/amends/internal/clock"
@@ -115,6 +116,7 @@ func Run(ctx context.Context, o Options) (err error) {
 	defer log.Close()
 	if !o.embedded() {
 		callout.SetLogger(slog.New(o.logHandler(log)))
+		telemetry.LogErrors()
 		go tune.Follow(ctx)
 		o.warn()
 	}

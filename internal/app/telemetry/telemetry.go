@@ -65,7 +65,6 @@ func New(ctx context.Context, o Options) (*Telemetry, error) {
 	if err != nil || processor == nil {
 		return t, err
 	}
-	otel.SetErrorHandler(otel.ErrorHandlerFunc(func(err error) { slog.Warn("tracing: spans dropped", "error", err) })) // of the whole process; there is no other
 	t.sampler = sdk.TraceIDRatioBased(o.Sample)
 	t.provider = sdk.NewTracerProvider(
 		sdk.WithSpanProcessor(processor), sdk.WithSampler(sdk.ParentBased(t.sampler)),
@@ -74,6 +73,12 @@ func New(ctx context.Context, o Options) (*Telemetry, error) {
 	t.tracer = t.provider.Tracer("github.com/amends-ledger/amends")
 	t.spans = newTable(remembered)
 	return t, nil
+}
+
+// LogErrors logs the spans that are dropped. OpenTelemetry has one error handler for the whole
+// process, so an embedded ledger leaves it alone.
+func LogErrors() {
+	otel.SetErrorHandler(otel.ErrorHandlerFunc(func(err error) { slog.Warn("tracing: spans dropped", "error", err) }))
 }
 
 // exportTimeout bounds one delivery to a collector.

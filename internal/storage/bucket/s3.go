@@ -66,7 +66,7 @@ func OpenGuarded(address string, env func(string) string, guard *callout.Guard) 
 	if err != nil {
 		return nil, err
 	}
-	transport := http.DefaultTransport.(*http.Transport).Clone()
+	transport := callout.NewTransport()
 	transport.ResponseHeaderTimeout, transport.DisableCompression = responseTimeout, true
 	if guard != nil { // a proxy would resolve the name itself
 		transport.Proxy, transport.DialContext = nil, (&net.Dialer{Timeout: responseTimeout, Control: guard.Control}).DialContext
