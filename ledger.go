@@ -13,6 +13,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/server"
 	"github.com/amends-ledger/amends/internal/app/settings"
@@ -32,6 +33,7 @@ type Options struct {
 	// ledger live for good: the sandbox never pays in its place again. Pay receives the account and
 	// the order number. With a method Accounts() []string, the rail gets only those kinds of account,
 	// which may be its own, such as "email". If it is a rails.Biller, its daily statements are imported.
+	// It reports late results and returns with [Ledger.ReportOutcome].
 	Rail rails.Rail
 	// SMS sends verification codes. It too ends their simulation for good.
 	SMS sms.Sender
@@ -53,6 +55,7 @@ type Options struct {
 // Ledger is an open ledger. Its methods may be called concurrently.
 type Ledger struct {
 	client  *client.Client
+	rail    string // the name of Options.Rail
 	door    http.Handler
 	service atomic.Pointer[server.Service] // replaced when new settings reopen the ledger
 
@@ -76,9 +79,10 @@ func Open(ctx context.Context, dir string, o Options) (*Ledger, error) {
 		return nil, err
 	}
 	l := &Ledger{stopped: make(chan struct{})}
-	l.client, err = client.New("http://localhost", client.Options{
-		Tokens: client.TokenFunc(l.token), Transport: &inprocess.Transport{Handler: l.Handler(), Log: slog.Default()},
-	})
+	if o.Rail != nil {
+		l.rail = o.Rail.Name()
+	}
+	l.client, err = l.newClient(domain.RolePlatform, "embedded")
 	if err != nil {
 		return nil, err
 	}
@@ -117,14 +121,19 @@ func (l *Ledger) run(o server.Options) {
 	}
 }
 
-// token fails once the ledger has stopped, so that the client does not retry.
-func (l *Ledger) token(context.Context) (string, error) {
-	select {
-	case <-l.stopped:
-		return "", errors.Join(errClosed, l.err)
-	default:
-		return l.service.Load().EmbeddedToken()
+// newClient calls the ledger in memory. Its token fails once the ledger has stopped, so that it does not retry.
+func (l *Ledger) newClient(role domain.Role, subject string) (*client.Client, error) {
+	token := func(context.Context) (string, error) {
+		select {
+		case <-l.stopped:
+			return "", errors.Join(errClosed, l.err)
+		default:
+			return l.service.Load().EmbeddedToken(role, subject)
+		}
 	}
+	return client.New("http://localhost", client.Options{
+		Tokens: client.TokenFunc(token), Transport: &inprocess.Transport{Handler: l.Handler(), Log: slog.Default()},
+	})
 }
 
 // Client calls the ledger in memory, with the rights and rate limits of a platform token. Use

@@ -42,13 +42,13 @@ func libraryVersion() string {
 	return "development"
 }
 
-// EmbeddedToken returns a platform token for the embedding program. With it the program is
+// EmbeddedToken returns a token for the embedding program. With it the program is
 // authorized like a remote one, and not like the operator at the data directory's socket. The token
 // never leaves the process, so it is not listed.
-func (s *Service) EmbeddedToken() (string, error) {
+func (s *Service) EmbeddedToken(role domain.Role, subject string) (string, error) {
 	const name = "embedded"
 	now := cmp.Or[clock.Clock](s.clock, clock.Real{}).Now().Truncate(time.Second)
-	return s.ring.Sign(identity.Principal{Role: domain.RolePlatform, Subject: name, TokenID: name, IssuedAt: now, ExpiresAt: now.Add(time.Hour)})
+	return s.ring.Sign(identity.Principal{Role: role, Subject: subject, TokenID: name, IssuedAt: now, ExpiresAt: now.Add(time.Hour)})
 }
 
 func (o *Options) embedded() bool { return o.Mount != nil }

@@ -55,7 +55,7 @@ func startShopping(t *testing.T, open node.Options) *shopping {
 
 func (c *connecting) platform() *client.Client {
 	s := c.service.Load()
-	return valueOf(client.New(s.Address, client.Options{Tokens: client.Token(valueOf(s.EmbeddedToken()))}))
+	return valueOf(client.New(s.Address, client.Options{Tokens: client.Token(valueOf(s.EmbeddedToken(domain.RolePlatform, "embedded")))}))
 }
 
 func (s *shopping) connect(want string, fields ...string) {

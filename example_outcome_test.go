@@ -1,0 +1,52 @@
+package amends_test
+
+import (
+	"context"
+	"fmt"
+	"os"
+
+	"github.com/amends-ledger/amends"
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/rails"
+)
+
+// slowBank accepts payments, and learns their results later.
+type slowBank struct{ accepted chan rails.Payment }
+
+func (slowBank) Name() string { return "slow-bank" }
+
+func (b slowBank) Pay(_ context.Context, p rails.Payment) (rails.Result, error) {
+	b.accepted <- p
+	return rails.Result{State: rails.Pending}, nil
+}
+
+func (slowBank) Query(context.Context, string) (rails.Result, error) {
+	return rails.Result{State: rails.Pending}, nil
+}
+
+func ExampleLedger_ReportOutcome() {
+	ctx, dir := context.Background(), must(os.MkdirTemp("", "amends"))
+	defer os.RemoveAll(dir)
+	bank, phone := slowBank{make(chan rails.Payment, 1)}, &provider{name: "phone", codes: make(chan string, 1)}
+	ledger := must(amends.Open(ctx, dir, amends.Options{Rail: bank, SMS: phone}))
+	defer ledger.Close()
+	shop, owner := ledger.Client().Merchant("m1"), client.As("owner")
+	must(shop.Put(ctx, types.MerchantPut{Profile: types.MerchantProfile{Zone: "Asia/Shanghai", Currency: "CNY"}, Owner: &types.Operator{ID: "boss", Phone: "13800138000"}}))
+	must(shop.Credit(ctx, types.Movement{Money: cny("500.00"), Reference: "bank-1"}))
+	must(shop.OpenService(ctx, "1.1", owner))
+	no := must(shop.RequestPayout(ctx, payoutOn(1), owner)).Value.PayoutNo
+	must(shop.Confirm(ctx, no, <-phone.codes, owner))
+	payment := <-bank.accepted
+
+	// The bank's messages, each of which arrives twice.
+	for _, outcome := range []string{"paid", "paid", "returned", "returned"} {
+		err := ledger.ReportOutcome(ctx, types.RailCallback{Reference: payment.Reference, Outcome: outcome, Money: cny("12.30"), RailID: "bank-77"})
+		fmt.Println(err, must(shop.AwaitPayout(ctx, no)).Status, must(shop.Get(ctx)).Available.Amount)
+	}
+	// Output:
+	// <nil> PAID 487.70
+	// <nil> PAID 487.70
+	// <nil> RETURNED 500.00
+	// <nil> RETURNED 500.00
+}

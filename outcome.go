@@ -1,0 +1,25 @@
+package amends
+
+import (
+	"context"
+	"errors"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+)
+
+// ReportOutcome records what Options.Rail has learned about a payment after Pay returned: that it was
+// paid, failed, or came back. Reference is that of the rails.Payment. A report may be repeated. One
+// whose amount or payee differs from the payment records no outcome, opens a break and is an error.
+func (l *Ledger) ReportOutcome(ctx context.Context, outcome types.RailCallback) error {
+	if l.rail == "" {
+		return errors.New("report outcome: the ledger was opened without Options.Rail")
+	}
+	asRail, err := l.newClient(domain.RoleProcessor, l.rail)
+	if err != nil {
+		return err
+	}
+	_, err = asRail.RailCallback(ctx, l.rail, outcome, client.WithKey(client.NewKey()))
+	return err
+}
