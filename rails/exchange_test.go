@@ -140,7 +140,7 @@ func TestPayoutStaysWithItsPayingAccount(t *testing.T) {
 	f.submitted.Source = "theirs"
 	f.expect(f.first(), "RecordUnknown !OTHER_ACCOUNT again")
 	f.submitted.Rail = "removed"
-	f.expect(f.first(), "RecordUnknown !NOT_CONNECTED again")
+	f.expect(f.first(), "!NOT_CONNECTED again")
 	equal(t, "troubled rails", strings.Join(f.d.Troubled(), " "), "bank removed")
 }
 

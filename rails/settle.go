@@ -93,12 +93,15 @@ func (j job) ask(ctx context.Context, e domain.PayoutSubmitted, w follow.Work) (
 		return outcome{then: j.askAgain(0)}, nil // as soon as the first time: the rail is busy, not away
 	case err != nil:
 		err = j.discreet(ctx, err)
-		if trouble := TroubleOf(err); trouble != nil {
+		trouble := TroubleOf(err)
+		if trouble != nil {
 			j.tell(rail, *trouble, false)
 		} else {
 			j.d.o.Log.Warn("rail: payout outcome unknown", "payout", j.payout, "rail", rail.Name(), "attempt", w.Attempt, "error", err)
 		}
-		if s.allRefused { // no order was sent
+		// A process without the rail has asked nobody, and leaves the payout to one that has it.
+		notHere := trouble != nil && trouble.Code == codeNotConnected
+		if s.allRefused || notHere { // no order was sent
 			return outcome{then: j.askAgain(w.Attempt)}, nil
 		}
 		return j.unknown(err.Error(), w), nil

@@ -122,6 +122,6 @@ func (a *app) begin(cmd *cobra.Command) error {
 	if err := settings.CheckViewsAddress(a.Views); err != nil {
 		return err
 	}
-	a.running = true
+	a.running, a.Reads = true, reads(cmd)
 	return a.chooseContext(cmd)
 }

@@ -113,6 +113,9 @@ type Options struct {
 	Watch  *telemetry.Telemetry // nil: nobody asks
 	NoRail bool                 // tests: as if the process died before the payout dispatcher did anything
 
+	// Inspects, with Idle, also opens the checkpoint signer, the sandbox's book and the limits on SMS. None writes to the log.
+	Inspects bool
+
 	// Rail and SMS are the providers of a program that embeds the ledger; nil for none.
 	Rail rails.Rail
 	SMS  sms.Sender
@@ -191,7 +194,7 @@ func Open(ctx context.Context, h datadir.Home, o Options) (*Node, error) {
 		Backup:    func() (backups.State, error) { return backups.ReadState(h) },
 		ClockHome: h,
 	}
-	if o.Idle {
+	if o.Idle && !o.Inspects {
 		p.Bank = nil
 		p.Checkpoints = func(ctx context.Context, store eventstore.Store, s datadir.Secrets) (*audit.Checkpoints, error) {
 			return nil, h.CompareLog(ctx, store, s)

@@ -100,7 +100,7 @@ type Node struct {
 
 	backlog backlog
 
-	serves       bool                // see Options.Serves
+	serves, idle bool                // see Options
 	startTail    eventstore.Position // the log's tail when the node was opened
 	otherViews   atomic.Bool         // the shared views may be those of another release
 	viewsStarted atomic.Bool         // see viewsStarting
@@ -119,7 +119,7 @@ func OpenAt(ctx context.Context, p Place) (_ *Node, err error) {
 	if p.Clock == nil {
 		p.Clock = clock.Real{}
 	}
-	m := &Node{Time: p.Clock, serves: p.Serves, failed: make(chan struct{}), Closing: Closers{patience: p.Patience}}
+	m := &Node{Time: p.Clock, serves: p.Serves, idle: p.Idle, failed: make(chan struct{}), Closing: Closers{patience: p.Patience}}
 	defer func() {
 		if err != nil {
 			err = errors.Join(err, m.Close())
@@ -263,6 +263,8 @@ func OpenAt(ctx context.Context, p Place) (_ *Node, err error) {
 			_, _ = m.Settings.Unapplied() // bars the sandbox before the dispatchers start
 			m.Start("settings watcher", func(ctx context.Context) error { return m.Settings.Run(ctx, m.Members != nil, p.Reopen) })
 		}
+	}
+	if !p.Idle || p.Inspects {
 		m.dispatch(p, codes)
 	}
 	return m, nil
@@ -292,6 +294,9 @@ func (m *Node) dispatch(p Place, codes *sms.Codes) {
 		texts.Sender = m.texter
 		_, texts.CountAll = m.texter.(sms.Listener)
 	}
+	if m.texter == nil && !p.Serves {
+		texts.Mine = m.advancing(texts.Mine)
+	}
 	texts.Sender = live.GuardedSender{Sender: texts.Sender, State: m.Live, Ledger: m.Ledger, CheckLog: m.guard.CheckLog}
 	if m.Vault != nil {
 		texts.Phones = m.Vault
@@ -308,6 +313,9 @@ func (m *Node) dispatch(p Place, codes *sms.Codes) {
 		pays.Rail, pays.Wrap = p.Watch.Rail(pays.Rail), p.Watch.Work("rails")
 	}
 	m.Sender = sms.NewDispatcher(tuned(texts, p.Tune.SMS))
+	if p.Idle { // a dry run asks it about the limits on SMS
+		return
+	}
 	m.Followers = append(m.Followers, Follower{"sms", m.Sender.Stats, ""})
 	m.Start("SMS dispatcher", m.AfterRecovery(m.Sender.Run))
 	if p.NoRail {

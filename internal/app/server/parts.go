@@ -242,6 +242,9 @@ func partsOf(m *node.Node, h datadir.Home, wall clock.Clock) api.Options {
 	if m.Sender != nil {
 		o.NextSend, o.SendVerdict = m.Sender.NextSend, m.Sender.SendVerdict
 		o.Due = func(ctx context.Context, merchant string) error {
+			if !m.Advances(merchant) {
+				return nil
+			}
 			_, err := timers.FireDue(ctx, m.Ledger, merchant, wall.Now())
 			return err
 		}

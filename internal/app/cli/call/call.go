@@ -38,6 +38,7 @@ type Call struct {
 	Flags    []string         // names of those on the command line
 	Settings *settings.Config // what they are, and where from
 
+	Reads  bool // the command appends nothing to the log, so the ledger is opened without dispatchers
 	Pours  bool // the verb sends events as fast as they can be decided
 	NoRail bool // payouts wait for a rail that is not there
 

@@ -45,7 +45,7 @@ type Session struct {
 // Needs is what a verb needs of a ledger.
 type Needs struct {
 	Views  []string // that it reads: one that has stopped is no matter to who does not read it
-	Acts   bool     // it gives commands: what is open goes on meanwhile
+	Acts   bool     // it needs all parts of a node; open payouts advance meanwhile, unless Call.Reads
 	Begins bool     // it may be the first verb of a ledger
 	Orders bool     // it asks about orders
 	Items  bool     // it shows the items of orders, but works without them
@@ -174,7 +174,7 @@ func (c *Call) dialHere(ctx context.Context, h datadir.Home, n Needs, fn func(co
 		return h.None(datadir.CreateLedger)
 	}
 	m, err := datadir.InTurn(ctx, func(ctx context.Context) (*node.Node, error) {
-		return node.Open(ctx, h, node.Options{Clock: c.Clock, Store: c.Engine(), Views: c.Views, NoRail: c.NoRail, ClaimURL: c.ClaimURL(), PublicURL: c.PublicURL(), BackupTo: c.BackupTo(), Idle: !n.Acts, AwaitsOrders: true})
+		return node.Open(ctx, h, node.Options{Clock: c.Clock, Store: c.Engine(), Views: c.Views, NoRail: c.NoRail, ClaimURL: c.ClaimURL(), PublicURL: c.PublicURL(), BackupTo: c.BackupTo(), Idle: !n.Acts || c.Reads, Inspects: n.Acts, AwaitsOrders: true})
 	})
 	if err != nil {
 		return err
