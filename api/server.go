@@ -171,7 +171,7 @@ type Options struct {
 	// Rail is a real rail by its name, nil if there is none: its provider's messages are read
 	// by it. Optional: none sends any.
 	Rail func(name string) rails.Rail
-	// PayeeKinds lists the kinds of account that a merchant's rail pays. Optional: it pays any.
+	// PayeeKinds lists the kinds of account that a merchant's rail pays, or the default rail (""). Optional: it pays any.
 	PayeeKinds func(merchant string) []string
 	// PublicURL is the scheme and host at which people reach the service. Optional.
 	PublicURL string

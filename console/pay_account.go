@@ -41,12 +41,12 @@ func (a *accountFields) payee(v *visit) (string, error) {
 	if a.Number == "" && a.Holder == "" {
 		return "", nil
 	}
-	account, err := rails.ParseAccount(a.Number)
+	account, err := rails.ReadAccount(a.Number, a.Kinds...)
 	kind := cmp.Or(a.Kind, pasted.AccountKind(a.Number))
 	if err != nil && kind == "" {
 		return "", v.wrongField("payee_kind", "pay.payee.kind.missing")
 	} else if err != nil {
-		account, err = rails.ParseAccount(kind + ":" + a.Number)
+		account, err = rails.ReadAccount(kind+":"+a.Number, a.Kinds...)
 	}
 	if err != nil || strings.Contains(account.ID, ":") {
 		return "", a.rejected(v)
@@ -85,7 +85,7 @@ var fourCharacters = regexp.MustCompile(`.{1,4}`)
 // typedAccount is the account in the submitted form, with a bank's number in groups of four.
 func (v *visit) typedAccount() []keyValue {
 	number := pasted.Number(v.text("payee"))
-	if account, err := rails.ParseAccount(pasted.AccountKind(number) + ":" + number); err == nil && account.Kind == rails.KindBank && account.Name == "" {
+	if account, err := rails.ReadAccount(pasted.AccountKind(number) + ":" + number); err == nil && account.Kind == rails.KindBank && account.Name == "" {
 		number = strings.Join(fourCharacters.FindAllString(account.ID, -1), " ")
 	}
 	return []keyValue{{v.say("pay.payee.number"), number}, v.entered("pay.payee.holder", "payee_name")}
@@ -99,6 +99,6 @@ func (a *accountFields) rejected(v *visit) error {
 
 // doubtfulCard reports whether a payee is a card number that fails its check.
 func doubtfulCard(payee string) bool {
-	account, _ := rails.ParseAccount(payee) // the API reports its errors
+	account, _ := rails.ReadAccount(payee) // the API reports its errors
 	return account.Kind == rails.KindBank && checkdigit.DoubtfulCard(account.ID)
 }

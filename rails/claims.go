@@ -4,11 +4,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore/follow"
-	"github.com/amends-ledger/amends/internal/format/accountkind"
 )
 
 // CodeSandboxClosed is the failure of a payout that was submitted to the sandbox, and had not
@@ -23,7 +23,7 @@ func (a Account) Identity() string {
 	switch number := strings.TrimPrefix(id, "+"); {
 	case a.Kind == KindBank: // an IBAN has letters
 		id = strings.ToUpper(id)
-	case accountkind.Declared(a.Kind) && strings.Contains(id, "@"):
+	case !slices.Contains(Kinds, a.Kind) && strings.Contains(id, "@"):
 		id = strings.ToLower(id)
 	case a.Kind != KindAlipay:
 	case strings.Contains(id, "@"):

@@ -44,8 +44,6 @@ const (
 // Kinds are the built-in kinds. See Checker for others.
 var Kinds = []string{KindWechat, KindWechatAuth, KindAlipay, KindBank}
 
-func knownKind(kind string) bool { return slices.Contains(Kinds, kind) || accountkind.Declared(kind) }
-
 // MaxAccountBytes bounds an account's text: a number, and a long name in Chinese.
 const MaxAccountBytes = 240
 
@@ -55,7 +53,15 @@ var ErrNoAccount = errors.New("the account must start with its kind: " + strings
 
 // ParseAccount reads an account as people type and paste it: wechat:OPENID, alipay:2088…,
 // alipay:bea@example.com, Bea Li or bank:NUMBER, NAME. Errors name no part of it but the kind.
-func ParseAccount(text string) (a Account, err error) {
+//
+// It also accepts the own kinds of every rail that amends.Open was given in this process.
+// [ReadAccount] does not depend on that, and is what ledgers use.
+func ParseAccount(text string) (Account, error) {
+	return ReadAccount(text, accountkind.Declared()...)
+}
+
+// ReadAccount is [ParseAccount] for the built-in kinds and the given ones.
+func ReadAccount(text string, ownKinds ...string) (a Account, err error) {
 	text = strings.Map(func(c rune) rune {
 		if unicode.Is(unicode.Cf, c) { // marks of byte order and direction, zero-width blanks: they come along unseen
 			return -1
@@ -73,10 +79,12 @@ func ParseAccount(text string) (a Account, err error) {
 		id, name = width.Fold.String(name), id
 	}
 	a = Account{Kind: kind, ID: strings.TrimSpace(id), Name: strings.Join(strings.Fields(name), " ")}
-	if bare := strings.Map(ungrouped, a.ID); kind == KindBank || !accountkind.Declared(kind) && strings.Trim(bare, "+"+digits) == "" { // printed in groups of four, or with hyphens
+	bare := strings.Map(ungrouped, a.ID)
+	isNumber := slices.Contains(Kinds, kind) && strings.Trim(bare, "+"+digits) == ""
+	if kind == KindBank || isNumber { // printed in groups of four, or with hyphens
 		a.ID = bare
 	}
-	if err := a.Check(); err != nil {
+	if err := a.check(ownKinds); err != nil {
 		return Account{}, err
 	}
 	return a, nil
@@ -102,10 +110,13 @@ func cut(s, at string) (before, after string, found bool) {
 	return s[:i], s[i+size:], true
 }
 
-// Check tells whether it is an account at all. Whether a rail can pay it, the rail says.
-func (a Account) Check() error {
+// Check tells whether it is an account at all. Whether a rail can pay it, the rail says. It
+// accepts the same kinds as [ParseAccount].
+func (a Account) Check() error { return a.check(accountkind.Declared()) }
+
+func (a Account) check(ownKinds []string) error {
 	switch {
-	case !knownKind(a.Kind):
+	case !slices.Contains(Kinds, a.Kind) && !slices.Contains(ownKinds, a.Kind):
 		return ErrNoAccount
 	case a.ID == "":
 		return fmt.Errorf("the %s account is missing after the colon", a.Kind)
@@ -179,7 +190,7 @@ func CheckAccount(a Account, kinds []string) error {
 	if !slices.Contains(kinds, a.Kind) {
 		return fmt.Errorf("the rail pays %s accounts, not %s accounts", strings.Join(kinds, " and "), a.Kind)
 	}
-	return cmp.Or(a.Check(), accountcheck.Check(a.Kind, a.ID, a.Name))
+	return cmp.Or(a.check(kinds), accountcheck.Check(a.Kind, a.ID, a.Name))
 }
 
 // CheckForm is what every provider wants of a payment: a reference of letters and digits, an

@@ -69,7 +69,7 @@ func (s *Handlers) ordered(ctx context.Context, merchant string, given domain.Pa
 		return p, nil
 	}
 	value, err := s.Privacy.Value(ctx, "", given.Payee)
-	p.Account, _ = rails.ParseAccount(value)
+	p.Account, _ = rails.ReadAccount(value, s.Privacy.AccountKinds()...)
 	return p, err
 }
 
@@ -118,7 +118,7 @@ func (s *Handlers) railCallback(ctx context.Context, c *route.Call, in *struct {
 			return nil, err
 		}
 		// Who was erased meanwhile can't be compared any more, and the money moved all the same.
-		payee = given.Payee != "" && (value == "" || samePayee(value, in.Body.Payee))
+		payee = given.Payee != "" && (value == "" || samePayee(value, in.Body.Payee, s.Privacy.AccountKinds()...))
 	}
 	of := *c
 	of.Merchant = merchant
@@ -146,9 +146,9 @@ func (s *Handlers) railCallback(ctx context.Context, c *route.Call, in *struct {
 
 // samePayee compares what the vault has, as it was typed, with what a rail was given: that has
 // the form of accounts.
-func samePayee(ours, theirs string) bool {
-	if a, err := rails.ParseAccount(ours); err == nil {
-		if b, err := rails.ParseAccount(theirs); err == nil {
+func samePayee(ours, theirs string, ownKinds ...string) bool {
+	if a, err := rails.ReadAccount(ours, ownKinds...); err == nil {
+		if b, err := rails.ReadAccount(theirs, ownKinds...); err == nil {
 			ours, theirs = a.Text(), b.Text()
 		}
 	}

@@ -70,9 +70,9 @@ func (s *Handlers) searchRecent(ctx context.Context, store privacy.OrderSearcher
 	}
 	recent = recent[slices.IndexFunc(recent, func(o orders.Found) bool { return o.Key == page.After })+1:]
 	for i := 0; i < len(recent) && len(found) < page.Limit; i++ {
-		pseudonym, matches := recent[i].Customer, inNickname
+		pseudonym, matches := recent[i].Customer, s.inNickname
 		if byPayee {
-			pseudonym, matches = recent[i].Payee, isAccount
+			pseudonym, matches = recent[i].Payee, s.isAccount
 		}
 		if pseudonym == "" {
 			continue
@@ -88,13 +88,13 @@ func (s *Handlers) searchRecent(ctx context.Context, store privacy.OrderSearcher
 	return found, !byPayee && len(found) > 0, nil
 }
 
-func inNickname(customer, text string) bool {
-	_, err := rails.ParseAccount(customer)
+func (s *Handlers) inNickname(customer, text string) bool {
+	_, err := rails.ReadAccount(customer, s.Privacy.AccountKinds()...)
 	isNickname := err != nil && pasted.AccountKind(customer) == ""
 	return isNickname && strings.Contains(strings.ToLower(pasted.Number(customer)), text)
 }
 
-func isAccount(payee, text string) bool {
-	account, err := rails.ParseAccount(payee)
+func (s *Handlers) isAccount(payee, text string) bool {
+	account, err := rails.ReadAccount(payee, s.Privacy.AccountKinds()...)
 	return err == nil && strings.EqualFold(account.ID, strings.Join(strings.Fields(text), ""))
 }

@@ -194,7 +194,7 @@ func (s *Handlers) issuePayees(ctx context.Context, c *route.Call, all []types.O
 		if all[i].Payee == "" || erased.Withheld[all[i].OrderNo] {
 			continue
 		}
-		account, err := rails.ParseAccount(all[i].Payee)
+		account, err := rails.ReadAccount(all[i].Payee, s.Privacy.AccountKinds()...)
 		if err != nil {
 			return route.BadRequest("body.order.payee", err.Error())
 		}

@@ -114,8 +114,8 @@ func (s *Handlers) lookUpParties(ctx context.Context, c *route.Call, q *types.Pa
 	case q.Payee == "" && c.Automated(): // its spelling of the customer must not choose the account
 	case q.Payee == "" && *c.Said != "" && (terms.Order == nil || terms.Order.Payee == ""):
 		terms.Payee, err = s.payeeAsTyped(ctx, c, *c.Said, terms)
-	case defectOf(q.Payee) != nil:
-		err = route.BadRequest("body.payee", defectOf(q.Payee).Error())
+	case s.defectOf(q.Payee) != nil:
+		err = route.BadRequest("body.payee", s.defectOf(q.Payee).Error())
 	case q.Payee != "":
 		terms.Payee, err = s.payee(ctx, c, "payee", q.Payee, terms.Customer, terms.Order)
 	}
@@ -125,11 +125,11 @@ func (s *Handlers) lookUpParties(ctx context.Context, c *route.Call, q *types.Pa
 	return err
 }
 
-func defectOf(payee string) error {
+func (s *Handlers) defectOf(payee string) error {
 	if payee == "" {
 		return nil
 	}
-	account, _ := rails.ParseAccount(payee) // its other errors are reported when it is stored
+	account, _ := rails.ReadAccount(payee, s.Privacy.AccountKinds()...) // its other errors are reported when it is stored
 	return accountcheck.Check(account.Kind, account.ID, account.Name)
 }
 
@@ -148,7 +148,7 @@ func withoutMaskedCustomer(q *types.PayoutRequest) *types.PayoutRequest {
 
 // payee is the pseudonym of the account that somebody is paid to.
 func (s *Handlers) payee(ctx context.Context, c *route.Call, location, typed string, customer *domain.Subject, order *domain.OrderFacts) (string, error) {
-	account, err := rails.ParseAccount(typed)
+	account, err := rails.ReadAccount(typed, s.Privacy.AccountKinds()...)
 	if err != nil {
 		return "", route.BadRequest("body."+location, err.Error())
 	}
@@ -168,7 +168,7 @@ func (s *Handlers) payee(ctx context.Context, c *route.Call, location, typed str
 // spelling and has the first one, but to a rail another capital may be another account. So where
 // they differ, what was typed now is an account of its own; else it is "".
 func (s *Handlers) payeeAsTyped(ctx context.Context, c *route.Call, typed string, terms *domain.PayoutTerms) (string, error) {
-	account, err := rails.ParseAccount(typed)
+	account, err := rails.ReadAccount(typed, s.Privacy.AccountKinds()...)
 	if err != nil { // most customers are called by something else
 		return "", nil
 	}
@@ -176,7 +176,7 @@ func (s *Handlers) payeeAsTyped(ctx context.Context, c *route.Call, typed string
 	if err != nil {
 		return "", err
 	}
-	if known, err := rails.ParseAccount(first); err == nil && known == account {
+	if known, err := rails.ReadAccount(first, s.Privacy.AccountKinds()...); err == nil && known == account {
 		return "", nil
 	}
 	return s.payee(ctx, c, "customer_account", typed, terms.Customer, terms.Order)
@@ -356,7 +356,7 @@ func (s *Handlers) payeeAccount(ctx context.Context, merchant string, q *types.P
 	if err != nil {
 		return nil, err
 	}
-	identity := privacy.AccountIdentity(text)
+	identity := privacy.AccountIdentity(text, s.Privacy.AccountKinds()...)
 	if identity == "" {
 		return nil, nil
 	}
@@ -384,7 +384,7 @@ func (s *Handlers) orderAccountOrigin(ctx context.Context, merchant string, orde
 		return cmp.Or(supplied.Account, domain.PayeeOfOrder), nil
 	}
 	customer, err := s.Privacy.Value(ctx, merchant, order.Customer)
-	if own := privacy.AccountIdentity(customer); own != "" && own != identity {
+	if own := privacy.AccountIdentity(customer, s.Privacy.AccountKinds()...); own != "" && own != identity {
 		return domain.PayeeReplaced, err
 	}
 	return domain.PayeeAdded, err
@@ -403,5 +403,5 @@ func (s *Handlers) orderedAccount(ctx context.Context, merchant string, q *types
 	case order.Customer != "":
 		text, err = s.Privacy.Value(ctx, merchant, order.Customer)
 	}
-	return privacy.AccountIdentity(text), err
+	return privacy.AccountIdentity(text, s.Privacy.AccountKinds()...), err
 }

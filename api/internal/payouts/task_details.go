@@ -112,7 +112,7 @@ func (s *Handlers) countRecurrences(ctx context.Context, merchant string, rows [
 		if err != nil {
 			return err
 		}
-		account, err := rails.ParseAccount(text)
+		account, err := rails.ReadAccount(text, s.Privacy.AccountKinds()...)
 		if err != nil { // erased
 			continue
 		}

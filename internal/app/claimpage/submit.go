@@ -111,7 +111,7 @@ func (f *form) parse(id string, needsName bool) rails.Account {
 		f.BadName = !utf8.ValidString(name) || !strings.ContainsFunc(name, unicode.IsLetter) || utf8.RuneCountInString(name) > maxName ||
 			strings.ContainsAny(name, "*＊") || strings.ContainsFunc(name, unicode.IsControl)
 	}
-	bare, err := rails.ParseAccount(f.Kind + ":" + id)
+	bare, err := rails.ReadAccount(f.Kind + ":" + id)
 	defect := accountcheck.Check(bare.Kind, bare.ID, "")
 	f.WrongIBAN = errors.Is(defect, accountcheck.WrongIBAN)
 	f.DoubtfulCard = defect == nil && bare.Kind == rails.KindBank && checkdigit.DoubtfulCard(bare.ID)
@@ -119,7 +119,7 @@ func (f *form) parse(id string, needsName bool) rails.Account {
 	if f.BadAccount || f.BadName {
 		return rails.Account{}
 	}
-	account, err := rails.ParseAccount(f.Kind + ":" + id + "," + name)
+	account, err := rails.ReadAccount(f.Kind + ":" + id + "," + name)
 	f.BadName = err != nil
 	return account
 }

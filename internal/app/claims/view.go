@@ -175,7 +175,7 @@ func (s *Service) account(ctx context.Context, merchant string, p *domain.Payout
 	if errors.Is(err, vault.ErrErased) || errors.Is(err, vault.ErrUnknown) {
 		err = nil
 	}
-	account, _ := rails.ParseAccount(text) // a nickname is no account
+	account, _ := rails.ReadAccount(text) // a nickname is no account
 	return account, err
 }
 

@@ -38,7 +38,7 @@ func (m *Node) routeRequest(ctx context.Context, merchant string, t *domain.Payo
 	}
 	links := m.Claims != nil && !history && (hasPage || p.source != domain.PayeeSourceNone)
 	if t.PaidTo() != "" && (links || p.needsAccount()) {
-		if p.account, p.wrong, err = (payees{m.Vault}).read(ctx, t.PaidTo()); err != nil {
+		if p.account, p.wrong, err = m.payees().read(ctx, t.PaidTo()); err != nil {
 			return "", err
 		}
 	}

@@ -13,7 +13,11 @@ type payees struct {
 	vault interface {
 		Reveal(ctx context.Context, pseudonym string) (value string, salt []byte, err error)
 	}
+	ownKinds []string
 }
+
+// payees reads the accounts of all merchants.
+func (m *Node) payees() payees { return payees{m.Vault, m.Connected.ownKinds} }
 
 // allPayees implements rails.MerchantPayees.
 type allPayees struct {
@@ -21,7 +25,7 @@ type allPayees struct {
 	all *vault.Vault
 }
 
-func (p allPayees) At(merchant string) rails.Payees { return payees{p.all.At(merchant)} }
+func (p allPayees) At(merchant string) rails.Payees { return payees{p.all.At(merchant), p.ownKinds} }
 
 // Account implements rails.Payees. What a merchant calls a customer may be an account, or
 // anything else.
@@ -43,7 +47,7 @@ func (p payees) read(ctx context.Context, pseudonym string) (account rails.Accou
 	case err != nil:
 		return account, nil, err
 	}
-	if account, wrong = rails.ParseAccount(value); errors.Is(wrong, rails.ErrNoAccount) {
+	if account, wrong = rails.ReadAccount(value, p.ownKinds...); errors.Is(wrong, rails.ErrNoAccount) {
 		wrong = nil
 	}
 	return account, wrong, nil

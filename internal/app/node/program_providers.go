@@ -31,6 +31,7 @@ func (c *connected) useProgramRail(given rails.Rail, m *Node) error {
 		}
 	}
 	c.add(own)
+	c.ownKinds = own.kinds
 	return nil
 }
 

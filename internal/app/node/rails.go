@@ -25,6 +25,7 @@ type connected struct {
 	all []link
 	// byMerchant has the rails whose settings name a merchant, and the default ones under live.Everybody.
 	byMerchant map[string][]link
+	ownKinds   []string // of the accounts that an embedding program's rail pays
 }
 
 // link is a rail as it was connected.
@@ -123,7 +124,7 @@ func (m *Node) pay(o *rails.Options, watch *telemetry.Telemetry) {
 		return watch.Rail(r)
 	}
 	if m.Vault != nil {
-		o.Payees = allPayees{payees{m.Vault}, m.Vault}
+		o.Payees = allPayees{m.payees(), m.Vault}
 	}
 	o.Choose = m.chooseRail
 	for _, l := range m.Connected.all {

@@ -155,6 +155,6 @@ func (m *Node) destination(ctx context.Context, merchant, payout string, needsKi
 	if err != nil || !needsKind || payee == "" || m.Vault == nil {
 		return "", claimed, err
 	}
-	account, _, err := payees{m.Vault}.read(ctx, payee) // any rail fails a payout whose account was erased
+	account, _, err := m.payees().read(ctx, payee) // any rail fails a payout whose account was erased
 	return account.Kind, claimed, err
 }

@@ -16,7 +16,7 @@ import (
 func (m *Node) Receipts(h datadir.Home) *receipts.Fetcher {
 	m.receiptsOnce.Do(func() {
 		m.receipts = &receipts.Fetcher{
-			Ledger: m.Ledger, Store: m.Store, Views: m.DB, Runner: m.Runner, Files: m.Attachments, Clock: m.Time, Payee: allPayees{all: m.Vault}.paidAccount,
+			Ledger: m.Ledger, Store: m.Store, Views: m.DB, Runner: m.Runner, Files: m.Attachments, Clock: m.Time, Payee: allPayees{m.payees(), m.Vault}.paidAccount,
 			Rail: func(name string) rails.Rail {
 				if name == sandbox.Name && m.Demo != nil {
 					return m.Demo
@@ -38,7 +38,7 @@ func (p allPayees) paidAccount(ctx context.Context, r *records.Record) (account 
 			continue
 		}
 		var wrong error
-		if account, wrong, err = (payees{p.all.At(r.Merchant)}).read(ctx, pseudonym); err != nil || errors.Is(wrong, rails.ErrForgotten) {
+		if account, wrong, err = (payees{p.all.At(r.Merchant), p.ownKinds}).read(ctx, pseudonym); err != nil || errors.Is(wrong, rails.ErrForgotten) {
 			return rails.Account{}, err == nil, err
 		}
 	}

@@ -1,6 +1,6 @@
-// Package accountkind has the kinds of account that an embedding program's rail adds to the built-in
-// ones. They are known to the whole process, because accounts are parsed where no rail is at hand.
-// A rail still pays only the kinds that it lists.
+// Package accountkind has the kinds of account that the rails of an embedding program add to the
+// built-in ones. It serves only the program's own calls of rails.ParseAccount and Account.Check, which
+// take no ledger. A ledger never consults it.
 package accountkind
 
 import (
@@ -28,8 +28,10 @@ func Declare(kinds, builtin []string) error {
 	return nil
 }
 
-// Declared reports whether a kind is a program's own.
-func Declared(kind string) bool {
-	_, ok := declared.Load(kind)
-	return ok
+// Declared lists the kinds that were added.
+func Declared() (kinds []string) {
+	for kind := range declared.Range {
+		kinds = append(kinds, kind.(string))
+	}
+	return kinds
 }

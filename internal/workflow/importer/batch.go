@@ -127,7 +127,7 @@ func labelled(text string, codes []string, labels func(code string) []string) st
 type BatchTerms struct {
 	Currency     domain.Currency
 	ReasonLabels map[string]string // of its policy
-	PayeeKinds   func() []string   // called only for an account without a kind
+	PayeeKinds   func() []string   // called only for an account without a built-in kind
 }
 
 // TermsOf looks up a merchant's terms. Without a readable policy, the built-in reasons are known.
@@ -238,14 +238,14 @@ func (t BatchTerms) payee(r Row) string {
 		return ""
 	}
 	kind = cmp.Or(kind, column.kind)
-	account, err := rails.ParseAccount(number)
+	account, err := readAccount(number, t.PayeeKinds)
 	if err != nil && kind == "" && len(t.PayeeKinds()) == 1 {
 		kind = t.PayeeKinds()[0]
 	} else if kind == "" {
 		kind = pasted.AccountKind(number)
 	}
 	if err != nil && kind != "" {
-		account, err = rails.ParseAccount(kind + ":" + number)
+		account, err = readAccount(kind+":"+number, t.PayeeKinds)
 	}
 	if err != nil {
 		r.fault(column.field, fault.New("cell.payee", "why", err.Error()))

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 	"unicode"
 
@@ -82,7 +83,8 @@ type Orders struct {
 	first []fileOrder // for the preview
 	day   string      // part of each digest; "" sends none
 
-	payees map[string]string // valid accounts, by their text in the file
+	payeeKinds func() []string   // see BatchTerms.PayeeKinds
+	payees     map[string]string // valid accounts, by their text in the file
 }
 
 // fileOrder is one order, of one row or more.
@@ -116,6 +118,9 @@ func ReadOrders(ctx context.Context, api *client.Client, in *Table, merchants []
 		return nil, err
 	}
 	r := newOrders(in)
+	if len(merchants) > 0 {
+		r.payeeKinds = sync.OnceValue(func() []string { return PayeeKinds(ctx, api.Merchant(merchants[0])) })
+	}
 	zones, currencies, policies := map[string]bool{}, map[domain.Currency]bool{}, map[string]bool{}
 	for _, name := range merchants {
 		m, err := api.Merchant(name).Get(ctx)
@@ -255,7 +260,7 @@ func (r *Orders) payee(row Row) string {
 	if checked || text == "" {
 		return account
 	}
-	account = row.Payee()
+	account = row.Payee(r.payeeKinds)
 	if r.payees == nil {
 		r.payees = map[string]string{}
 	}

@@ -3,6 +3,7 @@ package importer
 import (
 	"errors"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
@@ -139,17 +140,27 @@ func Coded(kind explain.Kind, said string, codes ...string) (code string, known 
 
 // Payee reads the account that somebody is paid to. One that is none is better known with its
 // line than when it is sent.
-func (r Row) Payee() string {
+func (r Row) Payee(payeeKinds func() []string) string {
 	text := r.OneLine("payee")
 	if text == "" {
 		return ""
 	}
-	account, err := rails.ParseAccount(text)
+	account, err := readAccount(text, payeeKinds)
 	if err != nil {
 		r.fault("payee", fault.New("cell.payee", "why", err.Error()))
 		return ""
 	}
 	return r.checkedAccount("payee", account)
+}
+
+// readAccount asks for the kinds that the merchant's rails pay only if the text names no built-in one.
+// payeeKinds may be nil.
+func readAccount(text string, payeeKinds func() []string) (rails.Account, error) {
+	account, err := rails.ReadAccount(text)
+	if errors.Is(err, rails.ErrNoAccount) && payeeKinds != nil && strings.ContainsAny(text, ":：") {
+		return rails.ReadAccount(text, payeeKinds()...)
+	}
+	return account, err
 }
 
 // checkedAccount is the text of the account in a column. A defect is a mistake of the row.

@@ -97,7 +97,7 @@ func samePayeeAccount(typed string) func(stored string) bool {
 	}
 	id = number(id)
 	return func(stored string) bool {
-		account, err := rails.ParseAccount(stored)
+		account, err := rails.ReadAccount(stored)
 		found := err == nil
 		if errors.Is(err, rails.ErrNoAccount) { // only the embedding program knows the kinds of its own rail
 			stored, _, _ = strings.Cut(stored, ",")

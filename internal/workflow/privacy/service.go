@@ -28,6 +28,8 @@ type Options struct {
 	Orders      workflow.Orders
 	Attachments *attachment.Store // optional
 	Statements  statements.Originals
+	// AccountKinds are those that the default rails pay. An embedding program's rail may have its own.
+	AccountKinds []string
 	// LastErasure stores the latest erasure outside the vault. Optional: erasures are repeated only
 	// in recovery mode.
 	LastErasure follow.Keeper

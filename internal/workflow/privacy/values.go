@@ -57,12 +57,16 @@ func (s *Service) MaskedPayee(ctx context.Context, merchant, pseudonym string) (
 	if text == "" {
 		return types.PayeeErased, "", err
 	}
-	return vault.Mask(vault.Payee, text), s.o.Vault.AccountID(merchant, AccountIdentity(text)), nil
+	kind, _, _ := strings.Cut(text, ":") // it was valid when stored, and this process may lack its rail
+	return vault.Mask(vault.Payee, text), s.o.Vault.AccountID(merchant, AccountIdentity(text, kind)), nil
 }
 
+// AccountKinds are the kinds of account that this ledger accepts besides the built-in ones.
+func (s *Service) AccountKinds() []string { return s.o.AccountKinds }
+
 // AccountIdentity is rails.Account.Identity; "" for a text that is no account.
-func AccountIdentity(text string) string {
-	a, err := rails.ParseAccount(text)
+func AccountIdentity(text string, ownKinds ...string) string {
+	a, err := rails.ReadAccount(text, ownKinds...)
 	if err != nil {
 		return ""
 	}
