@@ -26,6 +26,7 @@ import (
 	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
 	"github.com/amends-ledger/amends/internal/workflow/panel"
 	"github.com/amends-ledger/amends/internal/workflow/privacy"
+	"github.com/amends-ledger/amends/internal/workflow/published"
 	reports "github.com/amends-ledger/amends/internal/workflow/report"
 	"github.com/amends-ledger/amends/internal/workflow/statements"
 	"github.com/amends-ledger/amends/internal/workflow/users"
@@ -38,9 +39,13 @@ func (s *Server) assemble() {
 	index := cmp.Or(o.Index, logindex.New(o.Store, &follow.Memory{}, eventtypes.Rare()))
 	views := workflow.Reader{Store: index, Views: o.Views, Runner: o.Runner}
 	originals := statements.Originals{Dir: o.StatementFiles, Key: o.StatementKey, Sync: o.SyncFiles}
+	var accountKinds []string
+	if o.PayeeKinds != nil {
+		accountKinds = o.PayeeKinds("")
+	}
 	s.privacy = privacy.New(privacy.Options{
 		Reader: views, Ledger: o.Ledger, Vault: o.Vault, Orders: o.Orders, Attachments: o.Attachments, Statements: originals,
-		LastErasure: o.LastErasure, Clock: o.Clock, Log: o.Log,
+		AccountKinds: accountKinds, LastErasure: o.LastErasure, Clock: o.Clock, Log: o.Log,
 		DropExports: func(ctx context.Context, erased []ledger.Receipt) error { return s.exports.DropExports(ctx, erased) },
 	})
 	commands := &route.Commands{Ledger: o.Ledger, Clock: o.Clock, Log: o.Log}
@@ -50,6 +55,7 @@ func (s *Server) assemble() {
 	reader.Reports = reports.New(o.Ledger, o.Views, o.Vault, o.Orders)
 	reader.ViewMerchant = o.Ledger.View
 	reader.Now = o.Clock.Now
+	reader.Modes = published.New(o.Store, o.Views)
 	reader.Remote, _ = o.Store.(query.SubscribedStore)
 	router := route.New(route.Options{
 		Commands: commands, Store: o.Store, Tokens: o.Tokens, SecondFactors: o.SecondFactors, Lock: o.Cluster.lock,

@@ -16,6 +16,7 @@ import (
 	"github.com/amends-ledger/amends/internal/storage/moves"
 	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/internal/workflow/privacy"
+	"github.com/amends-ledger/amends/internal/workflow/published"
 	"github.com/amends-ledger/amends/internal/workflow/report"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/vault"
@@ -29,6 +30,7 @@ type Reader struct {
 	Reports  report.Source
 	Moves    *moves.Table
 	Sandbox  func(merchant string) types.Sandbox
+	Modes    *published.Describer // knows from which position the log is live
 	Restores *Restores
 	Remote   SubscribedStore // nil for a local log
 	Now      func() time.Time
@@ -148,12 +150,4 @@ func (s *Reader) SandboxOf(merchant string) types.Sandbox {
 // the sandbox, and the ledger has gone live.
 func (s *Reader) simulated(rail string) bool {
 	return rail == types.SandboxRail && s.Sandbox != nil && s.Sandbox("").Payouts != types.SandboxAll
-}
-
-// livemode reports whether a payout went to a real rail or, if it has no rail yet, would go to one.
-func (s *Reader) livemode(merchant, rail string) bool {
-	if rail != "" {
-		return rail != types.SandboxRail
-	}
-	return s.SandboxOf(merchant).Payouts != types.SandboxAll
 }

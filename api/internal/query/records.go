@@ -10,6 +10,7 @@ import (
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/format/person"
 	"github.com/amends-ledger/amends/internal/format/redact"
 	"github.com/amends-ledger/amends/orders"
@@ -148,6 +149,10 @@ func (s *Reader) Payout(ctx context.Context, r *records.Record) (types.Payout, e
 	if err != nil {
 		return types.Payout{}, err
 	}
+	live, err := s.Modes.PayoutLive(ctx, r.Merchant, r.Rail, eventstore.Position(r.RequestedPosition))
+	if err != nil {
+		return types.Payout{}, err
+	}
 	payee, payeeID, err := s.Privacy.MaskedPayee(ctx, r.Merchant, r.Payee)
 	deciding := ""
 	if r.Status == string(domain.Refused) { // a refused retry may turn out to be a payout that a restore lost
@@ -156,7 +161,7 @@ func (s *Reader) Payout(ctx context.Context, r *records.Record) (types.Payout, e
 	return types.Payout{
 		PayoutNo: r.Payout, Merchant: r.Merchant, Status: r.Status, FailureCode: r.FailureCode, Money: route.Money(r.Amount, r.Currency),
 		Reason: r.Reason, Label: r.Label, ReasonLabel: r.ReasonLabel, OrderNo: r.OrderNo, Customer: customer, CustomerLabel: person.Label(r.Customer),
-		Payee: payee, PayeeID: payeeID, PayeeOrigin: r.PayeeOrigin, Claim: r.Claim, Simulated: s.simulated(r.Rail), Livemode: s.livemode(r.Merchant, r.Rail),
+		Payee: payee, PayeeID: payeeID, PayeeOrigin: r.PayeeOrigin, Claim: r.Claim, Simulated: s.simulated(r.Rail), Livemode: live,
 		RequestedAt: OptionalTime(r.RequestedAt), ConfirmedAt: OptionalTime(r.ConfirmedAt), PaidAt: OptionalTime(r.PaidAt),
 		RequestedBy: r.RequestedBy, Entry: r.Entry, ConfirmMethod: r.ConfirmMethod, Rail: r.Rail, RailRef: r.RailRef, External: r.External,
 		OrderTotal: OptionalMoney(r.OrderTotal, r.Currency), OrderRefunded: OptionalMoney(r.OrderRefunded, r.Currency),

@@ -28,19 +28,35 @@ func (d *Describer) Live(ctx context.Context, rec *eventstore.Recorded) (bool, e
 	if _, rail, named := bytes.Cut(rec.Data, []byte(`,"rail":"`)); named && rec.Type != adoptedType && rec.Stream != domain.PlatformStream && rail[0] != '"' {
 		return !bytes.HasPrefix(rail, []byte(`sandbox"`)), nil
 	}
+	return d.liveAt(ctx, rec.Stream, rec.Position)
+}
+
+// PayoutLive is Live for a payout's record: that of its submission, or without a rail that of its request.
+func (d *Describer) PayoutLive(ctx context.Context, merchant, rail string, requested eventstore.Position) (bool, error) {
+	if rail != "" {
+		return rail != "sandbox", nil
+	}
+	stream := domain.PlatformStream // has the requests that named no known merchant
+	if merchant != "" {
+		stream = domain.MerchantStream(merchant)
+	}
+	return d.liveAt(ctx, stream, requested)
+}
+
+func (d *Describer) liveAt(ctx context.Context, stream string, at eventstore.Position) (bool, error) {
 	m := &d.modes
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if m.all == 0 && rec.Position > m.through {
+	if m.all == 0 && at > m.through {
 		if err := m.read(ctx, d.store); err != nil {
 			return false, fmt.Errorf("read whether the ledger is live: %w", err)
 		}
 	}
 	from := m.some
-	if merchant, ok := domain.MerchantOfStream(rec.Stream); ok {
+	if merchant, ok := domain.MerchantOfStream(stream); ok {
 		from = cmp.Or(m.merchants[merchant], m.all)
 	}
-	return from > 0 && rec.Position >= from, nil
+	return from > 0 && at >= from, nil
 }
 
 // adoptedType is a policy's copy, whose maps have keys that users choose.
