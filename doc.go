@@ -13,6 +13,19 @@
 // [client.Client.Events]. A new ledger is a sandbox: no money moves and no SMS is sent until it has
 // a rail and an SMS sender, from Options or from its data directory.
 //
-// The package installs no signal handler, and logs to slog.Default. The amends command works on the
-// data directory while the ledger is open.
+// The amends command works on the data directory, whether the ledger is open or not.
+//
+// # What the process shares
+//
+// Several ledgers can run in one process. Open installs no signal handler, and changes no setting of
+// the runtime, the standard library, huma, Prometheus or OpenTelemetry. It logs to slog.Default. The
+// exceptions are:
+//
+//   - rails.ParseAccount and Account.Check accept the own kinds of account of every rail that Open was
+//     given. Ledgers do not: each accepts only those of its rail.
+//   - Imported libraries register the database/sql drivers sqlite, pgx and pgx/v5, and /debug/pprof/,
+//     /debug/vars, /debug/requests and /debug/events on http.DefaultServeMux. Do not serve that mux publicly.
+//   - If you replace huma.NewError, the ledger's responses to invalid parameters keep their code, but
+//     list no errors. So do all its responses to invalid requests if you replace only
+//     huma.NewErrorWithContext. huma.ErrorFormatter words those errors.
 package amends
