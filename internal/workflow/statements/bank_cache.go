@@ -122,12 +122,17 @@ func (s *sides) update(ctx context.Context, files Originals, q BankQuery, source
 func (s *sides) settle(through string) (left int) {
 	type payout struct {
 		difference           int64
+		moreEntries          int // than rows; a pairing may have the others
 		paid, stated, recent bool
 	}
 	all := map[string]payout{}
 	add := func(it item, payment bool) {
 		if p := all[it.reference]; it.ofPayout() {
-			all[it.reference] = payout{p.difference + it.minor, p.paid || payment, p.stated || !it.booked, p.recent || it.day > through}
+			more := -1
+			if it.booked {
+				more = 1
+			}
+			all[it.reference] = payout{p.difference + it.minor, p.moreEntries + more, p.paid || payment, p.stated || !it.booked, p.recent || it.day > through}
 		}
 	}
 	settled := func(it item) bool { return all[it.payout()] == payout{paid: true, stated: true} }

@@ -17,7 +17,8 @@ func (m *matcher) clear(s *sides) {
 			named[id] = true
 		}
 	}
-	for _, d := range m.decided.inForce {
+	for i, d := range m.decided.inForce {
+		m.splitFor(d, named, m.decided.inForce[i+1:])
 		m.apply(d, named)
 	}
 	if openings := m.stillOpen(func(it *openItem) bool { return it.isOpening() && it.day <= m.Day }); total(openings) == 0 {

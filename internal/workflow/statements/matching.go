@@ -106,6 +106,7 @@ type openItem struct {
 	stated  bool       // a statement has a part of it
 	debited bool       // a statement shows money going out
 	count   int        // of the items in a sum
+	parts   *parts     // of a payout
 
 	cleared    string // the day from which both sides have it
 	explained  bool
@@ -144,11 +145,12 @@ func cancel(items ...*openItem) {
 // matcher cancels movements against wallet entries. An equal amount alone never does.
 type matcher struct {
 	BankQuery
-	items  []*openItem
-	groups map[itemKey]*openItem
-	byID   map[string][]*openItem // one item, or those of a sum
-	byRow  map[string][]*openItem // by rowID
-	result types.BankReconciliation
+	items   []*openItem
+	groups  map[itemKey]*openItem
+	byID    map[string][]*openItem // one item, or those of a sum
+	byRow   map[string][]*openItem // by rowID
+	earlier map[string]earlierSum  // by ID; nil until a pairing lacks an item
+	result  types.BankReconciliation
 }
 
 // itemKey names a payout, or with a merchant one of its top-ups or adjustments.
@@ -172,6 +174,12 @@ func (m *matcher) add(it item, merchant string) *openItem {
 	} else if m.items = append(m.items, to); grouped {
 		m.groups[key] = to
 	}
+	if it.ofPayout() {
+		if to.parts == nil {
+			to.parts = new(parts)
+		}
+		to.parts.add(it)
+	}
 	if it.day <= m.Day {
 		to.due += it.minor
 	}
@@ -189,12 +197,16 @@ func (m *matcher) addApart(it item) {
 	m.items = append(m.items, to)
 }
 
-// identify sorts the items, oldest first, and gives the open ones their IDs.
-func (m *matcher) identify() {
-	m.items = slices.DeleteFunc(m.items, func(it *openItem) bool { return it.minor == 0 && it.due == 0 })
+func (m *matcher) sortItems() {
 	slices.SortStableFunc(m.items, func(a, b *openItem) int {
 		return cmp.Or(cmp.Compare(a.day, b.day), cmp.Compare(a.kind, b.kind), cmp.Compare(a.minor, b.minor), cmp.Compare(a.reference, b.reference), cmp.Compare(a.text, b.text))
 	})
+}
+
+// identify sorts the items, oldest first, and gives the open ones their IDs.
+func (m *matcher) identify() {
+	m.items = slices.DeleteFunc(m.items, func(it *openItem) bool { return it.minor == 0 && it.due == 0 })
+	m.sortItems()
 	seen := map[string]int{}
 	for _, it := range m.items {
 		if it.minor == 0 {
