@@ -121,7 +121,9 @@ func (b *book) closeUnpaid(c *Checker, s *step, v domain.UnpaidClosed) {
 	switch {
 	case m.state != "" && !unpaid:
 		s.fail(I3, "payout %s is closed as unpaid, but its customer did not count as unpaid", v.Payout)
-	case v.Instead == "" && v.Why == "":
+	case v.Kept && m.state != domain.Returned:
+		s.fail(I3, "payout %s stays closed after a return, but is not returned", v.Payout)
+	case v.Instead == "" && v.Why == "" && !v.Kept:
 		s.fail(I3, "payout %s is closed as unpaid without a reason", v.Payout)
 	case v.Instead != "" && !b.member(c, s, v.Instead).standsInFor(m):
 		s.fail(I3, "payout %s is closed in favour of payout %s, which does not take its place", v.Payout, v.Instead)

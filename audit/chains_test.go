@@ -145,6 +145,11 @@ func TestChainsAreAllowed(t *testing.T) {
 			w.breakBetween("P1", "P2")
 			w.oneCommand(2)
 		},
+		"stays closed after a return": func(w *tale) {
+			w.paid(boss, "P1", "5.00", promise)
+			w.outcome("PayoutReturned", "P1", "5.00", "")
+			w.closeUnpaid("P1", `,"kept":true`)
+		},
 		"closed after a day at the provider": func(w *tale) {
 			w.pending("P1", promise)
 			w.sayAt("2026-03-03T09:00:00Z", boss, "UnpaidClosed", `{"payout_no":"P1"`+inCash+`}`)
@@ -240,6 +245,7 @@ func TestForgedChainsAreFound(t *testing.T) {
 			w.closeUnpaid("P1", inCash)
 		}},
 		{audit.I3, "did not count as unpaid", func(w *tale) { w.failed("P1", promise); w.replace("P1", "P2", promise); w.closeUnpaid("P1", inCash) }},
+		{audit.I3, "is not returned", func(w *tale) { w.failed("P1", promise); w.closeUnpaid("P1", `,"kept":true`) }},
 		{audit.I3, "without a reason", func(w *tale) { w.failed("P1", promise); w.closeUnpaid("P1", "") }},
 		{audit.I3, "does not take its place", func(w *tale) {
 			w.failed("P1", promise)

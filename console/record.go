@@ -47,6 +47,8 @@ type recordView struct {
 
 	Unpaid       unpaidView
 	PhotosFailed bool // the Pay form could not attach its photos
+	// MaybePaidBack: a bank's account statement booked its return, and shows a customer's repayment alike.
+	MaybePaidBack bool
 
 	RailID string // the provider's reference
 
@@ -135,6 +137,8 @@ func (v *visit) recordView(no string) (*recordView, error) {
 			view.Due = cmp.Or(v.at(&e.AnswerBy), view.Due)
 		case domain.PayoutPaid:
 			view.RailID = e.RailID
+		case domain.PayoutReturned:
+			view.MaybePaidBack = e.Entry != "" && p.UnpaidSince != nil
 		case domain.DisputeResolved:
 			view.Dispute = ""
 		}

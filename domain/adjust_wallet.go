@@ -67,7 +67,7 @@ func (c AdjustWallet) booking() (id, reference string, money Money) {
 }
 
 func (c AdjustWallet) needsMore(m *Merchant) []ColdKey {
-	return CloseBreak{Break: c.Reference}.needsMore(m)
+	return appendAffected(nil, m.payoutUnder(c.Reference), "")
 }
 
 func (c AdjustWallet) check(currency Currency) error {
@@ -160,6 +160,11 @@ func (e WalletAdjusted) apply(m *Merchant, _ Meta) {
 		m.Overpaid += minor
 	case e.Category == AdjustRepayment, e.Category == AdjustWriteOff:
 		m.Overpaid -= minor
+	}
+	if e.Reverses == "" {
+		m.noteDifference(e.Reference, sign*minor, e.Category)
+	} else {
+		m.forgetDifference(e.reversedBooking(), e.Reference, sign < 0)
 	}
 	m.book(e.kind(), e.Reference, minor)
 	if b := m.Bookings[e.booked()]; b != nil {

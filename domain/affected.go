@@ -28,10 +28,21 @@ func (m *Merchant) AppendAffected(keys []ColdKey, e Event) []ColdKey {
 	case RefundObserved:
 		return append(appendAffected(keys, "", e.OrderNo), ColdKey{ColdBooking, bookedBy(e)})
 	case TopUpReversed:
+		keys = appendAffected(keys, m.payoutOfEntry(bookingID(bookedCredit, e.Reference), e.Reference), "")
 		return append(keys, ColdKey{ColdBooking, bookingID(bookedCredit, e.Reference)}, ColdKey{ColdBooking, e.booked()})
 	case WalletAdjusted:
+		keys = appendAffected(keys, m.payoutUnder(e.Reference), "")
 		if e.Reverses != "" {
 			keys = append(keys, ColdKey{ColdBooking, e.reversedBooking()})
+			keys = appendAffected(keys, m.payoutOfEntry(e.reversedBooking(), e.Reference), "")
+		}
+	case WalletCredited:
+		keys = appendAffected(keys, m.payoutUnder(e.Reference), "")
+	case WalletDebited:
+		keys = appendAffected(keys, m.payoutUnder(e.Reference), "")
+	case BreakOpened:
+		if e.Reopens != "" {
+			keys = append(keys, ColdKey{ColdBooking, bookingID(bookedDebit, e.Reopens)}, ColdKey{ColdBooking, bookingID(bookedCredit, e.Reopens)})
 		}
 	case StatementWithdrawn:
 		return append(keys, WithdrawStatement(e).needs()...)

@@ -6,6 +6,7 @@ type Booking struct {
 	Minor    int64  // of the money; 0 where none is named
 	Revision int64  // of the event that booked it
 	Category string `json:",omitempty"` // of an adjustment
+	Break    *Break `json:",omitempty"` // that was open under the reference, as it was before
 	resident        // cache bookkeeping
 }
 
@@ -95,10 +96,10 @@ func (m *Merchant) book(what, reference string, minor int64) {
 	if id == "" || m.Bookings[id] != nil {
 		return
 	}
-	if what == bookedCredit || what == bookedDebit {
-		m.withdrawSettlement(reference)
-	}
 	b := &Booking{Minor: minor, Revision: m.Rev}
+	if what == bookedCredit || what == bookedDebit {
+		b.Break = m.withdrawSettlement(reference)
+	}
 	put(&m.Bookings, id, b)
 	m.idle(ColdBooking, id, &b.resident)
 }

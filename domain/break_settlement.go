@@ -45,25 +45,23 @@ func (e *BreakOpened) repeats(p *Payout, by Actor) bool {
 
 // Settlement returns the amount of the adjustment that settles an open break, and the categories
 // that it can have, the usual one first. There are none if the break shows no money that the books
-// lack, or its payout must be resolved first. That payout must be in memory.
+// lack, or if that money must be recorded on its payout: as an outcome, or as paid back. That payout
+// must be in memory.
 func (m *Merchant) Settlement(id string) (Money, []string) {
 	b := m.Breaks[id]
-	difference := b.Moved
-	if b.Kind == BreakAmountDiffers && b.Moved != 0 && b.Reference == "" {
-		switch p := m.Payouts[b.Payout]; {
-		case p == nil || p.State != Paid && p.State != Returned:
+	difference, owed := b.Moved, m.Overpaid
+	if b.Moved != 0 && b.Payout != "" && b.Reference == "" {
+		p := m.Payouts[b.Payout]
+		if p == nil {
 			return Money{}, nil
-		case b.Moved < 0:
-			difference += p.Money.Minor
-		case p.State == Returned:
-			difference -= p.Money.Minor
 		}
+		difference, owed = p.unbooked(b), m.overpaid(p)
 	}
 	money := Money{max(difference, -difference), m.Profile.Currency}
 	switch {
 	case difference == 0:
 		return Money{}, nil
-	case difference > 0 && b.Moved > 0 && difference <= m.Overpaid:
+	case difference > 0 && b.Moved > 0 && difference <= owed:
 		return money, []string{AdjustRepayment, AdjustSurplus}
 	case difference > 0:
 		return money, []string{AdjustSurplus}
@@ -73,10 +71,41 @@ func (m *Merchant) Settlement(id string) (Money, []string) {
 	return money, []string{AdjustOverpayment, AdjustLoss, AdjustFee}
 }
 
-// withdrawSettlement ends the offer of a break under whose ID money was booked.
-func (m *Merchant) withdrawSettlement(reference string) {
-	if b, open := m.Breaks[reference]; open {
-		b.Moved = 0
-		m.Breaks[reference] = b
+// unbooked is the part of a break's money that only an adjustment can book.
+func (p *Payout) unbooked(b Break) int64 {
+	otherAmount := b.Kind == BreakAmountDiffers
+	switch {
+	case b.Moved < 0 && !otherAmount:
+		return b.Moved
+	case p.State != Paid && p.State != Returned:
+		return 0
+	case b.Moved < 0:
+		return b.Moved + p.Money.Minor
+	case p.State == Returned && otherAmount && !p.hasReturnLine(b):
+		return b.Moved - p.Money.Minor
+	case b.Moved <= p.unmatchedCredits():
+		return 0
+	case b.Moved <= p.excess(), p.Recovered == p.Money.Minor, p.State == Returned && otherAmount:
+		return b.Moved
 	}
+	return 0
+}
+
+// hasReturnLine reports whether the account statement that opened a break has another line for the payout's return.
+func (p *Payout) hasReturnLine(b Break) bool {
+	fromAccount := b.Opened != nil && b.Opened.Entry != ""
+	return fromAccount && slices.ContainsFunc(Each(p.Transfers), func(t Transfer) bool { return t.Booked && t.Channel == byAccount })
+}
+
+// withdrawSettlement ends the offer of a break under whose ID money was booked. It returns the break
+// as it was, or nil if none is open that shows money.
+func (m *Merchant) withdrawSettlement(reference string) *Break {
+	was := m.Breaks[reference]
+	if was.Opened == nil {
+		return nil
+	}
+	b := was
+	b.Moved, b.Booked = 0, true
+	m.Breaks[reference] = b
+	return &was
 }

@@ -54,6 +54,7 @@ type BreakOpened struct {
 	Fields    string      `json:"fields,omitempty"`          // comma-separated names of the fields that differ in the provider's record
 	Entry     string      `json:"entry,omitempty"`           // in an account statement: the line's date and position among the payout's debits or credits, such as 2026-03-02/1
 	Other     string      `json:"other_payout_no,omitempty"` // for PAID_TWICE, the other payout
+	Reopens   string      `json:"reopens,omitempty"`         // the break that this one continues, after the entry that settled it was reversed
 }
 
 // Break is one that is open.
@@ -68,6 +69,9 @@ type Break struct {
 
 	Statements *[]string `json:",omitempty"` // that show it; nil if withdrawing them would not close it
 	Line       string    `json:",omitempty"` // the reference of their line, and what it says
+
+	Opened *BreakOpened `json:",omitempty"` // nil unless the break shows money that moved
+	Booked bool         `json:",omitempty"` // an entry has its ID as reference
 }
 
 // BreakID is a pure function of the statement, or the payout that a rail reported,
@@ -110,7 +114,15 @@ func (e BreakOpened) apply(m *Merchant, meta Meta) {
 	if m.Breaks == nil {
 		m.Breaks = map[string]Break{}
 	}
+	if e.Reopens != "" {
+		e.applyReopened(m)
+		return
+	}
 	b := Break{Kind: e.Kind, Payout: e.Payout, Other: e.Other}
+	if e.Outcome == LinePaid || e.Outcome == LineReturned || e.Kind == BreakNotReturned {
+		e.SettledAt = e.SettledAt.UTC() // as a snapshot restores it
+		b.Opened = &e
+	}
 	if e.Payout == "" {
 		b.Said = e.Reference + " " + e.said()
 	}

@@ -84,6 +84,13 @@ func (e BreakClosed) apply(m *Merchant, _ Meta) {
 	}
 	if p := m.Payouts[e.Payout]; p != nil && b.Kind == BreakDuplicateLine {
 		m.closeDuplicate(p, e.Break, e.Resolution)
+		if withdrawn && b.Opened != nil && b.Opened.Reopens != "" { // its settlement had kept it from the withdrawal
+			m.withdrawDuplicate(p, e.Break)
+		}
+	}
+	if p := m.Payouts[e.Payout]; p != nil && e.Resolution == ResolvedMatchedLater && !b.Booked {
+		p.matchRecovery(b)
+		m.touch(p)
 	}
 	delete(m.Breaks, e.Break)
 	if p := m.Payouts[e.Payout]; p != nil && e.Said != "" {

@@ -38,6 +38,10 @@ func (c CreditWallet) needs() []ColdKey {
 	return []ColdKey{{ColdBooking, bookingID(bookedCredit, c.Reference)}, {ColdBooking, reversalID(c.Reference, c.Money)}}
 }
 
+func (c CreditWallet) needsMore(m *Merchant) []ColdKey {
+	return CloseBreak{Break: c.Reference}.needsMore(m)
+}
+
 func (DebitWallet) spec() spec { return spec{name: "DebitWallet", kind: ordinary} }
 
 func (c DebitWallet) booking() (id, reference string, money Money) {
@@ -59,7 +63,7 @@ func (c DebitWallet) needsMore(m *Merchant) []ColdKey {
 	if p := m.disputedPayout(c.Reference); p != nil {
 		return m.appendMissing(nil, p.No)
 	}
-	return nil
+	return CloseBreak{Break: c.Reference}.needsMore(m)
 }
 
 func (c CreditWallet) decide(m *Merchant, meta Meta) ([]Event, error) {
@@ -129,6 +133,7 @@ func (e WalletDebited) booked() string  { return bookingID(bookedDebit, e.Refere
 
 func (e WalletCredited) apply(m *Merchant, _ Meta) {
 	m.Wallet.credit(e.Money.Minor)
+	m.noteDifference(e.Reference, e.Money.Minor, AdjustSurplus)
 	if id := e.booked(); m.Bookings[id].reversed() {
 		m.rebook(id, e.Money.Minor)
 		return
@@ -138,6 +143,7 @@ func (e WalletCredited) apply(m *Merchant, _ Meta) {
 
 func (e WalletDebited) apply(m *Merchant, meta Meta) {
 	m.Wallet.debit(e.Money.Minor)
+	m.noteDifference(e.Reference, -e.Money.Minor, AdjustLoss)
 	m.book(bookedDebit, e.Reference, e.Money.Minor)
 	if p := m.Payouts[e.Payout]; p != nil {
 		p.Recovered, p.ChangedAt = p.Recovered-e.Money.Minor, meta.EffectiveAt

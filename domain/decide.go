@@ -57,7 +57,7 @@ func (m *Merchant) eventsOf(cmd Command, meta Meta) ([]Event, error) {
 	}
 	m.addRemedy(events, cmd, meta)
 	own := len(events)
-	events = m.settleChains(events, meta.EffectiveAt)
+	events = m.settleChains(m.keepClosed(events), meta.EffectiveAt)
 	if n := len(events); n > own && n > maxStatementEvents { // only a statement comes close
 		return nil, tooManyEvents(n)
 	}

@@ -80,6 +80,12 @@ func (c ResolveDispute) decide(m *Merchant, meta Meta) ([]Event, error) {
 
 // recover resolves the case, and credits the recovered amount.
 func (c ResolveDispute) recover(m *Merchant, p *Payout) ([]Event, error) {
+	if owed := (Money{m.overpaid(p), p.Money.Currency}); owed.Minor > 0 {
+		return nil, &Invalid{"recovered", "repays the overpayment of " + owed.String() + " first: resolve the case without it, then record it as paid back"}
+	}
+	if err := m.checkNotBooked(p, "recovered", *c.Recovered); err != nil {
+		return nil, err
+	}
 	if left := (Money{p.Money.Minor - p.Recovered, p.Money.Currency}); c.Recovered.Minor > left.Minor {
 		return nil, &Invalid{"recovered", "exceeds the " + left.String() + " that can still be recovered from this payout"}
 	}
@@ -92,7 +98,12 @@ func (c ResolveDispute) recover(m *Merchant, p *Payout) ([]Event, error) {
 	if err := m.recalledOrder(p); err != nil {
 		return nil, err
 	}
-	return []Event{DisputeResolved(c), WalletCredited{Money: *c.Recovered, Reference: c.Dispute}}, nil
+	events := []Event{DisputeResolved(c), WalletCredited{Money: *c.Recovered, Reference: c.Dispute}}
+	withEarlier := c.Recovered.Minor + max(p.unmatchedCredits(), 0) // the rest of one that was entered too low
+	if id := cmp.Or(m.creditBreak(p, c.Recovered.Minor), m.creditBreak(p, withEarlier)); id != "" {
+		events = append(events, BreakClosed{Payout: p.No, Break: id, Resolution: ResolvedMatchedLater, Note: c.Dispute})
+	}
+	return events, nil
 }
 
 func (c ResolveDispute) refusal(m *Merchant, meta Meta) []Failure {

@@ -218,6 +218,8 @@ type Payout struct {
 	Unconfirmed bool `json:",omitempty"`
 	// Transfers are its duplicate payments and its returns.
 	Transfers *[]Transfer `json:",omitempty"`
+	// Differences are the entries that were booked under the IDs of its breaks.
+	Differences *[]Difference `json:",omitempty"`
 	// Breaks counts those that were opened about it; Said is what lines and reports
 	// said that opened one: the same words open no other.
 	Breaks int       `json:",omitempty"`

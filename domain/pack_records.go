@@ -31,15 +31,17 @@ func (s *Statement) isOpen() bool { return false }
 func (b *Booking) isOpen() bool   { return false }
 
 var (
-	excessPacking    = packingOf(reflect.TypeFor[[]Failure]())
-	transfersPacking = packingOf(reflect.TypeFor[[]Transfer]())
-	clearancePacking = packingOf(reflect.TypeFor[Clearance]())
-	basisPacking     = packingOf(reflect.TypeFor[Basis]())
-	attemptsPacking  = packingOf(reflect.TypeFor[Attempts]())
-	claimPacking     = packingOf(reflect.TypeFor[Claim]())
-	chainPacking     = packingOf(reflect.TypeFor[Chain]())
-	unpaidPacking    = packingOf(reflect.TypeFor[[]UnpaidPayout]())
-	disputesPacking  = packingOf(reflect.TypeFor[PayoutDisputes]())
+	excessPacking      = packingOf(reflect.TypeFor[[]Failure]())
+	transfersPacking   = packingOf(reflect.TypeFor[[]Transfer]())
+	differencesPacking = packingOf(reflect.TypeFor[[]Difference]())
+	breakPacking       = packingOf(reflect.TypeFor[Break]())
+	clearancePacking   = packingOf(reflect.TypeFor[Clearance]())
+	basisPacking       = packingOf(reflect.TypeFor[Basis]())
+	attemptsPacking    = packingOf(reflect.TypeFor[Attempts]())
+	claimPacking       = packingOf(reflect.TypeFor[Claim]())
+	chainPacking       = packingOf(reflect.TypeFor[Chain]())
+	unpaidPacking      = packingOf(reflect.TypeFor[[]UnpaidPayout]())
+	disputesPacking    = packingOf(reflect.TypeFor[PayoutDisputes]())
 )
 
 func (p *Payout) pack(b []byte) []byte {
@@ -54,7 +56,10 @@ func (p *Payout) pack(b []byte) []byte {
 	if p.Excess != nil {
 		b = excessPacking.put(b, reflect.ValueOf(p.Excess))
 	}
-	b = packInts(b, packFlags(p.Confirming, p.Locked, p.Mismatched, p.Unconfirmed, p.Transfers != nil, p.Claim != nil, p.Parties != nil, p.Clearance != nil, p.Basis != nil, p.Attempts != nil))
+	b = packInts(b, packFlags(p.Confirming, p.Locked, p.Mismatched, p.Unconfirmed, p.Transfers != nil, p.Claim != nil, p.Parties != nil, p.Clearance != nil, p.Basis != nil, p.Attempts != nil, p.Differences != nil))
+	if p.Differences != nil {
+		b = differencesPacking.put(b, reflect.ValueOf(p.Differences).Elem())
+	}
 	if p.Attempts != nil {
 		b = attemptsPacking.put(b, reflect.ValueOf(p.Attempts).Elem())
 	}
@@ -98,8 +103,12 @@ func (p *Payout) unpack(r *unpacker) {
 	if excess {
 		excessPacking.get(r, reflect.ValueOf(&p.Excess).Elem())
 	}
-	var transfers, claim, parties, clearance, basis, attempts bool
-	r.flags(&p.Confirming, &p.Locked, &p.Mismatched, &p.Unconfirmed, &transfers, &claim, &parties, &clearance, &basis, &attempts)
+	var transfers, claim, parties, clearance, basis, attempts, differences bool
+	r.flags(&p.Confirming, &p.Locked, &p.Mismatched, &p.Unconfirmed, &transfers, &claim, &parties, &clearance, &basis, &attempts, &differences)
+	if differences {
+		p.Differences = new([]Difference)
+		differencesPacking.get(r, reflect.ValueOf(p.Differences).Elem())
+	}
 	if attempts {
 		p.Attempts = new(Attempts)
 		attemptsPacking.get(r, reflect.ValueOf(p.Attempts).Elem())
@@ -264,12 +273,22 @@ func (s *Statement) unpack(r *unpacker) {
 }
 
 func (b *Booking) pack(to []byte) []byte {
-	return packStrings(packInts(to, b.Minor, b.Revision), b.Category)
+	to = packStrings(packInts(to, b.Minor, b.Revision, packFlags(b.Break != nil)), b.Category)
+	if b.Break != nil {
+		to = breakPacking.put(to, reflect.ValueOf(b.Break).Elem())
+	}
+	return to
 }
 
 func (b *Booking) unpack(r *unpacker) {
 	b.Minor, b.Revision = r.varint(), r.varint()
+	var settled bool
+	r.flags(&settled)
 	b.Category = r.string()
+	if settled {
+		b.Break = new(Break)
+		breakPacking.get(r, reflect.ValueOf(b.Break).Elem())
+	}
 }
 
 func (d *PayoutDisputes) at() *resident { return &d.resident }

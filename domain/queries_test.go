@@ -141,13 +141,14 @@ func TestSettlementOfABreak(t *testing.T) {
 		{Paid, BreakAmountDiffers, LinePaid, *yuan(9), 5_00, "1.00 surplus"},
 		{Paid, BreakAmountDiffers, LineReturned, *yuan(3), 3_00, "3.00 repayment surplus"},
 		{Paid, BreakAmountDiffers, LineReturned, *yuan(3), 2_99, "3.00 surplus"},
+		{Paid, BreakAmountDiffers, LineReturned, *yuan(3), 0, ""},
 		{Returned, BreakAmountDiffers, LineReturned, *yuan(9), 0, "1.00 fee loss"},
 		{Returned, BreakAmountDiffers, LineFailed, *yuan(9), 0, ""},
 		{Unknown, BreakAmountDiffers, LinePaid, *yuan(12), 0, ""},
 		{Paid, BreakDuplicateLine, LinePaid, *yuan(10), 0, "10.00" + debit},
 		{Paid, BreakDuplicateLine, LinePaid, Money{10_00, "USD"}, 0, ""},
-		{Paid, BreakStateDiffers, LineReturned, *yuan(10), 0, "10.00 surplus"},
-		{Returned, BreakStateDiffers, LineReturned, *yuan(10), 0, "10.00 surplus"},
+		{Paid, BreakStateDiffers, LineReturned, *yuan(10), 0, ""},
+		{Returned, BreakStateDiffers, LineReturned, *yuan(10), 10_00, "10.00 repayment surplus"},
 		{Cancelled, BreakStateDiffers, LineReturned, *yuan(10), 0, ""},
 		{Paid, BreakStateDiffers, LinePaid, *yuan(10), 0, ""},
 		{Paid, BreakRecordDiffers, LineReturned, Money{}, 0, ""},
@@ -155,6 +156,9 @@ func TestSettlementOfABreak(t *testing.T) {
 	} {
 		m := &Merchant{Registered: true, Profile: Profile{Currency: "CNY"}, Overpaid: c.overpaid}
 		m.Payouts = map[string]*Payout{"P1": {No: "P1", State: c.state, Money: *yuan(10)}}
+		if c.overpaid > 0 { // 0.01 more was lost
+			m.Payouts["P1"].Differences = &[]Difference{{Minor: -c.overpaid, Owed: true}, {Minor: -1}}
+		}
 		offer := func(id, statement string) string {
 			Apply(m, BreakOpened{Payout: "P1", Break: id, Statement: statement, Kind: c.kind, Outcome: c.outcome, State: c.state, Ours: *yuan(10), Theirs: c.theirs}, Meta{}, m.Rev+1)
 			money, categories := m.Settlement(id)

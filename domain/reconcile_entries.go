@@ -50,6 +50,11 @@ func (r *reconciliation) identifyEntries(p *Payout, lines []numbered) {
 // undated replaces the date in the entry of a line that has none.
 const undated = "undated"
 
+func dateOfEntry(entry string) string {
+	date, _, _ := strings.Cut(entry, "/")
+	return date
+}
+
 // nextEntry takes the first free entry of a date.
 func nextEntry(date string, taken map[string]bool) string {
 	for n := 1; ; n++ {
@@ -107,16 +112,14 @@ func (r *reconciliation) transferOf(l numbered) Transfer {
 	return t.withEntry(l.entry)
 }
 
-// withoutRecoveries drops the credits that a dispute has already booked as recovered. Each
+// withoutRecoveries drops the credits that are already booked as paid back. Each
 // recovery accounts for one credit, however many statements show it.
 func (r *reconciliation) withoutRecoveries(p *Payout, credits []numbered) []numbered {
-	if p.Recovered == 0 {
+	if p.Recovered+p.reportedCredits() == 0 {
 		return credits
 	}
-	known, unmatched := p.transfers(), p.Recovered
-	for _, t := range known {
-		unmatched -= t.Recovered
-	}
+	known, unmatched := p.transfers(), p.unmatchedCredits()
+	single := p.Disputes == 1 && p.reportedCredits() == 0
 	taken := map[Money]map[string]bool{}
 	return slices.DeleteFunc(credits, func(l numbered) bool {
 		if l.Money.Currency != p.Money.Currency || l.Money == p.Money && known.payments(p) > 1 { // a duplicate came back
@@ -131,7 +134,7 @@ func (r *reconciliation) withoutRecoveries(p *Payout, credits []numbered) []numb
 		}) {
 			return true
 		}
-		if minor > unmatched || minor < unmatched && p.Disputes == 1 { // only the total of several recoveries is known
+		if minor > unmatched || minor < unmatched && single { // only the total of several recoveries is known
 			return false
 		}
 		unmatched -= minor

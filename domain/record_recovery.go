@@ -3,7 +3,8 @@ package domain
 import "time"
 
 // RecordRecovery records that money of a paid payout was paid back, and credits the wallet. It opens
-// and upholds a case at once, so the recovery is listed and corrected like any other.
+// and upholds a case at once, so the recovery is listed and corrected like any other. If the
+// payout has an overpayment, the money repays that instead. A break that shows the money is closed.
 type RecordRecovery struct {
 	Payout        string `json:"payout_no"`
 	Money         Money  `json:"money"`
@@ -45,6 +46,8 @@ func (c RecordRecovery) decide(m *Merchant, meta Meta) ([]Event, error) {
 		return refuse(c, c.Payout, failures...), nil
 	case p.State != Paid:
 		return refuse(c, c.Payout, p.wrongState()), nil
+	case m.overpaid(p) > 0:
+		return c.repayOverpayment(m, p)
 	case m.openCase(c.Payout) != nil: // its complaint still needs an answer
 		return nil, &Invalid{"payout_no", "has an open dispute: enter the amount when you resolve it"}
 	}

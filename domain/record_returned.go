@@ -88,6 +88,10 @@ func (c RecordReturned) decide(m *Merchant, meta Meta) ([]Event, error) {
 		return nil, nil
 	case p.Recovered > 0: // it can't come back twice
 		return c.refused(m, p, Failure{Rule: RulePayoutStateForbidden, Name: "recovered"}), nil
+	case p.surplusBreak() != "" && c.Evidence != "":
+		return nil, &Invalid{"payout_no", "has money that came back booked under break " + p.surplusBreak() + "; reverse that entry first"}
+	case p.surplusBreak() != "":
+		return c.refused(m, p, Failure{Rule: RulePayoutStateForbidden, Name: "recovered"}), nil
 	}
 	returned := PayoutReturned{
 		Payout: p.No, Money: p.Money, Rail: p.Rail, RailID: c.RailID, Code: c.Code, Why: c.Why, Evidence: c.Evidence, BankDate: c.BankDate, Cause: c.Cause,
@@ -176,7 +180,7 @@ func (m *Merchant) returnAge(p *Payout, at time.Time) (days int, age time.Durati
 // canReturn tells whether a paid payout can still come back.
 func (m *Merchant) canReturn(p *Payout, at time.Time) bool {
 	days, age := m.returnAge(p, at)
-	return p.Recovered == 0 && age <= time.Duration(days)*day24
+	return p.Recovered == 0 && p.surplusBreak() == "" && age <= time.Duration(days)*day24
 }
 
 func (e PayoutReturned) spec() eventSpec { return eventSpec{"PayoutReturned", 1, e.Payout} }

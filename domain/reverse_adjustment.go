@@ -1,7 +1,7 @@
 package domain
 
 // ReverseAdjustment cancels an adjustment with an opposite entry. Its reference stays used, so the
-// right entry needs another one. A break that it settled stays closed.
+// right entry needs another one. A break that it settled opens again, under a new ID.
 type ReverseAdjustment struct {
 	Category  string `json:"category"`  // of the adjustment
 	Money     Money  `json:"money"`     // the amount that was booked
@@ -35,6 +35,11 @@ func (c ReverseAdjustment) needs() []ColdKey {
 	return []ColdKey{{ColdBooking, c.event().booked()}, {ColdBooking, c.original().event().booked()}}
 }
 
+func (c ReverseAdjustment) needsMore(m *Merchant) []ColdKey {
+	booking := c.original().event().booked()
+	return appendAffected(m.reopenNeeds(m.Bookings[booking]), m.payoutOfEntry(booking, c.Reference), "")
+}
+
 func (c ReverseAdjustment) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if err := c.original().check(m.Profile.Currency); err != nil {
 		return nil, err
@@ -61,5 +66,5 @@ func (c ReverseAdjustment) decide(m *Merchant, meta Meta) ([]Event, error) {
 			return refuse(c, "", failures...), nil
 		}
 	}
-	return []Event{c.event()}, nil
+	return append([]Event{c.event()}, m.reopenBreak(b.Break)...), nil
 }

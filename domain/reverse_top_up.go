@@ -53,6 +53,10 @@ func (c ReverseTopUp) needs() []ColdKey {
 	return keys
 }
 
+func (c ReverseTopUp) needsMore(m *Merchant) []ColdKey {
+	return appendAffected(nil, m.payoutOfEntry(bookingID(bookedCredit, c.Reference), c.Reference), "")
+}
+
 func (c ReverseTopUp) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if err := checkPositive("money", c.Money, m.Profile.Currency); err != nil {
 		return nil, err
@@ -92,6 +96,7 @@ func (e TopUpReversed) booked() string { return reversalID(e.Reference, e.TopUp)
 func (e TopUpReversed) apply(m *Merchant, _ Meta) {
 	m.Wallet.debit(e.Money.Minor)
 	m.book(bookedReversal, reversalReference(e.Reference, e.TopUp), e.TopUp.Minor)
+	m.forgetDifference(bookingID(bookedCredit, e.Reference), e.Reference, true)
 	m.rebook(bookingID(bookedCredit, e.Reference), 0)
 }
 

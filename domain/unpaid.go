@@ -89,7 +89,9 @@ func (m *Merchant) noteUnpaid(p *Payout, e Event, at time.Time) {
 		return
 	}
 	p.UnpaidAt = UnpaidAfter(e, at, p.UnpaidAt)
-	p.Waived = p.Waived && p.UnpaidAt.IsZero()
+	paid, isPayment := e.(PayoutPaid)
+	arrived := isPayment && !paid.Retakes() // the transfer that somebody had stopped waiting for
+	p.Waived = p.Waived && p.UnpaidAt.IsZero() && !arrived
 	o := m.Orders[p.Order]
 	if o == nil {
 		return
@@ -117,6 +119,27 @@ type UnpaidClosed struct {
 	Payout  string `json:"payout_no"`
 	Why     string `json:"why,omitempty"`               // the person's reason
 	Instead string `json:"instead_payout_no,omitempty"` // the other payout; absent if a person decided
+	// Kept marks a return that renews a person's earlier decision, which has the reason.
+	Kept bool `json:"kept,omitempty"`
+}
+
+// keepClosed appends a closing for each return of a payout that a person had closed after it ended.
+// A correction made it PAID in between, but the customer was still compensated otherwise.
+func (m *Merchant) keepClosed(events []Event) []Event {
+	for _, e := range events {
+		returned, isReturn := e.(PayoutReturned)
+		if !isReturn {
+			continue
+		}
+		p := m.Payouts[returned.Payout]
+		if p == nil || !p.Waived || p.atRail() {
+			continue
+		}
+		if chain := p.chain().Payouts; chain[len(chain)-1] == p.No { // a replacement overrules the decision
+			events = append(events, UnpaidClosed{Payout: p.No, Kept: true})
+		}
+	}
+	return events
 }
 
 func (CloseUnpaid) spec() spec { return spec{name: "CloseUnpaid", kind: ordinary} }

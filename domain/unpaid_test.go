@@ -214,3 +214,33 @@ func TestEachWaitHasItsReminder(t *testing.T) {
 		}
 	}
 }
+
+func TestClosingOutlastsACorrection(t *testing.T) {
+	t.Parallel()
+	for from, staysClosed := range map[string]bool{"returned": true, "failed": true, "sent": false, "replaced": false} {
+		w := newChainWorld(t, Policy{})
+		var no string
+		if from == "returned" || from == "replaced" {
+			no = w.payoutIn("paid")
+			w.do(RecordReturned{Payout: no, Evidence: "a letter"}, byPlatform)
+		} else {
+			no = w.payoutIn(from)
+		}
+		w.now = w.now.Add(day24)
+		w.do(CloseUnpaid{Payouts: &[]string{no}, Why: "paid in cash"}, byOwner)
+		if from == "replaced" {
+			w.payoutIn("failed", replacing(no))
+		}
+		if w.m.Payouts[no].State == Returned {
+			w.do(ReverseReturn{Payout: no, Evidence: "a call"}, byPlatform)
+		} else {
+			w.statement(LinePaid, no)
+		}
+		w.report(no, "returned")
+		p := w.m.Payouts[no]
+		if _, atRisk := w.m.Replaceable(p); p.IsUnpaid(w.now) == staysClosed || atRisk != staysClosed {
+			t.Errorf("closed when %s: unpaid %t, paying again is at risk: %t", from, p.IsUnpaid(w.now), atRisk)
+		}
+		w.recallAll()
+	}
+}

@@ -40,6 +40,9 @@ func FactsOf(e domain.Event, actor domain.Actor) Facts {
 		f.Reference = e.By
 	case domain.UnpaidClosed:
 		f.Why, f.Reference = e.Why, e.Instead
+		if e.Kept {
+			f.Outcome = "kept"
+		}
 	case domain.PayoutReminded:
 		f.Outcome, f.Expires = string(e.For), e.Until
 	case domain.PayoutAuthorized:

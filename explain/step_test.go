@@ -133,7 +133,9 @@ func TestStepsGolden(t *testing.T) {
 				show(f)
 			}
 		case "UnpaidClosed":
-			f.Reference = ""
+			f.Reference, f.Outcome = "", ""
+			show(f)
+			f.Outcome = "kept"
 			show(f)
 		case "BreakOpened":
 			f.Kind = domain.BreakPaidTwice

@@ -20,10 +20,11 @@ var chainEvents = []string{domain.TypeName(domain.PayoutReplaced{}), domain.Type
 
 func (s *Story) hasChainEvents() bool {
 	return slices.ContainsFunc(s.Steps, func(e Step) bool { return slices.Contains(chainEvents, e.Type) }) ||
-		slices.ContainsFunc(s.Breaks, func(b Break) bool { return b.Other != "" })
+		slices.ContainsFunc(s.Breaks, func(b Break) bool { return b.Other != "" || b.Reopens != "" })
 }
 
-func (c *Conclusion) noteChain(e domain.Event, step *Step) {
+// noteChain takes the latest closing by a person before the step, or nil.
+func (c *Conclusion) noteChain(e domain.Event, step *Step, closing *Act) {
 	switch e := e.(type) {
 	case domain.PayoutRequested:
 		c.Replaces = e.Replaces
@@ -34,7 +35,9 @@ func (c *Conclusion) noteChain(e domain.Event, step *Step) {
 		}
 	case domain.UnpaidClosed:
 		c.Instead = e.Instead
-		if e.Instead == "" {
+		if e.Kept {
+			c.Closed = closing
+		} else if e.Instead == "" {
 			c.Closed = new(step.act(e.Why))
 		}
 	case domain.PayoutPaid, domain.PayoutFailed, domain.PayoutReturned, domain.ReturnReversed, domain.TransferRejected:

@@ -141,6 +141,7 @@ type Proof struct {
 func Conclude(s *Story) Conclusion {
 	c := Conclusion{State: s.State, Currency: s.Currency, Amount: s.Amount, Payee: s.Payee, Proofs: []Proof{}, Breaks: s.Breaks, PaidBy: s.PaidBy}
 	reference, decisions := "", newRulings(&s.Decision.Policy)
+	var closing *Act
 	for i := range s.Steps {
 		step := &s.Steps[i]
 		e, err := domain.Decode(step.Type, step.Version, step.Said)
@@ -156,7 +157,8 @@ func Conclude(s *Story) Conclusion {
 		c.noteSource(e, step)
 		c.noteProof(e, step, reference)
 		c.noteDispute(e, step)
-		c.noteChain(e, step)
+		c.noteChain(e, step, closing)
+		closing = cmp.Or(c.Closed, closing)
 	}
 	for _, b := range s.Breaks {
 		if b.Closed != nil {

@@ -1533,6 +1533,8 @@ components:
           type: string
         reference:
           type: string
+        reopens:
+          type: string
         settled_at:
           format: date-time
           type: string
@@ -13930,6 +13932,8 @@ components:
       properties:
         instead_payout_no:
           type: string
+        kept:
+          type: boolean
         payout_no:
           type: string
         why:
@@ -22653,7 +22657,7 @@ paths:
         - auditor
   /v1/merchants/{merchant}/payouts/{payout}/recoveries:
     post:
-      description: Credits the wallet, and records a dispute that is upheld at once. If a dispute is open, resolve that with the amount instead.
+      description: Credits the wallet, and records a dispute that is upheld at once. If a dispute is open, resolve that with the amount instead. If the payout has an overpayment, the money is booked as its repayment.
       operationId: record-recovery
       parameters:
         - description: Merchant ID

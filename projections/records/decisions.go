@@ -55,7 +55,7 @@ func decisionOf(e *projections.Event, r *Record) (d Decision, byPerson bool) {
 		byPerson = !b.Automatic
 	case domain.UnpaidClosed:
 		d.Kind, d.Why = DecisionClosed, b.Why
-		byPerson = b.Instead == ""
+		byPerson = b.Instead == "" && !b.Kept
 	}
 	if !byPerson {
 		return d, false

@@ -42,7 +42,7 @@ func decided(body domain.Event) (kind, why string) {
 	if b, ok := body.(domain.PayoutCancelled); ok && !b.Automatic {
 		return "cancelled", b.Why
 	}
-	if b, ok := body.(domain.UnpaidClosed); ok && b.Instead == "" {
+	if b, ok := body.(domain.UnpaidClosed); ok && b.Instead == "" && !b.Kept {
 		return "closed", b.Why
 	}
 	return "", ""

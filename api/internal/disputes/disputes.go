@@ -49,7 +49,8 @@ func (s *Handlers) disputeRoutes() {
 	route.Add(s.router, huma.Operation{
 		OperationID: "record-recovery", Method: http.MethodPost, Path: "/v1/merchants/{merchant}/payouts/{payout}/recoveries",
 		Summary: "Record that money of a paid payout was paid back", Tags: tags, Errors: route.CommandErrors, DefaultStatus: http.StatusCreated,
-		Description: "Credits the wallet, and records a dispute that is upheld at once. If a dispute is open, resolve that with the amount instead.",
+		Description: "Credits the wallet, and records a dispute that is upheld at once. If a dispute is open, resolve that with the amount instead. " +
+			"If the payout has an overpayment, the money is booked as its repayment.",
 	}, s.recordRecovery)
 	route.Add(s.router, huma.Operation{
 		OperationID: "list-disputes", Method: http.MethodGet, Path: "/v1/merchants/{merchant}/disputes",

@@ -234,7 +234,7 @@ func (r *run) survived(e exportedEvent) error {
 	case domain.ReturnReversed: // listed, because the payout counts as returned again
 	case domain.FileAttached: // listed, so that somebody attaches the file again
 	case domain.UnpaidClosed: // a person's decision is listed, because the payout counts as unpaid again
-		if event.Instead != "" {
+		if event.Instead != "" || event.Kept {
 			return nil
 		}
 	default:
