@@ -34,6 +34,7 @@ func (w *world) finish() {
 		w.checkWallet(s)
 		w.checkJournal(s, w.exportJournal(s))
 	}
+	w.tryCredits(w.shops[0])
 	if report, ok := w.cli("fsck"); !ok {
 		w.broke(booksAgree, nil, "fsck fails", "%s", report)
 	}

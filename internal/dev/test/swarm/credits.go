@@ -1,0 +1,143 @@
+package swarm
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+)
+
+// credit is one story of money that comes in under a paid payout's number. The banks' books do not
+// have it, so these stories follow the comparison with them.
+type credit struct {
+	*world
+	request *request
+	opening cents // the wallet after the payment
+}
+
+// tryCredits has an accountant accept whatever the breaks offer, before or after the money is
+// recorded on its payout.
+func (w *world) tryCredits(s *shop) {
+	stories := []func(credit){credit.returnLessCharges, credit.payBack, credit.repayDuplicate, credit.replaceFile}
+	r := w.intend(s.owner, w.newOrder(s), 26_00)
+	w.requestAndConfirm(r)
+	w.settle()
+	if !bankPaid(r) {
+		w.giveUp("a valid payout is not paid", w.current.String())
+	}
+	c := credit{world: w, request: r}
+	c.opening = c.wallet()
+	stories[int(w.seed)%len(stories)](c)
+}
+
+func (c credit) returnLessCharges() {
+	r := c.request
+	c.importLine(stateReturned, r.amount-2_00)
+	c.acceptOffers()
+	if len(c.breaks()) == 0 && !c.listedUnpaid() {
+		c.broke(customersPaid, r, "a short return hides its customer", "%s", r)
+	}
+	c.cli("payouts", "resolve", r.No, "returned", "--evidence", "a letter", "--merchant", r.order.shop.id)
+	for _, entry := range c.acceptOffers() {
+		entry["settles"], entry["reverse"] = false, true
+		c.must(c.backend, r.order.shop.route("POST", "/wallet/adjustments"), entry)
+	}
+	c.acceptOffers()
+	c.expectWallet(r.amount-2_00, "a short return")
+}
+
+func (c credit) payBack() {
+	c.inAnyOrder(func() { c.recordPaidBack(10_00) }, func() { c.importLine(stateReturned, 10_00) })
+	c.acceptOffers()
+	c.expectWallet(10_00, "money paid back")
+}
+
+func (c credit) repayDuplicate() {
+	amount := c.request.amount
+	c.importLine(statePaid, amount)
+	c.acceptOffers()
+	c.inAnyOrder(func() { c.recordPaidBack(amount) }, func() { c.importLine(stateReturned, amount) })
+	c.acceptOffers()
+	c.expectWallet(0, "a repaid second payment")
+}
+
+func (c credit) replaceFile() {
+	r := c.request
+	wrong := c.importLine(stateReturned, r.amount)
+	c.mustAsOwner(r.order.shop, "POST", "/payouts:close", object{"payouts": []string{r.No}, "why": "paid in cash"})
+	c.mustCLI("statement", "withdraw", wrong, "--why", "the wrong file")
+	c.importLine(stateReturned, r.amount)
+	if c.listedUnpaid() {
+		c.broke(customersPaid, r, "a closed customer is unpaid again", "%s", r)
+	}
+	c.expectWallet(r.amount, "a return in two files")
+}
+
+func (c credit) inAnyOrder(first, second func()) {
+	if c.chance(50) {
+		first, second = second, first
+	}
+	first()
+	second()
+}
+
+// importLine imports the payment and one further transfer, and returns the statement's ID.
+func (c credit) importLine(outcome transferState, amount cents) (id string) {
+	t, id := c.request.transfer, c.unique("S")
+	from, to := t.at.UTC().Format(time.RFC3339), t.at.UTC().Add(time.Second).Format(time.RFC3339)
+	table := "reference,outcome,amount,currency,rail_id,settled_at\n" +
+		fmt.Sprintf("%s,%s,%s,CNY,%s,%s\n", t.Reference, statePaid, t.Amount, t.ID, from) +
+		fmt.Sprintf("%s,%s,%s,CNY,%s,%s\n", t.Reference, outcome, amount, id, from)
+	out, ok := c.cli("statement", "import", c.write(id+".csv", table), "--rail", t.from.bank.rail, "--id", id, "--from", from, "--to", to)
+	if !ok && !strings.Contains(out, "BREAK") {
+		c.giveUp("a statement is not imported", out)
+	}
+	return id
+}
+
+func (c credit) recordPaidBack(amount cents) {
+	c.must(c.backend, c.request.route("POST", "/recoveries"), object{"money": amount.money()})
+}
+
+type offer struct {
+	Break      string
+	Payout     string `json:"payout_no"`
+	Settlement *struct {
+		Money      money
+		Categories []string
+	}
+}
+
+func (c credit) breaks() []offer {
+	all := decode[struct{ Breaks []offer }](c.world, c.must(c.backend, c.request.order.shop.route("GET", "/reconciliation"), nil).body).Breaks
+	return slices.DeleteFunc(all, func(b offer) bool { return b.Payout != c.request.No })
+}
+
+func (c credit) acceptOffers() (entries []object) {
+	for _, b := range c.breaks() {
+		if s := b.Settlement; s != nil {
+			entry := object{"category": s.Categories[0], "money": s.Money.Amount.money(), "reference": b.Break, "settles": true}
+			c.must(c.backend, c.request.order.shop.route("POST", "/wallet/adjustments"), entry)
+			entries = append(entries, entry)
+		}
+	}
+	return entries
+}
+
+func (c credit) listedUnpaid() bool {
+	tasks := c.must(c.backend, c.request.order.shop.route("GET", "/tasks"), nil, "Amends-Actor", "owner")
+	_, unpaid := decode[inbox](c.world, tasks.body).lists([]*request{c.request})
+	return unpaid
+}
+
+func (c credit) wallet() cents {
+	type balance struct{ Available, Held, Owed money }
+	b := decode[struct{ Balances [1]balance }](c.world, c.must(c.backend, c.request.order.shop.route("GET", "/wallet"), nil).body).Balances[0]
+	return b.Available.Amount + b.Held.Amount - b.Owed.Amount
+}
+
+func (c credit) expectWallet(change cents, story string) {
+	if got := c.wallet() - c.opening; got != change {
+		c.broke(booksAgree, c.request, story+" is not booked once", "the wallet changed by %s, and the bank's balance by %s", got, change)
+	}
+}
