@@ -34,6 +34,12 @@ func (r *run) bookPayments(ctx context.Context) error {
 		if payout != nil && payout.Rail != "" && payout.Rail != p.rail && payout.RailRef == p.number { // another rail pays from the same account
 			continue
 		}
+		if payout == nil && !slices.ContainsFunc(p.lines, movedMoney) {
+			if merchant := r.reportFailure(p); merchant != "" { // reconciliation opens its break
+				pending[[2]string{merchant, p.rail}] = append(pending[[2]string{merchant, p.rail}], p.lines...)
+			}
+			continue
+		}
 		merchant, agrees, err := r.bookPayment(ctx, p, payout)
 		if err != nil {
 			return err
@@ -60,6 +66,8 @@ func (r *run) bookPayments(ctx context.Context) error {
 
 func isReturn(l domain.StatementLine) bool { return l.Outcome == domain.LineReturned }
 
+func movedMoney(l domain.StatementLine) bool { return l.Outcome != domain.LineFailed }
+
 func transferOf(reference string) int {
 	_, n := domain.ParseReference(reference)
 	return n
@@ -68,13 +76,20 @@ func transferOf(reference string) int {
 // catchUpAfterCorrection makes the next query see a payout that this run has booked under a later
 // reference.
 func (r *run) catchUpAfterCorrection(ctx context.Context, reference string) error {
+	if r.bookedLaterTransfer(reference) {
+		return r.catchUp(ctx)
+	}
+	return nil
+}
+
+func (r *run) bookedLaterTransfer(reference string) bool {
 	no, n := domain.ParseReference(reference)
 	for n++; n <= domain.MaxTransfers; n++ {
 		if r.booked[domain.TransferReference(no, n)] {
-			return r.catchUp(ctx)
+			return true
 		}
 	}
-	return nil
+	return false
 }
 
 // bookPayment returns the merchant that has the payout afterwards, if one does, and whether the payout's

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/offsite"
@@ -82,17 +83,19 @@ type run struct {
 
 	uploadedFirst offsite.Guarantee // of the restored log
 
+	failed map[string]domain.Money // payouts that ended unpaid according to surviving events, until they are reported
+
 	statements []*statementfile.Statement // open until the run ends
 }
 
 // Run reads all input first, so that a bad file changes nothing. A run that reaches its end returns
 // a report, even with an error such as an *IncompleteError. Invalid tables give the importer's errors.
 func (s *Service) Run(ctx context.Context, request Request) (_ *Report, err error) {
-	r := &run{o: s.o, request: request, session: s.o.Importer, owners: map[string]owner{}, booked: map[string]bool{}}
+	r := &run{o: s.o, request: request, session: s.o.Importer, owners: map[string]owner{}, booked: map[string]bool{}, failed: map[string]domain.Money{}}
 	defer func() { err = errors.Join(err, r.closeStatements()) }()
 	for _, step := range []func(context.Context) error{
 		r.readLedger, r.readOrigin, r.loadProgress, r.readEvents, r.readOwners, r.readStatements, r.readBreaks,
-		r.storeStatements, r.repeatEvents, r.bookPayments, r.nameOrders, r.askRails, r.repeatCancellations, r.voidPayouts, r.voidAccess,
+		r.storeStatements, r.repeatEvents, r.bookPayments, r.reportSurvivingFailures, r.nameOrders, r.askRails, r.repeatCancellations, r.voidPayouts, r.voidAccess,
 		r.review, r.saveProgress, r.resume,
 	} {
 		if err := step(ctx); err != nil {

@@ -193,7 +193,7 @@ func (r *run) keyOf(e exportedEvent) string {
 }
 
 // survived takes one event. A request names the owner of its payout; a payout's other events, but for its
-// cancellation, add nothing to the rail's records.
+// end without payment, add nothing to the rail's records.
 func (r *run) survived(e exportedEvent) error {
 	if m := cloudEventType.FindStringSubmatch(e.Type); m != nil {
 		e.Type = m[1]
@@ -227,6 +227,15 @@ func (r *run) survived(e exportedEvent) error {
 			}
 		}
 		r.owners[event.Payout] = o.or(have)
+		return nil
+	case domain.PayoutFailed:
+		r.failed[event.Payout] = event.Money
+		return nil
+	case domain.PayoutExpired:
+		r.failed[event.Payout] = event.Money
+		return nil
+	case domain.PayoutReturned:
+		r.failed[event.Payout] = event.Money
 		return nil
 	case domain.PayoutCancelled, domain.DisputeOpened, domain.DisputeJoined, domain.DisputeReplied, domain.DisputeResolved:
 	case domain.CommandRefused, domain.NothingChanged, domain.PolicyAdopted, domain.StatementSealed, domain.TimeCorrected:
