@@ -149,7 +149,7 @@ func (c RejectPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 	}
 	switch p.State {
 	case AwaitingApproval:
-		return []Event{PayoutRejected{Payout: p.No, Money: p.Money, Why: c.Why, StillUnpaid: p.risksOnlyProvider()}}, nil
+		return []Event{PayoutRejected{Payout: p.No, Money: p.Money, Why: c.Why, StillUnpaid: m.declineLeavesUnpaid(p)}}, nil
 	case Rejected:
 		return nil, nil
 	}

@@ -34,7 +34,7 @@ func (c CancelPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 	}
 	switch p.State {
 	case Requested, AwaitingSMS, AwaitingApproval, Authorized:
-		return []Event{PayoutCancelled{Payout: p.No, Money: p.Money, Why: c.Why, StillUnpaid: p.risksOnlyProvider()}}, nil
+		return []Event{PayoutCancelled{Payout: p.No, Money: p.Money, Why: c.Why, StillUnpaid: m.declineLeavesUnpaid(p)}}, nil
 	case Cancelled:
 		return nil, nil
 	}

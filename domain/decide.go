@@ -58,6 +58,7 @@ func (m *Merchant) eventsOf(cmd Command, meta Meta) ([]Event, error) {
 	m.addRemedy(events, cmd, meta)
 	own := len(events)
 	events = m.settleChains(m.keepClosed(events), meta.EffectiveAt)
+	events = m.settleGuesses(events, meta.EffectiveAt)
 	if n := len(events); n > own && n > maxStatementEvents { // only a statement comes close
 		return nil, tooManyEvents(n)
 	}

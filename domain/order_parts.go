@@ -53,6 +53,7 @@ func (m *Merchant) purchase(no string, facts *OrderFacts) *Order {
 		all.Declined = all.Declined || o.Declined
 		all.Payouts = append(all.Payouts, o.Payouts...)
 		all.Unpaid = append(all.Unpaid, o.Unpaid...)
+		all.Guesses = append(all.Guesses, o.Guesses...)
 	}
 	return all
 }

@@ -17,6 +17,9 @@ type Order struct {
 	// Unpaid are the payouts that have ended with the customer unpaid or in doubt, oldest first.
 	Unpaid []UnpaidPayout `json:",omitempty"`
 
+	// Guesses are the replacements that earlier releases may have made, oldest first.
+	Guesses []Guess `json:",omitempty"`
+
 	// RefusedAccounts are the pseudonyms of the accounts that a provider refused with CausePayee, and
 	// that no payout of the order has reached since. Claimed accounts are not among them.
 	RefusedAccounts []string `json:",omitempty"`
@@ -38,6 +41,7 @@ type OrderPayout struct {
 
 	Amount    int64 // its part of Order.Amount
 	Allowance bool  `json:",omitempty"` // as in Payout
+	Returned  bool  `json:",omitempty"`
 }
 
 // isFor reports whether the payout has the reason, or stands in for one that had it.

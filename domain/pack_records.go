@@ -41,6 +41,7 @@ var (
 	claimPacking       = packingOf(reflect.TypeFor[Claim]())
 	chainPacking       = packingOf(reflect.TypeFor[Chain]())
 	unpaidPacking      = packingOf(reflect.TypeFor[[]UnpaidPayout]())
+	guessesPacking     = packingOf(reflect.TypeFor[[]Guess]())
 	disputesPacking    = packingOf(reflect.TypeFor[PayoutDisputes]())
 )
 
@@ -190,7 +191,7 @@ func (r *unpacker) commonCode() *CommonCode {
 }
 
 func (o *Order) pack(b []byte) []byte {
-	b = packInts(b, int64(o.Count), o.Amount, o.Refunded, o.Total, o.Stated, int64(o.Open), int64(o.Undecided), packFlags(o.Declined, o.Unpaid != nil))
+	b = packInts(b, int64(o.Count), o.Amount, o.Refunded, o.Total, o.Stated, int64(o.Open), int64(o.Undecided), packFlags(o.Declined, o.Unpaid != nil, o.Guesses != nil))
 	b = packLength(b, len(o.RefusedAccounts), o.RefusedAccounts == nil)
 	b = packStrings(b, o.RefusedAccounts...)
 	b = packLength(b, len(o.Refunds), o.Refunds == nil)
@@ -199,10 +200,13 @@ func (o *Order) pack(b []byte) []byte {
 	for i := range o.Payouts {
 		b = packStrings(b, o.Payouts[i].Payout, o.Payouts[i].Reason)
 		b = packChain(b, o.Payouts[i].Chain)
-		b = packInts(b, o.Payouts[i].Amount, packFlags(o.Payouts[i].Lost, o.Payouts[i].Allowance))
+		b = packInts(b, o.Payouts[i].Amount, packFlags(o.Payouts[i].Lost, o.Payouts[i].Allowance, o.Payouts[i].Returned))
 	}
 	if o.Unpaid != nil {
 		b = unpaidPacking.put(b, reflect.ValueOf(o.Unpaid))
+	}
+	if o.Guesses != nil {
+		b = guessesPacking.put(b, reflect.ValueOf(o.Guesses))
 	}
 	return b
 }
@@ -210,8 +214,8 @@ func (o *Order) pack(b []byte) []byte {
 func (o *Order) unpack(r *unpacker) {
 	o.Count, o.Amount, o.Refunded, o.Total, o.Stated, o.Open = int(r.varint()), r.varint(), r.varint(), r.varint(), r.varint(), int(r.varint())
 	o.Undecided = int(r.varint())
-	var unpaid bool
-	r.flags(&o.Declined, &unpaid)
+	var unpaid, guesses bool
+	r.flags(&o.Declined, &unpaid, &guesses)
 	if n, ok := r.lengthOf(); ok {
 		o.RefusedAccounts = make([]string, n)
 	}
@@ -231,10 +235,13 @@ func (o *Order) unpack(r *unpacker) {
 		r.strings(&o.Payouts[i].Payout, &o.Payouts[i].Reason)
 		o.Payouts[i].Chain = r.chain()
 		o.Payouts[i].Amount = r.varint()
-		r.flags(&o.Payouts[i].Lost, &o.Payouts[i].Allowance)
+		r.flags(&o.Payouts[i].Lost, &o.Payouts[i].Allowance, &o.Payouts[i].Returned)
 	}
 	if unpaid {
 		unpaidPacking.get(r, reflect.ValueOf(&o.Unpaid).Elem())
+	}
+	if guesses {
+		guessesPacking.get(r, reflect.ValueOf(&o.Guesses).Elem())
 	}
 }
 

@@ -203,7 +203,7 @@ func (m *Merchant) Replaceable(p *Payout) (replaceable, atRisk bool) {
 		}
 		atRisk = atRisk || member.MayStillBePaid() || member.Waived
 	}
-	return true, atRisk
+	return true, atRisk || m.hasGuessedRival(p)
 }
 
 // others returns the other payouts of the chain that is being decided, oldest first.
@@ -239,7 +239,11 @@ func checkOneStanding(r *request) {
 // checkReplacementRisk asks an approver about each payout through which the customer may get or
 // have the money after all.
 func checkReplacementRisk(r *request) {
-	if !r.appliesIf(r.chain != nil) {
+	guessed := r.guessedRisks()
+	for _, risk := range guessed {
+		r.fail(risk)
+	}
+	if !r.appliesIf(r.chain != nil || guessed != nil) || r.chain == nil {
 		return
 	}
 	for _, other := range r.others() {

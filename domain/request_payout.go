@@ -100,6 +100,9 @@ type PayoutRequested struct {
 	// Allowance is the policy's allowance for the payout's reason, if it has one. The payout counts
 	// against that, and not against the order's price.
 	Allowance *Money `json:"allowance,omitempty"`
+	// Outstanding counts the order's payouts that were unpaid or at their provider, if this one replaces
+	// none of them. Releases up to 0.5.0 did not record that.
+	Outstanding int `json:"outstanding,omitempty"`
 }
 
 // Labels are what a payout and its reason were called when it was requested.
@@ -173,6 +176,9 @@ func (c RequestPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 	}
 	requested := PayoutRequested{Payout: no, PayoutTerms: c.PayoutTerms, Labels: labels, Day: r.day, Month: r.month, Review: r.review()}
 	requested.Allowance = r.policy.allowanceFor(c.Reason)
+	if c.Replaces == "" {
+		requested.Outstanding = len(m.outstanding(m.Orders[r.orderNo], no, r.at))
+	}
 	if hasRule(r.failures, RuleReplacementAtRisk) { // entering a code does not accept that risk
 		requested.Administrator = ""
 	}
@@ -384,6 +390,7 @@ func (e PayoutRequested) apply(m *Merchant, meta Meta) {
 	if order != nil && e.Confirm == ConfirmRecovered {
 		order.Undecided++
 	}
+	m.guessReplaced(order, &e, meta.EffectiveAt)
 	p.Basis = newBasis(&e.PayoutTerms, order)
 	m.noteClearance(p, &e)
 	if e.AwaitsCode() { // should no code be asked for, it does not hold the money for ever

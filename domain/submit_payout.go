@@ -98,7 +98,7 @@ func (c SubmitPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 		return []Event{PayoutHeldBack{Payout: p.No, Failures: held}}, nil
 	}
 	var v verdict
-	if c.Late || p.HeldBack || p.Chain != nil {
+	if c.Late || p.HeldBack || p.Chain != nil || m.hasGuessedRival(p) {
 		v = m.reevaluate(atLateSubmission, p, meta, c.Order, nil)
 	}
 	if v.failures != nil {

@@ -96,6 +96,7 @@ func (m *Merchant) noteUnpaid(p *Payout, e Event, at time.Time) {
 	if o == nil {
 		return
 	}
+	o.noteGuessed(p, e)
 	unpaid := slices.DeleteFunc(slices.Clone(o.Unpaid), func(u UnpaidPayout) bool { return u.Payout == p.No })
 	if p.InDoubt || !p.IsOpen() && !p.UnpaidAt.IsZero() {
 		unpaid = append(unpaid, UnpaidPayout{Payout: p.No, Reason: p.Reason, Amount: p.Money.Minor, Chain: p.Chain})

@@ -506,6 +506,9 @@ func appendPayoutRequested(b []byte, v *PayoutRequested, odd *bool) []byte {
 	if v.Allowance != nil {
 		b = (*v.Allowance).appendWire(append(b, `,"allowance":`...), odd)
 	}
+	if v.Outstanding != 0 {
+		b = strconv.AppendInt(append(b, `,"outstanding":`...), int64(v.Outstanding), 10)
+	}
 	return append(b, '}')
 }
 
@@ -665,6 +668,9 @@ func (r *wireReader) readPayoutRequested(v *PayoutRequested) bool {
 			}
 			v.Allowance = p1
 		}
+	}
+	if r.lit(`,"outstanding":`) && !readInt(r, &v.Outstanding) {
+		return false
 	}
 	return r.lit(`}`)
 }
@@ -1477,13 +1483,14 @@ var (
 		Payout string
 		PayoutTerms
 		Labels
-		Day       string
-		Month     string
-		Confirm   string
-		Excess    *[]Failure
-		Cover     string
-		Review    Rule
-		Allowance *Money
+		Day         string
+		Month       string
+		Confirm     string
+		Excess      *[]Failure
+		Cover       string
+		Review      Rule
+		Allowance   *Money
+		Outstanding int
 	}(PayoutRequested{}) // changed? run: go generate ./domain
 	_ = struct {
 		Payout    string

@@ -130,11 +130,11 @@ func (l *Ledger) Zone(ctx context.Context, merchant string) (zone string, err er
 	return zone, err
 }
 
-// ViewPayouts is View with these payouts and their chains loaded into memory.
+// ViewPayouts is View with these payouts, their chains and their orders loaded into memory.
 func (l *Ledger) ViewPayouts(ctx context.Context, merchant string, payouts []string, look func(*domain.Merchant)) error {
 	reads := make([]domain.Command, len(payouts))
 	for i, no := range payouts {
-		reads[i] = domain.CancelPayout{Payout: no} // reads a payout and its chain, and nothing else
+		reads[i] = domain.CloseUnpaid{Payouts: &[]string{no}} // reads all of those
 	}
 	return l.view(ctx, merchant, look, reads...)
 }

@@ -138,6 +138,7 @@ func keepChecked(alone, few *domain.Merchant, terms *domain.PayoutTerms, meta do
 	for no, o := range few.Orders { // at most one, so the placeholders do not depend on map order
 		order := *o
 		order.Refunds, order.Unpaid, order.Payouts = nil, nil, slices.Clone(o.Payouts)
+		order.Guesses = nil
 		for i, p := range order.Payouts {
 			unlinked := terms.Replaces != "" && p.Lost && p.Chain == nil // it may have been the replacement
 			order.Payouts[i] = domain.OrderPayout{Payout: rename(p.Payout), Reason: p.Reason, Chain: otherReasons(p), Lost: unlinked}
@@ -170,6 +171,9 @@ func keepChecked(alone, few *domain.Merchant, terms *domain.PayoutTerms, meta do
 		if lost, awaited := few.Orderless[check.Earlier]; awaited { // the request's own events name it
 			alone.Orderless = map[string]domain.Orderless{check.Earlier: {Amount: lost.Amount, BookedAt: lost.BookedAt}}
 		}
+		if o := alone.Orders[orderOf(terms)]; o != nil && check.Rule == domain.RuleReplacementAtRisk && check.Name == "unrecorded" {
+			o.Guesses = append(o.Guesses, domain.Guess{Earlier: terms.Replaces, Later: rename(check.Earlier)})
+		}
 		if check.Rule == domain.RulePayeeLimitExceeded && check.Used != "" {
 			alone.Customers[terms.Account.ID] = accountWindow(check, meta.EffectiveAt, &few.Adopted.Policy)
 		}
@@ -198,6 +202,7 @@ func keepOwn(alone, few *domain.Merchant, payout string) {
 	for no, o := range few.Orders {
 		order := *o
 		order.Refunds, order.Unpaid, order.Payouts = nil, nil, nil
+		order.Guesses = nil
 		for _, p := range o.Payouts {
 			if p.Payout == payout {
 				order.Payouts = append(order.Payouts, domain.OrderPayout{Payout: p.Payout, Reason: p.Reason})

@@ -98,19 +98,23 @@ func again(m *domain.Merchant, stored domain.Event, terms *domain.PayoutTerms, m
 	if err != nil || len(events) == 0 {
 		return false
 	}
-	want, err := domain.AppendData(nil, withoutRemedy(stored))
+	want, err := domain.AppendData(nil, decisionOf(stored))
 	if err != nil {
 		return false
 	}
-	got, err := domain.AppendData(nil, withoutRemedy(events[0]))
+	got, err := domain.AppendData(nil, decisionOf(events[0]))
 	return err == nil && bytes.Equal(want, got)
 }
 
-// withoutRemedy drops what is advice and no part of a decision. Earlier releases stored none.
-func withoutRemedy(e domain.Event) domain.Event {
-	if refused, ok := e.(domain.PayoutRefused); ok {
-		refused.Remedy = nil
-		return refused
+// decisionOf drops what only informs and is no part of a decision. Earlier releases stored none of it.
+func decisionOf(e domain.Event) domain.Event {
+	switch e := e.(type) {
+	case domain.PayoutRefused:
+		e.Remedy = nil
+		return e
+	case domain.PayoutRequested:
+		e.Outstanding = 0
+		return e
 	}
 	return e
 }

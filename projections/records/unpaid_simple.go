@@ -2,6 +2,7 @@ package records
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"time"
 
@@ -56,7 +57,6 @@ func (s *simple) setUnpaid(row projections.Row, ofOrder []projections.Row) {
 	}
 	slices.SortFunc(events, func(a, b projections.Event) int { return cmp.Compare(a.Position, b.Position) })
 	var unpaidAt time.Time
-	var last projections.Event // that changed the row
 	var status any
 	replacedBy := ""
 	for _, e := range events {
@@ -64,7 +64,7 @@ func (s *simple) setUnpaid(row projections.Row, ofOrder []projections.Row) {
 			unpaidAt = domain.UnpaidAfter(e.Body, e.EffectiveAt, unpaidAt)
 		}
 		if set := effect(e); set != nil {
-			last, status = e, cmp.Or(set["status"], status)
+			status = cmp.Or(set["status"], status)
 		}
 		switch b := e.Body.(type) {
 		case domain.PayoutReplaced:
@@ -73,7 +73,7 @@ func (s *simple) setUnpaid(row projections.Row, ofOrder []projections.Row) {
 			if unpaidAt.IsZero() || status == "SUBMITTED" || status == "UNKNOWN" {
 				break
 			}
-			again := s.requestedAgain(row, ofOrder, last, unpaidAt)
+			again := s.sureReplacements(ofOrder)[no]
 			replacedBy = cmp.Or(replacedBy, again)
 			if again != "" || e.EffectiveAt.Sub(unpaidAt) > domain.UnpaidBeforeUpgrade {
 				unpaidAt = time.Time{}
@@ -88,21 +88,63 @@ func (s *simple) setUnpaid(row projections.Row, ofOrder []projections.Row) {
 	}
 }
 
-// requestedAgain is the first payout before the upgrade that seems to repeat one that ended unpaid.
-func (s *simple) requestedAgain(row projections.Row, ofOrder []projections.Row, last projections.Event, endedAt time.Time) string {
-	for _, other := range ofOrder {
-		no := other["payout_no"].(string)
-		request := s.events[no][0]
-		accepted := slices.ContainsFunc(s.events[no], func(e projections.Event) bool {
-			_, ok := e.Body.(domain.PayoutRequested)
-			return ok && e.Position < s.upgrade.Position
-		})
-		later := int64(request.Position) > row["requested_position"].(int64)
-		afterEnd := request.Position > last.Position || request.EffectiveAt.After(endedAt)
-		alike := other["reason"] == row["reason"] || other["amount"] == row["amount"]
-		if accepted && later && afterEnd && alike {
-			return no
+// olderEnd is a payout that had ended at the upgrade.
+type olderEnd struct {
+	state    domain.PayoutState
+	position int64 // of the last event that changed its row
+	unpaidAt time.Time
+}
+
+// atUpgrade returns what had become of a payout at the upgrade.
+func (s *simple) atUpgrade(row projections.Row) (end olderEnd) {
+	no := row["payout_no"].(string)
+	events := slices.Concat(s.events[no], s.corrected[no])
+	slices.SortFunc(events, func(a, b projections.Event) int { return cmp.Compare(a.Position, b.Position) })
+	for _, e := range events {
+		if e.Position > s.upgrade.Position {
+			break
+		}
+		if row["entry"] != domain.EntryBackfill {
+			end.unpaidAt = domain.UnpaidAfter(e.Body, e.EffectiveAt, end.unpaidAt)
+		}
+		if set := effect(e); set != nil {
+			status, _ := set["status"].(string)
+			end.position, end.state = int64(e.Position), cmp.Or(domain.PayoutState(status), end.state)
 		}
 	}
-	return ""
+	return end
+}
+
+func (end olderEnd) before(request projections.Event) bool {
+	return end.position < int64(request.Position) || !end.unpaidAt.IsZero() && end.unpaidAt.Before(request.EffectiveAt)
+}
+
+func (end olderEnd) withdrawn() bool { return domain.Withdrawn(end.state, end.unpaidAt) }
+
+// sureReplacements maps an order's payouts to those that surely replaced them before the upgrade.
+func (s *simple) sureReplacements(ofOrder []projections.Row) map[string]string {
+	by, ends := map[string]string{}, map[string]olderEnd{}
+	for i, row := range ofOrder {
+		no := row["payout_no"].(string)
+		request := s.events[no][0]
+		ends[no] = s.atUpgrade(row)
+		requested, accepted := request.Body.(domain.PayoutRequested)
+		if !accepted || request.Position > s.upgrade.Position || requested.Entry == recoveredEntry {
+			continue
+		}
+		var ended []domain.UnpaidPayout
+		for _, earlier := range ofOrder[:i] {
+			other := earlier["payout_no"].(string)
+			end, match := ends[other], ends[by[other]]
+			unpaid := !end.unpaidAt.IsZero() && end.state != domain.Submitted && end.state != domain.Unknown
+			if unpaid && end.before(request) && (by[other] == "" || match.withdrawn() && match.before(request)) {
+				ended = append(ended, domain.UnpaidPayout{Payout: other, Amount: earlier["amount"].(int64)})
+			}
+		}
+		if replaced := domain.SureReplaced(ended, requested.Money.Minor); replaced != "" {
+			by[replaced] = no
+		}
+	}
+	maps.DeleteFunc(by, func(_, later string) bool { return ends[later].withdrawn() })
+	return by
 }

@@ -118,6 +118,16 @@ func TestUpgrade(t *testing.T) {
 	d.request("ended later", terms("o6", "shipping", 5))
 	d.request("before the end", terms("o6", "shipping", 5))
 	d.add(domain.PayoutFailed{Payout: "ended later", Money: yuan})
+	d.failed("larger", terms("o7", "shipping", 20))
+	d.failed("smaller", terms("o7", "shipping", 7))
+	d.request("smaller again", terms("o7", "shipping", 7))
+	d.failed("retried", terms("o9", "shipping", 5))
+	d.request("withdrawn", terms("o9", "shipping", 5))
+	d.add(domain.PayoutCancelled{Payout: "withdrawn", Money: yuan})
+	d.request("one of two", terms("o8", "shipping", 5))
+	d.failed("other of two", terms("o8", "quality", 5))
+	d.add(domain.PayoutFailed{Payout: "one of two", Money: yuan})
+	d.request("for either", terms("o8", "shipping", 5))
 	d.failed("no order", terms("", "shipping", 5))
 	d.request("no order either", terms("", "shipping", 5))
 	d.failed("history", domain.PayoutTerms{Money: yuan, Entry: domain.EntryBackfill})
@@ -128,8 +138,9 @@ func TestUpgrade(t *testing.T) {
 	d.add(domain.NewerReleaseRequired{Level: domain.UnpaidLevel + 1})
 	want := map[string]string{
 		"old and repeated": "replaced by old repetition", "stuck": "unpaid", "requested long ago": "unpaid",
-		"first": "replaced by same reason", "same reason": "replaced by same amount", "same amount": "unpaid",
+		"first": "unpaid", "same reason": "replaced by same amount", "same amount": "unpaid",
 		"ended later": "unpaid", "no order": "unpaid",
+		"larger": "unpaid", "smaller": "replaced by smaller again", "retried": "unpaid", "one of two": "unpaid", "other of two": "unpaid",
 	}
 	d.check(projtest.SQLite, want)
 	t.Run("postgres", func(t *testing.T) {

@@ -64,7 +64,7 @@ func (a about) over(kind string, m *domain.Merchant, now time.Time) bool {
 	case Approval:
 		return p != nil && p.State != domain.AwaitingApproval
 	case Failed:
-		return p != nil && !p.IsUnpaid(now)
+		return p != nil && !m.IsUnpaid(p, now)
 	case Expiring:
 		return p != nil && !stillWaits(p, a.Wait)
 	case Retrying:

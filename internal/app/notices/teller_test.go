@@ -36,6 +36,7 @@ type shop struct {
 	left     int64 // in the wallet
 	states   map[string]domain.PayoutState
 	unpaid   map[string]bool
+	order    *domain.Order           // of every payout
 	attempts *domain.Attempts        // of every payout
 	breaks   map[string]domain.Break // open ones
 	away     bool
@@ -79,12 +80,16 @@ func inShop(t *testing.T, fn func(s *shop)) {
 				s.mu.Lock()
 				defer s.mu.Unlock()
 				m := &domain.Merchant{Payouts: map[string]*domain.Payout{}, Breaks: s.breaks}
+				m.Orders = map[string]*domain.Order{"o1": s.order}
 				m.Wallet.Available, m.Profile.Currency = s.left, "CNY"
 				m.Profile.Zone = "Asia/Shanghai"
 				m.Profile.Name, m.Adopted.Policy.ReasonLabels = s.name, map[string]string{"gift": "赠品"}
 				for no, state := range s.states {
 					m.Payouts[no] = &domain.Payout{No: no, State: state, By: domain.Actor{Role: domain.RoleAgent, ID: "amy"}, Reason: "gift", Money: domain.Money{Minor: 12_30, Currency: "CNY"}}
 					m.Payouts[no].Attempts = s.attempts
+					if s.order != nil {
+						m.Payouts[no].Order = "o1"
+					}
 					if s.unpaid[no] {
 						m.Payouts[no].UnpaidAt = time.Now()
 					}

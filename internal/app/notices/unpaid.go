@@ -29,7 +29,7 @@ func (t *Teller) readUnpaid(ctx context.Context, merchant, payout string, rec *e
 		case reminds && reminder.For != domain.RemindProvider:
 			of.Wait = reminder.For
 			kind, line = Expiring, start+" · "+t.say("notice.expiring."+string(reminder.For), "until", localTime(reminder.Until, m))
-		case p.IsUnpaid(t.o.Clock.Now()):
+		case m.IsUnpaid(p, t.o.Clock.Now()):
 			kind, line = Failed, start+" · "+t.cause(event)
 		case declinedByAnother(event, meta.Actor, p.By):
 			kind, line = Declined, start+" · "+t.cause(event)

@@ -18,6 +18,20 @@ func TestPayoutIsListedOnce(t *testing.T) {
 	})
 }
 
+func TestPayoutThatAnEarlierReleasePaidAgain(t *testing.T) {
+	for sure, want := range map[bool]int{true: 0, false: 1} {
+		inShop(t, func(s *shop) {
+			s.states["P1"], s.unpaid["P1"] = domain.Returned, true
+			s.order = &domain.Order{Guesses: []domain.Guess{{Earlier: "P1", Later: "P2", Unpaid: true, Sure: sure}}}
+			defer s.run()()
+			s.happens("m1", "PayoutReturned", `{"payout_no":"P1","money":{"amount":"12.30","currency":"CNY"}}`)
+			if got := s.take(5 * time.Minute); len(got) != want {
+				t.Errorf("sure %t: got %v, want %d messages", sure, got, want)
+			}
+		})
+	}
+}
+
 func TestUnpaidAndWaitingPayouts(t *testing.T) {
 	const (
 		start      = "m1 · P1 · CNY 12.30 · agent amy · "
