@@ -144,16 +144,20 @@ func (w *world) checkCustomer(attempts []*request, shown inbox) {
 	listed, listedUnpaid := shown.lists(accepted)
 	some := func(is func(*request) bool) bool { return slices.ContainsFunc(attempts, is) }
 	restored := some(func(r *request) bool { return r.unsure }) // the log may have lost what replaced what
+	// The earlier release recorded no replacement. With another amount the original stays listed, and
+	// an approver may pay it again.
+	guessed := some(func(r *request) bool { return r.early && r.original != r })
+	contradicted := some(func(r *request) bool { return r.contradicted })
 	switch {
 	case len(held) > 1:
-		w.checkSecondPayment(held, shown, restored)
-	case len(held) == 1 && listedUnpaid && !restored:
+		w.checkSecondPayment(held, shown, restored || guessed && (!contradicted || len(accepted) > 2))
+	case len(held) == 1 && listedUnpaid && !restored && !guessed:
 		w.broke(customersPaid, held[0], "a paid customer is listed as unpaid", "the bank paid the %s", held[0])
 	case len(held) == 0 && len(accepted) > 0 && !listed:
 		last := accepted[len(accepted)-1]
 		decided := last.declined || last.Status == "CANCELLED" || some(func(r *request) bool { return r.closed })
 		elsewhere := some(func(r *request) bool { return atBank(r) || r.Status == "PAID" }) // for under a day, or in the sandbox
-		if !decided && !elsewhere && !last.early {
+		if !decided && !elsewhere {
 			w.broke(customersPaid, last, "an unpaid customer is on no list", "the %s is %s", last, last.Status)
 		}
 	}
@@ -169,7 +173,7 @@ func (in inbox) lists(all []*request) (listed, unpaid bool) {
 	return listed, unpaid
 }
 
-func (w *world) checkSecondPayment(held []*request, shown inbox, restored bool) {
+func (w *world) checkSecondPayment(held []*request, shown inbox, unlinked bool) {
 	for i, second := range held[1:] {
 		first := held[i]
 		explained := first.contradicted || second.contradicted || len(second.approvers) > 0
@@ -180,7 +184,7 @@ func (w *world) checkSecondPayment(held []*request, shown inbox, restored bool) 
 		case second.unsure:
 		case !explained:
 			w.broke(customersPaid, second, "a customer is paid twice", "the bank paid the %s and the %s", first, second)
-		case !named && !restored:
+		case !named && !unlinked:
 			w.broke(customersPaid, second, "a second payment has no break", "the bank paid the %s and the %s", first, second)
 		}
 	}

@@ -15,13 +15,14 @@ func TestCheckCustomer(t *testing.T) {
 		do    func(a, b *request)
 		want  string
 	}{
-		"paid once":              {inbox{}, func(_, b *request) { pay(b) }, ""},
-		"paid and still listed":  {inbox{Tasks: unpaid}, func(a, _ *request) { pay(a) }, "a paid customer is listed as unpaid"},
-		"listed":                 {inbox{Tasks: unpaid}, func(_, _ *request) {}, ""},
-		"closed":                 {inbox{}, func(_, b *request) { b.closed = true }, ""},
-		"only under review":      {inbox{Tasks: []task{{Payout: "B", Kind: "review"}}}, func(_, _ *request) {}, "an unpaid customer is on no list"},
-		"only the first decided": {inbox{}, func(a, _ *request) { a.declined = true }, "an unpaid customer is on no list"},
-		"paid twice":             {inbox{Breaks: named}, func(a, b *request) { pay(a, b) }, "a customer is paid twice"},
+		"paid once":                {inbox{}, func(_, b *request) { pay(b) }, ""},
+		"paid and still listed":    {inbox{Tasks: unpaid}, func(a, _ *request) { pay(a) }, "a paid customer is listed as unpaid"},
+		"listed":                   {inbox{Tasks: unpaid}, func(_, _ *request) {}, ""},
+		"closed":                   {inbox{}, func(_, b *request) { b.closed = true }, ""},
+		"only under review":        {inbox{Tasks: []task{{Payout: "B", Kind: "review"}}}, func(_, _ *request) {}, "an unpaid customer is on no list"},
+		"only the first decided":   {inbox{}, func(a, _ *request) { a.declined = true }, "an unpaid customer is on no list"},
+		"ended before the upgrade": {inbox{}, func(a, b *request) { a.early, b.early = true, true }, "an unpaid customer is on no list"},
+		"paid twice":               {inbox{Breaks: named}, func(a, b *request) { pay(a, b) }, "a customer is paid twice"},
 		"twice without a break": {inbox{}, func(a, b *request) {
 			pay(a, b)
 			a.contradicted = true

@@ -123,6 +123,7 @@ func (w *world) kill() {
 
 func (w *world) upgrade() {
 	w.need(w.onRelease())
+	w.payAgainUnrecorded()
 	w.server.binary = w.programs.Amends
 	w.kill()
 }
@@ -186,6 +187,7 @@ func (w *world) restore() {
 	w.start()
 	w.reread()
 	w.restoreAccess()
+	w.checkLostFailures()
 	// Tokens have their time in whole seconds, so a restore cannot tell the very last ones from new ones.
 	w.oldTokens = slices.DeleteFunc(w.oldTokens, func(p *person) bool { return lost.Sub(p.signedIn) < 2*time.Second })
 	if w.statement = ""; w.platformHook != nil {
