@@ -53,7 +53,7 @@ func (s *Sender) checked(w Wanted) (Wanted, error) {
 	if len(unknown) > 0 {
 		return w, fmt.Errorf("%w: unknown event type %q; use types such as PayoutPaid, or %s", ErrInvalid, unknown[0], eventtypes.Ended)
 	}
-	w.Address, w.Types = address, types
+	w.Address, w.Types = address, eventtypes.CompleteEnds(types)
 	return w, nil
 }
 

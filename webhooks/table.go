@@ -11,6 +11,7 @@ import (
 
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/storage/lite"
+	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
 )
 
 // keptDeliveries is how many of a webhook's latest deliveries are listed.
@@ -107,7 +108,7 @@ func (r *hookRow) hook() (*hook, error) {
 		secrets: secrets{now: r.secret, before: r.before, until: time.Unix(0, r.until)},
 	}
 	if r.types != "" {
-		h.types = strings.Split(r.types, ",")
+		h.types = eventtypes.CompleteEnds(strings.Split(r.types, ","))
 	}
 	if err := json.Unmarshal([]byte(r.place), &h.place); err != nil {
 		return nil, fmt.Errorf("webhook %s: %w", h.id, err)

@@ -11,10 +11,26 @@ import (
 // Ended is the name by which a filter selects every way that a payout can end.
 const Ended = "PayoutEnded"
 
-var ends = Of(
+// releasedEnds is what Ended selected in release 0.5.0.
+var releasedEnds = Of(
 	domain.PayoutPaid{}, domain.PayoutFailed{}, domain.PayoutCancelled{}, domain.PayoutRejected{}, domain.PayoutExpired{}, domain.PayoutReturned{},
-	domain.ReturnReversed{}, // or a consumer would keep a payout as returned
 )
+
+// Without ReturnReversed, a consumer would keep a payout as returned.
+var ends = slices.Concat(releasedEnds, Of(domain.ReturnReversed{}))
+
+// CompleteEnds adds today's ends of a payout to sorted types that have all of release 0.5.0. A
+// subscription stores the types that Ended selected, not that name.
+func CompleteEnds(types []string) []string {
+	for _, end := range releasedEnds {
+		if !slices.Contains(types, end) {
+			return types
+		}
+	}
+	all := slices.Concat(types, ends)
+	slices.Sort(all)
+	return slices.Compact(all)
+}
 
 // delivered matches a type as CloudEvents have it, such as io.amends.PayoutPaid.v1.
 var delivered = regexp.MustCompile(`^io\.amends\.(\w+)(?:\.v\d+)?$`)
