@@ -184,3 +184,19 @@ func sumOf(amounts map[string]int64) (sum int64) {
 	}
 	return sum
 }
+
+func TestReplacementEntersAnAllowanceOnlyByApproval(t *testing.T) {
+	for _, c := range []struct{ original, replacement, state, want string }{
+		{ReasonQuality, ReasonReturnShipping, OrderRefunded, "ask REPLACEMENT_AT_RISK/allowance:A"},
+		{ReasonQuality, ReasonReturnShipping, OrderCompleted, "ask REPLACEMENT_AT_RISK/allowance:A"},
+		{ReasonReturnShipping, ReasonReturnShipping, OrderRefunded, "yes"},
+		{ReasonReturnShipping, ReasonQuality, OrderCompleted, "yes"},
+	} {
+		w := newReturnWorld(t)
+		a := w.payoutIn("failed", forReason(c.original))
+		_, events := w.ask(replacing(a), forReason(c.replacement), orderIs(c.state, 0))
+		if got := answer(events, map[string]string{a: "A"}); got != c.want {
+			t.Errorf("%+v: got %q", c, got)
+		}
+	}
+}

@@ -254,6 +254,7 @@ func checkReplacementRisk(r *request) {
 			r.fail(Failure{Rule: RuleReplacementAtRisk, Name: "closed", Earlier: other.No})
 		}
 	}
+	r.checkEnteredAllowance()
 	if lost := r.m.lostReplacement(r.order, r.m.Payouts[r.chain.Payouts[0]], r.chain); lost != "" {
 		r.fail(Failure{Rule: RuleReplacementAtRisk, Name: "lost", Earlier: lost})
 	}

@@ -78,8 +78,8 @@ func keepChain(alone, few *domain.Merchant, terms *domain.PayoutTerms, rename fu
 			No: rename(no), State: p.State, Order: p.Order, InDoubt: p.InDoubt, Waived: p.Waived, Chain: chain,
 			Money: domain.Money{Currency: p.Money.Currency}, // a record cannot be read without a currency
 		}
-		if no == numbers[0] { // for the order's window
-			kept.RequestedAt = p.RequestedAt
+		if no == numbers[0] { // for the order's window and the allowance
+			kept.RequestedAt, kept.Reason, kept.Allowance = p.RequestedAt, p.Reason, p.Allowance
 		}
 		if p == last {
 			keepAccount(kept, p, rename)
