@@ -13,10 +13,11 @@ import (
 const maxOrderGuesses = 1000
 
 // Guess says that an earlier release accepted a payout while another one of the order had not
-// reached the customer.
+// reached the customer, or that a request did not declare itself additional (see guessUndeclared).
 type Guess struct {
 	Earlier, Later string
-	// Unpaid is set if the earlier one's customer counted as unpaid. Otherwise it was only on its way.
+	// Unpaid is set if the earlier one's customer counted as unpaid. Otherwise it was only on its way,
+	// or the guess is about an undeclared request: then it only concerns the earlier one's replacements.
 	Unpaid bool `json:",omitempty"`
 	// Sure is set while the later one takes the earlier one off the list: see SureReplaced.
 	Sure bool `json:",omitempty"`
@@ -62,7 +63,11 @@ func (m *Merchant) outstanding(o *Order, request string, at time.Time) (all []Gu
 
 // guessReplaced folds a request that does not say whether it replaces a payout. o may be nil.
 func (m *Merchant) guessReplaced(o *Order, e *PayoutRequested, at time.Time) {
-	if e.Outstanding > 0 || e.Replaces != "" || e.Confirm == ConfirmRecovered {
+	if e.Replaces != "" || e.Confirm == ConfirmRecovered {
+		return
+	}
+	m.guessUndeclared(o, e, at)
+	if e.Outstanding > 0 {
 		return
 	}
 	guesses := m.outstanding(o, e.Payout, at)
@@ -83,6 +88,7 @@ func (o *Order) noteGuessed(p *Payout, e Event) {
 	if i := slices.IndexFunc(o.Payouts, func(q OrderPayout) bool { return q.Payout == p.No }); i >= 0 {
 		o.Payouts[i].Returned = p.State == Returned
 	}
+	o.noteWithdrawn(p, e)
 	withdrawn := false
 	switch e.(type) {
 	case PayoutCancelled, PayoutRejected:
@@ -130,7 +136,8 @@ func (o *Order) guessedRivals(own *Chain) (rivals []string) {
 		}
 	}
 	for _, g := range slices.Backward(o.Guesses) {
-		if rivals == nil && own.has(g.Earlier) && !own.has(g.Later) {
+		harmless := !g.Unpaid && slices.Contains(o.Withdrawn, g.Later)
+		if rivals == nil && own.has(g.Earlier) && !own.has(g.Later) && !harmless {
 			return []string{g.Later}
 		}
 	}

@@ -72,7 +72,7 @@ func TestPayingAgainWhatAnEarlierReleaseLeftUnpaid(t *testing.T) {
 func TestSeparatePayoutOfThisReleaseIsNoGuess(t *testing.T) {
 	w := newChainWorld(t, Policy{})
 	a := w.payoutIn("failed")
-	w.payoutIn("paid", forReason("other"))
+	w.payoutIn("paid", forReason("other"), onTopOf(a))
 	if !w.m.IsUnpaid(w.m.Payouts[a], w.now) {
 		t.Error("the failed payout is not unpaid")
 	}

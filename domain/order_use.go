@@ -17,8 +17,10 @@ type Order struct {
 	// Unpaid are the payouts that have ended with the customer unpaid or in doubt, oldest first.
 	Unpaid []UnpaidPayout `json:",omitempty"`
 
-	// Guesses are the replacements that earlier releases may have made, oldest first.
+	// Guesses are the replacements that may have been made without a record, oldest first.
 	Guesses []Guess `json:",omitempty"`
+	// Withdrawn are the newest payouts that a person has rejected or cancelled, and nobody has replaced.
+	Withdrawn []string `json:",omitempty"`
 
 	// RefusedAccounts are the pseudonyms of the accounts that a provider refused with CausePayee, and
 	// that no payout of the order has reached since. Claimed accounts are not among them.

@@ -194,6 +194,8 @@ func (o *Order) pack(b []byte) []byte {
 	b = packInts(b, int64(o.Count), o.Amount, o.Refunded, o.Total, o.Stated, int64(o.Open), int64(o.Undecided), packFlags(o.Declined, o.Unpaid != nil, o.Guesses != nil))
 	b = packLength(b, len(o.RefusedAccounts), o.RefusedAccounts == nil)
 	b = packStrings(b, o.RefusedAccounts...)
+	b = packLength(b, len(o.Withdrawn), o.Withdrawn == nil)
+	b = packStrings(b, o.Withdrawn...)
 	b = packLength(b, len(o.Refunds), o.Refunds == nil)
 	b = packStrings(b, o.Refunds...)
 	b = packLength(b, len(o.Payouts), o.Payouts == nil)
@@ -221,6 +223,12 @@ func (o *Order) unpack(r *unpacker) {
 	}
 	for i := range o.RefusedAccounts {
 		o.RefusedAccounts[i] = r.string()
+	}
+	if n, ok := r.lengthOf(); ok {
+		o.Withdrawn = make([]string, n)
+	}
+	for i := range o.Withdrawn {
+		o.Withdrawn[i] = r.string()
 	}
 	if n, ok := r.lengthOf(); ok {
 		o.Refunds = make([]string, n)

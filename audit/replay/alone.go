@@ -138,7 +138,7 @@ func keepChecked(alone, few *domain.Merchant, terms *domain.PayoutTerms, meta do
 	for no, o := range few.Orders { // at most one, so the placeholders do not depend on map order
 		order := *o
 		order.Refunds, order.Unpaid, order.Payouts = nil, nil, slices.Clone(o.Payouts)
-		order.Guesses = nil
+		order.Guesses, order.Withdrawn = nil, nil
 		for i, p := range order.Payouts {
 			unlinked := terms.Replaces != "" && p.Lost && p.Chain == nil // it may have been the replacement
 			order.Payouts[i] = domain.OrderPayout{Payout: rename(p.Payout), Reason: p.Reason, Chain: otherReasons(p), Lost: unlinked}
@@ -202,7 +202,7 @@ func keepOwn(alone, few *domain.Merchant, payout string) {
 	for no, o := range few.Orders {
 		order := *o
 		order.Refunds, order.Unpaid, order.Payouts = nil, nil, nil
-		order.Guesses = nil
+		order.Guesses, order.Withdrawn = nil, nil
 		for _, p := range o.Payouts {
 			if p.Payout == payout {
 				order.Payouts = append(order.Payouts, domain.OrderPayout{Payout: p.Payout, Reason: p.Reason})

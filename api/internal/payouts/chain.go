@@ -41,7 +41,7 @@ func payoutNumbers(typed []string) *[]string {
 // replaceable is types.Payout.Replaceable for a payout that has ended or is unpaid.
 func replaceable(m *domain.Merchant, p *domain.Payout) string {
 	switch allowed, atRisk := m.Replaceable(p); {
-	case !allowed:
+	case !allowed, requestedAnew(m, p):
 		return ""
 	case atRisk:
 		return types.ReplaceableAtRisk
@@ -133,4 +133,15 @@ func (s *Handlers) closing(ctx context.Context, merchant, no string) (*types.Unp
 		}
 	}
 	return nil, err
+}
+
+// requestedAnew reports whether a payout was rejected or cancelled, and a later one may stand in for it.
+func requestedAnew(m *domain.Merchant, p *domain.Payout) bool {
+	o := m.Orders[p.Order]
+	if o == nil || !domain.Withdrawn(p.State, p.UnpaidAt) {
+		return false
+	}
+	return slices.ContainsFunc(o.Payouts, func(later domain.OrderPayout) bool {
+		return !later.Returned && slices.Contains(o.Guesses, domain.Guess{Earlier: p.No, Later: later.Payout})
+	})
 }

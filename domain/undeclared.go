@@ -1,0 +1,47 @@
+package domain
+
+import (
+	"slices"
+	"time"
+)
+
+// A request that neither replaces an unpaid payout nor names it in AdditionalTo may still have been
+// meant to pay it. The request goes on and the payout stays unpaid, but replacing that payout then
+// needs an approval that names the request. The same holds for a payout that a person has withdrawn.
+
+// maxOrderWithdrawn limits Order.Withdrawn.
+const maxOrderWithdrawn = 10
+
+// guessUndeclared folds a request that replaces nothing. o may be nil.
+func (m *Merchant) guessUndeclared(o *Order, e *PayoutRequested, at time.Time) {
+	if o == nil || e.Entry == EntryBackfill {
+		return
+	}
+	candidates := slices.Clone(o.Withdrawn)
+	if e.Outstanding > 0 { // otherwise there are none, or guessReplaced has them
+		for _, g := range m.outstanding(o, e.Payout, at) {
+			if g.Unpaid {
+				candidates = append(candidates, g.Earlier)
+			}
+		}
+	}
+	for _, no := range candidates {
+		if !slices.Contains(Each(e.AdditionalTo), no) {
+			o.Guesses = append(slices.Clip(o.Guesses), Guess{Earlier: no, Later: e.Payout})
+		}
+	}
+	o.Guesses = o.Guesses[max(0, len(o.Guesses)-maxOrderGuesses):]
+}
+
+// noteWithdrawn folds an event about a payout into Order.Withdrawn, after the payout's state.
+func (o *Order) noteWithdrawn(p *Payout, e Event) {
+	switch e.(type) {
+	case PayoutCancelled, PayoutRejected:
+		if Withdrawn(p.State, p.UnpaidAt) {
+			all := append(slices.Clip(o.Withdrawn), p.No)
+			o.Withdrawn = all[max(0, len(all)-maxOrderWithdrawn):]
+		}
+	case PayoutReplaced:
+		o.Withdrawn = Each(Several(slices.DeleteFunc(slices.Clone(o.Withdrawn), func(no string) bool { return no == p.No })))
+	}
+}
