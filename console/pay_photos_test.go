@@ -74,8 +74,8 @@ func TestApproverSeesThePhotoOfTheReplacedPayout(t *testing.T) {
 	s := newSite(t)
 	first := s.returned("o1", "5.00", "quality")
 	(&formSite{site: s}).must(s.As(apitest.Agent).Merchant("m1").Attach(t.Context(), first, types.AttachmentUpload{Name: "broken lid.png", Content: pngFile(1)}))
-	s.send(types.PayoutRequest{OrderNo: "o1", Money: apitest.CNY("150.00"), Reason: "quality", Replaces: first}, "AWAITING_APPROVAL")
-	for _, address := range []string{todoAddress} {
+	second := s.send(types.PayoutRequest{OrderNo: "o1", Money: apitest.CNY("150.00"), Reason: "quality", Replaces: first}, "AWAITING_APPROVAL")
+	for _, address := range []string{todoAddress, payoutAddress(second)} {
 		if readDocument(t, s.upToDate(apitest.Owner).get(address)).find("alt", "broken lid.png") == nil {
 			t.Errorf("%s has no picture", address)
 		}

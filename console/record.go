@@ -168,6 +168,11 @@ func (v *visit) recordView(no string) (*recordView, error) {
 		if err == nil {
 			state.Pictures = view.Files.Pictures()
 		}
+		if err == nil && p.Waiting != nil {
+			var earlier []attachmentRow
+			earlier, err = v.picturesOfReplaced(&p)
+			state.Pictures = append(state.Pictures, earlier...)
+		}
 	}
 	return view, err
 }

@@ -28,7 +28,7 @@ type Task struct {
 	Until       *time.Time `json:"until,omitempty" doc:"Expiry time, the time by which the customer must use a link, or the response deadline of a dispute"`
 
 	Customer    string `json:"customer_account,omitempty" doc:"For an approval or a review, the masked customer"`
-	Item        string `json:"item,omitempty" doc:"For an approval or a review, what the order was for"`
+	Item        string `json:"item,omitempty" doc:"For an approval or a review, the chosen article, or else what the order was for"`
 	RefundOpen  bool   `json:"refund_open,omitempty" doc:"For an approval, whether a refund of the order is in progress"`
 	Reason      string `json:"reason,omitempty" doc:"For an approval or a review, the payout's reason"`
 	ReasonLabel string `json:"reason_label,omitempty"`

@@ -75,7 +75,11 @@ func (s *Handlers) addDetails(ctx context.Context, merchant string, all []types.
 	}
 	for i, r := range page.Rows {
 		t := judged[r.Payout]
-		t.Item = items[i]
+		article, err := s.Reports.Article(ctx, &r)
+		if err != nil {
+			return err
+		}
+		t.Item = cmp.Or(article, items[i])
 		t.PayeeOrigin, t.Reason, t.ReasonLabel = r.PayeeOrigin, r.Reason, r.ReasonLabel
 		t.CustomerLabel, t.Replaces = person.Label(r.Customer), r.Replaces
 		if t.Kind == "approval" {

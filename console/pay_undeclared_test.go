@@ -1,0 +1,34 @@
+package console
+
+import (
+	"testing"
+
+	"github.com/amends-ledger/amends/api/apitest"
+	"github.com/amends-ledger/amends/api/types"
+)
+
+func TestRejectedPayoutIsNotOfferedAfterANewOne(t *testing.T) {
+	t.Parallel()
+	s := &formSite{site: newSite(t)}
+	no := s.send(types.PayoutRequest{OrderNo: "o1", Money: apitest.CNY("150.00"), Reason: "quality"}, "AWAITING_APPROVAL")
+	s.must(s.As(apitest.Owner).Merchant("m1").Reject(t.Context(), no, "too much"))
+	pages := []string{payoutAddress(no), todoAddress}
+	for _, path := range pages {
+		s.upToDate(apitest.Agent).get(path).has(t, "from="+no)
+	}
+	s.send(types.PayoutRequest{OrderNo: "o1", Money: apitest.CNY("5.00"), Reason: "quality"}, "PAID")
+	for _, path := range pages {
+		s.upToDate(apitest.Agent).get(path).lacks(t, "from="+no)
+	}
+}
+
+func TestApproverSeesTheChosenArticle(t *testing.T) {
+	t.Parallel()
+	s := &formSite{site: newSite(t)}
+	order := types.OrderFacts{State: "completed", Customer: "lily", Total: apitest.CNY("300.00"), Item: "Teapot; Cup"}
+	s.must(nil, s.platform().PutOrder(t.Context(), "basket", order))
+	s.send(types.PayoutRequest{OrderNo: "basket", Money: apitest.CNY("150.00"), Reason: "quality", Article: "Cup"}, "AWAITING_APPROVAL")
+	todo := s.upToDate(apitest.Owner).get(todoAddress)
+	todo.has(t, "Cup")
+	todo.lacks(t, "Teapot")
+}
