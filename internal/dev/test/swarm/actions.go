@@ -52,6 +52,8 @@ func actions() []action {
 
 		{name: "pay again in the console", weight: 14, do: (*world).payAgainInConsole, recent: true, limit: 4},
 		{name: "pay again by API", weight: 14, do: (*world).payAgainByAPI, recent: true, always: true, limit: 8},
+		{name: "repay undeclared and pay again", weight: 6, do: (*world).repayUndeclared, recent: true, limit: 1},
+		{name: "pay again as return postage", weight: 6, do: (*world).replaceWithPostage, recent: true, limit: 1},
 		{name: "close an unpaid payout", weight: 4, do: (*world).closeUnpaid, recent: true},
 		{name: "change how customers are paid", weight: 3, do: (*world).changePayeeSource, recent: true, limit: 2},
 		{name: "import a statement", weight: 3, do: (*world).importStatement, recent: true, limit: 1},

@@ -148,7 +148,11 @@ func (w *world) checkCustomer(attempts []*request, shown inbox) {
 	// an approver may pay it again.
 	guessed := some(func(r *request) bool { return r.early && r.original != r })
 	contradicted := some(func(r *request) bool { return r.contradicted })
+	undeclared := some(func(r *request) bool { return r.undeclared })
+	approved := some(func(r *request) bool { return len(r.approvers) > 0 })
 	switch {
+	case undeclared && (len(held) == 1 || len(held) > 1 && (approved || contradicted)):
+		// The original stays listed, and its approver decides.
 	case len(held) > 1:
 		w.checkSecondPayment(held, shown, restored || guessed && (!contradicted || len(accepted) > 2))
 	case len(held) == 1 && listedUnpaid && !restored && !guessed:

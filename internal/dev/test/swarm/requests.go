@@ -29,6 +29,7 @@ type request struct {
 	kept       string   // the account that it must keep, because nobody chose another
 	additional bool     // its requester told Pay that it replaces nothing
 	onTopOf    []string // the payout numbers that it sends as additional_to
+	undeclared bool     // it repays the original without saying so
 	early      bool     // made on the earlier release
 
 	submittedTo *bank // the bank that had it when that bank's rail was closed
