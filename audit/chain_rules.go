@@ -25,6 +25,7 @@ func (b *book) requestInChain(c *Checker, s *step, p *payout, v *domain.PayoutRe
 		m.terms, b.chains.forgot = terms{}, true
 	}
 	b.chains.add(m)
+	b.noteFollowUp(c, s, v.Earlier, v.Payout)
 	if v.Replaces == "" {
 		return replaced{since: p.at}
 	}
@@ -134,7 +135,8 @@ func (b *book) closeUnpaid(c *Checker, s *step, v domain.UnpaidClosed) {
 // standsInFor is false if a payout is known neither to pay the customer of another, nor to keep them listed.
 func (m *member) standsInFor(other *member) bool {
 	forgotten := m.all()[0].requestedAt == 0 || other.all()[0].requestedAt == 0
-	related := m != other && m.chain != nil && m.chain == other.chain
+	followsUp := slices.ContainsFunc(m.all(), func(f *member) bool { return slices.Contains(other.followUps, f.no) })
+	related := followsUp || m != other && m.chain != nil && m.chain == other.chain
 	standing := m.state == domain.Paid || m.waiting() || m.atProvider() || m.unpaid
 	return forgotten || related && standing
 }

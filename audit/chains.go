@@ -29,6 +29,7 @@ type member struct {
 	backfilled              bool
 	changed                 bool             // since the last sweep
 	accepted                []domain.Failure // the risks that its approvers were shown
+	followUps               []string         // the payouts that may settle a dispute about it
 }
 
 // terms is what a replacement is compared with. Every paid payout has it, in case it comes back.
@@ -208,6 +209,11 @@ func (b *book) takeChain(c *Checker, s *step, body domain.Event) {
 		m := b.member(c, s, v.Payout)
 		m.join(b.member(c, s, v.By))
 		m.unpaid = m.unpaid && m.atProvider()
+	case domain.DisputeResolved:
+		b.noteFollowUp(c, s, v.Payout, v.FollowUp)
+		if v.StillUnpaid { // for its chain, the money never arrived
+			b.member(c, s.silent(), v.Payout).set(domain.Returned, true)
+		}
 	case domain.UnpaidClosed:
 		b.closeUnpaid(c, s, v)
 	case domain.BreakOpened:
@@ -216,6 +222,14 @@ func (b *book) takeChain(c *Checker, s *step, body domain.Event) {
 		if m := of(v.Payout); m.chain != nil {
 			delete(m.chain.breaks, v.Break)
 		}
+	}
+}
+
+// noteFollowUp ignores an empty number.
+func (b *book) noteFollowUp(c *Checker, s *step, disputed, followUp string) {
+	if disputed != "" && followUp != "" {
+		m := b.member(c, s.silent(), disputed)
+		m.followUps = append(m.followUps, followUp)
 	}
 }
 

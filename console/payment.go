@@ -197,7 +197,7 @@ func (v *visit) payment(no string) (*paymentView, error) {
 		view.Linked = strings.HasPrefix(w.Link, "https://")
 		view.Cancel = mine && w.For != "customer" && !view.Approve && !view.Several && v.can("cancel-payout")
 	}
-	if p.Status == string(domain.Paid) {
+	if p.Status == string(domain.Paid) && !p.Misdirected {
 		view.Paid, view.Message = v.at(p.PaidAt), v.customerMessage(&p)
 	}
 	view.PayNext = own && v.open(&payPage) && v.panel == nil
@@ -210,6 +210,8 @@ func (v *visit) payment(no string) (*paymentView, error) {
 	switch {
 	case p.ProviderError != nil && p.ProviderError.Retrying:
 		view.Now = v.retrying(p.ProviderError)
+	case p.Misdirected:
+		view.Now = v.say("payment.now.misdirected")
 	case p.InDoubt:
 		view.Now = v.say("payment.now.in_doubt")
 	case view.Now != "" && p.UnpaidSince != nil && slices.Contains(openStates(), p.Status):

@@ -124,7 +124,7 @@ groups:
         annotations:
           summary: "rail {{ $labels.rail }} is declining more than 20% of payouts"
       - alert: AmendsPaidUnexpected
-        expr: sum by (instance, kind) (increase(amends_breaks_total{kind=~"PAID_AFTER_FAILED|DUPLICATE_LINE|STATE_DIFFERS|RECORD_DIFFERS|PAID_TWICE"}[15m])) > 0
+        expr: sum by (instance, kind) (increase(amends_breaks_total{kind=~"PAID_AFTER_FAILED|DUPLICATE_LINE|STATE_DIFFERS|RECORD_DIFFERS|PAID_TWICE|PAID_AFTER_CLOSED"}[15m])) > 0
         labels: {severity: page}
         annotations:
           summary: "a rail reported a payment that conflicts with the ledger on {{ $labels.instance }} ({{ $labels.kind }})"
@@ -134,7 +134,7 @@ groups:
         annotations:
           summary: "a rail reported a payment that matches no payout on {{ $labels.instance }}"
       - alert: AmendsBreaks
-        expr: sum by (instance, kind) (increase(amends_breaks_total{kind!~"PAID_AFTER_FAILED|DUPLICATE_LINE|STATE_DIFFERS|RECORD_DIFFERS|PAID_TWICE"}[1h])) > 0
+        expr: sum by (instance, kind) (increase(amends_breaks_total{kind!~"PAID_AFTER_FAILED|DUPLICATE_LINE|STATE_DIFFERS|RECORD_DIFFERS|PAID_TWICE|PAID_AFTER_CLOSED"}[1h])) > 0
         labels: {severity: warn}
         annotations:
           summary: "reconciliation opened a break on {{ $labels.instance }} ({{ $labels.kind }})"

@@ -10,7 +10,7 @@ func (m *Merchant) AppendAffected(keys []ColdKey, e Event) []ColdKey {
 	switch e := e.(type) {
 	case PayoutRequested:
 		keys = appendAffected(keys, e.Payout, e.orderNo(), e.customerOrZero().Pseudonym, e.countedAccount())
-		return m.appendReplaced(appendDisputes(keys, e.Earlier), e.Replaces)
+		return m.appendReplaced(append(keys, disputeKeys(e.Earlier)...), e.Replaces)
 	case PayoutRefused:
 		return m.appendReplaced(keys, e.Replaces)
 	case PayoutReplaced:

@@ -31,7 +31,8 @@ func checkAllowance(r *request) {
 	if r.payout != nil {
 		own = r.payout.No
 	}
-	r.limitAmount(RuleOrderAmountExceeded, allowanceKey, r.policy.AllowanceAmount.Minor, r.order.allowanceUsed(r.terms.Reason, own))
+	used := r.order.allowanceUsed(r.terms.Reason, own) + r.allowanceInDoubt()
+	r.limitAmount(RuleOrderAmountExceeded, allowanceKey, r.policy.AllowanceAmount.Minor, used)
 }
 
 // refundedUnshipped reports whether the order was refunded with nothing to send back. Many sources

@@ -165,6 +165,8 @@ func (c RetryTransfer) decide(m *Merchant, meta Meta) ([]Event, error) {
 		return nil, nil
 	case c.Found || !p.AllRefused():
 		retried.InDoubt = true
+	case p.Waived: // it was closed while an order was on its way
+		return m.stopRefused(p, meta.EffectiveAt), nil
 	case m.superseded(p), c.Closed:
 		return RecordFailed{Code: a.Code, Why: a.Why, Cause: a.Cause}.fail(m, p, meta.EffectiveAt), nil
 	case m.HeldBackBy() != nil:
@@ -203,8 +205,8 @@ func (m *Merchant) dispatched(no string, meta Meta) (*Payout, []Failure) {
 func (m *Merchant) superseded(p *Payout) bool {
 	later := false
 	for _, no := range p.chain().Payouts {
-		state := m.Payouts[no].State
-		if state == Paid || later && (state == Authorized || state.atRail()) {
+		other := m.Payouts[no]
+		if other.Reached() || later && (other.State == Authorized || other.atRail()) {
 			return true
 		}
 		later = later || no == p.No

@@ -27,12 +27,14 @@ const (
 	BreakNotReturned = "NOT_RETURNED"
 	// A payout was paid, and so was its replacement or its original, or that is still at its provider.
 	BreakPaidTwice = "PAID_TWICE"
+	// A person decided that the payout will not be paid, and it was paid all the same.
+	BreakPaidAfterClosed = "PAID_AFTER_CLOSED"
 )
 
 // BreakKinds lists them.
 var BreakKinds = []string{
 	BreakMissingHere, BreakAmountDiffers, BreakCurrency, BreakStateDiffers, BreakMissingThere, BreakDuplicateLine,
-	BreakPaidAfterFailed, BreakRecordDiffers, BreakNotReturned, BreakPaidTwice,
+	BreakPaidAfterFailed, BreakRecordDiffers, BreakNotReturned, BreakPaidTwice, BreakPaidAfterClosed,
 }
 
 // BreakOpened records a discrepancy between the ledger and a rail. A side that has no

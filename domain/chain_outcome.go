@@ -53,6 +53,10 @@ func outcomeState(e Event) PayoutState {
 		return Failed
 	case PayoutReturned:
 		return Returned
+	case DisputeResolved:
+		if e.StillUnpaid {
+			return Returned // as far as its customer is concerned
+		}
 	case PayoutExpired:
 		return Expired
 	case PayoutRejected:
@@ -68,6 +72,9 @@ func (m *Merchant) membersAfter(c *Chain, events []Event, at time.Time) []chainM
 	for i, no := range c.Payouts {
 		p := m.Payouts[no]
 		members[i] = chainMember{payout: p, state: p.State, unpaidAt: p.UnpaidAt, inDoubt: p.InDoubt, breaks: p.Breaks}
+		if p.Misdirected { // the customer does not have the money, but the wallet may not have it either
+			members[i].state, members[i].inDoubt = Returned, true
+		}
 		for _, e := range events {
 			if e.spec().payout == no {
 				members[i].fold(e, at)
@@ -85,6 +92,8 @@ func (c *chainMember) fold(e Event, at time.Time) {
 	switch e := e.(type) {
 	case PayoutFailed:
 		c.inDoubt = e.inDoubt()
+	case DisputeResolved:
+		c.inDoubt = c.inDoubt || e.StillUnpaid
 	case BreakOpened:
 		c.breaks++
 	}

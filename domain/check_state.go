@@ -135,7 +135,7 @@ func (m *Merchant) checkPayouts() error {
 func (m *Merchant) checkRecords() error {
 	limited := 0
 	for _, b := range m.Breaks {
-		if b.Kind != BreakPaidTwice {
+		if b.Kind != BreakPaidTwice && b.Kind != BreakPaidAfterClosed {
 			limited++
 		}
 	}

@@ -121,9 +121,9 @@ type TransferRejected struct {
 }
 
 // correctable reports whether the customer may try another account after the current transfer has
-// failed. If anything suggests that its money has left, the payout fails and a person looks at it.
+// failed. If it was closed, or anything suggests that its money has left, the payout fails and a person looks at it.
 func (p *Payout) correctable() bool {
-	return p.claimed() && p.Claim.Transfer < MaxTransfers && p.Statement == "" && p.Breaks == 0
+	return p.claimed() && p.Claim.Transfer < MaxTransfers && p.Statement == "" && p.Breaks == 0 && !p.Waived
 }
 
 func (m *Merchant) rejectTransfer(p *Payout, c *RecordFailed, at time.Time) []Event {

@@ -57,8 +57,11 @@ func (m *Merchant) eventsOf(cmd Command, meta Meta) ([]Event, error) {
 	}
 	m.addRemedy(events, cmd, meta)
 	own := len(events)
+	m.markMisdirected(events)
 	events = m.settleChains(m.keepClosed(events), meta.EffectiveAt)
 	events = m.settleGuesses(events, meta.EffectiveAt)
+	events = m.closeFollowedUp(events, meta.EffectiveAt)
+	events = m.reportPaidAfterClosed(events)
 	if n := len(events); n > own && n > maxStatementEvents { // only a statement comes close
 		return nil, tooManyEvents(n)
 	}

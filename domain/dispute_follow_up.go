@@ -15,7 +15,7 @@ func (m *Merchant) overlookedFollowUp(k *Case) []Failure {
 	switch f := m.Payouts[k.FollowUp]; {
 	case f != nil && f.IsOpen():
 		return []Failure{{Rule: RuleFollowUpInvalid, Name: "pending", Earlier: f.No}}
-	case f != nil && f.State == Paid && f.Recovered == 0:
+	case f != nil && f.Reached() && f.Recovered == 0:
 		return []Failure{{Rule: RuleFollowUpInvalid, Name: "unnamed", Earlier: f.No}}
 	}
 	return nil
@@ -60,7 +60,7 @@ func (m *Merchant) followUpFlaw(k *Case, disputed *Payout, no string) string {
 		return "not_later"
 	case !about.matches(f, disputed == nil):
 		return "unrelated"
-	case f.State != Paid || f.Recovered > 0:
+	case !f.Reached() || f.Recovered > 0:
 		return "not_paid"
 	case m.Disputes[no] != nil && m.Disputes[no].Settles != "":
 		return "used"

@@ -30,6 +30,10 @@ type ResolveDispute struct {
 
 	RepaidBy      string `json:"repaid_by,omitempty"`      // who repaid the recovered amount: customer, account_holder, staff or provider
 	BankReference string `json:"bank_reference,omitempty"` // the bank's reference of that repayment
+
+	// StillUnpaid is set if the payout's money did not reach its customer, and no follow-up makes up
+	// for it. The ledger sets it; it is not part of the request.
+	StillUnpaid bool `json:"still_unpaid,omitempty"`
 }
 
 // DisputeResolved records the outcome of a dispute. If money was recovered, a
@@ -173,6 +177,7 @@ func (e DisputeResolved) repayment() string { return e.Recovered.String() + " " 
 
 func (e DisputeResolved) apply(m *Merchant, meta Meta) {
 	d := m.changeDisputes(e.Payout)
+	k := d.Open
 	d.Open = nil
 	if e.Recovered != nil && e.BankReference != "" {
 		d.Repayments = Several(append(slices.Clip(Each(d.Repayments)), e.repayment()))
@@ -190,5 +195,12 @@ func (e DisputeResolved) apply(m *Merchant, meta Meta) {
 	if e.Recovered != nil {
 		p.Recovered += e.Recovered.Minor
 		m.uncompensate(p, e.Recovered.Minor)
+	}
+	if e.FollowUp != "" {
+		m.noteFollowUp(p, k, e.FollowUp)
+	}
+	if e.StillUnpaid {
+		p.Misdirected = true
+		m.noteUnpaid(p, e, meta.EffectiveAt)
 	}
 }

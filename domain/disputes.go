@@ -169,7 +169,7 @@ func (e DisputeOpened) spec() eventSpec { return eventSpec{"DisputeOpened", 1, e
 func (e DisputeJoined) spec() eventSpec { return eventSpec{"DisputeJoined", 1, e.Payout} }
 
 func (e DisputeOpened) apply(m *Merchant, meta Meta) {
-	k := &Case{ID: e.Dispute, Legacy: e.Side == "", Refused: e.Refused}
+	k := &Case{ID: e.Dispute, Kind: e.Kind, Legacy: e.Side == "", Refused: e.Refused}
 	k.setDeadline(DisputeDeadline(e.AnswerBy, meta.EffectiveAt), meta.EffectiveAt)
 	d := m.changeDisputes(e.Payout)
 	d.Count, d.Open = d.Count+1, k
@@ -185,6 +185,9 @@ func (e DisputeJoined) apply(m *Merchant, meta Meta) {
 	k := m.changeCase(e.Payout)
 	if !e.AnswerBy.IsZero() {
 		k.setDeadline(e.AnswerBy, meta.EffectiveAt)
+	}
+	if k.Kind == "" || k.Kind == DisputeOther {
+		k.Kind = e.Kind
 	}
 	k.count(e.Side)
 	m.complained(k, e.Payout, e.Side, meta)

@@ -27,9 +27,10 @@ var unfingerprinted = []string{
 	"ErasePersonalData.Others", "ErasePersonalData.Payouts", // looked up
 	".Session", ".Administrator", "ApprovePayout.Order.", "SubmitPayout.Order.", "SubmitPayout.Late", // what the edge and the ledger look up
 	"RetryTransfer.Order.", "RetryTransfer.AfterRefusals", "ReverseReturn.Provider", // looked up as well
-	"RequestPayout.Recorded",    // only a replay sets it
-	"DecideReconciliation.Rows", // the API adds them
-	"DebitWallet.Payout",        // must be empty
+	"RequestPayout.PayoutTerms.InDoubt", // the ledger sets it
+	"RequestPayout.Recorded",            // only a replay sets it
+	"DecideReconciliation.Rows",         // the API adds them
+	"DebitWallet.Payout",                // must be empty
 }
 
 // fillWithoutAlias fills a command, but for AskedOrderNo, which would stand for OrderNo.

@@ -306,7 +306,7 @@ func TestAffected(t *testing.T) {
 		case CustomerMarked, CustomerUnmarked: // the order number only informs
 			want = nil
 		case PayoutRequested:
-			want = append(want, ColdKey{ColdDisputes, e.Earlier})
+			want = append(want, ColdKey{ColdPayout, e.Earlier}, ColdKey{ColdDisputes, e.Earlier})
 		case DisputeOpened, DisputeJoined, DisputeReplied, DisputeReminded, DisputeResolved:
 			want = slices.Insert(want, 0, ColdKey{ColdDisputes, e.spec().payout})
 		case PayoutClaimed:

@@ -247,6 +247,12 @@ type Payout struct {
 	Waived bool `json:",omitempty"`
 	// InDoubt: it ended by a person's word, and its provider may still pay it or have paid it.
 	InDoubt bool `json:",omitempty"`
+	// Misdirected: it is PAID, but a dispute found that its money did not reach the customer.
+	Misdirected bool `json:",omitempty"`
+	// FollowUp was requested to settle a dispute about it, unless the complaint was of too small an amount.
+	FollowUp string `json:",omitempty"`
+	// Resent: that complaint was that the money had not arrived, so FollowUp pays the same promise.
+	Resent bool `json:",omitempty"`
 	// ReturnDenied: a person took its return back, so a statement alone does not book one again.
 	ReturnDenied bool `json:",omitempty"`
 	// Redirected: the requester named another account than the order's.

@@ -76,5 +76,5 @@ func (t *PayoutTerms) needs() []ColdKey {
 	if id := t.countedAccount(); id != "" {
 		keys = append(keys, ColdKey{ColdCustomer, id})
 	}
-	return appendDisputes(appendAffected(keys, t.Replaces, ""), t.Earlier)
+	return append(appendAffected(keys, t.Replaces, ""), disputeKeys(t.Earlier)...)
 }

@@ -30,7 +30,7 @@ func TestNeeds(t *testing.T) {
 			want = append(want, ColdKey{ColdCustomer, person.Pseudonym}, ColdKey{ColdCustomer, "c2"}, ColdKey{ColdCustomer, "c3"})
 		}
 		if c, ok := filled.(RequestPayout); ok { // its account is not the order's
-			want = append(want, ColdKey{ColdCustomer, c.Account.ID}, ColdKey{ColdPayout, c.Replaces}, ColdKey{ColdDisputes, c.Earlier})
+			want = append(want, ColdKey{ColdCustomer, c.Account.ID}, ColdKey{ColdPayout, c.Replaces}, ColdKey{ColdPayout, c.Earlier}, ColdKey{ColdDisputes, c.Earlier})
 		}
 		inPhoneStream, namesNone := strings.HasSuffix(CommandName(c), "PhoneSend"), CommandName(c) == "DebitWallet"
 		if no := v.FieldByName("Payout"); no.IsValid() && !inPhoneStream && !namesNone {

@@ -14,7 +14,7 @@ type Order struct {
 	Payouts  []OrderPayout // that are in Count, in order of time
 	Open     int           // of them not yet closed
 
-	// Unpaid are the payouts that have ended with the customer unpaid or in doubt, oldest first.
+	// Unpaid are the payouts that have ended with the customer unpaid, closed or in doubt, oldest first.
 	Unpaid []UnpaidPayout `json:",omitempty"`
 
 	// Guesses are the replacements that may have been made without a record, oldest first.

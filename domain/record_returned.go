@@ -196,7 +196,7 @@ func (e PayoutReturned) apply(m *Merchant, meta Meta) {
 		m.noteAccount(p, true)
 	}
 	p.State, p.ChangedAt, p.InDoubt = Returned, meta.EffectiveAt, false
-	p.ReturnDenied = false
+	p.ReturnDenied, p.Misdirected = false, false
 	m.noteUnpaid(p, e, meta.EffectiveAt)
 }
 

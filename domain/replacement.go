@@ -83,27 +83,37 @@ func (m *Merchant) appendRepeatable(keys []ColdKey, orderNo string) []ColdKey {
 }
 
 // repeated returns the payout that a request evidently replaces, or nil.
-func (m *Merchant) repeated(t *PayoutTerms, meta *Meta) *Payout {
+func (m *Merchant) repeated(t *PayoutTerms, meta *Meta) (closed *Payout) {
 	o := m.Orders[t.orderNo()]
 	if o == nil {
 		return nil
 	}
+	var candidates []*Payout
 	for _, u := range slices.Backward(o.Unpaid) {
-		if p := m.Payouts[u.Payout]; m.owes(p, meta.EffectiveAt) && m.repeats(t, p) {
-			return p
-		}
+		candidates = append(candidates, m.Payouts[u.Payout])
 	}
 	for _, standing := range slices.Backward(o.Payouts) {
-		p := m.Payouts[standing.Payout] // a closed one may have left memory
-		if p != nil && p.atRail() && m.owes(p, meta.EffectiveAt) && m.repeats(t, p) {
-			return p
+		if p := m.Payouts[standing.Payout]; p != nil && p.atRail() { // one that has ended may have left memory
+			candidates = append(candidates, p)
 		}
 	}
-	return nil
+	for _, p := range candidates {
+		if !m.owes(p, meta.EffectiveAt) || !t.mayJoin(p) {
+			continue
+		}
+		if m.repeats(t, p) {
+			return p
+		}
+		// Otherwise a cent less would avoid the approval. No unpaid customer leaves To do by this guess.
+		if closed == nil && p.Waived && t.resembles(p.Reason, p.Money.Minor) {
+			closed = p
+		}
+	}
+	return closed
 }
 
-// owes reports whether a payout's customer is unpaid, or whether it is in doubt and nothing has taken
-// its place. Closing such a payout does not stop its provider.
+// owes reports whether a payout's customer is unpaid, or whether it is closed or in doubt and nothing
+// has taken its place.
 func (m *Merchant) owes(p *Payout, now time.Time) bool {
 	missing := func(no string) bool { return m.Payouts[no] == nil }
 	if p == nil || slices.ContainsFunc(p.chain().Payouts, missing) { // a replay loads only what its events name
@@ -112,7 +122,7 @@ func (m *Merchant) owes(p *Payout, now time.Time) bool {
 	if p.IsUnpaid(now) {
 		return true
 	}
-	if !p.InDoubt {
+	if !p.InDoubt && !p.Waived {
 		return false
 	}
 	replaceable, _ := m.Replaceable(p)
@@ -123,9 +133,6 @@ func (m *Merchant) owes(p *Payout, now time.Time) bool {
 // dispute about one.
 func (m *Merchant) repeats(t *PayoutTerms, p *Payout) bool {
 	chain := p.chain()
-	if len(chain.Payouts) >= MaxChain || !t.forCustomerOf(p) || slices.ContainsFunc(Each(t.AdditionalTo), chain.has) {
-		return false
-	}
 	if chain.has(t.Earlier) && m.followedCase(t) != nil {
 		return true
 	}
@@ -135,9 +142,24 @@ func (m *Merchant) repeats(t *PayoutTerms, p *Payout) bool {
 	})
 }
 
-// forCustomerOf reports whether the request and the payout are for the same customer, as far as both name one.
+// mayJoin reports whether a request that does not name p could replace it.
+func (t *PayoutTerms) mayJoin(p *Payout) bool {
+	chain := p.chain()
+	return len(chain.Payouts) < MaxChain && t.forCustomerOf(p) && !slices.ContainsFunc(Each(t.AdditionalTo), chain.has)
+}
+
+// resembles reports whether a request has the reason or the amount of another payout.
+func (t *PayoutTerms) resembles(reason string, minor int64) bool {
+	return t.Reason == reason || t.Money.Minor == minor
+}
+
+// forCustomerOf reports whether the request and a payout of its order are for the same customer, as far
+// as both name one. An order has one customer, even if their name is corrected.
 func (t *PayoutTerms) forCustomerOf(p *Payout) bool {
-	return t.Customer == nil || p.Customer.Pseudonym == "" || t.Customer.Is(p.Customer.Pseudonym)
+	if t.Customer == nil || p.Customer.Pseudonym == "" || t.Customer.Is(p.Customer.Pseudonym) {
+		return true
+	}
+	return t.Order != nil && t.Order.Customer != "" && t.Customer.Is(t.Order.Customer)
 }
 
 // link completes what a request says of other payouts. Replaces becomes the newest payout of the
@@ -198,10 +220,10 @@ func (p *Payout) MayStillBePaid() bool { return p.atRail() || p.InDoubt }
 func (m *Merchant) Replaceable(p *Payout) (replaceable, atRisk bool) {
 	for _, no := range p.chain().Payouts {
 		member := m.Payouts[no]
-		if member.State == Paid || member.isAhead() {
+		if member.Reached() || member.isAhead() {
 			return false, false
 		}
-		atRisk = atRisk || member.MayStillBePaid() || member.Waived
+		atRisk = atRisk || member.MayStillBePaid() || member.Waived || member.Misdirected || member.outsideFollowUp() != ""
 	}
 	return true, atRisk || m.hasGuessedRival(p)
 }
@@ -228,7 +250,7 @@ func checkOneStanding(r *request) {
 	}
 	for _, other := range r.others() {
 		switch {
-		case other.State == Paid:
+		case other.Reached():
 			r.fail(Failure{Rule: RuleReplacementForbidden, Name: "paid", Earlier: other.No})
 		case other.isAhead():
 			r.fail(Failure{Rule: RuleReplacementForbidden, Name: "waiting", Earlier: other.No})
@@ -252,6 +274,12 @@ func checkReplacementRisk(r *request) {
 		}
 		if other.Waived {
 			r.fail(Failure{Rule: RuleReplacementAtRisk, Name: "closed", Earlier: other.No})
+		}
+		if other.Misdirected {
+			r.fail(Failure{Rule: RuleReplacementAtRisk, Name: "misdirected", Earlier: other.No})
+		}
+		if followUp := other.outsideFollowUp(); followUp != "" {
+			r.fail(Failure{Rule: RuleReplacementAtRisk, Name: "follow_up", Earlier: followUp})
 		}
 	}
 	r.checkEnteredAllowance()
@@ -280,13 +308,13 @@ func (m *Merchant) lostReplacement(order *Order, original *Payout, chain *Chain)
 }
 
 // risksOnlyProvider reports whether the payout's approval is about a provider that may pay the
-// replaced one, and nobody has decided against paying the customer.
+// replaced one, or paid it to somebody else, and nobody has decided against paying the customer.
 func (p *Payout) risksOnlyProvider() bool {
 	risks := slices.Concat(p.Excess, Each(p.clearance().Granted))
 	has := func(name string) bool {
 		return slices.ContainsFunc(risks, func(f Failure) bool { return f.Rule == RuleReplacementAtRisk && f.Name == name })
 	}
-	return has("provider") && !has("closed")
+	return (has("provider") || has("misdirected")) && !has("closed")
 }
 
 // checkReplacementAccount requires a choice before a replacement goes to another account.

@@ -24,7 +24,7 @@ func TestWhichPayoutCanBeReplaced(t *testing.T) {
 		{"returned", "yes", "yes linked"},
 		{"expired", "yes", "yes linked"},
 		{"cancelled", "yes", "yes"},
-		{"closed", "ask REPLACEMENT_AT_RISK/closed:A", "yes"},
+		{"closed", "ask REPLACEMENT_AT_RISK/closed:A", "ask REPLACEMENT_AT_RISK/closed:A linked"},
 	} {
 		t.Run(c.original, func(t *testing.T) {
 			w := newChainWorld(t, Policy{})
@@ -100,7 +100,7 @@ func TestReplacementFollowsTheNewestPayout(t *testing.T) {
 func TestReplacementIsForTheSameOrderAndCustomer(t *testing.T) {
 	w := newChainWorld(t, Policy{})
 	a := w.payoutIn("failed")
-	otherCustomer := func(t *PayoutTerms) { t.Customer.Pseudonym, t.Order.Customer = "c2", "c2" }
+	otherCustomer := func(t *PayoutTerms) { t.Customer.Pseudonym, t.Order.Customer = "c2", "" }
 	for name, change := range map[string]func(*PayoutTerms){
 		"order":    func(t *PayoutTerms) { t.OrderNo, t.Order.ID = "O2", "O2" },
 		"customer": otherCustomer,
@@ -117,6 +117,25 @@ func TestReplacementIsForTheSameOrderAndCustomer(t *testing.T) {
 		w.payoutIn("cancelled", change)
 		if p := w.m.Payouts[a]; p.Chain != nil || !p.IsUnpaid(w.now) {
 			t.Fatalf("a request with another %s replaced the payout", name)
+		}
+	}
+}
+
+func TestCorrectedCustomerKeepsTheChain(t *testing.T) {
+	corrected := func(t *PayoutTerms) { t.Customer.Pseudonym, t.Order.Customer = "c2", "c2" }
+	for _, named := range []bool{true, false} {
+		w := newChainWorld(t, Policy{})
+		a := w.payoutIn("doubted")
+		b, events := w.ask(corrected, func(t *PayoutTerms) {
+			if named {
+				t.Replaces, t.NewAccount = a, AccountConfirmed
+			}
+		})
+		if got, want := answer(events, map[string]string{a: "A"}), "ask REPLACEMENT_AT_RISK/provider:A"; got != want {
+			t.Errorf("named: %t: got %q, want %q", named, got, want)
+		}
+		if p := w.m.Payouts[a]; !p.Chain.has(b) || p.IsUnpaid(w.now) {
+			t.Errorf("named: %t: the original has the chain %v, and is unpaid: %t", named, p.Chain, p.IsUnpaid(w.now))
 		}
 	}
 }

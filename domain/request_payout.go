@@ -48,6 +48,10 @@ type PayoutTerms struct {
 	// AdditionalTo names the payouts that this one knowingly comes on top of. It neither replaces
 	// nor duplicates them.
 	AdditionalTo *[]string `json:"additional_to,omitempty"`
+	// InDoubt names the order's other payouts that a person ended although their provider may still pay
+	// them. They count as duplicates and against the order's limits. The ledger sets it; it is not part
+	// of the request.
+	InDoubt *[]string `json:"in_doubt,omitempty"`
 	// Notes: for the buyer (≤ 60 characters), on the rail (≤ 32), internal (≤ 200).
 	BuyerNote    string `json:"buyer_note,omitempty"`
 	RailNote     string `json:"rail_note,omitempty"`
@@ -127,10 +131,11 @@ func (RequestPayout) spec() spec         { return spec{name: "RequestPayout", ki
 func (c RequestPayout) needs() []ColdKey { return c.PayoutTerms.needs() }
 
 func (c RequestPayout) needsMore(m *Merchant) []ColdKey {
-	if c.Replaces != "" {
-		return m.appendChainOf(nil, c.Replaces)
+	keys := m.appendRepeatable(m.appendChainOf(nil, c.Replaces), c.orderNo())
+	for _, part := range c.Order.parts() {
+		keys = m.appendRepeatable(keys, part)
 	}
-	return m.appendRepeatable(nil, c.orderNo())
+	return keys
 }
 
 func (c RequestPayout) withLookup(s Subject) Command {
@@ -163,6 +168,7 @@ func (c RequestPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 		if err := c.link(m, &meta); err != nil {
 			return nil, err
 		}
+		c.InDoubt = m.inDoubtBeside(&c.PayoutTerms)
 	}
 	r := m.request(&meta, &c.PayoutTerms)
 	defer r.done()
@@ -179,7 +185,7 @@ func (c RequestPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if c.Replaces == "" {
 		requested.Outstanding = len(m.outstanding(m.Orders[r.orderNo], no, r.at))
 	}
-	if hasRule(r.failures, RuleReplacementAtRisk) { // entering a code does not accept that risk
+	if slices.ContainsFunc(r.failures, Failure.risksSecondPayment) { // entering a code does not accept that risk
 		requested.Administrator = ""
 	}
 	r.chooseNextStep(&requested)
@@ -383,8 +389,9 @@ func (e PayoutRequested) apply(m *Merchant, meta Meta) {
 	if e.Confirm == ConfirmRecovered { // it is in the statement of an earlier day, not of the day of its booking
 		p.Statement = entryRecovery
 	}
-	if m.followedCase(&e.PayoutTerms) != nil {
+	if k := m.followedCase(&e.PayoutTerms); k != nil {
 		m.changeCase(e.Earlier).FollowUp = p.No
+		m.noteFollowUp(m.Payouts[e.Earlier], k, p.No)
 	}
 	order := m.reserve(p, e.PayoutTerms.Order)
 	if order != nil && e.Confirm == ConfirmRecovered {

@@ -78,6 +78,7 @@ func (m *Merchant) request(meta *Meta, terms *PayoutTerms) *request {
 	}
 	r.chain = m.chainOf(terms)
 	r.earlier, r.shared = r.orderUsed(), r.order.compensated()
+	r.countInDoubt()
 	r.payee = payeeFacts{origin: terms.PayeeOrigin(), counted: terms.countedAccount(), byAgent: r.agent, fromStaff: terms.fromStaff()}
 	if r.hasCustomer() {
 		r.customer = m.customerOf(terms.Customer, r.day)

@@ -31,6 +31,7 @@ func checkDuplicate(r *request) {
 	if r.m.followedCase(t) != nil {
 		return
 	}
+	checkInDoubt(r)
 	if minutes == 0 && !r.account.Automated() { // a program may retry under a new key
 		checkOrderless(r)
 		return

@@ -113,7 +113,7 @@ func checkOrderWindow(r *request) {
 // takes the place of its chain.
 func checkOrderCount(r *request) {
 	if limit := r.policy.OrderCountMax; limit > 0 && r.orderNo != "" {
-		r.limitCount(RuleOrderCountExceeded, "order_count_max", limit, r.order.countOutside(r.chain), time.Time{})
+		r.limitCount(RuleOrderCountExceeded, "order_count_max", limit, r.order.countOutside(r.chain)+r.failedInDoubt(), time.Time{})
 	}
 }
 

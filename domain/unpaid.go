@@ -42,6 +42,11 @@ func UnpaidAfter(e Event, at, before time.Time) time.Time {
 		if e.Automatic || e.StillUnpaid {
 			return at
 		}
+	case DisputeResolved:
+		if e.StillUnpaid {
+			return at
+		}
+		return before
 	case PayoutReplaced:
 		if e.State.atRail() { // an approver may yet reject the replacement
 			return before
@@ -59,12 +64,12 @@ func UnpaidAfter(e Event, at, before time.Time) time.Time {
 // IsUnpaid reports whether the customer of a payout with this state and Payout.UnpaidAt is still unpaid.
 func IsUnpaid(state PayoutState, unpaidAt, now time.Time) bool {
 	switch state {
-	case Failed, Returned, Expired, Rejected, Cancelled:
+	case Failed, Returned, Expired, Rejected, Cancelled, Paid: // for Paid, see Payout.Misdirected
 		return !unpaidAt.IsZero()
 	case Submitted, Unknown:
 		return !unpaidAt.IsZero() && !now.Before(unpaidAt)
 	}
-	return false // it is paid, was refused, or waits for somebody who has a deadline
+	return false // it was refused, or waits for somebody who has a deadline
 }
 
 // IsUnpaid reports whether the payout's customer is still unpaid.
@@ -74,13 +79,16 @@ func hasRule(failures []Failure, rule Rule) bool {
 	return slices.ContainsFunc(failures, func(f Failure) bool { return f.Rule == rule })
 }
 
-// UnpaidPayout is a payout of an order that has ended with its customer unpaid, or in doubt. It has
+// UnpaidPayout is a payout of an order that has ended with its customer unpaid, closed or in doubt. It has
 // what it takes to recognize a repeated request, and to load the payouts that decide it.
 type UnpaidPayout struct {
 	Payout string
 	Reason string
 	Amount int64  // minor units
 	Chain  *Chain `json:",omitempty"`
+
+	Listed    bool `json:",omitempty"` // its customer counts as unpaid
+	Allowance bool `json:",omitempty"` // as in Payout
 }
 
 // noteUnpaid folds an event into Payout.UnpaidAt and Order.Unpaid, after the payout's state.
@@ -98,8 +106,10 @@ func (m *Merchant) noteUnpaid(p *Payout, e Event, at time.Time) {
 	}
 	o.noteGuessed(p, e)
 	unpaid := slices.DeleteFunc(slices.Clone(o.Unpaid), func(u UnpaidPayout) bool { return u.Payout == p.No })
-	if p.InDoubt || !p.IsOpen() && !p.UnpaidAt.IsZero() {
-		unpaid = append(unpaid, UnpaidPayout{Payout: p.No, Reason: p.Reason, Amount: p.Money.Minor, Chain: p.Chain})
+	listed := !p.UnpaidAt.IsZero()
+	withoutPayment := !p.IsOpen() && !p.Reached()
+	if withoutPayment && (listed || p.Waived || p.InDoubt) {
+		unpaid = append(unpaid, UnpaidPayout{Payout: p.No, Reason: p.Reason, Amount: p.Money.Minor, Chain: p.Chain, Listed: listed, Allowance: p.Allowance})
 	}
 	o.Unpaid = nil // when empty, as a snapshot restores it
 	if len(unpaid) > 0 {
@@ -109,6 +119,7 @@ func (m *Merchant) noteUnpaid(p *Payout, e Event, at time.Time) {
 
 // CloseUnpaid records that the customers of unpaid payouts will not be paid through the ledger, and why.
 // The requester, the owner and the platform may decide so. Payouts that are not unpaid are ignored.
+// One that its provider has refused so far fails first.
 type CloseUnpaid struct {
 	Payouts *[]string `json:"payouts"` // numbers of the payouts
 	Why     string    `json:"why"`
@@ -178,6 +189,7 @@ func (c CloseUnpaid) decide(m *Merchant, meta Meta) (events []Event, _ error) {
 			return refuse(c, no, Failure{Rule: RulePermissionMissing, Name: meta.Actor.String()}), nil
 		}
 		if p.IsUnpaid(meta.EffectiveAt) && !slices.Contains((*c.Payouts)[:i], no) {
+			events = append(events, m.stopRefused(p, meta.EffectiveAt)...)
 			events = append(events, UnpaidClosed{Payout: no, Why: c.Why})
 		}
 	}

@@ -68,7 +68,8 @@ func TestEveryStateSaysWhetherItIsUnpaid(t *testing.T) {
 			if diff := cmp.Diff([]any{c.state, c.atOnce, c.afterADay, c.afterADay}, got); diff != "" {
 				t.Error(diff)
 			}
-			if listed := len(w.m.Orders["O1"].Unpaid) == 1; listed != c.atOnce {
+			unpaid := w.m.Orders["O1"].Unpaid
+			if listed := len(unpaid) == 1 && unpaid[0].Listed; listed != c.atOnce {
 				t.Errorf("the order lists it: %t", listed)
 			}
 		})

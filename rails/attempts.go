@@ -35,6 +35,7 @@ type standing struct {
 	allRefused bool
 	heldBack   bool // with allRefused: no order may be sent now
 	ended      bool
+	closed     bool // a person decided that it will not be paid
 	found      bool // a query has just found the transfer
 	// byRefusal is set when the only proof of a failure is that no attempt was accepted.
 	byRefusal bool
@@ -45,6 +46,9 @@ func (s *standing) unsent() bool { return s.allRefused || s.ticket.attempt > 0 }
 
 // errNotRecorded: the log does not allow an order now. Nothing was sent, and the next try reads why.
 var errNotRecorded = fmt.Errorf("%w: the attempt is not in the log", ErrNotBegun)
+
+// errClosed leaves the outcome unknown: an earlier order may yet arrive, so a person has to end the payout.
+var errClosed = errors.New("not sent again, because a person closed the payout: check at the provider, then resolve it")
 
 // stand finds the payout's standing. The first attempt of a new payout reads nothing.
 func (j job) stand(ctx context.Context, rail Rail, e domain.PayoutSubmitted, w follow.Work) (*standing, error) {
@@ -65,6 +69,7 @@ func (j job) stand(ctx context.Context, rail Rail, e domain.PayoutSubmitted, w f
 			s.ended = p == nil || !p.IsOpen() || p.Reference() != e.Reference
 			if !s.ended {
 				s.Attempts, s.allRefused = p.AttemptsSoFar(), p.AllRefused()
+				s.closed = p.Waived
 				s.heldBack = s.allRefused && m.HeldBackBy() != nil
 			}
 		})
@@ -98,6 +103,8 @@ func (j job) announce(ctx context.Context, rail Rail) error {
 	switch {
 	case s.ended:
 		return errNotRecorded
+	case s.closed && !s.allRefused && !s.found: // after refusals alone, the ledger fails it below
+		return errClosed
 	case s.ticket.attempt > 0, s.InDoubt, s.found:
 		return nil
 	case s.Code == "" && !j.d.shared(): // the only process that could record a refusal of the first attempt is gone

@@ -192,6 +192,15 @@ func TestRetryAfterAManualFailureIsNotSent(t *testing.T) {
 	equal(t, "may still be paid", l.payout().MayStillBePaid(), false)
 }
 
+func TestClosedPayoutIsNotSentAgain(t *testing.T) {
+	l := newLogged(t)
+	l.restarted("query pay RecordUnknown again", isMissing, errDown)
+	l.w.Clock.Advance(25 * time.Hour)
+	l.w.Give("m1", "close", ledgertest.Owner, l.Now(), domain.CloseUnpaid{Payouts: &[]string{l.submitted.Payout}, Why: "paid in cash"})
+	l.restarted("query RecordUnknown again", isMissing)
+	l.is(domain.Unknown, false)
+}
+
 func TestRetryWaitsForTheEndOfASuspension(t *testing.T) {
 	l := newLogged(t)
 	l.try(0, refusedFirst, errFunds, isMissing)

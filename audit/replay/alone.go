@@ -137,7 +137,7 @@ func keepChecked(alone, few *domain.Merchant, terms *domain.PayoutTerms, meta do
 	keepChain(alone, few, terms, rename)
 	for no, o := range few.Orders { // at most one, so the placeholders do not depend on map order
 		order := *o
-		order.Refunds, order.Unpaid, order.Payouts = nil, nil, slices.Clone(o.Payouts)
+		order.Refunds, order.Unpaid, order.Payouts = nil, keptInDoubt(o, terms), slices.Clone(o.Payouts)
 		order.Guesses, order.Withdrawn = nil, nil
 		for i, p := range order.Payouts {
 			unlinked := terms.Replaces != "" && p.Lost && p.Chain == nil // it may have been the replacement

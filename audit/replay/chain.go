@@ -9,7 +9,7 @@ import (
 // dependsOnChain reports whether a release without replacements would decide a request differently.
 // o is its order, or nil.
 func dependsOnChain(t *domain.PayoutTerms, o *domain.Order) bool {
-	if t.Replaces != "" || t.NewAccount != "" || t.AdditionalTo != nil {
+	if t.Replaces != "" || t.NewAccount != "" || t.AdditionalTo != nil || t.InDoubt != nil {
 		return true
 	}
 	return o != nil && slices.ContainsFunc(o.Payouts, func(p domain.OrderPayout) bool { return otherReasons(p) != nil })
@@ -64,7 +64,9 @@ func keepChain(alone, few *domain.Merchant, terms *domain.PayoutTerms, rename fu
 	if last == nil || last.Order != orderOf(terms) {
 		return
 	}
-	if customer := last.Customer.Pseudonym; terms.Customer != nil && customer != "" && !terms.Customer.Is(customer) {
+	customer := last.Customer.Pseudonym
+	another := terms.Customer != nil && customer != "" && !terms.Customer.Is(customer)
+	if another && (terms.Order == nil || terms.Order.Customer == "" || !terms.Customer.Is(terms.Order.Customer)) {
 		return
 	}
 	numbers := []string{last.No}
@@ -75,11 +77,14 @@ func keepChain(alone, few *domain.Merchant, terms *domain.PayoutTerms, rename fu
 	for _, no := range numbers {
 		p := few.Payouts[no]
 		kept := &domain.Payout{
-			No: rename(no), State: p.State, Order: p.Order, InDoubt: p.InDoubt, Waived: p.Waived, Chain: chain,
+			No: rename(no), State: p.State, Order: p.Order, InDoubt: p.InDoubt, Waived: p.Waived, Misdirected: p.Misdirected, Chain: chain,
 			Money: domain.Money{Currency: p.Money.Currency}, // a record cannot be read without a currency
 		}
 		if no == numbers[0] { // for the order's window and the allowance
 			kept.RequestedAt, kept.Reason, kept.Allowance = p.RequestedAt, p.Reason, p.Allowance
+		}
+		if p.FollowUp != "" {
+			kept.FollowUp = rename(p.FollowUp)
 		}
 		if p == last {
 			keepAccount(kept, p, rename)
@@ -87,6 +92,16 @@ func keepChain(alone, few *domain.Merchant, terms *domain.PayoutTerms, rename fu
 		chain.Payouts = append(chain.Payouts, kept.No)
 		alone.Payouts[kept.No] = kept
 	}
+}
+
+// keptInDoubt copies what the rules read of the payouts that a request's InDoubt names.
+func keptInDoubt(o *domain.Order, terms *domain.PayoutTerms) (kept []domain.UnpaidPayout) {
+	for _, u := range o.Unpaid {
+		if slices.Contains(domain.Each(terms.InDoubt), u.Payout) {
+			kept = append(kept, domain.UnpaidPayout{Payout: u.Payout, Reason: u.Reason, Amount: u.Amount, Allowance: u.Allowance})
+		}
+	}
+	return kept
 }
 
 // keepAccount copies as much of a payout's account as shows whether the request names the same.

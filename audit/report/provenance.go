@@ -92,7 +92,7 @@ func (c *concluder) breaks() (all facts) {
 			}
 			status = c.Say("replay.break.closed", "at", c.time(b.Closed.At), "who", c.staff(b.Closed), "resolution", resolution, "note", note)
 		}
-		if b.Kind == domain.BreakPaidTwice { // the provider agrees with the ledger, so there are no two sides
+		if b.Kind == domain.BreakPaidTwice || b.Kind == domain.BreakPaidAfterClosed { // the provider agrees with the ledger, so there are no two sides
 			all.add(c.of("other_payout"), b.Other+" · "+status)
 			continue
 		}

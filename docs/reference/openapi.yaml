@@ -1348,6 +1348,12 @@ components:
         status:
           $ref: "#/components/schemas/PayoutStatus"
           description: Payout status immediately after the request
+        unpaid:
+          description: The order's unpaid payouts that additional_to does not name, if the row replaces no payout. They would stay unpaid. Dry runs only
+          items:
+            type: string
+          maxItems: 100
+          type: array
         unsent:
           $ref: "#/components/schemas/Unsent"
           description: Why no verification code was sent
@@ -3436,6 +3442,8 @@ components:
           $ref: "#/components/schemas/StoredMoney"
         repaid_by:
           type: string
+        still_unpaid:
+          type: boolean
         why:
           type: string
       required:
@@ -6795,6 +6803,9 @@ components:
           type: boolean
         merchant:
           type: string
+        misdirected:
+          description: Whether the payout is PAID, but a dispute found that it did not reach the customer. Returned only by get-payout
+          type: boolean
         money:
           $ref: "#/components/schemas/Money"
         order_no:
@@ -6883,7 +6894,7 @@ components:
         status:
           $ref: "#/components/schemas/PayoutStatus"
         unpaid_since:
-          description: "Present while the customer is still unpaid: the payout failed, was returned, expired, was rejected automatically or has been at its provider for over a day, and nobody has replaced or closed it"
+          description: "Present while the customer is still unpaid: the payout failed, was returned, expired, was rejected automatically, did not reach the customer or has been at its provider for over a day, and nobody has replaced or closed it"
           format: date-time
           type: string
         waits_for:
@@ -7454,6 +7465,10 @@ components:
           type:
             - array
             - "null"
+        in_doubt:
+          items:
+            type: string
+          type: array
         internal_note:
           type: string
         label:
@@ -7803,6 +7818,10 @@ components:
           type: array
         external:
           type: string
+        in_doubt:
+          items:
+            type: string
+          type: array
         internal_note:
           type: string
         label:
@@ -7817,6 +7836,9 @@ components:
           $ref: "#/components/schemas/StoredOrderFacts"
         order_no:
           type: string
+        outstanding:
+          format: int64
+          type: integer
         payee:
           type: string
         payee_account:
@@ -9262,6 +9284,7 @@ components:
             - cancelled
             - pending
             - refused
+            - misdirected
           type: string
         merchant:
           type: string
@@ -13412,6 +13435,7 @@ components:
             - cancelled
             - pending
             - refused
+            - misdirected
           type: string
         money:
           $ref: "#/components/schemas/Money"

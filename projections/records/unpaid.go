@@ -9,7 +9,7 @@ import (
 )
 
 // unpaidAsOf is domain.IsUnpaid in SQL, for rows that meet mayBeUnpaid. Its argument is the current time.
-const unpaidAsOf = "(status IN ('FAILED', 'RETURNED', 'EXPIRED', 'REJECTED', 'CANCELLED') OR status IN ('SUBMITTED', 'UNKNOWN') AND unpaid_at <= ?)"
+const unpaidAsOf = "(status IN ('FAILED', 'RETURNED', 'EXPIRED', 'REJECTED', 'CANCELLED', 'PAID') OR status IN ('SUBMITTED', 'UNKNOWN') AND unpaid_at <= ?)"
 
 func (r *Record) foldUnpaid(e *projections.Event) {
 	if r.Entry != domain.EntryBackfill {

@@ -63,7 +63,7 @@ func TestUnpaidFilterEqualsTheDomain(t *testing.T) {
 		t.Errorf("unpaid payouts (-domain +view):\n%s", diff)
 	}
 	count, oldest, err := CountUnpaid(t.Context(), db, Filter{Now: now})
-	if err != nil || count != 19 || !oldest.Equal(now.Add(-time.Minute)) {
-		t.Errorf("counted %d since %v, want 19 since a minute ago: %v", count, oldest, err)
+	if err != nil || count != 22 || !oldest.Equal(now.Add(-time.Minute)) {
+		t.Errorf("counted %d since %v, want 22 since a minute ago: %v", count, oldest, err)
 	}
 }

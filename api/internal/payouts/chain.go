@@ -53,7 +53,7 @@ func replaceable(m *domain.Merchant, p *domain.Payout) string {
 func (s *Handlers) addChain(ctx context.Context, body *types.Payout) error {
 	hasEnded := slices.Contains(ended, body.Status)
 	withoutPayment := hasEnded || body.UnpaidSince != nil
-	if !withoutPayment && body.Replaces == "" && body.ReplacedBy == "" {
+	if !withoutPayment && body.Replaces == "" && body.ReplacedBy == "" && body.Recovered == nil {
 		return nil // reading the state would hold up the merchant's commands
 	}
 	closed := false
@@ -63,9 +63,9 @@ func (s *Handlers) addChain(ctx context.Context, body *types.Payout) error {
 		if p == nil {
 			return
 		}
-		body.Chain, body.InDoubt = chainOf(m, p), p.InDoubt
+		body.Chain, body.InDoubt, body.Misdirected = chainOf(m, p), p.InDoubt, p.Misdirected
 		closed = p.Waived
-		if withoutPayment {
+		if withoutPayment || p.Misdirected {
 			body.Replaceable = replaceable(m, p)
 			again = againFromAllowance(p, body.Replaceable)
 		}

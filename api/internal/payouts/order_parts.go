@@ -36,7 +36,11 @@ func (s *Handlers) numberPayout(ctx context.Context, merchant string, t *domain.
 	return s.Ledger.ViewPayouts(ctx, merchant, candidates, func(m *domain.Merchant) {
 		for i, no := range candidates {
 			p := m.Payouts[no]
-			if p == nil || i >= len(named) && p.Money != t.Money {
+			if p == nil {
+				continue
+			}
+			repeats := p.Money == t.Money || p.Waived && p.Reason == t.Reason
+			if i >= len(named) && !repeats {
 				continue
 			}
 			if slices.Contains(parts, p.Order) {

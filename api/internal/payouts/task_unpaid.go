@@ -41,7 +41,8 @@ func (t *tasks) answersFor(m *domain.Merchant) []string {
 
 // tasksOfUnpaid adds the payouts that ended with their customer unpaid. The open ones come from the state.
 func (s *Handlers) tasksOfUnpaid(ctx context.Context, merchant string, t *tasks) error {
-	filter := records.Filter{Merchant: merchant, Statuses: ended, Unpaid: true, Now: t.now}
+	statuses := append([]string{string(domain.Paid)}, ended...) // a paid one may have reached somebody else
+	filter := records.Filter{Merchant: merchant, Statuses: statuses, Unpaid: true, Now: t.now}
 	if t.role == domain.RoleAgent {
 		filter.Requesters = t.requesters
 	}
@@ -85,6 +86,8 @@ func (s *Handlers) unpaidTask(ctx context.Context, r *records.Record) (task type
 		task.Kind, task.Since = "pending", query.OptionalTime(r.RequestedAt)
 	case domain.Unknown:
 		task.Since = query.OptionalTime(r.RequestedAt)
+	case domain.Paid:
+		task.Kind = "misdirected"
 	case domain.Expired:
 		task.Detail, err = s.expiredIn(ctx, r)
 	}

@@ -151,7 +151,7 @@ func (t *Teller) run(ctx context.Context) error {
 	types := eventtypes.Of(
 		domain.ApprovalRequested{}, domain.BreakOpened{},
 		domain.PayoutFailed{}, domain.PayoutReturned{}, domain.PayoutExpired{}, domain.PayoutRejected{}, domain.PayoutCancelled{}, domain.PayoutReminded{},
-		domain.DisputeOpened{}, domain.DisputeJoined{}, domain.DisputeReminded{},
+		domain.DisputeOpened{}, domain.DisputeJoined{}, domain.DisputeReminded{}, domain.DisputeResolved{},
 	)
 	if slices.Contains(t.o.About, Unknown) {
 		types = append(types, domain.TypeName(domain.PayoutOutcomeUnknown{}))
@@ -162,7 +162,7 @@ func (t *Teller) run(ctx context.Context) error {
 	if t.watchesLow() {
 		types = append(types, eventtypes.Of(
 			domain.PayoutRequested{}, domain.WalletDebited{}, domain.TopUpReversed{}, domain.WalletAdjusted{}, domain.WalletCredited{},
-			domain.ArrearsRecorded{}, domain.PayoutPaid{}, domain.DisputeResolved{},
+			domain.ArrearsRecorded{}, domain.PayoutPaid{},
 		)...)
 	}
 	return t.o.Store.Subscribe(ctx, t.state.Position, eventstore.Filter{Types: types}, t.notice)

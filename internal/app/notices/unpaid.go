@@ -60,6 +60,8 @@ func (t *Teller) cause(event domain.Event) string {
 			return railtext.Failure(string(t.o.Language), e.Cause, e.Code, e.Why)
 		}
 		state = domain.Failed
+	case domain.DisputeResolved:
+		return t.say("todo.misdirected")
 	case domain.PayoutReminded:
 		return t.say("notice.pending")
 	case domain.PayoutReturned:

@@ -65,7 +65,7 @@ func TestUnpaidAndWaitingPayouts(t *testing.T) {
 				defer s.run()()
 				s.happens("m1", c.event, `{"payout_no":"P1","money":{"amount":"12.30","currency":"CNY"}`+c.fields+`}`)
 				time.Sleep(10 * time.Second)
-				s.set(func() { s.states["P1"] = c.later })
+				s.set(func() { s.states["P1"], s.unpaid["P1"] = c.later, c.unpaid && c.later != domain.Paid })
 				var got []string
 				for _, m := range s.take(5 * time.Minute) {
 					got = append(append(got, m.Title), m.Lines...)

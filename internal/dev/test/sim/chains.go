@@ -44,7 +44,8 @@ func (b *books) chainOf(t *domain.PayoutTerms) promise {
 	if p == nil || p.order != orderOf(t) {
 		return nil
 	}
-	if t.Customer != nil && p.customer != "" && p.customer != t.Customer.Pseudonym {
+	ofOrder := t.Customer != nil && t.Order != nil && t.Order.Customer == t.Customer.Pseudonym
+	if t.Customer != nil && p.customer != "" && p.customer != t.Customer.Pseudonym && !ofOrder {
 		return nil
 	}
 	return *p.promise
@@ -55,6 +56,14 @@ func (p *paper) atProvider() bool { return p.state == domain.Submitted || p.stat
 // isFor reports whether a payout has the reason, or stands in for one that had it.
 func (p *paper) isFor(reason string) bool {
 	return slices.ContainsFunc(*p.promise, func(q *paper) bool { return q.reason == reason })
+}
+
+// inDoubt returns the payouts that a request counts although they have ended.
+func (b *books) inDoubt(t *domain.PayoutTerms) (all []*paper) {
+	for _, no := range domain.Each(t.InDoubt) {
+		all = append(all, b.byNo[no])
+	}
+	return all
 }
 
 // judgeChain looks at an event before it is booked: a promise is paid once, and each wait has one reminder.
@@ -91,7 +100,7 @@ func (b *books) judgeChain(e domain.Event, meta domain.Meta) {
 func (b *books) judgeAlone(no string, chain promise) {
 	for _, other := range chain {
 		waiting := isOpen(other.state) && !other.atProvider()
-		if other.no != no && (waiting || other.state == domain.Paid) {
+		if other.no != no && (waiting || other.state == domain.Paid && !other.misdirected) {
 			b.violate("I3", "payout %s goes on beside %v, of the same chain", no, other)
 		}
 	}
@@ -122,7 +131,11 @@ func (b *books) applyChain(e domain.Event, meta domain.Meta) {
 	case domain.PayoutFailed:
 		b.byNo[e.Payout].unpaid = true
 	case domain.PayoutReturned:
-		b.byNo[e.Payout].unpaid = true
+		b.byNo[e.Payout].unpaid, b.byNo[e.Payout].misdirected = true, false
+	case domain.DisputeResolved:
+		if e.StillUnpaid {
+			b.byNo[e.Payout].unpaid, b.byNo[e.Payout].misdirected = true, true
+		}
 	case domain.PayoutCancelled:
 		b.byNo[e.Payout].unpaid = e.Automatic || e.StillUnpaid
 	case domain.PayoutRejected:

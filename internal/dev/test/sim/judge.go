@@ -89,6 +89,7 @@ type paper struct {
 	terms       domain.PayoutTerms
 	promise     *promise // shared with the payouts that it replaces or is replaced by
 	unpaid      bool     // its customer is, or will be after a day at the provider
+	misdirected bool     // it is paid, but not to its customer
 	risks       []string // payouts of its chain whose payment an approver has risked
 	submittedAt time.Time
 	reminders   []domain.PayoutReminded // since its last submission

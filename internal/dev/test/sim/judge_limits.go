@@ -44,6 +44,15 @@ func (b *books) broken(by domain.Actor, t *domain.PayoutTerms, at time.Time) map
 	over(domain.RuleAmountAboveMax, p.AmountMax, b.split(domain.RuleAmountAboveMax, t))
 	chain := b.chainOf(t)
 	_, onOrder := b.sum(func(q *paper) bool { return q.order != "" && q.order == orderOf(t) && !slices.Contains(chain, q) })
+	for _, q := range b.inDoubt(t) {
+		if !q.counts() {
+			onOrder++
+		}
+		named := q.no == t.Earlier || slices.Contains(domain.Each(t.AdditionalTo), q.no)
+		if (q.reason == t.Reason || q.minor == asked) && !named && b.followed(t) == nil {
+			out[domain.RuleDuplicateSuspected] = true
+		}
+	}
 	if p.OrderCountMax > 0 && onOrder >= p.OrderCountMax {
 		out[domain.RuleOrderCountExceeded] = true
 	}
@@ -110,6 +119,11 @@ func (b *books) onOrder(t *domain.PayoutTerms, only func(*paper) bool) (used int
 	for _, q := range b.papers {
 		if q.counts() && q.state != domain.Returned && q.order != "" && q.order == orderOf(t) && only(q) {
 			used += q.minor - q.recovered
+		}
+	}
+	for _, q := range b.inDoubt(t) {
+		if only(q) {
+			used += q.minor
 		}
 	}
 	return used

@@ -1,0 +1,124 @@
+package domain
+
+import "testing"
+
+// disputed is a paid payout with an open case.
+func (w chainWorld) disputed(kind string) string {
+	no := w.payoutIn("paid")
+	w.do(OpenDispute{Payout: no, Kind: kind}, byPlatform)
+	w.now = w.now.Add(day24)
+	return no
+}
+
+func (w chainWorld) uphold(no string, c ResolveDispute) {
+	w.t.Helper()
+	c.Payout, c.Dispute, c.Outcome, c.Reason = no, DisputeID(no, 1), DisputeUpheld, "checked"
+	if failures := failuresOf(w.do(c, byPlatform)); failures != nil {
+		w.t.Fatalf("the outcome was refused: %v", failures)
+	}
+}
+
+func TestReturnAfterAFollowUp(t *testing.T) {
+	const ask = "ask REPLACEMENT_AT_RISK/follow_up:F"
+	for name, c := range map[string]struct {
+		kind, state string
+		amount      int64
+		resolved    bool
+		unpaid      bool
+		again       string
+	}{
+		"settled":              {DisputeNotReceived, "paid", 10, true, false, ask},
+		"case still open":      {DisputeNotReceived, "paid", 10, false, false, ask},
+		"follow-up on its way": {DisputeNotReceived, "sent", 10, false, false, ask},
+		"follow-up is listed":  {DisputeNotReceived, "failed", 10, false, false, ask},
+		"follow-up cancelled":  {DisputeNotReceived, "cancelled", 10, false, true, ask},
+		"a part":               {DisputeNotReceived, "paid", 4, true, true, ask},
+		"another complaint":    {DisputeOther, "paid", 10, true, true, ask},
+		"underpaid":            {DisputeUnderpaid, "paid", 10, true, true, "yes"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newChainWorld(t, Policy{})
+			a := w.disputed(c.kind)
+			f := w.payoutIn(c.state, naming(a), ofAmount(c.amount), forReason(ReasonOther))
+			if c.resolved {
+				w.uphold(a, ResolveDispute{FollowUp: f})
+			}
+			w.now = w.now.Add(day24)
+			w.report(a, "returned")
+			if got := w.m.Payouts[a].IsUnpaid(w.now); got != c.unpaid {
+				t.Errorf("unpaid: %t", got)
+			}
+			if _, events := w.ask(replacing(a)); answer(events, map[string]string{f: "F"}) != c.again {
+				t.Errorf("paying again: got %q, want %q", answer(events, map[string]string{f: "F"}), c.again)
+			}
+		})
+	}
+}
+
+func TestFollowUpNamedAfterTheReturn(t *testing.T) {
+	w := newChainWorld(t, Policy{})
+	a := w.disputed(DisputeNotReceived)
+	f := w.payoutIn("paid", forReason(ReasonOther))
+	w.report(a, "returned")
+	w.uphold(a, ResolveDispute{FollowUp: f})
+	if w.m.Payouts[a].IsUnpaid(w.now) {
+		t.Error("the customer still counts as unpaid")
+	}
+}
+
+func TestMoneyThatDidNotReachTheCustomer(t *testing.T) {
+	for name, c := range map[string]struct {
+		kind    string
+		outcome ResolveDispute
+		unpaid  bool
+	}{
+		"a stranger repays":       {DisputeWrongPayee, ResolveDispute{Recovered: yuan(10), RepaidBy: "account_holder"}, true},
+		"a stranger repays some":  {DisputeOther, ResolveDispute{Recovered: yuan(4), RepaidBy: "account_holder"}, true},
+		"a stranger keeps it":     {DisputeWrongPayee, ResolveDispute{}, true},
+		"the provider repays":     {DisputeNotReceived, ResolveDispute{Recovered: yuan(10), RepaidBy: "provider"}, true},
+		"the customer repays":     {DisputeWrongPayee, ResolveDispute{Recovered: yuan(10), RepaidBy: "customer"}, false},
+		"it arrived in the end":   {DisputeNotReceived, ResolveDispute{}, false},
+		"a caller claims as much": {DisputeOther, ResolveDispute{StillUnpaid: true}, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newChainWorld(t, Policy{})
+			a := w.disputed(c.kind)
+			w.uphold(a, c.outcome)
+			if got := w.m.Payouts[a].IsUnpaid(w.now); got != c.unpaid {
+				t.Errorf("unpaid: %t", got)
+			}
+			want := map[bool]string{true: "ask REPLACEMENT_AT_RISK/misdirected:A", false: "no REPLACEMENT_FORBIDDEN/paid:A"}[c.unpaid]
+			if _, events := w.ask(replacing(a)); answer(events, map[string]string{a: "A"}) != want {
+				t.Errorf("paying again: got %q, want %q", answer(events, map[string]string{a: "A"}), want)
+			}
+		})
+	}
+}
+
+func TestMisdirectedPayoutIsReplacedOnce(t *testing.T) {
+	w := newChainWorld(t, Policy{})
+	a := w.disputed(DisputeWrongPayee)
+	w.uphold(a, ResolveDispute{})
+	declined := w.payoutIn("rejected", replacing(a))
+	if !w.m.Payouts[declined].IsUnpaid(w.now) {
+		t.Error("declining the account has hidden the customer")
+	}
+	b := w.payoutIn("paid", replacing(a))
+	w.do(RecordRecovery{Payout: a, Money: *yuan(10), RepaidBy: "account_holder"}, byPlatform)
+	if w.m.Payouts[a].IsUnpaid(w.now) || len(w.m.Breaks) != 0 {
+		t.Errorf("unpaid: %t, breaks: %v", w.m.Payouts[a].IsUnpaid(w.now), w.m.Breaks)
+	}
+	if _, events := w.ask(replacing(a)); answer(events, map[string]string{b: "B"}) != "no REPLACEMENT_FORBIDDEN/paid:B" {
+		t.Errorf("a second replacement: %+v", events)
+	}
+}
+
+func TestFollowUpMakesUpForAWrongPayee(t *testing.T) {
+	w := newChainWorld(t, Policy{})
+	a := w.disputed(DisputeWrongPayee)
+	w.uphold(a, ResolveDispute{FollowUp: w.payoutIn("paid", naming(a))})
+	w.do(RecordRecovery{Payout: a, Money: *yuan(10), RepaidBy: "account_holder"}, byPlatform)
+	if w.m.Payouts[a].IsUnpaid(w.now) {
+		t.Error("the customer counts as unpaid")
+	}
+}
