@@ -34,6 +34,7 @@ func TestEveryStateInEveryLanguage(t *testing.T) {
 		{claims.Confirm, "http", "javascript:alert(1)", "confirm_elsewhere"},
 		{claims.Paid, "wx", "", "paid"},
 		{claims.Failed, "wx", "", "failed"},
+		{claims.Replaced, "wx", "", "replaced"},
 	} {
 		s.with(func() { s.view.Status, s.view.Rail, s.view.Confirmation = tt.status, tt.rail, tt.confirmation })
 		for _, lang := range explain.Langs() {

@@ -22,7 +22,8 @@ const (
 	Processing Status = "processing" // on its way, held back, or of unknown outcome
 	Confirm    Status = "confirm"    // the provider waits for the customer
 	Paid       Status = "paid"
-	Failed     Status = "failed" // failed or returned, for good
+	Failed     Status = "failed"   // failed, returned or paid to somebody else, for good
+	Replaced   Status = "replaced" // like Failed, and a later payout has taken its place
 )
 
 // Rail is a rail that the customer can choose.
@@ -114,8 +115,10 @@ func statusOf(p *domain.Payout) Status {
 		return Confirm
 	case p.IsOpen():
 		return Processing
-	case p.State == domain.Paid:
+	case p.Reached():
 		return Paid
+	case p.Chain != nil && p.Chain.Payouts[len(p.Chain.Payouts)-1] != p.No:
+		return Replaced
 	}
 	return Failed
 }
@@ -128,7 +131,7 @@ func (s *Service) describe(ctx context.Context, f *found) (View, error) {
 	}
 	if a := p.AttemptsSoFar(); p.WaitsAfterRefusal() {
 		v.Cause, v.Why = a.Cause, a.Why
-	} else if v.Status == Open || p.State == domain.Failed {
+	} else if v.Status == Open || v.Status == Failed && p.State == domain.Failed {
 		v.Cause, v.Why = p.Claim.Cause, p.Claim.Why
 	}
 	if v.Status == Open {
