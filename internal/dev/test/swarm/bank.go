@@ -63,6 +63,7 @@ type bank struct {
 	judged      int     // lines of the book
 	prompt      bool    // no new transfer stays pending
 	ignored     []cents // orders that no longer reach it
+	unfunded    cents   // an order that it refuses for lack of funds
 	dropsOrders bool    // no new order does
 	failsWith   int     // the status of every response, unless 0
 }
@@ -147,7 +148,7 @@ func (a *bankAccount) pay(key string, body []byte) (status int, content any) {
 		return http.StatusConflict, object{"code": "other_content"}
 	case known:
 		return http.StatusOK, earlier
-	case asked.Amount > a.balance():
+	case asked.Amount > a.balance(), asked.Amount == a.bank.unfunded:
 		return http.StatusUnprocessableEntity, object{"code": "insufficient_funds"}
 	case a.bank.dropsOrders, slices.Contains(a.bank.ignored, asked.Amount):
 		return http.StatusGatewayTimeout, nil

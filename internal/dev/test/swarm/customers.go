@@ -90,8 +90,9 @@ func (r *request) answerAboutUnpaid(form *page) []string {
 	return []string{"unpaid", htmlpage.Attribute(answers[len(answers)-1], "value")}
 }
 
-func (w *world) closeUnpaid() {
-	r := w.payout(looksUnpaid)
+func (w *world) closeUnpaid() { w.close(w.payout(looksUnpaid)) }
+
+func (w *world) close(r *request) {
 	body := object{"payouts": []string{r.No}, "why": "sent a voucher"}
 	response := w.api(pick(w.dice, r.by.human(), r.order.shop.owner), r.order.shop.route("POST", "/payouts:close"), body)
 	w.note("%s", response)
@@ -126,10 +127,15 @@ type openBreak struct {
 	Other  string `json:"other_payout_no"`
 }
 
-func (w *world) checkCustomers(s *shop) {
+func (w *world) readInbox(s *shop) inbox {
 	w.observe()
 	shown := decode[inbox](w, w.must(w.backend, s.route("GET", "/tasks"), nil, "Amends-Actor", "owner").body)
 	shown.Breaks = decode[inbox](w, w.must(w.backend, s.route("GET", "/breaks"), nil).body).Breaks
+	return shown
+}
+
+func (w *world) checkCustomers(s *shop) {
+	shown := w.readInbox(s)
 	for _, r := range w.requests {
 		if r.original == r && r.order.shop == s {
 			w.checkCustomer(w.attempts(r), shown)
@@ -157,6 +163,8 @@ func (w *world) checkCustomer(attempts []*request, shown inbox) {
 		w.checkSecondPayment(held, shown, restored || guessed && (!contradicted || len(accepted) > 2))
 	case len(held) == 1 && listedUnpaid && !restored && !guessed:
 		w.broke(customersPaid, held[0], "a paid customer is listed as unpaid", "the bank paid the %s", held[0])
+	case len(held) == 1 && held[0].closed && !restored && !shown.hasBreak(held[0]):
+		w.broke(customersPaid, held[0], "a closed payout is paid, and nobody is told", "the bank paid the %s", held[0])
 	case len(held) == 0 && len(accepted) > 0 && !listed:
 		last := accepted[len(accepted)-1]
 		decided := last.declined || last.Status == "CANCELLED" || some(func(r *request) bool { return r.closed })
@@ -175,6 +183,10 @@ func (in inbox) lists(all []*request) (listed, unpaid bool) {
 		}
 	}
 	return listed, unpaid
+}
+
+func (in inbox) hasBreak(r *request) bool {
+	return slices.ContainsFunc(in.Breaks, func(b openBreak) bool { return b.Payout == r.No })
 }
 
 func (w *world) checkSecondPayment(held []*request, shown inbox, unlinked bool) {

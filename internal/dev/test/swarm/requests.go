@@ -28,6 +28,7 @@ type request struct {
 	replaces   string   // the payout number that it sends
 	kept       string   // the account that it must keep, because nobody chose another
 	additional bool     // its requester told Pay that it replaces nothing
+	followsUp  string   // the disputed payout's number that it sends
 	onTopOf    []string // the payout numbers that it sends as additional_to
 	undeclared bool     // it repays the original without saying so
 	early      bool     // made on the earlier release
@@ -81,9 +82,11 @@ func waits(r *request) bool          { return awaitsCode(r) || awaitsApproval(r)
 func atBank(r *request) bool         { return r.Status == "SUBMITTED" || r.Status == "UNKNOWN" }
 func underWay(r *request) bool       { return atBank(r) || r.Status == "AUTHORIZED" && !awaitsClaim(r) }
 
+const maxRefusals = 3
+
 // payout chooses the request that the step is about. Actors give up on one that is refused again and again.
 func (w *world) payout(fits func(*request) bool) *request {
-	return w.about(choose(w, w.requests, func(r *request) bool { return fits(r) && r.refusals < 3 }))
+	return w.about(choose(w, w.requests, func(r *request) bool { return fits(r) && r.refusals < maxRefusals }))
 }
 
 func (w *world) about(r *request) *request {
@@ -182,6 +185,9 @@ func (r *request) body() object {
 	}
 	if r.replaces != "" {
 		body["replaces"] = r.replaces
+	}
+	if r.followsUp != "" {
+		body["earlier_payout_no"] = r.followsUp
 	}
 	if r.onTopOf != nil {
 		body["additional_to"] = r.onTopOf

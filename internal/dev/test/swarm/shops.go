@@ -198,6 +198,7 @@ type order struct {
 	total, refunded    cents
 	version            int
 	marked             bool // its customer is, unless a restore has lost that
+	renamed            bool // its customer's name was corrected
 }
 
 const holder = "Lin Yu"
@@ -228,7 +229,12 @@ func cardNumber(prefix string, n int) string {
 
 func (o *order) facts() string { return fmt.Sprintln(o.state, o.account, o.refunded) }
 
-func (o *order) customer() string { return "buyer-" + o.no }
+func (o *order) customer() string {
+	if o.renamed {
+		return "corrected-" + o.no
+	}
+	return "buyer-" + o.no
+}
 
 // sendOrders puts one shop's orders into the order source, and sends them unless the ledger fetches them.
 func (w *world) sendOrders(orders ...*order) {
