@@ -14,6 +14,7 @@ import (
 type book struct {
 	merchant string
 	currency domain.Currency
+	left     int // events that the current command still has
 
 	credited, debited, paid, returned int64
 	available, held                   int64 // available is negative while the wallet owes it

@@ -21,7 +21,7 @@ type CheckOptions struct {
 	// Keys is the index of the commands' ids, unless it is nil.
 	Keys *KeyIndex
 	// Expect is about how many events there are, to size what is kept of their
-	// ids; Check asks the store itself.
+	// ids and to divide the merchants into parts; Check asks the store itself.
 	Expect uint64
 }
 
@@ -29,9 +29,10 @@ type CheckOptions struct {
 // every prefix of it, with the exact place of the first violation of each. It calls
 // none of the domain's rules. An error is a fault of reading; a violation is none.
 //
-// It reads the log once, and once more where a key may have been used twice or a
-// rail's book differs. In memory it keeps, for each merchant, the open payouts and
-// what the limits' windows look back to (see limits), and 2 bytes for each event.
+// It reads the log once for each part of the merchants (see parts), and once more where
+// a key may have been used twice or a rail's book differs. In memory it keeps, for the
+// merchants of one part, the open payouts and what the limits' windows look back to (see
+// limits), and 2 bytes for each event.
 func Check(ctx context.Context, store eventstore.Store, o CheckOptions) (Findings, error) {
 	tail, err := store.Tail(ctx)
 	if err != nil {
@@ -54,14 +55,17 @@ type Checker struct {
 	found    Findings
 	commands commands
 	rail     railCheck
-	books    map[string]*book // by stream
+	parts    parts
+	books    map[string]*book // of the part that is being read, by stream
 
-	everyStepSince *time.Time // when the ledger reached everyStepLevel
+	// When and where the ledger reached everyStepLevel.
+	everyStepSince *time.Time
+	everyStepAfter eventstore.Position
 }
 
 // NewChecker is a checker that has seen nothing.
 func NewChecker(o CheckOptions) *Checker {
-	c := &Checker{o: o, seed: maphash.MakeSeed(), books: map[string]*book{}}
+	c := &Checker{o: o, seed: maphash.MakeSeed(), parts: newParts(o.Expect), books: map[string]*book{}}
 	c.commands = commands{
 		fail: c.fail, streams: map[string]*stream{}, used: newSketch(o.Expect), again: map[uuid.UUID]bool{},
 	}
@@ -93,23 +97,37 @@ func (c *Checker) Consume(events []eventstore.Recorded) error {
 func (c *Checker) add(e *eventstore.Recorded) {
 	c.found.Events++
 	c.commands.add(e)
+	if e.Type == typeNewerRelease {
+		c.noteLevel(e)
+	}
+	if c.parts.assign(e.Stream) == 0 {
+		c.fold(e)
+	}
+}
+
+var typeNewerRelease = domain.TypeName(domain.NewerReleaseRequired{})
+
+// noteLevel sees the events of all parts, since a level holds for all merchants.
+func (c *Checker) noteLevel(e *eventstore.Recorded) {
+	body, _ := domain.Decode(e.Type, e.Version, e.Data) // fold reports the error
+	if raised, ok := body.(domain.NewerReleaseRequired); ok && raised.Level >= everyStepLevel && c.everyStepSince == nil {
+		c.everyStepSince, c.everyStepAfter = new(e.RecordedAt), e.Position
+	}
+}
+
+// fold checks an event against its merchant's book.
+func (c *Checker) fold(e *eventstore.Recorded) {
+	b := c.bookOf(e.Stream)
+	if b != nil {
+		b.countDown(e)
+	}
 	body, err := domain.Decode(e.Type, e.Version, e.Data)
 	if err != nil {
 		c.fail(e, Readable, "%v", err)
 		return
 	}
-	if raised, ok := body.(domain.NewerReleaseRequired); ok && raised.Level >= everyStepLevel && c.everyStepSince == nil {
-		c.everyStepSince = new(e.RecordedAt)
-	}
-	b := c.books[e.Stream]
 	if b == nil {
-		merchant, ok := domain.MerchantOfStream(e.Stream)
-		if !ok {
-			return
-		}
-		b = &book{merchant: merchant}
-		c.books[e.Stream] = b
-		c.found.Merchants++
+		return
 	}
 	s := step{e: e, fail: func(i Invariant, format string, args ...any) { c.fail(e, i, format, args...) }}
 	if stamped(body) {
@@ -119,9 +137,23 @@ func (c *Checker) add(e *eventstore.Recorded) {
 		}
 	}
 	b.take(c, &s, body)
-	if len(b.chains.justPaid) > 0 && c.commands.streams[e.Stream].left == 0 {
+	if len(b.chains.justPaid) > 0 && b.left == 0 {
 		b.chains.endCommand(&s)
 	}
+}
+
+// bookOf is nil for a stream that is no merchant's.
+func (c *Checker) bookOf(stream string) *book {
+	if b := c.books[stream]; b != nil {
+		return b
+	}
+	merchant, ok := domain.MerchantOfStream(stream)
+	if !ok {
+		return nil
+	}
+	c.books[stream] = &book{merchant: merchant}
+	c.found.Merchants++
+	return c.books[stream]
 }
 
 // stamped tells whether it counts who did it, or when.
@@ -138,6 +170,9 @@ func stamped(body domain.Event) bool {
 // Finish reads again what could not be told at the first reading, and returns what
 // was found. The store must be the one whose events were consumed.
 func (c *Checker) Finish(ctx context.Context, store eventstore.Store) (Findings, error) {
+	if err := c.finishBooks(ctx, store); err != nil {
+		return c.found, fmt.Errorf("check invariants: %w", err)
+	}
 	for name, s := range c.commands.end() {
 		c.found.add(Violation{Invariant: I2, Stream: name, Revision: s.revision, What: fmt.Sprintf(
 			"the stream ends with %d events of command %s missing", s.left, s.command)})
@@ -190,13 +225,6 @@ func (c *Checker) finishKeys(ctx context.Context, store eventstore.Store) error 
 func (c *Checker) finishRail(ctx context.Context, store eventstore.Store) error {
 	if c.o.Rail == nil {
 		return nil
-	}
-	for _, b := range c.books {
-		for no, p := range b.open {
-			if p.phase >= submitted {
-				c.rail.unsettled(p.rail, p.reference(no))
-			}
-		}
 	}
 	if any, err := c.rail.differ(ctx); err != nil || !any {
 		return err

@@ -27,7 +27,7 @@ type facts struct {
 
 // noteFacts starts the facts of a request that is already counted, and checks it against them.
 func (b *book) noteFacts(c *Checker, s *step, p *payout, v *domain.PayoutRequested, over func(domain.Rule, string, bool)) {
-	if c.everyStepSince == nil || s.e.RecordedAt.Before(*c.everyStepSince) { // a recovery can append older events
+	if c.everyStepSince == nil || s.e.Position < c.everyStepAfter || s.e.RecordedAt.Before(*c.everyStepSince) { // a recovery can append older events
 		return
 	}
 	o, _ := b.orders.get(p.order)
