@@ -2,13 +2,11 @@ package sandbox
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"iter"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/pgsql"
-	"github.com/amends-ledger/amends/internal/storage/lite"
 	"github.com/amends-ledger/amends/rails"
 )
 
@@ -52,25 +50,6 @@ func OpenShared(ctx context.Context, db *pgsql.Shared, from string) (*Shared, er
 		return nil, fmt.Errorf("open sandbox book in the database: %w", err)
 	}
 	return s, nil
-}
-
-func (s *Shared) take(ctx context.Context, from string) error {
-	return s.db.Take(ctx, sharedPart, "file", func(ctx context.Context, l pgsql.Look, _ int64) (int64, bool, error) {
-		db, err := lite.OpenDB(from, lite.ReadWrite)
-		if err != nil {
-			return 0, false, err
-		}
-		b := &Bank{read: db} // whose references nobody looks up any more
-		for e, err := range b.Entries(ctx) {
-			if err == nil {
-				err = put(ctx, l, &e)
-			}
-			if err != nil {
-				return 0, false, errors.Join(err, db.Close())
-			}
-		}
-		return 0, true, db.Close()
-	})
 }
 
 func put(ctx context.Context, l pgsql.Look, e *Entry) error {
