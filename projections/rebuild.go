@@ -12,9 +12,13 @@ import (
 
 // rebuildBatch is how many batches of the tail are taken at a time where nobody waits
 // for the next rows: in a rebuild, and while history is caught up with. A row that
-// several of its events change is written once more often then. Memory bounds it (some
-// 40 MB).
-const rebuildBatch = 4
+// several of its events change is written once more often then. Memory bounds it: with
+// their rows, events take some 2 KB each.
+const rebuildBatch = 2
+
+// checkedEvents is after how many events a rebuild is compared with the evaluator, which keeps
+// all their rows in memory beside those of the running views.
+const checkedEvents = 4 * DefaultBatch
 
 // historyBatch is how many events that are. A Runner with larger batches than usual has no more
 // of them for that.
@@ -34,7 +38,7 @@ var ErrRebuilding = errors.New("a rebuild is in progress")
 
 // Rebuild makes a view anew from the log while the present one goes on and is
 // read: a new generation of its tables is filled, compared with the view's evaluator
-// when it holds the first 50,000 events, gets its indexes, catches up with the tail and
+// when it holds the first 32,768 events, gets its indexes, catches up with the tail and
 // takes over in one step.
 // Until then nobody sees it; if anything fails before, the present one stays. A
 // crash leaves the present one, and the next Run clears the other away.
@@ -69,8 +73,9 @@ func (r *Runner) rebuild(ctx context.Context, v *View) (err error) {
 		if more, err = r.fill(ctx, fresh); err != nil {
 			return err
 		}
-		limit := r.historyBatch()
-		if filled += limit; !checked && (!more || filled+limit > evaluatorEvents) {
+		filled += r.historyBatch()
+		if !checked && (!more || filled >= checkedEvents) {
+			fresh.release()
 			if err := r.checkBuild(ctx, fresh); err != nil {
 				return err
 			}
@@ -155,7 +160,7 @@ func (r *Runner) fill(ctx context.Context, t *track) (more bool, err error) {
 	end := r.end
 	r.applying.Unlock()
 	limit := r.historyBatch()
-	batch, err := r.readBatch(ctx, t, end.position, limit)
+	batch, err := r.readBatch(ctx, end.position, limit, t)
 	if err != nil {
 		return false, err
 	}
@@ -200,7 +205,7 @@ func (r *Runner) takeOver(ctx context.Context, old, fresh *track) (bool, error) 
 	if r.StandsBy() { // r.end is no longer where the views are
 		return false, ErrNotRunning
 	}
-	batch, err := r.readBatch(ctx, fresh, r.end.position, r.o.Batch)
+	batch, err := r.readBatch(ctx, r.end.position, r.o.Batch, fresh)
 	if err != nil || len(batch) == r.o.Batch {
 		return false, err
 	}
@@ -225,7 +230,8 @@ func (r *Runner) takeOver(ctx context.Context, old, fresh *track) (bool, error) 
 	if err != nil {
 		return false, err
 	}
-	old.generation.current, fresh.generation.current, fresh.read = false, true, nil
+	old.generation.current, fresh.generation.current = false, true
+	fresh.release()
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.joined = append(slices.DeleteFunc(r.joined, func(t *track) bool { return t == old }), fresh)

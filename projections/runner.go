@@ -165,10 +165,10 @@ func (r *Runner) session(ctx context.Context) error {
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
 	var wg sync.WaitGroup
-	for _, t := range behind {
+	for position, group := range byPosition(behind) {
 		wg.Go(func() {
-			if err := r.catchUp(ctx, t); err != nil {
-				stop(fmt.Errorf("catch up view %s: %w", t.view.Name, err))
+			if err := r.catchUp(ctx, group); err != nil {
+				stop(fmt.Errorf("catch up views from position %d: %w", position, err))
 			}
 		})
 	}

@@ -39,6 +39,12 @@ func (t *track) reset() {
 	}
 }
 
+// release frees what history's large batches have left in memory. All rows must be written.
+func (t *track) release() {
+	t.events, t.read = nil, nil
+	t.reset()
+}
+
 // step is where a track comes to with a batch.
 type step struct {
 	to      mark

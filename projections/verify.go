@@ -126,6 +126,7 @@ func replayed(ctx context.Context, store eventstore.Store, v *View, to eventstor
 		if err := r.replay(ctx, v, stop, p); err != nil {
 			return fmt.Errorf("replay: %w", err)
 		}
+		r.tracks[v.Name].release() // the evaluator needs the memory
 		if err := db.Read(ctx, v.Name, fn); err != nil {
 			return err
 		}
@@ -141,7 +142,7 @@ func replayed(ctx context.Context, store eventstore.Store, v *View, to eventstor
 func (r *Runner) replay(ctx context.Context, v *View, to eventstore.Position, p *Progress) error {
 	t := r.tracks[v.Name]
 	for t.generation.position < to {
-		batch, err := r.readBatch(ctx, t, to, r.o.Batch)
+		batch, err := r.readBatch(ctx, to, r.o.Batch, t)
 		if err != nil {
 			return err
 		}
