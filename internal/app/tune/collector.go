@@ -31,7 +31,7 @@ const (
 // mostMemory is the limit that collector has set; 0: somebody else decided on it.
 var mostMemory int64
 
-// collector sets the garbage collector, unless somebody has decided on it (GOGC,
+// collector sets the garbage collector's memory limit, unless somebody has decided on it (GOGC,
 // GOMEMLIMIT) or the machine's memory, in bytes, is not known.
 func collector(env func(string) string, memory int64) {
 	if env("GOGC") != "" || env("GOMEMLIMIT") != "" || memory <= 0 {
@@ -39,7 +39,14 @@ func collector(env func(string) string, memory int64) {
 	}
 	mostMemory = max(memory/memoryShare, min(memory/5*3, smallHeap))
 	debug.SetMemoryLimit(mostMemory)
-	debug.SetGCPercent(collectAt)
+}
+
+// FavorThroughput trades memory for CPU time, unless Process left the collector alone. It is for
+// work on payouts and orders. Rebuilds and checks do without: they would take five times their batches.
+func FavorThroughput() {
+	if mostMemory != 0 {
+		debug.SetGCPercent(collectAt)
+	}
 }
 
 // limitFor is what a process may have of which so many bytes stay.

@@ -51,15 +51,21 @@ func TestCollector(t *testing.T) {
 	}()
 	for _, name := range []string{"GOGC", "GOMEMLIMIT"} {
 		collector(only(name), 1<<40)
+		FavorThroughput()
 		if got := debug.SetGCPercent(100); got != 100 || debug.SetMemoryLimit(-1) != limit {
 			t.Errorf("with %s set the collector was changed to %d", name, got)
 		}
 	}
 	collector(nobody, 0)
+	FavorThroughput()
 	if got := debug.SetGCPercent(100); got != 100 {
 		t.Errorf("on a machine of unknown memory the collector was changed to %d", got)
 	}
 	collector(nobody, 1<<40)
+	if got := debug.SetGCPercent(100); got != 100 {
+		t.Errorf("every command collects at %d", got)
+	}
+	FavorThroughput()
 	if got := debug.SetMemoryLimit(-1); got != 1<<38 {
 		t.Errorf("the memory limit is %d, want a quarter of all", got)
 	}

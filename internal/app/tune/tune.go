@@ -10,7 +10,7 @@ import (
 	"time"
 )
 
-// Process sets the garbage collector and the processors; further calls do nothing. env
+// Process sets the memory limit and the processors; further calls do nothing. env
 // tells what the user has decided: GOGC, GOMEMLIMIT, GOMAXPROCS.
 func Process(env func(string) string) {
 	process.Do(func() {

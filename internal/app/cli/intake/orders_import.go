@@ -13,6 +13,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/cli/call"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/app/tune"
 	"github.com/amends-ledger/amends/internal/workflow/importer"
 )
 
@@ -67,6 +68,7 @@ func (a *App) OrdersImport() *cobra.Command {
 		if example {
 			return a.WriteExample(ordersExample)
 		}
+		tune.FavorThroughput()
 		if within != 0 && (within < time.Second || within > maxNextWithin) {
 			return problem.Usage("--next-within must be 0, or between 1s and 744h")
 		}

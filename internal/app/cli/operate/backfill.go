@@ -21,6 +21,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/cli/print"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/app/tune"
 	"github.com/amends-ledger/amends/internal/format/sheet/codepage"
 	"github.com/amends-ledger/amends/internal/namedfile"
 )
@@ -40,6 +41,7 @@ func (a *App) BackfillCommand() *cobra.Command {
 			if example {
 				return a.WriteExample(backfillExample)
 			}
+			tune.FavorThroughput()
 			return a.backfill(cmd.Context(), a.planFiles(args[0], data, encoding))
 		},
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/bench"
 	"github.com/amends-ledger/amends/internal/app/cli/print"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/app/tune"
 )
 
 // benchOptions are the flags of amends bench.
@@ -36,6 +37,7 @@ func (a *App) BenchCommand() *cobra.Command {
 			"The benchmark runs in a temporary directory and touches no ledger. Missed targets are reported but\n" +
 			"are not an error. docs/benchmarks.md describes the method.",
 		RunE: func(cmd *cobra.Command, _ []string) error {
+			tune.FavorThroughput()
 			ctx, cancel := a.Bounded(cmd.Context())
 			defer cancel()
 			if cmd.Flags().Changed("only") && len(o.only) == 0 {

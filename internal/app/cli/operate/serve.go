@@ -32,6 +32,11 @@ func (a *App) ServeCommand() *cobra.Command {
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			o := a.serving()
 			o.Open.TakeOver = takeOver
+			tell := o.Tell
+			o.Tell = func(ctx context.Context, s *server.Service) error {
+				go favorThroughputOnceCurrent(ctx, s.Node)
+				return tell(ctx, s)
+			}
 			return a.serve(cmd.Context(), o)
 		},
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/app/settings"
+	"github.com/amends-ledger/amends/internal/app/tune"
 	"github.com/amends-ledger/amends/internal/callout"
 	"github.com/amends-ledger/amends/rails/workers"
 )
@@ -37,6 +38,7 @@ func (a *App) WorkerCommand() *cobra.Command {
 		if rail == "" {
 			return problem.Usage("--rail is required")
 		}
+		tune.FavorThroughput()
 		folder, err := a.HomeFolder()
 		if err != nil {
 			return err
