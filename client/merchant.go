@@ -87,6 +87,8 @@ func (c *Client) MerchantsPage(ctx context.Context, p Page, opts ...Option) (typ
 type MerchantFilter struct {
 	Search  string // a part of the id or the name
 	Service string // none, open, suspended or closed
+
+	Currencies bool // a page also has the currencies of all merchants
 }
 
 // FindMerchants is a page of the merchants that a filter chooses.
@@ -94,6 +96,9 @@ func (c *Client) FindMerchants(ctx context.Context, f MerchantFilter, p Page, op
 	out := p.list("list merchants", "/v1/merchants", opts)
 	out.set("search", f.Search)
 	out.set("service", f.Service)
+	if f.Currencies {
+		out.set("currencies", "true")
+	}
 	return ask[types.Merchants](ctx, c, out)
 }
 

@@ -104,7 +104,11 @@ func (v *visit) switcher() []choice {
 	if path == "" || strings.Contains(path, "{") { // another merchant has no such payout or order
 		path = homePage.path
 	}
-	all := []choice{{v.say("home.all"), Root + homePage.path + "?merchant=", v.merchant.ID() == ""}}
+	overview := homePage.path
+	if v.page.byCurrency {
+		overview = path
+	}
+	all := []choice{{v.say("home.all"), Root + overview + "?merchant=", v.merchant.ID() == ""}}
 	ownersOnly := v.owner != nil && slices.ContainsFunc(v.page.needs, func(op string) bool { return !slices.Contains(access.Of(op).Roles, domain.RolePlatform) })
 	for _, m := range v.shops[:min(len(v.shops), shopsInSwitcher)] {
 		path := path
@@ -125,10 +129,11 @@ type chooseView struct {
 	Asked     string
 	Query     url.Values // the rest of the URL, which the choice keeps
 	Merchants []types.Balance
+	Pager     *pager
+	Scopes    []choice // the page for all merchants of each currency
 }
 
-// merchantsShown is how many are there to be clicked; others are found by a part of their
-// name.
+// merchantsShown is how many are on one page of a list.
 const merchantsShown = 50
 
 // At is the requested page at a merchant.
@@ -137,15 +142,20 @@ func (c *chooseView) At(merchant string) string {
 }
 
 func (v *visit) chooseMerchant() {
-	view := &chooseView{Action: v.URL.Path, Asked: v.URL.Query().Get("merchant"), Query: v.URL.Query()}
+	view := &chooseView{Action: v.URL.Path, Asked: v.URL.Query().Get("merchant"), Query: v.listQuery()}
 	view.Query.Del("merchant")
 	if v.can("list-merchants") {
-		list, err := v.api.FindMerchants(v.Context(), client.MerchantFilter{Search: view.Asked}, client.Page{Limit: merchantsShown})
+		filter := client.MerchantFilter{Search: view.Asked, Currencies: v.page.byCurrency && v.Method != http.MethodPost}
+		list, err := v.api.FindMerchants(v.Context(), filter, client.Page{Limit: merchantsShown, Cursor: v.URL.Query().Get(cursorParameter)})
 		if err != nil {
 			v.fail(err)
 			return
 		}
-		view.Merchants = list.Merchants
+		view.Merchants, view.Pager, view.Scopes = list.Merchants, v.newPager(list.Next), v.scopes(list.Currencies)
+	}
+	if view.Asked == "" && len(view.Scopes) == 1 { // it covers every merchant, so there is nothing to ask
+		http.Redirect(v.w, v.Request, view.Scopes[0].Href, http.StatusSeeOther)
+		return
 	}
 	status := http.StatusOK
 	var err error

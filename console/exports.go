@@ -1,6 +1,7 @@
 package console
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -19,14 +20,14 @@ import (
 // exportsPage lists the files that were asked for, and makes new ones. A file that is
 // written at once is the answer itself.
 var exportsPage = page{
-	name: "exports", path: "/exports", under: "records", needs: []string{"list-exports", "create-export"},
+	name: "exports", path: "/exports", under: "records", needs: []string{"list-exports", "create-export"}, byCurrency: true,
 	get: func(v *visit) (any, error) {
-		list, err := v.merchant.Exports(v.Context())
-		view := &exportsView{}
+		list, err := v.covered().Exports(v.Context())
+		view := &exportsView{Self: v.inScope(exportsPath)}
 		for _, e := range list.Exports {
 			row := exportRow{Export: e, Made: v.at(&e.CreatedAt), Until: v.at(e.ExpiresAt), By: v.who(e.By)}
 			if e.State == "done" {
-				row.Href = Root + "/exports/" + escape(e.ID)
+				row.Href = v.inScope(exportsPath + "/" + escape(e.ID))
 			}
 			view.Exports = append(view.Exports, row)
 			view.Working = view.Working || e.State == "waiting" || e.State == "running"
@@ -38,14 +39,14 @@ var exportsPage = page{
 
 // exportPage is one of these files.
 var exportPage = page{
-	name: "export", path: "/exports/{export}", needs: []string{"get-export-file"},
+	name: "export", path: "/exports/{export}", needs: []string{"get-export-file"}, byCurrency: true,
 	get: func(v *visit) (any, error) {
-		e, err := v.merchant.Export(v.Context(), v.PathValue("export"))
+		e, err := v.covered().Export(v.Context(), v.PathValue("export"))
 		if err != nil {
 			return nil, err
 		}
 		if e.State != "done" {
-			return redirect(exportsPath), nil
+			return redirect(v.inScope(exportsPath)), nil
 		}
 		return v.sendExport(e)
 	},
@@ -65,6 +66,7 @@ const exportSoon = 8 * time.Second
 type exportsView struct {
 	Exports []exportRow
 	Working bool
+	Self    string // the page's address
 }
 
 type exportRow struct {
@@ -85,6 +87,9 @@ func makeExport(v *visit) (any, error) {
 	switch what := v.PostFormValue("what"); what {
 	case "payouts":
 		f := v.recordFilter()
+		if v.coversCurrency() { // for the amounts of the filter
+			v.about.Profile.Currency = f.Currency
+		}
 		q, err = f.export(v, format)
 	default:
 		q = types.ExportRequest{What: what, Format: format, BOM: format == "csv", Language: string(v.lang), Month: v.PostFormValue("month")}
@@ -100,17 +105,17 @@ func makeExport(v *visit) (any, error) {
 		return nil, err
 	}
 	q.Translate = v.lang != explain.English && format != "hledger"
-	e, err := v.merchant.CreateExport(v.Context(), q)
+	e, err := v.covered().CreateExport(v.Context(), q)
 	if err != nil {
 		return nil, err
 	}
 	soon, cancel := context.WithTimeout(v.Context(), v.c.exportSoon)
 	defer cancel()
-	if e, err = v.merchant.AwaitExport(soon, e.ID); err != nil || e.State != "done" {
+	if e, err = v.covered().AwaitExport(soon, e.ID); err != nil || e.State != "done" {
 		if err != nil && !errors.Is(err, context.DeadlineExceeded) {
 			return nil, err
 		}
-		return redirect(exportsPath), nil
+		return redirect(v.inScope(exportsPath)), nil
 	}
 	return v.sendExport(e)
 }
@@ -121,14 +126,14 @@ type answered struct{}
 // sendExport sends a file for as long as the browser takes it.
 func (v *visit) sendExport(e types.Export) (any, error) {
 	types := map[string]string{"csv": "text/csv; charset=utf-8", "xlsx": "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"}
-	name := fmt.Sprintf("%s-%s-%s.%s", v.merchant.ID(), e.What, e.CreatedAt.In(v.zone).Format("20060102-1504"), e.Format)
+	name := fmt.Sprintf("%s-%s-%s.%s", cmp.Or(v.merchant.ID(), "all"), e.What, e.CreatedAt.In(v.zone).Format("20060102-1504"), e.Format)
 	h := v.w.Header()
 	h.Set("Content-Type", types[e.Format])
 	if types[e.Format] == "" {
 		h.Set("Content-Type", "application/octet-stream")
 	}
 	h.Set("Content-Disposition", mime.FormatMediaType("attachment", map[string]string{"filename": strings.ReplaceAll(name, "/", "-")}))
-	if _, err := v.merchant.ExportFile(v.Context(), e, v.longResponse()); err != nil {
+	if _, err := v.covered().ExportFile(v.Context(), e, v.longResponse()); err != nil {
 		v.c.o.Log.InfoContext(v.Context(), "send an export to a browser", "export", e.ID, "error", err)
 		panic(http.ErrAbortHandler) // a broken download is one that the browser tells of
 	}

@@ -23,6 +23,7 @@ const recordsShown = 50
 
 type recordsView struct {
 	Filter   recordFilter
+	Scopes   []choice // only for all merchants
 	Groups   []choice // of states, as links
 	Applied  []choice
 	Reasons  []reasonOption
@@ -47,6 +48,7 @@ type recordRow struct {
 }
 
 func (v *visit) recordRows(payouts []types.Payout) (rows []recordRow) {
+	profiles := merchantProfiles{}
 	for _, p := range payouts {
 		rows = append(rows, recordRow{Payout: p, Asked: v.at(p.RequestedAt), By: v.requester(&p), Href: Root + "/records/" + escape(p.PayoutNo)})
 		row := &rows[len(rows)-1]
@@ -54,7 +56,8 @@ func (v *visit) recordRows(payouts []types.Payout) (rows []recordRow) {
 			row.Rule = v.ruleName(p.DecidingRule)
 		}
 		if v.coversCurrency() {
-			row.Shop = v.merchantName(p.Merchant)
+			name, there := profiles.visit(v, p.Merchant)
+			row.Shop, row.Asked = name, there.at(p.RequestedAt)
 		}
 	}
 	return rows
@@ -96,6 +99,11 @@ func showRecords(v *visit) (any, error) {
 	all := v.coversCurrency()
 	if all { // no merchant's policy or currency applies
 		v.deciding, v.about.Profile.Currency = &domain.Policy{}, f.Currency
+		currencies, err := v.currencies()
+		if err != nil {
+			return nil, err
+		}
+		view.Scopes = v.scopes(currencies)
 	}
 	view.Applied = f.applied(v)
 	reasons, err := v.allowedReasons()
@@ -136,9 +144,7 @@ func showRecords(v *visit) (any, error) {
 	if !f.countsAsReport() {
 		view.separateNets(v, asked, *page.Totals)
 	}
-	if !all {
-		view.Head.Export = v.exportForm("payouts", f.Fields()...)
-	}
+	view.Head.Export = v.exportForm("payouts", f.Fields()...)
 	view.Customer, err = v.customerCard(f, page.Payouts)
 	return view, err
 }

@@ -60,20 +60,6 @@ type outcomeRow struct {
 
 func (r *reportView) title(v *visit) string { return v.say("report.title.of", "period", r.Name) }
 
-// coversCurrency reports whether the page is about all merchants of the currency in its address.
-func (v *visit) coversCurrency() bool {
-	q := v.URL.Query()
-	return v.page.byCurrency && v.merchant.ID() == "" && q.Get("merchant") == "" && q.Get("currency") != ""
-}
-
-// covered is the page's merchant, or all.
-func (v *visit) covered() client.Merchant {
-	if v.coversCurrency() {
-		return v.api.AllMerchants()
-	}
-	return v.merchant
-}
-
 func showReport(v *visit) (any, error) {
 	now := v.c.now()
 	p, invalid := v.reportPeriod()
@@ -96,6 +82,9 @@ func showReport(v *visit) (any, error) {
 		}
 	}
 	r.addControls(v)
+	if err := r.addScopes(v); err != nil {
+		return nil, err
+	}
 	if v.FormValue("format") == "csv" && v.can("create-export") && invalid == nil {
 		return r.download(v)
 	}
@@ -156,18 +145,22 @@ func (r *reportView) addControls(v *visit) {
 	if r.Before = r.link("/report", r.Period.shift(-1), "by", r.By); r.Period.To() < v.c.now().In(v.zone).Format(time.DateOnly) {
 		r.After = r.link("/report", r.Period.shift(1), "by", r.By)
 	}
+}
+
+// addScopes links from a merchant to its currency, and from there to the others.
+func (r *reportView) addScopes(v *visit) (err error) {
 	if v.oneShop() {
-		return
+		return nil
 	}
 	currencies := []string{r.Currency}
-	for _, shop := range v.shops {
-		currencies = withThe(shop.Available.Currency, currencies...)
+	if r.All {
+		currencies, err = v.currencies()
+		currencies = slices.DeleteFunc(currencies, func(c string) bool { return c == r.Currency })
 	}
 	for _, c := range currencies {
-		if r.All != (c == r.Currency) { // from a merchant to its currency, and from there to the others
-			r.Scopes = append(r.Scopes, choice{Name: v.say("report.all", "currency", c), Href: r.link("/report", r.Period, "by", r.By, "merchant", "", "currency", c)})
-		}
+		r.Scopes = append(r.Scopes, choice{Name: v.say("report.all", "currency", c), Href: r.link("/report", r.Period, "by", r.By, "merchant", "", "currency", c)})
 	}
+	return err
 }
 
 // days is the period as lists take it.

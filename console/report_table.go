@@ -34,6 +34,7 @@ type reportTable struct {
 	About, Download string
 	Headings        map[string]choice // by what they sort
 	Articles        *articleFindings  // only by item
+	Pager           *pager
 }
 
 type reportRow struct {
@@ -80,7 +81,12 @@ func (r *reportView) table(v *visit, found *types.Statistics) *reportTable {
 	}
 	t.Total = row(v.say("report.total"), total, r.Period)
 	names, parts := r.Period.split(r.By)
-	for _, g := range r.sorted(groups) {
+	groups = r.sorted(groups)
+	if r.All && (r.By == "merchant" || r.By == "agent") { // a platform has thousands
+		groups, t.Pager = pageOf(v, groups)
+	}
+	profiles := merchantProfiles{}
+	for _, g := range groups {
 		p, filter := r.Period, []string{groupFilters[r.By], g.Group}
 		switch i, found := slices.BinarySearch(names, g.Group); {
 		case t.ByTime && found:
@@ -91,6 +97,9 @@ func (r *reportView) table(v *visit, found *types.Statistics) *reportTable {
 			filter = []string{"without", r.By}
 		}
 		one := row(r.groupName(v, g), sumGroup(g), p, filter...)
+		if r.By == "merchant" && g.Group != "" {
+			one.Name, _ = profiles.visit(v, g.Group)
+		}
 		one.addRate(g.Article)
 		if one.Rest = g.Group == ""; g.Others > 0 || one.Rest && !hasText("report.without."+r.By) { // no filter selects these
 			one.Href, one.RefusedHref, one.Bar = "", "", 0

@@ -37,7 +37,8 @@ func (v *visit) joinRoles() error {
 			return err
 		}
 		id = cmp.Or(id, v.PathValue("id"), v.chosenMerchant())
-		if id == "" && (!v.open(v.page) || session.caller.Merchant != "" && !v.URL.Query().Has("merchant")) {
+		wantsAll := v.URL.Query().Has("merchant") || v.coversCurrency()
+		if id == "" && (!v.open(v.page) || session.caller.Merchant != "" && !wantsAll) {
 			id = v.ownShop
 		}
 	}

@@ -33,6 +33,7 @@ type exportForm struct {
 	What    string
 	Fields  []hidden // the filter
 	Formats []string
+	List    string // address of the earlier exports
 }
 
 // exportForm is nil for a user who may not export.
@@ -40,5 +41,5 @@ func (v *visit) exportForm(what string, filter ...hidden) *exportForm {
 	if !v.can("create-export") {
 		return nil
 	}
-	return &exportForm{Form: v.newForm(), What: what, Fields: filter, Formats: exportFormats}
+	return &exportForm{Form: v.newForm(), What: what, Fields: filter, Formats: exportFormats, List: v.inScope(exportsPath)}
 }

@@ -90,6 +90,7 @@ type Agreement struct {
 type Merchants struct {
 	Merchants []Balance `json:"merchants" maxItems:"1000"`
 	Paging
+	Currencies []string `json:"currencies,omitempty" doc:"Currencies of all merchants, sorted. Returned only on request" maxItems:"1000"`
 }
 
 // AgentPut adds an agent.

@@ -5749,6 +5749,12 @@ components:
           description: The rows include all events up to this position
           format: int64
           type: integer
+        currencies:
+          description: Currencies of all merchants, sorted. Returned only on request
+          items:
+            type: string
+          maxItems: 1000
+          type: array
         merchants:
           items:
             $ref: "#/components/schemas/Balance"
@@ -16988,6 +16994,13 @@ paths:
               - suspended
               - closed
             type: string
+        - description: Also return the currencies of all merchants, whatever the page and the filters
+          explode: false
+          in: query
+          name: currencies
+          schema:
+            description: Also return the currencies of all merchants, whatever the page and the filters
+            type: boolean
         - description: ETag of a cached response. Returns 304 if the response is unchanged
           in: header
           name: If-None-Match

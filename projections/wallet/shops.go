@@ -102,3 +102,13 @@ func Shops(ctx context.Context, db *projections.DB, f ShopFilter, o projections.
 	}
 	return shopList.Page(ctx, db, w, o)
 }
+
+// Currencies lists the currencies of all wallets, sorted.
+func Currencies(ctx context.Context, db *projections.DB) (all []string, err error) {
+	fields := func(currency *string) []any { return []any{currency} }
+	err = db.Read(ctx, Name, func(r *projections.Reader) error {
+		all, err = projections.Collect(projections.Select(r, fields, "SELECT DISTINCT currency FROM "+balances.Name+" ORDER BY currency"))
+		return err
+	})
+	return all, err
+}

@@ -70,6 +70,8 @@ func (s *Handlers) listMerchants(ctx context.Context, _ *route.Call, in *struct 
 	query.Paged
 	Search  string `query:"search" maxLength:"256" doc:"Substring of the ID or name. Only letters and digits are compared"`
 	Service string `query:"service" enum:"none,open,suspended,closed" doc:"Return only merchants whose service is in this state"`
+
+	Currencies bool `query:"currencies" doc:"Also return the currencies of all merchants, whatever the page and the filters"`
 },
 ) (*query.Result[types.Merchants], error) {
 	if err := s.Wait(ctx, in.Fresh, wallet.Name); err != nil {
@@ -87,7 +89,10 @@ func (s *Handlers) listMerchants(ctx context.Context, _ *route.Call, in *struct 
 		b.Name, b.Service, b.Policy = m.Name, m.Service, m.Policy
 		out.Body.Merchants[i] = b
 	}
-	return out, nil
+	if in.Currencies {
+		out.Body.Currencies, err = wallet.Currencies(ctx, s.Views)
+	}
+	return out, err
 }
 
 // merchantPut is types.MerchantPut with an optional policy. Responses always name one.
