@@ -183,6 +183,22 @@ func (s *Service) Run(ctx context.Context, l Load) (r Served, err error) {
 	return r, err
 }
 
+// CatchUp waits until all payouts are paid and all events are in the views.
+func (s *Service) CatchUp(ctx context.Context) error {
+	const poll, timeout = time.Second, 2 * time.Hour // a rebuild of millions of payouts
+	ctx, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	for {
+		if err := clock.Sleep(ctx, poll); err != nil {
+			return fmt.Errorf("wait for the service to catch up: %w", err)
+		}
+		now, err := s.figures(ctx)
+		if err != nil || now.behind == 0 {
+			return err
+		}
+	}
+}
+
 // caughtUp waits until everything is.
 func caughtUp(ctx context.Context, began time.Time, look func() (bool, error)) error {
 	for {

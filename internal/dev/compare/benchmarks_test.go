@@ -39,6 +39,8 @@ var benchmarks = []benchmark{
 	{name: "backfill", measure: (*side).backfill, once: true},
 	{name: "disk", measure: (*side).disk, once: true},
 	{name: "memory", measure: (*side).memory, once: true},
+	{name: "large", measure: (*side).large, once: true},
+	{name: "demo", measure: (*side).demo, once: true},
 }
 
 func costOf(name string, l load) benchmark {

@@ -1,6 +1,7 @@
 package compare
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -11,6 +12,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -22,6 +24,8 @@ type options struct {
 	dir           string
 	rounds        int
 	only          string
+	largePayouts  int
+	largeDir      string
 	sizes
 }
 
@@ -46,6 +50,8 @@ func init() {
 	flag.IntVar(&o.merchants, "merchants", 1_000, "merchants of service_many")
 	flag.IntVar(&o.orders, "orders", 60_000, "rows of the order import")
 	flag.Int64Var(&o.payouts, "payouts", 90_000, "payouts of the disk benchmark; the memory benchmark has a third")
+	flag.IntVar(&o.largePayouts, "large-payouts", 100_000, "payouts of the large ledger, which has 5,000 merchants")
+	flag.StringVar(&o.largeDir, "large-dir", "", "`directory` that keeps the large ledger for later runs")
 	flag.StringVar(&o.plans, "plans", "testdata/plans", "`directory` of the backfill plans")
 }
 
@@ -84,6 +90,10 @@ func run(ctx context.Context, tb testing.TB, out, progress io.Writer) (err error
 		}
 		sides[i] = s
 	}
+	filled := sync.OnceValues(func() (string, error) {
+		return sides[release].largeLedger(ctx, cmp.Or(o.largeDir, dir), o.largePayouts)
+	})
+	sides[release].filled, sides[tree].filled = filled, filled
 	var results table
 	defer results.print(out) // also the rounds before a failure or an interrupt
 	for round := range o.rounds {

@@ -28,6 +28,8 @@ type side struct {
 	alipay    bool   // payouts go to Alipay accounts
 	meet      func() // waits for the other side
 	sizes
+
+	filled func() (string, error) // the large ledger, which both sides copy
 }
 
 // template is the ledger of which each run gets a copy, and home that copy.
