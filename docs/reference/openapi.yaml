@@ -6875,7 +6875,7 @@ components:
           description: Reason that the approver gave for a rejection. Returned only by get-payout
           type: string
         replaceable:
-          description: "Present if the payout has ended without payment or is unpaid, and no payout of its chain is paid or waiting. at_risk: an approver must accept that the customer may be paid twice. Returned only by get-payout"
+          description: "Present if the payout has ended without payment or is unpaid, and no payout of its chain is paid or waiting. Absent for a rejected or cancelled one that was requested anew. at_risk: an approver must accept that the customer may be paid twice. Returned only by get-payout"
           enum:
             - "yes"
             - at_risk
@@ -9265,7 +9265,7 @@ components:
           description: ID of the break or finding
           type: string
         item:
-          description: For an approval or a review, what the order was for
+          description: For an approval or a review, the chosen article, or else what the order was for
           type: string
         kind:
           enum:
@@ -13416,7 +13416,7 @@ components:
           description: ID of the break or finding
           type: string
         item:
-          description: For an approval or a review, what the order was for
+          description: For an approval or a review, the chosen article, or else what the order was for
           type: string
         kind:
           enum:
