@@ -11,6 +11,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/storage/archive"
+	"github.com/amends-ledger/amends/internal/storage/runs"
 	"github.com/amends-ledger/amends/internal/vfs"
 	"github.com/amends-ledger/amends/internal/workflow/statements"
 	"github.com/amends-ledger/amends/ledger/snapshot"
@@ -63,7 +64,7 @@ func verifySnapshots(_ context.Context, v Verification) (string, error) {
 	}
 	defer s.Close()
 	entries, err := s.Verify()
-	return fmt.Sprintf("%d records, all checksums valid", entries), errors.Join(errors.Join(s.Dropped()...), err)
+	return fmt.Sprintf("%d records, all checksums valid", entries), runs.Worst(append(s.Dropped(), err)...)
 }
 
 func verifyStatementFiles(_ context.Context, v Verification) (string, error) {

@@ -12,6 +12,7 @@ import (
 
 	"github.com/amends-ledger/amends/audit"
 	"github.com/amends-ledger/amends/internal/app/datadir"
+	"github.com/amends-ledger/amends/internal/storage/runs"
 	"github.com/amends-ledger/amends/ledger/keyindex"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/rails/sandbox"
@@ -29,7 +30,7 @@ type otherBooks struct {
 	entries  int // keys
 	index    *keyindex.Index
 	railFile string
-	dropped  []error
+	dropped  error // why files of the index cannot be used
 }
 
 func (f *inspection) openBooks(ctx context.Context) (b *otherBooks, err error) {
@@ -172,7 +173,7 @@ func (b *otherBooks) openKeys(f *inspection) error {
 	if err != nil {
 		return err
 	}
-	b.index, b.dropped = index, index.Dropped()
+	b.index, b.dropped = index, runs.Worst(index.Dropped()...)
 	b.keys = &audit.KeyIndex{Position: index.Position(), Each: func(visit func(uuid.UUID, int64) error) error {
 		b.entries = 0
 		return index.Each(func(e keyindex.Entry) error {
@@ -213,10 +214,12 @@ func (b *otherBooks) tellRail(f *inspection, findings *audit.Findings) {
 
 func (b *otherBooks) tellKeys(f *inspection, findings *audit.Findings) {
 	const try = "stop the service and delete the directory: it is rebuilt from the log"
-	for _, err := range b.dropped {
-		f.found(Check{"key index", Spoilt, f.home.Keys(), err.Error(), try})
+	if errors.Is(b.dropped, runs.ErrOutdated) {
+		f.outdated("key index", f.home.Keys())
+		return
 	}
-	if len(b.dropped) > 0 {
+	if b.dropped != nil {
+		f.found(Check{"key index", Spoilt, f.home.Keys(), b.dropped.Error(), try})
 		return
 	}
 	for _, v := range findings.First {

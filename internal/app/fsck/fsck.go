@@ -15,6 +15,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/problem"
 	"github.com/amends-ledger/amends/internal/storage/overlay"
+	"github.com/amends-ledger/amends/internal/storage/runs"
 )
 
 // Condition is how a part of the ledger's folder was found.
@@ -152,6 +153,8 @@ func (f *inspection) verify(ctx context.Context, p datadir.Part) (err error) {
 	switch obstacle := keptFrom(ctx, err); {
 	case obstacle != nil:
 		return obstacle
+	case errors.Is(err, runs.ErrOutdated):
+		f.outdated(p.Check, path)
 	case err != nil && p.Class == datadir.Derived:
 		f.found(Check{p.Check, Spoilt, path, err.Error(), p.Repair})
 	case err != nil:
@@ -191,6 +194,11 @@ func keptFrom(ctx context.Context, err error) error {
 
 func (f *inspection) sound(check, what string) {
 	f.found(Check{Check: check, State: Sound, What: what})
+}
+
+// outdated notes derived files that an upgrade has left behind.
+func (f *inspection) outdated(check, path string) {
+	f.found(Check{check, Noted, path, "outdated and not checked: another release wrote the files; they are rebuilt automatically", ""})
 }
 
 // checkSecrets reads them: without the vault's key the vault can't be checked.

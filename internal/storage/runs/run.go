@@ -62,7 +62,7 @@ func (r *run) load(promised Flushes) error {
 		return bad("header")
 	}
 	if string(b[:len(form.Magic)]) != form.Magic {
-		return bad("unsupported file format from another release")
+		return bad("unsupported file format: %w", ErrOutdated)
 	}
 	words := make([]uint64, headerWords)
 	for i := range words {
@@ -80,7 +80,7 @@ func (r *run) load(promised Flushes) error {
 	case r.Flushes != promised:
 		return bad("file contains flushes %d to %d", r.First, r.Last)
 	case r.Shape != r.s.o.Shape:
-		return bad("file contains states from another release")
+		return bad("other states: %w", ErrOutdated)
 	case !r.follows(&r.s.end):
 		return bad("the previous run is missing or different")
 	}
