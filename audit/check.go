@@ -29,10 +29,10 @@ type CheckOptions struct {
 // every prefix of it, with the exact place of the first violation of each. It calls
 // none of the domain's rules. An error is a fault of reading; a violation is none.
 //
-// It reads the log once for each part of the merchants (see parts), and once more where
-// a key may have been used twice or a rail's book differs. In memory it keeps, for the
-// merchants of one part, the open payouts and what the limits' windows look back to (see
-// limits), and 2 bytes for each event.
+// It reads the log once, and once more where a key may have been used twice or a rail's
+// book differs. In memory it keeps, for the merchants of one part (see parts), the open
+// payouts and what the limits' windows look back to (see limits), and 2 bytes for each
+// event. The events of the other parts wait in temporary files.
 func Check(ctx context.Context, store eventstore.Store, o CheckOptions) (Findings, error) {
 	tail, err := store.Tail(ctx)
 	if err != nil {
@@ -40,6 +40,7 @@ func Check(ctx context.Context, store eventstore.Store, o CheckOptions) (Finding
 	}
 	o.Expect = max(o.Expect, store.Caps().Between(0, tail))
 	c := NewChecker(o)
+	defer c.parts.close()
 	if _, err := Scan(ctx, store, c.Consume); err != nil {
 		return c.found, fmt.Errorf("check invariants: %w", err)
 	}
@@ -100,8 +101,10 @@ func (c *Checker) add(e *eventstore.Recorded) {
 	if e.Type == typeNewerRelease {
 		c.noteLevel(e)
 	}
-	if c.parts.assign(e.Stream) == 0 {
+	if part := c.parts.assign(e.Stream); part == 0 {
 		c.fold(e)
+	} else {
+		c.parts.postpone(part, e)
 	}
 }
 
@@ -170,6 +173,7 @@ func stamped(body domain.Event) bool {
 // Finish reads again what could not be told at the first reading, and returns what
 // was found. The store must be the one whose events were consumed.
 func (c *Checker) Finish(ctx context.Context, store eventstore.Store) (Findings, error) {
+	defer c.parts.close()
 	if err := c.finishBooks(ctx, store); err != nil {
 		return c.found, fmt.Errorf("check invariants: %w", err)
 	}

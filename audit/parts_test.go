@@ -1,6 +1,10 @@
 package audit_test
 
 import (
+	"context"
+	"iter"
+	"os"
+	"path/filepath"
 	"slices"
 	"testing"
 
@@ -36,6 +40,36 @@ func TestPartsFindWhatOneReadingFinds(t *testing.T) {
 		if diff := cmp.Diff(want, got); diff != "" || err != nil {
 			t.Errorf("%v (-one reading +parts):\n%s", err, diff)
 		}
+	}
+}
+
+// countedReads counts the readings of a whole log.
+type countedReads struct {
+	*events
+	n int
+}
+
+func (c *countedReads) ReadAll(ctx context.Context, after eventstore.Position, f eventstore.Filter, limit int) iter.Seq2[eventstore.Recorded, error] {
+	c.n++
+	return c.events.ReadAll(ctx, after, f, limit)
+}
+
+func TestPartsReadTheLogAgainOnlyWithoutTemporaryFiles(t *testing.T) {
+	log, temp := story(t, 1, 400), t.TempDir()
+	want, err := audit.Check(t.Context(), log, audit.CheckOptions{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for dir, readings := range map[string]int{temp: 1, filepath.Join(temp, "missing"): 3} {
+		t.Setenv("TMPDIR", dir)
+		store := &countedReads{events: log}
+		got, err := audit.Check(t.Context(), store, audit.CheckOptions{Expect: longLog})
+		if diff := cmp.Diff(want, got); diff != "" || err != nil || store.n != readings {
+			t.Errorf("%d readings, want %d; %v (-one part +three):\n%s", store.n, readings, err, diff)
+		}
+	}
+	if left, err := os.ReadDir(temp); err != nil || len(left) != 0 {
+		t.Errorf("temporary files are left: %v, %v", left, err)
 	}
 }
 
