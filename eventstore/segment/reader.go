@@ -27,22 +27,39 @@ func (w *window) bytes(off int64, n int) ([]byte, error) {
 		return nil, io.EOF
 	}
 	if off < w.base || off+int64(n) > w.base+int64(len(w.buf)) {
-		want := int(min(int64(max(n, w.ahead)), w.limit-off))
-		if cap(w.buf) < want {
-			w.buf = make([]byte, want)
-		}
-		w.buf = w.buf[:want]
-		w.base = off
-		if m, err := w.f.ReadAt(w.buf, off); m < want {
-			w.buf = w.buf[:0]
-			if err == nil || errors.Is(err, io.EOF) {
-				err = io.ErrUnexpectedEOF
-			}
+		if err := w.move(off, n); err != nil {
 			return nil, err
 		}
 	}
 	at := off - w.base
 	return w.buf[at : at+int64(n) : at+int64(n)], nil
+}
+
+// move makes the window start at off, with at least n bytes. It goes on reading where it stopped,
+// and stops between two blocks: a compressed file allocates and caches each block that is read in part.
+func (w *window) move(off int64, n int) error {
+	var kept []byte
+	if off >= w.base && off < w.base+int64(len(w.buf)) {
+		kept = w.buf[off-w.base:]
+	}
+	end := min(off+int64(max(n, w.ahead)), w.limit)
+	if cap(w.buf) < int(end-off) {
+		w.buf = make([]byte, end-off)
+	}
+	if boundary := end - end%blockBytes; end < w.limit && boundary >= off+int64(n) {
+		end = boundary
+	}
+	w.base, w.buf = off, w.buf[:end-off]
+	rest := w.buf[copy(w.buf, kept):]
+	m, err := w.f.ReadAt(rest, end-int64(len(rest)))
+	if m == len(rest) {
+		return nil
+	}
+	w.buf = w.buf[:0]
+	if err == nil || errors.Is(err, io.EOF) {
+		return io.ErrUnexpectedEOF
+	}
+	return err
 }
 
 // record is an event as it lies in a file or in a block of memory.
