@@ -10,20 +10,22 @@ import (
 	"github.com/amends-ledger/amends/internal/clock"
 )
 
-// rebuildBatch is how many batches of the tail are taken at a time where nobody waits
-// for the next rows: in a rebuild, and while history is caught up with. A row that
-// several of its events change is written once more often then. Memory bounds it: with
-// their rows, events take some 2 KB each.
-const rebuildBatch = 2
+// How many batches of the tail are taken at a time where nobody waits for the next rows. A row
+// that several of their events change is then written once. Memory bounds it: with their rows,
+// events take some 2 KB each.
+const (
+	rebuildBatches = 4 // of one view
+	historyBatches = 2 // of all views together
+)
 
 // checkedEvents is after how many events a rebuild is compared with the evaluator, which keeps
 // all their rows in memory beside those of the running views.
 const checkedEvents = 4 * DefaultBatch
 
-// historyBatch is how many events that are. A Runner with larger batches than usual has no more
-// of them for that.
-func (r *Runner) historyBatch() int {
-	return max(r.o.Batch, rebuildBatch*min(r.o.Batch, DefaultBatch))
+// eventsIn is the size of so many batches. A Runner with larger batches than usual takes no more
+// events for that.
+func (r *Runner) eventsIn(batches int) int {
+	return max(r.o.Batch, batches*min(r.o.Batch, DefaultBatch))
 }
 
 // takeOverPause is between two tries to take over from a view that is being read:
@@ -73,7 +75,7 @@ func (r *Runner) rebuild(ctx context.Context, v *View) (err error) {
 		if more, err = r.fill(ctx, fresh); err != nil {
 			return err
 		}
-		filled += r.historyBatch()
+		filled += r.eventsIn(rebuildBatches)
 		if !checked && (!more || filled >= checkedEvents) {
 			fresh.release()
 			if err := r.checkBuild(ctx, fresh); err != nil {
@@ -159,7 +161,7 @@ func (r *Runner) fill(ctx context.Context, t *track) (more bool, err error) {
 	r.applying.Lock()
 	end := r.end
 	r.applying.Unlock()
-	limit := r.historyBatch()
+	limit := r.eventsIn(rebuildBatches)
 	batch, err := r.readBatch(ctx, end.position, limit, t)
 	if err != nil {
 		return false, err

@@ -113,7 +113,7 @@ func (r *Runner) gather(ctx context.Context, events <-chan Event, batch []Event,
 		case <-ctx.Done():
 			return nil, ctx.Err()
 		}
-		if len(batch) == r.historyBatch() {
+		if len(batch) == r.eventsIn(historyBatches) {
 			return batch, nil
 		}
 		if batch[len(batch)-1].Position >= history {
