@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"context"
 	"strings"
 
@@ -58,6 +59,7 @@ func (s Source) catalogs(ctx context.Context, f statistics.Filter) (*catalogs, e
 	var basket []string
 	for _, p := range periods {
 		all.periods[p.merchant] = p
+		var policyErr error
 		err := s.Orders.SalesByItem(ctx, []string{p.merchant}, p.from, p.to, func(o orders.Sale) {
 			c := all.byCurrency[string(o.Total.Currency)]
 			if c == nil {
@@ -65,12 +67,14 @@ func (s Source) catalogs(ctx context.Context, f statistics.Filter) (*catalogs, e
 				all.byCurrency[string(o.Total.Currency)] = c
 			}
 			c.doubtful = c.doubtful || p.doubtful || o.Fetched
-			if p.isSale(o.State) {
+			sale, err := p.isSale(o.State)
+			policyErr = cmp.Or(policyErr, err)
+			if sale {
 				basket = article.AppendSplit(basket[:0], o.Item)
 				c.add(basket, o.Orders)
 			}
 		})
-		if err != nil {
+		if err := cmp.Or(err, policyErr); err != nil {
 			return nil, err
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"math"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
@@ -55,7 +56,11 @@ func (s Source) AddSales(ctx context.Context, f statistics.Filter, by string, gr
 			if by == statistics.ByMonth {
 				k.slot = k.month()
 			}
-			if p.isSale(k.state) {
+			sale, err := p.isSale(k.state)
+			if err != nil {
+				return groups, err
+			}
+			if sale {
 				sales[k.slot] = statistics.Tally{Count: sales[k.slot].Count + t.Count, Amount: sales[k.slot].Amount + t.Amount}
 			}
 		}
@@ -141,19 +146,23 @@ func (s Source) placed(ctx context.Context, p salesPeriod) (map[orderKind]*stati
 // salesPeriod is a report's period for one merchant's orders, or for the shared ones.
 type salesPeriod struct {
 	merchant string
-	from, to time.Time // in its time zone
-	doubtful bool      // the orders could be another merchant's
-	policy   *domain.Policy
+	from, to time.Time       // in its time zone
+	doubtful bool            // the orders could be another merchant's
 	states   map[string]bool // the answers of isSale
+	// policy loads the merchant, which a platform's report can spare thousands without orders.
+	policy func() (*domain.Policy, error)
 }
 
-func (p salesPeriod) isSale(state string) bool {
-	sale, known := p.states[state]
-	if !known {
-		sale = p.policy.IsSale(state)
-		p.states[state] = sale
+func (p salesPeriod) isSale(state string) (bool, error) {
+	if sale, known := p.states[state]; known {
+		return sale, nil
 	}
-	return sale
+	policy, err := p.policy()
+	if err != nil {
+		return false, err
+	}
+	p.states[state] = policy.IsSale(state)
+	return p.states[state], nil
 }
 
 func (s Source) salesPeriods(ctx context.Context, f statistics.Filter) (all []salesPeriod, err error) {
@@ -173,17 +182,18 @@ func (s Source) salesPeriods(ctx context.Context, f statistics.Filter) (all []sa
 		}
 		from, to := span.In(zone)
 		for _, merchant := range merchants {
-			p := salesPeriod{merchant: merchant, from: from.In(zone), to: to, policy: &domain.Policy{}, states: map[string]bool{}}
+			p := salesPeriod{merchant: merchant, from: from.In(zone), to: to, states: map[string]bool{}}
 			p.doubtful = merchant == "" && f.Merchant != "" && !alone
 			reader := merchant
 			if alone { // the shared orders are its own
 				reader = merchants[len(merchants)-1]
 			}
-			if reader != "" {
-				if p.policy, err = s.Policy(ctx, reader); err != nil {
-					return nil, err
+			p.policy = sync.OnceValues(func() (*domain.Policy, error) {
+				if reader == "" {
+					return &domain.Policy{}, nil
 				}
-			}
+				return s.Policy(ctx, reader)
+			})
 			all = append(all, p)
 		}
 	}
