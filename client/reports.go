@@ -35,6 +35,7 @@ func (m Merchant) Statistics(ctx context.Context, f StatisticsFilter, opts ...Op
 	}
 	if f.Compare {
 		c.set("compare", "true")
+		c.maxAnswer = 2 * DefaultMaxAnswer // two periods of up to 10,000 groups
 	}
 	if f.LastDays > 0 {
 		c.set("last_days", strconv.Itoa(f.LastDays))

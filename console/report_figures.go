@@ -68,7 +68,7 @@ type headline struct {
 // statistics reads a period. A limit of 0 is the API's.
 func (r *reportView) statistics(v *visit, p period, by string, limit int) (types.Statistics, error) {
 	f := client.StatisticsFilter{By: by, From: p.From(), To: p.To(), Currency: r.Currency, Sales: byTime(by), Limit: limit}
-	if rankedByAPI(by) {
+	if rankedByAPI(by) || by == "agent" || by == "merchant" { // of too many, the API names the first
 		f.Sort = r.Sort
 	}
 	if by == "agent" {

@@ -63,15 +63,26 @@ func (s reportSum) figure(sort string) int64 {
 
 // sorted puts the highest figure first, and the rows without a name last.
 func (r *reportView) sorted(groups []types.StatisticsGroup) []types.StatisticsGroup {
-	slices.SortStableFunc(groups, func(a, b types.StatisticsGroup) int {
+	type summed struct {
+		*types.StatisticsGroup
+		sum reportSum
+	}
+	rows := make([]*summed, len(groups)) // a platform has thousands, so each is added up once
+	for i := range groups {
+		rows[i] = &summed{&groups[i], sumGroups(groups[i])}
+	}
+	slices.SortStableFunc(rows, func(a, b *summed) int {
 		if a.Group == "" || b.Group == "" {
 			return cmp.Or(cmp.Compare(b.Group, a.Group), cmp.Compare(b.Others, a.Others))
 		}
 		if r.Sort == sortTime || rankedByAPI(r.By) {
 			return 0
 		}
-		x, y := sumGroups(a), sumGroups(b)
-		return cmp.Or(cmp.Compare(y.figure(r.Sort), x.figure(r.Sort)), cmp.Compare(y.net, x.net))
+		return cmp.Or(cmp.Compare(b.sum.figure(r.Sort), a.sum.figure(r.Sort)), cmp.Compare(b.sum.net, a.sum.net))
 	})
-	return groups
+	sorted := make([]types.StatisticsGroup, len(rows))
+	for i, row := range rows {
+		sorted[i] = *row.StatisticsGroup
+	}
+	return sorted
 }

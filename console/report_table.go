@@ -104,7 +104,7 @@ func (r *reportView) table(v *visit, found *types.Statistics) *reportTable {
 		if one.Rest = g.Group == ""; g.Others > 0 || one.Rest && !hasText("report.without."+r.By) { // no filter selects these
 			one.Href, one.RefusedHref, one.Bar = "", "", 0
 		}
-		if g.Others > 0 && v.rowLimit(r.By) == groupsShown {
+		if g.Others > 0 && rankedByAPI(r.By) && v.rowLimit(r.By) == groupsShown {
 			one.Href = r.link("/report", r.Period, "by", r.By, "sort", r.Sort, "more", "yes") + "#groups"
 		}
 		t.Rows, t.Longest = append(t.Rows, one), max(t.Longest, one.Bar)

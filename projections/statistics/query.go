@@ -69,12 +69,12 @@ const (
 	ByMerchant  = "merchant"
 )
 
-// maxGroups bounds what Sum holds in memory: days of 27 years, or as many agents.
-const maxGroups = 10_000
+// maxGroups bounds what Sum holds in memory, to 60 MB: 40 agents for each of 5,000 merchants.
+const maxGroups = 200_000
 
 // Sum adds up rows by one of the groupings and by currency, in order of both. In
 // the rows that it gives, only the field that is grouped by is set. More than
-// 10,000 groups are an error: narrow the filter.
+// 200,000 groups are an error: narrow the filter.
 func Sum(ctx context.Context, db *projections.DB, f Filter, by string) (rows []Day, asOf eventstore.Position, err error) {
 	group := by
 	switch by {

@@ -108,6 +108,9 @@ func (s *Handlers) getStatistics(ctx context.Context, c *route.Call, in *statist
 	return &query.Result[types.Statistics]{Position: body.Position, Body: body}, nil
 }
 
+// maxNamedGroups of requesters or merchants keep a response within client.DefaultMaxAnswer.
+const maxNamedGroups = 10_000
+
 // period reads one period from a view. If the orders cannot be added up, it comes without them.
 func (s *Handlers) period(ctx context.Context, in *statisticsInput, view string, f statistics.Filter) (out types.Statistics, err error) {
 	var r report.Report
@@ -118,6 +121,9 @@ func (s *Handlers) period(ctx context.Context, in *statisticsInput, view string,
 		r.Groups, r.AsOf, err = s.Reports.Groups(ctx, f, in.By, in.Sort, in.Limit)
 	default:
 		r.Groups, r.AsOf, err = s.sumDays(ctx, f, in.By)
+		if in.By == statistics.ByRequester || in.By == statistics.ByMerchant {
+			r.Groups = report.Largest(r.Groups, in.Sort, maxNamedGroups)
+		}
 		if err == nil && in.Sales {
 			r.Groups, r.SalesError = s.Reports.AddSales(ctx, f, in.By, r.Groups)
 		}
@@ -230,14 +236,19 @@ func (s *Handlers) mergeOwner(ctx context.Context, f statistics.Filter, rows []s
 			}
 		}
 		d.Merchant, d.RequestedBy = "", owner.String()
-		i, found := slices.BinarySearchFunc(rows, d, func(a, b statistics.Day) int {
-			return cmp.Or(cmp.Compare(a.RequestedBy, b.RequestedBy), cmp.Compare(a.Currency, b.Currency))
-		})
-		if found {
-			rows[i].Add(d)
+		rows = append(rows, d)
+	}
+	byGroup := func(a, b statistics.Day) int {
+		return cmp.Or(cmp.Compare(a.RequestedBy, b.RequestedBy), cmp.Compare(a.Currency, b.Currency))
+	}
+	slices.SortFunc(rows, byGroup)
+	merged := rows[:0]
+	for _, d := range rows {
+		if last := len(merged) - 1; last >= 0 && byGroup(merged[last], d) == 0 {
+			merged[last].Add(d)
 		} else {
-			rows = slices.Insert(rows, i, d)
+			merged = append(merged, d)
 		}
 	}
-	return rows, nil
+	return merged, nil
 }
