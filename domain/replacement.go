@@ -154,12 +154,13 @@ func (t *PayoutTerms) resembles(reason string, minor int64) bool {
 }
 
 // forCustomerOf reports whether the request and a payout of its order are for the same customer, as far
-// as both name one. An order has one customer, even if their name is corrected.
+// as both name one. An order has one customer, even if their name is corrected, or if the order does
+// not state it and staff type it differently.
 func (t *PayoutTerms) forCustomerOf(p *Payout) bool {
 	if t.Customer == nil || p.Customer.Pseudonym == "" || t.Customer.Is(p.Customer.Pseudonym) {
 		return true
 	}
-	return t.Order != nil && t.Order.Customer != "" && t.Customer.Is(t.Order.Customer)
+	return t.Order != nil && (t.Order.Customer == "" || t.Customer.Is(t.Order.Customer))
 }
 
 // link completes what a request says of other payouts. Replaces becomes the newest payout of the

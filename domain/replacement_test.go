@@ -100,7 +100,7 @@ func TestReplacementFollowsTheNewestPayout(t *testing.T) {
 func TestReplacementIsForTheSameOrderAndCustomer(t *testing.T) {
 	w := newChainWorld(t, Policy{})
 	a := w.payoutIn("failed")
-	otherCustomer := func(t *PayoutTerms) { t.Customer.Pseudonym, t.Order.Customer = "c2", "" }
+	otherCustomer := func(t *PayoutTerms) { t.Customer.Pseudonym, t.Order = "c2", nil }
 	for name, change := range map[string]func(*PayoutTerms){
 		"order":    func(t *PayoutTerms) { t.OrderNo, t.Order.ID = "O2", "O2" },
 		"customer": otherCustomer,
@@ -136,6 +136,27 @@ func TestCorrectedCustomerKeepsTheChain(t *testing.T) {
 		}
 		if p := w.m.Payouts[a]; !p.Chain.has(b) || p.IsUnpaid(w.now) {
 			t.Errorf("named: %t: the original has the chain %v, and is unpaid: %t", named, p.Chain, p.IsUnpaid(w.now))
+		}
+	}
+}
+
+func TestRespelledCustomerKeepsTheChain(t *testing.T) {
+	typed := func(customer string) func(*PayoutTerms) {
+		return func(t *PayoutTerms) { t.Customer.Pseudonym, t.Order.Customer = customer, "" }
+	}
+	for _, named := range []bool{true, false} {
+		w := newChainWorld(t, Policy{})
+		a := w.payoutIn("doubted", typed("c1"))
+		b, events := w.ask(typed("c2"), func(t *PayoutTerms) {
+			if named {
+				t.Replaces, t.NewAccount = a, AccountConfirmed
+			}
+		})
+		if got, want := answer(events, map[string]string{a: "A"}), "ask REPLACEMENT_AT_RISK/provider:A"; got != want {
+			t.Errorf("named: %t: got %q, want %q", named, got, want)
+		}
+		if p := w.m.Payouts[a]; !p.Chain.has(b) {
+			t.Errorf("named: %t: the original has the chain %v", named, p.Chain)
 		}
 	}
 }
