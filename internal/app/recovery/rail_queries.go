@@ -39,7 +39,7 @@ func (r *run) askRails(ctx context.Context) error {
 				serving++
 			}
 		}
-		r.unsent[p.PayoutNo] = serving > 0 && denials[p.PayoutNo] == serving
+		r.unsent[p.PayoutNo] = serving > 0 && denials[p.PayoutNo] == serving && !r.hasAbsentRail(p.Merchant)
 	}
 	return nil
 }

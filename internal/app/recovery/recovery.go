@@ -71,6 +71,7 @@ type run struct {
 
 	state     types.Recovery
 	rails     []connection.Connection
+	absent    map[string][]string // whom each live rail without settings pays for; "" is everybody
 	merchants []string
 	owners    map[string]owner      // by payout number
 	lost      []survivor            // events that the log lacks
@@ -94,7 +95,7 @@ func (s *Service) Run(ctx context.Context, request Request) (_ *Report, err erro
 	r := &run{o: s.o, request: request, session: s.o.Importer, owners: map[string]owner{}, booked: map[string]bool{}, failed: map[string]domain.Money{}}
 	defer func() { err = errors.Join(err, r.closeStatements()) }()
 	for _, step := range []func(context.Context) error{
-		r.readLedger, r.readOrigin, r.loadProgress, r.readEvents, r.readOwners, r.readStatements, r.readBreaks,
+		r.readLedger, r.readAbsentRails, r.readOrigin, r.loadProgress, r.readEvents, r.readOwners, r.readStatements, r.readBreaks,
 		r.storeStatements, r.repeatEvents, r.bookPayments, r.reportSurvivingFailures, r.nameOrders, r.askRails, r.repeatCancellations, r.voidPayouts, r.voidAccess,
 		r.review, r.saveProgress, r.resume,
 	} {

@@ -48,7 +48,8 @@ func (l *restoredLedger) ResumeLedger(_ context.Context, r types.Resumption, _ .
 func (l *restoredLedger) Events(_ context.Context, f client.EventFilter, _ ...client.Option) iter.Seq2[types.Event, error] {
 	return func(yield func(types.Event, error) bool) {
 		for _, e := range l.log {
-			if len(f.Types) == 0 && !yield(e, nil) {
+			wanted := len(f.Types) == 0 || slices.Contains(f.Types, e.Type)
+			if wanted && !yield(e, nil) {
 				return
 			}
 		}

@@ -4,13 +4,12 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"maps"
 	"path/filepath"
 	"slices"
 	"strings"
 	"time"
 
-	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/backups"
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/offsite"
@@ -26,7 +25,7 @@ func (r *run) readStatements(ctx context.Context) error {
 		if rail == "" || file == "" {
 			return inputError("invalid --statement %s: use RAIL=FILE", flag)
 		}
-		if len(r.rails) > 0 && r.connection(rail) == nil {
+		if len(r.rails) > 0 && r.connection(rail) == nil && r.absent[rail] == nil {
 			return &UnknownRailError{rail}
 		}
 		given[rail] = true
@@ -43,12 +42,10 @@ func (r *run) readStatements(ctx context.Context) error {
 	if r.state.Since == nil {
 		return nil
 	}
-	if len(r.rails) == 0 && len(given) == 0 {
-		used, err := r.realRail(ctx)
-		if used != "" {
-			r.unresolved("rail %s has no settings here: put them back, or pass --statement %s=FILE", used, used)
+	for _, rail := range slices.Sorted(maps.Keys(r.absent)) {
+		if !given[rail] {
+			r.unresolved("rail %s has no settings here: put them back, or pass --statement %s=FILE", rail, rail)
 		}
-		return err
 	}
 	for _, c := range r.rails {
 		if !given[c.Name] {
@@ -58,12 +55,6 @@ func (r *run) readStatements(ctx context.Context) error {
 		}
 	}
 	return nil
-}
-
-// realRail is a rail that the ledger went live with; "" if there is none.
-func (r *run) realRail(ctx context.Context) (name string, err error) {
-	err = r.eachEvent(ctx, func(_ string, e domain.Event, _ *types.Event) { name = e.(domain.RailWentLive).Rail }, domain.TypeName(domain.RailWentLive{}))
-	return name, err
 }
 
 func (r *run) connection(rail string) *connection.Connection {
