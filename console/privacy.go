@@ -3,6 +3,7 @@ package console
 import (
 	"encoding/json"
 	"strconv"
+	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
@@ -81,6 +82,9 @@ func (v *visit) erasePerson() (any, error) {
 		{v.say("privacy.payouts"), strconv.Itoa(p.Payouts)},
 		{v.say("attachment.title"), strconv.Itoa(p.Attachments)},
 	}}
+	if len(p.Unpaid) > 0 {
+		c.Warning = v.say("privacy.unpaid", "payouts", strings.Join(p.Unpaid, ", "))
+	}
 	if scope.ID() != v.merchant.ID() {
 		c.Action, c.Everywhere = "erase_all", true
 	}

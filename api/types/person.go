@@ -28,6 +28,8 @@ type PersonRecords struct {
 	SharedOrders int      `json:"shared_orders" doc:"How many of those are available to all merchants. They keep the account stored until every merchant has erased it"`
 	Payouts      int      `json:"payouts" doc:"Number of payouts and refused requests"`
 	Attachments  int      `json:"attachments" doc:"Number of files attached to those payouts"`
+
+	Unpaid []string `json:"unpaid,omitempty" doc:"Numbers of those payouts whose customer is still unpaid. After an erasure on request they can only be closed"`
 }
 
 // Person summarizes what a merchant stores about a person.

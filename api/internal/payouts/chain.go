@@ -49,6 +49,18 @@ func replaceable(m *domain.Merchant, p *domain.Payout) string {
 	return types.Replaceable
 }
 
+// unlessErased returns replaceable, or "" if the customer was erased on request.
+func (s *Handlers) unlessErased(ctx context.Context, merchant, customer, replaceable string) (string, error) {
+	if replaceable == "" || s.Vault == nil {
+		return replaceable, nil
+	}
+	erased, err := s.Privacy.ErasedOnRequest(ctx, merchant, customer)
+	if erased {
+		return "", err
+	}
+	return replaceable, err
+}
+
 // addChain adds a payout's chain, and what can be done about its customer.
 func (s *Handlers) addChain(ctx context.Context, body *types.Payout) error {
 	hasEnded := slices.Contains(ended, body.Status)
@@ -56,7 +68,7 @@ func (s *Handlers) addChain(ctx context.Context, body *types.Payout) error {
 	if !withoutPayment && body.Replaces == "" && body.ReplacedBy == "" && body.Recovered == nil {
 		return nil // reading the state would hold up the merchant's commands
 	}
-	closed := false
+	closed, customer := false, ""
 	var again *domain.PayoutTerms
 	err := s.Ledger.ViewPayouts(ctx, body.Merchant, []string{body.PayoutNo}, func(m *domain.Merchant) {
 		p := m.Payouts[body.PayoutNo]
@@ -64,12 +76,15 @@ func (s *Handlers) addChain(ctx context.Context, body *types.Payout) error {
 			return
 		}
 		body.Chain, body.InDoubt, body.Misdirected = chainOf(m, p), p.InDoubt, p.Misdirected
-		closed = p.Waived
+		closed, customer = p.Waived, p.Customer.Pseudonym
 		if withoutPayment || p.Misdirected {
 			body.Replaceable = replaceable(m, p)
 			again = againFromAllowance(p, body.Replaceable)
 		}
 	})
+	if err == nil {
+		body.Replaceable, err = s.unlessErased(ctx, body.Merchant, customer, body.Replaceable)
+	}
 	if err == nil {
 		body.AllowanceLeft = s.allowanceShortOf(ctx, body.Merchant, again)
 	}

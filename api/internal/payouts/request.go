@@ -305,7 +305,7 @@ func (s *Handlers) subject(ctx context.Context, c *route.Call, location string, 
 
 func personErased() *route.Problem {
 	return route.NewProblem(http.StatusConflict, "PERSON_ERASED", "the customer's personal data was erased, so this order cannot be paid",
-		"only an order placed after the erasure can be paid")
+		"only an order placed after the erasure can be paid; if the retention period erased a customer who is still unpaid, store the order again first")
 }
 
 // namedCustomer is the subject of a customer whom a request names beside its order, which may be nil.

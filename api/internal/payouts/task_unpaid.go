@@ -145,10 +145,12 @@ func (s *Handlers) addReplaceable(ctx context.Context, merchant string, all []ty
 		return nil
 	}
 	again := make([]*domain.PayoutTerms, len(concerned))
+	customers := make([]string, len(concerned))
 	err := s.Ledger.ViewPayouts(ctx, merchant, numbers, func(m *domain.Merchant) {
 		for i, task := range concerned {
 			if p := m.Payouts[task.PayoutNo]; p != nil {
 				task.Replaceable = replaceable(m, p)
+				customers[i] = p.Customer.Pseudonym
 				again[i] = againFromAllowance(p, task.Replaceable)
 			}
 		}
@@ -157,6 +159,10 @@ func (s *Handlers) addReplaceable(ctx context.Context, merchant string, all []ty
 		return err
 	}
 	for i, task := range concerned {
+		task.Replaceable, err = s.unlessErased(ctx, merchant, customers[i], task.Replaceable)
+		if err != nil {
+			return err
+		}
 		task.AllowanceLeft = s.allowanceShortOf(ctx, merchant, again[i])
 	}
 	return nil

@@ -94,8 +94,15 @@ func (a *app) peopleFind() *cobra.Command {
 		for _, h := range found.Holds {
 			fmt.Fprintln(a.Out, a.Words.Say("person.held", "merchant", h.Merchant, "no", h.ID))
 		}
+		a.warnOfUnpaid(found.PersonRecords)
 		return nil
 	}})
+}
+
+func (a *app) warnOfUnpaid(r types.PersonRecords) {
+	if len(r.Unpaid) > 0 {
+		a.Note("%s", a.Words.Say("privacy.unpaid", "payouts", strings.Join(r.Unpaid, ", ")))
+	}
 }
 
 func (a *app) sayRecords(key string, r types.PersonRecords) string {
@@ -141,6 +148,7 @@ func (a *app) peopleErase() *cobra.Command {
 			if err != nil {
 				return err
 			}
+			a.warnOfUnpaid(done.Value.PersonRecords)
 			if done.Value.SharedOrders > 0 && m.ID() != "-" {
 				a.Note("%s", a.Words.Say("person.shared", "n", done.Value.SharedOrders))
 			}

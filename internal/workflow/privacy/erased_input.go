@@ -15,7 +15,7 @@ import (
 
 // Input may name a person whom the merchant has erased. After a requested erasure, only an order
 // that was placed later stores them again. After one by the retention period, which the person never
-// asked for, so does anything new that can be paid.
+// asked for, so does anything new that can be paid, and an order on which they are still owed.
 
 // ErrErased stops the making of a payout request.
 var ErrErased = errors.New("the person was erased")
@@ -36,6 +36,15 @@ func (s *Service) SubjectIn(ctx context.Context, merchant string, order *domain.
 
 // checkMayReturn returns ErrErased unless an order, which may be nil, stores an erased person again.
 func (s *Service) checkMayReturn(ctx context.Context, merchant string, order *domain.OrderFacts, erased *vault.Erasure) (err error) {
+	causes, err := s.causes.of(ctx, s.o.Store, merchant, erased.Pseudonym)
+	if err != nil {
+		return err
+	}
+	if order != nil && !causes.requested() {
+		if owed, err := s.owedOn(ctx, merchant, order.ID); err != nil || owed {
+			return err
+		}
+	}
 	storedAgain := false
 	if order != nil {
 		storedAgain, err = s.checkOrderNotErased(ctx, merchant, order.ID)
@@ -43,11 +52,7 @@ func (s *Service) checkMayReturn(ctx context.Context, merchant string, order *do
 	if err != nil {
 		return err
 	}
-	causes, err := s.causes.of(ctx, s.o.Store, merchant, erased.Pseudonym)
-	if err != nil {
-		return err
-	}
-	if len(causes.retainedBy) == 0 || !causes.requestedAt.IsZero() { // without a record, assume a request
+	if causes.requested() {
 		before := slices.MaxFunc([]time.Time{erased.At, causes.requestedAt}, time.Time.Compare).Add(-orderClockSkew)
 		if order == nil || !order.PlacedAt.IsZero() && order.PlacedAt.Before(before) {
 			return ErrErased

@@ -30,6 +30,9 @@ type causes struct {
 	requestedAt time.Time // of the latest request; zero for none
 }
 
+// requested reports whether the person asked for the erasure. Without a record, assume so.
+func (c causes) requested() bool { return len(c.retainedBy) == 0 || !c.requestedAt.IsZero() }
+
 // of returns the causes at a merchant, or with "" at all.
 func (c *erasureCauses) of(ctx context.Context, log eventstore.Store, merchant, pseudonym string) (found causes, err error) {
 	c.mu.Lock()
@@ -89,7 +92,7 @@ func (c *erasureCauses) catchUp(ctx context.Context, log eventstore.Store) error
 // otherwise none. Their request must still be recorded, because its rule for later input is stricter.
 func (s *Service) erasedUnasked(ctx context.Context, merchant string, none *holdings, pseudonym string) (*holdings, error) {
 	causes, err := s.causes.of(ctx, s.o.Store, merchant, pseudonym)
-	if err != nil || len(causes.retainedBy) == 0 || !causes.requestedAt.IsZero() {
+	if err != nil || causes.requested() {
 		return none, err
 	}
 	h, err := s.holdingsOf(ctx, []string{pseudonym})

@@ -121,7 +121,7 @@ func (s *Service) holdingsOfPseudonym(ctx context.Context, c Caller, pseudonym s
 
 // count summarizes the records.
 func (s *Service) count(ctx context.Context, h *holdings) (types.PersonRecords, error) {
-	out := types.PersonRecords{Pseudonyms: append([]string{}, h.pseudonyms...)}
+	out := types.PersonRecords{Pseudonyms: append([]string{}, h.pseudonyms...), Unpaid: h.unpaid(s.o.Clock.Now())}
 	for _, r := range h.records {
 		switch {
 		case r.payout != nil:

@@ -17,10 +17,10 @@ import (
 )
 
 // EraseInactive erases, at each merchant, the customers whose orders and payouts there all last
-// changed before a time, and returns how many. It skips customers with an open case, an open
-// payout, or an order within the policy's order window; one without a date counts from when it was
-// first seen. It reads records a page at a time and erases one customer at a time, so it can be
-// canceled at any point.
+// changed before a time, and returns how many. It skips customers with an open case, an open or
+// unpaid payout, or an order within the policy's order window; one without a date counts from when
+// it was first seen. It reads records a page at a time and erases one customer at a time, so it can
+// be canceled at any point.
 func (s *Service) EraseInactive(ctx context.Context, before time.Time) (erased int, err error) {
 	ctx = workflow.WithUnlimitedWait(ctx)
 	if err := s.o.WaitForTail(ctx, records.Name, wallet.Name); err != nil {
@@ -76,6 +76,9 @@ func (s *Service) eraseIfInactive(ctx context.Context, merchant, customer string
 		return false, err
 	}
 	if last, dated := h.lastActivity(); len(h.records) == 0 || !dated || !last.Before(before) {
+		return false, nil
+	}
+	if len(h.unpaid(s.o.Clock.Now())) > 0 {
 		return false, nil
 	}
 	if days, err := s.orderWindowDays(ctx, merchant); err != nil || h.inOrderWindow(days, s.o.Clock.Now()) {

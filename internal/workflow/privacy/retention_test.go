@@ -62,3 +62,14 @@ func TestRetentionFollowsTheLatestOrderWindow(t *testing.T) {
 	w.expectErased(day(20), 1)
 	w.expect("with 50 days", w.values("m1", stored, stated), []string{"", "stated"})
 }
+
+func TestRetentionKeepsUnpaidCustomer(t *testing.T) {
+	w := newWorld(t)
+	no := w.openPayout("m1", w.customer("owed"), domain.PayoutTerms{})
+	w.Give("m1", "expire", domain.Actor{Role: domain.RoleClock}, day(10), domain.ExpirePayout{Payout: no})
+	w.expectErased(day(20), 0)
+	w.expect("unpaid", w.find("m1", "", "owed").Unpaid, []string{no})
+
+	w.Give("m1", "close", ledgertest.Owner, day(11), domain.CloseUnpaid{Payouts: &[]string{no}, Why: "paid in cash"})
+	w.expectErased(day(20), 1)
+}

@@ -1,0 +1,51 @@
+package privacy
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"github.com/amends-ledger/amends/projections/records"
+)
+
+// unpaid lists the payouts whose customer is still unpaid. It follows the records, as To do does: the
+// state also has old failures of earlier releases, which nobody is asked to close.
+func (h *holdings) unpaid(now time.Time) (numbers []string) {
+	for _, r := range h.records {
+		if r.payout != nil && r.payout.UnpaidSince(now) != 0 {
+			numbers = append(numbers, r.payout.Payout)
+		}
+	}
+	return numbers
+}
+
+// ErasedOnRequest reports whether a customer's payouts can never be paid again, because the merchant
+// has erased them for another cause than the retention period.
+func (s *Service) ErasedOnRequest(ctx context.Context, merchant, customer string) (bool, error) {
+	if err := s.CheckNotErased(ctx, merchant, customer); !errors.Is(err, ErrErased) {
+		return false, err
+	}
+	causes, err := s.causes.of(ctx, s.o.Store, merchant, customer)
+	return causes.requested(), err
+}
+
+// owedOn reports whether an order may store its customer again after the retention period: one of
+// its payouts is unpaid, or has been replaced for the customer who is stored again.
+func (s *Service) owedOn(ctx context.Context, merchant, orderNo string) (bool, error) {
+	owed, requested := false, false
+	err := s.o.EachPayout(ctx, records.Filter{Merchant: merchant, Order: orderNo}, func(r records.Record) error {
+		onRequest, err := s.ErasedOnRequest(ctx, r.Merchant, r.Customer)
+		if err != nil {
+			return err
+		}
+		requested = requested || onRequest
+		owed = owed || r.UnpaidSince(s.o.Clock.Now()) != 0
+		if owed || r.Replaces == "" {
+			return nil
+		}
+		erasedAt, err := s.o.Vault.At(r.Merchant).ErasedAt(ctx, r.Customer)
+		owed = erasedAt.IsZero()
+		return err
+	})
+	return owed && !requested, err
+}
