@@ -2,6 +2,7 @@ package connection
 
 import (
 	"context"
+	"errors"
 	"log/slog"
 	"maps"
 	"os"
@@ -34,10 +35,12 @@ const (
 	// billGrace is how long a statement may be late before it needs attention. Alipay reports
 	// a day without movements as late for this long.
 	billGrace = 3 * time.Hour
-	// missedBills is how many days are caught up after downtime, and retriedBills for how many
-	// days a missing statement is retried: providers keep statements for three months.
-	missedBills, retriedBills = 60, 90
+	// keptBills is for how many days providers keep statements. For an older day, having none does
+	// not mean that nothing happened.
+	keptBills = 90
 )
+
+var errBillExpired = errors.New("the provider has none, but may no longer keep statements that old")
 
 // BillFetcher imports the daily statements of real rails. Days are independent: one that fails
 // is recorded as missing and retried, while the later ones are imported.
@@ -47,9 +50,10 @@ type BillFetcher struct {
 	Missing follow.Keeper // stores the list that ReadMissingBills returns
 	// SharedDone stores a rail's last day for the other nodes of a cluster; nil without one.
 	SharedDone func(rail string) follow.Keeper
-	// Import fetches and imports one day, given as 2006-01-02. retry is true if it failed before.
+	// Import fetches and imports one day, given as 2006-01-02. With retry, it succeeds if an imported
+	// statement covers the day. It returns rails.ErrNoBill if the provider has no statement.
 	Import func(ctx context.Context, rail, day string, retry bool) error
-	// AwaitClock waits while the clock is in doubt, because a wrong date gives days up. It may be nil.
+	// AwaitClock waits while the clock is in doubt, because a wrong date skips days. It may be nil.
 	AwaitClock func(context.Context) error
 	Clock      clock.Clock
 	Log        *slog.Logger
@@ -75,15 +79,10 @@ func (f *BillFetcher) Run(ctx context.Context) {
 	}
 }
 
-// retry tries the missing days that are due, and gives up those that the provider no longer has.
+// retry tries the missing days that are due. None is given up: it may hide a return.
 func (f *BillFetcher) retry(ctx context.Context, now time.Time) {
-	oldest := now.AddDate(0, 0, -retriedBills)
 	for _, m := range slices.Clone(f.missing) {
-		switch {
-		case m.Day.Before(oldest):
-			f.Log.Error("statements: giving up a missing day; import it by hand", "rail", m.Rail, "day", m.Date(), "error", m.Reason)
-			f.record(m, false)
-		case f.Billers[m.Rail] != nil && !now.Before(m.retryAt):
+		if f.Billers[m.Rail] != nil && !now.Before(m.retryAt) {
 			f.attempt(ctx, m, now)
 		}
 	}
@@ -93,10 +92,6 @@ func (f *BillFetcher) retry(ctx context.Context, now time.Time) {
 func (f *BillFetcher) fetchNew(ctx context.Context, rail string, now time.Time) {
 	last := LastBill(f.Billers[rail], now)
 	day := f.next(rail, last)
-	if oldest := last.AddDate(0, 0, -missedBills); day.Before(oldest) {
-		f.Log.Error("statements: skipping days that are too old; import them by hand", "rail", rail, "from", day.Format(time.DateOnly), "before", oldest.Format(time.DateOnly))
-		day = oldest
-	}
 	// The position never passes a day that is neither imported nor stored as missing.
 	settled := true
 	for ; !day.After(last) && ctx.Err() == nil; day = day.AddDate(0, 0, 1) {
@@ -111,7 +106,14 @@ func (f *BillFetcher) fetchNew(ctx context.Context, rail string, now time.Time) 
 
 // attempt imports one day and reports whether the result, good or bad, is stored.
 func (f *BillFetcher) attempt(ctx context.Context, m MissingBill, now time.Time) bool {
-	err := f.Import(ctx, m.Rail, m.Date(), m.Attempts > 0)
+	old := m.Day.Before(now.AddDate(0, 0, -keptBills))
+	err := f.Import(ctx, m.Rail, m.Date(), m.Attempts > 0 || old)
+	if errors.Is(err, rails.ErrNoBill) {
+		err = nil
+		if old {
+			err = errBillExpired
+		}
+	}
 	if err == nil {
 		f.Log.Info("statements: day reconciled", "rail", m.Rail, "day", m.Date())
 		return f.record(m, false)

@@ -31,6 +31,7 @@ type provider struct {
 	missing follow.Keeper
 	shared  func(string) follow.Keeper
 	broken  map[string]bool
+	empty   map[string]bool // days without a statement
 
 	imported []string
 	failedAt []time.Time
@@ -51,6 +52,9 @@ func (p *provider) serve(t *testing.T, d time.Duration) []string {
 		Clock:   p.clock,
 		Billers: map[string]rails.Biller{"bank": daily{}}, Done: p.done, Missing: p.missing, SharedDone: p.shared, Log: slog.New(slog.DiscardHandler),
 		Import: func(_ context.Context, _, day string, _ bool) error {
+			if p.empty[day] {
+				return rails.ErrNoBill
+			}
 			if p.broken[day] {
 				p.failedAt = append(p.failedAt, time.Now())
 				return errors.New("not yet")
@@ -125,7 +129,7 @@ func TestMissingStatementBlocksNoLaterDay(t *testing.T) {
 	})
 }
 
-func TestMissingStatementBecomesOverdueAndExpires(t *testing.T) {
+func TestMissingStatementBecomesOverdueAndStays(t *testing.T) {
 	inProvider(t, func(t *testing.T, p *provider) {
 		p.broken = map[string]bool{"1999-12-31": true} // ready at noon
 		for _, step := range []struct {
@@ -137,9 +141,26 @@ func TestMissingStatementBecomesOverdueAndExpires(t *testing.T) {
 				t.Errorf("at %v: %+v", time.Now(), all)
 			}
 		}
-		time.Sleep(retriedBills * 24 * time.Hour)
-		if days := p.serve(t, 0); len(days) != missedBills+1 || len(p.failedAt) != 0 || len(p.stillMissing(t)) != 0 {
-			t.Errorf("%d days imported, %d failed, missing: %+v", len(days), len(p.failedAt), p.stillMissing(t))
+		time.Sleep(200 * 24 * time.Hour)
+		if days := p.serve(t, 0); len(days) != 200 || len(p.stillMissing(t)) != 1 {
+			t.Errorf("%d days imported, missing: %+v", len(days), p.stillMissing(t))
+		}
+	})
+}
+
+func TestOldDayWithoutStatementIsMissing(t *testing.T) {
+	inProvider(t, func(t *testing.T, p *provider) {
+		p.serve(t, 0)
+		time.Sleep(100 * 24 * time.Hour)
+		p.empty = map[string]bool{"2000-01-05": true, "2000-02-05": true}
+		p.serve(t, 0)
+		if all := p.stillMissing(t); len(all) != 1 || all[0].Date() != "2000-01-05" || !all[0].Overdue {
+			t.Errorf("missing: %+v", all)
+		}
+		p.empty = nil // somebody has imported it
+		wantDays(t, p.serve(t, 0), "2000-01-05")
+		if all := p.stillMissing(t); len(all) != 0 {
+			t.Errorf("missing after its import: %+v", all)
 		}
 	})
 }

@@ -99,7 +99,7 @@ func (d dailyStatements) importDay(ctx context.Context, rail, date string, retry
 		Rail: rail, Biller: d.billers[rail], Day: day, SkipReconciled: retry,
 		Ledger: func(fn func(*statementfile.Session) error) error { return fn(d.session) },
 	})
-	if errors.Is(err, rails.ErrNoBill) || errors.Is(err, statementfile.ErrReconciled) {
+	if errors.Is(err, statementfile.ErrReconciled) {
 		return nil
 	}
 	if err != nil {
