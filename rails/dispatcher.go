@@ -275,7 +275,9 @@ func (j job) submit(ctx context.Context, rail Rail, key string, w follow.Work, a
 		submit.Locks = locker.LocksOnOrder()
 	}
 	resumed := w.Event.Type != typeAuthorized && w.Event.Type != typeAccepted
-	if submit.Late = resumed || j.d.o.Now().Sub(w.Event.RecordedAt) > lateAfter; submit.Late {
+	// What was authorized before this process started may have been decided without its order source.
+	submit.Late = resumed || !w.Fresh || j.d.o.Now().Sub(w.Event.RecordedAt) > lateAfter
+	if submit.Late {
 		go j.sendSubmit(ctx, key, submit, w.GoOn, answer) // the ledger looks the order up, and the caller must not wait
 		return
 	}

@@ -10,7 +10,7 @@ import (
 )
 
 func TestLatePayoutIsEvaluatedAgain(t *testing.T) {
-	for _, cause := range []string{"closed wallet", "restart"} {
+	for _, cause := range []string{"closed wallet", "restart", "quick restart"} {
 		t.Run(cause, func(t *testing.T) {
 			w, limit := newWorld(t), cny(10_00)
 			w.Open("m", "ph_1", domain.Policy{SMSExemptMax: &limit, WalletRequired: true, OrderStatesDenied: []string{domain.OrderCancelled}})
@@ -23,21 +23,26 @@ func TestLatePayoutIsEvaluatedAgain(t *testing.T) {
 			}
 			o, ready := w.options(), make(chan struct{})
 			o.OrdersReady = ready
+			o.Now = func() time.Time { return day(-100_000) }
 			if cause == "restart" {
 				o.Now = func() time.Time { return day(100_000) }
-				w.dispatch(o)
-			} else {
-				o.Now = func() time.Time { return day(-100_000) }
+			}
+			if cause == "closed wallet" {
+				o.OrdersReady = nil
 				setWallet("close", false)
-				w.dispatch(o)
+			}
+			w.dispatch(o)
+			if cause == "closed wallet" {
 				w.Wait("m", stopped, "PayoutHeldBack")
 				w.Wait("m", paid, "PayoutHeldBack")
-				setWallet("reopen", true)
 			}
 			w.Ledger.LookAgain(func(_ context.Context, _, no string) (*domain.OrderFacts, error) {
 				return &domain.OrderFacts{ID: no, State: no[len("o-"):], Total: cny(50_00)}, nil
 			})
 			close(ready)
+			if cause == "closed wallet" {
+				setWallet("reopen", true)
+			}
 			w.Wait("m", stopped, "PayoutRejected")
 			w.Wait("m", paid, "PayoutPaid")
 			w.agree("m")

@@ -178,6 +178,7 @@ func soleMerchant(accounts []funds.Account, name string) []string {
 
 func (s *Source) statementMissing(context.Context) (all []Finding, _ error) {
 	missing, err := node.MissingStatements(s.Home, s.Node)
+	program, _ := s.Home.Program() // err has that failure
 	for _, b := range missing {
 		if !b.Overdue {
 			continue
@@ -186,6 +187,9 @@ func (s *Source) statementMissing(context.Context) (all []Finding, _ error) {
 			Rail: b.Rail, Subject: b.Date(),
 			Detail: fmt.Sprintf("the statement of %s for %s is missing: %s", b.Rail, b.Date(), b.Reason),
 			Try:    fmt.Sprintf("amends statement fetch --rail %s --day %s, or download it and run amends statement import; the next retry then clears this", b.Rail, b.Date()),
+		}
+		if b.Rail == program.Rail {
+			f.Try = fmt.Sprintf("download it and run amends statement import --rail %s; the program's next retry then clears this", b.Rail)
 		}
 		if s.Node != nil {
 			f.Merchants = s.Node.MerchantsOf(b.Rail)

@@ -18,6 +18,7 @@ import (
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/internal/app/connection"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/settings"
 	"github.com/amends-ledger/amends/ledger"
 )
@@ -27,6 +28,8 @@ import (
 // concurrently.
 type State struct {
 	ReplacedAt time.Time // see Identity; set while the node opens
+	// Program explains a missing provider that is not connected by a file; set while the node opens.
+	Program datadir.Program
 
 	store    eventstore.Store
 	settings *providers          // of this node; they never change
@@ -201,7 +204,7 @@ func (l *State) SandboxBarred(merchant string) error {
 		return Missing{Rail: name, What: settings.ConnectedLate(name), Fix: settings.RestartFix}
 	}
 	if name := l.known.rail(merchant); name != "" {
-		return missingRail(name, merchant)
+		return l.missingRail(name, merchant)
 	}
 	return nil
 }
@@ -231,7 +234,7 @@ func (l *State) inboxBarred() error {
 	case l.awaited.sms:
 		return Missing{What: settings.ConnectedLate(""), Fix: settings.RestartFix}
 	case l.known.sms != "":
-		return missingSMS(l.known.sms)
+		return l.missingSMS(l.known.sms)
 	}
 	return nil
 }
@@ -245,7 +248,12 @@ type Missing struct {
 
 func (m Missing) Error() string { return m.What + ": " + m.Fix }
 
-func missingRail(name, merchant string) Missing {
+const (
+	ofStoppedProgram = " is part of a program that is not running"
+	startProgram     = "start the program that embeds this ledger"
+)
+
+func (l *State) missingRail(name, merchant string) Missing {
 	m := Missing{
 		Rail: name,
 		What: "the ledger is live with rail " + name + ", but its settings are missing on this node, and the sandbox never pays in its place",
@@ -255,10 +263,16 @@ func missingRail(name, merchant string) Missing {
 		m.Merchants = []string{merchant}
 		m.What = "the ledger is live with rail " + name + ", but its settings are missing on this node, and neither the sandbox nor a default rail pays in its place"
 	}
+	if name == l.Program.Rail {
+		m.What, m.Fix = "rail "+name+ofStoppedProgram, startProgram
+	}
 	return m
 }
 
-func missingSMS(name string) Missing {
+func (l *State) missingSMS(name string) Missing {
+	if name == l.Program.SMS {
+		return Missing{What: "SMS provider " + name + ofStoppedProgram, Fix: startProgram}
+	}
 	return Missing{
 		What: "the ledger is live with SMS provider " + name + ", but sms.yaml is missing on this node, and codes never go to the demo inbox instead",
 		Fix:  "copy sms.yaml from a backup or another node, or connect a provider with amends sms add, and restart",
@@ -280,7 +294,7 @@ func (l *State) Missing() (all []Missing) {
 		}
 		switch i, listed := at[r.Rail]; {
 		case !listed:
-			at[r.Rail], all = len(all), append(all, missingRail(r.Rail, r.Merchant))
+			at[r.Rail], all = len(all), append(all, l.missingRail(r.Rail, r.Merchant))
 		case r.Merchant == Everybody:
 			all[i].Merchants = nil
 		case all[i].Merchants != nil:
@@ -288,7 +302,7 @@ func (l *State) Missing() (all []Missing) {
 		}
 	}
 	if l.known.sms != "" && l.settings.sms == "" {
-		all = append(all, missingSMS(l.known.sms))
+		all = append(all, l.missingSMS(l.known.sms))
 	}
 	return all
 }

@@ -51,6 +51,7 @@ func MissingProviders(ctx context.Context, h datadir.Home, store eventstore.Stor
 	if err != nil {
 		return nil, err
 	}
+	l.Program, _ = h.Program() // it only words a message
 	return l.Missing(), nil
 }
 

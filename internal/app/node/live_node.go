@@ -27,6 +27,9 @@ func (m *Node) openLive(ctx context.Context, p Place) (err error) {
 		searched = p.Cursor(datadir.LiveCursor)
 	}
 	m.Live, err = live.Read(ctx, m.Store, rails, sms, p.LegacyRails, searched)
+	if err == nil && p.Program != nil {
+		m.Live.Program, _ = p.Program() // it only words a message
+	}
 	if err == nil && p.Rail != nil {
 		err = m.Live.CheckNoSandboxMoney(ctx)
 	}
@@ -72,6 +75,11 @@ func (m *Node) Missing() []live.Missing {
 		all = append(all, live.Missing{What: "SMS provider " + s.name + " cannot be opened: " + s.why.Error(), Fix: fix})
 	}
 	return all
+}
+
+// LacksRail reports whether a merchant is live, and this node has no settings for any of its rails.
+func (m *Node) LacksRail(merchant string) bool {
+	return len(m.route(merchant).links) == 0 && m.Live.SandboxBarred(merchant) != nil
 }
 
 // Simulated reports whether the whole ledger is a sandbox, after catching up with other nodes and

@@ -57,6 +57,8 @@ type Place struct {
 	Attachments string
 	// LegacyRails is the file in which earlier releases listed the real rails.
 	LegacyRails string
+	// Program returns what an embedding program has supplied. It may be nil.
+	Program func() (datadir.Program, error)
 	// Views opens the read models; nil: nothing follows the log for readers.
 	Views     func() (*projections.DB, error)
 	ViewsStay bool                      // they are open for longer than the node
@@ -187,7 +189,7 @@ func Open(ctx context.Context, h datadir.Home, o Options) (*Node, error) {
 		Options:    o, Leveled: true,
 		Settings:    func(m *Node, s datadir.Secrets) (*settings.Snapshot, error) { return loadSettings(ctx, h, m, s, o) },
 		Bank:        h.OpenBook,
-		LegacyRails: h.LegacyRails(), Attachments: h.AttachmentsFile(),
+		LegacyRails: h.LegacyRails(), Program: h.Program, Attachments: h.AttachmentsFile(),
 		Views:  func() (*projections.DB, error) { return h.OpenViews(ctx, o.Views, projections.Options{Renew: true}) },
 		Runner: runner, ViewsCopy: h.Views(),
 		Cursor: h.Cursor, History: h.History(),

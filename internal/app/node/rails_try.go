@@ -18,6 +18,9 @@ const trialWarning = connection.Warning
 // reported as warnings.
 func TryRails(ctx context.Context, h datadir.Home, name string, unknown []UnknownMerchants) (all []types.RailTrial, err error) {
 	known, err := connection.Read(h.Connections())
+	if program, _ := h.Program(); program.Rail != "" && (name == "" || name == program.Rail) {
+		all = append(all, types.RailTrial{Rail: program.Rail, What: trialWarning, OK: true, Tell: "not tested: it is part of a program, which can check it with railtest"})
+	}
 	for _, c := range known {
 		if name != "" && c.Name != name {
 			continue
@@ -45,6 +48,9 @@ func (m *Node) TryRails(ctx context.Context, h datadir.Home, name string) ([]typ
 	all, err := TryRails(ctx, h, name, unknown)
 	passed := map[string]bool{}
 	for _, t := range all {
+		if t.What == trialWarning { // no test, so it proves nothing
+			continue
+		}
 		before, seen := passed[t.Rail]
 		passed[t.Rail] = t.OK && (before || !seen)
 	}

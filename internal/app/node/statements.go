@@ -23,8 +23,12 @@ func MissingStatements(h datadir.Home, m *Node) ([]connection.MissingBill, error
 	if err != nil {
 		return nil, err
 	}
+	program, err := h.Program()
+	if err != nil {
+		return nil, err
+	}
 	return slices.DeleteFunc(missing, func(b connection.MissingBill) bool {
-		if m != nil && m.Connected.Rail(b.Rail) != nil { // a program's own rail has no settings
+		if b.Rail == program.Rail { // a program's own rail has no settings
 			return false
 		}
 		return !slices.ContainsFunc(connected, func(c connection.Connection) bool { return c.Name == b.Rail })

@@ -26,6 +26,9 @@ func Own(m *node.Node, h datadir.Home, table *orders.File, wall clock.Clock, ver
 	o.Brief = true
 	if table != nil {
 		o.Orders, o.Shop = table, shopsOf(m)
+		if program, err := h.Program(); program.Orders || err != nil {
+			o.OrderSource = stoppedOrderSource
+		}
 		defer m.OrdersReady()
 	}
 	if m.HasRing(h) {

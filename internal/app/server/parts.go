@@ -164,6 +164,9 @@ func (o *Options) assemble(ctx context.Context, s *Service, p *parts) (http.Hand
 		result, err := m.FillFrom(ctx, h, plan, told)
 		return result, problem.Saying(err)
 	}
+	if err := h.NoteProgram(o.program()); err != nil {
+		return nil, err
+	}
 	server := api.New(parts)
 	m.OrdersReady()
 	if err := server.RepeatErasures(ctx); err != nil {

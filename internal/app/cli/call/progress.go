@@ -146,6 +146,11 @@ func (s *Session) Poll(ctx context.Context, look func() (rests bool, err error))
 	}
 }
 
+// lacksRail reports whether this process has the ledger open, but none of a merchant's live rails.
+func (s *Session) lacksRail(merchant string) bool {
+	return s.Node != nil && s.Node.LacksRail(merchant)
+}
+
 // Follow looks at a payout until it goes on by itself no more, and tells the position
 // of its last event. When ctx ends first, it tells what it saw last. heard, which may be
 // nil, hears of all its events at each look.
@@ -174,6 +179,9 @@ func (s *Session) Follow(ctx context.Context, no string, position int64, heard f
 				return false, err
 			}
 			p.obstacles = domain.Each(now.HeldBack)
+		}
+		if p.state == domain.Authorized && s.lacksRail(record.Merchant) {
+			return true, nil
 		}
 		return s.waits(p) == "" && (heard == nil || p.state != domain.Unknown && p.state != domain.Requested && (p.asked == "" || p.state != domain.Submitted)), nil
 	})

@@ -113,6 +113,9 @@ func (a *App) biller(name string) (rails.Biller, error) {
 	}
 	i := slices.IndexFunc(known, func(c connection.Connection) bool { return c.Name == name })
 	if i < 0 {
+		if program, _ := datadir.Home(folder).Program(); program.Rail == name {
+			return nil, problem.Usage("rail %s is part of a program, and only that can fetch its statements: download them yourself and run amends statement import", name)
+		}
 		return nil, problem.NotFound("live rail "+name+" not found", a.Hint("rails ls"))
 	}
 	rail, err := known[i].Open(nil)
