@@ -8266,6 +8266,11 @@ components:
           description: How many of those are available to all merchants. They keep the account stored until every merchant has erased it
           format: int64
           type: integer
+        unpaid:
+          description: Numbers of those payouts whose customer is still unpaid. After an erasure on request they can only be closed
+          items:
+            type: string
+          type: array
       required:
         - found
         - holds
@@ -8352,6 +8357,11 @@ components:
           description: How many of those are available to all merchants. They keep the account stored until every merchant has erased it
           format: int64
           type: integer
+        unpaid:
+          description: Numbers of those payouts whose customer is still unpaid. After an erasure on request they can only be closed
+          items:
+            type: string
+          type: array
       required:
         - position
         - pseudonyms
