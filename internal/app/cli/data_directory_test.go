@@ -83,6 +83,8 @@ func TestDataDirectoryContract(t *testing.T) {
 	unwritten = append(unwritten, "backup.yaml", "claims.yaml", "shops/*.yaml", "staged/rails/*.yaml", "staged/sms.yaml", "staged/backup.yaml", "cursors/tls-*.cursor", "going-live", "archive")
 	// These need the outage of a provider, or a connected shop.
 	unwritten = append(unwritten, "cursors/provider-*.cursor", "cursors/refetch.cursor")
+	// This needs an embedding program.
+	unwritten = append(unwritten, "program.json")
 	written := slices.Collect(maps.Values(l.files))
 	for _, p := range h.Parts() {
 		if !slices.Contains(unwritten, p.Name) && !slices.ContainsFunc(written, func(w datadir.Part) bool { return w.Name == p.Name }) {
