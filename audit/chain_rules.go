@@ -87,6 +87,16 @@ func (m *member) checkSubmission(s *step) {
 	}
 }
 
+// checkDeclined requires that cancelling or rejecting a payout of a chain does not hide its customer.
+func (m *member) checkDeclined(s *step) {
+	accountsForCustomer := func(other *member) bool {
+		return other.unpaid || other.waived || other.state == domain.Paid || other.followUps != nil || other.requestedAt == 0
+	}
+	if m.chain != nil && !slices.ContainsFunc(m.chain.members, accountsForCustomer) {
+		s.fail(I3, "payout %s is declined, and the customer of its chain is neither paid, unpaid nor closed", m.no)
+	}
+}
+
 // endCommand requires an open break for each second payment that the command recorded.
 func (c *chains) endCommand(s *step) {
 	for _, m := range c.justPaid {

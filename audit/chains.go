@@ -202,9 +202,13 @@ func (b *book) takeChain(c *Checker, s *step, body domain.Event) {
 		of(v.Payout).set(domain.Expired, true)
 	case domain.PayoutCancelled:
 		of(v.Payout).set(domain.Cancelled, v.Automatic || v.StillUnpaid)
+		of(v.Payout).checkDeclined(s)
 	case domain.PayoutRejected:
 		superseded := slices.ContainsFunc(domain.Each(v.Failures), excess{domain.RuleReplacementForbidden, anyLimit}.is)
 		of(v.Payout).set(domain.Rejected, v.StillUnpaid || v.Failures != nil && !superseded)
+		if v.Failures == nil {
+			of(v.Payout).checkDeclined(s)
+		}
 	case domain.PayoutReplaced:
 		m := b.member(c, s, v.Payout)
 		m.join(b.member(c, s, v.By))

@@ -62,7 +62,7 @@ type PayoutRejected struct {
 	// or delayed, or another payout of its chain was paid.
 	Failures *[]Failure  `json:"failures,omitempty"`
 	Order    *OrderFacts `json:"order,omitempty"` // as in SMSConfirmed
-	// StillUnpaid is set for a replacement that risked a second payment. Declining that risk does not
+	// StillUnpaid is set for a replacement, unless its chain was closed or is paid. Declining it does not
 	// decide that the customer gets nothing.
 	StillUnpaid bool `json:"still_unpaid,omitempty"`
 }

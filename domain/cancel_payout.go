@@ -11,7 +11,8 @@ type PayoutCancelled struct {
 	Payout string `json:"payout_no"`
 	Money  Money  `json:"money"`
 	Why    string `json:"why,omitempty"`
-	// Automatic is set if nobody decided on this payout: its requester's ID went to a successor.
+	// Automatic is set if nobody decided on this payout: its requester's ID went to a successor,
+	// or the service was closed while it stood in for another payout.
 	Automatic bool `json:"automatic,omitempty"`
 	// StillUnpaid is as in PayoutRejected.
 	StillUnpaid bool `json:"still_unpaid,omitempty"`

@@ -27,7 +27,7 @@ const lateEvidence = `
 	failed    returned    A:paid                 PAID      RETURNED      -   -
 	failed    expired     -                      FAILED    EXPIRED       B   -
 	failed    expired     A:paid                 PAID      EXPIRED       -   -
-	failed    cancelled   -                      FAILED    CANCELLED     -   -
+	failed    cancelled   -                      FAILED    CANCELLED     B   -
 	failed    sent        A:paid,B:paid          PAID      PAID          -   break
 	failed    sent        A:paid,B:failed        PAID      FAILED        -   -
 	failed    sent        A:paid,B:failed,B:paid PAID      PAID          -   break
@@ -50,6 +50,10 @@ const lateEvidence = `
 	doubted   rejected    -                      FAILED    REJECTED      B   -
 	doubted   cancelled   -                      FAILED    CANCELLED     B   -
 	doubted   rejected    A:paid                 PAID      REJECTED      -   -
+	failed    cancelled   A:paid                 PAID      CANCELLED     -   -
+	returned  cancelled   -                      RETURNED  CANCELLED     B   -
+	expired   cancelled   -                      EXPIRED   CANCELLED     B   -
+	closed    cancelled   -                      FAILED    CANCELLED     -   -
 	closed    rejected    -                      FAILED    REJECTED      -   -
 	sent      cancelled   -                      SUBMITTED CANCELLED     A   -
 	doubted   paid        -                      FAILED    PAID          -   -

@@ -111,14 +111,6 @@ func (m *Merchant) IsUnpaid(p *Payout, now time.Time) bool {
 	return p.IsUnpaid(now) && !m.Orders[p.Order].surelyReplaced(p.No)
 }
 
-// declineLeavesUnpaid is StillUnpaid for an open payout that a person rejects or cancels. Whoever
-// declines a guessed replacement may not know of the payout that it took off the list.
-func (m *Merchant) declineLeavesUnpaid(p *Payout) bool {
-	o := m.Orders[p.Order]
-	standsIn := o != nil && slices.ContainsFunc(o.Guesses, func(g Guess) bool { return g.Sure && g.Later == p.No })
-	return standsIn || p.risksOnlyProvider()
-}
-
 // joins reports whether the guess makes another payout, or its chain, a possible payment of what own is for.
 func (g Guess) joins(own *Chain, other *OrderPayout) bool {
 	is := func(no string) bool { return no == other.Payout || other.Chain.has(no) }

@@ -1,0 +1,31 @@
+package domain
+
+import "slices"
+
+// Cancelling or rejecting a replacement, for example to correct a typo, does not end the debt that
+// it was to pay. Only closing does, because that records a reason.
+
+// standsIn reports whether another payout may be off the list of unpaid customers because of an open one.
+func (m *Merchant) standsIn(p *Payout) bool {
+	o := m.Orders[p.Order]
+	return p.Chain != nil || o != nil && slices.ContainsFunc(o.Guesses, func(g Guess) bool { return g.Sure && g.Later == p.No })
+}
+
+// declineLeavesUnpaid is StillUnpaid for an open payout that a person rejects or cancels.
+func (m *Merchant) declineLeavesUnpaid(p *Payout) bool {
+	if !m.standsIn(p) {
+		return false
+	}
+	triedSince := false // a later payout has left the customer unpaid, which overrules a closing
+	for _, no := range slices.Backward(p.chain().Payouts) {
+		other := m.Payouts[no]
+		if other == p {
+			continue
+		}
+		if other.Reached() || m.resentBy(other) != "" || other.Waived && !triedSince {
+			return false
+		}
+		triedSince = triedSince || other.State != Cancelled && other.State != Rejected
+	}
+	return true
+}
