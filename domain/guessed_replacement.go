@@ -17,7 +17,8 @@ const maxOrderGuesses = 1000
 type Guess struct {
 	Earlier, Later string
 	// Unpaid is set if the earlier one's customer counted as unpaid. Otherwise it was only on its way,
-	// or the guess is about an undeclared request: then it only concerns the earlier one's replacements.
+	// or the guess is about an undeclared request: then it only concerns the earlier one's replacements,
+	// and proof of its payment after it had ended.
 	Unpaid bool `json:",omitempty"`
 	// Sure is set while the later one takes the earlier one off the list: see SureReplaced.
 	Sure bool `json:",omitempty"`
@@ -144,14 +145,18 @@ func (m *Merchant) hasGuessedRival(p *Payout) bool {
 
 // guessedRisks are the failures of a replacement, or of a payout that has waited since an earlier release.
 func (r *request) guessedRisks() (risks []Failure) {
-	if r.order == nil || r.order.Guesses == nil {
+	if r.order == nil {
 		return nil
 	}
-	own := r.chain
-	if r.payout != nil {
-		own = r.payout.chain()
+	var rivals []string
+	if r.order.Guesses != nil {
+		own := r.chain
+		if r.payout != nil {
+			own = r.payout.chain()
+		}
+		rivals = r.order.guessedRivals(own)
 	}
-	for _, no := range r.order.guessedRivals(own) {
+	for _, no := range r.appendRivalsOfParts(rivals) {
 		risks = append(risks, Failure{Rule: RuleReplacementAtRisk, Name: "unrecorded", Earlier: no})
 	}
 	return risks
@@ -197,7 +202,7 @@ func (m *Merchant) guessedPartners(p *Payout, outcome PayoutState) (partners []s
 		// The approver of a replacement has seen the other payouts, but not one that proves paid later.
 		unseen := func(g Guess) bool {
 			guessed := g.Earlier == p.No && g.Later == other.Payout || g.Earlier == other.Payout && g.Later == p.No
-			return g.Unpaid && (guessed || !p.IsOpen() && g.joins(own, other))
+			return g.Unpaid && guessed || !p.IsOpen() && g.joins(own, other)
 		}
 		if m.breakBetween(p.No, other.Payout) != "" || outcome == Paid && slices.ContainsFunc(o.Guesses, unseen) {
 			partners = append(partners, other.Payout)

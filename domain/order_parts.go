@@ -54,6 +54,7 @@ func (m *Merchant) purchase(no string, facts *OrderFacts) *Order {
 		all.Payouts = append(all.Payouts, o.Payouts...)
 		all.Unpaid = append(all.Unpaid, o.Unpaid...)
 		all.Guesses = append(all.Guesses, o.Guesses...)
+		all.Withdrawn = append(all.Withdrawn, o.Withdrawn...)
 	}
 	return all
 }

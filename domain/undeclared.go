@@ -33,6 +33,28 @@ func (m *Merchant) guessUndeclared(o *Order, e *PayoutRequested, at time.Time) {
 	o.Guesses = o.Guesses[max(0, len(o.Guesses)-maxOrderGuesses):]
 }
 
+// appendRivalsOfParts appends the payouts that a replacement's purchase has under its other numbers.
+// Guesses are kept by number, and the numbers may have been linked only later, so any of those payouts
+// may have been meant to pay the replaced one. A later step adds only the numbers that are new to it.
+func (r *request) appendRivalsOfParts(rivals []string) []string {
+	if r.chain == nil || r.payout != nil && r.chain.Payouts[0] == r.payout.No {
+		return rivals
+	}
+	for _, no := range r.terms.Order.parts() {
+		part := r.m.Orders[no]
+		decided := r.payout != nil && slices.Contains(r.payout.Basis.Order.parts(), no)
+		if part == nil || decided {
+			continue
+		}
+		for _, other := range part.Payouts {
+			if !other.Returned && !slices.Contains(rivals, other.Payout) {
+				rivals = append(rivals, other.Payout)
+			}
+		}
+	}
+	return rivals
+}
+
 // noteWithdrawn folds an event about a payout into Order.Withdrawn, after the payout's state.
 func (o *Order) noteWithdrawn(p *Payout, e Event) {
 	switch e.(type) {

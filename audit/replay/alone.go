@@ -142,6 +142,7 @@ func keepChecked(alone, few *domain.Merchant, terms *domain.PayoutTerms, meta do
 		for i, p := range order.Payouts {
 			unlinked := terms.Replaces != "" && p.Lost && p.Chain == nil // it may have been the replacement
 			order.Payouts[i] = domain.OrderPayout{Payout: rename(p.Payout), Reason: p.Reason, Chain: otherReasons(p), Lost: unlinked}
+			order.Payouts[i].Returned = p.Returned && terms.Replaces != "" && no != orderOf(terms) // it is no rival
 		}
 		alone.Orders[no] = &order
 	}
