@@ -103,6 +103,7 @@ type RetryTransfer struct {
 	// AfterRefusals asks the ledger to look the order up. Other retries do not depend on it.
 	AfterRefusals bool        `json:"-"`
 	Order         *OrderFacts `json:"-"` // as it is now
+	OrderMissing  bool        `json:"-"` // its source no longer has it
 }
 
 // TransferRetried is stored durably before an order is sent again after a refusal, or by another node.
@@ -172,7 +173,7 @@ func (c RetryTransfer) decide(m *Merchant, meta Meta) ([]Event, error) {
 	case m.HeldBackBy() != nil:
 		return nil, nil
 	default:
-		if rule, why := m.forbidsRetry(p, meta, c.Order); rule != "" {
+		if rule, why := m.forbidsRetry(p, meta, c.Order, c.OrderMissing); rule != "" {
 			return RecordFailed{Code: string(rule), Why: why, Cause: CauseStopped}.fail(m, p, meta.EffectiveAt), nil
 		}
 		retried.Settings = c.Settings
@@ -181,13 +182,13 @@ func (c RetryTransfer) decide(m *Merchant, meta Meta) ([]Event, error) {
 }
 
 // forbidsRetry returns the rule that a refused payout no longer passes, or "".
-func (m *Merchant) forbidsRetry(p *Payout, meta Meta, order *OrderFacts) (_ Rule, why string) {
-	for _, f := range m.reevaluate(atLateSubmission, p, meta, order, nil).failures {
+func (m *Merchant) forbidsRetry(p *Payout, meta Meta, order *OrderFacts, missing bool) (_ Rule, why string) {
+	for _, f := range m.reevaluate(atLateSubmission, p, meta, order, nil).withMissingOrder(p, missing).failures {
 		if f.Rule != RuleReplacementForbidden { // a replacement that only waits does not stop it: see superseded
 			return f.Rule, "not sent again, because it no longer passes the rules"
 		}
 	}
-	if lost := m.lostReplacement(m.Orders[p.Order], p, p.Chain); lost != "" {
+	if lost := m.lostReplacement(m.purchase(p.Order, order), p, p.Chain); lost != "" {
 		return RuleReplacementAtRisk, "not sent again, because " + lost + ", which a restore lost, may have replaced it"
 	}
 	return "", ""

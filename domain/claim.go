@@ -69,6 +69,8 @@ type ClaimPayout struct {
 	Account *PayeeAccount `json:"payee_account,omitempty"`
 	// Order is the order's current state. The ledger looks it up; it is not part of the request.
 	Order *OrderFacts `json:"-"`
+
+	OrderMissing bool `json:"-"` // the order's source no longer has it
 }
 
 // PayoutClaimed records the account and rail that the customer chose. ClaimAccepted or
@@ -207,7 +209,7 @@ func (c ClaimPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 	case p.Claim.ShownTo != "" && m.Adopted.Policy.PayeeNotOnOrder == PayeeForbid:
 		return refuse(c, c.Payout, Failure{Rule: RulePayeeNotOnOrder, Name: string(PayeeAdded)}), nil
 	}
-	v := m.reevaluate(atClaim, p, meta, c.Order, c.Account)
+	v := m.reevaluate(atClaim, p, meta, c.Order, c.Account).withMissingOrder(p, c.OrderMissing)
 	claimed := PayoutClaimed{Payout: p.No, Rail: c.Rail, Reference: TransferReference(p.No, c.Transfer), Review: v.review, Order: v.order}
 	if c.Account != nil {
 		account := *c.Account

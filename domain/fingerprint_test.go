@@ -27,6 +27,7 @@ var unfingerprinted = []string{
 	"ErasePersonalData.Others", "ErasePersonalData.Payouts", // looked up
 	".Session", ".Administrator", "ApprovePayout.Order.", "SubmitPayout.Order.", "SubmitPayout.Late", // what the edge and the ledger look up
 	"RetryTransfer.Order.", "RetryTransfer.AfterRefusals", "ReverseReturn.Provider", // looked up as well
+	".OrderMissing",                     // likewise
 	"RequestPayout.PayoutTerms.InDoubt", // the ledger sets it
 	"RequestPayout.Recorded",            // only a replay sets it
 	"DecideReconciliation.Rows",         // the API adds them

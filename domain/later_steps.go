@@ -76,6 +76,14 @@ func (m *Merchant) reevaluate(at step, p *Payout, meta Meta, current *OrderFacts
 	return verdict{failures: r.failures, refused: r.refused, order: news}
 }
 
+// withMissingOrder adds the failure of a payout whose order its source has dropped, if missing is set.
+func (v verdict) withMissingOrder(p *Payout, missing bool) verdict {
+	if missing {
+		v.failures, v.refused = mergeFailures([]Failure{{Rule: RuleOrderMissing, Name: p.Order}}, v.failures), true
+	}
+	return v
+}
+
 func (r *request) restoreTerms(order *OrderFacts) {
 	p, was := r.payout, &r.payout.Basis.Order
 	if order == nil && p.Basis.HasOrder {

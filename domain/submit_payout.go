@@ -17,8 +17,9 @@ type SubmitPayout struct {
 
 	// Late says that the payout has waited since its last decision. The ledger then looks up Order,
 	// and the payout is evaluated again under the latest policy.
-	Late  bool        `json:"-"`
-	Order *OrderFacts `json:"-"` // as it is now
+	Late         bool        `json:"-"`
+	Order        *OrderFacts `json:"-"` // as it is now
+	OrderMissing bool        `json:"-"` // its source no longer has it
 }
 
 // PayoutSubmitted is stored durably before the rail is called. Reference is the payout
@@ -99,7 +100,7 @@ func (c SubmitPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 	}
 	var v verdict
 	if c.Late || p.HeldBack || p.Chain != nil || m.hasGuessedRival(p) {
-		v = m.reevaluate(atLateSubmission, p, meta, c.Order, nil)
+		v = m.reevaluate(atLateSubmission, p, meta, c.Order, nil).withMissingOrder(p, c.OrderMissing)
 	}
 	if v.failures != nil {
 		return []Event{PayoutRejected{Payout: p.No, Money: p.Money, Why: string(v.failures[0].Rule), Failures: Several(v.failures), Order: v.order}}, nil

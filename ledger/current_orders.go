@@ -2,6 +2,7 @@ package ledger
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 
@@ -12,6 +13,10 @@ import (
 
 // Orders is a trusted source of order facts: nil for an order that it does not have.
 type Orders func(ctx context.Context, merchant, orderNo string) (*domain.OrderFacts, error)
+
+// ErrOrderMissing is wrapped by an Orders whose source has dropped an order, so that the facts of the
+// request must not stand. A code or an approval gets the error. Other steps are decided as ORDER_MISSING.
+var ErrOrderMissing = errors.New("order was deleted at its source")
 
 // LookAgain has a payout's order looked up at its code, approval and claim, and before a late
 // submission or a retry: it may have changed since the request. Call it before the first command, if at all.
@@ -33,6 +38,14 @@ func (l *Ledger) addCurrentOrders(ctx context.Context, r *Request) (err error) {
 		}
 		return facts[0], err
 	}
+	// No member of staff sees the error of these steps, so the payout would wait for ever.
+	unattended := func(payout string, state domain.PayoutState) (_ *domain.OrderFacts, missing bool, _ error) {
+		facts, err := one(payout, state)
+		if errors.Is(err, ErrOrderMissing) {
+			return nil, true, nil
+		}
+		return facts, false, err
+	}
 	switch c := r.Command.(type) {
 	case domain.ConfirmSMS:
 		var facts []*domain.OrderFacts
@@ -43,16 +56,16 @@ func (l *Ledger) addCurrentOrders(ctx context.Context, r *Request) (err error) {
 		c.Order, err = one(c.Payout, domain.AwaitingApproval)
 		r.Command = c
 	case domain.ClaimPayout:
-		c.Order, err = one(c.Payout, domain.Authorized)
+		c.Order, c.OrderMissing, err = unattended(c.Payout, domain.Authorized)
 		r.Command = c
 	case domain.SubmitPayout:
 		if c.Late {
-			c.Order, err = one(c.Payout, domain.Authorized)
+			c.Order, c.OrderMissing, err = unattended(c.Payout, domain.Authorized)
 			r.Command = c
 		}
 	case domain.RetryTransfer:
 		if c.AfterRefusals {
-			c.Order, err = one(c.Payout, domain.Submitted)
+			c.Order, c.OrderMissing, err = unattended(c.Payout, domain.Submitted)
 			r.Command = c
 		}
 	}

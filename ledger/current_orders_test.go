@@ -54,3 +54,17 @@ func TestDryRunEqualsTheDecision(t *testing.T) {
 		}
 	}
 }
+
+func TestDeletedOrderEndsALateSubmission(t *testing.T) {
+	h := newHarness(t)
+	h.merchant("m", 100_00, 20_00)
+	h.LookAgain(func(context.Context, string, string) (*domain.OrderFacts, error) {
+		return nil, fmt.Errorf("look up: %w", ErrOrderMissing)
+	})
+	terms := domain.PayoutTerms{Money: cny(5_00), Reason: "shipping", Entry: "cli", Order: &domain.OrderFacts{ID: "o", Total: cny(100_00)}}
+	no := h.do(Request{Merchant: "m", Key: "ask", Actor: owner, Command: domain.RequestPayout{PayoutTerms: terms}}).Payout()
+	done := h.do(Request{Merchant: "m", Key: "send", Actor: platform, Command: domain.SubmitPayout{Payout: no, Rail: "sandbox", Late: true}})
+	if e, ok := done.Events[0].(domain.PayoutRejected); !ok || e.Why != "ORDER_MISSING" {
+		t.Errorf("events: %+v", done.Events)
+	}
+}
