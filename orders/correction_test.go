@@ -97,3 +97,37 @@ func TestIncompleteNumbersJoinTheStoredOnes(t *testing.T) {
 		}
 	})
 }
+
+func TestCorrectionOutlastsTheCopyInARequest(t *testing.T) {
+	onBothEngines(t, func(n numbered) {
+		then := time.Date(2026, 3, 1, 0, 0, 0, 0, time.UTC)
+		now := then.Add(time.Hour)
+		for i, staff := range []string{"", "owner/boss"} {
+			p := Patch{Facts: facts(fmt.Sprint("O", i), 50_00)}
+			p.Facts.State, p.Facts.Payee, p.Facts.ChangedAt = "shipped", "old", then
+			stated := p.Facts
+			n.must(n.MergeFrom(n.Context(), "a", Origin{Now: now}, p))
+			p.Facts.State, p.Facts.Payee, p.Correction = "cancelled", "new", true
+			n.must(n.MergeFrom(n.Context(), "a", Origin{Staff: staff, Upload: "u", Now: now}, p))
+			for _, c := range []struct {
+				state, payee string
+				changed      time.Time
+				want         string
+			}{
+				{"shipped", "old", then, "cancelled new"},
+				{"shipped", "old", time.Time{}, "cancelled new"},
+				{"completed", "old", now, "cancelled new"},
+				{"", "", now, "cancelled new"},
+				{"shipped", "third", then.Add(-time.Hour), "cancelled new"},
+				{"shipped", "third", now, "cancelled third"},
+				{"shipped", "old", now, "cancelled new"}, // nothing was stored
+			} {
+				stated.State, stated.Payee, stated.ChangedAt = c.state, c.payee, c.changed
+				got, err := n.WithCorrections(n.Context(), "a", &stated, now, nil)
+				if err != nil || got.State+" "+got.Payee != c.want {
+					n.Errorf("corrected by %q, %+v: got %+v, %v", staff, c, got, err)
+				}
+			}
+		}
+	})
+}

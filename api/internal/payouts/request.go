@@ -14,7 +14,6 @@ import (
 	"github.com/amends-ledger/amends/internal/format/accountcheck"
 	"github.com/amends-ledger/amends/internal/format/person"
 	"github.com/amends-ledger/amends/internal/workflow/privacy"
-	"github.com/amends-ledger/amends/orders"
 	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/vault"
 )
@@ -87,6 +86,7 @@ func (s *Handlers) lookUpParties(ctx context.Context, c *route.Call, q *types.Pa
 	if terms.Order, terms.Customer, err = s.orderFacts(ctx, c, q, issue); err != nil {
 		return err
 	}
+	named := q.Customer != "" || terms.Customer != nil
 	if err := s.numberPayout(ctx, c.Merchant, terms); err != nil {
 		return err
 	}
@@ -112,7 +112,7 @@ func (s *Handlers) lookUpParties(ctx context.Context, c *route.Call, q *types.Pa
 	}
 	switch {
 	case q.Payee == "" && c.Automated(): // its spelling of the customer must not choose the account
-	case q.Payee == "" && *c.Said != "" && (terms.Order == nil || terms.Order.Payee == ""):
+	case q.Payee == "" && named && *c.Said != "" && (terms.Order == nil || terms.Order.Payee == ""):
 		terms.Payee, err = s.payeeAsTyped(ctx, c, *c.Said, terms)
 	case s.defectOf(q.Payee) != nil:
 		err = route.BadRequest("body.payee", s.defectOf(q.Payee).Error())
@@ -230,31 +230,11 @@ func (s *Handlers) orderFacts(ctx context.Context, c *route.Call, q *types.Payou
 	if err != nil {
 		return nil, nil, err
 	}
+	if customer != nil && stated.Customer != "" && stated.Customer != customer.Pseudonym {
+		customer = nil // the stored order's goes before
+	}
 	stated.Parts = parts
 	return stated, customer, nil
-}
-
-// platformOrders is an Orders that keeps the platform's facts beneath those from staff.
-type platformOrders interface {
-	PlatformOrder(ctx context.Context, merchant, orderNo string) (*domain.OrderFacts, error)
-}
-
-// latestFacts weighs facts that the platform states in a request against those that it stored.
-func (s *Handlers) latestFacts(ctx context.Context, c *route.Call, stated, known *domain.OrderFacts) (_ *domain.OrderFacts, err error) {
-	if known.Supplied != (domain.OrderSupply{}) {
-		known = nil
-		if store, ok := s.Orders.(platformOrders); ok {
-			known, err = store.PlatformOrder(ctx, c.Merchant, stated.ID)
-		}
-	}
-	if known == nil || !stated.SameOrder(known) {
-		return stated, err
-	}
-	var policy *domain.Policy
-	if stated.State != known.State {
-		policy, err = s.OrderPolicy(ctx, c)
-	}
-	return orders.Latest(stated, known, s.Clock.Now(), policy), err
 }
 
 // statedParties adds the customer and the payee to the order of a request. It returns that
