@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 	"time"
+	"unicode"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/pgsql"
@@ -166,8 +167,7 @@ func (d dialect) lookups(q Query) (all []lookup) {
 	}
 	if number := []rune(q.AnyCase); len(number) > 0 {
 		anyCase = true
-		end := string(number[max(len(number)-indexedEnding, 0):])
-		for _, spelling := range slices.Compact([]string{strings.ToUpper(end), end, strings.ToLower(end)}) {
+		for _, spelling := range inEveryCase(number[max(len(number)-indexedEnding, 0):]) {
 			add(byEnding, spelling)
 		}
 	}
@@ -177,6 +177,21 @@ func (d dialect) lookups(q Query) (all []lookup) {
 	if all == nil && q.Merchant != "" {
 		add("merchant", q.Merchant)
 		add("merchant", "")
+	}
+	return all
+}
+
+// inEveryCase returns a few characters in each combination of upper and lower case.
+func inEveryCase(text []rune) []string {
+	all := []string{""}
+	for _, c := range text {
+		var longer []string
+		for _, start := range all {
+			for _, next := range slices.Compact([]rune{unicode.ToUpper(c), c, unicode.ToLower(c)}) {
+				longer = append(longer, start+string(next))
+			}
+		}
+		all = longer
 	}
 	return all
 }

@@ -126,6 +126,9 @@ func (s *Handlers) stored(ctx context.Context, merchant, number string) (*domain
 	case len(all) > 1 && !exact:
 		return nil, ambiguous(mainNumbers(all))
 	}
+	if err := s.linkSpellings(ctx, merchant, &all[0]); err != nil {
+		return nil, err
+	}
 	return s.finder().Facts(ctx, merchant, &all[0])
 }
 

@@ -15,28 +15,39 @@ import (
 
 // put checks and stores the facts of one order. fetchedAt is zero unless they are from its source.
 func (s *Handlers) put(ctx context.Context, c *route.Call, orderNo string, facts *types.OrderFacts, fetchedAt time.Time) (*orderStored, error) {
+	_, stored, err := s.putOrder(ctx, c, orderNo, facts, fetchedAt)
+	return stored, err
+}
+
+// putOrder is put that also returns the order's number: a fetched one keeps its stored spelling.
+func (s *Handlers) putOrder(ctx context.Context, c *route.Call, orderNo string, facts *types.OrderFacts, fetchedAt time.Time) (storedAs string, _ *orderStored, _ error) {
 	currency, err := s.currency(ctx, c)
 	if err != nil {
-		return nil, err
+		return "", nil, err
 	}
 	if given := facts.Total.Currency; currency != "" && !strings.EqualFold(given, string(currency)) {
-		return nil, route.BadRequest("body.total.currency", "must be the merchant's currency, "+string(currency)+"; send the order's amounts in the shop's own currency")
+		return "", nil, route.BadRequest("body.total.currency", "must be the merchant's currency, "+string(currency)+"; send the order's amounts in the shop's own currency")
 	}
 	defer s.Privacy.HoldErasures()()
 	patches, _, err := s.orderPatches(ctx, c, []types.OrderPut{{OrderNo: orderNo, OrderFacts: *facts}})
 	if errors.Is(err, vault.ErrInvalid) {
-		return nil, route.BadRequest("body.order.customer_account", "not a valid customer identifier")
+		return "", nil, route.BadRequest("body.order.customer_account", "not a valid customer identifier")
 	}
 	if err != nil {
-		return nil, err
+		return "", nil, err
 	}
 	patches[0].Facts.FetchedAt = fetchedAt
+	if !fetchedAt.IsZero() {
+		if err := s.useStoredSpelling(ctx, c.Merchant, &patches[0].Facts); err != nil {
+			return "", nil, err
+		}
+	}
 	done, err := s.store(ctx, c, patches)
 	if err != nil {
-		return nil, err
+		return "", nil, err
 	}
 	s.warnOfRefunds(ctx, c, patches)
-	return resultOf(&done), nil
+	return patches[0].Facts.ID, resultOf(&done), nil
 }
 
 // orderStored is the response to put-order.

@@ -12,6 +12,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow/purchase"
 	"github.com/amends-ledger/amends/internal/workflow/shop"
+	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/orders"
 )
 
@@ -86,7 +87,7 @@ func (s *Handlers) Recheck(ctx context.Context, merchant, orderNo string) (*doma
 	}
 	facts, err := s.lookUpExact(ctx, merchant, orderNo)
 	if err == nil && facts == nil {
-		err = missingAtSource(orderNo, "cancel the payout")
+		err = fmt.Errorf("%w: %w", ledger.ErrOrderMissing, missingAtSource(orderNo, "cancel the payout"))
 	}
 	return purchase.Under(orderNo, facts), err
 }
@@ -115,13 +116,13 @@ func (s *Handlers) fetch(ctx context.Context, from source, merchant, orderNo str
 	case facts == nil:
 		return nil, s.forgetFetch(ctx, merchant, orderNo)
 	}
-	_, err = s.put(ctx, &route.Call{Merchant: merchant, Actor: sourceActor}, facts.OrderNo, &facts.OrderFacts, asked)
+	storedAs, _, err := s.putOrder(ctx, &route.Call{Merchant: merchant, Actor: sourceActor}, facts.OrderNo, &facts.OrderFacts, asked)
 	if p, ok := errors.AsType[*route.Problem](err); ok && len(p.Errors) > 0 {
 		return nil, invalidAtSource(mistakeIn(p))
 	} else if err != nil {
 		return nil, err
 	}
-	return s.Orders.Order(ctx, merchant, facts.OrderNo)
+	return s.Orders.Order(ctx, merchant, storedAs)
 }
 
 // fallBack returns the stored order if the failure is temporary and the order was fetched recently.

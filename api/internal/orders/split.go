@@ -2,7 +2,9 @@ package orders
 
 import (
 	"context"
+	"errors"
 
+	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/workflow/privacy"
 	"github.com/amends-ledger/amends/orders"
@@ -17,7 +19,7 @@ const (
 
 // learnOfSplit fetches the customer's larger orders with payouts again, before a first payout on an
 // order that no other lists. It may have been split off one of them, and a source that answers with
-// the part alone says so only in the main order.
+// the part alone says so only in the main order. If one cannot be read, the part's limit is unknown.
 func (s *Handlers) learnOfSplit(ctx context.Context, from source, merchant string, part *domain.OrderFacts) error {
 	store, ok := s.Orders.(privacy.OrderSearcher)
 	if !ok || part.Customer == "" {
@@ -40,10 +42,16 @@ func (s *Handlers) learnOfSplit(ctx context.Context, from source, merchant strin
 		if err != nil {
 			return err
 		}
-		if paid {
-			fetches++
-			// Another order's failure must not block this one. Refetch warns of what is missed here.
-			_, _ = s.fetchOnce(ctx, from, merchant, whole.ID)
+		if !paid {
+			continue
+		}
+		fetches++
+		_, err = s.fetchOnce(ctx, from, merchant, whole.ID)
+		if p, ok := errors.AsType[*route.Problem](err); ok && p.Code == "ORDER_SOURCE_INVALID" {
+			return invalidAtSource("the response for order " + whole.ID + ", of which this one may be a part, is invalid")
+		}
+		if err != nil {
+			return err
 		}
 	}
 	return nil

@@ -156,3 +156,50 @@ func TestLossWithoutARefundedAmountIsNoticed(t *testing.T) {
 		})
 	}
 }
+
+func TestPartWaitsForItsUnreadableMainOrder(t *testing.T) {
+	s := startNumbered(t)
+	s.set("J0", "paid")
+	s.request(asking("J0", "60.00"))
+	s.responses.Store("J1", strings.Replace(orderJSON("J1", "paid"), "80.00", "40.00", 1))
+	s.responses.Store("J0", "{")
+	s.refuses("ORDER_SOURCE_INVALID", "order J0")(s.m1.RequestPayout(t.Context(), asking("J1", "30.00"), asOwner))
+	s.responses.Store("J0", http.StatusBadGateway)
+	s.refuses("ORDER_SOURCE_UNAVAILABLE", "502")(s.m1.RequestPayout(t.Context(), asking("J1", "30.00"), asOwner))
+}
+
+func TestEchoedSpellingsAreOneOrder(t *testing.T) {
+	s := startNumbered(t)
+	s.set("Wc2", "paid")
+	s.request(asking("Wc2", "60.00"))
+	for _, typed := range []string{"wC2", "#WC2"} {
+		s.set(typed, "paid")
+		s.refuses("ORDER_AMOUNT_EXCEEDED", "order Wc2")(s.m1.RequestPayout(t.Context(), asking(typed, "20.01"), asOwner))
+	}
+	s.must(s.m1.PutOrder(t.Context(), "wc2", types.OrderFacts{Customer: "buyer", Total: yuan("80.00")}))
+	s.set("wc2", "paid")
+	s.refuses("ORDER_AMOUNT_EXCEEDED", "")(s.m1.RequestPayout(t.Context(), asking("wc2", "20.01"), asOwner))
+	s.responses.Store("WC2", strings.Replace(orderJSON("WC2", "paid"), "buyer", "another", 1))
+	s.request(asking("WC2", "20.01"))
+}
+
+func TestStatedOrderKeepsACorrectedCustomer(t *testing.T) {
+	s, ctx := startNumbered(t), t.Context()
+	stale := types.OrderFacts{Customer: "alipay:13900139001", Total: yuan("80.00")}
+	s.must(s.m2.PutOrder(ctx, "K", stale))
+	corrected := types.OrderPut{OrderNo: "K", OrderFacts: stale, Merge: &types.OrderMerge{Correction: true}}
+	corrected.Customer = "alipay:13900139002"
+	valueOf(s.m2.PutOrders(ctx, []types.OrderPut{corrected}))
+	pays := func(q types.PayoutRequest) string {
+		no := valueOf(s.m2.RequestPayout(ctx, q, asOwner)).Value.PayoutNo
+		p := valueOf(s.m2.Payout(ctx, no))
+		valueOf(s.m2.Cancel(ctx, no, "", asOwner))
+		return p.Customer + " " + p.Payee + " " + p.PayeeID
+	}
+	q := asking("K", "5.00")
+	want := pays(q)
+	q.Order = &stale
+	if got := pays(q); got != want {
+		t.Errorf("the request pays %q, want %q", got, want)
+	}
+}
