@@ -167,7 +167,10 @@ func (w *world) checkCustomer(attempts []*request, shown inbox) {
 		w.broke(customersPaid, held[0], "a closed payout is paid, and nobody is told", "the bank paid the %s", held[0])
 	case len(held) == 0 && len(accepted) > 0 && !listed:
 		last := accepted[len(accepted)-1]
-		decided := last.declined || last.Status == "CANCELLED" || some(func(r *request) bool { return r.closed })
+		// Declining a replacement is no decision against paying, if the ledger knows it for one.
+		recorded := len(accepted) > 1 && !restored && !guessed && !undeclared
+		declined := last.declined || last.Status == "CANCELLED"
+		decided := declined && !recorded || some(func(r *request) bool { return r.closed })
 		elsewhere := some(func(r *request) bool { return atBank(r) || r.Status == "PAID" }) // for under a day, or in the sandbox
 		if !decided && !elsewhere {
 			w.broke(customersPaid, last, "an unpaid customer is on no list", "the %s is %s", last, last.Status)

@@ -31,6 +31,7 @@ type request struct {
 	followsUp  string   // the disputed payout's number that it sends
 	onTopOf    []string // the payout numbers that it sends as additional_to
 	undeclared bool     // it repays the original without saying so
+	stated     object   // the copy of its order that it sends
 	early      bool     // made on the earlier release
 
 	submittedTo *bank // the bank that had it when that bank's rail was closed
@@ -191,6 +192,9 @@ func (r *request) body() object {
 	}
 	if r.onTopOf != nil {
 		body["additional_to"] = r.onTopOf
+	}
+	if r.stated != nil {
+		body["order"] = r.stated
 	}
 	if r.by.automated {
 		body["customer_account"] = r.order.customer()

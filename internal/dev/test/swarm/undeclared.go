@@ -52,3 +52,15 @@ func (w *world) replaceWithPostage() {
 		w.broke(customersPaid, r, "a replacement enters an allowance without an approval", "the %s is %s", r, r.Status)
 	}
 }
+
+// cancelReplacement leaves it to checkCustomer that the customer is listed again.
+func (w *world) cancelReplacement() {
+	old := w.startStory(closedAccount)
+	w.payUntil(old, isFailed)
+	r := w.intend(old.by, old.order, old.amount+10_00)
+	r.original, r.replaces, r.reason, r.typed = old, old.No, old.reason, w.newAccount()
+	w.post(r, byBackend)
+	w.observe()
+	w.need(waits(r))
+	r.ended = w.act(r.by, byBackend, r, "cancel", "")
+}
