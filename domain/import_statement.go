@@ -70,7 +70,7 @@ type StatementImported struct {
 	// Marks identify, by payout, the transaction IDs first seen in this statement; a different
 	// ID means a different payment. Each is the first 9 bytes of the ID's SHA-256, base64url.
 	Marks map[string]string `json:"marks,omitempty"`
-	// Entries are the payments first seen in an account statement, and the credits that match a
+	// Entries are the payments that an account statement shows, and the credits that match a
 	// recovery.
 	Entries []MatchedEntry `json:"entries,omitempty"`
 	// Repeats are the lines that show a known break or return. These remain while any statement shows them.
@@ -281,21 +281,18 @@ func (e StatementImported) apply(m *Merchant, _ Meta) {
 	e.addSources(m)
 	for _, entry := range e.Entries {
 		p := m.Payouts[entry.Payout]
-		t := Transfer{Channel: matched, RailID: entry.Mark, Entry: entry.Entry, Recovered: entry.Recovered.Minor}
-		if t.Recovered > 0 {
-			t.Statements = &[]string{e.Statement}
+		if minor := entry.Recovered.Minor; minor > 0 {
+			p.addTransfer(Transfer{Channel: matched, RailID: entry.Mark, Entry: entry.Entry, Recovered: minor, Statements: &[]string{e.Statement}})
+		} else {
+			p.addDebit(entry, e.Statement)
 		}
-		p.addTransfer(t)
 		if !p.IsOpen() {
 			m.idle(ColdPayout, p.No, &p.resident)
 		}
 	}
 	for _, no := range e.Payouts {
 		p := m.Payouts[no]
-		if p.Statement != "" && p.Statement != e.Statement {
-			p.EarlierStatements = withSource(p.EarlierStatements, p.Statement)
-		}
-		p.Statement = e.Statement
+		p.addStatement(e.Statement)
 		if mark := e.Marks[no]; mark != "" {
 			p.Mark = mark
 		}

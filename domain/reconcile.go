@@ -1,6 +1,7 @@
 package domain
 
 import (
+	"cmp"
 	"slices"
 	"time"
 )
@@ -36,6 +37,7 @@ type numbered struct {
 	*StatementLine
 	n     int
 	entry string // in an account statement; see identifyEntries
+	own   string // its entry by this statement's dates, if entry is that of another
 }
 
 // reconcile compares a statement with the book. All lines of a reference are weighed
@@ -285,8 +287,8 @@ func (r *reconciliation) paid(p *Payout, payment *numbered, lines []numbered) tr
 			}
 		case r.agrees(p, l) && l.n == payment.n:
 			r.settled(p, l.RailID)
-			if l.entry != "" && p.debit().Entry == "" {
-				r.sum.Entries = append(r.sum.Entries, MatchedEntry{Payout: p.No, Entry: l.entry, Mark: markOf(l.RailID)})
+			if l.entry != "" {
+				r.sum.Entries = append(r.sum.Entries, MatchedEntry{Payout: p.No, Entry: cmp.Or(l.own, l.entry), Mark: markOf(l.RailID)})
 			}
 		case l.n == payment.n: // its amount has a break of its own
 			r.closeMissing(p)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"time"
 )
 
 // A bank's serial numbers differ from the provider's transaction IDs, and between the bank's own
@@ -45,6 +46,58 @@ func (r *reconciliation) identifyEntries(p *Payout, lines []numbered) {
 			}
 		}
 	}
+	if len(lines) > 0 {
+		r.redate(p, lines)
+	}
+}
+
+// redate gives new lines the known entries that the statement lacks. A bank exports the same row with
+// the date of its transaction or of its booking.
+func (r *reconciliation) redate(p *Payout, lines []numbered) {
+	shown := func(entry string) bool {
+		return slices.ContainsFunc(lines, func(l numbered) bool { return l.entry == entry })
+	}
+	credits, known := lines[0].Outcome == LineReturned, map[string]bool{}
+	var payment, further []string // that the statement lacks
+	paymentShown := false
+	for _, t := range Each(p.Transfers) {
+		if t.Entry == "" || t.Recovered > 0 || t.Return != credits {
+			continue
+		}
+		known[t.Entry] = true
+		switch {
+		case shown(t.Entry):
+			paymentShown = paymentShown || t.isDebit()
+		case !r.hasWholeDay(t.Entry):
+		case t.isDebit():
+			payment = []string{t.Entry}
+		default:
+			further = append(further, t.Entry)
+		}
+	}
+	if !paymentShown {
+		further = append(payment, further...)
+	}
+	given := map[string]string{} // lines that repeat a serial number share their entry
+	for i := range lines {
+		l := &lines[i]
+		if l.Money != p.Money || known[l.entry] {
+			continue
+		}
+		if given[l.entry] == "" && len(further) > 0 {
+			given[l.entry], further = further[0], further[1:]
+		}
+		if entry := given[l.entry]; entry != "" {
+			l.own, l.entry = l.entry, entry
+		}
+	}
+}
+
+// hasWholeDay reports whether the statement has all rows of an entry's date. It may begin and end
+// within a day, so its first and last days do not count.
+func (r *reconciliation) hasWholeDay(entry string) bool {
+	date := dateOfEntry(entry)
+	return date != undated && r.day(r.c.From) < date && date < r.day(r.c.To.Add(-time.Nanosecond))
 }
 
 // undated replaces the date in the entry of a line that has none.
@@ -65,10 +118,33 @@ func nextEntry(date string, taken map[string]bool) string {
 	}
 }
 
+// isDebit reports whether t is the payout's payment. It has one for each date that statements give it.
+func (t Transfer) isDebit() bool { return t.Channel == matched && t.Recovered == 0 }
+
+// addDebit notes that a statement shows the payment under an entry.
+func (p *Payout) addDebit(e MatchedEntry, statement string) {
+	known := p.transfers()
+	i := slices.IndexFunc(known, func(t Transfer) bool { return t.isDebit() && t.Entry == e.Entry })
+	if i < 0 {
+		p.addTransfer(Transfer{Channel: matched, RailID: e.Mark, Entry: e.Entry, Statements: &[]string{statement}})
+		return
+	}
+	known[i].RailID = cmp.Or(known[i].RailID, e.Mark)
+	if known[i].Statements != nil {
+		known[i].Statements = withSource(known[i].Statements, statement)
+	}
+	p.Transfers = Several(known)
+}
+
+// hasDebit reports whether the payment has a debit that fits.
+func (p *Payout) hasDebit(fits func(Transfer) bool) bool {
+	return slices.ContainsFunc(Each(p.Transfers), func(t Transfer) bool { return t.isDebit() && fits(t) })
+}
+
 // debit is the payout's payment as an account statement showed it. Its Entry is "" if none has.
 func (p *Payout) debit() Transfer {
 	for _, t := range Each(p.Transfers) {
-		if t.Channel == matched && t.Recovered == 0 {
+		if t.isDebit() {
 			return t
 		}
 	}
@@ -77,7 +153,7 @@ func (p *Payout) debit() Transfer {
 
 // providerMark is p.Mark, unless that is only a bank's serial number.
 func (p *Payout) providerMark() string {
-	if p.Mark == p.debit().RailID && p.Mark != markOf(p.RailID) {
+	if p.hasDebit(func(t Transfer) bool { return t.RailID == p.Mark }) && p.Mark != markOf(p.RailID) {
 		return ""
 	}
 	return p.Mark
@@ -97,7 +173,7 @@ func (r *reconciliation) debitIn(p *Payout, paid []numbered) (payment *numbered)
 		l := &paid[i]
 		byEntry := known != "" && strings.HasPrefix(known, undated) == strings.HasPrefix(l.entry, undated)
 		switch {
-		case l.entry == known, !byEntry && l.RailID != "" && (l.RailID == p.RailID || markOf(l.RailID) == p.Mark):
+		case p.hasDebit(func(t Transfer) bool { return t.Entry == l.entry }), !byEntry && l.RailID != "" && (l.RailID == p.RailID || markOf(l.RailID) == p.Mark):
 			return l
 		case payment == nil && !byEntry && p.transfers().repeats(r.transferOf(*l)) == 0:
 			payment = l
@@ -120,7 +196,10 @@ func (r *reconciliation) withoutRecoveries(p *Payout, credits []numbered) []numb
 	}
 	known, unmatched := p.transfers(), p.unmatchedCredits()
 	single := p.Disputes == 1 && p.reportedCredits() == 0
-	taken := map[Money]map[string]bool{}
+	taken, dates := map[Money]map[string]bool{}, map[string]bool{}
+	for _, l := range credits {
+		dates[r.bankDate(l)] = true
+	}
 	return slices.DeleteFunc(credits, func(l numbered) bool {
 		if l.Money.Currency != p.Money.Currency || l.Money == p.Money && known.payments(p) > 1 { // a duplicate came back
 			return false
@@ -132,6 +211,13 @@ func (r *reconciliation) withoutRecoveries(p *Payout, credits []numbered) []numb
 		if slices.ContainsFunc(known, func(t Transfer) bool {
 			return t.Recovered == minor && (t.Entry == entry || mark != "" && t.RailID == mark)
 		}) {
+			return true
+		}
+		redated := slices.IndexFunc(known, func(t Transfer) bool {
+			return r.c.Account && t.Recovered == minor && r.hasWholeDay(t.Entry) && !dates[dateOfEntry(t.Entry)]
+		})
+		if redated >= 0 {
+			known[redated].Entry = entry
 			return true
 		}
 		if minor > unmatched || minor < unmatched && single { // only the total of several recoveries is known

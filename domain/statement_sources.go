@@ -150,9 +150,19 @@ func (p *Payout) forget(said string) {
 	}
 }
 
+// addStatement notes that a statement shows the payment.
+func (p *Payout) addStatement(statement string) {
+	if p.Statement != "" && p.Statement != statement {
+		p.EarlierStatements = withSource(p.EarlierStatements, p.Statement)
+	}
+	p.Statement = statement
+}
+
 // withdraw removes what only one statement showed of the payout. It replaces lists instead of
 // changing them, so a decision can call it on a copy.
 func (p *Payout) withdraw(statement string) {
+	hadDebit, providerMark := p.debit().Entry != "", p.providerMark()
+	showedPayment := p.Statement == statement || slices.Contains(Each(p.EarlierStatements), statement)
 	var rest transfers
 	for _, t := range Each(p.Transfers) {
 		var only bool
@@ -164,6 +174,26 @@ func (p *Payout) withdraw(statement string) {
 		}
 	}
 	p.Transfers = Several(rest)
+	if !showedPayment {
+		return
+	}
+	p.dropStatement(statement)
+	lostDebit := hadDebit && p.debit().Entry == ""
+	unconfirmed := p.Mark != markOf(p.RailID) // by the provider's own report
+	lostNumber := !p.hasProviderStatement() && (providerMark != "" || !hadDebit) && unconfirmed
+	if p.Statement == "" || lostNumber || providerMark == "" {
+		p.Mark = p.debit().RailID
+	}
+	if lostDebit {
+		p.promoteDuplicate(byAccount)
+	}
+	if lostNumber {
+		p.promoteDuplicate(byStatement)
+	}
+}
+
+// dropStatement undoes addStatement.
+func (p *Payout) dropStatement(statement string) {
 	p.EarlierStatements, _ = withoutSource(p.EarlierStatements, statement)
 	if p.Statement != statement {
 		return
@@ -172,32 +202,35 @@ func (p *Payout) withdraw(statement string) {
 		p.Statement, p.EarlierStatements = earlier[len(earlier)-1], Several(slices.Clip(earlier[:len(earlier)-1]))
 		return
 	}
-	p.forgetPayment()
+	p.Statement, p.Transfers = "", Several(slices.DeleteFunc(p.transfers(), Transfer.isDebit))
 }
 
-// forgetPayment forgets how statements identified the payment. If another statement's line counted
-// as a duplicate because it differed, that line is the payment.
-func (p *Payout) forgetPayment() {
-	channel := byStatement
-	switch {
-	case p.debit().Entry != "":
-		channel = byAccount
-	case p.Mark == markOf(p.RailID): // the provider confirms that number
-		channel = ""
+// hasProviderStatement reports whether a statement that is not a bank account's shows the payment.
+func (p *Payout) hasProviderStatement() bool {
+	providers := func(statement string) bool {
+		return !p.hasDebit(func(t Transfer) bool { return slices.Contains(Each(t.Statements), statement) })
 	}
-	rest := slices.DeleteFunc(p.transfers(), func(t Transfer) bool { return t.Channel == matched && t.Recovered == 0 })
-	p.Statement, p.Mark = "", ""
+	return p.Statement != "" && providers(p.Statement) || slices.ContainsFunc(Each(p.EarlierStatements), providers)
+}
+
+// promoteDuplicate is for a channel that has lost its line of the payment. If another statement's line
+// counted as a duplicate because it differed, that line is the payment.
+func (p *Payout) promoteDuplicate(channel string) {
+	rest := p.transfers()
 	i := slices.IndexFunc(rest, func(t Transfer) bool { return !t.Return && !t.Settled && t.Channel == channel && t.Statements != nil })
-	if i >= 0 {
-		t, shownBy := rest[i], *rest[i].Statements
-		p.forget(t.Said)
-		p.Statement, p.EarlierStatements = shownBy[0], Several(shownBy[1:])
-		rest = slices.Delete(rest, i, i+1)
-		if channel == byAccount {
-			rest = append(rest, Transfer{Channel: matched, RailID: t.RailID, Entry: t.Entry})
-		} else {
-			p.Mark = markOf(t.RailID)
-		}
+	if i < 0 {
+		return
+	}
+	t := rest[i]
+	p.forget(t.Said)
+	for _, statement := range slices.Backward(*t.Statements) {
+		p.addStatement(statement)
+	}
+	rest = slices.Delete(rest, i, i+1)
+	if channel == byAccount {
+		rest = append(rest, Transfer{Channel: matched, RailID: t.RailID, Entry: t.Entry, Statements: t.Statements})
+	} else {
+		p.Mark = markOf(t.RailID)
 	}
 	p.Transfers = Several(rest)
 }
