@@ -39,13 +39,6 @@ func (b *Statement) IsTradeBill() bool {
 	return b.File.Layout != nil && b.File.Layout.Fixed["kind"] == "trade"
 }
 
-var (
-	// feeKind matches the transaction type of a charge or its refund.
-	feeKind = regexp.MustCompile(`(?i)手续费|手續費|服务费|收费|(?:^|[^a-z])fees?(?:[^a-z]|$)`)
-	// feeText matches free text that may describe a charge. A payout's own note may match too.
-	feeText = regexp.MustCompile(`(?i)手续费|手續費|服务费|收费|汇费|匯費|汇划费|geb(?:ü|ue)hr|entgelt|kosten|(?:^|[^a-z0-9])(?:fees?|charges?|chgs?|commission|frais)(?:[^a-z0-9]|$)`)
-)
-
 // readAccount finds the rows about payouts among an account's transactions, and adds up all rows.
 func (b *Statement) readAccount() error {
 	if !b.File.Has("amount") && !b.File.Has("out") && !b.File.Has("in") {

@@ -146,6 +146,7 @@ func (s signs) movement(r Row) movement {
 		m.field, m.err = "direction", fault.New("statement.direction", "text", strconv.Quote(r.Text("direction")))
 	}
 	m.amount.Negative = debit
+	m.fee = m.fee || !debit && isFeeRefund(r.Text("kind"))
 	// A sender can type any remark, so that never marks a debit as a reversal.
 	m.reversal = reversal.MatchString(r.Text("kind")) || debit && slices.Contains(creditWords, direction) ||
 		!debit && (slices.Contains(debitWords, direction) || r.isReversal())
