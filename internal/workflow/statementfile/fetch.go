@@ -6,7 +6,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/http"
 	"path/filepath"
+	"strings"
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
@@ -38,6 +40,8 @@ type FetchRequest struct {
 	// a download. With nil, the provider is believed when it says that nothing happened.
 	Ledger         func(fn func(*Session) error) error
 	SkipReconciled bool // needs Ledger
+	// Now, if set, lets the ledger note a finished day without transactions. It needs Ledger.
+	Now time.Time
 }
 
 // Download is a statement as its provider delivered it.
@@ -45,7 +49,7 @@ type Download struct {
 	Name    string
 	Content []byte
 
-	rail       string
+	rail, day  string
 	begin, end time.Time
 }
 
@@ -54,7 +58,7 @@ type Download struct {
 func Fetch(ctx context.Context, r FetchRequest) (*Download, error) {
 	year, month, day := r.Day.Date()
 	begin := time.Date(year, month, day, 0, 0, 0, 0, r.Biller.Ready(r.Day).Location())
-	d := &Download{rail: r.Rail, begin: begin.UTC(), end: begin.AddDate(0, 0, 1).UTC()}
+	d := &Download{rail: r.Rail, day: r.Day.Format(time.DateOnly), begin: begin.UTC(), end: begin.AddDate(0, 0, 1).UTC()}
 	var known railDay
 	ask := func(s *Session) (err error) {
 		known, err = readRailDay(ctx, s, d)
@@ -75,8 +79,12 @@ func Fetch(ctx context.Context, r FetchRequest) (*Download, error) {
 				return nil, err
 			}
 		}
-		if known.unmatched == 0 {
+		if known.unmatched == 0 && r.Now.Before(r.Biller.Ready(r.Day)) {
 			return nil, err
+		}
+		if known.unmatched == 0 {
+			noted := r.Ledger(func(s *Session) error { return noteQuietDay(ctx, s, d.rail, d.day) })
+			return nil, cmp.Or(noted, err)
 		}
 		err = fmt.Errorf("the statement is late: the provider has none, but the ledger paid that day (payouts: %d)", known.unmatched)
 	}
@@ -91,7 +99,31 @@ func Fetch(ctx context.Context, r FetchRequest) (*Download, error) {
 func (d *Download) Open(o importer.Options) (*Statement, error) {
 	o.Name = d.Name
 	file, err := importer.Open(bytes.NewReader(d.Content), Form, o)
-	return &Statement{File: file, Rail: d.rail, Begin: d.begin, End: d.end}, err
+	return &Statement{File: file, Rail: d.rail, Begin: d.begin, End: d.end, day: d.day}, err
+}
+
+// fetchedName begins with the rail and the day, by which the bank reconciliation knows a fetched file.
+func fetchedName(rail, day, name string) string {
+	if prefix := rail + "-" + day + "."; !strings.HasPrefix(name, prefix) {
+		return prefix + name
+	}
+	return name
+}
+
+// noteQuietDay stores the provider's word that nothing moved, as a period without balances.
+func noteQuietDay(ctx context.Context, s *Session, rail, day string) error {
+	if s.Only != "" { // the payouts of the other merchants were not checked
+		return nil
+	}
+	about := types.StatementFileInfo{
+		Name: fetchedName(rail, day, "txt"), Rail: rail,
+		Period: &types.StatementPeriod{FirstDay: day, LastDay: day, WholeDays: true, Balances: []types.StatementBalance{}},
+	}
+	_, err := s.StoreStatementFile(ctx, about, strings.NewReader("The provider reported no transactions.\n"), s.As...)
+	if rejectsMovements(err) || hasStatus(err, http.StatusForbidden, http.StatusNotFound) { // as for a file
+		return nil
+	}
+	return err
 }
 
 // railDay is what the ledger knows about one day of a rail, whatever the provider says.

@@ -28,7 +28,7 @@ func (p provider) Bill(context.Context, time.Time) (string, []byte, error) {
 
 func (b *books) fetch(p provider, day int, skip bool) (*statementfile.Download, error) {
 	return statementfile.Fetch(b.Context(), statementfile.FetchRequest{
-		Rail: "sandbox", Biller: p, Day: time.Date(2026, 12, day, 0, 0, 0, 0, time.UTC), SkipReconciled: skip,
+		Rail: "sandbox", Biller: p, Day: time.Date(2026, 12, day, 0, 0, 0, 0, time.UTC), SkipReconciled: skip, Now: b.clock.Now(),
 		Ledger: func(fn func(*statementfile.Session) error) error { return fn(&statementfile.Session{Client: b.client}) },
 	})
 }
@@ -68,4 +68,38 @@ func TestFetch(t *testing.T) {
 	fails(down, 1, false, "sandbox: down")
 	fails(down, 0, true, "sandbox: down")
 	fails(down, 2, true, "sandbox: down")
+}
+
+func TestFetchedDaysCoverOnlyThemselves(t *testing.T) {
+	t.Parallel()
+	b := openBooks(t, 1)
+	b.pay("m1")
+	const header = "交易日期,摘要,借方发生额,贷方发生额,余额\n"
+	importDay := func(day int, rows, want string) {
+		t.Helper()
+		download := must(b.fetch(provider{text: header + rows}, day, false))
+		u := &upload{Statement: *must(download.Open(importer.Options{Lang: "en", Say: sayKey}))}
+		defer u.File.Close()
+		b.expect(u, want)
+	}
+	quiet := func(day int) {
+		t.Helper()
+		if _, err := b.fetch(provider{err: rails.ErrNoBill}, day, false); !errors.Is(err, rails.ErrNoBill) {
+			t.Fatal(err)
+		}
+	}
+	ends := func(want string) {
+		t.Helper()
+		if got := must(b.client.BankReconciliation(b.Context(), "2026-12-03", "CNY")).StatementsEnd; got != want {
+			t.Errorf("the statements end on %q, want %q", got, want)
+		}
+	}
+	quiet(2) // too early to tell
+	b.clock.Advance(96 * time.Hour)
+	importDay(1, "2026-12-01,"+b.names[1]+",5.00,,95.00\n", "m1 $1 AGREES")
+	ends("2026-12-01")
+	quiet(2)
+	ends("2026-12-02")
+	importDay(3, "", "")
+	ends("")
 }

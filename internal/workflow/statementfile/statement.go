@@ -93,9 +93,15 @@ type Statement struct {
 	skipped      map[skipReason][]string // the skipped rows that name a payout, for a message
 	unassigned   []unassignedRow
 	after, until string // see findNeighbours
+	day          string // of the provider, where the file was fetched
 }
 
 func (b *Statement) fetched() bool { return !b.End.IsZero() }
+
+// isEmpty reports whether the file is an account's statement without transactions.
+func (b *Statement) isEmpty() bool {
+	return b.totals != nil && b.totals.steps == 0 && len(b.Rows) == 0 && !b.IsTradeBill()
+}
 
 // isStandard reports whether the file is camt or MT940.
 func (b *Statement) isStandard() bool {
@@ -123,6 +129,14 @@ func (b *Statement) StoreOriginal(ctx context.Context, s *Session, parts []Part)
 	}
 	if about.Period = b.coverage(implied); about.Period != nil {
 		about.Movements = b.totals.movements(implied)
+	}
+	if b.day != "" && about.Period != nil {
+		about.Name = fetchedName(b.Rail, b.day, about.Name)
+	}
+	if b.day != "" && about.Period == nil && b.isEmpty() {
+		if err := noteQuietDay(ctx, s, b.Rail, b.day); err != nil {
+			return err
+		}
 	}
 	_, err := s.StoreStatementFile(ctx, about, b.File.Original(), s.As...)
 	if about.Period != nil && rejectsMovements(err) {

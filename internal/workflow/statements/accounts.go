@@ -253,20 +253,12 @@ func (s *sides) addFiles(ctx context.Context, o Originals, q BankQuery) (payouts
 	return payouts, len(records) >= known, nil
 }
 
-// coveredThrough is the last day that a file speaks for. One that states no period is taken for the
-// export of a month, but says nothing about the days after its upload.
-func coveredThrough(p types.StatementPeriod, stored time.Time) string {
-	last, err := time.Parse(time.DateOnly, p.LastDay)
-	if p.WholeDays || err != nil {
-		return p.LastDay
-	}
-	const east = 14 * time.Hour // the largest offset from UTC, since the bank's zone is unknown
-	endOfMonth := time.Date(last.Year(), last.Month()+1, 0, 0, 0, 0, 0, time.UTC)
-	return max(p.LastDay, min(endOfMonth.Format(time.DateOnly), stored.UTC().Add(east).Format(time.DateOnly)))
-}
-
 func (s *sides) addFile(rail string, r *FileRecord, stored time.Time, currency domain.Currency, payouts map[string]bool) (overlaps bool) {
 	period := r.period()
+	if r.isQuietDay() {
+		s.quiet[railDay{rail, period.LastDay}] = true
+		return false
+	}
 	accounts := r.accounts(period, currency)
 	for _, number := range slices.Sorted(maps.Keys(accounts)) {
 		key := accountKey{rail, number}
@@ -277,7 +269,7 @@ func (s *sides) addFile(rail string, r *FileRecord, stored time.Time, currency d
 		if s.accounts[key] == nil {
 			s.accounts[key] = account{}
 		}
-		s.covered[key] = max(s.covered[key], coveredThrough(period, stored))
+		s.covered[key] = append(s.covered[key], r.span(period, stored))
 		for _, d := range accounts[number] {
 			for _, it := range d.items {
 				payouts[it.payout()] = payouts[it.payout()] || it.minor < 0

@@ -34,9 +34,10 @@ type entrySource func(after eventstore.Position, each func(wallet.Entry) error) 
 type sides struct {
 	files    []string // that accounts has, oldest first
 	accounts map[accountKey]account
-	numbers  map[string]string     // of each rail's first account
-	covered  map[accountKey]string // the last day that each account's statements speak for
-	first    string                // day of the first statement
+	numbers  map[string]string // of each rail's first account
+	covered  map[accountKey][]span
+	quiet    map[railDay]bool // the provider said that nothing moved
+	first    string           // day of the first statement
 
 	position eventstore.Position
 	opening  int64     // the books before first
@@ -47,7 +48,7 @@ type sides struct {
 }
 
 func newSides() *sides {
-	return &sides{accounts: map[accountKey]account{}, numbers: map[string]string{}, covered: map[accountKey]string{}}
+	return &sides{accounts: map[accountKey]account{}, numbers: map[string]string{}, covered: map[accountKey][]span{}, quiet: map[railDay]bool{}}
 }
 
 // booking is a wallet entry.

@@ -3,7 +3,6 @@ package statements
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"maps"
 	"slices"
 	"time"
@@ -54,7 +53,7 @@ func (b Books) match(ctx context.Context, files Originals, q BankQuery) (out *ma
 	if _, known := q.Currency.Scale(); !known {
 		return out, &domain.Invalid{Field: "currency", Why: "is not a currency code, such as CNY"}
 	}
-	q.yesterday = b.Clock.Now().UTC().AddDate(0, 0, -1).Format(time.DateOnly)
+	q.yesterday = b.Clock.Now().UTC().Add(east).AddDate(0, 0, -1).Format(time.DateOnly)
 	if q.decided, err = b.Decisions(ctx); err != nil {
 		return nil, err
 	}
@@ -83,7 +82,7 @@ func (q BankQuery) match(s *sides) *matcher {
 		if openings[key], last = m.addAccount(key, a); last != "" {
 			m.result.Accounts = append(m.result.Accounts, types.AccountBalance{Rail: key.rail, Account: key.number, Day: last, Balance: q.sum(a[last].closing)})
 			statement += a[last].closing
-			if through := s.covered[key]; through < min(m.Day, m.yesterday) && a[last].closing != 0 { // an empty account may have been closed
+			if through := m.statementsEnd(s, key, a, last); through != "" {
 				m.result.StatementsEnd = min(cmp.Or(m.result.StatementsEnd, through), through)
 			}
 		}
@@ -170,30 +169,6 @@ func (m *matcher) report(statement, books int64) {
 	}
 	slices.Reverse(out.Decisions)
 	out.Decisions = out.Decisions[:min(len(out.Decisions), itemsListed)]
-}
-
-// itemsListed keeps the result readable if a statement is missing. Further items are summed by kind.
-const itemsListed = 200
-
-// list gives each sum an ID that stands for exactly its open items, so that a month of sales can be
-// explained at once.
-func (m *matcher) list(items []*openItem) []types.ReconcilingItem {
-	all, rest := []types.ReconcilingItem{}, map[string][]*openItem{}
-	for i, it := range items {
-		if key := fmt.Sprint(it.kind, it.open()); i >= itemsListed {
-			rest[key] = append(rest[key], it)
-		} else {
-			all = append(all, m.show(it))
-		}
-	}
-	for _, key := range slices.Sorted(maps.Keys(rest)) {
-		sum := &openItem{item: item{kind: rest[key][0].kind, id: newID(idsOf(rest[key]))}, count: len(rest[key])}
-		for _, it := range rest[key] {
-			sum.due, sum.cleared = sum.due+it.due, max(sum.cleared, it.cleared)
-		}
-		all, m.byID[sum.id] = append(all, m.show(sum)), rest[key]
-	}
-	return all
 }
 
 func (m *matcher) show(it *openItem) types.ReconcilingItem {

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"io/fs"
+	"slices"
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
@@ -122,13 +123,17 @@ func (o Originals) Put(ctx context.Context, upload types.StatementFileUpload, no
 	return types.StatementFile{StatementFileUpload: record.StatementFileUpload, Bytes: record.Bytes, StoredAt: stored.StoredAt, ID: fileID(content)}, o.sync(ctx)
 }
 
-// List returns all files.
+// List returns all files, without the notes of quiet days.
 func (o Originals) List(ctx context.Context, decided Decisions) ([]types.StatementFile, error) {
 	dir, err := o.open(ctx)
 	if err != nil {
 		return nil, err
 	}
 	records, err := dir.Records()
+	records = slices.DeleteFunc(records, func(stored archive.Record) bool {
+		var r FileRecord
+		return json.Unmarshal(stored.Content, &r) == nil && r.isQuietDay()
+	})
 	files := make([]types.StatementFile, len(records))
 	listed := map[string]bool{} // rails
 	for i, r := range records {

@@ -1,0 +1,95 @@
+package statements
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/amends-ledger/amends/api/types"
+)
+
+// east is the largest offset from UTC. It is used because the bank's zone is unknown.
+const east = 14 * time.Hour
+
+// span has the days that a file speaks for.
+type span struct {
+	first, last string
+	fetched     bool
+}
+
+type railDay struct{ rail, day string }
+
+func addDays(day string, n int) string {
+	date, _ := time.Parse(time.DateOnly, day)
+	return date.AddDate(0, 0, n).Format(time.DateOnly)
+}
+
+// fetchedDay is the provider's day of a fetched file, or "". Every release has put it into the name.
+func (r *FileRecord) fetchedDay() string {
+	rest, ofRail := strings.CutPrefix(r.Name, r.Rail+"-")
+	day, _, _ := strings.Cut(rest, ".")
+	if _, err := time.Parse(time.DateOnly, day); !ofRail || err != nil {
+		return ""
+	}
+	return day
+}
+
+// isQuietDay reports whether the record only notes that the provider had no transactions on a day.
+func (r *FileRecord) isQuietDay() bool {
+	return r.Period != nil && len(r.Period.Balances) == 0 && len(r.Statements) == 0 && r.fetchedDay() == r.Period.LastDay
+}
+
+// span allows for a provider whose days begin in another zone than the dates of its rows.
+func (r *FileRecord) span(p types.StatementPeriod, stored time.Time) span {
+	if day := r.fetchedDay(); day != "" && !p.WholeDays && p.FirstDay >= addDays(day, -1) && p.LastDay <= addDays(day, 1) {
+		return span{first: day, last: day, fetched: true}
+	}
+	return span{first: p.FirstDay, last: coveredThrough(p, stored)}
+}
+
+// coveredThrough is the last day that a file speaks for. One that states no period is taken for the
+// export of a month, unless it has only one day. It says nothing about the days after its upload.
+func coveredThrough(p types.StatementPeriod, stored time.Time) string {
+	last, err := time.Parse(time.DateOnly, p.LastDay)
+	if p.WholeDays || p.FirstDay == p.LastDay || err != nil {
+		return p.LastDay
+	}
+	endOfMonth := time.Date(last.Year(), last.Month()+1, 0, 0, 0, 0, 0, time.UTC)
+	return max(p.LastDay, min(endOfMonth.Format(time.DateOnly), stored.UTC().Add(east).Format(time.DateOnly)))
+}
+
+// reach returns the last day that an account's statements speak for, among those that begin by a day.
+// Quiet days count only where the provider's statements have balances: others list only payouts.
+func (s *sides) reach(key accountKey, day string) (last string) {
+	fetched := false
+	for _, file := range s.covered[key] {
+		if file.first <= day {
+			last = max(last, file.last)
+		}
+		fetched = fetched || file.fetched
+	}
+	for fetched && s.quiet[railDay{key.rail, addDays(last, 1)}] {
+		last = addDays(last, 1)
+	}
+	return last
+}
+
+// statementsEnd returns where an account's statements end if they do not prove its balance on the
+// day, or else "". last is its last day that counts.
+func (m *matcher) statementsEnd(s *sides, key accountKey, a account, last string) string {
+	through := s.reach(key, m.Day)
+	if through == "" { // its only rows are dated the day before its first fetched day
+		through = last
+	}
+	days := a.days()
+	next := slices.Index(days, last) + 1
+	switch {
+	case through >= min(m.Day, m.yesterday):
+		return ""
+	case next < len(days) && a[days[next]].opening == a[last].closing: // a later statement shows that nothing moved
+		return ""
+	case next == len(days) && a[last].closing == 0: // an empty account may have been closed
+		return ""
+	}
+	return through
+}
