@@ -66,6 +66,9 @@ type bank struct {
 	unfunded    cents   // an order that it refuses for lack of funds
 	dropsOrders bool    // no new order does
 	failsWith   int     // the status of every response, unless 0
+
+	// accountDays are days with an account statement instead of payouts' lines. An empty one is not available.
+	accountDays map[string]string
 }
 
 // bankAccount is a paying account, which a request chooses by its token.
@@ -120,6 +123,11 @@ func (b *bank) respond(r *http.Request, body []byte) (status int, content any) {
 	case "GET balances":
 		return http.StatusOK, object{"balances": []object{{"available": a.balance(), "currency": "CNY"}}}
 	case "GET statements":
+		if table, has := b.accountDays[name]; has && table == "" {
+			return http.StatusServiceUnavailable, nil
+		} else if has {
+			return http.StatusOK, table
+		}
 		if table := a.statement(name); table != "" {
 			return http.StatusOK, table
 		}

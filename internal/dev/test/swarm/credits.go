@@ -18,7 +18,7 @@ type credit struct {
 // tryCredits has an accountant accept whatever the breaks offer, before or after the money is
 // recorded on its payout.
 func (w *world) tryCredits(s *shop) {
-	stories := []func(credit){credit.returnLessCharges, credit.payBack, credit.repayDuplicate, credit.replaceFile}
+	stories := []func(credit){credit.returnLessCharges, credit.payBack, credit.repayDuplicate, credit.replaceFile, credit.replaceExport}
 	r := w.intend(s.owner, w.newOrder(s), 26_00)
 	w.requestAndConfirm(r)
 	w.settle()
@@ -71,6 +71,29 @@ func (c credit) replaceFile() {
 		c.broke(customersPaid, r, "a closed customer is unpaid again", "%s", r)
 	}
 	c.expectWallet(r.amount, "a return in two files")
+}
+
+// replaceExport imports the account's rows by their booking dates, and then by their transaction dates.
+// The bank also refunds a fee that happens to equal the payout.
+func (c credit) replaceExport() {
+	t := c.request.transfer
+	day := func(n int) string { return dayOf(t.at.AddDate(0, 0, n)) }
+	export := func(booked int) (id string) {
+		id = c.unique("S")
+		table := fmt.Sprintf("交易日期,交易类型,用途,借方发生额,贷方发生额\n%s,转账,%s,%s,\n%[1]s,退费,%[2]s,,%[3]s\n", day(booked), t.Reference, t.Amount)
+		out, ok := c.cli("statement", "import", c.write(id+".csv", table), "--rail", t.from.bank.rail, "--id", id, "--from", day(-2), "--to", day(2))
+		if !ok && !strings.Contains(out, "BREAK") {
+			c.giveUp("a statement is not imported", out)
+		}
+		return id
+	}
+	c.importDay(t.from, allDays)
+	first := export(0)
+	c.inAnyOrder(func() { c.mustCLI("statement", "withdraw", first, "--why", "other dates") }, func() {
+		export(-1)
+		c.acceptOffers()
+	})
+	c.expectWallet(0, "a payment in two exports")
 }
 
 func (c credit) inAnyOrder(first, second func()) {

@@ -35,6 +35,7 @@ func (w *world) finish() {
 		w.checkJournal(s, w.exportJournal(s))
 	}
 	w.tryCredits(w.shops[0])
+	w.reconcileBank(w.shops[0].bank)
 	if report, ok := w.cli("fsck"); !ok {
 		w.broke(booksAgree, nil, "fsck fails", "%s", report)
 	}
