@@ -37,7 +37,7 @@ func (o *Options) fetchStatements(s *Service, api http.Handler) error {
 	if err != nil {
 		return err
 	}
-	daily := dailyStatements{home: s.Home, billers: billers, session: &statementfile.Session{Client: c, Own: true, Actor: domain.Actor{Role: domain.RolePlatform}}}
+	daily := dailyStatements{home: s.Home, billers: billers, now: s.Time.Now, session: &statementfile.Session{Client: c, Own: true, Actor: domain.Actor{Role: domain.RolePlatform}}}
 	s.StartOne("statements", s.AfterRecovery(func(ctx context.Context) error {
 		fetcher := connection.BillFetcher{
 			Billers: billers, Import: daily.importDay, Clock: s.Time, Log: slog.Default(),
@@ -80,6 +80,7 @@ type dailyStatements struct {
 	home    datadir.Home
 	billers map[string]rails.Biller
 	session *statementfile.Session
+	now     func() time.Time
 }
 
 func (d dailyStatements) importDay(ctx context.Context, rail, date string, retry bool) (err error) {
@@ -96,7 +97,7 @@ func (d dailyStatements) importDay(ctx context.Context, rail, date string, retry
 		return err
 	}
 	download, err := statementfile.Fetch(ctx, statementfile.FetchRequest{
-		Rail: rail, Biller: d.billers[rail], Day: day, SkipReconciled: retry,
+		Rail: rail, Biller: d.billers[rail], Day: day, SkipReconciled: retry, Now: d.now(),
 		Ledger: func(fn func(*statementfile.Session) error) error { return fn(d.session) },
 	})
 	if errors.Is(err, statementfile.ErrReconciled) {

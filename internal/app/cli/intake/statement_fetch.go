@@ -54,8 +54,12 @@ func (a *App) statementFetch() *cobra.Command {
 		if cmd.Flags().Changed("merchant") {
 			merchant = a.Merchant
 		}
+		now := a.Now()
+		if file != "" { // nothing is imported
+			now = time.Time{}
+		}
 		download, err := statementfile.Fetch(ctx, statementfile.FetchRequest{
-			Rail: rail, Biller: biller, Day: at, SkipReconciled: skip,
+			Rail: rail, Biller: biller, Day: at, SkipReconciled: skip, Now: now,
 			Ledger: func(fn func(*statementfile.Session) error) error {
 				return a.Dial(ctx, call.Needs{}, func(_ context.Context, s *call.Session) error {
 					session := s.Importer()
