@@ -78,9 +78,9 @@ func (c credit) replaceFile() {
 func (c credit) replaceExport() {
 	t := c.request.transfer
 	day := func(n int) string { return dayOf(t.at.AddDate(0, 0, n)) }
-	export := func(booked int) (id string) {
+	export := func(booked int, more string) (id string) {
 		id = c.unique("S")
-		table := fmt.Sprintf("交易日期,交易类型,用途,借方发生额,贷方发生额\n%s,转账,%s,%s,\n%[1]s,退费,%[2]s,,%[3]s\n", day(booked), t.Reference, t.Amount)
+		table := fmt.Sprintf("交易日期,交易类型,用途,借方发生额,贷方发生额\n%s,转账,%s,%s,\n", day(booked), t.Reference, t.Amount) + more
 		out, ok := c.cli("statement", "import", c.write(id+".csv", table), "--rail", t.from.bank.rail, "--id", id, "--from", day(-2), "--to", day(2))
 		if !ok && !strings.Contains(out, "BREAK") {
 			c.giveUp("a statement is not imported", out)
@@ -88,9 +88,10 @@ func (c credit) replaceExport() {
 		return id
 	}
 	c.importDay(t.from, allDays)
-	first := export(0)
+	first := export(0, fmt.Sprintf("%s,退费,%s,,%s\n", day(0), t.Reference, t.Amount))
+	c.expectWallet(0, "a payment whose fee is refunded")
 	c.inAnyOrder(func() { c.mustCLI("statement", "withdraw", first, "--why", "other dates") }, func() {
-		export(-1)
+		export(-1, "")
 		c.acceptOffers()
 	})
 	c.expectWallet(0, "a payment in two exports")
