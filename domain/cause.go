@@ -3,10 +3,12 @@ package domain
 import (
 	"cmp"
 	"slices"
+	"strings"
 )
 
-// Cause is why a provider did not make a transfer, as the rail's adapter states it. It is empty if
-// the cause is unknown, and in events of earlier releases. Nothing derives it from an error code later.
+// Cause is why a provider did not make a transfer, as the rail's adapter or a statement's code
+// states it. It is empty if the cause is unknown, and in events of earlier releases. Nothing derives it
+// from an error code later.
 type Cause string
 
 // Causes of a refused or failed transfer.
@@ -33,6 +35,30 @@ func (c Cause) Valid() bool {
 // OfPayer reports whether the cause lies with the paying account, so that only its operator can
 // remove it and other payouts meet it too.
 func (c Cause) OfPayer() bool { return c == CauseFunds || c == CauseSettings || c == CauseLimit }
+
+// UsualCause is the cause of a code for which no provider publishes a list: that of a bank's own
+// service, a statement or a person. It is "" for any but the usual codes.
+func UsualCause(code string) Cause {
+	code = strings.ToLower(code)
+	switch strings.TrimPrefix(code, "payee_") {
+	case "account_closed", "account_frozen", "account_not_exist", "invalid_account", "name_mismatch":
+		return CausePayee
+	case "insufficient_funds":
+		return CauseFunds
+	}
+	if strings.Contains(code, "cancel") {
+		return CauseStopped
+	}
+	return ""
+}
+
+// causeOf is the cause of a reported outcome. A rail knows its own codes; a person, who gives evidence, only has the code.
+func causeOf(stated Cause, code, evidence string) Cause {
+	if stated != "" || evidence == "" {
+		return stated
+	}
+	return UsualCause(code)
+}
 
 func (c Cause) check() error {
 	if !c.Valid() {

@@ -321,7 +321,9 @@ func (r *reconciliation) failed(p *Payout, lines []numbered) {
 			}
 			done = true
 			r.sum.Resolved++
-			r.events = append(r.events, PayoutFailed{Payout: p.No, Money: p.Money, Rail: p.Rail, Code: code, Evidence: evidenceOf(r.c.Statement), Reference: p.laterReference()})
+			r.events = append(r.events, PayoutFailed{
+				Payout: p.No, Money: p.Money, Rail: p.Rail, Code: code, Evidence: evidenceOf(r.c.Statement), Reference: p.laterReference(), Cause: UsualCause(code),
+			})
 			if l.Outcome == LineFailed && p.Statement != "" {
 				r.events = append(r.events, p.awaitReturn(r.at)...)
 			}

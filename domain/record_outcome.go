@@ -200,7 +200,8 @@ func (c RecordFailed) decide(m *Merchant, meta Meta) ([]Event, error) {
 
 // fail ends a payout that is at its rail, and follows up on money that may still be away.
 func (c RecordFailed) fail(m *Merchant, p *Payout, at time.Time) []Event {
-	failed := PayoutFailed{Payout: p.No, Money: p.Money, Rail: p.Rail, Code: c.Code, Why: c.Why, Evidence: c.Evidence, Reference: p.laterReference(), Cause: c.Cause}
+	failed := PayoutFailed{Payout: p.No, Money: p.Money, Rail: p.Rail, Code: c.Code, Why: c.Why, Evidence: c.Evidence, Reference: p.laterReference()}
+	failed.Cause = causeOf(c.Cause, c.Code, c.Evidence)
 	if c.Evidence != "" {
 		failed.Provider = p.providerState(c.Provider)
 	}

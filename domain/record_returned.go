@@ -94,7 +94,8 @@ func (c RecordReturned) decide(m *Merchant, meta Meta) ([]Event, error) {
 		return c.refused(m, p, Failure{Rule: RulePayoutStateForbidden, Name: "recovered"}), nil
 	}
 	returned := PayoutReturned{
-		Payout: p.No, Money: p.Money, Rail: p.Rail, RailID: c.RailID, Code: c.Code, Why: c.Why, Evidence: c.Evidence, BankDate: c.BankDate, Cause: c.Cause,
+		Payout: p.No, Money: p.Money, Rail: p.Rail, RailID: c.RailID, Code: c.Code, Why: c.Why, Evidence: c.Evidence, BankDate: c.BankDate,
+		Cause: causeOf(c.Cause, c.Code, c.Evidence),
 	}
 	if p.State != Paid {
 		paid, err := m.wentOut(p, "", "", c.Evidence)

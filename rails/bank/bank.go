@@ -227,7 +227,7 @@ func (p *payment) cause() domain.Cause {
 	if json.Unmarshal(p.Cause, &stated) == nil && stated != "" && stated.Valid() {
 		return stated
 	}
-	return provider.UsualCause(p.Code)
+	return domain.UsualCause(p.Code)
 }
 
 // errNotFound: the bank itself says that it has no payment under a reference. A 404 that

@@ -13,7 +13,6 @@ import (
 	"github.com/amends-ledger/amends/internal/vfs"
 	"github.com/amends-ledger/amends/ledger/keyindex"
 	"github.com/amends-ledger/amends/rails"
-	"github.com/amends-ledger/amends/rails/internal/provider"
 )
 
 // schema of the book. A row is never deleted; only a pending one changes, once. Which number
@@ -74,7 +73,7 @@ func (e Entry) result() rails.Result {
 	case statePaid:
 		r.State = rails.Paid
 	case stateFailed:
-		r.State, r.Cause = rails.Failed, provider.UsualCause(e.Code)
+		r.State, r.Cause = rails.Failed, domain.UsualCause(e.Code)
 	default:
 		r.State = rails.Pending
 		if e.Code == asked {
