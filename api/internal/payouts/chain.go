@@ -150,13 +150,15 @@ func (s *Handlers) closing(ctx context.Context, merchant, no string) (*types.Unp
 	return nil, err
 }
 
-// requestedAnew reports whether a payout was rejected or cancelled, and a later one may stand in for it.
+// requestedAnew reports whether a payout was rejected or cancelled, and a later one with its reason or
+// amount stands in for it.
 func requestedAnew(m *domain.Merchant, p *domain.Payout) bool {
 	o := m.Orders[p.Order]
 	if o == nil || !domain.Withdrawn(p.State, p.UnpaidAt) {
 		return false
 	}
 	return slices.ContainsFunc(o.Payouts, func(later domain.OrderPayout) bool {
-		return !later.Returned && slices.Contains(o.Guesses, domain.Guess{Earlier: p.No, Later: later.Payout})
+		alike := later.Reason == p.Reason || later.Amount == p.Money.Minor
+		return alike && !later.Returned && slices.Contains(o.Guesses, domain.Guess{Earlier: p.No, Later: later.Payout})
 	})
 }
