@@ -283,7 +283,10 @@ func TestOverMeanwhile(t *testing.T) {
 		s.fails("m1", 4)
 		s.happens("m1", "BreakOpened", `{"payout_no":"P3","break":"b","kind":"DUPLICATE_LINE","statement":"s","rail":"wechat","reference":"P3"}`)
 		time.Sleep(10 * time.Second)
-		s.set(func() { s.states["P1"], s.states["P3"], s.states["P4"] = domain.AwaitingSMS, domain.Paid, domain.Paid })
+		s.set(func() {
+			s.states["P1"], s.states["P3"], s.states["P4"] = domain.AwaitingSMS, domain.Paid, domain.Paid
+			clear(s.unpaid)
+		})
 		told := s.take(5 * time.Minute)
 		if len(told) != 1 || told[0].Title != texts.In("en").Say("notice.approval.one") || !slices.Equal(told[0].Lines, []string{"m1 · P2 · CNY 12.30 · agent amy · 赠品"}) || told[0].Link != "https://ledger.example/console/records/P2?merchant=m1" {
 			t.Errorf("%+v", told)
