@@ -81,14 +81,23 @@ func (t *Teller) read(ctx context.Context, merchant string, e *eventstore.Record
 	return Balance, about{}, "", nil
 }
 
-// withShop begins a line with the name of its merchant, if it has one.
-func (t *Teller) withShop(ctx context.Context, merchant, line string) string {
+// withShopAndOrder begins a line with the name of its merchant and the order of its payout, if it has them.
+func (t *Teller) withShopAndOrder(ctx context.Context, merchant, payout, line string) string {
 	if merchant == "" || line == "" {
 		return line
 	}
-	name := merchant
-	_ = t.o.View(ctx, merchant, nil, func(m *domain.Merchant) { name = cmp.Or(m.Profile.Name, merchant) }) // the ID will do
-	return lineOf(name) + " · " + line
+	var payouts []string
+	if payout != "" {
+		payouts = []string{payout}
+	}
+	name, order := merchant, ""
+	_ = t.o.View(ctx, merchant, payouts, func(m *domain.Merchant) { // the ID will do
+		name = cmp.Or(m.Profile.Name, merchant)
+		if p := m.Payouts[payout]; p != nil && p.Order != "" {
+			order = t.say("notice.order", "order", p.Order)
+		}
+	})
+	return lineOf(name, order) + " · " + line
 }
 
 // complaintLine leaves out the complaint's text, which a chat group may not be entitled to read.

@@ -202,7 +202,7 @@ func (t *Teller) notice(ctx context.Context, n eventstore.Notice) error {
 			if kind, of, line, err = t.read(ctx, merchant, &n.Event); err != nil {
 				return err
 			}
-			line = t.withShop(ctx, merchant, line)
+			line = t.withShopAndOrder(ctx, merchant, of.Payout, line)
 		}
 	}
 	t.mu.Lock()

@@ -77,3 +77,12 @@ func TestUnpaidAndWaitingPayouts(t *testing.T) {
 		})
 	}
 }
+
+func TestLineNamesTheOrder(t *testing.T) {
+	inShop(t, func(s *shop) {
+		s.order = &domain.Order{}
+		defer s.run()()
+		s.fails("m1", 1)
+		s.wantLines(2*time.Minute, []string{"m1 · order o1 · P1 · CNY 12.30 · agent amy · " + wrongName})
+	})
+}

@@ -2,6 +2,8 @@ package server
 
 import (
 	"log/slog"
+	"net/url"
+	"strings"
 
 	"github.com/amends-ledger/amends/console"
 	"github.com/amends-ledger/amends/internal/app/conditions"
@@ -27,9 +29,7 @@ func (s *Service) tellPeople(publicURL string) {
 			slog.Error("notifications: channel disabled until restart", "channel", c.Name, "error", err)
 			continue
 		}
-		if o.Console == "" && publicURL != "" {
-			o.Console = publicURL + console.Root
-		}
+		o.Console = consoleAddress(o.Console, publicURL)
 		o.Store, o.Moves, o.View, o.Log = m.Store, h.Moves(m.Store), m.Ledger.ViewPayouts, slog.Default()
 		o.Clock = m.Time
 		o.Keeper = m.Cursor(h, "notices-"+c.Name)
@@ -40,4 +40,22 @@ func (s *Service) tellPeople(publicURL string) {
 		s.notifiers = append(s.notifiers, notifier)
 		m.Start("conditions to "+c.Name, notifier.Run)
 	}
+}
+
+// consoleAddress returns the base of a channel's links, or "" for none. People also enter the
+// server's address, or that of a page of the console.
+func consoleAddress(entered, publicURL string) string {
+	if entered == "" && publicURL != "" {
+		return publicURL + console.Root
+	}
+	u, err := url.Parse(entered)
+	if err != nil || u.Host == "" {
+		return entered
+	}
+	prefix, _, inConsole := strings.Cut(u.Path+"/", console.Root+"/")
+	if !inConsole && strings.Trim(u.Path, "/") != "" { // a proxy may redirect it
+		return entered
+	}
+	base := url.URL{Scheme: u.Scheme, Host: u.Host, Path: strings.TrimRight(prefix, "/") + console.Root}
+	return base.String()
 }
