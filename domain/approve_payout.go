@@ -62,7 +62,8 @@ type PayoutRejected struct {
 	// or delayed, or another payout of its chain was paid.
 	Failures *[]Failure  `json:"failures,omitempty"`
 	Order    *OrderFacts `json:"order,omitempty"` // as in SMSConfirmed
-	// StillUnpaid is set for a replacement, unless its chain was closed or is paid. Declining it does not
+	// StillUnpaid is set for a replacement, and for a payout that its merchant or requester could no longer
+	// complete, unless its chain was closed or is paid. Declining it does not
 	// decide that the customer gets nothing.
 	StillUnpaid bool `json:"still_unpaid,omitempty"`
 }

@@ -3,7 +3,8 @@ package domain
 import "slices"
 
 // Cancelling or rejecting a replacement, for example to correct a typo, does not end the debt that
-// it was to pay. Only closing does, because that records a reason.
+// it was to pay. Only closing does, because that records a reason. Nor does declining a payout that
+// could not have gone on anyway, for a reason that has nothing to do with its customer.
 
 // standsIn reports whether another payout may be off the list of unpaid customers because of an open one.
 func (m *Merchant) standsIn(p *Payout) bool {
@@ -11,9 +12,20 @@ func (m *Merchant) standsIn(p *Payout) bool {
 	return p.Chain != nil || o != nil && slices.ContainsFunc(o.Guesses, func(g Guess) bool { return g.Sure && g.Later == p.No })
 }
 
+// isBlocked reports whether the state of the merchant or of the requester stops an open payout.
+func (m *Merchant) isBlocked(p *Payout) bool {
+	if p.State == Authorized || p.claimed() { // it outlasts its requester's rights
+		return len(m.HeldBackBy()) > 0
+	}
+	r := m.request(&Meta{EffectiveAt: m.At, Actor: p.By}, nil)
+	defer r.done()
+	r.evaluate(atResend) // the rules of a code, without those of the order
+	return len(r.failures) > 0
+}
+
 // declineLeavesUnpaid is StillUnpaid for an open payout that a person rejects or cancels.
 func (m *Merchant) declineLeavesUnpaid(p *Payout) bool {
-	if !m.standsIn(p) {
+	if !m.standsIn(p) && !m.isBlocked(p) {
 		return false
 	}
 	triedSince := false // a later payout has left the customer unpaid, which overrules a closing
