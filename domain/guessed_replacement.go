@@ -22,6 +22,9 @@ type Guess struct {
 	Unpaid bool `json:",omitempty"`
 	// Sure is set while the later one takes the earlier one off the list: see SureReplaced.
 	Sure bool `json:",omitempty"`
+	// Overlap is set if both were open at once. Both may be paid, so it only concerns the replacements
+	// of Earlier, which here may also be the one that was requested second.
+	Overlap bool `json:",omitempty"`
 }
 
 // SureReplaced returns the payout that a request of an earlier release has surely replaced, or "".
@@ -119,18 +122,20 @@ func (g Guess) joins(own *Chain, other *OrderPayout) bool {
 }
 
 // guessedRivals returns the payouts that may pay the customer what a chain is for: those that are
-// paid or open, or else the last that may have replaced it.
-func (o *Order) guessedRivals(own *Chain) (rivals []string) {
+// paid or open, or else the last that may have replaced it. deciding is the chain's payout that takes
+// a step, or "" for a new replacement.
+func (o *Order) guessedRivals(own *Chain, deciding string) (rivals []string) {
+	applies := func(g Guess) bool { return !g.Overlap || g.Earlier != deciding }
 	for i := range o.Payouts {
 		other := &o.Payouts[i]
-		joined := slices.ContainsFunc(o.Guesses, func(g Guess) bool { return g.joins(own, other) })
+		joined := slices.ContainsFunc(o.Guesses, func(g Guess) bool { return applies(g) && g.joins(own, other) })
 		if joined && !other.Returned && !own.has(other.Payout) {
 			rivals = append(rivals, other.Payout)
 		}
 	}
 	for _, g := range slices.Backward(o.Guesses) {
 		harmless := !g.Unpaid && slices.Contains(o.Withdrawn, g.Later)
-		if rivals == nil && own.has(g.Earlier) && !own.has(g.Later) && !harmless {
+		if rivals == nil && applies(g) && own.has(g.Earlier) && !own.has(g.Later) && !harmless {
 			return []string{g.Later}
 		}
 	}
@@ -138,9 +143,10 @@ func (o *Order) guessedRivals(own *Chain) (rivals []string) {
 }
 
 // hasGuessedRival reports whether a payout needs an approval that names another one, for want of a record.
-func (m *Merchant) hasGuessedRival(p *Payout) bool {
+// deciding is as for guessedRivals.
+func (m *Merchant) hasGuessedRival(p *Payout, deciding string) bool {
 	o := m.Orders[p.Order]
-	return o != nil && o.Guesses != nil && o.guessedRivals(p.chain()) != nil
+	return o != nil && o.Guesses != nil && o.guessedRivals(p.chain(), deciding) != nil
 }
 
 // guessedRisks are the failures of a replacement, or of a payout that has waited since an earlier release.
@@ -150,11 +156,11 @@ func (r *request) guessedRisks() (risks []Failure) {
 	}
 	var rivals []string
 	if r.order.Guesses != nil {
-		own := r.chain
+		own, deciding := r.chain, ""
 		if r.payout != nil {
-			own = r.payout.chain()
+			own, deciding = r.payout.chain(), r.payout.No
 		}
-		rivals = r.order.guessedRivals(own)
+		rivals = r.order.guessedRivals(own, deciding)
 	}
 	for _, no := range r.appendRivalsOfParts(rivals) {
 		risks = append(risks, Failure{Rule: RuleReplacementAtRisk, Name: "unrecorded", Earlier: no})
@@ -202,7 +208,7 @@ func (m *Merchant) guessedPartners(p *Payout, outcome PayoutState) (partners []s
 		// The approver of a replacement has seen the other payouts, but not one that proves paid later.
 		unseen := func(g Guess) bool {
 			guessed := g.Earlier == p.No && g.Later == other.Payout || g.Earlier == other.Payout && g.Later == p.No
-			return g.Unpaid && guessed || !p.IsOpen() && g.joins(own, other)
+			return g.Unpaid && guessed || !p.IsOpen() && !g.Overlap && g.joins(own, other)
 		}
 		if m.breakBetween(p.No, other.Payout) != "" || outcome == Paid && slices.ContainsFunc(o.Guesses, unseen) {
 			partners = append(partners, other.Payout)

@@ -226,7 +226,7 @@ func (m *Merchant) Replaceable(p *Payout) (replaceable, atRisk bool) {
 		}
 		atRisk = atRisk || member.MayStillBePaid() || member.Waived || member.Misdirected || member.outsideFollowUp() != ""
 	}
-	return true, atRisk || m.hasGuessedRival(p)
+	return true, atRisk || m.hasGuessedRival(p, "")
 }
 
 // others returns the other payouts of the chain that is being decided, oldest first.

@@ -7,7 +7,8 @@ import (
 
 // A request that neither replaces an unpaid payout nor names it in AdditionalTo may still have been
 // meant to pay it. The request goes on and the payout stays unpaid, but replacing that payout then
-// needs an approval that names the request. The same holds for a payout that a person has withdrawn.
+// needs an approval that names the request. The same holds for a payout that a person has withdrawn,
+// and for one that is still open and may yet end unpaid.
 
 // maxOrderWithdrawn limits Order.Withdrawn.
 const maxOrderWithdrawn = 10
@@ -30,7 +31,27 @@ func (m *Merchant) guessUndeclared(o *Order, e *PayoutRequested, at time.Time) {
 			o.Guesses = append(slices.Clip(o.Guesses), Guess{Earlier: no, Later: e.Payout})
 		}
 	}
+	if overlaps := m.overlaps(o, e, candidates); overlaps != nil {
+		o.Guesses = slices.Concat(o.Guesses, overlaps)
+	}
 	o.Guesses = o.Guesses[max(0, len(o.Guesses)-maxOrderGuesses):]
+}
+
+// overlaps returns the guesses between a request and the order's open payouts, except the known ones.
+func (m *Merchant) overlaps(o *Order, e *PayoutRequested, known []string) (all []Guess) {
+	for _, standing := range o.Payouts {
+		p := m.Payouts[standing.Payout]
+		if p == nil || !p.IsOpen() || p.Backfilled || p.No == e.Payout || e.confirms(p.No) || slices.Contains(known, p.No) {
+			continue
+		}
+		switch {
+		case p.isAhead(): // either of the two may be the one that is abandoned
+			all = append(all, Guess{Earlier: p.No, Later: e.Payout, Overlap: true}, Guess{Earlier: e.Payout, Later: p.No, Overlap: true})
+		case e.Outstanding > 0: // otherwise guessReplaced has it
+			all = append(all, Guess{Earlier: p.No, Later: e.Payout, Overlap: true})
+		}
+	}
+	return all
 }
 
 // appendRivalsOfParts appends the payouts that a replacement's purchase has under its other numbers.

@@ -18,7 +18,7 @@ func TestReplacingWhatALaterPayoutMayHavePaid(t *testing.T) {
 		{"expired", "paid", false, asksAboutB},
 		{"cancelled", "paid", false, asksAboutB},
 		{"cancelled", "paid", true, "yes"},
-		{"authorized", "paid", false, "yes"}, // nobody knew yet that it would fail
+		{"authorized", "paid", false, asksAboutB},
 	} {
 		w := newChainWorld(t, Policy{})
 		a := w.payoutIn(c.original)
