@@ -1,11 +1,13 @@
 package console
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/format/pasted"
 )
@@ -166,6 +168,10 @@ func (v *visit) actOnAgent(id string) (to string, err error) {
 		_, err := m.ChangePhone(ctx, types.Phone{Account: id, Phone: v.PostFormValue("phone"), Verification: &types.Verification{}}, key)
 		return to, err
 	case "remove":
+		deletion.Warning, err = v.waitingPayoutsWarning(id)
+		if err != nil {
+			return to, err
+		}
 		if err := v.confirm(deletion); err != nil {
 			return to, err
 		}
@@ -173,4 +179,24 @@ func (v *visit) actOnAgent(id string) (to string, err error) {
 		return Root + "/team", err
 	}
 	return to, v.wrong("problem.action")
+}
+
+// waitingPayoutsWarning names the payouts that removing an agent would leave unfinished, by their
+// orders. It returns "" if there are none.
+func (v *visit) waitingPayoutsWarning(agent string) (string, error) {
+	const shown = 10
+	waiting := client.PayoutFilter{Agent: agent, Statuses: []string{string(domain.Requested), string(domain.AwaitingSMS), string(domain.AwaitingApproval)}}
+	page, err := v.merchant.PayoutsPage(v.Context(), waiting, client.Page{Limit: shown + 1})
+	if err != nil || len(page.Payouts) == 0 {
+		return "", err
+	}
+	var names []string
+	for _, p := range page.Payouts {
+		money, _ := showMoney(p.Money) // the API wrote it
+		names = append(names, cmp.Or(p.OrderNo, p.PayoutNo)+" "+money)
+	}
+	if len(names) > shown {
+		names[shown] = "…"
+	}
+	return v.say("confirm.remove.waiting", "payouts", strings.Join(names, ", ")), nil
 }

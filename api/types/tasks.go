@@ -51,4 +51,6 @@ type Task struct {
 	ProviderError *ProviderError `json:"provider_error,omitempty" doc:"For a refused, failed or returned payout, the provider's reason"`
 
 	AllowanceLeft *Money `json:"allowance_left,omitempty" doc:"Same as a payout's allowance_left"`
+
+	PaidLater string `json:"paid_later_payout_no,omitempty" doc:"For an unpaid payout, a paid one on the same order that was requested after it and does not replace it"`
 }
