@@ -56,6 +56,8 @@ func actions() []action {
 		{name: "cancel a replacement", weight: 8, do: (*world).cancelReplacement, recent: true, limit: 1},
 		{name: "repay on a main order and pay again", weight: 6, do: (*world).repayOnMainOrder, recent: true, limit: 1},
 		{name: "request with a stale copy of an order", weight: 8, do: (*world).requestWithStaleCopy, recent: true, limit: 1},
+		{name: "repay while a request waits", weight: 6, do: (*world).repayWhileWaiting, recent: true, limit: 1},
+		{name: "cancel a removed agent's payout", weight: 5, do: (*world).cancelForRemovedAgent, recent: true, limit: 1},
 		{name: "pay again as return postage", weight: 6, do: (*world).replaceWithPostage, recent: true, limit: 1},
 		{name: "close an unpaid payout", weight: 4, do: (*world).closeUnpaid, recent: true},
 		{name: "close a refused payout", weight: 5, do: (*world).closeRefused, recent: true, limit: 1},
