@@ -308,16 +308,6 @@ func (m *Merchant) lostReplacement(order *Order, original *Payout, chain *Chain)
 	return no
 }
 
-// risksOnlyProvider reports whether the payout's approval is about a provider that may pay the
-// replaced one, or paid it to somebody else, and nobody has decided against paying the customer.
-func (p *Payout) risksOnlyProvider() bool {
-	risks := slices.Concat(p.Excess, Each(p.clearance().Granted))
-	has := func(name string) bool {
-		return slices.ContainsFunc(risks, func(f Failure) bool { return f.Rule == RuleReplacementAtRisk && f.Name == name })
-	}
-	return (has("provider") || has("misdirected")) && !has("closed")
-}
-
 // checkReplacementAccount requires a choice before a replacement goes to another account.
 func checkReplacementAccount(r *request) {
 	if !r.appliesIf(r.chain != nil) {
