@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/tune"
 	"github.com/amends-ledger/amends/internal/clock"
@@ -23,7 +24,7 @@ func favorThroughputOnceCurrent(ctx context.Context, n *node.Node) {
 	if err != nil {
 		return
 	}
-	behind := func(s projections.Status) bool { return s.Position < tail && s.State != projections.Stopped }
+	behind := func(s projections.Status) bool { return willCatchUp(s, tail) }
 	for {
 		views, err := n.Runner.Status(ctx)
 		if err == nil && !slices.ContainsFunc(views, behind) {
@@ -33,4 +34,11 @@ func favorThroughputOnceCurrent(ctx context.Context, n *node.Node) {
 			return
 		}
 	}
+}
+
+// willCatchUp reports whether a view has yet to reach a position. One that is not open yet may
+// count as stopped, since dropping a large ledger's outdated tables looks like a stall.
+func willCatchUp(s projections.Status, tail eventstore.Position) bool {
+	stuck := s.State == projections.Stopped && s.Generation != 0
+	return s.Position < tail && !stuck
 }
