@@ -70,7 +70,7 @@ type BankReconciliation struct {
 	Accounts    []AccountBalance   `json:"accounts" doc:"Empty if no statement with balances begins by that day; nothing is compared then" maxItems:"1000"`
 	Statement   Sum                `json:"statement" doc:"Sum of the accounts' balances"`
 	Books       Sum                `json:"books" doc:"Sum of the wallets: available plus held, minus owed"`
-	Items       []ReconcilingItem  `json:"items" doc:"Oldest first. Beyond the first 200, items are summed by kind" maxItems:"1000"`
+	Items       []ReconcilingItem  `json:"items" doc:"Oldest first. Of more than 200, those that may pair come first, and the last are summed by kind" maxItems:"1000"`
 	Unexplained Sum                `json:"unexplained" doc:"Statement minus books minus items."`
 	Unknown     []ReconcilingItem  `json:"unknown" doc:"What unexplained consists of: debits that match nothing, opening balances that differ, and gaps between statements" maxItems:"1000"`
 	Decisions   []BankDecisionMade `json:"decisions,omitempty" doc:"The latest 200 pairings and explanations that apply to items up to that day, newest first" maxItems:"1000"`
