@@ -1183,7 +1183,7 @@ components:
           maxItems: 1000
           type: array
         items:
-          description: Oldest first. Beyond the first 200, items are summed by kind
+          description: Oldest first. Of more than 200, those that may pair come first, and the last are summed by kind
           items:
             $ref: "#/components/schemas/ReconcilingItem"
           maxItems: 1000
@@ -9325,6 +9325,9 @@ components:
             $ref: "#/components/schemas/Failure"
           maxItems: 100
           type: array
+        paid_later_payout_no:
+          description: For an unpaid payout, a paid one on the same order that was requested after it and does not replace it
+          type: string
         payee:
           description: For an approval or a review, the masked payee account
           type: string
@@ -13472,6 +13475,9 @@ components:
             $ref: "#/components/schemas/Failure"
           maxItems: 100
           type: array
+        paid_later_payout_no:
+          description: For an unpaid payout, a paid one on the same order that was requested after it and does not replace it
+          type: string
         payee:
           description: For an approval or a review, the masked payee account
           type: string

@@ -67,8 +67,11 @@ func TestFailures(t *testing.T) {
 		},
 		"ORDER_COUNT_EXCEEDED": {{Name: "order_count_max", Limit: true, Used: true, Asked: true, Unit: "payouts"}}, // never resets
 		"DUPLICATE_SUSPECTED": {
-			{Name: "customer_and_amount", Earlier: true}, {Name: "in_doubt", Earlier: true}, {Name: "lost_payout", Earlier: true},
-			{Name: "order_and_reason", Earlier: true}, {Name: "paid_meanwhile", Earlier: true},
+			{Name: "customer_and_amount", Earlier: true},
+			{Name: "in_doubt", Earlier: true},
+			{Name: "lost_payout", Earlier: true},
+			{Name: "order_and_reason", Earlier: true},
+			{Name: "paid_meanwhile", Earlier: true},
 		},
 		"SMS_RESEND_TOO_SOON": {{Name: "sms_resend_seconds", Resets: true}},
 		"ORDER_WINDOW_CLOSED": {{Limit: true, Used: true, Unit: "days"}},
