@@ -66,6 +66,7 @@ func (r *run) readOwners(context.Context) (err error) {
 			row.Errorf("merchant", "payout %s belongs to merchant %s", number, earlier)
 		}
 		r.owners[number] = o.or(r.owners[number])
+		r.noteMaybeSent(number, o.merchant)
 	}
 	return file.Err("the file has errors; nothing was recovered")
 }

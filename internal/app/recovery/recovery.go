@@ -86,6 +86,8 @@ type run struct {
 
 	failed map[string]domain.Money // payouts that ended unpaid according to surviving events, until they are reported
 
+	maybeSent map[string]string // the merchant of each payout that --payouts lists or a surviving event submits
+
 	statements []*statementfile.Statement // open until the run ends
 }
 
@@ -96,7 +98,7 @@ func (s *Service) Run(ctx context.Context, request Request) (_ *Report, err erro
 	defer func() { err = errors.Join(err, r.closeStatements()) }()
 	for _, step := range []func(context.Context) error{
 		r.readLedger, r.readAbsentRails, r.readOrigin, r.loadProgress, r.readEvents, r.readOwners, r.readStatements, r.readBreaks,
-		r.storeStatements, r.repeatEvents, r.bookPayments, r.reportSurvivingFailures, r.nameOrders, r.askRails, r.repeatCancellations, r.voidPayouts, r.voidAccess,
+		r.storeStatements, r.repeatEvents, r.bookPayments, r.reportSurvivingFailures, r.nameOrders, r.askRails, r.findUnsettled, r.repeatCancellations, r.voidPayouts, r.voidAccess,
 		r.review, r.saveProgress, r.resume,
 	} {
 		if err := step(ctx); err != nil {

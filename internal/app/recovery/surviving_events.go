@@ -228,6 +228,9 @@ func (r *run) survived(e exportedEvent) error {
 		}
 		r.owners[event.Payout] = o.or(have)
 		return nil
+	case domain.PayoutSubmitted:
+		r.noteMaybeSent(event.Payout, merchant)
+		return nil
 	case domain.PayoutFailed:
 		r.failed[event.Payout] = event.Money
 		return nil
