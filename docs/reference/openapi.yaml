@@ -13010,6 +13010,12 @@ components:
         partial:
           description: Whether the orders match only by part of a nickname
           type: boolean
+        payee_kinds:
+          description: Kinds of account that the merchant's rail pays. Omitted if it names none
+          items:
+            type: string
+          maxItems: 16
+          type: array
         uploaded_at:
           description: If nothing matches, the time of the last recent upload or edit of the merchant's orders
           format: date-time

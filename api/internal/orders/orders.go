@@ -245,6 +245,9 @@ func (s *Handlers) searchOrders(ctx context.Context, c *route.Call, in *orderSea
 	}
 	found = slices.DeleteFunc(found, func(o orders.Found) bool { return o.PlacedAt.Before(from) })
 	out := types.StoredOrders{Orders: make([]types.StoredOrder, min(len(found), in.Limit)), Partial: partial, Paging: types.Paging{Position: in.MinPosition}}
+	if s.PayeeKinds != nil && c.Merchant != "" {
+		out.PayeeKinds = s.PayeeKinds(c.Merchant)
+	}
 	byDays := !from.IsZero() || !before.IsZero()
 	if len(found) == 0 && c.Merchant != "" && !byDays {
 		out.UploadedAt = s.lastUpload(ctx, c.Merchant)

@@ -116,7 +116,7 @@ func (h Home) Parts() []Part {
 		{Name: "mappings/*.yaml", Class: Configuration, Live: Kept, About: "column mappings for imports", Replicated: true},
 		{Name: ChartFile, Class: Configuration, Live: Kept, About: "the chart of accounts for journals", Replicated: true},
 		{Name: "agreements/*.md", Class: Configuration, Live: Kept, About: "the platform's own agreements, as `VERSION.LANGUAGE.md`", Replicated: true},
-		{Name: programFile, Class: Configuration, Live: Kept, About: "which providers an embedding program supplies, and whether it supplies the orders"},
+		{Name: programFile, Class: Configuration, Live: Kept, About: "which providers an embedding program supplies, its rail's kinds of account, and whether it supplies the orders"},
 		{Name: engineFile, Class: Configuration, Live: Kept, About: "the address of the log, from `--store`", Excluded: passwords},
 		{Name: sharedFile, Class: Configuration, Live: Kept, About: "the address of the shared database, from `--views`", Excluded: passwords},
 

@@ -3,6 +3,7 @@ package datadir
 import (
 	"encoding/json"
 	"fmt"
+	"reflect"
 )
 
 const programFile = "program.json"
@@ -13,6 +14,8 @@ type Program struct {
 	Rail   string `json:"rail,omitempty"`   // name
 	SMS    string `json:"sms,omitempty"`    // name
 	Orders bool   `json:"orders,omitempty"` // it is the order source
+
+	Accounts []string `json:"accounts,omitempty"` // the kinds that the rail pays; none if it names none
 }
 
 // Program returns what NoteProgram stored last.
@@ -29,7 +32,7 @@ func (h Home) Program() (p Program, err error) {
 
 // NoteProgram stores p. The caller must have the ledger open.
 func (h Home) NoteProgram(p Program) error {
-	if stored, err := h.Program(); err == nil && stored == p {
+	if stored, err := h.Program(); err == nil && reflect.DeepEqual(stored, p) {
 		return nil
 	}
 	data, err := json.Marshal(p)

@@ -28,7 +28,10 @@ func (m *Node) openLive(ctx context.Context, p Place) (err error) {
 	}
 	m.Live, err = live.Read(ctx, m.Store, rails, sms, p.LegacyRails, searched)
 	if err == nil && p.Program != nil {
-		m.Live.Program, _ = p.Program() // it only words a message
+		m.Live.Program, _ = p.Program() // without it, the program's kinds of account are refused
+		if !p.Serves && p.Rail == nil {
+			m.Connected.noteStoppedProgram(m.Live.Program)
+		}
 	}
 	if err == nil && p.Rail != nil {
 		err = m.Live.CheckNoSandboxMoney(ctx)

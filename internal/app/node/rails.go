@@ -26,6 +26,7 @@ type connected struct {
 	// byMerchant has the rails whose settings name a merchant, and the default ones under live.Everybody.
 	byMerchant map[string][]link
 	ownKinds   []string // of the accounts that an embedding program's rail pays
+	stopped    string   // the name of that rail, if the program is not running
 }
 
 // link is a rail as it was connected.

@@ -92,6 +92,9 @@ func (r route) choose(kind, claimed string) (rails.Rail, *wait) {
 // PayeeKinds lists the kinds of account that a merchant's rails pay; none if they pay any.
 func (m *Node) PayeeKinds(merchant string) (kinds []string) {
 	r := m.route(merchant)
+	if m.Connected.stopped != "" && m.Live.OwnRail(merchant) == "" && !r.open() {
+		return m.Connected.ownKinds
+	}
 	for _, l := range r.links {
 		if l.direct() || l.Closed && !r.open() {
 			kinds = append(kinds, l.kinds...)

@@ -307,6 +307,9 @@ func (m *Node) dispatch(p Place, codes *sms.Codes) {
 	pays.Clock, pays.Now = p.Clock, p.Clock.Now
 	pays.BeforePay = m.BackupGate.Await
 	m.pay(&pays, p.Watch)
+	if m.Connected.stopped != "" {
+		pays.Others = append(pays.Others, stoppedRail(m.Connected.stopped))
+	}
 	if p.Watch != nil {
 		m.Calls = p.Watch.Outages()
 		texts.Sender, texts.Wrap = p.Watch.Sender(texts.Sender), p.Watch.Work("sms")

@@ -6,6 +6,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/workflow/shop"
+	"github.com/amends-ledger/amends/rails"
 )
 
 // program describes what an embedding program supplies.
@@ -13,6 +14,9 @@ func (o *Options) program() datadir.Program {
 	p := datadir.Program{Orders: o.OrderSource != nil}
 	if o.Open.Rail != nil {
 		p.Rail = o.Open.Rail.Name()
+		if own, ok := rails.As[interface{ Accounts() []string }](o.Open.Rail); ok {
+			p.Accounts = own.Accounts()
+		}
 	}
 	if o.Open.SMS != nil {
 		p.SMS = o.Open.SMS.Name()

@@ -142,12 +142,12 @@ func TermsOf(ctx context.Context, api *client.Client, m client.Merchant, profile
 	return BatchTerms{domain.Currency(profile.Currency), policy.ReasonLabels, sync.OnceValue(func() []string { return PayeeKinds(ctx, m) })}, err
 }
 
-// PayeeKinds are the kinds of account that a merchant's rails pay; none if that is not known. The API
-// states them only with an order, and any order will do.
+// PayeeKinds are the kinds of account that a merchant's rails pay; none if that is not known. An older
+// server states them only with an order, and any order will do.
 func PayeeKinds(ctx context.Context, m client.Merchant) []string {
 	found, err := m.SearchOrders(ctx, "", client.Page{Limit: 1})
-	if err != nil || len(found.Orders) == 0 {
-		return nil
+	if err != nil || len(found.PayeeKinds) > 0 || len(found.Orders) == 0 {
+		return found.PayeeKinds
 	}
 	order, _ := m.Order(ctx, found.Orders[0].OrderNo) // then rows name their kind
 	return order.PayeeKinds

@@ -119,7 +119,12 @@ func ReadOrders(ctx context.Context, api *client.Client, in *Table, merchants []
 	}
 	r := newOrders(in)
 	if len(merchants) > 0 {
-		r.payeeKinds = sync.OnceValue(func() []string { return PayeeKinds(ctx, api.Merchant(merchants[0])) })
+		r.payeeKinds = sync.OnceValue(func() (kinds []string) {
+			for _, name := range merchants {
+				kinds = append(kinds, PayeeKinds(ctx, api.Merchant(name))...)
+			}
+			return kinds
+		})
 	}
 	zones, currencies, policies := map[string]bool{}, map[domain.Currency]bool{}, map[string]bool{}
 	for _, name := range merchants {
