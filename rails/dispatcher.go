@@ -131,6 +131,7 @@ var processor = domain.Actor{Role: domain.RoleProcessor}
 // Handle does the work of one event. Begin is Handle without a wait.
 type Dispatcher struct {
 	o          Options
+	started    time.Time
 	rails      map[string]Rail
 	troubles   troubles
 	proofs     accountProofs
@@ -165,7 +166,7 @@ func NewDispatcher(o Options) *Dispatcher {
 	if o.Later == nil {
 		o.Later = waitFor(o.Ledger)
 	}
-	d := &Dispatcher{o: o, rails: make(map[string]Rail), payments: make(map[string]*atomic.Int64)}
+	d := &Dispatcher{o: o, started: o.Now(), rails: make(map[string]Rail), payments: make(map[string]*atomic.Int64)}
 	d.viewer, _ = o.Ledger.(viewer)
 	for _, r := range slices.Concat(o.Others, slices.Collect(maps.Values(o.Own)), []Rail{o.Rail}) {
 		d.rails[r.Name()], d.payments[r.Name()] = r, new(atomic.Int64)
@@ -276,7 +277,8 @@ func (j job) submit(ctx context.Context, rail Rail, key string, w follow.Work, a
 	}
 	resumed := w.Event.Type != typeAuthorized && w.Event.Type != typeAccepted
 	// What was authorized before this process started may have been decided without its order source.
-	submit.Late = resumed || !w.Fresh || j.d.o.Now().Sub(w.Event.RecordedAt) > lateAfter
+	inherited := w.Event.RecordedAt.Before(j.d.started)
+	submit.Late = resumed || inherited || j.d.o.Now().Sub(w.Event.RecordedAt) > lateAfter
 	if submit.Late {
 		go j.sendSubmit(ctx, key, submit, w.GoOn, answer) // the ledger looks the order up, and the caller must not wait
 		return
