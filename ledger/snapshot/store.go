@@ -146,9 +146,17 @@ func (s *Store) PutBatch(stream string, snap Snapshot, b *Batch) error {
 // it as they are.
 const manyEntries = 512
 
-// Drop forgets the snapshot of a stream. Its next one must have a new generation.
+// Drop forgets the snapshot of a stream. Its next one must have a new generation. It works
+// even if the store is not Ready, or a damaged snapshot would stop its merchant while the disk is slow.
 func (s *Store) Drop(stream string) error {
-	return s.put(stream, func(t *runs.Table) { t.Put(coreKey(stream), nil, true) })
+	full, err := s.store.Put(0, func(t *runs.Table) { t.Put(coreKey(stream), nil, true) })
+	if err != nil {
+		return fmt.Errorf("drop snapshot of %s: %w", stream, err)
+	}
+	if full {
+		s.store.Work()
+	}
+	return nil
 }
 
 func (s *Store) put(stream string, change func(*runs.Table)) error {

@@ -131,6 +131,9 @@ func TestFullDisk(t *testing.T) {
 	if held := s.Stats().MemoryBytes; held > 5*16<<10 {
 		t.Errorf("%d bytes are held", held)
 	}
+	if err := s.Drop("s0"); err != nil {
+		t.Errorf("a full store keeps a snapshot that is dropped: %v", err)
+	}
 	mem.Inject(nil)
 	if err := s.Flush(); err != nil {
 		t.Fatal(err)
@@ -139,7 +142,7 @@ func TestFullDisk(t *testing.T) {
 		t.Error(err)
 	}
 	for i := range n - 1 {
-		if _, _, ok, err := s.Load(fmt.Sprint("s", i)); !ok || err != nil {
+		if _, _, ok, err := s.Load(fmt.Sprint("s", i)); ok != (i > 0) || err != nil {
 			t.Fatalf("snapshot %d: %v, %v", i, ok, err)
 		}
 	}
