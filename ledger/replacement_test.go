@@ -125,7 +125,7 @@ func TestClosingFromSnapshots(t *testing.T) {
 	h := newColdHarness(t)
 	a, b := h.failed("o1"), h.failed("o2")
 	h.give(owner, 1, domain.CloseUnpaid{Payouts: &[]string{a, b}, Why: "paid in cash"}, "UnpaidClosed UnpaidClosed")
-	h.give(owner, 1, requestOn("o1", "", 10_00), "PayoutRequested PayoutAuthorized")
+	h.give(owner, 1, requestOn("o1", "", 10_00), "PayoutRequested ApprovalRequested PayoutReplaced")
 	h.give(owner, 1, requestOn("o2", b, 10_00), "PayoutRequested ApprovalRequested PayoutReplaced")
 }
 
