@@ -111,7 +111,8 @@ func makeExport(v *visit) (any, error) {
 	}
 	soon, cancel := context.WithTimeout(v.Context(), v.c.exportSoon)
 	defer cancel()
-	if e, err = v.covered().AwaitExport(soon, e.ID); err != nil || e.State != "done" {
+	e, err = v.covered().AwaitExport(soon, e.ID)
+	if err != nil || e.State != "done" {
 		if err != nil && !errors.Is(err, context.DeadlineExceeded) {
 			return nil, err
 		}

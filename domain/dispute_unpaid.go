@@ -99,11 +99,13 @@ func (m *Merchant) closeFollowedUp(events []Event, at time.Time) []Event {
 		instead := ""
 		switch e := e.(type) {
 		case PayoutReturned:
-			if p = m.Payouts[e.Payout]; p != nil {
+			p = m.Payouts[e.Payout]
+			if p != nil {
 				instead = m.resentBy(p)
 			}
 		case DisputeResolved:
-			if p = m.Payouts[e.Payout]; p != nil {
+			p = m.Payouts[e.Payout]
+			if p != nil {
 				instead = m.resentAfter(p, &e)
 			}
 		}

@@ -284,7 +284,8 @@ func (s *Handlers) appendRow(ctx context.Context, b []byte, c *route.Call, row i
 		answer.Position = max(answer.Position, int64(code.position))
 		return append(appendJSON(b, answer), '\n')
 	}
-	if answer.Unpaid = unpaid.unnamedBy(receipt.Events); answer.Unpaid != nil {
+	answer.Unpaid = unpaid.unnamedBy(receipt.Events)
+	if answer.Unpaid != nil {
 		return append(appendJSON(b, answer), '\n')
 	}
 	return appendTaken(b, &answer)

@@ -141,7 +141,8 @@ func (s *Service) Claim(ctx context.Context, token, rail string, account rails.A
 	}
 	id := ""
 	if account != (rails.Account{}) {
-		if account, err = rails.ReadAccount(account.Text()); err != nil { // as the dispatcher will read it
+		account, err = rails.ReadAccount(account.Text())
+		if err != nil { // as the dispatcher will read it
 			return View{}, &AccountError{err.Error()}
 		}
 		if err := accountcheck.Check(account.Kind, account.ID, account.Name); err != nil {

@@ -218,7 +218,8 @@ func TestReadingCommandsAppendNothing(t *testing.T) {
 			t.Errorf("amends %s: exit %d: %.200s", name, exit, out)
 		}
 		var appended []string
-		if appended, tail = l.appendedAfter(tail); len(appended) > 0 {
+		appended, tail = l.appendedAfter(tail)
+		if len(appended) > 0 {
 			t.Errorf("amends %s appended %v", name, appended)
 		}
 	}

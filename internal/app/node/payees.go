@@ -47,7 +47,8 @@ func (p payees) read(ctx context.Context, pseudonym string) (account rails.Accou
 	case err != nil:
 		return account, nil, err
 	}
-	if account, wrong = rails.ReadAccount(value, p.ownKinds...); errors.Is(wrong, rails.ErrNoAccount) {
+	account, wrong = rails.ReadAccount(value, p.ownKinds...)
+	if errors.Is(wrong, rails.ErrNoAccount) {
 		wrong = nil
 	}
 	return account, wrong, nil

@@ -38,7 +38,8 @@ func (p allPayees) paidAccount(ctx context.Context, r *records.Record) (account 
 			continue
 		}
 		var wrong error
-		if account, wrong, err = (payees{p.all.At(r.Merchant), p.ownKinds}).read(ctx, pseudonym); err != nil || errors.Is(wrong, rails.ErrForgotten) {
+		account, wrong, err = (payees{p.all.At(r.Merchant), p.ownKinds}).read(ctx, pseudonym)
+		if err != nil || errors.Is(wrong, rails.ErrForgotten) {
 			return rails.Account{}, err == nil, err
 		}
 	}

@@ -207,7 +207,8 @@ func (b *batch) results(ctx context.Context, rows []types.BatchRow, now map[stri
 			r.Refund = true
 			r.Words += "; " + explain.Label(b.Call.Lang(), explain.OrderState, domain.OrderRefundOpen)
 		}
-		if r.Unpaid = domain.Each(row.Unpaid); r.Unpaid != nil {
+		r.Unpaid = domain.Each(row.Unpaid)
+		if r.Unpaid != nil {
 			r.Words += "; " + b.Call.Words.Say("several.unpaid", "payouts", strings.Join(r.Unpaid, ", "))
 		}
 		all = append(all, r)

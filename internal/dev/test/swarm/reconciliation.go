@@ -22,7 +22,8 @@ func (w *world) reconcileBank(b *bank) {
 	for i, change := range changes {
 		days[i] = time.Date(w.began.Year(), w.began.Month()-1, 10+i, 0, 0, 0, 0, time.UTC).Format(time.DateOnly)
 		balance += change
-		if balances[days[i]] = balance; change != 0 {
+		balances[days[i]] = balance
+		if change != 0 {
 			tables[days[i]] = fmt.Sprintf("交易日期,摘要,借方发生额,贷方发生额,余额\n%s,往来款,%s,%s,%s\n", days[i], max(-change, 0), max(change, 0), balance)
 		}
 	}
