@@ -36,11 +36,11 @@ func TestApproverSeesTheChosenArticle(t *testing.T) {
 func TestRemovedAgentsCustomerStaysInToDo(t *testing.T) {
 	t.Parallel()
 	s := &formSite{site: newSite(t)}
-	no := s.send(types.PayoutRequest{OrderNo: "o1", Money: apitest.CNY("150.00"), Reason: "quality"}, "AWAITING_APPROVAL")
+	no := s.site.ask(apitest.Agent, types.PayoutRequest{OrderNo: "o1", Money: apitest.CNY("20.00"), Reason: "quality"}).PayoutNo // awaits its code
 	later := s.send(types.PayoutRequest{OrderNo: "o1", Money: apitest.CNY("5.00"), Reason: "other"}, "PAID")
 	boss := s.upToDate(apitest.Owner)
 	removal := boss.post("/console/team/amy", "key", "k", "do", "remove")
-	removal.has(t, "o1 ¥150.00")
+	removal.has(t, "o1 ¥20.00")
 	boss.confirmed(removal)
 	s.must(s.As(apitest.Owner).Merchant("m1").Cancel(t.Context(), no, ""))
 	todo := s.upToDate(apitest.Owner).get(todoAddress)
