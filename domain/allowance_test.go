@@ -200,3 +200,15 @@ func TestReplacementEntersAnAllowanceOnlyByApproval(t *testing.T) {
 		}
 	}
 }
+
+func TestReplacementFollowsTheAllowanceToAnotherReason(t *testing.T) {
+	w := newReturnWorld(t)
+	a := w.payoutIn("failed", postage)
+	moved := w.policy().Policy
+	moved.AllowanceReason = ReasonShipping
+	w.do(PublishPolicy{Name: "p", Policy: moved}, byPlatform)
+	_, events := w.ask(replacing(a), forReason(ReasonShipping), orderIs(OrderRefunded, 0))
+	if got := answer(events, map[string]string{a: "A"}); got != "yes" {
+		t.Errorf("got %q, want yes", got)
+	}
+}

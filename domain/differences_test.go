@@ -112,6 +112,7 @@ func TestOneMovementIsBookedOnce(t *testing.T) {
 		"repaid in instalments":          {duplicate + "back 4.00 A; no back 4.00 A; back 4.00 B; bank: returned 2 S3 4.00, returned 3 S4 4.00", "PAID 88.00 owed 2.00"},
 		"more than was overpaid":         {tooMuch + "no back 9.00; back 7.00; back 2.00; bank: returned 2 S3 9.00", "PAID 92.00 recovered 2.00"},
 		"all of too much comes back":     {tooMuch + "bank: returned 2 S3 17.00; no accept; return; accept", "RETURNED 100.00"},
+		"a surplus repays nothing":       {tooMuch + "bank: returned 2 S3 9.00; book surplus 9.00; back 7.00", "PAID 99.00, break"},
 		"a loss comes back":              {twice + "book loss 10.00; bank: returned 2 S3 6.00", "PAID 80.00, surplus 6.00, break"},
 		"a restore lost the break":       {duplicate + "restore 10.00; bank: returned 2 S3", "PAID 90.00, break"},
 		"a restore lost a part's break":  {duplicate + "restore 4.00; bank: returned 2 S3 4.00", "PAID 84.00 owed 6.00"},
