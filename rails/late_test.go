@@ -27,6 +27,9 @@ func TestLatePayoutIsEvaluatedAgain(t *testing.T) {
 			if cause == "restart" {
 				o.Now = func() time.Time { return day(100_000) }
 			}
+			if cause == "quick restart" {
+				o.Now = func() time.Time { return w.Clock.Now().Add(time.Second) }
+			}
 			if cause == "closed wallet" {
 				o.OrdersReady = nil
 				setWallet("close", false)

@@ -70,6 +70,8 @@ func TestOnlyALateSubmissionWaitsForOrders(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f, ready := newFixture(t), make(chan struct{})
 		f.OrdersReady = ready
+		f.d = NewDispatcher(f.Options)
+		f.d.started = noon.Add(-time.Hour)
 		w := f.work(authorized)
 		w.Event.RecordedAt = noon.Add(-time.Minute)
 		f.expect(w, "SubmitPayout aside")
@@ -88,6 +90,14 @@ func TestOnlyALateSubmissionWaitsForOrders(t *testing.T) {
 		equal(t, "answer", <-answers, nil)
 		f.expectCommand(domain.SubmitPayout{Payout: "P1", Rail: "bank", Late: true})
 	})
+}
+
+func TestSubmissionFromBeforeTheStartIsLate(t *testing.T) {
+	f := newFixture(t)
+	w := f.work(authorized)
+	w.Event.RecordedAt = noon.Add(-time.Second)
+	f.expect(w, "SubmitPayout aside")
+	f.expectCommand(domain.SubmitPayout{Payout: "P1", Rail: "bank", Late: true})
 }
 
 func TestForeignWorkIsAnError(t *testing.T) {
