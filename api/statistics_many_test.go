@@ -18,7 +18,13 @@ func TestStatisticsOfMoreAgentsThanAResponseNames(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer db.Close()
-	w.must(asPlatform, "GET", "/v1/merchants/-/statistics", nil)
+	tail, err := w.store.Tail(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := w.runner.WaitFor(t.Context(), tail); err != nil {
+		t.Fatal(err)
+	}
 	// Agent n has been paid n fen. The 18 zeros before that are the outcomes of requests.
 	_, err = db.ExecContext(t.Context(), `WITH RECURSIVE agents(n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM agents WHERE n < 10003)
 		INSERT INTO statistics_days_g1 SELECT 'm' || (n % 5000), '2026-03-02', 'shipping', 'agent/a' || n, 'CNY', `+
