@@ -2,9 +2,7 @@ package client_test
 
 import (
 	"context"
-	"encoding/base32"
 	"encoding/json"
-	"fmt"
 	"maps"
 	"net/http"
 	"regexp"
@@ -12,13 +10,10 @@ import (
 	"strings"
 	"sync"
 	"testing"
-	"time"
 
-	"github.com/amends-ledger/amends/api/totp"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/clock/clocktest"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 )
 
@@ -331,91 +326,4 @@ func money(ctx context.Context, t *testing.T, market, boss client.Merchant) {
 	order, err := boss.Order(ctx, "o1", client.MinPosition(refund.Position))
 	must(t, err)
 	equal(t, order.Refunded.Amount+" "+order.Compensated.Amount, "1.00 12.30")
-}
-
-func house(ctx context.Context, t *testing.T, boss client.Merchant, market *client.Client) {
-	t.Helper()
-	took(boss.AddAgent(ctx, types.Operator{ID: "bob", Phone: "+8613900139002"}))(t)
-	bot, err := boss.AddAutomatedAgent(ctx, types.AutomatedAgent{ID: "bot", Quota: types.QuotaPut{DailyAmount: new(cny("50.00"))}})
-	must(t, err)
-	equal(t, bot.MCPPath, "/v1/merchants/m1/mcp")
-	took(boss.RemoveAgent(ctx, "bot"))(t)
-	took(boss.GrantPermissions(ctx, "bob", nil))(t)
-	took(boss.ChangePhone(ctx, types.Phone{Phone: "+8613800138001"}))(t)
-	most := cny("9.00")
-	took(boss.SetQuota(ctx, "bob", types.QuotaPut{PerPayout: &most}))(t)
-	few := 3
-	took(boss.ChangeQuota(ctx, "bob", types.QuotaPatch{DailyCount: &few}))(t)
-	took(boss.DisableQuota(ctx, "bob"))(t)
-	last := took(boss.EnableQuota(ctx, "bob"))(t)
-	quota, err := boss.Quota(ctx, "bob", client.MinPosition(last.Position))
-	must(t, err)
-	equal(t, *quota.PerPayout, most)
-	agents, err := boss.Agents(ctx)
-	must(t, err)
-	got := ""
-	for _, a := range agents.Agents {
-		got += fmt.Sprint(a.ID, " ", a.CanPay, ", ")
-	}
-	equal(t, got, "amy true, bob false, ")
-	took(boss.RemoveQuota(ctx, "bob"))(t)
-	last = took(boss.RemoveAgent(ctx, "bob"))(t)
-	got = ""
-	for q, err := range boss.Quotas(ctx, client.MinPosition(last.Position)) {
-		must(t, err)
-		got += q.Agent + " "
-	}
-	equal(t, got, "amy ")
-	if _, err := boss.SetSMSExemption(ctx, cny("0.00")); err != nil && !client.IsRefusal(err) {
-		t.Error(err)
-	}
-	took(boss.SetSMSCover(ctx, types.SMSCover{Total: cny("0.00")}))(t)
-	took(boss.Review(ctx, []string{"P2V7K9M4X1QRT8WY6ZJ3N"}))(t)
-	if _, err := boss.CloseUnpaid(ctx, []string{"P2V7K9M4X1QRT8WY6ZJ3N"}, "refunded instead"); !client.IsRefusal(err) {
-		t.Errorf("closing a payout that does not exist: %v", err)
-	}
-	exempt, err := boss.SMSExemption(ctx)
-	must(t, err)
-	equal(t, exempt.Max, cny("0.00"))
-	took(boss.SuspendService(ctx, "holidays"))(t)
-	took(boss.ResumeService(ctx))(t)
-	would, err := boss.CheckCloseService(ctx, "moved")
-	must(t, err)
-	equal(t, would.Events[len(would.Events)-1].Type, "ServiceClosed")
-	took(boss.CloseService(ctx, "moved"))(t)
-	took(boss.OpenService(ctx, "1"))(t)
-	// A platform acts for whom it has identified, and the log says who it was.
-	as := took(market.Merchant("m1").SuspendService(ctx, "asked by phone", client.As("owner/boss")))(t)
-	equal(t, as.Value.Events[0].Type, "ServiceSuspended")
-	must(t, market.Healthy(ctx))
-	ready, err := market.Ready(ctx)
-	must(t, err)
-	equal(t, ready.Ready, true)
-	for _, get := range []func(context.Context, ...client.Option) (types.Sandbox, error){market.Sandbox, boss.Sandbox} {
-		simulated, err := get(ctx)
-		must(t, err)
-		equal(t, simulated, types.Sandbox{Payouts: types.SandboxAll, SMS: true})
-	}
-}
-
-func factor(ctx context.Context, t *testing.T, boss client.Merchant, as func(client.Token) *client.Client, market client.Merchant) {
-	t.Helper()
-	e, err := boss.EnrolSecondFactor(ctx, types.SecondFactorEnrol{})
-	must(t, err)
-	secret, err := base32.StdEncoding.WithPadding(base32.NoPadding).DecodeString(e.Secret)
-	must(t, err)
-	now := clocktest.Now()
-	code := func(steps int) string { return totp.Code(secret, now.Add(time.Duration(steps)*30*time.Second)) }
-	state, err := boss.ConfirmSecondFactor(ctx, code(0))
-	must(t, err)
-	equal(t, state.Enrolled, true)
-	_, err = boss.EnableQuota(ctx, "amy")
-	equal(t, problem(t, err).Code, "SECOND_FACTOR_NEEDED")
-	up, err := boss.StepUp(ctx, code(1)) // the next one: a code counts once
-	must(t, err)
-	took(as(client.Token(up.Token)).Merchant("m1").EnableQuota(ctx, "amy"))(t)
-	must(t, market.RemoveSecondFactor(ctx))
-	state, err = boss.SecondFactor(ctx)
-	must(t, err)
-	equal(t, state.Enrolled, false)
 }
