@@ -70,8 +70,7 @@ func (c Cause) check() error {
 // maxRefusedAccounts limits Order.RefusedAccounts. An older account is merely tried once more.
 const maxRefusedAccounts = 20
 
-// Refused reports whether a provider has refused the account with this pseudonym for a payout of
-// the order, which may be nil.
+// Refused reports whether the account with this pseudonym is among RefusedAccounts. o may be nil.
 func (o *Order) Refused(pseudonym string) bool {
 	return o != nil && slices.Contains(o.RefusedAccounts, pseudonym)
 }

@@ -37,9 +37,13 @@ func (m *Merchant) followedCase(t *PayoutTerms) *Case {
 	return k
 }
 
-// mayExceedOrderCount reports whether approval can lift the limit on payouts per order. A case
-// that the merchant opened itself does not count, or the owner could lift the limit at will.
-func (r *request) mayExceedOrderCount() bool {
+// followUpMayExceed reports whether approval can lift a rule because the request settles a case. A case
+// that the merchant opened itself does not count, or the owner could lift these limits at will.
+func (r *request) followUpMayExceed(rule Rule) bool {
+	linked := r.terms.AdditionalTo != nil || r.terms.Replaces != "" // unlike the requests of earlier releases: see link
+	if rule != RuleOrderCountExceeded && (rule != RuleOrderWindowClosed || !linked) {
+		return false
+	}
 	k := r.m.followedCase(r.terms)
 	return k != nil && k.External
 }

@@ -199,6 +199,9 @@ func (e DisputeResolved) apply(m *Merchant, meta Meta) {
 	if e.FollowUp != "" {
 		m.noteFollowUp(p, k, e.FollowUp)
 	}
+	if e.findsStranger(k) {
+		m.noteAccount(p, true)
+	}
 	if e.StillUnpaid {
 		p.Misdirected = true
 		m.noteUnpaid(p, e, meta.EffectiveAt)

@@ -85,10 +85,15 @@ func (m *Merchant) leavesUnpaid(e *DisputeResolved) bool {
 		return false
 	}
 	k := m.openCase(p.No)
-	wrongPayee := k != nil && k.Kind == DisputeWrongPayee && e.RepaidBy != SideCustomer
 	allBack := e.Recovered != nil && p.Recovered+e.Recovered.Minor == p.Money.Minor
-	neverArrived := e.RepaidBy == "account_holder" || allBack && k.aboutArrival() && e.RepaidBy != SideCustomer
-	return (wrongPayee || neverArrived) && m.resentAfter(p, e) == ""
+	neverArrived := allBack && k.aboutArrival() && e.RepaidBy != SideCustomer
+	return (e.findsStranger(k) || neverArrived) && m.resentAfter(p, e) == ""
+}
+
+// findsStranger reports whether the outcome says that the account is not the customer's. k may be nil.
+func (e *DisputeResolved) findsStranger(k *Case) bool {
+	wrongPayee := k != nil && k.Kind == DisputeWrongPayee && e.RepaidBy != SideCustomer
+	return e.Outcome == DisputeUpheld && (wrongPayee || e.RepaidBy == "account_holder")
 }
 
 // closeFollowedUp appends a closing for each payout that a command would leave unpaid although its

@@ -122,3 +122,36 @@ func TestFollowUpMakesUpForAWrongPayee(t *testing.T) {
 		t.Error("the customer counts as unpaid")
 	}
 }
+
+func TestStrangersAccountIsNotUsedAgain(t *testing.T) {
+	for name, c := range map[string]struct {
+		kind    string
+		outcome ResolveDispute
+		refused bool
+	}{
+		"wrong payee":         {DisputeWrongPayee, ResolveDispute{}, true},
+		"a stranger repays":   {DisputeOther, ResolveDispute{Recovered: yuan(4), RepaidBy: "account_holder"}, true},
+		"the customer repays": {DisputeWrongPayee, ResolveDispute{Recovered: yuan(10), RepaidBy: SideCustomer}, false},
+		"the provider repays": {DisputeNotReceived, ResolveDispute{Recovered: yuan(10), RepaidBy: "provider"}, false},
+	} {
+		w := newChainWorld(t, Policy{})
+		no := w.disputed(c.kind)
+		w.uphold(no, c.outcome)
+		w.recallAll()
+		p := w.m.Payouts[no]
+		expect(t, name, w.m.Orders[p.Order].Refused(p.Customer.Pseudonym), c.refused)
+	}
+}
+
+func TestFollowUpAfterTheOrderWindow(t *testing.T) {
+	for by, want := range map[Actor]string{byPlatform: "ask ORDER_WINDOW_CLOSED:", byOwner: "no ORDER_WINDOW_CLOSED:"} {
+		w := newChainWorld(t, Policy{OrderWindowDays: 90})
+		placed := w.now
+		dated := func(t *PayoutTerms) { t.Order.PlacedAt, t.Order.CompletedAt = placed, placed }
+		a := w.payoutIn("paid", dated)
+		w.do(OpenDispute{Payout: a, Kind: DisputeUnderpaid}, by)
+		w.now = w.now.Add(95 * day24)
+		_, events := w.ask(dated, naming(a), ofAmount(3))
+		expect(t, "a case opened by "+by.String(), answer(events, nil), want)
+	}
+}

@@ -22,8 +22,9 @@ type Order struct {
 	// Withdrawn are the newest payouts that a person has rejected or cancelled, and nobody has replaced.
 	Withdrawn []string `json:",omitempty"`
 
-	// RefusedAccounts are the pseudonyms of the accounts that a provider refused with CausePayee, and
-	// that no payout of the order has reached since. Claimed accounts are not among them.
+	// RefusedAccounts are the pseudonyms of the accounts that a provider refused with CausePayee or a
+	// dispute found to be somebody else's, and that no payout of the order has reached since. Claimed
+	// accounts are not among them.
 	RefusedAccounts []string `json:",omitempty"`
 
 	// Undecided counts the payments that were added without a decision: by late proof or after a restore.

@@ -121,7 +121,7 @@ func (r *request) overridable(row *rule) bool {
 		return r.policy.PayeeNotOnOrder == PayeeRequireApproval
 	case ifListed: // not for a program, or its waiting requests could hold the whole wallet
 		return !r.account.Automated() &&
-			(slices.Contains(r.policy.ApprovalRules, row.name) || row.name == RuleOrderCountExceeded && r.mayExceedOrderCount())
+			(slices.Contains(r.policy.ApprovalRules, row.name) || r.followUpMayExceed(row.name))
 	}
 	return true
 }
