@@ -81,7 +81,7 @@ func (m *member) checkSubmission(s *step) {
 		case other == m:
 		case mayBePaid && !accepted("provider"):
 			s.fail(I4, "payout %s is submitted while a provider may still pay payout %s, and no approval names that", m.no, other.no)
-		case other.waived && !accepted("closed"):
+		case other.wasWaived && !accepted("closed"):
 			s.fail(I4, "payout %s is submitted after a person closed payout %s, and no approval names that", m.no, other.no)
 		}
 	}
@@ -123,12 +123,7 @@ func (c *chain) hasBreak(a, b string) bool {
 // takes the place of this one.
 func (b *book) closeUnpaid(c *Checker, s *step, v domain.UnpaidClosed) {
 	m := b.member(c, s, v.Payout)
-	unpaid := m.unpaid
-	if v.Instead == "" {
-		p := b.open[v.Payout] // its request is no later than its submission
-		tooEarly := p != nil && s.meta.EffectiveAt.Sub(p.at) < day24
-		unpaid = unpaid && !tooEarly && !m.backfilled
-	}
+	unpaid := m.unpaid && (v.Instead != "" || !m.backfilled)
 	switch {
 	case m.state != "" && !unpaid:
 		s.fail(I3, "payout %s is closed as unpaid, but its customer did not count as unpaid", v.Payout)
@@ -140,6 +135,7 @@ func (b *book) closeUnpaid(c *Checker, s *step, v domain.UnpaidClosed) {
 		s.fail(I3, "payout %s is closed in favour of payout %s, which does not take its place", v.Payout, v.Instead)
 	}
 	m.unpaid, m.waived = false, v.Instead == ""
+	m.wasWaived = m.wasWaived || m.waived
 }
 
 // standsInFor is false if a payout is known neither to pay the customer of another, nor to keep them listed.

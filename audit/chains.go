@@ -26,6 +26,7 @@ type member struct {
 	chain *chain // nil until it replaces a payout or is replaced
 
 	unpaid, waived, inDoubt bool
+	wasWaived               bool
 	backfilled              bool
 	changed                 bool             // since the last sweep
 	accepted                []domain.Failure // the risks that its approvers were shown

@@ -238,7 +238,7 @@ func TestForgedChainsAreFound(t *testing.T) {
 		{audit.I3, "no break names them", func(w *tale) { w.paidTwice(); w.breakBetween("P1", "P2") }},
 		{audit.I3, "no break names them", func(w *tale) { w.paidTwice(); w.breakBetween("P1", "P9"); w.oneCommand(2) }},
 		{audit.I3, "did not count as unpaid", func(w *tale) { w.paid(boss, "P1", "5.00", promise); w.closeUnpaid("P1", inCash) }},
-		{audit.I3, "did not count as unpaid", func(w *tale) { w.pending("P1", promise); w.closeUnpaid("P1", inCash) }},
+		{audit.I3, "did not count as unpaid", func(w *tale) { w.exempt(boss, "P1", "5.00", promise); w.closeUnpaid("P1", inCash) }},
 		{audit.I3, "did not count as unpaid", func(w *tale) {
 			w.exempt(boss, "P1", "5.00", promise)
 			w.outcome("PayoutCancelled", "P1", "5.00", "")

@@ -88,3 +88,32 @@ func TestRequestLikeAClosedPayoutNeedsApproval(t *testing.T) {
 		}
 	}
 }
+
+func TestClosingOnTheFirstDay(t *testing.T) {
+	for state, want := range map[string]string{
+		"code": "CommandRefused", "authorized": "CommandRefused", "sent": "UnpaidClosed", "unknown": "UnpaidClosed", "paid": "", "cancelled": "",
+	} {
+		w := newChainWorld(t, Policy{})
+		no := w.payoutIn(state)
+		events, err := w.try(CloseUnpaid{Payouts: &[]string{no}, Why: "paid in cash"}, byOwner, w.nextName())
+		if err != nil {
+			t.Fatal(err)
+		}
+		expect(t, state, namesOf(events), want)
+	}
+}
+
+func TestClosingOutlastsALaterOutcome(t *testing.T) {
+	for _, outcomes := range [][]string{{"failed"}, {"paid", "returned"}} {
+		w := newChainWorld(t, Policy{})
+		a := w.payoutIn("sent")
+		w.closeLate(a)
+		for _, outcome := range outcomes {
+			w.report(a, outcome)
+		}
+		_, atRisk := w.m.Replaceable(w.m.Payouts[a])
+		expect(t, "unpaid and at risk", w.m.Payouts[a].IsUnpaid(w.now) && atRisk, true)
+		_, events := w.ask(ofAmount(9))
+		expect(t, "a similar request", answer(events, map[string]string{a: "A"}), "ask REPLACEMENT_AT_RISK/closed:A")
+	}
+}

@@ -245,6 +245,8 @@ type Payout struct {
 	Reminded ReminderKind `json:",omitempty"`
 	// Waived: a person decided that its customer will not be paid.
 	Waived bool `json:",omitempty"`
+	// WasWaived stays set when a later outcome ends Waived: the customer may still have been compensated otherwise.
+	WasWaived bool `json:",omitempty"`
 	// InDoubt: it ended by a person's word, and its provider may still pay it or have paid it.
 	InDoubt bool `json:",omitempty"`
 	// Misdirected: it is PAID, but a dispute found that its money did not reach the customer.

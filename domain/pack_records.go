@@ -47,7 +47,7 @@ var (
 
 func (p *Payout) pack(b []byte) []byte {
 	challenged := p.Challenge != nil && *p.Challenge != Challenge{}
-	flags := packFlags(p.Exempt, p.Approved, p.HeldBack, p.Excess != nil, challenged, p.NotOnOrder, p.Listed, p.Waived, p.InDoubt, p.Redirected, p.Backfilled, p.Allowance, p.ReturnDenied, p.Misdirected, p.Resent)
+	flags := packFlags(p.Exempt, p.Approved, p.HeldBack, p.Excess != nil, challenged, p.NotOnOrder, p.Listed, p.Waived, p.InDoubt, p.Redirected, p.Backfilled, p.Allowance, p.ReturnDenied, p.Misdirected, p.Resent, p.WasWaived)
 	b = packInts(b, flags, p.Money.Minor, int64(p.Disputes), p.Recovered, int64(p.Breaks))
 	b = packStrings(b, p.No, string(p.State), string(p.By.Role), p.By.ID, p.Order, p.Customer.Pseudonym, p.Customer.Commitment, p.Customer.Also, p.AccountID,
 		p.Reason, string(p.Money.Currency), p.Day, p.Month, p.Note, p.Rail, p.Statement, p.Dispute, p.RailID, p.Mark, p.Payee, p.Asked, string(p.Reminded), p.FollowUp)
@@ -93,7 +93,7 @@ func (p *Payout) pack(b []byte) []byte {
 
 func (p *Payout) unpack(r *unpacker) {
 	var excess, challenge bool
-	r.flags(&p.Exempt, &p.Approved, &p.HeldBack, &excess, &challenge, &p.NotOnOrder, &p.Listed, &p.Waived, &p.InDoubt, &p.Redirected, &p.Backfilled, &p.Allowance, &p.ReturnDenied, &p.Misdirected, &p.Resent)
+	r.flags(&p.Exempt, &p.Approved, &p.HeldBack, &excess, &challenge, &p.NotOnOrder, &p.Listed, &p.Waived, &p.InDoubt, &p.Redirected, &p.Backfilled, &p.Allowance, &p.ReturnDenied, &p.Misdirected, &p.Resent, &p.WasWaived)
 	p.Money.Minor, p.Disputes, p.Recovered, p.Breaks = r.varint(), int(r.varint()), r.varint(), int(r.varint())
 	r.strings(&p.No, (*string)(&p.State), (*string)(&p.By.Role), &p.By.ID, &p.Order, &p.Customer.Pseudonym, &p.Customer.Commitment, &p.Customer.Also, &p.AccountID,
 		&p.Reason, (*string)(&p.Money.Currency), &p.Day, &p.Month, &p.Note, &p.Rail, &p.Statement, &p.Dispute, &p.RailID, &p.Mark, &p.Payee, &p.Asked, (*string)(&p.Reminded), &p.FollowUp)

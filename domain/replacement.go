@@ -104,8 +104,8 @@ func (m *Merchant) repeated(t *PayoutTerms, meta *Meta) (closed *Payout) {
 		if m.repeats(t, p) {
 			return p
 		}
-		// Otherwise a cent less would avoid the approval. No unpaid customer leaves To do by this guess.
-		if closed == nil && p.Waived && t.resembles(p.Reason, p.Money.Minor) {
+		// Otherwise a cent less would avoid the approval. No customer leaves To do by this guess alone.
+		if closed == nil && p.WasWaived && t.resembles(p.Reason, p.Money.Minor) {
 			closed = p
 		}
 	}
@@ -224,7 +224,7 @@ func (m *Merchant) Replaceable(p *Payout) (replaceable, atRisk bool) {
 		if member.Reached() || member.isAhead() {
 			return false, false
 		}
-		atRisk = atRisk || member.MayStillBePaid() || member.Waived || member.Misdirected || member.outsideFollowUp() != ""
+		atRisk = atRisk || member.MayStillBePaid() || member.WasWaived || member.Misdirected || member.outsideFollowUp() != ""
 	}
 	return true, atRisk || m.hasGuessedRival(p, "")
 }
@@ -273,7 +273,7 @@ func checkReplacementRisk(r *request) {
 		if other.MayStillBePaid() {
 			r.fail(Failure{Rule: RuleReplacementAtRisk, Name: "provider", Earlier: other.No})
 		}
-		if other.Waived {
+		if other.WasWaived {
 			r.fail(Failure{Rule: RuleReplacementAtRisk, Name: "closed", Earlier: other.No})
 		}
 		if other.Misdirected {

@@ -118,8 +118,9 @@ func (m *Merchant) noteUnpaid(p *Payout, e Event, at time.Time) {
 }
 
 // CloseUnpaid records that the customers of unpaid payouts will not be paid through the ledger, and why.
-// The requester, the owner and the platform may decide so. Payouts that are not unpaid are ignored.
-// One that its provider has refused so far fails first.
+// The requester, the owner and the platform may decide so. A payout that is at its provider can be closed
+// before it counts as unpaid, and fails first if the provider has refused it so far. One that can still be
+// cancelled is refused, since it would be paid. Others that are not unpaid are ignored.
 type CloseUnpaid struct {
 	Payouts *[]string `json:"payouts"` // numbers of the payouts
 	Why     string    `json:"why"`
@@ -188,7 +189,10 @@ func (c CloseUnpaid) decide(m *Merchant, meta Meta) (events []Event, _ error) {
 		if !m.MayCloseUnpaid(meta.Actor, p) {
 			return refuse(c, no, Failure{Rule: RulePermissionMissing, Name: meta.Actor.String()}), nil
 		}
-		if p.IsUnpaid(meta.EffectiveAt) && !slices.Contains((*c.Payouts)[:i], no) {
+		if p.isAhead() {
+			return refuse(c, no, p.wrongState()), nil
+		}
+		if !p.UnpaidAt.IsZero() && !slices.Contains((*c.Payouts)[:i], no) {
 			events = append(events, m.stopRefused(p, meta.EffectiveAt)...)
 			events = append(events, UnpaidClosed{Payout: no, Why: c.Why})
 		}
@@ -206,5 +210,6 @@ func (e UnpaidClosed) spec() eventSpec { return eventSpec{"UnpaidClosed", 1, e.P
 func (e UnpaidClosed) apply(m *Merchant, meta Meta) {
 	p := m.Payouts[e.Payout]
 	p.Waived = e.Instead == ""
+	p.WasWaived = p.WasWaived || p.Waived
 	m.noteUnpaid(p, e, meta.EffectiveAt)
 }

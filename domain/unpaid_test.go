@@ -115,13 +115,11 @@ func TestCloseUnpaid(t *testing.T) {
 		}
 	}
 
-	if diff := cmp.Diff([]Event{UnpaidClosed{Payout: failed, Why: all.Why}}, w.do(all, byAgent("amy"))); diff != "" {
+	if diff := cmp.Diff([]Event{UnpaidClosed{Payout: failed, Why: all.Why}, UnpaidClosed{Payout: pending, Why: all.Why}}, w.do(all, byAgent("amy"))); diff != "" {
 		t.Error(diff)
 	}
 	w.now = w.now.Add(day24)
-	if diff := cmp.Diff([]Event{UnpaidClosed{Payout: pending, Why: all.Why}}, w.do(all, byPlatform)); diff != "" {
-		t.Error(diff)
-	}
+	w.wantEvents(w.do(all, byPlatform), "")
 	w.report(pending, "failed") // that is news, and needs a new decision
 	if p := w.m.Payouts[pending]; !p.IsUnpaid(w.now) || p.Waived {
 		t.Errorf("after its failure it is unpaid: %t, and closed: %t", p.IsUnpaid(w.now), p.Waived)
@@ -239,7 +237,7 @@ func TestClosingOutlastsACorrection(t *testing.T) {
 		}
 		w.report(no, "returned")
 		p := w.m.Payouts[no]
-		if _, atRisk := w.m.Replaceable(p); p.IsUnpaid(w.now) == staysClosed || atRisk != staysClosed {
+		if _, atRisk := w.m.Replaceable(p); p.IsUnpaid(w.now) == staysClosed || !atRisk {
 			t.Errorf("closed when %s: unpaid %t, paying again is at risk: %t", from, p.IsUnpaid(w.now), atRisk)
 		}
 		w.recallAll()

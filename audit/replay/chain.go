@@ -77,7 +77,7 @@ func keepChain(alone, few *domain.Merchant, terms *domain.PayoutTerms, rename fu
 	for _, no := range numbers {
 		p := few.Payouts[no]
 		kept := &domain.Payout{
-			No: rename(no), State: p.State, Order: p.Order, InDoubt: p.InDoubt, Waived: p.Waived, Misdirected: p.Misdirected, Chain: chain,
+			No: rename(no), State: p.State, Order: p.Order, InDoubt: p.InDoubt, WasWaived: p.WasWaived, Waived: p.Waived, Misdirected: p.Misdirected, Chain: chain,
 			Money: domain.Money{Currency: p.Money.Currency}, // a record cannot be read without a currency
 		}
 		if no == numbers[0] { // for the order's window and the allowance

@@ -16,7 +16,8 @@ func (a *app) payoutsClose() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "close PAYOUT...", Short: "Record that the customers of unpaid payouts will not be paid", Args: cobra.MinimumNArgs(1),
 		Long: "Record that the customers of unpaid payouts will not be paid, and why. The payouts leave To do and\n" +
-			"amends payouts ls --unpaid. They must belong to one merchant; those that are not unpaid are ignored.\n" +
+			"amends payouts ls --unpaid. They must belong to one merchant. A payout that its provider has refused\n" +
+			"so far is not sent again. Cancel one that is not submitted yet; any other that is not unpaid is ignored.\n" +
 			"A closed payout can still be replaced, with an approval.",
 	}
 	cmd.Flags().StringVar(&why, "why", "", "`reason` to record in the log")
