@@ -90,6 +90,11 @@ func (m Merchant) Cancel(ctx context.Context, payoutNo, why string, opts ...Opti
 	return m.deed(ctx, "cancel", payoutNo, types.Deed{Why: why}, opts)
 }
 
+// CancelStillUnpaid is Cancel for a customer who is still owed the money. They count as unpaid.
+func (m Merchant) CancelStillUnpaid(ctx context.Context, payoutNo, why string, opts ...Option) (Answer[types.PayoutReceipt], error) {
+	return m.deed(ctx, "cancel", payoutNo, types.Deed{Why: why, StillUnpaid: true}, opts)
+}
+
 // deed is a command about a payout.
 func (m Merchant) deed(ctx context.Context, verb, payoutNo string, d types.Deed, opts []Option) (Answer[types.PayoutReceipt], error) {
 	return give[types.PayoutReceipt](ctx, m.c, m.payout(verb+" payout", http.MethodPost, payoutNo, opts, fixed(":"+verb)).json(d))

@@ -38,6 +38,8 @@ type ApprovePayout struct {
 type RejectPayout struct {
 	Payout string `json:"payout_no"`
 	Why    string `json:"why,omitempty"`
+	// Order is as in CancelPayout.
+	Order *OrderFacts `json:"-"`
 }
 
 // PayoutApproved records the approved excess, which counts toward usage.
@@ -62,9 +64,9 @@ type PayoutRejected struct {
 	// or delayed, or another payout of its chain was paid.
 	Failures *[]Failure  `json:"failures,omitempty"`
 	Order    *OrderFacts `json:"order,omitempty"` // as in SMSConfirmed
-	// StillUnpaid is set for a replacement, and for a payout that its merchant or requester could no longer
-	// complete, unless its chain was closed or is paid. Declining it does not
-	// decide that the customer gets nothing.
+	// StillUnpaid is set for a replacement, and for a payout that could not have gone on because of its
+	// merchant, its requester or a correction of its order, unless its chain was closed or is paid.
+	// Declining it does not decide that the customer gets nothing.
 	StillUnpaid bool `json:"still_unpaid,omitempty"`
 }
 
@@ -150,7 +152,7 @@ func (c RejectPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 	}
 	switch p.State {
 	case AwaitingApproval:
-		return []Event{PayoutRejected{Payout: p.No, Money: p.Money, Why: c.Why, StillUnpaid: m.declineLeavesUnpaid(p)}}, nil
+		return []Event{PayoutRejected{Payout: p.No, Money: p.Money, Why: c.Why, StillUnpaid: m.declineLeavesUnpaid(p, c.Order)}}, nil
 	case Rejected:
 		return nil, nil
 	}

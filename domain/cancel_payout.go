@@ -4,6 +4,10 @@ package domain
 type CancelPayout struct {
 	Payout string `json:"payout_no"`
 	Why    string `json:"why,omitempty"`
+	// StillUnpaid says that the customer is still owed the money.
+	StillUnpaid bool `json:"still_unpaid,omitempty"`
+	// Order is as in ApprovePayout, or nil if it could not be looked up.
+	Order *OrderFacts `json:"-"`
 }
 
 // PayoutCancelled records a cancellation and releases what PayoutRequested reserved.
@@ -12,7 +16,7 @@ type PayoutCancelled struct {
 	Money  Money  `json:"money"`
 	Why    string `json:"why,omitempty"`
 	// Automatic is set if nobody decided on this payout: its requester's ID went to a successor,
-	// or the service was closed while it stood in for another payout.
+	// or the service was closed.
 	Automatic bool `json:"automatic,omitempty"`
 	// StillUnpaid is as in PayoutRejected.
 	StillUnpaid bool `json:"still_unpaid,omitempty"`
@@ -35,7 +39,8 @@ func (c CancelPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 	}
 	switch p.State {
 	case Requested, AwaitingSMS, AwaitingApproval, Authorized:
-		return []Event{PayoutCancelled{Payout: p.No, Money: p.Money, Why: c.Why, StillUnpaid: m.declineLeavesUnpaid(p)}}, nil
+		unpaid := c.StillUnpaid && m.chainOwes(p) || m.declineLeavesUnpaid(p, c.Order)
+		return []Event{PayoutCancelled{Payout: p.No, Money: p.Money, Why: c.Why, StillUnpaid: unpaid}}, nil
 	case Cancelled:
 		return nil, nil
 	}

@@ -51,7 +51,7 @@ func (c CloseService) decide(m *Merchant, meta Meta) ([]Event, error) {
 	var events []Event
 	for _, no := range m.payoutsInOrder() {
 		if p := m.Payouts[no]; p.IsOpen() {
-			events = append(events, PayoutCancelled{Payout: no, Money: p.Money, Why: "service closed", Automatic: m.standsIn(p)})
+			events = append(events, PayoutCancelled{Payout: no, Money: p.Money, Why: "service closed", Automatic: true})
 		}
 	}
 	return append(events, ServiceClosed(c)), nil

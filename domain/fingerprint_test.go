@@ -26,6 +26,7 @@ var unfingerprinted = []string{
 	"SealStatement.Head", "SealStatement.Position", // another one by the next try
 	"ErasePersonalData.Others", "ErasePersonalData.Payouts", // looked up
 	".Session", ".Administrator", "ApprovePayout.Order.", "SubmitPayout.Order.", "SubmitPayout.Late", // what the edge and the ledger look up
+	"RejectPayout.Order.", "CancelPayout.Order.",
 	"RetryTransfer.Order.", "RetryTransfer.AfterRefusals", "ReverseReturn.Provider", // looked up as well
 	".OrderMissing",                     // likewise
 	"RequestPayout.PayoutTerms.InDoubt", // the ledger sets it
@@ -224,7 +225,7 @@ func TestFingerprintStays(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 	const cancel = "\fCancelPayout" + `{"payout_no":"P1","why":"x"}`
-	if got := fingerprint(t, reflect.ValueOf(CancelPayout{"P1", "x"})); string(got) != cancel {
+	if got := fingerprint(t, reflect.ValueOf(CancelPayout{Payout: "P1", Why: "x"})); string(got) != cancel {
 		t.Errorf("got %q, want %q", got, cancel)
 	}
 }

@@ -33,10 +33,14 @@ func checkOrderKnown(r *request) {
 // checkOrderCustomer: the customer must be the one who placed the order. Checked only if
 // both are known, but an automated agent cannot supply a customer that the order lacks.
 func checkOrderCustomer(r *request) {
-	o := r.terms.Order
-	if o != nil && (o.Customer != "" || r.account.Automated()) && r.hasCustomer() && !r.terms.Customer.Is(o.Customer) {
+	if r.otherCustomer() {
 		r.fail(Failure{Rule: RuleOrderCustomerMismatch, Name: r.orderNo})
 	}
+}
+
+func (r *request) otherCustomer() bool {
+	o := r.terms.Order
+	return o != nil && (o.Customer != "" || r.account.Automated()) && r.hasCustomer() && !r.terms.Customer.Is(o.Customer)
 }
 
 // checkOrderState: an order without a state is payable.

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	"golang.org/x/sync/errgroup"
 
@@ -18,8 +19,9 @@ type Orders func(ctx context.Context, merchant, orderNo string) (*domain.OrderFa
 // request must not stand. A code or an approval gets the error. Other steps are decided as ORDER_MISSING.
 var ErrOrderMissing = errors.New("order was deleted at its source")
 
-// LookAgain has a payout's order looked up at its code, approval and claim, and before a late
-// submission or a retry: it may have changed since the request. Call it before the first command, if at all.
+// LookAgain has a payout's order looked up at its code, approval, claim, rejection or cancellation, and
+// before a late submission or a retry: it may have changed since the request. Call it before the first
+// command, if at all.
 func (l *Ledger) LookAgain(orders Orders) { l.orders.Store(&orders) }
 
 // ordersAtOnce limits concurrent lookups for one code, which can confirm hundreds of remote orders.
@@ -55,6 +57,12 @@ func (l *Ledger) addCurrentOrders(ctx context.Context, r *Request) (err error) {
 	case domain.ApprovePayout:
 		c.Order, err = one(c.Payout, domain.AwaitingApproval)
 		r.Command = c
+	case domain.RejectPayout:
+		c.Order = l.orderIfAvailable(ctx, *source, r.Merchant, c.Payout)
+		r.Command = c
+	case domain.CancelPayout:
+		c.Order = l.orderIfAvailable(ctx, *source, r.Merchant, c.Payout)
+		r.Command = c
 	case domain.ClaimPayout:
 		c.Order, c.OrderMissing, err = unattended(c.Payout, domain.Authorized)
 		r.Command = c
@@ -70,6 +78,30 @@ func (l *Ledger) addCurrentOrders(ctx context.Context, r *Request) (err error) {
 		}
 	}
 	return err
+}
+
+// declineLookupTimeout is short, because a payout may be submitted while its cancellation waits.
+const declineLookupTimeout = time.Second
+
+// orderIfAvailable returns the order of an open payout, or nil. No failure of a source may keep a
+// person from stopping a payout.
+func (l *Ledger) orderIfAvailable(ctx context.Context, source Orders, merchant, payout string) *domain.OrderFacts {
+	orderNo := ""
+	err := l.view(ctx, merchant, func(m *domain.Merchant) {
+		if p := m.Payouts[payout]; p != nil && p.IsOpen() {
+			orderNo = p.Order
+		}
+	})
+	if err != nil || orderNo == "" {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, declineLookupTimeout)
+	defer cancel()
+	facts, err := source(ctx, merchant, orderNo)
+	if err != nil {
+		return nil
+	}
+	return facts
 }
 
 // ordersOf looks up the orders of a payout and of those that share its code. A payout in another

@@ -68,3 +68,20 @@ func TestDeletedOrderEndsALateSubmission(t *testing.T) {
 		t.Errorf("events: %+v", done.Events)
 	}
 }
+
+func TestCancellationReadsTheOrderIfItCan(t *testing.T) {
+	requested := domain.OrderFacts{ID: "o1", Total: cny(100_00)}
+	corrected := domain.OrderFacts{ID: "o1", Total: cny(100_00), Payee: "corrected"}
+	for failure, unpaid := range map[error]bool{nil: true, context.DeadlineExceeded: false} {
+		h := newHarness(t)
+		h.merchant("m", 100_00, 20_00)
+		h.LookAgain(func(context.Context, string, string) (*domain.OrderFacts, error) { return &corrected, failure })
+		terms := domain.PayoutTerms{Money: cny(5_00), Reason: "shipping", Entry: "cli", Order: &requested}
+		no := h.do(Request{Merchant: "m", Key: "request", Actor: owner, Command: domain.RequestPayout{PayoutTerms: terms}}).Payout()
+		got := h.do(Request{Merchant: "m", Key: "cancel", Actor: owner, Command: domain.CancelPayout{Payout: no}}).Events
+		want := []domain.Event{domain.PayoutCancelled{Payout: no, Money: cny(5_00), StillUnpaid: unpaid}}
+		if diff := cmp.Diff(want, got); diff != "" {
+			t.Errorf("with the error %v (-want +got):\n%s", failure, diff)
+		}
+	}
+}

@@ -239,6 +239,8 @@ type BatchRow struct {
 	NeedsApproval bool `json:"needs_approval,omitempty" doc:"Whether the payout would wait for an approval, before or after its code. Dry runs only"`
 	RefundOpen    bool `json:"refund_open,omitempty" doc:"Whether a refund of the order is in progress"`
 
+	RepeatsRow int `json:"repeats_row,omitempty" doc:"The earlier row that this one is suspected to repeat, if that decides its refusal. The payout number in the failure is not stored. Dry runs only"`
+
 	Unpaid *[]string `json:"unpaid,omitempty" doc:"The order's unpaid payouts that additional_to does not name, if the row replaces no payout. They would stay unpaid. Dry runs only" maxItems:"100"`
 }
 
@@ -248,6 +250,8 @@ type Deed struct {
 	Why  string `json:"why,omitempty" doc:"Reason, recorded in the event log. Used to approve, reject and cancel" maxLength:"800"`
 
 	Figures string `json:"figures,omitempty" doc:"The payout's waiting.figures as the approver saw it. If it has changed, the approval is refused with APPROVAL_OUTDATED. Used only to approve" maxLength:"64"`
+
+	StillUnpaid bool `json:"still_unpaid,omitempty" doc:"Whether the customer is still owed the money, and so counts as unpaid. Used only to cancel"`
 }
 
 // Why gives a reason for the record.

@@ -1338,6 +1338,10 @@ components:
         refund_open:
           description: Whether a refund of the order is in progress
           type: boolean
+        repeats_row:
+          description: The earlier row that this one is suspected to repeat, if that decides its refusal. The payout number in the failure is not stored. Dry runs only
+          format: int64
+          type: integer
         replayed:
           description: Whether this is the stored response to an earlier request with the same key
           type: boolean
@@ -2815,6 +2819,9 @@ components:
           description: The payout's waiting.figures as the approver saw it. If it has changed, the approval is refused with APPROVAL_OUTDATED. Used only to approve
           maxLength: 64
           type: string
+        still_unpaid:
+          description: Whether the customer is still owed the money, and so counts as unpaid. Used only to cancel
+          type: boolean
         why:
           description: Reason, recorded in the event log. Used to approve, reject and cancel
           maxLength: 800
@@ -8964,7 +8971,7 @@ components:
             type: string
           type: array
         return_days:
-          description: How long after payment a return can be recorded. A day is 24 hours.
+          description: How long after payment the money can come back. The bank's date counts, if it is known. A day is 24 hours.
           format: int64
           type: integer
         rollout:
@@ -13198,7 +13205,7 @@ components:
             type: string
           type: array
         return_days:
-          description: How long after payment a return can be recorded. A day is 24 hours.
+          description: How long after payment the money can come back. The bank's date counts, if it is known. A day is 24 hours.
           format: int64
           type: integer
         rollout:

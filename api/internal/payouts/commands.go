@@ -69,7 +69,9 @@ func (s *Handlers) payoutRoutes() {
 		return domain.ApprovePayout{Payout: no, Why: d.Why, Figures: d.Figures}
 	})
 	s.payoutVerb("reject", "Reject a payout that is awaiting approval", "", func(no string, d types.Deed) domain.Command { return domain.RejectPayout{Payout: no, Why: d.Why} })
-	s.payoutVerb("cancel", "Cancel a payout that has not been submitted", "", func(no string, d types.Deed) domain.Command { return domain.CancelPayout{Payout: no, Why: d.Why} })
+	s.payoutVerb("cancel", "Cancel a payout that has not been submitted", "", func(no string, d types.Deed) domain.Command {
+		return domain.CancelPayout{Payout: no, Why: d.Why, StillUnpaid: d.StillUnpaid}
+	})
 }
 
 func confirmPayout(no string, d types.Deed) domain.Command {
