@@ -98,8 +98,8 @@ func (s *Service) Run(ctx context.Context, request Request) (_ *Report, err erro
 	defer func() { err = errors.Join(err, r.closeStatements()) }()
 	for _, step := range []func(context.Context) error{
 		r.readLedger, r.readAbsentRails, r.readOrigin, r.loadProgress, r.readEvents, r.readOwners, r.readStatements, r.readBreaks,
-		r.storeStatements, r.repeatEvents, r.bookPayments, r.reportSurvivingFailures, r.nameOrders, r.askRails, r.findUnsettled, r.repeatCancellations, r.voidPayouts, r.voidAccess,
-		r.review, r.saveProgress, r.resume,
+		r.storeStatements, r.repeatEvents, r.bookPayments, r.reportSurvivingFailures, r.nameOrders, r.askRails, r.findUnsettled, r.repeatCancellations, r.voidPayouts,
+		r.repeatClosings, r.voidAccess, r.review, r.saveProgress, r.resume,
 	} {
 		if err := step(ctx); err != nil {
 			return nil, err

@@ -133,16 +133,15 @@ func TestDryRunListsOnlyEventsAfterTheBackup(t *testing.T) {
 	}
 }
 
-// The payout is listed as unpaid again, so somebody must know that a person had closed it.
-func TestLostClosingIsListed(t *testing.T) {
+func TestLostClosingIsRepeated(t *testing.T) {
 	for closed, want := range map[domain.UnpaidClosed]bool{{Payout: "P1", Why: "paid in cash"}: true, {Payout: "P1", Instead: "P2"}: false} {
 		s, _ := newService(t)
 		report, err := s.Run(t.Context(), Request{DryRun: true, Events: fileOf(t, closed, restored)})
 		if err != nil {
 			t.Fatal(err)
 		}
-		if listed := slices.Contains(report.Check, "not applied again: 1 × UnpaidClosed of m1"); listed != want {
-			t.Errorf("%+v: the report says %q", closed, report.Check)
+		if repeated := slices.Contains(report.Actions, Action{Action: "close", Merchant: "m1", Subject: "P1"}); repeated != want {
+			t.Errorf("%+v: the report has %+v", closed, report.Actions)
 		}
 	}
 }

@@ -40,6 +40,7 @@ const (
 	actionReturned      = "return"
 	actionBreak         = "open_break"
 	actionCancelled     = "cancel"
+	actionClosed        = "close"
 	actionLinkRevoked   = "revoke_link"
 	actionCredited      = "credit"
 	actionDebited       = "debit"

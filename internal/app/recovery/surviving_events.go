@@ -245,7 +245,7 @@ func (r *run) survived(e exportedEvent) error {
 		return nil
 	case domain.ReturnReversed: // listed, because the payout counts as returned again
 	case domain.FileAttached: // listed, so that somebody attaches the file again
-	case domain.UnpaidClosed: // a person's decision is listed, because the payout counts as unpaid again
+	case domain.UnpaidClosed: // only a person's decision needs repeating
 		if event.Instead != "" || event.Kept {
 			return nil
 		}

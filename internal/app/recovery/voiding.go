@@ -45,7 +45,8 @@ func (r *run) voidPayouts(ctx context.Context) error {
 		case !r.resumes():
 			r.check("resuming cancels the authorized payout %s of %s (%s %s): request it again if it is still wanted", p.PayoutNo, p.Merchant, p.Money.Currency, p.Money.Amount)
 		default:
-			if _, err := m.Cancel(ctx, p.PayoutNo, "it may have been cancelled in the period that a restore lost; request it again if it is still wanted", asOwner); err != nil {
+			_, err := m.CancelStillUnpaid(ctx, p.PayoutNo, "it may have been cancelled in the period that a restore lost; request it again if it is still wanted", asOwner)
+			if err != nil {
 				return err
 			}
 			action.Action, action.Money = actionCancelled, p.Money.Currency+" "+p.Money.Amount
