@@ -69,7 +69,7 @@ func (r *reconciliation) returned(p *Payout, known transfers, lines []numbered) 
 			continue
 		case surplus >= 0:
 			r.duplicateReturned(p, l, surplus, surplus < known.surplus(p, state))
-		case p.State == Paid && (p.ReturnDenied || !r.m.canReturn(p, r.at)):
+		case p.State == Paid && (p.ReturnDenied || !r.m.canReturn(p, returnedAt(r.bankDate(l), r.at))):
 			r.differ(BreakStateDiffers, p, l)
 			continue
 		default:

@@ -105,7 +105,7 @@ func (c RecordReturned) decide(m *Merchant, meta Meta) ([]Event, error) {
 		}
 		return events, err
 	}
-	if days, age := m.returnAge(p, meta.EffectiveAt); age > time.Duration(days)*day24 {
+	if days, age := m.returnAge(p, returnedAt(c.BankDate, meta.EffectiveAt)); age > time.Duration(days)*day24 {
 		return c.refused(m, p, Failure{
 			Rule: RuleReturnWindowClosed, Unit: UnitDays, Limit: itoa(days) + "d", Used: daysBegun(age),
 		}), nil
@@ -170,6 +170,15 @@ func (c RecordReturned) refused(m *Merchant, p *Payout, why Failure) []Event {
 		events = append(events, m.reported(p, BreakOpened{Kind: BreakStateDiffers, RailID: c.RailID, Outcome: LineReturned})...)
 	}
 	return events
+}
+
+// returnedAt is when a return happened that is booked now: on the bank's date, if that is known.
+func returnedAt(bankDate string, now time.Time) time.Time {
+	day, err := time.Parse(time.DateOnly, bankDate)
+	if err != nil || day.After(now) {
+		return now
+	}
+	return day
 }
 
 // returnAge is for how many days a payout can come back, and how long ago it was

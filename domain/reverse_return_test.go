@@ -1,6 +1,9 @@
 package domain
 
-import "testing"
+import (
+	"testing"
+	"time"
+)
 
 func TestOnlyAPaymentThatHappenedIsRestored(t *testing.T) {
 	t.Parallel()
@@ -61,5 +64,23 @@ func TestStatementDoesNotOverruleNotReturned(t *testing.T) {
 		if p := w.m.Payouts[no]; p.State != Returned || p.ReturnDenied || w.m.Wallet.Available != 100_00 {
 			t.Errorf("%s: a person's return leaves %s, %d available", source, p.State, w.m.Wallet.Available)
 		}
+	}
+}
+
+func TestReturnWindowCountsToTheBanksDate(t *testing.T) {
+	for days, want := range map[time.Duration]PayoutState{176: Returned, 182: Paid} {
+		w := newChainWorld(t, Policy{})
+		typed, imported := w.payoutIn("paid"), w.payoutIn("paid", ofAmount(11), forReason(ReasonOther))
+		cameBack := w.now.Add(days * day24)
+		w.now = w.now.Add(184 * day24)
+		_, err := w.try(RecordReturned{Payout: typed, Evidence: "a letter", BankDate: cameBack.Format(time.DateOnly)}, byPlatform, w.nextName())
+		if err != nil {
+			t.Fatal(err)
+		}
+		line := StatementLine{Reference: imported, Money: *yuan(11), Outcome: LineReturned, SettledAt: cameBack}
+		w.do(ImportStatement{Statement: "late", Rail: "sandbox", Currency: "CNY", From: cameBack, To: w.now, Lines: []StatementLine{line}}, byPlatform)
+		w.recallAll()
+		expect(t, "entered by hand", w.m.Payouts[typed].State, want)
+		expect(t, "imported", w.m.Payouts[imported].State, want)
 	}
 }

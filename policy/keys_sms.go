@@ -119,7 +119,7 @@ var timeKeys = []Key{
 	},
 	{
 		Name: "return_days", Section: sectionTime, Unit: days, BuiltIn: domain.DefaultReturnDays,
-		Meaning: "How long after payment a return can be recorded. A day is 24 hours.",
+		Meaning: "How long after payment the money can come back. The bank's date counts, if it is known. A day is 24 hours.",
 		Reason:  "half a year; after that the payout is final",
 		field:   func(p *domain.Policy) any { return &p.ReturnDays },
 	},

@@ -313,7 +313,8 @@ expire_approval_hours: 96
 # Why: funds must not stay reserved indefinitely; the template's 96 hours span a weekend.
 expire_authorized_hours: 96
 
-# How long after payment a return can be recorded. A day is 24 hours.
+# How long after payment the money can come back. The bank's date counts, if it is known. A day is
+# 24 hours.
 # A number of days, 1 to 3660. Defaults to 180.
 # Why: half a year; after that the payout is final.
 return_days: 180
