@@ -141,6 +141,9 @@ func (e BreakOpened) apply(m *Merchant, meta Meta) {
 		}
 	}
 	b.Moved, b.Statements = e.moved(p, m.Profile.Currency, meta.Actor), e.sources(p)
+	if p != nil {
+		b.Statements = cmp.Or(p.unmatchCredit(&e), b.Statements)
+	}
 	if b.Statements != nil {
 		b.Line = e.Reference + " " + e.said()
 	}

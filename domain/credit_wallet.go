@@ -107,6 +107,7 @@ func (c DebitWallet) decide(m *Merchant, meta Meta) ([]Event, error) {
 		return events, nil
 	}
 	debited := WalletDebited{Money: c.Money, Reference: c.Reference}
+	var breaks []Event
 	if p := m.disputedPayout(c.Reference); p != nil && p.Recovered > 0 {
 		if c.Money.Minor > p.Recovered {
 			return nil, &Invalid{"money", "exceeds the " + Money{p.Recovered, c.Money.Currency}.String() + " recovered from payout " + p.No}
@@ -115,6 +116,7 @@ func (c DebitWallet) decide(m *Merchant, meta Meta) ([]Event, error) {
 			return nil, err
 		}
 		debited.Payout = p.No
+		breaks = m.rematchCredits(p, c.Money.Minor)
 	}
 	if available := m.Wallet.Available; c.Money.Minor > available {
 		currency := m.Profile.Currency
@@ -123,7 +125,7 @@ func (c DebitWallet) decide(m *Merchant, meta Meta) ([]Event, error) {
 			Limit: Money{available, currency}.Amount(), Asked: c.Money.Amount(),
 		}), nil
 	}
-	return []Event{debited}, nil
+	return append([]Event{debited}, breaks...), nil
 }
 
 func (WalletCredited) spec() eventSpec  { return eventSpec{"WalletCredited", 1, ""} }

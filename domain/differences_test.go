@@ -54,6 +54,8 @@ func (k *bookkeeper) command(f []string) Command {
 	switch f[0] {
 	case "back":
 		return RecordRecovery{Payout: k.no, Money: k.money(f[1]), BankReference: f[2]}
+	case "lower":
+		return DebitWallet{Money: k.money(f[1]), Reference: DisputeID(k.no, 1)}
 	case "return":
 		return RecordReturned{Payout: k.no, Evidence: "a letter"}
 	case "deny":
@@ -68,6 +70,9 @@ func (k *bookkeeper) command(f []string) Command {
 		return AdjustWallet{Category: AdjustRepayment, Money: k.money(f[1]), Reference: BreakID(k.no, 2)}
 	case "reverse":
 		last := k.entries[len(k.entries)-1]
+		if f[1] == "first" {
+			last = k.entries[0]
+		}
 		return ReverseAdjustment{Category: last.Category, Money: last.Money, Reference: last.Reference}
 	case "book":
 		k.entries = append(k.entries, AdjustWallet{Category: f[1], Money: k.money(f[2]), Reference: open[0]})
@@ -117,6 +122,19 @@ func TestOneMovementIsBookedOnce(t *testing.T) {
 		"a restore lost the break":       {duplicate + "restore 10.00; bank: returned 2 S3", "PAID 90.00, break"},
 		"a restore lost a part's break":  {duplicate + "restore 4.00; bank: returned 2 S3 4.00", "PAID 84.00 owed 6.00"},
 
+		"a typo is corrected":     {short + "back 10.00; lower 2.00", "PAID 98.00 recovered 8.00"},
+		"also before the import":  {"back 10.00; lower 2.00; " + short + "monthly: returned 1 M2 8.00", "PAID 98.00 recovered 8.00"},
+		"a wrong correction":      {short + "back 8.00; lower 3.00", "PAID 95.00 recovered 5.00, break"},
+		"is made good":            {short + "back 8.00; lower 3.00; back 3.00; monthly: returned 1 M2 8.00", "PAID 98.00 recovered 8.00"},
+		"it was a return":         {"back 10.00; bank: returned 1 S2; lower 10.00", "PAID 90.00, break"},
+		"it was a short return":   {"back 8.00; " + short + "lower 8.00; return; accept", "RETURNED 98.00"},
+		"its file is withdrawn":   {"back 10.00; bank: returned 1 S2; lower 10.00; withdraw", "PAID 90.00"},
+		"one of two is cancelled": {"back 3.00; back 5.00; bank: returned 1 S2 3.00, returned 2 S3 5.00; lower 3.00; back 3.00", "PAID 98.00 recovered 8.00"},
+		"nothing had come back":   {"back 8.00; lower 8.00", "PAID 90.00"},
+
+		"the duplicate came back":      {duplicate + "bank: returned 2 S3; reverse", "PAID 90.00"},
+		"and that was booked":          {duplicate + "bank: returned 2 S3; book surplus 10.00; reverse first", "PAID 100.00, break, overpayment 10.00"},
+		"one of two came back":         {"bank: paid 0 S1, paid 0 S2, paid 0 S3; accept; accept; bank: returned 2 S4; reverse; reverse first", "PAID 90.00, overpayment 10.00"},
 		"a reversal reopens":           {duplicate + "reverse", "PAID 90.00, overpayment 10.00"},
 		"more than once":               {duplicate + "reverse; accept; reverse; accept", "PAID 80.00 owed 10.00"},
 		"the return closes it":         {duplicate + "reverse; bank: returned 2 S3", "PAID 90.00"},

@@ -25,8 +25,39 @@ func (m *Merchant) reopenBreak(settled *Break) (events []Event) {
 	events = append(events, e)
 	if statement == "" && settled.Statements != nil { // so that the right file can open it
 		events = append(events, BreakClosed{Payout: e.Payout, Break: e.Break, Resolution: ResolvedWithdrawn, Note: evidenceOf(e.Statement)})
+		return events
+	}
+	p := m.Payouts[e.Payout]
+	if !m.duplicateCameBack(p, settled) {
+		return events
+	}
+	events = append(events, BreakClosed{Payout: p.No, Break: e.Break, Resolution: ResolvedMatchedLater})
+	if credit := m.creditBreak(p, p.Money.Minor); credit != "" {
+		events = append(events, BreakClosed{Payout: p.No, Break: credit, Resolution: ResolvedMatchedLater})
 	}
 	return events
+}
+
+// duplicateCameBack reports whether a settled break is about a second payment that the bank or the
+// provider has returned since, so that the books are right without its entry. p may be nil.
+func (m *Merchant) duplicateCameBack(p *Payout, settled *Break) bool {
+	if p == nil || settled.Kind != BreakDuplicateLine || settled.Reference != "" {
+		return false
+	}
+	if money := cmp.Or(settled.Opened.Theirs, p.Money); money != p.Money {
+		return false
+	}
+	var booked int64 // beyond the payout's amount
+	for _, id := range m.duplicateBreaks(p.No) {
+		booked -= m.Breaks[id].Moved
+	}
+	for _, d := range Each(p.Differences) {
+		if d.Break != settled.Opened.Break && !d.Surplus {
+			booked -= d.Minor
+		}
+	}
+	proven := slices.DeleteFunc(p.transfers(), func(t Transfer) bool { return t.Return && t.Channel == byHand })
+	return proven.returns() > 0 && int64(proven.surplus(p, p.State))*p.Money.Minor <= booked
 }
 
 // standingSource is a statement that shows a settled break and is not withdrawn, or "". Only a second
