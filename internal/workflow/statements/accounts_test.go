@@ -17,12 +17,12 @@ func TestCoveredThrough(t *testing.T) {
 		{"2026-02-10", true, "2026-04-02T00:00:00Z", "2026-02-10"},
 		{"2026-02-10", false, "2026-04-02T00:00:00Z", "2026-02-28"},
 		{"2026-12-31", false, "2027-02-02T00:00:00Z", "2026-12-31"},
-		{"2026-02-10", false, "2026-02-12T00:00:00Z", "2026-02-12"},
-		{"2026-02-10", false, "2026-02-12T17:00:00Z", "2026-02-13"}, // the next morning in China
-		{"2026-02-10", false, "2026-02-01T00:00:00Z", "2026-02-10"},
+		{"2026-02-10", false, "2026-02-12T00:00:00Z", "2026-02-11"},
+		{"2026-02-10", false, "2026-02-12T17:00:00Z", "2026-02-12"}, // the next morning in China
+		{"2026-02-10", false, "2026-02-10T00:00:00Z", "2026-02-09"},
 	} {
 		stored, err := time.Parse(time.RFC3339, c.stored)
-		if got := coveredThrough(types.StatementPeriod{LastDay: c.last, WholeDays: c.stated}, stored); err != nil || got != c.want {
+		if got := new(FileRecord).span(types.StatementPeriod{LastDay: c.last, WholeDays: c.stated}, stored).last; err != nil || got != c.want {
 			t.Errorf("%+v: got %s, %v", c, got, err)
 		}
 	}

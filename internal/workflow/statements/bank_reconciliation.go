@@ -53,7 +53,7 @@ func (b Books) match(ctx context.Context, files Originals, q BankQuery) (out *ma
 	if _, known := q.Currency.Scale(); !known {
 		return out, &domain.Invalid{Field: "currency", Why: "is not a currency code, such as CNY"}
 	}
-	q.yesterday = b.Clock.Now().UTC().Add(east).AddDate(0, 0, -1).Format(time.DateOnly)
+	q.yesterday = dayBefore(b.Clock.Now().UTC().Add(east))
 	if q.decided, err = b.Decisions(ctx); err != nil {
 		return nil, err
 	}

@@ -14,6 +14,7 @@ const east = 14 * time.Hour
 // span has the days that a file speaks for.
 type span struct {
 	first, last string
+	sure        string // last, without any guess
 	fetched     bool
 }
 
@@ -42,29 +43,41 @@ func (r *FileRecord) isQuietDay() bool {
 // span allows for a provider whose days begin in another zone than the dates of its rows.
 func (r *FileRecord) span(p types.StatementPeriod, stored time.Time) span {
 	if day := r.fetchedDay(); day != "" && !p.WholeDays && p.FirstDay >= addDays(day, -1) && p.LastDay <= addDays(day, 1) {
-		return span{first: day, last: day, fetched: true}
+		return span{first: day, last: day, sure: day, fetched: true}
 	}
-	return span{first: p.FirstDay, last: coveredThrough(p, stored)}
+	if p.WholeDays {
+		return span{first: p.FirstDay, last: p.LastDay, sure: p.LastDay}
+	}
+	// Rows may follow on the day of an upload.
+	return span{
+		first: p.FirstDay,
+		last:  min(coveredThrough(p), dayBefore(stored.UTC().Add(east))),
+		sure:  min(p.LastDay, dayBefore(stored.UTC())),
+	}
 }
 
-// coveredThrough is the last day that a file speaks for. One that states no period is taken for the
-// export of a month, unless it has only one day. It says nothing about the days after its upload.
-func coveredThrough(p types.StatementPeriod, stored time.Time) string {
+func dayBefore(t time.Time) string { return t.AddDate(0, 0, -1).Format(time.DateOnly) }
+
+// coveredThrough takes a file that states no period for the export of a month, unless it has only one day.
+func coveredThrough(p types.StatementPeriod) string {
 	last, err := time.Parse(time.DateOnly, p.LastDay)
-	if p.WholeDays || p.FirstDay == p.LastDay || err != nil {
+	if p.FirstDay == p.LastDay || err != nil {
 		return p.LastDay
 	}
-	endOfMonth := time.Date(last.Year(), last.Month()+1, 0, 0, 0, 0, 0, time.UTC)
-	return max(p.LastDay, min(endOfMonth.Format(time.DateOnly), stored.UTC().Add(east).Format(time.DateOnly)))
+	return time.Date(last.Year(), last.Month()+1, 0, 0, 0, 0, 0, time.UTC).Format(time.DateOnly)
 }
 
 // reach returns the last day that an account's statements speak for, among those that begin by a day.
 // Quiet days count only where the provider's statements have balances: others list only payouts.
-func (s *sides) reach(key accountKey, day string) (last string) {
+func (s *sides) reach(key accountKey, day string, mayGuess bool) (last string) {
 	fetched := false
 	for _, file := range s.covered[key] {
-		if file.first <= day {
+		switch {
+		case file.first > day:
+		case mayGuess:
 			last = max(last, file.last)
+		default:
+			last = max(last, file.sure)
 		}
 		fetched = fetched || file.fetched
 	}
@@ -77,16 +90,17 @@ func (s *sides) reach(key accountKey, day string) (last string) {
 // statementsEnd returns where an account's statements end if they do not prove its balance on the
 // day, or else "". last is its last day that counts.
 func (m *matcher) statementsEnd(s *sides, key accountKey, a account, last string) string {
-	through := s.reach(key, m.Day)
+	days := a.days()
+	next := slices.Index(days, last) + 1
+	gapFollows := next < len(days) && a[days[next]].opening != a[last].closing
+	through := s.reach(key, m.Day, !gapFollows)
 	if through == "" { // its only rows are dated the day before its first fetched day
 		through = last
 	}
-	days := a.days()
-	next := slices.Index(days, last) + 1
 	switch {
 	case through >= min(m.Day, m.yesterday):
 		return ""
-	case next < len(days) && a[days[next]].opening == a[last].closing: // a later statement shows that nothing moved
+	case next < len(days) && !gapFollows: // a later statement shows that nothing moved
 		return ""
 	case next == len(days) && a[last].closing == 0: // an empty account may have been closed
 		return ""

@@ -52,3 +52,35 @@ func TestDaysThatFilesCover(t *testing.T) {
 		}
 	}
 }
+
+func TestUploadDoesNotCoverItsOwnDay(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		hour       time.Duration // of the upload, in UTC from the start of 31 March
+		next, ends string        // the closing balance of the next file, after a debit of 1.00
+	}{
+		{1, "", "2026-03-30"},
+		{1, "498", ""},
+		{1, "493", "2026-03-30"},
+		{12, "", ""}, // the day may be over at the bank
+		{12, "493", "2026-03-30"},
+		{25, "493", ""},
+	} {
+		s := openShop(t)
+		put := func(first, last, closing string, at time.Time) {
+			info := types.StatementFileInfo{
+				Name: "export.csv", Rail: "bank", Movements: []types.StatementMovement{{Day: last, Amount: "-1.00"}},
+				Period: &types.StatementPeriod{FirstDay: first, LastDay: last, Balances: []types.StatementBalance{{Closing: closing}}},
+			}
+			_, err := s.files.Put(s.ctx, types.StatementFileUpload{StatementFileInfo: info}, at, Decisions{})
+			s.must(err)
+		}
+		put("2026-03-01", "2026-03-31", "499", time.Date(2026, 3, 31, 0, 0, 0, 0, time.UTC).Add(c.hour*time.Hour))
+		if c.next != "" {
+			put("2026-04-02", "2026-04-02", c.next, s.Clock.Now())
+		}
+		if got := s.bank().StatementsEnd; got != c.ends {
+			t.Errorf("%+v: the statements end on %q", c, got)
+		}
+	}
+}
