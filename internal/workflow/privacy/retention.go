@@ -18,8 +18,8 @@ import (
 
 // EraseInactive erases, at each merchant, the customers whose orders and payouts there all last
 // changed before a time, and returns how many. It skips customers with an open case, an open or
-// unpaid payout, or an order within the policy's order window; one without a date counts from when
-// it was first seen. It reads records a page at a time and erases one customer at a time, so it can
+// unpaid payout, an open break, or an order within the policy's order window; one without a date counts
+// from when it was first seen. It reads records a page at a time and erases one customer at a time, so it can
 // be canceled at any point.
 func (s *Service) EraseInactive(ctx context.Context, before time.Time) (erased int, err error) {
 	ctx = workflow.WithUnlimitedWait(ctx)
@@ -78,8 +78,8 @@ func (s *Service) eraseIfInactive(ctx context.Context, merchant, customer string
 	if last, dated := h.lastActivity(); len(h.records) == 0 || !dated || !last.Before(before) {
 		return false, nil
 	}
-	if len(h.unpaid(s.o.Clock.Now())) > 0 {
-		return false, nil
+	if unsettled, err := s.isUnsettled(ctx, merchant, h); err != nil || unsettled {
+		return false, err
 	}
 	if days, err := s.orderWindowDays(ctx, merchant); err != nil || h.inOrderWindow(days, s.o.Clock.Now()) {
 		return false, err

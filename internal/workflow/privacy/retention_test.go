@@ -73,3 +73,25 @@ func TestRetentionKeepsUnpaidCustomer(t *testing.T) {
 	w.Give("m1", "close", ledgertest.Owner, day(11), domain.CloseUnpaid{Payouts: &[]string{no}, Why: "paid in cash"})
 	w.expectErased(day(20), 1)
 }
+
+func TestRetentionKeepsACustomerWhoWasStoredAgain(t *testing.T) {
+	w := newWorld(t)
+	no := w.openPayout("m1", "erased", domain.PayoutTerms{OrderNo: "o1"})
+	w.Give("m1", "expire", domain.Actor{Role: domain.RoleClock}, day(10), domain.ExpirePayout{Payout: no})
+	w.order("m1", "o1", w.customer("owed"), "", day(1))
+	w.expectErased(day(20), 0)
+
+	w.Give("m1", "close", ledgertest.Owner, day(11), domain.CloseUnpaid{Payouts: &[]string{no}, Why: "paid in cash"})
+	w.expectErased(day(20), 1)
+}
+
+func TestRetentionKeepsACustomerWithABreak(t *testing.T) {
+	w := newWorld(t)
+	platform := domain.Actor{Role: domain.RolePlatform}
+	no := w.closedPayout("m1", w.customer("paid anyway"), domain.PayoutTerms{})
+	w.give("m1", domain.Actor{Role: domain.RoleProcessor}, domain.RecordPaid{Payout: no, RailID: "r1"})
+	w.expectErased(day(20), 0)
+
+	w.give("m1", platform, domain.CloseBreak{Break: domain.BreakID(no, 1), Resolution: domain.ResolvedOurError})
+	w.expectErased(day(20), 1)
+}

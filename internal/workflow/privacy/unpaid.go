@@ -5,6 +5,7 @@ import (
 	"errors"
 	"time"
 
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/projections/records"
 )
 
@@ -17,6 +18,34 @@ func (h *holdings) unpaid(now time.Time) (numbers []string) {
 		}
 	}
 	return numbers
+}
+
+// isUnsettled reports whether a customer is owed money, or has a payout with an open break. Their
+// orders count too, because an unpaid payout may have the pseudonym from before an erasure.
+func (s *Service) isUnsettled(ctx context.Context, merchant string, h *holdings) (unsettled bool, err error) {
+	now := s.o.Clock.Now()
+	if len(h.unpaid(now)) > 0 {
+		return true, nil
+	}
+	inBreak := map[string]bool{}
+	err = s.o.Ledger.View(ctx, merchant, func(m *domain.Merchant) {
+		for _, b := range m.Breaks {
+			inBreak[b.Payout] = true
+		}
+	})
+	for _, r := range h.records {
+		switch {
+		case err != nil || unsettled:
+		case r.payout != nil:
+			unsettled = inBreak[r.payout.Payout]
+		case r.order != nil:
+			err = s.o.EachPayout(ctx, records.Filter{Merchant: merchant, Order: r.order.ID}, func(p records.Record) error {
+				unsettled = unsettled || p.UnpaidSince(now) != 0
+				return nil
+			})
+		}
+	}
+	return unsettled, err
 }
 
 // ErasedOnRequest reports whether a customer's payouts can never be paid again, because the merchant
