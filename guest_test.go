@@ -162,7 +162,7 @@ func TestReportOutcomeIsChecked(t *testing.T) {
 	shop := openShop(t, ledger.Client(), 1, types.MerchantProfile{})
 	no := must(shop.RequestPayout(ctx, payoutOn(1), asOwner)).Value.PayoutNo
 	must(shop.Confirm(ctx, no, <-phone.codes, asOwner))
-	failed := types.RailCallback{Reference: (<-bank.accepted).Reference, Outcome: "failed", Money: cny("12.31")}
+	failed := types.RailCallback{Reference: (<-bank.accepted).Reference, Outcome: "failed", Money: cny("12.31"), Code: "ACCOUNT_CLOSED"}
 
 	wantError(t, ledger.ReportOutcome(ctx, failed), "PAYMENT_DIFFERS")
 	failed.Money = cny("12.30")
@@ -170,8 +170,8 @@ func TestReportOutcomeIsChecked(t *testing.T) {
 	for range 2 {
 		must(0, ledger.ReportOutcome(ctx, failed))
 	}
-	if status := must(shop.AwaitPayout(ctx, no)).Status; status != "FAILED" {
-		t.Errorf("the payout is %s", status)
+	if p := must(shop.AwaitPayout(ctx, no)); p.Status != "FAILED" || p.ProviderError.Cause != "payee" {
+		t.Errorf("the payout is %s, with %+v", p.Status, p.ProviderError)
 	}
 	must(0, ledger.Close())
 	wantError(t, ledger.ReportOutcome(ctx, failed), "closed")

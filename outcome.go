@@ -1,6 +1,7 @@
 package amends
 
 import (
+	"cmp"
 	"context"
 	"errors"
 
@@ -12,6 +13,7 @@ import (
 // ReportOutcome records what Options.Rail has learned about a payment after Pay returned: that it was
 // paid, failed, or came back. Reference is that of the rails.Payment. A report may be repeated. One
 // whose amount or payee differs from the payment records no outcome, opens a break and is an error.
+// Without a Cause, a usual code such as ACCOUNT_CLOSED implies one.
 func (l *Ledger) ReportOutcome(ctx context.Context, outcome types.RailCallback) error {
 	if l.rail == "" {
 		return errors.New("report outcome: the ledger was opened without Options.Rail")
@@ -20,6 +22,7 @@ func (l *Ledger) ReportOutcome(ctx context.Context, outcome types.RailCallback) 
 	if err != nil {
 		return err
 	}
+	outcome.Cause = cmp.Or(outcome.Cause, string(domain.UsualCause(outcome.Code)))
 	_, err = asRail.RailCallback(ctx, l.rail, outcome, client.WithKey(client.NewKey()))
 	return err
 }
