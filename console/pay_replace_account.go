@@ -12,6 +12,7 @@ import (
 type accountChoice struct {
 	Previous, Ordered string // masked; Ordered is empty if the order has none
 	Reusable          bool   // the user may name Previous without entering it again
+	Refused           bool   // by the provider of the replaced payout
 	// The answers for the two accounts. They are void once either account has changed.
 	Same, Order string
 	Answer      string
@@ -21,6 +22,7 @@ const otherAccount = "other"
 
 func (p *payView) newAccountChoice() *accountChoice {
 	c := &accountChoice{Previous: cmp.Or(p.Replaced.Payee, p.Replaced.Customer), Same: "same " + p.Replaced.PayoutNo}
+	c.Refused = p.Replaced.ProviderError != nil && p.Replaced.ProviderError.Cause == string(domain.CausePayee)
 	if !p.Room.NeedsPayee {
 		c.Ordered = cmp.Or(p.Order.Payee, p.Order.Customer)
 		c.Order = "order " + hashOf(c.Previous+" "+c.Ordered)

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"io"
 	"net/http"
+	"net/url"
 	"slices"
 	"strconv"
 	"strings"
@@ -162,6 +163,9 @@ func (s *severalView) judge(v *visit, t *tableRows) error {
 		if a.Problem != nil {
 			box := v.problem(a.Problem)
 			row.Status, row.Rules = "REFUSED", box.Rules
+			if a.RepeatsRow > 0 {
+				row.Rules = []ruleBox{{What: v.say("several.repeats", "line", t.lines[a.RepeatsRow-1])}}
+			}
 			if box.Detail == v.say("problem.field.payee") { // which describes the API's single field
 				box.Detail = v.say("several.account")
 			}
@@ -211,8 +215,11 @@ func (s *severalView) judge(v *visit, t *tableRows) error {
 func (s *severalView) ask(v *visit, t *tableRows) (any, error) {
 	leave := strings.Fields(v.PostFormValue("leave"))
 	var rows []types.BatchRequest
+	var skipped []string
 	for i, r := range t.rows {
-		if !slices.Contains(leave, strconv.Itoa(i+1)) {
+		if slices.Contains(leave, strconv.Itoa(i+1)) {
+			skipped = append(skipped, r.OrderNo)
+		} else {
 			rows = append(rows, r)
 		}
 	}
@@ -226,8 +233,16 @@ func (s *severalView) ask(v *visit, t *tableRows) (any, error) {
 	if err != nil {
 		return s, err
 	}
-	return v.goOn(Root + "/several/" + escape(asked.Key) + "?rows=" + strconv.Itoa(len(rows)))
+	query := url.Values{"rows": {strconv.Itoa(len(rows))}}
+	if skipped != nil { // the log has nothing of them
+		query.Set("skipped", strconv.Itoa(len(skipped)))
+		query["order"] = skipped[:min(len(skipped), skippedShown)]
+	}
+	return v.goOn(Root + "/several/" + escape(asked.Key) + "?" + query.Encode())
 }
+
+// skippedShown keeps the address of a batch's page short.
+const skippedShown = 20
 
 // confirmExemptRows asks for confirmation if any row would go out without an SMS code.
 func (v *visit) confirmExemptRows(rows []types.BatchRequest) error {
@@ -287,6 +302,9 @@ type batchView struct {
 	Paid    int
 	Sum     types.Money // of what was paid
 	Next    *paymentView
+
+	Skipped       int // rows of the table that were not requested
+	SkippedOrders []string
 }
 
 func showBatch(v *visit) (any, error) {
@@ -303,6 +321,8 @@ func showBatch(v *visit) (any, error) {
 		from = 0
 	}
 	view := &batchView{Payouts: batch.Payouts[from:], All: len(batch.Payouts)}
+	view.Skipped, _ = strconv.Atoi(v.URL.Query().Get("skipped")) // absent if there are none
+	view.SkippedOrders = v.URL.Query()["order"]
 	next := ""
 	if len(view.Payouts) > rowsShown {
 		view.Payouts, next = view.Payouts[:rowsShown], strconv.Itoa(from+rowsShown)

@@ -109,3 +109,14 @@ func TestBatchPreviewNamesAnUnpaidPayout(t *testing.T) {
 		t.Errorf("%+v, %v", rows, err)
 	}
 }
+
+func TestBatchNamesTheRowsThatItSkips(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	const table = "o1,14,shipping\no1,13,shipping"
+	b := s.upToDate(apitest.Agent)
+	preview := b.act(Root+"/several", "judge", "table", table)
+	preview.has(t, "may repeat line 1", `name="leave" value="2"`)
+	progress := b.act(Root+"/several", "ask", "table", table, "judged", hashOf(table), "leave", "2")
+	progress.has(t, `id="skipped"`, `/console/pay?order=o1`)
+}

@@ -154,13 +154,17 @@ func (s *Handlers) batchAnswer(ctx context.Context, c *route.Call, key string, b
 		waiting = s.codesOf(ctx, c, results, codes)
 	}
 	b.out = slices.Grow(b.out, n*rowRoom)
-	next := 0 // of the results
+	next := 0                   // of the results
+	dryRows := map[string]int{} // by their payout numbers
 	for i := range b.rows {
 		if p := b.rows[i].problem; p != nil {
 			b.out = append(appendJSON(b.out, types.BatchRow{Row: i + 1, Problem: &p.Problem}), '\n')
 			continue
 		}
-		b.out = s.appendRow(ctx, b.out, c, i+1, &b.requests[next], &results[next], waiting, unpaid, dry)
+		b.out = s.appendRow(ctx, b.out, c, i+1, &b.requests[next], &results[next], waiting, unpaid, dryRows, dry)
+		if dry && results[next].Err == nil {
+			dryRows[results[next].Receipt.Payout()] = i + 1
+		}
 		next++
 	}
 	return nil
@@ -255,7 +259,7 @@ func (s *Handlers) issueTogether(ctx context.Context, c *route.Call, rows []batc
 }
 
 // appendRow appends the answer to a row that the ledger was asked for.
-func (s *Handlers) appendRow(ctx context.Context, b []byte, c *route.Call, row int, r *ledger.Request, ans *ledger.Result, waiting map[string]codeOf, unpaid unpaidByOrder, dry bool) []byte {
+func (s *Handlers) appendRow(ctx context.Context, b []byte, c *route.Call, row int, r *ledger.Request, ans *ledger.Result, waiting map[string]codeOf, unpaid unpaidByOrder, dryRows map[string]int, dry bool) []byte {
 	answer := types.BatchRow{Row: row}
 	if ans.Err != nil {
 		answer.Problem = &s.Failed(ctx, c, ans.Err).Problem
@@ -274,6 +278,9 @@ func (s *Handlers) appendRow(ctx context.Context, b []byte, c *route.Call, row i
 	if receipt.Refusal() != nil {
 		answer.Problem = &s.Refused(ctx, c, *r, *receipt).Problem
 		answer.Problem.PayoutNo = answer.PayoutNo
+		if f := answer.Problem.Failures[answer.Problem.Deciding]; f.Rule == string(domain.RuleDuplicateSuspected) {
+			answer.RepeatsRow = dryRows[f.Earlier]
+		}
 		return append(appendJSON(b, answer), '\n')
 	}
 	answer.Status = statusOf(receipt.Events)
