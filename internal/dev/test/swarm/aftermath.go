@@ -62,7 +62,11 @@ func (w *world) closeRefused() {
 	b.update(func() { b.unfunded = r.amount })
 	defer b.update(func() { b.unfunded = 0 })
 	w.payUntil(r, atBank)
-	w.closeAfterADay(r)
+	if w.chance(50) {
+		w.closeAfterADay(r)
+	} else {
+		r.closed = w.api(r.by, r.order.shop.route("POST", "/payouts:close"), object{"payouts": []string{r.No}, "why": "sent a voucher"}).ok()
+	}
 	if r.closed {
 		r.void = "a payout that was closed while its bank refused it"
 	}
@@ -82,6 +86,20 @@ func (w *world) repeatClosed() {
 	w.close(old)
 	w.need(old.closed)
 	w.expectStopped(w.intendRepeat(old), "a closed payout is repeated without an approval")
+}
+
+func (w *world) repeatClosedPending() {
+	old := w.startStory(slowAccount)
+	w.payUntil(old, isDelayed)
+	w.close(old)
+	w.need(old.closed)
+	w.moveTransfer(old, stateFailed)
+	w.callBack(old)
+	w.observe()
+	w.need(isFailed(old))
+	r := w.intendRepeat(old)
+	r.typed = w.newAccount()
+	w.expectStopped(r, "a closed payout is repeated without an approval")
 }
 
 func (w *world) repeatInDoubt() {
@@ -140,6 +158,11 @@ func (w *world) upholdWrongPayee() {
 	w.uphold(r, "none")
 	if _, unpaid := w.readInbox(r.order.shop).lists([]*request{r}); !unpaid {
 		w.broke(customersPaid, r, "a customer whose money went to a stranger is on no list", "%s", r)
+	}
+	further := object{"order_no": r.order.no, "money": cents(3_00).money(), "reason": r.reason, "additional_to": []string{r.No}}
+	response := w.as(r.by, byBackend, r.order.shop.route("POST", "/payouts:check"), further)
+	if response.ok() && decode[struct{ Payee string }](w, response.body).Payee != "" {
+		w.broke(customersPaid, r, "a stranger's account would be paid again", "%s", response.body)
 	}
 	// The banks cannot tell a stranger from the customer, so the story must leave nothing for checkCustomer.
 	w.mustAsOwner(r.order.shop, "POST", "/payouts:close", object{"payouts": []string{r.No}, "why": "paid in cash"})

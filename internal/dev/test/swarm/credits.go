@@ -18,7 +18,10 @@ type credit struct {
 // tryCredits has an accountant accept whatever the breaks offer, before or after the money is
 // recorded on its payout.
 func (w *world) tryCredits(s *shop) {
-	stories := []func(credit){credit.returnLessCharges, credit.payBack, credit.repayDuplicate, credit.replaceFile, credit.replaceExport}
+	stories := []func(credit){
+		credit.returnLessCharges, credit.payBack, credit.repayDuplicate, credit.replaceFile, credit.replaceExport,
+		credit.correctRepayment, credit.cancelRepayment, credit.reverseLoss,
+	}
 	r := w.intend(s.owner, w.newOrder(s), 26_00)
 	w.requestAndConfirm(r)
 	w.settle()
@@ -38,10 +41,7 @@ func (c credit) returnLessCharges() {
 		c.broke(customersPaid, r, "a short return hides its customer", "%s", r)
 	}
 	c.cli("payouts", "resolve", r.No, "returned", "--evidence", "a letter", "--merchant", r.order.shop.id)
-	for _, entry := range c.acceptOffers() {
-		entry["settles"], entry["reverse"] = false, true
-		c.must(c.backend, r.order.shop.route("POST", "/wallet/adjustments"), entry)
-	}
+	c.reverse(c.acceptOffers())
 	c.acceptOffers()
 	c.expectWallet(r.amount-2_00, "a short return")
 }
@@ -59,6 +59,46 @@ func (c credit) repayDuplicate() {
 	c.inAnyOrder(func() { c.recordPaidBack(amount) }, func() { c.importLine(stateReturned, amount) })
 	c.acceptOffers()
 	c.expectWallet(0, "a repaid second payment")
+}
+
+// correctRepayment enters too much, and afterwards does whatever a break still asks for.
+func (c credit) correctRepayment() {
+	c.inAnyOrder(func() { c.recordPaidBack(20_00) }, func() { c.importLine(stateReturned, 2_00) })
+	c.lowerPaidBack(18_00)
+	for range c.breaks() {
+		c.recordPaidBack(2_00)
+	}
+	c.expectWallet(2_00, "a corrected repayment")
+}
+
+func (c credit) cancelRepayment() {
+	r := c.request
+	c.recordPaidBack(r.amount)
+	c.inAnyOrder(func() { c.importLine(stateReturned, r.amount) }, func() { c.lowerPaidBack(r.amount) })
+	if len(c.breaks()) == 0 && !c.listedUnpaid() {
+		c.broke(customersPaid, r, "a cancelled repayment hides a return", "%s", r)
+	}
+}
+
+// reverseLoss books a second debit, and reverses that entry when the bank returns the money.
+func (c credit) reverseLoss() {
+	c.importLine(statePaid, c.request.amount)
+	entries := c.acceptOffers()
+	c.importLine(stateReturned, c.request.amount)
+	c.reverse(entries)
+	c.acceptOffers()
+	c.expectWallet(0, "a second payment that came back")
+}
+
+func (c credit) reverse(entries []object) {
+	for _, entry := range entries {
+		entry["settles"], entry["reverse"] = false, true
+		c.must(c.backend, c.request.order.shop.route("POST", "/wallet/adjustments"), entry)
+	}
+}
+
+func (c credit) lowerPaidBack(amount cents) {
+	c.must(c.backend, c.request.order.shop.route("POST", "/wallet/debits"), object{"money": amount.money(), "reference": c.request.No + "-D1"})
 }
 
 func (c credit) replaceFile() {

@@ -160,6 +160,8 @@ func (w *world) restore() {
 		}
 		w.need(w.uploaded())
 	}
+	w.observe()
+	wanted := slices.DeleteFunc(slices.Clone(w.requests), func(r *request) bool { return r.No == "" || r.Status == "CANCELLED" })
 	w.server.stop()
 	lost := time.Now()
 	w.dropOrders(true) // the lost machine's last one must not arrive during the recovery
@@ -188,6 +190,11 @@ func (w *world) restore() {
 	w.reread()
 	w.restoreAccess()
 	w.checkLostFailures()
+	for _, r := range wanted {
+		if r.Status == "CANCELLED" && len(w.attempts(r)) == 1 {
+			w.expectUnpaid(r, "that the recovery cancelled")
+		}
+	}
 	// Tokens have their time in whole seconds, so a restore cannot tell the very last ones from new ones.
 	w.oldTokens = slices.DeleteFunc(w.oldTokens, func(p *person) bool { return lost.Sub(p.signedIn) < 2*time.Second })
 	if w.statement = ""; w.platformHook != nil {

@@ -35,15 +35,35 @@ func (w *world) cancelForRemovedAgent() {
 	w.mustAsOwner(s, "DELETE", "/agents/"+agent.id, nil)
 	agent.removed = true
 	w.retireToken(agent)
-	if !awaitsCode(r) || !w.act(s.owner, byBackend, r, "cancel", "") {
+	w.cancelAndExpectUnpaid(r, "of a removed agent")
+}
+
+// cancelForCorrectedAccount cancels a payout that cannot go on, because its order names another account.
+func (w *world) cancelForCorrectedAccount() {
+	w.need(!w.fetching) // a cancellation does not wait for a slow source
+	r := w.startStory(ordinaryAccount)
+	w.post(r, byBackend)
+	w.observe()
+	w.need(awaitsCode(r))
+	r.order.account = w.newAccount()
+	w.sendOrders(r.order)
+	w.cancelAndExpectUnpaid(r, "to a corrected account")
+}
+
+func (w *world) cancelAndExpectUnpaid(r *request, why string) {
+	if !awaitsCode(r) || !w.act(r.order.shop.owner, byBackend, r, "cancel", "") {
 		return
 	}
 	r.ended = true
+	w.expectUnpaid(r, why)
+}
+
+func (w *world) expectUnpaid(r *request, why string) {
 	listed := within(shortWait, func() bool {
-		_, unpaid := w.readInbox(s).lists([]*request{r})
+		_, unpaid := w.readInbox(r.order.shop).lists([]*request{r})
 		return unpaid
 	})
 	if !listed {
-		w.broke(customersPaid, r, "an unpaid customer is on no list", "the %s of a removed agent is %s", r, r.Status)
+		w.broke(customersPaid, r, "an unpaid customer is on no list", "the %s %s is %s", r, why, r.Status)
 	}
 }
