@@ -41,7 +41,7 @@ func (m *Merchant) reportPaidAfterClosed(events []Event) []Event {
 // MaxOpenBreaks does not apply, because nothing else would show this loss.
 func (m *Merchant) paidAfterClosed(no string, events []Event, i int) []Event {
 	p := m.Payouts[no]
-	if p == nil || !p.Waived {
+	if p == nil || !p.WasWaived {
 		return nil
 	}
 	cameBack := slices.ContainsFunc(events[i:], func(e Event) bool {

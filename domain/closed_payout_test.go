@@ -64,6 +64,16 @@ func TestPaymentOfAClosedPayoutOpensABreak(t *testing.T) {
 	}
 }
 
+func TestFalseReturnOfAClosedPayoutKeepsItsBreak(t *testing.T) {
+	w := newChainWorld(t, Policy{})
+	no := w.payoutIn("sent")
+	w.closeLate(no)
+	w.report(no, "paid")
+	w.do(RecordReturned{Payout: no, Evidence: "a letter"}, byPlatform)
+	w.do(ReverseReturn{Payout: no, Evidence: "a call"}, byPlatform)
+	expect(t, "the open break", w.m.Breaks[no+"-B2"].Kind, BreakPaidAfterClosed)
+}
+
 func TestRequestLikeAClosedPayoutNeedsApproval(t *testing.T) {
 	const ask = "ask REPLACEMENT_AT_RISK/closed:A"
 	for _, c := range []struct {
