@@ -68,12 +68,17 @@ func (b *Statement) withoutSiblings(ctx context.Context, s *Session) error {
 func (b *Statement) refuseOtherRails() error {
 	var first StatementRow
 	foreign, own := map[string]bool{}, map[string]bool{}
+	undelivered := map[string]bool{} // by reference
+	for _, r := range b.Rows {
+		undelivered[r.reference] = undelivered[r.reference] || r.outcome != domain.LinePaid
+	}
 	for _, r := range b.Rows {
 		p := b.payouts[r.number()]
 		paidByHand := p.state == domain.Failed && r.outcome != domain.LineFailed // the books lack this payment
 		switch {
 		case p.rail == b.Rail:
 			own[r.number()] = true
+		case p.byClaim && undelivered[r.reference]:
 		case p.rail != "" && !paidByHand:
 			if len(foreign) == 0 {
 				first = r

@@ -19,6 +19,7 @@ type payout struct {
 	state          domain.PayoutState
 	money          domain.Money
 	sentAt         time.Time // when it was paid, or else confirmed or requested
+	byClaim        bool      // its customer chooses the rail, so an earlier transfer may have failed on another one
 }
 
 // payoutsPerQuery is the limit of client.PayoutFilter.PayoutNos.
@@ -55,7 +56,8 @@ func (s *Session) lookUpIn(ctx context.Context, merchant string, numbers []strin
 			if err != nil {
 				return err
 			}
-			found[p.PayoutNo] = payout{p.Merchant, p.Rail, domain.PayoutState(p.Status), money, *cmp.Or(p.PaidAt, p.ConfirmedAt, p.RequestedAt, &time.Time{})}
+			byClaim := p.Claim != "" && p.Claim != types.ClaimReceipt
+			found[p.PayoutNo] = payout{p.Merchant, p.Rail, domain.PayoutState(p.Status), money, *cmp.Or(p.PaidAt, p.ConfirmedAt, p.RequestedAt, &time.Time{}), byClaim}
 		}
 	}
 	return nil

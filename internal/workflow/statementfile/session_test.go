@@ -294,10 +294,14 @@ func TestPayoutsThatAnotherRailHasMade(t *testing.T) {
 		{"failed:failed", false, "error"},
 		{"own:paid own2:paid other:paid", false, "error"},
 		{"own:paid other:paid", true, "ok"},
+		{"claim:failed", false, "ok"},
+		{"claim:paid claim:returned", false, "ok"},
+		{"claim:paid", false, "error"},
 	} {
 		file, r := rowWith(t, "amount=1.00")
 		b := &Statement{File: file, Rail: "bank", payouts: map[string]payout{
 			"OWN": {rail: "bank"}, "OWN2": {rail: "bank"}, "OTHER": {rail: "wechat"}, "FAILED": {rail: "wechat", state: domain.Failed},
+			"CLAIM": {rail: "wechat", byClaim: true},
 		}}
 		if test.fetched {
 			b.End = december(2)
