@@ -268,7 +268,7 @@ func (s *Handlers) appendRow(ctx context.Context, b []byte, c *route.Call, row i
 	receipt := &ans.Receipt
 	if dry {
 		var err error
-		if answer.Payee, answer.PayeeOrigin, err = s.requestedPayee(ctx, c.Merchant, r.Command); err != nil {
+		if answer.Payee, answer.PayeeOrigin, err = s.requestedPayee(ctx, c.Merchant, r.Command, receipt.Events); err != nil {
 			answer.Problem = &s.Failed(ctx, c, err).Problem
 			return append(appendJSON(b, answer), '\n')
 		}

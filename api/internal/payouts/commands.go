@@ -56,7 +56,7 @@ func (s *Handlers) payoutRoutes() {
 		out, err := s.payoutAnswer(ctx, http.StatusOK, "", receipt)
 		if err == nil {
 			out.Body.DryRun = true
-			out.Body.Payee, out.Body.PayeeOrigin, err = s.requestedPayee(ctx, c.Merchant, command)
+			out.Body.Payee, out.Body.PayeeOrigin, err = s.requestedPayee(ctx, c.Merchant, command, receipt.Events)
 		}
 		return out, err
 	})

@@ -10,7 +10,13 @@ import (
 )
 
 // requestedPayee is the masked account of a request and its origin, as its record would show them.
-func (s *Handlers) requestedPayee(ctx context.Context, merchant string, command domain.Command) (masked, origin string, err error) {
+// It has none if the events leave the account to the customer.
+func (s *Handlers) requestedPayee(ctx context.Context, merchant string, command domain.Command, events []domain.Event) (masked, origin string, err error) {
+	for _, e := range events {
+		if requested, ok := e.(domain.PayoutRequested); ok && requested.Claim == domain.ClaimAccount {
+			return "", "", nil
+		}
+	}
 	request, _ := command.(domain.RequestPayout)
 	if origin = string(request.PayeeOrigin()); origin != "" {
 		masked, _, err = s.Privacy.MaskedPayee(ctx, merchant, request.PaidTo())
