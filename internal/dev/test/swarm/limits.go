@@ -35,7 +35,7 @@ var limits = []limit{
 
 func duplicates(a, b *request) bool {
 	replaces := a.original != nil && a.original == b.original
-	return a.order == b.order && a.reason == b.reason && !replaces && !a.additional && a.onTopOf == nil
+	return a.order == b.order && a.reason == b.reason && !replaces && !a.additional && a.onTopOf == nil && a.followsUp == ""
 }
 
 func sameDay(a, b *request) bool         { return dayOf(a.at) == dayOf(b.at) }

@@ -43,7 +43,7 @@ func (w *world) checkLostFailures() {
 		if r.No != "" || r.transfer.State != stateFailed || r.transfer.from != r.transfer.from.bank.account() {
 			continue
 		}
-		open := decode[struct{ Breaks []line }](w, w.must(w.backend, r.order.shop.route("GET", "/breaks"), nil).body).Breaks
+		open := decode[struct{ Breaks []line }](w, w.must(w.backend, r.order.shop.route("GET", "/reconciliation"), nil).body).Breaks
 		if !slices.Contains(open, line{r.transfer.Reference}) {
 			w.broke(customersPaid, r, "a failed payout that a restore lost has no break", "the %s", r)
 		}
