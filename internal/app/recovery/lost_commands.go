@@ -92,7 +92,7 @@ func (r *run) repeatEvents(ctx context.Context) error {
 			send = func() (client.Answer[types.Changed], error) {
 				return m.GrantPermissions(ctx, event.Agent, event.Permissions, key, asOwner)
 			}
-		case domain.PayoutCancelled, domain.UnpaidClosed: // repeated once the rails' records are booked
+		case domain.PayoutCancelled, domain.UnpaidClosed: // they have steps of their own
 			continue
 		default:
 			others[domain.TypeName(event)+" of "+cmp.Or(e.merchant, "the platform")]++
@@ -160,28 +160,6 @@ func (r *run) repeatCancellations(ctx context.Context) error {
 				_, err := cancel(ctx, cancelled.Payout, cancelled.Why, asOwner)
 				return client.Answer[types.Changed]{}, err
 			})
-		if err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// repeatClosings keeps the ledger from sending a payout again, or listing it, that a person closed in the gap.
-func (r *run) repeatClosings(ctx context.Context) error {
-	for _, e := range r.lost {
-		closed, ok := e.event.(domain.UnpaidClosed)
-		if !ok {
-			continue
-		}
-		err := r.repeat(Action{Action: actionClosed, Merchant: e.merchant, Subject: closed.Payout}, func() (client.Answer[types.Changed], error) {
-			m, payouts := r.o.Ledger.Merchant(e.merchant), []string{closed.Payout}
-			answer, err := m.CloseUnpaid(ctx, payouts, closed.Why, asOwner, client.WithKey("recover:"+e.id))
-			if p, ok := errors.AsType[*types.Problem](err); ok && p.Replayed { // this run may have booked or cancelled the payout
-				return m.CloseUnpaid(ctx, payouts, closed.Why, asOwner)
-			}
-			return answer, err
-		})
 		if err != nil {
 			return err
 		}

@@ -40,9 +40,13 @@ func TestFailureInSurvivingEventsIsRemembered(t *testing.T) {
 	s, _ := newService(t)
 	money := domain.Money{Minor: 16_00, Currency: "CNY"}
 	for _, e := range []domain.Event{
-		domain.PayoutFailed{Payout: "P1", Money: money}, domain.PayoutExpired{Payout: "P1", Money: money}, domain.PayoutReturned{Payout: "P1", Money: money},
+		domain.PayoutFailed{Payout: "P1", Money: money},
+		domain.PayoutExpired{Payout: "P1", Money: money},
+		domain.PayoutReturned{Payout: "P1", Money: money},
+		domain.PayoutCancelled{Payout: "P1", Money: money, StillUnpaid: true},
+		domain.PayoutRejected{Payout: "P1", Money: money, Failures: &[]domain.Failure{{}}},
 	} {
-		r := &run{o: s.o, request: Request{Events: fileOf(t, e, restored)}, failed: map[string]domain.Money{}}
+		r := &run{o: s.o, request: Request{Events: fileOf(t, e, restored)}, failed: map[string]domain.Money{}, endedAt: map[string]int64{}}
 		if err := r.readEvents(t.Context()); err != nil || r.failed["P1"] != money {
 			t.Errorf("%T: error %v, failed %v", e, err, r.failed)
 		}

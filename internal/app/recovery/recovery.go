@@ -84,7 +84,9 @@ type run struct {
 
 	uploadedFirst offsite.Guarantee // of the restored log
 
-	failed map[string]domain.Money // payouts that ended unpaid according to surviving events, until they are reported
+	failed   map[string]domain.Money // payouts that ended unpaid according to surviving events, until they are reported
+	endedAt  map[string]int64        // the revision of the last such event
+	replaces map[string]string       // the payout that each surviving request replaced
 
 	maybeSent map[string]string // the merchant of each payout that --payouts lists or a surviving event submits
 
@@ -94,12 +96,15 @@ type run struct {
 // Run reads all input first, so that a bad file changes nothing. A run that reaches its end returns
 // a report, even with an error such as an *IncompleteError. Invalid tables give the importer's errors.
 func (s *Service) Run(ctx context.Context, request Request) (_ *Report, err error) {
-	r := &run{o: s.o, request: request, session: s.o.Importer, owners: map[string]owner{}, booked: map[string]bool{}, failed: map[string]domain.Money{}}
+	r := &run{
+		o: s.o, request: request, session: s.o.Importer, owners: map[string]owner{}, booked: map[string]bool{},
+		failed: map[string]domain.Money{}, endedAt: map[string]int64{}, replaces: map[string]string{},
+	}
 	defer func() { err = errors.Join(err, r.closeStatements()) }()
 	for _, step := range []func(context.Context) error{
 		r.readLedger, r.readAbsentRails, r.readOrigin, r.loadProgress, r.readEvents, r.readOwners, r.readStatements, r.readBreaks,
-		r.storeStatements, r.repeatEvents, r.bookPayments, r.reportSurvivingFailures, r.nameOrders, r.askRails, r.findUnsettled, r.repeatCancellations, r.voidPayouts,
-		r.repeatClosings, r.voidAccess, r.review, r.saveProgress, r.resume,
+		r.storeStatements, r.repeatEvents, r.closeBeforeOutcomes, r.bookPayments, r.reportSurvivingFailures, r.nameOrders, r.askRails, r.findUnsettled,
+		r.repeatCancellations, r.voidPayouts, r.closeAfterOutcomes, r.voidAccess, r.review, r.saveProgress, r.resume,
 	} {
 		if err := step(ctx); err != nil {
 			return nil, err

@@ -213,7 +213,7 @@ func (r *run) survived(e exportedEvent) error {
 	if !ok && e.Stream != domain.PlatformStream || !r.afterBackup(e.RecordedAt) {
 		return nil
 	}
-	key := r.keyOf(e)
+	lost := survivor{e.ID, merchant, e.Revision, event, e.Actor, r.keyOf(e)}
 	switch event := event.(type) {
 	case domain.PayoutRequested:
 		have, o := r.owners[event.Payout], owner{merchant: merchant, orderNo: event.OrderNo, reason: event.Reason, requestedBy: e.Actor}
@@ -227,20 +227,30 @@ func (r *run) survived(e exportedEvent) error {
 			}
 		}
 		r.owners[event.Payout] = o.or(have)
+		if event.Replaces != "" {
+			r.replaces[event.Payout] = event.Replaces
+		}
 		return nil
 	case domain.PayoutSubmitted:
 		r.noteMaybeSent(event.Payout, merchant)
 		return nil
 	case domain.PayoutFailed:
-		r.failed[event.Payout] = event.Money
+		r.noteEnd(event.Payout, event.Money, e.Revision)
 		return nil
 	case domain.PayoutExpired:
-		r.failed[event.Payout] = event.Money
+		r.noteEnd(event.Payout, event.Money, e.Revision)
 		return nil
 	case domain.PayoutReturned:
-		r.failed[event.Payout] = event.Money
+		r.noteEnd(event.Payout, event.Money, e.Revision)
 		return nil
-	case domain.PayoutCancelled, domain.DisputeOpened, domain.DisputeJoined, domain.DisputeReplied, domain.DisputeResolved:
+	case domain.PayoutRejected: // for the restored payout, a cancellation has the same effect
+		unpaid := event.StillUnpaid || event.Failures != nil
+		r.noteCancellation(lost, domain.PayoutCancelled{Payout: event.Payout, Money: event.Money, Why: event.Why, StillUnpaid: unpaid})
+		return nil
+	case domain.PayoutCancelled:
+		r.noteCancellation(lost, event)
+		return nil
+	case domain.DisputeOpened, domain.DisputeJoined, domain.DisputeReplied, domain.DisputeResolved:
 	case domain.CommandRefused, domain.NothingChanged, domain.PolicyAdopted, domain.StatementSealed, domain.TimeCorrected:
 		return nil
 	case domain.ReturnReversed: // listed, because the payout counts as returned again
@@ -254,6 +264,14 @@ func (r *run) survived(e exportedEvent) error {
 			return nil
 		}
 	}
-	r.lost = append(r.lost, survivor{e.ID, merchant, e.Revision, event, e.Actor, key})
+	r.lost = append(r.lost, lost)
 	return nil
+}
+
+func (r *run) noteCancellation(lost survivor, cancelled domain.PayoutCancelled) {
+	if cancelled.StillUnpaid || cancelled.Automatic {
+		r.noteEnd(cancelled.Payout, cancelled.Money, lost.revision)
+	}
+	lost.event = cancelled
+	r.lost = append(r.lost, lost)
 }
