@@ -26,13 +26,18 @@ func (a *app) payoutsClose() *cobra.Command {
 		if err := call.Required(cmd, "why"); err != nil {
 			return err
 		}
-		return d.Give(cmd.Context(), nobodys(call.OfPayout(domain.CloseUnpaid{}, args[0], func(ctx context.Context, m client.Merchant, first string, o ...client.Option) (call.Result, error) {
+		closing := nobodys(call.OfPayout(domain.CloseUnpaid{}, args[0], func(ctx context.Context, m client.Merchant, first string, o ...client.Option) (call.Result, error) {
 			all := []string{first}
 			for _, no := range args[1:] {
 				all = append(all, strings.ToUpper(no))
 			}
 			return call.Receipt(m.CloseUnpaid(ctx, all, why, o...))
-		})))
+		}))
+		return d.Give(cmd.Context(), func(ctx context.Context, s *call.Session) (call.Command, error) {
+			c, err := closing(ctx, s)
+			c.Payout = "" // or the command would wait for the outcome of a pending transfer
+			return c, err
+		})
 	}
 	return cmd
 }
