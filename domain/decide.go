@@ -62,6 +62,7 @@ func (m *Merchant) eventsOf(cmd Command, meta Meta) ([]Event, error) {
 	events = m.settleGuesses(events, meta.EffectiveAt)
 	events = m.closeFollowedUp(events, meta.EffectiveAt)
 	events = m.reportPaidAfterClosed(events)
+	events = m.cancelToStrangers(events)
 	if n := len(events); n > own && n > maxStatementEvents { // only a statement comes close
 		return nil, tooManyEvents(n)
 	}

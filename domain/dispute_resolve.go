@@ -199,8 +199,8 @@ func (e DisputeResolved) apply(m *Merchant, meta Meta) {
 	if e.FollowUp != "" {
 		m.noteFollowUp(p, k, e.FollowUp)
 	}
-	if e.findsStranger(k) {
-		m.noteAccount(p, true)
+	if stranger := e.findsStranger(k); stranger || k.doubtsAccount() && p.Reached() {
+		m.noteAccount(p, stranger)
 	}
 	if e.StillUnpaid {
 		p.Misdirected = true

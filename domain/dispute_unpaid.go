@@ -90,12 +90,6 @@ func (m *Merchant) leavesUnpaid(e *DisputeResolved) bool {
 	return (e.findsStranger(k) || neverArrived) && m.resentAfter(p, e) == ""
 }
 
-// findsStranger reports whether the outcome says that the account is not the customer's. k may be nil.
-func (e *DisputeResolved) findsStranger(k *Case) bool {
-	wrongPayee := k != nil && k.Kind == DisputeWrongPayee && e.RepaidBy != SideCustomer
-	return e.Outcome == DisputeUpheld && (wrongPayee || e.RepaidBy == "account_holder")
-}
-
 // closeFollowedUp appends a closing for each payout that a command would leave unpaid although its
 // follow-up has taken its place.
 func (m *Merchant) closeFollowedUp(events []Event, at time.Time) []Event {

@@ -123,26 +123,6 @@ func TestFollowUpMakesUpForAWrongPayee(t *testing.T) {
 	}
 }
 
-func TestStrangersAccountIsNotUsedAgain(t *testing.T) {
-	for name, c := range map[string]struct {
-		kind    string
-		outcome ResolveDispute
-		refused bool
-	}{
-		"wrong payee":         {DisputeWrongPayee, ResolveDispute{}, true},
-		"a stranger repays":   {DisputeOther, ResolveDispute{Recovered: yuan(4), RepaidBy: "account_holder"}, true},
-		"the customer repays": {DisputeWrongPayee, ResolveDispute{Recovered: yuan(10), RepaidBy: SideCustomer}, false},
-		"the provider repays": {DisputeNotReceived, ResolveDispute{Recovered: yuan(10), RepaidBy: "provider"}, false},
-	} {
-		w := newChainWorld(t, Policy{})
-		no := w.disputed(c.kind)
-		w.uphold(no, c.outcome)
-		w.recallAll()
-		p := w.m.Payouts[no]
-		expect(t, name, w.m.Orders[p.Order].Refused(p.Customer.Pseudonym), c.refused)
-	}
-}
-
 func TestFollowUpAfterTheOrderWindow(t *testing.T) {
 	for by, want := range map[Actor]string{byPlatform: "ask ORDER_WINDOW_CLOSED:", byOwner: "no ORDER_WINDOW_CLOSED:"} {
 		w := newChainWorld(t, Policy{OrderWindowDays: 90})

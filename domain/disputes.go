@@ -64,6 +64,8 @@ type DisputeJoined struct {
 func (c OpenDispute) spec() spec       { return spec{name: "OpenDispute", kind: ordinary, payout: c.Payout} }
 func (c OpenDispute) needs() []ColdKey { return disputeKeys(c.Payout) }
 
+func (c OpenDispute) needsMore(m *Merchant) []ColdKey { return m.appendMissing(nil, c.Payout) }
+
 func (c OpenDispute) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if err := c.check(m, meta); err != nil {
 		return nil, err
@@ -200,6 +202,9 @@ func (m *Merchant) complained(k *Case, no, side string, meta Meta) {
 	if p := m.Payouts[no]; p != nil {
 		if meta.Actor.Role == RoleCustomer {
 			p.Claim.Disputed = true
+		}
+		if k.doubtsAccount() && p.State == Paid {
+			m.noteAccount(p, true)
 		}
 		p.ChangedAt = meta.EffectiveAt
 		m.idle(ColdPayout, p.No, &p.resident)

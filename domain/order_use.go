@@ -23,7 +23,7 @@ type Order struct {
 	Withdrawn []string `json:",omitempty"`
 
 	// RefusedAccounts are the pseudonyms of the accounts that a provider refused with CausePayee or a
-	// dispute found to be somebody else's, and that no payout of the order has reached since. Claimed
+	// dispute calls somebody else's, and that no payout of the order has reached since. Claimed
 	// accounts are not among them.
 	RefusedAccounts []string `json:",omitempty"`
 

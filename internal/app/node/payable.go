@@ -12,7 +12,7 @@ import (
 	"github.com/amends-ledger/amends/rails/sandbox"
 )
 
-var errRefusedAccount = errors.New("is required, because a provider has refused the order's account, or a dispute found that it is somebody else's")
+var errRefusedAccount = errors.New("is required, because a provider has refused the order's account, or a dispute says that it is somebody else's")
 
 // payment is a request with what choosing its account and rail needs.
 type payment struct {

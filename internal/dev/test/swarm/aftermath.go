@@ -155,16 +155,22 @@ func (w *world) upholdWrongPayee() {
 	r := w.startStory(ordinaryAccount)
 	w.payUntil(r, isPaid)
 	w.openDispute(r, "wrong_payee")
+	w.expectAccountAbsent(r)
 	w.uphold(r, "none")
 	if _, unpaid := w.readInbox(r.order.shop).lists([]*request{r}); !unpaid {
 		w.broke(customersPaid, r, "a customer whose money went to a stranger is on no list", "%s", r)
 	}
+	w.expectAccountAbsent(r)
+	// The banks cannot tell a stranger from the customer, so the story must leave nothing for checkCustomer.
+	w.mustAsOwner(r.order.shop, "POST", "/payouts:close", object{"payouts": []string{r.No}, "why": "paid in cash"})
+	r.refusals = maxRefusals
+}
+
+// expectAccountAbsent requires that a further payout would not go to the account of r.
+func (w *world) expectAccountAbsent(r *request) {
 	further := object{"order_no": r.order.no, "money": cents(3_00).money(), "reason": r.reason, "additional_to": []string{r.No}}
 	response := w.as(r.by, byBackend, r.order.shop.route("POST", "/payouts:check"), further)
 	if response.ok() && decode[struct{ Payee string }](w, response.body).Payee != "" {
 		w.broke(customersPaid, r, "a stranger's account would be paid again", "%s", response.body)
 	}
-	// The banks cannot tell a stranger from the customer, so the story must leave nothing for checkCustomer.
-	w.mustAsOwner(r.order.shop, "POST", "/payouts:close", object{"payouts": []string{r.No}, "why": "paid in cash"})
-	r.refusals = maxRefusals
 }
