@@ -8,7 +8,8 @@ func Several[T any](all []T) *[]T {
 	if len(all) == 0 {
 		return nil
 	}
-	return &all
+	some := all // declared late, since it escapes to the heap
+	return &some
 }
 
 // Each is what such a member holds.

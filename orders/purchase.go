@@ -50,8 +50,11 @@ const maxLinked = 256
 // A stored order becomes part of another that lists its number, unless they name different
 // customers. Orders that list each other both stay main orders, and count together.
 func (f *File) Purchases(ctx context.Context, merchant, number string) (all []Purchase, exact bool, err error) {
-	l := &links{ctx: ctx, kept: f.kept, merchant: merchant}
-	own := l.order(number)
+	own, err := f.kept.order(ctx, merchant, number)
+	if err != nil {
+		return nil, false, err
+	}
+	l := &links{ctx: ctx, kept: f.kept, merchant: merchant, asked: number, own: own}
 	starts := l.listing(number)
 	if own != nil && len(starts) == 0 && own.Numbers.none() { // nearly every order
 		return []Purchase{{OrderFacts: own.OrderFacts}}, true, l.err
@@ -76,11 +79,16 @@ type links struct {
 	ctx      context.Context
 	kept     kept
 	merchant string
-	read     map[string]*record
+	asked    string             // the number that the search began with
+	own      *record            // its order, or nil
+	read     map[string]*record // the others
 	err      error
 }
 
 func (l *links) order(no string) *record {
+	if no == l.asked {
+		return l.own
+	}
 	r, known := l.read[no]
 	if known || l.err != nil {
 		return r

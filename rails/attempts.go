@@ -64,9 +64,10 @@ func (j job) stand(ctx context.Context, rail Rail, e domain.PayoutSubmitted, w f
 		return s, nil
 	}
 	if j.d.viewer != nil {
+		no, reference := j.payout, e.Reference // or the closure would move j and e to the heap for every payout
 		err := j.d.viewer.View(ctx, j.merchant, func(m *domain.Merchant) {
-			p := m.Payouts[j.payout]
-			s.ended = p == nil || !p.IsOpen() || p.Reference() != e.Reference
+			p := m.Payouts[no]
+			s.ended = p == nil || !p.IsOpen() || p.Reference() != reference
 			if !s.ended {
 				s.Attempts, s.allRefused = p.AttemptsSoFar(), p.AllRefused()
 				s.closed = p.Waived

@@ -36,6 +36,7 @@ func (j job) settle(ctx context.Context, e domain.PayoutSubmitted, w follow.Work
 		answer(what.then, err)
 		return
 	}
+	attempt := w.Attempt // or the closure would move w to the heap
 	j.do(ctx, "outcome:"+e.Reference+":"+what.name, what.command, func(receipt ledger.Receipt, err error) {
 		// What was recorded under the key before stands, also where a rail words the same
 		// outcome differently the second time.
@@ -45,7 +46,7 @@ func (j job) settle(ctx context.Context, e domain.PayoutSubmitted, w follow.Work
 			answer(follow.Answer{}, err)
 			return
 		case err == nil && failed.Attempt > 0 && len(receipt.Events) == 0: // another node has sent an order
-			what.then = j.askAgain(w.Attempt)
+			what.then = j.askAgain(attempt)
 		}
 		if refusal := receipt.Refusal(); err == nil && refusal != nil {
 			j.d.o.Log.Error("rail: outcome conflicts with the ledger", "payout", j.payout, "merchant", j.merchant,

@@ -121,7 +121,10 @@ func (r route) awaitsSettings(kind string) bool {
 func (p *payment) check(money domain.Money, note string) error {
 	refusal := func(rail, why string) string { return "can't be paid by the rail " + rail + ": " + why }
 	if p.route.inSandbox() {
-		if err := cmp.Or(p.wrong, rails.CheckAccount(p.account, rails.Kinds)); err != nil && p.needsAccount() {
+		if !p.needsAccount() {
+			return nil
+		}
+		if err := cmp.Or(p.wrong, rails.CheckAccount(p.account, rails.Kinds)); err != nil {
 			return &domain.Invalid{Field: "payee", Why: refusal(sandbox.Name, err.Error())}
 		}
 		return nil
