@@ -53,3 +53,17 @@ func TestWaitingPayoutToAStrangerIsCancelled(t *testing.T) {
 	expect(t, "the payout to that account is unpaid", w.m.Payouts[same].IsUnpaid(w.now), true)
 	expect(t, "the other payout", w.m.Payouts[other].State, AwaitingSMS)
 }
+
+func TestWrongPayeeWithoutAnOrderOrAPayout(t *testing.T) {
+	w := newChainWorld(t, Policy{})
+	orderless := w.payoutIn("paid", func(t *PayoutTerms) {
+		t.OrderNo, t.Order = "", nil
+		t.Payee, t.Account = "stranger", &PayeeAccount{Pseudonym: "stranger", ID: "id", Origin: PayeeAdded}
+	})
+	w.do(OpenDispute{Payout: orderless, Kind: DisputeWrongPayee}, byPlatform)
+	w.uphold(orderless, ResolveDispute{})
+	expect(t, "the payout without an order is unpaid", w.m.Payouts[orderless].IsUnpaid(w.now), true)
+
+	w.do(OpenDispute{Payout: "P1", Kind: DisputeWrongPayee, Refused: &RefusedRequest{}}, byPlatform)
+	w.wantEvents(w.do(ResolveDispute{Payout: "P1", Dispute: "P1-D1", Outcome: DisputeUpheld}, byPlatform), "DisputeResolved")
+}
