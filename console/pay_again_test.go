@@ -188,6 +188,32 @@ func TestReplacementAsksForItsAccount(t *testing.T) {
 	}
 }
 
+func TestReplacementWarnsOfARefusedAccount(t *testing.T) {
+	t.Parallel()
+	for code, warned := range map[string]bool{"account_closed": true, "other": false} {
+		s := newSite(t)
+		platform := s.As(apitest.Platform).Merchant("m1")
+		storeOrder := func(payee string) {
+			err := platform.PutOrder(t.Context(), "r1", types.OrderFacts{State: "completed", Customer: "lily", Payee: payee, Total: apitest.CNY("800.00")})
+			if err != nil {
+				t.Fatal(err)
+			}
+		}
+		storeOrder("bank:6200000000000021, Lin Mei")
+		no := s.send(types.PayoutRequest{OrderNo: "r1", Money: apitest.CNY("15.00"), Reason: "shipping"}, "PAID")
+		_, err := platform.ResolvePayout(t.Context(), no, types.Outcome{Outcome: "returned", Code: code, Evidence: "a letter from the bank"})
+		if err != nil {
+			t.Fatal(err)
+		}
+		storeOrder("bank:6200000000000013, Lin Mei")
+		form := s.upToDate(apitest.Agent).payAgain(no)
+		form.has(t, `value="same `+no)
+		if strings.Contains(form.html, english("pay.account.refused")) != warned {
+			t.Errorf("after the code %s, warned is not %t", code, warned)
+		}
+	}
+}
+
 func TestFollowUpKeepsItsCase(t *testing.T) {
 	t.Parallel()
 	s := newFormSite(t, ledgerState{"case", (*formSite).followUpCase})

@@ -162,7 +162,7 @@ func (s *Handlers) batchAnswer(ctx context.Context, c *route.Call, key string, b
 			continue
 		}
 		b.out = s.appendRow(ctx, b.out, c, i+1, &b.requests[next], &results[next], waiting, unpaid, dryRows, dry)
-		if dry && results[next].Err == nil {
+		if dry && results[next].Err == nil && results[next].Receipt.Refusal() == nil {
 			dryRows[results[next].Receipt.Payout()] = i + 1
 		}
 		next++
@@ -278,9 +278,7 @@ func (s *Handlers) appendRow(ctx context.Context, b []byte, c *route.Call, row i
 	if receipt.Refusal() != nil {
 		answer.Problem = &s.Refused(ctx, c, *r, *receipt).Problem
 		answer.Problem.PayoutNo = answer.PayoutNo
-		if f := answer.Problem.Failures[answer.Problem.Deciding]; f.Rule == string(domain.RuleDuplicateSuspected) {
-			answer.RepeatsRow = dryRows[f.Earlier]
-		}
+		answer.RepeatsRow = dryRows[suspectedOriginal(answer.Problem)]
 		return append(appendJSON(b, answer), '\n')
 	}
 	answer.Status = statusOf(receipt.Events)
@@ -296,6 +294,14 @@ func (s *Handlers) appendRow(ctx context.Context, b []byte, c *route.Call, row i
 		return append(appendJSON(b, answer), '\n')
 	}
 	return appendTaken(b, &answer)
+}
+
+// suspectedOriginal returns the payout that a request seems to repeat, if that decides its refusal.
+func suspectedOriginal(p *types.Problem) string {
+	if p.Deciding >= len(p.Failures) || p.Failures[p.Deciding].Rule != string(domain.RuleDuplicateSuspected) {
+		return ""
+	}
+	return p.Failures[p.Deciding].Earlier
 }
 
 // appendTaken appends the line of a row that was taken.
