@@ -16,7 +16,7 @@ type PayoutCancelled struct {
 	Money  Money  `json:"money"`
 	Why    string `json:"why,omitempty"`
 	// Automatic is set if nobody decided on this payout: its requester's ID went to a successor,
-	// or the service was closed.
+	// the service was closed, or a dispute found that its account is somebody else's.
 	Automatic bool `json:"automatic,omitempty"`
 	// StillUnpaid is as in PayoutRejected.
 	StillUnpaid bool `json:"still_unpaid,omitempty"`
