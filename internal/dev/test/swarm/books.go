@@ -58,10 +58,25 @@ func (w *world) importWrongFile() {
 	if r.Status != "RETURNED" {
 		w.broke(booksAgree, r, "a statement's return is not booked", "the payout is %s", r.Status)
 	}
-	w.mustCLI("statement", "withdraw", id, "--why", "the wrong file")
+	r.wrongFile = id
+	w.withdrawWrongFile(r)
+}
+
+func (w *world) withdrawWrongFile(r *request) {
+	w.mustCLI("statement", "withdraw", r.wrongFile, "--why", "the wrong file")
 	w.observe()
 	if r.Status != "PAID" {
 		w.broke(booksAgree, r, "a withdrawn file's return stays", "the payout is %s", r.Status)
+	}
+}
+
+// repeatWithdrawals follows a restore, whose backup may end between a wrong file and its withdrawal.
+func (w *world) repeatWithdrawals() {
+	for _, r := range w.requests {
+		if r.wrongFile != "" && r.Status == "RETURNED" && bankPaid(r) {
+			w.note("%s is withdrawn again", r.wrongFile)
+			w.withdrawWrongFile(r)
+		}
 	}
 }
 

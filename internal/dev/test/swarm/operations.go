@@ -190,6 +190,7 @@ func (w *world) restore() {
 	w.reread()
 	w.restoreAccess()
 	w.checkLostFailures()
+	w.repeatWithdrawals()
 	for _, r := range wanted {
 		if r.Status == "CANCELLED" && len(w.attempts(r)) == 1 {
 			w.expectUnpaid(r, "that the recovery cancelled")

@@ -34,7 +34,8 @@ type request struct {
 	stated     object   // the copy of its order that it sends
 	early      bool     // made on the earlier release
 
-	submittedTo *bank // the bank that had it when that bank's rail was closed
+	wrongFile   string // the last statement that showed a false return of it
+	submittedTo *bank  // the bank that had it when that bank's rail was closed
 }
 
 // progress is what has happened to a request. Going live in the console erases it.
