@@ -18,6 +18,7 @@ func TestStatisticsOfMoreAgentsThanAResponseNames(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer db.Close()
+	w.open() // on an empty log, the wait would end before the views have their tables
 	tail, err := w.store.Tail(t.Context())
 	if err != nil {
 		t.Fatal(err)
