@@ -17,7 +17,8 @@ func (b *book) request(c *Checker, s *step, v *domain.PayoutRequested) {
 		order: c.key(orderOf(&v.PayoutTerms)), session: v.Session, administrator: v.Administrator, cover: v.Cover, codeFirst: v.Excess != nil,
 		apart: v.Allowance != nil,
 	}
-	if p.payeeAt = p.at; v.Claim == domain.ClaimAccount {
+	p.payeeAt = p.at
+	if v.Claim == domain.ClaimAccount {
 		p.claim = &claim{}
 	}
 	if s.meta.Actor.Role == domain.RoleAgent {
@@ -62,7 +63,8 @@ func (b *book) approve(s *step, v domain.PayoutApproved) {
 			s.fail(I4, "the approval of payout %s does not mention that it exceeds %v", v.Payout, over)
 		}
 	}
-	if p.approved = true; p.claim != nil {
+	p.approved = true
+	if p.claim != nil {
 		p.claim.needsApproval = false
 	}
 }

@@ -31,7 +31,8 @@ func (r *run) repeatClosings(ctx context.Context, afterOutcomes bool) error {
 			continue
 		}
 		endedAt, ended := r.endedAt[closed.Payout]
-		if followsEnd := ended && endedAt < e.revision; followsEnd != afterOutcomes {
+		followsEnd := ended && endedAt < e.revision
+		if followsEnd != afterOutcomes {
 			continue
 		}
 		no, err := r.payoutToClose(ctx, closed.Payout)
