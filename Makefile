@@ -40,7 +40,7 @@ VERSION ?= $(shell sed -n 's/^var version = "\(.*\)"/\1/p' cmd/amends/main.go)
 TARGETS ?= linux/amd64,linux/arm64,darwin/amd64,darwin/arm64
 FROM ?= 1
 PAYOUTS ?= 100000
-RELEASE ?= 80104b7c
+RELEASE ?= f5abda11
 ROUNDS ?= 5
 VULNDB ?= https://vuln.go.dev
 
