@@ -84,7 +84,7 @@ func (c AdjustWallet) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if failures := m.only(meta, RolePlatform, RoleFinance); failures != nil {
 		return refuse(c, "", failures...), nil
 	}
-	if m.Bookings[c.event().booked()].reversed() {
+	if m.findBooking(c.event().booked()).reversed() {
 		return nil, &Invalid{"reference", c.Reference + " was booked and reversed; use another reference"}
 	}
 	if events, known := m.booked(c); known {
@@ -117,7 +117,7 @@ func (c AdjustWallet) failures(m *Merchant, meta Meta) []Failure {
 	case AdjustRepayment, AdjustWriteOff:
 		limit.Minor = m.Overpaid
 	case AdjustSurplus: // unless a payout limits it, it creates money like a top-up
-		if p := m.Payouts[b.Payout]; !c.Settles || p == nil || c.Money.Minor > p.Money.Minor {
+		if p := m.findPayout(b.Payout); !c.Settles || p == nil || c.Money.Minor > p.Money.Minor {
 			return m.only(meta, RolePlatform)
 		}
 	}
@@ -167,7 +167,7 @@ func (e WalletAdjusted) apply(m *Merchant, _ Meta) {
 		m.forgetDifference(e.reversedBooking(), e.Reference, sign < 0)
 	}
 	m.book(e.kind(), e.Reference, minor)
-	if b := m.Bookings[e.booked()]; b != nil {
+	if b := m.findBooking(e.booked()); b != nil {
 		b.Category = e.Category
 	}
 	m.rebook(e.reversedBooking(), 0)

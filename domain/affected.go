@@ -75,7 +75,7 @@ func (m *Merchant) AppendAffected(keys []ColdKey, e Event) []ColdKey {
 	if no == "" {
 		return keys
 	}
-	if p := m.Payouts[no]; p != nil {
+	if p := m.findPayout(no); p != nil {
 		return appendChain(appendAffected(keys, no, p.Order, p.Customer.Pseudonym, p.countedAccount()), p.Chain)
 	}
 	return append(keys, ColdKey{ColdPayout, no})
@@ -83,7 +83,7 @@ func (m *Merchant) AppendAffected(keys []ColdKey, e Event) []ColdKey {
 
 // orderOf is "" until the payout is in memory.
 func (m *Merchant) orderOf(payout string) string {
-	if p := m.Payouts[payout]; p != nil {
+	if p := m.findPayout(payout); p != nil {
 		return p.Order
 	}
 	return ""

@@ -71,9 +71,9 @@ func tooManyAgents() error {
 // cancelUnconfirmed cancels an agent's payouts that are not authorized yet. Otherwise a successor with
 // the same ID could confirm what the agent requested before the removal.
 func (m *Merchant) cancelUnconfirmed(a *Account) (events []Event) {
-	for _, no := range m.payoutsInOrder() {
-		if p := m.Payouts[no]; p.isAhead() && p.State != Authorized && !p.claimed() && m.spender(p.By) == a {
-			events = append(events, PayoutCancelled{Payout: no, Money: p.Money, Why: "agent removed", Automatic: true})
+	for _, p := range inOrderOfRequest(m.openPayouts()) {
+		if p.isAhead() && p.State != Authorized && !p.claimed() && m.spender(p.By) == a {
+			events = append(events, PayoutCancelled{Payout: p.No, Money: p.Money, Why: "agent removed", Automatic: true})
 		}
 	}
 	return events

@@ -81,7 +81,7 @@ func (o *Order) compensated() int64 {
 // checkEnteredAllowance asks an approver before a replacement uses an allowance that its original had
 // nothing to do with. Otherwise a compensation could outlive its order's refund as return postage.
 func (r *request) checkEnteredAllowance() {
-	original := r.m.Payouts[r.chain.Payouts[0]]
+	original := r.m.findPayout(r.chain.Payouts[0])
 	related := original.Allowance || original.Reason == r.terms.Reason || original.Reason == reasonUnknown
 	if r.fromAllowance() && !related && (r.payout == nil || r.payout.No != original.No) {
 		r.fail(Failure{Rule: RuleReplacementAtRisk, Name: "allowance", Earlier: original.No})

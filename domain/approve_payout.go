@@ -186,7 +186,7 @@ func (e PayoutApproved) spec() eventSpec    { return eventSpec{"PayoutApproved",
 func (e PayoutRejected) spec() eventSpec    { return eventSpec{"PayoutRejected", 1, e.Payout} }
 
 func (e ApprovalRequested) apply(m *Merchant, meta Meta) {
-	p := m.Payouts[e.Payout]
+	p := m.findPayout(e.Payout)
 	if p.State == AwaitingSMS { // its code was just verified
 		p.noteVerified(meta.EffectiveAt)
 	}
@@ -199,7 +199,7 @@ func (e ApprovalRequested) apply(m *Merchant, meta Meta) {
 }
 
 func (e PayoutApproved) apply(m *Merchant, meta Meta) {
-	p := m.Payouts[e.Payout]
+	p := m.findPayout(e.Payout)
 	p.Approved, p.Excess, p.ChangedAt = true, nil, meta.EffectiveAt
 	c := p.clearance()
 	c.OwnerConfirms = c.OwnerConfirms || m.ownerConfirms(p, meta.Actor)
@@ -212,7 +212,7 @@ func (e PayoutApproved) apply(m *Merchant, meta Meta) {
 }
 
 func (e PayoutRejected) apply(m *Merchant, meta Meta) {
-	p := m.Payouts[e.Payout]
+	p := m.findPayout(e.Payout)
 	m.release(p, Rejected, meta.EffectiveAt)
 	m.noteUnpaid(p, e, meta.EffectiveAt)
 }

@@ -115,7 +115,7 @@ func (c AttachFile) decide(m *Merchant, meta Meta) ([]Event, error) {
 			return refuse(c, c.Payout, failures...), nil
 		}
 	}
-	if no, n := parseDisputeID(c.Dispute); c.Dispute != "" && (no != c.Payout || m.Payouts[no] != nil && n > m.Payouts[no].Disputes) {
+	if no, n := parseDisputeID(c.Dispute); c.Dispute != "" && (no != c.Payout || m.findPayout(no) != nil && n > m.findPayout(no).Disputes) {
 		return refuse(c, c.Payout, Failure{Rule: RuleDisputeMissing, Name: c.Dispute}), nil
 	}
 	return []Event{c.FileAttached}, nil
@@ -166,7 +166,7 @@ func (m *Merchant) mayAttach(no, requestedBy string, meta Meta, roles ...Role) [
 		return failures
 	}
 	requester := ParseActor(requestedBy)
-	if p := m.Payouts[no]; p != nil {
+	if p := m.findPayout(no); p != nil {
 		requester = p.By
 	} else if requestedBy == "" || !IsPayoutNo(no) {
 		return []Failure{{Rule: RulePayoutMissing, Name: no}}

@@ -206,7 +206,7 @@ func (m *Merchant) dispatched(no string, meta Meta) (*Payout, []Failure) {
 func (m *Merchant) superseded(p *Payout) bool {
 	later := false
 	for _, no := range p.chain().Payouts {
-		other := m.Payouts[no]
+		other := m.findPayout(no)
 		if other.Reached() || later && (other.State == Authorized || other.atRail()) {
 			return true
 		}
@@ -219,7 +219,7 @@ func (e TransferRefused) spec() eventSpec { return eventSpec{"TransferRefused", 
 func (e TransferRetried) spec() eventSpec { return eventSpec{"TransferRetried", 1, e.Payout} }
 
 func (e TransferRefused) apply(m *Merchant, _ Meta) {
-	p := m.Payouts[e.Payout]
+	p := m.findPayout(e.Payout)
 	a := p.AttemptsSoFar()
 	a.Refused, a.InDoubt = e.Attempt > 0, e.Attempt == 0
 	a.Cause, a.Code, a.Why, a.Until = e.Cause, e.Code, e.Why, e.Until
@@ -227,7 +227,7 @@ func (e TransferRefused) apply(m *Merchant, _ Meta) {
 }
 
 func (e TransferRetried) apply(m *Merchant, meta Meta) {
-	p := m.Payouts[e.Payout]
+	p := m.findPayout(e.Payout)
 	a := p.AttemptsSoFar()
 	a.Last, a.Refused, a.InDoubt = e.Attempt, false, e.InDoubt
 	if e.InDoubt { // the provider may have gone on since

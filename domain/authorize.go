@@ -10,7 +10,7 @@ type PayoutAuthorized struct {
 func (e PayoutAuthorized) spec() eventSpec { return eventSpec{"PayoutAuthorized", 1, e.Payout} }
 
 func (e PayoutAuthorized) apply(m *Merchant, meta Meta) {
-	p := m.Payouts[e.Payout]
+	p := m.findPayout(e.Payout)
 	if p.clearance().Review && p.State != Authorized {
 		m.awaitReview(p)
 	}

@@ -62,7 +62,7 @@ func (m *Merchant) Booked(c Command) (revision int64, ok bool) {
 		return 0, false // a later correction may change the amount, so this one's key must be stored
 	}
 	id, _, money := bookingOf(c)
-	if b := m.Bookings[id]; b != nil && b.Minor == money.Minor {
+	if b := m.findBooking(id); b != nil && b.Minor == money.Minor {
 		return b.Revision, true
 	}
 	return 0, false
@@ -71,7 +71,7 @@ func (m *Merchant) Booked(c Command) (revision int64, ok bool) {
 // booked decides a command whose reference is booked already.
 func (m *Merchant) booked(c Command) (events []Event, known bool) {
 	id, reference, money := bookingOf(c)
-	b := m.Bookings[id]
+	b := m.findBooking(id)
 	switch {
 	case b == nil:
 		return nil, false
@@ -93,13 +93,13 @@ func (b *Booking) differs(reference string, money Money) Failure {
 // that were booked again.
 func (m *Merchant) book(what, reference string, minor int64) {
 	id := bookingID(what, reference)
-	if id == "" || m.Bookings[id] != nil {
+	if id == "" || m.findBooking(id) != nil {
 		return
 	}
 	b := &Booking{Minor: minor, Revision: m.Rev}
 	if what == bookedCredit || what == bookedDebit {
 		b.Break = m.withdrawSettlement(reference)
 	}
-	put(&m.Bookings, id, b)
+	m.addBooking(id, b)
 	m.idle(ColdBooking, id, &b.resident)
 }

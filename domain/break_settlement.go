@@ -51,7 +51,7 @@ func (m *Merchant) Settlement(id string) (Money, []string) {
 	b := m.Breaks[id]
 	difference, owed := b.Moved, m.Overpaid
 	if b.Moved != 0 && b.Payout != "" && b.Reference == "" {
-		p := m.Payouts[b.Payout]
+		p := m.findPayout(b.Payout)
 		if p == nil {
 			return Money{}, nil
 		}

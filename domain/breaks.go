@@ -128,7 +128,7 @@ func (e BreakOpened) apply(m *Merchant, meta Meta) {
 	if e.Payout == "" {
 		b.Said = e.Reference + " " + e.said()
 	}
-	p := m.Payouts[e.Payout]
+	p := m.findPayout(e.Payout)
 	if p != nil && p.Claim != nil && e.Reference != p.Reference() {
 		b.Reference = e.Reference
 	}

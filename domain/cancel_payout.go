@@ -50,7 +50,7 @@ func (c CancelPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 func (e PayoutCancelled) spec() eventSpec { return eventSpec{"PayoutCancelled", 1, e.Payout} }
 
 func (e PayoutCancelled) apply(m *Merchant, meta Meta) {
-	p := m.Payouts[e.Payout]
+	p := m.findPayout(e.Payout)
 	m.release(p, Cancelled, meta.EffectiveAt)
 	m.noteUnpaid(p, e, meta.EffectiveAt)
 }

@@ -78,7 +78,7 @@ func (o *Order) Refused(pseudonym string) bool {
 // noteAccount records on the payout's order whether its account is refused. The pseudonym stands
 // for the account, because PayeeAccount.ID stays the same when the holder's name is corrected.
 func (m *Merchant) noteAccount(p *Payout, refused bool) {
-	o, account := m.Orders[p.Order], cmp.Or(p.Payee, p.Customer.Pseudonym)
+	o, account := m.findOrder(p.Order), cmp.Or(p.Payee, p.Customer.Pseudonym)
 	if o == nil || account == "" || o.Refused(account) == refused || refused && p.needsAccount() {
 		return
 	}

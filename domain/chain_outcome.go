@@ -27,7 +27,7 @@ func (m *Merchant) settleChains(events []Event, at time.Time) []Event {
 		if outcomeState(e) == "" {
 			continue
 		}
-		p := m.Payouts[e.spec().payout]
+		p := m.findPayout(e.spec().payout)
 		if p == nil || p.Chain == nil || slices.Contains(settled, p.Chain.Payouts[0]) {
 			continue
 		}
@@ -70,7 +70,7 @@ func outcomeState(e Event) PayoutState {
 func (m *Merchant) membersAfter(c *Chain, events []Event, at time.Time) []chainMember {
 	members := make([]chainMember, len(c.Payouts))
 	for i, no := range c.Payouts {
-		p := m.Payouts[no]
+		p := m.findPayout(no)
 		members[i] = chainMember{payout: p, state: p.State, unpaidAt: p.UnpaidAt, inDoubt: p.InDoubt, breaks: p.Breaks}
 		if p.Misdirected { // the customer does not have the money, but the wallet may not have it either
 			members[i].state, members[i].inDoubt = Returned, true

@@ -23,7 +23,7 @@ func (c CheckRefunded) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if failures := m.only(meta, RoleOwner, RolePlatform); failures != nil {
 		return refuse(c, "", failures...), nil
 	}
-	o := m.Orders[c.OrderNo]
+	o := m.findOrder(c.OrderNo)
 	if o.compensated() == 0 || c.Refunded.Minor <= max(o.Refunded, o.Stated) {
 		return nil, nil
 	}

@@ -233,10 +233,10 @@ func (e ClaimOpened) spec() eventSpec   { return eventSpec{"ClaimOpened", 1, e.P
 func (e PayoutClaimed) spec() eventSpec { return eventSpec{"PayoutClaimed", 1, e.Payout} }
 func (e ClaimAccepted) spec() eventSpec { return eventSpec{"ClaimAccepted", 1, e.Payout} }
 
-func (e ClaimOpened) apply(m *Merchant, _ Meta) { m.setDeadline(m.Payouts[e.Payout], e.ExpiresAt) }
+func (e ClaimOpened) apply(m *Merchant, _ Meta) { m.setDeadline(m.findPayout(e.Payout), e.ExpiresAt) }
 
 func (e PayoutClaimed) apply(m *Merchant, meta Meta) {
-	p := m.Payouts[e.Payout]
+	p := m.findPayout(e.Payout)
 	_, p.Claim.Transfer = ParseReference(e.Reference)
 	p.Claim.Rail, p.Claim.At, p.ChangedAt = e.Rail, meta.EffectiveAt, meta.EffectiveAt
 	p.Claim.ShownBefore = p.Claim.ShownTo

@@ -144,7 +144,7 @@ func (m *Merchant) nextLink(p *Payout, by Actor, why string) (Event, error) {
 // fail, so it skips what it cannot replace; see checkLinkHolder.
 func (m *Merchant) replaceSeenLinks(agent Actor) (events []Event) {
 	for _, no := range m.linksSeenBy(agent) {
-		if issued, err := m.nextLink(m.Payouts[no], Actor{Role: RolePlatform}, "agent removed"); err == nil && len(events) < maxCloseCancels {
+		if issued, err := m.nextLink(m.findPayout(no), Actor{Role: RolePlatform}, "agent removed"); err == nil && len(events) < maxCloseCancels {
 			events = append(events, issued)
 		}
 	}
@@ -153,9 +153,9 @@ func (m *Merchant) replaceSeenLinks(agent Actor) (events []Event) {
 
 // linksSeenBy returns the payouts that can be claimed with a link that the actor has seen.
 func (m *Merchant) linksSeenBy(actor Actor) (payouts []string) {
-	for no, p := range m.Payouts {
+	for p := range m.openPayouts() {
 		if p.AwaitsClaim() && !p.Claim.Revoked && slices.Contains(p.Claim.Viewers, actor.String()) {
-			payouts = append(payouts, no)
+			payouts = append(payouts, p.No)
 		}
 	}
 	slices.Sort(payouts)
@@ -225,7 +225,7 @@ func (c ShowClaimLink) decide(m *Merchant, meta Meta) ([]Event, error) {
 	}
 	p, failures := m.linked(c.Payout, meta.Actor)
 	byPlatform := meta.Actor.Role == RolePlatform
-	if ended := m.Payouts[c.Payout]; byPlatform && ended != nil && ended.Claim != nil && m.LinkWorks(ended, ended.Claim.Link, meta.EffectiveAt) {
+	if ended := m.findPayout(c.Payout); byPlatform && ended != nil && ended.Claim != nil && m.LinkWorks(ended, ended.Claim.Link, meta.EffectiveAt) {
 		p, failures = ended, nil // also the receipt of a failed or returned payout
 	}
 	switch policy := &m.Adopted.Policy; {
@@ -283,7 +283,7 @@ func (e ClaimLinkShown) apply(m *Merchant, meta Meta) {
 
 // claimOf is the claim that an event is about to change. A paid payout may have been recalled for it.
 func (m *Merchant) claimOf(no string) *Claim {
-	p := m.Payouts[no]
+	p := m.findPayout(no)
 	if !p.IsOpen() {
 		m.idle(ColdPayout, p.No, &p.resident)
 	}

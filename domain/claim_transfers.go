@@ -134,9 +134,9 @@ func (m *Merchant) rejectTransfer(p *Payout, c *RecordFailed, at time.Time) []Ev
 func (e TransferRejected) spec() eventSpec { return eventSpec{"TransferRejected", 1, e.Payout} }
 
 func (e TransferRejected) apply(m *Merchant, meta Meta) {
-	p := m.Payouts[e.Payout]
+	p := m.findPayout(e.Payout)
 	if key := p.countedAccount(); key != "" {
-		window := m.Customers[key]
+		window := m.findCustomer(key)
 		window.remove(p)
 		if window.Open--; window.Open == 0 {
 			m.idle(ColdCustomer, key, &window.resident)

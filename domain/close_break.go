@@ -42,7 +42,7 @@ var Resolutions = []string{ResolvedMatchedLater, ResolvedRailCorrected, Resolved
 func (CloseBreak) spec() spec { return spec{name: "CloseBreak", kind: ordinary} }
 
 func (c CloseBreak) needsMore(m *Merchant) (keys []ColdKey) {
-	if no := m.Breaks[c.Break].Payout; no != "" && m.Payouts[no] == nil {
+	if no := m.Breaks[c.Break].Payout; no != "" && m.findPayout(no) == nil {
 		keys = []ColdKey{{ColdPayout, no}}
 	}
 	return keys
@@ -74,7 +74,7 @@ func (e BreakClosed) spec() eventSpec { return eventSpec{"BreakClosed", 1, e.Pay
 
 func (e BreakClosed) apply(m *Merchant, _ Meta) {
 	b, withdrawn := m.Breaks[e.Break], e.Resolution == ResolvedWithdrawn
-	if p := m.Payouts[e.Payout]; p != nil && withdrawn {
+	if p := m.findPayout(e.Payout); p != nil && withdrawn {
 		_, said, _ := strings.Cut(b.Line, " ")
 		p.forget(said)
 	}
@@ -82,18 +82,18 @@ func (e BreakClosed) apply(m *Merchant, _ Meta) {
 		m.Explained = append(m.Explained, said)
 		m.Explained = m.Explained[max(0, len(m.Explained)-maxExplained):]
 	}
-	if p := m.Payouts[e.Payout]; p != nil && b.Kind == BreakDuplicateLine {
+	if p := m.findPayout(e.Payout); p != nil && b.Kind == BreakDuplicateLine {
 		m.closeDuplicate(p, e.Break, e.Resolution)
 		if withdrawn && b.Opened != nil && b.Opened.Reopens != "" { // its settlement had kept it from the withdrawal
 			m.withdrawDuplicate(p, e.Break)
 		}
 	}
-	if p := m.Payouts[e.Payout]; p != nil && e.Resolution == ResolvedMatchedLater && !b.Booked {
+	if p := m.findPayout(e.Payout); p != nil && e.Resolution == ResolvedMatchedLater && !b.Booked {
 		p.matchRecovery(b)
 		m.touch(p)
 	}
 	delete(m.Breaks, e.Break)
-	if p := m.Payouts[e.Payout]; p != nil && e.Said != "" {
+	if p := m.findPayout(e.Payout); p != nil && e.Said != "" {
 		m.hear(p, LineReturned, e.Said)
 		railID := strings.TrimSuffix(strings.TrimPrefix(e.Said, BreakDuplicateLine+" "+LineReturned+" "), " "+p.Money.String())
 		p.addTransfer(Transfer{Return: true, Channel: byStatement, RailID: railID})

@@ -29,7 +29,7 @@ func (c CloseService) decide(m *Merchant, meta Meta) ([]Event, error) {
 		return refuse(c, "", m.serviceNotOpen()), nil
 	}
 	at := map[PayoutState]int{}
-	for _, p := range m.Payouts {
+	for p := range m.openPayouts() {
 		at[p.State]++
 	}
 	var failures []Failure
@@ -49,10 +49,8 @@ func (c CloseService) decide(m *Merchant, meta Meta) ([]Event, error) {
 		return refuse(c, "", failures...), nil
 	}
 	var events []Event
-	for _, no := range m.payoutsInOrder() {
-		if p := m.Payouts[no]; p.IsOpen() {
-			events = append(events, PayoutCancelled{Payout: no, Money: p.Money, Why: "service closed", Automatic: true})
-		}
+	for _, p := range inOrderOfRequest(m.openPayouts()) {
+		events = append(events, PayoutCancelled{Payout: p.No, Money: p.Money, Why: "service closed", Automatic: true})
 	}
 	return append(events, ServiceClosed(c)), nil
 }

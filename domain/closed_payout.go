@@ -40,7 +40,7 @@ func (m *Merchant) reportPaidAfterClosed(events []Event) []Event {
 // paidAfterClosed returns the break for the payment that events[i] records, if it needs one.
 // MaxOpenBreaks does not apply, because nothing else would show this loss.
 func (m *Merchant) paidAfterClosed(no string, events []Event, i int) []Event {
-	p := m.Payouts[no]
+	p := m.findPayout(no)
 	if p == nil || !p.WasWaived {
 		return nil
 	}

@@ -68,7 +68,6 @@ type (
 	// needer reads records other than the payouts in its spec and its booking: see Needs.
 	needer interface{ needs() []ColdKey }
 	// laterNeeder reads records that are known only once the first ones are loaded: see NeedsMore.
-	// No field shows that it is needed; decide returns an error for an order that was not loaded.
 	laterNeeder interface{ needsMore(m *Merchant) []ColdKey }
 	// booker is a command whose reference counts once, whatever the idempotency key.
 	booker interface {

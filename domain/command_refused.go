@@ -20,7 +20,7 @@ func (e CommandRefused) apply(m *Merchant, _ Meta) {
 	if e.Attempt == 0 {
 		return
 	}
-	if p := m.Payouts[e.Payout]; p != nil && p.Challenge.ID == e.Challenge {
+	if p := m.findPayout(e.Payout); p != nil && p.Challenge.ID == e.Challenge {
 		p.challenge().Open &^= 1 << e.Attempt
 	}
 }

@@ -45,7 +45,7 @@ func (m *Merchant) Sharing(p *Payout) (waiting []*Payout, changed string) {
 		return []*Payout{p}, ""
 	}
 	for _, no := range c.Common.Payouts {
-		switch q := m.Payouts[no]; { // one that left memory is closed
+		switch q := m.openPayout(no); {
 		case q != nil && q.State == AwaitingSMS && q.Challenge.ID == c.ID:
 			waiting = append(waiting, q)
 		case changed == "":
@@ -105,7 +105,7 @@ func (e *SMSChallengeIssued) common(m *Merchant) *CommonCode {
 	case len(Each(e.Others)) > 0:
 		return &CommonCode{append([]string{e.Payout}, Each(e.Others)...)}
 	case e.First != "":
-		return m.Payouts[e.First].Challenge.Common
+		return m.findPayout(e.First).Challenge.Common
 	}
 	return nil
 }

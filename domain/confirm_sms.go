@@ -82,7 +82,7 @@ func (c CompareSMS) needsMore(m *Merchant) []ColdKey { return m.chainsOfCode(c.P
 
 // chainsOfCode names the chains of all payouts that a payout's code confirms.
 func (m *Merchant) chainsOfCode(payout string) (keys []ColdKey) {
-	p := m.Payouts[payout]
+	p := m.findPayout(payout)
 	if p == nil {
 		return nil
 	}
@@ -253,7 +253,7 @@ func (e SMSConfirmed) spec() eventSpec       { return eventSpec{"SMSConfirmed", 
 func (e SMSChallengeLocked) spec() eventSpec { return eventSpec{"SMSChallengeLocked", 1, e.Payout} }
 
 func (e SMSAttempted) apply(m *Merchant, _ Meta) {
-	p := m.Payouts[e.Payout]
+	p := m.findPayout(e.Payout)
 	c := p.challenge()
 	c.Tries = e.Attempt
 	c.Open |= 1 << e.Attempt
@@ -262,7 +262,7 @@ func (e SMSAttempted) apply(m *Merchant, _ Meta) {
 }
 
 func (e SMSConfirmed) apply(m *Merchant, meta Meta) {
-	p := m.Payouts[e.Payout]
+	p := m.findPayout(e.Payout)
 	c := p.challenge()
 	c.Open &^= 1 << e.Attempt
 	if c.TryDay != "" && c.TryDay == m.PhoneFailures.Day { // of those that share a code, the first has the tries
@@ -277,7 +277,7 @@ func (e SMSConfirmed) apply(m *Merchant, meta Meta) {
 }
 
 func (e SMSChallengeLocked) apply(m *Merchant, _ Meta) {
-	m.Payouts[e.Payout].challenge().Locked = true
+	m.findPayout(e.Payout).challenge().Locked = true
 }
 
 // on is how many tries from the phone failed on a day. An earlier day than the

@@ -39,7 +39,7 @@ func (c CorrectRefund) decide(m *Merchant, meta Meta) ([]Event, error) {
 		return refuse(c, "", failures...), nil
 	}
 	id, _, _ := c.booking()
-	b, o := m.Bookings[id], m.Orders[c.OrderNo]
+	b, o := m.findBooking(id), m.findOrder(c.OrderNo)
 	if b == nil || o == nil {
 		return nil, &Invalid{"reference", "no refund with this reference is recorded on the order"}
 	}
@@ -66,7 +66,7 @@ func (e RefundCorrected) booked() string {
 func (e RefundCorrected) apply(m *Merchant, _ Meta) {
 	o := m.order(e.OrderNo)
 	o.Refunded += e.Money.Minor - e.Previous.Minor
-	if b := m.Bookings[e.booked()]; b != nil {
+	if b := m.findBooking(e.booked()); b != nil {
 		b.Minor, b.Revision = e.Money.Minor, m.Rev
 		m.idle(ColdBooking, e.booked(), &b.resident)
 	}

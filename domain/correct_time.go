@@ -73,9 +73,9 @@ func (c CorrectTime) decide(m *Merchant, meta Meta) ([]Event, error) {
 	}
 	year, month, day := now.In(zone).Date()
 	e := TimeCorrected{From: m.At, Day: meta.Day(now), Month: meta.Month(now), DayStart: startOfDay(year, month, day, zone), Accounts: c.Accounts}
-	for no, p := range m.Payouts {
-		if p.IsOpen() && (p.ChangedAt.After(now) || p.Challenge.IssuedAt.After(now)) {
-			e.Payouts = append(e.Payouts, no)
+	for p := range m.openPayouts() {
+		if p.ChangedAt.After(now) || p.Challenge.IssuedAt.After(now) {
+			e.Payouts = append(e.Payouts, p.No)
 		}
 	}
 	slices.Sort(e.Payouts)
@@ -101,7 +101,7 @@ func (e TimeCorrected) apply(m *Merchant, meta Meta) {
 		a.correctTime(now)
 	}
 	for _, no := range e.Payouts {
-		p := m.Payouts[no]
+		p := m.findPayout(no)
 		if p.ChangedAt.After(now) && !p.Deadline.IsZero() {
 			m.setDeadline(p, now.Add(p.Deadline.Sub(p.ChangedAt)))
 		}
@@ -140,7 +140,7 @@ func notAfter(limit time.Time, times ...*time.Time) {
 // window returns a customer, or a copy whose future payouts are dated at the latest correction.
 // Most customers are not in memory when the time is corrected, so it is done at their next use.
 func (m *Merchant) window(key string) *Customer {
-	c := m.Customers[key]
+	c := m.findCustomer(key)
 	if c == nil || m.Corrected.Day == "" {
 		return c
 	}

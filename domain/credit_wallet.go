@@ -77,10 +77,10 @@ func (c CreditWallet) decide(m *Merchant, meta Meta) ([]Event, error) {
 		return refuse(c, "", failures...), nil
 	}
 	// A feed that reports the reversed top-up again must not credit it again.
-	if m.Bookings[reversalID(c.Reference, c.Money)] != nil {
+	if m.findBooking(reversalID(c.Reference, c.Money)) != nil {
 		return refuse(c, "", Failure{Rule: RuleTopUpReversed, Name: c.Reference}), nil
 	}
-	if events, known := m.booked(c); known && !m.Bookings[bookingID(bookedCredit, c.Reference)].reversed() {
+	if events, known := m.booked(c); known && !m.findBooking(bookingID(bookedCredit, c.Reference)).reversed() {
 		return events, nil
 	}
 	if _, ok := addMinor(m.Wallet.Credited, c.Money.Minor); !ok {
@@ -136,7 +136,7 @@ func (e WalletDebited) booked() string  { return bookingID(bookedDebit, e.Refere
 func (e WalletCredited) apply(m *Merchant, _ Meta) {
 	m.Wallet.credit(e.Money.Minor)
 	m.noteDifference(e.Reference, e.Money.Minor, AdjustSurplus)
-	if id := e.booked(); m.Bookings[id].reversed() {
+	if id := e.booked(); m.findBooking(id).reversed() {
 		m.rebook(id, e.Money.Minor)
 		return
 	}
@@ -147,7 +147,7 @@ func (e WalletDebited) apply(m *Merchant, meta Meta) {
 	m.Wallet.debit(e.Money.Minor)
 	m.noteDifference(e.Reference, -e.Money.Minor, AdjustLoss)
 	m.book(bookedDebit, e.Reference, e.Money.Minor)
-	if p := m.Payouts[e.Payout]; p != nil {
+	if p := m.findPayout(e.Payout); p != nil {
 		p.Recovered, p.ChangedAt = p.Recovered-e.Money.Minor, meta.EffectiveAt
 		m.uncompensate(p, -e.Money.Minor)
 	}

@@ -79,13 +79,10 @@ func (m *Merchant) customerOf(s *Subject, day string) *Customer {
 
 // customer is the customer's state, made if need be.
 func (m *Merchant) customer(pseudonym string) *Customer {
-	c := m.Customers[pseudonym]
+	c := m.findCustomer(pseudonym)
 	if c == nil {
-		if m.Customers == nil {
-			m.Customers = map[string]*Customer{}
-		}
 		c = &Customer{}
-		m.Customers[pseudonym] = c
+		m.addCustomer(pseudonym, c)
 	} else if m.Corrected.Day != "" {
 		fixed := m.window(pseudonym)
 		c.Day, c.Recent = fixed.Day, fixed.Recent

@@ -16,7 +16,8 @@ func NewMerchant(id string) *Merchant {
 // Meta that the events must be stored and applied with is returned.
 //
 // An error is an *Invalid (the command is malformed; nothing is recorded) or
-// says that the caller did not recall what the command needs (see Needs).
+// says that a record is missing. If records can leave memory, call Decide through
+// [Merchant.WithRecords].
 func Decide(m *Merchant, cmd Command, meta Meta, policy *PolicyPublished) ([]Event, Meta, error) {
 	meta.EffectiveAt = meta.EffectiveAt.UTC().Round(0) // as it reads back from the store
 	if meta.EffectiveAt.Before(m.At) {
@@ -66,6 +67,7 @@ func (m *Merchant) eventsOf(cmd Command, meta Meta) ([]Event, error) {
 	if n := len(events); n > own && n > maxStatementEvents { // only a statement comes close
 		return nil, tooManyEvents(n)
 	}
+	m.noteAffected(events)
 	return events, checkNames(events)
 }
 

@@ -8,7 +8,7 @@ import "slices"
 
 // standsIn reports whether another payout may be off the list of unpaid customers because of an open one.
 func (m *Merchant) standsIn(p *Payout) bool {
-	o := m.Orders[p.Order]
+	o := m.findOrder(p.Order)
 	return p.Chain != nil || o != nil && slices.ContainsFunc(o.Guesses, func(g Guess) bool { return g.Sure && g.Later == p.No })
 }
 
@@ -48,7 +48,7 @@ func (m *Merchant) declineLeavesUnpaid(p *Payout, order *OrderFacts) bool {
 func (m *Merchant) chainOwes(p *Payout) bool {
 	triedSince := false // a later payout has left the customer unpaid, which overrules a closing
 	for _, no := range slices.Backward(p.chain().Payouts) {
-		other := m.Payouts[no]
+		other := m.findPayout(no)
 		if other == p {
 			continue
 		}

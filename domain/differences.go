@@ -105,7 +105,7 @@ func (m *Merchant) payoutUnder(reference string) string {
 // for a debit.
 func (m *Merchant) noteDifference(id string, minor int64, category string) {
 	b, open := m.Breaks[id]
-	p := m.Payouts[m.payoutUnder(id)]
+	p := m.findPayout(m.payoutUnder(id))
 	if p == nil || b.Reference != "" {
 		return
 	}
@@ -126,7 +126,7 @@ func (m *Merchant) noteDifference(id string, minor int64, category string) {
 
 // payoutOfEntry is the payout of an entry that is being reversed, or "".
 func (m *Merchant) payoutOfEntry(booking, reference string) string {
-	if b := m.Bookings[booking]; b != nil && b.Break != nil {
+	if b := m.findBooking(booking); b != nil && b.Break != nil {
 		return b.Break.Payout
 	}
 	return m.payoutUnder(reference)
@@ -134,7 +134,7 @@ func (m *Merchant) payoutOfEntry(booking, reference string) string {
 
 // forgetDifference folds the reversal of a booking.
 func (m *Merchant) forgetDifference(booking, reference string, credit bool) {
-	p := m.Payouts[m.payoutOfEntry(booking, reference)]
+	p := m.findPayout(m.payoutOfEntry(booking, reference))
 	if p == nil {
 		return
 	}

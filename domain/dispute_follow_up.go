@@ -12,7 +12,7 @@ const NoFollowUp = "NONE"
 // overlookedFollowUp refuses an outcome that says nothing about the case's follow-up, although that
 // payout is paid or may still be.
 func (m *Merchant) overlookedFollowUp(k *Case) []Failure {
-	switch f := m.Payouts[k.FollowUp]; {
+	switch f := m.findPayout(k.FollowUp); {
 	case f != nil && f.IsOpen():
 		return []Failure{{Rule: RuleFollowUpInvalid, Name: "pending", Earlier: f.No}}
 	case f != nil && f.Reached() && f.Recovered == 0:
@@ -31,7 +31,7 @@ func (m *Merchant) followedCase(t *PayoutTerms) *Case {
 	if k == nil || k.Legacy || k.Order == "" || k.Order != t.orderNo() {
 		return nil
 	}
-	if o := m.Orders[k.Order]; o != nil && slices.ContainsFunc(o.Payouts, func(p OrderPayout) bool { return p.Payout == k.FollowUp }) {
+	if o := m.findOrder(k.Order); o != nil && slices.ContainsFunc(o.Payouts, func(p OrderPayout) bool { return p.Payout == k.FollowUp }) {
 		return nil
 	}
 	return k
@@ -56,7 +56,7 @@ func (m *Merchant) followUpFlaw(k *Case, disputed *Payout, no string) string {
 	if disputed != nil {
 		about = &RefusedRequest{OrderNo: disputed.Order, Pseudonym: disputed.Customer.Pseudonym, RequestedAt: disputed.RequestedAt}
 	}
-	f := m.Payouts[no]
+	f := m.findPayout(no)
 	switch {
 	case f == nil:
 		return "missing"
@@ -66,7 +66,7 @@ func (m *Merchant) followUpFlaw(k *Case, disputed *Payout, no string) string {
 		return "unrelated"
 	case !f.Reached() || f.Recovered > 0:
 		return "not_paid"
-	case m.Disputes[no] != nil && m.Disputes[no].Settles != "":
+	case m.findDisputes(no) != nil && m.findDisputes(no).Settles != "":
 		return "used"
 	}
 	return ""

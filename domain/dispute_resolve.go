@@ -54,7 +54,7 @@ func (c ResolveDispute) needs() []ColdKey {
 
 func (c ResolveDispute) needsMore(m *Merchant) []ColdKey {
 	keys := m.appendMissing(nil, c.Payout)
-	if k := m.openCase(c.Payout); k != nil && k.FollowUp != "" && m.Payouts[k.FollowUp] == nil {
+	if k := m.openCase(c.Payout); k != nil && k.FollowUp != "" && m.findPayout(k.FollowUp) == nil {
 		keys = append(keys, ColdKey{ColdPayout, k.FollowUp})
 	}
 	return keys
@@ -79,7 +79,7 @@ func (c ResolveDispute) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if c.Recovered == nil {
 		return []Event{DisputeResolved(c)}, nil
 	}
-	return c.recover(m, m.Payouts[c.Payout])
+	return c.recover(m, m.findPayout(c.Payout))
 }
 
 // recover resolves the case, and credits the recovered amount.
@@ -93,7 +93,7 @@ func (c ResolveDispute) recover(m *Merchant, p *Payout) ([]Event, error) {
 	if left := (Money{p.Money.Minor - p.Recovered, p.Money.Currency}); c.Recovered.Minor > left.Minor {
 		return nil, &Invalid{"recovered", "exceeds the " + left.String() + " that can still be recovered from this payout"}
 	}
-	if d := m.Disputes[p.No]; d != nil && slices.Contains(Each(d.Repayments), DisputeResolved(c).repayment()) {
+	if d := m.findDisputes(p.No); d != nil && slices.Contains(Each(d.Repayments), DisputeResolved(c).repayment()) {
 		return nil, &Invalid{"bank_reference", "is already recorded for this payout, with the same amount"}
 	}
 	if _, ok := addMinor(m.Wallet.Credited, c.Recovered.Minor); !ok {
@@ -115,7 +115,7 @@ func (c ResolveDispute) refusal(m *Merchant, meta Meta) []Failure {
 		return m.ownerOnly(meta)
 	}
 	k, failures := m.caseFor(c.Payout, c.Dispute, meta)
-	p := m.Payouts[c.Payout]
+	p := m.findPayout(c.Payout)
 	switch {
 	case failures != nil:
 		return failures
@@ -129,7 +129,7 @@ func (c ResolveDispute) refusal(m *Merchant, meta Meta) []Failure {
 		return []Failure{p.wrongState()}
 	}
 	// After a restore, the credit of a lost outcome may have been booked again without it.
-	if b := m.Bookings[bookingID(bookedCredit, k.ID)]; c.Recovered != nil && b != nil && !b.reversed() {
+	if b := m.findBooking(bookingID(bookedCredit, k.ID)); c.Recovered != nil && b != nil && !b.reversed() {
 		return []Failure{b.differs(k.ID, *c.Recovered)}
 	}
 	switch c.FollowUp {
@@ -185,7 +185,7 @@ func (e DisputeResolved) apply(m *Merchant, meta Meta) {
 	if e.FollowUp != "" {
 		m.changeDisputes(e.FollowUp).Settles = e.Dispute
 	}
-	p := m.Payouts[e.Payout]
+	p := m.findPayout(e.Payout)
 	if p == nil {
 		return
 	}

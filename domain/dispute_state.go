@@ -93,7 +93,7 @@ func parseDisputeID(id string) (payout string, n int) {
 // disputedPayout returns the payout that has a dispute with this ID, or nil.
 func (m *Merchant) disputedPayout(id string) *Payout {
 	no, n := parseDisputeID(id)
-	if p := m.Payouts[no]; p != nil && n <= p.Disputes {
+	if p := m.findPayout(no); p != nil && n <= p.Disputes {
 		return p
 	}
 	return nil
@@ -101,7 +101,7 @@ func (m *Merchant) disputedPayout(id string) *Payout {
 
 // openCase returns the open case of a payout number, or nil.
 func (m *Merchant) openCase(no string) *Case {
-	if d := m.Disputes[no]; d != nil {
+	if d := m.findDisputes(no); d != nil {
 		return d.Open
 	}
 	return nil
@@ -109,7 +109,7 @@ func (m *Merchant) openCase(no string) *Case {
 
 // caseFor returns the open case that a command names, or why the command is refused.
 func (m *Merchant) caseFor(no, id string, meta Meta) (*Case, []Failure) {
-	if _, failures := m.payout(no); failures != nil && m.Disputes[no] == nil {
+	if _, failures := m.payout(no); failures != nil && m.findDisputes(no) == nil {
 		return nil, failures
 	}
 	if failures := m.mayDispute(no, meta); failures != nil {
@@ -124,7 +124,7 @@ func (m *Merchant) caseFor(no, id string, meta Meta) (*Case, []Failure) {
 
 // mayDispute admits the owner, the platform, auditors, and the customer through the payout's link.
 func (m *Merchant) mayDispute(no string, meta Meta) []Failure {
-	p := m.Payouts[no]
+	p := m.findPayout(no)
 	if side := SideOf(meta.Actor); side == SidePlatform || side == SideCustomer && p != nil && p.Claim != nil {
 		return nil
 	}
@@ -133,10 +133,10 @@ func (m *Merchant) mayDispute(no string, meta Meta) []Failure {
 
 // changeDisputes returns the record that an event is about to change, and creates it if needed.
 func (m *Merchant) changeDisputes(no string) *PayoutDisputes {
-	d := m.Disputes[no]
+	d := m.findDisputes(no)
 	if d == nil {
 		d = new(PayoutDisputes)
-		put(&m.Disputes, no, d)
+		m.addDisputes(no, d)
 	}
 	m.idle(ColdDisputes, no, &d.resident)
 	return d

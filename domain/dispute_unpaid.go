@@ -40,7 +40,7 @@ func (p *Payout) outsideFollowUp() string {
 // resentBy returns the payout that pays p's promise in full as its follow-up, or keeps the customer in
 // view for it: the follow-up itself, or a replacement of it. It is "" if there is none.
 func (m *Merchant) resentBy(p *Payout) string {
-	o, followUp := m.Orders[p.Order], p.outsideFollowUp()
+	o, followUp := m.findOrder(p.Order), p.outsideFollowUp()
 	if o == nil || followUp == "" || !p.Resent {
 		return ""
 	}
@@ -62,7 +62,7 @@ func (m *Merchant) resentBy(p *Payout) string {
 
 // resentAfter is resentBy for the payout of a case that is being resolved.
 func (m *Merchant) resentAfter(p *Payout, e *DisputeResolved) string {
-	named := m.Payouts[e.FollowUp]
+	named := m.findPayout(e.FollowUp)
 	if named != nil && m.openCase(p.No).aboutArrival() && named.Money.Minor >= p.Money.Minor {
 		return named.No
 	}
@@ -80,7 +80,7 @@ func (m *Merchant) markMisdirected(events []Event) {
 }
 
 func (m *Merchant) leavesUnpaid(e *DisputeResolved) bool {
-	p := m.Payouts[e.Payout]
+	p := m.findPayout(e.Payout)
 	if p == nil || !p.Reached() || p.Backfilled || e.Outcome != DisputeUpheld {
 		return false
 	}
@@ -98,12 +98,12 @@ func (m *Merchant) closeFollowedUp(events []Event, at time.Time) []Event {
 		instead := ""
 		switch e := e.(type) {
 		case PayoutReturned:
-			p = m.Payouts[e.Payout]
+			p = m.findPayout(e.Payout)
 			if p != nil {
 				instead = m.resentBy(p)
 			}
 		case DisputeResolved:
-			p = m.Payouts[e.Payout]
+			p = m.findPayout(e.Payout)
 			if p != nil {
 				instead = m.resentAfter(p, &e)
 			}

@@ -175,7 +175,7 @@ func (e DisputeOpened) apply(m *Merchant, meta Meta) {
 	k.setDeadline(DisputeDeadline(e.AnswerBy, meta.EffectiveAt), meta.EffectiveAt)
 	d := m.changeDisputes(e.Payout)
 	d.Count, d.Open = d.Count+1, k
-	if p := m.Payouts[e.Payout]; p != nil {
+	if p := m.findPayout(e.Payout); p != nil {
 		p.Disputes, p.Dispute, k.Order = max(p.Disputes+1, d.Count), e.Dispute, p.Order
 	} else if e.Refused != nil {
 		k.Order = e.Refused.OrderNo
@@ -199,7 +199,7 @@ func (e DisputeJoined) apply(m *Merchant, meta Meta) {
 func (m *Merchant) complained(k *Case, no, side string, meta Meta) {
 	k.External = k.External || side != SideMerchant
 	k.CustomerIsParty = k.CustomerIsParty || side == SideCustomer
-	if p := m.Payouts[no]; p != nil {
+	if p := m.findPayout(no); p != nil {
 		if meta.Actor.Role == RoleCustomer {
 			p.Claim.Disputed = true
 		}

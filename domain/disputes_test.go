@@ -10,6 +10,7 @@ func legacyCase(w *world, no string, by Actor) string {
 	id := DisputeID(no, w.m.Payouts[no].Disputes+1)
 	meta := w.meta(by, id)
 	meta.EffectiveAt = w.m.At
+	w.recall(disputeKeys(no))
 	w.store(w.m, DisputeOpened{Dispute: id, Payout: no}, meta, 0, 1)
 	return id
 }

@@ -190,7 +190,7 @@ func (e ReturnNoted) transfer() Transfer {
 }
 
 func (e ReturnNoted) apply(m *Merchant, _ Meta) {
-	p := m.Payouts[e.Payout]
+	p := m.findPayout(e.Payout)
 	p.addTransfer(e.transfer())
 	m.stopAwaiting(p)
 }

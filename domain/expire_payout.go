@@ -44,7 +44,7 @@ func (c ExpirePayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 func (e PayoutExpired) spec() eventSpec { return eventSpec{"PayoutExpired", 1, e.Payout} }
 
 func (e PayoutExpired) apply(m *Merchant, meta Meta) {
-	p := m.Payouts[e.Payout]
+	p := m.findPayout(e.Payout)
 	m.release(p, Expired, meta.EffectiveAt)
 	m.noteUnpaid(p, e, meta.EffectiveAt)
 }

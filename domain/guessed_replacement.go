@@ -58,7 +58,7 @@ func (m *Merchant) outstanding(o *Order, request string, at time.Time) (all []Gu
 		all = append(all, Guess{Earlier: u.Payout, Later: request, Unpaid: true})
 	}
 	for _, standing := range o.Payouts {
-		if p := m.Payouts[standing.Payout]; p != nil && p.atRail() && !p.Backfilled {
+		if p := m.openPayout(standing.Payout); p != nil && p.atRail() && !p.Backfilled {
 			all = append(all, Guess{Earlier: p.No, Later: request, Unpaid: p.IsUnpaid(at)})
 		}
 	}
@@ -112,7 +112,7 @@ func (o *Order) surelyReplaced(payout string) bool {
 // IsUnpaid is Payout.IsUnpaid, except for a payout that an earlier release has surely replaced. The
 // payout's order must be in memory.
 func (m *Merchant) IsUnpaid(p *Payout, now time.Time) bool {
-	return p.IsUnpaid(now) && !m.Orders[p.Order].surelyReplaced(p.No)
+	return p.IsUnpaid(now) && !m.findOrder(p.Order).surelyReplaced(p.No)
 }
 
 // joins reports whether the guess makes another payout, or its chain, a possible payment of what own is for.
@@ -145,7 +145,7 @@ func (o *Order) guessedRivals(own *Chain, deciding string) (rivals []string) {
 // hasGuessedRival reports whether a payout needs an approval that names another one, for want of a record.
 // deciding is as for guessedRivals.
 func (m *Merchant) hasGuessedRival(p *Payout, deciding string) bool {
-	o := m.Orders[p.Order]
+	o := m.findOrder(p.Order)
 	return o != nil && o.Guesses != nil && o.guessedRivals(p.chain(), deciding) != nil
 }
 
@@ -176,7 +176,7 @@ func (m *Merchant) settleGuesses(events []Event, at time.Time) []Event {
 		if outcomeState(e) == "" {
 			continue
 		}
-		p := m.Payouts[e.spec().payout]
+		p := m.findPayout(e.spec().payout)
 		if p == nil {
 			continue
 		}
@@ -195,7 +195,7 @@ func (m *Merchant) settleGuesses(events []Event, at time.Time) []Event {
 
 // guessedPartners returns the payouts outside p's chain whose break with p may open or close.
 func (m *Merchant) guessedPartners(p *Payout, outcome PayoutState) (partners []string) {
-	o := m.Orders[p.Order]
+	o := m.findOrder(p.Order)
 	if o == nil || o.Guesses == nil {
 		return nil
 	}
@@ -215,18 +215,14 @@ func (m *Merchant) guessedPartners(p *Payout, outcome PayoutState) (partners []s
 		}
 	}
 	for _, g := range o.Guesses { // one statement may prove both paid
-		if outcome == Paid && g.Unpaid && g.Earlier == p.No && m.Payouts[g.Later] != nil && !own.has(g.Later) {
+		if outcome == Paid && g.Unpaid && g.Earlier == p.No && !own.has(g.Later) {
 			partners = append(partners, g.Later)
 		}
 	}
 	return partners
 }
 
-// memberAfter is membersAfter for one payout. One that has left memory is paid: no command concerns
-// it, and it is in Order.Payouts and not returned.
+// memberAfter is membersAfter for one payout.
 func (m *Merchant) memberAfter(no string, events []Event, at time.Time) chainMember {
-	if m.Payouts[no] == nil {
-		return chainMember{payout: &Payout{No: no}, state: Paid}
-	}
 	return m.membersAfter(&Chain{Payouts: []string{no}}, events, at)[0]
 }

@@ -118,7 +118,7 @@ func (c ImportStatement) decide(m *Merchant, meta Meta) ([]Event, error) {
 		return refuse(c, "", failures...), nil
 	}
 	hash := c.hash()
-	if known := m.Statements[c.Statement]; known.stands() {
+	if known := m.findStatement(c.Statement); known.stands() {
 		if known.Hash == hash || known.Hash == c.exactHash() {
 			return nil, nil
 		}
@@ -270,17 +270,17 @@ func (c ImportStatement) needs() []ColdKey {
 func (StatementImported) spec() eventSpec { return eventSpec{"StatementImported", 1, ""} }
 
 func (e StatementImported) apply(m *Merchant, _ Meta) {
-	s := m.Statements[e.Statement]
+	s := m.findStatement(e.Statement)
 	if s == nil {
 		s = new(Statement)
-		put(&m.Statements, e.Statement, s)
+		m.addStatement(e.Statement, s)
 	}
 	s.Hash, s.Withdrawn = e.Hash, false
 	s.Breaks += e.Breaks
 	m.idle(ColdStatement, e.Statement, &s.resident)
 	e.addSources(m)
 	for _, entry := range e.Entries {
-		p := m.Payouts[entry.Payout]
+		p := m.findPayout(entry.Payout)
 		if minor := entry.Recovered.Minor; minor > 0 {
 			p.addTransfer(Transfer{Channel: matched, RailID: entry.Mark, Entry: entry.Entry, Recovered: minor, Statements: &[]string{e.Statement}})
 		} else {
@@ -291,7 +291,7 @@ func (e StatementImported) apply(m *Merchant, _ Meta) {
 		}
 	}
 	for _, no := range e.Payouts {
-		p := m.Payouts[no]
+		p := m.findPayout(no)
 		p.addStatement(e.Statement)
 		if mark := e.Marks[no]; mark != "" {
 			p.Mark = mark

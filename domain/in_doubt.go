@@ -17,7 +17,7 @@ func (m *Merchant) inDoubtBeside(t *PayoutTerms) *[]string {
 	}
 	var all []string
 	for _, u := range o.Unpaid {
-		p := m.Payouts[u.Payout]
+		p := m.findPayout(u.Payout)
 		if p == nil || !p.InDoubt || m.chainOf(t).has(p.No) {
 			continue
 		}

@@ -52,7 +52,7 @@ func (m *Merchant) returnsDue(rail string, by time.Time) (due []*Payout) {
 
 func (e ReturnAwaited) spec() eventSpec { return eventSpec{"ReturnAwaited", 1, e.Payout} }
 
-func (e ReturnAwaited) apply(m *Merchant, _ Meta) { m.setDeadline(m.Payouts[e.Payout], e.Due) }
+func (e ReturnAwaited) apply(m *Merchant, _ Meta) { m.setDeadline(m.findPayout(e.Payout), e.Due) }
 
 // stopAwaiting ends the wait for a failed payout's locked money, which kept it in memory.
 func (m *Merchant) stopAwaiting(p *Payout) {

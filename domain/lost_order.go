@@ -95,12 +95,12 @@ func (e LostOrderAwaited) apply(m *Merchant, meta Meta) {
 	if m.Orderless == nil {
 		m.Orderless = map[string]Orderless{}
 	}
-	m.Orderless[e.Payout] = Orderless{e.Money.Minor, m.Payouts[e.Payout].Customer.Pseudonym, meta.EffectiveAt}
+	m.Orderless[e.Payout] = Orderless{e.Money.Minor, m.findPayout(e.Payout).Customer.Pseudonym, meta.EffectiveAt}
 }
 
 func (e LostOrderNamed) apply(m *Merchant, _ Meta) {
 	m.forgetOrderless(e.Payout)
-	p, o := m.Payouts[e.Payout], m.order(e.OrderNo)
+	p, o := m.findPayout(e.Payout), m.order(e.OrderNo)
 	p.Order, p.Reason = e.OrderNo, cmp.Or(e.Reason, p.Reason)
 	o.Count++
 	o.Undecided++

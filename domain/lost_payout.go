@@ -95,7 +95,7 @@ func (c BookLostPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if m.spender(meta.Actor) == nil {
 		return refuse(c, "", Failure{Rule: RuleAgentMissing, Name: meta.Actor.ID}), nil
 	}
-	if p := m.Payouts[c.Payout]; p != nil {
+	if p := m.findPayout(c.Payout); p != nil {
 		return c.payKnown(m, p, &meta)
 	}
 	terms.Entry = entryRecovery

@@ -66,6 +66,9 @@ type Merchant struct {
 	Fees       int64 `json:",omitempty"` // booked, less their refunds
 	Overpaid   int64 `json:",omitempty"` // overpayments that are neither repaid nor written off
 
+	// missed is nil outside WithRecords. It is a pointer, because Decide may work on a shallow copy.
+	missed *[]ColdKey
+
 	closed retirees // what may leave memory, in order of time
 	timers timers   // what expires
 

@@ -5,9 +5,9 @@ import (
 	"strings"
 )
 
-// Needs names the records that a command reads. Before Decide the ledger recalls
-// those of them that it keeps; what was never kept does not exist yet or is in
-// memory. Then it asks NeedsMore, once, and recalls again.
+// Needs names the records that a command is likely to read. For a decision it is a hint, which saves
+// [Merchant.WithRecords] further attempts. For a RequestPayout, Needs and NeedsMore name all that a
+// replay of its decision reads.
 func Needs(c Command) []ColdKey {
 	if n, ok := c.(needer); ok {
 		return n.needs()
@@ -41,7 +41,7 @@ func (m *Merchant) NeedsMore(c Command) (keys []ColdKey) {
 // appendMissing appends the order, the customer and the chain of a payout, where they are not
 // in memory.
 func (m *Merchant) appendMissing(keys []ColdKey, payout string) []ColdKey {
-	p := m.Payouts[payout]
+	p := m.findPayout(payout)
 	if p == nil {
 		return keys
 	}

@@ -65,7 +65,7 @@ func (c ObserveRefund) decide(m *Merchant, meta Meta) ([]Event, error) {
 		return events, nil
 	}
 	observed := RefundObserved(c)
-	o := m.Orders[c.OrderNo]
+	o := m.findOrder(c.OrderNo)
 	if o == nil {
 		return []Event{observed}, nil
 	}
@@ -107,14 +107,14 @@ type Exposure struct {
 
 // Exposure of an order that is in memory (see Needs: an ObserveRefund names it).
 func (m *Merchant) Exposure(order string) (Exposure, bool) {
-	o := m.Orders[order]
+	o := m.findOrder(order)
 	if o == nil {
 		return Exposure{}, false
 	}
 	x := o.exposure(m.Profile.Currency)
 	x.PaidOut = x.Compensated
 	for _, of := range o.Payouts {
-		if p := m.Payouts[of.Payout]; p != nil && p.ClosedAt.IsZero() { // who is open is in memory
+		if p := m.openPayout(of.Payout); p != nil {
 			x.PaidOut.Minor -= p.Money.Minor
 		}
 	}

@@ -38,11 +38,11 @@ func (o *OrderFacts) checkParts() error {
 func (m *Merchant) purchase(no string, facts *OrderFacts) *Order {
 	parts := facts.parts()
 	if len(parts) == 0 {
-		return m.Orders[no]
+		return m.findOrder(no)
 	}
 	all := &Order{}
 	for _, no := range append(slices.Clone(parts), no) {
-		o := m.Orders[no]
+		o := m.findOrder(no)
 		if o == nil {
 			continue
 		}
@@ -69,7 +69,7 @@ func appendParts(keys []ColdKey, parts []string) []ColdKey {
 // appendLaterParts appends the parts that a step after the request reads: those of the order as it
 // is now, and those that the request was decided on.
 func (m *Merchant) appendLaterParts(keys []ColdKey, c Command) []ColdKey {
-	p := m.Payouts[c.spec().payout]
+	p := m.findPayout(c.spec().payout)
 	if p == nil {
 		return keys
 	}

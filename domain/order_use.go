@@ -96,13 +96,10 @@ func (o *Order) noteChain(c *Chain) {
 
 // order is the order's state, made if need be.
 func (m *Merchant) order(no string) *Order {
-	o := m.Orders[no]
+	o := m.findOrder(no)
 	if o == nil {
-		if m.Orders == nil {
-			m.Orders = map[string]*Order{}
-		}
 		o = &Order{}
-		m.Orders[no] = o
+		m.addOrder(no, o)
 	}
 	return o
 }

@@ -68,7 +68,7 @@ func (c RecordPayeeAsked) decide(m *Merchant, meta Meta) ([]Event, error) {
 func (e PayeeAsked) spec() eventSpec { return eventSpec{"PayeeAsked", 1, e.Payout} }
 
 func (e PayeeAsked) apply(m *Merchant, meta Meta) {
-	p := m.Payouts[e.Payout]
+	p := m.findPayout(e.Payout)
 	if !p.Confirming { // the provider has had the order since the last change at the earliest
 		p.ConfirmBy = p.ChangedAt.Add(confirmWindow)
 	}

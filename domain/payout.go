@@ -9,10 +9,7 @@ import (
 // and the day's limits, of its order's and its customer's room. facts are the order's,
 // or nil. It returns the payout's order, or nil.
 func (m *Merchant) reserve(p *Payout, facts *OrderFacts) (o *Order) {
-	if m.Payouts == nil {
-		m.Payouts = map[string]*Payout{}
-	}
-	m.Payouts[p.No] = p
+	m.addPayout(p)
 	m.OpenPayouts++
 	m.Counts.Requested++
 	minor := p.Money.Minor
@@ -47,13 +44,13 @@ func (m *Merchant) release(p *Payout, state PayoutState, at time.Time) {
 	a.Day.giveBack(p.Day, minor)
 	a.Month.giveBack(p.Month, minor)
 	if p.Order != "" {
-		o := m.Orders[p.Order]
+		o := m.findOrder(p.Order)
 		o.remove(p)
 		o.Declined = o.Declined || state == Rejected || state == Cancelled && a.Automated()
 	}
 	for _, key := range p.windows() {
 		if key != "" {
-			m.Customers[key].remove(p)
+			m.findCustomer(key).remove(p)
 		}
 	}
 	m.close(p, state, at)
@@ -71,12 +68,12 @@ func (m *Merchant) reopen(p *Payout) {
 	a.Day.takeAgain(p.Day, minor)
 	a.Month.takeAgain(p.Month, minor)
 	if p.Order != "" {
-		m.Orders[p.Order].add(p)
-		m.Orders[p.Order].Undecided++
+		m.findOrder(p.Order).add(p)
+		m.findOrder(p.Order).Undecided++
 	}
 	for _, key := range p.windows() {
 		if key != "" {
-			m.Customers[key].addAgain(p, key)
+			m.findCustomer(key).addAgain(p, key)
 		}
 	}
 }
@@ -91,7 +88,7 @@ func (m *Merchant) close(p *Payout, state PayoutState, at time.Time) {
 	m.Counts.closed(state)
 	m.idle(ColdPayout, p.No, &p.resident)
 	if p.Order != "" {
-		o := m.Orders[p.Order]
+		o := m.findOrder(p.Order)
 		if o.Open--; o.Open == 0 {
 			m.idle(ColdOrder, p.Order, &o.resident)
 		}
@@ -100,7 +97,7 @@ func (m *Merchant) close(p *Payout, state PayoutState, at time.Time) {
 		if key == "" {
 			continue
 		}
-		c := m.Customers[key]
+		c := m.findCustomer(key)
 		if c.Open--; c.Open == 0 {
 			m.idle(ColdCustomer, key, &c.resident)
 		}
@@ -128,7 +125,7 @@ func (m *Merchant) payout(no string) (*Payout, []Failure) {
 	if !m.Registered {
 		return nil, []Failure{{Rule: RuleMerchantMissing}}
 	}
-	if p := m.Payouts[no]; p != nil {
+	if p := m.findPayout(no); p != nil {
 		return p, nil
 	}
 	return nil, []Failure{{Rule: RulePayoutMissing, Name: no}}
@@ -142,7 +139,7 @@ func (p *Payout) wrongState() Failure {
 // recalledOrder is an error if the ledger did not recall the order of a closed
 // payout that the command is about to change (NeedsMore).
 func (m *Merchant) recalledOrder(p *Payout) error {
-	if p.Order != "" && m.Orders[p.Order] == nil {
+	if p.Order != "" && m.findOrder(p.Order) == nil {
 		return fmt.Errorf("order %s of payout %s was not recalled", p.Order, p.No)
 	}
 	return nil
@@ -151,7 +148,7 @@ func (m *Merchant) recalledOrder(p *Payout) error {
 // recalledBoth is recalledOrder for the payout's customer as well.
 func (m *Merchant) recalledBoth(p *Payout) error {
 	for _, key := range p.windows() {
-		if key != "" && m.Customers[key] == nil {
+		if key != "" && m.findCustomer(key) == nil {
 			return fmt.Errorf("customer %s of payout %s was not recalled", key, p.No)
 		}
 	}

@@ -80,4 +80,4 @@ func (c RemindPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 
 func (e PayoutReminded) spec() eventSpec { return eventSpec{"PayoutReminded", 1, e.Payout} }
 
-func (e PayoutReminded) apply(m *Merchant, _ Meta) { m.Payouts[e.Payout].Reminded = e.For }
+func (e PayoutReminded) apply(m *Merchant, _ Meta) { m.findPayout(e.Payout).Reminded = e.For }

@@ -85,19 +85,19 @@ const maxHolds = 20
 func (c ErasePersonalData) holds(m *Merchant) (failures []Failure) {
 	var names []string
 	for _, no := range Each(c.Payouts) {
-		if p := m.Payouts[no]; p != nil && p.IsOpen() {
+		if m.openPayout(no) != nil {
 			names = append(names, no)
 		}
-		if d := m.Disputes[no]; d != nil && d.Open != nil {
+		if d := m.findDisputes(no); d != nil && d.Open != nil {
 			names = append(names, d.Open.ID)
 		}
 	}
 	for _, pseudonym := range c.pseudonyms() {
-		// A payout may have been requested since the caller looked. Open ones are always in memory.
-		if customer := m.Customers[pseudonym]; customer != nil && customer.Open > 0 {
-			for no, p := range m.Payouts {
-				if p.IsOpen() && p.Customer.Pseudonym == pseudonym {
-					names = append(names, no)
+		// A payout may have been requested since the caller looked.
+		if customer := m.findCustomer(pseudonym); customer != nil && customer.Open > 0 {
+			for p := range m.openPayouts() {
+				if p.Customer.Pseudonym == pseudonym {
+					names = append(names, p.No)
 				}
 			}
 		}

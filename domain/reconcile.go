@@ -53,7 +53,7 @@ func reconcile(m *Merchant, c *ImportStatement, hash string, meta Meta) ([]Event
 			Paid: Money{0, c.Currency}, Returned: Money{0, c.Currency},
 		},
 	}
-	if withdrawn := m.Statements[c.Statement]; withdrawn != nil {
+	if withdrawn := m.findStatement(c.Statement); withdrawn != nil {
 		r.earlier = withdrawn.Breaks
 	}
 	for id, b := range m.Breaks {
@@ -64,7 +64,7 @@ func reconcile(m *Merchant, c *ImportStatement, hash string, meta Meta) ([]Event
 		if b.Kind == BreakDuplicateLine {
 			r.twice[b.Payout] = append(r.twice[b.Payout], id)
 		}
-		if p := m.Payouts[b.Payout]; (b.Kind == BreakStateDiffers || b.Kind == BreakNotReturned) && p != nil && p.State == Failed && b.Reference == "" {
+		if p := m.findPayout(b.Payout); (b.Kind == BreakStateDiffers || b.Kind == BreakNotReturned) && p != nil && p.State == Failed && b.Reference == "" {
 			r.away[b.Payout] = append(r.away[b.Payout], id)
 		}
 		if b.Said != "" {
@@ -144,7 +144,7 @@ func (r *reconciliation) compareAll(references []string, of map[string][]numbere
 // rail, and is found all the same. other is as otherTransfer returns it.
 func (r *reconciliation) payout(reference string) (p *Payout, other int) {
 	no, n := ParseReference(reference)
-	if p = r.m.Payouts[no]; p == nil || n > 1 && p.Claim == nil {
+	if p = r.m.findPayout(no); p == nil || n > 1 && p.Claim == nil {
 		return nil, 0
 	}
 	rail := p.Rail
@@ -354,7 +354,7 @@ func (r *reconciliation) closeMissing(p *Payout) {
 // expect opens a break for a payout that was paid in the period and has no line,
 // neither here nor in an earlier statement.
 func (r *reconciliation) expect(no string) {
-	p := r.m.Payouts[no]
+	p := r.m.findPayout(no)
 	switch {
 	case p == nil || p.Rail != r.c.Rail || r.lined[no] || p.Statement != "" || p.State != Paid && p.State != Returned:
 		return

@@ -274,7 +274,7 @@ func (e PayoutFailed) spec() eventSpec         { return eventSpec{"PayoutFailed"
 func (e PayoutOutcomeUnknown) spec() eventSpec { return eventSpec{"PayoutOutcomeUnknown", 1, e.Payout} }
 
 func (e PayoutPaid) apply(m *Merchant, meta Meta) {
-	p := m.Payouts[e.Payout]
+	p := m.findPayout(e.Payout)
 	if e.Retakes() {
 		m.reopen(p)
 	}
@@ -299,7 +299,7 @@ func (e PayoutPaid) apply(m *Merchant, meta Meta) {
 }
 
 func (e PayoutFailed) apply(m *Merchant, meta Meta) {
-	p := m.Payouts[e.Payout]
+	p := m.findPayout(e.Payout)
 	p.Unconfirmed, p.InDoubt = e.unconfirmed(), e.inDoubt()
 	m.release(p, Failed, meta.EffectiveAt)
 	if e.Cause == CausePayee {
@@ -312,5 +312,5 @@ func (e PayoutFailed) apply(m *Merchant, meta Meta) {
 }
 
 func (e PayoutOutcomeUnknown) apply(m *Merchant, meta Meta) {
-	m.Payouts[e.Payout].change(Unknown, meta.EffectiveAt)
+	m.findPayout(e.Payout).change(Unknown, meta.EffectiveAt)
 }

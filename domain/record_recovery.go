@@ -20,7 +20,7 @@ func (c RecordRecovery) spec() spec {
 func (c RecordRecovery) needs() []ColdKey { return disputeKeys(c.Payout) }
 
 func (c RecordRecovery) needsMore(m *Merchant) []ColdKey {
-	if m.Payouts[c.Payout] == nil {
+	if m.findPayout(c.Payout) == nil {
 		return nil
 	}
 	return append(m.appendMissing(nil, c.Payout), ColdKey{ColdBooking, bookingID(bookedCredit, m.nextDispute(c.Payout))})
@@ -52,7 +52,7 @@ func (c RecordRecovery) decide(m *Merchant, meta Meta) ([]Event, error) {
 		return nil, &Invalid{"payout_no", "has an open dispute: enter the amount when you resolve it"}
 	}
 	// After a restore, the credit of a lost case may have been booked again without it.
-	if b := m.Bookings[bookingID(bookedCredit, id)]; b != nil && !b.reversed() {
+	if b := m.findBooking(bookingID(bookedCredit, id)); b != nil && !b.reversed() {
 		return refuse(c, c.Payout, b.differs(id, c.Money)), nil
 	}
 	events, err := resolve.recover(m, p)
@@ -66,7 +66,7 @@ func (c RecordRecovery) decide(m *Merchant, meta Meta) ([]Event, error) {
 // nextDispute is the ID of the next case about a payout number.
 func (m *Merchant) nextDispute(no string) string {
 	n := 1
-	if d := m.Disputes[no]; d != nil {
+	if d := m.findDisputes(no); d != nil {
 		n += d.Count
 	}
 	return DisputeID(no, n)

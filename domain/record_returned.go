@@ -196,7 +196,7 @@ func (m *Merchant) canReturn(p *Payout, at time.Time) bool {
 func (e PayoutReturned) spec() eventSpec { return eventSpec{"PayoutReturned", 1, e.Payout} }
 
 func (e PayoutReturned) apply(m *Merchant, meta Meta) {
-	p := m.Payouts[e.Payout]
+	p := m.findPayout(e.Payout)
 	m.Wallet.giveBack(p.Money.Minor)
 	m.Counts.Returned++
 	m.forgetOrderless(p.No)
@@ -229,7 +229,7 @@ func (m *Merchant) uncompensate(p *Payout, minor int64) {
 	if p.Order == "" {
 		return
 	}
-	o := m.Orders[p.Order]
+	o := m.findOrder(p.Order)
 	o.lower(p.No, minor)
 	if o.Open == 0 {
 		m.idle(ColdOrder, p.Order, &o.resident)

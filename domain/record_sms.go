@@ -99,13 +99,13 @@ func (e SMSSent) spec() eventSpec       { return eventSpec{"SMSSent", 1, e.Payou
 func (e SMSSendFailed) spec() eventSpec { return eventSpec{"SMSSendFailed", 1, e.Payout} }
 
 func (e SMSSent) apply(m *Merchant, _ Meta) {
-	c := m.Payouts[e.Payout].challenge()
+	c := m.findPayout(e.Payout).challenge()
 	c.Sent, c.SendFailed = true, false
 }
 
 // A payout whose code may only go out later does not expire before that.
 func (e SMSSendFailed) apply(m *Merchant, _ Meta) {
-	p := m.Payouts[e.Payout]
+	p := m.findPayout(e.Payout)
 	c := p.challenge()
 	c.SendFailed, c.SendError, c.RetryAt = true, e.Why, e.RetryAt
 	if p.State == AwaitingSMS && !e.RetryAt.IsZero() {

@@ -191,7 +191,7 @@ func (m *Merchant) remedyOfRequest(e *PayoutRefused, cmd Command, meta Meta) *Re
 
 // remedyOfStep is nil unless a waiting payout fails several rules at its code or approval.
 func (m *Merchant) remedyOfStep(e *CommandRefused, meta Meta) *Remedy {
-	p := m.Payouts[e.Payout]
+	p := m.findPayout(e.Payout)
 	ofCommand := func(f Failure) bool { return lifters[f.Rule] == "" }
 	if p == nil || len(e.Failures) < 2 || slices.ContainsFunc(e.Failures, ofCommand) {
 		return nil

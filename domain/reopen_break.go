@@ -27,7 +27,7 @@ func (m *Merchant) reopenBreak(settled *Break) (events []Event) {
 		events = append(events, BreakClosed{Payout: e.Payout, Break: e.Break, Resolution: ResolvedWithdrawn, Note: evidenceOf(e.Statement)})
 		return events
 	}
-	p := m.Payouts[e.Payout]
+	p := m.findPayout(e.Payout)
 	if !m.duplicateCameBack(p, settled) {
 		return events
 	}
@@ -64,11 +64,11 @@ func (m *Merchant) duplicateCameBack(p *Payout, settled *Break) bool {
 // payment learns of the statements that came after its settlement.
 func (m *Merchant) standingSource(b *Break) string {
 	for _, id := range Each(b.Statements) {
-		if m.Statements[id].stands() {
+		if m.findStatement(id).stands() {
 			return id
 		}
 	}
-	if p := m.Payouts[b.Payout]; p != nil {
+	if p := m.findPayout(b.Payout); p != nil {
 		for _, t := range Each(p.Transfers) {
 			if t.Break == b.Opened.Break && t.Statements != nil {
 				return (*t.Statements)[0]
@@ -93,7 +93,7 @@ func (m *Merchant) reopenNeeds(b *Booking) (keys []ColdKey) {
 func (e BreakOpened) applyReopened(m *Merchant) {
 	var b Break
 	for _, what := range []string{bookedDebit, bookedCredit} {
-		if booking := m.Bookings[bookingID(what, e.Reopens)]; booking.reversed() && booking.Break != nil {
+		if booking := m.findBooking(bookingID(what, e.Reopens)); booking.reversed() && booking.Break != nil {
 			b = *booking.Break
 		}
 	}
@@ -102,7 +102,7 @@ func (e BreakOpened) applyReopened(m *Merchant) {
 		b.Statements = &[]string{e.Statement}
 	}
 	m.Explained = Each(Several(slices.DeleteFunc(slices.Clone(m.Explained), func(said string) bool { return said == b.Said })))
-	if p := m.Payouts[e.Payout]; p != nil {
+	if p := m.findPayout(e.Payout); p != nil {
 		known := p.transfers()
 		for i := range known {
 			if t := &known[i]; t.Break == e.Reopens {

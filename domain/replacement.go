@@ -45,7 +45,7 @@ func (p *Payout) chain() *Chain {
 // lastOfChain returns the newest payout of p's chain.
 func (m *Merchant) lastOfChain(p *Payout) *Payout {
 	all := p.chain().Payouts
-	return m.Payouts[all[len(all)-1]]
+	return m.findPayout(all[len(all)-1])
 }
 
 // appendChain appends the keys of a chain's payouts. c may be nil.
@@ -60,7 +60,7 @@ func appendChain(keys []ColdKey, c *Chain) []ColdKey {
 
 // appendChainOf is appendChain for a payout, once that is in memory.
 func (m *Merchant) appendChainOf(keys []ColdKey, payout string) []ColdKey {
-	if p := m.Payouts[payout]; p != nil {
+	if p := m.findPayout(payout); p != nil {
 		return appendChain(keys, p.Chain)
 	}
 	return keys
@@ -69,7 +69,7 @@ func (m *Merchant) appendChainOf(keys []ColdKey, payout string) []ColdKey {
 // appendRepeatable appends the keys of the payouts that a request for an order may replace without
 // naming them, once the order is in memory.
 func (m *Merchant) appendRepeatable(keys []ColdKey, orderNo string) []ColdKey {
-	o := m.Orders[orderNo]
+	o := m.findOrder(orderNo)
 	if o == nil {
 		return keys
 	}
@@ -84,16 +84,16 @@ func (m *Merchant) appendRepeatable(keys []ColdKey, orderNo string) []ColdKey {
 
 // repeated returns the payout that a request evidently replaces, or nil.
 func (m *Merchant) repeated(t *PayoutTerms, meta *Meta) (closed *Payout) {
-	o := m.Orders[t.orderNo()]
+	o := m.findOrder(t.orderNo())
 	if o == nil {
 		return nil
 	}
 	var candidates []*Payout
 	for _, u := range slices.Backward(o.Unpaid) {
-		candidates = append(candidates, m.Payouts[u.Payout])
+		candidates = append(candidates, m.findPayout(u.Payout))
 	}
 	for _, standing := range slices.Backward(o.Payouts) {
-		if p := m.Payouts[standing.Payout]; p != nil && p.atRail() { // one that has ended may have left memory
+		if p := m.openPayout(standing.Payout); p != nil && p.atRail() {
 			candidates = append(candidates, p)
 		}
 	}
@@ -115,7 +115,7 @@ func (m *Merchant) repeated(t *PayoutTerms, meta *Meta) (closed *Payout) {
 // owes reports whether a payout's customer is unpaid, or whether it is closed or in doubt and nothing
 // has taken its place.
 func (m *Merchant) owes(p *Payout, now time.Time) bool {
-	missing := func(no string) bool { return m.Payouts[no] == nil }
+	missing := func(no string) bool { return m.findPayout(no) == nil }
 	if p == nil || slices.ContainsFunc(p.chain().Payouts, missing) { // a replay loads only what its events name
 		return false
 	}
@@ -137,7 +137,7 @@ func (m *Merchant) repeats(t *PayoutTerms, p *Payout) bool {
 		return true
 	}
 	return slices.ContainsFunc(chain.Payouts, func(no string) bool {
-		earlier := m.Payouts[no]
+		earlier := m.findPayout(no)
 		return earlier.Money == t.Money && (earlier.Reason == t.Reason || t.Reason == reasonUnknown)
 	})
 }
@@ -166,7 +166,7 @@ func (t *PayoutTerms) forCustomerOf(p *Payout) bool {
 // link completes what a request says of other payouts. Replaces becomes the newest payout of the
 // chain that the request names or repeats.
 func (t *PayoutTerms) link(m *Merchant, meta *Meta) error {
-	original, named := m.Payouts[t.Replaces], t.Replaces != ""
+	original, named := m.findPayout(t.Replaces), t.Replaces != ""
 	if !named {
 		original = m.repeated(t, meta)
 	}
@@ -194,7 +194,7 @@ func (t *PayoutTerms) link(m *Merchant, meta *Meta) error {
 func (m *Merchant) replace(last *Payout, next string) []Event {
 	events := []Event{PayoutReplaced{Payout: last.No, By: next, State: last.State}}
 	for _, no := range last.chain().Payouts {
-		if p := m.Payouts[no]; p != last && !p.IsOpen() && !p.UnpaidAt.IsZero() {
+		if p := m.findPayout(no); p != last && !p.IsOpen() && !p.UnpaidAt.IsZero() {
 			events = append(events, UnpaidClosed{Payout: no, Instead: next})
 		}
 	}
@@ -220,7 +220,7 @@ func (p *Payout) MayStillBePaid() bool { return p.atRail() || p.InDoubt }
 // replacement would need an approver to accept a risk. The chain's payouts must be in memory.
 func (m *Merchant) Replaceable(p *Payout) (replaceable, atRisk bool) {
 	for _, no := range p.chain().Payouts {
-		member := m.Payouts[no]
+		member := m.findPayout(no)
 		if member.Reached() || member.isAhead() {
 			return false, false
 		}
@@ -233,7 +233,7 @@ func (m *Merchant) Replaceable(p *Payout) (replaceable, atRisk bool) {
 func (r *request) others() (all []*Payout) {
 	for _, no := range r.chain.Payouts {
 		if r.payout == nil || no != r.payout.No {
-			all = append(all, r.m.Payouts[no])
+			all = append(all, r.m.findPayout(no))
 		}
 	}
 	return all
@@ -284,7 +284,7 @@ func checkReplacementRisk(r *request) {
 		}
 	}
 	r.checkEnteredAllowance()
-	if lost := r.m.lostReplacement(r.order, r.m.Payouts[r.chain.Payouts[0]], r.chain); lost != "" {
+	if lost := r.m.lostReplacement(r.order, r.m.findPayout(r.chain.Payouts[0]), r.chain); lost != "" {
 		r.fail(Failure{Rule: RuleReplacementAtRisk, Name: "lost", Earlier: lost})
 	}
 }
@@ -315,7 +315,7 @@ func checkReplacementAccount(r *request) {
 	}
 	t := r.terms
 	chosen := t.Payee != "" || t.NewAccount != ""
-	if !chosen && !t.paysAccountOf(r.m.Payouts[t.Replaces]) {
+	if !chosen && !t.paysAccountOf(r.m.findPayout(t.Replaces)) {
 		r.fail(Failure{Rule: RuleReplacementAccount, Earlier: t.Replaces})
 	}
 }
@@ -326,7 +326,7 @@ func (m *Merchant) chainOf(t *PayoutTerms) *Chain {
 	if t.Replaces == "" {
 		return nil
 	}
-	p := m.Payouts[t.Replaces]
+	p := m.findPayout(t.Replaces)
 	if p == nil || p.Order != t.orderNo() || !t.forCustomerOf(p) {
 		return nil
 	}
@@ -336,9 +336,9 @@ func (m *Merchant) chainOf(t *PayoutTerms) *Chain {
 func (e PayoutReplaced) spec() eventSpec { return eventSpec{"PayoutReplaced", 1, e.Payout} }
 
 func (e PayoutReplaced) apply(m *Merchant, meta Meta) {
-	p := m.Payouts[e.Payout]
+	p := m.findPayout(e.Payout)
 	m.noteUnpaid(p, e, meta.EffectiveAt)
-	next := m.Payouts[e.By]
+	next := m.findPayout(e.By)
 	if next == nil { // a replay of this payout alone, or under a policy that refuses the replacement
 		return
 	}
@@ -348,11 +348,11 @@ func (e PayoutReplaced) apply(m *Merchant, meta Meta) {
 		chain.Reasons = append(slices.Clip(chain.Reasons), next.Reason)
 	}
 	for _, no := range chain.Payouts {
-		if member := m.Payouts[no]; member != nil {
+		if member := m.findPayout(no); member != nil {
 			member.Chain = chain
 		}
 	}
-	if o := m.Orders[p.Order]; o != nil {
+	if o := m.findOrder(p.Order); o != nil {
 		o.noteChain(chain)
 	}
 }

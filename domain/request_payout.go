@@ -157,7 +157,7 @@ func (c RequestPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 		return nil, err
 	}
 	no := PayoutNo(meta.ID)
-	if m.Payouts[no] != nil {
+	if m.findPayout(no) != nil {
 		return nil, nil // this very command, again
 	}
 	c.dropUnusedCaller(m, meta.Actor)
@@ -180,7 +180,7 @@ func (c RequestPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 	requested := PayoutRequested{Payout: no, PayoutTerms: c.PayoutTerms, Labels: labels, Day: r.day, Month: r.month, Review: r.review()}
 	requested.Allowance = r.policy.allowanceFor(c.Reason)
 	if c.Replaces == "" {
-		requested.Outstanding = len(m.outstanding(m.Orders[r.orderNo], no, r.at))
+		requested.Outstanding = len(m.outstanding(m.findOrder(r.orderNo), no, r.at))
 	}
 	if slices.ContainsFunc(r.failures, Failure.risksSecondPayment) { // entering a code does not accept that risk
 		requested.Administrator = ""
@@ -188,7 +188,7 @@ func (c RequestPayout) decide(m *Merchant, meta Meta) ([]Event, error) {
 	r.chooseNextStep(&requested)
 	events := r.emit(&requested, c.Together)
 	if c.Replaces != "" {
-		events = append(events, m.replace(m.Payouts[c.Replaces], no)...)
+		events = append(events, m.replace(m.findPayout(c.Replaces), no)...)
 	}
 	return events, nil
 }
@@ -309,7 +309,7 @@ func (e PayoutRequested) apply(m *Merchant, meta Meta) {
 	}
 	if k := m.followedCase(&e.PayoutTerms); k != nil {
 		m.changeCase(e.Earlier).FollowUp = p.No
-		m.noteFollowUp(m.Payouts[e.Earlier], k, p.No)
+		m.noteFollowUp(m.findPayout(e.Earlier), k, p.No)
 	}
 	order := m.reserve(p, e.PayoutTerms.Order)
 	if order != nil && e.Confirm == ConfirmRecovered {

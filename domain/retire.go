@@ -2,9 +2,8 @@ package domain
 
 // Orders, customers, statements, bookings, disputes and closed payouts would grow for ever. They
 // leave memory as from a cache: the ledger keeps them on disk (Keep), and puts them back
-// (Recall) before it decides a command that reads them (Needs) or folds an event
-// that changes them (AppendAffected). So no limit ever forgets, and Decide never
-// knows.
+// (Recall) when a decision reads them (WithRecords) or before it folds an event that changes
+// them (AppendAffected). So no limit ever forgets, and no decision depends on what is in memory.
 //
 // Open payouts, and orders and customers that have some, do not leave: a
 // payout's end must find what it gives back to.

@@ -37,7 +37,7 @@ func (c ReverseAdjustment) needs() []ColdKey {
 
 func (c ReverseAdjustment) needsMore(m *Merchant) []ColdKey {
 	booking := c.original().event().booked()
-	return appendAffected(m.reopenNeeds(m.Bookings[booking]), m.payoutOfEntry(booking, c.Reference), "")
+	return appendAffected(m.reopenNeeds(m.findBooking(booking)), m.payoutOfEntry(booking, c.Reference), "")
 }
 
 func (c ReverseAdjustment) decide(m *Merchant, meta Meta) ([]Event, error) {
@@ -50,7 +50,7 @@ func (c ReverseAdjustment) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if events, known := m.booked(c); known {
 		return events, nil
 	}
-	b := m.Bookings[c.original().event().booked()]
+	b := m.findBooking(c.original().event().booked())
 	if b == nil || b.Category != c.Category {
 		return nil, &Invalid{"reference", "no " + c.Category + " is booked under " + c.Reference}
 	}

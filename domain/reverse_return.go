@@ -62,7 +62,7 @@ func (c ReverseReturn) decide(m *Merchant, meta Meta) ([]Event, error) {
 func (e ReturnReversed) spec() eventSpec { return eventSpec{"ReturnReversed", 1, e.Payout} }
 
 func (e ReturnReversed) apply(m *Merchant, meta Meta) {
-	p := m.Payouts[e.Payout]
+	p := m.findPayout(e.Payout)
 	m.Wallet.giveBack(-p.Money.Minor)
 	m.Counts.Returned--
 	if e.Statement == "" { // a withdrawal has already removed it

@@ -73,7 +73,7 @@ func (c ReverseTopUp) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if _, repeated := m.Booked(c); repeated {
 		return nil, nil
 	}
-	topUp := m.Bookings[bookingID(bookedCredit, c.Reference)]
+	topUp := m.findBooking(bookingID(bookedCredit, c.Reference))
 	// A recovery is credited under the ID of its dispute, but is not a top-up.
 	if topUp == nil || topUp.reversed() || m.disputedPayout(c.Reference) != nil {
 		return refuse(c, "", Failure{Rule: RuleTopUpMissing, Name: c.Reference}), nil
@@ -83,7 +83,7 @@ func (c ReverseTopUp) decide(m *Merchant, meta Meta) ([]Event, error) {
 	}
 	rest := c.Money
 	for _, what := range []string{bookedDebit, bookedArrears} {
-		if b := m.Bookings[bookingID(what, c.Reference)]; b != nil && b.Revision > topUp.Revision {
+		if b := m.findBooking(bookingID(what, c.Reference)); b != nil && b.Revision > topUp.Revision {
 			rest.Minor = max(rest.Minor-b.Minor, 0)
 		}
 	}
@@ -105,7 +105,7 @@ func (b *Booking) reversed() bool { return b != nil && b.Minor == 0 }
 
 // rebook changes the amount of an existing booking.
 func (m *Merchant) rebook(id string, minor int64) {
-	if b := m.Bookings[id]; b != nil {
+	if b := m.findBooking(id); b != nil {
 		b.Minor, b.Revision = minor, m.Rev
 		m.idle(ColdBooking, id, &b.resident)
 	}

@@ -105,7 +105,7 @@ func checkOrderWindow(r *request) {
 	}
 	at := r.at
 	if r.chain != nil {
-		at = r.m.Payouts[r.chain.Payouts[0]].RequestedAt
+		at = r.m.findPayout(r.chain.Payouts[0]).RequestedAt
 	}
 	age := max(0, at.Sub(from))
 	if closed := age > time.Duration(days)*day24; r.needsFigures(closed) {

@@ -65,7 +65,7 @@ func (p *Payout) challenge() *Challenge {
 func (e SMSChallengeIssued) spec() eventSpec { return eventSpec{"SMSChallengeIssued", 1, e.Payout} }
 
 func (e SMSChallengeIssued) apply(m *Merchant, meta Meta) {
-	p := m.Payouts[e.Payout]
+	p := m.findPayout(e.Payout)
 	p.Challenge = &Challenge{
 		ID: e.Challenge, Send: e.Send, Texted: p.Challenge.texted(), Phone: e.Phone, Digits: e.Digits, IssuedAt: meta.EffectiveAt, ExpiresAt: e.ExpiresAt,
 		Common: e.common(m),

@@ -142,7 +142,7 @@ func (e SMSCoverSet) apply(m *Merchant, _ Meta) {
 }
 
 func (e SMSCoverOpened) apply(m *Merchant, meta Meta) {
-	p := m.Payouts[e.Payout]
+	p := m.findPayout(e.Payout)
 	m.spender(p.By).Cover = &Cover{
 		Challenge: e.Challenge, Session: e.Session, Total: e.Total.Minor, Used: p.Money.Minor, OpenedAt: meta.EffectiveAt, ExpiresAt: e.ExpiresAt,
 	}

@@ -69,8 +69,8 @@ func (e SMSDelivered) spec() eventSpec    { return eventSpec{"SMSDelivered", 1, 
 func (e SMSNotDelivered) spec() eventSpec { return eventSpec{"SMSNotDelivered", 1, e.Payout} }
 
 func (e SMSDelivered) apply(m *Merchant, _ Meta) {
-	c := m.Payouts[e.Payout].challenge()
+	c := m.findPayout(e.Payout).challenge()
 	c.Delivered, c.Lost = true, ""
 }
 
-func (e SMSNotDelivered) apply(m *Merchant, _ Meta) { m.Payouts[e.Payout].challenge().Lost = e.Why }
+func (e SMSNotDelivered) apply(m *Merchant, _ Meta) { m.findPayout(e.Payout).challenge().Lost = e.Why }

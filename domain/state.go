@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"iter"
+	"maps"
 	"slices"
 )
 
@@ -34,10 +36,9 @@ func UnmarshalState(data []byte) (*Merchant, error) {
 // rebuild makes anew what is derived from the state and not written with it.
 func (m *Merchant) rebuild() {
 	m.closed, m.timers = retirees{}, nil
-	for _, no := range m.payoutsInOrder() {
-		p := m.Payouts[no]
+	for _, p := range inOrderOfRequest(maps.Values(m.Payouts)) {
 		if !p.IsOpen() {
-			m.idle(ColdPayout, no, &p.resident)
+			m.idle(ColdPayout, p.No, &p.resident)
 		}
 		m.setDeadline(p, p.Deadline)
 	}
@@ -62,14 +63,8 @@ func (m *Merchant) rebuild() {
 	}
 }
 
-// payoutsInOrder is the numbers of the payouts in memory in order of time.
-func (m *Merchant) payoutsInOrder() []string {
-	numbers := make([]string, 0, len(m.Payouts))
-	for no := range m.Payouts {
-		numbers = append(numbers, no)
-	}
-	slices.SortFunc(numbers, func(a, b string) int {
-		return cmp.Or(m.Payouts[a].RequestedAt.Compare(m.Payouts[b].RequestedAt), cmp.Compare(a, b))
+func inOrderOfRequest(payouts iter.Seq[*Payout]) []*Payout {
+	return slices.SortedFunc(payouts, func(a, b *Payout) int {
+		return cmp.Or(a.RequestedAt.Compare(b.RequestedAt), cmp.Compare(a.No, b.No))
 	})
-	return numbers
 }

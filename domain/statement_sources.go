@@ -83,7 +83,7 @@ func (m *Merchant) addBreakSource(id, statement string) {
 }
 
 func (e *StatementImported) addTransferSource(m *Merchant, l RepeatedLine) {
-	p := m.Payouts[l.Payout]
+	p := m.findPayout(l.Payout)
 	if p == nil {
 		return
 	}

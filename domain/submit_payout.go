@@ -130,7 +130,7 @@ func (e PayoutSubmitted) spec() eventSpec { return eventSpec{"PayoutSubmitted", 
 func (e PayoutHeldBack) spec() eventSpec  { return eventSpec{"PayoutHeldBack", 1, e.Payout} }
 
 func (e PayoutSubmitted) apply(m *Merchant, meta Meta) {
-	p := m.Payouts[e.Payout]
+	p := m.findPayout(e.Payout)
 	p.Rail, p.HeldBack, p.Locked = e.Rail, false, e.Debit == debitOnOrder
 	p.change(Submitted, meta.EffectiveAt)
 	m.setDeadline(p, time.Time{})
@@ -142,6 +142,6 @@ func (e PayoutSubmitted) apply(m *Merchant, meta Meta) {
 }
 
 func (e PayoutHeldBack) apply(m *Merchant, meta Meta) {
-	p := m.Payouts[e.Payout]
+	p := m.findPayout(e.Payout)
 	p.HeldBack, p.ChangedAt = true, meta.EffectiveAt
 }

@@ -40,8 +40,8 @@ func (m *Merchant) guessUndeclared(o *Order, e *PayoutRequested, at time.Time) {
 // overlaps returns the guesses between a request and the order's open payouts, except the known ones.
 func (m *Merchant) overlaps(o *Order, e *PayoutRequested, known []string) (all []Guess) {
 	for _, standing := range o.Payouts {
-		p := m.Payouts[standing.Payout]
-		if p == nil || !p.IsOpen() || p.Backfilled || p.No == e.Payout || e.confirms(p.No) || slices.Contains(known, p.No) {
+		p := m.openPayout(standing.Payout)
+		if p == nil || p.Backfilled || p.No == e.Payout || e.confirms(p.No) || slices.Contains(known, p.No) {
 			continue
 		}
 		switch {
@@ -62,7 +62,7 @@ func (r *request) appendRivalsOfParts(rivals []string) []string {
 		return rivals
 	}
 	for _, no := range r.terms.Order.parts() {
-		part := r.m.Orders[no]
+		part := r.m.findOrder(no)
 		decided := r.payout != nil && slices.Contains(r.payout.Basis.Order.parts(), no)
 		if part == nil || decided {
 			continue

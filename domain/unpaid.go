@@ -100,7 +100,7 @@ func (m *Merchant) noteUnpaid(p *Payout, e Event, at time.Time) {
 	paid, isPayment := e.(PayoutPaid)
 	arrived := isPayment && !paid.Retakes() // the transfer that somebody had stopped waiting for
 	p.Waived = p.Waived && p.UnpaidAt.IsZero() && !arrived
-	o := m.Orders[p.Order]
+	o := m.findOrder(p.Order)
 	if o == nil {
 		return
 	}
@@ -144,7 +144,7 @@ func (m *Merchant) keepClosed(events []Event) []Event {
 		if !isReturn {
 			continue
 		}
-		p := m.Payouts[returned.Payout]
+		p := m.findPayout(returned.Payout)
 		if p == nil || !p.Waived || p.atRail() {
 			continue
 		}
@@ -208,7 +208,7 @@ func (m *Merchant) MayCloseUnpaid(a Actor, p *Payout) bool {
 func (e UnpaidClosed) spec() eventSpec { return eventSpec{"UnpaidClosed", 1, e.Payout} }
 
 func (e UnpaidClosed) apply(m *Merchant, meta Meta) {
-	p := m.Payouts[e.Payout]
+	p := m.findPayout(e.Payout)
 	p.Waived = e.Instead == ""
 	p.WasWaived = p.WasWaived || p.Waived
 	m.noteUnpaid(p, e, meta.EffectiveAt)

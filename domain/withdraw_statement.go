@@ -59,11 +59,11 @@ func (c WithdrawStatement) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if failures := m.only(meta, RolePlatform, RoleFinance); failures != nil {
 		return refuse(c, "", failures...), nil
 	}
-	if !m.Statements[c.Statement].stands() {
+	if !m.findStatement(c.Statement).stands() {
 		return nil, nil
 	}
 	c.Payouts = slices.Compact(slices.Sorted(slices.Values(c.Payouts)))
-	c.Payouts = slices.DeleteFunc(c.Payouts, func(no string) bool { return m.Payouts[no] == nil })
+	c.Payouts = slices.DeleteFunc(c.Payouts, func(no string) bool { return m.findPayout(no) == nil })
 	w := withdrawal{m: m, c: &c, at: meta.EffectiveAt, events: []Event{StatementWithdrawn(c)}, closed: map[string]bool{}}
 	for _, id := range slices.Sorted(maps.Keys(m.Breaks)) {
 		if _, only := withoutSource(m.Breaks[id].Statements, c.Statement); only {
@@ -71,7 +71,7 @@ func (c WithdrawStatement) decide(m *Merchant, meta Meta) ([]Event, error) {
 		}
 	}
 	for _, no := range c.Payouts {
-		if err := w.reconsider(m.Payouts[no]); err != nil {
+		if err := w.reconsider(m.findPayout(no)); err != nil {
 			return nil, err
 		}
 	}
@@ -166,7 +166,7 @@ func (s *Statement) stands() bool { return s != nil && !s.Withdrawn }
 func (StatementWithdrawn) spec() eventSpec { return eventSpec{"StatementWithdrawn", 1, ""} }
 
 func (e StatementWithdrawn) apply(m *Merchant, _ Meta) {
-	if s := m.Statements[e.Statement]; s != nil {
+	if s := m.findStatement(e.Statement); s != nil {
 		s.Withdrawn = true
 		m.idle(ColdStatement, e.Statement, &s.resident)
 	}
@@ -175,7 +175,7 @@ func (e StatementWithdrawn) apply(m *Merchant, _ Meta) {
 		m.Breaks[id] = b
 	}
 	for _, no := range e.Payouts {
-		p := m.Payouts[no]
+		p := m.findPayout(no)
 		if p == nil { // a replay under another policy may have refused it
 			continue
 		}

@@ -149,21 +149,47 @@ func (w *world) try(c Command, by Actor, name string) ([]Event, error) {
 	return events, nil
 }
 
-// decideCold asks the merchant whose records leave memory: after the recalls that
-// Needs and NeedsMore name it must answer the same.
+// decideCold asks the merchant whose records leave memory, which must answer the same. Only a request
+// gets the hint, and must then load nothing else: its replay has no more than that.
 func (w *world) decideCold(c Command, by Actor, name string, want []Event) {
 	w.t.Helper()
-	if _, ok := c.(RequestPayout); ok && len(want) == 0 {
-		return // a request that was made before: the ledger's index of keys answers it
+	var got []Event
+	var err error
+	decide := func() { got, _, err = w.decide(w.cold, c, w.meta(by, name)) }
+	if _, isRequest := c.(RequestPayout); isRequest && len(want) > 0 {
+		w.recall(Needs(c))
+		w.recall(w.cold.NeedsMore(c))
+		decide()
+		if diff := cmp.Diff(want, got); diff != "" {
+			w.t.Fatalf("Needs and NeedsMore do not name all that the request reads:\n%s", diff)
+		}
 	}
-	w.recall(Needs(c))
-	w.recall(w.cold.NeedsMore(c))
-	got, _, err := w.decide(w.cold, c, w.meta(by, name))
-	if err != nil {
-		w.t.Fatalf("%s after records left memory: %v", CommandName(c), err)
+	if loadErr := w.cold.WithRecords(nil, w.load, decide); loadErr != nil || err != nil {
+		w.t.Fatalf("%s after records left memory: %v", CommandName(c), errors.Join(loadErr, err))
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		w.t.Fatalf("%s is decided otherwise after records left memory:\n%s", CommandName(c), diff)
+	}
+}
+
+func (w *world) load(k ColdKey) error {
+	if c, ok := w.kept[k]; ok {
+		return w.cold.Recall(c)
+	}
+	return nil
+}
+
+// applyCold fails if folding the event looks for a stored record that was not loaded.
+func (w *world) applyCold(e Event, meta Meta) {
+	w.t.Helper()
+	var missed []ColdKey
+	w.cold.missed = &missed
+	Apply(w.cold, e, meta, w.cold.Rev+1)
+	w.cold.missed = nil
+	for _, k := range missed {
+		if _, stored := w.kept[k]; stored {
+			w.t.Fatalf("folding %s reads %v, which AppendAffected does not name", TypeName(e), k)
+		}
 	}
 }
 
@@ -184,10 +210,8 @@ func (w *world) keep() {
 func (w *world) recall(keys []ColdKey) {
 	w.t.Helper()
 	for _, k := range keys {
-		if c, ok := w.kept[k]; ok {
-			if err := w.cold.Recall(c); err != nil {
-				w.t.Fatal(err)
-			}
+		if err := w.load(k); err != nil {
+			w.t.Fatal(err)
 		}
 	}
 }
@@ -231,7 +255,7 @@ func (w *world) store(m *Merchant, e Event, meta Meta, n, of int) {
 		Apply(w.direct, e, meta, w.direct.Rev+1)
 		w.direct.Mark(e)
 		w.later.look(w)
-		Apply(w.cold, back, backMeta, w.cold.Rev+1)
+		w.applyCold(back, backMeta)
 		w.cold.Mark(back)
 		w.keep()
 		if w.frozen != nil {

@@ -20,12 +20,12 @@ func (m *Merchant) cancelToStrangers(events []Event) []Event {
 		if !ok || !resolved.findsStranger(m.openCase(resolved.Payout)) {
 			continue
 		}
-		p := m.Payouts[resolved.Payout]
-		if p == nil || p.AccountID == "" || m.Orders[p.Order] == nil {
+		p := m.findPayout(resolved.Payout)
+		if p == nil || p.AccountID == "" || m.findOrder(p.Order) == nil {
 			continue
 		}
-		for _, standing := range m.Orders[p.Order].Payouts {
-			if other := m.Payouts[standing.Payout]; other != nil && other.isAhead() && other.AccountID == p.AccountID {
+		for _, standing := range m.findOrder(p.Order).Payouts {
+			if other := m.openPayout(standing.Payout); other != nil && other.isAhead() && other.AccountID == p.AccountID {
 				events = append(events, PayoutCancelled{Payout: other.No, Money: other.Money, Why: "its account is somebody else's", Automatic: true})
 			}
 		}

@@ -122,7 +122,7 @@ func (lp *loop) recallReads(st *state, t *task) error {
 			return err
 		}
 	}
-	return nil
+	return lp.dropIfDamaged(st, lp.l.recall(st, t.records))
 }
 
 // storing says whether the command with t's id is in this round or in the one that
@@ -194,11 +194,6 @@ func (lp *loop) decideNew(ctx context.Context, r *round, t *task) error {
 		m = domain.NewMerchant(t.merchant)
 		m.Rev, m.At = st.m.Rev, st.m.At
 	}
-	if !t.unrouted {
-		if err := lp.recall(st, t.command); err != nil {
-			return err
-		}
-	}
 	if err := lp.l.freshPolicies(ctx); err != nil {
 		return err
 	}
@@ -206,7 +201,15 @@ func (lp *loop) decideNew(ctx context.Context, r *round, t *task) error {
 		return err
 	}
 	t.meta.Zone = st.zone
-	events, meta, err := lp.l.decide(m, t.command, t.meta)
+	var (
+		events []domain.Event
+		meta   domain.Meta
+		err    error
+	)
+	decide := func() { events, meta, err = lp.l.decide(m, t.command, t.meta) }
+	if loadErr := lp.withRecords(st, t.command, decide); loadErr != nil {
+		return loadErr
+	}
 	if err != nil {
 		if isInvalid(err) {
 			return err

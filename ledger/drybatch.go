@@ -26,10 +26,12 @@ func (l *Ledger) CheckBatch(ctx context.Context, merchant string, rs []Request) 
 		}
 		if tasks[i], results[i].Err = l.ready(ctx, r); results[i].Err == nil {
 			look.reads = append(look.reads, r.Command)
+			look.records = append(look.records, domain.ColdKey{Kind: domain.ColdPayout, ID: domain.PayoutNo(tasks[i].meta.ID)})
 		}
 	}
 	var state []byte
-	look.look = func(m *domain.Merchant) { state = scratch(m, look.reads) }
+	absent := map[domain.ColdKey]bool{}
+	look.look = func(m *domain.Merchant) { state = scratch(m, look.reads, look.records, absent) }
 	stream := look.stream
 	if err := l.carryOut(ctx, look).Err; err != nil {
 		return nil, err
@@ -45,12 +47,30 @@ func (l *Ledger) CheckBatch(ctx context.Context, merchant string, rs []Request) 
 	if err != nil {
 		return nil, fmt.Errorf("calendar of %s: %w", stream, err)
 	}
+	load := func(k domain.ColdKey) error {
+		if absent[k] {
+			return nil
+		}
+		return l.copyRecord(ctx, merchant, k, m)
+	}
 	for i, t := range tasks {
 		if t != nil {
-			results[i] = l.checkOn(m, zone, t)
+			results[i] = l.checkOn(m, zone, t, load)
 		}
 	}
 	return results, nil
+}
+
+// copyRecord adds a record of a merchant, if it exists, to a copy of its state.
+func (l *Ledger) copyRecord(ctx context.Context, merchant string, k domain.ColdKey, to *domain.Merchant) error {
+	var record []byte
+	t := l.newTask()
+	t.merchant, t.stream, t.records = merchant, domain.MerchantStream(merchant), []domain.ColdKey{k}
+	t.look = func(m *domain.Merchant) { record, _ = m.AppendRecord(nil, k) }
+	if err := l.carryOut(ctx, t).Err; err != nil {
+		return err
+	}
+	return recallRecords(to, record)
 }
 
 // ready stamps a request that can be decided.
@@ -68,10 +88,17 @@ func (l *Ledger) ready(ctx context.Context, r Request) (*task, error) {
 }
 
 // checkOn decides a task on a state of its own, and folds what it leads to.
-func (l *Ledger) checkOn(m *domain.Merchant, zone *time.Location, t *task) Result {
-	meta := t.meta
-	meta.Zone = zone
-	events, meta, err := l.decide(m, t.command, meta)
+func (l *Ledger) checkOn(m *domain.Merchant, zone *time.Location, t *task, load func(domain.ColdKey) error) Result {
+	t.meta.Zone = zone
+	var (
+		events []domain.Event
+		meta   domain.Meta
+		err    error
+	)
+	decide := func() { events, meta, err = l.decide(m, t.command, t.meta) }
+	if loadErr := m.WithRecords(nil, load, decide); loadErr != nil {
+		return Result{Err: loadErr}
+	}
 	if err != nil {
 		return Result{Err: err}
 	}
@@ -86,8 +113,9 @@ func (l *Ledger) checkOn(m *domain.Merchant, zone *time.Location, t *task) Resul
 	}}
 }
 
-// scratch is a state with those of its records alone that the commands read.
-func scratch(m *domain.Merchant, reads []domain.Command) []byte {
+// scratch is a state with only these records and those that the commands are likely to read. It notes
+// which of them are absent.
+func scratch(m *domain.Merchant, reads []domain.Command, records []domain.ColdKey, absent map[domain.ColdKey]bool) []byte {
 	few := *m
 	few.Payouts, few.Orders = map[string]*domain.Payout{}, map[string]*domain.Order{}
 	few.Customers, few.Statements = map[string]*domain.Customer{}, map[string]*domain.Statement{}
@@ -96,6 +124,7 @@ func scratch(m *domain.Merchant, reads []domain.Command) []byte {
 		for _, k := range keys {
 			switch {
 			case !m.Holds(k):
+				absent[k] = true
 			case k.Kind == domain.ColdPayout:
 				few.Payouts[k.ID] = m.Payouts[k.ID]
 			case k.Kind == domain.ColdOrder:
@@ -111,6 +140,7 @@ func scratch(m *domain.Merchant, reads []domain.Command) []byte {
 			}
 		}
 	}
+	take(records)
 	for _, c := range reads {
 		take(domain.Needs(c))
 		take(few.NeedsMore(c)) // not m, which names only the records that it lacks itself
@@ -121,9 +151,6 @@ func scratch(m *domain.Merchant, reads []domain.Command) []byte {
 				few.Payouts[p.No] = p
 			}
 		}
-	}
-	for _, p := range few.Payouts { // what only a payout tells
-		take([]domain.ColdKey{{Kind: domain.ColdOrder, ID: p.Order}, {Kind: domain.ColdCustomer, ID: p.Customer.Pseudonym}})
 	}
 	state, err := few.MarshalState()
 	if err != nil {

@@ -204,21 +204,29 @@ func (l *Ledger) recall(st *state, keys []domain.ColdKey) error {
 		if st.m.Holds(key) {
 			continue
 		}
-		data, ok, err := l.o.Snapshots.Get(st.kept.place, key.Kind, key.ID)
-		if err == nil && ok {
-			if err = st.m.Recall(domain.Cold{Kind: key.Kind, ID: key.ID, Data: data}); err != nil {
-				err = errors.Join(err, snapshot.ErrDamaged)
-			}
-		}
-		if err != nil {
-			return fmt.Errorf("load %s %s of %s: %w", key.Kind, key.ID, st.stream, err)
+		if err := l.load(st, key); err != nil {
+			return err
 		}
 	}
 	return nil
 }
 
-// recall brings back what a command reads. If that can't be read, the state is
-// folded again from its first event by the next command.
+// load brings a record into memory, if it exists.
+func (l *Ledger) load(st *state, key domain.ColdKey) error {
+	data, ok, err := l.o.Snapshots.Get(st.kept.place, key.Kind, key.ID)
+	if err == nil && ok {
+		err = st.m.Recall(domain.Cold{Kind: key.Kind, ID: key.ID, Data: data})
+		if err != nil {
+			err = errors.Join(err, snapshot.ErrDamaged)
+		}
+	}
+	if err != nil {
+		return fmt.Errorf("load %s %s of %s: %w", key.Kind, key.ID, st.stream, err)
+	}
+	return nil
+}
+
+// recall brings back what a command is likely to read.
 func (lp *loop) recall(st *state, c domain.Command) error {
 	if !st.kept.rest {
 		return nil
@@ -227,6 +235,22 @@ func (lp *loop) recall(st *state, c domain.Command) error {
 	if err == nil {
 		err = lp.l.recall(st, st.m.NeedsMore(c)) // what only the payout tells
 	}
+	return lp.dropIfDamaged(st, err)
+}
+
+// withRecords is domain.Merchant.WithRecords on the records of the state's snapshot.
+func (lp *loop) withRecords(st *state, c domain.Command, decide func()) error {
+	if !st.kept.rest {
+		decide()
+		return nil
+	}
+	load := func(key domain.ColdKey) error { return lp.l.load(st, key) }
+	return lp.dropIfDamaged(st, st.m.WithRecords(c, load, decide))
+}
+
+// dropIfDamaged takes the error of loading a record. If the record is corrupt, the next command folds
+// the state again from its first event.
+func (lp *loop) dropIfDamaged(st *state, err error) error {
 	if !errors.Is(err, snapshot.ErrDamaged) {
 		return err
 	}

@@ -93,18 +93,28 @@ func cutField(b []byte) (field, rest []byte) {
 	return b[size:][:n], b[size:][n:]
 }
 
+// recallRecords puts back what domain.Merchant.AppendRecord wrote.
+func recallRecords(m *domain.Merchant, records []byte) error {
+	for len(records) > 0 {
+		var kind, id, data []byte
+		kind, records = cutField(records)
+		id, records = cutField(records)
+		data, records = cutField(records)
+		if err := m.Recall(domain.Cold{Kind: string(kind), ID: string(id), Data: data}); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // fold passes the events up to a revision to apply, each with its records in the state.
 func (at *point) fold(ctx context.Context, store eventstore.Store, rev int64, apply func(*eventstore.Recorded) error) error {
 	if rev <= at.m.Rev {
 		return nil
 	}
 	for rec, err := range store.ReadStream(ctx, at.stream, at.m.Rev+1, eventstore.ReadOptions{Limit: int(rev - at.m.Rev)}) {
-		for rest := at.records[rec.Revision]; err == nil && len(rest) > 0; {
-			var kind, id, data []byte
-			kind, rest = cutField(rest)
-			id, rest = cutField(rest)
-			data, rest = cutField(rest)
-			err = at.m.Recall(domain.Cold{Kind: string(kind), ID: string(id), Data: data})
+		if err == nil {
+			err = recallRecords(at.m, at.records[rec.Revision])
 		}
 		if err == nil {
 			err = apply(&rec)

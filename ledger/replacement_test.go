@@ -121,6 +121,20 @@ func TestSecondPaymentOpensABreakFromSnapshots(t *testing.T) {
 	h.give(processor, 1, domain.RecordReturned{Payout: second}, "PayoutReturned BreakClosed UnpaidClosed")
 }
 
+// No hint names the order's other payout, whose money did not reach the customer.
+func TestLatePaymentBesideAMisdirectedOneFromSnapshots(t *testing.T) {
+	h := newColdHarness(t)
+	first := h.failed("o1")
+	other := requestOn("o1", "", 6_00)
+	other.Reason = domain.ReasonQuality
+	second := h.give(owner, 1, other, "PayoutRequested PayoutAuthorized").Payout()
+	h.submit(second)
+	h.give(processor, 1, domain.RecordPaid{Payout: second, RailID: "r2"}, "PayoutPaid")
+	h.give(owner, 1, domain.OpenDispute{Payout: second, Kind: domain.DisputeWrongPayee}, "DisputeOpened")
+	h.give(owner, 1, domain.ResolveDispute{Payout: second, Dispute: domain.DisputeID(second, 1), Outcome: domain.DisputeUpheld}, "DisputeResolved")
+	h.give(processor, 1, domain.RecordPaid{Payout: first, RailID: "r1"}, "PayoutPaid BreakOpened")
+}
+
 func TestClosingFromSnapshots(t *testing.T) {
 	h := newColdHarness(t)
 	a, b := h.failed("o1"), h.failed("o2")

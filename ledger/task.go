@@ -24,6 +24,7 @@ type task struct {
 	look     func(*domain.Merchant)      // of a View; must not keep or change the state
 	needed   func(*domain.Merchant) bool // see ViewIf
 	reads    []domain.Command            // of a look: what they read is in memory for it
+	records  []domain.ColdKey            // of a look: these are too
 
 	decided decision
 	result  Result

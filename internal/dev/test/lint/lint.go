@@ -179,6 +179,7 @@ var Checks = map[string]func(*Tree) []Finding{
 	"parse":         func(t *Tree) []Finding { return t.Broken },
 	"imports":       checkImports,
 	"purity":        checkPurity,
+	"record maps":   checkRecordMaps,
 	"test clock":    checkTestClock,
 	"floats":        checkFloats,
 	"positions":     checkPositions,
