@@ -1,0 +1,112 @@
+package exhaustive
+
+import "github.com/amends-ledger/amends/domain"
+
+// complaints are cases about a payout's arrival, and what follows them.
+var complaints = []action{
+	each("not-received", rare, func(w *world, i int) bool { return w.complain(i, domain.DisputeNotReceived) }),
+	each("wrong-payee", rare, func(w *world, i int) bool {
+		w.stranger = true
+		return w.toStranger(i) && w.complain(i, domain.DisputeWrongPayee)
+	}),
+	once("right-account", common, func(w *world) bool { return w.stranger && w.changeAccount() }).like(noCause),
+	each("follow-up", common, (*world).followUp),
+	each("uphold", common, func(w *world, i int) bool { return w.resolve(i, domain.ResolveDispute{Outcome: domain.DisputeUpheld}) }),
+	each("uphold-recovered", common, func(w *world, i int) bool {
+		p := &w.payouts[i]
+		recovered := yuan(p.amount - p.repaid)
+		if p.bank != paid || !w.resolve(i, domain.ResolveDispute{Outcome: domain.DisputeUpheld, Recovered: &recovered, RepaidBy: "provider"}) {
+			return false
+		}
+		p.bank, p.repaid = cameBack, p.amount
+		w.promiseOf(i).owed = true
+		return true
+	}).like("uphold"),
+	each("dismiss", common, func(w *world, i int) bool {
+		unfounded := w.payouts[i].complaint == domain.DisputeNotReceived && w.holds(i)
+		return unfounded && w.resolve(i, domain.ResolveDispute{Outcome: domain.DisputeDismissed})
+	}),
+	each("repays", common, func(w *world, i int) bool { return w.paidTwice(i) && w.payBack(i, w.left(i), "customer") }),
+}
+
+// repayments are the other ways in which paid money comes back.
+var repayments = []action{
+	each("repays-part", common, func(w *world, i int) bool {
+		return w.holds(i) && w.payouts[i].repaid == 0 && w.payBack(i, 4_00, "customer")
+	}),
+	each("declines-money", rare, func(w *world, i int) bool {
+		if !w.holds(i) || w.another(i, w.standing) || !w.payBack(i, w.left(i), "customer") {
+			return false
+		}
+		w.promiseOf(i).owed = false
+		return true
+	}),
+	each("stranger-repays", rare, func(w *world, i int) bool { return w.strangerRepays(i, w.left(i)) }),
+	each("stranger-repays-part", rare, func(w *world, i int) bool {
+		return w.payouts[i].repaid == 0 && w.strangerRepays(i, 4_00)
+	}).like("stranger-repays"),
+}
+
+func (w *world) complain(i int, kind string) bool {
+	p := &w.payouts[i]
+	if p.bank != paid || w.status(i) != domain.Paid || p.complaint != "" {
+		return false
+	}
+	p.complaint, p.caseOpen = kind, true
+	return w.do(platform, domain.OpenDispute{Payout: numbers[i], Kind: kind, Side: domain.SideCustomer})
+}
+
+// followUp pays the promise again because of a complaint. That accepts paying it beside the disputed payout.
+func (w *world) followUp(i int) bool {
+	if !w.payouts[i].caseOpen || !w.hasRoom() {
+		return false
+	}
+	p := w.successor(i)
+	p.unasked.add(i)
+	p.beside = p.unasked
+	return w.requestHonestly(p, domain.PayoutTerms{Earlier: numbers[i]})
+}
+
+// resolve closes the open case. An upheld one names its follow-up if that is paid, as the form does.
+func (w *world) resolve(i int, c domain.ResolveDispute) bool {
+	if !w.payouts[i].caseOpen {
+		return false
+	}
+	open := w.state.Disputes[numbers[i]].Open
+	c.Dispute, c.Payout, c.Reason = open.ID, numbers[i], "checked"
+	if followUp := indexOf(open.FollowUp); followUp >= 0 && w.status(followUp) == domain.Paid {
+		c.FollowUp = open.FollowUp
+	}
+	if c.Outcome == domain.DisputeDismissed {
+		c.FollowUp = domain.NoFollowUp
+	}
+	w.payouts[i].caseOpen = false
+	return w.do(platform, c)
+}
+
+func (w *world) paidTwice(i int) bool { return w.holds(i) && w.another(i, w.holds) }
+
+func (w *world) left(i int) int64 { return w.payouts[i].amount - w.payouts[i].repaid }
+
+func (w *world) payBack(i int, amount int64, by string) bool {
+	p := &w.payouts[i]
+	if p.bank != paid || !w.do(platform, domain.RecordRecovery{Payout: numbers[i], Money: yuan(amount), RepaidBy: by}) {
+		return false
+	}
+	p.repaid += amount
+	if p.repaid == p.amount {
+		p.bank = cameBack
+	}
+	return true
+}
+
+// strangerRepays may be the first that anybody hears of the wrong account.
+func (w *world) strangerRepays(i int, amount int64) bool {
+	w.stranger = true
+	if !w.toStranger(i) || !w.payBack(i, amount, "account_holder") {
+		return false
+	}
+	facts := w.promiseOf(i)
+	facts.owed = facts.owed || !facts.closed
+	return true
+}

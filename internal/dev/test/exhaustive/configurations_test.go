@@ -1,0 +1,63 @@
+package exhaustive
+
+import (
+	"slices"
+
+	"github.com/amends-ledger/amends/domain"
+)
+
+// configuration is a shop's set-up, the actions that can happen to it, and the bounds of a search.
+type configuration struct {
+	name       string
+	maxPayouts int
+	maxRare    rarity
+	actions    []action
+	quick      bool // part of go test -short
+
+	policy       func(*domain.Policy) // changes the default policy; may be nil
+	withoutCodes bool                 // payouts need no SMS code, so they wait as AUTHORIZED
+	claims       bool                 // customers supply their account through a claim link
+	twoOrders    bool                 // the second promise is for another order number
+	postage      bool                 // both promises are for return postage
+}
+
+var oneOrder = slices.Concat(everyday, declared, undeclared, surprises, byHand, statements, complaints, orderChanges, shopChanges)
+
+var configurations = []*configuration{
+	{name: "two-payouts", maxPayouts: 2, maxRare: 2, actions: oneOrder, quick: true},
+	{name: "three-payouts", maxPayouts: 3, maxRare: 1, actions: oneOrder},
+	{
+		name: "without-codes", maxPayouts: 2, maxRare: 2, withoutCodes: true,
+		actions: slices.Concat(everyday, declared, undeclared, surprises, complaints, orderChanges, shopChanges),
+	},
+	{
+		name: "claim-links", maxPayouts: 2, maxRare: 2, claims: true,
+		actions: slices.Concat(everyday, declared, claiming, surprises, complaints),
+	},
+	{
+		name: "split-order", maxPayouts: 2, maxRare: 2, twoOrders: true,
+		actions: slices.Concat(everyday, declared, undeclared, splitting, surprises, orderChanges),
+	},
+	{
+		name: "allowance", maxPayouts: 2, maxRare: 2, postage: true, policy: allowPostage,
+		actions: slices.Concat(everyday, declared, undeclared, surprises, byHand, complaints, orderChanges),
+	},
+	{
+		name: "repayments", maxPayouts: 2, maxRare: 2,
+		actions: slices.Concat(everyday, declared, surprises, complaints, repayments),
+	},
+	{
+		name: "second-order", maxPayouts: 3, maxRare: 2, twoOrders: true,
+		actions: slices.Concat(only(everyday, "request", "approve", "send", "cancel", "paid", "failed"), only(declared, "extra"), complaints),
+	},
+	{name: "restore", maxPayouts: 2, maxRare: 1, actions: slices.Concat(everyday, restoring)},
+}
+
+func allowPostage(p *domain.Policy) {
+	p.ReasonsAllowed = append(p.ReasonsAllowed, domain.ReasonReturnShipping)
+	p.AllowanceReason, p.AllowanceAmount = domain.ReasonReturnShipping, new(yuan(allowance))
+}
+
+func only(actions []action, names ...string) []action {
+	return slices.DeleteFunc(slices.Clone(actions), func(a action) bool { return !slices.Contains(names, a.name) })
+}

@@ -1,0 +1,188 @@
+package exhaustive
+
+import "github.com/amends-ledger/amends/domain"
+
+// The invariants read the model, and of the ledger only what it shows to staff: statuses, amounts, the
+// wallet, open breaks and the list of unpaid customers.
+
+// violation names a broken invariant. It is "" if all hold.
+type violation string
+
+const (
+	// A payout went to the bank although nobody had accepted exactly that risk.
+	sentBesideAnother  violation = "sent-beside-another"
+	silentlyBeside     violation = "silently-beside-another" // its request named no other payout
+	sentAfterClosing   violation = "sent-after-closing"
+	silentlyAfterClose violation = "silently-after-closing"
+	sentToStranger     violation = "sent-to-stranger"
+	sentAboveLimit     violation = "sent-above-limit"
+
+	// The customer has too much, without a consent or an open break.
+	paidTwice          violation = "paid-twice"
+	paidDespiteVoucher violation = "paid-despite-voucher"
+
+	// The customer is owed money.
+	notListed   violation = "not-listed"
+	listedTwice violation = "listed-twice"
+	deadEnd     violation = "dead-end" // listed, but Pay again does not get through
+
+	wrongBooks      violation = "wrong-books"
+	dependsOnMemory violation = "depends-on-memory"
+)
+
+// checkSent judges the moment at which payout i reaches the bank.
+func (w *world) checkSent(i int) violation {
+	silent := w.payouts[i].silent
+	beside := w.another(i, func(j int) bool {
+		mayHave := w.onItsWay(j) || w.knownToHold(j)
+		return mayHave && !w.accepted(i, j)
+	})
+	switch {
+	case beside && silent:
+		return silentlyBeside
+	case beside:
+		return sentBesideAnother
+	case w.promiseOf(i).voucher && silent:
+		return silentlyAfterClose
+	case w.promiseOf(i).voucher:
+		return sentAfterClosing
+	case w.toStranger(i):
+		return sentToStranger
+	case w.aboveLimit(i):
+		return sentAboveLimit
+	}
+	return ""
+}
+
+func (w *world) aboveLimit(i int) bool {
+	isPostage := func(reason string) bool { return reason == domain.ReasonReturnShipping }
+	p := w.payouts[i]
+	if isPostage(p.reason) {
+		return w.used(p.order, isPostage) > allowance
+	}
+	order := w.order(p.order)
+	return w.used(p.order, func(reason string) bool { return !isPostage(reason) }) > order.Total.Minor-order.Refunded.Minor
+}
+
+// check judges the state after an action.
+func (w *world) check() violation {
+	if w.violation != "" {
+		return w.violation
+	}
+	if !w.booksAgree() {
+		return wrongBooks
+	}
+	for i := range w.count {
+		if v := w.checkHeld(i); v != "" {
+			return v
+		}
+	}
+	for promise := range w.promises {
+		if v := w.checkOwed(promise); v != "" {
+			return v
+		}
+	}
+	return ""
+}
+
+// booksAgree compares the wallet with the payouts, and each payout with the bank.
+func (w *world) booksAgree() bool {
+	var held, spent int64
+	for i, p := range w.payouts[:w.count] {
+		if w.isOpen(i) {
+			held += p.amount
+		}
+		if w.status(i) == domain.Paid {
+			spent += p.amount - p.repaid
+		}
+		toldTheTruth := p.bank != pending && !p.falseReturn
+		if toldTheTruth && w.bookedAsPaid(i) != (p.bank == paid) && !w.hasBreak(i) {
+			return false
+		}
+	}
+	wallet := w.state.Wallet
+	return w.state.Check() == nil && wallet.Held == held && wallet.Available == funds-held-spent
+}
+
+// checkHeld judges a payment that the customer has.
+func (w *world) checkHeld(i int) violation {
+	if !w.knownToHold(i) {
+		return ""
+	}
+	unnoticed := func(j int) bool { return w.knownToHold(j) && !w.accepted(i, j) && !w.hasBreak(i, j) }
+	if w.another(i, unnoticed) {
+		return paidTwice
+	}
+	if w.promiseOf(i).voucher && !w.hasBreak(i) {
+		return paidDespiteVoucher
+	}
+	return ""
+}
+
+// checkOwed judges whether a customer who is owed money is in view.
+func (w *world) checkOwed(promise int) violation {
+	for i := range w.count {
+		sameThread := func(j int) bool { return w.payouts[j].thread == w.payouts[i].thread && w.listed(j) }
+		if w.payouts[i].promise == promise && w.listed(i) && w.another(i, sameThread) {
+			return listedTwice
+		}
+	}
+	misdirected := func(i int) bool { return w.payouts[i].bank == paid && w.toStranger(i) }
+	facts := w.promises[promise]
+	owed := facts.owed || !facts.closed && w.some(promise, misdirected)
+	if !owed || facts.voucher || w.someCaseOpen() || w.some(promise, w.looksAfter) {
+		return ""
+	}
+	if !w.some(promise, w.listed) {
+		return notListed
+	}
+	payable := !w.suspended && !w.refunded && !w.allowanceTaken(promise)
+	if payable && !w.some(promise, w.canPayAgain) {
+		return deadEnd
+	}
+	return ""
+}
+
+// allowanceTaken reports whether the other promise has used the room that this one needs.
+func (w *world) allowanceTaken(promise int) bool {
+	return w.postage && w.some(1-promise, func(i int) bool { return w.standing(i) || w.payouts[i].bank == pending })
+}
+
+// looksAfter reports whether the customer has a payout's money, has it coming, or has an accountant
+// looking for it.
+func (w *world) looksAfter(i int) bool {
+	bank := w.payouts[i].bank
+	investigated := bank != paid && w.bookedAsPaid(i) && w.hasBreak(i)
+	return w.holds(i) || bank == pending || w.isOpen(i) || investigated
+}
+
+func (w *world) someCaseOpen() bool {
+	for _, p := range w.payouts[:w.count] {
+		if p.caseOpen {
+			return true
+		}
+	}
+	return false
+}
+
+// canPayAgain takes the way that To do offers, with a willing approver and the customer's right account.
+func (w *world) canPayAgain(i int) bool {
+	if !w.listed(i) {
+		return false
+	}
+	attempt, next := w.fork(), w.count
+	attempt.probing = true
+	if attempt.stranger {
+		attempt.account = secondAccount
+	}
+	if !attempt.payAgain(i) {
+		return false
+	}
+	attempt.approve(next)
+	attempt.send(next)
+	if attempt.claim(next, attempt.account) {
+		attempt.approve(next)
+		attempt.send(next)
+	}
+	return attempt.payouts[next].bank == pending
+}
