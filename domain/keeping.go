@@ -113,7 +113,7 @@ func (k *Keeping) write(b []byte, c *mark) (kept Kept, ok bool) {
 	if at.kept == k.number {
 		return Kept{}, false
 	}
-	kept = Kept{ColdKey: c.ColdKey, Data: c.pack(b), Open: c.isOpen(), WasOpen: at.open}
+	kept = Kept{ColdKey: c.ColdKey, Data: packRecord(b, c.Kind, c.record), Open: c.isOpen(), WasOpen: at.open}
 	at.kept, at.open = k.number, kept.Open
 	return kept, true
 }

@@ -17,7 +17,7 @@ import (
 var corePacking = packingOf(reflect.TypeFor[Merchant]())
 
 // recordsVersion is raised when the way in which records are written changes.
-const recordsVersion = 4
+const recordsVersion = 5
 
 // Shape is a hash of what a state is made of and how it is written, and of
 // StateVersion. What was kept under another one can't be read and is made again
@@ -96,11 +96,7 @@ func (m *Merchant) Recall(c Cold) error {
 	if m.Holds(k) {
 		return nil
 	}
-	r := newRecord(c.Kind)
-	err := errKind
-	if r != nil {
-		err = unpack(c.Data, r.unpack)
-	}
+	r, err := unpackRecord(c.Kind, c.Data)
 	if err != nil {
 		return fmt.Errorf("recall %s %s of merchant %s: %w", c.Kind, c.ID, m.ID, err)
 	}

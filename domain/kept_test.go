@@ -89,7 +89,7 @@ func (l *delayed) look(w *world) {
 	if l.keeping == nil {
 		l.want, l.events = map[ColdKey]string{}, 0
 		for _, c := range m.marks {
-			l.want[c.ColdKey] = string(c.pack(nil))
+			l.want[c.ColdKey] = string(packRecord(nil, c.Kind, c.record))
 		}
 		l.keeping = m.Keep()
 		return
@@ -194,10 +194,10 @@ func TestPackRoundTrip(t *testing.T) {
 		write := func(v any) []byte { return v.(*Merchant).AppendCore(nil) }
 		if read == nil {
 			blank = func() any { return newRecord(name) }
-			write = func(v any) []byte { return v.(record).pack(nil) }
+			write = func(v any) []byte { return packRecord(nil, name, v.(record)) }
 			read = func(b []byte) (any, []byte, error) {
-				r := newRecord(name)
-				return r, r.pack(nil), unpack(b, r.unpack)
+				r, err := unpackRecord(name, b)
+				return r, nil, err
 			}
 		}
 		for range 300 {
@@ -260,7 +260,7 @@ func TestEveryKindIsKept(t *testing.T) {
 			continue
 		}
 		back := NewMerchant("m1")
-		if err := back.Recall(Cold{k.Kind, k.ID, r.pack(nil)}); err != nil || !back.Holds(k) {
+		if err := back.Recall(Cold{k.Kind, k.ID, packRecord(nil, k.Kind, r)}); err != nil || !back.Holds(k) {
 			t.Errorf("%s don't come back: %v", f.Name, err)
 		}
 		delete(kinds, f.Name)

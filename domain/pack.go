@@ -13,7 +13,7 @@ import (
 // The compact form of a folded state, which snapshots are made of. It is made
 // from the types themselves, so that no field can be forgotten; Shape changes
 // with them. It is for the same release on the same machine: events have a form
-// of their own that is for ever. Records are written by hand, see pack_records.go.
+// of their own that is for ever.
 //
 // A struct is a bitmap of its exported fields that are not zero, the first field
 // in the lowest bit of the first byte, and then those fields. A number is a

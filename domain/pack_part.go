@@ -16,7 +16,7 @@ func (m *Merchant) AppendRecord(b []byte, k ColdKey) (_ []byte, ok bool) {
 	if r == nil {
 		return b, false
 	}
-	data := r.pack(nil)
+	data := packRecord(nil, k.Kind, r)
 	for _, s := range [...]string{k.Kind, k.ID} {
 		b = append(binary.AppendUvarint(b, uint64(len(s))), s...)
 	}
