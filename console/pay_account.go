@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/internal/format/accountcheck"
-	"github.com/amends-ledger/amends/internal/format/checkdigit"
 	"github.com/amends-ledger/amends/internal/format/pasted"
 	"github.com/amends-ledger/amends/internal/format/texts"
 	"github.com/amends-ledger/amends/rails"
@@ -72,7 +71,7 @@ func (a *accountFields) payee(v *visit) (string, error) {
 		if a.Doubtful = account.ID; a.Checked != a.Doubtful {
 			return "", v.wrongField("payee", "pay.payee.kind.doubt", "kind", v.say("account.kind."+looks))
 		}
-	case bank && checkdigit.DoubtfulCard(account.ID):
+	case accountcheck.Doubtful(account.Kind, account.ID):
 		if a.Doubtful = account.ID; a.Checked != a.Doubtful {
 			return "", v.wrongField("payee", "account.card")
 		}
@@ -100,5 +99,5 @@ func (a *accountFields) rejected(v *visit) error {
 // doubtfulCard reports whether a payee is a card number that fails its check.
 func doubtfulCard(payee string) bool {
 	account, _ := rails.ReadAccount(payee) // the API reports its errors
-	return account.Kind == rails.KindBank && checkdigit.DoubtfulCard(account.ID)
+	return accountcheck.Doubtful(account.Kind, account.ID)
 }

@@ -12,7 +12,7 @@ func TestPayAndTheAPIRejectRuinedAccounts(t *testing.T) {
 	s := newSite(t)
 	amy := s.as(apitest.Agent)
 	for number, message := range map[string]string{
-		"6.22202E+18": "account.rounded", "6,22202E+18": "account.rounded", "6222021234567890000": "account.rounded", "6222****0128": "account.masked",
+		"6.22202E+18": "account.rounded", "6,22202E+18": "account.rounded", "6222****0128": "account.masked",
 	} {
 		form := amy.get(Root + "/pay?order=o1")
 		amy.pressOn(form, "ask", "amount", "5", "reason", "shipping", "payee_kind", "bank", "payee", number, "payee_name", "Lin Mei").has(t, english(message))
@@ -20,5 +20,17 @@ func TestPayAndTheAPIRejectRuinedAccounts(t *testing.T) {
 		if !rejectsField(err, "payee") {
 			t.Errorf("the API takes %s: %v", number, err)
 		}
+	}
+}
+
+func TestAccountThatLooksRoundedCanBePaid(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	amy := s.as(apitest.Agent)
+	form := amy.get(Root + "/pay?order=o1")
+	amy.pressOn(form, "ask", "amount", "5", "reason", "shipping", "payee_kind", "bank", "payee", "3100012345678910", "payee_name", "Lin Mei").has(t, english("account.card"))
+	request := types.PayoutRequest{OrderNo: "o1", Money: apitest.CNY("5.00"), Reason: "shipping", Payee: "bank:3100012345678910, Lin Mei"}
+	if _, err := s.As(apitest.Owner).Merchant("m1").RequestPayout(t.Context(), request); err != nil {
+		t.Errorf("the API: %v", err)
 	}
 }

@@ -11,7 +11,6 @@ import (
 
 	"github.com/amends-ledger/amends/internal/app/claims"
 	"github.com/amends-ledger/amends/internal/format/accountcheck"
-	"github.com/amends-ledger/amends/internal/format/checkdigit"
 	"github.com/amends-ledger/amends/rails"
 	"github.com/amends-ledger/amends/rails/sandbox"
 )
@@ -114,7 +113,7 @@ func (f *form) parse(id string, needsName bool) rails.Account {
 	bare, err := rails.ReadAccount(f.Kind + ":" + id)
 	defect := accountcheck.Check(bare.Kind, bare.ID, "")
 	f.WrongIBAN = errors.Is(defect, accountcheck.WrongIBAN)
-	f.DoubtfulCard = defect == nil && bare.Kind == rails.KindBank && checkdigit.DoubtfulCard(bare.ID)
+	f.DoubtfulCard = defect == nil && accountcheck.Doubtful(bare.Kind, bare.ID)
 	f.BadAccount = err != nil || defect != nil || strings.ContainsAny(id, ",，")
 	if f.BadAccount || f.BadName {
 		return rails.Account{}

@@ -57,14 +57,26 @@ func Check(kind, id, name string) error {
 		return Rounded
 	case masked.MatchString(id), crossed.MatchString(id):
 		return Masked
-	case bank && endsInLostDigits(id):
-		return Rounded
 	case bank && checkdigit.WrongIBAN(id):
 		return WrongIBAN
 	case strings.ContainsAny(name, "*＊"):
 		return MaskedName
 	}
 	return nil
+}
+
+// CheckCell is Check for an account from a file, which a spreadsheet may have rounded to plain digits.
+// Real accounts can look the same, so a person who enters one is only asked: see Doubtful.
+func CheckCell(kind, id, name string) error {
+	if kind == "bank" && endsInLostDigits(id) {
+		return Rounded
+	}
+	return Check(kind, id, name)
+}
+
+// Doubtful reports whether a person should look at an account again before it is paid.
+func Doubtful(kind, id string) bool {
+	return kind == "bank" && (checkdigit.DoubtfulCard(id) || endsInLostDigits(id))
 }
 
 // SplitNumber reports whether the name is the rest of a formatted number, as in 6,22202E+18. Such a

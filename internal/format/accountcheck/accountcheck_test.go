@@ -2,6 +2,7 @@ package accountcheck_test
 
 import (
 	"errors"
+	"strings"
 	"testing"
 
 	"github.com/amends-ledger/amends/internal/format/accountcheck"
@@ -20,6 +21,7 @@ func TestCheck(t *testing.T) {
 		"bank:6222021234567890000":            accountcheck.Rounded,
 		"bank:6222 0212 3456 7890 000":        accountcheck.Rounded,
 		"bank:6200000000000010":               accountcheck.Rounded,
+		"bank:3100012345678910":               accountcheck.Rounded,
 		"alipay:2.088E+15":                    accountcheck.Rounded,
 		"bank:6222****0128":                   accountcheck.Masked,
 		"bank:6222＊＊＊＊0128":                   accountcheck.Masked,
@@ -50,8 +52,14 @@ func TestCheck(t *testing.T) {
 			t.Errorf("%s can no longer be read: %v", text, err)
 			continue
 		}
-		if got := accountcheck.Check(a.Kind, a.ID, a.Name); !errors.Is(got, want) {
-			t.Errorf("%s: %v, want %v", text, got, want)
+		if got := accountcheck.CheckCell(a.Kind, a.ID, a.Name); !errors.Is(got, want) {
+			t.Errorf("%s in a file: %v, want %v", text, got, want)
+		}
+		if errors.Is(want, accountcheck.Rounded) && !strings.ContainsAny(text, ",.Ee") { // it may be a real account
+			want = nil
+			if !accountcheck.Doubtful(a.Kind, a.ID) {
+				t.Errorf("nobody is asked about %s", text)
+			}
 		}
 		if got := rails.CheckAccount(a, rails.Kinds); !errors.Is(got, want) {
 			t.Errorf("%s at a rail: %v, want %v", text, got, want)

@@ -165,7 +165,7 @@ func readAccount(text string, payeeKinds func() []string) (rails.Account, error)
 
 // checkedAccount is the text of the account in a column. A defect is a mistake of the row.
 func (r Row) checkedAccount(field string, account rails.Account) string {
-	err := accountcheck.Check(account.Kind, account.ID, account.Name)
+	err := accountcheck.CheckCell(account.Kind, account.ID, account.Name)
 	// A workbook shows that the cell is a number, so the zeros need not fail a check digit.
 	if _, lost := r.Cell(field).Reference(); errors.Is(lost, &fault.Fault{Code: "cell.zeros"}) {
 		err = accountcheck.Rounded
