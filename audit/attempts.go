@@ -17,7 +17,7 @@ func (p *payout) allRefused() bool {
 func (b *book) takeAttempt(s *step, body domain.Event) {
 	switch v := body.(type) {
 	case domain.TransferRefused:
-		p := b.move(s, v.Payout, submitted, submitted)
+		p := b.move(s, v.Payout, submitted, submitted, unknown)
 		if p == nil {
 			return
 		}

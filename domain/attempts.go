@@ -5,10 +5,11 @@ import (
 	"time"
 )
 
-// A provider that refuses an order has created no transfer. If it has refused every order of a
-// payout, nothing can arrive later, and the payout can safely be failed or paid from another account.
-// For that to be a fact of the log, each attempt is recorded before it is sent: the first by
-// PayoutSubmitted, the others by TransferRetried. One without a TransferRefused may have been accepted.
+// An order counts as refused once a query has found no transfer behind the refusal; until then its
+// outcome is unknown. If every order of a payout was refused, nothing can arrive later, and the payout
+// can safely be failed or paid from another account. For that to be a fact of the log, each attempt is
+// recorded before it is sent: the first by PayoutSubmitted, the others by TransferRetried. One without
+// a TransferRefused may have been accepted.
 
 // retryWindow is how long refused orders are sent again. It outlasts a daily limit.
 const retryWindow = 2 * day24
@@ -38,7 +39,9 @@ func (p *Payout) AttemptsSoFar() Attempts {
 }
 
 // AllRefused reports whether the provider has refused every order, so that none can still be paid.
-func (p *Payout) AllRefused() bool { return p.withoutTransfer() && p.AttemptsSoFar().Refused }
+func (p *Payout) AllRefused() bool {
+	return p.State == Submitted && p.withoutTransfer() && p.AttemptsSoFar().Refused
+}
 
 // WaitsAfterRefusal reports whether the provider's last answer was a refusal, which Attempts describes.
 func (p *Payout) WaitsAfterRefusal() bool {
@@ -47,12 +50,12 @@ func (p *Payout) WaitsAfterRefusal() bool {
 
 // withoutTransfer reports whether nothing suggests that the provider has a transfer for a submitted payout.
 func (p *Payout) withoutTransfer() bool {
-	return p.State == Submitted && !p.AttemptsSoFar().InDoubt && !p.Confirming && p.Statement == ""
+	return p.atRail() && !p.AttemptsSoFar().InDoubt && !p.Confirming && p.Statement == ""
 }
 
 // retrying reports whether an order is on its way again after a refusal.
 func (p *Payout) retrying() bool {
-	return p.withoutTransfer() && p.Attempts != nil && !p.Attempts.Refused
+	return p.State == Submitted && p.withoutTransfer() && p.Attempts != nil && !p.Attempts.Refused
 }
 
 // onlyOpenAttempt reports whether no other attempt than this one can have been accepted.
@@ -73,14 +76,14 @@ type RecordRefused struct {
 	Why     string `json:"why,omitempty"`
 }
 
-// TransferRefused records that the provider refused an order. The payout stays SUBMITTED, and the
-// order is sent again.
+// TransferRefused records that the provider refused an order, which is sent again. The payout is
+// SUBMITTED, also if it was UNKNOWN while the query after the refusal failed.
 type TransferRefused struct {
 	Payout  string `json:"payout_no"`
 	Money   Money  `json:"money"`
 	Rail    string `json:"rail"`
 	Attempt int    `json:"attempt,omitempty"` // absent if the provider has the transfer, and refuses to go on with it
-	Cause   Cause  `json:"cause,omitempty"`   // payee, amount, funds, settings or limit; absent if unknown
+	Cause   Cause  `json:"cause,omitempty"`   // payee, payee_limit, amount, funds, settings or limit; absent if unknown
 	Code    string `json:"code"`
 	Why     string `json:"why,omitempty"` // with the provider's own sentence, without personal data
 	// Until is the time from which a refusal fails the payout. It is absent if attempt is.
@@ -133,7 +136,7 @@ func (c RecordRefused) decide(m *Merchant, meta Meta) ([]Event, error) {
 	if failures != nil {
 		return refuse(c, c.Payout, failures...), nil
 	}
-	if p.State != Submitted || p.otherTransfer(c.Transfer, "") > 0 {
+	if !p.atRail() || p.otherTransfer(c.Transfer, "") > 0 {
 		return nil, nil
 	}
 	a := p.AttemptsSoFar()
@@ -141,8 +144,9 @@ func (c RecordRefused) decide(m *Merchant, meta Meta) ([]Event, error) {
 		Payout: p.No, Money: p.Money, Rail: p.Rail, Attempt: c.Attempt, Cause: c.Cause, Code: c.Code, Why: c.Why,
 		Again: a.Code != "" && a.Cause == c.Cause,
 	}
+	isNews := !a.InDoubt || !refused.Again
 	switch {
-	case c.Attempt == 0 && (!a.InDoubt || !refused.Again):
+	case c.Attempt == 0 && p.State == Submitted && isNews:
 	case c.Attempt == a.Last && !a.Refused && p.withoutTransfer():
 		refused.Until = cmp.Or(a.Until, meta.EffectiveAt.Add(retryWindow))
 	default:
@@ -223,7 +227,7 @@ func (e TransferRefused) apply(m *Merchant, _ Meta) {
 	a := p.AttemptsSoFar()
 	a.Refused, a.InDoubt = e.Attempt > 0, e.Attempt == 0
 	a.Cause, a.Code, a.Why, a.Until = e.Cause, e.Code, e.Why, e.Until
-	p.Attempts = &a
+	p.Attempts, p.State = &a, Submitted
 }
 
 func (e TransferRetried) apply(m *Merchant, meta Meta) {

@@ -56,7 +56,7 @@ func TestAttempts(t *testing.T) {
 		{"refuse1 retry2 refuse2", "TransferRefused/again", true, true},
 		{"refuse1 retry2 limit2", "TransferRefused", true, true},
 		{"refuse1 retry2 retry3", "TransferRetried/doubt", false, true},
-		{"refuse1 retry2 unknown refuse2", "", false, true},
+		{"refuse1 retry2 unknown refuse2", "TransferRefused/again", true, true}, // its query failed at first
 		{"refuse1 retry2 fail1", "", false, true},
 		{"refuse1 retry2 fail2", "PayoutFailed", false, false},
 		{"retry2 refuse2", "", false, true},

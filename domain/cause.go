@@ -18,6 +18,8 @@ const (
 	CauseFunds    Cause = "funds"    // the paying account lacks the money
 	CauseSettings Cause = "settings" // the contract, the credentials, the rail's settings or the paying account's standing
 	CauseLimit    Cause = "limit"    // a daily or monthly limit of the paying account
+	// CausePayeeLimit is a limit on what one payee receives in a day. The same account works tomorrow.
+	CausePayeeLimit Cause = "payee_limit"
 	// The provider did not object in these two cases.
 	CauseUnconfirmed Cause = "unconfirmed" // the customer did not confirm in time
 	CauseStopped     Cause = "stopped"     // somebody stopped the transfer on purpose
@@ -26,7 +28,7 @@ const (
 // Valid reports whether the cause is one of the constants, or empty.
 func (c Cause) Valid() bool {
 	switch c {
-	case "", CausePayee, CauseAmount, CauseFunds, CauseSettings, CauseLimit, CauseUnconfirmed, CauseStopped:
+	case "", CausePayee, CausePayeeLimit, CauseAmount, CauseFunds, CauseSettings, CauseLimit, CauseUnconfirmed, CauseStopped:
 		return true
 	}
 	return false

@@ -86,7 +86,7 @@ type PayoutFailed struct {
 	Provider ProviderState `json:"provider,omitempty"`
 	// Reference is the reference of the transfer that failed, if the payout has several.
 	Reference string `json:"reference,omitempty"`
-	// Cause is payee, amount, funds, settings, limit, unconfirmed or stopped. It is absent if unknown.
+	// Cause is payee, payee_limit, amount, funds, settings, limit, unconfirmed or stopped. It is absent if unknown.
 	Cause Cause `json:"cause,omitempty"`
 }
 

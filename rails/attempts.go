@@ -25,6 +25,8 @@ type ticket struct {
 	at      eventstore.Position // of its TransferRetried; 0 for the first attempt
 	// report is a refusal that may or may not have been stored. Nothing is sent until that is settled.
 	report *domain.RecordRefused
+	// unproved is set until a query has found no transfer behind that refusal, which is not stored before.
+	unproved bool
 }
 
 // standing is what is known of a payout's attempts.
@@ -165,6 +167,8 @@ type refusalError struct {
 	Rejection
 	// found is the transfer that the provider has nevertheless; else no order has created one.
 	found *Result
+	// unproved is set if the query failed, so that there may be one.
+	unproved bool
 }
 
 func (e *refusalError) Error() string { return e.trouble().Error() }
@@ -198,16 +202,25 @@ func (j job) refused(ctx context.Context, rail Rail, e domain.PayoutSubmitted, r
 	result, err := j.query(ctx, rail, e)
 	switch {
 	case err == nil && result.State == Pending && !final:
-		return Result{}, &refusalError{*r, &result}
+		return Result{}, &refusalError{Rejection: *r, found: &result}
 	case err == nil && result.State != NotFound, !s.unsent():
 		return result, err
 	case err != nil && final && j.d.viewer == nil:
 		return Result{}, err
-	case err != nil || !final && !overdue:
+	case err != nil:
+		return Result{}, &refusalError{Rejection: *r, unproved: !refusesCaller(r.Code, err)}
+	case !final && !overdue:
 		return Result{}, &refusalError{Rejection: *r}
 	}
 	s.byRefusal = true
 	return Result{State: Failed, Code: r.Code, Why: r.Why, Look: r.Look, Cause: r.Cause}, nil
+}
+
+// refusesCaller reports whether a query was refused like its order, because of the key or the address.
+// The provider then reads no request, so the order has created no transfer.
+func refusesCaller(code string, queryErr error) bool {
+	t := TroubleOf(queryErr)
+	return t != nil && t.Cause == domain.CauseSettings && t.Code == code
 }
 
 // refusal is the outcome of an order that was refused and will be sent again.
@@ -219,6 +232,13 @@ func (j job) refusal(ctx context.Context, rail Rail, r *refusalError, w follow.W
 	report := domain.RecordRefused{Payout: j.payout, Transfer: j.transfer, Cause: known(r.Cause), Code: code, Why: why}
 	if r.found == nil {
 		report.Attempt = j.standing.Last
+	}
+	switch {
+	case r.unproved && j.d.viewer != nil:
+		j.standing.ticket.report, j.standing.ticket.unproved = &report, true
+		j.keepTicket(true)
+		return j.unknown(code+": "+why, w), nil
+	case r.found == nil:
 		return j.recordRefusal(ctx, rail, report, w)
 	}
 	out := j.pending(rail, *r.found, w)
@@ -226,6 +246,28 @@ func (j job) refusal(ctx context.Context, rail Rail, r *refusalError, w follow.W
 		out.name, out.command = keyOf("stalled", string(report.Cause)), report
 	}
 	return out, nil
+}
+
+// proveRefusal repeats the query that failed after a refusal. Until it gets an answer, the payout's
+// outcome is unknown.
+func (j job) proveRefusal(ctx context.Context, rail Rail, e domain.PayoutSubmitted, w follow.Work) (outcome, error) {
+	s := j.standing
+	report := *s.ticket.report
+	result, err := Result{}, CheckSource(rail, e.Source)
+	if err == nil {
+		result, err = j.query(ctx, rail, e)
+	}
+	if err == nil && result.State == NotFound {
+		err = j.checkAccount(ctx, rail, e)
+	}
+	switch {
+	case s.found: // the ticket is gone, and the next try takes the transfer for what it is
+		return outcome{then: j.askAgain(0)}, nil
+	case err != nil && !refusesCaller(report.Code, err):
+		return j.unknown(report.Code+": "+report.Why, w), nil
+	}
+	s.ticket.unproved = false
+	return j.recordRefusal(ctx, rail, report, w)
 }
 
 // recordRefusal stores the refusal of the ticket's attempt. Where that is not possible, the outcome

@@ -96,7 +96,6 @@ func TestRefusalsSurviveARestart(t *testing.T) {
 	l.restarted("query again", errDown)
 	l.is(domain.Submitted, true)
 	l.restarted(refusedAgain, isMissing, errFunds, isMissing)
-	l.restarted("query RetryTransfer pay query RecordRefused again", isMissing, errName, errDown)
 	l.restarted("query RetryTransfer pay query RecordFailed done", isMissing, errName, isMissing)
 	l.is(domain.Failed, false)
 	equal(t, "may still be paid", l.payout().MayStillBePaid(), false)
@@ -128,7 +127,8 @@ func TestRefusalFailsAfterTwoDays(t *testing.T) {
 	l.w.Clock.Advance(48*time.Hour - time.Second)
 	l.restarted(refusedAgain, isMissing, errFunds, isMissing)
 	l.w.Clock.Advance(time.Second)
-	l.restarted(refusedAgain, isMissing, errFunds, errDown)
+	l.restarted("query RetryTransfer pay query RecordUnknown !EMPTY again", isMissing, errFunds, errDown)
+	l.try(2, "query RecordRefused again", isMissing)
 	l.restarted("query RetryTransfer pay query RecordFailed !EMPTY done", isMissing, errFunds, isMissing)
 	equal(t, "unpaid", l.payout().IsUnpaid(l.Now()), true)
 }
@@ -300,8 +300,54 @@ func TestTransferInSpiteOfARefusal(t *testing.T) {
 	l.restarted("query pay RecordUnknown !BAD_NAME again", isMissing, errName)
 
 	l = newLogged(t)
-	l.try(0, refusedFirst, errFunds, errDown)
+	l.try(0, refusedFirst, errFunds, isMissing)
 	l.restarted("query pay RetryTransfer again", Result{State: Pending, Repeat: true}, isPending)
 	l.is(domain.Submitted, false)
 	l.try(2, "query again", isPending)
+}
+
+// The trace of a refusal whose query fails.
+const refusedUnproved = "pay query RecordUnknown !EMPTY again"
+
+func TestRefusalCountsOnceAQueryFindsNothing(t *testing.T) {
+	l := newLogged(t)
+	l.try(0, refusedUnproved, errFunds, errDown)
+	l.is(domain.Unknown, false)
+	l.try(1, "query RecordUnknown again", errDown)
+	l.is(domain.Unknown, false)
+	l.try(2, "query RecordRefused again", isMissing)
+	l.is(domain.Submitted, true)
+}
+
+func TestQueryFindsATransferBehindARefusal(t *testing.T) {
+	l := newLogged(t)
+	l.try(0, refusedUnproved, errFunds, errDown)
+	l.try(1, "query again", isPending)
+	l.is(domain.Unknown, false)
+	l.try(2, "query RecordPaid done", isPaid)
+}
+
+func TestUnprovedRefusalIsLostInARestart(t *testing.T) {
+	l := newLogged(t)
+	l.try(0, refusedUnproved, errFunds, errDown)
+	l.restarted("query pay RecordUnknown !EMPTY again", isMissing, errFunds)
+	l.is(domain.Unknown, false)
+}
+
+func TestPayoutFailedByHandAfterAnUnprovedRefusalIsInDoubt(t *testing.T) {
+	l := newLogged(t)
+	l.try(0, refusedUnproved, errFunds, errDown)
+	l.w.Give("m1", "by hand", ledgertest.Platform, time.Time{}, domain.RecordFailed{Payout: l.submitted.Payout, Code: "BY_HAND", Evidence: "a call"})
+	equal(t, "may still be paid", l.payout().MayStillBePaid(), true)
+}
+
+// A key that is refused for the query alone may have been revoked after the order was read.
+func TestOnlyTheSameRefusalOfTheCallerNeedsNoQuery(t *testing.T) {
+	l := newLogged(t)
+	l.try(0, "pay query RecordUnknown !EMPTY again", errFunds, errToken)
+	l.is(domain.Unknown, false)
+
+	l = newLogged(t)
+	l.try(0, "pay query RecordUnknown !EMPTY again", errFunds, errFunds)
+	l.is(domain.Unknown, false)
 }

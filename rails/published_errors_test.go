@@ -42,6 +42,7 @@ var publishedErrors = []struct {
 	{"Alipay", refusal{code: "PAYER_STATUS_ERROR"}, alipaySDK, domain.Submitted, domain.CauseSettings},
 	{"Alipay", refusal{code: "EXCEED_LIMIT_DM_AMOUNT"}, alipaySDK, domain.Submitted, domain.CauseLimit},
 	{"Alipay", refusal{code: "JUDICIAL_FREEZE"}, alipaySDK, domain.Submitted, ""},
+	{"Alipay", refusal{code: "CHECK_RECEIVER_CERT_NOT_ALLOW"}, alipaySDK, domain.Submitted, ""},
 	{"Alipay", refusal{code: "PAYMENT_INFO_INCONSISTENCY"}, alipaySDK, domain.Unknown, ""},
 	{"Alipay", refusal{code: "SYSTEM_ERROR"}, alipaySDK, domain.Unknown, ""},
 	{"WeChat", refusal{400, "INVALID_REQUEST", "用户姓名与收款微信实名不一致"}, forumName, domain.Failed, domain.CausePayee},
@@ -52,6 +53,7 @@ var publishedErrors = []struct {
 	{"WeChat", refusal{400, "INVALID_REQUEST", "暂不支持展示当前传入的用户收款感知"}, blog, domain.Failed, domain.CauseSettings},
 	{"WeChat", refusal{400, "INVALID_REQUEST", "此IP地址不允许调用接口，请按开发指引设置"}, blog, domain.Submitted, domain.CauseSettings},
 	{"WeChat", refusal{400, "INVALID_REQUEST", "超出商户单日转账额度，请核实产品设置是否准确"}, forumFunds, domain.Submitted, domain.CauseLimit},
+	{"WeChat", refusal{429, "QUOTA_EXCEED", ""}, "reported for batches", domain.Submitted, domain.CauseLimit},
 	{"WeChat", refusal{403, "NOT_ENOUGH", "资金不足"}, forumFunds, domain.Submitted, domain.CauseFunds},
 }
 
@@ -82,8 +84,11 @@ func TestPublishedErrors(t *testing.T) {
 				t.Errorf("the payout is %s with the cause %q, want %s and %q", state, cause, c.state, c.cause)
 			}
 			health := "no"
-			if d.Trouble(o.Rail.Name()) != nil {
-				health = "yes"
+			for _, obstacle := range d.Obstacles() {
+				health = "the payout"
+				if obstacle.Payout == "" {
+					health = "the rail"
+				}
 			}
 			table += fmt.Sprintf("| %s | %s | %s | %s | %s | %s | %s |\n",
 				strings.TrimSpace(c.provider+" `"+c.code+"` "+c.message), c.source, c.state, cause, agent, strings.ReplaceAll(why, " "+no, ""), health)

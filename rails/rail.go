@@ -120,7 +120,7 @@ func (r Result) Correctable() bool {
 	if r.Cause == "" { // what rails were promised before they could state a cause
 		return r.Code != codeForgotten && r.Code != CodeSandboxClosed && !strings.Contains(r.Code, "CANCEL")
 	}
-	return r.Cause == domain.CausePayee || r.Cause == domain.CauseUnconfirmed
+	return r.Cause == domain.CausePayee || r.Cause == domain.CausePayeeLimit || r.Cause == domain.CauseUnconfirmed
 }
 
 func (r Result) confirming() bool { return r.Confirming || r.Waits != "" }

@@ -27,10 +27,14 @@ const (
 	accepted     fate = iota
 	lacksFunds        // refused, and may be sent again
 	wrongScene        // refused for good
+	keptUnfunded      // refused like lacksFunds, but the provider keeps the transfer and pays it later
 	requestLost       // it never arrives
 	responseLost      // it is accepted
 	arrivesLate       // it is accepted at the next restart, long after its sender gave up
 )
+
+// faults are drawn with equal chance.
+var faults = []fate{lacksFunds, lacksFunds, lacksFunds, lacksFunds, keptUnfunded, keptUnfunded, wrongScene, requestLost, responseLost, arrivesLate}
 
 var seededRefusals = map[string]map[fate]refusal{
 	"Alipay": {lacksFunds: {code: "PAYER_BALANCE_NOT_ENOUGH"}, wrongScene: {code: "TRANSFER_SCENE_NAME_BLANK"}},
@@ -43,13 +47,14 @@ type weather struct {
 	mu      sync.Mutex
 	fates   map[string][]fate // by payout; orders after these are accepted
 	current map[string]fate   // of the order that is on its way
-	lost    map[string]bool   // the payout had an order whose answer did not reach the log
+	lost    map[string]bool   // the payout had a request whose answer did not reach the log
+	blind   map[string]int    // how many of the payout's next queries fail
 	late    []*http.Request
 }
 
 var (
 	errLost     = errors.New("lost")
-	orderNumber = regexp.MustCompile(`out_bi(?:z|ll)_no(?:":"|%22%3A%22)(\w+)`)
+	orderNumber = regexp.MustCompile(`out[_-]bi(?:z|ll)[_-]no(?:":"|%22%3A%22|/)(\w+)`)
 )
 
 // RoundTrip implements http.RoundTripper.
@@ -58,16 +63,35 @@ func (s *weather) RoundTrip(r *http.Request) (*http.Response, error) {
 	if r.Body != nil {
 		body, _ = io.ReadAll(r.Body) // it is in memory
 	}
-	r = r.Clone(context.WithoutCancel(r.Context()))
-	r.Body = io.NopCloser(bytes.NewReader(body))
-	next := accepted
-	if order := orderNumber.FindSubmatch(body); order != nil && !bytes.Contains(body, []byte("common.query")) {
-		next = s.draw(string(order[1]), r)
+	again := func() *http.Request {
+		clone := r.Clone(context.WithoutCancel(r.Context()))
+		clone.Body = io.NopCloser(bytes.NewReader(body))
+		return clone
+	}
+	number := orderNumber.FindStringSubmatch(r.URL.Path + string(body))
+	if number == nil {
+		return s.network.RoundTrip(again())
+	}
+	no := number[1]
+	if r.Method == http.MethodGet || bytes.Contains(body, []byte("common.query")) {
+		if s.failsQuery(no) {
+			return nil, errLost
+		}
+		return s.network.RoundTrip(again())
+	}
+	next := s.draw(no, again())
+	if next == keptUnfunded { // the fake accepts the order, and its sender sees the refusal of a copy
+		response, err := s.network.RoundTrip(again())
+		if err != nil {
+			return nil, err
+		}
+		response.Body.Close()
+		s.refuse(no, lacksFunds)
 	}
 	if next == requestLost || next == arrivesLate {
 		return nil, errLost
 	}
-	response, err := s.network.RoundTrip(r)
+	response, err := s.network.RoundTrip(again())
 	if err == nil && next == responseLost {
 		return nil, errors.Join(errLost, response.Body.Close())
 	}
@@ -85,6 +109,23 @@ func (s *weather) draw(no string, r *http.Request) (next fate) {
 		s.late = append(s.late, r)
 	}
 	return next
+}
+
+func (s *weather) refuse(no string, as fate) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.current[no] = as
+}
+
+func (s *weather) failsQuery(no string) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.blind[no] == 0 {
+		return false
+	}
+	s.blind[no]--
+	s.lost[no] = true
+	return true
 }
 
 // deliverLate lets the late orders arrive, while no dispatcher runs.
@@ -130,6 +171,7 @@ type seeded struct {
 	provider fakeProvider
 	client   *http.Client
 	payouts  []string
+	byHand   int // commands so far
 }
 
 func TestSeededRefusalsLossesAndRestarts(t *testing.T) {
@@ -141,7 +183,7 @@ func TestSeededRefusalsLossesAndRestarts(t *testing.T) {
 		for seed := range seeds {
 			t.Run(fmt.Sprint(name, "/", seed), func(t *testing.T) {
 				s := &seeded{world: newWorld(t), t: t, r: rand.New(rand.NewPCG(seed, 0))}
-				s.weather = &weather{fates: map[string][]fate{}, current: map[string]fate{}, lost: map[string]bool{}}
+				s.weather = &weather{fates: map[string][]fate{}, current: map[string]fate{}, lost: map[string]bool{}, blind: map[string]int{}}
 				s.provider = start(t, func(no string) refusal {
 					s.mu.Lock()
 					defer s.mu.Unlock()
@@ -164,8 +206,9 @@ func (s *seeded) live(rightKey, crashes bool) {
 		no := s.requestNow(fmt.Sprint(len(s.payouts)))
 		s.payouts = append(s.payouts, no)
 		for range s.r.IntN(5) {
-			s.fates[no] = append(s.fates[no], []fate{lacksFunds, lacksFunds, lacksFunds, lacksFunds, wrongScene, requestLost, responseLost, arrivesLate}[s.r.IntN(8)])
+			s.fates[no] = append(s.fates[no], faults[s.r.IntN(len(faults))])
 		}
+		s.blind[no] = []int{0, 0, 1, 100}[s.r.IntN(4)]
 	}
 	p := &process{Ledger: s.Ledger, storesLast: s.r.IntN(2) == 0}
 	if p.left.Store(1 << 40); crashes {
@@ -181,20 +224,32 @@ func (s *seeded) live(rightKey, crashes bool) {
 	})
 	s.failByHand(s.payouts[s.r.IntN(len(s.payouts))])
 	stop()
+	s.failByHand(s.payouts[len(s.payouts)-1-s.r.IntN(3)])
 	for no, payout := range s.State("m1").Payouts {
 		s.lost[no] = s.lost[no] || p.left.Load() <= 0 && payout.MayStillBePaid() && !payout.AllRefused()
 	}
+	clear(s.blind)
 	s.deliverLate(s.t)
 	s.check()
 }
 
-// failByHand races with the next retry of a refused payout, so the ledger may refuse it.
+// failByHand fails a payout without an answer from its provider, and requests it again. It may race with
+// the dispatcher, so the ledger may refuse either. Nobody approves the replacement.
 func (s *seeded) failByHand(no string) {
-	if !s.State("m1").Payouts[no].AllRefused() {
+	p := s.State("m1").Payouts[no]
+	if p.State != domain.Submitted && p.State != domain.Unknown {
 		return
 	}
-	failed := domain.RecordFailed{Payout: no, Code: "BY_HAND", Evidence: "the customer gave up"}
-	if _, err := s.Ledger.Do(s.t.Context(), ledger.Request{Merchant: "m1", Key: fmt.Sprint("by hand ", len(s.payouts)), Actor: ledgertest.Platform, Command: failed}); err != nil {
+	s.try(ledgertest.Platform, domain.RecordFailed{Payout: no, Code: "BY_HAND", Evidence: "the customer gave up"})
+	s.try(ledgertest.Owner, domain.RequestPayout{PayoutTerms: domain.PayoutTerms{
+		Money: p.Money, Reason: p.Reason, Entry: "cli", OrderNo: p.Order, Customer: &p.Customer, Replaces: no,
+	}})
+}
+
+func (s *seeded) try(actor domain.Actor, c domain.Command) {
+	s.byHand++
+	_, err := s.Ledger.Do(s.t.Context(), ledger.Request{Merchant: "m1", Key: fmt.Sprint("by hand ", s.byHand), Actor: actor, Command: c})
+	if err != nil {
 		s.t.Fatal(err)
 	}
 }
@@ -202,7 +257,9 @@ func (s *seeded) failByHand(no string) {
 // finish lets every payout end: the key is right, and each has a limited number of faults.
 func (s *seeded) finish() {
 	_, stop := s.dispatch(s.optionsFor(s.provider, s.client, true))
-	poll.Until(s.t, "the end of every payout", func() bool { return s.all(func(p *domain.Payout) bool { return !p.IsOpen() }) })
+	poll.Until(s.t, "the end of every payout", func() bool {
+		return s.all(func(p *domain.Payout) bool { return !p.IsOpen() || p.State == domain.AwaitingApproval })
+	})
 	stop()
 	s.deliverLate(s.t)
 	s.check()
@@ -223,11 +280,15 @@ func (s *seeded) booked(no string) bool {
 }
 
 func (s *seeded) check() {
-	ours := 0
+	ours, transferOf := 0, map[string]string{}
 	for no, p := range s.State("m1").Payouts {
 		theirs, _ := s.provider.book(no)
 		if theirs != "" {
 			ours++
+			if other := transferOf[p.Order]; other != "" {
+				s.t.Errorf("order %s is paid by both %s and %s, and nobody approved that", p.Order, other, no)
+			}
+			transferOf[p.Order] = no
 		}
 		switch {
 		case p.State == domain.Paid && theirs != "SUCCESS", p.State == domain.Failed && !p.InDoubt && theirs != "", p.AllRefused() && theirs != "":

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"hash/crc32"
+	"strconv"
 	"strings"
 	"time"
 	"unicode"
@@ -75,6 +76,9 @@ func (j job) ask(ctx context.Context, e domain.PayoutSubmitted, w follow.Work) (
 		return outcome{}, err
 	}
 	j.standing, e.Settings = s, cmp.Or(s.Settings, e.Settings)
+	if s.ticket.unproved {
+		return j.proveRefusal(ctx, rail, e, w)
+	}
 	if s.ticket.report != nil {
 		return j.recordRefusal(ctx, rail, *s.ticket.report, w)
 	}
@@ -111,7 +115,7 @@ func (j job) ask(ctx context.Context, e domain.PayoutSubmitted, w follow.Work) (
 			Payout: j.payout, Transfer: j.transfer, RailID: clean(result.RailID, maxRailIDBytes), Cause: known(result.Cause),
 		}}, nil
 	case result.State == Paid:
-		j.d.troubles.over(rail.Name())
+		j.d.troubles.accepted(rail.Name(), j.payout, true)
 		j.d.payments[rail.Name()].Add(1)
 		return outcome{name: "paid", command: domain.RecordPaid{
 			Payout: j.payout, Transfer: j.transfer, RailID: clean(result.RailID, maxRailIDBytes), FundID: clean(result.FundID, maxRailIDBytes),
@@ -119,11 +123,18 @@ func (j job) ask(ctx context.Context, e domain.PayoutSubmitted, w follow.Work) (
 	case result.State == Failed:
 		return outcome{name: "failed", command: j.failed(ctx, rail, result)}, nil
 	}
+	if !s.found { // not for a transfer that a query keeps finding
+		j.d.troubles.accepted(rail.Name(), j.payout, false)
+	}
 	return j.pending(rail, result, w), nil
 }
 
 func (j job) unknown(why string, w follow.Work) outcome {
-	return outcome{j.daily("unknown", w), domain.RecordUnknown{Payout: j.payout, Transfer: j.transfer, Why: clean(why, maxWhyBytes)}, j.askAgain(w.Attempt)}
+	name := "unknown"
+	if last := j.standing.Last; last > 1 { // a proved refusal may have ended an earlier doubt today
+		name += "-" + strconv.Itoa(last)
+	}
+	return outcome{j.daily(name, w), domain.RecordUnknown{Payout: j.payout, Transfer: j.transfer, Why: clean(why, maxWhyBytes)}, j.askAgain(w.Attempt)}
 }
 
 // failed is the command that records a failure.
@@ -131,7 +142,11 @@ func (j job) failed(ctx context.Context, rail Rail, result Result) domain.Record
 	code, why := j.words(ctx, result.Code, result.Why)
 	result.Cause = known(result.Cause)
 	if result.Look || result.Cause.OfPayer() {
-		j.tell(rail, Trouble{Code: code, Do: clean(why+": other payouts will fail as well", maxWhyBytes), Cause: result.Cause}, true)
+		trouble := Trouble{Code: code, Do: why, Cause: result.Cause}
+		if trouble.concernsAll() {
+			trouble.Do = clean(why+": other payouts will fail as well", maxWhyBytes)
+		}
+		j.tell(rail, trouble, true)
 	}
 	failed := domain.RecordFailed{Payout: j.payout, Transfer: j.transfer, Code: code, Why: why, Cause: result.Cause, Correctable: result.Correctable()}
 	if j.standing.byRefusal && j.d.viewer != nil {
@@ -159,7 +174,7 @@ func (j job) pending(rail Rail, result Result, w follow.Work) outcome {
 	}
 	j.d.confirming.set(j.payout, confirming && j.d.follower.Has(j.payout)) // after a restart, the event is not read again
 	if utf8.RuneCountInString(link) > domain.MaxConfirmLinkChars {         // a link that was cut would not work
-		j.tell(rail, Trouble{Code: codeLongLink, Do: "the customer's confirmation link is too long to store: shorten the address in the rail's settings"}, false)
+		j.tell(rail, Trouble{Code: codeLongLink, Do: "the customer's confirmation link is too long to store: shorten the address in the rail's settings", Cause: domain.CauseSettings}, false)
 		link = ""
 	}
 	if confirming {
@@ -220,7 +235,12 @@ func (e *keptError) Unwrap() []error { return e.causes }
 
 // tell has somebody look at a rail. ends tells whether the payout ends by it.
 func (j job) tell(rail Rail, is Trouble, ends bool) {
-	j.d.troubles.put(j.d.o.Log, rail.Name(), is, j.payout, j.merchant, ends)
+	seen := sighting{Trouble: is, payout: j.payout, ended: ends}
+	if j.standing != nil && j.standing.first {
+		seen.payee = cmp.Or(j.payee, j.payout)
+	}
+	j.d.troubles.note(rail.Name(), seen)
+	j.d.o.Log.Error("rail: operator action required", "rail", rail.Name(), "code", is.Code, "do", is.Do, "payout", j.payout, "merchant", j.merchant)
 }
 
 func (j job) askAgain(attempt int) follow.Answer {

@@ -16,8 +16,9 @@ type Trouble struct {
 	Do   string // what to do about it, for people
 	// Cause is as in Result.
 	Cause domain.Cause `json:",omitempty"`
-	// Refused, in an error of Pay, says that the provider itself refused this order, which created no
-	// transfer. While that is true of every order, the payout stays SUBMITTED; after two days it fails.
+	// Refused, in an error of Pay, says that the provider itself refused this order. That counts once a
+	// query finds no transfer, or is refused with the same Code and CauseSettings, as for a wrong key.
+	// While every order is refused so, the payout stays SUBMITTED; after two days it fails.
 	Refused bool `json:",omitempty"`
 }
 

@@ -1,52 +1,158 @@
 package rails
 
 import (
-	"log/slog"
+	"cmp"
+	"maps"
 	"slices"
 	"sync"
 )
 
-// troubles are the latest of each rail, until it has paid somebody again, or the payout that
-// brought the trouble to light has ended: what still waits will bring it again.
-type troubles struct{ of sync.Map } // by the rail's name, a *troubled
+// Obstacle is a Trouble with what it holds up.
+type Obstacle struct {
+	Trouble
+	Rail string
+	// Payout is "" if the rail has stopped for all payouts.
+	Payout string
+}
 
+// troubles is what this process has seen go wrong on each rail.
+type troubles struct {
+	mu     sync.Mutex
+	byRail map[string]*railTroubles
+}
+
+type railTroubles struct {
+	latest *troubled // of any kind, until the next payment
+	stop   *troubled // concerns every payout, until the next payment
+	// stuck are the open payouts that have a trouble of their own.
+	stuck map[string]Trouble
+	// metBy has, for each code of unknown cause, the first payee who met it since the rail last accepted an order.
+	metBy map[string]string
+}
+
+// troubled is a Trouble that is over when its payout has ended: what still waits will bring it again.
 type troubled struct {
 	Trouble
-	payout string // "" where its end says nothing: it failed for the rail's cause
+	payout string // "" if the payout failed for it, so that its end says nothing
 }
 
-func (t *troubles) put(log *slog.Logger, rail string, is Trouble, payout, merchant string, ends bool) {
-	now := &troubled{is, payout}
-	if ends {
-		now.payout = ""
+// sighting is a Trouble that a payout has met.
+type sighting struct {
+	Trouble
+	payout string
+	payee  string // of a first order; "" for a retry, which is no new evidence
+	ended  bool   // the payout failed for it
+}
+
+// concernsAll reports whether a trouble says by itself that no payout will get through.
+func (t *Trouble) concernsAll() bool { return t.Cause.OfPayer() || t.Code == codeClosed }
+
+func (t *troubles) note(rail string, s sighting) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.byRail == nil {
+		t.byRail = map[string]*railTroubles{}
 	}
-	t.of.Store(rail, now)
-	log.Error("rail: operator action required", "rail", rail, "code", is.Code, "do", is.Do, "payout", payout, "merchant", merchant)
+	r := t.byRail[rail]
+	if r == nil {
+		r = &railTroubles{stuck: map[string]Trouble{}, metBy: map[string]string{}}
+		t.byRail[rail] = r
+	}
+	r.latest = &troubled{s.Trouble, s.payout}
+	if s.ended {
+		r.latest.payout = ""
+	}
+	if s.concernsAll() || r.metBySeveral(s) {
+		r.stop = r.latest
+	}
+	if s.concernsAll() || s.ended {
+		delete(r.stuck, s.payout)
+	} else {
+		r.stuck[s.payout] = s.Trouble
+	}
 }
 
-func (t *troubles) over(rail string) { t.of.Delete(rail) }
+// metBySeveral counts a sighting, and reports whether another payee has met its code too.
+func (r *railTroubles) metBySeveral(s sighting) bool {
+	if s.Cause != "" || s.payee == "" {
+		return false
+	}
+	r.metBy[s.Code] = cmp.Or(r.metBy[s.Code], s.payee)
+	return r.metBy[s.Code] != s.payee
+}
+
+// accepted notes that the rail has taken a payout's order, and whether it has paid it.
+func (t *troubles) accepted(rail, payout string, paid bool) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	r := t.byRail[rail]
+	if r == nil {
+		return
+	}
+	delete(r.stuck, payout)
+	clear(r.metBy)
+	if paid {
+		r.latest, r.stop = nil, nil
+	}
+}
+
+// currentTroubles returns the troubles, without those of payouts that have ended. It needs the lock.
+func (d *Dispatcher) currentTroubles() map[string]*railTroubles {
+	isOver := func(t *troubled) bool { return t != nil && t.payout != "" && !d.follower.Has(t.payout) }
+	for _, r := range d.troubles.byRail {
+		if isOver(r.latest) {
+			r.latest = nil
+		}
+		if isOver(r.stop) {
+			r.stop = nil
+		}
+		maps.DeleteFunc(r.stuck, func(payout string, _ Trouble) bool { return !d.follower.Has(payout) })
+	}
+	return d.troubles.byRail
+}
 
 // Troubled are the names of rails that may have a Trouble, also of those that are no longer
 // connected.
 func (d *Dispatcher) Troubled() (names []string) {
-	d.troubles.of.Range(func(name, _ any) bool {
-		names = append(names, name.(string))
-		return true
-	})
+	d.troubles.mu.Lock()
+	defer d.troubles.mu.Unlock()
+	for name, r := range d.troubles.byRail {
+		if r.latest != nil || r.stop != nil {
+			names = append(names, name)
+		}
+	}
 	slices.Sort(names)
 	return names
 }
 
-// Trouble is what a person has to do about a rail, nil if it pays.
+// Trouble is what a person has to do about a rail, nil if it pays. It may concern a single payout:
+// see Obstacles.
 func (d *Dispatcher) Trouble(rail string) *Trouble {
-	is, ok := d.troubles.of.Load(rail)
-	if !ok {
+	d.troubles.mu.Lock()
+	defer d.troubles.mu.Unlock()
+	r := d.currentTroubles()[rail]
+	if r == nil || cmp.Or(r.stop, r.latest) == nil {
 		return nil
 	}
-	t := is.(*troubled)
-	if t.payout != "" && !d.follower.Has(t.payout) {
-		d.troubles.of.CompareAndDelete(rail, is)
-		return nil
+	return new(cmp.Or(r.stop, r.latest).Trouble)
+}
+
+// Obstacles lists the rails that have stopped, and the payouts that are stuck on the others. A rail
+// has stopped if a trouble's cause is the payer's, or if several payees have met the same unknown code
+// with no order accepted in between.
+func (d *Dispatcher) Obstacles() (all []Obstacle) {
+	d.troubles.mu.Lock()
+	defer d.troubles.mu.Unlock()
+	byRail := d.currentTroubles()
+	for _, rail := range slices.Sorted(maps.Keys(byRail)) {
+		r := byRail[rail]
+		if r.stop != nil {
+			all = append(all, Obstacle{Trouble: r.stop.Trouble, Rail: rail})
+			continue
+		}
+		for _, payout := range slices.Sorted(maps.Keys(r.stuck)) {
+			all = append(all, Obstacle{r.stuck[payout], rail, payout})
+		}
 	}
-	return &t.Trouble
+	return all
 }

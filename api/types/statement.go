@@ -115,5 +115,5 @@ type RailCallback struct {
 	Payee     string `json:"payee,omitempty" doc:"Account that was paid. If given, it must match the payout's payee" maxLength:"256"`
 	RailID    string `json:"rail_id,omitempty" doc:"The rail's transaction ID" maxLength:"128"`
 	Code      string `json:"code,omitempty" doc:"The rail's code for a failure or return" maxLength:"128"`
-	Cause     string `json:"cause,omitempty" enum:"payee,amount,funds,settings,limit,unconfirmed,stopped" doc:"Cause of a failure or return, as in a payout's provider_error. After payee, unconfirmed or none, a customer who claimed the payout may try another account"`
+	Cause     string `json:"cause,omitempty" enum:"payee,payee_limit,amount,funds,settings,limit,unconfirmed,stopped" doc:"Cause of a failure or return, as in a payout's provider_error. After payee, unconfirmed or none, a customer who claimed the payout may try another account"`
 }

@@ -3361,7 +3361,7 @@ components:
             $ref: schemas/events/TopUpReversed.v1.json
     io.amends.TransferRefused.v1:
       name: TransferRefused
-      summary: TransferRefused records that the provider refused an order. The payout stays SUBMITTED, and the order is sent again.
+      summary: TransferRefused records that the provider refused an order, which is sent again. The payout is SUBMITTED, also if it was UNKNOWN while the query after the refusal failed.
       payload:
         type: object
         required:

@@ -9198,9 +9198,10 @@ components:
       additionalProperties: false
       properties:
         cause:
-          description: "payee: the customer's account or name. amount: outside the range for one transfer. funds, settings, limit: the paying account's balance, contract or settings, or daily or monthly limit. unconfirmed: the customer did not confirm in time. stopped: it was cancelled on purpose. Omitted if unknown"
+          description: "payee: the customer's account or name. payee_limit: the customer's daily limit; the account works again tomorrow. amount: outside the range for one transfer. funds, settings, limit: the paying account's balance, contract or settings, or daily or monthly limit. unconfirmed: the customer did not confirm in time. stopped: it was cancelled on purpose. Omitted if unknown"
           enum:
             - payee
+            - payee_limit
             - amount
             - funds
             - settings
@@ -9761,6 +9762,7 @@ components:
           description: Cause of a failure or return, as in a payout's provider_error. After payee, unconfirmed or none, a customer who claimed the payout may try another account
           enum:
             - payee
+            - payee_limit
             - amount
             - funds
             - settings

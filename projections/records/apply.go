@@ -297,6 +297,8 @@ func (r *Record) change(e *projections.Event) error {
 		r.Rail, r.RailRef = b.Rail, b.Reference
 	case domain.PayoutOutcomeUnknown:
 		r.Status = string(domain.Unknown)
+	case domain.TransferRefused:
+		r.Status = string(domain.Submitted)
 	case domain.PayeeAsked:
 		if b.After != "" {
 			r.Status = string(domain.Submitted)

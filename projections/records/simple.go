@@ -237,7 +237,9 @@ func effect(e projections.Event) projections.Row {
 			return projections.Row{"status": "SUBMITTED"}
 		}
 		return projections.Row{}
-	case domain.ReturnAwaited, domain.ReturnNoted, domain.TransferRefused, domain.TransferRetried: // shown in the history
+	case domain.TransferRefused:
+		return projections.Row{"status": "SUBMITTED"}
+	case domain.ReturnAwaited, domain.ReturnNoted, domain.TransferRetried: // shown in the history
 		return projections.Row{}
 	case domain.PayoutPaid:
 		row := projections.Row{"status": "PAID", "paid_at": at, "rail_id": b.RailID}

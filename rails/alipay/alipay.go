@@ -19,7 +19,6 @@ import (
 
 	"github.com/smartwalle/alipay/v3"
 
-	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/callout"
 	"github.com/amends-ledger/amends/internal/format/pasted"
 	"github.com/amends-ledger/amends/rails"
@@ -278,11 +277,11 @@ func (r *Rail) Pay(ctx context.Context, p rails.Payment) (rails.Result, error) {
 	why := provider.Explain(reasons[a.SubCode], a.Message, p.Account)
 	switch earlier, err := r.Query(ctx, p.Reference); {
 	case err != nil:
-		return rails.Result{}, fmt.Errorf("pay: %w", &rails.Rejection{Code: a.SubCode, Why: why, Cause: domain.CausePayee})
+		return rails.Result{}, fmt.Errorf("pay: %w", &rails.Rejection{Code: a.SubCode, Why: why, Cause: causeOf(a.SubCode)})
 	case earlier.State != rails.NotFound:
 		return earlier, nil
 	}
-	return rails.Result{State: rails.Failed, Code: a.SubCode, Why: why, Cause: domain.CausePayee}, nil
+	return rails.Result{State: rails.Failed, Code: a.SubCode, Why: why, Cause: causeOf(a.SubCode)}, nil
 }
 
 // Query implements rails.Rail.

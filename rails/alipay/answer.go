@@ -88,7 +88,7 @@ func (r *Rail) ask(ctx context.Context, what alipay.Param, payee rails.Account) 
 		return nil, (&answer{Code: unsigned.Code, SubCode: unsigned.SubCode, Message: unsigned.SubMsg}).refused(payee)
 	}
 	if errors.Is(err, alipay.ErrAliPublicKeyNotFound) {
-		return nil, &rails.Trouble{Code: "ALIPAY_CERT_UNKNOWN", Do: "Alipay signs with a new certificate that could not be downloaded and verified: download alipayCertPublicKey_RSA2.crt from its console, set it as alipay_cert and restart"}
+		return nil, &rails.Trouble{Code: "ALIPAY_CERT_UNKNOWN", Do: "Alipay signs with a new certificate that could not be downloaded and verified: download alipayCertPublicKey_RSA2.crt from its console, set it as alipay_cert and restart", Cause: domain.CauseSettings}
 	}
 	if _, ok := errors.AsType[*url.Error](err); ok || errors.Is(err, callout.ErrTooLong) || ctx.Err() != nil {
 		return nil, fmt.Errorf("no response: %w", callout.Cause(err))

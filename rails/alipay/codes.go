@@ -10,7 +10,7 @@ const (
 	wrongName    = "the name or identity details are not the account holder's: correct them and request the payout again"
 	cannotTake   = "the payee's account cannot receive money"
 	unverified   = "the payee has not completed identity verification at Alipay"
-	payeeAtLimit = "the payee has reached a limit on transfers received"
+	payeeAtLimit = "the payee has reached the daily limit on transfers received: pay again tomorrow"
 )
 
 // reasons are the final refusals whose cause is the payee. They fail the payout
@@ -138,6 +138,9 @@ var transient = map[string]bool{
 
 // causeOf is the cause of an error code, or "" if it is unknown.
 func causeOf(code string) domain.Cause {
+	if reasons[code] == payeeAtLimit {
+		return domain.CausePayeeLimit
+	}
 	if reasons[code] != "" {
 		return domain.CausePayee
 	}

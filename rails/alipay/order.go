@@ -85,7 +85,7 @@ func (r *Rail) SettingsWarnings() (all []string) {
 		all = append(all, "public_key: transfers are likely to be refused. "+needsCerts)
 	}
 	if r.o.Scene == "" {
-		all = append(all, "scene is not set, and Alipay refuses some accounts without one: declare 企业退款 in its console and set scene=企业退款")
+		all = append(all, "scene is not set, and Alipay requires one of merchants who joined in 2026 or later: declare 企业退款 in its console and set scene=企业退款")
 	}
 	return all
 }

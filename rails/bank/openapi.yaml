@@ -161,7 +161,7 @@ components:
         reason: {type: string, description: The same for people.}
         cause:
           type: string
-          enum: [payee, amount, funds, settings, limit, unconfirmed, stopped]
+          enum: [payee, payee_limit, amount, funds, settings, limit, unconfirmed, stopped]
           description: Why it failed or came back, which tells staff who can fix it. Without it, only usual codes such as `account_closed` have a cause.
         confirm_url: {type: string, description: "With `pending`: where the payee has to confirm, if they have to."}
         payee:

@@ -88,8 +88,8 @@ var reasons = map[string]struct {
 	"REAL_NAME_CHECK_FAIL":                   {domain.CausePayee, "the payee has not completed real-name verification in WeChat"},
 	"PAYEE_ACCOUNT_ABNORMAL":                 {domain.CausePayee, "the payee must complete their identity details in WeChat Pay to receive money"},
 	"REALNAME_ACCOUNT_RECEIVED_QUOTA_EXCEED": {domain.CausePayee, "the payee's account is restricted from receiving money: they can see why in WeChat Pay"},
-	"DAY_RECEIVED_QUOTA_EXCEED":              {domain.CausePayee, "the payee has reached the daily limit on the amount received"},
-	"DAY_RECEIVED_COUNT_EXCEED":              {domain.CausePayee, "the payee has reached the daily limit on the number of transfers"},
+	"DAY_RECEIVED_QUOTA_EXCEED":              {domain.CausePayeeLimit, "the payee has reached the daily amount that WeChat Pay allows the merchant: pay again tomorrow"},
+	"DAY_RECEIVED_COUNT_EXCEED":              {domain.CausePayeeLimit, "the payee has reached the daily limit on the number of transfers: pay again tomorrow"},
 	"BLOCK_B2C_USERLIMITAMOUNT_BSRULE_MONTH": {domain.CausePayee, "the payee has reached the monthly limit on the amount received"},
 	"BLOCK_B2C_USERLIMITAMOUNT_MONTH":        {domain.CausePayee, "WeChat Pay's risk control has blocked transfers to the payee for the rest of the month"},
 	"OVERDUE_CLOSE":                          {domain.CauseUnconfirmed, "the transfer expired: the payee did not confirm within 24 hours, or the paying account lacked funds"},
@@ -168,7 +168,7 @@ func unanswered(method string, err error) error {
 			return errNotFound
 		case refused.StatusCode == http.StatusUnauthorized:
 			return &refusal{code: "SIGN_ERROR", unauthenticated: code == "SIGN_ERROR"} // its message repeats the signed request
-		case provider.Refused(refused.StatusCode) && code != "STATEMENT_CREATING":
+		case provider.Refused(refused.StatusCode) && code != "STATEMENT_CREATING", code == dailyQuota:
 			return &refusal{code: cmp.Or(code, fmt.Sprintf("HTTP_%d", refused.StatusCode)), message: refused.Message}
 		}
 		return fmt.Errorf("WeChat returned %d %s", refused.StatusCode, code)
@@ -182,7 +182,7 @@ func unanswered(method string, err error) error {
 var errUnsigned = errors.New("the response is not signed with a known WeChat key, or its timestamp has expired")
 
 // errOtherKey: no answer can be believed before somebody has set the key that WeChat uses.
-var errOtherKey = &rails.Trouble{Code: "WECHAT_KEY_UNKNOWN", Do: "WeChat signs with a public key that is not set here: take public_key_id and public_key from its console"}
+var errOtherKey = &rails.Trouble{Code: "WECHAT_KEY_UNKNOWN", Do: "WeChat signs with a public key that is not set here: take public_key_id and public_key from its console", Cause: domain.CauseSettings}
 
 // otherKey tells whether an answer names a public key of WeChat's that is not the one of the
 // settings. New merchants have no platform certificates, whatever is left out here.

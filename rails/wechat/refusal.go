@@ -18,9 +18,13 @@ type refusal struct {
 	unauthenticated bool // it is a 401 with WeChat's own code
 }
 
+// dailyQuota comes with the status 429, although no pause of seconds clears it.
+const dailyQuota = "QUOTA_EXCEED"
+
 // fixes say what the operator does about an error code.
 var fixes = map[string]string{
 	"NOT_ENOUGH":      "top up the 运营账户 within 24 hours; waiting payouts then resume",
+	dailyQuota:        "the daily transfer limit is used up: raise it in WeChat Pay's console, or payouts resume tomorrow",
 	"PARAM_ERROR":     "WeChat Pay rejected a field: compare appid, scene, report and public key with its console",
 	"INVALID_REQUEST": "WeChat Pay rejected the request",
 	"SIGN_ERROR":      "the private key does not match mchid and the certificate's serial number, or this machine's clock is wrong: run amends rails test",
@@ -55,6 +59,8 @@ func (r *refusal) cause(payee rails.Account) domain.Cause {
 	switch r.code {
 	case "NOT_ENOUGH":
 		return domain.CauseFunds
+	case dailyQuota:
+		return domain.CauseLimit
 	case "SIGN_ERROR", "NO_AUTH", "PARAM_ERROR":
 		return domain.CauseSettings
 	case "USER_ERROR":

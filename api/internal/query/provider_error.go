@@ -11,7 +11,7 @@ import (
 
 // fixers are who can remove each cause. An unknown one takes a question to the provider.
 var fixers = map[domain.Cause]string{
-	domain.CausePayee: "customer", domain.CauseUnconfirmed: "customer", domain.CauseAmount: "requester",
+	domain.CausePayee: "customer", domain.CauseUnconfirmed: "customer", domain.CauseAmount: "requester", domain.CausePayeeLimit: "requester",
 	domain.CauseFunds: "operator", domain.CauseSettings: "operator", domain.CauseLimit: "operator", "": "operator",
 }
 

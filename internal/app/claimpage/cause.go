@@ -9,7 +9,7 @@ import (
 // what is wrong with the shop's account.
 func (p *page) CauseMessage() string {
 	switch {
-	case p.Cause == domain.CausePayee, p.Cause == domain.CauseUnconfirmed:
+	case p.Cause == domain.CausePayee, p.Cause == domain.CausePayeeLimit, p.Cause == domain.CauseUnconfirmed:
 		return "claimpage.cause." + string(p.Cause)
 	case p.Cause == domain.CauseAmount, p.Cause.OfPayer():
 		return "claimpage.cause.shop"

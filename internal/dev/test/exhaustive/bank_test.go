@@ -8,7 +8,7 @@ var surprises = []action{
 		return !w.atProvider(i) && w.bankMoves(i, failed, paid) && w.tell(processor, w.recordPaid(i))
 	}),
 	each("refused", rare, func(w *world, i int) bool {
-		firstAttempt := w.status(i) == domain.Submitted && w.record(i).Attempts == nil
+		firstAttempt := w.atProvider(i) && w.record(i).Attempts == nil
 		c := domain.RecordRefused{Payout: numbers[i], Transfer: w.payouts[i].transfers, Attempt: 1, Cause: domain.CauseFunds, Code: "X"}
 		return firstAttempt && w.bankMoves(i, pending, refused) && w.tell(processor, c)
 	}),

@@ -26,7 +26,7 @@ var before = map[string][]domain.PayoutState{
 	domain.TypeName(domain.PayoutHeldBack{}):       {domain.Authorized},
 	domain.TypeName(domain.PayoutSubmitted{}):      {domain.Authorized},
 	domain.TypeName(domain.PayoutOutcomeUnknown{}): {domain.Submitted},
-	domain.TypeName(domain.TransferRefused{}):      {domain.Submitted},
+	domain.TypeName(domain.TransferRefused{}):      {domain.Submitted, domain.Unknown},
 	domain.TypeName(domain.TransferRetried{}):      {domain.Submitted, domain.Unknown},
 	domain.TypeName(domain.PayeeAsked{}):           {domain.Submitted, domain.Unknown},
 	domain.TypeName(domain.PayoutPaid{}):           {domain.Submitted, domain.Unknown},
@@ -280,7 +280,7 @@ func (b *books) applyPayout(e domain.Event, meta domain.Meta) {
 	case domain.PayoutSubmitted:
 		to(e.Payout, domain.Submitted)
 	case domain.TransferRefused:
-		b.payout(e.Payout, e)
+		to(e.Payout, domain.Submitted)
 	case domain.TransferRetried:
 		b.payout(e.Payout, e)
 	case domain.PayoutOutcomeUnknown:
