@@ -132,6 +132,17 @@ func TestReceipt(t *testing.T) {
 	}
 }
 
+func TestWeChatCustomerIsToldToComeBack(t *testing.T) {
+	for kind, want := range map[string]bool{"wechat": true, "wechat-auth": false, "bank": false} {
+		s := newSite(t)
+		s.view.Status, s.view.AccountKind = claims.Processing, kind
+		page := s.browser("").get(link).body
+		if got := strings.Contains(page, "status confirm_later"); got != want {
+			t.Errorf("%s:\n%s", kind, page)
+		}
+	}
+}
+
 func TestLinkAtTheEndOfASentence(t *testing.T) {
 	b := newSite(t).browser("")
 	for _, address := range []string{link + ".", link + ")", link + "。", link + "，请在12/31前领取", link + "%20", root + "%20" + token} {

@@ -122,6 +122,10 @@ func (v *visit) showView(status int, view claims.View, submitted form) (err erro
 			p.Sandbox = p.Sandbox || m.Kind == sandbox.Name || m.Rail == sandbox.Name
 			scan = scan || m.Kind == rails.KindWechat && m.Authorize == "" && !m.Identified
 		}
+	case claims.Processing:
+		if view.AccountKind == rails.KindWechat && !p.Sandbox { // WeChat does not tell the customer when it is time
+			p.State = "confirm_later"
+		}
 	case claims.Confirm:
 		switch {
 		case isLink(view.Confirmation):
