@@ -146,6 +146,8 @@ func (v *visit) connectForm() (*connectView, error) {
 			f.Help, f.Required = v.say("connect.again"), true
 		case f.Stored:
 			f.Help, f.Required = v.say("connect.stored"), false
+		case view.Saved.Kind == "" && view.Kind == "alipay" && s.Name == "scene": // only merchants from before 2026 do without
+			f.Value, f.Required, f.Optional = cmp.Or(f.Value, usualAlipayScene), true, false
 		}
 		if f.Required || s.Required || s.Usual {
 			view.Usual = append(view.Usual, f)
@@ -155,6 +157,8 @@ func (v *visit) connectForm() (*connectView, error) {
 	}
 	return view, nil
 }
+
+const usualAlipayScene = "企业退款"
 
 // settingLabel names the message of a setting: the kind's own, or one that kinds share.
 func settingLabel(kind, setting string) string {

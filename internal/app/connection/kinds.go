@@ -2,6 +2,7 @@ package connection
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"net/http"
 	"slices"
@@ -35,6 +36,15 @@ type Kind struct {
 // Program is the kind of a rail that an embedding program supplies. It has no file and no settings.
 const Program = "program"
 
+// The setting of a WeChat Pay rail that decides its default limits, and its values.
+const merchantType, company, soleTrader = "merchant_type", "company", "sole_trader"
+
+// IsSoleTrader reports whether a WeChat Pay rail belongs to a sole trader (个体户).
+func (c *Connection) IsSoleTrader() bool {
+	kind, _ := c.read(Setting{Name: merchantType}) // Open reports it
+	return kind == soleTrader
+}
+
 // Kinds are all of them. A setting's name never changes.
 var Kinds = []Kind{
 	{
@@ -67,6 +77,7 @@ var Kinds = []Kind{
 			{Name: "api_key", Meaning: "the APIv3 key", Required: true, Secret: true},
 			{Name: "public_key_id", Meaning: "PUB_KEY_ID_…; omit if WeChat still signs with platform certificates", Usual: true},
 			{Name: "public_key", Meaning: "WeChat's public key, as file:pub_key.pem", Document: true, Usual: true},
+			{Name: merchantType, Meaning: "company (default) or sole_trader, 个体户, whose limits are lower", Usual: true},
 			{Name: "notify", Meaning: "https callback URL for outcomes: …/v1/rails/NAME/callbacks of this ledger"},
 			{Name: "confirm", Meaning: "URL of your page on which customers confirm, with {package}, {payout}, {mchid} and {appid}"},
 			{Name: "scene", Meaning: "ID of the transfer scene that WeChat Pay has granted; default 1011 (企业赔付)", Usual: true},
@@ -85,6 +96,9 @@ var Kinds = []Kind{
 				Scene: v["scene"], Perception: v["perception"], Remark: v["remark"], Client: client,
 			}
 			err := reports(v["report"], func(what, content string) { o.Report = append(o.Report, wechat.Report{Type: what, Content: content}) })
+			if !slices.Contains([]string{"", company, soleTrader}, v[merchantType]) {
+				err = errors.New(merchantType + ": must be " + company + " or " + soleTrader)
+			}
 			if err != nil {
 				return nil, fmt.Errorf("connect rail %s: %w", name, err)
 			}
@@ -100,7 +114,7 @@ var Kinds = []Kind{
 			{Name: "alipay_cert", Meaning: "Alipay's certificate, as file:alipayCertPublicKey_RSA2.crt", Document: true, Usual: true},
 			{Name: "root_cert", Meaning: "Alipay's root certificate, as file:alipayRootCert.crt", Document: true, Usual: true},
 			{Name: "public_key", Meaning: "Alipay's public key instead of the three certificates; Alipay usually refuses transfers in this mode", Document: true},
-			{Name: "scene", Meaning: "transfer scene as declared in Alipay's console, usually 企业退款; some accounts are refused without one", Usual: true},
+			{Name: "scene", Meaning: "transfer scene as declared in Alipay's console, usually 企业退款; required of merchants who joined in 2026 or later", Usual: true},
 			{Name: "report", Meaning: "scene report, as 退款原因=商品破损, fields separated by ;. Default: the payout's reason"},
 			{Name: "title", Meaning: "text that customers see if a payout has no note"},
 			{Name: "oauth", Meaning: "on: the claim page identifies customers inside Alipay (auth_base); by default they enter login and name"},

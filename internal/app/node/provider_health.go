@@ -34,7 +34,7 @@ func (c *connected) Certificates(now time.Time) (all []types.Certificate) {
 	return all
 }
 
-// ExcessLimits lists the policies' limits that are above WeChat Pay's defaults for a company, also
+// ExcessLimits lists the policies' limits that are above WeChat Pay's defaults for the merchant's type, also
 // for a rail that is staged. Other providers' limits are set by contract.
 // Source: https://pay.weixin.qq.com/doc/v3/merchant/4013747667
 func (m *Node) ExcessLimits(ctx context.Context, h datadir.Home) (all []types.ExcessLimit, err error) {
@@ -50,6 +50,10 @@ func (m *Node) ExcessLimits(ctx context.Context, h datadir.Home) (all []types.Ex
 		if err != nil {
 			return nil, err
 		}
+		perPayee, perDay := int64(2_000), int64(50_000)
+		if c.IsSoleTrader() {
+			perPayee, perDay = 200, 5_000
+		}
 		for _, name := range slices.Sorted(maps.Keys(policies)) {
 			p := policies[name]
 			for _, l := range []struct {
@@ -58,8 +62,8 @@ func (m *Node) ExcessLimits(ctx context.Context, h datadir.Home) (all []types.Ex
 				yuan int64
 			}{
 				{"amount_max", p.AmountMax, 200},
-				{"customer_daily_amount", p.CustomerDailyAmount, 2_000},
-				{"merchant_daily_amount", p.MerchantDailyAmount, 50_000},
+				{"customer_daily_amount", p.CustomerDailyAmount, perPayee},
+				{"merchant_daily_amount", p.MerchantDailyAmount, perDay},
 			} {
 				theirs := domain.Money{Minor: l.yuan * 100, Currency: "CNY"}
 				unlimited := l.ours == nil && l.key == "amount_max"
