@@ -18,6 +18,10 @@ import (
 // uploadWait is how long a payment waits for its upload: enough for a few retries.
 const uploadWait = 10 * time.Second
 
+// lateFor is how long uploads fail or lag before that is reported, unless a payment has met it. It counts
+// from when it was first seen, so a machine that was paused gets the time to upload.
+const lateFor = time.Minute
+
 var errNoUploads = errors.New("the ledger has a continuous backup, so only its service sends payments: run amends serve")
 
 // Gate holds each payment until the continuous backup has the events that authorize it.
@@ -30,6 +34,7 @@ type Gate struct {
 	state           State
 	uploaded        eventstore.Position // as this process has seen it
 	current         time.Time           // when it last heard of a complete upload; zero while none is expected
+	lateSince       time.Time           // zero while uploads are on time
 	changed         chan struct{}       // closed and replaced with every change
 	wait            time.Duration
 	interval        time.Duration
@@ -179,7 +184,7 @@ func (g *Gate) awaitUpload(ctx context.Context, at eventstore.Position) error {
 
 // progress records a complete upload. It needs g.mu.
 func (g *Gate) progress(to eventstore.Position) {
-	g.uploaded, g.current = to, time.Now()
+	g.uploaded, g.current, g.lateSince = to, time.Now(), time.Time{}
 	// Under load, payments keep passing during an upload; they must wait again once the bucket is back.
 	g.state.Unprotected, g.state.Overdue = 0, to < g.lastUnprotected
 }
@@ -189,6 +194,15 @@ func (g *Gate) State() State {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	s := g.state
-	s.Overdue = s.Overdue || !g.current.IsZero() && time.Since(g.current) > g.interval+g.wait
+	lags := !g.current.IsZero() && time.Since(g.current) > g.interval+g.wait
+	fails := s.Error != "" && !s.Unconfirmed && !g.ungated
+	switch {
+	case !lags && !fails:
+		g.lateSince = time.Time{}
+	case g.lateSince.IsZero():
+		g.lateSince = time.Now()
+	case time.Since(g.lateSince) >= lateFor:
+		s.Overdue = true
+	}
 	return s
 }

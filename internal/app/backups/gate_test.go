@@ -57,6 +57,25 @@ func TestGateDuringAnOutage(t *testing.T) {
 	})
 }
 
+func TestOnlyALongPauseIsReported(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g := testGate(false)
+		for range 2 {
+			g.update(func() { g.progress(1) })
+			time.Sleep(time.Hour) // the machine is paused
+			seen := g.State()
+			time.Sleep(lateFor - time.Second)
+			if seen.Overdue || g.State().Overdue {
+				t.Errorf("after a pause: %+v", g.State())
+			}
+		}
+		time.Sleep(time.Second)
+		if g.State().Alert() != "overdue" {
+			t.Errorf("after a minute without an upload: %+v", g.State())
+		}
+	})
+}
+
 func TestGateOfAReplacedServer(t *testing.T) {
 	g := testGate(false)
 	g.update(func() { g.progress(9); g.state.ReplacedBy = "other" })

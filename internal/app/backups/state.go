@@ -39,7 +39,7 @@ type State struct {
 	// Only an open node knows these.
 	Waiting     int  `json:"-"` // payments that wait for an upload now
 	Unprotected int  `json:"-"` // payments sent without an upload since the last one
-	Overdue     bool `json:"-"` // uploads have failed or lagged for longer than a payment waits
+	Overdue     bool `json:"-"` // a payment has waited in vain, or uploads have failed or lagged for lateFor
 
 	UnprotectedAt time.Time `json:"-"` // of the first payment without an upload in the latest outage
 }
@@ -81,6 +81,9 @@ func (s State) Problem() string {
 	case "waiting":
 		return "payouts wait for the continuous backup: " + why
 	case "overdue":
+		if s.Unprotected == 0 {
+			return "the continuous backup is failing: " + why
+		}
 		return fmt.Sprintf("the continuous backup is failing, and lacks %s: %s", problem.Counted(int64(s.Unprotected), "sent payment"), why)
 	}
 	if s.Error != "" {
