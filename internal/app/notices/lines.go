@@ -60,6 +60,16 @@ func (t *Teller) read(ctx context.Context, merchant string, e *eventstore.Record
 		}
 		line = lineOf(event.Payout, event.Money.String(), railtext.Name(string(t.o.Language), event.Rail))
 		return Retrying, about{Merchant: merchant, Payout: event.Payout}, line + " · " + railtext.Failure(string(t.o.Language), event.Cause, event.Code, event.Why), nil
+	case domain.PayeeAsked: // the provider tells the customer nothing, who has long left the page
+		err := t.o.View(ctx, merchant, []string{event.Payout}, func(m *domain.Merchant) {
+			if p := m.Payouts[event.Payout]; p != nil && p.Confirming && p.Attempts != nil {
+				line = lineOf(event.Payout, p.Money.String())
+			}
+		})
+		if err != nil || line == "" {
+			return "", about{}, "", err
+		}
+		return resumed, about{Merchant: merchant, Payout: event.Payout}, line, nil
 	case domain.BreakOpened:
 		differ := ""
 		if event.Ours != event.Theirs && event.Ours.Currency != "" && event.Theirs.Currency != "" {
@@ -79,6 +89,16 @@ func (t *Teller) read(ctx context.Context, merchant string, e *eventstore.Record
 		}
 	}
 	return Balance, about{}, "", nil
+}
+
+// balance returns the line about what a merchant has available now, and whether that is low.
+func (t *Teller) balance(ctx context.Context, merchant string) (line string, low bool, err error) {
+	err = t.o.View(ctx, merchant, nil, func(m *domain.Merchant) {
+		left := domain.Money{Minor: m.Wallet.Available, Currency: m.Profile.Currency}
+		least, watched := t.o.Low[left.Currency]
+		line, low = lineOf(cmp.Or(m.Profile.Name, merchant), t.say("notice.left", "money", left)), watched && left.Minor < least
+	})
+	return line, low, err
 }
 
 // withShopAndOrder begins a line with the name of its merchant and the order of its payout, if it has them.
@@ -138,7 +158,7 @@ func (t *Teller) message(kind string, g *group) Message {
 	}
 	page := map[string]string{
 		Approval: "/todo", Failed: "/todo", Expiring: "/todo", Declined: "/todo", Balance: "/wallet", Break: "/todo", Unknown: "/todo", Retrying: "/todo",
-		Dispute: "/todo", DisputeDue: "/todo",
+		Dispute: "/todo", DisputeDue: "/todo", resumed: "/todo",
 	}[kind]
 	if t.o.Console == "" || page == "" {
 		return m

@@ -63,6 +63,7 @@ const (
 	Break    = "break"    // the rail's books and ours differ
 
 	Retrying = "refused" // a provider refuses a payout, which will be retried
+	resumed  = "resumed" // it has accepted the retry, which the customer must confirm; part of the topic Retrying
 	Unknown  = "unknown" // a payout's outcome stays unknown
 
 	Dispute    = "dispute"     // a dispute was opened, or has a further complaint
@@ -84,12 +85,22 @@ const (
 	Token       = "token"
 )
 
-// eventKinds are those that a Teller finds in the log.
-var eventKinds = []string{Approval, Failed, Expiring, Declined, Balance, Break, Retrying, Unknown, Dispute, DisputeDue}
+// eventTopics are those that a Teller finds in the log.
+var eventTopics = []string{Approval, Failed, Expiring, Declined, Balance, Break, Retrying, Unknown, Dispute, DisputeDue}
+
+// eventKinds are the kinds of message about them.
+var eventKinds = append(slices.Clip(eventTopics), resumed)
+
+func topicOf(kind string) string {
+	if kind == resumed {
+		return Retrying
+	}
+	return kind
+}
 
 // Kinds are all that a channel can choose from.
 func Kinds() []string {
-	return slices.Concat(eventKinds, []string{Rail, SMS, Statement, Funds, Backup, Recovery, Store, Server, Webhook, Certificate, Token})
+	return slices.Concat(eventTopics, []string{Rail, SMS, Statement, Funds, Backup, Recovery, Store, Server, Webhook, Certificate, Token})
 }
 
 // Test is what amends notices test sends.

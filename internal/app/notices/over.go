@@ -2,6 +2,7 @@ package notices
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
@@ -35,9 +36,11 @@ func (t *Teller) still(ctx context.Context, kind string, g *group) {
 		switch {
 		case one.Merchant == "":
 		case kind == Balance:
-			t.mu.Lock()
-			over = !t.state.Low[one.Merchant]
-			t.mu.Unlock()
+			line, low, err := t.balance(ctx, one.Merchant)
+			if err == nil {
+				g.Lines[i], over = line, !low
+			}
+			over = over || slices.Contains(of, one) // a message that failed has been joined with a later one
 		default:
 			var payouts []string
 			if one.Payout != "" {
@@ -69,6 +72,8 @@ func (a about) over(kind string, m *domain.Merchant, now time.Time) bool {
 		return p != nil && !stillWaits(p, a.Wait)
 	case Retrying:
 		return p == nil || !p.WaitsAfterRefusal()
+	case resumed:
+		return p == nil || !p.Confirming
 	case Unknown:
 		return p == nil || p.State != domain.Unknown
 	case Dispute, DisputeDue:

@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/app/notices"
+	"github.com/amends-ledger/amends/internal/format/texts"
 )
 
 func TestRefusalIsToldOnce(t *testing.T) {
@@ -23,6 +25,24 @@ func TestRefusalIsToldOnce(t *testing.T) {
 		want := "m1 · P1 · CNY 12.30 · bank · The paying account lacks funds. The administrator tops it up at the provider. Details: top up (余额不足) · EMPTY"
 		if told := s.take(time.Hour); len(told) != 1 || !slices.Equal(told[0].Lines, []string{want}) {
 			t.Errorf("%+v", told)
+		}
+	})
+}
+
+func TestAcceptedRetryIsToldIfTheCustomerMustConfirm(t *testing.T) {
+	inShop(t, func(s *shop) {
+		defer s.run()()
+		asked := func(no string, attempts *domain.Attempts) []notices.Message {
+			s.set(func() { s.states[no], s.attempts, s.confirming = domain.Submitted, attempts, true })
+			s.happens("m1", "PayeeAsked", fmt.Sprintf(`{"payout_no":%q,"rail":"wechat"}`, no))
+			return s.take(time.Hour)
+		}
+		if told := asked("P1", nil); len(told) != 0 {
+			t.Errorf("a first order: %+v", told)
+		}
+		told := asked("P2", &domain.Attempts{Last: 2, Code: "NOT_ENOUGH"})
+		if len(told) != 1 || told[0].Title != texts.In("en").Say("notice.resumed.one") || !slices.Equal(told[0].Lines, []string{"m1 · P2 · CNY 12.30"}) {
+			t.Errorf("a retry: %+v", told)
 		}
 	})
 }

@@ -157,7 +157,7 @@ func (t *Teller) run(ctx context.Context) error {
 		types = append(types, domain.TypeName(domain.PayoutOutcomeUnknown{}))
 	}
 	if slices.Contains(t.o.About, Retrying) {
-		types = append(types, domain.TypeName(domain.TransferRefused{}))
+		types = append(types, eventtypes.Of(domain.TransferRefused{}, domain.PayeeAsked{})...)
 	}
 	if t.watchesLow() {
 		types = append(types, eventtypes.Of(
@@ -219,7 +219,7 @@ func (t *Teller) notice(ctx context.Context, n eventstore.Notice) error {
 	}
 	if kind == Unknown {
 		t.watch(of, line)
-	} else if kind != Balance && slices.Contains(t.o.About, kind) {
+	} else if kind != Balance && slices.Contains(t.o.About, topicOf(kind)) {
 		t.add(kind, of, line)
 	}
 	t.dirty = t.dirty || kind != ""
@@ -233,8 +233,8 @@ func (t *Teller) notice(ctx context.Context, n eventstore.Notice) error {
 // add makes a notice part of the next message of its kind. It needs the lock.
 func (t *Teller) add(kind string, of about, line string) {
 	g := t.state.Groups[kind]
-	if g != nil && (kind == Failed || kind == Approval) {
-		if i := slices.Index(g.Of, of); i >= 0 { // the payout is listed once, with its latest news
+	if g != nil && slices.Contains([]string{Failed, Approval, Balance, resumed}, kind) {
+		if i := slices.Index(g.Of, of); i >= 0 { // a payout or a shop is listed once, with its latest news
 			g.Lines[i] = line
 			return
 		}
@@ -277,12 +277,8 @@ func (t *Teller) askBalances(ctx context.Context) error {
 	t.room.Broadcast()
 	t.mu.Unlock()
 	for i, merchant := range asked {
-		var left domain.Money
-		var name string
-		if err := t.o.View(ctx, merchant, nil, func(m *domain.Merchant) {
-			left = domain.Money{Minor: m.Wallet.Available, Currency: m.Profile.Currency}
-			name = cmp.Or(m.Profile.Name, merchant)
-		}); err != nil {
+		line, low, err := t.balance(ctx, merchant)
+		if err != nil {
 			t.mu.Lock()
 			for _, m := range asked[i:] {
 				t.state.Ask[m] = true
@@ -290,11 +286,9 @@ func (t *Teller) askBalances(ctx context.Context) error {
 			t.mu.Unlock()
 			return err
 		}
-		least, watched := t.o.Low[left.Currency]
-		low := watched && left.Minor < least
 		t.mu.Lock()
 		if low && !t.state.Low[merchant] {
-			t.add(Balance, about{Merchant: merchant}, lineOf(name, t.say("notice.left", "money", left)))
+			t.add(Balance, about{Merchant: merchant}, line)
 		}
 		if low != t.state.Low[merchant] {
 			t.dirty = true

@@ -32,17 +32,18 @@ type shop struct {
 	store eventstore.Store
 	o     notices.Options
 
-	mu       sync.Mutex
-	left     int64 // in the wallet
-	states   map[string]domain.PayoutState
-	unpaid   map[string]bool
-	order    *domain.Order           // of every payout
-	attempts *domain.Attempts        // of every payout
-	breaks   map[string]domain.Break // open ones
-	away     bool
-	refuse   *notices.Refused
-	slow     time.Duration
-	told     []notices.Message
+	mu         sync.Mutex
+	left       int64 // in the wallet
+	states     map[string]domain.PayoutState
+	unpaid     map[string]bool
+	order      *domain.Order           // of every payout
+	attempts   *domain.Attempts        // of every payout
+	breaks     map[string]domain.Break // open ones
+	confirming bool                    // of every payout
+	away       bool
+	refuse     *notices.Refused
+	slow       time.Duration
+	told       []notices.Message
 }
 
 type channel struct{ *shop }
@@ -86,7 +87,7 @@ func inShop(t *testing.T, fn func(s *shop)) {
 				m.Profile.Name, m.Adopted.Policy.ReasonLabels = s.name, map[string]string{"gift": "赠品"}
 				for no, state := range s.states {
 					m.Payouts[no] = &domain.Payout{No: no, State: state, By: domain.Actor{Role: domain.RoleAgent, ID: "amy"}, Reason: "gift", Money: domain.Money{Minor: 12_30, Currency: "CNY"}}
-					m.Payouts[no].Attempts = s.attempts
+					m.Payouts[no].Attempts, m.Payouts[no].Confirming = s.attempts, s.confirming
 					if s.order != nil {
 						m.Payouts[no].Order = "o1"
 					}
@@ -245,6 +246,22 @@ func TestBalance(t *testing.T) {
 			if got != step.want {
 				t.Errorf("with %d left it tells %q, want %q", step.left, got, step.want)
 			}
+		}
+	})
+}
+
+func TestShopIsListedOnceWithItsCurrentBalance(t *testing.T) {
+	inShop(t, func(s *shop) {
+		s.away = true
+		defer s.run()()
+		for _, left := range []int64{400_00, 600_00, 300_00, 600_00, 200_00, 100_00} {
+			s.set(func() { s.left = left })
+			s.happens("m1", "WalletDebited", `{"money":{"amount":"1.00","currency":"CNY"},"reference":"r"}`)
+			time.Sleep(2 * time.Minute)
+		}
+		s.set(func() { s.away = false })
+		if told := s.take(time.Hour); len(told) != 1 || !slices.Equal(told[0].Lines, []string{"m1 · CNY 100.00 left"}) {
+			t.Errorf("%+v", told)
 		}
 	})
 }
