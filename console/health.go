@@ -14,7 +14,7 @@ import (
 var healthPage = page{
 	name: "health", path: "/platform/health", settings: true, needs: []string{"list-rails", "get-funds", "list-projections", "get-sms-provider", "get-health"},
 	does:    map[string]string{"rails ls": "/platform/health", "funds show": "/platform/health", "projections ls": "/platform/health"},
-	actions: []string{"test_rails", "test_sms"},
+	actions: []string{"test_rails", "test_sms", "check_funds"},
 	get:     func(v *visit) (any, error) { return showHealth(v, &healthView{}) },
 	post: func(v *visit) (any, error) {
 		results := &healthView{}
@@ -26,6 +26,10 @@ var healthPage = page{
 
 // testProvider runs the test of the pressed button, and puts its result into the view.
 func (v *visit) testProvider(view *healthView) error {
+	if v.action() == "check_funds" { // the page shows the stored result
+		_, err := v.api.CheckFunds(v.Context(), types.FundsCheck{})
+		return err
+	}
 	if v.action() == "test_rails" {
 		tested, err := v.api.TestRails(v.Context(), "")
 		view.RailTests = tested.Trials
@@ -41,6 +45,7 @@ func (v *visit) testProvider(view *healthView) error {
 func showHealth(v *visit, view *healthView) (any, error) {
 	ctx := v.Context()
 	view.Form, view.Book = v.newForm(), v.URL.Query().Get("book") != ""
+	view.ChecksFunds = v.can("check-funds")
 	var err error
 	if view.Health, err = v.api.Health(ctx); err != nil {
 		return nil, err
@@ -98,6 +103,7 @@ type healthView struct {
 	SMS                  types.SMSProvider
 	TestsRails, TestsSMS bool // there is a real provider, and the person may test it
 	Connects             bool // the person may connect providers
+	ChecksFunds          bool
 	RailTests            []types.RailTrial
 	SMSTest              *types.TestResult
 }

@@ -41,3 +41,20 @@ func Pause(ctx context.Context, c Clock, began time.Time, d time.Duration) error
 	}
 	return ctx.Err()
 }
+
+// PauseOrWake is Pause that also ends at a signal, and reports whether it did. wake may be nil.
+func PauseOrWake(ctx context.Context, c Clock, began time.Time, d time.Duration, wake <-chan struct{}) (woken bool, _ error) {
+	pausing, stop := context.WithCancel(ctx)
+	defer stop()
+	over := make(chan struct{})
+	go func() {
+		defer close(over)
+		_ = Pause(pausing, c, began, d) // ctx has the error
+	}()
+	select {
+	case <-wake:
+		woken = true
+	case <-over:
+	}
+	return woken, ctx.Err()
+}

@@ -34,6 +34,7 @@ type Source struct {
 	Orders       *orders.File
 	Calls        *telemetry.Outages
 	Tokens       *Tokens
+	Channels     *Channels
 	Webhooks     func() (*webhooks.Sender, bool) // whether this node delivers them; nil if they are disabled
 	Certificates func(time.Time) []types.Certificate
 	Damaged      func() map[string]time.Time // streams of the event store

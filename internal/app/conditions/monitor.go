@@ -9,6 +9,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/clock"
 )
 
@@ -21,7 +22,10 @@ type Monitor struct {
 	journal *Journal
 	clock   clock.Clock
 
-	round sync.Mutex // so that an older round never overwrites a newer one
+	round   sync.Mutex          // so that an older round never overwrites a newer one
+	seen    eventstore.Position // the log's end at the last round
+	recheck map[string]chan struct{}
+
 	mu    sync.Mutex
 	found [][]Finding // of the last round, in the order of Table
 }
@@ -36,7 +40,7 @@ func NewMonitor(source *Source) *Monitor {
 		}
 		journal.Rank = m.Rank
 	}
-	return &Monitor{source: source, journal: journal, clock: m.Time, found: make([][]Finding, len(Table))}
+	return &Monitor{source: source, journal: journal, clock: m.Time, found: make([][]Finding, len(Table)), recheck: newRechecks()}
 }
 
 // Journal has what the monitor has found, for the notifications.
@@ -70,6 +74,7 @@ func (m *Monitor) Round(ctx context.Context) {
 	all := slices.Concat(m.found...)
 	m.mu.Unlock()
 	m.journal.Observe(ctx, all)
+	m.signalRechecks(ctx, all)
 }
 
 // Check runs all checks now, and adds what only other nodes know.
@@ -121,12 +126,12 @@ func (m *Monitor) ForStaff(ctx context.Context, merchant string) (all []types.Co
 
 func (m *Monitor) affects(f *Finding, merchant string) bool {
 	switch {
-	case f.Rail == "" || merchant == "":
+	case merchant == "":
 		return true
 	case len(f.Merchants) > 0:
 		return slices.Contains(f.Merchants, merchant)
 	}
-	return m.source.Node.MayUse(merchant, f.Rail)
+	return f.Rail == "" || m.source.Node.MayUse(merchant, f.Rail)
 }
 
 var metric = prometheus.NewDesc("amends_condition",

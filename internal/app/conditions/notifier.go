@@ -174,6 +174,9 @@ func (n *Notifier) due(r record) []entry {
 // wants lets a merchant's channel hear only of the merchant's own rails: the rest is the operator's to fix.
 func (n *Notifier) wants(row *Row, e *entry) bool {
 	o := &n.Options
+	if row.Name == noticesFailing && e.Subject == o.Name {
+		return false
+	}
 	if len(o.About) > 0 && !slices.Contains(o.About, row.Topic) {
 		return false
 	}

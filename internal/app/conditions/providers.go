@@ -5,14 +5,15 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/funds"
 	"github.com/amends-ledger/amends/internal/app/live"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/rails"
 )
 
 // missing lists the providers that a live ledger cannot use here.
@@ -57,46 +58,49 @@ func (s *Source) smsMissing(ctx context.Context) (all []Finding, _ error) {
 	return all, nil
 }
 
-// ofOnePayout are the codes of a rails.Trouble that keeps no other payout from being paid.
-var ofOnePayout = []string{
-	"OTHER_AMOUNT", "OTHER_RECORD", "OTHER_ACCOUNT", "OTHER_CREDENTIALS", "OTHER_CONTENT", "UNKNOWN_STATE",
-	"TOO_OLD", "PAYEE_FORGOTTEN", "CANT_BE_PAID", "NOT_CONNECTED",
+// maxStuck limits the findings about single payouts. To do has all of them.
+const maxStuck = 20
+
+// obstacles leaves out the rails that railMissing reports.
+func (s *Source) obstacles() []rails.Obstacle {
+	if s.Node.Payer == nil {
+		return nil
+	}
+	return slices.DeleteFunc(s.Node.Payer.Obstacles(), func(o rails.Obstacle) bool { return s.railIsMissing(o.Rail) })
+}
+
+func (s *Source) ofRail(rail, code string, cause domain.Cause, why string) Finding {
+	return Finding{Rail: rail, Merchants: s.Node.MerchantsOf(rail), Value: code, Cause: cause, Detail: fmt.Sprintf("rail %s: %s: %s", rail, code, why)}
 }
 
 // railBlocked adds what the dispatcher does not know: a probe's refusal, and one from before a restart.
-func (s *Source) railBlocked(context.Context) ([]Finding, error) {
-	all, refusals := s.troubles(false), s.Calls.Refusals()
+func (s *Source) railBlocked(context.Context) (all []Finding, _ error) {
+	for _, o := range s.obstacles() {
+		if o.Payout == "" {
+			all = append(all, s.ofRail(o.Rail, o.Code, o.Cause, o.Do))
+		}
+	}
+	refusals := s.Calls.Refusals()
 	for _, rail := range slices.Sorted(maps.Keys(refusals)) {
-		r := refusals[rail]
 		known := slices.ContainsFunc(all, func(f Finding) bool { return f.Rail == rail })
-		if known || slices.Contains(ofOnePayout, strings.ToUpper(r.Code)) || s.railIsMissing(rail) || s.Node.Connected.IsClosed(rail) {
+		if known || s.railIsMissing(rail) || s.Node.Connected.IsClosed(rail) {
 			continue
 		}
-		all = append(all, Finding{
-			Rail: rail, Merchants: s.Node.MerchantsOf(rail), Value: r.Code, Cause: r.Cause,
-			Detail: fmt.Sprintf("rail %s: %s: %s", rail, r.Code, r.Why),
-		})
+		r := refusals[rail]
+		all = append(all, s.ofRail(rail, r.Code, r.Cause, r.Why))
 	}
 	return all, nil
 }
 
-func (s *Source) payoutStuck(context.Context) ([]Finding, error) { return s.troubles(true), nil }
-
-func (s *Source) troubles(onePayout bool) (all []Finding) {
-	if s.Node.Payer == nil {
-		return nil
-	}
-	for _, rail := range s.Node.Payer.Troubled() {
-		t := s.Node.Payer.Trouble(rail)
-		if t == nil || slices.Contains(ofOnePayout, strings.ToUpper(t.Code)) != onePayout || s.railIsMissing(rail) {
-			continue
+func (s *Source) payoutStuck(context.Context) (all []Finding, _ error) {
+	for _, o := range s.obstacles() {
+		if o.Payout != "" && len(all) < maxStuck {
+			f := s.ofRail(o.Rail, o.Code, o.Cause, o.Do)
+			f.Subject, f.Detail = o.Payout, "payout "+o.Payout+" on "+f.Detail
+			all = append(all, f)
 		}
-		all = append(all, Finding{
-			Rail: rail, Merchants: s.Node.MerchantsOf(rail), Value: t.Code, Cause: t.Cause,
-			Detail: fmt.Sprintf("rail %s: %s: %s", rail, t.Code, t.Do),
-		})
 	}
-	return all
+	return all, nil
 }
 
 func (s *Source) railIsMissing(rail string) bool {
@@ -186,10 +190,10 @@ func (s *Source) statementMissing(context.Context) (all []Finding, _ error) {
 		f := Finding{
 			Rail: b.Rail, Subject: b.Date(),
 			Detail: fmt.Sprintf("the statement of %s for %s is missing: %s", b.Rail, b.Date(), b.Reason),
-			Try:    fmt.Sprintf("amends statement fetch --rail %s --day %s, or download it and run amends statement import; the next retry then clears this", b.Rail, b.Date()),
+			Try:    fmt.Sprintf("amends statement fetch --rail %s --day %s, or download it and run amends statement import", b.Rail, b.Date()),
 		}
 		if b.Rail == program.Rail {
-			f.Try = fmt.Sprintf("download it and run amends statement import --rail %s; the program's next retry then clears this", b.Rail)
+			f.Try = fmt.Sprintf("download it and run amends statement import --rail %s", b.Rail)
 		}
 		if s.Node != nil {
 			f.Merchants = s.Node.MerchantsOf(b.Rail)

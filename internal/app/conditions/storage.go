@@ -22,8 +22,6 @@ import (
 const (
 	// leastFree is how much room the next segments of the log, the views and a day's growth need.
 	leastFree = 1 << 30
-	// noneFree is too little for the next writes.
-	noneFree = 8 << 20
 	// backupOldAfter allows for a nightly backup that runs late.
 	backupOldAfter = 26 * time.Hour
 	// noticeable is how long something momentary stays a finding, so that a round sees it.
@@ -72,7 +70,8 @@ func (s *Source) diskLow(context.Context) ([]Finding, error) {
 	return []Finding{{Value: fmt.Sprintf("%d MB", free>>20), Detail: fmt.Sprintf("only %d MB are free", free>>20)}}, nil
 }
 
-// diskFull believes a refused write until the next one succeeds, or until there is plenty of space.
+// diskFull believes a refused write until the next one succeeds, or until there is plenty of space. Free
+// space alone proves nothing, because the log allocates its files ahead.
 func (s *Source) diskFull(context.Context) ([]Finding, error) {
 	free, err := s.free()
 	if err != nil {
@@ -81,7 +80,7 @@ func (s *Source) diskFull(context.Context) ([]Finding, error) {
 	refusedAt, writtenSince := s.Calls.LogFull()
 	justRefused := time.Since(refusedAt) < noticeable
 	stillRefuses := !refusedAt.IsZero() && !writtenSince && (free < leastFree || s.Store.Caps().Shared)
-	if free >= noneFree && !justRefused && !stillRefuses {
+	if !justRefused && !stillRefuses {
 		return nil, nil
 	}
 	return []Finding{{Detail: "the log has no space for new events"}}, nil
@@ -204,7 +203,7 @@ func (s *Source) backupFailing(context.Context) ([]Finding, error) {
 		return nil, nil
 	case time.Since(state.UnprotectedAt) < noticeable:
 		return []Finding{{Detail: "a payment was sent without its upload at " + state.UnprotectedAt.UTC().Format(time.RFC3339)}}, nil
-	case state.Problem() != "" && !state.Unconfirmed:
+	case s.Node == nil && state.Problem() != "" && !state.Unconfirmed: // nobody knows for how long
 		return []Finding{{Detail: state.Problem(), Early: true}}, nil
 	}
 	return nil, nil

@@ -9,7 +9,9 @@ import (
 	"context"
 	"time"
 
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/app/notices"
+	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
 )
 
 // Row describes a condition. Its name is part of the API and of the metric, so it never changes.
@@ -36,6 +38,8 @@ type Row struct {
 	// relearn is set if only the process that met the condition knows of it. Other nodes then show
 	// its findings, and a new process has this long to meet it again before it counts as over.
 	relearn time.Duration
+	// fixedBy are the types of event that may remove its cause: see Monitor.Recheck.
+	fixedBy []string
 	// private keeps the details out of notifications.
 	private bool
 }
@@ -54,6 +58,8 @@ const (
 	railRelearn = 15 * time.Minute
 	// smsRelearn is longer, because only a person causes the next attempt.
 	smsRelearn = time.Hour
+	// noticesRelearn covers three retries of a message at their longest pause.
+	noticesRelearn = 100 * time.Minute
 )
 
 // Table lists all conditions, the most severe first.
@@ -76,7 +82,7 @@ var Table = []*Row{
 	},
 	{
 		Name: "disk_full", Stops: Payouts, Topic: notices.Server, Doctor: "disk", find: (*Source).diskFull, instant: true,
-		When: "the log refuses writes for lack of space, or less than 8 MB are free",
+		When: "the log refuses writes for lack of space",
 	},
 	{
 		Name: logUnavailable, Stops: Payouts, Topic: notices.Store, Doctor: "log", find: (*Source).logUnavailable,
@@ -96,7 +102,7 @@ var Table = []*Row{
 	},
 	{
 		Name: "rail_blocked", Stops: Rail, Topic: notices.Rail, Doctor: "rails", find: (*Source).railBlocked, instant: true, relearn: railRelearn,
-		When: "a provider refuses payouts because of funds, a key, a contract or a limit, or payouts wait for a closed rail",
+		When: "a provider refuses payouts because of funds, a key, a contract or a limit; it refuses two payees in a row with the same unknown code; or payouts wait for a closed rail",
 	},
 	{
 		Name: "rail_unreachable", Stops: Rail, Topic: notices.Rail, Doctor: "rails", find: (*Source).railUnreachable, instant: true, relearn: railRelearn,
@@ -132,15 +138,21 @@ var Table = []*Row{
 	},
 	{
 		Name: "payout_stuck", Warning: true, Topic: notices.Rail, Doctor: "rails", find: (*Source).payoutStuck, relearn: railRelearn,
-		When: "one payout needs the operator, for example because the provider's record differs from the order",
+		When: "one payout needs the operator, because the provider refuses it for an unknown cause or its record differs from the order",
 	},
 	{
-		Name: "funds_short", Topic: notices.Funds, Doctor: "funds", find: (*Source).fundsShort, offline: true,
-		When: "the last funds check found a shortfall",
+		Name: FundsShort, Topic: notices.Funds, Doctor: "funds", find: (*Source).fundsShort, offline: true,
+		fixedBy: eventtypes.Of(domain.TopUpReversed{}, domain.WalletDebited{}, domain.WalletAdjusted{}),
+		When:    "the last funds check found a shortfall",
 	},
 	{
-		Name: "statement_missing", Topic: notices.Statement, Doctor: "statements", find: (*Source).statementMissing, offline: true, private: true,
-		When: "a daily statement is 3 hours overdue",
+		Name: StatementMissing, Topic: notices.Statement, Doctor: "statements", find: (*Source).statementMissing, offline: true, private: true,
+		fixedBy: eventtypes.Of(domain.StatementImported{}),
+		When:    "a daily statement is 3 hours overdue; for a bank that offers none, no upload covers a day with payouts after 45 days",
+	},
+	{
+		Name: noticesFailing, Topic: notices.Server, Doctor: "notifications", Staff: true, find: (*Source).noticesFailing, instant: true, relearn: noticesRelearn,
+		When: "a notification channel rejected three messages in a row. The other channels are notified",
 	},
 	{
 		Name: "imports_stopped", Topic: notices.Server, Doctor: "orders", find: (*Source).importsStopped,
@@ -152,7 +164,7 @@ var Table = []*Row{
 	},
 	{
 		Name: "backup_failing", Warning: true, Topic: notices.Backup, Doctor: "backup", Staff: true, Urgent: true, find: (*Source).backupFailing, instant: true, offline: true,
-		When: "uploads fail, and payments are sent without them",
+		When: "a payment was sent without its upload, or uploads have failed for a minute",
 	},
 	{
 		Name: "backup_old", Warning: true, Topic: notices.Backup, Doctor: "backup", find: (*Source).backupOld,
@@ -184,7 +196,15 @@ var Table = []*Row{
 	},
 }
 
+// The conditions whose jobs listen to Monitor.Recheck.
 const (
+	FundsShort       = "funds_short"
+	StatementMissing = "statement_missing"
+)
+
+const (
+	// noticesFailing is not sent to the channel that it is about.
+	noticesFailing = "notices_failing"
 	// componentFailed also reports a check that could not be made.
 	componentFailed = "component_failed"
 	// recovery silences all other conditions.

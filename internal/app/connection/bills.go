@@ -35,10 +35,15 @@ const (
 	// billGrace is how long a statement may be late before it needs attention. Alipay reports
 	// a day without movements as late for this long.
 	billGrace = 3 * time.Hour
+	// uploadGrace leaves half a month to upload the statement of a month's first day.
+	uploadGrace = 45 * 24 * time.Hour
 	// keptBills is for how many days providers keep statements. For an older day, having none does
 	// not mean that nothing happened.
 	keptBills = 90
 )
+
+// ErrUploadsOnly is the error of Import for a day with payouts, at a bank that offers no daily statements.
+var ErrUploadsOnly = errors.New("the bank offers no daily statements, and no uploaded statement has this day's payouts")
 
 var errBillExpired = errors.New("the provider has none, but may no longer keep statements that old")
 
@@ -55,8 +60,10 @@ type BillFetcher struct {
 	Import func(ctx context.Context, rail, day string, retry bool) error
 	// AwaitClock waits while the clock is in doubt, because a wrong date skips days. It may be nil.
 	AwaitClock func(context.Context) error
-	Clock      clock.Clock
-	Log        *slog.Logger
+	// Recheck signals that a statement was imported, which may cover an overdue day. It may be nil.
+	Recheck <-chan struct{}
+	Clock   clock.Clock
+	Log     *slog.Logger
 
 	missing []MissingBill
 }
@@ -67,22 +74,26 @@ func (f *BillFetcher) Run(ctx context.Context) {
 	if f.missing, err = ReadMissingBills(f.Missing); err != nil {
 		f.Log.Error("statements: earlier missing days are not retried; compare amends statement ls with the calendar", "error", err)
 	}
+	woken := false
 	for f.AwaitClock == nil || f.AwaitClock(ctx) == nil {
 		now := f.Clock.Now()
-		f.retry(ctx, now)
+		f.retry(ctx, now, woken)
 		for _, rail := range slices.Sorted(maps.Keys(f.Billers)) {
 			f.fetchNew(ctx, rail, now)
 		}
-		if clock.Pause(ctx, f.Clock, now, billsEvery) != nil {
+		woken, err = clock.PauseOrWake(ctx, f.Clock, now, billsEvery, f.Recheck)
+		if err != nil {
 			return
 		}
 	}
 }
 
 // retry tries the missing days that are due. None is given up: it may hide a return.
-func (f *BillFetcher) retry(ctx context.Context, now time.Time) {
+func (f *BillFetcher) retry(ctx context.Context, now time.Time, recheck bool) {
 	for _, m := range slices.Clone(f.missing) {
-		if f.Billers[m.Rail] != nil && !now.Before(m.retryAt) {
+		asked := recheck && m.Overdue
+		due := asked || !now.Before(m.retryAt)
+		if f.Billers[m.Rail] != nil && due {
 			f.attempt(ctx, m, now)
 		}
 	}
@@ -124,8 +135,12 @@ func (f *BillFetcher) attempt(ctx context.Context, m MissingBill, now time.Time)
 	m.retryAt = now.Add(backoff.Delay(m.Attempts, billsEvery, billRetryMax))
 	m.Attempts++
 	m.Reason = err.Error()
-	m.Overdue = now.Sub(f.Billers[m.Rail].Ready(m.Day)) >= billGrace
-	f.Log.Warn("statements: day is missing", "rail", m.Rail, "day", m.Date(), "attempts", m.Attempts, "retry_at", m.retryAt, "error", err)
+	grace, level := billGrace, slog.LevelWarn
+	if errors.Is(err, ErrUploadsOnly) {
+		grace, level = uploadGrace, slog.LevelDebug
+	}
+	m.Overdue = now.Sub(f.Billers[m.Rail].Ready(m.Day)) >= grace
+	f.Log.Log(ctx, level, "statements: day is missing", "rail", m.Rail, "day", m.Date(), "attempts", m.Attempts, "retry_at", m.retryAt, "error", err)
 	return f.record(m, true)
 }
 

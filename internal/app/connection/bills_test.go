@@ -26,12 +26,14 @@ func (daily) Bill(context.Context, time.Time) (string, []byte, error) { return "
 
 // provider fails the days in broken, and notes every attempt.
 type provider struct {
-	clock   clock.Clock
-	done    BillsDone
-	missing follow.Keeper
-	shared  func(string) follow.Keeper
-	broken  map[string]bool
-	empty   map[string]bool // days without a statement
+	clock       clock.Clock
+	done        BillsDone
+	missing     follow.Keeper
+	shared      func(string) follow.Keeper
+	broken      map[string]bool
+	empty       map[string]bool // days without a statement
+	awaitUpload map[string]bool
+	recheck     chan struct{}
 
 	imported []string
 	failedAt []time.Time
@@ -49,11 +51,14 @@ func (p *provider) serve(t *testing.T, d time.Duration) []string {
 	defer stop()
 	p.imported, p.failedAt = nil, nil
 	f := BillFetcher{
-		Clock:   p.clock,
+		Clock: p.clock, Recheck: p.recheck,
 		Billers: map[string]rails.Biller{"bank": daily{}}, Done: p.done, Missing: p.missing, SharedDone: p.shared, Log: slog.New(slog.DiscardHandler),
 		Import: func(_ context.Context, _, day string, _ bool) error {
 			if p.empty[day] {
 				return rails.ErrNoBill
+			}
+			if p.awaitUpload[day] {
+				return ErrUploadsOnly
 			}
 			if p.broken[day] {
 				p.failedAt = append(p.failedAt, time.Now())
@@ -88,6 +93,34 @@ func TestStatementsAreFetchedDaily(t *testing.T) {
 		wantDays(t, p.serve(t, 36*time.Hour), "1999-12-30", "1999-12-31", "2000-01-01")
 		time.Sleep(72 * time.Hour)
 		wantDays(t, p.serve(t, 0), "2000-01-02", "2000-01-03", "2000-01-04")
+	})
+}
+
+func TestUploadIsOverdueAfter45Days(t *testing.T) {
+	inProvider(t, func(t *testing.T, p *provider) {
+		p.awaitUpload = map[string]bool{"1999-12-31": true} // ready at noon of the first day
+		p.serve(t, 45*24*time.Hour)
+		if missing := p.stillMissing(t); len(missing) != 1 || missing[0].Overdue {
+			t.Errorf("half a day before: %+v", missing)
+		}
+		p.serve(t, 24*time.Hour)
+		if missing := p.stillMissing(t); len(missing) != 1 || !missing[0].Overdue {
+			t.Errorf("half a day after: %+v", missing)
+		}
+	})
+}
+
+func TestSignalRetriesAnOverdueDayAtOnce(t *testing.T) {
+	inProvider(t, func(t *testing.T, p *provider) {
+		p.broken, p.recheck = map[string]bool{"1999-12-30": true}, make(chan struct{})
+		go func() {
+			time.Sleep(90 * time.Minute)
+			p.recheck <- struct{}{}
+		}()
+		p.serve(t, 90*time.Minute)
+		if len(p.failedAt) != 3 {
+			t.Errorf("attempts: %v", p.failedAt)
+		}
 	})
 }
 

@@ -159,10 +159,10 @@ func (c *Checker) load() (map[string][]types.FundsAccount, error) {
 	return stored, nil
 }
 
-// Run checks all accounts at intervals until ctx ends. The first interval counts from began.
-func (c *Checker) Run(ctx context.Context, began time.Time) error {
+// Run checks all accounts at intervals and at each signal, until ctx ends. The first interval counts from began.
+func (c *Checker) Run(ctx context.Context, began time.Time, recheck <-chan struct{}) error {
 	for wait := firstCheck; ; wait = interval {
-		if err := clock.Pause(ctx, c.Clock, began, wait); err != nil {
+		if _, err := clock.PauseOrWake(ctx, c.Clock, began, wait, recheck); err != nil {
 			return err
 		}
 		began = c.Clock.Now()

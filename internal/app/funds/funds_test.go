@@ -193,9 +193,22 @@ func TestRunRepeats(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), 24*time.Hour)
 		defer cancel()
 		var wg sync.WaitGroup
-		wg.Go(func() { _ = c.Run(ctx, time.Now()) })
+		wg.Go(func() { _ = c.Run(ctx, time.Now(), nil) })
 		wg.Wait()
 		if got := summary(c.Last()); got != "bank CNY shortfall 24.00" {
+			t.Error(got)
+		}
+	})
+}
+
+func TestSignalChecksAtOnce(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := checker(&books{wallets: []wallet.Balance{cny("a", 100_00, 0)}}, &provider{balance: 100_00})
+		recheck := make(chan struct{})
+		go func() { _ = c.Run(t.Context(), time.Now(), recheck) }()
+		recheck <- struct{}{}
+		synctest.Wait()
+		if got := summary(c.Last()); got != "bank CNY covered" {
 			t.Error(got)
 		}
 	})

@@ -14,8 +14,11 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/nats-io/nats.go/jetstream"
+
 	"github.com/amends-ledger/amends/api/identity"
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/bus/natstest"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore/kurrent/kurrenttest"
@@ -55,9 +58,17 @@ func takeOver(w *watched) {
 	w.restart()
 }
 
-// The disk's size is the one thing that is simulated: a test cannot fill a real one.
-func diskCase(free int64) conditionCase {
-	return conditionCase{raise: func(w *watched) { w.free.Store(free) }, clear: func(w *watched) { w.free.Store(100 << 30) }}
+// limitLog lets the log on JetStream grow by so many bytes, or without a limit if that is -1.
+func (w *watched) limitLog(room int64) {
+	conn := valueOf(w.nats.Dial(w.t.Context()))
+	defer conn.Close()
+	js := valueOf(jetstream.New(conn))
+	log := valueOf(valueOf(js.Stream(w.t.Context(), "AMENDS")).Info(w.t.Context()))
+	log.Config.MaxBytes = room
+	if room > 0 {
+		log.Config.MaxBytes += int64(log.State.Bytes)
+	}
+	valueOf(js.UpdateStream(w.t.Context(), log.Config))
 }
 
 func bankCase(status int) conditionCase {
@@ -148,8 +159,25 @@ var conditionCases = map[string]conditionCase{
 			w.must(w.home.ChangeConfirmation(w.t.Context(), func(c *datadir.Confirmation) { *c = datadir.Confirmation{ID: "confirmed", At: w.now()} }))
 		},
 	},
-	"disk_full": diskCase(0),
-	"disk_low":  diskCase(500 << 20),
+	"disk_full": {
+		prepare: func(w *watched) {
+			w.nats = natstest.New(w.t)
+			w.options.Open.Store = datadir.Engine{Address: w.nats.URL}
+		},
+		raise: func(w *watched) {
+			w.limitLog(1)
+			_, err := w.m1.Credit(w.t.Context(), types.Movement{Money: yuan("1.00"), Reference: "bank-2"})
+			if err == nil {
+				w.t.Fatal("the log took an event")
+			}
+		},
+		clear: func(w *watched) {
+			w.limitLog(-1)
+			w.pay()
+		},
+	},
+	// The disk's size is the one thing that is simulated: a test cannot fill a real one.
+	"disk_low": {raise: func(w *watched) { w.free.Store(500 << 20) }, clear: func(w *watched) { w.free.Store(100 << 30) }},
 	"log_unavailable": {
 		prepare: onKurrent,
 		raise:   func(w *watched) { w.kurrent.Stop() },
@@ -237,6 +265,22 @@ var conditionCases = map[string]conditionCase{
 		},
 		clear: func(w *watched) { w.repair() },
 		step:  time.Hour,
+	},
+	"notices_failing": {
+		prepare: func(w *watched) {
+			w.write("notices/second.yaml", "kind: wecom\naddress: "+w.secret("bot", w.url+"/second?key=2"))
+		},
+		raise: func(w *watched) {
+			w.fail("/second", http.StatusOK, `{"errcode":45009,"errmsg":"api freq out of limit"}`)
+			w.free.Store(500 << 20)
+			for range 4 {
+				w.pass(untilEnd)
+			}
+		},
+		clear: func(w *watched) {
+			w.fail("/second", http.StatusOK, `{"errcode":0}`)
+			valueOf(w.api.TestNotification(w.t.Context(), "second"))
+		},
 	},
 	"imports_stopped": {raise: scheduleImport(time.Minute), clear: scheduleImport(24 * time.Hour), step: time.Minute},
 	"component_failed": {step: time.Minute, raise: func(w *watched) {

@@ -22,6 +22,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/bus/natstest"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/eventstore/kurrent/kurrenttest"
 	"github.com/amends-ledger/amends/internal/app/datadir"
@@ -40,10 +41,11 @@ type outside struct {
 	orders  atomic.Int64
 	fault   atomic.Pointer[func(http.ResponseWriter, *http.Request) (handled bool)]
 
-	mu       sync.Mutex
-	payments map[string]map[string]any
-	days     map[string]string // the rows of each statement
-	titles   []string          // of the bot's messages
+	mu          sync.Mutex
+	payments    map[string]map[string]any
+	days        map[string]string // the rows of each statement
+	uploadsOnly bool              // the bank offers no daily statements
+	titles      []string          // of the bot's messages
 }
 
 func (o *outside) now() time.Time { return time.Now().Add(time.Duration(o.skipped.Load())) }
@@ -77,6 +79,10 @@ func (o *outside) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		title, _, _ := strings.Cut(body["text"].(map[string]any)["content"].(string), "\n")
 		o.titles = append(o.titles, title)
 		fmt.Fprint(w, `{"errcode":0}`)
+	case r.URL.Path == "/bank/payments" && strings.Contains(fmt.Sprint(body), closedAccount):
+		body["state"], body["code"] = "failed", "account_closed"
+		o.payments[body["reference"].(string)] = body
+		_ = json.NewEncoder(w).Encode(body)
 	case r.URL.Path == "/bank/payments":
 		body["state"], body["id"] = "paid", fmt.Sprint("B-", body["reference"])
 		o.payments[body["reference"].(string)] = body
@@ -97,7 +103,7 @@ func (o *outside) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 }
 
 func (o *outside) statement(w http.ResponseWriter, day string) {
-	if o.days[day] == "" {
+	if o.days[day] == "" || o.uploadsOnly {
 		http.Error(w, `{"code":"no_statement"}`, http.StatusNotFound)
 		return
 	}
@@ -146,6 +152,7 @@ type watched struct {
 	// What the steps of a case share.
 	undo     func()
 	kurrent  *kurrenttest.Fake
+	nats     *natstest.Server
 	bucket   *s3test.Server
 	database *database
 }
@@ -159,15 +166,17 @@ func newWatched(t *testing.T) *watched {
 		"AMENDS_NATS": settings.NATSOff, "AMENDS_WEBHOOKS_NETWORKS": "127.0.0.1",
 		"AMENDS_BACKUP_TO": t.TempDir(), "AMENDS_BACKUP_INTERVAL": "1s",
 	})
-	secret := func(name, value string) string {
-		path := filepath.Join(t.TempDir(), name)
-		w.must(os.WriteFile(path, []byte(value), 0o600))
-		return "file:" + path + "\n"
-	}
-	w.write("rails/http.yaml", "kind: http\naddress: "+o.url+"/bank\ntoken: "+secret("token", "the bank's token"))
-	w.write("sms.yaml", "kind: webhook\naddress: "+o.url+"/sms\nsecret: "+secret("sms", shopSecret))
-	w.write("notices/wecom.yaml", "kind: wecom\naddress: "+secret("bot", o.url+"/bot?key=1"))
+	w.write("rails/http.yaml", "kind: http\naddress: "+o.url+"/bank\ntoken: "+w.secret("token", "the bank's token"))
+	w.write("sms.yaml", "kind: webhook\naddress: "+o.url+"/sms\nsecret: "+w.secret("sms", shopSecret))
+	w.write("notices/wecom.yaml", "kind: wecom\naddress: "+w.secret("bot", o.url+"/bot?key=1"))
 	return w
+}
+
+// secret returns the end of a line of settings that refers to the value.
+func (w *watched) secret(name, value string) string {
+	path := filepath.Join(w.t.TempDir(), name)
+	w.must(os.WriteFile(path, []byte(value), 0o600))
+	return "file:" + path + "\n"
 }
 
 func (o *outside) node(t *testing.T, env map[string]string) *watched {
@@ -239,7 +248,10 @@ func (w *watched) openShop() {
 	w.pay()
 }
 
-const somePayee = "bank:6222020000000000007, Lin Yu"
+const (
+	somePayee     = "bank:6222020000000000007, Lin Yu"
+	closedAccount = "6200000000000013"
+)
 
 func (w *watched) request(amount, payee string) (payout string) {
 	no := fmt.Sprint("o", w.orders.Add(1))
@@ -250,8 +262,12 @@ func (w *watched) request(amount, payee string) (payout string) {
 
 func (w *watched) pay() {
 	w.t.Helper()
-	no := w.request("5.00", somePayee)
-	poll.Until(w.t, "the payment", func() bool { return valueOf(w.m1.Payout(w.t.Context(), no)).Status == "PAID" })
+	w.awaitStatus(w.request("5.00", somePayee), "PAID")
+}
+
+func (w *watched) awaitStatus(payout, status string) {
+	w.t.Helper()
+	poll.Until(w.t, payout+" to be "+status, func() bool { return valueOf(w.m1.Payout(w.t.Context(), payout)).Status == status })
 }
 
 // pass moves the clock. Each node checks before and after that, and sends what is due.

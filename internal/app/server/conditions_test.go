@@ -16,6 +16,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/internal/format/texts"
+	"github.com/amends-ledger/amends/internal/storage/bucket/s3test"
 )
 
 const (
@@ -113,30 +114,81 @@ func (c conditionCase) checkHome(w *watched, row *conditions.Row) {
 	}
 }
 
-func TestHealthyMonthHasNoNotification(t *testing.T) {
+// The shop's bank offers no daily statements, five customers have closed their accounts, and the bank and
+// the bucket pause now and then. The run is long enough to depend on the upload of the month's statement.
+func TestHealthyMonthRaisesNoCondition(t *testing.T) {
 	if testing.Short() {
-		t.Skip("long: 30 days")
+		t.Skip("long: 48 days")
 	}
 	t.Parallel()
 	defer failOnPanic(t)
 	w := newWatched(t)
+	w.uploadsOnly, w.bucket = true, s3test.New(t)
+	w.env["AMENDS_BACKUP_TO"] = w.bucket.Address("shop")
+	w.write("notices/wecom.yaml", w.read("notices/wecom.yaml")+"about: rail,sms,statement,funds,backup,recovery,store,server\n")
+	began := w.now().UTC().Truncate(24 * time.Hour)
 	w.openShop()
-	for day := range 30 {
-		if day%10 == 9 {
+	pass := func(d time.Duration) {
+		t.Helper()
+		w.pass(d)
+		if found := valueOf(w.api.Health(t.Context())).Conditions; len(found) > 0 {
+			t.Fatalf("after %v: %+v", w.now().Sub(began), found)
+		}
+	}
+	for day := range 48 {
+		switch {
+		case day%10 == 9:
 			w.restart()
+		case day >= 2 && day < 7:
+			no := w.request("5.00", "bank:"+closedAccount+", Lin Yu")
+			w.awaitStatus(no, "FAILED")
+			pass(untilStart)
+		case day%10 == 7:
+			w.bucket.SetDown(true)
+			valueOf(w.m1.Credit(t.Context(), types.Movement{Money: yuan("1.00"), Reference: fmt.Sprint("day-", day)}))
+			poll.Until(t, "a failed upload", func() bool { return w.service.BackupGate.State().Error != "" })
+			pass(time.Second)
+			w.bucket.SetDown(false)
+		case day%10 == 8:
+			w.fail("/bank/payments", http.StatusBadGateway, "")
+			no := w.request("5.00", somePayee)
+			w.awaitStatus(no, "UNKNOWN")
+			w.repair()
+			pass(time.Second)
+			w.awaitStatus(no, "PAID")
+		case day == 33:
+			w.uploadStatement(began, began.AddDate(0, 0, 31))
 		}
 		w.pay()
 		for range 4 {
-			w.pass(6 * time.Hour)
+			pass(6 * time.Hour)
 		}
 	}
 	if got := w.messages(); len(got) > 0 {
 		t.Errorf("notifications: %q", got)
 	}
-	w.free.Store(500 << 20) // the channel does work
+	// The checks do work: nobody uploads the second month.
+	w.await("statement_missing", true, 24*time.Hour)
 	w.pass(untilStart)
-	if got := w.messages(); len(got) != 1 {
-		t.Errorf("notifications of a nearly full disk: %q", got)
+	w.pass(untilStart)
+	if got := w.told("statement_missing"); got[0] == 0 {
+		t.Errorf("notifications of a missing statement: %q", w.messages())
+	}
+}
+
+// uploadStatement imports what the bank has paid in a period.
+func (w *watched) uploadStatement(from, to time.Time) {
+	statement := types.StatementImport{Statement: "month", Rail: "http", From: from, To: to}
+	w.mu.Lock()
+	for day := from; day.Before(to); day = day.AddDate(0, 0, 1) {
+		for row := range strings.Lines(w.days[day.Format(time.DateOnly)]) {
+			cells := strings.Split(row, ",")
+			statement.Lines = append(statement.Lines, types.StatementLine{Reference: cells[0], Outcome: cells[1], Money: yuan(cells[2]), RailID: cells[4]})
+		}
+	}
+	w.mu.Unlock()
+	if breaks := valueOf(w.m1.ImportStatement(w.t.Context(), statement)).Value.Breaks; len(breaks) > 0 {
+		w.t.Errorf("breaks: %+v", breaks)
 	}
 }
 

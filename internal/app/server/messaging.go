@@ -7,6 +7,7 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/explain"
+	"github.com/amends-ledger/amends/internal/app/conditions"
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
@@ -19,8 +20,9 @@ import (
 // messaging implements api.Messaging. It reads the settings files on each call, so that new
 // settings can be tested before the restart that applies them.
 type messaging struct {
-	node *node.Node
-	home datadir.Home
+	node     *node.Node
+	home     datadir.Home
+	channels *conditions.Channels
 }
 
 func (m messaging) SMSProvider() types.SMSProvider {
@@ -89,8 +91,13 @@ func (m messaging) TestChannel(ctx context.Context, name string) error {
 	if err != nil {
 		return err
 	}
-	if c := settings.Find(all, name); c != nil {
-		return c.SendTestNotice(ctx)
+	c := settings.Find(all, name)
+	if c == nil {
+		return fmt.Errorf("notification channel %s was removed", name)
 	}
-	return fmt.Errorf("notification channel %s was removed", name)
+	if err := c.SendTestNotice(ctx); err != nil {
+		return err
+	}
+	m.channels.Works(name)
+	return nil
 }

@@ -20,6 +20,10 @@ func (s *Service) tellPeople(publicURL string) {
 		slog.Error("notifications disabled until restart", "error", err)
 		return
 	}
+	senders := 1
+	if m.Members != nil { // one node reports events, and another may report a condition
+		senders = 2
+	}
 	for _, c := range all {
 		if c.Closed {
 			continue
@@ -32,6 +36,9 @@ func (s *Service) tellPeople(publicURL string) {
 		o.Console = consoleAddress(o.Console, publicURL)
 		o.Store, o.Moves, o.View, o.Log = m.Store, h.Moves(m.Store), m.Ledger.ViewPayouts, slog.Default()
 		o.Clock = m.Time
+		paced := notices.Pace(o.Channel, m.Time, senders)
+		s.channels.Add(c.Name, c.Merchants, paced)
+		o.Channel = paced
 		o.Keeper = m.Cursor(h, "notices-"+c.Name)
 		m.StartOne("notices to "+c.Name, m.AfterRecovery(notices.New(o).Run))
 

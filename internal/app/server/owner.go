@@ -10,6 +10,7 @@ import (
 	"github.com/amends-ledger/amends/api"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/export"
+	"github.com/amends-ledger/amends/internal/app/conditions"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
@@ -21,7 +22,7 @@ import (
 // Own is the API of a node that a process has opened for itself, for that process alone: see
 // api.Server.Owned. table may be nil where nobody asks about orders.
 func Own(m *node.Node, h datadir.Home, table *orders.File, wall clock.Clock, version string, formats map[string]func(bom bool) export.Format) *api.Server {
-	o := partsOf(m, h, wall)
+	o := partsOf(m, h, wall, &conditions.Channels{})
 	o.Version, o.ExportFormats, o.Log = version, formats, slog.New(slog.DiscardHandler) // answers say what is wrong
 	o.Brief = true
 	if table != nil {

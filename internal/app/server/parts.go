@@ -130,7 +130,7 @@ func (o *Options) assemble(ctx context.Context, s *Service, p *parts) (http.Hand
 	if err := o.continuousBackup(ctx, m, h, p.metrics); err != nil {
 		return nil, err
 	}
-	parts := partsOf(m, h, wall)
+	parts := partsOf(m, h, wall, &s.channels)
 	if parts.Cluster, err = openCluster(ctx, m, h); err != nil {
 		return nil, err
 	}
@@ -179,7 +179,7 @@ func (o *Options) assemble(ctx context.Context, s *Service, p *parts) (http.Hand
 	m.AtEnd("exports", server.Close)
 	o.feed(s, server)
 	o.watchConditions(s, &conditions.Source{
-		Orders: s.Orders, Calls: p.watch.Outages(), Tokens: expiring, Ready: parts.Ready,
+		Orders: s.Orders, Calls: p.watch.Outages(), Tokens: expiring, Channels: &s.channels, Ready: parts.Ready,
 		Webhooks: func() (*webhooks.Sender, bool) { return hooks, m.Members.Mine(webhooksPart) },
 	}, p.metrics)
 	s.tellPeople(o.Config.PublicURL())
@@ -188,7 +188,8 @@ func (o *Options) assemble(ctx context.Context, s *Service, p *parts) (http.Hand
 	p.metrics.MustRegister(fundsGauges{m.Funds(h)})
 	if len(m.Funds(h).Accounts) > 0 {
 		began := wall.Now() // a test may move its clock before the goroutine runs
-		m.StartOne("funds check", m.AfterRecovery(func(ctx context.Context) error { return m.Funds(h).Run(ctx, began) }))
+		recheck := s.conditions.Recheck(conditions.FundsShort)
+		m.StartOne("funds check", m.AfterRecovery(func(ctx context.Context) error { return m.Funds(h).Run(ctx, began, recheck) }))
 	}
 	m.Start("event index", m.Index.Run)
 	context.AfterFunc(ctx, server.Drain) // feeds last for minutes; an orderly end does not wait for them
@@ -212,7 +213,7 @@ func openCluster(ctx context.Context, m *node.Node, h datadir.Home) (*api.Cluste
 }
 
 // partsOf are the parts of a node that its API works with, wherever it is.
-func partsOf(m *node.Node, h datadir.Home, wall clock.Clock) api.Options {
+func partsOf(m *node.Node, h datadir.Home, wall clock.Clock, channels *conditions.Channels) api.Options {
 	o := api.Options{
 		Ledger: m.Ledger, Past: m.Past, Store: m.Store, Index: m.Index, Views: m.DB, Runner: m.Runner, Vault: m.Vault, Rails: m.Rails, Rail: m.Connected.Rail, Texted: simulated.Inbox{Book: m.Book}.Texted, Sandbox: m.Live.Sandbox,
 		Exports: filepath.Join(string(h), "exports"), Jumped: m.Clock, Clock: wall, Checkpoints: signedBy(m), Agreements: agreement.New(os.DirFS(filepath.Join(string(h), "agreements"))),
@@ -230,7 +231,7 @@ func partsOf(m *node.Node, h datadir.Home, wall clock.Clock) api.Options {
 		o.Texts = texts
 	}
 	o.Simulated, o.PayeeKinds = m.Simulated, m.PayeeKinds
-	o.Upkeep = api.Upkeep{CancelAtRail: m.CancelAtRail, Messaging: messaging{m, h}}
+	o.Upkeep = api.Upkeep{CancelAtRail: m.CancelAtRail, Messaging: messaging{m, h, channels}}
 	o.Upkeep.TryRails = func(ctx context.Context, rail string) ([]types.RailTrial, error) { return m.TryRails(ctx, h, rail) }
 	o.Upkeep.Funds, o.Upkeep.CheckFunds = m.Funds(h).Last, m.Funds(h).Check
 	o.Upkeep.SameAccount = func(rail string) []string { return node.SameAccount(h, rail) }

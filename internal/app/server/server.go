@@ -97,6 +97,7 @@ type Service struct {
 
 	conditions *conditions.Monitor
 	notifiers  []*conditions.Notifier
+	channels   conditions.Channels
 
 	panelOrigins []string
 	clock        clock.Clock // nil: the machine's

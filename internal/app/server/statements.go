@@ -12,6 +12,7 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/eventstore/follow"
+	"github.com/amends-ledger/amends/internal/app/conditions"
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/format/texts"
@@ -19,6 +20,7 @@ import (
 	"github.com/amends-ledger/amends/internal/workflow/importer"
 	"github.com/amends-ledger/amends/internal/workflow/statementfile"
 	"github.com/amends-ledger/amends/rails"
+	"github.com/amends-ledger/amends/rails/bank"
 )
 
 // importTimeout limits one day's download and import, so that a hung one does not block the next.
@@ -37,10 +39,10 @@ func (o *Options) fetchStatements(s *Service, api http.Handler) error {
 	if err != nil {
 		return err
 	}
-	daily := dailyStatements{home: s.Home, billers: billers, now: s.Time.Now, session: &statementfile.Session{Client: c, Own: true, Actor: domain.Actor{Role: domain.RolePlatform}}}
+	daily := dailyStatements{home: s.Home, billers: billers, banks: banks(s), now: s.Time.Now, session: &statementfile.Session{Client: c, Own: true, Actor: domain.Actor{Role: domain.RolePlatform}}}
 	s.StartOne("statements", s.AfterRecovery(func(ctx context.Context) error {
 		fetcher := connection.BillFetcher{
-			Billers: billers, Import: daily.importDay, Clock: s.Time, Log: slog.Default(),
+			Billers: billers, Import: daily.importDay, Clock: s.Time, Log: slog.Default(), Recheck: s.conditions.Recheck(conditions.StatementMissing),
 			Done: connection.BillsDone(s.Home.Cursors()), Missing: s.Cursor(s.Home, connection.MissingBillsCursor),
 		}
 		if s.ClockWatch != nil {
@@ -75,10 +77,20 @@ func (o *Options) billers(s *Service) map[string]rails.Biller {
 	return all
 }
 
+func banks(s *Service) map[string]bool {
+	all := map[string]bool{}
+	known, _ := s.Settings.All(connection.Rails) // as in billers
+	for _, c := range known {
+		all[c.Name] = c.Kind == bank.Name
+	}
+	return all
+}
+
 // dailyStatements imports fetched statements for all merchants.
 type dailyStatements struct {
 	home    datadir.Home
 	billers map[string]rails.Biller
+	banks   map[string]bool // the rails for which statements are optional
 	session *statementfile.Session
 	now     func() time.Time
 }
@@ -102,6 +114,10 @@ func (d dailyStatements) importDay(ctx context.Context, rail, date string, retry
 	})
 	if errors.Is(err, statementfile.ErrReconciled) {
 		return nil
+	}
+	late, isLate := errors.AsType[*statementfile.LateError](err)
+	if isLate && !late.Daily && d.banks[rail] {
+		return connection.ErrUploadsOnly
 	}
 	if err != nil {
 		return err

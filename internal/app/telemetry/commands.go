@@ -24,7 +24,7 @@ func (t *Telemetry) Began(ctx context.Context, id uuid.UUID, merchant string, c 
 	began, name := time.Now(), domain.CommandName(c)
 	if t.tracer == nil {
 		return func(o *ledger.Outcome) {
-			t.count(name, began, o)
+			t.count(c, began, o)
 			t.tellBreaks(merchant, o)
 		}
 	}
@@ -32,7 +32,7 @@ func (t *Telemetry) Began(ctx context.Context, id uuid.UUID, merchant string, c 
 		attribute.String("amends.command", name), attribute.String("amends.command_id", id.String()), attribute.String("amends.merchant", merchant)))
 	t.spans.put(familyOf(id), span.SpanContext())
 	return func(o *ledger.Outcome) {
-		outcome := t.count(name, began, o)
+		outcome := t.count(c, began, o)
 		t.tellBreaks(merchant, o)
 		if span.IsRecording() {
 			t.part(ctx, "decide", o.DecideBegan, o.DecideEnded)
@@ -55,10 +55,10 @@ func (t *Telemetry) part(ctx context.Context, name string, began, ended time.Tim
 	span.End(trace.WithTimestamp(ended))
 }
 
-func (t *Telemetry) count(name string, began time.Time, o *ledger.Outcome) string {
+func (t *Telemetry) count(c domain.Command, began time.Time, o *ledger.Outcome) string {
 	outcome := outcomeOf(o)
-	t.outages.commandEnded(o)
-	t.m.commands.WithLabelValues(name, outcome).Inc()
+	t.outages.commandEnded(o, domain.RecordsOutcome(c))
+	t.m.commands.WithLabelValues(domain.CommandName(c), outcome).Inc()
 	t.m.commandSeconds.Observe(time.Since(began).Seconds())
 	if outcome == refused {
 		for _, f := range o.Receipt.Refusal().Failures {

@@ -136,10 +136,10 @@ func (o *Outages) railCalled(rail, reference string, order bool, result rails.Re
 			o.responded(s)
 		}
 		switch {
-		case rejected && (rejection.Look || rejection.Cause.OfPayer()):
+		case rejected && rejection.Cause.OfPayer():
 			s.PayoutRefused = payoutRefusal(rejection.Code, rejection.Cause)
 		case err != nil:
-		case result.State == rails.Failed && (result.Look || result.Cause.OfPayer()):
+		case result.State == rails.Failed && result.Cause.OfPayer():
 			s.PayoutRefused = payoutRefusal(result.Code, result.Cause)
 		case result.State == rails.Paid:
 			s.PayoutRefused = nil
@@ -195,7 +195,7 @@ func (o *Outages) Refusals() map[string]Refusal {
 		case s.rail == nil:
 		case s.ProbeRefused != nil:
 			all[name] = *s.ProbeRefused
-		case s.PayoutRefused != nil:
+		case s.PayoutRefused != nil && s.PayoutRefused.Cause.OfPayer(): // earlier releases stored other causes too
 			all[name] = *s.PayoutRefused
 		}
 	}
@@ -256,11 +256,13 @@ func (o *Outages) SMS() (why string, failing bool) {
 	return o.sms.Why, o.sms.failing()
 }
 
-func (o *Outages) commandEnded(outcome *ledger.Outcome) {
+// commandEnded notes whether the log is full. A command that may use its reserve proves no free space.
+func (o *Outages) commandEnded(outcome *ledger.Outcome, mayUseReserve bool) {
 	switch {
 	case errors.Is(outcome.Err, eventstore.ErrFull):
 		o.fullAt.Store(new(time.Now()))
 		o.stillFull.Store(true)
+	case mayUseReserve:
 	case o.stillFull.Load() && outcome.Err == nil && !outcome.Receipt.Repeated && len(outcome.Receipt.Events) > 0:
 		o.stillFull.Store(false)
 	}

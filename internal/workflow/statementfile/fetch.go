@@ -30,6 +30,17 @@ func (e *UnavailableError) Error() string { return e.Rail + ": " + e.Err.Error()
 
 func (e *UnavailableError) Unwrap() error { return e.Err }
 
+// LateError reports that the provider has no statement of a day on which the ledger paid.
+type LateError struct {
+	Payouts int
+	// Daily is set if the rail had a statement of a single day within a month of this one.
+	Daily bool
+}
+
+func (e *LateError) Error() string {
+	return fmt.Sprintf("the statement is late: the provider has none, but the ledger paid that day (payouts: %d)", e.Payouts)
+}
+
 // FetchRequest names one day of a rail's account. That concerns all merchants.
 type FetchRequest struct {
 	Rail   string
@@ -86,7 +97,7 @@ func Fetch(ctx context.Context, r FetchRequest) (*Download, error) {
 			noted := r.Ledger(func(s *Session) error { return noteQuietDay(ctx, s, d.rail, d.day) })
 			return nil, cmp.Or(noted, err)
 		}
-		err = fmt.Errorf("the statement is late: the provider has none, but the ledger paid that day (payouts: %d)", known.unmatched)
+		err = &LateError{Payouts: known.unmatched, Daily: known.daily}
 	}
 	if err != nil {
 		return nil, &UnavailableError{r.Rail, err}
@@ -133,6 +144,7 @@ type railDay struct {
 	unmatched int
 	// covered is true if a statement whose period includes the day was imported after it ended.
 	covered bool
+	daily   bool // as in LateError
 }
 
 // reconciled reports whether importing the day's statement is unnecessary.
@@ -160,6 +172,7 @@ func readRailDay(ctx context.Context, s *Session, d *Download) (day railDay, err
 			if e.Rail == d.rail && !e.From.After(d.begin) && !e.To.Before(d.end) && !effectiveAt(of).Before(d.end) {
 				day.covered = true
 			}
+			day.daily = day.daily || d.isNeighbour(&e)
 		case domain.BreakOpened:
 			if e.Statement != "" {
 				delete(paid, e.Payout)
@@ -169,6 +182,13 @@ func readRailDay(ctx context.Context, s *Session, d *Download) (day railDay, err
 	}, domain.StatementImported{}, domain.BreakOpened{})
 	day.unmatched = len(paid)
 	return day, err
+}
+
+// isNeighbour reports whether a statement is the provider's own of another day, within a month of this one.
+func (d *Download) isNeighbour(e *domain.StatementImported) bool {
+	const day = 24 * time.Hour
+	apart := e.From.Sub(d.begin).Abs()
+	return e.Rail == d.rail && e.To.Sub(e.From) == day && apart%day == 0 && apart <= 31*day
 }
 
 func effectiveAt(e *types.Event) time.Time { return *cmp.Or(e.EffectiveAt, &time.Time{}) }
