@@ -93,6 +93,7 @@ func TestStrictRequests(t *testing.T) {
 		"/v1/merchants/m1/payouts?limit=1&limit=2":             "query.limit",
 		"/v1/merchants/m1/payouts?status=PAID&status=NONE":     "query.status",
 		"/v1/merchants/m1/payouts?agent=%00":                   "query",
+		"/v1/merchants/m1/payouts?agent=%0A":                   "query",
 		"/v1/merchants/m1/payouts?agent=%ff":                   "query",
 		"/v1/merchants/m1/payouts?agent=%zz":                   "query",
 		"/v1/merchants/m1/payouts?agent=a;b=c":                 "query",

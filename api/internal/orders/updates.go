@@ -152,7 +152,7 @@ func (s *Handlers) readPatch(ctx context.Context, c *route.Call, o *types.OrderP
 	if err != nil {
 		return err
 	}
-	item := cmp.Or(article.Join(domain.Each(o.Articles)), o.Item)
+	item := cmp.Or(article.Join(domain.Each(o.Articles)), article.OnOneLine(o.Item))
 	p.Item, p.Digest = redact.Personal(item, o.OrderNo), o.Digest
 	if p.Facts = *facts; o.Merge == nil {
 		return nil

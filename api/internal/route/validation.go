@@ -11,6 +11,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/format/oneline"
 )
 
 // readable is what is wrong with a request's line and header, whatever the route;
@@ -57,7 +58,7 @@ func readableQuery(raw string) *Problem {
 	}
 	for name, values := range q {
 		switch {
-		case !Printable(name) || slices.ContainsFunc(values, func(v string) bool { return !Printable(v) }):
+		case !Printable(name) || slices.ContainsFunc(values, func(v string) bool { return !oneline.Valid(v) }):
 			return BadRequest("query", "contains an invalid or non-printable character")
 		case len(values) > 1:
 			return BadRequest("query."+name, "takes one value, so it must appear only once")

@@ -8,8 +8,9 @@ import (
 	"encoding/binary"
 	"slices"
 	"strings"
-	"unicode"
 	"unicode/utf8"
+
+	"github.com/amends-ledger/amends/internal/format/oneline"
 )
 
 const (
@@ -29,7 +30,7 @@ func Split(item string) []string { return AppendSplit(nil, item) }
 func AppendSplit(names []string, item string) []string {
 	for name := range strings.SplitSeq(item, separator) {
 		name = strings.TrimSpace(name)
-		if hasControl(name) {
+		if !oneline.Valid(name) {
 			name = Name(name)
 		}
 		if name != "" && len(names) < MaxPerOrder && !slices.Contains(names, name) {
@@ -39,21 +40,9 @@ func AppendSplit(names []string, item string) []string {
 	return names
 }
 
-// hasControl finds line breaks and other ASCII control characters, which no search box can hold.
-func hasControl(text string) bool {
-	for i := range len(text) {
-		if text[i] < ' ' || text[i] == unicode.MaxASCII {
-			return true
-		}
-	}
-	return false
-}
-
 // Name returns a text as the name of one article: on one line, and without the separator.
 func Name(text string) string {
-	if hasControl(text) {
-		text = strings.Join(strings.FieldsFunc(text, unicode.IsControl), " ")
-	}
+	text = oneline.Of(text)
 	for strings.Contains(text, separator) {
 		text = strings.ReplaceAll(text, separator, ";")
 	}
@@ -79,6 +68,14 @@ func Join(names []string) (item string) {
 		item = Add(item, name)
 	}
 	return item
+}
+
+// OnOneLine returns an item that a filter can name, with the same articles.
+func OnOneLine(item string) string {
+	if oneline.Valid(item) {
+		return item
+	}
+	return strings.Join(Split(item), separator)
 }
 
 // Summary shortens an item to what the API accepts as one.
