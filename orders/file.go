@@ -38,6 +38,10 @@ type kept interface {
 	// dropOldCopies makes sure that nothing has what was rewritten, as far as the engine allows.
 	dropOldCopies(ctx context.Context) error
 	sales(ctx context.Context, q salesQuery, visit func(Sale)) error
+	// mentions runs mentionsQuery.
+	mentions(ctx context.Context, q salesQuery) ([]mention, error)
+	// entries returns those of some numbers, of all merchants.
+	entries(ctx context.Context, numbers []string) (map[string][]entry, error)
 	close() error
 }
 

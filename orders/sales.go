@@ -25,6 +25,7 @@ type salesQuery struct {
 	merchant string
 	from, to time.Time
 	by       salesGrouping
+	parts    []string // sorted numbers of the orders to leave out
 }
 
 type salesGrouping int
@@ -36,7 +37,8 @@ const (
 )
 
 // Sales visits the orders that some merchants have for the period [from, to). The merchant ""
-// selects the shared orders whose number no merchant has itself.
+// selects the shared orders whose number no merchant has itself. A purchase counts once, as its
+// main order.
 func (f *File) Sales(ctx context.Context, merchants []string, from, to time.Time, visit func(Sale)) error {
 	return f.sales(ctx, merchants, salesQuery{from: from, to: to, by: byOrder}, visit)
 }
@@ -52,7 +54,17 @@ func (f *File) SalesByItem(ctx context.Context, merchants []string, from, to tim
 }
 
 func (f *File) sales(ctx context.Context, merchants []string, q salesQuery, visit func(Sale)) error {
+	numbered, err := f.kept.hasNumbers(ctx)
+	if err != nil {
+		return fmt.Errorf("read sales: %w", err)
+	}
 	for _, q.merchant = range merchants {
+		if numbered {
+			q.parts, err = f.storedParts(ctx, q)
+		}
+		if err != nil {
+			return fmt.Errorf("read the parts of purchases: %w", err)
+		}
 		if err := f.kept.sales(ctx, q, visit); err != nil {
 			return fmt.Errorf("read sales: %w", err)
 		}
@@ -82,14 +94,17 @@ func (f *sqliteTable) sales(ctx context.Context, q salesQuery, visit func(Sale))
 	if q.by == byItem && q.to.Sub(q.from) > longPeriod {
 		where = "+merchant = ? AND +placed >= ? AND +placed < ?" // the signs keep the index out
 	}
-	query := `SELECT currency, state, fetched_at, ` + columns + ` FROM orders o WHERE ` + where + sqlite.notHidden(q.merchant)
+	query := `SELECT currency, state, fetched_at, order_no, ` + columns + ` FROM orders o WHERE ` + where + sqlite.notHidden(q.merchant)
 	return f.scan(query, func(s *lite.Stmt) error {
 		sale := Sale{Merchant: q.merchant, Orders: 1}
 		return eachStep(ctx, s, func() {
+			if len(q.parts) > 0 && q.isPart(string(s.Bytes(3))) {
+				return
+			}
 			if q.by == byItem {
-				sale.Item = string(s.Bytes(3))
+				sale.Item = string(s.Bytes(4))
 			} else {
-				sale.PlacedAt, sale.Total.Minor = time.UnixMicro(s.Int(3)), s.Int(4)
+				sale.PlacedAt, sale.Total.Minor = time.UnixMicro(s.Int(4)), s.Int(5)
 			}
 			sale.Fetched = len(s.Bytes(2)) > 0
 			if currency, state := s.Bytes(0), s.Bytes(1); string(currency) != string(sale.Total.Currency) || string(state) != sale.State {

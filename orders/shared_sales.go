@@ -112,23 +112,29 @@ func (s *shared) sales(ctx context.Context, q salesQuery, visit func(Sale)) erro
 
 func salesStatement(ctx context.Context, l pgsql.Look, q salesQuery) (query string, args []any, err error) {
 	const inPeriod = ` FROM ~orders o WHERE merchant = $1 AND placed >= $2 AND placed < $3`
-	notHidden := postgres.notHidden(q.merchant)
-	args = []any{q.merchant, q.from.UnixMicro(), q.to.UnixMicro()}
+	counted := postgres.notHidden(q.merchant)
+	period := []any{q.merchant, q.from.UnixMicro(), q.to.UnixMicro()}
+	args = period
+	if len(q.parts) > 0 { // otherwise the index has all columns
+		counted += ` AND order_no NOT IN (SELECT unnest($4::text[]))`
+		args = append(slices.Clone(period), q.parts)
+	}
 	switch q.by {
 	case byOrder:
-		return `SELECT placed, '', currency, state, fetched, 1, total` + inPeriod + notHidden, args, nil
+		return `SELECT placed, '', currency, state, fetched, 1, total` + inPeriod + counted, args, nil
 	case byItem:
-		return `SELECT 0, item, currency, state, fetched, count(*), 0` + inPeriod + notHidden + ` GROUP BY 2, 3, 4, 5`, args, nil
+		return `SELECT 0, item, currency, state, fetched, count(*), 0` + inPeriod + counted + ` GROUP BY 2, 3, 4, 5`, args, nil
 	}
 	var first, last int64 // a period may be open at both ends
-	if _, err := l.One(ctx, []any{&first, &last}, `SELECT coalesce(min(placed), 0), coalesce(max(placed), -1)`+inPeriod, args...); err != nil {
+	if _, err := l.One(ctx, []any{&first, &last}, `SELECT coalesce(min(placed), 0), coalesce(max(placed), -1)`+inPeriod, period...); err != nil {
 		return "", nil, err
 	}
 	starts := dayStarts(time.UnixMicro(first).In(q.from.Location()), time.UnixMicro(last+1))
+	args[1], args[2] = starts[:len(starts)-1], starts[1:]
 	return `SELECT since, '', sums.* FROM unnest($2::bigint[], $3::bigint[]) AS day (since, until), LATERAL (
 		SELECT currency, state, fetched, count(*), sum(total)::bigint FROM ~orders o
-		WHERE merchant = $1 AND placed >= since AND placed < until` + notHidden + ` GROUP BY 1, 2, 3
-	) AS sums`, []any{q.merchant, starts[:len(starts)-1], starts[1:]}, nil
+		WHERE merchant = $1 AND placed >= since AND placed < until` + counted + ` GROUP BY 1, 2, 3
+	) AS sums`, args, nil
 }
 
 // dayStarts divides [from, to) into the days of from's time zone. Its last element is to.
