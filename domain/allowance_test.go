@@ -40,6 +40,13 @@ func TestAllowanceByOrderState(t *testing.T) {
 	}
 }
 
+func TestUnreadableOrderIsRefusedUnderAnyPolicy(t *testing.T) {
+	for _, w := range []chainWorld{newReturnWorld(t), newChainWorld(t, Policy{})} {
+		_, events := w.ask(postage, orderIs(OrderUnreadable, 0))
+		expect(t, "answer", answer(events, nil), "no ORDER_STATE_FORBIDDEN/import_unreadable:")
+	}
+}
+
 func TestAllowanceOnAnOrderThatAwaitsShipment(t *testing.T) {
 	for _, c := range []struct {
 		stated, observed int64

@@ -21,6 +21,10 @@ const (
 // OrderRefundedUnshipped is a word for OrderRefunded that also says that nothing was shipped.
 const OrderRefundedUnshipped = "refunded_unshipped"
 
+// OrderUnreadable is the state of an order whose latest import could not be read. Its facts may be
+// outdated, so no policy pays on it.
+const OrderUnreadable = "import_unreadable"
+
 // OrderStates lists the states that words of marketplaces stand for.
 func OrderStates() []string {
 	all := make([]string, len(orderWords))

@@ -51,6 +51,7 @@ func (o *outcome) into(known []entry) []entry {
 
 // apply counts a patch and returns its outcome.
 func (b *batch) apply(known []entry, p *Patch) (out outcome, err error) {
+	p = p.withoutShownBlock()
 	m, no := &b.done, p.Facts.ID
 	var stored *record
 	if b.Staff == "" {
@@ -61,6 +62,8 @@ func (b *batch) apply(known []entry, p *Patch) (out outcome, err error) {
 	if out.at >= 0 && known[out.at].facts != nil {
 		stored = known[out.at].facts
 	}
+	shown := stored
+	stored = shown.unblocked()
 	rival := stored
 	if b.Staff == "" {
 		rival = stored.ofPlatform()
@@ -72,6 +75,8 @@ func (b *batch) apply(known []entry, p *Patch) (out outcome, err error) {
 		p.Facts.Version, p.Facts.ChangedAt = rival.Version, rival.ChangedAt
 	}
 	switch {
+	case stored == nil && p.keeps("total") && p.Unreadable: // there is nothing to block
+		return out, nil
 	case stored == nil && p.keeps("total"):
 		m.Unknown = append(m.Unknown, no)
 		return out, nil
@@ -106,6 +111,8 @@ func (b *batch) apply(known []entry, p *Patch) (out outcome, err error) {
 		next.Item = stored.Item
 	}
 	next.Uncorrected = b.uncorrected(p, stored, next)
+	next.setBlock(b.blockAfter(p, shown))
+	changed = changed || next.State != shown.State
 	if b.Staff != "" && !changed && next.Item == stored.Item && reflect.DeepEqual(next.Uncorrected, stored.Uncorrected) {
 		return out, nil
 	}

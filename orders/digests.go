@@ -3,8 +3,6 @@ package orders
 import (
 	"context"
 	"fmt"
-
-	"github.com/amends-ledger/amends/internal/pgsql"
 )
 
 // Digests returns the Patch.Digest with which each order was last stored, or "" if the order must be
@@ -25,7 +23,7 @@ func (f *File) Digests(ctx context.Context, merchant string, numbers []string) (
 // digestToStore keeps a digest only if the patch had nothing to report. Storing a refund again
 // repeats the check against the order's payouts.
 func (b *batch) digestToStore(p *Patch, next *record, kept bool) string {
-	if b.Staff != "" || kept || next.fromStaff() || next.Refunded.Minor > 0 || p.lacksRefunds() {
+	if b.Staff != "" || kept || next.fromStaff() || next.Refunded.Minor > 0 || p.lacksRefunds() || next.Block != nil {
 		return ""
 	}
 	return p.Digest
@@ -69,12 +67,9 @@ func (w *writer) digests(ctx context.Context, merchant string, numbers []string)
 
 func (s *shared) digests(ctx context.Context, merchant string, numbers []string) ([]string, error) {
 	digests := make([]string, len(numbers))
-	err := s.db.Read(ctx, func(ctx context.Context, l pgsql.Look) error {
-		known, err := knownOf(ctx, l, numbers)
-		for i, no := range numbers {
-			digests[i] = digestOf(known[no], merchant)
-		}
-		return err
-	})
+	known, err := s.entries(ctx, numbers)
+	for i, no := range numbers {
+		digests[i] = digestOf(known[no], merchant)
+	}
 	return digests, err
 }

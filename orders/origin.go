@@ -37,7 +37,11 @@ func (f *File) MergeFrom(ctx context.Context, merchant string, from Origin, patc
 // PlatformOrder is Order without anything that staff supplied.
 func (f *File) PlatformOrder(ctx context.Context, merchant, orderNo string) (*domain.OrderFacts, error) {
 	stored, err := f.kept.order(ctx, merchant, orderNo)
-	return stored.ofPlatform().orderFacts(), err
+	facts := stored.ofPlatform().orderFacts()
+	if facts != nil && stored.Block != nil && !stored.Block.ByStaff {
+		facts.State = domain.OrderUnreadable
+	}
+	return facts, err
 }
 
 func (r *record) fromStaff() bool { return r != nil && r.Supplied != domain.OrderSupply{} }

@@ -36,6 +36,9 @@ type Patch struct {
 	Digest string
 	// Correction marks a change by hand. What it changes outlasts updates that repeat the earlier value.
 	Correction bool
+	// Unreadable means that the source has facts of the order that could not be read. The order is
+	// then in the state domain.OrderUnreadable until its next update.
+	Unreadable bool
 }
 
 // record is an order as it is stored. Its total is before refunds.
@@ -53,6 +56,8 @@ type record struct {
 	Uncorrected *correctable `json:"uncorrected,omitempty"`
 	// Shipped is set while a state such as a refund request hides that the order was shipped.
 	Shipped bool `json:"shipped,omitempty"`
+	// Block is set while the state is domain.OrderUnreadable.
+	Block *block `json:"block,omitempty"`
 }
 
 // Merged is the result of Merge.

@@ -130,7 +130,7 @@ func (o *Origin) stage(said string) stage {
 		return payable
 	case domain.OrderLocked, domain.OrderCancelling:
 		return paused
-	case domain.OrderCancelled:
+	case domain.OrderCancelled, domain.OrderUnreadable:
 		return ended
 	case domain.OrderRefunded:
 		if cmp.Or(o.Policy, &domain.Policy{}).IsSale(said) {

@@ -174,6 +174,9 @@ func (l *links) purchase(main *record) Purchase {
 		if main.replaces(r) && r.Total.Currency == main.Total.Currency {
 			p.parts = append(p.parts, r.OrderFacts)
 		}
+		if main.replaces(r) && r.Block != nil { // its refunds count as the main order's
+			p.State = domain.OrderUnreadable
+		}
 	}
 	p.CountRefunds(nil)
 	slices.Sort(p.Listed)

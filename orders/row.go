@@ -57,6 +57,7 @@ type rareFacts struct {
 
 	Uncorrected *correctable `json:"uncorrected,omitempty"`
 	Shipped     bool         `json:"shipped,omitempty"`
+	Block       *block       `json:"block,omitempty"`
 }
 
 func newRow(merchant string, o *record) (row, error) {
@@ -75,8 +76,8 @@ func newRow(merchant string, o *record) (row, error) {
 		}
 		r.times[i] = string(text)
 	}
-	if o.fromStaff() || len(o.Refunds) > 0 || o.Platform != nil || !o.Numbers.none() || !o.FirstSeen.IsZero() || o.Digest != "" || o.Uncorrected != nil || o.Shipped {
-		text, err := json.Marshal(rareFacts{o.Supplied, o.Refunds, o.Platform, o.Numbers, o.FirstSeen, o.Digest, o.Uncorrected, o.Shipped})
+	if o.fromStaff() || len(o.Refunds) > 0 || o.Platform != nil || !o.Numbers.none() || !o.FirstSeen.IsZero() || o.Digest != "" || o.Uncorrected != nil || o.Shipped || o.Block != nil {
+		text, err := json.Marshal(rareFacts{o.Supplied, o.Refunds, o.Platform, o.Numbers, o.FirstSeen, o.Digest, o.Uncorrected, o.Shipped, o.Block})
 		if err != nil {
 			return r, err
 		}
@@ -118,7 +119,7 @@ func (r *row) record() (*record, error) {
 		Refunded: domain.Money{Minor: r.refunded, Currency: domain.Currency(r.refundCurrency)},
 	}}
 	o.Digest, o.Uncorrected = rare.Digest, rare.Uncorrected
-	o.Shipped = rare.Shipped
+	o.Shipped, o.Block = rare.Shipped, rare.Block
 	for i, t := range o.times() {
 		if r.times[i] == "" {
 			continue

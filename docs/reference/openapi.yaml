@@ -6283,6 +6283,9 @@ components:
         total_after_refunds:
           description: Whether the order's refunds are already deducted from total. If refunded is kept and no refunds are listed, a stored total is kept too
           type: boolean
+        unreadable:
+          description: Whether the source has details of the order that could not be read. The order then has the state import_unreadable, and cannot be paid until its next update
+          type: boolean
       type: object
     OrderPut:
       additionalProperties: false

@@ -158,7 +158,7 @@ func (s *Handlers) readPatch(ctx context.Context, c *route.Call, o *types.OrderP
 		return nil
 	}
 	p.Keep, p.TotalAfterRefunds, p.Refunds = o.Merge.Keep, o.Merge.TotalAfterRefunds, map[string]int64{}
-	p.Correction = o.Merge.Correction
+	p.Correction, p.Unreadable = o.Merge.Correction, o.Merge.Unreadable
 	for _, refund := range o.Merge.Refunds {
 		m, err := route.ParseMoney("order.merge.refunds.money", refund.Money)
 		if err != nil {
