@@ -1,5 +1,5 @@
--- The orders of the last 180 days in CRMEB (PHP), for amends orders import. See docs/operating/shop-database.md.
--- Written from the source of CRMEB 5.4.0 and the schema of 4.7.1; not run on a live shop.
+-- The orders of the last 180 days in CRMEB 5 (PHP), for amends orders import. See docs/operating/shop-database.md.
+-- Written from the source of CRMEB 5.4.0 and the schema of 4.7.1; not run on a live shop. CRMEB 8 has other tables.
 -- eb_ is the default table prefix. Amounts are yuan, and times are Unix seconds.
 SET NAMES utf8mb4, time_zone = '+08:00', group_concat_max_len = 65535;
 SELECT o.order_id AS order_no,
