@@ -9,7 +9,9 @@ package delimited
 
 import (
 	"bufio"
+	"bytes"
 	"io"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -154,13 +156,25 @@ func (r *Reader) quoted(begin int) (last bool, err error) {
 			if b, _ := r.in.Peek(1); len(b) > 0 && b[0] == '"' {
 				_, _ = r.next() // which Peek has read already
 			} else if !r.closesLater() {
-				return false, open
+				return r.unquoted(begin, open)
 			}
 		}
 		if err := r.add(c, begin); err != nil {
 			return false, err
 		}
 	}
+}
+
+// unquoted reads on in a cell that only begins with a quotation, such as "Best" mug, from a
+// program that quotes no cells. After a separator or a line break, the first quote is open instead.
+func (r *Reader) unquoted(begin int, open *Problem) (last bool, err error) {
+	read := r.text[begin:]
+	if bytes.IndexByte(read, r.separator) >= 0 || bytes.ContainsAny(read, "\n\"") {
+		return false, open
+	}
+	blanks := len(read) - len(bytes.TrimLeft(read, " \t"))
+	r.text = slices.Insert(r.text, begin+blanks, '"')
+	return r.bare('"', begin)
 }
 
 // add keeps a byte of the cell whose text begins at begin, as long as there is room for it.

@@ -49,6 +49,7 @@ func TestRead(t *testing.T) {
 		{"quotes that are doubled", "\"a \"\"b\"\" c\",d\n", ',', [][]string{{`a "b" c`, "d"}}},
 		{"quotes that are not", "\"a \"b\" c\",d\n", ',', [][]string{{`a "b" c`, "d"}}},
 		{"quotes in a bare cell", "12\" pipe,=\"0017\"\n", ',', [][]string{{`12" pipe`, `="0017"`}}},
+		{"a quotation first in a bare cell", "\"Best\" mug\t2\n", '\t', [][]string{{`"Best" mug`, "2"}}},
 		{"empty cells and lines", ",\n\n,", ',', [][]string{{"", ""}, {""}, {"", ""}}},
 		{"nothing", "", ',', nil},
 	} {
@@ -66,7 +67,7 @@ func TestRead(t *testing.T) {
 func TestOpenQuote(t *testing.T) {
 	for text, at := range map[string]string{
 		"a,b\n1,\"2\n3,4\n":                                  "2:3",
-		"a,b\n订单,\"x\"y\n3,\"4\"\n":                          "2:4",
+		"a,b\n订单,\"x,\"y\n3,\"4\"\n":                         "2:4",
 		"a\n\"" + strings.Repeat("x", cell.MaxText+1) + "\n": "2:1",
 	} {
 		rows, _, err := read(text, ',')
