@@ -7,9 +7,7 @@ import (
 	"io"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
-	"unicode/utf8"
 
 	"github.com/amends-ledger/amends/internal/format/sheet/cell"
 	"github.com/amends-ledger/amends/internal/format/sheet/codepage"
@@ -55,6 +53,9 @@ type Table struct {
 	// Lenient makes Each accept rows that differ from the header in empty cells at their end, and
 	// texts with lost characters: banks cut remarks in the middle of a character.
 	Lenient bool
+	// Salvages leaves damaged rows to the caller. Each accepts texts with lost characters (see Row.Damage
+	// and CheckEncoding), and reports a row of the wrong width as a *Torn.
+	Salvages bool
 	// Continued is the field whose text may continue on the following rows, if any.
 	Continued string
 	// Skipped, if set, receives the titles, totals and remarks that Each passes over.
@@ -275,7 +276,7 @@ func (t *Table) EachUntil(row func(*Row) error, wrong func(Mistake) error) error
 			return t.rest(rows)
 		}
 		if fault := t.shape(&cells); fault != nil {
-			if err := wrong(Mistake{Line: cells[0].Line, Col: 1, Err: fault}); err != nil {
+			if err := wrong(Mistake{Line: cells[0].Line, Col: 1, Err: t.torn(cells, fault)}); err != nil {
 				return err
 			}
 			continue
@@ -284,7 +285,7 @@ func (t *Table) EachUntil(row func(*Row) error, wrong func(Mistake) error) error
 			return wrong(Mistake{Line: cells[0].Line, Col: 1, Err: fault.New("file.rows", "most", strconv.Itoa(t.o.MaxRows))})
 		}
 		r.Number, r.Line, r.Cells = r.Number+1, cells[0].Line, cells
-		if i, err := t.unread(cells, used); err != nil && !t.Lenient {
+		if i, err := t.unread(cells, used); err != nil && !t.Lenient && !t.Salvages {
 			if err := wrong(Mistake{cells[i].Line, cells[i].Col, t.heading(i), err}); err != nil {
 				return err
 			}
@@ -333,22 +334,6 @@ func (t *Table) shape(row *cell.Row) error {
 	}
 	*row = cells[:t.named]
 	return nil
-}
-
-// unread is the fault of a cell that somebody asked for and that is not in the encoding of
-// the rest.
-func (t *Table) unread(row cell.Row, used []usedColumn) (at int, err error) {
-	for _, c := range used {
-		text := row[c.index].Text
-		if !strings.ContainsRune(text, utf8.RuneError) { // which also matches invalid UTF-8
-			continue
-		}
-		if utf8.ValidString(text) && (t.page.Name == "utf-8" || t.sheet) {
-			return c.index, fault.New("text.lost")
-		}
-		return c.index, fault.New("text.broken", "name", t.page.Name)
-	}
-	return 0, nil
 }
 
 // heading is what the file calls a column.

@@ -8,6 +8,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/explain"
 	"github.com/amends-ledger/amends/internal/format/sheet/columns"
 	"github.com/amends-ledger/amends/internal/format/texts"
@@ -97,5 +98,70 @@ func TestIgnoredAccountColumn(t *testing.T) {
 	asked, _, errs := batchOf(t, "order_no,amount,reason,退款账户\no1,3,shipping,"+someCard+"\n", &columns.Layout{Ignored: []string{"退款账户"}})
 	if len(asked) != 1 || asked[0].Payee != "" {
 		t.Errorf("requests %+v, errors %q", asked, errs)
+	}
+}
+
+func TestBatchErrors(t *testing.T) {
+	for rows, want := range map[string]string{
+		"\n": "fault.file.norows",
+		"\n" + translations("several.example")[0] + ",3,shipping": "fault.file.norows",
+		"\n,3,shipping":                    "fault.cell.empty",
+		"\no1,3,":                          "fault.cell.empty",
+		"\no1,0,shipping":                  "fault.amount.zero",
+		"\no1,-3,shipping":                 "fault.amount.negative",
+		"\no1,-0,shipping":                 "fault.amount.zero",
+		"\no1,much,shipping":               "fault.amount.not",
+		"\no1,3.001.0,shipping":            "fault.amount.not",
+		"\no1,999999999999999999,shipping": "fault.amount.invalid",
+		"\n" + strings.Repeat("o", 129) + ",3,shipping":                               "fault.cell.long",
+		",currency\no1,3,shipping,USD":                                                "fault.batch.currency",
+		",currency\no1,3,shipping,XYZ":                                                "fault.cell.currency",
+		",payout_no,status\no1,3,shipping,P1,PAID":                                    "batch.asked",
+		",payout_no,status\no1,3,shipping,P1,FAULT":                                   "",
+		",rail_note\no1,3,shipping," + strings.Repeat("x", domain.MaxRailNoteChars+1): "fault.batch.note",
+		",buyer_note\no1,3,shipping,\"two\nlines\"":                                   "",
+		",buyer_note\no1,3,shipping,a\x01b":                                           "fault.cell.control",
+		",buyer_note\no1,3,shipping,Caf\ufffd":                                        "fault.text.lost",
+	} {
+		if _, _, errs := batchOf(t, "order_no,amount,reason"+rows+"\n", nil); strings.Join(errs, " ") != want {
+			t.Errorf("%.60q gives %q, want %s", rows, errs, want)
+		}
+	}
+}
+
+func TestBatchWithHiddenRows(t *testing.T) {
+	in := opened(t, "order_no,amount,reason\no1,3,shipping\n", BatchForm, Options{})
+	in.Passed.Hidden = 1
+	if _, _, err := ReadBatch(in, BatchTerms{Currency: "CNY"}); err == nil {
+		t.Error("the batch is accepted")
+	}
+}
+
+func TestBatchReasons(t *testing.T) {
+	terms := BatchTerms{ReasonLabels: map[string]string{"late": "Late parcel", "Quality": "Scratched", "bare": ""}}
+	for text, want := range map[string]string{
+		"late parcel": "late", "Scratched": "Quality", "Return-Shipping": "return_shipping", "补运费": "shipping", "unheard of": "unheard of", "": "",
+	} {
+		if got := terms.reason(text); got != want {
+			t.Errorf("%q is %q, want %q", text, got, want)
+		}
+	}
+}
+
+func TestBatchAccountKinds(t *testing.T) {
+	for _, test := range []struct{ kinds, cells, want string }{
+		{"", ",,13812340001,", "alipay:13812340001"},
+		{"bank alipay", ",,13812340001,", "alipay:13812340001"},
+		{"points", ",,13812340001,", "points:13812340001"},
+		{"points", ",alipay,13812340001,", "alipay:13812340001"},
+		{"points", ",,alipay:13812340001,", "alipay:13812340001"},
+		{"", "13812340001,,13812340001,", "alipay:13812340001"},
+		{"", ",,\"alipay:13812340001, Li Si\",", "alipay:13812340001, Li Si"},
+	} {
+		in := opened(t, "order_no,amount,reason,支付宝账号,payee_kind,payee,payee_name\no1,3,shipping,"+test.cells+"\n", BatchForm, Options{})
+		rows, _, err := ReadBatch(in, BatchTerms{Currency: "CNY", PayeeKinds: func() []string { return strings.Fields(test.kinds) }})
+		if err != nil || rows[0].Request.Payee != test.want {
+			t.Errorf("%+v gives %+v: %v", test, rows, in.Mistakes.First)
+		}
 	}
 }

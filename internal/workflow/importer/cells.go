@@ -9,7 +9,7 @@ import (
 )
 
 // RowOf makes a row of the sheet report its errors to the table.
-func (in *Table) RowOf(r *sheet.Row) Row { return Row{r, in} }
+func (in *Table) RowOf(r *sheet.Row) Row { return Row{Row: r, of: in} }
 
 // Fault records err, unless it is nil, as a validation error at a cell.
 func (r Row) Fault(field string, err error) { r.fault(field, err) }

@@ -1,11 +1,9 @@
 package importer
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
-	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -15,9 +13,7 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/format/person"
-	"github.com/amends-ledger/amends/internal/format/sheet"
 	"github.com/amends-ledger/amends/internal/format/sheet/columns"
-	"github.com/amends-ledger/amends/internal/format/sheet/fault"
 )
 
 const (
@@ -47,11 +43,11 @@ var OrderForm = Form{
 		Field("cancelled_at", columns.Time, false),
 		Field("version", columns.Text, false),
 		Field("changed_at", columns.Time, false),
-		{Name: "item", Kind: columns.Text},
-		{Name: "article_count", Kind: columns.Text}, // see splitTitles
-		{Name: "other_numbers", Kind: columns.Text},
-		{Name: "tracking_numbers", Kind: columns.Text},
-		{Name: "shipped_at", Kind: columns.Text}, // only its presence counts
+		{Name: "item", Descriptive: true},
+		{Name: "article_count", Descriptive: true}, // see splitTitles
+		{Name: "other_numbers"},
+		{Name: "tracking_numbers", Descriptive: true},
+		{Name: "shipped_at", Descriptive: true}, // only its presence counts
 	}),
 }
 
@@ -80,6 +76,8 @@ type Orders struct {
 	passes  int // over the file, finished
 	listed  int // refunds
 
+	findings findings // of the latest pass
+
 	first []fileOrder // for the preview
 	day   string      // part of each digest; "" sends none
 
@@ -102,6 +100,7 @@ type fileOrder struct {
 	keep    []string // facts that its rows do not give, besides those without a column
 	assumed bool     // it counts as refunded in full, for lack of an amount
 	dead    bool     // nothing of it was paid for good: what is counted of other rows goes before
+	unread  []string // fields that decide money and cannot be read
 }
 
 // Readable returns the errors that prevent reading a table of orders at all.
@@ -170,90 +169,6 @@ func ReadOrders(ctx context.Context, api *client.Client, in *Table, merchants []
 	return r, r.check()
 }
 
-// each gives the orders, of rows that stand together one. Faults are noted.
-func (r *Orders) each(read pass, order func(fileOrder) error) error {
-	var last fileOrder
-	give := func() error {
-		if last.line == 0 {
-			return nil
-		}
-		last.stated = last.State
-		last.State = r.stateByShipment(&last)
-		return order(last)
-	}
-	err := r.in.each(read, func(row *sheet.Row) error {
-		next, ok := r.read(Row{row, r.in}, &last)
-		if !ok {
-			return nil
-		}
-		err := give()
-		last = next
-		return err
-	})
-	r.passes++
-	if err != nil || r.in.stopped() {
-		return err
-	}
-	return give()
-}
-
-// read reads one row; ok is false if it says nothing of an order of its own: what it says of
-// the one before is added to that.
-func (r *Orders) read(row Row, before *fileOrder) (o fileOrder, ok bool) {
-	o.ID, o.line = row.ID("order_no"), row.Line
-	part := o.ID == before.ID && before.line > 0
-	switch {
-	case o.ID == "" && row.Text("order_no") == "":
-		row.fault("order_no", fault.New("cell.empty", "field", "order_no"))
-		return o, false
-	case o.ID == "":
-		return o, false
-	case part && row.Text("total") == "": // Shopify says the order's own only once
-		r.addArticles(before, row)
-		before.refund.add(row.refundStatus())
-		before.numbers.add(row.otherNumbers())
-		before.shipped = before.shipped || row.hasShippingTime()
-		if before.account == "" {
-			before.account = row.customer()
-		}
-		return o, false
-	}
-	currency := row.Currency(r.Currency, "total")
-	if currency == "" {
-		row.Errorf("total", "%s", r.in.Say("currency.which"))
-		return o, false
-	}
-	if r.refundRow(row, o.ID, currency) {
-		return o, false
-	}
-	o.Total, _ = row.Money("total", currency)
-	o.Refunded, o.assumed = row.refunded(o.Total, r.policies)
-	o.refund = row.refundStatus()
-	if !row.namesCurrency() {
-		o.keep = append(o.keep, "currency")
-	}
-	o.account, o.payee, o.Version = row.customer(), r.payee(row), row.OneLine("version")
-	r.addArticles(&o, row)
-	o.numbers = row.otherNumbers()
-	o.shipped = row.hasShippingTime()
-	o.State = row.OneLine("state") // a policy may map the source's own words
-	if at := row.Text("cancelled_at"); at != "" && !slices.Contains(notCancelled, domain.FoldWord(at)) {
-		o.State = domain.OrderCancelled
-	}
-	state := domain.OrderState(o.State)
-	o.dead = state == domain.OrderCancelled || state == domain.OrderRefunded
-	o.unsold = o.dead && r.in.Together() == columns.Add && !r.isSale(&o)
-	o.PlacedAt, o.CompletedAt = row.moment("placed_at", r.Zone), row.moment("completed_at", r.Zone)
-	o.ChangedAt = row.moment("changed_at", r.Zone)
-	if !part {
-		return o, true
-	}
-	if !before.join(o, r.in.Together()) {
-		row.Errorf("order_no", "%s", r.in.Say("order.twice", "order", o.ID, "line", before.line))
-	}
-	return o, false
-}
-
 // maxPayeesKept limits the memory for accounts that were checked, to some ten megabytes.
 const maxPayeesKept = 50_000
 
@@ -294,47 +209,3 @@ func (r Row) customer() string {
 
 // notCancelled are what a yes-or-no column under the heading "Cancelled" says of a live order.
 var notCancelled = foldWords("no", "false", "否")
-
-// join adds another row of the same order. It is false where nobody can tell whether the rows
-// are parts of it, or say the same.
-func (o *fileOrder) join(part fileOrder, together string) bool {
-	o.account, o.payee = cmp.Or(o.account, part.account), cmp.Or(o.payee, part.payee)
-	if o.State == "" && (together == columns.Same || !part.dead) { // one cancelled item does not cancel the order
-		o.State = part.State
-	}
-	o.PlacedAt, o.CompletedAt = cmp.Or(o.PlacedAt, part.PlacedAt), cmp.Or(o.CompletedAt, part.CompletedAt)
-	o.joinArticles(&part)
-	o.refund.add(part.refund)
-	o.numbers.add(part.numbers)
-	o.shipped = o.shipped || part.shipped
-	if o.State == domain.OrderRefundedUnshipped && o.stated != "" && o.hasParcel() { // its rows stand apart
-		o.State = o.stated
-	}
-	switch together {
-	case columns.Same:
-		if part.Refunded.Minor > o.Refunded.Minor {
-			o.Refunded, o.assumed = part.Refunded, part.assumed
-		}
-		return o.Total == part.Total
-	case columns.Add:
-	default:
-		return false
-	}
-	if part.CompletedAt.After(o.CompletedAt) {
-		o.CompletedAt = part.CompletedAt
-	}
-	if part.ChangedAt.After(o.ChangedAt) {
-		o.ChangedAt = part.ChangedAt
-	}
-	switch {
-	case o.dead && !part.dead: // articles that were given back don't count where others were kept
-		o.Total, o.Refunded, o.State, o.dead = part.Total, part.Refunded, part.State, false
-		o.assumed = part.assumed
-	case part.dead && !o.dead:
-	default:
-		o.Total.Minor += part.Total.Minor
-		o.assumed = o.assumed || part.assumed
-		o.Refunded = domain.Money{Minor: o.Refunded.Minor + part.Refunded.Minor, Currency: cmp.Or(o.Refunded.Currency, part.Refunded.Currency)}
-	}
-	return o.Total.Minor <= domain.MaxMinor
-}

@@ -23,13 +23,19 @@ var (
 	// WooCommerce's analytics list an order as "2× Mug, 1× Tea, green".
 	firstQuantity = regexp.MustCompile(`^\d[\d,.]*× `)
 	nextQuantity  = regexp.MustCompile(`, \d[\d,.]*× `)
+	// Its export extensions have a column for each article: "name:Mug|product_id:13|quantity:1".
+	lineItem = regexp.MustCompile(`^name:(.*?)\|(?:product_id|sku|quantity):`)
 )
 
 // addArticles lists the articles of a row's item.
 func (r *Orders) addArticles(o *fileOrder, row Row) {
-	text := strings.Join(strings.Fields(row.Text("item")), " ")
+	text := singleSpaced(row.Text("item"))
 	names := []string{text}
 	switch {
+	case strings.HasPrefix(text, "name:") && lineItem.MatchString(text):
+		names = lineItems(row.Texts("item"))
+	case strings.Contains(text, ";") && joinsSubOrders(row, text):
+		names = strings.Split(text, ";")
 	case strings.Contains(text, "× ") && firstQuantity.MatchString(text):
 		names = nextQuantity.Split(", "+text, -1)
 	case r.joinedTitles:
@@ -39,6 +45,23 @@ func (r *Orders) addArticles(o *fileOrder, row Row) {
 		names = article.Split(text)
 	}
 	o.addArticles(names)
+}
+
+func singleSpaced(text string) string { return strings.Join(strings.Fields(text), " ") }
+
+func lineItems(cells []string) (names []string) {
+	for _, text := range cells {
+		if found := lineItem.FindStringSubmatch(singleSpaced(text)); found != nil {
+			names = append(names, found[1])
+		}
+	}
+	return names
+}
+
+// joinsSubOrders reports whether a row has a title for each of its sub-orders, with semicolons
+// between both, as Douyin writes an order in one row. Otherwise a semicolon is part of a title.
+func joinsSubOrders(row Row, titles string) bool {
+	return strings.Count(titles, ";") == strings.Count(row.Text("other_numbers"), ";")
 }
 
 // splitTitles separates so many titles, which may contain commas themselves. A count of 0 is unknown.

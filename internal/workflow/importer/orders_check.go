@@ -14,7 +14,7 @@ import (
 // memory until the last of them is read.
 const mostApart = 100_000
 
-// check validates all orders, so that nothing is stored of a file with an error.
+// check reads all orders, so that nothing is stored of a file that is wrong as a whole.
 func (r *Orders) check() error {
 	seen, err := r.validate(r.in.SurveyEach)
 	if errors.Is(err, sheet.ErrReadAgain) {
@@ -22,6 +22,9 @@ func (r *Orders) check() error {
 		seen, err = r.validate(r.in.EachUntil)
 	}
 	if err != nil {
+		return err
+	}
+	if err := r.checkWhole(r.needsMapping(seen)); err != nil {
 		return err
 	}
 	if r.Count == 0 && len(r.refunds) == 0 && r.in.Mistakes.Count() == 0 {
@@ -42,7 +45,8 @@ func (r *Orders) validate(read pass) (*orderNumbers, error) {
 	err := r.each(read, func(o fileOrder) error {
 		seen.add(o.ID)
 		r.keepFirst(o)
-		if r.in.Together() == "" && seen.repeats >= maxMistakes || len(seen.repeated) >= mostApart+maxMistakes {
+		r.findings.anyOrder = r.findings.anyOrder || len(o.unread) == 0
+		if r.needsMapping(seen) || len(seen.repeated) >= mostApart+maxMistakes {
 			return errStopped
 		}
 		return nil
@@ -52,6 +56,11 @@ func (r *Orders) validate(read pass) (*orderNumbers, error) {
 		err = nil
 	}
 	return seen, err
+}
+
+// needsMapping reports whether so many orders have several rows that the file is one of line items or refunds.
+func (r *Orders) needsMapping(seen *orderNumbers) bool {
+	return r.in.Together() == "" && seen.repeats >= maxMistakes
 }
 
 // meet finds the orders that come again further down.
@@ -66,8 +75,8 @@ func (r *Orders) meet(seen *orderNumbers) error {
 		switch {
 		case !again:
 			lines[o.ID] = o.line
-		case r.in.Together() == "":
-			r.in.at(o.line, "%s", r.in.Say("order.twice", "order", o.ID, "line", fmt.Sprint(first)))
+		case r.needsMapping(seen):
+			addMistakes(&r.in.Mistakes, r.repeated(o, first).Mistake)
 		case len(r.apart) == mostApart:
 			r.in.at(o.line, "%s", r.in.Say("order.sort", "n", fmt.Sprint(mostApart)))
 		default:

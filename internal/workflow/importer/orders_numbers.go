@@ -11,6 +11,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/format/pasted"
 	"github.com/amends-ledger/amends/internal/format/sheet/cell"
+	"github.com/amends-ledger/amends/internal/format/sheet/columns"
 )
 
 const (
@@ -52,6 +53,9 @@ func (r Row) numberList(field string) (list numberList) {
 		return list
 	}
 	tracking := field == "tracking_numbers"
+	if tracking && columns.Fold(r.Table.Heading(field)) == "快递信息" {
+		text = numbersOfParcels(text)
+	}
 	// 101,102 is a list only in a shop whose order numbers are that short.
 	if groupedNumber.MatchString(text) && (tracking || len(r.Text("order_no")) > 3) {
 		whole, _, _ := strings.Cut(text, ".")
@@ -68,20 +72,35 @@ func (r Row) numberList(field string) (list numberList) {
 	for _, said := range all {
 		var no string
 		var err error
-		if said == text { // the cell's type and its column show further damage
+		if said == r.Text(field) { // the cell's type and its column show further damage
 			no, err = r.Reference(field)
 		} else {
 			no, err = cell.Cell{Text: said}.Reference()
 		}
 		no = numberPrefix.ReplaceAllString(pasted.Number(no), "")
+		isNumber := strings.ContainsFunc(no, unicode.IsDigit) // and not a dash, "null" or a courier's name
+		mayBeCourier := tracking && !isNumber
+		damaged := r.Damage(said) != nil && !mayBeCourier
 		switch {
-		case err != nil || len(no) > domain.MaxReferenceBytes:
+		case err != nil || damaged || len(no) > domain.MaxReferenceBytes:
 			list.unread = cmp.Or(list.unread, said)
-		case strings.ContainsFunc(no, unicode.IsDigit): // and not a dash, "null" or a courier's name
+		case isNumber:
 			list.add(no)
 		}
 	}
 	return list
+}
+
+// parcel starts each entry of Douyin's "SF0220481613112-顺丰速运,Mug-10001,1;…". Titles have digits too.
+var parcel = regexp.MustCompile(`(?:^|;)\s*([0-9A-Za-z]+(?:-[0-9]+)*)-(?:\p{Han}|[A-Za-z])`)
+
+// numbersOfParcels leaves a text in another form as it is.
+func numbersOfParcels(text string) string {
+	var numbers []string
+	for _, found := range parcel.FindAllStringSubmatch(text, -1) {
+		numbers = append(numbers, found[1])
+	}
+	return cmp.Or(strings.Join(numbers, ";"), text)
 }
 
 func (l *numberList) add(numbers ...string) {

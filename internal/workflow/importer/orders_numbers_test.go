@@ -21,6 +21,8 @@ func TestOtherNumbersOfAnOrder(t *testing.T) {
 		{"order_no,total,快递单号\nA,8.00,No:7731\nB,8.00,中通快递：7732\nC,8.00,NO.7733(圆通)\n", `[null,["7731"]]`, `[null,["7732"]]`, `[null,["7733"]]`},
 		{"order_no,total,快递单号\nA,8.00,\"773,012,345,678\"\nB,8.00,\"7,730,123,456,789,010\"\n", `[null,["773012345678"]]`, `[null,[]] incomplete`},
 		{"order_no,total,other_numbers\n100,8.00,\"101,102\"\n100100,8.00,\"100,101\"\n", `[["101","102"],null]`, `[["100101"],null]`},
+		{"order_no,total,快递单号\nA,8.00,顺\ufffd SF01\nB,8.00,SF\ufffd2\n", `[null,["SF01"]]`, `[null,[]] incomplete`},
+		{"order_no,total,other_numbers\nA,8.00,A1 A\ufffd\n", `[["A1"],null] incomplete`},
 		{"order_no,total,快递单号,物流单号\nA,8.00,SF01,SF01\n", `[null,["SF01"]]`},
 	} {
 		in, err := Open(strings.NewReader(test[0]), OrderForm, Options{Say: sayKey})

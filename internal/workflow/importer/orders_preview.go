@@ -36,11 +36,10 @@ func (r *Orders) Preview() (rows [][]PreviewCell, err error) {
 }
 
 func (r *Orders) withStoredAmounts(row []PreviewCell, o *fileOrder) []PreviewCell {
-	var listed int64
-	for _, refund := range r.refunds[o.ID] {
-		m, _ := domain.ParseMoney(refund.Money.Amount, domain.Currency(refund.Money.Currency)) // refundRow wrote it
-		listed += m.Minor
+	if o.isOpaque() { // no amount is stored
+		return slices.DeleteFunc(row, func(c PreviewCell) bool { return c.Field != "order_no" })
 	}
+	listed := sumOfRefunds(r.refunds[o.ID])
 	total, refunded := o.Total.Minor, max(o.Refunded.Minor, listed)
 	if r.afterRefunds {
 		total += refunded

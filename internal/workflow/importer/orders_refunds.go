@@ -95,25 +95,30 @@ func (r Row) refundItems(currency domain.Currency) domain.Money {
 
 // refundRow reports whether a row is a refund of its order, and collects it in the first pass.
 func (r *Orders) refundRow(row Row, order string, currency domain.Currency) bool {
-	scale, _ := currency.Scale()
-	if a, err := row.Amount("total", string(currency), scale); err != nil || !a.Negative {
+	scale, known := currency.Scale()
+	if a, err := row.Amount("total", string(currency), scale); err != nil || !a.Negative || !known {
 		return false
 	}
 	if !r.in.RefundRows() {
 		row.Errorf("total", "%s", r.in.Say("order.negative", "text", strconv.Quote(row.Text("total"))))
 		return true
 	}
+	flawsBefore := len(*row.flaws)
+	m, _, _ := row.signed("total", currency)
+	at := row.moment("placed_at", time.UTC)
+	if len(*row.flaws) > flawsBefore { // under a wrong identity, the refund would count twice after a repair
+		return true
+	}
 	if r.passes > 0 {
 		return true
 	}
 	if r.listed++; r.listed > maxRefundRows || len(r.refunds[order]) == maxOrderRefunds {
-		row.Errorf("total", "%s", r.in.Say("order.refund_rows", "file", maxRefundRows, "order", maxOrderRefunds))
+		r.in.RowOf(row.Row).Errorf("total", "%s", r.in.Say("order.refund_rows", "file", maxRefundRows, "order", maxOrderRefunds))
 		return true
 	}
-	m, _, _ := row.signed("total", currency)
 	// A refund row has no number. Its time, its amount and its rank among equal rows identify
 	// it in files that overlap. The time is as written, whatever the merchant's zone.
-	stem, rank := row.moment("placed_at", time.UTC).Format(time.RFC3339)+" "+strconv.FormatInt(m.Minor, 10)+" ", 1
+	stem, rank := at.Format(time.RFC3339)+" "+strconv.FormatInt(m.Minor, 10)+" ", 1
 	for _, earlier := range r.refunds[order] {
 		if strings.HasPrefix(earlier.Reference, stem) {
 			rank++
@@ -124,4 +129,17 @@ func (r *Orders) refundRow(row Row, order string, currency domain.Currency) bool
 	}
 	r.refunds[order] = append(r.refunds[order], types.Refund{Money: types.Money{Amount: m.Amount(), Currency: string(currency)}, Reference: fmt.Sprint(stem, rank)})
 	return true
+}
+
+func sumOfRefunds(refunds []types.Refund) (minor int64) {
+	for _, refund := range refunds {
+		minor += minorUnits(refund.Money)
+	}
+	return minor
+}
+
+// minorUnits reads an amount that the importer wrote.
+func minorUnits(m types.Money) int64 {
+	parsed, _ := domain.ParseMoney(m.Amount, domain.Currency(m.Currency))
+	return parsed.Minor
 }

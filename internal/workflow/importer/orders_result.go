@@ -42,6 +42,11 @@ type OrderResult struct {
 
 	Unregistered string `json:"unregistered_merchant,omitempty"` // the merchant, if it is not registered
 
+	Unreadable int        `json:"unreadable_orders"` // blocked, or not stored
+	Skipped    int        `json:"skipped_rows"`      // rows that cannot be assigned to an order
+	Damaged    int        `json:"damaged_cells"`     // cells that decide nothing, stored as they are
+	Cells      []CellNote `json:"cells,omitempty"`   // the first of each kind
+
 	firstAssumed, firstOver, firstUnknown, firstKept, firstProtected string // order numbers, as examples
 
 	otherCurrency      int // orders that cannot be paid for that reason
@@ -125,6 +130,7 @@ func quoted(words []string) string {
 
 // Warnings describes what the user should check after an import.
 func (r *OrderResult) Warnings(in *Table) (all []string) {
+	all = r.cellWarnings(in)
 	if r.Unregistered != "" {
 		all = append(all, in.Say("orders.unregistered", "merchant", r.Unregistered))
 	}

@@ -36,12 +36,30 @@ func (r *Orders) Store(ctx context.Context, to client.Merchant, progress func(st
 // MissingFacts returns the warnings about facts that the file lacks or has in unknown words, for a preview. It uses up
 // the refund rows, so Store must not follow.
 func (r *Orders) MissingFacts() ([]string, error) {
-	var done OrderResult
-	err := r.requests(&done, func(types.OrderPut) error { return nil })
+	var done, over OrderResult
+	err := r.requests(&done, func(o types.OrderPut) error {
+		if refundsExceedTotal(&o) { // in an import the server tells, which also has the stored refunds
+			over.OverRefunded, over.firstOver = over.OverRefunded+1, cmp.Or(over.firstOver, o.OrderNo)
+		}
+		return nil
+	})
 	missing := OrderResult{NoCustomer: done.NoCustomer, NoDate: done.NoDate, NoState: done.NoState, NoRefunds: done.NoRefunds}
 	missing.Unknown, missing.UnknownRefunds = done.Unknown, done.UnknownRefunds
+	missing.Unreadable, missing.Skipped, missing.Damaged, missing.Cells = done.Unreadable, done.Skipped, done.Damaged, done.Cells
+	missing.OverRefunded, missing.firstOver = over.OverRefunded, over.firstOver
 	missing.UnreadNumbers, missing.firstUnread, missing.unreadText = done.UnreadNumbers, done.firstUnread, done.unreadText
 	return missing.Warnings(r.in), err
+}
+
+func refundsExceedTotal(o *types.OrderPut) bool {
+	if o.Merge.TotalAfterRefunds || slices.Contains(o.Merge.Keep, "total") {
+		return false
+	}
+	refunded := sumOfRefunds(o.Merge.Refunds)
+	if o.Refunded != nil {
+		refunded = max(refunded, minorUnits(*o.Refunded))
+	}
+	return refunded > minorUnits(o.Total)
 }
 
 // batchesAtOnce lets the server decode one batch and store its customers while it stores the
@@ -125,12 +143,17 @@ func (r *Orders) requests(done *OrderResult, send func(types.OrderPut) error) er
 	missing := r.missingFacts()
 	showsRefunds := r.in.RefundRows() || slices.ContainsFunc([]string{"refunded", "refund_items", "refund_state"}, r.in.Has)
 	add := func(o fileOrder) error {
+		defer delete(r.refunds, o.ID)
+		if len(o.unread) > 0 {
+			done.Unreadable++
+		}
+		if o.isOpaque() {
+			return send(r.blockRequest(o))
+		}
 		done.noteMissing(o, showsRefunds)
 		o.State = o.refund.state(o.State, r.policies)
 		done.note(o, r.policies)
-		request := r.request(o, missing)
-		delete(r.refunds, o.ID)
-		return send(request)
+		return send(r.request(o, missing))
 	}
 	apart := map[string]*fileOrder{}
 	err := r.each(r.in.EachUntil, func(o fileOrder) error {
@@ -138,7 +161,7 @@ func (r *Orders) requests(done *OrderResult, send func(types.OrderPut) error) er
 			return add(o)
 		}
 		if first := apart[o.ID]; first != nil {
-			first.join(o, r.in.Together())
+			r.joinRows(first, o)
 		} else {
 			apart[o.ID] = &o
 		}
@@ -147,21 +170,41 @@ func (r *Orders) requests(done *OrderResult, send func(types.OrderPut) error) er
 	if err != nil {
 		return err
 	}
-	for _, o := range apart {
-		if err := add(*o); err != nil {
+	done.noteFindings(&r.findings)
+	for _, no := range slices.Sorted(maps.Keys(apart)) {
+		if err := add(*apart[no]); err != nil {
 			return err
 		}
 	}
 	for _, order := range slices.Sorted(maps.Keys(r.refunds)) { // placed before the file's period
-		refunds := r.refunds[order]
-		if err := send(types.OrderPut{
-			OrderNo: order, OrderFacts: types.OrderFacts{Total: types.Money{Amount: "0", Currency: refunds[0].Money.Currency}},
-			Merge: &types.OrderMerge{Keep: append([]string{"total", "currency", "refunded", "state"}, plainFacts...), Refunds: refunds},
-		}); err != nil {
+		if err := send(r.refundsRequest(order)); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// refundsRequest adds the order's refund rows, if any, and keeps all of its facts.
+func (r *Orders) refundsRequest(order string) types.OrderPut {
+	refunds := r.refunds[order]
+	total := types.Money{Amount: "0", Currency: "CNY"} // any currency does for a total that is not stored
+	if len(refunds) > 0 {
+		total.Currency = refunds[0].Money.Currency
+	}
+	return types.OrderPut{
+		OrderNo: order, OrderFacts: types.OrderFacts{Total: total},
+		Merge: &types.OrderMerge{Keep: append([]string{"total", "currency", "refunded", "state"}, plainFacts...), Refunds: refunds},
+	}
+}
+
+// blockRequest blocks a stored order. The row's revision keeps an outdated file from doing so, and
+// its customer and date tell the order from another merchant's with the same number.
+func (r *Orders) blockRequest(o fileOrder) types.OrderPut {
+	put := r.refundsRequest(o.ID)
+	put.Version, put.ChangedAt = o.Version, optionalTime(o.ChangedAt)
+	put.Customer, put.PlacedAt = o.account, optionalTime(o.PlacedAt)
+	put.Merge.Unreadable = true
+	return put
 }
 
 // plainFacts are the facts of an order that come from one column of the same name.
@@ -174,7 +217,8 @@ func (r *Orders) missingFacts() []string {
 
 // request updates what the file says of an order, and keeps the rest.
 func (r *Orders) request(o fileOrder, missing []string) types.OrderPut {
-	merge := &types.OrderMerge{Keep: slices.Concat(missing, o.keep), TotalAfterRefunds: r.afterRefunds, Refunds: r.refunds[o.ID]}
+	merge := &types.OrderMerge{Keep: slices.Concat(missing, o.keep, o.unread), TotalAfterRefunds: r.afterRefunds, Refunds: r.refunds[o.ID]}
+	merge.Unreadable = len(o.unread) > 0
 	put := types.OrderPut{OrderNo: o.ID, Merge: merge, OrderFacts: types.OrderFacts{
 		State: o.State, Customer: o.account, Payee: o.payee, Total: types.Money{Amount: o.Total.Amount(), Currency: string(o.Total.Currency)},
 		PlacedAt: optionalTime(o.PlacedAt), CompletedAt: optionalTime(o.CompletedAt), Version: o.Version, ChangedAt: optionalTime(o.ChangedAt),

@@ -32,7 +32,7 @@ func (in *Table) Preview(zone *time.Location, currency domain.Currency) (all []P
 		if r.Number > previewRows {
 			return enough
 		}
-		all = append(all, (Row{r, in}).understood(zone, currency)...)
+		all = append(all, in.RowOf(r).understood(zone, currency)...)
 		return nil
 	}, func(sheet.Mistake) {})
 	if errors.Is(err, enough) {

@@ -2,6 +2,7 @@ package importer
 
 import (
 	"errors"
+	"fmt"
 	"strconv"
 	"strings"
 	"time"
@@ -19,21 +20,31 @@ import (
 // ledger needs it; what can't be read is noted with the table.
 type Row struct {
 	*sheet.Row
-	of *Table
+	of    *Table
+	flaws *[]flaw // if set, it takes the row's errors in place of the table
+}
+
+// flaw is a cell that cannot be read.
+type flaw struct {
+	field string
+	yamlnode.Mistake
 }
 
 // Errorf records a validation error at a cell, or at the row if there is no such column.
 func (r Row) Errorf(field, format string, args ...any) {
-	c := r.Cell(field)
-	r.of.Mistakes.Add(yamlnode.Place{File: r.of.Name, Line: c.Line, Col: c.Col, Column: r.Table.Heading(field)}, format, args...)
+	r.fault(field, fmt.Errorf(format, args...))
 }
 
 // Say returns a message in the language of the import.
 func (r Row) Say(name string, pairs ...any) string { return r.of.Say(name, pairs...) }
 
 func (r Row) fault(field string, err error) {
-	if err != nil {
+	switch {
+	case err == nil:
+	case r.flaws == nil:
 		r.of.AddMistake(r.Wrong(field, err))
+	default:
+		*r.flaws = append(*r.flaws, flaw{field, r.of.describe(r.Wrong(field, err))})
 	}
 }
 

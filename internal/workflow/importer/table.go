@@ -177,12 +177,21 @@ func (in *Table) Close() error {
 }
 
 // AddMistake records a validation error.
-func (in *Table) AddMistake(m sheet.Mistake) {
+func (in *Table) AddMistake(m sheet.Mistake) { addMistakes(&in.Mistakes, in.describe(m)) }
+
+func addMistakes(to *yamlnode.Mistakes, all ...yamlnode.Mistake) {
+	for _, m := range all {
+		to.Add(m.Place, "%s", m.What)
+	}
+}
+
+// describe puts a fault in the language of the import.
+func (in *Table) describe(m sheet.Mistake) yamlnode.Mistake {
 	what := m.Err.Error()
 	if f, ok := errors.AsType[*fault.Fault](m.Err); ok {
 		what = in.Say("fault."+f.Code, f.Values()...)
 	}
-	in.Mistakes.Add(yamlnode.Place{File: in.Name, Line: m.Line, Col: m.Col, Column: m.Column}, "%s", what)
+	return yamlnode.Mistake{Place: yamlnode.Place{File: in.Name, Line: m.Line, Col: m.Col, Column: m.Column}, What: what}
 }
 
 // at notes a mistake at a line.
@@ -245,7 +254,7 @@ func (in *Table) Hold(none bool, about func(Row) bool) (rows []Row, err error) {
 		return nil, nil
 	}
 	err = in.each(in.EachUntil, func(r *sheet.Row) error {
-		if about != nil && !about(Row{r, in}) {
+		if about != nil && !about(in.RowOf(r)) {
 			return nil
 		}
 		if len(rows) == in.Form.Most {
@@ -254,7 +263,7 @@ func (in *Table) Hold(none bool, about func(Row) bool) (rows []Row, err error) {
 		}
 		held := *r
 		held.Cells = slices.Clone(r.Cells)
-		rows = append(rows, Row{&held, in})
+		rows = append(rows, in.RowOf(&held))
 		return nil
 	})
 	if errors.Is(err, errTooMany) {

@@ -41,7 +41,9 @@ func (a *App) OrdersImport() *cobra.Command {
 			"row has an older version or change time; details that the file has no column for are kept. Several rows\n" +
 			"for one order (line items) are merged. Customer accounts are stored only in the vault; masked ones\n" +
 			"(t**) are not stored.\n\n" +
-			"The whole file is validated first; if it has errors, nothing is stored. Validation stops after 100 errors.\n" +
+			"An order that cannot be read is blocked until it is imported again, and the others are stored. If a row\n" +
+			"cannot be assigned to an order, the command also exits with 2. Nothing is stored of a file in the wrong\n" +
+			"encoding, or with errors in most rows.\n" +
 			"A higher refunded amount on an order that has payouts raises a warning, as amends refund observe does.\n\n" +
 			"For a scheduled import, pass --next-within: Health reports it if no such import succeeds in that time.\n" +
 			"Such an import sends only the orders that changed. --next-within 0, which needs no FILE, ends the schedule.",
@@ -151,7 +153,10 @@ func importOrders(ctx context.Context, s *call.Session, in *importer.Table, dry,
 			return err
 		}
 		printNotes(c, missing)
-		return preview(c, in, orders.Zone, orders.Currency)
+		if err := preview(c, in, orders.Zone, orders.Currency); err != nil {
+			return err
+		}
+		return orders.Incomplete()
 	}
 	if scheduled {
 		orders.SkipUnchanged(time.Now())
@@ -162,11 +167,18 @@ func importOrders(ctx context.Context, s *call.Session, in *importer.Table, dry,
 	if err != nil {
 		return err
 	}
+	if err := printOrderResult(c, in, &r); err != nil {
+		return err
+	}
+	return orders.Incomplete()
+}
+
+func printOrderResult(c *call.Call, in *importer.Table, r *importer.OrderResult) error {
 	if c.Format != print.AsTable {
-		return c.Object(r)
+		return c.Object(*r)
 	}
 	printNotes(c, r.Warnings(in))
-	_, err = fmt.Fprintf(c.Out, "%s %s\n", c.Painter(c.Out).Good("✓"),
+	_, err := fmt.Fprintf(c.Out, "%s %s\n", c.Painter(c.Out).Good("✓"),
 		c.Words.Say("orders.stored", "n", fmt.Sprint(r.Rows-r.Older), "replaced", print.Count(r.Replaced), "older", print.Count(r.Older)))
 	return err
 }

@@ -98,6 +98,7 @@ type Field struct {
 	Name         string
 	Need         bool
 	UnlessMapped bool // Need does not apply where a mapping names columns
+	Descriptive  bool // it decides nothing, so of columns that disagree the first counts
 	Kind         Kind
 	Headings     []string // that say it, beside its name
 	// Fallbacks are headings, in order of preference, for a table that has none of the others.

@@ -123,7 +123,9 @@ func (m *Matcher) match(row cell.Row, names []string, l *Layout) *Match {
 			}
 		}
 		known := l != nil && len(l.Marks) > 0 // a known export has an order of preference
-		if !known && (rivals || !named && len(found.Index[f.Name]) > 1) {
+		unranked := !named && len(found.Index[f.Name]) > 1
+		rivals = rivals || unranked
+		if rivals && !known && !f.Descriptive {
 			found.Rivals = append(found.Rivals, f.Name)
 		}
 		if !named && len(found.Index[f.Name]) == 0 && (f.Need || foreign) {
@@ -166,7 +168,7 @@ func columnsNamed(row cell.Row, names []string, heading string, exact bool) []in
 	var same, spelled []int
 	name := Fold(heading)
 	for i := range row {
-		if names[i] == name {
+		if names[i] == name || isNumbered(names[i], name) {
 			same = append(same, i)
 		}
 		if row[i].Text == heading && names[i] == name { // an ignored column has no name
@@ -177,6 +179,12 @@ func columnsNamed(row cell.Row, names []string, heading string, exact bool) []in
 		return spelled
 	}
 	return same
+}
+
+// isNumbered reports whether a name is one of a series, such as line_item_2 of line_item_{n}.
+func isNumbered(name, series string) bool {
+	stem, isSeries := strings.CutSuffix(series, "{n}")
+	return isSeries && name != stem && strings.TrimRight(name, "0123456789") == stem
 }
 
 // lacking are the fields that are needed and that a header does not have.

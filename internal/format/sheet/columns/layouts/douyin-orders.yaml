@@ -6,6 +6,7 @@ columns:
   order_no: 主订单编号
   total: 订单应付金额
   item: 选购商品
+  tracking_numbers: 快递信息
   other_numbers: 子订单编号
   state: 订单状态
   refund_state: 售后状态

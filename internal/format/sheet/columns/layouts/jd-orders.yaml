@@ -9,6 +9,7 @@ columns:
   item: 商品名称
   state: 订单状态
   placed_at: [下单时间, 付款确认时间]
+  shipped_at: 订单出库时间
   completed_at: 订单完成时间
 fixed: {currency: CNY}
 rows: same

@@ -11,6 +11,7 @@ columns:
   refunded: 退款金额(元)
   refund_state: 售后状态
   placed_at: [订单成交时间, 支付时间]
+  shipped_at: 发货时间
   completed_at: 确认收货时间
 fixed: {currency: CNY}
 zone: Asia/Shanghai

@@ -12,6 +12,7 @@ columns:
   cancelled_at: Cancelled at
   refunded: Refunded Amount
   placed_at: [Created at, Paid at]
+  shipped_at: Fulfilled at
   completed_at: Fulfilled at
 rows: same
 # In github.com/oks234/customer_vip, orders_export_1.csv, every fully refunded order has

@@ -6,6 +6,7 @@ columns:
   order_no: [order_number, order_id]
   customer: [customer_email, billing_email, billing_phone]
   total: order_total
+  item: "line_item_{n}"
   currency: order_currency
   state: [status, order_status]
   refunded: refunded_total
