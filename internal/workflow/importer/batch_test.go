@@ -135,6 +135,11 @@ func TestBatchWithHiddenRows(t *testing.T) {
 	if _, _, err := ReadBatch(in, BatchTerms{Currency: "CNY"}); err == nil {
 		t.Error("the batch is accepted")
 	}
+	in = opened(t, "a,b\n", BatchForm, Options{})
+	in.Passed.Hidden = 1
+	if _, _, err := ReadBatch(in, BatchTerms{Currency: "CNY"}); err == nil || in.Mistakes.Count() != 1 {
+		t.Errorf("a file that is no batch has the errors %v", in.Mistakes.First)
+	}
 }
 
 func TestBatchReasons(t *testing.T) {

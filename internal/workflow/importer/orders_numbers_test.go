@@ -23,6 +23,7 @@ func TestOtherNumbersOfAnOrder(t *testing.T) {
 		{"order_no,total,other_numbers\n100,8.00,\"101,102\"\n100100,8.00,\"100,101\"\n", `[["101","102"],null]`, `[["100101"],null]`},
 		{"order_no,total,快递单号\nA,8.00,顺\ufffd SF01\nB,8.00,SF\ufffd2\n", `[null,["SF01"]]`, `[null,[]] incomplete`},
 		{"order_no,total,other_numbers\nA,8.00,A1 A\ufffd\n", `[["A1"],null] incomplete`},
+		{"order_no,total,other_numbers\nA,8.00,'773.100\nB,8.00,773.100\n", `[["773.100"],null]`, `[[],null] incomplete`},
 		{"order_no,total,快递单号,物流单号\nA,8.00,SF01,SF01\n", `[null,["SF01"]]`},
 	} {
 		in, err := Open(strings.NewReader(test[0]), OrderForm, Options{Say: sayKey})

@@ -96,6 +96,7 @@ func TestCellsOfAnOrder(t *testing.T) {
 		"order_no,total,refunded,refund_state\nA,8,,退款关闭":                              "8.00",
 		"order_no,total,refund_items,refund_state\nA,8,amount:3,退款成功":                  "8.00 refunded=3.00",
 		"order_no,total,refund_items,refund_state\nA,8,amount:3,部分退款":                  "8.00 refunded=3.00",
+		"order_no,total,state,refund_state\nA,8,S3,售后中":                                "8.00 state=S3",
 		"order_no,total,payee\nA,8,alipay：bea@example.com":                             "8.00 payee=alipay:bea@example.com",
 		"order_no,total,payee\nZ,8,alipay：bea@example.com\nA,8,alipay：bea@example.com": "8.00 payee=alipay:bea@example.com",
 
@@ -155,6 +156,11 @@ func TestRefundRows(t *testing.T) {
 	}
 	if _, err := checkedOrders(t, "order_no,total\n"+strings.Repeat("A,-1\n", maxOrderRefunds+1), negative); err == nil {
 		t.Error("too many refunds of one order are accepted")
+	}
+	full := newOrders(opened(t, "order_no,total,currency\nA,-1,CNY\n", OrderForm, negative))
+	full.listed = maxRefundRows
+	if full.check() == nil {
+		t.Error("too many refunds in one file are accepted")
 	}
 }
 

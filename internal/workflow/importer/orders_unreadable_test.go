@@ -229,14 +229,15 @@ func TestFilesThatAreRefusedWhole(t *testing.T) {
 		refunds += fmt.Sprintf("a%d,8\nb%d,8\na%d,-1\n", i, i, i)
 	}
 	for name, test := range map[string]struct{ file, encoding, want string }{
-		"GBK behind a mark of UTF-8": {"\ufeff" + gbk(titles), "", "fault.text.broken"},
-		"GBK named UTF-8":            {gbk(titles), "utf-8", "fault.text.broken"},
-		"GBK named Big5":             {gbk(titles + "D,8,商品丂\n"), "big5", "fault.text.broken"},
-		"GBK with a cut title":       {gbk(titles) + "D,8,\xb2\n", "gbk", ""},
-		"no readable order":          {"order_no,total\nA,much\nB,\n", "", "fault.amount.not"},
-		"no rows":                    {"order_no,total\n", "", "table.empty"},
-		"an open quote":              {"order_no,total,item\nA,8,x\nB,8,\"x\nC,8,x\n", "", "fault.text.quote"},
-		"refund rows":                {refunds, "", "order.negative"},
+		"GBK behind a mark of UTF-8":     {"\ufeff" + gbk(titles), "", "fault.text.broken"},
+		"GBK named UTF-8":                {gbk(titles), "utf-8", "fault.text.broken"},
+		"GBK named Big5":                 {gbk(titles + "D,8,商品丂\n"), "big5", "fault.text.broken"},
+		"GBK with a cut title":           {gbk(titles) + "D,8,\xb2\n", "gbk", ""},
+		"no readable order":              {"order_no,total\nA,much\nB,\n", "", "fault.amount.not"},
+		"no rows":                        {"order_no,total\n", "", "table.empty"},
+		"an open quote":                  {"order_no,total,item\nA,8,x\nB,8,\"x\nC,8,x\n", "", "fault.text.quote"},
+		"an open quote in the first row": {"order_no,total\nA,\"8\n", "", "fault.text.quote"},
+		"refund rows":                    {refunds, "", "order.negative"},
 	} {
 		_, err := checkedOrders(t, test.file, Options{Encoding: test.encoding})
 		got := ""
