@@ -152,13 +152,13 @@ func (s *Handlers) readPatch(ctx context.Context, c *route.Call, o *types.OrderP
 	if err != nil {
 		return err
 	}
-	item := cmp.Or(article.Join(domain.Each(o.Articles)), o.Item)
+	item := cmp.Or(article.Join(domain.Each(o.Articles)), article.OnOneLine(o.Item))
 	p.Item, p.Digest = redact.Personal(item, o.OrderNo), o.Digest
 	if p.Facts = *facts; o.Merge == nil {
 		return nil
 	}
 	p.Keep, p.TotalAfterRefunds, p.Refunds = o.Merge.Keep, o.Merge.TotalAfterRefunds, map[string]int64{}
-	p.Correction = o.Merge.Correction
+	p.Correction, p.Unreadable = o.Merge.Correction, o.Merge.Unreadable
 	for _, refund := range o.Merge.Refunds {
 		m, err := route.ParseMoney("order.merge.refunds.money", refund.Money)
 		if err != nil {
