@@ -49,7 +49,8 @@ func TestReadsWhileViewsAreBehind(t *testing.T) {
 		{"no view without waiting", "/service?min_position=0", 1000, 200},
 		{"payout during a rebuild", "/payouts/NO", 2, 503},
 		{"events during a rebuild", "/payouts/NO/events", 2, 503},
-		{"list during a rebuild", "/payouts", 2, 200},
+		{"list during a rebuild", "/payouts", 2, 503},
+		{"list during a rebuild, without waiting", "/payouts?min_position=0", 2, 200},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/storage/readfloor"
 )
 
 // ErrNoView says that a view was never built in this database.
@@ -39,6 +40,9 @@ func (db *DB) Read(ctx context.Context, view string, fn func(r *Reader) error) e
 		if err := r.open(view); err != nil {
 			return err
 		}
+		if floor := readfloor.Of(ctx); r.AsOf < floor {
+			return r.lag(view, floor)
+		}
 		want, known := db.versions.Load(view)
 		if known && want != r.version {
 			r.s = outdated{r.s}
@@ -49,6 +53,15 @@ func (db *DB) Read(ctx context.Context, view string, fn func(r *Reader) error) e
 		return fmt.Errorf("read view %s: %w", view, err)
 	}
 	return nil
+}
+
+// lag is the error for rows that lack events which the request has waited for.
+func (r *Reader) lag(view string, wanted eventstore.Position) error {
+	cause := ErrNoView
+	if r.Stopped != "" {
+		cause = fmt.Errorf("%w: %s", ErrStopped, r.Stopped)
+	}
+	return &Lag{View: view, Position: r.AsOf, Wanted: wanted, Cause: cause}
 }
 
 // look is Read of no view in particular.

@@ -8,10 +8,11 @@ import (
 	"time"
 
 	"github.com/amends-ledger/amends/eventstore"
+	"github.com/amends-ledger/amends/internal/storage/readfloor"
 )
 
 // Lag says that a view is not where a reader needs it. Its cause is the
-// context's, ErrStopped or ErrFull.
+// context's, ErrStopped, ErrFull or ErrNoView.
 type Lag struct {
 	View     string
 	Position eventstore.Position // of the view
@@ -44,7 +45,11 @@ func (r *Runner) WaitFor(ctx context.Context, position eventstore.Position, view
 			return err
 		}
 	}
-	return r.waitFor(ctx, position, views)
+	if err := r.waitFor(ctx, position, views); err != nil {
+		return err
+	}
+	readfloor.Raise(ctx, position)
+	return nil
 }
 
 // waitFor waits for the views in the runner's own database.

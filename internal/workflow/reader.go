@@ -25,7 +25,23 @@ type Reader struct {
 // cause that waiting does not fix.
 const MaxWait = 5 * time.Second
 
-type unlimitedKey struct{}
+type (
+	limitKey     struct{}
+	unlimitedKey struct{}
+)
+
+// WithWaitLimit replaces MaxWait, for a caller in this process that has a time budget of its own.
+func WithWaitLimit(ctx context.Context, limit time.Duration) context.Context {
+	return context.WithValue(ctx, limitKey{}, limit)
+}
+
+// WaitLimit is how long a request waits for a view.
+func WaitLimit(ctx context.Context) time.Duration {
+	if limit, ok := ctx.Value(limitKey{}).(time.Duration); ok {
+		return limit
+	}
+	return MaxWait
+}
 
 // WithUnlimitedWait lifts that limit, for an operator or a background job.
 func WithUnlimitedWait(ctx context.Context) context.Context {
@@ -36,7 +52,7 @@ func WithUnlimitedWait(ctx context.Context) context.Context {
 func (r Reader) WaitFor(ctx context.Context, position eventstore.Position, views ...string) error {
 	if ctx.Value(unlimitedKey{}) == nil {
 		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(ctx, MaxWait)
+		ctx, cancel = context.WithTimeout(ctx, WaitLimit(ctx))
 		defer cancel()
 	}
 	return r.Runner.WaitFor(ctx, position, views...)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
+	"errors"
 
 	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/api/types"
@@ -55,8 +56,13 @@ func (s *Handlers) ownerAdministrator(ctx context.Context, c *route.Call) (strin
 }
 
 // countMerchants reads a view, because on some stores a search of the log is too slow for every payout.
+// It does search while the view is behind, since a rebuild must not stop payouts.
 func (s *Handlers) countMerchants(ctx context.Context, limit int) (int, error) {
-	if err := s.WaitForTail(ctx, wallet.Name); err != nil { // a merchant that was registered a moment ago counts
+	err := s.WaitForTail(ctx, wallet.Name) // a merchant that was registered a moment ago counts
+	if _, behind := errors.AsType[*projections.Lag](err); behind {
+		return s.CountMerchants(ctx, limit)
+	}
+	if err != nil {
 		return 0, err
 	}
 	page, err := wallet.Shops(ctx, s.Views, wallet.ShopFilter{}, projections.PageOptions{Limit: limit})

@@ -2,14 +2,10 @@ package query
 
 import (
 	"context"
-	"errors"
-	"time"
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"github.com/amends-ledger/amends/api/internal/route"
 	"github.com/amends-ledger/amends/internal/workflow"
-	"github.com/amends-ledger/amends/projections"
 )
 
 // Fresh is the part of every request that reads a view.
@@ -24,9 +20,6 @@ func (f *Fresh) Resolve(hc huma.Context) []error {
 	f.given = hc.Query("min_position") != ""
 	return nil
 }
-
-// rebuildWait limits the wait during a rebuild, which can hold the views back for minutes.
-const rebuildWait = time.Second
 
 // Wait waits until views hold what the reader asks for.
 func (s *Reader) Wait(ctx context.Context, f Fresh, views ...string) error {
@@ -44,16 +37,7 @@ func (s *Reader) Wait(ctx context.Context, f Fresh, views ...string) error {
 	if err != nil {
 		return err
 	}
-	limit, rebuilding := workflow.MaxWait, s.Runner.Rebuilding()
-	if rebuilding {
-		limit = rebuildWait
-	}
-	waiting, cancel := context.WithTimeout(ctx, limit)
+	waiting, cancel := context.WithTimeout(ctx, workflow.WaitLimit(ctx))
 	defer cancel()
-	err = s.Runner.WaitFor(waiting, tail, views...)
-	if lag, ok := errors.AsType[*projections.Lag](err); ok && rebuilding {
-		route.CallOf(ctx).Stale = lag
-		return nil
-	}
-	return err
+	return s.Runner.WaitFor(waiting, tail, views...)
 }

@@ -38,7 +38,6 @@ type Call struct {
 	Said      *string     // of what the next command has looked up: see ledger.Request.Said
 	Again     ledger.Remaker
 	Veto      error  // of the next command: see ledger.Request.Veto
-	Stale     error  // why the views that the call reads lack recent writes; it is returned in place of a 404
 	unkeyed   bool   // the caller sent no idempotency key, so cannot repeat the request
 	allBooks  bool   // Principal has lost its merchant: see KeepsAllBooks
 	Epoch     string // of the positions that the caller sends; "" if it does not say

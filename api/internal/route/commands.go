@@ -249,9 +249,6 @@ func (s *Commands) Failed(ctx context.Context, c *Call, err error) *Problem {
 	}
 	err = withCause(ctx, err)
 	p := problemOf(err)
-	if p.Status == http.StatusNotFound && c.Stale != nil {
-		p, err = problemOf(c.Stale), c.Stale
-	}
 	if p.RequestID = c.RequestID; c.Owned {
 		frankly(p, err)
 	}

@@ -19,6 +19,7 @@ import (
 	"github.com/amends-ledger/amends/api/limit"
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/storage/epochs"
+	"github.com/amends-ledger/amends/internal/storage/readfloor"
 	"github.com/amends-ledger/amends/internal/workflow/panel"
 )
 
@@ -151,7 +152,8 @@ func (s *Router) withAdmission(op huma.Operation, input reflect.Type) huma.Opera
 		}
 		defer c.Leave()
 		c.Epoch = hc.Header(epochs.Header)
-		next(huma.WithValue(hc, callKey{}, c))
+		called := context.WithValue(hc.Context(), callKey{}, c)
+		next(huma.WithContext(hc, readfloor.With(called)))
 	})
 	return op
 }
