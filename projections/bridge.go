@@ -33,6 +33,7 @@ func (r *Runner) Bridge(path string) (run func(context.Context) error, err error
 	}
 	o := r.o
 	o.Applied = nil
+	o.Log = o.Log.With("copy", path)
 	runner, err := NewRunner(r.store, db, r.views, o)
 	if err != nil {
 		return nil, errors.Join(err, db.Close())

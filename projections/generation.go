@@ -35,6 +35,7 @@ type generation struct {
 	tables  []string // without the generation's number
 	mark
 	stopped string // why no more events are applied; empty if they are
+	emptied string // why prepare has just created it; not stored
 }
 
 // The one table that is not a view's. Its rows are written in the transactions
@@ -212,18 +213,18 @@ func (db *DB) prepare(ctx context.Context, views []*View, origin string, tail ev
 		}
 		for _, v := range views {
 			var last int64
+			reason := reasonMissing
 			for _, g := range all {
 				if g.view != v.Name {
 					continue
 				}
 				last = max(last, g.number)
-				keep := g.current && g.version == int64(v.Version) && slices.Equal(g.tables, v.tableNames())
-				if keep {
-					if keep, err = fits(g.mark); err != nil {
+				if g.current {
+					if reason, err = g.unusable(v, fits); err != nil {
 						return err
 					}
 				}
-				if keep {
+				if g.current && reason == "" {
 					current[v.Name] = g
 				} else if err := tx.drop(g, db.dialect); err != nil {
 					return err
@@ -233,6 +234,7 @@ func (db *DB) prepare(ctx context.Context, views []*View, origin string, tail ev
 				if current[v.Name], err = tx.first(v, last+1, db.dialect); err != nil {
 					return err
 				}
+				current[v.Name].emptied = reason
 			}
 			if g := current[v.Name]; g.position >= tail {
 				if err := tx.index(v, g.number, db.dialect); err != nil {
@@ -246,6 +248,18 @@ func (db *DB) prepare(ctx context.Context, views []*View, origin string, tail ev
 		return nil, fmt.Errorf("prepare views: %w", err)
 	}
 	return current, nil
+}
+
+// unusable returns why the generation's rows must be rebuilt, or "" if they can stay.
+func (g *generation) unusable(v *View, fits func(mark) (bool, error)) (string, error) {
+	if g.version != int64(v.Version) || !slices.Equal(g.tables, v.tableNames()) {
+		return reasonVersion, nil
+	}
+	found, err := fits(g.mark)
+	if err != nil || found {
+		return "", err
+	}
+	return reasonOtherLog, nil
 }
 
 func (v *View) tableNames() []string {

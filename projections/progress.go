@@ -17,6 +17,7 @@ type progress struct {
 	at          eventstore.Position // where the view was at behindSince
 	behindSince time.Time           // when it was first found behind at that position
 	refillTo    eventstore.Position // the log's tail when the view last started from nothing
+	refill      *refill             // nil unless the log has announced one that is not finished
 }
 
 // expect notes that the log has reached a position, so views short of it have work to do. It needs mu.

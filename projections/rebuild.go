@@ -62,13 +62,19 @@ func (r *Runner) rebuild(ctx context.Context, v *View) (err error) {
 	if err != nil {
 		return err
 	}
+	began := time.Now()
+	r.o.Log.Info(rebuildStarted, "view", v.Name, "reason", reasonRequested)
 	defer func() {
 		r.mu.Lock()
 		delete(r.builds, v.Name)
+		reached := r.positionOf(v.Name)
 		r.mu.Unlock()
 		if err != nil {
 			err = errors.Join(err, r.drop(fresh.generation))
+			r.o.Log.Warn("views: rebuild failed; the previous rows stay", "view", v.Name, "error", err)
+			return
 		}
+		r.logFinished(v.Name, reached, began)
 	}()
 	checked := false
 	for filled, more := 0, true; more; {

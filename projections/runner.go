@@ -225,6 +225,7 @@ func (r *Runner) open(ctx context.Context) (behind []*track, err error) {
 		if t.generation.position == 0 {
 			r.progress[name].refillTo = history
 		}
+		r.logRefill(t, history)
 		if t.generation.position > r.end.position {
 			r.end = t.generation.mark
 		}

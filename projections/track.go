@@ -186,6 +186,7 @@ func (r *Runner) applyBatch(ctx context.Context, tracks []*track, batch []Event,
 		if steps[i].indexed {
 			t.history = 0
 		}
+		r.logRefilled(t)
 		if steps[i].stopped != "" {
 			r.o.Log.Error("view stopped", "view", t.view.Name, "position", uint64(steps[i].to.position), "reason", steps[i].stopped)
 		}
