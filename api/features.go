@@ -20,6 +20,7 @@ import (
 	privacyapi "github.com/amends-ledger/amends/api/internal/privacy"
 	"github.com/amends-ledger/amends/api/internal/query"
 	"github.com/amends-ledger/amends/api/internal/route"
+	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/eventstore/follow"
 	"github.com/amends-ledger/amends/internal/storage/logindex"
 	"github.com/amends-ledger/amends/internal/workflow"
@@ -56,7 +57,7 @@ func (s *Server) assemble() {
 	reader.ViewMerchant = o.Ledger.View
 	reader.Now = o.Clock.Now
 	reader.Modes = published.New(o.Store, o.Views)
-	reader.Remote, _ = o.Store.(query.SubscribedStore)
+	reader.Remote, _ = index.Store.(query.SubscribedStore)
 	router := route.New(route.Options{
 		Commands: commands, Store: o.Store, Tokens: o.Tokens, SecondFactors: o.SecondFactors, Lock: o.Cluster.lock,
 		Limits: o.Limits, Gate: o.Gate, Behind: o.Behind, Jumped: o.Jumped, Metrics: o.Metrics, Version: o.Version, Brief: o.Brief, Timeout: o.Timeout,
@@ -71,7 +72,8 @@ func (s *Server) assemble() {
 
 	s.logins = logins.Register(router, logins.Deps{
 		Commands: commands, PublicURL: o.PublicURL, ListenURL: o.ListenURL, Sandbox: reader.SandboxOf,
-		Store: o.Store, Users: o.userStores(), Factors: o.Factors, StepUp: o.StepUp, PanelOrigins: o.PanelOrigins,
+		Store: index, Tail: func(ctx context.Context) (eventstore.Position, error) { return o.Store.Tail(ctx) },
+		Users: o.userStores(), Factors: o.Factors, StepUp: o.StepUp, PanelOrigins: o.PanelOrigins,
 	})
 	s.logins.ConnectionRoutes(upkeep.Connections)
 	merchants.Register(router, merchants.Deps{Commands: commands, Reader: reader, Logins: s.logins, Orders: o.Orders, Agreements: o.Agreements, Due: o.Due})

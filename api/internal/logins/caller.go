@@ -23,7 +23,7 @@ func (s *Handlers) callerRoutes() {
 
 func (s *Handlers) getCaller(ctx context.Context, c *route.Call, _ *struct{}) (*route.Body[types.Caller], error) {
 	p := &c.Principal
-	tail, err := s.Store.Tail(ctx)
+	tail, err := s.Tail(ctx)
 	if err != nil {
 		return nil, err
 	}

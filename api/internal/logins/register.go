@@ -24,6 +24,9 @@ type Deps struct {
 	ListenURL string
 	StepUp    func(identity.Principal) (token string, expires time.Time, err error)
 
+	// Tail answers even while Store refuses a log that is behind, so that the operator can find that out.
+	Tail func(context.Context) (eventstore.Position, error)
+
 	PanelOrigins []string
 	// ReplaceSeenLinks is called when a login has lost a role, or a token is revoked.
 	ReplaceSeenLinks func(context.Context, domain.RecordAccess) error

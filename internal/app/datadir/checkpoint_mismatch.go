@@ -16,17 +16,22 @@ func (h Home) explainMismatch(ctx context.Context, store eventstore.Store, misma
 	if !errors.Is(mismatch, audit.ErrMismatch) {
 		return mismatch
 	}
-	own, err := history.LoadMark(h.History())
-	if err != nil {
-		return mismatch
-	}
-	log, err := history.Identify(ctx, store)
-	if err != nil {
-		return mismatch
-	}
-	err = own.Compare(ctx, store, log, history.ErrDirectoryEpoch)
+	err := h.compareWithMark(ctx, store)
 	if errors.Is(err, history.ErrDirectoryEpoch) {
 		return fmt.Errorf("%w; %s", err, mismatch.Error())
 	}
 	return mismatch
+}
+
+// compareWithMark returns why a log does not continue what the data directory has seen.
+func (h Home) compareWithMark(ctx context.Context, store eventstore.Store) error {
+	own, err := history.LoadMark(h.History())
+	if err != nil {
+		return err
+	}
+	log, err := history.Identify(ctx, store)
+	if err != nil {
+		return err
+	}
+	return own.Compare(ctx, store, log, history.ErrDirectoryEpoch)
 }

@@ -191,6 +191,9 @@ func (h Home) settle(ctx context.Context, l Log, is Engine, was engineNote) erro
 		if err := h.IsSigned(ctx, l); err != nil { // nothing is forgotten for a log that is another
 			return h.explainMismatch(ctx, l, err)
 		}
+		if err := h.compareWithMark(ctx, l); err != nil { // nor for one that has lost events since the last signature
+			return err
+		}
 		if renumbered && is != was.Engine {
 			h.recordMoveFrom(ctx, was.Engine, l)
 		}

@@ -10,12 +10,12 @@ import (
 	"github.com/amends-ledger/amends/internal/storage/remotelog"
 )
 
-// Writer is the store for the ledger, whose acknowledged writes must never be lost.
+// Writer is Reader for the ledger, whose acknowledged writes must never be lost.
 func (g *Guard) Writer() eventstore.Store {
 	if !g.store.Caps().Shared {
 		return g.store
 	}
-	return watchedStore{g.store, g}
+	return watchedStore{checkedReads{g.store, g}}
 }
 
 // doubts counts the signs that the log may have gone back: see Guard.cleared.
@@ -46,15 +46,7 @@ func (g *Guard) Explain(ctx context.Context) error {
 }
 
 // watchedStore acknowledges a write only if the log continues what the node has seen.
-type watchedStore struct {
-	eventstore.Store
-	guard *Guard
-}
-
-// EventAt implements eventstore.Locator.
-func (s watchedStore) EventAt(ctx context.Context, at eventstore.Position) (eventstore.Recorded, error) {
-	return eventstore.EventAt(ctx, s.Store, at)
-}
+type watchedStore struct{ checkedReads }
 
 // Append implements eventstore.Store.
 func (s watchedStore) Append(ctx context.Context, w eventstore.Write) (eventstore.Commit, error) {

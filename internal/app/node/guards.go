@@ -7,16 +7,22 @@ import (
 
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/app/backups"
+	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/history"
+	"github.com/amends-ledger/amends/internal/storage/logindex"
+	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
 )
 
 // openGuards opens what stops payments after a rollback, and what holds them for their upload.
 func (m *Node) openGuards(ctx context.Context, p Place) error {
-	guard, run, err := history.OpenGuard(ctx, history.GuardOptions{Store: m.Store, DB: m.shared, Keeper: p.History, Idle: p.Idle, Serves: p.Serves})
+	guard, run, err := history.OpenGuard(ctx, history.GuardOptions{Store: m.Unchecked, DB: m.shared, Keeper: p.History, Idle: p.Idle, Serves: p.Serves})
 	if err != nil {
 		return err
 	}
-	if m.guard = guard; run != nil {
+	m.guard = guard
+	m.Store = checkLog(m.Unchecked, guard)
+	m.Index = logindex.New(m.Store, p.Cursor(datadir.IndexCursor), eventtypes.Rare())
+	if run != nil {
 		m.Start("history check", run)
 	}
 	o := backups.GateOptions{BacksUp: p.BacksUp, TakeOver: p.TakeOver, PaysUnserved: !p.Serves && len(m.Connected.all) > 0}

@@ -170,7 +170,10 @@ func Open(ctx context.Context, h datadir.Home, o Options) (*Node, error) {
 	if o.Pours {
 		runner = pouring
 	}
-	runner.Log = slog.Default()
+	runner.Log = CommandViewsLog()
+	if o.Serves {
+		runner.Log = slog.Default()
+	}
 	p := Place{
 		Log: segment.Options{Dir: h.Log(), MustExist: had},
 		Store: func(ctx context.Context) (_ datadir.Log, err error) {

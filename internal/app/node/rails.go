@@ -229,7 +229,7 @@ func (m *Node) Rails(ctx context.Context, book bool) ([]types.Rail, error) {
 		all = append(all, types.Rail{Rail: sandbox.Name, OK: true, Closed: m.Live.SandboxBarred(live.Everybody) != nil})
 	}
 	for i, r := range all {
-		unknown, err := unknownMerchants(ctx, m.Store, r.Rail, r.Merchants)
+		unknown, err := unknownMerchants(ctx, m.Unchecked, r.Rail, r.Merchants)
 		if err != nil {
 			return nil, err
 		}
@@ -244,7 +244,7 @@ func (m *Node) Rails(ctx context.Context, book bool) ([]types.Rail, error) {
 	}
 	slices.SortStableFunc(all, func(x, y types.Rail) int { return cmp.Compare(pays(x), pays(y)) })
 	if m.Payer != nil && len(all) > 0 {
-		tail, err := m.Store.Tail(ctx)
+		tail, err := m.Unchecked.Tail(ctx)
 		if err != nil {
 			return nil, err
 		}

@@ -36,7 +36,6 @@ import (
 	"github.com/amends-ledger/amends/internal/storage/filesync"
 	"github.com/amends-ledger/amends/internal/storage/logindex"
 	"github.com/amends-ledger/amends/internal/workflow/attachment"
-	"github.com/amends-ledger/amends/internal/workflow/eventtypes"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/ledger/keyindex"
 	"github.com/amends-ledger/amends/ledger/snapshot"
@@ -51,7 +50,7 @@ import (
 // Node is a ledger at work: this file lists what the product is made of, and
 // in which order it starts. It ends in the opposite order.
 type Node struct {
-	Store  datadir.Log
+	Store  datadir.Log // unavailable while it is behind
 	Ledger *ledger.Ledger
 	Past   *ledger.Past // of merchants
 	Keys   *keyindex.Index
@@ -82,6 +81,7 @@ type Node struct {
 	DB           *projections.DB
 	Runner       *projections.Runner
 
+	Unchecked   datadir.Log        // Store as it is, for diagnosis
 	Index       *logindex.Index    // Store, with an index of rare events
 	Members     *members.Group     // the nodes at work; nil: there can be no other
 	Checkpoints *audit.Checkpoints // nil: the log is in memory
@@ -132,7 +132,7 @@ func OpenAt(ctx context.Context, p Place) (_ *Node, err error) {
 		}
 		return nil, err
 	}
-	m.Store, m.Index = store, logindex.New(store, p.Cursor(datadir.IndexCursor), eventtypes.Rare())
+	m.Store, m.Unchecked = store, store
 	m.Closing.Add("log", m.Store.Close)
 	tail, err := m.Store.Tail(ctx)
 	if err != nil {

@@ -1,6 +1,8 @@
 package node
 
 import (
+	"context"
+	"log/slog"
 	"time"
 
 	"github.com/amends-ledger/amends/projections"
@@ -23,3 +25,27 @@ func Views() []*projections.View {
 // that change several times in a second are written once. Who waits for the views
 // does not wait that long.
 var pouring = projections.RunnerOptions{Gather: time.Second, Batch: 2 * projections.DefaultBatch}
+
+// ViewStatus is Runner.Status. While the log is behind, the runner waits, and the views are
+// reported as it left them.
+func (m *Node) ViewStatus(ctx context.Context) ([]projections.Status, error) {
+	if m.guard.Err() == nil {
+		return m.Runner.Status(ctx)
+	}
+	tail, err := m.Unchecked.Tail(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return projections.Inspect(ctx, m.DB, Views(), tail)
+}
+
+// CommandViewsLog is the logger for the views of a command, which shows a rebuild's progress itself.
+func CommandViewsLog() *slog.Logger { return slog.New(warnings{slog.Default().Handler()}) }
+
+// warnings drops what is less than a warning.
+type warnings struct{ slog.Handler }
+
+// Enabled implements slog.Handler.
+func (w warnings) Enabled(ctx context.Context, level slog.Level) bool {
+	return level >= slog.LevelWarn && w.Handler.Enabled(ctx, level)
+}

@@ -18,7 +18,7 @@ import (
 // watchConditions starts the checks that Health, the console, doctor, the metric and the notifications share.
 func (o *Options) watchConditions(s *Service, source *conditions.Source, metrics prometheus.Registerer) {
 	source.Home, source.Now, source.FreeBytes = s.Home, s.Time.Now, o.freeBytes
-	source.Node, source.Store, source.Views, source.ClaimLinks = s.Node, s.Store, s.DB, s.Claims != nil
+	source.Node, source.Store, source.Views, source.ClaimLinks = s.Node, s.Unchecked, s.DB, s.Claims != nil
 	source.Certificates, source.Damaged = s.allCertificates, s.WatchStreams()
 	s.conditions = conditions.NewMonitor(source)
 	metrics.MustRegister(s.conditions)

@@ -13,6 +13,7 @@ import (
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
+	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/records"
 )
@@ -107,15 +108,16 @@ func (g *gauges) Collect(out chan<- prometheus.Metric) {
 	open, closed := g.conns.Stats()
 	gauge(connections, float64(open))
 	total(connsClosed, float64(closed))
-	if tail, err := g.m.Store.Tail(ctx); err == nil {
+	if tail, err := g.m.Unchecked.Tail(ctx); err == nil {
 		gauge(tailPosition, float64(tail))
 		g.dispatchers(gauge, tail)
 	}
 	for rail, trouble := range g.m.Troubles() {
 		gauge(railTrouble, one(trouble != ""), rail)
 	}
-	defer g.unpaid(ctx, gauge) // last, so that a slow query cannot cost the state of the views
-	all, err := g.m.Runner.Status(ctx)
+	views := workflow.Reader{Store: g.m.Store, Views: g.m.DB, Runner: g.m.Runner}
+	defer g.unpaid(ctx, views, gauge) // last, so that a slow query cannot cost the state of the views
+	all, err := g.m.ViewStatus(ctx)
 	if err != nil {
 		return // the scrape has the rest
 	}
@@ -127,11 +129,14 @@ func (g *gauges) Collect(out chan<- prometheus.Metric) {
 	}
 }
 
-// unpaid reads the records view, which has the whole ledger on every node. While that cannot be
-// read, the metrics are absent rather than 0.
-func (g *gauges) unpaid(ctx context.Context, gauge func(*prometheus.Desc, float64, ...string)) {
+// unpaid reads the records view, which has the whole ledger on every node. While that is behind or
+// cannot be read, the metrics are absent rather than too low.
+func (g *gauges) unpaid(ctx context.Context, views workflow.Reader, gauge func(*prometheus.Desc, float64, ...string)) {
+	if err := views.WaitForTail(ctx, records.Name); err != nil {
+		return
+	}
 	now := g.m.Time.Now()
-	count, oldest, err := records.CountUnpaid(ctx, g.m.DB, records.Filter{Now: now})
+	count, oldest, err := records.CountUnpaid(ctx, views.Views, records.Filter{Now: now})
 	if err != nil {
 		return
 	}

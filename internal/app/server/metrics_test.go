@@ -9,6 +9,7 @@ import (
 
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/clock"
+	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/projtest"
 	"github.com/amends-ledger/amends/projections/records"
@@ -17,11 +18,13 @@ import (
 func TestUnpaidMetricsEqualTheState(t *testing.T) {
 	log, db := projtest.NewLog(), projtest.SQLite(t)(t, projections.Options{})
 	now := time.Date(2030, 1, 1, 0, 0, 0, 0, time.UTC)
-	g := &gauges{m: &node.Node{DB: db, Time: clock.NewManual(now)}}
+	g := &gauges{m: &node.Node{Time: clock.NewManual(now)}}
+	reader := workflow.Reader{Store: log, Views: db}
 	check := func(when string, want map[*prometheus.Desc]float64) {
 		t.Helper()
 		got := map[*prometheus.Desc]float64{}
-		g.unpaid(t.Context(), func(d *prometheus.Desc, v float64, _ ...string) { got[d] = v })
+		ctx := workflow.WithWaitLimit(t.Context(), time.Millisecond) // no view advances meanwhile
+		g.unpaid(ctx, reader, func(d *prometheus.Desc, v float64, _ ...string) { got[d] = v })
 		if !maps.Equal(got, want) {
 			t.Errorf("%s, the metrics are %v, want %v", when, got, want)
 		}
@@ -32,14 +35,22 @@ func TestUnpaidMetricsEqualTheState(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	views := []*projections.View{records.View()}
-	projtest.Run(t, log, db, views, projections.RunnerOptions{})
+	catchUp := func() {
+		var stop func()
+		reader.Runner, stop = projtest.Start(t, log, db, []*projections.View{records.View()}, projections.RunnerOptions{})
+		defer stop()
+		if err := reader.WaitForTail(workflow.WithUnlimitedWait(t.Context())); err != nil {
+			t.Fatal(err)
+		}
+	}
+	catchUp()
 	check("without payouts", map[*prometheus.Desc]float64{unpaidPayouts: 0, unpaidAge: 0})
 
 	if err := story.Play(300); err != nil {
 		t.Fatal(err)
 	}
-	projtest.Run(t, log, db, views, projections.RunnerOptions{})
+	check("while the view is behind", nil)
+	catchUp()
 	var count, age float64
 	for _, m := range story.Merchants() {
 		for _, p := range m.Payouts {

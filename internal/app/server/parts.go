@@ -211,13 +211,15 @@ func openCluster(ctx context.Context, m *node.Node, h datadir.Home) (*api.Cluste
 	return api.OpenCluster(ctx, m.Shared(), secrets.Vault)
 }
 
-// partsOf are the parts of a node that its API works with, wherever it is.
+// partsOf are the parts of a node that its API works with, wherever it is. Queries read the log
+// through Index. Store is unchecked, so that people can log in and open Health while the log is behind.
 func partsOf(m *node.Node, h datadir.Home, wall clock.Clock) api.Options {
 	o := api.Options{
-		Ledger: m.Ledger, Past: m.Past, Store: m.Store, Index: m.Index, Views: m.DB, Runner: m.Runner, Vault: m.Vault, Rails: m.Rails, Rail: m.Connected.Rail, Texted: simulated.Inbox{Book: m.Book}.Texted, Sandbox: m.Live.Sandbox,
+		Ledger: m.Ledger, Past: m.Past, Store: m.Unchecked, Index: m.Index, Views: m.DB, Runner: m.Runner, Vault: m.Vault, Rails: m.Rails, Rail: m.Connected.Rail, Texted: simulated.Inbox{Book: m.Book}.Texted, Sandbox: m.Live.Sandbox,
 		Exports: filepath.Join(string(h), "exports"), Jumped: m.Clock, Clock: wall, Checkpoints: signedBy(m), Agreements: agreement.New(os.DirFS(filepath.Join(string(h), "agreements"))),
 	}
 	o.StatementFiles, o.StatementKey, o.SyncFiles = h.StatementFiles(), m.StatementKey, m.SyncFiles
+	o.Projections = m.ViewStatus
 	o.Attachments, o.FetchReceipt = m.Attachments, m.Receipts(h).Fetch
 	o.Readers = func(name string) follow.Keeper { return m.Cursor(h, name) }
 	o.LastErasure = h.LastErasure()

@@ -9,6 +9,7 @@ import (
 	"github.com/amends-ledger/amends/internal/app/datadir"
 	"github.com/amends-ledger/amends/internal/app/node"
 	"github.com/amends-ledger/amends/internal/app/problem"
+	"github.com/amends-ledger/amends/internal/app/rollback"
 	"github.com/amends-ledger/amends/internal/app/server"
 	"github.com/amends-ledger/amends/internal/inprocess"
 	"github.com/amends-ledger/amends/projections"
@@ -31,12 +32,17 @@ func (c *Call) DialViews(ctx context.Context, work bool, fn func(context.Context
 		return err
 	}
 	defer func() { err = errors.Join(err, store.Close()) }()
+	if work { // the views must not follow an older log
+		if err := rollback.Check(ctx, h, store, c.Views); err != nil {
+			return err
+		}
+	}
 	db, err := h.OpenViews(ctx, c.Views, projections.Options{Renew: true})
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, db.Close()) }()
-	runner, err := projections.NewRunner(store, db, node.Views(), projections.RunnerOptions{Log: slog.Default()})
+	runner, err := projections.NewRunner(store, db, node.Views(), projections.RunnerOptions{Log: node.CommandViewsLog()})
 	if err != nil {
 		return err
 	}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"log/slog"
 	"slices"
 	"time"
 
@@ -21,7 +20,7 @@ const viewsPatience = 30 * time.Second
 // BringUp applies what the views do not hold yet: a run that was killed may have left
 // them behind, and a database that is new to the ledger has nothing at all.
 func (c *Call) BringUp(ctx context.Context, store eventstore.Store, db *projections.DB) error {
-	runner, err := projections.NewRunner(store, db, node.Views(), projections.RunnerOptions{Log: slog.Default()})
+	runner, err := projections.NewRunner(store, db, node.Views(), projections.RunnerOptions{Log: node.CommandViewsLog()})
 	if err != nil {
 		return err
 	}
