@@ -24,7 +24,7 @@ const maxForm = 8 << 20
 // visit answers a request for a page.
 func (c *Console) visit(w http.ResponseWriter, r *http.Request, p *page) {
 	r.Body = http.MaxBytesReader(w, r.Body, maxForm)
-	r = r.WithContext(shop.WithStep(r.Context()))
+	r = c.watchViews(r.WithContext(shop.WithStep(r.Context())))
 	if r.Header.Get(panelHeader) != "" {
 		c.visitPanel(w, r, p)
 		return
@@ -56,8 +56,14 @@ func (v *visit) answer() {
 		v.chooseMerchant()
 		return
 	}
+	_ = v.takeRefusal() // the frame does without what it could not read
 	view, err := v.handle()
 	if _, ok := view.(answered); ok || v.askConfirmation(err) {
+		return
+	}
+	refused := v.takeRefusal()
+	if refused != nil && v.Method != http.MethodPost {
+		v.fail(refused)
 		return
 	}
 	if to, ok := view.(redirect); ok && err == nil {
@@ -141,6 +147,8 @@ func (v *visit) fail(err error) {
 		v.c.toLogin(v.w, v.Request, "over")
 	case p != nil && p.Code == secondFactorNeeded && v.Method == http.MethodPost:
 		v.askFactor(nil)
+	case isPreparing(err):
+		v.show(http.StatusServiceUnavailable, "nothing", nil, err)
 	default:
 		if statusOf(err) >= http.StatusInternalServerError {
 			v.c.o.Log.WarnContext(v.Context(), "console request failed", "path", v.URL.Path, "error", err)
@@ -190,6 +198,7 @@ type screenView struct {
 	GoLive      bool // the person can take the ledger live
 	Shortfall   bool // the last funds check found one
 	Problem     *problemBox
+	Reloads     bool   // its figures are being prepared
 	Search      bool   // the shell has the search box
 	Saved       string // confirms the form that led here
 	HostOrigin  string // of the page that frames the pay panel
@@ -221,6 +230,9 @@ func (v *visit) show(status int, name string, content any, err error) {
 		Who: cmp.Or(v.caller.User, v.caller.Subject), Role: v.caller.Role, Merchant: v.shopName(), Content: content, Shortfall: v.shortfall(),
 		Section: v.sectionTabs(), Switches: v.hasOtherRoles(), Shops: v.switcher(), pinned: v.pinnedMerchant(),
 	}
+	if name == "nothing" && isPreparing(err) {
+		s.Title = v.say("preparing.title")
+	}
 	if v.administrator != nil {
 		s.Role = string(domain.RoleOwner)
 	}
@@ -245,6 +257,7 @@ func (v *visit) show(status int, name string, content any, err error) {
 	}
 	if err != nil {
 		s.Problem = v.problem(err)
+		s.Reloads = isPreparing(err) && v.Method != http.MethodPost
 		v.keepKey(err)
 		if fields := v.fieldErrors(err); fields != nil {
 			_ = v.ParseForm() // an unreadable form has no values to look for
@@ -318,6 +331,10 @@ func (c *Console) write(w http.ResponseWriter, r *http.Request, status int, s *s
 	h.Set("Content-Type", "text/html; charset=utf-8")
 	h.Set("Content-Language", string(s.Lang))
 	h.Set("Vary", "Cookie, Accept-Language")
+	if s.Reloads {
+		h.Set("Refresh", reloadSeconds)
+		h.Set("Retry-After", reloadSeconds)
+	}
 	w.WriteHeader(status)
 	_, _ = w.Write(body) // who is gone needs no answer
 }

@@ -24,7 +24,8 @@ const shopsInSwitcher = 12
 const frameWait = 5 * time.Second
 
 // firstShops lists one merchant more than the switcher shows. It falls back to a stale list and
-// then to none, so that pages such as Health still open while the views are down.
+// then to none, so that pages such as Health still open while the views are down. A list that is
+// being rebuilt is no fallback: its first merchant would pass for the only one.
 func (v *visit) firstShops(api *client.Client) []types.Balance {
 	find := func(opts ...client.Option) (types.Merchants, error) {
 		ctx, cancel := context.WithTimeout(v.Context(), frameWait)
@@ -32,7 +33,11 @@ func (v *visit) firstShops(api *client.Client) []types.Balance {
 		return api.FindMerchants(ctx, client.MerchantFilter{}, client.Page{Limit: shopsInSwitcher + 1}, opts...)
 	}
 	list, err := find()
-	if v.viewsDown = err != nil; v.viewsDown {
+	v.viewsDown, v.shopsUnknown = err != nil, isPreparing(err)
+	if v.shopsUnknown {
+		return nil
+	}
+	if v.viewsDown {
 		list, err = find(client.MinPosition(0))
 	}
 	if err != nil {
@@ -43,6 +48,9 @@ func (v *visit) firstShops(api *client.Client) []types.Balance {
 
 // oneShop reports whether the person has no merchant to choose.
 func (v *visit) oneShop() bool {
+	if v.shopsUnknown {
+		return false
+	}
 	return len(v.shops) == 1 || v.caller.Merchant != "" && len(v.shops) == 0
 }
 

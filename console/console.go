@@ -73,7 +73,7 @@ type Console struct {
 	guard   *http.CrossOriginProtection
 	now     func() time.Time
 
-	exportSoon, warningsTimeout time.Duration // tests raise them, so that they do not depend on speed
+	exportSoon, warningsTimeout, viewWait time.Duration // tests raise them, so that they do not depend on speed
 }
 
 // New makes a console.
@@ -88,7 +88,7 @@ func New(o Options) (*Console, error) {
 		o.Clock = clock.Real{}
 	}
 	c := &Console{o: o, pages: table(), mux: http.NewServeMux(), guard: http.NewCrossOriginProtection(), now: o.Clock.Now}
-	c.exportSoon, c.warningsTimeout = exportSoon, warningsTimeout
+	c.exportSoon, c.warningsTimeout, c.viewWait = exportSoon, warningsTimeout, viewWait
 	var err error
 	if c.gates, err = newGates(o.Providers, c.now); err != nil {
 		return nil, err

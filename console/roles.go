@@ -32,7 +32,7 @@ func (v *visit) joinRoles() error {
 		v.shops = v.firstShops(v.api)
 	}
 	id := v.ownShop
-	if len(v.shops) > 1 {
+	if len(v.shops) > 1 || v.shopsUnknown {
 		if id, err = v.merchantOfPayout(); err != nil {
 			return err
 		}

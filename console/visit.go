@@ -37,6 +37,8 @@ type visit struct {
 	ownShop              string
 	// shops are the ledger's first merchants, for a person who may list them.
 	shops []types.Balance
+	// shopsUnknown says that their list is being prepared, so there may be any number.
+	shopsUnknown bool
 	// merchant is the one that the page is about, and about what the API says of it; it
 	// is empty for who has no right to look at it.
 	merchant client.Merchant
@@ -61,7 +63,8 @@ func (c *Console) clientFor(r *http.Request, token string) (*client.Client, *hor
 
 // clientWith is clientFor with inprocess.Transport.TokenFor.
 func (c *Console) clientWith(r *http.Request, token string, tokenFor func(operation string) string) (*client.Client, *horizon) {
-	seen := &horizon{RoundTripper: &inprocess.Transport{Handler: c.o.API, Remote: r.RemoteAddr, Log: c.o.Log, TokenFor: tokenFor}}
+	direct := &inprocess.Transport{Handler: c.o.API, Remote: r.RemoteAddr, Log: c.o.Log, TokenFor: tokenFor}
+	seen := &horizon{RoundTripper: watchedReads{direct}}
 	api, err := client.New("http://localhost", client.Options{
 		Tokens: client.Token(token), Transport: seen, Language: string(languageOf(r)), UserAgent: "amends-console",
 		Patience: patience, TryTimeout: patience,
@@ -110,6 +113,9 @@ func (v *visit) meet() error {
 	if err != nil {
 		if v.caller.Merchant == "" && client.IsNotFound(err) { // one that was typed, or is of another ledger
 			v.merchant = client.Merchant{}
+			return nil
+		}
+		if v.page.name == "health" && statusOf(err) == http.StatusServiceUnavailable { // the page says why
 			return nil
 		}
 		return err

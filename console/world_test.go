@@ -27,7 +27,8 @@ type site struct {
 	*apitest.World
 	*httptest.Server
 	t        testing.TB
-	consoles []*Console // one for each server
+	consoles []*Console  // one for each server
+	options  api.Options // of the last
 }
 
 // newSite has merchant m1 with all that it needs to pay.
@@ -53,16 +54,18 @@ func newSiteOn(t testing.TB, wall clock.Clock, of func(*api.Options), change fun
 	if roundrobin.Enabled() {
 		nodes, db = roundrobin.Nodes, roundrobin.Database(t)
 	}
+	var options api.Options
 	w, err := apitest.OpenWithClock(t.Context(), wall, nodes, db, func(o *api.Options) {
 		o.Timeout = poll.Timeout
 		if of != nil {
 			of(o)
 		}
+		options = *o
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := &site{World: w, t: t}
+	s := &site{World: w, t: t, options: options}
 	var handlers []http.Handler
 	for _, server := range w.Servers {
 		c := newConsole(t, server, change)
@@ -94,7 +97,7 @@ func newConsole(t testing.TB, server *api.Server, change func(*Options)) *Consol
 	if err != nil {
 		t.Fatal(err)
 	}
-	c.exportSoon, c.warningsTimeout = poll.Timeout, poll.Timeout
+	c.exportSoon, c.warningsTimeout, c.viewWait = poll.Timeout, poll.Timeout, poll.Timeout
 	return c
 }
 

@@ -27,7 +27,7 @@ const load = async (url, options) => {
   if (signal.aborted) return;
   const main = new DOMParser().parseFromString(text ?? '', 'text/html').getElementById('panel');
   offline.hidden = !!main;
-  return main && { main, url: response.url, expired: response.status === 401 };
+  return main && { main, url: response.url, expired: response.status === 401, reloadIn: response.headers.get('Refresh') * 1000 };
 };
 
 const show = ({ main, url, expired }) => {
@@ -78,6 +78,11 @@ const go = async (url, options) => {
   if (page) show(page);
   else unlockForms(); // the form keeps its key, so sending it again pays once
   followPayout(signal);
+  // A browser ignores the header Refresh of a fetched page, which says that its figures are being prepared.
+  if (page?.reloadIn) wait(page.reloadIn).then(async () => {
+    if (signal.aborted) return;
+    while (!await go(address)) await wait(slowestPoll);
+  });
   return !!page;
 };
 

@@ -24,7 +24,9 @@ import (
 	"github.com/amends-ledger/amends/internal/app/connection"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/format/pasted"
+	"github.com/amends-ledger/amends/internal/storage/readfloor"
 	"github.com/amends-ledger/amends/internal/workflow/attachment"
+	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/rails"
 )
 
@@ -177,6 +179,9 @@ type visit struct {
 	token string // from the path or the cookie
 }
 
+// reloadSeconds is when a page that waits for a view asks again.
+const reloadSeconds = "5"
+
 // errNoSession means that a page without a token was opened by a browser that has no valid cookie.
 var errNoSession = errors.New("no claim session")
 
@@ -190,13 +195,18 @@ func (p *Pages) serve(w http.ResponseWriter, r *http.Request, handler func(*visi
 	if r.Pattern == uploadRoute {
 		timeout += uploadTimeout
 	}
-	ctx, cancel := context.WithTimeout(r.Context(), timeout)
+	ctx, cancel := context.WithTimeout(readfloor.With(r.Context()), timeout)
 	defer cancel()
 	v := &visit{Pages: p, w: w, r: r.WithContext(ctx), now: p.o.Clock.Now(), token: r.PathValue("token")}
 	err := handler(v)
 	limited, isLimited := errors.AsType[rateLimited](err)
+	_, viewBehind := errors.AsType[*projections.Lag](err)
 	switch {
 	case err == nil:
+	case viewBehind && r.Method == http.MethodGet && !errors.Is(err, projections.ErrStopped):
+		w.Header().Set("Refresh", reloadSeconds)
+		w.Header().Set("Retry-After", reloadSeconds)
+		v.message(http.StatusServiceUnavailable, "preparing")
 	case isLimited:
 		w.Header().Set("Retry-After", limited.seconds())
 		v.message(http.StatusTooManyRequests, "busy")

@@ -8,6 +8,7 @@ import (
 
 	"github.com/amends-ledger/amends/internal/app/claims"
 	"github.com/amends-ledger/amends/internal/app/datadir"
+	"github.com/amends-ledger/amends/internal/workflow"
 	"github.com/amends-ledger/amends/internal/workflow/attachment"
 	"github.com/amends-ledger/amends/projections/records"
 	"github.com/amends-ledger/amends/rails"
@@ -60,11 +61,7 @@ func (m claimHooks) awaitRecords(ctx context.Context) error {
 	if m.Runner == nil {
 		return errors.New("this process has no views")
 	}
-	tail, err := m.Store.Tail(ctx)
-	if err != nil {
-		return err
-	}
-	return m.Runner.WaitFor(ctx, tail, records.Name)
+	return workflow.Reader{Store: m.Store, Runner: m.Runner}.WaitForTail(ctx, records.Name)
 }
 
 // usedRails are the rails that pay or may have paid for a merchant.
