@@ -99,7 +99,7 @@ func Served(ctx context.Context, m *node.Node, h datadir.Home, now time.Time, fo
 	if slices.ContainsFunc(found, conditions.Finding.Unreachable) { // the inspections would only wait for it
 		return types.Checkup{Checks: withConditions(nil, found)}
 	}
-	tail, err := m.Store.Tail(ctx)
+	tail, err := m.Unchecked.Tail(ctx)
 	if err != nil {
 		return types.Checkup{Checks: withConditions([]types.Checked{bad("log", err.Error(), "")}, found)}
 	}
@@ -107,11 +107,11 @@ func Served(ctx context.Context, m *node.Node, h datadir.Home, now time.Time, fo
 		good("lock", "this service has the ledger open"),
 		good("log", fmt.Sprintf("open; the last event is at position %d", tail)), servedSecrets(h),
 	}
-	whole, events := signed(ctx, h, m.Store)
+	whole, events := signed(ctx, h, m.Unchecked)
 	all = append(append(all, parts(ctx, h, "", m.Index)...), whole)
-	all = slices.Concat(all, lateStatements(h, m), fundsResults(m.Funds(h).Last()), policies(ctx, m.Store),
-		unknownMerchants(ctx, h, m.Store), sharedFiles(ctx, m), peers(m.Members.Live()))
-	all = append(all, wallClock(ctx, h, m.Store, now))
+	all = slices.Concat(all, lateStatements(h, m), fundsResults(m.Funds(h).Last()), policies(ctx, m.Unchecked),
+		unknownMerchants(ctx, h, m.Unchecked), sharedFiles(ctx, m), peers(m.Members.Live()))
+	all = append(all, wallClock(ctx, h, m.Unchecked, now))
 	return types.Checkup{Position: int64(tail), Events: events, Checks: withConditions(all, found)}
 }
 
